@@ -5,7 +5,7 @@
 
 import type { AnyAction } from './dispatch';
 import type { Explanation } from './explanation';
-import type { ChartShape } from './kernel/chartShape';
+import type { ChartShape, StateShape } from './kernel/chartShape';
 import type { Chart } from './kernel/machine';
 import type { StopCondition } from './kernel/run';
 import type {
@@ -101,13 +101,8 @@ export interface ChartView {
     readonly because: string;
   } | null;
 }
-export interface ChartStateView {
-  /** Dotted path from the root, e.g. `follower` or `running.disk`. */
-  readonly path: string;
-  /** Path of the parent state; '' for a top-level state. */
-  readonly parent: string;
+export interface ChartStateView extends StateShape {
   readonly active: boolean;
-  readonly initial: boolean;
 }
 export interface ChartTransitionView {
   /** Stable: source, event and position among its alternatives, e.g. `follower:TIMER_FIRED:0`. */

@@ -46,3 +46,7 @@ export function createExplanation<S extends string, R extends string = never>(
 export function getShortName(entity: string): string {
   return entity.slice(entity.indexOf('/') + 1);
 }
+
+export function getLastSegment(id: string): string {
+  return id.slice(id.lastIndexOf('/') + 1);
+}

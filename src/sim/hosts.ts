@@ -103,3 +103,8 @@ function resolveMemberAlias(world: ClusterWorld, name: string): string {
 function getHostNames(ids: readonly EntityId[], modules: ComponentModules): string[] {
   return [...new Set(ids.flatMap((id) => getEntityHost(modules, id) ?? []))];
 }
+
+/** Returns the states of all entities of a kind, such as `kubelet`. */
+export function listStates<S>({ entities }: Pick<ClusterWorld, 'entities'>, kind: string): S[] {
+  return entities.valuesWithPrefix(`${kind}/`).map(({ state }) => state as S);
+}

@@ -42,13 +42,14 @@ export async function runConformance(args: readonly string[], io: Io): Promise<n
     if (!options.json) io.out(formatFileReport(file, played));
     results.push(...played);
   }
+  const knownFailures = countByStatus(results, 'knownFailure');
   const counts = {
     passed: countByStatus(results, 'passed'),
     failed: countByStatus(results, 'failed'),
     skipped: countByStatus(results, 'skipped'),
-    knownFailures: countByStatus(results, 'knownFailure'),
+    ...(knownFailures > 0 && { knownFailures }),
   };
-  const known = counts.knownFailures > 0 ? `${counts.knownFailures} known to fail\n` : '';
+  const known = knownFailures > 0 ? `${knownFailures} known to fail\n` : '';
   io.out(
     options.json
       ? `${JSON.stringify({ ...counts, cases: results })}\n`

@@ -3,6 +3,7 @@ import type { ComponentModule, ComponentModules } from '../contract';
 import { toMemberId } from '../etcd/members';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Component } from '../kernel/types';
+import { createProcessState } from '../kube/processLifecycle';
 import { getApiServerIds, type KubeSpec } from '../spec';
 import { loadAdmissionCel } from './cel';
 import { mayReadComponentLogs, withComponentLogs } from './component-logs/componentLogs';
@@ -82,12 +83,9 @@ function createInitialState(
   { endpoints, at }: Pick<ApiServerState['etcd'], 'endpoints' | 'at'>,
 ): ApiServerState {
   return {
-    status: 'stopped',
-    starts: 0,
-    inbox: [],
+    ...createProcessState(epoch, seed),
     name,
-    epoch,
-    seed,
+
     release,
     machine: apiserver.machines[at] as ApiServerHost, // There is one host per name.
     options: DEFAULT_SERVER_OPTIONS,

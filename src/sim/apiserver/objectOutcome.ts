@@ -2,10 +2,10 @@ import type { ClusterWorld } from '../contract';
 import { getNewestStore, listMembers } from '../etcd/members';
 import { getKeyHistories, type KeyHistory, type Mvcc, toPrefixInterval } from '../etcd/mvcc/keys';
 import { getObjectKey } from '../kube/api';
+import { isConditionTrue } from '../kube/conditions';
 import type { KubeEvent, KubeObject, Pod } from '../kube/types';
 import { KINDS } from './kinds';
 import { createObjectQueries } from './objectQueries';
-import { isConditionTrue } from './objectViews';
 import { decodeStoredObject } from './server/etcdClient';
 
 /**

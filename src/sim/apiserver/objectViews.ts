@@ -8,6 +8,7 @@ import { getNewestStore, listMembers } from '../etcd/members';
 import { getKeysAt, type Mvcc, toPrefixInterval } from '../etcd/mvcc/keys';
 import { getObjectKey } from '../kube/api';
 import type { Autoscaler } from '../kube/autoscalers';
+import { isConditionTrue } from '../kube/conditions';
 import type { EndpointSlice } from '../kube/endpoints';
 import type { BatchJob, CronJob } from '../kube/jobs';
 import type {
@@ -420,13 +421,6 @@ function buildNodeView({ metadata: { name, labels }, spec, status }: Node): Node
     zone: labels?.['topology.kubernetes.io/zone'] ?? '',
     allocatable: status?.allocatable ?? {},
   };
-}
-
-export function isConditionTrue(
-  conditions: readonly { readonly type: string; readonly status: string }[] = [],
-  conditionType: string,
-): boolean {
-  return conditions.some(({ type, status }) => type === conditionType && status === 'True');
 }
 
 function getOwnerViewId({ namespace = '', ownerReferences = [] }: KubeObject['metadata']): string {

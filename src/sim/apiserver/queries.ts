@@ -12,8 +12,10 @@ import {
   createExplanation,
   type Explanation,
   type ExplanationReason,
+  getLastSegment,
   getShortName,
 } from '../explanation';
+import { bisect } from '../kernel/lists';
 import type { EntityId, EventId } from '../kernel/types';
 import type { ApiRequest } from '../kube/api';
 import { selectorMatches } from '../kube/labelSelectors';
@@ -307,14 +309,8 @@ function findRecordingEvent(
   at: number,
   host: string | undefined,
 ): EventId | null {
-  let low = 0;
-  let high = step;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((history.event(middle)?.at ?? 0) < at) low = middle + 1;
-    else high = middle;
-  }
-  for (let id = low; id < step && history.event(id)?.at === at; id += 1) {
+  const first = bisect(step, (id) => (history.event(id)?.at ?? 0) < at);
+  for (let id = first; id < step && history.event(id)?.at === at; id += 1) {
     const to = history.event(id)?.to ?? '';
     if (host === undefined ? !NON_RECORDER_PATTERN.test(to) : to === `kubelet/${host}`) return id;
   }
@@ -330,7 +326,7 @@ function explainCreation({ history, step }: QueryContext, id: string): ObjectExp
   if (creation === undefined) return null;
   const { event, because } = findClientDecision(history, creation);
   const actor = formatClientName(creation.client);
-  return createExplanation('objectMade', { who: actor, what: getObjectName(id) }, because, [
+  return createExplanation('objectMade', { who: actor, what: getLastSegment(id) }, because, [
     createReason(history, 'wantedIt', actor, event),
   ]);
 }
@@ -379,7 +375,7 @@ function explainDeletion(
     );
   const values = {
     who: actor,
-    what: getObjectName(id),
+    what: getLastSegment(id),
     finalizers: (remaining?.metadata.finalizers ?? []).join(', '),
     node: (remaining as Partial<Pod> | null)?.spec?.nodeName ?? '',
   };
@@ -416,11 +412,6 @@ function formatClientName(id: EntityId): string {
 /** Returns the API server that applied the change. */
 function getHandlingServer(history: RunHistory, { handledEvent }: ObjectChange): string {
   return history.event(handledEvent)?.to ?? '';
-}
-
-/** Returns `web-x` for `pod/default/web-x`. */
-function getObjectName(id: string): string {
-  return id.slice(id.lastIndexOf('/') + 1);
 }
 
 function createReason(

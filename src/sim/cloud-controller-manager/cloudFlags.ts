@@ -11,8 +11,8 @@ import {
   parseManagerFlags,
   parsePeriod,
 } from '../controller-manager/managerFlags';
-import { aggregateErrors } from '../controller-manager/runtime/controllerRef';
 import type { Release } from '../kube/release';
+import { aggregateErrors } from '../text/goFormat';
 import { CLOUD_FLAGS, type CLOUD_ONLY_FLAGS } from './schema';
 import type { CloudSpec } from './types';
 

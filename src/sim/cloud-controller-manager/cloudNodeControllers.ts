@@ -3,7 +3,6 @@
  * (k8s.io/cloud-provider, controllers/node and nodelifecycle).
  */
 
-import { isConditionTrue } from '../apiserver/objectViews';
 import { getCached, listCached } from '../controller-manager/runtime/caches';
 import {
   callApi,
@@ -22,6 +21,7 @@ import { setupReconcile } from '../controller-manager/runtime/reconcileMachine';
 import { assert } from '../kernel/assert';
 import { isSameJson } from '../kernel/json';
 import { getObjectKey } from '../kube/api';
+import { isConditionTrue } from '../kube/conditions';
 import type { Labels, Node } from '../kube/types';
 import { createCloudFlagGetter } from './cloudFlags';
 import { callCloud } from './provider';

@@ -1,6 +1,5 @@
 /** Builds the view model of the cloud figure. */
 
-import { isConditionTrue } from '../apiserver/objectViews';
 import type { ChartPathRequest } from '../chartPathView';
 import type { QueryContext, QueryHandlers } from '../contract';
 import type { ControllersState } from '../controller-manager/types';
@@ -16,6 +15,7 @@ import type { DroppedBody } from '../kernel/effects';
 import type { EventId, Micros } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
 import { isLeading } from '../kube/client/leaderElection';
+import { isConditionTrue } from '../kube/conditions';
 import type { PersistentVolume, PersistentVolumeClaim } from '../kube/storage';
 import { toRunMicros } from '../kube/time';
 import type { KubeEvent, KubeObject, Node, Service } from '../kube/types';

@@ -3,6 +3,7 @@
  * Everything is measured from the clients' requests and responses. Times are virtual microseconds.
  */
 
+import type { ReplicaView } from './runtime/protocol';
 import type { LabRecord, OpenOperation } from './runtime/workloadTypes';
 import type { LaneSpec } from './types';
 
@@ -65,26 +66,13 @@ export interface AnswerCell {
   readonly event: number;
 }
 
-export interface LabNodeView {
+export interface LabNodeView extends Omit<ReplicaView, 'conflicts'> {
   /** `lab/etcd/n1`. */
   readonly id: string;
   readonly name: string;
   /** Letter of the node's side of the partition; '' if there is no partition. */
   readonly side: string;
   readonly status: 'running' | 'stopped' | 'paused';
-  /** Label of the node's statechart state, such as `leader`. */
-  readonly role: string;
-  readonly leads: boolean;
-  readonly term: number | null;
-  /**
-   * The node's values for the workload's first key. Several values are siblings; empty means never
-   * written.
-   */
-  readonly values: readonly string[];
-  /** False if the node is not a replica of that key. */
-  readonly owns?: boolean;
-  /** Values of that key that the node holds as hints for other nodes. */
-  readonly hinted?: readonly string[];
 }
 
 /** Statistics for one side and one kind of operation within the window. */

@@ -4,6 +4,7 @@
  */
 
 import { assert, unreachable } from '../kernel/assert';
+import { bisect } from '../kernel/lists';
 import { randomFraction, randomInteger } from '../kernel/random';
 
 /** Number of replicas of a key, and the number of responses that a read and a write need. */
@@ -174,14 +175,8 @@ export function samplePbs(setting: PbsSetting, seed: number, trials: number): Pb
 
 /** The share of an ascending list that is at most `limit`: P(consistent at t), or a latency's distribution function. */
 export function getFractionAtMost(ascending: ArrayLike<number>, limit: number): number {
-  let low = 0;
-  let high = ascending.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((ascending[middle] ?? Number.POSITIVE_INFINITY) <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return ascending.length === 0 ? 0 : low / ascending.length;
+  const count = bisect(ascending.length, (i) => (ascending[i] as number) <= limit);
+  return count === 0 ? 0 : count / ascending.length;
 }
 
 type LegName = keyof PbsSetting['legs'];

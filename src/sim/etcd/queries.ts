@@ -1,6 +1,7 @@
 import type { QueryContext, QueryHandlers, RunHistory, StatechartActor } from '../contract';
 import { createRunIndex, findLastNotedEvent, findLastTransition } from '../eventIndex';
 import { getChartShape } from '../kernel/chartShape';
+import { memoizeByIdentity } from '../kernel/memoize';
 import type { SimEvent } from '../kernel/types';
 import { findLatestElection } from './election';
 import { explain, findEntryEvent } from './explain';
@@ -228,13 +229,7 @@ function listTransactions(history: RunHistory, step: number): readonly TxnView[]
  * Views of executed transactions, by request event. They never change, and recomputing one replays
  * many events.
  */
-const executedTxnCaches = new WeakMap<RunHistory, Map<number, TxnView>>();
-
-function getExecutedTxnCache(history: RunHistory): Map<number, TxnView> {
-  const cache = executedTxnCaches.get(history) ?? new Map<number, TxnView>();
-  executedTxnCaches.set(history, cache);
-  return cache;
-}
+const getExecutedTxnCache = memoizeByIdentity((_: RunHistory) => new Map<number, TxnView>());
 
 /** A transaction as executed at one member. */
 interface TxnExecution {

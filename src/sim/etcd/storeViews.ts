@@ -17,6 +17,7 @@ import {
 } from './mvcc/keys';
 import { comparisonHolds } from './mvcc/txn';
 import type { Compare, KeyChange, KeyValue, TxnRequest } from './mvcc/types';
+import { compareIds } from './raft/types';
 import type { MemberState } from './types';
 
 /** One member's store at an instant. */
@@ -43,15 +44,9 @@ export interface StoreView {
 }
 
 /** A key as it was at a revision. */
-export interface KeyView {
-  readonly key: string;
-  /** The first bytes of the value, and its full length. */
-  readonly value: string;
+export interface KeyView extends KeyValue {
+  /** The full length of the value, of which `value` has the first bytes. */
   readonly size: number;
-  readonly create: number;
-  readonly mod: number;
-  readonly version: number;
-  readonly lease: number;
 }
 
 /** The changes made at one revision, as far as the store still has them. */
@@ -277,12 +272,7 @@ export function viewKeyHistory(store: Mvcc, key: string, revision: number): KeyH
 /** Returns the members that have ever run, sorted by name. */
 export function listStartedMembers(world: ClusterWorld): readonly MemberState[] {
   const members = listMembers(world).filter(({ starts }) => starts > 0);
-  return members.sort(({ config: a }, { config: b }) => compareMemberNames(a.name, b.name));
-}
-
-/** Sorts e2 before e10. */
-function compareMemberNames(a: string, b: string): number {
-  return a.length - b.length || (a < b ? -1 : a > b ? 1 : 0);
+  return members.sort(({ config: a }, { config: b }) => compareIds(a.name, b.name));
 }
 
 /**

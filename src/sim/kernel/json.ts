@@ -133,3 +133,19 @@ export function isSameJsonText(a: unknown, b: unknown): boolean {
   }
   return next === names.length || names.slice(next).every((name) => y[name] === undefined);
 }
+
+export type Fields = Readonly<Record<string, unknown>>;
+
+export function isJsonObject(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+export const EMPTY_FIELDS: Fields = {};
+
+export function asFields(value: unknown): Fields {
+  return isJsonObject(value) ? value : EMPTY_FIELDS;
+}
+
+export function asArray(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : [];
+}

@@ -1,4 +1,4 @@
-/** Helpers for the short lists that every event builds. */
+/** Helpers for lists. The first ones spare allocations in the short lists that every event builds. */
 
 /** The shared empty list. */
 export const NONE: readonly never[] = [];
@@ -30,4 +30,24 @@ export function keepIf<T>(list: readonly T[], predicate: (item: T) => boolean): 
   let passed: readonly T[] = NONE;
   for (const item of list) if (predicate(item)) passed = collect(passed, item);
   return passed.length === list.length ? list : passed;
+}
+
+/** Binary search: returns the first index for which `isBefore` is false, or `end`. */
+export function bisect(end: number, isBefore: (index: number) => boolean, start = 0): number {
+  let low = start;
+  let high = end;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (isBefore(middle)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+export function sumBy<T>(items: readonly T[], getAmount: (item: T) => number): number {
+  return items.reduce((sum, item) => sum + getAmount(item), 0);
+}
+
+export function compareStrings(a: string, b: string): number {
+  return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -13,7 +13,7 @@ import {
   type setup as XStateSetup,
 } from 'xstate';
 import { AssertionError, assert } from './assert';
-import type { Component, CurrentEvent, Effect } from './types';
+import type { Effect } from './types';
 
 export { assign };
 
@@ -178,10 +178,4 @@ function toEffect({ type, params }: CollectedAction): Effect[] {
     default:
       throw new AssertionError(`a simulation machine has no action ${type}`);
   }
-}
-
-/** Adapts a whole machine to a component: every event goes to the chart. */
-export function machineToComponent<C>(machine: AnyStateMachine): Component<ChartState<C>> {
-  const compiled = createChart<C, ChartEvent>(machine);
-  return { react: (state, event: CurrentEvent) => compiled.transition(state, event.body) };
 }

@@ -153,16 +153,9 @@ export interface WakeBody {
 }
 
 /** An event waiting in the queue. */
-export interface PendingEvent {
-  readonly at: Micros;
+export interface PendingEvent extends Omit<CurrentEvent, 'id'> {
   /** Enqueue order, which breaks ties in time. */
   readonly seq: number;
-  readonly kind: EventKind;
-  readonly sentAt: Micros;
-  readonly from: EntityId;
-  readonly to: EntityId;
-  readonly body: Body;
-  readonly causes: readonly EventId[];
   /** Timer key; '' for other events. */
   readonly key: string;
 }

@@ -1,6 +1,7 @@
 import type { ComponentModule } from '../contract';
 import type { Component } from '../kernel/types';
 import { createConnection } from '../kube/client/apiClient';
+import { createProcessState } from '../kube/processLifecycle';
 import {
   createClientCertificate,
   getApiServerIds,
@@ -63,11 +64,8 @@ function createProxyState(
   seed: number,
 ): ProxyState {
   return {
-    status: 'stopped',
-    starts: 0,
-    inbox: [],
-    epoch: kube.epoch,
-    seed,
+    ...createProcessState(kube.epoch, seed),
+
     connection: createConnection(
       createClientCertificate('system:kube-proxy'),
       getApiServerIds(kube),

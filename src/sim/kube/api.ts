@@ -156,3 +156,23 @@ export interface Addon {
     readonly metadata: object;
   };
 }
+
+export interface DiscoveryList {
+  readonly items: readonly {
+    readonly metadata: { readonly name?: string };
+    /** The preferred version comes first. */
+    readonly versions: readonly {
+      readonly version: string;
+      readonly freshness: string;
+      readonly resources?: readonly {
+        readonly resource: string;
+        readonly singularResource: string;
+        readonly scope: string;
+        readonly responseKind: Readonly<Record<'group' | 'version' | 'kind', string>>;
+        readonly verbs: readonly string[];
+        readonly shortNames?: readonly string[];
+        readonly categories?: readonly string[];
+      }[];
+    }[];
+  }[];
+}

@@ -177,3 +177,8 @@ export function setProcessTimer<S>(
 ): void {
   effects.push({ kind: 'timer', key, after, body, causes });
 }
+
+/** Returns the state of a process before its first start. */
+export function createProcessState(epoch: Micros, seed: number): ProcessState {
+  return { status: 'stopped', starts: 0, inbox: [], epoch, seed };
+}

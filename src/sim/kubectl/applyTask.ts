@@ -7,8 +7,7 @@ import {
   toLastAppliedJson,
 } from '../apiserver/managed-fields/fieldManager';
 import { type FieldPaths, union } from '../apiserver/managed-fields/fieldSets';
-import { isJsonObject } from '../apiserver/server/patching';
-import { canonicalJson } from '../kernel/json';
+import { canonicalJson, type Fields, isJsonObject } from '../kernel/json';
 import { buildApiPath } from '../kube/api';
 import type { KubeObject } from '../kube/types';
 import { createClientError, createRequestError } from './errors';
@@ -23,7 +22,7 @@ import {
   type TaskEffect,
   type TaskTerminal,
 } from './taskSteps';
-import { createThreeWayMergePatch, type Fields } from './threeWayPatch';
+import { createThreeWayMergePatch } from './threeWayPatch';
 import type { KubectlOperation, Manifest, RequestResult } from './types';
 
 type ApplyOperation = Extract<KubectlOperation, { verb: 'apply' }>;

@@ -2,6 +2,7 @@ import type { ClusterWorld, ComponentModule } from '../contract';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Component } from '../kernel/types';
 import { createConnection } from '../kube/client/apiClient';
+import { createProcessState } from '../kube/processLifecycle';
 import { createClientCertificate, getApiServerIds, type KubeSpec } from '../spec';
 import { loadApiDescriptions } from './cli/descriptions';
 import { kubectlProcess, loadConsole } from './kubectl';
@@ -39,11 +40,8 @@ function getKubectlState(world: ClusterWorld): KubectlState {
 
 function createKubectlState(kube: KubeSpec, seed: number): KubectlState {
   return {
-    status: 'stopped',
-    starts: 0,
-    inbox: [],
-    epoch: kube.epoch,
-    seed,
+    ...createProcessState(kube.epoch, seed),
+
     connection: createConnection(
       createClientCertificate('kubernetes-admin', 'system:masters'),
       getApiServerIds(kube),

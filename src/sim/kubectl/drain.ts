@@ -3,10 +3,10 @@
  * pkg/drain, pkg/cmd/drain).
  */
 
-import { aggregateErrors } from '../apiserver/admission/plugin';
 import { buildApiPath, getObjectKey } from '../kube/api';
 import type { KubeList, Node, Pod, Status } from '../kube/types';
 import { formatGoDuration } from '../kubelet/containerStart';
+import { aggregateErrors } from '../text/goFormat';
 import { createClientError } from './errors';
 import {
   checkResponse,

@@ -4,9 +4,9 @@
 
 import { KIND_VERSIONS } from '../apiserver/kinds';
 import { defineKind, type Kind } from '../apiserver/kinds/kind';
-import { isJsonObject } from '../apiserver/server/patching';
 import { getApiGroup } from '../apiserver/server/status';
-import { buildApiPath } from '../kube/api';
+import { isJsonObject } from '../kernel/json';
+import { buildApiPath, type DiscoveryList } from '../kube/api';
 import type { KubeList } from '../kube/types';
 import { createClientError } from './errors';
 import { checkResponse, requestApi, type TaskEffect, type TaskTerminal } from './taskSteps';
@@ -50,20 +50,6 @@ export function* resolveManifestKind(
   return null;
 }
 
-interface DiscoveryList {
-  readonly items?: readonly {
-    readonly versions: readonly {
-      readonly resources?: readonly {
-        readonly resource: string;
-        readonly singularResource: string;
-        readonly shortNames?: readonly string[];
-        readonly scope: string;
-        readonly responseKind: Readonly<Record<'group' | 'version' | 'kind', string>>;
-      }[];
-    }[];
-  }[];
-}
-
 /**
  * Built-in kinds come from kubectl's cache, others from discovery. Discovered kinds have no Go type
  * with list merge keys.
@@ -77,7 +63,7 @@ export function* discoverKind(
   const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
   const { body } = yield* requestApi({ method: 'GET', path: '/apis', headers: { accept } });
   return (
-    (body as DiscoveryList | null)?.items
+    (body as Partial<DiscoveryList> | null)?.items
       ?.flatMap(({ versions }) => versions.flatMap(({ resources }) => resources ?? []))
       // The real kubectl maps a whole file before applying any of it, so CRDs from the same file
       // are not known yet.

@@ -5,11 +5,8 @@
 
 import type { Kind } from '../apiserver/kinds/kind';
 import { LAST_APPLIED_ANNOTATION } from '../apiserver/managed-fields/fieldManager';
-import {
-  applyMergePatch,
-  applyStrategicMergePatch,
-  isJsonObject,
-} from '../apiserver/server/patching';
+import { applyMergePatch, applyStrategicMergePatch } from '../apiserver/server/patching';
+import { isJsonObject } from '../kernel/json';
 import { buildApiPath } from '../kube/api';
 import type { KubeObject, Node } from '../kube/types';
 import { applyAll, flattenList, withLastApplied, withNamespace } from './applyTask';

@@ -4,10 +4,10 @@
  * that were in the last-applied file.
  */
 
-import { getItemType, getMergeKey, isJsonObject } from '../apiserver/server/patching';
-import { isSameJson } from '../kernel/json';
+import { getItemType, getMergeKey } from '../apiserver/server/patching';
+import { asArray, asFields, type Fields, isJsonObject, isSameJson } from '../kernel/json';
+import { compareStrings } from '../kernel/lists';
 
-export type Fields = Readonly<Record<string, unknown>>;
 type Elements = readonly Fields[];
 
 /**
@@ -49,10 +49,10 @@ function diffMaps(schema: FieldSchema, applied: Fields, file: Fields, live: Fiel
     // This field's patch strategy is `replace`, so it is sent even if it has not changed.
     if (key === 'selector' && schema.type === 'PodDisruptionBudgetSpec') patch[key] = desired;
     else if (isJsonObject(desired) && isJsonObject(current)) {
-      const inner = diffMaps(getChildSchema(schema, key), asMap(applied[key]), desired, current);
+      const inner = diffMaps(getChildSchema(schema, key), asFields(applied[key]), desired, current);
       if (Object.keys(inner).length > 0) patch[key] = inner;
     } else if (Array.isArray(desired) && Array.isArray(current) && current.length > 0)
-      Object.assign(patch, diffLists(schema, key, [asList(applied[key]), desired, current]));
+      Object.assign(patch, diffLists(schema, key, [asArray(applied[key]), desired, current]));
     else if (!(key in live) || !isSameJson(desired, current)) patch[key] = desired;
   }
   for (const key of Object.keys(applied)) if (!(key in file)) patch[key] = null;
@@ -131,11 +131,7 @@ function pairByMergeKey(
  * Service's ports.
  */
 function sortByMergeKey(key: string, list: Elements): Fields[] {
-  return list.toReversed().sort((a, b) => compareKeys(String(a[key]), String(b[key])));
-}
-
-function compareKeys(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
+  return list.toReversed().sort((a, b) => compareStrings(String(a[key]), String(b[key])));
 }
 
 function diffListsOfScalars(name: string, [applied, file, live]: ThreeWayLists<unknown>): Fields {
@@ -147,12 +143,4 @@ function diffListsOfScalars(name: string, [applied, file, live]: ThreeWayLists<u
     ...(deleted.length > 0 && { [`$deleteFromPrimitiveList/${name}`]: deleted }),
     [`$setElementOrder/${name}`]: file,
   };
-}
-
-function asMap(value: unknown): Fields {
-  return isJsonObject(value) ? value : {};
-}
-
-function asList(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
 }

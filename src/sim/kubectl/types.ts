@@ -4,7 +4,7 @@ import type { InferOutput } from 'valibot';
 import type { SortedMap } from '../kernel/sortedMap';
 import type { Micros } from '../kernel/types';
 import type { WatchedChange } from '../kube/api';
-import type { ApiConnection, RequestOptions } from '../kube/client/apiClient';
+import type { ApiConnection, ApiResult, RequestOptions } from '../kube/client/apiClient';
 import type { ApiStream, OutputChunk, StreamInput } from '../kube/podStreams';
 import type { ProcessState } from '../kube/processLifecycle';
 import type { KubeObject, Status } from '../kube/types';
@@ -232,13 +232,7 @@ export interface RunningCommand extends KubectlCommand {
 }
 
 /** The result of a request or of a wait. */
-export interface RequestResult {
-  /** The HTTP status, or 0 if there was no response, in which case `error` says why. */
-  readonly code: number;
-  readonly body: unknown;
-  readonly error: string;
-  readonly warnings: readonly string[];
-}
+export type RequestResult = Omit<ApiResult, 'what' | 'request'>;
 
 /**
  * Why a task failed: a Status from the server, or kubectl's own message. `task` is the index of

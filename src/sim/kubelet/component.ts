@@ -1,4 +1,6 @@
 import type { ClusterWorld, ComponentModule } from '../contract';
+import { listStates } from '../hosts';
+import { sumBy } from '../kernel/lists';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Component } from '../kernel/types';
 import { createConnection } from '../kube/client/apiClient';
@@ -31,7 +33,7 @@ import {
   type RuntimePod,
   ZONE_LABEL,
 } from './types';
-import { computePodCpu, getPodMemoryBytes, sumBy } from './usage';
+import { computePodCpu, getPodMemoryBytes } from './usage';
 
 /** Component module of the kubelets. */
 export const kubelet: ComponentModule = {
@@ -89,9 +91,7 @@ function hasFleet(kube: KubeSpec | null): boolean {
 }
 
 function getKubeletStates({ entities }: ClusterWorld): KubeletState[] {
-  return [...entities].flatMap(([id, { state }]) =>
-    id.startsWith('kubelet/') ? (state as KubeletState) : [],
-  );
+  return listStates({ entities }, 'kubelet');
 }
 
 /** Returns a host's real usage in cores and bytes, regardless of what the API server reports. */

@@ -3,6 +3,7 @@
  */
 
 import type { Micros } from '../kernel/types';
+import { findContainer } from '../kube/pods';
 import { hasChange, isFeatureEnabled } from '../kube/release';
 import type { Container, Pod } from '../kube/types';
 import { findLatestContainer, withContainer, withContainerFault } from './containerd';
@@ -184,12 +185,6 @@ function isPullQueued({ state }: KubeletContext, fullReference: string): boolean
     if (normalizeImageReference(image) === fullReference) return true;
   }
   return false;
-}
-
-export function findContainer({ spec }: Pod, name: string): Container | undefined {
-  return [...(spec.initContainers ?? []), ...spec.containers].find(
-    (candidate) => candidate.name === name,
-  );
 }
 
 function failContainerStart(

@@ -4,7 +4,9 @@
  * This module decides; pod workers terminate the pods.
  */
 
+import { sumBy } from '../kernel/lists';
 import type { Micros } from '../kernel/types';
+import { listContainers } from '../kube/pods';
 import { setProcessTimer } from '../kube/processLifecycle';
 import { addQuantities, canonicalizeQuantity, toWholeUnits } from '../kube/quantity';
 import { hasChange } from '../kube/release';
@@ -28,7 +30,7 @@ import type {
   PodFailureReason,
   RuntimeContainer,
 } from './types';
-import { getContainerBytes, sumBy } from './usage';
+import { getContainerBytes } from './usage';
 
 const SECOND = 1_000_000;
 /** evictionMonitoringPeriod. */
@@ -65,10 +67,6 @@ function getActivePods({ state }: KubeletContext): Pod[] {
   return [...state.workers.values()].flatMap(({ chart, pod }) =>
     chart.value === 'terminated' ? [] : pod,
   );
-}
-
-function getAllContainers({ spec }: Pod): Container[] {
-  return [...spec.containers, ...(spec.initContainers ?? [])];
 }
 
 function getPodUsage(
@@ -189,7 +187,7 @@ function updatePressureConditions(ctx: KubeletContext): EvictionThreshold | unde
  */
 function checkStorageLimits(ctx: KubeletContext, pod: Pod): Eviction[] {
   const getLimit = ({ resources }: Container) => resources?.limits?.[DISK];
-  const limited = getAllContainers(pod).filter(
+  const limited = listContainers(pod).filter(
     (container) =>
       getLimit(container) !== undefined &&
       (pod.spec.containers.includes(container) || container.restartPolicy === 'Always'),
@@ -232,7 +230,7 @@ function reclaimResource(
   if (pod === undefined || !thresholds.some((candidate) => isThresholdMet(ctx, candidate)))
     return [];
   let message = `The node was low on resource: ${resource}. Threshold quantity: ${threshold.quantity}, available: ${availableText}. `;
-  for (const { name, resources } of getAllContainers(pod)) {
+  for (const { name, resources } of listContainers(pod)) {
     const used = getPodUsage(ctx, pod, resource, name);
     const request = resources?.requests?.[resource] ?? '0';
     if (used > toWholeUnits(request))
@@ -266,7 +264,7 @@ function rankForEviction(
 function removeUnusedImages(ctx: KubeletContext): void {
   const { machine } = ctx.state;
   const used = getActivePods(ctx)
-    .flatMap(getAllContainers)
+    .flatMap(listContainers)
     .map(({ image = '' }) => normalizeImageReference(image));
   let { images } = machine;
   for (const name of machine.images.keys()) if (!used.includes(name)) images = images.without(name);
@@ -316,7 +314,7 @@ export function findOomVictim(ctx: KubeletContext): { uid: string; name: string 
     return Math.min(999, Math.max(3, burstableScore));
   };
   const scored = getActivePods(ctx).flatMap((pod) =>
-    getAllContainers(pod).flatMap((container) => {
+    listContainers(pod).flatMap((container) => {
       const used = getPodUsage(ctx, pod, 'memory', container.name);
       const score = toPerMille(used) + getOomScoreAdjustment(pod, container);
       return used > 0 ? { uid: pod.metadata.uid, name: container.name, score } : [];

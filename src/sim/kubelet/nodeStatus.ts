@@ -4,7 +4,6 @@
  * apimachinery/lease/controller.go).
  */
 
-import { isConditionTrue } from '../apiserver/objectViews';
 import { PROVIDER_NODE_LABELS, UNINITIALIZED_TAINT } from '../cloud-controller-manager/types';
 import { memoizeByText } from '../kernel/memoize';
 import { randomFraction, randomUint32 } from '../kernel/random';
@@ -13,6 +12,7 @@ import { type Ipv4Range, parseIpv4Cidr } from '../kube/addresses';
 import { buildApiPath } from '../kube/api';
 import { type ApiResult, sendRequest } from '../kube/client/apiClient';
 import { getCached } from '../kube/client/informer';
+import { isConditionTrue } from '../kube/conditions';
 import { getDeclaredFeatures } from '../kube/declaredFeatures';
 import { canKubeletSetLabel } from '../kube/labelSelectors';
 import { setProcessTimer } from '../kube/processLifecycle';

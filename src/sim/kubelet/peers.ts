@@ -5,6 +5,7 @@
 
 import { getObjectKey } from '../kube/api';
 import { listCached, startInformer } from '../kube/client/informer';
+import { isConditionTrue } from '../kube/conditions';
 import { addNote, setProcessTimer } from '../kube/processLifecycle';
 import type { Pod } from '../kube/types';
 import { createGetRequest } from '../kube-proxy/traffic';
@@ -49,7 +50,7 @@ export function getReadyPeers(state: KubeletState, namespace: string, label: str
   return listCached<Pod>(state, getPeerInformerName(namespace, label)).filter(
     ({ metadata, spec, status }) =>
       metadata.deletionTimestamp === undefined &&
-      status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') &&
+      isConditionTrue(status?.conditions, 'Ready') &&
       state.reachableNodes.includes(spec.nodeName ?? ''),
   );
 }

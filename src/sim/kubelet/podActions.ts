@@ -1,7 +1,8 @@
 import type { Micros } from '../kernel/types';
+import { isSidecar } from '../kube/pods';
 import type { Container, Pod } from '../kube/types';
 import { findLatestContainer, isRunning } from './containerd';
-import { isSidecar, shouldRestartContainer } from './podStatus';
+import { shouldRestartContainer } from './podStatus';
 import type { RuntimeContainer, RuntimePod } from './types';
 
 /**

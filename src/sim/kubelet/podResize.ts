@@ -4,7 +4,9 @@
  */
 
 import { isSameJson } from '../kernel/json';
+import { sumBy } from '../kernel/lists';
 import type { Micros } from '../kernel/types';
+import { listContainers } from '../kube/pods';
 import { setProcessTimer } from '../kube/processLifecycle';
 import { hasChange } from '../kube/release';
 import { formatTimestamp } from '../kube/time';
@@ -23,18 +25,14 @@ import {
 } from './kubeletContext';
 import { checkPodAdmission, getNodeForAdmission } from './nodeAdmission';
 import type { ContainerResources, PodResize, PodWorker, RuntimeContainer } from './types';
-import { buildCgroup, getContainerBytes, sumBy } from './usage';
+import { buildCgroup, getContainerBytes } from './usage';
 
 /** A failed sync is retried after at least this long (pod_workers.go, backOffPeriod). */
 const ACTUATION_RETRY_MICROS: Micros = 10_000_000;
 
-function getContainers({ spec }: Pod): Container[] {
-  return [...(spec.initContainers ?? []), ...spec.containers];
-}
-
 function getResources(pod: Pod): ContainerResources {
   return Object.fromEntries(
-    getContainers(pod).map(({ name, resources = {} }) => [name, resources]),
+    listContainers(pod).map(({ name, resources = {} }) => [name, resources]),
   );
 }
 
@@ -151,7 +149,7 @@ export function actuateResize(ctx: KubeletContext, uid: string): boolean {
   const { pod, resize } = worker;
   const runtime = getRuntimePod(ctx, uid);
   const targets = (runtime?.containers ?? []).flatMap((running) => {
-    const container = getContainers(pod).find(({ name }) => name === running.name);
+    const container = listContainers(pod).find(({ name }) => name === running.name);
     if (container === undefined || !isRunning(running, ctx.now)) return [];
     return { running, container, needsRestart: needsRestart(container, inProgress.actual) };
   });
@@ -209,7 +207,7 @@ function validateMemoryResize(
 
 /** The limit of the pod's cgroup, which has none if a container has none (ResourceConfigForPod). */
 function getPodMemoryLimit(pod: Pod): number {
-  const containers = getContainers(pod);
+  const containers = listContainers(pod);
   const podLimits = pod.spec.resources?.limits ?? {};
   if (!podLimits.memory && containers.some((container) => buildCgroup(container).bytes === 0))
     return Number.POSITIVE_INFINITY;

@@ -3,6 +3,7 @@
 import { isSameJsonText } from '../kernel/json';
 import type { Micros } from '../kernel/types';
 import type { Draft } from '../kernel/update';
+import { isSidecar } from '../kube/pods';
 import { hasChange, type Release } from '../kube/release';
 import { formatTimestamp } from '../kube/time';
 import type {
@@ -38,10 +39,6 @@ export interface PodStatusInput {
   readonly release: Release;
   readonly hostAddress: string;
   readonly resize?: PodResize | undefined;
-}
-
-export function isSidecar({ restartPolicy }: Container): boolean {
-  return restartPolicy === 'Always';
 }
 
 /** Mirrors kubecontainer.ShouldContainerBeRestarted. */

@@ -7,6 +7,7 @@ import { memoizeByIdentity } from '../kernel/memoize';
 import { randomFraction } from '../kernel/random';
 import type { Micros } from '../kernel/types';
 import { startInformer, stopInformer } from '../kube/client/informer';
+import { listContainers } from '../kube/pods';
 import { setProcessTimer } from '../kube/processLifecycle';
 import { getPodClaims, type PersistentVolume, PROVISIONED_BY_ANNOTATION } from '../kube/storage';
 import type { ConfigMapReference, Container, Pod } from '../kube/types';
@@ -57,13 +58,9 @@ interface Volume extends ConfigSource {
   readonly projected?: { readonly sources?: readonly ConfigSource[] };
 }
 
-function getAllContainers({ spec }: Pod): Container[] {
-  return [...(spec.initContainers ?? []), ...spec.containers];
-}
-
 /** A volume that no container mounts is not set up. */
 function getMountedVolumes(pod: Pod): Volume[] {
-  const containers = getAllContainers(pod);
+  const containers = listContainers(pod);
   return (pod.spec.volumes ?? []).filter(({ name }) => {
     const hasName = (mount: { readonly name: string }) => mount.name === name;
     return containers.some(
@@ -103,7 +100,7 @@ function getEnvReferences({ envFrom = [], env = [] }: Container): ConfigReferenc
 
 const getPodReferences = memoizeByIdentity((pod: Pod): readonly ConfigReference[] => [
   ...getMountedVolumes(pod).flatMap(getVolumeReferences),
-  ...getAllContainers(pod).flatMap(getEnvReferences),
+  ...listContainers(pod).flatMap(getEnvReferences),
 ]);
 
 function getInformerName({ metadata }: Pod, { kind, name }: ConfigReference): string {

@@ -7,6 +7,7 @@ import { createChart, memoizeTransitions, setup } from '../kernel/machine';
 import { randomFraction } from '../kernel/random';
 import type { Micros } from '../kernel/types';
 import { formatIpv4 } from '../kube/addresses';
+import { findContainer } from '../kube/pods';
 import { addNote, setProcessTimer } from '../kube/processLifecycle';
 import { hasChange } from '../kube/release';
 import { formatTimestamp, parseTime } from '../kube/time';
@@ -15,7 +16,6 @@ import { clearFetchedVolumes, unmountDisks } from './claimedVolumes';
 import { findLatestContainer, isRunning, withoutSandbox, withSandbox } from './containerd';
 import {
   beginContainerStart,
-  findContainer,
   finishContainerStart,
   finishImagePull,
   setWaitingReason,

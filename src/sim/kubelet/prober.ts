@@ -1,12 +1,12 @@
 /** Container probes, each on its own timer (pkg/kubelet/prober/worker.go). */
 
 import type { Micros } from '../kernel/types';
+import { isSidecar } from '../kube/pods';
 import { setProcessTimer } from '../kube/processLifecycle';
 import type { Container, Pod, Probe } from '../kube/types';
 import { findLatestContainer, isRunning } from './containerd';
 import type { KubeletContext } from './kubeletContext';
 import { getPodWorker, getRuntimePod, recordKubeletEvent, updatePodWorker } from './kubeletContext';
-import { isSidecar } from './podStatus';
 import {
   evaluateExecProbe,
   findNextProbeChange,

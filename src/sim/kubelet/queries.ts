@@ -1,10 +1,11 @@
 /** Explains why a scheduled pod is not ready, and reads the end of its logs. */
 
-import { isConditionTrue, listStoredObjects } from '../apiserver/objectViews';
+import { listStoredObjects } from '../apiserver/objectViews';
 import type { QueryContext, QueryHandlers } from '../contract';
 import { getNewestStore, listMembers } from '../etcd/members';
 import { findLastNotedEvent } from '../eventIndex';
 import { createExplanation, type Explanation, type ExplanationReason } from '../explanation';
+import { isConditionTrue } from '../kube/conditions';
 import type { ContainerStatus, Node, Pod } from '../kube/types';
 import { readContainerLog } from './runtime/containerLogs';
 import type { KubeletState, PodWorker } from './types';

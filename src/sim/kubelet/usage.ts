@@ -3,6 +3,7 @@
  * it.
  */
 
+import { sumBy } from '../kernel/lists';
 import type { Micros } from '../kernel/types';
 import { METRIC_RESOLUTION_SECONDS, type ScrapeResponse } from '../kube/autoscalers';
 import { toMilliValue, toWholeUnits } from '../kube/quantity';
@@ -200,8 +201,4 @@ export function getContainerBytes(
   const { uses } = container.program;
   const { bytes = 0, grows = 0 } = (resource === 'memory' ? uses : uses.disk) ?? {};
   return Math.floor(bytes + (grows * (now - container.startedAt)) / 1_000_000);
-}
-
-export function sumBy<T>(items: readonly T[], getAmount: (item: T) => number): number {
-  return items.reduce((sum, item) => sum + getAmount(item), 0);
 }

@@ -4,7 +4,8 @@ import { randomFraction, randomInteger } from '../kernel/random';
 import type { Micros } from '../kernel/types';
 import { sampleLatency } from './latency';
 import type { LatencyStreams, Link } from './links';
-import { getLinkRule, type LinkRule, type LinkUsage, type NetworkState } from './state';
+import { getLinkRule, type LinkUsage, type NetworkState } from './state';
+import type { LinkRule } from './types';
 
 /** The outcome of sending one packet on one link. */
 export interface Segment {

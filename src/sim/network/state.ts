@@ -13,19 +13,7 @@ import {
   type LinkLookup,
   toHostId,
 } from './links';
-import type { LatencyModel, LinkQuality, NetworkSpec } from './types';
-
-/** The settings of one directed link. */
-export interface LinkRule {
-  readonly latency: LatencyModel;
-  /** A uniformly random delay from 0 to this many microseconds is added. */
-  readonly jitter: number;
-  /** Probabilities in [0, 1]. */
-  readonly loss: number;
-  readonly duplicate: number;
-  /** If false, the link is first in, first out. */
-  readonly reorder: boolean;
-}
+import type { LinkQuality, LinkRule, NetworkSpec } from './types';
 
 /** The traffic counters of one directed link. */
 export interface LinkUsage {

@@ -27,14 +27,8 @@ export type LatencyModel =
 /** Short names of the hosts in each zone. */
 export type Zones = Readonly<Record<string, readonly string[]>>;
 
-export interface NetworkSpec {
-  readonly latency: LatencyModel;
+export interface NetworkSpec extends LinkRule {
   readonly clientLatency: LatencyModel;
-  /** A uniformly random delay of up to this much is added to each latency. */
-  readonly jitter: Micros;
-  readonly loss: number;
-  readonly duplicate: number;
-  readonly reorder: boolean;
   /**
    * Messages travel as bare packets instead of over connections, so lost ones are not
    * retransmitted.
@@ -118,17 +112,10 @@ export interface NetworkView {
 }
 
 /** One direction between two members. */
-export interface LinkView {
+export interface LinkView extends LinkRule {
   /** Short names. */
   readonly from: string;
   readonly to: string;
-  readonly latency: LatencyModel;
-  /** Microseconds. */
-  readonly jitter: number;
-  /** Probabilities in [0, 1]. */
-  readonly loss: number;
-  readonly duplicate: number;
-  readonly reorder: boolean;
   readonly cut: boolean;
   readonly sent: number;
   readonly dropped: number;
@@ -163,3 +150,15 @@ export type NetworkAction = { readonly type: 'network'; readonly members: readon
     }
   | ({ readonly do: 'network' } & LinkQuality)
 );
+
+/** The settings of one directed link. */
+export interface LinkRule {
+  readonly latency: LatencyModel;
+  /** A uniformly random delay from 0 to this many microseconds is added. */
+  readonly jitter: number;
+  /** Probabilities in [0, 1]. */
+  readonly loss: number;
+  readonly duplicate: number;
+  /** If false, the link is first in, first out. */
+  readonly reorder: boolean;
+}

@@ -7,6 +7,7 @@ import { createRunIndex } from '../eventIndex';
 import type { Micros } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
 import { isLeading } from '../kube/client/leaderElection';
+import { isConditionTrue } from '../kube/conditions';
 import { formatMicroTime } from '../kube/time';
 import type { KubeEvent, KubeObject, Node, Pod } from '../kube/types';
 import { ALL_EVENTS } from './framework/framework';
@@ -314,8 +315,7 @@ export function querySheets(moment: QueryContext, _: object) {
     Object.entries(labels)
       .map((pair) => pair.join('='))
       .join(' ');
-  const isReady = ({ status }: Pod | Node) =>
-    status.conditions?.some((item) => item.type === 'Ready' && item.status === 'True') === true;
+  const isReady = ({ status }: Pod | Node) => isConditionTrue(status.conditions, 'Ready');
   const getPodsOnNode = ({ metadata }: Node) =>
     pods.filter(
       ({ spec, status }) =>

@@ -5,6 +5,7 @@ import { getObjectKey } from '../kube/api';
 import { createConnection } from '../kube/client/apiClient';
 import { createElection, isLeading } from '../kube/client/leaderElection';
 import { createRecorder } from '../kube/client/recorder';
+import { createProcessState } from '../kube/processLifecycle';
 import {
   createClientCertificate,
   getApiServerIds,
@@ -119,12 +120,9 @@ function validateExpression(source: unknown, path: RefusedInput['path']): Refuse
 function createInitialState(name: string, kube: KubeSpec, seed: number): SchedulerState {
   const configuration = kube.scheduler.configurations[name] as SchedulerConfiguration; // every name has a configuration
   return {
-    status: 'stopped',
-    starts: 0,
-    inbox: [],
+    ...createProcessState(kube.epoch, seed),
     name,
-    epoch: kube.epoch,
-    seed,
+
     release: kube.release,
     configuration,
     file: configuration,

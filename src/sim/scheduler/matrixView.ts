@@ -1,5 +1,6 @@
 /** Builds the view model of the filter and score matrix. */
 
+import { memoizeByIdentity } from '../kernel/memoize';
 import type { MessageFragment, MessageParts, NodeReview, SchedulingReview } from './types';
 
 /**
@@ -185,13 +186,9 @@ export interface PackedNames {
   readonly names: string;
 }
 
-const namesCache = new WeakMap<PackedNames, readonly string[]>();
-
-export function unpackNames(packed: PackedNames): readonly string[] {
-  const names = namesCache.get(packed) ?? packed.names.split('\n');
-  namesCache.set(packed, names);
-  return names;
-}
+export const unpackNames = memoizeByIdentity((packed: PackedNames): readonly string[] =>
+  packed.names.split('\n'),
+);
 
 export function unpackMessageParts(parts: MatrixView['wording']): MessageParts {
   return parts.map((part) =>

@@ -3,6 +3,7 @@
  * The real plugins do the evaluation.
  */
 
+import { sumBy } from '../kernel/lists';
 import { getObjectKey } from '../kube/api';
 import { toMilliValue, toWholeUnits } from '../kube/quantity';
 import type { Pod } from '../kube/types';
@@ -118,10 +119,6 @@ function filterNodes({ scheduler, pod, snapshot }: SchedulingInput): readonly Fi
 
 function isFeasible({ refusals }: Pick<NodeReview, 'refusals'>): boolean {
   return refusals.length === 0;
-}
-
-function sumBy<T>(items: readonly T[], getValue: (item: T) => number): number {
-  return items.reduce((sum, item) => sum + getValue(item), 0);
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import type * as Bash from 'unbash';
 import { forEachChild, parse } from 'unbash';
+import { bisect } from '../kernel/lists';
 import { checkLength, LIMITS, LimitError } from './limits';
 import {
   type Assignment,
@@ -43,15 +44,8 @@ const NOTHING: Node = { kind: 'list', items: [] };
 export function parseScript(text: string, dialect: Dialect): ParsedScript {
   checkLength(text.length);
   const lineEnds = [...text.matchAll(/\n/g)].map(({ index }) => index);
-  const getLine = (position: number) => {
-    let [low, high] = [0, lineEnds.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((lineEnds[middle] ?? 0) < position) low = middle + 1;
-      else high = middle;
-    }
-    return low + 1;
-  };
+  const getLine = (position: number) =>
+    1 + bisect(lineEnds.length, (i) => (lineEnds[i] ?? 0) < position);
   const source: Source = { text, dialect, depth: 0, getLine };
   // The newline sets an error at the end of the text apart from one at its last word.
   const { commands, errors = [] } = parse(text.endsWith('\\') ? text : `${text}\n`);

@@ -1,5 +1,5 @@
 import type { QueryContext } from '../contract';
-import { isPodTerminal, isReady } from '../controller-manager/runtime/pods';
+import { isReady } from '../controller-manager/runtime/pods';
 import {
   getObjectId,
   getPlainEventMessage,
@@ -12,6 +12,7 @@ import {
   type RunSnapshot,
 } from '../controller-manager/view-models/workloads';
 import { getObjectKey } from '../kube/api';
+import { isPodTerminal } from '../kube/pods';
 import {
   type PersistentVolumeClaim as Claim,
   findVolumeMismatch,

@@ -1,8 +1,7 @@
 /** Formats JSON values as Go's libraries do: `fmt` and `encoding/json`. */
 
-import { isJsonObject } from '../apiserver/server/patching';
-
-export const compareStrings = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+import { isJsonObject } from '../kernel/json';
+import { compareStrings } from '../kernel/lists';
 
 /** Go prints maps in key order. */
 export function getSortedEntries(value: object, compare = compareStrings): [string, unknown][] {
@@ -68,4 +67,10 @@ export function unquoteGoString(inner: string): string | null {
   } catch {
     return null;
   }
+}
+
+/** Formats several errors as one (apimachinery util/errors, NewAggregate). */
+export function aggregateErrors(errors: readonly string[]): string {
+  const unique = [...new Set(errors)];
+  return unique.length > 1 ? `[${unique.join(', ')}]` : unique.join();
 }

@@ -4,7 +4,7 @@
  * `TemplateError` with kubectl's message.
  */
 
-import { isJsonObject } from '../apiserver/server/patching';
+import { isJsonObject } from '../kernel/json';
 import { memoizeByText } from '../kernel/memoize';
 import {
   formatGoJson,

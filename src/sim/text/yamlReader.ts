@@ -4,6 +4,7 @@
  */
 
 import { loadAll, YAMLException } from 'js-yaml';
+import { bisect } from '../kernel/lists';
 import { findEntityError, toGoSyntaxError, type YamlError } from './yamlErrors';
 import { createPositionRecorder, type YamlPosition } from './yamlPositions';
 import { KUBERNETES_SCHEMA, toJson } from './yamlSchema';
@@ -51,13 +52,8 @@ export function createLineIndex(text: string) {
   const starts = [0];
   for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) starts.push(at + 1);
   return (offset: number): { readonly line: number; readonly column: number } => {
-    let [low, high] = [0, starts.length - 1];
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2);
-      if ((starts[middle] ?? 0) <= offset) low = middle;
-      else high = middle - 1;
-    }
-    return { line: low + 1, column: offset - (starts[low] ?? 0) + 1 };
+    const line = bisect(starts.length, (i) => (starts[i] ?? 0) <= offset, 1);
+    return { line, column: offset - (starts[line - 1] ?? 0) + 1 };
   };
 }
 

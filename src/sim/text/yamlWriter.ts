@@ -4,6 +4,7 @@
  * this output with real kubectl's.
  */
 
+import { compareStrings } from '../kernel/lists';
 import { ODD_CHARACTER } from './lineScanner';
 import { resolveScalar } from './yamlScalars';
 
@@ -53,8 +54,6 @@ function formatYamlBlock(value: object, indent: number, style: YamlStyle): strin
     })
     .join(newline);
 }
-
-const compareStrings = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /** At the first difference, non-letters sort first and digit runs compare as numbers. */
 function compareYamlKeys(a: string, b: string): number {

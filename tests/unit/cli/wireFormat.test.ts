@@ -55,3 +55,17 @@ test('discovery lists the real subresources of pods and the storage hash', () =>
     }),
   );
 });
+
+test.each([
+  '/version',
+  '/apis',
+  '/api/v1',
+  '/api/v1/namespaces/default/services',
+  '/apis/rbac.authorization.k8s.io/v1/clusterroles/cluster-admin',
+  '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes',
+])('the console prints the text that serve sends for %s', (path) => {
+  const { output } = cluster
+    .fork()
+    .runCommand({ do: 'kubectl', command: `kubectl get --raw ${path}` });
+  expect(output).toEqual([JSON.stringify(read(path).sent)]);
+});

@@ -1,11 +1,11 @@
 import type { Pod } from '../../kube/types';
+import { aggregateErrors } from '../../text/goFormat';
 import { unsupported } from '../kinds/fieldErrors';
 import { internalErrorStatus } from '../server/status';
 import {
   type AdmissionAttributes,
   type AdmissionPlugin,
   ALLOWED,
-  aggregateErrors,
   forbid,
   getAllContainers,
   mapContainers,

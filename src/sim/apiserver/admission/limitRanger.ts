@@ -2,13 +2,13 @@ import { toMilliValue } from '../../kube/quantity';
 import { getPodResourceTotal } from '../../kube/quotas';
 import { type PersistentVolumeClaim, withAnnotations } from '../../kube/storage';
 import type { Pod, Resources } from '../../kube/types';
+import { aggregateErrors } from '../../text/goFormat';
 import { type LimitRange, type LimitRangeItem, limitRangeKind } from '../kinds/quotaKinds';
 import { listConfiguration } from '../server/configuration';
 import {
   type AdmissionAttributes,
   type AdmissionPlugin,
   ALLOWED,
-  aggregateErrors,
   forbid,
   mapContainers,
 } from './plugin';

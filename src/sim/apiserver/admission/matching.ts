@@ -7,6 +7,7 @@ import { selectorMatches } from '../../kube/labelSelectors';
 import type { KubeObject } from '../../kube/types';
 import { createServiceAccountUser } from '../auth/authentication';
 import { getDecisionReason, isGranted, runAuthorizers } from '../auth/authorization';
+import { EMPTY_ATTRIBUTES } from '../auth/rbacAuthorizer';
 import { compileMatchCondition, getCelLibrary } from '../cel';
 import type { CelActivation } from '../cel/programs';
 import { KIND_VERSIONS } from '../kinds';
@@ -130,7 +131,11 @@ export function buildCelActivation(
     resource: { ...resource, subresource, namespace, name },
     authorize: ({ account, ...check }) => {
       const [accountNamespace = '', accountName = ''] = account?.split(':') ?? [];
-      const authzAttributes = { ...EMPTY_CHECK, ...check, isResource: check.path === undefined };
+      const authzAttributes = {
+        ...EMPTY_ATTRIBUTES,
+        ...check,
+        isResource: check.path === undefined,
+      };
       const decisions = runAuthorizers(
         ctx,
         account === undefined ? user : createServiceAccountUser(accountNamespace, accountName),
@@ -140,16 +145,6 @@ export function buildCelActivation(
     },
   };
 }
-
-const EMPTY_CHECK = {
-  verb: '',
-  path: '',
-  group: '',
-  resource: '',
-  subresource: '',
-  namespace: '',
-  name: '',
-};
 
 /** RuntimeCELCostBudgetMatchConditions. */
 const MATCH_CONDITIONS_COST_BUDGET = 2_500_000;

@@ -138,9 +138,3 @@ export function mapContainers(
   } as Partial<PodSpec>; // an absent list stays absent
   return replaceIfChanged(pod, { spec: replaceIfChanged(pod.spec, changed) });
 }
-
-/** Formats several errors as one (apimachinery util/errors, NewAggregate). */
-export function aggregateErrors(errors: readonly string[]): string {
-  const unique = [...new Set(errors)];
-  return unique.length > 1 ? `[${unique.join(', ')}]` : unique.join();
-}

@@ -1,4 +1,5 @@
 import { isSameJson } from '../../kernel/json';
+import { memoizeByIdentity } from '../../kernel/memoize';
 import type { KubeObject, Labels, Pod, PodTemplate, StatusCause } from '../../kube/types';
 import { invalidValue } from '../kinds/fieldErrors';
 import { namespaceKind } from '../kinds/namespaceKind';
@@ -59,13 +60,9 @@ type NamespacePolicy = Readonly<Record<Mode, PodSecurityStandard>> & {
   readonly errors: readonly StatusCause[];
 };
 
-const policyCache = new WeakMap<KubeObject, NamespacePolicy>();
-
-function getPolicy(namespace: KubeObject): NamespacePolicy {
-  const policy = policyCache.get(namespace) ?? parsePolicy(namespace.metadata.labels ?? {});
-  policyCache.set(namespace, policy);
-  return policy;
-}
+const getPolicy = memoizeByIdentity(
+  (namespace: KubeObject): NamespacePolicy => parsePolicy(namespace.metadata.labels ?? {}),
+);
 
 /** api/helpers.go, PolicyToEvaluate. */
 function parsePolicy(labels: Labels): NamespacePolicy {

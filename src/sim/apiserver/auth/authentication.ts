@@ -8,6 +8,7 @@ import { memoizeByText } from '../../kernel/memoize';
 import { sha256Hex } from '../../kernel/sha256';
 import type { ApiRequest } from '../../kube/api';
 import { parseTime } from '../../kube/time';
+import { encodeBase64Url } from '../server/continueToken';
 import type { ApiServerContext } from '../server/etcdClient';
 import { createFailureStatus, toErrorReply } from '../server/status';
 import { updateRequest } from '../server/updates';
@@ -169,11 +170,7 @@ export function createServiceAccountToken(ctx: ApiServerContext, claims: TokenCl
 }
 
 function encodeJwtSegment(value: object): string {
-  const ascii = canonicalJson(value).replace(
-    /[^ -~]/g,
-    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
-  return btoa(ascii).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return encodeBase64Url(canonicalJson(value));
 }
 
 /** The run's seed serves as the signing key that all servers share. */

@@ -8,6 +8,7 @@ import {
   type RoleBinding,
   type Subject,
 } from '../../kube/rbac';
+import { aggregateErrors } from '../../text/goFormat';
 import { memoizeByConfiguration } from '../server/configuration';
 import type { AuthorizerAttributes, AuthorizerDecision, UserInfo, WatchCache } from '../types';
 import { formatGoStringList } from './authentication';
@@ -24,7 +25,7 @@ export function authorizeRbac(
 ): AuthorizerDecision {
   const { grants, errors } = getGrants(cache)(user)(attributes.namespace);
   for (const { rules, decision } of grants) if (anyRuleAllows(rules, attributes)) return decision;
-  const reason = errors.length > 0 ? `RBAC: ${joinErrors(errors)}` : '';
+  const reason = errors.length > 0 ? `RBAC: ${aggregateErrors(errors)}` : '';
   return { mode: 'RBAC', isAllowed: false, reason };
 }
 
@@ -97,12 +98,6 @@ function formatAllowReason(
       ? `${subject.name}/${subject.namespace || namespace}`
       : subject.name;
   return `RBAC: allowed by ${kind} "${name}${namespace && `/${namespace}`}" of ${roleRef.kind} "${roleRef.name}" to ${subject.kind} "${subjectName}"`;
-}
-
-/** Formats several errors as one (apimachinery util/errors, Aggregate). */
-export function joinErrors(errors: readonly string[]): string {
-  const unique = [...new Set(errors)];
-  return unique.length > 1 ? `[${unique.join(', ')}]` : (unique[0] ?? '');
 }
 
 function includesOrWildcard(list: readonly string[] | undefined, requested: string): boolean {
@@ -242,6 +237,6 @@ export function checkEscalation(
   // This message names a missing role by the request's resource.
   const missingRoleErrors = errors.map((error) => error.replace(/^\w+/, resource));
   const unresolved =
-    errors.length > 0 ? `; resolution errors: [${joinErrors(missingRoleErrors)}]` : '';
+    errors.length > 0 ? `; resolution errors: [${aggregateErrors(missingRoleErrors)}]` : '';
   return `user ${JSON.stringify(user.name)} (groups=${formatGoStringList(user.groups)}) is attempting to grant RBAC permissions not currently held:\n${[...lines].sort().join('\n')}${unresolved}`;
 }

@@ -6,6 +6,7 @@
 import { generateUid } from '../../kube/generatedNames';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject, Pod, Requirement } from '../../kube/types';
+import { aggregateErrors } from '../../text/goFormat';
 import { runValidatingAdmission } from '../admission/chain';
 import { secretKind, serviceAccountKind } from '../kinds/configKinds';
 import {
@@ -51,7 +52,7 @@ import {
 } from './authentication';
 import { getDecisionReason, isGranted, runAuthorizers } from './authorization';
 import { getNodeNameFromUser } from './nodeAuthorizer';
-import { EMPTY_ATTRIBUTES, getUserRules, joinErrors } from './rbacAuthorizer';
+import { EMPTY_ATTRIBUTES, getUserRules } from './rbacAuthorizer';
 
 type StageHandler = (ctx: ApiServerContext, inFlight: InFlightRequest) => StageResult;
 
@@ -326,7 +327,7 @@ function listSubjectRules({ state }: ApiServerContext, user: UserInfo, namespace
     resourceRules: rules.filter((rule) => rule.resources?.length),
     nonResourceRules: rules.filter((rule) => rule.nonResourceURLs?.length),
     incomplete,
-    ...(errors.length > 0 && { evaluationError: joinErrors(errors) }),
+    ...(errors.length > 0 && { evaluationError: aggregateErrors(errors) }),
   };
 }
 

@@ -4,6 +4,7 @@
  */
 
 import { isSameJson } from '../../kernel/json';
+import { memoizeByIdentity } from '../../kernel/memoize';
 import type { StatusCause } from '../../kube/types';
 import {
   COST_LIMIT_ERROR,
@@ -52,14 +53,10 @@ function compileRule(rule: ValidationRule, schema: CrdSchema): CompiledRule {
   return compiled;
 }
 
-const rootCache = new WeakMap<CrdSchema, CrdSchema>();
-
 /** At the root, as in an embedded resource, rules can read the kind and the name. */
-function asResource(root: CrdSchema): CrdSchema {
-  const schema = rootCache.get(root) ?? { ...root, 'x-kubernetes-embedded-resource': true };
-  rootCache.set(root, schema);
-  return schema;
-}
+const asResource = memoizeByIdentity(
+  (root: CrdSchema): CrdSchema => ({ ...root, 'x-kubernetes-embedded-resource': true }),
+);
 
 /** Returns the suffix that a rule's `fieldPath` adds to a field, or null if the schema lacks it. */
 function resolveFieldPath(schema: CrdSchema, path: string): string | null {

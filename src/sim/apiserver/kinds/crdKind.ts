@@ -1,4 +1,5 @@
 import { isSameJson } from '../../kernel/json';
+import { isConditionTrue } from '../../kube/conditions';
 import type { Condition, KubeObject } from '../../kube/types';
 import { findByJsonPath } from '../../text/jsonPath';
 import { AGE_COLUMN, type Column, CREATED_AT_COLUMN, NAME_COLUMN } from './columns';
@@ -143,14 +144,6 @@ export const crdKind = defineTypedKind<CustomResourceDefinition>({
   },
   columns: [NAME_COLUMN, CREATED_AT_COLUMN],
 });
-
-export function isCrdConditionTrue({ status }: CustomResourceDefinition, type: string): boolean {
-  return (
-    status.conditions?.some(
-      (condition) => condition.type === type && condition.status === 'True',
-    ) ?? false
-  );
-}
 
 /**
  * Records the storage version. etcd may hold objects in any version that was ever the storage
@@ -358,7 +351,7 @@ function validateCrdUpdate(
   { spec }: CustomResourceDefinition,
   before: CustomResourceDefinition,
 ): FieldErrors {
-  const servedSpec = isCrdConditionTrue(before, 'Established') ? before.spec : spec;
+  const servedSpec = isConditionTrue(before.status.conditions, 'Established') ? before.spec : spec;
   return [
     ...validateImmutable('spec.scope', spec.scope, servedSpec.scope),
     ...validateImmutable('spec.names.kind', spec.names.kind, servedSpec.names.kind),
@@ -419,7 +412,8 @@ const customKindCache = new WeakMap<CustomResourceDefinition, readonly Kind[]>()
 
 /** Returns one kind per version, served or not, and none until the definition is established. */
 export function getCustomKinds(definition: CustomResourceDefinition | undefined): readonly Kind[] {
-  if (definition === undefined || !isCrdConditionTrue(definition, 'Established')) return [];
+  if (definition === undefined || !isConditionTrue(definition.status.conditions, 'Established'))
+    return [];
   const kinds =
     customKindCache.get(definition) ??
     definition.spec.versions.map((version) => createCustomKind(definition, version));

@@ -10,7 +10,7 @@ import { checkDnsLabel, type NameRule } from './metadataRules';
 import { validateStrictAddresses } from './strictAddresses';
 
 const TEMPLATE_SPEC = ['spec', 'template', 'spec'];
-const POD_SPEC_PATHS: Readonly<Record<string, readonly string[]>> = {
+export const POD_SPEC_PATHS: Readonly<Record<string, readonly string[]>> = {
   Pod: ['spec'],
   PodTemplate: ['template', 'spec'],
   CronJob: ['spec', 'jobTemplate', ...TEMPLATE_SPEC],

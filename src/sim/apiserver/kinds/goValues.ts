@@ -3,10 +3,9 @@
  * Go's field names and omit nothing.
  */
 
+import type { Fields } from '../../kernel/json';
 import table from '../internalTypes.json' with { type: 'json' };
 import { formatUnifiedDiff } from './unifiedDiff';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /**
  * A struct is a list of fields. `?` marks one that is omitted when empty, `:T` a struct, `*T` a
@@ -126,12 +125,4 @@ export function formatGoJson(value: unknown, indent?: number): string {
 export function formatInternalDiff(type: string, before: object, after: object): string {
   const toLines = (value: object) => formatGoJson(toInternal(type, value), 1).split('\n');
   return formatUnifiedDiff(toLines(before), toLines(after));
-}
-
-/** Matches Go's `%v`. */
-export function formatGoValue(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(formatGoValue).join(' ')}]`;
-  if (typeof value !== 'object' || value === null) return String(value ?? '<nil>');
-  const names = Object.keys(value).sort();
-  return `map[${names.map((name) => `${name}:${formatGoValue(Object(value)[name])}`).join(' ')}]`;
 }

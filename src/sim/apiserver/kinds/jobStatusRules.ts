@@ -1,6 +1,7 @@
 /** Validation of a Job's status (pkg/apis/batch/validation, ValidateJobStatusUpdate). */
 
 import { isSameJson } from '../../kernel/json';
+import { isConditionTrue } from '../../kube/conditions';
 import type { BatchJob } from '../../kube/jobs';
 import {
   duplicate,
@@ -16,10 +17,6 @@ import {
 } from './fieldErrors';
 import { toInternal } from './goValues';
 import { countIndexes } from './jobRules';
-
-const hasCondition = ({ status }: BatchJob, type: string) =>
-  status.conditions?.some((condition) => condition.type === type && condition.status === 'True') ??
-  false;
 
 export function validateJobStatus(job: BatchJob, before: BatchJob): FieldErrors {
   const { status } = job;
@@ -58,7 +55,7 @@ function validateOutcome(job: BatchJob, before: BatchJob): FieldErrors {
     'Failed',
     'FailureTarget',
     'SuccessCriteriaMet',
-  ].map((type) => hasCondition(job, type));
+  ].map((type) => isConditionTrue(job.status.conditions, type));
   const isFinished = isComplete || isFailed;
   const rejectConditions = (condition: unknown, detail: string) =>
     errorsIf(condition, invalidField('status.conditions', `cannot set ${detail}`));
@@ -147,7 +144,8 @@ function validateProgress(job: BatchJob, before: BatchJob): FieldErrors {
   const [{ status, spec }, { status: old }] = [job, before];
   const validateKept = (type: string, adjective: string) =>
     errorsIf(
-      hasCondition(before, type) && !hasCondition(job, type),
+      isConditionTrue(before.status.conditions, type) &&
+        !isConditionTrue(job.status.conditions, type),
       invalidField('status.conditions', `cannot disable the ${adjective}${type}=True condition`),
     );
   // Scaling down an elastic Indexed Job forgets the successes of the removed indexes.

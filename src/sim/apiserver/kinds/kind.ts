@@ -3,7 +3,7 @@
  * to define one.
  */
 
-import { isSameJson } from '../../kernel/json';
+import { type Fields, isSameJson } from '../../kernel/json';
 import { copyFields, omitKey } from '../../kernel/update';
 import type { Resource } from '../../kube/api';
 import type { Release } from '../../kube/release';
@@ -194,8 +194,6 @@ export function defineTypedKind<O extends KubeObject>(
 ): Kind {
   return defineKind(options as unknown as KindOptions); // the functions only receive objects decoded as this kind
 }
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** Reads a field that the object's type does not declare. */
 export function getField(object: KubeObject, name: string): unknown {

@@ -1,3 +1,5 @@
+import { isConditionTrue } from '../../kube/conditions';
+import { isSidecar } from '../../kube/pods';
 import type { Container, ContainerStatus, Pod } from '../../kube/types';
 import {
   AGE_COLUMN,
@@ -31,7 +33,9 @@ export const podColumns: readonly Column[] = [
   wideColumn<Pod>('Nominated Node', ({ status }) => status.nominatedNodeName || NONE_CELL),
   wideColumn<Pod>('Readiness Gates', ({ spec, status }) => {
     const gates = spec.readinessGates ?? [];
-    const metGates = gates.filter(({ conditionType }) => hasCondition(status, conditionType));
+    const metGates = gates.filter(({ conditionType }) =>
+      isConditionTrue(status.conditions, conditionType),
+    );
     return gates.length === 0 ? NONE_CELL : `${metGates.length}/${gates.length}`;
   }),
 ];
@@ -52,13 +56,13 @@ export function formatPodStatus({ metadata, spec, status }: Pod): string {
     spec.initContainers ?? [],
     status.initContainerStatuses ?? [],
   );
-  if (initStatus !== null && !hasCondition(status, 'Initialized')) return initStatus;
+  if (initStatus !== null && !isConditionTrue(status.conditions, 'Initialized')) return initStatus;
   const statuses = status.containerStatuses ?? [];
   const printed =
     statuses.map(getContainerReason).find((text) => text !== null) ?? initStatus ?? phase;
   // One container has completed while others are still running.
   if (printed !== 'Completed' || !statuses.some(isRunningAndReady)) return printed;
-  return hasCondition(status, 'Ready') ? 'Running' : 'NotReady';
+  return isConditionTrue(status.conditions, 'Ready') ? 'Running' : 'NotReady';
 }
 
 /**
@@ -105,7 +109,7 @@ function formatRestarts({ spec, status }: Pod, formatAge: AgeFormatter): string 
   const inits = status.initContainerStatuses ?? [];
   const isStarting =
     formatInitStatus(spec.initContainers ?? [], inits) !== null &&
-    !hasCondition(status, 'Initialized');
+    !isConditionTrue(status.conditions, 'Initialized');
   const countedStatuses = isStarting
     ? inits
     : [...(status.containerStatuses ?? []), ...getSidecarStatuses(spec.initContainers, status)];
@@ -123,18 +127,10 @@ function isRunningAndReady({ ready, state }: ContainerStatus): boolean {
   return ready && state.running !== undefined;
 }
 
-function isSidecar({ restartPolicy }: Container): boolean {
-  return restartPolicy === 'Always';
-}
-
 function getSidecarStatuses(
   containers: readonly Container[] = [],
   { initContainerStatuses = [] }: Pod['status'],
 ): readonly ContainerStatus[] {
   const names = new Set(containers.filter(isSidecar).map(({ name }) => name));
   return initContainerStatuses.filter(({ name }) => names.has(name));
-}
-
-function hasCondition({ conditions = [] }: Pod['status'], conditionType: string): boolean {
-  return conditions.some(({ type, status }) => type === conditionType && status === 'True');
 }

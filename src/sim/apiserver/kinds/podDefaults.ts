@@ -3,12 +3,11 @@
  * returned as is, so that later stages can detect "no change" by identity.
  */
 
+import type { Fields } from '../../kernel/json';
 import { extend } from '../../kernel/update';
 import type { Container, PodSpec, PodStatus, PodTemplate, Probe } from '../../kube/types';
 import { getContainers } from './containerLists';
 import { canOvercommit, getContainerTotal, isPodLevelResource } from './resourceRules';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** Fills the undefined top-level fields of `input` from `defaults`. */
 export function fillMissing<T extends object>(input: T, defaults: Fields): T {

@@ -1,4 +1,4 @@
-import { canonicalJson, isSameJson } from '../../kernel/json';
+import { canonicalJson, type Fields, isSameJson } from '../../kernel/json';
 import {
   duplicate,
   errorsIf,
@@ -53,7 +53,6 @@ export interface ValidationRule {
   readonly optionalOldSelf?: boolean;
 }
 type Bound = `${'min' | 'max'}${'imum' | 'Length' | 'Items' | 'Properties'}`;
-type Fields = Readonly<Record<string, unknown>>;
 
 function getJsonType(value: unknown): string {
   if (value === null) return 'null';

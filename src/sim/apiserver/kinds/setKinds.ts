@@ -7,7 +7,13 @@ import { isSameJson } from '../../kernel/json';
 import { selectorMatches } from '../../kube/labelSelectors';
 import { isFeatureEnabled } from '../../kube/release';
 import type { PersistentVolumeClaim } from '../../kube/storage';
-import type { KubeObject, LabelSelector, Labels, PodTemplate } from '../../kube/types';
+import type {
+  ControllerRevision,
+  KubeObject,
+  LabelSelector,
+  Labels,
+  PodTemplate,
+} from '../../kube/types';
 import { validateClaimSpec } from './claimRules';
 import {
   AGE_COLUMN,
@@ -381,11 +387,6 @@ function validateDaemonSetStrategy({ type, rollingUpdate }: UpdateStrategy = {})
 }
 
 const isJsonMap = (value: unknown) => value instanceof Object && !Array.isArray(value);
-
-interface ControllerRevision extends KubeObject {
-  readonly data?: unknown;
-  readonly revision: number;
-}
 
 export const controllerRevisionKind = defineTypedKind<ControllerRevision>({
   apiVersion: 'apps/v1',

@@ -3,6 +3,7 @@
  * (pkg/apis/core/validation, ValidateEnv and validateProjectionSources).
  */
 
+import type { ResourceFieldReference } from '../../kube/containerTypes';
 import type { ConfigMapReference, Container } from '../../kube/types';
 import {
   errorsIf,
@@ -30,11 +31,6 @@ interface FieldRef {
   readonly apiVersion?: string;
   readonly fieldPath: string;
 }
-interface ResourceFieldRef {
-  readonly containerName?: string;
-  readonly resource: string;
-  readonly divisor?: string;
-}
 export interface FileSource {
   readonly name?: string;
   readonly secretName?: string;
@@ -44,7 +40,7 @@ export interface FileSource {
     readonly path: string;
     readonly mode?: number;
     readonly fieldRef?: FieldRef;
-    readonly resourceFieldRef?: ResourceFieldRef;
+    readonly resourceFieldRef?: ResourceFieldReference;
   }[];
   readonly sources?: readonly Projection[];
 }
@@ -214,7 +210,7 @@ const RESOURCE_FIELD_PATHS = ['limits', 'requests'].flatMap((prefix) =>
 const BYTE_DIVISORS = '1 1k 1M 1G 1T 1P 1E 1Ki 1Mi 1Gi 1Ti 1Pi 1Ei'.split(' ');
 
 function validateResourceFieldRef(
-  reference: ResourceFieldRef | undefined,
+  reference: ResourceFieldReference | undefined,
   parentField: string,
   isVolume = false,
 ): FieldErrors {

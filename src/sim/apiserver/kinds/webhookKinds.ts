@@ -7,7 +7,14 @@ import { isSameJson } from '../../kernel/json';
 import type { Condition, KubeObject } from '../../kube/types';
 import { compileMatchCondition, getPolicyPrograms } from '../cel';
 import type { Program } from '../cel/programs';
-import { AGE_COLUMN, type Column, column, formatLabelSelector, NAME_COLUMN } from './columns';
+import {
+  AGE_COLUMN,
+  type Column,
+  column,
+  formatLabelSelector,
+  integerColumn,
+  NAME_COLUMN,
+} from './columns';
 import {
   duplicate,
   errorsIf,
@@ -72,7 +79,7 @@ function lengthColumn<O extends KubeObject>(
   name: string,
   getList: (object: O) => readonly unknown[] | undefined,
 ): Column {
-  return { ...column<O>(name, (object) => getList(object)?.length ?? 0), type: 'integer' };
+  return integerColumn<O>(name, (object) => getList(object)?.length);
 }
 
 function applyPortDefault<T extends { readonly service?: object }>(holder: T | undefined) {

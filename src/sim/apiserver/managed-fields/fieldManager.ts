@@ -4,15 +4,14 @@
  * if it would change another manager's.
  */
 
-import { canonicalJson, isSameJson } from '../../kernel/json';
+import { asFields, canonicalJson, type Fields, isJsonObject, isSameJson } from '../../kernel/json';
 import { extend } from '../../kernel/update';
 import { formatTimestamp, parseTime } from '../../kube/time';
 import type { KubeObject, ManagedFieldsEntry, Status } from '../../kube/types';
-import { formatGoValue } from '../kinds/goValues';
+import { formatGoValue } from '../../text/goFormat';
 import type { Kind } from '../kinds/kind';
 import { TOKEN_REQUEST } from '../kinds/rbacKinds';
 import type { ApiServerContext } from '../server/etcdClient';
-import { isJsonObject } from '../server/patching';
 import { getWriteOptions } from '../server/requestOptions';
 import { badRequestStatus, createFailureStatus, internalErrorStatus } from '../server/status';
 import { ignoresMetadataOnStatus } from '../server/subresources';
@@ -31,14 +30,7 @@ import {
   parseFieldSet,
   union,
 } from './fieldSets';
-import {
-  asFields,
-  type Fields,
-  getCustomShape,
-  getShape,
-  normalizeAsGo,
-  type Shape,
-} from './shapes';
+import { getCustomShape, getShape, normalizeAsGo, type Shape } from './shapes';
 import {
   type Comparison,
   compareValues,

@@ -1,9 +1,15 @@
 /** The merge schemas ("shapes") that server-side apply uses for built-in and custom types. */
 
-import { canonicalJson } from '../../kernel/json';
-import { memoizeByText } from '../../kernel/memoize';
+import {
+  asFields,
+  canonicalJson,
+  EMPTY_FIELDS,
+  type Fields,
+  isJsonObject,
+} from '../../kernel/json';
+import { memoizeByIdentity, memoizeByText } from '../../kernel/memoize';
 import { API_TYPES } from '../server/decoding';
-import { isJsonObject, TYPE_MARKERS } from '../server/patching';
+import { TYPE_MARKERS } from '../server/patching';
 import { isEmpty } from './fieldSets';
 
 /** Describes which parts of a value can be owned separately (kube-openapi pkg/schemaconv). */
@@ -34,9 +40,6 @@ export interface ShapeField {
   /** True if '', 0, false and an empty list or map are the same as unset. */
   readonly omitsEmpty: boolean;
 }
-
-export type Fields = Readonly<Record<string, unknown>>;
-export const EMPTY_FIELDS: Fields = {};
 
 function createShape(form: Shape['form'], overrides: Partial<Shape> = {}): Shape {
   return {
@@ -120,15 +123,10 @@ function createStructShape(name: string): Shape {
   return struct;
 }
 
-const customShapeCache = new WeakMap<object, Shape>();
-
 /** Returns the shape of the objects that a CRD's `openAPIV3Schema` describes. */
-export function getCustomShape(schema: object): Shape {
-  const result =
-    customShapeCache.get(schema) ?? schemaToShape({ ...schema, [EMBEDDED_RESOURCE_KEY]: true });
-  customShapeCache.set(schema, result);
-  return result;
-}
+export const getCustomShape = memoizeByIdentity(
+  (schema: object): Shape => schemaToShape({ ...schema, [EMBEDDED_RESOURCE_KEY]: true }),
+);
 
 const EMBEDDED_RESOURCE_KEY = 'x-kubernetes-embedded-resource';
 
@@ -164,10 +162,6 @@ function schemaToShape(schema: unknown): Shape {
     item: additional || isOpen ? schemaToShape(additional) : null,
     isAtomic: schema['x-kubernetes-map-type'] === 'atomic',
   });
-}
-
-export function asFields(value: unknown): Fields {
-  return isJsonObject(value) ? value : EMPTY_FIELDS;
 }
 
 /** Uses hasOwn, because a label can be named `constructor`. */

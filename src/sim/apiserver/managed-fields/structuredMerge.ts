@@ -3,9 +3,9 @@
  * undefined means absent, while null is a value.
  */
 
-import { isSameJson } from '../../kernel/json';
-import { formatGoValue, sortKeys } from '../kinds/goValues';
-import { isJsonObject } from '../server/patching';
+import { asArray, asFields, isJsonObject, isSameJson } from '../../kernel/json';
+import { formatGoSyntax, formatGoValue } from '../../text/goFormat';
+import { sortKeys } from '../kinds/goValues';
 import {
   addChild,
   type Children,
@@ -22,7 +22,6 @@ import {
 import {
   ANY_SHAPE,
   applyGoZeroValue,
-  asFields,
   getFieldShape,
   getItemStep,
   getOwnField,
@@ -46,10 +45,6 @@ function hasOwnableChildren(shape: Shape, value: unknown): boolean {
     (shape.form === 'list' ? Array.isArray(value) : isJsonObject(value)) &&
     !isEmpty(value as object)
   );
-}
-
-function asArray(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
 }
 
 /** Groups a list's items by path element. An update may write the same key twice. */
@@ -388,13 +383,4 @@ function checkListKey(shape: Shape, item: unknown): string {
 function formatGoType(value: unknown): string {
   if (typeof value !== 'object') return typeof value === 'boolean' ? 'bool' : typeof value;
   return `${Array.isArray(value) ? '[]' : 'map[string]'}interface {}`;
-}
-
-/** Matches Go's `%#v`. */
-function formatGoSyntax(value: unknown): string {
-  if (Array.isArray(value))
-    return `${formatGoType(value)}{${value.map(formatGoSyntax).join(', ')}}`;
-  if (!isJsonObject(value)) return value === null ? 'interface {}(nil)' : JSON.stringify(value);
-  const names = Object.keys(value).sort();
-  return `${formatGoType(value)}{${names.map((name) => `"${name}":${formatGoSyntax(value[name])}`).join(', ')}}`;
 }

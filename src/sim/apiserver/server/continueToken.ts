@@ -14,12 +14,7 @@ export interface ContinueToken {
 
 /** Returns JSON in URL-safe base64 without padding. */
 export function encodeContinueToken(token: ContinueToken): string {
-  // The names of RBAC objects need not be ASCII, and `btoa` takes only bytes.
-  const json = JSON.stringify({ v: TOKEN_VERSION, ...token }).replace(
-    /[^ -~]/g,
-    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
-  return btoa(json).replace(/=+$/, '').replaceAll('+', '-').replaceAll('/', '_');
+  return encodeBase64Url(JSON.stringify({ v: TOKEN_VERSION, ...token }));
 }
 
 /** A string result says why the token is invalid. */
@@ -59,4 +54,13 @@ function findTypeError(token: NonNullable<unknown>): string {
     return `${shown} into Go struct field continueToken.${name} of type ${type}`;
   }
   return '';
+}
+
+/** Escapes what is not ASCII, such as the name of an RBAC object, because `btoa` takes only bytes. */
+export function encodeBase64Url(json: string): string {
+  const ascii = json.replace(
+    /[^ -~]/g,
+    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+  return btoa(ascii).replace(/=+$/, '').replaceAll('+', '-').replaceAll('/', '_');
 }

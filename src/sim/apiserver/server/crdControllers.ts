@@ -6,6 +6,7 @@
 
 import { isSameJson } from '../../kernel/json';
 import { type ApiRequest, buildApiPath } from '../../kube/api';
+import { isConditionTrue } from '../../kube/conditions';
 import { setProcessTimer } from '../../kube/processLifecycle';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
 import type { Condition } from '../../kube/types';
@@ -16,7 +17,6 @@ import {
   crdKind,
   EMPTY_CRD_NAMES,
   getCustomKinds,
-  isCrdConditionTrue,
 } from '../kinds/crdKind';
 import type { Kind } from '../kinds/kind';
 import type { CacheChange, RequestInfo } from '../types';
@@ -215,7 +215,7 @@ function acceptNames(
     { ...definition, status: { ...status, acceptedNames } },
     namesCondition,
   );
-  return isCrdConditionTrue(next, 'Established')
+  return isConditionTrue(next.status.conditions, 'Established')
     ? next
     : setCondition(
         ctx,
@@ -235,7 +235,11 @@ function syncEstablished(
   definition: CustomResourceDefinition,
 ): ApiRequest[] {
   const namesAccepted = definition.status.conditions?.find(({ type }) => type === 'NamesAccepted');
-  if (namesAccepted?.status !== 'True' || isCrdConditionTrue(definition, 'Established')) return [];
+  if (
+    namesAccepted?.status !== 'True' ||
+    isConditionTrue(definition.status.conditions, 'Established')
+  )
+    return [];
   const { epoch, options } = ctx.state;
   const remainingMicros =
     toRunMicros(epoch, namesAccepted.lastTransitionTime ?? '') + ESTABLISH_DELAY_MICROS - ctx.now;

@@ -3,6 +3,7 @@
  * (apimachinery runtime/serializer/json, sigs.k8s.io/json).
  */
 
+import { isJsonObject } from '../../kernel/json';
 import { canonicalizeQuantity, getQuantityError, toMilliValue } from '../../kube/quantity';
 import { isTime } from '../../kube/time';
 import table from '../fields.json' with { type: 'json' };
@@ -59,7 +60,7 @@ export function decodeKind(
   { kind, type = kind, custom }: Pick<Kind, 'kind'> & Partial<Kind>,
   body: unknown,
 ): DecodeResult {
-  if (!custom || !isObject(body)) return decodeAs(type, body);
+  if (!custom || !isJsonObject(body)) return decodeAs(type, body);
   const { apiVersion, kind: kindName, metadata, ...rest } = body;
   const head = decodeAs(type, { apiVersion, kind: kindName, metadata });
   // The metadata is decoded on its own (apiextensions-apiserver, schema/objectmeta).
@@ -160,11 +161,13 @@ const UNION_DECODERS: Readonly<Record<string, Decoder>> = {
   'JSONSchemaProps.additionalItems': decodeSchemaOrBoolean,
   'JSONSchemaProps.additionalProperties': decodeSchemaOrBoolean,
   'CustomResourceSubresources.status': (value, state) =>
-    isObject(value) ? value : recordMismatch(value, 'v1.CustomResourceSubresourceStatus', state),
+    isJsonObject(value)
+      ? value
+      : recordMismatch(value, 'v1.CustomResourceSubresourceStatus', state),
 };
 
 function decodeSchemaOrBoolean(value: unknown, state: DecodeState): unknown {
-  if (isObject(value)) return getDecoder('JSONSchemaProps')(value, state);
+  if (isJsonObject(value)) return getDecoder('JSONSchemaProps')(value, state);
   return typeof value === 'boolean'
     ? value
     : abortDecoding('boolean or JSON schema expected', state, formatPath(state));
@@ -248,7 +251,7 @@ function formatGoType(type: string, named: string | undefined): string {
   const [, prefix = '', name = ''] = /^((?:\[\]|map\[string\])*)(.*)$/.exec(type) ?? [];
   if (named && /^(Quantity|any|JSONSchemaProps)$/.test(name)) return named;
   if (name === 'any') return `${prefix}v1.JSON`;
-  if (isObject(API_TYPES[name])) return prefix + getGoStructName(name);
+  if (isJsonObject(API_TYPES[name])) return prefix + getGoStructName(name);
   return prefix + (named ?? (name === 'boolean' ? 'bool' : name === 'bytes' ? '[]uint8' : name));
 }
 
@@ -274,7 +277,9 @@ function createMapDecoder(type: string): Decoder {
   const decodeEntry: EntryDecoder = (element, key, state) =>
     decodeChild(decodeItem, element === null ? getZeroValue(itemType) : element, key, state);
   return (value, state) =>
-    isObject(value) ? decodeEntries(value, decodeEntry, state) : recordMismatch(value, type, state);
+    isJsonObject(value)
+      ? decodeEntries(value, decodeEntry, state)
+      : recordMismatch(value, type, state);
 }
 
 /** Returns Go's value for a null or missing field; undefined = nil. */
@@ -341,7 +346,7 @@ function createObjectDecoder(type: string, fieldTypes: Readonly<Record<string, s
   // Writers send back most of what they received, so a spec, the largest part, is decoded once.
   const decodedValues = type.endsWith('Spec') ? new WeakSet<object>() : null;
   return (value, state) => {
-    if (!isObject(value)) return recordMismatch(value, type, state);
+    if (!isJsonObject(value)) return recordMismatch(value, type, state);
     if (decodedValues?.has(value)) return value;
     let withZeros = value;
     for (const { name, zero } of zeros)
@@ -382,10 +387,6 @@ function isEmptyCollection(value: unknown): boolean {
   if (Array.isArray(value)) return value.length === 0;
   for (const _ in value as object | undefined) return false;
   return true;
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 type EntryDecoder = (value: unknown, key: string, state: DecodeState) => unknown;

@@ -6,8 +6,8 @@
 import type { ResponseBody } from '../../etcd/types';
 import { isSameJson } from '../../kernel/json';
 import { type ApiRequest, buildApiPath } from '../../kube/api';
+import type { Endpoints } from '../../kube/endpoints';
 import { setProcessTimer, updateState } from '../../kube/processLifecycle';
-import type { KubeObject } from '../../kube/types';
 import { endpointSliceKind, endpointsKind } from '../kinds/endpointKinds';
 import { getField, type Kind } from '../kinds/kind';
 import { serviceKind } from '../kinds/serviceKind';
@@ -27,10 +27,6 @@ import { listCachedByPrefix } from './watchCache';
  */
 const RECONCILE_INTERVAL_MICROS = 10_000_000;
 const LEASE_TTL_SECONDS = 15;
-
-interface Endpoints extends KubeObject {
-  readonly subsets?: readonly { readonly addresses?: readonly { readonly ip: string }[] }[];
-}
 
 /** Runs one reconcile and returns the loopback requests to send. */
 export function reconcileEndpoints(ctx: ApiServerContext): ApiRequest[] {

@@ -2,6 +2,7 @@
 
 import { buildApiPath } from '../../kube/api';
 import { INITIAL_BUDGET_STATUS, withDisruptionsAllowed } from '../../kube/budgets';
+import { isConditionTrue } from '../../kube/conditions';
 import { selectorMatches } from '../../kube/labelSelectors';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeList, Pod, PodDisruptionBudget, Status } from '../../kube/types';
@@ -79,12 +80,7 @@ function canEvictUnhealthyPod(
   pod: Pod,
   { spec, status = INITIAL_BUDGET_STATUS }: PodDisruptionBudget,
 ): boolean {
-  if (
-    pod.status.conditions?.some(
-      (condition) => condition.type === 'Ready' && condition.status === 'True',
-    )
-  )
-    return false;
+  if (isConditionTrue(pod.status.conditions, 'Ready')) return false;
   const { currentHealthy, desiredHealthy } = status;
   return (
     spec.unhealthyPodEvictionPolicy === 'AlwaysAllow' ||

@@ -4,9 +4,8 @@
  * path's text before its first slash is ignored.
  */
 
-import { isSameJson } from '../../kernel/json';
+import { type Fields, isSameJson } from '../../kernel/json';
 
-type Fields = Readonly<Record<string, unknown>>;
 type Edit = 'add' | 'replace' | 'remove';
 
 /** Stands for an operation that fails. */

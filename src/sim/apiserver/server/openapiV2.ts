@@ -3,6 +3,7 @@
  * express (apiextensions-apiserver pkg/controller/openapi/v2/conversion.go).
  */
 
+import { memoizeByIdentity } from '../../kernel/memoize';
 import { formatReleaseVersion, type Release } from '../../kube/release';
 import type { Kind } from '../kinds/kind';
 import type { Reply } from '../types';
@@ -67,18 +68,14 @@ function mergeDefinitions(parts: readonly DocumentPart[]): Record<string, Schema
   return merged;
 }
 
-const partCache = new WeakMap<OpenApiDocument, DocumentPart>();
-
-function convertDocument(document: OpenApiDocument): DocumentPart {
-  const part = partCache.get(document) ?? {
+const convertDocument = memoizeByIdentity(
+  (document: OpenApiDocument): DocumentPart => ({
     paths: mapValues(document.paths, (item) =>
       mapValues(item as Record<string, Operation>, convertOperation),
     ),
     definitions: mapValues(document.components.schemas as Record<string, Schema>, convertSchema),
-  };
-  partCache.set(document, part);
-  return part;
-}
+  }),
+);
 
 /** In v2 a parameter holds its type itself. */
 function convertOperation({ parameters, ...rest }: Operation): object {

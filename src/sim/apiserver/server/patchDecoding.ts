@@ -1,18 +1,20 @@
 /** Applies a request's patch and decodes the result (endpoints/handlers/patch.go). */
 
+import { asFields, type Fields, isJsonObject } from '../../kernel/json';
 import type { KubeObject, Status } from '../../kube/types';
+import { formatGoValue } from '../../text/goFormat';
 import { eventKind } from '../kinds/eventKind';
 import { invalidValue } from '../kinds/fieldErrors';
-import { formatGoJson, formatGoValue, sortKeys } from '../kinds/goValues';
+import { formatGoJson, sortKeys } from '../kinds/goValues';
 import { findJsonSyntaxError } from '../kinds/jsonSyntax';
 import type { Kind } from '../kinds/kind';
-import { asFields, type Fields, mapFields } from '../managed-fields/shapes';
+import { mapFields } from '../managed-fields/shapes';
 import type { InFlightRequest } from '../types';
 import { getGoJsonTypeName } from './decoding';
 import type { ApiServerContext } from './etcdClient';
 import { applyJsonPatch, listParents } from './jsonPatch';
 import { getContentType, isApply } from './mediaTypes';
-import { applyMergePatch, applyStrategicMergePatch, isJsonObject } from './patching';
+import { applyMergePatch, applyStrategicMergePatch } from './patching';
 import { getTypeMetaError, getWriteOptions } from './requestOptions';
 import {
   badRequestStatus,

@@ -3,22 +3,16 @@
  * util/jsonmergepatch).
  */
 
-import { isSameJson } from '../../kernel/json';
+import { asFields, type Fields, isJsonObject, isSameJson } from '../../kernel/json';
 import { copyFields, omitKey } from '../../kernel/update';
-import { formatGoValue } from '../kinds/goValues';
+import { formatGoValue } from '../../text/goFormat';
 import marks from '../merging.json' with { type: 'json' };
 import { API_TYPES, getGoJsonTypeName } from './decoding';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** The patched object, and the verbatim error ('' = none). */
 export interface PatchResult {
   readonly value: unknown;
   readonly error: string;
-}
-
-export function isJsonObject(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** RFC 7386: null removes a field, maps merge, and everything else is replaced. */
@@ -123,7 +117,7 @@ function mergeMap(type: string, before: Fields, patch: Fields, state: MergeState
       const list = mergeList(type, key, next[key], value, patch[SET_ORDER_PREFIX + key], state);
       setField(key, list.length === 0 && !state.keepsEmptyLists ? undefined : list);
     } else if (isJsonObject(value))
-      setField(key, mergeMap(getItemType(type, key), asObject(next[key]), value, state));
+      setField(key, mergeMap(getItemType(type, key), asFields(next[key]), value, state));
     else setField(key, value ?? undefined);
   }
   return next;
@@ -154,10 +148,6 @@ function checkListPatch(live: readonly unknown[], patch: readonly unknown[], key
   return keyless && !maps.some((item) => item[PATCH_DIRECTIVE] === 'replace')
     ? `map: ${formatGoValue(keyless)} does not contain declared merge key: ${key}`
     : '';
-}
-
-function asObject(value: unknown): Fields {
-  return isJsonObject(value) ? value : {};
 }
 
 function withoutNulls(value: Fields): Fields {
@@ -197,7 +187,7 @@ function mergeList(
   if (before !== undefined) state.error ||= checkListPatch(live, patch, key);
   const itemType = getItemType(type, field);
   const isSame = (a: unknown, b: unknown) =>
-    key === '' ? a === b : isSameJson(asObject(a)[key], asObject(b)[key]);
+    key === '' ? a === b : isSameJson(asFields(a)[key], asFields(b)[key]);
   const isReplace =
     before !== undefined &&
     patch.some((element) => isJsonObject(element) && element[PATCH_DIRECTIVE] === 'replace');
@@ -208,7 +198,7 @@ function mergeList(
   // If the list does not exist yet, nothing is merged, not even two items with the same key.
   if (before === undefined && order === undefined)
     return patch
-      .filter((element) => asObject(element)[PATCH_DIRECTIVE] === undefined)
+      .filter((element) => asFields(element)[PATCH_DIRECTIVE] === undefined)
       .map((element) => (isJsonObject(element) ? mergeMap(itemType, {}, element, state) : element));
   let items = [...live];
   for (const element of patch) {
@@ -220,7 +210,7 @@ function mergeList(
     if (element[PATCH_DIRECTIVE] === 'delete')
       items = items.filter((item) => !isSame(item, element));
     else {
-      const merged = mergeMap(itemType, asObject(items[at]), element, state);
+      const merged = mergeMap(itemType, asFields(items[at]), element, state);
       if (at < 0) items.push(merged);
       else items[at] = merged;
     }

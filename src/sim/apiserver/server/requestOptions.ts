@@ -4,6 +4,7 @@
  * any later stage reads them.
  */
 
+import { isJsonObject } from '../../kernel/json';
 import type { Micros } from '../../kernel/types';
 import { getQueryValues, parseBoolParam } from '../../kube/requestUrl';
 import { parseGoDuration } from '../flags';
@@ -11,7 +12,6 @@ import type { InFlightRequest, RequestInfo } from '../types';
 import { parseBody } from './bodyText';
 import { decodeAs, getGoJsonTypeName } from './decoding';
 import { getContentType } from './mediaTypes';
-import { isJsonObject } from './patching';
 
 type WithQuery = Pick<RequestInfo, 'query'>;
 type Request = Pick<InFlightRequest, 'request' | 'info'>;

@@ -26,7 +26,7 @@ export function listSubresources({ subresources }: Kind, release: Release): Kind
 }
 
 /** An `autoscaling/v1` Scale: a workload's desired and current replicas. */
-interface Scale extends KubeObject {
+export interface Scale extends KubeObject {
   readonly spec: { readonly replicas?: number };
   readonly status: { readonly replicas: number; readonly selector?: string };
 }

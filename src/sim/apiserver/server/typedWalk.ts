@@ -1,15 +1,13 @@
 /** Changes to a decoded value that need the type of each struct in it. */
 
-import { canonicalJson } from '../../kernel/json';
+import { canonicalJson, type Fields, isJsonObject } from '../../kernel/json';
 import { omitKey } from '../../kernel/update';
 import type { Release } from '../../kube/release';
 import type { Labels } from '../../kube/types';
 import { isFieldEnabled } from '../kinds/gatedFields';
 import { API_TYPES } from './decoding';
 import { getGoFieldOrder } from './goStructs';
-import { isJsonObject, TYPE_MARKERS } from './patching';
-
-type Fields = Readonly<Record<string, unknown>>;
+import { TYPE_MARKERS } from './patching';
 
 /** Rewrites every struct in a value, inner ones first. `type` is written as in fields.json. */
 function mapStructs(

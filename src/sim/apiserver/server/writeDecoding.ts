@@ -1,6 +1,6 @@
 /** Turns a write request's body, which is an object or a patch, into a typed object. */
 
-import { isSameJson } from '../../kernel/json';
+import { asFields, isJsonObject, isSameJson } from '../../kernel/json';
 import type { KubeObject, Labels, ObjectMeta, Status } from '../../kube/types';
 import { KIND_VERSIONS } from '../kinds';
 import { getField, type Kind, withField } from '../kinds/kind';
@@ -10,14 +10,13 @@ import {
   type ManagedFields,
   serverSideApply,
 } from '../managed-fields/fieldManager';
-import { asFields } from '../managed-fields/shapes';
 import type { InFlightRequest, RequestInfo, StageResult } from '../types';
 import { findStrictErrors, formatStrictErrors, parseBody } from './bodyText';
 import { API_TYPES, decodeKind } from './decoding';
 import type { ApiServerContext } from './etcdClient';
 import { restoreLaterFields } from './laterFields';
 import { getContentType, isApply } from './mediaTypes';
-import { applyMergePatch, isJsonObject } from './patching';
+import { applyMergePatch } from './patching';
 import { isUserRequest } from './requestInfo';
 import { getTypeMetaError, getWriteOptions } from './requestOptions';
 import { PASSED } from './stageResults';

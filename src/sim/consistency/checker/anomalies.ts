@@ -1,5 +1,6 @@
 /** Labels the reads of a history with the anomalies that they show. */
 
+import { bisect } from '../../kernel/lists';
 import { getEndTime, getRelevantOps, groupByKey, hasUniqueWrites } from './encoding';
 import type { HistoryOperation, OperationHistory, RegisterValue } from './types';
 
@@ -53,7 +54,7 @@ export interface ReadLabels {
  * A read with the call and end times of the write that it returned. The initial value precedes
  * everything.
  */
-interface ObservedRead {
+export interface ObservedRead {
   readonly read: HistoryOperation;
   readonly write: HistoryOperation | null;
   readonly writeEnd: number;
@@ -96,8 +97,12 @@ function labelKey(
   initial: RegisterValue,
   result: LabelAccumulator,
 ): void {
-  const { observedReads, phantoms } = matchReadsToWrites(ops, initial);
-  for (const phantom of phantoms) result.lists.phantom.push(phantom);
+  const writes = new Map<RegisterValue, HistoryOperation>();
+  for (const op of ops) if (op.f === 'write') writes.set(op.value ?? null, op);
+  const { observedReads, phantoms } = matchReadsToWrites(ops, initial, (value) =>
+    writes.get(value),
+  );
+  for (const phantom of phantoms) result.lists.phantom.push(phantom.id);
   const ackedWrites = ops.filter(({ f, outcome }) => f === 'write' && outcome === 'ok');
   const findMissedWrite = createMissedWriteFinder(ackedWrites);
   const missedWriteByClient = indexByClient(
@@ -139,21 +144,23 @@ function labelKey(
   }
 }
 
-function matchReadsToWrites(ops: readonly HistoryOperation[], initial: RegisterValue) {
-  const writes = new Map<RegisterValue, HistoryOperation>();
-  for (const op of ops) if (op.f === 'write') writes.set(op.value ?? null, op);
+export function matchReadsToWrites(
+  ops: readonly HistoryOperation[],
+  initial: RegisterValue,
+  findWrite: (value: RegisterValue) => HistoryOperation | undefined,
+) {
   const observedReads: ObservedRead[] = [];
-  const phantoms: number[] = [];
+  const phantoms: HistoryOperation[] = [];
   for (const read of ops) {
     if (read.f !== 'read') continue;
     const value = read.value ?? null;
-    const write = writes.get(value) ?? null;
+    const write = findWrite(value) ?? null;
     const startOfTime = Number.NEGATIVE_INFINITY;
     if (write !== null && getEndTime(read) >= write.call)
       observedReads.push({ read, write, writeEnd: getEndTime(write), writeCall: write.call });
     else if (write === null && value === initial)
       observedReads.push({ read, write, writeEnd: startOfTime, writeCall: startOfTime });
-    else phantoms.push(read.id);
+    else phantoms.push(read);
   }
   return { observedReads, phantoms };
 }
@@ -210,16 +217,8 @@ function countVersionsBehind(
   ackedWrites: readonly HistoryOperation[],
 ): Map<number, number> {
   const calls = ackedWrites.map(({ call }) => call).sort((a, b) => a - b);
-  const countCallsUpTo = (bound: number) => {
-    let low = 0;
-    let high = calls.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((calls[middle] ?? bound) <= bound) low = middle + 1;
-      else high = middle;
-    }
-    return low;
-  };
+  const countCallsUpTo = (bound: number) =>
+    bisect(calls.length, (i) => (calls[i] ?? bound) <= bound);
   const byEnd = [...ackedWrites].sort((a, b) => getEndTime(a) - getEndTime(b));
   const counts = new FenwickTree(calls.length);
   const behind = new Map<number, number>();
@@ -276,15 +275,11 @@ class PrefixExtremes<T> {
   }
 
   find(bound: number): T | undefined {
-    let low = 0;
-    let high = this.at.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      const at = this.at[middle] as number; // the index is in bounds
-      if (this.side === 'below' ? at < bound : at > bound) low = middle + 1;
-      else high = middle;
-    }
-    return this.best[low - 1];
+    const count = bisect(this.at.length, (i) => {
+      const at = this.at[i] as number; // the index is in bounds
+      return this.side === 'below' ? at < bound : at > bound;
+    });
+    return this.best[count - 1];
   }
 }
 

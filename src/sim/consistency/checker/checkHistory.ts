@@ -1,5 +1,6 @@
 /** Checks a complete history for linearizability, with the zone test or a search. */
 
+import { bisect } from '../../kernel/lists';
 import { type Anomalies, type AnomalyEvidence, labelReads, type Staleness } from './anomalies';
 import { getEndTime, getRelevantOps, groupByKey, hasUniqueWrites } from './encoding';
 import { DEFAULT_SEARCH_BUDGET, searchLinearization } from './search';
@@ -216,14 +217,7 @@ function findLastStartingBefore(
   forward: readonly ValueCluster[],
   at: number,
 ): ValueCluster | undefined {
-  let low = 0;
-  let high = forward.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((forward[middle]?.end ?? at) < at) low = middle + 1;
-    else high = middle;
-  }
-  return forward[low - 1];
+  return forward[bisect(forward.length, (i) => (forward[i]?.end ?? at) < at) - 1];
 }
 
 /**

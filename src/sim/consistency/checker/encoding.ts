@@ -1,6 +1,7 @@
 /** Encodes histories for the search, and provides helpers that the checker's engines share. */
 
 import type { AppendList } from '../../kernel/appendList';
+import { bisect } from '../../kernel/lists';
 import type { HistoryOperation, RegisterValue } from './types';
 
 /**
@@ -91,7 +92,7 @@ function isIndeterminate({ outcome }: HistoryOperation): boolean {
   return outcome === 'info';
 }
 
-function isFailedCas({ f, swapped, outcome }: HistoryOperation): boolean {
+export function isFailedCas({ f, swapped, outcome }: HistoryOperation): boolean {
   return f === 'cas' && outcome === 'ok' && swapped === false;
 }
 
@@ -229,13 +230,9 @@ export function findFirstAbove<T>(list: PrefixMaxList<T>, bound: number): T | un
 
 /** Counts the leading items that satisfy `predicate`, which must be false for all later items. */
 export function countWhile<T>(list: AppendList<T>, predicate: (item: T) => boolean): number {
-  let low = 0;
-  let high = list.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (predicate(list.at(middle) as T))
-      low = middle + 1; // the index is in bounds
-    else high = middle;
-  }
-  return low;
+  return bisect(list.length, (i) => predicate(list.at(i) as T));
+}
+
+export function toValueKey(value: RegisterValue): string {
+  return `${typeof value}:${value}`;
 }

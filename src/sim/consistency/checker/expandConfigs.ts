@@ -1,6 +1,6 @@
 /** Expands the set of possible register states for the incremental linearizability search. */
 
-import { getEndTime } from './encoding';
+import { getEndTime, isFailedCas } from './encoding';
 import type { HistoryOperation, RegisterValue } from './types';
 
 /**
@@ -192,10 +192,6 @@ function isApplicable(
 
 function isObservation(op: HistoryOperation): boolean {
   return op.f === 'read' || isFailedCas(op);
-}
-
-function isFailedCas({ f, swapped, outcome }: HistoryOperation): boolean {
-  return f === 'cas' && outcome === 'ok' && swapped === false;
 }
 
 /** Returns the register's value after a write or a successful cas. */

@@ -3,7 +3,7 @@
 import { AppendList } from '../../kernel/appendList';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { CheckedHistory } from './checkHistory';
-import { getEndTime, getRelevantOps } from './encoding';
+import { getEndTime, getRelevantOps, toValueKey } from './encoding';
 import {
   expandConfigs,
   groupByEffect,
@@ -468,10 +468,6 @@ function withLatest(zones: ZoneEngine, changed: readonly ZoneCluster[]): ZoneEng
 
 function toEvidence({ value, write, endsFirst, calledLast }: ZoneCluster): ClusterEvidence {
   return { value, write: write?.id ?? null, endsFirst, calledLast };
-}
-
-function toValueKey(value: RegisterValue): string {
-  return `${typeof value}:${value}`;
 }
 
 /** A request to check a file of histories in the background. */

@@ -3,6 +3,7 @@
 import { AppendList } from '../../kernel/appendList';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { AnomalyEvidence, Staleness } from './anomalies';
+import { matchReadsToWrites, type ObservedRead } from './anomalies';
 import {
   appendPrefixMax,
   countWhile,
@@ -10,6 +11,7 @@ import {
   findLargestBelow,
   getEndTime,
   type PrefixMaxList,
+  toValueKey,
 } from './encoding';
 import type { HistoryOperation, RegisterValue } from './types';
 
@@ -23,17 +25,6 @@ export interface LabeledRead {
   readonly monotonicReads: boolean;
   /** Null for a phantom. */
   readonly culprit: AnomalyEvidence | null;
-}
-
-/**
- * A read with the call time (`writeCall`) and end time (`written`) of the write that it returned.
- * The initial value precedes everything.
- */
-interface ObservedRead {
-  readonly read: HistoryOperation;
-  readonly write: HistoryOperation | null;
-  readonly written: number;
-  readonly writeCall: number;
 }
 
 /**
@@ -87,7 +78,10 @@ export function labelNewReads(
   if (labelsWithWrites === null) return null;
   const reads = ended.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
   if (reads.length === 0) return [labelsWithWrites, []];
-  const { sightings: observedReads, phantoms } = matchReadsToWrites(labelsWithWrites, reads);
+  const { writes: writesByValue, initial } = labelsWithWrites;
+  const { observedReads, phantoms } = matchReadsToWrites(reads, initial, (value) =>
+    writesByValue.get(toValueKey(value)),
+  );
   const next = withObservedReads(labelsWithWrites, reads, observedReads);
   const anomalous = observedReads
     .map((observedRead) => labelRead(next, observedRead))
@@ -143,25 +137,6 @@ function withAnswered(
   }
   const writes = labels.writes.withAll(changes);
   return { ...labels, writes, answered, ownAnswered: byClient, longest };
-}
-
-function matchReadsToWrites(
-  { writes, initial }: IncrementalLabels,
-  reads: readonly HistoryOperation[],
-) {
-  const observedReads: ObservedRead[] = [];
-  const phantoms: HistoryOperation[] = [];
-  const startOfTime = Number.NEGATIVE_INFINITY;
-  for (const read of reads) {
-    const value = read.value ?? null;
-    const write = writes.get(toValueKey(value)) ?? null;
-    if (write !== null && getEndTime(read) >= write.call)
-      observedReads.push({ read, write, written: getEndTime(write), writeCall: write.call });
-    else if (write === null && value === initial)
-      observedReads.push({ read, write, written: startOfTime, writeCall: startOfTime });
-    else phantoms.push(read);
-  }
-  return { sightings: observedReads, phantoms };
 }
 
 function withObservedReads(
@@ -235,19 +210,19 @@ function labelPhantom(read: HistoryOperation): LabeledRead {
  */
 function findMissedWrite(
   answered: PrefixMaxList<HistoryOperation>,
-  { read, written }: ObservedRead,
+  { read, writeEnd }: ObservedRead,
 ): HistoryOperation | null {
-  const first = findFirstAbove(answered, written);
+  const first = findFirstAbove(answered, writeEnd);
   return first !== undefined && getEndTime(first) < read.call ? first : null;
 }
 
 /** Returns an earlier read of a write that began after the returned write ended. */
 function findNewerRead(
   observedReads: PrefixMaxList<ObservedRead>,
-  { read, written }: ObservedRead,
+  { read, writeEnd }: ObservedRead,
 ): ObservedRead | null {
   const candidate = findLargestBelow(observedReads, read.call);
-  return candidate !== undefined && candidate.writeCall > written ? candidate : null;
+  return candidate !== undefined && candidate.writeCall > writeEnd ? candidate : null;
 }
 
 /**
@@ -257,19 +232,15 @@ function findNewerRead(
  */
 function countVersionsBehind(
   { answered, longest }: IncrementalLabels,
-  { read, written }: Pick<ObservedRead, 'read' | 'written'>,
+  { read, writeEnd }: Pick<ObservedRead, 'read' | 'writeEnd'>,
 ): number {
-  const from = countWhile(answered, ({ at }) => at <= written);
+  const from = countWhile(answered, ({ at }) => at <= writeEnd);
   const to = countWhile(answered, ({ at }) => at < read.call);
   let behind = to - from;
   for (let i = from; i < to; i += 1) {
     const entry = answered.at(i);
-    if (entry === undefined || entry.at > written + longest) break;
-    if (entry.item.call <= written) behind -= 1;
+    if (entry === undefined || entry.at > writeEnd + longest) break;
+    if (entry.item.call <= writeEnd) behind -= 1;
   }
   return behind;
-}
-
-function toValueKey(value: RegisterValue): string {
-  return `${typeof value}:${value}`;
 }

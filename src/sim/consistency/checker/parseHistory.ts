@@ -1,5 +1,6 @@
 /** Parses and validates history files for the linearizability checker. */
 
+import { isJsonObject } from '../../kernel/json';
 import {
   cleanDocument,
   findCurlyQuotes,
@@ -44,7 +45,7 @@ export function parseHistories(document: unknown): ParseResult {
 function readDocument(document: unknown, report: ReportProblem): OperationHistory[] {
   if (Array.isArray(document))
     return [{ initial: null, ops: readOperations(document, 'ops', report) }];
-  if (!isRecord(document)) {
+  if (!isJsonObject(document)) {
     report('', 'not a history', 'write an object with initial and ops, or a list of operations');
     return [];
   }
@@ -59,7 +60,7 @@ function readDocument(document: unknown, report: ReportProblem): OperationHistor
 
 function readHistory(raw: unknown, path: string, report: ReportProblem): OperationHistory[] {
   const fieldPath = (field: string) => (path === '' ? field : `${path}.${field}`);
-  if (!isRecord(raw)) {
+  if (!isJsonObject(raw)) {
     report(path, 'not a history', 'write an object with initial and ops');
     return [];
   }
@@ -79,7 +80,7 @@ function readHistory(raw: unknown, path: string, report: ReportProblem): Operati
   }
   const ops = readOperations(raw.ops, fieldPath('ops'), report);
   const initial = isValue(raw.initial) ? raw.initial : null;
-  const isOwnRecording = isRecord(raw.source) && raw.source.product === 'Orrery';
+  const isOwnRecording = isJsonObject(raw.source) && raw.source.product === 'Orrery';
   return [
     {
       ...(typeof raw.id === 'string' && { id: raw.id }),
@@ -98,7 +99,7 @@ function readOperations(
   const ops: { readonly op: HistoryOperation; readonly path: string }[] = [];
   raw.forEach((rawOp, i) => {
     const opPath = `${path}[${i}]`;
-    if (!isRecord(rawOp)) {
+    if (!isJsonObject(rawOp)) {
       report(opPath, 'not an operation', 'write an object with id, client, key, f, …');
       return;
     }
@@ -147,10 +148,6 @@ function checkClients(ops: LocatedOps, report: ReportProblem): void {
       );
     last.set(op.client, op);
   }
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Records a problem. */

@@ -75,16 +75,9 @@ function toOpenOperation(
 }
 
 /** One operation in the format of the consistency test vectors. Times are in milliseconds. */
-interface RecordedOperation {
-  readonly id: number;
-  readonly client: string;
-  readonly key: string;
+interface RecordedOperation extends HistoryOperation {
   readonly f: 'read' | 'write';
-  /** The value written, or the value that a successful read returned. */
   readonly value?: string | null;
-  readonly call: number;
-  readonly ret: number | null;
-  readonly outcome: 'ok' | 'fail' | 'info';
 }
 
 /**

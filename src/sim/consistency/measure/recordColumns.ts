@@ -3,6 +3,7 @@
 import type { ClusterWorld } from '../../contract';
 import { DEADLINE_EXCEEDED } from '../../etcd/server/errors';
 import { AppendList } from '../../kernel/appendList';
+import { bisect } from '../../kernel/lists';
 import type { Micros } from '../../kernel/types';
 import { countWhile } from '../checker/encoding';
 import type { LabeledRead } from '../checker/incrementalLabels';
@@ -94,13 +95,7 @@ export function countBelow(column: readonly number[], length: number, bound: num
     high = Math.max(0, high - width);
     width *= 2;
   }
-  let low = Math.max(0, high - width);
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((column[middle] ?? 0) < bound) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return bisect(high, (i) => (column[i] ?? 0) < bound, Math.max(0, high - width));
 }
 
 /**

@@ -109,7 +109,7 @@ export interface NodeProcess<S> {
 }
 
 /** View of one replica. */
-interface ReplicaView {
+export interface ReplicaView {
   /**
    * The state of the node's statechart: `leader`, `follower`, `primary`, `replica`, `prepared`, …
    */

@@ -1,9 +1,11 @@
 import { isSameJson } from '../../kernel/json';
-import { buildApiPath, getObjectKey, type Resource } from '../../kube/api';
+import { buildApiPath, type DiscoveryList, getObjectKey, type Resource } from '../../kube/api';
 import type { InformerChange } from '../../kube/client/informer';
+import { isPodTerminal } from '../../kube/pods';
 import { hasChange } from '../../kube/release';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
 import type { Condition, KubeList, Namespace, Pod } from '../../kube/types';
+import { aggregateErrors } from '../../text/goFormat';
 import { getCached } from '../runtime/caches';
 import {
   callApi,
@@ -14,8 +16,7 @@ import {
   type SyncTask,
   unwrapResponse,
 } from '../runtime/controller';
-import { aggregateErrors, buildGetRequest, buildUpdateRequest } from '../runtime/controllerRef';
-import { isPodTerminal } from '../runtime/pods';
+import { buildGetRequest, buildUpdateRequest } from '../runtime/controllerRef';
 import { setupReconcile } from '../runtime/reconcileMachine';
 
 const SECOND = 1_000_000;
@@ -231,21 +232,6 @@ function* finalizeNamespace({ ctx, namespace, finalizers }: NamespaceSync): Sync
 interface ServedResource extends Resource {
   readonly group: string;
   readonly version: string;
-}
-interface DiscoveryList {
-  readonly items: readonly {
-    readonly metadata: { readonly name?: string };
-    /** The preferred version comes first. */
-    readonly versions: readonly {
-      readonly version: string;
-      readonly freshness?: string;
-      readonly resources?: readonly {
-        readonly resource: string;
-        readonly scope: string;
-        readonly verbs: readonly string[];
-      }[];
-    }[];
-  }[];
 }
 
 /** Lists the deletable namespaced resources. Discovery is queried on every call. */

@@ -2,6 +2,7 @@ import { SortedMap } from '../../kernel/sortedMap';
 import type { Micros } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
 import type { InformerChange } from '../../kube/client/informer';
+import { isPodTerminal } from '../../kube/pods';
 import { parseTime } from '../../kube/time';
 import type { Node, Pod, PodStatus } from '../../kube/types';
 import { getCached, listCached } from '../runtime/caches';
@@ -15,12 +16,7 @@ import {
   type SyncTask,
 } from '../runtime/controller';
 import { buildGetRequest } from '../runtime/controllerRef';
-import {
-  buildDisruptionStatus,
-  isPodTerminal,
-  isReady,
-  patchStatusAndDeletePod,
-} from '../runtime/pods';
+import { buildDisruptionStatus, isReady, patchStatusAndDeletePod } from '../runtime/pods';
 
 /** gcCheckPeriod and quarantineTime in gc_controller.go. */
 const GC_CHECK_PERIOD_MICROS = 20_000_000;

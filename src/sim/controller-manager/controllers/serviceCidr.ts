@@ -4,6 +4,7 @@
  */
 
 import { buildApiPath } from '../../kube/api';
+import { isConditionTrue } from '../../kube/conditions';
 import { formatTimestamp, parseTime } from '../../kube/time';
 import type { Condition, KubeObject } from '../../kube/types';
 import { callApi, defineController, unwrapResponse } from '../runtime/controller';
@@ -53,8 +54,7 @@ export const serviceCidrController = defineController<null>({
     }
     if (!finalizers.includes(FINALIZER))
       yield* unwrapResponse(yield* patchMetadata({ finalizers: [FINALIZER] }));
-    if (range.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True'))
-      return;
+    if (isConditionTrue(range.status?.conditions, 'Ready')) return;
     const condition = {
       type: 'Ready',
       status: 'True',

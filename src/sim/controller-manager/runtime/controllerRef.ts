@@ -1,11 +1,26 @@
 /** Request builders, and adoption and release of controlled objects (controller_ref_manager.go). */
 
+import { isSameJson } from '../../kernel/json';
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import type { ApiResult, RequestOptions } from '../../kube/client/apiClient';
-import { createLabelMatcher } from '../../kube/labelSelectors';
+import type { InformerChange } from '../../kube/client/informer';
+import { createLabelMatcher, selectorMatches } from '../../kube/labelSelectors';
 import type { KubeObject, LabelSelector, OwnerReference } from '../../kube/types';
-import { type CacheName, getControllerRef, RESOURCES } from './caches';
-import { callApi, failSync, type SyncContext, type SyncTask } from './controller';
+import { aggregateErrors } from '../../text/goFormat';
+import {
+  type CacheName,
+  getControllerRef,
+  listCachedInNamespace,
+  RESOURCES,
+  resolveControllerRef,
+} from './caches';
+import {
+  type ControllerContext,
+  callApi,
+  failSync,
+  type SyncContext,
+  type SyncTask,
+} from './controller';
 
 export function newControllerRef({ apiVersion, kind, metadata }: KubeObject): OwnerReference {
   const { name, uid } = metadata;
@@ -156,8 +171,21 @@ function* recheckDeletionTimestamp(owner: KubeObject, cache: CacheName): SyncTas
   return `${ownerKey} has just been deleted at ${at}`;
 }
 
-/** Combines several errors into one (apimachinery util/errors, NewAggregate). */
-export function aggregateErrors(errors: readonly string[]): string {
-  const [first = '', ...rest] = new Set(errors);
-  return rest.length === 0 ? first : `[${[first, ...rest].join(', ')}]`;
+/** Enqueues the object's old and new controller, and those that may now adopt it. */
+export function enqueueOwners(
+  ctx: Pick<ControllerContext, 'caches' | 'enqueue'>,
+  kind: 'DaemonSet' | 'StatefulSet',
+  { type, object, before }: InformerChange,
+): void {
+  const cache = kind === 'DaemonSet' ? 'daemonsets' : 'statefulsets';
+  for (const version of [before, object]) {
+    const owner = version && resolveControllerRef(ctx.caches, cache, kind, version);
+    if (owner !== null) ctx.enqueue(getObjectKey(owner));
+  }
+  if (type === 'deleted' || getControllerRef(object) !== null) return;
+  const { namespace, labels } = object.metadata;
+  const wasOrphan = before !== null && getControllerRef(before) === null;
+  if (wasOrphan && isSameJson(before.metadata.labels, labels)) return;
+  for (const owner of listCachedInNamespace(ctx.caches, cache, namespace))
+    if (selectorMatches(owner.spec.selector, labels)) ctx.enqueue(getObjectKey(owner));
 }

@@ -31,6 +31,7 @@ import { addKey, createWorkQueue, promoteDueKeys } from '../../kube/client/workq
 import {
   addNote,
   createProcess,
+  createProcessState,
   failToStart,
   type StepContext,
   setProcessTimer,
@@ -451,12 +452,9 @@ export function createManagerState(
   seed: number,
 ): ControllersState {
   return {
-    status: 'stopped',
-    starts: 0,
-    inbox: [],
+    ...createProcessState(kube.epoch, seed),
     name,
-    epoch: kube.epoch,
-    seed,
+
     release: kube.release,
     line,
     syncTime: {},

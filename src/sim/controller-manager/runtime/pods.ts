@@ -4,6 +4,7 @@ import type { SortedMap } from '../../kernel/sortedMap';
 import type { Micros } from '../../kernel/types';
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import type { ApiResult } from '../../kube/client/apiClient';
+import { isPodTerminal } from '../../kube/pods';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
 import type { Condition, KubeObject, Node, Pod, PodStatus, PodTemplate } from '../../kube/types';
 import { listCached, RESOURCES } from './caches';
@@ -16,10 +17,6 @@ import {
   type SyncTask,
 } from './controller';
 import { newControllerRef, STRATEGIC_PATCH_HEADERS } from './controllerRef';
-
-export function isPodTerminal({ status }: Pod): boolean {
-  return status.phase === 'Succeeded' || status.phase === 'Failed';
-}
 
 export function isPodActive(pod: Pod): boolean {
   return !isPodTerminal(pod) && pod.metadata.deletionTimestamp === undefined;
@@ -299,4 +296,11 @@ export function getSidecarStatuses({ spec, status }: Pod): ContainerStatuses {
   const isSidecar = (name: string) =>
     spec.initContainers?.find((container) => container.name === name)?.restartPolicy === 'Always';
   return status.initContainerStatuses?.filter(({ name }) => isSidecar(name));
+}
+
+export function updateExpectations<M extends { readonly podExpectations: Expectations }>(
+  ctx: ControllerContext<M>,
+  update: (expectations: Expectations) => Expectations,
+): void {
+  ctx.updateMemory((memory) => ({ ...memory, podExpectations: update(memory.podExpectations) }));
 }

@@ -2,10 +2,12 @@
 
 import type { ActionBody, QueryContext } from '../../contract';
 import { createRunIndex } from '../../eventIndex';
+import { getLastSegment } from '../../explanation';
 import type { ScriptBody } from '../../kernel/script';
 import type { Micros, Note } from '../../kernel/types';
+import { isPodTerminal } from '../../kube/pods';
 import type { Node, Pod } from '../../kube/types';
-import { isPodTerminal, isReady } from '../runtime/pods';
+import { isReady } from '../runtime/pods';
 import { getDescendantIds, getObjectHistory, SETTLE_MICROS } from './workloads';
 
 /** One step of a run, for a viewer who advances through it one click at a time. */
@@ -189,7 +191,7 @@ export function listConsequences(
   const isRelevant = ({ id }: RunFact) =>
     descendants === null ||
     (id.startsWith('scaled/')
-      ? getNameFromId(id) === getNameFromId(workload)
+      ? getLastSegment(id) === getLastSegment(workload)
       : !id.startsWith('pod/') || descendants.has(id));
   const byTime = (a: { at: Micros }, b: { at: Micros }) => a.at - b.at;
   const relevantFacts = withoutRepeats([...facts, ...getStoredFacts(history)].sort(byTime)).filter(
@@ -249,13 +251,9 @@ function summarizeFacts(facts: readonly RunFact[]): FactSummary {
   };
   return {
     kind: facts[0]?.kind ?? 'gone',
-    subjects: sample(({ id }) => getNameFromId(id)),
+    subjects: sample(({ id }) => getLastSegment(id)),
     isPlural: new Set(facts.map(({ id }) => id)).size > 1,
     actors: sample(({ by }) => by),
     details: sample(({ detail }) => detail),
   };
-}
-
-function getNameFromId(id: string): string {
-  return id.slice(id.lastIndexOf('/') + 1);
 }

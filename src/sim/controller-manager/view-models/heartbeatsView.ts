@@ -1,8 +1,10 @@
 import type { QueryContext } from '../../contract';
 import { createRunIndex } from '../../eventIndex';
+import { listStates } from '../../hosts';
 import type { Note, SimEvent } from '../../kernel/types';
 import { type ApiRequest, type ApiResponse, type ApiWatch, getObjectKey } from '../../kube/api';
 import { isLeading } from '../../kube/client/leaderElection';
+import { isPodTerminal } from '../../kube/pods';
 import type { KubeList, KubeObject, Node, Pod } from '../../kube/types';
 import { isRunning } from '../../kubelet/containerd';
 import type { KubeletState } from '../../kubelet/types';
@@ -14,7 +16,7 @@ import {
 } from '../controllers/nodeLifecycle/sync';
 import { getNoExecuteTaints, getToleratedSeconds } from '../controllers/taintEviction';
 import { getControllerRef } from '../runtime/caches';
-import { isPodTerminal, isReady } from '../runtime/pods';
+import { isReady } from '../runtime/pods';
 import type { ControllersState } from '../types';
 
 /**
@@ -94,11 +96,9 @@ export function buildHeartbeatsView(moment: QueryContext, selectedNode = ''): He
   const { world, history, step } = moment;
   const now = moment.at / SECOND;
   const log = getManagerEventLog(history);
-  const leader = [...world.entities]
-    .flatMap(([id, { state }]) =>
-      id.startsWith('controllers/') ? (state as ControllersState) : [],
-    )
-    .find((item) => item.status === 'running' && isLeading(item));
+  const leader = listStates<ControllersState>(world, 'controllers').find(
+    (item) => item.status === 'running' && isLeading(item),
+  );
   const ctx = { log, step, now, leader, world };
   const summaries = [...log.nodes.values()].flatMap((record) => summarizeNode(ctx, record) ?? []);
   const rank = ({ name, node, firstProblemAt }: NodeSummary) =>

@@ -12,6 +12,7 @@ import {
   toPrefixInterval,
 } from '../../etcd/mvcc/keys';
 import { createEventFilter } from '../../eventIndex';
+import { listStates } from '../../hosts';
 import type { Micros, SimEvent } from '../../kernel/types';
 import { type ApiWatch, getObjectKey } from '../../kube/api';
 import type { Informer } from '../../kube/client/apiClient';
@@ -108,7 +109,7 @@ const RECENT_WINDOW = { micros: 5_000_000, events: 20_000 };
 
 export function buildLanesView(moment: QueryContext): LanesView {
   const store = getNewestStore(listMembers(moment.world));
-  const states = getEntityStates<ControllersState>(moment, 'controllers');
+  const states = listStates<ControllersState>(moment.world, 'controllers');
   const definitions = getClusterControllers(moment.history.runContext);
   const names = definitions
     .filter(({ requiredFlag }) => !requiredFlag || states.some(({ flags }) => flags[requiredFlag]))
@@ -153,13 +154,6 @@ export function buildLanesView(moment: QueryContext): LanesView {
       }
     : null;
   return { at: moment.at, names, replicas, lease };
-}
-
-function getEntityStates<S>({ world }: QueryContext, kind: string): S[] {
-  // An entity ID starts with the kind of its state.
-  return [...world.entities].flatMap(([id, { state }]) =>
-    id.startsWith(`${kind}/`) ? [state as S] : [],
-  );
 }
 
 /** Returns the recent events delivered to a replica, newest first. */
@@ -304,7 +298,7 @@ export interface QueueView {
 
 export function buildQueueView(moment: QueryContext): QueueView | null {
   const name = 'replicaset-controller';
-  const manager = getEntityStates<ControllersState>(moment, 'controllers').find(isLeading);
+  const manager = listStates<ControllersState>(moment.world, 'controllers').find(isLeading);
   const state = manager?.controllers.get(name);
   const controller = CONTROLLERS.find((item) => item.name === name);
   if (!manager || !state || !controller) return null;
@@ -339,7 +333,7 @@ export function buildQueueView(moment: QueryContext): QueueView | null {
         }
       : null,
     lastAction: findLastReplicaAction(moment, manager.name),
-    isServed: getEntityStates<ApiServerState>(moment, 'apiserver').some(
+    isServed: listStates<ApiServerState>(moment.world, 'apiserver').some(
       (item) => item.status === 'running',
     ),
   };
@@ -411,7 +405,7 @@ export function buildManagersView(moment: QueryContext, chain: OwnerChain | null
     if (isElected(event)) terms.push({ replica, from: at, to: null });
     if (endsTerm(event)) for (const term of terms) if (term.replica === replica) term.to ??= at;
   }
-  const pod = getEntityStates<KubectlState>(moment, 'kubectl')
+  const pod = listStates<KubectlState>(moment.world, 'kubectl')
     .flatMap(({ files }) => [...files.values()].map(({ read }) => read))
     .find((object): object is Pod => object.kind === 'Pod');
   const { command = [] } = (pod?.spec.containers[0] ?? {}) as { command?: readonly string[] };

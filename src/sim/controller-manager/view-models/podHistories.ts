@@ -3,11 +3,12 @@
  */
 
 import type { Micros } from '../../kernel/types';
+import { isPodTerminal } from '../../kube/pods';
 import type { ControllerRevision, KubeObject, Pod } from '../../kube/types';
 import { getRevisionHash } from '../controllers/controllerRevisions';
 import { areTemplatesEqual } from '../controllers/deployment/revisions';
 import { getControllerRef } from '../runtime/caches';
-import { isPodActive, isPodTerminal, isReady } from '../runtime/pods';
+import { isPodActive, isReady } from '../runtime/pods';
 import { getObjectId, isWorkload, type WorkloadObject } from './ownerChain';
 import { getObjectHistory, type ObjectVersion, type RunSnapshot } from './workloads';
 

@@ -11,6 +11,7 @@ import {
 import type { QueryContext, RunHistory } from '../../contract';
 import { getNewestStore, listMembers } from '../../etcd/members';
 import { createRunIndex } from '../../eventIndex';
+import { listStates } from '../../hosts';
 import type { EventId } from '../../kernel/types';
 import { isLeading } from '../../kube/client/leaderElection';
 import { RECONCILE_MACHINES } from '../../reconcileMachines';
@@ -117,9 +118,9 @@ function sortByMachine(names: readonly string[]): string[] {
 }
 
 function findLeader({ world }: QueryContext, { kind }: Manager): ControllersState | undefined {
-  return [...world.entities]
-    .flatMap(([id, { state }]) => (id.startsWith(`${kind}/`) ? (state as ControllersState) : []))
-    .find((state) => state.status !== 'stopped' && isLeading(state));
+  return listStates<ControllersState>(world, kind).find(
+    (state) => state.status !== 'stopped' && isLeading(state),
+  );
 }
 
 function describeInputs(

@@ -17,6 +17,7 @@ import { createRunIndex } from '../../eventIndex';
 import type { Micros } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
 import { type Endpoint, type EndpointSlice, SERVICE_NAME_LABEL } from '../../kube/endpoints';
+import { isPodTerminal } from '../../kube/pods';
 import { toRunMicros } from '../../kube/time';
 import type { Deployment, KubeObject, Labels, Namespace, Pod, Service } from '../../kube/types';
 import { podToEndpoint } from '../controllers/endpoints/endpointSlices';
@@ -27,7 +28,7 @@ import {
   shouldPodBeInEndpoints,
 } from '../controllers/endpoints/shared';
 import { getControllerRef } from '../runtime/caches';
-import { isPodTerminal, isReady } from '../runtime/pods';
+import { isReady } from '../runtime/pods';
 import { getObjectId, getPlainEventMessage } from './ownerChain';
 import { getRunSnapshot, type RunSnapshot } from './workloads';
 

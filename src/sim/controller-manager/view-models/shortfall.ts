@@ -3,11 +3,12 @@
  */
 
 import { formatPodStatus } from '../../apiserver/kinds/podColumns';
+import { isPodTerminal } from '../../kube/pods';
 import type { Deployment, KubeObject, Pod, ReplicaSet } from '../../kube/types';
 import { getRevisionHash } from '../controllers/controllerRevisions';
 import { splitNewAndOldReplicaSets } from '../controllers/deployment/revisions';
 import { isActiveSet, planOldReplicaSetsScaleDown } from '../controllers/deployment/rollout';
-import { isPodActive, isPodTerminal } from '../runtime/pods';
+import { isPodActive } from '../runtime/pods';
 import { getReplicaCounts, getStatefulPodNames, type WorkloadObject } from './ownerChain';
 import { diagnosePod, diagnosePods, formatExitState } from './podShortfall';
 import {

@@ -1,6 +1,7 @@
 /** Finds the long waits in a cluster, from the timers and records of the components that wait. */
 
 import type { ClusterWorld, QueryContext } from '../../contract';
+import { listStates } from '../../hosts';
 import type { Micros } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
 import { type CandidateState, isLeading } from '../../kube/client/leaderElection';
@@ -57,12 +58,6 @@ export function listWaits({ world, at }: QueryContext): readonly Wait[] {
     .sort((a, b) => a.until - b.until);
   const kinds = new Set(waits.map(({ kind }) => kind));
   return waits.filter(({ kind }) => kinds.delete(kind));
-}
-
-function listStates<S>(world: ClusterWorld, kind: string): S[] {
-  return [...world.entities].flatMap(([id, { state }]) =>
-    id.startsWith(`${kind}/`) ? [state as S] : [],
-  );
 }
 
 function getCaches({ connection, controlled }: ControllersState): Caches {

@@ -8,9 +8,11 @@ import type { QueryContext } from '../../contract';
 import type { WatchResponseBody } from '../../etcd/kv/types';
 import { getNewestStore, listMembers } from '../../etcd/members';
 import { createRunIndex, findLastNotedEvent } from '../../eventIndex';
+import { listStates } from '../../hosts';
 import type { EventId, Micros, Note } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
 import { isLeading } from '../../kube/client/leaderElection';
+import { isPodTerminal } from '../../kube/pods';
 import type { ProcessState } from '../../kube/processLifecycle';
 import { addQuantities, compareQuantities } from '../../kube/quantity';
 import {
@@ -24,7 +26,7 @@ import type { Deployment, KubeObject, Lease, Node, Pod, ReplicaSet } from '../..
 import { splitNewAndOldReplicaSets } from '../controllers/deployment/revisions';
 import { getClusterControllers } from '../manager';
 import { getControllerRef } from '../runtime/caches';
-import { isPodTerminal, isReady } from '../runtime/pods';
+import { isReady } from '../runtime/pods';
 import type { ControllersState } from '../types';
 import {
   buildObjectIndex,
@@ -165,9 +167,7 @@ export interface RunSnapshot extends DiagnosisScope {
 export function getRunSnapshot(moment: QueryContext): RunSnapshot {
   const { world, history, step, at } = moment;
   const index = buildObjectIndex(listStoredObjects(getNewestStore(listMembers(world))));
-  const managers = [...world.entities]
-    .filter(([id]) => id.startsWith('controllers/'))
-    .map(([, { state }]) => state as ControllersState);
+  const managers = listStates<ControllersState>(world, 'controllers');
   const leader = managers.find((item) => item.status === 'running' && isLeading(item));
   function findLastNote(reason: string, matchesData: (data: Note['data']) => boolean) {
     const matchesNote = (note: Note) => note.reason === reason && matchesData(note.data);

@@ -1,5 +1,6 @@
 /** Server side of watches: opens streams and sends them the store's changes. */
 
+import { memoizeByIdentity } from '../../kernel/memoize';
 import { extend } from '../../kernel/update';
 import { getChangesSince, toWatchEvents } from '../mvcc/compact';
 import { createRangeRequest, intervalContains } from '../mvcc/keys';
@@ -168,11 +169,6 @@ interface WatcherIndex {
   readonly intervals: readonly number[];
 }
 
-/**
- * Sending a message replaces a watcher but not its keys, so the index is reused until a watcher is
- * added or removed.
- */
-const indexCache = new WeakMap<readonly Watcher[], WatcherIndex>();
 let lastIndexed: { readonly watchers: readonly Watcher[]; readonly index: WatcherIndex } | null =
   null;
 
@@ -193,17 +189,18 @@ function findAffectedWatchers(
   return [...positions].sort((a, b) => a - b);
 }
 
-function getWatcherIndex(watchers: readonly Watcher[]): WatcherIndex {
-  const cached = indexCache.get(watchers);
-  if (cached !== undefined) return cached;
+/**
+ * Sending a message replaces a watcher but not its keys, so the index is reused until a watcher is
+ * added or removed.
+ */
+const getWatcherIndex = memoizeByIdentity((watchers: readonly Watcher[]): WatcherIndex => {
   const index =
     lastIndexed !== null && watchSameKeys(lastIndexed.watchers, watchers)
       ? lastIndexed.index
       : buildWatcherIndex(watchers);
-  indexCache.set(watchers, index);
   lastIndexed = { watchers, index };
   return index;
-}
+});
 
 /**
  * Compares keys rather than IDs, because another run in this process may use the same IDs for other

@@ -1,7 +1,8 @@
 /** Event handling of an etcd member. */
 
+import { getLastSegment } from '../../explanation';
 import { addCause } from '../../kernel/effects';
-import type { Body, Component, CurrentEvent, Effect, EntityId } from '../../kernel/types';
+import type { Body, Component, CurrentEvent, Effect } from '../../kernel/types';
 import {
   demoteLessor,
   handleLeaseAnswer,
@@ -109,7 +110,7 @@ const HANDLERS: Handlers = {
   PUBLISH: retryPublish,
   LEADERLESS: cancelLeaderlessWatchers,
   CLOSED: (ctx, { peer }) => markDisconnected(ctx, peer),
-  REACHABLE: (ctx, { peer }) => dialPeers(ctx, [getShortName(peer)]),
+  REACHABLE: (ctx, { peer }) => dialPeers(ctx, [getLastSegment(peer)]),
   WIPE: wipeDataDir,
   RESTORE: restoreFromSnapshot,
   TICK: handleTick,
@@ -117,7 +118,7 @@ const HANDLERS: Handlers = {
   ADVANCE: advanceInitialTicks,
   REQUEST_TIMEOUT: (ctx, { id }) => expireRequest(ctx, id),
   READ_RETRY: (ctx, { id }) => retryRead(ctx, id),
-  UNREACHABLE: (ctx, { peer }) => handleLostConnection(ctx, getShortName(peer)),
+  UNREACHABLE: (ctx, { peer }) => handleLostConnection(ctx, getLastSegment(peer)),
   SNAPSHOT_TIMEOUT: (ctx, { peer }) => reportSnapshotFailure(ctx, peer),
   REMOVED: (ctx) => exitProcess(ctx, REMOVED),
   LEAVE_TIMEOUT: stopProcess,
@@ -178,10 +179,6 @@ function advanceInitialTicks(ctx: MemberContext): void {
   if (ctx.member.raft.lead !== null) return;
   const skipped = Math.max(0, electionTick - 2 - ctx.member.raft.electionElapsed);
   if (skipped > 0) skipTicks(ctx.member.raft, skipped);
-}
-
-function getShortName(id: EntityId): string {
-  return id.slice(id.lastIndexOf('/') + 1);
 }
 
 /** Switches a rule on the running process, as an experiment. */

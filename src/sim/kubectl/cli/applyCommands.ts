@@ -4,15 +4,14 @@ import {
   LAST_APPLIED_ANNOTATION,
   toLastAppliedJson,
 } from '../../apiserver/managed-fields/fieldManager';
-import { isJsonObject } from '../../apiserver/server/patching';
-import { isSameJson } from '../../kernel/json';
+import { type Fields, isJsonObject, isSameJson } from '../../kernel/json';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject } from '../../kube/types';
 import { formatYaml } from '../../text/yamlWriter';
 import { applyManifest, formatInfo, withLastApplied } from '../applyTask';
 import { createRequestError } from '../errors';
-import { createThreeWayMergePatch, type Fields } from '../threeWayPatch';
+import { createThreeWayMergePatch } from '../threeWayPatch';
 import type { RequestResult } from '../types';
 import { deleteAndCreate, findOverwrite } from './applyOptions';
 import { DELETING_FLAGS, deleteObjects } from './deleteCommand';

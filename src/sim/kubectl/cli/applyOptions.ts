@@ -4,12 +4,11 @@ import {
   LAST_APPLIED_ANNOTATION,
   toLastAppliedJson,
 } from '../../apiserver/managed-fields/fieldManager';
-import { isJsonObject } from '../../apiserver/server/patching';
-import { canonicalJson, isSameJson } from '../../kernel/json';
+import { canonicalJson, type Fields, isJsonObject, isSameJson } from '../../kernel/json';
 import type { KubeObject } from '../../kube/types';
 import { formatYaml } from '../../text/yamlWriter';
 import { withLastApplied } from '../applyTask';
-import { createThreeWayMergePatch, type Fields } from '../threeWayPatch';
+import { createThreeWayMergePatch } from '../threeWayPatch';
 import type { RequestResult } from '../types';
 import { type Program, type Shell, sendRequest, sleep } from './program';
 import { buildTargetPath } from './resources';

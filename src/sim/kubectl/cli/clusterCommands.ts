@@ -3,23 +3,30 @@
  * `version`, `cluster-info` and `config`.
  */
 
+import { compareStrings } from '../../kernel/lists';
+import type { DiscoveryList } from '../../kube/api';
 import { parseTime } from '../../kube/time';
 import type { KubeEvent, KubeList, Status } from '../../kube/types';
-import { compareStrings, formatGoJson } from '../../text/goFormat';
+import { formatGoJson } from '../../text/goFormat';
 import { formatYaml } from '../../text/yamlWriter';
-import { createPrinter, createTableWriter, formatAgeSince } from './objectPrinters';
+import { createPrinter, formatAgeSince } from './objectPrinters';
 import {
   CONTEXT_NAMESPACE_FILE,
   failNotModeled,
   fatal,
+  followWatch,
   type KubectlCommand,
-  nextWatchEvents,
-  openWatch,
   type Program,
   type Shell,
   sendRequestOrFail,
 } from './program';
-import { buildTargetPath, formatTable, OUTPUT_FLAGS, resolveKind } from './resources';
+import {
+  buildTargetPath,
+  createTableWriter,
+  formatTable,
+  OUTPUT_FLAGS,
+  resolveKind,
+} from './resources';
 
 const getPath = <T>(shell: Shell, path: string) =>
   sendRequestOrFail<T>(shell, { method: 'GET', path });
@@ -67,22 +74,13 @@ function* runEvents(shell: Shell): Program {
   };
 
   if (shell.getBool('watch')) {
-    yield* openWatch({
-      method: 'GET',
-      path: buildTargetPath(shell, target, ...query, 'watch=true'),
+    const path = buildTargetPath(shell, target, ...query, 'watch=true');
+    return yield* followWatch({ method: 'GET', path }, ({ type, object }) => {
+      if (type === 'ERROR') fatal({ context: '', status: object as unknown as Status, text: '' });
+      // Expired (deleted) events are not printed.
+      if (type !== 'DELETED' && matchesType(object as KubeEvent))
+        shell.out(print?.(object) ?? formatRows([object as KubeEvent]));
     });
-    for (
-      let watchEvents = yield* nextWatchEvents();
-      typeof watchEvents !== 'string';
-      watchEvents = yield* nextWatchEvents()
-    )
-      for (const { type, object } of watchEvents) {
-        if (type === 'ERROR') fatal({ context: '', status: object as unknown as Status, text: '' });
-        // Expired (deleted) events are not printed.
-        if (type !== 'DELETED' && matchesType(object as KubeEvent))
-          shell.out(print?.(object) ?? formatRows([object as KubeEvent]));
-      }
-    return;
   }
   const list = yield* getPath<KubeList>(shell, buildTargetPath(shell, target, ...query));
   const getLastSeen = ({ series, lastTimestamp, eventTime }: KubeEvent) =>
@@ -112,25 +110,6 @@ function toEventRow(shell: Shell, event: KubeEvent): string[] {
     `${involvedObject.kind ?? ''}/${involvedObject.name ?? ''}`,
     message.trim(),
   ];
-}
-
-interface DiscoveryList {
-  readonly items: readonly {
-    readonly metadata: { readonly name?: string };
-    readonly versions: readonly {
-      readonly version: string;
-      readonly freshness: string;
-      readonly resources?: readonly {
-        readonly resource: string;
-        readonly singularResource: string;
-        readonly scope: string;
-        readonly responseKind: { readonly kind: string };
-        readonly verbs: readonly string[];
-        readonly shortNames?: readonly string[];
-        readonly categories?: readonly string[];
-      }[];
-    }[];
-  }[];
 }
 
 /** Lists every version of every group, each group's preferred version first. */

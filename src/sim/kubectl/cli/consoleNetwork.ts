@@ -12,6 +12,7 @@ import { isPrivateAddress } from '../../kube-proxy/hostLookup';
 import { listEndpoints } from '../../kube-proxy/rules';
 import type { ConnectionRequest } from '../../kube-proxy/types';
 import type { NetworkReply, NetworkRequest } from '../../shell/types';
+import { requestApi } from '../taskSteps';
 import type { RequestResult } from '../types';
 import type { Program } from './program';
 import type { ConsoleIo } from './runKubectl';
@@ -63,7 +64,7 @@ function* sendPacket(
 }
 
 function* get(path: string): Program<RequestResult> {
-  return yield { kind: 'request', request: { method: 'GET', path } };
+  return yield* requestApi({ method: 'GET', path });
 }
 
 /** A port forward is bound to one pod, and ends with its first failed connection. */
@@ -106,7 +107,7 @@ function* callApiProxy(request: HttpRequest): Program<NetworkReply> {
     return notSimulated(
       'streams through kubectl proxy are not simulated; try kubectl get --watch, logs or exec',
     );
-  return toReply(yield { kind: 'request', request: { method, path } });
+  return toReply(yield* requestApi({ method, path }));
 }
 
 /** The API server indents JSON for curl and wget. */

@@ -1,11 +1,11 @@
 /** `kubectl create` for access control: service accounts, tokens, roles and bindings. */
 
 import { getApiGroup } from '../../apiserver/server/status';
+import type { Fields } from '../../kernel/json';
 import { buildApiPath } from '../../kube/api';
 import { RBAC_GROUP } from '../../kube/rbac';
 import type { KubeObject } from '../../kube/types';
 import { discoverKind, matchKindName } from '../resourceLookup';
-import type { Fields } from '../threeWayPatch';
 import {
   type CreateGenerator,
   getBuiltInKind,

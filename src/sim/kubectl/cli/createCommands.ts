@@ -6,11 +6,11 @@
 import { KIND_VERSIONS } from '../../apiserver/kinds';
 import type { Kind } from '../../apiserver/kinds/kind';
 import { toBase64 } from '../../etcd/ctl/printData';
+import type { Fields } from '../../kernel/json';
 import { parseSelectorOrError } from '../../kube/labelSelectors';
 import { canonicalizeQuantity, getQuantityError } from '../../kube/quantity';
 import type { KubeObject } from '../../kube/types';
 import { createRequestError } from '../errors';
-import type { Fields } from '../threeWayPatch';
 import { DATA_SOURCE_FLAGS, hashData, readDataPairs } from './dataSources';
 import { fatal, type KubectlCommand, type Program, type Shell } from './program';
 import { fetchObjects, printResult, resolveTargets } from './resources';

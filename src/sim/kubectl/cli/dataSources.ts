@@ -1,6 +1,6 @@
 /** Reads the data of `kubectl create configmap` and `kubectl create secret` from flags and files. */
 
-import type { Fields } from '../threeWayPatch';
+import type { Fields } from '../../kernel/json';
 import { hashContent } from './kustomize';
 import { fatal, type Shell } from './program';
 import { getListFlag, splitOnce } from './writeHelpers';

@@ -4,7 +4,7 @@
 
 import type { KubeObject } from '../../kube/types';
 import { createRequestError } from '../errors';
-import { formatObjectName, formatQualifiedKind } from '../taskSteps';
+import { formatObjectName, formatQualifiedKind, requestApi } from '../taskSteps';
 import { FORCE_DELETE_WARNING, getResponseUid, PROPAGATION_POLICIES } from '../tasks';
 import {
   type FlagSpecs,
@@ -165,10 +165,7 @@ function* waitForDeletion(
   deadline: number | null,
 ): Program<boolean> {
   for (;;) {
-    const response = yield {
-      kind: 'request',
-      request: { method: 'GET', path: buildTargetPath(shell, target) },
-    };
+    const response = yield* requestApi({ method: 'GET', path: buildTargetPath(shell, target) });
     if (response.code === 404 || response.code === 403) return true;
     if (response.error !== '') fatal(createRequestError(response));
     if (getResponseUid(response.body) !== uid) return true;

@@ -1,14 +1,13 @@
 /** `kubectl patch` and `kubectl edit`. */
 
-import { isJsonObject } from '../../apiserver/server/patching';
-import { isSameJson } from '../../kernel/json';
+import { type Fields, isJsonObject, isSameJson } from '../../kernel/json';
 import { buildApiPath } from '../../kube/api';
 import type { KubeList, KubeObject, Status } from '../../kube/types';
 import { cleanDocument } from '../../text/cleanup';
 import { formatYamlError, readYaml } from '../../text/yamlReader';
 import { withLastApplied } from '../applyTask';
 import { createRequestError } from '../errors';
-import { createThreeWayMergePatch, type Fields } from '../threeWayPatch';
+import { createThreeWayMergePatch } from '../threeWayPatch';
 import { parseYamlDocuments } from './manifestFiles';
 import { fatal, type Program, type Shell, sendRequest } from './program';
 import {

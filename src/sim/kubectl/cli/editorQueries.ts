@@ -15,9 +15,9 @@ import { LAST_APPLIED_ANNOTATION } from '../../apiserver/managed-fields/fieldMan
 import { listRegistryEntries } from '../../apiserver/objectViews';
 import { API_TYPES } from '../../apiserver/server/decoding';
 import { decodeStoredObject } from '../../apiserver/server/etcdClient';
-import { isJsonObject } from '../../apiserver/server/patching';
 import type { ClusterWorld, QueryContext } from '../../contract';
 import { getNewestStore, listMembers } from '../../etcd/members';
+import { isJsonObject } from '../../kernel/json';
 import type { KubeObject } from '../../kube/types';
 import { formatYaml } from '../../text/yamlWriter';
 import { findUnmodeledFields } from '../../unmodeled';

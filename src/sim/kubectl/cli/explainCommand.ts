@@ -1,7 +1,7 @@
 /** `kubectl explain` (kubectl pkg/explain/v2). */
 
 import { getApiGroup } from '../../apiserver/server/status';
-import { compareStrings } from '../../text/goFormat';
+import { compareStrings } from '../../kernel/lists';
 import { fetchServedVersions } from './clusterCommands';
 import { getGoName, withDescriptions } from './descriptions';
 import {

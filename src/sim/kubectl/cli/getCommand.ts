@@ -7,28 +7,22 @@ import { formatLabels } from '../../apiserver/kinds/columns';
 import type { Kind } from '../../apiserver/kinds/kind';
 import { toGoJson } from '../../apiserver/server/encoding';
 import type { Table } from '../../apiserver/server/table';
+import { compareStrings } from '../../kernel/lists';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import { compareQuantities, parseQuantityNanos } from '../../kube/quantity';
 import { isWatch } from '../../kube/requestUrl';
 import type { KubeList, KubeObject, Status } from '../../kube/types';
-import { compareStrings, formatGoValue, getGoTypeName } from '../../text/goFormat';
+import { formatGoValue, getGoTypeName } from '../../text/goFormat';
 import { evaluateJsonPath, type JsonPath, parseRelaxedJsonPath } from '../../text/jsonPath';
 import { TemplateError } from '../../text/templateRun';
 import type { KubectlError } from '../errors';
 import { formatObjectName } from '../taskSteps';
-import {
-  createPrinter,
-  createTableWriter,
-  formatAgeSince,
-  parseOutputFlag,
-  toList,
-} from './objectPrinters';
+import { createPrinter, formatAgeSince, parseOutputFlag, toList } from './objectPrinters';
 import {
   fatal,
+  followWatch,
   hasManifests,
   type KubectlCommand,
-  nextWatchEvents,
-  openWatch,
   type Program,
   type Shell,
   sendRequest,
@@ -37,6 +31,7 @@ import {
 import {
   buildTargetPath,
   checkMissingNamespace,
+  createTableWriter,
   enhanceListError,
   FILE_FLAGS,
   OUTPUT_FLAGS,
@@ -212,15 +207,9 @@ function* getRaw(shell: Shell): Program {
     const body = yield* sendRequestOrFail<unknown>(shell, { method: 'GET', path });
     return shell.out(typeof body === 'string' ? body : toJsonLine(toGoJson(body)));
   }
-  yield* openWatch({ method: 'GET', path });
-  for (
-    let events = yield* nextWatchEvents();
-    typeof events !== 'string';
-    events = yield* nextWatchEvents()
-  )
-    shell.out(
-      events.map(({ type, object }) => toJsonLine({ type, object: toGoJson(object) })).join(''),
-    );
+  yield* followWatch({ method: 'GET', path }, ({ type, object }) =>
+    shell.out(toJsonLine({ type, object: toGoJson(object) })),
+  );
 }
 
 function buildGetRequest(
@@ -309,20 +298,13 @@ function* runWatch(
   const query = skipsInitialEvent
     ? [`fieldSelector=${encodeURIComponent(`metadata.name=${target.name}`)}`, 'resourceVersion=0']
     : [`resourceVersion=${first.version}`];
-  yield* openWatch(
-    buildGetRequest(shell, { ...target, name: '' }, isTable, ...query, 'watch=true'),
-  );
-  for (
-    let events = yield* nextWatchEvents();
-    typeof events !== 'string';
-    events = yield* nextWatchEvents()
-  )
-    for (const { type, object } of events) {
-      if (type === 'ERROR') fatal({ context: '', status: object as unknown as Status, text: '' });
-      if (!skipsInitialEvent)
-        shell.out(printRows(toResultTable(target.kind, object, false), getEventLabel(type)));
-      skipsInitialEvent = false;
-    }
+  const request = buildGetRequest(shell, { ...target, name: '' }, isTable, ...query, 'watch=true');
+  yield* followWatch(request, ({ type, object }) => {
+    if (type === 'ERROR') fatal({ context: '', status: object as unknown as Status, text: '' });
+    if (!skipsInitialEvent)
+      shell.out(printRows(toResultTable(target.kind, object, false), getEventLabel(type)));
+    skipsInitialEvent = false;
+  });
 }
 
 function createDocumentPrinter(shell: Shell, print: (value: object) => string): RowPrinter {

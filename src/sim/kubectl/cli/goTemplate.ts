@@ -3,7 +3,7 @@
  * `if`, `with` and `range`.
  */
 
-import { isJsonObject } from '../../apiserver/server/patching';
+import { isJsonObject } from '../../kernel/json';
 import {
   formatGoValue,
   getGoTypeName,

@@ -3,12 +3,12 @@
  * ConfigMaps and Secrets. Any other field is rejected as not modeled.
  */
 
-import { isJsonObject } from '../../apiserver/server/patching';
 import { toBase64 } from '../../etcd/ctl/printData';
+import { asFields, type Fields, isJsonObject } from '../../kernel/json';
+import { compareStrings } from '../../kernel/lists';
 import { sha256Hex } from '../../kernel/sha256';
-import { compareStrings, formatGoJson } from '../../text/goFormat';
+import { formatGoJson } from '../../text/goFormat';
 import { formatYaml } from '../../text/yamlWriter';
-import type { Fields } from '../threeWayPatch';
 import type { Manifest } from '../types';
 import { normalizePath } from './consoleFiles';
 import { parseYamlDocuments } from './manifestFiles';
@@ -29,7 +29,6 @@ interface Resource {
   readonly hashedName?: string;
 }
 
-const asFields = (value: unknown): Fields => (isJsonObject(value) ? value : {});
 const getMetadata = (manifest: Manifest, key: string) =>
   String(asFields(manifest.metadata)[key] ?? '');
 

@@ -3,7 +3,6 @@
  * taint, drain).
  */
 
-import { aggregateErrors } from '../../apiserver/admission/plugin';
 import { checkLabelValue, checkQualifiedName } from '../../apiserver/kinds/metadataRules';
 import { applyMergePatch } from '../../apiserver/server/patching';
 import { getApiGroup } from '../../apiserver/server/status';
@@ -11,6 +10,7 @@ import { buildApiPath } from '../../kube/api';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import { parseSelectorOrError } from '../../kube/labelSelectors';
 import type { KubeObject, Node } from '../../kube/types';
+import { aggregateErrors } from '../../text/goFormat';
 import { advanceEviction, getPodsForDeletion } from '../drain';
 import { discoverKind, matchKindName } from '../resourceLookup';
 import { STRATEGIC_PATCH_HEADERS } from '../taskSteps';

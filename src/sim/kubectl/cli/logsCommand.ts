@@ -2,10 +2,11 @@
 
 import { formatTimeError } from '../../apiserver/server/podStreamOptions';
 import { buildApiPath } from '../../kube/api';
+import { findContainer } from '../../kube/pods';
 import { parseTime } from '../../kube/time';
 import type { Pod } from '../../kube/types';
 import { createRequestError } from '../errors';
-import { findContainer, listPods, PODS, resolvePods, selectDefaultContainer } from './podLookup';
+import { listPods, PODS, resolvePods, selectDefaultContainer } from './podLookup';
 import { fatal, type Program, type Shell, sendRequest } from './program';
 import { getStreamId, StreamReader } from './streamReader';
 import { failUsage, getDurationFlag, getNumberFlag, withFlagValidation } from './writeHelpers';

@@ -1,6 +1,6 @@
 /** Finds and parses the console's manifest files. */
 
-import { isJsonObject } from '../../apiserver/server/patching';
+import { isJsonObject } from '../../kernel/json';
 import { cleanDocument, findCurlyQuotes, formatCurlyQuotes } from '../../text/cleanup';
 import { createLineIndex, formatYamlError, readYamlDocuments } from '../../text/yamlReader';
 import type { Manifest } from '../types';

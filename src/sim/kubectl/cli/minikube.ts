@@ -4,6 +4,7 @@ import { formatLabelSelector } from '../../apiserver/kinds/columns';
 import { buildApiPath } from '../../kube/api';
 import type { KubeList, KubeObject, Node, Pod, Service } from '../../kube/types';
 import type { HostStatus } from '../../kube-proxy/types';
+import { requestApi } from '../taskSteps';
 import { runOnNode } from './nodeShell';
 import type { Program } from './program';
 import { type ConsoleIo, runKubectl } from './runKubectl';
@@ -57,7 +58,7 @@ function* list<O extends KubeObject>(
   query = '',
 ): Program<readonly O[]> {
   const path = `${buildApiPath({ apiVersion: 'v1', resource }, { namespace })}${query}`;
-  const { error, body } = yield { kind: 'request', request: { method: 'GET', path } };
+  const { error, body } = yield* requestApi({ method: 'GET', path });
   if (error !== '') throw new MinikubeError(`minikube: ${error}`);
   return (body as KubeList<O>).items;
 }
@@ -97,7 +98,7 @@ function* printStatus(args: readonly string[], io: ConsoleIo): Program<number> {
   if (args.length > 0)
     throw new MinikubeError(`Orrery: ${args[0]} of minikube status is not simulated; leave it out`);
   const hosts = yield* listHosts();
-  const { code, error } = yield { kind: 'request', request: { method: 'GET', path: '/healthz' } };
+  const { code, error } = yield* requestApi({ method: 'GET', path: '/healthz' });
   const format = (isRunning: boolean) => (isRunning ? 'Running' : 'Stopped');
   const apiserver = code >= 500 ? 'Error' : format(error === '');
   for (const [i, { name, isOn, hasKubelet }] of hosts.entries()) {

@@ -114,17 +114,3 @@ function formatNames({ apiVersion = '', kind = '', metadata, items }: PrintableO
 export function formatAgeSince(shell: Shell, time: string | null | undefined): string {
   return time ? formatHumanDuration(shell.now() * 1_000 - parseTime(time)) : '<unknown>';
 }
-
-/** Aligns rows like kubectl's tabwriter during a watch: a column never shrinks. */
-export function createTableWriter(): (rows: readonly (readonly string[])[]) => string {
-  const widths: number[] = [];
-  return (rows) => {
-    for (const row of rows)
-      row.forEach((cell, i) => {
-        widths[i] = Math.max(widths[i] ?? 6, cell.length + 3);
-      });
-    const padCell = (cell: string, i: number, row: readonly string[]) =>
-      i < row.length - 1 ? cell.padEnd(widths[i] ?? 0) : cell;
-    return rows.map((row) => `${row.map(padCell).join('')}\n`).join('');
-  };
-}

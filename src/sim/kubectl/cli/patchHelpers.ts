@@ -1,10 +1,11 @@
 /** Helpers for commands that patch existing objects. */
 
+import type { Fields } from '../../kernel/json';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import type { KubeObject } from '../../kube/types';
 import { createRequestError } from '../errors';
 import { STRATEGIC_PATCH_HEADERS } from '../taskSteps';
-import { createThreeWayMergePatch, type Fields } from '../threeWayPatch';
+import { createThreeWayMergePatch } from '../threeWayPatch';
 import type { RequestResult } from '../types';
 import { fatal, hasManifests, type Program, type Shell, sendRequest } from './program';
 import {

@@ -2,7 +2,9 @@
 
 import { formatLabelSelector } from '../../apiserver/kinds/columns';
 import { buildApiPath } from '../../kube/api';
+import { isConditionTrue } from '../../kube/conditions';
 import { CONTROL_PLANE_HEADER } from '../../kube/podStreams';
+import { findContainer } from '../../kube/pods';
 import { parseTime } from '../../kube/time';
 import type { Container, Deployment, KubeList, Pod } from '../../kube/types';
 import {
@@ -68,16 +70,12 @@ function comparePods(a: Pod, b: Pod): number {
   const rank = (pod: Pod) => [
     Number(!pod.spec.nodeName),
     Number(pod.status.phase !== 'Running'),
-    Number(!isPodReady(pod)),
+    Number(!isConditionTrue(pod.status.conditions, 'Ready')),
     -Math.max(0, ...(pod.status.containerStatuses ?? []).map(({ restartCount }) => restartCount)),
     parseTime(pod.metadata.creationTimestamp),
   ];
   const other = rank(b);
   return rank(a).reduce((order, value, i) => order || value - (other[i] ?? 0), 0);
-}
-
-export function isPodReady({ status }: Pod): boolean {
-  return status.conditions?.some((c) => c.type === 'Ready' && c.status === 'True') === true;
 }
 
 /** Lists the pods, or waits for the first one (helpers.go, GetPodList). */
@@ -113,10 +111,6 @@ function* withControlPlane<T>({ namespace }: Shell, program: Program<T>): Progra
     }
   }
   return step.value;
-}
-
-export function findContainer({ spec }: Pod, name: string): Container | undefined {
-  return [...spec.containers, ...(spec.initContainers ?? [])].find((c) => c.name === name);
 }
 
 /** Returns the annotated default container, or else the first, and says so if there was a choice. */

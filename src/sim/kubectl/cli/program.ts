@@ -174,6 +174,16 @@ export function* nextWatchEvents(
     | 'closed';
 }
 
+/** Opens a watch and passes on its events until the server ends it. */
+export function* followWatch(
+  request: RequestOptions,
+  onEvent: (event: WatchedChange) => void,
+): Program {
+  yield* openWatch(request);
+  let events = yield* nextWatchEvents();
+  for (; typeof events !== 'string'; events = yield* nextWatchEvents()) events.forEach(onEvent);
+}
+
 /** Adapts a shell for the tasks that scenario actions share with the console. */
 export function createTaskTerminal(
   shell: Shell,

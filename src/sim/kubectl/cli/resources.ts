@@ -6,7 +6,7 @@
 import { KINDS } from '../../apiserver/kinds';
 import type { Kind } from '../../apiserver/kinds/kind';
 import { decodeAs, getGoJsonTypeName } from '../../apiserver/server/decoding';
-import { isJsonObject } from '../../apiserver/server/patching';
+import { isJsonObject } from '../../kernel/json';
 import { buildApiPath } from '../../kube/api';
 import { formatMicroTime } from '../../kube/time';
 import type { KubeList, KubeObject } from '../../kube/types';
@@ -349,15 +349,22 @@ export function toJson(value: unknown): string {
  * of a row is not padded.
  */
 export function formatTable(rows: readonly (readonly string[])[], gap = 3, minWidth = 6): string {
+  return createTableWriter(gap, minWidth)(rows);
+}
+
+/** Aligns rows like kubectl's tabwriter during a watch: a column never shrinks. */
+export function createTableWriter(
+  gap = 3,
+  minWidth = 6,
+): (rows: readonly (readonly string[])[]) => string {
   const widths: number[] = [];
-  for (const row of rows)
-    row.slice(0, -1).forEach((cell, i) => {
-      widths[i] = Math.max(widths[i] ?? minWidth, cell.length + gap);
-    });
-  return rows
-    .map(
-      (row) =>
-        `${row.map((cell, i) => (i < row.length - 1 ? cell.padEnd(widths[i] ?? 0) : cell)).join('')}\n`,
-    )
-    .join('');
+  return (rows) => {
+    for (const row of rows)
+      row.slice(0, -1).forEach((cell, i) => {
+        widths[i] = Math.max(widths[i] ?? minWidth, cell.length + gap);
+      });
+    const padCell = (cell: string, i: number, row: readonly string[]) =>
+      i < row.length - 1 ? cell.padEnd(widths[i] ?? 0) : cell;
+    return rows.map((row) => `${row.map(padCell).join('')}\n`).join('');
+  };
 }

@@ -5,10 +5,10 @@
 
 import type { Kind } from '../../apiserver/kinds/kind';
 import { getApiGroup } from '../../apiserver/server/status';
+import type { Fields } from '../../kernel/json';
 import { getQuantityError } from '../../kube/quantity';
 import type { KubeObject, LabelSelector, Pod } from '../../kube/types';
 import { createRequestError } from '../errors';
-import type { Fields } from '../threeWayPatch';
 import {
   buildObject,
   getBuiltInKind,

@@ -1,20 +1,15 @@
 /** `exec` and `attach`, and the part of `run` that attaches (kubectl pkg/cmd/exec, attach, run). */
 
 import { buildApiPath } from '../../kube/api';
+import { isConditionTrue } from '../../kube/conditions';
 import type { SessionOptions, StreamEnd } from '../../kube/podStreams';
+import { findContainer, isPodTerminal } from '../../kube/pods';
 import type { Container, KubeObject, Pod } from '../../kube/types';
 import { createRequestError, type KubectlError } from '../errors';
 import type { StreamEvent, TerminalMode } from '../types';
 import { getBuiltInKind } from './createCommands';
 import { printLogs } from './logsCommand';
-import {
-  findContainer,
-  getPodTimeout,
-  isPodReady,
-  PODS,
-  resolvePod,
-  selectDefaultContainer,
-} from './podLookup';
+import { getPodTimeout, PODS, resolvePod, selectDefaultContainer } from './podLookup';
 import {
   FatalError,
   type FlagSpecs,
@@ -41,7 +36,7 @@ function* runExec(shell: Shell): Program {
   const command = shell.argsAfterDash;
   if (command.length === 0) fatal('you must specify at least one command for the container');
   const pod = yield* resolvePod(shell, podArg);
-  if (isCompleted(pod))
+  if (isPodTerminal(pod))
     fatal(`cannot exec into a container in a completed pod; current phase is ${pod.status.phase}`);
   // The server, not kubectl, checks a container that the user names.
   const container = shell.getString('container') || selectDefaultContainer(shell, pod).name;
@@ -58,7 +53,7 @@ function* runAttach(shell: Shell): Program {
   const [podArg, name] = shell.args;
   if (podArg === undefined) return fatal('at least 1 argument is required for attach');
   const pod = yield* resolvePod(shell, name === undefined ? podArg : `${podArg}/${name}`);
-  if (isCompleted(pod))
+  if (isPodTerminal(pod))
     fatal(`cannot attach a container in a completed pod; current phase is ${pod.status.phase}`);
   const requested = shell.getString('container');
   const container =
@@ -87,10 +82,6 @@ function* attach(shell: Shell, pod: Pod, container: Container): Program {
     shell.out(
       `Session ended, resume using 'kubectl attach ${pod.metadata.name} -c ${container.name} -i -t' command when the pod is running\n`,
     );
-}
-
-function isCompleted({ status }: Pod): boolean {
-  return status.phase === 'Succeeded' || status.phase === 'Failed';
 }
 
 /** Returns whether the session gets a terminal. Input from a pipe or a file is not one. */
@@ -183,10 +174,14 @@ export function* attachToNewPod(shell: Shell, pod: Pod, created: readonly KubeOb
 
 /** Returns the pod as last seen. */
 function* followNewPod(shell: Shell, created: Pod): Program<Pod> {
-  const pod = yield* waitForPod(shell, created, (seen) => isCompleted(seen) || isPodReady(seen));
+  const pod = yield* waitForPod(
+    shell,
+    created,
+    (seen) => isPodTerminal(seen) || isConditionTrue(seen.status.conditions, 'Ready'),
+  );
   const container = selectDefaultContainer(shell, pod);
   const sources = [{ pod, container: container.name }];
-  if (isCompleted(pod)) {
+  if (isPodTerminal(pod)) {
     yield* printLogs(shell, sources, []);
     return pod;
   }
@@ -203,7 +198,7 @@ function* followNewPod(shell: Shell, created: Pod): Program<Pod> {
   const { restartPolicy } = pod.spec;
   if (restartPolicy === 'Always' || shell.getBool('leave-stdin-open')) return pod;
   return yield* waitForPod(shell, pod, (seen) =>
-    restartPolicy === 'Never' ? isCompleted(seen) : seen.status.phase === 'Succeeded',
+    restartPolicy === 'Never' ? isPodTerminal(seen) : seen.status.phase === 'Succeeded',
   );
 }
 

@@ -1,10 +1,11 @@
 /** `kubectl scale` and `kubectl set` (kubectl pkg/cmd/scale, pkg/cmd/set). */
 
-import { applyMergePatch, isJsonObject } from '../../apiserver/server/patching';
+import { POD_SPEC_PATHS } from '../../apiserver/kinds/gatedRules';
+import { applyMergePatch } from '../../apiserver/server/patching';
+import { type Fields, isJsonObject } from '../../kernel/json';
 import { canonicalizeQuantity, getQuantityError } from '../../kube/quantity';
 import type { KubeObject } from '../../kube/types';
 import { createRequestError } from '../errors';
-import type { Fields } from '../threeWayPatch';
 import {
   createObjectPatch,
   getResourcesAndPairs,
@@ -118,21 +119,6 @@ function* waitForScale(shell: Shell, path: string, replicas: number): Program {
 /** A container in a copied object, mutated in place. One read from a file may hold anything. */
 type Container = Record<string, unknown>;
 
-const TEMPLATE_SPEC_PATH = ['spec', 'template', 'spec'];
-const POD_SPEC_PATHS: Readonly<Record<string, readonly string[]>> = {
-  ...{
-    Pod: ['spec'],
-    CronJob: ['spec', 'jobTemplate', ...TEMPLATE_SPEC_PATH],
-    Job: TEMPLATE_SPEC_PATH,
-  },
-  ...{
-    Deployment: TEMPLATE_SPEC_PATH,
-    ReplicaSet: TEMPLATE_SPEC_PATH,
-    ReplicationController: TEMPLATE_SPEC_PATH,
-  },
-  ...{ StatefulSet: TEMPLATE_SPEC_PATH, DaemonSet: TEMPLATE_SPEC_PATH },
-};
-
 function toObjectList(list: unknown): Container[] {
   return Array.isArray(list) ? list.filter(isJsonObject) : [];
 }
@@ -148,7 +134,8 @@ function* updatePodSpecs(
     const { kind, apiVersion } = info.kind;
     // The JSON round trip gives each container its own copy of any shared value.
     const desired = JSON.parse(JSON.stringify(info.object)) as KubeObject;
-    const spec = POD_SPEC_PATHS[kind]?.reduce<unknown>(
+    // kubectl does not look into a PodTemplate.
+    const spec = (kind === 'PodTemplate' ? undefined : POD_SPEC_PATHS[kind])?.reduce<unknown>(
       (item, key) => (isJsonObject(item) ? item[key] : undefined),
       desired,
     );

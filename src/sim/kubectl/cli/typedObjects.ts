@@ -4,7 +4,7 @@
  */
 
 import fields from '../../apiserver/fields.json' with { type: 'json' };
-import { isJsonObject } from '../../apiserver/server/patching';
+import { isJsonObject } from '../../kernel/json';
 import { getSortedEntries } from '../../text/goFormat';
 import fieldOrder from './fieldOrder.json' with { type: 'json' };
 

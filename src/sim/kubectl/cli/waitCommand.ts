@@ -1,6 +1,6 @@
 /** `kubectl wait` (kubectl pkg/cmd/wait). */
 
-import { isJsonObject } from '../../apiserver/server/patching';
+import { isJsonObject } from '../../kernel/json';
 import type { KubeObject } from '../../kube/types';
 import { evaluateJsonPath, formatJsonPathResults, parseRelaxedJsonPath } from '../../text/jsonPath';
 import { TemplateError } from '../../text/templateRun';

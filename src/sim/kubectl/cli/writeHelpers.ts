@@ -5,12 +5,9 @@ import type { Kind } from '../../apiserver/kinds/kind';
 import { LAST_APPLIED_ANNOTATION } from '../../apiserver/managed-fields/fieldManager';
 import { getGoJsonTypeName } from '../../apiserver/server/decoding';
 import { applyJsonPatch, listParents } from '../../apiserver/server/jsonPatch';
-import {
-  applyMergePatch,
-  applyStrategicMergePatch,
-  isJsonObject,
-} from '../../apiserver/server/patching';
+import { applyMergePatch, applyStrategicMergePatch } from '../../apiserver/server/patching';
 import { getApiGroup } from '../../apiserver/server/status';
+import { isJsonObject } from '../../kernel/json';
 import { buildApiPath } from '../../kube/api';
 import { matchesRequirements, parseSelectorOrError } from '../../kube/labelSelectors';
 import type { KubeObject } from '../../kube/types';

@@ -3,6 +3,7 @@
  */
 
 import { isSameJson } from '../../kernel/json';
+import { memoizeByIdentity } from '../../kernel/memoize';
 import { OrderedMap } from '../../kernel/orderedMap';
 import { SortedMap } from '../../kernel/sortedMap';
 import { getObjectKey } from '../../kube/api';
@@ -372,20 +373,13 @@ export function getOrderedNodes(snapshot: Snapshot) {
   };
 }
 
-const orderCache = new WeakMap<readonly Zone[], readonly string[]>();
-
 /** Orders nodes round robin across zones. */
-function getNodeOrder(zones: readonly Zone[]): readonly string[] {
-  let order = orderCache.get(zones);
-  if (order === undefined) {
-    const maxZoneSize = Math.max(0, ...zones.map(({ nodes }) => nodes.length));
-    order = Array.from({ length: maxZoneSize }, (_, i) =>
-      zones.flatMap(({ nodes }) => nodes[i] ?? []),
-    ).flat();
-    orderCache.set(zones, order);
-  }
-  return order;
-}
+const getNodeOrder = memoizeByIdentity((zones: readonly Zone[]): readonly string[] => {
+  const maxZoneSize = Math.max(0, ...zones.map(({ nodes }) => nodes.length));
+  return Array.from({ length: maxZoneSize }, (_, i) =>
+    zones.flatMap(({ nodes }) => nodes[i] ?? []),
+  ).flat();
+});
 
 function removeFromZone(zones: readonly Zone[], name: string): readonly Zone[] {
   const currentZone = zones.find(({ nodes }) => nodes.includes(name));

@@ -82,16 +82,9 @@ export function getScoringRequests(pod: Pod): ResourceAmounts {
   return sumPodRequests({ ...pod, spec: { ...pod.spec, resources: {} } }, NON_ZERO_DEFAULTS);
 }
 
-const allocatableCache = new WeakMap<Node, ResourceAmounts>();
-
-export function getNodeAllocatable(node: Node): ResourceAmounts {
-  let result = allocatableCache.get(node);
-  if (result === undefined) {
-    result = parseAmounts(node.status?.allocatable);
-    allocatableCache.set(node, result);
-  }
-  return result;
-}
+export const getNodeAllocatable = memoizeByIdentity(
+  (node: Node): ResourceAmounts => parseAmounts(node.status?.allocatable),
+);
 
 /** Whether a resource is counted but is not cpu, memory, ephemeral-storage or pods. */
 export function isScalarResource(resource: string): boolean {

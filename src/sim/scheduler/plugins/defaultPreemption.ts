@@ -1,6 +1,7 @@
 /** The DefaultPreemption plugin. */
 
 import * as v from 'valibot';
+import { compareStrings } from '../../kernel/lists';
 import { memoizeByIdentity } from '../../kernel/memoize';
 import { matchesRequirements, toRequirements } from '../../kube/labelSelectors';
 import type { Pod, PodDisruptionBudget } from '../../kube/types';
@@ -198,10 +199,6 @@ function findBudgetViolations(
 /** A pod that has not started counts as the youngest, because `~` sorts after every date. */
 function getStartTime(pod: Pod | undefined): string {
   return pod?.status?.startTime ?? '~';
-}
-
-function compareStrings(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }
 
 const sumPriorities = memoizeByIdentity(({ victims }: PreemptionCandidate) =>

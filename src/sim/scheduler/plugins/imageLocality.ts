@@ -1,5 +1,6 @@
 /** The ImageLocality plugin. */
 
+import { memoizeByIdentity } from '../../kernel/memoize';
 import type { Node } from '../../kube/types';
 import { MAX_NODE_SCORE, type PluginFactory } from '../framework/framework';
 import { addToTally, getNodeAggregate, type Tally } from '../framework/nodeCache';
@@ -57,20 +58,13 @@ function normalizeImageName(image: string): string {
   return image.lastIndexOf(':') > image.lastIndexOf('/') ? image : `${image}:latest`;
 }
 
-const imageSizeCache = new WeakMap<Node, ReadonlyMap<string, number>>();
-
 /** Returns image sizes under each of an image's names. */
-function getImageSizes(node: Node): ReadonlyMap<string, number> {
-  let sizes = imageSizeCache.get(node);
-  if (sizes === undefined) {
-    const nodeImages = node.status?.images ?? [];
-    sizes = new Map(
-      nodeImages.flatMap(({ names, sizeBytes }) => names.map((name) => [name, sizeBytes] as const)),
-    );
-    imageSizeCache.set(node, sizes);
-  }
-  return sizes;
-}
+const getImageSizes = memoizeByIdentity((node: Node): ReadonlyMap<string, number> => {
+  const nodeImages = node.status?.images ?? [];
+  return new Map(
+    nodeImages.flatMap(({ names, sizeBytes }) => names.map((name) => [name, sizeBytes] as const)),
+  );
+});
 
 /** Counts the nodes that have each image. */
 const NODES_PER_IMAGE = {

@@ -1,3 +1,4 @@
+import { memoizeByIdentity } from '../../kernel/memoize';
 import type { Pod } from '../../kube/types';
 import { type PluginFactory, unschedulable } from '../framework/framework';
 import { FILTER_POINTS, type PluginDefinition } from '../framework/pluginDefinition';
@@ -35,24 +36,19 @@ interface HostPort {
 }
 
 const ALL_INTERFACES = '0.0.0.0';
-const hostPortCache = new WeakMap<Pod, readonly HostPort[]>();
 
 /** Init containers' ports count only if they are sidecars. */
-function getHostPorts(pod: Pod): readonly HostPort[] {
-  const cached = hostPortCache.get(pod);
-  if (cached !== undefined) return cached;
+const getHostPorts = memoizeByIdentity((pod: Pod): readonly HostPort[] => {
   const { containers, initContainers = [] } = pod.spec;
   const sidecars = initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always');
-  const ports = [...sidecars, ...containers].flatMap(({ ports = [] }) =>
+  return [...sidecars, ...containers].flatMap(({ ports = [] }) =>
     ports.flatMap(({ hostPort = 0, hostIP = '', protocol = 'TCP' }) =>
       hostPort === 0
         ? []
         : [{ hostPort, hostIP: hostIP === '' ? ALL_INTERFACES : hostIP, protocol }],
     ),
   );
-  hostPortCache.set(pod, ports);
-  return ports;
-}
+});
 
 function findPortConflict(pod: Pod, other: Pod): HostPort | undefined {
   return getHostPorts(pod).find((a) =>

@@ -3,7 +3,7 @@ import { initialTransition, transition } from 'xstate';
 import type { ClusterWorld } from '../../../../src/sim/contract';
 import { applyRoleEvent, type RoleEvent, roleChart } from '../../../../src/sim/etcd/raft/roles';
 import type { MemberState } from '../../../../src/sim/etcd/types';
-import { assign, createChart, machineToComponent, setup } from '../../../../src/sim/kernel/machine';
+import { assign, createChart, setup } from '../../../../src/sim/kernel/machine';
 import { randomScenario } from '../../../../tools/fuzz/randomWorld';
 import { createHistory } from '../../../support/components';
 
@@ -96,22 +96,6 @@ describe('the XState adapter', () => {
     const [, leaving] = compiled.transition(bright, { type: 'PRESS' });
     expect(leaving.map(({ kind }) => kind)).toEqual(['cancel']);
     expect(compiled.can(dark, { type: 'PRESS' })).toBe(true);
-  });
-
-  test('wraps a machine as a component', () => {
-    const component = machineToComponent<{ shone: number; patience: number }>(lamp);
-    const event = {
-      id: 1,
-      kind: 'action',
-      at: 0,
-      sentAt: 0,
-      from: 'you',
-      to: 'lamp',
-      body: { type: 'PRESS' },
-      causes: [],
-    } as const;
-    const [state] = component.react({ value: 'dark', context: { shone: 0, patience: 1 } }, event);
-    expect(state.value).toBe('bright');
   });
 
   test('throws on an action that the simulation does not support', () => {

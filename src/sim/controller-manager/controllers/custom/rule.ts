@@ -2,6 +2,7 @@
 
 import { getCelLibrary } from '../../../apiserver/cel';
 import type { Program } from '../../../apiserver/cel/programs';
+import { memoizeByIdentity } from '../../../kernel/memoize';
 import type { KubeObject } from '../../../kube/types';
 import type { ControllerRule } from '../../customSchema';
 import { fillTemplate, RuleError, type TemplatePath } from './template';
@@ -24,11 +25,7 @@ interface CompiledRule {
   readonly errors: readonly RuleError[];
 }
 
-const compiledRules = new WeakMap<ControllerRule, CompiledRule>();
-
-export function compileRule(rule: ControllerRule): CompiledRule {
-  const cached = compiledRules.get(rule);
-  if (cached !== undefined) return cached;
+export const compileRule = memoizeByIdentity((rule: ControllerRule): CompiledRule => {
   const programs = new Map<string, Program>();
   const errors: RuleError[] = [];
   const compile = (source: string, path: TemplatePath) => {
@@ -42,10 +39,8 @@ export function compileRule(rule: ControllerRule): CompiledRule {
   if (rule.if !== undefined) compile(rule.if, ['if']);
   const result = catchRuleError(() => fillAction(rule, compile));
   if (result instanceof RuleError) errors.push(result);
-  const compiled = { programs, errors };
-  compiledRules.set(rule, compiled);
-  return compiled;
-}
+  return { programs, errors };
+});
 
 const NOT_BOOL_MESSAGE = 'must evaluate to bool';
 

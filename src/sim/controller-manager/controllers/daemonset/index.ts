@@ -4,12 +4,13 @@ import type { Micros } from '../../../kernel/types';
 import { getObjectKey } from '../../../kube/api';
 import type { InformerChange } from '../../../kube/client/informer';
 import { selectorMatches } from '../../../kube/labelSelectors';
+import { isPodTerminal } from '../../../kube/pods';
 import type { ControllerRevision, DaemonSet, KubeObject, Node, Pod } from '../../../kube/types';
+import { aggregateErrors } from '../../../text/goFormat';
 import {
   getCached,
   getControllerRef,
   listCached,
-  listCachedInNamespace,
   listControlledBy,
   listOrphans,
   resolveControllerRef,
@@ -25,21 +26,21 @@ import {
   unwrapResponse,
 } from '../../runtime/controller';
 import {
-  aggregateErrors,
   buildGetRequest,
   buildPatchRequest,
   buildUpdateRequest,
   claimObjects,
+  enqueueOwners,
 } from '../../runtime/controllerRef';
 import {
   checkPendingExpectations,
   createPod,
   deletePod,
   type Expectations,
-  isPodTerminal,
   isReady,
   lowerExpectations,
   slowStartBatch,
+  updateExpectations,
 } from '../../runtime/pods';
 import { setupReconcile } from '../../runtime/reconcileMachine';
 import {
@@ -74,7 +75,7 @@ export const daemonSetController = defineController<DaemonSetMemory>({
   ignoresPodsWithout: 'daemonsets',
   eventHandlers: {
     daemonsets: onDaemonSetChange,
-    controllerrevisions: onOwnedObjectChange,
+    controllerrevisions: (change: InformerChange, ctx) => enqueueOwners(ctx, 'DaemonSet', change),
     pods: onPodChange,
     nodes: onNodeChange,
   },
@@ -99,13 +100,6 @@ const SECOND = 1_000_000;
  */
 const FAILED_POD_BACKOFF = { initial: SECOND, max: 900 * SECOND };
 
-function updateExpectations(
-  ctx: ControllerContext<DaemonSetMemory>,
-  update: (expectations: Expectations) => Expectations,
-): void {
-  ctx.updateMemory((memory) => ({ ...memory, podExpectations: update(memory.podExpectations) }));
-}
-
 function onDaemonSetChange(
   { type, object, before }: InformerChange<DaemonSet>,
   ctx: ControllerContext<DaemonSetMemory>,
@@ -129,31 +123,9 @@ function resolveDaemonSet(
   return resolveControllerRef(caches, 'daemonsets', 'DaemonSet', object);
 }
 
-/**
- * Enqueues the object's current and previous controller, and for an orphan every DaemonSet that
- * could adopt it.
- */
-function onOwnedObjectChange(
-  { type, object, before }: InformerChange,
-  ctx: ControllerContext<DaemonSetMemory>,
-): void {
-  for (const daemonSet of [before && resolveDaemonSet(before, ctx), resolveDaemonSet(object, ctx)])
-    if (daemonSet !== null) ctx.enqueue(getObjectKey(daemonSet));
-  if (type === 'deleted' || getControllerRef(object) !== null) return;
-  const { namespace, labels } = object.metadata;
-  if (
-    before !== null &&
-    getControllerRef(before) === null &&
-    isSameJson(before.metadata.labels, labels)
-  )
-    return;
-  for (const daemonSet of listCachedInNamespace(ctx.caches, 'daemonsets', namespace))
-    if (selectorMatches(daemonSet.spec.selector, labels)) ctx.enqueue(getObjectKey(daemonSet));
-}
-
 function onPodChange(change: InformerChange<Pod>, ctx: ControllerContext<DaemonSetMemory>): void {
   if (change.before === change.object) return; // a resync
-  onOwnedObjectChange(change, ctx);
+  enqueueOwners(ctx, 'DaemonSet', change);
   const { type, object: pod, before } = change;
   const daemonSet = resolveDaemonSet(pod, ctx);
   if (daemonSet === null) return;

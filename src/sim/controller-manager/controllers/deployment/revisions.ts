@@ -4,6 +4,7 @@
  */
 
 import { canonicalJson } from '../../../kernel/json';
+import { memoizeByIdentity } from '../../../kernel/memoize';
 import type { Deployment, Labels, PodTemplate, ReplicaSet } from '../../../kube/types';
 import { newControllerRef } from '../../runtime/controllerRef';
 import {
@@ -31,26 +32,20 @@ const ANNOTATIONS_TO_SKIP = new Set([
 /** MaxInt32, which means an unlimited history or no progress deadline. */
 export const UNLIMITED = 2_147_483_647;
 
-const serializedTemplates = new WeakMap<PodTemplate, string>();
-
 /** Serializes a template canonically, ignoring the hash label that the controller adds. */
-function serializeTemplate(template: PodTemplate): string {
-  const cached = serializedTemplates.get(template);
-  if (cached !== undefined) return cached;
+const serializeTemplate = memoizeByIdentity((template: PodTemplate): string => {
   const { labels = {}, ...metadata } = template.metadata ?? {};
   const labelsWithoutHash = Object.entries(labels).filter(
     ([name]) => name !== POD_TEMPLATE_HASH_LABEL,
   );
-  const text = canonicalJson({
+  return canonicalJson({
     ...template,
     metadata: {
       ...metadata,
       ...(labelsWithoutHash.length > 0 && { labels: Object.fromEntries(labelsWithoutHash) }),
     },
   });
-  serializedTemplates.set(template, text);
-  return text;
-}
+});
 
 export function areTemplatesEqual(a: PodTemplate, b: PodTemplate): boolean {
   return serializeTemplate(a) === serializeTemplate(b);

@@ -13,6 +13,7 @@ import {
   SERVICE_NAME_LABEL,
 } from '../../../kube/endpoints';
 import type { KubeObject, Labels, Pod, Service } from '../../../kube/types';
+import { aggregateErrors } from '../../../text/goFormat';
 import { getCached, getControllerRef, listCachedInNamespace } from '../../runtime/caches';
 import {
   type ControllerContext,
@@ -23,12 +24,7 @@ import {
   type SyncContext,
   type SyncTask,
 } from '../../runtime/controller';
-import {
-  aggregateErrors,
-  buildGetRequest,
-  buildUpdateRequest,
-  newControllerRef,
-} from '../../runtime/controllerRef';
+import { buildGetRequest, buildUpdateRequest, newControllerRef } from '../../runtime/controllerRef';
 import { isReady } from '../../runtime/pods';
 import { setupReconcile } from '../../runtime/reconcileMachine';
 import {

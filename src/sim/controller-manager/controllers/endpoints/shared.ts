@@ -11,6 +11,7 @@ import type { RequestOptions } from '../../../kube/client/apiClient';
 import type { InformerChange } from '../../../kube/client/informer';
 import type { EndpointPort } from '../../../kube/endpoints';
 import { selectorMatches } from '../../../kube/labelSelectors';
+import { isPodTerminal } from '../../../kube/pods';
 import type { KubeObject, Labels, Pod, Service } from '../../../kube/types';
 import { type CacheName, listCachedInNamespace, RESOURCES } from '../../runtime/caches';
 import {
@@ -19,7 +20,7 @@ import {
   defineController,
   type SyncContext,
 } from '../../runtime/controller';
-import { isPodTerminal, isReady } from '../../runtime/pods';
+import { isReady } from '../../runtime/pods';
 
 /** Controller memory. Both maps are keyed by Service. */
 export interface EndpointsMemory<W> {

@@ -21,14 +21,13 @@ import {
   failSync,
   type SyncTask,
 } from '../../runtime/controller';
-import { lowerExpectations } from '../../runtime/pods';
+import { lowerExpectations, updateExpectations } from '../../runtime/pods';
 import { jobMachine } from './machine';
 import {
   clearFinalizerExpectation,
   forgetJob,
   type JobControllerMemory,
   type JobSyncContext,
-  updateExpectations,
 } from './memory';
 import { hasTrackingFinalizer, SECOND } from './rules';
 import {

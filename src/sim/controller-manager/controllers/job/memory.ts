@@ -15,13 +15,6 @@ export type JobSyncContext = SyncContext<JobControllerMemory>;
 
 export const EMPTY_JOB_MEMORY: JobMemory = { streak: EMPTY_STREAK, finalizerRemovedUids: [] };
 
-export function updateExpectations(
-  ctx: ControllerContext<JobControllerMemory>,
-  update: (expectations: Expectations) => Expectations,
-): void {
-  ctx.updateMemory((memory) => ({ ...memory, podExpectations: update(memory.podExpectations) }));
-}
-
 export function updateJobMemory(
   ctx: ControllerContext<JobControllerMemory>,
   key: string,

@@ -2,9 +2,10 @@
 
 import type { Micros } from '../../../kernel/types';
 import { type BatchJob, findJobCondition, type JobSpec, type JobStatus } from '../../../kube/jobs';
+import { isPodTerminal } from '../../../kube/pods';
 import { parseTime } from '../../../kube/time';
 import type { Condition, Pod } from '../../../kube/types';
-import { isPodActive, isPodTerminal } from '../../runtime/pods';
+import { isPodActive } from '../../runtime/pods';
 import {
   type CompletionIndexes,
   collectIndexes,

@@ -24,13 +24,13 @@ import {
   isReady,
   lowerExpectations,
   slowStartBatch,
+  updateExpectations,
 } from '../../runtime/pods';
 import {
   clearFinalizerExpectation,
   EMPTY_JOB_MEMORY,
   forgetJob,
   type JobSyncContext,
-  updateExpectations,
   updateJobMemory,
 } from './memory';
 import {

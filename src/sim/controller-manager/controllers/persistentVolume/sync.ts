@@ -4,6 +4,7 @@ import { assert } from '../../../kernel/assert';
 import { isSameJson } from '../../../kernel/json';
 import type { SortedMap } from '../../../kernel/sortedMap';
 import { buildApiPath, getObjectKey } from '../../../kube/api';
+import { isPodTerminal } from '../../../kube/pods';
 import {
   BIND_COMPLETED_ANNOTATION,
   BOUND_BY_CONTROLLER_ANNOTATION,
@@ -36,7 +37,6 @@ import {
   unwrapResponse,
 } from '../../runtime/controller';
 import { buildGetRequest, buildUpdateRequest } from '../../runtime/controllerRef';
-import { isPodTerminal } from '../../runtime/pods';
 
 /** An in-tree volume plugin: vendor code inside the controller manager, as before CSI. */
 export interface VolumePlugin {

@@ -1,3 +1,4 @@
+import type { Scale } from '../../../apiserver/server/subresources';
 import { isSameJson } from '../../../kernel/json';
 import { SortedMap } from '../../../kernel/sortedMap';
 import { buildApiPath, getObjectKey } from '../../../kube/api';
@@ -19,7 +20,7 @@ import {
 } from '../../../kube/labelSelectors';
 import { canonicalizeQuantity, parseQuantityNanos } from '../../../kube/quantity';
 import { formatTimestamp } from '../../../kube/time';
-import type { Condition, KubeObject, Pod } from '../../../kube/types';
+import type { Condition, Pod } from '../../../kube/types';
 import {
   type AutoscalerState,
   type AutoscalerStates,
@@ -84,11 +85,6 @@ function getAutoscalerSettings({
 function readTolerance(rules: ScalingRules | undefined): number | undefined {
   const nanos = rules?.tolerance === undefined ? null : parseQuantityNanos(rules.tolerance);
   return nanos === null ? undefined : Number(nanos) / 1e9;
-}
-
-interface Scale extends KubeObject {
-  readonly spec: { readonly replicas?: number };
-  readonly status: { readonly selector?: string };
 }
 
 /** Working state of one sync, including the status being built. */

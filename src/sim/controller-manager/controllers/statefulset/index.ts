@@ -1,14 +1,7 @@
-import { isSameJson } from '../../../kernel/json';
 import { getObjectKey } from '../../../kube/api';
 import type { InformerChange } from '../../../kube/client/informer';
-import { selectorMatches } from '../../../kube/labelSelectors';
-import type { Pod } from '../../../kube/types';
-import {
-  getControllerRef,
-  listCachedInNamespace,
-  resolveControllerRef,
-} from '../../runtime/caches';
-import { type ControllerContext, defineController } from '../../runtime/controller';
+import { defineController } from '../../runtime/controller';
+import { enqueueOwners } from '../../runtime/controllerRef';
 import { statefulSetMachine } from './machine';
 import { startSync } from './sync';
 
@@ -26,28 +19,8 @@ export const statefulSetController = defineController<null>({
   ignoresPodsWithout: CACHE,
   eventHandlers: {
     [CACHE]: ({ object }: InformerChange, ctx) => ctx.enqueue(getObjectKey(object)),
-    pods: onPodChange,
+    pods: (change: InformerChange, ctx) => enqueueOwners(ctx, 'StatefulSet', change),
   },
   readOnlyCaches: ['persistentvolumeclaims', 'controllerrevisions'],
   sync: (ctx) => statefulSetMachine.run(ctx, startSync(ctx)),
 });
-
-function onPodChange(
-  { type, object: pod, before }: InformerChange<Pod>,
-  ctx: ControllerContext<null>,
-): void {
-  for (const version of [before, pod]) {
-    const statefulSet = version && resolveControllerRef(ctx.caches, CACHE, 'StatefulSet', version);
-    if (statefulSet !== null) ctx.enqueue(getObjectKey(statefulSet));
-  }
-  if (type === 'deleted' || getControllerRef(pod) !== null) return;
-  const { namespace, labels } = pod.metadata;
-  if (
-    before !== null &&
-    getControllerRef(before) === null &&
-    isSameJson(before.metadata.labels, labels)
-  )
-    return;
-  for (const statefulSet of listCachedInNamespace(ctx.caches, CACHE, namespace))
-    if (selectorMatches(statefulSet.spec.selector, labels)) ctx.enqueue(getObjectKey(statefulSet));
-}

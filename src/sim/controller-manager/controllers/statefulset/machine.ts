@@ -1,5 +1,6 @@
+import { isPodTerminal } from '../../../kube/pods';
 import type { Pod } from '../../../kube/types';
-import { isPodTerminal, isReady } from '../../runtime/pods';
+import { isReady } from '../../runtime/pods';
 import { setupReconcile } from '../../runtime/reconcileMachine';
 import { getRevisionHash } from '../controllerRevisions';
 import {

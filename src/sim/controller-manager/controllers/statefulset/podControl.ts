@@ -13,9 +13,10 @@ import type {
   Pod,
   StatefulSet,
 } from '../../../kube/types';
+import { aggregateErrors } from '../../../text/goFormat';
 import { getCached, RESOURCES } from '../../runtime/caches';
 import { callApi, type SyncContext, type SyncTask } from '../../runtime/controller';
-import { aggregateErrors, buildUpdateRequest, newControllerRef } from '../../runtime/controllerRef';
+import { buildUpdateRequest, newControllerRef } from '../../runtime/controllerRef';
 import { REVISION_HASH_LABEL } from '../controllerRevisions';
 
 type PodControlContext = Pick<SyncContext, 'caches' | 'recordEvent'>;

@@ -1,12 +1,14 @@
 /** The steps of a StatefulSet's reconcile. `statefulSetMachine` decides which of them run. */
 
 import { isSameJson } from '../../../kernel/json';
+import { isPodTerminal } from '../../../kube/pods';
 import { isFeatureEnabled } from '../../../kube/release';
 import type { ControllerRevision, Pod, StatefulSet } from '../../../kube/types';
+import { aggregateErrors } from '../../../text/goFormat';
 import { getCached, listControlledBy, listOrphans } from '../../runtime/caches';
 import { callApi, failSync, type SyncContext, type SyncTask } from '../../runtime/controller';
-import { aggregateErrors, buildUpdateRequest, claimObjects } from '../../runtime/controllerRef';
-import { getTimeUntilAvailable, isPodTerminal, isReady, slowStartBatch } from '../../runtime/pods';
+import { buildUpdateRequest, claimObjects } from '../../runtime/controllerRef';
+import { getTimeUntilAvailable, isReady, slowStartBatch } from '../../runtime/pods';
 import {
   claimControllerRevisions,
   createControllerRevision,

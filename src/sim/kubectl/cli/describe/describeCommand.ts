@@ -5,9 +5,10 @@
 
 import { findKindByResource } from '../../../apiserver/kinds';
 import { NONE_CELL } from '../../../apiserver/kinds/columns';
-import { isJsonObject } from '../../../apiserver/server/patching';
+import { isJsonObject } from '../../../kernel/json';
 import type { KubeEvent, KubeObject } from '../../../kube/types';
 import type { KubectlError } from '../../errors';
+import { formatAgeSince } from '../objectPrinters';
 import {
   FatalError,
   fatal,
@@ -32,7 +33,6 @@ import {
   fetchRelated,
   field,
   formatGoList,
-  formatTimeSince,
   getListItems,
   getSortedMapEntries,
   type Lines,
@@ -105,8 +105,8 @@ function describeGeneric(object: KubeObject): Lines[] {
 
 function formatEventRow(event: KubeEvent, shell: Shell): string {
   const { series, count = 0, type, reason, source, reportingComponent, message = '' } = event;
-  const first = formatTimeSince(shell, event.eventTime ?? event.firstTimestamp);
-  const last = formatTimeSince(shell, series?.lastObservedTime ?? event.lastTimestamp);
+  const first = formatAgeSince(shell, event.eventTime ?? event.firstTimestamp);
+  const last = formatAgeSince(shell, series?.lastObservedTime ?? event.lastTimestamp);
   const age = series || count > 1 ? `${last} (x${series?.count ?? count} over ${first})` : first;
   return [type, reason, age, source?.component || reportingComponent, message.trim()].join('\t');
 }

@@ -5,10 +5,12 @@
 
 import { NONE_CELL } from '../../../apiserver/kinds/columns';
 import { buildApiPath, type Resource } from '../../../kube/api';
-import { formatCivilDate, formatHumanDuration, parseTime } from '../../../kube/time';
+import { formatCivilDate, parseTime } from '../../../kube/time';
 import type { Condition, KubeList, KubeObject, Labels, ObjectMeta } from '../../../kube/types';
 import { createRequestError } from '../../errors';
+import { requestApi } from '../../taskSteps';
 import type { RequestResult } from '../../types';
+import { formatAgeSince } from '../objectPrinters';
 import { fatal, type Program, type Shell } from '../program';
 
 /** Arbitrarily nested lines; `false` and `undefined` are skipped. */
@@ -178,13 +180,9 @@ export function formatTimestamp(time: string | null | undefined): string {
   return `${WEEKDAYS.at(days % 7)}, ${day} ${MONTHS[Number(month) - 1]} ${year} ${clock} +0000`;
 }
 
-export function formatTimeSince(shell: Shell, time: string | null | undefined): string {
-  return time ? formatHumanDuration(shell.now() * 1_000 - parseTime(time)) : '<unknown>';
-}
-
 export function describePhase(shell: Shell, { deletionTimestamp }: ObjectMeta, phase = ''): Lines {
   const terminating =
-    deletionTimestamp && `Terminating (lasts ${formatTimeSince(shell, deletionTimestamp)})`;
+    deletionTimestamp && `Terminating (lasts ${formatAgeSince(shell, deletionTimestamp)})`;
   return field('Status', terminating || phase);
 }
 
@@ -215,7 +213,7 @@ export function describeProbedConditions(
  * them.
  */
 export function* fetchRelated(path: string): Program<RequestResult> {
-  return yield { kind: 'request', request: { method: 'GET', path } };
+  return yield* requestApi({ method: 'GET', path });
 }
 
 export function listRelated(

@@ -19,6 +19,7 @@ import type {
   Resources,
   Toleration,
 } from '../../../kube/types';
+import { formatAgeSince } from '../objectPrinters';
 import type { Program, Shell } from '../program';
 import {
   coreResource,
@@ -37,7 +38,6 @@ import {
   formatGoList,
   formatOptionalSeconds,
   formatPairs,
-  formatTimeSince,
   formatTimestamp,
   getListItems,
   indentLines,
@@ -429,7 +429,7 @@ function describeNodeResources({ status }: Node, pods: readonly Pod[], shell: Sh
           ...[pod.metadata.namespace, pod.metadata.name, ''],
           ...formatShares([pod], 'cpu'),
           ...formatShares([pod], 'memory'),
-          formatTimeSince(shell, pod.metadata.creationTimestamp),
+          formatAgeSince(shell, pod.metadata.creationTimestamp),
         ]),
       ),
     ),

@@ -1,0 +1,6 @@
+export function isConditionTrue(
+  conditions: readonly { readonly type: string; readonly status: string }[] | null | undefined,
+  type: string,
+): boolean {
+  return conditions?.some((item) => item.type === type && item.status === 'True') ?? false;
+}

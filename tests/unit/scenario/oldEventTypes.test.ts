@@ -1,0 +1,17 @@
+import { readFileSync } from 'node:fs';
+import { load } from 'js-yaml';
+import { expect, test } from 'vitest';
+import { readDocument } from '../../../src/scenario/read';
+
+test('conditions and scenes may use the old names of the messages between pods', () => {
+  const text = readFileSync('public/scenarios/near-data.yaml', 'utf8').replace(
+    'type: roundTrip',
+    'type: PodResponse',
+  );
+  const read = (yaml: string) => {
+    const { moments, lesson } = Object(readDocument(load(yaml))).scenario;
+    return JSON.stringify([moments, lesson]);
+  };
+  const old = text.replaceAll('PodRequest', 'PodQuestion').replaceAll('PodResponse', 'PodAnswer');
+  expect(read(old)).toBe(read(text));
+});
