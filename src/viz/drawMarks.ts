@@ -16,17 +16,23 @@ export function drawMarks(
 ): void {
   const layer = getOrCreateLayer(select(svg), 'marks');
   const groups = [...(layer.node()?.children ?? [])] as SVGGElement[];
-  // Most frames have the marks of the last one, and need no join.
-  if (
-    groups.length === marks.length &&
-    groups.every((group, i) => drawnMarks.get(group)?.key === marks[i]?.key)
-  ) {
-    for (const [i, group] of groups.entries()) updateMark(group, marks[i] as Mark);
-    return;
-  }
+  // Only the marks between an unchanged start and an unchanged end need a join.
+  const isKept = (i: number) => {
+    const [group, mark] = [groups.at(i), marks.at(i)];
+    if (!group || !mark || drawnMarks.get(group)?.key !== mark.key) return false;
+    updateMark(group, mark);
+    return true;
+  };
+  const count = Math.min(groups.length, marks.length);
+  let [head, tail] = [0, 0];
+  while (head < count && isKept(head)) head += 1;
+  while (head + tail < count && isKept(-1 - tail)) tail += 1;
+  if (head === groups.length && head === marks.length) return;
+  // The first mark of the end takes part, so that new marks are inserted before it.
+  const end = tail > 1 ? 1 - tail : undefined;
   layer
-    .selectChildren<SVGGElement, Mark>('g')
-    .data(marks, ({ key }) => key)
+    .selectAll<SVGGElement, Mark>(() => groups.slice(head, end))
+    .data(marks.slice(head, end), ({ key }) => key)
     .join((enter) =>
       enter.append('g').each(function appendBody({ className, target }) {
         select(this)

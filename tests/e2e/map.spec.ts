@@ -30,7 +30,7 @@ test('a component takes the stage by click, key and link, and Esc goes back', as
 
   await open(page, `${RUN}&p=raft`);
   await expect(
-    page.getByRole('region', { name: 'etcd' }).locator('[data-foot="raft"]'),
+    page.getByRole('region', { name: 'etcd' }).locator('[data-panel="raft"]'),
   ).toBeVisible();
 });
 

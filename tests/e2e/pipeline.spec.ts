@@ -1,4 +1,5 @@
 import { expect, expectAccessible, open, test } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 test('a request sent from the panel shows why it is rejected, and succeeds with another flag', async ({
   reloading: page,
@@ -29,7 +30,7 @@ test('a flag is changed from the figure, and another is found through the palett
   await open(page, '#/s/options?t=40s&p=gate&free=1&lang=en');
   const mark = page.locator('[data-entity="switch-enable-admission-plugins"]');
   await mark.click();
-  await expect(page.locator('.beside-sheet')).toBeVisible();
+  await expect(page.locator('[data-panel="inspector"]')).toBeVisible();
   await page.getByRole('textbox', { name: '--enable-admission-plugins' }).fill('Magic');
   await page.getByRole('button', { name: 'Restart with this' }).click();
   await expect(mark).toContainText('Magic');
@@ -52,11 +53,7 @@ test("a short frame shows both results of a comparison, and the figure shows its
   await open(page, '#/s/options?t=5.5s&with=--allow-privileged%3Dtrue&lang=en');
   const verdicts = page.locator('.pipeline-verdict b');
   await expect(verdicts).toHaveText(['422 Invalid', '201 Created']);
-  const [last, bar] = [
-    await verdicts.last().boundingBox(),
-    await page.locator('.article-steps').boundingBox(),
-  ];
-  expect(last && last.y + last.height).toBeLessThanOrEqual(bar?.y ?? 0);
-  await page.getByRole('button', { name: 'Lesson picture' }).click();
+  await expect(verdicts.last()).toBeInViewport();
+  await chooseFromMenu(page, 'More', 'Lesson picture');
   await expect(page.locator('[data-entity^="switch-"]')).toContainText('--allow-privileged');
 });

@@ -11,7 +11,7 @@ import { layoutMap } from './layoutMap';
 import { layoutMotion, listTravelingPods } from './layoutMotion';
 import { isUnfolding } from './layoutSteps';
 import { getMaxMapScale, isTallMap } from './mapGeometry';
-import type { MapModel } from './mapModel';
+import { MAP_COMPONENTS, type MapModel } from './mapModel';
 import { mapTexts } from './mapTexts';
 import { useMapSteps } from './useMapSteps';
 
@@ -50,9 +50,13 @@ export function LiveMap(props: LiveMapProps) {
       !steps.some(({ place, isWork }) => isWork && place === target)
     );
   });
-  const traveling = rate > 0 && !isUnfolding({ steps }) ? listTravelingPods(model, clock) : [];
+  const followsClock = rate > 0 && !isUnfolding({ steps });
+  const { traveling, ...shown } = useTurns(
+    { ...model, traveling: followsClock ? listTravelingPods(model, clock) : [] },
+    followsClock && rate === 1 && !reducedMotion,
+  );
   const input = useEqualValue<Parameters<typeof layoutMap>>([
-    { ...model, messages: [], latestRequests: [] },
+    { ...shown, messages: [], latestRequests: [] },
     canvas,
     { lang, canOpen, steps, concealed, traveling },
   ]);
@@ -99,6 +103,25 @@ function fitMap(size: Size, isProjector: boolean) {
   );
   const scale = Math.min(preferred, getMaxMapScale(box));
   return { scale, canvas: { width: box.width / scale, height: box.height / scale } };
+}
+
+/**
+ * At full speed the cards change faster than anyone can read. They then take turns, one in every
+ * other frame, and the nodes have the frames between, so that no frame redraws everything.
+ */
+function useTurns<T extends MapModel>(model: T, isFast: boolean): T {
+  const frame = useOrreryState(({ instant }) => (isFast ? instant.played : null));
+  const shown = useRef(model);
+  if (frame === null) shown.current = model;
+  else {
+    const due = MAP_COMPONENTS[(frame / 2) % MAP_COMPONENTS.length];
+    const cards = MAP_COMPONENTS.map((card) => [
+      card,
+      (card === due ? model : shown.current)[card],
+    ]);
+    shown.current = { ...(due ? shown.current : model), ...Object.fromEntries(cards) };
+  }
+  return shown.current;
 }
 
 /** Keeps the identity of a value for as long as its content stays the same. */

@@ -6,7 +6,8 @@ import { describeStep } from '../../explain/steps/describeStep';
 import type { Step, StepComponent } from '../../explain/steps/types';
 import type { RequestStage } from '../../sim/apiserver/types';
 import { getPackedItem, type MatrixView } from '../../sim/scheduler/matrixView';
-import { getStepState, type Steps } from '../../store/steps';
+import { getStepState, getStepTone, type Steps } from '../../store/steps';
+import { getWorkloadTone } from '../../viz/kit/describePods';
 import { SHOWN_STAGES } from './buildMapModel';
 import {
   API_STAGES,
@@ -57,17 +58,26 @@ export function buildSteps(
       id: `step/${i}`,
       number: i + 1,
       label: `${i + 1}. ${text.line.map((words) => words.text).join('')}`,
-      tone: actor.tone,
+      tone: getStepTone(step),
       state,
       place: PLACES[step.component],
       isWork: step.kind === 'work',
       actor: actor.name.replace(/^The (.)/, (_, first: string) => first.toUpperCase()),
       predicate: text.predicate,
       caption: text.label.replace('-…', ' '),
+      newPods: listNewPods(step, wording),
       nodes: piece?.row.nodes ?? step.nodes,
       ...(step.component === 'apiserver' && describeRequest(steps.slice(0, i + 1), steps[i + 1])),
       ...(step.component === 'scheduler' && attempt && { placement: buildPlacement(attempt) }),
     };
+  });
+}
+
+function listNewPods({ rows }: Step, { podNames }: WordingContext): MapStep['newPods'] {
+  const names = rows.find(({ kind }) => kind === 'replicasCreated')?.names ?? [];
+  return names.map((name) => {
+    const short = podNames.get(name) ?? { workload: name, suffix: '' };
+    return { ...short, id: `new ${name}`, tone: getWorkloadTone(short.workload), state: 'pending' };
   });
 }
 

@@ -5,7 +5,7 @@ import { type Area, area } from '../../viz/geometry';
 import { createComponentMark, MIN_COMPACT_HEIGHT } from '../../viz/kit/component';
 import { createLabelMark } from '../../viz/kit/label';
 import { createNoteMark } from '../../viz/kit/note';
-import type { Mark } from '../../viz/marks';
+import { assignLayer, type Mark } from '../../viz/marks';
 import { measureText } from '../../viz/text';
 import { apiServerMiniature } from './cards/apiServer';
 import { cloudManagerMiniature } from './cards/cloudManager';
@@ -14,8 +14,8 @@ import { etcdMiniature } from './cards/etcd';
 import { schedulerMiniature } from './cards/scheduler';
 import { layoutInstances } from './layoutInstances';
 import { emphasize, findReachedStep, listSteps } from './layoutSteps';
-import type { CardStatus, MapContext, Miniature } from './mapContext';
-import type { MapComponent } from './mapModel';
+import { type CardStatus, getLayer, type MapContext, type Miniature } from './mapContext';
+import type { MapComponent, MapProcess } from './mapModel';
 
 const MINIATURES: Readonly<Record<MapComponent, Miniature>> = {
   'controller-manager': controllerManagerMiniature,
@@ -59,11 +59,19 @@ function measureCard({ width, height }: Area) {
   return { isCompact, padding: isCompact ? 8 : 14 };
 }
 
-export function layoutCard(
-  context: MapContext,
-  component: MapComponent,
-  bounds: Area,
-): readonly Mark[] {
+const markCache = new WeakMap<MapProcess, { key: string; marks: readonly Mark[] }>();
+
+export function layoutCard(context: MapContext, component: MapComponent, bounds: Area) {
+  const { model, texts, traveling, layers, ...options } = context;
+  const key = JSON.stringify([bounds, options, layers && [...layers]]);
+  const cached = markCache.get(model[component]);
+  if (cached?.key === key) return cached.marks;
+  const marks = assignLayer(getLayer(component), computeMarks(context, component, bounds));
+  markCache.set(model[component], { key, marks });
+  return marks;
+}
+
+function computeMarks(context: MapContext, component: MapComponent, bounds: Area): readonly Mark[] {
   const { model, texts, layers, freeFooterBelow = 0 } = context;
   const { active } = model[component];
   if (active !== null && context.concealed?.includes(component))
@@ -77,8 +85,7 @@ export function layoutCard(
   const height = bounds.height - (bounds.width < freeFooterBelow ? FOOTER_HEIGHT : 0);
   const minHeight = MIN_SUBTITLED_HEIGHT[component === 'apiserver' ? component : 'other'];
   const job = [texts.jobs[component], texts.shortJobs[component]].find(
-    (text) =>
-      height >= minHeight + (layers ? 26 : 0) && measureText(text, 12) <= width + padding / 2,
+    (text) => height >= minHeight + (layers ? 26 : 0) && measureText(text, 12) <= width + 2,
   );
   const headerHeight = job ? 44 : 30;
   const canOpen = context.canOpen === true && active !== null;

@@ -44,7 +44,7 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
   ).flatMap((component) =>
     layers?.has(getLayer(component)) === false
       ? assignLayer('outline', layoutCardOutline(context, component, cards[component]))
-      : assignLayer(getLayer(component), layoutCard(context, component, cards[component])),
+      : layoutCard(context, component, cards[component]),
   );
   const elsewhere = [...traveling, ...listHeldPods(context).map(({ id }) => id)];
   const parts = [

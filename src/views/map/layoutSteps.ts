@@ -107,7 +107,7 @@ function layoutCardWire(
   const width = measureText(caption, 12, 'strong');
   const start = after + width <= right + (isNarrow ? -26 : 10) ? after : before - width;
   const label = createLabelMark({ id, text: caption, tone, style: 'strong tone' }, { x: start, y });
-  return [...lineUp(x), ...(start >= left - 4 ? [label] : [])];
+  return [...lineUp(x), ...(start >= left ? [label] : [])];
 }
 
 /** The first step is on the nodes' wire. A later one is in a corner of its node, if that is free. */

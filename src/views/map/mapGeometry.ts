@@ -30,7 +30,7 @@ export const FRAME_TITLE_HEIGHT = 32;
 /** Distance of the nodes' shared line from the edge of their area. */
 export const TRUNK_INSET = 8;
 const MIN_FRAMED_HEIGHT = 380;
-const KUBECTL = { width: 82, height: 34 };
+const KUBECTL = { width: 85, height: 34 };
 
 /** The heights of the upper cards, a gap, the API server, a gap and the lower cards. */
 const ROW_HEIGHTS = [

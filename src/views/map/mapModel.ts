@@ -261,6 +261,8 @@ export interface MapStep extends StepItem {
   /** A few words for its wire. */
   readonly caption: string;
   readonly nodes: readonly string[];
+  /** The pods that it creates, as they are at that moment. */
+  readonly newPods: readonly PodItem[];
   /** The stages that a request went through. A refused one ended at the last. */
   readonly request?: { readonly stages: readonly ApiStage[]; readonly isRefused: boolean };
   readonly placement?: MapPlacement;

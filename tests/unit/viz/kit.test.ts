@@ -131,3 +131,15 @@ test('marks are centered together, and stay in place if they are too tall', () =
   expect(getTops(100)).toEqual([20, 56]);
   expect(getTops(40)).toEqual([0, 36]);
 });
+
+test('marks are drawn in their order after any insertion, removal or swap', () => {
+  const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
+  const base = { className: 'kit', x: 0, y: 0, width: 1, height: 1 };
+  for (const keys of ['abcd', 'abxcd', 'axbcd', 'yaxbcdz', 'ydz', 'ydqz', 'zqdy', '', 'ab']) {
+    drawMarks(svg, { marks: [...keys].map((key) => ({ ...base, key, layer: key })) });
+    const drawn = [...svg.querySelectorAll('.kit')].map((group) =>
+      group.getAttribute('data-layer'),
+    );
+    expect(drawn.join('')).toBe(keys);
+  }
+});

@@ -4,10 +4,11 @@ import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createArrowMark, createLinkMark } from '../../../viz/kit/link';
 import { createNoteMark } from '../../../viz/kit/note';
+import { createPodMark } from '../../../viz/kit/pod';
 import { createQueueMark } from '../../../viz/kit/queue';
 import { createStepMark } from '../../../viz/kit/step';
 import type { Mark } from '../../../viz/marks';
-import { truncateEnd } from '../../../viz/text';
+import { measureText, truncateEnd } from '../../../viz/text';
 import { listSteps, pickSteps } from '../layoutSteps';
 import type { MapContext, Miniature } from '../mapContext';
 import type { MapController, MapStep } from '../mapModel';
@@ -134,9 +135,15 @@ function layoutStepRows({ texts }: MapContext, all: readonly MapStep[], bounds: 
       },
       area(x + 29, y - 15.5, width - 24, Math.max(32, Math.min(pitch, bounds.y + height - y + 16))),
     );
+    const podsX = note.x + measureText(step.predicate, 12) + 5;
+    const showsPods = step.state !== 'ahead' && podsX + 14 * step.newPods.length <= x + width;
+    const pods = (showsPods ? step.newPods : []).map((pod, j) =>
+      createPodMark(pod, { x: podsX + 14 * j, y: y + 1 }, { size: 'cell', width: 13 }),
+    );
+    const disc = createStepMark(step, { x: x + 11, y });
     const route = [y - pitch + 16, y - 16].map((end) => ({ x: x + 11, y: end }));
     const arrow = createArrowMark({ id: `to ${step.id}`, route, tone: 'controller-manager' });
-    return [...(i > 0 && pitch >= 42 ? [arrow] : []), createStepMark(step, { x: x + 11, y }), note];
+    return [...(i > 0 && pitch >= 42 ? [arrow] : []), disc, note, ...pods];
   });
   if (height - steps.length * pitch < 40) return marks;
   const y = bounds.y + height - 38;
