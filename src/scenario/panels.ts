@@ -211,7 +211,6 @@ const labPanel = definePanel({
   name: 'cap',
   title: { en: 'Consistency lab', ko: '일관성 실험실' },
   minSize: { width: 404, height: 150 },
-  isScrollable: true,
   isAvailable: ({ lab }) => lab !== null,
 });
 

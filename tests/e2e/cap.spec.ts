@@ -204,3 +204,11 @@ test('at level QUORUM, Cassandra stops answering behind the partition', async ({
   await page.getByRole('slider', { name: 'R and W' }).fill('1');
   await expect(title).toHaveAccessibleName(/R=3 W=3, consistent: CP/);
 });
+
+test('a 400×300 frame shows every node of both stores', async ({ page }) => {
+  await page.setViewportSize({ width: 400, height: 300 });
+  await open(page, `?mode=embed#/s/${ID}?t=2s&free=1`);
+  const nodes = page.locator('.cap-stores .kit-member');
+  await expect(nodes).toHaveCount(10);
+  for (const node of await nodes.all()) await expect(node).toBeInViewport({ ratio: 0.99 });
+});

@@ -269,3 +269,17 @@ for (const { width, height } of [
     await expect(members).toHaveCount(5);
     for (const member of await members.all()) await expect(member).toBeInViewport({ ratio: 0.99 });
   });
+
+for (const [id, menu, ...names] of [
+  ['first-election', 'Break', 'Partition the network', 'e1 e2 |'],
+  ['cap-side-by-side', 'Change', 'Follow a write'],
+] as const)
+  test(`every step in the card has its disc in the picture of ${id}`, async ({ page }) => {
+    await open(page, `#/s/${id}?t=3s&free=1`);
+    await chooseFromMenu(page, menu, ...names);
+    const steps = page.getByRole('list', { name: 'What this command does' }).getByRole('listitem');
+    await expect(steps.nth(1)).toBeVisible();
+    const count = await steps.count();
+    for (let i = 0; i < count; i += 1)
+      await expect(page.locator(`.host-picture [data-entity="step/${i}"]`).first()).toBeVisible();
+  });

@@ -102,8 +102,8 @@ test('the keyboard alone chooses a transition in the chart and fires it', async 
   await stops.focus();
   const focused = () =>
     page.evaluate(() => document.activeElement?.getAttribute('data-transition') ?? '');
-  for (let i = 0; i < 6 && !(await focused()).startsWith('follower:'); i += 1)
-    await page.keyboard.press('ArrowDown');
+  for (const key of ['ArrowDown', 'ArrowUp', 'ArrowLeft'])
+    if (!(await focused()).startsWith('follower:')) await page.keyboard.press(key);
   expect(await focused()).toMatch(/^follower:/);
   const { step } = await snapshot(page);
   await page.keyboard.press('Enter');

@@ -14,7 +14,6 @@ export default function LabPanel({ instant, size: box, variant, side, isHalf }: 
   const hasSettings =
     isFree && !isHalf && variant === 'study' && box.width >= 700 && box.height >= 520;
   const size = { ...box, height: box.height - (hasSettings ? SETTINGS_HEIGHT + PLATE_GAP : 0) };
-  if (size.width === 0) return null;
   return (
     <div className="cap-stage" data-figure="stores">
       <HostPicture

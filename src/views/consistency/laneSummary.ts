@@ -222,7 +222,7 @@ interface SideTally {
 }
 
 /** Sums the rows by side, in order of first appearance. */
-export function tallySides(rows: readonly LabRow[]): readonly SideTally[] {
+function tallySides(rows: readonly LabRow[]): readonly SideTally[] {
   return [...new Set(rows.map(({ side }) => side))].map((side) => {
     const sideRows = rows.filter((row) => row.side === side);
     const sum = (getCount: (row: LabRow) => number) =>

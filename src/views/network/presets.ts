@@ -27,7 +27,7 @@ export const WIFI_RAW_QUALITY = { duplicate: 0.02, reorder: true } as const;
 /** The flapping host is cut off for half of each period. */
 export const FLAP_PERIOD_MICROS = 3_000_000;
 
-export interface PresetContext {
+interface PresetContext {
   /** In ring order; the first half goes in the first data center. */
   readonly members: readonly string[];
   /** The host that the asymmetric and flapping presets affect: the leader, if there is one. */

@@ -19,20 +19,25 @@ export function layoutStepDiscs(
   const discs: Mark[] = [];
   const captions = marks.filter(({ className }) => /kit-(label|entry|tag) /.test(className));
   const pitch = 2 * STEP_RING_RADIUS - 3;
-  for (const [i, step] of (command?.steps ?? []).entries())
-    for (const anchor of marks.filter(({ key }) => step.entities.includes(key))) {
+  for (const [i, step] of (command?.steps ?? []).entries()) {
+    // What the user does to the whole network has no entity.
+    const keys = step.entities.length === 0 ? ['partition'] : step.entities;
+    for (const anchor of marks.filter(({ key }) => keys.includes(key))) {
       const host = rows.flat().find(({ id }) => id === anchor.key);
       // Around the side of a host that faces out of the ring, or along the top of anything else.
       const flip = rows.length === 1 && anchor.y > size.height / 2 ? -1 : 1;
       const places = host
         ? range(-3, 21).map((n) => getRingPosition(host, { x: r + 8, y: flip * (r + 8) }, n, 24))
-        : range(8).map((n) => ({ x: anchor.x + n * pitch, y: anchor.y - 5 }));
+        : range(8).map((n) => ({
+            x: anchor.x - 8 + n * pitch,
+            y: Math.max(STEP_RING_RADIUS + 6, anchor.y - 5),
+          }));
       const place = least(places, (at) => {
         const box = centerArea(at, pitch);
         const covers = (others: readonly Mark[]) =>
           others.some((other) => areasOverlap(other, box));
         const isOutside = !containsArea({ ...size, x: 0, y: 0 }, box);
-        return covers(discs) || isOutside ? 2 : Number(covers(captions));
+        return covers(discs) || isOutside ? 2 : Number(host !== undefined && covers(captions));
       });
       const disc = {
         id: `step ${i} ${anchor.key}`,
@@ -44,5 +49,6 @@ export function layoutStepDiscs(
       } as const;
       discs.push(createStepMark(disc, place ?? anchor));
     }
+  }
   return discs;
 }

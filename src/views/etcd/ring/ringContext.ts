@@ -45,7 +45,7 @@ export interface RingContext extends RingInput {
 /** The height of a row of entries with its gap, in font sizes. */
 export const ROW_PITCH = 1.85;
 /** The height of the terminal above the ring in a membership lesson, in font sizes. */
-export const OPERATOR_HEIGHT = 6.4;
+const OPERATOR_HEIGHT = 6.4;
 const MEMBERSHIP_SLOTS = 4;
 
 export function createRingContext(input: RingInput): RingContext {
