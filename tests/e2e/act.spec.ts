@@ -10,18 +10,24 @@ test('in the playground, the pod of a killed node is replaced within a few click
   await open(page, '#/s/playground?lang=en');
   await page.getByRole('button', { name: 'Real time' }).click();
   await chooseFromMenu(page, 'Change', 'Deploy an app');
-  await expect(page.getByRole('button', { name: '3 pods desired, 3 ready' })).toBeVisible(SLOW);
+  await expect(page.getByRole('button', { name: /^Open .*3 pods desired, 3 ready/ })).toBeVisible(
+    SLOW,
+  );
   await chooseFromMenu(page, 'Break', 'Kill a node', 'node-a');
   await chooseFromMenu(page, 'Change', /^Skip to NotReady \(0:\d\d\)$/);
   await chooseFromMenu(page, 'Change');
   await page.getByRole('button', { name: /^Skip to the eviction \(\d:\d\d\)$/ }).click(SLOW);
-  await expect(page.getByRole('button', { name: '3 pods desired, 3 ready' })).toBeVisible(SLOW);
+  await expect(page.getByRole('button', { name: /^Open .*3 pods desired, 3 ready/ })).toBeVisible(
+    SLOW,
+  );
 
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect(page).toHaveURL(/t=3\d\d.*until=/);
   const { at } = await snapshot(page);
   await page.reload();
-  await expect(page.getByRole('button', { name: '3 pods desired, 3 ready' })).toBeVisible(SLOW);
+  await expect(page.getByRole('button', { name: /^Open .*3 pods desired, 3 ready/ })).toBeVisible(
+    SLOW,
+  );
   await expect.poll(async () => (await snapshot(page)).at, SLOW).toBe(at);
   await expect(page.locator('.notice')).toHaveCount(0);
 });
