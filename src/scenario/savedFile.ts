@@ -7,7 +7,7 @@ import { ENGINE } from '../protocols/link/link';
 import type { YamlDocument } from '../sim/text/yamlReader';
 import { formatYaml } from '../sim/text/yamlWriter';
 import { serializeDuration } from '../sim/valueSchemas';
-import { mayNameDrawnValue } from './migration/drawnValues';
+import { getOlderReferences, mayNameDrawnValue } from './migration/drawnValues';
 import { renameOldKeys } from './oldKeys';
 import type { UserAction } from './types';
 import { parseScenarioFile } from './yaml';
@@ -39,7 +39,9 @@ export function serializeWithActions(
     : { scenario: new Document(sortKeys(renameOldKeys(source))), manifests: [], text: '' };
   if (document.get('seed') !== seed) document.set('seed', seed);
   for (const [name, value] of Object.entries(fields)) document.set(name, value);
-  if (mayNameDrawnValue(actions)) document.set('engine', Number(ENGINE));
+  // A draft's own timeline may still have an earlier engine's names.
+  if (mayNameDrawnValue(actions) && !mayNameDrawnValue(getOlderReferences(document.toJSON())))
+    document.set('engine', Number(ENGINE));
   if (actions.length > 0) {
     // Expectations for the unmodified run may not hold for this one.
     document.delete('expect');

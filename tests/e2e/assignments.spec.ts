@@ -47,7 +47,7 @@ test('an instructor sets an assignment, a student hands it in, and it is graded'
   const text = await task.textContent();
   const [, app, replicas] = /named (\w+) that runs (\d)/.exec(text ?? '') ?? [];
   const enter = async (line: string) => {
-    await page.locator('.dock-prompt textarea').fill(line);
+    await page.locator('[data-console] textarea').fill(line);
     await page.keyboard.press('Enter');
     await expect(page.locator('[data-command]').last()).toHaveAttribute('data-command', line);
   };

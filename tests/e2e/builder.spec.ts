@@ -134,8 +134,8 @@ test('manifests and the actions of a run can be added to a draft', async ({ page
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(page.getByTitle('Pause', { exact: true })).toBeVisible();
   await page.evaluate(() => window.orrery?.seek('end'));
-  await page.getByRole('button', { name: 'Console' }).click();
-  await page.locator('.dock textarea').fill('kubectl delete secret a -n shop');
+  await page.getByRole('tab', { name: 'Terminal' }).click();
+  await page.locator('[data-console] textarea').fill('kubectl delete secret a -n shop');
   await page.keyboard.press('Enter');
   await expect(page.locator('[data-output]').last()).toContainText('secret "a" deleted');
   await page.getByRole('link', { name: 'Build a cluster' }).click();

@@ -3,7 +3,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type Page, test as plainTest } from '@playwright/test';
-import { listKeyPaths, readRecorded } from '../compat/recorded';
+import { listKeyPaths, RECORDED_DIR, readRecorded } from '../compat/recorded';
 import { expect, open, SMOKE, test } from './support/test';
 
 type Fields = Record<string, unknown>;
@@ -42,6 +42,8 @@ for (const { name, link, snapshot, sentence } of pages.links)
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await open(page, link);
       const { step: _eventNumber, ...promised } = snapshot;
+      // A link to a step has no time. The step stops at an event, wherever that is now.
+      if (snapshot.page === 'lesson') promised.at = expect.closeTo(Number(snapshot.at), -4);
       await expect.poll(() => readSnapshot(page)).toMatchObject(promised);
       if (sentence !== undefined)
         await expect(page.locator('body')).toContainText(CURRENT_SENTENCES[link] ?? sentence);
@@ -108,6 +110,7 @@ test('lab work that engine 12 stored deletes its generated pod', async ({ cold: 
     if (localStorage.length === 0) Object.assign(localStorage, stored);
   }, readRecorded<{ localStorage: Fields }>('engine-12/storage.json').localStorage);
   await open(page, '#/lab/dedicated-node');
+  await page.locator('[data-command]').first().waitFor();
   await expect(page.locator('body')).toContainText(DELETED_POD);
   await page.reload();
   await expect(page.locator('body')).toContainText(DELETED_POD);
@@ -123,6 +126,19 @@ plainTest(
     expect(new URL(page.url()).hash).toBe(link);
   },
 );
+
+test('the page grades a hand-in of engine 12', async ({ page }) => {
+  const folder = `${RECORDED_DIR}/engine-12/assignment`;
+  await open(page, '#/grade');
+  await page.getByLabel('Choose the file…').setInputFiles(`${folder}/week-3.assignment.json`);
+  await expect(page.getByRole('heading', { name: 'Week 3' })).toBeVisible();
+  await page
+    .locator('input[type="file"][multiple]')
+    .first()
+    .setInputFiles(`${folder}/hand-ins/s1001.json`);
+  await page.locator('tbody tr').waitFor();
+  await expect(page.locator('tbody tr')).toHaveText(/^s1001.*2\/2Passed/);
+});
 
 const hookFields = readRecorded<{ link: string; machine?: string; keys: string[] }[]>('hooks.json');
 
