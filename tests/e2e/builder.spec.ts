@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, open, test, waitUntilReady } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 async function downloadFile(page: Page, name: string | RegExp): Promise<Buffer> {
   const [download] = await Promise.all([
@@ -79,6 +80,7 @@ test('a run can be forked, edited in form and text, and run, and the draft is ke
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByLabel('Scenario file').check();
   await page.getByRole('button', { name: 'Fork this' }).click();
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
   await expect(page.getByLabel('Seed')).toHaveValue('9');
 
   const text = page.getByRole('textbox', { name: 'Scenario as YAML' });
@@ -187,7 +189,7 @@ test('the lesson preview follows the cursor and the text, and the draft runs as 
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(page.locator('html')).toHaveAttribute('data-page', 'lesson');
   await expect(page.locator('[data-notice="doubts"]')).toContainText('no option is right');
-  await page.getByRole('button', { name: 'Edit' }).first().click();
+  await chooseFromMenu(page, 'More', 'Edit');
   await expect(page.getByLabel('Draft', { exact: true })).toHaveValue('my-lesson');
 
   await page.getByRole('button', { name: 'Guide' }).click();

@@ -19,7 +19,7 @@ const DRAWN_PATTERN = new RegExp(
     UID,
     `${ADDRESS}(?!/\\d)`,
     String.raw`(?!http[sd]|\d+m?s\b)${SUFFIX}\b(?<=(?:\W|^|[\w.-]{58}).{5})`,
-    String.raw`\b3[0-2]\d{3}\b|^@\d|resourceVersion|generateName`,
+    String.raw`(?<!-)\b3[0-2]\d{3}\b(?!-)|^@\d|resourceVersion\W{1,5}\d|generateName`,
   ].join('|'),
 );
 
