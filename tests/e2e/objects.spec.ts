@@ -167,7 +167,7 @@ test('a manifest pasted with a fence and no-break spaces is applied', async ({ p
 test('an API server is restarted from its card with a bad flag, and says why it stays down', async ({
   page,
 }) => {
-  await open(page, '#/s/replicas-heal?t=12s&mode=explore&focus=apiserver/apiserver');
+  await open(page, '#/s/replicas-heal?t=12s&mode=explore&f=apiserver/apiserver');
   await page.locator('[data-fold=options] > summary').click();
   await page.getByLabel('--authorization-mode').fill('Foo');
   await expectAccessible(page);

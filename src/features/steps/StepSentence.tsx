@@ -1,8 +1,9 @@
 /** The sentence above the picture: the current step, or else the latest activity. */
 
 import './steps.css';
-import { useMemo } from 'react';
+import { memo, useMemo } from 'react';
 import { describeActivity, joinParts } from '../../explain/activity/describeActivity';
+import type { FeedRow } from '../../explain/activity/types';
 import { describeStep } from '../../explain/steps/describeStep';
 import type { Step } from '../../explain/steps/types';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -57,13 +58,17 @@ function CurrentStep({ step }: { readonly step: Step }) {
 }
 
 function LatestActivity() {
+  const [row] = useFeed(1, false) ?? [];
+  return <ActivitySentence row={row} />;
+}
+
+const ActivitySentence = memo(function ActivitySentence({ row }: { row: FeedRow | undefined }) {
   const { labRules } = useOrrery();
   const input = useOrreryState(({ run }) => run?.input);
-  const [row] = useFeed(1, false) ?? [];
   const context = useWordingContext(useMemo(() => (row ? [row] : []), [row]));
   if (input === undefined) return null;
   // In a lab, the latest activity could name the cause.
   if (labRules !== undefined || (isPlayground(input.scenario) && input.actions.length === 0))
     return <p>{stepsTexts[context.lang].invitation}</p>;
   return <p>{row && <SentenceText sentence={describeActivity(row, context)} />}</p>;
-}
+});

@@ -130,6 +130,7 @@ function PaceControls() {
 /** Also says which breakpoint stopped playback, or that playback is slower than requested. */
 function Clock() {
   const { at, step } = useOrreryState(({ instant }) => instant);
+  const time = formatTime(at);
   const remark = useOrreryState(({ marks, instant, playback, view, steps }) => {
     if (playback.state !== 'playing') return findBreakHitAt(marks, instant.at)?.label;
     if (playback.factor === 1 || view.rate === 'events' || at < (steps.present ?? 0)) return '';
@@ -137,7 +138,7 @@ function Clock() {
   });
   return (
     <div className="tl-readout" data-time={Math.floor(at)} data-step={step}>
-      <b>{formatTime(at)}</b>
+      <b style={{ width: `${Math.max(7, time.length - 1)}ch` }}>{time}</b>
       {remark && <span className="tl-stopped">{remark}</span>}
     </div>
   );

@@ -4,7 +4,7 @@ import { useBranchKey, useIsPaused, useLatestQuery } from '../../hooks/queryHook
 import { useOrreryState } from '../../hooks/useOrrery';
 
 /** Time between queries during playback. */
-const POLL_MS = 150;
+const POLL_MS = 250;
 
 /** Returns the newest activities up to the cursor; undefined until the first answer. */
 export function useFeed(limit: number, hasRoutine: boolean): readonly FeedRow[] | undefined {

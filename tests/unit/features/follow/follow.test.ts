@@ -6,10 +6,9 @@ import { layoutSequence } from '../../../../src/features/follow/layoutSequence';
 import { buildSequenceRows } from '../../../../src/features/follow/sequenceRows';
 import type { Lang } from '../../../../src/i18n/text';
 import { explainActivity } from '../../../../src/player/activityCauses';
-import type { PlayerQueryContext } from '../../../../src/player/branchCache';
 import { buildObjectLife } from '../../../../src/player/objectLife';
 import { DEFAULT_RUN_LIMITS } from '../../../../src/player/runLimits';
-import { findSettleTime } from '../../../../src/player/settleTime';
+import { querySteps } from '../../../../src/player/steps/commandSteps';
 import { readDocument } from '../../../../src/scenario/read';
 import type { UserAction } from '../../../../src/scenario/types';
 import { parseScenario } from '../../../../src/scenario/yaml';
@@ -227,16 +226,16 @@ describe('"Why?"', () => {
 });
 
 describe('settling', () => {
-  const settle = (at: number) =>
-    findSettleTime({ history: scaled, at, step: scaled.stepAt(at) } as PlayerQueryContext);
+  const settle = async (at: number) =>
+    (await querySteps({ history: scaled, step: scaled.stepAt(at) }, {}))?.settledAt;
 
-  it('ends shortly after the last pod is ready, and is null if nothing follows', async () => {
+  it('ends shortly after the last pod is ready, wherever the cursor is', async () => {
     const ready = scaled.activity
       .getFeed(scaled, scaled.length, 200, false)
       .find(({ kind }) => kind === 'podsReady');
     const delay = ((await settle(12.1 * SECOND)) ?? 0) - (ready?.at ?? 0);
     expect(delay).toBeGreaterThan(0);
     expect(delay).toBeLessThan(SECOND);
-    expect(await settle(19 * SECOND)).toBeNull();
+    expect(await settle(19 * SECOND)).toBe(await settle(12.1 * SECOND));
   });
 });
