@@ -29,6 +29,8 @@ interface DrawingProps<M> {
   /** Scales everything uniformly, for projectors. */
   readonly scale: number;
   readonly onSelect: (id: string | null) => void;
+  /** How much the arrow keys prefer a mark straight ahead to a nearer one at the side. */
+  readonly offAxisWeight?: number;
   readonly children?: ReactNode;
 }
 
@@ -41,7 +43,7 @@ export function Drawing<M extends { readonly width: number; readonly height: num
   useLayoutEffect(() => {
     if (svg.current !== null) draw(svg.current, marks);
   }, [draw, marks]);
-  const roving = useRovingFocus(svg, onSelect);
+  const roving = useRovingFocus(svg, onSelect, props.offAxisWeight);
   return (
     // biome-ignore lint/a11y/useSemanticElements: an SVG cannot be a fieldset; the marks inside are the buttons
     <svg
@@ -122,6 +124,7 @@ export function HatchPattern({ id }: { readonly id: string }) {
 function useRovingFocus(
   svg: RefObject<SVGSVGElement | null>,
   onSelect: (id: string | null) => void,
+  offAxisWeight = 2,
 ) {
   const focusedId = useRef<string | null>(null);
 
@@ -144,7 +147,10 @@ function useRovingFocus(
       if (mark === null) return;
       const step = getArrowDirection(event.key);
       if (step !== undefined && !event.altKey && !event.shiftKey) {
-        const next = findNearestMark(queryMarks(svg.current), mark, step, NAVIGATION_METRIC);
+        const next = findNearestMark(queryMarks(svg.current), mark, step, {
+          bodySelector: BODY_SELECTOR,
+          offAxisWeight,
+        });
         event.preventDefault();
         event.stopPropagation();
         if (next !== null) {
@@ -162,7 +168,7 @@ function useRovingFocus(
         mark.blur();
       }
     },
-    [svg, onSelect],
+    [svg, onSelect, offAxisWeight],
   );
 
   const onClick = useCallback(
@@ -178,7 +184,7 @@ function useRovingFocus(
   return { onKeyDown, onClick };
 }
 
-const NAVIGATION_METRIC = { bodySelector: '.body, .plate, rect', offAxisWeight: 2 };
+const BODY_SELECTOR = '.body, .plate, rect';
 
 function queryMarks(svg: SVGSVGElement | null): SVGGElement[] {
   return svg === null ? [] : [...svg.querySelectorAll<SVGGElement>('[data-entity][role="button"]')];

@@ -110,6 +110,8 @@ export default function StatechartFigure({
           marks={drawing}
           draw={drawChart}
           scale={1}
+          // A transition is rarely aligned with its state.
+          offAxisWeight={0.5}
           onSelect={setSelected}
         />
       )}

@@ -20,9 +20,12 @@ export function createChartMarks(
   status: ChartStatus,
   { isPaused, anyState }: { readonly isPaused: boolean; readonly anyState: string },
 ): Mark[] {
+  // Frames lie below their states, and the keyboard enters at the first mark.
+  const getRank = ({ isFrame, path }: StateMark) =>
+    isFrame ? 0 : status.states.get(path)?.isActive ? 1 : 2;
   return [
     ...states
-      .toSorted((a, b) => Number(b.isFrame) - Number(a.isFrame))
+      .toSorted((a, b) => getRank(a) - getRank(b))
       .flatMap((state) => createStateMarks(state, status)),
     ...edges.map((edge) => createEdgeMark(edge, status, isPaused)),
     ...edges.flatMap(({ id, anyStateLabel: at }) => {
