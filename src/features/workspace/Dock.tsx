@@ -53,6 +53,11 @@ export function Dock({ task, place, isReady, frameWidth }: DockProps) {
   useEffect(() => {
     if (marksOpen) changeView(store, { dock: 'activity', maximized: false });
   }, [store, marksOpen]);
+  const inspected = useOrreryState(({ view, selection }) => view.dock === 'inspect' && selection);
+  useEffect(() => {
+    if (inspected && place === 'below')
+      terminal.current?.parentElement?.scrollIntoView({ block: 'nearest' });
+  }, [inspected, place]);
   // The prompt must be visible before it takes a line and the focus.
   useEffect(
     () =>
