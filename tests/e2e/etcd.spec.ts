@@ -10,6 +10,7 @@ import {
   snapshot,
   test,
 } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 const COMPACTED = 'etcdserver: mvcc: required revision has been compacted';
 const FUTURE = 'etcdserver: mvcc: required revision is a future revision';

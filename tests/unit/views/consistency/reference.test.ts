@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { capIndexTexts, layoutCapIndex } from '../../../../src/views/consistency/capIndexLayout';
 import { getSharedSpan, layoutClients } from '../../../../src/views/consistency/clientsLayout';
@@ -18,8 +17,7 @@ import { WORLDS } from './worlds';
  */
 const FOLDER = 'tests/unit/views/consistency/reference';
 const WIDTH = 392;
-const css = readFileSync('src/viz/kit/kit.css', 'utf8');
-const tokens = readFileSync('src/styles/tokens.css', 'utf8');
+const CSS = '@import url(/src/styles/tokens.css);@import url(/src/viz/kit/kit.css);';
 
 interface Sized {
   readonly width: number;
@@ -72,7 +70,7 @@ function renderWorld(name: string, theme: 'light' | 'dark'): string {
   });
   const width = lanes.length * (WIDTH + 30) + 284;
   return `<svg xmlns="http://www.w3.org/2000/svg" class="cap" data-theme="${theme}" width="${width + 48}" height="460" viewBox="-24 -24 ${width + 48} 460">
-<style>${tokens}${css}</style><rect x="-24" y="-24" width="100%" height="100%" fill="var(--bg)"/>
+<style>${CSS}</style><rect x="-24" y="-24" width="100%" height="100%" fill="var(--bg)"/>
 ${parts.join('\n')}
 ${renderNested({ className: 'cap-scatter', x: lanes.length * (WIDTH + 30), y: 0 }, { width: 284, height: 340, marks: plane }, drawMarks)}
 </svg>
@@ -90,7 +88,7 @@ test.each(['light', 'dark'] as const)('the CAP index matches its reference, %s',
   expectReference(
     `${FOLDER}/note-${theme}.svg`,
     `<svg xmlns="http://www.w3.org/2000/svg" class="cap" data-theme="${theme}" width="668" height="268" viewBox="-24 -24 668 268">
-<style>${tokens}${css}</style><rect x="-24" y="-24" width="100%" height="100%" fill="var(--bg)"/>
+<style>${CSS}</style><rect x="-24" y="-24" width="100%" height="100%" fill="var(--bg)"/>
 ${renderNested({ className: 'cap-index', x: 0, y: 0 }, marks, drawMarks)}
 </svg>
 `,
