@@ -34,7 +34,9 @@ export function listStops({ steps, at, event }: CommandSteps): StepStop[] {
     const parts = step.parts
       .map((piece, part) => ({ at: piece.at, step: piece.step, part }))
       .slice(0, -1)
-      .filter((piece) => isBefore(previous, piece) && isBefore(piece, step));
+      .filter(
+        (piece) => step.kind === 'work' && isBefore(previous, piece) && isBefore(piece, step),
+      );
     previous = end;
     return [...parts, { ...end, part: Math.max(0, step.parts.length - 1) }].map((stop, i) => ({
       ...stop,

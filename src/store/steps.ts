@@ -33,9 +33,10 @@ export function getStepState(index: number, current: number): 'done' | 'current'
 }
 
 /** A step's disc has its component's color everywhere. */
-export function getStepTone({ component }: Step): ActorTone {
+export function getStepTone({ component, rows }: Step): ActorTone {
   if (component === 'client' || component === 'storage') return 'ink';
-  return component === 'store' ? 'etcd' : component === 'kube-proxy' ? 'kubelet' : component;
+  if (component === 'store') return rows[0].actor.includes('etcd') ? 'etcd' : 'ink';
+  return component === 'kube-proxy' ? 'kubelet' : component;
 }
 
 export function isStalled(command: CommandSteps | null): boolean {

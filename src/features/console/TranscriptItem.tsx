@@ -1,4 +1,4 @@
-import { memo, type ReactNode } from 'react';
+import { type CSSProperties, memo, type ReactNode } from 'react';
 import type { CommandSteps } from '../../explain/steps/types';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -7,6 +7,7 @@ import type { TranscriptEntry } from '../../player/types';
 import { changeView, type State, select } from '../../store/store';
 import { goToEvent } from '../inspector/chainNavigation';
 import { EntrySteps } from '../steps/EntrySteps';
+import { WholeWords } from '../timeline/SentenceText';
 import { consoleTexts } from './consoleTexts';
 
 interface Props {
@@ -27,6 +28,7 @@ export const TranscriptItem = memo(
     const labels = consoleTexts[lang];
     const [copyState, copy] = useCopy();
     const { event, since, source, member, line, stdin, chunks, hasChanged } = entry;
+    const output = chunks.map(({ text }) => text).join('');
     const time = formatRunTime(since);
     const names =
       member === '' ? getObjectIdsByName(store.getState()) : new Map<string, string[]>();
@@ -35,17 +37,18 @@ export const TranscriptItem = memo(
       changeView(store, { dock: 'inspect' });
     };
     return (
-      <div className="tty-entry" data-command={line} data-running={entry.isRunning || undefined}>
+      <div
+        className="tty-entry"
+        style={{ '--output-rows': output.split('\n').length } as CSSProperties}
+        data-command={line}
+        data-running={entry.isRunning || undefined}
+      >
         <div className="tty-line" data-prompt={source === 'action' ? '› ' : undefined}>
           {entry.phrase ? <b>{entry.phrase[lang]}</b> : <CommandText line={line} />}
           {entry.isRunning && <span className="tty-note">{labels.isRunning}</span>}
           <span className="tty-margin">
             {chunks.length > 0 && (
-              <button
-                type="button"
-                title={labels.copyLabel}
-                onClick={() => copy(chunks.map(({ text }) => text).join(''))}
-              >
+              <button type="button" title={labels.copyLabel} onClick={() => copy(output)}>
                 {{ idle: labels.copy, copied: labels.copied, failed: labels.notCopied }[copyState]}
               </button>
             )}
@@ -94,14 +97,10 @@ export const TranscriptItem = memo(
     JSON.stringify(previous.entry) === JSON.stringify(next.entry),
 );
 
-/** Wraps between words, and not after the hyphens of a flag. */
 export function CommandText({ line }: { readonly line: string }) {
   return (
     <code lang="en">
-      {line.split(/(\s+)/).map((word, i) =>
-        // biome-ignore lint/suspicious/noArrayIndexKey: the words never move
-        word.includes('-') ? <span key={i}>{word}</span> : word,
-      )}
+      <WholeWords text={line} />
     </code>
   );
 }

@@ -114,7 +114,7 @@ function StepItem({ command, step, index, current, context }: ItemProps) {
         </span>{' '}
         <time>+{offset < 1e6 ? `${Math.round(offset / 1000)} ms` : formatSkipped(offset)}</time>
       </button>
-      {isShown && !isOpened && step.parts.length > 1 && (
+      {isShown && !isOpened && step.kind === 'work' && step.parts.length > 1 && (
         <div className="steps-detail">
           <Progress tones={step.parts.map(() => tone)} current={part} />
           {texts.part(part + 1, step.rows[0].count)}

@@ -96,7 +96,10 @@ export class StepPlayer implements StepControls {
       // The terminal asks for the output first.
       await nextTask();
       const end = quickEnd ?? (await findOutputTime(store, session, reach, true));
-      const command = await queryFinalSteps(store, session, extendRun);
+      const command = await queryFinalSteps(store, session, (until, stepsSoFar) => {
+        if (isCurrent()) this.show(stepsSoFar);
+        return extendRun(until);
+      });
       const earlier = await Promise.all(
         this.unfinished
           .filter((other) => other.at < at && (isStalled(other) || other.settledAt > at))

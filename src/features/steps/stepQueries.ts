@@ -34,7 +34,7 @@ export async function findOutputTime(
 export async function queryFinalSteps(
   store: Store,
   session: Session,
-  extendRun: (until: number) => Promise<void>,
+  extendRun: (until: number, stepsSoFar: CommandSteps) => Promise<void>,
 ): Promise<CommandSteps | null> {
   let command = await session.query('steps', {});
   const { branches } = store.getState();
@@ -43,7 +43,7 @@ export async function queryFinalSteps(
     // A consistency lab compares its stores over a fixed time.
     const isFixed = !canExtendRun(state) || state.run?.input.scenario.cluster.lab !== null;
     if (command === null || command.isFinal || isFixed || state.branches !== branches) break;
-    await extendRun(command.at + micros);
+    await extendRun(command.at + micros, command);
     command = await session.query('steps', { event: command.event });
   }
   return command;

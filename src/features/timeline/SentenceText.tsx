@@ -11,8 +11,24 @@ export function TextParts({ parts }: { readonly parts: readonly TextPart[] }) {
     return (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence never move.
       <Tag key={i} className={tone && `tone-${tone}`}>
-        {text}
+        <WholeWords text={text} />
       </Tag>
     );
   });
+}
+
+const WHOLE_WORD = { whiteSpace: 'nowrap' } as const;
+
+/** Keeps a line from breaking at the hyphen of a name or a flag, unless that is very long. */
+export function WholeWords({ text }: { readonly text: string }) {
+  return text.split(/(\s+)/).map((word, i) =>
+    word.includes('-') && word.length < 26 ? (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the words never move
+      <span key={i} style={WHOLE_WORD}>
+        {word}
+      </span>
+    ) : (
+      word
+    ),
+  );
 }
