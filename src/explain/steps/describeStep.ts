@@ -76,7 +76,7 @@ export function describeStep(
     line: isResult ? fillTemplate(PODS_READY[lang], first, actor, context) : line,
     sentence,
     predicate,
-    label: label.replaceAll('-…', ' ') || (step.kind === 'work' ? actor.shortName : WAITING[lang]),
+    label: label || (step.kind === 'work' ? actor.shortName : WAITING[lang]),
   };
 }
 
@@ -90,10 +90,8 @@ function withShortTitles(context: WordingContext): WordingContext {
   return titles.size === lanes.length ? { ...context, lanes } : context;
 }
 
-/** Pods are named as in the picture, and a long message is cut. */
-function shortenPart(part: TextPart): TextPart {
-  if (!part.isCode) return { ...part, text: part.text.replaceAll('-…', ' ') };
-  if (part.text.length <= MAX_MESSAGE_CHARS) return part;
+function shortenMessage(part: TextPart): TextPart {
+  if (!part.isCode || part.text.length <= MAX_MESSAGE_CHARS) return part;
   return { ...part, text: `${part.text.slice(0, MAX_MESSAGE_CHARS).replace(/ \S*$/, '')} …` };
 }
 
@@ -121,7 +119,7 @@ function describeRows(
       .split(COMPONENT_NAME)
       .flatMap((text, j) =>
         j % 2 === 0
-          ? fillTemplate(text, row, actor, context).map(shortenPart)
+          ? fillTemplate(text, row, actor, context).map(shortenMessage)
           : { ...plain(text), tone: text.replace('kube-', '') as ActorTone },
       );
     const name = isWholeSentence(row) ? '' : actor.name;

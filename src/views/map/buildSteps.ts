@@ -64,7 +64,7 @@ export function buildSteps(
       isWork: step.kind === 'work',
       actor: actor.name.replace(/^The (.)/, (_, first: string) => first.toUpperCase()),
       predicate: text.predicate,
-      caption: text.label.replace('-…', ' '),
+      caption: text.label,
       newPods: listNewPods(step, wording),
       nodes: piece?.row.nodes ?? step.nodes,
       ...(step.component === 'apiserver' && describeRequest(steps.slice(0, i + 1), steps[i + 1])),
