@@ -105,9 +105,9 @@ function layoutCardWire(
   const before = x - Math.max(8, discs.length * DISC_PITCH - 9);
   const after = x + (discs.length > 0 ? 19 : 8);
   const width = measureText(caption, 12, 'strong');
-  const start = after + width <= right + (isNarrow ? -26 : 10) ? after : before - width;
+  const start = after + width <= right - (isNarrow ? 26 : 0) ? after : before - width;
   const label = createLabelMark({ id, text: caption, tone, style: 'strong tone' }, { x: start, y });
-  return [...lineUp(x), ...(start >= left ? [label] : [])];
+  return [...lineUp(x), ...(start >= left - (isTall ? 0 : 12) ? [label] : [])];
 }
 
 /** The first step is on the nodes' wire. A later one is in a corner of its node, if that is free. */

@@ -13,6 +13,7 @@ import { area } from '../../../viz/geometry';
 import { InlineMark } from '../../../viz/InlineMark';
 import { createStageMark } from '../../../viz/kit/component';
 import { measureText } from '../../../viz/text';
+import { API_STAGES } from '../../map/mapModel';
 import { STAGE_STATES } from './gateLayout';
 import {
   describeAuthorizerDecisions,
@@ -206,7 +207,7 @@ function StageTrack(props: {
     <>
       <ol className={isVariant ? 'pipeline-track second' : 'pipeline-track'}>
         {steps.map(({ stage, outcome }) => (
-          <li key={stage}>
+          <li key={stage} data-major={[...API_STAGES, trace.stage].includes(stage)}>
             <button
               type="button"
               data-stage={stage}
