@@ -195,15 +195,16 @@ function buildScheduler(
   const queue = leaders.flatMap((view) => view.queue);
   const cycle = leaders.find((view) => view.cycle !== null)?.cycle;
   const cyclePod = cycle && byId.get(cycle.pod);
+  const pending = byNode.get('') ?? [];
   const failed = queue.find(({ message }) => message !== '');
   const failedPod = failed && byId.get(failed.pod);
   return {
     ...buildProcess(views, getLink),
     queue:
       leaders.length === 0
-        ? (byNode.get('') ?? []).slice(0, MAX_QUEUED_PODS)
+        ? pending.slice(0, MAX_QUEUED_PODS)
         : queue.slice(0, MAX_QUEUED_PODS).flatMap(({ pod }) => byId.get(pod) ?? []),
-    queueLength: leaders.length === 0 ? (byNode.get('')?.length ?? 0) : queue.length,
+    queueLength: leaders.length === 0 ? pending.length : queue.length,
     cycle: cycle && cyclePod ? { ...cycle, pod: cyclePod } : null,
     bindings: leaders
       .flatMap((view) => view.bindings)
@@ -212,7 +213,7 @@ function buildScheduler(
         return pod === undefined || phase === 'PostBind' ? [] : { pod, node };
       }),
     unschedulable: failed && failedPod ? { pod: failedPod, message: failed.message } : null,
-    pendingCount: byNode.get('')?.length ?? 0,
+    pending,
     boundAt: Object.assign({}, ...views.map(({ boundAt }) => boundAt)),
   };
 }

@@ -72,9 +72,12 @@ export function computeMapGeometry(input: GeometryInput): MapGeometry {
 /** Two cards above the API server and two below it. The API server starts `indent` further right. */
 function layoutGrid(bounds: Area, { isLesson, hasCloud }: GeometryInput, indent: number) {
   const { x, y, width } = bounds;
-  const [upper = 0, upperGap = 0, middle = 0, lowerGap = 0] = getRowHeights(bounds.height).map(
+  let [upper = 0, upperGap = 0, middle = 0, lowerGap = 0] = getRowHeights(bounds.height).map(
     Math.round,
   );
+  // The gaps give way if that makes room for two rows of stage names.
+  if (width - indent >= 340 && middle < 78 && upperGap + middle + lowerGap >= 130)
+    [upperGap, middle, lowerGap] = [upperGap + middle + lowerGap - 102, 78, 24];
   const apiserver = area(x + indent, y + upper + upperGap, width - indent, middle);
   const gap = 14;
   // The left cards have the long names, and the right ones the wide contents.

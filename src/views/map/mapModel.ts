@@ -102,7 +102,7 @@ export interface MapScheduler extends MapProcess {
   /** A queued pod whose last attempt failed, with the scheduler's message. */
   readonly unschedulable: { readonly pod: PodItem; readonly message: string } | null;
   /** The pods without a node, whether or not the scheduler knows them. */
-  readonly pendingCount: number;
+  readonly pending: readonly PodItem[];
   /** When each recently bound pod left the scheduler, in virtual microseconds, by pod ID. */
   readonly boundAt: Readonly<Record<string, number>>;
 }

@@ -238,7 +238,7 @@ function StageTrack(props: {
 
 function createTrackStage(id: string, outcome: StageOutcome, fontSize: number) {
   const name = outcome === 'idle' ? `(${id})` : id;
-  const bounds = area(2, 3, measureText(id, fontSize, 'strong') + 1.4 * fontSize, 2 * fontSize);
+  const bounds = area(2, 3, measureText(id, fontSize, 'strong') + 1.2 * fontSize, 2 * fontSize);
   const state = STAGE_STATES[outcome];
   return createStageMark({ id, name, tone: 'apiserver', state }, bounds, fontSize);
 }

@@ -27,12 +27,18 @@ const ROW_HEIGHT = { min: 23, max: 34 };
 const STEP_HEIGHT = { min: 30, max: 52 };
 
 /**
- * The scenario's own controllers come first. A busy controller that has no row takes that of the
- * last idle built-in one.
+ * The scenario's own controllers come first, then the one for the workload's `kind`. A busy
+ * controller that has no row takes that of the last idle built-in one.
  */
-function pickControllers(all: readonly MapController[], count: number): MapController[] {
+function pickControllers(all: readonly MapController[], count: number, kind = ''): MapController[] {
   const custom = all.flatMap(({ name, isCustom }) => (isCustom ? name : []));
-  const shown: MapController[] = [...custom, ...FEATURED_TITLES.keys()]
+  const shown: MapController[] = [
+    ...new Set([
+      ...custom,
+      ...(kind ? [`${kind.toLowerCase()}-controller`] : []),
+      ...FEATURED_TITLES.keys(),
+    ]),
+  ]
     .flatMap(
       (name) => all.find((item) => item.name === name) ?? (all.length ? [] : { name, keyCount: 0 }),
     )
@@ -79,8 +85,8 @@ export const controllerManagerMiniature: Miniature = {
     const isTight = width < MIN_COLUMN_WIDTH + 12;
     const countWidth = isTight ? 0 : 16;
     const trayWidth = Math.min(56, Math.max(30, width - countWidth - 108));
-    const { controllers } = model['controller-manager'];
-    return pickControllers(controllers, rows * columns).flatMap(
+    const { controllers, workload } = model['controller-manager'];
+    return pickControllers(controllers, rows * columns, workload?.kind).flatMap(
       ({ name, isCustom, keyCount }, i) => {
         const x = bounds.x + Math.floor(i / rows) * (width + COLUMN_GAP);
         const y = top + ((i % rows) + 0.5) * pitch;

@@ -21,8 +21,8 @@ const NODE_ROW_HEIGHT = { min: 20, max: 28 };
 
 export const schedulerMiniature: Miniature = {
   describe({ model, texts }) {
-    const { cycle, bindings, unschedulable, pendingCount } = model.scheduler;
-    const short = texts.pending(pendingCount);
+    const { cycle, bindings, unschedulable, pending } = model.scheduler;
+    const short = texts.pending(pending.length);
     const [binding] = bindings;
     if (cycle !== null) {
       const { feasibleCount, rejectedCount, phase } = cycle;
@@ -39,7 +39,7 @@ export const schedulerMiniature: Miniature = {
       const sentence = texts.binding(formatPodName(binding.pod), binding.node);
       return { candidates: [sentence, short], entity: binding.pod.id };
     }
-    if (unschedulable === null) return { candidates: [texts.waitingPods(pendingCount), short] };
+    if (unschedulable === null) return { candidates: [texts.waitingPods(pending.length), short] };
     const { pod, message } = unschedulable;
     const [verdict = ''] = message.split(/ (?:no new claims|preemption:)/);
     const reasons = [
@@ -66,7 +66,9 @@ export const schedulerMiniature: Miniature = {
     const getRow = (i: number) => ({ ...bounds, y: bounds.y + i * pitch + 2, height: pitch - 4 });
     const rest = { ...bounds, y: bounds.y + count * pitch, height: bounds.height - count * pitch };
     return [
-      ...(count === 2 || !placement ? layoutQueue(context, getRow(0), placement?.pod) : []),
+      ...(count === 2 || !placement
+        ? layoutQueue(context, getRow(0), placement?.node && placement.pod)
+        : []),
       ...(count >= (placement ? 1 : 2) ? layoutPhases(context, getRow(count - 1)) : []),
       ...(placement ? layoutPlacement(context, placement, rest) : []),
     ];
@@ -126,9 +128,7 @@ function layoutPlacement({ model }: MapContext, placement: MapPlacement, bounds:
     .sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }));
   const pitch = Math.min(NODE_ROW_HEIGHT.max, bounds.height / rows.length);
   const bound = model.nodes.find(({ name }) => name === placement.node)?.pods ?? [];
-  const pod = [...model.scheduler.bindings.map((binding) => binding.pod), ...bound].find(
-    ({ id }) => id === placement.pod,
-  );
+  const pod = [...model.scheduler.pending, ...bound].find(({ id }) => id === placement.pod);
   const podWidth = pod && width >= 250 && pitch >= 24 ? Math.min(104, measurePod(pod).width) : 0;
   const nameWidth = Math.min(
     width / 2,
@@ -193,10 +193,14 @@ function layoutPlacement({ model }: MapContext, placement: MapPlacement, bounds:
 /** The pods that wait for a node, as capsules or cells. The next to leave is on the right. */
 function layoutQueue(context: MapContext, row: Area, placed?: string): Mark[] {
   const { texts, model } = context;
-  const { queue, queueLength, cycle } = model.scheduler;
-  const started = [...listHeldPods(context), ...(cycle ? [cycle.pod] : [])];
-  const pods = [...new Set([...started.filter(({ id }) => id !== placed), ...queue])];
-  const count = queueLength + pods.length - queue.length;
+  const { queue, queueLength, cycle, pending } = model.scheduler;
+  // While steps play, a new pod does not vanish for the moment that its watch event takes.
+  const waiting = isUnfolding(context) ? pending : queue;
+  const all = [...listHeldPods(context), ...(cycle ? [cycle.pod] : []), ...waiting];
+  const pods = [...new Map(all.map((pod) => [pod.id, pod])).values()].filter(
+    ({ id }) => id !== placed,
+  );
+  const count = pods.length + (waiting === queue ? queueLength - queue.length : 0);
   const { y } = getCenter(row);
   const title = createLabelMark(
     { id: 'queue title', text: texts.queue, style: 'quiet' },
