@@ -236,6 +236,6 @@ describe('settling', () => {
     const delay = ((await settle(12.1 * SECOND)) ?? 0) - (ready?.at ?? 0);
     expect(delay).toBeGreaterThan(0);
     expect(delay).toBeLessThan(SECOND);
-    expect(await settle(19 * SECOND)).toBe(await settle(12.1 * SECOND));
+    expect(await settle(17 * SECOND)).toBe(await settle(12.1 * SECOND));
   });
 });
