@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { ClientView, CompletedRequest } from '../../../../src/sim/client/types';
 import { getRequestsAt, layoutLatency } from '../../../../src/views/client/latencyLayout';
@@ -159,8 +158,7 @@ describe('requests over time', () => {
   });
 });
 
-const css = readFileSync('src/viz/kit/kit.css', 'utf8');
-const tokens = readFileSync('src/styles/tokens.css', 'utf8');
+const CSS = '@import url(/src/styles/tokens.css);@import url(/src/viz/kit/kit.css);';
 
 test.each(['light', 'dark'])('the latency drawing matches its reference, %s', (theme) => {
   const marks = marksAt(18_000, 'event/50');
@@ -175,7 +173,7 @@ test.each(['light', 'dark'])('the latency drawing matches its reference, %s', (t
   expectReference(
     `tests/unit/views/client/reference/latency-${theme}.svg`,
     `<svg xmlns="http://www.w3.org/2000/svg" class="latency" data-theme="${theme}" width="${marks.width + 48}" height="${marks.height + 48}" viewBox="-24 -24 ${marks.width + 48} ${marks.height + 48}">
-<style>${tokens}${css}</style><rect x="-24" y="-24" width="100%" height="100%" fill="var(--bg)"/>
+<style>${CSS}</style><rect x="-24" y="-24" width="100%" height="100%" fill="var(--bg)"/>
 <svg class="latency-drawing" width="${marks.width}" height="${marks.height}">${inner}</svg>
 </svg>
 `,
