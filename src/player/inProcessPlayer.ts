@@ -63,7 +63,7 @@ const MAX_OPEN_WAIT_MS = 250;
  * action's result.
  */
 const MAX_BRANCH_WAIT_MS = 5_000;
-const PROGRESS_INTERVAL_MS = 100;
+const PROGRESS_INTERVAL_MS = 200;
 
 let lazyQueries: typeof import('./lazyQueries') | undefined;
 
