@@ -111,7 +111,7 @@ const STYLE_RULES: readonly Rule[] = [
     instead: 'add useFieldHeight to a textarea or `size` to an input, and list the file here',
     allowedIn: [
       'src/features/classroom/speaker.css',
-      'src/features/console/dock.css',
+      'src/features/console/terminal.css',
       'src/features/search/search.css',
     ],
   },

@@ -5,7 +5,7 @@ import '../notices/notices.css';
 import './workspace.css';
 import type { ReactNode } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
-import { chooseVariant } from '../../hooks/pageLayout';
+import { chooseVariant, getWindowSize } from '../../hooks/pageLayout';
 import { RenderSlotContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { useTranslate } from '../../hooks/useTexts';
@@ -58,7 +58,7 @@ export function Workspace(props: WorkspaceProps) {
   const translate = useTranslate();
   const { labRules } = useOrrery();
   const [ref, size] = useSize<HTMLDivElement>();
-  const { width, height } = size ?? { width: window.innerWidth, height: window.innerHeight };
+  const { width, height } = size ?? getWindowSize();
   const variant = useOrreryState(({ view }) => chooseVariant(width, view.theme));
   const isMaximized = useOrreryState(({ view }) => view.maximized);
   const isReady = useOrreryState(
