@@ -90,7 +90,7 @@ function computeMarks(context: MapContext, component: MapComponent, bounds: Area
   const headerHeight = job ? 44 : 30;
   const canOpen = context.canOpen === true && active !== null;
   const isDown = active?.status === 'stopped' && !model.isBeforeStart;
-  const hasIcon = canOpen && bounds.width >= 190;
+  const hasIcon = canOpen && measureText(name, 12, 'strong') + 20 <= width;
   const nameWidth = measureText(name, isCompact ? 13 : 15, 'strong') + 14;
   const headerWidth = width - nameWidth - (hasIcon || isDown ? ICON_WIDTH : 0);
   const header = area(left + nameWidth, bounds.y, headerWidth, 30);

@@ -188,7 +188,7 @@ function stackAreas({ width, height: available, show, gate }: GateLayoutInput) {
   const column = area(
     18,
     top + 36 + flagsHeight,
-    148,
+    128,
     hasStages ? 122 + (height - needed) * 0.6 : 0,
   );
   const server = area(0, top, width, column.y + column.height + 4 - top);
