@@ -61,7 +61,7 @@ const cloudPanel = definePanel({
   name: 'cloud',
   inside: 'cloud-controller-manager',
   title: { en: 'Cloud', ko: '클라우드' },
-  minSize: { width: 340, height: 280 },
+  minSize: { width: 340, height: 410 },
   figure: 'cloud',
   isOnlyView: true,
   isAvailable: ({ kube }) => kube?.cloud !== undefined,

@@ -96,7 +96,7 @@ function StepButtons({ lesson }: { lesson: CurrentLessonStep }) {
   );
 }
 
-/** One button per lesson step, which seeks to that step. */
+/** The lesson's progress. A dash is too small to press, so the whole row opens a list of steps. */
 function StepDots({ index, total }: { index: number; total: number }) {
   const translate = useTranslate();
   const { store, session } = useOrrery();
@@ -107,23 +107,25 @@ function StepDots({ index, total }: { index: number; total: number }) {
     step < scenario.lesson.length
       ? session.goToLessonStep(step)
       : void switchToLesson(store, session, step);
+  const track = buildTrack(scenario);
   return (
-    <ol className="dots" aria-label={translate('narration.step', { number: index + 1, total })}>
-      {buildTrack(scenario).map(({ step }, position) => {
-        const label = translate('narration.goto', { number: position + 1, total });
-        const state = position === index ? 'now' : position < index ? 'done' : 'ahead';
-        return (
-          <li key={step}>
-            <button
-              type="button"
-              className={state}
-              aria-label={label}
-              aria-current={state === 'now' ? 'step' : undefined}
-              onClick={() => goTo(step)}
-            />
-          </li>
-        );
-      })}
-    </ol>
+    <div className="dots">
+      <ol aria-hidden="true">
+        {track.map(({ step }, i) => (
+          <li key={step} className={i === index ? 'now' : i < index ? 'done' : undefined} />
+        ))}
+      </ol>
+      <select
+        aria-label={translate('narration.step', { number: index + 1, total })}
+        value={track[index]?.step}
+        onChange={({ target }) => goTo(Number(target.value))}
+      >
+        {track.map(({ step }, i) => (
+          <option key={step} value={step}>
+            {translate('narration.goto', { number: i + 1, total })}
+          </option>
+        ))}
+      </select>
+    </div>
   );
 }

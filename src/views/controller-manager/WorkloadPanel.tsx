@@ -90,7 +90,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
   const stackedHeight =
     variant === 'article'
       ? 320
-      : Math.max(220, size.height - TEXT_ROWS_HEIGHT - STACKED_CALCULATION_HEIGHT);
+      : Math.max(200, size.height - TEXT_ROWS_HEIGHT - STACKED_CALCULATION_HEIGHT);
   const canvas = {
     width: Math.floor((size.width - sidebarWidth) / scale),
     height: Math.floor(
