@@ -48,6 +48,12 @@ export function toCurrentEventType(type: string): string {
   return RENAMED_EVENT_TYPES.get(type) ?? getCurrentActionName(type);
 }
 
+/** The old types were only those of an image's `asks`, and not of other requests to pods. */
+export function toCurrentEventPattern<T extends { type: string; where: object }>(pattern: T): T {
+  const where = { ...pattern.where, ...(RENAMED_EVENT_TYPES.has(pattern.type) && { asks: true }) };
+  return { ...pattern, type: toCurrentEventType(pattern.type), where };
+}
+
 /** The old name of `find --actions`. */
 export const OLD_ACTIONS_FLAG = 'deeds';
 

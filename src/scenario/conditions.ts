@@ -128,9 +128,11 @@ function matchesFields(fields: object, where: EventPattern['where']): boolean {
 
 /**
  * Returns a field of a message or note. API requests also expose their parsed `verb`, `resource`,
- * `subresource`, `namespace` and `name`.
+ * `subresource`, `namespace` and `name`. `asks` tells an image's calls and their answers from other
+ * traffic between pods.
  */
 export function getMessageField(fields: object, path: string): unknown {
+  if (path === 'asks') return 'askedAt' in fields && getByPath(fields, 'reply.kind') !== 'refused';
   const value = getByPath(fields, path);
   const { method, path: url } = fields as Partial<Pick<ApiRequest, 'method' | 'path'>>;
   if (value !== undefined || method === undefined || url === undefined) return value;

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { ACTIONS } from '../actions/registry';
-import { getOldActionName, toCurrentEventType } from '../protocols/aliases';
+import { getOldActionName, toCurrentEventPattern, toCurrentEventType } from '../protocols/aliases';
 import { getLaneIds, getStaticEntityKinds } from '../sim/entityNames';
 import { etcdVersionSchema } from '../sim/etcd/schema';
 import { clusterSchema, kubernetesFields } from '../sim/schema';
@@ -64,17 +64,16 @@ const participantName = v.union(
   'write a name such as e1, or etcd/c5 in a consistency lab',
 );
 
-const event = v.strictObject({
-  type: v.pipe(
-    v.string('write a message type or a note type'),
-    v.minLength(1),
-    v.transform(toCurrentEventType),
-  ),
-  member: v.optional(v.nullable(name), null),
-  from: v.optional(v.nullable(participantName), null),
-  to: v.optional(v.nullable(participantName), null),
-  where: v.optional(v.record(v.string(), scalar), {}),
-});
+const event = v.pipe(
+  v.strictObject({
+    type: v.pipe(v.string('write a message type or a note type'), v.minLength(1)),
+    member: v.optional(v.nullable(name), null),
+    from: v.optional(v.nullable(participantName), null),
+    to: v.optional(v.nullable(participantName), null),
+    where: v.optional(v.record(v.string(), scalar), {}),
+  }),
+  v.transform((pattern) => toCurrentEventPattern(pattern)),
+);
 
 const object = v.strictObject({
   entity: v.pipe(

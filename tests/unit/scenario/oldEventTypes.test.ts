@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { load } from 'js-yaml';
 import { expect, test } from 'vitest';
+import { getMessageField } from '../../../src/scenario/conditions';
 import { readDocument } from '../../../src/scenario/read';
 
 test('conditions and scenes may use the old names of the messages between pods', () => {
@@ -13,5 +14,11 @@ test('conditions and scenes may use the old names of the messages between pods',
     return JSON.stringify([moments, lesson]);
   };
   const old = text.replaceAll('PodRequest', 'PodQuestion').replaceAll('PodResponse', 'PodAnswer');
-  expect(read(old)).toBe(read(text));
+  expect(read(old)).toContain('"asks":true');
+  expect(read(old).replaceAll(/,?"asks":true/g, '')).toBe(read(text));
+});
+
+test('the old names match neither a request to a Service nor a rejected connection', () => {
+  const messages = [{ askedAt: 1 }, { id: 'a' }, { askedAt: 1, reply: { kind: 'refused' } }];
+  expect(messages.map((message) => getMessageField(message, 'asks'))).toEqual([true, false, false]);
 });
