@@ -60,6 +60,7 @@ export function selectWork(all: readonly Work[]): Work[] {
     if (isPlainWrite(work)) return !described.has(getWorker(work));
     if (kind === 'unschedulable') return !preemptors.has(names[0] ?? '');
     if (kind === 'noKubelet') return !isNodeLost;
+    if (kind === 'nothingStored') return !busy.has('etcd');
     if (kind === 'scaled') return !newReplicaSets.has(String(values?.replicaSet));
     if (/^eviction(Planned|Canceled)$/.test(kind)) return !collected.has(names[0] ?? '');
     if (kind === 'podsReady' || kind === 'podsNotReady') return !ended.has(names[0] ?? '');

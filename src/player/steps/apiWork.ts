@@ -166,7 +166,7 @@ function getRequestKind(exchange: Exchange): ActivityKind {
   if (subresource === 'eviction') return 'sentEviction';
   if (isRead(exchange)) return 'sentRead';
   if (verb.startsWith('delete')) return 'sentDelete';
-  return verb === 'create' ? 'sentCreate' : 'sentUpdate';
+  return verb === 'create' || exchange.write?.before === null ? 'sentCreate' : 'sentUpdate';
 }
 
 /** Describes any write of a component, so that none is missing for lack of a reader. */
