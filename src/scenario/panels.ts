@@ -161,7 +161,12 @@ const raftPanel = definePanel({
   isAvailable: ({ lab }) => lab === null,
 });
 
-const logsPanel = definePanel({ ...raftPanel, name: 'logs', title: { en: 'Logs', ko: '로그' } });
+const logsPanel = definePanel({
+  ...raftPanel,
+  name: 'logs',
+  minSize: { width: 404, height: 240 },
+  title: { en: 'Logs', ko: '로그' },
+});
 
 /** Keys, revisions, watches and leases of one member. */
 const storePanel = definePanel({

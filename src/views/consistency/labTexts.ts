@@ -186,7 +186,7 @@ const en: LabPanelTexts = {
   },
   tradeOff: {
     CP: 'No stale answer so far, but requests fail during a partition.',
-    AP: 'Always answers, but a cut-off side falls behind.',
+    AP: 'Always answers, but partitioned replicas fall behind.',
     neither: 'Some requests fail, and some answers are stale.',
     'PC/EC': 'consistent so far, with or without a partition',
     'PC/EL': 'consistent during a partition, and fast otherwise',
