@@ -22,40 +22,46 @@ interface RoleDiagramProps {
   readonly onSelect: (id: string | null) => void;
 }
 
-const SIZE = { width: 350, height: 256 };
-const BOX = area(88, 16, 116, 32);
-const RETURN_X = 68;
+const HEIGHT = 256;
+/** The first state's box, and where the arrows run. A narrow dock gets less space, not smaller text. */
+const WIDE = { width: 350, first: area(88, 16, 116, 32), forwardX: 146, returnX: 68 };
+const NARROW = { width: 272, first: area(72, 16, 100, 32), forwardX: 90, returnX: 60 };
 
 export function RoleDiagram(props: RoleDiagramProps) {
   const [ref, size] = useSize<HTMLDivElement>();
+  const width = size?.width || WIDE.width;
+  const form = width < WIDE.width ? NARROW : WIDE;
   return (
     <div ref={ref} className="card-diagram">
       <Drawing
         className="raft-roles"
         caption={props.texts.roles.caption}
-        marks={{ ...SIZE, marks: layoutRoles(props) }}
+        marks={{ width: form.width, height: HEIGHT, marks: layoutRoles(props, form) }}
         draw={drawMarks}
-        scale={Math.min(1.5, (size?.width || SIZE.width) / SIZE.width)}
+        scale={Math.max(1, Math.min(1.5, width / form.width))}
         onSelect={props.onSelect}
       />
     </div>
   );
 }
 
-function layoutRoles({ chart, hasPreVote, texts }: RoleDiagramProps): Mark[] {
+function layoutRoles(
+  { chart, hasPreVote, texts }: RoleDiagramProps,
+  { first, forwardX: x, returnX }: typeof WIDE,
+): Mark[] {
   if (chart === null) return [];
   const { last, transitions } = chart;
   const states = chart.states.filter(
     ({ path, active }) => path !== 'precandidate' || hasPreVote || active,
   );
   const taken = transitions.find(({ id }) => id === last?.transition);
-  const pitch = (SIZE.height - 2 * BOX.y - BOX.height) / (states.length - 1);
+  const pitch = (HEIGHT - 2 * first.y - first.height) / (states.length - 1);
   const createText = (text: string, x: number, y: number, style: string) =>
     createLabelMark({ id: `text ${x} ${y}`, text, style, tone: 'etcd' }, { x, y });
   const marks = states.flatMap(({ path, active }, i) => {
     const role = path as Role; // The states of this chart are the roles.
-    const box = { ...BOX, y: BOX.y + i * pitch };
-    const [x, y, top] = [box.x + box.width / 2, box.y + box.height / 2, BOX.y + BOX.height / 2];
+    const box = { ...first, y: first.y + i * pitch };
+    const [y, top] = [box.y + box.height / 2, first.y + first.height / 2];
     const isTaken = (target?: string) => taken?.source === path && taken.target === target;
     const createArrow = (target: string, corners: readonly (readonly [number, number])[]) =>
       createArrowMark({
@@ -80,8 +86,8 @@ function layoutRoles({ chart, hasPreVote, texts }: RoleDiagramProps): Mark[] {
         ? [
             createArrow('follower', [
               [box.x, y],
-              [RETURN_X, y],
-              [RETURN_X, top],
+              [returnX, y],
+              [returnX, top],
               [box.x - 2, top],
             ]),
           ]
@@ -102,9 +108,9 @@ function layoutRoles({ chart, hasPreVote, texts }: RoleDiagramProps): Mark[] {
         : []),
     ];
   });
-  const lines = wrapText(texts.roles.leader, 12, RETURN_X - 14);
+  const lines = wrapText(texts.roles.leader, 12, returnX - 10);
   return [
     ...marks,
-    ...lines.map((line, i) => createText(line, RETURN_X - 8, 104 + 15 * i, 'right quiet')),
+    ...lines.map((line, i) => createText(line, returnX - 8, 104 + 15 * i, 'right quiet')),
   ];
 }

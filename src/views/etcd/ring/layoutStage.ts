@@ -109,7 +109,9 @@ function arrangeStage(input: StageInput) {
   const { width, height } = input.bounds;
   const count = input.world.members.length;
   const projected = input.isProjector ? Math.min(18, width / 30, height / 28) : 0;
-  const fontSize = Math.floor(Math.max(12, projected, Math.min(20, width / 62, height / 40)));
+  const fontSize = Math.floor(
+    Math.max(12, projected, Math.min(20, width / (height > 0.85 * width ? 42 : 62), height / 40)),
+  );
   const isUpright = width < 50 * fontSize && height > 0.75 * width;
   const crowding = Math.max(1, count / 6);
   const reach = Math.max(
