@@ -58,3 +58,12 @@ test("a wire's card cuts and reconnects it", async ({ page }) => {
   await page.getByRole('button', { name: 'Reconnect the link' }).click();
   await expect(page.getByRole('button', { name: 'Cut the link' })).toBeVisible();
 });
+
+test('while steps play, the menus offer what is possible after them', async ({ page }) => {
+  await open(page, '#/s/playground?lang=en');
+  await chooseFromMenu(page, 'Change', 'Deploy an app');
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await expect(page.locator('#stage [data-entity^="pod/"]')).toHaveCount(0);
+  await chooseFromMenu(page, 'Break', 'Delete a pod', 'web-');
+  await expect(page.getByRole('log')).toContainText(/pod "web-.*" deleted/);
+});

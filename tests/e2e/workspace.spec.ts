@@ -223,3 +223,16 @@ test.describe('the frame', () => {
     await expect(page.locator('#dock')).toHaveCSS('height', '796px');
   });
 });
+
+test('scripts can read which parts of the page are open', async ({ page }) => {
+  await open(page, '#/s/first-election?t=3s&p=net&f=etcd/e1&lang=en');
+  expect(await snapshot(page)).toMatchObject({
+    view: { inspectorOpen: true, consoleOpen: false, networkOpen: true, branchesOpen: false },
+  });
+  await chooseFromMenu(page, 'More', 'Logs');
+  await expect(page.locator('[data-foot="raft"]')).toBeVisible();
+  await openTab(page, 'Terminal');
+  expect(await snapshot(page)).toMatchObject({
+    view: { inspectorOpen: false, consoleOpen: true, networkOpen: false },
+  });
+});

@@ -4,11 +4,13 @@ import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
 import { addOldFields, OLD_MACHINE_FIELDS } from '../../protocols/aliases';
 import type { CausalChainView } from '../../sim/contract';
+import { getDockTab } from '../../store/actionSelectors';
+import { getStagePanel } from '../../store/panelSelectors';
 import { type Preferences, writePreferences } from '../../store/preferences';
 import { formatSelection } from '../../store/selection';
 import type { AddressBar } from '../../store/services/addressBar';
 import type { Session } from '../../store/services/session';
-import type { Store } from '../../store/store';
+import type { State, Store } from '../../store/store';
 
 interface TestHooks {
   /** Resolves when the first page has loaded. */
@@ -85,7 +87,6 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
         instant,
         playback,
         selection,
-        view,
         branches,
         comparedBranch,
         branchTimelines,
@@ -106,7 +107,7 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
         ghosts: Object.keys(branchTimelines),
         beside: comparedBranch?.name ?? null,
         besideAt: comparedBranch?.at ?? null,
-        view,
+        view: describeView(store.getState()),
         ...rest,
         objects: objects.toJSON(),
       };
@@ -163,4 +164,18 @@ function waitForFirstPage(store: Store): Promise<void> {
     const unsubscribe = store.subscribe(check);
     check();
   });
+}
+
+/** Scripts read a flag for each part of the page, which the store derives from the dock and stage. */
+function describeView(state: State) {
+  const { view, run, branches } = state;
+  const tab = run === null || view.maximized ? null : getDockTab(state);
+  return {
+    ...view,
+    inspectorOpen: tab === 'inspect',
+    consoleOpen: tab === 'terminal',
+    networkOpen: getStagePanel(state)?.name === 'network',
+    branchesOpen: branches.list.length > 1,
+    cutting: view.cutting && { tool: 'line', ...view.cutting },
+  };
 }

@@ -20,6 +20,7 @@ import {
 } from './menuItems';
 import { SkipButtons } from './SkipButtons';
 import { actionTexts } from './texts';
+import { usePresentObjects } from './usePresentObjects';
 
 /** A longer list of targets has a filter. */
 const MAX_UNFILTERED_TARGETS = 12;
@@ -70,7 +71,7 @@ interface SheetProps {
 function MenuSheet({ menu, onDone }: SheetProps) {
   const isWriting = useOrreryState(({ view }) => view.proposing);
   const lang = useOrreryState(({ view }) => view.lang);
-  const objects = useOrreryState(({ instant }) => instant.objects);
+  const objects = usePresentObjects();
   const obstacle = useOrreryState(getActionObstacle);
   const { session } = useOrrery();
   const [openItem, setOpenItem] = useState<PageName | null>(isWriting ? 'write' : null);

@@ -9,6 +9,7 @@ import { canFollow } from '../follow/followObject';
 import { listEntityChoices, resolveTargetIds } from './choices';
 import { listenForLongPress } from './longPress';
 import { actionTexts } from './texts';
+import { usePresentObjects } from './usePresentObjects';
 
 interface MenuAnchor {
   readonly id: string;
@@ -23,9 +24,9 @@ interface MenuAnchor {
 export function ContextMenu() {
   const { session, store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const objects = useOrreryState(({ instant }) => instant.objects);
   const isDisabled = useOrreryState((state) => getActionObstacle(state) !== 'none');
   const [anchor, setAnchor] = useState<MenuAnchor | null>(null);
+  const objects = usePresentObjects(anchor !== null);
   const menu = useRef<HTMLUListElement>(null);
 
   useEffect(() => {

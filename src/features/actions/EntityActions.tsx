@@ -6,11 +6,12 @@ import { FollowButton } from '../follow/FollowButton';
 import { canFollow } from '../follow/followObject';
 import { keepAllowed, listEntityChoices } from './choices';
 import { menuTexts } from './menuItems';
+import { usePresentObjects } from './usePresentObjects';
 
 /** The buttons at the top of an inspector card: what can be done to its entity. */
 export default function EntityActions({ id }: { id: string }) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const objects = useOrreryState(({ instant }) => instant.objects);
+  const objects = usePresentObjects();
   const isDisabled = useOrreryState((state) => getActionObstacle(state) !== 'none');
   const choices = keepAllowed(listEntityChoices(objects, id), useAllowsAction());
   const { session, store, labRules } = useOrrery();

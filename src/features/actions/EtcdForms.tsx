@@ -13,6 +13,7 @@ import { getActionObstacle } from '../../store/actionSelectors';
 import { getMajority, getMembers, getNextMemberName, getVoters } from '../../store/selectors';
 import type { State } from '../../store/store';
 import { actionTexts } from './texts';
+import { usePresentObjects } from './usePresentObjects';
 import { useTargetMember } from './useTarget';
 import {
   MAX_KEY_CHARS,
@@ -41,7 +42,7 @@ function MembersMenu({ onDone }: { onDone: () => void }) {
   const labels = actionTexts[useOrreryState(({ view }) => view.lang)];
   const { session } = useOrrery();
   const obstacle = useOrreryState(getActionObstacle);
-  const objects = useOrreryState(({ instant }) => instant.objects);
+  const objects = usePresentObjects();
   const run = useOrreryState((state) => state.run);
   const allMembers = getMembers(objects);
   const members = allMembers.filter(({ membership }) => membership !== 'none');

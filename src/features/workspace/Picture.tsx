@@ -53,6 +53,7 @@ function PanelFrame(props: Omit<NamedPanelProps, 'size'>) {
         className="panel-space"
         style={panel?.isScrollable ? undefined : { minHeight: panel?.minSize.height }}
         data-panel={name}
+        data-foot={name === 'logs' ? 'raft' : undefined}
         data-side={side}
         data-width={size?.width}
       >
