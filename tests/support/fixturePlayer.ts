@@ -148,6 +148,7 @@ export class FixturePlayer implements Player {
         omittedWriteCount: 0,
       },
       steps: null,
+      statechart: null,
       labChecklist: null,
       milestones: { rows: [], busyTimes: [] },
       missedActions: [],

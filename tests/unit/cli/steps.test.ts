@@ -7,7 +7,7 @@ async function sim(...args: string[]) {
   const write = (chunk: string) => {
     text += chunk;
   };
-  const code = await runSimCommand(args, { out: write, err: write });
+  const code = await runSimCommand(args, { out: write, err: write, readStdin: () => '' });
   return { code, text };
 }
 
