@@ -99,23 +99,6 @@ export function Overlay({
   );
 }
 
-/** Defines a hatch pattern for use as `url(#id)`. Must be inside an SVG. */
-export function HatchPattern({ id }: { readonly id: string }) {
-  return (
-    <defs>
-      <pattern
-        id={id}
-        width="6"
-        height="6"
-        patternUnits="userSpaceOnUse"
-        patternTransform="rotate(45)"
-      >
-        <line className="hatch-line" x1="0" y1="0" x2="0" y2="6" />
-      </pattern>
-    </defs>
-  );
-}
-
 /**
  * One Tab stop per drawing: arrows move to the nearest mark in that direction, Enter or Space
  * selects, and Escape leaves. Marks are the buttons with `data-entity`. In-flight messages are

@@ -113,7 +113,7 @@ test('500 nodes and 5,000 pods load with progress, and are too many for a run', 
   await expect(page.locator('.wp-foot')).toContainText('cluster.json: 500 nodes, 5,000 pods');
   await press(page, 'Board');
   await expect(page.locator('.ng-row').first()).toBeVisible();
-  await press(page, 'Try it in Explore');
+  await press(page, 'Try it in the workspace');
   await expect(page.getByRole('dialog')).toContainText('too large for a run: 500 nodes');
 });
 
@@ -146,7 +146,7 @@ test('a dump opened on the home page becomes a run after confirmation, and is st
   await page
     .locator('input[type="file"]')
     .setInputFiles({ name: 'small.json', mimeType: 'application/json', buffer });
-  await press(page, 'Try it in Explore');
+  await press(page, 'Try it in the workspace');
   await press(page, 'Open the run');
   await expect(page).toHaveTitle(/A node for big-0/);
   await page.goBack();

@@ -1,4 +1,5 @@
 import './clusterMenu.css';
+import { Dropdown, MenuButton } from '../../components/Dropdown';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { openMapPart } from '../../store/panelSelectors';
@@ -8,7 +9,12 @@ import { keepAllowed, listEntityChoices } from './choices';
 import { menuTexts } from './menuItems';
 import { usePresentObjects } from './usePresentObjects';
 
-/** The buttons at the top of an inspector card: what can be done to its entity. */
+/** With more choices than this, two stay buttons and the rest go into a menu. */
+const MAX_BUTTONS = 3;
+/** The choices that stay buttons, if the entity has them: a repair comes before a fault. */
+const MAIN_CHOICES = ['restart', 'resume', 'stop', 'reconnect', 'uncordon', 'isolate'];
+
+/** The buttons of an inspector card: what can be done to its entity. */
 export default function EntityActions({ id }: { id: string }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const objects = usePresentObjects();
@@ -17,6 +23,15 @@ export default function EntityActions({ id }: { id: string }) {
   const { session, store, labRules } = useOrrery();
   const isFollowable = labRules === undefined && canFollow(id);
   if (choices.length === 0 && !isFollowable) return null;
+  const ranked = [
+    ...new Set([
+      ...MAIN_CHOICES.flatMap((main) => choices.filter(({ name }) => name === main)),
+      ...choices,
+    ]),
+  ];
+  const buttons = choices.length > MAX_BUTTONS ? ranked.slice(0, MAX_BUTTONS - 1) : choices;
+  const others = choices.filter((choice) => !buttons.includes(choice));
+  const { moreActions } = menuTexts[lang];
   return (
     <ul className="entity-actions" aria-label={menuTexts[lang].actions}>
       {isFollowable && (
@@ -32,7 +47,7 @@ export default function EntityActions({ id }: { id: string }) {
           </button>
         </li>
       )}
-      {choices.map((choice) => (
+      {buttons.map((choice) => (
         <li key={choice.id}>
           <button
             type="button"
@@ -52,6 +67,25 @@ export default function EntityActions({ id }: { id: string }) {
           </button>
         </li>
       ))}
+      {others.length > 0 && (
+        <li>
+          <Dropdown className="opens-up" label={moreActions} title={moreActions}>
+            <div className="menu-list">
+              {others.map(({ id, name, label, tooltip, actions }) => (
+                <MenuButton
+                  key={id}
+                  data-action={name}
+                  title={tooltip[lang]}
+                  disabled={isDisabled}
+                  onClick={() => void session.act(actions)}
+                >
+                  {label[lang]}
+                </MenuButton>
+              ))}
+            </div>
+          </Dropdown>
+        </li>
+      )}
     </ul>
   );
 }

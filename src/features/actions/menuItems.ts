@@ -99,6 +99,7 @@ export const menuTexts = {
     noMatch: 'Nothing matches.',
     more: (count: number) => `${count} more. Type a name to find them.`,
     actions: 'Actions',
+    moreActions: 'More actions',
   },
   ko: {
     change: '바꾸기',
@@ -111,6 +112,7 @@ export const menuTexts = {
     filter: '이름으로 찾기',
     noMatch: '맞는 것이 없어요.',
     more: (count: number) => `${count}개가 더 있어요. 이름을 입력해 찾으세요.`,
+    moreActions: '다른 동작',
     actions: '할 수 있는 일',
   },
 };

@@ -64,7 +64,7 @@ const en = {
   meaning: 'What it means',
   pasteDumpHint: 'For node names and the smallest fix, paste the output of:',
   pasteAnother: 'Paste another message, or a dump',
-  explore: 'Try it in Explore',
+  explore: 'Try it in the workspace',
   runScopeNote: 'The run has these nodes with their pods; then this pod is created. Owners, Services, the volumes of other pods and other pods that wait are left out. Hundreds of pods take a while.',
   urlPrivacyNote: "Explore keeps its run in the address, and so in this browser's history: names, labels, rules and requests. Variables, commands, images and annotations stay out.",
   renamed: (count: number) => `${pluralize(count, 'node')} will have a name that a run allows.`,

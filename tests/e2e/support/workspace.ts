@@ -9,14 +9,14 @@ export function openTab(page: Page, name: 'Terminal' | 'Activity' | 'Inspect'): 
 /** Opens a menu, then presses the entries whose names start with the given texts, in order. */
 export async function chooseFromMenu(
   page: Page,
-  menu: 'More' | 'Change' | 'Break' | 'Branches' | 'Cluster settings',
+  menu: 'More' | 'More actions' | 'Change' | 'Break' | 'Branches' | 'Cluster settings',
   ...entries: readonly (string | RegExp)[]
 ): Promise<void> {
   const details = page.locator(`.menu:has(> summary[title="${menu}"])`);
   const button = details.locator('> summary');
   if ((await details.getAttribute('open')) === null) {
     // On a phone, Change and Break are in More.
-    if (menu === 'More' || (await button.isVisible())) await button.click();
+    if (!['Change', 'Break'].includes(menu) || (await button.isVisible())) await button.click();
     else await chooseFromMenu(page, 'More', menu);
   }
   for (const entry of entries) {

@@ -52,7 +52,9 @@ async function clickAndWait(app: MountedApp, selector: string, name?: string): P
   await app.settle();
 }
 
-function clickAction(app: MountedApp, name: string): Promise<void> {
+async function clickAction(app: MountedApp, name: string): Promise<void> {
+  if (!['stop', 'resume', 'isolate', 'reconnect'].includes(name))
+    (await app.find('summary', 'More actions')).click();
   return clickAndWait(app, `[data-action="${name}"]`);
 }
 
@@ -114,6 +116,8 @@ describe('acting on a member', () => {
     await advanceBy(app, 100_000);
     const { snapshot, applied } = getMember(app, 'e2');
     expect(snapshot?.index).toBe(applied);
+    (await app.find('summary', 'More actions')).click();
+    await app.find('[data-action="pause"]');
     expect(app.container.querySelector('[data-action="snapshot"]')).toBeNull();
   });
 });

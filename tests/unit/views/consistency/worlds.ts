@@ -9,7 +9,6 @@ import type {
   LabRow,
   LaneView,
 } from '../../../../src/sim/consistency/laneView';
-import type { NetworkView } from '../../../../src/sim/network/types';
 
 const SECOND = 1_000_000;
 const MILLI = 1_000;
@@ -334,26 +333,6 @@ export const HEALTHY_LANE: LaneView = {
       ),
     })),
   },
-};
-
-export const NETWORK: NetworkView = {
-  kind: 'network',
-  sides: [
-    { letter: 'A', members: ['n1', 'n2', 'n3'], majority: true },
-    { letter: 'B', members: ['n4', 'n5'], majority: false },
-  ],
-  cuts: ['n1', 'n2', 'n3'].flatMap((item) =>
-    ['n4', 'n5'].flatMap((other) => [
-      { from: item, to: other },
-      { from: other, to: item },
-    ]),
-  ),
-  cutSince: 10 * SECOND,
-  sent: 0,
-  dropped: 0,
-  links: [],
-  flapping: [],
-  isRaw: false,
 };
 
 export const WORLDS: Readonly<Record<string, readonly LaneView[]>> = {
