@@ -159,6 +159,8 @@ test('on a phone, a lab is solved with its goals and the command line in view', 
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, '#/lab/first-deployment');
+  for (const name of ['Check my work', 'Show hint 1 of 2'])
+    await expect(getButton(page, name)).toBeInViewport({ ratio: 0.99 });
   for (const line of [CREATE, SCALE]) {
     await enter(page, line);
     for (const part of await page.locator('[data-goal], [data-console] textarea').all())

@@ -38,7 +38,7 @@ export interface LabWorkspaceProps {
   readonly mode?: LabMode;
   /** False if the page's header names the lab. */
   readonly hasTitle?: boolean;
-  /** Rendered below the goals, where `useOrrery` gives the lab's own store and session. */
+  /** Rendered below the task's text, where `useOrrery` gives the lab's own store and session. */
   readonly renderExtra?: (state: ChecklistState) => ReactNode;
 }
 

@@ -66,6 +66,8 @@ export function TaskPane({ opened, mode, hasTitle, isSaved, state, onReveal, chi
       <div className="labs-prose">
         <LabText text={lab.task} />
         {scenario.cluster.lab !== null && <p>{texts.inMenu}</p>}
+        {hasHelp && mode === 'practice' && <LessonLinks ids={lab.lessons} />}
+        {children}
       </div>
       <Goals lab={lab} state={state} />
       {hasHelp && <Hints hints={lab.hints} count={work.hints} />}
@@ -88,8 +90,6 @@ export function TaskPane({ opened, mode, hasTitle, isSaved, state, onReveal, chi
             {texts.showHint(work.hints + 1, lab.hints.length)}
           </button>
         )}
-        {hasHelp && mode === 'practice' && <LessonLinks ids={lab.lessons} />}
-        {children}
         {hasHelp && hasSolution && (
           <GiveUp
             needsConfirmation={isSaved && !work.isSolved && !work.hasGivenUp}
