@@ -93,10 +93,10 @@ function dequeueLine(): ConsoleLine | undefined {
 async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   const { store, session } = orrery;
   const { tool, command, stdin } = line;
+  await getStepPlayer(orrery).skipping;
   await session.waitForEdits();
-  // A lab that is still replaying saved work has not reached the time of its last command.
-  if (orrery.labRules !== undefined && !isPlaying(store.getState().playback))
-    await session.waitUntilSettled();
+  // A link or a lab's saved work may still be on its way to its moment.
+  if (!isPlaying(store.getState().playback)) await session.waitUntilSettled();
   const { run, view, playback } = store.getState();
   if (run === null) return;
   const labels = consoleTexts[view.lang];

@@ -53,7 +53,7 @@ export function EntrySteps({ event, shown }: Props) {
       {count > 0 && !isCard && (
         <button type="button" className="steps-chip" onClick={() => setOpen(true)}>
           {texts.count(count)}
-          {isStalled(known) && ` · ${texts.waiting}`}
+          {(isStalled(known) || !known?.isFinal) && ` · ${texts.waiting}`}
         </button>
       )}
     </div>

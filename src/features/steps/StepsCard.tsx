@@ -15,6 +15,7 @@ import { StepDisc } from '../../viz/StepDisc';
 import { canFollow, followObject } from '../follow/followObject';
 import { TextParts } from '../timeline/SentenceText';
 import { formatSkipped } from '../timeline/texts';
+import { isAtLongWait } from './stepQueries';
 import { stepsTexts } from './stepsTexts';
 import { getStepPlayer } from './useStepPlayer';
 
@@ -38,6 +39,15 @@ export function StepsCard({ command, onFold }: Props) {
   const [showsAll, setShowsAll] = useState(false);
   const isWaiting = isStalled(command) && index === steps.length - 1;
   const isUnfolding = index < steps.length && !isWaiting;
+  const canSkipWait = useOrreryState((state) => isAtLongWait(state, command)) && !isUnfolding;
+  const [isSkipping, setSkipping] = useState(false);
+  function skipWait(): void {
+    if (isSkipping) return;
+    setSkipping(true);
+    // A crashed run shows its own error.
+    const finish = () => setSkipping(false);
+    player.skipping = player.skipLongWait(command).then(finish, finish);
+  }
   const followed = steps.flatMap(({ objects }) => objects).find(canFollow);
   const renderButton = (label: string, onClick: () => void) => (
     <button type="button" onClick={onClick}>
@@ -50,7 +60,7 @@ export function StepsCard({ command, onFold }: Props) {
       <header>
         <b aria-hidden="true">{texts.title}</b>
         {isUnfolding && texts.position(index + 1, steps.length)}
-        {!isUnfolding && (isWaiting ? texts.waiting : texts.count(steps.length))}
+        {!isUnfolding && (isWaiting || canSkipWait ? texts.waiting : texts.count(steps.length))}
       </header>
       <ol aria-label={texts.title}>
         {steps.map((step, i) => (
@@ -58,6 +68,11 @@ export function StepsCard({ command, onFold }: Props) {
           <StepItem key={i} {...{ command, step, context }} index={i} current={index} />
         ))}
       </ol>
+      {canSkipWait && (
+        <div className="steps-wait">
+          {renderButton(isSkipping ? texts.skipping : texts.skipWait, skipWait)}
+        </div>
+      )}
       <div className="steps-links">
         {renderButton(texts.replay, () => player.replay(command))}
         {followed !== undefined &&
@@ -121,7 +136,7 @@ function StepItem({ command, step, index, current, context }: ItemProps) {
           {name !== undefined && `: ${formatPodName(name, context.podNames)}`}
         </div>
       )}
-      {isShown && step.kind === 'wait' && (
+      {isShown && step.kind === 'wait' && step.to > step.at && (
         <div className="steps-detail">
           <button type="button" onClick={() => getStepPlayer(orrery).skipStep(command)}>
             {texts.skipWait}

@@ -20,10 +20,13 @@ import { isPlaying } from '../../store/playback';
 import type { Session, StepControls } from '../../store/services/session';
 import { getPresentTime, isCatchingUp, isStalled, type Steps } from '../../store/steps';
 import { getUserActions, type State, type Store } from '../../store/store';
-import { findOutputTime, queryFinalSteps } from './stepQueries';
+import { cutAtLongWait, findOutputTime, queryLatestSteps } from './stepQueries';
 
 /** Simulated typing time, so that the cluster moves on between two reads. */
 const TYPING_MICROS = 2_000_000;
+
+/** How far a long wait is followed. By default, a pod leaves a failed node after five minutes. */
+const SKIPPED_MICROS = 360e6;
 
 export class StepPlayer implements StepControls {
   private command: CommandSteps | null = null;
@@ -38,6 +41,8 @@ export class StepPlayer implements StepControls {
   /** Identifies the action at the cursor whose steps were asked for last. */
   private actionKey = '';
   private latestRequestId = 0;
+  /** A skipped wait that is still being computed. The next line comes after it. */
+  skipping: Promise<void> = Promise.resolve();
   /** Set to choose the time of the next action, as for the lines of a script. */
   nextTime: number | null = null;
   /** When the latest command ends or prompts, or null if that takes longer than a moment. */
@@ -96,7 +101,7 @@ export class StepPlayer implements StepControls {
       // The terminal asks for the output first.
       await nextTask();
       const end = quickEnd ?? (await findOutputTime(store, session, reach, true));
-      const command = await queryFinalSteps(store, session, (until, stepsSoFar) => {
+      const command = await queryLatestSteps(store, session, (until, stepsSoFar) => {
         if (isCurrent()) this.show(stepsSoFar);
         return extendRun(until);
       });
@@ -108,10 +113,12 @@ export class StepPlayer implements StepControls {
       if (!isCurrent()) return;
       // After an undo, the event of an earlier command may be another one.
       const kept = earlier.filter((other) => this.unfinished.some((old) => old.at === other?.at));
-      this.unfinished = [...kept, command].filter((other) => other !== null);
+      this.unfinished = [...kept, command].flatMap((other) =>
+        other ? cutAtLongWait(other, Math.max(at, end ?? 0)) : [],
+      );
       if (end === null) this.playsOn ??= 'command';
       reach(Math.max(getPresentTime(store.getState()), ...this.unfinished.map(getEndTime)));
-      this.show(command);
+      this.show(command && cutAtLongWait(command, Math.max(at, end ?? 0)));
       if (!isPlaying(store.getState().playback)) this.play();
     };
     return this.track(findResult(), requestId);
@@ -150,7 +157,24 @@ export class StepPlayer implements StepControls {
     if (playsOn) void this.session.waitUntilSettled().then(() => this.session.play());
   }
 
-  /** Jumps over the current step, such as a long wait, and plays on. */
+  /** Moves the present past the long wait at which a command's steps end, and plays the rest. */
+  async skipLongWait({ event }: CommandSteps): Promise<void> {
+    const { store, session } = this;
+    await session.waitForEdits();
+    const { branches } = store.getState();
+    const from = getPresentTime(store.getState());
+    await session.setRunEnd(from + SKIPPED_MICROS);
+    const command = await session.query('steps', { event });
+    if (command === null || store.getState().branches !== branches) return;
+    this.latestRequestId += 1;
+    this.isAsking = false;
+    const end = getEndTime(command);
+    this.setPresent(end > from || command.isFinal ? Math.max(from, end) : from + SKIPPED_MICROS);
+    this.show(command);
+    this.play();
+  }
+
+  /** Jumps over the current step, such as a wait, and plays on. */
   skipStep(command: CommandSteps): void {
     const state = this.store.getState();
     const { index } = state.steps;
@@ -257,13 +281,14 @@ export class StepPlayer implements StepControls {
   private askAtCursor(state: State): void {
     const { run, instant, steps } = state;
     const action = getUserActions(state).findLast(({ at }) => at > 0 && at <= instant.at);
-    const key = `${action?.at} ${action?.at === instant.at && instant.step}`;
+    const key = `${action?.at} ${action?.at === instant.at && instant.step} ${instant.end.at}`;
     // The requests of a live run are chosen by `followLiveRequests`.
     if (run?.input.now !== undefined && instant.at >= (steps.command?.at ?? 0) && !action) return;
     if (key === this.actionKey) return;
     this.actionKey = key;
     const requestId = ++this.latestRequestId;
-    this.isAsking = action !== undefined && action.at !== steps.command?.at;
+    this.isAsking =
+      action !== undefined && (action.at !== steps.command?.at || !steps.command.isFinal);
     if (action === undefined) this.show(null);
     if (!this.isAsking) return;
     const ask = async () => {

@@ -1,15 +1,15 @@
 /** Asks the player what the latest action leads to. */
 
-import type { CommandSteps } from '../../explain/steps/types';
+import type { CommandSteps, Step } from '../../explain/steps/types';
 import { getConsoleTool } from '../../scenario/runEnd';
 import { canExtendRun } from '../../store/runExtension';
 import type { Session } from '../../store/services/session';
-import type { Store } from '../../store/store';
+import type { State, Store } from '../../store/store';
 
 /** A command that takes longer first shows the output of this much time. */
 const FIRST_OUTPUT_MICROS = 500_000;
-/** How far the run is extended for a long wait. A pod leaves a silent node after six minutes. */
-const EXTENSIONS_MICROS = [90e6, 420e6];
+/** A shorter wait passes by itself, such as the one until a silent node is NotReady. */
+const LONG_WAIT_MICROS = 90e6;
 
 /**
  * Returns when the action's console command ends or prompts, and reports the time up to which its
@@ -30,21 +30,32 @@ export async function findOutputTime(
   return end;
 }
 
-/** Returns the steps of the action at the cursor, extending a run that ends before they do. */
-export async function queryFinalSteps(
+/** Whether the steps end at a long wait that the user can skip. */
+export function isAtLongWait(state: State, command: CommandSteps): boolean {
+  // A consistency lab compares its stores over a fixed time.
+  return !command.isFinal && canExtendRun(state) && state.run?.input.scenario.cluster.lab === null;
+}
+
+/** Returns the steps of the action at the cursor, extending a run that ends in a short wait. */
+export async function queryLatestSteps(
   store: Store,
   session: Session,
   extendRun: (until: number, stepsSoFar: CommandSteps) => Promise<void>,
 ): Promise<CommandSteps | null> {
-  let command = await session.query('steps', {});
-  const { branches } = store.getState();
-  for (const micros of EXTENSIONS_MICROS) {
-    const state = store.getState();
-    // A consistency lab compares its stores over a fixed time.
-    const isFixed = !canExtendRun(state) || state.run?.input.scenario.cluster.lab !== null;
-    if (command === null || command.isFinal || isFixed || state.branches !== branches) break;
-    await extendRun(command.at + micros, command);
-    command = await session.query('steps', { event: command.event });
-  }
-  return command;
+  const command = await session.query('steps', {});
+  if (command === null || !isAtLongWait(store.getState(), command)) return command;
+  await extendRun(command.at + LONG_WAIT_MICROS, command);
+  return session.query('steps', { event: command.event });
+}
+
+/** Leaves out what follows a long wait that is not over at `now`, as a shorter run would. */
+export function cutAtLongWait(command: CommandSteps, now: number): CommandSteps {
+  const index = command.steps.findIndex(
+    ({ kind, at, to }) => kind === 'wait' && to - at > LONG_WAIT_MICROS && to > now,
+  );
+  const wait = command.steps[index];
+  if (wait === undefined) return command;
+  const begun: Step = { ...wait, to: wait.at, rows: [wait.rows[0]] };
+  const steps = [...command.steps.slice(0, index), begun];
+  return { ...command, steps, settledAt: wait.at, isFinal: false };
 }

@@ -12,6 +12,7 @@ const en = {
   diagram: 'Sequence diagram',
   skip: 'Skip',
   skipWait: 'Skip the wait',
+  skipping: 'Letting the time pass…',
   fold: 'Hide',
   invitation: 'Type a command, and watch what each component does.',
 };
@@ -28,6 +29,7 @@ const ko: typeof en = {
   diagram: '시퀀스 다이어그램',
   skip: '건너뛰기',
   skipWait: '대기 건너뛰기',
+  skipping: '시간을 진행하는 중…',
   fold: '접기',
   invitation: '명령을 입력하고 각 컴포넌트가 하는 일을 살펴보세요.',
 };

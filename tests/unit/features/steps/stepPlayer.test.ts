@@ -93,13 +93,28 @@ test('a stalled command goes on when its cause is removed', async () => {
   expect(getLastOutput()).toContain('3/3');
 });
 
-test('a wait that outlasts the run extends it, and passes in seconds', async () => {
-  const { store, session, type, watch } = await openTerminal();
-  await type(CREATE);
-  await session.act([{ do: 'crash', target: 'node-a', signal: 'KILL' }]);
-  await watch(60);
-  const state = store.getState();
-  expect(state.steps.command?.steps.map(({ kind }) => kind)).toContain('wait');
-  expect(state.instant.at).toBe(getPresentTime(state));
-  expect(state.instant.at).toBeGreaterThan(300e6);
-}, 120_000);
+test.each([60e6, 420e6])(
+  'a long wait passes only when it is skipped (run of %i µs)',
+  async (until) => {
+    const { store, session, player, type, watch } = await openTerminal();
+    await session.setRunEnd(until);
+    await type(CREATE);
+    await session.act([{ do: 'crash', target: 'node-a', signal: 'KILL' }]);
+    await session.waitUntilSettled();
+    const { command } = store.getState().steps;
+    if (command === null) throw new Error('the action has no steps');
+    await type('kubectl get node node-a');
+    expect(getLastOutput()).toContain('NotReady');
+    await watch(60);
+    expect(store.getState().instant.at).toBeLessThan(90e6);
+
+    await player.skipLongWait(command);
+    await watch(60);
+    const state = store.getState();
+    expect(state.instant.at).toBe(getPresentTime(state));
+    expect(state.instant.at).toBeGreaterThan(300e6);
+    await type('kubectl get deployment web');
+    expect(getLastOutput()).toContain('3/3');
+  },
+  120_000,
+);
