@@ -57,7 +57,9 @@ export function toPresentTense(template: string, lang: Lang): string {
     if (irregular === undefined && !verb.endsWith('ed')) return whole;
     const stem =
       irregular ??
-      verb.replace(/(at|let|out|ot|ais|[vzg]|al|im|um|ir|as|gre)ed$/, '$1e').replace(/ed$/, '');
+      verb
+        .replace(/((?<!pe)at|let|out|ot|ais|[vzg]|al|im|um|ir|as|gre)ed$/, '$1e')
+        .replace(/ed$/, '');
     return `${before}${stem.replace(/y$/, 'ie').replace(/(ch|sh|ss|o)$/, '$1e')}s`;
   });
 }

@@ -3,6 +3,7 @@
 import { toRow } from '../activity/rows';
 import type { ActivityKind } from '../activity/texts';
 import type { Activity, FeedRow } from '../activity/types';
+import { foldRounds } from './foldRounds';
 import { getWorker, hideCause, selectWork } from './selectWork';
 import { getStepTarget } from './stepTarget';
 import type { Step } from './types';
@@ -37,8 +38,7 @@ const WAITS: Readonly<Partial<Record<ActivityKind, ActivityKind>>> = {
 const SEQUELS: typeof WAITS = {
   started: 'podsReady',
   stopping: 'podsRemoved',
-  replicaSetCreated: 'scaled',
-  scaled: 'scaled',
+  scaled: 'replicasDeleted',
   nodeSilent: 'tainted',
   operationReceived: 'entryAppended',
 };
@@ -55,8 +55,14 @@ type Group = [Work, ...Work[]];
 type Draft = [Group, ...Group[]];
 
 export function buildSteps(all: readonly Work[], options: StepOptions): Step[] {
+  // A line that reached no component has only its own error message.
+  if (all.every(({ activity }) => activity.kind === 'commandFailed')) return [];
   const sorted = selectWork(all).sort((a, b) => a.start.id - b.start.id);
-  const work = addWaits(sorted, options);
+  const work = addWaits(
+    foldRounds(sorted),
+    options,
+    all.find(({ activity }) => activity.kind === 'evictionPlanned'),
+  );
   const drafts = groupWork(options.hidesCauses ? work.map(hideCause) : work).map(
     (group): Draft => [group],
   );
@@ -88,7 +94,11 @@ function groupWork(all: readonly Work[]): Group[] {
   return [...groups.values()];
 }
 
-function addWaits(all: readonly Work[], { findOutage }: StepOptions): Work[] {
+function addWaits(
+  all: readonly Work[],
+  { findOutage }: StepOptions,
+  plan: Work | undefined,
+): Work[] {
   const seen = new Set<string>();
   return all.flatMap((work, i) => {
     const previous = all[i - 1];
@@ -113,7 +123,9 @@ function addWaits(all: readonly Work[], { findOutage }: StepOptions): Work[] {
     const isExplained =
       getStepKind(previous) !== 'work' && !/^(nodeSilent|leaseAcquired)$/.test(kind);
     if (pause < MIN_WAIT_MICROS || isExplained) return [work];
-    const values = { seconds: Math.round(pause / 1e6) };
+    const values = {
+      seconds: Math.round((kind === 'evicted' && plan ? work.at - plan.at : pause) / 1e6),
+    };
     const activity = {
       kind: WAITS[kind] ?? (work.request ? 'waitForResponse' : 'waitForTimer'),
       actor,
@@ -143,6 +155,14 @@ function shorten(drafts: Draft[]): void {
 }
 
 function getJoinCost(earlier: Work, later: Work, distance: number): number {
+  if (
+    earlier.activity.kind === 'action' &&
+    later.activity.kind === 'waitForHeartbeat' &&
+    distance === 1
+  )
+    return 15;
+  if ([earlier, later].some(({ activity }) => activity.kind === 'rolloutContinued'))
+    return 500 * distance;
   const getStore = ({ entity }: Work) => /^lab\/[^/]+/.exec(entity)?.[0];
   if (getComponent(earlier) !== getComponent(later) || getStore(earlier) !== getStore(later))
     return 1_000 * distance;
@@ -151,7 +171,6 @@ function getJoinCost(earlier: Work, later: Work, distance: number): number {
     later.start.at - earlier.at < MIN_WAIT_MICROS
   )
     return 0;
-  if (earlier.activity.kind === 'waitForEviction' && later.activity.kind === 'evicted') return 5;
   const isAlike = getStepKind(earlier) === getStepKind(later) && getStepKind(later) !== 'wait';
   const isMuchLater = later.start.at - earlier.start.at > MIN_WAIT_MICROS;
   const isSame =
@@ -177,7 +196,8 @@ function toStep(draft: Draft, previous: Step | undefined, isLast: boolean): Step
     previous && previous.step > event
       ? { at: previous.at, step: previous.step }
       : { at, step: event + 1 };
-  const shown = isLast ? last : roundEnd;
+  const isFolded = first.activity.kind === 'rolloutContinued';
+  const shown = isLast || isFolded ? last : roundEnd;
   const isPause = first.activity.kind.startsWith('waitFor');
   const collect = <T>(get: (work: Work) => T | readonly T[]) => [...new Set(all.flatMap(get))];
   return {
@@ -195,7 +215,7 @@ function toStep(draft: Draft, previous: Step | undefined, isLast: boolean): Step
     events: collect(({ start, event }) => [start.id, event]).sort((a, b) => a - b),
     rows: [summarize(group), ...draft.slice(1).map(summarize)],
     parts: group
-      .filter(({ event }) => !isPause && event <= shown.event)
+      .filter(({ event }) => !isPause && !isFolded && event <= shown.event)
       .sort((a, b) => a.event - b.event)
       .slice(0, MAX_PARTS)
       .map((work) => ({ ...toCursor(work.event, work.at), row: summarize([work]) })),

@@ -39,8 +39,8 @@ const COMPONENT_NAME =
 const MAX_MESSAGE_CHARS = 140;
 const PODS_READY = { en: 'The [pod is|pods are] Ready', ko: '파드가 Ready 상태예요' };
 const TIE = {
-  en: 'chose {nodes} for {pods}: {feasible} of {total} nodes fit, and {tied} tied for the highest score.',
-  ko: '{pods:을/를} {nodes}에 배치했어요. 노드 {total}개 중 {feasible}개가 조건에 맞았고 {tied}개가 공동 1위였어요.',
+  en: 'chose {nodes} for {pods}: {tied} nodes tied for the highest score, so it picked one at random.',
+  ko: '{pods:을/를} {nodes}에 배치했어요. 노드 {tied}개가 공동 1위여서 무작위로 골랐어요.',
 };
 const WAITING = { en: 'Waiting', ko: '대기' };
 

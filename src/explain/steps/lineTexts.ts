@@ -3,6 +3,14 @@
 import type { ActivityKind, ActivityText } from '../activity/texts';
 
 export const LINE_TEXTS: Readonly<Partial<Record<ActivityKind, ActivityText>>> = {
+  writeCommitted: {
+    en: 'committed [it|{count} writes] on {acks} of {total} members, so [the write is|they are] safe',
+    ko: '멤버 {total}개 중 {acks}개에 저장해 커밋했어요. 이제 쓰기는 안전해요',
+  },
+  entryCommitted: {
+    en: 'committed it on {acks} of {total} members, so the write is safe',
+    ko: '멤버 {total}개 중 {acks}개의 저장을 확인하고 커밋했어요. 이제 쓰기는 안전해요',
+  },
   replicasCreated: { en: 'created {podCount}', ko: '{pods:을/를} 만들었어요' },
   statefulPodCreated: { en: 'created {pods}', ko: '{pods:을/를} 만들었어요' },
   jobPodsCreated: { en: 'created {podCount}', ko: '{pods:을/를} 만들었어요' },

@@ -126,8 +126,8 @@ export const WAIT_TEXTS = {
     ko: '작업이 계속돼요. 양이 많아 더 따라가지 않으므로 위의 숫자는 일부예요.',
   },
   waitForEviction: {
-    en: 'The pods’ toleration of the taint has to run out. Until then the node may come back.',
-    ko: '파드의 톨러레이션이 끝나기를 기다려요. 그사이 노드가 돌아올 수도 있어요.',
+    en: 'Kubernetes waits {seconds} s before it evicts the pods. Their tolerationSeconds give the node time to recover.',
+    ko: '파드를 축출하기 전에 {seconds}초를 기다려요. tolerationSeconds 동안 노드가 복구될 수 있어요.',
   },
   waitForAvailability: {
     en: 'The pods have to stay Ready for minReadySeconds.',

@@ -111,9 +111,14 @@ export const WORK_TEXTS = {
 
   // The writes of components
   replicaSetCreated: {
-    en: 'created [a ReplicaSet|{count} ReplicaSets]. Each version of the pod template has its own.',
-    ko: '레플리카셋[을| {count}개를] 만들었어요. 파드 템플릿의 버전마다 하나씩 있어요.',
+    en: 'created [a ReplicaSet|{count} ReplicaSets]. A ReplicaSet keeps the pods of one version running.',
+    ko: '레플리카셋[을| {count}개를] 만들었어요. 레플리카셋은 한 버전의 파드 개수를 유지해요.',
     label: { en: 'ReplicaSet created', ko: '레플리카셋 생성' },
+  },
+  rolloutContinued: {
+    en: 'repeated this in rounds: {created} more created, {deleted} more deleted. Each round waits for a new pod to be Ready.',
+    ko: '이 과정을 반복해 파드 {created}개를 더 만들고 {deleted}개를 더 삭제했어요. 매번 새 파드가 Ready 상태가 되기를 기다려요.',
+    label: { en: 'Next rounds', ko: '교체 반복' },
   },
   assigned: {
     en: 'chose [{nodes} for {pods}|a node for each pod].',

@@ -7,7 +7,7 @@ import type { History } from '../../../src/player/history';
 import { listCommandSteps, querySteps } from '../../../src/player/steps/commandSteps';
 import type { SimEvent } from '../../../src/sim/kernel/types';
 import { createHistory } from '../../support/components';
-import { STEP_RUNS } from '../../support/stepRuns';
+import { runCommands, SMALL_CLUSTER, STEP_RUNS } from '../../support/stepRuns';
 
 const cases = Object.entries(STEP_RUNS).flatMap(([run, create]) => {
   const history = create();
@@ -111,7 +111,7 @@ describe('what the steps say', () => {
   it('tells who creates pods, who chooses the node and when a write is safe', () => {
     expect(web.lines).toEqual([
       'kubectl sent Deployment web; kube-apiserver checked it',
-      'etcd committed it on 2 of 3 members',
+      'etcd committed it on 2 of 3 members, so the write is safe',
       'The Deployment controller created a ReplicaSet',
       'The ReplicaSet controller created 3 pods',
       'kube-scheduler chose a node for each pod',
@@ -125,9 +125,7 @@ describe('what the steps say', () => {
         { part: 0, isFuture: true },
       );
     expect(joinParts(describeAt(1).sentence)).toContain('safe once a majority has it');
-    expect(joinParts(describeAt(4).sentence)).toMatch(
-      /chose \S+ for .* 3 of 3 nodes fit, and 3 tied/,
-    );
+    expect(joinParts(describeAt(4).sentence)).toMatch(/chose \S+ for .* 3 nodes tied.*at random/);
     expect(joinParts(describeAt(5).line)).toBe('kubelet starts the containers');
   });
 
@@ -138,7 +136,10 @@ describe('what the steps say', () => {
     ['workloads: kubectl create configmap Bad', /at Validation \(422\)/],
     ['workloads: kubectl logs', /^kubectl asked.*kubelet sent the log/],
     ['workloads: kubectl expose', /set up a load balancer/],
-    ['workloads: kubectl set image', /created 4 pods.*deleted 4 pods/],
+    [
+      'workloads: kubectl set image',
+      /created 2 pods.*from 4 to 3.*rounds: 2 more created, 3 more deleted$/,
+    ],
     ['workloads: kubectl drain', /evict.*ReplicaSet controller created/],
     ['workloads: kubectl delete service', /load balancer.*finalizer/],
     ['workloads: kubectl delete deployment', /garbage collector.*removed 4 pods$/],
@@ -157,13 +158,29 @@ describe('what the steps say', () => {
     ['stalls: kubectl delete configmap', /finalizer example.com\/hold; kubectl removed/],
     ['stalls: kubectl get nodes', /No kube-apiserver is running$/],
     ['faults: send POST', /^Helm sent Pod chart.*Ready$/],
-    ['faults: stop node-a', /heartbeat.*NotReady.*toleration.*evicted.*; The ReplicaSet.*chose/],
+    [
+      'faults: stop node-a',
+      /heartbeat.*NotReady.*waits 300 s[^;]*; The taint eviction controller evicted.*; The ReplicaSet.*chose/,
+    ],
     ['raft: put x 1', /forwarded.*appended.*replicated.*2 of 3 members.*response$/],
     ['raft: put x 2', /waits for a majority.*deadline exceeded.*discarded/],
     ['raft: isolate', /won the election.*stepped down/],
     ['cap: cut', /“Cassandra” returned a stale value/],
     ['cap: follow the next write at n3', /“Cassandra” answered.*“etcd” did not confirm/],
   ])('%s', (name, pattern) => expect(find(name).lines.join('; ')).toMatch(pattern));
+
+  it('tells one round of a rolling update, and nothing for a mistyped command', () => {
+    const history = runCommands(SMALL_CLUSTER, [
+      ['create deployment web --image=nginx --replicas=3', 4],
+      ['set image deployment/web nginx=nginx:1.27', 10],
+      [{ do: 'kubectl', command: 'kubctl get pods' }, 1],
+    ]);
+    const [, rollout, typo] = describeCommands(history, 'en');
+    expect(rollout?.steps.map(({ text }) => text).join('; ')).toMatch(
+      /created web.*Ready; .*from 3 to 2.*deleted web.*rounds: 2 more created, 2 more deleted$/,
+    );
+    expect(typo?.steps).toEqual([]);
+  });
 
   it('does not call a create that conflicts committed', () => {
     const again = cases.find(
