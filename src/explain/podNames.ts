@@ -20,10 +20,10 @@ export function splitPodName(name: string): PodName {
   return { workload, suffix };
 }
 
-/** Names a pod in a sentence: `db-0` stays whole, and a generated name becomes `web x7`. */
+/** Names a pod in a sentence: `db-0` stays whole, and a generated name becomes `web-…x7`. */
 export function formatPodName(name: string, shortNames: ReadonlyMap<string, PodName>): string {
   const short = GENERATED_NAME.test(name) ? shortNames.get(name) : undefined;
-  return short === undefined ? name : `${short.workload} ${short.suffix}`;
+  return short === undefined ? name : `${short.workload}-…${short.suffix}`;
 }
 
 /**

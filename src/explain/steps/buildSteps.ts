@@ -59,7 +59,7 @@ export function buildSteps(all: readonly Work[], options: StepOptions): Step[] {
   if (all.every(({ activity }) => activity.kind === 'commandFailed')) return [];
   const sorted = selectWork(all).sort((a, b) => a.start.id - b.start.id);
   const work = addWaits(
-    foldRounds(sorted),
+    putOpenWaitLast(foldRounds(sorted)),
     options,
     all.find(({ activity }) => activity.kind === 'evictionPlanned'),
   );
@@ -92,6 +92,18 @@ function groupWork(all: readonly Work[]): Group[] {
     else group.push(work);
   }
   return [...groups.values()];
+}
+
+/** An eviction that is still planned is what the command ends up waiting for. */
+function putOpenWaitLast(all: readonly Work[]): readonly Work[] {
+  const last = all.at(-1);
+  if (!last || all.some(({ activity }) => activity.kind === 'evictionCanceled')) return all;
+  const isPlan = ({ activity }: Work) => activity.kind === 'evictionPlanned';
+  const moment = { event: last.event, at: last.at, start: { id: last.event, at: last.at } };
+  return [
+    ...all.filter((work) => !isPlan(work)),
+    ...all.filter(isPlan).map((work) => ({ ...work, ...moment })),
+  ];
 }
 
 function addWaits(

@@ -1,5 +1,6 @@
 import { type CSSProperties, memo, type ReactNode } from 'react';
 import type { CommandSteps } from '../../explain/steps/types';
+import { suggestSpelling } from '../../explain/suggestSpelling';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
@@ -29,6 +30,7 @@ export const TranscriptItem = memo(
     const [copyState, copy] = useCopy();
     const { event, since, source, member, line, stdin, chunks, hasChanged } = entry;
     const output = chunks.map(({ text }) => text).join('');
+    const suggestion = suggestSpelling(output, lang);
     const time = formatRunTime(since);
     const names =
       member === '' ? getObjectIdsByName(store.getState()) : new Map<string, string[]>();
@@ -86,6 +88,11 @@ export const TranscriptItem = memo(
             </span>
           ))}
           {entry.isInterrupted && '^C'}
+          {suggestion !== '' && (
+            <span className="tty-warning" lang={lang}>
+              Orrery: {suggestion}
+            </span>
+          )}
         </pre>
         {hasSteps && <EntrySteps event={event} shown={shown} />}
       </div>

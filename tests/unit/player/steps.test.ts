@@ -182,6 +182,14 @@ describe('what the steps say', () => {
     expect(typo?.steps).toEqual([]);
   });
 
+  it('ends on an eviction that is still to come', () => {
+    const history = runCommands({ ...SMALL_CLUSTER, cloud: {} }, [
+      ['create deployment web --image=nginx --replicas=2', 4],
+      [{ do: 'crash', target: 'node-a' }, 70],
+    ]);
+    expect(describeCommands(history, 'en')[1]?.steps.at(-1)?.text).toContain('waits 300 s');
+  });
+
   it('does not call a create that conflicts committed', () => {
     const again = cases.find(
       ({ name }) => name === 'workloads: kubectl create deployment web --image=nginx',

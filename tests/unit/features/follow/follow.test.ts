@@ -90,19 +90,19 @@ describe('the life of an object', () => {
     );
     expect(lines).toMatchInlineSnapshot(`
       [
-        "The ReplicaSet controller created Pod web jv. | POST pods",
-        "kube-scheduler bound Pod web jv to a node. | ADDED Pod web jv | POST pods/binding",
-        "kubelet on node-a updated the status of Pod web jv. | ADDED Pod web jv | PATCH pods/status",
-        "kubelet started web jv on node-a.",
-        "kubelet on node-a updated the status of Pod web jv. | PATCH pods/status",
+        "The ReplicaSet controller created Pod web-…jv. | POST pods",
+        "kube-scheduler bound Pod web-…jv to a node. | ADDED Pod web-…jv | POST pods/binding",
+        "kubelet on node-a updated the status of Pod web-…jv. | ADDED Pod web-…jv | PATCH pods/status",
+        "kubelet started web-…jv on node-a.",
+        "kubelet on node-a updated the status of Pod web-…jv. | PATCH pods/status",
         "You stopped node-a.",
         "The node lifecycle controller received no heartbeat from node-a for 50 s, and marked it NotReady.",
-        "The node lifecycle controller updated the status of Pod web jv. | PUT pods/status",
+        "The node lifecycle controller updated the status of Pod web-…jv. | PUT pods/status",
         "The node lifecycle controller tainted node-a with unreachable:NoExecute.",
-        "The taint eviction controller will evict web jv in 5 s, when the toleration of the taint ends.",
-        "The taint eviction controller evicted web jv from node-a because of a NoExecute taint.",
-        "The taint eviction controller updated the status of Pod web jv. | PATCH pods/status",
-        "The taint eviction controller marked Pod web jv for deletion. | DELETE pods",
+        "The taint eviction controller will evict web-…jv in 5 s, when the toleration of the taint ends.",
+        "The taint eviction controller evicted web-…jv from node-a because of a NoExecute taint.",
+        "The taint eviction controller updated the status of Pod web-…jv. | PATCH pods/status",
+        "The taint eviction controller marked Pod web-…jv for deletion. | DELETE pods",
       ]
     `);
     expect(rows[1]?.diff.slice(0, 2)).toEqual(['  spec:', '+   nodeName: node-a']);

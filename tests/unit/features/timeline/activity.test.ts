@@ -92,19 +92,19 @@ describe('the feed of a Kubernetes run', () => {
         "The node lifecycle controller saw node-a and node-b become Ready, so pods can run there.",
         "The scenario applied deployment/web.",
         "The Deployment controller scaled ReplicaSet web-5cf45b69db from 0 to 2.",
-        "The ReplicaSet controller counted 0 of 2 desired pods, so it created web jn and web ps.",
-        "kube-scheduler assigned web jn and web ps to node-a and node-b.",
-        "kubelet started web jn and web ps on node-a and node-b.",
-        "kubelet reported web jn and web ps as Ready.",
+        "The ReplicaSet controller counted 0 of 2 desired pods, so it created web-…jn and web-…ps.",
+        "kube-scheduler assigned web-…jn and web-…ps to node-a and node-b.",
+        "kubelet started web-…jn and web-…ps on node-a and node-b.",
+        "kubelet reported web-…jn and web-…ps as Ready.",
         "You stopped node-a.",
         "The node lifecycle controller received no heartbeat from node-a for 50 s, and marked it NotReady.",
         "The node lifecycle controller tainted node-a with unreachable:NoExecute.",
-        "The taint eviction controller will evict web jn in 10 s, when the toleration of the taint ends.",
-        "The taint eviction controller evicted web jn from node-a because of a NoExecute taint.",
-        "The ReplicaSet controller counted 1 of 2 desired pods, so it created web ww.",
-        "kube-scheduler assigned web ww to node-b. 1 of 2 nodes fit.",
-        "kubelet started web ww on node-b.",
-        "kubelet reported web ww as Ready.",
+        "The taint eviction controller will evict web-…jn in 10 s, when the toleration of the taint ends.",
+        "The taint eviction controller evicted web-…jn from node-a because of a NoExecute taint.",
+        "The ReplicaSet controller counted 1 of 2 desired pods, so it created web-…ww.",
+        "kube-scheduler assigned web-…ww to node-b. 1 of 2 nodes fit.",
+        "kubelet started web-…ww on node-b.",
+        "kubelet reported web-…ww as Ready.",
       ]
     `);
   });
@@ -115,9 +115,9 @@ describe('the feed of a Kubernetes run', () => {
         "사용자가 ‘node-a 정지’ 동작을 실행했어요.",
         "노드 라이프사이클 컨트롤러가 node-a의 하트비트를 50초 동안 받지 못해 NotReady로 표시했어요.",
         "노드 라이프사이클 컨트롤러가 node-a에 unreachable:NoExecute 테인트를 붙였어요.",
-        "테인트 축출 컨트롤러가 톨러레이션이 끝나는 10초 뒤에 web jn 파드를 축출할 예정이에요.",
-        "테인트 축출 컨트롤러가 NoExecute 테인트 때문에 node-a에서 web jn 파드를 축출했어요.",
-        "레플리카셋 컨트롤러가 의도한 파드 2개 중 1개만 있어서 web ww 파드를 만들었어요.",
+        "테인트 축출 컨트롤러가 톨러레이션이 끝나는 10초 뒤에 web-…jn 파드를 축출할 예정이에요.",
+        "테인트 축출 컨트롤러가 NoExecute 테인트 때문에 node-a에서 web-…jn 파드를 축출했어요.",
+        "레플리카셋 컨트롤러가 의도한 파드 2개 중 1개만 있어서 web-…ww 파드를 만들었어요.",
       ]
     `);
   });
@@ -164,8 +164,8 @@ describe('the feed of a Kubernetes run', () => {
         "2 pods created",
         "Stop node-a",
         "node-a NotReady",
-        "web jn evicted",
-        "web ww ready",
+        "web-…jn evicted",
+        "web-…ww ready",
       ]
     `);
     expect(readMilestones(killed, KILL.at - 1)).toEqual(readMilestones(healthy, KILL.at - 1));
