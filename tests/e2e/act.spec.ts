@@ -3,7 +3,7 @@ import { chooseFromMenu } from './support/workspace';
 
 const SLOW = { timeout: 60_000 };
 
-test('in the playground, the pod of a killed node is replaced within a few clicks', async ({
+test('in the playground, the pod of a stopped node is replaced within a few clicks', async ({
   page,
 }) => {
   test.slow();
@@ -13,7 +13,7 @@ test('in the playground, the pod of a killed node is replaced within a few click
   await expect(page.getByRole('button', { name: /^Open .*3 pods desired, 3 ready/ })).toBeVisible(
     SLOW,
   );
-  await chooseFromMenu(page, 'Break', 'Kill a node', 'node-a');
+  await chooseFromMenu(page, 'Break', 'Stop a node', 'node-a');
   await chooseFromMenu(page, 'Change', /^Skip to NotReady \(0:\d\d\)$/);
   await chooseFromMenu(page, 'Change');
   await page.getByRole('button', { name: /^Skip to the eviction \(\d:\d\d\)$/ }).click(SLOW);

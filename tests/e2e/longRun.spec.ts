@@ -36,7 +36,7 @@ test('a long run can be viewed while it is computed, and abandoned for another o
     await expect(progress).toBeVisible({ timeout: 2_000 });
   }).toPass();
   await expect.poll(async () => Number(await progress.getAttribute('value'))).toBeGreaterThan(0.01);
-  await page.getByRole('button', { name: 'Stay here' }).click();
+  await page.getByRole('button', { name: 'Stop waiting' }).click();
   await expect(progress).toBeHidden();
   expect((await snapshot(page)).playback).toBe('paused');
   await page.keyboard.press('ArrowRight');

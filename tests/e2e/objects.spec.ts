@@ -43,7 +43,7 @@ test('a right click on a node lists its actions and runs the chosen one', async 
   await node.dispatchEvent('contextmenu', { clientX: 900, clientY: 200 });
   const menu = page.locator('[data-menu="kubelet/node-a"]');
   await expect(menu.getByRole('button')).toHaveText([
-    'Kill',
+    'Stop',
     'Pause',
     'Isolate',
     'Delete',

@@ -236,3 +236,20 @@ test('scripts can read which parts of the page are open', async ({ page }) => {
     view: { inspectorOpen: false, consoleOpen: true, networkOpen: false },
   });
 });
+
+test('presenting at 1024×768 counts the steps, and keeps its exit in view', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await open(page, '#/s/playground?lang=en');
+  await page.keyboard.press('Alt+p');
+  await chooseFromMenu(page, 'Change', 'Deploy an app');
+  await expect(page.locator('.stage-band').getByText(/Step \d of \d/)).toHaveCSS(
+    'clip-path',
+    'none',
+  );
+  await expect(page.locator('.header-more')).toHaveCSS('opacity', '0');
+  const exit = page.getByRole('button', { name: 'Exit (Esc)' });
+  await expect(exit).toHaveCSS('opacity', '1');
+  await exit.click();
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
+  await expect.poll(() => page.evaluate(() => document.fullscreenElement)).toBeNull();
+});

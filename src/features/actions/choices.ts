@@ -111,7 +111,6 @@ function listActionChoices(scene: ActionScene): Choice[] {
 
 /** Labels for actions whose own label, "Stop", would not say what stops. */
 const SHORT_LABELS: Partial<Record<MenuItemName, LocalizedText>> = {
-  killNode: { en: 'Kill', ko: '강제 종료' },
   killContainers: { en: 'Kill containers', ko: '컨테이너 강제 종료' },
 };
 

@@ -44,7 +44,7 @@ export const MENU_ITEMS = {
   distance: { section: 'more', en: 'Set the distances', ko: '거리 설정', isMixed: true },
   other: { section: 'more', en: 'Other actions', ko: '다른 동작', isMixed: true },
 
-  killNode: { section: 'nodes', en: 'Kill a node', ko: '노드 강제 종료' },
+  killNode: { section: 'nodes', en: 'Stop a node', ko: '노드 정지' },
   taint: { section: 'nodes', en: 'Taint a node', ko: '노드에 테인트 추가' },
   cordon: { section: 'nodes', en: 'Cordon a node', ko: '노드 스케줄링 막기' },
   drain: { section: 'nodes', en: 'Drain a node', ko: '노드 비우기' },

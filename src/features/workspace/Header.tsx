@@ -29,6 +29,7 @@ export function Header({ title, back, more, share, children }: HeaderProps) {
   const translate = useTranslate();
   const lang = getOtherLang(useOrreryState(({ view }) => view.lang));
   const hasRun = useOrreryState(({ place }) => 'route' in place);
+  const presenting = useOrreryState(({ view }) => view.presenting);
   const langButton = (
     <ViewButton className="quiet" lang={lang} changes={{ lang }}>
       {texts.otherLang}
@@ -86,6 +87,15 @@ export function Header({ title, back, more, share, children }: HeaderProps) {
         </div>
       </Dropdown>
       <div className="wide-only">{shareButton}</div>
+      {presenting !== null && (
+        <ViewButton
+          className="quiet header-exit"
+          title={texts.stopPresenting}
+          changes={{ presenting: null, theme: presenting }}
+        >
+          {texts.exit}
+        </ViewButton>
+      )}
     </header>
   );
 }

@@ -47,14 +47,18 @@ function RestartedNotice({ at }: { at: number }) {
   );
 }
 
+/** Opening a run or entering a command waits for less than this, and rarely for long. */
+const NEAR_MICROS = 60_000_000;
+
 /** The user is seeking to a time that has not been computed yet. */
 function ComputingNotice({ until }: { until: number }) {
   const { session } = useOrrery();
   const labels = runNoticeTexts[useOrreryState(({ view }) => view.lang)];
   const computedUntil = useOrreryState(({ run }) => run?.computedUntil ?? 0);
+  const shownAt = useOrreryState(({ instant }) => instant.at);
   const text = labels.computing(formatRunTime(until));
   return (
-    <div className="notice run-progress" role="status">
+    <div className="notice run-progress" data-near={until - shownAt <= NEAR_MICROS} role="status">
       <span>{text}</span>
       <progress value={Math.min(1, computedUntil / until)} aria-label={text} />
       <button type="button" className="link" onClick={() => session.cancelSeek()}>

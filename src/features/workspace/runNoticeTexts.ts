@@ -49,8 +49,8 @@ export const SETTING_LABELS: Readonly<
 };
 
 const en: RunNoticeTexts = {
-  computing: (until) => `The run is being computed up to ${until}.`,
-  cancelSeek: 'Stay here',
+  computing: (until) => `Simulating up to ${until}…`,
+  cancelSeek: 'Stop waiting',
   tooLarge({ events, within, most, asked, setting }) {
     const eventRate = `${formatGroupedNumber(events)} events in ${formatSpan(within)}`;
     const why =
@@ -72,8 +72,8 @@ const en: RunNoticeTexts = {
 };
 
 const ko: RunNoticeTexts = {
-  computing: (until) => `${until}까지 실행을 계산하고 있어요.`,
-  cancelSeek: '여기 있기',
+  computing: (until) => `${until}까지 시뮬레이션하고 있어요.`,
+  cancelSeek: '그만 기다리기',
   tooLarge({ events, within, most, asked, setting }) {
     const eventRate = `${formatSpan(within)} 동안 이벤트가 ${formatGroupedNumber(events)}개 생겼어요`;
     const why =
