@@ -54,11 +54,14 @@ export function TaskPane({ opened, mode, hasTitle, isSaved, state, onReveal, chi
   useEffect(() => onReveal(isRevealed), [onReveal, isRevealed]);
   const Heading = hasTitle && mode !== 'preview' ? 'h1' : 'h2';
   const { checklist, judgment, isJudging, judge } = state;
+  // The goals do not wait for the picture, so they say when they are ahead of it.
+  const isAhead = useOrreryState(({ steps, instant }) => instant.at < (steps.present ?? 0));
   const hasHelp = !isRevealed && mode !== 'exam';
   return (
     <section className="labs-task" tabIndex={-1} aria-label={texts.task}>
       <header>
         <Heading>{hasTitle ? scenario.title[lang] : texts.task}</Heading>
+        {isAhead && <span>{texts.afterSteps}</span>}
         <span role="status">
           {checklist !== null && texts.goalCount(countMetGoals(checklist), lab.goals.length)}
         </span>

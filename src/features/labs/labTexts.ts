@@ -35,6 +35,7 @@ const en = {
 
   task: 'Your task',
   goals: 'Goals',
+  afterSteps: 'After the last step:',
   goalCount: (met: number, total: number) => `${met} of ${total} goals met`,
   goalStatus: { met: 'Met', unmet: 'Not met', unchecked: 'Not tested yet' },
   holds: 'Must stay true the whole time.',
@@ -129,6 +130,7 @@ const ko: typeof en = {
 
   task: '과제',
   goals: '목표',
+  afterSteps: '마지막 단계 이후:',
   goalCount: (met, total) => `목표 ${total}개 중 ${met}개 달성`,
   goalStatus: { met: '달성', unmet: '미달성', unchecked: '테스트 전' },
   holds: '작업하는 내내 지켜야 해요.',
