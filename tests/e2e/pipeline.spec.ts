@@ -53,7 +53,7 @@ test("a short frame shows both results of a comparison, and the figure shows its
   await open(page, '#/s/options?t=5.5s&with=--allow-privileged%3Dtrue&lang=en');
   const verdicts = page.locator('.pipeline-verdict b');
   await expect(verdicts).toHaveText(['422 Invalid', '201 Created']);
-  await expect(verdicts.last()).toBeInViewport();
+  await expect(verdicts.last()).toBeInViewport({ ratio: 1 });
   await chooseFromMenu(page, 'More', 'Lesson picture');
   await expect(page.locator('[data-entity^="switch-"]')).toContainText('--allow-privileged');
 });

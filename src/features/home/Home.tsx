@@ -60,6 +60,9 @@ function Contents({ entries }: { readonly entries: readonly CatalogEntry[] }) {
         <div className="contents-head">
           <h2>{translate('home.title')}</h2>
           <p>{translate('home.subtitle', { count: getProgress(chapters, visits).count })}</p>
+          <a className="btn home-try" href="#/s/playground">
+            {translate('home.try')}
+          </a>
           {startLesson !== undefined && <StartButton lesson={startLesson} />}
         </div>
         <div className="contents-body">

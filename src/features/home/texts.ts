@@ -9,6 +9,7 @@ const en = {
   'home.title': 'See inside the Kubernetes control plane',
   'home.subtitle':
     'A working simulation in your browser, with {{count}} short lessons. Open any component, break it, and rewind.',
+  'home.try': 'Try a command',
   'home.map': 'Map of the control plane',
   'home.back': 'Back to the map',
   'home.search': 'Search lessons and terms',
@@ -36,7 +37,7 @@ const en = {
   'lesson.next': 'next',
   'jump.labsAre': 'Fix a broken cluster, step by step.',
   'jump.playground': 'Playground',
-  'jump.playgroundIs': 'An empty cluster and a kubectl console.',
+  'jump.playgroundIs': 'An empty cluster, with kubectl.',
   'jump.pendingIs': 'Paste the event and get it explained.',
   'jump.examples': 'Examples',
   'jump.examplesAre': 'Runs to explore, without a lesson',
@@ -59,6 +60,7 @@ const ko: Readonly<Record<keyof typeof en, string>> = {
   'home.title': '쿠버네티스 컨트롤 플레인 들여다보기',
   'home.subtitle':
     '브라우저에서 동작하는 시뮬레이션과 짧은 레슨 {{count}}개예요. 컴포넌트를 열고, 고장 내고, 되감아 보세요.',
+  'home.try': '명령 실행해 보기',
   'home.map': '컨트롤 플레인 지도',
   'home.back': '지도로 돌아가기',
   'home.search': '레슨, 용어 찾기',
@@ -84,7 +86,7 @@ const ko: Readonly<Record<keyof typeof en, string>> = {
   'lesson.next': '다음',
   'jump.labsAre': '고장 난 클러스터를 직접 고쳐요.',
   'jump.playground': '플레이그라운드',
-  'jump.playgroundIs': '빈 클러스터와 kubectl 콘솔이에요.',
+  'jump.playgroundIs': '빈 클러스터와 kubectl 터미널이에요.',
   'jump.pendingIs': '이벤트를 붙여 넣으면 설명해 줘요.',
   'jump.examples': '예제',
   'jump.examplesAre': '레슨 없이 둘러보는 실행',

@@ -85,6 +85,8 @@ export interface WorkloadView {
   readonly rolls?: { readonly container: string; readonly image: string };
   /** Verbatim reason of the Progressing condition; '' = none. */
   readonly progressing: string;
+  /** The rollout's revision. A ReplicaSet with a lower one than its Deployment is an old one. */
+  readonly revision?: number;
   readonly createdAt: string;
 }
 
@@ -401,6 +403,7 @@ function buildWorkloadView({
     owner: getOwnerViewId(metadata),
     image: spec.template.spec.containers[0]?.image ?? '',
     ...(kind === 'Deployment' && getRolloutFields(spec.template)),
+    revision: Number(metadata.annotations?.['deployment.kubernetes.io/revision']) || 0,
     progressing: status?.conditions?.find(({ type }) => type === 'Progressing')?.reason ?? '',
     createdAt: metadata.creationTimestamp,
   };

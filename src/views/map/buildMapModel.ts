@@ -54,7 +54,7 @@ export function buildMapModel(
   const liveServers = list('apiserver').filter(({ name }) => !getAnyLink(name, liveMembers).isCut);
   const getLink: GetLink = (name, peers) =>
     getAnyLink(name, peers ?? (liveServers.length > 0 ? liveServers : undefined));
-  const pods = indexPods(list('pod'), previous && podIndexes.get(previous));
+  const pods = indexPods(list('pod'), list('workload'), previous && podIndexes.get(previous));
   const bindings = list('scheduler').flatMap((scheduler) => scheduler.bindings);
   const names: NameLookup = {
     findPod: (name) => pods.byName.get(name),

@@ -1,6 +1,6 @@
 /** Builds the map's pods and nodes. Unchanged ones keep their identity, so they are not redrawn. */
 
-import type { NodeView, PodView } from '../../sim/apiserver/objectViews';
+import type { NodeView, PodView, WorkloadView } from '../../sim/apiserver/objectViews';
 import { toMilliValue } from '../../sim/kube/quantity';
 import type { KubeletView } from '../../sim/kubelet/types';
 import { describePods } from '../../viz/kit/describePods';
@@ -8,27 +8,39 @@ import type { MapLink, MapNode, MapPod } from './mapModel';
 
 export interface PodIndex {
   readonly views: readonly PodView[];
+  readonly oldSets: readonly string[];
   readonly byId: ReadonlyMap<string, MapPod>;
   readonly byName: ReadonlyMap<string, MapPod>;
   /** Pods without a node are under ''. */
   readonly byNode: ReadonlyMap<string, readonly MapPod[]>;
 }
 
-export function indexPods(views: readonly PodView[], previous?: PodIndex): PodIndex {
-  if (previous !== undefined && hasSameItems(views, previous.views)) return previous;
+export function indexPods(
+  views: readonly PodView[],
+  workloads: readonly WorkloadView[],
+  previous?: PodIndex,
+): PodIndex {
+  const revisions = new Map(workloads.map(({ id, revision }) => [id, revision]));
+  const oldSets = workloads.flatMap(({ id, owner, revision = 0 }) =>
+    revision < (revisions.get(owner) ?? 0) ? id : [],
+  );
+  if (previous && hasSameItems(views, previous.views) && hasSameItems(oldSets, previous.oldSets))
+    return previous;
   const items = describePods(views);
   const [byId, byName] = [new Map<string, MapPod>(), new Map<string, MapPod>()];
   const byNode = new Map<string, MapPod[]>();
   // Oldest first, so that a new pod does not push the others aside.
-  for (const { id, name, node, milliCpu } of views.toSorted(compareByAge)) {
+  for (const { id, name, node, milliCpu, owner } of views.toSorted(compareByAge)) {
     const item = items.get(id);
     if (item === undefined) continue;
-    const pod = reuse({ ...item, milliCpu }, previous?.byId.get(id));
+    const isOld = oldSets.includes(owner);
+    const tone = isOld ? 'muted' : item.tone;
+    const pod = reuse({ ...item, milliCpu, isOld, tone }, previous?.byId.get(id));
     byId.set(id, pod);
     byName.set(name, pod);
     if (byNode.get(node)?.push(pod) === undefined) byNode.set(node, [pod]);
   }
-  return { views, byId, byName, byNode };
+  return { views, oldSets, byId, byName, byNode };
 }
 
 function compareByAge(a: PodView, b: PodView): number {

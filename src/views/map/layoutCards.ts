@@ -137,7 +137,12 @@ function layoutInside(
   const draw = (height: number) => MINIATURES[component].layout(context, { ...content, height });
   const say = (row: Area) => layoutStatus(status, `status ${component}`, row);
   const isLow = content.height < 46;
-  if (model[component].active === null || (isLow && component === 'cloud-controller-manager'))
+  if (
+    model[component].active === null ||
+    (isLow &&
+      component === 'cloud-controller-manager' &&
+      listSteps(context, component).length === 0)
+  )
     return say(content);
   const isUrgent = status.isFailure || status.isWaiting;
   const isUpper = component === 'scheduler' || component === 'controller-manager';
@@ -178,7 +183,8 @@ function layoutStatus(status: CardStatus, id: string, { x, y, width, height }: A
   const at = { x, y: y + height / 2 };
   const { candidates, isFailure, entity } = status;
   const text =
-    candidates.find((candidate) => measureText(candidate, 12) <= width) ?? candidates.at(-1);
+    candidates.find((candidate) => measureText(candidate, 12) <= width) ??
+    (isFailure || width > 120 ? candidates.at(-1) : undefined);
   if (text === undefined || width < 40) return [];
   const target = entity && { entity, label: candidates[0] ?? text };
   return [

@@ -71,10 +71,12 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
     }),
   };
   const segments = pods.map((pod) => ({ fraction: pod.milliCpu / milliCpu, tone: pod.tone }));
-  const isBelowName = bounds.height >= 104 && bounds.width >= 140 && bounds.width < 290;
-  // The lesson is about the kubelet, whose label needs the room of the bar.
+  const isBelowName = bounds.height >= 96 && bounds.width >= 140 && bounds.width < 290;
+  // In a lesson, or where only one of the two fits, the kubelet's label takes the room of the bar.
   const withBar =
-    milliCpu > 0 && context.layers === undefined
+    milliCpu > 0 &&
+    context.layers === undefined &&
+    (isBelowName || bounds.width < 140 || bounds.width > 176)
       ? { ...plain, requests: { segments, text: cpuText, isBelowName } }
       : plain;
   const item =
@@ -129,7 +131,12 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
     const label = { id: `${id} empty`, text: texts.noPods, style: 'quiet' };
     marks.push(createLabelMark(label, { x: content.x + 2, y: content.y + 12 }));
   }
-  return [...marks, ...layoutPods(pods, content)];
+  const named = pods.map((pod) =>
+    pod.isOld
+      ? { ...pod, suffix: `${pod.suffix} ${texts.old}`, label: `(${texts.old}) ${pod.label}` }
+      : pod,
+  );
+  return [...marks, ...layoutPods(named, content)];
 }
 
 /** A tile fills from the bottom with its requested CPU, or by a third if its pods request none. */
@@ -153,20 +160,31 @@ function fillTile(
   };
 }
 
-/** Capsules if all fit, or else the largest cells that do, or else some cells and a count. */
-export function layoutPods(pods: readonly PodItem[], bounds: Area): Mark[] {
+/** Null if they do not all fit. */
+function flowCapsules(pods: readonly PodItem[], bounds: Area, size: 'medium' | 'small') {
   const [right, bottom] = [bounds.x + bounds.width, bounds.y + bounds.height];
   let [x, y] = [bounds.x, bounds.y];
   const capsules: Mark[] = [];
   for (const pod of pods) {
-    const { width: natural, height } = measurePod(pod);
-    const width = Math.min(natural, Math.max(bounds.width, 80));
+    const { width: natural, height } = measurePod(pod, { size });
+    const width = Math.min(natural, Math.max(bounds.width, 110));
     if (x + width > right && x > bounds.x) [x, y] = [bounds.x, y + height + POD_GAP - 1];
-    if (x + width > right || y + height > bottom + 5) break;
-    capsules.push(createPodMark(pod, { x, y }, { width }));
+    if (x + width > right || y + height > bottom + 5) return null;
+    capsules.push(createPodMark(pod, { x, y }, { size, width }));
     x += width + POD_GAP;
   }
-  if (capsules.length === pods.length && bounds.width >= MIN_CAPSULE_ROW_WIDTH) return capsules;
+  return capsules;
+}
+
+/** The first that fits: capsules, small ones, only their endings, cells, or one cell and a count. */
+export function layoutPods(pods: readonly PodItem[], bounds: Area): Mark[] {
+  const toEnding = (pod: PodItem) => (pod.suffix === '' ? pod : { ...pod, workload: '' });
+  const capsules =
+    bounds.width >= MIN_CAPSULE_ROW_WIDTH &&
+    (flowCapsules(pods, bounds, 'medium') ??
+      flowCapsules(pods, bounds, 'small') ??
+      flowCapsules(pods.map(toEnding), bounds, 'small'));
+  if (capsules) return capsules;
   const countCells = (size: number) =>
     Math.floor(bounds.width / size) * Math.floor(bounds.height / size);
   const size = CELL_SIZES.find((candidate) => countCells(candidate) >= pods.length);

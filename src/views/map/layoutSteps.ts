@@ -5,7 +5,7 @@ import { createLabelMark } from '../../viz/kit/label';
 import { createMessageMark, measureMessage } from '../../viz/kit/message';
 import { createStepMark } from '../../viz/kit/step';
 import type { Mark } from '../../viz/marks';
-import { measureText, truncateEnd } from '../../viz/text';
+import { measureText } from '../../viz/text';
 import type { MapContext } from './mapContext';
 import type { MapGeometry } from './mapGeometry';
 import type { MapPlace, MapStep } from './mapModel';
@@ -93,9 +93,10 @@ function layoutCardWire(
   const id = `caption ${place}`;
   if (isCurrent && reached.isWork) {
     const start = left + (isNarrow && place === 'scheduler' ? 0 : discs.length * 36);
-    const text = truncateEnd(caption, 12, right - start - 20, 'strong');
-    const tag = { id, text, tone, kind: 'request' } as const;
+    const tag = { id, text: caption, tone, kind: 'request' } as const;
     const half = measureMessage(tag).width / 2;
+    // The sentence above the map has the words that do not fit here.
+    if (start + 2 * half > right) return lineUp(x);
     const center = Math.max(start + half, Math.min(right - half, x));
     return [
       ...lineUp(center - half - 21),

@@ -167,6 +167,8 @@ export interface MapEtcd extends MapProcess {
 }
 
 export interface MapPod extends PodItem {
+  /** Its Deployment has a newer pod template. */
+  readonly isOld: boolean;
   readonly milliCpu: number;
 }
 

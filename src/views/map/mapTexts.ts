@@ -133,6 +133,7 @@ const en = {
   noNode: 'no node',
 
   nodeJob: 'Its kubelet runs the pods that are bound to it.',
+  old: 'old',
   noPods: 'no pods',
   podCount: (n: number) => count(n, 'pod'),
   cordoned: 'Cordoned',
@@ -267,6 +268,7 @@ const ko: MapTexts = {
   noNode: '노드 없음',
 
   nodeJob: 'kubelet이 이 노드에 바인딩된 파드를 실행해요.',
+  old: '이전',
   noPods: '파드 없음',
   podCount: (n) => `파드 ${n}개`,
   cordoned: 'cordon 상태',

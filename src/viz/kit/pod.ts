@@ -28,8 +28,8 @@ export interface PodItem extends KitItem {
 }
 
 export interface PodOptions {
-  /** `large` has two lines, `medium` (the default) one, and `cell` is only the state's icon. */
-  readonly size?: 'large' | 'medium' | 'cell';
+  /** `large` has two lines, `medium` (the default) and `small` one, and `cell` is only an icon. */
+  readonly size?: 'large' | 'medium' | 'small' | 'cell';
   readonly fontSize?: number;
   /** Replaces the natural width. A name that does not fit is shortened. */
   readonly width?: number;
@@ -48,6 +48,7 @@ const STATE_ICONS: Readonly<Record<PodState, IconName>> = {
 const METRICS = {
   large: { height: 46, icon: 8, textX: 37, padding: 18, name: 15, suffix: 13 },
   medium: { height: 24, icon: 5, textX: 22, padding: 10, name: 12, suffix: 12 },
+  small: { height: 19, icon: 4.5, textX: 17, padding: 6, name: 12, suffix: 12 },
 };
 /** A large pod gives up its margins before it shortens its status. */
 const CRAMPED = { textX: 32, padding: 6 };

@@ -11,7 +11,7 @@ import type { Mark } from '../../../viz/marks';
 import { measureText, truncateEnd } from '../../../viz/text';
 import { listSteps, pickSteps } from '../layoutSteps';
 import type { MapContext, Miniature } from '../mapContext';
-import type { MapController, MapStep } from '../mapModel';
+import type { MapController, MapPlace } from '../mapModel';
 
 const FEATURED_TITLES: ReadonlyMap<string, string> = new Map([
   ['deployment-controller', 'Deployment'],
@@ -74,9 +74,8 @@ export const controllerManagerMiniature: Miniature = {
 
   layout(context, bounds) {
     const { model } = context;
-    const steps = listSteps(context, 'controller-manager');
-    if (steps.length > 0 && bounds.height >= STEP_HEIGHT.min)
-      return layoutStepRows(context, steps, bounds);
+    const stepRows = layoutStepRows(context, 'controller-manager', bounds);
+    if (stepRows.length > 0) return stepRows;
     const columns = bounds.width >= 2 * MIN_COLUMN_WIDTH + COLUMN_GAP ? 2 : 1;
     const rows = Math.max(1, Math.min(6 / columns, Math.floor(bounds.height / ROW_HEIGHT.min)));
     const pitch = Math.min(ROW_HEIGHT.max, bounds.height / rows);
@@ -124,9 +123,10 @@ export const controllerManagerMiniature: Miniature = {
   },
 };
 
-function layoutStepRows({ texts }: MapContext, all: readonly MapStep[], bounds: Area): Mark[] {
+/** The steps of a controller manager's controllers. Empty if it has none, or no room for one. */
+export function layoutStepRows(context: MapContext, place: MapPlace, bounds: Area): Mark[] {
   const { x, width, height } = bounds;
-  const steps = pickSteps(all, Math.floor(height / STEP_HEIGHT.min));
+  const steps = pickSteps(listSteps(context, place), Math.floor(height / STEP_HEIGHT.min));
   const pitch = Math.min(STEP_HEIGHT.max, height / steps.length);
   const marks = steps.flatMap((step, i) => {
     const y = bounds.y + (i + 0.5) * pitch;
@@ -148,21 +148,21 @@ function layoutStepRows({ texts }: MapContext, all: readonly MapStep[], bounds: 
     );
     const disc = createStepMark(step, { x: x + 11, y });
     const route = [y - pitch + 16, y - 16].map((end) => ({ x: x + 11, y: end }));
-    const arrow = createArrowMark({ id: `to ${step.id}`, route, tone: 'controller-manager' });
+    const arrow = createArrowMark({ id: `to ${step.id}`, route, tone: step.tone });
     return [...(i > 0 && pitch >= 42 ? [arrow] : []), disc, note, ...pods];
   });
-  if (height - steps.length * pitch < 40) return marks;
-  const y = bounds.y + height - 38;
-  const others = { id: 'other controllers', text: texts.otherControllers, style: 'quiet' };
+  if (steps.length === 0 || height - steps.length * pitch < 40) return marks;
+  const y = bounds.y + height - 31;
+  const others = { id: `${place} others`, text: context.texts.otherControllers, style: 'quiet' };
   return [
     ...marks,
     {
       ...createLinkMark({
-        id: 'controllers rule',
+        id: `${place} rule`,
         route: [x, x + width].map((end) => ({ x: end, y })),
       }),
       opacity: 0.3,
     },
-    createLabelMark({ ...others, icon: 'loop' }, { x: x + 5, y: y + 20 }, 12, width),
+    createLabelMark({ ...others, icon: 'loop' }, { x: x + 5, y: y + 17 }, 12, width),
   ];
 }

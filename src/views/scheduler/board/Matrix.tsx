@@ -111,7 +111,9 @@ export const Matrix = memo(function Matrix({
   );
   const hasZones = matrix.hasZones && width >= (isSummary ? 72 : 58) * em;
   const decidingPlugins = (best?.plugins ?? []).filter(
-    ({ plugin }) => !uniformPlugins.includes(plugin),
+    // If all nodes tie, no plugin decides, and those that give points are shown.
+    ({ plugin, score }) =>
+      !uniformPlugins.includes(plugin) && (score > 0 || matrix.tied.length < matrix.feasible),
   );
   const hasScoreColumns = isSummary && width >= (28 + 9 * decidingPlugins.length) * em;
   const nameChars =

@@ -289,3 +289,16 @@ test('in a lab, a cause appears only after a command has printed it', () => {
     'Insufficient',
   );
 });
+
+test.each([3, 6, 9])('%i pods on a node keep their endings', (count) => {
+  const nodes = model.nodes.map((node) => ({
+    ...node,
+    pods: Array.from({ length: count }, (_, i) => ({
+      ...(node.pods[0] ?? expect.fail('no pod')),
+      id: `copy ${node.name} ${i}`,
+      workload: 'shop',
+    })),
+  }));
+  const texts = readTexts(draw({ ...model, nodes }, {}, { width: 914, height: 598 }), 'copy ');
+  expect(texts.filter(Boolean)).toHaveLength(3 * count);
+});

@@ -117,3 +117,16 @@ test("the scheduler's card has each node's score, or the filter that rejected it
   expect(read('create', ' score')).toEqual(Array(3).fill(expect.stringMatching(/^\d{3}$/)));
   expect(read('stall', ' filter')).toEqual(['NodeUnschedulable', 'NodeAffinity', 'NodeAffinity']);
 });
+
+test('a rollout marks the pods of the earlier template, and only those', () => {
+  const countOld = (name: string) =>
+    drawSteps(name).map(
+      (map) => readTexts(map, 'kit-pod').filter((text) => text.endsWith(' old')).length,
+    );
+  expect(Math.max(...countOld('roll'))).toBe(3);
+  expect(Math.max(...countOld('create'), ...countOld('expose'))).toBe(0);
+});
+
+test('the cloud controller that does a step is not shown as idle', () => {
+  for (const map of drawSteps('expose')) expect(readTexts(map, ' fact')).toEqual([]);
+});
