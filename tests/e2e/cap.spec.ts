@@ -212,3 +212,22 @@ test('a 400×300 frame shows every node of both stores', async ({ page }) => {
   await expect(nodes).toHaveCount(10);
   for (const node of await nodes.all()) await expect(node).toBeInViewport({ ratio: 0.99 });
 });
+
+test('on a projector the verdicts are visible while a question is open', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.setViewportSize(SIZES[1]);
+  for (const lang of ['en', 'ko']) {
+    await open(page, `#/s/${ID}?step=7&e=8&theme=projector&lang=${lang}`);
+    await expect(page.locator('[data-option]:enabled').first()).toBeVisible();
+    await page.keyboard.press('e');
+    const verdicts = page.locator('.cap-stores .kit-tag[data-layer="names"]');
+    await expect(verdicts).toHaveText([/CP$/, /AP$/]);
+    for (const verdict of await verdicts.all())
+      await expect(verdict).toBeInViewport({ ratio: 0.99 });
+    const question = await page.locator('[data-question]').first().boundingBox();
+    const picture = await page.locator('.cap-stores').boundingBox();
+    if (question === null || picture === null)
+      throw new Error('the question or the stores are hidden');
+    expect(question.x).toBeGreaterThanOrEqual(picture.x + picture.width);
+  }
+});

@@ -13,6 +13,7 @@ const en = {
   learner: 'learner',
   slowDisk: (ms: string) => `slow disk: ${ms}`,
   partition: 'partition',
+  onDisks: (index: number, count: string) => `Entry ${index} confirmed on ${count} disks`,
   noQuorum: 'no quorum',
   dragToCut: 'Drag across the wires to cut them',
   link: (a: string, b: string, state: 'open' | 'oneWay' | 'cut') =>
@@ -25,6 +26,8 @@ const en = {
     cannotCommit: (entry: string) => `${entry} cannot commit`,
     stepsDown: (seconds: string) => `steps down in ${seconds} s`,
     committed: (index: number) => `commit index ${index}`,
+    confirmed: (index: number) => `✓ ${index} is on disk`,
+    unconfirmed: (index: number) => `${index} not confirmed`,
     noLeader: 'has no leader',
     voted: (name: string) => `voted for ${name}`,
     waitsFor: (name: string) => `cannot reach ${name}`,
@@ -128,6 +131,7 @@ const ko: RaftTexts = {
   learner: '러너(learner)',
   slowDisk: (ms) => `느린 디스크: ${ms}`,
   partition: '분할',
+  onDisks: (index, count) => `${index}번 엔트리 저장 확인: ${count}`,
   noQuorum: '쿼럼 없음',
   dragToCut: '선을 가로질러 끌면 끊어져요',
   link: (a, b, state) =>
@@ -139,6 +143,8 @@ const ko: RaftTexts = {
     cannotCommit: (entry) => `${entry} 커밋 불가`,
     stepsDown: (seconds) => `${seconds}초 뒤 물러남`,
     committed: (index) => `커밋 인덱스 ${index}`,
+    confirmed: (index) => `✓ ${index}번 디스크에 저장`,
+    unconfirmed: (index) => `${index}번 저장 확인 전`,
     noLeader: '리더 없음',
     voted: (name) => `${name}에 투표함`,
     waitsFor: (name) => `${name}에 닿지 않음`,

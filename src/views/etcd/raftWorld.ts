@@ -84,6 +84,29 @@ export function getLeaders<M extends Pick<MemberView, 'role' | 'status' | 'term'
     .sort((a, b) => b.term - a.term);
 }
 
+/**
+ * The entry that a leader with a quorum is replicating, or has only just committed, and the voters
+ * that have confirmed it on their disks. Null once all that it reaches know of the commit.
+ */
+export function findReplication(world: RaftWorld) {
+  const [leader] = getLeaders(world);
+  if (leader?.status !== 'running') return null;
+  const voters = world.members.filter(({ membership }) => membership === 'voter');
+  const side = findPartitionSide(world, leader.name);
+  const reached = voters.filter(
+    ({ name, status, lead }) =>
+      status === 'running' && lead === leader.name && findPartitionSide(world, name) === side,
+  );
+  const index = leader.commit + Number(reached.every(({ commit }) => commit >= leader.commit));
+  if (index > leader.last || 2 * reached.length <= voters.length) return null;
+  const getMatch = (member: MemberView) =>
+    member === leader
+      ? leader.durable
+      : (leader.progress.find(({ name }) => name === member.name)?.match ?? 0);
+  const confirmed = voters.filter((member) => getMatch(member) >= index).map(({ name }) => name);
+  return { index, confirmed, reached: reached.map(({ name }) => name) };
+}
+
 /** Formats microseconds as `1 088 ms`, grouping digits with a thin space. */
 export function formatWholeMillis(micros: number): string {
   return `${Math.max(0, Math.round(micros / 1000))

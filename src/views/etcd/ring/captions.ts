@@ -8,7 +8,12 @@ import { createLogEntryMark, measureLogEntry } from '../../../viz/kit/member';
 import type { Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import { getAppearanceLabel, getMemberAppearance } from '../memberDescription';
-import { countActiveVoters, findPartitionSide, formatWholeMillis } from '../raftWorld';
+import {
+  countActiveVoters,
+  findPartitionSide,
+  findReplication,
+  formatWholeMillis,
+} from '../raftWorld';
 import { findFailingCheck } from './members';
 import type { RingContext } from './ringContext';
 
@@ -40,7 +45,12 @@ export function layoutCaption(context: RingContext, member: MemberView, box: Are
   );
   const createText = (key: string, text: string, x: number, line: number) =>
     createLabelMark(
-      { id: `${id} ${key}`, text, style: 'quiet' },
+      {
+        id: `${id} ${key}`,
+        text,
+        style: text.startsWith('✓') ? 'strong tone' : 'quiet',
+        tone: 'etcd',
+      },
       { x: box.x + x, y: box.y + (line + 0.5) * pitch },
       fontSize,
       box.width - x,
@@ -81,6 +91,11 @@ function describeActivity({ world, texts, now }: RingContext, member: MemberView
   if (role === 'candidate' || role === 'precandidate')
     return activity.votes(member.ballots.filter(({ granted }) => granted).length, needed);
   if (member.slowDisk !== null) return texts.slowDisk(formatWholeMillis(member.slowDisk));
+  const replication = findReplication(world);
+  if (replication?.reached.includes(member.name))
+    return activity[replication.confirmed.includes(member.name) ? 'confirmed' : 'unconfirmed'](
+      replication.index,
+    );
   const peers =
     findPartitionSide(world, member.name)?.members ?? world.members.map(({ name }) => name);
   const hasQuorum = countActiveVoters(world.members, peers) >= needed;

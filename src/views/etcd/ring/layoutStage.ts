@@ -8,7 +8,7 @@ import { createLogEntryMark } from '../../../viz/kit/member';
 import { pathData } from '../../../viz/kit/paths';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { buildArcPath } from '../../../viz/svg';
-import { countActiveVoters } from '../raftWorld';
+import { countActiveVoters, findReplication } from '../raftWorld';
 import { centerArea } from '../ringGeometry';
 import { CAPTION_LINE_HEIGHT, layoutCaption } from './captions';
 import { layoutClients, sampleLine } from './clients';
@@ -56,18 +56,15 @@ export function layoutStage(input: StageInput) {
   const counts = listSides(context).flatMap((side) =>
     place(...listCountPlaces(context, side, borders).map((mark) => [mark])),
   );
-  const isRoomy = bounds.width > 50 * fontSize && bounds.height > 32 * fontSize;
+  const isRoomy = bounds.width > 40 * fontSize && bounds.height > 28 * fontSize;
   const hint = createLabelMark(
     { id: 'hint', text: texts.dragToCut, style: 'quiet', icon: 'scissors' },
     { x: 1.2 * fontSize, y: bounds.height - 1.7 * fontSize },
     fontSize,
   );
-  const notes = isRoomy
-    ? [
-        ...place(layoutLegend(context)),
-        ...(input.canCut && members.length > 1 ? place([hint]) : []),
-      ]
-    : [];
+  const hints = isRoomy && input.canCut && members.length > 1 ? place([hint]) : [];
+  const legends = [false, true].map((isLeft) => layoutLegend(context, isLeft));
+  const notes = [...hints, ...(isRoomy ? place(...legends) : [])];
   const clients = layoutClients(context, [
     ...taken,
     centerArea(center, 1.4 * axes.x, 1.4 * axes.y),
@@ -179,26 +176,28 @@ function listSides({ world, members }: RingContext): (readonly PlacedMember[])[]
 
 /** Says whether a side has a quorum, at each place along the edges that is on that side. */
 function listCountPlaces(
-  { members, texts, bounds, fontSize }: RingContext,
+  { world, members, texts, bounds, fontSize }: RingContext,
   side: readonly PlacedMember[],
   borders: readonly Border[],
 ): Mark[] {
   const names = side.map(({ name }) => name);
   const total = members.filter(({ membership }) => membership === 'voter').length;
-  const count = countActiveVoters(members, names);
+  // Without a partition, the count that matters during a write is that of the disks.
+  const write = borders.length === 0 ? findReplication(world) : null;
+  const count = write?.confirmed.length ?? countActiveVoters(members, names);
   const hasQuorum = 2 * count > total;
   const short = texts.countOfTotal(count, total);
+  const verdict = hasQuorum ? texts.figure.quorum : texts.noQuorum;
+  const long = write ? texts.onDisks(write.index, short) : `${short}: ${verdict}`;
   const size = fontSize > 12 ? 1.2 * fontSize : fontSize;
   const margin = Math.min(size, bounds.height / 35);
   const item = {
     id: `count ${names[0]}`,
     style: 'strong tone',
-    icon: hasQuorum ? 'check' : 'cross',
-    tone: hasQuorum ? 'etcd' : 'fail',
+    icon: hasQuorum ? 'check' : write ? 'quarter' : 'cross',
+    tone: hasQuorum || write ? 'etcd' : 'fail',
   } as const;
-  const marks = [`${short}: ${hasQuorum ? texts.figure.quorum : texts.noQuorum}`, short].map(
-    (text) => createLabelMark({ ...item, text }, bounds, size),
-  );
+  const marks = [long, short].map((text) => createLabelMark({ ...item, text }, bounds, size));
   return cross([0, 1, 0.36, 0.64, 0.5], marks)
     .flatMap(([share, mark]) => {
       const y = margin + share * (bounds.height - 2 * margin - mark.height);
@@ -209,12 +208,16 @@ function listCountPlaces(
     );
 }
 
-function layoutLegend({ bounds, fontSize, isProjector, texts }: RingContext): Mark[] {
+/** In the lower right corner, or on the left above the hint. */
+function layoutLegend(
+  { bounds, fontSize, isProjector, texts }: RingContext,
+  isLeft: boolean,
+): Mark[] {
   const size = isProjector ? fontSize : Math.max(12, fontSize - 2);
-  const x = bounds.width - 10.5 * size;
+  const x = isLeft ? fontSize : bounds.width - 10.5 * size;
   return (['timer', 'uncommitted', 'committed'] as const).flatMap((state, row) => {
     const id = `legend ${state}`;
-    const y = bounds.height - (2 + 1.8 * row) * size;
+    const y = bounds.height - ((isLeft ? 4.4 : 2) + 1.8 * row) * size;
     const box = area(x, y - size / 2, 1.4 * size, size);
     const path = buildArcPath({ x: 0.7 * size, y: size / 2 }, size / 2, 0, 280);
     return [
