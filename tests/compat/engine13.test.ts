@@ -1,0 +1,27 @@
+/** Engine 13 has no archive, so every later engine must run what users kept from it. */
+
+import { expect, test } from 'vitest';
+import { runScript } from './commandLine';
+import { RECORDED_DIR, readRecorded } from './recorded';
+
+const DIR = `${RECORDED_DIR}/engine-13`;
+const run = async (script: string, ...args: string[]) =>
+  JSON.parse((await runScript(script, [...args, '--json'])).stdout);
+
+test.each(
+  readRecorded<{ name: string; link: string; failed: boolean[] }[]>('engine-13/links.json'),
+)('a link keeps the success of its commands: $name', async ({ link, failed }) => {
+  const { outcome } = await run('sim', link);
+  expect(outcome.kubectl.commands).toMatchObject(failed.map((value) => ({ failed: value })));
+});
+
+test('hand-ins keep their grades', async () => {
+  const assignment = `${RECORDED_DIR}/engine-12/assignment/week-3.assignment.json`;
+  const { rows } = await run('grade', assignment, `${DIR}/hand-ins`);
+  expect(rows).toMatchObject(readRecorded<object[]>('engine-13/grades.json'));
+});
+
+test('a document that names pods keeps its expectations', async () => {
+  const { expectations } = await run('sim', `${DIR}/saved-with-names.yaml`);
+  expect(expectations).toMatchObject([{ ok: true }, { ok: true }]);
+});
