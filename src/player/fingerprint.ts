@@ -11,6 +11,7 @@ import type { ProofClaim, ProofResult } from './types';
 
 /** The worker yields after hashing this many events, which takes some tens of milliseconds. */
 const EVENTS_PER_TASK = 10_000;
+const CHARS_PER_TASK = 250_000;
 
 /** Returns the fingerprint of the first `step` events. It depends on the trace alone, not on the state. */
 export async function computeFingerprint(history: History, step: number): Promise<string> {
@@ -49,9 +50,12 @@ export async function computeStateFingerprint({
 }: ClusterWorld): Promise<string> {
   const hasher = createLineHasher();
   for (const part of [rest, ...entities]) {
-    hasher.add(canonicalJson(part));
-    // A large cluster takes seconds, and the page treats a worker that is silent for so long as dead.
-    await nextTask();
+    const json = canonicalJson(part);
+    for (let i = 0; i < json.length; i += CHARS_PER_TASK) {
+      hasher.add(json.slice(i, i + CHARS_PER_TASK));
+      // A large cluster takes seconds, and the page treats a worker that is silent for so long as dead.
+      await nextTask();
+    }
   }
   return hasher.digest().slice(0, 8);
 }

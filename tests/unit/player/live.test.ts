@@ -98,14 +98,15 @@ test('notes added after the first query are found too', () => {
 test('the state fingerprint lets others have their turn, and depends on the state', async () => {
   const history = createHistory({ scenario, seed: 3, actions: [], now: 3 * SECOND });
   history.complete();
-  const world = history.lastWorld;
+  const ballast = Array(40).fill('x'.repeat(100_000));
+  const world = Object.assign({}, history.lastWorld, { entities: [['large', { ballast }]] });
   let answer: unknown;
   void computeStateFingerprint(world).then((found) => {
     answer = found;
   });
   let turns = 0;
   for (; answer === undefined; turns += 1) await nextTask();
-  expect(turns).toBeGreaterThanOrEqual([...world.entities].length);
+  expect(turns).toBeGreaterThan(10);
   expect(answer).toBe(await computeStateFingerprint(world));
   expect(answer).not.toBe(await computeStateFingerprint(history.worldAt(1)));
 });
