@@ -1,5 +1,5 @@
 import { needsBarePackets } from '../player/scenarioChecks';
-import { needsMigration } from '../scenario/migration/drawnValues';
+import { migrateNames } from '../scenario/migration/migrateNames';
 import { mayNeedBarePackets, withBarePackets } from '../scenario/olderDocuments';
 import { findScenarioWarnings } from '../scenario/warnings';
 import { locateFindings, parseScenario as parseYaml } from '../scenario/yaml';
@@ -37,10 +37,7 @@ async function createScenario(text: string, isBundled: boolean): Promise<Scenari
   if (!isBundled && mayNeedBarePackets(document) && (await needsBarePackets(parsed)))
     return createScenario(JSON.stringify(withBarePackets(document)), false);
   const saved = { source: Object(document), scenario: parsed, view: {} };
-  const run =
-    !isBundled && needsMigration(saved)
-      ? await (await import('../scenario/migration/migrateRun')).migrateRun(saved)
-      : saved;
+  const run = isBundled ? saved : await migrateNames(saved);
   const findings = [
     ...findScenarioWarnings(parsed),
     ...findUnmodeledSettings(parsed).map((gap) => ({ ...gap, atKey: false })),

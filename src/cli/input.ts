@@ -6,6 +6,7 @@ import { parseLink } from '../protocols/link/link';
 import { containsLink } from '../protocols/link/repair';
 import type { Finding } from '../scenario/findings';
 import { withSeed } from '../scenario/labs/seeds';
+import { migrateNames } from '../scenario/migration/migrateNames';
 import { packActions } from '../scenario/packBranches';
 import { formatPath, readDocument } from '../scenario/read';
 import type { Problem, RunInput, Scenario, UserAction } from '../scenario/types';
@@ -17,7 +18,7 @@ import type { Io } from './io';
 import { processIo, readTextInput } from './io';
 import { getScenarioLimit } from './limits';
 import type { LinkFingerprint } from './linkProof';
-import { migrateDocument, migrateLink, migrateNames, NAMES_NOTE } from './olderInput';
+import { listLimitNotes, migrateDocument, migrateLink, NAMES_NOTE } from './olderInput';
 import { EXAMPLES_DIR, LABS_DIR, listBundledIds, SCENARIOS_DIR } from './packageFiles';
 
 type LoadedInput =
@@ -90,10 +91,11 @@ async function loadFromFile(source: string, overrides: Overrides, io: Io): Promi
     overrides.seed,
   );
   const input = createRunInput((migration ?? loaded.input).scenario, overrides, []);
-  if (migration === null) return { ...loaded, input };
+  const notes = listLimitNotes({ source: loaded.document, scenario: input.scenario, view: {} });
+  if (migration === null) return { ...loaded, input, notes };
   const { document, note } = migration;
   const route = { kind: 'custom', document } as const;
-  return { ...loaded, input, route, document, text: null, notes: [note] };
+  return { ...loaded, input, route, document, text: null, notes: [note, ...notes] };
 }
 
 function loadById(id: string, overrides: Overrides): LoadedInput {
@@ -172,6 +174,7 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
     notes: [
       ...(migration === null ? [] : [migration.note]),
       ...(isRenamed ? [NAMES_NOTE] : []),
+      ...listLimitNotes(saved),
       ...(fingerprint === undefined || (hasMoment && isSameRun)
         ? []
         : [

@@ -2,14 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { needsBarePackets } from '../player/scenarioChecks';
-import {
-  findOlderPlayground,
-  isOlderEngine,
-  type Link,
-  OLDER_ENGINE,
-} from '../protocols/link/link';
-import { findArchivedLesson } from '../scenario/archive';
-import { needsMigration, type SavedRun } from '../scenario/migration/drawnValues';
+import { ENGINE_2, findOlderPlayground, isEngine2, type Link } from '../protocols/link/link';
+import { findArchivedLesson, isAmbiguousPlayground } from '../scenario/archive';
+import { mayPickOtherPod, type SavedRun } from '../scenario/migration/drawnValues';
+import { migrateNames } from '../scenario/migration/migrateNames';
 import {
   mayNeedBarePackets,
   migrateOlderDocument,
@@ -33,10 +29,14 @@ interface Migration extends ReadDocument {
 export const NAMES_NOTE =
   'generated names and addresses of an earlier version were replaced with the current ones';
 
-export async function migrateNames(run: SavedRun): Promise<SavedRun> {
-  return needsMigration(run)
-    ? (await import('../scenario/migration/migrateRun')).migrateRun(run)
-    : run;
+/** Says what may differ from an earlier version in spite of the migrations. */
+export function listLimitNotes(run: SavedRun): string[] {
+  return [
+    mayPickOtherPod(run) &&
+      'a command picks a pod by its position or a part of its name; before engine 13 it may have picked another',
+    isAmbiguousPlayground(run.source, run.view) &&
+      'this is the current playground; if the link was made for the earlier one, add &e=12',
+  ].filter((note) => note !== false);
 }
 
 /** Returns null if the document runs as it is. */
@@ -74,8 +74,7 @@ export async function migrateLink(
     );
   if (route.kind === 'scenario')
     return findArchivedLesson(route.id, view, current.scenario, async () => loadArchived(route.id));
-  if (!isOlderEngine(view.engine))
-    return view.engine === undefined ? migrateNetwork(current) : null;
+  if (!isEngine2(view.engine)) return view.engine === undefined ? migrateNetwork(current) : null;
   return toMigration(
     migrateOlderDocument(current.document),
     `this link was made with an earlier version (engine ${view.engine}); the simulation has changed since, so details may differ`,
@@ -90,7 +89,7 @@ function readArchived(id: string): object {
 function loadArchived(id: string): Migration {
   return toMigration(
     migrateOlderDocument(readArchived(id)),
-    `this link was made for an earlier version of the lesson (engine ${OLDER_ENGINE}), which runs here; the simulation has changed since, so details may differ`,
+    `this link was made for an earlier version of the lesson (engine ${ENGINE_2}), which runs here; the simulation has changed since, so details may differ`,
   );
 }
 

@@ -113,6 +113,7 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
     options.trace !== null ||
     options.historiesDir !== null;
   if (lab !== undefined && !isAboutRun) {
+    for (const note of notes) io.err(`note: ${note}\n`);
     const until = options.until ?? loaded.handedInAt ?? null;
     return reportLab(input, lab, { ...options, until }, formatFinding, io);
   }

@@ -5,7 +5,7 @@
  * the earlier playgrounds; see `findOlderPlayground`.
  */
 
-import { isOlderEngine, type LinkViewState } from '../protocols/link/link';
+import { isEngine2, type LinkViewState } from '../protocols/link/link';
 import { listNumberedSteps } from '../protocols/link/stepIds';
 import { getRunEnd } from './runEnd';
 import type { Scenario } from './types';
@@ -45,7 +45,7 @@ export async function findArchivedLesson<T extends { readonly scenario: Scenario
   loadArchived: () => Promise<T>,
 ): Promise<T | null> {
   if (!ARCHIVED_STEP_COUNTS.has(id)) return null;
-  if (isOlderEngine(view.engine)) return loadArchived();
+  if (isEngine2(view.engine)) return loadArchived();
   if (!mayBeOlder(view)) return null;
   if (current !== null && (await fitsLesson(view, current, listNumberedSteps(id).length)))
     return null;
@@ -97,4 +97,12 @@ async function fitsLesson(
     (view.t ?? 0) <= getRunEnd(scenario, actions, view.until) &&
     (getOpenedStep(view) ?? 0) <= stepCount
   );
+}
+
+/** Whether a link may be typed by hand, or be what `createLink` wrote for the playground of engine 12. */
+export function isAmbiguousPlayground(
+  id: unknown,
+  { t, seed: _seed, ...rest }: LinkViewState,
+): boolean {
+  return id === 'playground' && t !== undefined && Object.keys(rest).length === 0;
 }

@@ -7,7 +7,7 @@ import { ENGINE } from '../protocols/link/link';
 import type { YamlDocument } from '../sim/text/yamlReader';
 import { formatYaml } from '../sim/text/yamlWriter';
 import { serializeDuration } from '../sim/valueSchemas';
-import { getOlderReferences, mayNameDrawnValue } from './migration/drawnValues';
+import { getUntranslatedParts, mayNameDrawnValue } from './migration/drawnValues';
 import { renameOldKeys } from './oldKeys';
 import type { UserAction } from './types';
 import { parseScenarioFile } from './yaml';
@@ -40,7 +40,7 @@ export function serializeWithActions(
   if (document.get('seed') !== seed) document.set('seed', seed);
   for (const [name, value] of Object.entries(fields)) document.set(name, value);
   // A draft's own timeline may still have an earlier engine's names.
-  if (mayNameDrawnValue(actions) && !mayNameDrawnValue(getOlderReferences(document.toJSON())))
+  if (mayNameDrawnValue(actions) && !mayNameDrawnValue(getUntranslatedParts(document.toJSON())))
     document.set('engine', Number(ENGINE));
   if (actions.length > 0) {
     // Expectations for the unmodified run may not hold for this one.

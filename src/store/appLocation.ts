@@ -115,6 +115,8 @@ export interface VersionNote {
     | 'ambiguousStep'
     | 'archivedLesson'
     | 'noArchive'
+    | 'otherPod'
+    | 'newPlayground'
     | 'olderLink'
     | 'barePackets'
     | 'replacedStep';

@@ -26,6 +26,8 @@ test.each([
   ['?k=9&e=13', 3, 37],
   ['?t=9s&e=12', 1, 34],
   ['?k=9', 1, 34],
+  ['?t=20s', 3, 37],
+  ['?t=32.414265s', 1, 34],
 ])('the playground%s has %i etcd members and release 1.%i', async (query, members, minor) => {
   const loaded = await loadInput(`#/s/playground${query}`, { seed: null, until: null });
   if ('errors' in loaded) throw new Error(loaded.errors.join('\n'));

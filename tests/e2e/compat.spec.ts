@@ -95,6 +95,10 @@ for (const { name, link, shows } of links12.filter(({ shows }) => shows.page ===
     await expect
       .poll(() => readSnapshot(page))
       .toMatchObject({ scenario, at: micros, branch, branches });
+    const lines = Array.isArray(shows.console) ? shows.console : [];
+    await expect
+      .poll(() => page.locator('[data-command]').count())
+      .toBeGreaterThanOrEqual(lines.length);
     await expect(page.locator('body')).not.toContainText(/pods "\w+-[\w-]+" not found/);
   });
 
@@ -114,6 +118,30 @@ test('lab work that engine 12 stored deletes its generated pod', async ({ cold: 
   await expect(page.locator('body')).toContainText(DELETED_POD);
   await page.reload();
   await expect(page.locator('body')).toContainText(DELETED_POD);
+});
+
+test('work of engine 12 that arrives in an open lab is translated, but not in storage', async ({
+  cold: page,
+}) => {
+  const stored = readRecorded<{ localStorage: Fields }>('engine-12/storage.json').localStorage;
+  const key = Object.keys(stored).find((name) => name.includes('work dedicated-node')) ?? '';
+  const text = String(stored[key]);
+  const { seed, actions } = JSON.parse(text);
+  await open(page, `#/lab/dedicated-node?seed=${seed}`);
+  await page.locator('[data-console="ready"]').waitFor();
+  await page.evaluate(
+    ({ key, text }) => {
+      localStorage.setItem(key, text);
+      dispatchEvent(
+        new StorageEvent('storage', { key, newValue: text, storageArea: localStorage }),
+      );
+    },
+    { key, text },
+  );
+  await page.locator('[data-command]').first().waitFor();
+  await expect(page.locator('body')).toContainText(DELETED_POD);
+  const after = JSON.parse(await page.evaluate((name) => localStorage[name], key));
+  expect([after.actions, after.engine]).toEqual([actions, undefined]);
 });
 
 plainTest(

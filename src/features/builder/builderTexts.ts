@@ -1,6 +1,7 @@
 /** English and Korean texts for the scenario builder. */
 
 import { useOrreryState } from '../../hooks/useOrrery';
+import { ENGINE } from '../../protocols/link/link';
 import { formatReleaseVersion, NEWEST_VERSION } from '../../sim/kube/release';
 import { LESSON_TEMPLATE } from './lessonTemplate';
 
@@ -9,6 +10,7 @@ kind: Scenario
 metadata:
   name: my-cluster
   title: ${title}
+engine: ${ENGINE}
 seed: 1
 until: 120s
 kubeVersion: ${formatReleaseVersion(NEWEST_VERSION).slice(1)}

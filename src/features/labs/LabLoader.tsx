@@ -1,8 +1,9 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { formatPath } from '../../scenario/read';
 import { LABS_PAGE, type LabSource } from '../../store/appLocation';
+import { subscribeToStorage } from './labStorage';
 import { useLabTexts } from './labTexts';
-import { type OpenedLab, type OpenLabResult, openLab } from './openLab';
+import { hasUntranslatedWork, type OpenedLab, type OpenLabResult, openLab } from './openLab';
 
 export type LabLoad =
   | OpenLabResult
@@ -11,17 +12,29 @@ export type LabLoad =
 
 const LOADING: LabLoad = { status: 'loading' };
 
-/** Opens the lab again whenever `source` is another object. */
+/** Opens the lab again whenever `source` is another object, or work of engine 12 arrives. */
 export function useLab(source: LabSource, seed: number | undefined): LabLoad {
   const [last, setLast] = useState({ source, seed, load: LOADING });
   useEffect(() => {
     let isCurrent = true;
-    const show = (load: LabLoad) => isCurrent && setLast({ source, seed, load });
-    const open = () =>
-      void openLab(source, seed).then(show, () => show({ status: 'unfetched', retry: open }));
-    open();
+    let shown = LOADING;
+    function show(load: LabLoad): void {
+      shown = load;
+      if (isCurrent) setLast({ source, seed, load });
+    }
+    function open(chosenSeed: number | undefined): void {
+      const retry = () => open(chosenSeed);
+      void openLab(source, chosenSeed).then(show, () => show({ status: 'unfetched', retry }));
+    }
+    open(seed);
+    const unsubscribe = subscribeToStorage(() => {
+      if (shown.status !== 'opened' || !hasUntranslatedWork(shown.opened)) return;
+      open(shown.opened.seed);
+      show(LOADING);
+    });
     return () => {
       isCurrent = false;
+      unsubscribe();
     };
   }, [source, seed]);
   return last.source === source && last.seed === seed ? last.load : LOADING;

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { packActions } from '../../scenario/packBranches';
 import { getPresentTime } from '../../store/steps';
+import { versionTexts } from '../notices/VersionNotice';
 import { getWork, LabAnchor } from './AttemptLink';
 import { hasUnstoredValues, useStorageVersion } from './labStorage';
 import { useLabTexts } from './labTexts';
@@ -20,10 +21,12 @@ interface Props {
 /** Says that work is incomplete or not stored, or that the student has rewound. */
 export function LabNotices({ opened, replayed, isPreview }: Props) {
   const texts = useLabTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
   useStorageVersion();
   const [{ droppedCount }] = useState(() => replayed ?? readSavedAttempt(opened));
   return (
     <>
+      {opened.versionNote && <p role="status">{versionTexts[lang][opened.versionNote].text}</p>}
       {droppedCount > 0 && <p role="status">{texts.dropped(droppedCount)}</p>}
       {replayed === null && !isPreview && hasUnstoredValues() && (
         <p role="alert">{texts.notStored}</p>

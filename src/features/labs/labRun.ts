@@ -26,7 +26,7 @@ import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
 import { restrictSession } from './labSession';
 import { readValue, subscribeToStorage, writeValue } from './labStorage';
-import { type OpenedLab, readSavedAttempt } from './openLab';
+import { hasUntranslatedWork, type OpenedLab, readSavedAttempt } from './openLab';
 import { readWork, updateWork } from './savedWork';
 
 export interface LabRun {
@@ -107,6 +107,8 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
 
   /** Another tab, or an import, may have changed the work. */
   function followStorage(): void {
+    // `useLab` opens the lab again. Until then, nothing may overwrite that work.
+    if (hasUntranslatedWork(opened)) syncedActions = null;
     if (syncedActions !== null && syncedActions !== JSON.stringify(readWork(key, seed).actions))
       void open(readSavedAttempt(opened));
   }

@@ -1,20 +1,21 @@
 /** Opens a lab with a seed, and reads the student's actions on it from storage or a link. */
 
 import { migrateInWorker } from '../../player/workerJobs';
-import { ENGINE, type Link } from '../../protocols/link/link';
+import { ENGINE, isArchivedEngine, type Link } from '../../protocols/link/link';
 import type { Finding } from '../../scenario/findings';
 import { splitActions } from '../../scenario/labs/allowedActions';
 import { withSeed } from '../../scenario/labs/seeds';
 import type { Lab, LabWork } from '../../scenario/labs/types';
+import { mayPickOtherPod, type SavedRun } from '../../scenario/migration/drawnValues';
 import { packActions } from '../../scenario/packBranches';
 import { readDocument } from '../../scenario/read';
 import type { Scenario, UserAction } from '../../scenario/types';
 import { unpackActions } from '../../scenario/unpackBranches';
 import { randomUint32 } from '../../sim/kernel/random';
-import type { LabSource } from '../../store/appLocation';
+import type { LabSource, VersionNote } from '../../store/appLocation';
 import { MAX_EXTENDED_MICROS } from '../../store/runExtension';
 import { findLatestWork } from './labWork';
-import { readAllWork, readWork, updateWork } from './savedWork';
+import { readAllWork, readWork } from './savedWork';
 import { loadLabDocument } from './shippedLabs';
 
 export interface OpenedLab {
@@ -24,6 +25,11 @@ export interface OpenedLab {
   readonly seed: number;
   readonly scenario: Scenario;
   readonly lab: Lab;
+  /** The lab before its generated names were translated. */
+  readonly written: SavedRun;
+  /** Work of engine 12, as stored JSON and translated. Storage keeps it until the student acts. */
+  readonly olderWork: { readonly stored: string; readonly actions: unknown };
+  readonly versionNote: VersionNote['reason'] | null;
 }
 
 export type OpenLabResult =
@@ -45,25 +51,48 @@ export async function openLab(source: LabSource, seed?: number): Promise<OpenLab
   if ('findings' in read) return { status: 'invalid', findings: read.findings };
   const { scenario } = read;
   if (scenario.lab === undefined) return { status: 'missing' };
-  const opened = { source, key, seed: scenario.seed, scenario, lab: scenario.lab };
-  const { actions, engine = 12 } = readWork(key, opened.seed);
-  const migrated = await migrateAttempt(opened, { actions, engine: String(engine) });
-  if (migrated !== actions && Array.isArray(migrated))
-    updateWork(key, opened.seed, { actions: migrated });
-  return { status: 'opened', opened };
+  const written = { source: source.kind === 'lab' ? source.id : document, scenario, view: {} };
+  const run = await migrateInWorker(written).catch(() => null);
+  const actions = readOlderActions(key, scenario.seed);
+  const view = { actions, engine: '12' };
+  const opened: OpenedLab = {
+    source,
+    key,
+    seed: scenario.seed,
+    scenario: run?.scenario ?? scenario,
+    lab: run?.scenario.lab ?? scenario.lab,
+    written,
+    olderWork: {
+      stored: JSON.stringify(actions),
+      actions: actions && (await migrateAttempt({ written }, view)),
+    },
+    versionNote:
+      run === null
+        ? 'noArchive'
+        : actions && mayPickOtherPod({ ...written, view })
+          ? 'otherPod'
+          : null,
+  };
+  return hasUntranslatedWork(opened) ? openLab(source, opened.seed) : { status: 'opened', opened };
+}
+
+function readOlderActions(key: string, seed: number): readonly unknown[] | null {
+  const { actions, engine } = readWork(key, seed);
+  return actions.length > 0 && isArchivedEngine(engine) ? actions : null;
+}
+
+/** Whether work of engine 12 has arrived since the lab was opened. It must then be opened again. */
+export function hasUntranslatedWork({ key, seed, olderWork }: OpenedLab): boolean {
+  const actions = readOlderActions(key, seed);
+  return actions !== null && JSON.stringify(actions) !== olderWork.stored;
 }
 
 /** Returns the packed actions with the current engine's generated names. */
 export async function migrateAttempt(
-  { source, scenario }: OpenedLab,
+  { written }: Pick<OpenedLab, 'written'>,
   view: Link['view'],
 ): Promise<unknown> {
-  const saved = {
-    source: source.kind === 'lab' ? source.id : Object(source.document),
-    scenario,
-    view,
-  };
-  return (await migrateInWorker(saved)).view.actions;
+  return (await migrateInWorker({ ...written, view })).view.actions;
 }
 
 /** Identifies a lab in saved work. */
@@ -95,7 +124,8 @@ export function readAttempt({ scenario, lab }: OpenedLab, packed: unknown, at?: 
 /** Returns what the student has done in this browser. `LabChecker.judge` accepts the result. */
 export function readSavedAttempt(opened: OpenedLab): Attempt {
   const { actions, at } = readWork(opened.key, opened.seed);
-  return readAttempt(opened, actions, at);
+  const { stored, actions: translated } = opened.olderWork;
+  return readAttempt(opened, JSON.stringify(actions) === stored ? translated : actions, at);
 }
 
 /** Without actions, the link opens the viewer's own work. With them, it replays the attempt. */

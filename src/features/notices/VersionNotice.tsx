@@ -60,7 +60,14 @@ export const versionTexts: Readonly<
       text: 'This link was made with an earlier version of Orrery. The simulation has changed since, so details may differ.',
     },
     noArchive: {
-      text: 'Generated names from an earlier version of Orrery could not be updated. If a pod is not found, go online and open the original link or file again.',
+      text: 'Generated names from an earlier version of Orrery could not be updated. If a pod is not found, go online and reload.',
+    },
+    otherPod: {
+      text: 'A command picks a pod by its position or a part of its name. In an earlier version of Orrery, it may have picked another.',
+    },
+    newPlayground: {
+      text: 'The playground had another cluster in an earlier version of Orrery.',
+      otherLabel: 'Open the earlier version',
     },
     barePackets: {
       text: 'This document was written for an earlier version of Orrery, which did not retransmit lost messages. It runs that way here (cluster.network.raw: true).',
@@ -82,7 +89,14 @@ export const versionTexts: Readonly<
       text: 'Orrery의 이전 버전에서 만든 링크예요. 그 뒤로 시뮬레이션이 바뀌어 세부 내용은 다를 수 있어요.',
     },
     noArchive: {
-      text: 'Orrery의 이전 버전에서 자동으로 생성한 이름을 바꾸지 못했어요. 파드를 찾지 못하면 인터넷에 연결한 뒤 원래 링크나 파일을 다시 여세요.',
+      text: 'Orrery의 이전 버전에서 자동으로 생성한 이름을 바꾸지 못했어요. 파드를 찾지 못하면 인터넷에 연결한 뒤 새로고침하세요.',
+    },
+    otherPod: {
+      text: '순서나 이름 일부로 파드를 고르는 명령이 있어요. Orrery의 이전 버전에서는 다른 파드를 골랐을 수 있어요.',
+    },
+    newPlayground: {
+      text: 'Orrery의 이전 버전에서는 이 링크가 다른 클러스터를 열었어요.',
+      otherLabel: '이전 버전 열기',
     },
     barePackets: {
       text: '유실된 메시지를 재전송하지 않던 Orrery의 이전 버전에 맞춰 쓴 문서예요. 여기서도 그 방식으로 실행해요(cluster.network.raw: true).',

@@ -4,7 +4,7 @@ import { type MouseEvent, type ReactNode, useMemo } from 'react';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
-import { formatLink } from '../../protocols/link/link';
+import { ENGINE, formatLink } from '../../protocols/link/link';
 import {
   createResultLink,
   describeRun,
@@ -42,7 +42,9 @@ export function FoundRun({ match, children }: Props) {
     const opensAsLesson =
       view.findOpen === 'lesson' && figure !== undefined && Array.isArray(lesson);
     const hash = await formatLink(
-      opensAsLesson ? { ...link, view: { step: view.presenting ? 1 : lesson.length } } : link,
+      opensAsLesson
+        ? { ...link, view: { step: view.presenting ? 1 : lesson.length, engine: ENGINE } }
+        : link,
     );
     // When moving from one match to the next, keep the link back to where the first search started.
     const returnLink =

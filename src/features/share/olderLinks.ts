@@ -1,13 +1,14 @@
 /**
- * Interprets links that were made for an earlier version of a shipped lesson. It is loaded only for
- * such links, because it holds the tables of step numbers.
+ * Interprets links that were made for an earlier version. It is loaded only for links that may be,
+ * because it holds the tables of step numbers.
  */
 
+import { migrateInWorker } from '../../player/workerJobs';
 import {
+  ENGINE_2,
   findOlderPlayground,
   formatLink,
   type LinkViewState,
-  OLDER_ENGINE,
 } from '../../protocols/link/link';
 import {
   findLinkedStepId,
@@ -15,7 +16,12 @@ import {
   STEP_REDIRECTS,
   type StepRedirects,
 } from '../../protocols/link/stepIds';
-import { findArchivedLesson, hasAmbiguousStep } from '../../scenario/archive';
+import {
+  findArchivedLesson,
+  hasAmbiguousStep,
+  isAmbiguousPlayground,
+} from '../../scenario/archive';
+import { mayPickOtherPod } from '../../scenario/migration/drawnValues';
 import { migrateOlderDocument } from '../../scenario/olderDocuments';
 import { listStepIds } from '../../scenario/stepIds';
 import type { Scenario } from '../../scenario/types';
@@ -43,6 +49,11 @@ export async function findLinkTarget(
     const { scenario, document } = await loadArchived(playground, library, Object);
     return { route: { kind: 'custom', document }, scenario, view, note: null };
   }
+  if (current !== null && isAmbiguousPlayground(id, view)) {
+    const route = { kind: 'scenario', id } as const;
+    const otherLink = await formatLink({ route, view: { ...view, engine: '12' } });
+    return { route, scenario: current, view, note: { reason: 'newPlayground', otherLink } };
+  }
   const archived = await findArchivedLesson(id, view, current, () =>
     loadArchived(id, library, migrateOlderDocument),
   );
@@ -59,9 +70,38 @@ export async function findLinkTarget(
   if (target === null || !hasAmbiguousStep(id, view)) return target;
   const otherLink = await formatLink({
     route: { kind: 'scenario', id },
-    view: { ...view, engine: OLDER_ENGINE },
+    view: { ...view, engine: ENGINE_2 },
   });
   return { ...target, note: { reason: 'ambiguousStep', otherLink } };
+}
+
+/** Translates generated names. Rejects if the link has actions and the archive cannot be fetched. */
+export async function translateTarget(
+  route: RunRoute,
+  scenario: Scenario,
+  view: LinkViewState,
+): Promise<LinkTarget> {
+  const saved = { source: 'id' in route ? route.id : Object(route.document), scenario, view };
+  const run = await migrateInWorker(saved).catch((error: unknown) => {
+    // The address bar would save untranslated actions as current ones.
+    if (view.actions !== undefined) throw error;
+    return null;
+  });
+  if (run === null) {
+    const marked = { ...route, untranslated: { engine: view.engine } };
+    return { route: marked, scenario, view, note: { reason: 'noArchive' } };
+  }
+  const isChanged =
+    run !== saved &&
+    JSON.stringify([run.source, run.view]) !== JSON.stringify([saved.source, view]);
+  const reason = mayPickOtherPod(saved) ? 'otherPod' : isChanged && 'olderLink';
+  return {
+    route: route.kind === 'custom' ? { kind: 'custom', document: run.source } : route,
+    scenario: run.scenario,
+    view: run.view,
+    // A fingerprint leads to a notice of its own.
+    note: reason && view.fingerprint === undefined ? { reason } : null,
+  };
 }
 
 async function findStep(

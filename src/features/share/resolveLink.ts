@@ -5,7 +5,7 @@
 
 import { lazyImport } from '../../hooks/lazyModule';
 import type { LinkProblem, LinkViewState, ParsedLink } from '../../protocols/link/link';
-import { findOlderPlayground, isArchivedEngine, isOlderEngine } from '../../protocols/link/link';
+import { findOlderPlayground, isArchivedEngine, isEngine2 } from '../../protocols/link/link';
 import type { Finding } from '../../scenario/findings';
 import { isLabDocument } from '../../scenario/labs/seeds';
 import { findPanel, PANELS, type PanelName } from '../../scenario/panels';
@@ -36,7 +36,6 @@ const loadMigrations = lazyImport(() => import('../../scenario/olderDocuments'))
 const loadBranchReader = lazyImport(() => import('../../scenario/unpackBranches'));
 const loadOlderLinks = lazyImport(() => import('./olderLinks'));
 const loadLabOpener = lazyImport(() => import('../labs/openLab'));
-const loadWorkerJobs = lazyImport(() => import('../../player/workerJobs'));
 const loadLiveRun = lazyImport(() => import('./liveRun'));
 
 export interface LinkResolution {
@@ -140,7 +139,8 @@ async function resolveBundled(
   const mayBeOlder =
     hasStepNumber ||
     view.branch !== undefined ||
-    isOlderEngine(view.engine) ||
+    isEngine2(view.engine) ||
+    (route.id === 'playground' && view.t !== undefined && view.engine === undefined) ||
     findOlderPlayground(route.id, view) !== null;
   const [scenario] = await Promise.all([library.find(route.id), mayBeOlder && loadOlderLinks()]);
   if (scenario !== null && !mayBeOlder) {
@@ -177,7 +177,7 @@ async function resolveCustom(
   const { readDocument } = await loadScenarioReader();
   const parsedDocument = readDocument(route.document);
   if ('scenario' in parsedDocument) {
-    if (!isOlderEngine(view.engine))
+    if (!isEngine2(view.engine))
       return resolveRun(route, parsedDocument.scenario, view, problems, raw);
     const document = (await loadMigrations()).migrateOlderDocument(route.document);
     const migrated = readDocument(document);
@@ -235,26 +235,13 @@ async function resolveRun(
   problems: readonly LinkNoticeProblem[],
   raw: string,
 ): Promise<LinkResolution> {
-  const saved = { source: 'id' in route ? route.id : Object(route.document), scenario, view };
   const hasReferences = route.kind === 'custom' || (view.actions ?? view.engine) !== undefined;
-  let run = saved;
-  try {
-    if (hasReferences && isArchivedEngine(view.engine))
-      run = await (await loadWorkerJobs()).migrateInWorker(saved);
-  } catch (error) {
-    // The address bar would save untranslated actions as current ones.
-    if (view.actions !== undefined) throw error;
-    const resolution = await resolveCurrentRun(route, scenario, view, problems, raw);
-    return withVersionNote(resolution, { reason: 'noArchive' });
-  }
-  const target = route.kind === 'custom' ? { ...route, document: run.source } : route;
-  const resolution = await resolveCurrentRun(target, run.scenario, run.view, problems, raw);
-  // A fingerprint leads to a notice of its own.
-  const isUnannounced =
-    run !== saved &&
-    view.fingerprint === undefined &&
-    JSON.stringify([run.source, run.view]) !== JSON.stringify([saved.source, view]);
-  return withVersionNote(resolution, isUnannounced ? { reason: 'olderLink' } : null);
+  const run =
+    hasReferences && isArchivedEngine(view.engine)
+      ? await (await loadOlderLinks()).translateTarget(route, scenario, view)
+      : { route, scenario, view, note: null };
+  const resolution = await resolveCurrentRun(run.route, run.scenario, run.view, problems, raw);
+  return withVersionNote(resolution, run.note);
 }
 
 async function resolveCurrentRun(

@@ -27,11 +27,12 @@ export function buildSharedLink(
   const isSameRun = includesChanges || view.actions === undefined;
   const omitted: (keyof Link['view'])[] = ['lang', 'theme'];
   if (!includesChanges) omitted.push('actions', 'bookmarks', 'bookmarkNames');
-  if (!isSameRun) omitted.push('branch', 'beside', 'engine');
+  if (!isSameRun) omitted.push('branch', 'beside');
   if (!isSameRun || scope === 'run') omitted.push('request', 'k', 'fingerprint', 'checksums');
   if (scope === 'run') omitted.push('step', 'stepId', 't', 'focus', 'option');
-  // Actions may name what only this engine generates.
-  if (scope === 'run' && view.actions === undefined) omitted.push('engine');
+  // Actions and documents may name what only this engine generates.
+  if (route.kind !== 'custom' && (!isSameRun || (scope === 'run' && view.actions === undefined)))
+    omitted.push('engine');
   const kept = { ...view };
   for (const name of omitted) delete kept[name];
   return { route, view: { ...kept, ...(lang && { lang }), ...(theme && { theme }) } };

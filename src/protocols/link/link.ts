@@ -27,7 +27,12 @@ export type Route =
   | AssignmentRoute
   | { readonly kind: 'scenario'; readonly id: string }
   /** A scenario document carried in the link. */
-  | { readonly kind: 'custom'; readonly document: unknown }
+  | {
+      readonly kind: 'custom';
+      readonly document: unknown;
+      /** Present if its generated names could not be translated. Links to it then keep this `e`. */
+      readonly untranslated?: { readonly engine?: string };
+    }
   /** The run of the server that served the page, available to anyone with the token. */
   | { readonly kind: 'live'; readonly token: string }
   | { readonly kind: 'unknown'; readonly path: string };
@@ -130,7 +135,11 @@ export async function formatLink({ route, view, others = {} }: Link): Promise<st
   add('mn', view.bookmarkNames?.map(encodeURIComponent).join(','));
   add('h', view.fingerprint);
   const isPlayground = 'id' in route && route.id === 'playground';
-  add('e', view.engine ?? (isPlayground && holdsRun(view) ? ENGINE : undefined));
+  const { engine } = (route.kind === 'custom' && route.untranslated) || view;
+  add(
+    'e',
+    engine ?? (isPlayground && (holdsRun(view) || view.t !== undefined) ? ENGINE : undefined),
+  );
   add('w', view.checksums);
   add('a', isEmpty(view.actions) ? undefined : await encodePayload(view.actions));
   for (const [key, value] of Object.entries(others)) add(encodeURIComponent(key), value);
@@ -535,11 +544,11 @@ export function isArchivedEngine(engine: string | number = 12): boolean {
 }
 
 /** The released engine whose documents and lessons need a migration; see docs/compatibility.md. */
-export const OLDER_ENGINE = '2';
+export const ENGINE_2 = '2';
 
 /** `engine` is a link's `e`. */
-export function isOlderEngine(engine: string | undefined): boolean {
-  return engine === OLDER_ENGINE;
+export function isEngine2(engine: string | undefined): boolean {
+  return engine === ENGINE_2;
 }
 
 /** Whether a link holds a run, and does not only open a scenario. */
@@ -552,7 +561,9 @@ function holdsRun({ actions, k, fingerprint }: LinkViewState): boolean {
  * current one. Links to its runs have had an `e` since engine 10.
  */
 export function findOlderPlayground(id: string, view: LinkViewState): string | null {
-  const engine = Number(view.engine ?? (holdsRun(view) ? 0 : ENGINE));
+  // Share wrote a time without `e`. Nobody types one that is finer than a tenth of a second.
+  const hasExactTime = (view.t ?? 0) % 100_000 > 0;
+  const engine = Number(view.engine ?? (holdsRun(view) ? 0 : hasExactTime ? 12 : ENGINE));
   if (id !== 'playground' || !isArchivedEngine(engine)) return null;
   return engine < 10 ? 'playground' : 'playground-12';
 }

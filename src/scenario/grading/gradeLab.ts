@@ -7,6 +7,7 @@ import { splitActions } from '../labs/allowedActions';
 import { createLabChecker } from '../labs/checker';
 import { formatCommand } from '../labs/formatCommand';
 import { withSeed } from '../labs/seeds';
+import { migrateNames } from '../migration/migrateNames';
 import { packActions } from '../packBranches';
 import { readDocument } from '../read';
 import { MAX_ACTIONS, unpackActions } from '../unpackBranches';
@@ -40,8 +41,11 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
   const read = readDocument(withSeed(document, seed));
   if ('findings' in read || read.scenario.lab === undefined)
     return fail(REASONS.failure(`the lab is invalid with seed ${seed}`));
-  const { scenario } = read;
-  const { lab } = read.scenario;
+  const source = assigned.isShipped ? assigned.id : document;
+  const run = await migrateNames({ source, scenario: read.scenario, view: {} }).catch(() => null);
+  if (run?.scenario.lab === undefined) return fail(REASONS.noArchive);
+  const { scenario } = run;
+  const { lab } = run.scenario;
   const unpacked = unpackActions(work.actions, { ...scenario, until: Number.MAX_SAFE_INTEGER });
   const { accepted: actions } = splitActions(lab, unpacked.actions);
   const lastAt = actions.at(-1)?.at ?? lab.start;

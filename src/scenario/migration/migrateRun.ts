@@ -4,7 +4,7 @@
  */
 
 import { openRun } from '#engine-12';
-import { ENGINE, type LinkViewState } from '../../protocols/link/link';
+import { ENGINE, isArchivedEngine, type LinkViewState } from '../../protocols/link/link';
 import { listRegistryEntries } from '../../sim/apiserver/objectViews';
 import { decodeStoredObject } from '../../sim/apiserver/server/etcdClient';
 import { getNewestStore, listMembers } from '../../sim/etcd/members';
@@ -12,19 +12,21 @@ import { runUntil } from '../../sim/kernel/run';
 import { loadComponents } from '../../sim/registry';
 import { parseDuration } from '../../sim/valueSchemas';
 import { compileRun } from '../compile';
+import { withSeed } from '../labs/seeds';
 import { getOutcome } from '../outcome';
 import { packActions } from '../packBranches';
 import { readDocument } from '../read';
 import type { UserAction } from '../types';
 import { BRANCH_NAMES, getBranchActions, unpackActions, unpackBranches } from '../unpackBranches';
 import {
-  getOlderReferences,
+  getUntranslatedParts,
   lacksTime,
   mayNameDrawnValue,
+  PARTIAL_PATTERN,
   type SavedRun,
   TOKEN_PATTERN,
 } from './drawnValues';
-import { pairValues } from './pairValues';
+import { findCounterpart, pairValues } from './pairValues';
 
 const MAX_EVENTS = 1_000_000;
 /** How often the runs are compared for a reference without a time, such as a condition. */
@@ -32,8 +34,26 @@ const SAMPLE_COUNT = 60;
 /** A saved session has thousands of requests, most of which name nothing. */
 const MIN_STOP_MICROS = 250_000;
 
-export async function migrateRun(run: SavedRun): Promise<SavedRun> {
-  const { source, scenario, view } = run;
+export async function migrateRun(saved: SavedRun): Promise<SavedRun> {
+  const { source, scenario, view } = saved;
+  // A lab's seed also chooses its variant.
+  const run =
+    typeof source !== 'string' && scenario.lab !== undefined
+      ? withDocument(saved, withSeed(source, view.seed ?? scenario.seed))
+      : saved;
+  return {
+    ...withDocument(saved, await translateDocument(run)),
+    view: isArchivedEngine(view.engine) ? await translateView(run) : view,
+  };
+}
+
+function withDocument(run: SavedRun, source: object | null): SavedRun {
+  const read = source && readDocument(source);
+  return source && read && 'scenario' in read ? { ...run, source, scenario: read.scenario } : run;
+}
+
+async function translateView(run: SavedRun): Promise<LinkViewState> {
+  const { scenario, view } = run;
   const { branches } = unpackBranches(view.actions, scenario, Number.MAX_SAFE_INTEGER);
   const shown = getBranchActions(scenario, branches, view.branch);
   const t = lacksTime(run)
@@ -53,14 +73,7 @@ export async function migrateRun(run: SavedRun): Promise<SavedRun> {
   const changes = Object.entries({ t, actions, ...selection }).filter(
     ([, value]) => value !== undefined,
   );
-  const migratedView: LinkViewState = { ...view, ...Object.fromEntries(changes) };
-  const document = typeof source === 'string' ? null : await migrateDocument(run, source);
-  const read = document && readDocument(document);
-  return {
-    ...run,
-    view: migratedView,
-    ...(document && read && 'scenario' in read && { source: document, scenario: read.scenario }),
-  };
+  return { ...view, ...Object.fromEntries(changes) };
 }
 
 /** Translates a link's `a` in its packed form, so that a damaged action is still reported later. */
@@ -84,19 +97,23 @@ async function migrateActions(run: SavedRun, packed: unknown): Promise<unknown> 
 }
 
 /** Returns null if nothing changes. */
-async function migrateDocument(run: SavedRun, document: object): Promise<object | null> {
-  const references = getOlderReferences(document);
+async function translateDocument(run: SavedRun): Promise<object | null> {
+  const { source: document, scenario, view } = run;
+  if (typeof document === 'string') return null;
+  const references = getUntranslatedParts(document);
   const { branches, ...rest }: { branches?: unknown[] } = references;
   const migrateBranch = (branch: unknown, i: number) =>
-    translate(run, run.scenario.branches[i]?.actions ?? [], branch);
+    translate(run, scenario.branches[i]?.actions ?? [], branch);
   const translated = {
-    ...(await translate(run, [], rest)),
+    ...(await translate(run, scenario.lab?.solution ?? [], rest)),
     ...(branches && { branches: await Promise.all(branches.map(migrateBranch)) }),
   };
-  // The document may be a new one. These values are counted, so they would occur in both runs.
-  const omitCounted = (parts: object) =>
-    JSON.stringify({ branches, ...parts }).replace(/resourceVersion\W+\d+|10\.244\.[\d.]+/g, '');
-  return omitCounted(translated) === omitCounted(references)
+  const mayBeNew = view.engine === undefined || scenario.lab !== undefined;
+  // These values are counted, so those of a new document would occur in both runs.
+  const counted = /resourceVersion\W+\d+|10\.244\.[\d.]+/g;
+  const serialize = (parts: object) =>
+    JSON.stringify({ branches, ...parts }).replace(counted, (value) => (mayBeNew ? '' : value));
+  return serialize(translated) === serialize(references)
     ? null
     : { ...document, ...translated, engine: Number(ENGINE) };
 }
@@ -147,7 +164,7 @@ async function translate<T>(run: SavedRun, actions: readonly UserAction[], value
     let isChanged = false;
     for (const tokens of [uses.get(at), uses.get(null)])
       for (const [token, before] of tokens ?? []) {
-        const after = pairs.get(token) ?? token;
+        const after = findCounterpart(pairs, token) ?? token;
         isChanged ||= after !== before;
         tokens?.set(token, after);
         if (tokens === uses.get(at)) used.add(token);
@@ -162,7 +179,10 @@ async function translate<T>(run: SavedRun, actions: readonly UserAction[], value
   return mapTokens(value, null, lookUp);
 }
 
-/** `at` is the time of the enclosing action or expectation. A resource version starts with `@`. */
+/**
+ * `at` is the time of the enclosing action or expectation. A resource version starts with `@`, and a
+ * part of a name's suffix with `~`.
+ */
 type Replace = (token: string, at: number | null) => string;
 
 function mapTokens<T>(value: T, at: number | null, replace: Replace, key = ''): T {
@@ -172,11 +192,13 @@ function mapTokens<T>(value: T, at: number | null, replace: Replace, key = ''): 
   if (typeof value === 'number' && /^(nodePort|port|equals)$/.test(key))
     return Number(replace(String(value), at)) as T;
   if (typeof value === 'string')
-    return value.replace(TOKEN_PATTERN, (token) =>
-      [key, token].some((text) => text.startsWith('resourceVersion'))
-        ? replaceVersion(token)
-        : replace(token, at),
-    ) as T;
+    return value
+      .replace(TOKEN_PATTERN, (token) =>
+        [key, token].some((text) => text.startsWith('resourceVersion'))
+          ? replaceVersion(token)
+          : replace(token, at),
+      )
+      .replace(PARTIAL_PATTERN, (part) => replace(`~${part}`, at).replace('~', '')) as T;
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map((item) => mapTokens(item, at, replace)) as T;
   const written = 'at' in value ? value.at : null;

@@ -56,6 +56,22 @@ export function pairValues(
   addPairs(listPrinted(old), listPrinted(current));
 }
 
+/** A part of a suffix, marked with `~`, gets the whole new suffix if only one name fits. */
+export function findCounterpart(
+  pairs: ReadonlyMap<string, string>,
+  token: string,
+): string | undefined {
+  if (!token.startsWith('~')) return pairs.get(token);
+  const part = token.slice(1);
+  const matches = [...pairs].filter(
+    ([from, to]) =>
+      from !== to &&
+      /^\w{5}$/.test(from) &&
+      (part.length < 3 ? from.startsWith(part) : from.includes(part)),
+  );
+  return matches.length === 1 ? matches[0]?.[1] : undefined;
+}
+
 /** Pairs by name first, and then by ever fewer traits. */
 function pairSiblings(
   old: readonly KubeObject[],
