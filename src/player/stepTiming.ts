@@ -20,8 +20,8 @@ const STEP_SECONDS = 2.4;
 const WAIT_SECONDS = 4;
 /** Later parts repeat the sentence with another name, which is read faster. */
 const PART_SECONDS = 1.1;
-/** The share of a stop's time in which the cursor moves. The result is shown for the rest. */
-const MOVING_SHARE = 0.5;
+/** The sentence tells the result, so the cursor rests on that for most of a stop's time. */
+const MOVING_SHARE = 0.3;
 
 export function listStops({ steps, at, event }: CommandSteps): StepStop[] {
   let previous: Position = { at, step: event + 1 };

@@ -8,6 +8,7 @@ import {
   test,
   waitUntilReady,
 } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 const card = (page: Page) => page.getByRole('list', { name: 'What this command does' });
 const currentStep = (page: Page) => card(page).locator('[aria-current=step]');
@@ -73,4 +74,31 @@ test('a phone shows one step, and all of them on request', async ({ page }) => {
   await expect(card(page).getByRole('listitem')).toHaveCount(1);
   await page.getByRole('button', { name: /^All \d steps$/ }).click();
   await expect(card(page).getByRole('listitem').nth(5)).toBeVisible();
+});
+
+test('the list is one Tab stop, and the prompt says when a command runs', async ({ page }) => {
+  await createDeployment(page);
+  await card(page).getByRole('button').nth(2).click();
+  await expect(card(page).locator('button[tabindex="0"]')).toHaveCount(1);
+  await page.keyboard.press('ArrowDown');
+  await expect(card(page).getByRole('button').nth(3)).toBeFocused();
+  await button(page, 'Step back').click();
+  await expect(page.locator('.tty-when')).toContainText('You are in the past');
+  await button(page, 'Step forward').click();
+  await expect(page.locator('.tty-when')).toContainText('The next command runs after');
+});
+
+test('a wide table offers its other columns, and a clicker blanks the screen', async ({ page }) => {
+  await open(page, '#/s/playground?lang=en');
+  const field = page.locator('[data-console] textarea');
+  await field.fill('kubectl get nodes -o wide');
+  await field.press('Enter');
+  await button(page, 'More columns →').click();
+  await expect(page.locator('[data-output]')).not.toHaveJSProperty('scrollLeft', 0);
+  await chooseFromMenu(page, 'More', 'Present');
+  await field.press('.');
+  expect(await snapshot(page)).toMatchObject({ view: { isBlack: true } });
+  await page.keyboard.press('.');
+  expect(await snapshot(page)).toMatchObject({ view: { isBlack: false } });
+  await expect(field).toHaveValue('');
 });

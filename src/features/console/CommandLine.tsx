@@ -9,7 +9,8 @@ import { isPlayground } from '../../scenario/runEnd';
 import { isEtcdCommandLine } from '../../sim/etcd/ctl/commandText';
 import { isPlaying } from '../../store/playback';
 import { getPresentTime } from '../../store/steps';
-import { changeView } from '../../store/store';
+import { changeView, getUserActions } from '../../store/store';
+import { formatTime } from '../../viz/axis';
 import { applyCompletion, splitCommands } from './commandLines';
 import {
   advanceTime,
@@ -132,7 +133,12 @@ export function CommandLine({ tool, running }: Props) {
     if (key === 'Tab' && text !== '') {
       if (!isAtPrompt) void complete(textarea);
     } else if (ctrlKey && letter === 'd' && isAtPrompt && text === '') endSession();
-    else if (key === 'ArrowUp' && !text.slice(0, from).includes('\n')) recallHistory(1);
+    else if (key === '.' && text === '' && store.getState().view.presenting !== null) {
+      // A clicker's key for a black screen. The next key must reach the page, to end it.
+      textarea.blur();
+      session.pause();
+      changeView(store, { isBlack: true });
+    } else if (key === 'ArrowUp' && !text.slice(0, from).includes('\n')) recallHistory(1);
     else if (key === 'ArrowDown' && !text.slice(to).includes('\n')) recallHistory(-1);
     else if (key === 'Escape' && completions.length > 0) setCompletions([]);
     else if (key === 'Escape') document.getElementById('stage')?.focus();
@@ -156,6 +162,7 @@ export function CommandLine({ tool, running }: Props) {
   return (
     <>
       <div className="tty-line tty-prompt" data-prompt={prompt}>
+        <StartTimeNote />
         <textarea
           ref={field}
           className="mono"
@@ -208,6 +215,29 @@ export function CommandLine({ tool, running }: Props) {
       </div>
     </>
   );
+}
+
+/** Says when the next command runs, if the paused picture shows another time than the latest. */
+function StartTimeNote() {
+  const { labRules } = useOrrery();
+  const note = useOrreryState((state) => {
+    const {
+      steps: { present, command },
+      instant: { at },
+      playback,
+      view,
+    } = state;
+    const labels = consoleTexts[view.lang];
+    if (isPlaying(playback) || playback.state === 'loading') return '';
+    if (present !== null)
+      return command && at > command.at && at < present
+        ? labels.runsLater(formatTime(present))
+        : '';
+    const latest = Math.max(command?.settledAt ?? 0, getUserActions(state).at(-1)?.at ?? 0);
+    // A lab has no branches, and a notice of its own.
+    return at < latest && labRules === undefined ? labels.runsInPast : '';
+  });
+  return note && <p className="tty-when">{note}</p>;
 }
 
 function MemberSelect() {

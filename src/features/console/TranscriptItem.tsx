@@ -1,8 +1,9 @@
-import { type CSSProperties, memo, type ReactNode } from 'react';
+import { type CSSProperties, memo, type ReactNode, useEffect, useState } from 'react';
 import type { CommandSteps } from '../../explain/steps/types';
 import { suggestSpelling } from '../../explain/suggestSpelling';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
 import { formatRunTime } from '../../player/narration';
 import type { TranscriptEntry } from '../../player/types';
 import { changeView, type State, select } from '../../store/store';
@@ -31,6 +32,7 @@ export const TranscriptItem = memo(
     const { event, since, source, member, line, stdin, chunks, hasChanged } = entry;
     const output = chunks.map(({ text }) => text).join('');
     const suggestion = suggestSpelling(output, lang);
+    const rows = output.split('\n').length;
     const time = formatRunTime(since);
     const names =
       member === '' ? getObjectIdsByName(store.getState()) : new Map<string, string[]>();
@@ -41,7 +43,7 @@ export const TranscriptItem = memo(
     return (
       <div
         className="tty-entry"
-        style={{ '--output-rows': output.split('\n').length } as CSSProperties}
+        style={{ '--output-rows': rows } as CSSProperties}
         data-command={line}
         data-running={entry.isRunning || undefined}
       >
@@ -73,14 +75,7 @@ export const TranscriptItem = memo(
             <pre lang="en">{stdin}</pre>
           </details>
         )}
-        <pre
-          // The keyboard must be able to scroll wide output.
-          tabIndex={
-            chunks.some(({ text, isError }) => !isError && /.{20}/.test(text)) ? 0 : undefined
-          }
-          lang="en"
-          data-output=""
-        >
+        <Output moreLabel={labels.moreColumns}>
           {chunks.map(({ text, isError }, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: output is only appended
             <span key={i} className={!isError ? undefined : getStderrClassName(text)}>
@@ -93,8 +88,10 @@ export const TranscriptItem = memo(
               Orrery: {suggestion}
             </span>
           )}
-        </pre>
-        {hasSteps && <EntrySteps event={event} shown={shown} />}
+        </Output>
+        {hasSteps && (
+          <EntrySteps event={event} shown={shown} isSecondary={rows > 2 && !hasChanged} />
+        )}
       </div>
     );
   },
@@ -103,6 +100,46 @@ export const TranscriptItem = memo(
     previous.hasSteps === next.hasSteps &&
     JSON.stringify(previous.entry) === JSON.stringify(next.entry),
 );
+
+/** Output that is wider than the terminal says so, since many systems hide scrollbars. */
+function Output({ moreLabel, children }: { moreLabel: string; children: ReactNode }) {
+  const [box, size] = useSize<HTMLPreElement>();
+  const [isWide, setWide] = useState(false);
+  const [isAtEnd, setAtEnd] = useState(false);
+  useEffect(
+    () => setWide(size !== null && (box.current?.scrollWidth ?? 0) > size.width + 2),
+    [box, size],
+  );
+  return (
+    <div className="tty-output">
+      <pre
+        ref={box}
+        tabIndex={isWide ? 0 : undefined}
+        lang="en"
+        data-output=""
+        onScroll={({ currentTarget: { scrollLeft, clientWidth, scrollWidth } }) =>
+          setAtEnd(scrollLeft + clientWidth > scrollWidth - 2)
+        }
+      >
+        {children}
+      </pre>
+      {isWide && (
+        <button
+          type="button"
+          tabIndex={-1}
+          onClick={() =>
+            box.current?.scrollBy(
+              isAtEnd ? -box.current.scrollLeft : 0.8 * box.current.clientWidth,
+              0,
+            )
+          }
+        >
+          {isAtEnd ? `← ${moreLabel}` : `${moreLabel} →`}
+        </button>
+      )}
+    </div>
+  );
+}
 
 export function CommandText({ line }: { readonly line: string }) {
   return (

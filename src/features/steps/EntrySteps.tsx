@@ -12,11 +12,13 @@ const QUERY_DELAY_MS = 400;
 
 interface Props {
   readonly event: number;
+  /** The output matters more, so a low terminal starts with the chip. */
+  readonly isSecondary: boolean;
   /** The command that the picture shows, if it belongs to this entry. */
   readonly shown: CommandSteps | null;
 }
 
-export function EntrySteps({ event, shown }: Props) {
+export function EntrySteps({ event, shown, isSecondary }: Props) {
   const { session } = useOrrery();
   const texts = stepsTexts[useOrreryState(({ view }) => view.lang)];
   const box = useRef<HTMLDivElement>(null);
@@ -46,11 +48,11 @@ export function EntrySteps({ event, shown }: Props) {
   const count = known?.steps.length ?? 0;
   const isCard = shown !== null || isOpen;
   return (
-    <div ref={box}>
+    <div ref={box} className={isSecondary && !isOpen ? 'steps-secondary' : undefined}>
       {known !== null && count > 0 && isCard && (
         <StepsCard command={known} onFold={shown ? undefined : () => setOpen(false)} />
       )}
-      {count > 0 && !isCard && (
+      {count > 0 && (
         <button type="button" className="steps-chip" onClick={() => setOpen(true)}>
           {texts.count(count)}
           {(isStalled(known) || !known?.isFinal) && ` · ${texts.waiting}`}

@@ -1,7 +1,7 @@
 /** The card that lists a command's steps. */
 
 import './steps.css';
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { WordingContext } from '../../explain/activity/describeActivity';
 import { formatPodName } from '../../explain/podNames';
 import { describeStep } from '../../explain/steps/describeStep';
@@ -62,7 +62,7 @@ export function StepsCard({ command, onFold }: Props) {
         {isUnfolding && texts.position(index + 1, steps.length)}
         {!isUnfolding && (isWaiting || canSkipWait ? texts.waiting : texts.count(steps.length))}
       </header>
-      <ol aria-label={texts.title}>
+      <ol aria-label={texts.title} onKeyDown={moveFocus}>
         {steps.map((step, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: steps are only appended
           <StepItem key={i} {...{ command, step, context }} index={i} current={index} />
@@ -122,7 +122,11 @@ function StepItem({ command, step, index, current, context }: ItemProps) {
       className={`tone-${tone} is-${state}`}
       aria-current={state === 'current' ? 'step' : undefined}
     >
-      <button type="button" onClick={() => openStep(orrery, index, command)}>
+      <button
+        type="button"
+        tabIndex={isInFocus ? 0 : -1}
+        onClick={() => openStep(orrery, index, command)}
+      >
         <StepDisc number={index + 1} tone={tone} state={state} />
         <span className="steps-line">
           <TextParts parts={describeStep(step, context, { isFuture: state === 'ahead' }).line} />
@@ -154,6 +158,17 @@ function StepItem({ command, step, index, current, context }: ItemProps) {
       )}
     </li>
   );
+}
+
+/** The list is one Tab stop, at the current step. */
+function moveFocus(event: KeyboardEvent): void {
+  const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>('li > button')];
+  const index = buttons.indexOf(event.target as HTMLElement);
+  const offset = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+  if (offset === undefined || index < 0) return;
+  event.preventDefault();
+  event.stopPropagation();
+  buttons[index + offset]?.focus();
 }
 
 /** Unlike `scrollIntoView`, this never scrolls the page, or the host of an embedded one. */

@@ -187,9 +187,12 @@ export class StepPlayer implements StepControls {
   }
 
   step(direction: 1 | -1): boolean {
-    const { steps, instant } = this.store.getState();
+    const { steps, instant, run } = this.store.getState();
     const { command, index } = steps;
     if (!command?.steps[0] || instant.at > (steps.present ?? getEndTime(command))) return false;
+    // Going forward again in the latest command takes a rewind back.
+    if (direction > 0 && steps.present === null && command.at === run?.input.actions.at(-1)?.at)
+      this.setPresent(getEndTime(cutAtLongWait(command, instant.at)));
     const stop = this.stops.findLast((other) => other.index === index + direction);
     if (stop !== undefined) {
       // Going back is a rewind, after which an action starts a branch.

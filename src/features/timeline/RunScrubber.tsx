@@ -12,14 +12,15 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { useWordingContext } from '../../hooks/useWordingContext';
 import { getQuestionHorizon } from '../../store/store';
+import { measureText } from '../../viz/text';
 import { scrubRun } from './gestures';
-import { Scrubber } from './Scrubber';
+import { type Milestone, REACHABLE_SHARE, Scrubber } from './Scrubber';
 
 const MAX_MILESTONES = 6;
 /** The least room for a milestone's label, in pixels. */
 const LABEL_WIDTHS = { light: 106, dark: 106, projector: 150 };
-/** A line too short for labels has this many dots. */
-const MIN_MILESTONES = 3;
+/** Even a short line has this many. */
+const MIN_MILESTONES = 2;
 /** Time between queries while the run grows. */
 const POLL_MS = 500;
 const NO_MILESTONES: Milestones = { rows: [], busyTimes: [] };
@@ -40,7 +41,11 @@ export function RunScrubber() {
     <div className="tl-line" ref={box}>
       <Scrubber
         {...{ at, step, stop, computedUntil, width, lang, bookmarks }}
-        {...useMilestones(computedUntil, Math.min(count, MAX_MILESTONES))}
+        {...useMilestones(
+          computedUntil,
+          Math.min(count, MAX_MILESTONES),
+          (width * (stop < end.at ? REACHABLE_SHARE : 1)) / (theme === 'projector' ? 16 : 12),
+        )}
         start={labRules?.start ?? 0}
         hidesFuture={stop < end.at}
         onSeek={session.step}
@@ -50,7 +55,8 @@ export function RunScrubber() {
   );
 }
 
-function useMilestones(until: number, count: number) {
+/** `ems` is the length of the line, in units of the labels' font size. */
+function useMilestones(until: number, count: number, ems: number) {
   const { labRules } = useOrrery();
   const lastActionAt = useOrreryState(({ run }) => run?.input.actions.at(-1)?.at);
   const isComplete = useOrreryState(({ run }) => run?.isComplete === true);
@@ -62,17 +68,29 @@ function useMilestones(until: number, count: number) {
   const context = useWordingContext(rows);
   const milestones = useMemo(
     () =>
-      rows.map((row) => {
-        const sentence = describeActivity(row, context);
-        return {
-          at: row.at,
-          event: row.event,
-          label: formatMilestone(row, context),
-          sentence: formatSentence(sentence),
-          tone: sentence.actor.tone,
-        };
-      }),
-    [rows, context],
+      keepFitting(
+        rows.map((row) => {
+          const sentence = describeActivity(row, context);
+          return {
+            at: row.at,
+            event: row.event,
+            label: formatMilestone(row, context),
+            sentence: formatSentence(sentence),
+            tone: sentence.actor.tone,
+          };
+        }),
+        ems,
+      ),
+    [rows, context, ems],
   );
   return { milestones, busyTimes };
+}
+
+/** Drops the earliest milestones of components until every label has room. */
+function keepFitting(milestones: readonly Milestone[], ems: number): readonly Milestone[] {
+  const fits = ({ label }: Milestone) =>
+    measureText(label, 12, 'strong') / 12 + 0.5 <= ems / milestones.length;
+  if (milestones.length <= MIN_MILESTONES || milestones.every(fits)) return milestones;
+  const index = milestones.findIndex(({ tone }) => tone !== 'ink');
+  return keepFitting(milestones.toSpliced(Math.max(0, index), 1), ems);
 }

@@ -37,7 +37,7 @@ export interface ScrubberProps {
 }
 
 /** While a question is open, the line continues past the part that can be reached. */
-const REACHABLE_SHARE = 0.85;
+export const REACHABLE_SHARE = 0.85;
 /** A click this near a milestone's dot, or on its label above the line, goes to the milestone. */
 const DOT_RADIUS = 8;
 const LABEL_HEIGHT = 26;
@@ -154,6 +154,8 @@ const MilestoneList = memo(function MilestoneList(props: MilestoneListProps) {
         >
           <button
             type="button"
+            // The slider's ↑ and ↓ go to the milestones.
+            tabIndex={-1}
             // The label alone, such as "Heal the network", would read as a command.
             aria-label={timelineTexts[lang].goToMilestone(formatTime(at), label)}
             title={`${formatTime(at)} · ${sentence}`}
