@@ -148,8 +148,7 @@ function StepItem({ command, step, index, current, context }: ItemProps) {
         </div>
       )}
       {isOpened && Boolean(step.opens.diff?.length) && (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
-        <pre tabIndex={0} className="steps-diff" lang="en">
+        <pre className="steps-diff" lang="en">
           {step.opens.diff?.map((line, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: the lines never move
             <span key={i} data-sign={line[0]}>{`${line}\n`}</span>

@@ -6,6 +6,7 @@ import {
   formatMilestone,
   formatSentence,
 } from '../../explain/activity/describeActivity';
+import { MILESTONE_RANKS } from '../../explain/activity/milestones';
 import type { Milestones } from '../../explain/activity/types';
 import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -74,6 +75,7 @@ function useMilestones(until: number, count: number, ems: number) {
           return {
             at: row.at,
             event: row.event,
+            rank: MILESTONE_RANKS[row.kind] ?? 0,
             label: formatMilestone(row, context),
             sentence: formatSentence(sentence),
             tone: sentence.actor.tone,
@@ -86,11 +88,14 @@ function useMilestones(until: number, count: number, ems: number) {
   return { milestones, busyTimes };
 }
 
-/** Drops the earliest milestones of components until every label has room. */
-function keepFitting(milestones: readonly Milestone[], ems: number): readonly Milestone[] {
+/** Drops the least important milestones until every label has room. */
+function keepFitting(
+  milestones: readonly (Milestone & { rank: number })[],
+  ems: number,
+): readonly Milestone[] {
   const fits = ({ label }: Milestone) =>
     measureText(label, 12, 'strong') / 12 + 0.5 <= ems / milestones.length;
   if (milestones.length <= MIN_MILESTONES || milestones.every(fits)) return milestones;
-  const index = milestones.findIndex(({ tone }) => tone !== 'ink');
-  return keepFitting(milestones.toSpliced(Math.max(0, index), 1), ems);
+  const ranks = milestones.map(({ rank }) => rank);
+  return keepFitting(milestones.toSpliced(ranks.indexOf(Math.min(...ranks)), 1), ems);
 }
