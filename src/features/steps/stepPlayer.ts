@@ -37,6 +37,8 @@ export class StepPlayer implements StepControls {
   private unfinished: readonly CommandSteps[] = [];
   /** Why playback goes on after the last step, if it does. */
   private playsOn: 'user' | 'command' | null = null;
+  /** The state that Previous or Next left. */
+  private stepped: Steps | null = null;
   private isAsking = false;
   /** Identifies the action at the cursor whose steps were asked for last. */
   private actionKey = '';
@@ -187,8 +189,11 @@ export class StepPlayer implements StepControls {
   }
 
   step(direction: 1 | -1): boolean {
-    const { steps, instant, run } = this.store.getState();
+    const { steps, instant, run, playback } = this.store.getState();
     const { command, index } = steps;
+    // A seek to somewhere else, such as the end, has not arrived yet.
+    if (playback.state === 'seeking' && steps.present === null && steps !== this.stepped)
+      return false;
     if (!command?.steps[0] || instant.at > (steps.present ?? getEndTime(command))) return false;
     // Going forward again in the latest command takes a rewind back.
     if (direction > 0 && steps.present === null && command.at === run?.input.actions.at(-1)?.at)
@@ -199,6 +204,7 @@ export class StepPlayer implements StepControls {
       if (direction < 0) this.session.step(stop);
       else this.session.look(stop);
       this.setStop(stop);
+      this.stepped = this.store.getState().steps;
     } else if (direction < 0) this.session.step({ at: command.at - 1 });
     else if (instant.at < getEndTime(command)) this.skip();
     else return false;

@@ -6,7 +6,6 @@ import {
   formatMilestone,
   formatSentence,
 } from '../../explain/activity/describeActivity';
-import { MILESTONE_RANKS } from '../../explain/activity/milestones';
 import type { Milestones } from '../../explain/activity/types';
 import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -75,7 +74,6 @@ function useMilestones(until: number, count: number, ems: number) {
           return {
             at: row.at,
             event: row.event,
-            rank: MILESTONE_RANKS[row.kind] ?? 0,
             label: formatMilestone(row, context),
             sentence: formatSentence(sentence),
             tone: sentence.actor.tone,
@@ -88,14 +86,10 @@ function useMilestones(until: number, count: number, ems: number) {
   return { milestones, busyTimes };
 }
 
-/** Drops the least important milestones until every label has room. */
-function keepFitting(
-  milestones: readonly (Milestone & { rank: number })[],
-  ems: number,
-): readonly Milestone[] {
-  const fits = ({ label }: Milestone) =>
-    measureText(label, 12, 'strong') / 12 + 0.5 <= ems / milestones.length;
-  if (milestones.length <= MIN_MILESTONES || milestones.every(fits)) return milestones;
-  const ranks = milestones.map(({ rank }) => rank);
-  return keepFitting(milestones.toSpliced(ranks.indexOf(Math.min(...ranks)), 1), ems);
+/** Drops the milestones with the longest labels until every label has room. */
+function keepFitting(milestones: readonly Milestone[], ems: number): readonly Milestone[] {
+  const widths = milestones.map(({ label }) => measureText(label, 1, 'strong') + 0.5);
+  const widest = Math.max(...widths);
+  if (widths.length <= MIN_MILESTONES || widest * widths.length <= ems) return milestones;
+  return keepFitting(milestones.toSpliced(widths.indexOf(widest), 1), ems);
 }

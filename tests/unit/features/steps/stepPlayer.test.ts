@@ -118,3 +118,13 @@ test.each([60e6, 420e6])(
   },
   120_000,
 );
+
+test('Previous goes back from a seek that has not arrived yet', async () => {
+  const { store, session, type, watch } = await openTerminal();
+  await type(CREATE);
+  await watch(0);
+  session.step('end');
+  session.step('previous');
+  await session.waitUntilSettled();
+  expect(store.getState().instant.at).toBeGreaterThan(6e6);
+});
