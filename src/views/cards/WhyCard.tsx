@@ -46,10 +46,13 @@ export default function WhyCard({ selection, title }: { selection: string; title
         .slice(0, MAX_COLLAPSED_REASONS)
     : answer.reasons;
   const isConclusion = answer.code === 'notCommitted' || answer.code === 'ownTermRule';
+  // The reasons list each vote, so the recorded tally would only repeat them.
+  const because =
+    reasons.length > 0 && /^\d+ of \d+ granted$/.test(answer.because) ? '' : answer.because;
   const sentence = (
     <p className={isConclusion ? 'sum' : ''}>
       {labels.sentence[answer.code](answer.values)}{' '}
-      {answer.because !== '' && <code lang="en">{answer.because}</code>}
+      {because !== '' && <code lang="en">{because}</code>}
     </p>
   );
   return (

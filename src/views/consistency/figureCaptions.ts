@@ -72,8 +72,10 @@ export function getReaderCaption(
       lines: show.has('clocks') ? [`${keyValue},`, stamp] : [keyValue],
     };
   }
+  // On the stage, the nodes may already hold a newer value.
+  const read = show.has('details') ? figureTexts.lastRead(keyValue) : keyValue;
   return missed === null
-    ? { tone: 'ink', heading: figureTexts.answers, lines: [keyValue] }
+    ? { tone: 'ink', heading: figureTexts.answers, lines: [read] }
     : { tone: 'stale', heading: figureTexts.old, lines: figureTexts.missed(keyValue, missed) };
 }
 

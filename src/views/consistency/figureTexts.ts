@@ -10,6 +10,7 @@ export interface StoreFigureTexts {
   readonly readerAt: (role: string, node: string, result: string) => string;
   readonly letters: Readonly<Record<'CP' | 'AP' | 'neither', string>>;
   readonly answers: string;
+  readonly lastRead: (value: string) => string;
   readonly immediately: string;
   readonly waits: string;
   readonly noResponse: string;
@@ -45,6 +46,7 @@ export const STORE_FIGURE_TEXTS: Readonly<Record<Lang, StoreFigureTexts>> = {
     readerAt: (role, node, result) => `${role} beside ${node}${result === '' ? '' : `: ${result}`}`,
     letters: { CP: 'consistent: CP', AP: 'available: AP', neither: 'neither CP nor AP' },
     answers: 'answered',
+    lastRead: (value) => `last read: ${value}`,
     immediately: 'under 1\u00a0ms',
     waits: 'waiting',
     noResponse: 'no answer',
@@ -80,6 +82,7 @@ export const STORE_FIGURE_TEXTS: Readonly<Record<Lang, StoreFigureTexts>> = {
       `${node} 옆의 ${role} 클라이언트${result === '' ? '' : `: ${result}`}`,
     letters: { CP: '일관성: CP', AP: '가용성: AP', neither: 'CP도 AP도 아님' },
     answers: '응답 받음',
+    lastRead: (value) => `직전 읽기: ${value}`,
     immediately: '1\u00a0ms 미만',
     waits: '대기 중',
     noResponse: '응답 없음',

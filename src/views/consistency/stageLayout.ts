@@ -17,6 +17,8 @@ import { layoutRow, type Row } from './storesLayout';
 type StageInput = Pick<FigureProps, 'instant' | 'size' | 'variant' | 'lang'>;
 
 export const PLATE_GAP = 10;
+/** The stage can be narrower for a moment, while the window is resized. */
+const MIN_PLATE_WIDTH = 120;
 /** The heights of a plate's parts, in font sizes. A low plate leaves out the later ones. */
 const HEIGHTS = { title: 2.7, nodes: 3.8, clients: 4.5, answers: 4.2, values: 1.4 };
 
@@ -24,7 +26,7 @@ export function layoutStage({ instant, size, variant, lang }: StageInput): HostL
   const { lanes, network } = readLabObjects(instant.objects);
   const pitch = size.height / lanes.length;
   const columns = lanes.length > 1 && pitch < (size.width >= 660 ? 160 : 70) ? 2 : 1;
-  const width = (size.width + PLATE_GAP) / columns - PLATE_GAP;
+  const width = Math.max(MIN_PLATE_WIDTH, (size.width + PLATE_GAP) / columns - PLATE_GAP);
   const height = (size.height + PLATE_GAP) / Math.ceil(lanes.length / columns) - PLATE_GAP;
   const projected = variant === 'projector' ? Math.min(18, width / 30, height / 12.5) : 0;
   const fontSize = Math.floor(Math.max(12, projected, Math.min(20, width / 46, height / 18)));

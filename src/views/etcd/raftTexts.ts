@@ -22,7 +22,7 @@ const en = {
     `${isPreVote ? 'Pre-vote' : 'Vote'} ${isGranted ? 'granted' : 'rejected'}`,
   activity: {
     votes: (count: number, needed: number) =>
-      `has ${count} ${count === 1 ? 'vote' : 'votes'}, needs ${needed}`,
+      `${count} ${count === 1 ? 'vote' : 'votes'}, needs ${needed}`,
     cannotCommit: (entry: string) => `${entry} cannot commit`,
     stepsDown: (seconds: string) => `steps down in ${seconds} s`,
     committed: (index: number) => `commit index ${index}`,

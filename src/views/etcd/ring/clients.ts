@@ -43,8 +43,8 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
   for (const client of clients) {
     const findTarget = (index: number) =>
       members.find(({ name }) => name === client.operations.at(index)?.member);
-    // A client keeps its place when it switches to another member.
-    const anchor = findTarget(0) ?? members[0] ?? context.center;
+    // In a lesson, a client keeps its place when it switches to another member.
+    const anchor = findTarget(show.has('details') ? -1 : 0) ?? members[0] ?? context.center;
     const hasFile = everShows('file') && client.operations[0]?.label.startsWith('put ') === true;
     const slotHeight = getHeight(lineCount) + (hasFile ? FILE_HEIGHT * fontSize : 0);
     const slotWidth = isBrief && !show.has('details') ? Math.min(maxWidth, 9 * fontSize) : maxWidth;
@@ -59,6 +59,7 @@ export function layoutClients(context: RingContext, obstacles: readonly Area[]) 
             wires,
           );
     if (show.has('details') && taken.some((other) => areasOverlap(other, slot))) continue;
+    if (context.areSeparated?.(getCenter(slot), anchor)) continue;
     taken.push(slot);
     wires.push(...sampleLine(getCenter(slot), anchor));
 
@@ -130,7 +131,7 @@ function listClients({ world, show, titles }: RingContext): readonly ClientView[
 
 /** Picks a place along the edges that is free, near the member and has a clear line to it. */
 function findSlot(
-  { bounds, fontSize, size, center, show }: RingContext,
+  { bounds, fontSize, size, center, show, areSeparated }: RingContext,
   { width, height }: Area,
   target: Point,
   taken: readonly Area[],
@@ -146,6 +147,7 @@ function findSlot(
   const vicinity = centerArea(target, 2 * size);
   const others = taken.filter((other) => !areasOverlap(other, vicinity));
   const getCost = (slot: Area) => {
+    if (areSeparated?.(getCenter(slot), target)) return Number.POSITIVE_INFINITY;
     const padded = centerArea(getCenter(slot), width + fontSize / 2, height + fontSize / 2);
     const overlap = taken.reduce((sum, other) => sum + measureOverlap(other, padded), 0);
     if (show.has('details')) return 1_000 * overlap + getDistance(getCenter(slot), target);

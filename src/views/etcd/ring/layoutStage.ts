@@ -1,7 +1,14 @@
 /** The ring as it fills the stage: a lesson's members, links and messages, with captions. */
 
 import { cross, pairs } from 'd3-array';
-import { type Area, area, areasOverlap, containsArea, getCenter } from '../../../viz/geometry';
+import {
+  type Area,
+  area,
+  areasOverlap,
+  containsArea,
+  getCenter,
+  type Point,
+} from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLogEntryMark } from '../../../viz/kit/member';
@@ -53,6 +60,7 @@ export function layoutStage(input: StageInput) {
   const borderMarks = layoutBorders(borders, bounds, texts.partition, fontSize);
   const borderName = place(borderMarks.slice(1));
   taken.push(...borders.flatMap((border) => pairs(border, sampleLine).flat()));
+  taken.push(...borderName.map((tag) => ({ ...tag, x: tag.x - 10, width: tag.width + 20 })));
   const counts = listSides(context).flatMap((side) =>
     place(...listCountPlaces(context, side, borders).map((mark) => [mark])),
   );
@@ -65,7 +73,8 @@ export function layoutStage(input: StageInput) {
   const hints = isRoomy && input.canCut && members.length > 1 ? place([hint]) : [];
   const legends = [false, true].map((isLeft) => layoutLegend(context, isLeft));
   const notes = [...hints, ...(isRoomy ? place(...legends) : [])];
-  const clients = layoutClients(context, [
+  const areSeparated = (a: Point, b: Point) => findBorderCrossing(a, b, borders) !== null;
+  const clients = layoutClients({ ...context, areSeparated }, [
     ...taken,
     centerArea(center, 1.4 * axes.x, 1.4 * axes.y),
   ]);
@@ -189,7 +198,7 @@ function listCountPlaces(
   const short = texts.countOfTotal(count, total);
   const verdict = hasQuorum ? texts.figure.quorum : texts.noQuorum;
   const long = write ? texts.onDisks(write.index, short) : `${short}: ${verdict}`;
-  const size = fontSize > 12 ? 1.2 * fontSize : fontSize;
+  const size = bounds.width > 55 * fontSize ? 1.2 * fontSize : fontSize;
   const margin = Math.min(size, bounds.height / 35);
   const item = {
     id: `count ${names[0]}`,

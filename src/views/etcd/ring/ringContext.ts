@@ -38,6 +38,8 @@ export interface RingContext extends RingInput {
   readonly reach: number;
   /** The height reserved for a member's entries and disk. */
   readonly stackHeight: number;
+  /** On the stage: whether the border of a partition runs between two points. */
+  readonly areSeparated?: (a: Point, b: Point) => boolean;
   /** Whether any step of the lesson shows the layer. Positions depend on this, not on `show`. */
   readonly everShows: (layer: string) => boolean;
 }

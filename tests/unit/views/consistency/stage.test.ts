@@ -25,6 +25,8 @@ test('behind the partition etcd gives no answer, and Cassandra a stale one', asy
   expect(read(/c1 result$/)).toEqual(['answered', 'answered']);
   expect(read(/c5 result$/)).toEqual(['no answer', 'stale answer']);
   const { lanes } = readLabObjects(instant.objects);
+  const squeezed = layoutStage({ ...DESKTOP, instant, size: { width: 18, height: 600 } });
+  expect(squeezed.marks.filter(({ width }) => width < 0)).toEqual([]);
   // Cells last 0.5 s, and the partition begins at 10 s.
   const getResults = (from: number, to?: number) =>
     lanes.flatMap(({ witnesses }) => [
