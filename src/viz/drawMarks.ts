@@ -15,7 +15,10 @@ export function drawMarks(
   { marks }: { readonly marks: readonly Mark[] },
 ): void {
   const layer = getOrCreateLayer(select(svg), 'marks');
-  const groups = [...(layer.node()?.children ?? [])] as SVGGElement[];
+  const groups: SVGGElement[] = [];
+  // Much faster than iterating over `children`.
+  for (let group = layer.node()?.firstElementChild; group; group = group.nextElementSibling)
+    groups.push(group as SVGGElement);
   // Only the marks between an unchanged start and an unchanged end need a join.
   const isKept = (i: number) => {
     const [group, mark] = [groups.at(i), marks.at(i)];
@@ -52,43 +55,59 @@ function updateMark(group: SVGGElement, mark: Mark): void {
   drawnMarks.set(group, mark);
 }
 
+/** Touches the DOM only for what differs from the previous mark. */
 function drawMark(group: SVGGElement, mark: Mark, previous: Mark | undefined): void {
-  const { target, parts = [], texts = [] } = mark;
-  setAttr(group, 'class', mark.className);
-  setAttr(group, 'transform', `translate(${mark.x} ${mark.y})`);
-  setAttr(group, 'opacity', mark.opacity);
+  const { target, x, y, parts = [], texts = [] } = mark;
+  const differs = (field: keyof Mark) => !isEqual(previous?.[field], mark[field]);
+  if (differs('className')) setAttr(group, 'class', mark.className);
+  if (differs('x') || differs('y')) setAttr(group, 'transform', `translate(${x} ${y})`);
+  if (differs('opacity')) setAttr(group, 'opacity', mark.opacity);
   const button = target?.isPointerOnly ? undefined : target;
-  setAttr(group, 'role', button && 'button');
-  setAttr(group, 'data-entity', target?.entity);
-  setAttr(group, 'data-state', mark.state);
-  setAttr(group, 'data-layer', mark.layer);
-  setAttr(group, 'aria-label', button?.label);
+  if (differs('target')) {
+    setAttr(group, 'role', button && 'button');
+    setAttr(group, 'data-entity', target?.entity);
+    setAttr(group, 'aria-label', button?.label);
+  }
+  if (differs('state')) setAttr(group, 'data-state', mark.state);
+  if (differs('layer')) setAttr(group, 'data-layer', mark.layer);
   for (const name in mark.data) setAttr(group, `data-${name}`, mark.data[name]);
-  drawBody(group.children[0], mark);
-  if (!isEqual(previous?.parts, mark.parts))
-    select(group)
-      .selectChildren<SVGPathElement, MarkPart>('path')
-      .data(parts)
-      .join((enter) => enter.insert('path', 'text'))
-      .each(function drawPart(part, i) {
-        if (isEqual(previous?.parts?.[i], part)) return;
-        setAttr(this, 'd', part.path);
-        paint(this, part.tone === undefined ? 'part' : `part tone-${part.tone}`, part);
-      });
-  if (!isEqual(previous?.texts, mark.texts))
-    select(group)
-      .selectChildren<SVGTextElement, MarkText>('text')
-      .data(texts)
-      .join('text')
-      .each(function drawText(item, i) {
-        if (isEqual(previous?.texts?.[i], item)) return;
-        const { text, x, y, size, className } = item;
-        setAttr(this, 'class', className.replaceAll(/\w+/g, 'is-$&'));
-        setAttr(this, 'x', x);
-        setAttr(this, 'y', y + size * 0.35);
-        setAttr(this, 'font-size', size);
-        setText(this, text);
-      });
+  if (differs('body') || differs('width') || differs('height')) drawBody(group.children[0], mark);
+  drawChildren(group, 'path', 1, parts, previous?.parts ?? [], drawPart);
+  drawChildren(group, 'text', 1 + parts.length, texts, previous?.texts ?? [], drawText);
+}
+
+/** Keeps one element for each item, from the child at `start` on. */
+function drawChildren<T>(
+  group: Element,
+  tag: string,
+  start: number,
+  items: readonly T[],
+  previous: readonly T[],
+  draw: (element: Element | undefined, item: T) => void,
+): void {
+  const { children, namespaceURI, ownerDocument } = group;
+  for (let i = previous.length - 1; i >= items.length; i -= 1) children[start + i]?.remove();
+  for (const [i, item] of items.entries()) {
+    if (i >= previous.length)
+      group.insertBefore(
+        ownerDocument.createElementNS(namespaceURI, tag),
+        children[start + i] ?? null,
+      );
+    if (!isEqual(previous[i], item)) draw(children[start + i], item);
+  }
+}
+
+function drawPart(element: Element | undefined, part: MarkPart): void {
+  setAttr(element, 'd', part.path);
+  paint(element, part.tone === undefined ? 'part' : `part tone-${part.tone}`, part);
+}
+
+function drawText(element: Element | undefined, { text, x, y, size, className }: MarkText): void {
+  setAttr(element, 'class', className.replaceAll(/\w+/g, 'is-$&'));
+  setAttr(element, 'x', x);
+  setAttr(element, 'y', y + size * 0.35);
+  setAttr(element, 'font-size', size);
+  setText(element, text);
 }
 
 function drawBody(element: Element | undefined, mark: Mark): void {

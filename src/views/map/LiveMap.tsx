@@ -1,13 +1,13 @@
 /** The map of a run that plays: a drawing of what stands still, and an overlay of what moves. */
 
-import { useMemo, useRef } from 'react';
+import { memo, useMemo, useRef } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
 import type { Size } from '../../scenario/panel';
 import { Drawing, Overlay } from '../../viz/Drawing';
 import { drawMarks, isEqual } from '../../viz/drawMarks';
 import { highlightMarks, type Mark } from '../../viz/marks';
-import { layoutMap } from './layoutMap';
+import { layoutMap, type MapLayout } from './layoutMap';
 import { layoutMotion, listTravelingPods } from './layoutMotion';
 import { isUnfolding } from './layoutSteps';
 import { getMaxMapScale, isTallMap } from './mapGeometry';
@@ -30,6 +30,8 @@ const CANVASES = {
 /** During playback, a pod takes this long to reach its node, in real microseconds. */
 const TRAVEL_MICROS = 400_000;
 const API_CLIENTS = ['controller-manager', 'scheduler', 'cloud-controller-manager'] as const;
+
+const StillDrawing = memo(Drawing<MapLayout>);
 
 export function LiveMap(props: LiveMapProps) {
   const { instant, model, canOpen, selection, differingIds, onSelect } = props;
@@ -70,7 +72,7 @@ export function LiveMap(props: LiveMapProps) {
   );
   return (
     <div className="map-layers">
-      <Drawing
+      <StillDrawing
         className="map-drawing"
         caption={mapTexts[lang].caption(model.podCount, model.nodes.length)}
         marks={still}

@@ -152,16 +152,22 @@ function buildProcess(views: readonly ProcessView[], getLink: GetLink): MapProce
   return { instances, active, link: getLink(active?.name ?? '') };
 }
 
+const controllerCache = new WeakMap<object, readonly MapController[]>();
+
 function buildManager(views: readonly Omit<ControllersView, 'kind'>[], getLink: GetLink) {
   const process = buildProcess(views, getLink);
   const active = views.find(({ id }) => id === process.active?.id);
-  const controllers = (active?.controllers ?? []).map(
-    ({ name, isCustom, waiting, workers }): MapController => ({
-      name,
-      ...(isCustom && { isCustom }),
-      keyCount: waiting.length + workers.filter(({ stage }) => stage !== 'idle').length,
-    }),
-  );
+  const all = active?.controllers ?? [];
+  const controllers =
+    controllerCache.get(all) ??
+    all.map(
+      ({ name, isCustom, waiting, workers }): MapController => ({
+        name,
+        ...(isCustom && { isCustom }),
+        keyCount: waiting.length + workers.filter(({ stage }) => stage !== 'idle').length,
+      }),
+    );
+  controllerCache.set(all, controllers);
   return { ...process, controllers };
 }
 

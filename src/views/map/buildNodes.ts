@@ -89,6 +89,8 @@ export function buildNodes(
     ...[...names].map((name) => buildNode(name)),
   ];
   if (hasSameItems(nodes, previous)) return previous;
+  const isSorted = names.size === 0 && nodes.every(({ zone }, i) => zone === kept[i]?.zone);
+  if (isSorted) return nodes;
   return nodes.sort(
     (a, b) => nameOrder.compare(a.zone, b.zone) || nameOrder.compare(a.name, b.name),
   );

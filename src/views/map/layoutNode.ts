@@ -164,16 +164,16 @@ function fillTile(
 function flowCapsules(pods: readonly PodItem[], bounds: Area, size: 'medium' | 'small') {
   const [right, bottom] = [bounds.x + bounds.width, bounds.y + bounds.height];
   let [x, y] = [bounds.x, bounds.y];
-  const capsules: Mark[] = [];
+  const places = [];
   for (const pod of pods) {
     const { width: natural, height } = measurePod(pod, { size });
     const width = Math.min(natural, Math.max(bounds.width, 110));
     if (x + width > right && x > bounds.x) [x, y] = [bounds.x, y + height + POD_GAP - 1];
     if (x + width > right || y + height > bottom + 5) return null;
-    capsules.push(createPodMark(pod, { x, y }, { size, width }));
+    places.push({ pod, x, y, width });
     x += width + POD_GAP;
   }
-  return capsules;
+  return places.map(({ pod, width, ...at }) => createPodMark(pod, at, { size, width }));
 }
 
 /** The first that fits: capsules, small ones, only their endings, cells, or one cell and a count. */

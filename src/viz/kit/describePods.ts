@@ -18,12 +18,16 @@ const RESERVED_TONES: ReadonlyMap<string, Tone> = new Map([
 /** Values of the STATUS column that need somebody's attention. */
 const FAILING_STATUS = /BackOff|Err|Invalid|OOMKilled|Evicted|Failed|ExitCode|Signal|Unknown/;
 
+const itemCache = new WeakMap<PodView, PodItem>();
+
 /** Returns the items by the pods' IDs. Pass all pods of the run, so that suffixes are unique. */
 export function describePods(pods: readonly PodView[]): Map<string, PodItem> {
   const labels = shortenPodNames(pods.map(({ name }) => name));
   return new Map(
     pods.map((pod) => {
       const { workload, suffix } = labels.get(pod.name) ?? splitPodName(pod.name);
+      const cached = itemCache.get(pod);
+      if (cached?.suffix === suffix) return [pod.id, cached];
       const item: PodItem = {
         id: pod.id,
         label: `Pod ${pod.name}: ${pod.printedStatus}`,
@@ -33,6 +37,7 @@ export function describePods(pods: readonly PodView[]): Map<string, PodItem> {
         state: getPodState(pod),
         status: pod.printedStatus,
       };
+      itemCache.set(pod, item);
       return [pod.id, item];
     }),
   );

@@ -143,3 +143,19 @@ test('marks are drawn in their order after any insertion, removal or swap', () =
     expect(drawn.join('')).toBe(keys);
   }
 });
+
+test('a mark that is redrawn as another has the shapes and texts of a new one', () => {
+  const create = () => document.createElementNS('http://www.w3.org/2000/svg', 'svg');
+  const read = (svg: Element) =>
+    [...svg.querySelectorAll('.kit > *')].map((part) => [
+      part.localName,
+      part.textContent,
+      ...['d', 'class', 'width'].map((name) => part.getAttribute(name)),
+    ]);
+  const reused = create();
+  for (const sample of layoutSamples()) {
+    const fresh = create();
+    for (const svg of [reused, fresh]) drawMarks(svg, { marks: [{ ...sample, key: 'same' }] });
+    expect(read(reused)).toEqual(read(fresh));
+  }
+});

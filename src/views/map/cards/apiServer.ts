@@ -72,7 +72,7 @@ function fitRow(names: readonly string[], row: Area): Area[] | null {
     return 7 + Math.max(...lines.map((line) => measureText(line, 12, 'strong')));
   });
   const spare = row.width - needed.reduce((sum, width) => sum + width);
-  if (spare < 10 || row.height < 18) return null;
+  if (spare < 10 || row.height < 17) return null;
   const gap = Math.min(15, spare / names.length);
   const height = Math.min(38, row.height);
   let x = row.x;

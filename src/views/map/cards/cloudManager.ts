@@ -65,9 +65,9 @@ export const cloudManagerMiniature: Miniature = {
         bounds.width,
       );
       const text = hasFacts ? (facts[i] ?? '') : isBusy ? texts.busy : texts.idle;
-      const fact = { id: `${prefix} fact`, text, style: 'quiet right' };
+      const fact = { id: `${prefix} fact`, paragraphs: [[text, 'quiet right']] } as const;
       return own.length > 0
-        ? [title, createLabelMark(fact, { x: bounds.x + bounds.width, y })]
+        ? [title, createNoteMark(fact, { ...bounds, y: y - 8, height: 16 })]
         : [title];
     });
   },

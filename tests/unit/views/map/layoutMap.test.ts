@@ -302,3 +302,11 @@ test.each([3, 6, 9])('%i pods on a node keep their endings', (count) => {
   const texts = readTexts(draw({ ...model, nodes }, {}, { width: 914, height: 598 }), 'copy ');
   expect(texts.filter(Boolean)).toHaveLength(3 * count);
 });
+
+test('a projector shows the stage names at every height', () => {
+  for (let height = 320; height <= 530; height += 3)
+    expect(
+      readTexts(draw(model, {}, { width: 700, height }), 'kit-stage'),
+      String(height),
+    ).toContain('Authentication');
+});
