@@ -32,11 +32,14 @@ const MAX_ENTRIES = 200;
 
 type QueryRequest<Q extends 'transcript' | 'commandEnd'> = Queries[Q]['request'];
 
-export function buildTranscript(
-  { history, step: cursor }: PlayerQueryContext,
-  { tool, at }: QueryRequest<'transcript'>,
-): TranscriptEntry[] {
-  const step = at === undefined ? cursor : history.stepAt(at);
+export async function buildTranscript(
+  context: PlayerQueryContext,
+  { tool, at, after }: QueryRequest<'transcript'>,
+): Promise<TranscriptEntry[]> {
+  const { history } = context;
+  const end = after && (await findCommandEnd(context, after));
+  const until = after ? Math.max(context.at, end ?? context.at + after.within) : at;
+  const step = until === undefined ? context.step : history.stepAt(until);
   if (tool !== undefined) return getEntriesUntil(history, step, tool).slice(-MAX_ENTRIES);
   const commands = [...getKubectlEntries(history, step), ...getEtcdctlEntries(history, step)];
   const commandTimes = new Set(commands.map(({ since }) => since));

@@ -328,7 +328,12 @@ export interface TranscriptEntry {
 export interface Queries extends ComponentQueries {
   /** The commands of a tool, or all commands and user actions, up to `at` or the cursor. */
   transcript: {
-    request: { readonly tool?: ConsoleTool; readonly at?: number };
+    request: {
+      readonly tool?: ConsoleTool;
+      readonly at?: number;
+      /** Ends where the command at the cursor does, if that is within the limit. */
+      readonly after?: Queries['commandEnd']['request'];
+    };
     response: readonly TranscriptEntry[];
   };
   /** When the console's latest command ends or prompts; null if it runs longer than `within`. */

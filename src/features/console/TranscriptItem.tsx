@@ -98,7 +98,8 @@ export const TranscriptItem = memo(
   (previous, next) =>
     previous.shown === next.shown &&
     previous.hasSteps === next.hasSteps &&
-    JSON.stringify(previous.entry) === JSON.stringify(next.entry),
+    (previous.entry === next.entry ||
+      JSON.stringify(previous.entry) === JSON.stringify(next.entry)),
 );
 
 /** Output that is wider than the terminal says so, since many systems hide scrollbars. */

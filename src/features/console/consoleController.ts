@@ -161,7 +161,9 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   // Lines that were pasted together follow each other at once, as in a script.
   const player = getStepPlayer(orrery);
   player.nextTime =
-    line.followsCommand && isCatchingUp(store.getState()) ? await player.outputTime : null;
+    line.followsCommand && isCatchingUp(store.getState())
+      ? ((await player.output)?.end ?? null)
+      : null;
   if (blockedUntil !== undefined)
     player.nextTime = Math.max(blockedUntil, getPresentTime(store.getState()));
   // A lab saves its commands itself.
@@ -205,9 +207,10 @@ async function performAction(orrery: Orrery, action: Action): Promise<void> {
   const player = getStepPlayer(orrery);
   const { at, end } = orrery.store.getState().instant;
   if (at >= end.at) player.nextTime ??= at;
+  const earlier = player.output;
   await orrery.session.act([action], at >= end.at);
-  await player.outputTime;
-  consoleStore.setState({ transcript: await queryTranscript(orrery) });
+  const output = player.output === earlier ? null : await player.output;
+  if (output !== null) consoleStore.setState({ transcript: output.transcript });
 }
 
 /** Ctrl+C. */

@@ -161,6 +161,8 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
         },
       );
       if (requestId !== latestRequestId) return false;
+      if (extraState.steps?.present != null && !isTargetPending)
+        stepControls?.requestOutput(input.actions.at(-1));
       const instant = applyFrame(EMPTY_INSTANT, frame);
       deferredTarget = isTargetPending ? moment : null;
       seekQueue = createSeekQueue({

@@ -111,7 +111,11 @@ function StepItem({ command, step, index, current, context }: ItemProps) {
   const isShown = part !== null;
   const isInFocus = index === Math.min(current, command.steps.length - 1);
   useEffect(() => {
-    if (isInFocus && item.current !== null) revealInList(item.current);
+    const element = item.current;
+    if (!isInFocus || !element?.parentElement) return;
+    const observer = new ResizeObserver(() => revealInList(element));
+    observer.observe(element.parentElement);
+    return () => observer.disconnect();
   }, [isInFocus]);
   const tone = getStepTone(step);
   const offset = step.at - command.at;

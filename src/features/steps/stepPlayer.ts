@@ -4,7 +4,6 @@
  */
 
 import type { CommandSteps } from '../../explain/steps/types';
-import { nextTask } from '../../player/nextTask';
 import {
   findStop,
   getCursorOnWay,
@@ -13,6 +12,8 @@ import {
   type StepStop,
 } from '../../player/stepTiming';
 import type { CursorMove } from '../../player/types';
+import { getConsoleTool } from '../../scenario/runEnd';
+import type { UserAction } from '../../scenario/types';
 import type { AnyAction } from '../../sim/dispatch';
 import { getVisibleTimes } from '../../store/loadedRun';
 import { closeStep } from '../../store/openStep';
@@ -20,7 +21,13 @@ import { isPlaying } from '../../store/playback';
 import type { Session, StepControls } from '../../store/services/session';
 import { getPresentTime, isCatchingUp, isStalled, type Steps } from '../../store/steps';
 import { getUserActions, type State, type Store } from '../../store/store';
-import { cutAtLongWait, findOutputTime, queryLatestSteps } from './stepQueries';
+import {
+  cutAtLongWait,
+  FIRST_OUTPUT_MICROS,
+  type Output,
+  queryLatestSteps,
+  queryOutput,
+} from './stepQueries';
 
 /** Simulated typing time, so that the cluster moves on between two reads. */
 const TYPING_MICROS = 2_000_000;
@@ -47,8 +54,9 @@ export class StepPlayer implements StepControls {
   skipping: Promise<void> = Promise.resolve();
   /** Set to choose the time of the next action, as for the lines of a script. */
   nextTime: number | null = null;
-  /** When the latest command ends or prompts, or null if that takes longer than a moment. */
-  outputTime: Promise<number | null> = Promise.resolve(null);
+  /** The first output of the latest action. */
+  output: Promise<Output | null> = Promise.resolve(null);
+  private outputAction: UserAction | undefined;
 
   constructor(
     private readonly store: Store,
@@ -88,6 +96,13 @@ export class StepPlayer implements StepControls {
     return this.playsOn === null && instant.at < (steps.present ?? 0) ? steps.present : null;
   }
 
+  requestOutput(action: UserAction | undefined): void {
+    if (action === this.outputAction) return;
+    this.outputAction = action;
+    // A crashed run shows its own error.
+    this.output = queryOutput(this.session, action).catch(() => null);
+  }
+
   unfold(wasPlaying: boolean, extendRun: (until: number) => Promise<void>): Promise<void> {
     const { store, session } = this;
     const requestId = ++this.latestRequestId;
@@ -97,12 +112,16 @@ export class StepPlayer implements StepControls {
     this.playsOn = wasPlaying && this.playsOn !== 'command' ? 'user' : null;
     this.isAsking = true;
     closeStep(store);
-    this.outputTime = findOutputTime(store, session, reach);
+    const action = store.getState().run?.input.actions.at(-1);
+    this.requestOutput(action);
     const findResult = async () => {
-      const quickEnd = await this.outputTime;
-      // The terminal asks for the output first.
-      await nextTask();
-      const end = quickEnd ?? (await findOutputTime(store, session, reach, true));
+      const tool = getConsoleTool(action);
+      let { end } = (await this.output) ?? { end: at };
+      reach(Math.max(at, end ?? at + FIRST_OUTPUT_MICROS));
+      if (end === null && tool !== null) {
+        end = await session.query('commandEnd', { tool, within: Number.MAX_SAFE_INTEGER });
+        if (end !== null) reach(Math.max(at, end));
+      }
       const command = await queryLatestSteps(store, session, (until, stepsSoFar) => {
         if (isCurrent()) this.show(stepsSoFar);
         return extendRun(until);

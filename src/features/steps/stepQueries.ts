@@ -1,33 +1,37 @@
 /** Asks the player what the latest action leads to. */
 
 import type { CommandSteps, Step } from '../../explain/steps/types';
+import type { TranscriptEntry } from '../../player/types';
 import { getConsoleTool } from '../../scenario/runEnd';
+import type { UserAction } from '../../scenario/types';
 import { canExtendRun } from '../../store/runExtension';
 import type { Session } from '../../store/services/session';
 import type { State, Store } from '../../store/store';
 
 /** A command that takes longer first shows the output of this much time. */
-const FIRST_OUTPUT_MICROS = 500_000;
+export const FIRST_OUTPUT_MICROS = 500_000;
 /** A shorter wait passes by itself, such as the one until a silent node is NotReady. */
 const LONG_WAIT_MICROS = 90e6;
 
-/**
- * Returns when the action's console command ends or prompts, and reports the time up to which its
- * output can be shown. Returns null if it goes on: for a moment, or with `isPatient` to the end.
- */
-export async function findOutputTime(
-  store: Store,
+export interface Output {
+  /** When the command ends or prompts; null if that takes longer than a moment. */
+  readonly end: number | null;
+  readonly transcript: readonly TranscriptEntry[];
+}
+
+/** Returns the first output of the console command at the cursor; null for any other action. */
+export async function queryOutput(
   session: Session,
-  onOutput: (at: number) => void,
-  isPatient = false,
-): Promise<number | null> {
-  const { run, instant } = store.getState();
-  const tool = getConsoleTool(run?.input.actions.at(-1));
-  if (tool === null) return instant.at;
-  const within = isPatient ? Number.MAX_SAFE_INTEGER : FIRST_OUTPUT_MICROS;
-  const end = await session.query('commandEnd', { tool, within });
-  onOutput(Math.max(instant.at, end ?? instant.at + FIRST_OUTPUT_MICROS));
-  return end;
+  action: UserAction | undefined,
+): Promise<Output | null> {
+  const tool = getConsoleTool(action);
+  if (tool === null) return null;
+  const after = { tool, within: FIRST_OUTPUT_MICROS };
+  const [end, transcript] = await Promise.all([
+    session.query('commandEnd', after),
+    session.query('transcript', { after }),
+  ]);
+  return { end, transcript };
 }
 
 /** Whether the steps end at a long wait that the user can skip. */

@@ -46,6 +46,8 @@ export interface Session extends LessonSteps, Branching {
 export interface StepControls {
   /** Returns the time after which an action happens, or null for the cursor. */
   getActionTime(action: AnyAction): number | null;
+  /** Asks for a new action's output, which the player computes while the page draws its frame. */
+  requestOutput(action: UserAction | undefined): void;
   /** Plays the action at the cursor. Resolves when its result is known, before it is shown. */
   unfold(wasPlaying: boolean, extendRun: (until: number) => Promise<void>): Promise<void>;
   /** Returns where playback pauses by itself, or null. */
