@@ -67,3 +67,22 @@ test('while steps play, the menus offer what is possible after them', async ({ p
   await chooseFromMenu(page, 'Break', 'Delete a pod', 'web-');
   await expect(page.getByRole('log')).toContainText(/pod "web-.*" deleted/);
 });
+
+test('Repair names what was broken, and nothing else', async ({ page }) => {
+  await open(page, '#/s/playground?lang=en');
+  await chooseFromMenu(page, 'Break', 'Stop a component', 'etcd e1');
+  await expect(page.getByRole('log')).toContainText('stop e1');
+  await chooseFromMenu(page, 'Break', 'Stop a node', 'node-b');
+  await chooseFromMenu(page, 'Break');
+  await expect(page.locator('[data-section="repair"] button')).toHaveText([
+    'Start etcd e1',
+    'Start node-b',
+  ]);
+});
+
+test('a write can be followed behind a partition', async ({ page }) => {
+  await open(page, '#/s/cap-side-by-side?t=12s&free=1&lang=en');
+  await chooseFromMenu(page, 'Change', 'Follow the next write', 'n5');
+  const steps = page.getByRole('list', { name: 'What this command does' });
+  await expect(steps).toContainText(/n5.*Cassandra|Cassandra.*n5/);
+});

@@ -8,7 +8,7 @@ import { getActionObstacle } from '../../store/actionSelectors';
 import { changeView } from '../../store/store';
 import { ContextMenu } from './ContextMenu';
 import type { Choice } from './choice';
-import { listChoices } from './choices';
+import { listMenuChoices } from './choices';
 import { ETCD_FORMS } from './EtcdForms';
 import {
   type ClusterMenuName,
@@ -24,6 +24,8 @@ import { usePresentObjects } from './usePresentObjects';
 
 /** A longer list of targets has a filter. */
 const MAX_UNFILTERED_TARGETS = 12;
+/** A repair with up to this many targets has a row for each. */
+const MAX_REPAIR_ROWS = 4;
 const MAX_SHOWN_TARGETS = 50;
 
 type FormName = keyof typeof ETCD_FORMS;
@@ -77,7 +79,8 @@ function MenuSheet({ menu, onDone }: SheetProps) {
   const [openItem, setOpenItem] = useState<PageName | null>(isWriting ? 'write' : null);
   const root = useRef<HTMLDivElement>(null);
   const lastItem = useRef<PageName | null>(null);
-  const choices = obstacle === 'none' ? listChoices(objects) : [];
+  const input = useOrreryState(({ run }) => run?.input);
+  const choices = obstacle === 'none' && input ? listMenuChoices(objects, input) : [];
   const Form = openItem !== null && isForm(openItem) ? ETCD_FORMS[openItem] : null;
 
   useEffect(() => {
@@ -174,11 +177,14 @@ function ItemList({
   const cluster = useOrreryState(({ run }) => run?.input.scenario.cluster);
   const renderItem = (name: MenuItemName) => {
     const item: MenuItem = MENU_ITEMS[name];
-    const [first, second] = choices.filter((choice) => choice.item === name);
-    if (first === undefined) return [];
-    const only = second === undefined && (!item.isMixed || name === 'untaint') ? first : null;
-    return (
-      <li key={name}>
+    const own = choices.filter((choice) => choice.item === name);
+    const maxRows = item.isMixed
+      ? Number(name === 'untaint')
+      : item.section === 'repair'
+        ? MAX_REPAIR_ROWS
+        : 1;
+    return (own.length <= maxRows ? own : [null]).map((only) => (
+      <li key={only?.id ?? name}>
         <button
           type="button"
           data-item={name}
@@ -189,7 +195,7 @@ function ItemList({
           {item[lang]} {only !== null && <small>{only.target}</small>}
         </button>
       </li>
-    );
+    ));
   };
   const renderViewItem = (kind: 'apply' | 'export' | 'draw') => (
     <li key={kind}>

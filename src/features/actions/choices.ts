@@ -6,6 +6,8 @@
 import type { ActionScene, AvailableAction, EntityView } from '../../actions/definition';
 import { getAvailableActions } from '../../actions/registry';
 import type { LocalizedText } from '../../i18n/text';
+import type { RunInput } from '../../scenario/types';
+import type { LabSpec } from '../../sim/consistency/types';
 import type { AnyAction } from '../../sim/dispatch';
 import { getEntityKind } from '../../sim/hosts';
 import { buildActionScene } from '../../store/selectors';
@@ -20,22 +22,36 @@ type Objects = State['instant']['objects'];
 /** Returns every choice that is possible now. */
 export function listChoices(objects: Objects): readonly Choice[] {
   const scene = buildActionScene(objects);
+  return [...listActionChoices(scene), ...listWireChoices(scene), ...listNetworkChoices(objects)];
+}
+
+/** The choices of Change and Break, which also depend on the run's settings and past actions. */
+export function listMenuChoices(objects: Objects, { scenario, actions }: RunInput): Choice[] {
+  const done = new Set<string>([...scenario.timeline, ...actions].map(({ action }) => action.do));
+  // A stopped node could also be started through its zone or its cloud machine.
+  const isDetour = ({ item, actions: [action] }: Choice) =>
+    (item === 'powerOn' && !done.has('power')) ||
+    (item === 'repairCloud' && action?.do === 'machine' && !done.has('machine'));
+  const { lab } = scenario.cluster;
   return [
-    ...listActionChoices(scene),
-    ...listWireChoices(scene),
-    ...listFollowChoices(objects),
-    ...listNetworkChoices(objects),
+    ...listChoices(objects).filter((choice) => !isDetour(choice)),
+    ...(lab ? listFollowChoices(lab) : []),
   ];
 }
 
-/** A consistency lab's clients never rest, so the user follows their next operation. */
-function listFollowChoices(objects: Objects): Choice[] {
-  if (![...objects.values()].some(({ kind }) => kind === 'lane')) return [];
-  return (['followWrite', 'followRead'] as const).map((item) => {
-    const label = MENU_ITEMS[item];
-    const actions = [{ do: 'follow', op: item === 'followWrite' ? 'write' : 'read' }];
-    const labels = { label, fullLabel: label, tooltip: label };
-    return { id: item, item, name: item, entities: [], target: '', ...labels, actions };
+/** The user follows the next operation at a node whose clients send such operations. */
+function listFollowChoices({ nodes, workload }: LabSpec): Choice[] {
+  return nodes.flatMap((node) => {
+    const reads = workload.readers.includes(node) ? 1 : workload.reads;
+    return (['write', 'read'] as const)
+      .filter((op) => (op === 'read' ? reads > 0 : reads < 1 || workload.adds !== null))
+      .map((op) => {
+        const item = op === 'read' ? 'followRead' : 'followWrite';
+        const label = MENU_ITEMS[item];
+        const labels = { target: node, label, fullLabel: label, tooltip: label };
+        const actions = [{ do: 'follow', op, node }];
+        return { id: `${item}/${node}`, item, name: item, entities: [], ...labels, actions };
+      });
   });
 }
 
