@@ -35,6 +35,7 @@ interface BranchingDeps {
   /** How far the current branch has been viewed, in simulated microseconds. */
   readonly getSeenUntil: () => number;
   readonly getStepControls: () => StepControls | null;
+  /** Resolves when a run that is being opened has reached its moment. */
   readonly waitForTarget: () => Promise<void>;
   readonly pause: () => void;
   readonly play: () => void;
@@ -159,6 +160,7 @@ export function createBranching({
   }
 
   async function perform(actions: readonly AnyAction[], continuesBranch: boolean): Promise<void> {
+    await waitForTarget();
     const { playback } = store.getState();
     // Playback that would pause by itself is an animation, not the user's choice.
     const wasPlaying = playback.state === 'playing' ? playback.until === null : isPlaying(playback);

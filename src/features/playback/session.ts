@@ -56,6 +56,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
   let lastOptions: OpenRunOptions | null = null;
   /** The initial target, if it had not been computed when the run was opened. */
   let deferredTarget: SeekTarget | null = null;
+  let latestTarget: SeekTarget | null = null;
   let stepControls: StepControls | null = null;
   const getStepControls = () => stepControls;
   const playbackLoop = createPlaybackLoop({
@@ -86,6 +87,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     store.setState(({ steps }) => ({
       steps: { ...steps, opened: null, present: keepsPresent ? steps.present : null },
     }));
+    latestTarget = target;
     seekQueue.send(target);
   }
 
@@ -226,7 +228,11 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     getSeenUntil: playbackLoop.getSeenUntil,
     pause,
     play: () => play(null),
-    waitForTarget: async () => seekQueue?.waitUntilSettled(),
+    async waitForTarget() {
+      const isOpening =
+        latestTarget === deferredTarget && store.getState().playback.state === 'seeking';
+      if (isOpening) await seekQueue?.waitUntilSettled();
+    },
     waitForSeeks: async () => {
       // An action cancels a seek that is waiting for computation.
       if (isWaitingForCompute()) seekQueue?.cancel();

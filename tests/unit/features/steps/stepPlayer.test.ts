@@ -3,6 +3,7 @@ import { consoleStore } from '../../../../src/features/console/consoleController
 import { openStep } from '../../../../src/store/openStep';
 import { getCurrentStep, getPresentTime } from '../../../../src/store/steps';
 import type { View } from '../../../../src/store/view';
+import { startApp } from '../../../support/testApp';
 import { openTerminal } from '../../../support/testTerminal';
 
 afterEach(() => vi.unstubAllGlobals());
@@ -128,3 +129,10 @@ test('Previous goes back from a seek that has not arrived yet', async () => {
   await session.waitUntilSettled();
   expect(store.getState().instant.at).toBeGreaterThan(6e6);
 });
+
+test("an action taken while a link is opening happens at the link's time", async () => {
+  const { store, session } = await startApp('#/s/node-dies?free=1&t=200s', 'node-dies');
+  await session.act([{ do: 'crash', target: 'node-1', signal: 'KILL' }]);
+  expect(store.getState().run?.input.actions[0]?.at).toBeGreaterThanOrEqual(200e6);
+  session.close();
+}, 60_000);
