@@ -6,6 +6,7 @@ const IRREGULAR_VERBS: ReadonlyMap<string, string> = new Map([
   ...['cut', 'let', 'read', 'set', 'shut'].map((verb) => [verb, verb] as const),
   ['apply', 'applied'],
   ['begin', 'began'],
+  ['retry', 'retried'],
   ['bind', 'bound'],
   ['choose', 'chose'],
   ['find', 'found'],
@@ -46,7 +47,7 @@ const KOREAN_ENDINGS = Object.entries({
 });
 
 /** Changes the verbs of a template that has no subject. */
-export function toPresentTense(template: string, lang: Lang): string {
+export function toPresentTense(template: string, lang: Lang, isPlural = false): string {
   if (lang === 'ko')
     return KOREAN_ENDINGS.reduce(
       (text, [past, now]) => text.replaceAll(`${past}어요`, `${now}요`),
@@ -60,6 +61,7 @@ export function toPresentTense(template: string, lang: Lang): string {
       verb
         .replace(/((?<!pe)at|let|out|ot|ais|[vzg]|al|im|um|ir|as|gre)ed$/, '$1e')
         .replace(/ed$/, '');
+    if (isPlural) return before + stem;
     return `${before}${stem.replace(/y$/, 'ie').replace(/(ch|sh|ss|o)$/, '$1e')}s`;
   });
 }

@@ -3,7 +3,7 @@
 import { toRow } from '../activity/rows';
 import type { ActivityKind } from '../activity/texts';
 import type { Activity, FeedRow } from '../activity/types';
-import { foldRounds } from './foldRounds';
+import { foldRounds, isFolded } from './foldRounds';
 import { getWorker, hideCause, selectWork } from './selectWork';
 import { getStepTarget } from './stepTarget';
 import type { Step } from './types';
@@ -29,6 +29,8 @@ const WAITS: Readonly<Partial<Record<ActivityKind, ActivityKind>>> = {
   balancerCreated: 'waitForProvider',
   balancerDeleted: 'waitForProvider',
   leaseAcquired: 'waitForLease',
+  namespaceEmptying: 'waitForNamespace',
+  namespaceEmptied: 'waitForNamespace',
   cronStarted: 'waitForSchedule',
   requestFailed: 'waitForResponse',
   commandFailed: 'waitForResponse',
@@ -173,8 +175,7 @@ function getJoinCost(earlier: Work, later: Work, distance: number): number {
     distance === 1
   )
     return 15;
-  if ([earlier, later].some(({ activity }) => activity.kind === 'rolloutContinued'))
-    return 500 * distance;
+  if ([earlier, later].some(isFolded)) return 500 * distance;
   const getStore = ({ entity }: Work) => /^lab\/[^/]+/.exec(entity)?.[0];
   if (getComponent(earlier) !== getComponent(later) || getStore(earlier) !== getStore(later))
     return 1_000 * distance;
@@ -208,8 +209,7 @@ function toStep(draft: Draft, previous: Step | undefined, isLast: boolean): Step
     previous && previous.step > event
       ? { at: previous.at, step: previous.step }
       : { at, step: event + 1 };
-  const isFolded = first.activity.kind === 'rolloutContinued';
-  const shown = isLast || isFolded ? last : roundEnd;
+  const shown = isLast || isFolded(first) ? last : roundEnd;
   const isPause = first.activity.kind.startsWith('waitFor');
   const collect = <T>(get: (work: Work) => T | readonly T[]) => [...new Set(all.flatMap(get))];
   return {
@@ -227,7 +227,7 @@ function toStep(draft: Draft, previous: Step | undefined, isLast: boolean): Step
     events: collect(({ start, event }) => [start.id, event]).sort((a, b) => a - b),
     rows: [summarize(group), ...draft.slice(1).map(summarize)],
     parts: group
-      .filter(({ event }) => !isPause && !isFolded && event <= shown.event)
+      .filter(({ event }) => !isPause && !isFolded(first) && event <= shown.event)
       .sort((a, b) => a.event - b.event)
       .slice(0, MAX_PARTS)
       .map((work) => ({ ...toCursor(work.event, work.at), row: summarize([work]) })),

@@ -59,7 +59,9 @@ export function describeStep(
   const row = (first.kind === 'bound' && step.parts[part]?.row) || first;
   const line = describeRows(step.rows, context, (item) => {
     const template = getLineTemplate(item, lang);
-    return isFuture && !isWholeSentence(item) ? toPresentTense(template, lang) : template;
+    return isFuture && !isWholeSentence(item)
+      ? toPresentTense(template, lang, item.actor.includes(','))
+      : template;
   });
   const sentence =
     step.rows.length > 1 && row === first

@@ -1,4 +1,4 @@
-/** Tells the first round of a rolling update in full, and all later rounds as one step. */
+/** Tells the first round of a rolling update or a failing Job in full, and all later rounds as one step. */
 
 import type { Activity } from '../activity/types';
 import { getStepKind, type Work } from './work';
@@ -9,8 +9,69 @@ const isDeletion = ({ activity }: Work) => /^(replicas|pods)Deleted$/.test(activ
 const isReadiness = ({ activity }: Work) => activity.kind === 'podsReady';
 const isScaling = ({ activity }: Work) => activity.kind === 'scaled';
 
-/** `all` is in order. A round has a new pod that becomes Ready, and an old one that is deleted. */
+export const isFolded = ({ activity }: Work) =>
+  /^(rolloutContinued|jobRetried)$/.test(activity.kind);
+
+/** `all` is in order. */
 export function foldRounds(all: readonly Work[]): readonly Work[] {
+  return [...foldRetries(joinScalings(foldRollout(all))), ...findStuckRollout(all)];
+}
+
+function foldRetries(all: readonly Work[]): readonly Work[] {
+  const failure = all.findIndex(({ activity }) => activity.kind === 'podsFailed');
+  const retries = all.filter(
+    ({ activity }, i) => i > failure && activity.kind === 'jobPodsCreated',
+  );
+  const [first] = retries;
+  if (failure < 0 || first === undefined) return all;
+  const { actor, controller = '' } = first.activity;
+  const activity: Activity = {
+    kind: 'jobRetried',
+    actor,
+    controller,
+    values: { created: retries.length },
+  };
+  const isRetry = (work: Work) =>
+    work.start.id >= first.start.id &&
+    /^(jobPodsCreated|bound|started|podsFailed|jobBackoff)$/.test(work.activity.kind);
+  return all.map((work) => (isRetry(work) ? { ...work, activity } : work));
+}
+
+/** Told one after the other, changes that alternate would seem to exceed maxSurge. */
+function joinScalings(all: readonly Work[]): readonly Work[] {
+  const scalings = all.filter(isScaling).map(({ activity }) => activity.values ?? {});
+  const up = scalings.findLast(({ from, to }) => Number(to) > Number(from));
+  const down = scalings.findLast(({ from, to }) => Number(to) < Number(from));
+  const isPair = new Set(scalings.map(({ replicaSet }) => replicaSet)).size === 2;
+  if (!up || !down || up.name !== down.name || !isPair || scalings.length < 3) return all;
+  const values = { up: Number(up.to), down: Number(down.to) };
+  return all.map((work) =>
+    isScaling(work)
+      ? { ...work, activity: { ...work.activity, kind: 'rebalanced', values } }
+      : work,
+  );
+}
+
+function findStuckRollout(all: readonly Work[]): Work[] {
+  const blocker = all.find(({ activity }) => /^(unschedulable|podWarning)$/.test(activity.kind));
+  const last = all.at(-1);
+  if (!blocker || !last || getStepKind(last) === 'stall' || all.some(isReadiness)) return [];
+  const scaling = all.find(isScaling);
+  if (!scaling || !all.some(isDeletion) || !all.some(isCreation)) return [];
+  const { event, at } = last;
+  return [
+    {
+      ...scaling,
+      event,
+      at,
+      start: { id: event, at },
+      activity: { ...scaling.activity, kind: 'awaitsRollout' },
+    },
+  ];
+}
+
+/** A round has a new pod that becomes Ready, and an old one that is deleted. */
+function foldRollout(all: readonly Work[]): readonly Work[] {
   const firsts = [isCreation, isDeletion, isReadiness].map((matches) => all.findIndex(matches));
   const creator = all.find(isCreation)?.activity;
   if (

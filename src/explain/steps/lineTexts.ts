@@ -55,7 +55,11 @@ export const LINE_TEXTS: Readonly<Partial<Record<ActivityKind, ActivityText>>> =
     en: 'timed out and asked for a pre-vote',
     ko: '선거 타임아웃이 지나 사전 투표를 요청했어요',
   },
-  joined: { en: 'joined the cluster', ko: '클러스터에 합류했어요' },
+  evictionCanceled: {
+    en: 'canceled an earlier plan to evict {podCount}',
+    ko: '앞서 예정한 {pods}의 축출을 취소했어요',
+  },
+  joined: { en: 'began to serve clients', ko: '클라이언트 요청을 받기 시작했어요' },
   answered: { en: 'received the response', ko: '응답을 받았어요' },
 };
 
@@ -65,7 +69,7 @@ export const SENTENCE_TEXTS: typeof LINE_TEXTS = {
     en: 'chose [{nodes} for {pods}: {feasible} of {total} nodes fit, and {nodes} scored highest|a node for each of {podCount}, by filtering and then scoring the nodes].',
     ko: '[{pods:을/를} {nodes}에 배치했어요. 노드 {total}개 중 {feasible}개가 조건에 맞았고 {nodes}의 점수가 가장 높았어요|노드를 필터링하고 스코어링해 {podCount}의 노드를 선택했어요].',
   },
-  joined: { en: 'joined the cluster.', ko: '클러스터에 합류했어요.' },
+  joined: { en: 'began to serve clients.', ko: '클라이언트 요청을 받기 시작했어요.' },
   collected: {
     en: 'deleted [an object|{count} objects] whose owner was deleted. It follows ownerReferences.',
     ko: '소유자가 삭제된 오브젝트 {count}개를 삭제했어요. ownerReferences를 따라가며 정리해요.',

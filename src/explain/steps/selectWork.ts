@@ -6,6 +6,8 @@ import { getComponent, getStepKind, type Work } from './work';
 /** Writes that no reader of the feed describes. */
 const isPlainWrite = ({ activity }: Work) => /^(objects[A-Z]|statusUpdated)/.test(activity.kind);
 
+const isCommit = ({ activity }: Work) => /^write(Committed|Stored)$/.test(activity.kind);
+
 export function isBookkeeping({ activity: { kind, values } }: Work): boolean {
   return (
     /^(status|taints)Updated$/.test(kind) ||
@@ -50,6 +52,12 @@ export function selectWork(all: readonly Work[]): Work[] {
   const isNodeLost = all.some(({ activity }) =>
     /^(nodeSilent|waitForHeartbeat)$/.test(activity.kind),
   );
+  // etcd's step follows the first kind of request, so it must not count the writes of later kinds.
+  const requests = all.filter(({ activity }) => activity.kind.startsWith('sent'));
+  const firstCommit = all.find(isCommit)?.event ?? 0;
+  const nextRequest = requests.find(
+    ({ event, activity }) => event > firstCommit && activity.kind !== requests[0]?.activity.kind,
+  );
   const ended = collectNames(/^pods(Succeeded|Failed)$/);
   return all.filter((work) => {
     const { kind, names = [], values } = work.activity;
@@ -59,6 +67,7 @@ export function selectWork(all: readonly Work[]): Work[] {
       );
     if (isPlainWrite(work)) return !described.has(getWorker(work));
     if (kind === 'unschedulable') return !preemptors.has(names[0] ?? '');
+    if (isCommit(work)) return work.event < (nextRequest?.event ?? Infinity);
     if (kind === 'noKubelet') return !isNodeLost;
     if (kind === 'nothingStored') return !busy.has('etcd');
     if (kind === 'scaled') return !newReplicaSets.has(String(values?.replicaSet));

@@ -22,8 +22,8 @@ export const STALL_TEXTS = {
     ko: '{nodes}의 kubelet이 멈춰 있어요. 파드를 시작하지도 하트비트를 보내지도 못해요.',
   },
   noQuorum: {
-    en: 'etcd has no quorum, with {running} of {total} members running. It cannot commit until a majority is back.',
-    ko: 'etcd 멤버 {total}개 중 {running}개만 실행 중이라 쿼럼이 없어요. 과반수가 돌아와야 커밋할 수 있어요.',
+    en: 'etcd has no quorum, with {running} of {total} members running. Writes and linearizable reads fail until a majority is back.',
+    ko: 'etcd 멤버 {total}개 중 {running}개만 실행 중이라 쿼럼이 없어요. 과반수가 돌아와야 쓰기와 선형화 가능한 읽기를 처리해요.',
   },
   awaitsQuorum: {
     en: 'The write waits for a majority to store it. It has reached {acks} of {total} members.',
@@ -77,6 +77,10 @@ export const STALL_TEXTS = {
     en: '{objects} [is|are] paused. A rollout waits until you resume it.',
     ko: '{objects:이/가} 일시 중지 상태예요. 재개해야 롤아웃이 진행돼요.',
   },
+  awaitsRollout: {
+    en: 'The rollout is stuck until the new pods are Ready.',
+    ko: '새 파드가 Ready 상태가 될 때까지 롤아웃이 멈춰 있어요.',
+  },
   stalled: {
     en: 'Something holds up the work here. Look at the cluster to find out what.',
     ko: '여기서 작업이 막혔어요. 클러스터를 살펴보고 원인을 찾아보세요.',
@@ -128,6 +132,10 @@ export const WAIT_TEXTS = {
   waitForEviction: {
     en: 'Kubernetes waits {seconds} s before it evicts the pods. Their tolerationSeconds give the node time to recover.',
     ko: '파드를 축출하기 전에 {seconds}초를 기다려요. tolerationSeconds 동안 노드가 복구될 수 있어요.',
+  },
+  waitForNamespace: {
+    en: 'The namespace stays Terminating until its controller’s next pass.',
+    ko: '컨트롤러가 다음에 확인할 때까지 네임스페이스는 Terminating 상태예요.',
   },
   waitForAvailability: {
     en: 'The pods have to stay Ready for minReadySeconds.',

@@ -61,6 +61,8 @@ export function getComponent({ activity, entity, request }: Work): StepComponent
 
 const REFUSALS: readonly ActivityKind[] = [
   'requestRejected',
+  'writeTimedOut',
+  'readTimedOut',
   'notFound',
   'commandFailed',
   'requestFailed',

@@ -15,6 +15,11 @@ export const WORK_TEXTS = {
     ko: '{objects} 변경을 요청했고 kube-apiserver가 검사했어요.',
     label: { en: 'Change {objects}', ko: '{objects} 변경' },
   },
+  sentCordon: {
+    en: 'asked kube-apiserver to cordon {objects}. No new pod is scheduled there.',
+    ko: 'kube-apiserver에 {objects} 스케줄링 차단(cordon)을 요청했어요. 새 파드가 배치되지 않아요.',
+    label: { en: 'Cordon', ko: '스케줄링 차단' },
+  },
   sentDelete: {
     en: 'asked kube-apiserver to delete {objects}.',
     ko: 'kube-apiserver에 {objects} 삭제를 요청했어요.',
@@ -39,6 +44,16 @@ export const WORK_TEXTS = {
     en: 'rejected the request at {stage} ({code}): {message}',
     ko: '{stage} 단계에서 요청을 거부했어요({code}): {message}',
     label: { en: '{code} at {stage}', ko: '{stage} {code}' },
+  },
+  writeTimedOut: {
+    en: 'timed out ({code}), so the outcome is unknown. The write may still be committed later.',
+    ko: '시간 초과({code})로 응답해서 결과를 알 수 없어요. 쓰기가 나중에 커밋될 수도 있어요.',
+    label: { en: 'Timeout', ko: '시간 초과' },
+  },
+  readTimedOut: {
+    en: 'timed out ({code}): {message}',
+    ko: '시간 초과({code})로 응답했어요: {message}',
+    label: { en: 'Timeout', ko: '시간 초과' },
   },
   notFound: {
     en: 'answered 404 Not Found: {message}',
@@ -119,6 +134,21 @@ export const WORK_TEXTS = {
     en: 'repeated this in rounds: {created} more created, {deleted} more deleted. Each round waits for a new pod to be Ready.',
     ko: '이 과정을 반복해 파드 {created}개를 더 만들고 {deleted}개를 더 삭제했어요. 매번 새 파드가 Ready 상태가 되기를 기다려요.',
     label: { en: 'Next rounds', ko: '교체 반복' },
+  },
+  jobRetried: {
+    en: 'retried with new pods, {created} in all. The backoff doubles after each failure.',
+    ko: '새 파드로 모두 {created}번 다시 시도했어요. 실패할 때마다 백오프가 2배로 늘어요.',
+    label: { en: 'Retries', ko: '재시도' },
+  },
+  rebalanced: {
+    en: 'scaled the new ReplicaSet up to {up} and the old one down to {down}. It stays within maxSurge and maxUnavailable.',
+    ko: '새 레플리카셋을 {up}개로 늘리고 이전 레플리카셋을 {down}개로 조정했어요. maxSurge와 maxUnavailable 범위를 지켜요.',
+    label: { en: 'Scale', ko: '개수 조정' },
+  },
+  evictionTaintRemoved: {
+    en: 'removed a NoExecute taint from {objects}.',
+    ko: '{objects}의 NoExecute 테인트를 제거했어요.',
+    label: { en: 'Taint removed', ko: '테인트 제거' },
   },
   assigned: {
     en: 'chose [{nodes} for {pods}|a node for each pod].',
@@ -206,6 +236,11 @@ export const WORK_TEXTS = {
     en: 'committed it on {acks} of {total} members. A write is safe once a majority has it on disk.',
     ko: '멤버 {total}개 중 {acks}개의 저장을 확인하고 커밋했어요. 과반수가 디스크에 저장한 쓰기는 안전해요.',
     label: { en: 'Entry {index} committed', ko: '엔트리 {index} 커밋' },
+  },
+  entryDiscarded: {
+    en: 'discarded entry {index} once the new leader, {name}, could reach it. The entry was never committed.',
+    ko: '새 리더 {name:와/과} 연결되자 {index}번 엔트리를 버렸어요. 커밋되지 않은 엔트리예요.',
+    label: { en: 'Entry discarded', ko: '엔트리 폐기' },
   },
   readForwarded: {
     en: 'asked the leader, {name}, for its commit index.',

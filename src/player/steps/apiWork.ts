@@ -7,7 +7,7 @@ import type { RequestBody } from '../../sim/etcd/types';
 import { isSameJson } from '../../sim/kernel/json';
 import type { Note, SimEvent } from '../../sim/kernel/types';
 import type { ApiResponse } from '../../sim/kube/api';
-import type { Node, Pod } from '../../sim/kube/types';
+import type { KubeObject, Node, Pod } from '../../sim/kube/types';
 import { type CommandScope, isReady } from './commandScope';
 import { getClientName } from './findCommand';
 import { type ApiCall, isUserCall, type ObjectWrite } from './storageLog';
@@ -128,10 +128,7 @@ export class UserRequests {
         stage: isFromStorage ? 'storage' : String(stage),
         message: String(message),
       };
-      return [
-        sent,
-        create(reply.event, code === 404 ? 'notFound' : 'requestRejected', event.to, values),
-      ];
+      return [sent, create(reply.event, getFailureKind(exchange, values), event.to, values)];
     }
     if (kubelet)
       return [sent, create(kubelet, info.subresource === 'log' ? 'logsServed' : 'sessionServed')];
@@ -160,12 +157,26 @@ export class UserRequests {
   }
 }
 
+function getFailureKind(exchange: Exchange, { code, message }: ActivityValues): ActivityKind {
+  if (code === 504 || String(message).startsWith('etcdserver: request timed out'))
+    return isRead(exchange) ? 'readTimedOut' : 'writeTimedOut';
+  return code === 404 ? 'notFound' : 'requestRejected';
+}
+
+const getNodeSpec = (object?: KubeObject | null) =>
+  object?.kind === 'Node' ? (object as Node).spec : undefined;
+const countEvictionTaints = (object: KubeObject) =>
+  getNodeSpec(object)?.taints?.filter(({ effect }) => effect === 'NoExecute').length ?? 0;
+
 function getRequestKind(exchange: Exchange): ActivityKind {
   const { verb, subresource } = exchange.call.info;
   if (/^(log|exec|attach|portforward)$/.test(subresource)) return 'sentStream';
   if (subresource === 'eviction') return 'sentEviction';
   if (isRead(exchange)) return 'sentRead';
   if (verb.startsWith('delete')) return 'sentDelete';
+  const { before, object } = exchange.write ?? {};
+  if (before && getNodeSpec(object)?.unschedulable && !getNodeSpec(before)?.unschedulable)
+    return 'sentCordon';
   return verb === 'create' || exchange.write?.before === null ? 'sentCreate' : 'sentUpdate';
 }
 
@@ -198,6 +209,7 @@ function getWriteKind({ call, object, before, isRemoval }: ObjectWrite): Activit
   if (isRemoval && object.kind === 'Pod' && call.event.from.startsWith('kubelet/'))
     return 'podsRemoved';
   if (isRemoval || call.info.verb.startsWith('delete')) return 'objectsDeleted';
+  if (countEvictionTaints(object) < countEvictionTaints(before)) return 'evictionTaintRemoved';
   if (
     object.kind === 'PersistentVolumeClaim' &&
     getPhase(object) === 'Bound' &&

@@ -370,8 +370,17 @@ export class CommandTrace {
           trigger === this.entry || (isCaused && (trigger?.event ?? Infinity) < this.start.id),
         );
     }
+    // A restarted controller removes the taint and adds it again, so the eviction is still to come.
+    if (kind === 'evictionPlanned')
+      for (const [key, { at, activity: other }] of this.work)
+        if (
+          other.kind === 'evictionCanceled' &&
+          other.names?.[0] === names[0] &&
+          event.at - at < RETRY_MICROS
+        )
+          this.work.delete(key);
     const endsPlan = kind === 'evictionCanceled' && this.plans.has(`${names}`);
-    if (endsPlan) this.plans.delete(`${names}`);
+    if (endsPlan) this.plans.set(`${names}`, event.at + RETRY_MICROS);
     else if (!(isStored ? write?.call.isOwn : scope.has(event.id))) return;
     // The feed credits every pod status to the kubelet, and etcd's own affairs are not kubectl's.
     if (isStored && activity.actor === 'kubelet' && !write?.call.event.from.startsWith('kubelet/'))

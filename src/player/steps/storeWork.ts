@@ -170,7 +170,14 @@ export class StoreRequests {
       request.isCommitted = true;
       report(request, event, 'entryCommitted', { acks: Math.max(1, acks), total: this.voters });
     } else if (reason === 'truncate' && Number(data.from) <= index && holders.delete(event.to))
-      report(request, event, 'truncated', { from: Number(data.from) });
+      report(request, event, 'entryDiscarded', { name: getName(event.from) });
+    else if (
+      reason === 'role' &&
+      data.from === 'leader' &&
+      holders.has(event.to) &&
+      !request.isCommitted
+    )
+      report(request, event, 'steppedDown', { term: Number(data.term) });
     else if (reason === 'read' && data.context === request.id)
       report(request, event, 'readConfirmed', { index: Number(data.index) });
     else if (
@@ -206,7 +213,7 @@ function report(
   values: ActivityValues = {},
   actor = event.to,
 ): void {
-  const hasEntry = index !== undefined && event.to.startsWith('etcd/') && kind !== 'truncated';
+  const hasEntry = index !== undefined && event.to.startsWith('etcd/') && kind !== 'entryDiscarded';
   const activity = {
     kind,
     actor,

@@ -140,7 +140,11 @@ describe('what the steps say', () => {
       'workloads: kubectl set image',
       /created 2 pods.*from 4 to 3.*rounds: 2 more created, 3 more deleted$/,
     ],
-    ['workloads: kubectl drain', /evict.*ReplicaSet controller created/],
+    [
+      'workloads: kubectl drain',
+      /cordon Node node-a; etcd committed it .*evict.*ReplicaSet controller created/,
+    ],
+    ['workloads: kubectl rollout undo', /up to 2 and the old one down to 3/],
     ['workloads: kubectl delete service', /load balancer.*finalizer/],
     ['workloads: kubectl delete deployment', /garbage collector.*removed 4 pods$/],
     ['workloads: kubectl create job', /until their command exits.*Complete$/],
@@ -163,7 +167,10 @@ describe('what the steps say', () => {
       /heartbeat.*NotReady.*waits 300 s[^;]*; The taint eviction controller evicted.*; The ReplicaSet.*chose/,
     ],
     ['raft: put x 1', /forwarded.*appended.*replicated.*2 of 3 members.*response$/],
-    ['raft: put x 2', /waits for a majority.*deadline exceeded.*discarded/],
+    [
+      'raft: put x 2',
+      /waits for a majority.*stepped down.*deadline exceeded.*discarded.*new leader/,
+    ],
     ['raft: isolate', /won the election.*stepped down/],
     ['cap: cut', /“Cassandra” returned a stale value/],
     ['cap: follow the next write at n3', /“Cassandra” answered.*“etcd” did not confirm/],
@@ -188,6 +195,19 @@ describe('what the steps say', () => {
       [{ do: 'crash', target: 'node-a' }, 70],
     ]);
     expect(describeCommands(history, 'en')[1]?.steps.at(-1)?.text).toContain('waits 300 s');
+  });
+
+  it('tells the retries of a Job after its first failure, and ends a stuck rollout on the stall', () => {
+    const history = runCommands(SMALL_CLUSTER, [
+      ['create deployment web --image=nginx --replicas=4', 4],
+      ['set resources deployment web --requests=cpu=100', 4],
+      ['create job f --image=busybox -- false', 45],
+    ]);
+    const [, rollout, job] = describeCommands(history, 'en').map(({ steps }) =>
+      steps.map(({ text }) => text).join('; '),
+    );
+    expect(rollout).toMatch(/found no node.*The rollout is stuck[^;]*$/);
+    expect(job).toMatch(/created f-.*Failed.*waits \d+ s.*retried with new pods, 2 in all/);
   });
 
   it('does not call a create that conflicts committed', () => {
