@@ -18,8 +18,9 @@ const VOLATILE_PATTERNS: readonly (readonly [RegExp, string | ((match: string) =
   // The patch version of the installed kubectl says nothing about the server.
   [/^(Client Version: v\d+\.\d+)\.\d+$/gm, '$1'],
   // `helm list` prints nanoseconds without trailing zeros, so one time in ten the column is
-  // narrower.
+  // narrower, or one of its rows is padded.
   [/^(NAME *\tNAMESPACE *\tREVISION\tUPDATED) +/gm, '$1'],
+  [/(TIME UTC) +\t/g, '$1\t'],
   [/modifiedAt=\d+/g, 'modifiedAt=N'],
   [/\b[0-9a-f]{64}\b/g, 'SHA'],
   [/(resourceVersion"?: |version to be \d+, was )"?\d+"?/g, '$1RV'],
