@@ -63,13 +63,12 @@ function drawMark(group: SVGGElement, mark: Mark, previous: Mark | undefined): v
   if (differs('x') || differs('y')) setAttr(group, 'transform', `translate(${x} ${y})`);
   if (differs('opacity')) setAttr(group, 'opacity', mark.opacity);
   const button = target?.isPointerOnly ? undefined : target;
-  if (differs('target')) {
-    setAttr(group, 'role', button && 'button');
-    setAttr(group, 'data-entity', target?.entity);
-    setAttr(group, 'aria-label', button?.label);
-  }
+  const hasNewTarget = differs('target');
+  if (hasNewTarget) setAttr(group, 'role', button && 'button');
+  if (hasNewTarget) setAttr(group, 'data-entity', target?.entity);
   if (differs('state')) setAttr(group, 'data-state', mark.state);
   if (differs('layer')) setAttr(group, 'data-layer', mark.layer);
+  if (hasNewTarget) setAttr(group, 'aria-label', button?.label);
   for (const name in mark.data) setAttr(group, `data-${name}`, mark.data[name]);
   if (differs('body') || differs('width') || differs('height')) drawBody(group.children[0], mark);
   drawChildren(group, 'path', 1, parts, previous?.parts ?? [], drawPart);
