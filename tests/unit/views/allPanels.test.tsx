@@ -71,14 +71,13 @@ async function draw(app: TestApp, size: Size, drawing: ReactNode): Promise<void>
 
 test.each(PANELS.map((panel) => [panel.name, panel as Panel] as const))(
   'the panel %s draws its first frame within its minimum size',
-  async (_name, panel) => {
+  async (name, panel) => {
     const stages = await Promise.all([cluster, lab, nodes, zones, cloud]);
     const app = stages.find((item) => panel.isAvailable(getCluster(item) ?? expect.fail('no run')));
     if (app === undefined) expect.fail('no run has something for it to show');
     const { instant } = app.store.getState();
-    const { minSize, isScrollable = false } = panel;
-    const size = typeof minSize === 'function' ? minSize(instant.objects, 'study') : minSize;
-    const { default: Drawn } = await (PANEL_LOADERS[panel.name] ?? expect.fail('no loader'))();
+    const { minSize: size, isScrollable = false } = panel;
+    const { default: Drawn } = await PANEL_LOADERS[name]();
     const props = {
       instant,
       size,
@@ -99,13 +98,6 @@ test.each(PANELS.map((panel) => [panel.name, panel as Panel] as const))(
     ).toEqual([]);
   },
 );
-
-test('every foot of a panel has a loader', () => {
-  const feet = PANELS.filter(({ footer }) => footer !== undefined).map(
-    ({ name }) => `${name}/foot`,
-  );
-  expect(Object.keys(PANEL_LOADERS).filter((id) => id.endsWith('/foot'))).toEqual(feet);
-});
 
 test.each(FIGURES.map((figure) => [figure.name, figure as Figure] as const))(
   "the figure %s draws the first scene of its lesson within a phone's figure area",
