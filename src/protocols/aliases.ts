@@ -38,6 +38,15 @@ export function renameActions(rename: (name: string) => string) {
   };
 }
 
+const WRAPPED_ETCDCTL_ERROR =
+  /^(?:failed to \w+ lease|Failed to (?:defragment etcd|get the status of endpoint) [^(\n]+) \((.*)\)$/;
+
+/** Compares strictly, except that a document may name an etcd error without etcdctl's wrapping. */
+export function equalsExpected(value: unknown, expected: unknown): boolean {
+  const bareError = typeof value === 'string' ? WRAPPED_ETCDCTL_ERROR.exec(value)?.[1] : undefined;
+  return value === expected || (bareError !== undefined && bareError === expected);
+}
+
 const RENAMED_EVENT_TYPES: ReadonlyMap<string, string> = new Map([
   ['PodQuestion', 'PodRequest'],
   ['PodAnswer', 'PodResponse'],

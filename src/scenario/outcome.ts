@@ -1,3 +1,4 @@
+import { equalsExpected } from '../protocols/aliases';
 import type { ObjectOutcome } from '../sim/apiserver/objectOutcome';
 import type { ClientOutcome } from '../sim/client/observer';
 import type { LaneOutcome } from '../sim/consistency/measure/laneOutcome';
@@ -108,7 +109,8 @@ export function checkExpectation(check: PathCheck, outcome: object | null): Expe
   ].filter((part) => part !== '');
   const values = getAllByPath(outcome, path);
   const found = values.filter((value) => value !== undefined);
-  const matches = (value: unknown) => value !== notEquals && matchesComparison(value, check);
+  const matches = (value: unknown) =>
+    !equalsExpected(value, notEquals) && matchesComparison(value, check);
   const holds =
     exists === false
       ? found.length === 0 && hasKnownStart(outcome, path)
@@ -191,7 +193,7 @@ interface Comparison {
 /** Every comparison that is given must hold. */
 export function matchesComparison(value: unknown, comparison: Comparison): boolean {
   if (value === undefined) return false;
-  if (comparison.equals !== undefined && value !== comparison.equals) return false;
+  if (comparison.equals !== undefined && !equalsExpected(value, comparison.equals)) return false;
   if (comparison.atLeast !== undefined && !(toNumber(value) >= comparison.atLeast)) return false;
   if (comparison.atMost !== undefined && !(toNumber(value) <= comparison.atMost)) return false;
   return comparison.contains === undefined || String(value).includes(comparison.contains);
