@@ -115,8 +115,10 @@ export function createLessonSteps({
       if (stop === null) {
         // The next step's stop is known only once the run has been computed that far.
         const pending = run.lesson.steps.findIndex(({ isPending }) => isPending === true);
-        if (pending >= 0) step({ lessonStep: pending });
-        else if (isAtQuestion) play(instant.end.at);
+        if (pending >= 0) {
+          step({ lessonStep: pending });
+          onLessonStop();
+        } else if (isAtQuestion) play(instant.end.at);
         else if (view.presenting && isSearchResult(store.getState())) goToPreviousPage(store);
         return;
       }
