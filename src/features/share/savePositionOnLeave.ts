@@ -42,8 +42,10 @@ export function savePositionOnLeave(store: Store, address: AddressBar): void {
         .replace(/&k=\d+/, '')
         .replace(/([?&]t=)[^&]*/, `$1${(store.getState().instant.at / 1e6).toFixed(6)}s`);
       const lastPosition: LastPosition = { hash: window.location.hash, to };
+      // While steps play, the URL has their result and not the instant on screen.
+      const isInUrl = address.isUpToDate() && store.getState().playback.state !== 'playing';
       try {
-        if (type === 'pageshow' || to === '' || address.isUpToDate())
+        if (type === 'pageshow' || to === '' || isInUrl)
           sessionStorage.removeItem(LAST_POSITION_KEY);
         else sessionStorage.setItem(LAST_POSITION_KEY, JSON.stringify(lastPosition));
       } catch {
