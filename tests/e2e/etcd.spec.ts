@@ -273,7 +273,7 @@ for (const { width, height } of [
 
 for (const [id, menu, ...names] of [
   ['first-election', 'Break', 'Partition the network', 'e1 e2 |'],
-  ['cap-side-by-side', 'Change', 'Follow the next write'],
+  ['cap-side-by-side', 'Change', 'Follow the next write', 'n1'],
 ] as const)
   test(`every step in the card has its disc in the picture of ${id}`, async ({ page }) => {
     await open(page, `#/s/${id}?t=3s&free=1`);
