@@ -274,5 +274,5 @@ if (isFull)
     expect(await downloadLines(/pods.*: CSV$/i)).toEqual([
       'namespace,pod,node,phase,ready,cpu requested (cores),memory requested (MiB),priority,image,labels',
     ]);
-    expect((await downloadLines(/nodes.*: CSV$/i))[1]).toMatch(/^[\w-]+,\w*,true,0,0,0,\d/);
+    expect((await downloadLines(/nodes.*: CSV$/i))[1]).toMatch(/^node-a,zone-a,true,0,0,0,\d/);
   });
