@@ -2,7 +2,7 @@
  * Keyboard shortcuts. The `?` dialog is generated from these tables, so the two cannot disagree.
  */
 
-import { useContext, useEffect } from 'react';
+import { useContext, useLayoutEffect } from 'react';
 import { OrreryContext } from './useOrrery';
 
 export type Command =
@@ -349,7 +349,8 @@ export function useKeyboard<C>(
   priority: 'first' | 'last' = 'last',
 ): void {
   const box = useContext(OrreryContext)?.containerRef;
-  useEffect(() => {
+  // A key can arrive between the first paint and a passive effect.
+  useLayoutEffect(() => {
     function onKey(event: KeyboardEvent): void {
       if (event.defaultPrevented || event.isComposing) return;
       const target = event.target instanceof Element ? event.target : null;

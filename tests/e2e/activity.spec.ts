@@ -9,6 +9,8 @@ const milestones = (page: Page) => page.getByRole('list', { name: 'Milestones' }
 test('milestones lead through a run, and the feed says who did what and why', async ({ page }) => {
   await open(page, '#/s/node-dies?free=1&t=30s');
   await openTab(page, 'Activity');
+  // The milestones arrive after the run has been computed.
+  await expect(milestones(page).getByRole('button', { name: 'evicted' })).toBeVisible();
   await milestones(page).getByRole('button', { name: 'node-2 NotReady' }).click();
   const newest = feed(page).getByRole('listitem').first();
   await expect(newest).toContainText('The node lifecycle controller received no heartbeat');

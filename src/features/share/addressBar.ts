@@ -228,13 +228,19 @@ export function createAddressBar({
         browserWindow.removeEventListener('hashchange', onHash);
         unsubscribe();
         clearTimeout(timer);
+        // A link that is still loading must not open afterwards.
+        latestRequestId += 1;
       };
     },
     async waitUntilOpened() {
       // The hashchange event fires in a separate task.
       if (browserWindow.location.hash !== lastHash)
         await new Promise((resolve) => setTimeout(resolve, 0));
-      await openPromise;
+      // Another link may be followed meanwhile.
+      for (let awaited: Promise<void> | undefined; awaited !== openPromise; ) {
+        awaited = openPromise;
+        await awaited;
+      }
     },
     open(hash, extras) {
       browserWindow.history.replaceState(null, '', hash);
