@@ -36,7 +36,7 @@ export function markTerms(
     const parts: Segment[] = [];
     let end = 0;
     for (const match of segment.text.matchAll(getTermPattern(lang, topic))) {
-      const term = findTermByForm(match[0], lang, topic);
+      const term = findTermByForm(match, lang, topic);
       if (term === null || seen.has(term.name.en)) continue;
       seen.add(term.name.en);
       if (match.index > end)
@@ -52,7 +52,7 @@ export function markTerms(
 /** Returns the English names of the terms in a text. */
 export function findTermsInText(text: string, lang: Lang, topic: Topic): string[] {
   const matches = [...text.replaceAll(/`[^`]*`/g, '').matchAll(getTermPattern(lang, topic))];
-  return matches.flatMap(([form]) => findTermByForm(form, lang, topic)?.name.en ?? []);
+  return matches.flatMap((match) => findTermByForm(match, lang, topic)?.name.en ?? []);
 }
 
 /**
@@ -106,13 +106,13 @@ function appliesToTopic({ topic }: GlossaryEntry, currentTopic: Topic): boolean 
   return topic === undefined || topic === currentTopic || currentTopic === 'capstone';
 }
 
-function findTermByForm(matchedText: string, lang: Lang, topic: Topic): GlossaryEntry | null {
+function findTermByForm(match: RegExpExecArray, lang: Lang, topic: Topic): GlossaryEntry | null {
   const isForm = (form: string) =>
     [form, `${form}s`, `${form}es`].some(
-      (variant) => variant.toLowerCase() === matchedText.toLowerCase(),
+      (variant) => variant.toLowerCase() === match[0].toLowerCase(),
     );
-  return (
-    GLOSSARY.find((term) => appliesToTopic(term, topic) && getTermForms(term, lang).some(isForm)) ??
-    null
+  const found = GLOSSARY.find(
+    (term) => appliesToTopic(term, topic) && getTermForms(term, lang).some(isForm),
   );
+  return found === undefined || found.otherMeanings?.test(match.input) ? null : found;
 }

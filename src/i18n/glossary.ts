@@ -6,14 +6,18 @@
 import { CLUSTER_TERMS } from './terms/clusterTerms';
 import { CONSENSUS_TERMS } from './terms/consensusTerms';
 import { CONTROLLER_TERMS } from './terms/controllerTerms';
+import { NODE_TERMS } from './terms/nodeTerms';
 import { SCHEDULER_TERMS } from './terms/schedulerTerms';
 import type { GlossaryEntry } from './terms/types';
+import { WORKLOAD_TERMS } from './terms/workloadTerms';
 
 export type { GlossaryEntry };
 
 export const GLOSSARY: readonly GlossaryEntry[] = [
   ...CLUSTER_TERMS,
   ...CONTROLLER_TERMS,
+  ...WORKLOAD_TERMS,
+  ...NODE_TERMS,
   ...SCHEDULER_TERMS,
   ...CONSENSUS_TERMS,
 ];

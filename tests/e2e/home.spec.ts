@@ -145,3 +145,11 @@ test('on a phone the start button stays in view while scrolling', async ({ page 
   await expect(startButton(page)).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
 });
+
+test('search takes a question with a typo, and opens the step that answers', async ({ page }) => {
+  await open(page, '#/');
+  await page.keyboard.press('/');
+  await page.getByRole('dialog').getByRole('combobox').fill('what is cascadng deletion');
+  await page.getByRole('option', { name: 'That is cascading deletion' }).click();
+  await expect(page).toHaveURL(/#\/s\/deployments\?.*s=replicaset-restored/);
+});

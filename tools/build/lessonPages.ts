@@ -4,6 +4,8 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseSiteUrl, setPageUrl } from '../../src/cli/siteUrl';
 import { toLessonDigest } from '../../src/features/home/lessonDigest';
+import type { SearchPage } from '../../src/features/palette/answers/passages';
+import { toLabPage, toLessonPage } from '../../src/features/palette/answers/scenarioPage';
 import type { Scenario } from '../../src/scenario/types';
 import type { LessonDigest } from '../../src/store/services/library';
 import { COVER_SIZE, renderCover } from './drawFigure';
@@ -17,6 +19,12 @@ export { renderHomeMap } from './drawHomeMap';
 
 export async function buildDigest(scenario: Scenario): Promise<LessonDigest> {
   return toLessonDigest(scenario, await getLessonFacts(scenario));
+}
+
+export async function buildSearchPage(scenario: Scenario): Promise<SearchPage> {
+  return scenario.lab
+    ? toLabPage(scenario)
+    : toLessonPage(scenario, await getLessonFacts(scenario));
 }
 
 const STYLE_SHEETS = [

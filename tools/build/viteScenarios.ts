@@ -12,6 +12,7 @@ type LessonPagesModule = typeof import('./lessonPages');
  * Compiles scenario files at build time: `import scenario from './x.yaml'`. The page then needs
  * neither the YAML library nor the schemas for bundled scenarios, and an invalid one fails the
  * build. `./x.yaml?entry` gives the catalog entry, `./x.yaml?digest` a lesson's digest,
+ * `./x.yaml?passages` its text for search,
  * `./x.yaml?map` the home page's map (which imports each drawing on demand, as
  * `./x.yaml?map-0-en`), and `./x.yaml?text` the source. For a lab, `./x.yaml?lab` gives its entry in
  * the list and `./x.yaml?document` the document before a seed is applied. In a build,
@@ -31,8 +32,14 @@ export function scenariosPlugin(): Plugin {
       this.addWatchFile(file);
       const text = readFileSync(file, 'utf8');
       lessonPages ??= importBundled<LessonPagesModule>('tools/build/lessonPages.ts');
-      const { parseScenarioCached, toCatalogEntry, buildDigest, renderHomeMap, getHeadStart } =
-        await lessonPages;
+      const {
+        parseScenarioCached,
+        toCatalogEntry,
+        buildDigest,
+        buildSearchPage,
+        renderHomeMap,
+        getHeadStart,
+      } = await lessonPages;
       const parsed = parseScenarioCached(text);
       if ('scenario' in parsed) {
         const { scenario } = parsed;
@@ -48,6 +55,7 @@ export function scenariosPlugin(): Plugin {
           document: () => parsed.document,
           lab: () => toLabEntry(scenario),
           digest: () => buildDigest(scenario),
+          passages: () => buildSearchPage(scenario),
           entry: () => toCatalogEntry(scenario),
         };
         const exported = (await exportsByQuery[query]?.()) ?? scenario;

@@ -9,7 +9,7 @@ import { getStepComponent } from '../lesson/stepComponent';
 import { getBlockLabel } from '../lesson/summaryTexts';
 import { getFigureQuestion } from '../lesson/trackSegments';
 
-interface RunValues {
+export interface RunValues {
   readonly steps: readonly Facts[];
   readonly summary: Facts;
   /** Each step's "In a real cluster". */
@@ -54,7 +54,7 @@ export function toLessonDigest(scenario: Scenario, run: RunValues): LessonDigest
   };
 }
 
-function fillFacts(text: LocalizedText, facts: Facts = {}): LocalizedText {
+export function fillFacts(text: LocalizedText, facts: Facts = {}): LocalizedText {
   const fill = (lang: Lang) =>
     renderNarration(text[lang], facts, lang)
       .map((part) => (part.kind === 'code' ? `\`${part.text}\`` : 'text' in part ? part.text : ''))

@@ -16,6 +16,7 @@ import { changeView, select } from '../../store/store';
 import { getSecondLang } from '../../store/view';
 import { useDigests } from '../home/useDigests';
 import { COURSE_LABS } from '../labs/labCourse';
+import { useAnswerSearch, withAnswers } from './answers/answerEntries';
 import { buildPaletteEntries, filterPaletteEntries, getExampleQueries } from './paletteEntries';
 import type { PaletteContext, PaletteEntry, PaletteGroup } from './paletteEntry';
 import { type ExampleQuery, paletteTexts } from './paletteTexts';
@@ -84,18 +85,24 @@ function PaletteSearch({ onClose, onPick }: Props) {
     () => buildPaletteEntries(state, catalog, lessons, COURSE_LABS),
     [state, catalog, lessons],
   );
-  const groups = useMemo(
-    () => groupEntriesByRank(filterPaletteEntries(entries, query, state)),
-    [entries, query, state],
-  );
+  const findAnswers = useAnswerSearch();
+  const groups = useMemo(() => {
+    const found = filterPaletteEntries(entries, query, state);
+    const isQuestion = query.trim().length > 1 && found[0]?.group !== 'typed';
+    return groupEntriesByRank(
+      isQuestion ? withAnswers(found, findAnswers?.(query) ?? [], query) : found,
+    );
+  }, [entries, query, state, findAnswers]);
+  const firstId = groups[0]?.[1][0]?.id ?? '';
   const examples = useMemo(() => getExampleQueries(entries, state), [entries, state]);
   const list = useRef<HTMLDivElement>(null);
   const [activeId, setActiveId] = useState('');
   // New results start at the top.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new query may keep the first entry.
   useLayoutEffect(() => {
-    setActiveId(groups[0]?.[1][0]?.id ?? '');
+    setActiveId(firstId);
     list.current?.scrollTo(0, 0);
-  }, [groups]);
+  }, [firstId, query]);
 
   function onKeyDown(event: KeyboardEvent): void {
     const isToggle = event.key.toLowerCase() === 'k' && (event.ctrlKey || event.metaKey);
@@ -129,7 +136,7 @@ function PaletteSearch({ onClose, onPick }: Props) {
       </div>
       <CommandList label={labels.label} ref={list}>
         <CommandEmpty>
-          <NoResults query={query} examples={examples} />
+          {findAnswers !== null && <NoResults query={query} examples={examples} />}
         </CommandEmpty>
         {groups.map(([group, groupEntries]) => (
           <CommandGroup key={group} heading={labels.groups[group]}>

@@ -37,6 +37,7 @@ export type PaletteGroup =
   | 'commands'
   | 'view'
   | 'scenarios'
+  | 'answers'
   | 'words';
 
 /** What an entry's `run` can use. */

@@ -2,7 +2,7 @@
 
 /** Each row has the official name, then other names for the same thing, all in lowercase. */
 // biome-ignore format: a table, one line for each concept
-const SPELLINGS: readonly (readonly string[])[] = [
+export const SPELLINGS: readonly (readonly string[])[] = [
   ['control plane', 'master node', 'master', '마스터 노드', '마스터', '제어 평면'],
   ['kube-apiserver', 'api server', 'api 서버'],
   ['kube-controller-manager', 'controller manager', 'kcm', '컨트롤러 매니저'],
@@ -25,6 +25,8 @@ const SPELLINGS: readonly (readonly string[])[] = [
   ['preemption', 'preempt', '프리엠션'],
   ['authorization', 'authorisation', 'authz', '권한 부여'],
   ['authentication', 'authn'],
+  ['etcd member', 'etcd nodes', 'etcd node', 'etcd servers', 'etcd 노드'],
+  ['스태틱', '정적'],
   ['레이블', '라벨'],
   ['파드', '포드', '팟'],
   ['레플리카', '리플리카'],

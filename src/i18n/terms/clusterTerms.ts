@@ -30,8 +30,8 @@ export const CLUSTER_TERMS: readonly GlossaryEntry[] = [
   {
     name: { en: 'node', ko: '노드' },
     definition: {
-      en: 'is a physical or virtual machine that runs pods.',
-      ko: '파드를 실행하는 물리 머신이나 가상 머신이에요.',
+      en: 'is a physical or virtual machine. In Kubernetes, it runs pods.',
+      ko: '물리 머신이나 가상 머신이에요. 쿠버네티스에서는 파드를 실행해요.',
     },
     lesson: 'cluster-components',
   },
@@ -80,8 +80,8 @@ export const CLUSTER_TERMS: readonly GlossaryEntry[] = [
   {
     name: { en: 'etcd', ko: 'etcd' },
     definition: {
-      en: 'is the consistent, distributed key-value store that holds the cluster’s state.',
-      ko: '클러스터 상태를 보관하는, 일관성을 보장하는 분산 키-값 저장소예요.',
+      en: 'is the consistent, distributed key-value store that holds the cluster’s state. While it is down, pods keep running, but nothing can be changed.',
+      ko: '클러스터 상태를 보관하는, 일관성을 보장하는 분산 키-값 저장소예요. etcd가 다운되어도 파드는 계속 실행되지만 아무것도 바꿀 수 없어요.',
     },
     lesson: 'etc-to-etcd',
   },

@@ -39,8 +39,8 @@ export const CONSENSUS_TERMS: readonly GlossaryEntry[] = [
   {
     name: { en: 'member', ko: '멤버' },
     definition: {
-      en: 'is one server of an etcd cluster, with a full replica of the data.',
-      ko: 'etcd 클러스터의 서버 하나예요. 데이터 전체의 복제본을 가져요.',
+      en: 'is one server of an etcd cluster, with a full replica of the data. How many to run? An odd number: three survive one failure, and five survive two.',
+      ko: 'etcd 클러스터의 서버 하나예요. 데이터 전체의 복제본을 가져요. 개수는 홀수로 해요. 3개는 장애 1개를, 5개는 2개를 견뎌요.',
     },
     lesson: 'etc-to-etcd',
   },
@@ -67,6 +67,7 @@ export const CONSENSUS_TERMS: readonly GlossaryEntry[] = [
       ko: '모든 쓰기의 순서를 정하고 팔로워에게 복제해요.',
     },
     lesson: 'first-election',
+    topic: 'etcd',
   },
   {
     name: { en: 'follower', ko: '팔로워' },
@@ -79,10 +80,11 @@ export const CONSENSUS_TERMS: readonly GlossaryEntry[] = [
   {
     name: { en: 'candidate', ko: '후보' },
     definition: {
-      en: 'is a member that requests votes to become the leader.',
-      ko: '리더가 되려고 투표를 요청하는 멤버예요.',
+      en: 'is a member that requests votes to become the leader. Raft elects it once a majority has voted for it.',
+      ko: '리더가 되려고 투표를 요청하는 멤버예요. 과반수의 표를 얻으면 리더로 선출돼요.',
     },
     lesson: 'first-election',
+    topic: 'etcd',
   },
   {
     name: { en: 'learner', ko: '러너' },
@@ -91,6 +93,7 @@ export const CONSENSUS_TERMS: readonly GlossaryEntry[] = [
       ko: '로그는 받지만 투표하지 않고 쿼럼에도 들어가지 않는 멤버예요.',
     },
     lesson: 'replace-member',
+    topic: 'etcd',
   },
   {
     name: { en: 'term', ko: '임기' },
@@ -99,6 +102,8 @@ export const CONSENSUS_TERMS: readonly GlossaryEntry[] = [
       ko: '선거로 시작하는, 번호가 붙은 기간이에요. 한 임기의 리더는 많아야 하나예요.',
     },
     lesson: 'first-election',
+    otherMeanings: /the term [“"]|(?:long|short) term|in terms of/i,
+    topic: 'etcd',
   },
   {
     name: { en: 'heartbeat', ko: '하트비트' },
@@ -161,10 +166,11 @@ export const CONSENSUS_TERMS: readonly GlossaryEntry[] = [
   {
     name: { en: 'commit', ko: '커밋' },
     definition: {
-      en: 'makes a log entry permanent: every later leader will have it.',
-      ko: '로그 엔트리를 확정하는 일이에요. 이후의 모든 리더가 그 엔트리를 가져요.',
+      en: 'makes a log entry permanent: every later leader will have it. The leader does so once a majority has stored the entry.',
+      ko: '로그 엔트리를 확정하는 일이에요. 이후의 모든 리더가 그 엔트리를 가져요. 과반수가 저장하면 리더가 커밋해요.',
     },
     lesson: 'log-replication',
+    topic: 'etcd',
     aliases: ['committed', 'commits'],
   },
   {
@@ -225,6 +231,7 @@ export const CONSENSUS_TERMS: readonly GlossaryEntry[] = [
       ko: 'CAP에서는 모든 읽기가 완료된 쓰기를 반영한다는 뜻이에요.',
     },
     lesson: 'cap-side-by-side',
+    topic: 'etcd',
   },
   {
     name: { en: 'availability', ko: '가용성' },
@@ -233,6 +240,8 @@ export const CONSENSUS_TERMS: readonly GlossaryEntry[] = [
       ko: 'CAP에서는 동작 중인 노드가 모든 요청에 오류가 아닌 응답을 준다는 뜻이에요.',
     },
     lesson: 'cap-side-by-side',
+    otherMeanings: /availability zone|가용성 영역/i,
+    topic: 'etcd',
   },
   {
     name: { en: 'partition tolerance', ko: '분할 허용성' },

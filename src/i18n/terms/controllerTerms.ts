@@ -55,6 +55,7 @@ export const CONTROLLER_TERMS: readonly GlossaryEntry[] = [
       ko: '컨트롤러 안에서 키를 한 번에 하나씩 꺼내 조정해요.',
     },
     lesson: 'work-queue',
+    otherMeanings: /worker node|워커 노드/i,
     topic: 'controllers',
   },
   {
@@ -110,8 +111,8 @@ export const CONTROLLER_TERMS: readonly GlossaryEntry[] = [
   {
     name: { en: 'StatefulSet', ko: '스테이트풀셋' },
     definition: {
-      en: 'gives each pod a stable name and its own persistent storage.',
-      ko: '파드마다 고정된 이름과 전용 스토리지를 줘요.',
+      en: 'gives each pod a stable name and its own persistent storage. The pods of a Deployment are stateless and interchangeable.',
+      ko: '파드마다 고정된 이름과 전용 스토리지를 줘요. 디플로이먼트의 파드는 상태가 없어 서로 바꿔도 돼요.',
     },
     lesson: 'stateful',
   },
@@ -241,6 +242,7 @@ export const CONTROLLER_TERMS: readonly GlossaryEntry[] = [
       ko: '컴포넌트가 한 일이나 실패한 이유의 기록이에요. kubectl describe로 볼 수 있어요.',
     },
     lesson: 'zero-of-three',
+    otherMeanings: /event handler|(?:watch|receives \w+) event|이벤트 핸들러|(?:워치|삭제) 이벤트/i,
     topic: 'controllers',
   },
   {

@@ -66,6 +66,7 @@ export const SCHEDULER_TERMS: readonly GlossaryEntry[] = [
       ko: '컨테이너 사용량의 상한이에요. 스케줄러는 limit이 아니라 request를 보고 배치해요.',
     },
     lesson: 'requests-limits',
+    otherMeanings: /limits (?:how|the|what)/,
     topic: 'scheduler',
   },
   {

@@ -11,4 +11,6 @@ export interface GlossaryEntry {
   readonly aliases?: readonly string[];
   /** Restricts the term to one topic, because the word means something else elsewhere. */
   readonly topic?: Topic;
+  /** Phrases in which the word means something else. A text with one gets no link. */
+  readonly otherMeanings?: RegExp;
 }

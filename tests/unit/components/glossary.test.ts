@@ -47,6 +47,11 @@ describe('the glossary', () => {
       'request',
       'filter',
     ]);
+    expect(findTermsInText('One term must match.', 'en', 'scheduler')).toEqual([]);
+    expect(findTermsInText('In the long term, in terms of cost.', 'en', 'etcd')).toEqual([]);
+    expect(findTermsInText('A new term begins.', 'en', 'etcd')).toEqual(['term']);
+    expect(findTermsInText('An event handler runs.', 'en', 'controllers')).toEqual([]);
+    expect(findTermsInText('가용성 영역', 'ko', 'etcd')).toEqual([]);
     expect(findTermsInText('자리를 잡아요.', 'ko', 'controllers')).toEqual([]);
   });
 

@@ -1,0 +1,145 @@
+/** Finds the passages that answer a question. MiniSearch scores each word with BM25. */
+
+import MiniSearch, { type SearchOptions } from 'minisearch';
+import type { LocalizedText } from '../../../i18n/text';
+import { SUMMARY_STEP_ID } from '../../../scenario/stepIds';
+import { listSpellings } from '../spellings';
+import type { Passage, SearchPage } from './passages';
+import { isKorean, listIndexTerms, listStems, listSynonyms } from './words';
+
+export interface Answer {
+  readonly id: number;
+  readonly kind: SearchPage['kind'];
+  readonly title: LocalizedText;
+  readonly text: LocalizedText;
+  readonly link: string;
+}
+
+export type AnswerSearch = (question: string) => readonly Answer[];
+
+interface Document {
+  readonly id: number;
+  readonly page: SearchPage;
+  readonly passage: Passage;
+}
+
+const MAX_ANSWERS = 8;
+const MAX_WORDS = 16;
+/** An answer has at least this share of the best one's score. */
+const MIN_SCORE_SHARE = 0.15;
+const SYNONYM_WEIGHT = 0.7;
+/** A general statement answers better than a step's account of one run. */
+const WEIGHTS = { term: 1.2, table: 1.3, summary: 1.3, lesson: 1, lab: 0.6, namedTerm: 8 };
+
+/** The index is built for the first question. */
+export function createAnswerSearch(pages: readonly SearchPage[]): AnswerSearch {
+  const documents = pages
+    .flatMap((page) => page.passages.map((passage) => ({ page, passage })))
+    .map((document, id): Document => ({ ...document, id }));
+  let index: MiniSearch | undefined;
+  return (question) => {
+    index ??= buildIndex(documents);
+    const scores = new Map<Document, number>();
+    for (const spelling of listSpellings(question)) {
+      const stems = [...new Set(listStems(spelling))].slice(0, MAX_WORDS);
+      for (const [document, score] of scoreDocuments(index, documents, stems))
+        scores.set(document, Math.max(score, scores.get(document) ?? 0));
+    }
+    const ranked = [...scores].sort(([, a], [, b]) => b - a);
+    return ranked
+      .filter(([, score]) => score >= MIN_SCORE_SHARE * (ranked[0]?.[1] ?? 0))
+      .map(([document]) => document)
+      .filter(
+        ({ page }, i, all) => all.slice(0, i).filter((other) => other.page === page).length < 2,
+      )
+      .slice(0, MAX_ANSWERS)
+      .map(({ id, page, passage }) => ({
+        id,
+        kind: page.kind,
+        title: page.title,
+        text: passage,
+        link: toLink(page, page.kind === 'term' ? findFirstUse(page, pages) : passage),
+      }));
+  };
+}
+
+function buildIndex(documents: readonly Document[]): MiniSearch {
+  const index = new MiniSearch({
+    fields: ['title', 'text', 'keywords'],
+    tokenize: listIndexTerms,
+    searchOptions: {
+      tokenize: (stem) => [stem],
+      boost: { title: 0.2, keywords: 0.2 },
+      // Passages are all short, and the longer ones tend to say more.
+      bm25: { k: 1.2, b: 0.3, d: 0.5 },
+    },
+  });
+  index.addAll(
+    documents.map(({ id, page: { title }, passage: { en, ko, subject = '', keywords = '' } }) => ({
+      id,
+      title: `${title.en} ${title.ko}`,
+      text: `${en} ${ko} ${subject}`,
+      keywords,
+    })),
+  );
+  return index;
+}
+
+/** A document scores for each word once, and more the more of the question's words it has. */
+function scoreDocuments(
+  index: MiniSearch,
+  documents: readonly Document[],
+  stems: readonly string[],
+): [Document, number][] {
+  const matches = stems.map((stem) => scoreWord(index, stem));
+  return documents.flatMap((document): [Document, number][] => {
+    const scores = matches.flatMap((match) => match.get(document.id) ?? []);
+    if (scores.length === 0) return [];
+    const sum = scores.reduce((a, b) => a + b);
+    return [[document, sum * (scores.length / stems.length) * getWeight(document, stems)]];
+  });
+}
+
+function scoreWord(index: MiniSearch, stem: string): Map<number, number> {
+  const scores = new Map<number, number>();
+  const add = (word: string, weight: number, options: SearchOptions = {}) => {
+    for (const { id, score } of index.search(word, { prefix: isKorean(word), ...options }))
+      scores.set(id, Math.max(score * weight, scores.get(id) ?? 0));
+  };
+  add(stem, 1, stem.length === 1 ? { prefix: false } : {});
+  // Only an unknown word is taken for a typo, or for the start of a word.
+  if (scores.size === 0 && stem.length > 2 && !/\d/.test(stem)) {
+    const fuzzy = isKorean(stem) ? 1 : Math.min(2, Math.floor((stem.length - 1) / 3));
+    add(stem, 1, { prefix: true, fuzzy, weights: { fuzzy: 1, prefix: 1 } });
+  }
+  for (const synonym of listSynonyms(stem)) add(synonym, SYNONYM_WEIGHT);
+  // Korean is often typed without spaces, as in 리더선출.
+  if (scores.size === 0 && isKorean(stem))
+    for (let i = 2; i < Math.min(stem.length, MAX_WORDS); i++)
+      for (const part of [stem.slice(0, i), stem.slice(i)])
+        if (part.length > 1) add(part, SYNONYM_WEIGHT);
+  return scores;
+}
+
+function getWeight({ page, passage }: Document, stems: readonly string[]): number {
+  if (page.kind !== 'term')
+    return WEIGHTS[passage.step === SUMMARY_STEP_ID ? 'summary' : page.kind];
+  // A question that is mostly a term's name asks for its definition.
+  const shares = [page.title.en, page.title.ko]
+    .map(listStems)
+    .map((name) => (name.every((stem) => stems.includes(stem)) ? name.length / stems.length : 0));
+  return WEIGHTS.term + WEIGHTS.namedTerm * Math.max(...shares) ** 3;
+}
+
+/** A term opens the first step of its lesson that uses it. */
+function findFirstUse(term: SearchPage, pages: readonly SearchPage[]): Passage | undefined {
+  return pages
+    .find(({ kind, link }) => kind === 'lesson' && link === term.link)
+    ?.passages.find(
+      ({ en, step }) => step && en.toLowerCase().includes(term.title.en.toLowerCase()),
+    );
+}
+
+function toLink({ link }: SearchPage, passage: Passage | undefined): string {
+  return passage?.step ? `${link}?s=${passage.step}` : link;
+}

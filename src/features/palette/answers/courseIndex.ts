@@ -1,0 +1,12 @@
+/** The full-text index of the shipped course. It is loaded when the palette opens. */
+
+import { createAnswerSearch } from './answerSearch';
+import { GLOSSARY_PAGES, type SearchPage } from './passages';
+
+const pages = import.meta.glob<SearchPage>('../../../../public/{scenarios,labs}/*.yaml', {
+  query: '?passages',
+  import: 'default',
+  eager: true,
+});
+
+export const findAnswers = createAnswerSearch([...GLOSSARY_PAGES, ...Object.values(pages)]);

@@ -1,0 +1,30 @@
+/** The texts that full-text search reads. Those of lessons and labs are derived at build time. */
+
+import { GLOSSARY } from '../../../i18n/glossary';
+import type { LocalizedText } from '../../../i18n/text';
+
+/** The texts of one lesson, lab, table or term. */
+export interface SearchPage {
+  readonly kind: 'lesson' | 'lab' | 'table' | 'term';
+  readonly title: LocalizedText;
+  readonly link: string;
+  readonly passages: readonly Passage[];
+}
+
+export interface Passage extends LocalizedText {
+  /** The id of the lesson step that says it. */
+  readonly step?: string;
+  /** The term or question that it explains. Searched like the text, but not shown. */
+  readonly subject?: string;
+  /** Searched with a low weight, and not shown. */
+  readonly keywords?: string;
+}
+
+export const GLOSSARY_PAGES: readonly SearchPage[] = GLOSSARY.map(
+  ({ name, definition, lesson, aliases = [] }) => ({
+    kind: 'term',
+    title: name,
+    link: `#/s/${lesson}`,
+    passages: [{ ...definition, subject: [name.en, name.ko, ...aliases].join(' ') }],
+  }),
+);

@@ -1,0 +1,38 @@
+/** Extracts the searchable text of a lesson or a lab. */
+
+import { findMatchingVariant } from '../../../player/narration';
+import { SUMMARY_STEP_ID } from '../../../scenario/stepIds';
+import type { Scenario } from '../../../scenario/types';
+import { fillFacts, type RunValues } from '../../home/lessonDigest';
+import type { Passage, SearchPage } from './passages';
+
+export function toLessonPage(scenario: Scenario, run: RunValues): SearchPage {
+  const { id, title, description, question, lesson, summary } = scenario;
+  const steps = lesson.flatMap(({ id: step = '', say }, i): Passage | [] => {
+    const facts = run.steps[i] ?? {};
+    const text = findMatchingVariant(say, facts)?.text;
+    const keywords = (run.real[i] ?? []).flatMap(({ command }) => command ?? []).join(' ');
+    return text === undefined ? [] : { ...fillFacts(text, facts), step, keywords };
+  });
+  const subject = [title.en, title.ko, question?.en, question?.ko].join(' ');
+  const closing = [summary?.takeaway, summary?.misconception?.correction].flatMap((text) =>
+    text === undefined ? [] : { ...fillFacts(text, run.summary), step: SUMMARY_STEP_ID, subject },
+  );
+  return {
+    kind: 'lesson',
+    title,
+    link: `#/s/${id}`,
+    passages: [description, ...steps, ...closing],
+  };
+}
+
+/** The cause, the hints and the solution stay out, because a result would give them away. */
+export function toLabPage({ id, title, description, lab }: Scenario): SearchPage {
+  const texts = lab === undefined ? [] : [lab.task, ...lab.goals.map(({ text }) => text)];
+  return {
+    kind: 'lab',
+    title: { en: `Lab: ${title.en}`, ko: `실습: ${title.ko}` },
+    link: `#/lab/${id}`,
+    passages: [{ ...description, keywords: texts.map(({ en, ko }) => `${en} ${ko}`).join(' ') }],
+  };
+}

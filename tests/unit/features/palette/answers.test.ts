@@ -1,0 +1,66 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { toCatalogEntry } from '../../../../src/features/home/catalogEntry';
+import { withAnswers } from '../../../../src/features/palette/answers/answerEntries';
+import { createAnswerSearch } from '../../../../src/features/palette/answers/answerSearch';
+import { GLOSSARY_PAGES } from '../../../../src/features/palette/answers/passages';
+import { toLabPage, toLessonPage } from '../../../../src/features/palette/answers/scenarioPage';
+import { buildPaletteEntries } from '../../../../src/features/palette/paletteEntries';
+import { searchEntries } from '../../../../src/features/palette/paletteEntry';
+import { parseScenario } from '../../../../src/scenario/yaml';
+import { createOrreryStore } from '../../../../src/store/store';
+import { readRecordedFacts } from '../../../../tools/build/lessonFacts';
+import { readDigest } from '../../../support/testApp';
+import { SHIPPED } from '../../scenario/shipped';
+import { QUESTIONS } from './questions';
+
+const labs = readdirSync('public/labs').flatMap((file) => {
+  const parsed = parseScenario(readFileSync(`public/labs/${file}`, 'utf8'));
+  return 'scenario' in parsed ? parsed.scenario : [];
+});
+const findAnswers = createAnswerSearch([
+  ...GLOSSARY_PAGES,
+  ...labs.map(toLabPage),
+  ...SHIPPED.map((lesson) =>
+    toLessonPage(lesson, readRecordedFacts(lesson.id) ?? { steps: [], summary: {}, real: [] }),
+  ),
+]);
+const entries = buildPaletteEntries(
+  createOrreryStore({}).getState(),
+  SHIPPED.map(toCatalogEntry),
+  SHIPPED.map(readDigest),
+);
+
+function listFirstThree(question: string) {
+  const found = withAnswers(searchEntries(entries, question), findAnswers(question), question);
+  // The palette keeps each group together.
+  return [...new Set(found.map(({ group }) => group))]
+    .flatMap((group) => found.filter((entry) => entry.group === group))
+    .slice(0, 3)
+    .map(({ title, detail }) => `${title.en}: ${detail?.en}`);
+}
+
+test('one of the first three results answers at least 54 of the 60 questions', () => {
+  const missed = QUESTIONS.filter(
+    ([question, ...patterns]) =>
+      !listFirstThree(question).some((text) => patterns.every((pattern) => pattern.test(text))),
+  ).map(([question]) => [question, ...listFirstThree(question)].join('\n  '));
+  expect(QUESTIONS).toHaveLength(60);
+  expect(missed.length, missed.join('\n')).toBeLessThanOrEqual(6);
+});
+
+test.each([
+  ['pod-template-hash', '#/s/deployments?s=deployment-updates'],
+  ['what is cascadng deletion', '#/s/deployments?s=replicaset-restored'],
+  ['캐스케이딩 삭제가 뭐예요', '#/s/deployments?s=replicaset-restored'],
+])('"%s" opens its step', (question, link) => {
+  expect(findAnswers(question)[0]?.link).toBe(link);
+});
+
+test.each(['what is the', 'qqqzzzxxx', '((*', ''])('"%s" finds nothing', (question) => {
+  expect(findAnswers(question)).toEqual([]);
+});
+
+test('a lab’s cause is not indexed', () => {
+  for (const lab of labs) expect(JSON.stringify(toLabPage(lab))).not.toContain(lab.lab?.cause.en);
+});
