@@ -13,6 +13,7 @@ import {
   relink,
   STATIC_IMPORT_PATTERN,
 } from '../../src/features/offline/buildContents.ts';
+import { listUnusedFonts } from './unusedFonts.ts';
 
 /**
  * Root files to precache besides the page and its assets. Scenario sources, schemas and preview
@@ -69,9 +70,17 @@ export function offlinePlugin(): Plugin {
         };
         write(`offline-${version}.json`, JSON.stringify(contents));
 
+        const readAll = (names: readonly string[]) =>
+          names.map((name) => read(`assets/${name}`)).join('');
+        const unusedFonts = listUnusedFonts(
+          readAll(assets.filter((name) => name.endsWith('.css'))),
+          readAll(scripts),
+        );
         const hashed = [
           `offline-${version}.json`,
-          ...assets.filter((name) => !isEngineArchive(name)).map((name) => `assets/${name}`),
+          ...assets
+            .filter((name) => !isEngineArchive(name) && !unusedFonts.includes(name))
+            .map((name) => `assets/${name}`),
         ];
         const files = [
           ...['./', ...rootFiles].map((url) => ({ url, revision: version })),

@@ -68,6 +68,8 @@ async function fetchAll(
       // File names contain a content hash, so any cached copy is correct.
       const response = await fetch(`assets/${name}`, { signal, cache: 'force-cache' }).catch(
         (error) => {
+          // Offline, the fonts for rare syllables are missing. A system font then draws them.
+          if (name.endsWith('.woff2') && !signal.aborted) return new Response('');
           if (!isEngineArchive(name)) throw error;
           return new Response('throw new Error("this file was saved offline, without engine 12")');
         },

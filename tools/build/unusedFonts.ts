@@ -1,0 +1,16 @@
+/** Returns the Pretendard subsets that have none of a text's characters, mostly rare syllables. */
+export function listUnusedFonts(css: string, text: string): string[] {
+  const used = [...new Set(`a${text.match(/\P{ASCII}/gu)?.join('')}`)].map(
+    (character) => character.codePointAt(0) ?? 0,
+  );
+  const isUsed = (range: string) => {
+    const [from = '', to = from] = range.trim().slice('U+'.length).split('-');
+    const first = Number.parseInt(from.replaceAll('?', '0'), 16);
+    const last = Number.parseInt(to.replaceAll('?', 'F'), 16);
+    return used.some((code) => code >= first && code <= last);
+  };
+  const faces = css.matchAll(/url\(\.\/(Pretendard[^)]+)\)[^}]*unicode-range:([^;}]+)/g);
+  return [...faces].flatMap(([, name = '', ranges = '']) =>
+    ranges.split(',').some(isUsed) ? [] : name,
+  );
+}
