@@ -43,6 +43,7 @@ export function normalizeScenario(raw: RawDocument): Scenario {
         title === undefined ? [] : [[`client/${name}`, title]],
       ),
     ),
+    // `readDocument` completes the task.
     summary: raw.summary as Scenario['summary'],
     panels:
       raw.panels ??

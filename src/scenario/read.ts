@@ -5,6 +5,7 @@ import { checkScenario } from './checkDocument';
 import { checkKube, explainUnknownComponent } from './checkKube';
 import { checkLab } from './checkLab';
 import { createFinding, type DocumentPath, type Finding, toFindings } from './findings';
+import { buildTaskDocument } from './labs/lessonTask';
 import { readLab } from './labs/readLab';
 import { variationSchema } from './labs/schema';
 import { isLabDocument } from './labs/seeds';
@@ -12,7 +13,7 @@ import { type Choice, chooseBySeed, expandLab, listCoveringChoices } from './lab
 import { normalizeScenario } from './normalize';
 import { withOlderDefaults } from './olderDocuments';
 import { findKeyConflicts, renameOldKeys, toWrittenFinding } from './oldKeys';
-import { API_VERSION, documentSchema, isHttpAction } from './schema';
+import { API_VERSION, documentSchema, isHttpAction, type RawDocument } from './schema';
 import type { Scenario } from './types';
 import { findScenarioWarnings } from './warnings';
 
@@ -81,11 +82,29 @@ function validateDocument(value: unknown): ReadResult {
   const findings = checkScenario(scenario);
   // An author who must edit the document anyway also gets its warnings.
   if (findings.length > 0) return { findings: [...findings, ...findScenarioWarnings(scenario)] };
-  if (parsed.output.lab === undefined) return { scenario };
+  if (parsed.output.lab === undefined) return withTask(scenario, value as object, parsed.output);
+  if (parsed.output.summary?.task !== undefined)
+    return {
+      findings: [createFinding(['summary', 'task'], 'a lab has its own task', 'remove this one')],
+    };
   const task = readLab(parsed.output.lab, scenario);
   if ('findings' in task) return task;
   // A lab opens where the work starts.
   return { scenario: { ...scenario, poster: { at: task.lab.start }, lab: task.lab } };
+}
+
+/** Validates the lesson's task, if it has one, and replaces it with its lab's document. */
+function withTask(scenario: Scenario, written: object, parsed: RawDocument): ReadResult {
+  const task = parsed.summary?.task;
+  if (task === undefined || scenario.summary === null) return { scenario };
+  const { document, toWrittenPath } = buildTaskDocument({ ...written }, parsed, task);
+  const result = validateLabDocument(document);
+  if ('findings' in result)
+    return {
+      findings: result.findings.map((item) => ({ ...item, path: toWrittenPath(item.path) })),
+    };
+  const summary = { ...scenario.summary, task: { text: task.text, document } };
+  return { scenario: { ...scenario, summary } };
 }
 
 /** Older document versions would be upgraded here; so far there is only one. */

@@ -24,7 +24,7 @@ import {
   path,
 } from './comparisonSchema';
 import { FIGURES } from './figures';
-import { labSchema } from './labs/schema';
+import { labSchema, taskSchema } from './labs/schema';
 import { PANELS } from './panels';
 import { createRealItemSchema } from './realItemSchema';
 
@@ -433,6 +433,7 @@ const lessonSummary = v.strictObject({
   misconception: v.optional(v.strictObject({ claim: bilingual, correction: bilingual })),
   note: v.optional(noteCode, ''),
   card: v.optional(bilingual),
+  task: v.optional(taskSchema),
   challenge: v.optional(bilingual),
   because: v.optional(v.nullable(bilingual), null),
   actions: v.optional(

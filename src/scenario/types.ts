@@ -216,7 +216,9 @@ export interface LessonSummary {
   readonly note: string;
   /** A further remark, shown as "Good to know". */
   readonly card?: LocalizedText;
-  /** The task under "Try it yourself". It may refer to facts. */
+  /** The task under "Try it yourself". `document` is the lab that checks it. */
+  readonly task?: { readonly text: LocalizedText; readonly document: object };
+  /** The question that `actions` answer, in a lesson without a `task`. It may refer to facts. */
   readonly challenge?: LocalizedText;
   /**
    * The rule behind the challenge, shown after one of its action buttons is used. The run itself

@@ -71,6 +71,8 @@ export function readLab(
     files: raw.files,
     goals,
     allow,
+    ...(raw.guided && { isGuided: true }),
+    ...(raw.draft !== undefined && { draft: raw.draft }),
     hints: parts.flatMap(({ part }) => part.hints),
     cause: cause ?? { en: '', ko: '' },
     solution: readWork(solver.part.solution ?? [], [...solver.path, 'solution']),
@@ -101,6 +103,7 @@ function readGoal(raw: RawLab['goals'][number], path: DocumentPath, context: Con
   return {
     id: raw.id,
     text: raw.text,
+    ...(raw.because && { because: raw.because }),
     kind: trial !== null ? 'trial' : raw.always.length > 0 ? 'constraint' : 'state',
     // The schema and the type differ only in `undefined` versus absent.
     expect: raw.expect as GoalCheck[],

@@ -49,6 +49,7 @@ const goal = v.pipe(
   v.strictObject({
     id: name,
     text: bilingual,
+    because: v.optional(bilingual),
     expect: checks,
     always: checks,
     trial: v.optional(steps),
@@ -119,12 +120,26 @@ export const labSchema = v.strictObject({
   files: v.optional(v.record(v.string(), v.string('write the text of the file')), {}),
   goals: v.pipe(v.array(goal), v.minLength(1, 'add at least one goal'), v.maxLength(10)),
   allow: v.optional(v.array(anyMap), []),
+  guided: v.optional(v.boolean('write true or false')),
+  draft: v.optional(v.string('write an action as YAML text, after "draft: |"')),
   ...variationFields,
   ...variantFields,
   variants: limitVariants(v.strictObject({ ...variantSetupFields, ...variantFields })),
 });
 
+/** A lesson's `summary.task`. Its setup is validated once it has become a lab's document. */
+export const taskSchema = v.strictObject({
+  text: bilingual,
+  keepUntil: v.optional(duration),
+  cluster: v.optional(anyMap),
+  objects: v.optional(v.array(anyMap)),
+  timeline: v.optional(v.array(anyMap)),
+  ...v.pick(labSchema, ['start', 'settle', 'files', 'goals', 'allow', 'draft']).entries,
+  ...variantFields,
+});
+
 export const waitSchema = v.strictObject({ wait: shortDuration });
 
 export type RawLab = v.InferOutput<typeof labSchema>;
+export type RawTask = v.InferOutput<typeof taskSchema>;
 export type Variation = v.InferOutput<typeof variationSchema>['lab'];

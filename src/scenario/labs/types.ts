@@ -25,6 +25,10 @@ export interface Lab {
   readonly goals: readonly Goal[];
   /** The actions that a student may use in addition to kubectl. */
   readonly allow: readonly AllowedAction[];
+  /** Each attempt is judged at once, and the steps of `solution` and `wrong` can be picked. */
+  readonly isGuided?: true;
+  /** An action as YAML, which the student edits and applies. */
+  readonly draft?: string;
   readonly hints: readonly Hint[];
   readonly cause: LocalizedText;
   readonly solution: readonly TimedAction[];
@@ -58,6 +62,8 @@ export interface AllowedAction {
 export interface Goal {
   readonly id: string;
   readonly text: LocalizedText;
+  /** Shown when an attempt has missed the goal. */
+  readonly because?: LocalizedText;
   /** A trial has `trial`, a constraint has only `always`, and a state goal has only `expect`. */
   readonly kind: 'state' | 'constraint' | 'trial';
   /** Must hold when the work is judged, or at the end of the trial. */
@@ -98,6 +104,8 @@ export interface CheckResult {
   /** The value found, or `no such path`. */
   readonly actual: unknown;
   readonly hint?: string;
+  /** The path leads into a Kubernetes object that does not exist. */
+  readonly isObjectMissing?: true;
 }
 
 export interface GoalResult {

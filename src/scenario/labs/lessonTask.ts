@@ -1,0 +1,42 @@
+/** A lesson's task is a small guided lab on the lesson's cluster. */
+
+import { serializeDuration } from '../../sim/valueSchemas';
+import type { DocumentPath } from '../findings';
+import type { RawDocument } from '../schema';
+import type { RawTask } from './schema';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** The top-level fields that belong to the lesson's own run. */
+const LESSON_FIELDS = ['lesson', 'summary', 'figure', 'moments', 'poster', 'expect', 'branches'];
+const TASK_PATH = ['summary', 'task'];
+
+/** Returns the task as a lab's document. `parsed` and `task` are what the schema made of `written`. */
+export function buildTaskDocument(written: Fields, parsed: RawDocument, task: RawTask) {
+  const writtenTask = (written.summary as { readonly task: Fields }).task;
+  const { text, keepUntil: _, timeline = [], cluster, objects, ...lab } = writtenTask;
+  const kept = ((written.timeline ?? []) as Fields[]).filter(
+    (_entry, i) => (parsed.timeline[i]?.at ?? Infinity) < (task.keepUntil ?? task.start),
+  );
+  const { name, title, topic } = parsed.metadata;
+  const dropped = [...LESSON_FIELDS, 'focus', ...(cluster ? ['objects', 'lanes', 'panels'] : [])];
+  const document = {
+    // No task is older than this engine, so none has generated names to translate.
+    engine: 13,
+    ...Object.fromEntries(Object.entries(written).filter(([key]) => !dropped.includes(key))),
+    metadata: { name, title, topic },
+    until: serializeDuration(task.start + 2 * task.settle),
+    ...(cluster !== undefined && { cluster }),
+    ...(objects !== undefined && { objects }),
+    timeline: [...kept, ...(timeline as Fields[])],
+    lab: { ...lab, task: text, guided: true },
+  };
+  /** Maps a path in `document` to its place in the lesson's file. */
+  function toWrittenPath([key = '', ...rest]: DocumentPath): DocumentPath {
+    if (key === 'lab') return [...TASK_PATH, ...(rest[0] === 'task' ? ['text'] : rest)];
+    if (key !== 'timeline') return key in writtenTask ? [...TASK_PATH, key, ...rest] : TASK_PATH;
+    const index = Number(rest[0]) - kept.length;
+    return index >= 0 ? [...TASK_PATH, key, index, ...rest.slice(1)] : TASK_PATH;
+  }
+  return { document, toWrittenPath };
+}
