@@ -1,0 +1,261 @@
+/** The four static pods as kubeadm 1.34 writes them on Debian. */
+
+import { getKubeadmEtcdVersion, parseEtcdVersion, toEtcdRelease } from '../../etcd/release';
+import { compareStrings } from '../../kernel/lists';
+import { formatReleaseVersion, type Version } from '../../kube/release';
+import { formatYaml, UNFOLDED_STYLE } from '../../text/yamlWriter';
+import { KUBERNETES_DIR, PKI_DIR } from '../pki/certificateFiles';
+import type { ComponentName, HostPathMount, ManifestSettings, NodeAddress } from '../types';
+
+/** In the order in which an upgrade replaces them. */
+export const COMPONENT_NAMES: readonly ComponentName[] = [
+  'etcd',
+  'kube-apiserver',
+  'kube-controller-manager',
+  'kube-scheduler',
+];
+export const POD_SUBNET = '10.244.0.0/16';
+export const SERVICE_SUBNET = '10.96.0.0/12';
+
+export const getManifestPath = (name: ComponentName) => `${KUBERNETES_DIR}/manifests/${name}.yaml`;
+
+/** The etcd that comes with a release, or the nearest one that is simulated. */
+export function getBundledEtcdVersion(version: Version): string {
+  const known = getKubeadmEtcdVersion(version);
+  if (known !== undefined) return toEtcdRelease(known);
+  return version.minor === 34 ? '3.6.5' : '3.5.16';
+}
+
+interface Template {
+  readonly annotations?: Readonly<Record<string, string>>;
+  readonly flags: Readonly<Record<string, string>>;
+  readonly mounts: readonly HostPathMount[];
+  readonly requests: Readonly<Record<string, string>>;
+  readonly port: number;
+  readonly probes: { readonly live: string; readonly ready?: string; readonly start: string };
+}
+
+const CERTIFICATE_MOUNTS: readonly HostPathMount[] = Object.entries({
+  'ca-certs': '/etc/ssl/certs',
+  'etc-ca-certificates': '/etc/ca-certificates',
+  'k8s-certs': PKI_DIR,
+  'usr-local-share-ca-certificates': '/usr/local/share/ca-certificates',
+  'usr-share-ca-certificates': '/usr/share/ca-certificates',
+}).map(([name, hostPath]) => ({ name, hostPath, readOnly: true, pathType: 'DirectoryOrCreate' }));
+
+const mountDirectory = (name: string, hostPath: string): HostPathMount => ({
+  name,
+  hostPath,
+  pathType: 'DirectoryOrCreate',
+});
+
+/** What the scheduler and the controller manager have in common. */
+function describeClient(file: string) {
+  const hostPath = `${KUBERNETES_DIR}/${file}`;
+  return {
+    flags: {
+      'authentication-kubeconfig': hostPath,
+      'authorization-kubeconfig': hostPath,
+      'bind-address': '127.0.0.1',
+      kubeconfig: hostPath,
+      'leader-elect': 'true',
+    },
+    mounts: [{ name: 'kubeconfig', hostPath, readOnly: true, pathType: 'FileOrCreate' }],
+  };
+}
+
+function describeEtcd(settings: ManifestSettings, node: NodeAddress, version: string): Template {
+  const { name, address } = node;
+  // A member lists those that had joined before it.
+  const count = settings.controlPlaneNodes.findIndex((other) => other.name === name) + 1;
+  const peers = settings.controlPlaneNodes.slice(0, count);
+  return {
+    annotations: { 'kubeadm.kubernetes.io/etcd.advertise-client-urls': `https://${address}:2379` },
+    flags: {
+      'advertise-client-urls': `https://${address}:2379`,
+      'cert-file': `${PKI_DIR}/etcd/server.crt`,
+      'client-cert-auth': 'true',
+      'data-dir': '/var/lib/etcd',
+      'initial-advertise-peer-urls': `https://${address}:2380`,
+      'initial-cluster': peers.map((peer) => `${peer.name}=https://${peer.address}:2380`).join(),
+      ...(count > 1 && { 'initial-cluster-state': 'existing' }),
+      'key-file': `${PKI_DIR}/etcd/server.key`,
+      'listen-client-urls': `https://127.0.0.1:2379,https://${address}:2379`,
+      'listen-metrics-urls': 'http://127.0.0.1:2381',
+      'listen-peer-urls': `https://${address}:2380`,
+      name,
+      'peer-cert-file': `${PKI_DIR}/etcd/peer.crt`,
+      'peer-client-cert-auth': 'true',
+      'peer-key-file': `${PKI_DIR}/etcd/peer.key`,
+      'peer-trusted-ca-file': `${PKI_DIR}/etcd/ca.crt`,
+      'snapshot-count': '10000',
+      'trusted-ca-file': `${PKI_DIR}/etcd/ca.crt`,
+      ...((parseEtcdVersion(version)?.minor ?? 6) >= 6
+        ? { 'feature-gates': 'InitialCorruptCheck=true', 'watch-progress-notify-interval': '5s' }
+        : {
+            'experimental-initial-corrupt-check': 'true',
+            'experimental-watch-progress-notify-interval': '5s',
+          }),
+    },
+    mounts: [
+      mountDirectory('etcd-data', '/var/lib/etcd'),
+      mountDirectory('etcd-certs', `${PKI_DIR}/etcd`),
+    ],
+    requests: { cpu: '100m', memory: '100Mi' },
+    port: 2381,
+    probes: { live: '/livez', ready: '/readyz', start: '/readyz' },
+  };
+}
+
+function describeApiServer({ address }: NodeAddress): Template {
+  return {
+    annotations: {
+      'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint': `${address}:6443`,
+    },
+    flags: {
+      'advertise-address': address,
+      'allow-privileged': 'true',
+      'authorization-mode': 'Node,RBAC',
+      'client-ca-file': `${PKI_DIR}/ca.crt`,
+      'enable-admission-plugins': 'NodeRestriction',
+      'enable-bootstrap-token-auth': 'true',
+      'etcd-cafile': `${PKI_DIR}/etcd/ca.crt`,
+      'etcd-certfile': `${PKI_DIR}/apiserver-etcd-client.crt`,
+      'etcd-keyfile': `${PKI_DIR}/apiserver-etcd-client.key`,
+      'etcd-servers': 'https://127.0.0.1:2379',
+      'kubelet-client-certificate': `${PKI_DIR}/apiserver-kubelet-client.crt`,
+      'kubelet-client-key': `${PKI_DIR}/apiserver-kubelet-client.key`,
+      'kubelet-preferred-address-types': 'InternalIP,ExternalIP,Hostname',
+      'proxy-client-cert-file': `${PKI_DIR}/front-proxy-client.crt`,
+      'proxy-client-key-file': `${PKI_DIR}/front-proxy-client.key`,
+      'requestheader-allowed-names': 'front-proxy-client',
+      'requestheader-client-ca-file': `${PKI_DIR}/front-proxy-ca.crt`,
+      'requestheader-extra-headers-prefix': 'X-Remote-Extra-',
+      'requestheader-group-headers': 'X-Remote-Group',
+      'requestheader-username-headers': 'X-Remote-User',
+      'secure-port': '6443',
+      'service-account-issuer': 'https://kubernetes.default.svc.cluster.local',
+      'service-account-key-file': `${PKI_DIR}/sa.pub`,
+      'service-account-signing-key-file': `${PKI_DIR}/sa.key`,
+      'service-cluster-ip-range': SERVICE_SUBNET,
+      'tls-cert-file': `${PKI_DIR}/apiserver.crt`,
+      'tls-private-key-file': `${PKI_DIR}/apiserver.key`,
+    },
+    mounts: CERTIFICATE_MOUNTS,
+    requests: { cpu: '250m' },
+    port: 6443,
+    probes: { live: '/livez', ready: '/readyz', start: '/livez' },
+  };
+}
+
+function describeControllerManager(): Template {
+  const { flags, mounts } = describeClient('controller-manager.conf');
+  return {
+    flags: {
+      ...flags,
+      'allocate-node-cidrs': 'true',
+      'client-ca-file': `${PKI_DIR}/ca.crt`,
+      'cluster-cidr': POD_SUBNET,
+      'cluster-name': 'kubernetes',
+      'cluster-signing-cert-file': `${PKI_DIR}/ca.crt`,
+      'cluster-signing-key-file': `${PKI_DIR}/ca.key`,
+      controllers: '*,bootstrapsigner,tokencleaner',
+      'requestheader-client-ca-file': `${PKI_DIR}/front-proxy-ca.crt`,
+      'root-ca-file': `${PKI_DIR}/ca.crt`,
+      'service-account-private-key-file': `${PKI_DIR}/sa.key`,
+      'service-cluster-ip-range': SERVICE_SUBNET,
+      'use-service-account-credentials': 'true',
+    },
+    mounts: [
+      ...CERTIFICATE_MOUNTS,
+      ...mounts,
+      mountDirectory('flexvolume-dir', '/usr/libexec/kubernetes/kubelet-plugins/volume/exec'),
+    ],
+    requests: { cpu: '200m' },
+    port: 10257,
+    probes: { live: '/healthz', start: '/healthz' },
+  };
+}
+
+function describeScheduler(): Template {
+  return {
+    ...describeClient('scheduler.conf'),
+    requests: { cpu: '100m' },
+    port: 10259,
+    probes: { live: '/livez', ready: '/readyz', start: '/livez' },
+  };
+}
+
+export function formatManifest(
+  name: ComponentName,
+  settings: ManifestSettings,
+  node: NodeAddress,
+): string {
+  const isEtcd = name === 'etcd';
+  const etcdVersion = settings.etcdVersion ?? getBundledEtcdVersion(settings.version);
+  const template = {
+    etcd: () => describeEtcd(settings, node, etcdVersion),
+    'kube-apiserver': () => describeApiServer(node),
+    'kube-controller-manager': describeControllerManager,
+    'kube-scheduler': describeScheduler,
+  }[name]();
+  const flags = Object.entries({ ...template.flags, ...settings.extraArgs?.[name] });
+  const mounts = [...template.mounts, ...(settings.extraVolumes?.[name] ?? [])];
+  const sortedMounts = [...mounts].sort((a, b) => compareStrings(a.name, b.name));
+  const toProbe = (path: string | undefined, failureThreshold: number, periodSeconds: number) =>
+    path && {
+      failureThreshold,
+      httpGet: {
+        host: name === 'kube-apiserver' ? node.address : '127.0.0.1',
+        path,
+        port: 'probe-port',
+        scheme: isEtcd ? 'HTTP' : 'HTTPS',
+      },
+      initialDelaySeconds: periodSeconds === 1 ? undefined : 10,
+      periodSeconds,
+      timeoutSeconds: 15,
+    };
+  // The keys are in alphabetical order, which saves sorting them.
+  const container = {
+    command: [
+      name,
+      ...flags.sort(([a], [b]) => compareStrings(a, b)).map(([key, value]) => `--${key}=${value}`),
+    ],
+    image: `registry.k8s.io/${name}:${isEtcd ? `${etcdVersion}-0` : formatReleaseVersion(settings.version)}`,
+    imagePullPolicy: 'IfNotPresent',
+    livenessProbe: toProbe(template.probes.live, 8, 10),
+    name,
+    ports: [{ containerPort: template.port, name: 'probe-port', protocol: 'TCP' }],
+    readinessProbe: toProbe(template.probes.ready, 3, 1),
+    resources: { requests: template.requests },
+    startupProbe: toProbe(template.probes.start, 24, 10),
+    volumeMounts: (isEtcd ? mounts : sortedMounts).map((mount) => ({
+      mountPath: mount.mountPath ?? mount.hostPath,
+      name: mount.name,
+      readOnly: mount.readOnly || undefined,
+    })),
+  };
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: {
+      annotations: template.annotations,
+      labels: { component: name, tier: 'control-plane' },
+      name,
+      namespace: 'kube-system',
+    },
+    spec: {
+      containers: [container],
+      hostNetwork: true,
+      priority: 2_000_001_000,
+      priorityClassName: 'system-node-critical',
+      securityContext: { seccompProfile: { type: 'RuntimeDefault' } },
+      volumes: sortedMounts.map((mount) => ({
+        hostPath: { path: mount.hostPath, type: mount.pathType },
+        name: mount.name,
+      })),
+    },
+    status: {},
+  };
+  return formatYaml(pod, UNFOLDED_STYLE);
+}

@@ -1,0 +1,171 @@
+/**
+ * Certificates and keys as PEM files, without cryptography. A key is an identifier, and a
+ * certificate is JSON that names its own key and its issuer's. Errors are those of Go's crypto/x509
+ * and crypto/tls. Times are in microseconds since 1970.
+ */
+
+import * as v from 'valibot';
+import { openStream, randomUint32 } from '../../kernel/random';
+import { formatTimestamp } from '../../kube/time';
+
+export const DAY = 86_400_000_000;
+
+const identifier = v.pipe(v.string(), v.regex(/^[0-9a-f]{16,40}$/));
+const time = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const certificateSchema = v.object({
+  serial: identifier,
+  commonName: v.string(),
+  organizations: v.array(v.string()),
+  /** The subject alternative names: host names and IP addresses. */
+  names: v.array(v.string()),
+  usages: v.array(v.picklist(['serverAuth', 'clientAuth'])),
+  isCa: v.boolean(),
+  notBefore: time,
+  notAfter: time,
+  keyId: identifier,
+  /** The issuer's common name. */
+  issuer: v.string(),
+  issuerKeyId: identifier,
+});
+
+export type Certificate = Readonly<v.InferOutput<typeof certificateSchema>>;
+export type Usage = Certificate['usages'][number];
+export type Subject = Pick<Certificate, 'commonName'> &
+  Partial<Pick<Certificate, 'organizations' | 'names' | 'usages'>>;
+
+/** Returns hexadecimal digits that depend only on `label`. */
+export function deriveHex(label: string, length: number): string {
+  const stream = openStream(label);
+  let digits = '';
+  for (let i = 0; digits.length < length; i += 1)
+    digits += randomUint32(0, stream, i).toString(16).padStart(8, '0');
+  return digits.slice(0, length);
+}
+
+/** Issues a certificate for a new key. Without `authority`, the result is a self-signed CA. */
+export function issueCertificate(
+  { commonName, organizations = [], names = [], usages = [] }: Subject,
+  authority: Certificate | null,
+  now: number,
+  /** Tells apart the keys that are made for one subject at one time. */
+  salt = '',
+  lifetime = (authority === null ? 3650 : 365) * DAY,
+): Certificate {
+  const keyId = deriveHex(`${commonName} ${now} ${salt}`, 40);
+  const start = now - (now % 1_000_000);
+  return {
+    serial: `5${deriveHex(keyId, 15)}`,
+    commonName,
+    organizations,
+    names,
+    usages,
+    isCa: authority === null,
+    // kubeadm backdates by five minutes, for clocks that run behind.
+    notBefore: Math.max(0, start - 300_000_000),
+    notAfter: start + lifetime,
+    keyId,
+    issuer: authority?.commonName ?? commonName,
+    issuerKeyId: authority?.keyId ?? keyId,
+  };
+}
+
+function formatPem(type: string, content: unknown): string {
+  const ascii = JSON.stringify(content).replace(
+    /[^ -~]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+  return `-----BEGIN ${type}-----\n${btoa(ascii).replace(/.{1,64}/g, '$&\n')}-----END ${type}-----\n`;
+}
+
+/** The content of a damaged block is undefined. */
+function readPem(text: string): { type: string; content: unknown }[] {
+  const blocks = text.matchAll(/^-----BEGIN ([A-Z ]{1,40})-----([^-]*)-----END \1-----/gm);
+  return Array.from(blocks, ([, type = '', body = '']) => {
+    try {
+      return { type, content: JSON.parse(atob(body)) };
+    } catch {
+      return { type, content: undefined };
+    }
+  });
+}
+
+export const formatCertificate = (certificate: Certificate) =>
+  formatPem('CERTIFICATE', certificate);
+export const formatPrivateKey = (keyId: string) => formatPem('RSA PRIVATE KEY', keyId);
+export const formatPublicKey = (keyId: string) => formatPem('PUBLIC KEY', keyId);
+
+/** Returns the valid certificates of a PEM file. */
+export function parseCertificates(text: string): Certificate[] {
+  return readPem(text).flatMap(({ type, content }) =>
+    type === 'CERTIFICATE' && v.is(certificateSchema, content) ? [content] : [],
+  );
+}
+
+/** Returns a key's identifier. Where a public key is wanted, a private one or a certificate will do. */
+export function parseKey(text: string, kind: 'private' | 'public' = 'private'): string | undefined {
+  const suffix = kind === 'private' ? 'PRIVATE KEY' : 'KEY';
+  const content = readPem(text).find(({ type }) => type.endsWith(suffix))?.content;
+  if (v.is(identifier, content)) return content;
+  return kind === 'public' ? parseCertificates(text)[0]?.keyId : undefined;
+}
+
+/** Like `tls.X509KeyPair`. */
+export function loadKeyPair(certificateText: string, keyText: string): Certificate | Error {
+  const [certificateBlocks, keyBlocks] = [readPem(certificateText), readPem(keyText)];
+  if (certificateBlocks.length === 0)
+    return new Error('tls: failed to find any PEM data in certificate input');
+  if (!certificateBlocks.some(({ type }) => type === 'CERTIFICATE'))
+    return new Error(
+      'tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched',
+    );
+  if (keyBlocks.length === 0) return new Error('tls: failed to find any PEM data in key input');
+  if (keyBlocks.every(({ type }) => type === 'CERTIFICATE'))
+    return new Error('tls: found a certificate rather than a key in the PEM for the private key');
+  const [certificate] = parseCertificates(certificateText);
+  if (certificate === undefined) return new Error('x509: malformed certificate');
+  const keyId = parseKey(keyText);
+  if (keyId === undefined) return new Error('tls: failed to parse private key');
+  return keyId === certificate.keyId
+    ? certificate
+    : new Error('tls: private key does not match public key');
+}
+
+export const isIpAddress = (name: string) => /^[\d.]+$|:/.test(name);
+
+function checkValidity({ notBefore, notAfter }: Certificate, now: number): string | null {
+  if (now >= notBefore && now <= notAfter) return null;
+  const [relation, limit] = now < notBefore ? ['before', notBefore] : ['after', notAfter];
+  return `x509: certificate has expired or is not yet valid: current time ${formatTimestamp(now, 0)} is ${relation} ${formatTimestamp(limit, 0)}`;
+}
+
+function checkHost({ names }: Certificate, host: string): string | null {
+  if (names.includes(host)) return null;
+  const valid = names.filter((name) => isIpAddress(name) === isIpAddress(host));
+  if (valid.length > 0) return `x509: certificate is valid for ${valid.join(', ')}, not ${host}`;
+  return isIpAddress(host)
+    ? `x509: cannot validate certificate for ${host} because it doesn't contain any IP SANs`
+    : `x509: certificate is not valid for any names, but wanted to match ${host}`;
+}
+
+/** Like `Certificate.Verify`. Returns the error, or null. */
+export function verifyCertificate(
+  certificate: Certificate,
+  roots: readonly Certificate[],
+  { now, usage, host }: { readonly now: number; readonly usage?: Usage; readonly host?: string },
+): string | null {
+  const root = roots.find(
+    ({ keyId, serial }) => keyId === certificate.issuerKeyId || serial === certificate.serial,
+  );
+  const { usages } = certificate;
+  return (
+    checkValidity(certificate, now) ??
+    (host === undefined ? null : checkHost(certificate, host)) ??
+    (root ? checkValidity(root, now) : 'x509: certificate signed by unknown authority') ??
+    (usage === undefined || usages.length === 0 || usages.includes(usage)
+      ? null
+      : 'x509: certificate specifies an incompatible key usage')
+  );
+}
+
+/** For example `7C:40:15`. */
+export const formatKeyId = (keyId: string) => keyId.toUpperCase().replace(/..(?!$)/g, '$&:');

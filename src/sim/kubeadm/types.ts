@@ -1,0 +1,41 @@
+/** What `kubeadm init` is told about a cluster. */
+
+import type { Version } from '../kube/release';
+
+export type ComponentName =
+  | 'etcd'
+  | 'kube-apiserver'
+  | 'kube-controller-manager'
+  | 'kube-scheduler';
+
+export interface NodeAddress {
+  readonly name: string;
+  readonly address: string;
+}
+
+export interface HostPathMount {
+  readonly name: string;
+  readonly hostPath: string;
+  /** The default is `hostPath`. */
+  readonly mountPath?: string;
+  readonly readOnly?: boolean;
+  readonly pathType?: string;
+}
+
+/** The part of kubeadm's ClusterConfiguration that decides the manifests. */
+export interface ManifestSettings {
+  readonly version: Version;
+  /** For example `3.6.5`. The default is the one that kubeadm installs with `version`. */
+  readonly etcdVersion?: string;
+  readonly controlPlaneNodes: readonly NodeAddress[];
+  /** Flags without dashes, which are added to kubeadm's or replace them. */
+  readonly extraArgs?: Partial<Record<ComponentName, Readonly<Record<string, string>>>>;
+  readonly extraVolumes?: Partial<Record<ComponentName, readonly HostPathMount[]>>;
+}
+
+export interface KubeadmCluster extends ManifestSettings {
+  /** When the certificates were issued, in microseconds since 1970. */
+  readonly createdAt: number;
+  /** The address of the load balancer, or of the only control plane node. The port is 6443. */
+  readonly endpoint: string;
+}
