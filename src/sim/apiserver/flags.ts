@@ -60,6 +60,17 @@ export function parseInteger(text: string): number | Error {
   return new Error(`strconv.ParseInt: parsing ${quote(text)}: ${reason}`);
 }
 
+export function parseInt32(text: string): number | Error {
+  const value = parseInteger(text);
+  if (value instanceof Error || value === (value | 0)) return value;
+  return new Error(`strconv.ParseInt: parsing "${text}": value out of range`);
+}
+
+export function parseFloat64(text: string): number | Error {
+  if (/^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d\d?)?$/i.test(text)) return Number(text);
+  return new Error(`strconv.ParseFloat: parsing ${JSON.stringify(text)}: invalid syntax`);
+}
+
 /** Parses a Go duration into microseconds. */
 export function parseGoDuration(text: string): number | Error {
   const nanos = parseGoDurationNanos(text);

@@ -3,11 +3,10 @@
  * and names).
  */
 
-import { type ParsedFlags, parseBool, parseFlags, parseList } from '../apiserver/flags';
+import { type ParsedFlags, parseBool, parseFlags, parseInt32, parseList } from '../apiserver/flags';
 import { cidrToPrefix } from '../apiserver/kinds/addressRules';
 import {
   type ManagerFlags,
-  parseInt32,
   parseManagerFlags,
   parsePeriod,
 } from '../controller-manager/managerFlags';

@@ -8,25 +8,15 @@ import {
   type ParsedFlags,
   parseBool,
   parseFlags,
+  parseFloat64,
   parseGoDuration,
-  parseInteger,
+  parseInt32,
   parseList,
 } from '../apiserver/flags';
 import { parseIpv4Cidr } from '../kube/addresses';
 import type { LeaseTimes } from '../kube/client/leaderElection';
 import { hasChange, type Release } from '../kube/release';
 import { MANAGER_FLAGS, type ManagerFlag, type RawManagerFlags } from './flagNames';
-
-export function parseInt32(text: string): number | Error {
-  const value = parseInteger(text);
-  if (value instanceof Error || value === (value | 0)) return value;
-  return new Error(`strconv.ParseInt: parsing "${text}": value out of range`);
-}
-
-function parseFloat64(text: string): number | Error {
-  if (/^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d\d?)?$/i.test(text)) return Number(text);
-  return new Error(`strconv.ParseFloat: parsing ${JSON.stringify(text)}: invalid syntax`);
-}
 
 /**
  * Parses a loop period and clamps it to at least 100 ms. A real loop without a pause only burns

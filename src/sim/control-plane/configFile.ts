@@ -1,0 +1,74 @@
+/** Decodes a configuration file into a Go struct, with the errors of apimachinery's serializer. */
+
+/** A Go type by name, a slice, or a struct whose name is under `$`. `any` is not checked. */
+export type Shape = string | readonly [Shape] | { readonly [field: string]: Shape };
+
+/** Joins errors as apimachinery's Aggregate does. */
+export function formatAggregate(errors: readonly string[]): string {
+  const distinct = [...new Set(errors)];
+  return distinct.length > 1 ? `[${distinct.join(', ')}]` : distinct.join();
+}
+
+const isSlice = (shape: Shape): shape is readonly [Shape] => Array.isArray(shape);
+
+function getGoType(shape: Shape): string {
+  if (typeof shape === 'string') return shape;
+  return isSlice(shape) ? `[]${getGoType(shape[0])}` : `v1.${shape.$}`;
+}
+
+function getJsonType(value: unknown): string {
+  if (Array.isArray(value)) return 'array';
+  return typeof value === 'boolean' ? 'bool' : typeof value;
+}
+
+function getExpectedJsonType(shape: Shape): string {
+  if (typeof shape !== 'string') return getJsonType(shape);
+  if (/^(int|float)/.test(shape)) return 'number';
+  return shape === 'bool' ? 'bool' : 'string';
+}
+
+function decodeBytes(text: string): string {
+  const data = text.replace(/[\r\n]/g, '');
+  const [valid = ''] = /^(?:[a-z\d+/]{4})*(?:[a-z\d+/]{2}==|[a-z\d+/]{3}=)?/i.exec(data) ?? [];
+  if (valid === data) return atob(data);
+  const offset = valid.length + Math.max(0, data.slice(valid.length).search(/[^a-z\d+/]/i));
+  throw new Error(`illegal base64 data at input byte ${offset}`);
+}
+
+/** Drops nulls and unknown fields, whose paths go to `unknownFields`, and decodes `[]uint8`. */
+export function decodeFields<T>(
+  root: unknown,
+  rootShape: Shape,
+  unknownFields: string[] = [],
+): T | Error {
+  const decode = (value: unknown, shape: Shape, owner: Shape, path: string): unknown => {
+    if (shape === 'any') return value;
+    if (getJsonType(value) !== getExpectedJsonType(shape))
+      throw new Error(
+        `json: cannot unmarshal ${getJsonType(value)} into Go struct field ${owner}${path.replace(/\[\d+\]/g, '')} of type ${getGoType(shape)}`,
+      );
+    if (typeof shape === 'string')
+      return shape === '[]uint8' ? decodeBytes(value as string) : value;
+    if (isSlice(shape))
+      return (value as unknown[]).flatMap((item, i) =>
+        item === null ? [] : [decode(item, shape[0], owner, `${path}[${i}]`)],
+      );
+    const fields = Object.entries(value as object).flatMap(([key, item]) => {
+      const field = key !== '$' && Object.hasOwn(shape, key) ? shape[key] : undefined;
+      if (field === undefined) unknownFields.push(`${path}.${key}`.slice(1));
+      return field === undefined || item === null
+        ? []
+        : [[key, decode(item, field, shape.$ ?? '', `${path}.${key}`)]];
+    });
+    return Object.fromEntries(fields);
+  };
+  if (getJsonType(root) !== 'object')
+    return new Error(
+      `couldn't get version/kind; json parse error: json: cannot unmarshal ${getJsonType(root)} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
+    );
+  try {
+    return decode(root, rootShape, '', '') as T;
+  } catch (error) {
+    return error as Error;
+  }
+}

@@ -1,0 +1,105 @@
+/** Checks a flag's value by its Go type, with the messages of pflag and component-base. */
+
+import {
+  isIPv4,
+  parseBool,
+  parseFloat64,
+  parseGoDuration,
+  parseInt32,
+  parseInteger,
+} from '../../apiserver/flags';
+import { getQuantityError } from '../../kube/quantity';
+
+/** Returns the error message, or '' for a valid value. */
+type Check = (text: string) => string;
+
+const quote = JSON.stringify;
+const accept: Check = () => '';
+const byParser =
+  (parse: (text: string) => unknown): Check =>
+  (text) => {
+    const value = parse(text);
+    return value instanceof Error ? value.message : '';
+  };
+const forEachItem =
+  (check: Check): Check =>
+  (text) =>
+    text.split(',').filter(Boolean).map(check).find(Boolean) ?? '';
+
+const checkBool = byParser(parseBool);
+const isIp = (text: string) =>
+  text === '' || isIPv4(text) || /^([\da-f]{0,4}:){2,7}[\da-f]{0,4}$/i.test(text);
+
+function checkCsv(text: string): string {
+  const [fields = ''] = /^(?:(?:"(?:[^"]|"")*"|[^",]*)(?:,|$))*/.exec(text) ?? [];
+  if (fields === text) return '';
+  const rest = text.slice(fields.length);
+  const [quoted] = /^"(?:[^"]|"")*/.exec(rest) ?? [];
+  const column = fields.length + (quoted?.length ?? rest.indexOf('"')) + 1;
+  const reason = quoted ? 'extraneous or missing " in quoted-field' : 'bare " in non-quoted-field';
+  return `parse error on line 1, column ${column}: ${reason}`;
+}
+
+/** Parses `30000-32767`, `30000+100` or one port into the first and the last port. */
+export function parsePortRange(text: string): readonly [number, number] | Error {
+  const [start = '', sign, end = start] = text.trim().split(/([-+])(.*)/);
+  const invalid = [start, end].find((part) => !/^\d+$/.test(part));
+  if (invalid !== undefined)
+    return new Error(`strconv.Atoi: parsing ${quote(invalid)}: invalid syntax`);
+  const [first, last] = [Number(start), Number(end) + (sign === '+' ? Number(start) : 0)];
+  if (Math.max(first, last) > 65_535)
+    return new Error(`the port range cannot be greater than 65535: ${text}`);
+  return last < first
+    ? new Error(`end port cannot be less than start port: ${text}`)
+    : [first, last];
+}
+
+function checkBoolPair(pair: string): string {
+  const [key, value] = pair.split(/=(.*)/).map((part) => part.trim());
+  if (value === undefined) return 'malformed pair, expect string=bool';
+  return checkBool(value) && `invalid value of ${key}: ${value}, err: ${checkBool(value)}`;
+}
+
+/** etcd's client/pkg/types/urls.go. */
+function checkUrl(url: string): string {
+  if (/^[\d.]+:/.test(url))
+    return `parse ${quote(url)}: first path segment in URL cannot contain colon`;
+  if (/^unixs?:/.test(url)) return '';
+  const [, host, path] = /^https?:(?:\/\/([^/]*))?(.*)/.exec(url) ?? [];
+  if (path === undefined) return `URL scheme must be http, https, unix, or unixs: ${url}`;
+  if (!host?.includes(':')) return `URL address does not have the form "host:port": ${url}`;
+  return path && `URL must not contain a path: ${url}`;
+}
+
+export const FLAG_CHECKS = {
+  string: accept,
+  list: accept,
+  csv: checkCsv,
+  bool: checkBool,
+  int: byParser(parseInteger),
+  int32: byParser(parseInt32),
+  float: byParser(parseFloat64),
+  duration: byParser(parseGoDuration),
+  quantity: getQuantityError,
+  portRange: (text) => text && byParser(parsePortRange)(text),
+  ip: (text) => (isIp(text.trim()) ? '' : `failed to parse IP: ${quote(text)}`),
+  address: (text) => (isIp(text) ? '' : `${quote(text)} is not a valid IP address`),
+  level: (text) =>
+    /^\d+$/.test(text) ? '' : `strconv.ParseUint: parsing ${quote(text)}: invalid syntax`,
+  version: (text) => (/^(raw$|v)/.test(text) ? '' : checkBool(text)),
+  keyPair: (text) =>
+    /^[^,:]*,[^,:]*(:|$)/.test(text)
+      ? ''
+      : 'expected comma separated certificate and key file paths',
+  boolMap: forEachItem(checkBoolPair),
+  stringMap: (text) => (text.includes('=') ? '' : `${text} must be formatted as key=value`),
+  vmodule: forEachItem((item) =>
+    /^[^=]+=\d+$/.test(item) ? '' : `${quote(item)} does not have the pattern=N format`,
+  ),
+  taints: forEachItem((item) => (/^[^:]+:\w+$/.test(item) ? '' : `invalid taint spec: ${item}`)),
+  urls: forEachItem(checkUrl),
+} satisfies Record<string, Check>;
+export type FlagType = keyof typeof FLAG_CHECKS;
+
+/** A repeated flag of these types adds to its list. Of any other, the last value wins. */
+export const LIST_TYPES: readonly FlagType[] = ['list', 'csv', 'boolMap', 'stringMap'];

@@ -1,0 +1,137 @@
+/** Reads a kubeconfig file, with the errors of client-go's tools/clientcmd. */
+
+import { formatYamlError, readYaml } from '../text/yamlReader';
+import { decodeFields, formatAggregate, type Shape } from './configFile';
+
+/** What the selected context gives a client. Certificates and keys are PEM text; '' = none. */
+export interface ClientConfig {
+  readonly server: string;
+  readonly serverName: string;
+  readonly authority: string;
+  readonly isInsecure: boolean;
+  readonly certificate: string;
+  readonly key: string;
+  readonly token: string;
+  readonly namespace: string;
+}
+
+/** Returns a file's text, or an Error such as `open PATH: no such file or directory`. */
+export type ReadFile = (path: string) => string | Error;
+
+export const EMPTY_CONFIG_ERROR =
+  'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable';
+
+type Section = Readonly<Record<string, string | undefined>>;
+type Named<K extends string> = readonly ({ readonly name?: string } & {
+  readonly [_ in K]?: Section;
+})[];
+interface Kubeconfig {
+  readonly apiVersion?: string;
+  readonly kind?: string;
+  readonly 'current-context'?: string;
+  readonly clusters?: Named<'cluster'>;
+  readonly contexts?: Named<'context'>;
+  readonly users?: Named<'user'>;
+}
+
+const named = (type: string, key: string, fields: Record<string, Shape>): Shape => [
+  { $: `Named${type}`, name: 'string', [key]: { $: type, ...fields } },
+];
+const SHAPE: Shape = {
+  $: 'Config',
+  apiVersion: 'string',
+  kind: 'string',
+  'current-context': 'string',
+  clusters: named('Cluster', 'cluster', {
+    server: 'string',
+    'tls-server-name': 'string',
+    'insecure-skip-tls-verify': 'bool',
+    'certificate-authority': 'string',
+    'certificate-authority-data': '[]uint8',
+  }),
+  contexts: named('Context', 'context', { cluster: 'string', user: 'string', namespace: 'string' }),
+  users: named('AuthInfo', 'user', {
+    'client-certificate': 'string',
+    'client-certificate-data': '[]uint8',
+    'client-key': 'string',
+    'client-key-data': '[]uint8',
+    token: 'string',
+  }),
+};
+
+function parseKubeconfig(text: string): Kubeconfig | Error {
+  const yaml = readYaml(text);
+  if ('error' in yaml) return new Error(formatYamlError(yaml.error, text));
+  const config = decodeFields<Kubeconfig>(yaml.value ?? {}, SHAPE);
+  if (config instanceof Error) return config;
+  const { apiVersion = 'v1', kind = 'Config' } = config;
+  return apiVersion === 'v1' && kind === 'Config'
+    ? config
+    : new Error(
+        `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/runtime/scheme.go:110"`,
+      );
+}
+
+export function loadKubeconfig(
+  path: string,
+  readFile: ReadFile,
+  contextName?: string,
+): ClientConfig | Error {
+  const text = readFile(path);
+  if (text instanceof Error && text.message.endsWith('no such file or directory'))
+    return new Error(`stat ${path}: no such file or directory`);
+  const config = text instanceof Error ? text : parseKubeconfig(text);
+  if (config instanceof Error)
+    return new Error(`error loading config file "${path}": ${config.message}`);
+
+  const current = contextName ?? config['current-context'] ?? '';
+  const context = config.contexts?.find(({ name }) => name === current)?.context;
+  if (context === undefined && contextName !== undefined)
+    return new Error(`context "${contextName}" does not exist`);
+  if (context === undefined && current !== '')
+    return new Error(
+      `invalid configuration: [context was not found for specified context: ${current}, cluster has no server defined]`,
+    );
+  const cluster = config.clusters?.find(({ name }) => name === context?.cluster)?.cluster;
+  if (context === undefined || cluster === undefined) return new Error(EMPTY_CONFIG_ERROR);
+  const user = config.users?.find(({ name }) => name === context.user)?.user ?? {};
+
+  const errors: string[] = [];
+  const readPem = (section: Section, field: string, label: string, owner = '') => {
+    const { [field]: file, [`${field}-data`]: data = '' } = section;
+    if (!file) return data;
+    if (data !== '')
+      errors.push(
+        `${label}-data and ${label} are both specified for ${owner}. ${label}-data will override.`,
+      );
+    const absolute = file.startsWith('/') ? file : path.replace(/[^/]*$/, '') + file;
+    const pem = readFile(absolute);
+    if (typeof pem === 'string') return pem;
+    errors.push(`unable to read ${label} ${absolute} for ${owner} due to ${pem.message}`);
+    return '';
+  };
+  const certificate = readPem(user, 'client-certificate', 'client-cert', context.user);
+  const key = readPem(user, 'client-key', 'client-key', context.user);
+  if (certificate !== '' && !user['client-key'] && key === '')
+    errors.push(
+      `client-key-data or client-key must be specified for ${context.user} to use the clientCert authentication method.`,
+    );
+  if (!cluster.server) errors.push(`no server found for cluster "${context.cluster}"`);
+  const authority = readPem(
+    cluster,
+    'certificate-authority',
+    'certificate-authority',
+    context.cluster,
+  );
+  if (errors.length > 0) return new Error(`invalid configuration: ${formatAggregate(errors)}`);
+  return {
+    server: cluster.server ?? '',
+    serverName: cluster['tls-server-name'] ?? '',
+    authority,
+    isInsecure: Boolean(cluster['insecure-skip-tls-verify']),
+    certificate,
+    key,
+    token: user.token ?? '',
+    namespace: context.namespace ?? '',
+  };
+}
