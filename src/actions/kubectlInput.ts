@@ -3,30 +3,46 @@ import type { StreamInput } from '../sim/kube/podStreams';
 import type { KubectlBody } from '../sim/kubectl/types';
 import { defineAction } from './definition';
 
+const linesSchema = v.pipe(v.string('write whole lines'), v.maxLength(4_000_000));
+const editSchema = v.strictObject({
+  line: v.pipe(v.number('write a line number'), v.integer(), v.minValue(1)),
+  remove: linesSchema,
+  insert: linesSchema,
+});
+
 export const inputAction = defineAction('input', {
   requires: 'kubernetes',
   description:
-    'Types lines of `text`, or presses a `key`, in the `exec -i` or `attach` session of the latest console line. With `request`, the input goes unchanged to the stream of that request.',
+    'Types lines of `text`, or presses a `key`, in the `exec -i` or `attach` session of the latest console line. With `request`, the input goes unchanged to the stream of that request. `edits` closes the editor of `vi`, `nano` or `kubectl edit` and saves these changes, if there are any.',
   example: { text: 'ls /etc' },
   fields: {
     text: v.optional(v.pipe(v.string('write a line such as ls /etc'), v.maxLength(4_000_000))),
     key: v.optional(v.picklist(['Ctrl+C', 'Ctrl+D'], 'write Ctrl+C or Ctrl+D')),
+    edits: v.optional(v.pipe(v.array(editSchema), v.maxLength(2_000))),
     request: v.optional(v.pipe(v.string('write the id of a request'), v.maxLength(100))),
   },
-  validate: ({ text, key }) =>
-    (text === undefined) === (key === undefined)
-      ? { field: 'text', message: 'input is either text or a key', remedy: 'write one of the two' }
+  validate: ({ text, key, edits }) =>
+    [text, key, edits].filter((field) => field !== undefined).length !== 1
+      ? {
+          field: 'text',
+          message: 'input is either text or a key',
+          remedy: 'write one of text, key and edits',
+        }
       : null,
-  dispatch: ({ text = '', key, request }) => {
+  dispatch: ({ text = '', key, request, edits }) => {
     const input: StreamInput =
       key === undefined
         ? { kind: 'input', text }
         : { kind: key === 'Ctrl+C' ? 'interrupt' : 'endOfInput' };
-    const body: KubectlBody = { type: 'INPUT', input, ...(request !== undefined && { request }) };
+    const body: KubectlBody = edits
+      ? { type: 'CLOSE_EDITOR', edits }
+      : { type: 'INPUT', input, ...(request !== undefined && { request }) };
     return [{ to: 'kubectl/kubectl', body }];
   },
   phrases: {
-    en: ({ text = '', key }) => key ?? `type ${text.slice(0, 80).trim()}`,
-    ko: ({ text = '', key }) => key ?? `${text.slice(0, 80).trim()} 입력`,
+    en: ({ text = '', key, edits }) =>
+      edits ? 'close the editor' : (key ?? `type ${text.slice(0, 80).trim()}`),
+    ko: ({ text = '', key, edits }) =>
+      edits ? '편집기 닫기' : (key ?? `${text.slice(0, 80).trim()} 입력`),
   },
 });

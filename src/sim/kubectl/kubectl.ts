@@ -113,6 +113,7 @@ function handleEvent(ctx: KubectlContext): void {
       assert(consoleModule !== undefined, 'the console is fetched before a run that uses it');
       consoleModule.startLine(ctx, body);
       return;
+    case 'CLOSE_EDITOR':
     case 'INTERRUPT':
       consoleModule?.interruptLines(ctx);
       return;

@@ -8,6 +8,7 @@ import type { ApiConnection, ApiResult, RequestOptions } from '../kube/client/ap
 import type { ApiStream, OutputChunk, StreamInput } from '../kube/podStreams';
 import type { ProcessState } from '../kube/processLifecycle';
 import type { KubeObject, Status } from '../kube/types';
+import type { TextEdit } from '../text/textEdits';
 import type { identitySchema } from './schema';
 
 /**
@@ -63,6 +64,7 @@ export type KubectlBody =
       readonly stdin?: string | undefined;
     }
   | { readonly type: 'INTERRUPT' }
+  | { readonly type: 'CLOSE_EDITOR'; readonly edits: readonly TextEdit[] }
   /** Input for the stream of `request`, or else for the latest console line. */
   | { readonly type: 'INPUT'; readonly input: StreamInput; readonly request?: string }
   /** Runs the parsed command `order`. */
@@ -176,6 +178,26 @@ export interface KubectlCommand {
   readonly said?: readonly OutputChunk[] | undefined;
   readonly exit?: number | undefined;
   readonly hasChanged?: boolean | undefined;
+  /** Where the line was typed; absent in the workstation's home folder. */
+  readonly location?: ShellLocation | undefined;
+  /** The line waits until an `input` action closes this editor. */
+  readonly editor?: EditorRequest | undefined;
+}
+
+export interface ShellLocation {
+  /** Null on the workstation. */
+  readonly node: string | null;
+  /** Such as `root@cp-1:/etc#`. */
+  readonly prompt: string;
+}
+
+export interface EditorRequest {
+  /** `default` is `kubectl edit` without KUBE_EDITOR or EDITOR. */
+  readonly program: 'vi' | 'vim' | 'nano' | 'default';
+  readonly node: string | null;
+  readonly path: string;
+  readonly text: string;
+  readonly isNew: boolean;
 }
 
 export type { OutputChunk };
@@ -253,4 +275,6 @@ export interface KubectlView {
   readonly id: string;
   readonly name: string;
   readonly commands: readonly KubectlCommand[];
+  /** Where the next line runs; absent in the workstation's home folder. */
+  readonly location?: ShellLocation | undefined;
 }

@@ -1,6 +1,7 @@
 /** Types and helpers shared by all console commands. */
 
-import type { Micros } from '../../kernel/types';
+import type { CtlCall } from '../../etcd/ctl/types';
+import type { Body, Entities, EntityId, Micros } from '../../kernel/types';
 import type { WatchedChange } from '../../kube/api';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import type { StreamInput } from '../../kube/podStreams';
@@ -16,10 +17,16 @@ import type { RequestResult, TerminalMode } from '../types';
  * `Shell`.
  */
 export type Program<T = void> = Generator<
-  TaskEffect | StreamEffect | PodStreamEffect | NetworkEffect,
+  TaskEffect | StreamEffect | PodStreamEffect | NetworkEffect | MachineEffect,
   T,
   RequestResult
 >;
+
+/** What a tool asks of the simulation directly; see `terminal/tool.ts`. */
+type MachineEffect =
+  | { readonly kind: 'inspect'; readonly read: (entities: Entities) => unknown }
+  | { readonly kind: 'call'; readonly to: EntityId; readonly body: Body }
+  | { readonly kind: 'etcd'; readonly call: CtlCall; readonly member: string };
 
 /** A connection from the console's machine or a node. The result's body is the `NetworkReply`. */
 export interface NetworkEffect extends Pick<SendRequestBody, 'source' | 'request'> {

@@ -356,6 +356,7 @@ function resumeLine(
   const [next, ...unread] = job.unreadWatchEvents;
   if (before.job.isListening) ctx.effects.push({ kind: 'cancel', key });
   saveCommand(ctx, command);
+  if (effect.kind === 'inspect' || effect.kind === 'call' || effect.kind === 'etcd') return;
   if (effect.kind === 'pause') setProcessTimer(ctx, key, effect.after, callback);
   else if (effect.kind === 'request') sendRequest(ctx, effect.request, callback);
   else if (effect.kind === 'network') sendToNetwork(ctx, effect, callback);

@@ -1,0 +1,85 @@
+/** The changed lines of a saved file, which keep a link much shorter than the whole text would. */
+
+export interface TextEdit {
+  /** Where `remove` starts in the opened text, counted from 1. */
+  readonly line: number;
+  /** Whole lines with their newlines. */
+  readonly remove: string;
+  readonly insert: string;
+}
+
+/** Lines `from` to `to` of the first text became lines `newFrom` to `newTo`; the ends are exclusive. */
+export interface Hunk {
+  readonly from: number;
+  readonly to: number;
+  readonly newFrom: number;
+  readonly newTo: number;
+}
+
+const splitLines = (text: string): string[] => text.match(/[^\n]*\n|[^\n]+/g) ?? [];
+
+/** Beyond this many pairs of lines, all between the first and the last change is one hunk. */
+const MAX_COMPARISONS = 1_000_000;
+
+/** Finds the changes around a longest common subsequence. */
+export function findHunks(before: readonly string[], after: readonly string[]): Hunk[] {
+  let [start, end, newEnd] = [0, before.length, after.length];
+  while (start < Math.min(end, newEnd) && before[start] === after[start]) start += 1;
+  while (start < Math.min(end, newEnd) && before[end - 1] === after[newEnd - 1])
+    [end, newEnd] = [end - 1, newEnd - 1];
+  const width = newEnd - start + 1;
+  if ((end - start) * width > MAX_COMPARISONS)
+    return [{ from: start, to: end, newFrom: start, newTo: newEnd }];
+  const lengths = new Uint16Array((end - start + 1) * width);
+  const getLength = (i: number, j: number) => lengths[(i - start) * width + j - start] ?? 0;
+  for (let i = end - 1; i >= start; i -= 1)
+    for (let j = newEnd - 1; j >= start; j -= 1)
+      lengths[(i - start) * width + j - start] =
+        before[i] === after[j]
+          ? getLength(i + 1, j + 1) + 1
+          : Math.max(getLength(i + 1, j), getLength(i, j + 1));
+  const hunks: Hunk[] = [];
+  for (let [i, j] = [start, start]; i < end || j < newEnd; [i, j] = [i + 1, j + 1]) {
+    const [from, newFrom] = [i, j];
+    while ((i < end || j < newEnd) && (i === end || j === newEnd || before[i] !== after[j]))
+      if (j === newEnd || (i < end && getLength(i + 1, j) >= getLength(i, j + 1))) i += 1;
+      else j += 1;
+    if (i > from || j > newFrom) hunks.push({ from, to: i, newFrom, newTo: j });
+  }
+  return hunks;
+}
+
+/** An insertion includes the line before it, by which it is found again. */
+export function findTextEdits(opened: string, saved: string): TextEdit[] {
+  const [before, after] = [splitLines(opened), splitLines(saved)];
+  return findHunks(before, after).map(({ from, to, newFrom, newTo }) => {
+    const context = Number(from === to && from > 0);
+    return {
+      line: from - context + 1,
+      remove: before.slice(from - context, to).join(''),
+      insert: after.slice(newFrom - context, newTo).join(''),
+    };
+  });
+}
+
+/**
+ * Applies each edit at the nearest place that has its lines, because a later engine may print the
+ * text differently. Returns the first edit that fits nowhere, if there is one.
+ */
+export function applyTextEdits(opened: string, edits: readonly TextEdit[]): string | TextEdit {
+  const starts = [0];
+  for (const { length } of splitLines(opened)) starts.push((starts.at(-1) ?? 0) + length);
+  const padded = `\n${opened}`;
+  let [result, copied] = ['', 0];
+  for (const edit of edits) {
+    const expected = Math.max(copied, starts[edit.line - 1] ?? opened.length);
+    const lines = `\n${edit.remove}`;
+    const [at] = [padded.indexOf(lines, expected), padded.lastIndexOf(lines, expected)]
+      .filter((offset) => offset >= copied)
+      .sort((a, b) => Math.abs(a - expected) - Math.abs(b - expected));
+    if (at === undefined) return edit;
+    result += opened.slice(copied, at) + edit.insert;
+    copied = at + edit.remove.length;
+  }
+  return result + opened.slice(copied);
+}
