@@ -10,6 +10,7 @@ import type { ClusterEnvironment, Version } from './kube/release';
 import type { Manifest } from './kubectl/types';
 import type { KubeletSpec } from './kubelet/types';
 import type { NetworkSpec, Zones } from './network/types';
+import type { ControlPlaneSpec } from './node/types';
 import type { SchedulerSpec } from './scheduler/types';
 import type { StorageSpec } from './storage/types';
 
@@ -31,6 +32,8 @@ export interface ClusterSpec {
 export interface KubeSpec extends ClusterEnvironment {
   /** The release that the document names, if it is newer than all known ones. */
   readonly unknownVersion?: Version;
+  /** Absent for a managed control plane, whose processes run on no node. */
+  readonly controlPlane?: ControlPlaneSpec;
   readonly apiserver: ApiServerSpec;
   readonly scheduler: SchedulerSpec;
   readonly controllers: ControllersSpec;

@@ -22,6 +22,7 @@ import type { CopiesView } from './kubectl/queries';
 import type { KubectlView } from './kubectl/types';
 import type { KubeletView } from './kubelet/types';
 import type { FlightView, NetworkView } from './network/types';
+import type { LoadBalancerView, MachineView } from './node/types';
 import type { PlacementView } from './scheduler/placementView';
 import type { SchedulerView } from './scheduler/types';
 import type { DisksView } from './storage/disksView';
@@ -70,6 +71,8 @@ export type ViewObject =
   | OwnersView
   | CopiesView
   | KubeletView
+  | MachineView
+  | LoadBalancerView
   | TrafficView
   | StorageView
   | KubectlView;

@@ -18,6 +18,7 @@ export const copyKubelet = defineUpdate<KubeletState>((state) => ({
   seed: state.seed,
   starts: state.starts,
   inbox: state.inbox,
+  os: state.os,
   staticPod: state.staticPod,
   streams: state.streams,
   spec: state.spec,

@@ -1,0 +1,90 @@
+/**
+ * What a machine needs from a component to run it in a container. The machine starts and stops the
+ * component's entity with the container, and ends the container when the entity stops by itself.
+ */
+
+import type { Effect, Entities, EntityId, Micros } from '../kernel/types';
+import type { FileTree } from '../shell/types';
+import type { ClusterSpec } from '../spec';
+import { parseComponentId } from './topology';
+import type { FileChanges, MachineSpec } from './types';
+
+export interface ProgramContext<State> {
+  readonly self: EntityId;
+  /** The state of the component's entity. */
+  readonly state: State;
+  readonly machine: MachineSpec;
+  readonly cluster: ClusterSpec;
+  readonly entities: Entities;
+  readonly now: Micros;
+  /** The date of time 0, in microseconds since 1970. */
+  readonly epoch: Micros;
+}
+
+export interface ProgramLaunch<State> extends ProgramContext<State> {
+  /** With the executable first. */
+  readonly argv: readonly string[];
+  /** The image's tag, such as `v1.34.3` or `3.6.5-0`. */
+  readonly tag: string;
+  /** What the container sees: its mounts, at their paths in the container. */
+  readonly files: FileTree;
+  /** Outer mounts first. `hostPath` is null for any other kind of volume. */
+  readonly mounts: readonly {
+    readonly path: string;
+    readonly hostPath: string | null;
+    readonly isReadOnly: boolean;
+  }[];
+}
+
+/** Paths are the container's. A write reaches the machine only through a mount. */
+export interface ProgramOutput {
+  /** Lines without their newline. */
+  readonly log?: readonly string[];
+  readonly files?: FileChanges;
+  /** Text to add to files, by path. A file keeps its newest lines. */
+  readonly append?: Readonly<Record<string, string>>;
+  /** The process ends after this delay, and prints `log` then. */
+  readonly exit?: {
+    readonly code: number;
+    readonly after?: Micros;
+    readonly log?: readonly string[];
+  };
+}
+
+export interface ProgramStart<Settings> extends ProgramOutput {
+  /** The entity gets `{ type: 'START', settings }`. Without settings it stays stopped. */
+  readonly settings?: Settings;
+}
+
+export interface ProbeRequest {
+  readonly host: string;
+  readonly port: number;
+  /** '' for a TCP probe. */
+  readonly path: string;
+  readonly isTls: boolean;
+}
+
+/** An HTTP status, or why there is none. */
+export type ProbeAnswer = number | 'refused' | 'timeout' | { readonly error: string };
+
+export interface Program<State = unknown, Settings = unknown> {
+  start(launch: ProgramLaunch<State>): ProgramStart<Settings>;
+  /** Called only while the entity runs. */
+  probe(request: ProbeRequest, context: ProgramContext<State>): ProbeAnswer;
+  /**
+   * A probe that succeeds is not repeated until this value changes for a component on its machine.
+   * It is computed after each of the entity's events, so it must be cheap.
+   */
+  getHealth?(state: State): string | number | boolean;
+}
+
+export interface ProgramOutputBody extends ProgramOutput {
+  readonly type: 'PROGRAM_OUTPUT';
+}
+
+/** The effects with which a running component prints, writes or exits. None outside a machine. */
+export function reportOutput(self: EntityId, output: ProgramOutput): Effect[] {
+  const node = parseComponentId(self)?.node;
+  const body: ProgramOutputBody = { type: 'PROGRAM_OUTPUT', ...output };
+  return node === undefined ? [] : [{ kind: 'call', to: `kubelet/${node}`, body }];
+}

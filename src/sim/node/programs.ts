@@ -1,0 +1,14 @@
+import type { Program } from './program';
+import type { ComponentName } from './types';
+
+/** Runs with the scenario's settings, and is healthy for as long as it runs. */
+const preconfigured: Program = { start: () => ({ settings: undefined }), probe: () => 200 };
+
+export const PROGRAMS: Readonly<Record<ComponentName, Program>> = {
+  etcd: preconfigured,
+
+  'kube-apiserver': preconfigured,
+  'kube-controller-manager': preconfigured,
+  'kube-scheduler': preconfigured,
+  'cloud-controller-manager': preconfigured,
+};

@@ -1,0 +1,48 @@
+/** The names and addresses of a kubeadm cluster's machines and components. */
+
+import type { EntityId } from '../kernel/types';
+import type { ComponentName, ControlPlaneSpec, MachineSpec } from './types';
+
+export const LOAD_BALANCER_ADDRESS = '10.0.0.10';
+export const API_SERVER_PORT = 6443;
+export const CONTROL_PLANE_ROLE = 'node-role.kubernetes.io/control-plane';
+
+const ENTITY_KINDS: Readonly<Record<ComponentName, string>> = {
+  etcd: 'etcd',
+  'kube-apiserver': 'apiserver',
+  'kube-controller-manager': 'controllers',
+  'kube-scheduler': 'scheduler',
+  'cloud-controller-manager': 'cloud',
+};
+export const COMPONENT_NAMES = Object.keys(ENTITY_KINDS) as readonly ComponentName[];
+
+/** An etcd member is named after its node, and any other component after its static pod. */
+export function getComponentId(component: ComponentName, node: string): EntityId {
+  return component === 'etcd' ? `etcd/${node}` : `${ENTITY_KINDS[component]}/${component}-${node}`;
+}
+
+/** The inverse of `getComponentId`. Null for any other entity. */
+export function parseComponentId(id: EntityId): { component: ComponentName; node: string } | null {
+  const node = /cp-\d$/.exec(id)?.[0];
+  const component = node && COMPONENT_NAMES.find((name) => getComponentId(name, node) === id);
+  return node && component ? { component, node } : null;
+}
+
+export function listControlPlaneNodes({ machines }: ControlPlaneSpec): MachineSpec[] {
+  return machines.filter(({ role }) => role === 'control-plane');
+}
+
+/**
+ * Returns the names of the hosts behind a host name or address, as seen from the machine `from`: all
+ * control plane nodes for the load balancer, and none if nothing has the address.
+ */
+export function resolveHost(spec: ControlPlaneSpec, from: string, host: string): string[] {
+  if (host === 'localhost' || host.startsWith('127.')) return [from];
+  const hosts =
+    host === spec.endpoint
+      ? listControlPlaneNodes(spec)
+      : [...spec.machines, ...spec.externalEtcd].filter(
+          ({ name, address }) => name === host || address === host,
+        );
+  return hosts.map(({ name }) => name);
+}

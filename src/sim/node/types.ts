@@ -1,0 +1,181 @@
+/** The machines of a kubeadm cluster: their settings, their state, and the changes they accept. */
+
+import type { EntityId, Micros } from '../kernel/types';
+import type { FileEntry, FileTree } from '../shell/types';
+
+export type ComponentName =
+  | 'etcd'
+  | 'kube-apiserver'
+  | 'kube-controller-manager'
+  | 'kube-scheduler'
+  | 'cloud-controller-manager';
+
+export interface MachineSpec {
+  readonly name: string;
+  /** A spare has the packages, but no configuration until it joins. */
+  readonly role: 'control-plane' | 'worker' | 'spare';
+  readonly address: string;
+}
+
+/** A scenario's `cluster.controlPlane`. */
+export interface ControlPlaneSpec {
+  /** Control plane nodes first, then workers, then spares. */
+  readonly machines: readonly MachineSpec[];
+  /** The address in `admin.conf`: the load balancer's, or that of the only control plane node. */
+  readonly endpoint: string;
+  /** Members on hosts of their own, which have no files. Empty if etcd is stacked. */
+  readonly externalEtcd: readonly Pick<MachineSpec, 'name' | 'address'>[];
+  /** How long before time 0 kubeadm wrote the files and issued the certificates. */
+  readonly age: Micros;
+}
+
+export type UnitName = 'kubelet' | 'containerd';
+
+export interface Unit {
+  /** `activating` is the wait between a failed start and the next one. */
+  readonly state: 'active' | 'inactive' | 'activating';
+  readonly since: Micros;
+  /** It starts when the machine boots. */
+  readonly isEnabled: boolean;
+  /** The process ID and command line of the latest start. */
+  readonly pid: number;
+  readonly argv: readonly string[];
+  /** Null while it runs, and before its first start. */
+  readonly exitCode: number | null;
+  /** Automatic restarts since it was last started on request. */
+  readonly restarts: number;
+  /** The unit file and then its drop-ins, by path, as of the last `daemon-reload`. */
+  readonly loaded: Readonly<Record<string, string>>;
+}
+
+export interface JournalEntry {
+  readonly at: Micros;
+  readonly unit: UnitName;
+  /** Such as `systemd[1]` or `kubelet[812]`. */
+  readonly source: string;
+  readonly text: string;
+}
+
+export interface InstalledPackage {
+  /** Such as `1.34.3-1.1`. */
+  readonly version: string;
+  readonly isHeld: boolean;
+}
+
+/** The part of a machine that outlives its kubelet, apart from files and containers. */
+export interface OperatingSystem extends MachineSpec {
+  readonly bootedAt: Micros;
+  readonly units: Readonly<Record<UnitName, Unit>>;
+  /** The newest entries, oldest first. */
+  readonly journal: readonly JournalEntry[];
+  /** `kubeadm`, `kubelet` and `kubectl`. A kubelet runs the release installed when it started. */
+  readonly packages: Readonly<Record<string, InstalledPackage>>;
+}
+
+/** A machine as a tool sees it. Times are the run's, except in `files`. */
+export interface MachineState extends OperatingSystem {
+  readonly isOn: boolean;
+  readonly files: FileTree;
+}
+
+/** New entries by path. Null removes one entry, not the entries below it. */
+export type FileChanges = Readonly<Record<string, FileEntry | null>>;
+
+export type UnitVerb = 'start' | 'stop' | 'restart' | 'enable' | 'disable';
+
+export type MachineChange =
+  | { readonly kind: 'files'; readonly files: FileChanges }
+  | { readonly kind: 'unit'; readonly unit: UnitName; readonly verb: UnitVerb }
+  | { readonly kind: 'daemonReload' }
+  | { readonly kind: 'packages'; readonly packages: OperatingSystem['packages'] }
+  /** Removing what still runs kills it first. `id` is a full container ID. */
+  | { readonly kind: 'stopContainer' | 'removeContainer'; readonly id: string }
+  | { readonly kind: 'stopPod' | 'removePod'; readonly uid: string }
+  | { readonly kind: 'reboot' | 'powerOff' };
+
+export interface MachineChangeBody {
+  readonly type: 'MACHINE_CHANGE';
+  readonly changes: readonly MachineChange[];
+}
+
+/** The pod of a note. `file` is '' unless it is static, and `entity` unless it runs a component. */
+interface NotedPod {
+  /** Such as `kube-system/kube-scheduler-cp-1`. */
+  readonly pod: string;
+  readonly file: string;
+  readonly entity: EntityId;
+}
+interface NotedContainer extends NotedPod {
+  readonly container: string;
+}
+
+/**
+ * The data of a machine's notes, by reason. Each also has `node`. Only the containers of static pods
+ * and of components get notes.
+ */
+export interface MachineNotes {
+  readonly filesChanged: { readonly paths: readonly string[] };
+  readonly manifestSeen: NotedPod & {
+    readonly change: 'added' | 'changed' | 'removed' | 'invalid';
+    readonly error: string;
+  };
+  readonly containerStarted: NotedContainer & { readonly restarts: number };
+  readonly containerReady: NotedContainer;
+  /** It ended on request, or was killed. */
+  readonly containerStopped: NotedContainer;
+  readonly containerExited: NotedContainer & {
+    readonly exitCode: number;
+    readonly lastLine: string;
+  };
+  readonly containerBackOff: NotedContainer & { readonly seconds: number };
+  readonly unitChanged: {
+    readonly unit: UnitName;
+    readonly state: Unit['state'];
+    readonly error: string;
+  };
+  readonly powerChanged: { readonly isOn: boolean };
+}
+
+export interface MachineView extends MachineSpec {
+  readonly kind: 'machine';
+  /** Such as `machine/cp-1`. */
+  readonly id: string;
+  readonly isOff: boolean;
+  readonly units: Readonly<Record<UnitName, Unit['state']>>;
+  /** Such as `v1.34.9`. */
+  readonly kubeletVersion: string;
+  /** The folder that the kubelet watches or last watched; '' if none. */
+  readonly staticPodPath: string;
+  /** The files now in that folder. An invalid one has an `error` and no `pod` name. */
+  readonly manifests: readonly {
+    readonly path: string;
+    readonly pod: string;
+    readonly component: ComponentName | '';
+    readonly error: string;
+  }[];
+  /** Static pods and the pods of components, as the machine knows them. */
+  readonly pods: readonly MachinePodView[];
+}
+
+export interface MachinePodView {
+  /** The ID of its API object's view, such as `pod/kube-system/etcd-cp-1`. */
+  readonly id: string;
+  readonly name: string;
+  /** '' if the pod is not static. */
+  readonly file: string;
+  readonly component: ComponentName | '';
+  readonly entity: EntityId;
+  /** As `kubectl get pods` would print it: `Running`, `CrashLoopBackOff`, `Terminating`. */
+  readonly phase: string;
+  readonly isReady: boolean;
+  readonly restarts: number;
+  readonly image: string;
+}
+
+export interface LoadBalancerView {
+  readonly kind: 'loadBalancer';
+  readonly id: 'loadBalancer';
+  /** With its port. */
+  readonly address: string;
+  readonly backends: readonly { readonly node: string; readonly isUp: boolean }[];
+}
