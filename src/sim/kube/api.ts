@@ -1,6 +1,7 @@
 /** Messages between an API server and its clients: the parts of HTTP that the simulation needs. */
 
 import type { EntityId } from '../kernel/types';
+import type { Certificate } from '../kubeadm/pki/certificates';
 import type { KubeObject } from './types';
 
 export const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'] as const;
@@ -13,15 +14,29 @@ export function isReadMethod(method: Method): boolean {
 /** The client's credentials: a certificate or a bearer token; null = neither. */
 export type Credentials =
   | {
-      readonly certificate: {
-        readonly commonName: string;
-        readonly organizations: readonly string[];
-      };
+      /** A subject alone stands for a valid certificate from the cluster's CA. */
+      readonly certificate:
+        | Certificate
+        | { readonly commonName: string; readonly organizations: readonly string[] };
     }
   | { readonly token: string }
   /** Shorthand for a controller's valid token for this service account in kube-system. */
   | { readonly account: string }
   | null;
+
+/** The server that a kubeconfig names, and how the client verifies it. */
+export interface ApiEndpoint {
+  readonly host: string;
+  readonly port: number;
+  readonly isTls: boolean;
+  /** The API servers at that host: several behind a load balancer. */
+  readonly servers: readonly EntityId[];
+  /** What every dial fails with if there are none. */
+  readonly dialError: string;
+  readonly serverName: string;
+  /** Null = the server's certificate is not verified. */
+  readonly authorities: readonly Certificate[] | null;
+}
 
 export interface ApiRequest {
   readonly type: 'ApiRequest';
@@ -29,6 +44,8 @@ export interface ApiRequest {
   readonly id: string;
   readonly client: EntityId;
   readonly credentials: Credentials;
+  /** Absent = the cluster's usual address and CA. */
+  readonly endpoint?: ApiEndpoint;
   /**
    * The start of the client's User-Agent, such as `kubelet`. A `user-agent` header overrides it.
    */

@@ -31,8 +31,9 @@ const SERVER_HOST = 'apiserver:6443';
 
 function formatConnectionError(error: string): string {
   const cause = error.slice(error.indexOf('": ') + 3);
+  const host = /^\w+ "https?:\/\/([^/]+)/.exec(error)?.[1] ?? SERVER_HOST;
   return cause.includes('connection refused')
-    ? `The connection to the server ${SERVER_HOST} was refused - did you specify the right host or port?`
+    ? `The connection to the server ${host} was refused - did you specify the right host or port?`
     : `Unable to connect to the server: ${cause}`;
 }
 

@@ -7,6 +7,7 @@ import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
 import { type Draft, defineUpdate } from '../../kernel/update';
 import type {
   ApiClientMessage,
+  ApiEndpoint,
   ApiHangUp,
   ApiRequest,
   ApiResponse,
@@ -22,6 +23,8 @@ import type { KubeObject, Status } from '../types';
 /** A process's connection to the API server (client-go rest), with its pending requests. */
 export interface ApiConnection {
   readonly credentials: Credentials;
+  /** Set if the process has read a kubeconfig. It overrides `servers`. */
+  readonly endpoint?: ApiEndpoint | undefined;
   /** The API servers that the process may use; behind a load balancer, all of them. */
   readonly servers: readonly EntityId[];
   /** Index of the server in use. */
@@ -36,6 +39,7 @@ export interface ApiConnection {
 
 const updateConnection = defineUpdate<ApiConnection>((connection) => ({
   credentials: connection.credentials,
+  endpoint: connection.endpoint,
   servers: connection.servers,
   at: connection.at,
   connectedServers: connection.connectedServers,
@@ -61,7 +65,7 @@ export interface PendingRequest {
 }
 
 /** The parts of a request that the caller specifies. The connection adds the rest. */
-export interface RequestOptions extends Pick<ApiRequest, 'standsIn'> {
+export interface RequestOptions extends Pick<ApiRequest, 'standsIn' | 'endpoint'> {
   readonly method: Method;
   readonly path: string;
   readonly body?: unknown;
@@ -136,8 +140,15 @@ export function createConnection(
  * A restarted process keeps only its servers and credentials. Request numbers continue, so that IDs
  * stay unique.
  */
-export function resetConnection({ credentials, servers, at, sent }: ApiConnection): ApiConnection {
+export function resetConnection({
+  credentials,
+  endpoint,
+  servers,
+  at,
+  sent,
+}: ApiConnection): ApiConnection {
   return {
+    endpoint,
     credentials,
     servers,
     at,
@@ -170,8 +181,10 @@ export function sendRequest<S extends ConnectedState>(
   purpose: RequestPurpose,
 ): string {
   const { connection } = ctx.state;
-  const { credentials, servers, at, sent, connectedServers, calls } = connection;
-  const to = servers[at] as EntityId; // `createConnection` keeps the index in range
+  const { credentials, at, sent, connectedServers, calls } = connection;
+  const endpoint = options.endpoint ?? connection.endpoint;
+  const { servers } = endpoint ?? connection;
+  const to = servers[at % servers.length] ?? '';
   const id = `${ctx.self}#${sent + 1}`;
   const { timeout, retries = 10, headers, body, standsIn } = options;
   const request: Draft<ApiRequest> = {
@@ -187,9 +200,15 @@ export function sendRequest<S extends ConnectedState>(
   if (headers !== undefined) request.headers = headers;
   if (body !== undefined) request.body = body;
   if (standsIn !== undefined) request.standsIn = standsIn;
+  if (endpoint !== undefined) request.endpoint = endpoint;
   const isWaiting = !connectedServers.includes(to);
   const pending = { request, to, what: purpose, isWaiting, retries, because: ctx.event.id };
   setConnection(ctx, { sent: sent + 1, calls: [...calls, pending] });
+  if (to === '') {
+    const failure = { type: 'API_TIMEOUT', id, why: endpoint?.dialError };
+    setProcessTimer(ctx, `timeout/${id}`, FAILED_DIAL_MICROS, failure);
+    return id;
+  }
   if (!isWaiting) ctx.effects.push({ kind: 'send', to, body: request });
   else if (!calls.some((call) => call.isWaiting && call.to === to))
     dial(ctx, to, DIAL_BACKOFF_MICROS.initial);
@@ -205,6 +224,8 @@ export function sendRequest<S extends ConnectedState>(
  * (net/http, Dialer).
  */
 const DIAL_BACKOFF_MICROS = { initial: 1_000_000, max: 16_000_000 };
+
+const FAILED_DIAL_MICROS = 1_000;
 
 interface DialBody extends Body {
   readonly type: 'API_DIAL';
@@ -268,7 +289,7 @@ export function cancelRequest<S extends ConnectedState>(ctx: StepContext<S>, id:
   const pending = ctx.state.connection.calls.find(({ request }) => request.id === id);
   if (pending === undefined) return;
   const body: ApiHangUp = { type: 'ApiHangUp', id };
-  ctx.effects.push({ kind: 'send', to: pending.to, body });
+  if (pending.to !== '') ctx.effects.push({ kind: 'send', to: pending.to, body });
   removePendingRequests(ctx, [pending]);
 }
 
@@ -383,13 +404,13 @@ function findFailedRequests<S extends ConnectedState>(
     readonly peer?: string;
   };
   const formatError = (why: string) => (call: PendingRequest) =>
-    `${formatGoMethod(call.request.method)} "${call.request.path}": ${why}`;
+    formatRequestError(call.request, why);
   switch (body.type) {
     case 'API_TIMEOUT':
       return {
         calls: calls.filter(({ request }) => request.id === id),
         isLost: false,
-        error: formatError('context deadline exceeded'),
+        error: formatError(why ?? 'context deadline exceeded'),
       };
     case 'ApiRefused':
       return {
@@ -419,9 +440,13 @@ function findFailedRequests<S extends ConnectedState>(
   }
 }
 
-/** Formats `POST` as Go does: `Post`. */
-function formatGoMethod(method: Method): string {
-  return method.charAt(0) + method.slice(1).toLowerCase();
+/** Like Go's url.Error. */
+function formatRequestError({ method, path, endpoint }: ApiRequest, why: string): string {
+  const verb = method.charAt(0) + method.slice(1).toLowerCase();
+  if (endpoint === undefined) return `${verb} "${path}": ${why}`;
+  const address = `${endpoint.host}:${endpoint.port}`;
+  const cause = why.replace(/^dial tcp(?=: (connect|i\/o))/, `dial tcp ${address}`);
+  return `${verb} "${endpoint.isTls ? 'https' : 'http'}://${address}${path}": ${cause}`;
 }
 
 function switchToNextServer<S extends ConnectedState>(ctx: StepContext<S>): void {
