@@ -10,7 +10,7 @@ export function isDefaultDataDir(path: string, member: string): boolean {
   return path === '' || [`${member}.etcd`, '/var/lib/etcd'].includes(cleanPath(path));
 }
 
-function cleanPath(path: string): string {
+export function cleanPath(path: string): string {
   const root = path.startsWith('/') ? '/' : '';
   const names: string[] = [];
   for (const name of path.split('/')) {

@@ -16,6 +16,8 @@ import type {
   Watcher,
   WatchResponseBody,
 } from './kv/types';
+import type { DataSource } from './program/dataFiles';
+import type { Listener } from './program/listener';
 import type {
   Configuration,
   HardState,
@@ -58,6 +60,21 @@ export interface MemberConfig {
    * in one world.
    */
   readonly peersUnder?: string;
+  /** Only for a member in a container: where it last listened, and the date of time 0 for its log. */
+  readonly listener?: Listener;
+  readonly epoch?: Micros;
+}
+
+/** What a member in a container has read from its flags and files. */
+export interface MemberSettings {
+  readonly config: MemberConfig;
+  /** Null for an empty data directory. */
+  readonly data: DataSource | null;
+  readonly clusterState: ClusterState;
+  /** --force-new-cluster. */
+  readonly force: boolean;
+  /** Without data, it founds a cluster of its own. */
+  readonly isAlone: boolean;
 }
 
 /** --auto-compaction-mode and its retention: microseconds for `periodic`, otherwise revisions. */
@@ -195,6 +212,8 @@ export interface MemberState {
    * A restored data directory next to the one in use. A start uses it only if the flags name it.
    */
   readonly restored: { readonly directory: string; readonly disk: Disk } | null;
+  /** The data that files on machines stand for, by `DataSource.key`. */
+  readonly archive: Readonly<Record<string, Disk>>;
   /** Auto-compaction state: sampled past revisions and the time of the next run. */
   readonly compactor: { readonly revisions: readonly number[]; readonly dueAt: Micros } | null;
   readonly raft: RaftState;
@@ -363,7 +382,10 @@ export type MemberBody =
       readonly clusterState?: ClusterState;
       readonly force?: boolean;
       readonly dataDir?: string;
+      readonly settings?: MemberSettings;
     }
+  /** A snapshot has been saved to a file. */
+  | { readonly type: 'KEEP_SNAPSHOT'; readonly key: string; readonly store: KvStore }
   | { readonly type: 'STOP'; readonly signal: 'KILL' | 'TERM' }
   | { readonly type: 'PAUSE' }
   | { readonly type: 'RESUME' }

@@ -1,6 +1,7 @@
 /** What `kubeadm init` is told about a cluster. */
 
 import type { Version } from '../kube/release';
+import type { FileTree } from '../shell/types';
 
 export type ComponentName =
   | 'etcd'
@@ -27,9 +28,12 @@ export interface ManifestSettings {
   readonly version: Version;
   /** For example `3.6.5`. The default is the one that kubeadm installs with `version`. */
   readonly etcdVersion?: string;
+  readonly etcdDataDir?: string;
+  /** The URLs of an etcd that kubeadm does not manage. */
+  readonly externalEtcd?: readonly string[];
   readonly controlPlaneNodes: readonly NodeAddress[];
-  /** Flags without dashes, which are added to kubeadm's or replace them. */
-  readonly extraArgs?: Partial<Record<ComponentName, Readonly<Record<string, string>>>>;
+  /** Flags without dashes, which are added to kubeadm's or replace them. Null removes one. */
+  readonly extraArgs?: Partial<Record<ComponentName, Readonly<Record<string, string | null>>>>;
   readonly extraVolumes?: Partial<Record<ComponentName, readonly HostPathMount[]>>;
 }
 
@@ -38,4 +42,6 @@ export interface KubeadmCluster extends ManifestSettings {
   readonly createdAt: number;
   /** The address of the load balancer, or of the only control plane node. The port is 6443. */
   readonly endpoint: string;
+  /** The files that `extraVolumes` mount. */
+  readonly extraFiles?: FileTree;
 }

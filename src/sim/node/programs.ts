@@ -1,3 +1,4 @@
+import { etcdProgram } from '../etcd/program/etcdProgram';
 import type { Program } from './program';
 import type { ComponentName } from './types';
 
@@ -5,7 +6,7 @@ import type { ComponentName } from './types';
 const preconfigured: Program = { start: () => ({ settings: undefined }), probe: () => 200 };
 
 export const PROGRAMS: Readonly<Record<ComponentName, Program>> = {
-  etcd: preconfigured,
+  etcd: etcdProgram,
 
   'kube-apiserver': preconfigured,
   'kube-controller-manager': preconfigured,

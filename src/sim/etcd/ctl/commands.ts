@@ -14,6 +14,7 @@ import {
   isLoopback,
   parseEndpointHost,
   parseKeyRange,
+  parseMemberAddress,
   problem,
 } from './types';
 
@@ -277,7 +278,7 @@ const memberAdd: CtlCommand = {
       return problem(`URL scheme must be http, https, unix, or unixs: ${url}`, remedy);
     if (isExact && !/:\d+\/?$/.test(url))
       return problem(`URL address does not have the form "host:port": ${url}`, remedy);
-    if (parseEndpointHost(url) !== member)
+    if (parseMemberAddress(url) !== member)
       return problem(`the machine of ${member} is called ${member} here`, remedy);
     return { does: 'request', kv: { op: 'memberAdd', member, isLearner: flags.learner === true } };
   },

@@ -9,7 +9,7 @@ import { CTL_COMMANDS, ETCDUTL_ADVICE, PUT_ARGUMENTS_ERROR } from './commands';
 import { extractGlobalFlags } from './globalFlags';
 import { parseArgs } from './parseArgs';
 import { parseTxn, splitTxnLine } from './parseTxn';
-import { parseShellLine } from './shellLine';
+import { parseShellLine, type ShellLine } from './shellLine';
 import {
   type CtlAction,
   type CtlCall,
@@ -32,17 +32,33 @@ export function parseCtl(
   variables: CtlVariables = {},
   release: EtcdRelease = '3.5',
 ): CtlCall | CtlProblem {
-  const call = parseCall(command, variables, release);
+  const line = parseShellLine(command, variables);
+  const call = isCtlProblem(line) ? line : parseCall(line, variables, release);
   return isCtlProblem(call) ? (findTypographyProblem(command) ?? call) : call;
 }
 
+/** Like `parseCtl`, for the words that a shell has split. `argv` starts with the program. */
+export function parseCtlArgs(
+  [program, ...words]: readonly string[],
+  env: CtlVariables,
+  stdin: string,
+  release: EtcdRelease,
+): CtlCall | CtlProblem {
+  const inputLines = words.includes('txn') ? stdin.split('\n') : [];
+  const line = { words, isEtcdutl: program === 'etcdutl', inputLines, exported: env, assigned: {} };
+  const call = parseCall(line, env, release);
+  if (isCtlProblem(call)) return findTypographyProblem(words.join(' ')) ?? call;
+  if (call.does !== 'request' || call.kv.op !== 'put' || !call.lacksValue || stdin === '')
+    return call;
+  const { lacksValue: _, ...put } = call;
+  return { ...put, kv: { ...call.kv, value: stdin } };
+}
+
 function parseCall(
-  command: string,
+  line: ShellLine,
   variables: CtlVariables,
   release: EtcdRelease,
 ): CtlCall | CtlProblem {
-  const line = parseShellLine(command, variables);
-  if (isCtlProblem(line)) return line;
   const { exported, assigned, inputLines: lines } = line;
   // A line without a command is checked for the variables that it sets. etcdutl reads none.
   const environment = line.isEtcdutl ? {} : { ...(line.words && exported), ...assigned };

@@ -7,13 +7,14 @@ import type { KvRequest, LocalRequest, MemberRecord } from '../kv/types';
 import type { KeyValue, TxnOpResponse } from '../mvcc/types';
 import { type EtcdRelease, hasEtcdChange } from '../release';
 import type { ResponseBody } from '../types';
+import { formatMemberUrl } from './types';
 
 export type EtcdRequest = KvRequest | LocalRequest;
 export type EtcdResponse = NonNullable<ResponseBody['response']>;
 export type MemberRecords = Readonly<Record<string, MemberRecord>>;
 
-export const getPeerUrl = (name: string) => `http://${name}:2380`;
-export const getClientUrl = (name: string) => `http://${name}:2379`;
+export const getPeerUrl = (name: string) => formatMemberUrl(name, 2380);
+export const getClientUrl = (name: string) => formatMemberUrl(name, 2379);
 
 /**
  * Lists members sorted by ID, as etcd does. A member that has never started has published neither

@@ -37,7 +37,7 @@ import {
   printSnapshotStatus,
   printStatus,
 } from './printResponse';
-import { type CtlCall, isLoopback, parseEndpointHost } from './types';
+import { type CtlCall, isLoopback, parseMemberAddress } from './types';
 
 export interface CtlRequest {
   readonly kv: KvRequest | LocalRequest;
@@ -108,7 +108,7 @@ export interface CtlEnvironment {
 export function resolveEndpoint({ localMember }: CtlEnvironment, endpoint: string): string {
   return localMember !== undefined && isLoopback(endpoint)
     ? localMember
-    : parseEndpointHost(endpoint);
+    : parseMemberAddress(endpoint);
 }
 
 type Program<T = CtlExit> = Generator<CtlStep, T, CtlStepResult>;

@@ -92,6 +92,19 @@ export function parseEndpointHost(address: string): string {
   return address.replace(/^https?:\/\//, '').replace(/:\d+\/?$/, '');
 }
 
+/** Like `parseEndpointHost`, and also for the IP addresses of a kubeadm cluster's members. */
+export function parseMemberAddress(address: string): string {
+  return parseEndpointHost(address)
+    .replace(/^10\.0\.0\.1([1-3])$/, 'cp-$1')
+    .replace(/^10\.0\.0\.10([1-9])$/, 'e$1');
+}
+
+export function formatMemberUrl(name: string, port: number): string {
+  return /^cp-[1-3]$/.test(name)
+    ? `https://10.0.0.1${name.at(-1)}:${port}`
+    : `http://${name}:${port}`;
+}
+
 /** Whether an address names the host that the command runs on, such as `https://[127.0.0.1]:2379`. */
 export function isLoopback(address: string): boolean {
   return /^(localhost|\[?127\.0\.0\.1\]?|\[::1\])$/.test(parseEndpointHost(address));

@@ -57,7 +57,7 @@ export function createLabMember(spec: EtcdSpec, name: string, seed: number, peer
   );
 }
 
-function createMemberConfig(
+export function createMemberConfig(
   spec: EtcdSpec,
   name: string,
   seed: number,

@@ -3,7 +3,6 @@
  * (etcdserver server.go, NewServer). Also an operator's actions on the data directory.
  */
 
-import { compactStore } from '../kv/apply';
 import type { Membership } from '../kv/types';
 import { closeAllWatchers } from '../kv/watch';
 import { isDefaultDataDir, isSamePath } from '../paths';
@@ -24,6 +23,7 @@ import type {
   StampedMessage,
 } from '../types';
 import { startCompactor } from './compactor';
+import { createRestoredDisk, markAllUnstarted } from './dataDirectory';
 import { CONNECTION_LOST, REMOVED } from './errors';
 import {
   emitServerNote,
@@ -32,10 +32,9 @@ import {
   sendMessage,
   startTicker,
 } from './memberContext';
-import { createEmptyDisk, createSnapshotDisk, mountDisk } from './memberDisk';
+import { createEmptyDisk, mountDisk } from './memberDisk';
 import {
   createConfChange,
-  createMembership,
   findMemberRecord,
   getMemberIdentity,
   notifyRemovedMember,
@@ -254,7 +253,7 @@ const ADDRESSED_MESSAGE_TYPES = new Set([
 export function admitMessage(ctx: MemberContext, message: StampedMessage): boolean {
   const { member } = ctx;
   const { identity } = member.disk;
-  if (identity === null) return false;
+  if (identity === null || member.config.listener?.isCutOff) return false;
   if (
     message.ids !== undefined ||
     !member.store.cluster.isAsFounded ||
@@ -354,14 +353,6 @@ function bootstrapCluster(ctx: MemberContext): void {
   adoptIdentity(ctx, identity);
 }
 
-function markAllUnstarted(cluster: Membership): Membership {
-  const members = Object.entries(cluster.members).map(([name, record]) => [
-    name,
-    { ...record, isStarted: false },
-  ]);
-  return { ...cluster, members: Object.fromEntries(members), isAsFounded: false };
-}
-
 function adoptIdentity(ctx: MemberContext, identity: MemberIdentity): void {
   const { member } = ctx;
   const { joins, peers, name } = member.config;
@@ -431,14 +422,10 @@ function forceNewCluster(ctx: MemberContext): boolean {
   return true;
 }
 
-/**
- * Creates a data directory from a saved database: its keys, leases and users with the members named
- * in the flags, at term 1 and after one entry per member (etcdutl snapshot/v3_snapshot.go,
- * Restore).
- */
+/** Runs `snapshot restore` for a member that has no machine. */
 export function restoreFromSnapshot(
   ctx: MemberContext,
-  { id, client, members, token, bump, beside, store: saved }: RestoreBody,
+  { id, client, beside, ...restore }: RestoreBody,
 ): void {
   const { config, disk, status, restored } = ctx.member;
   const isInUse = disk.identity !== null || status !== 'stopped';
@@ -453,21 +440,8 @@ export function restoreFromSnapshot(
     );
     return;
   }
-  const cluster = markAllUnstarted(createMembership(members, [], token));
-  const revision = saved.revision + bump;
-  const bumped = bump === 0 ? saved : compactStore({ ...saved, revision }, revision, config.kv);
-  const identity = getMemberIdentity(
-    cluster,
-    config.name,
-    `restored ${cluster.id} ${revision}`,
-    ctx.now,
-  );
-  const restoredDisk = {
-    ...createSnapshotDisk({ ...bumped, cluster }, members.length, 1),
-    identity,
-  };
+  const restoredDisk = createRestoredDisk(ctx, restore);
   if (beside !== '') ctx.member.restored = { directory: beside, disk: restoredDisk };
   else mountDisk(ctx, restoredDisk);
-  emitServerNote(ctx, 'restored', { revision, members: members.length });
   emitCall(ctx, client, createBareResponse(id, ''));
 }

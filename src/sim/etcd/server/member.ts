@@ -2,7 +2,7 @@
 
 import { getLastSegment } from '../../explanation';
 import { addCause } from '../../kernel/effects';
-import type { Body, Component, CurrentEvent, Effect } from '../../kernel/types';
+import type { Body, Component, CurrentEvent, Effect, Entities } from '../../kernel/types';
 import {
   demoteLessor,
   handleLeaseAnswer,
@@ -11,10 +11,12 @@ import {
   revokeExpiredLeases,
 } from '../kv/leases';
 import { cancelLeaderlessWatchers, monitorLeader, refuseWatchConnection } from '../kv/watch';
+import { reportChanges } from '../program/log';
 import { skipTicks } from '../raft/campaign';
 import type { RaftOptions } from '../raft/types';
 import type { MemberBody, MemberContext, MemberState, RuleName, StampedMessage } from '../types';
 import { compactWhenDue } from './compactor';
+import { applySettings, keepSnapshot } from './dataDirectory';
 import { createRpcError, NO_LEADER, REMOVED } from './errors';
 import { advanceJoin, retryPublish } from './join';
 import {
@@ -59,21 +61,37 @@ const HOST_EVENT_TYPES = new Set<MemberBody['type']>([
   'STOP',
   'WIPE',
   'RESTORE',
+  'KEEP_SNAPSHOT',
   'CLOSED',
 ]);
 
 /** Handles peer messages, client requests, ticks and disk events. */
 export const memberComponent: Component<MemberState> = { react };
 
-function react(state: MemberState, event: CurrentEvent): readonly [MemberState, readonly Effect[]] {
+function react(
+  state: MemberState,
+  event: CurrentEvent,
+  entities?: Entities,
+): readonly [MemberState, readonly Effect[]] {
   // The cluster sends members only these message bodies.
   const body = event.body as MemberBody;
   const ctx = createMemberContext(state, event);
   if (body.type === 'RESUME') resumeProcess(ctx);
-  else if (state.status === 'running' || HOST_EVENT_TYPES.has(body.type))
+  else if (body.type === 'START' && body.settings) {
+    const { clusterState, force } = body.settings;
+    stopProcess(ctx);
+    applySettings(ctx, body.settings, entities);
+    processEvent(ctx, event, { type: 'START', clusterState, force });
+  } else if (state.status === 'running' || HOST_EVENT_TYPES.has(body.type))
     processEvent(ctx, event, body);
   else if (state.status === 'stopped') dropEvent(ctx, event);
   else ctx.member.inbox = [...state.inbox, event];
+  const { config, raft, joining, exit } = ctx.member;
+  if (
+    config.epoch !== undefined &&
+    (raft.lead !== state.raft.lead || joining !== state.joining || exit !== state.exit)
+  )
+    ctx.effects.push(...reportChanges(state, ctx.member, config.epoch + event.at));
   return [ctx.member, ctx.effects];
 }
 
@@ -113,6 +131,7 @@ const HANDLERS: Handlers = {
   REACHABLE: (ctx, { peer }) => dialPeers(ctx, [getLastSegment(peer)]),
   WIPE: wipeDataDir,
   RESTORE: restoreFromSnapshot,
+  KEEP_SNAPSHOT: (ctx, { key, store }) => keepSnapshot(ctx, key, store),
   TICK: handleTick,
   DISK: finishSync,
   ADVANCE: advanceInitialTicks,

@@ -25,6 +25,7 @@ export function createMemberContext(state: MemberState, event: CurrentEvent): Me
     clusterState: state.clusterState,
     connected: state.connected,
     restored: state.restored,
+    archive: state.archive,
     compactor: state.compactor,
     raft: createRaftDraft(state.raft),
     disk: state.disk,

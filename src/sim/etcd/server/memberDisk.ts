@@ -39,6 +39,7 @@ export function createMemberFromDisk(
     clusterState: findMemberRecord(config.founders, config.name) === undefined ? 'existing' : 'new',
     connected: {},
     restored: null,
+    archive: {},
     compactor: null,
     raft,
     disk,
@@ -105,7 +106,7 @@ export function createEmptyDisk(initialCluster: Membership): Disk {
  * and the flags, are kept.
  */
 export function mountDisk(ctx: MemberContext, disk: Disk): void {
-  const { starts, syncs, slowDisk, config, clusterState, restored } = ctx.member;
-  const hostState = { syncs, slowDisk, clusterState, restored, roleSince: ctx.now };
+  const { starts, syncs, slowDisk, config, clusterState, restored, archive } = ctx.member;
+  const hostState = { syncs, slowDisk, clusterState, restored, archive, roleSince: ctx.now };
   ctx.member = { ...createMemberFromDisk(config, disk, starts), ...hostState };
 }

@@ -8,7 +8,7 @@ import { KUBERNETES_DIR, PKI_DIR } from '../pki/certificateFiles';
 import type { ComponentName, HostPathMount, ManifestSettings, NodeAddress } from '../types';
 
 /** In the order in which an upgrade replaces them. */
-export const COMPONENT_NAMES: readonly ComponentName[] = [
+const COMPONENT_NAMES: readonly ComponentName[] = [
   'etcd',
   'kube-apiserver',
   'kube-controller-manager',
@@ -16,6 +16,9 @@ export const COMPONENT_NAMES: readonly ComponentName[] = [
 ];
 export const POD_SUBNET = '10.244.0.0/16';
 export const SERVICE_SUBNET = '10.96.0.0/12';
+
+export const listComponents = ({ externalEtcd }: Pick<ManifestSettings, 'externalEtcd'>) =>
+  COMPONENT_NAMES.filter((name) => name !== 'etcd' || externalEtcd === undefined);
 
 export const getManifestPath = (name: ComponentName) => `${KUBERNETES_DIR}/manifests/${name}.yaml`;
 
@@ -66,6 +69,7 @@ function describeClient(file: string) {
 
 function describeEtcd(settings: ManifestSettings, node: NodeAddress, version: string): Template {
   const { name, address } = node;
+  const { etcdDataDir = '/var/lib/etcd' } = settings;
   // A member lists those that had joined before it.
   const count = settings.controlPlaneNodes.findIndex((other) => other.name === name) + 1;
   const peers = settings.controlPlaneNodes.slice(0, count);
@@ -75,7 +79,7 @@ function describeEtcd(settings: ManifestSettings, node: NodeAddress, version: st
       'advertise-client-urls': `https://${address}:2379`,
       'cert-file': `${PKI_DIR}/etcd/server.crt`,
       'client-cert-auth': 'true',
-      'data-dir': '/var/lib/etcd',
+      'data-dir': etcdDataDir,
       'initial-advertise-peer-urls': `https://${address}:2380`,
       'initial-cluster': peers.map((peer) => `${peer.name}=https://${peer.address}:2380`).join(),
       ...(count > 1 && { 'initial-cluster-state': 'existing' }),
@@ -98,7 +102,7 @@ function describeEtcd(settings: ManifestSettings, node: NodeAddress, version: st
           }),
     },
     mounts: [
-      mountDirectory('etcd-data', '/var/lib/etcd'),
+      mountDirectory('etcd-data', etcdDataDir),
       mountDirectory('etcd-certs', `${PKI_DIR}/etcd`),
     ],
     requests: { cpu: '100m', memory: '100Mi' },
@@ -107,7 +111,7 @@ function describeEtcd(settings: ManifestSettings, node: NodeAddress, version: st
   };
 }
 
-function describeApiServer({ address }: NodeAddress): Template {
+function describeApiServer(address: string, externalEtcd?: readonly string[]): Template {
   return {
     annotations: {
       'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint': `${address}:6443`,
@@ -122,7 +126,7 @@ function describeApiServer({ address }: NodeAddress): Template {
       'etcd-cafile': `${PKI_DIR}/etcd/ca.crt`,
       'etcd-certfile': `${PKI_DIR}/apiserver-etcd-client.crt`,
       'etcd-keyfile': `${PKI_DIR}/apiserver-etcd-client.key`,
-      'etcd-servers': 'https://127.0.0.1:2379',
+      'etcd-servers': externalEtcd?.join() ?? 'https://127.0.0.1:2379',
       'kubelet-client-certificate': `${PKI_DIR}/apiserver-kubelet-client.crt`,
       'kubelet-client-key': `${PKI_DIR}/apiserver-kubelet-client.key`,
       'kubelet-preferred-address-types': 'InternalIP,ExternalIP,Hostname',
@@ -186,6 +190,10 @@ function describeScheduler(): Template {
   };
 }
 
+export function getDefaultFlags(name: 'kube-apiserver' | 'kube-controller-manager') {
+  return (name === 'kube-apiserver' ? describeApiServer('') : describeControllerManager()).flags;
+}
+
 export function formatManifest(
   name: ComponentName,
   settings: ManifestSettings,
@@ -195,11 +203,13 @@ export function formatManifest(
   const etcdVersion = settings.etcdVersion ?? getBundledEtcdVersion(settings.version);
   const template = {
     etcd: () => describeEtcd(settings, node, etcdVersion),
-    'kube-apiserver': () => describeApiServer(node),
+    'kube-apiserver': () => describeApiServer(node.address, settings.externalEtcd),
     'kube-controller-manager': describeControllerManager,
     'kube-scheduler': describeScheduler,
   }[name]();
-  const flags = Object.entries({ ...template.flags, ...settings.extraArgs?.[name] });
+  const flags = Object.entries({ ...template.flags, ...settings.extraArgs?.[name] }).filter(
+    ([, value]) => value !== null,
+  );
   const mounts = [...template.mounts, ...(settings.extraVolumes?.[name] ?? [])];
   const sortedMounts = [...mounts].sort((a, b) => compareStrings(a.name, b.name));
   const toProbe = (path: string | undefined, failureThreshold: number, periodSeconds: number) =>

@@ -1,5 +1,6 @@
 /** A node's files after `kubeadm init` or `kubeadm join`. */
 
+import { createDataDirectory } from '../../etcd/program/dataFiles';
 import type { FileEntry, FileTree } from '../../shell/types';
 import {
   AUTHORITIES,
@@ -24,7 +25,7 @@ import {
 } from '../pki/certificates';
 import type { KubeadmCluster, NodeAddress } from '../types';
 import { createKubeletFiles, KUBELET_PACKAGE_FILES } from './kubeletFiles';
-import { COMPONENT_NAMES, formatManifest, getManifestPath } from './manifests';
+import { formatManifest, getManifestPath, listComponents } from './manifests';
 
 export function createAuthority({ createdAt }: KubeadmCluster, name: AuthorityName): Certificate {
   const commonName = AUTHORITIES[name];
@@ -34,6 +35,9 @@ export function createAuthority({ createdAt }: KubeadmCluster, name: AuthorityNa
 function createControlPlaneFiles(cluster: KubeadmCluster, node: NodeAddress): FileTree {
   const signingKey = deriveHex(`sa ${cluster.createdAt}`, 40);
   const files: Record<string, FileEntry> = {
+    ...cluster.extraFiles,
+    ...(!cluster.externalEtcd &&
+      createDataDirectory('/var/lib/etcd', { member: node.name, key: 0 })),
     [`${PKI_DIR}/sa.key`]: toFile(formatPrivateKey(signingKey)),
     [`${PKI_DIR}/sa.pub`]: toFile(formatPublicKey(signingKey)),
   };
@@ -42,6 +46,7 @@ function createControlPlaneFiles(cluster: KubeadmCluster, node: NodeAddress): Fi
   for (const { name, authority, getSubject } of MANAGED_CERTIFICATES) {
     // `init` writes this one, and `join` does not.
     if (name === 'super-admin.conf' && node.name !== cluster.controlPlaneNodes[0]?.name) continue;
+    if (cluster.externalEtcd && name.startsWith('etcd-')) continue;
     const issuer = createAuthority(cluster, authority);
     const subject = getSubject(node, cluster.endpoint);
     const certificate = issueCertificate(subject, issuer, cluster.createdAt, node.name + name);
@@ -52,7 +57,7 @@ function createControlPlaneFiles(cluster: KubeadmCluster, node: NodeAddress): Fi
       if (name === 'admin.conf') files['/root/.kube/config'] = toFile(text);
     } else Object.assign(files, toKeyPairFiles(getBasePath(name), certificate));
   }
-  for (const name of COMPONENT_NAMES)
+  for (const name of listComponents(cluster))
     files[getManifestPath(name)] = toFile(formatManifest(name, cluster, node));
   return files;
 }

@@ -1,0 +1,41 @@
+/**
+ * Snapshots and data directories as files of a machine. A store is too large for a text, so a file
+ * only names data that a member's entity keeps. Copying or moving the file carries the name along.
+ */
+
+import * as v from 'valibot';
+import type { FileTree } from '../../shell/types';
+
+const sourceSchema = v.object({
+  member: v.string(),
+  /** The number of the start that wrote the data, or the name of a snapshot. */
+  key: v.union([v.number(), v.string()]),
+  /** What `snapshot restore` was told. */
+  restore: v.optional(
+    v.object({
+      members: v.pipe(v.array(v.pipe(v.string(), v.regex(/^cp-\d$/))), v.nonEmpty()),
+      token: v.string(),
+      bump: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
+    }),
+  ),
+});
+export type DataSource = v.InferOutput<typeof sourceSchema>;
+
+const HEADER = 'Orrery does not simulate the bytes of this file. It stands for the etcd data ';
+export const DATABASE_FILE = 'member/snap/db';
+export const WAL_FILE = 'member/wal/0000000000000000-0000000000000000.wal';
+
+export const formatDataFile = (source: DataSource) => `${HEADER}${JSON.stringify(source)}\n`;
+
+export function parseDataFile(text: string): DataSource | null {
+  try {
+    return v.parse(sourceSchema, JSON.parse(text.slice(HEADER.length)));
+  } catch {
+    return null;
+  }
+}
+
+export function createDataDirectory(path: string, source: DataSource): FileTree {
+  const file = { kind: 'file', text: formatDataFile(source), mode: 0o600 } as const;
+  return { [`${path}/${DATABASE_FILE}`]: file, [`${path}/${WAL_FILE}`]: file };
+}

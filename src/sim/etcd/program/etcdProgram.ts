@@ -1,0 +1,81 @@
+/** etcd as the program of a static pod (server/etcdmain). */
+
+import { parseArguments } from '../../control-plane/flags/parseArguments';
+import type { Program, ProgramLaunch, ProgramStart } from '../../node/program';
+import { formatEtcdVersion } from '../release';
+import type { MemberSettings, MemberState } from '../types';
+import { createDataDirectory } from './dataFiles';
+import type { EtcdFlags } from './initialCluster';
+import { findListeningUrl } from './listener';
+import { formatLogLine } from './log';
+import { BAD_FLAGS, getDataDirectory, LISTENER_FAILED, readSettings, StartError } from './settings';
+
+/** The flags that have an effect, and the others that kubeadm writes. */
+const EXPECTED_FLAGS =
+  /^(name|data-dir|(peer-)?((cert|key|trusted-ca)-file|client-cert-auth)|listen-\w+-urls|advertise-client-urls|initial-(advertise-peer-urls|cluster|cluster-state)|heartbeat-interval|election-timeout|auto-compaction-.*|quota-backend-bytes|snapshot-count|pre-vote|strict-reconfig-check|force-new-cluster|feature-gates|.*(corrupt-check|notify-interval))$/;
+const EXIT_DELAY = 100_000;
+/** A member with a bad serving certificate first holds an election. */
+const LISTENER_EXIT_DELAY = 1_700_000;
+
+function exitWithUsage(message: string): ProgramStart<MemberSettings> {
+  return { exit: { code: 2, after: EXIT_DELAY, log: [message] } };
+}
+
+function run(flags: EtcdFlags, launch: ProgramLaunch<MemberState>): ProgramStart<MemberSettings> {
+  const { settings, peerError } = readSettings(flags, launch);
+  const { name, release, peers } = settings.config;
+  const [time, directory] = [launch.epoch + launch.now, getDataDirectory(flags)];
+  const log = [
+    formatLogLine('info', time, 'starting an etcd server', {
+      'etcd-version': formatEtcdVersion(release),
+      'member-initialized': settings.data !== null,
+      name: flags.name ?? 'default',
+      'data-dir': directory,
+    }),
+    ...Object.keys(flags)
+      .filter((flag) => !EXPECTED_FLAGS.test(flag))
+      .map((flag) => `Orrery: --${flag} is accepted, but has no effect in the simulation`),
+  ];
+  if (peerError !== null && peers.length > 1)
+    log.push(formatLogLine('warn', time, 'prober detected unhealthy status', { error: peerError }));
+  const files = createDataDirectory(directory, { member: name, key: launch.state.starts + 1 });
+  return { settings, log, files };
+}
+
+const isReady = ({ joining, raft }: MemberState) => joining === null && raft.lead !== null;
+
+export const etcdProgram: Program<MemberState, MemberSettings> = {
+  start(launch) {
+    const parsed = parseArguments('etcd', launch.argv.slice(1));
+    if (parsed instanceof Error) return exitWithUsage(parsed.message);
+    const { flags, operands } = parsed;
+    const state = flags['initial-cluster-state'] ?? 'new';
+    if (state !== 'new' && state !== 'existing')
+      return exitWithUsage(
+        `invalid value "${state}" for flag -initial-cluster-state: invalid value`,
+      );
+    try {
+      if (operands.length > 0)
+        throw new StartError(`'${operands[0]}' is not a valid flag`, BAD_FLAGS);
+      return run(flags, launch);
+    } catch (error) {
+      if (!(error instanceof StartError)) throw error;
+      const { stage, message } = error;
+      const after = stage === LISTENER_FAILED ? LISTENER_EXIT_DELAY : EXIT_DELAY;
+      const level = stage === BAD_FLAGS ? 'warn' : 'fatal';
+      const line = formatLogLine(level, launch.epoch + launch.now + after, stage, {
+        error: message,
+      });
+      return { exit: { code: 1, after, log: [line] } };
+    }
+  },
+  probe(request, { state }) {
+    if (!findListeningUrl(state.config.listener?.metricsUrls ?? [], request)) return 'refused';
+    if (state.status === 'paused') return 'timeout';
+    if (request.isTls) return { error: 'http: server gave HTTP response to HTTPS client' };
+    if (/^(\/livez|\/metrics|$)|serializable=true/.test(request.path)) return 200;
+    if (!/^\/(readyz|health)\b/.test(request.path)) return 404;
+    return isReady(state) ? 200 : 503;
+  },
+  getHealth: (state) => (state.status === 'running' ? isReady(state) : state.status),
+};

@@ -1,0 +1,74 @@
+/** Whether a client can connect to a member that runs on a machine. */
+
+import { type Certificate, verifyCertificate } from '../../kubeadm/pki/certificates';
+
+export interface Address {
+  /** '' if the text has none. */
+  readonly scheme: string;
+  readonly host: string;
+  readonly port: number;
+}
+
+export interface Listener {
+  readonly clientUrls: readonly Address[];
+  readonly metricsUrls: readonly Address[];
+  readonly certificate: Certificate | null;
+  /** Null if clients need no certificate. */
+  readonly clientRoots: readonly Certificate[] | null;
+  /** Its peers cannot reach it, or do not accept its certificate. */
+  readonly isCutOff: boolean;
+}
+
+export function parseAddress(url: string): Address {
+  const [, scheme = '', host = '', port] = /^(?:(\w+):\/\/)?(.*?)(?::(\d+))?\/?$/s.exec(url) ?? [];
+  return { scheme, host: host.replace(/^\[|\]$/g, ''), port: Number(port ?? 443) };
+}
+
+const toIp = (host: string) => (host === 'localhost' ? '127.0.0.1' : host);
+
+/** `host` is an address or a name of the member's machine. */
+export function findListeningUrl(
+  urls: readonly Address[],
+  { host, port }: Omit<Address, 'scheme'>,
+): Address | undefined {
+  const isLocal = (name: string) => toIp(name).startsWith('127.');
+  return urls.find(
+    (url) => url.port === port && (url.host === '0.0.0.0' || isLocal(url.host) === isLocal(host)),
+  );
+}
+
+export interface EtcdClientTls {
+  readonly url: string;
+  readonly roots: readonly Certificate[];
+  readonly certificate: Certificate | null;
+  readonly skipsVerification?: boolean;
+}
+
+/**
+ * Returns what gRPC prints after `connection error: desc =`, or '' if the client is admitted.
+ * `listener` is null for a stopped member, and `now` is in microseconds since 1970.
+ */
+export function checkEtcdHandshake(
+  listener: Listener | null,
+  { url, roots, certificate, skipsVerification }: EtcdClientTls,
+  now: number,
+): string {
+  const { scheme, host, port } = parseAddress(url);
+  const served = listener && findListeningUrl(listener.clientUrls, { host, port });
+  if (!served)
+    return `transport: Error while dialing: dial tcp ${toIp(host)}:${port}: connect: connection refused`;
+  const usesTls = scheme === '' ? roots.length > 0 || certificate !== null : scheme === 'https';
+  if (!usesTls) return served.scheme === 'https' ? 'error reading server preface: EOF' : '';
+  const failed = 'transport: authentication handshake failed:';
+  if (served.scheme !== 'https' || listener.certificate === null) return `${failed} EOF`;
+  const serverError = skipsVerification
+    ? null
+    : verifyCertificate(listener.certificate, roots, { now, host, usage: 'serverAuth' });
+  if (serverError !== null) return `${failed} tls: failed to verify certificate: ${serverError}`;
+  if (listener.clientRoots === null) return '';
+  const rejected = 'error reading server preface: remote error: tls:';
+  if (certificate === null) return `${rejected} certificate required`;
+  return verifyCertificate(certificate, listener.clientRoots, { now, usage: 'clientAuth' })
+    ? `${rejected} bad certificate`
+    : '';
+}

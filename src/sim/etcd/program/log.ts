@@ -1,0 +1,52 @@
+/** etcd's JSON log, for a member that runs in a container. */
+
+import type { Effect } from '../../kernel/types';
+import { formatMicroTime } from '../../kube/time';
+import { reportOutput } from '../../node/program';
+import { toMemberId } from '../memberId';
+import type { MemberState } from '../types';
+
+/** `time` is in microseconds since 1970. */
+export function formatLogLine(
+  level: 'info' | 'warn' | 'fatal' | 'panic',
+  time: number,
+  msg: string,
+  fields: Readonly<Record<string, unknown>> = {},
+): string {
+  return JSON.stringify({ level, ts: formatMicroTime(time, 0), msg, ...fields });
+}
+
+/** Logs what one event has changed: the leader, readiness, or the process's life. */
+export function reportChanges(before: MemberState, after: MemberState, time: number): Effect[] {
+  const { config, raft, store, exit } = after;
+  const self = toMemberId(config.name);
+  if (after.status === 'stopped') {
+    if (exit === '') return [];
+    const isPanic = exit.startsWith('tocommit');
+    const line = isPanic
+      ? formatLogLine('panic', time, exit)
+      : formatLogLine('fatal', time, 'discovery failed', { error: exit });
+    return reportOutput(self, { exit: { code: isPanic ? 2 : 1, log: [line] } });
+  }
+  const getId = (name: string | null) => store.cluster.members[name ?? '']?.id ?? '0';
+  const log: string[] = [];
+  if (raft.lead !== before.raft.lead) {
+    const change = `${raft.lead ? 'elected' : 'lost'} leader ${getId(raft.lead ?? before.raft.lead)}`;
+    log.push(
+      formatLogLine(
+        'info',
+        time,
+        `raft.node: ${getId(config.name)} ${change} at term ${raft.term}`,
+      ),
+    );
+  }
+  if (before.joining !== null && after.joining === null) {
+    log.push(formatLogLine('info', time, 'ready to serve client requests'));
+    for (const { scheme, host, port } of [...(config.listener?.clientUrls ?? [])].reverse()) {
+      const how = scheme === 'https' ? 'securely' : 'insecurely; this is strongly discouraged!';
+      const address = `${host}:${port}`;
+      log.push(formatLogLine('info', time, `serving client traffic ${how}`, { address }));
+    }
+  }
+  return log.length > 0 ? reportOutput(self, { log }) : [];
+}

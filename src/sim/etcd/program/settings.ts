@@ -1,0 +1,219 @@
+/** Turns etcd's flags and files into a member's settings (server/embed/config.go, etcd.go). */
+
+import { parseGoDurationNanos } from '../../kube/goDuration';
+import {
+  type Certificate,
+  isIpAddress,
+  loadKeyPair,
+  parseCertificates,
+  verifyCertificate,
+} from '../../kubeadm/pki/certificates';
+import type { ProgramLaunch } from '../../node/program';
+import { cleanPath } from '../paths';
+import { parseEtcdVersion, toEtcdRelease } from '../release';
+import { createMemberConfig } from '../server/bootstrap';
+import { findStore } from '../server/dataDirectory';
+import type { AutoCompaction, EtcdSpec, MemberSettings, MemberState } from '../types';
+import { DATABASE_FILE, type DataSource, parseDataFile, WAL_FILE } from './dataFiles';
+import { DEFAULT_PEER_URL, type EtcdFlags, readOtherPeers } from './initialCluster';
+import { findListeningUrl, type Listener, parseAddress } from './listener';
+
+type Launch = ProgramLaunch<MemberState>;
+
+/** `stage` is the `msg` of the last log line, and the message is its `error`. */
+export class StartError extends Error {
+  readonly stage: string;
+  constructor(message: string, stage = 'discovery failed') {
+    super(message);
+    this.stage = stage;
+  }
+}
+
+export const BAD_FLAGS = 'failed to verify flags';
+export const LISTENER_FAILED = 'listener failed';
+
+const isOn = (text: string | undefined, fallback = false) =>
+  text === undefined ? fallback : /^[1tT]/.test(text);
+
+export const getDataDirectory = (flags: EtcdFlags) =>
+  cleanPath(`/${flags['data-dir'] || `${flags.name ?? 'default'}.etcd`}`);
+
+function readTiming(flags: EtcdFlags, spec: EtcdSpec): Partial<EtcdSpec> {
+  if (!flags['heartbeat-interval'] && !flags['election-timeout']) return {};
+  const heartbeat = Number(flags['heartbeat-interval'] ?? spec.tick / 1000);
+  const election = Number(flags['election-timeout'] ?? (spec.tick * spec.electionTicks) / 1000);
+  const fail = (message: string) => new StartError(message, BAD_FLAGS);
+  if (!(heartbeat > 0)) throw fail(`--heartbeat-interval must be >0 (set to ${heartbeat}ms)`);
+  if (!(election >= 5 * heartbeat))
+    throw fail(
+      `--election-timeout[${election}ms] should be at least as 5 times as --heartbeat-interval[${heartbeat}ms]`,
+    );
+  if (election > 50_000)
+    throw fail(
+      `--election-timeout[${election}ms] is too long, and should be set less than 50000ms`,
+    );
+  const electionTicks = Math.floor(election / heartbeat);
+  const timeoutTicks = { min: electionTicks, max: 2 * electionTicks - 1 };
+  return { tick: heartbeat * 1000, heartbeatTicks: 1, electionTicks, timeoutTicks };
+}
+
+function readAutoCompaction(flags: EtcdFlags, spec: EtcdSpec): AutoCompaction | null {
+  const { 'auto-compaction-mode': mode = 'periodic', 'auto-compaction-retention': text } = flags;
+  if (mode !== 'periodic' && mode !== 'revision')
+    throw new StartError(`unknown auto-compaction-mode "${mode}"`, BAD_FLAGS);
+  if (!text) return spec.autoCompaction;
+  const isNumber = /^\d+$/.test(text);
+  if (mode === 'revision' && isNumber)
+    return Number(text) ? { mode, retention: Number(text) } : null;
+  const nanos = parseGoDurationNanos(isNumber ? `${text}h` : text);
+  if (nanos instanceof Error)
+    throw new StartError(`error parsing CompactionRetention: ${nanos.message}`);
+  return nanos > 0 ? { mode, retention: Math.max(1e6, Math.round(nanos / 1000)) } : null;
+}
+
+/** A flag that is absent keeps the scenario's setting. */
+function readSpec(flags: EtcdFlags, { cluster: { etcd: spec }, tag }: Launch): EtcdSpec {
+  const version = parseEtcdVersion(tag);
+  const getPositive = (name: string) => (Number(flags[name]) > 0 ? Number(flags[name]) : undefined);
+  return {
+    ...spec,
+    ...(version && { release: toEtcdRelease(version) }),
+    ...readTiming(flags, spec),
+    autoCompaction: readAutoCompaction(flags, spec),
+    quota: getPositive('quota-backend-bytes') ?? spec.quota,
+    snapshotCount: getPositive('snapshot-count') ?? spec.snapshotCount,
+    preVote: isOn(flags['pre-vote'], spec.preVote),
+    strictReconfigCheck: isOn(flags['strict-reconfig-check'], spec.strictReconfigCheck),
+  };
+}
+
+function bindUrls(text: string, { machine }: Launch, usedPorts: readonly number[] = []) {
+  return (text === '' ? [] : text.split(',')).map((url) => {
+    const address = parseAddress(url);
+    const { host, port } = address;
+    if (host !== 'localhost' && !isIpAddress(host))
+      throw new StartError(`expected IP in URL for binding (${url})`, BAD_FLAGS);
+    if (!/^(localhost$|0\.0\.0\.0$|127\.|::)/.test(host) && host !== machine.address)
+      throw new StartError(`listen tcp ${host}:${port}: bind: cannot assign requested address`);
+    if (usedPorts.includes(port))
+      throw new StartError(`listen tcp ${host}:${port}: bind: address already in use`);
+    return address;
+  });
+}
+
+interface TlsFiles {
+  readonly certificate: Certificate | null;
+  readonly roots: readonly Certificate[] | null;
+}
+
+function loadTls(
+  prefix: '' | 'peer-',
+  urls: Listener['clientUrls'],
+  flags: EtcdFlags,
+  { files }: Launch,
+): TlsFiles {
+  const url = urls.find(({ scheme }) => scheme === 'https');
+  if (url === undefined) return { certificate: null, roots: null };
+  // The client listener reads its files only after the member has started.
+  const stage = prefix === '' ? LISTENER_FAILED : undefined;
+  const read = (path: string) => {
+    const text = files[cleanPath(`/${path}`)]?.text;
+    if (text === undefined) throw new StartError(`open ${path}: no such file or directory`, stage);
+    return text;
+  };
+  const [cert, key, ca] = ['cert', 'key', 'trusted-ca'].map(
+    (name) => flags[`${prefix}${name}-file`],
+  );
+  if (!cert && !key)
+    throw new StartError(
+      prefix === ''
+        ? `TLS key/cert (--cert-file, --key-file) must be provided for client url https://${url.host}:${url.port} with HTTPS scheme`
+        : `cannot listen on TLS for ${url.host}:${url.port}: KeyFile and CertFile are not presented`,
+    );
+  if (!cert || !key)
+    throw new StartError(
+      `KeyFile and CertFile must both be present[key: ${key ?? ''}, cert: ${cert ?? ''}]`,
+      stage,
+    );
+  const certificate = loadKeyPair(read(cert), read(key));
+  if (certificate instanceof Error) throw new StartError(certificate.message, stage);
+  if (ca) return { certificate, roots: parseCertificates(read(ca)) };
+  return { certificate, roots: isOn(flags[`${prefix}client-cert-auth`]) ? [] : null };
+}
+
+/** `peerError` says why the member cannot talk to its peers, or is null. */
+function listen(flags: EtcdFlags, launch: Launch) {
+  const host = launch.machine.address;
+  const peerUrls = bindUrls(flags['listen-peer-urls'] ?? DEFAULT_PEER_URL, launch);
+  const peerPorts = peerUrls.map(({ port }) => port);
+  const clientText = flags['listen-client-urls'];
+  const clientUrls = bindUrls(clientText ?? 'http://localhost:2379', launch, peerPorts);
+  if (clientText && !flags['advertise-client-urls'])
+    throw new StartError(
+      '--advertise-client-urls is required when --listen-client-urls is set explicitly',
+      BAD_FLAGS,
+    );
+  const peer = loadTls('peer-', peerUrls, flags, launch);
+  const { certificate, roots } = loadTls('', clientUrls, flags, launch);
+  const now = launch.epoch + launch.now;
+  const peerError =
+    peer.certificate && findListeningUrl(peerUrls, { host, port: 2380 })
+      ? verifyCertificate(peer.certificate, peer.roots ?? [], { now, host })
+      : `dial tcp ${host}:2380: connect: connection refused`;
+  const listener: Listener = {
+    clientUrls,
+    metricsUrls: bindUrls(flags['listen-metrics-urls'] ?? '', launch, peerPorts),
+    certificate,
+    clientRoots: roots,
+    isCutOff: peerError !== null,
+  };
+  return { listener, peerError };
+}
+
+/** Returns null for a directory without a log, which etcd treats as empty. */
+function readData(path: string, { files, mounts, entities, machine }: Launch): DataSource | null {
+  if (files[path]?.kind === 'file')
+    throw new StartError(`open ${path}: not a directory`, 'failed to list data directory');
+  if (mounts.findLast((mount) => `${path}/`.startsWith(`${mount.path}/`))?.isReadOnly)
+    throw new StartError(
+      `cannot access data directory: open ${path}/.touch: read-only file system`,
+    );
+  const log = files[`${path}/${WAL_FILE}`]?.text;
+  if (log === undefined) return null;
+  const text = files[`${path}/${DATABASE_FILE}`]?.text;
+  const data = parseDataFile(text ?? '');
+  if (text !== undefined && !(data && findStore(entities, data)))
+    throw new StartError('invalid database', 'failed to open database');
+  if (data === null || text !== log)
+    throw new StartError(
+      "failed to find database snapshot file (snap: snapshot file doesn't exist)",
+      'failed to recover v3 backend from snapshot',
+    );
+  if (!(data.restore?.members ?? [data.member]).includes(machine.name))
+    throw new StartError("Orrery does not simulate a start from another member's data directory");
+  return data;
+}
+
+export function readSettings(flags: EtcdFlags, launch: Launch) {
+  const { name, seed, founders, peers } = launch.state.config;
+  const spec = readSpec(flags, launch);
+  const { listener, peerError } = listen(flags, launch);
+  const data = readData(getDataDirectory(flags), launch);
+  const clusterState = flags['initial-cluster-state'] === 'existing' ? 'existing' : 'new';
+  // A member that has data ignores the flags for a new cluster.
+  const others = readOtherPeers(flags, flags.name ?? 'default');
+  if (data === null && others instanceof Error) throw new StartError(others.message);
+  const settings: MemberSettings = {
+    config: {
+      ...createMemberConfig(spec, name, seed, founders),
+      peers,
+      listener,
+      epoch: launch.epoch,
+    },
+    data,
+    clusterState,
+    force: isOn(flags['force-new-cluster']),
+    isAlone: clusterState === 'new' && Array.isArray(others) && others.length === 0,
+  };
+  return { settings, peerError };
+}

@@ -1,0 +1,91 @@
+/** The data behind a machine's files: snapshots, and the directories of earlier starts. */
+
+import type { Entities } from '../../kernel/types';
+import { compactStore } from '../kv/apply';
+import type { KvStore, Membership } from '../kv/types';
+import { toMemberId } from '../memberId';
+import type { DataSource } from '../program/dataFiles';
+import type { Disk, MemberContext, MemberSettings, MemberState, RestoreBody } from '../types';
+import { emitServerNote } from './memberContext';
+import { createEmptyDisk, createSnapshotDisk, mountDisk } from './memberDisk';
+import { createMembership, getMemberIdentity } from './membership';
+
+function getOwnDisk(owner: MemberState, key: DataSource['key']): Disk | undefined {
+  if (typeof key === 'number' && key >= owner.starts) return owner.disk;
+  return Object.hasOwn(owner.archive, key) ? owner.archive[key] : undefined;
+}
+
+function findOwner(entities: Entities | undefined, { member }: DataSource) {
+  return entities?.get(toMemberId(member))?.state as MemberState | undefined;
+}
+
+/** Returns the keys that a snapshot or database file stands for. */
+export function findStore(entities: Entities | undefined, source: DataSource): KvStore | undefined {
+  const owner = findOwner(entities, source);
+  const disk = owner && getOwnDisk(owner, source.key);
+  return disk === owner?.disk ? owner?.store : disk?.backend.store;
+}
+
+export function keepSnapshot({ member }: MemberContext, key: string, store: KvStore): void {
+  member.archive = { ...member.archive, [key]: createSnapshotDisk(store, 0, 0) };
+}
+
+export function markAllUnstarted(cluster: Membership): Membership {
+  const members = Object.entries(cluster.members).map(([name, record]) => [
+    name,
+    { ...record, isStarted: false },
+  ]);
+  return { ...cluster, members: Object.fromEntries(members), isAsFounded: false };
+}
+
+/**
+ * Creates a data directory from a saved database: its keys, leases and users with the members named
+ * in the flags, at term 1 and after one entry per member (etcdutl snapshot/v3_snapshot.go,
+ * Restore).
+ */
+export function createRestoredDisk(
+  ctx: MemberContext,
+  { store, members, token, bump }: Pick<RestoreBody, 'store' | 'members' | 'token' | 'bump'>,
+): Disk {
+  const { name, kv } = ctx.member.config;
+  const cluster = markAllUnstarted(createMembership(members, [], token));
+  const revision = store.revision + bump;
+  const bumped = bump === 0 ? store : compactStore({ ...store, revision }, revision, kv);
+  emitServerNote(ctx, 'restored', { revision, members: members.length });
+  return {
+    ...createSnapshotDisk({ ...bumped, cluster }, members.length, 1),
+    identity: getMemberIdentity(cluster, name, `restored ${cluster.id} ${revision}`, ctx.now),
+  };
+}
+
+/** A member that lists only itself asks no peer. Its flags give it the IDs that it had before. */
+function createLoneDisk({ member, event }: MemberContext): Disk {
+  const { name, founders } = member.config;
+  const cluster = markAllUnstarted({ ...createMembership([name]), id: founders.id });
+  const identity = getMemberIdentity(cluster, name, `founded in ${event}`);
+  return { ...createEmptyDisk(cluster), identity };
+}
+
+function openDisk(ctx: MemberContext, data: DataSource, entities?: Entities): Disk | undefined {
+  const store = findStore(entities, data);
+  if (data.restore) return store && createRestoredDisk(ctx, { ...data.restore, store });
+  const disk = getOwnDisk(ctx.member, data.key);
+  if (!disk?.identity || disk === ctx.member.disk || disk.backend.config.voters.length > 1)
+    return disk;
+  // An older copy of the only member's directory turns the cluster's history back.
+  return { ...disk, identity: { ...disk.identity, lineage: `copied in ${ctx.event}` } };
+}
+
+/** Gives a stopped member the flags and the data directory of its next start. */
+export function applySettings(
+  ctx: MemberContext,
+  { config, data, isAlone }: MemberSettings,
+  entities?: Entities,
+): void {
+  const { member } = ctx;
+  member.config = config;
+  member.archive = { ...member.archive, [member.starts]: member.disk };
+  const disk = data && openDisk(ctx, data, entities);
+  if (disk?.identity) mountDisk(ctx, disk);
+  else mountDisk(ctx, isAlone ? createLoneDisk(ctx) : createEmptyDisk(config.founders));
+}
