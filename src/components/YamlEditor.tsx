@@ -1,5 +1,5 @@
 /**
- * The only module that imports CodeMirror. It is large, so import it only from lazily loaded code.
+ * CodeMirror is large, so import this module only from lazily loaded code.
  */
 
 import './yamlEditor.css';
@@ -9,12 +9,14 @@ import {
   history,
   historyField,
   historyKeymap,
+  indentLess,
+  indentMore,
   isolateHistory,
   redo,
   undo,
 } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
-import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
+import { syntaxHighlighting } from '@codemirror/language';
 import { lintGutter, lintKeymap, setDiagnostics } from '@codemirror/lint';
 import { unifiedMergeView } from '@codemirror/merge';
 import { Annotation, Compartment, EditorState, type Extension, type Text } from '@codemirror/state';
@@ -25,8 +27,8 @@ import {
   keymap,
   lineNumbers,
 } from '@codemirror/view';
-import { tags } from '@lezer/highlight';
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef } from 'react';
+import { EDITOR_THEME, HIGHLIGHT_STYLE } from './editor/theme';
 
 export interface CodeProblem {
   /** Both are 1-based. Without a column the whole line is marked. */
@@ -76,6 +78,8 @@ interface Props {
   readonly onSubmit?: (text: string) => void;
   /** Remounting with the same object and text restores the cursor and undo history. */
   readonly stateKey?: object;
+  /** Vim's or nano's keys, from `useEditorKeys`. Escape then never closes the dialog. */
+  readonly keys?: Extension | undefined;
   readonly autoFocus?: boolean;
   readonly ref?: Ref<YamlEditorHandle>;
 }
@@ -84,13 +88,14 @@ const savedStates = new WeakMap<object, { readonly doc: string }>();
 const SERIALIZED_FIELDS = { history: historyField };
 const externalChange = Annotation.define<true>();
 const dynamicConfig = new Compartment();
+const keysConfig = new Compartment();
 
 /**
- * A YAML editor with undo that fills the height of `.code-editor`. Tab leaves it; Ctrl+] and Ctrl+[
- * indent.
+ * A YAML editor with undo that fills the height of `.code-editor`. Tab indents, except right after
+ * Escape, when it leaves.
  */
 export default function YamlEditor(props: Props) {
-  const { value, label, problems, original, stateKey, ref } = props;
+  const { value, label, problems, original, stateKey, keys, ref } = props;
   const host = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView>(null);
   const latest = useRef(props);
@@ -114,6 +119,12 @@ export default function YamlEditor(props: Props) {
       view.destroy();
     };
   }, [stateKey]);
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a different saved state needs a new editor
+  useLayoutEffect(
+    () => editor.current?.dispatch({ effects: keysConfig.reconfigure(keys ?? []) }),
+    [keys, stateKey],
+  );
 
   // A surrounding dialog opens after this effect and moves the focus, so focus in a microtask.
   useEffect(() => queueMicrotask(() => latest.current.autoFocus && editor.current?.focus()), []);
@@ -189,12 +200,41 @@ function computeMinimalChange(old: string, next: string) {
   return { from, to: old.length - tail, insert: next.slice(from, next.length - tail) };
 }
 
+/** Within a line's text, Tab types spaces. Elsewhere it moves the selected lines. */
+function indent(view: EditorView): boolean {
+  const { doc, selection } = view.state;
+  const { empty, head } = selection.main;
+  if (!empty || doc.sliceString(doc.lineAt(head).from, head).trim() === '') return indentMore(view);
+  view.dispatch(view.state.replaceSelection('  '), { userEvent: 'input' });
+  return true;
+}
+
 function createExtensions(latest: { readonly current: Props }): Extension {
   function submit({ state }: EditorView): boolean {
     latest.current.onSubmit?.(state.doc.toString());
     return latest.current.onSubmit !== undefined;
   }
+  /** How often Escape was pressed since the last other key or click. */
+  let escapes = 0;
+  /** Tabbing through a page passes its editor without changing the text. */
+  let isPassing = false;
+  const unlessLeaving = (command: typeof indent) => (view: EditorView) =>
+    escapes === 0 && !isPassing && command(view);
   return [
+    keysConfig.of([]),
+    EditorView.domEventObservers({
+      keydown({ key }) {
+        if (key === 'Tab' || key === 'Shift') return;
+        escapes = key === 'Escape' ? escapes + 1 : 0;
+        isPassing = false;
+      },
+      pointerup() {
+        [escapes, isPassing] = [0, false];
+      },
+      focus({ relatedTarget }) {
+        [escapes, isPassing] = [0, relatedTarget !== null && !latest.current.autoFocus];
+      },
+    }),
     lintGutter(),
     lineNumbers(),
     highlightActiveLineGutter(),
@@ -207,7 +247,9 @@ function createExtensions(latest: { readonly current: Props }): Extension {
     keymap.of([
       { key: 'Mod-Enter', run: submit },
       { key: 'Tab', run: acceptCompletion },
-      // Leave Escape to the surrounding dialog.
+      { key: 'Tab', run: unlessLeaving(indent), shift: unlessLeaving(indentLess) },
+      // A second Escape is left to the surrounding dialog.
+      { key: 'Escape', run: () => escapes < 2 || latest.current.keys !== undefined },
       ...defaultKeymap.filter(({ key }) => key !== 'Escape'),
       ...historyKeymap,
       ...lintKeymap.filter(({ key }) => key === 'F8'),
@@ -216,6 +258,7 @@ function createExtensions(latest: { readonly current: Props }): Extension {
       icons: false,
       override: [
         async ({ state, pos, explicit }) => {
+          if (latest.current.keys !== undefined && !explicit) return null;
           const result = (await latest.current.complete?.(state.doc.toString(), pos)) ?? null;
           // Do not open the list automatically for an empty word, where it would capture Enter.
           return result !== null && (explicit || result.from < pos) ? result : null;
@@ -260,57 +303,3 @@ function createHoverCard({ title, text }: HoverInfo): HTMLElement {
   card.append(Object.assign(document.createElement('b'), { textContent: title }), `\n${text}`);
   return card;
 }
-
-const HIGHLIGHT_STYLE = HighlightStyle.define([
-  { tag: tags.propertyName, color: 'var(--accent)' },
-  { tag: [tags.comment, tags.meta, tags.punctuation], color: 'var(--ink3)' },
-]);
-
-const tint = (token: string, percent: number) =>
-  `color-mix(in srgb, var(--${token}) ${percent}%, transparent)`;
-const wavyUnderline = (token: string) => ({
-  backgroundImage: 'none',
-  textDecoration: `underline wavy var(--${token})`,
-  textUnderlineOffset: '3px',
-});
-const dot = (token: string) => ({ content: 'normal', background: `var(--${token})` });
-
-/** CSS custom properties are inherited by the shadow root, so this follows every site theme. */
-const EDITOR_THEME = EditorView.theme({
-  '&': { height: '100%', color: 'var(--ink)', background: 'var(--bg)' },
-  '&.cm-focused': { outline: 'none' },
-  '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.55', fontVariantLigatures: 'none' },
-  '.cm-content': { caretColor: 'var(--ink)', padding: '8px 0' },
-  '.cm-gutters': { background: 'var(--panel)', color: 'var(--ink3)', border: 'none' },
-  '.cm-activeLineGutter': { background: 'none', color: 'var(--ink)' },
-  '.cm-gutter-lint': { width: '1em' },
-  '.cm-lint-marker': { width: '0.55em', height: '0.55em', margin: '0.3em 0.15em' },
-  '.cm-lint-marker-error': { ...dot('fail'), borderRadius: '50%' },
-  '.cm-lint-marker-warning': dot('wait'),
-  '.cm-lintRange-error': wavyUnderline('fail'),
-  '.cm-lintRange-warning': wavyUnderline('wait'),
-  '.cm-diagnostic-error': { borderLeft: '3px solid var(--fail)' },
-  '.cm-diagnostic-warning': { borderLeft: '3px solid var(--wait)' },
-  '.cm-tooltip': {
-    background: 'var(--bg)',
-    color: 'var(--ink)',
-    border: '1px solid var(--rule-strong)',
-    borderRadius: 'var(--radius)',
-    maxWidth: 'min(36em, 90vw)',
-  },
-  '.cm-card': { padding: '4px 8px', whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' },
-  '.cm-tooltip.cm-tooltip-autocomplete > ul': { fontFamily: 'var(--mono)' },
-  '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: '3px 8px' },
-  '.cm-tooltip-autocomplete ul li[aria-selected]': {
-    background: 'var(--accent)',
-    color: 'var(--on-solid)',
-  },
-  '.cm-completionDetail': { fontStyle: 'normal', marginLeft: '1.5em' },
-  '&.cm-merge-b .cm-changedLine': { backgroundColor: tint('ok', 10) },
-  '&.cm-merge-b .cm-changedText': { background: tint('ok', 22) },
-  '&.cm-merge-b .cm-changedLineGutter': { background: 'var(--ok)' },
-  '.cm-deletedChunk': { backgroundColor: tint('fail', 8) },
-  '.cm-deletedChunk del': { textDecoration: 'line-through' },
-  '&.cm-merge-b .cm-deletedChunk .cm-deletedText': { background: tint('fail', 18) },
-  '&.cm-merge-b .cm-deletedLineGutter': { background: 'var(--fail)' },
-});

@@ -103,7 +103,10 @@ const getConsoleEventIndex = createRunIndex(
   ({ events }, event) => {
     const hasNote = (...reasons: string[]) =>
       event.notes.some((note) => reasons.includes(note.reason));
-    if (event.to === 'kubectl/kubectl' && hasNote('typed', 'prompted', 'ended'))
+    if (
+      event.to === 'kubectl/kubectl' &&
+      (hasNote('typed', 'prompted', 'ended') || event.body.type === 'CLOSE_EDITOR')
+    )
       events.kubectl.push(event);
     if (!event.to.startsWith('client/')) return;
     if (event.body.type === 'ETCDCTL' || event.body.type === 'QUIT' || hasNote('answer', 'watched'))
@@ -113,13 +116,18 @@ const getConsoleEventIndex = createRunIndex(
 
 function getKubectlEntries(history: History, step: number): TranscriptEntry[] {
   const state = history.worldAt(step).entities.get('kubectl/kubectl')?.state;
+  const savedEvents = new Map<unknown, number>();
   const startEvents = new Map<unknown, SimEvent>();
-  for (const event of getConsoleEventIndex(history).events.kubectl)
+  for (const event of getConsoleEventIndex(history).events.kubectl) {
     for (const { reason, data } of event.notes)
       if (reason === 'typed') startEvents.set(data.number, event);
+    if (event.body.type === 'CLOSE_EDITOR' && event.id < step)
+      savedEvents.set([...startEvents.keys()].at(-1), event.id);
+  }
   return ((state as KubectlState | undefined)?.commands ?? []).map((command): TranscriptEntry => {
     const { number, line, since, endedAt, output, failed, said, exit, hasChanged } = command;
     const event = startEvents.get(number);
+    const savedEvent = savedEvents.get(number);
     const body = event?.body as KubectlBody | undefined;
     // Scenario actions do not separate errors from other output. All of them write to the cluster,
     // except `save` and `edit`.
@@ -129,6 +137,9 @@ function getKubectlEntries(history: History, step: number): TranscriptEntry[] {
     return {
       ...(open.length > 0 && { isSession: true }),
       ...(prompt !== undefined && { prompt }),
+      ...(command.editor && { editor: command.editor, prompt: '' }),
+      ...(command.location && { shellPrompt: command.location.prompt }),
+      ...(savedEvent !== undefined && { savedEvent }),
       event: event?.id ?? 0,
       since,
       source: said === undefined ? 'scenario' : '',

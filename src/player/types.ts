@@ -17,6 +17,7 @@ import type {
 import type { Explanation } from '../sim/explanation';
 import type { ChartShape } from '../sim/kernel/chartShape';
 import type { Note } from '../sim/kernel/types';
+import type { EditorRequest } from '../sim/kubectl/types';
 import type { FlightView } from '../sim/network/types';
 import type { AnyExplanation, QueryMap } from '../sim/registry';
 import type { ViewObject } from '../sim/viewObject';
@@ -317,6 +318,12 @@ export interface TranscriptEntry {
   readonly isSession?: true;
   /** Set while a process in a container waits for a line. It is not part of `chunks`. */
   readonly prompt?: string;
+  /** Set while the command waits for its editor to close. `prompt` is then ''. */
+  readonly editor?: EditorRequest;
+  /** The event at which its editor closed. The steps start there. */
+  readonly savedEvent?: number;
+  /** The shell's prompt before the command, unless that is `$`. */
+  readonly shellPrompt?: string;
   /** What an action that has no command line does, in words. */
   readonly phrase?: { readonly en: string; readonly ko: string };
   /** The user did this, not the scenario. */

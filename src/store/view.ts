@@ -6,6 +6,7 @@
 import type { Lang } from '../i18n/text';
 import type { PlaybackRate } from '../player/playbackRate';
 import type { Theme } from '../protocols/theme';
+import type { EditorRequest } from '../sim/kubectl/types';
 import type { Pace } from './steps';
 
 export const DOCK_TABS = ['terminal', 'activity', 'inspect'] as const;
@@ -135,6 +136,14 @@ export interface IncomingInput {
 export type ManifestsRequest =
   | { readonly kind: 'apply'; readonly arrived?: IncomingInput }
   | { readonly kind: 'edit'; readonly line: string }
+  | {
+      readonly kind: 'file';
+      /** The dialog's title. */
+      readonly line: string;
+      readonly file: EditorRequest;
+      /** `saved` is null if nothing was written. */
+      readonly onClose: (saved: string | null) => void;
+    }
   /** Without an object `id`, the whole cluster is exported. */
   | { readonly kind: 'export'; readonly id?: string };
 

@@ -96,6 +96,7 @@ test('a manifest gets completion and errors by line, is kept when closed, and ca
     'wavy',
   );
   await expectAccessible(page);
+  await page.keyboard.press('Escape');
   await page.keyboard.press('Tab');
   await expect(dialog.getByRole('button', { name: 'Line 16' })).toBeFocused();
   await page.keyboard.press('Escape');

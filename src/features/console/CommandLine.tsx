@@ -19,6 +19,7 @@ import {
   DEFAULT_WAIT_SECONDS,
   endInput,
   interruptCommand,
+  openEditor,
   submitLines,
 } from './consoleController';
 import { consoleTexts } from './consoleTexts';
@@ -46,8 +47,9 @@ export function CommandLine({ tool, running }: Props) {
   const historyPosition = useRef({ back: 0, draft: '' });
   const caret = useRef<number | null>(null);
 
-  const isRunning = running !== undefined;
-  const prompt = running?.prompt;
+  const isAtEditor = running?.editor !== undefined;
+  const isRunning = running !== undefined && !isAtEditor;
+  const prompt = isAtEditor ? undefined : running?.prompt;
   const onInterrupt = () =>
     running && void interruptCommand(orrery, running).catch(() => undefined);
   const isAtPrompt = prompt !== undefined;
@@ -185,6 +187,15 @@ export function CommandLine({ tool, running }: Props) {
           }}
         />
         {(tool === 'etcdctl' || isEtcdCommandLine(text)) && <MemberSelect />}
+        {isAtEditor && !isBusy && (
+          <button
+            type="button"
+            className="tty-note link"
+            onClick={() => void openEditor(orrery).catch(() => undefined)}
+          >
+            {labels.openEditor}
+          </button>
+        )}
         {isRunning && !isBusy && (
           <button
             type="button"

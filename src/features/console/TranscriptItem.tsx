@@ -47,7 +47,10 @@ export const TranscriptItem = memo(
         data-command={line}
         data-running={entry.isRunning || undefined}
       >
-        <div className="tty-line" data-prompt={source === 'action' ? '› ' : undefined}>
+        <div
+          className="tty-line"
+          data-prompt={source === 'action' ? '› ' : entry.shellPrompt && `${entry.shellPrompt} `}
+        >
           {entry.phrase ? <b>{entry.phrase[lang]}</b> : <CommandText line={line} />}
           {entry.isRunning && <span className="tty-note">{labels.isRunning}</span>}
           <span className="tty-margin">
@@ -90,7 +93,11 @@ export const TranscriptItem = memo(
           )}
         </Output>
         {hasSteps && (
-          <EntrySteps event={event} shown={shown} isSecondary={rows > 2 && !hasChanged} />
+          <EntrySteps
+            event={entry.savedEvent ?? event}
+            shown={shown}
+            isSecondary={rows > 2 && !hasChanged}
+          />
         )}
       </div>
     );

@@ -8,10 +8,12 @@ import type { TranscriptEntry } from '../../player/types';
 import { checkAction, getKnownNames } from '../../scenario/checkTimeline';
 import { getExtensionMicros } from '../../scenario/runEnd';
 import { VIEWER_CLIENT } from '../../sim/client/types';
+import { findTextEdits } from '../../sim/text/textEdits';
 import { tryOpenKubectlEdit } from '../../store/kubectlEdit';
 import { isPlaying } from '../../store/playback';
 import { canExtendRun } from '../../store/runExtension';
 import { getPresentTime, isCatchingUp } from '../../store/steps';
+import { changeView } from '../../store/store';
 import { getStepPlayer } from '../steps/useStepPlayer';
 import type { ConsoleLine } from './commandLines';
 import { consoleTexts } from './consoleTexts';
@@ -136,6 +138,11 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
       : undefined;
   if (blockedUntil === null)
     return refuse(labels.commandStillRunning(last?.line ?? ''), labels.stillRunningRemedy);
+  // An undo or a link has left a command at its editor.
+  if (last?.editor !== undefined) {
+    await performAction(orrery, { do: 'input', edits: [] });
+    return executeLine(orrery, line);
+  }
   const isInput = last?.prompt !== undefined;
   const action: Action = isInput
     ? { do: 'input', text: line.source }
@@ -169,6 +176,27 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   // A lab saves its commands itself.
   if (orrery.labRules === undefined) staleHash = window.location.hash;
   await performAction(orrery, action);
+  await openEditor(orrery);
+}
+
+/** Opens the editor that a command waits for, if one does, and resolves once it has closed. */
+export async function openEditor(orrery: Orrery): Promise<void> {
+  const file = consoleStore.getState().transcript?.findLast(({ editor }) => editor)?.editor;
+  if (file === undefined) return;
+  let text = file.text;
+  function onClose(saved: string | null): void {
+    // Both Vim and nano end the last line.
+    text = saved?.replace(/[^\n]$/, '$&\n') ?? text;
+  }
+  const line = file.node === null ? file.path : `${file.node}:${file.path}`;
+  const { runKey } = consoleStore.getState();
+  changeView(orrery.store, { manifests: { kind: 'file', line, file, onClose } });
+  await waitForEditor(orrery);
+  if (consoleStore.getState().runKey !== runKey) return;
+  const before = consoleStore.getState().transcript;
+  await performAction(orrery, { do: 'input', edits: findTextEdits(file.text, text) });
+  // kubectl edit opens a rejected object again.
+  if (consoleStore.getState().transcript !== before) await openEditor(orrery);
 }
 
 /** A watch or a followed log runs beside later lines, as in a second terminal. */
@@ -190,7 +218,7 @@ globalThis.window?.addEventListener('beforeunload', (event) => {
   if (window.location.hash === staleHash) event.preventDefault();
 });
 
-/** The editor performs the action, if any. Later lines wait, as in a terminal. */
+/** Later lines wait for the editor, as in a terminal. */
 async function waitForEditor({ store, session }: Orrery): Promise<void> {
   await new Promise<void>((resolve) => {
     const unsubscribe = store.subscribe(({ view }) => {

@@ -19,9 +19,11 @@ import {
   readManifestFiles,
 } from './documents';
 import { type DryRunProgress, type DryRunVerdict, runDryRun, useDryRun } from './dryRun';
+import { Findings, toCodeProblem } from './Findings';
 import { getCompletions, getHoverInfo } from './fieldHelp';
 import { canPickFolder } from './folderPicker';
 import { manifestTexts } from './manifestTexts';
+import { useEditorKeys } from './useEditorKeys';
 
 interface ManifestDraft extends ManifestFile {
   /** The draft has edits that exist nowhere else. */
@@ -208,7 +210,9 @@ export function KubectlEditEditor({ line, onDone }: { line: string; onDone: () =
   // biome-ignore lint/correctness/useExhaustiveDependencies: the object depends on the cursor
   useEffect(() => {
     const controller = new AbortController();
-    const baseCommand = line.replace(/\s--(field-manager[= ]\S+|(validate|save-config)\S*)/g, '');
+    const baseCommand = line
+      .replace(/^\w*EDITOR=\S+\s+/, '')
+      .replace(/\s--(field-manager[= ]\S+|(validate|save-config)\S*)/g, '');
     const command = `${baseCommand.replace(/\sedit\s/, ' get ')} -o yaml`;
     runDryRun(session.query, { do: 'kubectl', command }, controller.signal).then(
       (dryRun) => {
@@ -299,8 +303,11 @@ function ManifestEditor({
   const draft =
     drafts.find(({ name }) => name === cursorTarget.file) ?? (drafts[0] as ManifestDraft); // There is always at least one draft.
   const problems = useMemo(
-    () => verdict?.findings.filter(({ file }) => file === draft.name) ?? [],
-    [verdict, draft.name],
+    () =>
+      verdict?.findings
+        .filter(({ file }) => file === draft.name)
+        .map((finding) => toCodeProblem(finding, lang)) ?? [],
+    [verdict, draft.name, lang],
   );
   const errors = verdict?.findings.filter(({ isWarning }) => !isWarning) ?? [];
   const isValidated = verdict?.files === drafts && progress === null;
@@ -308,6 +315,23 @@ function ManifestEditor({
   useEffect(() => {
     if (cursorTarget.line !== undefined) editor.current?.goTo(cursorTarget.line);
   }, [cursorTarget]);
+
+  const written = useRef({ text: draft.text, isPending: false });
+  const keys = useEditorKeys(/^\w*EDITOR=(\S+)/.exec(line ?? '')?.[1] ?? '', {
+    name: draft.name || 'kubectl-edit.yaml',
+    isModified: (text) => text !== written.current.text,
+    write(text) {
+      written.current = { text, isPending: true };
+    },
+    quit() {
+      if (!written.current.isPending) return onDone();
+      written.current.isPending = false;
+      changeText(written.current.text);
+      setSubmittedText(written.current.text);
+    },
+  });
+  const changeText = (text: string) =>
+    onChange(drafts.map((other) => (other === draft ? { ...draft, text, isEdited: true } : other)));
 
   async function send(): Promise<void> {
     if (!canSend) return;
@@ -338,6 +362,7 @@ function ManifestEditor({
     if (isUnchanged && errors.length === 0) void send();
   });
 
+  if (keys.isLoading) return null;
   return (
     <>
       <div className="manifest-toolbar">
@@ -348,6 +373,7 @@ function ManifestEditor({
           {labels.redo}
         </button>
         {children}
+        {keys.toggle}
       </div>
       <div className="manifest-editor" data-form={line === undefined ? 'apply' : 'edit'}>
         {drafts.length > 1 && (
@@ -385,14 +411,9 @@ function ManifestEditor({
           stateKey={draft.editorState}
           original={original}
           problems={problems}
+          keys={keys.extension}
           autoFocus
-          onChange={(text) =>
-            onChange(
-              drafts.map((fileDraft) =>
-                fileDraft === draft ? { ...fileDraft, text, isEdited: true } : fileDraft,
-              ),
-            )
-          }
+          onChange={changeText}
           onSubmit={setSubmittedText}
           // Fetch the field table if the user types before it has loaded.
           complete={async (text, at) =>
@@ -428,7 +449,7 @@ function ManifestEditor({
       </div>
       <footer>
         <p className="hint-text">
-          {obstacle === 'none' ? labels.shortcutsHint : actionTexts[lang].obstacle[obstacle]}
+          {obstacle === 'none' ? keys.hint : actionTexts[lang].obstacle[obstacle]}
         </p>
         <button
           type="button"
@@ -477,65 +498,5 @@ function ValidationProgress({
         {labels.cancel}
       </button>
     </p>
-  );
-}
-
-/** Errors are always listed in full. */
-const MAX_LISTED_ACCEPTED = 50;
-
-/** Lists errors first, each linked to its line, then kubectl's output and the diffs. */
-function Findings({
-  verdict,
-  onGo,
-}: {
-  verdict: DryRunVerdict;
-  onGo: (cursorTarget: { file: string; line: number }) => void;
-}) {
-  const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
-  const { findings, accepted, noResponseReason, files } = verdict;
-  const acceptedOutputs = [...accepted].flatMap(([{ file, line }, outcome]) =>
-    outcome?.output ? { file, line, ...outcome } : [],
-  );
-  const renderLineLink = (file: string, line: number) => (
-    <button type="button" className="link" onClick={() => onGo({ file, line })}>
-      {files.length > 1 ? `${file}:${line}` : labels.line(line)}
-    </button>
-  );
-  return (
-    <ul>
-      {noResponseReason && (
-        <li className="mono manifest-error" lang="en">
-          {noResponseReason}
-        </li>
-      )}
-      {findings
-        .toSorted((a, b) => Number(a.isWarning) - Number(b.isWarning))
-        .map(({ file, line, title, message, isWarning }) => (
-          <li
-            key={`${file} ${line} ${title} ${message}`}
-            data-finding={isWarning ? 'warning' : 'error'}
-          >
-            {renderLineLink(file, line)} {title}
-            <samp lang="en">{message}</samp>
-          </li>
-        ))}
-      {acceptedOutputs.slice(0, MAX_LISTED_ACCEPTED).map(({ file, line, output, diff }) => (
-        <li key={`${file} ${line} ${output}`} data-finding="taken">
-          {renderLineLink(file, line)}
-          <samp lang="en">{output}</samp>
-          {diff.length > 0 && (
-            <pre title={labels.difference}>
-              {diff.map((row, i) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: lines are identified only by their position
-                <span key={i} data-sign={row[0]}>{`${row}\n`}</span>
-              ))}
-            </pre>
-          )}
-        </li>
-      ))}
-      {acceptedOutputs.length > MAX_LISTED_ACCEPTED && (
-        <li>{labels.more(acceptedOutputs.length - MAX_LISTED_ACCEPTED)}</li>
-      )}
-    </ul>
   );
 }

@@ -1,5 +1,5 @@
 import './manifests.css';
-import { useLayoutEffect, useState } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import { Modal } from '../../components/Modal';
 import { saveFile } from '../../components/saveFile';
 import { useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
@@ -9,6 +9,7 @@ import { isPlaying } from '../../store/playback';
 import { getPresentTime, isCatchingUp } from '../../store/steps';
 import { changeView } from '../../store/store';
 import type { ManifestsRequest } from '../../store/view';
+import { FileEditor } from './FileEditor';
 import { ApplyEditor, KubectlEditEditor } from './ManifestEditor';
 import { manifestTexts } from './manifestTexts';
 
@@ -27,7 +28,9 @@ export default function ManifestsDialog({ request }: { readonly request: Manifes
     if (isCatchingUp(store.getState())) session.look({ at: getPresentTime(store.getState()) });
     else session.pause();
   }, [store, session]);
+  const saved = useRef<string | null>(null);
   function onClose(): void {
+    if (request.kind === 'file') request.onClose(saved.current);
     changeView(store, { manifests: null });
     if (wasPlaying) void session.waitForEdits().then(() => session.play());
   }
@@ -36,13 +39,16 @@ export default function ManifestsDialog({ request }: { readonly request: Manifes
       {(close) => (
         <>
           <header>
-            <h2 id="manifests-title" className={request.kind === 'edit' ? 'mono' : ''}>
-              {request.kind === 'edit' ? request.line : labels[`${request.kind}Title`]}
+            <h2 id="manifests-title" className={'line' in request ? 'mono' : ''}>
+              {'line' in request ? request.line : labels[`${request.kind}Title`]}
             </h2>
             <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
               <span aria-hidden="true">✕</span>
             </button>
           </header>
+          {request.kind === 'file' && (
+            <FileEditor file={request.file} saved={saved} onDone={close} />
+          )}
           {request.kind === 'export' && <ExportView id={request.id} />}
           {request.kind === 'edit' && <KubectlEditEditor line={request.line} onDone={close} />}
           {request.kind === 'apply' && <ApplyEditor arrived={request.arrived} onDone={close} />}

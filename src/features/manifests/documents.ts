@@ -9,7 +9,7 @@ import { cleanDocument, findCurlyQuotes, formatCurlyQuotes } from '../../sim/tex
 import { decodeBlob, type EncodingGuess, formatEncodingGuess } from '../../sim/text/decode';
 import { findCommandNamespaces, withDefaultNamespace } from '../../sim/text/hereDocuments';
 import type { YamlPosition } from '../../sim/text/yamlPositions';
-import { createLineIndex, readYamlDocuments } from '../../sim/text/yamlReader';
+import { createLineIndex, formatYamlError, readYamlDocuments } from '../../sim/text/yamlReader';
 import { formatYaml } from '../../sim/text/yamlWriter';
 import { getEntryPath, getFile, listFolder } from './fileEntries';
 
@@ -28,6 +28,8 @@ export interface ManifestDocument {
   /** Null if parsing failed; see `parseError`. */
   readonly manifest: Manifest | null;
   readonly parseError: string;
+  /** A cause that `parseError` does not suggest. */
+  readonly hint?: string;
   /** What may have been read otherwise than the user meant. */
   readonly warnings: readonly { readonly line: number; readonly message: string }[];
   /** Line numbers, keyed by paths such as `spec.containers.0.image`. */
@@ -82,9 +84,10 @@ export function* parseManifestDocuments(source: ManifestFile): Generator<Manifes
     return yield createInvalidDocument(0, 'yaml: control characters are not allowed');
   for (const document of readYamlDocuments(text)) {
     if ('error' in document) {
-      const { offset, message, hint } = document.error;
+      const { offset, hint } = document.error;
       takeWarnings(document.end);
-      yield createInvalidDocument(offset, hint === '' ? message : `${message} (${hint})`);
+      const message = `error converting YAML to JSON: ${formatYamlError(document.error, text)}`;
+      yield { ...createInvalidDocument(offset, message), ...(hint !== '' && { hint }) };
       continue;
     }
     const { value, position, end } = document;
@@ -118,6 +121,7 @@ export interface ManifestFinding {
   readonly line: number;
   readonly title: string;
   readonly message: string;
+  readonly hint?: string;
   readonly isWarning: boolean;
 }
 
@@ -128,14 +132,33 @@ export function getManifestFindings(
   doc: ManifestDocument,
   outcome: DryRunOutcome | undefined,
 ): ManifestFinding[] {
-  const { file, title, parseError } = doc;
+  const { file, title, parseError, hint } = doc;
   const toFindings = (isWarning: boolean) => (message: string) =>
-    findMessageLines(doc, message).map((line) => ({ file, line, title, message, isWarning }));
+    findMessageLines(doc, message).map((line) => ({
+      file,
+      line,
+      title,
+      message,
+      isWarning,
+      ...(hint && { hint }),
+    }));
   return [
     ...(parseError === '' ? (outcome?.errors ?? []) : [parseError]).flatMap(toFindings(false)),
     ...(outcome?.warnings ?? []).flatMap(toFindings(true)),
     ...doc.warnings.map((warning) => ({ file, title, ...warning, isWarning: true })),
   ];
+}
+
+/** Checks a file exactly as it is, since not every program that reads it forgives what kubectl does. */
+export function findSyntaxErrors(text: string): ManifestFinding[] {
+  const locate = createLineIndex(text);
+  return [...readYamlDocuments(text)].flatMap((document) => {
+    if (!('error' in document)) return [];
+    const { offset, hint } = document.error;
+    const { line } = locate(Math.min(offset, text.trimEnd().length));
+    const message = formatYamlError(document.error, text);
+    return { file: '', line, title: '', message, hint, isWarning: false };
+  });
 }
 
 /**

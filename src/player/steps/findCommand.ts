@@ -7,7 +7,7 @@ import type { History } from '../history';
 
 /** Requests of one program that are no further apart are one command. */
 export const REQUEST_GAP_MICROS = 500_000;
-/** These belong to a command that is already running. */
+/** These belong to a command that is already running, except the input that saves a file. */
 const FOLLOW_UP = /^(hangup|input|interrupt)$/;
 
 /** `orrery serve` records the client's name only with some of its requests. */
@@ -31,7 +31,7 @@ export function* iterateCommands(history: History, step: number): Generator<Acti
   let request: readonly [ActivityEntry, SimEvent] | undefined;
   for (const entry of history.activity.actions.toReversed()) {
     const event = entry.event < step && history.event(entry.event);
-    if (!event || FOLLOW_UP.test(getAction(event).do)) continue;
+    if (!event || (FOLLOW_UP.test(getAction(event).do) && !('edits' in getAction(event)))) continue;
     if (request && !continuesCommand(event, request[1])) yield request[0];
     request = getAction(event).do === 'request' ? [entry, event] : undefined;
     if (request === undefined) yield entry;

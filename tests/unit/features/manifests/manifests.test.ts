@@ -80,7 +80,7 @@ describe('manifest import and export', () => {
     const before = await session.query('traceHash', {});
     const { findings } = await validateManifests(MIXED);
     expect(findings).toEqual([
-      expect.stringMatching(/^[34] yaml: /),
+      expect.stringMatching(/^[34] error converting YAML to JSON: yaml: line \d: /),
       expect.stringMatching(/^15 spec.containers\[1\].name: Invalid value: "B"/),
       '15 spec.containers[1].image: Required value',
       expect.stringMatching(/^19 .*strict decoding error: unknown field "dat"/),
