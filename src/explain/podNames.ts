@@ -47,3 +47,10 @@ export function shortenPodNames(names: readonly string[]): Map<string, PodName> 
     }),
   );
 }
+
+/** Whether kubeadm or the cloud provider installs an object of this name in kube-system. */
+export function isSystemName(name: string): boolean {
+  return /^((coredns|kube-dns|kube-proxy|cloud-controller-manager)(-|$)|(etcd|kube-[a-z-]+)-cp-\d$)/.test(
+    name,
+  );
+}

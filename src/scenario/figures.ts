@@ -80,6 +80,14 @@ export const FIGURES = [
     choicesPlacement: 'below',
     fillsStage: true,
   }),
+  /** The control plane nodes with their files and static pods, and the workers. */
+  defineFigure({
+    name: 'machines',
+    layers: ['machines', 'pods', 'files', 'workers', 'pending', 'versions'],
+    defaultLayers: ['machines', 'pods', 'files', 'workers'],
+    choicesPlacement: 'below',
+    fillsStage: true,
+  }),
   /** The stores as a lesson figure: one row of hosts each, with readers and writers at its ends. */
   defineFigure({
     name: 'stores',

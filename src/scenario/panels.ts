@@ -8,13 +8,24 @@ import { definePanel, type Panel } from './panel';
 /** The control plane map: the components around the API server, and the nodes with their pods. */
 const clusterPanel = definePanel({
   name: 'cluster',
-  title: { en: 'Cluster', ko: '클러스터' },
+  title: { en: 'Components', ko: '컴포넌트' },
   minSize: { width: 440, height: 200 },
   isAvailable: ({ kube }) => kube !== null,
   paletteEntry: {
     open: { en: 'Show the whole cluster', ko: '클러스터 전체 보기' },
     close: { en: 'Close the cluster map', ko: '클러스터 지도 닫기' },
     keywords: 'control plane map apiserver scheduler nodes pods 컨트롤 플레인 지도 노드 파드',
+  },
+});
+
+const machinesPanel = definePanel({
+  ...clusterPanel,
+  name: 'machines',
+  title: { en: 'Machines', ko: '머신' },
+  paletteEntry: {
+    open: { en: 'Show the machines', ko: '머신 보기' },
+    close: { en: 'Close the machines', ko: '머신 닫기' },
+    keywords: 'master static pod 마스터 스태틱 파드',
   },
 });
 
@@ -333,6 +344,7 @@ const attemptsPanel = definePanel({
  */
 export const PANELS = [
   clusterPanel,
+  machinesPanel,
   raftPanel,
   logsPanel,
   networkPanel,

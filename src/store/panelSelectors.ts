@@ -57,7 +57,9 @@ export function listSwitchPanels(state: PanelState): readonly Panel<PanelName>[]
   if (state.run === null || shown === null || getOpenMapPanel(state) !== null) return [];
   const { cluster, panels } = state.run.input.scenario;
   // The ring and the stores draw their own links.
-  const listed = hasMap(state) ? [] : panels.filter((name) => name !== 'network');
+  const listed = hasMap(state)
+    ? (['machines'] as const)
+    : panels.filter((name) => name !== 'network');
   return findAvailable([...new Set([getHomePanelName(cluster), ...listed, shown.name])], cluster);
 }
 

@@ -2,6 +2,7 @@
 
 import type { ComponentType } from 'react';
 
+const loadMachineCards = () => import('./machines/MachineCards');
 const loadObjectCard = () => import('./apiserver/ObjectCard');
 
 /** The inspector card for a selected entity, by the kind in its id (`etcd` in `etcd/e1`). */
@@ -20,6 +21,9 @@ export const INSPECTOR_CARDS: Readonly<
   storage: () => import('./storage/DriverCard'),
   kubelet: () => import('./kubelet/KubeletCard'),
   kubectl: () => import('./kubectl/KubectlCard'),
+  container: async () => ({ default: (await loadMachineCards()).ContainerCard }),
+  file: async () => ({ default: (await loadMachineCards()).FileCard }),
+  about: async () => ({ default: (await loadMachineCards()).AboutCard }),
   pod: loadObjectCard,
   deployment: loadObjectCard,
   replicaset: loadObjectCard,

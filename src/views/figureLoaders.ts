@@ -12,6 +12,7 @@ export const FIGURE_LOADERS: Readonly<Record<FigureName, FigureLoader>> = {
   revisions: () => import('./etcd/RevisionsFigure'),
   stores: () => import('./consistency/StoresFigure'),
   cluster: () => import('./map/MapFigure'),
+  machines: () => import('./machines/MachinesFigure'),
   replicas: () => import('./controller-manager/ReplicasFigure'),
   rollout: () => import('./controller-manager/RolloutFigure'),
   queue: () => import('./controller-manager/lanes/QueueFigure'),

@@ -9,6 +9,7 @@ export type PanelLoader = () => Promise<{ readonly default: ComponentType<PanelP
 /** Imports the component of each panel in `PANELS`. The compiler reports a panel that has no line here. */
 export const PANEL_LOADERS: Readonly<Record<PanelName, PanelLoader>> = {
   cluster: () => import('./map/MapPanel'),
+  machines: () => import('./machines/MachinesPanel'),
   cache: () => import('./map/WatchCachePanel'),
   reconcile: async () => ({ default: (await import('./charts/PathPanel')).ReconcilePanel }),
   'cloud-reconcile': async () => ({

@@ -125,6 +125,7 @@ function canGoBackToMap(state: State): boolean {
   return (
     hasMap(state) &&
     main?.name !== 'cluster' &&
+    main?.name !== 'machines' &&
     (state.selection === null || main?.inside === 'node')
   );
 }

@@ -65,6 +65,7 @@ export function Workspace(props: WorkspaceProps) {
     ({ run, instant }) => run !== null && instant.at >= (labRules?.start ?? 0),
   );
   const isProjectedMap = useOrreryState(hasMap) && variant === 'projector' && !labRules;
+  const hasMachines = useOrreryState(({ run }) => !!run?.input.scenario.cluster.kube?.controlPlane);
   const dockPlace = placeDock(width, height, isProjectedMap);
   const Main = isNested ? 'div' : 'main';
   return (
@@ -79,7 +80,7 @@ export function Workspace(props: WorkspaceProps) {
             <div className="stage-band">
               <div className="stage-sentence">{isReady && <StepSentence />}</div>
               {isReady && !compact && menus}
-              {isReady && !compact && !isBare && <PanelSwitch />}
+              {isReady && !compact && (!isBare || hasMachines) && <PanelSwitch />}
             </div>
           )}
           <section

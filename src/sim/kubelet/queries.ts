@@ -7,6 +7,7 @@ import { findLastNotedEvent } from '../eventIndex';
 import { createExplanation, type Explanation, type ExplanationReason } from '../explanation';
 import { isConditionTrue } from '../kube/conditions';
 import type { ContainerStatus, Node, Pod } from '../kube/types';
+import { readJournalTail, readMachineFile } from '../node/inspect';
 import { readContainerLog } from './runtime/containerLogs';
 import type { KubeletState, PodWorker } from './types';
 
@@ -28,7 +29,7 @@ type Reason = ExplanationReason<ReasonCode>;
 
 export const queryHandlers = {
   kinds: ['kubelet'],
-  queries: { logTail: readLogTail },
+  queries: { logTail: readLogTail, machineFile: readMachineFile, journalTail: readJournalTail },
   /**
    * Explains a selection such as `ready/pod/default/web`. Returns null if the pod is ready,
    * unscheduled or terminating.

@@ -3,6 +3,8 @@ import { formatFactDuration } from '../../player/narration';
 import { getShortName } from '../../sim/explanation';
 import type { NodePodView } from '../../sim/kubelet/types';
 import { EntityLink, EntityLinks, ProcessCard } from '../cards/cardParts';
+import { ConcealedCard, MachineSection } from '../machines/MachineCards';
+import { useHidesCauses } from '../map/useMapModel';
 import { FaultButtons } from './FaultButtons';
 
 /**
@@ -11,6 +13,8 @@ import { FaultButtons } from './FaultButtons';
  */
 export default function KubeletCard({ id }: { id: string }) {
   const labels = kubeletTexts[useOrreryState(({ view }) => view.lang)];
+  const node = getShortName(id);
+  if (useHidesCauses()) return <ConcealedCard name={node} line={`kubectl describe node ${node}`} />;
   return (
     <ProcessCard id={id} kind="kubelet" sentence={() => labels.running}>
       {({ name, pods, images, isOff }) => (
@@ -19,6 +23,7 @@ export default function KubeletCard({ id }: { id: string }) {
             {isOff && <p>{labels.off}</p>}
             <EntityLinks ids={[`node/${name}`]} />
           </section>
+          <MachineSection node={name} />
           <section>
             <h3>{labels.pods}</h3>
             {pods.length === 0 && <p>{labels.noPods}</p>}

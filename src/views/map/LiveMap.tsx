@@ -3,7 +3,7 @@
 import { memo, useMemo, useRef } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
-import type { Size } from '../../scenario/panel';
+import { MAP_PART_NAMES, type Size } from '../../scenario/panel';
 import { Drawing, Overlay } from '../../viz/Drawing';
 import { drawMarks, isEqual } from '../../viz/drawMarks';
 import { highlightMarks, type Mark } from '../../viz/marks';
@@ -29,7 +29,7 @@ const CANVASES = {
 } as const;
 /** During playback, a pod takes this long to reach its node, in real microseconds. */
 const TRAVEL_MICROS = 400_000;
-const API_CLIENTS = ['controller-manager', 'scheduler', 'cloud-controller-manager'] as const;
+const API_CLIENTS = ['controller-manager', 'scheduler', 'cloud-controller-manager'];
 
 const StillDrawing = memo(Drawing<MapLayout>);
 
@@ -44,13 +44,16 @@ export function LiveMap(props: LiveMapProps) {
   const steps = useMapSteps(props.side);
   const clock = { now: instant.at, travelMicros: TRAVEL_MICROS * (rate || 0.1), reducedMotion };
   const { scale, canvas } = fitMap(props.size, props.variant === 'projector');
-  // If restarting one of these could solve a lab, the student has to find out which has stopped.
-  const concealed = API_CLIENTS.filter((target) => {
+  // If repairing a component could solve a lab, the student has to find out which has stopped.
+  const concealed = MAP_COMPONENTS.filter((target) => {
     const restart = { do: 'restart', target };
-    return (
-      labRules?.allowsAction(restart) &&
-      !steps.some(({ place, isWork }) => isWork && place === target)
-    );
+    const isSuspect = model.unchecked
+      ? model.controlPlaneNodes?.every(({ name }) =>
+          model.unchecked?.includes(`${name} ${MAP_PART_NAMES[target]}`),
+        )
+      : API_CLIENTS.includes(target) && labRules?.allowsAction(restart);
+    const wire = target === 'apiserver' ? 'etcd' : target;
+    return isSuspect && !steps.some(({ place, isWork }) => isWork && place === wire);
   });
   const followsClock = rate > 0 && !isUnfolding({ steps });
   const { traveling, ...shown } = useTurns(
@@ -90,7 +93,7 @@ export function LiveMap(props: LiveMapProps) {
   );
 }
 
-function fitMap(size: Size, isProjector: boolean) {
+export function fitMap(size: Size, isProjector: boolean, getMaxScale = getMaxMapScale) {
   const box = {
     width: Math.max(1, size.width - (size.width < 760 ? 20 : 32)),
     height: Math.max(1, size.height - 14),
@@ -103,7 +106,7 @@ function fitMap(size: Size, isProjector: boolean) {
     scaleTo(normal),
     isProjector ? Math.min(1.5, scaleTo(projector)) : 1,
   );
-  const scale = Math.min(preferred, getMaxMapScale(box));
+  const scale = Math.min(preferred, getMaxScale(box));
   return { scale, canvas: { width: box.width / scale, height: box.height / scale } };
 }
 
@@ -134,7 +137,7 @@ function useEqualValue<T>(value: T): T {
 }
 
 /** Puts ≠ at the corner of each pod and node that differs in the other branch. */
-function markDifferences(marks: readonly Mark[], ids: ReadonlySet<string>): readonly Mark[] {
+export function markDifferences(marks: readonly Mark[], ids: ReadonlySet<string>): readonly Mark[] {
   if (ids.size === 0) return marks;
   return marks.map((mark) => {
     const id = mark.key.replace(/^kubelet\//, 'node/');

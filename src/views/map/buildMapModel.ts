@@ -1,5 +1,6 @@
 /** Builds the map's model from the view objects of a frame. */
 
+import { isSystemName } from '../../explain/podNames';
 import type { ObjectSource } from '../../scenario/panel';
 import type { RequestStage } from '../../sim/apiserver/types';
 import type { ProviderView } from '../../sim/cloud-controller-manager/types';
@@ -9,6 +10,7 @@ import type { FlightView, NetworkView } from '../../sim/network/types';
 import type { SchedulerView } from '../../sim/scheduler/types';
 import type { ViewObject } from '../../sim/viewObject';
 import { findLeader } from '../../store/selectors';
+import { getPodState } from '../../viz/kit/describePods';
 import type { MemberRole } from '../../viz/kit/member';
 import { buildMessages, findWire, type NameLookup, parseWrite } from './buildMessages';
 import { buildNodes, indexPods, type PodIndex } from './buildNodes';
@@ -46,6 +48,12 @@ export function buildMapModel(
   commandsFrom = 0,
 ): MapModel {
   const list = groupByKind(objects);
+  const planeNames = list('machine').flatMap(({ role, name }) =>
+    role === 'control-plane' ? name : [],
+  );
+  const spares = list('machine').filter(
+    ({ role, name }) => role === 'spare' && !list('node').some((node) => node.name === name),
+  );
   const getAnyLink = createLinkLookup(list('network')[0], list('apiserver'));
   const leader = findLeader(list('member'));
   const liveMembers = list('member').filter(
@@ -64,6 +72,17 @@ export function buildMapModel(
   const command = kubectl?.commands.findLast(({ since }) => since >= commandsFrom);
   const workloads = listWorkloads(list);
   const topLevel = workloads.filter(({ owner }) => owner === '');
+  const isInPlane = ({ name }: Named) => planeNames.includes(name);
+  const buildNodesWhere = (accepts: (node: Named) => boolean, old?: MapModel['nodes']) =>
+    buildNodes(
+      {
+        kubelets: list('kubelet').filter(accepts),
+        nodeViews: list('node').filter(accepts),
+        pods,
+        getLink,
+      },
+      old,
+    );
   const model: MapModel = {
     kubectl: {
       id: kubectl?.id ?? 'kubectl/kubectl',
@@ -82,10 +101,16 @@ export function buildMapModel(
       provider: buildProvider(list('provider')[0], getLink('cloud', list('cloud'))),
     },
     etcd: buildEtcd(list, workloads, pods, getLink),
-    nodes: buildNodes(
-      { kubelets: list('kubelet'), nodeViews: list('node'), pods, getLink },
+    nodes: buildNodesWhere(
+      (node) =>
+        isInPlane(node)
+          ? pods.byNode.has(node.name)
+          : !spares.some(({ name }) => name === node.name),
       previous?.nodes,
     ),
+    ...(planeNames.length > 0 && {
+      controlPlaneNodes: buildNodesWhere(isInPlane, previous?.controlPlaneNodes),
+    }),
     ...buildServices(list('listed'), list('traffic')[0], pods),
     messages: buildMessages([...list('flight'), ...pastMessages], names),
     podCount: pods.views.length,
@@ -102,8 +127,20 @@ function groupByKind(objects: ObjectSource): ListViews {
   const groups = new Map<string, ViewObject[]>();
   for (const view of objects.values())
     if (groups.get(view.kind)?.push(view) === undefined) groups.set(view.kind, [view]);
+  if (groups.has('machine'))
+    for (const kind of ['pod', 'workload', 'listed'])
+      groups.set(kind, groups.get(kind)?.filter(isWorthDrawing) ?? []);
   // The cast is safe: each group holds only views of its kind.
   return <K>(kind: K & string) => (groups.get(kind) ?? []) as ViewOfKind<K>[];
+}
+
+/** What kubeadm installs is left out, except for an add-on's pod that fails. */
+function isWorthDrawing(view: ViewObject): boolean {
+  const [, namespace, name = ''] = 'id' in view ? view.id.split('/') : [];
+  if (namespace !== 'kube-system' || !isSystemName(name)) return true;
+  return (
+    view.kind === 'pod' && /^(coredns|kube-proxy)/.test(name) && getPodState(view) === 'failing'
+  );
 }
 
 const cutPairs = new WeakMap<NetworkView['cuts'], ReadonlySet<string>>();
@@ -143,13 +180,17 @@ function pickActive<T extends ProcessView>(views: readonly T[]): T | undefined {
 function buildProcess(views: readonly ProcessView[], getLink: GetLink): MapProcess {
   const instances = views.map(({ id, name, status, isLeading = false }) => ({
     id,
-    name,
+    name: name.replace(/.*-(?=cp-\d$)/, ''),
     status,
     isLeading: isLeading && status === 'running',
     isCutOff: getLink(name).isCut,
   }));
   const active = pickActive(instances) ?? null;
-  return { instances, active, link: getLink(active?.name ?? '') };
+  return {
+    instances,
+    active,
+    link: getLink(views.find(({ id }) => id === active?.id)?.name ?? ''),
+  };
 }
 
 const controllerCache = new WeakMap<object, readonly MapController[]>();

@@ -65,6 +65,12 @@ export function buildSteps(
       actor: actor.name.replace(/^The (.)/, (_, first: string) => first.toUpperCase()),
       predicate: text.predicate,
       caption: text.label,
+      targets: [
+        ...step.objects.flatMap((id) => (id.startsWith('file/') ? id.replace(/\/[^/]*$/, '') : [])),
+        String(step.rows[0].values.process),
+        ...step.entities,
+        ...step.nodes.map((node) => `kubelet/${node}`),
+      ],
       newPods: listNewPods(step, wording),
       nodes: piece?.row.nodes ?? step.nodes,
       ...(step.component === 'apiserver' && describeRequest(steps.slice(0, i + 1), steps[i + 1])),

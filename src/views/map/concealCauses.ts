@@ -1,4 +1,6 @@
-import type { MapModel } from './mapModel';
+import type { KubectlView } from '../../sim/kubectl/types';
+import { COMPONENT_NAMES } from '../../sim/node/topology';
+import type { MapModel, MapNode } from './mapModel';
 
 /**
  * The model for a lab, without the causes that the student has to find. A cause appears once it
@@ -22,5 +24,38 @@ export function concealCauses(model: MapModel, transcript: string): MapModel {
       isCordoned:
         node.isCordoned && /SchedulingDisabled|cordoned|nschedulable: +true/.test(transcript),
     })),
+  };
+}
+
+/** Conceals each part of a machine until one of the student's commands has shown it. */
+export function concealMachines(model: MapModel, commands: KubectlView['commands']): MapModel {
+  const { nodes, controlPlaneNodes } = model;
+  if (controlPlaneNodes === undefined) return model;
+  const unchecked = [...controlPlaneNodes, ...nodes].flatMap(({ name }) => {
+    const typed = commands
+      .filter(
+        ({ line, location }) =>
+          location?.node === name || (/\bssh /.test(line) && line.includes(name)),
+      )
+      .map(({ line, location }) => `${location?.prompt} ${line}`)
+      .join('\n');
+    const isListed = (component: string) =>
+      /crictl .*\b(ps|pods)\b/.test(typed) ||
+      commands.some(({ output }) => output.some((row) => row.includes(`${component}-${name}`)));
+    return [
+      ...COMPONENT_NAMES.filter((component) => !isListed(component)),
+      ...(typed.includes('manifests') ? [] : ['files']),
+      ...(/systemctl|journalctl|service /.test(typed) ? [] : ['kubelet']),
+    ].map((part) => `${name} ${part}`);
+  });
+  const conceal = (node: MapNode): MapNode =>
+    node.kubelet === 'stopped' && unchecked.includes(`${node.name} kubelet`)
+      ? { ...node, kubelet: 'running' }
+      : node;
+  return {
+    ...model,
+    unchecked,
+    nodes: nodes.map(conceal),
+    controlPlaneNodes: controlPlaneNodes.map(conceal),
   };
 }

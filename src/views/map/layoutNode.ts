@@ -39,7 +39,7 @@ export function layoutNode(context: MapContext, node: MapNode, bounds: Area): re
 }
 
 /** Most important first. */
-function listTags(node: MapNode, texts: MapTexts): TagItem[] {
+export function listNodeTags(node: MapNode, texts: MapTexts): TagItem[] {
   const { kubelet, condition } = node;
   const facts: (Omit<TagItem, 'id'> | false)[] = [
     condition === 'notReady' && { text: 'NotReady', tone: 'fail', icon: 'cross' },
@@ -55,7 +55,7 @@ function listTags(node: MapNode, texts: MapTexts): TagItem[] {
 function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive = false): Mark[] {
   const { texts, canOpen } = context;
   const { id, name, pods, milliCpu } = node;
-  const tags = listTags(node, texts);
+  const tags = listNodeTags(node, texts);
   const requested = pods.reduce((sum, pod) => sum + pod.milliCpu, 0);
   const formatCpu = (milli: number) => Math.round(milli / 10) / 100;
   const cpuText = `${formatCpu(requested)}/${formatCpu(milliCpu)} CPU`;

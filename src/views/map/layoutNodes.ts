@@ -16,6 +16,9 @@ export interface NodesLayout {
   readonly getNodeRoute: (id: string) => readonly Point[];
 }
 
+/** Without `routes`, the nodes have no wires. */
+type NodesGeometry = Pick<MapGeometry, 'nodes' | 'frame' | 'isTall'> & Partial<MapGeometry>;
+
 const ZONE = { title: 25, padding: 5, gap: 5 };
 const MAX_NODE_HEIGHT = 190;
 const MAX_TILE_HEIGHT = 23;
@@ -68,7 +71,7 @@ function chooseGrid(counts: readonly number[], width: number, height: number, mi
 
 const layoutCache = new WeakMap<readonly MapNode[], { key: string; layout: NodesLayout }>();
 
-export function layoutNodes(context: MapContext, geometry: MapGeometry): NodesLayout {
+export function layoutNodes(context: MapContext, geometry: NodesGeometry): NodesLayout {
   const { model, lang, canOpen, notes, layers, steps } = context;
   const key = JSON.stringify([geometry, lang, canOpen, notes, !layers, model.isBeforeStart, steps]);
   const cached = layoutCache.get(model.nodes);
@@ -78,7 +81,7 @@ export function layoutNodes(context: MapContext, geometry: MapGeometry): NodesLa
   return layout;
 }
 
-function computeLayout(context: MapContext, geometry: MapGeometry): NodesLayout {
+function computeLayout(context: MapContext, geometry: NodesGeometry): NodesLayout {
   const { nodes: frame, isTall, routes } = geometry;
   const { model, texts, notes } = context;
   const { nodes } = model;
@@ -87,9 +90,12 @@ function computeLayout(context: MapContext, geometry: MapGeometry): NodesLayout 
   const heading = { id: 'nodes', kind: 'group', title: texts.workerNodes, note } as const;
   const marks = geometry.frame ? [createFrameMark(heading, frame)] : [];
   // The nodes' wires join in a line that runs beside them, or above them in a tall map.
-  const [start = frame] = routes.nodes;
-  const [above, padding] = geometry.frame ? [FRAME_TITLE_HEIGHT, 7] : [isTall ? 18 : 0, 0];
-  const left = isTall ? 0 : TRUNK_INSET + 8;
+  const route = routes?.nodes ?? [];
+  const [start = frame] = route;
+  const [above, padding] = geometry.frame
+    ? [FRAME_TITLE_HEIGHT, 7]
+    : [isTall && routes ? 18 : 0, 0];
+  const left = isTall || !routes ? padding : TRUNK_INSET + 8;
   const inner = area(
     frame.x + left,
     frame.y + above,
@@ -171,12 +177,12 @@ function computeLayout(context: MapContext, geometry: MapGeometry): NodesLayout 
   const tone = step?.isWork ? step.tone : undefined;
   wires.push(
     createLinkMark({ id: 'nodes trunk', route: junctions.sort((a, b) => a.x - b.x || a.y - b.y) }),
-    createLinkMark({ id: 'nodes wire', route: routes.nodes, portTone: 'apiserver', tone }),
+    createLinkMark({ id: 'nodes wire', route, portTone: 'apiserver', tone }),
   );
   return {
-    marks: [...marks, ...wires].map((mark) =>
+    marks: [...marks, ...(routes ? wires : [])].map((mark) =>
       mark.layer === 'nodes' ? mark : { ...mark, layer: 'nodes' },
     ),
-    getNodeRoute: (id) => [...(stubs.get(id) ?? []), ...routes.nodes],
+    getNodeRoute: (id) => [...(stubs.get(id) ?? []), ...route],
   };
 }

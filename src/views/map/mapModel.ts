@@ -23,6 +23,10 @@ export interface MapModel {
   readonly etcd: MapEtcd;
   /** Sorted by zone, then by name. */
   readonly nodes: readonly MapNode[];
+  /** Absent if the control plane is managed. One that runs a user's pod is also in `nodes`. */
+  readonly controlPlaneNodes?: readonly MapNode[];
+  /** What a lab's student has yet to look at, such as `cp-1 etcd`, `cp-1 files` or `node-a kubelet`. */
+  readonly unchecked?: readonly string[];
   readonly services: readonly MapService[];
   /** The latest request to each Service, and to any other address. */
   readonly latestRequests?: readonly MapRequest[];
@@ -263,6 +267,8 @@ export interface MapStep extends StepItem {
   /** A few words for its wire. */
   readonly caption: string;
   readonly nodes: readonly string[];
+  /** The keys of the marks at which the Machines view may show it, best first. */
+  readonly targets?: readonly string[];
   /** The pods that it creates, as they are at that moment. */
   readonly newPods: readonly PodItem[];
   /** The stages that a request went through. A refused one ended at the last. */

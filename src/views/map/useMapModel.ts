@@ -1,8 +1,8 @@
 import { useMemo, useRef } from 'react';
-import { useOrrery } from '../../hooks/useOrrery';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
 import { buildMapModel } from './buildMapModel';
-import { concealCauses } from './concealCauses';
+import { concealCauses, concealMachines } from './concealCauses';
 import type { MapModel } from './mapModel';
 
 /** Builds each model from the one before, so that unchanged nodes are not laid out again. */
@@ -13,13 +13,25 @@ export function useMapModel(objects: PanelProps['instant']['objects']): MapModel
     () => buildMapModel(objects, previous.current, [], start),
     [objects, start],
   );
-  const kubectl = objects.get(previous.current.kubectl.id);
-  const transcript = useMemo(() => {
-    if (start === undefined) return null;
-    const commands = kubectl?.kind === 'kubectl' ? kubectl.commands : [];
-    return commands
-      .flatMap(({ since, line, output }) => (since >= start ? [line, ...output] : []))
-      .join('\n');
+  const model = previous.current;
+  const kubectl = objects.get(model.kubectl.id);
+  const hidesCauses = useHidesCauses();
+  const [commands, transcript] = useMemo(() => {
+    const all = kubectl?.kind === 'kubectl' ? kubectl.commands : [];
+    const own = all.filter(({ since }) => start !== undefined && since >= start);
+    return [own, own.flatMap(({ line, output }) => [line, ...output]).join('\n')] as const;
   }, [kubectl, start]);
-  return transcript === null ? previous.current : concealCauses(previous.current, transcript);
+  if (start === undefined) return model;
+  return concealCauses(hidesCauses ? concealMachines(model, commands) : model, transcript);
+}
+
+/** Whether the student has to find out how the machines are doing. A guided lab has nothing to find. */
+export function useHidesCauses(): boolean {
+  const { labRules } = useOrrery();
+  return useOrreryState(
+    ({ run }) =>
+      labRules !== undefined &&
+      !run?.input.scenario.lab?.isGuided &&
+      run?.input.scenario.cluster.kube?.controlPlane !== undefined,
+  );
 }

@@ -1,7 +1,7 @@
 /** A pod: a capsule in its workload's color, which fills as the pod comes to life. */
 
-import { area, type Point } from '../geometry';
-import { type Mark, type MarkPart, markText, type Tone } from '../marks';
+import { type Area, area, type Point } from '../geometry';
+import { type Mark, type MarkPart, markText, type Paint, type Tone } from '../marks';
 import { measureText, truncateEnd } from '../text';
 import { createIcon, type IconName } from './icons';
 import { BASE_FONT_SIZE, createKitMark, type KitItem } from './kitMark';
@@ -35,7 +35,7 @@ export interface PodOptions {
   readonly width?: number;
 }
 
-const STATE_ICONS: Readonly<Record<PodState, IconName>> = {
+export const POD_STATE_ICONS: Readonly<Record<PodState, IconName>> = {
   pending: 'dashedRing',
   starting: 'quarter',
   notReady: 'half',
@@ -85,7 +85,7 @@ export function createPodMark(pod: PodItem, at: Point, options: PodOptions = {})
   const radius = height / 2;
   const isFailing = state === 'failing';
   const createStateIcon = (x: number, r: number) =>
-    createIcon(STATE_ICONS[state], { x, y: radius }, r, isFailing ? 'fail' : 'tone');
+    createIcon(POD_STATE_ICONS[state], { x, y: radius }, r, isFailing ? 'fail' : 'tone');
   if (size === 'cell')
     return createKitMark('pod', pod, pod.tone, bounds, {
       parts: createStateIcon(radius, 0.8 * radius),
@@ -93,7 +93,7 @@ export function createPodMark(pod: PodItem, at: Point, options: PodOptions = {})
 
   const unit = fontSize / BASE_FONT_SIZE;
   const metrics = METRICS[size];
-  const strokeWidth = (isFailing ? 2 : 1.2) * unit;
+  const { body, parts } = createPodShape(state, bounds, unit);
   const status = size === 'large' ? (pod.status ?? '') : '';
   const textWidth = width - (metrics.textX + metrics.padding) * unit + 0.5;
   const isCramped = status !== '' && measureText(status, fontSize) > textWidth;
@@ -105,17 +105,8 @@ export function createPodMark(pod: PodItem, at: Point, options: PodOptions = {})
   const name = truncateEnd(pod.workload, nameSize, nameWidth, 'strong');
   const suffixX = textX + measureText(name, nameSize, 'strong') + SUFFIX_GAP * unit;
   return createKitMark('pod', pod, pod.tone, bounds, {
-    body: {
-      radius,
-      strokeWidth,
-      fill: state === 'ready' ? 'tint' : state === 'succeeded' ? 'panel' : 'card',
-      stroke: isFailing ? 'fail' : state === 'succeeded' ? 'edge' : 'tone',
-      ...(state === 'pending' && { dash: pathData`${4 * unit} ${3 * unit}` }),
-    },
-    parts: [
-      ...createFill(state, width, height, strokeWidth / 2),
-      ...createStateIcon(Math.min(radius, 21 * unit), metrics.icon * unit),
-    ],
+    body,
+    parts: [...parts, ...createStateIcon(Math.min(radius, 21 * unit), metrics.icon * unit)],
     texts: [
       markText(name, textX, nameY, nameSize, state === 'succeeded' ? 'strong quiet' : 'strong'),
       markText(pod.suffix, suffixX, nameY, metrics.suffix * unit, 'mono quiet'),
@@ -130,16 +121,43 @@ export function createPodMark(pod: PodItem, at: Point, options: PodOptions = {})
   });
 }
 
+/** The capsule without its icon and words. Under colored text, it takes the paler fill. */
+export function createPodShape(
+  state: PodState,
+  { width, height }: Area,
+  unit: number,
+  fill: Paint = 'tint',
+) {
+  const isFailing = state === 'failing';
+  const strokeWidth = (isFailing ? 2 : 1.2) * unit;
+  return {
+    body: {
+      radius: height / 2,
+      strokeWidth,
+      fill: state === 'ready' ? fill : state === 'succeeded' ? 'panel' : 'card',
+      stroke: isFailing ? 'fail' : state === 'succeeded' ? 'edge' : 'tone',
+      ...(state === 'pending' && { dash: pathData`${4 * unit} ${3 * unit}` }),
+    },
+    parts: createFill(state, width, height, strokeWidth / 2, fill),
+  } satisfies Partial<Mark>;
+}
+
 function measureSuffix({ suffix }: PodItem, size: number): number {
   return suffix === '' ? 0 : SUFFIX_GAP + measureText(suffix, size, 'mono');
 }
 
 /** A pod that runs but gets no traffic is half full, and one that is being deleted is hatched. */
-function createFill(state: PodState, width: number, height: number, inset: number): MarkPart[] {
+function createFill(
+  state: PodState,
+  width: number,
+  height: number,
+  inset: number,
+  fill: Paint,
+): MarkPart[] {
   const r = height / 2 - inset;
   if (state === 'terminating')
     return [{ path: buildHatch(width, height, height / 2, 7), stroke: 'tint', strokeWidth: 1.6 }];
   if (state !== 'notReady' && state !== 'failing') return [];
   const path = pathData`M${width / 2} ${inset}H${height / 2}a${r} ${r} 0 0 0 0 ${2 * r}H${width / 2}z`;
-  return [{ path, fill: 'tint' }];
+  return [{ path, fill }];
 }

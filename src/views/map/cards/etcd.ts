@@ -77,7 +77,8 @@ function layoutMembers(context: MapContext, bounds: Area): Mark[] {
     const title = status === 'paused' ? texts.states.paused : texts.roles[role];
     const detail = isCutOff ? texts.cutOff : texts.term(member.term);
     const label = `etcd ${name}: ${title}, ${detail}`;
-    const item = { id, name: width >= 24 ? name : '', role, label };
+    const shortName = width >= 31 ? name : name.replace(/^cp-/, '');
+    const item = { id, name: width >= 24 ? shortName : '', role, label };
     const marks = [createMemberMark(item, area(x, y, width, height))];
     const addLine = (key: string, text: string, style: string, offset: number) =>
       marks.push(

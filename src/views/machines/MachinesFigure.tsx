@@ -1,0 +1,40 @@
+/** The Machines view as a lesson's figure. */
+
+import '../map/map.css';
+import type { FigureProps } from '../../hooks/viewProps';
+import { placeOnStage } from '../../viz/arrange';
+import { Drawing } from '../../viz/Drawing';
+import { drawMarks } from '../../viz/drawMarks';
+import { buildMapModel } from '../map/buildMapModel';
+import { layoutMachines } from './layoutMachines';
+import { getMaxMachinesScale } from './machinesGeometry';
+import { buildMachinesModel } from './machinesModel';
+import { machinesTexts } from './machinesTexts';
+
+/** A larger stage enlarges this canvas. The width is for one control plane node, or for three. */
+const CANVAS = { widths: [700, 940], height: 380, maxScale: 1.6 } as const;
+
+export default function MachinesFigure(props: FigureProps) {
+  const { instant, bounds, show, lang, variant } = props;
+  const map = buildMapModel(instant.objects);
+  const model = buildMachinesModel(instant.objects, map);
+  const box = { width: bounds.width, height: bounds.height - (variant === 'article' ? 6 : 20) };
+  const width = CANVAS.widths[model.machines.length > 1 ? 1 : 0];
+  const fit = Math.min(box.width / width, box.height / CANVAS.height, CANVAS.maxScale);
+  const scale = Math.min(
+    Math.max(variant === 'projector' ? 1.5 : 1, fit),
+    getMaxMachinesScale(box),
+  );
+  const canvas = { width: Math.min(1.15 * width, box.width / scale), height: box.height / scale };
+  return (
+    <div className="map">
+      <Drawing
+        className="map-drawing"
+        caption={machinesTexts[lang].caption}
+        {...placeOnStage(layoutMachines(model, map, canvas, { lang, layers: show }), scale, props)}
+        draw={drawMarks}
+        onSelect={props.onSelect}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,65 @@
+/** The Machines view of a run. */
+
+import '../map/map.css';
+import { useMemo } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { usePanelSelection } from '../../hooks/usePanelSelection';
+import type { PanelProps } from '../../hooks/viewProps';
+import { openStep } from '../../store/openStep';
+import { Drawing } from '../../viz/Drawing';
+import { drawMarks } from '../../viz/drawMarks';
+import { highlightMarks } from '../../viz/marks';
+import { fitMap, markDifferences } from '../map/LiveMap';
+import { useMapModel } from '../map/useMapModel';
+import { useMapSteps } from '../map/useMapSteps';
+import { layoutMachines } from './layoutMachines';
+import { getMaxMachinesScale } from './machinesGeometry';
+import { buildMachinesModel } from './machinesModel';
+import { machinesTexts } from './machinesTexts';
+
+export default function MachinesPanel({
+  instant: { objects },
+  size,
+  variant,
+  side,
+  differingIds,
+}: PanelProps) {
+  const orrery = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const { selection, onSelect } = usePanelSelection(side);
+  const map = useMapModel(objects);
+  const steps = useMapSteps(side);
+  const {
+    scale,
+    canvas: { width, height },
+  } = fitMap(size, variant === 'projector', getMaxMachinesScale);
+  const layout = useMemo(() => {
+    const { marks } = layoutMachines(
+      buildMachinesModel(objects, map),
+      map,
+      { width, height },
+      { lang, steps },
+    );
+    return {
+      width,
+      height,
+      marks: markDifferences(highlightMarks(marks, selection), differingIds),
+    };
+  }, [objects, map, width, height, lang, steps, selection, differingIds]);
+  return (
+    <div className="map map-layers" style={{ height: size.height }} data-figure="machines">
+      <Drawing
+        className="map-drawing"
+        caption={machinesTexts[lang].caption}
+        marks={layout}
+        draw={drawMarks}
+        scale={scale}
+        onSelect={(id) =>
+          id?.startsWith('step/')
+            ? openStep(orrery, Number(id.slice('step/'.length)))
+            : onSelect(id)
+        }
+      />
+    </div>
+  );
+}

@@ -1,0 +1,243 @@
+/** Lays out the Machines view. Like the map's, its lengths are for a font size of 12. */
+
+import type { Size } from '../../scenario/panel';
+import { getColumn } from '../../viz/arrange';
+import { type Area, area } from '../../viz/geometry';
+import { createClientMark, createComponentMark, createFrameMark } from '../../viz/kit/component';
+import { createHalo, createKitMark } from '../../viz/kit/kitMark';
+import { createNodeMark } from '../../viz/kit/node';
+import { createNoteMark } from '../../viz/kit/note';
+import { createStepMark } from '../../viz/kit/step';
+import { createTagMark, measureTag } from '../../viz/kit/tag';
+import { assignLayer, fitMarkText, type Mark, markText } from '../../viz/marks';
+import { measureText } from '../../viz/text';
+import { layoutPods } from '../map/layoutNode';
+import { layoutNodes } from '../map/layoutNodes';
+import { pickSteps } from '../map/layoutSteps';
+import type { MapOptions } from '../map/mapContext';
+import type { MapModel } from '../map/mapModel';
+import { mapTexts } from '../map/mapTexts';
+import { layoutMachine, layoutSlot, type MachinesContext } from './layoutMachine';
+import { layoutMachineWires } from './layoutMachineWires';
+import { computeMachinesGeometry, type MachinesGeometry } from './machinesGeometry';
+import { COMPONENT_TONES, type MachinesModel } from './machinesModel';
+import { machinesTexts } from './machinesTexts';
+
+export function layoutMachines(
+  machines: MachinesModel,
+  model: MapModel,
+  size: Size,
+  options: MapOptions,
+) {
+  const { lang, layers } = options;
+  const showsVersions = layers?.has('versions') ?? hasVersionSkew(machines);
+  const context = { ...options, ...machines, model, texts: mapTexts[lang], showsVersions };
+  const geometry = computeMachinesGeometry(size, machines, layers);
+  const parts = [
+    createClientMark({ id: model.kubectl.id, name: 'kubectl', label: 'kubectl' }, geometry.kubectl),
+    layoutEndpoint(context, geometry.endpoint),
+    ...(machines.machines.length > 0
+      ? layoutPlane(context, geometry)
+      : layoutManaged(context, geometry.plane)),
+    ...layoutWorkers(context, geometry),
+  ];
+  const wired = [
+    ...parts,
+    ...layoutMachineWires(context, geometry, parts),
+    ...layoutSshTag(context, parts),
+  ];
+  const marks = assignLayer('machines', addSteps(context, wired));
+  return { ...size, marks: marks.filter(({ layer }) => layers?.has(layer) ?? true) };
+}
+
+function hasVersionSkew({ machines }: MachinesModel): boolean {
+  const versions = machines.flatMap(({ slots, kubeletVersion }) => [
+    kubeletVersion,
+    ...slots.map(
+      ({ component, pod }) => component.startsWith('kube-') && pod?.image.split(':').at(-1),
+    ),
+  ]);
+  return new Set(versions.filter(Boolean)).size > 1;
+}
+
+function layoutEndpoint({ lang, machines, address }: MachinesContext, bounds: Area): Mark {
+  const texts = machinesTexts[lang];
+  const topic = machines.length > 1 ? 'loadBalancer' : 'endpoint';
+  const [name, job] = [texts[topic], machines.length > 1 ? texts.balancerJob : texts.endpointJob];
+  const [y, size, right] = [bounds.height / 2, bounds.width < 300 ? 13 : 15, bounds.width - 12];
+  const x = 24 + measureText(name, size, 'strong');
+  const rest = right - x - measureText(address, 12, 'mono') - 16;
+  return createKitMark(
+    'box',
+    { id: `about/${topic}`, label: `${name} ${address}. ${job}` },
+    'muted',
+    bounds,
+    {
+      body: { radius: 7, fill: 'card', stroke: 'tone', strokeWidth: 1.3 },
+      texts: [
+        markText(name, 12, y, size, 'strong'),
+        ...fitMarkText([address], [12], right - x, { x, y, className: 'mono quiet' }),
+        ...fitMarkText([job], [12], rest, { x: right, y, className: 'right quiet' }),
+      ],
+    },
+  );
+}
+
+function layoutPlane(
+  context: MachinesContext,
+  { plane, columns, etcdRow, hasFrames }: MachinesGeometry,
+): Mark[] {
+  const { machines, externalEtcd, lang } = context;
+  const ready = machines.filter(({ node }) => node.condition === 'ready').length;
+  const title = machinesTexts[lang].controlPlaneNodes(machines.length);
+  const note = context.texts.readyNodes(ready, machines.length);
+  // The first API server's wire crosses the title's line.
+  const fits =
+    measureText(title, 15, 'strong') + measureText(note, 12) + 40 < (columns[0]?.width ?? 0);
+  return [
+    ...(hasFrames
+      ? [
+          createFrameMark(
+            { id: 'control plane', kind: 'group', title, ...(fits && { note }) },
+            plane,
+          ),
+        ]
+      : []),
+    ...machines.flatMap((machine, i) => layoutMachine(context, machine, columns[i] ?? plane)),
+    ...externalEtcd.flatMap((slot, i, { length }) => {
+      const host = (columns.length === length && columns[i]) || getColumn(etcdRow, i, length, 10);
+      const { x, y, width, height } = { ...etcdRow, x: host.x, width: host.width };
+      const item = { id: `host ${slot.node}`, name: '', entity: 'about/externalEtcd' };
+      const label = `${machinesTexts[lang].externalEtcd}: ${slot.node}`;
+      const inset = width < 170 ? 4 : 10;
+      return [
+        createNodeMark(
+          { ...item, label, isNotReady: slot.state === null },
+          area(x, y, width, height),
+        ),
+        ...layoutSlot(
+          context,
+          slot,
+          area(x + inset, y + 5, width - 2 * inset, height - 10),
+          `etcd ${slot.node}`,
+        ),
+      ];
+    }),
+  ];
+}
+
+function layoutManaged({ lang, model, components, texts }: MachinesContext, bounds: Area): Mark[] {
+  const { managed: title, managedNote } = machinesTexts[lang];
+  const [x, width] = [bounds.x + 10, bounds.width - 20];
+  const note = createNoteMark(
+    { id: 'managed note', paragraphs: [[managedNote, 'quiet']] },
+    area(x, bounds.y + 27, width, 64),
+  );
+  const top = note.y + note.height + 10;
+  const pitch = Math.min(64, (bounds.y + bounds.height - 4 - top) / components.length);
+  return [
+    createFrameMark(
+      { id: 'about/managed', kind: 'outside', title, label: `${title}. ${managedNote}` },
+      bounds,
+    ),
+    note,
+    ...components.map((name, i) => {
+      const tone = COMPONENT_TONES[name];
+      const job = texts.shortJobs[tone];
+      return createComponentMark(
+        {
+          id: model[tone].active?.id ?? name,
+          name,
+          tone,
+          label: `${name}. ${job}`,
+          ...(width > 390 && { status: job }),
+        },
+        area(x, top + i * pitch, width, 0.84 * pitch),
+      );
+    }),
+  ];
+}
+
+function layoutWorkers(
+  context: MachinesContext,
+  { workers, pending, hasFrames, isBeside }: MachinesGeometry,
+): Mark[] {
+  if (workers === null) return [];
+  const { model, lang, machines } = context;
+  const nodes = model.nodes
+    .filter(({ name }) => !machines.some(({ node }) => node.name === name))
+    .map((node) => ({ ...node, zone: '' }));
+  const geometry = { nodes: workers, frame: hasFrames ? workers : null, isTall: !isBeside };
+  const { marks } = layoutNodes({ ...context, steps: [], model: { ...model, nodes } }, geometry);
+  const own = marks.map((mark) => ({ ...mark, layer: 'workers' }));
+  if (pending === null) return own;
+  const { x, y, width, height } = pending;
+  const title = machinesTexts[lang].noNode;
+  const note = context.texts.podCount(model.scheduler.pending.length);
+  return assignLayer('pending', [
+    ...own,
+    createFrameMark(
+      { id: 'about/noNode', kind: 'outside', title, note, label: `${title}: ${note}` },
+      pending,
+    ),
+    ...layoutPods(model.scheduler.pending, area(x + 8, y + 28, width - 16, height - 32)),
+  ]);
+}
+
+/** In the node's header if that is free, or else on its lower edge. */
+function layoutSshTag(
+  { sshNode, lang, machines }: MachinesContext,
+  marks: readonly Mark[],
+): Mark[] {
+  const box = marks.find(({ key }) => key === `kubelet/${sshNode}`);
+  if (box === undefined) return [];
+  const label = `ssh · ${machinesTexts[lang].youAreHere}`;
+  const tag = {
+    id: 'ssh',
+    entity: box.key,
+    label,
+    text: box.width >= 245 ? label : 'ssh',
+    isSolid: true,
+  };
+  const isFree =
+    machines.some(({ node }) => node.id === box.key) &&
+    !marks.some(({ key }) => key === `${box.key} tag`);
+  const { width } = measureTag(tag);
+  const at = isFree
+    ? { x: box.x + (box.texts?.length === 2 ? 106 : 48), y: box.y + 6 }
+    : { x: box.x + box.width - width - 30, y: box.y + box.height - 13 };
+  return [createTagMark(tag, at)];
+}
+
+const DISC_PITCH = 27;
+
+/** A step's disc is at the right end of the capsule, folder or node where it takes place. */
+function addSteps({ steps = [] }: MachinesContext, marks: readonly Mark[]): Mark[] {
+  const byKey = new Map(marks.map((mark) => [mark.key, mark]));
+  const places = steps.map(({ targets = [] }) =>
+    byKey.get(targets.find((key) => byKey.has(key)) ?? ''),
+  );
+  const current = places[steps.findIndex(({ state }) => state === 'current')];
+  const discs = [...new Set(places)].flatMap((mark) => {
+    if (mark === undefined) return [];
+    const isNode = mark.key.startsWith('kubelet/');
+    const isFile = mark.key.startsWith('file/');
+    const ends = (mark.texts ?? []).map(
+      ({ x, text, size, className }) => x + measureText(text, size, className),
+    );
+    const count =
+      isNode || isFile ? 1 : Math.floor((mark.width - Math.max(...ends) - 8) / DISC_PITCH);
+    const x = mark.x + mark.width - (isFile || count < 1 ? 2 : isNode ? 13 : 21);
+    const isWorker = isNode && mark.layer === 'workers';
+    const y = mark.y + (isFile ? -12 : isWorker ? mark.height - 14 : isNode ? 15 : mark.height / 2);
+    const own = steps.filter((_, i) => places[i] === mark);
+    return pickSteps(own, Math.max(1, count)).map((step, i, { length }) =>
+      createStepMark(step, { x: x - (length - 1 - i) * DISC_PITCH, y }),
+    );
+  });
+  const addHalo = (mark: Mark) => ({
+    ...mark,
+    parts: [...createHalo(mark, mark.body?.radius ?? 2), ...(mark.parts ?? [])],
+  });
+  return [...marks.map((mark) => (mark === current ? addHalo(mark) : mark)), ...discs];
+}

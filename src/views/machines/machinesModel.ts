@@ -1,0 +1,176 @@
+/** What the Machines view shows: the files and containers of each control plane node. */
+
+import type { ObjectSource } from '../../scenario/panel';
+import { getComponentId } from '../../sim/node/topology';
+import type { ComponentName, MachinePodView, MachineView } from '../../sim/node/types';
+import { getPodState, getWorkloadTone } from '../../viz/kit/describePods';
+import type { PodItem, PodState } from '../../viz/kit/pod';
+import type { MapComponent, MapInstance, MapMember, MapModel, MapNode } from '../map/mapModel';
+
+/** From top to bottom: the API server faces the load balancer, and etcd its peers. */
+export const COMPONENT_TONES: Readonly<Record<ComponentName, MapComponent>> = {
+  'kube-apiserver': 'apiserver',
+  'kube-controller-manager': 'controller-manager',
+  'kube-scheduler': 'scheduler',
+  'cloud-controller-manager': 'cloud-controller-manager',
+  etcd: 'etcd',
+};
+
+export type ComponentRole =
+  | 'serving'
+  | 'leader'
+  | 'standby'
+  | 'follower'
+  | 'learner'
+  | 'noLeader'
+  | 'paused'
+  | 'cutOff'
+  | 'starting'
+  | 'noFile'
+  | 'stopped'
+  | 'unchecked';
+
+/** The place of one component on one machine. It stays when its pod is gone. */
+export interface ComponentSlot {
+  /** The ID of its process. */
+  readonly id: string;
+  /** What a click selects. */
+  readonly entity: string;
+  readonly component: ComponentName;
+  readonly node: string;
+  /** Null if it has no pod, or if a lab conceals it. */
+  readonly state: PodState | null;
+  readonly role: ComponentRole;
+  readonly pod?: MachinePodView;
+}
+
+export interface ControlPlaneMachine {
+  readonly node: MapNode;
+  readonly kubeletVersion: string;
+  readonly folder: string;
+  /** Null if a lab conceals them. */
+  readonly files: MachineView['manifests'] | null;
+  readonly slots: readonly ComponentSlot[];
+  /** The user's pods, static or not. */
+  readonly otherPods: readonly PodItem[];
+}
+
+export interface MachinesModel {
+  /** Empty if the control plane is managed. */
+  readonly machines: readonly ControlPlaneMachine[];
+  readonly externalEtcd: readonly ComponentSlot[];
+  readonly components: readonly ComponentName[];
+  /** '' if the control plane is managed. */
+  readonly address: string;
+  /** The node that the terminal is logged in to. */
+  readonly sshNode: string | null;
+}
+
+export function buildMachinesModel(objects: ObjectSource, map: MapModel): MachinesModel {
+  const all = [...objects.values()];
+  const views = all.filter((view) => view.kind === 'machine');
+  const isExternal = (member: MapMember) => !views.some(({ name }) => name === member.name);
+  const external =
+    views.length > 0 && map.etcd.instances.every(isExternal) ? map.etcd.instances : [];
+  const components = (Object.keys(COMPONENT_TONES) as ComponentName[]).filter(
+    (name) => map[COMPONENT_TONES[name]].active !== null && !(name === 'etcd' && external[0]),
+  );
+  const machines = (map.controlPlaneNodes ?? []).flatMap((node) => {
+    const view = views.find(({ name }) => name === node.name);
+    return view ? buildMachine(view, node, components, map) : [];
+  });
+  const first = views.find(({ role }) => role === 'control-plane');
+  return {
+    machines,
+    components,
+    externalEtcd: external.map((member) => ({
+      id: member.id,
+      entity: member.id,
+      component: 'etcd',
+      node: member.name,
+      state: member.status === 'stopped' ? null : 'ready',
+      role: member.status === 'stopped' ? 'stopped' : getRole('etcd', member, map),
+    })),
+    address:
+      all.find((view) => view.kind === 'loadBalancer')?.address ??
+      (first ? `${first.address}:6443` : ''),
+    sshNode: all.find((view) => view.kind === 'kubectl')?.location?.node ?? null,
+  };
+}
+
+function buildMachine(
+  view: MachineView,
+  node: MapNode,
+  components: readonly ComponentName[],
+  map: MapModel,
+): ControlPlaneMachine {
+  const pods = view.isOff ? [] : view.pods;
+  const isUnchecked = (part: string) => map.unchecked?.includes(`${node.name} ${part}`);
+  const slots = components.map((component): ComponentSlot => {
+    const id = getComponentId(component, node.name);
+    const slot = { id, entity: `container/${node.name}/${component}`, component, node: node.name };
+    if (isUnchecked(component)) return { ...slot, state: null, role: 'unchecked' };
+    const pod = findMachinePod(pods, component);
+    const instance = map[COMPONENT_TONES[component]].instances.find((other) => other.id === id);
+    if (pod && instance)
+      return { ...slot, pod, state: getState(pod), role: getRole(component, instance, map) };
+    const lacksFile =
+      component !== 'cloud-controller-manager' &&
+      !isUnchecked('files') &&
+      view.manifests.every((file) => file.component !== component && file.error === '');
+    const role = map.isBeforeStart ? 'starting' : lacksFile && !view.isOff ? 'noFile' : 'stopped';
+    return { ...slot, state: null, role };
+  });
+  const staticPods = pods
+    .filter((pod) => pod.file !== '' && pod.component === '')
+    .map((pod): PodItem => {
+      const workload = pod.name.replace(`-${node.name}`, '');
+      return {
+        id: pod.id,
+        entity: `container/${node.name}/${pod.name}`,
+        label: `Pod ${pod.name}: ${pod.phase}`,
+        workload,
+        suffix: '',
+        tone: getWorkloadTone(workload),
+        state: getState(pod),
+      };
+    });
+  const getRank = ({ component }: MachineView['manifests'][number]) =>
+    [...components, ''].indexOf(component);
+  return {
+    node,
+    slots,
+    kubeletVersion: view.kubeletVersion,
+    folder: view.staticPodPath && !isUnchecked('files') ? view.staticPodPath : DEFAULT_FOLDER,
+    files: isUnchecked('files') ? null : view.manifests.toSorted((a, b) => getRank(a) - getRank(b)),
+    otherPods: [...new Map([...node.pods, ...staticPods].map((pod) => [pod.id, pod])).values()],
+  };
+}
+
+const DEFAULT_FOLDER = '/etc/kubernetes/manifests';
+
+/** `name` is a pod's or a component's. A replaced pod counts until it has stopped. */
+export function findMachinePod(pods: readonly MachinePodView[], name: string) {
+  const matches = pods.filter((pod) => [pod.component, pod.name].includes(name));
+  return matches.find(({ phase }) => phase === 'Terminating') ?? matches[0];
+}
+
+function getState({ phase, isReady, name }: MachinePodView): PodState {
+  return getPodState({
+    node: name,
+    phase: /^(Pending|ContainerCreating|Init:)/.test(phase) ? 'Pending' : 'Running',
+    printedStatus: phase,
+    isReady,
+    isEnding: phase === 'Terminating',
+  });
+}
+
+function getRole(name: ComponentName, instance: MapInstance, map: MapModel): ComponentRole {
+  if (instance.status !== 'running') return instance.status === 'paused' ? 'paused' : 'starting';
+  if (instance.isCutOff) return 'cutOff';
+  if (name === 'kube-apiserver') return 'serving';
+  if (instance.isLeading) return 'leader';
+  if (!map[COMPONENT_TONES[name]].instances.some(({ isLeading }) => isLeading)) return 'noLeader';
+  if (!('role' in instance)) return 'standby';
+  return instance.role === 'learner' ? 'learner' : 'follower';
+}
