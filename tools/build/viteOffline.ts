@@ -58,29 +58,28 @@ export function offlinePlugin(): Plugin {
             kept: (isScriptOrStyle(name) ? gzipSync(bytes) : bytes).length,
           };
         });
-        const stored = sizes.reduce((sum, { kept }) => sum + kept, 0);
-        const entries = page.matchAll(/(?:<script|rel="stylesheet")[^>]*"\.\/assets\/([^"]+)"/g);
-        const contents: BuildContents = {
-          files: Object.fromEntries(sizes.map(({ name, plain }) => [name, plain])),
-          entries: [...entries].map(([, name = '']) => name),
-          loader,
-          icon: String(read('icon.svg')),
-          stored,
-          packed: Math.round((stored * 4) / 3),
-        };
-        write(`offline-${version}.json`, JSON.stringify(contents));
-
         const readAll = (names: readonly string[]) =>
           names.map((name) => read(`assets/${name}`)).join('');
         const unusedFonts = listUnusedFonts(
           readAll(assets.filter((name) => name.endsWith('.css'))),
           readAll(scripts),
         );
+        const isPrecached = (name: string) => !isEngineArchive(name) && !unusedFonts.includes(name);
+        const total = (files: typeof sizes) => files.reduce((sum, { kept }) => sum + kept, 0);
+        const entries = page.matchAll(/(?:<script|rel="stylesheet")[^>]*"\.\/assets\/([^"]+)"/g);
+        const contents: BuildContents = {
+          files: Object.fromEntries(sizes.map(({ name, plain }) => [name, plain])),
+          entries: [...entries].map(([, name = '']) => name),
+          loader,
+          icon: String(read('icon.svg')),
+          stored: total(sizes.filter(({ name }) => isPrecached(name))),
+          packed: Math.round((total(sizes) * 4) / 3),
+        };
+        write(`offline-${version}.json`, JSON.stringify(contents));
+
         const hashed = [
           `offline-${version}.json`,
-          ...assets
-            .filter((name) => !isEngineArchive(name) && !unusedFonts.includes(name))
-            .map((name) => `assets/${name}`),
+          ...assets.filter(isPrecached).map((name) => `assets/${name}`),
         ];
         const files = [
           ...['./', ...rootFiles].map((url) => ({ url, revision: version })),
