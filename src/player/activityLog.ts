@@ -1,5 +1,6 @@
 /** `ActivityLog`: what the components did in a run, for the feed and the scrubber's milestones. */
 
+import { isSystemRoutine } from '../explain/activity/machineReaders';
 import { chooseMilestones } from '../explain/activity/milestones';
 import { readEvent } from '../explain/activity/readEvent';
 import { readRoutineActivity } from '../explain/activity/readRoutine';
@@ -91,7 +92,10 @@ export class ActivityLog {
         actions.some(({ at, action }) => at === ctx.event.at && action.do === name),
       get: (topic) => this.tracked.get(topic),
       set: (topic, value) => this.track(ctx.event.id, topic, value),
-      report: (activity) => this.add({ event: ctx.event.id, at: ctx.event.at, activity }),
+      report: (activity) => {
+        if (scenario.cluster.kube?.controlPlane && isSystemRoutine(activity, ctx)) return;
+        this.add({ event: ctx.event.id, at: ctx.event.at, activity });
+      },
     };
     for (; this.scannedEvents < history.length; this.scannedEvents += 1) {
       ctx.event = history.event(this.scannedEvents) ?? first;

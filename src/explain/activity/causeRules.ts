@@ -102,6 +102,23 @@ export const CAUSE_RULES: Readonly<Partial<Record<ActivityKind, CauseRule>>> = {
   podsFailed: { kinds: ['podWarning', ...DELETED, 'started'], isAboutPod: true },
   podWarning: afterStart,
 
+  filesChanged: afterAction,
+  manifestAdded: { kinds: ['unitStarted'] },
+  manifestChanged: afterAction,
+  manifestRemoved: afterAction,
+  manifestInvalid: afterAction,
+  containerStopped: { kinds: ['manifestChanged', 'manifestRemoved'] },
+  containerStarted: {
+    kinds: ['manifestAdded', 'manifestChanged', 'containerExited', 'unitStarted'],
+  },
+  containerReady: { kinds: ['containerStarted'] },
+  containerExited: { kinds: ['containerStarted', 'leaseLost'] },
+  containerBackOff: { kinds: ['containerExited'] },
+  unitStarted: afterAction,
+  unitStopped: afterAction,
+  unitFailed: afterAction,
+  poweredOff: afterAction,
+
   provisioned: { kinds: CREATED },
   reclaimed: { kinds: ['collected'] },
   attached: { kinds: ['bound'] },

@@ -95,6 +95,7 @@ export function fillTemplate(
     count,
     actor: actor.shortName,
     names: formatList(names, lang),
+    files: formatFiles(names, lang),
     pod: formatPod(String(values.pod ?? '')),
     podCount: names.length === 1 ? formatPod(names.join()) : formatPodCount(''),
     pods,
@@ -121,12 +122,23 @@ export function fillTemplate(
 
 /** Returns `create web` for `kubectl create deployment web --image=nginx`. */
 function shortenCommand(command: string): string {
-  const words = command.replace(/^(kubectl|k|etcdctl) /, '').replace(/ --.*/, '');
+  const words = command
+    .replace(/^ssh (-t )?\S+ ['"]?(?=\w)/, '')
+    .replace(/^sudo /, '')
+    .replace(/ \/etc\/\S*\/(?=\S)/g, ' ')
+    .replace(/^(kubectl|k|etcdctl) /, '')
+    .replace(/ --.*/, '');
   if (!/^(kubectl|k) /.test(command)) return words;
   return words.replace(
     /^(create|delete|scale|expose|autoscale|label|annotate|patch|edit|describe|taint|set \w+|rollout \w+) (?:secret \S+|service \w+(?= \w)|\w+)[ /](\w\S*).*/,
     '$1 $2',
   );
+}
+
+function formatFiles(names: readonly string[], lang: Lang): string {
+  if (names.length > MAX_NAMED)
+    return lang === 'ko' ? `파일 ${names.length}개` : `${names.length} files`;
+  return formatList(names, lang) + (lang === 'ko' ? ' 파일' : '');
 }
 
 function formatList(names: readonly string[], lang: Lang): string {

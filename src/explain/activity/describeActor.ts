@@ -32,6 +32,7 @@ const COMPONENTS: Readonly<Record<string, readonly [name: string, tone: ActorTon
   controllers: ['kube-controller-manager', 'controller-manager'],
   cloud: ['cloud-controller-manager', 'cloud-controller-manager'],
   'kube-proxy': ['kube-proxy', 'kubelet'],
+  systemd: ['systemd', 'kubelet'],
   storage: ['CSI driver', 'ink'],
 };
 
@@ -74,6 +75,7 @@ const CONTROLLERS: Readonly<Record<string, readonly [en: string, ko: string]>> =
 /** Actors with a name of their own. */
 const NAMES: Readonly<Record<string, readonly [en: string, ko: string]>> = {
   you: ['You', '사용자'],
+  shell: ['The command', '명령'],
   network: ['The network', '네트워크'],
   scenario: ['The scenario', '시나리오'],
   'garbage-collector': ['The garbage collector', '가비지 수집기'],
@@ -119,6 +121,7 @@ export function describeActor(
       ? create(pick(['The client', '클라이언트']), 'ink')
       : create(pick([`Client “${instance}”`, `${instance} 클라이언트`]), 'ink', instance);
   if (kind === 'kubelet') return create('kubelet', 'kubelet', instance || kind, '이');
+  if (kind === 'machine') return create(instance, 'kubelet');
   if (kind === 'kubectl') return create(instance || kind, 'ink');
 
   const [component = actor, tone = 'ink'] = COMPONENTS[kind] ?? [];
@@ -133,6 +136,8 @@ export function describeActor(
     return create(pick([`The ${en} controller`, `${ko} 컨트롤러`]), tone);
   }
   const isOnlyInstance = instance === '' || component.endsWith(instance);
-  const name = isOnlyInstance ? component : `${component} (${instance})`;
+  const name = isOnlyInstance
+    ? component
+    : `${component} (${/cp-\d$/.exec(instance)?.[0] ?? instance})`;
   return create(name, tone, instance || component, '가');
 }

@@ -208,7 +208,7 @@ export const KUBERNETES_READERS: Readonly<Record<string, NoteReader>> = {
     const isFirst = ctx.get(`lease ${data.lease}`) === undefined;
     ctx.set(`lease ${data.lease}`, { holder: String(data.identity) });
     // A component with a single instance always wins its first election.
-    if (!isFirst || /-\d+$/.test(ctx.event.to)) report(ctx, data, 'leaseAcquired');
+    if (!isFirst || /(?<!-cp)-\d+$/.test(ctx.event.to)) report(ctx, data, 'leaseAcquired');
   },
   leaseLost: createReader('leaseLost'),
   leaseReleased: createReader('leaseReleased'),

@@ -6,6 +6,8 @@ import { getEntityKind } from '../../sim/hosts';
 import type { ScriptBody } from '../../sim/kernel/script';
 import { ETCD_READERS, LAB_READERS } from './etcdReaders';
 import { KUBERNETES_READERS, readStoredObject, readWarningEvent } from './kubernetesReaders';
+import { MACHINE_READERS } from './machineReaders';
+import { READ_ONLY_COMMAND } from './milestones';
 import type { ReaderContext } from './types';
 
 export function readEvent(ctx: ReaderContext): void {
@@ -22,7 +24,7 @@ export function readEvent(ctx: ReaderContext): void {
         : KUBERNETES_READERS;
   for (const { reason, data, about } of event.notes)
     if (reason === 'stored' && isKubernetes) readStoredObject(data, ctx);
-    else readers[reason]?.(data, ctx, about);
+    else (readers[reason] ?? MACHINE_READERS[reason])?.(data, ctx, about);
 }
 
 function readAction(ctx: ReaderContext): void {
@@ -30,8 +32,11 @@ function readAction(ctx: ReaderContext): void {
   if (body.type !== 'action') return;
   const { action } = body as ActionBody;
   const actor = ctx.isUserAction(action.do) ? 'you' : 'scenario';
+  ctx.set('action', { event: ctx.event.id });
   if ('command' in action && typeof action.command === 'string') {
     const [command = ''] = action.command.trim().split('\n');
+    if (command.includes('kube-system') && !READ_ONLY_COMMAND.test(command))
+      ctx.set('system changed', {});
     ctx.report({ kind: 'command', actor, values: { command } });
     return;
   }

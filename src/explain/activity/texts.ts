@@ -2,7 +2,7 @@
  * The sentence for each kind of activity, without its subject, and the label of its milestone.
  *
  * `{name}` is one of the activity's values, and `{name:을/를}` adds a Korean particle. `{pods}`,
- * `{podCount}`, `{nodes}`, `{names}`, `{objects}` and `{count}` describe a whole burst. `[one|many]` depends on
+ * `{podCount}`, `{nodes}`, `{names}`, `{files}`, `{objects}` and `{count}` describe a whole burst. `[one|many]` depends on
  * whether the burst has one activity or several.
  */
 
@@ -11,6 +11,7 @@ import { STALL_TEXTS, WAIT_TEXTS } from '../steps/stallTexts';
 import { WORK_TEXTS } from '../steps/workTexts';
 import { ETCD_TEXTS } from './etcdTexts';
 import { KUBERNETES_TEXTS } from './kubernetesTexts';
+import { MACHINE_TEXTS } from './machineTexts';
 
 export interface ActivityText extends LocalizedText {
   /** Absent if the activity is never a milestone. */
@@ -19,7 +20,14 @@ export interface ActivityText extends LocalizedText {
   readonly label?: LocalizedText;
 }
 
-const TEXTS = { ...KUBERNETES_TEXTS, ...ETCD_TEXTS, ...WORK_TEXTS, ...STALL_TEXTS, ...WAIT_TEXTS };
+const TEXTS = {
+  ...KUBERNETES_TEXTS,
+  ...MACHINE_TEXTS,
+  ...ETCD_TEXTS,
+  ...WORK_TEXTS,
+  ...STALL_TEXTS,
+  ...WAIT_TEXTS,
+};
 
 export type ActivityKind = keyof typeof TEXTS;
 

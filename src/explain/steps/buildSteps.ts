@@ -26,6 +26,8 @@ const WAITS: Readonly<Partial<Record<ActivityKind, ActivityKind>>> = {
   podsFailed: 'waitForExit',
   podsReady: 'waitForProbe',
   started: 'waitForStart',
+  containerStopped: 'waitForShutdown',
+  containerReady: 'waitForProbe',
   balancerCreated: 'waitForProvider',
   balancerDeleted: 'waitForProvider',
   leaseAcquired: 'waitForLease',

@@ -81,6 +81,7 @@ export function selectWork(all: readonly Work[]): Work[] {
 const REVEALING_KINDS: readonly ActivityKind[] = [
   'nodeWarning',
   'exited',
+  'containerExited',
   'bindingRejected',
   'memberDown',
   'alarmRaised',

@@ -1,5 +1,6 @@
 /** Chooses what a click on a step opens. */
 
+import { MACHINE_TEXTS } from '../activity/machineTexts';
 import { diffObjects } from '../follow/diffObjects';
 import type { StepComponent, StepTarget } from './types';
 import { getComponent, type Work } from './work';
@@ -28,7 +29,12 @@ export function getStepTarget(work: Work): StepTarget {
     change && diffObjects({ ...change.before }, change.isRemoval ? {} : { ...change.object });
   const object = change?.isRemoval ? undefined : objects.find((id) => id.startsWith('pod/'));
   const isEntity = entity.includes('/');
-  const panel = entity.startsWith('cloud/') ? 'cloud' : PANELS[component];
+  const panel =
+    activity.kind in MACHINE_TEXTS
+      ? 'machines'
+      : entity.startsWith('cloud/')
+        ? 'cloud'
+        : PANELS[component];
   const target = {
     at,
     step: event + 1,

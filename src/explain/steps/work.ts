@@ -50,6 +50,8 @@ const COMPONENTS: Readonly<Record<string, StepComponent>> = {
   scheduler: 'scheduler',
   cloud: 'cloud-controller-manager',
   kubelet: 'kubelet',
+  systemd: 'kubelet',
+  machine: 'kubelet',
   'kube-proxy': 'kube-proxy',
   storage: 'storage',
   lab: 'store',
@@ -70,12 +72,16 @@ const REFUSALS: readonly ActivityKind[] = [
   'operationFailed',
   'bindingRejected',
   'memberDown',
+  'containerExited',
 ];
 const STALLS: readonly ActivityKind[] = [
   'unschedulable',
   'warning',
   'podWarning',
   'evictionsStopped',
+  'containerBackOff',
+  'manifestInvalid',
+  'unitFailed',
 ];
 
 export function getStepKind({ activity: { kind } }: Work): StepKind {

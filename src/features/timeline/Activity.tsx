@@ -71,7 +71,8 @@ const Feed = memo(function Feed({ rows, limit, onLimit, onWhy }: FeedProps) {
   // A lab hides its setup, and the messages that say why something fails.
   const shown = rows?.filter(
     ({ at, actor, values }) =>
-      labRules === undefined || (at > labRules.start && actor !== 'scenario' && !values.message),
+      labRules === undefined ||
+      (at > labRules.start && actor !== 'scenario' && !values.message && !values.restarts),
   );
   return (
     <ol className="activity-feed" aria-label={texts.activity} aria-busy={rows === undefined}>

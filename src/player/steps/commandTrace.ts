@@ -1,6 +1,7 @@
 /** Reads the events after a command once, and collects the work that follows from it. */
 
 import { CAUSE_RULES, FAULTS, REPAIRS } from '../../explain/activity/causeRules';
+import { isMachineActivity } from '../../explain/activity/machineReaders';
 import type { ActivityEntry } from '../../explain/activity/types';
 import { isBookkeeping } from '../../explain/steps/selectWork';
 import { createWork, type Work } from '../../explain/steps/work';
@@ -15,6 +16,7 @@ import { readProcessChanges, readRoutedRequest, TrafficEffects } from './actionW
 import { getPhase, readWrite, UserRequests } from './apiWork';
 import { CommandScope } from './commandScope';
 import { continuesCommand, REQUEST_GAP_MICROS } from './findCommand';
+import { createMachineWork, MachineEffects } from './machineWork';
 import { countMembers, findPolledObject, findUnfinishedWork, listStalls } from './stalls';
 import { isUserCall, type ObjectWrite } from './storageLog';
 import { getStore, StoreRequests } from './storeWork';
@@ -67,6 +69,7 @@ export class CommandTrace {
   private hasLaterFault = false;
   private nextCheckAt: Micros = 0;
   private expectedUntil: Micros = 0;
+  private readonly machines = new MachineEffects();
   private readonly traffic: TrafficEffects;
 
   constructor(
@@ -119,7 +122,7 @@ export class CommandTrace {
     if (this.isClientRunning && !userRequests.isStreaming) return quiet > STALL_MICROS;
     if (
       (client === 'client' && history.input.scenario.cluster.kube === null) ||
-      (client === 'kubectl' && userRequests.isReadOnly)
+      (client === 'kubectl' && userRequests.isReadOnly && !this.machines.isActive)
     )
       return true;
     if (client === undefined && time - this.start.at <= RETRY_MICROS)
@@ -156,6 +159,11 @@ export class CommandTrace {
 
   /** Returns the work so far, followed by what it waits for. */
   listWork(): Work[] {
+    const work = this.listAllWork();
+    return this.machines.isActive ? this.machines.summarize(this.history, work) : work;
+  }
+
+  private listAllWork(): Work[] {
     const { history, start, client } = this;
     const now = history.getTimeAtStep(this.next);
     const requests = this.userRequests.listWork();
@@ -165,7 +173,7 @@ export class CommandTrace {
       ...(isQuiet
         ? []
         : [createWork(start, this.entry.activity, { entity: this.deliveries[0]?.to ?? '' })]),
-      ...(client ? [] : readProcessChanges(history, this.deliveries)),
+      ...(client || this.machines.isActive ? [] : readProcessChanges(history, this.deliveries)),
       ...requests,
       ...this.traffic.work.values(),
       ...this.storeRequests.listWork(now),
@@ -361,7 +369,16 @@ export class CommandTrace {
             : metadata.name === names[0],
         )
       : this.writes.get('id' in event.body ? String(event.body.id) : '');
-    if (CAUSE_RULES[kind]?.trigger !== undefined) {
+    const isOwn = this.machines.owns(event, activity, scope.has(event.id));
+    if (isOwn === false) return;
+    if (isMachineActivity(activity)) {
+      this.addWork(createMachineWork(event, activity));
+      const isNodeLost = /^(unitStopped|unitFailed|poweredOff)$/.test(kind);
+      this.expect(this.lastWorkAt + (isNodeLost ? NODE_LOSS_MICROS : STALL_MICROS));
+      return;
+    }
+    if (isOwn) scope.set(event.id, true);
+    else if (CAUSE_RULES[kind]?.trigger !== undefined) {
       const trigger = findTrigger(history, entry);
       const isCaused = scope.has(event.id) && event.at - this.lastWorkAt < TRAILING_MICROS;
       if (trigger !== undefined || kind === 'nodeSilent')
@@ -385,7 +402,7 @@ export class CommandTrace {
     // The feed credits every pod status to the kubelet, and etcd's own affairs are not kubectl's.
     if (isStored && activity.actor === 'kubelet' && !write?.call.event.from.startsWith('kubelet/'))
       return;
-    if (this.client === 'kubectl' && activity.actor.startsWith('etcd/')) return;
+    if (!isOwn && this.client === 'kubectl' && activity.actor.startsWith('etcd/')) return;
     // A CronJob never ends, so only its first run is told.
     if (
       kind === 'cronStarted' &&

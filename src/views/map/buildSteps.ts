@@ -5,6 +5,7 @@ import { describeActor } from '../../explain/activity/describeActor';
 import { describeStep } from '../../explain/steps/describeStep';
 import type { Step, StepComponent } from '../../explain/steps/types';
 import type { RequestStage } from '../../sim/apiserver/types';
+import { parseComponentId } from '../../sim/node/topology';
 import { getPackedItem, type MatrixView } from '../../sim/scheduler/matrixView';
 import { getStepState, getStepTone, type Steps } from '../../store/steps';
 import { getWorkloadTone } from '../../viz/kit/describePods';
@@ -60,7 +61,7 @@ export function buildSteps(
       label: `${i + 1}. ${text.line.map((words) => words.text).join('')}`,
       tone: getStepTone(step),
       state,
-      place: PLACES[step.component],
+      place: getPlace(step),
       isWork: step.kind === 'work',
       actor: actor.name.replace(/^The (.)/, (_, first: string) => first.toUpperCase()),
       predicate: text.predicate,
@@ -77,6 +78,12 @@ export function buildSteps(
       ...(step.component === 'scheduler' && attempt && { placement: buildPlacement(attempt) }),
     };
   });
+}
+
+/** What a kubelet does to a component's pod is shown at that component. */
+function getPlace({ component, rows: [{ values }] }: Step): MapPlace {
+  const name = parseComponentId(String(values.process))?.component.replace('kube-', '');
+  return PLACES[(name as StepComponent | undefined) ?? component];
 }
 
 function listNewPods({ rows }: Step, { podNames }: WordingContext): MapStep['newPods'] {

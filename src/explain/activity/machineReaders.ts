@@ -1,0 +1,128 @@
+/** Reads what happens on the machines of a kubeadm cluster. */
+
+import type { MachineNotes } from '../../sim/node/types';
+import { isSystemName } from '../podNames';
+import { MACHINE_TEXTS } from './machineTexts';
+import type { Activity, ActivityValues, NoteReader, ReaderContext } from './types';
+
+/** Within this time, the first start of a unit or a static pod is no news. */
+const BOOT_MICROS = 5_000_000;
+/** Nor, within this time, is the first start of CoreDNS and the DaemonSets. */
+const ADDON_BOOT_MICROS = 40_000_000;
+
+type MachineKind = keyof typeof MACHINE_TEXTS;
+type ContainerNote = MachineNotes['containerReady'];
+
+const getBaseName = (path: string) => path.slice(path.lastIndexOf('/') + 1);
+
+/** `process` is the component's entity, or else the pod's ID. */
+function aboutContainer(
+  kind: MachineKind,
+  { pod, entity, container }: ContainerNote,
+  latest: ActivityValues = {},
+): Activity {
+  return {
+    kind,
+    actor: 'kubelet',
+    names: [container],
+    latest: { ...latest, process: entity || `pod/${pod}` },
+  };
+}
+
+const MANIFEST_KINDS = {
+  added: 'manifestAdded',
+  changed: 'manifestChanged',
+  removed: 'manifestRemoved',
+  invalid: 'manifestInvalid',
+} as const;
+const UNIT_KINDS = {
+  active: 'unitStarted',
+  inactive: 'unitStopped',
+  activating: 'unitFailed',
+} as const;
+
+const ACTIVITIES: {
+  readonly [R in keyof MachineNotes]: (note: MachineNotes[R], node: string) => Activity | null;
+} = {
+  filesChanged: ({ paths }) => ({
+    kind: 'filesChanged',
+    actor: 'shell',
+    names: paths.map(getBaseName),
+  }),
+  manifestSeen: ({ change, file, error, pod, entity }) => ({
+    kind: MANIFEST_KINDS[change],
+    actor: 'kubelet',
+    names: [getBaseName(file)],
+    latest: { file, message: error, process: entity || `pod/${pod}` },
+  }),
+  containerStarted: (note) => aboutContainer('containerStarted', note, { restarts: note.restarts }),
+  containerReady: (note) => aboutContainer('containerReady', note),
+  containerStopped: (note) => aboutContainer('containerStopped', note),
+  containerExited: (note) => ({
+    ...aboutContainer('containerExited', note, {
+      // klog's header would fill the line.
+      message: note.lastLine.replace(/^[IWEF]\d{4} [^\]]*\] /, '') || `exit code ${note.exitCode}`,
+    }),
+    values: { name: note.container },
+  }),
+  containerBackOff: (note) =>
+    aboutContainer('containerBackOff', note, {
+      seconds: note.seconds,
+      message: 'CrashLoopBackOff',
+    }),
+  unitChanged: ({ unit, state, error }) => ({
+    kind: UNIT_KINDS[state],
+    actor: 'systemd',
+    names: [unit],
+    latest: { message: error },
+  }),
+  powerChanged: ({ isOn }, node) =>
+    isOn ? null : { kind: 'poweredOff', actor: `machine/${node}` },
+};
+
+function isNews({ kind, node, names, latest }: Activity, ctx: ReaderContext): boolean {
+  if (kind === 'containerReady') return ctx.get(`started ${latest?.process}`) !== undefined;
+  if (/^(manifestAdded|containerStarted|unitStarted)$/.test(kind)) {
+    const isFirst = ctx.set(`${kind} ${node} ${names}`, {});
+    const bootMicros = String(latest?.process).startsWith('cloud/')
+      ? ADDON_BOOT_MICROS
+      : BOOT_MICROS;
+    const isChanged = ctx.get(`changed ${node}`) !== undefined;
+    if (isFirst && ctx.event.at < bootMicros && !isChanged) return false;
+  }
+  if (kind === 'containerStarted') ctx.set(`started ${latest?.process}`, {});
+  if (kind === 'filesChanged') ctx.set(`changed ${node}`, {});
+  // Both are tried again every few seconds, which is news only after another action.
+  if (kind !== 'unitFailed' && kind !== 'manifestInvalid') return true;
+  return ctx.set(`${kind} ${node} ${names}`, { ...ctx.get('action') });
+}
+
+/** The readers by note reason. */
+export const MACHINE_READERS: Readonly<Record<string, NoteReader>> = Object.fromEntries(
+  Object.entries(ACTIVITIES).map(([reason, toActivity]): [string, NoteReader] => [
+    reason,
+    (data, ctx) => {
+      const node = String(data.node);
+      // A note's reason decides the type of its data.
+      const activity = toActivity(data as never, node);
+      if (activity && isNews({ ...activity, node }, ctx)) ctx.report({ ...activity, node });
+    },
+  ]),
+);
+
+export function isMachineActivity({ kind }: Pick<Activity, 'kind'>): boolean {
+  return kind in MACHINE_TEXTS;
+}
+
+/** On a kubeadm cluster: whether the machine's notes tell an activity better, or it is part of booting. */
+export function isSystemRoutine(activity: Activity, ctx: ReaderContext): boolean {
+  const { kind, actor, names, values } = activity;
+  if (isMachineActivity(activity)) return false;
+  if (kind === 'exited') return /cp-\d$/.test(actor);
+  const name = String(names?.[0] ?? values?.name);
+  if (!isSystemName(name)) return false;
+  return (
+    /-cp-\d$/.test(name) ||
+    (ctx.event.at < ADDON_BOOT_MICROS && ctx.get('system changed') === undefined)
+  );
+}

@@ -1,0 +1,124 @@
+/**
+ * Follows what a command does to machines. Probes, back-off and elections run on timers that record
+ * no cause, so the file, the process or the node decides whose work they are.
+ */
+
+import { isMachineActivity } from '../../explain/activity/machineReaders';
+import type { Activity } from '../../explain/activity/types';
+import { isSystemName } from '../../explain/podNames';
+import { isBookkeeping } from '../../explain/steps/selectWork';
+import { createWork, type Work } from '../../explain/steps/work';
+import { getEntityKind } from '../../sim/hosts';
+import type { SimEvent } from '../../sim/kernel/types';
+import { parseComponentId } from '../../sim/node/topology';
+import type { History } from '../history';
+import { countMembers, findOutage } from './stalls';
+
+export class MachineEffects {
+  /** Whether the command has changed any machine. */
+  isActive = false;
+  /** By node, the files and processes that the command has changed, and `unit` or `power`. */
+  private readonly changed = new Map<string, Set<string>>();
+  /** A later action has changed a machine, so further elections may be its work. */
+  private isSuperseded = false;
+
+  /** `isCaused`: the recorded causes lead to the command. Undefined leaves it to the usual rules. */
+  owns(event: SimEvent, activity: Activity, isCaused: boolean): boolean | undefined {
+    if (isMachineActivity(activity)) return this.ownsOnMachine(event, activity, isCaused);
+    if (!this.isActive) return undefined;
+    const { kind, actor, node = '' } = activity;
+    if (/^(nodeSilent|nodesBack|nodesReady)$/.test(kind))
+      return this.hasChanged(/^(unit|power)$/, node);
+    if (kind === 'leaderElected') return !this.isSuperseded && this.hasChanged(/^(etcd\/|power$)/);
+    if (kind === 'leaseAcquired')
+      return (
+        !this.isSuperseded &&
+        this.hasChanged(new RegExp(`^((${getEntityKind(actor)}|etcd|apiserver)/|power$)`))
+      );
+    return actor.startsWith('etcd/') || /^lease(Lost|Released)$/.test(kind) ? false : undefined;
+  }
+
+  private ownsOnMachine(event: SimEvent, activity: Activity, isCaused: boolean): boolean {
+    const { kind, node = '', names = [], latest } = activity;
+    const isRequested = event.kind === 'action' || event.to.startsWith('kubectl/');
+    if (isRequested && !isCaused) {
+      this.changed.delete(node);
+      this.isSuperseded = true;
+      return false;
+    }
+    const subjects = this.changed.get(node) ?? new Set();
+    const subject = String(latest?.process ?? (kind === 'poweredOff' ? 'power' : 'unit'));
+    const isOwn =
+      isCaused ||
+      subjects.has(subject) ||
+      (kind.startsWith('manifest') && subjects.has(`${names}`)) ||
+      // A failing unit reads its files again at its next attempt.
+      (kind === 'unitStarted' && subjects.size > 0) ||
+      // The other components depend on the API server and the etcd member of their node.
+      (kind.startsWith('container') && this.hasChanged(/^(etcd|apiserver)\//, node));
+    if (!isOwn) return false;
+    for (const name of kind === 'filesChanged' ? names : [subject]) subjects.add(name);
+    this.changed.set(node, subjects);
+    this.isActive = true;
+    return true;
+  }
+
+  private hasChanged(pattern: RegExp, node?: string): boolean {
+    return [...this.changed].some(
+      ([name, subjects]) =>
+        name === (node ?? name) && [...subjects].some((item) => pattern.test(item)),
+    );
+  }
+
+  /** Leaves out the API's echo of the machines' work, and adds what is still down at the end. */
+  summarize(history: History, all: readonly Work[]): Work[] {
+    const work = all.filter((item) => isMachineActivity(item.activity) || !isEcho(item));
+    const last = work.findLast(({ activity }) => isMachineActivity(activity));
+    const event = last && history.event(last.event);
+    if (!event || !/^(poweredOff|container(Stopped|Exited|BackOff))$/.test(last.activity.kind))
+      return work;
+    const world = history.worldAt(event.id + 1);
+    const isMemberLost =
+      last.activity.kind === 'poweredOff' && world.entities.get(`etcd/${last.activity.node}`);
+    const outage = ['etcd', 'apiserver', 'scheduler', 'controllers']
+      .filter((kind) => this.hasChanged(new RegExp(`^(${kind}/|power$)`)))
+      .map((kind) => findOutage(world, kind))
+      .find(Boolean);
+    const result =
+      outage ??
+      (isMemberLost &&
+        ({ kind: 'hasQuorum', actor: 'etcd', values: countMembers(world) } as const));
+    return result ? [...work, createWork(event, result, { entity: result.actor })] : work;
+  }
+}
+
+/** Mirror pods, and the requests with which a tool such as kubeadm watches its own progress. */
+function isEcho(work: Work): boolean {
+  const { kind, names, values } = work.activity;
+  return (
+    work.request !== undefined ||
+    isBookkeeping(work) ||
+    /^(objects[A-Z]|write(Committed|Stored)|evictionTaintRemoved|awaits(Controller|Response))/.test(
+      kind,
+    ) ||
+    isSystemName(String(names?.[0] ?? values?.name))
+  );
+}
+
+/** A click on the step opens the file, the container or the node. */
+export function createMachineWork(event: SimEvent, activity: Activity): Work {
+  const { node, latest } = activity;
+  const process = String(latest?.process ?? '');
+  const name = parseComponentId(process)?.component ?? process.split('/').at(-1);
+  const entity = `kubelet/${node}`;
+  const selection = latest?.file
+    ? `file/${node}${latest.file}`
+    : name
+      ? `container/${node}/${name}`
+      : entity;
+  return createWork(event, activity, {
+    entity,
+    selection,
+    objects: latest?.file ? [selection] : [],
+  });
+}
