@@ -436,7 +436,7 @@ test('figure and board show that a kubelet has rejected the pod of a challenge',
   await page.getByRole('button', { name: 'Give each scheduler a pod' }).click();
   await expect(page.locator('[data-panel="placement"]')).toContainText('OutOfcpu');
   await expect(page.locator('[data-own-run]')).toContainText('The kubelet rejects the second pod');
-  await chooseFromMenu(page, 'More', 'Cluster');
+  await chooseFromMenu(page, 'More', 'Components');
   await page.locator('[data-entity="open/scheduler"]').press('Enter');
   await expect(page.locator('.board')).toContainText('OutOfcpu');
   await chooseFromMenu(page, 'More', 'Lesson picture');

@@ -14,7 +14,7 @@ import {
 import { type Command, type CommandFinder, findCommand, useKeyboard } from '../../hooks/keymap';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { hasMap, showMainPanel } from '../../store/panelSelectors';
+import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
 import { runCommand } from '../playback/keyboardCommands';
 import { Workspace } from '../workspace/Workspace';
 import { LabMenus } from './LabMenus';
@@ -94,7 +94,8 @@ function RunningLab({ run, ...props }: LabWorkspaceProps & { readonly run: LabRu
   // An open component explains its decisions, which would solve the lab.
   const isBare = useOrreryState(hasMap) && !isRevealed && replayed === null;
   useEffect(() => {
-    if (isBare) showMainPanel(store, 'cluster');
+    if (isBare && getStagePanel(store.getState())?.name !== 'machines')
+      showMainPanel(store, 'cluster');
   }, [store, isBare]);
   const isBusy = useOrreryState(
     ({ playback }) => playback.state === 'loading' || playback.state === 'seeking',

@@ -139,7 +139,9 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       const explicit = { lang: false, theme: false, rate: false };
       const route = { kind: 'custom', document: null } as const;
       // An open component would point at the cause.
-      const panels = scenario.cluster.kube !== null && { panels: ['cluster'] as const };
+      const panels = scenario.cluster.kube !== null && {
+        panels: [scenario.panels.includes('machines') ? 'machines' : 'cluster'] as const,
+      };
       store.setState({
         place: { page: 'stage', route, explicit, ...panels, notice: null },
         // The console takes the focus only if it opens by itself.
