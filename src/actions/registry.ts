@@ -18,6 +18,7 @@ import { kubectlActions } from './kubectl';
 import { nodeActions } from './kubectlNodes';
 import { rolloutActions } from './kubectlRollout';
 import { kubeletActions } from './kubelet';
+import { machineActions } from './machine';
 import { networkActions } from './network';
 import { defineFireAction, processActions } from './processActions';
 import { releaseActions } from './release';
@@ -33,6 +34,7 @@ export const ACTIONS = [
   ...clientActions,
   ...labActions,
   ...kubeletActions,
+  ...machineActions,
   trafficAction,
   ...kubectlActions,
   ...nodeActions,

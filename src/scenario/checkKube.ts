@@ -1,6 +1,8 @@
 /** Checks of a scenario's Kubernetes settings that the schema cannot express. */
 
 import { listEntityIds, listHostNames } from '../sim/entityNames';
+import { asFields } from '../sim/kernel/json';
+import { MAX_WORKER_MACHINES } from '../sim/node/schema';
 import { validateSchedulers } from '../sim/scheduler/schema';
 import { kubernetesFields, kubeSettingsFields, toClusterSpec } from '../sim/schema';
 import type { ClusterSpec } from '../sim/spec';
@@ -18,6 +20,7 @@ const COMPONENT_ALIASES: Readonly<Record<string, string>> = {
   kubelet: 'nodes',
   kubelets: 'nodes',
   workers: 'nodes',
+  masters: 'controlPlane',
   'kube-proxy': '',
   'cloud-controller-manager': 'cloud',
   'core-dns': '',
@@ -112,11 +115,65 @@ export function checkKube(rawDocument: object, document: RawDocument): Finding[]
     ...mirrorFindings,
     ...checkZones(document, spec),
     ...checkStorage(document),
+    ...checkControlPlane(rawDocument, document),
   ];
 }
 
+/** The number of control plane nodes decides these settings. */
+const REPLICA_SETTINGS = [
+  ['apiserver', 'replicas'],
+  ['apiserver', 'flagsOf'],
+  ['scheduler', 'replicas'],
+  ['controllers', 'replicas'],
+  ['controllers', 'mirrorOn'],
+  ['cloud', 'replicas'],
+  ['etcd', 'members'],
+  ['etcd', 'learners'],
+] as const;
+
+function checkControlPlane(rawDocument: object, { cluster }: RawDocument): Finding[] {
+  const { controlPlane, nodes } = cluster;
+  if (controlPlane === undefined) return [];
+  const written = asFields(asFields(rawDocument).cluster);
+  const findings = REPLICA_SETTINGS.filter(
+    ([section, field]) =>
+      field in asFields(written[section]) &&
+      (section !== 'etcd' || controlPlane.etcd === 'stacked'),
+  ).map((path) =>
+    createFinding(
+      ['cluster', ...path],
+      'each control plane node runs one replica of this component',
+      'remove this field, or remove cluster.controlPlane',
+    ),
+  );
+  const report = (path: DocumentPath, message: string, remedy: string) =>
+    findings.push(createFinding(['cluster', ...path], message, remedy));
+  const workers = nodes?.map(({ name }) => name) ?? [];
+  const names = [...workers, ...controlPlane.spares];
+  for (const [i, name] of names.entries())
+    if (/^(cp-\d|control-plane)$/.test(name) || names.indexOf(name) < i)
+      report(
+        i < workers.length ? ['nodes', i, 'name'] : ['controlPlane', 'spares', i - workers.length],
+        `the name ${name} is reserved or already in use`,
+        'give the machine a different name, such as node-d',
+      );
+  if (names.length > MAX_WORKER_MACHINES)
+    report(
+      ['nodes'],
+      `a cluster with control plane nodes has at most ${MAX_WORKER_MACHINES} other machines`,
+      'use fewer nodes, or remove cluster.controlPlane',
+    );
+  if (![0, controlPlane.nodes].includes(controlPlane.zones.length))
+    report(
+      ['controlPlane', 'zones'],
+      'each control plane node needs one zone',
+      `list ${controlPlane.nodes}`,
+    );
+  return findings;
+}
+
 function checkZones({ cluster }: RawDocument, spec: ClusterSpec): Finding[] {
-  const nodes = new Set(cluster.nodes?.map(({ name }) => name));
+  const nodes = new Set(spec.kube?.kubelets.map(({ name }) => name));
   const unassigned = new Set(listHostNames(spec, []).filter((name) => !nodes.has(name)));
   return Object.entries(cluster.zones?.holds ?? {}).flatMap(([zone, names]) =>
     names.flatMap((name, i) =>

@@ -53,6 +53,7 @@ export function createClusterSystem(
         const resolveComponent = resolversByKind[getEntityKind(id)];
         assert(resolveComponent !== undefined, `${id} is an entity of a known kind`);
         component = resolveComponent(id);
+        component = modules.machine?.wrapComponent?.(id, component, cluster) ?? component;
         componentCache.set(id, component);
       }
       return component;
@@ -108,14 +109,16 @@ export function createInitialWorld(
   seed: number,
   actions: readonly AnyAction[],
 ): ClusterWorld {
-  const initialEntities = [...new Set(Object.values(modules))].flatMap((componentModule) =>
-    componentModule.bootstrap(
-      cluster,
-      seed,
-      componentModule.getLateJoiners?.(cluster, actions) ?? [],
-      modules,
-    ),
-  );
+  const initialEntities = [...new Set(Object.values(modules))]
+    .flatMap((componentModule) =>
+      componentModule.bootstrap(
+        cluster,
+        seed,
+        componentModule.getLateJoiners?.(cluster, actions) ?? [],
+        modules,
+      ),
+    )
+    .map((entity) => modules.machine?.adoptEntity?.(entity, cluster) ?? entity);
   const starters = initialEntities.filter(({ autoStart }) => autoStart);
   return {
     at: 0,

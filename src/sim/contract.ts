@@ -295,6 +295,9 @@ export interface ComponentModule {
     lateJoiners: readonly string[],
     modules?: ComponentModules,
   ): readonly InitialEntity[];
+  /** For the machines: wraps the behavior of another module's entity, and prepares that entity. */
+  wrapComponent?(id: EntityId, component: Component, cluster: ClusterSpec): Component;
+  adoptEntity?(entity: InitialEntity, cluster: ClusterSpec): InitialEntity;
   /** Objects installed with the component. They exist before the API server serves any request. */
   addons?(kube: KubeSpec): readonly Addon[];
   /** RBAC rules of its kube-system service accounts that the bootstrap policy lacks, by account name. */

@@ -12,6 +12,7 @@ import { proxyMetadata } from './kube-proxy/metadata';
 import { kubectlMetadata } from './kubectl/metadata';
 import { kubeletMetadata } from './kubelet/metadata';
 import { networkMetadata } from './network/metadata';
+import { machineMetadata } from './node/metadata';
 import { schedulerMetadata } from './scheduler/metadata';
 import type { ClusterSpec } from './spec';
 import { storageMetadata } from './storage/metadata';
@@ -27,6 +28,7 @@ const COMPONENT_METADATA: readonly ComponentMetadata[] = [
   schedulerMetadata,
   controllersMetadata,
   kubeletMetadata,
+  machineMetadata,
   proxyMetadata,
   kubectlMetadata,
   storageMetadata,

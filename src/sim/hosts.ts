@@ -6,6 +6,7 @@ import { getNewestStore, listMembers, parseMemberName, toMemberId } from './etcd
 import { getLatestVersion } from './etcd/mvcc/keys';
 import type { EntityId } from './kernel/types';
 import type { Zones } from './network/types';
+import { parseComponentId } from './node/topology';
 
 /** Returns the part of an entity id before the first slash. */
 export function getEntityKind(id: string): string {
@@ -18,7 +19,8 @@ export function getEntityKind(id: string): string {
  * undefined if it has none.
  */
 export function getEntityHost(modules: ComponentModules, id: EntityId): string | null | undefined {
-  return modules[getEntityKind(id)]?.getHost?.(id);
+  const node = modules.machine && parseComponentId(id)?.node;
+  return node ?? modules[getEntityKind(id)]?.getHost?.(id);
 }
 
 /** Returns the visible hosts of a run and those that count toward a quorum. */
@@ -56,11 +58,19 @@ export function createActionContext(
   const ids = [...world.entities.keys()];
   const resolveName = (name: string) => resolveMemberAlias(world, name);
   return {
-    resolveName,
+    resolveName: (name) =>
+      (modules.machine && /^(?:etcd|kube-.*|cloud-.*)-(cp-\d)$/.exec(name)?.[1]) ??
+      resolveName(name),
     getHosts: () => getHostNames(ids, modules),
     getHostsInZone: (zone) => zones[zone] ?? [],
     findProcesses: (name) => {
       const suffix = `/${resolveName(name)}`;
+      if (modules.machine) {
+        // A stacked member has its machine's name, which stands for the whole machine.
+        const member = toMemberId(resolveName(name).replace(/^etcd-/, ''));
+        const id = [`kubelet/${name}`, member].find((candidate) => ids.includes(candidate));
+        if (id !== undefined) return [id];
+      }
       return ids.filter((id) => id.endsWith(suffix) && processKinds.includes(getEntityKind(id)));
     },
     has: (id) => world.entities.get(id) !== undefined,

@@ -13,7 +13,7 @@ import { controllersObserver, storageObserver } from './controller-manager/obser
 import { etcdObserver } from './etcd/observer';
 import { proxyObserver } from './kube-proxy/observer';
 import { kubectlObserver } from './kubectl/observer';
-import { kubeletObserver } from './kubelet/observer';
+import { kubeletObserver, machineObserver } from './kubelet/observer';
 import { networkObserver } from './network/observer';
 import { schedulerObserver } from './scheduler/observer';
 import type { ClusterSpec } from './spec';
@@ -58,6 +58,12 @@ const REGISTRY = [
     observer: kubeletObserver,
     loadModule: async () => (await import('./kubelet/component')).kubelet,
     loadQueryHandlers: async () => (await import('./kubelet/queries')).queryHandlers,
+  },
+  {
+    isEnabled: ({ kube }) => kube?.controlPlane !== undefined,
+    observer: machineObserver,
+    loadModule: async () => (await import('./node/component')).machines,
+    loadQueryHandlers: null,
   },
   {
     isEnabled: isKubernetes,

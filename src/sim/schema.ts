@@ -31,8 +31,15 @@ import {
   zones,
 } from './kubelet/schema';
 import { networkSchema } from './network/schema';
+import {
+  compileControlPlaneSpec,
+  controlPlaneSchema,
+  listAddedNodes,
+  withControlPlane,
+} from './node/schema';
+import { listControlPlaneNodes } from './node/topology';
 import { compileSchedulerSpec, scheduler } from './scheduler/schema';
-import type { ClusterSpec } from './spec';
+import type { ClusterSpec, KubeSpec } from './spec';
 import { storageSchema } from './storage/schema';
 
 const NEWEST_RELEASE = formatReleaseVersion(NEWEST_VERSION).slice(1);
@@ -69,6 +76,7 @@ const featureGatesSchema = v.record(
 
 /** Settings that apply only to clusters with nodes. */
 export const kubeSettingsFields = {
+  controlPlane: v.optional(controlPlaneSchema),
   images: v.optional(images, {}),
   cloud: v.optional(cloudSchema),
   storage: v.optional(storageSchema),
@@ -110,43 +118,53 @@ export function toClusterSpec(
   kubeFields: RawKubernetes & { readonly etcdVersion?: Version | undefined },
 ): ClusterSpec {
   if (raw.lab !== null) return toLabClusterSpec(raw, raw.lab);
+  const workers = raw.nodes ?? [];
+  const controlPlane =
+    raw.controlPlane &&
+    compileControlPlaneSpec(
+      raw.controlPlane,
+      workers.map(({ name }) => name),
+      raw.etcd.members,
+    );
   const kubelets = compileKubeletSpecs(
-    raw.nodes ?? [],
+    controlPlane ? [...workers, ...listAddedNodes(controlPlane, raw.controlPlane?.zones)] : workers,
     raw.images,
     raw.networkPlugin === 'missing',
   );
   const zoneHosts = compileZones(kubelets, raw.zones);
   // Explicit link settings come last so that they override the zone defaults.
   const links = [...buildZoneLinks(zoneHosts, raw.zones), ...raw.network.links];
+  const members =
+    controlPlane?.externalEtcd.length === 0
+      ? listControlPlaneNodes(controlPlane).map(({ name }) => name)
+      : raw.etcd.members;
+  const kube: KubeSpec | null = raw.nodes && {
+    release: {
+      ...toKnownVersion(kubeFields.kubeVersion),
+      featureGates: kubeFields.featureGates,
+    },
+    ...(isNewerThanKnown(kubeFields.kubeVersion) && {
+      unknownVersion: kubeFields.kubeVersion,
+    }),
+    epoch: kubeFields.start,
+    objects: kubeFields.objects,
+    apiserver: compileApiServerSpec(raw.apiserver),
+    scheduler: compileSchedulerSpec(raw.scheduler),
+    controllers: compileControllersSpec(raw.controllers, Boolean(raw.cloud ?? controlPlane)),
+    ...(raw.cloud && {
+      cloud: compileCloudSpec(raw.cloud, raw.controllers.flags['cluster-cidr']),
+    }),
+    kubelets,
+    ...(zoneHosts && { zones: zoneHosts }),
+    ...(raw.storage && { storage: raw.storage }),
+    ...(raw.metrics && { hasMetrics: true }),
+  };
   return {
-    etcd: toEtcdSpec(raw.etcd, kubeFields),
+    etcd: toEtcdSpec({ ...raw.etcd, members }, kubeFields),
     network: { ...raw.network, links: links as ClusterSpec['network']['links'] },
     clients: raw.clients.map(({ title: _, ...client }) => client),
     lab: null,
-    kube:
-      raw.nodes === null
-        ? null
-        : {
-            release: {
-              ...toKnownVersion(kubeFields.kubeVersion),
-              featureGates: kubeFields.featureGates,
-            },
-            ...(isNewerThanKnown(kubeFields.kubeVersion) && {
-              unknownVersion: kubeFields.kubeVersion,
-            }),
-            epoch: kubeFields.start,
-            objects: kubeFields.objects,
-            apiserver: compileApiServerSpec(raw.apiserver),
-            scheduler: compileSchedulerSpec(raw.scheduler),
-            controllers: compileControllersSpec(raw.controllers, Boolean(raw.cloud)),
-            ...(raw.cloud && {
-              cloud: compileCloudSpec(raw.cloud, raw.controllers.flags['cluster-cidr']),
-            }),
-            kubelets,
-            ...(zoneHosts && { zones: zoneHosts }),
-            ...(raw.storage && { storage: raw.storage }),
-            ...(raw.metrics && { hasMetrics: true }),
-          },
+    kube: kube && controlPlane ? withControlPlane(kube, controlPlane) : kube,
   };
 }
 

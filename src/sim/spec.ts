@@ -56,12 +56,14 @@ export function getApiServerIds({ apiserver }: KubeSpec): readonly EntityId[] {
   return apiserver.names.map((name) => `apiserver/${name}`);
 }
 
-/** Index of the API server that a host tries first: the one in its own zone, if there is one. */
+/** Index of the API server that a host tries first: the one on its own node, or in its zone. */
 export function getNearestApiServerIndex(
   { apiserver, zones = {} }: KubeSpec,
   host: string,
   fallback = 0,
 ): number {
+  const own = apiserver.names.indexOf(`kube-apiserver-${host.slice(-4)}`);
+  if (own >= 0) return own;
   const zoneHosts = Object.values(zones).find((hosts) => hosts.includes(host));
   const index = apiserver.names.findIndex((name) => zoneHosts?.includes(name));
   return index < 0 ? fallback : index;

@@ -89,8 +89,8 @@ export const cloud: ComponentModule = {
   }),
 };
 
-function createProviderState({ kubelets }: KubeSpec, { region, terms }: CloudSpec): ProviderState {
-  const machines = kubelets.map(({ name, labels, capacity, joinsLater }, i): CloudMachine => {
+function createProviderState(kube: KubeSpec, { region, terms }: CloudSpec): ProviderState {
+  const machines = kube.kubelets.map(({ name, labels, capacity, joinsLater }, i): CloudMachine => {
     const zone = labels[ZONE_LABEL] ?? 'a';
     return {
       name,
@@ -100,7 +100,7 @@ function createProviderState({ kubelets }: KubeSpec, { region, terms }: CloudSpe
       zone,
       instanceType: labels[PROVIDER_NODE_LABELS.instanceType[0]] ?? `standard-${capacity.cpu}`,
       addresses: [
-        { type: 'InternalIP', address: getNodeAddresses(i).address },
+        { type: 'InternalIP', address: getNodeAddresses(kube, i).address },
         { type: 'Hostname', address: name },
       ],
     };

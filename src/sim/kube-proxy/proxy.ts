@@ -5,15 +5,22 @@
 
 import type { Body, Component } from '../kernel/types';
 import { type ApiResult, resetConnection, sendRequest } from '../kube/client/apiClient';
-import { handleClientEvent, startInformer } from '../kube/client/informer';
+import { handleClientEvent, startInformer, stopInformer } from '../kube/client/informer';
 import { addNote, setProcessTimer } from '../kube/processLifecycle';
+import { isServing } from '../kubelet/podNetwork';
 import type { KubeletState } from '../kubelet/types';
 import type { NetworkReply } from '../shell/types';
 import { resolveName } from './dns';
 import { findHost, isPoweredOn } from './hostLookup';
 import { formatIptablesSave } from './iptablesSave';
 import { getClientAddress, type ProxyContext, routeRequest } from './routing';
-import { EMPTY_CACHE, getNodeCache, readStoredServices } from './serviceCache';
+import {
+  EMPTY_CACHE,
+  findService,
+  getNodeCache,
+  listSlices,
+  readStoredServices,
+} from './serviceCache';
 import { type RecordBody, sendResult } from './traffic';
 import {
   type ConnectionRequest,
@@ -69,13 +76,44 @@ export const proxyComponent: Component<ProxyState> = {
 function handleEvent(ctx: ProxyContext): void {
   const { host } = ctx;
   const body = ctx.event.body as SendRequestBody | PodResponse | StartTimer | TimeoutTimer;
-  if (isPoweredOn(host) && ctx.state.boot !== host.machine.boots) start(ctx);
+  if (followContainer(ctx)) return;
+  if (isPoweredOn(host) && !ctx.state.isFrozen && ctx.state.boot !== host.machine.boots) start(ctx);
   if (body.type === 'SEND_REQUEST') acceptRequest(ctx, body);
   else if (body.type === 'START_REQUEST') startRequest(ctx, body);
   else if (body.type === 'REQUEST_TIMEOUT') timeOut(ctx, body.id);
   else if (!isPoweredOn(host)) return;
   else if (body.type === 'PodResponse') finishRequest(ctx, body.id, body.reply);
   else for (const result of handleClientEvent(ctx)?.results ?? []) onApiResult(ctx, result);
+}
+
+/** On a kubeadm cluster, the rules stay as they are while the node's kube-proxy pod does not run. */
+function followContainer(ctx: ProxyContext): boolean {
+  const { type } = ctx.event.body;
+  const { boot, isFrozen, connection } = ctx.state;
+  if (type === 'START' || type === 'RESUME') {
+    ctx.state = { ...ctx.state, isFrozen: false, boot: isFrozen ? 0 : boot };
+    return true;
+  }
+  if (type !== 'STOP' && type !== 'PAUSE') return false;
+  const rules =
+    boot === 0 && !isFrozen ? readStoredServices(ctx.entities) : getNodeCache(ctx.state);
+  for (const name of connection.informers.keys()) stopInformer(ctx, name);
+  const initialCache = isPoweredOn(ctx.host) ? rules : EMPTY_CACHE;
+  ctx.state = { ...ctx.state, isFrozen: true, initialCache };
+  return true;
+}
+
+/** On a kubeadm cluster, a name resolves only if the node's rules lead to a CoreDNS pod that runs. */
+function reachesDns({ state, host, entities, now }: ProxyContext): boolean {
+  if (host.os === undefined) return true;
+  const cache = getNodeCache(state);
+  const service = findService(cache, 'kube-system/kube-dns');
+  return (service ? listSlices(cache, service) : []).some(({ endpoints }) =>
+    endpoints?.some(({ addresses: [ip = ''], nodeName = '' }) => {
+      const server = findHost(entities, nodeName);
+      return server !== undefined && isServing(server, ip, 53, now);
+    }),
+  );
 }
 
 /**
@@ -127,7 +165,10 @@ function startRequest(ctx: ProxyContext, { id, source, request, callback }: Star
   }
   if (request.kind === 'resolve') {
     if (!('resolver' in source) || callback === undefined) return;
-    const reply = resolveName(getNodeCache(ctx.state), source.resolver, request.name);
+    const records = ctx.state.isFrozen ? readStoredServices(ctx.entities) : getNodeCache(ctx.state);
+    const reply: NetworkReply = reachesDns(ctx)
+      ? resolveName(records, source.resolver, request.name)
+      : { kind: 'timeout' };
     if (source.kind === 'pod')
       addNote(ctx, 'resolved', { pod: source.pod, name: request.name, reply });
     ctx.effects.push(sendResult(callback, reply));

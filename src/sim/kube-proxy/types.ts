@@ -150,6 +150,8 @@ export interface ProxyState extends ProcessState {
   readonly boot: number;
   /** What the node knew at its first request. Each part is used until its informer has listed. */
   readonly initialCache: ServiceCache;
+  /** Its pod does not run, so `initialCache` has the rules. */
+  readonly isFrozen?: boolean;
   readonly sentCount: number;
   readonly openRequests: Readonly<Record<string, OpenRequest>>;
   /** For `sessionAffinity: ClientIP`, the last endpoint by Service port and client address. */

@@ -166,6 +166,8 @@ export function getObjectKey({ metadata }: Pick<KubeObject, 'metadata'>): string
 
 /** An object that is installed with a cluster. */
 export interface Addon {
+  /** Only a server's first start creates it. */
+  readonly isCreatedOnce?: boolean;
   readonly resource: string;
   readonly object: {
     readonly apiVersion: string;

@@ -48,7 +48,10 @@ function createKubectlState(kube: KubeSpec, seed: number): KubectlState {
     ),
     spec: kube,
     objects: kube.objects,
-    awaitedNodeCount: kube.cloud === undefined ? 0 : kube.kubelets.length,
+    awaitedNodeCount:
+      kube.cloud === undefined
+        ? 0
+        : kube.kubelets.filter(({ joinsLater }) => !(joinsLater && kube.controlPlane)).length,
     files: SortedMap.of(),
     consoleFiles: SortedMap.of(),
     commands: [],

@@ -95,7 +95,7 @@ function getKubeletStates({ entities }: ClusterWorld): KubeletState[] {
 }
 
 /** Returns a host's real usage in cores and bytes, regardless of what the API server reports. */
-function getHostUsage(state: KubeletState, at: number) {
+export function getHostUsage(state: KubeletState, at: number) {
   const { machine, workers, spec } = state;
   const getCpuUsage = computePodCpu(state, at);
   const pods = [...machine.pods.values()];
@@ -158,7 +158,7 @@ function createInitialState(
     epoch: kube.epoch,
     seed,
     release: kube.release,
-    ...getNodeAddresses(position),
+    ...getNodeAddresses(kube, position),
     ...(kube.cloud && { isInCloud: true }),
     ...(/^[1t]/i.test(kube.controllers.line['allocate-node-cidrs'] ?? '') && { podRange: '' }),
     connection: createConnection(
@@ -183,10 +183,14 @@ function createInitialState(
 }
 
 /** Host addresses start at 10.0.0.11. Each host has 256 pod addresses, starting at 10.244.1.0. */
-export function getNodeAddresses(position: number): Pick<KubeletState, 'address' | 'podRange'> {
+export function getNodeAddresses(
+  { kubelets, controlPlane }: KubeSpec,
+  position: number,
+): Pick<KubeletState, 'address' | 'podRange'> {
   const [host, range] = [position + 11, position + 1];
+  const machine = controlPlane?.machines.find(({ name }) => name === kubelets[position]?.name);
   return {
-    address: `10.0.${host >> 8}.${host & 255}`,
+    address: machine?.address ?? `10.0.${host >> 8}.${host & 255}`,
     podRange: `10.${244 + (range >> 8)}.${range & 255}.0/24`,
   };
 }

@@ -6,6 +6,7 @@ import type { Micros } from '../kernel/types';
 import { findContainer } from '../kube/pods';
 import { hasChange, isFeatureEnabled } from '../kube/release';
 import type { Container, Pod } from '../kube/types';
+import { isUnpublishedImage } from '../node/componentImages';
 import { findLatestContainer, withContainer, withContainerFault } from './containerd';
 import { createProgram } from './containerPrograms';
 import { schedulePressureChecks } from './evictionManager';
@@ -34,7 +35,7 @@ import { resolveImage } from './runtime/containerImage';
 import { verifyRunAsNonRoot } from './runtime/environment';
 import { launchContainer } from './runtime/launch';
 import { type PodRun, updateContainer, updateContents } from './runtime/podRun';
-import type { Backoff, ImageSpec, PodSyncProgress, ReasonAndMessage } from './types';
+import type { Backoff, ImageSpec, KubeletState, PodSyncProgress, ReasonAndMessage } from './types';
 import { buildCgroup } from './usage';
 
 const SECOND = 1_000_000;
@@ -152,7 +153,7 @@ function ensureImage(ctx: KubeletContext, pod: Pod, container: Container): Worke
   if (backoff !== undefined && isBackingOff(backoff, backoff.at, now)) {
     const message = `Back-off pulling image "${image}"`;
     recordKubeletEvent(ctx, pod, 'Normal', 'BackOff', message, name);
-    const pullError = getPullError(image, findImageSpec(state.spec.images, image));
+    const pullError = findPullError(state, image);
     return failContainerStart(ctx, pod, name, {
       reason: 'ImagePullBackOff',
       message: `${message}: ErrImagePull: ${pullError}`,
@@ -167,13 +168,18 @@ function ensureImage(ctx: KubeletContext, pod: Pod, container: Container): Worke
   return { until, container: name, pull: { askedAt: now, from } };
 }
 
+function findPullError({ spec, os }: KubeletState, image: string): string | null {
+  const isMissing = os !== undefined && isUnpublishedImage(image);
+  return getPullError(image, isMissing ? { missing: true } : findImageSpec(spec.images, image));
+}
+
 function getPullBackoffKey({ metadata }: Pod, image: string): string {
   return `${metadata.uid}_${image}`;
 }
 
 function getImageBytes({ state }: KubeletContext, image: string): number {
   const imageSpec = findImageSpec(state.spec.images, image);
-  if (getPullError(image, imageSpec) !== null) return 0;
+  if (findPullError(state, image) !== null) return 0;
   return imageSpec?.bytes ?? DEFAULT_IMAGE_BYTES;
 }
 
@@ -224,7 +230,7 @@ export function finishImagePull(ctx: KubeletContext, uid: string): WorkerStep | 
   const { pod } = worker;
   const { state, now } = ctx;
   const { image = '' } = findContainer(pod, name) ?? {};
-  const error = getPullError(image, findImageSpec(state.spec.images, image));
+  const error = findPullError(state, image);
   const key = getPullBackoffKey(pod, image);
   if (error !== null) {
     recordKubeletEvent(

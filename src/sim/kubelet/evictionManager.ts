@@ -21,6 +21,7 @@ import {
   recordKubeletEvent,
   setHostState,
 } from './kubeletContext';
+import { isStaticPod } from './mirrorPod';
 import type { AdmissionRejection } from './nodeAdmission';
 import { getNodeReference, scheduleNodeStatusUpdate } from './nodeStatus';
 import type {
@@ -141,7 +142,7 @@ export function synchronizeEvictions(ctx: KubeletContext): readonly Eviction[] {
   const { now } = ctx;
   const { evicted } = ctx.state.pressure;
   const pods = getActivePods(ctx).filter(
-    ({ spec }) => (spec.priority ?? 0) < SYSTEM_CRITICAL_PRIORITY,
+    (pod) => (pod.spec.priority ?? 0) < SYSTEM_CRITICAL_PRIORITY && !isStaticPod(pod),
   );
   updateEvictionState(ctx, { lastObservedAt: now });
   const isEvictionPending = pods.some(({ metadata }) => evicted?.uids.includes(metadata.uid));

@@ -1,5 +1,6 @@
 /** The paths that exist on a node, and the type check of a hostPath volume (pkg/volume/hostpath). */
 
+import { memoizeByText } from '../kernel/memoize';
 import type { Pod } from '../kube/types';
 
 type FileType = 'directory' | 'file' | 'socket file' | 'character device' | 'block device';
@@ -41,13 +42,13 @@ const REQUIRED_TYPES: Readonly<Record<string, FileType>> = {
 };
 
 /** The root becomes ''. `/var/run` is a link to `/run`. */
-function normalizePath(path: string): string {
+const normalizePath = memoizeByText((path): string => {
   const segments = path.split('/').filter((segment) => segment !== '' && segment !== '.');
   return segments
     .map((segment) => `/${segment}`)
     .join('')
     .replace(/^\/var\/run(?=\/|$)/, '/run');
-}
+});
 
 function inferFileType(path: string): FileType {
   if (path.endsWith('/')) return 'directory';

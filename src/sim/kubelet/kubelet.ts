@@ -31,7 +31,7 @@ import {
 } from './kubeletContext';
 import { closeAllStreams, handleServerEvent, refuseKubeletRequest } from './kubeletServer';
 import { type HookCall, handlePreStopResult } from './lifecycleHooks';
-import { handleMirrorResponse, isMirrorPod, syncMirrorPod } from './mirrorPod';
+import { handleMirrorResponse, isMirrorPod, isStaticPod, syncMirrorPod } from './mirrorPod';
 import { detectNetworkAgent } from './networkAgent';
 import { checkPodAdmission, getNodeForAdmission } from './nodeAdmission';
 import {
@@ -163,8 +163,7 @@ const baseProcess = createProcess<KubeletState>({
   }),
   start: (ctx) => {
     const { machine, spec } = ctx.state;
-    for (const uid of machine.pods.keys()) recoverProcesses(ctx, uid);
-    if (machine.offSince !== null) setHostState(ctx, bootHost(ctx.state.machine, ctx.now));
+    recoverHost(ctx);
     ctx.state = { ...ctx.state, startedAt: ctx.now };
     const query = `fieldSelector=metadata.name%3D${spec.name}`;
     startInformer(ctx, 'nodes', { apiVersion: 'v1', resource: 'nodes', query });
@@ -185,6 +184,13 @@ const baseProcess = createProcess<KubeletState>({
     } else setHostState(ctx, { ...ctx.state.machine, offSince: ctx.now });
   },
 });
+
+/** Catches up with what happened without a kubelet, and boots a host that was off. */
+export function recoverHost(ctx: KubeletContext): void {
+  const { machine } = ctx.state;
+  for (const uid of machine.pods.keys()) recoverProcesses(ctx, uid);
+  if (machine.offSince !== null) setHostState(ctx, bootHost(ctx.state.machine, ctx.now));
+}
 
 function handleEvent(ctx: KubeletContext): void {
   const { body } = ctx.event;
@@ -330,12 +336,12 @@ function needsSync(before: Pod, pod: Pod): boolean {
   );
 }
 
-function markPodRemoved(ctx: KubeletContext, uid: string): void {
+export function markPodRemoved(ctx: KubeletContext, uid: string): void {
   updatePodWorker(ctx, uid, { isGone: true });
   syncPod(ctx, uid);
 }
 
-function admitPod(ctx: KubeletContext, received: Pod): void {
+export function admitPod(ctx: KubeletContext, received: Pod): void {
   const { pod, resize } = recoverAllocation(received);
   const { metadata, status } = pod;
   const { uid } = metadata;
@@ -348,7 +354,7 @@ function admitPod(ctx: KubeletContext, received: Pod): void {
     return;
   }
   const rejection =
-    metadata.deletionTimestamp === undefined
+    metadata.deletionTimestamp === undefined && !isStaticPod(pod)
       ? (checkPressureAdmission(ctx.state.pressure, pod) ??
         checkPodAdmission(
           resize ? { ...pod, status: {} } : pod,

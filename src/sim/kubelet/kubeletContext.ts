@@ -39,6 +39,19 @@ export function setHostState(ctx: KubeletContext, machine: HostState): void {
 const SECOND = 1_000_000;
 
 /**
+ * A kubeadm cluster counts as installed before the run. Its own pods therefore start without delay
+ * in the first seconds, and their Events have expired.
+ */
+export function isFirstBoot({ state, now }: KubeletContext, pod?: Pod): boolean {
+  if (state.os === undefined || now >= 5 * SECOND) return false;
+  return pod === undefined || pod.spec.priorityClassName?.startsWith('system-') === true;
+}
+
+export function isRuntimeDown({ os }: KubeletState): boolean {
+  return os !== undefined && os.units.containerd.state !== 'active';
+}
+
+/**
  * Returns the first relist after an instant. The kubelet checks its containers and due work once a
  * second (pleg.go, syncLoop).
  */
@@ -59,6 +72,7 @@ export function recordKubeletEvent(
   message: string,
   container = '',
 ): void {
+  if (isFirstBoot(ctx, 'spec' in object ? object : undefined)) return;
   const isInit =
     'spec' in object && object.spec.initContainers?.some(({ name }) => name === container) === true;
   const fieldPath = `spec.${isInit ? 'initContainers' : 'containers'}{${container}}`;

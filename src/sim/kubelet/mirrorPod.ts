@@ -13,6 +13,8 @@ import type { StaticPod } from './types';
  * nothing, and the kubelet recreates it (pkg/kubelet/pod/mirror_client.go, config/common.go).
  */
 const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror';
+export const HASH_ANNOTATION = 'kubernetes.io/config.hash';
+export const SOURCE_ANNOTATION = 'kubernetes.io/config.source';
 const PODS = { apiVersion: 'v1', resource: 'pods' };
 /** Delay after a rejected request, equal to the status resend period. */
 const RETRY_DELAY_MICROS = 10_000_000;
@@ -21,7 +23,22 @@ export function isMirrorPod({ metadata }: Pod): boolean {
   return metadata.annotations?.[MIRROR_ANNOTATION] !== undefined;
 }
 
-/** Sends one request toward a correct mirror pod. The resulting cache update triggers the next. */
+/** A pod from a file has its hash as its UID. */
+export function isStaticPod({ metadata }: Pod): boolean {
+  return (
+    metadata.annotations !== undefined && metadata.annotations[HASH_ANNOTATION] === metadata.uid
+  );
+}
+
+/** The UID under which the kubelet knows an API object. */
+export function getMirroredUid({ metadata }: Pod): string {
+  return metadata.annotations?.[MIRROR_ANNOTATION] ?? metadata.uid;
+}
+
+/**
+ * For `mirrorOn` of a managed control plane: sends one request toward a correct mirror pod. The
+ * resulting cache update triggers the next.
+ */
 export function syncMirrorPod(ctx: KubeletContext): void {
   const { staticPod, spec, connection } = ctx.state;
   if (staticPod === undefined || connection.informers.get('pods')?.hasSynced !== true) return;
@@ -41,19 +58,12 @@ function getNextMirrorRequest(
   staticPod: StaticPod,
   node: Node,
 ): RequestOptions | null {
-  const desired = buildMirrorPod(staticPod, node);
-  const { namespace, name, annotations } = desired.metadata;
+  const desired = toPod(staticPod, node.metadata.name);
+  const { namespace, name, uid } = desired.metadata;
   const existing = getCached<Pod>(ctx.state, 'pods', `${namespace}/${name}`);
-  if (existing === null)
-    return { method: 'POST', path: buildApiPath(PODS, { namespace }), body: desired };
-  const { uid, deletionTimestamp } = existing.metadata;
-  if (
-    deletionTimestamp !== undefined ||
-    existing.metadata.annotations?.[MIRROR_ANNOTATION] !== annotations[MIRROR_ANNOTATION]
-  ) {
-    const body = { gracePeriodSeconds: 0, preconditions: { uid } };
-    return { method: 'DELETE', path: buildApiPath(PODS, { namespace, name }), body };
-  }
+  if (existing === null) return buildMirrorCreation(desired, node);
+  if (existing.metadata.deletionTimestamp !== undefined || getMirroredUid(existing) !== uid)
+    return buildMirrorDeletion(existing);
   const status = { ...existing.status, ...buildMirrorStatus(ctx, staticPod) };
   if (getStatusFingerprint(status) === getStatusFingerprint(existing.status)) return null;
   return {
@@ -63,29 +73,44 @@ function getNextMirrorRequest(
   };
 }
 
-function buildMirrorPod(
-  { manifest: { metadata, spec } }: StaticPod,
-  { metadata: { name, uid } }: Node,
-) {
-  const text = JSON.stringify([spec, name]);
-  const hash = [0, 1, 2, 3]
-    .map((n) => randomUint32(0, text, n).toString(16).padStart(8, '0'))
-    .join('');
+export function hashStaticPod(text: string): string {
+  return [0, 1, 2, 3].map((n) => randomUint32(0, text, n).toString(16).padStart(8, '0')).join('');
+}
+
+function toPod({ manifest: { metadata, spec } }: StaticPod, nodeName: string): Pod {
+  const uid = hashStaticPod(JSON.stringify([spec, nodeName]));
   return {
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: {
-      ...metadata,
-      name: `${metadata.name}-${name}`,
-      annotations: {
-        'kubernetes.io/config.hash': hash,
-        [MIRROR_ANNOTATION]: hash,
-        'kubernetes.io/config.source': 'file',
-      },
-      ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid, controller: true }],
-    },
-    spec: { ...spec, nodeName: name, tolerations: [{ operator: 'Exists', effect: 'NoExecute' }] },
+    metadata: { ...metadata, name: `${metadata.name}-${nodeName}`, uid },
+    spec: { ...spec, nodeName, tolerations: [{ operator: 'Exists', effect: 'NoExecute' }] },
+  } as unknown as Pod;
+}
+
+export function buildMirrorCreation(
+  { metadata: { uid: hash, ...metadata }, spec }: Pod,
+  { metadata: { name, uid } }: Node,
+): RequestOptions {
+  const annotations = {
+    ...metadata.annotations,
+    [HASH_ANNOTATION]: hash,
+    [MIRROR_ANNOTATION]: hash,
+    [SOURCE_ANNOTATION]: 'file',
   };
+  const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name, uid, controller: true }];
+  return {
+    method: 'POST',
+    path: buildApiPath(PODS, { namespace: metadata.namespace }),
+    body: {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { ...metadata, annotations, ownerReferences },
+      spec,
+    },
+  };
+}
+
+export function buildMirrorDeletion({ metadata: { namespace, name, uid } }: Pod): RequestOptions {
+  const body = { gracePeriodSeconds: 0, preconditions: { uid } };
+  return { method: 'DELETE', path: buildApiPath(PODS, { namespace, name }), body };
 }
 
 function buildMirrorStatus(

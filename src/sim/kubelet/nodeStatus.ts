@@ -20,7 +20,7 @@ import { formatReleaseVersion, KERNEL_VERSION } from '../kube/release';
 import { formatMicroTime, formatTimestamp } from '../kube/time';
 import type { Lease, Node, NodeCondition } from '../kube/types';
 import { getImageDigest } from './imageRegistry';
-import { type KubeletContext, recordKubeletEvent } from './kubeletContext';
+import { isRuntimeDown, type KubeletContext, recordKubeletEvent } from './kubeletContext';
 import type { KubeletState, NodeStatusState } from './types';
 import { copyKubelet, copyNodeState } from './updates';
 
@@ -198,6 +198,7 @@ const NETWORK_NOT_READY_CONDITION = [
   'KubeletNotReady',
   NETWORK_NOT_READY_MESSAGE,
 ] as const;
+const RUNTIME_DOWN_CONDITION = ['False', 'KubeletNotReady', 'container runtime is down'] as const;
 
 const parsePodCidr = memoizeByText(parseIpv4Cidr);
 
@@ -228,6 +229,7 @@ function buildNodeStatus({ state, now }: KubeletContext, before: Node | null): N
   const kubeletConditions = HEALTHY_CONDITIONS.map(([type, ...healthy]): NodeCondition => {
     const [status, reason, message] =
       (type in state.pressure.conditions && PRESSURE_CONDITIONS[type]) ||
+      (type === 'Ready' && isRuntimeDown(state) && RUNTIME_DOWN_CONDITION) ||
       (type === 'Ready' && getPodCidr(state) === null ? NETWORK_NOT_READY_CONDITION : healthy);
     const last = old.find((condition) => condition.type === type);
     const lastTransitionTime = last?.status === status ? last.lastTransitionTime : heartbeatTime;

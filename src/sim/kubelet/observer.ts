@@ -3,6 +3,7 @@ import type { ComponentObserver, EventDescription, MessageDescription } from '..
 import { getShortName } from '../explanation';
 import type { Body, SimEvent } from '../kernel/types';
 import type { PeerCall } from '../kube-proxy/types';
+import { MACHINE_NOTES } from '../node/metadata';
 
 /** Describes node events for the timeline, using the kubelet's own Events verbatim. */
 export const kubeletObserver: ComponentObserver = {
@@ -10,6 +11,8 @@ export const kubeletObserver: ComponentObserver = {
   describe,
   describeMessage: describeInFlightMessage,
 };
+
+export const machineObserver: ComponentObserver = { kinds: ['machine'], describe };
 
 function isPeerCall(body: Body): body is Body & PeerCall {
   return (body.type === 'PodRequest' || body.type === 'PodResponse') && 'peer' in body;
@@ -22,6 +25,17 @@ function formatRoute({ type, pod, peer }: Body & PeerCall): string {
 function describeInFlightMessage(body: Body): MessageDescription | null {
   if (!isPeerCall(body)) return describeApiMessage(body);
   return { type: body.type, term: 0, label: formatRoute(body), reject: false };
+}
+
+function describeMachineEvent({ notes }: SimEvent): EventDescription | null {
+  const note = notes.findLast(({ reason }) => MACHINE_NOTES.some((known) => known === reason));
+  if (note === undefined) return null;
+  const { node, container, unit, state, file, change, paths, isOn, error, exitCode } = note.data;
+  const subject = container ?? unit ?? file ?? paths ?? 'power';
+  const verb = note.reason.replace(/^[a-z]+/, '').toLowerCase();
+  const result = isOn === undefined ? (change ?? state ?? verb) : isOn ? 'on' : 'off';
+  const shape = error || exitCode ? 'error' : 'decision';
+  return { lane: 'nodes', shape, label: `${node} ${subject}: ${result}`, visible: true };
 }
 
 function describe(event: SimEvent): EventDescription {
@@ -37,7 +51,8 @@ function describe(event: SimEvent): EventDescription {
     };
   }
   const lastReport = event.notes.filter(({ reason }) => reason === 'reported').at(-1);
-  if (lastReport === undefined) return describeApiEvent(event, 'nodes');
+  if (lastReport === undefined)
+    return describeMachineEvent(event) ?? describeApiEvent(event, 'nodes');
   const { type, message, object } = lastReport.data as {
     readonly type: string;
     readonly message: string;

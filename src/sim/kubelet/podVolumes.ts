@@ -11,6 +11,8 @@ import { listContainers } from '../kube/pods';
 import { setProcessTimer } from '../kube/processLifecycle';
 import { getPodClaims, type PersistentVolume, PROVISIONED_BY_ANNOTATION } from '../kube/storage';
 import type { ConfigMapReference, Container, Pod } from '../kube/types';
+import { getHostFiles } from '../node/access';
+import type { FileEntry } from '../shell/types';
 import { PROVISIONERS } from '../storage/types';
 import {
   checkVolumeNodeAffinity,
@@ -341,9 +343,21 @@ function mountHostPath(
   volume: string | undefined,
   source: HostPathSource,
 ): string[] {
-  const { machine, spec } = ctx.state;
+  const { machine, spec, os } = ctx.state;
   const { createdPaths = [] } = machine;
-  const { error, created } = checkHostPath(source, [...(spec.paths ?? []), ...createdPaths]);
-  if (created) setHostState(ctx, { ...machine, createdPaths: [...createdPaths, created] });
+  const files = os ? getHostFiles(ctx.state) : {};
+  const stored = Object.keys(files).map((path) =>
+    files[path]?.kind === 'directory' ? `${path}/` : path,
+  );
+  const { error, created } = checkHostPath(source, [
+    ...(spec.paths ?? []),
+    ...createdPaths,
+    ...stored,
+  ]);
+  if (created && os) {
+    const entry: FileEntry = { kind: created.endsWith('/') ? 'directory' : 'file' };
+    const host = { ...files, [created.replace(/\/$/, '')]: entry };
+    setHostState(ctx, { ...machine, volumeData: { ...machine.volumeData, [HOST_STORE]: host } });
+  } else if (created) setHostState(ctx, { ...machine, createdPaths: [...createdPaths, created] });
   return error ? [`MountVolume.SetUp failed for volume "${volume}" : ${error}`] : [];
 }

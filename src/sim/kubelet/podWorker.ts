@@ -27,6 +27,8 @@ import {
   getNextRelistTime,
   getPodWorker,
   getRuntimePod,
+  isFirstBoot,
+  isRuntimeDown,
   recordKubeletEvent,
   setHostState,
   updatePodWorker,
@@ -135,7 +137,7 @@ function sendWorkerEvent(ctx: KubeletContext, uid: string, type: WorkerEvent['ty
 /** Requests a sync of a pod, now or as soon as its worker is free. */
 export function syncPod(ctx: KubeletContext, uid: string): void {
   const worker = getPodWorker(ctx, uid);
-  if (worker === null) return;
+  if (worker === null || isRuntimeDown(ctx.state)) return;
   const state = getWorkerState(worker);
   if (state === 'terminated') cleanUpTerminatedPod(ctx, uid);
   else if (state === 'terminating') shortenGracePeriod(ctx, worker);
@@ -145,9 +147,19 @@ export function syncPod(ctx: KubeletContext, uid: string): void {
   else beginSync(ctx, uid);
 }
 
+/** Called when containerd answers again. */
+export function resumePodWorkers(ctx: KubeletContext): void {
+  for (const [uid, worker] of ctx.state.workers) {
+    const until = worker.activePodSync?.until;
+    if (getWorkerState(worker) === 'terminating') handleContainerChange(ctx, uid, true);
+    else if (until !== undefined && until <= ctx.now) scheduleWorker(ctx, uid, ctx.now);
+    syncPod(ctx, uid);
+  }
+}
+
 export function handlePodTimer(ctx: KubeletContext, uid: string): void {
   const worker = getPodWorker(ctx, uid);
-  if (worker === null) return;
+  if (worker === null || isRuntimeDown(ctx.state)) return;
   const state = getWorkerState(worker);
   // A retry timer may fire after the pod has terminated.
   if (state === 'terminated') return;
@@ -233,7 +245,7 @@ export function handleContainerChange(ctx: KubeletContext, uid: string, hasNewEn
 
 /** Returns whether the pod now has a sandbox. */
 function finishSandboxCreation(ctx: KubeletContext, pod: Pod): boolean {
-  const range = getPodCidr(ctx.state);
+  const range = ctx.state.os && pod.spec.hostNetwork ? null : getPodCidr(ctx.state);
   if (range === null && !pod.spec.hostNetwork) return false;
   const host = withSandbox(ctx.state.machine, pod, range ?? ctx.state.address, ctx.now);
   if (host !== null) {
@@ -400,10 +412,12 @@ function enterStep(
   step: WorkerStep,
   type: WorkerEvent['type'],
 ): void {
-  const round = getPodWorker(ctx, uid)?.activePodSync ?? null;
+  const { activePodSync: round = null, pod } = getPodWorker(ctx, uid) ?? {};
+  const isInstant =
+    (type === 'SANDBOX_MISSING' || type === 'IMAGE_PRESENT') && isFirstBoot(ctx, pod);
   updatePodWorker(ctx, uid, { activePodSync: round === null ? null : copyPodSync(round, step) });
   sendWorkerEvent(ctx, uid, type);
-  scheduleWorker(ctx, uid, step.until);
+  scheduleWorker(ctx, uid, isInstant ? ctx.now + 1 : step.until);
 }
 
 function scheduleWorker(ctx: KubeletContext, uid: string, at: Micros): void {
@@ -431,6 +445,7 @@ function finishSync(ctx: KubeletContext, uid: string): void {
   const change = findNextContainerChange(getRuntimePod(ctx, uid), lastObservedAt);
   if (change !== null) due = Math.min(due, getNextRelistTime(ctx, change));
   updatePodWorker(ctx, uid, { activePodSync: null });
+  if (change !== null && change <= now && isFirstBoot(ctx, worker.pod)) due = now;
   if (needsAnotherSync || due <= now) beginSync(ctx, uid);
   else if (due < Number.POSITIVE_INFINITY) scheduleWorker(ctx, uid, due);
 }

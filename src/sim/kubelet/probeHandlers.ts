@@ -2,6 +2,7 @@
 
 import type { Micros } from '../kernel/types';
 import type { Container, Probe } from '../kube/types';
+import type { ProbeAnswer, ProbeRequest } from '../node/program';
 import { isHung } from './containerPrograms';
 import type { KubeletContext } from './kubeletContext';
 import { resolveImage } from './runtime/containerImage';
@@ -27,20 +28,29 @@ export function runNetworkProbe(
   const request = { ...connection, container: container.name, ...(httpGet && { http }) };
   const [state, reply] = servePodRequest(ctx.state, pod.uid, request, ctx.now);
   ctx.state = state;
-  const target = `${pod.sandbox?.address ?? ''}:${port}`;
-  const refused = `dial tcp ${target}: connect: connection refused`;
+  const host = pod.sandbox?.address ?? '';
   if (grpc !== undefined)
     return reply.kind === 'refused' || isHung(container.program, ctx.now - container.startedAt)
-      ? `timeout: failed to connect service "${target}" within ${timeoutSeconds}s: context deadline exceeded`
+      ? `timeout: failed to connect service "${host}:${port}" within ${timeoutSeconds}s: context deadline exceeded`
       : null;
-  if (httpGet === undefined) return reply.kind === 'refused' ? refused : null;
-  const get = `Get "http://${target}${http.path}"`;
-  if (reply.kind === 'refused') return `${get}: ${refused}`;
-  if (reply.kind === 'timeout')
+  const path = httpGet === undefined ? '' : http.path || '/';
+  const status = reply.kind === 'response' ? reply.status : 200;
+  const answer = reply.kind === 'refused' || reply.kind === 'timeout' ? reply.kind : status;
+  return formatProbeFailure({ host, port, path, isTls: false }, answer);
+}
+
+export function formatProbeFailure(
+  { host, port, path, isTls }: ProbeRequest,
+  answer: ProbeAnswer,
+): string | null {
+  const refused = `dial tcp ${host}:${port}: connect: connection refused`;
+  if (path === '') return answer === 'refused' ? refused : null;
+  if (typeof answer === 'number')
+    return answer >= 400 ? `HTTP probe failed with statuscode: ${answer}` : null;
+  const get = `Get "${isTls ? 'https' : 'http'}://${host}:${port}${path}"`;
+  if (answer === 'timeout')
     return `${get}: context deadline exceeded (Client.Timeout exceeded while awaiting headers)`;
-  return reply.kind === 'response' && reply.status >= 400
-    ? `HTTP probe failed with statuscode: ${reply.status}`
-    : null;
+  return `${get}: ${answer === 'refused' ? refused : answer.error}`;
 }
 
 export function evaluateExecProbe(

@@ -6,7 +6,13 @@ import { setProcessTimer } from '../kube/processLifecycle';
 import type { Container, Pod, Probe } from '../kube/types';
 import { findLatestContainer, isRunning } from './containerd';
 import type { KubeletContext } from './kubeletContext';
-import { getPodWorker, getRuntimePod, recordKubeletEvent, updatePodWorker } from './kubeletContext';
+import {
+  getPodWorker,
+  getRuntimePod,
+  isFirstBoot,
+  recordKubeletEvent,
+  updatePodWorker,
+} from './kubeletContext';
 import {
   evaluateExecProbe,
   findNextProbeChange,
@@ -77,11 +83,13 @@ export function isContainerReady(worker: PodWorker, container: RuntimeContainer)
   );
 }
 
-interface ProbeTimerBody {
+export interface ProbeTimerBody {
   readonly type: 'PROBE' | 'PROBE_DONE';
   readonly uid: string;
   readonly container: string;
   readonly probe: ProbeType;
+  /** The result, if the machine has asked a component. Null is a success. */
+  readonly failure?: string | null;
 }
 
 /** Points each probe at the currently running container and schedules its next run. */
@@ -152,6 +160,7 @@ function getNextProbeTime(
   const { type, isOnHold, result, last, since, probedAt } = probe;
   if (!isRunning(container, now) || isOnHold) return null;
   if ((type === 'startup') === isContainerStarted(worker, container)) return null;
+  if (type === 'startup' && isFirstBoot(ctx, worker.pod)) return now + SECOND / 2;
   const delay = (spec.initialDelaySeconds ?? 0) * SECOND;
   let from = Math.max(now + 1, container.startedAt + delay);
   if (type === 'readiness' && result !== 'success' && probedAt < 0 && from === now + 1)
@@ -177,6 +186,7 @@ export function runProbe(ctx: KubeletContext, body: object): boolean {
     container: name,
     probe: type,
     report,
+    failure: answer,
   } = body as Partial<CommandCall> & ProbeTimerBody;
   const worker = getPodWorker(ctx, uid);
   const probe = worker?.probes.find(
@@ -197,8 +207,10 @@ export function runProbe(ctx: KubeletContext, body: object): boolean {
   }
   const failure = report
     ? evaluateExecProbe(container, spec, report, ctx.now)
-    : runNetworkProbe(ctx, runtime, container, containerSpec, spec);
-  if (spec.httpGet !== undefined && type !== 'startup') {
+    : answer === undefined
+      ? runNetworkProbe(ctx, runtime, container, containerSpec, spec)
+      : answer;
+  if (answer === undefined && spec.httpGet !== undefined && type !== 'startup') {
     const period = (spec.periodSeconds ?? 10) * SECOND;
     const { port, path = '/' } = spec.httpGet;
     const steady = {

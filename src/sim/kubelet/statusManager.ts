@@ -6,12 +6,13 @@
 
 import { isSameJsonText } from '../kernel/json';
 import { extend } from '../kernel/update';
-import { buildApiPath } from '../kube/api';
+import { buildApiPath, getObjectKey } from '../kube/api';
 import { type ApiResult, type RequestPurpose, sendRequest } from '../kube/client/apiClient';
 import { setProcessTimer, updateState } from '../kube/processLifecycle';
 import type { Pod, PodStatus } from '../kube/types';
 import type { KubeletContext } from './kubeletContext';
 import { getPodWorker, getRuntimePod, updatePodWorker } from './kubeletContext';
+import { getMirroredUid, isStaticPod } from './mirrorPod';
 import {
   buildStatusPatch,
   generateFailedPodStatus,
@@ -93,7 +94,7 @@ export function enqueueStatus(ctx: KubeletContext, uid: string): void {
 function sendNextStatus(ctx: KubeletContext): void {
   const { state } = ctx;
   if (state.statusInFlightPod !== '') return;
-  const uid = state.unsentStatusPods.find((queuedUid) => needsUpdate(getPodWorker(ctx, queuedUid)));
+  const uid = state.unsentStatusPods.find((queuedUid) => needsUpdate(ctx, queuedUid));
   if (uid === undefined) {
     if (state.unsentStatusPods.length > 0) updateState(ctx, { unsentStatusPods: [] });
     return;
@@ -102,8 +103,15 @@ function sendNextStatus(ctx: KubeletContext): void {
   sendPodRequest(ctx, uid, 'STATUS_READ');
 }
 
-function needsUpdate(worker: PodWorker | null): boolean {
+function needsUpdate(ctx: KubeletContext, uid: string): boolean {
+  const worker = getPodWorker(ctx, uid);
   if (worker === null || worker.isGone) return false;
+  if (isStaticPod(worker.pod)) {
+    const mirror = ctx.state.connection.informers
+      .get('pods')
+      ?.objects.get(getObjectKey(worker.pod));
+    if (mirror === undefined || getMirroredUid(mirror as Pod) !== uid) return false;
+  }
   return worker.version > worker.sentVersion || canBeDeleted(worker, worker.pod);
 }
 
@@ -141,7 +149,8 @@ export function handleStatusResponse(
   if (!['STATUS_READ', 'STATUS_WRITTEN', 'POD_DELETED'].includes(what.type)) return false;
   const { uid, version } = what as StatusRequestTag;
   const worker = getPodWorker(ctx, uid);
-  const isDifferentPod = (body as Pod | null)?.metadata?.uid !== uid && error === '';
+  const isDifferentPod =
+    error === '' && (!(body as Pod | null)?.metadata || getMirroredUid(body as Pod) !== uid);
   if (worker === null || code === 404 || code === 409 || isDifferentPod) {
     // The pod is gone or was replaced by one with the same name, so there is no status to write.
     // The watch reports its deletion.
@@ -157,7 +166,10 @@ export function handleStatusResponse(
     const stored = body as Pod; // the request was for a pod
     const patch = buildStatusPatch(stored.status ?? {}, worker.status, !isTerminated(worker));
     if (what.type === 'STATUS_READ' && patch !== null)
-      sendPodRequest(ctx, uid, 'STATUS_WRITTEN', { metadata: { uid }, status: patch });
+      sendPodRequest(ctx, uid, 'STATUS_WRITTEN', {
+        metadata: { uid: stored.metadata.uid },
+        status: patch,
+      });
     else
       onStatusStored(ctx, worker, stored, what.type === 'STATUS_READ' ? worker.version : version);
   }
@@ -184,7 +196,7 @@ function onStatusStored(
 
 function finishPod(ctx: KubeletContext, uid: string): void {
   const { state } = ctx;
-  const needsAnotherUpdate = needsUpdate(getPodWorker(ctx, uid));
+  const needsAnotherUpdate = needsUpdate(ctx, uid);
   const others = state.unsentStatusPods.filter((queuedUid) => queuedUid !== uid);
   updateState(ctx, {
     statusInFlightPod: '',

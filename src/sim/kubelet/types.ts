@@ -23,7 +23,7 @@ import type {
   ResourceList,
   Taint,
 } from '../kube/types';
-import type { OperatingSystem } from '../node/types';
+import type { RunningSystem } from '../node/types';
 import type { FileTree } from '../shell/types';
 import type { Route } from './images/types';
 import type { ContainerInstance, PodContents, VolumeLocation } from './runtime/types';
@@ -228,7 +228,7 @@ export type KubeletStream = {
 
 export interface KubeletState extends ProcessState {
   /** Only the machines of a kubeadm cluster have one. */
-  readonly os?: OperatingSystem;
+  readonly os?: RunningSystem;
   readonly staticPod?: StaticPod;
   /** The open streams of its server; absent until the first one. */
   readonly streams?: readonly KubeletStream[];

@@ -6,6 +6,9 @@ import type { ComponentName, ControlPlaneSpec, MachineSpec } from './types';
 export const LOAD_BALANCER_ADDRESS = '10.0.0.10';
 export const API_SERVER_PORT = 6443;
 export const CONTROL_PLANE_ROLE = 'node-role.kubernetes.io/control-plane';
+export const MANIFESTS_FOLDER = '/etc/kubernetes/manifests';
+
+export const getParkedPath = (component: ComponentName) => `/etc/kubernetes/${component}.yaml`;
 
 const ENTITY_KINDS: Readonly<Record<ComponentName, string>> = {
   etcd: 'etcd',

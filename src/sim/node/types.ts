@@ -1,6 +1,7 @@
 /** The machines of a kubeadm cluster: their settings, their state, and the changes they accept. */
 
 import type { EntityId, Micros } from '../kernel/types';
+import type { Pod } from '../kube/types';
 import type { FileEntry, FileTree } from '../shell/types';
 
 export type ComponentName =
@@ -72,6 +73,37 @@ export interface OperatingSystem extends MachineSpec {
   readonly packages: Readonly<Record<string, InstalledPackage>>;
 }
 
+export interface StaticPodSource {
+  readonly file: string;
+  readonly pod: Pod;
+}
+
+/** The latest container of a static pod or a component, and what has been done about it. */
+export interface WatchedContainer extends NotedContainer {
+  readonly id: string;
+  readonly uid: string;
+  /** The end for which a timer is set. */
+  readonly timerAt?: Micros;
+  /** What its program prints as it exits. */
+  readonly exitLog?: readonly string[];
+  readonly wasReady?: true;
+  readonly isHung?: boolean;
+  readonly isStopping?: true;
+  readonly hasEnded?: true;
+  readonly isBackingOff?: true;
+}
+
+export interface RunningSystem extends OperatingSystem {
+  readonly staticPodPath: string;
+  /** The texts that the kubelet last read in that folder, by path. */
+  readonly seenManifests: Readonly<Record<string, string>>;
+  /** The pods that the kubelet wants to run, by namespace and name. */
+  readonly staticPods: Readonly<Record<string, StaticPodSource>>;
+  /** UIDs of the pods whose mirror is being created or deleted. */
+  readonly mirrorRequests: readonly string[];
+  readonly containers: readonly WatchedContainer[];
+}
+
 /** A machine as a tool sees it. Times are the run's, except in `files`. */
 export interface MachineState extends OperatingSystem {
   readonly isOn: boolean;
@@ -80,6 +112,17 @@ export interface MachineState extends OperatingSystem {
 
 /** New entries by path. Null removes one entry, not the entries below it. */
 export type FileChanges = Readonly<Record<string, FileEntry | null>>;
+
+/** The fields of the action `editFile`. */
+export interface FileEdit {
+  readonly path: string;
+  readonly text?: string;
+  readonly replace?: string;
+  readonly with?: string;
+  readonly moveTo?: string;
+  readonly remove?: true;
+  readonly expire?: true;
+}
 
 export type UnitVerb = 'start' | 'stop' | 'restart' | 'enable' | 'disable';
 
@@ -153,6 +196,8 @@ export interface MachineView extends MachineSpec {
     readonly component: ComponentName | '';
     readonly error: string;
   }[];
+  /** The components whose manifest lies one folder up, where the Break menu moves it. */
+  readonly parked?: readonly ComponentName[];
   /** Static pods and the pods of components, as the machine knows them. */
   readonly pods: readonly MachinePodView[];
 }

@@ -176,6 +176,7 @@ export function nextBootstrapRequest(ctx: ApiServerContext): ApiRequest | null {
     updateState(ctx, { bootstrapObjectsEnsured: next + 1 });
     if (
       kind === null ||
+      (state.starts > 1 && state.addons?.[next - BOOTSTRAP_OBJECTS.length]?.isCreatedOnce) ||
       cache.objects.has(getRegistryKey(kind, metadata.namespace ?? '', metadata.name))
     )
       continue;
@@ -189,7 +190,7 @@ export function nextBootstrapRequest(ctx: ApiServerContext): ApiRequest | null {
       method: 'POST',
       path: buildApiPath(kind, { namespace: metadata.namespace }),
       body:
-        resource === 'services' && 'spec' in object
+        metadata.name === 'kubernetes' && 'spec' in object
           ? {
               ...object,
               spec: { ...object.spec, clusterIP: getAddressAtOffset(state.options.services, 1) },

@@ -5,6 +5,7 @@ import { OrderedMap } from '../../kernel/orderedMap';
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
 import { type Draft, defineUpdate } from '../../kernel/update';
+import { parseComponentId } from '../../node/topology';
 import type {
   ApiClientMessage,
   ApiEndpoint,
@@ -62,6 +63,8 @@ export interface PendingRequest {
   readonly because: EventId;
   /** Remaining retries. */
   readonly retries: number;
+  /** How many servers a load balancer has passed over. */
+  readonly skipped?: number;
 }
 
 /** The parts of a request that the caller specifies. The connection adds the rest. */
@@ -209,14 +212,23 @@ export function sendRequest<S extends ConnectedState>(
     setProcessTimer(ctx, `timeout/${id}`, FAILED_DIAL_MICROS, failure);
     return id;
   }
-  if (!isWaiting) ctx.effects.push({ kind: 'send', to, body: request });
-  else if (!calls.some((call) => call.isWaiting && call.to === to))
-    dial(ctx, to, DIAL_BACKOFF_MICROS.initial);
+  transmit(ctx, pending, calls);
   if (timeout !== undefined) {
     const timeoutBody: TimeoutBody = { type: 'API_TIMEOUT', id };
     setProcessTimer(ctx, `timeout/${id}`, timeout, timeoutBody);
   }
   return id;
+}
+
+/** Sends a request, or dials its server unless one of the `earlier` requests already does. */
+function transmit<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  { to, request, isWaiting }: PendingRequest,
+  earlier: readonly PendingRequest[],
+): void {
+  if (!isWaiting) ctx.effects.push({ kind: 'send', to, body: request });
+  else if (!earlier.some((call) => call.isWaiting && call.to === to))
+    dial(ctx, to, DIAL_BACKOFF_MICROS.initial);
 }
 
 /**
@@ -354,6 +366,7 @@ export function settleRequests<S extends ConnectedState>(
     onConnectionAccepted(ctx, ctx.event.from);
     return [];
   }
+  if (body.type === 'ApiRefused' || body.type === 'API_DIAL') redispatch(ctx, body);
   const failure = findFailedRequests(ctx, body);
   if (body.type === 'API_DIAL' && (body as DialBody).wait < DIAL_BACKOFF_MICROS.max) {
     const { to, wait } = body as DialBody;
@@ -369,6 +382,32 @@ export function settleRequests<S extends ConnectedState>(
     ...toApiResult(call, { code: 0, body: null }),
     error: failure.error(call),
   }));
+}
+
+/**
+ * The load balancer of a kubeadm cluster. It hands a request to the next server if one refuses the
+ * connection or does not accept it within a second. What a server has begun is not repeated.
+ */
+function redispatch<S extends ConnectedState>(ctx: StepContext<S>, body: Body): void {
+  const {
+    to: failed = ctx.event.from,
+    id,
+    why,
+  } = body as { to?: string; id?: string; why?: string };
+  if (why !== undefined || parseComponentId(failed) === null) return;
+  for (const call of ctx.state.connection.calls) {
+    const { connection } = ctx.state;
+    const { request, skipped = 0 } = call;
+    const { servers } = request.endpoint ?? connection;
+    const isUnserved = call.to === failed && (call.isWaiting || request.id === id);
+    if (!isUnserved || skipped >= servers.length - 1) continue;
+    const at = (servers.indexOf(failed) + 1) % servers.length;
+    const to = servers[at] as EntityId;
+    const isWaiting = !connection.connectedServers.includes(to);
+    const moved = { ...call, to, isWaiting, skipped: skipped + 1 };
+    setConnection(ctx, { at, calls: connection.calls.map((it) => (it === call ? moved : it)) });
+    transmit(ctx, moved, connection.calls);
+  }
 }
 
 /**

@@ -69,7 +69,10 @@ function isMisspelled(repositoryKey: string): boolean {
 }
 
 /** Returns why an image cannot be pulled, in containerd 2.1's words, or null. */
-export function getPullError(image: string, imageSpec: ImageSpec | null): string | null {
+export function getPullError(
+  image: string,
+  imageSpec: Pick<ImageSpec, 'missing'> | null,
+): string | null {
   const reference = parseImageReference(image);
   if (reference === null) return null;
   const { host, repository, version } = reference;

@@ -2,12 +2,14 @@
 
 import type { Micros } from '../../kernel/types';
 import type { Container } from '../../kube/types';
+import { getImageComponent } from '../../node/componentImages';
 import type { RuntimeContainer } from '../types';
 import {
   type ContainerImage,
   classifyExecutable,
   findProgramKey,
   formatMissingExecutable,
+  getBaseName,
   SCENARIO_PROGRAM,
 } from './containerImage';
 import { runEntrypointScript } from './entrypoint';
@@ -45,6 +47,10 @@ export function expandArguments(run: PodRun, container: RuntimeContainer, argv: 
 }
 
 export function classifyCommand(run: PodRun, container: RuntimeContainer, path: string) {
+  const component = run.state.os && getImageComponent(container.image);
+  // The components' images have no shell.
+  if (component)
+    return getBaseName(path).replace(/^etcd[cu]tl$/, 'etcd') === component ? 'unknown' : 'missing';
   return classifyExecutable(
     getImage(run, container),
     path,

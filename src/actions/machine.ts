@@ -1,0 +1,158 @@
+/** Actions on the files and units of a kubeadm cluster's machines. */
+
+import * as v from 'valibot';
+import type { ActionContext, ActionValidationError } from '../sim/dispatch';
+import { getParkedPath, MANIFESTS_FOLDER } from '../sim/node/topology';
+import type { MachineChange, MachineView } from '../sim/node/types';
+import type { KubeSpec } from '../sim/spec';
+import { formatSuggestion } from '../sim/suggest';
+import { name } from '../sim/valueSchemas';
+import { type ActionScene, type AvailableAction, defineAction } from './definition';
+
+const ALL_CONTROL_PLANE = 'control-plane';
+const PATH_HELP = 'write an absolute path such as /var/lib/kubelet/config.yaml';
+const path = v.pipe(
+  v.string(PATH_HELP),
+  v.maxLength(1_024),
+  v.regex(/^(\/(?!\.\.?(\/|$))[^/]+)+$/, PATH_HELP),
+);
+const text = v.pipe(v.string('write a string'), v.maxLength(1_000_000, 'write at most 1 MB'));
+const flag = v.optional(v.literal(true, 'write true, or remove this field'));
+
+function validateNode(node: string, kube: KubeSpec | null): ActionValidationError | null {
+  if (kube?.controlPlane === undefined)
+    return {
+      message: "a managed cluster's nodes have no files or units",
+      remedy: 'add controlPlane: 1 to cluster',
+    };
+  const names = [...kube.controlPlane.machines.map((machine) => machine.name), ALL_CONTROL_PLANE];
+  if (names.includes(node)) return null;
+  return {
+    field: 'node',
+    message: `there is no node "${node}"`,
+    remedy: formatSuggestion(node, names),
+  };
+}
+
+function sendToMachines<B extends { type: string }>(node: string, context: ActionContext, body: B) {
+  const pattern = new RegExp(`^kubelet/${node === ALL_CONTROL_PLANE ? 'cp-\\d' : node}$`);
+  return context.findEntities(pattern).map((to) => ({ to, body }));
+}
+
+function listRunningMachines({ entities }: ActionScene): MachineView[] {
+  return entities
+    .filter((view): view is MachineView => view.kind === 'machine')
+    .filter(({ isOff }) => !isOff);
+}
+
+function getManifestActions({
+  name: node,
+  pods,
+  parked = [],
+  manifests,
+}: MachineView): AvailableAction[] {
+  const hasFile = (file: string) => manifests.some((manifest) => manifest.path === file);
+  const away = pods.flatMap(({ component, file }) =>
+    component === '' || !hasFile(file)
+      ? []
+      : {
+          id: `move-manifest/${component}-${node}`,
+          paletteLabel: {
+            en: `Move the manifest of ${component} away on ${node}`,
+            ko: `${node}의 ${component} 매니페스트 치우기`,
+          },
+          action: { do: 'editFile', node, path: file, moveTo: getParkedPath(component) },
+        },
+  );
+  const back = parked.flatMap((component) => {
+    const moveTo = `${MANIFESTS_FOLDER}/${component}.yaml`;
+    if (hasFile(moveTo)) return [];
+    return {
+      id: `restore-manifest/${component}-${node}`,
+      paletteLabel: {
+        en: `Put the manifest of ${component} back on ${node}`,
+        ko: `${node}의 ${component} 매니페스트 되돌리기`,
+      },
+      action: { do: 'editFile', node, path: getParkedPath(component), moveTo },
+    };
+  });
+  return [...away, ...back].map((offer) => ({ ...offer, keywords: 'static pod file mv' }));
+}
+
+const editFile = defineAction('editFile', {
+  requires: 'kubernetes',
+  description:
+    'Changes the file `path` on a `node`, or on all of the `control-plane`: writes `text`, changes each `replace` to `with`, or does one of `moveTo`, `remove` and `expire` (its certificate). It needs `cluster.controlPlane`.',
+  example: { node: 'cp-1', path: `${MANIFESTS_FOLDER}/etcd.yaml`, moveTo: '/root/etcd.yaml' },
+  fields: {
+    node: name,
+    path,
+    text: v.optional(text),
+    replace: v.optional(v.pipe(text, v.minLength(1, 'write the text to replace'))),
+    with: v.optional(v.pipe(text, v.maxLength(4_000, 'write at most 4,000 characters'))),
+    moveTo: v.optional(path),
+    remove: flag,
+    expire: flag,
+  },
+  validate(action, _lab, kube) {
+    const edits = [action.text, action.replace, action.moveTo, action.remove, action.expire];
+    const isClear =
+      edits.filter((edit) => edit !== undefined).length === 1 &&
+      (action.with === undefined) === (action.replace === undefined);
+    if (isClear) return validateNode(action.node, kube);
+    return {
+      message: 'this action needs exactly one edit',
+      remedy: 'write text, replace and with, moveTo, remove or expire',
+    };
+  },
+  dispatch: ({ do: _, node, ...edit }, context) =>
+    sendToMachines(node, context, { type: 'EDIT_FILE', ...edit }),
+  phrases: {
+    en: ({ node, path, moveTo, remove }) =>
+      `${moveTo ? 'move' : remove ? 'remove' : 'edit'} ${path.replace(/.*\//, '')} on ${node}`,
+    ko: ({ node, path, moveTo, remove }) =>
+      `${node}의 ${path.replace(/.*\//, '')} ${moveTo ? '이동' : remove ? '삭제' : '수정'}`,
+  },
+  getAvailable: (scene) => listRunningMachines(scene).flatMap(getManifestActions),
+});
+
+const VERBS = ['start', 'stop', 'restart', 'enable', 'disable', 'daemon-reload'] as const;
+const UNITS = ['kubelet', 'containerd'] as const;
+
+function formatSystemctl({ node, verb, unit }: { node: string; verb: string; unit: string }) {
+  return `${node}: systemctl ${verb === 'daemon-reload' ? verb : `${verb} ${unit}`}`;
+}
+
+const systemctl = defineAction('systemctl', {
+  requires: 'kubernetes',
+  description:
+    'Applies a `verb` of systemctl to the `unit` kubelet or containerd of a `node`, or of all of the `control-plane`. It needs `cluster.controlPlane`.',
+  example: { node: 'node-a', verb: 'stop' },
+  fields: {
+    node: name,
+    verb: v.picklist(VERBS, `write one of ${VERBS.join(', ')}`),
+    unit: v.optional(v.picklist(UNITS, 'write kubelet or containerd'), 'kubelet'),
+  },
+  validate: ({ node }, _lab, kube) => validateNode(node, kube),
+  dispatch({ node, verb, unit }, context) {
+    const change: MachineChange =
+      verb === 'daemon-reload' ? { kind: 'daemonReload' } : { kind: 'unit', unit, verb };
+    return sendToMachines(node, context, { type: 'MACHINE_CHANGE', changes: [change] });
+  },
+  phrases: { en: formatSystemctl, ko: formatSystemctl },
+  getAvailable: (scene) =>
+    listRunningMachines(scene).flatMap(({ name: node, units, role, staticPodPath }) =>
+      (role === 'spare' && staticPodPath === '' ? [] : UNITS).map((unit) => {
+        const [verb, en, ko] =
+          units[unit] === 'inactive' ? ['start', 'Start', '시작'] : ['stop', 'Stop', '정지'];
+        return {
+          id: `${verb}-${unit}/${node}`,
+          paletteLabel: { en: `${en} ${unit} on ${node}`, ko: `${node}의 ${unit} ${ko}` },
+          keywords: 'systemctl unit service',
+          action: { do: 'systemctl', node, verb, unit },
+        };
+      }),
+    ),
+});
+
+export const machineActions = [editFile, systemctl] as const;

@@ -1,0 +1,104 @@
+/** The workloads of kube-system that are no static pods. */
+
+import { CLOUD_MANAGER, UNINITIALIZED_TAINT } from '../cloud-controller-manager/types';
+import { formatReleaseVersion } from '../kube/release';
+import { CLUSTER_DNS_ADDRESS } from '../kube-proxy/resolverConfig';
+import type { Manifest } from '../kubectl/types';
+import type { KubeSpec } from '../spec';
+import { CONTROL_PLANE_ROLE } from './topology';
+
+export const COREDNS_IMAGE = 'registry.k8s.io/coredns/coredns:v1.12.1';
+
+export const getReleaseImage = (name: string, { release }: KubeSpec) =>
+  `registry.k8s.io/${name}:${formatReleaseVersion(release)}`;
+
+function createObject(kind: string, name: string, fields: object = {}, labels?: object): Manifest {
+  return {
+    apiVersion: kind.startsWith('Service') ? 'v1' : 'apps/v1',
+    kind,
+    metadata: { name, namespace: 'kube-system', ...(labels && { labels }) },
+    ...fields,
+  };
+}
+
+function createWorkload(
+  kind: string,
+  name: string,
+  app: string,
+  podSpec: object,
+  rest = {},
+): Manifest[] {
+  const labels = { 'k8s-app': app };
+  const template = { metadata: { labels }, spec: { serviceAccountName: name, ...podSpec } };
+  const spec = { ...rest, selector: { matchLabels: labels }, template };
+  return [createObject('ServiceAccount', name), createObject(kind, name, { spec }, labels)];
+}
+
+const DNS_PORTS = [
+  { name: 'dns', port: 53, protocol: 'UDP' },
+  { name: 'dns-tcp', port: 53, protocol: 'TCP' },
+  { name: 'metrics', port: 9153, protocol: 'TCP' },
+];
+const tolerate = (key: string) => ({ key, operator: 'Exists', effect: 'NoSchedule' });
+
+/** `kubeadm init` schedules CoreDNS before any worker joins. A preference has that result here. */
+function createCoreDns(): Manifest[] {
+  const labels = { 'k8s-app': 'kube-dns' };
+  const preference = { matchExpressions: [{ key: CONTROL_PLANE_ROLE, operator: 'Exists' }] };
+  const container = {
+    name: 'coredns',
+    image: COREDNS_IMAGE,
+    ports: DNS_PORTS.map(({ port, ...rest }) => ({ ...rest, containerPort: port })),
+    resources: { limits: { memory: '170Mi' }, requests: { cpu: '100m', memory: '70Mi' } },
+  };
+  const podSpec = {
+    containers: [container],
+    dnsPolicy: 'Default',
+    priorityClassName: 'system-cluster-critical',
+    tolerations: [{ key: 'CriticalAddonsOnly', operator: 'Exists' }, tolerate(CONTROL_PLANE_ROLE)],
+    affinity: {
+      nodeAffinity: {
+        preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference }],
+      },
+    },
+  };
+  const service = { clusterIP: CLUSTER_DNS_ADDRESS, selector: labels, ports: DNS_PORTS };
+  return [
+    ...createWorkload('Deployment', 'coredns', 'kube-dns', podSpec, { replicas: 2 }),
+    createObject('Service', 'kube-dns', { spec: service }, labels),
+  ];
+}
+
+function createDaemon(
+  kube: KubeSpec,
+  name: string,
+  container: object,
+  podSpec: object,
+): Manifest[] {
+  return createWorkload('DaemonSet', name, name, {
+    containers: [{ name, image: getReleaseImage(name, kube), ...container }],
+    hostNetwork: true,
+    priorityClassName: 'system-node-critical',
+    ...podSpec,
+  });
+}
+
+function createCloudManager(kube: KubeSpec): Manifest[] {
+  if (kube.cloud === undefined) return [];
+  const flags = Object.entries(kube.cloud.line).map(([flag, value]) => `--${flag}=${value}`);
+  const taints = [CONTROL_PLANE_ROLE, UNINITIALIZED_TAINT.key, 'node.kubernetes.io/not-ready'];
+  return createDaemon(
+    kube,
+    CLOUD_MANAGER,
+    { command: [CLOUD_MANAGER, ...flags] },
+    { nodeSelector: { [CONTROL_PLANE_ROLE]: '' }, tolerations: taints.map(tolerate) },
+  );
+}
+
+export function createSystemWorkloads(kube: KubeSpec): Manifest[] {
+  return [
+    ...createCloudManager(kube),
+    ...createDaemon(kube, 'kube-proxy', {}, { tolerations: [{ operator: 'Exists' }] }),
+    ...createCoreDns(),
+  ];
+}

@@ -1,0 +1,94 @@
+/** Applies what tools and actions do to a machine. */
+
+import { type PowerChanged, PROVIDER_ID } from '../cloud-controller-manager/types';
+import type { Micros } from '../kernel/types';
+import { setProcessTimer } from '../kube/processLifecycle';
+import { isRunning, SIGKILL_EXIT_CODE, withoutSandbox } from '../kubelet/containerd';
+import { recoverHost } from '../kubelet/kubelet';
+import { getRuntimePod, setHostState, setRuntimePod } from '../kubelet/kubeletContext';
+import { scheduleRelist } from '../kubelet/podWorker';
+import { changePod } from '../kubelet/runtime/commands';
+import { limitEnd } from '../kubelet/runtime/podRun';
+import type { RuntimeContainer } from '../kubelet/types';
+import {
+  callEntity,
+  getSystem,
+  type MachineContext,
+  noteMachine,
+  passToKubelet,
+  updateSystem,
+  writeHostFiles,
+} from './context';
+import type { MachineChange } from './types';
+import { controlUnit, dropUnits, reloadUnits, UNIT_NAMES } from './units';
+
+/** Assumed time from a reboot until systemd starts the units. */
+const REBOOT_MICROS: Micros = 15_000_000;
+
+export function applyChange(ctx: MachineContext, change: MachineChange): void {
+  if (change.kind === 'files') {
+    const paths = Object.keys(change.files);
+    if (paths.length === 0) return;
+    writeHostFiles(ctx, change.files);
+    noteMachine(ctx, 'filesChanged', { paths });
+  } else if (ctx.state.machine.offSince !== null) return;
+  else if (change.kind === 'unit') controlUnit(ctx, change.unit, change.verb);
+  else if (change.kind === 'daemonReload') reloadUnits(ctx);
+  else if (change.kind === 'packages')
+    updateSystem(ctx, { packages: { ...getSystem(ctx).packages, ...change.packages } });
+  else if ('uid' in change) {
+    endContainers(ctx, change.uid, () => true, change.kind === 'removePod');
+    setHostState(ctx, withoutSandbox(ctx.state.machine, change.uid));
+  } else if ('id' in change) {
+    const isTarget = ({ id }: RuntimeContainer) => id === change.id;
+    for (const { uid, containers } of ctx.state.machine.pods.values())
+      if (containers.some(isTarget))
+        endContainers(ctx, uid, isTarget, change.kind === 'removeContainer');
+  } else {
+    powerOff(ctx);
+    if (change.kind === 'reboot') setProcessTimer(ctx, 'boot', REBOOT_MICROS, { type: 'START' });
+  }
+}
+
+/** `crictl stop` waits for no grace period by default. */
+function endContainers(
+  ctx: MachineContext,
+  uid: string,
+  isTarget: (container: RuntimeContainer) => boolean,
+  isRemoved: boolean,
+): void {
+  changePod(ctx, uid, (run) => {
+    for (const container of run.pod.containers.filter(isTarget))
+      if (isRunning(container, ctx.now))
+        limitEnd(run, container.id, { at: ctx.now, exitCode: SIGKILL_EXIT_CODE });
+  });
+  const pod = getRuntimePod(ctx, uid);
+  if (pod !== null && isRemoved)
+    setRuntimePod(ctx, { ...pod, containers: pod.containers.filter((item) => !isTarget(item)) });
+  scheduleRelist(ctx, uid);
+}
+
+export function powerOff(ctx: MachineContext): void {
+  ctx.effects.push({ kind: 'cancel', key: 'boot' });
+  if (ctx.state.machine.offSince !== null) return;
+  passToKubelet(ctx, { type: 'STOP', signal: 'KILL' });
+  setHostState(ctx, { ...ctx.state.machine, offSince: ctx.now });
+  dropUnits(ctx);
+  noteMachine(ctx, 'powerChanged', { isOn: false });
+}
+
+/** Boots a machine that is off. On one that is on, it starts the units that are stopped. */
+export function powerOn(ctx: MachineContext): void {
+  const { machine, isInCloud, spec } = ctx.state;
+  const wasOff = machine.offSince !== null;
+  if (wasOff) {
+    recoverHost(ctx);
+    updateSystem(ctx, { bootedAt: ctx.now });
+    reloadUnits(ctx);
+    noteMachine(ctx, 'powerChanged', { isOn: true });
+    const body: PowerChanged = { type: 'POWER', machine: spec.name, isOn: true };
+    if (isInCloud) callEntity(ctx, PROVIDER_ID, body);
+  }
+  for (const name of UNIT_NAMES)
+    if (!wasOff || getSystem(ctx).units[name].isEnabled) controlUnit(ctx, name, 'start');
+}

@@ -1,0 +1,63 @@
+import type { ApiServerState } from '../apiserver/types';
+import type { ComponentModule } from '../contract';
+import { listStates } from '../hosts';
+import { failInvariant } from '../kernel/assert';
+import type { Component } from '../kernel/types';
+import type { ProcessState } from '../kube/processLifecycle';
+import { getHostUsage } from '../kubelet/component';
+import type { KubeletState } from '../kubelet/types';
+import type { ClusterSpec } from '../spec';
+import { asHostedProcess } from './hostedProcess';
+import { installMachine, installObjects } from './install';
+import { withMachine } from './machine';
+import { buildLoadBalancerView, buildMachineView, getMachineOutcome } from './machineView';
+import { getComponentId, LOAD_BALANCER_ADDRESS, parseComponentId } from './topology';
+
+/** The machines have no entities of their own. They wrap the kubelets and the components. */
+export const machines: ComponentModule = {
+  kinds: ['machine'],
+  createResolver: () => (id) => failInvariant(`there is an entity ${id}`),
+  bootstrap: () => [],
+  wrapComponent(id, component, cluster) {
+    if (id.startsWith('kubelet/'))
+      return withMachine(component as Component<KubeletState>, cluster) as Component;
+    const hosted = findHosted(id, cluster);
+    return hosted
+      ? (asHostedProcess(component as Component<ProcessState>, hosted) as Component)
+      : component;
+  },
+  adoptEntity(entity, cluster) {
+    const { id, state } = entity;
+    if (id.startsWith('kubelet/'))
+      return { ...entity, state: installMachine(state as KubeletState, cluster) };
+    if (!findHosted(id, cluster)) return entity;
+    const isFirstServer = id === getComponentId('kube-apiserver', 'cp-1');
+    return {
+      ...entity,
+      autoStart: false,
+      state: isFirstServer ? installObjects(state as ApiServerState, cluster) : state,
+    };
+  },
+  *view({ world, runContext }) {
+    for (const state of listStates<KubeletState>(world, 'kubelet'))
+      yield [`machine/${state.spec.name}`, buildMachineView(state)];
+    const spec = runContext.cluster.kube?.controlPlane;
+    if (spec?.endpoint === LOAD_BALANCER_ADDRESS)
+      yield ['loadBalancer', buildLoadBalancerView(spec, world.entities)];
+  },
+  outcome: ({ world, at }) => ({
+    get machines() {
+      return Object.fromEntries(
+        listStates<KubeletState>(world, 'kubelet').map((state) => [
+          state.spec.name,
+          { ...getHostUsage(state, at), ...getMachineOutcome(state) },
+        ]),
+      );
+    },
+  }),
+};
+
+function findHosted(id: string, { kube }: ClusterSpec) {
+  const hosted = parseComponentId(id);
+  return kube?.kubelets.some(({ name }) => name === hosted?.node) ? hosted : null;
+}

@@ -1,0 +1,145 @@
+/** Follows the containers of static pods and components, whether or not the kubelet runs. */
+
+import { getObjectKey } from '../kube/api';
+import { setProcessTimer } from '../kube/processLifecycle';
+import type { Pod } from '../kube/types';
+import { PROXY_ID_PREFIX } from '../kube-proxy/types';
+import { findLatestContainer, isRunning, SIGKILL_EXIT_CODE } from '../kubelet/containerd';
+import { isStaticPod } from '../kubelet/mirrorPod';
+import { isContainerReady } from '../kubelet/prober';
+import { readContainerLog } from '../kubelet/runtime/containerLogs';
+import type { KubeletState, RuntimeContainer, RuntimePod } from '../kubelet/types';
+import { getImageComponent } from './componentImages';
+import { applyOutput, findWatchedContainer, startComponent, updateWatch } from './componentRuns';
+import {
+  callEntity,
+  getSystem,
+  logKubelet,
+  type MachineContext,
+  noteMachine,
+  updateSystem,
+} from './context';
+import { getComponentId } from './topology';
+import type { WatchedContainer } from './types';
+
+const isProxyImage = (image: string) => image.startsWith('registry.k8s.io/kube-proxy:');
+
+/** A node has one entity for each component. A second container of that image is not simulated. */
+function findEntity(ctx: MachineContext, pod: Pod, { image }: RuntimeContainer): string {
+  const { name, containers } = getSystem(ctx);
+  const component = getImageComponent(image);
+  if (isProxyImage(image)) return PROXY_ID_PREFIX + name;
+  if (component === '' || !(isStaticPod(pod) || component === 'cloud-controller-manager'))
+    return '';
+  const id = getComponentId(component, name);
+  const isTaken = containers.some(({ entity, hasEnded }) => entity === id && !hasEnded);
+  return isTaken || ctx.entities.get(id) === undefined ? '' : id;
+}
+
+function toNoted({ pod, file, entity, container }: WatchedContainer) {
+  return { pod, file, entity, container };
+}
+
+export function superviseContainers(ctx: MachineContext): void {
+  for (const watched of getSystem(ctx).containers) followContainer(ctx, watched);
+  if (ctx.state.machine.offSince !== null) return;
+  for (const runtime of ctx.state.machine.pods.values())
+    for (const container of runtime.containers)
+      if (container.startedAt === ctx.now) beginWatch(ctx, runtime, container);
+}
+
+function beginWatch(ctx: MachineContext, { uid }: RuntimePod, container: RuntimeContainer): void {
+  const { id, name, restarts, instance } = container;
+  const { containers, staticPods } = getSystem(ctx);
+  const { pod } = instance.snapshot;
+  if (containers.some((watched) => watched.id === id)) return;
+  const entity = findEntity(ctx, pod, container);
+  if (entity === '' && !isStaticPod(pod)) return;
+  const key = getObjectKey(pod);
+  const file = staticPods[key]?.file ?? '';
+  const watched: WatchedContainer = { id, uid, pod: key, file, entity, container: name };
+  updateSystem(ctx, { containers: [...containers, watched] });
+  noteMachine(ctx, 'containerStarted', { ...toNoted(watched), restarts });
+  if (isProxyImage(container.image)) callEntity(ctx, entity, { type: 'START' });
+  else if (entity !== '' && container.end?.reason !== 'StartError') startComponent(ctx, watched);
+  followContainer(ctx, getSystem(ctx).containers.at(-1) ?? watched);
+}
+
+function signal<B extends { type: string }>(ctx: MachineContext, to: WatchedContainer, body: B) {
+  if (to.entity !== '') callEntity(ctx, to.entity, body);
+}
+
+function followContainer(ctx: MachineContext, watched: WatchedContainer): void {
+  const { id, uid } = watched;
+  const container = findWatchedContainer(ctx.state, watched);
+  if (!container || !isRunning(container, ctx.now) || ctx.state.machine.offSince !== null) {
+    if (!watched.hasEnded) endWatch(ctx, watched, container);
+    const latest = findLatestContainer(ctx.state.machine.pods.get(uid) ?? null, watched.container);
+    if (latest?.id === id) noteBackOff(ctx, watched);
+    else updateSystem(ctx, { containers: getSystem(ctx).containers.filter((it) => it.id !== id) });
+    return;
+  }
+  const { end, instance, program } = container;
+  if (end !== null && end.at !== watched.timerAt) {
+    updateWatch(ctx, id, { timerAt: end.at });
+    setProcessTimer(ctx, `container/${id}`, end.at - ctx.now, { type: 'CONTAINER_END' });
+  }
+  if (instance.stop && !watched.isStopping) {
+    updateWatch(ctx, id, { isStopping: true });
+    signal(ctx, watched, { type: 'STOP', signal: 'TERM' });
+  }
+  const isHung = program.hangs !== undefined;
+  if (isHung !== (watched.isHung ?? false)) {
+    updateWatch(ctx, id, { isHung });
+    signal(ctx, watched, { type: isHung ? 'PAUSE' : 'RESUME' });
+  }
+  const worker = ctx.state.workers.get(uid);
+  if (!watched.wasReady && end === null && worker && isContainerReady(worker, container)) {
+    updateWatch(ctx, id, { wasReady: true });
+    noteMachine(ctx, 'containerReady', toNoted(watched));
+  }
+}
+
+function endWatch(ctx: MachineContext, watched: WatchedContainer, container?: RuntimeContainer) {
+  const { id, uid, isStopping, exitLog } = watched;
+  const end = container?.end;
+  updateWatch(ctx, id, { hasEnded: true });
+  signal(ctx, watched, { type: 'STOP', signal: 'KILL' });
+  if (isStopping || !end || end.at > ctx.now || end.exitCode === SIGKILL_EXIT_CODE) {
+    noteMachine(ctx, 'containerStopped', toNoted(watched));
+    return;
+  }
+  if (exitLog) applyOutput(ctx, watched, { log: exitLog });
+  const last = readContainerLog(ctx.state, uid, id, ctx.now)?.lines.at(-1);
+  const lastLine = last?.text.trimEnd() ?? end.message ?? '';
+  noteMachine(ctx, 'containerExited', { ...toNoted(watched), exitCode: end.exitCode, lastLine });
+}
+
+function noteBackOff(ctx: MachineContext, watched: WatchedContainer): void {
+  const { id, uid, container, isBackingOff } = watched;
+  const { workers, backoffs } = ctx.state;
+  if (isBackingOff || workers.get(uid)?.reasons[container]?.reason !== 'CrashLoopBackOff') return;
+  updateWatch(ctx, id, { isBackingOff: true });
+  const seconds = (backoffs.get(`${uid}/${container}`)?.wait ?? 0) / 1e6;
+  noteMachine(ctx, 'containerBackOff', { ...toNoted(watched), seconds });
+}
+
+/** A kubelet that stops cancels every timer of its entity. */
+export function forgetContainerTimers(ctx: MachineContext): void {
+  for (const { id } of getSystem(ctx).containers) updateWatch(ctx, id, { timerAt: -1 });
+}
+
+/** Without an API server, only the journal tells why a container does not start. */
+export function logSyncErrors(ctx: MachineContext, before: KubeletState): void {
+  for (const [podUID, { pod, reasons }] of ctx.state.workers) {
+    const old = before.workers.get(podUID)?.reasons;
+    if (reasons === old) continue;
+    for (const [name, waiting] of Object.entries(reasons))
+      if (waiting !== old?.[name])
+        logKubelet(ctx, 'pod_workers.go:1324', 'Error syncing pod, skipping', {
+          err: `failed to "StartContainer" for "${name}" with ${waiting.reason}: ${JSON.stringify(waiting.message)}`,
+          pod: getObjectKey(pod),
+          podUID,
+        });
+  }
+}

@@ -1,0 +1,87 @@
+/** A machine's context for handling one event, and helpers that its modules share. */
+
+import type { Body, Component, Entities, Micros } from '../kernel/types';
+import { addNote } from '../kube/processLifecycle';
+import { formatMicroTime } from '../kube/time';
+import { type KubeletContext, setHostState } from '../kubelet/kubeletContext';
+import { HOST_STORE } from '../kubelet/runtime/volumeMounts';
+import type { KubeletState } from '../kubelet/types';
+import { copyHost, copyKubelet } from '../kubelet/updates';
+import type { ClusterSpec } from '../spec';
+import { applyFileChanges, getHostFiles } from './access';
+import type { FileChanges, MachineNotes, RunningSystem, UnitName } from './types';
+
+export interface MachineContext extends KubeletContext {
+  readonly cluster: ClusterSpec;
+  readonly entities: Entities;
+  /** The kubelet without its machine. */
+  readonly kubelet: Component<KubeletState>;
+}
+
+const MAX_JOURNAL_ENTRIES = 300;
+
+/** Only machines that have an operating system are wrapped. */
+export const getSystem = ({ state }: Pick<KubeletContext, 'state'>) => state.os as RunningSystem;
+
+export function updateSystem(ctx: KubeletContext, change: Partial<RunningSystem>): void {
+  ctx.state = copyKubelet(ctx.state, { os: { ...getSystem(ctx), ...change } });
+}
+
+export function passToKubelet<B extends Body>(ctx: MachineContext, body: B): void {
+  const { event } = ctx;
+  const [state, effects] = ctx.kubelet.react(
+    ctx.state,
+    body === event.body ? event : { ...event, body },
+  );
+  ctx.state = state;
+  ctx.effects.push(...effects);
+}
+
+export function callEntity<B extends Body>(ctx: KubeletContext, to: string, body: B): void {
+  ctx.effects.push({ kind: 'call', to, body });
+}
+
+export function noteMachine<R extends keyof MachineNotes>(
+  ctx: KubeletContext,
+  reason: R,
+  data: MachineNotes[R],
+): void {
+  addNote(ctx, reason, { node: ctx.state.spec.name, ...data });
+}
+
+export function writeHostFiles(ctx: KubeletContext, changes: FileChanges): void {
+  const { machine } = ctx.state;
+  const files = applyFileChanges(getHostFiles(ctx.state), changes);
+  setHostState(
+    ctx,
+    copyHost(machine, { volumeData: { ...machine.volumeData, [HOST_STORE]: files } }),
+  );
+}
+
+export function writeJournal(
+  ctx: KubeletContext,
+  unit: UnitName,
+  lines: readonly string[],
+  source = 'systemd[1]',
+): void {
+  const added = lines.map((text) => ({ at: ctx.now, unit, source, text }));
+  updateSystem(ctx, { journal: [...getSystem(ctx).journal, ...added].slice(-MAX_JOURNAL_ENTRIES) });
+}
+
+function formatKlogTime(epoch: Micros, now: Micros): string {
+  return formatMicroTime(epoch, now).replace(/^\d+-(\d+)-(\d+)T(.*)Z$/, '$1$2 $3');
+}
+
+/** Writes one of klog's structured lines. A line with an `err` is an error. */
+export function logKubelet(
+  ctx: KubeletContext,
+  place: string,
+  message: string,
+  values: Readonly<Record<string, string>> = {},
+): void {
+  const { pid } = getSystem(ctx).units.kubelet;
+  const header = `${'err' in values ? 'E' : 'I'}${formatKlogTime(ctx.state.epoch, ctx.now)} ${String(pid).padStart(7)}`;
+  const pairs = Object.entries(values).map(([key, value]) => ` ${key}=${JSON.stringify(value)}`);
+  const line = `${header} ${place}] "${message}"${pairs.join('')}`;
+  writeJournal(ctx, 'kubelet', [line], `kubelet[${pid}]`);
+}

@@ -1,0 +1,26 @@
+/** Turns the action `editFile` into changes of a machine's files. */
+
+import { expireCertificate } from '../kubeadm/pki/certificateFiles';
+import { isWithin } from '../kubelet/runtime/fileSystem';
+import type { FileTree } from '../shell/types';
+import type { FileChanges, FileEdit } from './types';
+
+/** `date` is in microseconds since 1970. An edit that finds nothing to change changes nothing. */
+export function editFile(files: FileTree, edit: FileEdit, date: number): FileChanges {
+  const { path, moveTo, replace } = edit;
+  if (edit.remove || moveTo !== undefined) {
+    const entries = Object.entries(files).filter(([other]) => isWithin(other, path));
+    return Object.fromEntries([
+      ...entries.map(([from]) => [from, null]),
+      ...(moveTo ? entries.map(([from, entry]) => [moveTo + from.slice(path.length), entry]) : []),
+    ]);
+  }
+  const before = files[path]?.text;
+  const text = edit.expire
+    ? before && expireCertificate(before, date - (date % 1e6) - 1e6)
+    : replace === undefined
+      ? edit.text
+      : before?.split(replace).join(edit.with ?? '');
+  if (text === undefined || text === before) return {};
+  return { [path]: { ...files[path], kind: 'file', text, modifiedAt: date } };
+}

@@ -1,0 +1,48 @@
+/** Ties a component's entity to its container, so that only a kubelet starts it. */
+
+import type { Component, Effect } from '../kernel/types';
+import type { ProcessState } from '../kube/processLifecycle';
+import { SIGKILL_EXIT_CODE } from '../kubelet/containerd';
+import { type ProgramOutputBody, reportOutput } from './program';
+import { PROGRAMS } from './programs';
+import type { ComponentName } from './types';
+
+export function asHostedProcess(
+  process: Component<ProcessState>,
+  { component, node }: { readonly component: ComponentName; readonly node: string },
+): Component<ProcessState> {
+  const machine = `kubelet/${node}`;
+  const program = PROGRAMS[component];
+  return {
+    react(state, event, entities) {
+      const { body, from, to: self } = event;
+      if (body.type === 'START' && from !== machine) return [state, []];
+      const reaction = process.react(state, event, entities);
+      const [next, effects] = reaction;
+      if (next.status === 'stopped') {
+        const hasEnded = state.status !== 'stopped' || body.type === 'START';
+        if (!hasEnded || (body.type === 'STOP' && from === machine)) return reaction;
+        const kept = effects.filter(
+          (effect) => effect.kind !== 'timer' || effect.key !== 'restart',
+        );
+        return [next, [...kept, ...reportExit(self, body, effects)]];
+      }
+      const isSame =
+        next.status === state.status && program.getHealth?.(next) === program.getHealth?.(state);
+      if (isSame) return reaction;
+      return [next, [...effects, { kind: 'call', to: machine, body: { type: 'HEALTH_CHANGED' } }]];
+    },
+  };
+}
+
+/** Reports the exit of a process that has not reported it itself. */
+function reportExit(self: string, cause: object, effects: readonly Effect[]): Effect[] {
+  if (effects.some((effect) => effect.kind === 'call' && (effect.body as ProgramOutputBody).exit))
+    return [];
+  const { signal } = cause as { readonly signal?: string };
+  const log = effects.flatMap((effect) =>
+    effect.kind === 'note' && effect.reason === 'exited' ? String(effect.data.why) : [],
+  );
+  const code = signal === undefined ? 1 : signal === 'TERM' ? 0 : SIGKILL_EXIT_CODE;
+  return reportOutput(self, { exit: { code, log } });
+}

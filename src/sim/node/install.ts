@@ -1,0 +1,153 @@
+/** A machine at time 0: Debian with the packages, the images and the files that kubeadm leaves. */
+
+import type { ApiServerState } from '../apiserver/types';
+import type { Addon } from '../kube/api';
+import { formatReleaseVersion } from '../kube/release';
+import { createKubeadmObjects } from '../kubeadm/init/clusterObjects';
+import { toKubeadmCluster } from '../kubeadm/init/fromScenario';
+import { createNodeFiles } from '../kubeadm/init/nodeFiles';
+import { createHostState } from '../kubelet/containerd';
+import { HOST_STORE } from '../kubelet/runtime/volumeMounts';
+import type { ImageSpec, KubeletState } from '../kubelet/types';
+import type { FileTree } from '../shell/types';
+import type { ClusterSpec, KubeSpec } from '../spec';
+import { COREDNS_IMAGE, createSystemWorkloads, getReleaseImage } from './addons';
+import { listManifestFiles } from './manifestFiles';
+import { MANIFESTS_FOLDER } from './topology';
+import type { ControlPlaneSpec, MachineSpec, RunningSystem, Unit, UnitName } from './types';
+import { loadUnitFiles } from './unitFiles';
+
+const CONTAINERD_UNIT = `[Unit]
+Description=containerd container runtime
+Documentation=https://containerd.io
+
+[Service]
+ExecStart=/usr/bin/containerd
+KillMode=process
+Restart=always
+RestartSec=5
+
+[Install]
+WantedBy=multi-user.target
+`;
+const FOLDERS =
+  '/etc/systemd/system /etc/ssl/certs /mnt /opt /srv /usr/local/bin /var/lib/kubelet /var/log /var/tmp';
+
+/** Ports, and assumed figures for an idle cluster: the image's MB, millicores and MiB in use. */
+const SYSTEM_PROGRAMS = [
+  ['etcd', [2379, 2380, 2381], 23, 25, 50],
+  ['kube-apiserver', [6443], 27, 50, 250],
+  ['kube-controller-manager', [10_257], 23, 15, 50],
+  ['kube-scheduler', [10_259], 17, 5, 20],
+  ['cloud-controller-manager', [10_258], 20, 5, 20],
+  ['kube-proxy', [10_249, 10_256], 26, 1, 15],
+  ['coredns/coredns', [53, 9153], 22, 2, 15],
+] as const;
+
+const SYSTEM_IMAGES = Object.fromEntries(
+  SYSTEM_PROGRAMS.map(([name, ports, megabytes, milliCpu, mebibytes]): [string, ImageSpec] => [
+    `registry.k8s.io/${name}`,
+    {
+      bytes: megabytes * 1e6,
+      missing: false,
+      ready: 0,
+      exits: null,
+      after: 0,
+      uses: { milliCpu, bytes: mebibytes * 2 ** 20, grows: 0 },
+      asks: null,
+      contents: { ports, logs: ["Orrery: this program's settings and log are not simulated"] },
+    },
+  ]),
+);
+
+function createSystemFiles(name: string, machines: readonly MachineSpec[]): FileTree {
+  const hosts = [{ name: 'localhost', address: '127.0.0.1' }, ...machines];
+  const texts = {
+    '/etc/hostname': `${name}\n`,
+    '/etc/hosts': hosts.map((host) => `${host.address}\t${host.name}\n`).join(''),
+    '/etc/os-release': 'PRETTY_NAME="Debian GNU/Linux 13 (trixie)"\nID=debian\nVERSION_ID="13"\n',
+    '/usr/lib/systemd/system/containerd.service': CONTAINERD_UNIT,
+  };
+  return Object.fromEntries([
+    ...FOLDERS.split(' ').map((path) => [path, { kind: 'directory' }]),
+    ...Object.entries(texts).map(([path, text]) => [path, { kind: 'file', text }]),
+  ]);
+}
+
+function createSystem(machine: MachineSpec, files: FileTree, kube: KubeSpec): RunningSystem {
+  const createUnit = (name: UnitName): Unit => ({
+    state: 'inactive',
+    since: 0,
+    isEnabled: true,
+    pid: 0,
+    argv: [],
+    exitCode: null,
+    restarts: 0,
+    loaded: loadUnitFiles(files, name),
+  });
+  const running = { state: 'active', pid: 600, argv: ['/usr/bin/containerd'] } as const;
+  const installed = { version: `${formatReleaseVersion(kube.release).slice(1)}-1.1`, isHeld: true };
+  return {
+    ...machine,
+    bootedAt: 0,
+    units: {
+      kubelet: createUnit('kubelet'),
+      containerd: { ...createUnit('containerd'), ...running },
+    },
+    journal: [],
+    packages: { kubeadm: installed, kubelet: installed, kubectl: installed },
+    staticPodPath: '',
+    seenManifests: {},
+    staticPods: {},
+    mirrorRequests: [],
+    containers: [],
+  };
+}
+
+function describeCluster(cluster: ClusterSpec, node: string) {
+  const kube = cluster.kube as KubeSpec;
+  return toKubeadmCluster(cluster, kube, kube.controlPlane as ControlPlaneSpec, node);
+}
+
+/** Gives the first server what `kubeadm init` creates. No later start brings it back. */
+export function installObjects(state: ApiServerState, cluster: ClusterSpec): ApiServerState {
+  const addons = [
+    ...createKubeadmObjects(describeCluster(cluster, 'cp-1')),
+    ...createSystemWorkloads(cluster.kube as KubeSpec),
+  ].map((object) => ({
+    resource: `${object.kind}s`.toLowerCase(),
+    object: object as Addon['object'],
+    isCreatedOnce: true,
+  }));
+  return { ...state, addons: [...(state.addons ?? []), ...addons] };
+}
+
+export function installMachine(state: KubeletState, cluster: ClusterSpec): KubeletState {
+  const kube = cluster.kube as KubeSpec;
+  const { machines = [] } = kube.controlPlane ?? {};
+  const machine = machines.find(({ name }) => name === state.spec.name) as MachineSpec;
+  const { name, role } = machine;
+  const files = {
+    ...createSystemFiles(name, machines),
+    ...createNodeFiles(describeCluster(cluster, name), machine, role !== 'spare'),
+  };
+  const pulled = [
+    ...state.spec.pulled,
+    ...Object.values(listManifestFiles(files, MANIFESTS_FOLDER)).flatMap(
+      (text) => /image: (\S+)/.exec(text)?.[1] ?? [],
+    ),
+    ...(role === 'control-plane' ? [COREDNS_IMAGE] : []),
+    ...(role === 'control-plane' && kube.cloud
+      ? [getReleaseImage('cloud-controller-manager', kube)]
+      : []),
+    getReleaseImage('kube-proxy', kube),
+  ];
+  const spec = { ...state.spec, pulled, images: { ...SYSTEM_IMAGES, ...state.spec.images } };
+  const host = createHostState({ ...spec, joinsLater: spec.joinsLater && role !== 'spare' });
+  return {
+    ...state,
+    spec,
+    machine: { ...host, volumeData: { [HOST_STORE]: files } },
+    os: createSystem(machine, files, kube),
+  };
+}

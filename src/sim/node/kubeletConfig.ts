@@ -1,0 +1,158 @@
+/** What the kubelet reads as it starts: flags, its configuration file and its kubeconfig. */
+
+import { decodeFields, type Shape } from '../control-plane/configFile';
+import { connect } from '../control-plane/connect';
+import { parseArguments } from '../control-plane/flags/parseArguments';
+import { loadKubeconfig, type ReadFile } from '../control-plane/kubeconfig';
+import { memoizeByText } from '../kernel/memoize';
+import { parseVersion } from '../kube/release';
+import { KUBELET_CONFIG } from '../kubeadm/init/kubeletFiles';
+import { isDirectory, readTextFile } from '../kubelet/runtime/fileSystem';
+import { normalizePath } from '../kubelet/runtime/volumeMounts';
+import { copyKubelet } from '../kubelet/updates';
+import { formatYamlError, readYaml } from '../text/yamlReader';
+import { getHostFiles } from './access';
+import { getSystem, type MachineContext, updateSystem, writeJournal } from './context';
+import type { ControlPlaneSpec } from './types';
+
+interface KubeletConfiguration {
+  readonly apiVersion?: string;
+  readonly kind?: string;
+  readonly staticPodPath?: string;
+  readonly containerRuntimeEndpoint?: string;
+  readonly maxPods?: number;
+  readonly authentication?: { readonly x509?: { readonly clientCAFile?: string } };
+  /** The other top-level fields, as JSON. */
+  readonly others: Readonly<Record<string, string>>;
+}
+
+const SHAPE = {
+  $: 'KubeletConfiguration',
+  apiVersion: 'string',
+  kind: 'string',
+  staticPodPath: 'string',
+  containerRuntimeEndpoint: 'string',
+  maxPods: 'int32',
+  authentication: {
+    $: 'KubeletAuthentication',
+    x509: { $: 'KubeletX509Authentication', clientCAFile: 'string' },
+  },
+} satisfies Shape;
+const MODELED_FLAGS =
+  'config kubeconfig bootstrap-kubeconfig pod-manifest-path container-runtime-endpoint client-ca-file max-pods'.split(
+    ' ',
+  );
+const CONTAINERD_SOCKET = '/run/containerd/containerd.sock';
+
+const decodeConfiguration = memoizeByText((text): KubeletConfiguration | Error => {
+  const yaml = readYaml(text);
+  if ('error' in yaml) return new Error(formatYamlError(yaml.error, text));
+  const config = decodeFields<KubeletConfiguration>(yaml.value ?? {}, SHAPE);
+  if (config instanceof Error) return config;
+  const { apiVersion, kind } = config;
+  if (!kind || !apiVersion)
+    return new Error(
+      `Object '${kind ? 'apiVersion' : 'Kind'}' is missing in '${text.slice(0, 2_000)}'`,
+    );
+  if (kind !== 'KubeletConfiguration' || apiVersion !== 'kubelet.config.k8s.io/v1beta1')
+    return new Error(
+      `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/kubelet/apis/config/scheme/scheme.go:33"`,
+    );
+  const others = Object.entries(yaml.value as object)
+    .filter(([key]) => !Object.hasOwn(SHAPE, key))
+    .map(([key, value]) => [key, JSON.stringify(value)]);
+  return { ...config, others: Object.fromEntries(others) };
+});
+
+/** pkg/kubelet/kubeletconfig/configfiles. */
+function loadConfiguration(path: string, readFile: ReadFile): KubeletConfiguration | Error {
+  const text = readFile(path);
+  if (text instanceof Error)
+    return new Error(`failed to read kubelet config file "${path}", error: ${text.message}`);
+  if (text === '') return new Error(`kubelet config file "${path}" was empty`);
+  const config = decodeConfiguration(text);
+  return config instanceof Error ? new Error(`failed to decode: ${config.message}`) : config;
+}
+
+/** Returns why the kubelet exits (cmd/kubelet/app/server.go), or null once its settings apply. */
+export function configureKubelet(ctx: MachineContext, args: readonly string[]): string | null {
+  const files = getHostFiles(ctx.state);
+  const readFile: ReadFile = (path) =>
+    readTextFile(files, normalizePath(path)) ??
+    new Error(
+      isDirectory(files, normalizePath(path))
+        ? `read ${path}: is a directory`
+        : `open ${path}: no such file or directory`,
+    );
+  const parsed = parseArguments('kubelet', args);
+  if (parsed instanceof Error) return `failed to parse kubelet flag: ${parsed.message}`;
+  const { flags, operands } = parsed;
+  if (operands.length > 0) return `unknown command ${operands[0]}`;
+  const config: KubeletConfiguration | Error = flags.config
+    ? loadConfiguration(flags.config, readFile)
+    : { others: {} };
+  if (config instanceof Error)
+    return `failed to load kubelet config file, path: ${flags.config}, error: failed to load Kubelet config file ${flags.config}, error ${config.message}`;
+  const authorityPath = flags['client-ca-file'] ?? config.authentication?.x509?.clientCAFile;
+  const authority = authorityPath && readFile(authorityPath);
+  if (authority instanceof Error)
+    return `failed to construct kubelet dependencies: unable to load client CA file ${authorityPath}: ${authority.message}`;
+  const error =
+    connectKubelet(ctx, flags, readFile) ??
+    checkRuntime(ctx, flags['container-runtime-endpoint'] ?? config.containerRuntimeEndpoint);
+  if (error !== null) return `failed to run Kubelet: ${error}`;
+  applySettings(ctx, flags, config);
+  return null;
+}
+
+type Flags = Readonly<Record<string, string>>;
+
+function connectKubelet(ctx: MachineContext, flags: Flags, readFile: ReadFile): string | null {
+  const { kubeconfig, 'bootstrap-kubeconfig': bootstrapPath } = flags;
+  if (!kubeconfig) return 'no client provided, cannot use webhook authentication';
+  const client = loadKubeconfig(kubeconfig, readFile);
+  if (client instanceof Error) {
+    if (!bootstrapPath) return `invalid kubeconfig: ${client.message}`;
+    const bootstrap = loadKubeconfig(bootstrapPath, readFile);
+    return bootstrap instanceof Error
+      ? `unable to load bootstrap kubeconfig: ${bootstrap.message}`
+      : 'Orrery: TLS bootstrapping is simulated only as part of kubeadm join';
+  }
+  const { connection, spec } = ctx.state;
+  const access = connect(client, ctx.cluster.kube?.controlPlane as ControlPlaneSpec, spec.name);
+  if (access instanceof Error) return `failed to initialize kubelet client: ${access.message}`;
+  ctx.state = copyKubelet(ctx.state, { connection: { ...connection, ...access } });
+  return null;
+}
+
+function checkRuntime(ctx: MachineContext, configured: string | undefined): string | null {
+  const endpoint = configured || `unix://${CONTAINERD_SOCKET}`;
+  const socket = endpoint.replace('unix://', '');
+  const isListening =
+    socket.replace(/^\/var/, '') === CONTAINERD_SOCKET &&
+    getSystem(ctx).units.containerd.state === 'active';
+  return isListening
+    ? null
+    : `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${socket}: connect: no such file or directory"`;
+}
+
+function applySettings(ctx: MachineContext, flags: Flags, config: KubeletConfiguration): void {
+  const { spec, release } = ctx.state;
+  const maxPods = Number(flags['max-pods'] ?? config.maxPods);
+  const { capacity } = ctx.cluster.kube?.kubelets.find(({ name }) => name === spec.name) ?? spec;
+  const version = parseVersion(getSystem(ctx).packages.kubelet?.version ?? '') ?? release;
+  const isSameRelease = version.minor === release.minor && version.patch === release.patch;
+  ctx.state = copyKubelet(ctx.state, {
+    spec: { ...spec, capacity: maxPods > 0 ? { ...capacity, pods: `${maxPods}` } : capacity },
+    release: isSameRelease ? release : { ...release, ...version },
+  });
+  const staticPodPath = normalizePath(flags['pod-manifest-path'] ?? config.staticPodPath ?? '');
+  updateSystem(ctx, { staticPodPath });
+  const { others: defaults } = decodeConfiguration(KUBELET_CONFIG) as KubeletConfiguration;
+  const ignored = [
+    ...Object.keys(flags).flatMap((flag) => (MODELED_FLAGS.includes(flag) ? [] : `--${flag}`)),
+    ...Object.keys(config.others).filter((field) => config.others[field] !== defaults[field]),
+  ];
+  if (ignored.length > 0)
+    writeJournal(ctx, 'kubelet', [`accepted, but not simulated: ${ignored.join(', ')}`], 'Orrery');
+}

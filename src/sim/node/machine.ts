@@ -1,0 +1,116 @@
+/** Wraps a kubelet in its machine: power, systemd, static pods and the components' containers. */
+
+import type { Component, Effect, Entities } from '../kernel/types';
+import { isFirstBoot } from '../kubelet/kubeletContext';
+import type { ProbeTimerBody } from '../kubelet/prober';
+import type { KubeletState } from '../kubelet/types';
+import { copyKubelet } from '../kubelet/updates';
+import type { ClusterSpec } from '../spec';
+import { getHostFiles } from './access';
+import { applyChange, powerOff, powerOn } from './changes';
+import { answerProbe, applyOutput, renewProbes } from './componentRuns';
+import { forgetContainerTimers, logSyncErrors, superviseContainers } from './containers';
+import { getSystem, logKubelet, type MachineContext, passToKubelet, updateSystem } from './context';
+import { editFile } from './fileEdits';
+import { syncMirrorPods } from './mirrorPods';
+import type { ProgramOutputBody } from './program';
+import { handleWatchEvents, listFolder, syncStaticPods, watchFolder } from './staticPods';
+import type { FileEdit, MachineChangeBody } from './types';
+import { controlUnit, restartFailedUnit } from './units';
+
+function applyFileEdit(ctx: MachineContext, edit: FileEdit): void {
+  const files = editFile(getHostFiles(ctx.state), edit, ctx.state.epoch + ctx.now);
+  applyChange(ctx, { kind: 'files', files });
+}
+
+const whileRunning = (handle: (ctx: MachineContext) => void) => (ctx: MachineContext) => {
+  if (ctx.state.status === 'running') handle(ctx);
+};
+
+/** Any other event goes to the kubelet. */
+const HANDLERS: Readonly<Record<string, (ctx: MachineContext, body: never) => void>> = {
+  START: powerOn,
+  STOP: (ctx, { signal }: { signal: string }) =>
+    signal === 'TERM' ? controlUnit(ctx, 'kubelet', 'stop') : powerOff(ctx),
+  RESUME(ctx) {
+    passToKubelet(ctx, ctx.event.body);
+    if (ctx.state.status !== 'running') return;
+    updateSystem(ctx, { mirrorRequests: [] });
+    listFolder(ctx);
+  },
+  MACHINE_CHANGE(ctx, { changes }: MachineChangeBody) {
+    for (const change of changes) applyChange(ctx, change);
+  },
+  EDIT_FILE: applyFileEdit,
+  UNIT_RESTART: restartFailedUnit,
+  MANIFEST_WATCH: whileRunning(handleWatchEvents),
+  MANIFEST_LISTING: whileRunning(listFolder),
+  MIRROR: (ctx) => updateSystem(ctx, { mirrorRequests: [] }),
+  CONTAINER_END: superviseContainers,
+  HEALTH_CHANGED: renewProbes,
+  PROBE: (ctx, body: ProbeTimerBody) => passToKubelet(ctx, answerProbe(ctx, body)),
+  PROGRAM_OUTPUT(ctx, output: ProgramOutputBody) {
+    const watched = getSystem(ctx).containers.findLast(({ entity }) => entity === ctx.event.from);
+    if (watched !== undefined) applyOutput(ctx, watched, output);
+  },
+};
+
+export function withMachine(
+  kubelet: Component<KubeletState>,
+  cluster: ClusterSpec,
+): Component<KubeletState> {
+  return {
+    react(state, event, entities) {
+      const ctx: MachineContext = {
+        now: event.at,
+        event,
+        self: event.to,
+        state,
+        effects: [],
+        update: copyKubelet,
+        cluster,
+        entities: entities as Entities,
+        kubelet,
+      };
+      (HANDLERS[event.body.type] ?? passToKubelet)(ctx, event.body as never);
+      if (ctx.state !== state) followChanges(ctx, state);
+      return [ctx.state, ctx.effects];
+    },
+  };
+}
+
+function followChanges(ctx: MachineContext, before: KubeletState): void {
+  const getPodCache = ({ connection }: KubeletState) => connection.informers.get('pods');
+  for (const effect of ctx.effects) {
+    if (effect.kind === 'cancelAll') forgetContainerTimers(ctx);
+    else if (effect.kind === 'note') logNote(ctx, effect);
+  }
+  if (ctx.state.status === 'running') {
+    if (getHostFiles(ctx.state) !== getHostFiles(before)) watchFolder(ctx);
+    if (ctx.state.workers !== before.workers) logSyncErrors(ctx, before);
+    const hasOtherPods = ctx.state.workers.size !== before.workers.size;
+    if (hasOtherPods) syncStaticPods(ctx);
+    if (
+      hasOtherPods ||
+      ctx.state.os !== before.os ||
+      getPodCache(ctx.state) !== getPodCache(before)
+    )
+      syncMirrorPods(ctx, before);
+  }
+  const { machine, workers, os } = ctx.state;
+  if (machine !== before.machine || workers !== before.workers || os !== before.os)
+    superviseContainers(ctx);
+}
+
+function logNote(ctx: MachineContext, { reason, data }: Extract<Effect, { kind: 'note' }>): void {
+  if (isFirstBoot(ctx)) return;
+  if (reason === 'listFailed' && data.informer === 'nodes')
+    logKubelet(ctx, 'reflector.go:205', 'Failed to watch', {
+      err: `failed to list *v1.Node: ${data.error}`,
+    });
+  else if (reason === 'reported' && data.reason === 'FailedMount')
+    logKubelet(ctx, 'kubelet.go:2096', 'Unable to attach or mount volumes for pod; skipping pod', {
+      err: `${data.message}`,
+      pod: `${data.object}`.replace('pod/', ''),
+    });
+}

@@ -1,0 +1,138 @@
+/** What pictures and goals read of a machine. */
+
+import type { ApiServerState } from '../apiserver/types';
+import { memoizeByIdentity, memoizeByText } from '../kernel/memoize';
+import type { Entities } from '../kernel/types';
+import { getObjectKey } from '../kube/api';
+import { formatReleaseVersion } from '../kube/release';
+import type { Pod } from '../kube/types';
+import { findLatestContainer } from '../kubelet/containerd';
+import { isStaticPod } from '../kubelet/mirrorPod';
+import { isContainerReady } from '../kubelet/prober';
+import type { KubeletState } from '../kubelet/types';
+import type { FileTree } from '../shell/types';
+import { getHostFiles } from './access';
+import { getSystem } from './context';
+import { listManifestFiles, readManifest } from './manifestFiles';
+import { getPodComponent } from './staticPods';
+import {
+  API_SERVER_PORT,
+  COMPONENT_NAMES,
+  getComponentId,
+  getParkedPath,
+  listControlPlaneNodes,
+} from './topology';
+import type { ControlPlaneSpec, LoadBalancerView, MachinePodView, MachineView } from './types';
+
+function listSystemPods({ machine, workers }: KubeletState): Pod[] {
+  const pods = new Map([...workers].map(([uid, { pod }]) => [uid, pod]));
+  for (const { uid, contents } of machine.pods.values())
+    if (contents && !pods.has(uid)) pods.set(uid, contents.snapshot.pod);
+  return [...pods.values()]
+    .filter((pod) => isStaticPod(pod) || getPodComponent(pod) === 'cloud-controller-manager')
+    .sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
+}
+
+function buildPodView(state: KubeletState, pod: Pod): MachinePodView {
+  const { name: node, role, containers, staticPods } = getSystem({ state });
+  const { name, uid } = pod.metadata;
+  const { name: first = '', image = '' } = pod.spec.containers[0] ?? {};
+  const worker = state.workers.get(uid);
+  const container = findLatestContainer(state.machine.pods.get(uid) ?? null, first);
+  const watched = containers.find(({ id }) => id === container?.id);
+  const component = role === 'control-plane' && watched?.entity !== '' ? getPodComponent(pod) : '';
+  const getPhase = () => {
+    if (state.machine.offSince !== null) return 'Unknown';
+    if (worker?.isGone) return 'Terminating';
+    if (watched && !watched.hasEnded) return 'Running';
+    return (
+      worker?.reasons[first]?.reason ??
+      container?.end?.reason ??
+      worker?.status.reason ??
+      'ContainerCreating'
+    );
+  };
+  const phase = getPhase();
+  const isReady = worker && container ? isContainerReady(worker, container) : watched?.wasReady;
+  return {
+    id: `pod/${getObjectKey(pod)}`,
+    name,
+    file: watched?.file ?? staticPods[getObjectKey(pod)]?.file ?? '',
+    component,
+    entity: component && getComponentId(component, node),
+    phase,
+    isReady: phase === 'Running' && isReady === true,
+    restarts: container?.restarts ?? 0,
+    image,
+  };
+}
+
+function createMachineView(state: KubeletState): MachineView {
+  const { name, role, address, units, staticPodPath } = getSystem({ state });
+  const texts = Object.entries(listManifestFiles(getHostFiles(state), staticPodPath));
+  return {
+    kind: 'machine',
+    id: `machine/${name}`,
+    name,
+    role,
+    address,
+    isOff: state.machine.offSince !== null,
+    units: { kubelet: units.kubelet.state, containerd: units.containerd.state },
+    kubeletVersion: formatReleaseVersion(state.release),
+    staticPodPath,
+    manifests: texts.map(([path, text]) => {
+      const pod = readManifest(name, path, text);
+      return pod instanceof Error
+        ? { path, pod: '', component: '', error: pod.message }
+        : { path, pod: pod.metadata.name, component: getPodComponent(pod), error: '' };
+    }),
+    parked: COMPONENT_NAMES.filter((it) => getParkedPath(it) in getHostFiles(state)),
+    pods: listSystemPods(state).map((pod) => buildPodView(state, pod)),
+  };
+}
+
+/** Equal views are one object, so that a heartbeat redraws nothing. */
+const parseView = memoizeByText((json): unknown => JSON.parse(json));
+const intern = <View>(view: View) => parseView(JSON.stringify(view)) as View;
+
+export const buildMachineView = memoizeByIdentity((state: KubeletState) =>
+  intern(createMachineView(state)),
+);
+
+export function buildLoadBalancerView(
+  spec: ControlPlaneSpec,
+  entities: Entities,
+): LoadBalancerView {
+  return intern({
+    kind: 'loadBalancer',
+    id: 'loadBalancer',
+    address: `${spec.endpoint}:${API_SERVER_PORT}`,
+    backends: listControlPlaneNodes(spec).map(({ name }) => {
+      const server = entities.get(getComponentId('kube-apiserver', name))?.state as ApiServerState;
+      return { node: name, isUp: server.status === 'running' && server.isServing };
+    }),
+  });
+}
+
+export function getMachineOutcome(state: KubeletState) {
+  const { units, packages } = getSystem({ state });
+  const { pods, kubeletVersion } = buildMachineView(state);
+  const specs = listSystemPods(state).map(({ spec }) => spec.containers[0]);
+  const components = COMPONENT_NAMES.map((name) => {
+    const i = pods.findIndex(({ component }) => component === name);
+    const { phase = '', isReady = false, restarts = 0, image = '' } = pods[i] ?? {};
+    const command = [specs[i]?.command ?? [], specs[i]?.args ?? []].flat().join(' ');
+    return [name, { isRunning: phase === 'Running', phase, isReady, restarts, image, command }];
+  });
+  return {
+    units,
+    packages,
+    kubeletVersion,
+    components: Object.fromEntries(components),
+    files: getFileTexts(getHostFiles(state)),
+  };
+}
+
+const getFileTexts = memoizeByIdentity((files: FileTree) =>
+  Object.fromEntries(Object.entries(files).map(([path, { text = '' }]) => [path, text])),
+);

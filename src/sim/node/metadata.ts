@@ -1,0 +1,25 @@
+import type { ComponentMetadata } from '../contract';
+import type { MachineNotes } from './types';
+
+export const MACHINE_NOTES: readonly (keyof MachineNotes)[] = [
+  'filesChanged',
+  'manifestSeen',
+  'containerStarted',
+  'containerReady',
+  'containerStopped',
+  'containerExited',
+  'containerBackOff',
+  'unitChanged',
+  'powerChanged',
+];
+
+export const machineMetadata: ComponentMetadata = {
+  // A stacked member has its node's name, so actions address it by its pod's.
+  processes: {
+    etcd: ({ kube, etcd }) =>
+      kube?.controlPlane?.externalEtcd.length === 0
+        ? etcd.members.map((name) => `etcd-${name}`)
+        : [],
+  },
+  eventTypes: MACHINE_NOTES,
+};

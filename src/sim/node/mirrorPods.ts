@@ -1,0 +1,51 @@
+/** Keeps one mirror pod in the API for each static pod (pkg/kubelet/pod/mirror_client.go). */
+
+import { getObjectKey } from '../kube/api';
+import { type RequestOptions, sendRequest } from '../kube/client/apiClient';
+import { getCached, listCached } from '../kube/client/informer';
+import { isConditionTrue } from '../kube/conditions';
+import type { Node, Pod } from '../kube/types';
+import { updatePodWorker } from '../kubelet/kubeletContext';
+import {
+  buildMirrorCreation,
+  buildMirrorDeletion,
+  getMirroredUid,
+  isMirrorPod,
+  isStaticPod,
+} from '../kubelet/mirrorPod';
+import { enqueueStatus } from '../kubelet/statusManager';
+import type { KubeletState } from '../kubelet/types';
+import { getSystem, type MachineContext, updateSystem } from './context';
+
+/** `before` is the state before the current event. */
+export function syncMirrorPods(ctx: MachineContext, before: KubeletState): void {
+  const { state } = ctx;
+  if (state.connection.informers.get('pods')?.hasSynced !== true) return;
+  const requests = new Map<string, RequestOptions>();
+  for (const mirror of listCached<Pod>(state, 'pods').filter(isMirrorPod)) {
+    const uid = getMirroredUid(mirror);
+    const worker = state.workers.get(uid);
+    if (worker === undefined || mirror.metadata.deletionTimestamp !== undefined) {
+      requests.set(mirror.metadata.uid, buildMirrorDeletion(mirror));
+      continue;
+    }
+    const old = getCached<Pod>(before, 'pods', getObjectKey(mirror));
+    const isOverwritten =
+      old !== mirror &&
+      worker.version === worker.sentVersion &&
+      isConditionTrue(mirror.status.conditions, 'Ready') !==
+        isConditionTrue(worker.status.conditions, 'Ready');
+    if (old?.metadata.uid === mirror.metadata.uid && !isOverwritten) continue;
+    updatePodWorker(ctx, uid, { version: worker.version + 1 });
+    enqueueStatus(ctx, uid);
+  }
+  const node = getCached<Node>(state, 'nodes', state.spec.name);
+  for (const { pod, isGone } of state.workers.values())
+    if (node && !isGone && isStaticPod(pod) && !getCached(state, 'pods', getObjectKey(pod)))
+      requests.set(pod.metadata.uid, buildMirrorCreation(pod, node));
+  const { mirrorRequests } = getSystem(ctx);
+  for (const [uid, request] of requests)
+    if (!mirrorRequests.includes(uid)) sendRequest(ctx, request, { type: 'MIRROR' });
+  if (requests.size + mirrorRequests.length > 0)
+    updateSystem(ctx, { mirrorRequests: [...requests.keys()] });
+}

@@ -1,0 +1,112 @@
+/** Schema of `cluster.controlPlane`, and what it makes of the other cluster settings. */
+
+import * as v from 'valibot';
+import { nodes } from '../kubelet/schema';
+import type { SchedulerConfiguration } from '../scheduler/schedulerConfig';
+import type { KubeSpec } from '../spec';
+import { name } from '../valueSchemas';
+import { CONTROL_PLANE_ROLE, LOAD_BALANCER_ADDRESS, listControlPlaneNodes } from './topology';
+import type { ComponentName, ControlPlaneSpec, MachineSpec } from './types';
+
+/** Workers and spares have the addresses from 10.0.0.21 to 10.0.0.100. */
+export const MAX_WORKER_MACHINES = 80;
+
+const COUNT_HELP = 'write the number of control plane nodes: 1 or 3';
+const AGE_HELP = 'write a number of days, such as 400d';
+const count = v.picklist([1, 3], COUNT_HELP);
+
+const settings = v.strictObject({
+  nodes: v.optional(count, 1),
+  etcd: v.optional(v.picklist(['stacked', 'external'], 'write stacked or external'), 'stacked'),
+  age: v.optional(v.pipe(v.string(AGE_HELP), v.regex(/^\d{1,4}d$/, AGE_HELP)), '0d'),
+  spares: v.optional(v.array(name, 'write a list of names, such as [node-d]'), []),
+  zones: v.optional(v.array(name, 'write a list of zones, one for each node'), []),
+});
+
+export const controlPlaneSchema = v.pipe(
+  v.union([count, settings], COUNT_HELP),
+  v.transform((value) => (typeof value === 'number' ? v.parse(settings, { nodes: value }) : value)),
+);
+type RawControlPlane = v.InferOutput<typeof settings>;
+
+export function compileControlPlaneSpec(
+  raw: RawControlPlane,
+  workers: readonly string[],
+  members: readonly string[],
+): ControlPlaneSpec {
+  const controlPlane = Array.from(
+    { length: raw.nodes },
+    (_, i): MachineSpec => ({
+      name: `cp-${i + 1}`,
+      role: 'control-plane',
+      address: `10.0.0.${11 + i}`,
+    }),
+  );
+  const others = [...workers, ...raw.spares].map(
+    (name, i): MachineSpec => ({
+      name,
+      role: i < workers.length ? 'worker' : 'spare',
+      address: `10.0.0.${21 + i}`,
+    }),
+  );
+  return {
+    machines: [...controlPlane, ...others],
+    endpoint: raw.nodes === 1 ? '10.0.0.11' : LOAD_BALANCER_ADDRESS,
+    externalEtcd:
+      raw.etcd === 'stacked'
+        ? []
+        : members.map((name, i) => ({ name, address: `10.0.0.${101 + i}` })),
+    age: Number.parseInt(raw.age, 10) * 86_400_000_000,
+  };
+}
+
+/** The machines that `cluster.nodes` does not list, as it would describe them. */
+export function listAddedNodes({ machines }: ControlPlaneSpec, zones: readonly string[] = []) {
+  return machines.flatMap(({ name, role }, i) => {
+    if (role === 'worker') return [];
+    if (role === 'spare') return v.parse(nodes, [{ name, later: true }]);
+    const labels = {
+      [CONTROL_PLANE_ROLE]: '',
+      'node.kubernetes.io/exclude-from-external-load-balancers': '',
+    };
+    const taints = [{ key: CONTROL_PLANE_ROLE, effect: 'NoSchedule' }];
+    return v.parse(nodes, [{ name, cpu: 2, memory: '4Gi', labels, taints, zone: zones[i] }]);
+  });
+}
+
+/** Gives each control plane node one replica of each component. */
+export function withControlPlane(kube: KubeSpec, controlPlane: ControlPlaneSpec): KubeSpec {
+  const { apiserver, scheduler, controllers, cloud } = kube;
+  const hosts = listControlPlaneNodes(controlPlane);
+  const getNames = (component: ComponentName) => hosts.map(({ name }) => `${component}-${name}`);
+  const [primary = '', ...otherNames] = scheduler.names;
+  const { [primary]: configuration, ...otherConfigurations } = scheduler.configurations;
+  const schedulers = getNames('kube-scheduler');
+  return {
+    ...kube,
+    controlPlane,
+    apiserver: {
+      ...apiserver,
+      names: getNames('kube-apiserver'),
+      machines: hosts.flatMap(({ address }) =>
+        apiserver.machines.slice(0, 1).map((host) => ({
+          ...host,
+          address,
+          flags: { ...host.flags, 'advertise-address': address },
+        })),
+      ),
+    },
+    scheduler: {
+      ...scheduler,
+      names: [...schedulers, ...otherNames],
+      configurations: {
+        ...Object.fromEntries(
+          schedulers.map((name) => [name, configuration as SchedulerConfiguration]),
+        ),
+        ...otherConfigurations,
+      },
+    },
+    controllers: { ...controllers, names: getNames('kube-controller-manager') },
+    ...(cloud && { cloud: { ...cloud, names: getNames('cloud-controller-manager') } }),
+  };
+}
