@@ -351,7 +351,8 @@ const kill = defineAction('kill', {
         .findProcesses(action.target)
         .map((to) => ({ to, body: { type: 'STOP', signal: 'KILL' } }));
     const { container } = action;
-    const node = getStoredPodNode(context.getStoredValue(`/registry/pods/${pod}`));
+    const { spec }: Partial<Pod> = context.getStoredObject(`/registry/pods/${pod}`);
+    const node = typeof spec?.nodeName === 'string' ? spec.nodeName : '';
     const body = { type: 'KILL_CONTAINER', pod, ...(container !== null && { container }) };
     return context.has(`kubelet/${node}`) ? [{ to: `kubelet/${node}`, body }] : [];
   },
@@ -391,13 +392,6 @@ function getTargetPodKey({
   readonly namespace: string;
 }) {
   return targetName.startsWith('pod/') ? `${namespace}/${targetName.slice('pod/'.length)}` : null;
-}
-
-/** Returns the node of a pod as stored in etcd; '' if it has none. */
-function getStoredPodNode(stored: string | null): string {
-  // The cast is safe: only API servers write this key.
-  const { spec } = JSON.parse(stored ?? '{}') as Partial<Pod>;
-  return spec?.nodeName ?? '';
 }
 
 /** A visible object, with the names that commands use for it. */

@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import type { ListedObjectView, PodView, WorkloadView } from '../sim/apiserver/objectViews';
 import { toMilliValue } from '../sim/kube/quantity';
-import type { Node } from '../sim/kube/types';
+import type { Node, Pod } from '../sim/kube/types';
 import { label, quantity } from '../sim/kubelet/schema';
 import {
   type KubeletView,
@@ -33,8 +33,9 @@ const powerAction = defineAction('power', {
   dispatch: ({ zone, to }, context) => {
     const body = to === 'on' ? { type: 'START' } : { type: 'STOP', signal: 'KILL' };
     return context.findEntities(/^kubelet\//).flatMap((id) => {
-      const stored = context.getStoredValue(id.replace('kubelet', '/registry/minions'));
-      const { metadata }: Partial<Node> = JSON.parse(stored ?? '{}');
+      const { metadata }: Partial<Node> = context.getStoredObject(
+        id.replace('kubelet', '/registry/minions'),
+      );
       return metadata?.labels?.[ZONE_LABEL] === zone ? { to: id, body } : [];
     });
   },
@@ -85,9 +86,7 @@ const podFaultAction = defineAction('afflict', {
   },
   dispatch: ({ pod, namespace, to }, context) => {
     const body = { type: 'AFFLICT', pod, namespace, to };
-    const { spec } = JSON.parse(
-      context.getStoredValue(`/registry/pods/${namespace}/${pod}`) ?? '{}',
-    );
+    const { spec }: Partial<Pod> = context.getStoredObject(`/registry/pods/${namespace}/${pod}`);
     return context
       .findEntities(/^kubelet\//)
       .filter((id) => pod.includes('=') || id === `kubelet/${spec?.nodeName}`)

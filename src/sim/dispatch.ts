@@ -35,10 +35,10 @@ export interface ActionContext {
   /** All entities whose ids match the pattern. */
   findEntities(pattern: RegExp): readonly EntityId[];
   /**
-   * The value of an etcd key at the member that has applied the most entries; null if the key does
-   * not exist.
+   * The JSON under an etcd key at the member that has applied the most entries; empty if there is
+   * none.
    */
-  getStoredValue(key: string): string | null;
+  getStoredObject(key: string): object;
 }
 
 /**

@@ -75,9 +75,14 @@ export function createActionContext(
     },
     has: (id) => world.entities.get(id) !== undefined,
     findEntities: (pattern) => ids.filter((id) => pattern.test(id)),
-    getStoredValue: (key) => {
+    getStoredObject: (key) => {
       const store = getNewestStore(listMembers(world));
-      return store === null ? null : (getLatestVersion(store, key)?.value ?? null);
+      try {
+        return Object(store && JSON.parse(getLatestVersion(store, key)?.value ?? '{}'));
+      } catch {
+        // etcdctl can put anything under an object's key.
+        return {};
+      }
     },
   };
 }

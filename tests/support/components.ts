@@ -4,6 +4,7 @@ import type { RunLimits } from '../../src/player/runLimits';
 import { compileRun as compile } from '../../src/scenario/compile';
 import type { RunInput, Scenario } from '../../src/scenario/types';
 import { loadAdmissionCel } from '../../src/sim/apiserver/cel';
+import { loadRealValues } from '../../src/sim/apiserver/server/etcdClient';
 import { loadEtcdctl } from '../../src/sim/client/client';
 import type { ClusterRun, ComponentModules, RunContext } from '../../src/sim/contract';
 import { loadConsole } from '../../src/sim/kubectl/kubectl';
@@ -23,6 +24,7 @@ const loaded = await Promise.all(
 await loadCel();
 await loadAdmissionCel();
 await loadEtcdctl();
+await loadRealValues();
 await loadConsole();
 
 export function getComponentModules(cluster: ClusterSpec): ComponentModules {

@@ -169,9 +169,8 @@ function addMessage(struct: number): string {
   const fields: Record<string, string> = {};
   messages[messageName] = fields;
   for (const { name, type, number, omitsEmpty } of readFields(struct)) {
-    const keepsZero = !omitsEmpty || readKind(type) === GO_KIND.pointer;
-    if (number !== undefined)
-      fields[number] = `${name} ${toWireType(type)}${keepsZero ? ' 0' : ''}`;
+    const mark = readKind(type) === GO_KIND.pointer ? ' *' : omitsEmpty ? '' : ' 0';
+    if (number !== undefined) fields[number] = `${name} ${toWireType(type)}${mark}`;
   }
   return messageName;
 }
@@ -320,7 +319,7 @@ for (const { path, type } of roots) {
   addMergeRules(type, findStruct(path));
 }
 writeTypes('src/sim/apiserver/goStructs.json', Object.entries(goStructs));
-writeTypes('src/cli/serve/protobuf.json', Object.entries(messages));
+writeTypes('src/sim/apiserver/storage/protobuf.json', Object.entries(messages));
 writeTypes(
   'src/sim/apiserver/merging.json',
   Object.entries(merging).filter(([, marks]) => Object.keys(marks).length > 0),

@@ -15,6 +15,7 @@ import {
 } from '../../sim/apiserver/server/mediaTypes';
 import { getTypeMetaError } from '../../sim/apiserver/server/requestOptions';
 import { createFailureStatus, METHOD_NOT_ALLOWED_STATUS } from '../../sim/apiserver/server/status';
+import { decodeProtobuf, UnreadableBodyError } from '../../sim/apiserver/storage/protobuf';
 import { type ApiResponse, type ApiWatch, METHODS, type Method } from '../../sim/kube/api';
 import { CONTROL_PLANE_HEADER } from '../../sim/kube/podStreams';
 import { parseRequestUrl } from '../../sim/kube/requestUrl';
@@ -22,7 +23,6 @@ import { loadApiDescriptions } from '../../sim/kubectl/cli/descriptions';
 import { addModelWarnings } from '../../sim/kubectl/cli/modelWarnings';
 import { withRemovedApiPaths } from '../../sim/kubectl/cli/removedApis';
 import type { Exchange, LiveRun, Responder } from './liveRun';
-import { decodeProtobuf, UnreadableBodyError } from './protobuf';
 import { toSavableBody } from './sessionFile';
 import { type ClientIdentity, sealResponseToken, unsealRequestToken } from './tokens';
 import { serializeResponse, toWireBody, type WireRequest } from './wireFormat';

@@ -10,6 +10,7 @@ import { mayReadComponentLogs, withComponentLogs } from './component-logs/compon
 import { getObjectOutcome } from './objectOutcome';
 import { buildObjectViews } from './objectViews';
 import { buildApiServerView } from './observer';
+import { loadRealValues } from './server/etcdClient';
 import { withSharedCounts } from './server/objectIdentity';
 import { DEFAULT_SERVER_OPTIONS } from './server/options';
 import { apiServer, EMPTY_MEMORY } from './server/server';
@@ -52,6 +53,7 @@ export const apiserver: ComponentModule = {
     // The API group appears in a request's path or in a manifest's apiVersion.
     if (/admissionregistration|resource\.k8s\.io|x-kubernetes-validations/.test(text))
       await loadAdmissionCel();
+    if (/etcdctl|\/registry/.test(text)) await loadRealValues();
   },
   getHost: (id) => id.slice(id.indexOf('/') + 1),
   *view({ world }) {

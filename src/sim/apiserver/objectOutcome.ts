@@ -6,7 +6,7 @@ import { isConditionTrue } from '../kube/conditions';
 import type { KubeEvent, KubeObject, Pod } from '../kube/types';
 import { KINDS } from './kinds';
 import { createObjectQueries } from './objectQueries';
-import { decodeStoredObject } from './server/etcdClient';
+import { decodeStoredObject, holdsValidObject } from './server/etcdClient';
 
 /**
  * The cluster's objects, as stored in etcd, in the form that expectations, facts and conditions
@@ -98,7 +98,10 @@ function memoizeByPrefix<O extends KubeObject, T>(
     if (last === null || !isSame) {
       const kvs = histories.flatMap((history) => history.at(store.revision) ?? []);
       // All objects under a resource's prefix have that resource's kind.
-      last = { histories, value: compute(kvs.map((kv) => decodeStoredObject(kv) as O)) };
+      last = {
+        histories,
+        value: compute(kvs.filter(holdsValidObject).map((kv) => decodeStoredObject(kv) as O)),
+      };
     }
     return last.value;
   };

@@ -36,7 +36,12 @@ import type {
 import { getPodRequests } from '../scheduler/framework/podRequests';
 import { findKindByEtcdKey } from './kinds';
 import { formatPodStatus } from './kinds/podColumns';
-import { decodeStoredObject, MASTER_LEASES_PREFIX, REGISTRY_PREFIX } from './server/etcdClient';
+import {
+  decodeStoredObject,
+  holdsValidObject,
+  MASTER_LEASES_PREFIX,
+  REGISTRY_PREFIX,
+} from './server/etcdClient';
 
 export interface PodView {
   readonly kind: 'pod';
@@ -215,7 +220,7 @@ export function listRegistryEntries(store: Mvcc | null) {
   return store === null
     ? []
     : getKeysAt(store, toPrefixInterval(REGISTRY_PREFIX), store.revision).filter(
-        ({ key }) => !key.startsWith(MASTER_LEASES_PREFIX),
+        (kv) => !kv.key.startsWith(MASTER_LEASES_PREFIX) && holdsValidObject(kv),
       );
 }
 

@@ -31,7 +31,7 @@ import type { Kind } from './kinds/kind';
 import { withManagedFields } from './managed-fields/fieldManager';
 import { listStoredObjects } from './objectViews';
 import { type PipelineQuery, queryPipeline } from './requestTraces';
-import { decodeStoredObject } from './server/etcdClient';
+import { decodeStoredObject, holdsValidObject } from './server/etcdClient';
 import { createAgeFormatter } from './server/table';
 import type { AuditEvent } from './types';
 
@@ -238,7 +238,7 @@ function findKindByViewId(id: string): Kind | null {
 function getStoredObject(world: ClusterWorld, { prefix }: Kind, id: string): KubeObject | null {
   const store = getNewestStore(listMembers(world));
   const stored = store === null ? null : getLatestVersion(store, prefix + getShortName(id));
-  return stored === null ? null : decodeStoredObject(stored);
+  return stored === null || !holdsValidObject(stored) ? null : decodeStoredObject(stored);
 }
 
 function getConditions(object: KubeObject | null): readonly Condition[] {

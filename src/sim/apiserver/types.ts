@@ -15,6 +15,7 @@ import type { AuditPolicy, AuditRule, Flags } from './commandLine';
 import type { FlagValues } from './flags';
 import type { FlowSchema, Queuing } from './kinds/flowObjects';
 import type { AddressRange, Kind } from './kinds/kind';
+import type { EncryptionConfig } from './storage/transformers';
 
 /**
  * Configuration of the API servers. They are etcd's only clients, and all other components talk to
@@ -43,6 +44,8 @@ export interface ServerOptions extends FlagValues {
   /** Audit policy; null = auditing is off. */
   readonly audit: AuditPolicy | null;
   readonly services: AddressRange;
+  /** Absent = nothing is encrypted at rest. */
+  readonly encryption?: EncryptionConfig | undefined;
   /** Why clients cannot connect; null = they can. */
   readonly unreachableReason: 'loopback' | 'self-signed' | null;
 }
@@ -261,6 +264,8 @@ export interface WatchCache {
   /** The etcd revision up to which the cache is complete. */
   readonly revision: number;
   readonly objects: SortedMap<KubeObject>;
+  /** Keys whose current value is not in `objects`, which keeps the last readable one. */
+  readonly unreadable: readonly ReadFailure[];
   /** Secondary index of object keys by the user, node or object that they relate to. */
   readonly relations: SortedMap<string>;
   /** Recent changes, for watches that resume from an older revision. */
@@ -269,6 +274,13 @@ export interface WatchCache {
   readonly oldestWatchableRevision: number;
   /** ID of the etcd watch; '' = none. */
   readonly stream: string;
+}
+export interface ReadFailure {
+  readonly key: string;
+  readonly step: 'transform' | 'decode' | 'validate';
+  readonly message: string;
+  /** The initial list met it, so a real cache of this resource would never have become ready. */
+  readonly isInitial?: true;
 }
 export interface CacheChange {
   readonly key: string;

@@ -1,6 +1,6 @@
 /** The Services and EndpointSlices that a node knows, and those that etcd holds. */
 
-import { decodeStoredObject } from '../apiserver/server/etcdClient';
+import { decodeStoredObject, holdsValidObject } from '../apiserver/server/etcdClient';
 import { getNewestStore, listMembers } from '../etcd/members';
 import { getKeysAt, type Mvcc, toPrefixInterval } from '../etcd/mvcc/keys';
 import type { Entities } from '../kernel/types';
@@ -18,9 +18,9 @@ export function readStoredServices(entities: Entities): ServiceCache {
   const store = getNewestStore(listMembers({ entities }));
   if (store === null) return EMPTY_CACHE;
   const list = <O extends KubeObject>(prefix: string) =>
-    getKeysAt(store, toPrefixInterval(`/registry/${prefix}/`), store.revision).map(
-      (kv) => decodeStoredObject(kv) as O,
-    );
+    getKeysAt(store, toPrefixInterval(`/registry/${prefix}/`), store.revision)
+      .filter(holdsValidObject)
+      .map((kv) => decodeStoredObject(kv) as O);
   const cache = storedCaches.get(store.keys) ?? {
     services: list<Service>('services/specs'),
     slices: list<EndpointSlice>('endpointslices'),

@@ -27,3 +27,11 @@ export function fromByteString(bytes: string): string {
         ),
   );
 }
+
+export function toBytes(text: string): Uint8Array {
+  return Uint8Array.from(toByteString(text), (char) => char.charCodeAt(0));
+}
+
+export function fromBytes(bytes: Uint8Array): string {
+  return fromByteString(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+}

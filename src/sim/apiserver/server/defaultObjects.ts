@@ -24,6 +24,7 @@ import {
 import { type Kind, withField } from '../kinds/kind';
 import { getCreatedFields } from '../managed-fields/fieldManager';
 import { createManagedFieldsEntry, fieldSetFromPaths, LEAF } from '../managed-fields/fieldSets';
+import { getWriteKey } from '../storage/transformers';
 import { createBuiltInApiServices } from './aggregator';
 import { type ApiServerContext, buildOptimisticTxn, callEtcd } from './etcdClient';
 import { pickIdentity, spendIdentity } from './objectIdentity';
@@ -100,12 +101,14 @@ function buildWrites(ctx: ApiServerContext, { objects, reconcile }: DefaultObjec
   return objects.flatMap((desired) => {
     const kind = KINDS.find((candidate) => candidate.kind === desired.kind) as Kind; // every default object has a served kind
     const key = getRegistryKey(kind, desired.metadata.namespace ?? '', desired.metadata.name);
+    if (ctx.state.cache.unreadable.some((failure) => failure.key === key)) return [];
+    const writeKey = getWriteKey(ctx.state.options.encryption, kind);
     const existing = ctx.state.cache.objects.get(key);
     if (existing !== undefined) {
       const object = reconcile?.(existing, desired) ?? existing;
       return object === existing
         ? []
-        : buildOptimisticTxn(key, object, Number(existing.metadata.resourceVersion));
+        : buildOptimisticTxn(key, object, Number(existing.metadata.resourceVersion), 0, writeKey);
     }
     const identity = pickIdentity(ctx, kind, desired.metadata);
     spendIdentity(ctx, identity);
@@ -117,7 +120,13 @@ function buildWrites(ctx: ApiServerContext, { objects, reconcile }: DefaultObjec
       ...(kind.bumpsGeneration !== null && { generation: 1 }),
     });
     const object = { apiVersion: kind.apiVersion, ...desired, metadata };
-    return buildOptimisticTxn(key, kind === flowSchemaKind ? stampConditions(object) : object, 0);
+    return buildOptimisticTxn(
+      key,
+      kind === flowSchemaKind ? stampConditions(object) : object,
+      0,
+      0,
+      writeKey,
+    );
   });
 }
 

@@ -2,7 +2,7 @@
  * The API server's etcd client (etcd client/v3): the connection, calls over it, and the encoding of
  * objects as values.
  */
-
+import { setValueEncoder } from '../../etcd/ctl/valueEncoder';
 import type { KvRequest, LocalRequest } from '../../etcd/kv/types';
 import { createRangeRequest } from '../../etcd/mvcc/keys';
 import type { KeyValue, TxnRequest } from '../../etcd/mvcc/types';
@@ -16,7 +16,8 @@ import { type AllFields, extend } from '../../kernel/update';
 import type { StepContext } from '../../kube/processLifecycle';
 import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
-import { packEntry, unpackEntry } from '../managed-fields/fieldSets';
+import { parseModelValue, type StoredValue, toModelValue } from '../storage/modelValue';
+import type { EncryptionKey } from '../storage/transformers';
 import type { ApiServerState, EtcdCall, EtcdConnection, EtcdPurpose } from '../types';
 
 export type ApiServerContext = StepContext<ApiServerState>;
@@ -222,6 +223,7 @@ export function buildOptimisticTxn(
   object: KubeObject | null,
   revision: number,
   lease = 0,
+  encryptedWith: EncryptionKey | null = null,
 ): TxnRequest {
   const success =
     object === null
@@ -229,7 +231,7 @@ export function buildOptimisticTxn(
       : ({
           op: 'put',
           key,
-          value: encodeStoredObject(key, object),
+          value: encodeStoredObject(key, object, encryptedWith),
           lease,
           prevKv: false,
           ignoreValue: false,
@@ -250,16 +252,13 @@ const getReadBack = memoizeByText((key) => [createRangeRequest({ key, end: '' })
 const recentWrites = new Map<string, { readonly value: string; readonly object: KubeObject }>();
 const MAX_RECENT_WRITES = 4096;
 
-/**
- * Encodes an object as JSON (the real server uses protobuf), without its resourceVersion and with
- * packed managedFields.
- */
-function encodeStoredObject(key: string, object: KubeObject): string {
-  const managedFields = object.metadata.managedFields?.map(packEntry);
-  const metadata = extend(object.metadata, { resourceVersion: undefined, managedFields });
-  const value = JSON.stringify({ ...object, metadata });
-  // V8 returns the text in pieces, which take twice the memory until it is first read.
-  assert(value.startsWith('{'), 'a stored object is a JSON object');
+function encodeStoredObject(
+  key: string,
+  object: KubeObject,
+  encryptedWith: EncryptionKey | null,
+): string {
+  const value = toModelValue({ object, encryptedWith });
+  if (encryptedWith !== null) return value;
   if (recentWrites.size >= MAX_RECENT_WRITES) recentWrites.clear();
   recentWrites.set(key, { value, object });
   return value;
@@ -303,21 +302,39 @@ export function findWatchedVersion(key: string, object: KubeObject | null): KeyV
 
 function decodeVersion({ key, value, mod }: KeyValue): KubeObject {
   const written = recentWrites.get(key);
-  // Only API servers write under this prefix.
-  if (written?.value !== value) return withResourceVersion(parseStoredValue(value), mod);
+  if (written?.value !== value) return parseVersion(key, value, mod);
   // The version comes last, as in a parsed object.
   const { resourceVersion: _, ...rest } = written.object.metadata;
   const metadata = Object.assign(rest, { resourceVersion: String(mod) });
   return { ...written.object, metadata };
 }
 
-function parseStoredValue(value: string): KubeObject {
-  const object = JSON.parse(value);
-  const managedFields: unknown = object.metadata?.managedFields;
-  // An object written directly to etcd has unpacked managedFields.
-  if (Array.isArray(managedFields) && typeof managedFields[0] === 'string')
-    object.metadata.managedFields = managedFields.map(unpackEntry);
+let realValues: typeof import('../storage/realValue') | null = null;
+
+/** Only a run in which someone reads or writes etcd directly needs the real encodings. */
+export async function loadRealValues(): Promise<void> {
+  realValues ??= await import('../storage/realValue');
+  setValueEncoder(realValues.toRealValue);
+}
+
+const unusualValues = new WeakMap<KubeObject, StoredValue>();
+
+function parseVersion(key: string, value: string, revision: number): KubeObject {
+  const stored = parseModelValue(key, value) ?? realValues?.parseRealValue(key, value);
+  assert(stored !== undefined, 'the real encodings are loaded before a user writes to etcd');
+  const object = withResourceVersion(stored.object, revision);
+  if (stored.encryptedWith || stored.error || stored.flaw) unusualValues.set(object, stored);
   return object;
+}
+
+/** Returns the value behind a decoded object if it is encrypted, undecodable or invalid. */
+export function getUnusualValue(object: KubeObject): StoredValue | undefined {
+  return unusualValues.get(object);
+}
+
+export function holdsValidObject(kv: KeyValue): boolean {
+  const value = getUnusualValue(decodeStoredObject(kv));
+  return !value?.error && !value?.flaw;
 }
 
 export function withResourceVersion(object: KubeObject, revision: number): KubeObject {

@@ -4,7 +4,7 @@
  */
 
 import { createRangeRequest } from '../../etcd/mvcc/keys';
-import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
+import type { KeyValue, RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import { assert } from '../../kernel/assert';
 import { type Draft, extend } from '../../kernel/update';
@@ -55,6 +55,7 @@ import {
 } from './status';
 import { listSubresources } from './subresources';
 import { convertReply } from './table';
+import { handleUnreadableValue } from './unreadableValues';
 import { copyRequest, updateRequest } from './updates';
 import { getUncachedWrites } from './watchCache';
 import { runDecodingStage } from './writeDecoding';
@@ -316,12 +317,25 @@ export function onEtcdResponse(
     return;
   }
   const { kvs, rev } = response as RangeResponse;
+  if (divertIfUnreadable(ctx, inFlight, kvs[0])) return;
   const found = kvs[0] === undefined ? null : decodeStoredObject(kvs[0]);
   if (call.what === 'namespace')
     advanceRequest(ctx, updateRequest(inFlight, { namespace: { found } }));
   else if (call.what === 'revision')
     advanceRequest(ctx, updateRequest(inFlight, { revision: rev }));
   else onObjectConfirmed(ctx, inFlight, found);
+}
+
+function divertIfUnreadable(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  kv: KeyValue | undefined,
+): boolean {
+  const outcome = kv && handleUnreadableValue(ctx, inFlight, kv);
+  if (!outcome) return false;
+  if ('code' in outcome) sendReply(ctx, inFlight, outcome);
+  else advanceRequest(ctx, outcome);
+  return true;
 }
 
 /**
@@ -366,6 +380,7 @@ function onWriteResponse(
   }
   const [first] = responses;
   const stored = first?.op === 'range' ? first.kvs[0] : undefined;
+  if (divertIfUnreadable(ctx, inFlight, stored)) return;
   const existing = stored === undefined ? null : decodeStoredObject(stored);
   const retry = updateRequest(inFlight, {
     existing,

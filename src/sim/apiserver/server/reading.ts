@@ -16,7 +16,7 @@ import type { InFlightRequest, Reply, RequestInfo, StageResult, Watcher } from '
 import { recordAuditEvent } from './audit';
 import { type ContinueToken, decodeContinueToken, encodeContinueToken } from './continueToken';
 import { findAnyKindByEtcdKey } from './crdControllers';
-import { type ApiServerContext, callEtcd, decodeStoredObject } from './etcdClient';
+import { type ApiServerContext, callEtcd } from './etcdClient';
 import { setInFlight } from './fairness';
 import { DEFAULT_OUTPUT, negotiateOutput } from './mediaTypes';
 import { getGetOptions, getListOptions } from './requestOptions';
@@ -30,6 +30,7 @@ import {
   toErrorReply,
 } from './status';
 import { toScale } from './subresources';
+import { decodeListItems } from './unreadableValues';
 import { updateRequest } from './updates';
 import { requestWatchProgress } from './watchCache';
 import {
@@ -93,6 +94,13 @@ function serveList(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind)
   }
   const minRevision = resourceVersion === '' ? (inFlight.revision ?? 0) : requested;
   if (cache.revision < minRevision) return waitForCache(ctx, inFlight, minRevision);
+  // A cache that has met an unreadable value can still serve its old state.
+  if (
+    cache.unreadable.some(
+      ({ key, isInitial }) => key.startsWith(kind.prefix) && (isInitial || resourceVersion === ''),
+    )
+  )
+    return fetchPage(ctx, inFlight, kind, 0);
   const items = listSelectedObjects(ctx, kind, info);
   // The cache ignores the limit if any revision will do (cacher.go, computeListLimit).
   const page = {
@@ -277,7 +285,10 @@ export function buildPageReply(
       metadata: { continue: next },
     });
   }
-  const items = range.kvs.map(decodeStoredObject).filter(getObjectFilter(kind, info));
+  const stored = decodeListItems(ctx, inFlight, range.kvs);
+  if ('code' in stored) return stored;
+  // The keys decide the namespace, whatever the objects say.
+  const items = stored.filter(getObjectFilter(kind, { ...info, namespace: '' }));
   const requested = Number(resourceVersion);
   const revision =
     token !== null && token.rv > 0 ? token.rv : requested > 0 ? requested : range.rev;

@@ -12,6 +12,7 @@ import type { AllFields } from '../../kernel/update';
 import { updateState } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
 import { getRelationEntries, updateRelations } from '../auth/relations';
+import { findReadFailure } from '../storage/failures';
 import type { CacheChange, WatchCache } from '../types';
 import { inheritConfiguration } from './configuration';
 import {
@@ -29,6 +30,7 @@ export const EMPTY_WATCH_CACHE: WatchCache = {
   isReady: false,
   revision: 0,
   objects: SortedMap.of(),
+  unreadable: [],
   relations: SortedMap.of(),
   window: AppendList.of(),
   oldestWatchableRevision: 0,
@@ -70,8 +72,11 @@ export function fillCache(ctx: ApiServerContext): void {
   callEtcd(ctx, createRangeRequest(toPrefixInterval(REGISTRY_PREFIX)), 'fill');
 }
 
-export function onCacheFilled(ctx: ApiServerContext, { kvs, rev }: RangeResponse): void {
+export function onCacheFilled(ctx: ApiServerContext, { kvs: all, rev }: RangeResponse): void {
+  const failures = all.map((kv) => findReadFailure(ctx.state, kv.key, decodeStoredObject(kv)));
+  const kvs = all.filter((_, i) => failures[i] === null);
   setCache(ctx, {
+    unreadable: failures.flatMap((failure) => (failure ? { ...failure, isInitial: true } : [])),
     isReady: true,
     revision: rev,
     objects: SortedMap.of(kvs.map((kv) => [kv.key, decodeStoredObject(kv)] as const)),
@@ -92,16 +97,19 @@ export function applyWatchResponse(
   if (!cache.isReady) return [];
   const changes: CacheChange[] = [];
   const stored: StoredChange[] = [];
-  let { relations, objects } = cache;
+  let { relations, objects, unreadable } = cache;
   for (const { type, kv } of events) {
     // Already included in the initial list.
     if (kv.mod <= cache.revision) continue;
     const before = objects.get(kv.key) ?? null;
     const version = type === 'PUT' ? kv : null;
-    stored.push(
-      new StoredChange(kv.key, kv.mod, version, findWatchedVersion(kv.key, before) ?? before),
-    );
+    const previous = findWatchedVersion(kv.key, before) ?? before;
     const object = version && decodeWatchedObject(version);
+    const failure = object && findReadFailure(ctx.state, kv.key, object);
+    if (unreadable.length > 0) unreadable = unreadable.filter(({ key }) => key !== kv.key);
+    if (failure !== null) unreadable = [...unreadable, failure];
+    if (failure !== null || (object ?? before) === null) continue;
+    stored.push(new StoredChange(kv.key, kv.mod, version, previous));
     objects = object === null ? objects.without(kv.key) : objects.with(kv.key, object);
     relations = updateRelations(relations, kv.key, object, before);
     changes.push({ key: kv.key, revision: kv.mod, object, before });
@@ -113,6 +121,7 @@ export function applyWatchResponse(
   const isFull = excess > WINDOW_SIZE / 10;
   setCache(ctx, {
     objects,
+    unreadable,
     relations,
     revision: Math.max(cache.revision, revision),
     window: isFull ? grown.drop(excess) : grown,
@@ -146,6 +155,7 @@ function setCache(ctx: ApiServerContext, change: Partial<WatchCache>): void {
     isReady,
     revision,
     objects,
+    unreadable: ctx.state.cache.unreadable,
     relations,
     window,
     oldestWatchableRevision,

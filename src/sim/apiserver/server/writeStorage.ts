@@ -7,6 +7,8 @@ import { isSameJson } from '../../kernel/json';
 import type { KubeObject } from '../../kube/types';
 import { isEventKind } from '../kinds/eventKind';
 import type { Kind } from '../kinds/kind';
+import { isStale } from '../storage/failures';
+import { getWriteKey } from '../storage/transformers';
 import type { InFlightRequest, Reply, StageResult } from '../types';
 import { isReadyForRemoval } from './deletion';
 import {
@@ -45,7 +47,13 @@ export function runStorageStage(ctx: ApiServerContext, inFlight: InFlightRequest
       internalErrorStatus('resourceVersion should not be set on objects to be created'),
     );
   // A no-op update writes nothing and uses no revision.
-  if (!isNew && object !== null && isSameJson(object, existing) && !isReadyForRemoval(object))
+  if (
+    !isNew &&
+    object !== null &&
+    isSameJson(object, existing) &&
+    !isReadyForRemoval(object) &&
+    !isStale(ctx.state, kind, existing)
+  )
     return { event: 'ANSWERED', reply: buildWriteReply(inFlight, existing) };
   if (isDryRun(inFlight)) return finishDryRun(ctx, inFlight, kind);
   const lease = isEventKind(kind) && object !== null ? acquireEventLease(ctx) : 0;
@@ -58,7 +66,13 @@ export function runStorageStage(ctx: ApiServerContext, inFlight: InFlightRequest
   if (inFlight.newObject) spendIdentity(ctx, inFlight.newObject);
   callEtcd(
     ctx,
-    buildOptimisticTxn(key, shouldRemove ? null : object, revision, lease),
+    buildOptimisticTxn(
+      key,
+      shouldRemove ? null : object,
+      revision,
+      lease,
+      getWriteKey(ctx.state.options.encryption, kind),
+    ),
     'write',
     request.id,
   );

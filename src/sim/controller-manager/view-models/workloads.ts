@@ -3,7 +3,7 @@
 import { getObjectChanges } from '../../apiserver/apiChanges';
 import { listStoredObjects } from '../../apiserver/objectViews';
 import { locateKubeEvent } from '../../apiserver/queries';
-import { decodeStoredObject } from '../../apiserver/server/etcdClient';
+import { decodeStoredObject, holdsValidObject } from '../../apiserver/server/etcdClient';
 import type { QueryContext } from '../../contract';
 import type { WatchResponseBody } from '../../etcd/kv/types';
 import { getNewestStore, listMembers } from '../../etcd/members';
@@ -95,7 +95,7 @@ export const getObjectHistory = createRunIndex(
     for (const { kv } of (body as WatchResponseBody).events) {
       const before = last.get(kv.key);
       if (!TRACKED_KEYS.test(kv.key) || kv.mod <= (before?.mod ?? 0)) continue;
-      const object = kv.version === 0 ? null : decodeStoredObject(kv);
+      const object = kv.version === 0 || !holdsValidObject(kv) ? null : decodeStoredObject(kv);
       const id = object === null ? (before?.id ?? '') : getObjectId(object);
       last.set(kv.key, { mod: kv.mod, id });
       if (!versions.has(id)) versions.set(id, []);

@@ -2,12 +2,13 @@
  * Machine-readable etcdctl output: `-w json` and `-w fields` (etcdctl printer_json.go,
  * printer_fields.go).
  */
-
+import { toByteString } from '../../text/bytes';
 import type { KvRequest, LocalRequest, MemberRecord } from '../kv/types';
 import type { KeyValue, TxnOpResponse } from '../mvcc/types';
 import { type EtcdRelease, hasEtcdChange } from '../release';
 import type { ResponseBody } from '../types';
 import { formatMemberUrl } from './types';
+import { getPrintedValue } from './valueEncoder';
 
 export type EtcdRequest = KvRequest | LocalRequest;
 export type EtcdResponse = NonNullable<ResponseBody['response']>;
@@ -76,7 +77,7 @@ export function formatFields(
 
 /** Go's %q. */
 export function quoteText(text: string): string {
-  return JSON.stringify(text).replace(/\\(?:u00(..)|.)/g, (sequence, hex) =>
+  return JSON.stringify(text).replace(/\\(?:u(?:00|dc)(..)|.)/g, (sequence, hex) =>
     hex ? `\\x${hex}` : sequence,
   );
 }
@@ -88,7 +89,7 @@ export function formatKeyFields(kv: KeyValue, prefix = ''): string[] {
       CreateRevision: kv.create,
       ModRevision: kv.mod,
       Version: kv.version,
-      Value: kv.value,
+      Value: getPrintedValue(kv),
       Lease: kv.lease,
     },
     prefix,
@@ -179,9 +180,7 @@ export function stringifyJson(value: unknown): string {
 
 /** Encodes the text's UTF-8 bytes. */
 export function toBase64(text: string): string {
-  return btoa(
-    Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(''),
-  );
+  return btoa(toByteString(text));
 }
 
 export function keyValueToJson({ key, create, mod, version, value, lease }: KeyValue) {
@@ -190,7 +189,7 @@ export function keyValueToJson({ key, create, mod, version, value, lease }: KeyV
     create_revision: create,
     mod_revision: mod,
     version,
-    value: toBase64(value),
+    value: toBase64(getPrintedValue({ key, value })),
     lease,
   });
 }

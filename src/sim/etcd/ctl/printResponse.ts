@@ -1,6 +1,7 @@
 /** Formats responses as etcdctl does (its printer_*.go). Compared with 3.4.23 and 3.5.16. */
 
 import { sha256Hex } from '../../kernel/sha256';
+import { toBytes } from '../../text/bytes';
 import { formatAlarm } from '../kv/formatRequest';
 import type { AuthInfo, KvStore, Permission } from '../kv/types';
 import { getKeysAt, toPrefixInterval } from '../mvcc/keys';
@@ -28,6 +29,7 @@ import {
   toMemberList,
 } from './printData';
 import type { OutputFormat } from './types';
+import { getPrintedValue } from './valueEncoder';
 
 /** printer.go, printerUnsupported. */
 export const TABLE_NOT_SUPPORTED = 'table not supported as output format';
@@ -174,16 +176,11 @@ function printAuthInfo(
 }
 
 /** Returns the lines of a key and its value in the simple format. */
-export function printKeyValue(
-  { key, value }: KeyValue,
-  { valueOnly, isHex }: PrintOptions,
-): string[] {
+export function printKeyValue(kv: KeyValue, { valueOnly, isHex }: PrintOptions): string[] {
+  const value = getPrintedValue(kv);
   const toHex = (text: string) =>
-    Array.from(
-      new TextEncoder().encode(text),
-      (byte) => `\\x${byte.toString(16).padStart(2, '0')}`,
-    ).join('');
-  return (valueOnly ? [value] : [key, value]).map((text) => (isHex ? toHex(text) : text));
+    Array.from(toBytes(text), (byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('');
+  return (valueOnly ? [value] : [kv.key, value]).map((text) => (isHex ? toHex(text) : text));
 }
 
 function printOp(response: TxnOpResponse, options: PrintOptions): string {

@@ -2,7 +2,6 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeProtobuf } from '../../../../src/cli/serve/protobuf';
 import {
   internFieldSet,
   LEAF,
@@ -13,6 +12,7 @@ import {
   buildOptimisticTxn,
   decodeStoredObject,
 } from '../../../../src/sim/apiserver/server/etcdClient';
+import { decodeProtobuf } from '../../../../src/sim/apiserver/storage/protobuf';
 import type { KeyValue } from '../../../../src/sim/etcd/mvcc/types';
 import type { Method } from '../../../../src/sim/kube/api';
 import type { KubeObject, Status } from '../../../../src/sim/kube/types';
@@ -87,7 +87,13 @@ describe('field managers', () => {
     expect(getEncodedLength(JSON.parse(value))).toBeLessThan((2 / 3) * getEncodedLength(one));
     // The leading space bypasses the decode cache.
     expect(
-      getManagedFields(decodeStoredObject({ value: ` ${value}`, mod: 1 } as KeyValue)),
+      getManagedFields(
+        decodeStoredObject({
+          key: `/registry/pods/default/${JSON.parse(value).metadata.name}`,
+          value: ` ${value}`,
+          mod: 1,
+        } as KeyValue),
+      ),
     ).toEqual(getManagedFields(one));
   });
 
