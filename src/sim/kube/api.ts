@@ -195,3 +195,6 @@ export interface DiscoveryList {
     }[];
   }[];
 }
+
+/** Ends the warning about an invalid object that someone wrote directly to etcd. */
+export const INVALID_OBJECT_NOTE = 'only getting it and deleting it by name are simulated';

@@ -8,6 +8,7 @@ import type { KubeList } from '../../kube/types';
 import { podKind } from '../kinds/podKind';
 import type { ControlPlanePod, InFlightRequest, Reply } from '../types';
 import type { ApiServerContext } from './etcdClient';
+import { listCachedByPrefix } from './watchCache';
 import { getObjectFilter } from './watchers';
 
 export function findControlPlanePod(
@@ -20,13 +21,28 @@ export function findControlPlanePod(
   );
 }
 
+const COMPONENT_PATH =
+  /\/kube-system\/pods\/(etcd|kube-(apiserver|scheduler|controller-manager))(-|$)/;
+const MANAGED_NOTE =
+  'Orrery: this cluster has a managed control plane, whose components are not pods';
+
+function isManagedComponent(ctx: ApiServerContext, path: string): boolean {
+  return (
+    COMPONENT_PATH.test(path) &&
+    listCachedByPrefix(ctx, `${podKind.prefix}kube-system/kube-apiserver-`).length === 0
+  );
+}
+
 /** Adds the pods to the response to a get or list. A 404 names them in a warning. */
 export function withControlPlanePods(
   ctx: ApiServerContext,
   { request, info, kind }: InFlightRequest,
   reply: Reply,
 ): Reply & { readonly warning?: string } {
-  if (request.headers?.[CONTROL_PLANE_HEADER] === undefined) return reply;
+  if (request.headers?.[CONTROL_PLANE_HEADER] === undefined)
+    return reply.code === 404 && isManagedComponent(ctx, info.path)
+      ? { ...reply, warning: MANAGED_NOTE }
+      : reply;
   const pods = ctx.state.controlPlanePods?.map(({ pod }) => pod) ?? [];
   if (kind?.type !== 'Pod' || info.namespace !== 'kube-system' || pods.length === 0) return reply;
   if (info.verb === 'list' && reply.code === 200) {

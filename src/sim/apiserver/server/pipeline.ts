@@ -55,7 +55,7 @@ import {
 } from './status';
 import { listSubresources } from './subresources';
 import { convertReply } from './table';
-import { handleUnreadableValue } from './unreadableValues';
+import { handleUnreadableValue, withListWarnings } from './unreadableValues';
 import { copyRequest, updateRequest } from './updates';
 import { getUncachedWrites } from './watchCache';
 import { runDecodingStage } from './writeDecoding';
@@ -298,9 +298,10 @@ export function onEtcdResponse(
   if (inFlight === undefined) return;
   const { response, error } = etcdResponse;
   if (call.what === 'page') {
-    const found = buildPageReply(ctx, inFlight, error, response as RangeResponse | undefined);
+    const range = response as RangeResponse | undefined;
+    const found = buildPageReply(ctx, inFlight, error, range);
     if (inFlight.info.verb !== 'deletecollection' || found.code >= 400)
-      sendReply(ctx, inFlight, found);
+      sendReply(ctx, withListWarnings(ctx, inFlight, found, range?.kvs), found);
     else
       advanceRequest(
         ctx,

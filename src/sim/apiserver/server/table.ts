@@ -13,7 +13,7 @@ import { getField, type Kind } from '../kinds/kind';
 import { TEMPLATE_GENERATION_ANNOTATION } from '../kinds/setKinds';
 import type { InFlightRequest, Reply, RequestInfo, ResponseFormat, Watcher } from '../types';
 import { withZeroValues } from './encoding';
-import type { ApiServerContext } from './etcdClient';
+import { type ApiServerContext, getUnusualValue } from './etcdClient';
 import { DEFAULT_OUTPUT, negotiateOutput, type OutputType } from './mediaTypes';
 import { isUserRequest } from './requestInfo';
 import { getTableOptions } from './requestOptions';
@@ -137,10 +137,22 @@ export function toTable(
         priority: isWide === true ? 1 : 0,
       })),
     rows: items.map((object) => ({
-      cells: kind.columns.map(({ cell }) => cell(object, formatAge)),
+      cells: getCells(kind, object, formatAge),
       ...getRowObject(kind.shown?.(object) ?? object, getTableOptions(info).includeObject, version),
     })),
   };
+}
+
+function getCells({ columns }: Kind, object: KubeObject, formatAge: AgeFormatter) {
+  return columns.map(({ cell }) => {
+    try {
+      return cell(object, formatAge);
+    } catch (error) {
+      // Columns rely on validation, which an object that was written directly to etcd has skipped.
+      if (getUnusualValue(object)?.flaw) return '';
+      throw error;
+    }
+  });
 }
 
 /** FlowSchemas are listed in the order in which they are matched (printFlowSchemaList). */

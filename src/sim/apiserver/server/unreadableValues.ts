@@ -61,6 +61,21 @@ export function decodeListItems(
   return items;
 }
 
+/** Adds a warning for each invalid object that a list returns. */
+export function withListWarnings(
+  { state }: ApiServerContext,
+  inFlight: InFlightRequest,
+  { body }: Reply,
+  kvs: readonly KeyValue[] = [],
+): InFlightRequest {
+  const items = new Set(Object(body).items);
+  const added = kvs.flatMap((kv) => {
+    const object = decodeStoredObject(kv);
+    return (items.has(object) && findReadFailure(state, kv.key, object)?.message) || [];
+  });
+  return updateRequest(inFlight, { warnings: [...inFlight.warnings, ...added] });
+}
+
 function withNameOfKey(
   { prefix, isNamespaced }: Kind,
   { key }: KeyValue,

@@ -1,5 +1,6 @@
 /** Values that a server cannot decrypt or decode, or that no server would have written. */
 
+import { INVALID_OBJECT_NOTE } from '../../kube/api';
 import type { KubeObject, Status } from '../../kube/types';
 import { findKindByEtcdKey } from '../kinds';
 import { getUnusualValue } from '../server/etcdClient';
@@ -29,7 +30,7 @@ export function findReadFailure(
   return {
     key,
     step: 'validate',
-    message: `Orrery: ${key} is not a valid object (${value.flaw}). You can read and delete it; what else a real cluster does with it is not simulated`,
+    message: `Orrery: ${key} is not a valid object (${value.flaw}); ${INVALID_OBJECT_NOTE}`,
   };
 }
 

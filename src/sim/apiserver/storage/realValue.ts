@@ -40,9 +40,18 @@ export function parseRealValue(key: string, value: string): StoredValue {
   const decoded = kind ? decodeBuiltIn(kind, text) : decodeCustom(key, text);
   if (typeof decoded === 'string')
     return { object: completeObject(kind, {}), encryptedWith, error: decoded };
-  const object = completeObject(kind, decoded);
+  const object = completeObject(kind, replaceInvalidText(decoded));
   const flaw = findFlaw(key, kind, object);
   return { object, encryptedWith, ...(flaw && { flaw }) };
+}
+
+/** Go's JSON has U+FFFD for a byte that is not UTF-8. */
+function replaceInvalidText<T>(fields: T): T {
+  return JSON.parse(
+    JSON.stringify(fields).replace(/\\(?:(ud...)|.)/g, (sequence, surrogate) =>
+      surrogate ? '\ufffd' : sequence,
+    ),
+  );
 }
 
 function completeObject(kind: Kind | null, fields: Exclude<Decoded, string>): KubeObject {

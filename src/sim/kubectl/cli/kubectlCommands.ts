@@ -1,6 +1,7 @@
 import { APPLY_COMMANDS } from './applyCommands';
 import { AUTH_COMMANDS } from './authCommands';
 import { CERTIFICATE_COMMANDS } from './certificateCommands';
+import { withRecordFlag } from './changeCause';
 import { CLUSTER_COMMANDS } from './clusterCommands';
 import { CONTAINER_COMMANDS } from './containerCommands';
 import { CREATE_ACCESS_COMMANDS } from './createAccess';
@@ -43,7 +44,7 @@ export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
   ...CONTAINER_COMMANDS,
   EXPLAIN_COMMAND,
   ...CLUSTER_COMMANDS,
-];
+].map(withRecordFlag);
 
 /** Real commands that are not modeled, each with an alternative to suggest, or ''. */
 export const UNMODELED_COMMANDS: Readonly<Record<string, string>> = {
@@ -54,5 +55,13 @@ export const UNMODELED_COMMANDS: Readonly<Record<string, string>> = {
   'config set-cluster': 'there is one cluster',
   'config set-credentials': 'try --as or --token',
   'create secret tls': 'try kubectl create secret generic --type=kubernetes.io/tls',
+  'apply edit-last-applied': 'try kubectl apply',
+  'apply set-last-applied': 'try kubectl apply',
+  'cluster-info dump': 'try kubectl get all -A -o yaml',
+  ...Object.fromEntries(
+    ['delete-cluster', 'delete-context', 'delete-user', 'rename-context', 'set', 'unset'].map(
+      (name) => [`config ${name}`, 'try kubectl config set-context --current'],
+    ),
+  ),
   'auth reconcile': 'try kubectl apply',
 };

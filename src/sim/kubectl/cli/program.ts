@@ -73,6 +73,8 @@ export interface Shell {
   /** Positional arguments before `--`. */
   readonly args: readonly string[];
   readonly argsAfterDash: readonly string[];
+  /** The command with its arguments first and its flags in their long form. */
+  readonly commandLine: string;
   hasFlag(flag: string): boolean;
   getBool(flag: string, fallback?: boolean): boolean;
   /** The last value of a flag. */

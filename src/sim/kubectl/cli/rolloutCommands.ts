@@ -16,6 +16,7 @@ import type {
 } from '../../kube/types';
 import { undoRollout } from '../rollouts';
 import { formatObjectName } from '../taskSteps';
+import { CHANGE_CAUSE_ANNOTATION } from './changeCause';
 import { indentLines } from './describe/describeLayout';
 import { describePodTemplate } from './describe/describePods';
 import { interceptRequests, loadTargetObjects, patchObject } from './patchHelpers';
@@ -50,7 +51,6 @@ import {
 } from './writeHelpers';
 
 const REVISION_ANNOTATION = 'deployment.kubernetes.io/revision';
-const CHANGE_CAUSE_ANNOTATION = 'kubernetes.io/change-cause';
 const ROLLOUT_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet'];
 
 function* loadWorkloads(shell: Shell): Program<ResourceInfo[]> {

@@ -3,6 +3,7 @@
  * the exit code.
  */
 
+import { INVALID_OBJECT_NOTE } from '../../kube/api';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import { findClosestMatch } from '../../suggest';
 import { createClientError, formatErrors, type KubectlError } from '../errors';
@@ -38,6 +39,9 @@ const UNMODELED_GLOBAL_FLAGS = [
   'request-timeout',
   'v',
   'as-uid',
+  ...'s cache-dir certificate-authority client-certificate client-key disable-compression insecure-skip-tls-verify kuberc log-flush-frequency match-server-version password profile profile-output tls-server-name username vmodule warnings-as-errors'.split(
+    ' ',
+  ),
 ];
 
 /** All commands of the real kubectl, in the order in which it suggests them. */
@@ -61,6 +65,15 @@ export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<nu
       ...io,
       args: parsedFlags.args,
       argsAfterDash: parsedFlags.rest,
+      commandLine: [
+        'kubectl',
+        command.name,
+        ...parsedFlags.args,
+        ...parsedFlags.rest,
+        ...[...parsedFlags.values].flatMap(([flag, values]) =>
+          values.map((value) => `--${flag}=${value}`),
+        ),
+      ].join(' '),
       hasFlag: (flag) => parsedFlags.values.has(flag),
       getBool: (flag, fallback = false) => getString(flag, String(fallback)) === 'true',
       getString,
@@ -88,7 +101,10 @@ export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<nu
  * Adds the identity from `--token`, `--as` and `--as-group` to every request, and prints each
  * warning of the server once.
  */
-function* runWithClient(program: Program, { hasFlag, getString, getStrings, err }: Shell): Program {
+function* runWithClient(
+  program: Program,
+  { hasFlag, getString, getStrings, err, commandLine }: Shell,
+): Program {
   const printed = new Set<string>();
   const identity = {
     ...(hasFlag('token') && { token: getString('token') }),
@@ -106,6 +122,8 @@ function* runWithClient(program: Program, { hasFlag, getString, getStrings, err 
       continue;
     }
     for (const warning of result.warnings) {
+      const mayUseInvalid = Object(result.body).items ? /^kubectl get / : /^kubectl (get|delete) /;
+      if (warning.endsWith(INVALID_OBJECT_NOTE) && !mayUseInvalid.test(commandLine)) fatal(warning);
       if (!printed.has(warning)) err(`Warning: ${warning}\n`);
       printed.add(warning);
     }

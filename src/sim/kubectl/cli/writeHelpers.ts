@@ -14,6 +14,7 @@ import type { KubeObject } from '../../kube/types';
 import { formatGoJson } from '../../text/goFormat';
 import { formatInfo, withLastApplied } from '../applyTask';
 import type { RequestResult } from '../types';
+import { withChangeCause } from './changeCause';
 import { createPrinter } from './objectPrinters';
 import {
   type FlagSpecs,
@@ -53,14 +54,7 @@ export function withFlagValidation({
 }: ValidatedCommandSpec): KubectlCommand {
   return {
     ...command,
-    unmodeledFlags: [
-      ...(command.unmodeledFlags ?? []),
-      'kustomize',
-      'k',
-      'raw',
-      'record',
-      'template',
-    ],
+    unmodeledFlags: [...(command.unmodeledFlags ?? []), 'kustomize', 'k', 'raw', 'template'],
     *run(shell) {
       for (const flag of [...numericFlags, ...DURATION_FLAGS].filter(shell.hasFlag)) {
         const parsed = (numericFlags.includes(flag) ? parseInteger : parseGoDuration)(
@@ -190,7 +184,13 @@ export function* loadFileObjects(shell: Shell, command = ''): Program<FileObject
     }
     // The server validates the rest.
     const object = { ...manifest, metadata: { ...metadata, ...(namespace && { namespace }) } };
-    return { kind, name, namespace, file, object: object as unknown as KubeObject };
+    return {
+      kind,
+      name,
+      namespace,
+      file,
+      object: withChangeCause(shell, object) as unknown as KubeObject,
+    };
   });
 }
 
@@ -247,7 +247,8 @@ export function* createObject(
   object: KubeObject,
   manager: string,
 ): Program<RequestResult> {
-  const body = shell.getBool('save-config') ? withSavedConfig(shell, object) : object;
+  const recorded = withChangeCause(shell, object);
+  const body = shell.getBool('save-config') ? withSavedConfig(shell, recorded) : recorded;
   if (getDryRunMode(shell) === 'client') return { code: 201, body, error: '', warnings: [] };
   const namespace = kind.isNamespaced ? (object.metadata.namespace ?? shell.namespace) : undefined;
   const path = `${buildApiPath(kind, { namespace })}?${buildValidatedWriteQuery(shell, manager)}`;

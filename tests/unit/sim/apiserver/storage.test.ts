@@ -139,9 +139,11 @@ test('an empty pod is a row without a name, and can be deleted', () => {
   etcdctl('put /registry/pods/default/x {}');
   for (const line of ['get pod x', 'get pods'])
     expect(kubectl(line)).toMatch(/\n +0\/0 +0 +<unknown>$/);
+  expect(kubectl('describe pods')).toContain('is not a valid object (it has no metadata.name)');
   expect(kubectl('run x --image=nginx')).toContain('already exists');
   expect(kubectl('delete pod x')).toContain('pod "x" deleted');
   expect(list('/registry/pods/default/x')).toEqual([]);
+  expect(list('/registry/pods/')).toHaveLength(2);
 });
 
 const createKey = (name: string, secret = name) => ({ name, secret: btoa(secret.repeat(8)) });
