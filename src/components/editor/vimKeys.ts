@@ -1,8 +1,8 @@
 /** Vim's keys, with the commands that write and quit. The messages are Vim's. */
 
 import { EditorState, type Extension, Facet } from '@codemirror/state';
-import { drawSelection, EditorView } from '@codemirror/view';
-import { type CodeMirror, Vim, vim } from '@replit/codemirror-vim';
+import { drawSelection, EditorView, ViewPlugin } from '@codemirror/view';
+import { type CodeMirror, getCM, Vim, vim } from '@replit/codemirror-vim';
 import type { EditorBuffer } from './types';
 
 const bufferFacet = Facet.define<() => EditorBuffer>();
@@ -14,9 +14,18 @@ export function createVimKeys(getBuffer: () => EditorBuffer): Extension {
     EditorState.allowMultipleSelections.of(true),
     drawSelection(),
     bufferFacet.of(getBuffer),
+    keepFocus,
     VIM_THEME,
   ];
 }
+
+/** When a message replaces the command line, the library cannot see the focus in a shadow root. */
+const keepFocus = ViewPlugin.define((view) => {
+  getCM(view)?.on('dialog', () => {
+    if (document.activeElement === document.body) view.focus();
+  });
+  return {};
+});
 
 /** Returns a message for the status line, if there is one. */
 type ExCommand = (buffer: EditorBuffer, text: string, isForced: boolean) => string | undefined;

@@ -5,15 +5,18 @@
 
 import type { ActionScene, AvailableAction, EntityView } from '../../actions/definition';
 import { getAvailableActions } from '../../actions/registry';
+import { isSystemName } from '../../explain/podNames';
 import type { LocalizedText } from '../../i18n/text';
 import type { RunInput } from '../../scenario/types';
 import type { LabSpec } from '../../sim/consistency/types';
 import type { AnyAction } from '../../sim/dispatch';
 import { getEntityKind } from '../../sim/hosts';
+import { COMPONENT_NAMES, getComponentId, parseComponentId } from '../../sim/node/topology';
 import { buildActionScene } from '../../store/selectors';
 import type { State } from '../../store/store';
 import { listNetworkChoices } from '../../views/network/networkChoices';
 import type { Choice } from './choice';
+import { listManifestChoices } from './machineChoices';
 import { MENU_ITEMS, type MenuItemName } from './menuItems';
 import { createLinkChoice, formatProcessName, listWireChoices } from './wires';
 
@@ -32,9 +35,12 @@ export function listMenuChoices(objects: Objects, { scenario, actions }: RunInpu
   const isDetour = ({ item, actions: [action] }: Choice) =>
     (item === 'powerOn' && !done.has('power')) ||
     (item === 'repairCloud' && action?.do === 'machine' && !done.has('machine'));
+  // What kubeadm installs would bury the user's own objects. Their cards have the actions.
+  const isSystem = ({ entities: [id = ''] }: Choice) =>
+    isSystemName(id.split('/kube-system/')[1] ?? '');
   const { lab } = scenario.cluster;
   return [
-    ...listChoices(objects).filter((choice) => !isDetour(choice)),
+    ...listChoices(objects).filter((choice) => !isDetour(choice) && !isSystem(choice)),
     ...(lab ? listFollowChoices(lab) : []),
   ];
 }
@@ -74,9 +80,10 @@ export function listEntityChoices(objects: Objects, id: string): readonly Choice
   }
   const ids = resolveTargetIds(objects, id).map(toTargetId);
   const choices = [...listActionChoices(scene), ...listNetworkChoices(objects)];
-  return ids.flatMap((target) =>
+  const matches = ids.flatMap((target) =>
     choices.filter(({ entities }) => entities.some((entity) => toTargetId(entity) === target)),
   );
+  return [...new Set(matches)];
 }
 
 const COMPONENT_KINDS: Readonly<Record<string, string>> = {
@@ -88,6 +95,8 @@ const COMPONENT_KINDS: Readonly<Record<string, string>> = {
 /** On the map, `open/scheduler` stands for all schedulers and `open/node/NAME` for a node. */
 export function resolveTargetIds(objects: Objects, id: string): readonly string[] {
   const [prefix, part = '', node] = id.split('/');
+  const component = prefix === 'container' && COMPONENT_NAMES.find((name) => name === node);
+  if (component) return [getComponentId(component, part)];
   if (prefix !== 'open') return [id];
   if (part === 'node') return [`kubelet/${node}`];
   const { entities } = buildActionScene(objects);
@@ -101,7 +110,8 @@ function toTargetId(id: string): string {
 
 function listActionChoices(scene: ActionScene): Choice[] {
   const entities = new Map(scene.entities.map((entity) => [entity.id, entity]));
-  return getAvailableActions(scene).flatMap((available): Choice[] => {
+  const offers = getAvailableActions(scene);
+  const choices = offers.flatMap((available): Choice[] => {
     const { id, action, paletteLabel, toolbarButton: button } = available;
     const item = findMenuItem(available);
     if (item === null || button?.disabledReason) return [];
@@ -123,6 +133,7 @@ function listActionChoices(scene: ActionScene): Choice[] {
       },
     ];
   });
+  return [...listManifestChoices(offers), ...choices];
 }
 
 /** Labels for actions whose own label, "Stop", would not say what stops. */
@@ -130,13 +141,15 @@ const SHORT_LABELS: Partial<Record<MenuItemName, LocalizedText>> = {
   killContainers: { en: 'Kill containers', ko: '컨테이너 강제 종료' },
 };
 
-/** An action on a cloud machine belongs to its node. */
+/** An action on a machine belongs to its node. */
 function getMachineIds(action: AnyAction): readonly string[] {
+  if (action.do === 'systemctl') return [`node/${String(action.node)}`];
   return action.do === 'machine' ? [`node/${String(action.target)}`] : [];
 }
 
 /** Returns null for actions that have a form of their own, such as etcd's rules. */
 function findMenuItem({ id, action, toolbarButton }: AvailableAction): MenuItemName | null {
+  if (action.do === 'systemctl') return action.verb === 'start' ? 'startUnit' : 'stopUnit';
   if (action.do === 'power') return action.to === 'on' ? 'powerOn' : 'powerOff';
   if (action.do === 'machine') return action.to === 'start' ? 'repairCloud' : 'breakCloud';
   if (action.do === 'cloud')
@@ -144,7 +157,8 @@ function findMenuItem({ id, action, toolbarButton }: AvailableAction): MenuItemN
   const name = toolbarButton?.name ?? getEntityKind(id);
   const kind = getEntityKind(toolbarButton?.entity ?? '');
   if (name === 'stop' && kind === 'kubelet') return 'killNode';
-  if (name === 'stop' && kind === 'pod') return 'killContainers';
+  if (name === 'stop' && (kind === 'pod' || parseComponentId(toolbarButton?.entity ?? '')))
+    return 'killContainers';
   if (name === 'delete' && kind === 'pod') return 'deletePod';
   if (name === 'delete' && kind === 'node') return 'deleteNode';
   if (id === 'heal') return 'heal';

@@ -45,6 +45,12 @@ export const MENU_ITEMS = {
   other: { section: 'more', en: 'Other actions', ko: '다른 동작', isMixed: true },
 
   killNode: { section: 'nodes', en: 'Stop a node', ko: '노드 정지' },
+  stopUnit: {
+    section: 'nodes',
+    en: 'Stop kubelet or containerd',
+    ko: 'kubelet·containerd 정지',
+    isMixed: true,
+  },
   taint: { section: 'nodes', en: 'Taint a node', ko: '노드에 테인트 추가' },
   cordon: { section: 'nodes', en: 'Cordon a node', ko: '노드 스케줄링 막기' },
   drain: { section: 'nodes', en: 'Drain a node', ko: '노드 비우기' },
@@ -54,6 +60,7 @@ export const MENU_ITEMS = {
   crashProgram: { section: 'pods', en: 'Crash a program', ko: '프로그램 비정상 종료' },
   killContainers: { section: 'pods', en: 'Kill containers once', ko: '컨테이너 한 번 종료' },
   stop: { section: 'components', en: 'Stop a component', ko: '컴포넌트 정지' },
+  moveManifest: { section: 'components', en: 'Move a manifest away', ko: '매니페스트 치우기' },
   pause: { section: 'components', en: 'Pause a process', ko: '프로세스 일시 정지' },
   breakCloud: {
     section: 'components',
@@ -73,6 +80,13 @@ export const MENU_ITEMS = {
   cutZones: { section: 'network', en: 'Cut a zone off', ko: '영역 끊기' },
 
   restart: { section: 'repair', en: 'Start', ko: '시작' },
+  restoreManifest: { section: 'repair', en: 'Put a manifest back', ko: '매니페스트 되돌리기' },
+  startUnit: {
+    section: 'repair',
+    en: 'Start kubelet or containerd',
+    ko: 'kubelet·containerd 시작',
+    isMixed: true,
+  },
   resume: { section: 'repair', en: 'Resume', ko: '재개' },
   powerOn: { section: 'repair', en: 'Turn a zone on', ko: '영역 켜기' },
   heal: { section: 'repair', en: 'Heal the network', ko: '네트워크 복구' },

@@ -2,6 +2,7 @@
 
 import type { ActionScene, EntityView } from '../../actions/definition';
 import type { NetworkView } from '../../sim/network/types';
+import { getProcessHost } from '../../sim/node/topology';
 import type { Choice } from './choice';
 
 const OFFICIAL_NAMES: Readonly<Record<string, string>> = {
@@ -17,7 +18,7 @@ export function formatProcessName({ kind, name }: EntityView, { entities }: Acti
   const official = OFFICIAL_NAMES[kind];
   if (official === undefined) return name;
   const hasPeers = entities.some((other) => other.kind === kind && other.name !== name);
-  return hasPeers ? `${official} ${name}` : official;
+  return hasPeers ? `${official} ${getProcessHost(name)}` : official;
 }
 
 type HostPair = readonly [string, string];
@@ -27,6 +28,7 @@ export function listWireChoices(scene: ActionScene): Choice[] {
   const { entities, network, members } = scene;
   const servers = entities.filter(({ kind }) => kind === 'apiserver');
   if (network === null || servers.length === 0) return [];
+  const serverHosts = servers.map(({ name }) => getProcessHost(name));
   const hosts = new Set(network.links.map(({ from }) => from));
   const ends = [
     { name: 'etcd', hosts: members.map(({ name }) => name) },
@@ -36,8 +38,8 @@ export function listWireChoices(scene: ActionScene): Choice[] {
   ];
   return ends.flatMap((end) => {
     const pairs = end.hosts
-      .filter((host) => hosts.has(host))
-      .flatMap((host) => servers.map(({ name }): HostPair => [host, name]));
+      .filter((host) => hosts.has(host) && !serverHosts.includes(host))
+      .flatMap((host) => serverHosts.map((name): HostPair => [host, name]));
     return pairs.length === 0 ? [] : createChoice(network, pairs, `${end.name} – kube-apiserver`);
   });
 }

@@ -36,6 +36,9 @@ const MIN_SHEET_HEIGHT = 520;
 /** On a narrower projector, the map needs the whole width for its large text. */
 const MIN_PROJECTOR_SIDE_DOCK_WIDTH = 1200;
 
+/** In a narrower box, the menus and the switch in one row would cut the sentence short. */
+const MIN_ONE_ROW_BAND_WIDTH = 1340;
+
 interface WorkspaceProps {
   /** Stays above the dock's tabs. */
   readonly task?: ReactNode;
@@ -66,6 +69,12 @@ export function Workspace(props: WorkspaceProps) {
   );
   const isProjectedMap = useOrreryState(hasMap) && variant === 'projector' && !labRules;
   const hasMachines = useOrreryState(({ run }) => !!run?.input.scenario.cluster.kube?.controlPlane);
+  const hasMapSwitch = useOrreryState(
+    (state) => hasMap(state) && listSwitchPanels(state).length > 1,
+  );
+  const isTight =
+    variant === 'projector' || (variant !== 'article' && width < MIN_ONE_ROW_BAND_WIDTH);
+  const isBandStacked = hasMapSwitch && isTight && !labRules && !compact;
   const dockPlace = placeDock(width, height, isProjectedMap);
   const Main = isNested ? 'div' : 'main';
   return (
@@ -77,7 +86,7 @@ export function Workspace(props: WorkspaceProps) {
       >
         <div className="stage-column">
           {(compact ?? 'full') === 'full' && (
-            <div className="stage-band">
+            <div className={`stage-band ${isBandStacked ? 'stacked' : ''}`}>
               <div className="stage-sentence">{isReady && <StepSentence />}</div>
               {isReady && !compact && menus}
               {isReady && !compact && (!isBare || hasMachines) && <PanelSwitch />}

@@ -49,3 +49,8 @@ export function resolveHost(spec: ControlPlaneSpec, from: string, host: string):
         );
   return hosts.map(({ name }) => name);
 }
+
+/** Returns `cp-1` for `kube-scheduler-cp-1`. Any other process is a host of its own. */
+export function getProcessHost(name: string): string {
+  return name.replace(/.*-(?=cp-\d$)/, '');
+}

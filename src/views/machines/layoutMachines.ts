@@ -134,7 +134,7 @@ function layoutManaged({ lang, model, components, texts }: MachinesContext, boun
     area(x, bounds.y + 27, width, 64),
   );
   const top = note.y + note.height + 10;
-  const pitch = Math.min(64, (bounds.y + bounds.height - 4 - top) / components.length);
+  const pitch = Math.min(75, (bounds.y + bounds.height - 4 - top) / components.length);
   return [
     createFrameMark(
       { id: 'about/managed', kind: 'outside', title, label: `${title}. ${managedNote}` },

@@ -12,6 +12,7 @@ const en = {
     'A provider runs these components on machines of its own. They are not nodes of your cluster, so you cannot ssh to them.',
   externalEtcd: 'External etcd',
   noNode: 'No node yet',
+  sameMachine: 'Inside one machine',
   youAreHere: 'you are here',
   onePodPerFile: 'one static pod for each file',
   restarts: (count: number) => `restarts ${count}`,
@@ -38,6 +39,7 @@ const en = {
       'As on GKE, EKS or AKS, the provider runs and repairs the control plane. The playground has control plane nodes, and a scenario gets them with cluster.controlPlane.',
     externalEtcd:
       'The etcd members have machines of their own, and each API server knows all of them. A lost control plane node takes no member with it.',
+    sameMachine: 'Each control plane node runs both ends of this connection. Machines shows them.',
     noNode: 'A new pod waits here until kube-scheduler binds it to a node.',
   },
   staticPod: 'The kubelet runs this pod from a file, even without an API server.',
@@ -76,6 +78,7 @@ const ko: typeof en = {
     '공급자가 자체 머신에서 이 컴포넌트들을 실행해요. 클러스터의 노드가 아니어서 ssh로 접속할 수 없어요.',
   externalEtcd: '외부 etcd',
   noNode: '노드 미정',
+  sameMachine: '머신 내부 연결',
   youAreHere: '접속 중',
   onePodPerFile: '파일마다 스태틱 파드 하나',
   restarts: (count) => `재시작 ${count}회`,
@@ -102,6 +105,8 @@ const ko: typeof en = {
       'GKE, EKS, AKS처럼 공급자가 컨트롤 플레인을 운영하고 복구해요. 플레이그라운드에는 컨트롤 플레인 노드가 있고, 시나리오에서는 cluster.controlPlane으로 추가해요.',
     externalEtcd:
       'etcd 멤버가 별도 머신에서 실행되고, 각 API 서버는 모든 멤버의 주소를 알아요. 컨트롤 플레인 노드를 잃어도 멤버는 줄지 않아요.',
+    sameMachine:
+      '이 연결의 양쪽이 컨트롤 플레인 노드마다 함께 실행돼요. 머신 보기에서 확인해 보세요.',
     noNode: '새 파드는 kube-scheduler가 노드에 바인딩할 때까지 여기서 기다려요.',
   },
   staticPod: 'kubelet이 파일을 읽어 실행하는 파드예요. API 서버가 없어도 실행돼요.',

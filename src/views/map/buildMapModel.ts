@@ -7,6 +7,7 @@ import type { ProviderView } from '../../sim/cloud-controller-manager/types';
 import type { ControllersView } from '../../sim/controller-manager/types';
 import type { MemberView } from '../../sim/etcd/viewTypes';
 import type { FlightView, NetworkView } from '../../sim/network/types';
+import { getProcessHost } from '../../sim/node/topology';
 import type { SchedulerView } from '../../sim/scheduler/types';
 import type { ViewObject } from '../../sim/viewObject';
 import { findLeader } from '../../store/selectors';
@@ -153,12 +154,18 @@ function createLinkLookup(network: NetworkView | undefined, servers: readonly Na
     new Set(cuts.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]));
   cutPairs.set(cuts, pairs);
   return (name, peers = servers) => ({
-    id: `link/${name}-${peers[0]?.name ?? ''}`,
+    id: getLinkId(getProcessHost(name), peers),
     isCut:
       pairs.size > 0 &&
       peers.length > 0 &&
-      peers.every((peer) => pairs.has(`${name} ${peer.name}`)),
+      peers.every((peer) => pairs.has(`${getProcessHost(name)} ${getProcessHost(peer.name)}`)),
   });
+}
+
+/** A component that shares its machine with an API server needs no network to reach it. */
+function getLinkId(host: string, peers: readonly Named[]): string {
+  const hosts = peers.map(({ name }) => getProcessHost(name));
+  return hosts.includes(host) ? 'about/sameMachine' : `link/${host}-${hosts[0] ?? ''}`;
 }
 
 type ProcessView = Pick<MapInstance, 'id' | 'name' | 'status'> &
@@ -180,7 +187,7 @@ function pickActive<T extends ProcessView>(views: readonly T[]): T | undefined {
 function buildProcess(views: readonly ProcessView[], getLink: GetLink): MapProcess {
   const instances = views.map(({ id, name, status, isLeading = false }) => ({
     id,
-    name: name.replace(/.*-(?=cp-\d$)/, ''),
+    name: getProcessHost(name),
     status,
     isLeading: isLeading && status === 'running',
     isCutOff: getLink(name).isCut,
@@ -189,7 +196,7 @@ function buildProcess(views: readonly ProcessView[], getLink: GetLink): MapProce
   return {
     instances,
     active,
-    link: getLink(views.find(({ id }) => id === active?.id)?.name ?? ''),
+    link: getLink(active?.name ?? ''),
   };
 }
 
