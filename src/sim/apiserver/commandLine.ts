@@ -62,6 +62,15 @@ export function isFlagRemoved(
   return release.minor >= (REMOVED_FLAGS[program][name] ?? Number.POSITIVE_INFINITY);
 }
 
+/** Whether an older release still has a flag that 1.34 lacks. */
+export function hasLegacyFlag(
+  release: Release,
+  program: keyof typeof REMOVED_FLAGS,
+  name: string,
+): boolean {
+  return release.minor < (REMOVED_FLAGS[program][name] ?? 0);
+}
+
 /** Returns pflag's error for the first removed flag, or null if there is none. */
 export function getUnknownFlagError(
   release: Release,
@@ -123,9 +132,13 @@ export const tokenFileSchema = v.pipe(
 );
 
 const nameListSchema = v.optional(v.array(textSchema));
-const omitStages = v.optional(
-  v.array(v.picklist(['RequestReceived', 'ResponseStarted', 'ResponseComplete', 'Panic'])),
-);
+export const AUDIT_STAGES = [
+  'RequestReceived',
+  'ResponseStarted',
+  'ResponseComplete',
+  'Panic',
+] as const;
+const omitStages = v.optional(v.array(v.picklist(AUDIT_STAGES)));
 export const AUDIT_LEVELS = ['None', 'Metadata', 'Request', 'RequestResponse'] as const;
 
 /** Accepts a real audit.k8s.io Policy. The first rule that matches a request applies. */

@@ -1,5 +1,6 @@
 import { CLOUD_MANAGER, CLOUD_MANAGER_RULES } from '../cloud-controller-manager/types';
 import type { ComponentModule, ComponentModules } from '../contract';
+import { hostServer } from '../control-plane/apiserver/hostedServer';
 import { toMemberId } from '../etcd/members';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Component } from '../kernel/types';
@@ -26,7 +27,8 @@ export const apiserver: ComponentModule = {
       withWakeUps(apiServer, kube as KubeSpec),
       getApiServerIds(kube as KubeSpec),
     );
-    return () => server as unknown as Component;
+    const hosted = kube?.controlPlane ? hostServer(server, kube.controlPlane) : server;
+    return () => hosted as unknown as Component;
   },
   bootstrap: ({ kube, etcd }, seed, _, parts) =>
     (kube?.apiserver.names ?? []).map((name, i) => ({
@@ -43,9 +45,10 @@ export const apiserver: ComponentModule = {
       autoStart: true,
     })),
   // The logs are kept from time 0, so a branch that first reads them cannot share its parent's past.
-  getLateJoiners: (_, actions) => (mayReadComponentLogs(actions) ? ['logs'] : []),
+  getLateJoiners: ({ kube }, actions) =>
+    !kube?.controlPlane && mayReadComponentLogs(actions) ? ['logs'] : [],
   extendRun: (run, { kube }, actions) =>
-    kube !== null && (actions === null || mayReadComponentLogs(actions))
+    kube !== null && !kube.controlPlane && (actions === null || mayReadComponentLogs(actions))
       ? withComponentLogs(run, kube)
       : run,
   prepare: async (scenario) => {

@@ -2,6 +2,7 @@
  * Types of the simulated kube-apiserver: configuration, state, in-flight requests and view model.
  */
 
+import type { ServerHosting } from '../control-plane/types';
 import type { KvRequest, LocalRequest } from '../etcd/kv/types';
 import type { AppendList } from '../kernel/appendList';
 import type { SortedMap } from '../kernel/sortedMap';
@@ -16,6 +17,7 @@ import type { FlagValues } from './flags';
 import type { FlowSchema, Queuing } from './kinds/flowObjects';
 import type { AddressRange, Kind } from './kinds/kind';
 import type { EncryptionConfig } from './storage/transformers';
+import type { AddressRange, Kind, PortRange } from './kinds/kind';
 
 /**
  * Configuration of the API servers. They are etcd's only clients, and all other components talk to
@@ -46,6 +48,11 @@ export interface ServerOptions extends FlagValues {
   readonly services: AddressRange;
   /** Absent = nothing is encrypted at rest. */
   readonly encryption?: EncryptionConfig | undefined;
+  /** Only a server on a machine has these flags. The others use their defaults. */
+  readonly nodePorts?: PortRange;
+  readonly tolerationSeconds?: readonly [notReady: number, unreachable: number];
+  readonly eventTtlSeconds?: number;
+  readonly acceptsBootstrapTokens?: boolean;
   /** Why clients cannot connect; null = they can. */
   readonly unreachableReason: 'loopback' | 'self-signed' | null;
 }
@@ -62,6 +69,8 @@ export interface ApiServerState extends ProcessState {
   readonly machine: ApiServerHost;
   /** Keeps its object identity until the next start. */
   readonly options: ServerOptions;
+  /** Absent on a managed cluster. */
+  readonly hosting?: ServerHosting | undefined;
   /** The startup error and the number of consecutive failed starts; null = the server started. */
   readonly failure: { readonly why: string; readonly times: number } | null;
   readonly etcd: EtcdConnection;

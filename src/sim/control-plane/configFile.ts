@@ -1,5 +1,7 @@
 /** Decodes a configuration file into a Go struct, with the errors of apimachinery's serializer. */
 
+import { formatYamlError, readYaml } from '../text/yamlReader';
+
 /** A Go type by name, a slice, or a struct whose name is under `$`. `any` is not checked. */
 export type Shape = string | readonly [Shape] | { readonly [field: string]: Shape };
 
@@ -71,4 +73,38 @@ export function decodeFields<T>(
   } catch (error) {
     return error as Error;
   }
+}
+
+interface DocumentType {
+  readonly apiVersion: string;
+  readonly kind: string;
+  /** The source line that names the program's set of known types. */
+  readonly scheme: string;
+  readonly fields: Readonly<Record<string, Shape>>;
+  /** The document must name its type, and may have no unknown fields. */
+  readonly isStrict?: boolean;
+}
+
+export function decodeDocument<T>(text: string, type: DocumentType): T | Error {
+  const yaml = readYaml(text);
+  if ('error' in yaml) return new Error(formatYamlError(yaml.error, text));
+  const header = { $: type.kind, apiVersion: 'string', kind: 'string' };
+  const named = decodeFields<Partial<DocumentType>>(yaml.value ?? {}, header);
+  if (named instanceof Error) return named;
+  if (type.isStrict && !(named.kind && named.apiVersion))
+    return new Error(`Object '${named.kind ? 'apiVersion' : 'Kind'}' is missing in '${text}'`);
+  const { apiVersion = type.apiVersion, kind = type.kind } = named;
+  if (apiVersion !== type.apiVersion || kind !== type.kind)
+    return new Error(
+      `no kind "${kind}" is registered for version "${apiVersion}" in scheme "${type.scheme}"`,
+    );
+  const unknown: string[] = [];
+  const document = decodeFields<T>(yaml.value ?? {}, { ...header, ...type.fields }, unknown);
+  if (document instanceof Error || !type.isStrict || unknown.length === 0) return document;
+  return new Error(
+    `strict decoding error: ${unknown
+      .sort()
+      .map((path) => `unknown field "${path}"`)
+      .join(', ')}`,
+  );
 }

@@ -1,7 +1,6 @@
 /** Reads a kubeconfig file, with the errors of client-go's tools/clientcmd. */
 
-import { formatYamlError, readYaml } from '../text/yamlReader';
-import { decodeFields, formatAggregate, type Shape } from './configFile';
+import { decodeDocument, formatAggregate, type Shape } from './configFile';
 
 /** What the selected context gives a client. Certificates and keys are PEM text; '' = none. */
 export interface ClientConfig {
@@ -26,8 +25,6 @@ type Named<K extends string> = readonly ({ readonly name?: string } & {
   readonly [_ in K]?: Section;
 })[];
 interface Kubeconfig {
-  readonly apiVersion?: string;
-  readonly kind?: string;
   readonly 'current-context'?: string;
   readonly clusters?: Named<'cluster'>;
   readonly contexts?: Named<'context'>;
@@ -37,10 +34,7 @@ interface Kubeconfig {
 const named = (type: string, key: string, fields: Record<string, Shape>): Shape => [
   { $: `Named${type}`, name: 'string', [key]: { $: type, ...fields } },
 ];
-const SHAPE: Shape = {
-  $: 'Config',
-  apiVersion: 'string',
-  kind: 'string',
+const fields = {
   'current-context': 'string',
   clusters: named('Cluster', 'cluster', {
     server: 'string',
@@ -59,18 +53,12 @@ const SHAPE: Shape = {
   }),
 };
 
-function parseKubeconfig(text: string): Kubeconfig | Error {
-  const yaml = readYaml(text);
-  if ('error' in yaml) return new Error(formatYamlError(yaml.error, text));
-  const config = decodeFields<Kubeconfig>(yaml.value ?? {}, SHAPE);
-  if (config instanceof Error) return config;
-  const { apiVersion = 'v1', kind = 'Config' } = config;
-  return apiVersion === 'v1' && kind === 'Config'
-    ? config
-    : new Error(
-        `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/runtime/scheme.go:110"`,
-      );
-}
+const KUBECONFIG = {
+  apiVersion: 'v1',
+  kind: 'Config',
+  scheme: 'k8s.io/client-go/tools/clientcmd/api/latest/latest.go:50',
+  fields,
+};
 
 export function loadKubeconfig(
   path: string,
@@ -80,7 +68,7 @@ export function loadKubeconfig(
   const text = readFile(path);
   if (text instanceof Error && text.message.endsWith('no such file or directory'))
     return new Error(`stat ${path}: no such file or directory`);
-  const config = text instanceof Error ? text : parseKubeconfig(text);
+  const config = text instanceof Error ? text : decodeDocument<Kubeconfig>(text, KUBECONFIG);
   if (config instanceof Error)
     return new Error(`error loading config file "${path}": ${config.message}`);
 

@@ -1,5 +1,7 @@
 import { loadAdmissionCel } from '../apiserver/cel';
 import type { ComponentModule } from '../contract';
+import { describeManagerNote } from '../control-plane/clientLog';
+import { hostProcess } from '../control-plane/hostedProcess';
 import type { Component } from '../kernel/types';
 import { createClientCertificate, type KubeSpec } from '../spec';
 import { createCustomControllers, findRuleProblems } from './controllers/custom';
@@ -12,10 +14,13 @@ import type { ControllersState } from './types';
 export const controllers: ComponentModule = {
   kinds: ['controllers'],
   // The cast is safe because every entity bootstrapped here has this process's state.
-  createResolver: (cluster, modules) => () =>
-    asStaticPod(
-      createControllerManager(getClusterControllers({ cluster, modules })),
-    ) as unknown as Component,
+  createResolver: (cluster, modules) => () => {
+    const manager = createControllerManager(getClusterControllers({ cluster, modules }));
+    const hosted = cluster.kube?.controlPlane
+      ? hostProcess(manager, describeManagerNote)
+      : asStaticPod(manager);
+    return hosted as unknown as Component;
+  },
   bootstrap: ({ kube }, seed) =>
     (kube?.controllers.names ?? []).map((name) => ({
       id: `controllers/${name}`,

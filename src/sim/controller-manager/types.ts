@@ -1,5 +1,6 @@
 /** Spec, state and view types of the simulated kube-controller-manager. */
 
+import type { ManagerHosting } from '../control-plane/types';
 import type { AppendList } from '../kernel/appendList';
 import type { OrderedMap } from '../kernel/orderedMap';
 import type { SortedMap } from '../kernel/sortedMap';
@@ -42,6 +43,8 @@ export interface ControllersState
   readonly startsOfEarlierPods: number;
   readonly name: string;
   readonly release: Release;
+  /** Absent on a managed cluster. */
+  readonly hosting?: ManagerHosting | undefined;
   readonly connection: ApiConnection;
   readonly election: Election;
   readonly recorder: EventRecorder;

@@ -3,7 +3,15 @@
  */
 
 import { addCause } from '../kernel/effects';
-import type { Component, CurrentEvent, Effect, EntityId, EventId, Micros } from '../kernel/types';
+import type {
+  Component,
+  CurrentEvent,
+  Effect,
+  Entities,
+  EntityId,
+  EventId,
+  Micros,
+} from '../kernel/types';
 import type { Update } from '../kernel/update';
 import type { ApiRefused, ApiRequest } from './api';
 
@@ -27,6 +35,8 @@ export interface StepContext<S> {
   /** The process's own ID. */
   readonly self: EntityId;
   state: S;
+  /** The other entities, for what a process learns on its own host without a message. */
+  readonly entities?: Entities | undefined;
   readonly effects: Effect[];
   /** See `ProcessHandlers.update`. */
   update?(state: S, change: Partial<S>): S;
@@ -87,12 +97,13 @@ export function createProcess<S extends ProcessState>(handlers: ProcessHandlers<
     else ctx.state = { ...ctx.state, inbox: [...ctx.state.inbox, ctx.event] };
   };
   return {
-    react(state, event) {
+    react(state, event, entities) {
       const ctx: StepContext<S> = {
         now: event.at,
         event,
         self: event.to,
         state,
+        entities,
         effects: [],
         update,
       };

@@ -1,3 +1,6 @@
+import { serverProgram } from '../control-plane/apiserver/serverProgram';
+import { managerProgram } from '../control-plane/managerProgram';
+import { schedulerProgram } from '../control-plane/schedulerProgram';
 import { etcdProgram } from '../etcd/program/etcdProgram';
 import type { Program } from './program';
 import type { ComponentName } from './types';
@@ -8,8 +11,8 @@ const preconfigured: Program = { start: () => ({ settings: undefined }), probe: 
 export const PROGRAMS: Readonly<Record<ComponentName, Program>> = {
   etcd: etcdProgram,
 
-  'kube-apiserver': preconfigured,
-  'kube-controller-manager': preconfigured,
-  'kube-scheduler': preconfigured,
+  'kube-apiserver': serverProgram,
+  'kube-controller-manager': managerProgram,
+  'kube-scheduler': schedulerProgram,
   'cloud-controller-manager': preconfigured,
 };

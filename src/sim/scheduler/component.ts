@@ -1,4 +1,6 @@
 import type { ComponentModule, EventLookup, RefusedInput } from '../contract';
+import { describeSchedulerNote } from '../control-plane/clientLog';
+import { hostProcess } from '../control-plane/hostedProcess';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Component } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
@@ -6,6 +8,7 @@ import { createConnection } from '../kube/client/apiClient';
 import { createElection, isLeading } from '../kube/client/leaderElection';
 import { createRecorder } from '../kube/client/recorder';
 import { createProcessState } from '../kube/processLifecycle';
+import { parseComponentId } from '../node/topology';
 import {
   createClientCertificate,
   getApiServerIds,
@@ -34,7 +37,12 @@ import type {
 export const scheduler: ComponentModule = {
   kinds: ['scheduler'],
   // The cast is safe because every entity bootstrapped here has this process's state.
-  createResolver: () => () => schedulerProcess as unknown as Component,
+  createResolver:
+    ({ kube }) =>
+    (id) =>
+      (kube?.controlPlane && parseComponentId(id)
+        ? hostProcess(schedulerProcess, describeSchedulerNote)
+        : schedulerProcess) as unknown as Component,
   bootstrap: ({ kube }, seed) =>
     (kube?.scheduler.names ?? []).map((name) => ({
       id: `scheduler/${name}`,

@@ -16,6 +16,7 @@ import {
   type ProfileChanges,
   type ProfileConfig,
   prefixErrorPaths,
+  type SchedulerConfiguration,
 } from './schedulerConfig';
 
 export function getPluginNamesForPoint(point: ExtensionPoint | 'multiPoint'): string[] {
@@ -71,6 +72,19 @@ export function getEnabledPlugins(
     ...fromMultiPoint.filter(({ name }) => findPlugin(explicit, name) === undefined),
     ...explicit.filter(({ name }) => findPlugin(fromMultiPoint, name) === undefined),
   ].map(({ name, weight }) => ({ name, weight: weight || 1 }));
+}
+
+/** Changes the profile that `changes` names, or else the first one. */
+export function reconfigureProfiles(
+  file: SchedulerConfiguration,
+  changes: ProfileChanges & { readonly profile?: string },
+): SchedulerConfiguration {
+  const profiles = file.profiles.map((profile, i) => {
+    const isTarget =
+      changes.profile === undefined ? i === 0 : getSchedulerName(profile) === changes.profile;
+    return isTarget ? applyProfileChanges(profile, changes) : profile;
+  });
+  return { ...file, profiles };
 }
 
 export function applyProfileChanges(

@@ -59,7 +59,7 @@ const pluginSet = v.optional(
   }),
 );
 
-const profile = v.strictObject({
+export const profileSchema = v.strictObject({
   schedulerName: v.optional(nonEmptyName),
   percentageOfNodesToScore: v.optional(percentage),
   plugins: v.optional(v.record(v.picklist(['multiPoint', ...EXTENSION_POINTS]), pluginSet)),
@@ -70,7 +70,7 @@ const seconds = integer(1, 86_400);
 
 const configuration = {
   replicas: v.optional(integer(1, 5), 1),
-  profiles: v.optional(v.pipe(v.array(profile), v.maxLength(16)), []),
+  profiles: v.optional(v.pipe(v.array(profileSchema), v.maxLength(16)), []),
   percentageOfNodesToScore: v.optional(percentage, 0),
   podInitialBackoffSeconds: v.optional(seconds, DEFAULT_CONFIGURATION.podInitialBackoffSeconds),
   podMaxBackoffSeconds: v.optional(seconds, DEFAULT_CONFIGURATION.podMaxBackoffSeconds),

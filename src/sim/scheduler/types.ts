@@ -1,5 +1,6 @@
 /** Spec, state and view types of the simulated kube-scheduler. */
 
+import type { Hosting } from '../control-plane/types';
 import type { ExplanationValues } from '../explanation';
 import type { ChartState } from '../kernel/machine';
 import type { SortedMap } from '../kernel/sortedMap';
@@ -42,6 +43,8 @@ export interface SchedulerState extends ProcessState {
    * restarts. Otherwise null.
    */
   readonly ending: 'STOP' | 'EXIT' | null;
+  /** Absent on a managed cluster. */
+  readonly hosting?: Hosting | undefined;
   readonly connection: ApiConnection;
   readonly election: Election;
   /** Records the leader election Events. */

@@ -81,6 +81,7 @@ export function allocate(
     others: [...listCachedByPrefix(ctx, kind.prefix), ...getUncachedWrites(ctx), ...beingStored],
     randomBelow,
     range: ctx.state.options.services,
+    nodePorts: ctx.state.options.nodePorts,
     isDryRun: isDryRun(inFlight),
   });
   if (allocation instanceof Error) return rejectWith(internalErrorStatus(allocation.message));

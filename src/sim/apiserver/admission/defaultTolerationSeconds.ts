@@ -12,7 +12,7 @@ const NODE_CONDITION_TAINTS = ['node.kubernetes.io/not-ready', 'node.kubernetes.
 export const defaultTolerationSeconds: AdmissionPlugin<Pod> = {
   name: 'DefaultTolerationSeconds',
   handles: ['CREATE pods', 'UPDATE pods'],
-  mutate: ({ object }) => {
+  mutate: ({ object, ctx }) => {
     const { tolerations = [] } = object.spec;
     const tolerates = ({ key = '', effect }: Toleration, taintKey: string) =>
       (key === taintKey || key === '') && (effect === undefined || effect === 'NoExecute');
@@ -25,7 +25,9 @@ export const defaultTolerationSeconds: AdmissionPlugin<Pod> = {
         key,
         operator: 'Exists',
         effect: 'NoExecute',
-        tolerationSeconds: DEFAULT_TOLERATION_SECONDS,
+        tolerationSeconds:
+          ctx.state.options.tolerationSeconds?.[NODE_CONDITION_TAINTS.indexOf(key)] ??
+          DEFAULT_TOLERATION_SECONDS,
       }),
     );
     return { object: withSpec(object, { tolerations: [...tolerations, ...added] }) };

@@ -7,12 +7,15 @@ import { canonicalJson } from '../../kernel/json';
 import { memoizeByText } from '../../kernel/memoize';
 import { sha256Hex } from '../../kernel/sha256';
 import type { ApiRequest } from '../../kube/api';
+import { addNote } from '../../kube/processLifecycle';
 import { parseTime } from '../../kube/time';
 import { encodeBase64Url } from '../server/continueToken';
 import type { ApiServerContext } from '../server/etcdClient';
 import { createFailureStatus, toErrorReply } from '../server/status';
 import { updateRequest } from '../server/updates';
 import type { AuthenticationResult, InFlightRequest, StageResult, UserInfo } from '../types';
+import { findBootstrapUser } from './bootstrapTokens';
+import { verifyClientCertificate } from './clientCertificates';
 
 export const AUTHENTICATED_GROUP = 'system:authenticated';
 export const UNAUTHENTICATED_GROUP = 'system:unauthenticated';
@@ -26,6 +29,8 @@ const UNAUTHORIZED_REPLY = toErrorReply(createFailureStatus(401, 'Unauthorized',
 
 export function authenticate(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
   const identity = identify(ctx, inFlight.request);
+  if (identity.error !== '' && ctx.state.hosting)
+    addNote(ctx, 'unauthenticated', { error: identity.error });
   const authenticated = updateRequest(inFlight, { identity, user: identity.user });
   return identity.user === null
     ? { event: 'ANSWERED', reply: UNAUTHORIZED_REPLY, flight: authenticated }
@@ -40,14 +45,22 @@ const certificateCache = new WeakMap<object, AuthenticationResult>();
 
 function identify(
   ctx: ApiServerContext,
-  { credentials, headers }: ApiRequest,
+  { credentials, headers, client }: ApiRequest,
 ): AuthenticationResult {
-  if (credentials !== null && 'account' in credentials) return identifyAccount(credentials.account);
+  // The real loopback client has a token of its own.
+  const hosting = client === ctx.self ? undefined : ctx.state.hosting;
+  if (credentials !== null && 'account' in credentials)
+    return hosting?.verifiesOwnTokens === false
+      ? rejectAccount(SIGNATURE_ERROR)
+      : identifyAccount(credentials.account);
   if (
     credentials !== null &&
     'certificate' in credentials &&
-    credentials.certificate.commonName !== ''
+    credentials.certificate.commonName !== '' &&
+    hosting?.clientAuthorities.length !== 0
   ) {
+    const error = hosting && verifyClientCertificate(ctx, credentials.certificate);
+    if (error) return { by: 'certificate', user: null, error };
     const { commonName: name, organizations: groups } = credentials.certificate;
     const cached = certificateCache.get(credentials);
     if (cached !== undefined) return cached;
@@ -95,6 +108,11 @@ export function createServiceAccountUser(namespace: string, name: string): UserI
 export const TOKEN_ISSUER = 'https://kubernetes.default.svc';
 
 const INVALID_TOKEN_ERROR = 'invalid bearer token';
+const SIGNATURE_ERROR = 'go-jose/go-jose: error in cryptographic primitive';
+
+function rejectAccount(reason: string): AuthenticationResult {
+  return { by: 'service account', user: null, error: `[${INVALID_TOKEN_ERROR}, ${reason}]` };
+}
 
 /** Authenticates a bearer token for one of the target audiences. */
 export function authenticateToken(
@@ -107,28 +125,24 @@ export function authenticateToken(
     const { token: _, ...user } = tokenUser;
     return { ...authenticatedAs('token file', user), audiences: [TOKEN_ISSUER] };
   }
+  const bootstrapUser = findBootstrapUser(ctx, token);
+  if (bootstrapUser !== null) return authenticatedAs('token file', bootstrapUser);
   const [, payload = '', signature] = token.split('.');
   if (!token.startsWith(`${JWT_HEADER}.`))
     return { by: 'token file', user: null, error: INVALID_TOKEN_ERROR };
-  const by = 'service account';
-  const reject = (reason: string): AuthenticationResult => ({
-    by,
-    user: null,
-    error: `[${INVALID_TOKEN_ERROR}, ${reason}]`,
-  });
-  if (signature !== signPayload(ctx, payload))
-    return reject('go-jose/go-jose: error in cryptographic primitive');
+  if (signature !== signPayload(ctx, payload) || ctx.state.hosting?.verifiesOwnTokens === false)
+    return rejectAccount(SIGNATURE_ERROR);
   // The signature is valid, so `createServiceAccountToken` wrote this payload.
   const claims = JSON.parse(atob(payload.replaceAll('-', '+').replaceAll('_', '/'))) as TokenClaims;
   const audiences = claims.aud.filter((candidate) => targetAudiences.includes(candidate));
   if (audiences.length === 0)
-    return reject(
+    return rejectAccount(
       `token audiences ${formatGoStringList(claims.aud)} is invalid for the target audiences ${formatGoStringList(targetAudiences)}`,
     );
   const claimsError = validateClaims(ctx, claims);
   return claimsError === ''
-    ? { ...authenticatedAs(by, getUserFromClaims(claims)), audiences }
-    : reject(claimsError);
+    ? { ...authenticatedAs('service account', getUserFromClaims(claims)), audiences }
+    : rejectAccount(claimsError);
 }
 
 /** Formats a list as Go's %q does: `["a" "b"]`. */

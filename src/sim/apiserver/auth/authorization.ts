@@ -47,7 +47,7 @@ const PRIVILEGED_DECISIONS: readonly AuthorizerDecision[] = [
 
 /** Returns the decision of each mode that was consulted. */
 export function runAuthorizers(
-  { state }: ApiServerContext,
+  { state }: Pick<ApiServerContext, 'state'>,
   user: UserInfo,
   attributes: AuthorizerAttributes,
 ): readonly AuthorizerDecision[] {

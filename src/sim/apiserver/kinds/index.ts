@@ -1,6 +1,7 @@
 import { autoscalerKind, autoscalerV1Kind } from './autoscalerKind';
 import { budgetKind } from './budgetKind';
 import { certificateRequestKind } from './certificateKind';
+import { componentStatusKind } from './componentStatusKind';
 import { configMapKind, secretKind, serviceAccountKind } from './configKinds';
 import { crdKind } from './crdKind';
 import { deploymentKind } from './deploymentKind';
@@ -76,8 +77,8 @@ export const STORED_ONLY_KINDS: readonly Kind[] = [
 ];
 
 /**
- * Kinds that are not served. Discovery lists them, because only then does a real kubectl send the
- * request that gets Orrery's explanation.
+ * Kinds without storage. Discovery lists Binding although it is not served, because only then does a
+ * real kubectl send the request that gets Orrery's explanation.
  */
 export const UNSERVED_KINDS: readonly Kind[] = [
   defineKind({
@@ -88,15 +89,7 @@ export const UNSERVED_KINDS: readonly Kind[] = [
     subresources: [],
     verbs: ['create'],
   }),
-  defineKind({
-    apiVersion: 'v1',
-    kind: 'ComponentStatus',
-    resource: 'componentstatuses',
-    isNamespaced: false,
-    shortNames: ['cs'],
-    subresources: [],
-    verbs: ['get', 'list'],
-  }),
+  componentStatusKind,
 ];
 
 /** All built-in kinds that the API server serves. */

@@ -135,6 +135,7 @@ export interface Allocator {
   /** Returns a random integer below a bound. */
   readonly randomBelow: (bound: number) => number;
   readonly range: AddressRange;
+  readonly nodePorts?: PortRange | undefined;
   readonly isDryRun: boolean;
 }
 
@@ -224,4 +225,9 @@ export function hasSpecChanged(object: KubeObject, before: KubeObject): boolean 
 /** Resets the status to `{}`: it cannot be set on create, and Go never omits it. */
 export function withEmptyStatus(object: KubeObject): KubeObject {
   return withField(object, 'status', {});
+}
+
+export interface PortRange {
+  readonly first: number;
+  readonly last: number;
 }

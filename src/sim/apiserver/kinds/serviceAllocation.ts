@@ -3,7 +3,7 @@
 import { isSameJson } from '../../kernel/json';
 import type { KubeObject } from '../../kube/types';
 import { errorsIf, type FieldErrors, invalidValue, validateEach } from './fieldErrors';
-import { type AddressRange, type Allocator, withField } from './kind';
+import { type AddressRange, type Allocator, withField, type PortRange } from './kind';
 import { replaceIfChanged } from './podDefaults';
 import {
   type DefaultedServiceSpec,
@@ -29,8 +29,11 @@ function isInServiceRange({ base, size }: AddressRange, address: string): boolea
   return address === 'None' || (offset > 0 && offset < size - 1);
 }
 
-function getNodePortError(port: number, taken: ReadonlySet<number | undefined>): string {
-  const { first, last } = NODE_PORT_RANGE;
+function getNodePortError(
+  port: number,
+  taken: ReadonlySet<number | undefined>,
+  { first, last }: PortRange,
+): string {
   if (port < first || port > last)
     return `provided port is not in the valid range. The range of valid ports is ${first}-${last}`;
   return taken.has(port) ? 'provided port is already allocated' : '';
@@ -145,7 +148,7 @@ export function needsNodePorts({
 function allocateNodePorts(
   spec: DefaultedServiceSpec,
   others: readonly DefaultedServiceSpec[],
-  { randomBelow, isDryRun, before }: Allocator,
+  { randomBelow, isDryRun, before, nodePorts = NODE_PORT_RANGE }: Allocator,
 ): Partial<DefaultedServiceSpec> | FieldErrors | string | Error {
   if (spec.type !== 'NodePort' && spec.type !== 'LoadBalancer') return {};
   const taken = new Set(
@@ -158,9 +161,11 @@ function allocateNodePorts(
   // beyond the range (core/service/portallocator/operation.go).
   let lastDryPort = 0;
   const pickPort = () =>
-    isDryRun ? (lastDryPort || NODE_PORT_RANGE.last + 1) + 1 : pickFreePort(taken, randomBelow);
+    isDryRun
+      ? (lastDryPort || nodePorts.last + 1) + 1
+      : pickFreePort(taken, randomBelow, nodePorts);
   const checkPort = (port: number) =>
-    isDryRun && !taken.has(port) ? '' : getNodePortError(port, taken);
+    isDryRun && !taken.has(port) ? '' : getNodePortError(port, taken, nodePorts);
   const old = before && getServiceSpec(before);
   const ports: ServicePort[] = [];
   for (const [i, port] of (spec.ports ?? []).entries()) {
@@ -223,18 +228,18 @@ function allocateClusterIp(
 }
 
 /** A 32nd of the range is the static band (portallocator, calculateRangeOffset). */
-const STATIC_NODE_PORT_COUNT = 86;
+const countStaticPorts = (size: number) => (size < 16 ? 0 : Math.min(Math.max(16, size >> 5), 128));
 
 /** The static band is used only once the other ports have run out. Returns 0 if none is free. */
 function pickFreePort(
   taken: ReadonlySet<number | undefined>,
   randomBelow: (bound: number) => number,
+  { first, last }: PortRange,
 ): number {
-  const { first, last } = NODE_PORT_RANGE;
   const size = last - first + 1;
   const start = randomBelow(size);
   const free = Array.from({ length: size }, (_, i) => first + ((start + i) % size)).filter(
     (port) => !taken.has(port),
   );
-  return free.find((port) => port >= first + STATIC_NODE_PORT_COUNT) ?? free[0] ?? 0;
+  return free.find((port) => port >= first + countStaticPorts(size)) ?? free[0] ?? 0;
 }

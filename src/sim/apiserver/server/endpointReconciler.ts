@@ -108,7 +108,9 @@ function getKubernetesObject({ state }: ApiServerContext, { prefix }: Kind) {
 }
 
 function publishEndpoints(ctx: ApiServerContext, addresses: readonly string[]): ApiRequest[] {
-  const ports = [{ name: 'https', port: 6443, protocol: 'TCP' }];
+  const ports = [
+    { name: 'https', port: ctx.state.hosting?.listener.port ?? 6443, protocol: 'TCP' },
+  ];
   const subsets = [{ addresses: addresses.map((ip) => ({ ip })), ports }];
   const endpoints = addresses.map((ip) => ({ addresses: [ip], conditions: { ready: true } }));
   return [

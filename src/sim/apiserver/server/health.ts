@@ -1,11 +1,17 @@
-/**
- * Serves /livez, /readyz and /healthz, with the checks that can fail in the simulation (apiserver
- * pkg/server/healthz).
- */
+/** Serves /livez, /readyz and /healthz, with the checks of 1.34.3 (apiserver pkg/server/healthz). */
 
 import { createRangeRequest } from '../../etcd/mvcc/keys';
+import type { MemberState } from '../../etcd/types';
+import type { Entities } from '../../kernel/types';
+import { describeCacheFailures } from '../storage/failures';
 import type { ApiServerState, InFlightRequest, Reply, StageResult } from '../types';
-import { type ApiServerContext, callEtcd, cancelEtcdCalls, REGISTRY_PREFIX } from './etcdClient';
+import {
+  type ApiServerContext,
+  callEtcd,
+  cancelEtcdCalls,
+  getCurrentEndpoint,
+  REGISTRY_PREFIX,
+} from './etcdClient';
 import { awaitDelay } from './loopback';
 import { getHealthOptions } from './requestOptions';
 
@@ -15,25 +21,67 @@ interface HealthCheck {
   readonly name: string;
   readonly isReadinessOnly?: true;
   /** Returns the check's error; '' = it passes. */
-  getError(state: ApiServerState, inFlight: InFlightRequest): string;
+  getError(state: ApiServerState, hasEtcd: boolean): string;
 }
 
-const checkEtcd: HealthCheck['getError'] = (_state, { revision }) =>
-  revision === null ? 'error getting data from etcd: context deadline exceeded' : '';
+export const ETCD_CHECK_ERROR = 'error getting data from etcd: context deadline exceeded';
+
+const pass = () => '';
+const checkEtcd: HealthCheck['getError'] = (_state, hasEtcd) => (hasEtcd ? '' : ETCD_CHECK_ERROR);
 const checkPostStartHook: HealthCheck['getError'] = ({ isServing }) =>
   isServing ? '' : 'not finished';
+const checkInformers: HealthCheck['getError'] = (state) =>
+  describeCacheFailures(state).length > 0 ? 'informers not started yet' : '';
+
+/** Here they all finish together, when the server starts to serve. */
+const STARTUP_STEPS = `start-apiserver-admission-initializer generic-apiserver-start-informers
+  priority-and-fairness-config-consumer priority-and-fairness-filter
+  storage-object-count-tracker-hook start-apiextensions-informers start-apiextensions-controllers
+  crd-informer-synced start-system-namespaces-controller
+  start-cluster-authentication-info-controller start-kube-apiserver-identity-lease-controller
+  start-kube-apiserver-identity-lease-garbage-collector start-legacy-token-tracking-controller
+  start-service-ip-repair-controllers rbac/bootstrap-roles
+  scheduling/bootstrap-system-priority-classes priority-and-fairness-config-producer
+  bootstrap-controller start-kubernetes-service-cidr-controller aggregator-reload-proxy-client-cert
+  start-kube-aggregator-informers apiservice-status-local-available-controller
+  apiservice-status-remote-available-controller apiservice-registration-controller
+  apiservice-discovery-controller kube-apiserver-autoregistration autoregister-completion
+  apiservice-openapi-controller apiservice-openapiv3-controller`;
 
 const CHECKS: readonly HealthCheck[] = [
-  { name: 'ping', getError: () => '' },
+  { name: 'ping', getError: pass },
+  { name: 'log', getError: pass },
   { name: 'etcd', getError: checkEtcd },
   { name: 'etcd-readiness', isReadinessOnly: true, getError: checkEtcd },
-  { name: 'poststarthook/rbac/bootstrap-roles', getError: checkPostStartHook },
-  {
-    name: 'poststarthook/scheduling/bootstrap-system-priority-classes',
+  { name: 'informer-sync', isReadinessOnly: true, getError: checkInformers },
+  ...STARTUP_STEPS.split(/\s+/).map((step) => ({
+    name: step === 'autoregister-completion' ? step : `poststarthook/${step}`,
     getError: checkPostStartHook,
-  },
-  { name: 'poststarthook/priority-and-fairness-config-producer', getError: checkPostStartHook },
+  })),
+  { name: 'shutdown', isReadinessOnly: true, getError: pass },
 ];
+
+function selectChecks(probe?: string, singleCheck?: string): HealthCheck[] {
+  return CHECKS.filter(
+    ({ name, isReadinessOnly }) =>
+      (probe === 'readyz' || !isReadinessOnly) && (singleCheck ?? name) === name,
+  );
+}
+
+/** Whether a linearizable read would succeed, judged without sending one. */
+export function canReadEtcd({ etcd }: ApiServerState, entities: Entities | undefined): boolean {
+  const member = entities?.get(getCurrentEndpoint(etcd))?.state as MemberState | undefined;
+  return etcd.isOpen && member?.status === 'running' && member.raft.lead !== null;
+}
+
+/** Returns the HTTP status for a kubelet's probe that was authorized. */
+export function getProbeStatus(state: ApiServerState, url: string, hasEtcd: boolean): number {
+  const [path = '', ...parameters] = url.split(/[?&]/);
+  const [, probe, singleCheck] = HEALTH_PATH_PATTERN.exec(path) ?? [];
+  const fails = ({ name, getError }: HealthCheck) =>
+    getError(state, hasEtcd) !== '' && !parameters.includes(`exclude=${name}`);
+  return probe !== undefined && selectChecks(probe, singleCheck).some(fails) ? 500 : 200;
+}
 
 /** The default of --etcd-healthcheck-timeout and --etcd-readycheck-timeout. */
 const ETCD_CHECK_TIMEOUT_MICROS = 2_000_000;
@@ -42,10 +90,7 @@ const ETCD_CHECK_TIMEOUT_MICROS = 2_000_000;
 export function serveHealth(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult | null {
   const { info, request } = inFlight;
   const [, probe, singleCheck] = HEALTH_PATH_PATTERN.exec(info.path) ?? [];
-  const checks = CHECKS.filter(
-    ({ name, isReadinessOnly }) =>
-      (probe === 'readyz' || !isReadinessOnly) && (singleCheck ?? name) === name,
-  );
+  const checks = selectChecks(probe, singleCheck);
   if (probe === undefined || checks.length === 0) return null;
   const { excluded, isVerbose } = getHealthOptions(inFlight);
   const activeChecks = checks.filter(
@@ -61,14 +106,15 @@ export function serveHealth(ctx: ApiServerContext, inFlight: InFlightRequest): S
     return awaitDelay(ctx, inFlight, ETCD_CHECK_TIMEOUT_MICROS);
   }
   cancelEtcdCalls(ctx, request.id);
-  const failed = activeChecks.filter(({ getError }) => getError(ctx.state, inFlight) !== '');
+  const hasEtcd = inFlight.revision !== null;
+  const failed = activeChecks.filter(({ getError }) => getError(ctx.state, hasEtcd) !== '');
   const respond = (body: Reply['body']): StageResult => ({
     event: 'ANSWERED',
     reply: { code: failed.length > 0 ? 500 : 200, body },
   });
   if (failed.length === 0 && (singleCheck !== undefined || !isVerbose)) return respond('ok');
   if (singleCheck !== undefined)
-    return respond(`internal server error: ${failed[0]?.getError(ctx.state, inFlight)}\n`);
+    return respond(`internal server error: ${failed[0]?.getError(ctx.state, hasEtcd)}\n`);
   const lines = checks.map((check) => {
     if (failed.includes(check)) return `[-]${check.name} failed: reason withheld`;
     return `[+]${check.name} ${activeChecks.includes(check) ? 'ok' : 'excluded: ok'}`;

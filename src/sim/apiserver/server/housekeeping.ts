@@ -25,17 +25,14 @@ const MAX_OBJECTS_PER_LEASE = 1000;
  */
 export function acquireEventLease(ctx: ApiServerContext): number | null {
   const { eventLease, etcd } = ctx.state;
-  const until = ctx.now + EVENT_TTL_SECONDS * 1_000_000;
+  const ttl = Math.max(1, ctx.state.options.eventTtlSeconds || EVENT_TTL_SECONDS);
+  const until = ctx.now + ttl * 1_000_000;
   if (eventLease !== null && eventLease.until > until && eventLease.used < MAX_OBJECTS_PER_LEASE) {
     updateState(ctx, { eventLease: { ...eventLease, used: eventLease.used + 1 } });
     return eventLease.id;
   }
   if (!etcd.calls.some(({ what }) => what === 'lease'))
-    callEtcd(
-      ctx,
-      { op: 'leaseGrant', id: 0, ttl: EVENT_TTL_SECONDS + LEASE_REUSE_SECONDS },
-      'lease',
-    );
+    callEtcd(ctx, { op: 'leaseGrant', id: 0, ttl: ttl + LEASE_REUSE_SECONDS }, 'lease');
   return null;
 }
 

@@ -12,31 +12,47 @@ import { getTimeoutParam } from './requestOptions';
 
 /** A string result is the error with which the server exits. */
 export function parseServerOptions(host: ApiServerHost): ServerOptions | string {
-  const values = parseFlags(FLAGS, host.flags);
+  const values = parseServerFlags(host.flags);
+  if (typeof values === 'string') return values;
+  const options = findListenerError(values, host) || createServerOptions(values, host);
+  if (typeof options === 'string') return options;
+  if (isLoopback(values['bind-address'])) return { ...options, unreachableReason: 'loopback' };
+  const isSigned =
+    values['tls-cert-file'] !== '' || values['cert-dir'].replace(/\/$/, '') === PKI_DIR;
+  return isSigned ? options : { ...options, unreachableReason: 'self-signed' };
+}
+
+type ValidFlags = FlagValues & Pick<ServerOptions, 'services'>;
+
+/** `otherErrors` are reported together with those of the flags. */
+export function parseServerFlags(
+  flags: ApiServerHost['flags'],
+  otherErrors: readonly string[] = [],
+): ValidFlags | string {
+  const values = parseFlags(FLAGS, flags);
   if (typeof values === 'string') return values;
   const services = parseServiceRange(values['service-cluster-ip-range']);
   if (typeof services === 'string') return services;
-  const errors = validateFlags(values);
+  const errors = [...otherErrors, ...validateFlags(values)];
   if (errors.length > 0) return errors.length === 1 ? errors.join() : `[${errors.join(', ')}]`;
-  const setupError = findSetupError(values, host);
-  if (setupError !== '') return setupError;
-  const tokens = parseTokenFile(values['token-auth-file'], host.tokens);
+  return { ...values, services };
+}
+
+export function createServerOptions(
+  values: ValidFlags,
+  host: ApiServerHost,
+): ServerOptions | string {
+  const tokens =
+    findSetupError(values, host) || parseTokenFile(values['token-auth-file'], host.tokens);
   if (typeof tokens === 'string') return tokens;
-  const isSigned =
-    values['tls-cert-file'] !== '' || values['cert-dir'].replace(/\/$/, '') === PKI_DIR;
   const advertiseAddress = values['advertise-address'];
   return {
     ...values,
     'anonymous-auth': values['anonymous-auth'] && !hasAlwaysAllow(host.flags),
     'advertise-address': isWildcardAddress(advertiseAddress) ? host.address : advertiseAddress,
     tokens,
-    services,
     audit: values['audit-policy-file'] && values['audit-log-path'] ? host.audit : null,
-    unreachableReason: isLoopback(values['bind-address'])
-      ? 'loopback'
-      : isSigned
-        ? null
-        : 'self-signed',
+    unreachableReason: null,
   };
 }
 
@@ -66,17 +82,16 @@ function parseServiceRange(cidr: string): ServerOptions['services'] | string {
   return { base: Math.floor(ipv4ToNumber(base) / size) * size, size };
 }
 
-/** Returns the first error that the server hits during setup, or ''. */
-function findSetupError(values: FlagValues, host: ApiServerHost): string {
-  const {
-    'bind-address': bindAddress,
-    'audit-policy-file': policy,
-    'endpoint-reconciler-type': type,
-  } = values;
+function findListenerError(values: FlagValues, host: ApiServerHost): string {
+  const bindAddress = values['bind-address'];
   if (!isWildcardAddress(bindAddress) && !isLoopback(bindAddress) && bindAddress !== host.address)
     return `failed to create listener: failed to listen on ${bindAddress}:6443: listen tcp ${bindAddress}:6443: bind: cannot assign requested address`;
-  const certError = validateCertKeyPair(values['tls-cert-file'], values['tls-private-key-file']);
-  if (certError !== '') return certError;
+  return validateCertKeyPair(values['tls-cert-file'], values['tls-private-key-file']);
+}
+
+/** Returns the first error that the server hits during setup, or ''. */
+function findSetupError(values: FlagValues, host: ApiServerHost): string {
+  const { 'audit-policy-file': policy, 'endpoint-reconciler-type': type } = values;
   if (
     values['enable-priority-and-fairness'] &&
     values['max-requests-inflight'] + values['max-mutating-requests-inflight'] === 0

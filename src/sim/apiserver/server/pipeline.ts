@@ -19,6 +19,7 @@ import { findKindByResource } from '../kinds';
 import type { EtcdCall, InFlightRequest, Reply, RequestStage, StageResult } from '../types';
 import { withAggregation } from './aggregator';
 import { auditResponse, runAuditStage } from './audit';
+import { serveComponentStatuses } from './componentStatuses';
 import { withControlPlanePods } from './controlPlanePods';
 import { runCorsStage } from './cors';
 import { findCustomKindForRequest } from './crdControllers';
@@ -438,14 +439,8 @@ function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): Stag
     findKindByResource(apiVersion, info.resource) ??
     findCustomKindForRequest(ctx, info, inFlight.request);
   const { subresource, verb, namespace, name } = info;
-  // Component statuses are read-only, and reading them is not modeled.
-  if (
-    apiVersion === 'v1' &&
-    info.resource === 'componentstatuses' &&
-    verb !== 'get' &&
-    verb !== 'list'
-  )
-    return rejectWith(METHOD_NOT_ALLOWED_STATUS);
+  if (apiVersion === 'v1' && info.resource === 'componentstatuses')
+    return serveComponentStatuses(ctx, inFlight);
   // Pods are namespaced, and nodes are not.
   const isInScope =
     kind !== null &&

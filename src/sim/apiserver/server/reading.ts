@@ -93,6 +93,14 @@ function serveList(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind)
     return WAITS;
   }
   const minRevision = resourceVersion === '' ? (inFlight.revision ?? 0) : requested;
+  // etcd is behind the cache if its data directory was replaced.
+  if (
+    ctx.state.hosting &&
+    resourceVersion === '' &&
+    inFlight.writeConflictCount === 0 &&
+    minRevision < cache.revision
+  )
+    return fetchPage(ctx, inFlight, kind, 0);
   if (cache.revision < minRevision) return waitForCache(ctx, inFlight, minRevision);
   // A cache that has met an unreadable value can still serve its old state.
   if (

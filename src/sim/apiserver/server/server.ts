@@ -91,12 +91,12 @@ const MAINTENANCE_INTERVAL_MICROS = 60_000_000;
  * etcd.
  */
 export const apiServer: Component<ApiServerState> = {
-  react(state, event) {
+  react(state, event, entities) {
     const body = event.body as ConfigEdit;
     // Files can be edited whether or not the process is running.
     if (body.type === 'TOKENS')
       return [{ ...state, machine: { ...state.machine, tokens: body.file } }, []];
-    if (body.type !== 'FLAGS') return apiServerProcess.react(state, event);
+    if (body.type !== 'FLAGS') return apiServerProcess.react(state, event, entities);
     const machine = {
       ...state.machine,
       flags: applyFlagChanges(state.machine.flags, body.set),
@@ -138,15 +138,18 @@ const apiServerProcess = createProcess<ApiServerState>({
     ...(state.streams && { streams: [] }),
   }),
   start: (ctx) => {
-    const { release, machine } = ctx.state;
-    const options =
-      getUnknownFlagError(release, 'apiserver', machine.flags) ?? parseServerOptions(machine);
+    const { release, machine, hosting } = ctx.state;
+    const options = hosting
+      ? ctx.state.options
+      : (getUnknownFlagError(release, 'apiserver', machine.flags) ?? parseServerOptions(machine));
     if (typeof options === 'string') {
       failToStart(ctx, options);
       return;
     }
     updateState(ctx, { options, failure: null });
-    watchEtcd(ctx);
+    // On a machine, every dial is an event of its own, in which the handshake is checked.
+    if (hosting) setProcessTimer(ctx, 'connect', 0, { type: 'CONNECT' });
+    else watchEtcd(ctx);
     setProcessTimer(ctx, 'tend', MAINTENANCE_INTERVAL_MICROS, { type: 'TEND' });
     scheduleCompaction(ctx);
     scrapeKubelets(ctx);

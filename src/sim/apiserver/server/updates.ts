@@ -11,6 +11,7 @@ export const updateServer = defineUpdate<ApiServerState>((state) => ({
   inbox: state.inbox,
   name: state.name,
   release: state.release,
+  hosting: state.hosting,
   machine: state.machine,
   options: state.options,
   failure: state.failure,

@@ -25,6 +25,7 @@ export const updateManagerState = defineUpdate<ControllersState>((state) => ({
   startsOfEarlierPods: state.startsOfEarlierPods,
   name: state.name,
   release: state.release,
+  hosting: state.hosting,
   connection: state.connection,
   election: state.election,
   recorder: state.recorder,

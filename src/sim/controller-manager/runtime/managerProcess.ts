@@ -316,6 +316,14 @@ function startWokenControllers(manager: WiredManager, ctx: ManagerContext): void
 
 /** Only the leader has caches and controllers (app/controllermanager.go, Run). */
 function startControllers(manager: WiredManager, ctx: ManagerContext): void {
+  const { hosting, flags, release } = ctx.state;
+  if (hosting) {
+    const names = manager.controllers.map(({ name }) => name);
+    const enabled = names.filter((name) => manager.isEnabled(name, flags, release));
+    const disabled = names.filter((name) => !enabled.includes(name));
+    addNote(ctx, 'controllersStarted', { error: hosting.controllerError, enabled, disabled });
+    if (hosting.controllerError !== '') return;
+  }
   const running = listEnabledControllers(manager, ctx);
   const watchedCaches = new Set(running.flatMap(getRequiredCaches));
   const controllers = running.map(

@@ -301,7 +301,11 @@ export function handleElectionResult<S extends CandidateState>(
       const lease = result.body as Lease;
       setObservedRecord(ctx, lease);
       writeLease(ctx, lease);
-    } else scheduleRetry(ctx);
+    } else {
+      // Only a process with a kubeconfig has a log for it.
+      if (ctx.state.connection.endpoint) addNote(ctx, 'leaseUnread', { error });
+      scheduleRetry(ctx);
+    }
     return 'heard';
   }
   if (what.type !== 'LEASE_WRITTEN') return null;

@@ -21,8 +21,8 @@ import {
 import { createRecorder, handleRecorderResult } from '../../kube/client/recorder';
 import { createProcess, setProcessTimer } from '../../kube/processLifecycle';
 import type { Node, Pod } from '../../kube/types';
-import { applyProfileChanges } from '../profileConfig';
-import { getSchedulerName, type ProfileChanges } from '../schedulerConfig';
+import { reconfigureProfiles } from '../profileConfig';
+import type { ProfileChanges } from '../schedulerConfig';
 import type { SchedulerState } from '../types';
 import { confirmBinding, handleBindingResponse, isAssumed, pollBinding } from './binding';
 import { getNodeClusterEvents, getPodClusterEvents } from './clusterEvents';
@@ -66,12 +66,10 @@ export const schedulerProcess: Component<SchedulerState> = {
       baseProcess.react(before, { ...event, body: { type: 'SIGTERM', ending } as Termination });
     if (body.type === 'RECONFIGURE') {
       // The configuration file changes whether or not the process is running.
-      const profiles = state.file.profiles.map((profile, i) => {
-        const isTarget =
-          body.profile === undefined ? i === 0 : getSchedulerName(profile) === body.profile;
-        return isTarget ? applyProfileChanges(profile, body) : profile;
-      });
-      return terminate({ ...state, file: { ...state.file, profiles } }, state.ending ?? 'EXIT');
+      return terminate(
+        { ...state, file: reconfigureProfiles(state.file, body) },
+        state.ending ?? 'EXIT',
+      );
     }
     if (body.type === 'STOP' && body.signal === 'TERM' && state.status === 'running')
       return terminate(state, 'STOP');
@@ -90,7 +88,7 @@ const baseProcess = createProcess<SchedulerState>({
     configuration: state.file,
     ending: null,
     connection: resetConnection(state.connection),
-    election: createElection(state.election.identity, state.election.name),
+    election: createElection(state.election.identity, state.election.name, state.election.times),
     recorder: createRecorder(state.recorder.source),
     recentEventSeries: SortedMap.of(),
     cache: EMPTY_NODE_CACHE,

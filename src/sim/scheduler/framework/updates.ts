@@ -18,6 +18,7 @@ export const copyScheduler = defineUpdate<SchedulerState>((state) => ({
   inbox: state.inbox,
   name: state.name,
   release: state.release,
+  hosting: state.hosting,
   configuration: state.configuration,
   file: state.file,
   ending: state.ending,

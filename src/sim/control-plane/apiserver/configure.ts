@@ -1,0 +1,218 @@
+/** Reads kube-apiserver's flags and files, in the order in which the real program fails on them. */
+
+import { parseBool, parseGoDuration, parseList } from '../../apiserver/flags';
+import { createServerOptions, parseServerFlags } from '../../apiserver/server/options';
+import { parseEncryptionConfig } from '../../apiserver/storage/encryptionConfig';
+import type { ApiServerState, ServerOptions } from '../../apiserver/types';
+import { formatReleaseVersion } from '../../kube/release';
+import { issueCertificate, parseCertificates, parseKey } from '../../kubeadm/pki/certificates';
+import { API_SERVER_PORT, resolveHost } from '../../node/topology';
+import type { ControlPlaneSpec } from '../../node/types';
+import { decodeDocument } from '../configFile';
+import { parseServerUrl } from '../connect';
+import { FLAG_CHECKS, parsePortRange } from '../flags/flagTypes';
+import { loadKubeconfig } from '../kubeconfig';
+import {
+  listen,
+  readAuthorities,
+  readKeyPair,
+  readPrivateKey,
+  readServingCertificate,
+} from '../serving';
+import { Exit, fail, failOn, orFail, type Startup } from '../startup';
+import type { ServerHosting } from '../types';
+import { setUpAudit } from './auditFiles';
+import { FILE_MODES, validateHostFlags } from './validateFlags';
+
+export const STORAGE_FAILURE =
+  'F instance.go:232] Error creating leases: error creating storage factory: ';
+
+export function configureServer(startup: Startup<ApiServerState>): Partial<ApiServerState> {
+  const { flags, getFlag, readFile, log, machine, release, state } = startup;
+  if (!flags['external-hostname'])
+    log(
+      `I options.go:263] external host was not specified, using ${flags['advertise-address'] || machine.address}`,
+    );
+  const keyPath = getFlag('service-account-signing-key-file');
+  const signingKey =
+    keyPath &&
+    orFail(readPrivateKey(startup, keyPath), 'failed to parse service-account-issuer-key-file: ');
+  const line = { ...flags, 'authorization-mode': readAuthorizationModes(startup).join() };
+  const values = parseServerFlags(line, validateHostFlags(startup));
+  if (typeof values === 'string') fail(values);
+  log(`I server.go:150] Version: ${formatReleaseVersion(release)}`);
+
+  const port = listen(startup, API_SERVER_PORT);
+  const certificate = readServingCertificate(startup) ?? findDefaultCertificate(startup);
+  for (const entry of parseList(flags['runtime-config'] ?? ''))
+    if (/=./.test(entry)) failOn(FLAG_CHECKS.boolMap(entry));
+  const encryption = readEncryptionConfig(startup);
+  const clientAuthorities = orFail(readAuthorities(startup, 'client-ca-file'));
+  orFail(readAuthorities(startup, 'requestheader-client-ca-file'));
+  const verifiesOwnTokens = readVerificationKeys(startup).includes(signingKey);
+  const tokens = values['token-auth-file'] ? orFail(readFile(values['token-auth-file'])) : null;
+  const host = { address: machine.address, flags: line, tokens, audit: setUpAudit(startup) };
+  const options = createServerOptions(values, host);
+  if (typeof options === 'string') fail(options);
+  checkUnsimulatedFiles(startup);
+  log(`I instance.go:239] Using reconciler: ${values['endpoint-reconciler-type']}`);
+  const etcd = readEtcdClient(startup);
+  orFail(readKeyPair(startup, 'proxy-client-cert-file', 'proxy-client-key-file'));
+  return {
+    machine: host,
+    options: { ...options, ...readTuning(startup), ...encryption },
+    hosting: { ...port, certificate, clientAuthorities, verifiesOwnTokens, etcd },
+    etcd: { ...state.etcd, endpoints: etcd.servers.map(({ member }) => member), at: 0 },
+  };
+}
+
+/** Without the flags, the server takes the certificate in --cert-dir, or signs one itself. */
+function findDefaultCertificate({ getFlag, readFile, machine, epoch, now }: Startup) {
+  const text = readFile(`${getFlag('cert-dir')}/apiserver.crt`);
+  const subject = {
+    commonName: machine.address,
+    names: [machine.address, '127.0.0.1', 'localhost'],
+  };
+  return (
+    parseCertificates(text instanceof Error ? '' : text)[0] ??
+    issueCertificate(subject, null, epoch + now)
+  );
+}
+
+/** Leaves out the modes that are not simulated, so that they allow nothing. */
+function readAuthorizationModes({ flags, getFlag, readFile }: Startup): readonly string[] {
+  const path = getFlag('authorization-config');
+  const isFromFile = path !== '' && flags['authorization-mode'] === undefined;
+  const modes = isFromFile
+    ? parseAuthorizers(orFail(readFile(path)))
+    : parseList(flags['authorization-mode'] || 'AlwaysAllow');
+  const simulated = modes.filter(
+    (name) => !FILE_MODES.some(([mode, flag]) => mode === name && (isFromFile || flags[flag])),
+  );
+  return simulated.length > 0 ? simulated : ['AlwaysDeny'];
+}
+
+function parseAuthorizers(text: string): string[] {
+  const file = decodeDocument<{ authorizers?: { type?: string }[] }>(text, {
+    apiVersion:
+      /apiserver\.config\.k8s\.io\/v1(alpha1|beta1)/.exec(text)?.[0] ??
+      'apiserver.config.k8s.io/v1',
+    kind: 'AuthorizationConfiguration',
+    scheme: 'pkg/apis/apiserver/load/load.go:34',
+    fields: {
+      authorizers: [
+        { $: 'AuthorizerConfiguration', type: 'string', name: 'string', webhook: 'any' },
+      ],
+    },
+    isStrict: true,
+  });
+  const { authorizers = [] } = orFail(
+    file,
+    'failed to load AuthorizationConfiguration from file: ',
+  );
+  if (authorizers.length === 0)
+    fail('authorizers: Required value: at least one authorization mode must be defined');
+  return authorizers.map(({ type = '' }) => type);
+}
+
+function readEncryptionConfig({ getFlag, readFile }: Startup): Pick<ServerOptions, 'encryption'> {
+  const path = getFlag('encryption-provider-config');
+  if (path === '') return {};
+  const prefix = `error while parsing file: error while loading file: error reading encryption provider configuration file "${path}": `;
+  const encryption = parseEncryptionConfig(orFail(readFile(path), prefix), path);
+  return typeof encryption === 'string' ? fail(encryption) : { encryption };
+}
+
+function readVerificationKeys({ getFlag, readFile }: Startup): string[] {
+  return parseList(getFlag('service-account-key-file')).map(
+    (path) =>
+      parseKey(orFail(readFile(path)), 'public') ??
+      fail(
+        `error reading public key file ${path}: data does not contain any valid RSA or ECDSA public keys`,
+      ),
+  );
+}
+
+const describeKubeletFile = (_: string, error: string) =>
+  `problem initializing API group "": ${error}`;
+
+/** Files that must exist although their content has no effect here, with the error if one does not. */
+const UNSIMULATED_FILES: Readonly<Record<string, (path: string, error: string) => string>> = {
+  'egress-selector-config-file': (path, error) =>
+    `failed to read egress selector config: unable to read egress selector configuration from "${path}" [${error}]`,
+  'tracing-config-file': (path, error) =>
+    `failed to read tracing config: unable to read tracing configuration from "${path}": ${error}`,
+  'authentication-config': (path, error) =>
+    `failed to load authentication configuration from file "${path}": ${error}`,
+  'oidc-ca-file': (_, error) => error,
+  'authorization-policy-file': (_, error) => `invalid authorization config: ${error}`,
+  'admission-control-config-file': (path, error) =>
+    `failed to apply admission: failed to read plugin config: unable to read admission control configuration from "${path}" [${error}]`,
+  'kubelet-certificate-authority': describeKubeletFile,
+  'kubelet-client-certificate': describeKubeletFile,
+  'kubelet-client-key': describeKubeletFile,
+};
+const WEBHOOK_KUBECONFIGS = {
+  'authentication-token-webhook-config-file': '',
+  'authorization-webhook-config-file': 'invalid authorization config: ',
+  'audit-webhook-config-file': 'initializing audit webhook: ',
+};
+/** What the plugins that need a configuration say without one. */
+const UNCONFIGURED_PLUGINS = {
+  ImagePolicyWebhook: 'no config specified',
+  EventRateLimit: 'limits: Invalid value: null: must not be empty',
+};
+
+function checkUnsimulatedFiles({ flags, readFile }: Startup): void {
+  for (const [flag, formatError] of Object.entries(UNSIMULATED_FILES)) {
+    const path = flags[flag] ?? '';
+    const text = path && readFile(path);
+    if (text instanceof Error) fail(formatError(path, text.message));
+  }
+  for (const [flag, prefix] of Object.entries(WEBHOOK_KUBECONFIGS))
+    if (flags[flag]) orFail(loadKubeconfig(flags[flag], readFile), prefix);
+  const path = flags['admission-control-config-file'];
+  const configuration = path ? orFail(readFile(path)) : '';
+  for (const [plugin, error] of Object.entries(UNCONFIGURED_PLUGINS))
+    if (flags['enable-admission-plugins']?.includes(plugin) && !configuration.includes(plugin))
+      fail(`failed to apply admission: couldn't init admission plugin "${plugin}": ${error}`);
+}
+
+function readEtcdClient(startup: Startup): ServerHosting['etcd'] {
+  const { getFlag, readFile, cluster, machine } = startup;
+  const orExit = <T>(result: T | Error): T => {
+    if (result instanceof Error) throw new Exit(STORAGE_FAILURE + result.message, 255);
+    return result;
+  };
+  const [certificatePath, keyPath, caPath] = ['etcd-certfile', 'etcd-keyfile', 'etcd-cafile'].map(
+    getFlag,
+  );
+  if (!certificatePath !== !keyPath)
+    orExit(
+      new Error(
+        `KeyFile and CertFile must both be present[key: ${keyPath}, cert: ${certificatePath}]`,
+      ),
+    );
+  const spec = cluster.kube?.controlPlane as ControlPlaneSpec; // only a cluster with machines starts programs
+  return {
+    certificate: orExit(readKeyPair(startup, 'etcd-certfile', 'etcd-keyfile')),
+    authorities: caPath ? parseCertificates(orExit(readFile(caPath))) : [],
+    servers: parseList(getFlag('etcd-servers')).map((url) => ({
+      url,
+      // The load balancer, which stands for several hosts, forwards nothing to etcd.
+      member: `etcd/${resolveHost(spec, machine.name, parseServerUrl(url)?.host ?? '').join()}`,
+    })),
+  };
+}
+
+function readTuning({ getFlag }: Startup): Partial<ServerOptions> {
+  const readSeconds = (taint: string) =>
+    Number(getFlag(`default-${taint}-toleration-seconds`) || 300);
+  const [first, last] = orFail(parsePortRange(getFlag('service-node-port-range') || '30000-32767'));
+  return {
+    acceptsBootstrapTokens: parseBool(getFlag('enable-bootstrap-token-auth')) === true,
+    tolerationSeconds: [readSeconds('not-ready'), readSeconds('unreachable')],
+    nodePorts: { first, last },
+    eventTtlSeconds: Math.ceil(orFail(parseGoDuration(getFlag('event-ttl') || '1h')) / 1_000_000),
+  };
+}

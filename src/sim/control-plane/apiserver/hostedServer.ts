@@ -1,0 +1,208 @@
+/** The connections of a server on a machine: TLS with its clients and with etcd, and its log. */
+
+import { CLUSTER_CA } from '../../apiserver/auth/clientCertificates';
+import { canReadEtcd } from '../../apiserver/server/health';
+import { describeCacheFailures } from '../../apiserver/storage/failures';
+import type { ApiServerState } from '../../apiserver/types';
+import { checkEtcdHandshake, parseAddress } from '../../etcd/program/listener';
+import type { MemberState } from '../../etcd/types';
+import type { Body, Component, CurrentEvent, Effect, Entities } from '../../kernel/types';
+import type { ApiRefused, ApiRequest, ApiResponse } from '../../kube/api';
+import { verifyCertificate } from '../../kubeadm/pki/certificates';
+import { type ProgramOutput, reportOutput } from '../../node/program';
+import { API_SERVER_PORT, getComponentId, listControlPlaneNodes } from '../../node/topology';
+import type { ControlPlaneSpec } from '../../node/types';
+import { formatDialError } from '../connect';
+import { hostProcess, type RecordedNote } from '../hostedProcess';
+import { stampLine } from '../klog';
+import { formatServingLine, isListening } from '../serving';
+import { toAbsolutePath } from '../startup';
+import type { ServerHosting } from '../types';
+import { STORAGE_FAILURE } from './configure';
+
+/** storagebackend/factory/etcd3.go, dialTimeout. */
+const STORAGE_TIMEOUT_MICROS = 20_000_000;
+/** The client's limit (client-go transport, TLSHandshakeTimeout). */
+const HANDSHAKE_TIMEOUT_MICROS = 10_000_000;
+
+type Reaction = readonly [ApiServerState, readonly Effect[]];
+
+interface Step {
+  readonly server: Component<ApiServerState>;
+  readonly spec: ControlPlaneSpec;
+  readonly state: ApiServerState;
+  readonly hosting: ServerHosting;
+  readonly event: CurrentEvent;
+  readonly entities: Entities;
+}
+
+export function hostServer(
+  server: Component<ApiServerState>,
+  spec: ControlPlaneSpec,
+): Component<ApiServerState> {
+  const react: typeof server.react = (state, event, entities) => {
+    const { hosting } = state;
+    if (hosting === undefined || entities === undefined)
+      return server.react(state, event, entities);
+    const step = { server, spec, state, hosting, event, entities };
+    const reaction = handleEvent(step);
+    const [next, effects] = reaction;
+    const isNewlyServing = next.isServing && !state.isServing;
+    if (!isNewlyServing && next.cache.unreadable.length <= state.cache.unreadable.length)
+      return reaction;
+    const lines = [
+      ...(isNewlyServing ? [formatServingLine(hosting.listener)] : []),
+      ...describeCacheFailures(next).map((text) => `E cacher.go:482] ${text}`),
+    ];
+    return [next, [...effects, ...print(step, lines)]];
+  };
+  return hostProcess({ react }, describeNote);
+}
+
+function describeNote(
+  { reason, data }: RecordedNote,
+  { options }: ApiServerState,
+): ProgramOutput | null {
+  if (reason === 'unauthenticated')
+    return {
+      log: [
+        `E authentication.go:75] "Unable to authenticate the request" err=${JSON.stringify(data.error)}`,
+      ],
+    };
+  if (reason !== 'audited') return null;
+  const [path, line] = [options['audit-log-path'], JSON.stringify(data)];
+  return path === '-' ? { log: [line] } : { append: { [toAbsolutePath(path)]: `${line}\n` } };
+}
+
+function print({ state, event }: Step, lines: readonly string[], rest?: ProgramOutput): Effect[] {
+  return reportOutput(event.to, {
+    ...rest,
+    log: lines.map((line) => stampLine(line, state.epoch + event.at)),
+  });
+}
+
+/** Lets the server handle the event, or another body in its place. */
+function forward(
+  { server, state, event, entities }: Step,
+  more: readonly Effect[] = [],
+  body?: Body,
+): Reaction {
+  const reaction = server.react(state, body ? { ...event, body } : event, entities);
+  return more.length === 0 ? reaction : [reaction[0], [...reaction[1], ...more]];
+}
+
+const timer = (key: string, after: number, body: Body): Effect => ({
+  kind: 'timer',
+  key,
+  after,
+  body,
+});
+
+function handleEvent(step: Step): Reaction {
+  const { state, event } = step;
+  const isStalled = !state.isServing && !state.cache.isReady;
+  switch (event.body.type) {
+    case 'START':
+      return forward(step, [
+        timer('storage', STORAGE_TIMEOUT_MICROS, { type: 'STORAGE_DEADLINE' }),
+      ]);
+    case 'STORAGE_DEADLINE':
+      return [
+        state,
+        isStalled
+          ? print(step, [`${STORAGE_FAILURE}context deadline exceeded`], { exit: { code: 255 } })
+          : [],
+      ];
+    case 'CONNECT':
+      return dialEtcd(step);
+    case 'HANDSHAKE_DEADLINE':
+      return isStalled ? abandonHandshake(step) : [state, []];
+    case 'ApiRequest': {
+      const { id } = event.body as ApiRequest;
+      const body = state.status === 'running' ? checkHandshake(step) : null;
+      if (body !== null) return [state, [{ kind: 'send', to: event.from, body }]];
+      if (!isStalled || state.status !== 'running') return forward(step);
+      // The port is open before storage is, but nothing accepts on it yet.
+      const deadline = { type: 'HANDSHAKE_DEADLINE', id };
+      return forward(step, [timer(`handshake/${id}`, HANDSHAKE_TIMEOUT_MICROS, deadline)]);
+    }
+    default:
+      return forward(step);
+  }
+}
+
+function abandonHandshake(step: Step): Reaction {
+  const { id } = step.event.body as ApiRequest;
+  const to = step.state.inFlight.find(({ request }) => request.id === id)?.request.client;
+  const body: ApiRefused = { type: 'ApiRefused', id, why: 'net/http: TLS handshake timeout' };
+  const hangUp = { type: 'ApiHangUp', id };
+  return to === undefined ? [step.state, []] : forward(step, [{ kind: 'send', to, body }], hangUp);
+}
+
+/** The load balancer skips a server that fails its health check, as long as another one passes. */
+function isSkippedByBalancer({ state, spec, entities }: Step): boolean {
+  const isHealthy = (server: ApiServerState) => server.isServing && canReadEtcd(server, entities);
+  return (
+    !isHealthy(state) &&
+    listControlPlaneNodes(spec).some(({ name }) =>
+      isHealthy(entities.get(getComponentId('kube-apiserver', name))?.state as ApiServerState),
+    )
+  );
+}
+
+/** Returns what the client gets instead of a connection, or null. */
+function checkHandshake(step: Step): ApiRefused | ApiResponse | null {
+  const { state, event, spec } = step;
+  const { listener, certificate } = step.hosting;
+  const { id, endpoint } = event.body as ApiRequest;
+  const host = endpoint?.host ?? spec.endpoint;
+  if (
+    !isListening(listener, host, endpoint?.port ?? API_SERVER_PORT) ||
+    (host === spec.endpoint && isSkippedByBalancer(step))
+  )
+    return { type: 'ApiRefused', id };
+  if (endpoint?.isTls === false) {
+    const message = 'the server rejected our request for an unknown reason';
+    return {
+      type: 'ApiResponse',
+      id,
+      code: 400,
+      body: { kind: 'Status', reason: 'BadRequest', code: 400, message },
+    };
+  }
+  if (endpoint?.authorities === null) return null;
+  const roots = endpoint?.authorities ?? (certificate.issuer === CLUSTER_CA ? [certificate] : []);
+  const error = verifyCertificate(certificate, roots, {
+    now: state.epoch + event.at,
+    usage: 'serverAuth',
+    host: endpoint?.serverName ?? host,
+  });
+  return error === null
+    ? null
+    : { type: 'ApiRefused', id, why: `tls: failed to verify certificate: ${error}` };
+}
+
+function dialEtcd(step: Step): Reaction {
+  const { url = '', member = '' } = step.hosting.etcd.servers[step.state.etcd.at] ?? {};
+  const error = findEtcdError(step, url, member);
+  if (error === '') return forward(step);
+  const address = JSON.stringify(url.replace(/^\w+:\/\//, ''));
+  const line = `W logging.go:55] [core] grpc: addrConn.createTransport failed to connect to {Addr: ${address}, ServerName: ${address}}. Err: connection error: desc = "${error}"`;
+  const unreachable = { type: 'UNREACHABLE', peer: member };
+  return forward(step, print(step, [line]), unreachable);
+}
+
+const EXTERNAL_ETCD_PORT = 2379;
+
+function findEtcdError({ state, event, hosting, entities }: Step, url: string, id: string): string {
+  const member = entities.get(id)?.state as MemberState | undefined;
+  const { host, port } = parseAddress(url);
+  const listener = member?.status === 'stopped' ? null : member?.config.listener;
+  const { authorities: roots, certificate } = hosting.etcd;
+  if (listener !== undefined)
+    return checkEtcdHandshake(listener, { url, roots, certificate }, state.epoch + event.at);
+  // An external member has no files, so it checks no certificate.
+  return member !== undefined && port === EXTERNAL_ETCD_PORT
+    ? ''
+    : `transport: Error while dialing: ${formatDialError(host, port, id !== 'etcd/')}`;
+}

@@ -1,0 +1,43 @@
+/** kube-apiserver in a static pod. */
+
+import { ANONYMOUS_USER } from '../../apiserver/auth/authentication';
+import { isGranted, runAuthorizers } from '../../apiserver/auth/authorization';
+import { EMPTY_ATTRIBUTES } from '../../apiserver/auth/rbacAuthorizer';
+import { FLAG_NAMES } from '../../apiserver/flagNames';
+import { canReadEtcd, getProbeStatus } from '../../apiserver/server/health';
+import type { ApiServerState } from '../../apiserver/types';
+import type { Program } from '../../node/program';
+import { probeListener } from '../serving';
+import { startProgram } from '../startup';
+import { configureServer } from './configure';
+
+/** The simulation always behaves as with kubeadm's values of these flags. */
+const KUBEADM_FLAGS = [
+  'kubelet-client-certificate',
+  'kubelet-client-key',
+  'kubelet-preferred-address-types',
+  'requestheader-allowed-names',
+  'requestheader-extra-headers-prefix',
+  'requestheader-group-headers',
+  'requestheader-username-headers',
+  'service-account-issuer',
+];
+const quietFlags = [...FLAG_NAMES, ...KUBEADM_FLAGS];
+
+export const serverProgram: Program<ApiServerState> = {
+  start: (launch) =>
+    startProgram({ component: 'kube-apiserver', quietFlags, configure: configureServer }, launch),
+  probe(request, { state, machine, entities }) {
+    const early = probeListener(request, state.hosting, machine);
+    if (early !== null) return early;
+    if (!state.isServing)
+      return state.etcd.failures > 0 ? { error: 'net/http: TLS handshake timeout' } : 500;
+    // The kubelet sends no credentials.
+    if (!state.options['anonymous-auth']) return 401;
+    const [path = ''] = request.path.split('?');
+    const attributes = { ...EMPTY_ATTRIBUTES, isResource: false, verb: 'get', path };
+    if (!isGranted(runAuthorizers({ state }, ANONYMOUS_USER, attributes))) return 403;
+    return getProbeStatus(state, request.path, canReadEtcd(state, entities));
+  },
+  getHealth: ({ etcd, isServing, cache }) => etcd.isOpen && isServing && cache.unreadable.length,
+};

@@ -1,0 +1,59 @@
+/** The start of the scheduler and the controller manager, which are clients of the API server. */
+
+import type { ApiConnection } from '../kube/client/apiClient';
+import type { ControlPlaneSpec } from '../node/types';
+import { connect } from './connect';
+import { type ClientConfig, EMPTY_CONFIG_ERROR, loadKubeconfig } from './kubeconfig';
+import { listen, readAuthorities, readServingCertificate } from './serving';
+import { fail, orFail, type Startup } from './startup';
+import type { Hosting } from './types';
+
+export function logSelfSignedCertificate({ getFlag, log }: Startup): void {
+  if (getFlag('tls-cert-file') === '')
+    log('I serving.go:386] Generated self-signed cert in-memory');
+}
+
+function readKubeconfig({ getFlag, readFile, log }: Startup, path: string): ClientConfig {
+  if (path === '') {
+    log(
+      'W client_config.go:667] Neither --kubeconfig nor --master was specified.  Using the inClusterConfig.  This might not work.',
+      'W client_config.go:672] error creating inClusterConfig, falling back to default config: unable to load in-cluster configuration, KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT must be defined',
+    );
+    fail(EMPTY_CONFIG_ERROR);
+  }
+  const config = orFail(loadKubeconfig(path, readFile));
+  return { ...config, server: getFlag('master') || config.server };
+}
+
+/** Reads the kubeconfig, opens the port, and reads the files with which the port checks its callers. */
+export function setUpClient(
+  startup: Startup<{ readonly connection: ApiConnection }>,
+  kubeconfigPath: string,
+  defaultPort: number,
+): { connection: ApiConnection; hosting: Hosting } {
+  const { cluster, machine, getFlag, readFile, state } = startup;
+  // Only a cluster with machines starts programs.
+  const open = (config: ClientConfig) =>
+    connect(config, cluster.kube?.controlPlane as ControlPlaneSpec, machine.name);
+  const checkDelegation = (kind: 'authentication' | 'authorization') => {
+    const path = getFlag(`${kind}-kubeconfig`);
+    if (path === '') return;
+    const prefix = `failed to get delegated ${kind} kubeconfig: `;
+    const outerPrefix = kind === 'authentication' ? prefix : '';
+    orFail(open(orFail(loadKubeconfig(path, readFile), outerPrefix + prefix)), outerPrefix);
+  };
+  const config = readKubeconfig(startup, kubeconfigPath);
+  const hosting = listen(startup, defaultPort);
+  readServingCertificate(startup);
+  checkDelegation('authentication');
+  orFail(readAuthorities(startup, 'client-ca-file'), 'unable to load client CA provider: ');
+  orFail(
+    readAuthorities(startup, 'requestheader-client-ca-file'),
+    'unable to create request header authentication config: ',
+  );
+  checkDelegation('authorization');
+  return { connection: { ...state.connection, ...orFail(open(config)) }, hosting };
+}
+
+export const formatCampaignLine = (lease: string) =>
+  `I leaderelection.go:257] attempting to acquire leader lease kube-system/${lease}...`;

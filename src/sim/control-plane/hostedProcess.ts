@@ -1,0 +1,50 @@
+/** Wraps a component that runs in a static pod: it takes its settings at each start, and it logs. */
+
+import { formatNoteLine, isLoggedNote } from '../apiserver/component-logs/logLines';
+import type { Component, Note } from '../kernel/types';
+import type { ProcessState } from '../kube/processLifecycle';
+import { type ProgramOutput, reportOutput } from '../node/program';
+import { stampLine } from './klog';
+import { editManifest } from './manifestEdits';
+import type { Hosting } from './types';
+
+export type HostedState = ProcessState & { readonly hosting?: Hosting | undefined };
+export type RecordedNote = Pick<Note, 'reason' | 'data'>;
+
+/** From this --v on, the log also lists the component's recorded decisions. */
+const DECISION_VERBOSITY = 2;
+
+/** `toOutput` returns what the real program prints for a note, in lines that `stampLine` completes. */
+export function hostProcess<S extends HostedState>(
+  process: Component<S>,
+  toOutput: (note: RecordedNote, state: S) => ProgramOutput | null,
+): Component<S> {
+  return {
+    react(before, event, entities) {
+      const edit = entities && editManifest(before, event, entities);
+      if (edit) return [before, [edit]];
+      const { type, settings } = event.body as { type: string; settings?: Partial<S> };
+      const configured = type === 'START' && settings ? { ...before, ...settings } : before;
+      const result = process.react(configured, event, entities);
+      const [state, effects] = result;
+      const outputs: ProgramOutput[] = [];
+      for (const effect of effects) {
+        if (effect.kind !== 'note') continue;
+        const output = toOutput(effect, state);
+        if (output !== null) outputs.push(output);
+        else if ((state.hosting?.verbosity ?? 0) >= DECISION_VERBOSITY && isLoggedNote(effect))
+          outputs.push({
+            log: [`Orrery: ${formatNoteLine(effect, state.epoch, event.at).trimEnd()}`],
+          });
+      }
+      if (outputs.length === 0) return result;
+      const reports = outputs.flatMap(({ log = [], ...rest }) =>
+        reportOutput(event.to, {
+          ...rest,
+          log: log.map((line) => stampLine(line, state.epoch + event.at)),
+        }),
+      );
+      return [state, [...effects, ...reports]];
+    },
+  };
+}

@@ -1,0 +1,88 @@
+/** kube-controller-manager in a static pod. */
+
+import { MANAGER_FLAGS } from '../controller-manager/flagNames';
+import {
+  isControllerEnabled,
+  type ManagerFlags,
+  parseManagerFlags,
+} from '../controller-manager/managerFlags';
+import type { ControllersState } from '../controller-manager/types';
+import { createElection } from '../kube/client/leaderElection';
+import { formatReleaseVersion } from '../kube/release';
+import { parseCertificates } from '../kubeadm/pki/certificates';
+import type { Program } from '../node/program';
+import { formatCampaignLine, logSelfSignedCertificate, setUpClient } from './clientStartup';
+import {
+  formatServingLine,
+  NO_CERTIFICATES,
+  probeListener,
+  readKeyPair,
+  readPrivateKey,
+} from './serving';
+import { Exit, fail, type Startup, startProgram } from './startup';
+
+const component = 'kube-controller-manager';
+const quietFlags = [...MANAGER_FLAGS, 'cluster-name', 'service-cluster-ip-range'];
+
+export const managerProgram: Program<ControllersState> = {
+  start: (launch) => startProgram({ component, quietFlags, configure }, launch),
+  probe: (request, { state, machine }) =>
+    probeListener(request, state.hosting, machine) ??
+    (/^\/healthz\b/.test(request.path) ? 200 : /^\/(livez|readyz)$/.test(request.path) ? 404 : 403),
+};
+
+function configure(startup: Startup<ControllersState>): Partial<ControllersState> {
+  const { flags, getFlag, release, cluster, machine, log } = startup;
+  const custom = cluster.kube?.controllers.custom?.map(({ name }) => name);
+  // The ranges are checked by their controller, and so only by a leader.
+  const withoutRanges = { ...flags, 'allocate-node-cidrs': 'false' };
+  const values = parseManagerFlags(withoutRanges, release, custom);
+  if (typeof values === 'string' && values.startsWith('panic')) throw new Exit(values, 2);
+  if (typeof values === 'string') fail(values);
+  if (values['leader-elect'] && (getFlag('leader-elect-resource-lock') || 'leases') !== 'leases')
+    fail('resourceLock value must be "leases"');
+  const provider = getFlag('cloud-provider');
+  if (provider !== '' && provider !== 'external')
+    fail(
+      `cloud provider "${provider}" was specified, but built-in cloud providers are disabled. Please set --cloud-provider=external and migrate to an external cloud provider`,
+    );
+  logSelfSignedCertificate(startup);
+  const { connection, hosting } = setUpClient(startup, getFlag('kubeconfig'), 10_257);
+  const lease = getFlag('leader-elect-resource-name') || component;
+  log(
+    `I controllermanager.go:191] "Starting" version="${formatReleaseVersion(release)}"`,
+    formatServingLine(hosting.listener),
+  );
+  if (values['leader-elect']) log(formatCampaignLine(lease));
+  const withRanges = parseManagerFlags(flags, release, custom);
+  const rangeError = typeof withRanges === 'string' ? withRanges : '';
+  const line: Record<string, string> = rangeError === '' ? { ...flags } : withoutRanges;
+  // Without a CA to sign with, the controller is skipped (app/certificates.go).
+  if (!Object.keys(flags).some((name) => /^cluster-signing-.*-file$/.test(name)))
+    line.controllers = `-csrsigning,${values.controllers}`;
+  return {
+    connection,
+    line,
+    election: createElection(machine.name, lease),
+    hosting: { ...hosting, controllerError: findFileError(startup, values) || rangeError },
+  };
+}
+
+function findFileError(startup: Startup, values: ManagerFlags): string {
+  const { getFlag, readFile, release } = startup;
+  const [keyPath, rootPath] = [
+    getFlag('service-account-private-key-file'),
+    getFlag('root-ca-file'),
+  ];
+  const signer = readKeyPair(startup, 'cluster-signing-cert-file', 'cluster-signing-key-file');
+  const key = keyPath && readPrivateKey(startup, keyPath);
+  if (key instanceof Error)
+    return `error reading key for service account token controller: ${key.message}`;
+  const root = readFile(rootPath);
+  if (rootPath !== '' && (root instanceof Error || parseCertificates(root).length === 0))
+    return `error parsing root-ca-file at ${rootPath}: ${root instanceof Error ? root.message : NO_CERTIFICATES}`;
+  return signer instanceof Error &&
+    isControllerEnabled('certificatesigningrequest-signing-controller', values, release)
+    ? `failed to start kubernetes.io/kubelet-serving certificate controller: error reading CA cert file "${getFlag('cluster-signing-cert-file')}": ${signer.message}`
+    : '';
+}

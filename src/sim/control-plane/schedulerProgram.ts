@@ -1,0 +1,81 @@
+/** kube-scheduler in a static pod. */
+
+import { parseBool, parseGoDuration } from '../apiserver/flags';
+import { validateLeaseTimes } from '../controller-manager/managerFlags';
+import { hasSynced } from '../kube/client/informer';
+import { createElection, DEFAULT_LEASE_TIMES } from '../kube/client/leaderElection';
+import { createRecorder } from '../kube/client/recorder';
+import { formatReleaseVersion } from '../kube/release';
+import type { Program } from '../node/program';
+import { DEFAULT_CONFIGURATION, getSchedulerName } from '../scheduler/schedulerConfig';
+import type { SchedulerState } from '../scheduler/types';
+import { formatCampaignLine, logSelfSignedCertificate, setUpClient } from './clientStartup';
+import { parseSchedulerFile, type SchedulerFile } from './schedulerFile';
+import { formatServingLine, probeListener } from './serving';
+import { fail, failOn, formatUnsimulatedNote, orFail, type Startup, startProgram } from './startup';
+
+const component = 'kube-scheduler';
+
+export const schedulerProgram: Program<SchedulerState> = {
+  start: (launch) => startProgram({ component, quietFlags: ['kubeconfig'], configure }, launch),
+  probe(request, { state, machine }) {
+    const [, check] = /^\/(healthz|livez|readyz)\b/.exec(request.path) ?? [];
+    const code = check === 'readyz' && !hasSynced(state) ? 500 : 200;
+    return probeListener(request, state.hosting, machine) ?? (check ? code : 403);
+  },
+};
+
+function configure(startup: Startup<SchedulerState>): Partial<SchedulerState> {
+  const { getFlag, readFile, log, cluster, state, machine, release } = startup;
+  logSelfSignedCertificate(startup);
+  const path = getFlag('config');
+  // With a file, --kubeconfig is ignored. Without one, the scenario's settings are the defaults.
+  const file: SchedulerFile = path
+    ? orFail(parseSchedulerFile(orFail(readFile(path))))
+    : {
+        ...(cluster.kube?.scheduler.configurations[state.name] ?? DEFAULT_CONFIGURATION),
+        clientConnection: { kubeconfig: getFlag('kubeconfig') },
+      };
+  const client = setUpClient(startup, file.clientConnection?.kubeconfig ?? '', 10_259);
+  const { times, ...leaderElection } = readLeaderElection(startup, file);
+  if (file.extenders !== undefined) log(formatUnsimulatedNote('the field extenders'));
+  log(
+    `I server.go:175] "Starting Kubernetes Scheduler" version="${formatReleaseVersion(release)}"`,
+    formatServingLine(client.hosting.listener),
+  );
+  if (leaderElection.leaderElect) log(formatCampaignLine(leaderElection.resourceName));
+  const { profiles, podInitialBackoffSeconds, podMaxBackoffSeconds } = file;
+  return {
+    ...client,
+    file: { profiles, podInitialBackoffSeconds, podMaxBackoffSeconds, leaderElection },
+    election: createElection(machine.name, leaderElection.resourceName, times),
+    recorder: createRecorder({ component: getSchedulerName(profiles[0] ?? {}) }),
+  };
+}
+
+/** These flags override the file (options.go, ApplyLeaderElectionTo). */
+function readLeaderElection({ getFlag }: Startup, { leaderElection: file }: SchedulerFile) {
+  const read = (name: string, written = '') => getFlag(`leader-elect-${name}`) || written;
+  const readTime = (name: string, written?: string) =>
+    orFail(parseGoDuration(read(name, written) || '0'));
+  const times = {
+    duration: readTime('lease-duration', file.leaseDuration) || DEFAULT_LEASE_TIMES.duration,
+    renewDeadline:
+      readTime('renew-deadline', file.renewDeadline) || DEFAULT_LEASE_TIMES.renewDeadline,
+    retryPeriod: readTime('retry-period', file.retryPeriod) || DEFAULT_LEASE_TIMES.retryPeriod,
+  };
+  const leaderElect = orFail(
+    parseBool(getFlag('leader-elect') || String(file.leaderElect ?? true)),
+  );
+  const lock = read('resource-lock', file.resourceLock) || 'leases';
+  if (leaderElect && lock !== 'leases')
+    fail(
+      `couldn't create resource lock: ${/^(endpoints|configmaps)(leases)?$/.test(lock) ? `${lock} lock is removed, migrate to leases` : `Invalid lock-type ${lock}`}`,
+    );
+  if (leaderElect) failOn(validateLeaseTimes(times), "couldn't create leader elector: ");
+  return {
+    leaderElect,
+    resourceName: read('resource-name', file.resourceName) || component,
+    times,
+  };
+}

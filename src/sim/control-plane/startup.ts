@@ -1,0 +1,150 @@
+/** What the Kubernetes components do alike when they start. Messages were recorded from 1.34.3. */
+
+import { formatGoStringList } from '../apiserver/auth/authentication';
+import { hasLegacyFlag } from '../apiserver/commandLine';
+import { parseBool } from '../apiserver/flags';
+import { formatReleaseVersion, parseVersion, type Release, toKnownVersion } from '../kube/release';
+import { FEATURE_GATES } from '../kube/releaseChanges';
+import type { ProgramLaunch, ProgramStart } from '../node/program';
+import type { FileTree } from '../shell/types';
+import { parseFeatureGates, validateFeatureGates } from './flags/featureGates';
+import { type Arguments, parseArguments } from './flags/parseArguments';
+import { stampLine } from './klog';
+import type { ReadFile } from './kubeconfig';
+
+export type KubeComponent = 'kube-apiserver' | 'kube-controller-manager' | 'kube-scheduler';
+
+export interface Startup<State = unknown> extends ProgramLaunch<State> {
+  readonly flags: Arguments['flags'];
+  readonly release: Release;
+  readonly readFile: ReadFile;
+  /** Returns a flag's text, or ''. A flag that is never asked for is reported as not simulated. */
+  getFlag(name: string): string;
+  log(...lines: string[]): void;
+}
+
+/** Ends a starting program. The message is its last log line. */
+export class Exit extends Error {
+  constructor(
+    line: string,
+    readonly code: number,
+  ) {
+    super(line);
+  }
+}
+
+export function fail(error: string): never {
+  throw new Exit(`E run.go:72] "command failed" err=${JSON.stringify(error)}`, 1);
+}
+
+/** Fails unless `error` is ''. */
+export function failOn(error: string, prefix = ''): void {
+  if (error !== '') fail(prefix + error);
+}
+
+export function orFail<T>(result: T | Error, prefix = ''): T {
+  return result instanceof Error ? fail(prefix + result.message) : result;
+}
+
+/** The images work in `/`. */
+export function toAbsolutePath(name: string): string {
+  const parts: string[] = [];
+  for (const part of name.split('/'))
+    if (part === '..') parts.pop();
+    else if (part !== '' && part !== '.') parts.push(part);
+  return `/${parts.join('/')}`;
+}
+
+const MAX_LINKS = 40;
+
+/** Like Go's os.ReadFile. */
+function readMountedFile(files: FileTree, name: string): string | Error {
+  let path = toAbsolutePath(name);
+  for (let links = 0; files[path]?.kind === 'link' && links < MAX_LINKS; links += 1) {
+    const target = files[path]?.text ?? '';
+    path = toAbsolutePath(target.startsWith('/') ? target : `${path}/../${target}`);
+  }
+  const entry = files[path];
+  if (entry?.kind === 'file') return entry.text ?? '';
+  return entry?.kind === 'directory' ||
+    Object.keys(files).some((other) => other.startsWith(`${path}/`))
+    ? new Error(`read ${name}: is a directory`)
+    : new Error(`open ${name}: no such file or directory`);
+}
+
+/** The recorded programs took from 0.1 to 0.8 s to fail. */
+const EXIT_DELAY_MICROS = 300_000;
+/** The release whose flags and feature gates are known. */
+const RECORDED_MINOR = 34;
+
+interface ProgramDefinition<State> {
+  readonly component: KubeComponent;
+  /** Flags that get no note although `getFlag` is not called for them. */
+  readonly quietFlags: readonly string[];
+  /** Returns the fields of the entity's state that the files decide. It may throw an `Exit`. */
+  configure(startup: Startup<State>): Partial<State>;
+}
+
+export function startProgram<State extends { readonly release: Release }>(
+  { component, quietFlags, configure }: ProgramDefinition<State>,
+  launch: ProgramLaunch<State>,
+): ProgramStart<Partial<State>> {
+  const date = launch.epoch + launch.now;
+  const log: string[] = [];
+  const used = new Set([...quietFlags, 'feature-gates']);
+  try {
+    const cluster = launch.cluster.kube?.release ?? launch.state.release;
+    const version = { ...cluster, ...toKnownVersion(parseVersion(launch.tag) ?? cluster) };
+    const flags = readCommandLine(component, launch.argv, version);
+    const gates = orFail(parseFeatureGates(flags['feature-gates'] ?? ''));
+    const added = Object.entries(gates).filter(([name]) => !(name in cluster.featureGates));
+    if (version.minor === RECORDED_MINOR) failOn(validateFeatureGates(Object.fromEntries(added)));
+    const release = { ...version, featureGates: { ...cluster.featureGates, ...gates } };
+    const settings = configure({
+      ...launch,
+      flags,
+      release,
+      readFile: (path) => readMountedFile(launch.files, path),
+      getFlag: (name) => {
+        used.add(name);
+        return flags[name] ?? '';
+      },
+      log: (...lines) => log.push(...lines.map((line) => stampLine(line, date))),
+    });
+    const notes = [
+      ...Object.keys(flags).flatMap((name) => (used.has(name) ? [] : `--${name}`)),
+      ...Object.keys(gates).flatMap((name) =>
+        FEATURE_GATES.some((gate) => gate === name) ? [] : `the feature gate ${name}`,
+      ),
+    ].map(formatUnsimulatedNote);
+    return { log: [...notes, ...log], settings: { ...settings, release } };
+  } catch (error) {
+    if (!(error instanceof Exit)) throw error;
+    const last = stampLine(error.message, date + EXIT_DELAY_MICROS);
+    return { log, exit: { code: error.code, after: EXIT_DELAY_MICROS, log: [last] } };
+  }
+}
+
+export const formatUnsimulatedNote = (setting: string) =>
+  `Orrery: ${setting} is accepted, but its effect is not simulated`;
+
+function readCommandLine(component: KubeComponent, argv: readonly string[], release: Release) {
+  const parsed = parseArguments(component, argv.slice(1), (name) =>
+    hasLegacyFlag(release, component === 'kube-apiserver' ? 'apiserver' : 'manager', name),
+  );
+  if (parsed instanceof Error) throw new Exit(`Error: ${parsed.message}`, 1);
+  const { flags, operands } = parsed;
+  if (parseBool(flags.help ?? '') === true)
+    throw new Exit(`Orrery: the help text of ${component} is not simulated`, 0);
+  if (operands.some(Boolean))
+    throw new Exit(
+      `Error: "${component}" does not take any arguments, got ${formatGoStringList(operands)}`,
+      1,
+    );
+  if (parseBool(flags.version ?? '') === true)
+    throw new Exit(`Kubernetes ${formatReleaseVersion(release)}`, 0);
+  const { 'logging-format': format = 'text' } = flags;
+  if (format !== 'text' && format !== 'json')
+    fail(`format: Invalid value: ${JSON.stringify(format)}: Unsupported log format`);
+  return flags;
+}
