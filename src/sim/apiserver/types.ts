@@ -15,9 +15,8 @@ import type { KubeObject, Pod, Status } from '../kube/types';
 import type { AuditPolicy, AuditRule, Flags } from './commandLine';
 import type { FlagValues } from './flags';
 import type { FlowSchema, Queuing } from './kinds/flowObjects';
-import type { AddressRange, Kind } from './kinds/kind';
-import type { EncryptionConfig } from './storage/transformers';
 import type { AddressRange, Kind, PortRange } from './kinds/kind';
+import type { EncryptionConfig } from './storage/transformers';
 
 /**
  * Configuration of the API servers. They are etcd's only clients, and all other components talk to

@@ -4,7 +4,7 @@ import { findKindByResource } from '../apiserver/kinds';
 import type { ControllersState } from '../controller-manager/types';
 import type { CandidateState } from '../kube/client/leaderElection';
 import type { ProgramOutput } from '../node/program';
-import type { RecordedNote } from './hostedProcess';
+import type { RecordedNote } from './configuredProcess';
 
 function describeClientNote(
   { reason, data }: RecordedNote,

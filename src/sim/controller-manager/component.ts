@@ -1,7 +1,7 @@
 import { loadAdmissionCel } from '../apiserver/cel';
 import type { ComponentModule } from '../contract';
 import { describeManagerNote } from '../control-plane/clientLog';
-import { hostProcess } from '../control-plane/hostedProcess';
+import { asConfiguredProcess } from '../control-plane/configuredProcess';
 import type { Component } from '../kernel/types';
 import { createClientCertificate, type KubeSpec } from '../spec';
 import { createCustomControllers, findRuleProblems } from './controllers/custom';
@@ -17,7 +17,7 @@ export const controllers: ComponentModule = {
   createResolver: (cluster, modules) => () => {
     const manager = createControllerManager(getClusterControllers({ cluster, modules }));
     const hosted = cluster.kube?.controlPlane
-      ? hostProcess(manager, describeManagerNote)
+      ? asConfiguredProcess(manager, describeManagerNote)
       : asStaticPod(manager);
     return hosted as unknown as Component;
   },

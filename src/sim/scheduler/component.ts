@@ -1,6 +1,6 @@
 import type { ComponentModule, EventLookup, RefusedInput } from '../contract';
 import { describeSchedulerNote } from '../control-plane/clientLog';
-import { hostProcess } from '../control-plane/hostedProcess';
+import { asConfiguredProcess } from '../control-plane/configuredProcess';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Component } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
@@ -41,7 +41,7 @@ export const scheduler: ComponentModule = {
     ({ kube }) =>
     (id) =>
       (kube?.controlPlane && parseComponentId(id)
-        ? hostProcess(schedulerProcess, describeSchedulerNote)
+        ? asConfiguredProcess(schedulerProcess, describeSchedulerNote)
         : schedulerProcess) as unknown as Component,
   bootstrap: ({ kube }, seed) =>
     (kube?.scheduler.names ?? []).map((name) => ({

@@ -280,7 +280,7 @@ describe.skipIf('missing' in kubectl)('a real kubectl', () => {
       ],
       ['create ingress i --rule a/=b:80', /Orrery: This Ingress is stored, without effect/],
       ['apply -f devices.json', /Orrery: This DeviceClass is stored, without effect/],
-      ['get cs', /Orrery: the resource "componentstatuses" is not modeled/],
+      ['get cs', /Warning: v1 ComponentStatus is deprecated/],
     ] as const)
       expect((await run(session, ...command.split(' '))).stderr).toMatch(words);
     for (const path of [`${PODS}/nobody`, '/api/v1/nonsense'])

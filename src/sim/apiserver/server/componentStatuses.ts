@@ -44,7 +44,7 @@ export function serveComponentStatuses(
     ([name, error]): ComponentStatus => ({
       apiVersion: 'v1',
       kind: kind.kind,
-      metadata: { name } as ComponentStatus['metadata'], // it is not stored, so it has nothing else
+      metadata: { name, uid: '' } as ComponentStatus['metadata'], // it is never stored
       conditions: [{ type: 'Healthy', status: error ? 'False' : 'True', message: error || 'ok' }],
     }),
   );

@@ -3,7 +3,6 @@
 import { createRangeRequest } from '../../etcd/mvcc/keys';
 import type { MemberState } from '../../etcd/types';
 import type { Entities } from '../../kernel/types';
-import { describeCacheFailures } from '../storage/failures';
 import type { ApiServerState, InFlightRequest, Reply, StageResult } from '../types';
 import {
   type ApiServerContext,
@@ -31,7 +30,9 @@ const checkEtcd: HealthCheck['getError'] = (_state, hasEtcd) => (hasEtcd ? '' : 
 const checkPostStartHook: HealthCheck['getError'] = ({ isServing }) =>
   isServing ? '' : 'not finished';
 const checkInformers: HealthCheck['getError'] = (state) =>
-  describeCacheFailures(state).length > 0 ? 'informers not started yet' : '';
+  state.cache.unreadable.some(({ isInitial, step }) => isInitial && step !== 'validate')
+    ? 'informers not started yet'
+    : '';
 
 /** Here they all finish together, when the server starts to serve. */
 const STARTUP_STEPS = `start-apiserver-admission-initializer generic-apiserver-start-informers

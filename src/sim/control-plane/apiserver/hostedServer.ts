@@ -12,8 +12,8 @@ import { verifyCertificate } from '../../kubeadm/pki/certificates';
 import { type ProgramOutput, reportOutput } from '../../node/program';
 import { API_SERVER_PORT, getComponentId, listControlPlaneNodes } from '../../node/topology';
 import type { ControlPlaneSpec } from '../../node/types';
+import { asConfiguredProcess, type RecordedNote } from '../configuredProcess';
 import { formatDialError } from '../connect';
-import { hostProcess, type RecordedNote } from '../hostedProcess';
 import { stampLine } from '../klog';
 import { formatServingLine, isListening } from '../serving';
 import { toAbsolutePath } from '../startup';
@@ -56,7 +56,7 @@ export function hostServer(
     ];
     return [next, [...effects, ...print(step, lines)]];
   };
-  return hostProcess({ react }, describeNote);
+  return asConfiguredProcess({ react }, describeNote);
 }
 
 function describeNote(

@@ -154,7 +154,7 @@ it('recognizes every resource type that the recorded server has', () => {
     .filter((type) => run(`get ${type} none`).stderr.includes("doesn't have"));
   expect(denied).toEqual([]);
   for (const line of ['get cs', 'describe ComponentStatus'])
-    expect(run(line).stderr).toContain('Orrery: the resource "componentstatuses" is not modeled');
+    expect(run(line).stderr).toContain('v1 ComponentStatus is deprecated');
   expect(run('get cs.apps').stderr).toContain(`doesn't have a resource type "cs"`);
 });
 

@@ -8,14 +8,14 @@ import { stampLine } from './klog';
 import { editManifest } from './manifestEdits';
 import type { Hosting } from './types';
 
-export type HostedState = ProcessState & { readonly hosting?: Hosting | undefined };
+type HostedState = ProcessState & { readonly hosting?: Hosting | undefined };
 export type RecordedNote = Pick<Note, 'reason' | 'data'>;
 
 /** From this --v on, the log also lists the component's recorded decisions. */
 const DECISION_VERBOSITY = 2;
 
 /** `toOutput` returns what the real program prints for a note, in lines that `stampLine` completes. */
-export function hostProcess<S extends HostedState>(
+export function asConfiguredProcess<S extends HostedState>(
   process: Component<S>,
   toOutput: (note: RecordedNote, state: S) => ProgramOutput | null,
 ): Component<S> {
