@@ -40,6 +40,8 @@ export interface ManifestSettings {
 export interface KubeadmCluster extends ManifestSettings {
   /** When the certificates were issued, in microseconds since 1970. */
   readonly createdAt: number;
+  /** When the kubelets last rotated their own certificates. */
+  readonly rotatedAt: number;
   /** The address of the load balancer, or of the only control plane node. The port is 6443. */
   readonly endpoint: string;
   /** The files that `extraVolumes` mount. */

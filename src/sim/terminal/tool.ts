@@ -5,6 +5,7 @@ import type { KvStore } from '../etcd/kv/types';
 import type { Body, Entities, EntityId } from '../kernel/types';
 import type { Program } from '../kubectl/cli/program';
 import type { ConsoleIo } from '../kubectl/cli/runKubectl';
+import type { ControlPlaneSpec } from '../node/types';
 import type { FileEntry, FileTree } from '../shell/types';
 
 export interface Tool {
@@ -26,6 +27,8 @@ export interface Tool {
 export interface ToolIo extends ConsoleIo {
   /** Null on the workstation. */
   readonly node: string | null;
+  /** Absent on a managed cluster. */
+  readonly controlPlane?: ControlPlaneSpec | undefined;
   readonly env: Readonly<Record<string, string>>;
   /** Returns the absolute path. */
   resolve(path: string): string;

@@ -410,6 +410,7 @@ const snapshotRestore: CtlCommand = {
       token: getFlag('initial-cluster-token', 'etcd-cluster'),
       directory: getFlag('data-dir'),
       bump,
+      flags: Object.fromEntries(Object.keys(flags).map((flag) => [flag, getFlag(flag)])),
     } as const;
     // Guides restore one member with their own host's name and address, as in
     // `--name=master --initial-cluster=master=https://127.0.0.1:2380`. That host is the one that the
@@ -424,7 +425,10 @@ const snapshotRestore: CtlCommand = {
           );
     const peerUrl = getFlag('initial-advertise-peer-urls');
     const [mismatchedName] =
-      pairs.find(([name = '', url = name]) => parseEndpointHost(url) !== name) ?? [];
+      pairs.find(
+        ([name = '', url = name]) =>
+          parseEndpointHost(url) !== name && !parseMemberAddress(url).startsWith('cp-'),
+      ) ?? [];
     if (mismatchedName !== undefined)
       return problem(
         `the machine of ${mismatchedName} is called ${mismatchedName} here`,

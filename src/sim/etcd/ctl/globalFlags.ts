@@ -12,11 +12,11 @@ import {
   problem,
 } from './types';
 
-/** These are accepted and have no effect, because TLS is not simulated. */
+/** These have an effect only on a node. */
 const TLS_FILE_FLAGS = ['--cacert', '--cert', '--key'];
 const TLS_SWITCHES = ['--insecure-skip-tls-verify', '--insecure-transport'];
 const TLS_FLAGS = [...TLS_FILE_FLAGS, ...TLS_SWITCHES];
-const GLOBAL_FLAGS = [
+export const GLOBAL_FLAGS = [
   '--user',
   '--password',
   '--endpoints',
@@ -105,7 +105,7 @@ function parseValues(values: ReadonlyMap<string, string>): CtlGlobals | CtlProbl
   if (badEndpoint !== undefined)
     return problem(
       `no member listens at ${badEndpoint}`,
-      `write http://${parseEndpointHost(badEndpoint)}:2379`,
+      `write ${badEndpoint.startsWith('https') ? 'https' : 'http'}://${parseEndpointHost(badEndpoint)}:2379`,
     );
   const user = parseUser(values.get('--user') ?? '', values.get('--password') ?? '');
   if (isCtlProblem(user)) return user;
@@ -115,9 +115,8 @@ function parseValues(values: ReadonlyMap<string, string>): CtlGlobals | CtlProbl
   if (isCtlProblem(timeout)) return timeout;
   const dialTimeout = parseTimeout(values, '--dial-timeout') ?? DIAL_TIMEOUT_MICROS;
   if (isCtlProblem(dialTimeout)) return dialTimeout;
-  const usesTls =
-    TLS_FLAGS.some((flag) => values.has(flag)) ||
-    endpoints.some((endpoint) => endpoint.startsWith('https:'));
+  const tls = [...values].filter(([flag]) => TLS_FLAGS.includes(flag));
+  const usesTls = tls.length > 0 || endpoints.some((endpoint) => endpoint.startsWith('https:'));
   const isHex = /^(|true|1)$/.test(values.get('--hex') ?? 'false');
   return {
     user,
@@ -126,6 +125,7 @@ function parseValues(values: ReadonlyMap<string, string>): CtlGlobals | CtlProbl
     timeout,
     dialTimeout,
     ...(usesTls && { usesTls }),
+    ...(tls.length > 0 && { tls: Object.fromEntries(tls) }),
     ...(isHex && { isHex }),
   };
 }

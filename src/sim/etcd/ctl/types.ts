@@ -57,6 +57,8 @@ export type CtlAction =
       /** '' means the directory in use. */
       readonly directory: string;
       readonly bump: number;
+      /** As typed, for a restore on a node. */
+      readonly flags: Readonly<Record<string, string>>;
     };
 
 export const OUTPUT_FORMATS = ['simple', 'json', 'fields', 'table'] as const;
@@ -83,6 +85,8 @@ export interface CtlGlobals {
   readonly dialTimeout: number;
   /** The command has an https endpoint or a certificate flag. */
   readonly usesTls?: true;
+  /** The certificate flags, by their names with dashes. */
+  readonly tls?: Readonly<Record<string, string>>;
   /** --hex. */
   readonly isHex?: true;
 }

@@ -5,9 +5,9 @@ export type EtcdFlags = Readonly<Record<string, string | undefined>>;
 export const DEFAULT_PEER_URL = 'http://localhost:2380';
 
 /** Returns the peer URLs of the other members, or the error of `VerifyBootstrap`. */
-export function readOtherPeers(flags: EtcdFlags, defaultName: string): string[] | Error {
+export function readOtherPeers(flags: EtcdFlags, defaultCluster?: string): string[] | Error {
   const { name = 'default', 'initial-advertise-peer-urls': advertised = DEFAULT_PEER_URL } = flags;
-  const pairs = (flags['initial-cluster'] ?? `${defaultName}=${advertised}`)
+  const pairs = (flags['initial-cluster'] ?? defaultCluster ?? `${name}=${advertised}`)
     .split(',')
     .map((pair) => pair.split('='));
   const own = pairs.find(([member]) => member === name)?.[1];

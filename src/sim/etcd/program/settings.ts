@@ -201,7 +201,7 @@ export function readSettings(flags: EtcdFlags, launch: Launch) {
   const data = readData(getDataDirectory(flags), launch);
   const clusterState = flags['initial-cluster-state'] === 'existing' ? 'existing' : 'new';
   // A member that has data ignores the flags for a new cluster.
-  const others = readOtherPeers(flags, flags.name ?? 'default');
+  const others = readOtherPeers(flags);
   if (data === null && others instanceof Error) throw new StartError(others.message);
   const settings: MemberSettings = {
     config: {

@@ -57,6 +57,7 @@ export function toKubeadmCluster(
     ...(etcd.release && { etcdVersion: etcd.release }),
     ...(externalEtcd.length > 0 && { externalEtcd }),
     createdAt: kube.epoch - controlPlane.age,
+    rotatedAt: kube.epoch,
     endpoint: controlPlane.endpoint,
     controlPlaneNodes,
     extraArgs: {

@@ -77,7 +77,7 @@ export function createNodeFiles(
       0o644,
     ),
     ...(hasJoined &&
-      createKubeletFiles(node.name, server, createAuthority(cluster, 'ca'), cluster.createdAt)),
+      createKubeletFiles(node.name, server, createAuthority(cluster, 'ca'), cluster.rotatedAt)),
     ...(isControlPlane && createControlPlaneFiles(cluster, node)),
   };
 }

@@ -1,0 +1,181 @@
+/** etcdctl and etcdutl on a node, where certificates and snapshots are files. */
+
+import { loadKeyPair, parseCertificates } from '../../kubeadm/pki/certificates';
+import { getTime, listEntries, SECOND } from '../../kubeadm/tools/machine';
+import { type Program, sleep } from '../../kubectl/cli/program';
+import { getParent } from '../../shell/files';
+import { inspect, runEtcdCall, type Tool, type ToolIo } from '../../terminal/tool';
+import { CTL_COMMANDS } from '../ctl/commands';
+import { GLOBAL_FLAGS } from '../ctl/globalFlags';
+import { parseCtlArgs } from '../ctl/parseCtl';
+import { type CtlCall, isCtlProblem, isLoopback, parseMemberAddress } from '../ctl/types';
+import { listMembers } from '../members';
+import { type EtcdRelease, hasEtcdChange } from '../release';
+import { checkEtcdHandshake, type Listener, parseAddress } from './listener';
+import { formatLogLine } from './log';
+import {
+  EtcdToolError,
+  printSnapshotFile,
+  restoreSnapshotFile,
+  saveSnapshotFile,
+} from './snapshotCommands';
+
+interface Member {
+  readonly name: string;
+  readonly release: EtcdRelease;
+  /** Null while it is stopped; undefined for an external member, whose TLS is not simulated. */
+  readonly listener: Listener | null | undefined;
+}
+
+const isFileCommand = (name: string) => /^snapshot (status|restore)/.test(name);
+
+function listCommands(program: string, release: EtcdRelease) {
+  return CTL_COMMANDS.filter(({ name }) =>
+    program === 'etcdutl'
+      ? isFileCommand(name) || name === 'version'
+      : !isFileCommand(name) || !hasEtcdChange(release, 'etcdCtlOnlySaves'),
+  );
+}
+
+function formatHelp(program: string, args: readonly string[], release: EtcdRelease): string {
+  const all = listCommands(program, release);
+  const asked = all.filter(({ name }) => args.includes(name.split(' ')[0] ?? ''));
+  const flags = [
+    ...asked.flatMap((command) => command.flags.map((flag) => `--${flag.replace('=', '')}`)),
+    ...(program === 'etcdctl' ? GLOBAL_FLAGS : ['--write-out']),
+  ];
+  const usages = (asked.length > 0 ? asked : all).map(({ usage }) => usage);
+  return `Commands:\n  ${usages.join('\n  ')}\n\nFlags:\n  ${flags.join('\n  ')}\n`;
+}
+
+function loadClientTls(io: ToolIo, { tls = {} }: CtlCall) {
+  const read = (path: string) => {
+    const text = io.read(path);
+    if (text === undefined) throw new EtcdToolError(`open ${path}: no such file or directory`);
+    return text;
+  };
+  const { '--cacert': ca, '--cert': cert = '', '--key': key = '' } = tls;
+  if ((cert === '') !== (key === ''))
+    throw new EtcdToolError(
+      `KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`,
+    );
+  const certificate = cert === '' ? null : loadKeyPair(read(cert), read(key));
+  if (certificate instanceof Error) throw new EtcdToolError(certificate.message);
+  return {
+    roots: ca ? parseCertificates(read(ca)) : [],
+    certificate,
+    skipsVerification: /^(|true|1)$/.test(tls['--insecure-skip-tls-verify'] ?? 'false'),
+  };
+}
+
+function checkSavePath(io: ToolIo, path: string): void {
+  const isDirectory = (name: string) =>
+    name === '/' ||
+    io.getFileTree()[name]?.kind === 'directory' ||
+    listEntries(io, name).length > 0;
+  if (isDirectory(io.resolve(path)))
+    throw new EtcdToolError(`could not rename ${path}.part to ${path} (file exists)`);
+  const parent = getParent(io.resolve(path));
+  if (!isDirectory(parent) && !/^\/(tmp|root|home|opt|srv|mnt)$/.test(parent))
+    throw new EtcdToolError(
+      `could not open ${path}.part (open ${path}.part: no such file or directory)`,
+    );
+}
+
+/** Runs the command against those of its endpoints that admit the client. */
+function* runRemote(io: ToolIo, call: CtlCall, members: readonly Member[]): Program<number> {
+  const tls = loadClientTls(io, call);
+  if (call.does === 'save') checkSavePath(io, call.file);
+  const dials = (call.endpoints.length > 0 ? call.endpoints : ['127.0.0.1:2379']).map((url) => {
+    const host = isLoopback(url) ? io.node : parseMemberAddress(url);
+    const { listener, name } = members.find((member) => member.name === host) ?? {
+      listener: null,
+      name: '',
+    };
+    const error =
+      listener === undefined ? '' : checkEtcdHandshake(listener, { ...tls, url }, getTime(io));
+    return { url, name, error };
+  });
+  const open = dials.filter(({ error }) => error === '');
+  const needsAll = 'isCluster' in call && !call.isCluster;
+  const failed = needsAll || open.length === 0 ? dials.filter(({ error }) => error !== '') : [];
+  if (failed.length > 0) yield* sleep(call.timeout ?? 5 * SECOND);
+  for (const { url, error } of failed) {
+    const { host, port } = parseAddress(url);
+    const line = formatLogLine('warn', getTime(io), 'retrying of unary invoker failed', {
+      target: `etcd-endpoints://${host}:${port}`,
+      error: `rpc error: code = DeadlineExceeded desc = latest balancer error: connection error: desc = "${error}"`,
+    });
+    io.err(`${line}\n`);
+    if (call.does === 'health')
+      io.err(`${url} is unhealthy: failed to commit proposal: context deadline exceeded\n`);
+  }
+  const timeout = new EtcdToolError(
+    call.does === 'health' ? 'unhealthy cluster' : 'context deadline exceeded',
+  );
+  const [first] = open;
+  if (first === undefined) throw timeout;
+  const { usesTls: _, ...checked } = call;
+  const local = open.find(({ url }) => isLoopback(url)) ?? first;
+  const { code, snapshot } = yield* runEtcdCall(
+    { ...checked, endpoints: open.map(({ url }) => url) },
+    local.name,
+  );
+  if (snapshot && call.does === 'save')
+    yield* saveSnapshotFile(io, first.name, call.file, snapshot);
+  if (failed.length > 0) throw timeout;
+  return code;
+}
+
+function* run(program: string, args: readonly string[], io: ToolIo): Program<number> {
+  const members = yield* inspect((entities) =>
+    listMembers({ entities }).map(
+      ({ config: { name, release, listener }, status }): Member => ({
+        name,
+        release,
+        listener: status === 'stopped' ? null : listener,
+      }),
+    ),
+  );
+  const { name = '', release = '3.5' } =
+    members.find((member) => member.name === io.node) ?? members[0] ?? {};
+  if ((args[0] ?? 'help') === 'help' || args.includes('-h') || args.includes('--help')) {
+    io.out(formatHelp(program, args, release));
+    return 0;
+  }
+  const parse = (stdin: string) => parseCtlArgs([program, ...args], io.env, stdin, release);
+  const bare = parse('');
+  const call = 'lacksValue' in bare || args.includes('txn') ? parse(io.read('-') ?? '') : bare;
+  if (isCtlProblem(call)) throw new EtcdToolError(`${call.problem}\nOrrery: ${call.remedy}`);
+  if (call.does === 'version') return (yield* runEtcdCall(call, name)).code;
+  if (call.does !== 'restore' && call.does !== 'inspect')
+    return yield* runRemote(io, call, members);
+  if (program === 'etcdctl')
+    io.err(
+      `Deprecated: Use \`etcdutl snapshot ${call.does === 'restore' ? 'restore' : 'status'}\` instead.\n\n`,
+    );
+  if (call.does === 'restore') yield* restoreSnapshotFile(io, call);
+  else yield* printSnapshotFile(io, call.file, { format: call.format, release });
+  return 0;
+}
+
+export const ETCD_NODE_TOOLS = Object.entries({
+  etcdctl: 'Talk to etcd, with --cacert, --cert and --key',
+  etcdutl: 'Inspect or restore a snapshot file',
+}).map(
+  ([name, description]): Tool => ({
+    name,
+    description,
+    needsNode: true,
+    subcommands: listCommands(name, '3.6').map((command) => command.name),
+    *run(args, io) {
+      try {
+        return yield* run(name, args, io);
+      } catch (error) {
+        if (!(error instanceof EtcdToolError)) throw error;
+        io.err(`Error: ${error.message}\n`);
+        return 1;
+      }
+    },
+  }),
+);

@@ -1,0 +1,82 @@
+/** `snapshot save`, `status` and `restore` on a machine's files (etcdutl/snapshot/v3_snapshot.go). */
+
+import { formatTimestamp } from '../../kube/time';
+import { getTime, listEntries, printLines, writeFiles } from '../../kubeadm/tools/machine';
+import type { Program } from '../../kubectl/cli/program';
+import { UnsimulatedError } from '../../shell/limits';
+import { callEntity, inspect, type ToolIo } from '../../terminal/tool';
+import { type PrintOptions, printSnapshotStatus } from '../ctl/printResponse';
+import { type CtlCall, parseMemberAddress } from '../ctl/types';
+import type { KvStore } from '../kv/types';
+import { toMemberId } from '../memberId';
+import { findStore } from '../server/dataDirectory';
+import type { MemberBody } from '../types';
+import { createDataDirectory, formatDataFile, parseDataFile } from './dataFiles';
+import { DEFAULT_PEER_URL, readOtherPeers } from './initialCluster';
+
+/** Printed after `Error: `. */
+export class EtcdToolError extends Error {}
+
+/** Hands the store to any member's entity, and returns what a file needs to name it. */
+function* keepStore(io: ToolIo, member: string, store: KvStore) {
+  const key = `revision ${store.revision} at ${getTime(io)}`;
+  const body: MemberBody = { type: 'KEEP_SNAPSHOT', key, store };
+  yield* callEntity(toMemberId(member), body);
+  return { member, key };
+}
+
+export function* saveSnapshotFile(
+  io: ToolIo,
+  member: string,
+  path: string,
+  store: KvStore,
+): Program {
+  const text = formatDataFile(yield* keepStore(io, member, store));
+  writeFiles(io, { [io.resolve(path)]: { kind: 'file', text, mode: 0o600 } });
+}
+
+function* openSnapshot(io: ToolIo, path: string, operation: 'open' | 'stat') {
+  const text = io.read(path);
+  if (text === undefined)
+    throw new EtcdToolError(`${operation} ${path}: no such file or directory`);
+  const source = parseDataFile(text);
+  const store = source && (yield* inspect((entities) => findStore(entities, source)));
+  if (!source || !store) throw new EtcdToolError('invalid database');
+  return { source, store };
+}
+
+export function* printSnapshotFile(io: ToolIo, path: string, options: PrintOptions): Program {
+  printLines(io, printSnapshotStatus((yield* openSnapshot(io, path, 'stat')).store, options));
+}
+
+export function* restoreSnapshotFile(
+  io: ToolIo,
+  { file, token, bump, flags }: Extract<CtlCall, { does: 'restore' }>,
+): Program {
+  const peers = readOtherPeers(flags, `default=${DEFAULT_PEER_URL}`);
+  if (peers instanceof Error) throw new EtcdToolError(peers.message);
+  const own = peers.length > 0 ? flags['initial-advertise-peer-urls'] : io.node;
+  const members = [...new Set([own ?? DEFAULT_PEER_URL, ...peers].map(parseMemberAddress))].sort();
+  const stranger = members.find((member) =>
+    io.controlPlane?.machines.every(
+      ({ name, role }) => name !== member || role !== 'control-plane',
+    ),
+  );
+  if (stranger !== undefined) throw new UnsimulatedError(`an etcd member on ${stranger}`);
+  const directory = flags['data-dir'] || `${flags.name ?? 'default'}.etcd`;
+  if (
+    listEntries(io, io.resolve(directory)).length > 0 ||
+    io.getFileTree()[io.resolve(directory)]?.kind === 'file'
+  )
+    throw new EtcdToolError(`data-dir "${directory}" not empty or could not be read`);
+  const { source, store } = yield* openSnapshot(io, file, 'open');
+  // Only `snapshot save` appends a hash. A copy of a member's database has none.
+  if (typeof source.key === 'number' && !flags['skip-hash-check'])
+    throw new EtcdToolError('snapshot missing hash but --skip-hash-check=false');
+  // kubeadm adds members one at a time, so no token reproduces their IDs.
+  const restore = { members, token: `restored ${token}`, bump };
+  const kept = yield* keepStore(io, source.member, store);
+  writeFiles(io, createDataDirectory(io.resolve(directory), { ...kept, restore }));
+  const fields = JSON.stringify({ path: file, 'data-dir': directory });
+  io.err(`${formatTimestamp(getTime(io), 0)}\tinfo\trestored snapshot\t${fields}\n`);
+}

@@ -1,0 +1,22 @@
+/** The releases that pkgs.k8s.io offers, and the add-ons that come with them. */
+
+import { NEWEST_VERSION, OLDEST_MINOR, type Version } from '../kube/release';
+
+/** The newest patch that is known to be published. An older minor release has at least nine. */
+const LATEST_PATCHES: Readonly<Record<number, number>> = { 34: 11, 35: 10, 36: 6, 37: 1 };
+
+export const compareVersions = (a: Version, b: Version) => a.minor - b.minor || a.patch - b.patch;
+
+/** Newest first; empty for an unknown minor release. */
+export function listPatchReleases(minor: number): Version[] {
+  if (minor < OLDEST_MINOR || minor > NEWEST_VERSION.minor) return [];
+  const latest = LATEST_PATCHES[minor] ?? 9;
+  return Array.from({ length: latest + 1 }, (_, i) => ({ minor, patch: latest - i }));
+}
+
+export function getCoreDnsImage({ minor }: Version): string {
+  const tag = minor < 35 ? 'v1.12.1' : minor === 35 ? 'v1.13.1' : 'v1.14.2';
+  return `registry.k8s.io/coredns/coredns:${tag}`;
+}
+
+export const getImageTag = (image = '') => image.slice(image.lastIndexOf(':') + 1);

@@ -1,0 +1,42 @@
+/** What the tools of a node share. */
+
+import type { Program } from '../../kubectl/cli/program';
+import { readMachine } from '../../node/access';
+import type { MachineChange, MachineChangeBody, OperatingSystem } from '../../node/types';
+import type { FileTree } from '../../shell/types';
+import { callEntity, inspect, type ToolIo } from '../../terminal/tool';
+
+export const SECOND = 1_000_000;
+
+export function readPackages({ node }: ToolIo): Program<OperatingSystem['packages']> {
+  return inspect((entities) => readMachine(entities, node ?? '')?.packages ?? {});
+}
+
+export function changeOwnMachine({ node }: ToolIo, ...changes: MachineChange[]): Program {
+  const body: MachineChangeBody = { type: 'MACHINE_CHANGE', changes };
+  return callEntity(`kubelet/${node}`, body);
+}
+
+/** In microseconds since 1970. */
+export const getTime = (io: ToolIo) => Math.round(io.now() * 1000);
+
+export function printLines(io: ToolIo, ...lines: string[]): void {
+  io.out(lines.map((line) => `${line}\n`).join(''));
+}
+
+export function writeFiles(io: ToolIo, files: FileTree): void {
+  for (const [path, entry] of Object.entries(files))
+    io.putEntry(path, { ...entry, modifiedAt: getTime(io) });
+}
+
+/** The entries below a directory, at any depth. */
+export function listEntries(io: ToolIo, directory: string) {
+  return Object.entries(io.getFileTree()).filter(([path]) => path.startsWith(`${directory}/`));
+}
+
+/** A tool cannot wait for the keyboard, so the answer is yes unless another one is piped in. */
+export function confirm(io: ToolIo, question: string): boolean {
+  const answer = io.read('-')?.trim().split('\n')[0];
+  printLines(io, `${question} ${answer || 'y (answered by Orrery)'}`);
+  return !answer || /^y(es)?$/i.test(answer);
+}

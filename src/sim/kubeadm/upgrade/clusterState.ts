@@ -1,0 +1,115 @@
+/** What an upgrade reads from the API server. */
+
+import { formatReleaseVersion, parseVersion, type Version } from '../../kube/release';
+import type { Node, Pod } from '../../kube/types';
+import type { Program } from '../../kubectl/cli/program';
+import { CONTROL_PLANE_ROLE } from '../../node/topology';
+import {
+  announceConfiguration,
+  type Client,
+  type Context,
+  fail,
+  reportPreflight,
+  request,
+  SYSTEM_PATH,
+  type WithData,
+} from '../commands/command';
+import { type ClusterConfiguration, parseClusterConfiguration } from '../init/clusterConfiguration';
+import { getManifestPath, listComponents } from '../init/manifests';
+import { getImageTag } from '../releases';
+
+export const CONFIG_PATH = `${SYSTEM_PATH}/configmaps/kubeadm-config`;
+export const COREDNS_PATH = '/apis/apps/v1/namespaces/kube-system/deployments/coredns';
+
+export function parseTarget(text: string): Version {
+  return (
+    (/^v?1\.\d+\.\d+$/.test(text) && parseVersion(text)) ||
+    fail(
+      `version "${text}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)\nOrrery: write a release such as v1.37.1; labels are not simulated`,
+    )
+  );
+}
+
+export function* fetchConfiguration(ctx: Context, client: Client, phase: string) {
+  announceConfiguration(ctx, phase);
+  const context = `[${phase}] FATAL: failed to get config map`;
+  const { data } = yield* request<WithData>(client, context, 'GET', CONFIG_PATH);
+  const text = data?.ClusterConfiguration ?? '';
+  const config = parseClusterConfiguration(text);
+  if (config instanceof Error)
+    fail(`[${phase}] FATAL: failed to decode cluster configuration data: ${config.message}`);
+  const oldest = ctx.version.minor - 1;
+  if (config.version.minor < oldest)
+    fail(
+      `[${phase}] FATAL: this version of kubeadm only supports deploying clusters with the control plane version >= 1.${oldest}.0. Current version: ${formatReleaseVersion(config.version)}`,
+    );
+  return { config, text };
+}
+
+export function isReady({ status }: Node | Pod): boolean {
+  return status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
+}
+
+/** A component on one node, with its release as the cluster reports it. */
+export interface Instance {
+  readonly component: string;
+  readonly node: string;
+  readonly tag: string;
+}
+
+/** Checks the control plane's nodes and this node's manifests, and returns the kubelets. */
+export function* checkHealth(
+  ctx: Context,
+  client: Client,
+  config: ClusterConfiguration,
+): Program<Instance[]> {
+  ctx.print('[upgrade] Running cluster health checks');
+  const { items } = yield* request<{ items: Node[] }>(
+    client,
+    "couldn't list all nodes in cluster",
+    'GET',
+    '/api/v1/nodes',
+  );
+  const notReady = items
+    .filter((node) => node.metadata.labels?.[CONTROL_PLANE_ROLE] !== undefined && !isReady(node))
+    .map(({ metadata }) => metadata.name);
+  const missing = listComponents(config)
+    .map(getManifestPath)
+    .filter((path) => ctx.io.read(path) === undefined);
+  reportPreflight(ctx, {
+    ControlPlaneNodesReady:
+      notReady.length > 0 &&
+      `there are NotReady control-planes in the cluster: [${notReady.join(' ')}]`,
+    StaticPodManifest: missing.length > 0 && `manifest files not found: [${missing.join(' ')}]`,
+  });
+  return items.map(({ metadata, status }) => ({
+    component: 'kubelet',
+    node: metadata.name,
+    tag: status?.nodeInfo?.kubeletVersion ?? '',
+  }));
+}
+
+export function* listStaticPods(client: Client): Program<Instance[]> {
+  const path = `${SYSTEM_PATH}/pods?labelSelector=tier%3Dcontrol-plane`;
+  const { items } = yield* request<{ items: Pod[] }>(client, "couldn't list pods", 'GET', path);
+  return items.map(({ metadata, spec }) => ({
+    component: metadata.labels?.component ?? '',
+    node: spec.nodeName ?? '',
+    tag: getImageTag(spec.containers[0]?.image),
+  }));
+}
+
+/** Asks whichever API server answers. */
+export function* fetchClusterVersion(
+  { print, version }: Context,
+  client: Client,
+): Program<Version> {
+  const context = 'Unable to fetch cluster version';
+  const { gitVersion } = yield* request<{ gitVersion: string }>(client, context, 'GET', '/version');
+  const cluster = parseVersion(gitVersion) ?? fail("Couldn't parse cluster version");
+  print(
+    `[upgrade/versions] Cluster version: ${formatReleaseVersion(cluster)}`,
+    `[upgrade/versions] kubeadm version: ${formatReleaseVersion(version)}`,
+  );
+  return cluster;
+}
