@@ -17,6 +17,7 @@ import {
   formatSubjectHeadline,
   getCurrentMessage,
   getListedFindings,
+  getNextCheck,
   isCurrent,
   type Meaning,
 } from '../explain/pending/paste/describePaste';
@@ -66,6 +67,7 @@ export function formatPaste(answer: PasteAnswer): string {
 /** Returns everything about a pod except its headline. */
 export function formatSubject(subject: AnsweredSubject, withMessage = true): string {
   const message = withMessage && getCurrentMessage(subject);
+  const nextCheck = getNextCheck(subject, 'en');
   const findings = getListedFindings(subject);
   return joinParagraphs(
     subject.needs.length > 0 && [`${TEXTS.needs} ${subject.needs.join(', ')}`],
@@ -77,7 +79,7 @@ export function formatSubject(subject: AnsweredSubject, withMessage = true): str
         ...formatMeaning(finding, isCurrent(subject, finding)),
       ]),
     ],
-    subject.state === 'unknown' && [TEXTS.noEventsHint],
+    nextCheck !== '' && [nextCheck],
   );
 }
 

@@ -39,7 +39,7 @@ import {
   separateTerminalOutput,
 } from './paste/describedObjects';
 import type { EventRow } from './paste/eventRow';
-import { splitRows, type TextSegment } from './paste/eventRows';
+import { splitRows, type TextSegment, uncommentOutput } from './paste/eventRows';
 import { toEventRow, toStatusRows } from './paste/objectRows';
 import { compareTrimmedTaints } from './paste/trimmedTaints';
 
@@ -135,7 +135,7 @@ export function* readDump(files: readonly DumpFile[]): ProgressTask<Dump> {
   const size = files.reduce((sum, { text }) => sum + text.length, 0);
   let charsDone = 0;
   for (const file of files) {
-    const text = cleanOutput(file.text);
+    const text = cleanOutput(uncommentOutput(file.text));
     const { documents, segments } = separateTerminalOutput(text);
     const locate = createLineLocator(documents);
     const unparsed: TextSegment[] = [];
@@ -368,7 +368,7 @@ function addDescription(acc: DumpAccumulator, description: Description): string[
     if (known === undefined || (fields === manifest && isDescribed(known)))
       acc.objects.set(key, object);
     if (fields === manifest && kind === 'Pod')
-      acc.rows.push(...toStatusRows(object as Pod, statusLine));
+      acc.rows.push(...toStatusRows(object as Pod, statusLine, description.absence));
     acc.kinds.add(kind);
   }
   return errors;

@@ -9,6 +9,7 @@ import {
   formatSubjectHeadline,
   getCurrentMessage,
   getListedFindings,
+  getNextCheck,
   getSubjectName,
   isCurrent,
   type Meaning,
@@ -57,7 +58,7 @@ export function PasteView({ answer }: { readonly answer: PasteAnswer }) {
       )}
       {subject && <SubjectEvents subject={subject} />}
       {message && <MessageView line={message} />}
-      {subject?.state === 'unknown' && <p>{pasteLabels.noEventsHint}</p>}
+      {subject && getNextCheck(subject, lang) && <p>{getNextCheck(subject, lang)}</p>}
       {nodes.length > 0 && (
         <section className="wp-events">
           <h2 className="wp-head">{pasteLabels.nodes}</h2>

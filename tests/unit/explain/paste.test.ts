@@ -187,3 +187,35 @@ test.each([' ', '\n', '.', '0', 'a.', 'A', '\\', '1s', '0/1 ', '1 a, ', 'node(s)
     expect(explain(text).exitCode).toBe(3);
   },
 );
+
+const UNSEEN = readPaste('describe-no-events.txt');
+const CRASHING = readPaste('scheduler-crashes.txt');
+const WIDE_ROW = 'web   0/1   Pending   0   9m   <none>   worker-2   <none>   <none>\n';
+const NODE_TABLE =
+  'NAME   STATUS   ROLES   AGE   VERSION\nworker-2   NotReady   <none>   3h   v1.34.3\n';
+
+// biome-ignore format: a table
+test.each([
+  ['web is not scheduled. No scheduler has looked at it', 0, UNSEEN],
+  ['No scheduler has looked at it', 0, UNSEEN.replace(/^/gm, '# ')],
+  ['kubectl get pod -o yaml', 3, UNSEEN.replace('Volumes:', 'Conditions:\n  PodScheduled   False\nVolumes:')],
+  ['does not say why', 3, UNSEEN.replace(/Volumes:.*/s, '')],
+  ['asks for the scheduler mine', 0, 'apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {schedulerName: mine, containers: [{name: a, image: a}]}\nstatus: {phase: Pending}'],
+  ['The kubelet of worker-2 has not reported on it', 0, readPaste('describe-node-no-events.txt')],
+  ['The kubelet of worker-2', 0, CRASHING.replace(/default.*\n/, WIDE_ROW)],
+  ['worker-2 is NotReady', 0, WIDE_ROW + NODE_TABLE],
+  ['every listed node', 0, WIDE_ROW.replace('worker-2', '<none>') + NODE_TABLE],
+  ['the scheduler is down: kube-scheduler-cp-1 (CrashLoopBackOff)', 0, CRASHING],
+  ['2 pods are Pending. The likely cause is that the scheduler is down', 0, CRASHING + UNSEEN],
+  ['kube-scheduler-cp-1 (ImagePullBackOff)', 0, CRASHING.replace('CrashLoop', 'ImagePull')],
+  ['a missing scheduler', 0, CRASHING.replace(/.*kube-scheduler.*/, '')],
+  ['does not say why', 3, `${CRASHING}kube-system   kube-scheduler-cp-2   1/1   Running   0   3h`],
+  ['network plugin is down', 0, CRASHING.replace('Pending', 'ContainerCreating').replace('kube-scheduler-cp-1', 'calico-node-x7k2p')],
+  ['taint', 0, readPaste('commented-paste.txt')],
+])('absences and other rows give the headline: %s', (headline, exitCode, text) => {
+  expect(explain(text)).toMatchObject({ headline: expect.stringContaining(headline), exitCode });
+});
+
+test("a pod's node is not listed as an event", () => {
+  expect(explain(readPaste('describe-node-no-events.txt')).out).not.toContain('Events');
+});

@@ -6,6 +6,7 @@ import { type ParsedFailedMessage, type ParsedFragment, recognizeReason } from '
 import { explainReason, KNOWN_REASONS } from '../knownReasons';
 import { type Headline, lowerFirst } from '../pendingTexts';
 import type { Finding } from './findings';
+import { INFERENCES } from './inferences';
 import { KNOWN_EVENTS } from './knownEvents';
 import type { PasteAnswer } from './pasteAnswer';
 import { pasteTexts } from './pasteTexts';
@@ -36,6 +37,16 @@ export function formatPasteHeadline(answer: PasteAnswer, lang: Lang): Headline {
   ];
   const count = findUnexplained(answer).length;
   const warning = count > 0 ? [texts.unexplained(count)] : [];
+  const [cause = '', ...otherCauses] = new Set(
+    waiting.map((subject) => subject.inference && formatSubjectHeadline(subject, lang)[1]),
+  );
+  if (
+    podCount > 1 &&
+    cause !== '' &&
+    otherCauses.length === 0 &&
+    first.inference?.id.startsWith('scheduler')
+  )
+    return [texts.waitingPods(podCount), [cause, ...warning].join(' ')];
   if (podCount > 1)
     return [texts.waitingPods(podCount), [...listCauses(waiting), ...warning].join(' ')];
   if (waiting.length === 0 && subjects.length > 1)
@@ -59,6 +70,11 @@ export function formatSubjectHeadline(subject: Subject, lang: Lang): Headline {
     finding === null ? '' : `${explainFinding(finding, lang).title}.`;
   const wasRefused = findings.some(({ role }) => role === 'refused');
   const allClear = wasRefused ? texts.refusalIsOld : texts.noObstacle;
+  if (subject.inference) {
+    const inference = INFERENCES[subject.inference.id];
+    const plain = texts[inference.state === 'unknown' ? 'pending' : inference.state](pod, node);
+    return [plain, inference[lang][0].split('*').join(subject.inference.name)];
+  }
   switch (state) {
     case 'unscheduled': {
       const [plain, point] = cause?.reasons
@@ -90,6 +106,12 @@ export function formatSubjectHeadline(subject: Subject, lang: Lang): Headline {
     case 'ended':
       return [texts.ended(pod), toSentence(cause)];
   }
+}
+
+/** Returns what to check next if no row gives the cause, or ''. */
+export function getNextCheck({ inference, state }: Subject, lang: Lang): string {
+  if (inference) return INFERENCES[inference.id][lang][1];
+  return state === 'unknown' ? pasteTexts[lang].noEventsHint : '';
 }
 
 /** The autoscaler logs one line for each node group, so each kind of obstacle is named once. */
@@ -175,7 +197,9 @@ export function getCurrentMessage({ state, cause }: Subject): ParsedFailedMessag
 
 /** Returns no rows if the only one is the current message. */
 export function getListedFindings(subject: Subject): readonly Finding[] {
-  const listed = subject.findings.filter(({ role }) => role !== 'pending');
+  const listed = subject.findings.filter(
+    ({ role, row }) => role !== 'pending' && row.reason !== 'Node',
+  );
   return listed.length === 1 && getCurrentMessage(subject) !== null ? [] : listed;
 }
 

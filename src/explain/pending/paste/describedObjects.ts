@@ -26,6 +26,8 @@ export interface Description {
   /** The pods on a described node, with their requests only. */
   readonly podsOnNode: readonly Manifest[];
   readonly error: string;
+  /** Set for a pod whose description says that it has no events. */
+  readonly absence?: 'unseen' | 'expired';
 }
 
 const OUTPUT_START =
@@ -222,7 +224,12 @@ function readPod(fields: Fields): Partial<Description> {
   const message = refusals.at(-1)?.message.replaceAll('\n', ' ');
   // An unscheduled pod shows `<none>`, and in old releases a slash.
   const nodeName = getValue(fields, 'Node').split('/')[0] || undefined;
+  const hasNoEvents = fields.has('Events')
+    ? fields.get('Events')?.join('').trim().startsWith('<none>')
+    : [...fields.values()].flat().includes('No events.');
+  const wasSeen = getValues(fields, 'Conditions').some((line) => line.startsWith('PodScheduled'));
   return {
+    ...(hasNoEvents && { absence: wasSeen ? 'expired' : 'unseen' }),
     manifest: {
       kind: 'Pod',
       metadata: {
@@ -269,7 +276,17 @@ function readContainers(lines: readonly string[] | undefined) {
     };
     return {
       container: { name, image: getValue(fields, 'Image'), resources },
-      status: { name, state: state === 'Waiting' ? { waiting } : {} },
+      status: {
+        name,
+        state:
+          state === 'Waiting'
+            ? { waiting }
+            : state === 'Running'
+              ? { running: {} }
+              : state
+                ? { terminated: {} }
+                : {},
+      },
     };
   });
 }

@@ -19,6 +19,13 @@ export interface EventRow extends ObjectName {
   readonly batch: number;
   /** Keeps the line breaks of wrapped text. */
   readonly message: string;
+  /** What a pod's status lacks: a scheduler's verdict, the events for it, or a kubelet's report. */
+  readonly absence?: 'unseen' | 'expired' | 'unreported' | undefined;
+  readonly schedulerName?: string | undefined;
+  /** The NODE column of a wide table. */
+  readonly node?: string;
+  /** The READY column starts with 0. */
+  readonly isUnready?: boolean;
 }
 
 /** What is known about a row before its line is parsed. */

@@ -34,6 +34,7 @@ const WIDE_COLUMNS = new RegExp(` ${AGE} +\\d+ +(\\S+\\.[\\da-f]{16})$`);
 const JOINED_ROW = new RegExp(`(?<=\\S) (?=(?:Normal|Warning) +[A-Z]\\w+ +${AGE} )`);
 const POD_STATUS_ROW =
   /^(?:([a-z\d][\w-]*) +)?(?:pod\/)?([a-z\d][\w.-]*) +\d+\/\d+ +([A-Z][\w:/]+) +\d+(?: |$)/;
+const NODE_COLUMN = new RegExp(` ${AGE} +(?:<none>|[\\da-f.:]{3,45}) +([a-z\\d][\\w.-]*)`);
 const TABLE_HEADER =
   /^(?:NAMESPACE +)?(?:LAST ?SEEN|FIRST ?SEEN|NAME +[A-Z]{3})|^(?:Type +Reason|FirstSeen +LastSeen|Reason +Message)/;
 export const DESCRIBED_BY_COMMAND =
@@ -47,6 +48,20 @@ const KIND_BY_FIELD: Readonly<Record<string, string>> = {
   Selector: 'workload',
   StorageClass: 'persistentvolumeclaim',
 };
+
+const COMMENTED_OUTPUT =
+  /^ {0,8}(#|\/\/)( {0,8})(?:Events:|Name: |NAME(?:SPACE)? |LAST SEEN|(?:Warning|Normal) +[A-Z]|0\/\d+ nodes)/m;
+
+/** Restores output that was commented out in notes. Joined lines have marks in their middle too. */
+export function uncommentOutput(text: string): string {
+  const [, mark, indent = ''] = COMMENTED_OUTPUT.exec(text) ?? [];
+  // Beside a manifest, a comment is only a comment.
+  if (mark === undefined || /^[ -]{0,8}"?kind"?:/m.test(text)) return text;
+  return text.replace(
+    new RegExp(`^ {0,8}${mark}(?! ?(?:kubectl|k|oc) ) {0,${indent.length}}(.*)`, 'gm'),
+    (_, line: string) => line.replace(new RegExp(` ${mark} ?`, 'g'), ' '),
+  );
+}
 
 export function splitRows(segments: readonly TextSegment[]): EventRow[] {
   const rows: EventRow[] = [];
@@ -203,5 +218,17 @@ function parseStatusRow(text: string, base: RowBase): EventRow | null {
   const [, namespace = '', name, reason = ''] = POD_STATUS_ROW.exec(text) ?? [];
   if (name === undefined) return null;
   const object = toObjectName('pod', namespace, name);
-  return { ...base, ...object, batch: base.line, format: 'status', reason, message: '' };
+  const node = NODE_COLUMN.exec(text)?.[1];
+  return {
+    ...base,
+    ...object,
+    batch: base.line,
+    format: 'status',
+    reason,
+    message: '',
+    isUnready: / 0\/\d/.test(text),
+    ...(node && { node }),
+    // With any container state, the column would show that state's reason.
+    ...(node && reason === 'Pending' && { absence: 'unreported' }),
+  };
 }

@@ -51,7 +51,7 @@ export function toEventRow(event: Fields, line: number): EventRow {
 }
 
 /** Returns no rows for a manifest, which has no status. */
-export function toStatusRows(pod: Pod, line: number): EventRow[] {
+export function toStatusRows(pod: Pod, line: number, described?: EventRow['absence']): EventRow[] {
   const { metadata, spec, status } = pod;
   const createRow = (reason: string, message = ''): EventRow => ({
     ...toObjectName('pod', metadata.namespace ?? '', metadata.name),
@@ -72,16 +72,19 @@ export function toStatusRows(pod: Pod, line: number): EventRow[] {
   if (!spec.nodeName) {
     const gates = spec.schedulingGates?.map(({ name }) => name).join(', ');
     if (gates) return [createRow('SchedulingGated', gates)];
+    const absence = isDescribed(pod) || condition ? described : 'unseen';
     // A described pod's message was taken from its events, which are rows already.
     return condition?.status === 'False' && condition.message && !isDescribed(pod)
       ? [createRow(condition.reason ?? 'Unschedulable', condition.message)]
-      : [createRow('Pending')];
+      : [{ ...createRow('Pending'), absence, schedulerName: spec.schedulerName }];
   }
-  const waiting = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])]
+  const containers = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
+  const hasState = containers.some(({ state }) => Object.keys(state ?? {}).length > 0);
+  const waiting = containers
     .flatMap(({ state }) => state?.waiting ?? [])
     .map(({ reason = '', message }) => createRow(reason, message));
   return [
-    createRow('Node', spec.nodeName),
+    { ...createRow('Node', spec.nodeName), absence: hasState ? undefined : 'unreported' },
     ...(status.phase === 'Running' ? [createRow('Running')] : []),
     ...waiting,
   ];

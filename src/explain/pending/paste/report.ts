@@ -2,6 +2,7 @@
 
 import { type EventRow, type ObjectName, parsePodKey } from './eventRow';
 import { type Finding, isExplained, toFindings } from './findings';
+import { INFERENCES, type Inference, inferCause, readSurroundings } from './inferences';
 import { EVENT_IDS, KNOWN_EVENTS, START_STEPS } from './knownEvents';
 
 export interface PasteReport {
@@ -20,6 +21,8 @@ export interface Subject extends ObjectName {
   readonly node: string;
   /** The row that explains the state. */
   readonly cause: Finding | null;
+  /** The likely cause, if no row gives one. */
+  readonly inference?: Inference;
   /** What an autoscaler last said about a pod without a node. */
   readonly scaling: Finding | null;
   /** Oldest first, without repetitions. */
@@ -42,12 +45,23 @@ export function isWaiting({ state }: Subject): boolean {
 
 export function buildReport(rows: readonly EventRow[]): PasteReport {
   const subjects: Subject[] = [];
+  const surroundings = readSurroundings(rows);
   const all = rows.flatMap(toFindings);
   // A log line that names a pod does not make it a pod that waits.
   const others = all.filter(isUnknownLogLine);
   for (const { object, findings } of groupByObject(all.filter((item) => !isUnknownLogLine(item)))) {
     const ordered = removeRepetitions(sortByTime(findings));
-    const subject = { ...object, ...findState(ordered), findings: ordered };
+    const stated = findState(ordered);
+    const ownRows = findings.map(({ row }) => row);
+    const node = stated.node || (ownRows.findLast((row) => row.node)?.node ?? '');
+    const isOpen = stated.state === 'unknown' || stated.state === 'scheduled';
+    const inference = isOpen && inferCause(ownRows, node, surroundings);
+    const subject = {
+      ...object,
+      ...stated,
+      ...(inference && { inference, node, state: INFERENCES[inference.id].state }),
+      findings: ordered,
+    };
     const isRelevant =
       object.kind === 'pod'
         ? object.name !== '' || ordered.some(({ role }) => role !== 'unknown' && role !== 'info')

@@ -69,6 +69,8 @@ function isComplete(key: string, object: KubeObject): boolean {
   const kind = findKindByEtcdKey(key);
   const { value, error } = decodeKind(kind ?? { kind: 'CustomResource' }, object);
   if (error !== '' || !object.metadata.uid || !object.metadata.creationTimestamp) return false;
+  if (kind?.validate(object, null).some(({ reason }) => reason === 'FieldValueRequired'))
+    return false;
   const created = Object(kind?.prepareForCreate(kind.applyDefaults(value as KubeObject)));
   return hasFields(Object(object).spec, created.spec) && (!created.status || 'status' in object);
 }

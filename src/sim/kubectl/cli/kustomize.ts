@@ -248,7 +248,10 @@ export const KUSTOMIZE_COMMAND: KubectlCommand = {
   description: 'Print the objects of a kustomization',
   usage: '[FOLDER]',
   flags: {},
-  unmodeledFlags: ['output', 'o', 'enable-helm', 'load-restrictor'],
+  unmodeledFlags:
+    'output o enable-helm load-restrictor as-current-user enable-alpha-plugins env e helm-api-versions helm-command helm-debug helm-kube-version mount network network-name'.split(
+      ' ',
+    ),
   *run(shell) {
     if (shell.args.length > 1) fatal('specify one path to kustomization.yaml');
     const manifests = buildKustomization(shell, shell.args[0] ?? '.');

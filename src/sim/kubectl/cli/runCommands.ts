@@ -382,6 +382,7 @@ const COMMAND_SPECS: readonly ValidatedCommandSpec[] = [
     },
     numericFlags: ['port'],
     requiredFlags: ['image'],
+    unmodeledFlags: 'cascade filename f force grace-period recursive R timeout wait'.split(' '),
     run: runPod,
   },
   {
