@@ -18,7 +18,7 @@ cluster:
     lanes:
       - name: <<table>>
         preset: cassandra-quorum
-        title: { en: "Cassandra, five replicas", ko: "Cassandra, 복제본 5개" }
+        title: { en: "Dynamo-style store, five replicas", ko: "Dynamo 방식 저장소, 복제본 5개" }
         set: { n: 5, r: 1, w: 1 }
     workload: { every: 100ms, readers: [n2, n3, n4, n5], timeout: 400ms }
 lab:

@@ -204,7 +204,7 @@ lab:
               `kubectl get all` omits custom resources, so list the one that the condition names. Is
               the controller that would remove its finalizer still running?
             ko: >-
-              `kubectl get all`에는 커스텀 리소스가 나오지 않으니 컨디션에 적힌 리소스를 직접
+              `kubectl get all`에는 사용자 정의 리소스가 나오지 않으니 컨디션에 적힌 리소스를 직접
               조회하세요. 그 리소스의 파이널라이저(finalizer)를 제거할 컨트롤러가 아직 실행
               중인가요?
           command: kubectl get backups -A -o yaml

@@ -85,7 +85,7 @@ lesson:
         ko: 레플리카가 서로 다른 노드에 배치되어 단일 장애점(single point of failure)이 없어요.
         when: { moment: apart }
       - en: "The `topologyKey` sets what they must not share: here a hostname, but it could be a zone."
-        ko: "분리할 단위는 `topologyKey`로 정해요. 여기서는 호스트 이름이고, 영역(zone)도 쓸 수 있어요."
+        ko: "분리할 단위는 `topologyKey`로 정해요. 여기서는 호스트네임이고, 영역(zone)도 쓸 수 있어요."
     real:
       - object: pod
         selector: app=web
@@ -152,7 +152,7 @@ lesson:
 summary:
   takeaway:
     en: Required podAntiAffinity filters out every node that already runs a matching pod. With the hostname as topologyKey, each replica needs its own node.
-    ko: 필수 podAntiAffinity는 조건에 맞는 파드가 이미 있는 노드를 제외해요. topologyKey가 호스트 이름이면 레플리카 수만큼 노드가 필요해요.
+    ko: 필수 podAntiAffinity는 조건에 맞는 파드가 이미 있는 노드를 제외해요. topologyKey가 호스트네임이면 레플리카 수만큼 노드가 필요해요.
   terms:
     - { en: pod anti-affinity, ko: 파드 안티어피니티 }
     - { en: labelSelector, ko: labelSelector }

@@ -132,7 +132,7 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
     ko: '환경 변수를 파일에서 읽을 수 있어요(`fileKeyRef`).' },
   HostnameOverride: {
     en: 'A pod can set any hostname (`hostnameOverride`).',
-    ko: '파드가 호스트 이름을 임의로 정할 수 있어요(`hostnameOverride`).' },
+    ko: '파드가 호스트네임을 임의로 정할 수 있어요(`hostnameOverride`).' },
   ImageVolume: {
     en: 'An image can be mounted as a volume.',
     ko: '이미지를 볼륨으로 마운트할 수 있어요.' },

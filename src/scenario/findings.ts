@@ -230,13 +230,15 @@ function hasCustomMessage({ message }: Issue): boolean {
   return !message.startsWith('Invalid ');
 }
 
-function formatIssueMessage({ type, input }: Issue): string {
+function formatIssueMessage({ type, input, path }: Issue): string {
   const isLength = type === 'max_length' || type === 'min_length';
   if (isLength && Array.isArray(input))
     return input.length === 0 ? 'this list is empty' : `this list has ${input.length} entries`;
   if (isLength) return `this string has ${String(input).length} characters`;
   if (input === null) return 'the value is missing';
-  return `${formatValue(input)} is not valid here`;
+  // A duration or a size has already been converted to a number.
+  const typed = path?.at(-1)?.value;
+  return `${formatValue(typeof input === 'number' && typeof typed === 'string' ? typed : input)} is not valid here`;
 }
 
 function formatValue(value: unknown): string {

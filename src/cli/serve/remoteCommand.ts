@@ -81,12 +81,14 @@ export function handleRemoteCommand(
     open('POST');
     pacer.reschedule();
   };
+  const isKubectl = /^kubectl\b/.test(headers['user-agent'] ?? '');
   const open = (method: 'GET' | 'POST') => {
     const responder: Responder = {
       ...plain,
       onResponse(apiResponse) {
         // After a 403 kubectl falls back to a POST over SPDY, which a role with only `create` allows.
-        if (apiResponse.code === 403 && method === 'GET' && isWebSocket) setImmediate(retryAsPost);
+        if (apiResponse.code === 403 && method === 'GET' && isWebSocket && isKubectl)
+          setImmediate(retryAsPost);
         else if (apiResponse.code !== 101) plain.onResponse(apiResponse);
         else
           webSockets.handleUpgrade(request, socket, head, (accepted) => {

@@ -49,7 +49,7 @@ export const versionTexts: Readonly<
 > = {
   en: {
     ambiguousStep: {
-      text: 'This step number meant another step in an earlier version of the lesson.',
+      text: 'This is the current lesson. If you expected another step, your link may be for its earlier version.',
       otherLabel: 'Open the earlier version',
     },
     archivedLesson: {
@@ -78,7 +78,7 @@ export const versionTexts: Readonly<
   },
   ko: {
     ambiguousStep: {
-      text: '이 레슨의 이전 버전에서는 같은 번호가 다른 단계를 가리켰어요.',
+      text: '현재 버전의 레슨이에요. 찾던 단계가 아니라면 이전 버전의 링크일 수 있어요.',
       otherLabel: '이전 버전 열기',
     },
     archivedLesson: {

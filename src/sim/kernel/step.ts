@@ -1,6 +1,6 @@
 /** Advances the simulation by one event. */
 
-import { AssertionError, assert, failInvariant } from './assert';
+import { assert, failInvariant } from './assert';
 import {
   type AppliedEffects,
   addCause,
@@ -27,7 +27,7 @@ import type {
   World,
 } from './types';
 
-/** A violated invariant or limit, with the event that violated it. */
+/** An exception, such as a violated invariant or limit, with the event that raised it. */
 export class ModelError extends Error {
   override readonly name = 'ModelError';
   constructor(
@@ -41,7 +41,7 @@ export class ModelError extends Error {
 
 /**
  * Delivers the next event. Returns null if there is none, or none at or before `until`. Pure:
- * `world` is not modified. Throws ModelError when an assertion fails or a limit is exceeded.
+ * `world` is not modified. Throws ModelError if handling the event throws.
  */
 export function step<N>(
   system: System<N>,
@@ -135,7 +135,7 @@ function deliver<N>(
     const event = dispatchEvent(system, draft, currentEvent, pending);
     return [fireConditionalEntries(system, draft, event), event];
   } catch (error) {
-    if (error instanceof AssertionError) throw new ModelError(error.message, currentEvent, error);
+    if (error instanceof Error) throw new ModelError(error.message, currentEvent, error);
     throw error;
   }
 }

@@ -79,12 +79,18 @@ test.each([
   },
 );
 
-test('exec is authorized, and a role with only the verb create allows it', async () => {
-  const [, response] = await once(connect({ 'impersonate-user': 'kim' }), 'unexpected-response');
+test('exec is authorized, and a role with only the verb create allows it for kubectl alone', async () => {
+  const [, refusal] = await once(connect({ 'impersonate-user': 'jo' }), 'unexpected-response');
+  expect(await readText(refusal)).toContain('cannot get resource');
+  const agent = { 'user-agent': 'kubectl/v1.34.3' };
+  const [, response] = await once(
+    connect({ ...agent, 'impersonate-user': 'kim' }),
+    'unexpected-response',
+  );
   expect(JSON.parse(await readText(response)).message).toContain(
     'cannot create resource "pods/exec"',
   );
-  const socket = connect({ 'impersonate-user': 'jo' });
+  const socket = connect({ ...agent, 'impersonate-user': 'jo' });
   await once(socket, 'open');
   expect(socket.protocol).toBe('v5.channel.k8s.io');
   socket.terminate();

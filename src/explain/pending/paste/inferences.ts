@@ -23,7 +23,7 @@ export const INFERENCES = {
     en: ['No scheduler has looked at it, and it asks for the scheduler *.', 'Check that a scheduler with this name is running, or recreate the pod without spec.schedulerName.'],
     ko: ['어느 스케줄러도 이 파드를 살펴보지 않았어요. 파드는 * 스케줄러를 지정했어요.', '그 이름의 스케줄러가 실행 중인지 확인하거나 spec.schedulerName 없이 파드를 다시 만드세요.'] },
   expired: { state: 'unknown',
-    en: ['Its PodScheduled condition has the reason: paste the output of kubectl get pod -o yaml.', 'Events expire after an hour. A running scheduler would repeat its refusal, so check the scheduler too.'],
+    en: ['Its PodScheduled condition has the reason: paste the output of kubectl get pod -o yaml.', 'Events expire after an hour. A running scheduler would record the event again, so check the scheduler too.'],
     ko: ['이유는 PodScheduled 컨디션에 있어요. kubectl get pod -o yaml 결과를 붙여 넣으세요.', '이벤트는 1시간이 지나면 사라져요. 스케줄러가 실행 중이라면 다시 기록하니 스케줄러도 확인하세요.'] },
   noUsableNode: { state: 'unscheduled',
     en: ['The likely cause is that every listed node is NotReady or cordoned.', 'kubectl describe node shows why.'],

@@ -45,8 +45,11 @@ export const BASE_IMAGES: readonly ImageRecord[] = [
     ...BUSYBOX,
     repositories: ['busybox', 'registry.k8s.io/e2e-test-images/busybox'],
   },
-  // Its `latest` is older than 1.29: the task Debug Services shows the old `nslookup` with it.
-  { ...BUSYBOX, repositories: ['registry.k8s.io/busybox'] },
+  {
+    ...BUSYBOX,
+    repositories: ['registry.k8s.io/busybox'],
+    tags: { ...BUSYBOX.tags, schema1: /^(latest|1\.24)$/ },
+  },
   { repositories: ['radial/busyboxplus'], base: 'busybox', command: ['/bin/sh'], tools: ['curl'] },
   { repositories: ['alpine'], tags: { max: [4, 30] }, base: 'alpine', command: ['/bin/sh'] },
   { repositories: ['debian'], tags: { max: [16, 20] }, base: 'debian', command: ['bash'] },

@@ -24,7 +24,8 @@ function getRepositoryKey(image: string): string {
 }
 
 export function findImageRecord(image: string): ImageRecord | null {
-  return RECORDS.get(getRepositoryKey(image)) ?? null;
+  const record = RECORDS.get(getRepositoryKey(image)) ?? null;
+  return record?.forTag ? { ...record, ...record.forTag(getImageTag(image)) } : record;
 }
 
 /** Returns '' for a reference by digest. */
@@ -85,6 +86,8 @@ export function getPullError(
   const record = findImageRecord(image);
   if (record === null && isMisspelled(getRepositoryKey(image)))
     return `${prefix}: pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed`;
+  if (record?.tags?.schema1?.test(getImageTag(image)))
+    return `rpc error: code = Unimplemented desc = failed to pull and unpack image "${fullReference}": not implemented: media type "application/vnd.docker.distribution.manifest.v1+prettyjws" is no longer supported since containerd v2.1, please rebuild the image as "application/vnd.docker.distribution.manifest.v2+json" or "application/vnd.oci.image.manifest.v1+json"`;
   const isMissing =
     UNPUBLISHED_TAG_PATTERN.test(version) ||
     (record !== null && isTagMissing(getImageTag(image), record.tags ?? {}));

@@ -50,6 +50,77 @@ const MARIADB: ProgramRecord = {
   },
 };
 
+const OLD_POSTGRES_MOUNT = {
+  path: '/var/lib/postgresql/data',
+  exitCode: 1,
+  log: [
+    'Error: in 18+, these Docker images are configured to store database data in a',
+    '       format which is compatible with "pg_ctlcluster" (specifically, using',
+    '       major-version-specific directory names).',
+    '',
+    '       Counter to that, there appears to be PostgreSQL data in:',
+    '         /var/lib/postgresql/data (unused mount/volume)',
+  ],
+};
+
+/** From 18 on, each major version has its own data directory (docker-library/postgres, pull 1259). */
+function getPostgresFields(tag: string): Partial<ImageRecord> {
+  const major = Number.parseInt(tag, 10) || 18;
+  const isVersioned = major >= 18;
+  const dataDirectory = isVersioned
+    ? `/var/lib/postgresql/${major}/docker`
+    : OLD_POSTGRES_MOUNT.path;
+  return {
+    version: isVersioned ? '18.0' : '17.6',
+    env: { PGDATA: dataDirectory },
+    files: { [`${dataDirectory}/`]: '' },
+    programs: {
+      postgres: {
+        port: 5432,
+        portPattern: /(?:-p |port=)(\d+)/,
+        portVariable: 'PGPORT',
+        requires: {
+          anyOf: ['POSTGRES_PASSWORD', 'POSTGRES_HOST_AUTH_METHOD'],
+          dataDirectory,
+          ...(isVersioned && { obsoleteMount: OLD_POSTGRES_MOUNT }),
+          log: [
+            'Error: Database is uninitialized and superuser password is not specified.',
+            '       You must specify POSTGRES_PASSWORD to a non-empty value for the',
+            '       superuser. For example, "-e POSTGRES_PASSWORD=password" on "docker run".',
+            '',
+            '       You may also use "POSTGRES_HOST_AUTH_METHOD=trust" to allow all',
+            '       connections without a password. This is *not* recommended.',
+            '',
+            '       See PostgreSQL documentation about "trust":',
+            '       https://www.postgresql.org/docs/current/auth-trust.html',
+          ],
+        },
+        startLog: [
+          `${POSTGRES_LOG} LOG:  listening on IPv4 address "0.0.0.0", port {port}`,
+          `${POSTGRES_LOG} LOG:  database system is ready to accept connections`,
+        ],
+        stopLog: [
+          `${POSTGRES_LOG} LOG:  received fast shutdown request`,
+          `${POSTGRES_LOG} LOG:  database system is shut down`,
+        ],
+        bindFailure: {
+          log: [
+            `${POSTGRES_LOG} LOG:  could not bind IPv4 address "0.0.0.0": Address already in use`,
+            `${POSTGRES_LOG} FATAL:  could not create any TCP/IP sockets`,
+          ],
+          exitCode: 1,
+        },
+      },
+      pg_isready: {
+        check: {
+          up: '/var/run/postgresql:5432 - accepting connections',
+          down: { log: ['/var/run/postgresql:5432 - no response'], exitCode: 2 },
+        },
+      },
+    },
+  };
+}
+
 export const DATABASES: readonly ImageRecord[] = [
   {
     repositories: ['redis'],
@@ -172,57 +243,12 @@ export const DATABASES: readonly ImageRecord[] = [
   {
     repositories: ['postgres'],
     tags: { max: [22, 30] },
-    version: '17.6',
     base: 'debian',
     isPartial: true,
     script: SCRIPT,
     command: ['postgres'],
     tools: ['bash'],
-    env: { PGDATA: '/var/lib/postgresql/data' },
-    files: { '/var/lib/postgresql/data/': '' },
-    programs: {
-      postgres: {
-        port: 5432,
-        portPattern: /(?:-p |port=)(\d+)/,
-        portVariable: 'PGPORT',
-        requires: {
-          anyOf: ['POSTGRES_PASSWORD', 'POSTGRES_HOST_AUTH_METHOD'],
-          dataDirectory: '/var/lib/postgresql/data',
-          log: [
-            'Error: Database is uninitialized and superuser password is not specified.',
-            '       You must specify POSTGRES_PASSWORD to a non-empty value for the',
-            '       superuser. For example, "-e POSTGRES_PASSWORD=password" on "docker run".',
-            '',
-            '       You may also use "POSTGRES_HOST_AUTH_METHOD=trust" to allow all',
-            '       connections without a password. This is *not* recommended.',
-            '',
-            '       See PostgreSQL documentation about "trust":',
-            '       https://www.postgresql.org/docs/current/auth-trust.html',
-          ],
-        },
-        startLog: [
-          `${POSTGRES_LOG} LOG:  listening on IPv4 address "0.0.0.0", port {port}`,
-          `${POSTGRES_LOG} LOG:  database system is ready to accept connections`,
-        ],
-        stopLog: [
-          `${POSTGRES_LOG} LOG:  received fast shutdown request`,
-          `${POSTGRES_LOG} LOG:  database system is shut down`,
-        ],
-        bindFailure: {
-          log: [
-            `${POSTGRES_LOG} LOG:  could not bind IPv4 address "0.0.0.0": Address already in use`,
-            `${POSTGRES_LOG} FATAL:  could not create any TCP/IP sockets`,
-          ],
-          exitCode: 1,
-        },
-      },
-      pg_isready: {
-        check: {
-          up: '/var/run/postgresql:5432 - accepting connections',
-          down: { log: ['/var/run/postgresql:5432 - no response'], exitCode: 2 },
-        },
-      },
-    },
+    forTag: getPostgresFields,
   },
   {
     repositories: ['mongo'],

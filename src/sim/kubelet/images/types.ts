@@ -12,6 +12,8 @@ export interface ImageRecord {
   /** As a manifest writes them, without a tag. */
   readonly repositories: readonly string[];
   readonly tags?: TagRules;
+  /** Returns the fields that differ for a tag. */
+  readonly forTag?: (tag: string) => Partial<ImageRecord>;
   /** What `{version}` is if the tag names no version. */
   readonly version?: string;
   /** Its tags are not the versions of its program, so `version` always applies. */
@@ -44,6 +46,8 @@ export interface TagRules {
   /** The last patch release of each finished series. */
   readonly lastPatch?: Readonly<Record<string, number>>;
   readonly missing?: RegExp;
+  /** Tags with a schema 1 manifest, which containerd 2 refuses. */
+  readonly schema1?: RegExp;
 }
 
 interface EntrypointScript {
@@ -121,5 +125,7 @@ interface RequiredEnvironment {
   readonly anyOf: readonly string[];
   /** A database needs none of them once this directory holds its data. */
   readonly dataDirectory: string;
+  /** With the default data directory, a volume at this path makes it exit. */
+  readonly obsoleteMount?: ProgramFailure & { readonly path: string };
   readonly log: readonly string[];
 }

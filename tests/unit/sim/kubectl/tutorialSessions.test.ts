@@ -34,7 +34,7 @@ describe('a learner', () => {
       ['export URL=$(minikube service echo --url)'],
       ['for i in $(seq 1 12); do curl $URL; done | sort -u | wc -l', '2\n'],
       [
-        'kubectl run dns -i --rm --restart=Never --image=gcr.io/google-containers/busybox -- nslookup echo.default',
+        'kubectl run dns -i --rm --restart=Never --image=registry.k8s.io/busybox:1.27.2 -- nslookup echo.default',
         /Name: {6}echo.default\nAddress 1: [\d.]+ echo.default.svc.cluster.local\n/,
       ],
       ['cat /var/log/kube-proxy.log', /not simulated.*a node's files/],

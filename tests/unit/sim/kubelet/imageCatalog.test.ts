@@ -348,3 +348,24 @@ test.each([
   expect(getWarnings(assumed)).toEqual([expect.stringContaining(text)]);
   expect(getWarnings({ ...assumed, ...known })).toEqual([]);
 });
+
+test('a schema 1 image cannot be pulled', () => {
+  expect(getPullError('registry.k8s.io/busybox', null)).toContain('no longer supported');
+  expect(getPullError('registry.k8s.io/busybox:1.27.2', null)).toBeNull();
+});
+
+test.each([
+  ['postgres:17', '/data', [], undefined],
+  ['postgres:18', '/data', [], 1],
+  ['postgres', '/data', [], 1],
+  ['postgres:18', '', [], undefined],
+  ['postgres:18', '/data', [{ name: 'PGDATA', value: '/var/lib/postgresql/data/db' }], undefined],
+])('%s with a volume at /var/lib/postgresql%s and %j exits with %s', (image, path, extra, code) => {
+  const env = [{ name: 'POSTGRES_PASSWORD', value: 'x' }, ...extra];
+  const volumeMounts = [{ name: 'data', mountPath: `/var/lib/postgresql${path}` }];
+  const cluster = run({ image, env, volumeMounts }, 8, {
+    ...NEVER,
+    volumes: [{ name: 'data', emptyDir: {} }],
+  });
+  expect(cluster.status()?.state.terminated?.exitCode).toBe(code);
+});
