@@ -7,6 +7,7 @@ import { formatYamlError, readYaml } from '../../text/yamlReader';
 import { findKindByEtcdKey, KIND_VERSIONS } from '../kinds';
 import { findJsonSyntaxError } from '../kinds/jsonSyntax';
 import { type Kind, withField } from '../kinds/kind';
+import { DISALLOWED_BY_POLICY } from '../kinds/securityRules';
 import { decodeAs, decodeKind, getGoJsonTypeName } from '../server/decoding';
 import { scramble, unscramble } from './ciphertext';
 import { belongsUnder, parseModelValue, type StoredValue } from './modelValue';
@@ -76,7 +77,16 @@ function findFlaw(key: string, kind: Kind | null, object: KubeObject): string | 
   );
   if (missing) return `it has no metadata.${missing}`;
   if (!belongsUnder(key, object)) return 'its name or namespace does not match its key';
-  const [cause] = kind?.validate(object, null) ?? [];
+  if (
+    object.metadata.managedFields?.some(
+      ({ manager, operation, apiVersion, fieldsV1 }) =>
+        !(manager && operation && apiVersion && isJsonObject(fieldsV1)),
+    )
+  )
+    return 'an entry of metadata.managedFields is incomplete';
+  const cause = kind
+    ?.validate(object, null)
+    .find(({ message }) => !message?.endsWith(DISALLOWED_BY_POLICY));
   return cause && `${cause.field}: ${cause.message}`;
 }
 
