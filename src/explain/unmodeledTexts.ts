@@ -124,9 +124,13 @@ const ko: GapTranslations = {
     '클러스터에 CA가 없어서 발급된 인증서에는 요청의 주체와 키만 있고 실제 서명은 없어요. 로그인에는 쓸 수 없어요',
     '--as NAME --as-group GROUP 플래그로 그 사용자처럼 요청하세요',
   ],
-  definitionRules: () => [
-    '정의의 조합 스키마와 변환 웹훅은 모델에 없어서 아무것도 거부하거나 바꾸지 않아요',
-    '타입, required, enum, 범위, 패턴, 기본값, CEL 규칙은 적용돼요',
+  conversionWebhook: () => [
+    '변환 웹훅은 모델에 없어서 오브젝트의 apiVersion만 바뀌어요',
+    '실제 API 서버는 웹훅을 호출해 버전을 변환해요',
+  ],
+  laterValidation: (value) => [
+    `정의는 1.34 기준으로 검증해서 "${value}" 항목을 지원하지 않아요`,
+    '이후 릴리스에서는 적용될 수 있어요',
   ],
   hostPathType: (path) => [
     `노드에는 새 리눅스 호스트의 경로만 있어서 "${path}" 경로는 만들기 전에는 이 유형으로 마운트할 수 없어요`,

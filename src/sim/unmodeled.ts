@@ -62,7 +62,8 @@ type GapCode =
   | 'csiAttachment'
   | 'recyclePolicy'
   | 'unsignedCertificate'
-  | 'definitionRules'
+  | 'conversionWebhook'
+  | 'laterValidation'
   | 'hostPathType'
   | 'gitRepoVolume'
   | 'tinyMemoryLimit'
@@ -275,12 +276,24 @@ const UNMODELED_RULES: readonly UnmodeledRule[] = [
     ],
   },
   {
-    code: 'definitionRules',
-    fieldPattern:
-      /^CustomResourceDefinition\..*\.(allOf|anyOf|oneOf|not|multipleOf|conversion\.webhook)\b/,
+    code: 'conversionWebhook',
+    fieldPattern: /^CustomResourceDefinition\.spec\.conversion\.webhook\b/,
     describe: () => [
-      'Combined schemas and conversion webhooks of a definition are not modeled, so they refuse and change nothing',
-      'types, required, enum, bounds, patterns, defaults and CEL rules do hold',
+      'Conversion webhooks are not modeled, so only the apiVersion of an object changes',
+      'a real API server calls the webhook to convert between versions',
+    ],
+  },
+  {
+    code: 'laterValidation',
+    fieldPattern: /^CustomResourceDefinition\..*\.openAPIV3Schema\..*\.(format|rule)$/,
+    unless: (value, kube) =>
+      (kube?.release.minor ?? 0) <= 34 ||
+      !/^(k8s-\w+-name|int32|float)$|\.(sort|sortBy|distinct|flatten|reverse|slice|range)\(/.test(
+        value,
+      ),
+    describe: (value) => [
+      `Definitions are validated as in 1.34, which does not support "${value}"`,
+      'a later release may enforce it',
     ],
   },
   createAssumptionRule('unknownProgram', (program) => [

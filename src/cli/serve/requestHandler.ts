@@ -235,7 +235,7 @@ function writeHead(
       ),
     );
   response.writeHead(code, {
-    'content-type': type,
+    ...(code !== 204 && { 'content-type': type }),
     'cache-control': 'no-cache, private',
     ...headers,
   });

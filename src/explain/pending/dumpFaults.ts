@@ -1,8 +1,8 @@
 /** Names the field at fault in a dump that was typed, or that passed through a word processor. */
 
-import { checkLabelValue, checkQualifiedName } from '../../sim/apiserver/kinds/metadataRules';
 import { API_TYPES, type DecodeResult, decodeAs } from '../../sim/apiserver/server/decoding';
 import { restoreLaterFields } from '../../sim/apiserver/server/laterFields';
+import { checkLabelValue, checkQualifiedName } from '../../sim/kube/nameRules';
 import { getQuantityError } from '../../sim/kube/quantity';
 import type { KubeObject, Pod } from '../../sim/kube/types';
 import { formatCurlyQuotes } from '../../sim/text/cleanup';

@@ -3,6 +3,8 @@
  * pkg/fields).
  */
 
+import { quoteGoString } from '../text/goFormat';
+import { checkLabelValue, checkQualifiedName } from './nameRules';
 import type { LabelSelector, Labels, PodAffinityTerm, Requirement } from './types';
 
 /** True if the labels meet every requirement. An empty list matches everything. */
@@ -11,7 +13,10 @@ export function matchesRequirements(
   labels: Labels = {},
 ): boolean {
   return requirements.every((requirement) =>
-    isRequirementMet(requirement, labels[requirement.key]),
+    isRequirementMet(
+      requirement,
+      Object.hasOwn(labels, requirement.key) ? labels[requirement.key] : undefined,
+    ),
   );
 }
 
@@ -39,7 +44,9 @@ export function isRequirementMet(
 }
 
 function parseBigInt(text: string | undefined): bigint | null {
-  return text !== undefined && /^[+-]?\d+$/.test(text) ? BigInt(text) : null;
+  if (text === undefined || !/^[+-]?\d+$/.test(text)) return null;
+  const value = BigInt(text);
+  return BigInt.asIntN(64, value) === value ? value : null;
 }
 
 /**
@@ -100,7 +107,7 @@ export function tryParseSelector(text: string): Requirement[] | null {
 
 /** Parses a selector, or returns the API server's error message (Parser.parse). */
 export function parseSelectorOrError(text: string): Requirement[] | string {
-  const tokens = [...text.matchAll(TOKEN_PATTERN)].map(([token]) => token);
+  const tokens = [...text.matchAll(TOKEN_PATTERN)].map(([, token = '']) => token);
   const requirements: Requirement[] = [];
   let [first = ''] = tokens;
   while (first !== '') {
@@ -110,6 +117,8 @@ export function parseSelectorOrError(text: string): Requirement[] | string {
         : `found '${first}', expected: !, identifier, or 'end of string'`;
     const requirement = parseRequirement(tokens);
     if (typeof requirement === 'string') return `unable to parse requirement: ${requirement}`;
+    const error = validateValues(requirement);
+    if (error !== '') return `unable to parse requirement: ${error}`;
     requirements.push(requirement);
     const next = tokens.shift() ?? '';
     if (next !== '' && next !== ',') return `found '${next}', expected: ',' or 'end of string'`;
@@ -119,7 +128,8 @@ export function parseSelectorOrError(text: string): Requirement[] | string {
   return requirements;
 }
 
-const TOKEN_PATTERN = /[=!]=|[=!(),<>]|[^\s=!(),<>]+/g;
+/** A NUL ends the token before it, or else the text. */
+const TOKEN_PATTERN = /[ \t\r\n]*([=!]=|[=!(),<>]|[^ \t\r\n\0=!(),<>]+)\0?/gy;
 const SPECIAL_TOKENS = new Set(['=', '==', '!', '!=', '(', ')', ',', '<', '>']);
 const OPERATORS: Readonly<Record<string, Requirement['operator']>> = {
   in: 'In',
@@ -137,6 +147,8 @@ function parseRequirement(tokens: string[]): Requirement | string {
   if (isAbsent) tokens.shift();
   const key = tokens.shift() ?? '';
   if (key === '' || SPECIAL_TOKENS.has(key)) return `found '${key}', expected: identifier`;
+  const [keyError] = formatProblems('<nil>', key, checkQualifiedName(key));
+  if (keyError !== undefined) return keyError;
   const next = tokens[0] ?? ',';
   if (isAbsent || next === ',') return { key, operator: isAbsent ? 'DoesNotExist' : 'Exists' };
   tokens.shift();
@@ -157,14 +169,45 @@ function parseValues(
   const open = tokens.shift() ?? '';
   if (open !== '(') return `found '${open}' expected: '('`;
   const values = [''];
-  for (;;) {
+  let expected = "',', ')' or identifier";
+  // The real parser takes commas in pairs, and cannot close the list after a pair.
+  for (let commas = 0; ; ) {
     const token = tokens.shift() ?? '';
-    if (token === ')') return { key, operator, values };
-    if (token === ',') values.push('');
-    else if (token === '' || SPECIAL_TOKENS.has(token))
-      return `found '${token}', expected: ',', ')' or identifier`;
-    else values[values.length - 1] = token;
+    if (token === ')' && (commas === 0 || commas % 2 === 1)) return { key, operator, values };
+    if (token === ',') {
+      values.push('');
+      [commas, expected] = [commas + 1, "',', or identifier"];
+    } else if (token === '' || SPECIAL_TOKENS.has(token) || values.at(-1) !== '')
+      return `found '${token}', expected: ${expected}`;
+    else {
+      values[values.length - 1] = token;
+      [commas, expected] = [0, "',' or ')'"];
+    }
   }
+}
+
+function formatProblems(field: string, value: string, problems: readonly string[]): string[] {
+  return problems.length === 0
+    ? []
+    : [`${field}: Invalid value: ${quoteGoString(value)}: ${problems.join('; ')}`];
+}
+
+/** Returns the error of NewRequirement, or ''. */
+function validateValues({ key, operator, values = [] }: Requirement): string {
+  const needsInteger = operator === 'Gt' || operator === 'Lt';
+  const errors = [...new Set(values)]
+    .sort()
+    .flatMap((value, i) => [
+      ...formatProblems(
+        `values[${i}]`,
+        value,
+        needsInteger && parseBigInt(value) === null
+          ? ["for 'Gt', 'Lt' operators, the value must be an integer"]
+          : [],
+      ),
+      ...formatProblems(`values[${i}][${key}]`, value, checkLabelValue(value)),
+    ]);
+  return errors.length > 1 ? `[${errors.join(', ')}]` : errors.join();
 }
 
 const RESERVED_LABEL_PATTERN = /^([^/]*\.)?(kubernetes|k8s)\.io\//;

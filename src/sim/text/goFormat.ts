@@ -74,3 +74,27 @@ export function aggregateErrors(errors: readonly string[]): string {
   const unique = [...new Set(errors)];
   return unique.length > 1 ? `[${unique.join(', ')}]` : unique.join();
 }
+
+/** What Go's `unicode.IsPrint` refuses. */
+export const UNPRINTABLE = /(?! )[\p{C}\p{Z}]/gu;
+
+/** Go's `%q`. */
+export function quoteGoString(text: string): string {
+  const escaped = text.replace(/["\\]/g, '\\$&').replace(UNPRINTABLE, (char) => {
+    const code = char.charCodeAt(0);
+    if (code < 0x80) return `\\${'abtnvfr'[code - 7] ?? `x${toHex(char, 2)}`}`;
+    return char.length === 1 ? `\\u${toHex(char, 4)}` : `\\U${toHex(char, 8)}`;
+  });
+  return `"${escaped}"`;
+}
+
+/** Go's `%v` for a float64. */
+export function formatGoFloat(value: number): string {
+  const isPlain = value === 0 || (Math.abs(value) >= 1e-4 && Math.abs(value) < 1e6);
+  return isPlain ? String(value) : value.toExponential().replace(/(?<=e.)\d$/, '0$&');
+}
+
+/** Go's `len` of a string. */
+export function countUtf8Bytes(text: string): number {
+  return new TextEncoder().encode(text).length;
+}

@@ -1,6 +1,6 @@
+import { checkPathSegment } from '../../kube/nameRules';
 import { compareQuantities } from '../../kube/quantity';
 import type { Pod, PodSpec } from '../../kube/types';
-import { checkPathSegment } from '../kinds/metadataRules';
 import type { RuntimeClass } from '../kinds/runtimeClassKind';
 import { internalErrorStatus } from '../server/status';
 import {

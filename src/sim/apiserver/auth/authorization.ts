@@ -6,10 +6,10 @@
 import { isSameJson } from '../../kernel/json';
 import { extend } from '../../kernel/update';
 import { getRequiredFieldValues } from '../../kube/fieldSelectors';
+import { checkDnsLabel, checkDnsSubdomain, checkPathSegment } from '../../kube/nameRules';
 import { RBAC_GROUP, type Role, type RoleBinding } from '../../kube/rbac';
 import type { KubeObject, Status } from '../../kube/types';
 import type { Kind } from '../kinds/kind';
-import { checkDnsLabel, checkDnsSubdomain, checkPathSegment } from '../kinds/metadataRules';
 import type { ApiServerContext } from '../server/etcdClient';
 import { getListOptions } from '../server/requestOptions';
 import {

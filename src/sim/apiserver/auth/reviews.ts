@@ -4,6 +4,7 @@
  */
 
 import { generateUid } from '../../kube/generatedNames';
+import { checkLabelValue, checkQualifiedName } from '../../kube/nameRules';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject, Pod, Requirement } from '../../kube/types';
 import { aggregateErrors } from '../../text/goFormat';
@@ -18,7 +19,7 @@ import {
   validateEach,
 } from '../kinds/fieldErrors';
 import type { Kind } from '../kinds/kind';
-import { checkLabelValue, checkQualifiedName, validateWith } from '../kinds/metadataRules';
+import { validateWith } from '../kinds/metadataRules';
 import { nodeKind } from '../kinds/nodeKind';
 import { validateValueCount } from '../kinds/placementRules';
 import { podKind } from '../kinds/podKind';

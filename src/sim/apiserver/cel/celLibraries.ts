@@ -3,17 +3,19 @@
  * in pkg/cel/environment/base.go).
  */
 
-import { getQuantityError, parseQuantityNanos } from '../../kube/quantity';
-import { chargeCost, createMeteredEnvironment, Optional } from '../../meteredCel';
-import { splitUrl } from '../kinds/matchRules';
 import {
   checkDns1035Label,
   checkDnsLabel,
   checkDnsSubdomain,
   checkLabelValue,
   checkQualifiedName,
+  maskTrailingDash,
   type NameRule,
-} from '../kinds/metadataRules';
+} from '../../kube/nameRules';
+import { getQuantityError, parseQuantityNanos } from '../../kube/quantity';
+import { chargeCost, createMeteredEnvironment, Optional } from '../../meteredCel';
+import { splitUrl } from '../kinds/matchRules';
+import { findFormatCheck, isRequestUri } from '../kinds/schemaFormats';
 import { CelError, findAll } from './re2';
 
 type FunctionTable = Readonly<Record<string, (...operands: never[]) => unknown>>;
@@ -167,6 +169,10 @@ export const isMemberOf = (list: List) => (item: unknown) =>
 const LIST_FUNCTIONS: FunctionTable = {
   'list.isSorted(): bool': (list: List) =>
     list.every((item, i) => i === 0 || compareValues(list[i - 1], item) <= 0n),
+  'list<A>.first(): optional<A>': (list: List) => Optional.of(list[0]),
+  'list<A>.last(): optional<A>': (list: List) => Optional.of(list.at(-1)),
+  'OptionalNamespace.ofNonZeroValue(A): optional<A>': (_, value: unknown) =>
+    Optional.of(value && (getMapEntries(value) ?? Object(value)).length !== 0 ? value : undefined),
   'list<A>.min(): A': createMinMax('min', -1n),
   'list<A>.max(): A': createMinMax('max', 1n),
   'list<A>.sum(): A': (list: readonly bigint[]) => {
@@ -182,6 +188,21 @@ const LIST_FUNCTIONS: FunctionTable = {
     a.length > 0 && b.some(isMemberOf(a)),
   'Library.equivalent(list, list): bool': (_, a: List, b: List) =>
     b.every(isMemberOf(a)) && a.every(isMemberOf(b)),
+};
+
+const [TIMESTAMP, DURATION] = ['google.protobuf.Timestamp', 'google.protobuf.Duration'];
+
+const CONVERSIONS: FunctionTable = {
+  'int(uint): int': ({ value }: { value: bigint }) =>
+    value < 2n ** 63n ? value : throwCelError('integer overflow'),
+  [`timestamp(${TIMESTAMP}): ${TIMESTAMP}`]: (time) => time,
+  [`duration(${DURATION}): ${DURATION}`]: (duration) => duration,
+  [`int(${TIMESTAMP}): int`]: (time: { getTime(): number }) =>
+    BigInt(Math.floor(time.getTime() / 1000)),
+  [`string(${TIMESTAMP}): string`]: (time: { toISOString(): string }) =>
+    time.toISOString().replace(/\.?0+Z/, 'Z'),
+  [`string(${DURATION}): string`]: ({ seconds, nanos }: { seconds: bigint; nanos: number }) =>
+    `${Number(seconds) + nanos / 1e9}s`,
 };
 
 class Quantity {
@@ -218,7 +239,7 @@ class Url {
 
 function parseUrl(text: string): Url {
   const parts = splitUrl(text);
-  if (parts.scheme !== '' || text.startsWith('/')) return new Url(parts);
+  if (isRequestUri(text)) return new Url(parts);
   return throwCelError(
     `URL parse error during conversion from string: parse "${text}": invalid URI for request`,
   );
@@ -375,6 +396,14 @@ const SEMVER_FUNCTIONS: FunctionTable = {
 class Format {
   constructor(readonly rule: NameRule) {}
 }
+const asPrefix =
+  (rule: NameRule): NameRule =>
+  (text) =>
+    rule(maskTrailingDash(text));
+const fromSchemaFormat =
+  (name: string, problem: string): NameRule =>
+  (text) =>
+    findFormatCheck(name)?.(text) ? [] : [problem];
 const NAMED_FORMATS = new Map(
   Object.entries({
     dns1123Label: checkDnsLabel,
@@ -382,6 +411,14 @@ const NAMED_FORMATS = new Map(
     dns1035Label: checkDns1035Label,
     qualifiedName: checkQualifiedName,
     labelValue: checkLabelValue,
+    dns1123LabelPrefix: asPrefix(checkDnsLabel),
+    dns1123SubdomainPrefix: asPrefix(checkDnsSubdomain),
+    dns1035LabelPrefix: asPrefix(checkDns1035Label),
+    uri: fromSchemaFormat('uri', 'invalid URI'),
+    uuid: fromSchemaFormat('uuid', 'does not match the UUID format'),
+    byte: fromSchemaFormat('byte', 'invalid base64'),
+    date: fromSchemaFormat('date', 'invalid date'),
+    datetime: fromSchemaFormat('datetime', 'invalid datetime'),
   }).map(([name, rule]) => [name, new Format(rule)]),
 );
 
@@ -461,6 +498,7 @@ export function createKubernetesEnvironment() {
   for (const library of [
     STRING_FUNCTIONS,
     LIST_FUNCTIONS,
+    CONVERSIONS,
     QUANTITY_FUNCTIONS,
     URL_FUNCTIONS,
     IP_FUNCTIONS,

@@ -7,13 +7,21 @@ import { assert } from '../../kernel/assert';
 import type { AdmissionPolicy, NamedExpression } from '../kinds/matchRules';
 import type { CelDeclarations, Program } from './programs';
 
-let library: (typeof import('./programs') & typeof import('./validationRules')) | undefined;
+let library:
+  | (typeof import('./programs') &
+      typeof import('./validationRules') &
+      typeof import('./ruleDefinitions'))
+  | undefined;
 
 /** Must be awaited before a run that uses CEL, because a request cannot wait for the import. */
 export async function loadAdmissionCel(): Promise<void> {
   if (library !== undefined) return;
-  const [programs, rules] = await Promise.all([import('./programs'), import('./validationRules')]);
-  library = { ...programs, ...rules };
+  const [programs, rules, definitions] = await Promise.all([
+    import('./programs'),
+    import('./validationRules'),
+    import('./ruleDefinitions'),
+  ]);
+  library = { ...programs, ...rules, ...definitions };
 }
 
 export function getCelLibrary() {

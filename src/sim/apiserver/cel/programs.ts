@@ -42,7 +42,8 @@ for (const name of ['object', 'oldObject', 'request', 'namespaceObject', 'params
   environment.registerVariable(name, 'dyn');
 environment.registerVariable('authorizer', 'Authorizer');
 
-const FUNCTION_NAMES = new Set(environment.getDefinitions().functions.map(({ name }) => name));
+export const FUNCTIONS = environment.getDefinitions().functions;
+const FUNCTION_NAMES = new Set(FUNCTIONS.map(({ name }) => name));
 // Kubernetes does not have these functions.
 for (const name of ['meter', 'bind', 'json', 'hex', 'base64', 'at']) FUNCTION_NAMES.delete(name);
 
@@ -124,6 +125,13 @@ export function compileIn(
       if (!isUndeclared) break;
     }
   }
+  return formatCompileErrors(source, errors);
+}
+
+export function formatCompileErrors(
+  source: string,
+  errors: readonly (readonly [at: number, message: string])[],
+): string {
   const texts = errors.map(([at, message]) => formatErrorAt(source, at, message));
   return `compilation failed: ${[...new Set(texts)].join('\n')}`;
 }
@@ -200,6 +208,8 @@ export function adaptSyntax(node: ASTNode): void {
   if (override !== null) overrideNode(node, override);
   else if (node.op === 'call' || node.op === 'rcall') {
     const [name] = node.args;
+    if (/^(transformMapEntry|unwrap|unwrapOpt)$/.test(name))
+      throw createCelError(`Orrery: ${name} is not modeled`, getOperatorRange(node));
     if (!FUNCTION_NAMES.has(name))
       throw createCelError(formatUndeclared(name), getOperatorRange(node));
     if (name === 'matches' || name === 'join') node.args[0] = `${name}_`;
@@ -240,6 +250,8 @@ function formatCompileError(source: string, error: CelLibraryError): [number, st
     ];
   }
   if (error.name !== 'ParseError') return [at, summary];
+  if (/[[{,]\s*\?$/.test(source.slice(0, at + 1)))
+    return [at, 'Orrery: optional items in a list or map literal are not modeled'];
   const token = source.slice(at, range?.end) || '<EOF>';
   const translations = [
     ['Unexpected token', `mismatched input '${token}' expecting ${EXPECTED_OPERAND_TOKENS}`],

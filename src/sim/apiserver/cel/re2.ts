@@ -64,16 +64,17 @@ function compileAtom(token: string, flags: string): Instruction[] {
         return POSIX_CLASSES[part] ?? throwSyntaxError('invalid character class range', part);
       if (/^\\[\W_]/.test(part)) return escapeCodePoint(part.slice(1));
       return part
-        .replace('-', '\\-')
+        .replace('-', isClass ? '\\-' : '-')
         .replace('x{', 'u{')
         .replace(/([pP])(\w)/, '$1{$2}');
     });
   try {
-    return [new RegExp(source, `uy${flags}`)];
+    return [new RegExp(source.replace(/(?<=\\[pP]\{)(?!Any)(?=\w{3})/g, 'sc='), `uy${flags}`)];
   } catch {
     return throwSyntaxError(
       isClass ? 'invalid character class range' : 'invalid escape sequence',
-      token,
+      [...token.matchAll(/(.)-([^\]])/gu)].find(([, from = '', to = '']) => from > to)?.[0] ??
+        token,
     );
   }
 }
@@ -138,6 +139,8 @@ export function compileRegexp(pattern: string, hasGroups = false): Instruction[]
         const atom = group === 0 ? inner : [2 * group, ...inner, 2 * group + 1];
         const times = REPEAT_PATTERN.exec(tokens.at(-1) ?? '');
         if (times !== null) tokens.pop();
+        if (times !== null && REPEAT_PATTERN.test(tokens.at(-1) ?? ''))
+          throwSyntaxError('invalid nested repetition operator', times[0] + tokens.at(-1));
         for (const step of times === null ? atom : compileRepeat(atom, times)) steps.push(step);
       }
     }

@@ -1,6 +1,6 @@
 /**
- * The `x-kubernetes-validations` of a CRD: checks the rules, and runs them on custom objects
- * (apiextensions-apiserver pkg/apis/apiextensions/validation, pkg/apiserver/schema/cel/validation.go).
+ * The `x-kubernetes-validations` of a CRD: compiles the rules, and runs them on custom objects
+ * (apiextensions-apiserver  pkg/apiserver/schema/cel/validation.go).
  */
 
 import { isSameJson } from '../../kernel/json';
@@ -15,36 +15,52 @@ import {
 } from '../../meteredCel';
 import {
   duplicate,
-  errorsIf,
   type FieldErrors,
   forbiddenField,
   invalidValue,
   required,
-  validateEach,
-  validateEnum,
 } from '../kinds/fieldErrors';
-import { type CrdSchema, getPropertySchema, type ValidationRule } from '../kinds/schemaRules';
+import {
+  type CrdSchema,
+  findOldItem,
+  getPropertySchema,
+  type ValidationRule,
+} from '../kinds/schemaRules';
 import { formatRuntimeError, type Program } from './programs';
 import { compileSchemaExpression, toSchemaValue } from './schemaPrograms';
+import { type StaticType, toStaticType } from './schemaTypes';
 
 interface CompiledRule {
   readonly program: Program;
   readonly messageProgram: Program | null;
   readonly usesOldSelf: boolean;
+  readonly self: StaticType | undefined;
+  /** Estimated for one value. */
+  readonly cost: number;
+  readonly messageCost: number;
 }
 
 const ruleCache = new WeakMap<ValidationRule, { readonly schema: CrdSchema } & CompiledRule>();
 
-function compileRule(rule: ValidationRule, schema: CrdSchema): CompiledRule {
+export function compileRule(rule: ValidationRule, schema: CrdSchema): CompiledRule {
   const cached = ruleCache.get(rule);
   // A YAML alias can put one rule under several schemas.
   if (cached?.schema === schema) return cached;
-  const compile = (source: string) => compileSchemaExpression(source, schema, rule.optionalOldSelf);
-  const program = compile(rule.rule ?? '');
+  const self = toStaticType(schema);
+  const compile = (source: string) =>
+    compileSchemaExpression(source, self ?? { kind: 'dyn' }, rule.optionalOldSelf);
+  const expectType = (program: Program, type: string, error: string) =>
+    typeof program === 'string' || [type, 'dyn'].includes(program.type) ? program : error;
+  const { program: untyped, cost } = compile(rule.rule ?? '');
+  const program = expectType(untyped, 'bool', 'cel expression must evaluate to a bool');
+  const message = rule.messageExpression?.trim() ? compile(rule.messageExpression) : null;
   const compiled = {
     schema,
+    self,
     program,
-    messageProgram: rule.messageExpression?.trim() ? compile(rule.messageExpression) : null,
+    cost,
+    messageProgram: message && expectType(message.program, 'string', 'must evaluate to a string'),
+    messageCost: message?.cost ?? 0,
     usesOldSelf:
       typeof program !== 'string' &&
       [...walkNodes(program.run.ast)].some(({ op, args }) => op === 'id' && args === 'oldSelf'),
@@ -54,12 +70,12 @@ function compileRule(rule: ValidationRule, schema: CrdSchema): CompiledRule {
 }
 
 /** At the root, as in an embedded resource, rules can read the kind and the name. */
-const asResource = memoizeByIdentity(
+export const asResource = memoizeByIdentity(
   (root: CrdSchema): CrdSchema => ({ ...root, 'x-kubernetes-embedded-resource': true }),
 );
 
 /** Returns the suffix that a rule's `fieldPath` adds to a field, or null if the schema lacks it. */
-function resolveFieldPath(schema: CrdSchema, path: string): string | null {
+export function resolveFieldPath(schema: CrdSchema, path: string): string | null {
   let [current, suffix, length] = [schema, '', 0];
   for (const [segment, plain, quoted = ''] of path.matchAll(/\.([^.[\]]+)|\['([^']*)'\]/gy)) {
     const name = plain ?? quoted;
@@ -69,135 +85,6 @@ function resolveFieldPath(schema: CrdSchema, path: string): string | null {
     [current, length] = [child, length + segment.length];
   }
   return length === path.length ? suffix : null;
-}
-
-const REASONS = [
-  'FieldValueDuplicate',
-  'FieldValueForbidden',
-  'FieldValueInvalid',
-  'FieldValueRequired',
-];
-
-function validateRuleFields(
-  validation: ValidationRule,
-  schema: CrdSchema,
-  at: string,
-): FieldErrors {
-  const { rule = '', message = '', messageExpression = '', reason, fieldPath = '' } = validation;
-  const hasLineBreak = (text: string) => /[\n\r]/.test(text.trim());
-  const isBlank = (text: string) => text !== '' && text.trim() === '';
-  const textErrors = [
-    ...errorsIf(rule.trim() === '', required(`${at}.rule`, 'rule is not specified')),
-    ...errorsIf(
-      isBlank(message),
-      invalidValue(`${at}.message`, message, 'must be non-empty if specified'),
-    ),
-    ...errorsIf(
-      hasLineBreak(message),
-      invalidValue(`${at}.message`, message, 'must not contain line breaks'),
-    ),
-    ...errorsIf(
-      hasLineBreak(rule) && message === '',
-      required(`${at}.message`, 'message must be specified if rule contains line breaks'),
-    ),
-  ];
-  return [
-    ...textErrors.slice(0, 1),
-    ...errorsIf(
-      isBlank(messageExpression),
-      required(`${at}.messageExpression`, 'messageExpression must be non-empty if specified'),
-    ),
-    ...validateEnum(`${at}.reason`, reason, REASONS),
-    ...errorsIf(
-      resolveFieldPath(schema, fieldPath) === null,
-      invalidValue(`${at}.fieldPath`, fieldPath, 'must be a valid path'),
-    ),
-  ];
-}
-
-/** The server prints the rule as its Go struct, in Go's JSON. */
-function invalidRule(field: string, rule: ValidationRule, detail: string): StatusCause {
-  const struct = JSON.stringify({
-    Rule: rule.rule,
-    Message: rule.message ?? '',
-    MessageExpression: rule.messageExpression ?? '',
-    Reason: rule.reason ?? null,
-    FieldPath: rule.fieldPath ?? '',
-    OptionalOldSelf: rule.optionalOldSelf ?? null,
-  }).replace(/[<>&]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`);
-  return { reason: 'FieldValueInvalid', field, message: `Invalid value: ${struct}: ${detail}` };
-}
-
-/** `uncorrelatable` is the path of the outermost list whose items have no key, or ''. */
-function validateCompilation(
-  rule: ValidationRule,
-  schema: CrdSchema,
-  at: string,
-  uncorrelatable: string,
-): FieldErrors {
-  const { program, messageProgram, usesOldSelf } = compileRule(rule, schema);
-  if (typeof program === 'string') return [invalidRule(`${at}.rule`, rule, program)];
-  if (!['bool', 'dyn'].includes(program.type))
-    return [invalidRule(`${at}.rule`, rule, 'cel expression must evaluate to a bool')];
-  const messageError =
-    typeof messageProgram === 'string'
-      ? messageProgram
-      : !['string', 'dyn'].includes(messageProgram?.type ?? 'dyn') && 'must evaluate to a string';
-  return [
-    ...errorsIf(
-      messageError,
-      invalidRule(`${at}.messageExpression`, rule, `messageExpression ${messageError}`),
-    ),
-    ...errorsIf(
-      usesOldSelf && uncorrelatable,
-      invalidValue(
-        `${at}.rule`,
-        rule.rule,
-        `oldSelf cannot be used on the uncorrelatable portion of the schema within ${uncorrelatable}`,
-      ),
-    ),
-    ...errorsIf(
-      !usesOldSelf && rule.optionalOldSelf !== undefined,
-      invalidValue(
-        `${at}.optionalOldSelf`,
-        rule.optionalOldSelf,
-        'may not be set if oldSelf is not used in rule',
-      ),
-    ),
-  ];
-}
-
-function validateSubschema(schema: CrdSchema, field: string, uncorrelatable: string): FieldErrors {
-  const { items, properties = {}, additionalProperties: additional } = schema;
-  const isMapList = schema['x-kubernetes-list-type'] === 'map';
-  const errors = [
-    ...(typeof additional === 'object'
-      ? validateSubschema(additional, `${field}.additionalProperties`, uncorrelatable)
-      : []),
-    ...Object.entries(properties).flatMap(([name, property]) =>
-      validateSubschema(property, `${field}.properties[${name}]`, uncorrelatable),
-    ),
-    ...(items
-      ? validateSubschema(items, `${field}.items`, uncorrelatable || (isMapList ? '' : field))
-      : []),
-    ...validateEach(
-      schema['x-kubernetes-validations'],
-      `${field}.x-kubernetes-validations`,
-      (rule, at) => {
-        const fieldErrors = validateRuleFields(rule, schema, at);
-        return fieldErrors.length > 0
-          ? fieldErrors
-          : validateCompilation(rule, schema, at, uncorrelatable);
-      },
-    ),
-  ];
-  if (errors.length > 0 || schema.default === undefined) return errors;
-  return evaluateRules(schema, schema.default, schema.default, `${field}.default`, false).errors;
-}
-
-/** Checks the rules of a structural schema, and that its defaults satisfy them. */
-export function validateRuleDefinitions(root: CrdSchema, field: string): FieldErrors {
-  return validateSubschema(asResource(root), field, '');
 }
 
 /** RuntimeCELCostBudget: the cost of all rules for one object. */
@@ -252,7 +139,12 @@ function describeRuleError(evaluation: Evaluation, error: string, name: string):
 function evaluateRule(evaluation: Evaluation, rule: ValidationRule, location: Location): void {
   const { schema, field, value, before, isUnchanged } = location;
   const { program, messageProgram, usesOldSelf } = compileRule(rule, schema);
-  if (evaluation.budget < 0 || (usesOldSelf && before == null && !rule.optionalOldSelf)) return;
+  if (
+    !rule.rule?.trim() ||
+    evaluation.budget < 0 ||
+    (usesOldSelf && before == null && !rule.optionalOldSelf)
+  )
+    return;
   const old = before == null ? undefined : toSchemaValue(schema, before);
   const optionalOld = old === undefined ? Optional.none() : Optional.of(old);
   const variables = new Map([
@@ -264,7 +156,10 @@ function evaluateRule(evaluation: Evaluation, rule: ValidationRule, location: Lo
   const { type = '' } = schema;
   const [message, source] = [rule.message?.trim(), rule.rule?.trim() ?? ''];
   if (result.error !== '') {
-    const detail = describeRuleError(evaluation, result.error, message || source);
+    const detail =
+      typeof program === 'string'
+        ? result.error
+        : describeRuleError(evaluation, result.error, message || source);
     evaluation.errors.push(invalidValue(field || '<nil>', type, detail));
     if (result.error === COST_LIMIT_ERROR.message) evaluation.budget = -1;
     return;
@@ -282,12 +177,6 @@ function evaluateRule(evaluation: Evaluation, rule: ValidationRule, location: Lo
       isUsable ? text : message || `failed rule: ${source}`,
     ),
   );
-}
-
-function findOldItem(schema: CrdSchema, item: unknown, before: unknown): unknown {
-  const keys = schema['x-kubernetes-list-map-keys'];
-  if (keys === undefined || !Array.isArray(before)) return undefined;
-  return before.find((old) => keys.every((key) => Object(old)[key] === Object(item)[key]));
 }
 
 function visit(evaluation: Evaluation, location: Location): void {
@@ -336,4 +225,11 @@ export function evaluateValidationRules(
   before: object | null,
 ): { readonly errors: FieldErrors; readonly ratcheted: FieldErrors } {
   return evaluateRules(asResource(root), object, before ?? undefined, '', true);
+}
+
+export function evaluateDefault(schema: CrdSchema, field: string): FieldErrors {
+  const { errors } = evaluateRules(schema, schema.default, schema.default, field, false);
+  return errors.length > 0
+    ? errors
+    : evaluateRules(schema, schema.default, undefined, field, false).errors;
 }

@@ -1,7 +1,8 @@
 /** Validation of IP addresses, CIDRs and port names (apimachinery util/validation, ip.go). */
 
+import type { NameRule } from '../../kube/nameRules';
 import { type FieldErrors, validateRange } from './fieldErrors';
-import { type NameRule, validateWith } from './metadataRules';
+import { validateWith } from './metadataRules';
 
 /**
  * Returns an address as 32 or 128 binary digits, so that a network is a string prefix; '' =

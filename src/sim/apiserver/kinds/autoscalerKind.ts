@@ -10,6 +10,7 @@ import {
   type ScaleTargetReference,
   type ScalingRules,
 } from '../../kube/autoscalers';
+import { checkDnsLabel, checkPathSegment } from '../../kube/nameRules';
 import { parseQuantityNanos } from '../../kube/quantity';
 import { AGE_COLUMN, column, joinTruncated, NAME_COLUMN } from './columns';
 import {
@@ -23,12 +24,7 @@ import {
   validateEnum,
 } from './fieldErrors';
 import { defineTypedKind, type Kind, withField } from './kind';
-import {
-  checkDnsLabel,
-  checkPathSegment,
-  validateOptional,
-  validateRequired,
-} from './metadataRules';
+import { validateOptional, validateRequired } from './metadataRules';
 import { applyDeepDefaults, fillMissing } from './podDefaults';
 import { checkContainerResourceName } from './resourceRules';
 

@@ -7,6 +7,7 @@ import {
   formatCsrStatus,
   hasCsrCondition,
 } from '../../kube/certificates';
+import { checkDnsLabel, checkDnsSubdomain } from '../../kube/nameRules';
 import { formatHumanDuration } from '../../kube/time';
 import { parseX509Request, readPemBlocks } from '../../kube/x509';
 import { AGE_COLUMN, column, NAME_COLUMN, NONE_CELL } from './columns';
@@ -21,7 +22,6 @@ import {
   validateEnum,
 } from './fieldErrors';
 import { defineTypedKind, type Kind, withEmptyStatus, withField } from './kind';
-import { checkDnsLabel, checkDnsSubdomain } from './metadataRules';
 
 const USAGES =
   'any,cert sign,client auth,code signing,content commitment,crl sign,data encipherment,decipher only,digital signature,email protection,encipher only,ipsec end system,ipsec tunnel,ipsec user,key agreement,key encipherment,microsoft sgc,netscape sgc,ocsp signing,s/mime,server auth,signing,timestamping'.split(

@@ -1,6 +1,7 @@
 /** Validation of PersistentVolumeClaims and of their templates (pkg/apis/core/validation). */
 
 import { isSameJson } from '../../kernel/json';
+import { checkDnsLabel, checkDnsSubdomain } from '../../kube/nameRules';
 import { compareQuantities, toWholeUnits } from '../../kube/quantity';
 import type { PersistentVolumeClaim } from '../../kube/storage';
 import {
@@ -15,7 +16,7 @@ import {
   validateImmutable,
 } from './fieldErrors';
 import { formatInternalDiff } from './goValues';
-import { checkDnsLabel, checkDnsSubdomain, validateOptional } from './metadataRules';
+import { validateOptional } from './metadataRules';
 import { validateLabelSelector } from './placementRules';
 
 interface DataSource {

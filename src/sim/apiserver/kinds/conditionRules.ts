@@ -1,5 +1,6 @@
 /** Validation of a list of metav1.Condition (apimachinery apis/meta/v1/validation). */
 
+import { checkQualifiedName, type NameRule } from '../../kube/nameRules';
 import type { Condition } from '../../kube/types';
 import {
   duplicate,
@@ -10,7 +11,7 @@ import {
   validateEach,
   validateEnum,
 } from './fieldErrors';
-import { checkQualifiedName, type NameRule, validateRequired, validateWith } from './metadataRules';
+import { validateRequired, validateWith } from './metadataRules';
 
 export interface WithConditions {
   readonly conditions?: readonly (Condition & { readonly observedGeneration?: number })[];

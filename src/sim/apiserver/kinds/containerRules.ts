@@ -1,5 +1,6 @@
 /** Validation of a pod's containers (pkg/apis/core/validation, validateContainerCommon). */
 
+import { checkDnsLabel, type NameRule } from '../../kube/nameRules';
 import type { Container, PodSpec, Probe } from '../../kube/types';
 import { checkPortName, validatePortNumOrName } from './addressRules';
 import { type ContainerList, getContainers } from './containerLists';
@@ -18,13 +19,7 @@ import {
   validateEnum,
   validateNonNegative,
 } from './fieldErrors';
-import {
-  checkDnsLabel,
-  type NameRule,
-  validateOptional,
-  validateRequired,
-  validateWith,
-} from './metadataRules';
+import { validateOptional, validateRequired, validateWith } from './metadataRules';
 import { validateResourceRequirements } from './resourceRules';
 import { validateSecurityContext } from './securityRules';
 import { checkRelativePath, validateEnv } from './sourceRules';

@@ -1,12 +1,15 @@
 import { isSameJson } from '../../kernel/json';
 import { isConditionTrue } from '../../kube/conditions';
+import { checkDns1035Label, checkDnsSubdomain } from '../../kube/nameRules';
 import type { Condition, KubeObject } from '../../kube/types';
+import { countUtf8Bytes, formatGoValue, getGoTypeName, UNPRINTABLE } from '../../text/goFormat';
 import { findByJsonPath } from '../../text/jsonPath';
 import { AGE_COLUMN, type Column, CREATED_AT_COLUMN, NAME_COLUMN } from './columns';
 import {
   applyConversionDefaults,
   type Conversion,
   createCustomValidator,
+  getFormatWarnings,
   validateConversion,
   validateCrdSchema,
   validateSelectableFields,
@@ -23,7 +26,7 @@ import {
 } from './fieldErrors';
 import { getCollection } from './goValues';
 import { defineKind, defineTypedKind, hasSpecChanged, type Kind, type ScalePaths } from './kind';
-import { checkDns1035Label, checkDnsSubdomain } from './metadataRules';
+import { validateOptional } from './metadataRules';
 import { getFinalizerWarnings } from './objectMetaRules';
 import { applyDeepDefaults } from './podDefaults';
 import { applySchemaDefaults, type CrdSchema } from './schemaRules';
@@ -106,12 +109,14 @@ export const crdKind = defineTypedKind<CustomResourceDefinition>({
   bumpsGeneration: hasSpecChanged,
   validate: (definition, before) => {
     const { group, scope, names, versions, conversion, preserveUnknownFields } = definition.spec;
-    const { name } = definition.metadata;
     return [
-      ...errorsIf(
-        before === null && name && name !== `${names.plural}.${group}`,
-        invalidValue('metadata.name', name, 'must be spec.names.plural+"."+spec.group'),
-      ),
+      ...(['generateName', 'name'] as const).flatMap((field) => {
+        const name = definition.metadata[field];
+        return errorsIf(
+          before === null && name && name !== `${names.plural}.${group}`,
+          invalidValue(`metadata.${field}`, name, 'must be spec.names.plural+"."+spec.group'),
+        );
+      }),
       ...validateGroup(group),
       ...(scope === ''
         ? [required('spec.scope')]
@@ -128,6 +133,14 @@ export const crdKind = defineTypedKind<CustomResourceDefinition>({
       ...validateVersions(definition.spec),
       ...validateNames(names, 'spec.names'),
       ...validatePerVersionFields(versions),
+      ...errorsIf(
+        preserveUnknownFields && conversion.strategy !== 'None',
+        invalidValue(
+          'spec.conversion.strategy',
+          conversion.strategy,
+          'must be None if spec.preserveUnknownFields is true',
+        ),
+      ),
       ...validateConversion(conversion),
       ...(before === null ? NO_ERRORS : validateCrdUpdate(definition, before)),
       ...validateStoredVersions(definition),
@@ -141,6 +154,12 @@ export const crdKind = defineTypedKind<CustomResourceDefinition>({
         ),
       ),
     ];
+  },
+  getWarnings: (definition, before) => {
+    const [warnings = [], earlier = []] = [definition, before].map((item) =>
+      item?.spec.versions.flatMap(({ schema }) => getFormatWarnings(schema?.openAPIV3Schema)),
+    );
+    return warnings.filter((warning) => !earlier.includes(warning));
   },
   columns: [NAME_COLUMN, CREATED_AT_COLUMN],
 });
@@ -213,6 +232,19 @@ export function validateNames(
   ];
 }
 
+function checkDeprecationWarning(text: string): string[] {
+  if (text === '') return ['must not be an empty string'];
+  const at = text.search(UNPRINTABLE);
+  return [
+    ...(countUtf8Bytes(text) > 256 ? ['must be <= 256 characters long'] : []),
+    ...(at < 0
+      ? []
+      : [
+          `must only contain printable UTF-8 characters; non-printable character found at index ${countUtf8Bytes(text.slice(0, at))}`,
+        ]),
+  ];
+}
+
 function validateVersions(spec: CustomResourceDefinition['spec']): FieldErrors {
   const { versions } = spec;
   const field = 'spec.versions';
@@ -235,13 +267,8 @@ function validateVersions(spec: CustomResourceDefinition['spec']): FieldErrors {
     ),
     ...validateEach(versions, field, ({ name, deprecated, deprecationWarning: warning }, at) => [
       ...validateCrdName(`${at}.name`, name),
-      ...errorsIf(
-        warning !== undefined && !deprecated,
-        invalidValue(
-          `${at}.deprecationWarning`,
-          warning,
-          'can only be set for deprecated versions',
-        ),
+      ...validateOptional(`${at}.deprecationWarning`, warning, (text) =>
+        deprecated ? checkDeprecationWarning(text) : ['can only be set for deprecated versions'],
       ),
     ]),
     ...errorsIf(
@@ -445,7 +472,7 @@ function createCustomKind(
   const schema = version.schema?.openAPIV3Schema ?? {};
   const apiVersion = `${group}/${version.name}`;
   const storageVersion = `${group}/${versions.find(({ storage }) => storage)?.name}`;
-  const validator = createCustomValidator(schema);
+  const validator = createCustomValidator(schema, subresources.status !== undefined);
   // Without a conversion webhook, versions differ only in name.
   const convertTo = (targetVersion: string) => (object: KubeObject) => ({
     ...(applySchemaDefaults(schema, object) as KubeObject),
@@ -492,6 +519,7 @@ function createCustomKind(
     validate: (object, before) => [
       ...validator.validate(object, before),
       ...validateScaleReplicas(object, subresources.scale),
+      ...validateScaleSelector(object, subresources.scale?.labelSelectorPath),
     ],
     fields: (object) =>
       Object.fromEntries(
@@ -509,9 +537,29 @@ function createCustomKind(
 
 function validateScaleReplicas(object: KubeObject, scale: ScalePaths | undefined): FieldErrors {
   return (scale ? [scale.specReplicasPath, scale.statusReplicasPath] : []).flatMap((path) => {
-    const count = Number(findByJsonPath(object, path));
-    return errorsIf(count < 0, invalidValue(path, count, 'should be a non-negative integer'));
+    const count = findByJsonPath(object, path) ?? 0;
+    if (typeof count !== 'number' || !Number.isInteger(count))
+      return [invalidValue(path, 0, formatAccessorError(path, count, 'int64'))];
+    return [
+      ...errorsIf(count < 0, invalidValue(path, count, 'should be a non-negative integer')),
+      ...errorsIf(
+        count >= 2 ** 31,
+        invalidValue(path, count, 'should be less than or equal to 2147483647'),
+      ),
+    ];
   });
+}
+
+function validateScaleSelector(object: KubeObject, path = ''): FieldErrors {
+  const selector = path && (findByJsonPath(object, path) ?? '');
+  return errorsIf(
+    typeof selector !== 'string',
+    invalidValue(path, '', formatAccessorError(path, selector, 'string')),
+  );
+}
+
+function formatAccessorError(path: string, value: unknown, expected: string): string {
+  return `${path} accessor error: ${formatGoValue(value)} is of the type ${getGoTypeName(value)}, expected ${expected}`;
 }
 
 function stringifyValue(value: unknown): string {

@@ -1,5 +1,7 @@
 /** Validates a CRD's schema and what refers to it. A schema without CEL rules does not need the library. */
 
+import { asFields, isSameJson } from '../../kernel/json';
+import { checkDns1035Label } from '../../kube/nameRules';
 import type { KubeObject } from '../../kube/types';
 import { getCelLibrary } from '../cel';
 import {
@@ -15,17 +17,16 @@ import {
   validateRequiredEnum,
 } from './fieldErrors';
 import { validateClientConfig, type Webhook } from './matchRules';
+import { validateWith } from './metadataRules';
 import { applyDeepDefaults, fillMissing } from './podDefaults';
-import { type CrdSchema, getPropertySchema, validateAgainstSchema } from './schemaRules';
-import { validateStructuralSchema } from './structuralRules';
+import { validateEmbeddedResources, validateListTypes } from './schemaExtensions';
+import { findFormatCheck } from './schemaFormats';
+import { type CrdSchema, getPropertySchema, pruneUnknownFields } from './schemaRules';
+import { validateAgainstSchema } from './schemaValidation';
+import { listSchemas, validateStructuralSchema } from './structuralRules';
 
-function hasRules(schema: CrdSchema | boolean | undefined): boolean {
-  if (typeof schema !== 'object') return false;
-  const { items, additionalProperties, properties = {} } = schema;
-  return (
-    Boolean(schema['x-kubernetes-validations']?.length) ||
-    [items, additionalProperties, ...Object.values(properties)].some(hasRules)
-  );
+function hasRules(root: CrdSchema): boolean {
+  return listSchemas([root, '']).some(([schema]) => schema['x-kubernetes-validations']?.length);
 }
 
 /** Rules are compiled only against a valid schema. */
@@ -34,10 +35,61 @@ export function validateCrdSchema(
   field: string,
   hasStatus: boolean,
 ): FieldErrors {
-  const errors = validateStructuralSchema(schema, field, hasStatus);
-  return errors.length > 0 || !hasRules(schema)
-    ? errors
-    : getCelLibrary().validateRuleDefinitions(schema, field);
+  const { errors, keywordErrors, isStructural } = validateStructuralSchema(
+    schema,
+    field,
+    hasStatus,
+  );
+  const defaultErrors = isStructural ? validateDefaults(schema, field) : NO_ERRORS;
+  const canCompile = isStructural && defaultErrors.length === 0;
+  return [
+    ...errors,
+    ...defaultErrors,
+    ...keywordErrors,
+    ...(hasRules(schema)
+      ? getCelLibrary().validateRuleDefinitions(schema, field, keywordErrors, canCompile)
+      : NO_ERRORS),
+  ];
+}
+
+/** The real server does not look at the defaults of a map's values. */
+function validateDefaults(schema: CrdSchema, field: string): FieldErrors {
+  const { items, properties = {} } = schema;
+  return [
+    ...(schema.default == null ? NO_ERRORS : validateDefault(schema, `${field}.default`)),
+    ...(items ? validateDefaults(items, `${field}.items`) : NO_ERRORS),
+    ...Object.entries(properties).flatMap(([name, child]) =>
+      validateDefaults(child, `${field}.properties[${name}]`),
+    ),
+  ];
+}
+
+function validateDefault(schema: CrdSchema, field: string): FieldErrors {
+  const unknown: string[] = [];
+  const value = pruneUnknownFields(schema, schema.default, unknown, field);
+  let errors = validateEmbeddedResources(schema, value, field);
+  // The real server does not hold a default to `x-kubernetes-int-or-string`.
+  if (errors.length === 0)
+    errors = validateAgainstSchema(schema, schema.default, field).filter(
+      ({ message }) => !message?.includes('must be of type integer,string'),
+    );
+  if (errors.length === 0 && hasRules(schema))
+    errors = getCelLibrary().evaluateDefault(schema, field);
+  return [
+    ...errorsIf(
+      unknown.length > 0,
+      invalidValue(field, schema.default, 'must not have unknown fields'),
+    ),
+    ...errors,
+  ];
+}
+
+export function getFormatWarnings(root: CrdSchema = {}): string[] {
+  return listSchemas([root, '']).flatMap(([{ type, format }]) =>
+    type === 'string' && format && !findFormatCheck(format)
+      ? `unrecognized format ${JSON.stringify(format)}`
+      : [],
+  );
 }
 
 /** Rules rely on the types, required fields and sizes of the schema (hasBlockingErr). */
@@ -49,11 +101,23 @@ const RULES_SKIPPED = invalidValue(
 );
 
 /** Returns the validation of the objects of one CRD version. */
-export function createCustomValidator(schema: CrdSchema) {
+export function createCustomValidator(schema: CrdSchema, hasStatus: boolean) {
   const usesCel = hasRules(schema);
   return {
     validate(object: KubeObject, before: KubeObject | null): FieldErrors {
-      const errors = validateAgainstSchema(schema, object, '', before);
+      const [status, oldStatus] = [asFields(object).status, asFields(before).status];
+      const isStatusWrite =
+        hasStatus && before !== null && status !== undefined && !isSameJson(status, oldStatus);
+      const errors = [
+        ...(isStatusWrite
+          ? validateAgainstSchema(schema.properties?.status ?? {}, status, 'status', oldStatus)
+          : validateAgainstSchema(schema, object, '', before)),
+        ...validateEmbeddedResources(schema, object),
+        // An object that had duplicates may keep them.
+        ...(validateListTypes(schema, before).length > 0
+          ? NO_ERRORS
+          : validateListTypes(schema, object)),
+      ];
       if (!usesCel) return errors;
       return errors.some(({ reason = '' }) => BLOCKING_REASON.test(reason))
         ? [...errors, RULES_SKIPPED]
@@ -143,9 +207,16 @@ export function validateConversion({ strategy, webhook }: Conversion): FieldErro
       : [required(configField, 'required when strategy is set to Webhook')]),
     ...(versions.length === 0
       ? [required(versionsField)]
-      : errorsIf(
-          !versions.includes('v1') && !versions.includes('v1beta1'),
-          invalidValue(versionsField, versions, 'must include at least one of v1, v1beta1'),
-        )),
+      : [
+          ...validateEach(versions, versionsField, (version, at, i) =>
+            versions.indexOf(version) < i
+              ? [invalidValue(at, version, 'duplicate version')]
+              : validateWith(at, version, checkDns1035Label),
+          ),
+          ...errorsIf(
+            !versions.includes('v1') && !versions.includes('v1beta1'),
+            invalidValue(versionsField, versions, 'must include at least one of v1, v1beta1'),
+          ),
+        ]),
   ];
 }

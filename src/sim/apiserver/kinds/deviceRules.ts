@@ -1,5 +1,12 @@
 /** Validation of the kinds of dynamic resource allocation (pkg/apis/resource/validation). */
 
+import {
+  checkDnsLabel,
+  checkDnsSubdomain,
+  checkLabelValue,
+  checkQualifiedName,
+  type NameRule,
+} from '../../kube/nameRules';
 import type { KubeObject, NodeSelectorTerm } from '../../kube/types';
 import { getCelLibrary } from '../cel';
 import { validateConditions, type WithConditions } from './conditionRules';
@@ -20,16 +27,7 @@ import {
   validateMaxItems,
 } from './fieldErrors';
 import { getCollection, toInternal } from './goValues';
-import {
-  checkDnsLabel,
-  checkDnsSubdomain,
-  checkLabelValue,
-  checkQualifiedName,
-  type NameRule,
-  validateOptional,
-  validateRequired,
-  validateWith,
-} from './metadataRules';
+import { validateOptional, validateRequired, validateWith } from './metadataRules';
 import { validateNodeSelector } from './placementRules';
 import { validateCsiDriverName } from './volumeRules';
 

@@ -1,6 +1,13 @@
 /** The Endpoints and EndpointSlice kinds (pkg/apis/core and discovery, validation). */
 
 import { isSameJson } from '../../kernel/json';
+import {
+  checkDnsLabel,
+  checkDnsSubdomain,
+  checkLabelValue,
+  checkQualifiedName,
+  type NameRule,
+} from '../../kube/nameRules';
 import type { KubeObject } from '../../kube/types';
 import { checkEndpointIp, checkIpAddress, ipToBits, validatePortNumOrName } from './addressRules';
 import { AGE_COLUMN, column, joinTruncated, NAME_COLUMN, NONE_CELL } from './columns';
@@ -16,16 +23,7 @@ import {
   validateMaxItems,
 } from './fieldErrors';
 import { defineTypedKind } from './kind';
-import {
-  checkDnsLabel,
-  checkDnsSubdomain,
-  checkLabelValue,
-  checkQualifiedName,
-  type NameRule,
-  validateIfSet,
-  validateOptional,
-  validateWith,
-} from './metadataRules';
+import { validateIfSet, validateOptional, validateWith } from './metadataRules';
 import { applyDeepDefaults, fillMissing } from './podDefaults';
 
 interface Port {

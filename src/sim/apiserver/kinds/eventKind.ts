@@ -1,10 +1,10 @@
 /** The Event kind in its two API groups: conversion, validation, field selectors and columns. */
 
+import { checkDnsSubdomain, checkPathSegment } from '../../kube/nameRules';
 import type { KubeEvent, KubeObject } from '../../kube/types';
 import { type AgeFormatter, column, NAME_COLUMN, wideColumn } from './columns';
 import { validateEvent, validateEventsApiWrite } from './eventRules';
 import { defineKind, type Kind } from './kind';
-import { checkDnsSubdomain, checkPathSegment } from './metadataRules';
 
 export const eventKind = defineKind({
   apiVersion: 'v1',

@@ -4,11 +4,12 @@
  */
 
 import { isSameJson } from '../../kernel/json';
+import { checkQualifiedName } from '../../kube/nameRules';
 import type { KubeEvent } from '../../kube/types';
 import { errorsIf, type FieldErrors, invalidValue, required } from './fieldErrors';
 import { toInternal } from './goValues';
 import { getField } from './kind';
-import { checkQualifiedName, validateWith } from './metadataRules';
+import { validateWith } from './metadataRules';
 
 const MAX_FIELD_BYTES = 128;
 const MAX_NOTE_BYTES = 1024;

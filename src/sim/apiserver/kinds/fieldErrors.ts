@@ -5,6 +5,7 @@
 
 import { isSameJson } from '../../kernel/json';
 import type { StatusCause } from '../../kube/types';
+import { formatGoFloat, quoteGoString } from '../../text/goFormat';
 import { formatGoJson, toInternal } from './goValues';
 
 export type FieldErrors = readonly StatusCause[];
@@ -189,5 +190,6 @@ function appendDetail(message: string, detail: string): string {
 
 /** Since 1.34, values other than strings are also printed as JSON. */
 function formatValue(value: unknown): string {
-  return typeof value === 'string' ? JSON.stringify(value) : formatGoJson(value ?? null);
+  if (typeof value === 'number' && !Number.isInteger(value)) return formatGoFloat(value);
+  return typeof value === 'string' ? quoteGoString(value) : formatGoJson(value ?? null);
 }

@@ -4,6 +4,7 @@
  */
 
 import { isSameJson } from '../../kernel/json';
+import { checkDnsLabel, checkDnsSubdomain } from '../../kube/nameRules';
 import type { KubeObject, StatusCause } from '../../kube/types';
 import { AGE_COLUMN, column, NAME_COLUMN, NONE_CELL } from './columns';
 import {
@@ -23,7 +24,7 @@ import {
   type Queuing,
 } from './flowObjects';
 import { defineKind, getField, hasSpecChanged, withEmptyStatus, withField } from './kind';
-import { checkDnsLabel, checkDnsSubdomain, validateOptional, validateWith } from './metadataRules';
+import { validateOptional, validateWith } from './metadataRules';
 
 const COMMON_KIND_FIELDS = {
   apiVersion: 'flowcontrol.apiserver.k8s.io/v1',

@@ -1,12 +1,12 @@
 /** The parts of the kinds' strategies that depend on a feature gate. */
 
 import type { ScalingRules } from '../../kube/autoscalers';
+import { checkDnsLabel, type NameRule } from '../../kube/nameRules';
 import { isFeatureEnabled, type Release } from '../../kube/release';
 import type { Container, KubeObject, PodSpec } from '../../kube/types';
 import { validateRestartRules } from './containerPolicyRules';
 import { errorsIf, type FieldErrors, invalidValue, NO_ERRORS, validateEach } from './fieldErrors';
 import type { Kind } from './kind';
-import { checkDnsLabel, type NameRule } from './metadataRules';
 import { validateStrictAddresses } from './strictAddresses';
 
 const TEMPLATE_SPEC = ['spec', 'template', 'spec'];

@@ -2,6 +2,7 @@
 
 import { getTimeZoneRule, parseCronSchedule } from '../../kube/cron';
 import type { CronJob, BatchJob as Job } from '../../kube/jobs';
+import { checkDnsLabel } from '../../kube/nameRules';
 import { formatHumanDuration, toRunMicros } from '../../kube/time';
 import type { Labels } from '../../kube/types';
 import {
@@ -29,7 +30,7 @@ import {
   validateJobUpdate,
 } from './jobRules';
 import { defineTypedKind, hasSpecChanged, withEmptyStatus, withField } from './kind';
-import { checkDnsLabel, validateWith } from './metadataRules';
+import { validateWith } from './metadataRules';
 import { validateLabelSelector } from './placementRules';
 import { applyDeepDefaults, applyTemplateDefaults, replaceIfChanged } from './podDefaults';
 import { getNameWarnings, getPodWarnings } from './podWarnings';

@@ -6,6 +6,7 @@
 import { isSameJson } from '../../kernel/json';
 import type { FailureRule, BatchJob as Job, JobSpec } from '../../kube/jobs';
 import { selectorMatches } from '../../kube/labelSelectors';
+import { checkQualifiedName } from '../../kube/nameRules';
 import { isFeatureEnabled, type Release } from '../../kube/release';
 import type { FeatureGate } from '../../kube/releaseChanges';
 import type { Container, Labels, PodTemplate } from '../../kube/types';
@@ -23,7 +24,7 @@ import {
   validateNonNegative,
 } from './fieldErrors';
 import { sortKeys, toInternal } from './goValues';
-import { checkQualifiedName, validateDomainPrefixedPath, validateWith } from './metadataRules';
+import { validateDomainPrefixedPath, validateWith } from './metadataRules';
 import { applyDeepDefaults } from './podDefaults';
 import { validatePodTemplate } from './podRules';
 import { isMalformedSelector, withTemplateLabels } from './workloadRules';

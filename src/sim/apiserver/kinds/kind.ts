@@ -6,11 +6,11 @@
 import { type Fields, isSameJson } from '../../kernel/json';
 import { copyFields, omitKey } from '../../kernel/update';
 import type { Resource } from '../../kube/api';
+import { checkDnsSubdomain, type NameRule } from '../../kube/nameRules';
 import type { Release } from '../../kube/release';
 import type { KubeObject } from '../../kube/types';
 import { AGE_COLUMN, type Column, NAME_COLUMN } from './columns';
 import { type FieldErrors, NO_ERRORS } from './fieldErrors';
-import { checkDnsSubdomain, type NameRule } from './metadataRules';
 import type { CrdSchema } from './schemaRules';
 
 /**

@@ -3,6 +3,7 @@
  * client configuration.
  */
 
+import { checkDnsSubdomain, checkPathSegment } from '../../kube/nameRules';
 import type { Condition, KubeObject, LabelSelector } from '../../kube/types';
 import {
   duplicate,
@@ -13,7 +14,7 @@ import {
   validateEach,
   validateEnum,
 } from './fieldErrors';
-import { checkDnsSubdomain, checkPathSegment, validateWith } from './metadataRules';
+import { validateWith } from './metadataRules';
 import { validateLabelSelector } from './placementRules';
 
 export interface MatchRule {

@@ -1,10 +1,11 @@
 /** The Namespace kind. */
 
+import { checkDnsLabel, checkQualifiedName } from '../../kube/nameRules';
 import type { KubeObject, Namespace } from '../../kube/types';
 import { AGE_COLUMN, column, NAME_COLUMN } from './columns';
 import { type FieldErrors, validateEach } from './fieldErrors';
 import { defineKind, getField, preserveStatus, withField } from './kind';
-import { checkDnsLabel, checkQualifiedName, validateWith } from './metadataRules';
+import { validateWith } from './metadataRules';
 import { checkKubeFinalizer } from './objectMetaRules';
 import { fillMissing } from './podDefaults';
 

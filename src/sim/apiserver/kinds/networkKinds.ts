@@ -3,6 +3,12 @@
  * on them (pkg/apis/networking).
  */
 
+import {
+  checkDns1035Label,
+  checkDnsLabel,
+  checkDnsSubdomain,
+  checkPathSegment,
+} from '../../kube/nameRules';
 import type { KubeObject, LabelSelector, Service } from '../../kube/types';
 import {
   checkCidr,
@@ -34,10 +40,6 @@ import {
 import { getCollection } from './goValues';
 import { defineTypedKind, hasSpecChanged } from './kind';
 import {
-  checkDns1035Label,
-  checkDnsLabel,
-  checkDnsSubdomain,
-  checkPathSegment,
   checkWildcardHost,
   validateDomainPrefixedPath,
   validateIfSet,

@@ -1,6 +1,12 @@
 /** Validation of an object's metadata (apimachinery api/validation/objectmeta.go). */
 
 import { isSameJson } from '../../kernel/json';
+import {
+  checkPathSegment,
+  checkQualifiedName,
+  maskTrailingDash,
+  type NameRule,
+} from '../../kube/nameRules';
 import type { KubeObject, ObjectMeta, OwnerReference } from '../../kube/types';
 import {
   type FieldErrors,
@@ -14,10 +20,6 @@ import {
 } from './fieldErrors';
 import { toInternal, withEmptyFields } from './goValues';
 import {
-  checkPathSegment,
-  checkQualifiedName,
-  maskTrailingDash,
-  type NameRule,
   validateAnnotations,
   validateLabels,
   validateOptional,

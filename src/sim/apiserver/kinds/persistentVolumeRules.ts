@@ -1,6 +1,7 @@
 /** Validation of PersistentVolumes (pkg/apis/core/validation, ValidatePersistentVolumeSpec). */
 
 import { canonicalJson, isSameJson } from '../../kernel/json';
+import { checkDnsSubdomain } from '../../kube/nameRules';
 import type { PersistentVolume } from '../../kube/storage';
 import { validateAccessModes, validateBasicSize, validatePositiveSize } from './claimRules';
 import {
@@ -18,7 +19,7 @@ import {
   validateImmutable,
 } from './fieldErrors';
 import { formatInternalDiff, getCollection, toInternal } from './goValues';
-import { checkDnsSubdomain, validateOptional, validateRequired } from './metadataRules';
+import { validateOptional, validateRequired } from './metadataRules';
 import { validateNodeSelector } from './placementRules';
 import { PERSISTENT_SOURCES, validateIscsiNameLength, validateVolumeSource } from './volumeRules';
 

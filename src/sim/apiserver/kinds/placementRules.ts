@@ -3,6 +3,12 @@
  * (pkg/apis/core/validation/validation.go).
  */
 
+import {
+  checkDnsLabel,
+  checkDnsSubdomain,
+  checkLabelValue,
+  checkQualifiedName,
+} from '../../kube/nameRules';
 import type {
   Affinity,
   LabelSelector,
@@ -23,14 +29,7 @@ import {
   validateEach,
   validateEnum,
 } from './fieldErrors';
-import {
-  checkDnsLabel,
-  checkDnsSubdomain,
-  checkLabelValue,
-  checkQualifiedName,
-  validateLabels,
-  validateWith,
-} from './metadataRules';
+import { validateLabels, validateWith } from './metadataRules';
 
 export function validateAffinity(
   { nodeAffinity, podAffinity, podAntiAffinity }: Affinity = {},

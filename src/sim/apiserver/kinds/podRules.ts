@@ -1,5 +1,13 @@
 /** Validation of pod specs and templates (pkg/apis/core/validation/validation.go). */
 
+import {
+  checkDnsLabel,
+  checkDnsSubdomain,
+  checkLabelValue,
+  checkQualifiedName,
+  checkSearchDomain,
+  type NameRule,
+} from '../../kube/nameRules';
 import type { PodSpec, PodTemplate, Taint, Toleration } from '../../kube/types';
 import { checkIpAddress } from './addressRules';
 import { validateContainers } from './containerRules';
@@ -19,12 +27,6 @@ import {
   validateRequiredEnum,
 } from './fieldErrors';
 import {
-  checkDnsLabel,
-  checkDnsSubdomain,
-  checkLabelValue,
-  checkQualifiedName,
-  checkSearchDomain,
-  type NameRule,
   validateAnnotations,
   validateIfSet,
   validateLabels,

@@ -3,6 +3,7 @@
  * pkg/api/pod/warnings.go.
  */
 
+import { checkDnsLabel, checkLabelValue } from '../../kube/nameRules';
 import { parseQuantityNanos } from '../../kube/quantity';
 import type { PersistentVolumeClaim } from '../../kube/storage';
 import type {
@@ -12,7 +13,6 @@ import type {
   PodSpec,
   PodTemplate,
 } from '../../kube/types';
-import { checkDnsLabel, checkLabelValue } from './metadataRules';
 import type { FileSource } from './sourceRules';
 
 type WarnIf = (condition: unknown, field: string, message: string) => void;

@@ -3,6 +3,7 @@
  * total (pkg/apis/core/validation).
  */
 
+import { checkQualifiedName, type NameRule } from '../../kube/nameRules';
 import { compareQuantities, toMilliValue } from '../../kube/quantity';
 import { isExtendedResource, type ResourceQuota } from '../../kube/quotas';
 import type { KubeObject, ResourceList } from '../../kube/types';
@@ -19,7 +20,7 @@ import {
 } from './fieldErrors';
 import { getCollection } from './goValues';
 import { defineKind, withEmptyStatus, withField } from './kind';
-import { checkQualifiedName, type NameRule, validateWith } from './metadataRules';
+import { validateWith } from './metadataRules';
 import { fillMissing, mapIfChanged } from './podDefaults';
 import {
   checkContainerResourceName,

@@ -4,6 +4,7 @@
  */
 
 import { isSameJson } from '../../kernel/json';
+import { checkDnsSubdomain, checkPathSegment } from '../../kube/nameRules';
 import {
   type PolicyRule,
   RBAC_GROUP,
@@ -15,7 +16,7 @@ import type { KubeObject } from '../../kube/types';
 import { AGE_COLUMN, CREATED_AT_COLUMN, column, NAME_COLUMN, wideColumn } from './columns';
 import { type FieldErrors, invalidValue, NO_ERRORS, required, validateEnum } from './fieldErrors';
 import { defineKind, type Kind, withField } from './kind';
-import { checkDnsSubdomain, checkPathSegment, validateWith } from './metadataRules';
+import { validateWith } from './metadataRules';
 import { validateLabelSelector } from './placementRules';
 
 const ROLE_STRATEGY: Partial<Kind> = {

@@ -1,5 +1,11 @@
 /** Validation of resource names, quantities, requests and limits (pkg/apis/core/validation). */
 
+import {
+  checkDnsLabel,
+  checkDnsSubdomain,
+  checkQualifiedName,
+  type NameRule,
+} from '../../kube/nameRules';
 import { compareQuantities, parseQuantityNanos, toWholeUnits } from '../../kube/quantity';
 import { getPodResourceTotal, isExtendedResource } from '../../kube/quotas';
 import type { PodSpec, ResourceList, Resources } from '../../kube/types';
@@ -18,15 +24,7 @@ import {
   validateEntries,
 } from './fieldErrors';
 import { toInternal, withEmptyFields } from './goValues';
-import {
-  checkDnsLabel,
-  checkDnsSubdomain,
-  checkQualifiedName,
-  type NameRule,
-  validateOptional,
-  validateRequired,
-  validateWith,
-} from './metadataRules';
+import { validateOptional, validateRequired, validateWith } from './metadataRules';
 
 const COUNT_RESOURCE_PATTERN =
   /^(pods|services(\.nodeports|\.loadbalancers)?|replicationcontrollers|resourcequotas|secrets|configmaps|persistentvolumeclaims)$/;

@@ -1,10 +1,11 @@
 import { isSameJson } from '../../kernel/json';
+import { checkDnsLabel } from '../../kube/nameRules';
 import type { KubeObject, PodSpec, ResourceList } from '../../kube/types';
 import { AGE_COLUMN, column, NAME_COLUMN } from './columns';
 import { duplicate, errorsIf, validateEach, validateImmutable } from './fieldErrors';
 import { toInternal } from './goValues';
 import { defineTypedKind } from './kind';
-import { checkDnsLabel, validateLabels, validateWith } from './metadataRules';
+import { validateLabels, validateWith } from './metadataRules';
 import { validateToleration } from './podRules';
 import { validateResourceRequirements } from './resourceRules';
 

@@ -3,6 +3,7 @@
  * ValidateSecurityContext).
  */
 
+import { checkDnsSubdomain } from '../../kube/nameRules';
 import type { PodSpec } from '../../kube/types';
 import { validateAllContainers } from './containerLists';
 import {
@@ -19,7 +20,7 @@ import {
   validateEnum,
 } from './fieldErrors';
 import { toInternal } from './goValues';
-import { checkDnsSubdomain, validateIfSet, validateWith } from './metadataRules';
+import { validateIfSet, validateWith } from './metadataRules';
 import { getPodOs } from './resourceRules';
 import { checkRelativePath } from './sourceRules';
 

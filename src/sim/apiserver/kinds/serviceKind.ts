@@ -1,10 +1,10 @@
 /** The Service kind: defaults, updates and table columns. */
 
 import { isSameJson } from '../../kernel/json';
+import { checkDns1035Label } from '../../kube/nameRules';
 import type { Service } from '../../kube/types';
 import { AGE_COLUMN, column, formatLabels, NAME_COLUMN, NONE_CELL, wideColumn } from './columns';
 import { defineKind, withField } from './kind';
-import { checkDns1035Label } from './metadataRules';
 import { applyDeepDefaults, fillMissing, mapIfChanged, replaceIfChanged } from './podDefaults';
 import { allocateAddressAndPorts, needsNodePorts } from './serviceAllocation';
 import {

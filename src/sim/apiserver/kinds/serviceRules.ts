@@ -1,5 +1,6 @@
 /** Validation and warnings of Services (pkg/apis/core/validation, pkg/api/service/warnings.go). */
 
+import { checkDnsLabel, checkDnsSubdomain, checkQualifiedName } from '../../kube/nameRules';
 import type { KubeObject, Service } from '../../kube/types';
 import {
   checkCidr,
@@ -23,9 +24,6 @@ import {
   validateEnum,
 } from './fieldErrors';
 import {
-  checkDnsLabel,
-  checkDnsSubdomain,
-  checkQualifiedName,
   validateIfSet,
   validateLabels,
   validateOptional,

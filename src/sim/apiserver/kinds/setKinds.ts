@@ -5,6 +5,7 @@
 
 import { isSameJson } from '../../kernel/json';
 import { selectorMatches } from '../../kube/labelSelectors';
+import { checkDnsLabel } from '../../kube/nameRules';
 import { isFeatureEnabled } from '../../kube/release';
 import type { PersistentVolumeClaim } from '../../kube/storage';
 import type {
@@ -41,7 +42,7 @@ import {
 } from './fieldErrors';
 import { toInternal } from './goValues';
 import { defineTypedKind, hasSpecChanged } from './kind';
-import { checkDnsLabel, validateAnnotations, validateLabels, validateWith } from './metadataRules';
+import { validateAnnotations, validateLabels, validateWith } from './metadataRules';
 import { validateLabelSelector } from './placementRules';
 import {
   applyDeepDefaults,

@@ -4,6 +4,12 @@
  */
 
 import type { ResourceFieldReference } from '../../kube/containerTypes';
+import {
+  checkDnsSubdomain,
+  checkQualifiedName,
+  maskTrailingDash,
+  type NameRule,
+} from '../../kube/nameRules';
 import type { ConfigMapReference, Container } from '../../kube/types';
 import {
   errorsIf,
@@ -16,16 +22,7 @@ import {
   validateEnum,
   validateRequiredEnum,
 } from './fieldErrors';
-import {
-  checkConfigKey,
-  checkDnsSubdomain,
-  checkQualifiedName,
-  maskTrailingDash,
-  type NameRule,
-  validateOptional,
-  validateRequired,
-  validateWith,
-} from './metadataRules';
+import { checkConfigKey, validateOptional, validateRequired, validateWith } from './metadataRules';
 
 interface FieldRef {
   readonly apiVersion?: string;

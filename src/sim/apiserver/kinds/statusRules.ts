@@ -1,5 +1,6 @@
 /** Validation of writes to the `status` subresource (the Validate…StatusUpdate of each kind). */
 
+import { checkDnsSubdomain, checkQualifiedName, type NameRule } from '../../kube/nameRules';
 import type { ResourceQuota } from '../../kube/quotas';
 import type { KubeObject, Labels, Namespace, Pod, PodStatus, Service } from '../../kube/types';
 import { checkIpAddress, hasRepeatedFamily, ipToBits } from './addressRules';
@@ -25,15 +26,7 @@ import {
   validateNonNegative,
 } from './fieldErrors';
 import { validateJobStatus } from './jobStatusRules';
-import {
-  checkDnsSubdomain,
-  checkQualifiedName,
-  type NameRule,
-  validateIfSet,
-  validateOptional,
-  validateRequired,
-  validateWith,
-} from './metadataRules';
+import { validateIfSet, validateOptional, validateRequired, validateWith } from './metadataRules';
 import { validateNodeUpdate } from './nodeRules';
 import { validatePodAnnotationUpdate } from './podAnnotationRules';
 import { validateQuotaAmount } from './quotaKinds';

@@ -4,6 +4,7 @@
  */
 
 import { canonicalJson, isSameJson } from '../../kernel/json';
+import { checkDnsSubdomain, checkQualifiedName } from '../../kube/nameRules';
 import {
   type PersistentVolumeClaim as Claim,
   type CSIDriver,
@@ -32,12 +33,7 @@ import {
   validateNonNegative,
 } from './fieldErrors';
 import { defineKind, defineTypedKind, hasSpecChanged, preserveStatus, withField } from './kind';
-import {
-  checkDnsSubdomain,
-  checkQualifiedName,
-  validateIfSet,
-  validateWith,
-} from './metadataRules';
+import { validateIfSet, validateWith } from './metadataRules';
 import { validateVolumeSpec, validateVolumeUpdate } from './persistentVolumeRules';
 import { applyDeepDefaults, applySourceDefaults, fillMissing } from './podDefaults';
 import {

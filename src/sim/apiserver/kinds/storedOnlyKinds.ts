@@ -3,6 +3,12 @@
  */
 
 import { isSameJson } from '../../kernel/json';
+import {
+  checkDnsSubdomain,
+  checkPathSegment,
+  checkQualifiedName,
+  type NameRule,
+} from '../../kube/nameRules';
 import type { KubeObject, LabelSelector, Labels, PodTemplate } from '../../kube/types';
 import { checkCidr, checkIpAddress, getCidrWarnings, hasRepeatedFamily } from './addressRules';
 import { AGE_COLUMN, CREATED_AT_COLUMN, column, formatLabels, NAME_COLUMN } from './columns';
@@ -17,15 +23,7 @@ import {
 } from './fieldErrors';
 import { getCollection } from './goValues';
 import { defineTypedKind, getField, withEmptyStatus } from './kind';
-import {
-  checkDnsSubdomain,
-  checkPathSegment,
-  checkQualifiedName,
-  type NameRule,
-  validateOptional,
-  validateRequired,
-  validateWith,
-} from './metadataRules';
+import { validateOptional, validateRequired, validateWith } from './metadataRules';
 import { validateLabelSelector } from './placementRules';
 import { applyTemplateDefaults } from './podDefaults';
 import { validatePodTemplate } from './podRules';

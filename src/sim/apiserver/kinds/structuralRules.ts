@@ -15,7 +15,9 @@ import {
   validateEnum,
 } from './fieldErrors';
 import { sortKeys, withEmptyFields } from './goValues';
-import { type CrdSchema, validateAgainstSchema } from './schemaRules';
+import type { CrdSchema } from './schemaRules';
+import { compilePattern } from './schemaValidation';
+import { validateTopology, validateTypeFor } from './topologyRules';
 
 /** A schema and its path. */
 type Located = readonly [schema: CrdSchema, field: string];
@@ -34,11 +36,7 @@ const EMBEDDED = 'x-kubernetes-embedded-resource';
 const INT_OR_STRING = 'x-kubernetes-int-or-string';
 
 /** A schema must be structural: every field declares its type, outside `allOf` and its like. */
-export function validateStructuralSchema(
-  root: CrdSchema,
-  field: string,
-  hasStatus: boolean,
-): FieldErrors {
+export function validateStructuralSchema(root: CrdSchema, field: string, hasStatus: boolean) {
   const rootErrors = [
     ...(hasStatus ? validateRootWithStatus(root, field) : NO_ERRORS),
     ...errorsIf(
@@ -46,23 +44,82 @@ export function validateStructuralSchema(
       forbiddenField(`${field}.nullable`, 'nullable cannot be true at the root'),
     ),
   ];
-  const keywordErrors = validateKeywords([root, field]);
+  const keywordErrors = [
+    ...validateKeywords([root, field]),
+    ...validateRootDefaults([root, field]),
+  ];
   const isConvertible = (schema: CrdSchema): boolean =>
     ![...UNSUPPORTED_KEYWORDS, '$schema'].some((name) => Object(schema)[name]) &&
     schema[PRESERVE_UNKNOWN] !== false &&
+    !Array.isArray(schema.items) &&
     listSubschemas([schema, '']).every(([child]) => isConvertible(child));
-  if (!isConvertible(root))
-    return keywordErrors.length + rootErrors.length > 0
-      ? [...rootErrors, ...keywordErrors]
-      : [invalidValue(field, '', "OpenAPIV3Schema 'schema' is not supported")];
+  if (!isConvertible(root)) {
+    const errors =
+      keywordErrors.length + rootErrors.length > 0
+        ? rootErrors
+        : [invalidValue(field, '', "OpenAPIV3Schema 'schema' is not supported")];
+    return { errors, keywordErrors, isStructural: false };
+  }
   const toText = (cause: StatusCause) => `${cause.field}: ${cause.message}`;
   const structuralErrors = validateStructure([root, field], 'at the root').toSorted((a, b) =>
     toText(a) < toText(b) ? -1 : 1,
   );
+  return {
+    errors: [...rootErrors, ...structuralErrors],
+    keywordErrors,
+    isStructural: structuralErrors.length === 0,
+  };
+}
+
+/** A schema and all the schemas inside it. */
+export function listSchemas(located: Located): Located[] {
+  return [located, ...listSubschemas(located).flatMap(listSchemas)];
+}
+
+const RESOURCE_FIELD_TYPES = Object.entries({
+  apiVersion: 'string',
+  kind: 'string',
+  metadata: 'object',
+});
+
+function validateRootDefaults([{ properties }, at]: Located): FieldErrors {
+  return RESOURCE_FIELD_TYPES.flatMap(([name]) =>
+    listSchemas([properties?.[name] ?? {}, `${at}.properties[${name}]`])
+      .filter(([schema]) => schema.default != null)
+      .map(([, field]) =>
+        forbiddenField(`${field}.default`, `must not be set in top-level ${name}`),
+      ),
+  );
+}
+
+function validateResourceFields([{ properties = {} }, at]: Located, isRoot: boolean): FieldErrors {
+  const {
+    type: _type,
+    default: _default,
+    properties: fields = {},
+    ...others
+  } = properties.metadata ?? {};
+  const restrictsMetadata =
+    Object.keys(others).length > 0 ||
+    Object.keys(fields).some((name) => name !== 'name' && name !== 'generateName');
   return [
-    ...rootErrors,
-    ...(structuralErrors.length > 0 ? structuralErrors : validateDefaults([root, field])),
-    ...keywordErrors,
+    ...RESOURCE_FIELD_TYPES.flatMap(([name, type]) =>
+      errorsIf(
+        properties[name] && properties[name].type !== type,
+        invalidValue(
+          `${at}.properties[${name}].type`,
+          properties[name]?.type ?? '',
+          `must be ${type}`,
+        ),
+      ),
+    ),
+    ...errorsIf(
+      isRoot && restrictsMetadata,
+      forbiddenField(
+        `${at}.properties[metadata]`,
+        'must not specify anything other than name and generateName, but metadata is implicitly specified',
+      ),
+    ),
   ];
 }
 
@@ -104,6 +161,14 @@ function validateKeywords([schema, at]: Located): FieldErrors {
       forbiddenField(`${at}.${name}`, `${name} is not supported`),
     ),
     ...validateEnum(`${at}.type`, schema.type || undefined, SCHEMA_TYPES),
+    ...errorsIf(
+      schema.type === 'null',
+      forbiddenField(`${at}.type`, 'type cannot be set to null, use nullable as an alternative'),
+    ),
+    ...errorsIf(
+      Array.isArray(schema.items),
+      forbiddenField(`${at}.items`, 'items must be a schema object and not an array'),
+    ),
     ...errorsIf(
       schema.uniqueItems,
       forbiddenField(
@@ -154,8 +219,9 @@ function validateStructure(located: Located, location: string): FieldErrors {
     ...validatePattern(located),
     ...listJunctors([withoutIntOrString(schema), at]).flatMap((junctor) => [
       ...validateNested(junctor),
-      ...validateCompleteness(junctor, located),
+      ...(isRoot ? validateCompleteness(junctor, located) : NO_ERRORS),
     ]),
+    ...(isRoot || schema[EMBEDDED] ? validateResourceFields(located, isRoot) : NO_ERRORS),
     ...(schema[EMBEDDED]
       ? validateTypeFor(schema, at, 'object', `${EMBEDDED} is true`)
       : errorsIf(
@@ -186,16 +252,17 @@ function withoutIntOrString(schema: CrdSchema): CrdSchema {
   return { ...omit(schema), allOf };
 }
 
-/** Finds only the mistake of writing a glob for a regular expression. */
-function validatePattern([{ pattern = '' }, at]: Located): FieldErrors {
-  return errorsIf(
-    /^[*+?]/.test(pattern),
-    invalidValue(
-      `${at}.pattern`,
-      pattern,
-      `must be a valid regular expression, but isn't: error parsing regexp: missing argument to repetition operator: \`${pattern[0]}\``,
-    ),
-  );
+function validatePattern([schema, at]: Located): FieldErrors {
+  const error = compilePattern(schema);
+  return typeof error === 'string'
+    ? [
+        invalidValue(
+          `${at}.pattern`,
+          schema.pattern,
+          `must be a valid regular expression, but isn't: ${error}`,
+        ),
+      ]
+    : NO_ERRORS;
 }
 
 /** What the keywords that describe a value must be inside `allOf` and its like. */
@@ -211,6 +278,10 @@ function validateNested(located: Located): FieldErrors {
   return [
     ...validatePattern(located),
     ...[...listChildren([rest, at]), ...listJunctors(located)].flatMap(validateNested),
+    ...errorsIf(
+      schema.properties?.metadata,
+      forbiddenField(`${at}.properties[metadata]`, 'must not be specified in a nested context'),
+    ),
     ...Object.entries(NESTED_KEYWORDS).flatMap(([zero, names]) =>
       names
         .split(' ')
@@ -246,73 +317,6 @@ function validateCompleteness(
 
 export function hasDefaults(schema: CrdSchema): boolean {
   return 'default' in schema || listSubschemas([schema, '']).some(([child]) => hasDefaults(child));
-}
-
-function validateDefaults(located: Located): FieldErrors {
-  const [schema, at] = located;
-  return [
-    ...validateAgainstSchema(schema, schema.default).map((cause) => ({
-      ...cause,
-      field: [at, 'default', cause.field].filter(Boolean).join('.'),
-    })),
-    ...listChildren(located).flatMap(validateDefaults),
-  ];
-}
-
-function validateTypeFor(
-  { type }: CrdSchema,
-  field: string,
-  expected: string,
-  condition: string,
-): FieldErrors {
-  const detail = `must be ${expected} if ${condition}`;
-  return errorsIf(
-    type !== expected,
-    type ? invalidValue(`${field}.type`, type, detail) : required(`${field}.type`, detail),
-  );
-}
-
-/** Validates the extensions that say how a map or a list merges. */
-function validateTopology(schema: CrdSchema, field: string): FieldErrors {
-  const {
-    'x-kubernetes-map-type': mapType,
-    'x-kubernetes-list-type': listType,
-    'x-kubernetes-list-map-keys': keys,
-    items,
-  } = schema;
-  const [listField, keysField] = [
-    `${field}.x-kubernetes-list-type`,
-    `${field}.x-kubernetes-list-map-keys`,
-  ];
-  const keysDetail = 'must be map if x-kubernetes-list-map-keys is non-empty';
-  return [
-    ...errorsIf(
-      mapType !== undefined,
-      ...validateTypeFor(schema, field, 'object', 'x-kubernetes-map-type is specified'),
-    ),
-    ...validateEnum(`${field}.x-kubernetes-map-type`, mapType, ['atomic', 'granular']),
-    ...errorsIf(
-      listType !== undefined,
-      ...validateTypeFor(schema, field, 'array', 'x-kubernetes-list-type is specified'),
-    ),
-    ...validateEnum(listField, listType, ['atomic', 'set', 'map']),
-    ...errorsIf(
-      keys && listType !== 'map',
-      listType === undefined
-        ? required(listField, keysDetail)
-        : invalidValue(listField, listType, keysDetail),
-    ),
-    ...errorsIf(
-      listType === 'map' && !keys,
-      required(keysField, 'must not be empty if x-kubernetes-list-type is map'),
-    ),
-    ...errorsIf(
-      listType === 'map' &&
-        items?.type === 'object' &&
-        keys?.some((key) => !items.properties?.[key]),
-      invalidValue(keysField, keys, 'entries must all be names of item properties'),
-    ),
-  ];
 }
 
 /** The fields of Go's internal JSONSchemaProps. `=s` marks a string, and `=b` a boolean. */

@@ -2,12 +2,12 @@
 
 import { isSameJson } from '../../kernel/json';
 import type { BatchJob } from '../../kube/jobs';
+import { checkPathSegment, type NameRule } from '../../kube/nameRules';
 import type { KubeEvent, KubeObject, Labels, ObjectMeta } from '../../kube/types';
 import { validateEvent } from './eventRules';
 import { type FieldErrors, NO_ERRORS } from './fieldErrors';
 import { withoutLateLabels } from './jobRules';
 import type { Kind } from './kind';
-import { checkPathSegment, type NameRule } from './metadataRules';
 import {
   hasSameValidatedFields,
   validateKubeFinalizers,

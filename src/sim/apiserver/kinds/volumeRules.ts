@@ -3,6 +3,7 @@
  * validateVolumeSource and ValidatePersistentVolumeSpec).
  */
 
+import { checkDnsLabel, checkDnsSubdomain, type NameRule } from '../../kube/nameRules';
 import type { PersistentVolumeClaim } from '../../kube/storage';
 import type { Labels, ObjectMeta, PodSpec } from '../../kube/types';
 import { validateClaimSpec } from './claimRules';
@@ -22,15 +23,7 @@ import {
   validateEnum,
   validateRange,
 } from './fieldErrors';
-import {
-  checkDnsLabel,
-  checkDnsSubdomain,
-  type NameRule,
-  validateIfSet,
-  validateOptional,
-  validateRequired,
-  validateWith,
-} from './metadataRules';
+import { validateIfSet, validateOptional, validateRequired, validateWith } from './metadataRules';
 import { validateTemplateMetadata } from './objectMetaRules';
 import {
   checkNoBacksteps,

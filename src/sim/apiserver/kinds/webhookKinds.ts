@@ -4,6 +4,12 @@
  */
 
 import { isSameJson } from '../../kernel/json';
+import {
+  checkDns1035Label,
+  checkDnsSubdomain,
+  checkPathSegment,
+  checkQualifiedName,
+} from '../../kube/nameRules';
 import type { Condition, KubeObject } from '../../kube/types';
 import { compileMatchCondition, getPolicyPrograms } from '../cel';
 import type { Program } from '../cel/programs';
@@ -50,13 +56,7 @@ import {
   type Webhook,
   type WebhookConfiguration,
 } from './matchRules';
-import {
-  checkDns1035Label,
-  checkDnsSubdomain,
-  checkPathSegment,
-  checkQualifiedName,
-  validateWith,
-} from './metadataRules';
+import { validateWith } from './metadataRules';
 import { validateLabelSelector } from './placementRules';
 import { fillMissing } from './podDefaults';
 

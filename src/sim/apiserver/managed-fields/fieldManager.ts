@@ -142,6 +142,12 @@ export function updateManagedFields(
   { before, live, wanted: desired }: ExistingObject & { readonly wanted: KubeObject },
 ): ManagedFields {
   const write = describeWrite(ctx, inFlight, 'Update');
+  // Validation lets a list pass for a string with a format, but no fields can be computed for it.
+  if (
+    inFlight.kind?.custom &&
+    validateShape(write.shape, desired).some((error) => error.includes(': expected string'))
+  )
+    return NO_ENTRIES;
   const stored = getEndpointEntries(write, before);
   const provided = write.owner.subresource === '' ? desired.metadata.managedFields : undefined;
   const entries =

@@ -7,9 +7,10 @@ import { isJsonObject } from '../../kernel/json';
 import { canonicalizeQuantity, getQuantityError, toMilliValue } from '../../kube/quantity';
 import { isTime } from '../../kube/time';
 import table from '../fields.json' with { type: 'json' };
+import { invalidValue } from '../kinds/fieldErrors';
 import { isGatedField } from '../kinds/gatedFields';
 import type { Kind } from '../kinds/kind';
-import { pruneUnknownFields } from '../kinds/schemaRules';
+import { type CrdSchema, pruneUnknownFields, walkValues } from '../kinds/schemaRules';
 import marks from '../merging.json' with { type: 'json' };
 import { getGoStructName, getNamedFieldType } from './goStructs';
 
@@ -69,7 +70,25 @@ export function decodeKind(
     .replace('struct field CustomResource.metadata', 'value');
   const unknown = [...head.unknown];
   const value = Object.assign({}, head.value, pruneUnknownFields(custom.schema, rest, unknown));
-  return { value, unknown: unknown.sort(), error };
+  const embeddedError = decodeEmbeddedResources(custom.schema, value, unknown);
+  return { value, unknown: unknown.sort(), error: error || embeddedError };
+}
+
+/** Replaces their metadata in `pruned`, which must be a fresh copy. Returns the first error, or ''. */
+function decodeEmbeddedResources(root: CrdSchema, pruned: unknown, unknown: string[]): string {
+  for (const { schema, value, field } of walkValues(root, pruned, '')) {
+    if (!schema['x-kubernetes-embedded-resource'] || !isJsonObject(value) || field === '') continue;
+    const fail = (name: string, detail: string) =>
+      `${field}.${name}: ${invalidValue(name, value[name], detail).message}`;
+    for (const name of ['apiVersion', 'kind'])
+      if (name in value && typeof value[name] !== 'string') return fail(name, 'must be a string');
+    if (value.metadata == null) continue;
+    const decoded = decodeAs('ObjectMeta', value.metadata);
+    if (decoded.error !== '') return fail('metadata', decoded.error);
+    unknown.push(...decoded.unknown.map((path) => `${field}.metadata.${path}`));
+    Object.assign(value, { metadata: decoded.value });
+  }
+  return '';
 }
 
 interface DecodeState {
@@ -157,7 +176,9 @@ const SCALAR_DECODERS: Readonly<Record<string, Decoder>> = {
 const UNION_DECODERS: Readonly<Record<string, Decoder>> = {
   // Go ignores a scalar here.
   'JSONSchemaProps.items': (value, state) =>
-    typeof value === 'object' ? getDecoder('JSONSchemaProps')(value, state) : undefined,
+    typeof value === 'object'
+      ? getDecoder(`${Array.isArray(value) ? '[]' : ''}JSONSchemaProps`)(value, state)
+      : undefined,
   'JSONSchemaProps.additionalItems': decodeSchemaOrBoolean,
   'JSONSchemaProps.additionalProperties': decodeSchemaOrBoolean,
   'CustomResourceSubresources.status': (value, state) =>

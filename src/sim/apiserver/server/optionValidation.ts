@@ -3,11 +3,12 @@
 import { isSameJson } from '../../kernel/json';
 import { getRequiredFieldValues, parseFieldSelector } from '../../kube/fieldSelectors';
 import { parseSelectorOrError } from '../../kube/labelSelectors';
+import { checkPathSegment } from '../../kube/nameRules';
 import type { KubeObject, Status, StatusCause } from '../../kube/types';
+import { countUtf8Bytes, quoteGoString, UNPRINTABLE } from '../../text/goFormat';
 import { isEventKind } from '../kinds/eventKind';
 import { forbiddenField, invalidValue, required, unsupported } from '../kinds/fieldErrors';
 import type { Kind } from '../kinds/kind';
-import { checkPathSegment } from '../kinds/metadataRules';
 import type { InFlightRequest, RequestInfo } from '../types';
 import { decodeContinueToken } from './continueToken';
 import { isApply } from './mediaTypes';
@@ -118,7 +119,10 @@ function validateListOptions(info: RequestInfo): Status | null {
   if (typeof labels === 'string') return badRequestStatus(labels);
   const fields = parseFieldSelector(options.fieldSelector);
   if (typeof fields === 'string') return badRequestStatus(fields);
-  const causes = info.verb === 'watch' ? validateWatchMatch(options) : validateListMatch(options);
+  const causes =
+    info.verb === 'watch' || options.watch
+      ? validateWatchMatch(options)
+      : validateListMatch(options);
   return rejectCauses('ListOptions', causes);
 }
 
@@ -167,12 +171,12 @@ const EMPTY_OBJECT = { metadata: { name: '' }, spec: {}, status: {} } as unknown
  * Kinds with their own selectable fields use a shorter message (pkg/apis/core/v1/conversion.go).
  */
 function formatFieldSelectorError(kind: Kind, field: string): string {
-  if (kind.type === 'Job') return `field label "${field}" not supported for Job`;
+  if (kind.type === 'Job') return `field label ${quoteGoString(field)} not supported for Job`;
   if (kind.type === 'ResourceSlice')
     return `field label not supported for ${kind.apiVersion}, Kind=ResourceSlice: ${field}`;
   return hasOwnFieldLabels(kind)
     ? `field label not supported: ${field}`
-    : `"${field}" is not a known field selector: only "metadata.name", "metadata.namespace"`;
+    : `${quoteGoString(field)} is not a known field selector: only "metadata.name", "metadata.namespace"`;
 }
 
 const MATCH_PARAM = 'resourceVersionMatch';
@@ -240,16 +244,20 @@ function validateWrite(inFlight: InFlightRequest): StatusCause[] {
 function validateFieldManager(name: string): StatusCause[] {
   const causes: StatusCause[] = [];
   if (name === '') return causes;
-  if (name.length > 128)
+  if (countUtf8Bytes(name) > 128)
     causes.push({
       reason: 'FieldValueTooLong',
       message: 'Too long: may not be more than 128 bytes',
       field: 'fieldManager',
     });
-  for (const { 0: char, index } of name.matchAll(/\p{C}/gu)) {
+  for (const { 0: char, index } of name.matchAll(UNPRINTABLE)) {
     const code = char.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0');
     causes.push(
-      invalidValue('fieldManager', name, `invalid character U+${code} (at position ${index})`),
+      invalidValue(
+        'fieldManager',
+        name,
+        `invalid character U+${code} (at position ${countUtf8Bytes(name.slice(0, index))})`,
+      ),
     );
   }
   return causes;

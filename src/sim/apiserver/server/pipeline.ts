@@ -136,7 +136,9 @@ function scheduleDeadlineCheck(
 
 function rejectInvalidTimeout({ info }: InFlightRequest): StageResult | null {
   const requested = getTimeoutParam(info);
-  if (info.verb === 'watch' || !(requested instanceof Error)) return null;
+  const isLongRunning =
+    info.verb === 'watch' || /^(log|exec|attach|portforward|proxy)$/.test(info.subresource);
+  if (isLongRunning || !(requested instanceof Error)) return null;
   return rejectWith(
     badRequestStatus(`invalid timeout specified in the request URL - ${requested.message}`),
   );

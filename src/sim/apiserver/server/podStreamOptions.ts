@@ -7,9 +7,10 @@ import type { LogOptions, SessionOptions } from '../../kube/podStreams';
 import { getQueryValues, parseBoolParam } from '../../kube/requestUrl';
 import { toRunMicros } from '../../kube/time';
 import type { Pod, Status, StatusCause } from '../../kube/types';
-import { parseInteger } from '../flags';
+import { forbiddenField } from '../kinds/fieldErrors';
 import type { InFlightRequest } from '../types';
 import type { ApiServerContext } from './etcdClient';
+import { getIntegerError } from './requestOptions';
 import { badRequestStatus, invalidStatus } from './status';
 
 const MINIMUMS = { tailLines: 0, limitBytes: 1, sinceSeconds: 1 } as const;
@@ -18,16 +19,22 @@ export function parseLogOptions(
   { state, now }: ApiServerContext,
   { info: { query, name } }: InFlightRequest,
 ): LogOptions | Status {
+  const sinceTime = query.sinceTime ? toRunMicros(state.epoch, query.sinceTime) : null;
+  const decodingError =
+    getIntegerError(query.sinceSeconds) ||
+    (Number.isNaN(sinceTime) ? formatTimeError(query.sinceTime ?? '') : '') ||
+    getIntegerError(query.tailLines) ||
+    getIntegerError(query.limitBytes);
+  if (decodingError !== '') return badRequestStatus(decodingError);
   const numbers: Partial<Record<string, number>> = {};
   const causes: StatusCause[] = [];
   for (const [field, minimum] of Object.entries(MINIMUMS)) {
     const text = query[field];
     if (text === undefined) continue;
-    const value = parseInteger(text);
-    if (value instanceof Error) return badRequestStatus(value.message);
+    const value = Number(text);
     numbers[field] = value;
     const rule = minimum === 0 ? 'greater than or equal to 0' : 'greater than 0';
-    if (value < minimum)
+    if (value < minimum && (field !== 'sinceSeconds' || sinceTime === null))
       causes.push({
         reason: 'FieldValueInvalid',
         field,
@@ -35,14 +42,13 @@ export function parseLogOptions(
       });
   }
   const { tailLines = null, limitBytes = null, sinceSeconds } = numbers;
-  const sinceTime = query.sinceTime ? toRunMicros(state.epoch, query.sinceTime) : null;
-  if (Number.isNaN(sinceTime)) return badRequestStatus(formatTimeError(query.sinceTime ?? ''));
   if (sinceTime !== null && sinceSeconds !== undefined)
     causes.push({
       reason: 'FieldValueForbidden',
       field: '[]',
       message: 'Forbidden: at most one of `sinceTime` or `sinceSeconds` may be specified',
     });
+  if (query.stream !== undefined) causes.push(forbiddenField('stream', 'may not be specified'));
   if (causes.length > 0)
     return invalidStatus({ apiVersion: 'v1', kind: 'PodLogOptions' }, name, causes);
   return {
@@ -56,9 +62,17 @@ export function parseLogOptions(
   };
 }
 
-/** The start of Go's error, which goes on to name the first part that does not fit. */
+const TIME_LAYOUT = '2006 - 01 - 02 T 15 : 04 : 05 Z07:00'.split(' ');
+
+/** Go's error names the first part of the layout that does not fit. */
 export function formatTimeError(text: string): string {
-  return `parsing time ${JSON.stringify(text)} as "2006-01-02T15:04:05Z07:00": cannot parse`;
+  let rest = text;
+  const part = TIME_LAYOUT.find((item) => {
+    const fits = new RegExp(`^${item.replace(/\d/g, '\\d')}`).test(rest);
+    if (fits) rest = rest.slice(item.length);
+    return !fits;
+  });
+  return `parsing time ${JSON.stringify(text)} as "${TIME_LAYOUT.join('')}": cannot parse ${JSON.stringify(rest)} as "${part}"`;
 }
 
 export function parseSessionOptions(

@@ -61,6 +61,11 @@ export function servePodSubresource(
     const denial = checkCreatePermission(ctx, inFlight, kind);
     if (denial !== null) return rejectWith(denial);
   }
+  const options =
+    subresource === 'log'
+      ? parseLogOptions(ctx, inFlight)
+      : parseSessionOptions(subresource === 'exec' ? 'exec' : 'attach', inFlight);
+  if (options.kind === 'Status') return rejectWith(options);
   const component = findControlPlanePod(ctx, namespace, name);
   const stored = ctx.state.cache.objects.get(`${kind.prefix}${namespace}/${name}`);
   const pod = component?.pod ?? (stored as Pod | undefined);
@@ -72,11 +77,6 @@ export function servePodSubresource(
       ? { event: 'ANSWERED', reply: { code: 204, body: '' } }
       : rejectWith(badRequestStatus(`pod ${name} does not have a host assigned`));
   if (subresource === 'portforward' || typeof container !== 'string') return null;
-  const options =
-    subresource === 'log'
-      ? parseLogOptions(ctx, inFlight)
-      : parseSessionOptions(subresource === 'exec' ? 'exec' : 'attach', inFlight);
-  if (options.kind === 'Status') return rejectWith(options);
   const { id } = inFlight.request;
   const request: KubeletRequest = {
     type: 'KubeletRequest',

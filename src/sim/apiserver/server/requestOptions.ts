@@ -25,6 +25,7 @@ export interface ListOptions {
   readonly continueToken: string;
   readonly limit: number;
   readonly timeoutSeconds: number;
+  readonly watch: boolean;
   readonly allowWatchBookmarks: boolean;
   readonly sendInitialEvents: boolean | undefined;
 }
@@ -38,6 +39,7 @@ export function getListOptions({ query }: WithQuery): ListOptions {
     continueToken: query.continue ?? '',
     limit: Number(query.limit ?? 0),
     timeoutSeconds: Number(query.timeoutSeconds ?? 0),
+    watch: parseBoolParam(query.watch) ?? false,
     allowWatchBookmarks: parseBoolParam(query.allowWatchBookmarks) ?? false,
     sendInitialEvents: parseBoolParam(query.sendInitialEvents),
   };
@@ -197,7 +199,7 @@ export function getResourceVersionError(text: string): string {
 }
 
 /** Returns the error of strconv.ParseInt, or ''. An empty value is an error. */
-function getIntegerError(text: string | undefined): string {
+export function getIntegerError(text: string | undefined): string {
   if (text === undefined) return '';
   const problem = !/^[-+]?\d+$/.test(text)
     ? 'invalid syntax'

@@ -1,6 +1,7 @@
 /** Subresources, each of which writes only its own part of an object. */
 
 import { extend, omitKey } from '../../kernel/update';
+import { checkDnsSubdomain } from '../../kube/nameRules';
 import { isFeatureEnabled, type Release } from '../../kube/release';
 import type { PersistentVolume } from '../../kube/storage';
 import { formatTimestamp } from '../../kube/time';
@@ -10,7 +11,6 @@ import { formatLabelSelector, formatLabels } from '../kinds/columns';
 import { validateNonNegative } from '../kinds/fieldErrors';
 import type { Kind } from '../kinds/kind';
 import { getField, withField } from '../kinds/kind';
-import { checkDnsSubdomain } from '../kinds/metadataRules';
 import { validateKubeFinalizers, validateNewMetadata } from '../kinds/objectMetaRules';
 import type { InFlightRequest } from '../types';
 import { decodeAs } from './decoding';

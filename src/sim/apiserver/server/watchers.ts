@@ -6,7 +6,7 @@
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { ApiWatch, Resource, WatchedChange } from '../../kube/api';
 import { getRequiredFieldValues, parseFieldSelector } from '../../kube/fieldSelectors';
-import { isRequirementMet, tryParseSelector } from '../../kube/labelSelectors';
+import { isRequirementMet, matchesRequirements, tryParseSelector } from '../../kube/labelSelectors';
 import { setProcessTimer, updateState } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
 import { getNodeIndexKey, listRelatedObjects } from '../auth/relations';
@@ -44,8 +44,7 @@ function createFilter(kind: Kind, info: RequestInfo): ObjectFilter {
     const { metadata } = object;
     if (kind.isNamespaced && namespace !== '' && metadata.namespace !== namespace) return false;
     if (name !== '' && metadata.name !== name) return false;
-    for (const requirement of labels)
-      if (!isRequirementMet(requirement, metadata.labels?.[requirement.key])) return false;
+    if (!matchesRequirements(labels, metadata.labels)) return false;
     for (const requirement of fields)
       if (!isRequirementMet(requirement, getSelectableField(kind, object, requirement.key)))
         return false;

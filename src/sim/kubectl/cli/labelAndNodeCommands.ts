@@ -3,12 +3,12 @@
  * taint, drain).
  */
 
-import { checkLabelValue, checkQualifiedName } from '../../apiserver/kinds/metadataRules';
 import { applyMergePatch } from '../../apiserver/server/patching';
 import { getApiGroup } from '../../apiserver/server/status';
 import { buildApiPath } from '../../kube/api';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import { parseSelectorOrError } from '../../kube/labelSelectors';
+import { checkLabelValue, checkQualifiedName } from '../../kube/nameRules';
 import type { KubeObject, Node } from '../../kube/types';
 import { aggregateErrors } from '../../text/goFormat';
 import { advanceEviction, getPodsForDeletion } from '../drain';

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { loadAdmissionCel } from '../../../../src/sim/apiserver/cel';
+import { findFormatCheck } from '../../../../src/sim/apiserver/kinds/schemaFormats';
 import type { Status } from '../../../../src/sim/kube/types';
 import { KubeCluster } from '../../../support/kubeCluster';
 
@@ -31,4 +32,13 @@ test.each(['crdRules', 'certificateRequests'])('%s get the responses of a real s
       .toEqual([code, message]);
     if (code < 300 && path.includes('definitions')) cluster.runFor(0.2);
   }
+});
+
+test('string formats accept what a real 1.34.3 accepted', () => {
+  const recorded: Record<string, Record<string, boolean>> = JSON.parse(
+    readFileSync('tests/unit/sim/apiserver/recorded/formats.json', 'utf8'),
+  );
+  for (const [format, verdicts] of Object.entries(recorded))
+    for (const [text, isValid] of Object.entries(verdicts))
+      expect.soft(findFormatCheck(format)?.(text) ?? true, `${format} ${text}`).toBe(isValid);
 });

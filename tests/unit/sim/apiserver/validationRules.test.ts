@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
-import {
-  evaluateValidationRules,
-  validateRuleDefinitions,
-} from '../../../../src/sim/apiserver/cel/validationRules';
+import { validateRuleDefinitions } from '../../../../src/sim/apiserver/cel/ruleDefinitions';
+import { evaluateValidationRules } from '../../../../src/sim/apiserver/cel/validationRules';
 import type { CrdSchema } from '../../../../src/sim/apiserver/kinds/schemaRules';
 
 const [STRING, INTEGER] = [{ type: 'string' }, { type: 'integer' }];
@@ -12,7 +10,7 @@ function createSchema(rule: string): CrdSchema {
   const properties = {
     count: INTEGER,
     host: STRING,
-    ports: { type: 'array', items: port },
+    ports: { type: 'array', maxItems: 100, items: port },
     labels: { type: 'object', additionalProperties: STRING },
     numbers: { type: 'array', items: INTEGER },
   };
@@ -38,7 +36,7 @@ test.each([
   'self.?host.orValue("") == ""',
 ])('the rule %s compiles and holds', (rule) => {
   const schema = createSchema(rule);
-  expect(validateRuleDefinitions(schema, 'schema')).toEqual([]);
+  expect(validateRuleDefinitions(schema, 'schema', [], true)).toEqual([]);
   expect(evaluateValidationRules(schema, OBJECT, null).errors).toEqual([]);
 });
 
