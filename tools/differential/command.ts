@@ -3,6 +3,7 @@
 import { parseArgs } from 'node:util';
 import type { Io } from '../../src/cli/io';
 import { type Difference, type Report, runDifferential } from './differential';
+import type { HttpStep } from './http/step';
 import { ProgramError } from './programs';
 import type { Target } from './target';
 
@@ -11,8 +12,16 @@ const TARGETS: Readonly<Record<string, () => Promise<Target<unknown, unknown>>>>
   etcdctl: async () => (await import('./etcd/etcdctl')).etcdctlTarget,
   'etcd-kv': async () => (await import('./etcd/gateway')).etcdKvTarget,
   http: async () => (await import('./http')).httpTarget,
+  selectors: async () => loadHttpTarget((await import('./http/queries')).generateSelectors),
+  parameters: async () => loadHttpTarget((await import('./http/queries')).generateParameters),
+  'crd-schemas': async () => loadHttpTarget((await import('./crd/generate')).generateDefinitions),
+  'crd-objects': async () => loadHttpTarget((await import('./crd/generate')).generateObjects),
   kubectl: async () => (await import('./kubectl')).kubectlTarget,
 };
+
+async function loadHttpTarget(generate: Target<HttpStep, unknown>['generate']) {
+  return { ...(await import('./http')).httpTarget, generate };
+}
 
 const USAGE = `usage: npm run differential -- [${Object.keys(TARGETS).join('|')}]… [--seed S] [--steps N] [--shrink N] [--out DIR] [--json]
 

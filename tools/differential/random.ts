@@ -22,6 +22,10 @@ export class Random {
     return items[this.integer(0, items.length - 1)] as T;
   }
 
+  list<T>(min: number, max: number, create: () => T): T[] {
+    return Array.from({ length: this.integer(min, max) }, create);
+  }
+
   /** Picks one of the space-separated words. */
   word(words: string): string {
     return this.pick(words.trim().split(/\s+/));

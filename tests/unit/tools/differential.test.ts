@@ -133,6 +133,10 @@ describe('the differential test', () => {
 describe.runIf(process.env.ORRERY_FULL === '1')('against a real control plane', () => {
   test.for([
     ['http', 200, 0.99],
+    ['selectors', 300, 0.99],
+    ['parameters', 300, 0.99],
+    ['crd-schemas', 300, 0.99],
+    ['crd-objects', 300, 0.99],
     ['kubectl', 60, 0.9],
     ['etcdctl', 100, 0.97],
     ['etcd-kv', 200, 0.99],

@@ -75,7 +75,7 @@ function blocksIpAllocator({ method, path, body, headers }: HttpStep): boolean {
   return /^\.{0,2}$|[/%]/.test(name || (generateName ? `${generateName}x` : ''));
 }
 
-function locate(sample: Sample, namespace: string, name: string): Subject {
+export function locate(sample: Sample, namespace: string, name: string): Subject {
   const resource = { apiVersion: sample.manifest.apiVersion, resource: sample.resource };
   const collection = buildApiPath(resource, sample.isNamespaced ? { namespace } : {});
   return { sample, collection, object: `${collection}/${name}` };

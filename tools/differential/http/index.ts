@@ -49,6 +49,7 @@ export const httpTarget: Target<HttpStep, HttpOutcome> = {
   isRejected: ({ code }) => code >= 400,
   hasDiverged: ({ step, real, orrery }) =>
     step.method !== 'GET' &&
+    !(step.object === undefined && step.path.endsWith('dryRun=All')) &&
     (real.code < 400 !== orrery.code < 400 ||
       findMismatch(maskValue(real.stored), maskValue(orrery.stored)) !== null),
   formatStep: ({ method, path, headers, body, edits }) =>

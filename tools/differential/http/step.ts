@@ -47,7 +47,7 @@ export class HttpSide {
     this.continueToken =
       (response.body as KubeList | null)?.metadata?.continue ?? this.continueToken;
     if (step.method === 'GET') return response;
-    if (response.code < 300) await this.settle(step);
+    if (response.code < 300 && !step.path.endsWith('?dryRun=All')) await this.settle(step);
     if (step.object === undefined) return response;
     const { code, body } = await this.client.send({ method: 'GET', path: step.object });
     return { ...response, stored: code === 200 ? body : code };

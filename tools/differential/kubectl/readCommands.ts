@@ -9,7 +9,7 @@ const OUTPUTS = `-owide -owide -owide -oyaml -oyaml -ojson -oname --show-labels 
   -ojsonpath={.items[0].spec -ocustom-columns=NAME:.metadata.name,IMAGE:..image
   -ogo-template={{.kind}} --show-kind -otable`;
 const FILTERS = `-lapp=web -lapp!=web -l!app -A -A --sort-by=.metadata.name --field-selector=metadata.name=web
-  --field-selector=status.phase=Running --ignore-not-found --namespace=team`;
+  --field-selector=status.phase=Running --ignore-not-found --namespace=team -lapp=web* -lapp:web --field-selector=a=b`;
 const COMMON_TYPES =
   'pods pods po deploy rs svc all nodes ns ep endpointslices deploy,rs pods,svc jobs pvc';
 

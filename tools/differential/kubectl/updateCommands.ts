@@ -232,7 +232,7 @@ export const UPDATE_COMMANDS: WeightedCommands = [
     0.7,
     (s) => [
       `delete --timeout=10s ${s.word('pods pods deploy,pods')}`,
-      s.word('--all -lapp=web --field-selector=status.phase=Running'),
+      s.word('--all -lapp=web -lapp!=web* --field-selector=status.phase=Running'),
     ],
   ],
   [0.2, (s) => [`certificate ${s.word('approve deny')} web`]],

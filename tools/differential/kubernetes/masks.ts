@@ -61,6 +61,11 @@ const TEXT_MASKS: readonly TextMask[] = [
     replacement: 'NODE-PORT',
   },
   {
+    reason: 'The CEL type of an object is numbered by the clock.',
+    pattern: /\bselfType\d+/g,
+    replacement: 'selfType',
+  },
+  {
     reason: 'Go prints the addresses of pointers.',
     pattern: /\b0xc[0-9a-f]{9}\b/g,
     replacement: 'POINTER',
@@ -119,6 +124,14 @@ const FIELD_MASKS: readonly FieldMask[] = [
         : value,
   },
   {
+    reason: 'Unrecognized formats are collected from Go maps of properties.',
+    key: /^warnings$/,
+    mask: (value) =>
+      Array.isArray(value) && value.every((text) => /unrecognized format/.test(text))
+        ? value.toSorted()
+        : value,
+  },
+  {
     reason: 'The last cells of a table hold ages.',
     key: /^cells$/,
     mask: (value) =>
@@ -158,6 +171,9 @@ function sortByJson<T>(items: readonly T[]): T[] {
   return items.toSorted((a, b) => (canonicalJson(a) < canonicalJson(b) ? -1 : 1));
 }
 
+/** The group of generated definitions. The properties of their schemas are Go maps at every level. */
+export const GENERATED_GROUP = 'generated.example.com';
+
 interface Cause {
   readonly field?: string;
   readonly message?: string;
@@ -180,7 +196,9 @@ function sortCauses(status: { message?: unknown; details?: { causes?: Cause[] } 
     if (previous && getMap(cause) && getMap(cause) === getMap(previous)) groups.at(-1)?.push(cause);
     else groups.push([cause]);
   }
-  const causes = groups.flatMap(sortByJson);
+  const causes = (message.includes(GENERATED_GROUP) ? [details.causes] : groups).flatMap(
+    sortByJson,
+  );
   const join = (list: Cause[]) =>
     [...new Set(list.map((item) => `${item.field}: ${item.message}`))].join(', ');
   return {
