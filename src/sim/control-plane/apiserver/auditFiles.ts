@@ -6,7 +6,7 @@ import {
   type AuditPolicy,
   type AuditRule,
 } from '../../apiserver/commandLine';
-import { checkDnsSubdomain } from '../../apiserver/kinds/metadataRules';
+import { checkDnsSubdomain } from '../../kube/nameRules';
 import { getParent } from '../../shell/files';
 import { decodeDocument, formatAggregate, type Shape } from '../configFile';
 import { fail, orFail, type Startup, toAbsolutePath } from '../startup';

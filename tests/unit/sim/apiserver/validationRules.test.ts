@@ -3,7 +3,7 @@ import { validateRuleDefinitions } from '../../../../src/sim/apiserver/cel/ruleD
 import { evaluateValidationRules } from '../../../../src/sim/apiserver/cel/validationRules';
 import type { CrdSchema } from '../../../../src/sim/apiserver/kinds/schemaRules';
 
-const [STRING, INTEGER] = [{ type: 'string' }, { type: 'integer' }];
+const [STRING, INTEGER] = [{ type: 'string', maxLength: 63 }, { type: 'integer' }];
 
 function createSchema(rule: string): CrdSchema {
   const port = { type: 'object', properties: { name: STRING, port: INTEGER } };
