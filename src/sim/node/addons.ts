@@ -3,11 +3,10 @@
 import { CLOUD_MANAGER, UNINITIALIZED_TAINT } from '../cloud-controller-manager/types';
 import { formatReleaseVersion } from '../kube/release';
 import { CLUSTER_DNS_ADDRESS } from '../kube-proxy/resolverConfig';
+import { getCoreDnsImage } from '../kubeadm/releases';
 import type { Manifest } from '../kubectl/types';
 import type { KubeSpec } from '../spec';
 import { CONTROL_PLANE_ROLE } from './topology';
-
-export const COREDNS_IMAGE = 'registry.k8s.io/coredns/coredns:v1.12.1';
 
 export const getReleaseImage = (name: string, { release }: KubeSpec) =>
   `registry.k8s.io/${name}:${formatReleaseVersion(release)}`;
@@ -42,12 +41,12 @@ const DNS_PORTS = [
 const tolerate = (key: string) => ({ key, operator: 'Exists', effect: 'NoSchedule' });
 
 /** `kubeadm init` schedules CoreDNS before any worker joins. A preference has that result here. */
-function createCoreDns(): Manifest[] {
+function createCoreDns({ release }: KubeSpec): Manifest[] {
   const labels = { 'k8s-app': 'kube-dns' };
   const preference = { matchExpressions: [{ key: CONTROL_PLANE_ROLE, operator: 'Exists' }] };
   const container = {
     name: 'coredns',
-    image: COREDNS_IMAGE,
+    image: getCoreDnsImage(release),
     ports: DNS_PORTS.map(({ port, ...rest }) => ({ ...rest, containerPort: port })),
     resources: { limits: { memory: '170Mi' }, requests: { cpu: '100m', memory: '70Mi' } },
   };
@@ -99,6 +98,6 @@ export function createSystemWorkloads(kube: KubeSpec): Manifest[] {
   return [
     ...createCloudManager(kube),
     ...createDaemon(kube, 'kube-proxy', {}, { tolerations: [{ operator: 'Exists' }] }),
-    ...createCoreDns(),
+    ...createCoreDns(kube),
   ];
 }

@@ -6,12 +6,13 @@ import { formatReleaseVersion } from '../kube/release';
 import { createKubeadmObjects } from '../kubeadm/init/clusterObjects';
 import { toKubeadmCluster } from '../kubeadm/init/fromScenario';
 import { createNodeFiles } from '../kubeadm/init/nodeFiles';
+import { getCoreDnsImage } from '../kubeadm/releases';
 import { createHostState } from '../kubelet/containerd';
 import { HOST_STORE } from '../kubelet/runtime/volumeMounts';
 import type { ImageSpec, KubeletState } from '../kubelet/types';
 import type { FileTree } from '../shell/types';
 import type { ClusterSpec, KubeSpec } from '../spec';
-import { COREDNS_IMAGE, createSystemWorkloads, getReleaseImage } from './addons';
+import { createSystemWorkloads, getReleaseImage } from './addons';
 import { listManifestFiles } from './manifestFiles';
 import { MANIFESTS_FOLDER } from './topology';
 import type { ControlPlaneSpec, MachineSpec, RunningSystem, Unit, UnitName } from './types';
@@ -136,7 +137,7 @@ export function installMachine(state: KubeletState, cluster: ClusterSpec): Kubel
     ...Object.values(listManifestFiles(files, MANIFESTS_FOLDER)).flatMap(
       (text) => /image: (\S+)/.exec(text)?.[1] ?? [],
     ),
-    ...(role === 'control-plane' ? [COREDNS_IMAGE] : []),
+    ...(role === 'control-plane' ? [getCoreDnsImage(kube.release)] : []),
     ...(role === 'control-plane' && kube.cloud
       ? [getReleaseImage('cloud-controller-manager', kube)]
       : []),

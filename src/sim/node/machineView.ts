@@ -6,6 +6,8 @@ import type { Entities } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
 import { formatReleaseVersion } from '../kube/release';
 import type { Pod } from '../kube/types';
+import { getFirstExpiry } from '../kubeadm/pki/catalog';
+import { DAY } from '../kubeadm/pki/certificates';
 import { findLatestContainer } from '../kubelet/containerd';
 import { isStaticPod } from '../kubelet/mirrorPod';
 import { isContainerReady } from '../kubelet/prober';
@@ -124,9 +126,11 @@ export function getMachineOutcome(state: KubeletState) {
     const command = [specs[i]?.command ?? [], specs[i]?.args ?? []].flat().join(' ');
     return [name, { isRunning: phase === 'Running', phase, isReady, restarts, image, command }];
   });
+  const expiry = getFirstExpiry(getHostFiles(state));
   return {
     units,
     packages,
+    ...(expiry && { certificateDays: Math.floor((expiry - state.epoch) / DAY) }),
     kubeletVersion,
     components: Object.fromEntries(components),
     files: getFileTexts(getHostFiles(state)),

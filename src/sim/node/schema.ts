@@ -12,13 +12,13 @@ import type { ComponentName, ControlPlaneSpec, MachineSpec } from './types';
 export const MAX_WORKER_MACHINES = 80;
 
 const COUNT_HELP = 'write the number of control plane nodes: 1 or 3';
-const AGE_HELP = 'write a number of days, such as 400d';
+const AGE_HELP = 'write a number of days, such as 400d, or of seconds';
 const count = v.picklist([1, 3], COUNT_HELP);
 
 const settings = v.strictObject({
   nodes: v.optional(count, 1),
   etcd: v.optional(v.picklist(['stacked', 'external'], 'write stacked or external'), 'stacked'),
-  age: v.optional(v.pipe(v.string(AGE_HELP), v.regex(/^\d{1,4}d$/, AGE_HELP)), '0d'),
+  age: v.optional(v.pipe(v.string(AGE_HELP), v.regex(/^(\d{1,4}d|\d{1,8}s)$/, AGE_HELP)), '0d'),
   spares: v.optional(v.array(name, 'write a list of names, such as [node-d]'), []),
   zones: v.optional(v.array(name, 'write a list of zones, one for each node'), []),
 });
@@ -56,7 +56,7 @@ export function compileControlPlaneSpec(
       raw.etcd === 'stacked'
         ? []
         : members.map((name, i) => ({ name, address: `10.0.0.${101 + i}` })),
-    age: Number.parseInt(raw.age, 10) * 86_400_000_000,
+    age: Number.parseInt(raw.age, 10) * (raw.age.endsWith('d') ? 86_400_000_000 : 1_000_000),
   };
 }
 

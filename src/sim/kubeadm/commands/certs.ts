@@ -6,6 +6,7 @@ import { formatDate } from '../../shell/commands/format';
 import {
   AUTHORITIES,
   getBasePath,
+  getCertificatePath,
   isKubeconfig,
   MANAGED_CERTIFICATES,
   type ManagedCertificate,
@@ -30,11 +31,11 @@ import {
   SYSTEM_PATH,
 } from './command';
 
-const locate = ({ io, options }: Context, name: string) =>
-  getBasePath(name, io.resolve(options.get('cert-dir') || PKI_DIR));
+const getDirectory = ({ io, options }: Context) => io.resolve(options.get('cert-dir') || PKI_DIR);
+const locate = (ctx: Context, name: string) => getBasePath(name, getDirectory(ctx));
 
 function readCertificate(ctx: Context, name: string): Certificate | undefined {
-  const path = locate(ctx, name) + (isKubeconfig(name) ? '' : '.crt');
+  const path = getCertificatePath(name, getDirectory(ctx));
   const text = ctx.io.read(path);
   if (text === undefined) return undefined;
   return (

@@ -1,7 +1,9 @@
 /** The certificates that kubeadm manages (cmd/kubeadm/app/phases/certs/certlist.go). */
 
+import { memoizeByIdentity } from '../../kernel/memoize';
+import type { FileTree } from '../../shell/types';
 import type { NodeAddress } from '../types';
-import { KUBERNETES_DIR, PKI_DIR } from './certificateFiles';
+import { findCertificate, KUBERNETES_DIR, PKI_DIR } from './certificateFiles';
 import type { Subject } from './certificates';
 
 /** The common name of each CA. */
@@ -66,4 +68,16 @@ export function getBasePath(name: string, directory = PKI_DIR): string {
   return isKubeconfig(name)
     ? `${KUBERNETES_DIR}/${name}`
     : `${directory}/${name.replace(/^etcd-/, 'etcd/')}`;
+}
+
+/** When the first of a node's managed certificates expires; undefined if it has none. */
+export const getFirstExpiry = memoizeByIdentity(
+  (files: FileTree): number | undefined =>
+    MANAGED_CERTIFICATES.flatMap(
+      ({ name }) => findCertificate(files[getCertificatePath(name)]?.text ?? '')?.notAfter ?? [],
+    ).sort((a, b) => a - b)[0],
+);
+
+export function getCertificatePath(name: string, directory = PKI_DIR): string {
+  return getBasePath(name, directory) + (isKubeconfig(name) ? '' : '.crt');
 }
