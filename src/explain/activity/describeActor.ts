@@ -86,7 +86,11 @@ const NAMES: Readonly<Record<string, readonly [en: string, ko: string]>> = {
 };
 
 export function describeActor(
-  { actor, controller = '' }: Pick<FeedRow, 'actor' | 'controller'>,
+  {
+    actor,
+    controller = '',
+    kind: activity,
+  }: Pick<FeedRow, 'actor' | 'controller'> & Partial<FeedRow>,
   lang: Lang,
   lanes: readonly Pick<LaneSpec, 'name' | 'title'>[],
 ): Actor {
@@ -136,8 +140,11 @@ export function describeActor(
     return create(pick([`The ${en} controller`, `${ko} 컨트롤러`]), tone);
   }
   const isOnlyInstance = instance === '' || component.endsWith(instance);
-  const name = isOnlyInstance
-    ? component
-    : `${component} (${/cp-\d$/.exec(instance)?.[0] ?? instance})`;
+  const host = /cp-\d$/.exec(instance)?.[0];
+  // Which node's instance acts matters only in an election.
+  const name =
+    isOnlyInstance || (host && !activity?.startsWith('lease'))
+      ? component
+      : `${component} (${host ?? instance})`;
   return create(name, tone, instance || component, '가');
 }

@@ -28,6 +28,8 @@ const IRREGULAR_VERBS: ReadonlyMap<string, string> = new Map([
 /** An action's English phrase is an imperative, or the new value of a setting: `preVote off`. */
 export function toPastTense(phrase: string): string {
   if (/^\w+ (on|off)( at .*)?$/.test(phrase)) return `turned ${phrase}`;
+  const [, node, command] = /^(\S+): (systemctl .*)/.exec(phrase) ?? [];
+  if (command !== undefined) return `ran ${command} on ${node}`;
   return phrase.replace(
     /^\w+/,
     (verb) => IRREGULAR_VERBS.get(verb) ?? `${verb}${verb.endsWith('e') ? 'd' : 'ed'}`,

@@ -36,7 +36,8 @@ export function listMenuChoices(objects: Objects, { scenario, actions }: RunInpu
     (item === 'powerOn' && !done.has('power')) ||
     (item === 'repairCloud' && action?.do === 'machine' && !done.has('machine'));
   // What kubeadm installs would bury the user's own objects. Their cards have the actions.
-  const isSystem = ({ entities: [id = ''] }: Choice) =>
+  const isSystem = ({ item, fullLabel, entities: [id = ''] }: Choice) =>
+    (item === 'untaint' && fullLabel.en.includes('control-plane')) ||
     isSystemName(id.split('/kube-system/')[1] ?? '');
   const { lab } = scenario.cluster;
   return [

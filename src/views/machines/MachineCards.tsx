@@ -25,8 +25,8 @@ export function ContainerCard({ id }: { readonly id: string }) {
   const [, node = '', name = ''] = id.split('/');
   const texts = useTexts();
   const machine = useMachine(node);
-  const hasMirror = useOrreryState(({ instant }) =>
-    !!instant.objects.get(findMachinePod(machine?.pods ?? [], name)?.id ?? ''),
+  const hasMirror = useOrreryState(
+    ({ instant }) => !!instant.objects.get(findMachinePod(machine?.pods ?? [], name)?.id ?? ''),
   );
   const kubelet = useOrreryState(({ instant }) => instant.objects.get(`kubelet/${node}`));
   const title = `${name} (${node})`;
@@ -44,7 +44,11 @@ export function ContainerCard({ id }: { readonly id: string }) {
   ];
   const rows = [
     { name: fields.status, value: status?.join(' · ') ?? '' },
-    { name: pod ? fields.file : fields.folder, value: path, targetId: `file/${node}${path}` },
+    {
+      name: pod ? fields.file : fields.folder,
+      value: path.replace(/.*\//, ''),
+      targetId: `file/${node}${path}`,
+    },
     { name: fields.image, value: pod?.image ?? '' },
     { name: fields.process, value: pod?.component ?? '', targetId: pod?.entity ?? '' },
     { name: 'Pod', value: pod?.name ?? '', targetId: pod && hasMirror ? pod.id : '' },
@@ -95,16 +99,7 @@ export function FileCard({ id }: { readonly id: string }) {
         name={name}
         sentence={path === machine?.staticPodPath ? texts.manifestFolder : (ofManifest ?? ofOther)}
       />
-      <Fields
-        isWide
-        rows={[
-          {
-            name: texts.fields.folder,
-            value: `${node}:${parent}`,
-            targetId: `file/${node}${parent}`,
-          },
-        ]}
-      />
+      <EntityLink id={`file/${node}${parent}`}>{`${node}:${parent}`}</EntityLink>
       <section>
         {manifest?.error && (
           <p className="mono" lang="en">
@@ -121,7 +116,12 @@ export function FileCard({ id }: { readonly id: string }) {
           ))}
         </ul>
         {text !== null && <CommandButton line={line} />}
-        {text && <pre lang="en">{text}</pre>}
+        {text && (
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard
+          <pre className="machine-file" lang="en" tabIndex={0}>
+            {text}
+          </pre>
+        )}
         {isTruncated && <p>{texts.truncated}</p>}
       </section>
     </article>

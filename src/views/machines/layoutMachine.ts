@@ -44,7 +44,7 @@ export function layoutMachine(
   bounds: Area,
 ): Mark[] {
   const { slots, otherPods } = machine;
-  const padding = bounds.width < 170 ? 4 : 10;
+  const padding = bounds.width < 170 ? 4 : bounds.width < 235 ? 7 : 10;
   const [x, width] = [bounds.x + padding, bounds.width - 2 * padding];
   const hasOtherPods = context.machines.some((other) => other.otherPods.length > 0);
   const strip = !hasOtherPods ? 0 : bounds.height > 260 ? 26 : 12;
@@ -55,7 +55,12 @@ export function layoutMachine(
   const top = bounds.y + HEADER_HEIGHT + folderHeight;
   const gap = pitch >= 44 ? 6 : pitch >= 26 ? 4 : 2;
   // The API server's wire passes on the right.
-  const folderArea = area(x, top - folderHeight, Math.min(210, width - padding - 12), folderHeight);
+  const folderArea = area(
+    x,
+    top - folderHeight,
+    Math.min(210, width - (padding > 4 ? 22 : 16)),
+    folderHeight,
+  );
   return [
     ...layoutHeader(context, machine, bounds),
     ...(folderHeight > 0 ? assignLayer('files', layoutFolder(context, machine, folderArea)) : []),
@@ -129,7 +134,7 @@ function layoutFolder(
     );
   if (files === null && height >= 44) addLabel(roles.unchecked, 44, height / 2 - 6);
   if (bounds.height - height < 20) return marks;
-  addLabel(onePodPerFile, 30, height + 13);
+  onePodPerFile.some((text) => addLabel(text, 30, height + 13));
   const route = [height + 5, bounds.height - 5].map((y) => ({ x: bounds.x + 19, y: bounds.y + y }));
   return [...marks, createArrowMark({ id: `${node.id} arrow`, route })];
 }
@@ -161,7 +166,7 @@ export function layoutSlot(
   const { width, height } = bounds;
   const facts = listFacts(context, slot);
   const isRoomy = width >= 215 && height >= MIN_TWO_LINE_HEIGHT;
-  const [iconX, radius, x] = isRoomy ? [21, 7, 39] : [12, 5, 23];
+  const [iconX, radius, x] = isRoomy ? [21, 7, 39] : width >= 185 ? [16, 6, 29] : [12, 5, 23];
   const room = width - x - 6;
   const isFailing = state === 'failing' || /^(paused|cutOff)$/.test(role);
   const isMissing = /^(noFile|stopped)$/.test(role);

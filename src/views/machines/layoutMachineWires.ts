@@ -16,6 +16,13 @@ const down = (x: number, ...ys: number[]) => ys.map((y) => ({ x, y }));
 /** Where a wire meets a capsule's upper or lower edge, to the right of the folder. */
 const getPortX = ({ x, width }: Area) => x + width - (width < 162 ? 9 : 16);
 
+/** How far the capsule's round end has left its bounds at the port. */
+function getPortInset(capsule: Area): number {
+  const radius = capsule.height / 2;
+  const beyond = Math.max(0, getPortX(capsule) - (capsule.x + capsule.width - radius));
+  return radius - Math.sqrt(radius ** 2 - beyond ** 2);
+}
+
 function getWireState(...ends: readonly PlacedSlot[]): NonNullable<LinkItem['state']> {
   const isDown = ({ slot: { role, state } }: PlacedSlot) =>
     state === 'failing' || /^(noFile|stopped|starting|cutOff)$/.test(role);
@@ -48,7 +55,7 @@ export function layoutMachineWires(
         layer: 'pods',
         entity: servers.length > 1 ? 'about/loadBalancer' : 'about/endpoint',
         label: context.texts.link(context.address, server.slot.node, false),
-        route: down(getPortX(server), from, server.y + 1),
+        route: down(getPortX(server), from, server.y + getPortInset(server)),
         state: getWireState(server),
         portTone: 'apiserver',
       }),
@@ -92,8 +99,14 @@ function layoutRaft(members: readonly PlacedSlot[], y: number): Mark[] {
         state: getWireState(before, member),
       };
     }),
-    { route: [...down(left, getBottom(first) - 1, y), { x: middle - 20, y }], state },
-    { route: [...down(right, getBottom(last) - 1, y), { x: middle + 20, y }], state },
+    {
+      route: [...down(left, getBottom(first) - getPortInset(first), y), { x: middle - 20, y }],
+      state,
+    },
+    {
+      route: [...down(right, getBottom(last) - getPortInset(last), y), { x: middle + 20, y }],
+      state,
+    },
   ];
   const leader = members.find(({ slot }) => slot.role === 'leader') ?? first;
   const label = { id: 'raft', entity: leader.slot.id, text: 'Raft', label: 'Raft' };

@@ -82,7 +82,7 @@ export function computeMachinesGeometry(
   };
 }
 
-/** The largest scale at which the view still fits. */
+/** The largest scale at which the view still fits. Enlarging it must not cost the components' names. */
 export function getMaxMachinesScale({ width, height }: Size): number {
-  return Math.min(width / 340, height / 240);
+  return Math.min(width / 340, height / 240, Math.max(1, width / 660));
 }

@@ -14,7 +14,7 @@ const en = {
   noNode: 'No node yet',
   sameMachine: 'Inside one machine',
   youAreHere: 'you are here',
-  onePodPerFile: 'one static pod for each file',
+  onePodPerFile: ['one static pod for each file', 'one pod for each file'],
   restarts: (count: number) => `restarts ${count}`,
   notReady: 'not ready',
   roles: {
@@ -80,7 +80,7 @@ const ko: typeof en = {
   noNode: '노드 미정',
   sameMachine: '머신 내부 연결',
   youAreHere: '접속 중',
-  onePodPerFile: '파일마다 스태틱 파드 하나',
+  onePodPerFile: ['파일마다 스태틱 파드 하나', '파일마다 파드 하나'],
   restarts: (count) => `재시작 ${count}회`,
   notReady: '준비 안 됨',
   roles: {

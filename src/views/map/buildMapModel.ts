@@ -48,7 +48,10 @@ export function buildMapModel(
   pastMessages: readonly FlightView[] = [],
   commandsFrom = 0,
 ): MapModel {
-  const list = groupByKind(objects);
+  const listAll = groupByKind(objects.values());
+  const list = listAll('machine')[0]
+    ? groupByKind([...objects.values()].filter(isWorthDrawing))
+    : listAll;
   const planeNames = list('machine').flatMap(({ role, name }) =>
     role === 'control-plane' ? name : [],
   );
@@ -73,12 +76,14 @@ export function buildMapModel(
   const command = kubectl?.commands.findLast(({ since }) => since >= commandsFrom);
   const workloads = listWorkloads(list);
   const topLevel = workloads.filter(({ owner }) => owner === '');
+  const systemPods = listAll('pod').filter(({ id }) => !pods.byId.has(id));
   const isInPlane = ({ name }: Named) => planeNames.includes(name);
   const buildNodesWhere = (accepts: (node: Named) => boolean, old?: MapModel['nodes']) =>
     buildNodes(
       {
         kubelets: list('kubelet').filter(accepts),
         nodeViews: list('node').filter(accepts),
+        systemPods,
         pods,
         getLink,
       },
@@ -124,20 +129,18 @@ export function buildMapModel(
   return model;
 }
 
-function groupByKind(objects: ObjectSource): ListViews {
+function groupByKind(views: Iterable<ViewObject>): ListViews {
   const groups = new Map<string, ViewObject[]>();
-  for (const view of objects.values())
+  for (const view of views)
     if (groups.get(view.kind)?.push(view) === undefined) groups.set(view.kind, [view]);
-  if (groups.has('machine'))
-    for (const kind of ['pod', 'workload', 'listed'])
-      groups.set(kind, groups.get(kind)?.filter(isWorthDrawing) ?? []);
+
   // The cast is safe: each group holds only views of its kind.
   return <K>(kind: K & string) => (groups.get(kind) ?? []) as ViewOfKind<K>[];
 }
 
 /** What kubeadm installs is left out, except for an add-on's pod that fails. */
 function isWorthDrawing(view: ViewObject): boolean {
-  const [, namespace, name = ''] = 'id' in view ? view.id.split('/') : [];
+  const [, namespace, name = ''] = 'id' in view ? String(view.id).split('/') : [];
   if (namespace !== 'kube-system' || !isSystemName(name)) return true;
   return (
     view.kind === 'pod' && /^(coredns|kube-proxy)/.test(name) && getPodState(view) === 'failing'

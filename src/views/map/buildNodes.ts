@@ -51,6 +51,7 @@ interface NodeSources {
   readonly kubelets: readonly KubeletView[];
   readonly nodeViews: readonly NodeView[];
   readonly pods: PodIndex;
+  readonly systemPods: readonly PodView[];
   readonly getLink: (name: string) => MapLink;
 }
 
@@ -59,7 +60,7 @@ const nameOrder = new Intl.Collator('en', { numeric: true });
 const milliCpuCache = new WeakMap<NodeView, number>();
 
 export function buildNodes(
-  { kubelets, nodeViews, pods, getLink }: NodeSources,
+  { kubelets, nodeViews, pods, systemPods, getLink }: NodeSources,
   previous: readonly MapNode[] = [],
 ): readonly MapNode[] {
   const viewsByName = new Map(nodeViews.map((view) => [view.name, view]));
@@ -77,6 +78,12 @@ export function buildNodes(
       isCordoned: view?.isCordoned ?? false,
       taint: view?.taints[0] ?? '',
       milliCpu: view === undefined ? 0 : getMilliCpu(view),
+      ...(systemPods.length > 0 && {
+        systemMilliCpu: systemPods.reduce(
+          (sum, pod) => sum + (pod.node === name ? pod.milliCpu : 0),
+          0,
+        ),
+      }),
       pods: old !== undefined && hasSameItems(ownPods, old.pods) ? old.pods : ownPods,
       link: reuse(getLink(name), old?.link),
     };

@@ -38,10 +38,11 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
   const nodesArea = { ...side, height: side.height - (servicesHeight && servicesHeight + 6) };
   const servicesArea = area(side.x, size.height - servicesHeight, side.width, servicesHeight);
   const nodes = layoutNodes(context, { ...geometry, nodes: nodesArea });
+  const hosts = model.controlPlaneNodes?.map(({ name }) => name).join(', ');
   const title = {
     id: 'control plane',
     title: texts.controlPlane,
-    note: notes?.controlPlane ?? model.controlPlaneNodes?.map(({ name }) => name).join(', ') ?? '',
+    note: notes?.controlPlane ?? (hosts ? texts.runsOn(hosts) : ''),
   };
   const cardMarks = MAP_COMPONENTS.filter(
     (component) => component !== 'cloud-controller-manager' || hasCloud || !layers,

@@ -54,9 +54,9 @@ export function listNodeTags(node: MapNode, texts: MapTexts): TagItem[] {
 
 function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive = false): Mark[] {
   const { texts, canOpen } = context;
-  const { id, name, pods, milliCpu } = node;
+  const { id, name, pods, milliCpu, systemMilliCpu = 0 } = node;
   const tags = listNodeTags(node, texts);
-  const requested = pods.reduce((sum, pod) => sum + pod.milliCpu, 0);
+  const requested = pods.reduce((sum, pod) => sum + pod.milliCpu, systemMilliCpu);
   const formatCpu = (milli: number) => Math.round(milli / 10) / 100;
   const cpuText = `${formatCpu(requested)}/${formatCpu(milliCpu)} CPU`;
   const facts = [...(node.condition === 'ready' ? ['Ready'] : []), ...tags.map(({ text }) => text)];
@@ -71,6 +71,7 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
     }),
   };
   const segments = pods.map((pod) => ({ fraction: pod.milliCpu / milliCpu, tone: pod.tone }));
+  if (systemMilliCpu > 0) segments.unshift({ fraction: systemMilliCpu / milliCpu, tone: 'muted' });
   const isBelowName = bounds.height >= 96 && bounds.width >= 140 && bounds.width < 290;
   // In a lesson, or where only one of the two fits, the kubelet's label takes the room of the bar.
   const withBar =

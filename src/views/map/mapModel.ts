@@ -189,6 +189,8 @@ export interface MapNode {
   /** The first taint that keeps pods out, such as `gpu:NoSchedule`, or ''. */
   readonly taint: string;
   readonly milliCpu: number;
+  /** Requested by the pods of kube-system that are not drawn. */
+  readonly systemMilliCpu?: number;
   readonly pods: readonly MapPod[];
   readonly link: MapLink;
 }

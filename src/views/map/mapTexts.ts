@@ -8,6 +8,7 @@ const en = {
   caption: (pods: number, nodes: number) =>
     `Control plane with ${count(nodes, 'node')} and ${count(pods, 'pod')}`,
   controlPlane: 'Control plane',
+  runsOn: (nodes: string) => `runs on ${nodes}`,
   workerNodes: 'Worker nodes',
   readyNodes: (ready: number, total: number) => `${ready} of ${total} Ready`,
   zone: (name: string) => (/^zone\b/i.test(name) ? name : `Zone ${name}`),
@@ -161,6 +162,7 @@ export type MapTexts = typeof en;
 const ko: MapTexts = {
   caption: (pods, nodes) => `노드 ${nodes}개와 파드 ${pods}개가 있는 컨트롤 플레인`,
   controlPlane: '컨트롤 플레인',
+  runsOn: (nodes) => `${nodes}에서 실행`,
   workerNodes: '워커 노드',
   readyNodes: (ready, total) => `${total}개 중 ${ready}개 Ready`,
   zone: (name) => (/^zone\b/i.test(name) ? name : `영역 ${name}`),

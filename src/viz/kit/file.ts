@@ -43,7 +43,7 @@ export function createFolderMarks(
   const body = { radius: 3, fill: 'panel', stroke: 'edge', strokeWidth: 1 } as const;
   const frontHeight = height >= 44 ? 24 : 0;
   const fileHeight = frontHeight > 0 ? height - frontHeight + 1 : height - 6;
-  const tab = frontHeight > 0 && width >= 170 ? 44 : 6;
+  const tab = frontHeight > 0 && width >= 160 ? 40 : 6;
   const pitch = Math.min(fileHeight + 4, (width - tab - 2) / files.length);
   const sheets = files.map((file, i) =>
     createFileMark(
@@ -53,7 +53,7 @@ export function createFolderMarks(
   );
   const left = frontHeight > 0 ? 4 : tab + files.length * pitch;
   const texts = fitMarkText(
-    [folder.path, folder.path.replace(/.*\//, '')],
+    [folder.path, folder.path.replace(/.*\//, '…/'), folder.path.replace(/.*\//, '')],
     [12],
     width - left - 4,
     {
