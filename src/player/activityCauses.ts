@@ -123,11 +123,16 @@ export class CauseFinder {
   }
 }
 
+/** A lost control plane node may take the leading controller manager with it. */
+const FAILOVER_SECONDS = 25;
+const isControlPlaneNode = (name: string) => /^cp-\d$/.test(name);
+
 /** Returns the action that an activity without a recorded cause is put down to. */
 export function findTrigger(history: History, { event, at, activity }: ActivityEntry) {
   const { actions = [], seconds = 0 } = CAUSE_RULES[activity.kind]?.trigger ?? {};
   // A node's silence began a grace period earlier.
-  const since = at - (seconds + Number(activity.values?.seconds ?? 0)) * 1e6;
+  const failover = isControlPlaneNode(activity.node ?? '') ? FAILOVER_SECONDS : 0;
+  const since = at - (seconds + failover + Number(activity.values?.seconds ?? 0)) * 1e6;
   const nodes = new Set(history.input.scenario.cluster.kube?.kubelets.map((k) => k.name));
   const candidates = history.activity.actions.flatMap((entry) => {
     const script = entry.event < event && entry.at >= since && history.event(entry.event);
@@ -143,7 +148,7 @@ export function findTrigger(history: History, { event, at, activity }: ActivityE
   const component = subject.replace(/-\d+$/, '');
   const affectsOther = (word: string) =>
     word === 'pod' ||
-    nodes.has(word) ||
+    (nodes.has(word) && (activity.node !== undefined || !isControlPlaneNode(word))) ||
     (/scheduler|controller-manager/.test(word) && !word.startsWith(component));
   const general = candidates.findLast(({ words }) => !words.some(affectsOther));
   // The members of a store depend on each other, so any member's fault counts.

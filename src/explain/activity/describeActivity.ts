@@ -95,7 +95,8 @@ export function fillTemplate(
     count,
     actor: actor.shortName,
     names: formatList(names, lang),
-    files: formatFiles(names, lang),
+    files: nameOrCount(names, isKorean ? '파일' : 'files', lang),
+    containers: nameOrCount(names, isKorean ? '컨테이너' : 'containers', lang),
     pod: formatPod(String(values.pod ?? '')),
     podCount: names.length === 1 ? formatPod(names.join()) : formatPodCount(''),
     pods,
@@ -135,10 +136,10 @@ function shortenCommand(command: string): string {
   );
 }
 
-function formatFiles(names: readonly string[], lang: Lang): string {
+function nameOrCount(names: readonly string[], noun: string, lang: Lang): string {
   if (names.length > MAX_NAMED)
-    return lang === 'ko' ? `파일 ${names.length}개` : `${names.length} files`;
-  return formatList(names, lang) + (lang === 'ko' ? ' 파일' : '');
+    return lang === 'ko' ? `${noun} ${names.length}개` : `${names.length} ${noun}`;
+  return formatList(names, lang) + (lang === 'ko' ? ` ${noun}` : '');
 }
 
 function formatList(names: readonly string[], lang: Lang): string {

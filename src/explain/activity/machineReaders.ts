@@ -81,6 +81,10 @@ const ACTIVITIES: {
 };
 
 function isNews({ kind, node, names, latest }: Activity, ctx: ReaderContext): boolean {
+  // A DaemonSet's pod is told like any other, and a power loss is not the kubelet's doing.
+  if (names?.[0] === 'kube-proxy') return false;
+  if (kind === 'containerStopped')
+    return ctx.event.notes.every(({ reason }) => reason !== 'powerChanged');
   if (kind === 'containerReady') return ctx.get(`started ${latest?.process}`) !== undefined;
   if (/^(manifestAdded|containerStarted|unitStarted)$/.test(kind)) {
     const isFirst = ctx.set(`${kind} ${node} ${names}`, {});

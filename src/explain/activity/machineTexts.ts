@@ -27,18 +27,18 @@ export const MACHINE_TEXTS = {
     milestone: { en: 'Invalid manifest', ko: '매니페스트 오류' },
   },
   containerStarted: {
-    en: 'started {names} on {nodes}. A process reads its flags and files when it starts.',
-    ko: '{nodes}에서 {names} 컨테이너를 시작했어요. 프로세스는 시작할 때 플래그와 파일을 읽어요.',
+    en: 'started {containers} on {nodes}. A process reads its flags and files when it starts.',
+    ko: '{nodes}에서 {containers:을/를} 시작했어요. 프로세스는 시작할 때 플래그와 파일을 읽어요.',
     milestone: { en: '[{names} starts|Static pods start]', ko: '[{names}|스태틱 파드] 시작' },
   },
   containerReady: {
-    en: 'found {names} ready on {nodes}.',
-    ko: '{nodes}에서 {names} 컨테이너가 준비된 것을 확인했어요.',
+    en: 'saw {containers} become ready on {nodes}.',
+    ko: '{nodes}에서 {containers:이/가} 준비된 것을 확인했어요.',
     label: { en: 'Ready', ko: '준비 완료' },
   },
   containerStopped: {
-    en: 'stopped {names} on {nodes}.',
-    ko: '{nodes}에서 {names} 컨테이너를 중지했어요.',
+    en: 'stopped {containers} on {nodes}.',
+    ko: '{nodes}에서 {containers:을/를} 중지했어요.',
     milestone: { en: '[{names} stops|Static pods stop]', ko: '[{names}|스태틱 파드] 중지' },
   },
   containerExited: {

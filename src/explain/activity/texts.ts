@@ -2,7 +2,8 @@
  * The sentence for each kind of activity, without its subject, and the label of its milestone.
  *
  * `{name}` is one of the activity's values, and `{name:을/를}` adds a Korean particle. `{pods}`,
- * `{podCount}`, `{nodes}`, `{names}`, `{files}`, `{objects}` and `{count}` describe a whole burst. `[one|many]` depends on
+ * `{podCount}`, `{nodes}`, `{names}`, `{files}`, `{containers}`,
+ * `{objects}` and `{count}` describe a whole burst. `[one|many]` depends on
  * whether the burst has one activity or several.
  */
 

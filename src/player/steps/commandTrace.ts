@@ -3,6 +3,7 @@
 import { CAUSE_RULES, FAULTS, REPAIRS } from '../../explain/activity/causeRules';
 import { isMachineActivity } from '../../explain/activity/machineReaders';
 import type { ActivityEntry } from '../../explain/activity/types';
+import { isSystemName } from '../../explain/podNames';
 import { isBookkeeping } from '../../explain/steps/selectWork';
 import { createWork, type Work } from '../../explain/steps/work';
 import type { AnyAction } from '../../sim/dispatch';
@@ -301,6 +302,7 @@ export class CommandTrace {
 
   private addWrite(event: SimEvent, write: ObjectWrite): void {
     const { call, id, object } = write;
+    if (this.machines.isActive && isSystemName(object.metadata.name)) return;
     const isOwn =
       object.kind === 'Pod'
         ? (this.scope.ownsPod(id.slice('pod/'.length)) ?? false)
@@ -403,6 +405,9 @@ export class CommandTrace {
     if (isStored && activity.actor === 'kubelet' && !write?.call.event.from.startsWith('kubelet/'))
       return;
     if (!isOwn && this.client === 'kubectl' && activity.actor.startsWith('etcd/')) return;
+    // A new leader counts a node's grace period from the start.
+    if (kind === 'leaseAcquired' && /^controllers.*cp-\d$/.test(event.to))
+      this.expect(event.at + NODE_LOSS_MICROS);
     // A CronJob never ends, so only its first run is told.
     if (
       kind === 'cronStarted' &&

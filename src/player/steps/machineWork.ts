@@ -26,6 +26,7 @@ export class MachineEffects {
   owns(event: SimEvent, activity: Activity, isCaused: boolean): boolean | undefined {
     if (isMachineActivity(activity)) return this.ownsOnMachine(event, activity, isCaused);
     if (!this.isActive) return undefined;
+    if (isAboutSystemObject(activity)) return false;
     const { kind, actor, node = '' } = activity;
     if (/^(nodeSilent|nodesBack|nodesReady)$/.test(kind))
       return this.hasChanged(/^(unit|power)$/, node);
@@ -46,6 +47,7 @@ export class MachineEffects {
       this.isSuperseded = true;
       return false;
     }
+    if (!isRequested && !this.changed.has(node)) return false;
     const subjects = this.changed.get(node) ?? new Set();
     const subject = String(latest?.process ?? (kind === 'poweredOff' ? 'power' : 'unit'));
     const isOwn =
@@ -72,8 +74,14 @@ export class MachineEffects {
 
   /** Leaves out the API's echo of the machines' work, and adds what is still down at the end. */
   summarize(history: History, all: readonly Work[]): Work[] {
-    const work = all.filter((item) => isMachineActivity(item.activity) || !isEcho(item));
-    const last = work.findLast(({ activity }) => isMachineActivity(activity));
+    // A menu's action already says that it changes a file or stops a node.
+    const isAction = all[0]?.activity.kind === 'action';
+    const work = all.filter((item) =>
+      isMachineActivity(item.activity)
+        ? !(isAction && /^(filesChanged|poweredOff)$/.test(item.activity.kind))
+        : !isEcho(item),
+    );
+    const last = all.findLast(({ activity }) => isMachineActivity(activity));
     const event = last && history.event(last.event);
     if (!event || !/^(poweredOff|container(Stopped|Exited|BackOff))$/.test(last.activity.kind))
       return work;
@@ -92,16 +100,20 @@ export class MachineEffects {
   }
 }
 
+function isAboutSystemObject({ names, values }: Activity): boolean {
+  return isSystemName(String(names?.[0] ?? values?.name));
+}
+
 /** Mirror pods, and the requests with which a tool such as kubeadm watches its own progress. */
 function isEcho(work: Work): boolean {
-  const { kind, names, values } = work.activity;
+  const { kind } = work.activity;
   return (
     work.request !== undefined ||
     isBookkeeping(work) ||
     /^(objects[A-Z]|write(Committed|Stored)|evictionTaintRemoved|awaits(Controller|Response))/.test(
       kind,
     ) ||
-    isSystemName(String(names?.[0] ?? values?.name))
+    isAboutSystemObject(work.activity)
   );
 }
 
