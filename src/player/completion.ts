@@ -10,10 +10,10 @@ import { CTL_COMMANDS } from '../sim/etcd/ctl/commands';
 import { getNewestStore, listMembers } from '../sim/etcd/members';
 import { getKeysAt, toPrefixInterval } from '../sim/etcd/mvcc/keys';
 import { KUBECTL_COMMANDS } from '../sim/kubectl/cli/kubectlCommands';
-import { CONTEXT_NAMESPACE_FILE } from '../sim/kubectl/cli/program';
 import { findCommand, GLOBAL_FLAGS } from '../sim/kubectl/cli/runKubectl';
 import { matchKindName } from '../sim/kubectl/resourceLookup';
-import type { KubectlState } from '../sim/kubectl/types';
+import { getOwn } from '../sim/shell/limits';
+import { type PromptState, readPromptState } from '../sim/terminal/completion';
 import type { Queries } from './types';
 
 /** Returns sorted completions for the last word of `before`. */
@@ -23,18 +23,26 @@ export function getCompletions(
 ): string[] {
   const words = (before.split(/[|;&\n]/).at(-1) ?? '').trimStart().split(/\s+/);
   const word = words.pop() ?? '';
-  const [program, ...args] = words;
+  const prompt = readPromptState(world.entities, world.at);
+  const start = words.findIndex((other) => !/^(sudo|watch|do|then|\w+=.*)$/.test(other));
+  const typed = start < 0 ? [] : words.slice(start);
+  const alias = getOwn(prompt?.aliases ?? {}, typed[0] ?? '');
+  const [program, ...args] = alias ? [...alias.trim().split(/\s+/), ...typed.slice(1)] : typed;
   const getCandidates = () => {
+    if (prompt && /^(-[^=]+=[~./]|[<>])/.test(word)) return prompt.listPaths(word);
     if (program === 'etcdctl') return completeEtcdctl(world, args, word);
-    if (program === 'kubectl' || program === 'k') return completeKubectl(world, args, word);
-    if (tool === 'etcdctl')
+    if (prompt && (program === 'kubectl' || program === 'k'))
+      return completeKubectl(world, prompt, args, word);
+    if (tool === 'etcdctl' || prompt === null)
       return [...completeEtcdctl(world, words, word), ...(program || !word ? [] : ['etcdctl'])];
-    return program === undefined ? PROGRAMS : listFileNames(world);
+    if (program === undefined) return word.includes('/') ? prompt.listPaths(word) : prompt.commands;
+    if (program === 'ssh') return args.length === 0 ? prompt.nodes : [];
+    if (program === 'crictl' && args.length > 0) return prompt.containers;
+    const next = getNextWords(prompt.getSubcommands(program), args);
+    return next.length > 0 ? next : prompt.listPaths(word);
   };
   return [...new Set(getCandidates())].filter((candidate) => candidate.startsWith(word)).sort();
 }
-
-const PROGRAMS = 'kubectl etcdctl sleep clear cat ls echo grep head tail sort wc base64'.split(' ');
 
 /** Returns the next word of each name that starts with `words`. */
 function getNextWords(names: readonly string[], words: readonly string[]): string[] {
@@ -67,20 +75,17 @@ function completeEtcdctl(world: ClusterWorld, words: readonly string[], word: st
   );
 }
 
-function getConsoleFiles(world: ClusterWorld) {
-  return (world.entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.consoleFiles;
-}
-
-function listFileNames(world: ClusterWorld): string[] {
-  return [...(getConsoleFiles(world)?.keys() ?? [])].filter((name) => !name.startsWith('.'));
-}
-
 const FORMATS = ['wide', 'yaml', 'json', 'name', 'jsonpath=', 'custom-columns='];
 /** Commands whose arguments are not existing objects. */
 const COMMANDS_WITHOUT_OBJECTS =
   /^(create|run|apply|replace|diff|config|api-|version|cluster-info|events|auth)/;
 
-function completeKubectl(world: ClusterWorld, words: readonly string[], word: string): string[] {
+function completeKubectl(
+  world: ClusterWorld,
+  prompt: PromptState,
+  words: readonly string[],
+  word: string,
+): string[] {
   const match = findCommand(words);
   const flags = Object.entries({ ...GLOBAL_FLAGS, ...match?.command.flags });
   const takesValue = (arg = '') =>
@@ -92,8 +97,7 @@ function completeKubectl(world: ClusterWorld, words: readonly string[], word: st
   const getPositionalArgs = (tokens: readonly string[]) =>
     tokens.filter((item, i) => !item.startsWith('-') && !takesValue(tokens[i - 1]));
   const namespace =
-    /(?:^| )(?:-n|--namespace)[ =](\S+)/.exec(words.join(' '))?.[1] ??
-    (getConsoleFiles(world)?.get(CONTEXT_NAMESPACE_FILE)?.trim() || 'default');
+    /(?:^| )(?:-n|--namespace)[ =](\S+)/.exec(words.join(' '))?.[1] ?? prompt.namespace;
   const listObjectNames = (type: string) => {
     const kind = KINDS.find(matchKindName(type));
     return listStoredObjects(getNewestStore(listMembers(world)))
@@ -103,7 +107,8 @@ function completeKubectl(world: ClusterWorld, words: readonly string[], word: st
   };
   const getFlagValues = (flag: string) => {
     if (/^(-n|--namespace)$/.test(flag)) return listObjectNames('namespace');
-    if (/^(-f|--filename|<|>>?)$/.test(flag)) return listFileNames(world);
+    if (/^(-f|--filename|--kubeconfig|<|>>?)$/.test(flag))
+      return prompt.listPaths(word.replace(/^-.*=/, ''));
     if (flag === '--dry-run') return ['client', 'server', 'none'];
     return /^(-o|--output)$/.test(flag) ? FORMATS : [];
   };

@@ -132,7 +132,8 @@ function getKubectlEntries(history: History, step: number): TranscriptEntry[] {
     // Scenario actions do not separate errors from other output. All of them write to the cluster,
     // except `save` and `edit`.
     const isWrite = !/^(save|edit)$/.test(command.order.verb) && endedAt !== null && !failed;
-    const { open = [], receiving } = command.job?.podStreams ?? {};
+    const { streams: open = [], awaits: receiving } =
+      command.job?.calls.findLast(({ streams }) => streams.length > 0) ?? {};
     const [shown, prompt] = receiving === 'lines' ? splitOffPrompt(said ?? []) : [said];
     return {
       ...(open.length > 0 && { isSession: true }),

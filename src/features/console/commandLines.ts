@@ -18,7 +18,7 @@ export interface ConsoleLine {
 /** kubectl itself, a client of the cluster's Services, or a loop or an assignment that runs it. */
 const KUBECTL_LINE =
   /^(k|kubectl|curl|wget|minikube)\b|^(?:for|while|until|if|export|\w+(?==))\b.*\bkubectl\s/s;
-const HEREDOC_PATTERN = /<<-?\s*(['"]?)(\w+)\1/;
+const HEREDOC_PATTERN = /(?<!<)<<-?\s*(['"]?)(\w+)\1/;
 
 /**
  * Returns null if the last command is incomplete: an open quote, a trailing `\` or `|`, or an
@@ -44,7 +44,7 @@ export function splitCommands(text: string, defaultTool: ConsoleTool): ConsoleLi
       : KUBECTL_LINE.test(command)
         ? 'kubectl'
         : defaultTool;
-    const [heredocMarker, , delimiter] = HEREDOC_PATTERN.exec(command) ?? [];
+    const [heredocMarker, quote, delimiter] = HEREDOC_PATTERN.exec(command) ?? [];
     if (heredocMarker === undefined) {
       if (tool === 'etcdctl' && /(^|etcdctl +)(-\S+ +)*txn\b/.test(command)) {
         // `txn` reads all remaining lines: comparisons, success requests and failure requests, each
@@ -64,6 +64,12 @@ export function splitCommands(text: string, defaultTool: ConsoleTool): ConsoleLi
       command.replace(` ${heredocMarker}`, '').replace(heredocMarker, '').trim(),
       [command, ...body].join('\n'),
     ];
+    // Only the shell can expand the text, or tell which of several commands reads it.
+    const staysInline = (quote === '' && /[$`]/.test(stdin.join(''))) || /<<-|[;&\n]/.test(command);
+    if (staysInline && tool === 'kubectl') {
+      lines.push({ tool, command: originalText, source: originalText });
+      continue;
+    }
     lines.push(
       tool === 'etcdctl'
         ? { tool, command: `${stripped}\n${stdin.join('')}`, source: originalText }
@@ -71,6 +77,20 @@ export function splitCommands(text: string, defaultTool: ConsoleTool): ConsoleLi
     );
   }
   return lines;
+}
+
+/** Whether an etcdctl line has pipes, redirections or variables, or only sets variables. */
+export function hasShellSyntax({ command }: ConsoleLine): boolean {
+  const [first = ''] = command.replace(/\\.|'[^']*'|"[^"$]*"/g, '').split('\n');
+  return /[|&;<>`]|\$[\w({]|^(export|unset)\s/.test(first) || !/etcd[cu]tl(\s|$)/.test(first);
+}
+
+/** Turns an etcdctl line into one for the shell, where the rows of `txn` are standard input. */
+export function toShellLine(line: ConsoleLine): ConsoleLine {
+  const [, command, stdin] = /^([^\n]*\btxn\b[^\n]*)\n(.*)$/s.exec(line.source) ?? [];
+  return command === undefined || stdin === undefined || command.includes('<<')
+    ? { ...line, tool: 'kubectl', command: line.source }
+    : { ...line, tool: 'kubectl', command, stdin };
 }
 
 /** A line copied from a web page often has spaces after the backslash that continues it. */
@@ -82,8 +102,8 @@ function isIncomplete(command: string): boolean {
   const stripped = command.replace(/\\.|'[^']*'|"(?:\\.|[^"\\])*"|\s#.*/gs, 'x');
   const count = (pattern: RegExp) => stripped.match(pattern)?.length ?? 0;
   const isBlockOpen =
-    count(/(?:^|[;\n|&]|\b(?:do|then|else) ) *(?:for|while|until|if)\s/g) >
-    count(/[;\n]\s*(?:done|fi)\b/g);
+    count(/(?:^|[;\n|&]|\b(?:do|then|else) ) *(?:for|while|until|if|case)\s|\(\) *\{(?=\s|$)/g) >
+    count(/[;\n]\s*(?:(?:done|fi|esac)\b|\})/g);
   return isBlockOpen || /['"]|\\$|(\||&&)\s*$/.test(stripped);
 }
 

@@ -15,7 +15,7 @@ import { canExtendRun } from '../../store/runExtension';
 import { getPresentTime, isCatchingUp } from '../../store/steps';
 import { changeView } from '../../store/store';
 import { getStepPlayer } from '../steps/useStepPlayer';
-import type { ConsoleLine } from './commandLines';
+import { type ConsoleLine, hasShellSyntax, toShellLine } from './commandLines';
 import { consoleTexts } from './consoleTexts';
 
 /**
@@ -114,6 +114,8 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
     return advanceTime(orrery, Number(sleepSeconds));
   if (playback.state === 'broken') return refuse(labels.runFailed, labels.runFailedRemedy);
   if (run.input.scenario.cluster.lab !== null) return refuse(labels.noShell, labels.useMenus);
+  if (tool === 'etcdctl' && (await needsShell(orrery, line)))
+    return executeLine(orrery, toShellLine(line));
   if (tool === 'etcdctl' && orrery.labRules?.allowsAction(tool) === false)
     return refuse(labels.notInLab, labels.notInLabRemedy);
   if (command.length > MAX_CHARS.command || (stdin?.length ?? 0) > MAX_CHARS.stdin)
@@ -147,7 +149,12 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   const action: Action = isInput
     ? { do: 'input', text: line.source }
     : tool === 'kubectl'
-      ? { do: 'kubectl', command, ...(stdin !== undefined && { stdin }) }
+      ? {
+          do: 'kubectl',
+          command,
+          ...(stdin !== undefined && { stdin }),
+          ...(command.includes('etcdctl') && member !== knownNames.members[0] && { member }),
+        }
       : {
           do: 'etcdctl',
           client: VIEWER_CLIENT,
@@ -199,9 +206,22 @@ export async function openEditor(orrery: Orrery): Promise<void> {
   if (consoleStore.getState().transcript !== before) await openEditor(orrery);
 }
 
+/** One plain command on the workstation is an `etcdctl` action, whose write the steps can follow. */
+async function needsShell(orrery: Orrery, line: ConsoleLine): Promise<boolean> {
+  const kube = orrery.store.getState().run?.input.scenario.cluster.kube;
+  if (!kube) return false;
+  if (hasShellSyntax(line) || (kube.controlPlane && /\bsnapshot\b/.test(line.command))) return true;
+  const typed = (await queryTranscript(orrery)).filter(({ member }) => member === '');
+  return (
+    typed.at(-1)?.prompt !== undefined ||
+    typed.some((entry) => /\b(ssh|exec|alias|source)\b|ETCDCTL_/.test(entry.line))
+  );
+}
+
 /** A watch or a followed log runs beside later lines, as in a second terminal. */
 function isBlocking({ line, isRunning, prompt }: TranscriptEntry): boolean {
-  const watch = /\s(-[A-Za-z]*w|--watch\S*)(\s|$)|\blogs\s(.*\s)?(-[a-z]*f|--follow)\b/;
+  const watch =
+    /\s(-[A-Za-z]*w|--watch\S*)(\s|$)|\b(logs|journalctl|tail)\s(.*\s)?(-[a-z]*fu?|--follow)\b|(^|\s)watch\s|\betcdctl\s|&$/;
   return isRunning && prompt === undefined && !watch.test(line);
 }
 

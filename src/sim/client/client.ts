@@ -1,7 +1,7 @@
 import { DEADLINE_EXCEEDED } from '../etcd/server/errors';
 import type { Operation, ResponseBody } from '../etcd/types';
 import { assert } from '../kernel/assert';
-import type { Component, CurrentEvent, Effect } from '../kernel/types';
+import type { Component, CurrentEvent, Effect, Entities } from '../kernel/types';
 import { formatOperation } from './clientMessages';
 import {
   allocateNumber,
@@ -38,10 +38,15 @@ export async function loadEtcdctl(): Promise<void> {
   etcdctl ??= await import('./etcdctl');
 }
 
-function react(state: ClientState, event: CurrentEvent): readonly [ClientState, readonly Effect[]] {
+function react(
+  state: ClientState,
+  event: CurrentEvent,
+  entities?: Entities,
+): readonly [ClientState, readonly Effect[]] {
   const ctx: ClientContext = { event, client: { ...state }, effects: [] };
   // The cluster sends clients only these message bodies.
   handleEvent(ctx, event.body as ClientBody);
+  if (ctx.client.terminalCalls?.length) etcdctl?.relayOutput(ctx, entities);
   return [ctx.client, ctx.effects];
 }
 
@@ -58,9 +63,11 @@ function handleEvent(ctx: ClientContext, body: ClientBody): void {
       else sendOperation(ctx, body, false);
       return;
     }
+    case 'CALL':
     case 'ETCDCTL':
       assert(etcdctl !== undefined, 'etcdctl is fetched before a run that uses it');
-      etcdctl.runCommand(ctx, body);
+      if (body.type === 'CALL') etcdctl.runTerminalCall(ctx, body);
+      else etcdctl.runCommand(ctx, body);
       return;
     case 'LOOP':
       sendLoopRequest(ctx);

@@ -11,7 +11,7 @@ import type { ClientSpec, ClientState } from './types';
 export const client: ComponentModule = {
   kinds: ['client'],
   prepare: async (source) => {
-    if (JSON.stringify(source).includes('"etcdctl"')) await loadEtcdctl();
+    if (/"etcdctl"|"do":"kubectl"/.test(JSON.stringify(source))) await loadEtcdctl();
   },
   // The cast is safe: every entity that this module creates has a client state.
   createResolver: () => () => clientComponent as unknown as Component,

@@ -43,6 +43,7 @@ import {
 } from './operations';
 import { endCommandStreams, openWatch, sendKeepAlive } from './streams';
 import type {
+  CallBody,
   ClientBody,
   ClientContext,
   ClientState,
@@ -52,6 +53,10 @@ import type {
   SettledOutcome,
 } from './types';
 
+export { relayOutput } from './terminalCalls';
+
+/** The default of --command-timeout. */
+const COMMAND_TIMEOUT_MICROS = 5_000_000;
 /** gRPC waits one second before it redials an address (backoff, BaseDelay). */
 const REDIAL_DELAY_MICROS = 1_000_000;
 const CONNECT_ID_SUFFIX = '/connect';
@@ -60,7 +65,7 @@ export function runCommand(
   ctx: ClientContext,
   { command, member, timeout: defaultTimeout }: Extract<ClientBody, { type: 'ETCDCTL' }>,
 ): void {
-  const { client, event } = ctx;
+  const { client } = ctx;
   const call = parseWithVariables(client, command, member);
   if (isCtlProblem(call)) {
     const fields = {
@@ -72,6 +77,29 @@ export function runCommand(
     return;
   }
   if (call.exported !== undefined) client.exportedVariables = call.exported;
+  startCall(ctx, call, member, defaultTimeout);
+}
+
+export function runTerminalCall(ctx: ClientContext, { call, member, callback }: CallBody): void {
+  const { client, event } = ctx;
+  const started = {
+    call,
+    callback,
+    number: client.sent + 1,
+    label: formatCtlCall(call),
+    since: event.at,
+  };
+  client.terminalCalls = [...(client.terminalCalls ?? []), started];
+  startCall(ctx, call, member, COMMAND_TIMEOUT_MICROS);
+}
+
+function startCall(
+  ctx: ClientContext,
+  call: CtlCall,
+  member: string,
+  defaultTimeout: number | null,
+): void {
+  const { client, event } = ctx;
   const endpoints = call.endpoints.length > 0 ? call.endpoints : [`${member}:2379`];
   const file =
     'file' in call ? client.files.find(({ name }) => isSamePath(name, call.file)) : undefined;

@@ -4,6 +4,7 @@ import type { ComponentMetadata } from '../contract';
 import type { AnyAction } from '../dispatch';
 import type { WatchResponseBody } from '../etcd/kv/types';
 import type { RequestBody, ResponseBody } from '../etcd/types';
+import { VIEWER_CLIENT } from './types';
 
 /** Types of the messages between clients and members. */
 const CLIENT_MESSAGE_TYPES: Readonly<
@@ -27,5 +28,13 @@ export const clientMetadata: ComponentMetadata = {
  * Returns the clients that the actions name. They exist even if the scenario does not declare them.
  */
 export function getActionClients(actions: readonly AnyAction[]): string[] {
-  return actions.flatMap(({ client }) => (typeof client === 'string' ? [client] : []));
+  return actions.flatMap((action) => {
+    if (typeof action.client === 'string') return [action.client];
+    return mayRunEtcdctl(action) ? [VIEWER_CLIENT] : [];
+  });
+}
+
+/** Whether a line of the terminal, or a script that it brings or saves, names etcd's tools. */
+export function mayRunEtcdctl(action: { readonly do: string }): boolean {
+  return /^(kubectl|input)$/.test(action.do) && /etcd[cu]tl/.test(JSON.stringify(action));
 }

@@ -10,7 +10,8 @@ import type { KvStore, LocalRequest, WatchResponseBody } from '../etcd/kv/types'
 import type { WatchEvent } from '../etcd/mvcc/compact';
 import type { EtcdRelease } from '../etcd/release';
 import type { Consistency, Operation, ResponseBody } from '../etcd/types';
-import type { CurrentEvent, Effect, EntityId, Micros } from '../kernel/types';
+import type { Body, CurrentEvent, Effect, EntityId, Micros } from '../kernel/types';
+import type { OutputLine } from '../shell/types';
 
 /** Name of the client that performs the viewer's actions. Scenarios need not declare it. */
 export const VIEWER_CLIENT = 'you';
@@ -97,7 +98,36 @@ export interface KeepAlive {
   readonly session?: { readonly command: number; readonly until: Micros };
 }
 
+/** Runs a command that the terminal has parsed. `callback.to` gets its output. */
+export interface CallBody {
+  readonly type: 'CALL';
+  readonly call: CtlCall;
+  readonly member: string;
+  readonly callback: { readonly to: EntityId; readonly token: Body };
+}
+
+export interface TerminalCall extends Pick<CallBody, 'call' | 'callback'> {
+  readonly number: number;
+  readonly label: string;
+  readonly since: Micros;
+}
+
+export interface CallResult {
+  readonly code: number;
+  /** What `snapshot save` has fetched. */
+  readonly snapshot?: KvStore;
+}
+
+export interface CallOutput {
+  readonly type: 'CallOutput';
+  readonly token: Body;
+  readonly lines: readonly OutputLine[];
+  /** Absent while the command runs. */
+  readonly result?: CallResult;
+}
+
 export interface ClientState {
+  readonly terminalCalls?: readonly TerminalCall[];
   readonly release: EtcdRelease;
   readonly commands: readonly EtcdctlCommand[];
   /** Saved database snapshots, by file name. */
@@ -162,6 +192,7 @@ interface SendBody {
 
 export type ClientBody =
   | SendBody
+  | CallBody
   | {
       readonly type: 'ETCDCTL';
       readonly command: string;

@@ -24,7 +24,7 @@ type Section = Readonly<Record<string, string | undefined>>;
 type Named<K extends string> = readonly ({ readonly name?: string } & {
   readonly [_ in K]?: Section;
 })[];
-interface Kubeconfig {
+export interface Kubeconfig {
   readonly 'current-context'?: string;
   readonly clusters?: Named<'cluster'>;
   readonly contexts?: Named<'context'>;
@@ -60,6 +60,8 @@ const KUBECONFIG = {
   fields,
 };
 
+export const parseKubeconfig = (text: string) => decodeDocument<Kubeconfig>(text, KUBECONFIG);
+
 export function loadKubeconfig(
   path: string,
   readFile: ReadFile,
@@ -68,7 +70,7 @@ export function loadKubeconfig(
   const text = readFile(path);
   if (text instanceof Error && text.message.endsWith('no such file or directory'))
     return new Error(`stat ${path}: no such file or directory`);
-  const config = text instanceof Error ? text : decodeDocument<Kubeconfig>(text, KUBECONFIG);
+  const config = text instanceof Error ? text : parseKubeconfig(text);
   if (config instanceof Error)
     return new Error(`error loading config file "${path}": ${config.message}`);
 

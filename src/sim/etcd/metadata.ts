@@ -104,7 +104,9 @@ export function getAddedMembers(actions: readonly AnyAction[]): string[] {
   return actions.flatMap((action) => {
     if (action.do === 'addMember') return [String(action.member)];
     const [, name] =
-      action.do === 'etcdctl' ? (MEMBER_ADD_PATTERN.exec(String(action.command)) ?? []) : [];
+      action.do === 'etcdctl' || action.do === 'kubectl'
+        ? (MEMBER_ADD_PATTERN.exec(String(action.command)) ?? [])
+        : [];
     return name === undefined ? [] : [name];
   });
 }

@@ -20,10 +20,16 @@ export const kubectl: ComponentModule = {
   },
   // The cast is safe: the only entity created here has a `KubectlState`.
   createResolver: () => () => kubectlProcess as unknown as Component,
-  bootstrap: ({ kube }, seed) =>
-    kube === null
+  bootstrap: (cluster, seed) =>
+    cluster.kube === null
       ? []
-      : [{ id: 'kubectl/kubectl', state: createKubectlState(kube, seed), autoStart: true }],
+      : [
+          {
+            id: 'kubectl/kubectl',
+            state: createKubectlState(cluster, cluster.kube, seed),
+            autoStart: true,
+          },
+        ],
   *view({ world }) {
     for (const [id, slot] of world.entities)
       if (id.startsWith('kubectl/')) yield [id, toKubectlView(id, slot.state as KubectlState)];
@@ -38,7 +44,7 @@ function getKubectlState(world: ClusterWorld): KubectlState {
   return world.entities.get('kubectl/kubectl')?.state as KubectlState;
 }
 
-function createKubectlState(kube: KubeSpec, seed: number): KubectlState {
+function createKubectlState(cluster: object, kube: KubeSpec, seed: number): KubectlState {
   return {
     ...createProcessState(kube.epoch, seed),
 
@@ -47,13 +53,13 @@ function createKubectlState(kube: KubeSpec, seed: number): KubectlState {
       getApiServerIds(kube),
     ),
     spec: kube,
+    cluster,
     objects: kube.objects,
     awaitedNodeCount:
       kube.cloud === undefined
         ? 0
         : kube.kubelets.filter(({ joinsLater }) => !(joinsLater && kube.controlPlane)).length,
     files: SortedMap.of(),
-    consoleFiles: SortedMap.of(),
     commands: [],
   };
 }

@@ -1,5 +1,6 @@
 /** The simulated kubectl process: handles its messages and drives each command's tasks. */
 
+import type { CallOutput } from '../client/types';
 import { assert } from '../kernel/assert';
 import type { Body } from '../kernel/types';
 import type { ApiClientMessage } from '../kube/api';
@@ -24,7 +25,7 @@ import {
 import { isWatch } from '../kube/requestUrl';
 import type { KubeList, Node } from '../kube/types';
 import type { NetworkResult } from '../kube-proxy/types';
-import type { LineCallback } from './cli/terminal';
+import type { LineCallback } from '../terminal/types';
 import { cordonNode, drainNode } from './drain';
 import { formatErrors } from './errors';
 import { formatCommandLine } from './formatCommand';
@@ -66,10 +67,10 @@ export const kubectlProcess = createProcess<KubectlState>({
 });
 
 /** Loaded only for runs that have console lines; undefined otherwise. */
-let consoleModule: typeof import('./cli/terminal') | undefined;
+let consoleModule: typeof import('../terminal/terminal') | undefined;
 
 export async function loadConsole(): Promise<void> {
-  consoleModule ??= await import('./cli/terminal');
+  consoleModule ??= await import('../terminal/terminal');
 }
 
 function handleEvent(ctx: KubectlContext): void {
@@ -77,6 +78,7 @@ function handleEvent(ctx: KubectlContext): void {
     | KubectlBody
     | CommandCallback
     | LineCallback
+    | CallOutput
     | NetworkResult<LineCallback>
     | ApiClientMessage
     | ApiStream
@@ -114,6 +116,11 @@ function handleEvent(ctx: KubectlContext): void {
       consoleModule.startLine(ctx, body);
       return;
     case 'CLOSE_EDITOR':
+      consoleModule?.closeEditor(ctx, body.edits);
+      return;
+    case 'CallOutput':
+      consoleModule?.onEtcdOutput(ctx, body);
+      return;
     case 'INTERRUPT':
       consoleModule?.interruptLines(ctx);
       return;

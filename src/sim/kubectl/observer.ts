@@ -29,7 +29,7 @@ function describeEvent(event: SimEvent): EventDescription {
 
 const viewCache = new WeakMap<KubectlState['commands'], KubectlView>();
 
-export function toKubectlView(id: string, { commands }: KubectlState): KubectlView {
+export function toKubectlView(id: string, { commands, location }: KubectlState): KubectlView {
   const cached = viewCache.get(commands);
   if (cached !== undefined) return cached;
   const view: KubectlView = {
@@ -37,6 +37,7 @@ export function toKubectlView(id: string, { commands }: KubectlState): KubectlVi
     id,
     name: 'kubectl',
     commands: commands.map(toCommandView),
+    ...(location && { location }),
   };
   viewCache.set(commands, view);
   return view;
@@ -44,8 +45,19 @@ export function toKubectlView(id: string, { commands }: KubectlState): KubectlVi
 
 /** Drops the fields that only the simulation needs. */
 export function toCommandView(command: RunningCommand): KubectlCommand {
-  const { number, line, since, endedAt, output, failed, said, exit, hasChanged } = command;
-  return { number, line, since, endedAt, output, failed, ...(said && { said, exit, hasChanged }) };
+  const { number, line, since, endedAt, output, failed, said, exit, hasChanged, location, editor } =
+    command;
+  return {
+    number,
+    line,
+    since,
+    endedAt,
+    output,
+    failed,
+    ...(said && { said, exit, hasChanged }),
+    ...(location && { location }),
+    ...(editor && { editor }),
+  };
 }
 
 export interface KubectlOutcome {

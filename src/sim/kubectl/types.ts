@@ -3,11 +3,11 @@
 import type { InferOutput } from 'valibot';
 import type { SortedMap } from '../kernel/sortedMap';
 import type { Micros } from '../kernel/types';
-import type { WatchedChange } from '../kube/api';
 import type { ApiConnection, ApiResult, RequestOptions } from '../kube/client/apiClient';
 import type { ApiStream, OutputChunk, StreamInput } from '../kube/podStreams';
 import type { ProcessState } from '../kube/processLifecycle';
 import type { KubeObject, Status } from '../kube/types';
+import type { ShellJob, TerminalState } from '../terminal/types';
 import type { TextEdit } from '../text/textEdits';
 import type { identitySchema } from './schema';
 
@@ -22,6 +22,8 @@ export interface KubectlState extends ProcessState {
    * unmodeled features.
    */
   readonly spec: object;
+  /** The whole `ClusterSpec`, for the terminal's tools. */
+  readonly cluster: object;
   /** Manifests to apply as soon as the API server is serving. */
   readonly objects: readonly Manifest[];
   /** Number of nodes that the cloud provider must initialize before the manifests are applied. */
@@ -30,8 +32,9 @@ export interface KubectlState extends ProcessState {
   readonly commands: readonly RunningCommand[];
   /** Output of `kubectl get -o yaml`, by file name. */
   readonly files: SortedMap<SavedFile>;
-  /** The console's files, by path. */
-  readonly consoleFiles: SortedMap<string>;
+  /** Absent until the first line. */
+  readonly terminal?: TerminalState;
+  readonly location?: ShellLocation | undefined;
 }
 
 export interface SavedFile {
@@ -62,6 +65,7 @@ export type KubectlBody =
       readonly line: string;
       readonly files?: Readonly<Record<string, string>> | undefined;
       readonly stdin?: string | undefined;
+      readonly member?: string | undefined;
     }
   | { readonly type: 'INTERRUPT' }
   | { readonly type: 'CLOSE_EDITOR'; readonly edits: readonly TextEdit[] }
@@ -202,36 +206,6 @@ export interface EditorRequest {
 
 export type { OutputChunk };
 
-/**
- * The state of a console line while it runs. `responses` holds the results received so far, with
- * their times.
- */
-export interface ShellJob {
-  /** The files when the line started. */
-  readonly consoleFiles: SortedMap<string>;
-  readonly stdin: string | undefined;
-  readonly responses: readonly (readonly [Micros, RequestResult])[];
-  /** Request id of the line's watch; '' if there is none. */
-  readonly stream: string;
-  /** The server has accepted the watch. */
-  readonly isOpen?: boolean;
-  readonly unreadWatchEvents: readonly (readonly WatchedChange[] | 'closed')[];
-  /** The line is waiting for a watch event. */
-  readonly isListening: boolean;
-  /** The streams of `logs -f`, `exec` and `attach`; absent until the line has one. */
-  readonly podStreams?: {
-    /** Request IDs. */
-    readonly open: readonly string[];
-    readonly unread: readonly ApiStream[];
-    /** What the user has typed and the command has not read. */
-    readonly typeahead: readonly StreamInput[];
-    /** Null unless the line is waiting for one of these. */
-    readonly receiving: TerminalMode | null;
-  };
-}
-
-/** What a command takes from the keyboard: nothing, only Ctrl+C, or lines at a prompt. */
-export type TerminalMode = 'none' | 'signals' | 'lines';
 export type StreamEvent = ApiStream | StreamInput;
 
 /** A command with the state that it needs to continue. */

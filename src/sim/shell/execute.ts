@@ -10,6 +10,8 @@ import { SYSTEM_COMMANDS } from './commands/systemCommands';
 import { FileError, getBaseName, getEntry, NOT_FOUND, readFile, resolvePath } from './files';
 import { CommandError, getOwn, UnsimulatedError } from './limits';
 import { lookUp } from './lookup';
+import { finishProgram, startProgram } from './programs';
+import { logIn, readsKeyboard } from './sessions';
 import type { CommandFrame, Run, Task, Wait } from './state';
 import {
   findInputEnd,
@@ -20,7 +22,6 @@ import {
   pushScript,
   reap,
   reportUnsimulated,
-  sendRequest,
   writeShellError,
 } from './tasks';
 
@@ -35,6 +36,8 @@ const TOOLS: Readonly<Record<string, Command>> = {
   bash: runShell,
   dash: runShell,
 };
+
+export const SIMULATED_TOOLS = Object.keys(TOOLS).sort();
 
 const MISSING_BUILTINS: Readonly<Record<Task['dialect'], readonly string[]>> = {
   ash: ['declare', 'shopt'],
@@ -84,7 +87,7 @@ function catchErrors(context: Context): Outcome {
   try {
     return dispatch(context);
   } catch (error) {
-    if (error instanceof UnsimulatedError) return reportUnsimulated(run, error.message);
+    if (error instanceof UnsimulatedError) return reportUnsimulated(run, error.message, error.text);
     if (!(error instanceof CommandError || error instanceof FileError)) throw error;
     const isBare = task.dialect === 'ash' && (name === '[' || name === 'test');
     if (isBuiltin) writeShellError(run, task, isBare ? error.message : `${name}: ${error.message}`);
@@ -98,11 +101,12 @@ function dispatch(context: Context): Outcome {
   const [command = ''] = frame.argv;
   if (typeof memory.shell === 'number') return reap(run, memory.shell);
   const [reply] = frame.replies;
-  if (reply?.kind === 'exited') {
-    context.out(reply.stdout ?? '');
-    context.err(reply.stderr ?? '');
-    return reply.code;
+  if (reply?.kind === 'exited') return finishProgram(context, reply);
+  if (reply?.kind === 'unsimulated' && memory.isProgram) {
+    reportUnsimulated(run, reply.reason, reply.reason);
+    return 127;
   }
+  if (memory.stdin !== undefined) return startProgram(context, isLastCommand(task));
   const isAbsent = MISSING_BUILTINS[task.dialect].includes(command);
   const builtin = isAbsent
     ? undefined
@@ -114,21 +118,15 @@ function dispatch(context: Context): Outcome {
   const found = lookUp(run, task.cwd, command, frame.env.PATH ?? task.variables.PATH);
   switch (found.kind) {
     case 'missing':
+      // The terminal says what to use instead.
+      if (run.hosts && !command.includes('/')) return startProgram(context, false);
       reportMissing(context, command);
       return 127;
     case 'denied':
       writeShellError(run, task, `${command}: Permission denied`);
       return 126;
-    case 'program': {
-      const isMain = task === run.state.tasks[0] && isLastCommand(task);
-      return sendRequest(run, {
-        kind: 'program',
-        argv: frame.argv,
-        env: getEnv(task, frame),
-        cwd: task.cwd,
-        isMain,
-      });
-    }
+    case 'program':
+      return startProgram(context, isLastCommand(task));
     case 'script':
       return runScript(context, found.path, found.text);
     default: {
@@ -194,7 +192,12 @@ function runScript(context: Context, path: string, text: string): Outcome {
 
 function runShell(context: Context): Outcome {
   const { run, task, frame, name } = context;
-  if (!isLastCommand(task)) {
+  if (context.args.every((arg) => /^-[il]+$/.test(arg)) && readsKeyboard(run, task)) {
+    logIn(task);
+    return 0;
+  }
+  // The terminal's own shell is never replaced.
+  if (!isLastCommand(task) || (run.hosts && task.parent === 0)) {
     context.memory.shell = context.spawn(frame.argv);
     return { kind: 'children', pids: [context.memory.shell] };
   }
@@ -251,6 +254,7 @@ function runShell(context: Context): Outcome {
     variables: { ...env, PWD: task.cwd },
     exported: [...new Set([...Object.keys(env), 'PWD'])],
     functions: {},
+    aliases: {},
     traps: {},
     options: options.replace(/[^aefuxP]/g, ''),
     status: 0,

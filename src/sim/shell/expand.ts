@@ -20,7 +20,7 @@ export interface Scope extends Variables {
   readonly rejectsUnset: boolean;
   readonly charge: Charge;
   /** Returns the output of a command, or throws `PendingSubstitution` if it has not run yet. */
-  substitute(body: Node): string;
+  substitute(body: Node, isFile: boolean): string;
   /** Returns the paths that match. */
   glob(pattern: string): readonly string[];
 }
@@ -53,7 +53,7 @@ export function expandPattern(word: Word, scope: Scope, quote = escapeGlob): str
     .join('');
 }
 
-export function expandFields(words: readonly Word[], scope: Scope): string[] {
+export function expandFields(words: readonly Word[], scope: Scope, keepsBraces = false): string[] {
   const fields: string[] = [];
   let length = 0;
   const add = (text: string) => {
@@ -62,7 +62,9 @@ export function expandFields(words: readonly Word[], scope: Scope): string[] {
     checkCount(fields.push(text));
   };
   for (const word of words)
-    for (const variant of scope.dialect === 'bash' ? expandBraces(word, scope.charge) : [word])
+    for (const variant of scope.dialect === 'bash' && !keepsBraces
+      ? expandBraces(word, scope.charge)
+      : [word])
       for (const { text, pattern } of splitFields(expandPieces(variant, scope), scope)) {
         const paths = /(?<!\\)[*?[]/.test(pattern) ? scope.glob(pattern) : [];
         for (const field of paths.length === 0 ? [text] : paths) add(field);
@@ -131,7 +133,7 @@ function expandPart(part: WordPart, scope: Scope, isFirst: boolean): Piece[] {
       ];
     }
     case 'command': {
-      const output = scope.substitute(part.body);
+      const output = scope.substitute(part.body, part.isFile === true);
       let end = output.length;
       while (output[end - 1] === '\n') end -= 1;
       return [{ kind, text: output.slice(0, end) }];

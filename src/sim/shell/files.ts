@@ -1,12 +1,20 @@
 /** A container's file system: paths, links, permissions and read-only mounts. */
 
-import { type Charge, checkLength, LIMITS, LimitError, UnsimulatedError } from './limits';
+import {
+  type Charge,
+  checkLength,
+  getLimits,
+  LIMITS,
+  LimitError,
+  UnsimulatedError,
+} from './limits';
 import { compileGlob, isGlob, unescapeGlob } from './patterns';
 import type { FileEntry, FileTree, Machine } from './types';
 
 /** The file system during one step. Writes replace `files`. */
 export interface Disk {
-  readonly machine: Machine;
+  machine: Machine;
+  readonly state?: { readonly substituted: Readonly<Record<string, string>> };
   readonly charge: Charge;
   files: FileTree;
 }
@@ -49,6 +57,8 @@ function listPaths(disk: Disk): string[] {
 export function getEntry(disk: Disk, path: string): FileEntry | undefined {
   const entry = disk.files[path] ?? BASE_FILES[path];
   if (entry !== undefined) return entry;
+  const text = disk.state?.substituted[path];
+  if (text !== undefined) return { kind: 'file', text };
   if (disk.machine.mounts[path] !== undefined) return OPEN_DIRECTORY;
   if (/^(\/usr)?\/bin$/.test(getParent(path)) && disk.machine.tools.includes(getBaseName(path)))
     return EXECUTABLE;
@@ -75,6 +85,9 @@ export function resolvePath(disk: Disk, cwd: string, name: string, followsLast =
     } else if (entry?.kind === 'file' && pending.length > 0) throw new FileError('Not a directory');
     else path = next;
   }
+  const { unsimulatedPaths } = disk.machine;
+  if (unsimulatedPaths?.pattern.test(path) && getEntry(disk, path) === undefined)
+    throw new UnsimulatedError(path, unsimulatedPaths.hint);
   return path;
 }
 
@@ -139,15 +152,35 @@ export function listDirectory(disk: Disk, path: string): string[] {
   return [...new Set([...names, ...tools])].sort();
 }
 
+/** Returns a file, or a directory and all below it. Each name starts with the given one. */
+export function walkTree(
+  disk: Disk,
+  cwd: string,
+  name: string,
+  maxDepth = Infinity,
+  depth = 0,
+): { name: string; kind: FileEntry['kind']; depth: number }[] {
+  const path = resolvePath(disk, cwd, name, false);
+  const { kind } = requireEntry(disk, path);
+  const children = kind === 'directory' && depth < maxDepth ? listDirectory(disk, path) : [];
+  return [
+    { name, kind, depth },
+    ...children.flatMap((child) => walkTree(disk, cwd, joinPath(name, child), maxDepth, depth + 1)),
+  ];
+}
+
 /** Stores an entry without checking permissions. */
 export function putEntry(disk: Disk, path: string, entry: FileEntry): void {
   const entries = Object.values(disk.files);
   disk.charge(entries.length);
   const growth = (entry.text?.length ?? 0) - (disk.files[path]?.text?.length ?? 0);
   if (growth > 0) {
-    checkLength(entry.text?.length ?? 0);
-    if (entries.reduce((sum, { text = '' }) => sum + text.length, growth) > LIMITS.disk)
-      throw new LimitError(`files of more than ${LIMITS.disk} characters in all`);
+    const limits = getLimits(disk.machine);
+    const length = entry.text?.length ?? 0;
+    if (disk.machine.role === undefined) checkLength(length);
+    else if (length > limits.file) throw new LimitError(`a file of more than 1 MB (${path})`);
+    if (entries.reduce((sum, { text = '' }) => sum + text.length, growth) > limits.disk)
+      throw new LimitError(`files of more than ${limits.disk} characters in all`);
   }
   if (entries.length >= LIMITS.files && disk.files[path] === undefined)
     throw new LimitError(`more than ${LIMITS.files} files`);
@@ -155,7 +188,8 @@ export function putEntry(disk: Disk, path: string, entry: FileEntry): void {
 }
 
 export function createEntry(disk: Disk, path: string, entry: FileEntry): void {
-  const parent = requireEntry(disk, getParent(path));
+  const createsFolders = disk.machine.role === 'workstation' && entry.kind === 'file';
+  const parent = createsFolders ? DIRECTORY : requireEntry(disk, getParent(path));
   if (getEntry(disk, path) !== undefined) throw new FileError('File exists');
   checkMount(disk, path);
   checkAccess(disk, parent, ACCESS.write);

@@ -1,6 +1,7 @@
 /** Runs the nodes of the syntax tree, one small step at a time. */
 
 import { findGroups } from '../apiserver/cel/re2';
+import { expandAlias } from './aliases';
 import { evaluateTest } from './commands/test';
 import {
   evaluateWord,
@@ -11,14 +12,24 @@ import {
   type Scope,
 } from './expand';
 import { expandGlob, FileError, NOT_FOUND, readFile, resolvePath, writeFile } from './files';
-import { checkLength, getOwn, LIMITS, LimitError, ShellError, UnsimulatedError } from './limits';
+import {
+  checkLength,
+  getLimits,
+  getOwn,
+  LIMITS,
+  LimitError,
+  ShellError,
+  UnsimulatedError,
+} from './limits';
 import { formatSyntaxProblem } from './parse';
 import { compilePattern, escapeRegexp, matchesGlob, translateRegexp } from './patterns';
+import { expandTypedWords, keepOverwrittenInput } from './savedLines';
 import type { Descriptor, NodeFrame, Run, Task } from './state';
 import type { Node, Redirect, SimpleCommand } from './syntax';
 import {
   createCommandFrame,
   createPipe,
+  drawRandom,
   exitTask,
   exportVariable,
   fork,
@@ -92,19 +103,11 @@ function getParameter(run: Run, task: Task, name: string): string | undefined {
   if (name === '-') return task.options.replace('P', '');
   const value = getOwn(task.variables, name);
   if (value !== undefined || task.dialect === 'dash') return value;
-  const { state, machine } = run;
+  const { machine } = run;
   if (name === 'HOSTNAME') return machine.hostname;
   if (name === 'SECONDS' && task.dialect === 'bash')
     return `${Math.floor((machine.now - machine.startedAt) / 1e6)}`;
-  if (name !== 'RANDOM') return undefined;
-  const seed =
-    state.random ||
-    [...machine.hostname].reduce(
-      (hash, char) => Math.imul(hash, 31) + char.charCodeAt(0),
-      machine.now % 2 ** 31,
-    );
-  state.random = (Math.imul(seed, 1_103_515_245) + 12_345) >>> 0;
-  return `${(state.random >>> 16) & 32_767}`;
+  return name === 'RANDOM' ? `${drawRandom(run)}` : undefined;
 }
 
 function createScope(run: Run, task: Task, frame: NodeFrame): Scope {
@@ -117,10 +120,13 @@ function createScope(run: Run, task: Task, frame: NodeFrame): Scope {
     get: (name) => getParameter(run, task, name),
     set: (name, value) => setVariable(run, task, name, value),
     glob: (pattern) => (task.options.includes('f') ? [] : expandGlob(run, task.cwd, pattern)),
-    substitute(body) {
+    substitute(body, isFile) {
       const output = frame.outputs?.[used++];
       if (output === undefined) throw new PendingSubstitution(body);
-      return output;
+      if (!isFile) return output;
+      const path = `/dev/fd/${64 - used}`;
+      run.state.substituted = { ...run.state.substituted, [path]: output };
+      return path;
     },
   };
 }
@@ -148,10 +154,13 @@ function advance(run: Run, task: Task, frame: NodeFrame): void {
     task.status = status;
   };
   switch (node.kind) {
-    case 'simple':
-      if (phase === 0) startCommand(run, task, frame, node, scope);
+    case 'simple': {
+      const expanded = phase === 0 ? expandAlias(run, task, node) : null;
+      if (expanded !== null) replace(expanded);
+      else if (phase === 0) startCommand(run, task, frame, node, scope);
       else finish(run, task, frame, task.status);
       break;
+    }
     case 'list':
     case 'andOr': {
       const item = node.items[phase];
@@ -174,6 +183,7 @@ function advance(run: Run, task: Task, frame: NodeFrame): void {
     case 'while':
       if (phase === 0) call(node.condition, true);
       else if (phase === 2) {
+        countTurn(run);
         frame.status = task.status;
         if (node.update.kind === 'list') call(node.condition, true, 1);
         else call(node.update, true, 0);
@@ -185,6 +195,7 @@ function advance(run: Run, task: Task, frame: NodeFrame): void {
       const value = frame.values[phase];
       if (value === undefined) end(phase === 0 ? 0 : task.status);
       else {
+        countTurn(run);
         scope.set(node.name, value);
         call(node.body);
       }
@@ -207,15 +218,12 @@ function advance(run: Run, task: Task, frame: NodeFrame): void {
       break;
     case 'redirected': {
       const targets = node.redirects.map(({ target }) => expandText(target, scope));
-      task.frames.pop();
       const { fds } = task;
       if (applyRedirects(run, task, node.redirects, targets)) {
+        task.frames.pop();
         pushFrame(task, { kind: 'redirects', fds });
         pushNode(task, node.body, isTested);
-      } else {
-        pushFrame(task, frame);
-        finish(run, task, frame, task.dialect === 'dash' ? 2 : 1);
-      }
+      } else finish(run, task, frame, task.dialect === 'dash' ? 2 : 1);
       break;
     }
     case 'background': {
@@ -253,6 +261,13 @@ function advance(run: Run, task: Task, frame: NodeFrame): void {
       task.line = node.problem.line;
       throw new ShellError(formatSyntaxProblem(node.problem, task.dialect));
   }
+}
+
+function countTurn({ state, machine }: Run): void {
+  const { loopTurns } = getLimits(machine);
+  state.turns += 1;
+  if (state.turns > loopTurns)
+    throw new LimitError(`more than ${loopTurns} turns of loops in one line`);
 }
 
 function isTestTrue(
@@ -297,8 +312,11 @@ function startCommand(
   scope: Scope,
 ): void {
   task.line = task.source === 'terminal' ? task.line : node.line;
-  const argv = expandFields(node.words, scope);
+  const isWorkstation = run.machine.role === 'workstation';
+  const fields = isWorkstation ? expandTypedWords(node, scope) : expandFields(node.words, scope);
   const targets = node.redirects.map(({ target }) => expandText(target, scope));
+  const overwritten = targets.find((_, i) => node.redirects[i]?.operator === '>');
+  const argv = isWorkstation ? keepOverwrittenInput(run, task, fields, overwritten) : fields;
   const before = task.variables;
   const env = Object.fromEntries(
     node.assignments.map(({ name, value }) => {
@@ -308,6 +326,7 @@ function startCommand(
     }),
   );
   const [name] = argv;
+  if (name !== 'export' && name !== 'unset') run.state.commands += 1;
   if (task.options.includes('x')) {
     const quote = (text: string) =>
       task.dialect === 'dash' || /^[\w%+,./:=@-]+$/.test(text)
@@ -356,10 +375,11 @@ function applyRedirects(
       if (fd > 255) throw new FileError('Bad file descriptor');
       task.fds = { ...task.fds, [fd]: openTarget(run, task, operator, target) };
     } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-      writeShellError(run, task, formatOpenError(task, operator, target, error.message));
+      if (error instanceof FileError)
+        writeShellError(run, task, formatOpenError(task, operator, target, error.message));
       task.fds = fds;
-      return false;
+      if (error instanceof FileError) return false;
+      throw error;
     }
   }
   return true;
@@ -411,5 +431,5 @@ function openTarget(
   const path = resolvePath(run, task.cwd, target);
   if (operator === '<') return { kind: 'reader', pipe: createPipe(run, readFile(run, path)) };
   writeFile(run, path, '', operator === '>>');
-  return { kind: 'file', path };
+  return { kind: 'file', host: task.host, path };
 }

@@ -1,5 +1,7 @@
 /** The bounds on a script's work and memory, and the errors that end a command early. */
 
+import type { Machine } from './types';
+
 /** Work is counted in units of about one step of a pattern, or this many characters. */
 export const CHARS_PER_UNIT = 4;
 
@@ -8,8 +10,12 @@ export const LIMITS = {
   stepUnits: 20_000,
   /** The units that one command may use without a pause. */
   commandUnits: 600_000,
-  /** Characters of a script, a variable, a command line or a file. */
+  /** Characters of a script, a variable or a command line. */
   text: 262_144,
+  file: 262_144,
+  /** Characters of an input that a command needs in one piece. */
+  input: 262_144,
+  loopTurns: Infinity,
   /** Characters that a pipe holds before its writer waits. */
   pipe: 8_192,
   /** Characters of all variables, arguments and pipes of a process. */
@@ -23,7 +29,21 @@ export const LIMITS = {
   tasks: 64,
   frames: 400,
   nesting: 64,
-} as const;
+};
+
+/** A line of the terminal never pauses, so `commandUnits` and `loopTurns` are for all of it. */
+const TERMINAL_LIMITS: typeof LIMITS = {
+  ...LIMITS,
+  stepUnits: Infinity,
+  commandUnits: 8_000_000,
+  file: 1_048_576,
+  input: 4_194_304,
+  loopTurns: 500,
+  memory: 16_777_216,
+  disk: 33_554_432,
+};
+
+export const getLimits = ({ role }: Machine) => (role === undefined ? LIMITS : TERMINAL_LIMITS);
 
 /** Adds to the work done, and throws when there is too much. */
 export type Charge = (units: number) => void;
@@ -32,7 +52,14 @@ export type Charge = (units: number) => void;
 export class LimitError extends Error {}
 
 /** Something real that Orrery lacks. The message names it, such as `grep -z`. */
-export class UnsimulatedError extends Error {}
+export class UnsimulatedError extends Error {
+  /** The sentence for the user. */
+  readonly text: string;
+  constructor(message: string, hint = '') {
+    super(message);
+    this.text = `${message} is not simulated${hint && `; ${hint}`}`;
+  }
+}
 
 /** An error of the shell itself, which ends a script. */
 export class ShellError extends Error {}
@@ -46,8 +73,8 @@ export class CommandError extends Error {
   }
 }
 
-export function checkLength(length: number): void {
-  if (length > LIMITS.text) throw new LimitError(`a text of more than ${LIMITS.text} characters`);
+export function checkLength(length: number, limit = LIMITS.text): void {
+  if (length > limit) throw new LimitError(`a text of more than ${limit} characters`);
 }
 
 /** Reads a record whose keys come from a script, and so may be `constructor`. */

@@ -365,6 +365,10 @@ function convertParts(parts: readonly Bash.WordPart[], isQuoted: boolean, outer:
         return [convertParameter(part, isQuoted, source)];
       case 'CommandExpansion':
         return [{ kind: 'command', body: convertScript(part.script, source), isQuoted }];
+      case 'ProcessSubstitution':
+        return part.operator === '<' && source.dialect === 'bash'
+          ? [{ kind: 'command', body: convertScript(part.script, source), isQuoted, isFile: true }]
+          : [{ kind: 'unsupported', what: part.text.slice(0, 40), isQuoted }];
       case 'ArithmeticExpansion': {
         if (part.text.startsWith('$[') && source.dialect !== 'bash') return [createText(part.text)];
         const text = part.text.startsWith('$[') ? part.text.slice(2, -1) : part.text.slice(3, -2);

@@ -2,9 +2,11 @@
 
 import { stepCommand } from './execute';
 import { finish, stepNode } from './interpret';
-import { CommandError, LIMITS, LimitError, ShellError, UnsimulatedError } from './limits';
+import { CommandError, getLimits, LimitError, ShellError, UnsimulatedError } from './limits';
 import { parseScript } from './parse';
-import type { Frame, ProcessState, Run, Task, Wait } from './state';
+import { enterHost } from './sessions';
+import type { Frame, ProcessState, Run, Session, Task, Wait } from './state';
+import type { Node } from './syntax';
 import {
   BrokenPipe,
   createCommandFrame,
@@ -25,7 +27,7 @@ import {
   write,
   writeShellError,
 } from './tasks';
-import type { Machine, ShellEvent, ShellStep, StartOptions } from './types';
+import type { Hosts, Machine, ShellEvent, ShellStep, StartOptions } from './types';
 
 /** Plain data. Callers store it and do not look inside. */
 export type ShellProcess = Readonly<ProcessState>;
@@ -57,6 +59,9 @@ export function startProcess(
     variables: env,
     exported: Object.keys(env),
     functions: {},
+    aliases: {},
+    host: '',
+    outerLogins: [],
     traps: {},
     options: '',
     cwd,
@@ -77,15 +82,37 @@ export function startProcess(
     nextPid,
     nextId: 1,
     random: 0,
+    commands: 0,
+    turns: 0,
+    units: 0,
+    substituted: {},
     hasTty,
     assumesSuccess,
   };
+}
+
+const TERMINAL_PID = 30_000;
+
+/** Starts a line of the terminal. Advance it with the workstation as its machine, and `hosts`. */
+export function startLineProcess(node: Node, session: Session, stdin = ''): ShellProcess {
+  const process = startProcess(['-bash'], {}, { pid: TERMINAL_PID });
+  const tasks = process.tasks.map(
+    (task): Task => ({
+      ...task,
+      ...session,
+      dialect: 'bash',
+      source: 'terminal',
+      frames: [{ kind: 'node', node, isTested: false, phase: 0 }],
+    }),
+  );
+  return { ...process, tasks, pipes: { 0: stdin } };
 }
 
 export function advanceProcess(
   process: ShellProcess,
   machine: Machine,
   event?: ShellEvent,
+  hosts?: Hosts,
 ): ShellStep<ShellProcess> {
   const tasks = process.tasks.map((task) => ({
     ...task,
@@ -93,15 +120,18 @@ export function advanceProcess(
   }));
   const state: ProcessState = { ...process, tasks, pipes: { ...process.pipes } };
   const main = tasks[0] as Task;
-  let units = 0;
+  const limits = getLimits(machine);
+  let { units } = state;
   const charge = (added: number) => {
     units += added;
-    if (units > LIMITS.commandUnits) throw new LimitError('a command that needs this much work');
+    if (units > limits.commandUnits) throw new LimitError('a command that needs this much work');
   };
   const run: Run = {
     machine,
     files: machine.files,
     charge,
+    hosts,
+    host: '',
     state,
     output: [],
     requests: [],
@@ -122,20 +152,25 @@ export function advanceProcess(
           if (!stepSafely(run, task)) break;
           hasMoved = true;
           // Every task gets a step, however much the others have used.
-          if (units > LIMITS.stepUnits) break;
+          if (units > limits.stepUnits) break;
         }
-      isBusy = hasMoved && units > LIMITS.stepUnits;
+      isBusy = hasMoved && units > limits.stepUnits;
     }
-    collectPipes(state);
+    collectPipes(state, limits.memory);
   } catch (error) {
     if (!(error instanceof LimitError)) throw error;
     units = 0;
+    if (hosts !== undefined) shortenOutput(run);
     reportUnsimulated(
       run,
       error.message,
       `the process was stopped, because the simulation does not allow ${error.message}`,
     );
-    endTask(run, main, 128 + SIGNALS.KILL);
+    endTask(run, main, hosts === undefined ? 128 + SIGNALS.KILL : 2);
+  }
+  if (hosts !== undefined) {
+    state.units = units;
+    hosts.setFiles(run.host, run.files);
   }
   if (main.exitCode !== null) Object.assign(state, { tasks: [main], pipes: {} });
   const wantsInput = state.isStdinOpen && state.tasks.some(isReadingStdin);
@@ -165,6 +200,16 @@ export function advanceProcess(
   };
 }
 
+/** A runaway line shows only its first lines, so that the reason for its end is seen. */
+function shortenOutput({ output }: Run): void {
+  const kept = output.splice(0).slice(0, 20);
+  for (const { stream, text } of kept) {
+    const lines = text.slice(0, 2_000).match(/.*\n|.+/g) ?? [];
+    for (const line of lines.slice(0, 20 - output.length))
+      output.push({ stream, text: line.replace(/\n?$/, '\n') });
+  }
+}
+
 function listWaits({ tasks }: ShellProcess): Wait[] {
   return tasks.flatMap(({ frames }) => {
     const frame = frames.at(-1);
@@ -180,7 +225,7 @@ function isReadingStdin({ frames, fds }: Task): boolean {
 }
 
 /** Drops the pipes that no task holds, and checks the size of what remains. */
-function collectPipes(state: ProcessState): void {
+function collectPipes(state: ProcessState, limit: number): void {
   const held = new Set(
     state.tasks.flatMap(listDescriptors).map((fd) => ('pipe' in fd ? fd.pipe : 0)),
   );
@@ -203,8 +248,7 @@ function collectPipes(state: ProcessState): void {
     if (isSyntax) syntaxSizes.set(value, size);
     return size;
   };
-  if (measure(state) > LIMITS.memory)
-    throw new LimitError(`more than ${LIMITS.memory} characters in memory`);
+  if (measure(state) > limit) throw new LimitError(`more than ${limit} characters in memory`);
 }
 
 /** Syntax trees never change, so each is measured once. */
@@ -217,13 +261,16 @@ function handleEvent(run: Run, main: Task, event: ShellEvent): void {
   const { state } = run;
   if (event.kind === 'input') state.pipes[0] = (state.pipes[0] ?? '') + event.text;
   else if (event.kind === 'endOfInput') state.isStdinOpen = false;
-  else if (event.kind === 'reply') {
-    for (const { frames } of state.tasks) {
-      const frame = frames.at(-1);
+  else if (event.kind === 'reply' || event.kind === 'output') {
+    for (const task of state.tasks) {
+      const frame = task.frames.at(-1);
       if (frame?.kind !== 'command' || frame.wait?.kind !== 'reply' || frame.wait.id !== event.id)
         continue;
-      frame.replies = [...frame.replies, event.reply];
-      frame.wait = { kind: 'turn' };
+      if (event.kind === 'output') writeProgramOutput(run, task, event);
+      else {
+        frame.replies = [...frame.replies, event.reply];
+        frame.wait = { kind: 'turn' };
+      }
     }
   } else if (event.signal === 'INT' && state.hasTty) {
     const shell = state.tasks.findLast(isInteractive);
@@ -245,22 +292,41 @@ function handleEvent(run: Run, main: Task, event: ShellEvent): void {
   } else sendSignal(run, main, event.signal);
 }
 
+function writeProgramOutput(run: Run, task: Task, event: ShellEvent & { kind: 'output' }): void {
+  for (const { stream, text } of event.lines)
+    try {
+      write(run, task, stream === 'stdout' ? 1 : 2, text);
+    } catch (error) {
+      if (!(error instanceof BrokenPipe)) throw error;
+      if (event.isEndless) endTask(run, task, 141);
+    }
+}
+
+const UNSET_HINT = ' is not set; set it with NAME=VALUE, or put the text in single quotes';
+
 function stepSafely(run: Run, task: Task): boolean {
+  enterHost(run, task.host);
   try {
     try {
       return step(run, task);
     } catch (error) {
       const frame = task.frames.at(-1);
       if (error instanceof UnsimulatedError && frame?.kind === 'node')
-        finish(run, task, frame, reportUnsimulated(run, error.message));
+        finish(run, task, frame, reportUnsimulated(run, error.message, error.text));
       else if (error instanceof CommandError && frame?.kind === 'node') {
         writeShellError(run, task, error.message);
         finish(run, task, frame, error.status);
       } else if (error instanceof ShellError) {
-        writeShellError(run, task, error.message);
-        task.status = task.dialect === 'bash' && !isSyntaxError(error.message) ? 1 : 2;
+        const isTyped = run.hosts !== undefined && task.source === 'terminal';
+        writeShellError(
+          run,
+          task,
+          isTyped ? error.message.replace(/: unbound variable$/, UNSET_HINT) : error.message,
+        );
+        task.status = task.dialect === 'bash' && !isTyped && !isSyntaxError(error.message) ? 1 : 2;
         if (isInteractive(task)) unwind(run, task, 1);
-        else exitTask(run, task, task.status);
+        // A mistake in a pipe or in `$(...)` ends the line, before it acts on an empty text.
+        else exitTask(run, (isTyped && run.state.tasks[0]) || task, task.status);
       } else throw error;
     }
   } catch (error) {
@@ -277,6 +343,13 @@ function step(run: Run, task: Task): boolean {
   if (startTrap(run, task, frame)) return true;
   switch (frame?.kind) {
     case undefined:
+      // A line of the terminal lasts as long as its background jobs.
+      if (
+        run.hosts &&
+        task.parent === 0 &&
+        run.state.tasks.some((other) => other !== task && other.exitCode === null)
+      )
+        return false;
       exitTask(run, task, task.status);
       return true;
     case 'node':

@@ -6,6 +6,7 @@
 import type { Disk } from './files';
 import type { Dialect, Node } from './syntax';
 import type {
+  Hosts,
   NetworkReply,
   NetworkRequest,
   OutputLine,
@@ -21,7 +22,7 @@ export type Descriptor =
   /** `main` is the standard output of PID 1. */
   | { readonly kind: 'stdout' | 'stderr' | 'main' | 'null' }
   | { readonly kind: 'reader' | 'writer'; readonly pipe: number }
-  | { readonly kind: 'file'; readonly path: string };
+  | { readonly kind: 'file'; readonly host: string; readonly path: string };
 
 export type Descriptors = Readonly<Record<number, Descriptor>>;
 
@@ -88,8 +89,29 @@ export type Frame =
   /** Reads commands from standard input. */
   | { readonly kind: 'prompt'; text: string; hasPrompted: boolean };
 
+/** What a shell keeps between commands. */
+export interface Login {
+  /** A key of `Hosts`; '' in a container. */
+  host: string;
+  /** `$0`. */
+  name: string;
+  cwd: string;
+  variables: Env;
+  exported: readonly string[];
+  functions: Readonly<Record<string, Node>>;
+  aliases: Env;
+  /** Letters of `set`, and `P` for `pipefail`. */
+  options: string;
+}
+
+export interface Session extends Login {
+  /** The shells that `exit` returns to, the innermost last. */
+  outerLogins: readonly Login[];
+  status: number;
+}
+
 /** A Unix process: the first one, a subshell, a stage of a pipeline or a background job. */
-export interface Task {
+export interface Task extends Session {
   readonly pid: number;
   readonly parent: number;
   readonly isBackground: boolean;
@@ -99,20 +121,11 @@ export interface Task {
   argv: readonly string[];
   dialect: Dialect;
   source: 'argument' | 'file' | 'input' | 'terminal';
-  /** `$0`. */
-  name: string;
   args: readonly string[];
   line: number;
   frames: Frame[];
-  variables: Env;
-  exported: readonly string[];
-  functions: Readonly<Record<string, Node>>;
   traps: Env;
-  /** Letters of `set`, and `P` for `pipefail`. */
-  options: string;
-  cwd: string;
   fds: Descriptors;
-  status: number;
   lastJob: number | null;
   signals: readonly Signal[];
   exitCode: number | null;
@@ -130,6 +143,13 @@ export interface ProcessState {
   /** For pipes and requests. */
   nextId: number;
   random: number;
+  /** The simple commands and the turns of loops so far. */
+  commands: number;
+  turns: number;
+  /** The work that counts against the next step's limit. */
+  units: number;
+  /** The outputs of the latest `<(...)`, by path. */
+  substituted: Env;
   readonly hasTty: boolean;
   readonly assumesSuccess: boolean;
 }
@@ -137,6 +157,9 @@ export interface ProcessState {
 /** One call of `advanceProcess`. */
 export interface Run extends Disk {
   readonly state: ProcessState;
+  /** Only in the terminal. `host` names the machine of the disk. */
+  readonly hosts: Hosts | undefined;
+  host: string;
   readonly output: OutputLine[];
   readonly requests: ShellRequest[];
   readonly unsimulated: string[];

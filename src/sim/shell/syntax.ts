@@ -1,4 +1,4 @@
-/** The syntax tree that the interpreter and the console run. It is plain data, unlike the parser's. */
+/** The syntax tree that the interpreter runs. It is plain data, unlike the parser's. */
 
 export type WordPart = { readonly isQuoted: boolean } & (
   | { readonly kind: 'text'; readonly text: string }
@@ -9,7 +9,8 @@ export type WordPart = { readonly isQuoted: boolean } & (
       readonly operator?: string;
       readonly operands?: readonly Word[];
     }
-  | { readonly kind: 'command'; readonly body: Node }
+  /** With `isFile` it is `<(...)`, which expands to a path. */
+  | { readonly kind: 'command'; readonly body: Node; readonly isFile?: boolean }
   | { readonly kind: 'arithmetic'; readonly expression: Word }
   | { readonly kind: 'unsupported'; readonly what: string }
 );

@@ -3,6 +3,7 @@
 import { getEntry, putEntry } from './files';
 import { CHARS_PER_UNIT, checkLength, getOwn, LIMITS, LimitError, omitKey } from './limits';
 import { parseScript } from './parse';
+import { enterHost } from './sessions';
 import type {
   CommandFrame,
   Descriptor,
@@ -161,6 +162,7 @@ export function write(run: Run, task: Task, number: number, text: string): void 
     run.state.pipes[fd.pipe] = (run.state.pipes[fd.pipe] ?? '') + text;
   } else if (fd.kind === 'file') {
     // Permissions were checked when the file was opened, and a deleted file takes any text.
+    enterHost(run, fd.host);
     const entry = getEntry(run, fd.path);
     if (entry?.kind === 'file')
       putEntry(run, fd.path, {
@@ -168,6 +170,7 @@ export function write(run: Run, task: Task, number: number, text: string): void 
         text: (entry.text ?? '') + text,
         modifiedAt: run.machine.now,
       });
+    enterHost(run, task.host);
   } else if (fd.kind === 'stdout' || fd.kind === 'stderr' || fd.kind === 'main')
     print(run, fd.kind, text);
 }
@@ -181,6 +184,12 @@ export function print(
   text: string,
   isFlushed = false,
 ): void {
+  if (run.hosts !== undefined) {
+    if (text === '') return;
+    run.charge(text.split('\n').length * 40);
+    run.output.push({ stream: target === 'stderr' ? target : 'stdout', text });
+    return;
+  }
   const lines: string[] = (run.state.partial[target] + text).match(/[^\n]*\n|[^\n]+/g) ?? [];
   const last = lines.at(-1) ?? '\n';
   const isKept = !isFlushed && !last.endsWith('\n') && last.length < MAX_LINE;
@@ -224,7 +233,7 @@ export function reportUnsimulated(
 
 export function sendRequest(run: Run, request: Request): Wait {
   const id = run.state.nextId++;
-  run.requests.push({ ...request, id });
+  run.requests.push({ ...request, id, ...(run.hosts && { origin: run.host }) });
   return { kind: 'reply', id };
 }
 
@@ -270,14 +279,10 @@ export function reap(run: Run, pid: number): number {
 
 /** Ends a task at once, without its EXIT trap. */
 export function endTask(run: Run, task: Task, code: number): void {
-  Object.assign(task, {
-    exitCode: code & 255,
-    frames: [],
-    fds: {},
-    variables: {},
-    functions: {},
-    args: [],
-  });
+  Object.assign(task, { exitCode: code & 255, status: code & 255, frames: [], fds: {}, args: [] });
+  // The terminal's next line goes on with those of the first task.
+  if (run.hosts === undefined || task !== run.state.tasks[0])
+    Object.assign(task, { variables: {}, functions: {} });
   run.state.tasks = run.state.tasks.filter(
     (other, i) =>
       i === 0 || other.exitCode === null || findTask(run, other.parent)?.exitCode === null,
@@ -321,4 +326,16 @@ export function parseSignal(text: string): Signal | undefined {
   return (Object.keys(SIGNALS) as Signal[]).find(
     (signal) => signal === name || `${SIGNALS[signal]}` === name,
   );
+}
+
+/** The next value of `$RANDOM`. */
+export function drawRandom({ state, machine }: Run): number {
+  const seed =
+    state.random ||
+    [...machine.hostname].reduce(
+      (hash, char) => Math.imul(hash, 31) + char.charCodeAt(0),
+      machine.now % 2 ** 31,
+    );
+  state.random = (Math.imul(seed, 1_103_515_245) + 12_345) >>> 0;
+  return (state.random >>> 16) & 32_767;
 }

@@ -50,6 +50,21 @@ export interface Machine {
   readonly programs: readonly string[];
   /** The command line of PID 1, which `ps` shows to any other process. */
   readonly mainCommand?: readonly string[];
+  /** Other processes that `ps` shows. */
+  readonly processes?: readonly { readonly pid: number; readonly argv: readonly string[] }[];
+  /**
+   * Set on the machines of the terminal, which have higher limits. The workstation creates missing
+   * folders, and its `grep` and `base64` differ a little, because saved command lines rely on that.
+   */
+  readonly role?: 'workstation' | 'node';
+  /** Paths that exist only in reality, and what to tell a user who names one. */
+  readonly unsimulatedPaths?: { readonly pattern: RegExp; readonly hint: string };
+}
+
+/** The machines that the terminal's shell can reach, by name. The workstation is ''. */
+export interface Hosts {
+  getMachine(host: string): Machine;
+  setFiles(host: string, files: FileTree): void;
 }
 
 export interface StartOptions {
@@ -67,7 +82,7 @@ export interface StartOptions {
 
 /** Timeouts are in microseconds. `host` is an IP address that a `resolve` returned, or a literal. */
 export type NetworkRequest =
-  | { readonly kind: 'resolve'; readonly name: string }
+  | { readonly kind: 'resolve'; readonly name: string; readonly server?: string }
   | {
       readonly kind: 'connect';
       readonly host: string;
@@ -85,6 +100,10 @@ export type NetworkRequest =
       readonly hostHeader: string;
       readonly userAgent: string;
       readonly isTls: boolean;
+      /** In the terminal: curl's TLS options, as PEM text, and its bearer token. */
+      readonly client?: Readonly<Record<'authority' | 'certificate' | 'key' | 'token', string>> & {
+        readonly isInsecure: boolean;
+      };
     };
 
 export type NetworkReply =
@@ -102,7 +121,11 @@ export type NetworkReply =
       readonly body: string;
       readonly headers?: Readonly<Record<string, string>>;
     }
-  | { readonly kind: 'refused' }
+  | {
+      readonly kind: 'refused';
+      /** Why the server's certificate was not accepted, in OpenSSL's words. */
+      readonly certificateProblem?: string;
+    }
   /** Also the reply to `resolve` when no DNS server answers. */
   | { readonly kind: 'timeout' }
   /** The simulation cannot know the answer. The tool prints `Orrery: ` and the reason. */
@@ -115,6 +138,12 @@ export interface ProgramRequest {
   readonly cwd: string;
   /** The program has replaced the process (`exec`, or the only command), so it gets the signals. */
   readonly isMain: boolean;
+  /** In the terminal: all of a pipe or of a redirected file. */
+  readonly stdin?: string;
+  /** In the terminal: the outputs of `<(...)`, by path. */
+  readonly substituted?: Readonly<Record<string, string>>;
+  /** In the terminal: it starts only now that an earlier command of its line has ended. */
+  readonly followsCommand?: boolean;
 }
 
 export interface ProgramReply {
@@ -123,16 +152,35 @@ export interface ProgramReply {
   /** Text that goes through the command's pipes and redirections. */
   readonly stdout?: string;
   readonly stderr?: string;
+  readonly next?: NextCommand;
+}
+
+/** A command that runs in a program's place, as after `ssh`. No `argv` means a shell. */
+export interface NextCommand {
+  /** Logs in to this machine first. */
+  readonly host?: string;
+  readonly argv: readonly string[];
 }
 
 /** Background jobs and pipelines can have several requests open, so each has an ID. */
-export type ShellRequest = (NetworkRequest | ProgramRequest) & { readonly id: number };
+export type ShellRequest = (NetworkRequest | ProgramRequest) & {
+  readonly id: number;
+  /** In the terminal: the machine that asks. */
+  readonly origin?: string;
+};
 
 export type Signal = 'HUP' | 'INT' | 'QUIT' | 'KILL' | 'USR1' | 'USR2' | 'TERM';
 
 export type ShellEvent =
   /** A reply to a request that is no longer open is ignored. */
   | { readonly kind: 'reply'; readonly id: number; readonly reply: NetworkReply | ProgramReply }
+  /** What the program of an open request prints. One that never ends dies of a closed pipe. */
+  | {
+      readonly kind: 'output';
+      readonly id: number;
+      readonly lines: readonly OutputLine[];
+      readonly isEndless: boolean;
+    }
   /** Text for standard input, with its newline. */
   | { readonly kind: 'input'; readonly text: string }
   | { readonly kind: 'endOfInput' }

@@ -1,16 +1,18 @@
 /** A program of the terminal that acts on the simulation, such as kubectl, crictl or kubeadm. */
 
+import { type CallResult, type ClientState, VIEWER_CLIENT } from '../client/types';
 import type { CtlCall } from '../etcd/ctl/types';
-import type { KvStore } from '../etcd/kv/types';
 import type { Body, Entities, EntityId } from '../kernel/types';
 import type { Program } from '../kubectl/cli/program';
 import type { ConsoleIo } from '../kubectl/cli/runKubectl';
 import type { ControlPlaneSpec } from '../node/types';
-import type { FileEntry, FileTree } from '../shell/types';
+import { UnsimulatedError } from '../shell/limits';
+import type { FileEntry, FileTree, NextCommand } from '../shell/types';
+import type { KubeSpec } from '../spec';
 
 export interface Tool {
   readonly name: string;
-  /** One line for `help`. */
+  /** One line for `help`; '' leaves the tool out. */
   readonly description: string;
   /** The workstation lacks it, so `ToolIo.node` is never null. */
   readonly needsNode?: boolean;
@@ -29,13 +31,46 @@ export interface ToolIo extends ConsoleIo {
   readonly node: string | null;
   /** Absent on a managed cluster. */
   readonly controlPlane?: ControlPlaneSpec | undefined;
+  /** It runs in the container of the node's etcd pod. */
+  readonly isInContainer: boolean;
+  /** The etcd member that the user has chosen for the workstation's etcdctl. */
+  readonly member: string | undefined;
+  readonly kube: KubeSpec;
   readonly env: Readonly<Record<string, string>>;
   /** Returns the absolute path. */
   resolve(path: string): string;
+  findEntry(path: string): FileEntry | undefined;
+  continueWith(next: NextCommand): void;
   /** The machine's files at this moment. */
   getFileTree(): FileTree;
   /** Stores an entry as it is. Null removes the path and everything under it. */
   putEntry(path: string, entry: FileEntry | null): void;
+}
+
+/** Printed by itself, it removes what its line has printed so far. */
+export const CLEAR_SCREEN = '\x1b[H\x1b[2J';
+
+/** How often a command with `-f` looks for new lines. */
+export const FOLLOW_INTERVAL_MICROS = 1_000_000;
+
+export const getNodeName = (host: string) => host.split('/')[0] || null;
+
+/** The time since the run began. */
+export const getRunTime = ({ now, kube }: ToolIo) => Math.round(now() * 1_000) - kube.epoch;
+
+/** What to tell a user who asks another machine for a node's files or programs. */
+export function getNodeHint({ controlPlane }: KubeSpec): string {
+  return controlPlane
+    ? 'the workstation is not a node, so run ssh cp-1 first'
+    : "for a node's files and services, open the playground or set cluster.controlPlane";
+}
+
+/** Adapts a tool that waits for nothing. */
+export function runAtOnce(run: (args: readonly string[], io: ToolIo) => number): Tool['run'] {
+  // biome-ignore lint/correctness/useYield: the tool has no effect
+  return function* (args, io) {
+    return run(args, io);
+  };
 }
 
 /** Reads the simulation in no time. The result is stored with the command, so keep it small. */
@@ -48,16 +83,25 @@ export function* callEntity(to: EntityId, body: Body): Program {
   yield { kind: 'call', to, body };
 }
 
-export interface EtcdResult {
-  readonly code: number;
-  /** What `snapshot save` has fetched. */
-  readonly snapshot?: KvStore;
+/** The entity that runs etcdctl is created only for a run whose commands name the program. */
+export function* readEtcdClient(): Program<Pick<ClientState, 'release' | 'members'>> {
+  const client = yield* inspect(
+    (entities) => entities.get(`client/${VIEWER_CLIENT}`)?.state as ClientState | undefined,
+  );
+  if (client === undefined) throw new UnsimulatedError('etcdctl under a computed name');
+  return client;
 }
 
 /**
  * Runs a parsed etcdctl command and prints its output. `member` is the one at 127.0.0.1, and other
  * endpoints are resolved by `resolveEndpoint`.
  */
-export function* runEtcdCall(call: CtlCall, member: string): Program<EtcdResult> {
-  return (yield { kind: 'etcd', call, member }).body as EtcdResult;
+export function* runEtcdCall(call: CtlCall, member: string): Program<CallResult> {
+  yield* readEtcdClient();
+  if (call.does === 'request' && call.kv.op === 'memberAdd') {
+    const id = `etcd/${call.kv.member}`;
+    if (!(yield* inspect((entities) => entities.get(id) !== undefined)))
+      throw new UnsimulatedError(`a host for ${id}`, 'write out the name after member add');
+  }
+  return (yield { kind: 'etcd', call, member }).body as CallResult;
 }

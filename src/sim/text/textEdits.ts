@@ -9,17 +9,18 @@ export interface TextEdit {
 }
 
 /** Lines `from` to `to` of the first text became lines `newFrom` to `newTo`; the ends are exclusive. */
-export interface Hunk {
+interface Hunk {
   readonly from: number;
   readonly to: number;
   readonly newFrom: number;
   readonly newTo: number;
 }
 
-const splitLines = (text: string): string[] => text.match(/[^\n]*\n|[^\n]+/g) ?? [];
+/** The lines keep their newlines. */
+export const splitLines = (text: string): string[] => text.match(/[^\n]*\n|[^\n]+/g) ?? [];
 
 /** Beyond this many pairs of lines, all between the first and the last change is one hunk. */
-const MAX_COMPARISONS = 1_000_000;
+const MAX_COMPARISONS = 4_000_000;
 
 /** Finds the changes around a longest common subsequence. */
 export function findHunks(before: readonly string[], after: readonly string[]): Hunk[] {

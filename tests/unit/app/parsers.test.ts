@@ -8,8 +8,8 @@ import { repairLink } from '../../../src/protocols/link/repair';
 import { parseGoDuration } from '../../../src/sim/apiserver/flags';
 import { parseCronJobSchedule } from '../../../src/sim/controller-manager/controllers/cronjob/schedule';
 import { parseCronSchedule } from '../../../src/sim/kube/cron';
-import { runLine } from '../../../src/sim/kubectl/cli/shell';
 import { type ParserTarget, runWithWatchdog } from '../../../tools/fuzz/parsers/check';
+import { runLineAlone } from '../../../tools/fuzz/parsers/shellLine';
 import { PARSER_TARGETS } from '../../../tools/fuzz/parsers/targets';
 
 const RUNS = process.env.ORRERY_FULL === '1' ? 5_000 : 60;
@@ -112,9 +112,5 @@ test.each([
   ['grep -B1 -A1 db', 'web-1\ndb-12\ncache (a.b)\n'],
   ['grep -v -c web', '3\n'],
 ])('%s selects its lines', (command, expected) => {
-  let printed = '';
-  const out = (text: string) => (printed += text);
-  const read = () => 'web-1\ndb-12\ncache (a.b)\nlast\n';
-  runLine(command, { now: () => 0, out, err: out, read, write() {}, files: () => [] }).next();
-  expect(printed).toBe(expected);
+  expect(runLineAlone(command, {}, 'web-1\ndb-12\ncache (a.b)\nlast\n').output).toBe(expected);
 });

@@ -19,7 +19,6 @@ import {
   parseQuantityNanos,
 } from '../../../src/sim/kube/quantity';
 import { parseGoTemplate } from '../../../src/sim/kubectl/cli/goTemplate';
-import { runLine } from '../../../src/sim/kubectl/cli/shell';
 import {
   evaluateJsonPath,
   findByJsonPath,
@@ -34,6 +33,7 @@ import { damagedJson } from '../../../tests/support/mutate';
 import type { ParserTarget } from './check';
 import { type Grammar, generateSentences, mutateTexts } from './generators';
 import * as grammars from './grammars';
+import { runLineAlone } from './shellLine';
 
 /** The limit of an action's `command`. Other texts come from a file, a paste or a message. */
 const MAX_COMMAND_CHARS = 16_384;
@@ -73,21 +73,10 @@ const LIST = {
 };
 
 function runShellLine(line: string): boolean {
-  const files = new Map([['a', `${'a'.repeat(3_000)}\n${'a b c\n'.repeat(50)}`]]);
-  const program = runLine(line, {
-    now: () => 0,
-    out: checkOutput,
-    err: checkOutput,
-    read: (name) => files.get(name),
-    write: (name, text) =>
-      text === null ? files.delete(name) : checkOutput(text) && files.set(name, text),
-    files: () => [...files.keys()],
-  });
-  // The grammar has no kubectl, so the only steps are pauses.
-  for (;;) {
-    const next = program.next(null as never);
-    if (next.done) return next.value === 0;
-  }
+  const text = `${'a'.repeat(3_000)}\n${'a b c\n'.repeat(50)}`;
+  const { output, exitCode } = runLineAlone(line, { '/root/a': { kind: 'file', text } });
+  checkOutput(output);
+  return exitCode === 0;
 }
 
 let bootedCluster: KubeCluster | undefined;

@@ -8,6 +8,7 @@ import { type Fields, isJsonObject, isSameJson } from '../../kernel/json';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject } from '../../kube/types';
+import { formatDiffHunks } from '../../text/unifiedDiff';
 import { formatYaml } from '../../text/yamlWriter';
 import { applyManifest, formatInfo, withLastApplied } from '../applyTask';
 import { createRequestError } from '../errors';
@@ -36,7 +37,6 @@ import {
   toJson,
   WRITE_FLAGS,
 } from './resources';
-import { formatDiffHunks } from './unifiedDiff';
 import {
   buildValidatedWriteQuery,
   CREATE_FLAGS,

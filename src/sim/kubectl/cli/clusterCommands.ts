@@ -1,6 +1,6 @@
 /**
  * Commands about the cluster as a whole: `events`, `api-resources`, `api-versions`,
- * `version`, `cluster-info` and `config`.
+ * `version` and `cluster-info`.
  */
 
 import { compareStrings } from '../../kernel/lists';
@@ -9,9 +9,9 @@ import { parseTime } from '../../kube/time';
 import type { KubeEvent, KubeList, Status } from '../../kube/types';
 import { formatGoJson } from '../../text/goFormat';
 import { formatYaml } from '../../text/yamlWriter';
+import { readClientConfig } from './kubeconfig';
 import { createPrinter, formatAgeSince } from './objectPrinters';
 import {
-  CONTEXT_NAMESPACE_FILE,
   failNotModeled,
   fatal,
   followWatch,
@@ -228,10 +228,6 @@ function* runVersion(shell: Shell): Program {
     );
 }
 
-const SERVER_URL = 'https://apiserver:6443';
-const CONTEXT_NAME = 'orrery';
-const USER_NAME = 'kubernetes-admin';
-
 function* runClusterInfo(shell: Shell): Program {
   if (shell.args[0] === 'dump')
     failNotModeled('kubectl cluster-info dump', 'try kubectl get all -A');
@@ -241,75 +237,10 @@ function* runClusterInfo(shell: Shell): Program {
   // The real command prints proxy URLs for these Services. The proxy is not modeled, so this
   // request only checks access.
   yield* getPath(shell, `${services}?labelSelector=kubernetes.io%2Fcluster-service%3Dtrue`);
+  const config = readClientConfig(shell);
   shell.out(
-    `Kubernetes control plane is running at ${SERVER_URL}\n\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n`,
+    `Kubernetes control plane is running at ${'server' in config ? config.server : ''}\n\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n`,
   );
-}
-
-const getContextNamespace = (shell: Shell) =>
-  shell.read(CONTEXT_NAMESPACE_FILE)?.trim() || undefined;
-
-/** There is one cluster, one user and one context; only the namespace can be changed. */
-function defineConfigCommand(
-  name: string,
-  description: string,
-  usage: string,
-  getOutput: (shell: Shell) => string,
-  overrides: Partial<KubectlCommand> = {},
-): KubectlCommand {
-  return {
-    ...{ name: `config ${name}`, description, usage, flags: {}, ...overrides },
-    // biome-ignore lint/correctness/useYield: the command sends no request
-    *run(shell) {
-      shell.out(getOutput(shell));
-    },
-  };
-}
-
-function viewConfig(shell: Shell): string {
-  const context = { cluster: CONTEXT_NAME, user: USER_NAME, namespace: getContextNamespace(shell) };
-  const hidden = 'DATA+OMITTED';
-  const print =
-    shell.hasFlag('output') || shell.hasFlag('template') ? createPrinter(shell) : formatYaml;
-  return print({
-    apiVersion: 'v1',
-    kind: 'Config',
-    clusters: [
-      { name: CONTEXT_NAME, cluster: { server: SERVER_URL, 'certificate-authority-data': hidden } },
-    ],
-    contexts: [{ name: CONTEXT_NAME, context }],
-    'current-context': CONTEXT_NAME,
-    users: [
-      { name: USER_NAME, user: { 'client-certificate-data': hidden, 'client-key-data': hidden } },
-    ],
-  });
-}
-
-function getContexts(shell: Shell): string {
-  const format = shell.getString('output');
-  if (format !== '' && format !== 'name')
-    fatal(`--output ${format} is not available in kubectl config get-contexts`);
-  const rows = shell.getBool('no-headers')
-    ? []
-    : [['CURRENT', 'NAME', 'CLUSTER', 'AUTHINFO', 'NAMESPACE']];
-  for (const name of shell.args) if (name !== CONTEXT_NAME) shell.fail(`context ${name} not found`);
-  const isListed = shell.args.length === 0 || shell.args.includes(CONTEXT_NAME);
-  if (format === 'name') return isListed ? `${CONTEXT_NAME}\n` : '';
-  if (isListed)
-    rows.push(['*', CONTEXT_NAME, CONTEXT_NAME, USER_NAME, getContextNamespace(shell) ?? '']);
-  return formatTable(rows);
-}
-
-function setContext(shell: Shell): string {
-  const [name] = shell.args;
-  if (name === undefined && !shell.getBool('current'))
-    fatal('you must specify a non-empty context name or --current');
-  if (name !== undefined && shell.getBool('current'))
-    fatal('you cannot specify both a context name and --current');
-  if (name !== undefined && name !== CONTEXT_NAME)
-    failNotModeled('a second context', 'use --current');
-  if (shell.hasFlag('namespace')) shell.write(CONTEXT_NAMESPACE_FILE, shell.getString('namespace'));
-  return `Context "${CONTEXT_NAME}" modified.\n`;
 }
 
 export const CLUSTER_COMMANDS: readonly KubectlCommand[] = [
@@ -369,27 +300,4 @@ export const CLUSTER_COMMANDS: readonly KubectlCommand[] = [
     flags: {},
     run: runClusterInfo,
   },
-  // With one context, `--minify` has nothing to omit.
-  defineConfigCommand('view', 'Show the kubeconfig', '[--minify] [-o FORMAT]', viewConfig, {
-    flags: { ...OUTPUT_FLAGS, minify: 'switch' },
-    unmodeledFlags: ['raw', 'flatten', 'merge'],
-  }),
-  defineConfigCommand('current-context', 'Name the context in use', '', () => `${CONTEXT_NAME}\n`),
-  defineConfigCommand('get-contexts', 'List the contexts', '[NAME] [-o name]', getContexts, {
-    flags: { 'output,o': 'text', 'no-headers': 'switch' },
-  }),
-  defineConfigCommand('get-clusters', 'List the clusters', '', () => `NAME\n${CONTEXT_NAME}\n`),
-  defineConfigCommand('get-users', 'List the users', '', () => `NAME\n${USER_NAME}\n`),
-  defineConfigCommand(
-    'set-context',
-    'Choose the namespace of the commands that follow',
-    '--current --namespace=NAME',
-    setContext,
-    { flags: { current: 'switch' } },
-  ),
-  defineConfigCommand('use-context', 'Choose a context', 'NAME', ({ args: [name = ''] }) =>
-    name === CONTEXT_NAME
-      ? `Switched to context "${name}".\n`
-      : fatal(`no context exists with the name: "${name}"`),
-  ),
 ];

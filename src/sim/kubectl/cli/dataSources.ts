@@ -67,8 +67,9 @@ function readFilePairs(shell: Shell, arg: string): [string, string][] {
   if (path !== undefined) return [[key, readFileOrFail(shell, path)]];
   const folder = key.replace(/^\.(\/|$)/, '').replace(/([^/])$/, '$1/');
   const folderFiles = shell
-    .files()
-    .filter((name) => name.startsWith(folder) && !name.slice(folder.length).includes('/'));
+    .files(folder)
+    .filter((name) => !name.includes('/'))
+    .map((name) => folder + name);
   return (folderFiles.length > 0 ? folderFiles : [key]).map((file) => [
     file.split('/').at(-1) ?? '',
     readFileOrFail(shell, file),

@@ -5,11 +5,19 @@ import { buildApiPath } from '../../kube/api';
 import type { KubeList, KubeObject, Status } from '../../kube/types';
 import { cleanDocument } from '../../text/cleanup';
 import { formatYamlError, readYaml } from '../../text/yamlReader';
+import { formatYaml } from '../../text/yamlWriter';
 import { withLastApplied } from '../applyTask';
 import { createRequestError } from '../errors';
 import { createThreeWayMergePatch } from '../threeWayPatch';
 import { parseYamlDocuments } from './manifestFiles';
-import { fatal, type Program, type Shell, sendRequest } from './program';
+import {
+  failNotModeled,
+  fatal,
+  openEditor,
+  type Program,
+  type Shell,
+  sendRequest,
+} from './program';
 import {
   buildTargetPath,
   buildWriteQuery,
@@ -115,7 +123,7 @@ function stripManagedFields(object: Fields): Fields {
 
 /**
  * The real kubectl keeps the object from when the editor opened and sends only the user's changes.
- * Here the command starts when the editor closes, so it fetches that version. If the version is
+ * A command that gets the saved text as input fetches that version. If the version is
  * gone, the patch carries the old resourceVersion and the server rejects it, which is better than
  * undoing other writes.
  */
@@ -141,14 +149,29 @@ function* fetchOriginalVersion(
     : { ...original, apiVersion: kind.apiVersion, kind: kind.kind };
 }
 
+function* editObject(
+  { env = {}, node = null }: Shell,
+  { kind, name, object }: ResourceInfo,
+): Program<string> {
+  const chosen = (env.KUBE_EDITOR || env.EDITOR || '').split('/').at(-1);
+  const program = (['vi', 'vim', 'nano'] as const).find((known) => known === chosen) ?? 'default';
+  const text = formatYaml(
+    stripManagedFields({ ...object, apiVersion: kind.apiVersion, kind: kind.kind }),
+  );
+  return yield* openEditor({
+    program,
+    node,
+    path: `/tmp/kubectl-edit-${name}.yaml`,
+    text,
+    isNew: false,
+  });
+}
+
 function* runEdit(shell: Shell): Program {
   const [info, extraObject] = yield* fetchNamedObjects(shell);
   if (info === undefined) return;
-  const text = shell.read('-');
-  if (text === undefined || extraObject !== undefined)
-    fatal(
-      "kubectl edit needs the page's editor, which takes one object at a time; or use kubectl patch",
-    );
+  if (extraObject !== undefined) failNotModeled('editing several objects at once', 'name one');
+  const text = shell.read('-') ?? (yield* editObject(shell, info));
   const [document, extraDocument] = parseYamlDocuments(
     { ...shell, fail: fatal },
     'edited-file',

@@ -19,11 +19,11 @@ import type { ClusterWorld, QueryContext } from '../../contract';
 import { getNewestStore, listMembers } from '../../etcd/members';
 import { isJsonObject } from '../../kernel/json';
 import type { KubeObject } from '../../kube/types';
+import { formatDiffHunks } from '../../text/unifiedDiff';
 import { formatYaml } from '../../text/yamlWriter';
 import { findUnmodeledFields } from '../../unmodeled';
 import { isConnectionError, type KubectlError } from '../errors';
 import type { KubectlState, Manifest, RunningCommand } from '../types';
-import { formatDiffHunks } from './unifiedDiff';
 
 /**
  * The first request carries the action; later requests with only the same ticket continue it. To

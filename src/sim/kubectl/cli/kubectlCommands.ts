@@ -3,6 +3,7 @@ import { AUTH_COMMANDS } from './authCommands';
 import { CERTIFICATE_COMMANDS } from './certificateCommands';
 import { withRecordFlag } from './changeCause';
 import { CLUSTER_COMMANDS } from './clusterCommands';
+import { CONFIG_COMMANDS } from './configCommands';
 import { CONTAINER_COMMANDS } from './containerCommands';
 import { CREATE_ACCESS_COMMANDS } from './createAccess';
 import { CREATE_COMMANDS } from './createCommands';
@@ -44,6 +45,7 @@ export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
   ...CONTAINER_COMMANDS,
   EXPLAIN_COMMAND,
   ...CLUSTER_COMMANDS,
+  ...CONFIG_COMMANDS,
 ].map(withRecordFlag);
 
 /** Real commands that are not modeled, each with an alternative to suggest, or ''. */
@@ -52,8 +54,9 @@ export const UNMODELED_COMMANDS: Readonly<Record<string, string>> = {
   debug: 'try kubectl exec -it POD -- sh',
   plugin: '',
   completion: 'press Tab',
-  'config set-cluster': 'there is one cluster',
-  'config set-credentials': 'try --as or --token',
+  'config set': 'edit ~/.kube/config',
+  'config unset': 'edit ~/.kube/config',
+  'config rename-context': 'edit ~/.kube/config',
   'create secret tls': 'try kubectl create secret generic --type=kubernetes.io/tls',
   'apply edit-last-applied': 'try kubectl apply',
   'apply set-last-applied': 'try kubectl apply',

@@ -10,8 +10,7 @@ import { sha256Hex } from '../../kernel/sha256';
 import { formatGoJson } from '../../text/goFormat';
 import { formatYaml } from '../../text/yamlWriter';
 import type { Manifest } from '../types';
-import { normalizePath } from './consoleFiles';
-import { parseYamlDocuments } from './manifestFiles';
+import { normalizePath, parseYamlDocuments } from './manifestFiles';
 import { failNotModeled, fatal, type KubectlCommand, type Shell } from './program';
 
 const FILE_NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
@@ -105,7 +104,7 @@ function loadFolder(shell: Shell, path: string, visited: string[]): Resource[] {
       return parse(resolve(name)).map((manifest) => ({ manifest }));
     if (/^(https?:|git@|github\.com\/)/.test(name)) return loadFolder(shell, name, visited);
     const prefix = resolve(name) && `${resolve(name)}/`;
-    return shell.files().some((other) => other.startsWith(prefix))
+    return shell.files(prefix).length > 0
       ? loadFolder(shell, resolve(name), visited)
       : fatal(`accumulating resources from '${name}': no such file or directory`);
   });

@@ -6,14 +6,24 @@ import { createLineIndex, formatYamlError, readYamlDocuments } from '../../text/
 import type { Manifest } from '../types';
 import { failNotModeled, fatal, type Shell } from './program';
 
+/** Resolves `.` and `..`. The working directory is ''. */
+export function normalizePath(path: string): string {
+  const parts: string[] = [];
+  for (const part of path.split('/'))
+    if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop();
+    else if (part !== '' && part !== '.') parts.push(part);
+  return `${path.startsWith('/') ? '/' : ''}${parts.join('/')}`;
+}
+
 export function expandFilePath(shell: Shell, path: string): string[] {
   if (/^https?:/.test(path))
     failNotModeled('fetching a file: no request leaves this page', 'download it, and drop it here');
   if (path === '-' || shell.read(path) !== undefined) return [path];
   const folder = path.replace(/^\.(\/|$)/, '').replace(/([^/])$/, '$1/');
   const folderFiles = shell
-    .files()
-    .filter((name) => name.startsWith(folder) && /\.(json|ya?ml)$/.test(name));
+    .files(folder)
+    .map((name) => folder + name)
+    .filter((name) => /\.(json|ya?ml)$/.test(name));
   if (folderFiles.length === 0) fatal(`the path "${path}" does not exist`);
   return folderFiles.filter(
     (name) => shell.getBool('recursive') || !name.slice(folder.length).includes('/'),

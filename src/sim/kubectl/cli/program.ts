@@ -7,37 +7,44 @@ import type { RequestOptions } from '../../kube/client/apiClient';
 import type { StreamInput } from '../../kube/podStreams';
 import type { Release } from '../../kube/release';
 import type { SendRequestBody } from '../../kube-proxy/types';
+import type { NextCommand } from '../../shell/types';
+import type { KubeSpec } from '../../spec';
+import type { TerminalMode } from '../../terminal/types';
 import { createClientError, createRequestError, type KubectlError } from '../errors';
 import type { TaskEffect, TaskTerminal } from '../taskSteps';
-import type { RequestResult, TerminalMode } from '../types';
+import type { EditorRequest, RequestResult } from '../types';
 
 /**
  * A console command is a generator that yields effects and resumes with their results. It may be
  * replayed from the start with the same results, so it keeps no state outside itself and its
  * `Shell`.
  */
-export type Program<T = void> = Generator<
-  TaskEffect | StreamEffect | PodStreamEffect | NetworkEffect | MachineEffect,
-  T,
-  RequestResult
->;
+export type Program<T = void> = Generator<ProgramEffect, T, RequestResult>;
+
+export type ProgramEffect =
+  | TaskEffect
+  | StreamEffect
+  | PodStreamEffect
+  | NetworkEffect
+  | MachineEffect;
 
 /** What a tool asks of the simulation directly; see `terminal/tool.ts`. */
 type MachineEffect =
   | { readonly kind: 'inspect'; readonly read: (entities: Entities) => unknown }
   | { readonly kind: 'call'; readonly to: EntityId; readonly body: Body }
+  | { readonly kind: 'edit'; readonly editor: EditorRequest }
   | { readonly kind: 'etcd'; readonly call: CtlCall; readonly member: string };
 
 /** A connection from the console's machine or a node. The result's body is the `NetworkReply`. */
-export interface NetworkEffect extends Pick<SendRequestBody, 'source' | 'request'> {
+interface NetworkEffect extends Pick<SendRequestBody, 'source' | 'request'> {
   readonly kind: 'network';
 }
 
 /** Waits for the events of the open watch. */
-export type StreamEffect = { readonly kind: 'changes'; readonly within: Micros | null };
+type StreamEffect = { readonly kind: 'changes'; readonly within: Micros | null };
 
 /** A request for logs, exec or attach opens a stream, and a command may have several. */
-export type PodStreamEffect =
+type PodStreamEffect =
   | { readonly kind: 'receive'; readonly terminal: TerminalMode }
   | { readonly kind: 'send'; readonly id: string; readonly input: StreamInput }
   | { readonly kind: 'hangUp'; readonly id: string };
@@ -103,16 +110,20 @@ export interface Shell {
   read(file: string): string | undefined;
   /** `null` removes the file. */
   write(file: string, text: string | null): void;
-  /** Names of all files, sorted. */
-  files(): readonly string[];
+  /** The files in and below a folder, relative to it and sorted. */
+  files(folder: string): readonly string[];
+  /** The rest is absent outside the terminal. `node` is null on the workstation. */
+  readonly kube?: KubeSpec;
+  readonly node?: string | null;
+  readonly env?: Readonly<Record<string, string>>;
+  resolve?(path: string): string;
+  /** Has the shell run another command when this one has ended, and take its exit code. */
+  continueWith?(next: NextCommand): void;
 }
 
 /** Whether `-f` or `-k` names the objects. */
 export const hasManifests = ({ hasFlag }: Pick<Shell, 'hasFlag'>) =>
   hasFlag('filename') || hasFlag('kustomize');
-
-/** The file in which `kubectl config set-context` keeps the namespace. */
-export const CONTEXT_NAMESPACE_FILE = '.kube/namespace';
 
 /** Replaces lone surrogates, which cannot be URL-encoded. Go also reads them as U+FFFD. */
 export function toWellFormed(text: string): string {
@@ -157,6 +168,11 @@ export function* sendRequestOrFail<T>(
   return response.error === ''
     ? (response.body as T)
     : fatal(createRequestError(response, context));
+}
+
+/** Returns the text as it is when the editor closes. */
+export function* openEditor(editor: EditorRequest): Program<string> {
+  return (yield { kind: 'edit', editor }).body as string;
 }
 
 export function* sleep(after: Micros): Program {

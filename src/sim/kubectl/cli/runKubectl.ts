@@ -8,9 +8,9 @@ import type { RequestOptions } from '../../kube/client/apiClient';
 import { findClosestMatch } from '../../suggest';
 import { createClientError, formatErrors, type KubectlError } from '../errors';
 import { withIdentity } from '../identity';
+import { getAccess, readClientConfig } from './kubeconfig';
 import { KUBECTL_COMMANDS, UNMODELED_COMMANDS } from './kubectlCommands';
 import {
-  CONTEXT_NAMESPACE_FILE,
   FatalError,
   type FlagSpecs,
   failNotModeled,
@@ -21,25 +21,39 @@ import {
 } from './program';
 
 /** The clock, output streams and files that a console program can use. */
-export type ConsoleIo = Pick<Shell, 'release' | 'now' | 'out' | 'err' | 'read' | 'write' | 'files'>;
+export type ConsoleIo = Pick<
+  Shell,
+  | 'release'
+  | 'now'
+  | 'out'
+  | 'err'
+  | 'read'
+  | 'write'
+  | 'files'
+  | 'kube'
+  | 'node'
+  | 'env'
+  | 'resolve'
+  | 'continueWith'
+>;
 
 export const GLOBAL_FLAGS: FlagSpecs = {
   'namespace,n': 'text',
   as: 'text',
   'as-group': 'list',
   token: 'text',
+  kubeconfig: 'text',
+  context: 'text',
+  'server,s': 'text',
   'help,h': 'switch',
 };
 const UNMODELED_GLOBAL_FLAGS = [
-  'context',
-  'kubeconfig',
   'cluster',
-  'server',
   'user',
   'request-timeout',
   'v',
   'as-uid',
-  ...'s cache-dir certificate-authority client-certificate client-key disable-compression insecure-skip-tls-verify kuberc log-flush-frequency match-server-version password profile profile-output tls-server-name username vmodule warnings-as-errors'.split(
+  ...'cache-dir certificate-authority client-certificate client-key disable-compression insecure-skip-tls-verify kuberc log-flush-frequency match-server-version password profile profile-output tls-server-name username vmodule warnings-as-errors'.split(
     ' ',
   ),
 ];
@@ -61,6 +75,7 @@ export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<nu
     const [command, parsedFlags] = [match.command, parseFlags(match.command, match.words)];
     const getString = (flag: string, fallback = '') =>
       parsedFlags.values.get(flag)?.at(-1) ?? fallback;
+    const config = readClientConfig({ ...io, getString });
     const shell: Shell = {
       ...io,
       args: parsedFlags.args,
@@ -78,8 +93,7 @@ export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<nu
       getBool: (flag, fallback = false) => getString(flag, String(fallback)) === 'true',
       getString,
       getStrings: (flag) => parsedFlags.values.get(flag) ?? [],
-      namespace:
-        getString('namespace') || (io.read(CONTEXT_NAMESPACE_FILE) ?? '').trim() || 'default',
+      namespace: getString('namespace') || ('namespace' in config && config.namespace) || 'default',
       hasTypedObjects: TYPED_COMMANDS.test(command.name),
       fail: (failure) =>
         errors.push(typeof failure === 'string' ? createClientError(failure) : failure),
@@ -88,7 +102,7 @@ export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<nu
       },
     };
     if (shell.getBool('help')) io.out(formatHelp(command));
-    else yield* runWithClient(command.run(shell), shell);
+    else yield* runWithClient(command.run(shell), shell, config);
   } catch (error) {
     if (!(error instanceof FatalError)) throw error;
     errors.push(error.error);
@@ -98,20 +112,23 @@ export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<nu
 }
 
 /**
- * Adds the identity from `--token`, `--as` and `--as-group` to every request, and prints each
+ * Adds the kubeconfig's server and user, and `--token`, `--as` and `--as-group` to every request, and prints each
  * warning of the server once.
  */
 function* runWithClient(
   program: Program,
-  { hasFlag, getString, getStrings, err, commandLine }: Shell,
+  shell: Shell,
+  config: ReturnType<typeof readClientConfig>,
 ): Program {
+  const { hasFlag, getString, getStrings, err, commandLine } = shell;
   const printed = new Set<string>();
   const identity = {
     ...(hasFlag('token') && { token: getString('token') }),
     ...(hasFlag('as') && { as: getString('as') }),
     asGroups: [...getStrings('as-group')],
   };
-  const addIdentity = (request: RequestOptions) => withIdentity(request, identity);
+  const addIdentity = (request: RequestOptions) =>
+    withIdentity({ ...request, ...(shell.kube && getAccess(config, shell)) }, identity);
   for (let step = program.next(); !step.done; ) {
     const effect = step.value;
     const result = yield 'request' in effect && effect.kind !== 'network'
@@ -155,7 +172,7 @@ function findPositionalIndexes(words: readonly string[]): number[] {
 }
 
 const LEADING_VALUE_FLAG =
-  /^(-n|--namespace|--as|--as-group|--token|--context|-f|--filename|-k|--kustomize)$/;
+  /^(-n|--namespace|--as|--as-group|--token|--context|--kubeconfig|--server|-s|-f|--filename|-k|--kustomize)$/;
 
 /** Returns the command with the longest matching name, and the remaining words. */
 export function findCommand(

@@ -5,8 +5,9 @@ import { isConditionTrue } from '../../kube/conditions';
 import type { SessionOptions, StreamEnd } from '../../kube/podStreams';
 import { findContainer, isPodTerminal } from '../../kube/pods';
 import type { Container, KubeObject, Pod } from '../../kube/types';
+import type { TerminalMode } from '../../terminal/types';
 import { createRequestError, type KubectlError } from '../errors';
-import type { StreamEvent, TerminalMode } from '../types';
+import type { StreamEvent } from '../types';
 import { getBuiltInKind } from './createCommands';
 import { printLogs } from './logsCommand';
 import { getPodTimeout, PODS, resolvePod, selectDefaultContainer } from './podLookup';
@@ -42,11 +43,25 @@ function* runExec(shell: Shell): Program {
   const container = shell.getString('container') || selectDefaultContainer(shell, pod).name;
   const stdin = shell.getBool('stdin');
   const tty = setUpTty(shell, stdin && shell.getBool('tty'));
+  if (
+    shell.kube?.controlPlane &&
+    pod.metadata.name === `etcd-${pod.spec.nodeName}` &&
+    pod.metadata.namespace === 'kube-system'
+  )
+    return yield* execInEtcd(shell, pod, container, { kind: 'exec', command, stdin, tty });
   const end = yield* runSession(shell, pod, container, { kind: 'exec', command, stdin, tty });
   if ('error' in end) return fatal(end.error);
   if (end.exitCode === 0) return;
   shell.err(`command terminated with exit code ${end.exitCode}\n`);
   shell.exit(end.exitCode);
+}
+
+/** The API server and the kubelet admit the session, and the terminal runs etcd's tools itself. */
+function* execInEtcd(shell: Shell, pod: Pod, container: string, session: Session): Program {
+  yield { kind: 'hangUp', id: yield* openSession(shell, pod, container, session) };
+  const isInteractive = session.stdin && /^(\/bin\/)?sh$/.test(session.command.join(' '));
+  const host = `${pod.spec.nodeName}/${pod.metadata.name}`;
+  shell.continueWith?.({ host, argv: isInteractive ? [] : session.command });
 }
 
 function* runAttach(shell: Shell): Program {

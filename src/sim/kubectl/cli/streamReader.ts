@@ -1,7 +1,8 @@
 /** What a console command does with the streams of `logs -f`, `exec` and `attach`. */
 
 import type { ApiStream, StreamInput } from '../../kube/podStreams';
-import type { RequestResult, StreamEvent, TerminalMode } from '../types';
+import type { TerminalMode } from '../../terminal/types';
+import type { RequestResult, StreamEvent } from '../types';
 import { fatal, type Program } from './program';
 
 /** The console keeps all output, so a command that prints without end is stopped at these limits. */

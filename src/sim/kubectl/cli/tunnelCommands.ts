@@ -25,7 +25,7 @@ export interface Listener {
 
 type ListenerFiles = Pick<Shell, 'read' | 'write'>;
 
-const LISTENERS_FILE = '.kube/listeners';
+const LISTENERS_FILE = '/root/.kube/listeners';
 const DEFAULT_PROXY_PORT = 8001;
 /** Where Linux's range of ephemeral ports begins. */
 const FIRST_FREE_PORT = 32_768;

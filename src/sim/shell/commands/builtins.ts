@@ -11,6 +11,7 @@ import {
   UnsimulatedError,
 } from '../limits';
 import { lookUp } from '../lookup';
+import { logOut } from '../sessions';
 import {
   exitTask,
   exportVariable,
@@ -122,6 +123,8 @@ function read(context: Context): Outcome {
   if (frame.wait === null && run.state.hasTty) context.err(options.get('p') ?? '');
   const input = readInput(run, task, 'line');
   if (input === null) return { kind: 'input' };
+  // A loop over lines ends with its input.
+  if (input !== '') run.state.turns -= 1;
   let line = `${memory.line ?? ''}${input}`;
   checkLength(line.length);
   if (!options.has('r') && /(?<!\\)\\\n$/.test(line)) {
@@ -256,7 +259,9 @@ function describeNames(
       : isBuiltin
         ? 'a shell builtin'
         : null;
-    if (kind !== null) out(isShort ? `${name}\n` : `${name} is ${kind}\n`);
+    if (Object.hasOwn(task.aliases, name) && !isShort)
+      out(`${name} is aliased to \`${task.aliases[name]}'\n`);
+    else if (kind !== null) out(isShort ? `${name}\n` : `${name} is ${kind}\n`);
     else if (found.kind === 'unknown') throw new UnsimulatedError(`whether this image has ${name}`);
     else if ('path' in found) out(isShort ? `${found.path}\n` : `${name} is ${found.path}\n`);
     else {
@@ -267,17 +272,55 @@ function describeNames(
   return status;
 }
 
+function alias({ run, task, args, out }: Context): Outcome {
+  for (const arg of args.length === 0 ? Object.keys(task.aliases).sort() : args) {
+    run.charge(Object.keys(task.aliases).length);
+    const [, name, text = ''] = /^([^=]+)=(.*)$/s.exec(arg) ?? [];
+    const known = getOwn(task.aliases, arg);
+    if (name !== undefined) task.aliases = { ...task.aliases, [name]: text };
+    else if (known === undefined) throw new CommandError(`${arg}: not found`);
+    else out(`${task.dialect === 'bash' ? 'alias ' : ''}${arg}=${quote(known)}\n`);
+  }
+  return 0;
+}
+
+/** `exit` at the terminal's prompt. */
+function leaveLogin(context: Context): Outcome {
+  const { task } = context;
+  const { host, outerLogins } = task;
+  const status = readCount(context, 0);
+  if (outerLogins.length === 0) {
+    context.err('Orrery: this is the outermost shell, so it stays open\n');
+    exitTask(context.run, task, status);
+    return null;
+  }
+  Object.assign(task, logOut(task));
+  const wasRemote = task.host !== host && !host.includes('/');
+  context.out(wasRemote ? `logout\nConnection to ${host} closed.\n` : 'exit\n');
+  return status;
+}
+
 const unsimulated: Command = ({ name }) => {
   throw new UnsimulatedError(name);
 };
 
 export const BUILTINS: Readonly<Record<string, Command>> = {
   ...Object.fromEntries(
-    'alias bg fg getopts hash history jobs shopt times ulimit umask unalias'
+    'bg fg getopts hash history jobs shopt times ulimit umask'
       .split(' ')
       .map((name) => [name, unsimulated]),
   ),
   ':': () => 0,
+  alias,
+  unalias(context) {
+    const { task } = context;
+    const options = parseOptions(context, 'a');
+    for (const name of options.has('a') ? Object.keys(task.aliases) : options.operands) {
+      if (!Object.hasOwn(task.aliases, name)) throw new CommandError(`${name}: not found`);
+      task.aliases = omitKey(task.aliases, name);
+    }
+    return 0;
+  },
   '.': source,
   source,
   break: leaveLoop,
@@ -322,6 +365,7 @@ export const BUILTINS: Readonly<Record<string, Command>> = {
   },
   exit(context) {
     const { run, task } = context;
+    if (run.hosts && task.parent === 0) return leaveLogin(context);
     const exiting = task.frames.find((frame) => frame.kind === 'trap');
     exitTask(run, task, readCount(context, exiting?.status ?? task.status));
     return null;

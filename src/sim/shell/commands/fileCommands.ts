@@ -18,11 +18,12 @@ import {
   writeFile,
 } from '../files';
 import { CommandError, UnsimulatedError } from '../limits';
-import { matchesGlob } from '../patterns';
 import type { Run } from '../state';
 import type { FileEntry } from '../types';
 import { type Command, type Context, tryFile, type Wording } from './context';
+import { diff } from './diff';
 import { countBytes } from './filters';
+import { find } from './find';
 import { formatDate } from './format';
 import { type Options, parseOptions } from './options';
 
@@ -157,6 +158,8 @@ function remove(context: Context): number {
         throw context.isGnu
           ? new FileError('Is a directory')
           : new CommandError(`'${file}' is a directory`);
+      if (/(^|\/)\.\.?\/?$/.test(file))
+        throw new CommandError(`refusing to remove '.' or '..' directory: skipping '${file}'`);
       if (
         entry !== undefined &&
         /^(\/|(\/usr)?\/bin(\/.*)?)$/.test(path) &&
@@ -190,11 +193,13 @@ function transfer(context: Context): number {
   const { run, task, name, isGnu } = context;
   const options = parseOptions(
     context,
-    name === 'cp' ? 'r,R,a,recursive f p L' : name === 'ln' ? 's f n' : 'f',
+    name === 'cp' ? 'r,R,a,recursive f,force p L i v' : name === 'ln' ? 's f n' : 'f,force i v',
   );
   if (name === 'ln' && !options.has('s')) throw new UnsimulatedError('ln without -s');
   const target = options.operands.at(-1) ?? '';
   const sources = options.operands.slice(0, -1);
+  if (isGnu && options.operands.length === 1)
+    throw new CommandError(`missing destination file operand after '${target}'`);
   const isInto = findEntry(run, task.cwd, target, !options.has('n'))?.kind === 'directory';
   if (sources.length > 1 && !isInto)
     throw new CommandError(`${isGnu ? 'target ' : ''}'${target}' is not a directory`);
@@ -221,12 +226,25 @@ function transfer(context: Context): number {
     const from = context.resolve(source, name === 'cp' && (!options.has('r') || options.has('L')));
     if (requireEntry(run, from).kind === 'directory' && name === 'cp' && !options.has('r'))
       throw new CommandError(`${isGnu ? '-r not specified; ' : ''}omitting directory '${source}'`);
+    if (options.has('i') && findEntry(run, task.cwd, destination) !== undefined) {
+      // No question is needed if the answer changes nothing.
+      if (
+        name === 'mv' ||
+        findEntry(run, task.cwd, destination)?.text !== getEntry(run, from)?.text
+      )
+        throw new UnsimulatedError(
+          `the question of ${name} -i`,
+          `leave out -i to overwrite ${destination}`,
+        );
+    }
     const isCopied = tryFile(
       context,
       destination,
       ["can't create '%'", "cannot create regular file '%'"],
       () => {
         const to = context.resolve(destination, name === 'cp');
+        if (!isInto && target.endsWith('/') && getEntry(run, from)?.kind === 'file')
+          throw new FileError('Not a directory');
         if (to === from)
           throw new CommandError(`'${source}' and '${destination}' are the same file`);
         if (to.startsWith(joinPath(from, '')))
@@ -236,6 +254,8 @@ function transfer(context: Context): number {
         copyTree(run, from, to, name === 'mv');
       },
     );
+    if (isCopied && options.has('v'))
+      context.out(`${name === 'mv' ? 'renamed ' : ''}'${source}' -> '${destination}'\n`);
     if (!isCopied) status = 1;
     else if (name === 'mv') removeTree(run, from);
   });
@@ -293,38 +313,13 @@ function changeEntries(
   });
 }
 
-function find(context: Context): number {
-  const { run, args } = context;
-  const count = args.findIndex((arg) => /^[-!(]/.test(arg));
-  const roots = count < 0 ? args : args.slice(0, count);
-  const tests = new Map<string, string>();
-  for (let at = roots.length; at < args.length; at += 2) {
-    if (!/^-(name|type|maxdepth)$/.test(args[at] ?? ''))
-      throw new UnsimulatedError(`find ${args[at]}`);
-    tests.set(args[at] ?? '', args[at + 1] ?? '');
-  }
-  const visit = (name: string, depth: number) => {
-    const path = context.resolve(name, false);
-    const { kind } = requireEntry(run, path);
-    if (
-      kind.startsWith(tests.get('-type') ?? '') &&
-      matchesGlob(tests.get('-name') ?? '*', getBaseName(name), run.charge)
-    )
-      context.out(`${name}\n`);
-    if (kind === 'directory' && depth < Number(tests.get('-maxdepth') ?? Infinity))
-      for (const child of listDirectory(run, path)) visit(joinPath(name, child), depth + 1);
-  };
-  return forEachFile(context, roots.length === 0 ? ['.'] : roots, ['%', "'%'"], (root) =>
-    visit(root, 0),
-  );
-}
-
 export const FILE_COMMANDS: Readonly<Record<string, Command>> = {
   ls: list,
   rm: remove,
   cp: transfer,
   mv: transfer,
   ln: transfer,
+  diff,
   find,
   chmod: (context) =>
     changeEntries(context, (entry, mode) => ({ ...entry, mode: applyMode(mode, getMode(entry)) })),

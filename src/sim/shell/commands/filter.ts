@@ -1,4 +1,4 @@
-/** A text filter, as containers and the console both run it. */
+/** A text filter: a command that turns files or its input into output. */
 
 import { type Charge, CommandError } from '../limits';
 import type { Memory } from '../state';
@@ -6,12 +6,15 @@ import type { Memory } from '../state';
 export interface FilterIo {
   readonly name: string;
   readonly args: readonly string[];
-  /** The console's filters join their files into one input and print no file names. */
-  readonly flavor: 'busybox' | 'gnu' | 'console';
+  readonly flavor: 'busybox' | 'gnu';
+  /** See `Machine.role`. */
+  readonly isWorkstation: boolean;
   /** All that a filter remembers: it is created again for each part of a stream. */
   readonly memory: Memory;
   readonly charge: Charge;
   out(text: string): void;
+  /** Returns the files in and below a directory, or else the name itself. */
+  listFiles(name: string): string[];
 }
 
 export interface Filter {
@@ -23,6 +26,10 @@ export interface Filter {
   readonly joinsFiles?: boolean;
   /** `sed -i`: the output replaces each file. */
   readonly isInPlace?: boolean;
+  /** `sed -i.bak`. */
+  readonly backupSuffix?: string | undefined;
+  /** `head -c`: all that it reads of an endless device. */
+  readonly maxBytes?: number | undefined;
   /** `tail -f`: what is added to the files is printed. */
   readonly follows?: boolean;
   /** `file` is null for standard input. Returns true if the rest of a stream is not needed. */

@@ -1,7 +1,10 @@
 /** The text filters that need no patterns, and the table of all filters. */
 
-import { toBase64 } from '../../etcd/ctl/printData';
+import { hasMatch } from '../../apiserver/cel/re2';
+import { fromByteString, toByteString } from '../../text/bytes';
 import { CHARS_PER_UNIT, CommandError, checkLength, UnsimulatedError } from '../limits';
+import { compilePattern, translateRegexp } from '../patterns';
+import { BYTE_FILTERS } from './byteFilters';
 import {
   addCount,
   chomp,
@@ -19,7 +22,7 @@ import { createGrep } from './grep';
 import { parseOptions } from './options';
 import { createSed } from './sed';
 
-export const countBytes = (text: string) => new TextEncoder().encode(text).length;
+export const countBytes = (text: string) => toByteString(text).length;
 const joinLines = (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('');
 
 function createCat(io: FilterIo): Filter {
@@ -47,17 +50,20 @@ function createSlice(io: FilterIo): Filter {
   );
   const options = parseOptions(
     { name, args },
-    `n,lines= c,bytes= q${name === 'tail' && io.flavor !== 'console' ? ' f,F,follow retry s=' : ''}`,
+    `n,lines= c,bytes= q${name === 'tail' ? ' f,F,follow retry s=' : ''}`,
   );
   const amount = options.get('c') ?? options.get('n') ?? '10';
-  const count = parseCount(amount);
-  const split = (text: string) => (options.has('c') ? [...text] : splitLines(text, io.charge));
+  const [, digits = amount, unit = ' '] = /^(.*\d)([KMG])$/i.exec(amount) ?? [];
+  const count = parseCount(digits) * 1_024 ** ' KMG'.indexOf(unit.toUpperCase());
+  const split = (text: string) =>
+    options.has('c') ? toByteString(text) : splitLines(text, io.charge);
   const files = options.operands;
   const isFromEnd = name === 'head' ? amount.startsWith('-') : !amount.startsWith('+');
   const follows = options.has('f');
   return {
     files,
     follows,
+    maxBytes: name === 'head' && options.has('c') && !isFromEnd ? count : undefined,
     needsWholeInput: isFromEnd && name === 'head',
     push(text, file) {
       if (file !== null && files.length > 1 && !options.has('q'))
@@ -68,7 +74,8 @@ function createSlice(io: FilterIo): Filter {
         0,
         isFromEnd ? items.length - count : count - seen - Number(name === 'tail'),
       );
-      const selected = (name === 'head' ? items.slice(0, cut) : items.slice(cut)).join('');
+      const part = name === 'head' ? items.slice(0, cut) : items.slice(cut);
+      const selected = typeof part === 'string' ? fromByteString(part) : part.join('');
       if (isFromEnd && name === 'tail' && file === null) memory.kept = selected;
       else io.out(selected);
       return name === 'head' && seen + items.length >= count;
@@ -100,7 +107,7 @@ function createWordCount(io: FilterIo): Filter {
       return false;
     },
     finish() {
-      const isStream = files.length === 0 || flavor === 'console';
+      const isStream = files.length === 0;
       if (isStream || files.length > 1)
         rows.push([keys.map((key) => getCount(memory, key)), isStream ? '' : ' total']);
       const inGnu =
@@ -238,17 +245,19 @@ function createTranslate(io: FilterIo): Filter {
 function createAwk(io: FilterIo): Filter {
   const options = parseOptions(io, 'F=');
   const [program = '', ...files] = options.operands;
-  const [, comparison, bound, columns] =
-    /^(?:NR\s*(>|==)\s*(\d+)\s*)?\{\s*print ([$\dNF, ]+)\}$/.exec(program.trim()) ?? [];
+  const [, comparison, bound, source, columns] =
+    /^(?:NR\s*(>|==)\s*(\d+)\s*|\/((?:\\.|[^/\\])+)\/\s*)?\{\s*print ([$\dNF, ]+);?\}$/.exec(
+      program.trim(),
+    ) ?? [];
   const references = columns?.split(',').map((column) => /^\$(\d+|NF)$/.exec(column.trim())?.[1]);
   const separator = options.get('F');
   if (references === undefined || references.includes(undefined) || (separator?.length ?? 1) !== 1)
-    throw io.flavor === 'console'
-      ? new CommandError("only columns are modeled: 'NR>1 {print $1, $NF}'")
-      : new UnsimulatedError("awk beyond 'NR>1 {print $1, $NF}'");
+    throw new UnsimulatedError("awk beyond 'NR>1 {print $1, $NF}'");
+  const pattern = source && compilePattern(translateRegexp(source, true), io.charge);
   return mapLines(io, files, (line) => {
     const number = addCount(io.memory, 'line');
     if (comparison === '==' ? number !== Number(bound) : number <= Number(bound ?? 0)) return null;
+    if (pattern && !hasMatch(pattern, line, io.charge)) return null;
     const fields = [
       line,
       ...(separator === undefined ? line.trim().split(/\s+/) : line.split(separator)),
@@ -263,17 +272,17 @@ function createAwk(io: FilterIo): Filter {
 
 function createBase64(io: FilterIo): Filter {
   const options = parseOptions(io, 'd,decode w,wrap=');
-  const width = parseCount(options.get('w') ?? (io.flavor === 'console' ? '0' : '76'));
+  const width = parseCount(options.get('w') ?? (io.isWorkstation ? '0' : '76'));
   return mapText(io, options.operands, (text) => {
     io.charge(text.length);
     if (!options.has('d')) {
-      const encoded = toBase64(text);
+      const encoded = btoa(toByteString(text));
       if (width > 0)
         return joinLines(encoded.match(new RegExp(`.{1,${Math.min(width, 1e9)}}`, 'g')) ?? []);
       return options.has('w') ? encoded : `${encoded}\n`;
     }
     try {
-      return new TextDecoder().decode(Uint8Array.from(atob(text), (char) => char.charCodeAt(0)));
+      return fromByteString(atob(text));
     } catch {
       throw new CommandError('invalid input');
     }
@@ -281,6 +290,15 @@ function createBase64(io: FilterIo): Filter {
 }
 
 export const FILTERS: Readonly<Record<string, FilterFactory>> = {
+  ...BYTE_FILTERS,
+  // As pagers do when their output is no terminal.
+  less: createCat,
+  more: createCat,
+  pager: createCat,
+  tac: (io) =>
+    mapText(io, parseOptions(io, '').operands, (text) =>
+      splitLines(text, io.charge).reverse().join(''),
+    ),
   awk: createAwk,
   base64: createBase64,
   cat: createCat,

@@ -13,20 +13,24 @@ import {
 import { parseOptions } from './options';
 
 const SPEC =
-  'i,ignore-case v,invert-match c,count q,quiet,silent n,line-number o,only-matching w x l h H s a E,extended-regexp P,perl-regexp F,fixed-strings e,regexp= m,max-count= A,after-context= B,before-context= C,context= color,colour line-buffered';
+  'i,ignore-case v,invert-match c,count q,quiet,silent n,line-number o,only-matching w x l h H s a,text I r,R,recursive E,extended-regexp P,perl-regexp F,fixed-strings e,regexp= m,max-count= A,after-context= B,before-context= C,context= color,colour line-buffered';
 
 export function createGrep(io: FilterIo): Filter {
-  const { memory, charge } = io;
-  const isConsole = io.flavor === 'console';
+  const { memory, charge, isWorkstation } = io;
   const { has, get, getAll, operands } = parseOptions(io, SPEC);
-  const [patterns, files] = has('e')
+  const [patterns, named] = has('e')
     ? [getAll('e'), operands]
     : [operands.slice(0, 1), operands.slice(1)];
-  if (patterns.length === 0 && !isConsole) throw new CommandError('no pattern was given', 2);
+  const files = !has('r')
+    ? named
+    : named.length > 0
+      ? named.flatMap(io.listFiles)
+      : io.listFiles('.').map((name) => name.replace(/^\.\//, ''));
+  if (patterns.length === 0) throw new CommandError('no pattern was given', 2);
   const sources = patterns.map((pattern) =>
     has('F')
       ? escapeRegexp(pattern)
-      : has('P') || (has('E') && isConsole)
+      : has('P') || (has('E') && isWorkstation)
         ? pattern
         : translateRegexp(pattern, has('E')),
   );
@@ -35,7 +39,7 @@ export function createGrep(io: FilterIo): Filter {
   const steps = compilePattern(has('i') ? `(?i)${bounded}` : bounded, charge);
   const [after = 0, before = 0] = ['A', 'B'].map((key) => parseCount(get(key) ?? get('C') ?? '0'));
   const max = has('m') ? parseCount(get('m') ?? '') : Infinity;
-  const showsNames = has('H') || (files.length > 1 && !has('h') && !isConsole);
+  const showsNames = has('H') || ((files.length > 1 || files[0] !== named[0]) && !has('h'));
   const listMatches = (line: string) => {
     const matches: string[] = [];
     for (let at = 0; at < line.length; ) {
@@ -57,7 +61,7 @@ export function createGrep(io: FilterIo): Filter {
       const show = (number: number, mark: string) => {
         const line = lines[number - offset - 1] ?? '';
         const shown = getCount(memory, 'shown');
-        if (after + before > 0 && shown > 0 && number > shown + 1 && !isConsole)
+        if (after + before > 0 && shown > 0 && number > shown + 1 && !isWorkstation)
           output.push('--\n');
         const prefix = (name && name + mark) + (has('n') ? number + mark : '');
         for (const part of has('o') ? listMatches(line) : [line]) output.push(`${prefix}${part}\n`);
@@ -69,7 +73,7 @@ export function createGrep(io: FilterIo): Filter {
         // kubectl pads its columns with spaces.
         const isHit =
           getCount(memory, 'hits') < max &&
-          hasMatch(steps, isConsole ? line.trimEnd() : line, charge) !== has('v');
+          hasMatch(steps, isWorkstation ? line.trimEnd() : line, charge) !== has('v');
         if (isHit) {
           addCount(memory, 'hits');
           memory.hasMatched = 1;
@@ -88,12 +92,13 @@ export function createGrep(io: FilterIo): Filter {
       if (file !== null && has('c') && !has('q')) output.push(`${name && `${name}:`}${hits}\n`);
       if (has('l') && hits > 0 && !has('q')) output.push(`${file ?? '(standard input)'}\n`);
       io.out(output.join(''));
-      return hits >= (has('q') || has('l') ? 1 : max);
+      return has('q') || has('l')
+        ? hits > 0
+        : hits >= max && offset + lines.length >= getCount(memory, 'until');
     },
     finish() {
-      if (has('c') && !has('q') && (files.length === 0 || isConsole))
-        io.out(`${getCount(memory, 'hits')}\n`);
-      return Number(memory.hasMatched === undefined && !(isConsole && has('c')));
+      if (has('c') && !has('q') && files.length === 0) io.out(`${getCount(memory, 'hits')}\n`);
+      return Number(memory.hasMatched === undefined && !(isWorkstation && has('c')));
     },
   };
 }

@@ -1,6 +1,6 @@
 /** `curl`, and the `wget` of BusyBox and of GNU. */
 
-import { FileError, findEntry, writeFile } from '../files';
+import { FileError, findEntry, readFile, writeFile } from '../files';
 import { CommandError, getOwn, UnsimulatedError } from '../limits';
 import type { Context } from './context';
 import { countBytes } from './filters';
@@ -51,7 +51,24 @@ const getWgetFile = (options: Options, url: Url) =>
   options.get('O') ?? (options.has('P') ? `${options.get('P')}/` : '') + getFileName(url);
 
 const CURL_OPTIONS =
-  's,silent S,show-error f,fail L,location k,insecure I,head i,include v,verbose O o,output= m,max-time= connect-timeout= X,request= H,header= d,data,data-raw,data-binary= w,write-out= A,user-agent= u,user= cacert= url= 4 g N no-progress-meter';
+  's,silent S,show-error f,fail L,location k,insecure I,head i,include v,verbose O o,output= m,max-time= connect-timeout= X,request= H,header= d,data,data-raw,data-binary= w,write-out= A,user-agent= u,user= cacert= E,cert= key= url= 4 g N no-progress-meter';
+
+function readClientOptions({ run, resolve }: Context, options: Options) {
+  const read = (option: string) => {
+    const file = options.get(option);
+    if (file === undefined) return '';
+    if (run.files[resolve(file)] === undefined)
+      throw new CommandError(`The file '${file}' does not exist`, 2);
+    return readFile(run, resolve(file));
+  };
+  return {
+    isInsecure: options.has('k'),
+    authority: read('cacert'),
+    certificate: read('E'),
+    key: read('key') || read('E'),
+    token: /^authorization: *bearer +(\S+)/im.exec(options.getAll('H').join('\n'))?.[1] ?? '',
+  };
+}
 
 /** The messages and exit codes are those of curl 8. The progress meter is left out. */
 export function* curl(context: Context): Exchange<number> {
@@ -95,7 +112,12 @@ export function* curl(context: Context): Exchange<number> {
       .getAll('H')
       .map((header) => /^host: *(\S+)/i.exec(header)?.[1])
       .find(Boolean) ?? url.authority;
-  const reply = yield createHttpRequest({ ...url, authority }, address, method, timeout, agent);
+  const reply = yield {
+    ...createHttpRequest({ ...url, authority }, address, method, timeout, agent),
+    ...(context.run.hosts && url.isTls && { client: readClientOptions(context, options) }),
+  };
+  if (reply.kind === 'refused' && reply.certificateProblem)
+    return end(60, `SSL certificate problem: ${reply.certificateProblem}`);
   const millis = Math.round(elapsed / 1_000);
   const failure = `Failed to connect to ${url.host} port ${url.port} after ${millis} ms: Could not connect to server`;
   if (reply.kind === 'timeout')

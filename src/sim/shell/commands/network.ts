@@ -1,5 +1,6 @@
 /** The tools that look up names and test ports, and the table of all network tools. */
 
+import { CLUSTER_DNS_ADDRESS } from '../../kube-proxy/resolverConfig';
 import { CommandError, UnsimulatedError } from '../limits';
 import type { NetworkReply } from '../types';
 import type { Command, Context } from './context';
@@ -33,7 +34,9 @@ function* nslookup(context: Context): Exchange<number> {
   if (option !== undefined) throw new UnsimulatedError(`nslookup ${option}`);
   const [name, chosen] = context.args.filter((arg) => !arg.startsWith('-'));
   if (name === undefined) throw new UnsimulatedError('nslookup without a name');
-  const [server = '127.0.0.1'] = getResolverSetting(context, 'nameserver');
+  const [configured = '127.0.0.1'] = getResolverSetting(context, 'nameserver');
+  const isOnNode = run.machine.role === 'node';
+  const server = isOnNode && chosen === CLUSTER_DNS_ADDRESS ? chosen : configured;
   if (chosen !== undefined && chosen !== server)
     throw new UnsimulatedError(`the DNS server ${chosen}`);
   if (isAddress(name)) return yield* lookUpAddress(context, name, server);
@@ -46,7 +49,11 @@ function* nslookup(context: Context): Exchange<number> {
         : domains.map((domain) => `${name}.${domain}`);
     let status = 0;
     for (const [i, query] of (context.isGnu ? [name] : absolute).entries()) {
-      const reply = yield { kind: 'resolve', name: context.isGnu ? query : `${query}.` };
+      const reply = yield {
+        kind: 'resolve',
+        name: context.isGnu ? query : `${query}.`,
+        ...(server !== configured && { server }),
+      };
       if (reply.kind === 'timeout') {
         out(';; connection timed out; no servers could be reached\n\n');
         return 1;

@@ -52,6 +52,14 @@ function kill({ run, args }: Context): Outcome {
   for (const operand of args.slice(count)) {
     if (!/^[1-9]\d*$/.test(operand)) throw new UnsimulatedError(`kill ${operand}`);
     const target = findTask(run, Number(operand));
+    if (
+      run.hosts &&
+      (operand === '1' || run.machine.processes?.some(({ pid }) => `${pid}` === operand))
+    )
+      throw new UnsimulatedError(
+        `kill ${operand}`,
+        'use killall NAME, crictl stop or systemctl stop',
+      );
     if (operand !== '1' && target?.exitCode !== null)
       throw new CommandError(`(${operand}) - No such process`);
     // pid_namespaces(7): not even KILL reaches init from inside its namespace.
@@ -77,8 +85,11 @@ function listProcesses({ run, task, frame, args, isGnu, out }: Context): Outcome
       ? [own, { pid: run.state.nextPid++, argv: other === task ? frame.argv : top.argv }]
       : [own];
   };
-  const rows = run.state.tasks.filter(({ exitCode }) => exitCode === null).flatMap(getRows);
+  const rows = run.state.tasks
+    .filter(({ exitCode, host }) => exitCode === null && host === task.host)
+    .flatMap(getRows);
   if (rows[0]?.pid !== 1 && mainCommand !== undefined) rows.unshift({ pid: 1, argv: mainCommand });
+  if (/[aexA]/.test(args.join(''))) rows.push(...(run.machine.processes ?? []));
   const owner = (user.name ?? (user.uid === 0 ? 'root' : `${user.uid}`)).padEnd(8);
   const options = args.join('');
   const start = formatDate('%H:%M', run.machine.startedAt);
@@ -131,11 +142,21 @@ function xargs(context: Context): Outcome {
   return { kind: 'children', pids: [memory.pid] };
 }
 
+/** The terminal's user is root already, so the command runs as it is. */
+function sudo(context: Context): Outcome {
+  const options = parseOptions(context, 'i,login s E,preserve-env H n u,user=', true);
+  if ((options.get('u') ?? 'root') !== 'root') throw new UnsimulatedError('a user other than root');
+  if (options.operands.length > 0) return context.replace(['env', ...options.operands]);
+  if (options.has('i') || options.has('s')) return context.replace(['bash']);
+  throw new CommandError('a command, -i or -s is required');
+}
+
 export const PROCESS_COMMANDS: Readonly<Record<string, Command>> = {
   kill,
   nohup: (context) => context.replace(context.args),
   ps: listProcesses,
   sleep,
+  sudo,
   timeout,
   usleep: sleep,
   xargs,

@@ -1,4 +1,4 @@
-/** `sed` with the commands `s`, `p`, `d` and `q`, and addresses by number, `$`, pattern and range. */
+/** `sed` with the commands `s p d q a i c n =`, blocks, and addresses by number, pattern and range. */
 
 import { findGroups, hasMatch } from '../../apiserver/cel/re2';
 import { type Charge, CommandError, checkLength, UnsimulatedError } from '../limits';
@@ -15,7 +15,13 @@ interface SedCommand {
   readonly to: Address | undefined;
   readonly isNegated: boolean;
   readonly letter: string;
+  /** The end of the range is `+N`. */
+  readonly isRelative: boolean;
   readonly substitution?: Substitution;
+  /** The lines of `a`, `i` and `c`. */
+  readonly text?: string;
+  /** The index of the command after a block. */
+  end?: number;
 }
 
 interface Substitution {
@@ -51,30 +57,46 @@ function parseProgram(program: string, isExtended: boolean, charge: Charge): Sed
       isExtended,
     );
   const takeAddress = (): Address | undefined => {
-    const text = take(/\d+|[$/]/y);
-    if (text === '/') return compilePattern(takePattern('/'), charge);
+    const text = take(/\d+|[$/]|\\./y);
+    if (/^[/\\]/.test(text)) return compilePattern(takePattern(text.slice(-1)), charge);
     return text === '' ? undefined : text === '$' ? text : Number(text);
   };
   const commands: SedCommand[] = [];
+  const blocks: SedCommand[] = [];
   for (take(/[\s;]*/y); at < program.length; take(/[\s;]*/y)) {
     const from = takeAddress();
-    const to = take(/,/y) === '' ? undefined : takeAddress();
+    const comma = take(/,\+?/y);
+    const to = comma === '' ? undefined : takeAddress();
     const isNegated = take(/ *!? */y).includes('!');
     const letter = take(/./sy);
-    if (!/[spdq]/.test(letter)) throw new UnsimulatedError(`the sed command '${letter}'`);
-    if (letter !== 's') {
-      commands.push({ from, to, isNegated, letter });
-      continue;
-    }
+    if (letter === '') throw new CommandError('missing command');
+    if (!/[spdqaicn={}]/.test(letter)) throw new UnsimulatedError(`the sed command '${letter}'`);
+    const command: SedCommand = { from, to, isRelative: comma === ',+', isNegated, letter };
+    if (letter === '}') {
+      const block = blocks.pop();
+      if (block === undefined) throw new CommandError("unexpected `}'");
+      block.end = commands.length;
+    } else if (/[aic]/.test(letter)) {
+      // A backslash keeps the spaces after it.
+      take(/[ \t]*(\\\n?)?/y);
+      const text = take(/(?:\\.|[^\n\\])*/sy).replace(/\\./gs, (pair) =>
+        /[nt]/.test(pair) ? decodeEscapes(pair) : pair.slice(1),
+      );
+      if (text === '') throw new CommandError("expected \\ after `a', `c' or `i'");
+      commands.push({ ...command, text: `${text}\n` });
+    } else if (letter !== 's') commands.push(command);
+    if (letter === '{') blocks.push(command);
+    if (letter !== 's') continue;
     const delimiter = take(/./sy);
     const source = takePattern(delimiter || '/');
     const replacement = takeUntil(delimiter, `\\${delimiter}`);
     const flags = take(/[gpiI\d]*/y);
     const pattern = compilePattern(/i/i.test(flags) ? `(?i)${source}` : source, charge, true);
-    if (!/^ *(?:[;\n]|$)/.test(program.slice(at)))
+    if (!/^ *(?:[;\n}]|$)/.test(program.slice(at)))
       throw new CommandError('bad option in substitution expression');
-    commands.push({ from, to, isNegated, letter, substitution: { pattern, replacement, flags } });
+    commands.push({ ...command, substitution: { pattern, replacement, flags } });
   }
+  if (blocks.length > 0) throw new CommandError("unmatched `{'");
   return commands;
 }
 
@@ -107,56 +129,91 @@ function substitute(
   return count < first ? null : result + line.slice(copied);
 }
 
+const BACKUP_OPTION = /^(?:-i|--in-place=)([^/]+)$/;
+
 export function createSed(io: FilterIo): Filter {
   const { memory, charge } = io;
-  const options = parseOptions(
-    io,
-    `n,quiet E,r e,expression= u${io.flavor === 'console' ? '' : ' i,in-place'}`,
-  );
+  const backupSuffix = io.args.map((arg) => BACKUP_OPTION.exec(arg)?.[1]).find(Boolean);
+  const args = io.args.map((arg) => arg.replace(BACKUP_OPTION, '-i'));
+  const options = parseOptions({ name: 'sed', args }, 'n,quiet E,r e,expression= u i,in-place');
   const [scripts, files] = options.has('e')
     ? [options.getAll('e'), options.operands]
     : [options.operands.slice(0, 1), options.operands.slice(1)];
   const commands = parseProgram(scripts.join('\n'), options.has('E'), charge);
+  if (options.has('i') && files.length === 0) throw new CommandError('no input files');
   return {
     files,
+    backupSuffix,
     isInPlace: options.has('i'),
     joinsFiles: !options.has('i'),
-    needsWholeInput: commands.some(({ from, to }) => from === '$' || to === '$'),
+    needsWholeInput: commands.some(
+      ({ from, to, letter }) => from === '$' || to === '$' || letter === 'n',
+    ),
     push(text, file) {
-      if (file !== null) memory.line = 0;
-      const lines = splitLines(text, charge);
-      for (const [i, whole] of lines.entries()) {
-        const number = addCount(memory, 'line');
-        let line = chomp(whole);
-        const matches = (address: Address) =>
-          typeof address === 'object'
-            ? hasMatch(address, line, charge)
-            : address === '$'
-              ? i === lines.length - 1
-              : address === number;
-        let ending = '';
-        for (const [index, { from, to, isNegated, letter, substitution }] of commands.entries()) {
-          charge(1);
-          const wasInRange = memory[`range${index}`] === 1;
-          const isSelected = wasInRange || from === undefined || matches(from);
-          if (isSelected && to !== undefined)
-            memory[`range${index}`] = Number(
-              typeof to === 'number' ? number < to : !(wasInRange && matches(to)),
-            );
-          if (isSelected === isNegated) continue;
-          const changed =
-            substitution === undefined ? null : substitute(line, substitution, charge);
-          line = changed ?? line;
-          if (letter === 'p' || (changed !== null && substitution?.flags.includes('p')))
-            io.out(`${line}\n`);
-          if (letter !== 'd' && letter !== 'q') continue;
-          ending = letter;
-          break;
-        }
-        if (ending !== 'd' && !options.has('n')) io.out(whole.endsWith('\n') ? `${line}\n` : line);
-        if (ending === 'q') return true;
-      }
+      if (file !== null)
+        for (const key of Object.keys(memory)) if (/^(line|range)/.test(key)) delete memory[key];
+      const unread = splitLines(text, charge).reverse();
+      while (unread.length > 0) if (runCycle(io, commands, unread, options.has('n'))) return true;
       return false;
     },
   };
+}
+
+/** Runs the commands on the next line, which is the last of `unread`. Returns true after `q`. */
+function runCycle(
+  { memory, charge, out }: FilterIo,
+  commands: readonly SedCommand[],
+  unread: string[],
+  isQuiet: boolean,
+): boolean {
+  let [whole, line, appended, number] = ['', '', '', 0];
+  const read = () => {
+    whole = unread.pop() ?? '';
+    [line, appended, number] = [chomp(whole), '', addCount(memory, 'line')];
+  };
+  const flush = (isDeleted = false) => {
+    const newline = whole.endsWith('\n') || appended !== '' ? '\n' : '';
+    out((isDeleted || isQuiet ? '' : line + newline) + appended);
+  };
+  const matches = (address: Address) =>
+    typeof address === 'object'
+      ? hasMatch(address, line, charge)
+      : address === '$'
+        ? unread.length === 0
+        : address === number;
+  /** `memory[key]` is the first line of a range that is open, and otherwise 0. */
+  const selects = ({ from, to, isRelative }: SedCommand, key: string) => {
+    const start = Number(memory[key] ?? from === 0);
+    if (start === 0 && from !== undefined && !matches(from)) return false;
+    if (to === undefined) return true;
+    const isOver =
+      typeof to === 'number'
+        ? number >= to + (isRelative ? start || number : 0)
+        : start > 0 && matches(to);
+    memory[key] = isOver ? 0 : start || number;
+    return true;
+  };
+  read();
+  let next = 0;
+  for (const [index, command] of commands.entries()) {
+    charge(1);
+    if (index < next) continue;
+    const { letter, substitution, text = '' } = command;
+    if (selects(command, `range${index}`) === command.isNegated) {
+      next = command.end ?? 0;
+      continue;
+    }
+    const changed = substitution === undefined ? null : substitute(line, substitution, charge);
+    line = changed ?? line;
+    if (letter === 'p' || (changed !== null && substitution?.flags.includes('p'))) out(`${line}\n`);
+    if (letter === '=') out(`${number}\n`);
+    if (letter === 'a') appended += text;
+    if (letter === 'i' || (letter === 'c' && !memory[`range${index}`])) out(text);
+    if (!/[cdnq]/.test(letter)) continue;
+    flush(letter === 'c' || letter === 'd');
+    if (letter !== 'n' || unread.length === 0) return letter === 'q';
+    read();
+  }
+  flush();
+  return false;
 }

@@ -1,8 +1,9 @@
 /** Commands that read or write a stream, a part in each turn: the filters, `tee`, `yes` and `seq`. */
 
-import { getEntry, readFile, writeFile } from '../files';
-import { CommandError, checkLength, UnsimulatedError } from '../limits';
-import { readInput } from '../tasks';
+import { fromByteString } from '../../text/bytes';
+import { findEntry, getEntry, readFile, walkTree, writeFile } from '../files';
+import { CommandError, checkLength, getLimits, UnsimulatedError } from '../limits';
+import { drawRandom, readInput } from '../tasks';
 import { type Command, type Context, type Outcome, tryFile, type Wording } from './context';
 import { addCount, type Filter, type FilterFactory, getCount } from './filter';
 import { FILTERS } from './filters';
@@ -26,7 +27,7 @@ function runFilter(context: Context, create: FilterFactory): Outcome {
     if (edited === null) context.out(text);
     else {
       edited += text;
-      checkLength(edited.length);
+      checkLength(edited.length, getLimits(run.machine).input);
     }
   };
   const filter = create({
@@ -35,20 +36,29 @@ function runFilter(context: Context, create: FilterFactory): Outcome {
     memory,
     flavor: run.machine.flavor,
     charge: run.charge,
+    isWorkstation: run.machine.role === 'workstation',
     out,
+    listFiles(root) {
+      if (findEntry(run, task.cwd, root)?.kind !== 'directory') return [root];
+      const files = walkTree(run, task.cwd, root).filter(({ kind }) => kind === 'file');
+      // Without any file, the filter would read its input.
+      return files.length === 0 ? ['/dev/null'] : files.map((file) => file.name);
+    },
   });
   const files = filter.files.filter((file) => file !== '-' && file !== '/dev/stdin');
   if (frame.wait === null) {
     const texts: string[] = [];
     for (const file of files) {
-      if (/^\/dev\/(zero|u?random)$/.test(file)) throw new UnsimulatedError(file);
       const isRead = tryFile(context, file, OPEN_ERRORS[name] ?? ['%', '%'], () => {
         const path = context.resolve(file);
-        const text = readFile(run, path);
+        const text = /^\/dev\/(zero|u?random)$/.test(path)
+          ? readDevice(context, path, filter)
+          : readFile(run, path);
         run.charge(text.length / 4);
         edited = filter.isInPlace ? '' : null;
         if (filter.joinsFiles) texts.push(text);
         else filter.push(text, file);
+        if (filter.backupSuffix) writeFile(run, path + filter.backupSuffix, text, false);
         if (edited !== null) writeFile(run, path, edited, false);
         if (filter.follows) memory[`length ${file}`] = text.length;
       });
@@ -65,11 +75,20 @@ function runFilter(context: Context, create: FilterFactory): Outcome {
   return Number(memory.failure ?? status);
 }
 
+function readDevice({ run }: Context, path: string, { maxBytes }: Filter): string {
+  if (maxBytes === undefined) throw new UnsimulatedError(path);
+  checkLength(maxBytes, getLimits(run.machine).input);
+  if (path === '/dev/zero') return '\0'.repeat(maxBytes);
+  run.charge(maxBytes * 2);
+  const bytes = Array.from({ length: maxBytes }, () => String.fromCharCode(drawRandom(run) >> 7));
+  return fromByteString(bytes.join(''));
+}
+
 /** Returns true at the end of the input, or when the filter needs no more. */
-function pushInput({ memory }: Context, filter: Filter, text: string): boolean {
+function pushInput({ run, memory }: Context, filter: Filter, text: string): boolean {
   if (!filter.needsWholeInput) return text === '' || filter.push(text, null);
   memory.input = `${memory.input ?? ''}${text}`;
-  checkLength(memory.input.length);
+  checkLength(memory.input.length, getLimits(run.machine).input);
   if (text === '') filter.push(memory.input, null);
   return text === '';
 }

@@ -29,6 +29,10 @@ test.each([
   ['do="--dry-run=client -o name"; kubectl create cm a $do', 'configmap/a\n'],
   ['kubectl get cm web-0\n  -o name', 'configmap/web-0\n'],
   ['echo {a,b} * "#" # comment', '{a,b} * #\n'],
+  ['kubectl get cm web-0 -o name & echo first', 'first\nconfigmap/web-0\n'],
+  ['KUBECONFIG=other kubectl get cm 2>&1 | grep -c localhost:8080', '1\n'],
+  ['echo a > /tmp/new/f; sed s/a/b/ /tmp/new/f > /tmp/new/f; cat /tmp/new/f', 'b\n'],
+  ['touch f g; kubectl auth can-i * *', 'yes\n'],
   ['x=1; (x=2); echo a | sed s/a/$x/ | tr 1 2', '2\n'],
 ])('%s', (line, stdout) => {
   expect(run(line)).toMatchObject({ stdout, exit: 0 });
@@ -37,11 +41,10 @@ test.each([
 test.each([
   ['while true; do echo; done', 'more than 500 turns'],
   ['x=a; while true; do x=$x$x; done', 'a text of more than'],
-  ['kubectl delete cm web-0 &', '& is not modeled'],
-  ['kubectl delete cm web-0 <<name>> -o name', '<< is not modeled'],
+  ['kubectl delete cm web-0 <<name>> -o name', 'the here-document after << has no end'],
   ['kubectl delete cm <name>', "a file's name must follow >"],
   ['kubectl delete cm "web-0', 'without its closing "'],
-  ['KUBECONFIG=other kubectl delete cm web-0', 'KUBECONFIG is not modeled'],
+  ['kubectl delete cm web-0 $(echo $TYPO)', 'TYPO is not set'],
 ])('%s is refused', (line, message) => {
   expect(run(line)).toMatchObject({ stderr: expect.stringContaining(message), exit: 2 });
   expect(run('kubectl get cm web-0').exit).toBe(0);

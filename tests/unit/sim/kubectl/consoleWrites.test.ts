@@ -33,7 +33,6 @@ describe('edit', () => {
     const opened = run('get cm one -o yaml').stdout;
     const edited = (from: string, to: string) =>
       run('edit cm/one < e', { e: opened.replace(from, to) }).stderr;
-    expect(run('edit cm/one').stderr).toContain("needs the page's editor");
     expect(edited('name: one', 'name: two')).toContain('kind and name was changed');
     expect(edited('a: "1"', 'a b: "1"')).toContain('configmaps "one" is invalid\n* data[a b]');
     expect(edited('a: "1"', 'a: b: c')).toContain('line 3: mapping values are not allowed');
@@ -168,10 +167,10 @@ describe('the shell', () => {
     });
     expect(run('get cm no 2>&1 | grep -c NotFound')).toMatchObject({ stdout: '1\n', stderr: '' });
     expect(run('get cm no >/dev/null 2>&1')).toEqual({ stdout: '', stderr: '', exit: 1 });
-    expect(run('get cm no 2>&1 >/dev/null').stderr).toContain('NotFound');
-    expect(run('delete cm one 2>log').stderr).toMatch(/^sh: 2> is modeled as/);
+    expect(run('get cm no 2>&1 >/dev/null').stdout).toContain('NotFound');
+    expect(run('get cm no 2>log; cat log').stdout).toContain('NotFound');
     expect(run("get cm one | awk 'NR>1 {print $2, $1}'").stdout).toMatch(/^\d one\n$/);
-    expect(run("get cm | awk '{sum += $2}'").stderr).toContain('only columns are modeled');
+    expect(run("get cm | awk '{sum += $2}'").stderr).toContain('is not simulated');
     expect(run('get cm -o name | grep one | xargs kubectl delete').stdout).toMatch(/"one" deleted/);
   });
 });

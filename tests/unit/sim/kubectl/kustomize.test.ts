@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runLine } from '../../../../src/sim/kubectl/cli/shell';
+import { runKubectl } from '../../../../src/sim/kubectl/cli/runKubectl';
 import recorded from './kustomizations.json';
 
 function kustomize(files: Readonly<Record<string, string>>, folder = '.') {
@@ -7,8 +7,14 @@ function kustomize(files: Readonly<Record<string, string>>, folder = '.') {
   const out = (text: string) => {
     printed += text;
   };
-  const io = { now: () => 0, out, err: out, write() {}, files: () => Object.keys(files) };
-  runLine(`kubectl kustomize ${folder}`, { ...io, read: (file) => files[file] }).next();
+  const io = {
+    now: () => 0,
+    out,
+    err: out,
+    write() {},
+    files: (prefix: string) => Object.keys(files).filter((name) => name.startsWith(prefix)),
+  };
+  runKubectl(['kustomize', folder], { ...io, read: (file) => files[file] }).next();
   return printed;
 }
 

@@ -111,13 +111,14 @@ describe('kubectl logs', () => {
     expect(countStreams()).toEqual([0, 0]);
   });
 
-  test('-f feeds grep as lines arrive, and warns about a pipe that must wait', () => {
+  test('-f feeds grep as lines arrive, and ends when its reader does', () => {
     const { act } = startCluster();
     const { screen } = act({ do: 'kubectl', command: 'kubectl logs -f counter | grep 0' }, 25);
     expect(screen).toBe('0\n10\n20\n30\n40\n');
-    expect(act({ do: 'kubectl', command: 'kubectl logs -f counter | sort' }).screen).toContain(
-      'leave out -f',
-    );
+    expect(act({ do: 'kubectl', command: 'kubectl logs -f counter | head -2' }, 5)).toMatchObject({
+      screen: '0\n1\n',
+      exit: 0,
+    });
   });
 
   test('-f ends with its container', () => {

@@ -62,7 +62,8 @@ describe('a learner', () => {
         'minikube ssh -- nslookup nginx-svc.default.svc.cluster.local 10.96.0.10',
         /#53\n\nName:\tnginx-svc.default.svc.cluster.local\nAddress: 10\.96\./,
       ],
-      ['minikube ssh', /a shell on a node is not simulated/],
+      ['minikube ssh', ''],
+      ['hostname; exit', /^node-a\nlogout/],
       ['minikube ssh -n gone -- curl a', /no such node/],
     );
   });
@@ -96,7 +97,7 @@ describe('a learner', () => {
       },
     };
     play(
-      ['mkdir -p shop/conf/ && ls', 'shop/conf/\n'],
+      ['mkdir -p shop/conf/ && ls', 'shop\n'],
       paste('cat > ./shop/conf/prices.env', 'TEA=3'),
       paste('cat > shop/pod.json', JSON.stringify(pod)),
       paste(
@@ -116,13 +117,13 @@ describe('a learner', () => {
     play(
       ['mkdir a/b', "mkdir: cannot create directory 'a/b': No such file or directory\n"],
       ['mkdir a; mkdir a', "mkdir: cannot create directory 'a': File exists\n"],
-      ['echo 1 > x; touch x y; cp x a; mv y a/z; ls', 'a/x\na/z\nx\n'],
+      ['echo 1 > x; touch x y; cp x a; mv y a/z; ls', 'a\nx\n'],
       ['ls a/; cat a/../a/x', 'x\nz\n1\n'],
       ['mv x ./x; cat x', "1\nmv: 'x' and './x' are the same file\n"],
       ['rm a', "rm: cannot remove 'a': Is a directory\n"],
       ['rm -f x gone; rm x', "rm: cannot remove 'x': No such file or directory\n"],
       ['rm -rf .', /refusing to remove/],
-      ['cd a', /does not model a working directory/],
+      ['cd a; ls', 'x\nz\n'],
       ['seq 5 -2 1', '5\n3\n1\n'],
     );
   });

@@ -4,10 +4,10 @@ import { formatLabelSelector } from '../../apiserver/kinds/columns';
 import { buildApiPath } from '../../kube/api';
 import type { KubeList, KubeObject, Node, Pod, Service } from '../../kube/types';
 import type { HostStatus } from '../../kube-proxy/types';
-import { requestApi } from '../taskSteps';
-import { runOnNode } from './nodeShell';
-import type { Program } from './program';
-import { type ConsoleIo, runKubectl } from './runKubectl';
+import type { Program } from '../../kubectl/cli/program';
+import { type ConsoleIo, runKubectl } from '../../kubectl/cli/runKubectl';
+import { requestApi } from '../../kubectl/taskSteps';
+import type { ToolIo } from '../tool';
 
 /** What to do in place of the commands that are not simulated. */
 const ALTERNATIVES: ReadonlyMap<string, string> = new Map([
@@ -26,7 +26,7 @@ class MinikubeError {
 
 export function* runMinikube(
   [command = '', ...args]: readonly string[],
-  io: ConsoleIo,
+  io: ToolIo,
 ): Program<number> {
   if (command === 'kubectl') return yield* runKubectl(args[0] === '--' ? args.slice(1) : args, io);
   if (command === 'start') {
@@ -71,19 +71,16 @@ function* getNodeAddress(): Program<string> {
 }
 
 /** ssh joins its arguments, and the node's shell splits them again. */
-function* runSsh(args: readonly string[], io: ConsoleIo): Program<number> {
+function* runSsh(args: readonly string[], io: ToolIo): Program<number> {
   const [, chosen, command = ''] =
     /^(?:(?:-n|--node)[ =](\S+) ?)?(?:--(?: |$))?(.*)$/s.exec(args.join(' ')) ?? [];
-  if (/["'|;&<>`$]/.test(command))
-    throw new MinikubeError(
-      'Orrery: shell syntax on a node is not simulated; put a pipe outside the quotes',
-    );
   const host = (yield* listHosts()).find(({ name }) => name === (chosen ?? name));
   if (!host?.isOn)
     throw new MinikubeError(
       `Orrery: ${host ? `${host.name} is powered off` : 'there is no such node'}; choose one with minikube ssh -n NODE`,
     );
-  return yield* runOnNode(host.name, command.match(/\S+/g) ?? [], io);
+  io.continueWith({ host: host.name, argv: command === '' ? [] : ['bash', '-c', command] });
+  return 0;
 }
 
 function* listHosts(): Program<readonly HostStatus[]> {

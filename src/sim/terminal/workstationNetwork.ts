@@ -1,22 +1,22 @@
 /**
- * The network as the console's machine sees it: nodes, load balancers, and the local ports of
+ * The network as the workstation sees it: nodes, load balancers, and the local ports of
  * `kubectl proxy` and `kubectl port-forward`. Nothing leaves the simulation.
  */
 
-import { toGoJson } from '../../apiserver/server/encoding';
-import { buildApiPath } from '../../kube/api';
-import { type EndpointSlice, SERVICE_NAME_LABEL } from '../../kube/endpoints';
-import type { KubeList, Pod, Service } from '../../kube/types';
-import { isPublicName, rejectInternet } from '../../kube-proxy/dns';
-import { isPrivateAddress } from '../../kube-proxy/hostLookup';
-import { listEndpoints } from '../../kube-proxy/rules';
-import type { ConnectionRequest } from '../../kube-proxy/types';
-import type { NetworkReply, NetworkRequest } from '../../shell/types';
-import { requestApi } from '../taskSteps';
-import type { RequestResult } from '../types';
-import type { Program } from './program';
-import type { ConsoleIo } from './runKubectl';
-import { type Listener, readListeners, writeListeners } from './tunnelCommands';
+import { toGoJson } from '../apiserver/server/encoding';
+import { buildApiPath } from '../kube/api';
+import { type EndpointSlice, SERVICE_NAME_LABEL } from '../kube/endpoints';
+import type { KubeList, Pod, Service } from '../kube/types';
+import { isPublicName, rejectInternet } from '../kube-proxy/dns';
+import { isPrivateAddress } from '../kube-proxy/hostLookup';
+import { listEndpoints } from '../kube-proxy/rules';
+import type { ConnectionRequest } from '../kube-proxy/types';
+import type { Program } from '../kubectl/cli/program';
+import type { ConsoleIo } from '../kubectl/cli/runKubectl';
+import { type Listener, readListeners, writeListeners } from '../kubectl/cli/tunnelCommands';
+import { requestApi } from '../kubectl/taskSteps';
+import type { RequestResult } from '../kubectl/types';
+import type { NetworkReply, NetworkRequest } from '../shell/types';
 
 type HttpRequest = Extract<NetworkRequest, { readonly kind: 'http' }>;
 
@@ -27,7 +27,7 @@ const PROXY_TIMEOUT_MICROS = 30_000_000;
 
 const notSimulated = (reason: string): NetworkReply => ({ kind: 'unsimulated', reason });
 
-export function* answerConsoleRequest(
+export function* answerWorkstationRequest(
   request: NetworkRequest,
   io: ConsoleIo,
 ): Program<NetworkReply> {
@@ -99,19 +99,23 @@ function* callApiProxy(request: HttpRequest): Program<NetworkReply> {
     const podPath = rest.startsWith('/') ? rest : `/${rest}`;
     return yield* proxyToPod({ ...request, path: podPath }, { namespace, resource, target });
   }
+  return (
+    refuseApiRequest(request, 'through kubectl proxy') ??
+    toReply(yield* requestApi({ method: method === 'DELETE' ? method : 'GET', path }))
+  );
+}
+
+/** Returns null for a request to the API server that a network client can make. */
+export function refuseApiRequest({ method, path }: HttpRequest, how: string): NetworkReply | null {
   if (method !== 'GET' && method !== 'DELETE')
-    return notSimulated(
-      `${method} through kubectl proxy is not simulated; try kubectl apply or kubectl patch`,
-    );
+    return notSimulated(`${method} ${how} is not simulated; try kubectl apply or kubectl patch`);
   if (/[?&]watch=(true|1)|\/watch\/|\/pods\/[^/]+\/(log|exec|attach|portforward)\b/.test(path))
-    return notSimulated(
-      'streams through kubectl proxy are not simulated; try kubectl get --watch, logs or exec',
-    );
-  return toReply(yield* requestApi({ method, path }));
+    return notSimulated(`streams ${how} are not simulated; try kubectl get --watch, logs or exec`);
+  return null;
 }
 
 /** The API server indents JSON for curl and wget. */
-function toReply({
+export function toReply({
   code,
   body,
   error,

@@ -1,0 +1,62 @@
+/** Passes the output of the etcdctl processes that the terminal has started back to it. */
+
+import { printWatchResponse } from '../etcd/ctl/printWatch';
+import type { WatchResponseBody } from '../etcd/kv/types';
+import { isSamePath } from '../etcd/paths';
+import type { MemberState } from '../etcd/types';
+import type { Entities } from '../kernel/types';
+import type { OutputLine } from '../shell/types';
+import type { CallOutput, ClientContext, TerminalCall } from './types';
+
+export function relayOutput(ctx: ClientContext, entities: Entities | undefined): void {
+  const { client } = ctx;
+  const running: TerminalCall[] = [];
+  for (const process of client.terminalCalls ?? []) {
+    const { call, number, callback } = process;
+    const lines = collectOutput(ctx, process, entities);
+    const isRunning =
+      client.commands.some((command) => command.number === number) ||
+      client.watches.some((watch) => watch.number === number && watch.state !== 'canceled') ||
+      client.keepAlives.some(({ lease }) => call.does === 'keepAlive' && lease === call.id);
+    if (isRunning) running.push(process);
+    if (isRunning && lines.length === 0) continue;
+    const code = Number(lines.some(({ stream }) => stream === 'stderr'));
+    const saved = client.files.find(
+      ({ name }) => code === 0 && call.does === 'save' && isSamePath(name, call.file),
+    );
+    const body: CallOutput = {
+      type: 'CallOutput',
+      token: callback.token,
+      lines,
+      ...(!isRunning && { result: { code, ...(saved && { snapshot: saved.store }) } }),
+    };
+    ctx.effects.push({ kind: 'call', to: callback.to, body });
+  }
+  client.terminalCalls = running;
+}
+
+/** Reads a process's output from the notes of this event. */
+function collectOutput(
+  { client, event, effects }: ClientContext,
+  { call, number, label, since }: TerminalCall,
+  entities: Entities | undefined,
+): OutputLine[] {
+  return effects.flatMap((effect): OutputLine[] => {
+    if (effect.kind !== 'note') return [];
+    const { reason, data } = effect;
+    if (reason === 'watched' && data.watch === number) {
+      const text = printWatchResponse(
+        event.body as WatchResponseBody,
+        String(data.error),
+        { release: client.release, format: call.format, isHex: call.isHex },
+        () => entities?.get(event.from)?.state as MemberState,
+      );
+      return [{ stream: data.error === '' ? 'stdout' : 'stderr', text }];
+    }
+    const isOwn = data.label === label && (data.sentAt === since || data.sentAt === event.at);
+    if (reason !== 'answer' || !isOwn || data.text === '') return [];
+    const text = `${data.text}\n`;
+    if (data.outcome === 'ok') return [{ stream: 'stdout', text }];
+    return [{ stream: 'stderr', text: /^Error: /m.test(text) ? text : `Error: ${text}` }];
+  });
+}

@@ -1,0 +1,81 @@
+/** Finds kubectl's kubeconfig, and turns it into the server and the credentials of its requests. */
+
+import { connect } from '../../control-plane/connect';
+import {
+  type ClientConfig,
+  EMPTY_CONFIG_ERROR,
+  loadKubeconfig,
+} from '../../control-plane/kubeconfig';
+import type { RequestOptions } from '../../kube/client/apiClient';
+import { failNotModeled, fatal, type Shell } from './program';
+
+export const DEFAULT_KUBECONFIG = '/root/.kube/config';
+
+const MANAGED_SERVER = 'https://apiserver:6443';
+/** A managed cluster has no certificate files, so this text stands for the administrator's. */
+const MANAGED_PEM = 'Held by the provider of this simulated cluster';
+
+export const MANAGED_KUBECONFIG = `apiVersion: v1
+clusters:
+- cluster:
+    certificate-authority-data: ${btoa(MANAGED_PEM)}
+    server: ${MANAGED_SERVER}
+  name: orrery
+contexts:
+- context:
+    cluster: orrery
+    user: kubernetes-admin
+  name: orrery
+current-context: orrery
+kind: Config
+users:
+- name: kubernetes-admin
+  user:
+    client-certificate-data: ${btoa(MANAGED_PEM)}
+    client-key-data: ${btoa(MANAGED_PEM)}
+`;
+
+type Source = Pick<Shell, 'getString' | 'read' | 'env' | 'kube' | 'node'>;
+
+export function getKubeconfigPath({ getString, env }: Source): string {
+  const [listed, second] = (env?.KUBECONFIG ?? '').split(':').filter(Boolean);
+  if (second !== undefined && getString('kubeconfig') === '')
+    failNotModeled('merging the files in KUBECONFIG', 'name one file');
+  return getString('kubeconfig') || listed || DEFAULT_KUBECONFIG;
+}
+
+/** An Error matters only to a command that sends a request. */
+export function readClientConfig(source: Source): ClientConfig | Error {
+  const { getString, read } = source;
+  const path = getKubeconfigPath(source);
+  const config = loadKubeconfig(
+    path,
+    (file) => read(file) ?? new Error(`open ${file}: no such file or directory`),
+    getString('context') || undefined,
+  );
+  if (!(config instanceof Error)) return { ...config, server: getString('server', config.server) };
+  const isAbsent = read(path) === undefined && getString('kubeconfig') === '';
+  return isAbsent || config.message === EMPTY_CONFIG_ERROR
+    ? new Error(
+        'The connection to the server localhost:8080 was refused - did you specify the right host or port?',
+      )
+    : config;
+}
+
+export function getAccess(
+  config: ClientConfig | Error,
+  { kube, node }: Source,
+): Pick<RequestOptions, 'credentials' | 'endpoint'> {
+  if (config instanceof Error) return fatal(config.message);
+  if (kube?.controlPlane) {
+    const access = connect(config, kube.controlPlane, node ?? '');
+    return access instanceof Error ? fatal(access.message) : access;
+  }
+  const { server, certificate, token } = config;
+  if (server !== MANAGED_SERVER)
+    failNotModeled(`the server ${server}`, `this cluster is at ${MANAGED_SERVER}`);
+  if (certificate === MANAGED_PEM) return {};
+  if (certificate !== '')
+    failNotModeled('other client certificates on a managed cluster', 'try --as or --token');
+  return { credentials: token === '' ? null : { token } };
+}

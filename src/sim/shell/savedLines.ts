@@ -1,0 +1,34 @@
+/** Where the workstation's shell is more lenient than Bash, because saved command lines rely on it. */
+
+import { getPlainName } from './aliases';
+import { expandFields, type Scope } from './expand';
+import { findEntry } from './files';
+import type { Run, Task } from './state';
+import type { SimpleCommand } from './syntax';
+
+/** Unquoted JSON and JSONPath keep their braces, and kubectl gets a lone `*` as it is. */
+export function expandTypedWords(command: SimpleCommand, scope: Scope): string[] {
+  const name = getPlainName(command);
+  const isKubectl = name === 'kubectl' || name === 'k';
+  const glob = (pattern: string) => (isKubectl && pattern === '*' ? [] : scope.glob(pattern));
+  const keepsBraces = isKubectl || /^(xargs|curl|echo|printf)$/.test(name);
+  return expandFields(command.words, { ...scope, glob }, keepsBraces);
+}
+
+const OLD_TEXT_PATH = '/dev/fd/10';
+
+/** In `sed s/a/b/ FILE > FILE`, the command still reads the old text. */
+export function keepOverwrittenInput(
+  run: Run,
+  { cwd }: Task,
+  argv: readonly string[],
+  file: string | undefined,
+): readonly string[] {
+  const isFilter = /^(awk|cat|cut|e?grep|head|sed|sort|tail|uniq)$/.test(argv[0] ?? '');
+  const isInput = (arg: string, i: number) =>
+    i > 0 && arg === file && (isFilter || argv[i - 1] === '-f');
+  const text = file && argv.some(isInput) && findEntry(run, cwd, file)?.text;
+  if (!text) return argv;
+  run.state.substituted = { ...run.state.substituted, [OLD_TEXT_PATH]: text };
+  return argv.map((arg, i) => (isInput(arg, i) ? OLD_TEXT_PATH : arg));
+}

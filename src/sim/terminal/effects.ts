@@ -1,0 +1,125 @@
+/** Carries out what a tool yields. */
+
+import { type ClientBody, VIEWER_CLIENT } from '../client/types';
+import type { Entities } from '../kernel/types';
+import { cancelRequest, sendRequest, sendStreamInput } from '../kube/client/apiClient';
+import type { StepContext } from '../kube/processLifecycle';
+import { type SendRequestBody, TRAFFIC_ID } from '../kube-proxy/types';
+import type { ProgramEffect } from '../kubectl/cli/program';
+import type { KubectlState, RequestResult, RunningCommand } from '../kubectl/types';
+import type { TerminalHosts } from './hosts';
+import type { LineCallback, ShellJob, ToolCall } from './types';
+
+export interface LineContext {
+  readonly ctx: StepContext<KubectlState>;
+  readonly hosts: TerminalHosts;
+  command: RunningCommand;
+  job: ShellJob;
+  updateCall(call: ToolCall, change: Partial<ToolCall>): void;
+  /** The call goes on within this event. */
+  resume(call: ToolCall, result: RequestResult): void;
+}
+
+const ETCD_CLIENT = `client/${VIEWER_CLIENT}`;
+
+export function toResult(body: unknown): RequestResult {
+  return { code: 200, body, error: '', warnings: [] };
+}
+
+export function performEffect(line: LineContext, call: ToolCall, effect: ProgramEffect): void {
+  const { ctx } = line;
+  const { slot } = call;
+  const token: LineCallback = {
+    type: 'FOR_LINE',
+    number: line.command.number,
+    ...(slot > 0 && { slot }),
+  };
+  const after = (delay: number | null) =>
+    delay === null ? null : ctx.now + Math.max(0, Math.round(delay));
+  switch (effect.kind) {
+    case 'pause':
+      line.updateCall(call, { wakeAt: after(effect.after) });
+      break;
+    case 'request':
+      sendRequest(ctx, effect.request, token);
+      break;
+    case 'open':
+    case 'deletion': {
+      closeWatch(line, call);
+      const watch = sendRequest(ctx, effect.request, token);
+      line.updateCall(call, { watch, isWatchOpen: false, unreadChanges: [] });
+      break;
+    }
+    case 'changes':
+      line.updateCall(call, { awaits: 'changes', wakeAt: after(effect.within) });
+      break;
+    case 'receive':
+      line.updateCall(call, { awaits: effect.terminal });
+      break;
+    case 'send':
+    case 'hangUp':
+      if (effect.kind === 'send') sendStreamInput(ctx, effect.id, effect.input);
+      else cancelRequest(ctx, effect.id);
+      line.resume(call, toResult(null));
+      break;
+    case 'network': {
+      const { source, request } = effect;
+      const callback = { to: ctx.self, token };
+      const body: SendRequestBody = { type: 'SEND_REQUEST', source, request, callback };
+      ctx.effects.push({ kind: 'call', to: TRAFFIC_ID, body });
+      break;
+    }
+    case 'inspect':
+      line.resume(call, toResult(effect.read(ctx.entities as Entities)));
+      break;
+    case 'call':
+      ctx.effects.push(...line.hosts.flush(), effect);
+      // Only the next event sees the entity's new state.
+      line.updateCall(call, { wakeAt: after(1) });
+      break;
+    case 'etcd': {
+      const callback = { to: ctx.self, token };
+      const body: ClientBody = { type: 'CALL', call: effect.call, member: effect.member, callback };
+      ctx.effects.push({ kind: 'call', to: ETCD_CLIENT, body });
+      line.updateCall(call, { awaits: 'etcd' });
+      break;
+    }
+    case 'edit':
+      line.command = { ...line.command, editor: effect.editor };
+      line.updateCall(call, { awaits: 'editor' });
+  }
+}
+
+/** Resumes a call that waits for something that has arrived already. */
+export function takeQueued(line: LineContext, call: ToolCall): void {
+  const { awaits } = call;
+  const [changes, ...unreadChanges] = call.unreadChanges;
+  const [message, ...unreadOutput] = call.unreadOutput;
+  const [input, ...typeahead] = line.job.typeahead;
+  if (awaits === 'changes' && changes !== undefined) {
+    line.updateCall(call, { unreadChanges });
+    line.resume(call, toResult(changes));
+  }
+  if (awaits !== 'none' && awaits !== 'signals' && awaits !== 'lines') return;
+  if (message !== undefined) {
+    line.updateCall(call, { unreadOutput });
+    line.resume(call, toResult(message));
+  } else if (input !== undefined && (awaits === 'lines' || input.kind === 'interrupt')) {
+    line.job = { ...line.job, typeahead };
+    line.resume(call, toResult(input));
+  }
+}
+
+function closeWatch({ ctx }: LineContext, { watch }: ToolCall): void {
+  if (ctx.state.connection.calls.some(({ request }) => request.id === watch))
+    cancelRequest(ctx, watch);
+}
+
+/** Requests that were sent already are not canceled. */
+export function closeCall(line: LineContext, call: ToolCall): void {
+  closeWatch(line, call);
+  for (const id of call.streams) cancelRequest(line.ctx, id);
+  if (call.awaits === 'editor') line.command = { ...line.command, editor: undefined };
+  const body: ClientBody = { type: 'QUIT', signal: 'INT' };
+  if (call.awaits === 'etcd') line.ctx.effects.push({ kind: 'call', to: ETCD_CLIENT, body });
+}

@@ -1,0 +1,121 @@
+/**
+ * The machines that the terminal reaches. A host is '' for the workstation, a node's name, or
+ * `NODE/POD` for the container of an etcd pod.
+ */
+
+import type { Effect, Entities, Micros } from '../kernel/types';
+import { HOST_DNS_ADDRESS } from '../kube-proxy/resolverConfig';
+import type { ShellLocation } from '../kubectl/types';
+import { changeMachine, diffFiles, readKubelet, readMachine } from '../node/access';
+import { SIMULATED_TOOLS } from '../shell/execute';
+import { HOME } from '../shell/sessions';
+import type { Login } from '../shell/state';
+import type { FileTree, Hosts, Machine } from '../shell/types';
+import type { KubeSpec } from '../spec';
+import { listHostMounts, listProcesses } from './nodeState';
+import { getNodeHint, getNodeName } from './tool';
+import { TOOLS } from './tools';
+import type { TerminalState } from './types';
+
+const NODE_PATHS =
+  /^\/(etc\/(kubernetes|systemd|cni|containerd)|var\/(log|lib\/(kubelet|etcd|containerd)))(\/|$)/;
+const MANAGED_NODE_FILES: FileTree = {
+  '/etc/resolv.conf': { kind: 'file', text: `nameserver ${HOST_DNS_ADDRESS}\n` },
+};
+const NO_FILES: FileTree = {};
+
+export function getLocation({ host, cwd }: Login): ShellLocation | undefined {
+  const folder = `${cwd}/`.startsWith(`${HOME}/`) ? `~${cwd.slice(HOME.length)}` : cwd;
+  if (host === '') return cwd === HOME ? undefined : { node: null, prompt: `${folder} $` };
+  return { node: getNodeName(host), prompt: `root@${host.split('/').at(-1)}:${folder}#` };
+}
+
+const isUnder = (path: string, folder: string) => `${path}/`.startsWith(`${folder}/`);
+
+/** Replaces what `target` has under `to` by what `source` has under `from`. */
+function graft(target: FileTree, to: string, source: FileTree, from = to): FileTree {
+  return Object.fromEntries([
+    ...Object.entries(target).filter(([path]) => !isUnder(path, to)),
+    ...Object.entries(source)
+      .filter(([path]) => isUnder(path, from))
+      .map(([path, entry]) => [to + path.slice(from.length), entry]),
+  ]);
+}
+
+/** The hosts during one event. A node sees what is written only after `flush`. */
+export class TerminalHosts implements Hosts {
+  private readonly written = new Map<string, { flushed: FileTree; current: FileTree }>();
+
+  constructor(
+    public ownFiles: TerminalState['files'],
+    private readonly kube: KubeSpec,
+    private readonly entities: Entities,
+    private readonly now: Micros,
+  ) {}
+
+  getFiles(host: string): FileTree {
+    const [node = '', pod] = host.split('/');
+    if (pod !== undefined)
+      return listHostMounts(readKubelet(this.entities, node), pod).reduce(
+        (files, { path, hostPath }) => graft(files, path, this.getFiles(node), hostPath),
+        this.ownFiles[host] ?? NO_FILES,
+      );
+    return (
+      this.written.get(node)?.current ??
+      readMachine(this.entities, node)?.files ??
+      this.ownFiles[node] ??
+      MANAGED_NODE_FILES
+    );
+  }
+
+  setFiles(host: string, files: FileTree): void {
+    const [node = '', pod] = host.split('/');
+    const before = this.getFiles(host);
+    if (files === before) return;
+    const kubelet = readKubelet(this.entities, node);
+    if (kubelet !== null && pod === undefined) {
+      this.written.set(node, { flushed: before, ...this.written.get(node), current: files });
+      return;
+    }
+    this.ownFiles = { ...this.ownFiles, [host]: files };
+    for (const { path, hostPath } of listHostMounts(kubelet, pod ?? ''))
+      this.setFiles(node, graft(this.getFiles(node), hostPath, files, path));
+  }
+
+  /** Returns the effects that hand the writes so far to their nodes. */
+  flush(): Effect[] {
+    return [...this.written].flatMap(([node, { flushed, current }]) => {
+      this.written.set(node, { flushed: current, current });
+      const files = diffFiles(flushed, current);
+      return Object.keys(files).length === 0 ? [] : changeMachine(node, [{ kind: 'files', files }]);
+    });
+  }
+
+  isOff(host: string): boolean {
+    return readMachine(this.entities, getNodeName(host) ?? '')?.isOn === false;
+  }
+
+  getMachine(host: string): Machine {
+    const { kube, now } = this;
+    const node = getNodeName(host);
+    const kubelet = readKubelet(this.entities, node ?? '');
+    const isContainer = host.includes('/');
+    return {
+      files: this.getFiles(host),
+      mounts: {},
+      now: kube.epoch + now,
+      startedAt: kube.epoch,
+      hostname: node ?? 'workstation',
+      user: { uid: 0, gid: 0, name: 'root' },
+      flavor: 'gnu',
+      role: node === null ? 'workstation' : 'node',
+      tools: isContainer ? ['sh'] : SIMULATED_TOOLS,
+      programs: TOOLS.filter(({ needsNode }) => kubelet || !needsNode).map(
+        ({ name }) => `/usr/bin/${name}`,
+      ),
+      ...(kubelet === null
+        ? { unsimulatedPaths: { pattern: NODE_PATHS, hint: getNodeHint(kube) } }
+        : { address: kubelet.address, processes: listProcesses(kubelet, now) }),
+    };
+  }
+}

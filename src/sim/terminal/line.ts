@@ -1,0 +1,223 @@
+/** A running line during one event: its shell process, and the calls that the shell waits for. */
+
+import type { Entities } from '../kernel/types';
+import { addNote, type StepContext, setProcessTimer } from '../kube/processLifecycle';
+import { toWellFormed } from '../kubectl/cli/program';
+import type { KubectlState, OutputChunk, RequestResult, RunningCommand } from '../kubectl/types';
+import { advanceProcess } from '../shell/process';
+import { getSession } from '../shell/sessions';
+import type { Session, Task } from '../shell/state';
+import type { ShellEvent, ShellRequest } from '../shell/types';
+import type { KubeSpec } from '../spec';
+import { closeCall, type LineContext, performEffect, takeQueued, toResult } from './effects';
+import { resumeExecution } from './execution';
+import { getLocation, TerminalHosts } from './hosts';
+import { CLEAR_SCREEN, FOLLOW_INTERVAL_MICROS } from './tool';
+import type { LineCallback, ShellJob, TerminalState, ToolCall } from './types';
+import { getTerminalState } from './workstation';
+
+export type KubectlContext = StepContext<KubectlState>;
+
+/** Number of lines of an event's output that are recorded in the trace. The terminal shows all. */
+const MAX_TRACED_LINES = 3;
+const ENDLESS_ARGUMENT = /^(-[a-zA-Z]*w|-p?fp?|--watch.*|--follow.*|watch)$/;
+
+/** Lines that resume in the same event see each other's writes. */
+const hostsByEvent = new WeakMap<KubectlContext, TerminalHosts>();
+
+export function getHosts(ctx: KubectlContext): TerminalHosts {
+  const { state, entities, now } = ctx;
+  // The kernel passes the entities to every reaction.
+  const hosts =
+    hostsByEvent.get(ctx) ??
+    new TerminalHosts(
+      getTerminalState(state).files,
+      state.spec as KubeSpec,
+      entities as Entities,
+      now,
+    );
+  hostsByEvent.set(ctx, hosts);
+  return hosts;
+}
+
+export function saveSession(ctx: KubectlContext, session: Session): void {
+  const terminal: TerminalState = { session, files: getHosts(ctx).ownFiles };
+  ctx.state = { ...ctx.state, terminal, location: getLocation(session) };
+}
+
+export class Line implements LineContext {
+  readonly hosts: TerminalHosts;
+  /** Work that is due in this event. A loop, because a line may run thousands of tools at once. */
+  private readonly queue: (() => void)[] = [];
+  private readonly printed: OutputChunk[] = [];
+  private exit: number | null = null;
+
+  constructor(
+    readonly ctx: KubectlContext,
+    public command: RunningCommand,
+    public job: ShellJob,
+  ) {
+    this.hosts = getHosts(ctx);
+  }
+
+  findCall(slot = 0): ToolCall | undefined {
+    return this.job.calls.find((call) => call.slot === slot);
+  }
+
+  updateCall({ request }: ToolCall, change: Partial<ToolCall>): void {
+    const calls = this.job.calls.map((call) =>
+      call.request === request ? { ...call, ...change } : call,
+    );
+    this.job = { ...this.job, calls };
+  }
+
+  printError(text: string): void {
+    this.printed.push({ text: `${text}\n`, isError: true });
+  }
+
+  end(exit: number): void {
+    this.exit ??= exit;
+  }
+
+  advanceShell(event?: ShellEvent): void {
+    if (this.exit !== null) return;
+    const { ctx, hosts, job } = this;
+    const step = advanceProcess(job.process, hosts.getMachine(''), event, hosts);
+    const { process, watchesFiles } = step;
+    const wakeAt = step.wakeAt === null ? null : step.wakeAt - ctx.state.epoch;
+    this.job = { ...job, process, wakeAt, watchesFiles };
+    for (const { stream, text } of step.output)
+      this.printed.push({ text: toWellFormed(text), isError: stream === 'stderr' });
+    for (const call of job.calls.filter(({ request }) => step.canceled.includes(request.id))) {
+      this.removeCall(call);
+      this.job = { ...this.job, retiredSlots: [...this.job.retiredSlots, call.slot] };
+    }
+    for (const request of step.requests) this.startCall(request);
+    if (step.exitCode !== null) this.end(step.exitCode);
+  }
+
+  resume(call: ToolCall, result: RequestResult): void {
+    this.updateCall(call, { awaits: 'result', wakeAt: null });
+    this.queue.push(() => this.runCall(call.slot, result));
+  }
+
+  /** Does the work that is due, and stores the line. */
+  save(): void {
+    const { ctx, queue } = this;
+    do {
+      while (this.exit === null && queue.length > 0) queue.shift()?.();
+      for (const call of this.job.calls) takeQueued(this, call);
+    } while (this.exit === null && queue.length > 0);
+    ctx.effects.push(...this.hosts.flush());
+    this.appendOutput();
+    this.updateSession();
+    const { job, exit } = this;
+    const { job: _, ...command } = this.command;
+    const { number } = command;
+    let saved: RunningCommand;
+    if (exit === null) {
+      saved = { ...command, job: { ...job, timerAt: this.setTimer() } };
+      if (job.calls.some(({ awaits }) => awaits === 'lines' || awaits === 'editor'))
+        addNote(ctx, 'prompted', { number });
+    } else {
+      for (const call of job.calls) closeCall(this, call);
+      ctx.effects.push({ kind: 'cancel', key: `command/${number}` });
+      addNote(ctx, 'ended', { number, exit });
+      saved = { ...command, editor: undefined, exit, failed: exit !== 0, endedAt: ctx.now };
+    }
+    ctx.state = { ...ctx.state, commands: ctx.state.commands.with(number - 1, saved) };
+  }
+
+  private startCall(request: ShellRequest): void {
+    let slot = 0;
+    while (this.findCall(slot) || this.job.retiredSlots.includes(slot)) slot += 1;
+    const call: ToolCall = {
+      ...{ slot, request, history: [], awaits: 'result', wakeAt: null },
+      ...{ watch: '', isWatchOpen: false, unreadChanges: [], streams: [], unreadOutput: [] },
+    };
+    this.job = { ...this.job, calls: [...this.job.calls, call] };
+    this.resume(call, toResult(null));
+  }
+
+  private removeCall(call: ToolCall): void {
+    closeCall(this, call);
+    this.job = { ...this.job, calls: this.job.calls.filter(({ slot }) => slot !== call.slot) };
+  }
+
+  private runCall(slot: number, result: RequestResult): void {
+    const { ctx, hosts, job } = this;
+    const call = this.findCall(slot);
+    if (call === undefined) return;
+    const { request } = call;
+    const { id, origin = '' } = request;
+    const machine = hosts.getMachine(origin);
+    const { step, history, lines, files } = resumeExecution(
+      call,
+      { at: ctx.now, result, files: machine.files },
+      { job, kube: ctx.state.spec as KubeSpec, machine },
+    );
+    hosts.setFiles(origin, files);
+    this.updateCall(call, { history });
+    const isEndless =
+      !step.done &&
+      step.value.kind !== 'request' &&
+      request.kind === 'program' &&
+      !request.argv.includes('delete') &&
+      request.argv.some((arg) => ENDLESS_ARGUMENT.test(arg));
+    if (lines.length > 0) this.advanceShell({ kind: 'output', id, lines, isEndless });
+    if (this.findCall(slot) === undefined) return;
+    if (step.done) {
+      this.removeCall(call);
+      this.advanceShell({ kind: 'reply', id, reply: step.value });
+    } else performEffect(this, call, step.value);
+  }
+
+  private setTimer(): ShellJob['timerAt'] {
+    const { ctx, job } = this;
+    const times = [
+      job.wakeAt,
+      job.watchesFiles ? ctx.now + FOLLOW_INTERVAL_MICROS : null,
+      ...job.calls.map(({ wakeAt }) => wakeAt),
+    ].filter((time) => time !== null);
+    const at = times.length === 0 ? null : Math.min(...times);
+    const callback: LineCallback = { type: 'FOR_LINE', number: this.command.number };
+    const key = `command/${callback.number}`;
+    if (at !== null) setProcessTimer(ctx, key, at - ctx.now, callback);
+    else if (job.timerAt !== null) ctx.effects.push({ kind: 'cancel', key });
+    return at;
+  }
+
+  /** A line that runs beside later ones is like a second terminal, with a session of its own. */
+  private updateSession(): void {
+    const { ctx, job, exit } = this;
+    const isLatest =
+      ctx.state.commands.findLast(({ said }) => said)?.number === this.command.number;
+    const own = getSession(job.process.tasks[0] as Task);
+    const { session } = getTerminalState(ctx.state);
+    if (job.isDetached) saveSession(ctx, session);
+    else if (isLatest) saveSession(ctx, { ...own, status: exit ?? 0 });
+    else {
+      // A scenario's `X=$(kubectl ...)` may end after its next line has started.
+      const variables = { ...(own.host === session.host && own.variables), ...session.variables };
+      saveSession(ctx, exit === null ? session : { ...session, variables });
+    }
+  }
+
+  private appendOutput(): void {
+    const { ctx, command } = this;
+    const cleared = this.printed.findLastIndex(({ text }) => text === CLEAR_SCREEN);
+    const chunks = this.printed.slice(cleared + 1);
+    if (this.printed.length === 0) return;
+    const toLines = (list: readonly OutputChunk[]) =>
+      list
+        .map(({ text }) => text)
+        .join('')
+        .replace(/\n$/, '')
+        .split('\n');
+    const isError = chunks.some((chunk) => chunk.isError && !chunk.text.startsWith('Warning: '));
+    for (const line of toLines(chunks).slice(0, MAX_TRACED_LINES))
+      addNote(ctx, 'printed', { number: command.number, line, isError });
+    const said = [...((cleared < 0 && command.said) || []), ...chunks];
+    this.command = { ...command, said, output: toLines(said) };
+  }
+}

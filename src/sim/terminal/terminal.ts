@@ -1,0 +1,249 @@
+/** The terminal's entry points: what the user types, and what arrives for a running line. */
+
+import type { CallOutput } from '../client/types';
+import type { ApiWatch } from '../kube/api';
+import { type ApiResult, removePendingRequests } from '../kube/client/apiClient';
+import { type ApiStream, isStreamStart, type StreamInput } from '../kube/podStreams';
+import { addNote } from '../kube/processLifecycle';
+import { isWatch } from '../kube/requestUrl';
+import type { Status } from '../kube/types';
+import type { NetworkResult } from '../kube-proxy/types';
+import { addModelWarnings } from '../kubectl/cli/modelWarnings';
+import type { KubectlBody, RunningCommand } from '../kubectl/types';
+import { LimitError, ShellError } from '../shell/limits';
+import { startLineProcess } from '../shell/process';
+import { logOut } from '../shell/sessions';
+import type { Node } from '../shell/syntax';
+import type { KubeSpec } from '../spec';
+import { applyTextEdits, type TextEdit } from '../text/textEdits';
+import { toResult } from './effects';
+import { getLocation } from './hosts';
+import { getHosts, type KubectlContext, Line, saveSession } from './line';
+import { parseLine } from './parseLine';
+import type { LineCallback, ToolCall } from './types';
+import { addFiles, getTerminalState } from './workstation';
+
+type TypedLine = Omit<Extract<KubectlBody, { type: 'TYPE' }>, 'type'>;
+
+export function startLine(ctx: KubectlContext, typed: TypedLine): void {
+  const hosts = getHosts(ctx);
+  let { session } = getTerminalState(ctx.state);
+  const { host, aliases, functions } = session;
+  if (hosts.isOff(host) && typed.files === undefined) {
+    refuse(ctx, typed.line, `Connection to ${host} closed by remote host.`, 255);
+    while (hosts.isOff(session.host)) session = logOut(session);
+    saveSession(ctx, session);
+    return;
+  }
+  const { cwd } = session.host === '' ? session : (session.outerLogins[0] ?? session);
+  if (typed.files) hosts.setFiles('', addFiles(hosts.getMachine(''), cwd, typed.files));
+  let node: Node;
+  try {
+    node = parseLine(typed.line, Object.keys({ ...aliases, ...functions }));
+  } catch (error) {
+    if (!(error instanceof ShellError || error instanceof LimitError)) throw error;
+    const prefix = error instanceof LimitError ? 'Orrery does not allow ' : '';
+    refuse(ctx, typed.line, `sh: ${prefix}${error.message}`, 2);
+    return;
+  }
+  const line = addLine(ctx, typed, node);
+  line.advanceShell();
+  line.save();
+}
+
+/** A line that brings its files, as from the manifest editor, runs on the workstation. */
+function addLine(ctx: KubectlContext, { line, stdin, files, member }: TypedLine, node: Node): Line {
+  const number = ctx.state.commands.length + 1;
+  const { session: current } = getTerminalState(ctx.state);
+  const isDetached = files !== undefined && current.host !== '';
+  const session = isDetached ? { ...current, ...current.outerLogins[0], outerLogins: [] } : current;
+  const command: RunningCommand = {
+    ...{ number, line, since: ctx.now, endedAt: null, output: [], failed: false, said: [] },
+    ...{ order: { verb: 'shell' }, task: 0, responses: [], printed: [], errors: [] },
+    location: getLocation(session),
+  };
+  ctx.state = { ...ctx.state, commands: [...ctx.state.commands, command] };
+  addNote(ctx, 'typed', { number, command: line });
+  return new Line(ctx, command, {
+    ...{ process: startLineProcess(node, session, stdin), stdin, member, isDetached },
+    ...{ calls: [], retiredSlots: [], typeahead: [] },
+    ...{ wakeAt: null, timerAt: null, watchesFiles: false },
+  });
+}
+
+function refuse(ctx: KubectlContext, text: string, message: string, exit: number): void {
+  const line = addLine(ctx, { line: text }, { kind: 'list', items: [] });
+  line.printError(message);
+  line.end(exit);
+  line.save();
+}
+
+/** Does nothing if the line has ended. */
+function withLine(ctx: KubectlContext, number: number, action: (line: Line) => void): void {
+  const command = ctx.state.commands[number - 1];
+  if (command?.job === undefined) return;
+  const line = new Line(ctx, command, command.job);
+  action(line);
+  line.save();
+}
+
+function withCall(
+  ctx: KubectlContext,
+  { number, slot }: LineCallback,
+  action: (line: Line, call: ToolCall) => void,
+): void {
+  withLine(ctx, number, (line) => {
+    const call = line.findCall(slot);
+    if (call !== undefined) action(line, call);
+  });
+}
+
+/** Called when a pause ends or a wait for watch events times out. */
+export function wakeLine(ctx: KubectlContext, { number }: LineCallback): void {
+  withLine(ctx, number, (line) => {
+    const isDue = (time: number | null) => time !== null && time <= ctx.now;
+    for (const call of line.job.calls)
+      if (isDue(call.wakeAt)) line.resume(call, toResult('silence'));
+    if (isDue(line.job.wakeAt) || line.job.watchesFiles) line.advanceShell();
+  });
+}
+
+export function onLineNetworkResult(
+  ctx: KubectlContext,
+  { token, reply }: NetworkResult<LineCallback>,
+): void {
+  withCall(ctx, token, (line, call) => line.resume(call, toResult(reply)));
+}
+
+export function onEtcdOutput(ctx: KubectlContext, { token, lines, result }: CallOutput): void {
+  withCall(ctx, token as LineCallback, (line, call) => {
+    if (result !== undefined) line.resume(call, toResult(result));
+    line.advanceShell({ kind: 'output', id: call.request.id, lines, isEndless: !result });
+  });
+}
+
+export function onLineResponse(ctx: KubectlContext, result: ApiResult): void {
+  const { what, request, code, body, error } = result;
+  const { id, method, path } = request;
+  withCall(ctx, what as LineCallback, (line, call) => {
+    // An open watch or stream ends this way when its connection is lost.
+    if (id === call.watch && call.isWatchOpen)
+      line.updateCall(call, { unreadChanges: [...call.unreadChanges, 'closed'] });
+    else if (call.streams.includes(id))
+      queueOutput(line, call, {
+        type: 'ApiStream',
+        id,
+        chunks: [],
+        end: { error: 'unexpected EOF' },
+      });
+    else if (!isWatch(request) && isStreamStart({ code, body })) {
+      line.updateCall(call, { streams: [...call.streams, id] });
+      line.resume(call, toResult({ streamId: id }));
+    } else {
+      if (method !== 'GET' && error === '' && !/dryRun=|reviews(\?|$)/.test(path))
+        line.command = { ...line.command, hasChanged: true };
+      if (isWatch(request)) line.updateCall(call, { isWatchOpen: error === '' });
+      line.resume(call, withModelWarnings(result, ctx.state.spec as KubeSpec));
+    }
+  });
+}
+
+function withModelWarnings({ request, code, body, error, warnings }: ApiResult, kube: KubeSpec) {
+  // `port-forward` has its own message.
+  if (body === null || (code === 404 && /\/pods\/[^/]+\/portforward\b/.test(request.path)))
+    return { code, body, error, warnings };
+  const response = { type: 'ApiResponse', id: request.id, code, body, warnings } as const;
+  const annotated = addModelWarnings(request, response, kube);
+  return {
+    code: annotated.code,
+    body: annotated.body,
+    error: annotated.body === body ? error : ((annotated.body as Status).message ?? error),
+    warnings: annotated.warnings ?? [],
+  };
+}
+
+export function onLineWatchEvents(
+  ctx: KubectlContext,
+  { id, events, ends }: ApiWatch,
+  callback: LineCallback,
+): void {
+  if (ends)
+    removePendingRequests(
+      ctx,
+      ctx.state.connection.calls.filter(({ request }) => request.id === id),
+    );
+  const batches = [...(events.length > 0 ? [events] : []), ...(ends ? ['closed' as const] : [])];
+  if (batches.length > 0)
+    withCall(ctx, callback, (line, call) => {
+      if (call.watch === id)
+        line.updateCall(call, { unreadChanges: [...call.unreadChanges, ...batches] });
+    });
+}
+
+function queueOutput(line: Line, call: ToolCall, message: ApiStream): void {
+  line.updateCall(call, {
+    streams: call.streams.filter((id) => id !== message.id || message.end === undefined),
+    unreadOutput: [...call.unreadOutput, message],
+  });
+}
+
+export function onLineStreamOutput(
+  ctx: KubectlContext,
+  message: ApiStream,
+  callback: LineCallback,
+): void {
+  withCall(ctx, callback, (line, call) => queueOutput(line, call, message));
+}
+
+/**
+ * Types into the latest line that still runs. Lines of input wait until the process asks for one, so
+ * that each appears after its prompt.
+ */
+export function typeInput(ctx: KubectlContext, input: StreamInput): void {
+  const command = ctx.state.commands.findLast(({ job }) => job);
+  if (command === undefined || command.editor !== undefined) {
+    const hint = command ? 'an editor takes edits' : 'start one with kubectl exec -it POD -- sh';
+    if (input.kind === 'input')
+      refuse(ctx, input.text, `Orrery: no command reads this input; ${hint}`, 1);
+    else if (command !== undefined) closeEditor(ctx, []);
+    return;
+  }
+  const inputs =
+    input.kind === 'input'
+      ? input.text
+          .replace(/\n$/, '')
+          .split('\n')
+          .map((text) => ({ ...input, text: `${text}\n` }))
+      : [input];
+  withLine(ctx, command.number, (line) => {
+    const earlier = input.kind === 'interrupt' ? [] : line.job.typeahead;
+    line.job = { ...line.job, typeahead: [...earlier, ...inputs] };
+  });
+}
+
+export function closeEditor(ctx: KubectlContext, edits: readonly TextEdit[]): void {
+  const { number = 0, editor } = ctx.state.commands.findLast((command) => command.editor) ?? {};
+  if (editor === undefined) {
+    refuse(ctx, ':wq', 'Orrery: no editor is open, so nothing was saved', 1);
+    return;
+  }
+  withLine(ctx, number, (line) => {
+    const text = applyTextEdits(editor.text, edits);
+    const call = line.job.calls.findLast(({ awaits }) => awaits === 'editor');
+    line.command = { ...line.command, editor: undefined };
+    if (typeof text !== 'string') {
+      line.printError(
+        `Orrery: nothing was saved, because ${editor.path} does not have the text that was edited at line ${text.line}`,
+      );
+      line.end(1);
+    } else if (call !== undefined) line.resume(call, toResult(text));
+  });
+}
+
+/** Ctrl+C. A session with a terminal passes it to the command that runs in the container. */
+export function interruptLines(ctx: KubectlContext): void {
+  const latest = ctx.state.commands.findLast(({ job }) => job);
+  if (latest?.job?.calls.some(({ awaits }) => awaits === 'signals'))
+    typeInput(ctx, { kind: 'interrupt' });
+  else for (const { number } of ctx.state.commands) withLine(ctx, number, (line) => line.end(130));
+}

@@ -1,0 +1,83 @@
+/** The terminal's tools, and what it says about any other command. */
+
+import { KUBEADM_TOOLS } from '../../kubeadm/tools';
+import type { Program } from '../../kubectl/cli/program';
+import { runKubectl } from '../../kubectl/cli/runKubectl';
+import { SIMULATED_TOOLS } from '../../shell/execute';
+import { getOwn, UnsimulatedError } from '../../shell/limits';
+import { findClosestMatch } from '../../suggest';
+import { getNodeHint, runAtOnce, type Tool, type ToolIo } from '../tool';
+import { CRICTL } from './crictl';
+import { EDITORS } from './editors';
+import { WORKSTATION_ETCD_TOOLS } from './etcdctl';
+import { JOURNALCTL } from './journalctl';
+import { runMinikube } from './minikube';
+import { SSH_TOOLS } from './ssh';
+import { SYSTEMD_TOOLS } from './systemctl';
+import { UTILITIES } from './utilities';
+
+/** Of two tools with one name, the first that the machine has runs. */
+export const TOOLS: readonly Tool[] = [
+  { name: 'kubectl', description: 'Talk to the API server; see kubectl help', run: runKubectl },
+  { name: 'k', description: '', run: runKubectl },
+  CRICTL,
+  ...SYSTEMD_TOOLS,
+  JOURNALCTL,
+  ...KUBEADM_TOOLS,
+  ...WORKSTATION_ETCD_TOOLS,
+  ...SSH_TOOLS,
+  ...EDITORS,
+  ...UTILITIES,
+  {
+    name: 'minikube',
+    description: 'Follow a tutorial that was written for minikube',
+    subcommands: ['ip', 'kubectl', 'service', 'ssh', 'status'],
+    run: runMinikube,
+  },
+  { name: 'help', description: '', run: runAtOnce(printHelp) },
+];
+
+const JSONPATH_HINT = 'kubectl itself picks fields with -o jsonpath';
+const RULES_HINT = 'try ssh NODE iptables-save, or kubectl get endpointslices';
+const HINTS: Readonly<Record<string, string>> = {
+  jq: JSONPATH_HINT,
+  yq: JSONPATH_HINT,
+  complete: 'Tab completes kubectl and its aliases already',
+  docker: 'the nodes run containerd, so use crictl',
+  ctr: 'use crictl',
+  helm: 'render the chart with helm template, and drop the result on the page',
+  top: 'try kubectl top or ps aux',
+  iptables: RULES_HINT,
+  ipvsadm: RULES_HINT,
+  nft: RULES_HINT,
+  conntrack: RULES_HINT,
+};
+
+export function* runTool(name: string, args: readonly string[], io: ToolIo): Program<number> {
+  if (io.isInContainer && !/^etcd[cu]tl$/.test(name))
+    throw new UnsimulatedError(`${name} in etcd's container`, 'it has etcdctl and etcdutl');
+  const isOnNode = io.node !== null && Boolean(io.kube.controlPlane);
+  const named = TOOLS.filter((tool) => tool.name === name);
+  const tool = named.find(({ needsNode }) => isOnNode || !needsNode);
+  if (tool !== undefined) return yield* tool.run(args, io);
+  if (named.length > 0) throw new UnsimulatedError(`${name} on this machine`, getNodeHint(io.kube));
+  const names = TOOLS.map((other) => other.name);
+  const closest = name.length > 4 && name.length < 20 ? findClosestMatch(name, names, 2) : null;
+  throw new UnsimulatedError(
+    name || "''",
+    getOwn(HINTS, name) ?? (closest ? `did you mean ${closest}?` : 'help lists the commands'),
+  );
+}
+
+function printHelp(_: readonly string[], { out, kube }: ToolIo): number {
+  const list = (isForNodes: boolean) =>
+    TOOLS.filter(({ description, needsNode = false }) => description && needsNode === isForNodes)
+      .map(({ name, description }) => `  ${name.padEnd(12)}${description}\n`)
+      .join('');
+  const others = `${SIMULATED_TOOLS.join(' ')} `.replace(/(.{1,72}) /g, '  $1\n');
+  out(`Commands:\n${list(false)}`);
+  if (kube.controlPlane) out(`\nOn a node, after ssh cp-1:\n${list(true)}`);
+  out(`\nFiles, text and processes:\n${others}`);
+  out('\nThe shell has pipes, redirection, variables, aliases, loops and here-documents.\n');
+  return 0;
+}

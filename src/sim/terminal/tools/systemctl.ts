@@ -1,0 +1,194 @@
+/** `systemctl` for the kubelet and containerd, and the commands that are short for it. */
+
+import type { Micros } from '../../kernel/types';
+import type { Program } from '../../kubectl/cli/program';
+import { formatTable } from '../../kubectl/cli/resources';
+import { readMachine } from '../../node/access';
+import type { MachineState, Unit, UnitName, UnitVerb } from '../../node/types';
+import { loadUnitFiles, needsDaemonReload, readService } from '../../node/unitFiles';
+import { parseCount } from '../../shell/commands/filter';
+import { formatDate } from '../../shell/commands/format';
+import { type Options, parseOptions } from '../../shell/commands/options';
+import { getBaseName, getParent } from '../../shell/files';
+import { CommandError, UnsimulatedError } from '../../shell/limits';
+import { changeOwnNode } from '../nodeState';
+import { getRunTime, inspect, type Tool, type ToolIo } from '../tool';
+import { formatJournalEntry } from './journalctl';
+
+const UNITS: readonly UnitName[] = ['containerd', 'kubelet'];
+const CHANGES: readonly UnitVerb[] = ['start', 'stop', 'restart', 'enable', 'disable'];
+const UNIT_VERBS = ['status', 'cat', 'is-active', 'is-enabled', ...CHANGES];
+const MACHINE_CHANGES = new Map([
+  ['daemon-reload', 'daemonReload'],
+  ['daemon-reexec', 'daemonReload'],
+  ['reboot', 'reboot'],
+  ['poweroff', 'powerOff'],
+] as [string, 'daemonReload' | 'reboot' | 'powerOff'][]);
+const SUBSTATES = { active: 'running', inactive: 'dead', activating: 'auto-restart' };
+
+function readSetting({ loaded }: Unit, name: 'Description' | 'Documentation'): string {
+  return new RegExp(`^${name}=(.*)`, 'm').exec(Object.values(loaded).join('\n'))?.[1] ?? '';
+}
+
+/** systemd, format_timestamp_relative. */
+function formatAge(age: Micros): string {
+  const [seconds, minutes] = [Math.floor(age / 1e6), Math.floor(age / 6e7)];
+  if (minutes >= 60) return `${Math.floor(minutes / 60)}h ${minutes % 60}min`;
+  if (minutes >= 1) return minutes >= 5 ? `${minutes}min` : `${minutes}min ${seconds % 60}s`;
+  return seconds >= 1 ? `${seconds}s` : `${Math.floor(age / 1e3)}ms`;
+}
+
+function formatStatus(machine: MachineState, name: UnitName, count: number, io: ToolIo): string {
+  const unit = machine.units[name];
+  const { state, since, pid, argv, exitCode, isEnabled } = unit;
+  const [file, ...dropIns] = Object.keys(unit.loaded);
+  const field = (label: string, text: string) => `${label.padStart(11)}: ${text}`;
+  const branch = (text: string) => `${' '.repeat(13)}└─${text}`;
+  const meaning = { 0: '/SUCCESS', 1: '/FAILURE', 203: '/EXEC' }[exitCode ?? 0] ?? '';
+  const exit = `(code=exited, status=${exitCode}${meaning})`;
+  const time = `${formatDate('%a %F %T UTC', io.kube.epoch + since)}; ${formatAge(getRunTime(io) - since)} ago`;
+  const result = state === 'activating' ? ' (Result: exit-code)' : '';
+  const lines = [
+    `${state === 'inactive' ? '○' : '●'} ${name}.service - ${readSetting(unit, 'Description')}`,
+    field('Loaded', `loaded (${file}; ${isEnabled ? 'enabled' : 'disabled'}; preset: enabled)`),
+    ...dropIns.flatMap((path) => [field('Drop-In', getParent(path)), branch(getBaseName(path))]),
+    field('Active', `${state} (${SUBSTATES[state]})${result} since ${time}`),
+    field('Docs', readSetting(unit, 'Documentation')),
+  ];
+  if (state === 'active')
+    lines.push(
+      field('Main PID', `${pid} (${name})`),
+      field('CGroup', `/system.slice/${name}.service`),
+      branch(`${pid} ${argv.join(' ')}`),
+    );
+  else if (exitCode !== null)
+    lines.push(
+      field('Process', `${pid} ExecStart=${argv.join(' ')} ${exit}`),
+      field('Main PID', `${pid} ${exit}`),
+    );
+  const entries = machine.journal.filter((entry) => entry.unit === name && count > 0).slice(-count);
+  const log = entries.map((entry) => formatJournalEntry(entry, io)).join('');
+  return `${lines.join('\n')}\n${log && `\n${log}`}`;
+}
+
+function readOwnMachine(io: ToolIo): Program<MachineState> {
+  const files = io.getFileTree();
+  return inspect((entities) => ({
+    ...(readMachine(entities, io.node ?? '') as MachineState),
+    files,
+  }));
+}
+
+function* runOnUnit(verb: string, typed: string, options: Options, io: ToolIo): Program<number> {
+  const machine = yield* readOwnMachine(io);
+  const service = typed.replace(/(\.service)?$/, '.service');
+  const name = UNITS.find((unit) => `${unit}.service` === service);
+  const change = CHANGES.find((other) => other === verb);
+  const [file] = name ? Object.keys(machine.units[name].loaded) : [];
+  if (name === undefined || file === undefined) {
+    io.err(
+      change
+        ? `Failed to ${verb} ${service}: Unit ${service} not found.\n`
+        : `Unit ${service} could not be found.\n`,
+    );
+    if (name === undefined)
+      io.err('Orrery: the services are kubelet and containerd; for static pods, use crictl\n');
+    return change ? 5 : 4;
+  }
+  const { state, isEnabled, loaded } = machine.units[name];
+  const answer = (text: string, code: number) => {
+    if (!options.has('q')) io.out(text);
+    return code;
+  };
+  if (verb === 'is-active') return answer(`${state}\n`, state === 'active' ? 0 : 3);
+  if (verb === 'is-enabled') return isEnabled ? answer('enabled\n', 0) : answer('disabled\n', 1);
+  if (change === 'enable' || change === 'disable') {
+    const link = `/etc/systemd/system/multi-user.target.wants/${service}`;
+    if (isEnabled !== (change === 'enable'))
+      io.out(isEnabled ? `Removed '${link}'.\n` : `Created symlink '${link}' → '${file}'.\n`);
+    yield* changeOwnNode(io, [
+      { kind: 'unit', unit: name, verb: change },
+      { kind: 'daemonReload' },
+    ]);
+    const next = change === 'enable' ? 'start' : 'stop';
+    return options.has('now') ? yield* runOnUnit(next, name, options, io) : 0;
+  }
+  if (needsDaemonReload(machine, name))
+    io.err(
+      `Warning: The unit file, source configuration file or drop-ins of ${service} changed on disk. Run 'systemctl daemon-reload' to reload units.\n`,
+    );
+  if (verb === 'cat') {
+    const files = Object.entries(loadUnitFiles(machine.files, name));
+    return answer(files.map(([path, text]) => `# ${path}\n${text}`).join('\n'), 0);
+  }
+  if (change === undefined) {
+    const status = formatStatus(machine, name, parseCount(options.get('n') ?? '10'), io);
+    return answer(status, state === 'active' ? 0 : 3);
+  }
+  yield* changeOwnNode(io, [{ kind: 'unit', unit: name, verb: change }]);
+  if (change === 'stop' || !(readService(loaded, machine.files) instanceof Error)) return 0;
+  io.err(`Failed to ${verb} ${service}: Unit ${service} has a bad unit file setting.\n`);
+  return 1;
+}
+
+function* systemctl(args: readonly string[], io: ToolIo): Program<number> {
+  const spec = 'now q,quiet n,lines= l,full a,all t,type= no-pager';
+  const options = parseOptions({ name: 'systemctl', args }, spec);
+  const [verb = 'list-units', ...names] = options.operands;
+  const kind = MACHINE_CHANGES.get(verb);
+  if (kind !== undefined) {
+    if (names.length > 0) throw new CommandError('Too many arguments.');
+    yield* changeOwnNode(io, [{ kind }]);
+    return 0;
+  }
+  if (verb === 'list-units') {
+    const { units } = yield* readOwnMachine(io);
+    const rows = UNITS.filter((name) => options.has('a') || units[name].state !== 'inactive').map(
+      (name) => {
+        const { state } = units[name];
+        return [
+          `${name}.service`,
+          'loaded',
+          state,
+          SUBSTATES[state],
+          readSetting(units[name], 'Description'),
+        ];
+      },
+    );
+    io.out(formatTable([['UNIT', 'LOAD', 'ACTIVE', 'SUB', 'DESCRIPTION'], ...rows], 1, 0));
+    return 0;
+  }
+  if (!UNIT_VERBS.includes(verb))
+    throw new UnsimulatedError(
+      `systemctl ${verb}`,
+      `there is daemon-reload, ${UNIT_VERBS.join(', ')}`,
+    );
+  if (names.length === 0)
+    throw new CommandError(`Too few arguments; try systemctl ${verb} kubelet`);
+  let code = 0;
+  for (const name of names) code = (yield* runOnUnit(verb, name, options, io)) || code;
+  return code;
+}
+
+const defineShorthand = (name: string, toArgs: (args: readonly string[]) => string[]): Tool => ({
+  name,
+  description: '',
+  needsNode: true,
+  run: (args, io) => systemctl(toArgs(args), io),
+});
+
+export const SYSTEMD_TOOLS: readonly Tool[] = [
+  {
+    name: 'systemctl',
+    description: 'Start, stop and inspect the kubelet and containerd',
+    needsNode: true,
+    subcommands: [
+      'daemon-reload',
+      ...UNIT_VERBS.flatMap((verb) => UNITS.map((unit) => `${verb} ${unit}`)),
+    ],
+    run: systemctl,
+  },
+  defineShorthand('service', (args) => args.toReversed()),
+  defineShorthand('reboot', (args) => ['reboot', ...args]),
+  defineShorthand('poweroff', (args) => ['poweroff', ...args]),
+];

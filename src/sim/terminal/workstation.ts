@@ -1,0 +1,49 @@
+/** The administrator's own machine, on which the terminal starts. */
+
+import { toKubeadmCluster } from '../kubeadm/init/fromScenario';
+import { createNodeFiles } from '../kubeadm/init/nodeFiles';
+import { DEFAULT_KUBECONFIG, MANAGED_KUBECONFIG } from '../kubectl/cli/kubeconfig';
+import { normalizePath } from '../kubectl/cli/manifestFiles';
+import type { KubectlState } from '../kubectl/types';
+import { createLogin } from '../shell/sessions';
+import type { FileEntry, FileTree, Machine } from '../shell/types';
+import type { ClusterSpec } from '../spec';
+import type { TerminalState } from './types';
+
+const initialStates = new WeakMap<object, TerminalState>();
+
+/** A run stores the state only from its first line on. */
+export function getTerminalState({ terminal, cluster }: KubectlState): TerminalState {
+  if (terminal !== undefined) return terminal;
+  const state = initialStates.get(cluster) ?? {
+    session: { ...createLogin(''), outerLogins: [], status: 0 },
+    files: { '': { [DEFAULT_KUBECONFIG]: createKubeconfig(cluster as ClusterSpec) } },
+  };
+  initialStates.set(cluster, state);
+  return state;
+}
+
+function createKubeconfig(cluster: ClusterSpec): FileEntry {
+  const { kube } = cluster;
+  const [node] = kube?.controlPlane?.machines ?? [];
+  const adminConf =
+    node &&
+    kube?.controlPlane &&
+    createNodeFiles(toKubeadmCluster(cluster, kube, kube.controlPlane, node.name), node)[
+      DEFAULT_KUBECONFIG
+    ];
+  return adminConf ?? { kind: 'file', mode: 0o600, text: MANAGED_KUBECONFIG };
+}
+
+/** The files of an action are bounded by its schema, and not by the shell's limits. */
+export function addFiles(
+  { files, now }: Machine,
+  cwd: string,
+  texts: Readonly<Record<string, string>>,
+): FileTree {
+  const added = Object.entries(texts).map(([name, text]): [string, FileEntry] => [
+    normalizePath(name.startsWith('/') ? name : `${cwd}/${name}`).replace(/^(\/\.\.)+\//, '/'),
+    { kind: 'file', text, modifiedAt: now },
+  ]);
+  return { ...files, ...Object.fromEntries(added) };
+}

@@ -1,0 +1,24 @@
+import { SIMULATED_TOOLS } from '../../../src/sim/shell/execute';
+import { LimitError, ShellError } from '../../../src/sim/shell/limits';
+import { advanceProcess, startLineProcess } from '../../../src/sim/shell/process';
+import { createLogin } from '../../../src/sim/shell/sessions';
+import type { FileTree, Machine } from '../../../src/sim/shell/types';
+import { parseLine } from '../../../src/sim/terminal/parseLine';
+
+/** Runs a line of the terminal without a cluster, until it ends or waits. */
+export function runLineAlone(line: string, files: FileTree, stdin = '') {
+  const machine: Machine = {
+    ...{ files, mounts: {}, now: 0, startedAt: 0, hostname: 'workstation', programs: [] },
+    ...{ user: { uid: 0, gid: 0 }, flavor: 'gnu', role: 'workstation', tools: SIMULATED_TOOLS },
+  };
+  try {
+    const session = { ...createLogin(''), outerLogins: [], status: 0 };
+    const process = startLineProcess(parseLine(line), session, stdin);
+    const hosts = { getMachine: () => machine, setFiles() {} };
+    const { output, exitCode } = advanceProcess(process, machine, undefined, hosts);
+    return { output: output.map(({ text }) => text).join(''), exitCode };
+  } catch (error) {
+    if (!(error instanceof ShellError || error instanceof LimitError)) throw error;
+    return { output: error.message, exitCode: 2 };
+  }
+}
