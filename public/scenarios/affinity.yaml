@@ -252,32 +252,124 @@ summary:
     correction:
       en: The weight only affects scoring. If the node is not feasible, the pod runs elsewhere.
       ko: weight는 스코어링에만 쓰여요. 그 노드가 필터를 통과하지 못하면 파드는 다른 노드에서 실행돼요.
-  challenge:
-    en: "Where does the replacement run if you delete the pod `must` now?"
-    ko: "지금 `must` 파드를 삭제하면 대체 파드는 어디에서 실행될까요?"
-  actions:
-    - label: { en: Delete the pod, ko: 파드 삭제 }
-      at: 50s
-      after: 6s
-      show: [nodes, pods, waiting, labels, rules, verdicts]
-      actions:
-        - { do: delete, object: pod, selector: app=must }
-      expect:
-        - { path: pods.labels.app=must.pending, equals: 1 }
-        - { path: pods.labels.app=must.scheduled, equals: 0 }
-      because:
-        en: The replacement stays Pending. It is a new pod, so the scheduler checks the rule again, and no node has the label.
-        ko: 대체 파드는 Pending 상태로 남아요. 새 파드라서 규칙을 다시 확인하는데, 레이블이 있는 노드가 없어요.
-    - label: { en: "Label node-2, then delete the pod", ko: node-2에 레이블을 붙이고 파드 삭제 }
-      at: 50s
-      after: 6s
-      show: [nodes, pods, waiting, labels, rules, verdicts]
-      actions:
-        - { do: label, node: node-2, changes: [disk=ssd] }
-        - { do: delete, object: pod, selector: app=must }
-      expect:
-        - { path: pods.labels.app=must.ready, equals: 1 }
-        - { path: pods.nodes.node-2.ready, equals: 2 }
-      because:
-        en: The replacement runs on node-2, the only node that has the label now.
-        ko: 대체 파드는 지금 레이블이 있는 유일한 노드인 node-2에서 실행돼요.
+  task:
+    text:
+      en: "`node-1` has the label `disk=ssd`, but little CPU left. Add node affinity to `pod.yaml` so that the pod favors an SSD and still runs now. Then apply it."
+      ko: "`node-1` 노드에는 `disk=ssd` 레이블이 있지만 CPU가 거의 없어요. SSD를 선호하되 지금 바로 실행되도록 `pod.yaml` 파일에 노드 어피니티를 추가해 적용하세요."
+    start: 10s
+    settle: 8s
+    keepUntil: 0s
+    files:
+      pod.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: cache
+        spec:
+          containers:
+            - name: app
+              image: nginx:1.27
+              resources:
+                requests:
+                  cpu: 2
+    goals:
+      - id: running
+        text:
+          en: "`cache` is running."
+          ko: "`cache` 파드가 실행 중이에요."
+        expect: [{ path: objects.pods.default/cache.status.phase, equals: Running }]
+        because:
+          en: Required affinity and `nodeSelector` are filters. They leave only the node that has too little CPU.
+          ko: 필수 어피니티와 `nodeSelector` 필드는 필터라서 CPU가 부족한 노드만 남겨요.
+      - id: prefers
+        text:
+          en: "`cache` favors nodes with an SSD."
+          ko: "`cache` 파드가 SSD 노드를 선호해요."
+        expect:
+          - path: objects.pods.default/cache.spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution.*.preference.matchExpressions.*.values.*
+            equals: ssd
+        because:
+          en: Only preferred affinity adds to a node’s score.
+          ko: 선호 어피니티만 노드의 점수를 올려요.
+    hints:
+      - text:
+          en: kubectl lists the fields.
+          ko: kubectl로 필드를 볼 수 있어요.
+        command: kubectl explain pod.spec.affinity.nodeAffinity --recursive
+    cause:
+      en: A preference only ranks the feasible nodes, so the pod can fall back to a node without an SSD.
+      ko: 선호 조건은 실행 가능한 노드의 순위만 정하므로 파드가 SSD 없는 노드로도 갈 수 있어요.
+    solution:
+      - do: kubectl
+        command: kubectl apply -f pod.yaml
+        files:
+          pod.yaml: |
+            apiVersion: v1
+            kind: Pod
+            metadata:
+              name: cache
+            spec:
+              affinity:
+                nodeAffinity:
+                  preferredDuringSchedulingIgnoredDuringExecution:
+                    - weight: 100
+                      preference:
+                        matchExpressions:
+                          - key: disk
+                            operator: In
+                            values:
+                              - ssd
+              containers:
+                - name: app
+                  image: nginx:1.27
+                  resources:
+                    requests:
+                      cpu: 2
+    wrong:
+      - name: required affinity
+        fails: running
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: cache
+                spec:
+                  affinity:
+                    nodeAffinity:
+                      requiredDuringSchedulingIgnoredDuringExecution:
+                        nodeSelectorTerms:
+                          - matchExpressions:
+                              - key: disk
+                                operator: In
+                                values:
+                                  - ssd
+                  containers:
+                    - name: app
+                      image: nginx:1.27
+                      resources:
+                        requests:
+                          cpu: 2
+      - name: a node selector
+        fails: running
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: cache
+                spec:
+                  nodeSelector:
+                    disk: ssd
+                  containers:
+                    - name: app
+                      image: nginx:1.27
+                      resources:
+                        requests:
+                          cpu: 2

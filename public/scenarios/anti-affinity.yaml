@@ -168,49 +168,36 @@ summary:
     correction:
       en: Only a preferred rule affects scoring. A required rule is a filter and can leave a pod Pending.
       ko: 스코어링에 쓰이는 것은 선호 규칙뿐이에요. 필수 규칙은 필터라서 파드가 Pending 상태로 남을 수 있어요.
-  challenge:
-    en: Can a rolling update finish with three replicas on three nodes?
-    ko: 노드 3개에 레플리카 3개가 있을 때 롤링 업데이트가 끝날 수 있을까요?
-  actions:
-    # kubernetes#116891: the surge pod needs a fourth node, and no old pod may stop first.
-    - label: { en: Change the image, ko: 이미지 변경 }
-      at: 30s
-      after: 10s
-      show: [nodes, pods, waiting, rules, verdicts, message]
-      actions:
-        - do: apply
-          objects:
-            - apiVersion: apps/v1
-              kind: Deployment
-              metadata: { name: web }
-              spec:
-                replicas: 3
-                selector: { matchLabels: { app: web } }
-                template:
-                  metadata: { labels: { app: web } }
-                  spec:
-                    affinity:
-                      podAntiAffinity:
-                        requiredDuringSchedulingIgnoredDuringExecution:
-                          - topologyKey: kubernetes.io/hostname
-                            labelSelector: { matchLabels: { app: web } }
-                    containers:
-                      - { name: app, image: "nginx:1.28", resources: { requests: { cpu: 1 } } }
-      expect:
-        - { path: "pods.images.nginx:1.28.total", equals: 1 }
-        - { path: "pods.images.nginx:1.28.scheduled", equals: 0 }
-      because:
-        en: The update is stuck. No old pod may stop until a new one is ready, but the old pods block every node.
-        ko: 업데이트가 멈춰요. 새 파드가 준비되어야 기존 파드를 종료할 수 있는데, 기존 파드가 모든 노드를 막고 있어요.
-    - label: { en: "Change it with maxUnavailable: 1", ko: "maxUnavailable: 1로 변경" }
-      at: 30s
-      after: 30s
-      actions:
-        - do: kubectl
-          command: >-
-            kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}';
-            kubectl set image deployment/web app=nginx:1.28
-      expect: [{ path: "pods.images.nginx:1.28.ready", equals: 3 }]
-      because:
-        en: The update finishes. One old pod may now stop first, which frees its node for a new pod.
-        ko: 업데이트가 끝나요. 기존 파드 1개를 먼저 종료할 수 있어서 그 노드에 새 파드가 배치돼요.
+  task:
+    text:
+      en: "`web` has one pod on each of two nodes, and its update to `nginx:1.28` is stuck. Edit the Deployment so that it finishes, and keep the anti-affinity."
+      ko: "`web` 파드가 노드 2개에 하나씩 있고 `nginx:1.28` 업데이트가 멈췄어요. 안티-어피니티를 유지하면서 업데이트가 끝나도록 디플로이먼트를 고치세요."
+    start: 18s
+    settle: 20s
+    keepUntil: 9s
+    timeline: [{ at: 15s, do: kubectl, command: "kubectl set image deployment/web app=nginx:1.28" }]
+    goals:
+      - id: updated
+        text:
+          en: Two ready pods run `nginx:1.28`, under the same rule.
+          ko: 같은 규칙 아래에서 Ready 파드 2개가 `nginx:1.28` 이미지를 실행해요.
+        expect:
+          - { path: "pods.images.nginx:1.28.ready", equals: 2 }
+          - path: objects.deployments.default/web.spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution
+            exists: true
+        because:
+          en: An old pod blocks each node, so no extra pod fits. The strategy must let an old pod go first.
+          ko: 이전 파드가 노드마다 있어서 추가 파드가 들어갈 곳이 없어요. 이전 파드를 먼저 내리는 전략이 필요해요.
+    cause:
+      en: "With `maxUnavailable: 1`, the Deployment frees a node before it needs one."
+      ko: "`maxUnavailable: 1` 설정이면 디플로이먼트가 노드를 먼저 비워요."
+    solution:
+      - kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
+    wrong:
+      - name: more extra pods
+        fails: updated
+        steps:
+          - kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":2}}}}'
+      - name: restarting
+        fails: updated
+        steps: [kubectl rollout restart deployment web]

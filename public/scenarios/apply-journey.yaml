@@ -231,17 +231,83 @@ summary:
     correction:
       en: It stores the object. The other components learn of it through their watches.
       ko: kube-apiserver는 오브젝트를 저장하고, 다른 컴포넌트는 워치로 그 변경을 알아채요.
-  challenge:
-    en: How far does the pod get if kube-scheduler is not running?
-    ko: kube-scheduler가 멈춰 있으면 파드는 어느 단계까지 갈까요?
-  actions:
-    - label: { en: Stop kube-scheduler before the apply, ko: apply 전에 kube-scheduler 중지 }
-      at: 14s
-      after: 6s
-      actions: [{ do: crash, target: scheduler }]
-      expect:
-        - { path: pods.pending, equals: 1 }
-        - { path: pods.scheduled, equals: 0 }
-      because:
-        en: "The controllers still create the pod, but it stays `Pending`. No kubelet runs a pod that is not bound to its node."
-        ko: "컨트롤러가 파드는 만들지만 `Pending` 상태에 머물러요. 노드에 바인딩되지 않은 파드는 어느 kubelet도 실행하지 않아요."
+  task:
+    text:
+      en: kube-scheduler is down. Edit `pod.yaml` so that the pod runs on `node-b` anyway, and apply it.
+      ko: kube-scheduler가 멈췄어요. 그래도 파드가 `node-b` 노드에서 실행되도록 `pod.yaml` 파일을 고쳐 적용하세요.
+    start: 10s
+    settle: 10s
+    keepUntil: 0s
+    timeline: [{ at: 8s, do: crash, target: scheduler }]
+    files:
+      pod.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: web
+        spec:
+          containers:
+            - name: app
+              image: nginx:1.27
+    goals:
+      - id: running
+        text:
+          en: "`web` runs on `node-b`."
+          ko: "`web` 파드가 `node-b` 노드에서 실행돼요."
+        expect:
+          - { path: objects.pods.default/web.spec.nodeName, equals: node-b }
+          - { path: objects.pods.default/web.status.phase, equals: Running }
+        because:
+          en: A kubelet watches only pods whose `spec.nodeName` names its node. Selectors and priorities are input for the scheduler.
+          ko: kubelet은 `spec.nodeName` 필드가 자기 노드인 파드만 지켜봐요. 셀렉터와 우선순위는 스케줄러가 읽는 값이에요.
+    cause:
+      en: Binding a pod only sets `spec.nodeName`. You set it yourself, so the kubelet took over.
+      ko: 바인딩은 `spec.nodeName` 필드를 채우는 일이에요. 직접 채웠으므로 kubelet이 바로 이어받았어요.
+    solution:
+      - do: kubectl
+        command: kubectl apply -f pod.yaml
+        files:
+          pod.yaml: |
+            apiVersion: v1
+            kind: Pod
+            metadata:
+              name: web
+            spec:
+              nodeName: node-b
+              containers:
+                - name: app
+                  image: nginx:1.27
+    wrong:
+      - name: a node selector
+        fails: running
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: web
+                spec:
+                  nodeSelector:
+                    kubernetes.io/hostname: node-b
+                  containers:
+                    - name: app
+                      image: nginx:1.27
+      - name: a high priority
+        fails: running
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: web
+                spec:
+                  priorityClassName: system-node-critical
+                  containers:
+                    - name: app
+                      image: nginx:1.27

@@ -96,7 +96,7 @@ moments:
   planned: { when: { event: { type: evictionPlanned } } }
   evicted: { when: { event: { type: evicted } } }
   follows: { when: { event: { type: lead, member: e1 }, after: healed } }
-  cleared: { when: { path: &ending pods.labels.app=web.ending, equals: 0, after: healed } }
+  cleared: { when: { path: pods.labels.app=web.ending, equals: 0, after: healed } }
   ended: { when: { path: &db reallyRunning.labels.app=db, equals: 0, after: healed } }
   reborn: { when: { path: pods.labels.app=db.ready, equals: 1, after: ended } }
 poster: 144s
@@ -308,43 +308,51 @@ summary:
     correction:
       en: Only its kubelet can stop it. On an unreachable node, the pod may run until the partition heals.
       ko: 파드는 kubelet만 멈출 수 있어요. 연결이 끊긴 노드에서는 네트워크가 복구될 때까지 실행될 수 있어요.
-  challenge:
-    en: Does the update of `web` finish if the partition isolates something else?
-    ko: "다른 곳이 고립되어도 `web` 업데이트가 끝날까요?"
-  # Each attempt replaces the lesson's own partition, in the same instant.
-  actions:
-    - label: { en: Isolate the scheduler’s zone, ko: 스케줄러가 있는 영역 고립 }
-      at: 20s
-      after: 124s
-      show: [parts, pods, clock, beliefs, schedulers]
-      actions: [{ do: cutZones, zones: [c] }]
-      expect:
-        - { path: etcd.leader, equals: e1 }
-        - { path: pods.pending, atLeast: 3 }
-        - { path: pods.images.web:2.ready, atMost: 5 }
-      because:
-        en: The update stalls. The only kube-scheduler is in zone c, so new pods get no node. The scheduler needs a standby too.
-        ko: 업데이트가 멈춰요. 하나뿐인 kube-scheduler가 영역 c에 있어 새 파드가 배치되지 않아요. 스케줄러도 대기 인스턴스가 필요해요.
-    - label: { en: Separate all three zones, ko: 영역 3곳 모두 분리 }
-      at: 20s
-      after: 100s
-      show: [parts, pods, changes, clock, truth]
-      actions: [{ do: cutZones, zones: [a, b] }]
-      expect:
-        - { path: etcd.leaderCount, equals: 0 }
-        - { path: pods.images.web:2.ready, atMost: 5 }
-        - { path: *real, atLeast: 6 }
-      because:
-        en: The update stalls, because no zone has an etcd quorum. Evictions are writes too, so every pod keeps running.
-        ko: 어느 영역에도 etcd 쿼럼이 없어 업데이트가 멈춰요. 축출도 쓰기라서 일어나지 않고, 파드는 모두 계속 실행돼요.
-    - label: { en: Isolate only the etcd leader, ko: etcd 리더만 고립 }
-      at: 20s
-      after: 60s
-      show: [parts, pods, changes, beliefs]
-      actions: [{ do: heal }, { do: isolate, target: e1 }]
-      expect:
-        - { path: pods.images.web:2.ready, equals: 6 }
-        - { path: *real, equals: 6 }
-      because:
-        en: The update finishes. The other two members elect a leader, and the API server in zone a switches to them.
-        ko: 업데이트가 끝나요. 나머지 멤버 2개가 리더를 뽑고, 영역 a의 API 서버도 그 멤버에 연결해요.
+  task:
+    text:
+      en: "This time you are warned: zone a will be cut off for maintenance. Move `web` out of it, and keep new pods from going there."
+      ko: 이번에는 예고가 있어요. 점검 때문에 영역 a의 연결이 끊길 거예요. `web` 파드를 옮기고 새 파드도 그곳에 배치되지 않게 하세요.
+    start: 16s
+    settle: 25s
+    keepUntil: 0s
+    cluster:
+      etcd: { members: 1 }
+      nodes:
+        - { name: node-a1, zone: a }
+        - { name: node-b1, zone: b }
+        - { name: node-c1, zone: c }
+    timeline:
+      - at: 5s
+        do: kubectl
+        command: kubectl create deployment web --image=nginx:1.27 --replicas=3
+    goals:
+      - id: moved
+        text:
+          en: Three pods are ready, all outside zone a.
+          ko: 파드 3개가 모두 영역 a 밖에서 Ready 상태예요.
+        expect:
+          - { path: select.pods in default on node-a1.active, equals: 0 }
+          - { path: select.pods in default with app=web.ready, atLeast: 3 }
+        because:
+          en: A cordon moves no running pod, and a deleted pod’s replacement can return to the same node. You need both effects.
+          ko: cordon은 실행 중인 파드를 옮기지 않고, 삭제한 파드의 대체 파드는 같은 노드로 돌아올 수 있어요. 두 효과가 모두 필요해요.
+      - id: closed
+        text:
+          en: New pods avoid zone a.
+          ko: 새 파드가 영역 a에 배치되지 않아요.
+        trial: [{ do: scale, object: deployment/web, replicas: 6 }, { wait: 3s }]
+        expect: [{ path: select.pods in default on node-a1.active, equals: 0 }]
+        because:
+          en: The scheduler uses a ready node until it is cordoned or tainted.
+          ko: 스케줄러는 cordon하거나 테인트를 걸기 전까지 Ready 노드를 계속 써요.
+    cause:
+      en: A drain cordons the node and evicts its pods in seconds. After an unplanned partition, replacing them takes minutes by default.
+      ko: drain은 노드를 cordon하고 몇 초 만에 파드를 축출해요. 예고 없이 분할되면 기본 설정에서는 교체에 몇 분이 걸려요.
+    solution: [kubectl drain node-a1 --ignore-daemonsets]
+    wrong:
+      - name: only a cordon
+        fails: moved
+        steps: [kubectl cordon node-a1]
+      - name: only deleting
+        fails: closed
+        steps: [kubectl delete pods --field-selector spec.nodeName=node-a1]

@@ -204,26 +204,58 @@ summary:
       en: A quorum protects an entry only if its members still have the entry after a restart.
       ko: 멤버가 재시작한 뒤에도 엔트리를 갖고 있어야 쿼럼이 엔트리를 지킬 수 있어요.
   note: ""
-  challenge:
-    en: Turn the rule on and repeat the crash. Is an acknowledged write lost? Or search for what breaks if members can vote twice.
-    ko: 규칙을 켜고 같은 장애를 일으키면 “ok”를 받은 쓰기가 사라질까요? 두 번 투표할 수 있으면 무엇이 깨지는지 검색해 봐도 좋아요.
-  actions:
-    - label: { en: Turn the rule on, ko: 규칙 켜기 }
-      at: 900ms
-      after: 2200ms
-      rests: true
-      inPicture: true
-      actions: [{ do: set, rule: persistBeforeAnswer, to: true }]
-      expect:
-        - { path: clients.writer.ok, equals: 1 }
-        - { path: clients.writer.unknown, equals: 1 }
-        - { path: raft.violations, equals: 0 }
-      because:
-        en: No. e2 crashes before it acknowledges x=2. The entry is never committed, and the client times out.
-        ko: 아니요. e2는 x=2를 저장했다고 응답하기 전에 멈춰요. x=2는 커밋되지 않고 클라이언트는 타임아웃돼요.
   find:
     label: { en: Let Orrery search, ko: Orrery로 검색 }
     goal: broken-promise
     off: [oneVotePerTerm]
+  task:
+    text:
+      en: All members reply before they write to disk. The leader e1 will replicate a write to e2 alone, and e2 will crash. Turn the rule on where it protects that write.
+      ko: 모든 멤버가 디스크에 쓰기 전에 응답해요. 리더 e1이 e2에만 쓰기를 복제한 뒤 e2가 멈출 거예요. 이 쓰기를 지킬 수 있는 멤버에서 규칙을 켜세요.
+    start: 1s
+    settle: 1s
+    keepUntil: 0s
+    timeline:
+      - { at: 200ms, do: fire, target: e1, event: TIMER_FIRED }
+      - { at: 650ms, do: put, client: writer, member: leader, key: x, value: "1" }
+    draft: |
+      do: set
+      rule: persistBeforeAnswer
+      to: true
+      target: e1
+    allow: [{ do: set }]
+    goals:
+      - id: safe
+        text:
+          en: The crash loses no committed entry.
+          ko: 멤버가 멈춰도 커밋된 엔트리가 사라지지 않아요.
+        trial:
+          - { do: slow, target: e2, disk: 8ms }
+          - { wait: 10ms }
+          - { do: partition, groups: [[e1, e2], [e3]] }
+          - { wait: 10ms }
+          - { do: put, client: writer, member: e1, key: x, value: "2" }
+          - { wait: 7ms }
+          - { do: crash, target: e2 }
+          - { wait: 200ms }
+          - { do: partition, groups: [[e1], [e2, e3]] }
+          - { wait: 10ms }
+          - { do: restart, target: e2 }
+          - { wait: 8s }
+        expect: [{ path: raft.violations, equals: 0 }]
+        because:
+          en: The leader counts a follower’s reply as a stored replica, even if the entry was only in that follower’s memory.
+          ko: 엔트리가 팔로워의 메모리에만 있어도 리더는 그 응답을 저장된 복제본으로 집계해요.
+    cause:
+      en: e2 now crashes before it replies, so the write is never acknowledged. Any member can crash, so all need this rule.
+      ko: 이제 e2는 응답하기 전에 멈추므로 쓰기가 성공으로 처리되지 않아요. 어느 멤버든 멈출 수 있어서 모두에게 이 규칙이 필요해요.
+    solution: [{ do: set, rule: persistBeforeAnswer, to: true, target: e2 }]
+    wrong:
+      - name: only the leader
+        fails: safe
+        steps: [{ do: set, rule: persistBeforeAnswer, to: true, target: e1 }]
+      - name: the member without the entry
+        fails: safe
+        steps: [{ do: set, rule: persistBeforeAnswer, to: true, target: e3 }]
 focus: etcd/e2
 lanes: [you, client, raft, log, net]

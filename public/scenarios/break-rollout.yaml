@@ -211,40 +211,47 @@ summary:
     - title: { en: "Kubernetes documentation: Deployments", ko: "쿠버네티스 문서: 디플로이먼트" }
       url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
   note: ""
-  challenge:
-    en: Can the rollout complete while node-d stays cordoned? Orrery can also search for another way to stall a rollout.
-    ko: node-d를 쓰지 않고도 롤아웃을 끝낼 수 있을까요? 롤아웃이 멈추는 다른 경우를 검색해 볼 수도 있어요.
-  actions:
-    - label: { en: Set maxUnavailable to 1, ko: maxUnavailable을 1로 설정 }
-      at: 52s
-      after: 25s
-      rests: true
-      inPicture: true
-      actions:
-        - do: apply
-          objects:
-            - apiVersion: apps/v1
-              kind: Deployment
-              metadata: { name: web }
-              spec:
-                replicas: 3
-                progressDeadlineSeconds: 30
-                strategy: { rollingUpdate: { maxUnavailable: 1 } }
-                selector: { matchLabels: { app: web } }
-                template:
-                  metadata: { labels: { app: web } }
-                  spec:
-                    containers:
-                      - { name: shop, image: "shop:2", resources: { requests: { cpu: 3800m } } }
-      facts: { fewest: { least: pods.ready, between: [attempt, attempt-end] } }
-      expect:
-        - { path: objects.nodes.node-d.spec.unschedulable, equals: true }
-        - { path: "pods.images.shop:2.ready", equals: 3 }
-      because:
-        en: "The rollout completes, because an old pod is deleted first and frees its node. In return, only {fewest} pods are ready at times."
-        ko: "이전 파드가 먼저 삭제되어 노드를 비워 주므로 롤아웃이 끝나요. 대신 준비된 파드가 {fewest}개로 줄어들 때가 있어요."
   find:
     label: { en: Let Orrery search, ko: 다른 경우 검색 }
     goal: stuck-rollout
     actions: 1
     settings: {}
+  task:
+    text:
+      en: The rollout of `web` is stuck, and `node-d` must stay cordoned. Edit the Deployment so that it finishes, with two pods ready at all times.
+      ko: "`web` 롤아웃이 멈췄고 `node-d` 노드는 cordon 상태여야 해요. Ready 파드를 항상 2개 이상 유지하면서 롤아웃이 끝나도록 디플로이먼트를 고치세요."
+    start: 22s
+    settle: 25s
+    goals:
+      - id: updated
+        text:
+          en: Three pods run `shop:2`, without `node-d`.
+          ko: "`node-d` 노드 없이 파드 3개가 `shop:2` 이미지를 실행해요."
+        expect:
+          - { path: "pods.images.shop:2.ready", equals: 3 }
+          - { path: select.pods in default on node-d.active, equals: 0 }
+        because:
+          en: No schedulable node has CPU for an extra pod, so an old pod must go first.
+          ko: 추가 파드를 받을 CPU가 어느 노드에도 없어서 이전 파드를 먼저 내려야 해요.
+      - id: serving
+        text:
+          en: At least two pods are ready.
+          ko: Ready 파드가 2개 이상이에요.
+        always: [{ path: select.pods in default with app=web.ready, atLeast: 2 }]
+        because:
+          en: The Deployment immediately removes as many pods as its strategy allows.
+          ko: 디플로이먼트는 전략이 허용하는 만큼의 파드를 즉시 내려요.
+    cause:
+      en: "The default of 25% rounds down to 0 of three pods. `maxUnavailable: 1` frees one node at a time."
+      ko: "기본값 25%는 파드 3개에서 0개로 내림돼요. `maxUnavailable: 1` 설정은 노드를 하나씩 비워요."
+    solution:
+      - kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
+    wrong:
+      - name: more extra pods
+        fails: updated
+        steps:
+          - kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":3}}}}'
+      - name: all at the same time
+        fails: serving
+        steps:
+          - kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":3}}}}'

@@ -219,23 +219,38 @@ summary:
     correction:
       en: In ACID, a transaction preserves the rules of the data, such as constraints. In CAP, reads see the latest write.
       ko: ACID의 C는 트랜잭션이 제약 조건 같은 데이터 규칙을 지킨다는 뜻이고, CAP의 C는 읽기가 최신 쓰기를 본다는 뜻이에요.
-  challenge:
-    en: VoltDB stops the minority side of a partition. Which database still accepts writes at n3 if n1 is isolated?
-    ko: VoltDB는 분할이 생기면 소수 쪽 노드를 멈춰요. n1이 고립되면 어느 데이터베이스가 n3에서 쓰기를 받을까요?
-  actions:
-    - label: { en: Isolate n1, ko: n1 고립시키기 }
-      at: 2801ms
-      after: 7s
-      show: [names, owners, writers, values, answers]
-      actions:
-        - { do: heal }
-        - { do: partition, groups: [[n1], [n2, n3]] }
-      expect:
-        - { path: lab.single.B.write.ok, equals: 0 }
-        - { path: lab.copies.B.write.ok, equals: 0 }
-        - { path: lab.fenced.B.write.ok, atLeast: 1 }
-        - { path: lab.fenced.A.write.ok, equals: 0 }
-      because:
-        en: Only VoltDB accepts writes at n3. Its majority can continue safely because n1 stops serving, so VoltDB is CP too.
-        ko: VoltDB만 쓰기를 받아요. n1이 서비스를 멈추므로 과반수 쪽이 안전하게 이어 가요. 그래서 VoltDB도 CP예요.
+  task:
+    text:
+      en: VoltDB is often called CA. Find a partition that makes it stop on every side.
+      ko: VoltDB는 흔히 CA로 분류돼요. 어느 그룹에서도 요청을 처리하지 못하는 네트워크 분할을 찾으세요.
+    start: 1s
+    settle: 8s
+    keepUntil: 0s
+    timeline: [{ at: 0s, do: clients, every: 400ms }]
+    draft: |
+      do: partition
+      groups: [[n1, n2], [n3]]
+    allow: [{ do: partition }]
+    goals:
+      - id: down
+        text:
+          en: VoltDB serves at most 20% of the requests during the partition.
+          ko: 분할된 동안 VoltDB가 처리하는 요청이 20% 이하예요.
+        expect:
+          - { path: lab.fenced.answered, atLeast: 0 }
+          - { path: lab.fenced.answered, atMost: 0.2 }
+        because:
+          en: VoltDB stops the minority and continues on a side that has most of the nodes.
+          ko: VoltDB는 소수 그룹을 멈추고, 노드가 과반수인 그룹에서 계속 동작해요.
+    cause:
+      en: No side has a majority, so every side stops to stay consistent. In a partition, this CA system is CP.
+      ko: 과반수인 그룹이 없어서 일관성을 지키려고 모두 멈춰요. 분할되면 이 CA 시스템은 CP예요.
+    solution: [{ do: partition, groups: [[n1], [n2], [n3]] }]
+    wrong:
+      - name: isolating the first node
+        fails: down
+        steps: [{ do: partition, groups: [[n1], [n2, n3]] }]
+      - name: isolating a replica
+        fails: down
+        steps: [{ do: partition, groups: [[n1, n2], [n3]] }]
 lanes: [you, single, copies, fenced]

@@ -231,21 +231,53 @@ summary:
     correction:
       en: Only a successful response counts. Returning errors is how a CP system gives up availability.
       ko: 성공한 응답만 인정해요. 오류를 돌려주는 것이 바로 CP 시스템이 가용성을 포기하는 방식이에요.
-  challenge:
-    en: Does Redis return stale values if its primary stays on the majority side?
-    ko: 프라이머리가 과반수 쪽에 남아도 Redis는 오래된 값을 돌려줄까요?
-  actions:
-    - label: { en: Isolate n3 and n4 instead, ko: n3과 n4를 대신 고립시키기 }
-      at: 3001ms
-      after: 10089ms
-      show: [first, second, names, values, readers, writers, answers, letters]
-      actions:
-        - { do: heal }
-        - { do: partition, groups: [[n1, n2, n5], [n3, n4]] }
-      expect:
-        - { path: lab.redis.verdict.stale, equals: 0 }
-        - { path: lab.redis.letters.p, equals: C }
-      because:
-        en: No read is stale, because no failover happens. Redis looks CP in this partition, but a guarantee must hold in every partition.
-        ko: 장애 조치가 없으니 오래된 값도 없어요. 이 분할에서는 Redis가 CP처럼 보이지만, 보장이라면 어떤 분할에서도 성립해야 해요.
+  task:
+    text:
+      en: "“Cassandra, ONE” has five replicas and is AP. Make it CP: choose how many replicas a read (`r`) and a write (`w`) wait for."
+      ko: “Cassandra, ONE”은 복제본이 5개인 AP 저장소예요. 읽기(`r`)와 쓰기(`w`)가 기다릴 복제본 수를 정해 CP로 바꾸세요.
+    start: 5s
+    settle: 12s
+    draft: |
+      do: quorums
+      lane: one
+      r: 1
+      w: 1
+    allow: [{ do: quorums }]
+    goals:
+      - id: fresh
+        text:
+          en: The minority returns no stale value.
+          ko: 소수 그룹이 오래된 값을 반환하지 않아요.
+        expect: [{ path: lab.one.A.read.stale, equals: 0 }]
+        because:
+          en: A read that two replicas can answer misses the writes of the other three.
+          ko: 복제본 2개로 끝나는 읽기는 나머지 3개에 기록된 쓰기를 놓쳐요.
+      - id: serving
+        text:
+          en: The majority still reads and writes.
+          ko: 과반수 그룹은 계속 읽고 써요.
+        expect: [{ path: lab.one.B.read.ok, atLeast: 5 }, { path: lab.one.B.write.ok, atLeast: 5 }]
+        because:
+          en: A request fails if it waits for more replicas than its side has.
+          ko: 그룹에 있는 것보다 많은 복제본을 기다리는 요청은 실패해요.
+      - id: overlap
+        text:
+          en: A minority cannot acknowledge a write.
+          ko: 소수 그룹에서는 쓰기가 성공하지 않아요.
+        trial: [{ do: partition, groups: [[n1, n2, n3], [n4, n5]] }, { wait: 2s }]
+        expect: [{ path: lab.one.B.write.ok, equals: 0 }]
+        because:
+          en: Reads and writes must share a replica, so R + W must exceed five.
+          ko: 읽기와 쓰기가 복제본 하나는 공유해야 하므로 R + W 값이 5보다 커야 해요.
+    cause:
+      en: With majorities for both, the minority returns errors instead of stale values. The settings decide the class.
+      ko: 읽기와 쓰기 모두 과반수를 기다리면 소수 그룹은 오래된 값 대신 오류를 반환해요. 분류는 설정이 정해요.
+    solution: [{ do: quorums, lane: one, r: 3, w: 3 }]
+    wrong:
+      - name: only the writes
+        fails: fresh
+        steps: [{ do: quorums, lane: one, r: 1, w: 3 }]
+      - name: all replicas
+        fails: serving
+        steps: [{ do: quorums, lane: one, r: 5, w: 5 }]
 lanes: [you, mongodb, redis, one, quorum]

@@ -178,21 +178,35 @@ summary:
     correction:
       en: Dynamo has no leader and is PA/EL, like Cassandra and Riak. DynamoDB is a later design with a leader.
       ko: Dynamo는 Cassandra, Riak처럼 리더가 없는 PA/EL 시스템이에요. DynamoDB는 나중에 나온, 리더가 있는 설계예요.
-  challenge:
-    en: Which database accepts writes again within seconds if n1 crashes, DynamoDB or HBase?
-    ko: n1이 장애로 멈추면 DynamoDB와 HBase 중 어느 쪽이 몇 초 안에 다시 쓰기를 받을까요?
-  actions:
-    - label: { en: Heal and stop n1, ko: 네트워크 복구 후 n1 중지 }
-      at: 9001ms
-      after: 7599ms
-      show: [first, fourth, names, values, writers, answers]
-      actions:
-        - { do: heal }
-        - { do: crash, target: n1 }
-      expect:
-        - { path: lab.dynamodb.all.write.ok, atLeast: 3 }
-        - { path: lab.hbase.all.write.ok, equals: 0 }
-      because:
-        en: DynamoDB elects a new leader and continues. HBase reassigns the rows only after the ZooKeeper session of n1 has expired.
-        ko: DynamoDB는 새 리더를 뽑아 쓰기를 이어 가요. HBase는 n1의 ZooKeeper 세션이 만료된 뒤에야 다른 서버에 행을 맡겨요.
+  task:
+    text:
+      en: The client at n2 only reads, and the other two write. Partition the network so that DynamoDB’s default reads return stale values.
+      ko: n2의 클라이언트는 읽기만 하고 나머지 둘은 써요. DynamoDB의 기본 읽기가 오래된 값을 반환하도록 네트워크를 분할하세요.
+    start: 2s
+    settle: 4s
+    keepUntil: 0s
+    draft: |
+      do: partition
+      groups: [[n1, n2], [n3]]
+    allow: [{ do: partition }]
+    goals:
+      - id: stale
+        text:
+          en: At least three default reads are stale.
+          ko: 기본 읽기가 오래된 값을 3번 이상 반환해요.
+        expect: [{ path: lab.dynamodb.verdict.stale, atLeast: 3 }]
+        because:
+          en: A value becomes stale only if a majority keeps writing while the reader’s replica is cut off from it.
+          ko: 과반수가 계속 쓰는 동안 읽는 복제본이 고립돼야 값이 오래된 값이 돼요.
+    cause:
+      en: A default read uses any replica and stays available. With `ConsistentRead`, the same read fails instead.
+      ko: 기본 읽기는 아무 복제본이나 써서 가용성을 지켜요. `ConsistentRead` 옵션을 켜면 같은 읽기가 실패해요.
+    solution: [{ do: partition, groups: [[n1, n3], [n2]] }]
+    wrong:
+      - name: isolating a writer
+        fails: stale
+        steps: [{ do: partition, groups: [[n1, n2], [n3]] }]
+      - name: stopping all writes
+        fails: stale
+        steps: [{ do: partition, groups: [[n1], [n2], [n3]] }]
 lanes: [you, dynamodb, strong, couchdb, hbase]

@@ -246,22 +246,37 @@ summary:
     correction:
       en: You cannot opt out of partitions. During a partition, you must choose between consistency and availability.
       ko: 네트워크 분할은 피할 수 없어요. 분할 중에는 일관성과 가용성 중 하나를 골라야 해요.
-  challenge:
-    en: Is etcd available if the partition isolates only one node?
-    ko: 노드 1개만 고립되면 etcd는 가용성을 지킬까요?
-  actions:
-    - label: { en: Isolate only n5, ko: n5만 고립시키기 }
-      at: 10001ms
-      after: 4s
-      show: [names, readers, answers, letters]
-      actions:
-        - { do: heal }
-        - { do: partition, groups: [[n1, n2, n3, n4], [n5]] }
-      expect:
-        - { path: lab.etcd.B.read.ok, equals: 0 }
-        - { path: lab.etcd.B.read.timedOut, atLeast: 1 }
-        - { path: lab.etcd.A.read.ok, atLeast: 10 }
-      because:
-        en: etcd is still not available in the sense of CAP. Four nodes answer, but n5 is running and cannot answer its client.
-        ko: CAP의 기준으로는 여전히 가용성이 없어요. 노드 4개는 계속 응답하지만, n5는 살아 있는데도 응답하지 못해요.
+  task:
+    text:
+      en: Make etcd serve reads on the minority side. Its read modes are `linearizable`, `lease`, `serializable` and `leader-local`.
+      ko: etcd가 소수 그룹에서도 읽기를 처리하게 하세요. 읽기 모드는 `linearizable`, `lease`, `serializable`, `leader-local` 중에서 골라요.
+    start: 4s
+    settle: 4s
+    keepUntil: 0s
+    timeline: [{ at: 2s, do: partition, groups: [[n1, n2, n3], [n4, n5]] }]
+    draft: |
+      do: reads
+      lane: etcd
+      mode: linearizable
+    allow: [{ do: reads }]
+    goals:
+      - id: available
+        text:
+          en: Reads succeed on the side of n4 and n5.
+          ko: n4와 n5가 있는 그룹에서 읽기가 성공해요.
+        expect: [{ path: lab.etcd.B.read.ok, atLeast: 5 }]
+        because:
+          en: The minority reaches neither the leader nor a quorum, so a read that needs either one fails there.
+          ko: 소수 그룹은 리더와도 쿼럼과도 통신할 수 없어서, 둘 중 하나라도 필요한 읽기는 실패해요.
+    cause:
+      en: "Each member now replies from its own replica. You gained availability and gave up consistency: those reads are stale."
+      ko: 이제 멤버가 자기 복제본으로 응답해요. 가용성을 얻은 대신 일관성을 포기해서 오래된 값을 읽어요.
+    solution: [{ do: reads, lane: etcd, mode: serializable }]
+    wrong:
+      - name: the leader's lease
+        fails: available
+        steps: [{ do: reads, lane: etcd, mode: lease }]
+      - name: the leader's replica
+        fails: available
+        steps: [{ do: reads, lane: etcd, mode: leader-local }]
 lanes: [you, etcd, always]

@@ -174,19 +174,49 @@ summary:
     correction:
       en: Here all replicas agree on an outdated value. The C of CAP means that no read misses a completed write.
       ko: 여기서는 모든 복제본이 똑같이 오래된 값을 가졌어요. CAP의 C는 완료된 쓰기를 놓치는 읽기가 없다는 뜻이에요.
-  challenge:
-    en: Does the clock skew still cause stale reads if the clients write less often?
-    ko: 클라이언트가 더 드물게 써도 시계 오차 때문에 오래된 값을 읽을까요?
-  actions:
-    - label: { en: Write less often, ko: 쓰기 간격 늘리기 }
-      at: 0s
-      after: 5s
-      actions:
-        - { do: clients, every: 400ms }
-      expect:
-        - { path: lab.clock.verdict.stale, equals: 0 }
-        - { path: lab.clock.verdict.reads, atLeast: 10 }
-      because:
-        en: No read is stale, because the time between writes now exceeds the clock skew. The risk returns with closer writes.
-        ko: 쓰기 간격이 시계 오차보다 길어져 오래된 값을 읽지 않아요. 간격이 좁아지면 문제가 다시 생겨요.
+  task:
+    text:
+      en: The fast clock of n5 makes Cassandra return stale values. Stop that. You can change the `quorums`, or `crash` a `target` such as n1.
+      ko: n5의 빠른 시계 때문에 Cassandra가 오래된 값을 반환해요. 이를 막으세요. `quorums` 설정을 바꾸거나, `crash` 동작의 `target` 필드에 n1 같은 노드를 적을 수 있어요.
+    start: 3s
+    settle: 11s
+    cluster:
+      lab:
+        nodes: 5
+        clocks: { n5: 500ms }
+        lanes:
+          - name: clock
+            preset: cassandra-quorum
+            set: { n: 5, r: 3, w: 3 }
+            title: Cassandra
+        workload: { every: 200ms, adds: none }
+    draft: |
+      do: quorums
+      lane: clock
+      r: 3
+      w: 3
+    allow: [{ do: crash }, { do: quorums }]
+    goals:
+      - id: fresh
+        text:
+          en: Cassandra serves reads and writes, and no read is stale.
+          ko: Cassandra가 읽기와 쓰기를 처리하고 오래된 값을 반환하지 않아요.
+        expect:
+          - { path: lab.clock.all.read.stale, equals: 0 }
+          - { path: lab.clock.all.read.ok, atLeast: 5 }
+          - { path: lab.clock.all.write.ok, atLeast: 5 }
+        because:
+          en: Every replica keeps the write with the highest timestamp. Asking more replicas does not correct n5’s timestamps.
+          ko: 모든 복제본은 타임스탬프가 가장 큰 쓰기를 남겨요. 더 많은 복제본에 물어도 n5의 타임스탬프는 고쳐지지 않아요.
+    cause:
+      en: Without n5, timestamps follow the real order again. In production, take such a node out until its clock is synchronized.
+      ko: n5가 빠지면 타임스탬프가 다시 실제 순서를 따라요. 운영 환경에서도 시계를 맞출 때까지 그 노드를 빼 둬요.
+    solution: [{ do: crash, target: n5 }]
+    wrong:
+      - name: asking all replicas
+        fails: fresh
+        steps: [{ do: quorums, lane: clock, r: 5, w: 5 }]
+      - name: stopping a node with a correct clock
+        fails: fresh
+        steps: [{ do: crash, target: n2 }]
 lanes: [you, etcd, clock]

@@ -214,18 +214,53 @@ summary:
     correction:
       en: CSI drivers do that. Before CSI, the code was in kube-controller-manager and the kubelet.
       ko: 그 일은 CSI 드라이버가 해요. CSI 이전에는 kube-controller-manager와 kubelet이 했어요.
-  challenge:
-    en: "What happens to a new `LoadBalancer` Service if the cloud account has no quota for load balancers?"
-    ko: "클라우드 계정에 로드밸런서 쿼터가 없으면 새 `LoadBalancer` 서비스는 어떻게 될까요?"
-  actions:
-    - label: { en: Set the quota to zero, ko: 쿼터를 0으로 설정 }
-      at: 25s
-      after: 8s
-      show: [machines, routes, loadBalancers, call, event]
-      actions: [{ do: cloud, quota: { loadBalancers: 0 } }]
-      expect:
-        - { path: cloud.loadBalancers.length, equals: 0 }
-        - { path: events.reasons.SyncLoadBalancerFailed.object, equals: Service/shop }
-      because:
-        en: "The Service is created, but its external IP stays `<pending>`. The controller records `SyncLoadBalancerFailed` and retries."
-        ko: "서비스는 만들어지지만 외부 IP는 계속 `<pending>`이에요. 컨트롤러는 `SyncLoadBalancerFailed` 이벤트를 남기고 재시도해요."
+  task:
+    text:
+      en: The Service `shop` gets no external address. Find out why and fix it. The Service `old` must remain, but is used only inside the cluster.
+      ko: "`shop` 서비스가 외부 주소를 받지 못해요. 원인을 찾아 고치세요. `old` 서비스는 남겨야 하지만 클러스터 안에서만 써요."
+    start: 20s
+    settle: 90s
+    keepUntil: 0s
+    timeline:
+      - { at: 5s, do: cloud, quota: { loadBalancers: 1 } }
+      - { at: 6s, do: kubectl, command: kubectl create service loadbalancer old --tcp=80 }
+      - at: 17s
+        do: kubectl
+        command: kubectl expose pod shop --port=80 --type=LoadBalancer
+    goals:
+      - id: address
+        text:
+          en: "`shop` has an external address."
+          ko: "`shop` 서비스에 외부 주소가 있어요."
+        expect:
+          - path: objects.services.default/shop.status.loadBalancer.ingress.0.ip
+            exists: true
+        because:
+          en: The account’s quota is one load balancer, and each `LoadBalancer` Service takes one. The controller retries with a backoff.
+          ko: 계정의 쿼터는 로드밸런서 1개이고 `LoadBalancer` 서비스마다 하나씩 써요. 컨트롤러는 백오프를 두고 재시도해요.
+      - id: kept
+        text:
+          en: "`old` still exists."
+          ko: "`old` 서비스가 남아 있어요."
+        expect: [{ path: objects.services.default/old, exists: true }]
+        because:
+          en: Deleting a Service also removes its cluster IP.
+          ko: 서비스를 삭제하면 클러스터 IP도 사라져요.
+    hints:
+      - text:
+          en: Read the Service’s events.
+          ko: 서비스의 이벤트를 읽어 보세요.
+        command: kubectl describe service shop
+    cause:
+      en: When the type of `old` changed, the service controller deleted its load balancer. The next retry for `shop` succeeded.
+      ko: "`old` 서비스의 타입이 바뀌자 서비스 컨트롤러가 로드밸런서를 삭제했고, `shop` 서비스의 다음 재시도가 성공했어요."
+    solution:
+      - kubectl patch service old -p '{"spec":{"type":"ClusterIP"}}'
+    wrong:
+      - name: deleting the other Service
+        fails: kept
+        steps: [kubectl delete service old]
+      - name: a node port
+        fails: address
+        steps:
+          - kubectl patch service shop -p '{"spec":{"type":"NodePort"}}'

@@ -221,30 +221,37 @@ summary:
     correction:
       en: The component is optional. A cluster on your own machines usually runs without it.
       ko: 선택 사항인 컴포넌트예요. 자체 서버에 구축한 클러스터에는 보통 없어요.
-  challenge:
-    en: When is a ready node deleted if its machine disappears? And what if the provider returns an error?
-    ko: 준비된 노드의 머신이 사라지면 노드는 언제 삭제될까요? 공급자가 오류를 반환하면 어떻게 될까요?
-  actions:
-    - label: { en: Delete the machine of node-2, ko: node-2의 머신 삭제 }
-      at: 60s
-      after: 60s
-      show: [machines, call, event]
-      actions: [{ do: machine, target: node-2, to: delete }]
-      moments:
-        missing: { when: { event: { type: machineMissing } } }
-      facts:
-        delay: { between: [attempt, missing] }
-      expect:
-        - { at: 98s, path: objects.nodes.node-2.status.conditions.Ready.status, equals: "True" }
-        - { path: *deleted, equals: 2 }
-      because:
-        en: "The node is deleted after {delay}. The controller asks the provider only once missing heartbeats have made the node `NotReady`."
-        ko: "노드는 {delay} 뒤에 삭제돼요. 하트비트가 끊겨 노드가 `NotReady`가 된 뒤에야 컨트롤러가 공급자에게 확인하기 때문이에요."
-    - label: { en: Make the provider return an error, ko: 공급자가 오류를 반환하게 하기 }
-      at: 39s
-      after: 5s
-      actions: [{ do: cloud, rights: { machines: denied } }]
-      expect: [{ path: *ready, equals: "False" }]
-      because:
-        en: node-3 remains. An error does not prove that the machine is gone, so the controller asks again later.
-        ko: node-3은 삭제되지 않아요. 오류만으로는 머신이 없는지 알 수 없어서 컨트롤러가 나중에 다시 확인해요.
+  task:
+    text:
+      en: The new `node-2` has a taint and no provider ID, because a component has stopped. Look at the node, and restart that component.
+      ko: 컴포넌트 하나가 멈춰서 새 `node-2` 노드에 테인트가 남아 있고 프로바이더 ID가 없어요. 노드를 살펴보고 그 컴포넌트를 재시작하세요.
+    start: 20s
+    settle: 12s
+    keepUntil: 0s
+    timeline:
+      - { at: 8s, do: crash, target: cloud-controller-manager }
+      - { at: 9s, do: machine, target: node-2, to: start }
+    draft: |
+      do: restart
+      target: controller-manager
+    allow: [{ do: restart }]
+    goals:
+      - id: initialized
+        text:
+          en: "`node-2` is linked to its machine."
+          ko: "`node-2` 노드가 머신과 연결됐어요."
+        expect: [{ path: objects.nodes.node-2.spec.providerID, exists: true }]
+        because:
+          en: The taint only marks the node as uninitialized. The ID comes from the one component that talks to the provider.
+          ko: 테인트는 초기화 전이라는 표시일 뿐이에요. ID는 프로바이더와 통신하는 컴포넌트가 채워요.
+    cause:
+      en: cloud-controller-manager looked the machine up, set the ID, the zone and the addresses, and removed the taint.
+      ko: cloud-controller-manager가 머신을 조회해 ID, 영역, 주소를 채우고 테인트를 제거했어요.
+    solution: [{ do: restart, target: cloud-controller-manager }]
+    wrong:
+      - name: removing the taint
+        fails: initialized
+        steps: [kubectl taint node node-2 node.cloudprovider.kubernetes.io/uninitialized-]
+      - name: the other manager
+        fails: initialized
+        steps: [{ do: restart, target: controller-manager }]

@@ -221,25 +221,35 @@ summary:
     en: With kubeadm, the control plane runs as static pods, defined in `/etc/kubernetes/manifests`.
     ko: kubeadm은 컨트롤 플레인을 `/etc/kubernetes/manifests`에 정의된 스태틱 파드로 실행해요.
   note: ""
-  challenge:
-    en: Does your app stop if the control plane stops?
-    ko: 컨트롤 플레인이 멈추면 앱도 멈출까요?
-  actions:
-    - label: { en: Stop all five components, ko: 컴포넌트 5개 모두 중지 }
-      at: 25s
-      after: 5s
-      actions:
-        - { do: crash, target: apiserver }
-        - { do: crash, target: controller-manager }
-        - { do: crash, target: scheduler }
-        - { do: crash, target: cloud-controller-manager }
-        - { do: crash, target: e1 }
-        - { do: crash, target: e2 }
-        - { do: crash, target: e3 }
-      facts: { running: { path: reallyRunning.total, at: attempt-end } }
-      expect:
-        - { path: etcd.leaderCount, equals: 0 }
-        - { path: reallyRunning.total, equals: 2 }
-      because:
-        en: "The {running} pods keep running on their nodes. But kubectl no longer works, and a lost pod would not be replaced."
-        ko: "파드 {running}개는 노드에서 계속 실행돼요. 다만 kubectl을 쓸 수 없고, 파드가 사라져도 새로 만들어지지 않아요."
+  task:
+    text:
+      en: Run three pods of the image `nginx:1.27` in a Deployment named `shop`. Then follow the steps to see what each component did.
+      ko: "`shop` 디플로이먼트로 `nginx:1.27` 이미지의 파드 3개를 실행하세요. 그런 다음 단계를 따라가며 각 컴포넌트가 한 일을 보세요."
+    start: 10s
+    settle: 10s
+    keepUntil: 0s
+    goals:
+      - id: ready
+        text:
+          en: "`shop` has three ready pods."
+          ko: "`shop` 파드 3개가 Ready 상태예요."
+        expect: [{ path: objects.deployments.default/shop.status.readyReplicas, equals: 3 }]
+        because:
+          en: "`kubectl run` creates one bare pod. `kubectl create deployment` asks for one replica, unless you add `--replicas`."
+          ko: "`kubectl run` 명령은 파드 하나만 만들어요. `kubectl create deployment` 명령은 `--replicas` 옵션이 없으면 레플리카 1개를 요청해요."
+    hints:
+      - text:
+          en: The command’s help lists its options.
+          ko: 명령의 도움말에 옵션이 나와 있어요.
+        command: kubectl create deployment --help
+    cause:
+      en: You stored only the desired state. Controllers created the pods, kube-scheduler chose their nodes, and the kubelets started them.
+      ko: 의도한 상태만 저장했어요. 컨트롤러가 파드를 만들고, kube-scheduler가 노드를 고르고, kubelet이 실행했어요.
+    solution: ["kubectl create deployment shop --image=nginx:1.27 --replicas=3"]
+    wrong:
+      - name: a bare pod
+        fails: ready
+        steps: ["kubectl run shop --image=nginx:1.27 --labels=app=shop,replicas=3"]
+      - name: the default size
+        fails: ready
+        steps: ["kubectl create deployment shop --image=nginx:1.27"]

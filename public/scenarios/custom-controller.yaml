@@ -213,27 +213,31 @@ summary:
     correction:
       en: Any program that can reach the API server can be a controller. Orrery runs your rule inside kube-controller-manager only to keep the setup small.
       ko: API 서버에 접근할 수 있는 프로그램이면 모두 컨트롤러가 될 수 있어요. Orrery는 구성을 줄이려고 규칙을 kube-controller-manager 안에서 실행할 뿐이에요.
-  challenge:
-    en: What does the controller do if you remove the label, or change the Service by hand?
-    ko: 레이블을 떼거나 서비스를 직접 수정하면 컨트롤러는 어떻게 할까요?
-  actions:
-    - label: { en: Remove the label, ko: 레이블 떼기 }
-      at: 22s
-      after: 2s
-      actions: [{ do: kubectl, command: kubectl label deployment web expose- }]
-      expect: [{ path: events.reasons.SuccessfulDelete.message, equals: "Deleted Service: web" }]
-      because:
-        en: The rule no longer applies, so the controller deletes the Service that it created.
-        ko: 규칙의 조건에 맞지 않게 됐으므로 컨트롤러가 자기가 만든 서비스를 삭제해요.
-    - label: { en: Change the selector, ko: 셀렉터 바꾸기 }
-      at: 22s
-      after: 2s
-      actions:
-        - do: kubectl
-          command: kubectl patch service web -p '{"spec":{"selector":{"app":"other"}}}'
-      expect:
-        - { path: events.reasons.SuccessfulPatch.count, atLeast: 1 }
-        - { path: objects.services.default/web.spec.selector.app, equals: web }
-      because:
-        en: The controller also watches the Services that it owns, so it changes the selector back.
-        ko: 컨트롤러는 자기가 만든 서비스도 워치하므로 셀렉터를 원래대로 되돌려요.
+  task:
+    text:
+      en: The controller keeps a Service for every Deployment that has the label `expose`. Remove the Service `web` permanently, and keep the Deployment.
+      ko: 컨트롤러는 `expose` 레이블이 있는 디플로이먼트마다 서비스를 유지해요. 디플로이먼트는 두고 `web` 서비스를 완전히 없애세요.
+    start: 15s
+    settle: 5s
+    goals:
+      - id: gone
+        text:
+          en: The Service is gone, and the pods still run.
+          ko: 서비스가 없고 파드는 계속 실행돼요.
+        expect:
+          - { path: objects.services.default/web, exists: false }
+          - { path: objects.deployments.default/web.status.readyReplicas, atLeast: 2 }
+        because:
+          en: Each reconcile recreates the Service while the Deployment has the label, whatever its value.
+          ko: 값이 무엇이든 디플로이먼트에 레이블이 있으면 조정할 때마다 서비스를 다시 만들어요.
+    cause:
+      en: You changed the controller’s input, so it deleted the Service itself.
+      ko: 컨트롤러의 입력을 바꾸자 컨트롤러가 직접 서비스를 삭제했어요.
+    solution: [kubectl label deployment web expose-]
+    wrong:
+      - name: deleting the Service
+        fails: gone
+        steps: [kubectl delete service web]
+      - name: another value
+        fails: gone
+        steps: [kubectl label deployment web expose=false --overwrite]

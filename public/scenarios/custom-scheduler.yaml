@@ -205,35 +205,94 @@ summary:
     correction:
       en: One kube-scheduler can run several profiles, each with its own schedulerName and plugins.
       ko: kube-scheduler 하나로 schedulerName과 플러그인이 서로 다른 프로파일을 여러 개 실행할 수 있어요.
-  challenge:
-    en: One CPU is left. What happens if both schedulers assign it at the same time?
-    ko: 하나 남은 CPU를 두 스케줄러가 동시에 할당하면 어떻게 될까요?
-  actions:
-    - label: { en: Give each scheduler a pod, ko: 스케줄러마다 파드 1개 생성 }
-      at: 75s
-      after: 2s
-      actions:
-        - do: apply
-          objects:
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: web-2 }
-              spec:
-                schedulerName: default-scheduler
-                containers:
-                  - { name: web, image: "web:1", resources: { requests: { cpu: 1 } } }
-        - do: apply
-          objects:
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: batch-2 }
-              spec:
-                schedulerName: packer
-                containers:
-                  - { name: batch, image: "batch:1", resources: { requests: { cpu: 1 } } }
-      expect:
-        - { path: pods.failed, equals: 1 }
-        - { path: events.reasons.OutOfcpu.count, equals: 1 }
-      because:
-        en: "Schedulers do not coordinate, so both pods are bound to node-2. The kubelet rejects the second pod with `OutOfcpu`."
-        ko: "스케줄러끼리는 조율하지 않아서 두 파드 모두 node-2에 바인딩돼요. kubelet이 나중 파드를 `OutOfcpu`로 거부해요."
+  task:
+    text:
+      en: Edit `pod.yaml` so that the scheduler `packer` places the pod, and apply it.
+      ko: "`packer` 스케줄러가 파드를 배치하도록 `pod.yaml` 파일을 고쳐 적용하세요."
+    start: 10s
+    settle: 8s
+    keepUntil: 0s
+    files:
+      pod.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: mail
+        spec:
+          containers:
+            - name: app
+              image: nginx:1.27
+              resources:
+                requests:
+                  cpu: 1
+    goals:
+      - id: packed
+        text:
+          en: "`packer` has placed `mail` on the fuller node."
+          ko: "`packer` 스케줄러가 `mail` 파드를 더 찬 노드에 배치했어요."
+        expect:
+          - { path: objects.pods.default/mail.spec.schedulerName, equals: packer }
+          - { path: objects.pods.default/mail.spec.nodeName, equals: node-1 }
+        because:
+          en: A scheduler takes only pods whose `spec.schedulerName` is the name of one of its profiles.
+          ko: 스케줄러는 `spec.schedulerName` 값이 자기 프로파일 이름인 파드만 처리해요.
+    cause:
+      en: The default scheduler ignored the pod. `packer` scores with `MostAllocated`, so it chose the fuller node.
+      ko: 기본 스케줄러는 이 파드를 무시했어요. `packer` 스케줄러는 `MostAllocated` 전략으로 더 찬 노드를 골랐어요.
+    solution:
+      - do: kubectl
+        command: kubectl apply -f pod.yaml
+        files:
+          pod.yaml: |
+            apiVersion: v1
+            kind: Pod
+            metadata:
+              name: mail
+            spec:
+              schedulerName: packer
+              containers:
+                - name: app
+                  image: nginx:1.27
+                  resources:
+                    requests:
+                      cpu: 1
+    wrong:
+      - name: a node selector
+        fails: packed
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: mail
+                spec:
+                  nodeSelector:
+                    scheduler: packer
+                  containers:
+                    - name: app
+                      image: nginx:1.27
+                      resources:
+                        requests:
+                          cpu: 1
+      - name: the strategy's name
+        fails: packed
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: mail
+                spec:
+                  schedulerName: most-allocated
+                  containers:
+                    - name: app
+                      image: nginx:1.27
+                      resources:
+                        requests:
+                          cpu: 1

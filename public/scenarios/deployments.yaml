@@ -273,18 +273,38 @@ summary:
         ko: "쿠버네티스 문서: 레플리케이션 컨트롤러"
       url: https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller/
   note: ""
-  challenge:
-    en: Can you scale the app down by scaling the Deployment’s ReplicaSet?
-    ko: 디플로이먼트가 소유한 레플리카셋을 직접 줄이면 파드가 줄어들까요?
-  actions:
-    - label: { en: Scale the ReplicaSet to 1, ko: 레플리카셋을 1개로 축소 }
-      at: 64s
-      after: 5s
-      show: [owner, chain, pods, images, news]
-      actions: [{ do: kubectl, command: kubectl scale replicaset -l app=web --replicas=1 }]
-      expect:
-        - { path: events.reasons.ScalingReplicaSet.message, contains: from 1 to 3 }
-        - { path: pods.ready, equals: 3 }
-      because:
-        en: The Deployment controller immediately scales the ReplicaSet back to three. Change the Deployment, not the objects that it owns.
-        ko: 디플로이먼트 컨트롤러가 레플리카셋을 곧바로 3개로 되돌려요. 파드 수는 소유자인 디플로이먼트에서 바꿔야 해요.
+  task:
+    text:
+      en: The Deployment `web` runs `shop:1`. Update it to the image `shop:2`, so that future pods use it too.
+      ko: "`web` 디플로이먼트가 `shop:1` 이미지를 실행해요. 앞으로 만들 파드에도 적용되도록 `shop:2` 이미지로 업데이트하세요."
+    start: 12s
+    settle: 15s
+    keepUntil: 0s
+    objects: []
+    timeline:
+      - at: 5s
+        do: kubectl
+        command: kubectl create deployment web --image=shop:1 --replicas=2
+    goals:
+      - id: updated
+        text:
+          en: Two ready pods and all future ones use `shop:2`.
+          ko: Ready 파드 2개와 앞으로 만들 파드가 `shop:2` 이미지를 써요.
+        expect:
+          - path: objects.deployments.default/web.spec.template.spec.containers.0.image
+            equals: shop:2
+          - { path: "pods.images.shop:2.ready", atLeast: 2 }
+        because:
+          en: Changes pass from an owner to what it owns. Editing a pod or a ReplicaSet leaves the Deployment’s template as it was.
+          ko: 변경은 소유자에서 아래로만 전달돼요. 파드나 레플리카셋을 고쳐도 디플로이먼트의 템플릿은 그대로예요.
+    cause:
+      en: The new template got a new ReplicaSet, and the Deployment moved the replicas over to it.
+      ko: 새 템플릿에 맞는 레플리카셋이 생겼고, 디플로이먼트가 레플리카를 그쪽으로 옮겼어요.
+    solution: ["kubectl set image deployment -l app=web shop=shop:2"]
+    wrong:
+      - name: the ReplicaSet
+        fails: updated
+        steps: ["kubectl set image replicaset -l app=web shop=shop:2"]
+      - name: the pods
+        fails: updated
+        steps: ["kubectl set image pod -l app=web shop=shop:2"]

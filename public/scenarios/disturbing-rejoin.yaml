@@ -274,24 +274,39 @@ summary:
     correction:
       en: A higher term only makes the leader step down. To win, a candidate needs an up-to-date log and a quorum of votes.
       ko: 높은 임기는 리더를 물러나게 할 뿐이에요. 리더가 되려면 최신 로그와 쿼럼의 표가 필요해요.
-  challenge:
-    en: Stop the leader. Does PreVote also block an election that is needed?
-    ko: 리더를 중지해 보세요. 사전 투표는 꼭 필요한 선거도 막을까요?
-  actions:
-    - label: { en: Stop the leader, ko: 리더 중지 }
-      at: 25s
-      after: 4s
-      rests: true
-      show: [members, ownTerms, timers, preVote]
-      actions: [{ do: crash, target: leader }]
-      moments:
-        replaced: { when: { event: { type: role, where: { to: leader } } } }
-      facts: { id: { memberOf: replaced }, gap: { between: [attempt, replaced] } }
-      expect:
-        - { at: { moment: attempt, plus: 500ms }, path: etcd.leaderCount, equals: 0 }
-        - { path: etcd.leaderCount, equals: 1 }
-      because:
-        en: "No. A member that no longer receives heartbeats grants the pre-vote. The real election follows, and {id} is the leader after {gap}."
-        ko: "아니요. 하트비트가 끊긴 멤버는 사전 투표에 찬성해요. 이어서 실제 선거가 열리고, {gap} 뒤에 {id:이/가} 리더가 돼요."
+  task:
+    text:
+      en: e1 is the leader, and e3 has an unreliable network. Turn on PreVote where it keeps e3 from disrupting the leader.
+      ko: 리더는 e1이고 e3의 네트워크가 불안정해요. e3이 리더를 방해하지 못하도록 알맞은 멤버에서 PreVote를 켜세요.
+    start: 5s
+    settle: 1s
+    timeline: [{ at: 3s, do: transfer, to: e1 }]
+    draft: |
+      do: set
+      rule: preVote
+      to: true
+      target: e1
+    allow: [{ do: set }]
+    goals:
+      - id: stable
+        text:
+          en: e1 stays the leader while e3 leaves and rejoins.
+          ko: e3이 끊겼다 돌아와도 e1이 계속 리더예요.
+        trial: [{ do: isolate, target: e3 }, { wait: 5s }, { do: heal }, { wait: 6s }]
+        always: [{ path: etcd.leader, equals: e1 }]
+        because:
+          en: The isolated member raises its own term, and any higher term makes the leader step down.
+          ko: 고립된 멤버는 스스로 임기를 올리고, 리더는 더 높은 임기를 보면 물러나요.
+    cause:
+      en: With PreVote, e3 keeps its term while it is alone. Any member can be cut off, so real clusters enable it on all.
+      ko: PreVote를 켜면 e3은 고립된 동안 임기를 올리지 않아요. 어느 멤버든 고립될 수 있어서 실제로는 모든 멤버에서 켜요.
+    solution: [{ do: set, rule: preVote, to: true, target: e3 }]
+    wrong:
+      - name: PreVote on the leader
+        fails: stable
+        steps: [{ do: set, rule: preVote, to: true, target: e1 }]
+      - name: PreVote on the healthy follower
+        fails: stable
+        steps: [{ do: set, rule: preVote, to: true, target: e2 }]
 focus: etcd/e3
 lanes: [you, client, raft, log, net]

@@ -261,25 +261,47 @@ summary:
     correction:
       en: etcd does not shard its data. More members only let it tolerate more failures.
       ko: etcd는 데이터를 나눠 저장하지 않아요. 멤버를 늘리면 견딜 수 있는 장애 수가 늘어날 뿐이에요.
-  challenge:
-    en: If two of the three members stop, can you still read a key? Can you change it?
-    ko: 멤버 3개 중 2개가 멈춰도 키를 읽을 수 있을까요? 바꿀 수도 있을까요?
-  actions:
-    - label: { en: "Stop two members, then read and write", ko: 멤버 2개를 멈추고 읽고 쓰기 }
-      at: 6s
-      after: 8s
-      show: [members, leader, values, clients]
-      actions:
-        - { do: crash, target: e2 }
-        - { do: crash, target: e3 }
-        - { do: get, client: app, member: e1, key: port, consistency: serializable }
-        - { do: put, client: web, member: e1, key: port, value: 8080 }
-      expect:
-        - { path: clients.app.last.text, equals: "443" }
-        - { path: clients.web.waiting, equals: 0 }
-        - { path: etcd.members.e1.keys.port, equals: "443" }
-      because:
-        en: A serializable read still works, because e1 has a replica. The write fails, because one member is not a quorum.
-        ko: e1에 복제본이 있으니 로컬 읽기는 돼요. 멤버 1개로는 쿼럼이 안 되므로 쓰기는 실패해요.
+  task:
+    text:
+      en: An app keeps its settings under `/app/`. Delete them with `etcdctl del`, and keep every other key.
+      ko: 앱이 `/app/` 아래에 설정을 저장해요. 다른 키는 그대로 두고 `etcdctl del` 명령으로 이 설정만 삭제하세요.
+    start: 6s
+    settle: 2s
+    timeline:
+      - { at: 3s, do: transfer, to: e1 }
+      - { at: 4s, do: put, client: web, member: leader, key: /app/port, value: 80 }
+      - { at: 4s, do: put, client: web, member: leader, key: /app/host, value: db }
+      - { at: 4s, do: put, client: web, member: leader, key: /apple/color, value: red }
+    allow: [{ do: etcdctl }]
+    goals:
+      - id: gone
+        text:
+          en: The app’s keys are gone.
+          ko: 앱의 키가 삭제됐어요.
+        expect:
+          - { path: etcd.members.e1.keys./app/port, exists: false }
+          - { path: etcd.members.e1.keys./app/host, exists: false }
+        because:
+          en: etcd has no directories. Without `--prefix`, a command names exactly one key.
+          ko: etcd에는 디렉터리가 없어요. `--prefix` 옵션이 없으면 정확히 그 키 하나만 가리켜요.
+      - id: kept
+        text:
+          en: The other keys remain.
+          ko: 다른 키는 남아 있어요.
+        expect: [{ path: etcd.members.e1.keys./apple/color, equals: red }]
+        because:
+          en: A prefix matches characters, so `/app` also matches `/apple`.
+          ko: 접두사는 글자 단위로 비교해서 `/app` 접두사는 `/apple` 키에도 맞아요.
+    cause:
+      en: Keys form one flat, sorted list. Kubernetes lists objects the same way, with a prefix such as `/registry/pods/`.
+      ko: 키는 계층 없이 정렬된 목록이에요. 쿠버네티스도 `/registry/pods/` 같은 접두사로 오브젝트를 조회해요.
+    solution: [{ do: etcdctl, client: you, member: e1, command: del /app/ --prefix }]
+    wrong:
+      - name: deleting it like a directory
+        fails: gone
+        steps: [{ do: etcdctl, client: you, member: e1, command: del /app/ }]
+      - name: a prefix without the slash
+        fails: kept
+        steps: [{ do: etcdctl, client: you, member: e1, command: del /app --prefix }]
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

@@ -211,20 +211,56 @@ summary:
       en: Replication protects against the failure of a minority. It does not undo a mistake, or the loss of the quorum.
       ko: 복제는 소수 멤버의 장애만 막아 줘요. 실수로 지운 데이터나 잃어버린 쿼럼은 되돌리지 못해요.
   note: ""
-  challenge:
-    en: Save the snapshot again after the write of x=2. What does the restore bring back?
-    ko: x=2를 쓴 뒤에 스냅샷을 다시 저장해 보세요. 복원하면 어떤 값이 나올까요?
-  actions:
-    - label: { en: Go back and save again, ko: 돌아가서 다시 저장 }
-      at: 5500ms
-      after: 14s
-      rests: true
-      actions: [{ do: etcdctl, client: admin, member: e1, command: snapshot save /opt/backup.db }]
-      through:
-        [{ moment: attempt, plus: 200ms }, { moment: lose, plus: 100ms }, { moment: elected }]
-      expect: [{ path: clients.admin.last.text, equals: "2" }]
-      because:
-        en: x=2. A restore returns to the moment of the snapshot, so the time between backups decides how much you can lose.
-        ko: x=2예요. 복원하면 스냅샷을 저장한 시점으로 돌아가므로, 백업 주기가 짧을수록 잃는 데이터가 적어요.
+  task:
+    text:
+      en: Your terminal talks to e1, which was cut off before x=2 was written. Save a snapshot with the latest data as `/opt/backup.db`.
+      ko: 터미널이 연결된 e1은 x=2 쓰기 전에 고립됐어요. 최신 데이터가 담긴 스냅샷을 `/opt/backup.db` 파일로 저장하세요.
+    start: 7s
+    settle: 2s
+    keepUntil: 0s
+    timeline:
+      - { at: 3s, do: transfer, to: e2 }
+      - { at: 4s, do: put, client: admin, member: leader, key: x, value: "1" }
+      - { at: 5s, do: isolate, target: e1 }
+      - { at: 6s, do: put, client: admin, member: leader, key: x, value: "2" }
+    allow: [{ do: etcdctl }]
+    goals:
+      - id: restored
+        text:
+          en: Restoring the file brings back x=2.
+          ko: 파일을 복원하면 x=2 값이 돌아와요.
+        trial:
+          - { do: wipe, target: e1 }
+          - { wait: 1s }
+          - do: etcdctl
+            client: you
+            member: e1
+            command: etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/trial --name e1 --initial-cluster e1=http://e1:2380 --initial-advertise-peer-urls http://e1:2380
+          - { wait: 1s }
+          - { do: startMember, target: e1, dataDir: /var/lib/trial }
+        expect: [{ path: etcd.members.e1.keys.x, equals: "2" }]
+        because:
+          en: "`snapshot save` copies the database of exactly one member, however stale it is. `--endpoints` chooses that member."
+          ko: "`snapshot save` 명령은 멤버 하나의 데이터베이스를 오래됐더라도 그대로 복사해요. 멤버는 `--endpoints` 옵션으로 골라요."
+    cause:
+      en: A snapshot needs no quorum, so it succeeds on a stale member too. Check `endpoint status` before a backup.
+      ko: 스냅샷에는 쿼럼이 필요 없어서 뒤처진 멤버에서도 성공해요. 백업 전에 `endpoint status` 명령으로 확인하세요.
+    solution:
+      - do: etcdctl
+        client: you
+        member: e1
+        command: --endpoints=e2:2379 snapshot save /opt/backup.db
+    wrong:
+      - name: the stale member
+        fails: restored
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: snapshot save /opt/backup.db }
+      - name: two members
+        fails: restored
+        steps:
+          - do: etcdctl
+            client: you
+            member: e1
+            command: --endpoints=e2:2379,e3:2379 snapshot save /opt/backup.db
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

@@ -201,21 +201,38 @@ summary:
     correction:
       en: One of the two holds at least half of the members, and losing it loses the quorum. You need three sites.
       ko: 둘 중 한 곳에는 멤버가 절반 이상 있어서, 그곳을 잃으면 쿼럼도 잃어요. 3곳에 나눠야 해요.
-  challenge:
-    en: How long does a write take if n3 restarts and both distant members crash?
-    ko: n3이 다시 시작하고 멀리 있는 멤버 2개가 멈추면 쓰기는 얼마나 걸릴까요?
-  actions:
-    - label: { en: "Start n3, stop n4 and n5", ko: "n3 시작, n4와 n5 중지" }
-      at: 1200ms
-      after: 5s
-      actions:
-        - { do: restart, target: n3 }
-        - { do: crash, target: n4 }
-        - { do: crash, target: n5 }
-      expect:
-        - { path: lab.etcd.all.write.p50, atLeast: 1, atMost: 12 }
-        - { path: lab.etcd.all.write.timedOut, equals: 0 }
-      because:
-        en: A write takes a few milliseconds again, because the three nearby members are a quorum. One more crash would stop all writes.
-        ko: 가까운 멤버 3개가 쿼럼이 되므로 다시 몇 ms면 끝나요. 다만 멤버가 하나 더 멈추면 쓰기를 할 수 없어요.
+  task:
+    text:
+      en: n1 is the leader and n3 is down. Speed up the one link that brings the median write under 15 ms.
+      ko: 리더는 n1이고 n3은 멈췄어요. 링크 하나를 빠르게 해서 쓰기 지연 시간의 중앙값을 15ms 아래로 낮추세요.
+    start: 3s
+    settle: 11s
+    draft: |
+      do: link
+      from: n1
+      to: n2
+      latency: 1ms
+    allow: [{ do: link }]
+    goals:
+      - id: fast
+        text:
+          en: The median write takes at most 15 ms.
+          ko: 쓰기 지연 시간의 중앙값이 15ms 이하예요.
+        expect:
+          - { path: lab.etcd.all.write.ok, atLeast: 1 }
+          - { path: lab.etcd.all.write.p50, atMost: 15 }
+        because:
+          en: The leader waits for its second-fastest follower. Followers do not replicate to each other.
+          ko: 리더는 두 번째로 빠른 팔로워를 기다려요. 팔로워끼리는 복제하지 않아요.
+    cause:
+      en: The leader and two near followers are a quorum. The remaining distant member delays nothing.
+      ko: 리더와 가까운 팔로워 2개가 쿼럼을 이뤄요. 멀리 남은 멤버는 쓰기를 늦추지 않아요.
+    solution: [{ do: link, from: n1, to: n4, latency: 1ms }]
+    wrong:
+      - name: the fastest follower
+        fails: fast
+        steps: [{ do: link, from: n1, to: n2, latency: 1ms }]
+      - name: a link between followers
+        fails: fast
+        steps: [{ do: link, from: n2, to: n4, latency: 1ms }]
 lanes: [you, etcd]

@@ -240,27 +240,61 @@ summary:
     correction:
       en: The scheduler only picks the node. The kubelet on that node starts the containers.
       ko: 스케줄러는 노드를 고르기만 해요. 컨테이너는 그 노드의 kubelet이 실행해요.
-  challenge:
-    en: "Which new node lets `train` run?"
-    ko: "어떤 노드를 추가해야 `train` 파드가 실행될까요?"
-  actions:
-    - label: { en: Add a node with 4 CPUs, ko: CPU 4개짜리 노드 추가 }
-      at: 13s
-      after: 8s
-      actions:
-        - { do: restart, target: node-d1 }
-      expect:
-        - { path: objects.nodes.node-d1.status.conditions.Ready.status, equals: "True" }
-        - { path: objects.pods.default/train.status.phase, equals: Pending }
-      because:
-        en: The pod stays Pending. A pod runs on one node, so the free CPU of several nodes does not add up.
-        ko: 파드는 여전히 Pending 상태예요. 파드는 노드 하나에서 실행되므로 여러 노드의 남는 CPU를 합칠 수 없어요.
-    - label: { en: Add a node with 8 CPUs, ko: CPU 8개짜리 노드 추가 }
-      at: 20s
-      after: 8s
-      actions:
-        - { do: restart, target: node-d2 }
-      expect: [{ path: objects.pods.default/train.spec.nodeName, equals: node-d2 }]
-      because:
-        en: The scheduler retries the pod when the node joins. The new node is feasible, so the pod is bound to it.
-        ko: 노드가 추가되면 스케줄러가 파드를 다시 시도해요. 새 노드가 피지블 노드라서 파드가 그 노드에 바인딩돼요.
+  task:
+    text:
+      en: All three nodes are cordoned, and `train` is Pending. Uncordon only the node that then passes every filter.
+      ko: 노드 3개가 모두 cordon 상태이고 `train` 파드는 Pending 상태예요. 모든 필터를 통과할 노드 하나만 uncordon하세요.
+    start: 10s
+    settle: 10s
+    keepUntil: 0s
+    cluster:
+      etcd: { members: 1 }
+      nodes:
+        - { name: node-a, cpu: 2 }
+        - { name: node-b, cpu: 8 }
+        - { name: node-c, cpu: 8, taints: [{ key: gpu, effect: NoSchedule }] }
+    timeline:
+      - { at: 5s, do: kubectl, command: kubectl cordon node-a node-b node-c }
+      - at: 7s
+        do: apply
+        objects:
+          - apiVersion: v1
+            kind: Pod
+            metadata: { name: train }
+            spec:
+              containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 5 } } }]
+    goals:
+      - id: running
+        text:
+          en: "`train` is running."
+          ko: "`train` 파드가 실행 중이에요."
+        expect: [{ path: objects.pods.default/train.status.phase, equals: Running }]
+        because:
+          en: A feasible node needs five unrequested CPUs and no taint that the pod does not tolerate.
+          ko: 실행 가능한 노드에는 요청되지 않은 CPU가 5개 있어야 하고, 파드가 허용하지 않는 테인트가 없어야 해요.
+      - id: others
+        text:
+          en: The nodes that cannot help stay cordoned.
+          ko: 도움이 안 되는 노드는 cordon 상태 그대로예요.
+        expect:
+          - { path: objects.nodes.node-a.spec.unschedulable, equals: true }
+          - { path: objects.nodes.node-c.spec.unschedulable, equals: true }
+        because:
+          en: The event names only the first filter that rejects a node. Another can fail after it.
+          ko: 이벤트에는 노드를 처음 탈락시킨 필터만 나와요. 그다음 필터에서도 탈락할 수 있어요.
+    hints:
+      - text:
+          en: Compare each node’s CPU and taints with the pod.
+          ko: 각 노드의 CPU와 테인트를 파드와 비교하세요.
+        command: kubectl describe nodes
+    cause:
+      en: "`node-a` is too small and `node-c` is tainted. One failed filter is enough to reject a node."
+      ko: "`node-a` 노드는 너무 작고 `node-c` 노드에는 테인트가 있어요. 필터 하나만 통과하지 못해도 탈락해요."
+    solution: [kubectl describe nodes, kubectl uncordon node-b]
+    wrong:
+      - name: the small node
+        fails: running
+        steps: [kubectl uncordon node-a]
+      - name: the tainted node
+        fails: running
+        steps: [kubectl uncordon node-c]

@@ -243,21 +243,52 @@ summary:
     correction:
       en: Voters first compare the term of the last entry. Length matters only if those terms are equal.
       ko: 먼저 마지막 엔트리의 임기를 비교해요. 길이는 임기가 같을 때만 따져요.
-  challenge:
-    en: Turn the rule on and repeat the same failures. Is an acknowledged write lost?
-    ko: 규칙을 켜고 같은 장애를 일으켜 보세요. “ok”를 받은 쓰기가 사라질까요?
-  actions:
-    - label: { en: Go back and turn the rule on, ko: 돌아가서 규칙 켜기 }
-      at: 550ms
-      after: 2300ms
-      rests: true
-      actions: [{ do: set, rule: ownTermCommit, to: true }]
-      expect:
-        - { path: etcd.leader, equals: e5 }
-        - { path: clients.writer.ok, equals: 0 }
-        - { path: raft.violations, equals: 0 }
-      because:
-        en: No. e5 still overwrites x=1, but e1 never committed it, so the client never received “ok”.
-        ko: 아니요. e5가 여전히 x=1을 덮어쓰지만, e1이 커밋하지 않았으므로 클라이언트는 “ok”를 받은 적이 없어요.
+  task:
+    text:
+      en: e1 has stopped, and the others are isolated. Of them, only e2 has the uncommitted entry x=1. Regroup them, more than once if needed, so that it is overwritten.
+      ko: e1은 멈췄고 나머지는 각각 고립됐어요. 그중 e2에만 커밋되지 않은 x=1 엔트리가 있어요. 이 엔트리를 덮어쓰도록 그룹을 바꾸세요. 여러 번 바꿔도 돼요.
+    start: 6s
+    settle: 8s
+    keepUntil: 0s
+    cluster: { etcd: { members: 5 }, clients: [{ name: writer }] }
+    timeline:
+      - { at: 3s, do: transfer, to: e1 }
+      - { at: 4s, do: partition, groups: [[e1, e2], [e3], [e4], [e5]] }
+      - { at: 4100ms, do: put, client: writer, member: leader, key: x, value: "1" }
+      - { at: 4300ms, do: crash, target: e1 }
+    draft: |
+      do: partition
+      groups: [[e1], [e2], [e3], [e4], [e5]]
+    allow: [{ do: partition }]
+    goals:
+      - id: lost
+        text:
+          en: x=1 is never applied.
+          ko: x=1 엔트리가 적용되지 않아요.
+        expect: [{ path: etcd.members.e2.keys.x, exists: false }]
+        because:
+          en: A leader never overwrites its own log. If e2 wins, its entry is committed.
+          ko: 리더는 자기 로그를 덮어쓰지 않아요. e2가 당선되면 그 엔트리는 커밋돼요.
+      - id: follows
+        text:
+          en: e2 has a new leader.
+          ko: e2에게 새 리더가 있어요.
+        expect:
+          - { path: etcd.leaderCount, equals: 1 }
+          - { path: etcd.members.e2.lead, notEquals: "" }
+          - { path: etcd.members.e2.lead, notEquals: e1 }
+        because:
+          en: A quorum must elect a leader, and that leader must then reach e2.
+          ko: 쿼럼이 리더를 선출한 다음, 그 리더가 e2와 통신할 수 있어야 해요.
+    cause:
+      en: A leader without the entry wrote its own at the same index, and e2 replaced x=1 with it.
+      ko: 그 엔트리가 없는 리더가 같은 인덱스에 자기 엔트리를 썼고, e2는 x=1 엔트리를 그것으로 바꿨어요.
+    solution:
+      - { do: partition, groups: [[e1, e2], [e3, e4, e5]] }
+      - { do: partition, groups: [[e1], [e2, e3, e4, e5]] }
+    wrong:
+      - name: a quorum that needs e2
+        fails: lost
+        steps: [{ do: partition, groups: [[e1, e5], [e2, e3, e4]] }]
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

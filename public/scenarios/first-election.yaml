@@ -193,34 +193,36 @@ summary:
     correction:
       en: It is a majority of all voting members, including those that have failed.
       ko: 고장 난 멤버까지 포함한 전체 투표 멤버의 과반수예요.
-  challenge:
-    en: What happens when the leader fails? And when three members fail?
-    ko: 리더가 멈추면 어떻게 될까요? 멤버 3개가 멈추면요?
-  actions:
-    - label: { en: Stop the leader, ko: 리더 중지 }
-      at: 2s
-      after: 3s
-      rests: true
-      actions: [{ do: crash, target: leader }]
-      moments:
-        replaced: { when: { event: { type: role, where: { to: leader } } } }
-      through: [{ moment: attempt, plus: 500ms }, { moment: replaced }]
-      facts: { id: { memberOf: replaced }, gap: { between: [attempt, replaced] } }
-      expect:
-        - { at: { moment: attempt, plus: 500ms }, path: etcd.leaderCount, equals: 0 }
-        - { path: etcd.leaderCount, equals: 1 }
-      because:
-        en: "The heartbeats stop and an election timeout expires. After {gap}, {id} is the leader of a new term."
-        ko: "하트비트가 끊겨 선거 타임아웃이 끝나요. {gap} 뒤에 {id:이/가} 새 임기의 리더가 돼요."
-    - label: { en: Stop three members, ko: 멤버 3개 중지 }
-      at: 2s
-      after: 4s
-      rests: true
-      show: [members, majority, ownTerms, timers]
-      actions: [{ do: crash, target: e1 }, { do: crash, target: e2 }, { do: crash, target: e3 }]
-      expect: [{ path: etcd.leaderCount, equals: 0 }]
-      because:
-        en: The two remaining members start one election after another. The quorum is still three, so neither becomes the leader.
-        ko: 남은 멤버 2개가 선거를 되풀이해요. 쿼럼은 여전히 3표이므로 리더가 나오지 않아요.
+  task:
+    text:
+      en: e1 leads five members. Partition the network so that another member is elected.
+      ko: e1이 멤버 5개의 리더예요. 다른 멤버가 선출되도록 네트워크를 분할하세요.
+    start: 5s
+    settle: 6s
+    timeline: [{ at: 3s, do: transfer, to: e1 }]
+    draft: |
+      do: partition
+      groups: [[e1, e2, e3, e4], [e5]]
+    allow: [{ do: partition }]
+    goals:
+      - id: elected
+        text:
+          en: Another member is the leader.
+          ko: 다른 멤버가 리더예요.
+        expect: [{ path: etcd.leaderCount, atLeast: 1 }, { path: etcd.leader, notEquals: e1 }]
+        because:
+          en: A candidate needs three votes from members that no longer receive e1’s heartbeats.
+          ko: 후보는 e1의 하트비트를 받지 못하는 멤버에게서 3표를 얻어야 해요.
+    cause:
+      en: The side without e1 received no heartbeats and had a quorum, so it elected a leader for a new term.
+      ko: e1이 없는 그룹은 하트비트를 받지 못했고 쿼럼이 있어서 새 임기의 리더를 선출했어요.
+    solution: [{ do: partition, groups: [[e1, e2], [e3, e4, e5]] }]
+    wrong:
+      - name: leaving e1 a quorum
+        fails: elected
+        steps: [{ do: partition, groups: [[e1, e2, e3], [e4, e5]] }]
+      - name: leaving no quorum
+        fails: elected
+        steps: [{ do: partition, groups: [[e1], [e2, e3], [e4, e5]] }]
 focus: etcd/e1
 lanes: [raft, log, net]

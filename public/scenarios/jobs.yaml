@@ -34,7 +34,7 @@ objects:
     metadata: { name: tick }
     spec:
       schedule: "* * * * *"
-      jobTemplate: &tick
+      jobTemplate:
         spec:
           template:
             spec:
@@ -262,28 +262,41 @@ summary:
     correction:
       en: A run can be skipped or, rarely, start twice. Make the work idempotent.
       ko: 실행을 건너뛰기도 하고, 드물게는 두 번 실행하기도 해요. 작업은 여러 번 실행해도 결과가 같도록 만드세요.
-  challenge:
-    en: "Set `startingDeadlineSeconds: 200` before the controller resumes. Does the warning still appear?"
-    ko: "컨트롤러가 다시 동작하기 전에 `startingDeadlineSeconds: 200`을 설정해 보세요. 그래도 경고가 나올까요?"
-  actions:
-    - label: { en: Set a starting deadline, ko: 시작 기한 설정 }
-      at: 50542s
-      after: 28s
-      actions:
-        - do: apply
-          objects:
-            - apiVersion: batch/v1
-              kind: CronJob
-              metadata: { name: tick }
-              spec: { schedule: "* * * * *", startingDeadlineSeconds: 200, jobTemplate: *tick }
-      moments:
-        started: { when: { event: { type: cronStarted, where: { missed: 4 } } } }
-      facts:
-        missed: { field: missed, of: started }
-      expect:
-        - at: { moment: started, plus: 1s }
-          path: objects.cronjobs.default/tick.status.lastScheduleTime
-          equals: "2026-01-06T08:00:00Z"
-      because:
-        en: "No warning appears. The controller counts only the {missed} runs missed within the deadline, and still starts the most recent one."
-        ko: "경고는 나오지 않아요. 컨트롤러는 기한 안에 놓친 실행 {missed}번만 집계하고, 그중 가장 최근 잡을 시작해요."
+  task:
+    text:
+      en: Run the CronJob `tick` once now, as a Job named `manual`. Then pause its schedule without deleting it.
+      ko: "`tick` 크론잡을 `manual` 잡으로 지금 한 번 실행하세요. 그리고 크론잡을 삭제하지 않고 일정을 일시 중지하세요."
+    start: 8s
+    settle: 10s
+    keepUntil: 0s
+    goals:
+      - id: ran
+        text:
+          en: The Job `manual` has succeeded.
+          ko: "`manual` 잡이 성공했어요."
+        expect: [{ path: objects.jobs.default/manual.status.succeeded, atLeast: 1 }]
+        because:
+          en: A bare pod is not a Job. `kubectl create job` can copy a CronJob’s template with `--from`.
+          ko: 파드만 만들면 잡이 아니에요. `kubectl create job` 명령은 `--from` 옵션으로 크론잡의 템플릿을 복사해요.
+      - id: paused
+        text:
+          en: "`tick` creates no more Jobs."
+          ko: "`tick` 크론잡이 잡을 더 만들지 않아요."
+        expect: [{ path: objects.cronjobs.default/tick.spec.suspend, equals: true }]
+        because:
+          en: "`concurrencyPolicy` only prevents overlapping runs. `spec.suspend` stops the schedule."
+          ko: "`concurrencyPolicy` 필드는 실행이 겹치는 것만 막아요. 일정은 `spec.suspend` 필드로 멈춰요."
+    cause:
+      en: A CronJob only creates Jobs. Suspending it does not affect Jobs that exist or that you create.
+      ko: 크론잡은 잡을 만들기만 해요. 일시 중지해도 이미 있거나 직접 만든 잡에는 영향이 없어요.
+    solution:
+      - kubectl create job manual --from=cronjob/tick
+      - kubectl patch cronjob tick -p '{"spec":{"suspend":true}}'
+    wrong:
+      - name: a bare pod
+        fails: ran
+        steps: ["kubectl run manual --image=busybox:1.36 --restart=Never -- echo tick"]
+      - name: forbidding overlaps
+        fails: paused
+        steps:
+          - kubectl patch cronjob tick -p '{"spec":{"concurrencyPolicy":"Forbid"}}'

@@ -181,22 +181,52 @@ summary:
     correction:
       en: A Lease is an ordinary object with a timestamp, used for node heartbeats and leader election. etcd does not expire it.
       ko: Lease는 갱신 시각을 적어 두는 일반 오브젝트로, 노드 하트비트와 리더 선출에 써요. etcd가 만료시키지 않아요.
-  challenge:
-    en: Only the leader counts down the TTL. When is the key deleted if the leader also crashes?
-    ko: 남은 시간은 리더만 재요. 앱에 이어 리더도 멈추면 키는 언제 삭제될까요?
-  actions:
-    - label: { en: Stop the leader after the app, ko: 앱에 이어 리더도 멈추기 }
-      at: 9s
-      after: 10s
-      actions: [{ do: crash, target: e1 }]
-      moments:
-        revoked: { when: { event: { type: leaseEnded }, after: attempt } }
-      facts: { wait: { between: [dies, revoked] } }
-      expect:
-        - { at: 15s, path: etcd.members.e2.keys./web, equals: 10.0.0.7 }
-        - { path: etcd.members.e2.revision, equals: 3 }
-      because:
-        en: "The key is deleted later, {wait} after the app’s crash. The new leader does not know the remaining time, so it restarts the TTL."
-        ko: "더 늦게, 앱이 멈추고 {wait} 뒤에 삭제돼요. 새 리더는 남은 시간을 몰라서 TTL을 처음부터 다시 재요."
+  task:
+    text:
+      en: An app holds the lease `7b`, but its key `/web` would outlive it. Use `etcdctl` to tie the key to the lease, and keep its value `10.0.0.7`.
+      ko: 앱이 `7b` 리스를 갖고 있지만 `/web` 키는 리스가 끝나도 남아요. 값 `10.0.0.7`을 유지하면서 `etcdctl` 명령으로 키를 리스에 연결하세요.
+    start: 6s
+    settle: 2s
+    keepUntil: 0s
+    timeline:
+      - { at: 3s, do: transfer, to: e1 }
+      - at: 4s
+        do: etcdctl
+        client: web
+        member: e1
+        command: lease grant 3600 --id=7b
+      - { at: 5s, do: put, client: web, member: leader, key: /web, value: 10.0.0.7 }
+    allow: [{ do: etcdctl }]
+    goals:
+      - id: present
+        text:
+          en: The key has its value.
+          ko: 키에 값이 그대로 있어요.
+        expect: [{ path: etcd.members.e1.keys./web, equals: 10.0.0.7 }]
+        because:
+          en: Clients need the address for as long as the lease lasts.
+          ko: 리스가 유지되는 동안에는 클라이언트에 이 주소가 필요해요.
+      - id: attached
+        text:
+          en: The key is deleted when the lease ends.
+          ko: 리스가 끝나면 키가 삭제돼요.
+        trial:
+          - { do: etcdctl, client: web, member: e1, command: lease revoke 7b }
+          - { wait: 1s }
+        expect: [{ path: etcd.members.e1.keys./web, exists: false }]
+        because:
+          en: A key is attached only by a `put` with `--lease`. A keep-alive renews the lease and attaches nothing.
+          ko: 키는 `put` 명령에 `--lease` 옵션을 줘야 연결돼요. keep-alive는 리스를 갱신할 뿐이에요.
+    cause:
+      en: Each `put` sets the key’s lease. A later `put` without `--lease` would detach it again.
+      ko: "`put` 명령은 매번 키의 리스를 정해요. 나중에 `--lease` 없이 쓰면 연결이 다시 풀려요."
+    solution: [{ do: etcdctl, client: you, member: e1, command: put /web 10.0.0.7 --lease=7b }]
+    wrong:
+      - name: renewing the lease
+        fails: attached
+        steps: [{ do: etcdctl, client: you, member: e1, command: lease keep-alive --once 7b }]
+      - name: writing the key again
+        fails: attached
+        steps: [{ do: etcdctl, client: you, member: e1, command: put /web 10.0.0.7 }]
 focus: etcd/e2
 lanes: [you, client, raft, log, net]

@@ -190,23 +190,35 @@ summary:
     correction:
       en: Every write goes through one leader to a quorum. More members tolerate more failures, but writes get slower.
       ko: 모든 쓰기는 리더를 거쳐 쿼럼에 복제돼요. 멤버가 늘면 장애는 더 견디지만 쓰기는 느려져요.
-  challenge:
-    en: Send x=2 to the follower e2. Does a follower reject a write?
-    ko: 팔로워 e2에 x=2를 보내 보세요. 팔로워는 쓰기를 거부할까요?
-  actions:
-    - label: { en: Write through e2, ko: e2에 쓰기 }
-      at: 3s
-      after: 200ms
-      rests: true
-      actions: [{ do: put, client: writer, member: e2, key: x, value: 2 }]
-      moments:
-        answered: { when: { event: { type: answer } } }
-      facts: { slow: { between: [attempt, answered] }, fast: { between: [write, told] } }
-      expect:
-        - { path: clients.writer.ok, equals: 3 }
-        - { path: etcd.members.e1.keys.x, equals: "2" }
-      because:
-        en: "No. e2 forwards the write to the leader and replies after the commit. That takes {slow} instead of {fast}."
-        ko: "아니요. e2는 쓰기를 리더에게 전달하고, 커밋된 뒤에 응답해요. 그래서 {fast} 대신 {slow} 걸려요."
+  task:
+    text:
+      en: e2 is the leader, e3 is cut off, and your terminal talks to e1. Use `etcdctl put` to commit the value `2` for the key `x`.
+      ko: 리더는 e2이고 e3은 고립됐으며 터미널은 e1에 연결돼 있어요. `etcdctl put` 명령으로 `x` 키에 값 `2`를 커밋하세요.
+    start: 6s
+    settle: 3s
+    timeline: [{ at: 3s, do: transfer, to: e2 }, { at: 4s, do: isolate, target: e3 }]
+    allow: [{ do: etcdctl }]
+    goals:
+      - id: committed
+        text:
+          en: A quorum has applied the write.
+          ko: 쿼럼이 쓰기를 적용했어요.
+        expect:
+          - { path: etcd.members.e1.keys.x, equals: "2" }
+          - { path: etcd.members.e2.keys.x, equals: "2" }
+        because:
+          en: A write must go to a member that can reach the leader. The key and the value are two arguments.
+          ko: 쓰기는 리더와 통신할 수 있는 멤버로 보내야 해요. 키와 값은 별도의 인자예요.
+    cause:
+      en: A follower forwards a write to the leader. Two of three members stored the entry, so it was committed without e3.
+      ko: 팔로워는 쓰기를 리더에게 전달해요. 멤버 3개 중 2개가 엔트리를 저장해서 e3 없이 커밋됐어요.
+    solution: [{ do: etcdctl, client: you, member: e1, command: put x 2 }]
+    wrong:
+      - name: the member that is cut off
+        fails: committed
+        steps: [{ do: etcdctl, client: you, member: e1, command: "--endpoints=e3:2379 put x 2" }]
+      - name: swapped arguments
+        fails: committed
+        steps: [{ do: etcdctl, client: you, member: e1, command: put 2 x }]
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

@@ -199,23 +199,36 @@ summary:
     correction:
       en: Failover restores the service. It keeps only the writes that had reached the new primary.
       ko: 장애 조치는 서비스를 되살릴 뿐이에요. 새 프라이머리에 복제된 쓰기만 남아요.
-  challenge:
-    en: "With `min-replicas-to-write 1`, an isolated Redis primary rejects writes after ten seconds. Does that prevent the loss?"
-    ko: "`min-replicas-to-write 1`로 설정하면 고립된 Redis 프라이머리는 10초 뒤부터 쓰기를 거부해요. 유실을 막을 수 있을까요?"
-  actions:
-    - label: { en: Heal and compare, ko: 복구하고 비교하기 }
-      at: 22s
-      after: 5s
-      show: [first, third, names, alone, lost]
-      actions:
-        - { do: heal }
-      facts:
-        all: { path: lab.open.lost, at: attempt-end }
-        some: { path: lab.fenced.lost, at: attempt-end }
-      expect:
-        - { path: lab.fenced.lost, atLeast: 8, atMost: 12 }
-        - { path: lab.open.lost, atLeast: 18 }
-      because:
-        en: "The setting only limits the loss: {some} writes instead of {all}. The primary still acknowledged the writes of the first ten seconds."
-        ko: "유실이 {all}개에서 {some}개로 줄어들 뿐이에요. 처음 10초 동안의 쓰기에는 여전히 성공으로 응답했어요."
+  task:
+    text:
+      en: n1 is the primary of Redis with Sentinel. Find a partition that makes Redis lose acknowledged writes.
+      ko: n1이 Sentinel을 쓰는 Redis의 프라이머리예요. Redis가 성공으로 응답한 쓰기를 잃게 되는 네트워크 분할을 찾으세요.
+    start: 2s
+    settle: 12s
+    keepUntil: 0s
+    draft: |
+      do: partition
+      groups: [[n1, n2, n3, n4], [n5]]
+    allow: [{ do: partition }]
+    goals:
+      - id: lost
+        text:
+          en: Acknowledged writes are gone after the partition ends.
+          ko: 분할이 끝나면 성공한 쓰기가 사라져요.
+        trial: [{ do: heal }, { wait: 12s }]
+        expect: [{ path: lab.open.lost, atLeast: 1 }]
+        because:
+          en: Writes are lost in a failover, and a failover needs a majority of Sentinels that cannot reach the primary.
+          ko: 쓰기는 장애 조치 때 사라져요. 장애 조치에는 프라이머리와 끊긴 Sentinel 과반수가 필요해요.
+    cause:
+      en: The old primary kept acknowledging writes while the majority promoted a replica. It discarded them when it rejoined.
+      ko: 과반수가 복제본을 승격하는 동안 이전 프라이머리는 쓰기를 계속 받았고, 다시 합류하면서 그 쓰기를 버렸어요.
+    solution: [{ do: partition, groups: [[n1, n2], [n3, n4, n5]] }]
+    wrong:
+      - name: the primary keeps a majority
+        fails: lost
+        steps: [{ do: partition, groups: [[n1, n2, n3], [n4, n5]] }]
+      - name: no side has a majority
+        fails: lost
+        steps: [{ do: partition, groups: [[n1], [n2, n3], [n4, n5]] }]
 lanes: [you, open, majority, fenced]

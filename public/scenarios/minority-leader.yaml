@@ -273,25 +273,39 @@ summary:
     correction:
       en: It has at most one leader per term. A leader of an older term can remain briefly, but cannot commit.
       ko: 한 임기에 리더가 1개 이하일 뿐이에요. 이전 임기의 리더가 잠시 남을 수 있지만 커밋은 못 해요.
-  challenge:
-    en: Partition the network so that no side has three members. Can any side write?
-    ko: 어느 쪽도 멤버가 3개가 안 되게 네트워크를 나눠 보세요. 쓰기가 되는 쪽이 있을까요?
-  actions:
-    - label: { en: Split into three sides, ko: 세 쪽으로 분할 }
-      at: 6s
-      after: 5s
-      rests: true
-      show: [members, majority, values, clients]
-      actions:
-        - { do: partition, groups: [[e1, e2], [e3, e4], [e5]] }
-        - { do: put, client: writer, member: e1, key: x, value: 3, timeout: 3s }
-        - { do: put, client: writer-2, member: e4, key: x, value: 4, timeout: 3s }
-      expect:
-        - { path: etcd.leaderCount, equals: 0 }
-        - { path: clients.writer.ok, equals: 0 }
-        - { path: clients.writer-2.unknown, equals: 1 }
-      because:
-        en: No. Without a quorum, the leader steps down and both writes time out. etcd gives up availability to stay consistent.
-        ko: 없어요. 쿼럼이 없어서 리더는 물러나고 두 쓰기 모두 타임아웃돼요. etcd는 일관성을 지키려고 가용성을 포기해요.
+  task:
+    text:
+      en: The network is partitioned, and your terminal talks to e1. Use `etcdctl put` to commit the value `3` for the key `x`.
+      ko: 네트워크가 분할됐고 터미널은 e1에 연결돼 있어요. `etcdctl put` 명령으로 `x` 키에 값 `3`을 커밋하세요.
+    start: 9s
+    settle: 3s
+    timeline:
+      - { at: 3s, do: transfer, to: e1 }
+      - { at: 4s, do: partition, groups: [[e1, e2], [e3, e4, e5]] }
+    allow: [{ do: etcdctl }]
+    goals:
+      - id: committed
+        text:
+          en: The write is committed.
+          ko: 쓰기가 커밋됐어요.
+        expect: [{ path: etcd.members.*.keys.x, equals: "3" }]
+        because:
+          en: Two of five members cannot commit. `--endpoints` chooses the member that receives the write.
+          ko: 멤버 5개 중 2개로는 커밋할 수 없어요. 쓰기를 받을 멤버는 `--endpoints` 옵션으로 골라요.
+    cause:
+      en: The side with three members has the quorum and the only leader that can commit.
+      ko: 멤버가 3개인 그룹에만 쿼럼이 있어서 그 그룹의 리더만 커밋할 수 있어요.
+    solution: [{ do: etcdctl, client: you, member: e1, command: "--endpoints=e4:2379 put x 3" }]
+    wrong:
+      - name: waiting longer for the old leader
+        fails: committed
+        steps:
+          - do: etcdctl
+            client: you
+            member: e1
+            command: --command-timeout=10s put x 3
+      - name: the old leader's follower
+        fails: committed
+        steps: [{ do: etcdctl, client: you, member: e1, command: "--endpoints=e2:2379 put x 3" }]
 lanes: [you, client, raft, log, net]
 focus: etcd/e1

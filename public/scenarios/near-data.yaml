@@ -177,40 +177,123 @@ summary:
     correction:
       en: No default plugin measures the network. You ask for proximity with podAffinity.
       ko: 네트워크를 측정하는 기본 플러그인은 없어요. 가까이 배치하려면 podAffinity를 직접 적어야 해요.
-  challenge:
-    en: What happens to a pod with required pod affinity when zone b is full?
-    ko: 영역 b가 꽉 찼을 때 필수 파드 어피니티가 있는 파드는 어떻게 될까요?
-  actions:
-    - label:
-        { en: "Restore and fill zone b, then add the pod", ko: 영역 b를 복구해 채우고 파드 추가 }
-      at: 19s
-      after: 10s
-      show: [nodes, waiting, pods, rules, zones, free, verdicts, message]
-      actions:
-        - { do: power, zone: b, to: "on" }
-        - do: apply
-          objects:
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: mail }
-              spec:
-                nodeName: node-b1
-                containers:
-                  - { name: mail, image: "mail:1", resources: { requests: { cpu: 1 } } }
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: web-3 }
-              spec:
-                affinity:
-                  podAffinity:
-                    requiredDuringSchedulingIgnoredDuringExecution:
-                      - labelSelector: { matchLabels: { app: cache } }
-                        topologyKey: topology.kubernetes.io/zone
-                containers:
-                  - { name: web, image: "web:1", resources: { requests: { cpu: 1 } } }
-      expect:
-        - { path: objects.pods.default/web-3.status.phase, equals: Pending }
-        - { path: events.reasons.FailedScheduling.message, contains: pod affinity rules }
-      because:
-        en: "The pod `web-3` stays Pending. A required rule is a filter, so the free CPU in zone a does not help."
-        ko: "`web-3` 파드는 Pending 상태로 남아요. 필수 규칙은 필터라서 영역 a에 CPU가 남아도 쓸 수 없어요."
+  task:
+    text:
+      en: "`cache` fills its node. Edit the pod affinity in `pod.yaml` so that `web` runs as near to it as possible, and apply it."
+      ko: "`cache` 파드가 노드를 가득 채웠어요. `web` 파드가 최대한 가까이에서 실행되도록 `pod.yaml` 파일의 파드 어피니티를 고쳐 적용하세요."
+    start: 8s
+    settle: 8s
+    keepUntil: 0s
+    files:
+      pod.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: web
+        spec:
+          affinity:
+            podAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                - labelSelector:
+                    matchLabels:
+                      app: cache
+                  topologyKey: kubernetes.io/hostname
+          containers:
+            - name: app
+              image: nginx:1.27
+              resources:
+                requests:
+                  cpu: 1
+    goals:
+      - id: near
+        text:
+          en: Pod affinity has placed `web` in the cache’s zone.
+          ko: 파드 어피니티로 `web` 파드가 캐시와 같은 영역에 배치됐어요.
+        expect:
+          - { path: objects.pods.default/web.spec.nodeName, equals: node-b1 }
+          - { path: objects.pods.default/web.spec.affinity.podAffinity, exists: true }
+        because:
+          en: "`topologyKey` is a node label. The pod may use only nodes that have the same value for it as the cache’s node."
+          ko: "`topologyKey` 값은 노드 레이블이에요. 파드는 그 레이블 값이 캐시의 노드와 같은 노드에만 갈 수 있어요."
+    hints:
+      - text:
+          en: Look at the nodes’ labels.
+          ko: 노드의 레이블을 살펴보세요.
+        command: kubectl get nodes --show-labels
+    cause:
+      en: With the zone label as `topologyKey`, any node in the cache’s zone satisfies the rule.
+      ko: "`topologyKey` 값이 영역 레이블이면 캐시와 같은 영역의 어느 노드든 규칙을 만족해요."
+    solution:
+      - do: kubectl
+        command: kubectl apply -f pod.yaml
+        files:
+          pod.yaml: |
+            apiVersion: v1
+            kind: Pod
+            metadata:
+              name: web
+            spec:
+              affinity:
+                podAffinity:
+                  requiredDuringSchedulingIgnoredDuringExecution:
+                    - labelSelector:
+                        matchLabels:
+                          app: cache
+                      topologyKey: topology.kubernetes.io/zone
+              containers:
+                - name: app
+                  image: nginx:1.27
+                  resources:
+                    requests:
+                      cpu: 1
+    wrong:
+      - name: a label that no node has
+        fails: near
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: web
+                spec:
+                  affinity:
+                    podAffinity:
+                      requiredDuringSchedulingIgnoredDuringExecution:
+                        - labelSelector:
+                            matchLabels:
+                              app: cache
+                          topologyKey: zone
+                  containers:
+                    - name: app
+                      image: nginx:1.27
+                      resources:
+                        requests:
+                          cpu: 1
+      - name: a label that all nodes share
+        fails: near
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: web
+                spec:
+                  affinity:
+                    podAffinity:
+                      requiredDuringSchedulingIgnoredDuringExecution:
+                        - labelSelector:
+                            matchLabels:
+                              app: cache
+                          topologyKey: kubernetes.io/os
+                  containers:
+                    - name: app
+                      image: nginx:1.27
+                      resources:
+                        requests:
+                          cpu: 1

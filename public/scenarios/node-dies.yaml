@@ -262,19 +262,33 @@ summary:
     correction:
       en: A pod never moves. It is deleted, and is replaced only if a controller owns it.
       ko: 파드는 옮겨지지 않고 삭제돼요. 관리하는 컨트롤러가 있을 때만 새 파드가 생겨요.
-  challenge:
-    en: If all nodes stop sending heartbeats at the same time, are all pods evicted?
-    ko: 모든 노드의 하트비트가 동시에 끊기면 파드가 모두 축출될까요?
-  actions:
-    - label: { en: Power off all nodes, ko: 모든 노드 끄기 }
-      at: 40s
-      after: 380s
-      show: [beats, clock, pods, grace, zones]
-      actions: [{ do: crash, target: node-1 }, { do: crash, target: node-3 }]
-      expect:
-        - { path: objects.nodes.node-1.status.conditions.Ready.status, equals: Unknown }
-        - { path: pods.active, equals: 4 }
-        - { path: pods.ending, equals: 0 }
-      because:
-        en: No pod is evicted. When every node is unreachable, the node controller assumes that the control plane has lost its connection.
-        ko: 파드는 하나도 축출되지 않아요. 모든 노드가 응답하지 않으면 노드 컨트롤러는 컨트롤 플레인의 연결 문제로 판단해요.
+  task:
+    text:
+      en: "`node-2` is powered off and will not return. Get the StatefulSet’s pod `db-0` running on another node now."
+      ko: "`node-2` 노드는 전원이 꺼졌고 돌아오지 않아요. 스테이트풀셋의 `db-0` 파드를 지금 다른 노드에서 실행하세요."
+    start: 70s
+    settle: 45s
+    keepUntil: 9s
+    timeline: [{ at: 14s, do: crash, target: node-2 }]
+    goals:
+      - id: moved
+        text:
+          en: "`db-0` is ready on another node."
+          ko: "`db-0` 파드가 다른 노드에서 Ready 상태예요."
+        expect:
+          - { path: objects.pods.default/db-0.spec.nodeName, notEquals: node-2 }
+          - { path: select.pods in default with app=db.ready, atLeast: 1 }
+        because:
+          en: The replacement needs the old pod’s name. A normal deletion waits for the kubelet to confirm it, and that kubelet is gone.
+          ko: 대체 파드는 이전 파드와 같은 이름을 써요. 일반 삭제는 kubelet의 확인을 기다리는데 그 kubelet이 없어요.
+    cause:
+      en: The pod object was removed without the kubelet. Do this only if the machine is really off, or two instances of `db-0` may run.
+      ko: kubelet 없이 파드 오브젝트를 제거했어요. 머신이 정말 꺼졌을 때만 이렇게 하세요. 아니면 `db-0` 인스턴스가 2개 실행될 수 있어요.
+    solution: [kubectl delete pod db-0 --force]
+    wrong:
+      - name: a normal deletion
+        fails: moved
+        steps: [kubectl delete pod db-0 --wait=false]
+      - name: a cordon
+        fails: moved
+        steps: [kubectl cordon node-2]

@@ -207,18 +207,36 @@ summary:
     correction:
       en: It removes all other nodes during filtering. For a preference, use preferred node affinity.
       ko: 필터링 단계에서 나머지 노드를 모두 제외해요. 선호 조건은 preferred 노드 어피니티로 적어요.
-  challenge:
-    en: "Does `db` leave node-3 if you remove the label from that node?"
-    ko: "node-3에서 레이블을 제거하면 `db` 파드가 그 노드를 떠날까요?"
-  actions:
-    - label: { en: Remove the label, ko: 레이블 제거 }
-      at: 20s
-      after: 10s
-      actions:
-        - { do: label, node: node-3, changes: [disk-] }
-      expect:
-        - { path: kubectl.last.output, contains: node/node-3 unlabeled }
-        - { path: pods.nodes.node-3.ready, equals: 2 }
-      because:
-        en: "The pod `db` keeps running on node-3. The scheduler only reads a nodeSelector when it places a pod."
-        ko: "`db` 파드는 node-3에서 계속 실행돼요. 스케줄러는 파드를 배치할 때만 nodeSelector를 확인해요."
+  task:
+    text:
+      en: The pod `cache` is Pending. Get it running on `node-2` without recreating it.
+      ko: "`cache` 파드가 Pending 상태예요. 파드를 다시 만들지 않고 `node-2` 노드에서 실행하세요."
+    start: 14s
+    settle: 10s
+    goals:
+      - id: placed
+        text:
+          en: "`cache` runs on `node-2`."
+          ko: "`cache` 파드가 `node-2` 노드에서 실행돼요."
+        expect:
+          - { path: objects.pods.default/cache.spec.nodeName, equals: node-2 }
+          - { path: objects.pods.default/cache.spec.nodeSelector.disk, equals: nvme }
+        because:
+          en: The pod selects `disk=nvme`. A `nodeSelector` reads only the node’s labels, and both key and value must match.
+          ko: 파드의 셀렉터는 `disk=nvme`예요. `nodeSelector` 필드는 노드의 레이블만 보고, 키와 값이 모두 같아야 해요.
+    hints:
+      - text:
+          en: Read the pod’s `Node-Selectors`.
+          ko: 파드의 `Node-Selectors` 항목을 읽어 보세요.
+        command: kubectl describe pod cache
+    cause:
+      en: The new label made the scheduler try the pod again, and `node-2` passed the filter.
+      ko: 레이블이 추가되자 스케줄러가 다시 시도했고 `node-2` 노드가 필터를 통과했어요.
+    solution: [kubectl label node node-2 disk=nvme]
+    wrong:
+      - name: labeling the pod
+        fails: placed
+        steps: [kubectl label pod cache disk=nvme]
+      - name: an annotation
+        fails: placed
+        steps: [kubectl annotate node node-2 disk=nvme]

@@ -204,26 +204,36 @@ summary:
     correction:
       en: They never talk to each other. The first instance to update the expired Lease becomes the leader.
       ko: 인스턴스끼리는 통신하지 않아요. 만료된 리스를 먼저 갱신한 인스턴스가 리더가 돼요.
-  challenge:
-    en: Disconnect the leader instead of stopping it. Are there ever two leaders?
-    ko: 리더를 종료하지 않고 네트워크만 끊어 보세요. 리더가 2개가 되는 순간이 있을까요?
-  actions:
-    - label: { en: Disconnect the leader, ko: 리더의 네트워크 끊기 }
-      at: 46s
-      after: 24s
-      show: [process, second, lease, countdown, pods, turns]
-      actions: [{ do: isolate, target: controller-manager-2 }]
-      moments:
-        resigned: { when: { event: { type: leaseLost } } }
-        succeeded: { when: { event: { type: elected }, after: resigned } }
-      facts:
-        deadline: { between: [attempt, resigned] }
-        takeover: { between: [attempt, succeeded] }
-      expect:
-        - at: { moment: resigned }
-          path: &changes objects.leases.kube-system/kube-controller-manager.spec.leaseTransitions
-          equals: 1
-        - { path: *changes, equals: 2 }
-      because:
-        en: "The leader cannot renew the Lease and exits after {deadline}. The other instance takes over only after {takeover}, so the two do not overlap."
-        ko: "리스를 갱신하지 못한 리더는 {deadline} 뒤에 스스로 종료하고, 다른 인스턴스는 {takeover} 뒤에야 이어받아요. 그래서 둘이 겹치지 않아요."
+  task:
+    text:
+      en: Test the failover. Find out which kube-controller-manager holds the Lease, and make the other one take over.
+      ko: 장애 조치를 시험해요. 어느 kube-controller-manager가 리스를 가졌는지 확인하고, 다른 인스턴스가 이어받게 하세요.
+    start: 12s
+    settle: 22s
+    keepUntil: 10s
+    draft: |
+      do: crash
+      target: controller-manager-2
+    allow: [{ do: crash }]
+    goals:
+      - id: failover
+        text:
+          en: The Lease has a new holder.
+          ko: 리스의 보유자가 바뀌었어요.
+        expect:
+          - path: objects.leases.kube-system/kube-controller-manager.spec.leaseTransitions
+            atLeast: 1
+        because:
+          en: A running standby takes over only when the holder stops renewing. Deleting a mirror pod does not stop its process.
+          ko: 보유자가 갱신을 멈춰야 대기 중인 인스턴스가 이어받아요. 미러 파드를 삭제해도 프로세스는 멈추지 않아요.
+    cause:
+      en: The standby waited until the Lease had not been renewed for 15 seconds, and then started its controllers.
+      ko: 대기 인스턴스는 리스가 15초 동안 갱신되지 않자 컨트롤러를 시작했어요.
+    solution: [kubectl get leases -n kube-system, { do: crash, target: controller-manager-1 }]
+    wrong:
+      - name: stopping the standby
+        fails: failover
+        steps: [{ do: crash, target: controller-manager-2 }]
+      - name: deleting the mirror pod
+        fails: failover
+        steps: [kubectl delete pod kube-controller-manager-node-a -n kube-system --wait=false]

@@ -264,19 +264,38 @@ summary:
     correction:
       en: Admission plugins, addresses, certificates and CORS are startup flags. kubectl cannot change them.
       ko: 어드미션 플러그인, 주소, 인증서, CORS는 시작할 때 읽는 플래그예요. kubectl로는 바꿀 수 없어요.
-  challenge:
-    en: What happens if you enable an admission plugin that does not exist?
-    ko: 존재하지 않는 어드미션 플러그인을 켜면 어떻게 될까요?
-  actions:
-    - label: { en: Enable the plugin Magic, ko: Magic 플러그인 켜기 }
-      at: 26s
-      after: 4s
-      actions:
-        - { do: flags, set: { enable-admission-plugins: "NodeRestriction,AlwaysPullImages,Magic" } }
-        - { do: kubectl, command: sleep 2; kubectl get pods }
-      expect:
-        - { path: kubectl.last.output, contains: refused }
-        - { path: reallyRunning.total, atLeast: 1 }
-      because:
-        en: The API server does not start, so kubectl cannot connect until you fix the manifest. Running pods keep running.
-        ko: API 서버가 시작되지 않아서 매니페스트를 고칠 때까지 kubectl이 연결하지 못해요. 실행 중인 파드는 계속 실행돼요.
+  task:
+    text:
+      en: Change the API server’s flags so that every new pod pulls its image, whatever its manifest says.
+      ko: 매니페스트와 상관없이 새 파드가 항상 이미지를 내려받도록 API 서버의 플래그를 바꾸세요.
+    start: 8s
+    settle: 6s
+    keepUntil: 0s
+    draft: |
+      do: flags
+      set:
+        enable-admission-plugins: NodeRestriction
+    allow: [{ do: flags }]
+    goals:
+      - id: pulls
+        text:
+          en: "A new pod gets `imagePullPolicy: Always`."
+          ko: "새 파드에 `imagePullPolicy: Always` 설정이 들어가요."
+        trial: ["kubectl run trial -n default --image=nginx:1.27", { wait: 2s }]
+        expect:
+          - path: objects.pods.default/trial.spec.containers.0.imagePullPolicy
+            equals: Always
+        because:
+          en: The admission plugin `AlwaysPullImages` sets this field. With an unknown plugin name, the API server does not start.
+          ko: 이 필드는 `AlwaysPullImages` 어드미션 플러그인이 채워요. 모르는 플러그인 이름이 있으면 API 서버가 시작되지 않아요.
+    cause:
+      en: The API server restarted with the plugin, which changes each new pod before it is stored.
+      ko: API 서버가 플러그인을 켜고 재시작했어요. 이 플러그인은 새 파드를 저장하기 전에 고쳐요.
+    solution: [{ do: flags, set: { enable-admission-plugins: "NodeRestriction,AlwaysPullImages" } }]
+    wrong:
+      - name: an unknown plugin
+        fails: pulls
+        steps: [{ do: flags, set: { enable-admission-plugins: "NodeRestriction,ImagePullPolicy" } }]
+      - name: another flag
+        fails: pulls
+        steps: [{ do: flags, set: { allow-privileged: "true" } }]

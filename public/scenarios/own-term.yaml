@@ -234,27 +234,46 @@ summary:
     correction:
       en: That holds only for entries of the leader’s current term.
       ko: 리더의 현재 임기에 만들어진 엔트리만 그래요.
-  challenge:
-    en: Stop e1 and e2 before the no-op entry reaches e3. Is an acknowledged write lost?
-    ko: 빈 엔트리가 e3에 복제되기 전에 e1과 e2를 중지해 보세요. “ok”를 받은 쓰기가 사라질까요?
-  actions:
-    - label: { en: Go back and stop e1 and e2, ko: "돌아가서 e1, e2 중지" }
-      at: 1750ms
-      after: 900ms
-      rests: true
-      show: [members, ownTermCommit, entries, latest, clients, titled]
-      actions: [{ do: crash, target: e1 }, { do: crash, target: e2 }]
-      expect:
-        - { path: etcd.leader, equals: e5 }
-        - { path: etcd.members.e3.keys.y, equals: "1" }
-        - { path: clients.writer.ok, equals: 0 }
-        - { path: raft.violations, equals: 0 }
-      because:
-        en: No. e5 is elected and overwrites x=1, but x=1 was never committed or acknowledged.
-        ko: 아니요. e5가 뽑혀 x=1을 덮어쓰지만, x=1은 커밋된 적도 “ok”를 받은 적도 없어요.
   find:
     label: { en: Let Orrery search, ko: Orrery로 검색 }
     goal: broken-promise
     here: true
+  task:
+    text:
+      en: e1 has stopped, and the others are isolated. Of them, only e2 has the uncommitted entry x=1. Regroup them so that it is committed, without a new write.
+      ko: e1은 멈췄고 나머지는 각각 고립됐어요. 그중 e2에만 커밋되지 않은 x=1 엔트리가 있어요. 새로 쓰지 않고 이 엔트리가 커밋되도록 그룹을 바꾸세요.
+    start: 6s
+    settle: 8s
+    keepUntil: 0s
+    cluster: { etcd: { members: 5 }, clients: [{ name: writer }] }
+    timeline:
+      - { at: 3s, do: transfer, to: e1 }
+      - { at: 4s, do: partition, groups: [[e1, e2], [e3], [e4], [e5]] }
+      - { at: 4100ms, do: put, client: writer, member: leader, key: x, value: "1" }
+      - { at: 4300ms, do: crash, target: e1 }
+    draft: |
+      do: partition
+      groups: [[e1], [e2], [e3], [e4], [e5]]
+    allow: [{ do: partition }]
+    goals:
+      - id: committed
+        text:
+          en: e2 has applied x=1.
+          ko: e2가 x=1 엔트리를 적용했어요.
+        expect: [{ path: etcd.members.e2.keys.x, equals: "1" }]
+        because:
+          en: The entry survives only if e2 wins. That is certain in a quorum that needs e2’s vote.
+          ko: e2가 당선돼야 엔트리가 남아요. e2의 표가 꼭 필요한 쿼럼에서는 e2만 당선될 수 있어요.
+    cause:
+      en: e2 won and committed a no-op entry of its own term. That also committed the older entry before it.
+      ko: e2가 당선돼 자기 임기의 no-op 엔트리를 커밋했고, 그 앞의 엔트리도 함께 커밋됐어요.
+    solution: [{ do: partition, groups: [[e1, e5], [e2, e3, e4]] }]
+    wrong:
+      - name: a quorum without the entry
+        fails: committed
+        steps: [{ do: partition, groups: [[e1, e2], [e3, e4, e5]] }]
+      - name: counting the stopped member
+        fails: committed
+        steps: [{ do: partition, groups: [[e1, e2, e3], [e4, e5]] }]
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

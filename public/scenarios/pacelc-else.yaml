@@ -250,27 +250,43 @@ summary:
     correction:
       en: E stands for “else”. It is the same system while it has no partition.
       ko: E는 “그 밖에(else)”라는 뜻으로, 같은 시스템에 분할이 없을 때를 가리켜요.
-  challenge:
-    en: "How much of the {slow} remains if n5 and its client move next to the leader?"
-    ko: "n5와 클라이언트를 리더 옆으로 옮기면 {slow} 걸리던 읽기가 얼마나 빨라질까요?"
-  facts: { slow: { between: [asks, told] } }
-  actions:
-    - label: { en: Move n5 next to the leader, ko: n5를 리더 옆으로 옮기기 }
-      at: 0s
-      after: 2s
-      show: [strict, names, places, readers, answers, times]
-      actions:
-        - { do: link, from: n1, to: n5, latency: 500us }
-        - { do: link, from: n2, to: n5, latency: 500us }
-      moments:
-        request: { when: { event: { type: Request, from: majority/c5 } } }
-        response: { when: { event: { type: Response, to: majority/c5 } } }
-      facts: { fast: { between: [request, response] } }
-      expect:
-        - { path: lab.majority.all.read.p50, atMost: 90 }
-        - { path: lab.majority.all.write.p50, atMost: 10 }
-        - { path: lab.majority.verdict.linearizable, equals: true }
-      because:
-        en: "The read takes {fast}. It still needs two round trips, but n1, n2 and n5 now form a quorum within one region."
-        ko: "읽기가 {fast} 만에 끝나요. 왕복은 여전히 2번이지만, 이제 한 리전 안의 n1, n2, n5만으로 쿼럼이 돼요."
+  task:
+    text:
+      en: The network is healthy. Bring reads under 10 ms in all three regions. The read modes are `linearizable`, `lease`, `serializable` and `leader-local`.
+      ko: 네트워크는 정상이에요. 리전 3개 모두에서 읽기를 10ms 아래로 낮추세요. 읽기 모드는 `linearizable`, `lease`, `serializable`, `leader-local` 중에서 골라요.
+    start: 2s
+    settle: 11s
+    cluster:
+      lab:
+        nodes: 5
+        regions: [[n1, n2], [n3, n4], [n5]]
+        near: 500us
+        far: 40ms
+        lanes: [{ name: etcd, preset: etcd-linearizable, title: etcd }]
+        workload: { every: 200ms, adds: none }
+    draft: |
+      do: reads
+      lane: etcd
+      mode: linearizable
+    allow: [{ do: reads }]
+    goals:
+      - id: fast
+        text:
+          en: 99% of the reads take at most 10 ms.
+          ko: 읽기의 99%가 10ms 안에 끝나요.
+        expect: [{ path: lab.etcd.all.read.p99, atMost: 10 }]
+        because:
+          en: A read that involves the leader costs a distant client a round trip between regions.
+          ko: 리더를 거치는 읽기는 먼 클라이언트에게 리전 간 왕복 시간만큼 걸려요.
+    cause:
+      en: Only a local read avoids the round trip, and it can be stale. That is PACELC’s choice of latency over consistency.
+      ko: 로컬 읽기만 왕복을 피할 수 있고, 대신 오래된 값을 읽을 수 있어요. PACELC에서 일관성보다 지연 시간을 택한 거예요.
+    solution: [{ do: reads, lane: etcd, mode: serializable }]
+    wrong:
+      - name: the leader's lease
+        fails: fast
+        steps: [{ do: reads, lane: etcd, mode: lease }]
+      - name: the leader's replica
+        fails: fast
+        steps: [{ do: reads, lane: etcd, mode: leader-local }]
 lanes: [you, majority, local]

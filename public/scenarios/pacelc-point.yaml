@@ -202,22 +202,35 @@ summary:
     correction:
       en: The A of CAP requires every running member to answer. etcd answers only on the side with a quorum.
       ko: CAP의 A는 살아 있는 모든 멤버가 응답해야 성립해요. etcd는 쿼럼이 있는 쪽에서만 응답해요.
-  challenge:
-    en: Does the median latency rise if n5, instead of n3, moves much farther away?
-    ko: n3 대신 n5를 훨씬 멀리 옮기면 지연 시간 중앙값이 늘어날까요?
-  actions:
-    - label: { en: Move n5 farther away, ko: n5를 더 멀리 옮기기 }
-      at: 0s
-      after: 5900ms
-      through: [5s]
-      actions:
-        - { do: link, from: n1, to: n5, latency: 100ms }
-        - { do: link, from: n2, to: n5, latency: 100ms }
-        - { do: link, from: n3, to: n5, latency: 100ms }
-        - { do: link, from: n4, to: n5, latency: 100ms }
-      expect:
-        - { path: lab.etcd.latency, atLeast: 0, atMost: 10 }
-      because:
-        en: The median stays low. The nearest quorum does not include n5, so only the client of n5 waits longer.
-        ko: 중앙값은 여전히 작아요. 가장 가까운 쿼럼에 n5가 없으므로 n5의 클라이언트만 더 오래 기다려요.
+  task:
+    text:
+      en: Each of the five members has one client. Find a partition in which etcd with linearizable reads still serves 70% of the requests.
+      ko: 멤버 5개에 클라이언트가 하나씩 있어요. 선형화 가능한 읽기를 쓰는 etcd가 요청의 70% 이상을 처리하는 네트워크 분할을 찾으세요.
+    start: 2s
+    settle: 8s
+    keepUntil: 0s
+    draft: |
+      do: partition
+      groups: [[n1, n2, n3], [n4, n5]]
+    allow: [{ do: partition }]
+    goals:
+      - id: served
+        text:
+          en: At least 70% of the requests succeed during the partition.
+          ko: 분할된 동안 요청의 70% 이상이 성공해요.
+        expect: [{ path: lab.etcd.answered, atLeast: 0.7 }]
+        because:
+          en: Only clients on the side with the quorum are served, and only while that side has a leader.
+          ko: 쿼럼이 있는 그룹의 클라이언트만, 그 그룹에 리더가 있는 동안에만 응답을 받아요.
+    cause:
+      en: Four of five clients stay with the quorum. A PC system loses only the clients outside it.
+      ko: 클라이언트 5개 중 4개가 쿼럼과 함께 있어요. PC 시스템은 쿼럼 밖의 클라이언트만 잃어요.
+    solution: [{ do: partition, groups: [[n1, n2, n3, n4], [n5]] }]
+    wrong:
+      - name: a bare quorum
+        fails: served
+        steps: [{ do: partition, groups: [[n1, n2, n3], [n4, n5]] }]
+      - name: no quorum
+        fails: served
+        steps: [{ do: partition, groups: [[n1, n2], [n3, n4], [n5]] }]
 lanes: [you, etcd, local]

@@ -44,8 +44,7 @@ timeline:
     name: claim
     do: apply
     objects:
-      - &claim
-        apiVersion: v1
+      - apiVersion: v1
         kind: PersistentVolumeClaim
         metadata: { name: data }
         spec:
@@ -294,27 +293,48 @@ summary:
     correction:
       en: "It means one node, whose pods can share the volume. `ReadWriteOncePod` means one pod."
       ko: "노드 1개라는 뜻이라서 그 노드의 파드들은 함께 쓸 수 있어요. 파드 1개로 제한하려면 `ReadWriteOncePod`를 써요."
-  challenge:
-    en: "Does a dynamically provisioned volume survive its claim? Can a new claim take a `Released` volume?"
-    ko: "동적으로 만든 볼륨은 클레임을 삭제해도 남을까요? 새 클레임은 `Released` 볼륨을 쓸 수 있을까요?"
-  actions:
-    - label: { en: Delete the second claim, ko: 두 번째 클레임 삭제 }
-      at: 50s
-      after: 6s
-      actions: [{ do: delete, object: pvc/logs }]
-      expect:
-        - { at: { moment: attempt }, path: cloud.volumes.length, equals: 1 }
-        - { path: cloud.volumes.length, equals: 0 }
-      because:
-        en: "The PV and its disk are deleted. The PV inherited the reclaim policy `Delete` from its StorageClass."
-        ko: "PV와 디스크가 모두 삭제돼요. 이 PV는 스토리지클래스의 반환 정책인 `Delete`를 물려받았기 때문이에요."
-    - label: { en: Recreate the first claim, ko: 첫 클레임 다시 생성 }
-      at: 50s
-      after: 18s
-      actions: [{ do: apply, objects: [*claim] }]
-      expect:
-        - { path: *phase, equals: Pending }
-        - { path: *large, equals: Released }
-      because:
-        en: "The new claim stays `Pending`. `pv-1gi` is too small, and `pv-5gi` holds the old data until an administrator reclaims it."
-        ko: "새 클레임은 `Pending` 상태로 남아요. `pv-1gi`는 너무 작고, `pv-5gi`는 이전 데이터가 남아 있어 관리자가 정리해야 쓸 수 있어요."
+  task:
+    text:
+      en: A claim was deleted by mistake, and its volume `pv-5gi` is `Released`. Edit the volume so that the new claim `rescue` binds to it.
+      ko: 클레임을 실수로 삭제해서 `pv-5gi` 볼륨이 `Released` 상태예요. 새 `rescue` 클레임이 바인딩되도록 볼륨을 고치세요.
+    start: 18s
+    settle: 18s
+    keepUntil: 11s
+    timeline:
+      - { at: 12s, do: delete, object: pvc/data }
+      - at: 15s
+        do: apply
+        objects:
+          - apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: { name: rescue }
+            spec:
+              accessModes: [ReadWriteOnce]
+              storageClassName: manual
+              resources: { requests: { storage: 2Gi } }
+    goals:
+      - id: bound
+        text:
+          en: "`rescue` is bound to `pv-5gi`."
+          ko: "`rescue` 클레임이 `pv-5gi` 볼륨에 바인딩됐어요."
+        expect:
+          - { path: objects.persistentvolumeclaims.default/rescue.status.phase, equals: Bound }
+          - path: objects.persistentvolumeclaims.default/rescue.spec.volumeName
+            equals: pv-5gi
+        because:
+          en: A `Released` volume stays reserved while its `claimRef` has the deleted claim’s UID.
+          ko: "`claimRef` 필드에 삭제된 클레임의 UID가 남아 있는 동안 `Released` 볼륨은 예약된 상태예요."
+    cause:
+      en: Without the old `claimRef`, the volume became `Available` and was bound again. `Retain` had kept its data.
+      ko: 이전 `claimRef` 필드를 지우자 볼륨이 `Available` 상태가 되어 다시 바인딩됐어요. 데이터는 `Retain` 정책 덕분에 남아 있었어요.
+    solution:
+      - kubectl patch pv pv-5gi -p '{"spec":{"claimRef":null}}'
+    wrong:
+      - name: naming the volume in the claim
+        fails: bound
+        steps:
+          - kubectl patch pvc rescue -p '{"spec":{"volumeName":"pv-5gi"}}'
+      - name: changing only the name
+        fails: bound
+        steps:
+          - kubectl patch pv pv-5gi -p '{"spec":{"claimRef":{"name":"rescue"}}}'

@@ -203,31 +203,98 @@ summary:
       en: The scheduler prefers victims whose budget allows it, but violates a budget if it finds no others.
       ko: 스케줄러는 버짓을 어기지 않는 희생 파드를 먼저 찾지만, 없으면 버짓을 어기고 선점해요.
   note: ""
-  challenge:
-    en: "Does a high-priority pod with `preemptionPolicy: Never` evict another pod?"
-    ko: "우선순위가 높아도 `preemptionPolicy: Never`인 파드는 다른 파드를 축출할까요?"
-  actions:
-    - label: { en: Create such a pod, ko: 이런 파드 생성 }
-      at: 50s
-      after: 6s
-      actions:
-        - do: apply
-          objects:
-            - apiVersion: scheduling.k8s.io/v1
-              kind: PriorityClass
-              metadata: { name: polite }
-              value: 1000
-              preemptionPolicy: Never
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: pay-never }
-              spec:
-                priorityClassName: polite
-                containers:
-                  - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
-      expect:
-        - { path: objects.pods.default/pay-never.status.phase, equals: Pending }
-        - { path: events.reasons.Preempted.count, equals: 1 }
-      because:
-        en: No pod is evicted. The new pod goes ahead of lower-priority pods in the queue, but it waits until CPU becomes free.
-        ko: 축출되는 파드는 없어요. 새 파드는 큐에서 우선순위가 낮은 파드보다 앞서지만, CPU가 빌 때까지 대기해요.
+  task:
+    text:
+      en: Both nodes are full, and `pay` needs a whole node. Edit `pod.yaml` so that the scheduler frees one, and apply it.
+      ko: 노드 2개가 모두 찼고 `pay` 파드에는 노드 하나가 통째로 필요해요. 스케줄러가 노드를 비우도록 `pod.yaml` 파일을 고쳐 적용하세요.
+    start: 10s
+    settle: 40s
+    keepUntil: 0s
+    files:
+      pod.yaml: |
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: pay
+        spec:
+          containers:
+            - name: app
+              image: nginx:1.27
+              resources:
+                requests:
+                  cpu: 2
+    goals:
+      - id: running
+        text:
+          en: "`pay` runs after a preemption."
+          ko: 선점을 거쳐 `pay` 파드가 실행돼요.
+        expect:
+          - { path: objects.pods.default/pay.status.phase, equals: Running }
+          - { path: events.reasons.Preempted.count, atLeast: 1 }
+        because:
+          en: Victims must have a lower priority, not an equal one. A pod gets its priority only from `priorityClassName`.
+          ko: 우선순위가 같은 파드는 선점할 수 없고 더 낮아야 해요. 우선순위는 `priorityClassName` 필드로만 정해요.
+    hints:
+      - text:
+          en: Compare the classes with those of the running pods.
+          ko: 실행 중인 파드의 클래스와 비교해 보세요.
+        command: kubectl get priorityclasses
+    cause:
+      en: Each node had a pod of the class `usual`, so only a higher class could free a whole node.
+      ko: 노드마다 `usual` 클래스의 파드가 있어서 더 높은 클래스만 노드를 통째로 비울 수 있었어요.
+    solution:
+      - do: kubectl
+        command: kubectl apply -f pod.yaml
+        files:
+          pod.yaml: |
+            apiVersion: v1
+            kind: Pod
+            metadata:
+              name: pay
+            spec:
+              priorityClassName: urgent
+              containers:
+                - name: app
+                  image: nginx:1.27
+                  resources:
+                    requests:
+                      cpu: 2
+    wrong:
+      - name: an equal priority
+        fails: running
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: pay
+                spec:
+                  priorityClassName: usual
+                  containers:
+                    - name: app
+                      image: nginx:1.27
+                      resources:
+                        requests:
+                          cpu: 2
+      - name: a number
+        fails: running
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: pay
+                spec:
+                  priority: 1000
+                  containers:
+                    - name: app
+                      image: nginx:1.27
+                      resources:
+                        requests:
+                          cpu: 2

@@ -216,45 +216,44 @@ summary:
     correction:
       en: That skips the cleanup and can leave objects behind. Read the conditions and fix the cause.
       ko: 그러면 정리를 건너뛰어 오브젝트가 남을 수 있어요. 컨디션을 읽고 원인을 해결하세요.
-  challenge:
-    en: "Suppose that every API responds. Can one ConfigMap with a finalizer still block the deletion of `team`?"
-    ko: "모든 API가 응답한다고 해 봐요. 파이널라이저가 붙은 컨피그맵 하나가 `team` 삭제를 막을 수 있을까요?"
-  actions:
-    - label: { en: Add the ConfigMap, ko: 컨피그맵 추가 }
-      at: 20s
-      after: 25s
-      show: &held [account, held, apis, conditions, retry]
-      actions:
-        - &repair { do: delete, object: apiservice/v1beta1.metrics.k8s.io }
-        - &notes
-          do: apply
-          objects:
-            - apiVersion: v1
-              kind: ConfigMap
-              metadata: { name: notes, namespace: team, finalizers: [example.com/backup] }
-      expect:
-        - { path: *phase, equals: Terminating }
-        - path: objects.namespaces.team.status.conditions.NamespaceFinalizersRemaining.status
-          equals: "True"
-      because:
-        en: "No controller removes the finalizer `example.com/backup`, so the ConfigMap and its namespace both remain."
-        ko: "`example.com/backup` 파이널라이저를 제거할 컨트롤러가 없어서 컨피그맵과 네임스페이스가 모두 남아요."
-    - label: { en: "Add it, then remove its finalizer", ko: 추가한 뒤 파이널라이저 제거 }
-      at: 20s
-      after: 38s
-      show: *held
-      actions:
-        - *repair
-        - *notes
-        - do: kubectl
-          command: >-
-            sleep 20; kubectl patch configmap notes -n team --type=merge
-            -p '{"metadata":{"finalizers":null}}'
-      moments:
-        removed: { when: { event: { type: emptied } } }
-      expect:
-        - { at: 39s, path: *phase, equals: Terminating }
-        - { at: { moment: removed }, path: kubectl.failed, equals: 0 }
-      because:
-        en: Without its finalizer the ConfigMap is deleted, and the next retry removes the namespace.
-        ko: 파이널라이저를 제거하면 컨피그맵이 삭제되고, 다음 재시도에서 네임스페이스도 사라져요.
+  task:
+    text:
+      en: The namespace `team` is stuck in `Terminating`, although every API responds. Find what blocks it, and let the deletion finish.
+      ko: 모든 API가 응답하는데도 `team` 네임스페이스가 `Terminating` 상태에 머물러요. 원인을 찾아 삭제가 끝나게 하세요.
+    start: 16s
+    settle: 60s
+    keepUntil: 0s
+    objects:
+      - { apiVersion: v1, kind: Namespace, metadata: { name: team } }
+      - apiVersion: v1
+        kind: ConfigMap
+        metadata: { name: notes, namespace: team, finalizers: [example.com/backup] }
+    timeline: [{ at: 7s, do: kubectl, command: kubectl delete namespace team --wait=false }]
+    goals:
+      - id: gone
+        text:
+          en: "`team` and everything in it are gone."
+          ko: "`team` 네임스페이스와 그 안의 오브젝트가 모두 사라졌어요."
+        expect:
+          - { path: objects.configmaps.team/notes, exists: false }
+          - { path: objects.namespaces.team, exists: false }
+        because:
+          en: An object stays until its list of finalizers is empty. `--force` does not skip finalizers.
+          ko: 오브젝트는 파이널라이저 목록이 빌 때까지 남아요. `--force` 옵션도 파이널라이저를 건너뛰지 않아요.
+    hints:
+      - text:
+          en: Read the namespace’s conditions.
+          ko: 네임스페이스의 컨디션을 읽어 보세요.
+        command: kubectl describe namespace team
+    cause:
+      en: No controller was left to remove the ConfigMap’s finalizer. Removing it yourself also skips the cleanup that it stood for.
+      ko: 컨피그맵의 파이널라이저를 제거할 컨트롤러가 없었어요. 직접 제거하면 그 정리 작업도 건너뛰게 돼요.
+    solution:
+      - kubectl patch configmap notes -n team -p '{"metadata":{"finalizers":null}}'
+    wrong:
+      - name: forcing the ConfigMap
+        fails: gone
+        steps: [kubectl delete configmap notes -n team --force --grace-period=0 --wait=false]
+      - name: forcing the namespace
+        fails: gone
+        steps: [kubectl delete namespace team --force --wait=false]

@@ -306,24 +306,39 @@ summary:
     correction:
       en: It can still be committed later. Read the key before you retry.
       ko: 나중에 커밋될 수도 있어요. 재시도하기 전에 키를 읽어 확인하세요.
-  challenge:
-    en: Only e3 is down now. Does a new write succeed?
-    ko: 이제 e3만 멈춰 있어요. 새 쓰기는 성공할까요?
-  actions:
-    - label: { en: Write x=3, ko: x=3 쓰기 }
-      at: 16s
-      after: 200ms
-      rests: true
-      actions: [{ do: put, client: writer, member: e1, key: x, value: 3 }]
-      moments:
-        answered: { when: { event: { type: answer } } }
-      facts: { took: { between: [attempt, answered] } }
-      expect:
-        - { path: clients.writer.last.outcome, equals: ok }
-        - { path: etcd.members.e2.keys.x, equals: "3" }
-        - { path: etcd.members.e3.status, equals: stopped }
-      because:
-        en: "Yes, in {took}. e1 and e2 are a quorum, but the cluster cannot tolerate another failure."
-        ko: "네, {took} 만에 성공해요. e1과 e2가 쿼럼이기 때문이에요. 다만 장애가 하나 더 나면 견디지 못해요."
+  task:
+    text:
+      en: e2 and e3 have stopped, and their disks are intact. Get a leader again. You can `restart` a `target`, or use `addMember` or `removeMember` with a `member`.
+      ko: e2와 e3이 멈췄고 디스크는 멀쩡해요. 리더가 다시 나오게 하세요. `restart`에는 `target`, `addMember`와 `removeMember`에는 `member` 필드를 적어요.
+    start: 8s
+    settle: 6s
+    timeline:
+      - { at: 3s, do: transfer, to: e1 }
+      - { at: 4s, do: crash, target: e2 }
+      - { at: 4s, do: crash, target: e3 }
+    draft: |
+      do: removeMember
+      member: e3
+    allow: [{ do: restart }, { do: removeMember }, { do: addMember }]
+    goals:
+      - id: leader
+        text:
+          en: The cluster has a leader.
+          ko: 클러스터에 리더가 있어요.
+        expect: [{ path: etcd.leaderCount, equals: 1 }]
+        because:
+          en: One of three members is no quorum. A membership change is a log entry, so it needs a quorum too.
+          ko: 멤버 3개 중 1개는 쿼럼이 아니에요. 멤버 변경도 로그 엔트리라서 쿼럼이 필요해요.
+    cause:
+      en: One restarted member restores the quorum of two, and no committed write is lost.
+      ko: 멤버 1개만 재시작해도 쿼럼이 돌아오고, 커밋된 쓰기는 사라지지 않아요.
+    solution: [{ do: restart, target: e2 }]
+    wrong:
+      - name: removing a stopped member
+        fails: leader
+        steps: [{ do: removeMember, member: e3 }]
+      - name: adding a member
+        fails: leader
+        steps: [{ do: addMember, member: e4 }]
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

@@ -258,37 +258,49 @@ summary:
     correction:
       en: RBAC has no deny rules, so permissions only add up. To take one away, remove its rule or binding.
       ko: RBAC에는 거부 규칙이 없어서 권한은 더해지기만 해요. 권한을 빼려면 규칙이나 바인딩을 삭제해요.
-  challenge:
-    en: "Can `monitor` delete a pod in `team`? Can it list the pods in another namespace?"
-    ko: "`monitor` 계정으로 `team` 네임스페이스의 파드를 삭제할 수 있을까요? 다른 네임스페이스의 파드 목록은 읽을 수 있을까요?"
-  actions:
-    - label: { en: Delete a pod, ko: 파드 삭제 }
-      at: 23s
-      after: 50ms
-      actions:
-        - {
-            do: request,
-            by: *monitor,
-            method: DELETE,
-            path: /api/v1/namespaces/team/pods/dashboard,
-          }
-      moments: &denied
-        denied:
-          {
-            when:
-              { event: { type: replied, where: { resource: pods, code: 403 } }, after: attempt },
-          }
-      expect: &isDenied [{ at: { moment: denied }, path: pods.active, equals: 1 }]
-      because:
-        en: "The request is denied. The Role allows only the verbs `get` and `list`."
-        ko: "거부돼요. 롤이 허용하는 동작은 `get`, `list`뿐이에요."
-    - label: { en: List the pods in default, ko: default의 파드 목록 조회 }
-      at: 23s
-      after: 50ms
-      actions:
-        - { do: request, by: *monitor, path: /api/v1/namespaces/default/pods }
-      moments: *denied
-      expect: *isDenied
-      because:
-        en: "The request is denied. The RoleBinding applies only in `team`, and the ClusterRole covers only nodes."
-        ko: "거부돼요. 롤바인딩은 `team` 네임스페이스에만 적용되고, 클러스터롤에는 노드 권한만 있어요."
+  task:
+    text:
+      en: Bind the ClusterRole `pod-reader` so that the ServiceAccount `monitor` of the namespace `team` can list pods in `default`, and nowhere else.
+      ko: "`team` 네임스페이스의 `monitor` 서비스어카운트가 `default` 네임스페이스에서만 파드를 조회하도록 `pod-reader` 클러스터롤을 바인딩하세요."
+    start: 8s
+    settle: 2s
+    keepUntil: 0s
+    timeline:
+      - at: 5s
+        do: kubectl
+        command: kubectl create clusterrole pod-reader --verb=list --resource=pods
+    goals:
+      - id: allowed
+        text:
+          en: "`monitor` can list pods in `default`."
+          ko: "`monitor` 계정이 `default` 네임스페이스의 파드를 조회할 수 있어요."
+        expect:
+          [{ path: "can.system:serviceaccount:team:monitor list pods in default", equals: true }]
+        because:
+          en: A RoleBinding grants access in its own namespace, wherever its subject is.
+          ko: 롤바인딩은 대상이 어디에 있든 롤바인딩이 속한 네임스페이스의 권한을 줘요.
+      - id: limited
+        text:
+          en: "`monitor` can do nothing more."
+          ko: "`monitor` 계정에 그 밖의 권한은 없어요."
+        expect:
+          - { path: "can.system:serviceaccount:team:monitor list pods in team", equals: false }
+          - path: can.system:serviceaccount:team:monitor list services in default
+            equals: false
+        because:
+          en: The binding decides where a role applies. A ClusterRoleBinding applies in every namespace.
+          ko: 롤이 적용되는 범위는 바인딩이 정해요. 클러스터롤바인딩은 모든 네임스페이스에 적용돼요.
+    cause:
+      en: A RoleBinding can refer to a ClusterRole, and limits it to one namespace.
+      ko: 롤바인딩은 클러스터롤을 참조할 수 있고, 그 권한을 네임스페이스 하나로 제한해요.
+    solution:
+      - kubectl create rolebinding read -n default --clusterrole=pod-reader --serviceaccount=team:monitor
+    wrong:
+      - name: the subject's namespace
+        fails: allowed
+        steps:
+          - kubectl create rolebinding read -n team --clusterrole=pod-reader --serviceaccount=team:monitor
+      - name: the whole cluster
+        fails: limited
+        steps:
+          - kubectl create clusterrolebinding read-pods --clusterrole=pod-reader --serviceaccount=team:monitor

@@ -181,27 +181,32 @@ summary:
     correction:
       en: Only kube-apiserver talks to etcd. A controller reads its cache, which can be stale.
       ko: etcd와 통신하는 컴포넌트는 kube-apiserver뿐이에요. 컨트롤러는 캐시를 읽고, 캐시의 값은 오래됐을 수 있어요.
-  challenge:
-    en: "Scale `web` down to two replicas. Does the controller react if it cannot reach kube-apiserver?"
-    ko: "`web` 레플리카를 2개로 줄여 보세요. kube-apiserver와 연결이 끊긴 컨트롤러도 반응할까요?"
-  actions:
-    - label: { en: "Disconnect, then scale down", ko: 연결을 끊고 줄이기 }
-      at: 36s
-      after: 4s
-      actions:
-        - { do: isolate, target: controller-manager }
-        - &down { do: scale, object: replicaset/web, replicas: 2 }
-      expect:
-        - { path: objects.replicasets.default/web.spec.replicas, equals: 2 }
-        - { path: pods.active, equals: 4 }
-      because:
-        en: The watch delivers nothing, so the cache is stale and no key is queued. All four pods keep running.
-        ko: 워치로 변경이 오지 않아 캐시가 갱신되지 않고, 키도 큐에 들어가지 않아요. 파드 4개는 계속 실행돼요.
-    - label: { en: Scale down while connected, ko: 연결된 채로 줄이기 }
-      at: 36s
-      after: 800ms
-      actions: [*down]
-      expect: [{ path: pods.active, equals: 2 }]
-      because:
-        en: The watch delivers the change. The reconcile finds too many pods and deletes two.
-        ko: 워치로 변경이 전달돼요. 조정 과정에서 파드가 많다는 것을 확인하고 2개를 삭제해요.
+  task:
+    text:
+      en: Keep the two pods of `web` for debugging, and make the ReplicaSet start two fresh ones. Do not change the ReplicaSet.
+      ko: "`web` 파드 2개를 디버깅용으로 남기고, 레플리카셋이 새 파드 2개를 시작하게 하세요. 레플리카셋은 바꾸지 마세요."
+    start: 12s
+    settle: 8s
+    keepUntil: 0s
+    goals:
+      - id: released
+        text:
+          en: Four pods run, and the ReplicaSet counts two.
+          ko: 파드 4개가 실행되고 레플리카셋은 그중 2개만 집계해요.
+        expect:
+          - { path: select.pods in default.active, equals: 4 }
+          - { path: select.pods in default with app=web.active, equals: 2 }
+        because:
+          en: A reconcile counts the pods that match the selector `app=web`. Additional labels do not matter.
+          ko: 조정할 때는 `app=web` 셀렉터에 맞는 파드를 집계해요. 다른 레이블이 더 있어도 상관없어요.
+    cause:
+      en: The pods no longer matched the selector. The next reconcile released them and created the missing replicas.
+      ko: 파드가 셀렉터에 맞지 않게 되자, 다음 조정에서 소유 관계를 끊고 모자란 레플리카를 만들었어요.
+    solution: [kubectl label pods -l app=web app=debug --overwrite]
+    wrong:
+      - name: an additional label
+        fails: released
+        steps: [kubectl label pods -l app=web mode=debug --overwrite]
+      - name: deleting the pods
+        fails: released
+        steps: [kubectl delete pods -l app=web]

@@ -307,44 +307,41 @@ summary:
     correction:
       en: Reads (get, list and watch) skip admission. They still need authentication and authorization.
       ko: 읽기 요청(get, list, watch)은 어드미션을 거치지 않아요. 인증과 인가는 똑같이 거쳐요.
-  challenge:
-    en: Bob may not read Secrets. Can he find out from the error whether a Secret exists?
-    ko: Bob은 시크릿을 읽을 권한이 없어요. 오류를 보고 시크릿이 있는지 알아낼 수 있을까요?
-  actions:
-    - label: { en: "Bob: missing Secret", ko: "Bob: 없는 시크릿" }
-      at: 17s
-      after: 50ms
-      actions:
-        - { do: request, by: { token: bob-9c1 }, path: /api/v1/namespaces/team/secrets/ghost }
-      moments: &denied
-        denied:
-          when:
-            { event: { type: replied, where: { resource: secrets, code: 403 } }, after: attempt }
-      expect:
-        &isDenied [{ at: { moment: denied }, path: objects.secrets.team/db.kind, equals: Secret }]
-      because:
-        en: "Bob receives `403 Forbidden`. Authorization runs before the API server looks up the Secret."
-        ko: "`403 Forbidden` 응답을 받아요. API 서버는 시크릿을 찾기 전에 인가부터 해요."
-    - label: { en: "Bob: existing Secret", ko: "Bob: 있는 시크릿" }
-      at: 18s
-      after: 50ms
-      actions:
-        - { do: request, by: { token: bob-9c1 }, path: /api/v1/namespaces/team/secrets/db }
-      moments: *denied
-      expect: *isDenied
-      because:
-        en: "Bob receives `403 Forbidden` whether or not the Secret exists, so he learns nothing."
-        ko: "시크릿이 있든 없든 응답은 `403 Forbidden`이라서 Bob은 아무것도 알아낼 수 없어요."
-    - label: { en: "Admin: missing Secret", ko: "관리자: 없는 시크릿" }
-      at: 19s
-      after: 50ms
-      actions:
-        - { do: request, path: /api/v1/namespaces/team/secrets/ghost }
-      moments:
-        missing:
-          when:
-            { event: { type: replied, where: { resource: secrets, code: 404 } }, after: attempt }
-      expect: [{ at: { moment: missing }, path: objects.secrets.team/db.kind, equals: Secret }]
-      because:
-        en: "Only a user who may read Secrets receives `404 NotFound`."
-        ko: "`404 NotFound` 응답은 시크릿을 읽을 권한이 있는 사용자만 받아요."
+  task:
+    text:
+      en: "`kubectl run shop --image=nginx -n team --as=Ann` is rejected with 403. Find the stage that rejects it, and fix that. Keep the pod `web` and the quota."
+      ko: "`kubectl run shop --image=nginx -n team --as=Ann` 명령이 403으로 거부돼요. 거부하는 단계를 찾아 고치세요. `web` 파드와 쿼터는 남겨 두세요."
+    start: 9s
+    settle: 4s
+    goals:
+      - id: admitted
+        text:
+          en: Ann can create the pod.
+          ko: Ann이 파드를 만들 수 있어요.
+        trial: [kubectl run shop --image=nginx -n team --as=Ann, { wait: 2s }]
+        expect: [{ path: objects.pods.team/shop, exists: true }]
+        because:
+          en: Both authorization and admission return 403. This message says `exceeded quota`, and no permission overrides a quota.
+          ko: 인가와 어드미션 모두 403을 반환해요. 이 메시지는 `exceeded quota`이고, 어떤 권한으로도 쿼터를 넘을 수 없어요.
+      - id: kept
+        text:
+          en: "`web` and the quota still exist."
+          ko: "`web` 파드와 쿼터가 남아 있어요."
+        expect:
+          - { path: objects.pods.team/web, exists: true }
+          - { path: objects.resourcequotas.team/q, exists: true }
+        because:
+          en: A quota can be edited, so nothing has to be deleted.
+          ko: 쿼터는 고칠 수 있으므로 아무것도 삭제할 필요가 없어요.
+    cause:
+      en: Ann was authorized all along. The ResourceQuota plugin rejected the pod in validating admission.
+      ko: Ann은 처음부터 인가를 통과했어요. 검증 어드미션에서 ResourceQuota 플러그인이 파드를 거부했어요.
+    solution:
+      - kubectl patch quota q -n team -p '{"spec":{"hard":{"pods":"2"}}}'
+    wrong:
+      - name: more permissions
+        fails: admitted
+        steps: [kubectl create rolebinding boss -n team --clusterrole=cluster-admin --user=Ann]
+      - name: deleting the quota
+        fails: kept
+        steps: [kubectl delete quota q -n team]

@@ -251,21 +251,41 @@ summary:
       en: Adding a voting member first raises the quorum from two to three while only two members run.
       ko: 투표 멤버를 먼저 추가하면 실행 중인 멤버는 2개인데 쿼럼만 3개로 늘어요.
   note: ""
-  challenge:
-    en: Can you restart e3 with an empty disk instead of replacing it?
-    ko: 교체하지 않고 e3을 빈 디스크로 재시작하면 안 될까요?
-  actions:
-    - label: { en: Go back and restart e3, ko: 돌아가서 e3 재시작 }
-      at: 8500ms
-      after: 1s
-      rests: true
-      show: [members, leader, disks, voters]
-      actions: [{ do: restart, target: e3 }]
-      expect:
-        - { path: etcd.members.e3.status, equals: stopped }
-        - { path: etcd.members.e3.exit, contains: bootstrapped }
-      because:
-        en: "No. e3 exits with `has already been bootstrapped`. It has lost the votes and entries that the others rely on, so it can return only as a new member."
-        ko: "안 돼요. e3은 `has already been bootstrapped` 오류로 종료해요. 자신의 투표 기록과 엔트리를 잃었으므로 새 멤버로만 다시 합류할 수 있어요."
+  task:
+    text:
+      en: e3 has lost its disk. Use `etcdctl member` to prepare the cluster for its replacement e4, which must not count toward the quorum yet.
+      ko: e3이 디스크를 잃었어요. `etcdctl member` 명령으로 새 멤버 e4를 받을 준비를 하세요. e4는 아직 쿼럼 계산에 들어가면 안 돼요.
+    start: 11s
+    settle: 2s
+    timeline: [{ at: 3s, do: transfer, to: e1 }]
+    allow: [{ do: etcdctl }]
+    goals:
+      - id: voters
+        text:
+          en: Only the two healthy members vote.
+          ko: 정상 멤버 2개만 투표해요.
+        expect: [{ path: etcd.voters, equals: 2 }, { path: etcd.leaderCount, equals: 1 }]
+        because:
+          en: A failed member is a voter until it is removed, and a new one is a voter unless it is a learner.
+          ko: 고장 난 멤버는 제거할 때까지 투표 멤버이고, 새 멤버도 러너가 아니면 투표 멤버예요.
+      - id: joins
+        text:
+          en: e4 receives the data once it is started.
+          ko: e4를 시작하면 데이터를 받아요.
+        trial: [{ do: startMember, target: e4 }]
+        expect: [{ path: etcd.members.e4.keys.x, equals: "1" }]
+        because:
+          en: e4 must be added before it starts. etcd rejects that while a voter is unreachable.
+          ko: e4는 시작하기 전에 추가해야 해요. 연결되지 않는 투표 멤버가 있으면 etcd가 추가를 거부해요.
+    cause:
+      en: Remove first, then add a learner. It catches up without affecting the quorum, and can then be promoted.
+      ko: 먼저 제거하고 러너로 추가해요. 러너는 쿼럼에 영향을 주지 않고 따라잡은 뒤 승격할 수 있어요.
+    solution:
+      - { do: etcdctl, client: you, member: e1, command: member remove e3 }
+      - { do: etcdctl, client: you, member: e1, command: member add e4 --learner }
+    wrong:
+      - name: adding first
+        fails: voters
+        steps: [{ do: etcdctl, client: you, member: e1, command: member add e4 }]
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

@@ -218,22 +218,31 @@ summary:
     correction:
       en: It maintains a number of pods and never creates nodes.
       ko: 이 컨트롤러는 파드 수만 유지하고, 노드는 만들지 않아요.
-  challenge:
-    en: Does the app come back if you delete all three pods at the same time?
-    ko: 파드 3개를 한꺼번에 삭제해도 앱이 복구될까요?
-  actions:
-    - label: { en: Delete all three pods, ko: 파드 3개 모두 삭제 }
-      at: 30s
-      after: 6s
-      show: [wanted, nodes, pods, controller]
-      through: [{ moment: attempt, plus: 300ms }, { moment: attempt, plus: 1s }]
-      actions:
-        - { do: delete, object: pod, selector: app=web }
-      facts:
-        ready: { path: pods.ready, at: attempt-end }
-      expect:
-        - { at: { moment: attempt, plus: 300ms }, path: pods.ending, equals: 3 }
-        - { path: pods.ready, equals: 3 }
-      because:
-        en: "The app comes back with {ready} new pods. The desired state is stored in the ReplicaSet, not in the pods."
-        ko: "새 파드 {ready}개로 앱이 복구돼요. 의도한 상태는 파드가 아니라 레플리카셋에 저장되어 있기 때문이에요."
+  task:
+    text:
+      en: The ReplicaSet `web` runs three pods. Reduce them to one, so that the others do not come back.
+      ko: "`web` 레플리카셋이 파드 3개를 실행해요. 나머지가 되살아나지 않게 파드를 1개로 줄이세요."
+    start: 12s
+    settle: 8s
+    goals:
+      - id: one
+        text:
+          en: Exactly one pod of `web` is left.
+          ko: "`web` 파드가 정확히 1개 남아 있어요."
+        expect:
+          - { path: select.pods in default with app=web.active, equals: 1 }
+          - { path: objects.replicasets.default/web.spec.replicas, equals: 1 }
+        because:
+          en: The controller restores the number in `spec.replicas`, whatever you do to the pods. `kubectl scale` changes that number.
+          ko: 파드를 어떻게 하든 컨트롤러는 `spec.replicas` 값에 맞춰요. 이 값은 `kubectl scale` 명령으로 바꿔요.
+    cause:
+      en: You changed the desired state, and the controller deleted the two extra pods.
+      ko: 의도한 상태를 바꾸자 컨트롤러가 남는 파드 2개를 삭제했어요.
+    solution: [kubectl scale replicaset web --replicas=1]
+    wrong:
+      - name: deleting two pods
+        fails: one
+        steps: [kubectl delete pods --field-selector spec.nodeName!=node-a]
+      - name: deleting the ReplicaSet
+        fails: one
+        steps: [kubectl delete replicaset web]

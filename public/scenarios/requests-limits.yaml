@@ -257,41 +257,52 @@ summary:
     correction:
       en: It only adds up requests. If you set only a limit, the request defaults to that limit.
       ko: request만 합산해요. 다만 limit만 적으면 request도 같은 값으로 설정돼요.
-  challenge:
-    en: How much CPU is requested if each pod only requests what it uses?
-    ko: 파드마다 실제 사용량만큼만 요청하면 request의 합은 얼마가 될까요?
-  actions:
-    - label: { en: Recreate the pods with smaller requests, ko: request를 줄여 파드 다시 생성 }
-      at: 20s
-      after: 8s
-      actions:
-        - { do: delete, object: pod/db }
-        - { do: delete, object: pod/shop }
-        - { do: delete, object: pod/report }
-        - do: apply
-          objects:
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: db-2 }
-              spec:
-                containers:
-                  - { name: db, image: "db:1", resources: { requests: { cpu: 400m } } }
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: shop-2 }
-              spec:
-                containers:
-                  - { name: shop, image: "shop:1", resources: { requests: { cpu: 120m } } }
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: report-2 }
-              spec:
-                containers:
-                  - { name: report, image: "report:1", resources: { requests: { cpu: 200m } } }
-      facts: { requested: { path: machines.node-1.cpu.requested, at: attempt-end } }
-      expect:
-        - { path: pods.ready, equals: 4 }
-        - { path: machines.node-1.cpu.requested, atMost: 1 }
-      because:
-        en: "The requests drop to {requested} CPUs. The pods use as much as before, but the scheduler can now place more pods on the node."
-        ko: "request의 합이 CPU {requested}개로 줄어요. 사용량은 그대로지만 스케줄러는 이 노드에 파드를 더 배치할 수 있어요."
+  task:
+    text:
+      en: The pod of the Deployment `small` is Pending, although the node is almost idle. It needs 100m of CPU. Get it running beside the other three pods.
+      ko: 노드가 거의 놀고 있는데도 `small` 디플로이먼트의 파드가 Pending 상태예요. 이 파드에는 CPU 100m가 필요해요. 다른 파드 3개와 함께 실행하세요.
+    start: 10s
+    settle: 10s
+    keepUntil: 0s
+    timeline:
+      - at: 6s
+        do: apply
+        objects:
+          - apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: small }
+            spec:
+              selector: { matchLabels: { app: small } }
+              template:
+                metadata: { labels: { app: small } }
+                spec:
+                  containers:
+                    [{ name: app, image: "small:1", resources: { requests: { cpu: 500m } } }]
+    goals:
+      - id: running
+        text:
+          en: All four pods are ready, and `small` requests what it needs.
+          ko: 파드 4개가 Ready 상태이고 `small` 파드는 필요한 만큼 요청해요.
+        expect:
+          - { path: select.pods in default.ready, atLeast: 4 }
+          - path: objects.deployments.default/small.spec.template.spec.containers.0.resources.requests.cpu
+            atLeast: 0.1
+        because:
+          en: The scheduler adds up requests, and ignores limits and usage. The other pods leave 120m unrequested.
+          ko: 스케줄러는 request만 더하고 limit과 사용량은 보지 않아요. 다른 파드가 요청하고 남은 양은 120m예요.
+    hints:
+      - text:
+          en: Read the node’s `Allocated resources`.
+          ko: 노드의 `Allocated resources` 항목을 읽어 보세요.
+        command: kubectl describe node node-1
+    cause:
+      en: The smaller request fits into the 120m that no other pod has requested.
+      ko: 줄인 request가 다른 파드가 요청하지 않은 120m 안에 들어가요.
+    solution: [kubectl set resources deployment small --requests=cpu=100m]
+    wrong:
+      - name: a limit
+        fails: running
+        steps: [kubectl set resources deployment small --limits=cpu=500m]
+      - name: no unit
+        fails: running
+        steps: [kubectl set resources deployment small --requests=cpu=100]

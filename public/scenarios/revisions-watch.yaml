@@ -298,22 +298,59 @@ summary:
     correction:
       en: It discards only overwritten and deleted values. Every key keeps its current value.
       ko: 덮어썼거나 삭제한 값만 지워요. 각 키의 현재 값은 그대로 남아요.
-  challenge:
-    en: "Which revision does the next write to `color` get if another key changes first?"
-    ko: "다른 키를 먼저 바꾸면 `color` 키의 다음 리비전은 몇이 될까요?"
-  actions:
-    - label: { en: "Write size, then color", ko: size 키 다음에 color 키 쓰기 }
-      at: 8s
-      after: 1s
-      actions:
-        - { do: etcdctl, client: writer, member: e1, command: put size large }
-        - { do: etcdctl, client: writer, member: e1, command: put color pink }
-      facts:
-        next: { path: etcd.members.e1.records.color.mod, at: attempt-end }
-        other: { path: etcd.members.e1.records.size.mod, at: attempt-end }
-      expect: [{ path: clients.client.watches.1.revisions, equals: "3, 4, 5, 6, 7, 9" }]
-      because:
-        en: "`color` gets revision {next}, because `size` took {other}. One counter covers all keys, so the watch has missed nothing."
-        ko: "`size` 키가 리비전 {other:을/를} 써서 `color` 키는 {next:이/가} 돼요. 모든 키가 번호를 함께 쓰므로 워치가 놓친 변경은 없어요."
+  task:
+    text:
+      en: The store is at revision 6. A disconnected watcher has received everything up to revision 4. Run `etcdctl compact` with the highest revision that still lets it resume.
+      ko: 저장소의 리비전은 6이고, 연결이 끊긴 클라이언트는 리비전 4까지 받았어요. watch를 이어 갈 수 있는 가장 높은 리비전으로 `etcdctl compact` 명령을 실행하세요.
+    start: 6s
+    settle: 2s
+    timeline:
+      - { at: 3s, do: transfer, to: e1 }
+      - { at: 4s, do: put, client: writer, member: leader, key: color, value: red }
+      - at: 4200ms
+        do: put
+        client: writer
+        member: leader
+        key: color
+        value: blue
+      - at: 4400ms
+        do: put
+        client: writer
+        member: leader
+        key: color
+        value: green
+      - at: 4600ms
+        do: put
+        client: writer
+        member: leader
+        key: color
+        value: white
+      - at: 4800ms
+        do: put
+        client: writer
+        member: leader
+        key: color
+        value: black
+    allow: [{ do: etcdctl }]
+    goals:
+      - id: compacted
+        text:
+          en: Only the history that the watcher needs remains.
+          ko: 클라이언트에 필요한 이력만 남아 있어요.
+        expect: [{ path: etcd.members.e1.compacted, equals: 5 }]
+        because:
+          en: A watcher resumes at the revision after its last one. Compaction discards only what is older than the revision you name.
+          ko: watch는 마지막으로 받은 리비전의 다음부터 이어 가요. 컴팩션은 지정한 리비전보다 오래된 이력만 버려요.
+    cause:
+      en: The watcher resumes at revision 5, which is kept. After a compaction at 6, it would have to read everything again.
+      ko: 클라이언트는 남아 있는 리비전 5부터 이어 가요. 리비전 6에서 컴팩션했다면 전체를 다시 읽어야 해요.
+    solution: [{ do: etcdctl, client: you, member: e1, command: compact 5 }]
+    wrong:
+      - name: the current revision
+        fails: compacted
+        steps: [{ do: etcdctl, client: you, member: e1, command: compact 6 }]
+      - name: a revision already received
+        fails: compacted
+        steps: [{ do: etcdctl, client: you, member: e1, command: compact 4 }]
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

@@ -285,39 +285,51 @@ summary:
       en: The Deployment only reports the failure.
       ko: 디플로이먼트는 실패를 보고하기만 해요.
   note: ""
-  challenge:
-    en: How many pods does a rollback start? How many stay ready if you update with the strategy `Recreate`?
-    ko: 롤백하면 파드가 몇 개 새로 뜰까요? `Recreate` 전략으로 업데이트하면 준비된 파드는 몇 개까지 줄어들까요?
-  actions:
-    - label: { en: Roll back, ko: 롤백 }
-      at: 80s
-      after: 6s
-      show: [pods, most, least, sets]
-      through: [{ moment: attempt, plus: 500ms }]
-      actions: [{ do: rollBack, object: deployment/web }]
-      expect:
-        - { at: { moment: attempt }, path: "pods.images.shop:2.ready", equals: 3 }
-        - { path: "pods.images.shop:2.ready", equals: 4 }
-        - { path: pods.active, equals: 4 }
-      because:
-        en: "Only one pod starts. The ReplicaSet of `shop:2` still had three pods and scales back up to four."
-        ko: "파드는 1개만 새로 떠요. 파드 3개가 남아 있던 `shop:2` 레플리카셋이 다시 4개로 늘어나기 때문이에요."
-    - label: { en: Update with Recreate, ko: Recreate로 업데이트 }
-      at: 8s
-      after: 7s
-      through: [{ moment: down }]
-      show: [pods, sets]
-      actions:
-        - do: kubectl
-          command: >-
-            kubectl patch deployment web -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
-      moments:
-        down: { when: { path: pods.ready, equals: 0 } }
-        up: { when: { path: pods.ready, atLeast: 1, after: down } }
-      facts: { gap: { between: [down, up] } }
-      expect:
-        - { at: { moment: down }, path: pods.ready, equals: 0 }
-        - { path: "pods.images.shop:2.ready", equals: 4 }
-      because:
-        en: "For {gap}, no pod is ready. `Recreate` deletes all old pods before it creates new ones, so the app is down in between."
-        ko: "{gap} 동안 준비된 파드가 하나도 없어요. `Recreate`는 이전 파드를 모두 삭제한 뒤에 새 파드를 만들기 때문에 앱이 잠시 중단돼요."
+  task:
+    text:
+      en: The update of `web` has stalled, because the new pods never become ready. Get back to four ready pods.
+      ko: 새 파드가 Ready 상태가 되지 않아 `web` 업데이트가 멈췄어요. Ready 파드 4개로 되돌리세요.
+    start: 18s
+    settle: 12s
+    cluster:
+      etcd: { members: 1 }
+      nodes: 3
+      images: { "shop:1": { missing: false }, "shop:3": { ready: never } }
+    objects:
+      - apiVersion: apps/v1
+        kind: Deployment
+        metadata: { name: web }
+        spec:
+          replicas: 4
+          selector: { matchLabels: { app: web } }
+          template:
+            metadata: { labels: { app: web } }
+            spec:
+              containers:
+                - name: shop
+                  image: shop:1
+                  resources: { requests: { cpu: 1 } }
+                  readinessProbe: { httpGet: { port: 80 }, periodSeconds: 1 }
+    timeline: [{ at: 12s, do: kubectl, command: "kubectl set image deployment/web shop=shop:3" }]
+    goals:
+      - id: ready
+        text:
+          en: Four pods of the working version are ready, and no other is left.
+          ko: 정상 버전의 파드 4개만 남아 Ready 상태예요.
+        expect:
+          - { path: "pods.images.shop:1.ready", equals: 4 }
+          - { path: select.pods in default with app=web.active, equals: 4 }
+        because:
+          en: A Deployment never rolls back by itself. While its template has the broken image, every new pod has it too.
+          ko: 디플로이먼트는 스스로 롤백하지 않아요. 템플릿에 잘못된 이미지가 있으면 새 파드도 그 이미지를 써요.
+    cause:
+      en: The old template is back, so the old ReplicaSet grew again. Its three ready pods were never restarted.
+      ko: 이전 템플릿으로 돌아가자 이전 레플리카셋이 다시 커졌어요. Ready 상태였던 파드 3개는 재시작되지 않았어요.
+    solution: [kubectl rollout undo deployment web]
+    wrong:
+      - name: restarting
+        fails: ready
+        steps: [kubectl rollout restart deployment web]
+      - name: pausing
+        fails: ready
+        steps: [kubectl rollout pause deployment web]

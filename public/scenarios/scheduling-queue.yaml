@@ -214,55 +214,46 @@ summary:
       en: If the fix is in the cluster, such as a new node or a removed taint, the scheduler retries the pod automatically.
       ko: 노드 추가나 테인트 제거처럼 클러스터를 고쳤다면 스케줄러가 파드를 자동으로 다시 시도해요.
   note: ""
-  challenge:
-    en: Does the scheduler ever try a waiting pod if nothing in the cluster changes?
-    ko: 클러스터에 아무 변경이 없어도 스케줄러가 대기 중인 파드를 시도할까요?
-  actions:
-    - label: { en: "Add a pod that does not fit, and wait", ko: 들어갈 수 없는 파드를 만들고 대기 }
-      at: 26s
-      after: 335s
-      show: [stay, queue, chart, path, pathOnly, values]
-      actions:
-        - do: apply
-          objects:
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: train }
-              spec:
-                containers:
-                  [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 8 } } }]
-      moments:
-        rejected: { when: { event: { type: unschedulable } } }
-        flushed: { when: { event: { type: unschedulable }, after: rejected } }
-      through: [{ moment: rejected, plus: 1s }, { moment: flushed, plus: -10us }]
-      facts: { wait: { between: [rejected, flushed] } }
-      expect:
-        [
-          {
-            at: { moment: flushed },
-            path: objects.pods.default/train.status.phase,
-            equals: Pending,
-          },
-        ]
-      because:
-        en: "Yes, after {wait}. As a safety net, the scheduler retries every pod that has been unschedulable for five minutes."
-        ko: "네, {wait} 뒤에 시도해요. 스케줄러는 이벤트를 놓쳤을 때를 대비해 5분 넘게 대기한 파드를 다시 시도해요."
-    - label: { en: Add a pod with a scheduling gate, ko: 스케줄링 게이트가 있는 파드 생성 }
-      at: 26s
-      after: 6s
-      show: [stay, queue, chart, path, pathOnly, values]
-      actions:
-        - do: apply
-          objects:
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: gated }
-              spec:
-                schedulingGates: [{ name: example.com/approval }]
-                containers: [{ name: app, image: "nginx:1.27" }]
-      expect:
-        - path: objects.pods.default/gated.status.conditions.PodScheduled.reason
-          equals: SchedulingGated
-      because:
-        en: "Not this pod. A pod with `schedulingGates` does not enter `activeQ` until you remove every gate. Its status is `SchedulingGated`."
-        ko: "이 파드는 시도하지 않아요. `schedulingGates`가 있는 파드는 게이트를 모두 제거해야 `activeQ`에 들어가고, 그때까지 `SchedulingGated` 상태예요."
+  task:
+    text:
+      en: The pod `report` requests no CPU, yet the scheduler has never tried it. Find what keeps it out of activeQ, and get it running.
+      ko: "`report` 파드는 CPU를 요청하지 않는데도 스케줄러가 한 번도 시도하지 않았어요. activeQ에 들어가지 못하는 이유를 찾아 파드를 실행하세요."
+    start: 10s
+    settle: 6s
+    keepUntil: 0s
+    timeline:
+      - at: 6s
+        do: apply
+        objects:
+          - apiVersion: v1
+            kind: Pod
+            metadata: { name: report }
+            spec:
+              schedulingGates: [{ name: example.com/approval }]
+              containers: [{ name: app, image: "nginx:1.27" }]
+    goals:
+      - id: running
+        text:
+          en: "`report` is running."
+          ko: "`report` 파드가 실행 중이에요."
+        expect: [{ path: objects.pods.default/report.status.phase, equals: Running }]
+        because:
+          en: No cluster event moves a pod to activeQ while its `spec.schedulingGates` has an entry.
+          ko: "`spec.schedulingGates` 필드에 항목이 있으면 어떤 클러스터 이벤트도 파드를 activeQ로 옮기지 못해요."
+    hints:
+      - text:
+          en: Read the pod’s spec and conditions.
+          ko: 파드의 spec과 컨디션을 읽어 보세요.
+        command: kubectl get pod report -o yaml
+    cause:
+      en: Removing the last gate moved the pod to activeQ, and its first attempt succeeded.
+      ko: 마지막 게이트를 제거하자 파드가 activeQ로 옮겨졌고 첫 시도에 성공했어요.
+    solution:
+      - kubectl patch pod report -p '{"spec":{"schedulingGates":null}}'
+    wrong:
+      - name: freeing CPU
+        fails: running
+        steps: [kubectl delete pod mail]
+      - name: a label
+        fails: running
+        steps: [kubectl label pod report example.com/approval=true --overwrite]

@@ -247,46 +247,49 @@ summary:
       en: Free resources are one score among several. Images, affinity, taints and spreading also count.
       ko: 여유 리소스는 여러 점수 중 하나예요. 이미지, 어피니티, 테인트, 파드 분배도 점수에 반영돼요.
   note: ""
-  challenge:
-    en: "At which weight of `NodeResourcesFit` do the two nodes tie, and what happens then?"
-    ko: "`NodeResourcesFit`의 가중치가 얼마일 때 동점이 되고, 그때는 어떻게 될까요?"
-  actions:
-    - label: { en: Weight 1, ko: 가중치 1 }
-      at: 16s
-      after: 6s
-      actions:
-        - { do: reconfigure, weights: { NodeResourcesFit: 1 } }
-      through: [weighed, placed]
-      facts: &totals
-        one: { path: scores.default/model.node-1.deciding, at: { moment: weighed } }
-        two: { path: scores.default/model.node-2.deciding, at: { moment: weighed } }
-      expect: [{ path: objects.pods.default/model.spec.nodeName, equals: node-2 }]
-      because:
-        en: "With the default weight, node-2 wins {two} to {one}."
-        ko: "기본 가중치에서는 {two}점 대 {one}점으로 node-2가 선택돼요."
-    - label: { en: Weight 2, ko: 가중치 2 }
-      at: 16s
-      after: 6s
-      actions:
-        - { do: reconfigure, weights: { NodeResourcesFit: 2 } }
-      through: [weighed, placed]
-      facts:
-        both: { path: scores.default/model.node-1.deciding, at: { moment: weighed } }
-        node: { field: node, of: weighed }
-      expect:
-        - { at: { moment: weighed }, path: scores.default/model.node-1.deciding, equals: 124 }
-        - { at: { moment: weighed }, path: scores.default/model.node-2.deciding, equals: 124 }
-      because:
-        en: "Both nodes score {both}. The scheduler breaks a tie at random, and this time it picks {node}."
-        ko: "두 노드 모두 {both}점이에요. 동점이면 스케줄러가 무작위로 고르는데, 이번에는 {node:을/를} 골랐어요."
-    - label: { en: Weight 4, ko: 가중치 4 }
-      at: 16s
-      after: 6s
-      actions:
-        - { do: reconfigure, weights: { NodeResourcesFit: 4 } }
-      through: [weighed, placed]
-      facts: *totals
-      expect: [{ path: objects.pods.default/model.spec.nodeName, equals: node-1 }]
-      because:
-        en: "Free resources outweigh the image, and node-1 wins {one} to {two}."
-        ko: "여유 리소스의 비중이 이미지보다 커져서 {one}점 대 {two}점으로 node-1이 선택돼요."
+  task:
+    text:
+      en: "`node-2` is busy, but wins because it already has the image of `model`. Change the scheduler’s weights so that the emptier `node-1` wins."
+      ko: "`node-2` 노드는 붐비지만 `model` 이미지를 이미 갖고 있어서 선택돼요. 더 한가한 `node-1` 노드가 선택되도록 스케줄러의 가중치를 바꾸세요."
+    start: 8s
+    settle: 6s
+    keepUntil: 0s
+    draft: |
+      do: reconfigure
+      weights:
+        NodeResourcesFit: 1
+        ImageLocality: 1
+        TaintToleration: 3
+    allow: [{ do: reconfigure }]
+    goals:
+      - id: placed
+        text:
+          en: A new `model` pod goes to `node-1`.
+          ko: 새 `model` 파드가 `node-1` 노드에 배치돼요.
+        trial:
+          - do: apply
+            objects:
+              - apiVersion: v1
+                kind: Pod
+                metadata: { name: model }
+                spec:
+                  containers:
+                    - name: app
+                      image: example.com/model:1
+                      resources: { requests: { cpu: 500m, memory: 1Gi } }
+          - { wait: 3s }
+        expect: [{ path: objects.pods.default/model.spec.nodeName, equals: node-1 }]
+        because:
+          en: A weight helps only if its plugin scores `node-1` higher, and the weighted lead must exceed that of `ImageLocality`.
+          ko: "`node-1` 노드에 더 높은 점수를 주는 플러그인의 가중치만 도움이 돼요. 가중치를 곱한 차이가 `ImageLocality` 플러그인의 차이보다 커야 해요."
+    cause:
+      en: "`NodeResourcesFit` favors the emptier node. The totals tie at weight 2, and `node-1` wins from weight 3."
+      ko: "`NodeResourcesFit` 플러그인은 한가한 노드를 선호해요. 가중치가 2면 동점이고 3부터 `node-1` 노드가 이겨요."
+    solution: [{ do: reconfigure, weights: { NodeResourcesFit: 4 } }]
+    wrong:
+      - name: the other node's advantage
+        fails: placed
+        steps: [{ do: reconfigure, weights: { ImageLocality: 4 } }]
+      - name: a plugin that scores both alike
+        fails: placed
+        steps: [{ do: reconfigure, weights: { TaintToleration: 10 } }]

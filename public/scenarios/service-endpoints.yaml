@@ -232,20 +232,38 @@ summary:
     en: From another namespace, this Service is `web.default.svc.cluster.local`.
     ko: 다른 네임스페이스에서는 `web.default.svc.cluster.local`로 접속해요.
   note: ""
-  challenge:
-    en: Do you get an error if the selector has a typo?
-    ko: 셀렉터에 오타가 있으면 오류가 날까요?
-  actions:
-    - label: { en: Change the selector to app=wep, ko: 셀렉터를 app=wep으로 변경 }
-      at: 54s
-      after: 3s
-      actions:
-        - do: kubectl
-          command: kubectl patch service web -p '{"spec":{"selector":{"app":"wep"}}}'
-      expect:
-        - { path: objects.services.default/web.spec.selector.app, equals: wep }
-        - { path: kubectl.failed, equals: 0 }
-        - { path: pods.labels.app=web.ready, equals: 3 }
-      because:
-        en: There is no error, but the Service has no endpoints and connections to it fail. Compare its selector with the labels of the pods.
-        ko: 오류는 없지만 엔드포인트가 사라져서 접속이 실패해요. 이럴 때는 서비스의 셀렉터와 파드의 레이블을 비교해요.
+  task:
+    text:
+      en: The pods of the Deployment `web` listen on port 8080. Create a Service named `shop` that reaches them on port 80.
+      ko: "`web` 디플로이먼트의 파드는 8080 포트에서 요청을 받아요. 80 포트로 이 파드에 연결되는 `shop` 서비스를 만드세요."
+    start: 14s
+    settle: 3s
+    keepUntil: 0s
+    goals:
+      - id: endpoints
+        text:
+          en: "`shop` has three ready endpoints."
+          ko: "`shop` 서비스에 Ready 엔드포인트가 3개 있어요."
+        expect: [{ path: endpoints.default/shop.ready, equals: 3 }]
+        because:
+          en: The selector must match the pods’ label `app=web`. `kubectl expose` copies it from the Deployment.
+          ko: 셀렉터가 파드의 `app=web` 레이블과 맞아야 해요. `kubectl expose` 명령은 디플로이먼트의 셀렉터를 복사해요.
+      - id: answers
+        text:
+          en: Port 80 responds.
+          ko: 80 포트가 응답해요.
+        expect: [{ path: services.default/shop.ports.80.answers, equals: true }]
+        because:
+          en: Traffic goes to the endpoints’ `targetPort`, which defaults to the Service’s own port.
+          ko: 트래픽은 엔드포인트의 `targetPort` 포트로 가고, 기본값은 서비스의 포트와 같아요.
+    cause:
+      en: The selector decides which pods get the traffic, and `targetPort` on which port. A mistake in either gives no error.
+      ko: 셀렉터는 트래픽을 받을 파드를, `targetPort` 필드는 포트를 정해요. 둘 다 틀려도 오류는 나지 않아요.
+    solution: [kubectl expose deployment web --name=shop --port=80 --target-port=8080]
+    wrong:
+      - name: no target port
+        fails: answers
+        steps: [kubectl expose deployment web --name=shop --port=80]
+      - name: a selector made from the name
+        fails: endpoints
+        steps: ["kubectl create service clusterip shop --tcp=80:8080"]

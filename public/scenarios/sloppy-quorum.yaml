@@ -212,21 +212,53 @@ summary:
     correction:
       en: The quorums overlap only if both are taken from the same N replicas.
       ko: 두 쿼럼을 같은 복제본 N개에서 고를 때만 서로 겹쳐요.
-  challenge:
-    en: Both sides also add items to a list, and last write wins loses some. Does Riak lose any with version vectors?
-    ko: 양쪽에서 목록에 항목을 추가하면 최종 쓰기 우선 규칙은 일부를 잃어요. 버전 벡터(version vector)를 써도 잃을까요?
-  actions:
-    - label: { en: Heal and compare, ko: 복구하고 비교하기 }
-      at: 4s
-      after: 7s
-      show: [second, third, names, owners, list, lost]
-      actions:
-        - { do: heal }
-      facts: { lost: { path: lab.clock.lost, at: attempt-end } }
-      expect:
-        - { path: lab.vectors.lost, equals: 0 }
-        - { path: lab.clock.lost, atLeast: 2 }
-      because:
-        en: "Last write wins loses {lost} items, and version vectors lose none. They detect concurrent writes and keep both values for the client to merge."
-        ko: "최종 쓰기 우선은 항목 {lost}개를 잃지만 버전 벡터는 잃지 않아요. 동시 쓰기를 감지해 두 값을 모두 남기고, 클라이언트가 병합해요."
+  task:
+    text:
+      en: This Riak has three replicas and no fallback nodes. Choose `r` and `w` so that the isolated n3 accepts writes, and no read is stale. Reads may fail.
+      ko: 이 Riak에는 복제본이 3개 있고 대체 노드는 없어요. 고립된 n3이 쓰기를 받으면서도 오래된 값을 읽지 않도록 `r`, `w` 값을 정하세요. 읽기는 실패해도 돼요.
+    start: 3s
+    settle: 4s
+    keepUntil: 0s
+    cluster:
+      lab:
+        nodes: 3
+        lanes: [{ name: strict, preset: riak-lww, set: { sloppy: false }, title: Riak }]
+        workload: { every: 200ms, timeout: 400ms, adds: none }
+    timeline: [{ at: 1s, do: partition, groups: [[n1, n2], [n3]] }]
+    draft: |
+      do: quorums
+      lane: strict
+      r: 2
+      w: 2
+    allow: [{ do: quorums }]
+    goals:
+      - id: writes
+        text:
+          en: n3 accepts writes.
+          ko: n3이 쓰기를 받아요.
+        expect: [{ path: lab.strict.B.write.ok, atLeast: 1 }]
+        because:
+          en: n3 reaches only its own replica.
+          ko: n3은 자기 복제본에만 접근할 수 있어요.
+      - id: fresh
+        text:
+          en: No read is stale.
+          ko: 오래된 값을 읽지 않아요.
+        expect:
+          - { path: lab.strict.A.read.stale, equals: 0 }
+          - { path: lab.strict.B.read.stale, equals: 0 }
+        because:
+          en: A read is sure to include the latest write only if R + W > N.
+          ko: R + W > N 조건을 만족해야 읽기에 최신 쓰기가 반드시 포함돼요.
+    cause:
+      en: With W = 1, only R = 3 overlaps every write. Reads now fail in any partition, which a sloppy quorum avoids by giving up the overlap.
+      ko: W = 1이면 R = 3이어야 모든 쓰기와 겹쳐요. 이제 분할되면 읽기가 실패해요. 느슨한 쿼럼은 겹침을 포기해서 이를 피해요.
+    solution: [{ do: quorums, lane: strict, r: 3, w: 1 }]
+    wrong:
+      - name: lowering only W
+        fails: fresh
+        steps: [{ do: quorums, lane: strict, r: 2, w: 1 }]
+      - name: the reverse
+        fails: writes
+        steps: [{ do: quorums, lane: strict, r: 1, w: 3 }]
 lanes: [you, strict, clock, vectors]

@@ -273,21 +273,43 @@ summary:
       en: "A slow disk is a common cause. etcd then logs `slow fdatasync`."
       ko: "느린 디스크도 흔한 원인이에요. 이때 etcd 로그에는 `slow fdatasync`가 남아요."
   note: ""
-  challenge:
-    en: Give e1 a fast disk again. Does e1 become the leader again?
-    ko: e1의 디스크를 다시 빠르게 해 보세요. e1이 다시 리더가 될까요?
-  actions:
-    - label: { en: Make the disk of e1 fast, ko: e1 디스크 복구 }
-      at: 20s
-      after: 4s
-      rests: true
-      show: [members, leader, disks, timers]
-      actions: [{ do: slow, target: e1 }]
-      facts: { id: { path: etcd.leader, at: attempt-end } }
-      expect:
-        [{ path: etcd.members.e1.role, equals: follower }, { path: etcd.leaderCount, equals: 1 }]
-      because:
-        en: "No. The heartbeats of {id} arrive on time, so no election starts. To change the leader yourself, use `etcdctl move-leader`."
-        ko: "아니요. {id}의 하트비트가 제때 오므로 선거가 열리지 않아요. 리더를 직접 바꾸려면 `etcdctl move-leader` 명령을 써요."
+  task:
+    text:
+      en: The leader e2 has a slow disk, and your terminal talks to e1. Use `etcdctl` to make e3 the leader, and keep all three members.
+      ko: 리더 e2의 디스크가 느리고 터미널은 e1에 연결돼 있어요. 멤버 3개를 유지하면서 `etcdctl` 명령으로 e3을 리더로 만드세요.
+    start: 10s
+    settle: 4s
+    timeline:
+      - { at: 3s, do: transfer, to: e2 }
+      - { at: 4s, do: slow, target: e2, disk: 300ms }
+    allow: [{ do: etcdctl }]
+    goals:
+      - id: moved
+        text:
+          en: e3 leads three members.
+          ko: e3이 멤버 3개의 리더예요.
+        expect: [{ path: etcd.voters, equals: 3 }, { path: etcd.leader, equals: e3 }]
+        because:
+          en: Only the leader can hand over its role, so `move-leader` needs the leader among its `--endpoints`.
+          ko: 리더만 역할을 넘길 수 있어서 `move-leader` 명령의 `--endpoints` 옵션에 리더가 있어야 해요.
+    cause:
+      en: The two fast members are a quorum, so a slow follower no longer delays commits.
+      ko: 빠른 멤버 2개가 쿼럼을 이루므로 느린 팔로워는 커밋을 늦추지 않아요.
+    solution:
+      - do: etcdctl
+        client: you
+        member: e1
+        command: --endpoints=e2:2379 move-leader e3
+    wrong:
+      - name: asking the new leader
+        fails: moved
+        steps:
+          - do: etcdctl
+            client: you
+            member: e1
+            command: --endpoints=e3:2379 move-leader e3
+      - name: removing the slow member
+        fails: moved
+        steps: [{ do: etcdctl, client: you, member: e1, command: member remove e2 }]
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

@@ -180,19 +180,36 @@ summary:
     correction:
       en: Both sizes tolerate one failure, because the quorum rises from two to three. Use an odd number of members.
       ko: 쿼럼도 2개에서 3개로 늘어서 똑같이 장애 1개만 견뎌요. 그래서 멤버 수는 홀수로 정해요.
-  challenge:
-    en: Stop e2 before it becomes a candidate. Can the other three members elect a leader?
-    ko: e2가 후보가 되기 전에 중지해 보세요. 남은 멤버 3개가 리더를 뽑을 수 있을까요?
-  actions:
-    - label: { en: Go back and stop e2, ko: 돌아가서 e2 중지 }
-      at: 400ms
-      after: 300ms
-      rests: true
-      show: [members, votes, terms]
-      actions: [{ do: crash, target: e2 }]
-      expect: [{ path: etcd.leader, equals: e1 }, { path: etcd.term, equals: 1 }]
-      because:
-        en: Yes. e1 is the only candidate and gets all three remaining votes, which is exactly the quorum.
-        ko: 네. 유일한 후보인 e1이 남은 3표를 모두 얻어 쿼럼을 딱 채워요.
+  task:
+    text:
+      en: These four members tolerate one failure. Use `etcdctl member` to get the smallest cluster that also tolerates one.
+      ko: 이 멤버 4개는 장애 1개를 견뎌요. `etcdctl member` 명령으로 장애 1개를 견디는 가장 작은 클러스터를 만드세요.
+    start: 10s
+    settle: 3s
+    keepUntil: 0s
+    timeline: [{ at: 3s, do: transfer, to: e1 }]
+    allow: [{ do: etcdctl }]
+    goals:
+      - id: size
+        text:
+          en: The cluster tolerates one failure with the fewest members.
+          ko: 가장 적은 멤버로 장애 1개를 견뎌요.
+        expect: [{ path: etcd.voters, equals: 3 }, { path: etcd.leaderCount, equals: 1 }]
+        because:
+          en: After one failure, the running members must still be more than half of all voters.
+          ko: 멤버 1개가 멈춰도 남은 멤버가 전체 투표 멤버의 절반보다 많아야 해요.
+    cause:
+      en: Three members have a quorum of two. A fourth raises it to three and tolerates no further failure.
+      ko: 멤버가 3개면 쿼럼은 2예요. 4개가 되면 쿼럼만 3으로 늘고 견디는 장애 수는 같아요.
+    solution: [{ do: etcdctl, client: you, member: e1, command: member remove e4 }]
+    wrong:
+      - name: adding a member
+        fails: size
+        steps: [{ do: etcdctl, client: you, member: e1, command: member add e5 }]
+      - name: removing two
+        fails: size
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: member remove e4 }
+          - { do: etcdctl, client: you, member: e1, command: member remove e3 }
 focus: etcd/e1
 lanes: [you, raft, log, net]

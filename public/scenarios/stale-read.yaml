@@ -209,18 +209,37 @@ summary:
     correction:
       en: The read mode decides, not the member. A linearizable read is up to date on a follower too.
       ko: 멤버가 아니라 읽기 방식에 달려 있어요. 선형화 가능한 읽기는 팔로워에서도 최신 값을 줘요.
-  challenge:
-    en: Send another linearizable read to e2 and end the partition. What does the read return?
-    ko: e2에 선형화 가능한 읽기를 다시 보내고 네트워크를 복구해 보세요. 어떤 값이 올까요?
-  actions:
-    - label: { en: Read and reconnect, ko: 읽고 네트워크 복구 }
-      at: 7s
-      after: 5s
-      rests: true
-      actions: [{ do: get, client: strict, member: e2, key: x }, { do: heal }]
-      expect: [{ path: clients.strict.last.text, equals: "2" }]
-      because:
-        en: x=2. The leader confirms with a quorum that it still leads, and returns its commit index. e2 applies its log up to that index, then replies.
-        ko: x=2예요. 리더는 자신이 아직 리더인지 쿼럼에 확인하고 커밋 인덱스를 알려 줘요. e2는 그 인덱스까지 적용한 뒤에 응답해요.
+  task:
+    text:
+      en: Your terminal talks to e1, which is cut off. Read the current value of the key `color` with `etcdctl get`.
+      ko: 터미널이 고립된 e1에 연결돼 있어요. `etcdctl get` 명령으로 `color` 키의 최신 값을 읽으세요.
+    start: 7s
+    settle: 8s
+    timeline:
+      - { at: 3s, do: transfer, to: e2 }
+      - { at: 4s, do: put, client: app, member: leader, key: color, value: red }
+      - { at: 5s, do: isolate, target: e1 }
+      - { at: 6s, do: put, client: app, member: leader, key: color, value: green }
+    allow: [{ do: etcdctl }]
+    goals:
+      - id: current
+        text:
+          en: Your last command returned the current value.
+          ko: 마지막 명령이 최신 값을 반환했어요.
+        expect: [{ path: clients.you.last.text, contains: green }]
+        because:
+          en: On e1, a linearizable read finds no quorum and a serializable read is stale. `--endpoints` chooses the member.
+          ko: e1에서 선형화 가능한 읽기는 쿼럼을 얻지 못하고, 로컬 읽기는 오래된 값을 반환해요. 멤버는 `--endpoints` 옵션으로 골라요.
+    cause:
+      en: Only a member that reaches a quorum can confirm that its value is current.
+      ko: 쿼럼과 통신하는 멤버만 자기 값이 최신인지 확인할 수 있어요.
+    solution: [{ do: etcdctl, client: you, member: e1, command: "get color --endpoints=e3:2379" }]
+    wrong:
+      - name: a serializable read
+        fails: current
+        steps: [{ do: etcdctl, client: you, member: e1, command: get color --consistency=s }]
+      - name: a linearizable read on e1
+        fails: current
+        steps: [{ do: etcdctl, client: you, member: e1, command: get color --consistency=l }]
 focus: etcd/e2
 lanes: [you, client, raft, log, net]

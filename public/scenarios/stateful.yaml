@@ -56,7 +56,7 @@ moments:
   fewer: { when: { path: pods.total, equals: 2, after: shrink } }
 poster: 100s
 expect:
-  - path: &claim objects.persistentvolumeclaims.default/data-db-1.status.phase
+  - path: objects.persistentvolumeclaims.default/data-db-1.status.phase
     equals: Bound
   - { path: objects.persistentvolumeclaims.default/data-db-2.status.phase, equals: Bound }
   - { path: &disks events.reasons.ProvisioningSucceeded.count, equals: 3 }
@@ -257,28 +257,42 @@ summary:
     correction:
       en: Each pod has a separate volume. The database itself must replicate the data.
       ko: 볼륨은 파드마다 따로예요. 데이터 복제는 데이터베이스가 직접 해야 해요.
-  challenge:
-    en: "Bring `db-2` back, or delete `db-1` again. Which pod gets its old data?"
-    ko: "`db-2` 파드를 되살리거나 `db-1` 파드를 다시 삭제해 보세요. 어느 파드가 이전 데이터를 받을까요?"
-  actions:
-    - label: { en: Scale back to three replicas, ko: 레플리카를 다시 3개로 }
-      at: 116s
-      after: 16s
-      show: [pods, claims, volumes, nodes, heir]
-      actions: [{ do: scale, object: statefulset/db, replicas: 3 }]
-      expect:
-        - { path: pods.ready, equals: 3 }
-        - { path: *disks, equals: 3 }
-      because:
-        en: "`db-2` gets its old volume, because its claim was kept."
-        ko: "클레임이 남아 있었기 때문에 `db-2` 파드는 이전 볼륨을 그대로 받아요."
-    - label: { en: Delete db-1 again, ko: db-1 다시 삭제 }
-      at: 116s
-      after: 22s
-      actions: [{ do: delete, object: pod/db-1 }]
-      expect:
-        - { path: objects.pods.default/db-1.status.phase, equals: Running }
-        - { path: *disks, equals: 4 }
-      because:
-        en: "`db-1` gets a new, empty volume. You had deleted its claim, so the claim and the old disk were removed with the pod."
-        ko: "`db-1` 파드는 비어 있는 새 볼륨을 받아요. 앞에서 클레임을 삭제했기 때문에 파드가 사라질 때 클레임과 이전 디스크도 삭제됐어요."
+  task:
+    text:
+      en: Shrink the StatefulSet `db` to two pods, and free the disk that it no longer needs.
+      ko: "`db` 스테이트풀셋을 파드 2개로 줄이고, 더는 필요 없는 디스크를 반납하세요."
+    start: 45s
+    settle: 15s
+    goals:
+      - id: two
+        text:
+          en: Two pods are left, with their claims.
+          ko: 파드 2개와 그 클레임이 남아 있어요.
+        expect:
+          - { path: select.pods in default with app=db.active, equals: 2 }
+          - path: objects.persistentvolumeclaims.default/data-db-0.metadata.deletionTimestamp
+            exists: false
+          - path: objects.persistentvolumeclaims.default/data-db-1.metadata.deletionTimestamp
+            exists: false
+        because:
+          en: A deleted pod comes back. Scaling down removes the pod with the highest number, and the others need their claims.
+          ko: 삭제한 파드는 되살아나요. 스케일을 줄이면 번호가 가장 큰 파드가 제거되고, 나머지 파드에는 클레임이 계속 필요해요.
+      - id: freed
+        text:
+          en: The unused claim is gone.
+          ko: 쓰지 않는 클레임이 사라졌어요.
+        expect: [{ path: objects.persistentvolumeclaims.default/data-db-2, exists: false }]
+        because:
+          en: By default, a StatefulSet keeps the claims of removed pods.
+          ko: 스테이트풀셋은 기본적으로 제거된 파드의 클레임을 남겨 둬요.
+    cause:
+      en: Scaling down removed `db-2` and kept its data. The disk was freed only when its claim was deleted.
+      ko: 스케일을 줄이면 `db-2` 파드만 제거되고 데이터는 남아요. 디스크는 클레임을 삭제해야 반납돼요.
+    solution: [kubectl scale statefulset db --replicas=2, kubectl delete pvc data-db-2 --wait=false]
+    wrong:
+      - name: deleting the pod
+        fails: two
+        steps: [kubectl delete pod db-2]
+      - name: the oldest claim
+        fails: two
+        steps: [kubectl delete pvc data-db-0 --wait=false]

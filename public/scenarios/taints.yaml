@@ -260,19 +260,45 @@ summary:
     correction:
       en: NoExecute is also a filter. A pod without a toleration is never scheduled onto the node.
       ko: NoExecute는 필터이기도 해요. 톨러레이션이 없는 파드는 그 노드에 스케줄링되지 않아요.
-  challenge:
-    en: "Is `b` still evicted if you remove the taint halfway through its time?"
-    ko: "시간이 절반 지났을 때 테인트를 제거해도 `b` 파드가 축출될까요?"
-  actions:
-    - label: { en: Remove the taint, ko: 테인트 제거 }
-      at: 58s
-      after: 40s
-      show: [nodes, pods, waiting, taints, soft, tolerations, countdown]
-      actions:
-        - { do: taint, node: node-2, changes: [repair-] }
-      expect:
-        - { path: objects.pods.default/b.status.phase, equals: Running }
-        - { path: pods.nodes.node-2.active, equals: 2 }
-      because:
-        en: "The pod `b` stays, because removing the taint cancels its eviction. The pod `a` was deleted and has no controller to replace it."
-        ko: "테인트를 제거하면 예정된 축출도 취소되어 `b` 파드는 남아요. 이미 삭제된 `a` 파드는 다시 만들어 줄 컨트롤러가 없어요."
+  task:
+    text:
+      en: Taint `node-2` so that the pod `a` is evicted and the pod `c` keeps running.
+      ko: "`a` 파드는 축출되고 `c` 파드는 계속 실행되도록 `node-2` 노드에 테인트를 거세요."
+    start: 10s
+    settle: 6s
+    keepUntil: 0s
+    goals:
+      - id: evicted
+        text:
+          en: A taint has evicted `a`.
+          ko: 테인트로 `a` 파드가 축출됐어요.
+        expect:
+          - { path: objects.pods.default/a, exists: false }
+          - { path: objects.nodes.node-2.spec.taints.*.effect, equals: NoExecute }
+        because:
+          en: Only the effect `NoExecute` applies to pods that are already running.
+          ko: 이미 실행 중인 파드에는 `NoExecute` 효과만 적용돼요.
+      - id: kept
+        text:
+          en: "`c` is still running."
+          ko: "`c` 파드가 계속 실행돼요."
+        expect: [{ path: objects.pods.default/c.status.phase, equals: Running }]
+        because:
+          en: A toleration covers only taints with its key, and `c` tolerates `repair`.
+          ko: 톨러레이션은 키가 같은 테인트에만 적용돼요. `c` 파드가 허용하는 키는 `repair`예요.
+    hints:
+      - text:
+          en: Read the pod’s `Tolerations`.
+          ko: 파드의 `Tolerations` 항목을 읽어 보세요.
+        command: kubectl describe pod c
+    cause:
+      en: "`a` has no matching toleration and left immediately. `b` tolerates the taint for 60 seconds, and `c` forever."
+      ko: "`a` 파드는 맞는 톨러레이션이 없어 즉시 축출됐어요. `b` 파드는 60초 동안, `c` 파드는 계속 테인트를 허용해요."
+    solution: ["kubectl taint node node-2 repair:NoExecute"]
+    wrong:
+      - name: an effect for new pods
+        fails: evicted
+        steps: ["kubectl taint node node-2 repair:NoSchedule"]
+      - name: another key
+        fails: kept
+        steps: ["kubectl taint node node-2 maintenance:NoExecute"]

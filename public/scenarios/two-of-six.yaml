@@ -224,38 +224,41 @@ summary:
     correction:
       en: nodeTaintsPolicy defaults to Ignore, so tainted nodes count too.
       ko: nodeTaintsPolicy의 기본값이 Ignore라서 테인트가 있는 노드도 집계해요.
-  challenge:
-    en: Where do the six pods run if you give them a toleration instead?
-    ko: 대신 파드에 톨러레이션을 추가하면 파드 6개는 어디에서 실행될까요?
-  actions:
-    - label: { en: Add a toleration, ko: 톨러레이션 추가 }
-      at: 30s
-      after: 8s
-      show: [nodes, waiting, pods, spread, counts, taints]
-      actions:
-        - do: apply
-          objects:
-            - apiVersion: apps/v1
-              kind: Deployment
-              metadata: { name: web }
-              spec:
-                replicas: 6
-                strategy: { type: Recreate }
-                selector: { matchLabels: { app: web } }
-                template:
-                  metadata: { labels: { app: web } }
-                  spec:
-                    topologySpreadConstraints:
-                      - maxSkew: 1
-                        topologyKey: kubernetes.io/hostname
-                        whenUnsatisfiable: DoNotSchedule
-                        labelSelector: { matchLabels: { app: web } }
-                    tolerations: [{ key: node_group, value: special, effect: NoSchedule }]
-                    containers:
-                      - { name: web, image: "web:1", resources: { requests: { cpu: 500m } } }
-      expect:
-        - { path: pods.ready, equals: 6 }
-        - { path: pods.nodes.node-3.ready, equals: 2 }
-      because:
-        en: "Each node runs two pods. That satisfies the constraint, but `web` now uses the reserved node."
-        ko: "노드마다 파드가 2개씩 실행돼요. 제약 조건은 만족하지만 `web` 파드가 전용 노드까지 쓰게 돼요."
+  task:
+    text:
+      en: Only two of six pods run. This time `web` may use `node-3`, but the taint must stay. Edit the Deployment so that each node runs two pods.
+      ko: 파드 6개 중 2개만 실행돼요. 이번에는 `web` 파드가 `node-3` 노드를 써도 되지만 테인트는 남겨야 해요. 노드마다 파드 2개가 실행되도록 디플로이먼트를 고치세요.
+    start: 14s
+    settle: 12s
+    goals:
+      - id: spread
+        text:
+          en: Six pods are ready, two on each node.
+          ko: 파드 6개가 노드마다 2개씩 Ready 상태예요.
+        expect:
+          - { path: select.pods in default with app=web.ready, equals: 6 }
+          - { path: select.pods in default with app=web.maxPerNode, equals: 2 }
+        because:
+          en: A pod passes the taint only with a toleration for the key `node_group` and the value `special`, or for any value.
+          ko: 톨러레이션의 키가 `node_group`이고 값이 `special`이거나 모든 값을 허용해야 테인트를 통과해요.
+      - id: tainted
+        text:
+          en: "`node-3` keeps its taint."
+          ko: "`node-3` 노드에 테인트가 남아 있어요."
+        expect: [{ path: objects.nodes.node-3.spec.taints.*.key, equals: node_group }]
+        because:
+          en: Without the taint, every other pod could use the node too.
+          ko: 테인트가 없으면 다른 모든 파드도 이 노드를 쓸 수 있어요.
+    cause:
+      en: The spread constraint already counted `node-3`. With the toleration, the pods can also run there.
+      ko: 분배 제약 조건은 처음부터 `node-3` 노드를 집계했어요. 톨러레이션이 생겨 파드가 그곳에서도 실행돼요.
+    solution:
+      - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"node_group","value":"special"}]}}}}'
+    wrong:
+      - name: a toleration without the value
+        fails: spread
+        steps:
+          - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"node_group","effect":"NoSchedule"}]}}}}'
+      - name: removing the taint
+        fails: tainted
+        steps: [kubectl taint node node-3 node_group-]

@@ -194,17 +194,45 @@ summary:
       en: Nothing is locked. The first update wins, and the second client has to retry.
       ko: 잠금은 없어요. 먼저 도착한 수정이 저장되고, 늦은 클라이언트는 재시도해야 해요.
   note: ""
-  challenge:
-    en: "What happens if Ann removes `resourceVersion` from her stale file before she sends it?"
-    ko: "Ann이 오래된 파일에서 `resourceVersion` 필드를 지우고 보내면 어떻게 될까요?"
-  actions:
-    - label: { en: Remove resourceVersion, ko: resourceVersion 지우기 }
-      at: 20500ms
-      after: 2700ms
-      actions: [{ do: edit, file: ann.yaml, patch: { metadata: { resourceVersion: null } } }]
-      expect:
-        - { path: objects.deployments.default/web.spec.replicas, equals: 3 }
-        - { path: kubectl.failed, equals: 0 }
-      because:
-        en: "Ann’s file overwrites Bob’s five replicas, and neither of them sees an error. That is a lost update."
-        ko: Bob이 늘린 레플리카 5개를 Ann의 파일이 덮어쓰는데 아무 오류도 나지 않아요. 이것이 갱신 손실이에요.
+  task:
+    text:
+      en: You saved `web` as `ann.yaml` and changed its image to `shop:2`. Meanwhile, Bob scaled the Deployment. Get your image in without undoing his change.
+      ko: "`web` 디플로이먼트를 `ann.yaml` 파일로 저장해 이미지를 `shop:2`로 고쳤는데, 그사이 Bob이 스케일을 바꿨어요. Bob의 변경을 지키면서 이미지를 반영하세요."
+    start: 12s
+    settle: 4s
+    keepUntil: 0s
+    timeline:
+      - at: 8s
+        do: kubectl
+        command: kubectl get deployment web -o yaml | sed s/shop:1/shop:2/ > ann.yaml
+      - { at: 10s, do: kubectl, command: kubectl scale deployment web --replicas=5 }
+    goals:
+      - id: image
+        text:
+          en: "`web` uses `shop:2`."
+          ko: "`web` 디플로이먼트가 `shop:2` 이미지를 써요."
+        expect:
+          - path: objects.deployments.default/web.spec.template.spec.containers.0.image
+            equals: shop:2
+        because:
+          en: The file’s `resourceVersion` is stale, so the API server rejects it with 409 Conflict.
+          ko: 파일의 `resourceVersion` 값이 오래돼서 API 서버가 409 Conflict로 거부해요.
+      - id: replicas
+        text:
+          en: Bob’s five replicas remain.
+          ko: Bob이 정한 레플리카 5개가 그대로예요.
+        expect: [{ path: objects.deployments.default/web.spec.replicas, equals: 5 }]
+        because:
+          en: Without the version check, the stale file overwrites every field.
+          ko: 버전 검사가 없으면 오래된 파일이 모든 필드를 덮어써요.
+    cause:
+      en: A patch changes only the fields that it names. Reading the object again and repeating the edit works too.
+      ko: 패치는 지정한 필드만 바꿔요. 오브젝트를 다시 읽고 같은 수정을 해도 돼요.
+    solution: ["kubectl set image deployment web web=shop:2"]
+    wrong:
+      - name: the stale file
+        fails: image
+        steps: [kubectl replace -f ann.yaml]
+      - name: dropping the version
+        fails: replicas
+        steps: [grep -v resourceVersion ann.yaml | kubectl replace -f -]

@@ -212,23 +212,42 @@ summary:
     correction:
       en: The controllers run concurrently. Each has its own queue, which holds the keys of objects.
       ko: 컨트롤러들은 동시에 실행돼요. 큐는 컨트롤러마다 따로 있고, 오브젝트의 키를 담아요.
-  challenge:
-    en: Delete two pods while the worker is busy. How many reconciles does it take to replace them?
-    ko: 워커가 바쁠 때 파드 2개를 삭제해 보세요. 조정 몇 번으로 복구될까요?
-  actions:
-    - label: { en: Delete two pods, ko: 파드 2개 삭제 }
-      at: 40100ms
-      after: 2200ms
-      show: [changes, queue, keys, worker, counts, server]
-      actions: [{ do: delete, object: pod, selector: app=web, first: 2 }]
-      moments:
-        replaced: { when: { event: { type: tooFewReplicas } } }
-      facts:
-        count: { field: count, of: replaced }
-      expect:
-        - { at: { moment: attempt, plus: 800ms }, path: *waiting, equals: 1 }
-        - { at: { moment: attempt, plus: 800ms }, path: pods.labels.app=web.active, equals: 7 }
-        - { path: pods.labels.app=web.active, equals: 9 }
-      because:
-        en: "One reconcile creates {count} pods. Both deletions queued the key of the pods' owner, `web`. The new pods have now queued it again."
-        ko: "조정 1번으로 파드 {count}개를 만들어요. 어느 파드를 삭제해도 큐에는 소유자인 `web`의 키가 들어가요. 지금 큐에 있는 키는 새 파드 때문에 다시 들어온 거예요."
+  task:
+    text:
+      en: The key of the ReplicaSet `web` is requeued again and again. Find out why its reconcile fails, and get four pods. Keep `blog` running.
+      ko: "`web` 레플리카셋의 키가 계속 큐에 다시 들어가요. 조정이 실패하는 이유를 찾아 파드 4개를 실행하세요. `blog` 파드는 그대로 두세요."
+    start: 18s
+    settle: 60s
+    keepUntil: 0s
+    timeline:
+      - { at: 10s, do: kubectl, command: kubectl create quota few --hard=pods=3 }
+      - { at: 12s, do: kubectl, command: kubectl scale replicaset web --replicas=4 }
+    goals:
+      - id: ready
+        text:
+          en: Four pods of `web` and one of `blog` are ready.
+          ko: "`web` 파드 4개와 `blog` 파드 1개가 Ready 상태예요."
+        expect:
+          - { path: select.pods in default with app=web.ready, equals: 4 }
+          - { path: select.pods in default with app=blog.ready, equals: 1 }
+        because:
+          en: Every retry fails while the quota is too small for the namespace’s pods. After a fix, the key still waits for its backoff.
+          ko: 쿼터가 네임스페이스의 전체 파드보다 작으면 재시도는 모두 실패해요. 고친 뒤에도 키는 백오프가 끝나기를 기다려요.
+    hints:
+      - text:
+          en: Read the ReplicaSet’s events.
+          ko: 레플리카셋의 이벤트를 읽어 보세요.
+        command: kubectl describe replicaset web
+    cause:
+      en: The controller does not watch quotas. It succeeded because the failed key came back after its backoff.
+      ko: 컨트롤러는 쿼터를 지켜보지 않아요. 실패한 키가 백오프 뒤에 돌아와서 성공한 거예요.
+    solution:
+      - kubectl patch quota few -p '{"spec":{"hard":{"pods":"5"}}}'
+    wrong:
+      - name: queuing the key again
+        fails: ready
+        steps: [kubectl annotate replicaset web retry=now]
+      - name: forgetting the other pod
+        fails: ready
+        steps:
+          - kubectl patch quota few -p '{"spec":{"hard":{"pods":"4"}}}'

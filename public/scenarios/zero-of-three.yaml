@@ -206,20 +206,38 @@ summary:
       en: Only the Deployment was accepted. Each pod goes through admission later.
       ko: 허용된 것은 디플로이먼트뿐이에요. 파드는 나중에 하나씩 어드미션을 거쳐요.
   note: ""
-  challenge:
-    en: Do the pods start immediately if you delete the ResourceQuota instead?
-    ko: 요청량을 적는 대신 리소스쿼터를 삭제하면 파드가 바로 뜰까요?
-  actions:
-    - label: { en: Delete the ResourceQuota, ko: 리소스쿼터 삭제 }
-      at: 42s
-      after: 12s
-      show: [owner, chain, pods, warning, retry, quota, needs]
-      actions: [{ do: delete, object: resourcequota/rq-demo }]
-      moments: { retried: { when: { path: pods.total, atLeast: 1 } } }
-      facts: { delay: { between: [attempt, retried] } }
-      expect:
-        - { at: { moment: attempt, plus: 2s }, path: pods.total, equals: 0 }
-        - { path: pods.ready, equals: 3 }
-      because:
-        en: "The pods appear only after {delay}, at the next retry. The ReplicaSet controller does not watch quotas, and each failure has doubled its backoff."
-        ko: "파드는 {delay} 뒤의 재시도에서야 생겨요. 레플리카셋 컨트롤러는 쿼터를 워치하지 않고, 실패할 때마다 재시도 간격을 2배로 늘리기 때문이에요."
+  task:
+    text:
+      en: The Deployment `web` has no pods. Get three ready pods without changing the quota.
+      ko: "`web` 디플로이먼트에 파드가 없어요. 쿼터를 바꾸지 않고 Ready 파드 3개를 실행하세요."
+    start: 11s
+    settle: 12s
+    goals:
+      - id: ready
+        text:
+          en: Three pods are ready within the quota.
+          ko: 쿼터 안에서 파드 3개가 Ready 상태예요.
+        expect:
+          - { path: select.pods in default with app=web.ready, equals: 3 }
+          - { path: objects.resourcequotas.default/rq-demo.spec.hard.requests.cpu, atMost: 1 }
+          - path: objects.resourcequotas.default/rq-demo.spec.hard.requests.memory
+            equals: 1Gi
+        because:
+          en: Each pod must request both CPU and memory, and all three together may request at most 1 CPU and 1Gi.
+          ko: 파드마다 CPU와 메모리를 모두 요청해야 하고, 3개의 합이 CPU 1개와 1Gi 이하여야 해요.
+    hints:
+      - text:
+          en: A rejected pod’s event is on its owner.
+          ko: 거부된 파드의 이벤트는 소유자에 기록돼요.
+        command: kubectl describe replicaset
+    cause:
+      en: The new template has both requests, so admission accepts the pods of the new ReplicaSet.
+      ko: 새 템플릿에는 두 request가 모두 있어서 새 레플리카셋의 파드가 어드미션을 통과해요.
+    solution: ["kubectl set resources deployment web --requests=cpu=200m,memory=256Mi"]
+    wrong:
+      - name: only CPU
+        fails: ready
+        steps: [kubectl set resources deployment web --requests=cpu=200m]
+      - name: too much for three
+        fails: ready
+        steps: ["kubectl set resources deployment web --requests=cpu=500m,memory=256Mi"]

@@ -204,18 +204,37 @@ summary:
     correction:
       en: The constraint only applies during scheduling. Rebalancing needs a separate tool, such as the descheduler.
       ko: 제약 조건은 스케줄링할 때만 적용돼요. 재배치하려면 descheduler 같은 별도 도구가 필요해요.
-  challenge:
-    en: If zone a stays down, do the other zones run the replacements for its pods?
-    ko: 영역 a의 장애가 계속되면 대체 파드가 다른 영역에서 실행될까요?
-  actions:
-    - label: { en: Turn off zone a, ko: 영역 a 전원 끄기 }
-      at: 55s
-      after: 70s
-      show: [waiting, pods, zones, spread, counts, verdicts]
-      actions: [{ do: power, zone: a, to: "off" }]
-      expect:
-        - { path: pods.pending, equals: 2 }
-        - { path: events.reasons.FailedScheduling.message, contains: topology spread constraints }
-      because:
-        en: Both replacements stay Pending. Zone a still counts, with zero pods, so one more pod in any other zone would exceed maxSkew.
-        ko: 대체 파드 2개 모두 Pending 상태로 남아요. 영역 a도 파드 0개로 집계되어, 다른 영역에 파드를 더하면 maxSkew를 넘기 때문이에요.
+  task:
+    text:
+      en: Zone c is closed for maintenance, and two pods of `shop` are Pending. Edit the spread constraint so that all four run.
+      ko: 영역 c가 점검으로 닫혀서 `shop` 파드 2개가 Pending 상태예요. 4개가 모두 실행되도록 분배 제약 조건을 고치세요.
+    start: 12s
+    settle: 15s
+    keepUntil: 9s
+    timeline: [{ at: 6s, do: kubectl, command: kubectl cordon node-c }]
+    goals:
+      - id: ready
+        text:
+          en: Four pods are ready in the two open zones, with a spread constraint.
+          ko: 분배 제약 조건을 유지한 채 열린 영역 2개에서 파드 4개가 Ready 상태예요.
+        expect:
+          - { path: select.pods in default with app=shop.ready, equals: 4 }
+          - { path: select.pods in default with app=shop.zones, equals: 2 }
+          - path: objects.deployments.default/shop.spec.template.spec.topologySpreadConstraints
+            exists: true
+        because:
+          en: The closed zone still counts, with 0 pods. Under `DoNotSchedule`, no other zone may exceed it by more than `maxSkew`.
+          ko: 닫힌 영역도 파드 0개로 집계돼요. `DoNotSchedule` 설정에서는 다른 영역이 그보다 `maxSkew` 값을 넘게 많을 수 없어요.
+    cause:
+      en: "`ScheduleAnyway` turns the filter into a score. A larger `maxSkew` or `nodeTaintsPolicy: Honor` works too."
+      ko: "`ScheduleAnyway` 설정은 필터를 점수로 바꿔요. `maxSkew` 값을 키우거나 `nodeTaintsPolicy: Honor` 설정을 써도 돼요."
+    solution:
+      - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"topologySpreadConstraints":[{"topologyKey":"topology.kubernetes.io/zone","whenUnsatisfiable":"ScheduleAnyway"}]}}}}'
+    wrong:
+      - name: fewer domains
+        fails: ready
+        steps:
+          - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"topologySpreadConstraints":[{"topologyKey":"topology.kubernetes.io/zone","minDomains":2}]}}}}'
+      - name: more replicas
+        fails: ready
+        steps: [kubectl scale deployment shop --replicas=6]

@@ -75,6 +75,15 @@ export function applyLabSeed(loaded: LoadedInput, seed: number | null): LoadedIn
   };
 }
 
+/** Replaces a lesson with its task, if it has one. */
+export function selectTask(loaded: LoadedInput, overrides: Overrides): LoadedInput {
+  if ('errors' in loaded) return loaded;
+  const task = loaded.input.scenario.summary?.task;
+  if (task === undefined) return loaded;
+  const name = `the task of ${loaded.input.scenario.id}`;
+  return applyLabSeed(loadFromText(JSON.stringify(task.document), name, overrides), overrides.seed);
+}
+
 /** Loads a user's document, which may have been written for an earlier version. */
 async function loadFromFile(source: string, overrides: Overrides, io: Io): Promise<LoadedInput> {
   let text: string;
@@ -193,7 +202,9 @@ function loadRouteScenario(
   | { readonly scenario: Scenario; readonly document: object; readonly text: string | null }
   | { readonly errors: readonly string[] } {
   if (route.kind === 'scenario' || route.kind === 'lab') {
-    const loaded = loadById(route.id, { seed: null, until: null });
+    const overrides = { seed: null, until: null };
+    const found = loadById(route.id, overrides);
+    const loaded = route.kind === 'lab' ? selectTask(found, overrides) : found;
     if ('errors' in loaded) return loaded;
     const { input, document, text } = loaded;
     return { scenario: input.scenario, document, text };

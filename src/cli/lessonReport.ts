@@ -108,7 +108,7 @@ function formatSummary(
     ...labeled('Misconception', render(misconception?.claim, facts)),
     ...labeled('Correction', render(misconception?.correction, facts)),
     ...labeled('Good to know', render(card, facts)),
-    ...labeled('Task', render(challenge, facts)),
+    ...labeled('Task', render(summary.task?.text ?? challenge, facts)),
     ...summary.actions.flatMap(({ label, at, because }, i) => {
       const result = attempts[i];
       if (result == null) return indent([`[${render(label)}] only in Explore`]);

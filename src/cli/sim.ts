@@ -12,7 +12,7 @@ import { findUnmodeledSettings } from '../sim/unmodeled';
 import { parseDuration } from '../sim/valueSchemas';
 import { createCommand, parseCommandLine, parseIntegerOption, reportErrors } from './commandLine';
 import { UsageError } from './errors';
-import { applyLabSeed, loadInput } from './input';
+import { applyLabSeed, loadInput, selectTask } from './input';
 import type { Io } from './io';
 import { reportLab, reportProofs } from './labReport';
 import { checkWritable, checkWritableFolder } from './paths';
@@ -77,15 +77,17 @@ export async function runSimCommand(args: readonly string[], io: Io): Promise<nu
 }
 
 async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<number> {
-  const loaded = await loadInput(options.source, options, io);
+  const { solution, commands, prove } = options;
+  const needsLab = solution || prove || (commands.length > 0 && !options.stepsLang);
+  const source = await loadInput(options.source, options, io);
+  const loaded = needsLab ? selectTask(source, options) : source;
   if ('errors' in loaded) {
     io.err(`${loaded.errors.join('\n')}\n`);
     return 2;
   }
   const { route, formatFinding, proof = null, notes = [] } = loaded;
   const { lab } = loaded.input.scenario;
-  const { solution, commands, prove } = options;
-  if (lab === undefined && (solution || prove || (commands.length > 0 && !options.stepsLang)))
+  if (lab === undefined && needsLab)
     throw new UsageError(
       `--solution, --command and --prove need a lab, and ${loaded.input.scenario.id} has no "lab" section`,
     );

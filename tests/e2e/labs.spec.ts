@@ -29,7 +29,7 @@ test('a student solves a lab, undoes a step, reloads and shares the attempt', as
   await expect(ready).toHaveAttribute('data-status', 'unmet');
   await getButton(page, 'Show hint 1 of 2').click();
   await enter(page, CREATE);
-  await expect(ready).toContainText('readyReplicas: 1');
+  await expect(ready).toContainText('1 of 3 pods is ready.');
   await enter(page, SCALE);
   await expect(page.locator('[data-verdict="true"]')).toHaveText('Solved');
   await expect(page.locator('.labs-commands').first().locator('li')).toHaveText([CREATE, SCALE]);

@@ -134,7 +134,11 @@ function renderSummary({ scenario: { summary }, facts }: Article, lang: Lang): s
     section(labels.goodToKnow, card ? [say(card)] : []),
     section(
       lessonTexts[lang].tryIt,
-      challenge && answers.length > 0 ? [say(challenge), ...answers] : [],
+      summary.task
+        ? [say(summary.task.text)]
+        : challenge && answers.length > 0
+          ? [say(challenge), ...answers]
+          : [],
     ),
   ].join('\n');
 }

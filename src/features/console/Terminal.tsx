@@ -1,7 +1,7 @@
 /** The terminal: commands and actions with their output and steps, and a prompt. */
 
 import './terminal.css';
-import { type MouseEvent, useEffect, useLayoutEffect, useRef } from 'react';
+import { type MouseEvent, useContext, useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -12,6 +12,7 @@ import { CommandLine } from './CommandLine';
 import { splitCommands } from './commandLines';
 import { consoleStore, resetConsoleForRun, submitLines } from './consoleController';
 import { consoleTexts } from './consoleTexts';
+import { PromptContext } from './promptContext';
 import { CommandText, TranscriptItem } from './TranscriptItem';
 
 /** Time between transcript queries during playback. */
@@ -65,6 +66,7 @@ function Screen({ tool }: { tool: ConsoleTool | null }) {
   const entries = transcript?.filter(({ event }) => !clearedEventIds.includes(event)) ?? [];
   const shownEntry = transcript?.findLast(({ since }) => since <= (command?.at ?? -1));
   const hasOwnEntry = transcript?.some(({ isOwn }) => isOwn) ?? true;
+  const taskPrompt = useContext(PromptContext);
   const screen = useRef<HTMLDivElement>(null);
   const content = useRef<HTMLDivElement>(null);
   /** Do not auto-scroll while the user has scrolled up. */
@@ -93,7 +95,9 @@ function Screen({ tool }: { tool: ConsoleTool | null }) {
     // A card that the user opens must not scroll away as it grows.
     if ((target as Element).closest('.steps-chip, .steps-card li')) isPinnedToEnd.current = false;
     if (!isInteractive && window.getSelection()?.isCollapsed !== false)
-      screen.current?.querySelector('textarea')?.focus({ preventScroll: true });
+      screen.current
+        ?.querySelector<HTMLElement>('.tty-prompt textarea')
+        ?.focus({ preventScroll: true });
   }
 
   return (
@@ -135,7 +139,8 @@ function Screen({ tool }: { tool: ConsoleTool | null }) {
             </div>
           )}
         </div>
-        {!hasOwnEntry && !isBusy && rejectedLine === null && <Suggestions tool={tool} />}
+        {taskPrompt ??
+          (!hasOwnEntry && !isBusy && rejectedLine === null && <Suggestions tool={tool} />)}
         {queuedLines.map(({ command }, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the same line can be queued twice
           <div key={i} className="tty-line">

@@ -1,12 +1,13 @@
 import { useEffect, useRef, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { UserAction } from '../../scenario/types';
+import { getNextLessonId } from '../home/lessonPath';
 import { LabAnchor } from './AttemptLink';
 import { CommandList } from './CommandList';
 import { LabText } from './LabText';
 import { findNextLab } from './labCourse';
 import { useLabTexts } from './labTexts';
-import { buildLabLink, findUnusedSeed, type OpenedLab } from './openLab';
+import { buildLabLink, findUnusedSeed, getTaskLesson, type OpenedLab } from './openLab';
 
 interface Props {
   readonly opened: OpenedLab;
@@ -31,6 +32,8 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
     root.current?.closest('.workspace-task')?.scrollTo({ top: top - 8 });
   }, [takesFocus]);
   const next = source.kind === 'lab' ? findNextLab(source.id) : undefined;
+  const lesson = getTaskLesson(opened);
+  const nextLesson = lesson && getNextLessonId(lesson);
   const solutionEnd = (lab.solution.at(-1)?.at ?? lab.start) + lab.settle;
   return (
     <section ref={root} className="labs-debrief" tabIndex={-1} aria-label={texts.solution}>
@@ -50,6 +53,13 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
       <div className="labs-prose">
         <LabText text={lab.cause} />
       </div>
+      {hasLinks && nextLesson && (
+        <footer>
+          <a className="btn primary" href={`#/s/${nextLesson}`}>
+            {texts.nextLesson}
+          </a>
+        </footer>
+      )}
       <h2>{texts.yourCommands}</h2>
       {actions.length === 0 ? <p>{texts.noCommands}</p> : <CommandList actions={actions} />}
       <header>
@@ -64,7 +74,7 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
         )}
       </header>
       <CommandList actions={lab.solution} />
-      {hasLinks && (
+      {hasLinks && !lab.isGuided && (
         <footer>
           {next !== undefined && (
             <a className="btn primary" href={`#/lab/${next.id}`}>

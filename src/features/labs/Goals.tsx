@@ -1,28 +1,36 @@
 /** A lab's live checklist. */
 
 import { useEffect, useRef } from 'react';
+import { describeFound } from '../../explain/goals/describeFound';
 import { formatRunTime } from '../../player/narration';
-import type { CheckResult, Goal, GoalResult, Lab } from '../../scenario/labs/types';
+import type { Goal, GoalResult, Lab } from '../../scenario/labs/types';
 import { LabText } from './LabText';
 import { useLabTexts } from './labTexts';
 import { type MarkKind, StatusMark } from './StatusMark';
 import type { ChecklistState } from './useChecklist';
 
-const MAX_VALUE_CHARS = 80;
-
 export function Goals({ lab, state }: { readonly lab: Lab; readonly state: ChecklistState }) {
   const texts = useLabTexts();
   const { checklist, judgment, isJudging, actions } = state;
+  // Later goals often fail only because an earlier one does.
+  const missed =
+    actions.length > 0 ? judgment?.goals.find(({ status }) => status === 'unmet') : null;
   const root = useRef<HTMLElement>(null);
   // In a small dock, the goals take the place of the task's text once the work has begun.
   useEffect(() => {
-    if (actions.length > 0 || judgment !== null) scrollIntoTask(root.current);
+    const explained = root.current?.querySelector('.labs-reason')?.closest('li');
+    if (actions.length > 0 || judgment !== null) scrollIntoTask(explained ?? root.current);
   }, [actions, judgment]);
   return (
     <section ref={root} className="labs-goals" aria-label={texts.goals}>
       <ul>
         {lab.goals.map((goal, i) => (
-          <GoalRow key={goal.id} goal={goal} result={checklist?.goals[i]} />
+          <GoalRow
+            key={goal.id}
+            goal={goal}
+            result={checklist?.goals[i]}
+            hasReason={goal.id === missed?.id}
+          />
         ))}
       </ul>
       <p role="status" className="labs-verdict" data-verdict={judgment?.passed}>
@@ -36,7 +44,9 @@ export function Goals({ lab, state }: { readonly lab: Lab; readonly state: Check
             {texts.solved}
           </b>
         ) : (
-          judgment !== null && !isJudging && texts.notYet(Math.round(lab.settle / 1e6))
+          judgment !== null &&
+          !isJudging &&
+          (lab.isGuided ? texts.notSolved : texts.notYet(Math.round(lab.settle / 1e6)))
         )}
       </p>
     </section>
@@ -56,9 +66,11 @@ export function scrollIntoTask(element: HTMLElement | null): void {
 function GoalRow({
   goal,
   result,
+  hasReason,
 }: {
   readonly goal: Goal;
   readonly result: GoalResult | undefined;
+  readonly hasReason: boolean;
 }) {
   const texts = useLabTexts();
   const { status = 'unchecked', brokenAt, checks = [] } = result ?? {};
@@ -83,29 +95,17 @@ function GoalRow({
         {notes[goal.kind] !== '' && (
           <small className={hasFailed ? 'failed' : ''}>{notes[goal.kind]}</small>
         )}
-        {failed !== undefined && <FoundValue check={failed} />}
+        {failed !== undefined && (
+          <div className="labs-found">
+            <LabText text={describeFound(failed)} />
+          </div>
+        )}
+        {hasReason && goal.because && (
+          <div className="labs-reason">
+            <LabText text={goal.because} />
+          </div>
+        )}
       </div>
     </li>
-  );
-}
-
-/** Leaves out the expected value and most of the path, which can give the fix away. */
-function FoundValue({ check: { path, actual } }: { readonly check: CheckResult }) {
-  const texts = useLabTexts();
-  const field = path.split('.').findLast((part) => !/^(\*|\d+)$/.test(part));
-  const isAbsent = actual === undefined || actual === 'no such path';
-  const value = typeof actual === 'string' ? actual : (JSON.stringify(actual) ?? '');
-  return (
-    <small>
-      <span className="sr-only">{texts.found} </span>
-      <code lang="en">{field}:</code>{' '}
-      {isAbsent ? (
-        texts.notFound
-      ) : (
-        <code lang="en">
-          {value.length > MAX_VALUE_CHARS ? `${value.slice(0, MAX_VALUE_CHARS)}…` : value}
-        </code>
-      )}
-    </small>
   );
 }

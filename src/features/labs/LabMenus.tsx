@@ -19,6 +19,7 @@ import {
 } from './actionForms';
 import { useLabTexts } from './labTexts';
 import type { OpenedLab } from './openLab';
+import { performActions } from './performActions';
 
 /** Actions whose form is on a component's card in the inspector. */
 const CARD_ACTIONS: readonly string[] = ['flags', 'tokens', 'reconfigure'];
@@ -48,7 +49,9 @@ export function LabMenus({ opened: { lab, scenario }, onStartOver }: LabMenusPro
   const hasActions = useOrreryState(({ run }) => (run?.input.actions.length ?? 0) > 0);
   const canRedo = useOrreryState(({ branches }) => branches.future.length > 0);
   const [openMenu, setOpenMenu] = useState<ClusterMenuName | null>(null);
-  const allowed = lab.allow.filter((entry) => entry.do !== 'kubectl' && entry.do !== 'etcdctl');
+  const allowed = lab.allow.filter(
+    (entry) => lab.draft === undefined && entry.do !== 'kubectl' && entry.do !== 'etcdctl',
+  );
   const faults = allowed.filter((entry) => FAULTS.includes(entry.do));
   const changes = allowed.filter((entry) => !faults.includes(entry));
   function close(): void {
@@ -132,15 +135,7 @@ function ActionList({ lab, allowed, onDone }: ActionListProps) {
   );
   async function perform(actions: Parameters<typeof session.act>[0]): Promise<void> {
     onDone();
-    await session.act(actions);
-    await session.waitUntilSettled();
-    const { run, instant, steps } = store.getState();
-    if (run?.input.scenario.cluster.kube !== null) return;
-    // A store's clients never rest, so its goals are read once they have used the new settings.
-    const settledAt = (run.input.actions.at(-1)?.at ?? 0) + lab.settle;
-    const present = Math.max(steps.present ?? 0, Math.min(settledAt, instant.end.at));
-    store.setState({ steps: { ...steps, present } });
-    session.playTo(present);
+    await performActions({ store, session }, lab, actions);
   }
   return (
     <div className="labs-actions">

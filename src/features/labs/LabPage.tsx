@@ -7,7 +7,7 @@ import { LabsBar } from './LabsBar';
 import { LabWorkspace } from './LabWorkspace';
 import { LAB_CHAPTERS } from './labCourse';
 import { useLabTexts } from './labTexts';
-import { readAttempt } from './openLab';
+import { getTaskLesson, readAttempt } from './openLab';
 
 export type LabPlace = Extract<AppLocation, { readonly page: 'lab' }>;
 
@@ -31,11 +31,16 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
   const { load, replayed } = useLinkedLab(place);
   const isShown = ({ id }: { readonly id: string }) => source.kind === 'lab' && id === source.id;
   const own = LAB_CHAPTERS.find(({ labs }) => labs.some(isShown));
+  const lesson = load.status === 'opened' ? getTaskLesson(load.opened) : null;
   const title = load.status === 'opened' ? load.opened.scenario.title[lang] : texts.labs;
   return (
     <div className="page home labs-page is-working">
       <LabsBar
-        back={{ link: LABS_PAGE.link, text: texts.labs }}
+        back={
+          lesson === null
+            ? { link: LABS_PAGE.link, text: texts.labs }
+            : { link: `#/s/${lesson}`, text: texts.lesson }
+        }
         title={title}
         heading={load.status === 'opened' ? title : undefined}
         share={load.status === 'opened' && <CopyAttemptLink opened={load.opened} />}

@@ -15,6 +15,7 @@ import { type Command, type CommandFinder, findCommand, useKeyboard } from '../.
 import { lazyComponent } from '../../hooks/lazyModule';
 import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
+import { PromptContext } from '../console/promptContext';
 import { runCommand } from '../playback/keyboardCommands';
 import { Workspace } from '../workspace/Workspace';
 import { LabMenus } from './LabMenus';
@@ -25,6 +26,7 @@ import { type LabMode, TaskPane } from './TaskPane';
 import { type ChecklistState, useChecklist } from './useChecklist';
 
 const ManifestsDialog = lazyComponent(() => import('../manifests/ManifestsDialog'));
+const TaskPrompt = lazyComponent(() => import('./TaskPrompt'));
 
 export interface LabWorkspaceProps {
   /** Another object starts another run. */
@@ -92,11 +94,18 @@ function RunningLab({ run, ...props }: LabWorkspaceProps & { readonly run: LabRu
   const [isRevealed, setRevealed] = useState(false);
   const manifests = useOrreryState(({ view }) => view.manifests);
   // An open component explains its decisions, which would solve the lab.
-  const isBare = useOrreryState(hasMap) && !isRevealed && replayed === null;
+  const isBare = useOrreryState(hasMap) && !isRevealed && replayed === null && !opened.lab.isGuided;
   useEffect(() => {
     if (isBare && getStagePanel(store.getState())?.name !== 'machines')
       showMainPanel(store, 'cluster');
   }, [store, isBare]);
+  const isSolved = checklistState.judgment?.passed === true;
+  const prompt = useMemo(() => {
+    const { lab } = opened;
+    return lab.isGuided || lab.draft !== undefined ? (
+      <TaskPrompt lab={lab} isSolved={isSolved} />
+    ) : null;
+  }, [opened, isSolved]);
   const isBusy = useOrreryState(
     ({ playback }) => playback.state === 'loading' || playback.state === 'seeking',
   );
@@ -126,22 +135,27 @@ function RunningLab({ run, ...props }: LabWorkspaceProps & { readonly run: LabRu
       onKeyDown={onKeyDown}
     >
       {replayed !== null && mode !== 'preview' && <ReplayNotice opened={opened} />}
-      <Workspace
-        task={
-          <TaskPane
-            {...{ opened, mode, hasTitle }}
-            isSaved={replayed === null && mode !== 'preview'}
-            state={checklistState}
-            onReveal={setRevealed}
-          >
-            {renderExtra?.(checklistState)}
-          </TaskPane>
-        }
-        menus={<LabMenus opened={opened} onStartOver={run.startOver} />}
-        notices={<LabNotices opened={opened} replayed={replayed} isPreview={mode === 'preview'} />}
-        isBare={isBare}
-        isNested={mode === 'preview'}
-      />
+      <PromptContext value={prompt}>
+        <Workspace
+          task={
+            <TaskPane
+              {...{ opened, mode, hasTitle }}
+              isSaved={replayed === null && mode !== 'preview'}
+              state={checklistState}
+              onReveal={setRevealed}
+              onStartOver={run.startOver}
+            >
+              {renderExtra?.(checklistState)}
+            </TaskPane>
+          }
+          menus={<LabMenus opened={opened} onStartOver={run.startOver} />}
+          notices={
+            <LabNotices opened={opened} replayed={replayed} isPreview={mode === 'preview'} />
+          }
+          isBare={isBare}
+          isNested={mode === 'preview'}
+        />
+      </PromptContext>
       {manifests !== null && <ManifestsDialog request={manifests} />}
     </div>
   );

@@ -26,10 +26,12 @@ interface Props {
   readonly state: ChecklistState;
   /** Called when the solution appears or disappears. */
   readonly onReveal: (isRevealed: boolean) => void;
+  readonly onStartOver: () => void;
   readonly children: ReactNode;
 }
 
-export function TaskPane({ opened, mode, hasTitle, isSaved, state, onReveal, children }: Props) {
+export function TaskPane(props: Props) {
+  const { opened, mode, hasTitle, isSaved, state, onReveal, onStartOver, children } = props;
   const { key, seed, scenario, lab } = opened;
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -56,6 +58,7 @@ export function TaskPane({ opened, mode, hasTitle, isSaved, state, onReveal, chi
   const { checklist, judgment, isJudging, judge } = state;
   // The goals do not wait for the picture, so they say when they are ahead of it.
   const isAhead = useOrreryState(({ steps, instant }) => instant.at < (steps.present ?? 0));
+  const canRetry = lab.isGuided && judgment?.passed === false && state.actions.length > 0;
   const hasHelp = !isRevealed && mode !== 'exam';
   return (
     <section className="labs-task" tabIndex={-1} aria-label={texts.task}>
@@ -68,7 +71,7 @@ export function TaskPane({ opened, mode, hasTitle, isSaved, state, onReveal, chi
       </header>
       <div className="labs-prose">
         <LabText text={lab.task} />
-        {scenario.cluster.lab !== null && <p>{texts.inMenu}</p>}
+        {scenario.cluster.lab !== null && lab.draft === undefined && <p>{texts.inMenu}</p>}
         {hasHelp && mode === 'practice' && <LessonLinks ids={lab.lessons} />}
         {children}
       </div>
@@ -78,12 +81,17 @@ export function TaskPane({ opened, mode, hasTitle, isSaved, state, onReveal, chi
         <button
           type="button"
           className="btn primary"
-          hidden={judgment?.passed}
+          hidden={judgment?.passed || canRetry}
           aria-disabled={isJudging}
           onClick={isJudging ? undefined : judge}
         >
           {isJudging ? texts.checking : texts.check}
         </button>
+        {canRetry && (
+          <button type="button" className="btn" title={texts.startOverIs} onClick={onStartOver}>
+            {texts.startOver}
+          </button>
+        )}
         {hasHelp && work.hints < lab.hints.length && (
           <button
             type="button"

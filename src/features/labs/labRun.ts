@@ -57,10 +57,12 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
   const session = restrictSession(unrestricted, store, lab, drafts);
   const labRules: LabRules = {
     start: lab.start,
-    // Everything that goes through the Kubernetes API is done in the console or the editor.
+    // Everything that goes through the Kubernetes API is done in the console or the editor,
+    // and a draft replaces the buttons.
     allowsAction: (action) =>
       typeof action === 'string'
-        ? lab.allow.some((allowed) => allowed.do === action)
+        ? (lab.draft === undefined || action === 'etcdctl') &&
+          lab.allow.some((allowed) => allowed.do === action)
         : labRules.allowsAction(action.do) && isActionAllowed(lab, action as Action),
     drafts,
   };
@@ -145,7 +147,12 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       store.setState({
         place: { page: 'stage', route, explicit, ...panels, notice: null },
         // The console takes the focus only if it opens by itself.
-        view: { ...DEFAULT_VIEW, rate: scenario.rate, free: true, dock: replayed && 'terminal' },
+        view: {
+          ...DEFAULT_VIEW,
+          rate: scenario.rate,
+          free: true,
+          dock: replayed || lab.isGuided || lab.draft ? 'terminal' : null,
+        },
       });
       resetConsoleForRun('');
       followPage(page.store.getState());

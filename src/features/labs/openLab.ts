@@ -16,7 +16,7 @@ import type { LabSource, VersionNote } from '../../store/appLocation';
 import { MAX_EXTENDED_MICROS } from '../../store/runExtension';
 import { findLatestWork } from './labWork';
 import { readAllWork, readWork } from './savedWork';
-import { loadLabDocument } from './shippedLabs';
+import { loadLabDocument, loadTaskDocument } from './shippedLabs';
 
 export interface OpenedLab {
   readonly source: LabSource;
@@ -43,7 +43,9 @@ export type OpenLabResult =
  */
 export async function openLab(source: LabSource, seed?: number): Promise<OpenLabResult> {
   const document: unknown =
-    source.kind === 'lab' ? await loadLabDocument(source.id) : source.document;
+    source.kind === 'lab'
+      ? ((await loadLabDocument(source.id)) ?? (await loadTaskDocument(source.id)))
+      : source.document;
   if (typeof document !== 'object' || document === null) return { status: 'missing' };
   const key = getWorkKey(source);
   const chosenSeed = seed ?? findLatestWork(readAllWork(), key)?.seed;
@@ -93,6 +95,11 @@ export async function migrateAttempt(
   view: Link['view'],
 ): Promise<unknown> {
   return (await migrateInWorker({ ...written, view })).view.actions;
+}
+
+/** The id of the shipped lesson whose task this is, or null. */
+export function getTaskLesson({ source, lab }: OpenedLab): string | null {
+  return source.kind === 'lab' && lab.chapter === '' ? source.id : null;
 }
 
 /** Identifies a lab in saved work. */

@@ -2,6 +2,7 @@
 
 import { lazyImport } from '../../hooks/lazyModule';
 import type { LabEntry } from '../../scenario/labs/types';
+import { bundledScenarios } from '../home/bundledScenarios';
 
 /** Sorted by `order`. A list groups them by chapter. */
 export const LAB_ENTRIES: readonly LabEntry[] = Object.values(
@@ -20,6 +21,11 @@ const documentLoaders = new Map(
     }),
   ).map(([path, load]) => [path.replace(/.*\/|\.yaml$/g, ''), lazyImport(load)]),
 );
+
+/** A shipped lesson's task has the lesson's id. */
+export async function loadTaskDocument(id: string): Promise<object | null> {
+  return (await bundledScenarios.read(id))?.summary?.task?.document ?? null;
+}
 
 /** Returns the document as written, for `readDocument(withSeed(…))`; null for an unknown id. */
 export async function loadLabDocument(id: string): Promise<object | null> {

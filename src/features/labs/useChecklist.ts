@@ -69,7 +69,9 @@ export function useChecklist(lab: Lab): ChecklistState {
     preview !== null &&
     preview.at >= (actions.at(-1)?.at ?? Number.POSITIVE_INFINITY) &&
     preview.goals.every(({ kind, status }) => kind === 'trial' || status === 'met');
-  const isDue = isReady && looksComplete && (isPaused || last?.actions !== actions);
+  const isAttempted = lab.isGuided === true && actions.some(({ action }) => !isLooking(action));
+  const isDue =
+    isReady && (looksComplete || isAttempted) && (isPaused || last?.actions !== actions);
   useEffect(() => {
     if (isDue && !isJudged && !isJudging) void judge();
   }, [isDue, isJudged, isJudging, judge]);
@@ -79,6 +81,15 @@ export function useChecklist(lab: Lab): ChecklistState {
     () => ({ checklist: judgment ?? preview, judgment, actions, isJudging, judge }),
     [judgment, preview, actions, isJudging, judge],
   );
+}
+
+/** A command that only shows the cluster is no attempt. */
+function isLooking(action: UserAction['action']): boolean {
+  if (action.do === 'etcdctl')
+    return /\b(list|status|health|help)\b|get .*--prefix/.test(action.command);
+  const looks =
+    /^(ssh|exit|ls|cat|journalctl)\b[^>]*$|\s(get|describe|explain|logs|events|top|can-i|history|status|ps|-*help|-h)\b/;
+  return action.do === 'kubectl' && looks.test(action.command);
 }
 
 /** Null if the cursor is the present. The present moves several times before it is final. */

@@ -9,12 +9,14 @@ import { useNextLesson } from './LessonPage';
 import { LessonSearchButton } from './LessonSearchButton';
 import { lessonTexts } from './lessonTexts';
 import { InlineNarration } from './Sentence';
+import { TaskLink } from './TaskLink';
 
 /** Shows the challenge from a lesson's summary above Explore. Loaded on demand. */
 export default function Challenge() {
   const lang = useOrreryState(({ view }) => view.lang);
   const challenge = useOrreryState(({ run }) => run?.input.scenario.summary?.challenge);
   const buttons = useOrreryState(({ run }) => run?.input.scenario.summary?.actions);
+  const task = useOrreryState(({ run }) => run?.input.scenario.summary?.task);
   const canAct = useOrreryState(getActionObstacle) === 'none';
   const facts = useOrreryState(({ run }) => run?.lesson.summary) ?? {};
   const { session, store } = useOrrery();
@@ -29,7 +31,15 @@ export default function Challenge() {
   const bar = useRef<HTMLParagraphElement>(null);
   // Focus the bar, which would otherwise be a dozen Tab stops away.
   useEffect(() => bar.current?.focus({ preventScroll: true }), []);
-  if (challenge === undefined) return null;
+  if (challenge === undefined)
+    return (
+      task && (
+        <p className="challenge" lang={lang} ref={bar} tabIndex={-1}>
+          <strong>{lessonTexts[lang].tryIt}</strong> <TaskLink document={task.document} />
+          <LessonSearchButton className="btn challenge-action" />
+        </p>
+      )
+    );
   async function runChallengeButton({
     at,
     actions,

@@ -7,6 +7,7 @@ import { renderNarration } from '../../player/narration';
 import { isAttempt } from '../../scenario/attempts';
 import type { CatalogEntry } from '../../store/services/library';
 import { findChapterEndingAt } from '../home/lessonPath';
+import { LabText } from '../labs/LabText';
 import { LessonLabs } from '../labs/LessonLabs';
 import { ReviewLinks } from '../review/ReviewLinks';
 import { reviewTexts } from '../review/reviewTexts';
@@ -15,6 +16,7 @@ import { useLessonContext } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
 import { InlineNarration } from './Sentence';
 import { summaryTexts } from './summaryTexts';
+import { TaskLink } from './TaskLink';
 
 /** `nextLesson` is null after the last lesson. */
 export default function LessonSummary({
@@ -32,12 +34,12 @@ export default function LessonSummary({
       : null,
   );
   if (summary == null) return null;
-  const { terms = [], references = [], misconception, card, challenge, actions } = summary;
+  const { terms = [], references = [], misconception, card, task, challenge, actions } = summary;
   const labels = { ...lessonTexts[lang], ...summaryTexts[lang] };
   const narrate = (text: LocalizedText) => (
     <InlineNarration segments={renderNarration(text[lang], facts, lang)} lang={lang} />
   );
-  const hasAnswers = actions.some(({ expect }) => expect !== undefined);
+  const hasAnswers = task !== undefined || actions.some(({ expect }) => expect !== undefined);
   return (
     <div className="lesson-summary lesson-side" lang={lang}>
       {chapter !== null && (
@@ -88,6 +90,12 @@ export default function LessonSummary({
       )}
       <section className="summary-task">
         <h2>{labels.tryIt}</h2>
+        {task !== undefined && (
+          <>
+            <LabText text={task.text} />
+            <TaskLink document={task.document} />
+          </>
+        )}
         {challenge !== undefined && <p>{narrate(challenge)}</p>}
         {actions.map(
           (button, i) =>

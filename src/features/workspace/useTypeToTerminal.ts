@@ -21,7 +21,7 @@ export function useTypeToTerminal(terminal: RefObject<HTMLElement | null>): void
       if (view.presenting !== null && PRESENTER_LETTERS.test(letter)) return;
       // The shortcuts listen on the window, which comes next.
       event.stopPropagation();
-      const prompt = terminal.current?.querySelector('textarea');
+      const prompt = terminal.current?.querySelector<HTMLElement>('.tty-prompt textarea');
       if (prompt == null) return;
       flushSync(() => changeView(store, { dock: 'terminal', maximized: false }));
       // The browser types the letter into whatever has the focus after this event.

@@ -2,7 +2,7 @@
 
 import type { ClusterWorld, RunContext } from '../../sim/contract';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
-import { checkExpectation, createPathReader } from '../outcome';
+import { checkExpectation, createPathReader, getByPath } from '../outcome';
 import type { CheckResult, GoalCheck } from './types';
 
 /** An `anyOf` reports the alternative that holds, or else its first one. */
@@ -11,8 +11,18 @@ export function evaluateChecks(checks: readonly GoalCheck[], outcome: object): C
     const results = ('anyOf' in check ? check.anyOf : [check]).map((alternative) =>
       checkExpectation(alternative, outcome),
     );
-    return results.find(({ ok }) => ok) ?? results.slice(0, 1);
+    return (
+      results.find(({ ok }) => ok) ??
+      results.slice(0, 1).map((result) => markMissingObject(result, outcome))
+    );
   });
+}
+
+/** Tells a missing object from a missing field. */
+function markMissingObject(result: CheckResult, outcome: object): CheckResult {
+  const [, object] = /^(objects\.[^*]+?)\.(?:metadata|spec|status|data)\b/.exec(result.path) ?? [];
+  const isMissing = object !== undefined && getByPath(outcome, object) === undefined;
+  return isMissing ? { ...result, isObjectMissing: true } : result;
 }
 
 export interface Violation {

@@ -9,6 +9,8 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** The top-level fields that belong to the lesson's own run. */
 const LESSON_FIELDS = ['lesson', 'summary', 'figure', 'moments', 'poster', 'expect', 'branches'];
+/** The page extends the run if the student needs more time. */
+const WORK_MICROS = 60e6;
 const TASK_PATH = ['summary', 'task'];
 
 /** Returns the task as a lab's document. `parsed` and `task` are what the schema made of `written`. */
@@ -25,7 +27,7 @@ export function buildTaskDocument(written: Fields, parsed: RawDocument, task: Ra
     engine: 13,
     ...Object.fromEntries(Object.entries(written).filter(([key]) => !dropped.includes(key))),
     metadata: { name, title, topic },
-    until: serializeDuration(task.start + 2 * task.settle),
+    until: serializeDuration(task.start + WORK_MICROS),
     ...(cluster !== undefined && { cluster }),
     ...(objects !== undefined && { objects }),
     timeline: [...kept, ...(timeline as Fields[])],

@@ -9,6 +9,7 @@ import { getByPath, getOutcome } from '../../../src/scenario/outcome';
 import { observeWorld } from '../../../src/sim/observer';
 import { sheets as rollout } from '../../../src/views/controller-manager/RolloutFigure';
 import { getVisibleMarks } from '../../../src/viz/SheetFigure';
+import { getButtons } from '../../support/buttonLessons';
 import { getCachedRun, SEEDS, SHIPPED } from './shipped';
 
 const getLesson = (id: string) =>
@@ -20,8 +21,7 @@ const getLesson = (id: string) =>
  */
 function readAfterButton(id: string, seed: number, buttonIndex: number, when: 'said' | 'end') {
   const scenario = getLesson(id);
-  const { at, after, actions } =
-    scenario.summary?.actions[buttonIndex] ?? expect.fail('there is no action');
+  const { at, after, actions } = getButtons(id)[buttonIndex] ?? expect.fail('there is no action');
   const last = scenario.lesson.at(-1) ?? expect.fail('there is no step');
   const pressed =
     at ?? (resolveMoment(getCachedRun(scenario, seed).history, last.stop)?.at ?? 0) + 1;

@@ -3,7 +3,6 @@
 import { GLOSSARY } from '../../../src/i18n/glossary';
 import { getKoreanReading, isParticle, pickParticle } from '../../../src/i18n/korean';
 import type { LocalizedText } from '../../../src/i18n/text';
-import { isAttempt } from '../../../src/scenario/attempts';
 import { getPlaceholders } from '../../../src/scenario/checkLesson';
 import type { LessonStep, RunTest, Scenario } from '../../../src/scenario/types';
 
@@ -132,12 +131,15 @@ function collectOtherTexts({ title, description, question, summary, lesson }: Sc
     ]),
     summary?.takeaway,
     summary?.card,
-    summary?.challenge,
-    summary?.because,
+    ...collectTexts(summary?.task?.document),
     summary?.find?.label,
     ...Object.values(summary?.misconception ?? {}),
-    ...(summary?.actions ?? []).flatMap(({ label, because }) => [label, because]),
   ].flatMap((text) => text ?? []);
+}
+
+function collectTexts(value: unknown): LocalizedText[] {
+  if (typeof value !== 'object' || value === null) return [];
+  return 'ko' in value ? [value as LocalizedText] : Object.values(value).flatMap(collectTexts);
 }
 
 function checkStepText({ en, ko }: LocalizedText): string[] {
@@ -211,8 +213,8 @@ export function findCourseProblems(scenario: Scenario): string[] {
       summary?.card !== undefined && summary.misconception !== undefined,
       'remove summary.card: the misconception takes its place',
     ],
-    [summary?.challenge === undefined || actions.length === 0, 'add a task with an attempt'],
-    [actions.some((button) => !isAttempt(button) || !button.expect), 'give every button "expect"'],
+    [summary?.task === undefined, 'add summary.task'],
+    [actions.length > 0, 'remove summary.actions: the task takes their place'],
   ];
   return [
     ...rules.flatMap(([isBroken, remedy]) => (isBroken ? remedy : [])),

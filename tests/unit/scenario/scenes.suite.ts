@@ -129,7 +129,7 @@ test.each(LESSONS.map((scenario) => [scenario.id, scenario] as const))(
     for (const seed of getTestSeeds(scenario)) {
       const { history, branchOf } = getCachedRun(scenario, seed);
       const facts = resolveFacts(history, branchOf, summary.facts);
-      for (const text of [summary.takeaway, summary.card ?? summary.takeaway, summary.challenge])
+      for (const text of [summary.takeaway, summary.card ?? summary.takeaway, summary.task?.text])
         expect(text && findTextProblems(text, facts)).toEqual([]);
     }
   },

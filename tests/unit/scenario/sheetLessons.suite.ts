@@ -22,6 +22,7 @@ import * as heartbeats from '../../../src/views/kubelet/HeartbeatsFigure';
 import * as zones from '../../../src/views/network/ZonesFigure';
 import * as disks from '../../../src/views/storage/DisksFigure';
 import { getVisibleMarks, NARROW_PAPER, WIDE_PAPER } from '../../../src/viz/SheetFigure';
+import { getButtons, readButtonLesson } from '../../support/buttonLessons';
 import { getCachedRun, KUBE_SEEDS, SHIPPED } from './shipped';
 
 const components = await loadQueryHandlersForCluster();
@@ -83,7 +84,7 @@ function getStepTexts(id: string, seed: number): string[] {
  */
 function runChallenge(id: string, buttonIndex = 0): (seconds: number) => string {
   const scenario = getLesson(id);
-  const { at, actions } = scenario.summary?.actions[buttonIndex] ?? expect.fail('there is no task');
+  const { at, actions } = getButtons(id)[buttonIndex] ?? expect.fail('there is no task');
   const done = actions.map((action) => ({ at: at ?? 0, action }));
   const history = getCachedRun(scenario, scenario.seed).runs.getComplete(done);
   return (seconds) => getFigureText(history, (at ?? 0) + seconds * 1_000_000);
@@ -151,8 +152,8 @@ test('stateful reveals no answer early, and has the old disk under each new pod 
   expect(gap).toContain('no pod Bound data-db-1');
   expect(asked).toContain('db 2 Running');
   expect(held).toMatch(/Terminating data-db-1 .* 30 s .*pvc-protection .*now: db-1/);
-  const [grown = '', lost = ''] = (getLesson('stateful').summary?.actions ?? []).map(
-    ({ after = 0 }, i) => runChallenge('stateful', i)(after / 1e6),
+  const [grown = '', lost = ''] = getButtons('stateful').map(({ after = 0 }, i) =>
+    runChallenge('stateful', i)(after / 1e6),
   );
   expect([back, grown].map(findDisks)).toEqual([first, first].map(findDisks));
   expect(findDisks(lost).map((item) => first.includes(item))).toEqual([true, false, true]);
@@ -223,7 +224,7 @@ test.each(KUBE_SEEDS)(
 );
 
 test('quiet-controllers has deleted the namespace by the time that its second button says so', () => {
-  const { after = 0 } = getLesson('quiet-controllers').summary?.actions[1] ?? {};
+  const { after = 0 } = getButtons('quiet-controllers')[1] ?? {};
   expect(runChallenge('quiet-controllers', 1)(after / 1e6)).toMatch(/nothing left gone$/);
 });
 
@@ -263,7 +264,7 @@ test.each([
   ['quiet-controllers', /and more 1 left .* example.com\/backup in 1 resource instances$/],
   ['two-writers', /then lost/],
 ])('%s narrates the result of its challenge only when the figure shows it', (id, result) => {
-  const scenario = getLesson(id);
+  const scenario = readButtonLesson(id);
   const {
     at,
     after = 0,

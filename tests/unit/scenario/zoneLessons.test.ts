@@ -12,6 +12,7 @@ import { getByPath, getOutcome } from '../../../src/scenario/outcome';
 import type { Scenario, UserAction } from '../../../src/scenario/types';
 import { loadQueryHandlersForCluster } from '../../../src/sim/registry';
 import { layoutPlacement } from '../../../src/views/scheduler/placement/placementLayout';
+import { getButtons } from '../../support/buttonLessons';
 import { getComponentModules } from '../../support/components';
 import { getPlacementMarks, getPlacementText } from '../../support/placementText';
 import { getCachedRun, SHIPPED } from './shipped';
@@ -63,7 +64,7 @@ test.each([
 ])('the challenge of %s has the expected outcome', (id, expected, seen) => {
   const { scenario, history } = getLessonRun(id);
   const end = resolveMoment(history, scenario.lesson.at(-1)?.stop ?? { at: 0 })?.at ?? 0;
-  const done = scenario.summary?.actions.flatMap(({ actions }) =>
+  const done = getButtons(id).flatMap(({ actions }) =>
     actions.map((action) => ({ at: end + 1, action })),
   );
   const outcome = runToEnd(scenario, done);
@@ -147,7 +148,7 @@ test('the correct zone to guess is the one that the filter rejects', () => {
 
 test('the filter result of a node that is off is below its tag', () => {
   const { scenario } = getLessonRun('zone-spread');
-  const [button] = scenario.summary?.actions ?? [];
+  const [button] = getButtons('zone-spread');
   const runs = new BranchCache(scenario, scenario.seed, getComponentModules(scenario.cluster));
   const marks = getPlacementMarks(
     runs.getComplete(button?.actions.map((action) => ({ at: button.at ?? 0, action })) ?? []),

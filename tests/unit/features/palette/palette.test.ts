@@ -1,9 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { listBranchDifferences } from '../../../../src/features/actions/branchDifferences';
-import {
-  describeUserActions,
-  selectChallengeButtons,
-} from '../../../../src/features/actions/branchTexts';
+import { describeUserActions } from '../../../../src/features/actions/branchTexts';
 import {
   buildPaletteEntries,
   filterPaletteEntries,
@@ -25,6 +22,7 @@ import { GLOSSARY } from '../../../../src/i18n/glossary';
 import { getCurrentBranch } from '../../../../src/store/branches';
 import { getListedPanels } from '../../../../src/store/panelSelectors';
 import { select } from '../../../../src/store/store';
+import { getButtons } from '../../../support/buttonLessons';
 import { openApp, type TestApp } from '../../../support/testApp';
 
 const unreachable = (what: string) => () => {
@@ -332,8 +330,8 @@ it("scheduler terms lead to a board tab, where a challenge's actions use their b
   const { store, session } = await openApp(`#${followed[0]}`, 'score');
   expect((await buildLink(store.getState())).view.tab).toBe('scoring');
 
-  const buttons = selectChallengeButtons(store.getState());
-  const { actions, label } = buttons?.[0] ?? expect.fail('no button');
+  const buttons = getButtons('score');
+  const { actions, label } = buttons[0] ?? expect.fail('no button');
   expect(describeUserActions([...actions, ...actions], 'ko', buttons)).toBe(
     `“${label.ko}”, “${label.ko}”`,
   );

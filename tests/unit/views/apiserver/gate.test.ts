@@ -17,6 +17,7 @@ import {
   buildRequestAction,
   createRequestDraft,
 } from '../../../../src/views/apiserver/gate/WhatIfForm';
+import { getButtons } from '../../../support/buttonLessons';
 import { getCachedRun, SHIPPED } from '../../scenario/shipped';
 
 const [rejected, options] = ['rejected', 'options'].map(
@@ -39,7 +40,7 @@ function runActions(history: History, ...done: readonly Action[]): QueryContext 
 }
 
 const getSummaryActions = ({ input }: History) =>
-  input.scenario.summary?.actions.flatMap(({ actions }) => actions) ?? [];
+  getButtons(input.scenario.id).flatMap(({ actions }) => actions);
 const ask = (moment: QueryContext, more: Partial<PipelineQuery> = {}) =>
   queryPipeline(moment, { request: '', among: 'all', search: '', option: '', ...more });
 const findStep = (passage: RequestTrace | null, name: string) =>

@@ -16,6 +16,7 @@ import type { Area } from '../../../../src/viz/geometry';
 import { interpolateMarks } from '../../../../src/viz/interpolateMarks';
 import type { Mark } from '../../../../src/viz/marks';
 import { measureText } from '../../../../src/viz/text';
+import { getButtons } from '../../../support/buttonLessons';
 import { getComponentModules } from '../../../support/components';
 import { getPlacementText } from '../../../support/placementText';
 import { SHIPPED } from '../../scenario/shipped';
@@ -267,9 +268,8 @@ test.each([
 ])(
   'the challenge of %s, by button %i, ends with %s = %s',
   (id, button, path, value, expectedText) => {
-    const { scenario, runs, steps } = getLesson(id);
-    const challengeButton =
-      scenario.summary?.actions[button] ?? expect.fail('there is no such button');
+    const { runs, steps } = getLesson(id);
+    const challengeButton = getButtons(id)[button] ?? expect.fail('there is no such button');
     const at = challengeButton.at ?? (steps.at(-1)?.input.instant.at ?? 0) + 1;
     const run = runs.getComplete(challengeButton.actions.map((action) => ({ at, action })));
     const outcome = getOutcome(run.worldAt(run.length), run.runContext);

@@ -1,0 +1,34 @@
+/** Says in a sentence what a goal's check found. It leaves out expected values, which give the fix away. */
+
+import type { LocalizedText } from '../../i18n/text';
+import { describeValue, type Found, type PathRule } from './found';
+import { KUBERNETES_RULES } from './kubernetesRules';
+import { STORE_RULES } from './storeRules';
+
+interface FailedCheck {
+  readonly path: string;
+  readonly expected: string;
+  readonly actual: unknown;
+  readonly isObjectMissing?: true;
+}
+
+const RULES: readonly PathRule[] = [...KUBERNETES_RULES, ...STORE_RULES];
+
+/** Code is in backticks. */
+export function describeFound(check: FailedCheck): LocalizedText {
+  const { path, expected, actual, isObjectMissing = false } = check;
+  const value = actual === 'no such path' ? undefined : actual;
+  const found: Found = {
+    value,
+    count: Number(value ?? 0),
+    wanted: Number(/^(?:equals|at least) (\d+)/.exec(expected)?.[1] ?? 0),
+    isObjectMissing,
+  };
+  // Only the rules for fields and keys can word the several values of a `*`.
+  const isWorded = !Array.isArray(value) || /^(objects|endpoints)\.|\.(items|keys)\./.test(path);
+  for (const [pattern, toSentence] of isWorded ? RULES : []) {
+    const match = pattern.exec(path);
+    if (match !== null) return toSentence(found, ...match.slice(1));
+  }
+  return describeValue({ en: `\`${path}\``, ko: `\`${path}\`` }, value);
+}

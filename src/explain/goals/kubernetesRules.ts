@@ -1,0 +1,185 @@
+/** Sentences for the paths of a Kubernetes cluster. The first rule that matches is used. */
+
+import type { LocalizedText } from '../../i18n/text';
+import { describeValue, type Found, formatCount, formatValue, type PathRule } from './found';
+
+/** The English verb for one pod and for several, and the Korean modifier. */
+const POD_STATES: Readonly<Record<string, readonly [string, string, string]>> = {
+  total: ['exists', 'exist', ''],
+  active: ['is active', 'are active', '활성'],
+  pending: ['is Pending', 'are Pending', 'Pending 상태인'],
+  running: ['is running', 'are running', '실행 중인'],
+  succeeded: ['has succeeded', 'have succeeded', '성공한'],
+  failed: ['has failed', 'have failed', '실패한'],
+  scheduled: ['has a node', 'have a node', '노드에 배치된'],
+  ready: ['is ready', 'are ready', 'Ready 상태인'],
+  ending: ['is terminating', 'are terminating', '종료 중인'],
+  available: ['is available', 'are available', '사용 가능한'],
+  updated: ['is up to date', 'are up to date', '업데이트된'],
+};
+const STATE = `(${Object.keys(POD_STATES).join('|')})`;
+const OBJECT = String.raw`^objects\.([^.]+)\.(?:[^./]+/)?([^.]+)`;
+
+function countPods({ count, wanted }: Found, state = '', node?: string, label?: string) {
+  const [one, many, modifier] = POD_STATES[state] ?? [];
+  const isShort = count < wanted;
+  const pods = isShort ? `${count} of ${formatCount(wanted, 'pod')}` : formatCount(count, 'pod');
+  const verb = count === 1 || (isShort && wanted === 1) ? one : many;
+  const join = (...words: (string | undefined)[]) => words.filter(Boolean).join(' ');
+  const amount = isShort ? `${wanted}개 중 ${count}` : count;
+  return {
+    en: `${join(pods, label && `with \`${label}\``, node && `on \`${node}\``, verb)}.`,
+    ko: join(
+      node && `\`${node}\` 노드에서`,
+      modifier,
+      label && `\`${label}\``,
+      `파드는 ${amount}개예요.`,
+    ),
+  };
+}
+
+/** The name as kubectl takes it, such as `deployment/web`. */
+function formatObject(resource = '', name = ''): string {
+  return `\`${resource.replace(/ies$/, 'y').replace(/(ss)es$|s$/, '$1')}/${name}\``;
+}
+
+/** The last two names of a path, which are enough to find the field. */
+function formatField(path = ''): string {
+  const names = path.split('.').filter((name) => !/^(\*|\d+|containers|spec)$/.test(name));
+  return `\`${/(?:labels|annotations)\.(.+)/.exec(path)?.[1] ?? (names.slice(-2).join('.') || path)}\``;
+}
+
+function describeObject(
+  found: Found,
+  resource?: string,
+  name?: string,
+  field?: string,
+): LocalizedText {
+  const object = formatObject(resource, name);
+  const { value } = found;
+  if (found.isObjectMissing || (field === undefined && value === undefined))
+    return { en: `${object} does not exist.`, ko: `${object} 오브젝트가 없어요.` };
+  if (field === undefined)
+    return { en: `${object} still exists.`, ko: `${object} 오브젝트가 아직 있어요.` };
+  const state = /^status\.(?:(ready|available|updated)Replicas|(succeeded))$/.exec(field);
+  if (state !== null && name !== '*') return countPods(found, state[1] ?? state[2]);
+  if (field === 'status.phase' && value !== undefined)
+    return { en: `${object} is ${value}.`, ko: `${object} 오브젝트는 ${value} 상태예요.` };
+  if (field === 'metadata.deletionTimestamp' && value !== undefined)
+    return { en: `${object} is being deleted.`, ko: `${object} 오브젝트는 삭제 중이에요.` };
+  if (field.startsWith('spec.taints') && value === undefined)
+    return { en: `\`${name}\` has no such taint.`, ko: `\`${name}\` 노드에 그런 테인트가 없어요.` };
+  if (field === 'spec.unschedulable')
+    return {
+      en: `\`${name}\` is ${value ? '' : 'not '}cordoned.`,
+      ko: `\`${name}\` 노드는 cordon ${value ? '상태예요' : '상태가 아니에요'}.`,
+    };
+  if (field === 'spec.nodeName')
+    return value === undefined
+      ? { en: `${object} has no node.`, ko: `\`${name}\` 파드는 노드에 배치되지 않았어요.` }
+      : {
+          en: `${object} is on \`${value}\`.`,
+          ko: `\`${name}\` 파드는 \`${value}\` 노드에 있어요.`,
+        };
+  const shown = formatField(field);
+  return describeValue({ en: `${shown} of ${object}`, ko: `${object}의 ${shown}` }, value);
+}
+
+export const KUBERNETES_RULES: readonly PathRule[] = [
+  [new RegExp(`${OBJECT}(?:\\.(.+))?$`), describeObject],
+  [
+    /^select\.(\w+).*?\.items\.[^.]+\.(.+)$/,
+    ({ value }, resource, path) => {
+      const field = formatField(path);
+      return describeValue(
+        { en: `In the ${resource}, ${field}`, ko: `\`${resource}\`의 ${field}` },
+        value,
+      );
+    },
+  ],
+  [
+    new RegExp(`^select\\.pods(?: in \\S+)?(?: on (\\S+))?(?: with (.+))?\\.${STATE}$`),
+    (found, node, label, state) => countPods(found, state, node, label),
+  ],
+  [
+    new RegExp(`^pods\\.(?:nodes\\.(.+)\\.|(?:labels|images)\\.(.+)\\.)?${STATE}$`),
+    (found, node, label, state) => countPods(found, state, node, label),
+  ],
+  [
+    /^select\.pods.*\.(node|zone)s$/,
+    ({ count }, domain = '') => ({
+      en: `The pods use ${formatCount(count, domain)}.`,
+      ko: `파드가 ${domain === 'node' ? '노드' : '영역'} ${count}개에 있어요.`,
+    }),
+  ],
+  [
+    /^select\.pods.*\.maxPer(Node|Zone)$/,
+    ({ count }, domain = '') => ({
+      en: `The fullest ${domain.toLowerCase()} has ${count} of the pods.`,
+      ko: `가장 붐비는 ${domain === 'Node' ? '노드' : '영역'}에 파드가 ${count}개 있어요.`,
+    }),
+  ],
+  [
+    /^select\.(\w+).*\.total$/,
+    ({ count }, resource) => ({
+      en: `The number of matching ${resource} is ${count}.`,
+      ko: `해당하는 \`${resource}\` 오브젝트는 ${count}개예요.`,
+    }),
+  ],
+  [
+    /^endpoints\.[^/]+\/([^.]+)\.(?:(ready)|total)$/,
+    ({ count }, service, ready) => ({
+      en: `\`${service}\` has ${formatCount(count, ready ? 'ready endpoint' : 'endpoint')}.`,
+      ko: `\`${service}\` 서비스의 ${ready ? 'Ready ' : ''}엔드포인트는 ${count}개예요.`,
+    }),
+  ],
+  [
+    /^endpoints\.[^/]+\/([^.]+)\.pods\.\*$/,
+    ({ value }, service) => ({
+      en: `\`${service}\` sends traffic to ${value ? formatValue(value) : 'no pod'}.`,
+      ko: `\`${service}\` 서비스가 트래픽을 ${value ? `${formatValue(value)} 파드로 보내요` : '보낼 파드가 없어요'}.`,
+    }),
+  ],
+  [
+    /^services\.[^/]+\/([^.]+)(?:\.ports\.([^.]+))?\.answers$/,
+    ({ value }, service, port) => ({
+      en: `\`${service}\` ${value ? 'responds' : 'does not respond'}${port ? ` on port ${port}` : ''}.`,
+      ko: `\`${service}\` 서비스가 ${port ? `${port} 포트에서 ` : ''}${value ? '응답해요' : '응답하지 않아요'}.`,
+    }),
+  ],
+  [
+    /^can\.(?:system:serviceaccount:[^:]+:)?(\S+) (.+?)(?: in (\S+))?$/,
+    ({ value }, user, request, namespace) => ({
+      en: `\`${user}\` ${value ? 'can' : 'cannot'} ${request}${namespace ? ` in \`${namespace}\`` : ''}.`,
+      ko: `\`${user}\` 계정에 ${namespace ? `\`${namespace}\` 네임스페이스의 ` : ''}\`${request}\` 권한이 ${value ? '있어요' : '없어요'}.`,
+    }),
+  ],
+  [
+    /^events\.reasons\.(\w+)\.count$/,
+    ({ count }, reason) => ({
+      en: `The cluster has ${formatCount(count, `\`${reason}\` event`)}.`,
+      ko: `\`${reason}\` 이벤트는 ${count}개예요.`,
+    }),
+  ],
+  [
+    /^cloud\.loadBalancers\.([^.]+)\.(ip|hosts\.length)$/,
+    ({ value, count }, service, field) => {
+      if (value === undefined)
+        return {
+          en: `\`${service}\` has no load balancer.`,
+          ko: `\`${service}\` 서비스에 로드밸런서가 없어요.`,
+        };
+      return field === 'ip'
+        ? describeValue({ en: 'The load balancer’s address', ko: '로드밸런서의 주소' }, value)
+        : {
+            en: `The load balancer sends traffic to ${formatCount(count, 'node')}.`,
+            ko: `로드밸런서가 노드 ${count}개로 트래픽을 보내요.`,
+          };
+    },
+  ],
+  [
+    /^cloud\.routes\.(.+)\.destinationCIDR$/,
+    ({ value }, node) =>
+      describeValue({ en: `The route to \`${node}\``, ko: `\`${node}\` 노드의 라우트` }, value),
+  ],
+];

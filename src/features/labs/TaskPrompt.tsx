@@ -1,0 +1,112 @@
+/** In the terminal of a guided lab: an action to edit, or steps to pick from. */
+
+import './taskPrompt.css';
+import { type KeyboardEvent, useMemo, useState } from 'react';
+import { useOrrery } from '../../hooks/useOrrery';
+import type { Lab } from '../../scenario/labs/types';
+import { changeView } from '../../store/store';
+import { Words } from './CommandList';
+import { useLabTexts } from './labTexts';
+import { performActions } from './performActions';
+import { listChoices, readDraft } from './taskInput';
+
+export default function TaskPrompt({
+  lab,
+  isSolved,
+}: {
+  readonly lab: Lab;
+  readonly isSolved: boolean;
+}) {
+  const orrery = useOrrery();
+  const texts = useLabTexts();
+  const choices = useMemo(() => listChoices(lab, Math.floor(Math.random() * 2 ** 32)), [lab]);
+  const [canPick] = useState(
+    () => !!lab.isGuided && matchMedia('(pointer: coarse), (max-width: 599px)').matches,
+  );
+  const [isPicking, setPicking] = useState(canPick);
+  const [draft, setDraft] = useState(lab.draft?.trimEnd());
+  const [file] = Object.keys(lab.files);
+  if (isSolved) return null;
+  return (
+    <div className="labs-prompt">
+      {isPicking ? (
+        <fieldset>
+          <legend>{texts.pickOne}</legend>
+          {choices.map(({ action, text }) => (
+            <button
+              key={text}
+              type="button"
+              onClick={() => void performActions(orrery, lab, [action])}
+            >
+              <code lang="en">
+                <Words line={text} />
+              </code>
+            </button>
+          ))}
+        </fieldset>
+      ) : (
+        draft !== undefined && <DraftForm lab={lab} text={draft} onChange={setDraft} />
+      )}
+      {!isPicking && file !== undefined && (
+        <button
+          type="button"
+          onClick={() => changeView(orrery.store, { manifests: { kind: 'apply' } })}
+        >
+          {texts.editFile(file)}
+        </button>
+      )}
+      {canPick && (
+        <button type="button" onClick={() => setPicking(!isPicking)}>
+          {isPicking ? texts.typeInstead : texts.pickInstead}
+        </button>
+      )}
+    </div>
+  );
+}
+
+interface DraftFormProps {
+  readonly lab: Lab;
+  readonly text: string;
+  readonly onChange: (text: string) => void;
+}
+
+function DraftForm({ lab, text, onChange }: DraftFormProps) {
+  const orrery = useOrrery();
+  const texts = useLabTexts();
+  const [problem, setProblem] = useState('');
+  function apply(): void {
+    const { run } = orrery.store.getState();
+    if (run === null) return;
+    const result = readDraft(text, lab, run.input);
+    setProblem('problem' in result ? result.problem : '');
+    if ('action' in result) void performActions(orrery, lab, [result.action]);
+  }
+  function onKeyDown({ key, ctrlKey, metaKey }: KeyboardEvent): void {
+    if (key === 'Enter' && (ctrlKey || metaKey)) apply();
+  }
+  return (
+    <>
+      <label>
+        {texts.editAction}
+        <textarea
+          lang="en"
+          rows={Math.min(12, text.split('\n').length)}
+          value={text}
+          maxLength={4_000}
+          aria-invalid={problem !== ''}
+          spellCheck={false}
+          autoCapitalize="off"
+          autoCorrect="off"
+          onChange={({ target }) => onChange(target.value)}
+          onKeyDown={onKeyDown}
+        />
+      </label>
+      <p role="alert" className="tty-error" lang="en">
+        {problem}
+      </p>
+      <button type="button" title="Ctrl+Enter" onClick={apply}>
+        {texts.apply}
+      </button>
+    </>
+  );
+}

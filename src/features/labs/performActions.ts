@@ -1,0 +1,19 @@
+import type { Orrery } from '../../hooks/useOrrery';
+import type { Lab } from '../../scenario/labs/types';
+
+/** Performs actions that were not typed at the prompt. */
+export async function performActions(
+  { store, session }: Pick<Orrery, 'store' | 'session'>,
+  lab: Lab,
+  actions: Parameters<Orrery['session']['act']>[0],
+): Promise<void> {
+  await session.act(actions);
+  await session.waitUntilSettled();
+  const { run, instant, steps } = store.getState();
+  if (run?.input.scenario.cluster.kube !== null || actions[0]?.do === 'etcdctl') return;
+  // A store's clients never rest, so its goals are read once they have used the new settings.
+  const settledAt = (run.input.actions.at(-1)?.at ?? 0) + lab.settle;
+  const present = Math.max(steps.present ?? 0, Math.min(settledAt, instant.end.at));
+  store.setState({ steps: { ...steps, present } });
+  session.playTo(present);
+}

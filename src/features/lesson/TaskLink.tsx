@@ -1,0 +1,38 @@
+import { useEffect, useState } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatLink } from '../../protocols/link/link';
+import { getLabStatus } from '../labs/labWork';
+import { useAllWork } from '../labs/savedWork';
+import { summaryTexts } from './summaryTexts';
+
+/** Opens a lesson's task. A user's lesson carries the task's document in the link. */
+export function TaskLink({ document }: { readonly document: object }) {
+  const { containerRef } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const isEmbedded = useOrreryState(({ view }) => view.role === 'embed');
+  const id = useOrreryState(({ place }) =>
+    'route' in place && place.route.kind === 'scenario' ? place.route.id : '',
+  );
+  const status = getLabStatus(useAllWork(), id);
+  const [hash, setHash] = useState<string>();
+  useEffect(() => {
+    const route =
+      id === '' ? ({ kind: 'custom', document } as const) : ({ kind: 'lab', id } as const);
+    let isCurrent = true;
+    void formatLink({ route, view: isEmbedded ? { lang } : {} }).then(
+      (link) => isCurrent && setHash(link),
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [id, document, isEmbedded, lang]);
+  return (
+    <a
+      className="btn attempt"
+      href={hash}
+      target={isEmbedded || containerRef ? '_blank' : undefined}
+    >
+      {summaryTexts[lang].task[status]}
+    </a>
+  );
+}

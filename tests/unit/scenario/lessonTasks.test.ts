@@ -1,0 +1,81 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { describeFound } from '../../../src/explain/goals/describeFound';
+import { listChoices, readDraft } from '../../../src/features/labs/taskInput';
+import { createLabChecker } from '../../../src/scenario/labs/checker';
+import { proveLab } from '../../../src/scenario/labs/proofs';
+import { readDocument } from '../../../src/scenario/read';
+import { parseScenario } from '../../../src/scenario/yaml';
+import { SHIPPED } from './shipped';
+
+const IS_FULL = process.env.ORRERY_FULL === '1';
+
+function readTask(id: string) {
+  const read = readDocument(SHIPPED.find((lesson) => lesson.id === id)?.summary?.task?.document);
+  if ('findings' in read || !read.scenario.lab) return expect.fail(`${id} has no task`);
+  return { scenario: read.scenario, lab: read.scenario.lab };
+}
+
+describe.each(SHIPPED.map(({ id }) => id))('the task of %s', { timeout: 60_000 }, (id) => {
+  test('fails without work, passes with the solution, and gives a mistake its reason', async () => {
+    const { scenario, lab } = readTask(id);
+    const wrong = IS_FULL ? lab.wrong : lab.wrong.slice(0, 1);
+    expect(wrong.length).toBeGreaterThan(0);
+    const proofs = await proveLab({ ...lab, wrong }, await createLabChecker(scenario), false);
+    for (const { name, problem, checklist } of proofs) {
+      expect(problem, name).toBeNull();
+      const failed = checklist.goals.flatMap(({ checks }) => checks.filter(({ ok }) => !ok));
+      for (const { en, ko } of failed.map(describeFound))
+        expect(en + ko).not.toMatch(/undefined|NaN/);
+    }
+    for (const goal of lab.goals) expect(goal.because?.ko, goal.id).toMatch(/[가-힣]/);
+
+    const choices = listChoices(lab, 1);
+    expect(choices.length).toBeGreaterThan(1);
+    // What a phone offers can also be written, and the draft is not yet the solution.
+    const read = (text: string) => readDraft(text, lab, { scenario, actions: [] });
+    if (lab.draft === undefined) return;
+    for (const { action, text } of choices)
+      if (!action.do.endsWith('ctl')) expect(read(text)).toEqual({ action });
+    expect(read(lab.draft)).toHaveProperty('action');
+    expect(read(lab.draft)).not.toEqual({ action: lab.solution.at(-1)?.action });
+  });
+
+  test.runIf(IS_FULL)('is the same task after the student has looked around', async () => {
+    const { scenario, lab } = readTask(id);
+    const checker = await createLabChecker(scenario);
+    const actions = lab.solution.map(({ at, action }) => ({ at: at + 17_345_000, action }));
+    expect((await checker.judge({ actions })).passed).toBe(true);
+    expect((await checker.judge({ actions: [], at: lab.start + 60e6 })).passed).toBe(false);
+  });
+});
+
+test('the solution takes every position among the choices', () => {
+  const { lab } = readTask('taints');
+  const positions = Array.from({ length: 20 }, (_, seed) =>
+    listChoices(lab, seed).findIndex(({ action }) => action === lab.solution[0]?.action),
+  );
+  expect(new Set(positions)).toEqual(new Set([0, 1, 2]));
+});
+
+test.each([
+  ['', /start with "do: partition"/],
+  ['do: heal', /start with "do: partition"/],
+  ['do: partition\ngroups: [[e1]', /line 2/],
+  ['do: partition\ngroups: &a [*a]', /alias/],
+  ['do: partition\ngroups: [[e1], [e9]]', /e9/],
+  ['do: partition\ngrups: [[e1], [e2]]', /groups/],
+])('the draft %j is rejected with a remedy', (text, problem) => {
+  const { scenario, lab } = readTask('first-election');
+  expect(readDraft(text, lab, { scenario, actions: [] })).toEqual({
+    problem: expect.stringMatching(problem),
+  });
+});
+
+test.each([
+  ['fails: elected', 'fails: elcted', 'summary.task.wrong[0].fails'],
+  ['do: transfer', 'do: transfr', 'summary.task.timeline[0].do'],
+])('a mistake for "%s" is reported at its place in the lesson', (right, wrong, path) => {
+  const text = readFileSync('public/scenarios/first-election.yaml', 'utf8');
+  expect(parseScenario(text.replace(right, wrong))).toMatchObject({ problems: [{ path }] });
+});
