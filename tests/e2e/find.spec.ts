@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { linkToButtonLesson } from './support/links';
 import {
   expect,
   expectAccessible,
@@ -63,7 +64,7 @@ test("a summary's action plays in the lesson's figure, and can be compared with 
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await open(page, '#/s/break-raft?n=8');
+  await open(page, `${await linkToButtonLesson('break-raft')}?n=8`);
   await button(page, 'Turn the rule on').click();
   await expect(page.locator('.step-text')).toContainText('The entry is never committed');
   const picture = page.locator('.picture');

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { load } from 'js-yaml';
+import { linkToButtonLesson } from './support/links';
 import {
   expect,
   expectAccessible,
@@ -357,7 +358,7 @@ test('E opens Explore at the same instant and selection, and returns', SMOKE, as
 });
 
 test(
-  'the summary has terms and a misconception, and its task plays to its answer',
+  'the summary has terms and a misconception, and its task can fail and be solved',
   SMOKE,
   async ({ page }) => {
     await openStepEnd(page, 7, 'replicas-heal');
@@ -369,9 +370,16 @@ test(
     );
     await expect(summary).toContainText(/A common misconception.*spare nodes.*In fact/);
     await expectAccessible(page);
-    await page.getByRole('button', { name: 'Delete all three pods' }).click();
-    await expect(sentence(page)).toContainText('comes back with 3 new pods');
-    await page.keyboard.press('Enter');
+    await page.getByRole('link', { name: 'Start the task' }).click();
+    const prompt = page.locator('[data-console="ready"] textarea');
+    await prompt.fill('kubectl delete pods -l app=web');
+    await prompt.press('Enter');
+    await expect(page.locator('[data-goal]')).toContainText(
+      /3 pods .* are active.*The controller restores/,
+    );
+    await prompt.fill('kubectl scale rs/web --replicas 1');
+    await prompt.press('Enter');
+    await page.getByRole('link', { name: 'Next lesson' }).click();
     await expect(page).not.toHaveURL(/replicas-heal/);
   },
 );
@@ -417,7 +425,8 @@ test('a pod in the figure can be the answer, and a wrong pod gets its own explan
 });
 
 test('a challenge offers Play after an action while paused', async ({ page }) => {
-  await openStepEnd(page, 8);
+  await open(page, `${await linkToButtonLesson('first-election')}?n=20&lang=en`);
+  await expect(page.locator('.summary-task')).toBeVisible();
   await page.locator('.header').getByRole('button', { name: 'Explore' }).click();
   await page.locator('[data-panel="raft"] [data-entity="etcd/e2"] .body').first().click();
   const play = page.locator('.challenge').getByRole('button', { name: 'Play' });
@@ -431,7 +440,8 @@ test('a challenge offers Play after an action while paused', async ({ page }) =>
 test('figure and board show that a kubelet has rejected the pod of a challenge', async ({
   page,
 }) => {
-  await open(page, '#/s/custom-scheduler?step=6&lang=en');
+  await open(page, `${await linkToButtonLesson('custom-scheduler')}?step=6&lang=en`);
+  await expect(page.locator('.summary-task')).toBeVisible();
   await page.locator('.header').getByRole('button', { name: 'Explore' }).click();
   await page.getByRole('button', { name: 'Give each scheduler a pod' }).click();
   await expect(page.locator('[data-panel="placement"]')).toContainText('OutOfcpu');

@@ -447,20 +447,6 @@ rejected:
             after: attempt
       expect: [{ at: { moment: missing }, path: objects.secrets.team/db.kind, equals: Secret }]
       because: Only a user who may read Secrets receives `404 NotFound`.
-replicas-heal:
-  challenge: Does the app come back if you delete all three pods at the same time?
-  actions:
-    - label: Delete all three pods
-      at: 30s
-      after: 6s
-      show: [wanted, nodes, pods, controller]
-      through: [{ moment: attempt, plus: 300ms }, { moment: attempt, plus: 1s }]
-      actions: [{ do: delete, object: pod, selector: app=web }]
-      facts: { ready: { path: pods.ready, at: attempt-end } }
-      expect:
-        - { at: { moment: attempt, plus: 300ms }, path: pods.ending, equals: 3 }
-        - { path: pods.ready, equals: 3 }
-      because: The app comes back with {ready} new pods. The desired state is stored in the ReplicaSet, not in the pods.
 requests-limits:
   challenge: How much CPU is requested if each pod only requests what it uses?
   actions:

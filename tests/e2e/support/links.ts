@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { encodePayload } from '../../../src/protocols/link/link';
+import { getButtonDocument } from '../../support/buttonDocuments';
 
 interface LessonDocument {
   lesson: { ask?: unknown }[];
@@ -26,6 +27,11 @@ export async function createQuestionLink(): Promise<string> {
     explain: { en: 'Three of five can elect.', ko: '다섯 중 셋이면 뽑을 수 있어요.' },
   };
   return `#/x/${await encodePayload(document)}`;
+}
+
+/** Links to a user's copy of a lesson, which ends with buttons instead of a task. */
+export async function linkToButtonLesson(id: string): Promise<string> {
+  return `#/x/${await encodePayload(getButtonDocument(id))}`;
 }
 
 /** Links to a lesson in the older format, as a custom document. */
