@@ -233,10 +233,15 @@ summary:
       ko: 성공한 응답만 인정해요. 오류를 돌려주는 것이 바로 CP 시스템이 가용성을 포기하는 방식이에요.
   task:
     text:
-      en: "“Cassandra, ONE” has five replicas and is AP. Make it CP: choose how many replicas a read (`r`) and a write (`w`) wait for."
-      ko: “Cassandra, ONE”은 복제본이 5개인 AP 저장소예요. 읽기(`r`)와 쓰기(`w`)가 기다릴 복제본 수를 정해 CP로 바꾸세요.
+      en: "This Cassandra has five replicas and is AP. Make it CP: choose how many replicas a read (`r`) and a write (`w`) wait for."
+      ko: 이 Cassandra는 복제본이 5개인 AP 저장소예요. 읽기(`r`)와 쓰기(`w`)가 기다릴 복제본 수를 정해 CP로 바꾸세요.
     start: 5s
     settle: 12s
+    cluster:
+      lab:
+        nodes: 5
+        lanes: [{ name: one, preset: cassandra-one, set: { n: 5 }, title: Cassandra }]
+        workload: { every: 200ms, reads: 0, readers: [n1, n2, n3, n4], adds: none }
     draft: |
       do: quorums
       lane: one

@@ -253,6 +253,11 @@ summary:
     start: 4s
     settle: 4s
     keepUntil: 0s
+    cluster:
+      lab:
+        nodes: 5
+        lanes: [{ name: etcd, preset: etcd-linearizable, title: etcd }]
+        workload: { every: 200ms, readers: [n4, n5], adds: none }
     timeline: [{ at: 2s, do: partition, groups: [[n1, n2, n3], [n4, n5]] }]
     draft: |
       do: reads

@@ -206,6 +206,11 @@ summary:
     start: 2s
     settle: 12s
     keepUntil: 0s
+    cluster:
+      lab:
+        nodes: 5
+        lanes: [{ name: open, preset: redis-sentinel-5s, title: Redis with Sentinel }]
+        workload: { every: 1s, timeout: 500ms, adds: 1s }
     draft: |
       do: partition
       groups: [[n1, n2, n3, n4], [n5]]

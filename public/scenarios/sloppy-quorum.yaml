@@ -217,7 +217,7 @@ summary:
       en: This Riak has three replicas and no fallback nodes. Choose `r` and `w` so that the isolated n3 accepts writes, and no read is stale. Reads may fail.
       ko: 이 Riak에는 복제본이 3개 있고 대체 노드는 없어요. 고립된 n3이 쓰기를 받으면서도 오래된 값을 읽지 않도록 `r`, `w` 값을 정하세요. 읽기는 실패해도 돼요.
     start: 3s
-    settle: 4s
+    settle: 11s
     keepUntil: 0s
     cluster:
       lab:

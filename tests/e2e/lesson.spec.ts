@@ -425,7 +425,7 @@ test('a pod in the figure can be the answer, and a wrong pod gets its own explan
 });
 
 test('a challenge offers Play after an action while paused', async ({ page }) => {
-  await open(page, `${await linkToButtonLesson('first-election')}?n=20&lang=en`);
+  await open(page, `${await linkToButtonLesson('first-election')}?step=8&lang=en`);
   await expect(page.locator('.summary-task')).toBeVisible();
   await page.locator('.header').getByRole('button', { name: 'Explore' }).click();
   await page.locator('[data-panel="raft"] [data-entity="etcd/e2"] .body').first().click();

@@ -28,6 +28,7 @@ test('an action is edited as YAML', async ({ page }) => {
   await expect(page.locator('.labs-prompt [role="alert"]')).toContainText('e9');
   await draft.fill('do: restart\ntarget: e3');
   await page.getByRole('button', { name: 'Apply' }).click();
+  await expect(page.locator('.tty-entry')).toContainText('e3');
   await expect(page.locator('[data-verdict="true"]')).toHaveText('Solved');
 });
 

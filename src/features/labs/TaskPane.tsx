@@ -17,6 +17,9 @@ import { type ChecklistState, countMetGoals } from './useChecklist';
 
 export type LabMode = 'practice' | 'exam' | 'assignment' | 'preview';
 
+/** On a phone, a longer task would push its goals out of view. */
+const MAX_UNFOLDED_CHARS = 120;
+
 interface Props {
   readonly opened: OpenedLab;
   readonly mode: LabMode;
@@ -37,6 +40,7 @@ export function TaskPane(props: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const [work, setWork] = useState(() => (isSaved ? readWork : createWork)(key, seed));
   const [debrief, setDebrief] = useState<'solved' | 'requested' | null>(null);
+  const [isFolded, setFolded] = useState(!lab.isGuided && lab.task.en.length > MAX_UNFOLDED_CHARS);
   function record(changes: Partial<SavedWork>): void {
     setWork((before) => ({ ...before, ...changes }));
     if (isSaved) updateWork(key, seed, changes);
@@ -61,7 +65,7 @@ export function TaskPane(props: Props) {
   const canRetry = lab.isGuided && judgment?.passed === false && state.actions.length > 0;
   const hasHelp = !isRevealed && mode !== 'exam';
   return (
-    <section className="labs-task" tabIndex={-1} aria-label={texts.task}>
+    <section className="labs-task" data-guided={lab.isGuided} tabIndex={-1} aria-label={texts.task}>
       <header>
         <Heading>{hasTitle ? scenario.title[lang] : texts.task}</Heading>
         {isAhead && <span>{texts.afterSteps}</span>}
@@ -70,7 +74,14 @@ export function TaskPane(props: Props) {
         </span>
       </header>
       <div className="labs-prose">
-        <LabText text={lab.task} />
+        <div className={isFolded ? 'labs-folded' : undefined}>
+          <LabText text={lab.task} />
+        </div>
+        {isFolded && (
+          <button type="button" className="link labs-unfold" onClick={() => setFolded(false)}>
+            {texts.wholeTask}
+          </button>
+        )}
         {scenario.cluster.lab !== null && lab.draft === undefined && <p>{texts.inMenu}</p>}
         {hasHelp && mode === 'practice' && <LessonLinks ids={lab.lessons} />}
         {children}

@@ -2,7 +2,7 @@
 
 import './taskPrompt.css';
 import { type KeyboardEvent, useMemo, useState } from 'react';
-import { useOrrery } from '../../hooks/useOrrery';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lab } from '../../scenario/labs/types';
 import { changeView } from '../../store/store';
 import { Words } from './CommandList';
@@ -23,12 +23,19 @@ export default function TaskPrompt({
   const [canPick] = useState(
     () => !!lab.isGuided && matchMedia('(pointer: coarse), (max-width: 599px)').matches,
   );
-  const [isPicking, setPicking] = useState(canPick);
+  const [isTyping, setTyping] = useState(!canPick);
+  // After a pick, the list makes room for the command's output and steps.
+  const actionCount = useOrreryState(({ run }) => run?.input.actions.length ?? 0);
+  const [reopenedAt, setReopenedAt] = useState(0);
+  const isPicking = !isTyping && (actionCount === 0 || actionCount === reopenedAt);
+  const hasCommands =
+    useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null) ||
+    lab.allow.some((entry) => entry.do === 'etcdctl');
   const [draft, setDraft] = useState(lab.draft?.trimEnd());
   const [file] = Object.keys(lab.files);
   if (isSolved) return null;
   return (
-    <div className="labs-prompt">
+    <div className="labs-prompt" data-commands={hasCommands}>
       {isPicking ? (
         <fieldset>
           <legend>{texts.pickOne}</legend>
@@ -36,7 +43,10 @@ export default function TaskPrompt({
             <button
               key={text}
               type="button"
-              onClick={() => void performActions(orrery, lab, [action])}
+              onClick={() => {
+                setReopenedAt(0);
+                void performActions(orrery, lab, [action]);
+              }}
             >
               <code lang="en">
                 <Words line={text} />
@@ -45,9 +55,9 @@ export default function TaskPrompt({
           ))}
         </fieldset>
       ) : (
-        draft !== undefined && <DraftForm lab={lab} text={draft} onChange={setDraft} />
+        isTyping && draft !== undefined && <DraftForm lab={lab} text={draft} onChange={setDraft} />
       )}
-      {!isPicking && file !== undefined && (
+      {isTyping && file !== undefined && (
         <button
           type="button"
           onClick={() => changeView(orrery.store, { manifests: { kind: 'apply' } })}
@@ -56,7 +66,13 @@ export default function TaskPrompt({
         </button>
       )}
       {canPick && (
-        <button type="button" onClick={() => setPicking(!isPicking)}>
+        <button
+          type="button"
+          onClick={() => {
+            setTyping(isPicking);
+            setReopenedAt(actionCount);
+          }}
+        >
           {isPicking ? texts.typeInstead : texts.pickInstead}
         </button>
       )}

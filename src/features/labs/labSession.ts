@@ -83,7 +83,9 @@ type ResponseFilters = {
 function hideSetup(query: Player['query'], start: number): Player['query'] {
   const filters: ResponseFilters = {
     transcript: (entries) =>
-      entries.filter(({ since, source }) => (source === '' ? since >= start : since > start)),
+      entries.filter(({ since, source, isOwn }) =>
+        source === '' || isOwn ? since >= start : since > start,
+      ),
     pipeline: (result) => {
       const requests = result.requests.filter(({ at }) => at >= start);
       const isSetup = result.requests.some(({ id, at }) => id === result.trace?.id && at < start);

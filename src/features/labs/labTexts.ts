@@ -34,6 +34,7 @@ const en = {
   invalid: 'This lab cannot be opened, because its file has errors.',
 
   task: 'Your task',
+  wholeTask: 'Read the whole task',
   goals: 'Goals',
   afterSteps: 'After the last step:',
   goalCount: (met: number, total: number) => `${met} of ${total} goals met`,
@@ -136,6 +137,7 @@ const ko: typeof en = {
   invalid: '실습 파일에 오류가 있어서 열 수 없어요.',
 
   task: '과제',
+  wholeTask: '과제 전체 보기',
   goals: '목표',
   afterSteps: '마지막 단계 이후:',
   goalCount: (met, total) => `목표 ${total}개 중 ${met}개 달성`,
