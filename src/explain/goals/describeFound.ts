@@ -3,6 +3,7 @@
 import type { LocalizedText } from '../../i18n/text';
 import { describeValue, type Found, type PathRule } from './found';
 import { KUBERNETES_RULES } from './kubernetesRules';
+import { MACHINE_RULES } from './machineRules';
 import { STORE_RULES } from './storeRules';
 
 interface FailedCheck {
@@ -12,7 +13,7 @@ interface FailedCheck {
   readonly isObjectMissing?: true;
 }
 
-const RULES: readonly PathRule[] = [...KUBERNETES_RULES, ...STORE_RULES];
+const RULES: readonly PathRule[] = [...KUBERNETES_RULES, ...MACHINE_RULES, ...STORE_RULES];
 
 /** Code is in backticks. */
 export function describeFound(check: FailedCheck): LocalizedText {

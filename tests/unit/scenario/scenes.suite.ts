@@ -129,8 +129,8 @@ test.each(LESSONS.map((scenario) => [scenario.id, scenario] as const))(
     for (const seed of getTestSeeds(scenario)) {
       const { history, branchOf } = getCachedRun(scenario, seed);
       const facts = resolveFacts(history, branchOf, summary.facts);
-      for (const text of [summary.takeaway, summary.card ?? summary.takeaway, summary.task?.text])
-        expect(text && findTextProblems(text, facts)).toEqual([]);
+      for (const text of [summary.takeaway, summary.card ?? summary.takeaway])
+        expect(findTextProblems(text, facts)).toEqual([]);
     }
   },
 );

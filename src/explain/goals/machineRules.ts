@@ -1,0 +1,57 @@
+/** Sentences for the paths of a node's machine. */
+
+import { describeValue, formatCount, formatValue, type PathRule } from './found';
+
+export const MACHINE_RULES: readonly PathRule[] = [
+  [
+    /^machines\.([^.]+)\.components\.([^.]+)\.is(Running|Ready)$/,
+    ({ value }, node, component, state = '') => ({
+      en: `${component} is ${value ? '' : 'not '}${state.toLowerCase()} on \`${node}\`.`,
+      ko: `\`${node}\` 노드의 ${component} 컴포넌트는 ${state} ${value ? '상태예요' : '상태가 아니에요'}.`,
+    }),
+  ],
+  [
+    /^machines\.([^.]+)\.(?:components|units|packages)\.([^.]+)\.(.+)$/,
+    ({ value }, node, name, field) =>
+      describeValue(
+        {
+          en: `On \`${node}\`, \`${field}\` of ${name}`,
+          ko: `\`${node}\` 노드에서 ${name}의 \`${field}\``,
+        },
+        value,
+      ),
+  ],
+  [
+    /^machines\.([^.]+)\.kubeletVersion$/,
+    ({ value = '' }, node) => ({
+      en: `The kubelet of \`${node}\` has the version ${formatValue(value)}.`,
+      ko: `\`${node}\` 노드의 kubelet은 ${formatValue(value)} 버전이에요.`,
+    }),
+  ],
+  [
+    /^machines\.([^.]+)\.certificateDays$/,
+    ({ count }, node) =>
+      count <= 0
+        ? {
+            en: `A certificate on \`${node}\` has no full day left.`,
+            ko: `\`${node}\` 노드에 유효 기간이 하루도 남지 않은 인증서가 있어요.`,
+          }
+        : {
+            en: `A certificate on \`${node}\` expires in ${formatCount(count, 'day')}.`,
+            ko: `\`${node}\` 노드의 인증서가 ${count}일 뒤에 만료돼요.`,
+          },
+  ],
+  [
+    /^machines\.([^.]+)\.files\.(.+)$/,
+    ({ value }, node, file) =>
+      value === undefined
+        ? {
+            en: `\`${node}\` has no file \`${file}\`.`,
+            ko: `\`${node}\` 노드에 \`${file}\` 파일이 없어요.`,
+          }
+        : describeValue(
+            { en: `\`${file}\` on \`${node}\``, ko: `\`${node}\` 노드의 \`${file}\` 파일` },
+            value,
+          ),
+  ],
+];
