@@ -135,7 +135,7 @@ export function* readDump(files: readonly DumpFile[]): ProgressTask<Dump> {
   const size = files.reduce((sum, { text }) => sum + text.length, 0);
   let charsDone = 0;
   for (const file of files) {
-    const text = cleanOutput(uncommentOutput(file.text));
+    const text = uncommentOutput(cleanOutput(file.text));
     const { documents, segments } = separateTerminalOutput(text);
     const locate = createLineLocator(documents);
     const unparsed: TextSegment[] = [];

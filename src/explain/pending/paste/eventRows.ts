@@ -57,7 +57,7 @@ export function uncommentOutput(text: string): string {
   const [, mark, indent = ''] = COMMENTED_OUTPUT.exec(text) ?? [];
   // Beside a manifest, a comment is only a comment.
   if (mark === undefined || /^[ -]{0,8}"?kind"?:/m.test(text)) return text;
-  return text.replace(
+  return cleanProse(text).replace(
     new RegExp(`^ {0,8}${mark}(?! ?(?:kubectl|k|oc) ) {0,${indent.length}}(.*)`, 'gm'),
     (_, line: string) => line.replace(new RegExp(` ${mark} ?`, 'g'), ' '),
   );

@@ -71,6 +71,12 @@ function isComplete(key: string, object: KubeObject): boolean {
   if (error !== '' || !object.metadata.uid || !object.metadata.creationTimestamp) return false;
   if (kind?.validate(object, null).some(({ reason }) => reason === 'FieldValueRequired'))
     return false;
+  if (
+    object.metadata.ownerReferences?.some(
+      (owner) => !(owner.apiVersion && owner.kind && owner.name && owner.uid),
+    )
+  )
+    return false;
   const created = Object(kind?.prepareForCreate(kind.applyDefaults(value as KubeObject)));
   return hasFields(Object(object).spec, created.spec) && (!created.status || 'status' in object);
 }
