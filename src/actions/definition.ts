@@ -10,6 +10,7 @@ import type {
 import type { InvariantStatusView, MemberView } from '../sim/etcd/viewTypes';
 import type { EntityId } from '../sim/kernel/types';
 import type { NetworkView } from '../sim/network/types';
+import { parseComponentId } from '../sim/node/topology';
 import type { KubeSpec } from '../sim/spec';
 import { durationOrNone, name } from '../sim/valueSchemas';
 
@@ -60,7 +61,7 @@ export interface ActionDefinition<N extends string, F extends v.ObjectEntries> {
 
 /**
  * Every run has `network` and `process`. A consistency lab has no named members or clients.
- * `kubernetes` requires nodes.
+ * `kubernetes` requires nodes, and `machine` control plane nodes.
  */
 export type ActionRequirement =
   | 'network'
@@ -69,6 +70,7 @@ export type ActionRequirement =
   | 'client'
   | 'lab'
   | 'kubernetes'
+  | 'machine'
   | 'cloud';
 
 /** An action with all its arguments: `{ do: 'crash', target: 'e1', signal: 'KILL' }`. */
@@ -191,6 +193,8 @@ interface EntityActionTemplate<E extends EntityView> {
   readonly tooltip: (name: string) => LocalizedText;
   readonly keywords?: string;
   readonly replaces?: string;
+  /** For a component on a control plane node: address it by its pod's name, or offer nothing. */
+  readonly hosted?: 'pod' | 'never';
   /**
    * Returns false if the action does not apply to the entity, or a reason if it applies but is
    * disabled.
@@ -211,7 +215,13 @@ export function buildProcessActions(
   template: EntityActionTemplate<ProcessView>,
 ): AvailableAction[] {
   const processes = scene.entities.filter((view): view is ProcessView => 'status' in view);
-  return buildEntityActions(processes, scene, template);
+  return buildEntityActions(processes, scene, { hosted: 'pod', ...template });
+}
+
+/** Returns the node whose kubelet runs a component, or null. */
+export function findHost({ id }: EntityView, { entities }: Pick<ActionScene, 'entities'>) {
+  const host = parseComponentId(id);
+  return host && entities.some(({ kind }) => kind === 'machine') ? host : null;
 }
 
 /** Builds an available action for each entity that the template applies to. */
@@ -223,7 +233,10 @@ export function buildEntityActions<E extends EntityView>(
   return entities.flatMap((view) => {
     const availability = template.getAvailability(view, scene);
     if (availability === false) return [];
-    const { id: entity, name } = view;
+    const { id: entity } = view;
+    const host = template.hosted && findHost(view, scene);
+    if (host && template.hosted === 'never') return [];
+    const name = host ? `${host.component}-${host.node}` : view.name;
     return {
       id: `${template.id ?? template.name}/${name}`,
       paletteLabel: template.paletteLabel(name),

@@ -13,6 +13,7 @@ import {
   buildMemberActions,
   type DisabledReason,
   defineAction,
+  findHost,
   formatTargetEn,
   formatTargetKo,
   targetSchema,
@@ -339,6 +340,13 @@ const startMember = defineAction('startMember', {
     dataDir: v.optional(v.pipe(v.string('write a path'), v.maxLength(200, 'write a shorter path'))),
   },
   members: (action) => [action.target],
+  validate: ({ target }, _lab, kube) =>
+    kube?.controlPlane?.machines.some(({ name }) => name === target)
+      ? {
+          message: `the kubelet of ${target} starts this member`,
+          remedy: 'change its manifest with editFile',
+        }
+      : null,
   dispatch: ({ target: member, clusterState, forceNewCluster: force, dataDir }, context) =>
     toMemberEvents(context.resolveName(member), {
       type: 'START',
@@ -351,9 +359,9 @@ const startMember = defineAction('startMember', {
     en: (action) => `start ${formatTargetEn(action.target)} with ${formatStartFlag(action)}`,
     ko: (action) => `${formatTargetKo(action.target)} 시작, ${formatStartFlag(action)}`,
   },
-  getAvailable: ({ members }) =>
-    members
-      .filter(({ status }) => status === 'stopped')
+  getAvailable: (scene) =>
+    scene.members
+      .filter((member) => member.status === 'stopped' && !findHost(member, scene))
       .map(({ name, isEmpty, restoredTo: dataDir }) => {
         const flags = {
           clusterState: 'existing',

@@ -7,7 +7,12 @@ import type { MachineChange, MachineView } from '../sim/node/types';
 import type { KubeSpec } from '../sim/spec';
 import { formatSuggestion } from '../sim/suggest';
 import { name } from '../sim/valueSchemas';
-import { type ActionScene, type AvailableAction, defineAction } from './definition';
+import {
+  type ActionScene,
+  type AvailableAction,
+  defineAction,
+  type EntityView,
+} from './definition';
 
 const ALL_CONTROL_PLANE = 'control-plane';
 const PATH_HELP = 'write an absolute path such as /var/lib/kubelet/config.yaml';
@@ -20,11 +25,7 @@ const text = v.pipe(v.string('write a string'), v.maxLength(1_000_000, 'write at
 const flag = v.optional(v.literal(true, 'write true, or remove this field'));
 
 function validateNode(node: string, kube: KubeSpec | null): ActionValidationError | null {
-  if (kube?.controlPlane === undefined)
-    return {
-      message: "a managed cluster's nodes have no files or units",
-      remedy: 'add controlPlane: 1 to cluster',
-    };
+  if (kube?.controlPlane === undefined) return null;
   const names = [...kube.controlPlane.machines.map((machine) => machine.name), ALL_CONTROL_PLANE];
   if (names.includes(node)) return null;
   return {
@@ -39,10 +40,16 @@ function sendToMachines<B extends { type: string }>(node: string, context: Actio
   return context.findEntities(pattern).map((to) => ({ to, body }));
 }
 
+/** A spare machine whose kubelet has never run. */
+export function isUnjoined(view: EntityView): boolean {
+  const { role, staticPodPath, isOff } = view as Partial<MachineView>;
+  return role === 'spare' && staticPodPath === '' && !isOff;
+}
+
 function listRunningMachines({ entities }: ActionScene): MachineView[] {
   return entities
     .filter((view): view is MachineView => view.kind === 'machine')
-    .filter(({ isOff }) => !isOff);
+    .filter((view) => !view.isOff && !isUnjoined(view));
 }
 
 function getManifestActions({
@@ -80,7 +87,7 @@ function getManifestActions({
 }
 
 const editFile = defineAction('editFile', {
-  requires: 'kubernetes',
+  requires: 'machine',
   description:
     'Changes the file `path` on a `node`, or on all of the `control-plane`: writes `text`, changes each `replace` to `with`, or does one of `moveTo`, `remove` and `expire` (its certificate). It needs `cluster.controlPlane`.',
   example: { node: 'cp-1', path: `${MANIFESTS_FOLDER}/etcd.yaml`, moveTo: '/root/etcd.yaml' },
@@ -124,7 +131,7 @@ function formatSystemctl({ node, verb, unit }: { node: string; verb: string; uni
 }
 
 const systemctl = defineAction('systemctl', {
-  requires: 'kubernetes',
+  requires: 'machine',
   description:
     'Applies a `verb` of systemctl to the `unit` kubelet or containerd of a `node`, or of all of the `control-plane`. It needs `cluster.controlPlane`.',
   example: { node: 'node-a', verb: 'stop' },
@@ -139,10 +146,10 @@ const systemctl = defineAction('systemctl', {
       verb === 'daemon-reload' ? { kind: 'daemonReload' } : { kind: 'unit', unit, verb };
     return sendToMachines(node, context, { type: 'MACHINE_CHANGE', changes: [change] });
   },
-  phrases: { en: formatSystemctl, ko: formatSystemctl },
+  phrases: { en: formatSystemctl, ko: (action) => `${formatSystemctl(action)} 실행` },
   getAvailable: (scene) =>
-    listRunningMachines(scene).flatMap(({ name: node, units, role, staticPodPath }) =>
-      (role === 'spare' && staticPodPath === '' ? [] : UNITS).map((unit) => {
+    listRunningMachines(scene).flatMap(({ name: node, units }) =>
+      UNITS.map((unit) => {
         const [verb, en, ko] =
           units[unit] === 'inactive' ? ['start', 'Start', '시작'] : ['stop', 'Stop', '정지'];
         return {

@@ -137,6 +137,7 @@ const isolate = defineAction('isolate', {
   },
   getAvailable: (scene) =>
     buildProcessActions(scene, {
+      hosted: 'never',
       name: 'isolate',
       label: { en: 'Isolate', ko: '고립' },
       paletteLabel: (name) => ({ en: `Isolate ${name} from the network`, ko: `${name} 고립` }),
@@ -171,6 +172,7 @@ const reconnect = defineAction('reconnect', {
   },
   getAvailable: (scene) =>
     buildProcessActions(scene, {
+      hosted: 'never',
       name: 'reconnect',
       label: { en: 'Reconnect', ko: '다시 연결' },
       paletteLabel: (name) => ({ en: `Reconnect ${name}`, ko: `${name} 다시 연결` }),

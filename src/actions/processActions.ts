@@ -18,6 +18,7 @@ import {
   type ProcessView,
   targetSchema,
 } from './definition';
+import { isUnjoined } from './machine';
 
 const isRunning = ({ status }: ProcessView) => status === 'running';
 const isLeader = ({ role }: MemberView) => role === 'leader';
@@ -60,7 +61,10 @@ const restart = defineAction('restart', {
         ko: `${withParticle(name, '이/가')} 디스크에 저장된 데이터로 다시 시작해요`,
       }),
       replaces: 'stop',
-      getAvailability: ({ status }) => status === 'stopped',
+      hosted: 'never',
+      getAvailability: ({ status, name }) =>
+        status === 'stopped' &&
+        !scene.entities.some((view) => view.name === name && isUnjoined(view)),
       action: (name) => ({ do: 'restart', target: name }),
     }),
 });
@@ -132,6 +136,7 @@ const crash = defineAction('crash', {
     ...buildMemberActions(scene, {
       name: 'shutDown',
       id: 'shut-down',
+      hosted: 'pod',
       label: { en: 'Shut down', ko: '정상 종료' },
       paletteLabel: (name) => ({ en: `Shut down ${name} gracefully`, ko: `${name} 정상 종료` }),
       tooltip: (name) => ({
@@ -220,9 +225,10 @@ export function defineFireAction(
       if (address === null)
         // A process accepts only the events of its own statechart.
         return sendToAll(
-          context
-            .findProcesses(targetName)
-            .filter((id) => getEventsForKinds([getEntityKind(id)]).includes(event)),
+          (context.has(`etcd/${targetName}`)
+            ? [`etcd/${targetName}`]
+            : context.findProcesses(targetName)
+          ).filter((id) => getEventsForKinds([getEntityKind(id)]).includes(event)),
           { type: 'FIRE', event },
         );
       const { entity, machine, request } = address;

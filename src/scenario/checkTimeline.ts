@@ -239,6 +239,7 @@ const REQUIRED_RUN_KIND: Readonly<
   client: 'cluster',
   lab: 'lab',
   kubernetes: 'kubernetes',
+  machine: 'kubernetes',
   cloud: 'cloud',
 };
 
@@ -248,6 +249,8 @@ function checkRequirement(
   { lab, kube }: Pick<KnownNames, 'lab' | 'kube'>,
 ): readonly [string, string] | null {
   const runKind = REQUIRED_RUN_KIND[requirement];
+  if (requirement === 'machine' && kube !== null && !kube.controlPlane)
+    return ["a managed cluster's nodes have no files or units", 'add controlPlane: 1 to cluster'];
   if (runKind === 'cloud' && kube !== null)
     return kube.cloud ? null : ['this run has no cloud', 'add cluster.cloud, or remove the action'];
   if (runKind === 'kubernetes' || runKind === 'cloud')

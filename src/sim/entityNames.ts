@@ -13,6 +13,7 @@ import { kubectlMetadata } from './kubectl/metadata';
 import { kubeletMetadata } from './kubelet/metadata';
 import { networkMetadata } from './network/metadata';
 import { machineMetadata } from './node/metadata';
+import { COMPONENT_NAMES } from './node/topology';
 import { schedulerMetadata } from './scheduler/metadata';
 import type { ClusterSpec } from './spec';
 import { storageMetadata } from './storage/metadata';
@@ -59,7 +60,9 @@ export function listProcessNames(cluster: ClusterSpec, actions: readonly AnyActi
 
 /** Short names of the hosts that processes run on. */
 export function listHostNames(cluster: ClusterSpec, actions: readonly AnyAction[]): string[] {
-  return [...new Set(COMPONENT_METADATA.flatMap(({ hosts }) => hosts?.(cluster, actions) ?? []))];
+  const names = COMPONENT_METADATA.flatMap(({ hosts }) => hosts?.(cluster, actions) ?? []);
+  const isOnNode = (name: string) => COMPONENT_NAMES.some((it) => name.startsWith(`${it}-cp-`));
+  return [...new Set(names)].filter((name) => !(cluster.kube?.controlPlane && isOnNode(name)));
 }
 
 /** Entity kinds that are processes. */

@@ -58,9 +58,7 @@ export function createActionContext(
   const ids = [...world.entities.keys()];
   const resolveName = (name: string) => resolveMemberAlias(world, name);
   return {
-    resolveName: (name) =>
-      (modules.machine && /^(?:etcd|kube-.*|cloud-.*)-(cp-\d)$/.exec(name)?.[1]) ??
-      resolveName(name),
+    resolveName,
     getHosts: () => getHostNames(ids, modules),
     getHostsInZone: (zone) => zones[zone] ?? [],
     findProcesses: (name) => {

@@ -417,7 +417,8 @@ function enterStep(
     (type === 'SANDBOX_MISSING' || type === 'IMAGE_PRESENT') && isFirstBoot(ctx, pod);
   updatePodWorker(ctx, uid, { activePodSync: round === null ? null : copyPodSync(round, step) });
   sendWorkerEvent(ctx, uid, type);
-  scheduleWorker(ctx, uid, isInstant ? ctx.now + 1 : step.until);
+  if (isInstant) updatePodWorker(ctx, uid, { needsAnotherSync: true });
+  scheduleWorker(ctx, uid, isInstant ? ctx.now : step.until);
 }
 
 function scheduleWorker(ctx: KubeletContext, uid: string, at: Micros): void {
@@ -445,7 +446,6 @@ function finishSync(ctx: KubeletContext, uid: string): void {
   const change = findNextContainerChange(getRuntimePod(ctx, uid), lastObservedAt);
   if (change !== null) due = Math.min(due, getNextRelistTime(ctx, change));
   updatePodWorker(ctx, uid, { activePodSync: null });
-  if (change !== null && change <= now && isFirstBoot(ctx, worker.pod)) due = now;
   if (needsAnotherSync || due <= now) beginSync(ctx, uid);
   else if (due < Number.POSITIVE_INFINITY) scheduleWorker(ctx, uid, due);
 }

@@ -40,13 +40,32 @@ const DNS_PORTS = [
 ];
 const tolerate = (key: string) => ({ key, operator: 'Exists', effect: 'NoSchedule' });
 
-/** `kubeadm init` schedules CoreDNS before any worker joins. A preference has that result here. */
-function createCoreDns({ release }: KubeSpec): Manifest[] {
-  const labels = { 'k8s-app': 'kube-dns' };
+/**
+ * `kubeadm init` schedules CoreDNS before any worker joins. Here all nodes join at once, so rules
+ * have that result. With several control plane nodes, they also keep the replicas apart.
+ */
+function placeCoreDns({ apiserver }: KubeSpec, matchLabels: object) {
   const preference = { matchExpressions: [{ key: CONTROL_PLANE_ROLE, operator: 'Exists' }] };
+  const term = { labelSelector: { matchLabels }, topologyKey: 'kubernetes.io/hostname' };
+  return apiserver.names.length === 1
+    ? {
+        affinity: {
+          nodeAffinity: {
+            preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference }],
+          },
+        },
+      }
+    : {
+        nodeSelector: { [CONTROL_PLANE_ROLE]: '' },
+        affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } },
+      };
+}
+
+function createCoreDns(kube: KubeSpec): Manifest[] {
+  const labels = { 'k8s-app': 'kube-dns' };
   const container = {
     name: 'coredns',
-    image: getCoreDnsImage(release),
+    image: getCoreDnsImage(kube.release),
     ports: DNS_PORTS.map(({ port, ...rest }) => ({ ...rest, containerPort: port })),
     resources: { limits: { memory: '170Mi' }, requests: { cpu: '100m', memory: '70Mi' } },
   };
@@ -55,11 +74,7 @@ function createCoreDns({ release }: KubeSpec): Manifest[] {
     dnsPolicy: 'Default',
     priorityClassName: 'system-cluster-critical',
     tolerations: [{ key: 'CriticalAddonsOnly', operator: 'Exists' }, tolerate(CONTROL_PLANE_ROLE)],
-    affinity: {
-      nodeAffinity: {
-        preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference }],
-      },
-    },
+    ...placeCoreDns(kube, labels),
   };
   const service = { clusterIP: CLUSTER_DNS_ADDRESS, selector: labels, ports: DNS_PORTS };
   return [

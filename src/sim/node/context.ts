@@ -1,8 +1,8 @@
 /** A machine's context for handling one event, and helpers that its modules share. */
 
-import type { Body, Component, Entities, Micros } from '../kernel/types';
+import { stampLine } from '../control-plane/klog';
+import type { Body, Component, Entities } from '../kernel/types';
 import { addNote } from '../kube/processLifecycle';
-import { formatMicroTime } from '../kube/time';
 import { type KubeletContext, setHostState } from '../kubelet/kubeletContext';
 import { HOST_STORE } from '../kubelet/runtime/volumeMounts';
 import type { KubeletState } from '../kubelet/types';
@@ -68,10 +68,6 @@ export function writeJournal(
   updateSystem(ctx, { journal: [...getSystem(ctx).journal, ...added].slice(-MAX_JOURNAL_ENTRIES) });
 }
 
-function formatKlogTime(epoch: Micros, now: Micros): string {
-  return formatMicroTime(epoch, now).replace(/^\d+-(\d+)-(\d+)T(.*)Z$/, '$1$2 $3');
-}
-
 /** Writes one of klog's structured lines. A line with an `err` is an error. */
 export function logKubelet(
   ctx: KubeletContext,
@@ -80,8 +76,12 @@ export function logKubelet(
   values: Readonly<Record<string, string>> = {},
 ): void {
   const { pid } = getSystem(ctx).units.kubelet;
-  const header = `${'err' in values ? 'E' : 'I'}${formatKlogTime(ctx.state.epoch, ctx.now)} ${String(pid).padStart(7)}`;
   const pairs = Object.entries(values).map(([key, value]) => ` ${key}=${JSON.stringify(value)}`);
-  const line = `${header} ${place}] "${message}"${pairs.join('')}`;
-  writeJournal(ctx, 'kubelet', [line], `kubelet[${pid}]`);
+  const line = `${'err' in values ? 'E' : 'I'} ${place}] "${message}"${pairs.join('')}`;
+  writeJournal(
+    ctx,
+    'kubelet',
+    [stampLine(line, ctx.state.epoch + ctx.now, pid)],
+    `kubelet[${pid}]`,
+  );
 }

@@ -45,7 +45,7 @@ function buildPodView(state: KubeletState, pod: Pod): MachinePodView {
   const component = role === 'control-plane' && watched?.entity !== '' ? getPodComponent(pod) : '';
   const getPhase = () => {
     if (state.machine.offSince !== null) return 'Unknown';
-    if (worker?.isGone) return 'Terminating';
+    if (worker?.isGone && watched?.isStopping) return 'Terminating';
     if (watched && !watched.hasEnded) return 'Running';
     return (
       worker?.reasons[first]?.reason ??

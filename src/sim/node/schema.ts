@@ -8,8 +8,7 @@ import { name } from '../valueSchemas';
 import { CONTROL_PLANE_ROLE, LOAD_BALANCER_ADDRESS, listControlPlaneNodes } from './topology';
 import type { ComponentName, ControlPlaneSpec, MachineSpec } from './types';
 
-/** Workers and spares have the addresses from 10.0.0.21 to 10.0.0.100. */
-export const MAX_WORKER_MACHINES = 80;
+export const MAX_WORKER_MACHINES = 200;
 
 const COUNT_HELP = 'write the number of control plane nodes: 1 or 3';
 const AGE_HELP = 'write a number of days, such as 400d, or of seconds';
@@ -46,7 +45,7 @@ export function compileControlPlaneSpec(
     (name, i): MachineSpec => ({
       name,
       role: i < workers.length ? 'worker' : 'spare',
-      address: `10.0.0.${21 + i}`,
+      address: `10.0.${Math.floor(i / 80)}.${21 + (i % 80)}`,
     }),
   );
   return {

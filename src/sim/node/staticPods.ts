@@ -16,7 +16,7 @@ import { getHostFiles } from './access';
 import { getImageComponent } from './componentImages';
 import { getSystem, logKubelet, type MachineContext, noteMachine, updateSystem } from './context';
 import { listManifestFiles, readManifest } from './manifestFiles';
-import { getComponentId } from './topology';
+import { COMPONENT_NAMES, getComponentId } from './topology';
 import type { MachineNotes, RunningSystem, StaticPodSource } from './types';
 
 /** fileCheckFrequency. */
@@ -101,8 +101,10 @@ function setStaticPods(
   setProcessTimer(ctx, 'manifestListing', delay, { type: 'MANIFEST_LISTING' });
 }
 
-export function getPodComponent({ spec }: Pod) {
-  return spec.containers.map(({ image = '' }) => getImageComponent(image)).find(Boolean) ?? '';
+/** kubeadm's label tells what a pod with a mistyped image is meant to be. */
+export function getPodComponent({ metadata, spec }: Pod) {
+  const byImage = spec.containers.map(({ image = '' }) => getImageComponent(image)).find(Boolean);
+  return byImage ?? COMPONENT_NAMES.find((name) => name === metadata.labels?.component) ?? '';
 }
 
 function noteManifest(

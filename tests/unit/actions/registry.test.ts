@@ -51,6 +51,7 @@ const lab = createScenario({
 const SCENARIO_BY_TARGET: Readonly<Record<string, Scenario>> = {
   lab,
   kubernetes,
+  machine: createScenario({ nodes: 1, controlPlane: 1 }),
   cloud: createScenario({ nodes: 2, cloud: {} }),
 };
 

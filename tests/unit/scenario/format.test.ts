@@ -188,6 +188,7 @@ function writeMissingFixtures(): void {
 
 function getClusterForTarget(on: AnyActionDefinition['requires']): object {
   if (on === 'lab') return { lab: { lanes: [{ name: 'store', preset: 'cassandra-one' }] } };
+  if (on === 'machine') return { nodes: 1, controlPlane: 1 };
   if (on === 'cloud') return { nodes: 1, cloud: {} };
   return on === 'kubernetes' ? { nodes: 1 } : { clients: [{ name: 'c1' }] };
 }

@@ -453,8 +453,8 @@ function findFailedRequests<S extends ConnectedState>(
       };
     case 'ApiRefused':
       return {
-        calls: calls.filter(({ request, to }) =>
-          id === '' ? to === ctx.event.from : request.id === id,
+        calls: calls.filter(
+          ({ request, to }) => to === ctx.event.from && (id === '' || request.id === id),
         ),
         isLost: true,
         error: (call: PendingRequest) =>
