@@ -35,19 +35,26 @@ function createServeCommand() {
     .option('--port <N>', `the port (default: ${DEFAULT_PORT}, or the next free one)`)
     .option('--rate <N>', 'simulated seconds per real second, from 0.1 to 100 (default: 1)')
     .option('--seed <N>', `the random seed, from 0 to ${MAX_SEED}`)
+    .option('--control-plane <N>', 'without a scenario: add 1 or 3 control plane nodes')
     .option('--kubeconfig <FILE>', 'where to write the kubeconfig; your own is never overwritten');
 }
 
-type ServeValues = Partial<Record<'port' | 'rate' | 'seed' | 'kubeconfig', string>>;
+type ServeValues = Partial<
+  Record<'port' | 'rate' | 'seed' | 'kubeconfig' | 'controlPlane', string>
+>;
 
 export async function runServeCommand(args: readonly string[], io: Io): Promise<number> {
   return reportErrors(NAME, io, () => serve(readOptions(args, io), io));
 }
 
 async function serve(options: ReturnType<typeof readOptions>, io: Io): Promise<number> {
-  const { rate, seed, source: name } = options;
+  const { rate, seed, controlPlane, source: name } = options;
   const { out, err } = io;
-  const source: Io = name === undefined ? { out, err, readStdin: () => DEFAULT_SCENARIO } : io;
+  const text = DEFAULT_SCENARIO.replace(
+    'nodes:',
+    controlPlane ? `controlPlane: ${controlPlane}, $&` : '$&',
+  );
+  const source: Io = name === undefined ? { out, err, readStdin: () => text } : io;
   const loaded = await loadInput(name ?? '-', { seed, until: null }, source);
   if ('errors' in loaded) {
     io.err(`${loaded.errors.join('\n')}\n`);
@@ -155,7 +162,15 @@ function readOptions(args: readonly string[], io: Io) {
   const rate = Number(values.rate ?? 1);
   if (!(rate >= 0.1 && rate <= 100))
     throw new UsageError(`--rate ${values.rate}: write a number from 0.1 to 100`);
+  const { controlPlane } = values;
+  if (controlPlane !== undefined && !/^[13]$/.test(controlPlane))
+    throw new UsageError(`--control-plane ${controlPlane}: write 1 or 3`);
+  if (controlPlane !== undefined && positionals.length > 0)
+    throw new UsageError(
+      '--control-plane: remove it, and set cluster.controlPlane in the scenario',
+    );
   return {
+    controlPlane,
     source: positionals[0],
     port: parseIntegerOption('--port', values.port, 0, 65_535),
     rate,

@@ -31,6 +31,15 @@ test.each([
 ])('the playground%s has %i etcd members and release 1.%i', async (query, members, minor) => {
   const loaded = await loadInput(`#/s/playground${query}`, { seed: null, until: null });
   if ('errors' in loaded) throw new Error(loaded.errors.join('\n'));
-  expect(loaded.document).toMatchObject({ cluster: { etcd: { members } } });
+  expect(loaded.input.scenario.cluster.etcd.members).toHaveLength(members);
   expect(loaded.input.scenario.cluster.kube?.release.minor).toBe(minor);
+});
+
+test.each([
+  ['?k=9&e=13', 'e1'],
+  ['?k=9&e=14', 'cp-1'],
+  ['', 'cp-1'],
+])('the first etcd member of the playground%s is %s', async (query, member) => {
+  const loaded = await loadInput(`#/s/playground${query}`, { seed: null, until: null });
+  expect(loaded).toHaveProperty('input.scenario.cluster.etcd.members.0', member);
 });

@@ -91,7 +91,10 @@ test('a cluster IP in an object is translated', async () => {
     .find((object) => object.kind === 'Service' && object.metadata.name === 'db');
   const source = create(getByPath(service, 'spec.clusterIP'));
   const run = await migrateNames({ source, scenario: read(source), view: {} });
-  expect(run.source).toEqual({ ...create(getByPath(run.source, 'expect.0.equals')), engine: 13 });
+  expect(run.source).toEqual({
+    ...create(getByPath(run.source, 'expect.0.equals')),
+    engine: Number(ENGINE),
+  });
 });
 
 test.each([{}, { engine: '12' }])(

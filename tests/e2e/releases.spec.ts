@@ -62,6 +62,7 @@ test('the chip changes the release, the size and the provider, and Back returns'
   await chooseFromMenu(page, 'Cluster settings');
   const form = page.locator('.cluster-settings');
   await form.getByLabel('Worker nodes').selectOption('5');
+  await form.getByLabel('Control plane nodes').selectOption('Managed');
   await form.getByLabel('etcd members').selectOption('1');
   await form.getByLabel('Cloud provider').uncheck();
   await chooseFromMenu(page, 'Cluster settings', 'Apply');
@@ -71,5 +72,5 @@ test('the chip changes the release, the size and the provider, and Back returns'
   await chooseFromMenu(page, 'Cluster settings', 'Apply');
   await expect(page.getByTitle('Cluster settings')).toHaveText('v1.34');
   await page.goBack();
-  await expect.poll(countObjects).toEqual([3, 3, 1]);
+  await expect.poll(countObjects).toEqual([6, 3, 3]);
 });

@@ -16,9 +16,9 @@ import { createTestLibrary } from './testApp';
 const FRAME_MS = 100;
 let openCount = 0;
 
-/** Opens the playground's terminal without a browser, on a clock that the test advances. */
+/** Opens a managed cluster's terminal without a browser, on a clock that the test advances. */
 export async function openTerminal(view: Partial<View> = {}) {
-  const hash = '#/s/playground?t=5s';
+  const hash = '#/s/playground?t=5s&e=13';
   const library = createTestLibrary('playground');
   const { place, openOptions } = await resolveLink(await parseLink(hash), hash, library);
   if (openOptions === null) throw new Error('the playground does not open');

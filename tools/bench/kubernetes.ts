@@ -1,9 +1,12 @@
 /** Benchmarks of a whole Kubernetes cluster: idle, and during a rollout. */
 
+import { readFileSync } from 'node:fs';
 import { createHistory } from '../../src/player/history';
 import { createLimitsUpTo } from '../../src/player/runLimits';
 import { compileRun } from '../../src/scenario/compile';
 import { readDocument } from '../../src/scenario/read';
+import type { Scenario } from '../../src/scenario/types';
+import { parseScenario } from '../../src/scenario/yaml';
 import { step } from '../../src/sim/kernel/step';
 import type { SimEvent } from '../../src/sim/kernel/types';
 import type { ApiWatch } from '../../src/sim/kube/api';
@@ -24,13 +27,15 @@ const [OLD_IMAGE, NEW_IMAGE] = ['nginx:1.29', 'nginx:1.30'];
  */
 export async function benchCluster(): Promise<BenchResults> {
   const speed = await measureMachineSpeed();
-  const small = await measureMedian(10);
-  const large = await measureMedian(200);
+  const small = await measureMedian(createIdleScenario(10));
+  const large = await measureMedian(createIdleScenario(200));
+  const playground = await measureMedian(readPlayground());
   const [raft = 0] = Object.values(speed).map(Number);
   return {
     ...speed,
     '10 nodes: model s per CPU s': roundTo(MEASURED_SECONDS / small.seconds, 0),
     'of workload W': roundTo(MEASURED_SECONDS / small.seconds / raft),
+    'playground: model s per CPU s': roundTo(MEASURED_SECONDS / playground.seconds, 0),
     '10 nodes: µs per event': roundTo(small.perEvent),
     '200 nodes: µs per event': roundTo(large.perEvent),
     '200 nodes against 10, per event': roundTo(large.perEvent / small.perEvent),
@@ -38,8 +43,18 @@ export async function benchCluster(): Promise<BenchResults> {
   };
 }
 
-async function measureMedian(nodes: number) {
-  const measured = [await measureOnce(nodes), await measureOnce(nodes), await measureOnce(nodes)];
+function readPlayground(): Scenario {
+  const parsed = parseScenario(readFileSync('public/examples/playground.yaml', 'utf8'));
+  if ('problems' in parsed) throw new Error(parsed.problems[0]?.message);
+  return { ...parsed.scenario, until: (SETTLE_SECONDS + MEASURED_SECONDS) * SECOND };
+}
+
+async function measureMedian(scenario: Scenario) {
+  const measured = [
+    await measureOnce(scenario),
+    await measureOnce(scenario),
+    await measureOnce(scenario),
+  ];
   return {
     seconds: quantile(
       measured.map(({ seconds }) => seconds),
@@ -52,9 +67,9 @@ async function measureMedian(nodes: number) {
   };
 }
 
-async function measureOnce(nodes: number) {
+async function measureOnce(scenario: Scenario) {
   const history = await createHistory(
-    { scenario: createIdleScenario(nodes), seed: 42, actions: [] },
+    { scenario, seed: 42, actions: [] },
     createLimitsUpTo(2_000_000),
   );
   while (history.computedUntil < SETTLE_SECONDS * SECOND) history.extend(1_000);

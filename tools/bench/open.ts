@@ -13,18 +13,25 @@ const CPU_SLOWDOWN = 4;
 const VIEWPORT = { width: 1440, height: 900 };
 const WINDOW_SETTLE_MS = 1_000;
 const GALLERY = 'gallery';
+/** A slow worker first shows time 0. This page waits for the cluster that has booted. */
+const BOOTED_PLAYGROUND = 'playground?t=10s';
 const TARGET = { millis: 2_000, ratio: 2 };
 
 /**
  * Waits for what a user waits for: in a scenario, the narration, a nonempty picture and the Next
- * button; on the home page, the map and the start button. Passed as a string, because
+ * button; on the home page, the map and the start button; in the playground, the nodes.
+ * Passed as a string, because
  * tsx would inject helpers that the page does not have.
  */
 const FIRST_PICTURE_SCRIPT = `
+const isBootAwaited = location.hash.endsWith('${BOOTED_PLAYGROUND}');
 const isPictureShown = () => {
   const at = (selector) => document.querySelector(selector);
   const isVisible = (selector) =>
     [...document.querySelectorAll(selector)].some((element) => element.getBoundingClientRect().width > 0);
+  if (location.hash.startsWith('#/s/playground'))
+    return isVisible('#stage [data-entity*="node-a"]')
+      && !(isBootAwaited && at('#stage').textContent.includes('Not registered'));
   return location.hash === ''
     ? isVisible('.contents-map svg text') && isVisible('.home-start')
     : (at('[data-step]')?.textContent ?? '') !== ''
@@ -55,7 +62,7 @@ interface OpenBenchOptions {
 
 /** Measures the home page and each bundled scenario with an empty cache. */
 export function benchOpen({ names, runs, dist }: OpenBenchOptions): Promise<BenchResults> {
-  const all = [GALLERY, ...listLessonIds()];
+  const all = [GALLERY, 'playground', BOOTED_PLAYGROUND, ...listLessonIds()];
   const unknownNames = names.filter((name) => !all.includes(name));
   if (unknownNames.length > 0)
     throw new BenchUsageError(`there is no scenario ${unknownNames.join(', ')}`);

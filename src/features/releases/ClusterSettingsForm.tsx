@@ -14,7 +14,11 @@ import { listChoices } from './releaseDifferences';
 import { readClusterSettings } from './runReleases';
 import { releaseTexts } from './texts';
 
-const SIZES = { nodes: [1, 2, 3, 4, 5, 6, 10, 20, 50, 100], members: [1, 2, 3, 4, 5, 7, 9] };
+const SIZES = {
+  controlPlane: [0, 1, 3],
+  nodes: [1, 2, 3, 4, 5, 6, 10, 20, 50, 100],
+  members: [1, 2, 3, 4, 5, 7, 9],
+};
 
 export default function ClusterSettingsForm({ cluster }: { readonly cluster: ClusterSpec }) {
   const { store, session, library } = useOrrery();
@@ -50,7 +54,9 @@ export default function ClusterSettingsForm({ cluster }: { readonly cluster: Clu
         {[...new Set([...SIZES[name], old[name]])]
           .sort((a, b) => a - b)
           .map((size) => (
-            <option key={size}>{size}</option>
+            <option key={size} value={size}>
+              {name === 'controlPlane' && size === 0 ? texts.managed : size}
+            </option>
           ))}
       </select>
     </label>
@@ -76,8 +82,9 @@ export default function ClusterSettingsForm({ cluster }: { readonly cluster: Clu
             ))}
           </select>
         </label>
+        {cluster.kube && renderSize('controlPlane')}
         {cluster.kube && renderSize('nodes')}
-        {renderSize('members')}
+        {settings.controlPlane === 0 && renderSize('members')}
         {cluster.kube && (
           <label>
             {texts.cloud}

@@ -9,7 +9,14 @@ interface WrittenNode {
   readonly zone?: string;
 }
 
+interface WrittenControlPlane {
+  readonly etcd?: string;
+  readonly zones?: readonly string[];
+  readonly spares?: readonly string[];
+}
+
 interface WrittenCluster {
+  readonly controlPlane?: number | WrittenControlPlane;
   readonly nodes?: number | readonly WrittenNode[];
   readonly etcd?: object;
   readonly cloud?: object;
@@ -22,12 +29,14 @@ const NARRATION_KEYS = ['lesson', 'figure', 'summary', 'expect', 'branches', 'fo
 export function writeClusterSettings(
   document: object,
   old: ClusterSettings,
-  { release, nodes, members, hasCloud }: ClusterSettings,
+  { release, nodes, controlPlane, members, hasCloud }: ClusterSettings,
 ): object {
   const kept = Object.fromEntries(
     Object.entries(renameOldKeys(document)).filter(([key]) => !NARRATION_KEYS.includes(key)),
   );
-  const { cloud = {}, ...cluster }: WrittenCluster = kept.cluster ?? {};
+  const { cloud = {}, controlPlane: written, ...cluster }: WrittenCluster = kept.cluster ?? {};
+  const { zones = [], spares = [], ...plane } = typeof written === 'object' ? written : {};
+  const isStacked = controlPlane > 0 && plane.etcd !== 'external';
   return {
     ...kept,
     [old.nodes > 0 ? 'kubeVersion' : 'etcdVersion']: release,
@@ -36,7 +45,18 @@ export function writeClusterSettings(
       ...(nodes !== old.nodes && {
         nodes: typeof cluster.nodes === 'object' ? resizeNodes(cluster.nodes, nodes) : nodes,
       }),
-      ...(members !== old.members && { etcd: { ...cluster.etcd, members } }),
+      ...((members !== old.members || controlPlane !== old.controlPlane) && {
+        etcd: { ...cluster.etcd, members: isStacked ? undefined : members },
+      }),
+      ...(controlPlane > 0 && {
+        controlPlane: {
+          ...plane,
+          nodes: controlPlane,
+          zones: [...zones, ...zones, ...zones].slice(0, controlPlane),
+          // New workers take the next names, so the spares move on.
+          spares: nodes > old.nodes ? spares.map((_, i) => getDefaultNodeName(nodes + i)) : spares,
+        },
+      }),
       ...(hasCloud && { cloud }),
     },
   };

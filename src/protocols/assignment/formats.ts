@@ -99,9 +99,12 @@ function computeChecksum(content: object): string {
   return sha256Hex(JSON.stringify({ ...content, checksum: undefined })).slice(0, 16);
 }
 
+/** The oldest engine whose hand-ins the current one grades alike. */
+const LAB_HASH_ENGINE = '13';
+
 /** Differs between two copies of a lab if the same actions may lead to different results. */
 export function hashLab(document: object): string {
-  return sha256Hex(ENGINE + JSON.stringify(document)).slice(0, 8);
+  return sha256Hex(LAB_HASH_ENGINE + JSON.stringify(document)).slice(0, 8);
 }
 
 export function toAssignment(value: unknown): Decoded<Assignment> {

@@ -536,7 +536,7 @@ function fromBase64Url(text: string): Uint8Array<ArrayBuffer> | null {
  * Incremented whenever the same scenario, seed and actions produce a different trace. Links carry
  * it, so that a changed engine can be distinguished from a changed link.
  */
-export const ENGINE = '13';
+export const ENGINE = '14';
 
 /** Whether the archive of engine 12 reproduces this engine's runs. Later ones name themselves. */
 export function isArchivedEngine(engine: string | number = 12): boolean {
@@ -564,6 +564,6 @@ export function findOlderPlayground(id: string, view: LinkViewState): string | n
   // Share wrote a time without `e`. Nobody types one that is finer than a tenth of a second.
   const hasExactTime = (view.t ?? 0) % 100_000 > 0;
   const engine = Number(view.engine ?? (holdsRun(view) ? 0 : hasExactTime ? 12 : ENGINE));
-  if (id !== 'playground' || !isArchivedEngine(engine)) return null;
-  return engine < 10 ? 'playground' : 'playground-12';
+  if (id !== 'playground' || !(engine <= 13)) return null;
+  return engine < 10 ? 'playground' : `playground-${engine < 13 ? 12 : 13}`;
 }

@@ -15,6 +15,7 @@ import { createOrreryStore } from '../../../../src/store/store';
 
 const SECOND = 1_000_000;
 const playground = parse(readFileSync('public/examples/playground.yaml', 'utf8'));
+const managed = parse(readFileSync('public/archive/playground-13.yaml', 'utf8'));
 
 /** Opens a run in Explore, with a frame clock that the test advances. */
 async function openRun(document: unknown, at = 10 * SECOND) {
@@ -69,7 +70,10 @@ async function openRun(document: unknown, at = 10 * SECOND) {
     getInstant,
     go,
     findWait,
-    listPods: () => [...getInstant().objects.values()].filter((view) => view.kind === 'pod'),
+    listPods: () =>
+      [...getInstant().objects.values()]
+        .filter((view) => view.kind === 'pod')
+        .filter(({ id }) => id.startsWith('pod/default/')),
     listItems: () => listChoices(getInstant().objects).map(({ item }) => item),
     /** Performs a choice, and lets some seconds pass. */
     async choose(item: MenuItemName, target = '', seconds = 1) {
@@ -161,7 +165,7 @@ test("a branch with the user's action plays past the end", async () => {
 });
 
 test('each fault has a way back', async () => {
-  const run = await openRun({ ...playground, until: '30s' });
+  const run = await openRun({ ...managed, until: '30s' });
   await run.choose('deploy', 'web', 10);
   for (const [fault, repair, target] of [
     ['taint', 'untaint', 'node-b'],
@@ -186,7 +190,7 @@ test('each fault has a way back', async () => {
 }, 30_000);
 
 test('a lease, a backoff, a deadline and a schedule end when their wait says', async () => {
-  const run = await openRun({ ...playground, until: '20s' });
+  const run = await openRun({ ...managed, until: '20s' });
   const type = async (command: string, seconds: number) => {
     await run.session.act([{ do: 'kubectl', command }]);
     await run.session.waitUntilSettled();

@@ -22,8 +22,9 @@ function change(id: string, changes: Partial<ClusterSettings>) {
 }
 
 test.each([
-  ['playground', { release: '1.34.9', nodes: 1, members: 5, hasCloud: false }],
-  ['playground', { nodes: 100, members: 1 }],
+  ['playground', { release: '1.34.9', nodes: 1, controlPlane: 0, members: 5, hasCloud: false }],
+  ['playground', { nodes: 100, controlPlane: 1, members: 1 }],
+  ['replicas-heal', { controlPlane: 3, members: 3 }],
   ['replicas-heal', { nodes: 5, hasCloud: true }],
   ['first-election', { members: 7 }],
 ])('%s takes %o, and has no lesson then', (id, changes) => {
