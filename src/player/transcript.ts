@@ -124,7 +124,8 @@ function getKubectlEntries(history: History, step: number): TranscriptEntry[] {
     if (event.body.type === 'CLOSE_EDITOR' && event.id < step)
       savedEvents.set([...startEvents.keys()].at(-1), event.id);
   }
-  return ((state as KubectlState | undefined)?.commands ?? []).map((command): TranscriptEntry => {
+  const { commands = [], location } = (state as KubectlState | undefined) ?? {};
+  return commands.map((command): TranscriptEntry => {
     const { number, line, since, endedAt, output, failed, said, exit, hasChanged } = command;
     const event = startEvents.get(number);
     const savedEvent = savedEvents.get(number);
@@ -140,6 +141,7 @@ function getKubectlEntries(history: History, step: number): TranscriptEntry[] {
       ...(prompt !== undefined && { prompt }),
       ...(command.editor && { editor: command.editor, prompt: '' }),
       ...(command.location && { shellPrompt: command.location.prompt }),
+      ...(location && command === commands.at(-1) && { nextPrompt: location.prompt }),
       ...(savedEvent !== undefined && { savedEvent }),
       event: event?.id ?? 0,
       since,

@@ -324,6 +324,8 @@ export interface TranscriptEntry {
   readonly savedEvent?: number;
   /** The shell's prompt before the command, unless that is `$`. */
   readonly shellPrompt?: string;
+  /** On the shell's latest command, the prompt after it. */
+  readonly nextPrompt?: string;
   /** What an action that has no command line does, in words. */
   readonly phrase?: { readonly en: string; readonly ko: string };
   /** The user did this, not the scenario. */

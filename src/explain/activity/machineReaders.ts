@@ -53,7 +53,7 @@ const ACTIVITIES: {
     kind: MANIFEST_KINDS[change],
     actor: 'kubelet',
     names: [getBaseName(file)],
-    latest: { file, message: error, process: entity || `pod/${pod}` },
+    latest: { file, message: error.replace(`${file}: `, ''), process: entity || `pod/${pod}` },
   }),
   containerStarted: (note) => aboutContainer('containerStarted', note, { restarts: note.restarts }),
   containerReady: (note) => aboutContainer('containerReady', note),
@@ -63,7 +63,7 @@ const ACTIVITIES: {
       // klog's header would fill the line.
       message: note.lastLine.replace(/^[IWEF]\d{4} [^\]]*\] /, '') || `exit code ${note.exitCode}`,
     }),
-    values: { name: note.container },
+    values: { container: note.container },
   }),
   containerBackOff: (note) =>
     aboutContainer('containerBackOff', note, {
@@ -85,6 +85,12 @@ function isNews({ kind, node, names, latest }: Activity, ctx: ReaderContext): bo
   if (names?.[0] === 'kube-proxy') return false;
   if (kind === 'containerStopped')
     return ctx.event.notes.every(({ reason }) => reason !== 'powerChanged');
+  if (kind.startsWith('manifest')) {
+    // The kubelet drops the pod of a broken file, but the file is still there.
+    const wasInvalid = ctx.get(`manifest ${node} ${names}`)?.kind === 'manifestInvalid';
+    ctx.set(`manifest ${node} ${names}`, { kind });
+    if (wasInvalid && kind === 'manifestRemoved') return false;
+  }
   if (kind === 'containerReady') return ctx.get(`started ${latest?.process}`) !== undefined;
   if (/^(manifestAdded|containerStarted|unitStarted)$/.test(kind)) {
     const isFirst = ctx.set(`${kind} ${node} ${names}`, {});
@@ -126,7 +132,7 @@ export function isSystemRoutine(activity: Activity, ctx: ReaderContext): boolean
   const name = String(names?.[0] ?? values?.name);
   if (!isSystemName(name)) return false;
   return (
-    /-cp-\d$/.test(name) ||
+    /^cloud-|-cp-\d$/.test(name) ||
     (ctx.event.at < ADDON_BOOT_MICROS && ctx.get('system changed') === undefined)
   );
 }

@@ -51,6 +51,11 @@ export const MACHINE_TEXTS = {
     ko: '{nodes}의 {names} 재시작을 {seconds}초 미뤄요. {message}에서는 대기 시간이 5분까지 2배씩 늘어요.',
     label: { en: 'CrashLoopBackOff', ko: 'CrashLoopBackOff' },
   },
+  staticPodReplaced: {
+    en: 'replaced {names} on {nodes}. It stopped the old container, started the new one, and saw it become ready.',
+    ko: '{nodes}에서 {names} 파드를 교체했어요. 이전 컨테이너를 중지하고 새 컨테이너가 준비된 것을 확인했어요.',
+    label: { en: 'Replaced', ko: '교체 완료' },
+  },
   unitStarted: {
     en: 'started {names} on {nodes}.',
     ko: '{nodes}에서 {names} 서비스를 시작했어요.',

@@ -85,7 +85,14 @@ function getGroupKey(work: Work): string {
   const { kind, values = {} } = work.activity;
   if (isJoint(work)) return `${kind} ${values.name} ${values.term}`;
   const isWait = kind.startsWith('waitFor');
-  return [kind, getWorker(work), values.replicaSet, values.stage, isWait && work.event].join();
+  return [
+    kind,
+    getWorker(work),
+    values.replicaSet,
+    values.stage,
+    values.container,
+    isWait && work.event,
+  ].join();
 }
 
 function groupWork(all: readonly Work[]): Group[] {
@@ -126,7 +133,9 @@ function addWaits(
       !previous ||
       !isNew ||
       pause < MIN_OUTAGE_MICROS ||
-      /^(awaits|waitFor|no[A-Z]|messagesDropped|processStarted)/.test(kind)
+      /^(awaits|waitFor|no[A-Z]|messagesDropped|processStarted|container(Exited|BackOff))/.test(
+        kind,
+      )
     )
       return [work];
     const start = { id: previous.event, at: previous.at };

@@ -125,6 +125,11 @@ export const WORK_TEXTS = {
   },
 
   // The writes of components
+  mirrorPodCreated: {
+    en: 'created the mirror pod again. The static pod runs from its file, and did not stop.',
+    ko: '미러 파드를 다시 만들었어요. 스태틱 파드는 파일로 실행되므로 멈추지 않았어요.',
+    label: { en: 'Mirror pod', ko: '미러 파드' },
+  },
   replicaSetCreated: {
     en: 'created [a ReplicaSet|{count} ReplicaSets]. A ReplicaSet keeps the pods of one version running.',
     ko: '레플리카셋[을| {count}개를] 만들었어요. 레플리카셋은 한 버전의 파드 개수를 유지해요.',

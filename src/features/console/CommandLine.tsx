@@ -40,6 +40,10 @@ export function CommandLine({ tool, running }: Props) {
   const isRunPlaying = useOrreryState(({ playback }) => isPlaying(playback));
   const prefilledLine = useOrreryState(({ view }) => view.consoleLine);
   const isBusy = useStore(consoleStore, (state) => state.isBusy);
+  const shellPrompt = useStore(
+    consoleStore,
+    ({ transcript }) => transcript?.findLast(({ nextPrompt }) => nextPrompt)?.nextPrompt,
+  );
   const field = useRef<HTMLTextAreaElement>(null);
   const [text, setText] = useState('');
   const [completions, setCompletions] = useState<readonly string[]>([]);
@@ -158,20 +162,23 @@ export function CommandLine({ tool, running }: Props) {
     ? labels.sessionHint
     : isRunning
       ? labels.runningHint
-      : isRunPlaying
+      : isRunPlaying || shellPrompt
         ? ''
         : labels.pausedHint(DEFAULT_WAIT_SECONDS);
   return (
     <>
-      <div className="tty-line tty-prompt" data-prompt={prompt}>
+      <div
+        className="tty-line tty-prompt"
+        data-prompt={prompt ?? (shellPrompt && `${shellPrompt} `)}
+      >
         <StartTimeNote />
         <textarea
           ref={field}
           className="mono"
           rows={text.split('\n').length}
           value={text}
-          aria-label={labels.inputLabel(tool)}
-          aria-description={isAtPrompt ? `${prompt} ${labels.sessionHint}` : undefined}
+          aria-label={labels.inputLabel}
+          aria-description={isAtPrompt ? `${prompt} ${labels.sessionHint}` : shellPrompt}
           placeholder={isBusy ? '' : hint}
           spellCheck={false}
           autoCapitalize="off"
@@ -186,7 +193,9 @@ export function CommandLine({ tool, running }: Props) {
             if (handleKey(event)) event.preventDefault();
           }}
         />
-        {(tool === 'etcdctl' || isEtcdCommandLine(text)) && <MemberSelect />}
+        {(tool === 'etcdctl' || (isEtcdCommandLine(text) && !shellPrompt?.includes('@'))) && (
+          <MemberSelect />
+        )}
         {isAtEditor && !isBusy && (
           <button
             type="button"

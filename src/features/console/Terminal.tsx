@@ -166,6 +166,14 @@ const SUGGESTED_COMMANDS = {
     'etcdctl endpoint status --cluster -w table',
     'kubectl help',
   ],
+  kubeadm: [
+    'kubectl create deployment web --image=nginx --replicas=3',
+    'kubectl get pods -o wide',
+    'kubectl get nodes',
+    'kubectl get pods -n kube-system',
+    'ssh cp-1',
+    'help',
+  ],
   etcdctl: [
     'etcdctl put color green',
     'etcdctl member list -w table',
@@ -179,12 +187,13 @@ function Suggestions({ tool }: { tool: ConsoleTool | null }) {
   const hasPods = useOrreryState(({ instant }) =>
     [...instant.objects.keys()].some((id) => id.startsWith('pod/default/')),
   );
+  const hasMachines = useOrreryState(({ run }) => !!run?.input.scenario.cluster.kube?.controlPlane);
   if (tool === null) return <p className="tty-empty">{labels.useMenus}</p>;
   // Only the first command changes anything, which suits neither a lab nor a busy cluster.
-  const lines = SUGGESTED_COMMANDS[tool]
+  const lines = SUGGESTED_COMMANDS[hasMachines ? 'kubeadm' : tool]
     .slice(hasPods || orrery.labRules ? 1 : 0)
     .filter((line) =>
-      orrery.labRules ? line.startsWith(tool) : hasPods || !line.includes('pods'),
+      orrery.labRules ? line.startsWith(tool) : hasPods || !line.includes('wide'),
     );
   function run(line: string): void {
     void submitLines(orrery, splitCommands(line, 'kubectl') ?? []);

@@ -8,7 +8,7 @@ import { isSameJson } from '../../sim/kernel/json';
 import type { Note, SimEvent } from '../../sim/kernel/types';
 import type { ApiResponse } from '../../sim/kube/api';
 import type { KubeObject, Node, Pod } from '../../sim/kube/types';
-import { type CommandScope, isReady } from './commandScope';
+import { type CommandScope, isMirrorPod, isReady } from './commandScope';
 import { getClientName } from './findCommand';
 import { type ApiCall, isUserCall, type ObjectWrite } from './storageLog';
 
@@ -205,6 +205,7 @@ export function readWrite(event: SimEvent, write: ObjectWrite): Work {
 }
 
 function getWriteKind({ call, object, before, isRemoval }: ObjectWrite): ActivityKind {
+  if (before === null && isMirrorPod(object)) return 'mirrorPodCreated';
   if (before === null) return object.kind === 'ReplicaSet' ? 'replicaSetCreated' : 'objectsCreated';
   if (isRemoval && object.kind === 'Pod' && call.event.from.startsWith('kubelet/'))
     return 'podsRemoved';

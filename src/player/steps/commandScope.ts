@@ -198,7 +198,7 @@ export class CommandScope {
 
   private addToBacklogs(object: KubeObject): void {
     const names = CONTROLLED_KIND.test(object.kind) ? [object.metadata.name] : listOwners(object);
-    if (names.length === 0) return;
+    if (names.length === 0 || isMirrorPod(object)) return;
     for (const manager of object.kind === 'Service' ? ['controllers', 'cloud'] : ['controllers']) {
       const backlog = this.backlogs.get(manager) ?? { names: new Set(), until: Infinity };
       for (const name of names) backlog.names.add(name);
@@ -218,6 +218,10 @@ export class CommandScope {
     const end = notes.find(({ reason }) => reason === 'synced');
     if (end !== undefined) reconcile.end ??= { event: id, at, key: String(end.data.key) };
   }
+}
+
+export function isMirrorPod({ metadata }: KubeObject): boolean {
+  return metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
 }
 
 function countVolumes(node: KubeObject | null): number {

@@ -232,6 +232,13 @@ export class CommandTrace {
     for (; entries[this.nextEntry]?.event === event.id; this.nextEntry += 1)
       this.readEntry(event, entries[this.nextEntry] as ActivityEntry, writes);
     if (!this.hasLaterFault) this.traffic.add(event);
+    // A tool that polls may end on an event that no recorded cause leads to.
+    if (
+      this.machines.isActive &&
+      event.to === this.deliveries[0]?.to &&
+      event.notes.some(({ reason }) => reason === 'ended')
+    )
+      this.isClientRunning = false;
     if (!scope.has(event.id)) return;
     for (const { reason, data } of event.notes)
       if (reason === 'stored' && this.client === 'client')
@@ -371,12 +378,18 @@ export class CommandTrace {
             : metadata.name === names[0],
         )
       : this.writes.get('id' in event.body ? String(event.body.id) : '');
-    const isOwn = this.machines.owns(event, activity, scope.has(event.id));
+    const isOwn = this.machines.owns(
+      event,
+      activity,
+      scope.has(event.id) ||
+        (this.isClientRunning && this.machines.isActive && event.to === this.deliveries[0]?.to),
+    );
     if (isOwn === false) return;
     if (isMachineActivity(activity)) {
       this.addWork(createMachineWork(event, activity));
       const isNodeLost = /^(unitStopped|unitFailed|poweredOff)$/.test(kind);
-      this.expect(this.lastWorkAt + (isNodeLost ? NODE_LOSS_MICROS : STALL_MICROS));
+      const wait = kind === 'filesChanged' ? RETRY_MICROS : STALL_MICROS;
+      this.expect(this.lastWorkAt + (isNodeLost ? NODE_LOSS_MICROS : wait));
       return;
     }
     if (isOwn) scope.set(event.id, true);

@@ -4,6 +4,7 @@
  */
 
 import { isMachineActivity } from '../../explain/activity/machineReaders';
+import type { ActivityKind } from '../../explain/activity/texts';
 import type { Activity } from '../../explain/activity/types';
 import { isSystemName } from '../../explain/podNames';
 import { isBookkeeping } from '../../explain/steps/selectWork';
@@ -51,14 +52,13 @@ export class MachineEffects {
     const subjects = this.changed.get(node) ?? new Set();
     const subject = String(latest?.process ?? (kind === 'poweredOff' ? 'power' : 'unit'));
     const isOwn =
-      isCaused ||
+      (isCaused && kind !== 'containerReady') ||
       subjects.has(subject) ||
       (kind.startsWith('manifest') && subjects.has(`${names}`)) ||
       // A failing unit reads its files again at its next attempt.
-      (kind === 'unitStarted' && subjects.size > 0) ||
-      // The other components depend on the API server and the etcd member of their node.
-      (kind.startsWith('container') && this.hasChanged(/^(etcd|apiserver)\//, node));
-    if (!isOwn) return false;
+      kind === 'unitStarted';
+    // The other components depend on the API server and the etcd member of their node.
+    if (!isOwn) return kind === 'containerExited' && this.hasChanged(/^(etcd|apiserver)\//, node);
     for (const name of kind === 'filesChanged' ? names : [subject]) subjects.add(name);
     this.changed.set(node, subjects);
     this.isActive = true;
@@ -74,12 +74,15 @@ export class MachineEffects {
 
   /** Leaves out the API's echo of the machines' work, and adds what is still down at the end. */
   summarize(history: History, all: readonly Work[]): Work[] {
+    const own = all.map(({ activity }) => activity).filter(isMachineActivity);
+    if (own.every(({ kind }) => kind === 'filesChanged')) return [...all];
+    const staticPods = own.map(({ latest }) => String(latest?.process).split('/').at(-1));
     // A menu's action already says that it changes a file or stops a node.
     const isAction = all[0]?.activity.kind === 'action';
-    const work = all.filter((item) =>
+    const work = foldReplacements(all).filter((item) =>
       isMachineActivity(item.activity)
         ? !(isAction && /^(filesChanged|poweredOff)$/.test(item.activity.kind))
-        : !isEcho(item),
+        : !isEcho(item) && !staticPods.includes(item.activity.names?.[0]),
     );
     const last = all.findLast(({ activity }) => isMachineActivity(activity));
     const event = last && history.event(last.event);
@@ -89,7 +92,12 @@ export class MachineEffects {
     const isMemberLost =
       last.activity.kind === 'poweredOff' && world.entities.get(`etcd/${last.activity.node}`);
     const outage = ['etcd', 'apiserver', 'scheduler', 'controllers']
-      .filter((kind) => this.hasChanged(new RegExp(`^(${kind}/|power$)`)))
+      .filter((kind) =>
+        all.some(
+          ({ activity }) =>
+            activity.kind === 'poweredOff' || String(activity.latest?.process).startsWith(kind),
+        ),
+      )
       .map((kind) => findOutage(world, kind))
       .find(Boolean);
     const result =
@@ -98,6 +106,27 @@ export class MachineEffects {
         ({ kind: 'hasQuorum', actor: 'etcd', values: countMembers(world) } as const));
     return result ? [...work, createWork(event, result, { entity: result.actor })] : work;
   }
+}
+
+/** An upgrade replaces one component after another, and each that comes up is one step. */
+function foldReplacements(all: readonly Work[]): readonly Work[] {
+  const find = (kind: ActivityKind, { activity: { latest } }: Work) =>
+    all.find(
+      ({ activity }) => activity.kind === kind && activity.latest?.process === latest?.process,
+    );
+  const changes = all.filter(({ activity }) => activity.kind === 'manifestChanged');
+  if (changes.length < 3 || changes[0]?.at === changes.at(-1)?.at) return all;
+  return all.flatMap((work): Work | [] => {
+    const [change, ready] = [find('manifestChanged', work), find('containerReady', work)];
+    if (/^(leaseAcquired|leaderElected)$/.test(work.activity.kind)) return [];
+    if (!change || !ready) return work;
+    const activity = {
+      ...work.activity,
+      kind: 'staticPodReplaced',
+      values: { container: `${work.activity.names}` },
+    } as const;
+    return work === ready ? { ...work, start: change.start, activity } : [];
+  });
 }
 
 function isAboutSystemObject({ names, values }: Activity): boolean {

@@ -1,0 +1,153 @@
+import { describe, expect, test } from 'vitest';
+import { joinParts } from '../../../../src/explain/activity/describeActivity';
+import { describeStep } from '../../../../src/explain/steps/describeStep';
+import type { History } from '../../../../src/player/history';
+import { listCommandSteps, querySteps } from '../../../../src/player/steps/commandSteps';
+import { observeWorld } from '../../../../src/sim/observer';
+import { layoutMachines } from '../../../../src/views/machines/layoutMachines';
+import { buildMachinesModel } from '../../../../src/views/machines/machinesModel';
+import { buildMapModel } from '../../../../src/views/map/buildMapModel';
+import { concealMachines } from '../../../../src/views/map/concealCauses';
+import { layoutMap } from '../../../../src/views/map/layoutMap';
+import { runCommands } from '../../../support/stepRuns';
+import { findClashes, LANGS, readTexts } from '../map/mapChecks';
+
+const FILE = '/etc/kubernetes/manifests/kube-scheduler.yaml';
+const STAGE = { width: 914, height: 598 };
+const SIZES = [
+  STAGE,
+  { width: 660, height: 594 },
+  { width: 660, height: 270 },
+  { width: 370, height: 430 },
+  { width: 340, height: 240 },
+];
+const shell = (command: string) => ({ do: 'kubectl', command });
+const typo = {
+  line: 1,
+  remove: '    - --leader-elect=true\n',
+  insert: '    - --leader-elects=true\n',
+};
+
+const single = runCommands({ controlPlane: 1, nodes: 1 }, [
+  [shell('ssh cp-1'), 1],
+  [shell(`vi ${FILE}`), 1],
+  [{ do: 'input', edits: [typo] }, 8],
+  [shell('crictl ps -a'), 10],
+  [shell(`sed -i s/elects/elect/ ${FILE}`), 30],
+  ['delete pod kube-scheduler-cp-1 -n kube-system', 5],
+  [shell(`mv ${FILE} /root`), 5],
+  [shell('systemctl stop kubelet'), 60],
+]);
+const stacked = runCommands({ controlPlane: 3, nodes: 3, cloud: {} }, [
+  ['create deployment web --image=nginx --replicas=3', 5],
+  [{ do: 'crash', target: 'cp-1' }, 5],
+  [{ do: 'crash', target: 'cp-2' }, 2],
+]);
+
+function observe(history: History, seconds: number) {
+  return observeWorld(history.worldAt(history.stepAt(seconds * 1e6)), seconds * 1e6, (id) => history.event(id), history.runContext);
+}
+
+function draw(
+  history: History,
+  seconds: number,
+  { size = STAGE, lang = 'en' as 'en' | 'ko', isLab = false } = {},
+) {
+  const objects = observe(history, seconds);
+  const commands = [...objects.values()].find((view) => view.kind === 'kubectl')?.commands ?? [];
+  // The lab starts after the typo.
+  const typed = commands.filter(({ since }) => since > 15e6);
+  const map = isLab ? concealMachines(buildMapModel(objects), typed) : buildMapModel(objects);
+  return layoutMachines(buildMachinesModel(objects, map), map, size, { lang });
+}
+
+describe('the Machines view', () => {
+  test('shows a crashing component, and then the place of one whose file is gone', () => {
+    expect(readTexts(draw(single, 19), 'scheduler/')).toEqual([
+      'kube-scheduler | CrashLoopBackOff · restarts 1',
+    ]);
+    expect(readTexts(draw(single, 69), 'scheduler/')).toEqual(['kube-scheduler | no file']);
+    expect([19, 69].map((at) => readTexts(draw(single, at), 'kit-file').length)).toEqual([4, 3]);
+  });
+
+  test('has one leader for each election, and nothing running on a lost node', () => {
+    expect(
+      readTexts(draw(stacked, 14), 'kit-pod').filter((text) => text.includes('| leader')),
+    ).toHaveLength(4);
+    expect(readTexts(draw(stacked, 16), 'cp-1 kit kit-pod')).toEqual(
+      Array(5).fill(expect.stringContaining('not running')),
+    );
+  });
+
+  test('in a lab, draws a broken node like a healthy one until a command has shown it', () => {
+    const [healthy, broken, found] = [10.5, 19, 21].map((at) => draw(single, at, { isLab: true }));
+    expect(broken).toEqual(healthy);
+    expect(JSON.stringify(found)).toContain('CrashLoopBackOff');
+  });
+
+  test('fits every size, in both languages and every topology', () => {
+    const external = runCommands({ controlPlane: { nodes: 3, etcd: 'external' }, nodes: 2 }, []);
+    const managed = runCommands({ nodes: 3, cloud: {} }, []);
+    expect(readTexts(draw(managed, 9), 'about/managed')).toEqual(['Managed control plane']);
+    for (const history of [single, stacked, external, managed])
+      for (const size of SIZES)
+        for (const lang of LANGS)
+          for (const at of [0, 9, 19, 129])
+            expect(
+              findClashes(draw(history, at, { size, lang })),
+              JSON.stringify([size, at]),
+            ).toEqual([]);
+  });
+});
+
+test('the map draws only the workers and their own pods, and instances once one is down', () => {
+  const drawMap = (at: number) =>
+    layoutMap(buildMapModel(observe(stacked, at)), STAGE, { lang: 'en' });
+  expect(
+    ['kit-node', 'kit-pod', 'scheduler/'].map((part) => readTexts(drawMap(14), part).length),
+  ).toEqual([3, 3, 0]);
+  expect(readTexts(drawMap(16), 'scheduler/')).toHaveLength(3);
+});
+
+describe('the steps on a machine', () => {
+  const findCommand = (history: History, seconds: number) =>
+    listCommandSteps(history, seconds * 1e6, seconds * 1e6)[0] ?? expect.fail('no command');
+  const listLines = (history: History, seconds: number) =>
+    findCommand(history, seconds)
+      .steps.filter(({ kind }) => kind !== 'wait')
+      .map((step) =>
+        joinParts(describeStep(step, { lang: 'en', lanes: [], podNames: new Map() }).line),
+      );
+
+  test('lead from a saved typo to the crash loop, and not into the later repair', () => {
+    expect(listLines(single, 12)).toEqual([
+      'The command changed kube-scheduler.yaml on cp-1',
+      'kubelet saw kube-scheduler.yaml change on cp-1',
+      'kubelet stopped kube-scheduler on cp-1',
+      'kubelet started kube-scheduler on cp-1',
+      'kubelet saw kube-scheduler on cp-1 exit: Error: unknown flag: --leader-elects',
+      'kubelet waits 10 s to restart kube-scheduler on cp-1',
+      'No scheduler is running',
+    ]);
+  });
+
+  test('name no cause in a lab', async () => {
+    const request = { event: findCommand(single, 12).event, hidesCauses: true };
+    const text = JSON.stringify(
+      await querySteps({ history: single, step: single.length }, request),
+    );
+    expect(text).toContain('stalled');
+    expect(text).not.toContain('unknown flag');
+  });
+
+  test.each([
+    ['kube-scheduler (cp-1) acquired the Lease and is now the leader', single, 30],
+    ['kubelet created the mirror pod again', single, 60],
+    ['No scheduler is running', single, 65],
+    ['The node lifecycle controller marked cp-1 NotReady', single, 70],
+    ['etcd has 2 of 3 members running', stacked, 15],
+    ['etcd has no quorum, with 1 of 3 members running', stacked, 20],
+  ])('reach "%s"', (line, history, seconds) => {
+    expect(listLines(history, seconds)).toContain(line);
+  });
+});
