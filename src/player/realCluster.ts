@@ -252,7 +252,7 @@ async function runCommand(
   position: RunPosition,
 ): Promise<Content> {
   const { cluster } = history.input.scenario;
-  const tool: ConsoleTool = command.startsWith('kubectl') ? 'kubectl' : 'etcdctl';
+  const tool: ConsoleTool = command.startsWith('etcd') ? 'etcdctl' : 'kubectl';
   // The same action as in the console, which also talks to the first member by default.
   const action: Action =
     tool === 'kubectl'

@@ -65,7 +65,7 @@ function checkItem({ cluster, timeline }: Scenario, item: RealItem, path: Docume
   }
   if (cluster.lab !== null)
     return report(kind, 'a consistency lab has no kubectl or etcdctl', 'use "store"');
-  if (cluster.kube === null && (kind === 'object' || item.command?.startsWith('kubectl')))
+  if (cluster.kube === null && (kind === 'object' || item.command?.startsWith('etcd') === false))
     return report(kind, 'this cluster has no Kubernetes', 'use etcdctl, or set cluster.nodes');
   if (kind === 'object' && !item.fields?.length)
     return report(kind, 'an object needs "fields"', 'add fields, such as [spec.replicas]');

@@ -28,7 +28,10 @@ export function createRealItemSchema<const S extends v.GenericSchema>(momentRef:
     command: v.optional(
       v.pipe(
         v.string('write a command line such as kubectl get pods'),
-        v.regex(/^(kubectl|etcdctl|etcdutl) /, 'start the line with kubectl, etcdctl or etcdutl'),
+        v.regex(
+          /^(kubectl|ssh|etcdctl|etcdutl) /,
+          'start the line with kubectl, ssh, etcdctl or etcdutl',
+        ),
         v.maxLength(1_000),
       ),
     ),

@@ -45,7 +45,12 @@ const stacked = runCommands({ controlPlane: 3, nodes: 3, cloud: {} }, [
 ]);
 
 function observe(history: History, seconds: number) {
-  return observeWorld(history.worldAt(history.stepAt(seconds * 1e6)), seconds * 1e6, (id) => history.event(id), history.runContext);
+  return observeWorld(
+    history.worldAt(history.stepAt(seconds * 1e6)),
+    seconds * 1e6,
+    (id) => history.event(id),
+    history.runContext,
+  );
 }
 
 function draw(
