@@ -51,7 +51,9 @@ function addressToTargets<B extends Body>(
     .filter(
       (id) =>
         target === undefined ||
-        (targetsManager({ target }) ? id.includes(`/${target}`) : id.endsWith(`/${target}`)),
+        (targetsManager({ target })
+          ? [`/${target}`, `/kube-${target}`].some((part) => id.includes(part))
+          : id.endsWith(`/${target}`)),
     )
     .map((to) => ({ to, body }));
 }

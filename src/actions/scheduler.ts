@@ -39,8 +39,10 @@ const reconfigureAction = defineAction('reconfigure', {
       message: `there is no ${field === 'target' ? 'scheduler' : field} "${value}"`,
       remedy: formatSuggestion(value, validNames),
     });
-    if (!names.includes(action.target)) return createUnknownError('target', action.target, names);
-    const profiles = configurations[action.target]?.profiles ?? [];
+    const target =
+      kube.controlPlane && action.target === 'scheduler' ? (names[0] ?? '') : action.target;
+    if (!names.includes(target)) return createUnknownError('target', action.target, names);
+    const profiles = configurations[target]?.profiles ?? [];
     const validNames = profiles.map(getSchedulerName);
     const profile = profiles[action.profile === undefined ? 0 : validNames.indexOf(action.profile)];
     if (profile === undefined)
@@ -53,8 +55,11 @@ const reconfigureAction = defineAction('reconfigure', {
     return validateProfile(applyProfileChanges(profile, action))[0] ?? null;
   },
   dispatch: ({ do: _, target, ...changes }, context) => {
-    const to = `scheduler/${target}`;
-    return context.has(to) ? [{ to, body: { type: 'RECONFIGURE', ...changes } }] : [];
+    // On a kubeadm cluster, `scheduler` means that of every control plane node.
+    const pattern = new RegExp(`^scheduler/(${target}|kube-${target}-cp-\\d)$`);
+    return context
+      .findEntities(pattern)
+      .map((to) => ({ to, body: { type: 'RECONFIGURE', ...changes } }));
   },
   phrases: {
     en: (action) => `reconfigure ${action.profile ?? action.target}: ${formatChanges(action)}`,

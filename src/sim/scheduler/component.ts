@@ -49,9 +49,10 @@ export const scheduler: ComponentModule = {
       state: createInitialState(name, kube as KubeSpec, seed), // names exist only when kube is defined
       autoStart: true,
     })),
-  // The settings and the action both use the key `expression`.
+  // The settings and the action both use the key `expression`, and a --config file may.
   prepare: async (source) => {
-    if (JSON.stringify(source).includes('"expression":')) await loadCel();
+    if (/"expression":|\bExpression\b|KubeSchedulerConfiguration/.test(JSON.stringify(source)))
+      await loadCel();
   },
   getRefusedInputs: (_world, timeline, { kube }) => [
     ...(kube?.scheduler.expressions ?? []).flatMap(({ path, source }) =>

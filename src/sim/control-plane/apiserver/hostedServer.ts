@@ -2,6 +2,7 @@
 
 import { CLUSTER_CA } from '../../apiserver/auth/clientCertificates';
 import { canReadEtcd } from '../../apiserver/server/health';
+import { parseRequestInfo } from '../../apiserver/server/requestInfo';
 import { describeCacheFailures } from '../../apiserver/storage/failures';
 import type { ApiServerState } from '../../apiserver/types';
 import { checkEtcdHandshake, parseAddress } from '../../etcd/program/listener';
@@ -162,7 +163,11 @@ function checkHandshake(step: Step): ApiRefused | ApiResponse | null {
   )
     return { type: 'ApiRefused', id };
   if (endpoint?.isTls === false) {
-    const message = 'the server rejected our request for an unknown reason';
+    const request = event.body as ApiRequest;
+    const { resource, group } = parseRequestInfo(request);
+    const detail =
+      resource && ` (${request.method.toLowerCase()} ${resource}${group && `.${group}`})`;
+    const message = `the server rejected our request for an unknown reason${detail}`;
     return {
       type: 'ApiResponse',
       id,
