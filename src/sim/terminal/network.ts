@@ -49,6 +49,8 @@ export function* sendFromNode(
     .body as NetworkReply;
 }
 
+const COMPONENT_PORTS = [2379, 2381, 6443, 10_257, 10_259];
+
 /** Returns null if no component of the control plane, and no kubelet, has the port. */
 function* callComponent(
   request: Connection,
@@ -61,7 +63,9 @@ function* callComponent(
   const found = yield* inspect((entities) =>
     nodes.map((node) => probePort(entities, node, probe, getRunTime(io))).find(Boolean),
   );
-  if (!found) return nodes.length > 1 ? { kind: 'refused' } : null;
+  const isComponentPort =
+    nodes.length > 0 && COMPONENT_PORTS.includes(request.port) && !hasListener(request, io);
+  if (!found) return nodes.length > 1 || isComponentPort ? { kind: 'refused' } : null;
   const { component, answer } = found;
   if (request.kind === 'connect') return { kind: 'connected' };
   if (component === 'kube-apiserver' && isTls) return yield* callApiServer(request, spec, io);

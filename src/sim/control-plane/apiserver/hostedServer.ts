@@ -2,7 +2,6 @@
 
 import { CLUSTER_CA } from '../../apiserver/auth/clientCertificates';
 import { canReadEtcd } from '../../apiserver/server/health';
-import { parseRequestInfo } from '../../apiserver/server/requestInfo';
 import { describeCacheFailures } from '../../apiserver/storage/failures';
 import type { ApiServerState } from '../../apiserver/types';
 import { checkEtcdHandshake, parseAddress } from '../../etcd/program/listener';
@@ -162,19 +161,13 @@ function checkHandshake(step: Step): ApiRefused | ApiResponse | null {
     (host === spec.endpoint && isSkippedByBalancer(step))
   )
     return { type: 'ApiRefused', id };
-  if (endpoint?.isTls === false) {
-    const request = event.body as ApiRequest;
-    const { resource, group } = parseRequestInfo(request);
-    const detail =
-      resource && ` (${request.method.toLowerCase()} ${resource}${group && `.${group}`})`;
-    const message = `the server rejected our request for an unknown reason${detail}`;
+  if (endpoint?.isTls === false)
     return {
       type: 'ApiResponse',
       id,
       code: 400,
-      body: { kind: 'Status', reason: 'BadRequest', code: 400, message },
+      body: 'Client sent an HTTP request to an HTTPS server.\n',
     };
-  }
   if (endpoint?.authorities === null) return null;
   const roots = endpoint?.authorities ?? (certificate.issuer === CLUSTER_CA ? [certificate] : []);
   const error = verifyCertificate(certificate, roots, {

@@ -20,6 +20,7 @@ import { type ApiStreamInput, isStreamStart, type StreamInput } from '../podStre
 import type { ProcessState, StepContext } from '../processLifecycle';
 import { setProcessTimer, updateState } from '../processLifecycle';
 import type { KubeObject, Status } from '../types';
+import { formatRequestError, toGenericStatus } from './requestErrors';
 
 /** A process's connection to the API server (client-go rest), with its pending requests. */
 export interface ApiConnection {
@@ -479,44 +480,16 @@ function findFailedRequests<S extends ConnectedState>(
   }
 }
 
-/** Like Go's url.Error. */
-function formatRequestError({ method, path, endpoint }: ApiRequest, why: string): string {
-  const verb = method.charAt(0) + method.slice(1).toLowerCase();
-  if (endpoint === undefined) return `${verb} "${path}": ${why}`;
-  const address = `${endpoint.host}:${endpoint.port}`;
-  const cause = why.replace(/^dial tcp(?=: (connect|i\/o))/, `dial tcp ${address}`);
-  return `${verb} "${endpoint.isTls ? 'https' : 'http'}://${address}${path}": ${cause}`;
-}
-
 function switchToNextServer<S extends ConnectedState>(ctx: StepContext<S>): void {
   const { connection } = ctx.state;
   setConnection(ctx, { at: (connection.at + 1) % connection.servers.length });
 }
 
-/**
- * The server sends these errors as plain text, and the client turns them into a Status
- * (NewGenericServerResponse).
- */
-const GENERIC_STATUSES: Readonly<Record<number, Pick<Status, 'reason' | 'message'>>> = {
-  429: {
-    reason: 'TooManyRequests',
-    message: 'the server has received too many requests and has asked us to try again later',
-  },
-  404: { reason: 'NotFound', message: 'the server could not find the requested resource' },
-  503: {
-    reason: 'ServiceUnavailable',
-    message: 'the server is currently unable to handle the request',
-  },
-};
-
 function toApiResult(
   { what, request }: PendingRequest,
   { code, body: rawBody, warnings = [] }: Pick<ApiResponse, 'code' | 'body' | 'warnings'>,
 ): ApiResult {
-  const body =
-    typeof rawBody === 'string' && code in GENERIC_STATUSES
-      ? { kind: 'Status', ...GENERIC_STATUSES[code], code }
-      : rawBody;
+  const body = (code >= 400 && toGenericStatus(request, code, rawBody)) || rawBody;
   const error = code < 400 ? '' : ((body as Status | null)?.message ?? String(body));
   return { what, request, code, body, error, warnings };
 }

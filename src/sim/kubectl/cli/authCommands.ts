@@ -4,6 +4,7 @@ import { getApiGroup } from '../../apiserver/server/status';
 import { discoverKind, matchKindName } from '../resourceLookup';
 import { URL_VERBS } from './createAccess';
 import { buildRuleRows } from './describe/describeSettings';
+import { tryDiscovery } from './discoveryCache';
 import { createPrinter } from './objectPrinters';
 import {
   createTaskTerminal,
@@ -13,7 +14,7 @@ import {
   type Shell,
   sendRequestOrFail,
 } from './program';
-import { checkCredentials, formatTable, warnOfAmbiguousName } from './resources';
+import { formatTable, warnOfAmbiguousName } from './resources';
 
 function* postReview<Status>(shell: Shell, group: string, kind: string, spec?: object) {
   const apiVersion = `${group}.k8s.io/v1`;
@@ -54,7 +55,7 @@ function* canI(shell: Shell): Program {
     const [type = '', ...name] = resourceArg.split('/');
     warnOfAmbiguousName(shell, type);
     const kind =
-      type === '*' || !(yield* checkCredentials(shell, 2))
+      type === '*' || (yield* tryDiscovery(shell, 2)) !== null
         ? undefined
         : yield* discoverKind(createTaskTerminal(shell), matchKindName(type));
     const [resource = '', ...rest] = type.toLowerCase().split('.');

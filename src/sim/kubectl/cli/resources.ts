@@ -8,7 +8,6 @@ import type { Kind } from '../../apiserver/kinds/kind';
 import { decodeAs, getGoJsonTypeName } from '../../apiserver/server/decoding';
 import { isJsonObject } from '../../kernel/json';
 import { buildApiPath } from '../../kube/api';
-import { formatMicroTime } from '../../kube/time';
 import type { KubeList, KubeObject } from '../../kube/types';
 import { formatGoJson } from '../../text/goFormat';
 import { describeUnservedKind } from '../../unmodeledRelease';
@@ -16,6 +15,7 @@ import { createRequestError, type KubectlError } from '../errors';
 import { discoverKind, matchKindName, resolveManifestKind } from '../resourceLookup';
 import { formatObjectName } from '../taskSteps';
 import type { Manifest, RequestResult } from '../types';
+import { tryDiscovery } from './discoveryCache';
 import { buildKustomization } from './kustomize';
 import { expandFilePath, parseYamlDocuments } from './manifestFiles';
 import { createPrinter } from './objectPrinters';
@@ -32,8 +32,8 @@ import { describeRemovedApi, findRemovedApi } from './removedApis';
 
 /** Resolves a kind by any of its names. Kinds that are not built in are looked up on the server. */
 export function* resolveKind(shell: Shell, typeArg: string): Program<Kind> {
-  if (!(yield* checkCredentials(shell, 5)))
-    fatal(`You must be logged in to the server (${CREDENTIALS_ERROR})`);
+  const failure = yield* tryDiscovery(shell, 5);
+  if (failure !== null) fatal(failure);
   warnOfAmbiguousName(shell, typeArg);
   warnOfUnservedKind(shell, typeArg);
   // Matches the fully qualified form, such as `deployments.v1.apps`.
@@ -52,21 +52,6 @@ export function warnOfAmbiguousName(shell: Shell, typeArg: string): void {
     shell.err(
       'Warning: short name "ev" could also match lower priority resource events.events.k8s.io\n',
     );
-}
-
-const CREDENTIALS_ERROR = 'the server has asked for the client to provide credentials';
-
-/** With an invalid token, kubectl never sends its request: discovery fails `tries` times first. */
-export function* checkCredentials(shell: Shell, tries: number): Program<boolean> {
-  if (!shell.hasFlag('token')) return true;
-  for (let i = 0; i < tries; i += 1) {
-    if ((yield* sendRequest(shell, { method: 'GET', path: '/api' })).code !== 401) return true;
-    const time = formatMicroTime(0, Math.round(shell.now() * 1_000));
-    shell.err(
-      `E${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, -1)}       1 memcache.go:265] "Unhandled Error" err="couldn't get current server API group list: ${CREDENTIALS_ERROR}"\n`,
-    );
-  }
-  return false;
 }
 
 /**

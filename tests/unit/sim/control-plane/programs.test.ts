@@ -68,14 +68,16 @@ describe('kube-apiserver', () => {
       'nodePort: 8000',
     );
     const reply = plane.run(
-      "curl -ski -H 'Authorization: Bearer sesame' -H 'Origin: https://app.example' https://localhost:6443/api/v1/pods",
+      "curl -sk -H 'Authorization: Bearer sesame' https://localhost:6443/api/v1/pods",
     );
-    expect(reply).toMatch(
-      /access-control-allow-origin: https:..app.example.*guest.* cannot list/is,
-    );
+    expect(reply).toMatch(/guest.* cannot list/);
     expect(JSON.parse(plane.run('tail -1 /var/log/audit.log'))).toMatchObject({
       user: { username: 'guest' },
       responseStatus: { code: 403 },
+    });
+    const headers = { origin: 'https://app.example' };
+    expect(plane.cluster.request('GET', '/api', undefined, headers).headers).toMatchObject({
+      'access-control-allow-origin': headers.origin,
     });
     expect(plane.readLog(SERVER).match(/^Orrery: \S+/gm)).toEqual(['Orrery: --profiling']);
   });
