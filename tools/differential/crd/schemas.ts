@@ -51,7 +51,7 @@ export const RESOURCE_FIELDS =
   metadata: {type: object, properties: {name: {type: string, maxLength: 5}}}; metadata: {type: object, required: [name]}
   metadata: {type: object, properties: {name: {type: string, default: a}}}; metadata: {type: object, properties: {labels: {type: object}}}`);
 
-export interface SchemaOptions {
+interface SchemaOptions {
   /** The chances for each subschema. */
   readonly mistakes: number;
   readonly rules: number;

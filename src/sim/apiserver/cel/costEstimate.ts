@@ -266,7 +266,7 @@ function estimateCall(
             : Math.ceil(size / b.size) * c.size,
       };
     case 'join': {
-      const joined = size * itemSize + Math.max(0, size - 1) * b.size;
+      const joined = (type?.element ? size * itemSize : 0) + Math.max(0, size - 1) * b.size;
       return { cost: scan(joined), size: joined };
     }
     case 'isSorted':

@@ -26,7 +26,7 @@ import {
 } from './fieldErrors';
 import { getCollection } from './goValues';
 import { defineKind, defineTypedKind, hasSpecChanged, type Kind, type ScalePaths } from './kind';
-import { validateOptional } from './metadataRules';
+import { validateIfSet } from './metadataRules';
 import { getFinalizerWarnings } from './objectMetaRules';
 import { applyDeepDefaults } from './podDefaults';
 import { applySchemaDefaults, type CrdSchema } from './schemaRules';
@@ -267,7 +267,7 @@ function validateVersions(spec: CustomResourceDefinition['spec']): FieldErrors {
     ),
     ...validateEach(versions, field, ({ name, deprecated, deprecationWarning: warning }, at) => [
       ...validateCrdName(`${at}.name`, name),
-      ...validateOptional(`${at}.deprecationWarning`, warning, (text) =>
+      ...validateIfSet(`${at}.deprecationWarning`, warning, (text) =>
         deprecated ? checkDeprecationWarning(text) : ['can only be set for deprecated versions'],
       ),
     ]),
