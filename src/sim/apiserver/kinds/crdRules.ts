@@ -22,7 +22,7 @@ import { applyDeepDefaults, fillMissing } from './podDefaults';
 import { validateEmbeddedResources, validateListTypes } from './schemaExtensions';
 import { findFormatCheck } from './schemaFormats';
 import { type CrdSchema, getPropertySchema, pruneUnknownFields } from './schemaRules';
-import { validateAgainstSchema } from './schemaValidation';
+import { validateAgainstSchema, validateDefaultNames } from './schemaValidation';
 import { listSchemas, validateStructuralSchema } from './structuralRules';
 
 function hasRules(root: CrdSchema): boolean {
@@ -73,6 +73,7 @@ function validateDefault(schema: CrdSchema, field: string): FieldErrors {
     errors = validateAgainstSchema(schema, schema.default, field).filter(
       ({ message }) => !message?.includes('must be of type integer,string'),
     );
+  errors = [...errors, ...validateDefaultNames(schema, field)];
   if (errors.length === 0 && hasRules(schema))
     errors = getCelLibrary().evaluateDefault(schema, field);
   return [

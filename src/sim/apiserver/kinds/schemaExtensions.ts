@@ -6,6 +6,7 @@
 import { canonicalJson, isJsonObject } from '../../kernel/json';
 import { checkDns1035Label, checkDnsLabel, checkPathSegment } from '../../kube/nameRules';
 import type { ObjectMeta } from '../../kube/types';
+import { decodeAs } from '../server/decoding';
 import {
   duplicate,
   errorsIf,
@@ -54,12 +55,15 @@ function checkTypeField(name: string, value: unknown): string {
   return problems && `may have mixed case, but should otherwise match: ${problems}`;
 }
 
-/** The metadata has been decoded. Unlike that of a stored object, it needs no name. */
+/** Unlike a stored object, an embedded one needs no name. */
 export function validateEmbeddedResources(root: CrdSchema, object: unknown, at = ''): FieldErrors {
   return [...walkValues(root, object, at)].flatMap(({ schema, value, field }) => {
     if (!schema['x-kubernetes-embedded-resource'] || !isJsonObject(value) || field === '')
       return NO_ERRORS;
-    const metadata = (value.metadata ?? {}) as ObjectMeta;
+    const decoded = decodeAs('ObjectMeta', value.metadata ?? {});
+    if (decoded.error !== '')
+      return [invalidValue(`${field}.metadata`, value.metadata, decoded.error)];
+    const metadata = (decoded.value ?? {}) as ObjectMeta;
     return [
       ...['apiVersion', 'kind'].flatMap((name) => {
         const problem = checkTypeField(name, value[name]);

@@ -2,6 +2,7 @@
 
 import { type Fields, isJsonObject, isSameJson } from '../../kernel/json';
 import { memoizeByIdentity } from '../../kernel/memoize';
+import { checkDnsLabel, checkDnsSubdomain } from '../../kube/nameRules';
 import type { StatusCause } from '../../kube/types';
 import { formatGoFloat, quoteGoString } from '../../text/goFormat';
 import { compileRegexp, hasMatch } from '../cel/re2';
@@ -17,7 +18,13 @@ import {
   validateMaxItems,
 } from './fieldErrors';
 import { findFormatCheck } from './schemaFormats';
-import { type CrdSchema, findOldItem, getPropertySchema, joinPath } from './schemaRules';
+import {
+  type CrdSchema,
+  findOldItem,
+  getPropertySchema,
+  joinPath,
+  walkValues,
+} from './schemaRules';
 
 /** Values that are unchanged since `before` may stay invalid (CRDValidationRatcheting). */
 export function validateAgainstSchema(
@@ -172,6 +179,22 @@ function validateString(schema: CrdSchema, text: string, field: string): FieldEr
 
 function validateFormat({ format = '' }: CrdSchema, text: string, field: string): FieldErrors {
   return findFormatCheck(format)?.(text) === false ? invalidType(field, text, format) : NO_ERRORS;
+}
+
+const NAME_FORMATS = new Map([
+  ['k8s-short-name', checkDnsLabel],
+  ['k8s-long-name', checkDnsSubdomain],
+]);
+
+/** 1.34 holds a default to these formats, but not an object. */
+export function validateDefaultNames(root: CrdSchema, at: string): FieldErrors {
+  return [...walkValues(root, root.default, '')]
+    .flatMap(({ schema: { format = '' }, value, field }) =>
+      typeof value === 'string' && NAME_FORMATS.get(format)?.(value).length
+        ? invalidType(field.replace(/\[(\D.*?)\]/g, '.$1'), value, format)
+        : NO_ERRORS,
+    )
+    .map((cause) => ({ ...cause, field: at + cause.field?.replace(/^(?=[^.])/, '.') }));
 }
 
 function isMultiple(value: number, factor: number): boolean {
