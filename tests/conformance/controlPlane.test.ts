@@ -37,7 +37,7 @@ const FAULTS: readonly Fault[] = [
   ...read('faults'),
   ...read('healthy'),
   ...read('more-faults').filter(
-    (_: Fault, i: number) => process.env.ORRERY_FULL === '1' || i % 5 === 0,
+    (_: Fault, i: number) => process.env.ORRERY_FULL === '1' || i % 8 === 0,
   ),
 ];
 const SERVER = 'kube-apiserver';

@@ -58,7 +58,7 @@ function configure(startup: Startup<ControllersState>): Partial<ControllersState
   const rangeError = typeof withRanges === 'string' ? withRanges : '';
   const line: Record<string, string> = rangeError === '' ? { ...flags } : withoutRanges;
   // Without a CA to sign with, the controller is skipped (app/certificates.go).
-  if (!Object.keys(flags).some((name) => /^cluster-signing-.*-file$/.test(name)))
+  if (!Object.keys(flags).some((name) => /^cluster-signing-.*key-file$/.test(name)))
     line.controllers = `-csrsigning,${values.controllers}`;
   return {
     connection,

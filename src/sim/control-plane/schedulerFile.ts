@@ -1,6 +1,7 @@
 /** Reads the scheduler's --config file (pkg/scheduler/apis/config). */
 
 import * as v from 'valibot';
+import { parseGoDuration } from '../apiserver/flags';
 import { getPluginNamesForPoint, validateProfile } from '../scheduler/profileConfig';
 import {
   DEFAULT_CONFIGURATION,
@@ -32,6 +33,7 @@ export interface SchedulerFile extends Omit<SchedulerConfiguration, 'leaderElect
   readonly leaderElection: { readonly leaderElect?: boolean } & {
     readonly [F in ElectionField]?: string;
   };
+  readonly parallelism?: number;
   readonly extenders?: unknown;
 }
 
@@ -79,7 +81,7 @@ export function parseSchedulerFile(text: string): SchedulerFile | Error {
   });
   if (decoded instanceof Error) return decoded;
   const file = { ...DEFAULT_CONFIGURATION, ...decoded };
-  const errors = validateFile(file);
+  const errors = [...file.profiles.flatMap(findUnknownArgs), ...validateFile(file)];
   if (errors.length > 0) return new Error(formatAggregate(errors));
   const { percentageOfNodesToScore = 0 } = file;
   const profiles: ProfileConfig[] = [];
@@ -95,6 +97,25 @@ export function parseSchedulerFile(text: string): SchedulerFile | Error {
   return { ...file, profiles };
 }
 
+function findUnknownArgs({ pluginConfig = [] }: ProfileConfig, profile: number): string[] {
+  return pluginConfig.flatMap((entry, i) => {
+    const { issues = [] } = v.safeParse(profileSchema, { pluginConfig: [entry] });
+    const unknown = issues.find(({ expected }) => expected === 'never');
+    if (unknown === undefined) return [];
+    const field = v
+      .getDotPath(unknown)
+      ?.replace('pluginConfig.0.args.', '')
+      .replace(/\.(\d+)/g, '[$1]');
+    return [
+      `decoding .profiles[${profile}].pluginConfig[${i}]`,
+      `decoding args for plugin ${entry.name}`,
+      `unknown field "${field}"`,
+    ]
+      .map((part) => `strict decoding error: ${part}`)
+      .join(': ');
+  });
+}
+
 function validateFile(file: SchedulerFile): string[] {
   const {
     percentageOfNodesToScore: share = 0,
@@ -102,7 +123,14 @@ function validateFile(file: SchedulerFile): string[] {
     podMaxBackoffSeconds: max,
   } = file;
   const names = file.profiles.map(({ schedulerName }) => schedulerName);
+  const { parallelism = 1 } = file;
+  const { leaderElect = true, leaseDuration = '15s', renewDeadline = '10s' } = file.leaderElection;
   return [
+    leaderElect &&
+      Number(parseGoDuration(leaseDuration)) <= Number(parseGoDuration(renewDeadline)) &&
+      `leaderElection.leaseDuration: Invalid value: "${renewDeadline}": must be greater than \`RenewDeadline\``,
+    parallelism <= 0 &&
+      `parallelism: Invalid value: ${parallelism}: should be an integer value greater than zero`,
     ...names.map((name, i) =>
       name
         ? names.indexOf(name) < i && `profiles[${i}].schedulerName: Duplicate value: {}`

@@ -72,14 +72,14 @@ export function probeListener(
   return isTls ? null : 400;
 }
 
-/** Null if neither flag is set. */
+/** Null unless both flags are set. */
 export function readKeyPair(
   { getFlag, readFile }: Startup,
   certificateFlag: string,
   keyFlag: string,
 ): Certificate | Error | null {
   const [certificatePath, keyPath] = [getFlag(certificateFlag), getFlag(keyFlag)];
-  if (certificatePath === '' && keyPath === '') return null;
+  if (certificatePath === '' || keyPath === '') return null;
   const [certificate, key] = [readFile(certificatePath), readFile(keyPath)];
   if (certificate instanceof Error) return certificate;
   return key instanceof Error ? key : loadKeyPair(certificate, key);
@@ -87,7 +87,10 @@ export function readKeyPair(
 
 export function readServingCertificate(startup: Startup): Certificate | null {
   const names = ['tls-cert-file', 'tls-private-key-file'] as const;
-  if (names.filter(startup.getFlag).length === 1) fail('missing filename for serving cert');
+  const paths = names.map(startup.getFlag).filter(Boolean);
+  if (paths.length === 1) fail('missing filename for serving cert');
+  if (paths.some((path) => startup.readFile(path) === ''))
+    fail(`missing content for serving cert "serving-cert::${paths.join('::')}"`);
   return orFail(readKeyPair(startup, ...names));
 }
 
@@ -107,6 +110,7 @@ export function readAuthorities(
   const text = readFile(path);
   if (text instanceof Error) return text;
   const bundle = `CA bundle for "${BUNDLE_NAMES[flag]}::${path}"`;
+  if (text === '') return new Error(`missing content for ${bundle}`);
   const authorities = parseCertificates(text);
   return authorities.length > 0
     ? authorities

@@ -34,7 +34,11 @@ export class Exit extends Error {
 }
 
 export function fail(error: string): never {
-  throw new Exit(`E run.go:72] "command failed" err=${JSON.stringify(error)}`, 1);
+  // klog indents a value of several lines instead of quoting it.
+  const value = error.includes('\n')
+    ? `<\n${error.replace(/^/gm, '\t')}\n >`
+    : JSON.stringify(error);
+  throw new Exit(`E run.go:72] "command failed" err=${value}`, 1);
 }
 
 /** Fails unless `error` is ''. */
@@ -121,7 +125,7 @@ export function startProgram<State extends { readonly release: Release }>(
   } catch (error) {
     if (!(error instanceof Exit)) throw error;
     const last = stampLine(error.message, date + EXIT_DELAY_MICROS);
-    return { log, exit: { code: error.code, after: EXIT_DELAY_MICROS, log: [last] } };
+    return { log, exit: { code: error.code, after: EXIT_DELAY_MICROS, log: last.split('\n') } };
   }
 }
 
@@ -143,6 +147,15 @@ function readCommandLine(component: KubeComponent, argv: readonly string[], rele
     );
   if (parseBool(flags.version ?? '') === true)
     throw new Exit(`Kubernetes ${formatReleaseVersion(release)}`, 0);
+  const emulated =
+    parseVersion(flags['emulated-version']?.replace(/^kube=/, '') ?? '')?.minor ?? release.minor;
+  const oldest = release.minor - 3;
+  const outside = `emulation version 1.${emulated} is not between [1.${oldest}, 1.${release.minor}.0]`;
+  if (emulated > release.minor) fail(outside);
+  if (emulated < oldest)
+    fail(
+      `[${outside}, minCompatibilityVersion version 1.${oldest} is not between [1.${oldest}, 1.${emulated}]]`,
+    );
   const { 'logging-format': format = 'text' } = flags;
   if (format !== 'text' && format !== 'json')
     fail(`format: Invalid value: ${JSON.stringify(format)}: Unsupported log format`);

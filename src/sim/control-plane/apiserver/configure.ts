@@ -10,7 +10,7 @@ import { API_SERVER_PORT, resolveHost } from '../../node/topology';
 import type { ControlPlaneSpec } from '../../node/types';
 import { decodeDocument } from '../configFile';
 import { parseServerUrl } from '../connect';
-import { FLAG_CHECKS, parsePortRange } from '../flags/flagTypes';
+import { checkCsv, FLAG_CHECKS } from '../flags/flagTypes';
 import { loadKubeconfig } from '../kubeconfig';
 import {
   listen,
@@ -21,8 +21,9 @@ import {
 } from '../serving';
 import { Exit, fail, failOn, orFail, type Startup } from '../startup';
 import type { ServerHosting } from '../types';
+import { checkAdmissionFiles } from './admissionFiles';
 import { setUpAudit } from './auditFiles';
-import { FILE_MODES, validateHostFlags } from './validateFlags';
+import { FILE_MODES, getNodePortRange, validateHostFlags } from './validateFlags';
 
 export const STORAGE_FAILURE =
   'F instance.go:232] Error creating leases: error creating storage factory: ';
@@ -37,24 +38,32 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
   const signingKey =
     keyPath &&
     orFail(readPrivateKey(startup, keyPath), 'failed to parse service-account-issuer-key-file: ');
-  const line = { ...flags, 'authorization-mode': readAuthorizationModes(startup).join() };
+  const line = {
+    ...flags,
+    'authorization-mode': readAuthorizationModes(startup)
+      .map((mode) => (mode.includes(',') ? `"${mode}"` : mode))
+      .join(),
+  };
   const values = parseServerFlags(line, validateHostFlags(startup));
   if (typeof values === 'string') fail(values);
   log(`I server.go:150] Version: ${formatReleaseVersion(release)}`);
 
   const port = listen(startup, API_SERVER_PORT);
   const certificate = readServingCertificate(startup) ?? findDefaultCertificate(startup);
-  for (const entry of parseList(flags['runtime-config'] ?? ''))
-    if (/=./.test(entry)) failOn(FLAG_CHECKS.boolMap(entry));
+  for (const entry of parseList(flags['runtime-config'] ?? '')) checkRuntimeConfig(entry);
   const encryption = readEncryptionConfig(startup);
   const clientAuthorities = orFail(readAuthorities(startup, 'client-ca-file'));
   orFail(readAuthorities(startup, 'requestheader-client-ca-file'));
   const verifiesOwnTokens = readVerificationKeys(startup).includes(signingKey);
   const tokens = values['token-auth-file'] ? orFail(readFile(values['token-auth-file'])) : null;
+  if (tokens !== null) failOn(checkCsv(tokens));
   const host = { address: machine.address, flags: line, tokens, audit: setUpAudit(startup) };
   const options = createServerOptions(values, host);
+  if (typeof options === 'string' && options.startsWith('Reconciler'))
+    throw new Exit(`F instance.go:249] ${options}`, 255);
   if (typeof options === 'string') fail(options);
   checkUnsimulatedFiles(startup);
+  checkAdmissionFiles(startup);
   log(`I instance.go:239] Using reconciler: ${values['endpoint-reconciler-type']}`);
   const etcd = readEtcdClient(startup);
   orFail(readKeyPair(startup, 'proxy-client-cert-file', 'proxy-client-key-file'));
@@ -64,6 +73,12 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
     hosting: { ...port, certificate, clientAuthorities, verifiesOwnTokens, etcd },
     etcd: { ...state.etcd, endpoints: etcd.servers.map(({ member }) => member), at: 0 },
   };
+}
+
+function checkRuntimeConfig(entry: string): void {
+  const [key = '', value] = entry.split('=');
+  if (key !== 'v1' && !key.includes('/')) fail(`runtime-config invalid key ${key}`);
+  if (value) failOn(FLAG_CHECKS.boolMap(entry));
 }
 
 /** Without the flags, the server takes the certificate in --cert-dir, or signs one itself. */
@@ -92,13 +107,15 @@ function readAuthorizationModes({ flags, getFlag, readFile }: Startup): readonly
   return simulated.length > 0 ? simulated : ['AlwaysDeny'];
 }
 
+const MODES = ['ABAC', 'AlwaysAllow', 'AlwaysDeny', 'Node', 'RBAC', 'Webhook'];
+
 function parseAuthorizers(text: string): string[] {
   const file = decodeDocument<{ authorizers?: { type?: string }[] }>(text, {
     apiVersion:
       /apiserver\.config\.k8s\.io\/v1(alpha1|beta1)/.exec(text)?.[0] ??
       'apiserver.config.k8s.io/v1',
     kind: 'AuthorizationConfiguration',
-    scheme: 'pkg/apis/apiserver/load/load.go:34',
+    scheme: 'pkg/apis/apiserver/load/load.go:32',
     fields: {
       authorizers: [
         { $: 'AuthorizerConfiguration', type: 'string', name: 'string', webhook: 'any' },
@@ -112,7 +129,13 @@ function parseAuthorizers(text: string): string[] {
   );
   if (authorizers.length === 0)
     fail('authorizers: Required value: at least one authorization mode must be defined');
-  return authorizers.map(({ type = '' }) => type);
+  return authorizers.map(({ type = '' }, i) =>
+    MODES.includes(type)
+      ? type
+      : fail(
+          `authorizers[${i}].type: Unsupported value: "${type}": supported values: "${MODES.join('", "')}"`,
+        ),
+  );
 }
 
 function readEncryptionConfig({ getFlag, readFile }: Startup): Pick<ServerOptions, 'encryption'> {
@@ -146,8 +169,6 @@ const UNSIMULATED_FILES: Readonly<Record<string, (path: string, error: string) =
     `failed to load authentication configuration from file "${path}": ${error}`,
   'oidc-ca-file': (_, error) => error,
   'authorization-policy-file': (_, error) => `invalid authorization config: ${error}`,
-  'admission-control-config-file': (path, error) =>
-    `failed to apply admission: failed to read plugin config: unable to read admission control configuration from "${path}" [${error}]`,
   'kubelet-certificate-authority': describeKubeletFile,
   'kubelet-client-certificate': describeKubeletFile,
   'kubelet-client-key': describeKubeletFile,
@@ -155,12 +176,6 @@ const UNSIMULATED_FILES: Readonly<Record<string, (path: string, error: string) =
 const WEBHOOK_KUBECONFIGS = {
   'authentication-token-webhook-config-file': '',
   'authorization-webhook-config-file': 'invalid authorization config: ',
-  'audit-webhook-config-file': 'initializing audit webhook: ',
-};
-/** What the plugins that need a configuration say without one. */
-const UNCONFIGURED_PLUGINS = {
-  ImagePolicyWebhook: 'no config specified',
-  EventRateLimit: 'limits: Invalid value: null: must not be empty',
 };
 
 function checkUnsimulatedFiles({ flags, readFile }: Startup): void {
@@ -171,11 +186,8 @@ function checkUnsimulatedFiles({ flags, readFile }: Startup): void {
   }
   for (const [flag, prefix] of Object.entries(WEBHOOK_KUBECONFIGS))
     if (flags[flag]) orFail(loadKubeconfig(flags[flag], readFile), prefix);
-  const path = flags['admission-control-config-file'];
-  const configuration = path ? orFail(readFile(path)) : '';
-  for (const [plugin, error] of Object.entries(UNCONFIGURED_PLUGINS))
-    if (flags['enable-admission-plugins']?.includes(plugin) && !configuration.includes(plugin))
-      fail(`failed to apply admission: couldn't init admission plugin "${plugin}": ${error}`);
+  const webhook = flags['audit-policy-file'] && flags['audit-webhook-config-file'];
+  if (webhook) orFail(loadKubeconfig(webhook, readFile), 'initializing audit webhook: ');
 }
 
 function readEtcdClient(startup: Startup): ServerHosting['etcd'] {
@@ -205,10 +217,10 @@ function readEtcdClient(startup: Startup): ServerHosting['etcd'] {
   };
 }
 
-function readTuning({ getFlag }: Startup): Partial<ServerOptions> {
+function readTuning({ flags, getFlag }: Startup): Partial<ServerOptions> {
   const readSeconds = (taint: string) =>
     Number(getFlag(`default-${taint}-toleration-seconds`) || 300);
-  const [first, last] = orFail(parsePortRange(getFlag('service-node-port-range') || '30000-32767'));
+  const [first, last] = getNodePortRange(flags);
   return {
     acceptsBootstrapTokens: parseBool(getFlag('enable-bootstrap-token-auth')) === true,
     tolerationSeconds: [readSeconds('not-ready'), readSeconds('unreachable')],

@@ -22,7 +22,7 @@ const KUBEADM_FLAGS = [
   'requestheader-username-headers',
   'service-account-issuer',
 ];
-const quietFlags = [...FLAG_NAMES, ...KUBEADM_FLAGS];
+const quietFlags = [...FLAG_NAMES, ...KUBEADM_FLAGS, 'service-node-port-range'];
 
 export const serverProgram: Program<ApiServerState> = {
   start: (launch) =>

@@ -1,6 +1,7 @@
 /** Checks of the flags that only a server on a machine has (pkg/controlplane/apiserver/options). */
 
-import { parseList } from '../../apiserver/flags';
+import { parseGoDuration, parseList } from '../../apiserver/flags';
+import { parsePortRange } from '../flags/flagTypes';
 import { validatePort } from '../serving';
 import type { Startup } from '../startup';
 
@@ -11,13 +12,15 @@ export function validateHostFlags(startup: Startup): string[] {
   const chance = Number(flags['goaway-chance'] ?? 0);
   return [
     (chance < 0 || chance > 0.02) && '--goaway-chance can not be less than 0 or greater than 0.02',
-    !flags['etcd-servers'] && '--etcd-servers must be specified',
-    (flags['storage-backend'] || 'etcd3') !== 'etcd3' &&
-      "--storage-backend invalid, allowed values: etcd3. If not specified, it will default to 'etcd3'",
+    ...validateStorage(flags),
     validatePort(startup),
     ...validateAuthentication(flags),
     ...validateAuthorization(flags),
     ...validateAuditLog(flags),
+    'admission-control' in flags &&
+      hasFlag(flags, /able-admission-plugins$/) &&
+      'admission-control and enable-admission-plugins/disable-admission-plugins flags are mutually exclusive',
+    ...validateServiceRanges(flags),
     !(flags['service-account-signing-key-file'] && flags['service-account-issuer']) &&
       '--service-account-signing-key-file, --service-account-issuer, and --api-audiences should be specified together',
   ].flatMap((error) => error || []);
@@ -26,12 +29,54 @@ export function validateHostFlags(startup: Startup): string[] {
 const hasFlag = (flags: Flags, pattern: RegExp) =>
   Object.keys(flags).some((name) => pattern.test(name));
 
+const MEDIA_TYPES = ['application/json', 'application/vnd.kubernetes.protobuf', 'application/yaml'];
+
+function validateStorage(flags: Flags) {
+  const type = flags['storage-media-type'];
+  return [
+    !flags['etcd-servers'] && '--etcd-servers must be specified',
+    (flags['storage-backend'] || 'etcd3') !== 'etcd3' &&
+      "--storage-backend invalid, allowed values: etcd3. If not specified, it will default to 'etcd3'",
+    parseList(flags['etcd-servers-overrides'] ?? '').some(
+      (entry) => !/^[^/#]*\/[^/#]*#[^#]*$/.test(entry),
+    ) &&
+      '--etcd-servers-overrides invalid, must be of format: group/resource#servers, where servers are URLs, semicolon separated',
+    type &&
+      !MEDIA_TYPES.includes(type) &&
+      `--storage-media-type "${type}" invalid, allowed values: ${MEDIA_TYPES.join(', ')}`,
+  ];
+}
+
+/** The flag's type has been checked. */
+export const getNodePortRange = (flags: Flags) =>
+  parsePortRange(flags['service-node-port-range'] || '30000-32767') as readonly [number, number];
+
+function validateServiceRanges(flags: Flags) {
+  const [first, last] = getNodePortRange(flags);
+  const port = Number(flags['kubernetes-service-node-port'] ?? 0);
+  const second = flags['service-cluster-ip-range']?.split(',')[1];
+  return [
+    second !== undefined &&
+      !/^[\da-f.:]+\/\d+$/i.test(second) &&
+      'service-cluster-ip-range[1] is not an ip net',
+    port > 0 &&
+      (port < first || port > last) &&
+      `kubernetes service node port range ${first}-${last} doesn't contain ${port}`,
+  ];
+}
+
 function validateAuthentication(flags: Flags) {
+  const lifetime = Number(parseGoDuration(flags['service-account-max-token-expiration'] ?? '0'));
   return [
     hasFlag(flags, /^oidc-/) &&
       !(flags['oidc-issuer-url'] && flags['oidc-client-id']) &&
       'oidc-issuer-url and oidc-client-id must be specified together when any oidc-* flags are set',
-    !flags['service-account-issuer'] && 'service-account-issuer is a required flag',
+    flags['service-account-issuer'] === undefined && 'service-account-issuer is a required flag',
+    flags['service-account-issuer'] === '' &&
+      'service-account-issuer should not be an empty string',
+    lifetime !== 0 &&
+      lifetime < 3_600_000_000 &&
+      'the service-account-max-token-expiration must be between 1 hour and 2^32 seconds',
     !flags['service-account-key-file'] &&
       'either `--service-account-key-file` or `--service-account-signing-endpoint` must be set',
   ];

@@ -30,14 +30,17 @@ const checkBool = byParser(parseBool);
 const isIp = (text: string) =>
   text === '' || isIPv4(text) || /^([\da-f]{0,4}:){2,7}[\da-f]{0,4}$/i.test(text);
 
-function checkCsv(text: string): string {
-  const [fields = ''] = /^(?:(?:"(?:[^"]|"")*"|[^",]*)(?:,|$))*/.exec(text) ?? [];
-  if (fields === text) return '';
-  const rest = text.slice(fields.length);
-  const [quoted] = /^"(?:[^"]|"")*/.exec(rest) ?? [];
-  const column = fields.length + (quoted?.length ?? rest.indexOf('"')) + 1;
+/** Returns the first error of Go's encoding/csv, or ''. */
+export function checkCsv(text: string): string {
+  const field = /(?:"[^"]*")+(?:,|\r?\n|$)|[^",\n]*(?:[,\n]|$)/y;
+  let start = 0;
+  while (start < text.length && field.test(text)) start = field.lastIndex;
+  if (start === text.length) return '';
+  const [quoted] = /^"[^"]*(?:""[^"]*)*/.exec(text.slice(start)) ?? [];
+  const end = quoted ? start + quoted.length : text.indexOf('"', start);
+  const lines = text.slice(0, end).split(/(?<=\n)/);
   const reason = quoted ? 'extraneous or missing " in quoted-field' : 'bare " in non-quoted-field';
-  return `parse error on line 1, column ${column}: ${reason}`;
+  return `parse error on line ${lines.length}, column ${(lines.at(-1)?.length ?? 0) + 1}: ${reason}`;
 }
 
 /** Parses `30000-32767`, `30000+100` or one port into the first and the last port. */
