@@ -109,12 +109,12 @@ export function readAuthorities(
   if (path === '') return [];
   const text = readFile(path);
   if (text instanceof Error) return text;
-  const bundle = `CA bundle for "${BUNDLE_NAMES[flag]}::${path}"`;
-  if (text === '') return new Error(`missing content for ${bundle}`);
+  const bundle = `"${BUNDLE_NAMES[flag]}::${path}"`;
+  if (text === '') return new Error(`missing content for CA bundle ${bundle}`);
   const authorities = parseCertificates(text);
   return authorities.length > 0
     ? authorities
-    : new Error(`error loading ${bundle}: ${NO_CERTIFICATES}`);
+    : new Error(`error loading CA bundle for ${bundle}: ${NO_CERTIFICATES}`);
 }
 
 /** Returns the key's identifier. */

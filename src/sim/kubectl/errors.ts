@@ -21,7 +21,11 @@ export function createRequestError(
   { code, body, error }: RequestResult,
   context = '',
 ): KubectlError {
-  // Every error response carries a Status.
+  if (code === 500 && typeof body === 'string') {
+    const message = `an error on the server (${JSON.stringify(body.trim())}) has prevented the request from succeeding`;
+    return { context, status: { reason: 'InternalError', message } as Status, text: '' };
+  }
+  // Every other error response carries a Status.
   if (code > 0) return { context, status: body as Status, text: '' };
   return { context, status: null, text: formatConnectionError(error) };
 }

@@ -51,6 +51,9 @@ export const DEFAULT_LEASE_TIMES: LeaseTimes = {
  */
 const JITTER_FACTOR = 1.2;
 
+/** Stands in for the client's rate limiter, without which a tiny period would stall the run. */
+const MIN_RETRY_PERIOD_MICROS = 100_000;
+
 export type CandidateState = RecordingState & { readonly election: Election };
 
 type ElectionEvent = { readonly type: 'ACQUIRED' | 'LOST' };
@@ -143,7 +146,11 @@ export function startCampaign<S extends CandidateState>(ctx: StepContext<S>): vo
       .padStart(8, '0'),
   );
   const uuid = digits.join('').replace(/^(.{8})(.{4}).(.{3}).(.{3})/, '$1-$2-4$3-a$4-');
-  updateElection(ctx, { holder: `${election.identity}_${uuid}` });
+  const retryPeriod = Math.max(election.times.retryPeriod, MIN_RETRY_PERIOD_MICROS);
+  updateElection(ctx, {
+    holder: `${election.identity}_${uuid}`,
+    times: { ...election.times, retryPeriod },
+  });
   tryAcquireOrRenew(ctx);
 }
 

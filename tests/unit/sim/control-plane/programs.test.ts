@@ -107,6 +107,9 @@ describe('kube-apiserver', () => {
     plane.run(`mv ${getManifestPath('etcd')} /root; sleep 5; kubectl create configmap a`);
     const direct = 'kubectl get cs etcd-0 --server=https://10.0.0.11:6443';
     expect(plane.run(direct)).toContain('Unhealthy');
+    expect(plane.attempt(direct.replace('cs etcd-0', '--raw /readyz')).stderr).toMatch(
+      /^Error from server \(InternalError\): an error on the server .*\[-\]etcd failed/,
+    );
     plane.reconfigure(SERVER, {
       set: { 'etcd-servers': 'https://127.0.0.1:2379,https://10.0.0.12:2379' },
     });
@@ -151,6 +154,12 @@ test("the manager's grace period decides when a node is not ready", () => {
   expect(
     plane.run('ssh node-a systemctl stop kubelet; sleep 22; kubectl get node node-a'),
   ).toContain('NotReady');
+});
+
+test('a tiny retry period does not flood the run', () => {
+  const plane = new ControlPlane();
+  plane.reconfigure(SCHEDULER, { set: { 'leader-elect-retry-period': '1us' } });
+  expect(plane.cluster.events.length).toBeLessThan(10_000);
 });
 
 test('a stopped scheduler shows in the component statuses', () => {
