@@ -128,6 +128,13 @@ export const LESSON_PATH: readonly Chapter[] = [
     ],
   },
   {
+    slug: 'kubeadm',
+    name: { en: 'Control plane nodes', ko: '컨트롤 플레인 노드' },
+    topics: { en: 'Static pods, certificates, upgrades', ko: '스태틱 파드, 인증서, 업그레이드' },
+    component: 'apiserver',
+    lessons: ['static-pods', 'high-availability'],
+  },
+  {
     slug: 'cap',
     name: { en: 'CAP and PACELC', ko: 'CAP과 PACELC' },
     topics: { en: 'Partitions, consistency, latency', ko: '네트워크 분할, 일관성, 지연 시간' },
@@ -150,6 +157,7 @@ export const LESSON_PATH: readonly Chapter[] = [
 
 /** Lessons that are about another component than the rest of their chapter. */
 export const LESSON_COMPONENTS: Readonly<Record<string, ControlPlaneComponent>> = {
+  'high-availability': 'etcd',
   cloud: 'cloud-controller-manager',
   'cloud-load-balancers': 'cloud-controller-manager',
 };

@@ -90,7 +90,12 @@ function layoutPlane(
   const { machines, externalEtcd, lang } = context;
   const ready = machines.filter(({ node }) => node.condition === 'ready').length;
   const title = machinesTexts[lang].controlPlaneNodes(machines.length);
-  const note = context.texts.readyNodes(ready, machines.length);
+  const off = machines.filter(({ node }) => node.kubelet === 'off').length;
+  // Without a control plane, nothing marks a lost node NotReady.
+  const note =
+    off > 0 && !context.model.isBeforeStart
+      ? machinesTexts[lang].off(off)
+      : context.texts.readyNodes(ready, machines.length);
   // The first API server's wire crosses the title's line.
   const fits =
     measureText(title, 15, 'strong') + measureText(note, 12) + 40 < (columns[0]?.width ?? 0);
@@ -131,7 +136,7 @@ function layoutManaged({ lang, model, components, texts }: MachinesContext, boun
   const [x, width] = [bounds.x + 10, bounds.width - 20];
   const note = createNoteMark(
     { id: 'managed note', paragraphs: [[managedNote, 'quiet']] },
-    area(x, bounds.y + 27, width, 64),
+    area(x, bounds.y + 27, width, bounds.height - 22 * components.length > 105 ? 64 : 0),
   );
   const top = note.y + note.height + 10;
   const pitch = Math.min(75, (bounds.y + bounds.height - 4 - top) / components.length);

@@ -118,7 +118,8 @@ function buildMachine(
       component !== 'cloud-controller-manager' &&
       !isUnchecked('files') &&
       view.manifests.every((file) => file.component !== component && file.error === '');
-    const role = map.isBeforeStart ? 'starting' : lacksFile && !view.isOff ? 'noFile' : 'stopped';
+    const isBeforeStart = map.isBeforeStart || map[COMPONENT_TONES[component]].isBeforeStart;
+    const role = isBeforeStart ? 'starting' : lacksFile && !view.isOff ? 'noFile' : 'stopped';
     return { ...slot, state: null, role };
   });
   const staticPods = pods

@@ -3,6 +3,7 @@
 const en = {
   caption: 'The machines of the cluster, and what runs on each',
   controlPlaneNodes: (count: number): string => `Control plane node${count === 1 ? '' : 's'}`,
+  off: (count: number) => `${count} off`,
   loadBalancer: 'Load balancer',
   balancerJob: 'Passes each connection to one kube-apiserver.',
   endpoint: 'API endpoint',
@@ -69,6 +70,7 @@ const en = {
 const ko: typeof en = {
   caption: '클러스터의 머신과 각 머신에서 실행되는 파드',
   controlPlaneNodes: () => '컨트롤 플레인 노드',
+  off: (count) => `${count}대 꺼짐`,
   loadBalancer: '로드밸런서',
   balancerJob: '연결마다 kube-apiserver 하나로 전달해요.',
   endpoint: 'API 엔드포인트',

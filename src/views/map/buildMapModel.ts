@@ -104,6 +104,10 @@ export function buildMapModel(
     apiserver: buildApiServer(list, names, (name) => getLink(name, liveMembers)),
     'cloud-controller-manager': {
       ...buildManager(list('cloud'), getLink),
+      ...(planeNames.length > 0 && {
+        isBeforeStart:
+          list('provider')[0]?.calls.every(({ from }) => !from.startsWith('cloud/')) === true,
+      }),
       provider: buildProvider(list('provider')[0], getLink('cloud', list('cloud'))),
     },
     etcd: buildEtcd(list, workloads, pods, getLink),

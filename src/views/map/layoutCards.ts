@@ -43,7 +43,8 @@ function describeComponent(context: MapContext, component: MapComponent): CardSt
     return {
       candidates: component === 'cloud-controller-manager' ? texts.absent : [texts.notInRun],
     };
-  if (model.isBeforeStart) return { candidates: [texts.notStarted] };
+  if (model.isBeforeStart || model[component].isBeforeStart)
+    return { candidates: [texts.notStarted] };
   if (active.status === 'stopped') return fail(texts.stopped[component], texts.states.stopped);
   if (active.status === 'paused') return fail(texts.paused, texts.states.paused);
   if (component === 'apiserver' && active.isCutOff) return fail(texts.cutFromEtcd, texts.cutOff);
@@ -89,7 +90,7 @@ function computeMarks(context: MapContext, component: MapComponent, bounds: Area
   );
   const headerHeight = job ? 44 : 30;
   const canOpen = context.canOpen === true && active !== null;
-  const isDown = active?.status === 'stopped' && !model.isBeforeStart;
+  const isDown = active?.status === 'stopped' && status.isFailure === true;
   const hasIcon = canOpen && measureText(name, 12, 'strong') + 20 <= width;
   const nameWidth = measureText(name, isCompact ? 13 : 15, 'strong') + 14;
   const headerWidth = width - nameWidth - (hasIcon || isDown ? ICON_WIDTH : 0);

@@ -24,7 +24,8 @@ export function layoutInstances(
   if (component === 'etcd' || model.isBeforeStart || instances.length < 2) return [];
   // The Machines view shows healthy instances, so the card keeps the room for its job.
   const isWell = instances.every(({ status, isCutOff }) => status === 'running' && !isCutOff);
-  if (model.controlPlaneNodes && (isWell || model.unchecked)) return [];
+  if (model.controlPlaneNodes && (isWell || model[component].isBeforeStart || model.unchecked))
+    return [];
   const named = instances.map((instance) => describeInstance(context, component, instance));
   const numbered = named.map((tag, i) => ({
     ...tag,

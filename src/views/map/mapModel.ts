@@ -57,6 +57,8 @@ export interface MapProcess {
   readonly instances: readonly MapInstance[];
   /** The instance whose inside is drawn: the leader, or else one that runs. */
   readonly active: MapInstance | null;
+  /** Its DaemonSet has yet to start its first pod. That is no failure. */
+  readonly isBeforeStart?: boolean;
   readonly link: MapLink;
 }
 

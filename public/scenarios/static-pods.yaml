@@ -1,0 +1,246 @@
+apiVersion: orrery/v1
+kind: Scenario
+metadata:
+  name: static-pods
+  title:
+    en: Control plane nodes and static pods
+    ko: 컨트롤 플레인 노드와 스태틱 파드
+  summary:
+    en: The kubelet of a control plane node runs each component as a static pod, from a file on its disk.
+    ko: 컨트롤 플레인 노드의 kubelet은 디스크의 파일을 읽어 각 컴포넌트를 스태틱 파드로 실행해요.
+  question:
+    en: Who starts the control plane?
+    ko: 컨트롤 플레인은 누가 시작할까요?
+  topic: capstone
+  level: 2
+  minutes: 4
+seed: 42
+until: 90s
+rate: 2
+panels: [machines]
+cluster:
+  controlPlane: 1
+  nodes: [{ name: node-a, images: ["nginx:1.27"] }, { name: node-b, images: ["nginx:1.27"] }]
+timeline:
+  - {
+      at: 8s,
+      do: kubectl,
+      command: "kubectl create deployment web --image=nginx:1.27 --replicas=2",
+    }
+  - at: 20s
+    name: deleted
+    do: kubectl
+    command: kubectl delete pod kube-scheduler-cp-1 -n kube-system
+  - at: 30s
+    name: moved
+    do: kubectl
+    command: ssh cp-1 sudo mv -v /etc/kubernetes/manifests/kube-scheduler.yaml /root/
+  - { at: 35s, do: kubectl, command: kubectl scale deployment web --replicas=3 }
+  - at: 40s
+    name: returned
+    do: kubectl
+    command: ssh cp-1 sudo mv -v /root/kube-scheduler.yaml /etc/kubernetes/manifests/
+  - at: 66s
+    name: typo
+    do: kubectl
+    command: ssh cp-1 sudo sed -i s/--secure-port/--secure-prot/ /etc/kubernetes/manifests/kube-apiserver.yaml
+moments:
+  stopped: { when: { event: { type: containerStopped }, after: deleted } }
+  started: { when: { event: { type: containerStarted }, after: returned } }
+  healed: { when: { path: &ready pods.labels.app=web.ready, equals: 3, after: returned } }
+  looping: { when: { event: { type: containerBackOff }, after: typo } }
+poster: 18s
+expect:
+  - { at: 29s, path: machines.cp-1.components.kube-scheduler.restarts, equals: 0 }
+  - { at: 39s, path: *ready, equals: 2 }
+  - { at: 65s, path: *ready, equals: 3 }
+  - {
+      at: { moment: looping },
+      path: machines.cp-1.components.kube-apiserver.isRunning,
+      equals: false,
+    }
+figure: machines
+lesson:
+  - id: control-plane-node
+    from: 17s
+    stop: 17s
+    show: [machines, pods, workers]
+    clauses:
+      - en: In a cluster built with kubeadm, the components run as pods on a control plane node, once called the master node.
+        ko: kubeadm으로 만든 클러스터에서 컴포넌트는 컨트롤 플레인 노드(예전 이름은 마스터 노드)의 파드로 실행돼요.
+      - en: A taint keeps your own pods off that node.
+        ko: 이 노드에는 테인트가 있어서 일반 파드는 배치되지 않아요.
+    real:
+      - { command: kubectl get nodes, columns: [NAME, STATUS, ROLES] }
+      - { object: node/cp-1, fields: [spec.taints] }
+  - id: static-pods
+    from: 18s
+    stop: 18s
+    component: node
+    show: [machines, pods, files, workers]
+    clauses:
+      - en: The scheduler cannot schedule itself, so systemd starts the kubelet, and the kubelet reads a folder.
+        ko: 스케줄러가 자기 자신을 배치할 수는 없어요. 그래서 systemd가 kubelet을 시작하고, kubelet이 폴더를 읽어요.
+      - en: Each file there becomes a static pod, which needs no API server.
+        ko: 폴더의 파일은 각각 스태틱 파드(static pod)가 돼요. API 서버는 필요 없어요.
+    real:
+      - command: ssh cp-1 sudo grep staticPodPath /var/lib/kubelet/config.yaml
+      - command: ssh cp-1 sudo ls -1 /etc/kubernetes/manifests
+  - id: delete-the-pod
+    from: 19s
+    stop: 19s
+    clauses:
+      - en: "kubectl lists these pods in the `kube-system` namespace."
+        ko: "이 파드들은 kubectl로 `kube-system` 네임스페이스에서 볼 수 있어요."
+      - en: We are about to delete the scheduler’s pod with kubectl.
+        ko: 이제 kubectl로 스케줄러의 파드를 삭제해 볼게요.
+    ask:
+      kind: choice
+      at: pods
+      question: { en: "What happens to the scheduler?", ko: "스케줄러는 어떻게 될까요?" }
+      reveal: 29s
+      options:
+        - text: { en: It stops permanently, ko: 완전히 멈춰요 }
+          if: { at: 29s, path: machines.cp-1.components.kube-scheduler.isRunning, equals: false }
+          because:
+            en: The file is still there, and the kubelet follows the file.
+            ko: 파일이 그대로 있고, kubelet은 파일을 따라요.
+        - text: { en: It stops and starts again, ko: 멈췄다가 다시 시작돼요 }
+          if: { before: [stopped, moved] }
+          because:
+            en: Only the API object is new. The container never stopped.
+            ko: API 오브젝트만 새로 만들어져요. 컨테이너는 멈춘 적이 없어요.
+        - text: { en: It keeps running, ko: 계속 실행돼요 }
+          because:
+            en: In this run the container stopped.
+            ko: 이번 실행에서는 컨테이너가 멈췄어요.
+  - id: mirror-pod
+    from: 29s
+    stop: 29s
+    answers: true
+    clauses:
+      - en: The scheduler keeps running. kubectl deleted only a mirror pod, which shows a static pod in the API.
+        ko: 스케줄러는 계속 실행돼요. kubectl이 삭제한 것은 스태틱 파드를 API에 보여 주는 미러 파드(mirror pod)예요.
+      - en: The kubelet creates the mirror pod again.
+        ko: kubelet은 미러 파드를 다시 만들어요.
+    real:
+      - action: deleted
+      - command: kubectl get pods -n kube-system -l tier=control-plane
+        columns: [NAME, RESTARTS, AGE]
+        mark: [kube-scheduler]
+  - id: move-the-file
+    stop: 37s
+    show: [machines, pods, files, workers, pending]
+    clauses:
+      - en: We move the scheduler’s file out of the folder, and the kubelet stops the container.
+        ko: 스케줄러의 파일을 폴더 밖으로 옮기면 kubelet이 컨테이너를 중지해요.
+        when: { moment: stopped }
+      - en: A new pod now stays Pending.
+        ko: 이제 새 파드는 Pending 상태로 남아요.
+        when: 36s
+    real:
+      - action: moved
+      - { command: kubectl get pods, columns: [NAME, STATUS], mark: [Pending] }
+  - id: move-it-back
+    stop: 65s
+    clauses:
+      - en: When the file is back, the kubelet starts a new scheduler.
+        ko: 파일을 되돌려 놓으면 kubelet이 스케줄러를 새로 시작해요.
+        when: { moment: started }
+      - en: That scheduler acquires the Lease and gives the pod a node.
+        ko: 새 스케줄러는 리스를 얻은 뒤 파드를 노드에 배치해요.
+        when: { moment: healed }
+    real:
+      - action: returned
+  - id: edit-the-file
+    stop: { moment: looping, plus: 100ms }
+    clauses:
+      - en: The file also holds the component’s flags, and saving a change replaces the pod.
+        ko: 파일에는 컴포넌트의 플래그도 있어요. 고쳐서 저장하면 파드가 교체돼요.
+        when: { moment: typo }
+      - en: With a misspelled flag, kube-apiserver exits each time that the kubelet starts it.
+        ko: 플래그에 오타가 있으면 kube-apiserver는 시작될 때마다 종료돼요.
+        when: { moment: looping }
+    real:
+      - command: ssh cp-1 sudo grep secure- /etc/kubernetes/manifests/kube-apiserver.yaml
+      - { command: kubectl get pods, fails: true }
+  - id: crictl
+    from: { moment: looping, plus: 1s }
+    stop: { moment: looping, plus: 1s }
+    clauses:
+      - en: Your pods keep running, but kubectl cannot tell you what is wrong.
+        ko: 애플리케이션 파드는 계속 실행되지만 kubectl로는 원인을 알 수 없어요.
+      - en: On the node, crictl asks the container runtime directly, and the log names the flag.
+        ko: 노드에서 crictl로 컨테이너 런타임에 직접 물어보면 로그에 잘못된 플래그가 나와요.
+    real:
+      - command: ssh cp-1 sudo crictl ps -a --name kube-apiserver
+        columns: [CONTAINER, STATE, NAME]
+      - command: ssh cp-1 'sudo crictl logs $(sudo crictl ps -a -q -l --name kube-apiserver)'
+        keep: [unknown flag]
+summary:
+  takeaway:
+    en: "The kubelet runs each control plane component from a file in `/etc/kubernetes/manifests`. To stop, configure or repair a component, change its file."
+    ko: "kubelet은 `/etc/kubernetes/manifests`의 파일로 컨트롤 플레인 컴포넌트를 실행해요. 컴포넌트를 중지하거나 설정하거나 고치려면 그 파일을 바꿔요."
+  terms:
+    - { en: control plane node, ko: 컨트롤 플레인 노드 }
+    - { en: kubeadm, ko: kubeadm }
+    - { en: static pod, ko: 스태틱 파드 }
+    - { en: mirror pod, ko: 미러 파드 }
+    - { en: crictl, ko: crictl }
+  references:
+    - title:
+        {
+          en: "Kubernetes documentation: Create static Pods",
+          ko: "쿠버네티스 문서: 스태틱 파드 생성하기",
+        }
+      url: https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/
+  misconception:
+    claim:
+      en: Every cluster lists its control plane in kube-system.
+      ko: 모든 클러스터의 컨트롤 플레인은 kube-system에서 볼 수 있다.
+    correction:
+      en: In a managed cluster, such as GKE or EKS, the provider runs the control plane on machines that you cannot see.
+      ko: GKE나 EKS 같은 관리형 클러스터에서는 공급자가 사용자에게 보이지 않는 머신에서 컨트롤 플레인을 실행해요.
+  task:
+    text:
+      en: "Stop kube-controller-manager, and nothing else. `ssh cp-1` logs in to its node."
+      ko: "kube-controller-manager만 중지해 보세요. `ssh cp-1` 명령으로 노드에 접속할 수 있어요."
+    start: 18s
+    settle: 25s
+    goals:
+      - id: stopped
+        text:
+          {
+            en: kube-controller-manager stays stopped.,
+            ko: kube-controller-manager가 중지된 상태예요.,
+          }
+        because:
+          en: The kubelet runs the pod while its file is in the folder, whatever the file’s extension.
+          ko: 파일이 폴더에 있으면 확장자가 무엇이든 kubelet이 파드를 실행해요.
+        expect:
+          [{ path: machines.cp-1.components.kube-controller-manager.isRunning, equals: false }]
+      - id: others
+        text:
+          {
+            en: The kubelet and the other components still run.,
+            ko: kubelet과 다른 컴포넌트는 계속 실행돼요.,
+          }
+        because:
+          en: Each component has a file of its own. Leave the others in place.
+          ko: 컴포넌트마다 파일이 따로 있어요. 다른 파일은 그대로 두세요.
+        expect:
+          - { path: machines.cp-1.units.kubelet.state, equals: active }
+          - { path: machines.cp-1.components.kube-apiserver.isReady, equals: true }
+          - { path: machines.cp-1.components.kube-scheduler.isRunning, equals: true }
+    cause:
+      en: A static pod stops when its file leaves the folder that the kubelet watches.
+      ko: kubelet이 감시하는 폴더에서 파일이 없어지면 스태틱 파드가 중지돼요.
+    solution: [ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/]
+    wrong:
+      - name: deleting the mirror pod
+        fails: stopped
+        steps: [kubectl delete pod kube-controller-manager-cp-1 -n kube-system]
+      - name: renaming the file
+        fails: stopped
+        steps:
+          - ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/manifests/manager.bak
