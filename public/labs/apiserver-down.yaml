@@ -24,7 +24,7 @@ timeline:
 lab:
   chapter: kubeadm
   order: 2
-  lessons: [options]
+  lessons: [static-pods, options]
   start: 70s
   settle: 60s
   variables:

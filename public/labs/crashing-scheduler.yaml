@@ -25,7 +25,7 @@ timeline:
 lab:
   chapter: kubeadm
   order: 1
-  lessons: [cluster-components]
+  lessons: [static-pods, cluster-components]
   start: 70s
   settle: 60s
   variables:

@@ -38,7 +38,7 @@ timeline:
 lab:
   chapter: kubeadm
   order: 4
-  lessons: [options]
+  lessons: [static-pods, options]
   start: 70s
   settle: 60s
   variables:

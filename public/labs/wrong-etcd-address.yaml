@@ -24,7 +24,7 @@ timeline:
 lab:
   chapter: kubeadm
   order: 3
-  lessons: [etc-to-etcd]
+  lessons: [static-pods, etc-to-etcd]
   start: 70s
   settle: 60s
   variables:
