@@ -10,7 +10,7 @@ const OPTIONS = {
   sim: '--seed --until --events --json --trace --lesson --steps --lang --solution --command --prove --hash --link --histories',
   explain: '--cluster --release --json',
   check: '--json --budget --initial',
-  serve: '--port --rate --seed --kubeconfig',
+  serve: '--port --rate --seed --control-plane --kubeconfig',
   find: '--scenario --off --actions --kinds --vary --fixed --until --keep-seed --budget --seed --first --shard --workers --json --out --base',
   grade: '--out --json --base --workers --timeout',
   export: '--site',

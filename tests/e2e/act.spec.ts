@@ -40,6 +40,7 @@ test('the menus work with the keyboard alone', async ({ page }) => {
   await expect(page.locator('[data-item=killNode]')).toBeFocused();
   await expectAccessible(page);
   await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowRight');
   await expect(page.locator('.cluster-menu [data-action=taint]').first()).toBeFocused();
   await page.keyboard.press('Escape');
@@ -52,7 +53,8 @@ test('the menus work with the keyboard alone', async ({ page }) => {
 });
 
 test("a wire's card cuts and reconnects it", async ({ page }) => {
-  await open(page, '#/s/playground?t=10s&lang=en');
+  // Only a managed scheduler has a host of its own.
+  await open(page, '#/s/playground?t=10s&lang=en&e=13');
   await page.locator('[data-entity="link/scheduler-apiserver"]').first().dispatchEvent('click');
   await page.getByRole('button', { name: 'Cut the link' }).click();
   await page.getByRole('button', { name: 'Reconnect the link' }).click();
@@ -70,13 +72,13 @@ test('while steps play, the menus offer what is possible after them', async ({ p
 
 test('Repair names what was broken, and nothing else', async ({ page }) => {
   await open(page, '#/s/playground?lang=en');
-  await chooseFromMenu(page, 'Break', 'Stop a component', 'etcd e1');
-  await expect(page.getByRole('log')).toContainText('stop e1');
+  await chooseFromMenu(page, 'Break', 'Move a manifest away', /etcd.*cp-1/);
+  await expect(page.getByRole('log')).toContainText('move etcd.yaml on cp-1');
   await chooseFromMenu(page, 'Break', 'Stop a node', 'node-b');
   await chooseFromMenu(page, 'Break');
   await expect(page.locator('[data-section="repair"] button')).toHaveText([
-    'Start etcd e1',
     'Start node-b',
+    /etcd.*cp-1/,
   ]);
 });
 

@@ -145,8 +145,12 @@ test('the speaker view shows the same step of a command as the projector', async
   await expect(mirrored).toBeVisible();
   await wall.locator('[data-console] textarea').fill('kubectl create deployment web --image=nginx');
   await wall.keyboard.press('Enter');
-  await expect(mirrored).toContainText('etcd');
-  await wall.getByRole('button', { name: 'Pause', exact: true }).click();
+  await wall
+    .getByRole('list', { name: 'What this command does' })
+    .getByRole('button')
+    .nth(1)
+    .click();
+  await expect(wall.locator('.step-sentence')).toContainText('etcd');
   await expect(mirrored).toHaveText(String(await wall.locator('.step-sentence').textContent()));
   await speaker.close();
 });

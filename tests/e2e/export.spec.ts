@@ -267,7 +267,7 @@ if (isFull) {
 
 if (isFull)
   test('a cluster without pods exports a table with only its header', async ({ page }) => {
-    await open(page, '#/s/playground?lang=en&t=10s');
+    await open(page, '#/s/playground?lang=en&t=10s&e=13');
     await openExportList(page);
     const downloadLines = async (name: RegExp) =>
       (await downloadFile(page, name)).toString().trim().split('\r\n');

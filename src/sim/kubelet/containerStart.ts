@@ -309,7 +309,8 @@ function runContainer(
   syncProcesses(ctx, uid, true);
   const imageSpec = getImageSpecForStart(ctx, image);
   const { state, now, self } = ctx;
-  const last = findLatestContainer(getRuntimePod(ctx, uid), name);
+  const runtime = getRuntimePod(ctx, uid);
+  const last = findLatestContainer(runtime, name);
   const snapshot = takePodSnapshot(ctx, pod);
   const log = { lines: [], dropped: 0 };
   const nextHost = withContainer(state.machine, uid, {
@@ -318,7 +319,7 @@ function runContainer(
     program: createProgram(container, imageSpec),
     instance: { snapshot, log, servers: [], ...(imageSpec?.exits === 0 && { exitCode: 0 }) },
     cgroup: buildCgroup(container),
-    restarts: last === null ? 0 : last.restarts + 1,
+    restarts: Math.max(last?.restarts ?? -1, runtime?.removedRestarts?.get(name) ?? -1) + 1,
     now,
     stream: `${self}/container`,
   });

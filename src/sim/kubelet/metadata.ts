@@ -9,6 +9,6 @@ export const kubeletMetadata: ComponentMetadata = {
   entities: { kubelet: getNodeNames },
   processes: { kubelet: getNodeNames },
   hosts: getNodeNames,
-  eventTypes: ['reported', 'podWorker', 'orphan', 'roundTrip'],
+  eventTypes: ['reported', 'podWorker', 'orphan', 'mirrorRefused', 'roundTrip'],
   laneIds: ['nodes'],
 };

@@ -1,8 +1,8 @@
 import { randomUint32 } from '../kernel/random';
-import { buildApiPath } from '../kube/api';
+import { buildApiPath, getObjectKey } from '../kube/api';
 import { type ApiResult, type RequestOptions, sendRequest } from '../kube/client/apiClient';
 import { getCached } from '../kube/client/informer';
-import { setProcessTimer } from '../kube/processLifecycle';
+import { addNote, setProcessTimer } from '../kube/processLifecycle';
 import { formatTimestamp } from '../kube/time';
 import type { Node, Pod, PodStatus } from '../kube/types';
 import type { KubeletContext } from './kubeletContext';
@@ -47,8 +47,13 @@ export function syncMirrorPod(ctx: KubeletContext): void {
   if (request !== null) sendRequest(ctx, request, { type: 'MIRROR' });
 }
 
-export function handleMirrorResponse(ctx: KubeletContext, { what, error }: ApiResult): boolean {
+export function handleMirrorResponse(
+  ctx: KubeletContext,
+  { what, error, code, request }: ApiResult,
+): boolean {
   if (what.type !== 'MIRROR') return false;
+  if (ctx.state.os && error !== '' && code !== 409 && request.method === 'POST')
+    addNote(ctx, 'mirrorRefused', { pod: getObjectKey(request.body as Pod), error });
   if (error !== '') setProcessTimer(ctx, 'mirror', RETRY_DELAY_MICROS, what);
   return true;
 }

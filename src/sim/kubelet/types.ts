@@ -336,6 +336,8 @@ export interface RuntimePod {
   readonly sandbox: Sandbox | null;
   /** In start order. The last two of each name are kept. */
   readonly containers: readonly RuntimeContainer[];
+  /** The restart counts of removed containers, by name. A kubelet finds them in its log folders. */
+  readonly removedRestarts?: SortedMap<number>;
   /** Absent until the pod has had a sandbox. */
   readonly contents?: PodContents;
   /** The latest response from another pod. */

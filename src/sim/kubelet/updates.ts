@@ -103,6 +103,7 @@ export const copyRuntimePod = defineUpdate<RuntimePod>((pod) => ({
   namespace: pod.namespace,
   sandbox: pod.sandbox,
   containers: pod.containers,
+  removedRestarts: pod.removedRestarts,
   contents: pod.contents,
   answer: pod.answer,
   fault: pod.fault,

@@ -1,6 +1,7 @@
 /** Applies what tools and actions do to a machine. */
 
 import { type PowerChanged, PROVIDER_ID } from '../cloud-controller-manager/types';
+import { SortedMap } from '../kernel/sortedMap';
 import type { Micros } from '../kernel/types';
 import { setProcessTimer } from '../kube/processLifecycle';
 import { isRunning, SIGKILL_EXIT_CODE, withoutSandbox } from '../kubelet/containerd';
@@ -63,8 +64,14 @@ function endContainers(
         limitEnd(run, container.id, { at: ctx.now, exitCode: SIGKILL_EXIT_CODE });
   });
   const pod = getRuntimePod(ctx, uid);
-  if (pod !== null && isRemoved)
-    setRuntimePod(ctx, { ...pod, containers: pod.containers.filter((item) => !isTarget(item)) });
+  if (pod !== null && isRemoved) {
+    const removedRestarts = pod.containers.reduce(
+      (counts, { name, restarts }) => counts.with(name, Math.max(restarts, counts.get(name) ?? 0)),
+      pod.removedRestarts ?? SortedMap.of<number>(),
+    );
+    const containers = pod.containers.filter((item) => !isTarget(item));
+    setRuntimePod(ctx, { ...pod, containers, removedRestarts });
+  }
   scheduleRelist(ctx, uid);
 }
 

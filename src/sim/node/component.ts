@@ -47,12 +47,22 @@ export const machines: ComponentModule = {
   },
   outcome: ({ world, at }) => ({
     get machines() {
-      return Object.fromEntries(
-        listStates<KubeletState>(world, 'kubelet').map((state) => [
-          state.spec.name,
-          { ...getHostUsage(state, at), ...getMachineOutcome(state) },
-        ]),
-      );
+      const outcomes = {};
+      for (const state of listStates<KubeletState>(world, 'kubelet'))
+        Object.defineProperty(outcomes, state.spec.name, {
+          enumerable: true,
+          get: () => ({
+            isOff: state.machine.offSince !== null,
+            get cpu() {
+              return getHostUsage(state, at).cpu;
+            },
+            get pods() {
+              return getHostUsage(state, at).pods;
+            },
+            ...getMachineOutcome(state),
+          }),
+        });
+      return outcomes;
     },
   }),
 };

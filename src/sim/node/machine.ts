@@ -10,7 +10,14 @@ import { getHostFiles } from './access';
 import { applyChange, powerOff, powerOn } from './changes';
 import { answerProbe, applyOutput, renewProbes } from './componentRuns';
 import { forgetContainerTimers, logSyncErrors, superviseContainers } from './containers';
-import { getSystem, logKubelet, type MachineContext, passToKubelet, updateSystem } from './context';
+import {
+  getSystem,
+  logKubelet,
+  type MachineContext,
+  passToKubelet,
+  updateSystem,
+  writeJournal,
+} from './context';
 import { editFile } from './fileEdits';
 import { syncMirrorPods } from './mirrorPods';
 import type { ProgramOutputBody } from './program';
@@ -20,7 +27,8 @@ import { controlUnit, restartFailedUnit } from './units';
 
 function applyFileEdit(ctx: MachineContext, edit: FileEdit): void {
   const files = editFile(getHostFiles(ctx.state), edit, ctx.state.epoch + ctx.now);
-  applyChange(ctx, { kind: 'files', files });
+  if (files instanceof Error) writeJournal(ctx, 'kubelet', [files.message], 'Orrery');
+  else applyChange(ctx, { kind: 'files', files });
 }
 
 const whileRunning = (handle: (ctx: MachineContext) => void) => (ctx: MachineContext) => {
@@ -107,6 +115,11 @@ function logNote(ctx: MachineContext, { reason, data }: Extract<Effect, { kind: 
   if (reason === 'listFailed' && data.informer === 'nodes')
     logKubelet(ctx, 'reflector.go:205', 'Failed to watch', {
       err: `failed to list *v1.Node: ${data.error}`,
+    });
+  else if (reason === 'mirrorRefused')
+    logKubelet(ctx, 'kubelet.go:3221', 'Failed creating a mirror pod', {
+      err: `${data.error}`,
+      pod: `${data.pod}`,
     });
   else if (reason === 'reported' && data.reason === 'FailedMount')
     logKubelet(ctx, 'kubelet.go:2096', 'Unable to attach or mount volumes for pod; skipping pod', {

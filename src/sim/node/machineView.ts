@@ -116,7 +116,7 @@ export function buildLoadBalancerView(
   });
 }
 
-export function getMachineOutcome(state: KubeletState) {
+export const getMachineOutcome = memoizeByIdentity((state: KubeletState) => {
   const { units, packages } = getSystem({ state });
   const { pods, kubeletVersion } = buildMachineView(state);
   const specs = listSystemPods(state).map(({ spec }) => spec.containers[0]);
@@ -135,7 +135,7 @@ export function getMachineOutcome(state: KubeletState) {
     components: Object.fromEntries(components),
     files: getFileTexts(getHostFiles(state)),
   };
-}
+});
 
 const getFileTexts = memoizeByIdentity((files: FileTree) =>
   Object.fromEntries(Object.entries(files).map(([path, { text = '' }]) => [path, text])),

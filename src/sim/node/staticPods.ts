@@ -7,10 +7,12 @@ import { isSameJson } from '../kernel/json';
 import type { Micros } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
 import { setProcessTimer } from '../kube/processLifecycle';
+import { formatMicroTime } from '../kube/time';
 import type { Pod } from '../kube/types';
 import { admitPod, markPodRemoved } from '../kubelet/kubelet';
 import { isStaticPod } from '../kubelet/mirrorPod';
 import { createPodWorker } from '../kubelet/podWorker';
+import { isDirectory } from '../kubelet/runtime/fileSystem';
 import { copyKubelet } from '../kubelet/updates';
 import { getHostFiles } from './access';
 import { getImageComponent } from './componentImages';
@@ -71,6 +73,12 @@ function readListing(node: string, texts: RunningSystem['seenManifests']) {
 export function listFolder(ctx: MachineContext): void {
   const texts = readFolder(ctx);
   const { pods, errors } = readListing(ctx.state.spec.name, texts);
+  const { staticPodPath: path } = getSystem(ctx);
+  if (path !== '' && !(path in texts) && !isDirectory(getHostFiles(ctx.state), path))
+    logKubelet(ctx, 'file.go:104', 'Unable to read config path', {
+      err: 'path does not exist, ignoring',
+      path,
+    });
   for (const error of errors)
     logKubelet(ctx, 'file.go:187', 'Could not process manifest file', error);
   setStaticPods(ctx, pods, texts);
@@ -147,6 +155,10 @@ export function syncStaticPods(ctx: MachineContext): void {
     if (!isGone && staticPods[getObjectKey(pod)]?.pod.metadata.uid !== pod.metadata.uid)
       markPodRemoved(ctx, pod.metadata.uid);
   const taken = listWorkers().map(({ pod }) => getObjectKey(pod));
-  for (const [key, { pod }] of Object.entries(staticPods))
-    if (!taken.includes(key)) admitPod(ctx, pod);
+  for (const [key, { pod }] of Object.entries(staticPods)) {
+    if (taken.includes(key)) continue;
+    const seen = formatMicroTime(ctx.state.epoch, ctx.now).replace('Z', '000Z');
+    const annotations = { ...pod.metadata.annotations, 'kubernetes.io/config.seen': seen };
+    admitPod(ctx, { ...pod, metadata: { ...pod.metadata, annotations } });
+  }
 }

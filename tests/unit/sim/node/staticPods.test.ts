@@ -104,3 +104,14 @@ test('quiet probes cause no events, and eight failures restart a frozen componen
   await run.advance(45);
   expect(getComponent('kube-scheduler')).toMatchObject({ isReady: true, restarts: 1 });
 });
+
+test('a removed container counts as a restart, and the journal tells why a mirror is missing', async () => {
+  const { edit, type, getComponent } = await bootCluster();
+  await type("ssh cp-1 'crictl rm -f $(crictl ps -q --name kube-scheduler)'");
+  await edit('cp-1', FILE, { text: WEB.replace('web }', 'web, namespace: shop }') });
+  expect(getComponent('kube-scheduler')).toMatchObject({ isRunning: true, restarts: 1 });
+  expect(await type('ssh cp-1 journalctl -u kubelet')).toMatch(/creating a mirror pod.*not found/);
+  expect(await type('kubectl create ns shop; sleep 10; kubectl get pods -n shop')).toContain(
+    'web-cp-1',
+  );
+});
