@@ -48,7 +48,7 @@ test('the menus work with the keyboard alone', async ({ page }) => {
   await page.keyboard.press('Enter');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('log')).toContainText('node/node-b tainted', SLOW);
+  await expect(page.getByRole('log')).toContainText('node/cp-2 tainted', SLOW);
   await expect(menu).toBeFocused();
 });
 
@@ -71,14 +71,14 @@ test('while steps play, the menus offer what is possible after them', async ({ p
 });
 
 test('Repair names what was broken, and nothing else', async ({ page }) => {
-  await open(page, '#/s/playground?lang=en');
-  await chooseFromMenu(page, 'Break', 'Move a manifest away', /etcd.*cp-1/);
-  await expect(page.getByRole('log')).toContainText('move etcd.yaml on cp-1');
+  await open(page, '#/s/playground?lang=en&e=13');
+  await chooseFromMenu(page, 'Break', 'Stop a component', 'etcd e1');
+  await expect(page.getByRole('log')).toContainText('stop e1');
   await chooseFromMenu(page, 'Break', 'Stop a node', 'node-b');
   await chooseFromMenu(page, 'Break');
   await expect(page.locator('[data-section="repair"] button')).toHaveText([
+    'Start etcd e1',
     'Start node-b',
-    /etcd.*cp-1/,
   ]);
 });
 

@@ -34,7 +34,7 @@ function splitWords(text: string): string[] {
 function splitLines(text: string): string[] {
   return text
     .replace(/\\\r?\n/g, ' ')
-    .split('\n')
+    .split(/[\r\n]/)
     .map((line) => line.trim());
 }
 
@@ -62,6 +62,7 @@ export interface Service {
   readonly argv: readonly string[];
   /** Null if a failed start is final. */
   readonly restartSeconds: number | null;
+  readonly warnings: readonly string[];
 }
 
 /** Environment files are read at each start, so they need no `daemon-reload`. */
@@ -86,7 +87,13 @@ export function readService(loaded: Unit['loaded'], files: FileTree): Service | 
       ? splitWords(env.get(word.slice(1)) ?? '')
       : word.replace(/\$\{(\w+)\}/g, (_, key) => env.get(key) ?? ''),
   );
-  const restarts = /^(always|on-failure)$/.test(readSetting(loaded, 'Restart').at(-1) ?? '');
+  const policies = readSetting(loaded, 'Restart');
+  const isPolicy = (text: string) =>
+    /^(no|always|on-(success|failure|abnormal|watchdog|abort))$/.test(text);
+  const warnings = policies
+    .filter((text) => !isPolicy(text))
+    .map((text) => `Failed to parse service restart specifier, ignoring: ${text}`);
+  const restarts = /^(always|on-failure)$/.test(policies.findLast(isPolicy) ?? '');
   const seconds = Number(/^(\d{1,5})s?$/.exec(readSetting(loaded, 'RestartSec').at(-1) ?? '')?.[1]);
-  return { argv, restartSeconds: restarts ? seconds || 1 : null };
+  return { argv, warnings, restartSeconds: restarts ? seconds || 1 : null };
 }

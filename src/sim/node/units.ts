@@ -103,10 +103,10 @@ function startUnit(ctx: MachineContext, name: UnitName, restarts: number): void 
     enterState(ctx, name, 'inactive', service.message);
     return;
   }
-  const { argv, restartSeconds } = service;
+  const { argv, warnings, restartSeconds } = service;
   const pid = Math.max(600, units.kubelet.pid, units.containerd.pid) + 37;
   updateUnit(ctx, name, { pid, argv, restarts, exitCode: null });
-  writeJournal(ctx, name, [`Started ${DESCRIPTIONS[name]}.`]);
+  writeJournal(ctx, name, [...warnings, `Started ${DESCRIPTIONS[name]}.`]);
   const failure = execute(ctx, name);
   if (failure === null) {
     enterState(ctx, name, 'active');
