@@ -4,7 +4,7 @@
 
 import { type ClientBody, type ClientState, VIEWER_CLIENT } from '../sim/client/types';
 import { ETCDUTL_ADVICE } from '../sim/etcd/ctl/commands';
-import { withProgramName } from '../sim/etcd/ctl/commandText';
+import { RESTART_REMARK, withProgramName } from '../sim/etcd/ctl/commandText';
 import { parseCtl } from '../sim/etcd/ctl/parseCtl';
 import type { PrintOptions } from '../sim/etcd/ctl/printResponse';
 import { printWatchResponse } from '../sim/etcd/ctl/printWatch';
@@ -172,10 +172,6 @@ function splitOffPrompt(chunks: readonly OutputChunk[]): [readonly OutputChunk[]
 function toRemarkChunk(text: string): OutputChunk {
   return { text: `${text}\n`, isError: false };
 }
-
-/** kubernetes.io, "Operating etcd clusters for Kubernetes", Restoring an etcd cluster. */
-const RESTART_REMARK =
-  'Orrery: restart every API server once etcd runs on the restored data. Without --bump-revision and --mark-compacted their watch caches do not notice the restore, so lists keep showing the state from before it';
 
 /** Adapts a restore's remarks to the cluster at `step`. The trace holds those of its own moment. */
 function updateRestoreRemarks(output: string, history: History, step: number): string {

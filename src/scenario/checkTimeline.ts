@@ -155,7 +155,15 @@ export function getKnownNames(cluster: ClusterSpec, actions: readonly Action[]):
 /** Checks an action's requirement, its arguments and the names that it refers to. */
 export function checkAction(action: Action, known: KnownNames, path: DocumentPath): Finding[] {
   const definition = getActionDefinition(action);
-  const missing = checkRequirement(definition.requires, known);
+  // A cluster that has only etcd has the terminal too, but no kubectl in it.
+  const isForShell =
+    action.do === 'kubectl'
+      ? !/\bkubectl\b|^k\s/.test(action.command)
+      : action.do === 'interrupt' || (action.do === 'input' && action.edits !== undefined);
+  const missing = checkRequirement(
+    isForShell && known.lab === null ? 'client' : definition.requires,
+    known,
+  );
   if (missing !== null) return [createFinding(path, ...missing)];
   // Only etcd members have the `leader` and `follower` aliases.
   const roles = definition.acceptsRoleAliases && known.lab === null ? ['leader', 'follower'] : [];

@@ -36,6 +36,12 @@ const REGISTRY = [
     loadQueryHandlers: null,
   },
   {
+    isEnabled: (cluster) => isEtcdCluster(cluster) && !isKubernetes(cluster),
+    observer: kubectlObserver,
+    loadModule: async () => (await import('./client/component')).terminal,
+    loadQueryHandlers: null,
+  },
+  {
     isEnabled: isKubernetes,
     observer: apiserverObserver,
     loadModule: async () => (await import('./apiserver/component')).apiserver,

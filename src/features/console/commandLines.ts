@@ -1,7 +1,7 @@
 /** Splits the console's input into commands. The simulated shell parses each command's words. */
 
 import type { ConsoleTool } from '../../player/types';
-import { isEtcdCommandLine } from '../../sim/etcd/ctl/commandText';
+import { isEtcdCommandLine, withProgramName } from '../../sim/etcd/ctl/commandText';
 import { removePrompt, removeRootPrompts } from '../../sim/text/commandLine';
 
 export interface ConsoleLine {
@@ -15,9 +15,9 @@ export interface ConsoleLine {
   readonly followsCommand?: boolean;
 }
 
-/** kubectl itself, a client of the cluster's Services, or a loop or an assignment that runs it. */
-const KUBECTL_LINE =
-  /^(k|kubectl|curl|wget|minikube)\b|^(?:for|while|until|if|export|\w+(?==))\b.*\bkubectl\s/s;
+/** Where `get foo` means `etcdctl get foo`, these first words still start a line for the shell. */
+const SHELL_LINE =
+  /^(k|kubectl|curl|wget|minikube|ssh|sudo|for|while|until|if|(un)?alias|source|(ba)?sh|vim?|nano|echo|printf|seq|cat|ls|cd|pwd|cp|mv|rm|mkdir|grep|sed|head|tail|wc|diff|base64|hexdump|timeout|date|watch .*etcdctl|sleep \S+ ?[;&]+)(\s|$)/;
 const HEREDOC_PATTERN = /(?<!<)<<-?\s*(['"]?)(\w+)\1/;
 
 /**
@@ -41,7 +41,7 @@ export function splitCommands(text: string, defaultTool: ConsoleTool): ConsoleLi
     command = command.trim();
     const tool = isEtcdCommandLine(command)
       ? 'etcdctl'
-      : KUBECTL_LINE.test(command)
+      : SHELL_LINE.test(command)
         ? 'kubectl'
         : defaultTool;
     const [heredocMarker, quote, delimiter] = HEREDOC_PATTERN.exec(command) ?? [];
@@ -82,14 +82,15 @@ export function splitCommands(text: string, defaultTool: ConsoleTool): ConsoleLi
 /** Whether an etcdctl line has pipes, redirections or variables, or only sets variables. */
 export function hasShellSyntax({ command }: ConsoleLine): boolean {
   const [first = ''] = command.replace(/\\.|'[^']*'|"[^"$]*"/g, '').split('\n');
-  return /[|&;<>`]|\$[\w({]|^(export|unset)\s/.test(first) || !/etcd[cu]tl(\s|$)/.test(first);
+  return /[|&;<>`]|\$[\w({]|^(export|unset)\s/.test(first) || /^\w+=\S*$/.test(first);
 }
 
 /** Turns an etcdctl line into one for the shell, where the rows of `txn` are standard input. */
 export function toShellLine(line: ConsoleLine): ConsoleLine {
-  const [, command, stdin] = /^([^\n]*\btxn\b[^\n]*)\n(.*)$/s.exec(line.source) ?? [];
+  const source = withProgramName(line.source);
+  const [, command, stdin] = /^([^\n]*\btxn\b[^\n]*)\n(.*)$/s.exec(source) ?? [];
   return command === undefined || stdin === undefined || command.includes('<<')
-    ? { ...line, tool: 'kubectl', command: line.source }
+    ? { ...line, tool: 'kubectl', command: source }
     : { ...line, tool: 'kubectl', command, stdin };
 }
 

@@ -8,6 +8,7 @@ import type { TranscriptEntry } from '../../player/types';
 import { checkAction, getKnownNames } from '../../scenario/checkTimeline';
 import { getExtensionMicros } from '../../scenario/runEnd';
 import { VIEWER_CLIENT } from '../../sim/client/types';
+import { runsEtcdctl } from '../../sim/etcd/ctl/commandText';
 import { findTextEdits } from '../../sim/text/textEdits';
 import { tryOpenKubectlEdit } from '../../store/kubectlEdit';
 import { isPlaying } from '../../store/playback';
@@ -116,7 +117,10 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   if (run.input.scenario.cluster.lab !== null) return refuse(labels.noShell, labels.useMenus);
   if (tool === 'etcdctl' && (await needsShell(orrery, line)))
     return executeLine(orrery, toShellLine(line));
-  if (tool === 'etcdctl' && orrery.labRules?.allowsAction(tool) === false)
+  if (
+    (tool === 'etcdctl' || runsEtcdctl(command)) &&
+    orrery.labRules?.allowsAction('etcdctl') === false
+  )
     return refuse(labels.notInLab, labels.notInLabRemedy);
   if (command.length > MAX_CHARS.command || (stdin?.length ?? 0) > MAX_CHARS.stdin)
     return refuse(labels.tooLong, labels.tooLongRemedy);
@@ -206,15 +210,17 @@ export async function openEditor(orrery: Orrery): Promise<void> {
   if (consoleStore.getState().transcript !== before) await openEditor(orrery);
 }
 
-/** One plain command on the workstation is an `etcdctl` action, whose write the steps can follow. */
+/** One plain command on the workstation is an `etcdctl` action, as in the lessons' tasks. */
 async function needsShell(orrery: Orrery, line: ConsoleLine): Promise<boolean> {
   const kube = orrery.store.getState().run?.input.scenario.cluster.kube;
-  if (!kube) return false;
-  if (hasShellSyntax(line) || (kube.controlPlane && /\bsnapshot\b/.test(line.command))) return true;
+  if (hasShellSyntax(line) || (kube?.controlPlane && /\bsnapshot\b/.test(line.command)))
+    return true;
   const typed = (await queryTranscript(orrery)).filter(({ member }) => member === '');
   return (
     typed.at(-1)?.prompt !== undefined ||
-    typed.some((entry) => /\b(ssh|exec|alias|source)\b|ETCDCTL_/.test(entry.line))
+    typed.some(
+      (entry) => entry.shellPrompt || /\b(ssh|exec|alias|source)\b|ETCDCTL_/.test(entry.line),
+    )
   );
 }
 

@@ -1,6 +1,7 @@
 /** Decides which actions a student may use in a lab. */
 
 import type { Action, ActionName } from '../../actions/registry';
+import { runsEtcdctl } from '../../sim/etcd/ctl/commandText';
 import type { Lab, RefusedAction, TimedAction } from './types';
 
 /** What an administrator can do through the Kubernetes API. Everything else is a simulator power. */
@@ -27,6 +28,10 @@ const API_ACTIONS: readonly ActionName[] = [
 ];
 
 export function isActionAllowed({ allow }: Pick<Lab, 'allow'>, action: Action): boolean {
+  if (action.do === 'kubectl' && runsEtcdctl(action.command))
+    return allow.some(
+      (allowed) => allowed.do === 'etcdctl' && Object.keys(allowed.choices).length === 0,
+    );
   if (API_ACTIONS.includes(action.do)) return true;
   const fields: Readonly<Record<string, unknown>> = action;
   return allow.some(

@@ -37,6 +37,8 @@ export function readLab(
   const own = variant === undefined ? common : { part: variant, path: ['lab', 'variants', 0] };
   const parts = own === common ? [common] : [common, own];
   const allow = raw.allow.flatMap((entry, i) => readAllowed(entry, ['lab', 'allow', i], context));
+  // Root on a control plane node has etcd's certificates.
+  if (scenario.cluster.kube?.controlPlane) allow.push({ do: 'etcdctl', choices: {} });
   const readWork = (steps: Steps, path: DocumentPath) =>
     readSteps(steps, raw.start, path, context, allow).actions;
   const goals = raw.goals.map((goal, i) => readGoal(goal, ['lab', 'goals', i], context));
@@ -145,7 +147,12 @@ function readSteps(
           ),
         );
       [at, gap] = [at + gap, STEP_MICROS];
-      actions.push({ at, action });
+      // The student may have left the terminal on a node, or with an alias for kubectl.
+      const opensShell =
+        allow === null &&
+        action.do === 'kubectl' &&
+        actions.every((other) => other.action.do !== 'kubectl');
+      actions.push({ at, action: opensShell ? { ...action, newShell: true } : action });
     }
   });
   return { actions, end: at + gap };

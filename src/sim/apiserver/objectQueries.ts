@@ -10,6 +10,7 @@ import type { KubeObject, Pod } from '../kube/types';
 import { addAuthenticatedGroup, createServiceAccountUser } from './auth/authentication';
 import { EMPTY_ATTRIBUTES, ruleAllows } from './auth/rbacAuthorizer';
 import { KINDS } from './kinds';
+import { getUnusualValue } from './server/etcdClient';
 import type { UserInfo } from './types';
 
 /** Returns a resource's objects by `NAMESPACE/NAME`; undefined for an unknown resource. */
@@ -22,8 +23,16 @@ export function createObjectQueries(
   return {
     select: { value: createLookup((query) => selectObjects(query, getObjects, countPods)) },
     endpoints: { value: createLookup((service) => countEndpoints(service, getObjects)) },
+    encrypted: { value: createLookup((key) => isEncrypted(key, getObjects)) },
     can: { value: createLookup((query) => isAllowed(query, getObjects)) },
   };
+}
+
+/** `RESOURCE/NAMESPACE/NAME`; undefined if there is no such object. */
+function isEncrypted(key: string, getObjects: GetObjects): boolean | undefined {
+  const [resource = '', ...name] = key.split('/');
+  const object = getObjects(resource)?.[name.join('/')];
+  return object && Boolean(getUnusualValue(object)?.encryptedWith);
 }
 
 /** Returns an object that has every key for which `answer` has a value. */

@@ -7,6 +7,8 @@ import { getActionClients } from './metadata';
 import { getClientOutcome, viewClient } from './observer';
 import type { ClientSpec, ClientState } from './types';
 
+export { terminal } from './terminalComponent';
+
 /** Component module of the etcd clients. */
 export const client: ComponentModule = {
   kinds: ['client'],

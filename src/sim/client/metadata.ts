@@ -35,6 +35,6 @@ export function getActionClients(actions: readonly AnyAction[]): string[] {
 }
 
 /** Whether a line of the terminal, or a script that it brings or saves, names etcd's tools. */
-export function mayRunEtcdctl(action: { readonly do: string }): boolean {
+function mayRunEtcdctl(action: { readonly do: string }): boolean {
   return /^(kubectl|input)$/.test(action.do) && /etcd[cu]tl/.test(JSON.stringify(action));
 }

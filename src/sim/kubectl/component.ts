@@ -44,7 +44,7 @@ function getKubectlState(world: ClusterWorld): KubectlState {
   return world.entities.get('kubectl/kubectl')?.state as KubectlState;
 }
 
-function createKubectlState(cluster: object, kube: KubeSpec, seed: number): KubectlState {
+export function createKubectlState(cluster: object, kube: KubeSpec, seed: number): KubectlState {
   return {
     ...createProcessState(kube.epoch, seed),
 

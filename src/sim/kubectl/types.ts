@@ -3,6 +3,7 @@
 import type { InferOutput } from 'valibot';
 import type { SortedMap } from '../kernel/sortedMap';
 import type { Micros } from '../kernel/types';
+import type { ApiResponse } from '../kube/api';
 import type { ApiConnection, ApiResult, RequestOptions } from '../kube/client/apiClient';
 import type { ApiStream, OutputChunk, StreamInput } from '../kube/podStreams';
 import type { ProcessState } from '../kube/processLifecycle';
@@ -65,6 +66,7 @@ export type KubectlBody =
       readonly line: string;
       readonly files?: Readonly<Record<string, string>> | undefined;
       readonly stdin?: string | undefined;
+      readonly newShell?: true;
       readonly member?: string | undefined;
     }
   | { readonly type: 'INTERRUPT' }
@@ -228,7 +230,7 @@ export interface RunningCommand extends KubectlCommand {
 }
 
 /** The result of a request or of a wait. */
-export type RequestResult = Omit<ApiResult, 'what' | 'request'>;
+export type RequestResult = Omit<ApiResult, 'what' | 'request'> & Pick<ApiResponse, 'headers'>;
 
 /**
  * Why a task failed: a Status from the server, or kubectl's own message. `task` is the index of

@@ -103,6 +103,8 @@ export type NetworkRequest =
       /** In the terminal: curl's TLS options, as PEM text, and its bearer token. */
       readonly client?: Readonly<Record<'authority' | 'certificate' | 'key' | 'token', string>> & {
         readonly isInsecure: boolean;
+        /** By lowercase name. */
+        readonly headers: Readonly<Record<string, string>>;
       };
     };
 

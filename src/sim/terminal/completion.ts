@@ -15,7 +15,7 @@ import { getTerminalState } from './workstation';
 
 export type PromptState = NonNullable<ReturnType<typeof readPromptState>>;
 
-/** Null in a cluster without Kubernetes. */
+/** Null in a cluster without Kubernetes, until its first shell line. */
 export function readPromptState(entities: Entities, now: Micros) {
   const state = entities.get('kubectl/kubectl')?.state as KubectlState | undefined;
   if (state === undefined) return null;

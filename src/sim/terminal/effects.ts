@@ -7,6 +7,7 @@ import type { StepContext } from '../kube/processLifecycle';
 import { type SendRequestBody, TRAFFIC_ID } from '../kube-proxy/types';
 import type { ProgramEffect } from '../kubectl/cli/program';
 import type { KubectlState, RequestResult, RunningCommand } from '../kubectl/types';
+import type { ClusterSpec } from '../spec';
 import type { TerminalHosts } from './hosts';
 import type { LineCallback, ShellJob, ToolCall } from './types';
 
@@ -15,6 +16,8 @@ export interface LineContext {
   readonly hosts: TerminalHosts;
   command: RunningCommand;
   job: ShellJob;
+  printError(text: string): void;
+  end(exit: number): void;
   updateCall(call: ToolCall, change: Partial<ToolCall>): void;
   /** The call goes on within this event. */
   resume(call: ToolCall, result: RequestResult): void;
@@ -36,6 +39,13 @@ export function performEffect(line: LineContext, call: ToolCall, effect: Program
   };
   const after = (delay: number | null) =>
     delay === null ? null : ctx.now + Math.max(0, Math.round(delay));
+  if ('request' in effect && (ctx.state.cluster as ClusterSpec).kube === null) {
+    line.printError(
+      'Orrery: this run has only etcd, so Kubernetes and its network are not simulated',
+    );
+    line.end(1);
+    return;
+  }
   switch (effect.kind) {
     case 'pause':
       line.updateCall(call, { wakeAt: after(effect.after) });

@@ -1,6 +1,11 @@
 /** Runs the generator of a call from one effect to the next. */
 
-import { nextWatchEvents, type Program, type ProgramEffect } from '../kubectl/cli/program';
+import {
+  nextWatchEvents,
+  type Program,
+  type ProgramEffect,
+  toWellFormed,
+} from '../kubectl/cli/program';
 import {
   type Disk,
   FileError,
@@ -139,8 +144,13 @@ function* runProgram(request: ProgramRequest, io: ToolIo, progress: Progress): P
   const name = path.slice(path.lastIndexOf('/') + 1);
   if (request.followsCommand && (name === 'kubectl' || name === 'k'))
     yield { kind: 'pause', after: KUBECTL_STARTUP_MICROS };
+  // Other tools put their arguments into URLs, which cannot hold raw bytes.
+  const words =
+    name === 'etcdctl'
+      ? args
+      : args.map((arg) => (arg.startsWith('--from-literal=') ? arg : toWellFormed(arg)));
   try {
-    const code = yield* withDeletionWatches(runTool(name, args, io));
+    const code = yield* withDeletionWatches(runTool(name, words, io));
     return { kind: 'exited', code, ...(progress.next && { next: progress.next }) };
   } catch (error) {
     if (error instanceof UnsimulatedError) return { kind: 'unsimulated', reason: error.text };

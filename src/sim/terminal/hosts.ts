@@ -18,7 +18,11 @@ import { TOOLS } from './tools';
 import type { TerminalState } from './types';
 
 const NODE_PATHS =
-  /^\/(etc\/(kubernetes|systemd|cni|containerd)|var\/(log|lib\/(kubelet|etcd|containerd)))(\/|$)/;
+  /^\/(etc\/(kubernetes|systemd|cni|containerd)|var\/log\/(pods|containers|syslog|kube[^/]*)|var\/lib\/(kubelet|etcd|containerd))(\/|$)/;
+const RUNTIME_PATHS = {
+  pattern: /^\/(var\/log\/(pods|containers|syslog)|(etc|opt|run|var\/lib)\/(cni|containerd))(\/|$)/,
+  hint: 'for logs, use crictl logs and journalctl',
+};
 const MANAGED_NODE_FILES: FileTree = {
   '/etc/resolv.conf': { kind: 'file', text: `nameserver ${HOST_DNS_ADDRESS}\n` },
 };
@@ -99,6 +103,7 @@ export class TerminalHosts implements Hosts {
     const { kube, now } = this;
     const node = getNodeName(host);
     const kubelet = readKubelet(this.entities, node ?? '');
+    const names = TOOLS.filter(({ needsNode }) => kubelet || !needsNode).map(({ name }) => name);
     const isContainer = host.includes('/');
     return {
       files: this.getFiles(host),
@@ -109,13 +114,15 @@ export class TerminalHosts implements Hosts {
       user: { uid: 0, gid: 0, name: 'root' },
       flavor: 'gnu',
       role: node === null ? 'workstation' : 'node',
-      tools: isContainer ? ['sh'] : SIMULATED_TOOLS,
-      programs: TOOLS.filter(({ needsNode }) => kubelet || !needsNode).map(
-        ({ name }) => `/usr/bin/${name}`,
-      ),
+      tools: isContainer ? ['sh'] : [...SIMULATED_TOOLS, ...names],
+      programs: names.map((name) => `/usr/bin/${name}`),
       ...(kubelet === null
         ? { unsimulatedPaths: { pattern: NODE_PATHS, hint: getNodeHint(kube) } }
-        : { address: kubelet.address, processes: listProcesses(kubelet, now) }),
+        : {
+            unsimulatedPaths: RUNTIME_PATHS,
+            address: kubelet.address,
+            processes: listProcesses(kubelet, now),
+          }),
     };
   }
 }

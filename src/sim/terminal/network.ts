@@ -116,7 +116,14 @@ function* callApiServer(
   const access = connect(config, spec, io.node ?? '');
   if (access instanceof Error) return { kind: 'refused', certificateProblem: access.message };
   const method = request.method === 'DELETE' ? 'DELETE' : 'GET';
-  const result = yield* requestApi({ method, path, timeout, retries: 0, ...access });
+  const result = yield* requestApi({
+    method,
+    path,
+    timeout,
+    headers: client.headers,
+    retries: 0,
+    ...access,
+  });
   if (result.code !== 0) return toReply(result);
   if (!result.error.includes('x509'))
     return { kind: /timeout|deadline/i.test(result.error) ? 'timeout' : 'refused' };

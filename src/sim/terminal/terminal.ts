@@ -1,7 +1,7 @@
 /** The terminal's entry points: what the user types, and what arrives for a running line. */
 
 import type { CallOutput } from '../client/types';
-import type { ApiWatch } from '../kube/api';
+import type { ApiResponse, ApiWatch } from '../kube/api';
 import { type ApiResult, removePendingRequests } from '../kube/client/apiClient';
 import { type ApiStream, isStreamStart, type StreamInput } from '../kube/podStreams';
 import { addNote } from '../kube/processLifecycle';
@@ -21,12 +21,13 @@ import { getLocation } from './hosts';
 import { getHosts, type KubectlContext, Line, saveSession } from './line';
 import { parseLine } from './parseLine';
 import type { LineCallback, ToolCall } from './types';
-import { addFiles, getTerminalState } from './workstation';
+import { addFiles, getTerminalState, resetSession } from './workstation';
 
 type TypedLine = Omit<Extract<KubectlBody, { type: 'TYPE' }>, 'type'>;
 
 export function startLine(ctx: KubectlContext, typed: TypedLine): void {
   const hosts = getHosts(ctx);
+  if (typed.newShell) saveSession(ctx, resetSession(getTerminalState(ctx.state).session));
   let { session } = getTerminalState(ctx.state);
   const { host, aliases, functions } = session;
   if (hosts.isOff(host) && typed.files === undefined) {
@@ -143,7 +144,11 @@ export function onLineResponse(ctx: KubectlContext, result: ApiResult): void {
       if (method !== 'GET' && error === '' && !/dryRun=|reviews(\?|$)/.test(path))
         line.command = { ...line.command, hasChanged: true };
       if (isWatch(request)) line.updateCall(call, { isWatchOpen: error === '' });
-      line.resume(call, withModelWarnings(result, ctx.state.spec as KubeSpec));
+      const { headers } = ctx.event.body as Partial<ApiResponse>;
+      line.resume(call, {
+        ...withModelWarnings(result, ctx.state.spec as KubeSpec),
+        ...(headers && { headers }),
+      });
     }
   });
 }

@@ -6,7 +6,7 @@ import type { Body, Entities, EntityId } from '../kernel/types';
 import type { Program } from '../kubectl/cli/program';
 import type { ConsoleIo } from '../kubectl/cli/runKubectl';
 import type { ControlPlaneSpec } from '../node/types';
-import { UnsimulatedError } from '../shell/limits';
+import { LimitError, UnsimulatedError } from '../shell/limits';
 import type { FileEntry, FileTree, NextCommand } from '../shell/types';
 import type { KubeSpec } from '../spec';
 
@@ -53,6 +53,14 @@ export const CLEAR_SCREEN = '\x1b[H\x1b[2J';
 /** How often a command with `-f` looks for new lines. */
 export const FOLLOW_INTERVAL_MICROS = 1_000_000;
 
+const MAX_FOLLOW_TURNS = 2_000;
+
+/** Waits for the next look. A command keeps all that it has read, so it cannot go on forever. */
+export function* pauseFollowing(turn: number): Program {
+  if (turn >= MAX_FOLLOW_TURNS) throw new LimitError(`following a log for more than ${turn} s`);
+  yield { kind: 'pause', after: FOLLOW_INTERVAL_MICROS };
+}
+
 export const getNodeName = (host: string) => host.split('/')[0] || null;
 
 /** The time since the run began. */
@@ -84,7 +92,7 @@ export function* callEntity(to: EntityId, body: Body): Program {
 }
 
 /** The entity that runs etcdctl is created only for a run whose commands name the program. */
-export function* readEtcdClient(): Program<Pick<ClientState, 'release' | 'members'>> {
+export function* readEtcdClient(): Program<ClientState> {
   const client = yield* inspect(
     (entities) => entities.get(`client/${VIEWER_CLIENT}`)?.state as ClientState | undefined,
   );

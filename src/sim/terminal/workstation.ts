@@ -6,9 +6,12 @@ import { DEFAULT_KUBECONFIG, MANAGED_KUBECONFIG } from '../kubectl/cli/kubeconfi
 import { normalizePath } from '../kubectl/cli/manifestFiles';
 import type { KubectlState } from '../kubectl/types';
 import { createLogin } from '../shell/sessions';
+import type { Session } from '../shell/state';
 import type { FileEntry, FileTree, Machine } from '../shell/types';
 import type { ClusterSpec } from '../spec';
 import type { TerminalState } from './types';
+
+export const NEW_SESSION: Session = { ...createLogin(''), outerLogins: [], status: 0 };
 
 const initialStates = new WeakMap<object, TerminalState>();
 
@@ -16,7 +19,7 @@ const initialStates = new WeakMap<object, TerminalState>();
 export function getTerminalState({ terminal, cluster }: KubectlState): TerminalState {
   if (terminal !== undefined) return terminal;
   const state = initialStates.get(cluster) ?? {
-    session: { ...createLogin(''), outerLogins: [], status: 0 },
+    session: NEW_SESSION,
     files: { '': { [DEFAULT_KUBECONFIG]: createKubeconfig(cluster as ClusterSpec) } },
   };
   initialStates.set(cluster, state);
@@ -46,4 +49,10 @@ export function addFiles(
     { kind: 'file', text, modifiedAt: now },
   ]);
   return { ...files, ...Object.fromEntries(added) };
+}
+
+/** Only the workstation's own variables stay, because a lab's timeline may set them for its trials. */
+export function resetSession(session: Session): Session {
+  const { variables } = session.outerLogins[0] ?? session;
+  return { ...NEW_SESSION, variables: { ...variables, ...NEW_SESSION.variables } };
 }

@@ -119,14 +119,22 @@ export function toReply({
   code,
   body,
   error,
-}: Pick<RequestResult, 'code' | 'body' | 'error'>): NetworkReply {
+  headers,
+}: Omit<RequestResult, 'warnings'>): NetworkReply {
   if (code === 0) return { kind: 'response', status: 500, body: `${error}\n` };
+  const fields = Object.entries(headers ?? {}).map(([name, value]) => [
+    name.replace(/\b[a-z]/g, (letter) => letter.toUpperCase()),
+    value,
+  ]);
   const isText = typeof body === 'string';
   return {
     kind: 'response',
     status: code,
     body: isText ? body : JSON.stringify(toGoJson(body), null, 2),
-    headers: { 'Content-Type': isText ? 'text/plain; charset=utf-8' : 'application/json' },
+    headers: {
+      'Content-Type': isText ? 'text/plain; charset=utf-8' : 'application/json',
+      ...Object.fromEntries(fields),
+    },
   };
 }
 

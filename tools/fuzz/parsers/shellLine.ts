@@ -1,9 +1,9 @@
 import { SIMULATED_TOOLS } from '../../../src/sim/shell/execute';
 import { LimitError, ShellError } from '../../../src/sim/shell/limits';
 import { advanceProcess, startLineProcess } from '../../../src/sim/shell/process';
-import { createLogin } from '../../../src/sim/shell/sessions';
 import type { FileTree, Machine } from '../../../src/sim/shell/types';
 import { parseLine } from '../../../src/sim/terminal/parseLine';
+import { NEW_SESSION } from '../../../src/sim/terminal/workstation';
 
 /** Runs a line of the terminal without a cluster, until it ends or waits. */
 export function runLineAlone(line: string, files: FileTree, stdin = '') {
@@ -12,8 +12,7 @@ export function runLineAlone(line: string, files: FileTree, stdin = '') {
     ...{ user: { uid: 0, gid: 0 }, flavor: 'gnu', role: 'workstation', tools: SIMULATED_TOOLS },
   };
   try {
-    const session = { ...createLogin(''), outerLogins: [], status: 0 };
-    const process = startLineProcess(parseLine(line), session, stdin);
+    const process = startLineProcess(parseLine(line), NEW_SESSION, stdin);
     const hosts = { getMachine: () => machine, setFiles() {} };
     const { output, exitCode } = advanceProcess(process, machine, undefined, hosts);
     return { output: output.map(({ text }) => text).join(''), exitCode };

@@ -23,3 +23,12 @@ export function withProgramName(text: string): string {
     ? command
     : `etcdctl ${command}`;
 }
+
+/** Whether a shell line names etcd's tools anywhere but in kubectl's arguments. */
+export function runsEtcdctl(line: string): boolean {
+  return /etcd[cu]tl/.test(line.replace(/\b(kubectl|k) ('[^']*'|"[^"`(]*"|[^\n;&|`(])*/g, ''));
+}
+
+/** kubernetes.io, "Operating etcd clusters for Kubernetes", Restoring an etcd cluster. */
+export const RESTART_REMARK =
+  'Orrery: restart every API server once etcd runs on the restored data. Without --bump-revision and --mark-compacted their watch caches do not notice the restore, so lists keep showing the state from before it';

@@ -143,7 +143,7 @@ function expandWord(word: Word, variables: ReadonlyMap<string, string>, line: st
 function rejectShellSyntax(line: string): CtlProblem {
   const [char = line] = /[<>|&;`]|\$(?=\()/.exec(line.replace(QUOTED_PATTERN, '')) ?? [];
   return problem(
-    `${char} is shell syntax, and this console has no shell`,
-    'write one command, without pipes and redirections; quote a value that contains this character',
+    `${char} is shell syntax, and the etcdctl action has no shell`,
+    'write the line with do: kubectl, which runs any shell line, or quote a value that contains this character',
   );
 }

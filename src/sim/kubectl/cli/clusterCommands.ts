@@ -7,6 +7,7 @@ import { compareStrings } from '../../kernel/lists';
 import type { DiscoveryList } from '../../kube/api';
 import { parseTime } from '../../kube/time';
 import type { KubeEvent, KubeList, Status } from '../../kube/types';
+import { readMachine } from '../../node/access';
 import { formatGoJson } from '../../text/goFormat';
 import { formatYaml } from '../../text/yamlWriter';
 import { readClientConfig } from './kubeconfig';
@@ -203,28 +204,38 @@ function* runApiResources(shell: Shell): Program {
 const CLIENT_VERSION = { major: '1', minor: '34', gitVersion: 'v1.34.5' };
 const KUSTOMIZE_VERSION = 'v5.7.1';
 
+/** A node reports its package's version. The commands are the same in all. */
+function* getClientVersion({ node }: Shell): Program<typeof CLIENT_VERSION> {
+  if (!node) return CLIENT_VERSION;
+  const { body } = yield {
+    kind: 'inspect',
+    read: (entities) => readMachine(entities, node)?.packages.kubectl?.version,
+  };
+  const [version, minor = ''] = /^1\.(\d+)\.\d+/.exec(String(body)) ?? [];
+  return version ? { major: '1', minor, gitVersion: `v${version}` } : CLIENT_VERSION;
+}
+
 function* runVersion(shell: Shell): Program {
+  const client = yield* getClientVersion(shell);
   const format = shell.getString('output');
   if (shell.args.length > 0) fatal(`extra arguments: [${shell.args.join(' ')}]`);
   if (!['', 'yaml', 'json'].includes(format)) fatal("--output must be 'yaml' or 'json'");
   if (format === '')
-    shell.out(
-      `Client Version: ${CLIENT_VERSION.gitVersion}\nKustomize Version: ${KUSTOMIZE_VERSION}\n`,
-    );
+    shell.out(`Client Version: ${client.gitVersion}\nKustomize Version: ${KUSTOMIZE_VERSION}\n`);
   const server = shell.getBool('client')
     ? undefined
-    : yield* getPath<typeof CLIENT_VERSION>(shell, '/version');
+    : yield* getPath<typeof client>(shell, '/version');
   const versions = {
-    clientVersion: CLIENT_VERSION,
+    clientVersion: client,
     kustomizeVersion: KUSTOMIZE_VERSION,
     serverVersion: server,
   };
   if (format !== '')
     shell.out(`${format === 'yaml' ? formatYaml(versions) : formatGoJson(versions, '  ')}\n`);
   else if (server !== undefined) shell.out(`Server Version: ${server.gitVersion}\n`);
-  if (server !== undefined && Math.abs(Number(server.minor) - Number(CLIENT_VERSION.minor)) > 1)
+  if (server !== undefined && Math.abs(Number(server.minor) - Number(client.minor)) > 1)
     shell.err(
-      `Warning: version difference between client (1.${CLIENT_VERSION.minor}) and server (1.${server.minor}) exceeds the supported minor version skew of +/-1\n`,
+      `Warning: version difference between client (1.${client.minor}) and server (1.${server.minor}) exceeds the supported minor version skew of +/-1\n`,
     );
 }
 

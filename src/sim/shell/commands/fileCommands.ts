@@ -19,6 +19,7 @@ import {
 } from '../files';
 import { CommandError, UnsimulatedError } from '../limits';
 import type { Run } from '../state';
+import { readInput } from '../tasks';
 import type { FileEntry } from '../types';
 import { type Command, type Context, tryFile, type Wording } from './context';
 import { diff } from './diff';
@@ -227,15 +228,9 @@ function transfer(context: Context): number {
     if (requireEntry(run, from).kind === 'directory' && name === 'cp' && !options.has('r'))
       throw new CommandError(`${isGnu ? '-r not specified; ' : ''}omitting directory '${source}'`);
     if (options.has('i') && findEntry(run, task.cwd, destination) !== undefined) {
-      // No question is needed if the answer changes nothing.
-      if (
-        name === 'mv' ||
-        findEntry(run, task.cwd, destination)?.text !== getEntry(run, from)?.text
-      )
-        throw new UnsimulatedError(
-          `the question of ${name} -i`,
-          `leave out -i to overwrite ${destination}`,
-        );
+      const answer = readInput(run, task, 'line') || 'y (answered by Orrery)\n';
+      context.err(`${name}: overwrite '${destination}'? ${answer}`);
+      if (!/^y/i.test(answer)) return;
     }
     const isCopied = tryFile(
       context,

@@ -61,12 +61,20 @@ function readClientOptions({ run, resolve }: Context, options: Options) {
       throw new CommandError(`The file '${file}' does not exist`, 2);
     return readFile(run, resolve(file));
   };
+  const fields = options
+    .getAll('H')
+    .join('\n')
+    .matchAll(/^([\w-]+): *(.*)/gm);
+  const { authorization = '', ...headers } = Object.fromEntries(
+    [...fields].map(([, name = '', value = '']) => [name.toLowerCase(), value]),
+  );
   return {
+    headers,
     isInsecure: options.has('k'),
     authority: read('cacert'),
     certificate: read('E'),
     key: read('key') || read('E'),
-    token: /^authorization: *bearer +(\S+)/im.exec(options.getAll('H').join('\n'))?.[1] ?? '',
+    token: /^bearer +(\S+)/i.exec(authorization)?.[1] ?? '',
   };
 }
 

@@ -140,7 +140,7 @@ export function createSed(io: FilterIo): Filter {
     ? [options.getAll('e'), options.operands]
     : [options.operands.slice(0, 1), options.operands.slice(1)];
   const commands = parseProgram(scripts.join('\n'), options.has('E'), charge);
-  if (options.has('i') && files.length === 0) throw new CommandError('no input files');
+  if (options.has('i') && files.length === 0) throw new CommandError('no input files', 4);
   return {
     files,
     backupSuffix,

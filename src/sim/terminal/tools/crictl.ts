@@ -4,7 +4,7 @@ import { hasMatch } from '../../apiserver/cel/re2';
 import { openStream, randomUint32 } from '../../kernel/random';
 import type { Micros } from '../../kernel/types';
 import { formatMicroTime } from '../../kube/time';
-import { type Program, sleep } from '../../kubectl/cli/program';
+import type { Program } from '../../kubectl/cli/program';
 import { formatTable } from '../../kubectl/cli/resources';
 import { isRunning } from '../../kubelet/containerd';
 import { readContainerLog } from '../../kubelet/runtime/containerLogs';
@@ -20,7 +20,7 @@ import {
   listContainers,
   readOwnNode,
 } from '../nodeState';
-import { FOLLOW_INTERVAL_MICROS, getRunTime, type Tool, type ToolIo } from '../tool';
+import { getRunTime, pauseFollowing, type Tool, type ToolIo } from '../tool';
 
 const SOCKET = '/run/containerd/containerd.sock';
 
@@ -133,7 +133,8 @@ function* printLogs(request: Request): Program {
   if (id === undefined) throw new FatalMessage(`previous terminated container ${name} not found`);
   const tail = /^(-|$)/.test(get('tail') ?? '') ? Infinity : parseCount(get('tail') ?? '');
   let shown: number | undefined;
-  for (let { node } = request; ; node = yield* readOwnNode(io)) {
+  for (let turn = 0; ; turn += 1) {
+    const node = yield* readOwnNode(io);
     const now = getRunTime(io);
     const { lines = [], dropped = 0 } = readContainerLog(node, pod.uid, id, now) ?? {};
     shown ??= dropped + lines.length - tail;
@@ -143,7 +144,7 @@ function* printLogs(request: Request): Program {
     }
     shown = dropped + lines.length;
     if (!has('f') || !listContainers(node).some((it) => it.id === id && isRunning(it, now))) return;
-    yield* sleep(FOLLOW_INTERVAL_MICROS);
+    yield* pauseFollowing(turn);
   }
 }
 

@@ -1,8 +1,11 @@
 /** etcdctl and etcdutl on the workstation, which reaches the members without certificates. */
 
+import { ETCDUTL_ADVICE } from '../../etcd/ctl/commands';
+import { RESTART_REMARK } from '../../etcd/ctl/commandText';
 import { getNamedMembers, parseCtlArgs } from '../../etcd/ctl/parseCtl';
 import { isCtlProblem } from '../../etcd/ctl/types';
 import { saveSnapshotFile } from '../../etcd/program/snapshotCommands';
+import { UnsimulatedError } from '../../shell/limits';
 import { inspect, readEtcdClient, runEtcdCall, type Tool } from '../tool';
 
 export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
@@ -14,8 +17,10 @@ export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
         io.err(`Error: ${problem}; ${remedy}\n`);
         return 1;
       };
-      const { release, members } = yield* readEtcdClient();
-      const call = parseCtlArgs([name, ...args], io.env, io.read('-') ?? '', release);
+      const { release, members, exportedVariables } = yield* readEtcdClient();
+      // Older links export variables with `etcdctl` actions.
+      const env = { ...exportedVariables, ...io.env };
+      const call = parseCtlArgs([name, ...args], env, io.read('-') ?? '', release);
       if (isCtlProblem(call)) return fail(call.problem, call.remedy);
       const member = io.member ?? members[0] ?? '';
       const unknown = yield* inspect((entities) =>
@@ -23,9 +28,15 @@ export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
       );
       if (unknown !== undefined)
         return fail(`there is no member ${unknown}`, `write one of ${members.join(', ')}`);
+      if (call.does === 'restore' && io.controlPlane?.externalEtcd.length === 0)
+        throw new UnsimulatedError('restoring from the workstation', 'scp the file to a node');
+      if (name === 'etcdctl' && (call.does === 'restore' || call.does === 'inspect'))
+        io.err(`Orrery: ${ETCDUTL_ADVICE}\n`);
       const { code, snapshot } = yield* runEtcdCall(call, member);
       if (snapshot && call.does === 'save' && io.controlPlane)
         yield* saveSnapshotFile(io, member, call.file, snapshot);
+      if (call.does === 'restore' && code === 0 && io.kube.kubelets.length > 0)
+        io.err(`${RESTART_REMARK}\n`);
       return code;
     },
   }),

@@ -14,7 +14,7 @@ import { JOURNALCTL } from './journalctl';
 import { runMinikube } from './minikube';
 import { SSH_TOOLS } from './ssh';
 import { SYSTEMD_TOOLS } from './systemctl';
-import { UTILITIES } from './utilities';
+import { RULES_HINT, UTILITIES } from './utilities';
 
 /** Of two tools with one name, the first that the machine has runs. */
 export const TOOLS: readonly Tool[] = [
@@ -38,12 +38,17 @@ export const TOOLS: readonly Tool[] = [
 ];
 
 const JSONPATH_HINT = 'kubectl itself picks fields with -o jsonpath';
-const RULES_HINT = 'try ssh NODE iptables-save, or kubectl get endpointslices';
+const PORTS_HINT = 'test a port with nc -z or curl -k';
 const HINTS: Readonly<Record<string, string>> = {
   jq: JSONPATH_HINT,
   yq: JSONPATH_HINT,
   complete: 'Tab completes kubectl and its aliases already',
   docker: 'the nodes run containerd, so use crictl',
+  whereis: 'use which',
+  ll: 'write ls -l',
+  netstat: PORTS_HINT,
+  ss: PORTS_HINT,
+  pgrep: 'try ps aux | grep NAME',
   ctr: 'use crictl',
   helm: 'render the chart with helm template, and drop the result on the page',
   top: 'try kubectl top or ps aux',

@@ -3,7 +3,6 @@
 import { hasMatch } from '../../apiserver/cel/re2';
 import type { Micros } from '../../kernel/types';
 import { parseTime } from '../../kube/time';
-import { sleep } from '../../kubectl/cli/program';
 import type { JournalEntry } from '../../node/types';
 import { parseCount } from '../../shell/commands/filter';
 import { formatDate } from '../../shell/commands/format';
@@ -11,7 +10,7 @@ import { parseDuration, parseOptions } from '../../shell/commands/options';
 import { UnsimulatedError } from '../../shell/limits';
 import { compilePattern } from '../../shell/patterns';
 import { readOwnNode } from '../nodeState';
-import { FOLLOW_INTERVAL_MICROS, getRunTime, type Tool, type ToolIo } from '../tool';
+import { getRunTime, pauseFollowing, type Tool, type ToolIo } from '../tool';
 
 const OPTIONS =
   'u,unit= n,lines= f,follow r,reverse b,boot S,since= o,output= g,grep= e,pager-end x,catalog l,full a,all no-pager';
@@ -50,7 +49,7 @@ export const JOURNALCTL: Tool = {
     const lines = get('n') ?? (has('f') ? '10' : 'all');
     let count = lines === 'all' ? Infinity : parseCount(lines);
     let last: JournalEntry | undefined;
-    for (;;) {
+    for (let turn = 0; ; turn += 1) {
       const { journal = [], bootedAt = 0 } = (yield* readOwnNode(io)).os ?? {};
       const found = journal
         .slice(last ? journal.lastIndexOf(last) + 1 : 0)
@@ -65,7 +64,7 @@ export const JOURNALCTL: Tool = {
       );
       if (!has('f')) return 0;
       [last, count] = [journal.at(-1), Infinity];
-      yield* sleep(FOLLOW_INTERVAL_MICROS);
+      yield* pauseFollowing(turn);
     }
   },
 };

@@ -10,6 +10,8 @@ import { sendFromNode } from '../network';
 import { changeOwnNode, getProcess, listContainers, readOwnNode } from '../nodeState';
 import { CLEAR_SCREEN, getNodeHint, getRunTime, runAtOnce, type Tool, type ToolIo } from '../tool';
 
+export const RULES_HINT = 'try ssh NODE iptables-save, or kubectl get endpointslices';
+
 const WATCH_SCRIPT =
   'while :; do screen=$(sh -c "$1" 2>&1); clear; printf "%s%s\\n" "$2" "$screen"; sleep "$3"; done';
 
@@ -67,6 +69,18 @@ export const UTILITIES: readonly Tool[] = [
     }),
   },
   {
+    name: 'kubelet',
+    description: '',
+    needsNode: true,
+    *run(args, io) {
+      if (args.join(' ') !== '--version')
+        throw new UnsimulatedError('a kubelet outside its unit', 'use systemctl');
+      const { os } = yield* readOwnNode(io);
+      io.out(`Kubernetes v${os?.packages.kubelet?.version.split('-')[0]}\n`);
+      return 0;
+    },
+  },
+  {
     name: 'su',
     description: '',
     run: runAtOnce((args, io) => {
@@ -83,7 +97,7 @@ export const UTILITIES: readonly Tool[] = [
       if (node === null || args.length > 0)
         throw new UnsimulatedError(
           `iptables-save ${node === null ? 'on the workstation' : 'with arguments'}`,
-          'try ssh NODE iptables-save',
+          RULES_HINT,
         );
       const reply = yield* sendFromNode(node, { kind: 'rules' });
       if (reply.kind === 'response') out(reply.body);

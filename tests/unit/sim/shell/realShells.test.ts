@@ -4,13 +4,20 @@
  */
 
 import { describe, expect, test } from 'vitest';
+import { DEBIAN_TOOLS } from '../../../../src/sim/shell/toolSets';
 import recorded from './realShells.json';
 import { DEBIAN, runScript, type Setup } from './runScript';
 
 const SETUPS: readonly (readonly ['ash' | 'dash' | 'bash', Setup])[] = [
   ['ash', {}],
   ['dash', { machine: DEBIAN }],
-  ['bash', { machine: DEBIAN, shell: 'bash' }],
+  [
+    'bash',
+    {
+      machine: { ...DEBIAN, tools: [...DEBIAN_TOOLS, 'hexdump', 'strings', 'xxd'] },
+      shell: 'bash',
+    },
+  ],
 ];
 
 describe.each(SETUPS)('%s', (dialect, setup) => {

@@ -1,0 +1,31 @@
+import type { ComponentModule } from '../contract';
+import { assert } from '../kernel/assert';
+
+let standalone: typeof import('../terminal/standalone') | undefined;
+
+const LINE_ACTION = /"do":"(kubectl|input|interrupt)"/;
+
+function getStandalone() {
+  assert(standalone !== undefined, 'the terminal is fetched before a run that uses it');
+  return standalone;
+}
+
+/** The terminal of a cluster without Kubernetes. Only a run that has a shell line loads it. */
+export const terminal: ComponentModule = {
+  kinds: ['kubectl'],
+  prepare: async (source) => {
+    if (!LINE_ACTION.test(JSON.stringify(source))) return;
+    standalone ??= await import('../terminal/standalone');
+    await standalone.loadConsole();
+  },
+  createResolver: () => () => getStandalone().terminalProcess,
+  getLateJoiners: (_, actions) => (LINE_ACTION.test(JSON.stringify(actions)) ? ['terminal'] : []),
+  bootstrap: (cluster, seed, lateJoiners) =>
+    lateJoiners.map(() => ({
+      id: 'kubectl/kubectl',
+      state: getStandalone().createStandaloneState(cluster, seed),
+      autoStart: false,
+    })),
+  view: () => [],
+  outcome: () => ({}),
+};
