@@ -124,8 +124,8 @@ lesson:
       - en: One etcd member is not a quorum, so nothing can be stored, not even a leader’s Lease.
         ko: etcd 멤버 1개는 쿼럼이 아니어서 아무것도 저장할 수 없어요. 리더의 리스도 갱신되지 않아요.
         when: 67s
-      - en: The request times out, but the pods on the workers keep running.
-        ko: 요청은 시간 초과로 끝나지만 워커 노드의 파드는 계속 실행돼요.
+      - en: kubectl times out, but the pods on the worker nodes keep running.
+        ko: kubectl은 시간 초과로 끝나지만 워커 노드의 파드는 계속 실행돼요.
         when: 124s
     real:
       - action: blocked

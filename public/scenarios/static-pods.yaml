@@ -76,7 +76,6 @@ lesson:
   - id: static-pods
     from: 18s
     stop: 18s
-    component: node
     show: [machines, pods, files, workers]
     clauses:
       - en: The scheduler cannot schedule itself, so systemd starts the kubelet, and the kubelet reads a folder.
@@ -89,6 +88,7 @@ lesson:
   - id: delete-the-pod
     from: 19s
     stop: 19s
+    component: scheduler
     clauses:
       - en: "kubectl lists these pods in the `kube-system` namespace."
         ko: "이 파드들은 kubectl로 `kube-system` 네임스페이스에서 볼 수 있어요."
@@ -153,6 +153,7 @@ lesson:
     real:
       - action: returned
   - id: edit-the-file
+    component: apiserver
     stop: { moment: looping, plus: 100ms }
     clauses:
       - en: The file also holds the component’s flags, and saving a change replaces the pod.

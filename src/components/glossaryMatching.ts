@@ -16,7 +16,9 @@ const TERM_BY_ENTITY_KIND: Readonly<Record<string, string>> = {
 /** Returns the term for the kind of an entity such as `replicaset/default/web`, or null. */
 export function findTermForEntity(entity: string): GlossaryEntry | null {
   const kind = entity.slice(0, entity.indexOf('/'));
-  const termName = (TERM_BY_ENTITY_KIND[kind] ?? kind).toLowerCase();
+  // On a machine, a container is named after its component, and a file is a static pod's.
+  const ownName = { container: entity.split('/')[2], file: 'static pod' }[kind];
+  const termName = (ownName ?? TERM_BY_ENTITY_KIND[kind] ?? kind).toLowerCase();
   return GLOSSARY.find(({ name }) => name.en.toLowerCase() === termName) ?? null;
 }
 

@@ -54,3 +54,8 @@ export function isSystemName(name: string): boolean {
     name,
   );
 }
+
+/** The same for an ID such as `pod/kube-system/etcd-cp-1`. */
+export function isSystemId(id: string): boolean {
+  return isSystemName(id.split('/kube-system/')[1] ?? '');
+}

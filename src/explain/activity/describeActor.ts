@@ -145,6 +145,8 @@ export function describeActor(
   const name =
     isOnlyInstance || (host && !activity?.startsWith('lease'))
       ? component
-      : `${component} (${host ?? instance})`;
+      : host && lang === 'ko'
+        ? `${host}의 ${component}`
+        : `${component} (${host ?? instance})`;
   return create(name, tone, instance || component, '가');
 }

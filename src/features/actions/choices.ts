@@ -5,7 +5,7 @@
 
 import type { ActionScene, AvailableAction, EntityView } from '../../actions/definition';
 import { getAvailableActions } from '../../actions/registry';
-import { isSystemName } from '../../explain/podNames';
+import { isSystemId } from '../../explain/podNames';
 import type { LocalizedText } from '../../i18n/text';
 import type { RunInput } from '../../scenario/types';
 import type { LabSpec } from '../../sim/consistency/types';
@@ -37,8 +37,7 @@ export function listMenuChoices(objects: Objects, { scenario, actions }: RunInpu
     (item === 'repairCloud' && action?.do === 'machine' && !done.has('machine'));
   // What kubeadm installs would bury the user's own objects. Their cards have the actions.
   const isSystem = ({ item, fullLabel, entities: [id = ''] }: Choice) =>
-    (item === 'untaint' && fullLabel.en.includes('control-plane')) ||
-    isSystemName(id.split('/kube-system/')[1] ?? '');
+    (item === 'untaint' && fullLabel.en.includes('control-plane')) || isSystemId(id);
   const { lab } = scenario.cluster;
   return [
     ...listChoices(objects).filter((choice) => !isDetour(choice) && !isSystem(choice)),

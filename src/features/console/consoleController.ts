@@ -173,7 +173,9 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   consoleStore.setState(({ clearedEventIds }) => ({
     clearedEventIds: clearedEventIds.filter((id) => transcript.some(({ event }) => event === id)),
   }));
-  if (!isInput && stdin === undefined && tryOpenKubectlEdit(store, command))
+  // Only the shell knows which editor a variable names.
+  const hasEditorVariable = transcript.some((entry) => /export \w*EDITOR=/.test(entry.line));
+  if (!isInput && !hasEditorVariable && stdin === undefined && tryOpenKubectlEdit(store, command))
     return waitForEditor(orrery);
 
   // Lines that were pasted together follow each other at once, as in a script.

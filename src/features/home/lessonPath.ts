@@ -129,7 +129,7 @@ export const LESSON_PATH: readonly Chapter[] = [
   },
   {
     slug: 'kubeadm',
-    name: { en: 'Control plane nodes', ko: '컨트롤 플레인 노드' },
+    name: { en: 'kubeadm clusters', ko: 'kubeadm 클러스터' },
     topics: { en: 'Static pods, certificates, upgrades', ko: '스태틱 파드, 인증서, 업그레이드' },
     component: 'apiserver',
     lessons: ['static-pods', 'high-availability'],

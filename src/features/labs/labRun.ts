@@ -142,7 +142,7 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       const route = { kind: 'custom', document: null } as const;
       // An open component would point at the cause.
       const panels = scenario.cluster.kube !== null && {
-        panels: [scenario.panels.includes('machines') ? 'machines' : 'cluster'] as const,
+        panels: [scenario.cluster.kube.controlPlane ? 'machines' : 'cluster'] as const,
       };
       store.setState({
         place: { page: 'stage', route, explicit, ...panels, notice: null },

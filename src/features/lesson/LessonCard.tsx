@@ -111,7 +111,9 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
         typeof value === 'string' ? getDisplayName(value) : value,
       ]),
     );
-  const name = getDisplayName(shortName);
+  const name = getDisplayName(
+    /^(container|file)\//.test(selection) ? selection.replace(/.*\//, '') : shortName,
+  );
   // Explaining a pod's placement needs scores, which have their own lessons.
   const mayExplain = topic === 'scheduler' || !selection.startsWith('pod/');
   const explanation = mayExplain && !isTerminating ? answer : null;
@@ -163,7 +165,7 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
             </button>
           )}
           {/* A link, a zone or an empty slot has no details to show. */}
-          {selection.includes('/') && !selection.startsWith('zone/') && (
+          {selection.includes('/') && !/^(zone|about)\//.test(selection) && (
             <button
               type="button"
               className="link"

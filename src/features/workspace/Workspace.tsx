@@ -73,8 +73,9 @@ export function Workspace(props: WorkspaceProps) {
     (state) => hasMap(state) && listSwitchPanels(state).length > 1,
   );
   const isTight =
-    variant === 'projector' || (variant !== 'article' && width < MIN_ONE_ROW_BAND_WIDTH);
-  const isBandStacked = hasMapSwitch && isTight && !labRules && !compact;
+    variant === 'projector' ||
+    (variant !== 'article' && (!!labRules || width < MIN_ONE_ROW_BAND_WIDTH));
+  const isBandStacked = hasMapSwitch && isTight && (!isBare || hasMachines) && !compact;
   const dockPlace = placeDock(width, height, isProjectedMap);
   const Main = isNested ? 'div' : 'main';
   return (

@@ -1,7 +1,9 @@
 /** The inspector's list of all objects in the cluster. */
 
+import { isSystemId } from '../../explain/podNames';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { select } from '../../store/store';
+import { useHidesCauses } from '../map/useMapModel';
 import { objectListTexts } from './objectTexts';
 
 /** If a kind has more rows, the unhealthy ones are listed first. */
@@ -12,7 +14,14 @@ export default function ObjectList() {
   const { store } = useOrrery();
   const texts = objectListTexts[useOrreryState(({ view }) => view.lang)];
   const objects = useOrreryState(({ instant }) => instant.objects);
-  const views = [...objects.values()];
+  // The user's objects come first, and in a lab the system's would point at the fault.
+  const hidesCauses = useHidesCauses();
+  const isSystem = (view: object) => 'id' in view && isSystemId(String(view.id));
+  const all = [...objects.values()];
+  const views = [
+    ...all.filter((view) => !isSystem(view)),
+    ...(hidesCauses ? [] : all.filter(isSystem)),
+  ];
   const workloads = views.filter((view) => view.kind === 'workload');
   const pods = views.filter((view) => view.kind === 'pod');
   const nodes = views.filter((view) => view.kind === 'node');

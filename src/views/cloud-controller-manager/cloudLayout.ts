@@ -82,7 +82,8 @@ export function layoutCloud(input: CloudLayoutInput): Size & { readonly marks: M
   const getPitch = (maxRows: number) =>
     (input.height - fixed) / bands.reduce((sum, band) => sum + countRows(band, maxRows), 0);
   const maxRows =
-    [8, 6, 4, 3].find((count) => getPitch(count) >= MIN_ROW_PITCH) ?? (canGrow ? 4 : 2);
+    (canGrow ? [8] : [8, 6, 4, 3]).find((count) => getPitch(count) >= MIN_ROW_PITCH) ??
+    (canGrow ? 6 : 2);
   const pitch = Math.max(canGrow ? MIN_ROW_PITCH + 1 : 0, Math.min(44, getPitch(maxRows)));
   const columns = getColumns(input);
   // In a wide layout, the controllers share the height that the rows do not need.

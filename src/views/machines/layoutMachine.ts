@@ -51,9 +51,12 @@ export function layoutMachine(
   const space = bounds.height - HEADER_HEIGHT - strip - padding / 2;
   const folder = FOLDER_SIZES.find(({ height, pitch }) => space >= height + slots.length * pitch);
   const folderHeight = context.layers?.has('files') === false ? 0 : (folder?.height ?? 0);
-  const pitch = Math.min(MAX_ROW_PITCH, (space - folderHeight) / slots.length);
+  const pitch = Math.min(
+    MAX_ROW_PITCH + (folderHeight > 0 ? 4 : 16),
+    (space - folderHeight) / slots.length,
+  );
   const top = bounds.y + HEADER_HEIGHT + folderHeight;
-  const gap = pitch >= 44 ? 6 : pitch >= 26 ? 4 : 2;
+  const gap = pitch >= 44 ? Math.max(6, pitch - 52) : pitch >= 26 ? 4 : 2;
   // The API server's wire passes on the right.
   const folderArea = area(
     x,
@@ -166,7 +169,7 @@ export function layoutSlot(
   const { width, height } = bounds;
   const facts = listFacts(context, slot);
   const isRoomy = width >= 215 && height >= MIN_TWO_LINE_HEIGHT;
-  const [iconX, radius, x] = isRoomy ? [21, 7, 39] : width >= 185 ? [16, 6, 29] : [12, 5, 23];
+  const [iconX, radius, x] = isRoomy ? [21, 7, 39] : width >= 182 ? [16, 6, 29] : [12, 5, 23];
   const room = width - x - 6;
   const isFailing = state === 'failing' || /^(paused|cutOff)$/.test(role);
   const isMissing = /^(noFile|stopped)$/.test(role);

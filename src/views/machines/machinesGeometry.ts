@@ -34,7 +34,9 @@ export function computeMachinesGeometry(
   const hasPending = hasWorkers && layers?.has('pending') !== false;
 
   const sideWidth = Math.round(width * (count < 2 ? 0.45 : 0.2));
-  const footHeight = Math.round(Math.max(42, hasFrames ? 0.23 * height : 0.15 * height));
+  const footHeight = Math.round(
+    Math.max(height < 300 ? 42 : 62, (hasFrames ? 0.23 : 0.15) * height),
+  );
   const rest = isBeside
     ? area(width - sideWidth, top, sideWidth, bottom - top)
     : area(0, bottom - footHeight, width, footHeight);

@@ -10,6 +10,7 @@ import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { area } from '../../viz/geometry';
 import { PodChip } from '../../viz/PodChip';
+import { indexPods } from './buildNodes';
 import { layoutNode } from './layoutNode';
 import { mapTexts } from './mapTexts';
 import { OpenNodeContext } from './OpenCard';
@@ -56,16 +57,28 @@ export default function KubeletPanel({ instant, side, size, variant }: PanelProp
   const texts = kubeletTexts[lang];
   const { onSelect } = usePanelSelection(side);
   const model = useMapModel(instant.objects);
-  const { nodes } = model;
+  const nodes = [...model.nodes, ...(model.controlPlaneNodes ?? [])];
   const [openId, selected] = [useContext(OpenNodeContext), useOpenNode(nodes)];
-  const node = nodes.find(({ id }) => id === openId) ?? selected;
-  if (node === undefined) return null;
+  const shown = nodes.find(({ id }) => id === openId) ?? selected;
+  if (shown === undefined) return null;
+  // The inside of a node also has the system pods that the map leaves out.
+  const systemPods = [...instant.objects.values()]
+    .filter((view) => view.kind === 'pod')
+    .filter((pod) => pod.node === shown.name && !shown.pods.some(({ id }) => id === pod.id));
+  const node = {
+    ...shown,
+    systemMilliCpu: 0,
+    pods: [...shown.pods, ...indexPods(systemPods, []).byId.values()],
+  };
   const view = instant.objects.get(node.id);
   const running = view?.kind === 'kubelet' ? view.pods : [];
   const ids = [...new Set([...node.pods, ...running].map(({ id }) => id))];
   const scale = variant === 'article' ? 1 : 1.4;
   const width = size.width / scale;
-  const rows = Math.min(6, Math.ceil((node.pods.length * 96) / (width - 16)) || 1);
+  const rows = Math.min(
+    6,
+    Math.ceil(((node.pods.length + systemPods.length) * 96) / (width - 16)) || 1,
+  );
   const bounds = area(1, 1, width - 2, 66 + 28 * rows);
   const marks = layoutNode({ lang, model, texts: mapTexts[lang] }, node, bounds);
   return (

@@ -23,7 +23,7 @@ export default function MapPanel(props: PanelProps) {
   const part = panel?.inside ?? null;
   const { selection, onSelect } = usePanelSelection(side);
   const model = useMapModel(instant.objects);
-  const node = useOpenNode(model.nodes);
+  const node = useOpenNode([...model.nodes, ...(model.controlPlaneNodes ?? [])]);
   const rootRef = useReturnFocus(part, node?.name);
   const handleSelect = useCallback(
     (id: string | null) => {

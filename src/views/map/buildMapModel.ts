@@ -1,6 +1,6 @@
 /** Builds the map's model from the view objects of a frame. */
 
-import { isSystemName } from '../../explain/podNames';
+import { isSystemId } from '../../explain/podNames';
 import type { ObjectSource } from '../../scenario/panel';
 import type { RequestStage } from '../../sim/apiserver/types';
 import type { ProviderView } from '../../sim/cloud-controller-manager/types';
@@ -144,10 +144,11 @@ function groupByKind(views: Iterable<ViewObject>): ListViews {
 
 /** What kubeadm installs is left out, except for an add-on's pod that fails. */
 function isWorthDrawing(view: ViewObject): boolean {
-  const [, namespace, name = ''] = 'id' in view ? String(view.id).split('/') : [];
-  if (namespace !== 'kube-system' || !isSystemName(name)) return true;
+  if (!('id' in view) || !isSystemId(view.id)) return true;
   return (
-    view.kind === 'pod' && /^(coredns|kube-proxy)/.test(name) && getPodState(view) === 'failing'
+    view.kind === 'pod' &&
+    /^(coredns|kube-proxy)/.test(view.name) &&
+    getPodState(view) === 'failing'
   );
 }
 

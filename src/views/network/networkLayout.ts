@@ -198,5 +198,16 @@ function getHostEndpoint(objects: ObjectSource, name: string): LinkEndpoint {
     (object): object is ViewObject & ProcessView => 'status' in object && object.name === name,
   );
   const { id = name, status = 'running' } = processView ?? {};
-  return { id, name, status, membership: 'none', role: 'follower', term: 0 };
+  // A machine is on the network even while its kubelet is stopped.
+  const isOn = [...objects.values()].some(
+    (view) => view.kind === 'machine' && view.name === name && !view.isOff,
+  );
+  return {
+    id,
+    name,
+    status: isOn && status === 'stopped' ? 'running' : status,
+    membership: 'none',
+    role: 'follower',
+    term: 0,
+  };
 }

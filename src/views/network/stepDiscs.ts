@@ -10,6 +10,9 @@ import { centerArea, getRingPosition } from '../etcd/ringGeometry';
 import type { HostLayout } from './cutGeometry';
 import type { NetworkTexts } from './texts';
 
+/** A control plane node is drawn as its etcd member. */
+const toHostId = (id: string) => id.replace(/.*(?=cp-\d$)/, 'etcd/');
+
 export function layoutStepDiscs(
   { marks, rows, r }: HostLayout,
   size: Size,
@@ -21,7 +24,10 @@ export function layoutStepDiscs(
   const pitch = 2 * STEP_RING_RADIUS - 3;
   for (const [i, step] of (command?.steps ?? []).entries()) {
     // What the user does to the whole network has no entity.
-    const keys = step.entities.length === 0 ? ['partition'] : step.entities;
+    const keys =
+      step.entities.length === 0
+        ? ['partition']
+        : step.entities.flatMap((id) => [id, toHostId(id)]);
     for (const anchor of marks.filter(({ key }) => keys.includes(key))) {
       const host = rows.flat().find(({ id }) => id === anchor.key);
       // Around the side of a host that faces out of the ring, or along the top of anything else.

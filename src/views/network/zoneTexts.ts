@@ -6,7 +6,7 @@ import type { ZoneComponent, ZonesView } from './zonesView';
 type LabelVariants = readonly [long: string, short: string, why: string];
 
 const en = {
-  zone: (name: string) => `zone ${name}`,
+  zone: (name: string) => (/^zone\b/.test(name) ? name : `zone ${name}`),
   zoneHint: 'The hosts of a zone share their power supply and their link to other zones.',
   cutOff: 'cut off',
   isolatedZoneHint: 'Its hosts are running and reach each other, but no other zone.',

@@ -1,8 +1,10 @@
 /** Builds the view model of the `zones` figure. */
 
+import { isSystemId } from '../../explain/podNames';
 import type { ObjectSource } from '../../scenario/panel';
 import type { NodeView, PodView } from '../../sim/apiserver/objectViews';
 import { getQuorumSize } from '../../sim/etcd/raft/commit';
+import { getProcessHost } from '../../sim/node/topology';
 import type { ViewObject } from '../../sim/viewObject';
 
 /**
@@ -65,7 +67,8 @@ export function buildZonesView(objects: ObjectSource): ZonesView {
     views.filter((view): view is Extract<ViewObject, { kind: K }> => view.kind === kind);
   const [network] = getViews('network');
   const cuts = new Set(network?.cuts.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]));
-  const canReach = (host: string, other: string) => !cuts.has(`${host} ${other}`);
+  const canReach = (host: string, other: string) =>
+    !cuts.has(`${getProcessHost(host)} ${getProcessHost(other)}`);
   const arePartitioned = (hosts: readonly string[], others: readonly string[]) =>
     others.length > 0 && hosts.every((host) => others.every((other) => !canReach(host, other)));
 
@@ -110,12 +113,12 @@ export function buildZonesView(objects: ObjectSource): ZonesView {
 
   const runningPods = getViews('kubelet').flatMap(({ name: node, pods }) =>
     pods
-      .filter((pod) => pod.containers.some((item) => item.isRunning))
+      .filter((pod) => !isSystemId(pod.id) && pod.containers.some((item) => item.isRunning))
       .map(({ id }) => ({ id, node })),
   );
-  const storedPods = getViews('pod').toSorted((a, b) =>
-    a.createdAt + a.id < b.createdAt + b.id ? -1 : 1,
-  );
+  const storedPods = getViews('pod')
+    .filter(({ id }) => !isSystemId(id))
+    .toSorted((a, b) => (a.createdAt + a.id < b.createdAt + b.id ? -1 : 1));
   const isSamePod = (pod: (typeof runningPods)[number]) => (other: typeof pod) =>
     pod.id === other.id && pod.node === other.node;
   const findWorkload = (id = '') => getViews('workload').find((workload) => workload.id === id);
@@ -136,6 +139,10 @@ export function buildZonesView(objects: ObjectSource): ZonesView {
     };
   }
 
+  // A control plane node is drawn as its components.
+  const isDrawn = ({ name }: { name: string }) =>
+    storedPods.some(({ node }) => node === name) ||
+    !getViews('machine').some((item) => item.name === name && item.role === 'control-plane');
   const zones = Object.entries(network?.zones ?? {});
   const isManaged = components.some(
     ({ kind, state }) => kind === 'controllers' && state === 'works',
@@ -150,8 +157,8 @@ export function buildZonesView(objects: ObjectSource): ZonesView {
         zones.flatMap(([other, otherHosts]) => (other === name ? [] : otherHosts)),
       ),
       isCutFromPrevious: arePartitioned(zoneHosts, zones[i - 1]?.[1] ?? []),
-      components: components.filter((item) => zoneHosts.includes(item.name)),
-      nodes: nodes.filter((item) => zoneHosts.includes(item.name)),
+      components: components.filter((item) => zoneHosts.includes(getProcessHost(item.name))),
+      nodes: nodes.filter((item) => zoneHosts.includes(item.name) && isDrawn(item)),
     })),
     pods: [
       ...storedPods.map((item) => toZonePod(item, item)),

@@ -124,6 +124,7 @@ export function buildWorkloadHistory(
       .flatMap((item) => [item, getOwner(item), getOwner(getOwner(item))])
       .find((item) => roots.includes(item)) ??
     roots.find((item) => getReplicaCounts(item).have < getReplicaCounts(item).wanted) ??
+    roots.find(({ metadata }) => metadata.namespace !== 'kube-system') ??
     roots[0];
   if (root === undefined) return null;
   const shortfall = buildShortfallView(run, root);

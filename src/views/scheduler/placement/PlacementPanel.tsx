@@ -1,3 +1,4 @@
+import { isSystemId } from '../../../explain/podNames';
 import '../../../viz/sheetFigure.css';
 import { useState } from 'react';
 import { usePanelQuery } from '../../../hooks/queryHooks';
@@ -28,7 +29,9 @@ export default function PlacementPanel({ instant: frame, size, side, variant }: 
   const figureViews = usePanelQuery('figureViews', { figure: 'placement' }, side);
   if (figureViews === undefined) return <div data-busy />;
   // Hide in-flight messages, which would only flicker without a lesson's slow motion.
-  const staticObjects = [...frame.objects.values()].filter(({ kind }) => kind !== 'flight');
+  const staticObjects = [...frame.objects.values()].filter(
+    (view) => view.kind !== 'flight' && !(view.kind === 'pod' && isSystemId(view.id)),
+  );
   const viewsByKey = new Map(figureViews);
   const objects = {
     get: (key: string) => viewsByKey.get(key) ?? frame.objects.get(key),
