@@ -51,7 +51,7 @@ export function createPositionRecorder(text: string, base: number) {
         // An empty item may have no node.
         while (result[index] === null && child.result !== null) index += 1;
         children.push([index++, toPosition(child)]);
-      } else if (text[skipBlanks(child.to)] === ':' && child.result !== null)
+      } else if (text[skipBlanks(child.to)] === ':' && typeof child.result !== 'object')
         children.push([String(child.result), toPosition(nodes[i + 1] ?? child, child)]);
     return {
       offset: base + skipBlanks(keyNode.from),

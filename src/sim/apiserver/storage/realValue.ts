@@ -71,9 +71,14 @@ function completeObject(kind: Kind | null, fields: Exclude<Decoded, string>): Ku
   return withField(object, 'status', { ...zeros, ...typed.status });
 }
 
+/** Labels and annotations are opaque text, and a Job's selector is the server's own addition. */
+const HARMLESS_FIELD = /[ .]metadata\.(labels|annotations)\b|^Job spec\.selector$/;
+
+/** A real server validates nothing on read. This finds what the simulated components rely on. */
 function findFlaw(key: string, kind: Kind | null, object: KubeObject): string | undefined {
+  const isAgeUsed = 'status' in object || object.kind === 'Event';
   const missing = (['name', 'uid', 'creationTimestamp'] as const).find(
-    (field) => !object.metadata[field],
+    (field) => !object.metadata[field] && (isAgeUsed || field !== 'creationTimestamp'),
   );
   if (missing) return `it has no metadata.${missing}`;
   if (!belongsUnder(key, object)) return 'its name or namespace does not match its key';
@@ -86,7 +91,10 @@ function findFlaw(key: string, kind: Kind | null, object: KubeObject): string | 
     return 'an entry of metadata.managedFields is incomplete';
   const cause = kind
     ?.validate(object, null)
-    .find(({ message }) => !message?.endsWith(DISALLOWED_BY_POLICY));
+    .find(
+      ({ field, message }) =>
+        !HARMLESS_FIELD.test(`${kind.kind} ${field}`) && !message?.endsWith(DISALLOWED_BY_POLICY),
+    );
   return cause && `${cause.field}: ${cause.message}`;
 }
 
