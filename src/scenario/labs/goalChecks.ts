@@ -42,13 +42,23 @@ export function createConstraintMonitor(
   const roots = [...new Set(paths.map(({ path }) => path.split('.', 1).join()))];
   const readers = roots.map((root) => [root, createPathReader(root, runContext)] as const);
   let last: Readonly<Record<string, unknown>> | null = null;
+  const values: unknown[] = [];
   return (event, world) => {
     if (!readers.some(([, reader]) => reader.isChangedBy(event))) return null;
     const outcome = Object.fromEntries(
       readers.map(([root, reader]) => [root, reader.read(world, event.at)]),
     );
-    if (last !== null && roots.every((root) => last?.[root] === outcome[root])) return null;
+    const changedRoots = roots.filter((root) => last?.[root] !== outcome[root]);
+    // Some roots, such as `machines`, are new objects after every event.
+    const changed = paths.filter(({ path }, i) => {
+      if (!changedRoots.some((root) => path.startsWith(root))) return false;
+      const before = values[i];
+      values[i] = getByPath(outcome, path);
+      return before === undefined || before !== values[i] || path.includes('*');
+    });
+    const isFirst = last === null;
     last = outcome;
+    if (!isFirst && changed.length === 0) return null;
     const results = evaluateChecks(checks, outcome);
     return results.every(({ ok }) => ok) ? null : { at: event.at, checks: results };
   };
