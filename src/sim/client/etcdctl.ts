@@ -106,7 +106,7 @@ function startCall(
   const shell = {
     endpoints,
     ...(call.endpoints.some(isLoopback) && { localMember: member }),
-    release: client.release,
+    release: call.release ?? client.release,
     file: file?.store ?? null,
   };
   const hosts = endpoints.map((endpoint) => resolveEndpoint(shell, endpoint));

@@ -48,7 +48,7 @@ function collectOutput(
       const text = printWatchResponse(
         event.body as WatchResponseBody,
         String(data.error),
-        { release: client.release, format: call.format, isHex: call.isHex },
+        { release: call.release ?? client.release, format: call.format, isHex: call.isHex },
         () => entities?.get(event.from)?.state as MemberState,
       );
       return [{ stream: data.error === '' ? 'stdout' : 'stderr', text }];

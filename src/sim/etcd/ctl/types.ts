@@ -3,7 +3,7 @@
 import type { KvRequest, LocalRequest } from '../kv/types';
 import { toPrefixInterval } from '../mvcc/keys';
 import type { KeyInterval } from '../mvcc/types';
-import type { EtcdChange } from '../release';
+import type { EtcdChange, EtcdRelease } from '../release';
 
 /** The user who runs a command (`--user`). Only the password's digest is kept. */
 export interface CtlUser {
@@ -70,6 +70,8 @@ export type CtlVariables = Readonly<Record<string, string>>;
 /** A parsed command line with its global flags. */
 export type CtlCall = CtlAction &
   CtlGlobals & {
+    /** That of a node's etcdctl, which follows the node's member through upgrades. */
+    readonly release?: EtcdRelease;
     /** The shell's variables after the line, if it changes them. */
     readonly exported?: CtlVariables;
   };

@@ -1,7 +1,7 @@
 /** etcdctl and etcdutl on a node, where certificates and snapshots are files. */
 
 import { loadKeyPair, parseCertificates } from '../../kubeadm/pki/certificates';
-import { getTime, listEntries, SECOND } from '../../kubeadm/tools/machine';
+import { getTime, SECOND } from '../../kubeadm/tools/machine';
 import { type Program, sleep } from '../../kubectl/cli/program';
 import { getParent } from '../../shell/files';
 import { inspect, runEtcdCall, type Tool, type ToolIo } from '../../terminal/tool';
@@ -69,14 +69,11 @@ function loadClientTls(io: ToolIo, { tls = {} }: CtlCall) {
 }
 
 function checkSavePath(io: ToolIo, path: string): void {
-  const isDirectory = (name: string) =>
-    name === '/' ||
-    io.getFileTree()[name]?.kind === 'directory' ||
-    listEntries(io, name).length > 0;
+  const isDirectory = (name: string) => io.findEntry(name)?.kind === 'directory';
   if (isDirectory(io.resolve(path)))
     throw new EtcdToolError(`could not rename ${path}.part to ${path} (file exists)`);
   const parent = getParent(io.resolve(path));
-  if (!isDirectory(parent) && !/^\/(tmp|root|home|opt|srv|mnt)$/.test(parent))
+  if (!isDirectory(parent))
     throw new EtcdToolError(
       `could not open ${path}.part (open ${path}.part: no such file or directory)`,
     );
@@ -147,9 +144,9 @@ function* run(program: string, args: readonly string[], io: ToolIo): Program<num
   const bare = parse('');
   const call = 'lacksValue' in bare || args.includes('txn') ? parse(io.read('-') ?? '') : bare;
   if (isCtlProblem(call)) throw new EtcdToolError(`${call.problem}\nOrrery: ${call.remedy}`);
-  if (call.does === 'version') return (yield* runEtcdCall(call, name)).code;
+  if (call.does === 'version') return (yield* runEtcdCall({ ...call, release }, name)).code;
   if (call.does !== 'restore' && call.does !== 'inspect')
-    return yield* runRemote(io, call, members);
+    return yield* runRemote(io, { ...call, release }, members);
   if (program === 'etcdctl')
     io.err(
       `Deprecated: Use \`etcdutl snapshot ${call.does === 'restore' ? 'restore' : 'status'}\` instead.\n\n`,

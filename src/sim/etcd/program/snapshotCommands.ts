@@ -79,4 +79,7 @@ export function* restoreSnapshotFile(
   writeFiles(io, createDataDirectory(io.resolve(directory), { ...kept, restore }));
   const fields = JSON.stringify({ path: file, 'data-dir': directory });
   io.err(`${formatTimestamp(getTime(io), 0)}\tinfo\trestored snapshot\t${fields}\n`);
+  io.err(
+    'Orrery: once etcd runs on this directory, restart the API servers and the other components, whose caches are newer\n',
+  );
 }

@@ -3,6 +3,7 @@
 import { getDefaultSnapshotCount, getEtcdRelease } from '../../etcd/release';
 import { listControlPlaneNodes } from '../../node/topology';
 import type { ControlPlaneSpec } from '../../node/types';
+import { getParent } from '../../shell/files';
 import type { ClusterSpec, KubeSpec } from '../../spec';
 import { formatYaml } from '../../text/yamlWriter';
 import { toFile } from '../pki/certificateFiles';
@@ -26,8 +27,16 @@ function findExtraArgs(
   );
 }
 
+/** An input is mounted as a file, and an output by its directory. */
 function mountFile(name: string, path: string, readOnly: boolean): HostPathMount {
-  return { name, hostPath: path, mountPath: path, readOnly, pathType: 'FileOrCreate' };
+  const hostPath = readOnly ? path : getParent(path);
+  return {
+    name,
+    hostPath,
+    mountPath: hostPath,
+    readOnly,
+    pathType: readOnly ? 'File' : 'DirectoryOrCreate',
+  };
 }
 
 /** `node` selects the API server whose flags are used; the default is the first. */

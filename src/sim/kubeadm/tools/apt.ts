@@ -71,7 +71,11 @@ function listAvailable(io: ToolIo): string[] {
 
 function getInstalled({ packages }: Context, name: string): InstalledPackage {
   const installed = getOwn(packages, name);
-  if (installed === undefined) throw new UnsimulatedError(`the package ${name}`);
+  if (installed === undefined)
+    throw new UnsimulatedError(
+      `the package ${name}`,
+      'apt has kubeadm, kubelet and kubectl, and help lists the tools that are installed',
+    );
   return installed;
 }
 
@@ -177,6 +181,8 @@ function showhold(ctx: Context): void {
 }
 
 function madison(ctx: Context): void {
+  if (listAvailable(ctx.io).length === 0)
+    ctx.io.err('Orrery: there is no package list; run apt-get update\n');
   for (const name of ctx.names) {
     getInstalled(ctx, name);
     for (const version of listAvailable(ctx.io))

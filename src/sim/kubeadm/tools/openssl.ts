@@ -2,7 +2,7 @@
 
 import { formatDate } from '../../shell/commands/format';
 import { CommandError, getOwn, UnsimulatedError } from '../../shell/limits';
-import type { Tool, ToolIo } from '../../terminal/tool';
+import { runAtOnce, type Tool, type ToolIo } from '../../terminal/tool';
 import {
   type Certificate,
   deriveHex,
@@ -128,9 +128,8 @@ export const openssl: Tool = {
   name: 'openssl',
   description: 'Read a certificate: openssl x509 -in FILE -noout -text',
   subcommands: ['x509'],
-  // biome-ignore lint/correctness/useYield: it only reads files.
-  *run([command = 'without x509', ...args], io) {
+  run: runAtOnce(([command = 'without x509', ...args], io) => {
     if (command !== 'x509') throw new UnsimulatedError(`openssl ${command}`);
     return runX509(readOptions(args), io);
-  },
+  }),
 };

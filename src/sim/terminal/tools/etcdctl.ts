@@ -22,6 +22,11 @@ export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
       const env = { ...exportedVariables, ...io.env };
       const call = parseCtlArgs([name, ...args], env, io.read('-') ?? '', release);
       if (isCtlProblem(call)) return fail(call.problem, call.remedy);
+      if (call.does === 'restore' && io.controlPlane?.externalEtcd.length === 0)
+        return fail(
+          'no member reads a directory of the workstation',
+          `run scp ${call.file} cp-1: and restore it after ssh cp-1`,
+        );
       const member = io.member ?? members[0] ?? '';
       const unknown = yield* inspect((entities) =>
         [member, ...getNamedMembers(call)].find((other) => !entities.get(`etcd/${other}`)),
