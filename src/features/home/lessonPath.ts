@@ -132,7 +132,7 @@ export const LESSON_PATH: readonly Chapter[] = [
     name: { en: 'kubeadm clusters', ko: 'kubeadm 클러스터' },
     topics: { en: 'Static pods, certificates, upgrades', ko: '스태틱 파드, 인증서, 업그레이드' },
     component: 'apiserver',
-    lessons: ['static-pods', 'high-availability'],
+    lessons: ['static-pods', 'high-availability', 'certificates', 'upgrades'],
   },
   {
     slug: 'cap',

@@ -116,7 +116,7 @@ function Block({ block, title }: { readonly block: RealBlock; readonly title: st
     changeView(store, { dock: 'terminal' });
     session.step({ at });
     await session.waitUntilSettled();
-    const tool = line.startsWith('kubectl') ? 'kubectl' : 'etcdctl';
+    const tool = line.startsWith('etcd') ? 'etcdctl' : 'kubectl';
     await submitLines(orrery, [{ tool, command: line, source: line }]);
   }
 

@@ -100,7 +100,7 @@ export function findParticleErrors(korean: string): string[] {
  */
 export function findLiteralNumbers(text: string): string[] {
   const narration = text.replaceAll(
-    /\{[^}]*\}|`[^`]*`|\d+(개|대|번|초|분|시간|명|배|곳|표|단계|가지)/g,
+    /\{[^}]*\}|`[^`]*`|\d+(개|대|번|초|분|시간|년|명|배|곳|표|단계|가지)/g,
     '',
   );
   return narration.match(/(?<![\w=-])\d[\d.]*/g) ?? [];
