@@ -258,9 +258,7 @@ export function* checkMissingNamespace(
  * Reads the documents of the `-f` files and folders or of `-k`, flattening lists. Unreadable documents are
  * reported.
  */
-export function readManifests(
-  shell: Shell,
-): { readonly file: string; readonly manifest: Manifest }[] {
+function readManifests(shell: Shell): { readonly file: string; readonly manifest: Manifest }[] {
   if (shell.hasFlag('kustomize')) {
     if (shell.hasFlag('filename')) fatal('only one of -f or -k can be specified');
     if (shell.getBool('recursive')) fatal("the -k flag can't be used with -f or -R");
