@@ -34,6 +34,13 @@ export function getMapEntries(value: unknown): [unknown, unknown][] | null {
   return value?.constructor === Object ? Object.entries(value) : null;
 }
 
+/** Returns an optional's value as a list of at most one item. */
+export function unwrapOptional(item: unknown): unknown[] {
+  chargeCost(1);
+  if (!(item instanceof Optional)) throwCelError('no such overload');
+  return item.hasValue() ? [item.value()] : [];
+}
+
 /** The lists whose schema declares a set or a map. Their order does not matter to `==`. */
 export const UNORDERED_LISTS = new WeakSet<object>();
 
@@ -156,7 +163,7 @@ const STRING_FUNCTIONS: FunctionTable = {
   'string.charAt(int): string': (text: string, at: bigint) =>
     [...text, ''][Number(at)] ?? throwCelError(`index out of range: ${at}`),
   'string.format(list): string': format,
-  'Library.quote(string): string': (_, text) => formatValue(text),
+  'StringsNamespace.quote(string): string': (_, text) => formatValue(text),
 };
 
 const createMinMax = (name: string, side: bigint) => (list: List) =>
@@ -173,6 +180,8 @@ const LIST_FUNCTIONS: FunctionTable = {
   'list<A>.last(): optional<A>': (list: List) => Optional.of(list.at(-1)),
   'OptionalNamespace.ofNonZeroValue(A): optional<A>': (_, value: unknown) =>
     Optional.of(value && (getMapEntries(value) ?? Object(value)).length !== 0 ? value : undefined),
+  'OptionalNamespace.unwrap(list): list': (_, list: List) => list.flatMap(unwrapOptional),
+  'list.unwrapOpt(): list': (list: List) => list.flatMap(unwrapOptional),
   'list<A>.min(): A': createMinMax('min', -1n),
   'list<A>.max(): A': createMinMax('max', 1n),
   'list<A>.sum(): A': (list: readonly bigint[]) => {
@@ -183,10 +192,10 @@ const LIST_FUNCTIONS: FunctionTable = {
   'list.indexOf(dyn): int': (list: List, item) => BigInt(list.findIndex(isMemberOf([item]))),
   'list.lastIndexOf(dyn): int': (list: List, item) =>
     BigInt(list.findLastIndex(isMemberOf([item]))),
-  'Library.contains(list, list): bool': (_, a: List, b: List) => b.every(isMemberOf(a)),
-  'Library.intersects(list, list): bool': (_, a: List, b: List) =>
+  'SetsNamespace.contains(list, list): bool': (_, a: List, b: List) => b.every(isMemberOf(a)),
+  'SetsNamespace.intersects(list, list): bool': (_, a: List, b: List) =>
     a.length > 0 && b.some(isMemberOf(a)),
-  'Library.equivalent(list, list): bool': (_, a: List, b: List) =>
+  'SetsNamespace.equivalent(list, list): bool': (_, a: List, b: List) =>
     b.every(isMemberOf(a)) && a.every(isMemberOf(b)),
 };
 
@@ -332,7 +341,7 @@ const IP_FUNCTIONS: FunctionTable = {
   'ip(string): IP': parseIp,
   'isIP(string): bool': canParse(parseIp),
   'string(IP): string': formatIp,
-  'Library.isCanonical(string): bool': (_, text: string) => formatIp(parseIp(text)) === text,
+  'IpNamespace.isCanonical(string): bool': (_, text: string) => formatIp(parseIp(text)) === text,
   'IP.family(): int': ({ bits }: IP) => (bits.length === 32 ? 4n : 6n),
   'IP.isUnspecified(): bool': isInNetworks('0.0.0.0/32 ::/128'),
   'IP.isLoopback(): bool': isInNetworks('127.0.0.0/8 ::1/128'),
@@ -425,11 +434,12 @@ const NAMED_FORMATS = new Map(
 const FORMAT_FUNCTIONS: FunctionTable = {
   ...Object.fromEntries(
     [...NAMED_FORMATS].map(([name, namedFormat]) => [
-      `Library.${name}(): Format`,
+      `FormatNamespace.${name}(): Format`,
       () => namedFormat,
     ]),
   ),
-  'Library.named(string): optional<Format>': (_, name) => Optional.of(NAMED_FORMATS.get(name)),
+  'FormatNamespace.named(string): optional<Format>': (_, name) =>
+    Optional.of(NAMED_FORMATS.get(name)),
   'Format.validate(string): optional<list<string>>': ({ rule }: Format, text) =>
     rule(text).length === 0 ? Optional.none() : Optional.of(rule(text)),
 };
@@ -486,15 +496,16 @@ const AUTHORIZER_FUNCTIONS: FunctionTable = {
   'Decision.reason(): string': ({ decision: said }: Decision) => said.reason,
 };
 
-/** The type of namespace receivers, such as `sets` in `sets.contains`. */
-class Library {}
-
 export function createKubernetesEnvironment() {
   const environment = createMeteredEnvironment(true);
-  const types = { Library, Quantity, Url, IP, CIDR, Semver, Format, Authorizer, Decision };
+  const types = { Quantity, Url, IP, CIDR, Semver, Format, Authorizer, Decision };
   for (const [name, type] of Object.entries(types)) environment.registerType(name, type);
-  for (const name of ['sets', 'strings', 'format', 'ip'])
-    environment.registerConstant(name, 'Library', new Library());
+  // A namespace, such as `sets` in `sets.contains`, is a constant of its own type.
+  for (const name of ['Sets', 'Strings', 'Format', 'Ip']) {
+    class Namespace {}
+    environment.registerType(`${name}Namespace`, Namespace);
+    environment.registerConstant(name.toLowerCase(), `${name}Namespace`, new Namespace());
+  }
   for (const library of [
     STRING_FUNCTIONS,
     LIST_FUNCTIONS,

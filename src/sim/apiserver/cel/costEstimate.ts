@@ -114,6 +114,8 @@ function estimateMacro(
       return { cost: loop(2, 2) };
     case 'transformMap':
       return { cost: loop(MAP_COST + 1, 3), size };
+    case 'transformMapEntry':
+      return { cost: loop(MAP_COST + 1, 2), size };
     case 'filter':
       return {
         cost: loop(LIST_COST + 1, LIST_COST + 3),

@@ -8,6 +8,7 @@ import {
   type Scope,
 } from '../../meteredCel';
 import { celEquals, getMapEntries, isMemberOf, throwCelError } from './celLibraries';
+import { OPTIONAL_ITEMS, overrideLiteral } from './optionalItems';
 
 /**
  * Overrides for syntax that cel-go, which Kubernetes uses, accepts more widely or evaluates
@@ -30,11 +31,15 @@ export function getSemanticsOverride(node: ASTNode): NodeOverride | null {
         },
       };
     // The type of `{a: a}` is twice as long as that of `a`, and is computed before any cost is
-    // counted.
+    // counted. The library would also turn every key into a string.
     case 'map':
-      return node.args.every(([key]) => key.op === 'value')
-        ? null
-        : { check: (checker, _, fallback) => fallback() && checker.getType('map') };
+      if (node.args.some(([key, value]) => key.op !== 'value' || OPTIONAL_ITEMS.has(value)))
+        return overrideLiteral(node);
+      return node.args.some(([key]) => ['bigint', 'boolean'].includes(typeof key.args))
+        ? { ...overrideLiteral(node), check: (_checker, _scope, fallback) => fallback() }
+        : null;
+    case 'list':
+      return node.args.some((item) => OPTIONAL_ITEMS.has(item)) ? overrideLiteral(node) : null;
     case 'call': {
       const [name, [field, secondOperand]] = node.args;
       if (field === undefined || secondOperand !== undefined) return null;
@@ -159,7 +164,19 @@ const FOLDS = new Map<string, Fold>([
   ['exists_one', EXISTS_ONE],
   ['transformList', ['list', (items) => items.map(([, value]) => value())]],
   ['transformMap', ['map', (items) => new Map(items.map(([key, value]) => [key, value()]))]],
+  ['transformMapEntry', ['map', (items) => mergeMaps(items.map(([, value]) => value()))]],
 ]);
+
+function mergeMaps(maps: readonly unknown[]): Map<unknown, unknown> {
+  const merged = new Map<unknown, unknown>();
+  for (const map of maps)
+    for (const [key, value] of getMapEntries(map) ?? throwCelError('no such overload')) {
+      chargeCost(1);
+      if (merged.has(key)) throwCelError(`insert failed: key ${key} already exists`);
+      merged.set(key, value);
+    }
+  return merged;
+}
 
 /**
  * Two-variable comprehensions, such as `labels.all(key, value, …)`. A transform may be preceded by

@@ -24,6 +24,7 @@ import {
   throwCelError,
 } from './celLibraries';
 import { getSemanticsOverride } from './dialect';
+import { parseWithOptionalItems } from './optionalItems';
 import { CelError, compileRegexp } from './re2';
 
 /** A compiled expression, or its compile error as a string. */
@@ -108,7 +109,7 @@ export function compileIn(
   // The library stops at the first error, so it runs again to find each undeclared variable.
   while (errors.length < MAX_COMPILE_ERRORS) {
     try {
-      const run = target.parse(source);
+      const run = parseWithOptionalItems((text) => target.parse(text), source);
       const nodes = [...walkNodes(run.ast)];
       adapt(nodes);
       for (const node of nodes)
@@ -208,8 +209,6 @@ export function adaptSyntax(node: ASTNode): void {
   if (override !== null) overrideNode(node, override);
   else if (node.op === 'call' || node.op === 'rcall') {
     const [name] = node.args;
-    if (/^(transformMapEntry|unwrap|unwrapOpt)$/.test(name))
-      throw createCelError(`Orrery: ${name} is not modeled`, getOperatorRange(node));
     if (!FUNCTION_NAMES.has(name))
       throw createCelError(formatUndeclared(name), getOperatorRange(node));
     if (name === 'matches' || name === 'join') node.args[0] = `${name}_`;
@@ -250,8 +249,6 @@ function formatCompileError(source: string, error: CelLibraryError): [number, st
     ];
   }
   if (error.name !== 'ParseError') return [at, summary];
-  if (/[[{,]\s*\?$/.test(source.slice(0, at + 1)))
-    return [at, 'Orrery: optional items in a list or map literal are not modeled'];
   const token = source.slice(at, range?.end) || '<EOF>';
   const translations = [
     ['Unexpected token', `mismatched input '${token}' expecting ${EXPECTED_OPERAND_TOKENS}`],

@@ -15,6 +15,7 @@ import type { CrdSchema } from '../kinds/schemaRules';
 import { createKubernetesEnvironment, UNORDERED_LISTS } from './celLibraries';
 import { estimateCost } from './costEstimate';
 import { checkLiterals, findPatternError } from './literalChecks';
+import { OPTIONAL_ITEMS } from './optionalItems';
 import {
   adaptSyntax,
   compileIn,
@@ -52,6 +53,7 @@ export function compileSchemaExpression(
       if (
         ['id', '.', '[]'].includes(node.op) &&
         /^(int|double|bool|string)$/.test(kind) &&
+        !OPTIONAL_ITEMS.has(node) &&
         !types.get(node)?.isNullable
       )
         overrideNode(node, {

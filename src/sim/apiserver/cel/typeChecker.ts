@@ -4,6 +4,7 @@
  */
 
 import type { ASTNode } from '../../meteredCel';
+import { formatNotOptional, OPTIONAL_ITEMS } from './optionalItems';
 import { FUNCTIONS } from './programs';
 import { formatType, type StaticType } from './schemaTypes';
 
@@ -51,7 +52,8 @@ export function checkTypes(
   blamed = node,
 ): StaticType {
   try {
-    const type = inferType(node, scope, types, blamed);
+    const inferred = inferType(node, scope, types, blamed);
+    const type = OPTIONAL_ITEMS.has(node) ? getContentType(inferred, node) : inferred;
     types.set(node, type);
     return type;
   } catch (error) {
@@ -59,6 +61,11 @@ export function checkTypes(
     types.set(node, { ...DYN, error });
     return DYN;
   }
+}
+
+function getContentType(type: StaticType, node: ASTNode): StaticType {
+  if (/^(optional|dyn)$/.test(type.kind)) return type.element ?? DYN;
+  throw new TypeCheckError(formatNotOptional(formatType(type)), node);
 }
 
 function inferType(node: ASTNode, scope: TypeScope, types: NodeTypes, blamed: ASTNode): StaticType {
@@ -96,7 +103,12 @@ function checkMacro(
       `expected type 'bool' but found '${formatType(body)}'`,
       bodies[0] ?? range,
     );
-  if (name === 'optFlatMap') return body;
+  if (name === 'transformMapEntry' && !/^(map|dyn)$/.test(body.kind))
+    throw new TypeCheckError(
+      `expected type 'map' but found '${formatType(body)}'`,
+      bodies.at(-1) ?? range,
+    );
+  if (name === 'optFlatMap' || name === 'transformMapEntry') return body;
   if (name === 'optMap') return { kind: 'optional', element: body };
   if (name === 'transformMap') return { kind: 'map', key, element: body };
   return /^(all|exists)/.test(name)
@@ -225,8 +237,10 @@ function inferArithmetic(operator: string, a: StaticType, b: StaticType): Static
 /** The library's signatures for lists take any items. */
 function acceptsItems(name: string, [first, second, third]: readonly StaticType[]): boolean {
   if (/^(contains|intersects|equivalent)$/.test(name)) return isAssignable(second, third);
+  if (name === 'unwrap') return acceptsItems('unwrapOpt', [second ?? DYN]);
   const item = first?.element ?? DYN;
   if (item.kind === 'dyn') return true;
+  if (name === 'unwrapOpt') return item.kind === 'optional';
   if (name === 'sum') return isNumeric(item) || item.kind === 'duration';
   if (name === 'join_') return item.kind === 'string';
   if (/indexOf$/i.test(name)) return isAssignable(item, second);

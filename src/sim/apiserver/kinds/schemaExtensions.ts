@@ -57,14 +57,15 @@ function checkTypeField(name: string, value: unknown): string {
 
 /** Unlike a stored object, an embedded one needs no name. */
 export function validateEmbeddedResources(root: CrdSchema, object: unknown, at = ''): FieldErrors {
-  return [...walkValues(root, object, at)].flatMap(({ schema, value, field }) => {
-    if (!schema['x-kubernetes-embedded-resource'] || !isJsonObject(value) || field === '')
-      return NO_ERRORS;
+  const errors: FieldErrors[] = [];
+  for (const { schema, value, field } of walkValues(root, object, at)) {
+    if (!schema['x-kubernetes-embedded-resource'] || !isJsonObject(value) || field === '') continue;
     const decoded = decodeAs('ObjectMeta', value.metadata ?? {});
+    // Everything is decoded before anything is validated.
     if (decoded.error !== '')
       return [invalidValue(`${field}.metadata`, value.metadata, decoded.error)];
     const metadata = (decoded.value ?? {}) as ObjectMeta;
-    return [
+    const causes = [
       ...['apiVersion', 'kind'].flatMap((name) => {
         const problem = checkTypeField(name, value[name]);
         return errorsIf(
@@ -74,6 +75,8 @@ export function validateEmbeddedResources(root: CrdSchema, object: unknown, at =
       }),
       ...validateOptional('metadata.namespace', metadata.namespace, checkDnsLabel),
       ...validateNewMetadata({ ...metadata, name: metadata.name || 'unnamed' }, checkPathSegment),
-    ].map((cause) => ({ ...cause, field: `${field}.${cause.field}` }));
-  });
+    ];
+    errors.push(causes.map((cause) => ({ ...cause, field: `${field}.${cause.field}` })));
+  }
+  return errors.flat();
 }

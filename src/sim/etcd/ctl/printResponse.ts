@@ -34,6 +34,16 @@ import { getPrintedValue } from './valueEncoder';
 /** printer.go, printerUnsupported. */
 export const TABLE_NOT_SUPPORTED = 'table not supported as output format';
 
+/** printer_fields.go has no method for these. */
+const OPS_WITHOUT_FIELDS: readonly EtcdRequest['op'][] = [
+  'authUserGet',
+  'authUsers',
+  'memberAdd',
+  'memberRemove',
+  'memberPromote',
+  'moveLeader',
+];
+
 export interface PrintOptions {
   readonly format: OutputFormat;
   readonly release: EtcdRelease;
@@ -56,12 +66,8 @@ export function printResponse(
     return response.op === 'members' && request.op === 'members'
       ? printTable(MEMBER_COLUMNS, toMemberRows(response.members))
       : null;
-  if (options.format === 'fields' && (request.op === 'authUserGet' || request.op === 'authUsers'))
-    return null;
-  if (request.op === 'moveLeader')
-    return options.format === 'json'
-      ? '{}'
-      : formatHeaderFields(answer, options.release).join('\n');
+  if (options.format === 'fields' && OPS_WITHOUT_FIELDS.includes(request.op)) return null;
+  if (request.op === 'moveLeader') return '{}';
   // Responses of the Cluster service have no revision.
   const headerSource = response.op === 'members' ? { ...answer, revision: 0 } : answer;
   return options.format === 'json'
@@ -230,7 +236,7 @@ function printMembers(
         `Member ${changed} added to cluster ${by?.cluster}`,
         '',
         `ETCD_NAME="${request.member}"`,
-        `ETCD_INITIAL_CLUSTER="${Object.keys(members).map((name) => `${name}=${getPeerUrl(name)}`)}"`,
+        `ETCD_INITIAL_CLUSTER="${Object.entries(members).map(([name, { isStarted }]) => `${isStarted || name === request.member ? name : ''}=${getPeerUrl(name)}`)}"`,
         `ETCD_INITIAL_ADVERTISE_PEER_URLS="${getPeerUrl(request.member)}"`,
         'ETCD_INITIAL_CLUSTER_STATE="existing"',
       ].join('\n');

@@ -24,11 +24,10 @@ const MAX_KEY_SENTINEL = '\uffff';
  * bound.
  */
 export function getPrefixEnd(prefix: string): string {
-  for (let i = prefix.length - 1; i >= 0; i -= 1) {
-    const code = prefix.charCodeAt(i);
-    if (code < 0xff) return prefix.slice(0, i) + String.fromCharCode(code + 1);
-  }
-  return '\0';
+  // The byte 0xff, in either spelling, and the last code unit have no successor.
+  const stem = prefix.replace(/[\xff\udcff\uffff]+$/u, '');
+  if (stem === '') return '\0';
+  return stem.slice(0, -1) + String.fromCharCode(stem.charCodeAt(stem.length - 1) + 1);
 }
 
 /** An empty prefix means every key: from NUL to the end. */

@@ -77,6 +77,9 @@ function* runLabelOrAnnotate(shell: Shell, metadataKind: 'label' | 'annotation')
   const [args, pairs] = getResourcesAndPairs(shell, metadataKind);
   const changes = parseChanges(pairs, metadataKind);
   const [isList, mayOverwrite] = [shell.getBool('list'), shell.getBool('overwrite')];
+  for (const flag of ['selector', 'field-selector'])
+    if (shell.getBool('all') && shell.getString(flag) !== '')
+      fatal(`cannot set --all and --${flag} at the same time`);
   if (args.length === 0 && !hasManifests(shell))
     fatal('one or more resources must be specified as <resource> <name> or <resource>/<name>');
   if (changes.length === 0 && !isList) fatal(`at least one ${metadataKind} update is required`);

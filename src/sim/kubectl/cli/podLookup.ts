@@ -13,9 +13,9 @@ import {
   openWatch,
   type Program,
   type Shell,
-  sendRequestOrFail,
+  sendRequest,
 } from './program';
-import { fetchObjects, resolveTargets } from './resources';
+import { enhanceListError, fetchObjects, resolveTargets } from './resources';
 import { getDurationFlag } from './writeHelpers';
 
 export const PODS = { apiVersion: 'v1', resource: 'pods' };
@@ -93,9 +93,11 @@ function buildListPath({ namespace }: Shell, selector: string): string {
   return `${buildApiPath(PODS, { namespace })}?labelSelector=${encodeURIComponent(selector)}`;
 }
 
-export function listPods(shell: Shell, selector: string): Program<KubeList<Pod>> {
+export function* listPods(shell: Shell, selector: string): Program<KubeList<Pod>> {
   const request = { method: 'GET', path: buildListPath(shell, selector) } as const;
-  return withControlPlane(shell, sendRequestOrFail<KubeList<Pod>>(shell, request));
+  const response = yield* withControlPlane(shell, sendRequest(shell, request));
+  if (response.error !== '') fatal(enhanceListError(shell, { kind: PODS, name: '' }, response));
+  return response.body as KubeList<Pod>;
 }
 
 /** Lets the reads of a program find the components of the control plane. */

@@ -226,7 +226,7 @@ export function* fetchObjects(
  */
 export function enhanceListError(
   { getString }: Shell,
-  { kind, name }: ResourceTarget,
+  { kind, name }: { kind: Pick<ResourceTarget['kind'], 'apiVersion' | 'resource'>; name: string },
   response: RequestResult,
 ): KubectlError {
   const error = createRequestError(response);

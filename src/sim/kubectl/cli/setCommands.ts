@@ -57,9 +57,11 @@ function* runScale(shell: Shell): Program {
     yield* resolveExplicitTargets(shell, shell.args),
   );
   const messages = errors.map((error) =>
-    typeof error === 'string' ? error : error.status?.message,
+    typeof error === 'string'
+      ? error
+      : error.status && [error.context, error.status.message].filter(Boolean).join(': '),
   );
-  if (objects.length === 0 && !messages.includes(undefined))
+  if (objects.length === 0 && !messages.includes(null))
     fatal(['no objects passed to scale', ...messages].join(' '));
   if (version !== '' && objects.length > 1)
     fatal('cannot use --resource-version with multiple resources');

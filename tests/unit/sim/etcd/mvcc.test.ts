@@ -85,3 +85,10 @@ describe('the multi-version store', () => {
     );
   });
 });
+
+it.each([
+  ['a', 'b'],
+  ['/a/가', '/a/각'],
+  ['a\udcff', 'b'],
+  ['\udcff', '\0'],
+])('the prefix %j ends at %j', (prefix, end) => expect(getPrefixEnd(prefix)).toBe(end));

@@ -33,6 +33,10 @@ test('an invalid label selector is refused, and deletes nothing', () => {
       'values[0][app]: Invalid value: "web*"',
     ].map((text) => refusal(`unable to parse requirement: ${text}`)),
   );
+  for (const command of ['logs', 'scale deployment --replicas=1'])
+    expect(runConsoleCommand(cluster, `kubectl ${command} -l 'app=web*'`).stderr).toMatch(
+      /Unable to find .*: unable to parse requirement/,
+    );
   expect(runConsoleCommand(cluster, 'kubectl get pods').stdout).toMatch(/web .* Running/);
 });
 
