@@ -71,8 +71,13 @@ function completeObject(kind: Kind | null, fields: Exclude<Decoded, string>): Ku
   return withField(object, 'status', { ...zeros, ...typed.status });
 }
 
-/** Labels and annotations are opaque text, and a Job's selector is the server's own addition. */
-const HARMLESS_FIELD = /[ .]metadata\.(labels|annotations)\b|^Job spec\.selector$/;
+/** Errors, as `KIND FIELD: MESSAGE`, that components ignore or report themselves. */
+const HARMLESS_ERRORS = [
+  /^\w+ (\S+\.)?metadata\.(labels|annotations)\b/,
+  /^Job spec\.selector:/,
+  /^CronJob spec\.(schedule|timeZone): Invalid/,
+  /^Deployment spec\.selector: .*empty selector/,
+];
 
 /** A real server validates nothing on read. This finds what the simulated components rely on. */
 function findFlaw(key: string, kind: Kind | null, object: KubeObject): string | undefined {
@@ -93,7 +98,8 @@ function findFlaw(key: string, kind: Kind | null, object: KubeObject): string | 
     ?.validate(object, null)
     .find(
       ({ field, message }) =>
-        !HARMLESS_FIELD.test(`${kind.kind} ${field}`) && !message?.endsWith(DISALLOWED_BY_POLICY),
+        !HARMLESS_ERRORS.some((error) => error.test(`${kind.kind} ${field}: ${message}`)) &&
+        !message?.endsWith(DISALLOWED_BY_POLICY),
     );
   return cause && `${cause.field}: ${cause.message}`;
 }
