@@ -125,7 +125,8 @@ export function fillTemplate(
 function shortenCommand(command: string): string {
   const words = command
     .replace(/^ssh (-t )?\S+ ['"]?(?=\w)/, '')
-    .replace(/^sudo /, '')
+    .replace(/^(sudo |\w+=\S+ )+/, '')
+    .replace(/^etcdctl( +--[\w-]+[= ]\S+)+/, 'etcdctl')
     .replace(/ \/etc\/\S*\/(?=\S)/g, ' ')
     .replace(/^(kubectl|k|etcdctl) /, '')
     .replace(/ --.*/, '');

@@ -10,6 +10,9 @@ const BOOT_MICROS = 5_000_000;
 /** Nor, within this time, is the first start of CoreDNS and the DaemonSets. */
 const ADDON_BOOT_MICROS = 40_000_000;
 
+/** What kubectl and apt write on their own account. */
+const CACHE_PATH = /\/\.kube\/cache|^\/var\/lib\/apt/;
+
 type MachineKind = keyof typeof MACHINE_TEXTS;
 type ContainerNote = MachineNotes['containerReady'];
 
@@ -44,11 +47,10 @@ const UNIT_KINDS = {
 const ACTIVITIES: {
   readonly [R in keyof MachineNotes]: (note: MachineNotes[R], node: string) => Activity | null;
 } = {
-  filesChanged: ({ paths }) => ({
-    kind: 'filesChanged',
-    actor: 'shell',
-    names: paths.map(getBaseName),
-  }),
+  filesChanged({ paths }) {
+    const names = paths.filter((path) => !CACHE_PATH.test(path)).map(getBaseName);
+    return names.length === 0 ? null : { kind: 'filesChanged', actor: 'shell', names };
+  },
   manifestSeen: ({ change, file, error, pod, entity }) => ({
     kind: MANIFEST_KINDS[change],
     actor: 'kubelet',

@@ -52,7 +52,10 @@ export function listManifestChoices(offers: readonly AvailableAction[]): Choice[
         tooltip: fullLabel,
         actions: [action],
       };
-      return [all, ...choices];
+      // With one node left to change, both would do the same.
+      return choices.length === 1
+        ? { ...all, label: { en, ko }, actions: [first.action] }
+        : [all, ...choices];
     }),
   );
 }

@@ -9,7 +9,7 @@ import type { Note, SimEvent } from '../../sim/kernel/types';
 import type { ApiResponse } from '../../sim/kube/api';
 import type { KubeObject, Node, Pod } from '../../sim/kube/types';
 import { type CommandScope, isMirrorPod, isReady } from './commandScope';
-import { getClientName } from './findCommand';
+import { getClientName, REQUEST_GAP_MICROS } from './findCommand';
 import { type ApiCall, isUserCall, type ObjectWrite } from './storageLog';
 
 interface Exchange {
@@ -95,7 +95,18 @@ export class UserRequests {
       all.filter((exchange) => exchange.call.info.isResource && !isProbe(exchange)),
     ];
     const shown = choices.find(({ length }) => length > 0) ?? all;
-    return shown.flatMap((exchange) => this.readExchange(exchange));
+    // A loop, such as `watch`, repeats the same read. It is told once.
+    const isRepeat = (exchange: Exchange) =>
+      isRead(exchange) &&
+      shown.some(
+        ({ call, reply }) =>
+          call.event.at < exchange.call.event.at - REQUEST_GAP_MICROS &&
+          reply?.data.code === exchange.reply?.data.code &&
+          isSameJson(call.info, exchange.call.info),
+      );
+    return shown
+      .filter((exchange) => !isRepeat(exchange))
+      .flatMap((exchange) => this.readExchange(exchange));
   }
 
   private readExchange(exchange: Exchange): Work[] {

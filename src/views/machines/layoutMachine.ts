@@ -86,7 +86,11 @@ function layoutHeader(
   const tags = context.model.isBeforeStart
     ? []
     : listNodeTags({ ...machine.node, taint: '' }, context.texts);
-  const version: TagItem = { id: `${id} tag`, text: machine.kubeletVersion, tone: 'kubelet' };
+  const version: TagItem = {
+    id: `${id} tag`,
+    text: context.kubeletVersions[name] ?? '',
+    tone: 'kubelet',
+  };
   const tag = tags[0] ?? (context.showsVersions ? version : undefined);
   const nameEnd = 18 + measureText(name, 13, 'strong');
   const room = bounds.width - nameEnd - (bounds.width < 170 ? 16 : 28);

@@ -30,7 +30,7 @@ export function layoutMachines(
   options: MapOptions,
 ) {
   const { lang, layers } = options;
-  const showsVersions = layers?.has('versions') ?? hasVersionSkew(machines);
+  const showsVersions = layers?.has('versions') ?? hasVersionSkew(machines, model);
   const context = { ...options, ...machines, model, texts: mapTexts[lang], showsVersions };
   const geometry = computeMachinesGeometry(size, machines, layers);
   const parts = [
@@ -50,9 +50,12 @@ export function layoutMachines(
   return { ...size, marks: marks.filter(({ layer }) => layers?.has(layer) ?? true) };
 }
 
-function hasVersionSkew({ machines }: MachinesModel): boolean {
-  const versions = machines.flatMap(({ slots, kubeletVersion }) => [
-    kubeletVersion,
+function hasVersionSkew(
+  { machines, kubeletVersions }: MachinesModel,
+  { nodes }: MapModel,
+): boolean {
+  const versions = machines.flatMap(({ slots, node }) => [
+    ...[node, ...nodes].map(({ name }) => kubeletVersions[name]),
     ...slots.map(
       ({ component, pod }) => component.startsWith('kube-') && pod?.image.split(':').at(-1),
     ),
@@ -171,7 +174,11 @@ function layoutWorkers(
   const { model, lang, machines } = context;
   const nodes = model.nodes
     .filter(({ name }) => !machines.some(({ node }) => node.name === name))
-    .map((node) => ({ ...node, zone: '' }));
+    .map((node) => ({
+      ...node,
+      zone: '',
+      version: (context.showsVersions && context.kubeletVersions[node.name]) || '',
+    }));
   const geometry = { nodes: workers, frame: hasFrames ? workers : null, isTall: !isBeside };
   const { marks } = layoutNodes({ ...context, steps: [], model: { ...model, nodes } }, geometry);
   const own = marks.map((mark) => ({ ...mark, layer: 'workers' }));

@@ -46,7 +46,6 @@ export interface ComponentSlot {
 
 export interface ControlPlaneMachine {
   readonly node: MapNode;
-  readonly kubeletVersion: string;
   readonly folder: string;
   /** Null if a lab conceals them. */
   readonly files: MachineView['manifests'] | null;
@@ -59,6 +58,8 @@ export interface MachinesModel {
   /** Empty if the control plane is managed. */
   readonly machines: readonly ControlPlaneMachine[];
   readonly externalEtcd: readonly ComponentSlot[];
+  /** By node. */
+  readonly kubeletVersions: Readonly<Record<string, string>>;
   readonly components: readonly ComponentName[];
   /** '' if the control plane is managed. */
   readonly address: string;
@@ -82,6 +83,9 @@ export function buildMachinesModel(objects: ObjectSource, map: MapModel): Machin
   const first = views.find(({ role }) => role === 'control-plane');
   return {
     machines,
+    kubeletVersions: Object.fromEntries(
+      views.map(({ name, kubeletVersion }) => [name, kubeletVersion]),
+    ),
     components,
     externalEtcd: external.map((member) => ({
       id: member.id,
@@ -141,7 +145,6 @@ function buildMachine(
   return {
     node,
     slots,
-    kubeletVersion: view.kubeletVersion,
     folder: view.staticPodPath && !isUnchecked('files') ? view.staticPodPath : DEFAULT_FOLDER,
     files: isUnchecked('files') ? null : view.manifests.toSorted((a, b) => getRank(a) - getRank(b)),
     otherPods: [...new Map([...node.pods, ...staticPods].map((pod) => [pod.id, pod])).values()],

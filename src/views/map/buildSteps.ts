@@ -63,6 +63,9 @@ export function buildSteps(
       state,
       place: getPlace(step),
       isWork: step.kind === 'work',
+      ...((step.opens.panel === 'machines' || step.rows[0].actor.startsWith('client/')) && {
+        isOffWire: true,
+      }),
       actor: actor.name.replace(/^The (.)/, (_, first: string) => first.toUpperCase()),
       predicate: text.predicate,
       caption: text.label,
@@ -81,7 +84,9 @@ export function buildSteps(
 }
 
 /** What a kubelet does to a component's pod is shown at that component. */
-function getPlace({ component, rows: [{ values }] }: Step): MapPlace {
+function getPlace({ component, rows: [{ actor, values }] }: Step): MapPlace {
+  // etcdctl does not go through the API server.
+  if (actor.startsWith('client/')) return 'etcd';
   const name = parseComponentId(String(values.process))?.component.replace('kube-', '');
   return PLACES[(name as StepComponent | undefined) ?? component];
 }

@@ -48,6 +48,7 @@ export function listNodeTags(node: MapNode, texts: MapTexts): TagItem[] {
     condition === 'unregistered' && { text: texts.unregistered, tone: 'muted', isSolid: false },
     node.isCordoned && { text: texts.cordoned, icon: 'pause' },
     node.taint !== '' && { text: node.taint, icon: 'stripes', isCode: true },
+    !!node.version && { text: node.version, tone: 'kubelet', isSolid: false },
   ];
   return facts.flatMap((fact) => (fact ? { id: `${node.id} tag`, isSolid: true, ...fact } : []));
 }

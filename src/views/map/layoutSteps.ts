@@ -91,7 +91,7 @@ function layoutCardWire(
   if (!reached?.caption) return lineUp(x);
   const { caption, tone } = reached;
   const id = `caption ${place}`;
-  if (isCurrent && reached.isWork) {
+  if (isCurrent && reached.isWork && !reached.isOffWire) {
     const start = left + (isNarrow && place === 'scheduler' ? 0 : discs.length * 36);
     const tag = { id, text: caption, tone, kind: 'request' } as const;
     const half = measureMessage(tag).width / 2;

@@ -22,7 +22,7 @@ export function layoutWires(context: MapContext, { routes, provider }: MapGeomet
       id: `wire ${wire}`,
       layer: getLayer(wire),
       route: routes[wire],
-      tone: step?.isWork ? step.tone : undefined,
+      tone: step?.isWork && !step.isOffWire ? step.tone : undefined,
       portTone: 'apiserver',
       state: link.isCut ? 'cut' : status === undefined || isShownStopped ? 'unused' : 'healthy',
       ...(status && {

@@ -187,6 +187,8 @@ export interface MapNode {
   readonly condition: 'ready' | 'notReady' | 'unregistered';
   /** What is really so. `off`: the whole host is down. */
   readonly kubelet: 'running' | 'stopped' | 'paused' | 'off';
+  /** The kubelet's version, in a picture that is about versions. */
+  readonly version?: string;
   readonly isCordoned: boolean;
   /** The first taint that keeps pods out, such as `gpu:NoSchedule`, or ''. */
   readonly taint: string;
@@ -265,6 +267,8 @@ export interface MapStep extends StepItem {
   readonly place: MapPlace;
   /** It is neither a wait nor a refusal. */
   readonly isWork: boolean;
+  /** It happens on a machine or in etcdctl, so nothing passes between its place and the API server. */
+  readonly isOffWire?: boolean;
   /** Who acts, and what it does. */
   readonly actor: string;
   readonly predicate: string;
