@@ -1,6 +1,8 @@
 /** A chapter's summary and self-test, and progress files. */
 
 import { LESSON_PATH } from '../../src/features/home/lessonPath';
+import { getLabel, QUESTIONS } from '../../src/features/review/questions/questionBank';
+import { parseHistory } from '../../src/features/review/selfTest';
 import { expect, expectAccessible, open, test } from './support/test';
 
 test('every summary shows all its lessons and some YAML or commands on one page', async ({
@@ -33,32 +35,41 @@ test('every summary shows all its lessons and some YAML or commands on one page'
     }
 });
 
-test('a self-test repeats a skipped question, and its score links to that lesson', async ({
-  page,
-}) => {
-  test.slow();
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await open(page, '#/self-test/filtering');
-  const showMe = page.getByRole('button', { name: 'Show me' });
-  const score = page.locator('.test-score');
-  const options = page.locator('[data-option]');
-  /** How often each question has been asked. Every try takes the next option. */
-  const tries = new Map<string, number>();
-  for (let isFirst = true; !(await score.isVisible()); isFirst = false) {
-    const number = (await page.locator('.control .place').textContent()) ?? '';
-    const count = tries.get(number) ?? 0;
-    tries.set(number, count + 1);
-    await (isFirst ? showMe : options.nth(count % (await options.count()))).click();
-    await page.getByRole('button', { name: 'Continue' }).click();
-    await showMe.or(score).waitFor();
-  }
-  const firstTries = [...tries.values()].filter((count) => count === 1).length;
-  await expect(score.getByRole('heading')).toHaveText(
-    `${firstTries} of ${tries.size} correct on the first try`,
-  );
-  await expect(score.locator('li a').first()).toHaveAttribute('href', '#/s/feasible');
-  expect(await page.evaluate(() => localStorage.getItem('orrery.lessons') ?? '[]')).toBe('[]');
+test('a skipped question comes back at the end and on a later visit', async ({ page }) => {
+  await open(page, '#/self-test/etcd');
+  const readTest = async () => {
+    await expect(page.locator('.test-track')).toHaveText('1 of 8');
+    const stored = await page.evaluate(() => localStorage.getItem('orrery.selfTests') ?? '');
+    const ids = parseHistory(stored).latest.etcd ?? [];
+    return ids.flatMap((id) => QUESTIONS.filter((question) => question.id === id));
+  };
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  const questions = await readTest();
+  await press('Show the answer');
+  await expect(page.getByRole('link', { name: 'Open the run' })).toBeVisible();
   await expectAccessible(page);
+  await press('Continue');
+  for (const question of [...questions.slice(1), ...questions.slice(0, 1)]) {
+    await press(getLabel(question, question.answer).en);
+    await press('Continue');
+  }
+  await expect(page.locator('.self-test h2')).toHaveText('7 of 8 correct on the first try');
+  await expect(page.getByRole('link', { name: 'Open the lesson' })).toHaveAttribute(
+    'href',
+    `#/s/${questions[0]?.topic.lesson}`,
+  );
+  expect(await page.evaluate(() => localStorage.getItem('orrery.lessons') ?? '[]')).toBe('[]');
+  await page.reload();
+  expect(await readTest()).toContain(questions[0]);
+});
+
+test('a summary leads to the course test, and a cell of its table to a run', async ({ page }) => {
+  await open(page, '#/review/etcd');
+  await page.getByRole('link', { name: 'Test of the whole course' }).click();
+  await expect(page.locator('.test-track')).toHaveText(`1 of ${2 * LESSON_PATH.length}`);
+  await page.goBack();
+  await page.getByRole('table').getByRole('link', { name: 'Yes' }).first().click();
+  await expect(page).toHaveTitle(/The run behind the answer/);
 });
 
 test('an imported progress file is stored and can be exported again', async ({ page }) => {

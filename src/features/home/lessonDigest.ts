@@ -7,7 +7,6 @@ import type { Scenario } from '../../scenario/types';
 import type { LessonDigest, LessonSnippet, LessonTerm } from '../../store/services/library';
 import { getStepComponent } from '../lesson/stepComponent';
 import { getBlockLabel } from '../lesson/summaryTexts';
-import { getFigureQuestion } from '../lesson/trackSegments';
 
 export interface RunValues {
   readonly steps: readonly Facts[];
@@ -46,10 +45,6 @@ export function toLessonDigest(scenario: Scenario, run: RunValues): LessonDigest
     keywords: listKeywords(scenario, blocks).join(' '),
     snippets: [chooseObject(blocks, terms), chooseCommand(blocks, terms)].flatMap(
       (snippet) => snippet ?? [],
-    ),
-    questionSteps: lesson.flatMap((step, index) =>
-      // The next step shows the answer.
-      getFigureQuestion(step) !== null && index + 1 < lesson.length ? [index] : [],
     ),
   };
 }

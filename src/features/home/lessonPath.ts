@@ -23,6 +23,9 @@ export interface Chapter {
   readonly lessons: readonly string[];
 }
 
+/** Stands for all chapters in a self-test's link. */
+export const COURSE_SLUG = 'course';
+
 export const LESSON_PATH: readonly Chapter[] = [
   {
     slug: 'overview',

@@ -5,7 +5,7 @@ import './lessonPageBreakpoints.css';
 import './scrolling.css';
 import './locator.css';
 import './summary.css';
-import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { type MouseEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getScaledStyle, SLIDE_HEIGHT, useSize, useSlideScale } from '../../hooks/useSize';
@@ -133,11 +133,9 @@ function useStepFromRoute(
 
 interface FrameProps {
   readonly next: CatalogEntry | null;
-  /** A self-test has its own header and controls, and shows nothing beside the figure. */
-  readonly test?: { readonly bar: ReactNode; readonly controls: ReactNode } | undefined;
 }
 
-export function LessonFrame({ next, test }: FrameProps) {
+function LessonFrame({ next }: FrameProps) {
   const { containerRef } = useOrrery();
   const slideScale = useSlideScale();
   const scale = containerRef ? 1 : slideScale;
@@ -172,7 +170,7 @@ export function LessonFrame({ next, test }: FrameProps) {
       data-component={component ?? undefined}
       onClick={moveFocusAfterClick}
     >
-      {whatIf === null && <LessonStep next={next} test={test} />}
+      {whatIf === null && <LessonStep next={next} />}
       {typeof whatIf === 'string' && <WhatIf member={whatIf} />}
       {typeof whatIf === 'number' && summary && (
         <Attempt key={whatIf} summary={summary} index={whatIf} hasNextLesson={next !== null} />
@@ -181,7 +179,7 @@ export function LessonFrame({ next, test }: FrameProps) {
   );
 }
 
-function LessonStep({ next, test }: FrameProps) {
+function LessonStep({ next }: FrameProps) {
   const { containerRef } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const isLed = useOrreryState(({ view }) => view.isLed);
@@ -196,11 +194,11 @@ function LessonStep({ next, test }: FrameProps) {
   const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
   const isPresenting = useOrreryState(({ view }) => view.presenting !== null) || isProjector;
   const isPhone = size !== null && getFigureVariant(size.width, false) === 'article';
-  const hasReal = test === undefined && (lesson[step]?.real?.length ?? 0) > 0;
+  const hasReal = (lesson[step]?.real?.length ?? 0) > 0;
   const hasSideRoom = !isPresenting && (size?.width ?? 0) >= MIN_SIDE_PANEL_STAGE_WIDTH;
   const isRealBeside = hasReal && hasSideRoom;
   // Every step leaves the row free, so that the figure keeps its size.
-  const hasFolds = !hasSideRoom && test === undefined && lesson.some(({ real }) => real?.length);
+  const hasFolds = !hasSideRoom && lesson.some(({ real }) => real?.length);
   const hasOptionsRow = figurePlacement === 'below' || lesson[step - 1]?.ask != null;
   const choicesPlacement = isRealBeside ? 'below' : figurePlacement;
   const areas = useMemo(() => {
@@ -222,7 +220,7 @@ function LessonStep({ next, test }: FrameProps) {
 
   return (
     <>
-      {test?.bar ?? (!containerRef && <LessonBar />)}
+      {!containerRef && <LessonBar />}
       <Notice />
       {!containerRef && !isPresenting && <Locator />}
       <StepNarration />
@@ -260,7 +258,7 @@ function LessonStep({ next, test }: FrameProps) {
         )}
       </main>
       {isEnd && isPhone && <LessonSummary nextLesson={next} fallback={EMPTY_SUMMARY} />}
-      {test?.controls ?? (!isLed && <Controls />)}
+      {!isLed && <Controls />}
     </>
   );
 }

@@ -6,7 +6,7 @@ import { type Chapter, findChapter } from '../home/lessonPath';
 import { Notice } from '../notices/Notice';
 import { Header } from '../workspace/Header';
 
-/** The header of a chapter's summary and of a self-test's score. */
+/** The header of a chapter's summary and of a self-test. */
 export function ReviewBar({ title }: { readonly title: string }) {
   return (
     <>

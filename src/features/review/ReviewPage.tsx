@@ -3,9 +3,11 @@
 import { useEffect } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { DigestsFailure } from '../home/DigestsFailure';
-import { LESSON_PATH } from '../home/lessonPath';
+import { COURSE_SLUG, LESSON_PATH } from '../home/lessonPath';
 import { useDigests } from '../home/useDigests';
+import { ComparisonTable } from './ComparisonTable';
 import { listChapterLessons } from './chapterReview';
+import { COMPARISONS } from './comparisons';
 import { ReviewBar, useChapter } from './ReviewBar';
 import { reviewTexts } from './reviewTexts';
 import { SummarySheet } from './SummarySheet';
@@ -41,14 +43,22 @@ export default function ReviewPage() {
               </a>
             ))}
           </nav>
+          <a className="link course-test" href={`#/self-test/${COURSE_SLUG}`}>
+            {labels.courseTest}
+          </a>
         </div>
         {status === 'failed' && <DigestsFailure retry={retry} />}
         {status === 'ready' && (
-          <SummarySheet
-            key={chapter.slug}
-            chapter={chapter}
-            lessons={listChapterLessons(chapter, lessons)}
-          />
+          <div className="review-sheets">
+            {COMPARISONS.filter(({ chapters }) => chapters.includes(chapter.slug)).map((table) => (
+              <ComparisonTable key={table.title.en} {...table} />
+            ))}
+            <SummarySheet
+              key={chapter.slug}
+              chapter={chapter}
+              lessons={listChapterLessons(chapter, lessons)}
+            />
+          </div>
         )}
       </main>
     </div>

@@ -1,113 +1,139 @@
-/** A chapter's self-test: its lessons' questions on other seeds, and then the score. */
+/** The self-test of a chapter or of the whole course, and then its score. */
 
 import './selfTest.css';
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { useStoredText } from '../../components/storedText';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { DigestsFailure } from '../home/DigestsFailure';
-import type { Chapter } from '../home/lessonPath';
-import { useDigests } from '../home/useDigests';
-import { type ChapterLesson, listChapterLessons } from './chapterReview';
+import { COURSE_SLUG } from '../home/lessonPath';
 import { ReviewBar, useChapter } from './ReviewBar';
+import { RunLink } from './RunLink';
 import { reviewTexts } from './reviewTexts';
-import { createSelfTest, getCurrentQuestion, recordVerdict, type SelfTest } from './selfTest';
+import {
+  createSelfTest,
+  getCurrentQuestion,
+  parseHistory,
+  recordChoice,
+  type SelfTest,
+  type TestQuestion,
+  updateMissed,
+} from './selfTest';
 import { TestQuestionView } from './TestQuestionView';
 
-/** Tests by chapter. They outlast the page, so that the user can look at a lesson and come back. */
-const testStore = createStore<Readonly<Record<string, SelfTest>>>()(() => ({}));
+interface OpenTest {
+  readonly test: SelfTest;
+  readonly choice: string | null;
+}
+
+/** Tests by chapter. They outlast the page, so that the user can look at a run and come back. */
+const testStore = createStore<Readonly<Record<string, OpenTest>>>()(() => ({}));
 
 export default function SelfTestPage() {
   const chapter = useChapter();
+  const slug = chapter?.slug ?? COURSE_SLUG;
   const lang = useOrreryState(({ view }) => view.lang);
-  const progress = useOrreryState(({ lessonProgress }) => lessonProgress);
-  const { status, lessons: digests, retry } = useDigests();
-  const savedTests = useStore(testStore);
-  if (chapter === null) return null;
-  const lessons = listChapterLessons(chapter, digests);
-  const test = savedTests[chapter.slug] ?? createSelfTest(lessons, progress);
-  const setTest = (next: SelfTest) => testStore.setState({ [chapter.slug]: next });
-  const question = getCurrentQuestion(test);
-  const lesson = lessons.find(({ id }) => id === question?.lesson);
-  if (question !== null && lesson !== undefined)
-    return (
-      <TestQuestionView
-        key={`${lesson.id} ${question.step} ${question.misses}`}
-        chapter={chapter}
-        title={lesson.title}
-        test={test}
-        question={question}
-        onVerdict={(verdict) => setTest(recordVerdict(test, verdict))}
-      />
+  const labels = reviewTexts[lang];
+  const [historyText, writeHistory] = useStoredText('localStorage', 'orrery.selfTests', '');
+  const { missed, latest } = parseHistory(historyText);
+  const open = useStore(testStore)[slug];
+  const show = (test: SelfTest, choice: string | null = null) =>
+    testStore.setState({ [slug]: { test, choice } });
+
+  function start(): void {
+    const test = createSelfTest(chapter, missed, latest[slug] ?? [], Math.random);
+    show(test);
+    writeHistory(
+      JSON.stringify({ missed, latest: { ...latest, [slug]: test.map(({ id }) => id) } }),
     );
+  }
+  useEffect(() => {
+    if (testStore.getState()[slug] === undefined) start();
+  });
+
+  if (open === undefined) return null;
+  const { test } = open;
+  const question = getCurrentQuestion(test);
+  const getClass = (other: TestQuestion) =>
+    other === question ? 'now' : other.misses > 0 ? 'missed' : other.isSolved ? 'solved' : '';
+  const solved = test.filter(({ isSolved }) => isSolved).length;
   return (
     <div className="page home review-page">
-      <ReviewBar title={`${reviewTexts[lang].selfTest}: ${chapter.name[lang]}`} />
-      {status === 'failed' && <DigestsFailure retry={retry} />}
-      {status === 'ready' && (
-        <Score
-          chapter={chapter}
-          lessons={lessons}
-          test={test}
-          onRestart={() => setTest(createSelfTest(lessons, progress, test.round + 1))}
-        />
-      )}
+      <ReviewBar
+        title={chapter ? `${labels.selfTest}: ${chapter.name[lang]}` : labels.courseTest}
+      />
+      <main id="stage" tabIndex={-1} className="self-test">
+        <div className="test-track" role="img" aria-label={labels.track(solved, test.length)}>
+          {question !== null && (
+            <span>
+              {question.misses > 0
+                ? labels.askedAgain
+                : labels.question(test.indexOf(question) + 1, test.length)}
+            </span>
+          )}
+          {test.map((other) => (
+            <i key={other.id} className={getClass(other)} />
+          ))}
+        </div>
+        {question === null ? (
+          <>
+            <Score test={test} />
+            <div className="test-actions">
+              <button type="button" className="btn primary" onClick={start}>
+                {labels.restart}
+              </button>
+              {chapter && (
+                <a className="link" href={`#/review/${slug}`}>
+                  {labels.summary}
+                </a>
+              )}
+            </div>
+          </>
+        ) : (
+          <TestQuestionView
+            key={question.id}
+            question={question}
+            choice={open.choice}
+            onChoose={(choice) => {
+              show(test, choice);
+              writeHistory(
+                JSON.stringify({ missed: updateMissed(missed, question, choice), latest }),
+              );
+            }}
+            onContinue={(choice) => show(recordChoice(test, choice, Math.random))}
+          />
+        )}
+      </main>
     </div>
   );
 }
 
-interface ScoreProps {
-  readonly chapter: Chapter;
-  readonly lessons: readonly ChapterLesson[];
-  readonly test: SelfTest;
-  readonly onRestart: () => void;
-}
-
-function Score({ chapter, lessons, test: { questions }, onRestart }: ScoreProps) {
+function Score({ test }: { readonly test: SelfTest }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = reviewTexts[lang];
-  const main = useRef<HTMLElement>(null);
+  const heading = useRef<HTMLHeadingElement>(null);
   // The focused button was removed with the last question.
-  useEffect(() => main.current?.focus({ preventScroll: true }), []);
-  const missed = questions.filter(({ misses }) => misses > 0);
-  const missedLessons = lessons
-    .map((lesson) => ({
-      ...lesson,
-      count: missed.filter((question) => question.lesson === lesson.id).length,
-    }))
-    .filter(({ count }) => count > 0);
+  useEffect(() => heading.current?.focus(), []);
+  const missed = test.filter(({ misses }) => misses > 0);
   return (
-    <main id="stage" tabIndex={-1} ref={main} className="test-score">
-      <h2>
-        {questions.length === 0
-          ? labels.noQuestions
-          : labels.score(questions.length - missed.length, questions.length)}
+    <>
+      <h2 ref={heading} tabIndex={-1}>
+        {labels.score(test.length - missed.length, test.length)}
       </h2>
-      <div className="test-track" aria-hidden="true">
-        {questions.map(({ lesson, step, misses }) => (
-          <i key={`${lesson} ${step}`} className={misses > 0 ? 'missed' : 'solved'} />
-        ))}
-      </div>
-      {questions.length > 0 && <p>{missed.length === 0 ? labels.noneMissed : labels.someMissed}</p>}
+      <p>{missed.length === 0 ? labels.noneMissed : labels.someMissed}</p>
       <ul>
-        {missedLessons.map(({ id, title, description, count }) => (
-          <li key={id}>
-            <a className="link" href={`#/s/${id}`}>
-              {title[lang]}
-            </a>
-            <small>{labels.missed(count)}</small>
-            <p>{description[lang]}</p>
+        {missed.map((question) => (
+          <li key={question.id}>
+            <p>{question.prompt[lang]}</p>
+            <div className="test-actions">
+              <RunLink question={question}>{labels.openRun}</RunLink>
+              <a className="link" href={`#/s/${question.topic.lesson}`}>
+                {labels.openLesson}
+              </a>
+            </div>
           </li>
         ))}
       </ul>
-      <div className="test-actions">
-        <a className="btn primary" href={`#/review/${chapter.slug}`}>
-          {labels.summary}
-        </a>
-        <button type="button" className="btn" onClick={onRestart}>
-          {labels.restart}
-        </button>
-      </div>
-    </main>
+    </>
   );
 }

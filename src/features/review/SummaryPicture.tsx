@@ -16,7 +16,7 @@ export function SummaryPicture({ lesson }: { readonly lesson: LessonDigest }) {
   const orrery = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const stepCount = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
-  const { playback } = useLessonRun({ lesson: lesson.id });
+  const playback = useLessonRun(lesson.id);
   const context = useMemo(
     () =>
       playback && {

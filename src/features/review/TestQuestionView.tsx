@@ -1,150 +1,85 @@
-/** One question of a self-test, shown by the lesson player. */
+/** One question of a self-test, and after a choice its answer. */
 
-import { useEffect, useMemo, useRef } from 'react';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { LocalizedText } from '../../i18n/text';
-import { DigestsFailure } from '../home/DigestsFailure';
-import type { Chapter } from '../home/lessonPath';
-import { LessonFrame } from '../lesson/LessonPage';
-import { LessonContext, useLessonContext, useLessonPlaybackState } from '../lesson/lessonContext';
-import { lessonTexts } from '../lesson/lessonTexts';
-import { Header } from '../workspace/Header';
+import { useEffect, useRef } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { getLabel } from './questions/questionBank';
+import { RunLink } from './RunLink';
 import { reviewTexts } from './reviewTexts';
-import { getSeed, type SelfTest, type TestQuestion, type Verdict } from './selfTest';
-import { createTestNavigation } from './testNavigation';
-import { useLessonRun } from './useLessonRun';
+import type { TestQuestion } from './selfTest';
 
 interface Props {
-  readonly chapter: Chapter;
-  /** The title of the question's lesson. */
-  readonly title: LocalizedText;
-  readonly test: SelfTest;
   readonly question: TestQuestion;
-  readonly onVerdict: (verdict: Verdict) => void;
+  /** Null until the user chooses, and '' if they ask for the answer. */
+  readonly choice: string | null;
+  readonly onChoose: (choice: string) => void;
+  readonly onContinue: (choice: string) => void;
 }
 
-export function TestQuestionView(props: Props) {
-  const { test, question } = props;
-  const { store, session } = useOrrery();
-  const questionStep = question.step;
-  const { playback, hasFailed, retry } = useLessonRun({
-    lesson: question.lesson,
-    seed: getSeed(test, question),
-    questionStep,
-  });
-  const onVerdict = useRef(props.onVerdict);
-  onVerdict.current = props.onVerdict;
-  const context = useMemo(
-    () =>
-      playback && {
-        lessonPlayback: playback,
-        lessonNavigation: createTestNavigation(
-          { store, session },
-          playback,
-          questionStep,
-          (verdict) => onVerdict.current(verdict),
-        ),
-      },
-    [store, session, playback, questionStep],
-  );
-  useEffect(() => playback?.showStep(questionStep, 'playing'), [playback, questionStep]);
-  const bar = <TestBar {...props} />;
-  if (context === null)
-    return (
-      <div className="lesson-page" aria-busy={!hasFailed}>
-        {bar}
-        <div className="step-text">{hasFailed && <DigestsFailure retry={retry} />}</div>
-        <main id="stage" tabIndex={-1} className="lesson-figure" />
-        <footer className="control">
-          <TestTrack {...props} />
-        </footer>
-      </div>
-    );
-  const controls = (
-    <footer className="control">
-      <TestTrack {...props} />
-      <TestButtons {...props} />
-    </footer>
-  );
-  return (
-    <LessonContext value={context}>
-      <LessonFrame next={null} test={{ bar, controls }} />
-    </LessonContext>
-  );
-}
-
-function TestBar({ chapter, title, question }: Props) {
+export function TestQuestionView({ question, choice, onChoose, onContinue }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = reviewTexts[lang];
-  return (
-    <Header
-      back={{ href: `#/review/${chapter.slug}`, text: labels.summary }}
-      share={null}
-      title={
-        <>
-          {question.misses > 0 ? labels.askedAgain : labels.selfTest}{' '}
-          <span className="other">{title[lang]}</span>
-        </>
-      }
-    />
-  );
-}
-
-function TestTrack({ test: { questions }, question }: Props) {
-  const labels = reviewTexts[useOrreryState(({ view }) => view.lang)];
-  const solved = questions.filter(({ isSolved }) => isSolved).length;
-  const getClass = (other: TestQuestion) =>
-    other === question ? 'now' : other.isSolved ? 'solved' : other.misses > 0 ? 'missed' : '';
+  const { prompt, listing, options, answer, topic } = question;
+  const heading = useRef<HTMLHeadingElement>(null);
+  const next = useRef<HTMLButtonElement>(null);
+  // The focused button is disabled by a choice, and removed with its question.
+  useEffect(() => (choice === null ? heading : next).current?.focus(), [choice]);
+  const getVerdict = (option: string) =>
+    option === answer ? 'right' : option === choice ? 'wrong' : 'other';
   return (
     <>
-      <span className="place">
-        {labels.question(questions.indexOf(question) + 1, questions.length)}
-      </span>
-      <div className="test-track" role="img" aria-label={labels.track(solved, questions.length)}>
-        {questions.map((other) => (
-          <i key={`${other.lesson} ${other.step}`} className={getClass(other)} />
+      <h2 className="test-prompt" ref={heading} tabIndex={-1}>
+        {prompt[lang]}
+      </h2>
+      {listing !== undefined && (
+        <pre lang="en" translate="no">
+          {listing}
+        </pre>
+      )}
+      <div className="test-options">
+        {options.map((option) => (
+          <button
+            key={option}
+            type="button"
+            data-verdict={choice === null ? undefined : getVerdict(option)}
+            disabled={choice !== null}
+            onClick={() => onChoose(option)}
+          >
+            {getLabel(question, option)[lang]}
+          </button>
         ))}
       </div>
+      <p role="status">
+        {choice !== null && (
+          <>
+            <b>
+              {choice === answer ? labels.correct : labels.answer(getLabel(question, answer)[lang])}
+            </b>{' '}
+            {topic.rule[lang]}
+          </>
+        )}
+      </p>
+      <div className="test-actions">
+        {choice === null ? (
+          <button type="button" className="btn" onClick={() => onChoose('')}>
+            {labels.showAnswer}
+          </button>
+        ) : (
+          <>
+            <button
+              type="button"
+              className="btn primary"
+              ref={next}
+              onClick={() => onContinue(choice)}
+            >
+              {labels.nextQuestion}
+            </button>
+            <RunLink question={question}>{labels.openRun}</RunLink>
+            <a className="link" href={`#/s/${topic.lesson}`}>
+              {labels.openLesson}
+            </a>
+          </>
+        )}
+      </div>
     </>
-  );
-}
-
-function TestButtons({ question }: Props) {
-  const lang = useOrreryState(({ view }) => view.lang);
-  const labels = { ...lessonTexts[lang], ...reviewTexts[lang] };
-  const { lessonNavigation, lessonPlayback } = useLessonContext();
-  const step = useLessonPlaybackState((playback) => playback.step);
-  const state = useLessonPlaybackState((playback) => playback.state);
-  const isAnswered = step > question.step;
-  const isOpen = step === question.step && state === 'over';
-  return (
-    <div className="steps test-steps">
-      <button
-        type="button"
-        className="btn back"
-        disabled={step <= 0 || isAnswered}
-        onClick={lessonNavigation.back}
-      >
-        {labels.earlierStep}
-      </button>
-      <button type="button" className="btn again" onClick={lessonPlayback.replay}>
-        <span className="long">{labels.replay}</span>
-        <span className="short">{labels.replayShort}</span>
-      </button>
-      <button
-        type="button"
-        className={state === 'over' && !isOpen ? 'btn next primary' : 'btn next'}
-        disabled={state === 'coming'}
-        onClick={lessonNavigation.next}
-      >
-        {state === 'coming'
-          ? labels.computing
-          : isOpen
-            ? labels.showMe
-            : isAnswered
-              ? labels.nextQuestion
-              : labels.next}
-      </button>
-    </div>
   );
 }

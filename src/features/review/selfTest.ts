@@ -1,65 +1,125 @@
-/** The order and the score of a chapter's self-test. */
+/** Draws a self-test from the question bank, and keeps its order and score. */
 
-import { isLessonFinished, type LessonProgress } from '../../store/lessonProgress';
-import type { ChapterLesson } from './chapterReview';
+import * as v from 'valibot';
+import { type Chapter, getChapterLessons, LESSON_PATH } from '../home/lessonPath';
+import { QUESTIONS, type Question } from './questions/questionBank';
 
-export interface TestQuestion {
-  readonly lesson: string;
-  /** The index of the step that asks it. */
-  readonly step: number;
-  /** The seeds to ask it on. The lesson's own is not one of them. */
-  readonly seeds: readonly number[];
+export interface TestQuestion extends Question {
+  readonly options: readonly string[];
   readonly misses: number;
   readonly isSolved: boolean;
 }
 
-export interface SelfTest {
-  readonly questions: readonly TestQuestion[];
-  /** How many tests of this chapter came before, so that a repeat starts on another seed. */
-  readonly round: number;
+export type SelfTest = readonly TestQuestion[];
+
+const historySchema = v.object({
+  /** The ids of the questions to ask again, oldest first. */
+  missed: v.array(v.string()),
+  /** The ids in the latest test of each chapter, and of the course. */
+  latest: v.record(v.string(), v.array(v.string())),
+});
+
+export type TestHistory = v.InferOutput<typeof historySchema>;
+
+const CHAPTER_LENGTH = 8;
+const COURSE_QUESTIONS_PER_CHAPTER = 2;
+const MAX_OPTIONS = 4;
+/** The share of a test that may come from the test before. */
+const MAX_REPEATED_SHARE = 0.2;
+
+/** A damaged history counts as an empty one. */
+export function parseHistory(text: string): TestHistory {
+  try {
+    return v.parse(historySchema, JSON.parse(text));
+  } catch {
+    return { missed: [], latest: {} };
+  }
 }
 
-/** The seeds on which the tests check every lesson. */
-export const TEST_SEEDS = [7, 1, 42] as const;
-
-/** An optional lesson is tested only if the user has finished it. */
+/** Without a chapter, the test covers the course. Missed questions make up at most half of it. */
 export function createSelfTest(
-  lessons: readonly ChapterLesson[],
-  progress: LessonProgress,
-  round = 0,
+  chapter: Chapter | null,
+  missed: readonly string[],
+  previous: readonly string[],
+  random: () => number,
 ): SelfTest {
-  const questions = lessons
-    .filter(({ id, isOptional }) => !isOptional || isLessonFinished(progress, id))
-    .flatMap(({ id, seed, questionSteps }) => {
-      const seeds = TEST_SEEDS.filter((other) => other !== seed);
-      return questionSteps.map((step) => ({ lesson: id, step, seeds, misses: 0, isSolved: false }));
-    });
-  return { questions, round };
+  const chapters = chapter === null ? LESSON_PATH : [chapter];
+  const count = chapter === null ? COURSE_QUESTIONS_PER_CHAPTER : CHAPTER_LENGTH;
+  let repeatsLeft = Math.floor(chapters.length * count * MAX_REPEATED_SHARE);
+  const questions = chapters.map(listQuestions).flatMap((bank) => {
+    const due: Question[] = [];
+    for (const id of new Set(missed)) {
+      const question = bank.find((other) => other.id === id);
+      if (question === undefined || due.length >= count / 2) continue;
+      if (!previous.includes(id) || repeatsLeft-- > 0) due.push(question);
+    }
+    const others = bank.filter(
+      (question) => !previous.includes(question.id) && !due.includes(question),
+    );
+    return [...due, ...orderEvenly(others, random)].slice(0, count);
+  });
+  return shuffle(questions, random).map((question) => ({
+    ...question,
+    options: drawOptions(question, random),
+    misses: 0,
+    isSolved: false,
+  }));
+}
+
+function listQuestions(chapter: Chapter): Question[] {
+  const lessons = getChapterLessons(chapter).map(({ id }) => id);
+  return QUESTIONS.filter(({ topic }) => lessons.includes(topic.lesson));
+}
+
+/** Topics take turns, and so do the answers within a topic, so that no option is a better guess. */
+function orderEvenly(questions: readonly Question[], random: () => number): Question[] {
+  const group = (list: readonly Question[], getKey: (question: Question) => string) =>
+    shuffle([...new Set(list.map(getKey))], random).map((key) =>
+      list.filter((question) => getKey(question) === key),
+    );
+  const interleave = (groups: readonly Question[][]) =>
+    groups.flat().flatMap((_, turn) => groups.flatMap((list) => list[turn] ?? []));
+  const topics = group(shuffle(questions, random), ({ topic }) => topic.id);
+  return interleave(topics.map((list) => interleave(group(list, ({ answer }) => answer))));
+}
+
+/** Each wrong option is the answer to another question of the topic. */
+function drawOptions({ topic, answer }: Question, random: () => number): string[] {
+  const others = QUESTIONS.filter((other) => other.topic === topic && other.answer !== answer);
+  const wrong = shuffle([...new Set(others.map((other) => other.answer))], random);
+  return shuffle([answer, ...wrong].slice(0, MAX_OPTIONS), random);
+}
+
+function shuffle<T>(items: readonly T[], random: () => number): T[] {
+  return items
+    .map((item) => ({ item, rank: random() }))
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ item }) => item);
 }
 
 /** Every question is asked before a missed one is asked again. Null if all are solved. */
-export function getCurrentQuestion({ questions }: SelfTest): TestQuestion | null {
+export function getCurrentQuestion(test: SelfTest): TestQuestion | null {
   return (
-    questions.filter(({ isSolved }) => !isSolved).toSorted((a, b) => a.misses - b.misses)[0] ?? null
+    test.filter(({ isSolved }) => !isSolved).toSorted((a, b) => a.misses - b.misses)[0] ?? null
   );
 }
 
-/** Each try has another seed than the one before. */
-export function getSeed({ round }: SelfTest, { seeds, misses }: TestQuestion): number {
-  return seeds[(round + misses) % seeds.length] ?? TEST_SEEDS[0];
+export function recordChoice(test: SelfTest, choice: string, random: () => number): SelfTest {
+  const current = getCurrentQuestion(test);
+  return test.map((question) => {
+    if (question !== current) return question;
+    return choice === question.answer
+      ? { ...question, isSolved: true }
+      : { ...question, misses: question.misses + 1, options: drawOptions(question, random) };
+  });
 }
 
-/** A question that the run does not answer is removed, and does not count. */
-export type Verdict = 'correct' | 'missed' | 'unanswered';
-
-export function recordVerdict(test: SelfTest, verdict: Verdict): SelfTest {
-  const current = getCurrentQuestion(test);
-  const questions = test.questions.flatMap((question) => {
-    if (question !== current) return question;
-    if (verdict === 'unanswered') return [];
-    return verdict === 'correct'
-      ? { ...question, isSolved: true }
-      : { ...question, misses: question.misses + 1 };
-  });
-  return { ...test, questions };
+/** A question stays missed until it is answered on the first try of a test. */
+export function updateMissed(
+  missed: readonly string[],
+  question: TestQuestion,
+  choice: string,
+): string[] {
+  const others = missed.filter((id) => id !== question.id);
+  return choice === question.answer && question.misses === 0 ? others : [...others, question.id];
 }

@@ -27,7 +27,7 @@ import { parseSelection } from '../../store/selection';
 import type { CatalogEntry, Library } from '../../store/services/library';
 import type { OpenRunOptions } from '../../store/services/session';
 import type { View } from '../../store/view';
-import { findChapter } from '../home/lessonPath';
+import { COURSE_SLUG, findChapter } from '../home/lessonPath';
 import { clampLinkView } from './clampLink';
 import type { LiveRun } from './liveRun';
 
@@ -90,7 +90,10 @@ export async function resolveLink(
     }
     case 'review':
     case 'self-test':
-      if (findChapter(route.chapter) === null)
+      if (
+        findChapter(route.chapter) === null &&
+        (route.kind === 'review' || route.chapter !== COURSE_SLUG)
+      )
         return resolveHome(createMissingNotice(route.chapter, await library.list()), view);
       // These pages open their own runs.
       return {

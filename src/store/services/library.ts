@@ -42,8 +42,6 @@ export interface LessonDigest extends Pick<Scenario, 'id' | 'title' | 'descripti
   readonly keywords: string;
   /** The lesson's most useful YAML and its most useful command. */
   readonly snippets: readonly LessonSnippet[];
-  /** The indexes of the steps that ask a question in the figure. */
-  readonly questionSteps: readonly number[];
 }
 
 export interface LessonTerm {

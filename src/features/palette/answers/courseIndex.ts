@@ -2,6 +2,7 @@
 
 import { createAnswerSearch } from './answerSearch';
 import { GLOSSARY_PAGES, type SearchPage } from './passages';
+import { TABLE_PAGES } from './tablePages';
 
 const pages = import.meta.glob<SearchPage>('../../../../public/{scenarios,labs}/*.yaml', {
   query: '?passages',
@@ -9,4 +10,8 @@ const pages = import.meta.glob<SearchPage>('../../../../public/{scenarios,labs}/
   eager: true,
 });
 
-export const findAnswers = createAnswerSearch([...GLOSSARY_PAGES, ...Object.values(pages)]);
+export const findAnswers = createAnswerSearch([
+  ...GLOSSARY_PAGES,
+  ...TABLE_PAGES,
+  ...Object.values(pages),
+]);

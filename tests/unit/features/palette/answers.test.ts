@@ -5,6 +5,7 @@ import { withAnswers } from '../../../../src/features/palette/answers/answerEntr
 import { createAnswerSearch } from '../../../../src/features/palette/answers/answerSearch';
 import { GLOSSARY_PAGES } from '../../../../src/features/palette/answers/passages';
 import { toLabPage, toLessonPage } from '../../../../src/features/palette/answers/scenarioPage';
+import { TABLE_PAGES } from '../../../../src/features/palette/answers/tablePages';
 import { buildPaletteEntries } from '../../../../src/features/palette/paletteEntries';
 import { searchEntries } from '../../../../src/features/palette/paletteEntry';
 import { parseScenario } from '../../../../src/scenario/yaml';
@@ -20,6 +21,7 @@ const labs = readdirSync('public/labs').flatMap((file) => {
 });
 const findAnswers = createAnswerSearch([
   ...GLOSSARY_PAGES,
+  ...TABLE_PAGES,
   ...labs.map(toLabPage),
   ...SHIPPED.map((lesson) =>
     toLessonPage(lesson, readRecordedFacts(lesson.id) ?? { steps: [], summary: {}, real: [] }),
@@ -63,4 +65,13 @@ test.each(['what is the', 'qqqzzzxxx', '((*', ''])('"%s" finds nothing', (questi
 
 test('a lab’s cause is not indexed', () => {
   for (const lab of labs) expect(JSON.stringify(toLabPage(lab))).not.toContain(lab.lab?.cause.en);
+});
+
+test.each([
+  ['what if the scheduler is down', /If kube-scheduler is down, kubectl works/],
+  ['스케줄러가 죽으면 어떻게 되나요', /If kube-scheduler is down/],
+  ['401 vs 403', /Authentication answers an unknown token with 401/],
+  ['401 vs 403', /Authorization answers a missing permission with 403/],
+])('"%s" finds a row of a table', (question, row) => {
+  expect(listFirstThree(question).join('\n')).toMatch(row);
 });

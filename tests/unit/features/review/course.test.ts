@@ -8,12 +8,11 @@ import { groupTerms } from '../../../../src/features/home/termGroups';
 import { buildPaletteEntries } from '../../../../src/features/palette/paletteEntries';
 import { searchEntries } from '../../../../src/features/palette/paletteEntry';
 import { listChapterLessons, rankSnippets } from '../../../../src/features/review/chapterReview';
-import { createSelfTest, TEST_SEEDS } from '../../../../src/features/review/selfTest';
 import { GLOSSARY } from '../../../../src/i18n/glossary';
 import { createOrreryStore } from '../../../../src/store/store';
 import { readRecordedFacts } from '../../../../tools/build/lessonFacts';
 import { readDigest } from '../../../support/testApp';
-import { SEEDS, SHIPPED } from '../../scenario/shipped';
+import { SHIPPED } from '../../scenario/shipped';
 
 const digests = SHIPPED.map(readDigest).toSorted((a, b) => getPathIndex(a.id) - getPathIndex(b.id));
 const entries = buildPaletteEntries(
@@ -124,14 +123,4 @@ test("a summary marks Orrery's own notation, and prefers `snapshot save` to a pl
   expect(snippets.filter(({ command, isSimulated }) => command && isSimulated)).toEqual([]);
   const commands = snippets.flatMap(({ command }) => command ?? []);
   expect(commands.find((line) => / snapshot save | put x /.test(line))).toContain('snapshot save');
-});
-
-test("every chapter has a self-test, on tested seeds other than its lessons' own", () => {
-  expect(new Set(TEST_SEEDS)).toEqual(new Set(SEEDS));
-  for (const chapter of LESSON_PATH) {
-    const { questions } = createSelfTest(listChapterLessons(chapter, digests), []);
-    expect(questions.length).toBeGreaterThan(2);
-    for (const { lesson, seeds } of questions)
-      expect(seeds).not.toContain(SHIPPED.find(({ id }) => id === lesson)?.seed);
-  }
 });

@@ -1,75 +1,82 @@
-import { expect, test, vi } from 'vitest';
-import { createLessonPlayback } from '../../../../src/features/lesson/lessonPlayback';
+import { createHash } from 'node:crypto';
+import { expect, test } from 'vitest';
+import { findChapter, LESSON_PATH } from '../../../../src/features/home/lessonPath';
+import { getLabel } from '../../../../src/features/review/questions/questionBank';
 import {
   createSelfTest,
   getCurrentQuestion,
-  getSeed,
-  recordVerdict,
-  type Verdict,
+  parseHistory,
+  recordChoice,
+  type SelfTest,
+  type TestQuestion,
+  updateMissed,
 } from '../../../../src/features/review/selfTest';
-import { createTestNavigation } from '../../../../src/features/review/testNavigation';
-import { WAIT_OPTIONS } from '../../../support/mountApp';
-import { createTestLibrary, openApp } from '../../../support/testApp';
 
-const [digest = expect.fail('the lesson has a digest')] =
-  await createTestLibrary('first-election').loadDigests();
-const LESSONS = [
-  { ...digest, id: 'a', seed: 42, questionSteps: [1, 4], isOptional: false },
-  { ...digest, id: 'b', seed: 7, questionSteps: [2], isOptional: false },
-  { ...digest, id: 'extra', questionSteps: [3], isOptional: true },
+function createRandom(name: string): () => number {
+  let state = createHash('sha256').update(name).digest().readUInt32BE();
+  return () => {
+    state = (state * 48271) % 2147483647;
+    return state / 2147483647;
+  };
+}
+
+const listIds = (selfTest: SelfTest) => selfTest.map(({ id }) => id);
+
+const STRATEGIES: ((question: TestQuestion) => string | undefined)[] = [
+  ...[0, 1, 2, 3].map(
+    (i) =>
+      ({ options }: TestQuestion) =>
+        options[i] ?? options.at(-1),
+  ),
+  ...(['en', 'ko'] as const).map(
+    (lang) => (question: TestQuestion) =>
+      question.options.toSorted(
+        (a, b) => getLabel(question, b)[lang].length - getLabel(question, a)[lang].length,
+      )[0],
+  ),
 ];
 
-test('a missed question is asked again after the others, on another seed, until it is correct', () => {
-  let selfTest = createSelfTest(LESSONS, []);
-  const verdicts: Verdict[] = ['missed', 'correct', 'missed', 'missed', 'correct', 'correct'];
-  const asked = verdicts.map((verdict) => {
-    const question = getCurrentQuestion(selfTest) ?? expect.fail('the test ended early');
-    const seed = getSeed(selfTest, question);
-    selfTest = recordVerdict(selfTest, verdict);
-    return `${question.lesson}${question.step} ${seed}`;
+test.each([...LESSON_PATH.map(({ slug }) => slug), 'course'])(
+  '%s: position and length are no clue in 200 tests, and few questions repeat',
+  (slug) => {
+    const random = createRandom(slug);
+    const asked: TestQuestion[] = [];
+    let previous: string[] = [];
+    for (let i = 0; i < 200; i += 1) {
+      const selfTest = createSelfTest(findChapter(slug), i % 2 ? previous : [], previous, random);
+      const ids = listIds(selfTest);
+      expect(new Set(ids).size).toBe(slug === 'course' ? 2 * LESSON_PATH.length : 8);
+      expect(ids.filter((id) => previous.includes(id)).length).toBeLessThanOrEqual(ids.length / 5);
+      asked.push(...selfTest);
+      previous = ids;
+    }
+    const chance = asked.reduce((sum, { options }) => sum + 1 / options.length, 0);
+    for (const choose of STRATEGIES) {
+      const score = asked.filter((question) => choose(question) === question.answer).length;
+      expect((score - chance) / asked.length).toBeLessThanOrEqual(0.05);
+    }
+  },
+);
+
+test('missed questions return at the end, and in later tests until a first try is right', () => {
+  const random = createRandom('missed');
+  let missed: string[] = [];
+  let previous: string[] = [];
+  const counts = [3, 0, 0].map((mistakes) => {
+    let selfTest = createSelfTest(findChapter('etcd'), missed, previous, random);
+    previous = listIds(selfTest);
+    const asked: string[] = [];
+    for (let next = getCurrentQuestion(selfTest); next; next = getCurrentQuestion(selfTest)) {
+      const choice = asked.push(next.id) <= mistakes ? '' : next.answer;
+      missed = updateMissed(missed, next, choice);
+      selfTest = recordChoice(selfTest, choice, random);
+    }
+    expect(asked).toEqual([...previous, ...previous.slice(0, mistakes)]);
+    return missed.length;
   });
-  expect(asked).toEqual(['a1 7', 'a4 7', 'b2 1', 'a1 1', 'b2 42', 'a1 7']);
-  expect(getCurrentQuestion(selfTest)).toBeNull();
-  expect(selfTest.questions.map(({ misses }) => misses)).toEqual([2, 0, 1]);
+  expect(counts).toEqual([3, 2, 0]);
 });
 
-test('a finished optional lesson is tested too, and a question without an answer does not count', () => {
-  const selfTest = createSelfTest(LESSONS, [{ lesson: 'extra', step: 5, isFinished: true }]);
-  const { questions } = recordVerdict(selfTest, 'unanswered');
-  expect(questions.map(({ lesson }) => lesson)).toEqual(['a', 'b', 'extra']);
-});
-
-test('the run gives the verdict: only its own winner is correct, and Show me is a miss', async () => {
-  const app = await openApp('#/s/first-election?seed=42');
-  const { store, session } = app;
-  const step =
-    store.getState().run?.input.scenario.lesson.findIndex(({ ask }) => ask?.kind === 'entity') ??
-    -1;
-  const answer = await session.query('answer', { step });
-  const winner = answer?.kind === 'entity' ? answer.entity : expect.fail('a member wins');
-  const loser = winner === 'etcd/e1' ? 'etcd/e2' : 'etcd/e1';
-  const verdicts: Verdict[] = [];
-  for (const entity of [winner, loser, null]) {
-    store.setState({ guesses: {} });
-    const playback = createLessonPlayback({
-      store,
-      fetchScene: (index) => session.query('scene', { step: index }),
-      clock: { request: () => 0, cancel: () => undefined },
-    });
-    const waitForStep = (index: number) =>
-      vi.waitFor(() => expect(playback.playbackStore.getState().step).toBe(index), WAIT_OPTIONS);
-    const count = verdicts.length;
-    const navigation = createTestNavigation(app, playback, step, (verdict) =>
-      verdicts.push(verdict),
-    );
-    playback.showStep(step, 'ended');
-    await waitForStep(step);
-    if (entity === null) navigation.next();
-    else navigation.answer({ kind: 'entity', entity });
-    await waitForStep(step + 1);
-    playback.finish();
-    navigation.next();
-    await vi.waitFor(() => expect(verdicts).toHaveLength(count + 1), WAIT_OPTIONS);
-  }
-  expect(verdicts).toEqual(['correct', 'missed', 'missed']);
+test.each(['', 'null', '{"missed":3}'])('the stored history %j counts as empty', (text) => {
+  expect(parseHistory(text)).toEqual({ missed: [], latest: {} });
 });

@@ -1,0 +1,40 @@
+import './comparisonTable.css';
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { Comparison } from './comparisons';
+import { getLabel } from './questions/questionBank';
+import { RunLink } from './RunLink';
+import { reviewTexts } from './reviewTexts';
+
+export function ComparisonTable({ title, rowHeading, columns, rows }: Comparison) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  return (
+    <section className="review-table">
+      <table>
+        <caption>
+          {title[lang]} <small>{reviewTexts[lang].cellHint}</small>
+        </caption>
+        <thead>
+          <tr>
+            {[rowHeading, ...columns.map(({ name }) => name)].map((name) => (
+              <th key={name.en} scope="col">
+                {name[lang]}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ name, cells }) => (
+            <tr key={name.en}>
+              <th scope="row">{name[lang]}</th>
+              {cells.map((cell, i) => (
+                <td key={cell?.id ?? i} data-answer={cell?.answer}>
+                  {cell && <RunLink question={cell}>{getLabel(cell, cell.answer)[lang]}</RunLink>}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}

@@ -1,0 +1,195 @@
+/** Questions about etcd's quorum, and about replicated stores in a partition. */
+
+import type { LocalizedText } from '../../../i18n/text';
+import { combine, listNames, type Topic, text, YES_NO } from './topic';
+
+export const MEMBER_COUNTS = [1, 2, 3, 4, 5, 6, 7];
+
+const commit: Topic = {
+  id: 'commit',
+  lesson: 'quorum-loss',
+  rule: text(
+    'A write commits when a quorum has stored it: more than half of all members, counting those that are down.',
+    '쓰기는 쿼럼이 저장해야 커밋돼요. 쿼럼은 멈춘 멤버까지 포함한 전체의 과반수예요.',
+  ),
+  labels: YES_NO,
+  variants: combine(MEMBER_COUNTS, [1, 2, 3, 4])
+    .filter(([members, down]) => down <= members)
+    .map(([members, down]) => ({
+      parameters: [members, down],
+      prompt: text(
+        `A ${members}-member etcd cluster has ${down} down. After time for an election, does a write commit?`,
+        `etcd 멤버 ${members}개 중 ${down}개가 멈췄어요. 리더를 선출할 시간이 지난 뒤, 쓰기는 커밋될까요?`,
+      ),
+      experiment: {
+        cluster: { etcd: { members }, clients: [{ name: 'c1' }] },
+        timeline: [
+          ...listNames('e', members)
+            .slice(-down)
+            .map((target) => ({ at: '3s', do: 'crash', target })),
+          { at: '9s', do: 'put', client: 'c1', member: 'e1', key: 'x', value: '1' },
+        ],
+        seconds: 17,
+      },
+      readAnswer: (get) => get('clients.c1.ok') === 1,
+    })),
+};
+
+function partition(prefix: string, count: number, firstSize: number) {
+  const names = listNames(prefix, count);
+  return { at: '4s', do: 'partition', groups: [names.slice(0, firstSize), names.slice(firstSize)] };
+}
+
+const read: Topic = {
+  id: 'read',
+  lesson: 'minority-leader',
+  rule: text(
+    'Only a side with a quorum commits writes and serves linearizable reads. A serializable read returns the member’s own value, which may be stale.',
+    '쿼럼이 있는 쪽만 쓰기를 커밋하고 linearizable 읽기에 응답해요. serializable 읽기는 그 멤버의 값을 돌려주므로 오래된 값일 수 있어요.',
+  ),
+  labels: { 1: text('x=1'), 2: text('x=2'), error: text('An error', '오류') },
+  variants: combine(
+    [
+      [3, 2],
+      [4, 2],
+      [5, 2],
+      [5, 3],
+    ] as const,
+    [true, false],
+    ['linearizable', 'serializable'],
+  ).map(([[members, size], isNear, consistency]) => {
+    const cut = partition('e', members, size);
+    const member = `e${isNear ? 2 : members}`;
+    const put = { do: 'put', client: 'writer', member: 'e1', key: 'x' };
+    return {
+      parameters: [members, size, member, consistency],
+      prompt: text(
+        `etcd holds x=1 and is partitioned as shown. Later, a client sends x=2 to e1. What does a ${consistency} read at ${member} then return?`,
+        `x=1을 저장한 etcd가 아래처럼 분할됐어요. 얼마 뒤 클라이언트가 e1에 x=2를 보내요. 그 뒤 ${member}에서 ${consistency} 읽기를 하면 결과는 무엇일까요?`,
+      ),
+      listing: cut.groups.map((group) => group.join(' ')).join('  |  '),
+      experiment: {
+        cluster: { etcd: { members }, clients: [{ name: 'writer' }, { name: 'reader' }] },
+        timeline: [
+          { ...put, at: '3s', value: '1' },
+          cut,
+          { ...put, at: '10s', value: '2' },
+          { at: '11s', do: 'get', client: 'reader', member, key: 'x', consistency },
+        ],
+        seconds: 19,
+      },
+      readAnswer: (get) =>
+        get('clients.reader.ok') === 1 ? get('clients.reader.last.text') : 'error',
+    };
+  }),
+};
+
+function createPartitionedStore(lane: object, size: number, seconds: number) {
+  const regions = [['n1', 'n2'], ['n3', 'n4'], ['n5']];
+  const workload = { every: '200ms', reads: 0.8, start: '500ms', adds: 'none' };
+  return {
+    cluster: {
+      lab: {
+        nodes: 5,
+        regions,
+        near: '500us',
+        far: '40ms',
+        lanes: [{ name: 'store', ...lane }],
+        workload,
+      },
+    },
+    panels: ['cap'],
+    timeline: [partition('n', 5, size)],
+    seconds,
+  };
+}
+
+const quorums: Topic = {
+  id: 'quorums',
+  lesson: 'sloppy-quorum',
+  rule: text(
+    'With strict quorums, a read needs R reachable replicas and a write needs W.',
+    '엄격한 쿼럼에서는 읽기에 R개, 쓰기에 W개의 복제본이 응답해야 해요.',
+  ),
+  labels: {
+    'read,write': text('Reads and writes', '읽기와 쓰기 모두'),
+    read: text('Only reads', '읽기만'),
+    write: text('Only writes', '쓰기만'),
+    none: text('Neither', '둘 다 실패'),
+  },
+  variants: combine([1, 2, 3, 4], [2, 3, 4], [
+    ['A', 3],
+    ['B', 2],
+  ] as const).map(([r, w, [side, size]]) => ({
+    parameters: [r, w, size],
+    prompt: text(
+      `A leaderless store has strict quorums with N=5, R=${r} and W=${w}. In a partition, a client reaches ${size} replicas. What succeeds?`,
+      `리더 없는 저장소가 N=5, R=${r}, W=${w}의 엄격한 쿼럼을 써요. 네트워크 분할로 클라이언트가 복제본 ${size}개에만 닿아요. 무엇이 성공할까요?`,
+    ),
+    experiment: createPartitionedStore({ preset: 'cassandra-quorum', set: { n: 5, r, w } }, 3, 30),
+    readAnswer: (get) =>
+      ['read', 'write'].filter((op) => Number(get(`lab.store.${side}.${op}.ok`)) > 0).join() ||
+      'none',
+  })),
+};
+
+export const STORES = {
+  'etcd (linearizable)': { preset: 'etcd-linearizable' },
+  'etcd (serializable)': { preset: 'etcd-serializable' },
+  'MongoDB (linearizable)': { preset: 'mongodb-linearizable' },
+  'Redis (Sentinel, primary)': { preset: 'redis-sentinel-5s' },
+  'Cassandra (ONE)': { preset: 'cassandra-one', set: { n: 5 } },
+  'Cassandra (QUORUM)': { preset: 'cassandra-quorum', set: { n: 5, r: 3, w: 3 } },
+};
+
+function askAboutStores(question: LocalizedText, letter: 'p' | 'e'): Topic['variants'] {
+  return Object.entries(STORES).map(([name, lane]) => ({
+    parameters: [name],
+    prompt: text(
+      `${name} runs on five nodes in three regions. ${question.en}`,
+      `${name} 저장소가 세 리전의 노드 다섯 개에서 실행돼요. ${question.ko}`,
+    ),
+    experiment: { ...createPartitionedStore(lane, 2, 28), ...(letter === 'e' && { timeline: [] }) },
+    readAnswer: (get) => get(`lab.store.letters.${letter}`),
+  }));
+}
+
+const cap: Topic = {
+  id: 'cap',
+  lesson: 'cap-databases',
+  rule: text(
+    'Consistency means that no read is stale, and availability that both sides answer every request. A store that serves stale reads and also fails requests keeps neither.',
+    '일관성은 오래된 값을 읽지 않는 것이고, 가용성은 양쪽이 모든 요청에 응답하는 것이에요. 오래된 값을 돌려주면서 요청도 실패하면 둘 다 지키지 못해요.',
+  ),
+  labels: {
+    C: text('Consistency', '일관성'),
+    A: text('Availability', '가용성'),
+    '-': text('Neither', '둘 다 아님'),
+  },
+  variants: askAboutStores(
+    text('What does it keep in a partition?', '네트워크 분할 중에 무엇을 지킬까요?'),
+    'p',
+  ),
+};
+
+const pacelc: Topic = {
+  id: 'pacelc',
+  lesson: 'pacelc-else',
+  rule: text(
+    'Asking a quorum or a primary in another region costs latency (EC). Reading the nearest replica risks a stale value (EL).',
+    '다른 리전의 쿼럼이나 프라이머리에 물으면 느리고(EC), 가까운 복제본에서 읽으면 오래된 값일 수 있어요(EL).',
+  ),
+  labels: {
+    C: text('Current, but slower', '느리지만 최신 값'),
+    L: text('Fast, but can be stale', '빠르지만 오래됐을 수 있는 값'),
+  },
+  variants: askAboutStores(
+    text(
+      'What are its reads like while the network is healthy?',
+      '네트워크가 정상일 때 어떤 값을 읽을까요?',
+    ),
+    'e',
+  ),
+};
+
+export const REPLICATION_TOPICS = [commit, read, quorums, cap, pacelc];

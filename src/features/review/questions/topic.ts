@@ -1,0 +1,74 @@
+/** A topic asks one kind of question with varied parameters. It never states an answer. */
+
+import type { LocalizedText } from '../../../i18n/text';
+
+/** The part of a scenario document that a question varies. */
+export interface Experiment {
+  readonly cluster: object;
+  readonly objects?: readonly object[];
+  readonly timeline: readonly object[];
+  readonly panels?: readonly string[];
+  readonly seconds: number;
+}
+
+/** Reads a path, as in a scenario's `expect`, at the question's time or at another second. */
+export type ReadValue = (path: string, at?: number) => unknown;
+
+export interface Variant {
+  /** Identifies it within the topic, also in the browser's storage. */
+  readonly parameters: readonly (string | number)[];
+  readonly prompt: LocalizedText;
+  /** A manifest or a list of nodes, shown under the prompt. */
+  readonly listing?: string;
+  readonly experiment: Experiment;
+  /** The second that it asks about. The default is the end. */
+  readonly at?: number;
+  readonly readAnswer: (get: ReadValue) => unknown;
+  /** An output of the run to show as the listing. */
+  readonly readOutput?: (get: ReadValue) => unknown;
+}
+
+export interface Topic {
+  readonly id: string;
+  /** The lesson that teaches it, which also decides the chapter. */
+  readonly lesson: string;
+  /** Shown after an answer. */
+  readonly rule: LocalizedText;
+  /** The wording of answers. Any other answer is shown as it is. */
+  readonly labels?: Readonly<Record<string, LocalizedText>>;
+  readonly variants: readonly Variant[];
+}
+
+export function text(en: string, ko = en): LocalizedText {
+  return { en, ko };
+}
+
+export const YES_NO = { true: text('Yes', '예'), false: text('No', '아니요') };
+
+/** Returns every combination of one item from each list. */
+export function combine<T extends unknown[]>(...lists: { [K in keyof T]: readonly T[K][] }): T[] {
+  // The cast is safe: each row has one item of each list, in order.
+  return lists.reduce<unknown[][]>(
+    (rows, list) => rows.flatMap((row) => list.map((item) => [...row, item])),
+    [[]],
+  ) as T[];
+}
+
+export function listNames(prefix: string, count: number): string[] {
+  return Array.from({ length: count }, (_, i) => `${prefix}${i + 1}`);
+}
+
+export function toDocument({ seconds, ...fields }: Experiment): object {
+  const metadata = {
+    name: 'review',
+    title: text('The run behind the answer', '답을 보여 주는 실행'),
+  };
+  return {
+    apiVersion: 'orrery/v1',
+    kind: 'Scenario',
+    metadata,
+    seed: 42,
+    until: `${seconds}s`,
+    ...fields,
+  };
+}

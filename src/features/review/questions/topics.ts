@@ -1,0 +1,21 @@
+/** Every variant of every topic, before its answer is known. */
+
+import { FAILURE_TOPICS } from './failures';
+import { REPLICATION_TOPICS } from './replication';
+import { REQUEST_TOPICS } from './requests';
+import { SCHEDULING_TOPICS } from './scheduling';
+import { WORKLOAD_TOPICS } from './workloads';
+
+export const VARIANTS = [
+  ...WORKLOAD_TOPICS,
+  ...SCHEDULING_TOPICS,
+  ...FAILURE_TOPICS,
+  ...REQUEST_TOPICS,
+  ...REPLICATION_TOPICS,
+].flatMap((topic) =>
+  topic.variants.map((variant) => ({
+    ...variant,
+    topic,
+    id: [topic.id, ...variant.parameters].join('/'),
+  })),
+);

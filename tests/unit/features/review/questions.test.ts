@@ -1,0 +1,49 @@
+import { writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { COMPARISONS } from '../../../../src/features/review/comparisons';
+import answers from '../../../../src/features/review/questions/answers.json' with { type: 'json' };
+import { QUESTIONS } from '../../../../src/features/review/questions/questionBank';
+import { VARIANTS } from '../../../../src/features/review/questions/topics';
+import { simulateAnswer } from '../../../support/questionRuns';
+
+test('the recorded facts of the questions are what their runs give', async () => {
+  const { UPDATE, ORRERY_FULL } = process.env;
+  const simulated: Record<string, string[]> = {};
+  for (const [i, variant] of VARIANTS.entries())
+    if (UPDATE || ORRERY_FULL || variant.topic !== VARIANTS[i - 1]?.topic)
+      simulated[variant.id] = await simulateAnswer(variant);
+  if (UPDATE)
+    writeFileSync('src/features/review/questions/answers.json', JSON.stringify(simulated, null, 2));
+  else expect(answers).toMatchObject(simulated);
+}, 600_000);
+
+test('every question has its own id and a worded answer, and its topic has another answer', () => {
+  expect(Object.keys(answers)).toEqual(VARIANTS.map(({ id }) => id));
+  for (const { id, topic, answer } of QUESTIONS) {
+    expect(answer, id).not.toMatch(/^(undefined|null|NaN|)$/);
+    if (topic.labels) expect(Object.keys(topic.labels), id).toContain(answer);
+    expect(
+      QUESTIONS.some((other) => other.topic === topic && other.answer !== answer),
+      id,
+    ).toBe(true);
+  }
+});
+
+test('a write commits exactly when a majority is up', () => {
+  for (const {
+    id,
+    topic,
+    parameters: [members, down],
+    answer,
+  } of QUESTIONS)
+    if (topic.id === 'commit') expect(answer, id).toBe(`${2 * Number(down) < Number(members)}`);
+});
+
+test('a table has a run in each cell, except for more failures than members', () => {
+  const rows = COMPARISONS.flatMap((table) => table.rows);
+  expect(rows.filter(({ cells }) => cells.includes(undefined)).map(({ name }) => name.en)).toEqual([
+    '1',
+    '2',
+    '3',
+  ]);
+});
