@@ -10,12 +10,12 @@ export function RunLink({
   readonly question: Variant;
   readonly children: ReactNode;
 }) {
-  const { experiment, at = experiment.seconds } = question;
+  const { experiment, prompt, at = experiment.seconds } = question;
   const [href, setHref] = useState<string>();
   useEffect(() => {
-    const route = { kind: 'custom', document: toDocument(experiment) } as const;
+    const route = { kind: 'custom', document: toDocument(experiment, prompt) } as const;
     void formatLink({ route, view: { t: at * 1_000_000, engine: ENGINE } }).then(setHref);
-  }, [experiment, at]);
+  }, [experiment, prompt, at]);
   return (
     <a className="link" href={href}>
       {children}

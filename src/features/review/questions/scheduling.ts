@@ -92,7 +92,7 @@ const filter: Topic = {
 const FIXES = {
   cpu: text('Request less CPU', 'CPU 요청량 줄이기'),
   memory: text('Request less memory', '메모리 요청량 줄이기'),
-  taint: text('Add a toleration', '톨러레이션 추가하기'),
+  taint: text('Tolerate the taint gpu', 'gpu 톨러레이션 추가하기'),
   selector: text('Remove the nodeSelector', 'nodeSelector 지우기'),
 };
 

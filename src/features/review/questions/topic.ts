@@ -58,9 +58,10 @@ export function listNames(prefix: string, count: number): string[] {
   return Array.from({ length: count }, (_, i) => `${prefix}${i + 1}`);
 }
 
-export function toDocument({ seconds, ...fields }: Experiment): object {
+export function toDocument({ seconds, ...fields }: Experiment, summary?: LocalizedText): object {
   const metadata = {
     name: 'review',
+    summary,
     title: text('The run behind the answer', '답을 보여 주는 실행'),
   };
   return {
