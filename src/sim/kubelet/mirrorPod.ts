@@ -18,6 +18,8 @@ export const SOURCE_ANNOTATION = 'kubernetes.io/config.source';
 const PODS = { apiVersion: 'v1', resource: 'pods' };
 /** Delay after a rejected request, equal to the status resend period. */
 const RETRY_DELAY_MICROS = 10_000_000;
+/** How long the watch gets to report a deletion. */
+const WATCH_WAIT_MICROS = 1_000_000;
 
 export function isMirrorPod({ metadata }: Pod): boolean {
   return metadata.annotations?.[MIRROR_ANNOTATION] !== undefined;
@@ -54,6 +56,10 @@ export function handleMirrorResponse(
   if (what.type !== 'MIRROR') return false;
   if (ctx.state.os && error !== '' && code !== 409 && request.method === 'POST')
     addNote(ctx, 'mirrorRefused', { pod: getObjectKey(request.body as Pod), error });
+  if (ctx.state.os && error === '' && request.method === 'DELETE') {
+    const timer = { ...what, type: 'MIRROR_DELETED' };
+    setProcessTimer(ctx, `mirror/${request.path}`, WATCH_WAIT_MICROS, timer);
+  }
   if (error !== '') setProcessTimer(ctx, 'mirror', RETRY_DELAY_MICROS, what);
   return true;
 }

@@ -19,7 +19,7 @@ import {
   writeJournal,
 } from './context';
 import { editFile } from './fileEdits';
-import { syncMirrorPods } from './mirrorPods';
+import { replaceDeletedMirror, syncMirrorPods } from './mirrorPods';
 import type { ProgramOutputBody } from './program';
 import { handleWatchEvents, listFolder, syncStaticPods, watchFolder } from './staticPods';
 import type { FileEdit, MachineChangeBody } from './types';
@@ -54,6 +54,7 @@ const HANDLERS: Readonly<Record<string, (ctx: MachineContext, body: never) => vo
   MANIFEST_WATCH: whileRunning(handleWatchEvents),
   MANIFEST_LISTING: whileRunning(listFolder),
   MIRROR: (ctx) => updateSystem(ctx, { mirrorRequests: [] }),
+  MIRROR_DELETED: replaceDeletedMirror,
   CONTAINER_END: superviseContainers,
   HEALTH_CHANGED: renewProbes,
   PROBE: (ctx, body: ProbeTimerBody) => passToKubelet(ctx, answerProbe(ctx, body)),

@@ -44,8 +44,19 @@ export function syncMirrorPods(ctx: MachineContext, before: KubeletState): void 
     if (node && !isGone && isStaticPod(pod) && !getCached(state, 'pods', getObjectKey(pod)))
       requests.set(pod.metadata.uid, buildMirrorCreation(pod, node));
   const { mirrorRequests } = getSystem(ctx);
-  for (const [uid, request] of requests)
-    if (!mirrorRequests.includes(uid)) sendRequest(ctx, request, { type: 'MIRROR' });
+  for (const [uid, request] of requests) {
+    const purpose = { type: 'MIRROR', uid };
+    if (!mirrorRequests.includes(uid)) sendRequest(ctx, request, purpose);
+  }
   if (requests.size + mirrorRequests.length > 0)
     updateSystem(ctx, { mirrorRequests: [...requests.keys()] });
+}
+
+/** Replaces a deleted mirror that a stale watch still shows, as after a restore of etcd. */
+export function replaceDeletedMirror(ctx: MachineContext, { uid }: { readonly uid: string }): void {
+  const { state } = ctx;
+  const node = state.status === 'running' && getCached<Node>(state, 'nodes', state.spec.name);
+  for (const [key, { pod }] of Object.entries(getSystem(ctx).staticPods))
+    if (node && getCached(state, 'pods', key)?.metadata.uid === uid)
+      sendRequest(ctx, buildMirrorCreation(pod, node), { type: 'MIRROR' });
 }
