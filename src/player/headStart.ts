@@ -7,7 +7,7 @@ import type { Frame, LessonScene, Player, Queries, RunView } from './types';
  * worker to load and start a cluster.
  */
 export interface HeadStart {
-  /** The frame at the first step. */
+  /** The frame at the first step, or without a lesson at the poster. */
   readonly frame: Frame;
   /**
    * All but the first two steps are pending. The second is included so that Next works immediately.
@@ -27,6 +27,8 @@ export function withHeadStart(
 ): Player {
   let scenes: HeadStart['scenes'] = [];
   let openCount = 0;
+  /** The run that is on screen while the player has yet to open it. */
+  let catchingUp: { scenario: RunInput['scenario']; done: Promise<unknown> } | null = null;
   return {
     async open(input, options, listener) {
       const ticket = ++openCount;
@@ -34,8 +36,16 @@ export function withHeadStart(
       const { scenario, seed, actions, now } = input;
       const { at } = options;
       const isUnmodified = seed === scenario.seed && actions.length === 0 && now === undefined;
-      const isFirstStep = typeof at === 'object' && 'lessonStep' in at && at.lessonStep === 0;
+      const isFirstStep =
+        scenario.lesson.length === 0
+          ? at === 'poster'
+          : typeof at === 'object' && 'lessonStep' in at && at.lessonStep === 0;
       const headStart = isUnmodified && isFirstStep ? findHeadStart(scenario) : null;
+      // A command that is typed early branches off that run.
+      if (actions.length > 0 && catchingUp?.scenario === scenario) {
+        await catchingUp.done;
+        if (ticket !== openCount) throw new Error('another run was opened');
+      }
       if (headStart === null) return player.open(input, options, listener);
       let steps: HeadStart['steps'] = [];
       // Keep precomputed step values when the worker sends a partial result.
@@ -55,10 +65,11 @@ export function withHeadStart(
       const first = await Promise.race([opened, headStart.catch(() => opened)]);
       if ('run' in first || ticket !== openCount) return opened;
       ({ steps, scenes } = first);
-      opened.then(
+      const done = opened.then(
         ({ run }) => onProgress(run),
         (error: unknown) => listener.onFailed?.(error),
       );
+      catchingUp = { scenario, done };
       const { frame } = first;
       const { at: computedUntil, end } = frame;
       const rest = { isComplete: false, failure: null, timelines: {}, breakpoints: [] };

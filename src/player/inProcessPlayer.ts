@@ -99,7 +99,7 @@ export class InProcessPlayer implements Player {
     return this.buildFrame(run.resolveTarget('start', this.cursor), true);
   }
 
-  /** Computes as much of a run as the first two steps of its lesson need. */
+  /** Computes as much of a run as the first two steps of its lesson need, or else its poster. */
   async computeHeadStart(input: RunInput): Promise<HeadStart> {
     const run = await this.startRun(input, {
       at: 'start',
@@ -111,7 +111,9 @@ export class InProcessPlayer implements Player {
     // Without a figure, Next plays the run itself, so only the first step is needed.
     const first = hasScenes ? [0, 1] : [0];
     while (!first.every((step) => run.hasStep(step))) run.computeSlice();
-    const frame = this.buildFrame(run.resolveTarget({ lessonStep: 0 }, this.cursor), true);
+    const target = input.scenario.lesson.length > 0 ? { lessonStep: 0 } : 'poster';
+    while (!run.isComplete && run.resolveTarget(target, this.cursor) === null) run.computeSlice();
+    const frame = this.buildFrame(run.resolveTarget(target, this.cursor), true);
     // How much further the run was computed depends on the machine, so it is omitted.
     return {
       frame: { ...frame, end: { ...frame.end, step: frame.step } },

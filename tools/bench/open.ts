@@ -13,7 +13,7 @@ const CPU_SLOWDOWN = 4;
 const VIEWPORT = { width: 1440, height: 900 };
 const WINDOW_SETTLE_MS = 1_000;
 const GALLERY = 'gallery';
-/** A slow worker first shows time 0. This page waits for the cluster that has booted. */
+/** A link with a time has no head start. This page waits until the worker has booted the cluster. */
 const BOOTED_PLAYGROUND = 'playground?t=10s';
 const TARGET = { millis: 2_000, ratio: 2 };
 

@@ -30,6 +30,25 @@ test('a head start matches what the player reports once it has caught up', async
   expect(frame.changed).toEqual((await real.open(input, opening, noopListener)).frame.changed);
 });
 
+test('a run without a lesson starts at its poster, and an early action waits for the player', async () => {
+  const plain = {
+    ...input,
+    scenario: { ...scenario, lesson: [], figure: null, poster: { at: 2e6 } },
+  };
+  const poster = await new InProcessPlayer().computeHeadStart(plain);
+  const player = withHeadStart(new InProcessPlayer(), async () => poster);
+  const { frame } = await player.open(plain, { ...opening, at: 'poster' }, noopListener);
+  expect(frame).toBe(poster.frame);
+  const actions = [{ at: 2e6 + 1, action: { do: 'heal' } } as const];
+  const branch = await player.open(
+    { ...plain, actions },
+    { ...opening, at: { at: 2e6 } },
+    noopListener,
+  );
+  expect(branch.frame).toMatchObject({ at: 2e6, step: frame.step, changed: frame.changed });
+  player.close();
+});
+
 test('a scheduler with the default configuration survives JSON serialization', async () => {
   const two = SHIPPED.find(({ id }) => id === 'custom-scheduler') as Scenario;
   const headStart = await new InProcessPlayer().computeHeadStart({
