@@ -15,6 +15,8 @@ export const controllersMetadata: ComponentMetadata = {
   eventTypes: [
     'elected',
     'leaseLost',
+    'leaseUnread',
+    'controllersStarted',
     'exited',
     'synced',
     'resync',
