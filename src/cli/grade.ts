@@ -8,8 +8,10 @@ import {
   gradeSubmissions,
 } from '../player/gradingPool';
 import { findAssignment } from '../protocols/assignment/findInText';
+import { chooseRows, formatGradeBook, GRADE_BOOKS } from '../scenario/grading/gradeBook';
 import { type GradeRow, listReasons, loadAssignedLabs } from '../scenario/grading/grades';
 import { formatGradesCsv, formatGradesJson } from '../scenario/grading/gradeTable';
+import { listMissedGoals } from '../scenario/grading/missedGoals';
 import { describeDamage } from '../scenario/grading/reasons';
 import { readSubmissions } from '../scenario/grading/submissions';
 import { parseScenario } from '../scenario/yaml';
@@ -27,6 +29,7 @@ import { DEFAULT_SITE_PORT } from './startOptions';
 const NAME = 'orrery grade';
 const LOCAL_SITE = `http://localhost:${DEFAULT_SITE_PORT}/`;
 const MAX_PRINTED_ROWS = 20;
+const MAX_PRINTED_GOALS = 3;
 
 function createGradeCommand() {
   return createCommand(NAME, {
@@ -40,8 +43,12 @@ function createGradeCommand() {
   })
     .description('Replay the hand-ins of an assignment, and write a table of the goals they meet.')
     .argument('<ASSIGNMENT>', "your own copy of the assignment's file or link")
-    .argument('<HAND-INS...>', 'folders, CSV exports, files or links, or - for standard input')
+    .argument(
+      '<HAND-INS...>',
+      'folders, .zip, .xlsx or CSV files, hand-ins, or - for standard input',
+    )
     .option('--out <FILE>', 'write the table to a .csv file and a .json file of this name')
+    .option('--gradebook <SITE>', 'with --out, also write points for moodle, canvas or classroom')
     .option('--json', 'print the table as one JSON object (default: CSV, unless --out is given)')
     .option('--base <URL>', "the site that links point to (default: the assignment's)")
     .option('--workers <N>', 'the number of threads (default: one for each core)')
@@ -51,7 +58,9 @@ function createGradeCommand() {
     );
 }
 
-type GradeValues = Partial<Record<'out' | 'base' | 'workers' | 'timeout', string> & { json: true }>;
+type GradeValues = Partial<
+  Record<'out' | 'base' | 'gradebook' | 'workers' | 'timeout', string> & { json: true }
+>;
 
 export async function runGradeCommand(
   args: readonly string[],
@@ -66,7 +75,13 @@ function readOptions(args: readonly string[], io: Io) {
   const [assignment = '', ...sources] = positionals;
   const stem = checkWritable('--out', values.out)?.replace(/\.(?:csv|json)$/i, '');
   const out = stem === undefined ? null : { csv: `${stem}.csv`, json: `${stem}.json` };
-  for (const path of Object.values(out ?? {})) {
+  const book = GRADE_BOOKS.find((name) => name === values.gradebook?.toLowerCase());
+  if (values.gradebook !== undefined && book === undefined)
+    throw new UsageError(`--gradebook ${values.gradebook}: write moodle, canvas or classroom`);
+  if (book !== undefined && out === null)
+    throw new UsageError('--gradebook writes a file; add --out grades.csv');
+  const gradeBook = book && { book, path: `${stem}.${book}.csv` };
+  for (const path of [...Object.values(out ?? {}), ...(gradeBook ? [gradeBook.path] : [])]) {
     checkWritable('--out', path);
     if (positionals.some((input) => resolve(input) === resolve(path)))
       throw new UsageError(`--out ${values.out}: it would overwrite ${path}; choose another name`);
@@ -77,6 +92,7 @@ function readOptions(args: readonly string[], io: Io) {
     assignment,
     sources,
     out,
+    gradeBook,
     base: values.base,
     json: values.json === true,
     size: parseIntegerOption('--workers', values.workers, 1, 256) ?? countUsableCores(),
@@ -94,7 +110,7 @@ async function runGrade(
   io: Io,
   createWorker: () => GradingWorker,
 ): Promise<number> {
-  const { out, sources } = options;
+  const { out, gradeBook, sources } = options;
   const { assignment, labs } = await loadAssignment(options.assignment, io);
   const submissions = await readSubmissions(collectFiles(sources, [options.assignment], io));
   if (submissions.every((item) => 'status' in item && item.status === 'missing')) {
@@ -128,8 +144,20 @@ async function runGrade(
   if (options.json) io.out(formatGradesJson(table));
   else if (out === null) io.out(formatGradesCsv(table));
   const flagged = rows.filter((row) => listReasons(row, 'en').length > 0);
+  for (const { lab, goal, missed, tried } of listMissedGoals(labs, rows).slice(
+    0,
+    MAX_PRINTED_GOALS,
+  ))
+    io.err(`${lab.id}: ${missed} of ${tried} missed the goal ${goal.id}\n`);
   io.err(formatSummary(rows, flagged));
   if (out !== null) io.err(`wrote ${out.csv} and ${out.json}\n`);
+  if (gradeBook !== undefined) {
+    writeFileSync(gradeBook.path, formatGradeBook(gradeBook.book, table));
+    const undecided = chooseRows(rows).undecided.join(', ');
+    io.err(
+      `wrote ${gradeBook.path}${undecided && `; left out, for you to decide: ${undecided}`}\n`,
+    );
+  }
   return flagged.length > 0 ? 1 : 0;
 }
 

@@ -132,6 +132,8 @@ function withCommands(
     throw new UsageError(
       `--command runs kubectl lines, and this ${lab ? 'lab' : 'scenario'} has no Kubernetes cluster`,
     );
+  if (solution && lab?.assigned)
+    throw new UsageError('--solution: this lab is from an assignment, and has no solution');
   const earlier = solution && lab ? lab.solution : input.actions;
   const from = earlier.at(-1)?.at ?? (lab?.start ?? CLUSTER_READY_MICROS) - STEP_MICROS;
   const typed = commands.map((command, i) => ({

@@ -3,7 +3,6 @@
 import {
   type Assignment,
   cleanName,
-  getStudentKey,
   getStudentSeed,
   type HandIn,
 } from '../protocols/assignment/formats';
@@ -14,9 +13,9 @@ import {
   type GradeRow,
   type LabGrade,
 } from '../scenario/grading/grades';
+import { flagSharedWork, matchByName } from '../scenario/grading/matches';
 import { REASONS } from '../scenario/grading/reasons';
 import type { Rejection, Submission } from '../scenario/grading/submissions';
-import { sha256Hex } from '../sim/kernel/sha256';
 
 export const DEFAULT_TIMEOUT_SECONDS = 120;
 
@@ -47,42 +46,42 @@ export async function gradeSubmissions(
   pool: GradingPool,
 ): Promise<GradeRow[]> {
   const screened = screenSubmissions(assignment, labs, submissions);
-  const countByStudent = new Map<string, number>();
-  for (const submission of screened) {
-    if (!('handIn' in submission)) continue;
-    const key = getStudentKey(submission.handIn.student);
-    countByStudent.set(key, (countByStudent.get(key) ?? 0) + 1);
-  }
+  const matches = matchByName(screened);
   const tasks: Task[] = [];
-  const rows = screened.map(({ source, context, ...content }): GradeRow => {
-    if (!('handIn' in content)) {
-      const { status, student, reason } = content;
-      return { source, context, student, status, reasons: [reason], seed: null, labs: [] };
+  const rows = screened.map((submission): GradeRow => {
+    if (!('handIn' in submission)) {
+      const { reason, ...rejected } = submission;
+      return { ...rejected, reasons: [reason], seed: null, labs: [] };
     }
-    const { student } = content.handIn;
-    const seed = getStudentSeed(assignment, student);
-    const grades = labs.map((lab) => createUngraded(lab, 'not started', []));
+    const { handIn, ...origin } = submission;
+    const { reasons = [], isDuplicate, isDisputed = false } = matches.get(submission) ?? {};
+    const row = { ...origin, student: handIn.student, reasons, isDisputed };
+    if (isDuplicate) return { ...row, status: 'duplicate', seed: null, labs: [] };
+    const seed = getStudentSeed(assignment, handIn.student);
+    const grades: LabGrade[] = [];
     for (const [i, lab] of labs.entries()) {
-      const work = content.handIn.labs.find((item) => item.lab === lab.id);
+      const work = handIn.labs.find((item) => item.lab === lab.id);
+      const answer = assignment.question && work?.answer?.replace(/[^\P{Cc}\n]/gu, ' ').trim();
+      const onGraded = (grade: LabGrade) => {
+        grades[i] = answer ? { ...grade, answer } : grade;
+      };
+      onGraded(createUngraded(lab, 'not started', []));
       if (work !== undefined && work.actions.length > 0)
-        tasks.push({ job: { lab, seed, work }, onGraded: (grade) => grades.splice(i, 1, grade) });
+        tasks.push({ job: { lab, seed, work }, onGraded });
     }
-    const count = countByStudent.get(getStudentKey(student)) ?? 1;
-    const reasons = count > 1 ? [REASONS.sameStudent(count)] : [];
-    return { source, context, student, status: 'graded', reasons, seed, labs: grades };
+    return { ...row, status: 'graded', seed, labs: grades };
   });
   await runTasks(tasks, pool);
-  return rows;
+  return flagSharedWork(rows, labs);
 }
 
-/** Rejects the hand-ins that belong elsewhere or repeat an earlier one. */
+/** Rejects the hand-ins that belong elsewhere. */
 function screenSubmissions(
   assignment: Assignment,
   labs: readonly AssignedLab[],
   submissions: readonly Submission[],
 ): Submission[] {
-  const sourceByContent = new Map<string, string>();
-  function findRejection(handIn: HandIn, source: string): Omit<Rejection, 'student'> | null {
+  function findRejection(handIn: HandIn): Omit<Rejection, 'student'> | null {
     if (handIn.assignment !== assignment.id)
       return {
         status: 'foreign',
@@ -91,16 +90,12 @@ function screenSubmissions(
     const extra = handIn.labs.find(({ lab }) => !labs.some(({ id }) => id === lab));
     if (extra !== undefined)
       return { status: 'tampered', reason: REASONS.unassignedLab(extra.lab) };
-    const content = sha256Hex(JSON.stringify([getStudentKey(handIn.student), handIn.labs]));
-    const original = sourceByContent.get(content);
-    if (original !== undefined) return { status: 'duplicate', reason: REASONS.duplicate(original) };
-    sourceByContent.set(content, source);
     return null;
   }
   return submissions.map((submission) => {
     if (!('handIn' in submission)) return submission;
     const { handIn, ...origin } = submission;
-    const rejection = findRejection(handIn, origin.source);
+    const rejection = findRejection(handIn);
     return rejection === null ? submission : { ...origin, ...rejection, student: handIn.student };
   });
 }

@@ -6,6 +6,7 @@ import {
   hashLab,
 } from '../../src/protocols/assignment/formats';
 import { encodePayload } from '../../src/protocols/link/link';
+import { personalizeLab } from '../../src/scenario/grading/personalLab';
 import { withSeed } from '../../src/scenario/labs/seeds';
 import { packActions } from '../../src/scenario/packBranches';
 import { readDocument } from '../../src/scenario/read';
@@ -16,9 +17,15 @@ export function createSolvedHandIn(
   student: string,
   documents: readonly (object | null)[],
 ): HandIn {
-  const labs = documents.map((document) => {
+  const labs = documents.map((document, i) => {
     if (document === null) throw new Error('there is no such lab');
-    const read = readDocument(withSeed(document, getStudentSeed(assignment, student)));
+    const seed = getStudentSeed(assignment, student);
+    const isShipped = typeof assignment.labs[i] === 'string';
+    const read = readDocument(
+      assignment.version === 1
+        ? withSeed(document, seed)
+        : personalizeLab(document, seed, isShipped),
+    );
     if ('findings' in read) throw new Error(JSON.stringify(read.findings));
     const { id, lab } = read.scenario;
     return { lab: id, copy: hashLab(document), at: 0, actions: packActions(lab?.solution ?? []) };

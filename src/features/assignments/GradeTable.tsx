@@ -3,16 +3,25 @@
 import { saveFile } from '../../components/saveFile';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import {
+  chooseRows,
+  formatGradeBook,
+  GRADE_BOOKS,
+  type GradeBook,
+} from '../../scenario/grading/gradeBook';
+import {
   countGoalsMet,
   countLabsPassed,
+  countPoints,
   type GradeRow,
   type LabGrade,
   listReasons,
+  POINTS_PER_LAB,
 } from '../../scenario/grading/grades';
 import { formatGradesCsv, formatGradesJson } from '../../scenario/grading/gradeTable';
 import type { Submission } from '../../scenario/grading/submissions';
 import { StatusMark } from '../labs/StatusMark';
 import { useAssignmentTexts } from './assignmentTexts';
+import { ClassSummary } from './ClassSummary';
 import { toFileName } from './LinkAndFile';
 import type { OpenedAssignment } from './openAssignment';
 import { useGrades } from './useGrades';
@@ -23,6 +32,8 @@ export const RESULT_MARKS = {
   'not started': 'empty',
   error: 'failed',
 } as const;
+
+const BOOK_NAMES = { moodle: 'Moodle', canvas: 'Canvas', classroom: 'Classroom' };
 
 interface Props {
   readonly opened: OpenedAssignment;
@@ -41,13 +52,15 @@ export function GradeTable({ opened, submissions }: Props) {
         <progress value={done} max={total || 1} />
       </label>
     );
-  const download = async (extension: 'csv' | 'json') => {
+  const download = async (extension: 'csv' | 'json' | GradeBook) => {
     const home = await address.toUrl({ route: { kind: 'gallery' }, view: {} });
     const table = { ...opened, rows, site: home.replace(/#.*/, '') };
     const name = `${toFileName(opened.assignment.title)}.grades.${extension}`;
     if (extension === 'csv') saveFile(name, formatGradesCsv(table), 'text/csv');
-    else saveFile(name, formatGradesJson(table), 'application/json');
+    else if (extension === 'json') saveFile(name, formatGradesJson(table), 'application/json');
+    else saveFile(`${name}.csv`, formatGradeBook(extension, table), 'text/csv');
   };
+  const { undecided } = chooseRows(rows);
   const gradedCount = rows.filter(({ status }) => status === 'graded').length;
   const flaggedCount = rows.filter((row) => listReasons(row, lang).length > 0).length;
   return (
@@ -60,6 +73,24 @@ export function GradeTable({ opened, submissions }: Props) {
         <button type="button" className="btn" onClick={() => void download('json')}>
           {texts.downloadJson}
         </button>
+      </div>
+      <div className="assignment-steps is-result">
+        <ClassSummary labs={opened.labs} rows={rows} />
+        <section>
+          <h2>{texts.gradeBook}</h2>
+          <p>{texts.gradeBookAbout(POINTS_PER_LAB)}</p>
+          {GRADE_BOOKS.map((book) => (
+            <div key={book} className="assignment-book">
+              <button type="button" className="btn" onClick={() => void download(book)}>
+                {BOOK_NAMES[book]}
+              </button>
+              <small>{texts.importSteps[book]}</small>
+            </div>
+          ))}
+          {undecided.length > 0 && (
+            <p className="is-flagged">{texts.undecided(undecided.join(', '))}</p>
+          )}
+        </section>
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the table scrolls sideways */}
       <section className="assignment-table" aria-label={texts.grades} tabIndex={0}>
@@ -104,6 +135,7 @@ function Row({ row, labCount }: { readonly row: GradeRow; readonly labCount: num
           <b>
             {countLabsPassed(row.labs)}/{labCount}
           </b>
+          <small>{texts.points(countPoints(row.labs))}</small>
           <small className="is-flagged">{reasons}</small>
         </td>
       ) : (
@@ -121,7 +153,7 @@ function Row({ row, labCount }: { readonly row: GradeRow; readonly labCount: num
 function LabCell({ grade }: { readonly grade: LabGrade }) {
   const texts = useAssignmentTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const { result, goals, commands, fragment, notes } = grade;
+  const { result, goals, commands, fragment, notes, answer } = grade;
   return (
     <td data-result={result}>
       <div>
@@ -135,6 +167,7 @@ function LabCell({ grade }: { readonly grade: LabGrade }) {
           </a>
         )}
       </div>
+      {answer && <blockquote dir="auto">{answer}</blockquote>}
       {commands.length > 0 && (
         <details>
           <summary>{texts.commandCount(commands.length)}</summary>

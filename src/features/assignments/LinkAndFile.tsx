@@ -18,13 +18,15 @@ export function LinkAndFile({
   const { address } = useOrrery();
   const texts = useAssignmentTexts();
   const [copyState, copy] = useCopy();
-  const [url, setUrl] = useState('');
+  const [encoded, setEncoded] = useState({ value, url: '' });
+  const { url } = encoded;
+  const isStale = url === '' || encoded.value !== value;
   const kind = value.orrery;
   useEffect(() => {
     let isCurrent = true;
     void encodePayload(value)
       .then((payload) => address.toUrl({ route: { kind: value.orrery, payload }, view: {} }))
-      .then((text) => isCurrent && setUrl(text));
+      .then((text) => isCurrent && setEncoded({ value, url: text }));
     return () => {
       isCurrent = false;
     };
@@ -47,7 +49,7 @@ export function LinkAndFile({
         type="button"
         className="btn primary"
         aria-live="polite"
-        disabled={url === ''}
+        disabled={isStale}
         onClick={() => copy(url)}
       >
         {copyState === 'copied' ? texts.copied : texts.copyLink}

@@ -12,8 +12,10 @@ import {
   type LabDocument,
   MAX_LABS,
   MAX_NAME_CHARS,
+  MAX_QUESTION_CHARS,
 } from '../../protocols/assignment/formats';
 import { encodePayload } from '../../protocols/link/link';
+import { withoutSolution } from '../../scenario/labs/withoutSolution';
 import { createSizeProblem } from '../../scenario/sizeProblem';
 import { parseScenario } from '../../scenario/yaml';
 import { LABS_PAGE } from '../../store/appLocation';
@@ -53,6 +55,7 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
   const [texts, labTexts] = [useAssignmentTexts(), useLabTexts()];
   const lang = useOrreryState(({ view }) => view.lang);
   const [title, setTitle] = useState('');
+  const [question, setQuestion] = useState('');
   const [picked, setPicked] = useState<readonly PickedLab[]>([]);
   const [problems, setProblems] = useState<readonly string[]>([]);
   // A lab replaces another of the same id, such as the shipped one that it was copied from.
@@ -74,7 +77,7 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
       else {
         const { title, minutes } = parsed.scenario;
         // A valid scenario has a name.
-        toggle({ entry: parsed.document as LabDocument, title, minutes }, true);
+        toggle({ entry: withoutSolution(parsed.document as LabDocument), title, minutes }, true);
       }
     }
     setProblems(found);
@@ -87,6 +90,7 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
       id: bytesToHex(randomBytes(6)),
       title: cleanName(title) || texts.assignment,
       labs: picked.map(({ entry }) => entry),
+      ...(question.trim() !== '' && { question: question.trim() }),
     });
     rememberAssignment(assignment);
     onCreated(assignment);
@@ -121,6 +125,15 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
             placeholder={texts.titleExample}
             value={title}
             onChange={({ target }) => setTitle(target.value)}
+          />
+        </label>
+        <label className="assignment-field">
+          {texts.question}
+          <input
+            maxLength={MAX_QUESTION_CHARS}
+            placeholder={texts.questionExample}
+            value={question}
+            onChange={({ target }) => setQuestion(target.value)}
           />
         </label>
         <div className="assignment-choices">
@@ -183,6 +196,7 @@ function CreatedAssignment({ assignment, onAnother }: CreatedProps) {
       <p>{texts.createdAbout}</p>
       <LinkAndFile value={assignment} name={assignment.title} />
       <p>{texts.collectAbout}</p>
+      <p>{texts.cheatingAbout}</p>
       <footer>
         <a className="btn" href={`#/grade/${payload}`}>
           {labTexts.grade}

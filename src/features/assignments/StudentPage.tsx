@@ -8,11 +8,13 @@ import {
   getStudentKey,
   getStudentSeed,
   hashLab,
+  MAX_ANSWER_CHARS,
   MAX_NAME_CHARS,
   toHandIn,
 } from '../../protocols/assignment/formats';
-import { type AssignedLab, countGoalsMet } from '../../scenario/grading/grades';
+import { type AssignedLab, countGoalsMet, getStudentDocument } from '../../scenario/grading/grades';
 import { LABS_PAGE, type LabSource } from '../../store/appLocation';
+import { STUDENT_KEY_PREFIX } from '../labs/assignedSeeds';
 import { LabLoader, useLab } from '../labs/LabLoader';
 import { LabsBar } from '../labs/LabsBar';
 import { LabWorkspace } from '../labs/LabWorkspace';
@@ -67,7 +69,9 @@ function Frame({ title, controls, isWorking, children }: FrameProps) {
   );
 }
 
-function toSource({ id, isShipped, document }: AssignedLab): LabSource {
+function toSource(lab: AssignedLab, seed: number): LabSource {
+  const { id, isShipped, isPersonal, document } = lab;
+  if (isPersonal) return { kind: 'custom', document: getStudentDocument(lab, seed) };
   return isShipped ? { kind: 'lab', id } : { kind: 'custom', document };
 }
 
@@ -84,17 +88,17 @@ function Student({ opened }: { readonly opened: OpenedAssignment }) {
   const { assignment, labs } = opened;
   const [texts, labTexts] = [useAssignmentTexts(), useLabTexts()];
   const lang = useOrreryState(({ view }) => view.lang);
-  const storageKey = `student ${assignment.id}`;
+  const storageKey = STUDENT_KEY_PREFIX + assignment.id;
   const [place, setPlace] = useState(() => readPlace(storageKey, labs.length));
   // A reload continues the work. Opening the link asks for the name, as computers are shared.
   const [step, setStep] = useState<'name' | 'work' | 'handIn'>(() =>
     place.student !== '' && isReload() ? 'work' : 'name',
   );
-  const sources = useMemo(() => labs.map(toSource), [labs]);
-  const workKeys = useMemo(() => labs.map((lab) => getWorkKey(toSource(lab))), [labs]);
   useStorageVersion();
   const { student, current } = place;
   const seed = getStudentSeed(assignment, student);
+  const sources = useMemo(() => labs.map((lab) => toSource(lab, seed)), [labs, seed]);
+  const workKeys = useMemo(() => sources.map(getWorkKey), [sources]);
   function work(next: typeof place): void {
     setPlace(next);
     writeValue(storageKey, next);
@@ -202,6 +206,7 @@ function NameForm({ opened: { assignment, labs }, known, onEntered }: NameFormPr
           </li>
         ))}
       </ol>
+      {assignment.question && <p>{texts.willAsk(assignment.question)}</p>}
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -256,15 +261,34 @@ interface HandInProps {
 function HandInSheet({ opened, student, onOpen }: HandInProps) {
   const texts = useAssignmentTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const handIn = useMemo(() => {
-    const seed = getStudentSeed(opened.assignment, student);
+  const { question } = opened.assignment;
+  const seed = getStudentSeed(opened.assignment, student);
+  const answersKey = `answers ${opened.assignment.id} ${seed}`;
+  const [answers, setAnswers] = useState(() =>
+    opened.labs.map((_, i) => String(Object(readValue(answersKey))[i] ?? '')),
+  );
+  function saveAnswers(next: string[]): void {
+    setAnswers(next);
+    writeValue(answersKey, next);
+  }
+  // Graded without the answers, so that typing does not start the replay again.
+  const unanswered = useMemo(() => {
     const labs = opened.labs.map((lab) => {
-      const { actions, at, engine = 12 } = readWork(getWorkKey(toSource(lab)), seed);
+      const { actions, at, engine = 12 } = readWork(getWorkKey(toSource(lab, seed)), seed);
       return { lab: lab.id, copy: hashLab(lab.document), engine, at, actions: [...actions] };
     });
     return createHandIn(opened.assignment, student, labs);
-  }, [opened, student]);
-  const submissions = useMemo(() => [{ source: '', context: '', handIn }], [handIn]);
+  }, [opened, student, seed]);
+  const handIn = useMemo(() => {
+    const labs = unanswered.labs.map((work, i) =>
+      answers[i] ? { ...work, answer: answers[i] } : work,
+    );
+    return createHandIn(opened.assignment, student, labs);
+  }, [opened, student, unanswered, answers]);
+  const submissions = useMemo(
+    () => [{ source: '', context: '', handIn: unanswered }],
+    [unanswered],
+  );
   const isTooLarge = useMemo(() => 'damage' in toHandIn(handIn), [handIn]);
   const grades = useGrades(opened, submissions).rows?.[0]?.labs;
   return (
@@ -273,6 +297,20 @@ function HandInSheet({ opened, student, onOpen }: HandInProps) {
         {texts.handInTitle(opened.assignment.title)}
       </h1>
       <p>{texts.handInAbout}</p>
+      {question &&
+        opened.labs.map((lab, i) => (
+          <label key={lab.id} className="assignment-field is-answer">
+            <span>
+              {question} <small>{lab.title[lang]}</small>
+            </span>
+            <textarea
+              rows={2}
+              maxLength={MAX_ANSWER_CHARS}
+              value={answers[i]}
+              onChange={({ target }) => saveAnswers(answers.with(i, target.value))}
+            />
+          </label>
+        ))}
       {isTooLarge && <p role="alert">{texts.tooLarge}</p>}
       <LinkAndFile value={handIn} name={`${student} ${opened.assignment.title}`} />
       <ol className="labs-results" aria-live="polite" data-busy={grades === undefined}>

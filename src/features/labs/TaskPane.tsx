@@ -5,6 +5,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Hint } from '../../scenario/labs/types';
 import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
+import { listAssignedSeeds } from './assignedSeeds';
 import { Words } from './CommandList';
 import { Debrief } from './Debrief';
 import { Goals, scrollIntoTask } from './Goals';
@@ -45,7 +46,10 @@ export function TaskPane(props: Props) {
     setWork((before) => ({ ...before, ...changes }));
     if (isSaved) updateWork(key, seed, changes);
   }
-  const hasSolution = mode === 'practice' || mode === 'preview';
+  const [isAssigned] = useState(
+    () => lab.assigned !== undefined || listAssignedSeeds().includes(seed),
+  );
+  const hasSolution = !isAssigned && (mode === 'practice' || mode === 'preview');
   const passed = state.judgment?.passed === true;
   // biome-ignore lint/correctness/useExhaustiveDependencies: only passing triggers the effect
   useEffect(() => {

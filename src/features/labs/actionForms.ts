@@ -26,11 +26,12 @@ export function listFormFields(lab: Lab, allowed: AllowedAction): FormField[] {
       { name, options, isNumber: false },
     ]),
   );
-  for (const { action } of solutions.flat()) {
-    if (action.do !== allowed.do) continue;
-    for (const [name, value] of Object.entries(
-      serializeActionFields(getActionDefinition(action), action),
-    )) {
+  const examples = solutions
+    .flat()
+    .filter(({ action }) => action.do === allowed.do)
+    .map(({ action }) => serializeActionFields(getActionDefinition(action), action));
+  for (const example of [...examples, lab.assigned?.[allowed.do] ?? {}]) {
+    for (const [name, value] of Object.entries(example)) {
       if (fields.has(name) || typeof value === 'object') continue;
       const options = typeof value === 'boolean' ? [false, true] : [];
       fields.set(name, { name, options, isNumber: typeof value === 'number' });

@@ -14,6 +14,7 @@ import { unpackActions } from '../../scenario/unpackBranches';
 import { randomUint32 } from '../../sim/kernel/random';
 import type { LabSource, VersionNote } from '../../store/appLocation';
 import { MAX_EXTENDED_MICROS } from '../../store/runExtension';
+import { listAssignedSeeds } from './assignedSeeds';
 import { findLatestWork } from './labWork';
 import { readAllWork, readWork } from './savedWork';
 import { loadLabDocument, loadTaskDocument } from './shippedLabs';
@@ -48,7 +49,9 @@ export async function openLab(source: LabSource, seed?: number): Promise<OpenLab
       : source.document;
   if (typeof document !== 'object' || document === null) return { status: 'missing' };
   const key = getWorkKey(source);
-  const chosenSeed = seed ?? findLatestWork(readAllWork(), key)?.seed;
+  const assignedSeeds = listAssignedSeeds();
+  const practice = readAllWork().filter((work) => !assignedSeeds.includes(work.seed));
+  const chosenSeed = seed ?? findLatestWork(practice, key)?.seed;
   const read = readDocument(chosenSeed === undefined ? document : withSeed(document, chosenSeed));
   if ('findings' in read) return { status: 'invalid', findings: read.findings };
   const { scenario } = read;
@@ -104,8 +107,11 @@ export function getTaskLesson({ source, lab }: OpenedLab): string | null {
 
 /** Identifies a lab in saved work. */
 export function getWorkKey(source: LabSource): string {
-  return source.kind === 'lab'
-    ? source.id
+  if (source.kind === 'lab') return source.id;
+  const { lab, metadata } = Object(source.document);
+  // Homework has a seed of its own, and has to outlast a correction of the lab's text.
+  return lab?.assigned
+    ? `~assigned/${metadata?.name}`
     : `~${randomUint32(0, JSON.stringify(source.document), 0)}`;
 }
 

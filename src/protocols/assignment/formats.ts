@@ -9,7 +9,11 @@ export const MAX_NAME_CHARS = 100;
 /** As JSON without white space. Fifty commands and a few manifests have about 10 KB. */
 export const MAX_HAND_IN_CHARS = 1_000_000;
 
-const VERSION = 1;
+export const MAX_QUESTION_CHARS = 300;
+export const MAX_ANSWER_CHARS = 2_000;
+
+/** Since version 2, each student works on a personal copy of the labs. */
+const VERSION = 2;
 
 const nameSchema = v.pipe(v.string(), v.maxLength(MAX_NAME_CHARS));
 const idSchema = v.pipe(v.string(), v.regex(/^[\w.-]{1,253}$/));
@@ -19,7 +23,7 @@ const labDocumentSchema = v.custom<LabDocument>((value) =>
 
 const assignmentSchema = v.object({
   orrery: v.literal('assignment'),
-  version: v.literal(VERSION),
+  version: v.picklist([1, VERSION]),
   id: idSchema,
   title: nameSchema,
   /** The ids of shipped labs, and the documents of the instructor's own. */
@@ -29,13 +33,15 @@ const assignmentSchema = v.object({
     v.maxLength(MAX_LABS),
     v.check((labs) => new Set(labs.map(getLabId)).size === labs.length),
   ),
+  /** Students answer it in writing, once for each lab. */
+  question: v.optional(v.pipe(v.string(), v.maxLength(MAX_QUESTION_CHARS))),
   /** Only in a file: the address of the site, for links to attempts. */
   site: v.optional(v.string()),
 });
 
 const handInSchema = v.object({
   orrery: v.literal('hand-in'),
-  version: v.literal(VERSION),
+  version: v.picklist([1, VERSION]),
   student: v.pipe(
     nameSchema,
     v.check((name) => cleanName(name) !== ''),
@@ -55,6 +61,7 @@ const handInSchema = v.object({
         at: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
         /** In the form of a link's `a` parameter. */
         actions: v.array(v.unknown()),
+        answer: v.optional(v.pipe(v.string(), v.maxLength(MAX_ANSWER_CHARS))),
       }),
     ),
     v.maxLength(MAX_LABS),
@@ -79,16 +86,18 @@ export function getLabId(lab: string | LabDocument): string {
   return typeof lab === 'string' ? lab : lab.metadata.name;
 }
 
-export function createAssignment(fields: Pick<Assignment, 'id' | 'title' | 'labs'>): Assignment {
+export function createAssignment(
+  fields: Pick<Assignment, 'id' | 'title' | 'labs' | 'question'>,
+): Assignment {
   return { orrery: 'assignment', version: VERSION, ...fields };
 }
 
 export function createHandIn(
-  { id, title }: Assignment,
+  { id, title, version }: Assignment,
   student: string,
   labs: HandIn['labs'],
 ): HandIn {
-  const head = { orrery: 'hand-in', version: VERSION } as const;
+  const head = { orrery: 'hand-in', version } as const;
   const marked = labs.map((work) => ({ engine: Number(ENGINE), ...work }));
   const content = { ...head, student, assignment: id, title, labs: marked };
   return { ...content, checksum: computeChecksum(content) };

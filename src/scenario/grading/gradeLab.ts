@@ -6,12 +6,12 @@ import { ENGINE, formatLink, isArchivedEngine } from '../../protocols/link/link'
 import { splitActions } from '../labs/allowedActions';
 import { createLabChecker } from '../labs/checker';
 import { formatCommand } from '../labs/formatCommand';
-import { withSeed } from '../labs/seeds';
 import { migrateNames } from '../migration/migrateNames';
 import { packActions } from '../packBranches';
 import { readDocument } from '../read';
 import { MAX_ACTIONS, unpackActions } from '../unpackBranches';
-import { type AssignedLab, createUngraded, type LabGrade } from './grades';
+import { type AssignedLab, createUngraded, getStudentDocument, type LabGrade } from './grades';
+import { TICKET_GOAL } from './personalLab';
 import { REASONS } from './reasons';
 
 const MINUTE_MICROS = 60_000_000;
@@ -27,7 +27,7 @@ export interface LabJob {
 
 /** Work that was done on engine 12 is graded by its archive, so it keeps its grade. */
 export async function gradeLab(job: LabJob): Promise<LabGrade> {
-  if (!isArchivedEngine(job.work.engine)) return replayWork(job);
+  if (job.lab.isPersonal || !isArchivedEngine(job.work.engine)) return replayWork(job);
   const archive = await import('#engine-12').catch(() => null);
   if (archive === null) return createUngraded(job.lab, 'error', [REASONS.noArchive]);
   const isCurrentCopy = job.work.copy === hashLab(job.lab.document);
@@ -37,11 +37,13 @@ export async function gradeLab(job: LabJob): Promise<LabGrade> {
 async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGrade> {
   const fail = (reason: LocalizedText) => createUngraded(assigned, 'error', [reason]);
   if (work.actions.length > MAX_ACTIONS) return fail(REASONS.manyActions(MAX_ACTIONS));
-  const { document } = assigned;
-  const read = readDocument(withSeed(document, seed));
+  const own = getStudentDocument(assigned, seed);
+  const document = assigned.isPersonal ? own : assigned.document;
+  const hasRoute = assigned.isShipped && !assigned.isPersonal;
+  const read = readDocument(own);
   if ('findings' in read || read.scenario.lab === undefined)
     return fail(REASONS.failure(`the lab is invalid with seed ${seed}`));
-  const source = assigned.isShipped ? assigned.id : document;
+  const source = hasRoute ? assigned.id : document;
   const run = await migrateNames({ source, scenario: read.scenario, view: {} }).catch(() => null);
   if (run?.scenario.lab === undefined) return fail(REASONS.noArchive);
   const { scenario } = run;
@@ -54,7 +56,7 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
   const droppedCount = work.actions.length - actions.length;
   const notes = [
     ...(droppedCount > 0 ? [REASONS.dropped(droppedCount)] : []),
-    ...(work.copy === hashLab(document) ? [] : [REASONS.otherCopy]),
+    ...(work.copy === hashLab(assigned.document) ? [] : [REASONS.otherCopy]),
   ];
   if (actions.length === 0) return createUngraded(assigned, 'not started', notes);
   const checker = await createLabChecker(scenario);
@@ -69,6 +71,7 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
       id,
       kind,
       met: status === 'met',
+      ...(assigned.isShipped && id === TICKET_GOAL && { isTicket: true as const }),
       ...(untouched[i]?.status === 'met' && { metWithoutWork: true as const }),
     })),
     commands: actions.map(({ action }) => ({
@@ -76,7 +79,7 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
       ko: formatCommand(action, 'ko'),
     })),
     fragment: await formatLink({
-      route: assigned.isShipped ? { kind: 'lab', id: assigned.id } : { kind: 'custom', document },
+      route: hasRoute ? { kind: 'lab', id: assigned.id } : { kind: 'custom', document },
       view: { seed, t: judgedAt, actions: packActions(actions), engine: ENGINE },
     }),
     notes: failure === null ? notes : [REASONS.failure(failure), ...notes],

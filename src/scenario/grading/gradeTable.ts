@@ -6,10 +6,13 @@ import {
   type AssignedLab,
   countGoalsMet,
   countLabsPassed,
+  countPoints,
   type GradeRow,
   type LabGrade,
   listReasons,
 } from './grades';
+import { listMissedGoals } from './missedGoals';
+import { getSenderId } from './senders';
 
 /** A cell of Excel holds 32,767 characters, and a longer one breaks the row. */
 const MAX_CELL_CHARS = 32_000;
@@ -24,12 +27,16 @@ export interface GradeTable {
   readonly site: string;
 }
 
-export function formatGradesCsv({ labs, rows, site }: GradeTable): string {
+export function formatGradesCsv({ assignment, labs, rows, site }: GradeTable): string {
   const goalCount = labs.flatMap(({ goals }) => goals).length;
+  const asked = assignment.question ? labs : [];
   const head = [
     ...['student', 'status', 'labs passed', 'labs', 'goals met', 'goals'],
     ...['reason', 'source', 'submitted with'],
     ...labs.flatMap(({ id }) => LAB_COLUMNS.map((column) => `${id} ${column}`)),
+    ...['sender id', 'sender name', 'points'],
+    ...labs.map(({ id }) => `${id} points`),
+    ...asked.map(({ id }) => `${id} answer`),
   ];
   const body = rows.map((row) => [
     row.student,
@@ -41,6 +48,12 @@ export function formatGradesCsv({ labs, rows, site }: GradeTable): string {
     row.source,
     row.context,
     ...labs.flatMap((_, i) => formatLabCells(row.labs[i], site)),
+    getSenderId(row.sender),
+    row.sender?.name ?? '',
+    ...[row.labs, ...labs.map((_, i) => row.labs.slice(i, i + 1))].map((grades) =>
+      row.status === 'graded' ? String(countPoints(grades)) : '',
+    ),
+    ...asked.map((_, i) => row.labs[i]?.answer ?? ''),
   ]);
   return toCsv([head, ...body]);
 }
@@ -74,13 +87,23 @@ export function formatGradesJson({ assignment, labs, rows, site }: GradeTable): 
       source: row.source,
       submittedWith: row.context,
       seed: row.seed,
-      labs: row.labs.map(({ lab, result, goals, commands, fragment }) => ({
-        lab,
-        result,
-        goals,
-        commands: commands.map(({ en }) => en),
-        link: fragment === null ? null : site + fragment,
+      sender: row.sender ?? null,
+      points: row.status === 'graded' ? countPoints(row.labs) : null,
+      labs: row.labs.map((grade) => ({
+        lab: grade.lab,
+        result: grade.result,
+        goals: grade.goals,
+        commands: grade.commands.map(({ en }) => en),
+        link: grade.fragment === null ? null : site + grade.fragment,
+        points: countPoints([grade]),
+        answer: grade.answer,
       })),
+    })),
+    missedGoals: listMissedGoals(labs, rows).map(({ lab, goal, fragment, ...counts }) => ({
+      lab: lab.id,
+      goal: goal.id,
+      ...counts,
+      link: site + fragment,
     })),
   };
   return `${JSON.stringify(table)}\n`;

@@ -2,22 +2,32 @@
 
 import type { LocalizedText } from '../../i18n/text';
 import { type Assignment, getLabId, type LabDocument } from '../../protocols/assignment/formats';
+import { withSeed } from '../labs/seeds';
 import type { Goal } from '../labs/types';
+import { withoutSolution } from '../labs/withoutSolution';
 import { formatPath, readDocument } from '../read';
+import { getStudentCode, personalizeLab } from './personalLab';
+import type { Sender } from './senders';
 import type { Rejection } from './submissions';
+
+export const POINTS_PER_LAB = 10;
 
 export interface AssignedLab {
   readonly id: string;
   readonly title: LocalizedText;
   readonly isShipped: boolean;
+  /** Whether each student gets a copy with other names. */
+  readonly isPersonal: boolean;
   readonly document: LabDocument;
-  readonly goals: readonly Pick<Goal, 'id' | 'kind'>[];
+  readonly goals: readonly Pick<Goal, 'id' | 'kind' | 'text'>[];
 }
 
 interface GoalGrade extends Pick<Goal, 'id' | 'kind'> {
   readonly met: boolean;
   /** Set in a lab that is not passed, if the goal is also met without any action. */
   readonly metWithoutWork?: true;
+  /** The goal that was added to tie the work to its student. */
+  readonly isTicket?: true;
 }
 
 export interface LabGrade {
@@ -29,11 +39,15 @@ export interface LabGrade {
   /** The fragment of a link that replays the attempt, or null. */
   readonly fragment: string | null;
   readonly notes: readonly LocalizedText[];
+  readonly answer?: string;
 }
 
 export interface GradeRow {
   readonly source: string;
   readonly context: string;
+  readonly sender?: Sender | undefined;
+  /** See `Match`. */
+  readonly isDisputed?: boolean;
   readonly student: string;
   readonly status: 'graded' | Rejection['status'];
   readonly reasons: readonly LocalizedText[];
@@ -59,7 +73,12 @@ export async function loadAssignedLabs(
           ko: `이 버전의 Orrery에는 ‘${id}’ 실습이 없어요`,
         },
       };
-    const read = readDocument(document);
+    const isPersonal = assignment.version > 1;
+    const written = readDocument(document);
+    const read =
+      isPersonal && 'scenario' in written && written.scenario.lab
+        ? readDocument(getStudentDocument({ document, isShipped, isPersonal }, 1))
+        : written;
     if ('findings' in read || read.scenario.lab === undefined) {
       const [finding] = 'findings' in read ? read.findings : [];
       const detail = finding ? `${formatPath(finding.path)}: ${finding.message}` : 'lab: missing';
@@ -70,12 +89,18 @@ export async function loadAssignedLabs(
         },
       };
     }
-    const goals = read.scenario.lab.goals.map(({ id, kind }) => ({ id, kind }));
+    const withoutCode = (text: string) => text.replaceAll(`-${getStudentCode(1)}`, '');
+    const goals = read.scenario.lab.goals.map(({ id, kind, text }) => ({
+      id,
+      kind,
+      text: { en: withoutCode(text.en), ko: withoutCode(text.ko) },
+    }));
     // A valid scenario has a name.
     labs.push({
       id,
       title: read.scenario.title,
       isShipped,
+      isPersonal,
       document: document as LabDocument,
       goals,
     });
@@ -83,12 +108,26 @@ export async function loadAssignedLabs(
   return { labs };
 }
 
+/** The document that the student with this seed works on. */
+export function getStudentDocument(
+  {
+    document,
+    isShipped,
+    isPersonal,
+  }: Pick<AssignedLab, 'isShipped' | 'isPersonal'> & { readonly document: object },
+  seed: number,
+): object {
+  return isPersonal
+    ? withoutSolution(personalizeLab(document, seed, isShipped))
+    : withSeed(document, seed);
+}
+
 export function createUngraded(
   { id, goals }: AssignedLab,
   result: 'not started' | 'error',
   notes: readonly LocalizedText[],
 ): LabGrade {
-  const unmet = goals.map((goal) => ({ ...goal, met: false }));
+  const unmet = goals.map(({ id, kind }) => ({ id, kind, met: false }));
   return { lab: id, result, goals: unmet, commands: [], fragment: null, notes };
 }
 
@@ -97,6 +136,16 @@ export function countGoalsMet(labs: readonly LabGrade[]): number {
   return labs
     .flatMap(({ goals }) => goals)
     .filter(({ met, metWithoutWork }) => met && !metWithoutWork).length;
+}
+
+/** A lab earns the share of its goals that count. A ticket earns nothing, but is required. */
+export function countPoints(labs: readonly LabGrade[]): number {
+  const tenths = labs.map((lab) => {
+    if (lab.goals.some(({ isTicket, met }) => isTicket && !met)) return 0;
+    const goals = lab.goals.filter(({ isTicket }) => !isTicket);
+    return Math.round((10 * POINTS_PER_LAB * countGoalsMet([{ ...lab, goals }])) / goals.length);
+  });
+  return tenths.reduce((a, b) => a + b, 0) / 10;
 }
 
 export function countLabsPassed(labs: readonly LabGrade[]): number {

@@ -23,10 +23,14 @@ export function describeDamage({
 export const REASONS = {
   emptyRow: { en: 'this row has no hand-in link', ko: '이 행에는 제출 링크가 없어요' },
   emptyFile: { en: 'this file has no hand-in', ko: '이 파일에는 제출물이 없어요' },
-  packedFile: {
-    en: 'this is an archive or an Office file; unzip it, or save it as CSV or text',
-    ko: '압축 파일 또는 Office 파일이에요. 압축을 풀거나 CSV나 텍스트로 저장하세요',
+  damagedArchive: {
+    en: 'the archive is damaged or has a password; download it again, or unzip it yourself',
+    ko: '압축 파일이 손상됐거나 암호가 걸려 있어요. 다시 내려받거나 직접 압축을 푸세요',
   },
+  largeArchive: (max: Record<'megabytes' | 'entries' | 'depth', number>) => ({
+    en: `the archive unpacks to more than ${max.megabytes} MB, ${max.entries} files or ${max.depth} levels of archives, or to too large a table; add only the hand-ins`,
+    ko: `압축을 풀면 ${max.megabytes} MB, 파일 ${max.entries}개, 중첩 ${max.depth}단계 중 하나를 넘거나 표가 너무 커요. 제출물만 골라 추가하세요`,
+  }),
   unreadableFile: { en: 'the file cannot be read', ko: '파일을 읽을 수 없어요' },
   otherLink: {
     en: 'this links to an assignment or a single lab; ask for the link that "Hand in" gives',
@@ -45,8 +49,28 @@ export const REASONS = {
     ko: `과제에 없는 실습(${lab})이 들어 있어요`,
   }),
   duplicate: (source: string) => ({
-    en: `it is a copy of ${source}`,
-    ko: `같은 제출물이 이미 있어요: ${source}`,
+    en: `it is the same hand-in as ${source}`,
+    ko: `같은 제출물이 또 있어요: ${source}`,
+  }),
+  fitsSender: (student: string, sender: string) => ({
+    en: `the name in it, ${student}, fits the sender ${sender}`,
+    ko: `제출물에 적힌 이름(${student})과 맞는 제출자: ${sender}`,
+  }),
+  fitsNoSender: {
+    en: 'several people sent work under this name; look up whose name it is',
+    ko: '여러 사람이 이 이름으로 제출했어요. 누구의 이름인지 확인하세요',
+  },
+  sharedCommands: (lab: string, students: string, owner: string) => ({
+    en: `${lab}: ${students} share commands, which fit the variant of ${owner}`,
+    ko: `${lab}: ${students} 님의 명령이 겹치며, ${owner} 님의 문제에 맞는 명령이에요`,
+  }),
+  sameCommands: (lab: string, students: string) => ({
+    en: `${lab}: ${students} have the same commands, which fit their variants equally`,
+    ko: `${lab}: ${students} 님의 명령이 같고, 누구의 문제에 맞는지는 가릴 수 없어요`,
+  }),
+  sameAnswer: (lab: string, students: string) => ({
+    en: `${lab}: ${students} have the same answer`,
+    ko: `${lab}: ${students} 님의 답이 같아요`,
   }),
   sameStudent: (count: number) => ({
     en: `this student has ${count} different hand-ins; choose which one counts`,

@@ -1,11 +1,14 @@
-/** Reads the files that an instructor has collected: hand-ins, pages with links, and exported tables. */
+/** Reads the files that an instructor has collected: hand-ins, pages, tables and archives of them. */
 
 import Papa from 'papaparse';
 import type { LocalizedText } from '../../i18n/text';
 import { containsFile, findHandIns, getFileKind } from '../../protocols/assignment/findInText';
 import { cleanName, type Damage, type HandIn } from '../../protocols/assignment/formats';
 import { decodeText } from '../../sim/text/decode';
+import { readDocumentText, readSheets } from './officeFiles';
 import { describeDamage, REASONS } from './reasons';
+import { findSenderInPath, findSenderInRow, type Sender } from './senders';
+import { createZipBudget, isZip, unzip, ZIP_LIMITS, type ZipBudget, ZipLimitError } from './zip';
 
 export const MAX_FILE_MEGABYTES = 50;
 const MAX_CONTEXT_CHARS = 200;
@@ -22,6 +25,7 @@ interface Origin {
   readonly source: string;
   /** The other cells of the row, such as the account that the form recorded. */
   readonly context: string;
+  readonly sender?: Sender | undefined;
 }
 
 export interface Rejection {
@@ -38,40 +42,91 @@ export function isSystemFile(name: string): boolean {
 }
 
 /** Returns the submissions in the order of paths and rows. No file can stop the others. */
-export async function readSubmissions(files: readonly CollectedFile[]): Promise<Submission[]> {
+export function readSubmissions(files: readonly CollectedFile[]): Promise<Submission[]> {
+  return readFiles(files, null);
+}
+
+/** The archives around a file. */
+interface Nesting {
+  readonly depth: number;
+  readonly budget: ZipBudget;
+}
+
+async function readFiles(
+  files: readonly CollectedFile[],
+  nesting: Nesting | null,
+): Promise<Submission[]> {
   const { compare } = new Intl.Collator('en', { numeric: true });
   const byFile: Submission[][] = [];
   for (const file of files.toSorted((a, b) => compare(a.path, b.path))) {
     // macOS decomposes the Hangul in file names.
-    const origin = { source: file.path.normalize(), context: '' };
-    byFile.push(await readFile(file, origin).catch(() => [reject(origin, REASONS.unreadableFile)]));
+    const source = file.path.normalize();
+    const origin = { source, context: '', sender: findSenderInPath(source) };
+    byFile.push(
+      await readFile(file, origin, nesting).catch(() => [reject(origin, REASONS.unreadableFile)]),
+    );
   }
   return byFile.flat();
 }
 
-function reject(origin: Origin, reason: LocalizedText): Submission {
-  return { ...origin, status: 'missing', student: '', reason };
+function reject(
+  origin: Origin,
+  reason: LocalizedText,
+  status: Rejection['status'] = 'missing',
+): Submission {
+  return { ...origin, status, student: '', reason };
 }
 
-async function readFile(file: CollectedFile, origin: Origin): Promise<Submission[]> {
+async function readArchive(
+  bytes: Uint8Array,
+  origin: Origin,
+  { depth, budget }: Nesting,
+): Promise<Submission[]> {
+  if (depth === ZIP_LIMITS.depth) throw new ZipLimitError();
+  const entries = unzip(bytes, budget);
+  const parts = new Map(entries);
+  const text = readDocumentText(parts);
+  if (text !== null) return readText(text, origin, REASONS.emptyFile);
+  const sheets = readSheets(parts);
+  const files = entries
+    .filter(([path]) => !path.split('/').some((name) => name !== '.' && isSystemFile(name)))
+    .map(([path, data]) => ({
+      path: `${origin.source}/${path}`,
+      size: data.length,
+      read: async () => data,
+    }));
+  const readSheet = (rows: string[][], i: number) =>
+    readTable(rows, i === 0 ? origin : { ...origin, source: `${origin.source}, sheet ${i + 1}` });
+  const found =
+    sheets === null
+      ? await readFiles(files, { depth: depth + 1, budget })
+      : (await Promise.all(sheets.map(readSheet))).flat();
+  return found.length > 0 ? found : [reject(origin, REASONS.emptyFile)];
+}
+
+async function readFile(
+  file: CollectedFile,
+  origin: Origin,
+  nesting: Nesting | null,
+): Promise<Submission[]> {
   if (file.size > MAX_FILE_MEGABYTES * 1024 * 1024)
-    return [
-      {
-        ...origin,
-        status: 'oversized',
-        student: '',
-        reason: REASONS.largeFile(MAX_FILE_MEGABYTES),
-      },
-    ];
+    return [reject(origin, REASONS.largeFile(MAX_FILE_MEGABYTES), 'oversized')];
   const bytes = await file.read();
-  if (String.fromCharCode(...bytes.subarray(0, 4)) === 'PK\x03\x04')
-    return [reject(origin, REASONS.packedFile)];
+  if (isZip(bytes))
+    return readArchive(bytes, origin, nesting ?? { depth: 0, budget: createZipBudget() }).catch(
+      (error) => [
+        error instanceof ZipLimitError
+          ? reject(origin, REASONS.largeArchive(ZIP_LIMITS), 'oversized')
+          : reject(origin, REASONS.damagedArchive),
+      ],
+    );
   const { text } = decodeText(bytes);
   // An earlier result may be in the same folder.
   if (getFileKind(text) === 'grades' || text.startsWith('student,status,labs passed,')) return [];
+  if (/\.(?:moodle|canvas|classroom)\.csv$/.test(file.path) && !mayHoldHandIn(text)) return [];
   // Excel saves "Unicode Text" as a .txt file with tabs.
   const isTable = /\.[ct]sv$/i.test(file.path) || /^[^\s<{][^\n\t]*\t/.test(text);
-  const rows = isTable ? await readTable(text, origin.source) : [];
+  const rows = isTable ? await readTable(parseRows(text.replace(/^"?sep=."?\n/i, '')), origin) : [];
   return rows.length > 0 ? rows : readText(text, origin, REASONS.emptyFile);
 }
 
@@ -92,8 +147,7 @@ function mayHoldHandIn(cell: string): boolean {
 }
 
 /** Returns nothing if no cell has a hand-in. */
-async function readTable(text: string, name: string): Promise<Submission[]> {
-  const rows = parseRows(text.replace(/^"?sep=."?\n/i, ''));
+async function readTable(rows: readonly string[][], file: Origin): Promise<Submission[]> {
   const first = rows.findIndex((cells) => cells.some(mayHoldHandIn));
   const firstCells = rows[first];
   if (firstCells === undefined) return [];
@@ -114,7 +168,9 @@ async function readTable(text: string, name: string): Promise<Submission[]> {
       .filter((cell) => cell !== '')
       .join(' | ')
       .slice(0, MAX_CONTEXT_CHARS);
-    const origin = { source: `${name}, row ${i + 1}`, context };
+    const otherCells = cells.map((cell) => (mayHoldHandIn(cell) ? '' : cell));
+    const sender = file.sender ?? findSenderInRow(rows[header] ?? [], otherCells);
+    const origin = { source: `${file.source}, row ${i + 1}`, context, sender };
     const pastedFile = cells.find((cell) => containsFile(cell, 'hand-in'));
     byRow.push(await readText(pastedFile ?? cells.join(' | '), origin, REASONS.emptyRow));
   }

@@ -58,9 +58,10 @@ export function readLab(
   if (scenario.lesson.length > 0 || scenario.branches.length > 0)
     report(['lab'], 'a lab cannot have a lesson or branches', 'move them to another file');
   const cause = own.part.cause ?? raw.cause;
-  if (cause === undefined) report(own.path, 'the cause is missing', 'add "cause" with a text');
+  if (cause === undefined && !raw.assigned)
+    report(own.path, 'the cause is missing', 'add "cause" with a text');
   const solver = own.part.solution === undefined ? common : own;
-  if (solver.part.solution === undefined)
+  if (solver.part.solution === undefined && !raw.assigned)
     report(own.path, 'the solution is missing', 'add "solution" with a list of console lines');
   const lab: Lab = {
     chapter: raw.chapter ?? '',
@@ -73,6 +74,7 @@ export function readLab(
     files: raw.files,
     goals,
     allow,
+    ...(raw.assigned && { assigned: raw.assigned }),
     ...(raw.guided && { isGuided: true }),
     ...(raw.draft !== undefined && { draft: raw.draft }),
     hints: parts.flatMap(({ part }) => part.hints),

@@ -120,6 +120,7 @@ export const labSchema = v.strictObject({
   files: v.optional(v.record(v.string(), v.string('write the text of the file')), {}),
   goals: v.pipe(v.array(goal), v.minLength(1, 'add at least one goal'), v.maxLength(10)),
   allow: v.optional(v.array(anyMap), []),
+  assigned: v.optional(v.record(v.string(), anyMap, 'write a map such as {}')),
   guided: v.optional(v.boolean('write true or false')),
   draft: v.optional(v.string('write an action as YAML text, after "draft: |"')),
   ...variationFields,

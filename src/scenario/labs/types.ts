@@ -27,6 +27,8 @@ export interface Lab {
   readonly allow: readonly AllowedAction[];
   /** Each attempt is judged at once, and the steps of `solution` and `wrong` can be picked. */
   readonly isGuided?: true;
+  /** Marks a lab without a solution. By action, an empty value for each free field of its form. */
+  readonly assigned?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
   /** An action as YAML, which the student edits and applies. */
   readonly draft?: string;
   readonly hints: readonly Hint[];

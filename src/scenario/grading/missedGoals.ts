@@ -1,0 +1,30 @@
+/** The class summary: which goals most students missed. */
+
+import type { AssignedLab, GradeRow } from './grades';
+import { groupBy } from './matches';
+
+/** Counts each student's last hand-in, and only the labs that were tried. Most missed first. */
+export function listMissedGoals(labs: readonly AssignedLab[], rows: readonly GradeRow[]) {
+  const graded = rows.filter(({ status }) => status === 'graded');
+  const latest = groupBy(graded, ({ seed }) => String(seed)).flatMap((own) => own.slice(-1));
+  return labs
+    .flatMap((lab, i) => {
+      const attempts = latest
+        .flatMap((row) => row.labs[i] ?? [])
+        .filter(({ result }) => result === 'passed' || result === 'not passed');
+      return lab.goals.flatMap((goal) => {
+        const missed = attempts.filter(({ goals }) =>
+          goals.some(({ id, met }) => id === goal.id && !met),
+        );
+        // Typical is the most common set of unmet goals, and within it the median length.
+        const alike = groupBy(missed, ({ goals }) => goals.map(({ met }) => met).join())
+          .reduce((a, b) => (b.length > a.length ? b : a), [])
+          .sort((a, b) => a.commands.length - b.commands.length);
+        const fragment = alike[Math.floor(alike.length / 2)]?.fragment;
+        return fragment
+          ? { lab, goal, missed: missed.length, tried: attempts.length, fragment }
+          : [];
+      });
+    })
+    .sort((a, b) => b.missed - a.missed);
+}

@@ -1,0 +1,107 @@
+/** Reads the text of unpacked .xlsx and .docx files (Office Open XML). */
+
+import { ZipLimitError } from './zip';
+
+type Parts = ReadonlyMap<string, Uint8Array>;
+
+/** Cells can be far apart and can share one long string, so a small file may stand for a huge table. */
+const MAX_CELLS = 2_000_000;
+const MAX_CHARS = 50_000_000;
+const ENTITIES: Readonly<Record<string, string>> = {
+  amp: '&',
+  lt: '<',
+  gt: '>',
+  quot: '"',
+  apos: "'",
+};
+
+function unescapeXml(text: string): string {
+  return text.replace(
+    /&(?:(amp|lt|gt|quot|apos)|#(x[\da-fA-F]{1,5}|\d{1,6}));/g,
+    (_, name, code) => ENTITIES[name] ?? String.fromCodePoint(Number(`0${code}`)),
+  );
+}
+
+/** Yields each opening tag, without its prefix, and the text that follows it. */
+function* readTags(parts: Parts, path: string) {
+  const xml = new TextDecoder().decode(parts.get(path));
+  for (const [, name, attributes = '', text = ''] of xml.matchAll(
+    /<(?:\w+:)?(\w+)\b([^<>]*)>([^<]*)/g,
+  )) {
+    const get = (key: string) =>
+      unescapeXml(new RegExp(`[\\s:]${key}="([^"]*)"`).exec(attributes)?.[1] ?? '');
+    yield { name, get, text: unescapeXml(text) };
+  }
+}
+
+/** Returns a function that gives the address of a `hyperlink` tag. Office keeps its fragment apart. */
+function readLinks(parts: Parts, path: string) {
+  const targets = new Map<string, string>();
+  for (const { get } of readTags(parts, path.replace(/[^/]+$/, '_rels/$&.rels')))
+    targets.set(get('Id'), get('Target'));
+  return (get: (key: string) => string) =>
+    [targets.get(get('id')), get('location') || get('anchor')].filter(Boolean).join('#');
+}
+
+/** Returns null unless the parts are those of a .docx file. */
+export function readDocumentText(parts: Parts): string | null {
+  const path = 'word/document.xml';
+  if (!parts.has(path)) return null;
+  const getAddress = readLinks(parts, path);
+  let result = '';
+  for (const { name, get, text } of readTags(parts, path)) {
+    if (name === 't') result += text;
+    else if (name === 'p' || name === 'br') result += '\n';
+    else if (name === 'hyperlink') result += ` ${getAddress(get)} | `;
+    if (result.length > MAX_CHARS) throw new ZipLimitError();
+  }
+  return result;
+}
+
+/** Returns the rows of each sheet, or null unless the parts are those of an .xlsx file. */
+export function readSheets(parts: Parts): string[][][] | null {
+  if (!parts.has('xl/workbook.xml')) return null;
+  const strings: string[] = [];
+  for (const { name, text } of readTags(parts, 'xl/sharedStrings.xml'))
+    if (name === 'si') strings.push('');
+    else if (name === 't') strings.push(`${strings.pop()}${text}`);
+  let [cellCount, charCount] = [0, 0];
+  function append(rows: string[][], [row, column]: Position, text: string): void {
+    cellCount += Math.max(0, row - rows.length) + Math.max(1, column - (rows[row]?.length ?? 0));
+    charCount += text.length;
+    if (cellCount > MAX_CELLS || charCount > MAX_CHARS) throw new ZipLimitError();
+    while (rows.length <= row) rows.push([]);
+    const cells = rows[row] ?? [];
+    while (cells.length <= column) cells.push('');
+    cells[column] += text;
+  }
+  const paths = [...parts.keys()].filter((path) => /^xl\/worksheets\/[^/]+\.xml$/.test(path));
+  return paths.sort().map((path) => {
+    const getAddress = readLinks(parts, path);
+    const rows: string[][] = [];
+    let at: Position = [-1, -1];
+    let type = '';
+    for (const { name, get, text } of readTags(parts, path)) {
+      if (name === 'row') at = [(Number(get('r')) || at[0] + 2) - 1, -1];
+      else if (name === 'c') [at, type] = [toPosition(get('r')) ?? [at[0], at[1] + 1], get('t')];
+      else if (name === 'v' && type === 's') append(rows, at, strings[Number(text)] ?? '');
+      // A student number may be stored as 2.0261234E7.
+      else if (name === 'v' && /^n?$/.test(type)) append(rows, at, text && String(Number(text)));
+      else if (name === 'v' || name === 't') append(rows, at, text);
+      else if (name === 'hyperlink' && getAddress(get).includes('hand-in'))
+        append(rows, toPosition(get('ref')) ?? at, ` | ${getAddress(get)}`);
+    }
+    return rows;
+  });
+}
+
+type Position = readonly [row: number, column: number];
+
+function toPosition(reference: string): Position | null {
+  const [, letters, row] = /^([A-Z]{1,3})(\d{1,7})/.exec(reference) ?? [];
+  if (letters === undefined) return null;
+  return [
+    Number(row) - 1,
+    [...letters].reduce((sum, it) => sum * 26 + it.charCodeAt(0) - 64, 0) - 1,
+  ];
+}

@@ -1,0 +1,54 @@
+/** Removes from a lab's document what would give its solution away. */
+
+type Fields = Readonly<Record<string, unknown>>;
+export type WrittenStep = string | Fields;
+
+/** The `lab` section, or one of its variants, in a document that has been validated. */
+export interface WrittenPart extends Fields {
+  readonly variables?: Readonly<Record<string, readonly (string | number)[]>>;
+  readonly solution?: readonly WrittenStep[];
+  readonly alternatives?: readonly { readonly steps: readonly WrittenStep[] }[];
+}
+
+export interface WrittenLab extends Fields {
+  readonly lab: WrittenPart & {
+    readonly goals: readonly Fields[];
+    readonly allow?: readonly Fields[];
+    readonly variants?: readonly WrittenPart[];
+  };
+}
+
+const REVEALING = ['cause', 'solution', 'alternatives', 'wrong', 'guided', 'lessons'];
+
+/** `document` must be a valid lab. */
+export function withoutSolution<T extends object>(document: T): T {
+  const { lab } = document as WrittenLab;
+  const strip = (part: Fields) =>
+    Object.fromEntries(Object.entries(part).filter(([key]) => !REVEALING.includes(key)));
+  // A variant is usually named after its fault.
+  const variants = lab.variants?.map((part, i) => ({ ...strip(part), name: `variant-${i + 1}` }));
+  const assigned = lab.assigned ?? listFreeFields(lab);
+  return { ...document, lab: { ...strip(lab), ...(variants && { variants }), assigned } };
+}
+
+/** The forms of allowed actions offer the fields that solutions use, so these stay, emptied. */
+function listFreeFields(lab: WrittenLab['lab']): Record<string, Fields> {
+  const parts = [lab, ...(lab.variants ?? [])];
+  const variables = new Map(parts.flatMap((part) => Object.entries(part.variables ?? {})));
+  const steps = parts.flatMap(({ solution = [], alternatives = [] }) => [
+    ...solution,
+    ...alternatives.flatMap((alternative) => alternative.steps),
+  ]);
+  const byAction: Record<string, Fields> = {};
+  for (const allowed of lab.allow ?? [])
+    for (const step of steps) {
+      if (typeof step === 'string' || step.do !== allowed.do) continue;
+      for (const [field, written] of Object.entries(step)) {
+        if (field in allowed || typeof written === 'object') continue;
+        const value = variables.get(/^<<(\w+)>>$/.exec(String(written))?.[1] ?? '')?.[0] ?? written;
+        const empty = typeof value === 'number' ? 0 : typeof value === 'boolean' ? false : '';
+        byAction[String(step.do)] = { ...byAction[String(step.do)], [field]: empty };
+      }
+    }
+  return byAction;
+}
