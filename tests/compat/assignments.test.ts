@@ -24,3 +24,18 @@ test('the CSV keeps its columns', async () => {
   const { stdout } = await runScript('grade', args);
   expect(listColumns(stdout)).toEqual(expect.arrayContaining(listColumns(read('grades.csv'))));
 });
+
+test('a hand-in of version 2 still fits its personal labs', async () => {
+  const args = ['assignment.json', 'submissions.zip'].map(
+    (name) => `tests/compat/recorded/assignment-v2/${name}`,
+  );
+  const { stdout } = await runScript('grade', [...args, '--json']);
+  expect(JSON.parse(stdout).rows).toMatchObject([
+    {
+      student: 's1001',
+      sender: { moodleId: '71' },
+      points: 30,
+      labs: Array(3).fill({ result: 'passed', answer: 'See the events.' }),
+    },
+  ]);
+});

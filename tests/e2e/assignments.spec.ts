@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { zipSync } from 'fflate';
 import { expect, expectAccessible, open, test } from './support/test';
 
 const getButton = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -15,6 +16,7 @@ async function download(page: Page, button: string): Promise<Buffer> {
 async function readLink(page: Page): Promise<string> {
   const field = page.getByRole('textbox', { name: 'Link' });
   await expect(field).toHaveValue(/#\//);
+  await expect(getButton(page, 'Copy link')).toBeEnabled();
   return field.inputValue();
 }
 
@@ -29,6 +31,7 @@ test('an instructor sets an assignment, a student hands it in, and it is graded'
   await open(page, '#/labs');
   await page.getByRole('link', { name: /^Set an assignment/ }).click();
   await page.getByLabel('Title').fill('Week 3');
+  await page.getByLabel('Written question').fill('What was the cause?');
   await page.getByLabel('Your first Deployment').check();
   const ownLab = /```yaml\n(.*?)```/s.exec(readFileSync('docs/write-a-lab.md', 'utf8'))?.[1] ?? '';
   await page.getByLabel('Add lab files…').setInputFiles(toFile('my-lab.yaml', ownLab));
@@ -39,13 +42,14 @@ test('an instructor sets an assignment, a student hands it in, and it is graded'
   await getButton(page, 'Create assignment').click();
   const assignmentLink = await readLink(page);
   const assignmentFile = await download(page, 'Download file');
+  expect(assignmentFile.toString()).not.toMatch(/"(solution|cause)"/);
 
   await page.goto(assignmentLink);
   await page.getByLabel('Your name or student number').fill(' 김민수 ');
   await getButton(page, 'Start').click();
   const task = page.locator('.labs-prose');
   const text = await task.textContent();
-  const [, app, replicas] = /named (\w+) that runs (\d)/.exec(text ?? '') ?? [];
+  const [, app, replicas] = /named ([\w-]+) that runs (\d)/.exec(text ?? '') ?? [];
   const enter = async (line: string) => {
     await page.locator('[data-console] textarea').fill(line);
     await page.keyboard.press('Enter');
@@ -60,8 +64,13 @@ test('an instructor sets an assignment, a student hands it in, and it is graded'
   await page.reload();
   await getButton(page, 'Hand in').click();
   await expect(page.locator('.labs-results li > span')).toHaveText(['Passed', 'Not passed']);
+  await page.getByLabel('What was the cause?').first().fill('<b>None</b>');
   const link = await readLink(page);
   const handInFile = await download(page, 'Download file');
+
+  await open(page, '#/lab/first-deployment');
+  await expect(getButton(page, 'Give up')).toBeVisible();
+  await expect(task).not.toContainText(app ?? '');
 
   await open(page, '#/grade');
   await page.getByLabel('Choose the file…').setInputFiles(toFile('a.json', assignmentFile));
@@ -75,16 +84,23 @@ test('an instructor sets an assignment, a student hands it in, and it is graded'
   }, files);
   await page.dispatchEvent('main', 'drop', { dataTransfer });
   await expect(page.locator('tbody tr')).toHaveText([
-    /^김민수.*kim@example.org1\/2Passed.*Not passedWatch/,
+    /^김민수.*kim@example.org1\/210 points.*Passed.*<b>None<\/b>.*Not passedWatch/,
     /ann@example.orgTruncated/,
     /Duplicate/,
     /No hand-in/,
   ]);
   await expectAccessible(page);
-  expect((await download(page, 'Download CSV')).toString()).toContain('\n김민수,graded,1,2,2,4,,');
+  expect((await download(page, 'Download CSV')).toString()).toContain('\n김민수,graded,1,2,2,4,');
+  await expect(page.getByRole('region', { name: 'Most missed goals' })).toContainText('1 of 1');
+
+  await getButton(page, 'Remove all').click();
+  const archive = Buffer.from(zipSync({ '김민수_42_9001_work.json': handInFile }));
+  await page.getByLabel('Choose files…').setInputFiles(toFile('submissions.zip', archive));
+  expect((await download(page, 'Canvas')).toString()).toContain('\n김민수,42,,,,10,0');
 
   const watch = await page.getByRole('link', { name: 'Watch' }).first().getAttribute('href');
   await open(page, watch ?? '');
   await expect(page.locator('[data-replaying]')).toBeVisible();
   await expect(page.locator('[data-command]')).toHaveAttribute('data-command', command);
+  await expect(page.locator('.labs-give-up, .labs-debrief')).toHaveCount(0);
 });

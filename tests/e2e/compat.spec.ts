@@ -118,6 +118,8 @@ test('lab work that engine 12 stored deletes its generated pod', async ({ cold: 
   await expect(page.locator('body')).toContainText(DELETED_POD);
   await page.reload();
   await expect(page.locator('body')).toContainText(DELETED_POD);
+  // It is work on an assignment.
+  await expect(page.locator('.labs-give-up, .labs-debrief')).toHaveCount(0);
 });
 
 test('work of engine 12 that arrives in an open lab is translated, but not in storage', async ({

@@ -5,6 +5,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Hint } from '../../scenario/labs/types';
 import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
+import { LabAnchor } from './AttemptLink';
 import { listAssignedSeeds } from './assignedSeeds';
 import { Words } from './CommandList';
 import { Debrief } from './Debrief';
@@ -12,7 +13,7 @@ import { Goals, scrollIntoTask } from './Goals';
 import { LabText } from './LabText';
 import { useLabTexts } from './labTexts';
 import { createWork, type SavedWork } from './labWork';
-import type { OpenedLab } from './openLab';
+import { buildLabLink, findUnusedSeed, type OpenedLab } from './openLab';
 import { readWork, updateWork } from './savedWork';
 import { type ChecklistState, countMetGoals } from './useChecklist';
 
@@ -88,6 +89,17 @@ export function TaskPane(props: Props) {
         )}
         {scenario.cluster.lab !== null && lab.draft === undefined && <p>{texts.inMenu}</p>}
         {hasHelp && mode === 'practice' && <LessonLinks ids={lab.lessons} />}
+        {isAssigned && !lab.assigned && isSaved && mode === 'practice' && (
+          <p>
+            {texts.isHomework}{' '}
+            <LabAnchor
+              className="link"
+              link={buildLabLink({ ...opened, seed: findUnusedSeed(opened) })}
+            >
+              {texts.otherVariant}
+            </LabAnchor>
+          </p>
+        )}
         {children}
       </div>
       <Goals lab={lab} state={state} />

@@ -78,6 +78,7 @@ const en = {
   input: 'Input',
   details: 'Details',
   nextLab: 'Next lab',
+  isHomework: 'This is your work for an assignment.',
   otherVariant: 'Try another variant',
 
   editor: 'YAML editor',
@@ -180,6 +181,7 @@ const ko: typeof en = {
   input: '입력',
   details: '자세히',
   nextLab: '다음 실습',
+  isHomework: '과제에 제출할 작업이에요.',
   otherVariant: '다른 변형으로 풀기',
 
   editor: 'YAML 편집기',

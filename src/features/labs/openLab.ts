@@ -14,7 +14,6 @@ import { unpackActions } from '../../scenario/unpackBranches';
 import { randomUint32 } from '../../sim/kernel/random';
 import type { LabSource, VersionNote } from '../../store/appLocation';
 import { MAX_EXTENDED_MICROS } from '../../store/runExtension';
-import { listAssignedSeeds } from './assignedSeeds';
 import { findLatestWork } from './labWork';
 import { readAllWork, readWork } from './savedWork';
 import { loadLabDocument, loadTaskDocument } from './shippedLabs';
@@ -49,9 +48,7 @@ export async function openLab(source: LabSource, seed?: number): Promise<OpenLab
       : source.document;
   if (typeof document !== 'object' || document === null) return { status: 'missing' };
   const key = getWorkKey(source);
-  const assignedSeeds = listAssignedSeeds();
-  const practice = readAllWork().filter((work) => !assignedSeeds.includes(work.seed));
-  const chosenSeed = seed ?? findLatestWork(practice, key)?.seed;
+  const chosenSeed = seed ?? findLatestWork(readAllWork(), key)?.seed;
   const read = readDocument(chosenSeed === undefined ? document : withSeed(document, chosenSeed));
   if ('findings' in read) return { status: 'invalid', findings: read.findings };
   const { scenario } = read;

@@ -58,7 +58,9 @@ export function personalizeLab(document: object, seed: number, isShipped: boolea
       goals: ticket ? [...lab.goals, ticket.goal] : lab.goals,
       variants: pickOne(lab.variants ?? [], Object(written.metadata).name).map(narrow),
     },
-  }).replace(/\bnode-\w+(?:-\w+)*/g, (name) => (nodes.includes(name) ? `${name}-${code}` : name));
+  }).replace(/(?<=\W|\\n)node-\w+(?:-\w+)*/g, (name) =>
+    nodes.includes(name) ? `${name}-${code}` : name,
+  );
   return JSON.parse(json);
 }
 

@@ -51,7 +51,14 @@ test('every file in a folder gets a row, and a bad one stops no other', async ()
   write('class/8.pdf', '%PDF');
   write('class/.DS_Store', '');
   symlinkSync(join(root, 'class'), join(root, 'class/loop'), 'junction');
-  const args = [assignmentFile, join(root, 'class'), '--out', join(root, 'class/grades.csv')];
+  const args = [
+    assignmentFile,
+    join(root, 'class'),
+    '--out',
+    join(root, 'class/grades.csv'),
+    '--gradebook',
+    'canvas',
+  ];
   const first = await runScript('grade', args);
   expect(first).toMatchObject({ exit: 1, stdout: '' });
   expect(first.stderr).toContain('graded 3 of 8; 2 passed every lab');
@@ -59,8 +66,8 @@ test('every file in a folder gets a row, and a bad one stops no other', async ()
   expect(csv).toMatch(/^\ufeffstudent,/);
   const { data } = Papa.parse<Record<string, string>>(csv, { header: true, skipEmptyLines: true });
   expect(data.map((row) => [row.student, row.status, row['restart result'], row.reason])).toEqual([
-    ['김민수', 'graded', 'passed', ''],
-    ['김 민수', 'duplicate', '', expect.stringMatching(/copy of .*1\/hand-in.json/)],
+    ['김민수', 'graded', 'passed', expect.stringMatching(/same hand-in as .*2.txt/)],
+    ['김 민수', 'duplicate', '', expect.stringMatching(/same hand-in as .*1\/hand-in.json/)],
     ['', 'truncated', '', 'it is cut off or corrupted'],
     ['Eve', 'tampered', '', 'it was changed after Orrery wrote it'],
     ['Di', 'foreign', '', expect.stringContaining('week-2')],
@@ -69,6 +76,10 @@ test('every file in a folder gets a row, and a bad one stops no other', async ()
     ['', 'missing', '', 'this file has no hand-in'],
   ]);
   expect(JSON.parse(readFileSync(join(root, 'class/grades.json'), 'utf8')).rows).toHaveLength(8);
+  expect(first.stderr).toContain('left out, for you to decide: =1+1');
+  expect(readFileSync(join(root, 'class/grades.canvas.csv'), 'utf8')).toMatch(
+    /\n김민수,,김민수,,,10\r\n$/,
+  );
   expect(await runScript('grade', args)).toEqual(first);
 });
 
@@ -179,8 +190,10 @@ test.each([
   [[assignmentFile, responses], 'no hand-in was found'],
   [[assignmentFile, join(root, 'nothing')], 'no such file or folder'],
   [[assignmentFile, responses, '--out', responses], 'it would overwrite'],
+  [[assignmentFile, responses, '--gradebook', 'canvas'], 'add --out'],
+  [[assignmentFile, responses, '--gradebook', 'x'], 'write moodle, canvas or classroom'],
   [[write('b.json', { ...assignment, labs: ['gone'] }), responses], 'has no lab "gone"'],
-  [[write('c.json', { ...assignment, version: 2 }), responses], 'newer version'],
+  [[write('c.json', { ...assignment, version: 3 }), responses], 'newer version'],
 ])('an invalid call exits with 2 (%#)', async (args, message) => {
   expect(await runScript('grade', args)).toMatchObject({
     exit: 2,

@@ -77,7 +77,7 @@ describe('a file', () => {
     ['tampered', json.replace('"title"', '"score": 100, "title"')],
     ['tampered', json.replace('"at": 0', '"at": -1')],
     ['tampered', json.replace('"at": 0', '"__proto__": {}, "at": 0')],
-    ['newer', json.replace('"version": 1', '"version": 2')],
+    ['newer', json.replace('"version": 2', '"version": 3')],
     ['oversized', JSON.stringify({ ...handIn, padding: 'x'.repeat(1_000_000) })],
     ['missing', ''],
     ['missing', 'PK\x03\x04'],

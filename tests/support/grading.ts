@@ -1,0 +1,41 @@
+import { strToU8, zipSync } from 'fflate';
+import { loadShippedLab } from '../../src/cli/grade';
+import { gradeSubmissions } from '../../src/player/gradingPool';
+import type { Assignment } from '../../src/protocols/assignment/formats';
+import { gradeLab } from '../../src/scenario/grading/gradeLab';
+import { loadAssignedLabs } from '../../src/scenario/grading/grades';
+import { readSubmissions } from '../../src/scenario/grading/submissions';
+
+type Files = Readonly<Record<string, string | object>>;
+
+function toEntries(files: Files): [string, Uint8Array][] {
+  return Object.entries(files).map(([path, content]) => [
+    path,
+    content instanceof Uint8Array
+      ? content
+      : strToU8(typeof content === 'string' ? content : JSON.stringify(content)),
+  ]);
+}
+
+export function zip(files: Files): Uint8Array {
+  return zipSync(Object.fromEntries(toEntries(files)), { level: 1, mtime: '2026-01-01' });
+}
+
+/** Returns the table that an instructor gets for these files. */
+export async function gradeFiles(assignment: Assignment, files: Files) {
+  const loaded = await loadAssignedLabs(assignment, loadShippedLab);
+  if ('problem' in loaded) throw new Error(loaded.problem.en);
+  const submissions = await readSubmissions(
+    toEntries(files).map(([path, bytes]) => ({
+      path,
+      size: bytes.length,
+      read: async () => bytes,
+    })),
+  );
+  const rows = await gradeSubmissions(assignment, loaded.labs, submissions, {
+    size: 1,
+    timeoutSeconds: 600,
+    createWorker: () => ({ grade: gradeLab, close() {} }),
+  });
+  return { assignment, labs: loaded.labs, rows, site: 'https://example.org/' };
+}
