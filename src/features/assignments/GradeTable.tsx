@@ -127,6 +127,7 @@ function Row({ row, labCount }: { readonly row: GradeRow; readonly labCount: num
     <tr data-status={row.status}>
       <th scope="row">
         <bdi>{row.student}</bdi>
+        {row.sender?.name && <small>{texts.sentBy(row.sender.name)}</small>}
         <small>{row.source}</small>
         <small>{row.context}</small>
       </th>
@@ -136,7 +137,12 @@ function Row({ row, labCount }: { readonly row: GradeRow; readonly labCount: num
             {countLabsPassed(row.labs)}/{labCount}
           </b>
           <small>{texts.points(countPoints(row.labs))}</small>
-          <small className="is-flagged">{reasons}</small>
+          {reasons !== '' && (
+            <details>
+              <summary className="is-flagged">{texts.hasMatch}</summary>
+              <small>{reasons}</small>
+            </details>
+          )}
         </td>
       ) : (
         <td colSpan={labCount + 1}>

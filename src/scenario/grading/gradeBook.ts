@@ -19,7 +19,9 @@ export function chooseRows(rows: readonly GradeRow[]) {
   for (const own of groupBy(known, getKey)) {
     const graded = own.filter(({ status, isDisputed }) => status === 'graded' && !isDisputed);
     const results = new Set(graded.map(({ labs }) => labs.map((lab) => countPoints([lab])).join()));
-    if (results.size === 1) counted.push(...graded.slice(-1));
+    // Two students can have the same name on a form.
+    const seeds = new Set(graded.map(({ seed }) => seed));
+    if (results.size === 1 && seeds.size === 1) counted.push(...graded.slice(-1));
     else undecided.push(...own.slice(0, 1).map(getName));
   }
   return { counted, undecided };

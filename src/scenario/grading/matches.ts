@@ -2,7 +2,7 @@
 
 import type { LocalizedText } from '../../i18n/text';
 import { getStudentKey, type HandIn } from '../../protocols/assignment/formats';
-import type { AssignedLab, GradeRow } from './grades';
+import type { AssignedLab, GradeRow, LabGrade } from './grades';
 import { getStudentCode } from './personalLab';
 import { REASONS } from './reasons';
 import { getSenderId, namesStudent } from './senders';
@@ -101,13 +101,13 @@ export function matchByName(submissions: readonly Submission[]): Map<Submission,
   return matches;
 }
 
-/** Adds a reason to the rows of different students that share commands or an answer. */
+/** Adds a note to the labs of different students that share commands or an answer. */
 export function flagSharedWork(
   rows: readonly GradeRow[],
   labs: readonly AssignedLab[],
 ): GradeRow[] {
-  const added = new Map(rows.map((row) => [row, new Map<string, LocalizedText>()]));
-  for (const [i, { id, isPersonal }] of labs.entries()) {
+  const added = new Map<LabGrade, Record<string, LocalizedText>>();
+  for (const [i, { isPersonal }] of labs.entries()) {
     const attempts = rows.flatMap((row) => {
       const grade = row.labs[i];
       if (grade === undefined || row.seed === null) return [];
@@ -119,14 +119,14 @@ export function flagSharedWork(
       formatList([...new Set(group.map(({ row }) => row.student))]);
     const flag = (group: Attempts, topic: string, reason: LocalizedText) => {
       if (new Set(group.map(({ row }) => row.seed)).size < 2) return;
-      for (const { row } of group) added.get(row)?.set(`${id} ${topic}`, reason);
+      for (const { grade } of group) added.set(grade, { ...added.get(grade), [topic]: reason });
     };
     for (const group of groupBy(attempts, ({ text }) => text)) {
       const passed = group.filter(({ grade }) => grade.result === 'passed');
       if (passed.length > 0 && group.some(({ grade }) => grade.result === 'not passed'))
-        flag(group, 'commands', REASONS.sharedCommands(id, getNames(group), getNames(passed)));
+        flag(group, 'commands', REASONS.sharedCommands(getNames(group), getNames(passed)));
       else if (group.some(({ grade }) => grade.commands.length >= MIN_SAME_COMMANDS))
-        flag(group, 'commands', REASONS.sameCommands(id, getNames(group)));
+        flag(group, 'commands', REASONS.sameCommands(getNames(group)));
     }
     for (const owner of isPersonal ? attempts : []) {
       const suffix = `-${owner.code}`;
@@ -134,16 +134,19 @@ export function flagSharedWork(
         ({ code, text }) => code !== owner.code && text.includes(suffix),
       );
       const group = [owner, ...users];
-      flag(group, 'commands', REASONS.sharedCommands(id, getNames(group), owner.row.student));
+      flag(group, 'commands', REASONS.sharedCommands(getNames(group), owner.row.student));
     }
     const answered = attempts.filter(
       ({ grade }) => (grade.answer ?? '').length >= MIN_SAME_ANSWER_CHARS,
     );
     for (const group of groupBy(answered, ({ grade }) => grade.answer ?? ''))
-      flag(group, 'answer', REASONS.sameAnswer(id, getNames(group)));
+      flag(group, 'answer', REASONS.sameAnswer(getNames(group)));
   }
-  return [...added].map(([row, found]) => ({
+  return rows.map((row) => ({
     ...row,
-    reasons: [...row.reasons, ...found.values()],
+    labs: row.labs.map((grade) => ({
+      ...grade,
+      notes: [...grade.notes, ...Object.values(added.get(grade) ?? {})],
+    })),
   }));
 }

@@ -126,8 +126,8 @@ function createTicket({ cluster }: WrittenLab, code: string) {
     ? { path: `objects.configmaps.default/${name}.metadata.name`, equals: name }
     : { path: `etcd.members.e1.keys.${name}`, equals: 'done' };
   const text = {
-    en: `Close your ticket, which the lab needs to earn points: \`${line}\``,
-    ko: `티켓을 닫아야 이 실습의 점수를 받아요: \`${line}\``,
+    en: `Last, close your ticket, or the lab earns no points: \`${line}\``,
+    ko: `마지막에 티켓을 닫아야 이 실습의 점수를 받아요: \`${line}\``,
   };
   return {
     goal: { id: TICKET_GOAL, text, expect: [check] },

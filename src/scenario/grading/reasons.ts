@@ -60,17 +60,17 @@ export const REASONS = {
     en: 'several people sent work under this name; look up whose name it is',
     ko: '여러 사람이 이 이름으로 제출했어요. 누구의 이름인지 확인하세요',
   },
-  sharedCommands: (lab: string, students: string, owner: string) => ({
-    en: `${lab}: ${students} share commands, which fit the variant of ${owner}`,
-    ko: `${lab}: ${students} 님의 명령이 겹치며, ${owner} 님의 문제에 맞는 명령이에요`,
+  sharedCommands: (students: string, owner: string) => ({
+    en: `${students} share commands, which fit the variant of ${owner}`,
+    ko: `${students} 님의 명령이 겹치며, ${owner} 님의 문제에 맞는 명령이에요`,
   }),
-  sameCommands: (lab: string, students: string) => ({
-    en: `${lab}: ${students} have the same commands, which fit their variants equally`,
-    ko: `${lab}: ${students} 님의 명령이 같고, 누구의 문제에 맞는지는 가릴 수 없어요`,
+  sameCommands: (students: string) => ({
+    en: `${students} have the same commands, which fit their variants equally`,
+    ko: `${students} 님의 명령이 같고, 누구의 문제에 맞는지는 가릴 수 없어요`,
   }),
-  sameAnswer: (lab: string, students: string) => ({
-    en: `${lab}: ${students} have the same answer`,
-    ko: `${lab}: ${students} 님의 답이 같아요`,
+  sameAnswer: (students: string) => ({
+    en: `${students} have the same answer`,
+    ko: `${students} 님의 답이 같아요`,
   }),
   sameStudent: (count: number) => ({
     en: `this student has ${count} different hand-ins; choose which one counts`,

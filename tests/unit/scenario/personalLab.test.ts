@@ -49,3 +49,10 @@ test('a form keeps the fields that the solution needs', () => {
     { name: 'target', options: [], isNumber: false },
   ]);
 });
+
+test('the lab in the guide can be solved with personal names', async () => {
+  expect(await judgeOwnAndCopied(parse(LAB_TEMPLATE), 7)).toEqual({
+    unmetByOwn: [],
+    copyPasses: false,
+  });
+});
