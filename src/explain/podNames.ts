@@ -12,7 +12,8 @@ export interface PodName {
  * them may be a pod template hash, a Job's completion index or a CronJob's scheduled minute.
  */
 const GENERATED_NAME = /^(.+?)(?:-(?:[bcdf4-9]{7,10}|\d{8}))?-([bcdfghjklmnpqrstvwxz24-9]{5})$/;
-const ORDINAL_NAME = /^(.+)-(\d+)$/;
+/** A StatefulSet's pod, or a static pod of a control plane node. */
+const ORDINAL_NAME = /^(.+?)-((?:cp-)?\d+)$/;
 
 export function splitPodName(name: string): PodName {
   const [, workload = name, suffix = ''] =

@@ -19,7 +19,10 @@ async function edit(page: Page, line: string): Promise<void> {
 test('a typo saved with Vim on a node unfolds into a crash loop, whose log names it', async ({
   page,
 }) => {
+  // In real time and without motion, a command's result appears without playing.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/s/playground?lang=en&t=6s');
+  await page.getByRole('button', { name: 'Real time' }).click();
   await page.getByRole('button', { name: 'Machines', exact: true }).click();
   await enter(page, 'ssh cp-1');
   await expect(page.locator('.tty-prompt')).toHaveAttribute('data-prompt', 'root@cp-1:~# ');
@@ -27,8 +30,8 @@ test('a typo saved with Vim on a node unfolds into a crash loop, whose log names
   await page.keyboard.type(':%s/leader-elect/leader-elects/\n:q\n');
   await expect(editor(page)).toContainText('E37: No write since last change');
   await page.keyboard.type(':wq\n');
-  const exit = page.locator('.steps-card').getByRole('button', { name: /unknown flag/ });
-  await exit.click();
+  await expect(page.locator('.map-drawing')).toContainText('CrashLoopBackOff');
+  await expect(page.locator('.steps-card')).toContainText('unknown flag: --leader-elects');
   await expect.poll(async () => (await snapshot(page)).playback).toBe('paused');
   await expect(page.locator('.map-drawing')).toContainText('you are here');
   await page.locator(`[data-entity="file/cp-1${FILE}"]`).click();

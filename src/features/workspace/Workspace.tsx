@@ -73,9 +73,8 @@ export function Workspace(props: WorkspaceProps) {
     (state) => hasMap(state) && listSwitchPanels(state).length > 1,
   );
   const isTight =
-    variant === 'projector' ||
-    (variant !== 'article' && (!!labRules || width < MIN_ONE_ROW_BAND_WIDTH));
-  const isBandStacked = hasMapSwitch && isTight && (!isBare || hasMachines) && !compact;
+    variant === 'projector' || (variant !== 'article' && width < MIN_ONE_ROW_BAND_WIDTH);
+  const isBandStacked = hasMapSwitch && isTight && !labRules && !compact;
   const dockPlace = placeDock(width, height, isProjectedMap);
   const Main = isNested ? 'div' : 'main';
   return (
@@ -111,7 +110,7 @@ export function Workspace(props: WorkspaceProps) {
             )}
           </section>
           {compact !== 'none' && (
-            <div className="stage-transport">
+            <div className={`stage-transport ${labRules ? 'without-branches' : ''}`}>
               {isReady && (
                 <Transport
                   branch={!compact && !labRules && <BranchChip />}
