@@ -150,6 +150,50 @@ test.describe('an Explore page whose code throws', () => {
   });
 });
 
+test('a run that an exception stops says so, and can be shared and rewound', async ({
+  page,
+  context,
+}) => {
+  test.slow();
+  // The worker throws when the API server stores an object of this name.
+  const fault = `JSON.stringify = new Proxy(JSON.stringify, { apply(target, self, args) {
+    if (args[0]?.metadata?.name === 'poison' && args[0].metadata.uid) throw new TypeError('broken on purpose');
+    return target(...args);
+  } });`;
+  await context.route('**/assets/worker-*.js', async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, body: fault + (await response.text()) });
+  });
+  const type = async (line: string) => {
+    await expect(page.locator('[data-console]')).toHaveAttribute('data-console', 'ready');
+    await page.locator('[data-console] textarea').fill(line);
+    await page.keyboard.press('Enter');
+  };
+  const output = page.locator('[data-output]').last();
+  await open(page, '#/s/playground?e=13');
+  await type('kubectl create configmap kept');
+  await expect(output).toContainText('configmap/kept created');
+  await type('kubectl create configmap poison');
+  await expect(page.locator('.failure')).toContainText('broken on purpose');
+
+  await page.getByRole('button', { name: 'Share' }).click();
+  const link = page.getByRole('dialog').getByRole('textbox');
+  await expect(link).toHaveValue(/&a=/);
+  const url = await link.inputValue();
+  await page.goto('about:blank');
+  await open(page, new URL(url).hash);
+  await expect(page.locator('.failure')).toContainText('broken on purpose');
+
+  await page
+    .locator('.failure')
+    .getByRole('button', { name: /^Restore/ })
+    .click();
+  await expect(output).toContainText('configmap/kept created');
+  await type('kubectl get configmap kept -o name');
+  await expect(output).toHaveText('configmap/kept');
+  await expect(page.locator('.failure')).toHaveCount(0);
+});
+
 test('links that lost their "#" still open', async ({ page }) => {
   for (const path of ['/s/minority-leader?t=2s', '/%23/s/minority-leader?t=2s']) {
     await page.goto(path);

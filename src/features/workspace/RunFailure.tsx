@@ -3,6 +3,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
 import { formatRunTime } from '../../player/narration';
 import { buildCrashReport } from '../../store/crashReport';
+import { getUserActions } from '../../store/store';
 
 /**
  * Explains why the run stopped and how to recover, while the last good frame stays visible. Either
@@ -11,12 +12,15 @@ import { buildCrashReport } from '../../store/crashReport';
 export default function RunFailure() {
   const playback = useOrreryState((state) => state.playback);
   const failure = useOrreryState(({ instant }) => instant.failure);
+  const lastActionAt = useOrreryState(
+    (state) => getUserActions(state).findLast(({ at }) => at <= (failure?.at ?? 0))?.at,
+  );
   if (playback.state === 'broken')
     return <FailureMessage message={playback.message} cause={playback.cause} />;
   if (failure === null) return null;
-  return (
-    <FailureMessage message={failure.message} cause={failure.event?.label ?? ''} at={failure.at} />
-  );
+  // The next action comes up to a microsecond after the cursor, and must branch off before the last.
+  const at = lastActionAt === undefined ? failure.at : Math.max(0, lastActionAt - 2);
+  return <FailureMessage message={failure.message} cause={failure.event?.label ?? ''} at={at} />;
 }
 
 function FailureMessage({ message, cause, at }: { message: string; cause: string; at?: number }) {
