@@ -9,6 +9,7 @@ import { Aedes } from 'aedes';
 import { renderUnicodeCompact } from 'uqr';
 import { createWebSocketStream, WebSocketServer } from 'ws';
 import { generateSecret, getRoomId } from '../protocols/classroom/classProtocol';
+import { loadClassSecret } from './classSecret';
 import { createCommand, parseCommandLine, parseIntegerOption, reportErrors } from './commandLine';
 import { RefusalError } from './errors';
 import type { Io } from './io';
@@ -67,6 +68,8 @@ async function start(values: StartValues, io: Io): Promise<number> {
   const { localUrl, network } = listUrls(address, host);
   if (firstPort !== 0 && address.port !== firstPort)
     io.out(`Port ${firstPort} is in use, so Orrery uses port ${address.port}.\n`);
+  // Port 0 asks for another address each time, so there is no room to keep.
+  if (isClass && firstPort !== 0) classConfig.secret = loadClassSecret(address.port, io.err);
   if (isClass) await addBroker(server);
   classConfig.page = network.find(isLanUrl) ?? network[0] ?? localUrl ?? '';
   io.out('Orrery is running. Press Ctrl+C to stop it.\n\n');
