@@ -49,6 +49,9 @@ const SelfTestPage = lazyComponent(() => import('../features/review/SelfTestPage
 
 const LabPages = lazyComponent(() => import('../features/labs/LabPages'), { isPage: true });
 
+const TalkPage = lazyComponent(() => import('../features/talk/TalkPage'), { isPage: true });
+const Clicker = lazyComponent(() => import('../features/talk/Clicker'));
+
 const Embed = lazyComponent(() => import('../features/embed/Embed'), { isPage: true });
 const Classroom = lazyComponent(() => import('../features/classroom/Classroom'));
 
@@ -126,6 +129,7 @@ function Page() {
       {page === 'gallery' && <Home />}
       {page === 'pending' && <PendingPage />}
       {page === 'build' && <BuilderPage />}
+      {page === 'talk' && <TalkPage />}
       {page === 'lesson' && <LessonPage />}
       {page === 'review' && <ReviewPage />}
       {page === 'self-test' && <SelfTestPage />}
@@ -187,6 +191,9 @@ function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
   const { keysOpen, paletteOpen, shareOpen, incoming, manifests, isBlack, qrOpen, presenting } =
     useOrreryState(({ view }) => view);
   const offlineOpen = useOrreryState(({ view }) => view.offlineOpen);
+  const hasClicker = useOrreryState(
+    ({ view }) => (view.talk ?? view.whatIf ?? view.presenting ?? view.classroom) !== null,
+  );
   const findOpen = useOrreryState(({ view }) => view.findOpen);
   return (
     <>
@@ -199,6 +206,7 @@ function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
       {offlineOpen && <OfflineDialog />}
       {findOpen && <FindDialog />}
       {presenting !== null && <PresentationMode />}
+      {hasClicker && <Clicker />}
       {isBlack && <Blackout />}
     </>
   );

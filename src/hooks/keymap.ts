@@ -53,6 +53,8 @@ export type LessonCommand =
   | 'toggle'
   | `answer${number}`
   | 'unfold'
+  | 'console'
+  | 'votes'
   | 'table'
   | 'language'
   | 'explore'
@@ -71,6 +73,7 @@ export interface KeyPress {
 
 /** Keys into the table of shortcut descriptions. */
 export type KeyDescriptionId =
+  | 'votes'
   | 'playPause'
   | 'step'
   | 'raw'
@@ -216,6 +219,8 @@ export const LESSON_KEY_ROWS: readonly KeyRow<LessonCommand>[] = [
   },
   // Handled by the browser.
   { descriptionId: 'card', shortcutKeys: ['Tab', 'Enter'], bindings: {} },
+  { descriptionId: 'console', shortcutKeys: ['`'], bindings: { '`': 'console' } },
+  { descriptionId: 'votes', shortcutKeys: ['H'], bindings: { h: 'votes' } },
   { descriptionId: 'unfold', shortcutKeys: ['V'], bindings: { v: 'unfold' } },
   { descriptionId: 'table', shortcutKeys: ['T'], bindings: { t: 'table' } },
   { descriptionId: 'language', shortcutKeys: ['L'], bindings: { l: 'language' } },

@@ -24,6 +24,11 @@ export const NEW_LESSON_PAGE = {
   title: { en: 'Write a lesson', ko: '레슨 만들기' },
 } as const;
 
+export const TALK_PAGE = {
+  link: '#/talk',
+  title: { en: 'Build a talk', ko: '강의 만들기' },
+} as const;
+
 export const LABS_PAGE = { link: '#/labs', title: { en: 'Labs', ko: '실습' } } as const;
 
 /** A shipped lab, or a scenario document with a `lab` section. */
@@ -37,6 +42,7 @@ export const FIND_DIALOG = { title: { en: 'Find a run', ko: '실행 찾기' } } 
 export type AppLocation =
   /** The URL has not been read yet. */
   | { readonly page: 'opening' }
+  | { readonly page: 'talk'; readonly payload: string; readonly notice: LinkNoticeData | null }
   | { readonly page: 'gallery'; readonly notice: LinkNoticeData | null }
   | { readonly page: 'pending' | 'build' | 'labs' | 'exam'; readonly notice: LinkNoticeData | null }
   | {

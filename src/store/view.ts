@@ -5,7 +5,9 @@
 
 import type { Lang } from '../i18n/text';
 import type { PlaybackRate } from '../player/playbackRate';
+import type { RunningTalk } from '../protocols/talk';
 import type { Theme } from '../protocols/theme';
+import type { AnyAction } from '../sim/dispatch';
 import type { EditorRequest } from '../sim/kubectl/types';
 import type { Pace } from './steps';
 
@@ -109,6 +111,11 @@ export interface View {
   readonly qrOpen: boolean;
   /** By scenario id, the URL hash of the page that led to it, for Back. */
   readonly ledFrom: Readonly<Record<string, string>>;
+  readonly talk: RunningTalk | null;
+  /** During a what-if from a lesson, the actions that wait for the workspace to appear. */
+  readonly whatIf: readonly AnyAction[] | null;
+  /** The projector shows the class's votes. */
+  readonly votesOpen: boolean;
 }
 
 export const DIALOGS_CLOSED = {
@@ -192,6 +199,9 @@ export const DEFAULT_VIEW: View = {
   presenting: null,
   qrOpen: false,
   ledFrom: {},
+  talk: null,
+  whatIf: null,
+  votesOpen: false,
   searchedIn: '',
 };
 

@@ -102,7 +102,25 @@ test('a speaker view and a phone follow the projector, from either controller an
     await expect(speaker.locator('.vote .now')).toHaveText(['0', '0', '1']);
     await expect(speaker.locator('.vote .before')).toHaveText(['2', '0', '1']);
     await expectAccessible(speaker);
+  });
+
+  await test.step('after a reload the projector shows both rounds, and then the answer', async () => {
+    await wall.reload();
+    await expect(wall.locator('.class-count')).toHaveText('1 of 1 have answered');
+    await expect(wall.locator('[data-option="1"]')).toBeVisible();
+    await wall.keyboard.press('h');
+    for (const screen of [wall, speaker.frameLocator('iframe')])
+      await expect(screen.locator('.vote-chart tbody td')).toHaveText([
+        '67%',
+        '0%',
+        '0%',
+        '0%',
+        '33%',
+        '100%',
+      ]);
+    await expect(wall.locator('.option.correct')).toHaveCount(0);
     await speaker.keyboard.press('PageDown');
+    await expect(wall.locator('.vote-chart')).toHaveCount(0);
     await expect(phone.locator('.option.correct')).toContainText('your guess');
     await expect
       .poll(async () => (await getFingerprint(phone)) === (await getFingerprint(wall)))

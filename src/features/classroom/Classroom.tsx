@@ -20,6 +20,7 @@ import { accessTabStorage } from './tabStorage';
 import { readTabJson, savedClassSchema } from './windowMessages';
 
 const Speaker = lazyComponent(() => import('./Speaker'), { isPage: true });
+const VoteChart = lazyComponent(() => import('./VoteChart'));
 
 const rooms = new WeakMap<Store, Room>();
 
@@ -44,6 +45,7 @@ export default function Classroom() {
   const room = getOrCreateRoom(orrery);
   const role = useOrreryState(({ view }) => view.role);
   const classroomView = useOrreryState(({ view }) => view.classroom);
+  const votesOpen = useOrreryState(({ view }) => view.votesOpen);
   const [blockedLink, setBlockedLink] = useState('');
   useEffect(() => {
     const current = store.getState().view.classroom;
@@ -60,6 +62,7 @@ export default function Classroom() {
   }, [classroomView, role, room, store]);
   if (role === 'speaker') return <Speaker room={room} />;
   if (role === 'follower') return <Follower room={room} />;
+  if (votesOpen && classroomView !== 'class') return <VoteChart room={room} />;
   return (
     role === 'own' && (
       <>
@@ -94,7 +97,7 @@ function PopupBlockedDialog({
   );
 }
 
-/** The projector shows how many students have answered, never what they answered. */
+/** How many students have answered. What they answered stays hidden until the presenter asks. */
 function Attendance({ room }: { readonly room: Room }) {
   const labels = useClassTexts();
   const { store } = useOrrery();

@@ -30,6 +30,7 @@ import { Sentence } from '../lesson/Sentence';
 import { useLessonKeys } from '../lesson/useLessonKeys';
 import { browserClock } from '../playback/drawingLoop';
 import { switchToLesson } from '../playback/switchMode';
+import { sumMinutes } from '../talk/talkDraft';
 import { useClassTexts } from './classTexts';
 import { buildPageUrl, type Room } from './room';
 import { formatMinutesSeconds, Notes, useNow, Votes } from './SpeakerNotes';
@@ -77,7 +78,9 @@ function SpeakerHeader({ room }: { readonly room: Room }) {
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: the effect must run when the step changes
   const stepStartedAt = useMemo(() => Date.now(), [step, title]);
-  const [plannedMinutes, setPlannedMinutes] = useState(accessTabStorage('planned') ?? '45');
+  const [typedMinutes, setPlannedMinutes] = useState(accessTabStorage('planned'));
+  const talk = useOrreryState(({ view }) => view.talk);
+  const plannedMinutes = typedMinutes ?? String(talk ? sumMinutes(talk.parts) : 45);
   const projectorStatus =
     projector === null
       ? labels.projectorClosed

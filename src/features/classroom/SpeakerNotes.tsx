@@ -18,10 +18,12 @@ import { isCorrectGuess } from '../../store/guesses';
 import { useLessonPlaybackState, useStepFacts } from '../lesson/lessonContext';
 import { InlineNarration } from '../lesson/Sentence';
 import { type FigureQuestion, getFigureQuestion } from '../lesson/trackSegments';
+import { toggleVotes } from '../lesson/useLessonKeys';
 import { useClassTexts } from './classTexts';
 import type { Room } from './room';
 import { getPollId } from './stateSync';
 import { accessTabStorage } from './tabStorage';
+import { createVoteCounter, type HandCounts } from './voteCounts';
 import { handsSchema, readTabJson } from './windowMessages';
 
 /** Returns the wall-clock time, updated twice a second. */
@@ -138,8 +140,6 @@ export function Votes(props: VotesProps) {
 /** Time for peer discussion between the two votes. */
 const DISCUSSION_MS = 90_000;
 
-type HandCounts = Readonly<Record<string, number>>;
-
 function Poll(props: VotesProps & { question: string; index: number; ask: FigureQuestion }) {
   const { room, frame, question, index, ask } = props;
   const labels = useClassTexts();
@@ -170,9 +170,12 @@ function Poll(props: VotesProps & { question: string; index: number; ask: Figure
           const because = ask.others[text] ?? ask.because;
           return { guess: { kind: 'entity', entity } as Guess, text, because };
         });
-  const countVotes = (pollRound: number, guess: Guess) =>
-    (hands[`${pollRound} ${JSON.stringify(guess)}`] ?? 0) +
-    (projector?.tally?.polls[`${pollRound}/${question}`]?.[JSON.stringify(guess)] ?? 0);
+  const countVotes = createVoteCounter(question, hands, projector?.tally);
+  const { store } = useOrrery();
+  const votesOpen = useOrreryState(({ view }) => view.votesOpen);
+  useEffect(() => {
+    if (votesOpen) room.shareHands(question, hands);
+  }, [room, question, hands, votesOpen]);
   const countAllVotes = (pollRound: number) =>
     rows.reduce((sum, { guess }) => sum + countVotes(pollRound, guess), 0);
   const getVoteShare = (pollRound: number, guess: Guess) =>
@@ -270,6 +273,11 @@ function Poll(props: VotesProps & { question: string; index: number; ask: Figure
         );
       })}
       <p>
+        {isOpen && (
+          <button type="button" className="link" onClick={() => toggleVotes(store)}>
+            {votesOpen ? labels.hideVotes : labels.showVotes}
+          </button>
+        )}{' '}
         {labels.voteCountHint(countAllVotes(voteRound), Math.min(9, rows.length))}{' '}
         {/* Discussion helps most when 35 to 70% are correct (Crouch and Mazur, Peer Instruction: ten years, 2001). */}
         {isOpen && voteRound === 1 && correctShare !== null && (

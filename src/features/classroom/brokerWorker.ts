@@ -4,6 +4,7 @@
  */
 
 import {
+  type Ballots,
   type FollowerSession,
   type FollowState,
   generateSecret,
@@ -16,7 +17,12 @@ import {
 } from '../../protocols/classroom/classProtocol';
 
 export type BrokerCommand =
-  | { readonly type: 'lead'; readonly broker: string; readonly secret: string | null }
+  | {
+      readonly type: 'lead';
+      readonly broker: string;
+      readonly secret: string | null;
+      readonly ballots: Ballots;
+    }
   | {
       readonly type: 'follow';
       readonly broker: string;
@@ -30,7 +36,7 @@ export type BrokerCommand =
 export type BrokerEvent =
   | { readonly type: 'room'; readonly room: string; readonly secret: string }
   | { readonly type: 'line'; readonly state: FollowState }
-  | { readonly type: 'tally'; readonly tally: Tally }
+  | { readonly type: 'tally'; readonly tally: Tally; readonly ballots: Ballots }
   | { readonly type: 'show'; readonly showing: PresenterState };
 
 const postEvent = (brokerEvent: BrokerEvent) => postMessage(brokerEvent);
@@ -43,10 +49,16 @@ addEventListener('message', ({ data: command }: MessageEvent<BrokerCommand>) => 
     case 'lead': {
       const secret = command.secret ?? generateSecret();
       postEvent({ type: 'room', room: getRoomId(secret), secret });
-      presenterSession = startPresenting(command.broker, secret, {
-        line: postConnectionState,
-        tally: (tally) => postEvent({ type: 'tally', tally }),
-      });
+      presenterSession = startPresenting(
+        command.broker,
+        secret,
+        {
+          line: postConnectionState,
+          tally: (tally) =>
+            postEvent({ type: 'tally', tally, ballots: presenterSession?.getBallots() ?? [] }),
+        },
+        command.ballots,
+      );
       return;
     }
     case 'follow':

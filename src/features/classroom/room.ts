@@ -17,7 +17,14 @@ import {
   type StatePublisher,
 } from './stateSync';
 import { accessTabStorage } from './tabStorage';
-import { type ProjectorState, parseWindowMessage, type WindowMessage } from './windowMessages';
+import type { HandCounts } from './voteCounts';
+import {
+  ballotsSchema,
+  type ProjectorState,
+  parseWindowMessage,
+  readTabJson,
+  type WindowMessage,
+} from './windowMessages';
 
 export interface RoomState {
   /** The projector window's last reported state, or null if there is none. */
@@ -30,6 +37,8 @@ export interface RoomState {
   readonly connection: FollowState | null;
   readonly joinLink: string;
   readonly tally: Tally;
+  /** The hands that the speaker view has counted, by question. */
+  readonly hands: Readonly<Record<string, HandCounts>>;
   /** This follower has stopped following and navigates independently. */
   readonly isDetached: boolean;
   /** The presenter is showing a run. */
@@ -92,7 +101,8 @@ export function createRoom(orrery: Orrery) {
   const state = createStore<RoomState>()(() => ({
     projector: null,
     hasUnreadableMessage: false,
-    voteRound: 1,
+    voteRound: role === 'own' && accessTabStorage('round') === '2' ? 2 : 1,
+    hands: {},
     connection: null,
     joinLink: '',
     tally: EMPTY_TALLY,
@@ -121,7 +131,8 @@ export function createRoom(orrery: Orrery) {
     windowPublisher = publishSharedState(orrery, { round }, (shown) => {
       if (isEcho && isSameState(shown, latestMessage?.shown)) return;
       isEcho = false;
-      const isOtherQuestion = shown.poll.slice(1) !== latestMessage?.shown.poll.slice(1);
+      const isOtherQuestion =
+        latestMessage !== null && shown.poll.slice(1) !== latestMessage.shown.poll.slice(1);
       if (isOtherQuestion && round() === 2) return setRound(1);
       latestMessage = { type: 'shown', shown, lang: store.getState().view.lang, round: round() };
       post(latestMessage);
@@ -159,6 +170,9 @@ export function createRoom(orrery: Orrery) {
         postProjectorState();
         windowPublisher?.republish();
         if (latestMessage !== null) post(latestMessage);
+        break;
+      case 'hands':
+        state.setState({ hands: { [message.question]: message.hands } });
         break;
       case 'gone':
         state.setState({ projector: null });
@@ -199,7 +213,7 @@ export function createRoom(orrery: Orrery) {
       store.subscribe(
         (current, before) => current.view.theme !== before.view.theme && postProjectorState(),
       );
-      state.subscribe(postProjectorState);
+      state.subscribe((current, before) => current.hands === before.hands && postProjectorState());
       postProjectorState();
       takeControl();
     }
@@ -228,20 +242,24 @@ export function createRoom(orrery: Orrery) {
     postToWorker({ type: 'end' });
     worker = null;
     classPublisher?.stop();
-    accessTabStorage('led', null);
+    for (const name of ['led', 'ballots']) accessTabStorage(name, null);
     state.setState({ connection: null, joinLink: '', tally: EMPTY_TALLY });
   }
 
   function lead(config: ClassConfig): void {
     const { broker, page, secret = null } = config;
     startWorker((workerEvent) => {
-      if (workerEvent.type === 'tally') state.setState({ tally: workerEvent.tally });
+      if (workerEvent.type === 'tally') {
+        accessTabStorage('ballots', JSON.stringify(workerEvent.ballots));
+        state.setState({ tally: workerEvent.tally });
+      }
       if (workerEvent.type !== 'room') return;
       accessTabStorage('led', JSON.stringify({ ...config, secret: workerEvent.secret }));
       state.setState({ joinLink: buildPageUrl({ follow: broker, room: workerEvent.room }, page) });
     });
     changeView(store, { pageForAll: page ?? '' });
-    postToWorker({ type: 'lead', broker: String(parseBrokerUrl(broker)), secret });
+    const ballots = readTabJson(ballotsSchema, 'ballots') ?? [];
+    postToWorker({ type: 'lead', broker: String(parseBrokerUrl(broker)), secret, ballots });
     classPublisher?.stop();
     classPublisher = publishSharedState(
       orrery,
@@ -309,9 +327,11 @@ export function createRoom(orrery: Orrery) {
     if (!isDetached && receivedState !== null) void mirror.show(receivedState);
   }
 
-  state.subscribe(
-    (current, before) => current.voteRound !== before.voteRound && classPublisher?.republish(),
-  );
+  state.subscribe((current, before) => {
+    if (current.voteRound === before.voteRound) return;
+    accessTabStorage('round', String(current.voteRound));
+    classPublisher?.republish();
+  });
 
   return {
     state,
@@ -321,6 +341,7 @@ export function createRoom(orrery: Orrery) {
     end,
     follow,
     setDetached,
+    shareHands: (question: string, hands: HandCounts) => post({ type: 'hands', question, hands }),
     /** Asks the projector window to show how to join. */
     askForClass: () => post({ type: 'class' }),
   };

@@ -32,6 +32,8 @@ export const SYNCED_VIEW_KEYS = [
   'compress',
   'lanesOpen',
   'pace',
+  'votesOpen',
+  'talk',
 ] as const;
 
 function pickSyncedView(view: View): Partial<View> {
@@ -80,6 +82,7 @@ function getStateKey(orrery: Orrery): string | null {
   const state = orrery.store.getState();
   const { place, run, playback, guesses, view } = state;
   if (place.page === 'opening') return null;
+  if (place.page === 'lab' && view.talk !== null) return `${view.talk.index} ${view.isBlack}`;
   if (!('route' in place)) return NO_RUN_LINK;
   if (run === null || playback.state === 'loading') return null;
   const playbackPosition = getPlaybackPosition(orrery);
@@ -116,7 +119,10 @@ async function buildSharedState(
   const focusParams = place.page === 'lesson' &&
     selection?.kind === 'entity' && { focus: selection.id };
   // Never share a live run's link, which contains its token.
-  const isRun = route.kind === 'scenario' || route.kind === 'custom';
+  const isRun =
+    route.kind === 'scenario' ||
+    route.kind === 'custom' ||
+    (route.kind === 'lab' && view.talk !== null);
   return {
     link: isRun ? await formatLink({ route, view: { ...moment, ...focusParams } }) : NO_RUN_LINK,
     cue,

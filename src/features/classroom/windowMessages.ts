@@ -7,11 +7,13 @@ import * as v from 'valibot';
 import type { Lang } from '../../i18n/text';
 import type { FollowState, Tally } from '../../protocols/classroom/classProtocol';
 import { nonNegativeNumber, presenterStateSchema } from '../../protocols/classroom/presenterState';
+import { isRunningTalk } from '../../protocols/talk';
 import type { Theme } from '../../protocols/theme';
 import { parseGuesses } from '../../store/guesses';
 import { DOCK_TABS } from '../../store/view';
 import { type SharedWindowState, SYNCED_VIEW_KEYS } from './stateSync';
 import { accessTabStorage } from './tabStorage';
+import type { HandCounts } from './voteCounts';
 
 export interface ProjectorState {
   readonly width: number;
@@ -28,6 +30,7 @@ export interface ProjectorState {
  */
 export type WindowMessage =
   | { readonly type: 'hello' | 'gone' | 'class' }
+  | { readonly type: 'hands'; readonly question: string; readonly hands: HandCounts }
   | { readonly type: 'wall'; readonly wall: ProjectorState }
   | {
       readonly type: 'shown';
@@ -38,6 +41,10 @@ export type WindowMessage =
 
 export const handsSchema = v.record(v.string(), nonNegativeNumber);
 
+export const ballotsSchema = v.array(
+  v.tuple([v.string(), v.array(v.tuple([v.string(), v.string()]))]),
+);
+
 export const savedClassSchema = v.object({
   broker: v.string(),
   page: v.optional(v.string()),
@@ -46,6 +53,7 @@ export const savedClassSchema = v.object({
 
 const messageSchema = v.variant('type', [
   v.object({ type: v.picklist(['hello', 'gone', 'class']) }),
+  v.object({ type: v.literal('hands'), question: v.string(), hands: handsSchema }),
   v.object({
     type: v.literal('wall'),
     wall: v.object({
@@ -70,6 +78,7 @@ const messageSchema = v.variant('type', [
       view: v.object({
         ...v.entriesFromList(SYNCED_VIEW_KEYS, v.exactOptional(v.boolean())),
         dock: v.exactOptional(v.nullable(v.picklist(DOCK_TABS))),
+        talk: v.exactOptional(v.nullable(v.custom(isRunningTalk))),
         pace: v.exactOptional(v.picklist(['steps', 'real'])),
       }),
     }),

@@ -1,5 +1,6 @@
 /** Reads a window's role (presenter, speaker view, follower, embed) from its URL. */
 
+import { isRunningTalk, parseStoredTalk } from '../../protocols/talk';
 import type { Theme } from '../../protocols/theme';
 import type { View } from '../../store/view';
 
@@ -36,6 +37,7 @@ export function readWindowRole({ location, history }: Window): Partial<View> {
   if (mode === 'speaker' || mode === 'mirror') return { role: mode, classroom: 'joined' };
   if (params.has('follow')) return { role: 'follower', classroom: 'joined', isLed: true };
   if (params.has('class')) return { classroom: 'class' };
+  const talk = parseStoredTalk(readSessionValue('talk'), isRunningTalk);
   const presenting = readSessionValue('presenting')?.match(
     /^(?:light|dark|projector)$/,
   )?.[0] as Theme;
@@ -43,6 +45,7 @@ export function readWindowRole({ location, history }: Window): Partial<View> {
     ...((readSessionValue('windows') ?? readSessionValue('led')) !== null && {
       classroom: 'joined',
     }),
+    ...(talk && { talk }),
     ...(presenting && { presenting, theme: 'projector' }),
   };
 }

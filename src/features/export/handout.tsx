@@ -50,15 +50,16 @@ interface HandoutPanel {
   readonly currentText: string;
 }
 
-/** `url` is the link to the lesson. */
+/** `url` is the link to the lesson. `prefix` keeps ids and classes apart in a file of several. */
 export async function buildHandout(
   script: LessonScript,
   url: string,
   job: ExportJob,
+  prefix = '',
 ): Promise<Handout> {
   const { scenario, lang, steps, figure } = script;
   const labels = exportTexts[lang].handoutPage;
-  const { panels, styles, charsByFont } = await renderPanels(script, job);
+  const { panels, styles, charsByFont } = await renderPanels(script, job, prefix);
   const questions = steps.flatMap(({ scriptQuestion, film }) => (film && scriptQuestion) ?? []);
   const getQuestionTitle = (question: ScriptQuestion) =>
     labels.question(questions.indexOf(question) + 1);
@@ -108,6 +109,26 @@ export async function buildHandout(
       ? html('section', text('h2', labels.answers), ...answerKey, review, renderFooter(script, url))
       : review + renderFooter(script, url),
   ].join('\n');
+  return finishHandout({ title, lang, markup, styles, charsByFont });
+}
+
+/** A heading, some lines and a link, for what has no pictures. */
+export function buildListHandout(
+  title: string,
+  lines: readonly string[],
+  url: string,
+  lang: LessonScript['lang'],
+): Handout {
+  const markup = html(
+    'div.list',
+    html('header', text('h1', title)),
+    ...lines.map((line) => text('p', line)),
+    renderFooter({ takeaway: '', lang }, url),
+  );
+  return finishHandout({ title, lang, markup, styles: '', charsByFont: new Map() });
+}
+
+function finishHandout({ title, lang, markup, styles, charsByFont }: Handout): Handout {
   const { fontFamily } = getComputedStyle(document.body);
   charsByFont.set(fontFamily, (charsByFont.get(fontFamily) ?? '') + markup.replace(/<[^>]*>/g, ''));
   return {
@@ -123,7 +144,7 @@ export async function buildHandout(
  * Renders each step's pictures. Inline styles become classes, because the page's CSP forbids them
  * in markup.
  */
-async function renderPanels(script: LessonScript, job: ExportJob) {
+async function renderPanels(script: LessonScript, job: ExportJob, prefix: string) {
   const draw = createOffscreenRenderer(job.signal, script.lang, true);
   const size = PICTURE_SIZES[script.figure.choicesPlacement];
   const bounds = {
@@ -140,7 +161,7 @@ async function renderPanels(script: LessonScript, job: ExportJob) {
   const charsByFont = new Map<string, string>();
   const classes = new Map<string, string>();
   const styleToClass = (_: string, style: string) =>
-    ` class="${classes.get(style) ?? classes.set(style, `s${classes.size}`).get(style)}"`;
+    ` class="${classes.get(style) ?? classes.set(style, `${prefix}s${classes.size}`).get(style)}"`;
   const panels = script.steps.map((): HandoutPanel[] => []);
   let doneCount = 0;
   for (const { index, film, clauses } of script.steps) {
@@ -171,7 +192,7 @@ async function renderPanels(script: LessonScript, job: ExportJob) {
         charsByFont.set(family, (charsByFont.get(family) ?? '') + chars);
       const marks = capture.marks.replace(/<[^>]*>/g, (startTag) =>
         startTag
-          .replace(/( id="|url\(#)d/g, `$1p${doneCount}d`)
+          .replace(/( id="|url\(#)d/g, `$1${prefix}p${doneCount}d`)
           .replace(/ style="([^"]*)"/, styleToClass),
       );
       const clauseText = clauses.slice(clauseCount, frame.shownClauses).join(' ');
@@ -307,7 +328,10 @@ function renderReview({ scenario, steps, lang, formatSummaryText }: LessonScript
 }
 
 /** A link too long for a QR code is also too long to type, so it is only clickable. */
-function renderFooter({ takeaway, lang }: LessonScript, url: string): string {
+function renderFooter(
+  { takeaway, lang }: Pick<LessonScript, 'takeaway' | 'lang'>,
+  url: string,
+): string {
   const labels = exportTexts[lang].handoutPage;
   const isShort = url.length <= MAX_QR_CHARS;
   const { size, path } = encodeQrPath(isShort ? url : '');

@@ -1,7 +1,13 @@
 import { useState } from 'react';
 import { Menu } from '../../components/Menu';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { BUILDER_PAGE, LABS_PAGE, NEW_LESSON_PAGE, PENDING_PAGE } from '../../store/appLocation';
+import {
+  BUILDER_PAGE,
+  LABS_PAGE,
+  NEW_LESSON_PAGE,
+  PENDING_PAGE,
+  TALK_PAGE,
+} from '../../store/appLocation';
 import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
 import { OfflineStatus } from './HomeBar';
@@ -50,7 +56,7 @@ export function Shortcuts({ examples, isIndexOpen, onIndex }: Props) {
             ))}
           </ul>
         </Menu>
-        {[BUILDER_PAGE, NEW_LESSON_PAGE].map(({ link, title }) => (
+        {[TALK_PAGE, BUILDER_PAGE, NEW_LESSON_PAGE].map(({ link, title }) => (
           <a key={link} href={link}>
             {title[lang]}
           </a>

@@ -2,6 +2,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getNextLessonId } from '../home/lessonPath';
 import { isSearchResult } from '../playback/lessonSteps';
+import { isAtPartEdge } from '../talk/talkNavigation';
 import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
 import { buildSegments, findSegmentIndex } from './trackSegments';
@@ -101,7 +102,10 @@ function StepButtons() {
   );
   // After a search result, Next returns to where the search started.
   const leadsBack = useOrreryState(isSearchResult) && isAtEnd;
-  const hasNoNext = (isEmbedded && isLast) || (isAtEnd && !leadsBack);
+  const talk = useOrreryState(({ view }) => view.talk);
+  const endsPart = useOrreryState((current) => isAtPartEdge(current, 1));
+  const endsTalk = endsPart && talk?.parts[talk.index + 1] === undefined;
+  const hasNoNext = talk ? endsTalk : (isEmbedded && isLast) || (isAtEnd && !leadsBack);
   const activeQuestion = useActiveQuestion();
   const isGuessed = useOrreryState(
     ({ guesses }) => activeQuestion !== null && guesses[activeQuestion.index]?.state === 'guessed',
@@ -112,8 +116,11 @@ function StepButtons() {
     ({ run }) => getNextLessonId(run?.input.scenario.id ?? '') === null,
   );
   const lastStepLabel = isFinal ? labels.lessons : labels.nextLesson;
-  const nextLabel =
-    isLast && !isEmbedded
+  const nextLabel = endsPart
+    ? endsTalk
+      ? labels.endOfTalk
+      : labels.nextPart
+    : isLast && !isEmbedded
       ? lastStepLabel
       : isQuestionOpen
         ? labels.showMe
@@ -122,7 +129,12 @@ function StepButtons() {
           : labels.next;
   return (
     <div className="steps">
-      <button type="button" className="btn back" disabled={isFirst} onClick={lessonNavigation.back}>
+      <button
+        type="button"
+        className="btn back"
+        disabled={isFirst && !talk?.index}
+        onClick={lessonNavigation.back}
+      >
         {labels.back}
       </button>
       <button type="button" className="btn again" onClick={lessonPlayback.toggle}>

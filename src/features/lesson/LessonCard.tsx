@@ -1,6 +1,7 @@
 import { type RefObject, useEffect, useLayoutEffect, useState } from 'react';
 import { findTermForEntity } from '../../components/glossaryMatching';
 import { describeRefusal } from '../../explain/refusalTexts';
+import { lazyComponent } from '../../hooks/lazyModule';
 import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Queries } from '../../player/types';
@@ -14,6 +15,8 @@ import { findFigureRect } from './AnswerOptions';
 import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
 import type { Rect } from './optionsLayout';
+
+const WhatIfChoices = lazyComponent(() => import('./WhatIfChoices'));
 
 interface Props {
   readonly selection: string;
@@ -91,8 +94,13 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
   // While the run is revealing an answer, a what-if would give it away.
   const isAnswering = useActiveQuestion()?.state === 'answering';
   // The builder's preview has no Explore to switch to.
-  const stoppableMember =
-    canAct && !isAnswering && containerRef === undefined ? (runningMember ?? null) : null;
+  const canTry = canAct && !isAnswering && containerRef === undefined;
+  const isTeaching = useOrreryState(
+    ({ view, place }) =>
+      place.page === 'lesson' &&
+      (view.theme === 'projector' || (view.presenting ?? view.talk) !== null),
+  );
+  const stoppableMember = canTry ? (runningMember ?? null) : null;
   function startWhatIf(member: string): void {
     select(store, null);
     lessonPlayback.playbackStore.setState({ whatIf: member });
@@ -134,7 +142,16 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
         className="why-card"
         aria-label={name}
         aria-live="polite"
-        style={placement === null ? undefined : { left: placement.card.x, top: placement.card.y }}
+        style={
+          placement === null
+            ? undefined
+            : {
+                left: placement.card.x,
+                top: placement.card.y,
+                // A tall card moves up until it ends inside the figure.
+                translate: `0 min(0px, ${size.height - placement.card.y}px - 100%)`,
+              }
+        }
       >
         {sentence !== term?.name[lang] && (
           <p>
@@ -157,6 +174,9 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
           <p>
             {term.name[lang]}: {term.definition[lang]}
           </p>
+        )}
+        {canTry && isTeaching && (
+          <WhatIfChoices id={selection} except={stoppableMember ? 'stop' : ''} />
         )}
         <p className="why-links">
           {stoppableMember !== null && (

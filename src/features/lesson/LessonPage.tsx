@@ -263,7 +263,7 @@ function LessonStep({ next }: FrameProps) {
   );
 }
 
-/** Returns null after the last lesson or while loading. */
+/** Returns null after the last lesson, in a talk, or while loading. */
 export function useNextLesson(): CatalogEntry | null {
   const { library } = useOrrery();
   const id = useOrreryState(({ run }) => run?.input.scenario.id);
@@ -282,5 +282,5 @@ export function useNextLesson(): CatalogEntry | null {
       isCurrent = false;
     };
   }, [library, id]);
-  return next;
+  return useOrreryState(({ view }) => view.talk === null) ? next : null;
 }

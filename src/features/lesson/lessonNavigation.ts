@@ -1,12 +1,14 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Orrery } from '../../hooks/useOrrery';
 import type { Guess } from '../../protocols/guess';
+import type { AnyAction } from '../../sim/dispatch';
 import type { Guesses } from '../../store/guesses';
 import { clearAnswers, parseGuesses } from '../../store/guesses';
 import { parseSelection } from '../../store/selection';
-import { type Store, select } from '../../store/store';
+import { changeView, type Store, select } from '../../store/store';
 import { goToPreviousPage, isSearchResult } from '../playback/lessonSteps';
 import { switchToExplore } from '../playback/switchMode';
+import { isAtPartEdge, moveInTalk } from '../talk/talkNavigation';
 import type { LessonPlayback, LessonPlaybackState } from './lessonPlayback';
 import { fetchAnswer } from './questionState';
 import { getFigureQuestion } from './trackSegments';
@@ -23,13 +25,16 @@ export interface LessonNavigation {
   onStepEntered(step: number): void;
   /** Opens Explore at the current instant, optionally with a new selection. */
   explore(selection?: string): void;
+  /** Plays a what-if in the workspace. Without actions, the user types a command there. */
+  tryOut(actions: readonly AnyAction[]): void;
 }
 
 export function createLessonNavigation(
-  { store, session, address }: Orrery,
+  orrery: Orrery,
   lessonPlayback: LessonPlayback,
   onEnd: () => void,
 ): LessonNavigation {
+  const { store, session, address } = orrery;
   const playbackStore: StoreApi<LessonPlaybackState> = lessonPlayback.playbackStore;
   const getScenario = () => store.getState().run?.input.scenario ?? null;
 
@@ -56,6 +61,7 @@ export function createLessonNavigation(
     store.setState({
       place: { ...rest, step: to, ...(isReturn && { isReturn }) },
       selection: null,
+      view: { ...store.getState().view, votesOpen: false },
     });
   }
 
@@ -102,9 +108,11 @@ export function createLessonNavigation(
       const hasPendingReveal = isAnswer || getFigureQuestion(lessonStep) !== null;
       // Next first finishes the animation if it ends in a question, an answer or a verdict.
       if (isAwaitingVerdict || (hasPendingReveal && state !== 'over')) lessonPlayback.finish();
+      else if (isAtPartEdge(store.getState(), 1)) moveInTalk(orrery, 1);
       else showStep(step + 1);
     },
     back() {
+      if (isAtPartEdge(store.getState(), -1)) return moveInTalk(orrery, -1);
       if (getCurrentStep() === 0) goToPreviousPage(store);
       showStep(getCurrentStep() - 1, true);
     },
@@ -121,6 +129,13 @@ export function createLessonNavigation(
     },
     onStepEntered: (step) =>
       store.setState(({ guesses }) => ({ guesses: skipEarlierQuestions(guesses, step) })),
+    tryOut(actions) {
+      if (orrery.containerRef || playbackStore.getState().sceneFrame === null) return;
+      select(store, null);
+      this.explore();
+      const prompt = actions.length === 0 && { dock: 'terminal' as const, consoleLine: '' };
+      changeView(store, { whatIf: actions, ...prompt });
+    },
     explore(selection) {
       const { step, sceneFrame } = playbackStore.getState();
       if (sceneFrame === null) return;

@@ -27,6 +27,11 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
           return lessonPlayback.toggle();
         case 'explore':
           return lessonNavigation.explore();
+        case 'console':
+          return lessonNavigation.tryOut([]);
+        case 'votes':
+          lessonPlayback.finish();
+          return toggleVotes(store);
         case 'language':
           return changeView(store, { lang: getOtherLang(store.getState().view.lang) });
         case 'black':
@@ -55,9 +60,16 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
  */
 function shouldOpenSearch(store: Store): boolean {
   const { place, run, view } = store.getState();
-  if (!view.presenting || place.page !== 'lesson' || run === null) return false;
+  if (!view.presenting || view.talk || place.page !== 'lesson' || run === null) return false;
   const { id, lesson, summary } = run.input.scenario;
   return summary?.find !== undefined && place.step >= lesson.length && view.searchedIn !== id;
+}
+
+/** Votes can be shown at a question, once phones or the speaker view count them. */
+export function toggleVotes(store: Store): void {
+  const { place, run, view } = store.getState();
+  if (place.page === 'lesson' && run?.input.scenario.lesson[place.step]?.ask && view.classroom)
+    changeView(store, { votesOpen: !view.votesOpen });
 }
 
 const OPTION_SELECTOR = '[data-option]:enabled';

@@ -2,7 +2,7 @@
 
 import { GLOSSARY } from '../../i18n/glossary';
 import type { LabEntry } from '../../scenario/labs/types';
-import { LABS_PAGE } from '../../store/appLocation';
+import { LABS_PAGE, TALK_PAGE } from '../../store/appLocation';
 import type { CatalogEntry, LessonDigest } from '../../store/services/library';
 import { buildHomeChapters } from '../home/homeChapters';
 import { reviewTexts } from '../review/reviewTexts';
@@ -70,6 +70,7 @@ export function getReviewEntries(catalog: readonly CatalogEntry[]): PaletteEntry
 }
 
 const LAB_PAGES = [
+  { ...TALK_PAGE, keywords: 'lecture teach slides 수업 발표' },
   { ...LABS_PAGE, keywords: 'hands-on exercises tasks troubleshooting 랩 과제 연습 문제 해결' },
   {
     link: '#/exam',

@@ -340,6 +340,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       player.follow(newActions, now).catch(onError);
     },
     ...lessonSteps,
+    playNextStep: () => stepControls?.step(1) ?? false,
     nextLessonStep: () => stepControls?.step(1) || lessonSteps.nextLessonStep(),
     previousLessonStep: () => stepControls?.step(-1) || lessonSteps.previousLessonStep(),
     ...branching,

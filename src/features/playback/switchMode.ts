@@ -3,7 +3,7 @@
 import { PANELS } from '../../scenario/panels';
 import { findLessonStepAt, hasScenes } from '../../store/lessonSteps';
 import type { Session } from '../../store/services/session';
-import type { Store } from '../../store/store';
+import { getUserActions, type Store } from '../../store/store';
 
 interface LessonPosition {
   readonly step: number;
@@ -32,7 +32,7 @@ export function switchToExplore(
   const panelToShow = (isChallenge || figurePanel?.isOnlyView) && figurePanel;
   store.setState({
     // Reset to the request that the lesson is about.
-    view: { ...view, request: '', option: '' },
+    view: { ...view, request: '', option: '', whatIf: null, votesOpen: false },
     place: {
       page: 'stage',
       route,
@@ -49,12 +49,16 @@ export function switchToExplore(
  * instant.
  */
 export async function switchToLesson(store: Store, session: Session, to?: number): Promise<void> {
-  const { place, run, instant, branches, comparedBranch } = store.getState();
+  const before = store.getState();
+  const { place, run, instant, branches, comparedBranch, view } = before;
   if (place.page !== 'stage' || run === null || !hasScenes(run.input.scenario)) return;
   session.pause();
   // The lesson narrates the original run; actions from Explore stay on their branch.
   if (comparedBranch !== null) await session.compareWith(null);
   if (branches.current !== 'A') await session.switchBranch('A');
+  // A run has few branches, and a class may have many questions.
+  if (view.whatIf !== null && getUserActions(before).length > 0)
+    await session.dropBranch(branches.current);
   if (run.input.until !== undefined) await session.setRunEnd(undefined);
   const { route, explicit, fromLessonStep } = place;
   const step = to ?? fromLessonStep ?? Math.max(0, findLessonStepAt(run.lesson.steps, instant.at));

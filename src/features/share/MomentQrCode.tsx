@@ -5,7 +5,13 @@ import type { Link } from '../../protocols/link/link';
 import { changeView } from '../../store/store';
 import { isSearchResult } from '../playback/lessonSteps';
 import { QrScreen } from './QrCode';
-import { buildSharedLink, MAX_QR_CHARS, useLinkUrl, useMomentLink } from './sharedLink';
+import {
+  buildSharedLink,
+  fitToQrCode,
+  MAX_QR_CHARS,
+  useLinkUrl,
+  useMomentLink,
+} from './sharedLink';
 import { shareTexts } from './texts';
 
 /**
@@ -25,13 +31,14 @@ export default function MomentQrCode() {
 function LinkQrScreen({ link, onClose }: { readonly link: Link; readonly onClose: () => void }) {
   const labels = shareTexts[useOrreryState(({ view }) => view.lang)];
   const title = useOrreryState(({ run, view }) => run?.input.scenario.title[view.lang] ?? '');
-  const url = useLinkUrl(
+  const fullUrl = useLinkUrl(
     useMemo(
       () =>
         buildSharedLink(link, { scope: 'moment', includesChanges: true, lang: null, theme: null }),
       [link],
     ),
   );
+  const url = fitToQrCode(fullUrl);
   const searchedAt = useOrreryState((state) =>
     isSearchResult(state) ? state.view.ledFrom.found : '',
   );

@@ -7,7 +7,7 @@ import { Modal } from '../../components/Modal';
 import { findGlobalCommand, findLessonCommand } from '../../hooks/keymap';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { formatGroupedNumber } from '../../player/narration';
-import { isLocalUrl, MAX_QR_CHARS } from './sharedLink';
+import { isLocalUrl, MAX_QR_CHARS, MAX_ROBUST_QR_CHARS } from './sharedLink';
 import { shareTexts } from './texts';
 
 interface QrScreenProps {
@@ -100,7 +100,8 @@ export function QrCode({ text, label }: { readonly text: string; readonly label:
 
 /** Returns the side length in modules and an SVG path of the dark modules. */
 export function encodeQrPath(text: string): { readonly size: number; readonly path: string } {
-  const { data, size } = encode(text, { ecc: 'M', border: QUIET_ZONE_MODULES });
+  const ecc = text.length > MAX_ROBUST_QR_CHARS ? 'L' : 'M';
+  const { data, size } = encode(text, { ecc, border: QUIET_ZONE_MODULES });
   const path = data.flatMap((row, y) =>
     row.flatMap((isDark, x) => (isDark ? [`M${x} ${y}h1v1h-1z`] : [])),
   );

@@ -13,6 +13,7 @@ import { QrCode } from './QrCode';
 import { exportRunAsYaml, forkIntoBuilder } from './runAsFile';
 import {
   buildSharedLink,
+  fitToQrCode,
   getLinkReach,
   hasChanges,
   isLocalUrl,
@@ -258,7 +259,7 @@ function LinkBody({ link, scope, onFile }: Props) {
           <CopyButton text={appUrl && toIframeTag(appUrl, name)} label={labels.iframe} />
         </p>
       )}
-      <QrSection url={url} name={name} />
+      <QrSection url={fitToQrCode(url)} name={name} />
     </>
   );
 }

@@ -116,6 +116,8 @@ export function createAddressBar({
         ...view,
         dock: null,
         actionMenu: null,
+        whatIf: null,
+        votesOpen: false,
         ...DIALOGS_CLOSED,
         ...extraView,
       },
@@ -264,7 +266,7 @@ export function createAddressBar({
       return buildFingerprintedLink();
     },
     async toUrl(link) {
-      return `${store.getState().view.pageForAll || browserWindow.location.href.replace(/[?#].*/s, '')}${await formatLink(withStepLabel(link, store.getState()))}`;
+      return `${store.getState().view.pageForAll || browserWindow.location.href.replace(/[?#].*/s, '')}${await formatLink(withStepLabel(link, store.getState()), true)}`;
     },
     async retryOpen() {
       await openCurrentHash();
@@ -326,6 +328,7 @@ export async function buildLink(state: State): Promise<Link> {
     return { route: { kind: place.page }, view: {} };
   if (place.page === 'lab')
     return { route: place.source, view: place.seed === undefined ? {} : { seed: place.seed } };
+  if (place.page === 'talk') return { route: { kind: 'talk', payload: place.payload }, view: {} };
   if (place.page === 'assignment') return { route: place.address, view: {} };
   if ('chapter' in place) return { route: { kind: place.page, chapter: place.chapter }, view: {} };
   if (run === null || !('route' in place)) return { route: { kind: 'gallery' }, view: {} };

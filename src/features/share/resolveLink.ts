@@ -59,7 +59,7 @@ export async function resolveLink(
   const notice = createBrokenNotice(problems, raw);
   switch (route.kind) {
     case 'gallery':
-      return resolveHome(notice, view);
+      return { ...resolveHome(notice, view), view: { ...getRequestedView(view), talk: null } };
     case 'lab':
       return resolveLab(route, view, notice);
     case 'labs':
@@ -68,6 +68,12 @@ export async function resolveLink(
       return {
         place: { page: route.kind, notice },
         view: getRequestedView(view),
+        openOptions: null,
+      };
+    case 'talk':
+      return {
+        place: { page: 'talk', payload: route.payload, notice },
+        view: { ...getRequestedView(view), talk: null },
         openOptions: null,
       };
     case 'assign':

@@ -70,8 +70,17 @@ export function isLocalUrl(url: string): boolean {
   );
 }
 
-/** Denser codes do not scan from a projector. */
-export const MAX_QR_CHARS = 300;
+/**
+ * Codes of more than 69 modules a side (version 13) do not scan from a projector. That size holds
+ * this many characters with error correction L, and the second number with M.
+ */
+export const MAX_QR_CHARS = 425;
+export const MAX_ROBUST_QR_CHARS = 331;
+
+/** Drops `w`, which only locates a difference that the fingerprint `h` detects. */
+export function fitToQrCode(url: string): string {
+  return /[?&]h=t/.test(url) ? url.replace(/&w=[^&]*/, '') : url;
+}
 
 /**
  * Returns the fingerprinted link to the current moment: null while it is being built, 'failed' if

@@ -20,7 +20,7 @@ import { closeStep } from '../../store/openStep';
 import { isPlaying } from '../../store/playback';
 import type { Session, StepControls } from '../../store/services/session';
 import { getPresentTime, isCatchingUp, isStalled, type Steps } from '../../store/steps';
-import { getUserActions, type State, type Store } from '../../store/store';
+import { changeView, getUserActions, type State, type Store } from '../../store/store';
 import {
   cutAtLongWait,
   FIRST_OUTPUT_MICROS,
@@ -68,6 +68,11 @@ export class StepPlayer implements StepControls {
     this.session.setStepControls(this);
     const unsubscribe = this.store.subscribe(() => this.followCursor());
     this.followCursor();
+    const { whatIf } = this.store.getState().view;
+    if (whatIf?.length) {
+      changeView(this.store, { whatIf: [] });
+      void this.session.act(whatIf);
+    }
     return () => {
       this.session.setStepControls(null);
       this.latestRequestId += 1;

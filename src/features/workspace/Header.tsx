@@ -3,6 +3,7 @@
 import './header.css';
 import type { ReactNode } from 'react';
 import { Dropdown, MenuButton, MenuGroup } from '../../components/Dropdown';
+import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
 import type { Theme } from '../../protocols/theme';
@@ -11,6 +12,9 @@ import { getOtherLang, THEMES, togglePresenting, type View } from '../../store/v
 import { openSpeakerWindow } from '../classroom/speakerWindow';
 import { EditButton } from '../share/EditButton';
 import { useWorkspaceTexts } from './texts';
+
+const TalkMenu = lazyComponent(() => import('../talk/TalkMenu'));
+const AddToTalk = lazyComponent(() => import('../talk/AddToTalk'));
 
 interface HeaderProps {
   readonly title: ReactNode;
@@ -30,6 +34,7 @@ export function Header({ title, back, more, share, children }: HeaderProps) {
   const lang = getOtherLang(useOrreryState(({ view }) => view.lang));
   const hasRun = useOrreryState(({ place }) => 'route' in place);
   const presenting = useOrreryState(({ view }) => view.presenting);
+  const talk = useOrreryState(({ view }) => view.talk);
   const langButton = (
     <ViewButton className="quiet" lang={lang} changes={{ lang }}>
       {texts.otherLang}
@@ -74,6 +79,7 @@ export function Header({ title, back, more, share, children }: HeaderProps) {
         <span>{texts.search}</span>
         <span aria-hidden="true">/</span>
       </ViewButton>
+      {talk !== null && <TalkMenu talk={talk} />}
       <div className="wide-only">{langButton}</div>
       <Dropdown className="header-more" label={texts.more} title={texts.more}>
         <div className="menu-list phone-only">
@@ -147,6 +153,9 @@ function TeachGroup() {
   const { store } = useOrrery();
   const texts = useWorkspaceTexts();
   const view = useOrreryState((state) => state.view);
+  const isMoment = useOrreryState(
+    ({ place }) => place.page === 'stage' && place.route.kind !== 'live',
+  );
   return (
     <MenuGroup title={texts.teach}>
       <ViewButton changes={togglePresenting(view)}>
@@ -160,6 +169,7 @@ function TeachGroup() {
       )}
       <ViewButton changes={{ qrOpen: true }}>{texts.qr}</ViewButton>
       <ViewButton changes={{ shareOpen: 'print' }}>{texts.handout}</ViewButton>
+      {isMoment && <AddToTalk />}
       <EditButton className="quiet" />
     </MenuGroup>
   );

@@ -24,6 +24,7 @@ export default function RunPage() {
   const otherLang = useOrreryState(({ view }) => getSecondLang(view, title));
   const isCustom = useOrreryState(({ place }) => 'route' in place && place.route.kind === 'custom');
   const isDraft = useOrreryState(({ view }) => isCustom && view.built === view.source);
+  const isWhatIf = useOrreryState(({ view }) => view.whatIf !== null);
   const isChallenge = useOrreryState(
     ({ place, run }) =>
       place.page === 'stage' && place.fromLessonStep === (run?.input.scenario.lesson.length ?? -1),
@@ -53,8 +54,8 @@ export default function RunPage() {
         task={
           <>
             {isCustom && <ScenarioWarnings />}
-            {isChallenge && <Challenge />}
-            <Narration />
+            {isChallenge && !isWhatIf && <Challenge />}
+            {!isWhatIf && <Narration />}
           </>
         }
         notices={<Notice />}

@@ -118,7 +118,12 @@ function connectToBroker(
   };
 }
 
+/** For each poll, each voter's choice. */
+export type Ballots = [poll: string, votes: [voter: string, choice: string][]][];
+
 export interface PresenterSession {
+  /** Returns both rounds of the latest question, for a presenter who reloads. */
+  getBallots(): Ballots;
   show(presenterState: PresenterState): void;
   /** Tells followers that the class is over, and clears the retained messages on the broker. */
   end(): Promise<void>;
@@ -135,11 +140,14 @@ export function startPresenting(
     readonly line: ConnectionHandlers['onConnectionChange'];
     readonly tally: (tally: Tally) => void;
   },
+  ballots: Ballots = [],
 ): PresenterSession {
   const key = hexToBytes(secret);
   const publicKey = bytesToHex(ed25519.getPublicKey(key));
   const lastSeenByVoter = new Map<string, number>();
-  const polls = new Map<string, Map<string, string>>();
+  const polls = new Map(ballots.map(([poll, votes]) => [poll, new Map(votes)]));
+  for (const [voter] of ballots.flatMap(([, votes]) => votes))
+    lastSeenByVoter.set(voter, Date.now());
   let current: PresenterState | null = null;
   let sent: string[] = [];
   let number = 0;
@@ -200,6 +208,7 @@ export function startPresenting(
 
   return {
     show,
+    getBallots: () => [...polls].slice(-2).map(([poll, votes]) => [poll, [...votes]]),
     end() {
       clearTimeout(repeatTimer);
       clearInterval(tallyTimer);

@@ -25,6 +25,8 @@ export type Route =
   | { readonly kind: 'labs' | 'exam' }
   | { readonly kind: 'lab'; readonly id: string }
   | AssignmentRoute
+  /** A talk, or the talk builder if the payload is ''. */
+  | { readonly kind: 'talk'; readonly payload: string }
   | { readonly kind: 'scenario'; readonly id: string }
   /** A scenario document carried in the link. */
   | {
@@ -102,8 +104,14 @@ export interface ParsedLink {
   readonly problems: readonly LinkProblem[];
 }
 
-/** Formats a fragment such as `#/s/minority-leader?t=4.106s&seed=42`. */
-export async function formatLink({ route, view, others = {} }: Link): Promise<string> {
+/**
+ * Formats a fragment such as `#/s/minority-leader?t=4.106s&seed=42`. `isShort` spends more time and
+ * code on compressing commands, for a link that is given to people.
+ */
+export async function formatLink(
+  { route, view, others = {} }: Link,
+  isShort = false,
+): Promise<string> {
   const query: string[] = [];
   const add = (key: string, value: string | undefined) => {
     if (value !== undefined)
@@ -141,7 +149,12 @@ export async function formatLink({ route, view, others = {} }: Link): Promise<st
     engine ?? (isPlayground && (holdsRun(view) || view.t !== undefined) ? ENGINE : undefined),
   );
   add('w', view.checksums);
-  add('a', isEmpty(view.actions) ? undefined : await encodePayload(view.actions));
+  add(
+    'a',
+    isEmpty(view.actions)
+      ? undefined
+      : await (isShort ? encodeCommands : encodePayload)(view.actions),
+  );
   for (const [key, value] of Object.entries(others)) add(encodeURIComponent(key), value);
   return `#${await formatRoute(route)}${query.length === 0 ? '' : `?${query.join('&')}`}`;
 }
@@ -176,6 +189,7 @@ async function formatRoute(route: Route): Promise<string> {
     case 'labs':
     case 'exam':
       return `/${route.kind}`;
+    case 'talk':
     case 'assign':
     case 'assignment':
     case 'hand-in':
@@ -241,9 +255,9 @@ async function parseRoute(path: string, problems: LinkProblem[]): Promise<Route>
   if (/^\/build\/?$/i.test(path)) return { kind: 'build' };
   if (/^\/write-a-lesson\/?$/i.test(path)) return { kind: 'build', isNewLesson: true };
   const [, page, payload = ''] =
-    /^\/(assign|assignment|hand-in|grade)(?:\/(.*))?$/s.exec(path) ?? [];
+    /^\/(assign|assignment|hand-in|grade|talk)(?:\/(.*))?$/s.exec(path) ?? [];
   // The pattern matches only these kinds.
-  if (page !== undefined) return { kind: page as AssignmentRoute['kind'], payload };
+  if (page !== undefined) return { kind: page as AssignmentRoute['kind'] | 'talk', payload };
   const [, kind, name] = /^\/([\w-]+)(?:\/([\w-]+))?\/?$/.exec(path.toLowerCase()) ?? [];
   if (name === undefined) {
     if (kind === 'labs' || kind === 'exam') return { kind };
@@ -415,6 +429,8 @@ function decodeText(text: string): string {
 }
 
 const PAYLOAD_VERSION = 1;
+const COMMANDS_VERSION = 2;
+const loadCommandCoder = () => import('./commandCoder').catch(() => null);
 /** Decompression stops at this size. Orrery never creates a larger link. */
 export const MAX_PAYLOAD_BYTES = 5 * 1024 * 1024;
 
@@ -442,13 +458,24 @@ export async function encodePayload(value: unknown): Promise<string> {
   return `${PAYLOAD_VERSION}.${toBase64Url(packed ?? new Uint8Array())}`;
 }
 
+/** Uses format 2 for actions with commands, if its code can be loaded and its result is shorter. */
+async function encodeCommands(actions: unknown): Promise<string> {
+  const [json, deflated] = [JSON.stringify(actions), await encodePayload(actions)];
+  const packed = json.includes('"command":') && (await loadCommandCoder())?.compressCommands(json);
+  const coded = packed ? `${COMMANDS_VERSION}.${toBase64Url(packed)}` : deflated;
+  return coded.length < deflated.length ? coded : deflated;
+}
+
 /** Never throws. `part` names the link part in the returned problem. */
 export async function decodePayload(text: string, part: string): Promise<DecodeResult> {
   // Line wrapping may have inserted whitespace, which no payload contains.
   const match = /^(\d{1,6})\.(.*)$/s.exec(text.replace(/\s+/g, ''));
   if (match === null)
     return createProblem('truncated', part, 'the link is cut off or was never complete');
-  if (Number(match[1]) !== PAYLOAD_VERSION)
+  const coder = Number(match[1]) === COMMANDS_VERSION && part === 'a' && (await loadCommandCoder());
+  if (coder === null)
+    return createProblem('invalid', part, 'the code that reads it did not load; reload the page');
+  if (!coder && Number(match[1]) !== PAYLOAD_VERSION)
     return createProblem(
       'newer',
       part,
@@ -459,10 +486,12 @@ export async function decodePayload(text: string, part: string): Promise<DecodeR
     return createProblem('tampered', part, 'the link contains invalid characters');
   let bytes: Uint8Array | null;
   try {
-    bytes = await readStream(
-      new Blob([packed]).stream().pipeThrough(new DecompressionStream('deflate-raw')),
-      MAX_PAYLOAD_BYTES,
-    );
+    bytes = coder
+      ? coder.expandCommands(packed)
+      : await readStream(
+          new Blob([packed]).stream().pipeThrough(new DecompressionStream('deflate-raw')),
+          MAX_PAYLOAD_BYTES,
+        );
   } catch {
     return createProblem('truncated', part, 'the link is cut off or corrupted');
   }

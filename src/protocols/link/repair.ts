@@ -20,7 +20,7 @@ export function repairLink(text: string): string {
 
 /** Whether pasted text contains an Orrery link. */
 export function containsLink(text: string): boolean {
-  return /^\/(?:[sx]|build|assignment|hand-in|grade)\/./i.test(repairLink(text));
+  return /^\/(?:[sx]|build|assignment|hand-in|grade|talk)\/./i.test(repairLink(text));
 }
 
 /**
@@ -42,7 +42,7 @@ const TRACKING_PARAM =
   /^(?:fbclid|gclid|dclid|msclkid|igshid|igsh|mc_[ce]id|twclid|yclid|utm_\w+)=/i;
 /** Matches the start of a route, in a fragment or in the path of a URL that lost its `#`. */
 const LINK_START =
-  /\/[sx]\/|(?<=#|%23)\/(?:build|why-pending|write-a-lesson|write-a-lab|labs?|exam|assign|assignment|hand-in|grade)\b/i;
+  /\/[sx]\/|(?<=#|%23)\/(?:build|why-pending|write-a-lesson|write-a-lab|labs?|exam|assign|assignment|hand-in|grade|talk)\b/i;
 /** Outlook, Google and similar services wrap the whole URL in a redirect parameter. */
 const REDIRECT_URL = /https?:\/\/[^\s#]{0,1000}?[?&](?:amp;)?\w+=(https?%3a[^\s&#]+)\S*/i;
 

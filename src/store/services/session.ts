@@ -22,6 +22,8 @@ export interface Session extends LessonSteps, Branching {
   skipTo(at: number): Promise<void>;
   pause(): void;
   toggle(): void;
+  /** Goes to the next step of the latest command. Returns false if it has none left. */
+  playNextStep(): boolean;
   seek(target: SeekTarget): void;
   /** A manual seek, which also pauses. */
   step(target: SeekTarget): void;

@@ -34,6 +34,7 @@ test('the reference lists every kind of address, and each formats back unchanged
     assignment: 1,
     'hand-in': 1,
     grade: 1,
+    talk: 1,
   };
   const found: Record<string, 1> = {};
   for (const address of await readExamples('Addresses')) {

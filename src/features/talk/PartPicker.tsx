@@ -1,0 +1,101 @@
+import { type FormEvent, useState } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { parseLink } from '../../protocols/link/link';
+import { MAX_TALK_PARTS, type TalkPart } from '../../protocols/talk';
+import { getChapterLessons, LESSON_PATH } from '../home/lessonPath';
+import { COURSE_LABS } from '../labs/labCourse';
+import { createLessonPart, createMomentPart, useCatalog } from './talkDraft';
+import { useTalkTexts } from './talkTexts';
+
+interface Props {
+  readonly parts: readonly TalkPart[];
+  readonly onAdd: (part: TalkPart) => void;
+}
+
+/** The course's lessons and labs, by chapter. */
+export function PartPicker({ parts, onAdd }: Props) {
+  const texts = useTalkTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const { lessons, getTitle } = useCatalog();
+  const [filter, setFilter] = useState('');
+  const chapters = LESSON_PATH.map((chapter) => {
+    const name = chapter.name[lang];
+    const offers = [
+      ...getChapterLessons(chapter)
+        .flatMap(({ id }) => lessons.filter((entry) => entry.id === id))
+        .map((entry) => createLessonPart(entry)),
+      ...COURSE_LABS.filter((lab) => lab.chapter === chapter.slug).map(
+        ({ id, minutes }): TalkPart => ({ kind: 'lab', target: id, minutes }),
+      ),
+    ].filter((part) =>
+      `${name} ${getTitle(part)} ${part.target}`
+        .toLowerCase()
+        .includes(filter.trim().toLowerCase()),
+    );
+    return { name, offers };
+  }).filter(({ offers }) => offers.length > 0);
+  if (parts.length >= MAX_TALK_PARTS) return <p role="status">{texts.full}</p>;
+  return (
+    <section className="talk-picker" aria-label={texts.course}>
+      <h2>{texts.course}</h2>
+      <input
+        type="search"
+        aria-label={texts.filter}
+        placeholder={texts.filter}
+        value={filter}
+        onChange={({ target }) => setFilter(target.value)}
+      />
+      <div className="talk-offers">
+        {chapters.length === 0 && <p>{texts.noMatch}</p>}
+        {chapters.map(({ name, offers }) => (
+          <div key={name}>
+            <h3>{name}</h3>
+            {offers.map((part) => (
+              <button key={part.kind + part.target} type="button" onClick={() => onAdd(part)}>
+                <b aria-hidden="true">
+                  {parts.some(({ target }) => target === part.target) ? '✓' : '+'}
+                </b>
+                <span>{getTitle(part)}</span>
+                <small>
+                  {part.kind === 'lab' && `${texts.lab} · `}
+                  {texts.minutes(part.minutes)}
+                </small>
+              </button>
+            ))}
+          </div>
+        ))}
+      </div>
+      <LinkForm onAdd={onAdd} />
+    </section>
+  );
+}
+
+function LinkForm({ onAdd }: Pick<Props, 'onAdd'>) {
+  const texts = useTalkTexts();
+  const [text, setText] = useState('');
+  const [isInvalid, setInvalid] = useState(false);
+  async function submit(event: FormEvent): Promise<void> {
+    event.preventDefault();
+    const { link, problems } = await parseLink(text);
+    const isValid =
+      problems.length === 0 && ['scenario', 'custom', 'lab'].includes(link.route.kind);
+    setInvalid(!isValid);
+    if (!isValid) return;
+    onAdd(await createMomentPart(link, texts.moment));
+    setText('');
+  }
+  return (
+    <form onSubmit={submit}>
+      <p role={isInvalid ? 'alert' : undefined}>{isInvalid ? texts.badLink : texts.momentHint}</p>
+      <input
+        aria-label={texts.link}
+        placeholder={texts.link}
+        value={text}
+        onChange={({ target }) => setText(target.value)}
+      />
+      <button type="submit" className="btn">
+        {texts.add}
+      </button>
+    </form>
+  );
+}

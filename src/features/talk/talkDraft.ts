@@ -1,0 +1,58 @@
+/** The talk that is being built, and the titles and times of its parts. */
+
+import { useEffect, useMemo, useState } from 'react';
+import { useStoredText } from '../../components/storedText';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatLink, type Link } from '../../protocols/link/link';
+import { isTalk, parseStoredTalk, type Talk, type TalkPart } from '../../protocols/talk';
+import type { CatalogEntry } from '../../store/services/library';
+import { COURSE_LABS } from '../labs/labCourse';
+import { buildSharedLink } from '../share/sharedLink';
+
+export const DRAFT_KEY = 'orrery.talk';
+export const EMPTY_TALK: Talk = { version: 1, title: '', parts: [] };
+/** With a vote and a discussion, a lesson takes this many times as long as alone. */
+const CLASS_FACTOR = 2.5;
+const MOMENT_MINUTES = 3;
+
+export function useTalkDraft(): readonly [Talk, (talk: Talk) => void] {
+  const [text, write] = useStoredText('localStorage', DRAFT_KEY, '');
+  const talk = useMemo(() => parseStoredTalk(text, isTalk) ?? EMPTY_TALK, [text]);
+  return [talk, (next) => write(JSON.stringify(next))];
+}
+
+/** `share` is the fraction of the lesson's steps that are shown. */
+export function createLessonPart(
+  { id, minutes }: Pick<CatalogEntry, 'id' | 'minutes'>,
+  share = 1,
+): TalkPart {
+  return { kind: 'lesson', target: id, minutes: Math.ceil((minutes ?? 0) * CLASS_FACTOR * share) };
+}
+
+export async function createMomentPart(link: Link, title: string): Promise<TalkPart> {
+  const { route, view } = buildSharedLink(link, {
+    scope: 'moment',
+    includesChanges: true,
+    lang: null,
+    theme: null,
+  });
+  const target = await formatLink({ route, view }, true);
+  return { kind: 'moment', target, title, minutes: MOMENT_MINUTES };
+}
+
+export function sumMinutes(parts: readonly TalkPart[]): number {
+  return parts.reduce((sum, { minutes }) => sum + minutes, 0);
+}
+
+/** Until the catalog has loaded, or if it cannot, a lesson's title is its id. */
+export function useCatalog() {
+  const { library } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const [lessons, setLessons] = useState<readonly CatalogEntry[]>([]);
+  useEffect(() => void library.list().then(setLessons, () => undefined), [library]);
+  const getTitle = ({ kind, target, title }: TalkPart) =>
+    title ??
+    (kind === 'lab' ? COURSE_LABS : lessons).find(({ id }) => id === target)?.title[lang] ??
+    target;
+  return { lessons, getTitle };
+}

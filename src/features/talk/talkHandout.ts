@@ -1,0 +1,74 @@
+/** One handout for a whole talk. Its lessons are computed in a player of their own. */
+
+import '../export/exportList.css';
+import type { Orrery } from '../../hooks/useOrrery';
+import { createPlayer } from '../../player/workerPlayer';
+import { parseLink } from '../../protocols/link/link';
+import type { Talk, TalkPart } from '../../protocols/talk';
+import { createOrreryStore } from '../../store/store';
+import { describeUserActions } from '../actions/branchTexts';
+import { buildHandout, buildListHandout, type Handout, toStandaloneHtml } from '../export/handout';
+import { buildLessonScript } from '../export/lessonSlides';
+import type { ExportJob } from '../export/offscreen';
+import { browserClock } from '../playback/drawingLoop';
+import { createSession } from '../playback/session';
+import { resolveLink } from '../share/resolveLink';
+import { fitToQrCode } from '../share/sharedLink';
+import { getPartLink, getStepRange } from './talkNavigation';
+
+/** Returns an HTML file. Every part must have its title, and `url` is the talk's link. */
+export async function buildTalkHandout(
+  orrery: Orrery,
+  talk: Talk,
+  url: string,
+  job: ExportJob,
+): Promise<string> {
+  const { lang } = orrery.store.getState().view;
+  const store = createOrreryStore();
+  const session = createSession({ store, createPlayer, clock: browserClock, onLessonStop() {} });
+  job.signal.addEventListener('abort', () => session.close());
+
+  async function buildPart(part: TalkPart, index: number): Promise<Handout> {
+    const hash = getPartLink(part);
+    const partUrl = fitToQrCode(url.replace(/#.*/, '') + hash);
+    const { place, openOptions } = await resolveLink(await parseLink(hash), hash, orrery.library);
+    job.signal.throwIfAborted();
+    if (place.page !== 'lesson' || openOptions === null) {
+      const lines = (openOptions?.input.actions ?? []).map((entry) =>
+        'command' in entry.action
+          ? `$ ${entry.action.command}`
+          : describeUserActions([entry.action], lang, undefined),
+      );
+      return buildListHandout(part.title ?? '', lines, partUrl, lang);
+    }
+    await session.open({ ...openOptions, moment: 'start' });
+    const script = await buildLessonScript({ ...orrery, store, session }, lang);
+    const [first, last] = getStepRange(script.scenario, part);
+    const steps = script.steps.map((step) =>
+      step.index < first || step.index > last ? { ...step, film: null, real: [] } : step,
+    );
+    return buildHandout(
+      { ...script, steps },
+      partUrl,
+      { ...job, reportProgress() {} },
+      `t${index}`,
+    );
+  }
+
+  const agenda = talk.parts.map(({ title }, i) => `${i + 1}. ${title}`);
+  const cover = buildListHandout(talk.title, agenda, url, lang);
+  const handouts = [cover];
+  for (const [index, part] of talk.parts.entries()) {
+    job.reportProgress(index + 1, talk.parts.length);
+    handouts.push(await buildPart(part, index));
+  }
+  const charsByFont = new Map<string, string>();
+  for (const [family, chars] of handouts.flatMap((handout) => [...handout.charsByFont]))
+    charsByFont.set(family, (charsByFont.get(family) ?? '') + chars);
+  return toStandaloneHtml({
+    ...cover,
+    charsByFont,
+    markup: handouts.map(({ markup }) => markup).join('\n'),
+    styles: handouts.map(({ styles }) => styles).join('\n'),
+  });
+}

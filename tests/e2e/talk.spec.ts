@@ -1,0 +1,75 @@
+import { readFileSync } from 'node:fs';
+import { expect, expectAccessible, open, test } from './support/test';
+
+test('a talk is built, printed, and played from its link with a clicker', async ({
+  cold: page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, '#/talk?lang=en');
+  await page.getByLabel('Title of the talk').fill('<b>Week 3</b>');
+  await page.getByLabel('Link to a moment').fill('#/s/minority-leader?t=3s');
+  await page.keyboard.press('Enter');
+  const parts = page.locator('.talk-parts li');
+  await expect(parts).toHaveCount(1);
+  for (const id of ['first-election', 'pending-pods']) {
+    await page.getByRole('searchbox').fill(id);
+    await page.locator('.talk-picker .talk-offers button').click();
+  }
+  await parts.nth(1).getByLabel('Move up').click();
+  await page.getByLabel('Last step').selectOption({ index: 0 });
+  await parts.first().getByLabel('Minutes').fill('12');
+  await parts.last().getByLabel('Minutes').fill('30');
+  await expect(page.locator('output')).toHaveText('45 min');
+  await expectAccessible(page);
+
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download handout' }).click();
+  const handout = readFileSync(await (await download).path(), 'utf8');
+  expect(handout).not.toContain('<b>Week 3');
+  expect(handout.match(/<h1/g)).toHaveLength(4);
+  expect(handout).toMatch(/<figcaption><b>1/);
+  expect(handout).not.toMatch(/<figcaption><b>2/);
+
+  const link = await page.getByLabel('Link to the talk').inputValue();
+  await page.evaluate(() => localStorage.removeItem('orrery.talk'));
+  await page.goto(link);
+  await expect(page.getByRole('heading', { name: '<b>Week 3</b>' })).toBeVisible();
+  await page.getByRole('button', { name: 'Present', exact: true }).click();
+  await expect(page.locator('.steps .next.primary')).toHaveText('Next part');
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('html')).toHaveAttribute('data-time', '3000000');
+  await page.reload();
+  await expect(page.locator('html')).toHaveAttribute('data-time', '3000000');
+  await expect(page.locator('.header')).toContainText('Part 2 of 3');
+  // A press is ignored while the page loads, and after the last part.
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    expect(page.url()).toContain('#/lab/pending-pods');
+  }).toPass();
+  await expect(page.locator('.header')).toContainText('Part 3 of 3');
+});
+
+test('a what-if on a pod or a command unfolds into steps, and the clicker returns', async ({
+  cold: page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, '#/s/replicas-heal?s=summary&theme=projector&lang=en');
+  const steps = page.getByRole('list', { name: /^What this/ });
+  await page.locator('.picture [data-entity^="pod/"]').first().click();
+  await page
+    .locator('.what-if-choices')
+    .getByRole('button', { name: /^Delete/ })
+    .first()
+    .click();
+  await expect(steps).toContainText('ReplicaSet');
+  await page.keyboard.press('PageUp');
+  await expect(page.locator('.lesson-summary')).toBeVisible();
+  await page.keyboard.press('`');
+  await page
+    .locator('[data-console] textarea')
+    .fill('kubectl create deployment more --image=nginx');
+  await page.keyboard.press('Enter');
+  await expect(steps).toContainText('Deployment');
+  await page.keyboard.press('PageUp');
+  await expect(page.locator('.lesson-summary')).toBeVisible();
+});
