@@ -86,7 +86,7 @@ describe('a broken payload', () => {
     expect(await kind(whole.slice(0, -4))).toBe('truncated');
     expect(await kind('')).toBe('truncated');
     expect(await kind('1.%%%')).toBe('tampered');
-    expect(await kind('2.abc')).toBe('newer');
+    expect(await kind('3.abc')).toBe('newer');
     const evil = deflateRawSync('[1,{"__proto__":{"polluted":true}}]').toString('base64url');
     expect(await kind(`1.${evil}`)).toBe('tampered');
     const bomb = deflateRawSync(Buffer.alloc(50 * 1024 * 1024)).toString('base64url');
