@@ -17,7 +17,9 @@ const LETTERS = 'bcdfghjkmnpqrstvwxz';
 const DIGITS = '23456789';
 /** The engine with which these copies began. It spares them the translation of older names. */
 const FIRST_ENGINE = 14;
-const READING_COMMAND = /^kubectl (?:get|describe|logs|auth|events|top|wait|rollout status)\b/;
+/** Steps that a repair can do without: looking, and restarting the kubelets of a list of nodes. */
+const OPTIONAL_STEP =
+  /^kubectl (?:get|describe|logs|auth|events|top|wait|rollout status)\b|; do ssh \S+ systemctl restart /;
 
 /** One of 438,976 codes, such as `k7mx2`. */
 export function getStudentCode(seed: number): string {
@@ -109,7 +111,7 @@ function needsTicket({ lab }: WrittenLab, names: string[], nodes: string[]): boo
     .map(([name]) => name);
   const marks = [...nodes, ...[...names, ...nodeVariables].map((name) => `<<${name}>>`)];
   const isPersonal = (step: WrittenStep) =>
-    !READING_COMMAND.test(String(step)) && marks.some((it) => JSON.stringify(step).includes(it));
+    !OPTIONAL_STEP.test(String(step)) && marks.some((it) => JSON.stringify(step).includes(it));
   return [lab, ...(lab.variants ?? [])].some(
     ({ solution }) => solution !== undefined && !solution.some(isPersonal),
   );
@@ -118,10 +120,12 @@ function needsTicket({ lab }: WrittenLab, names: string[], nodes: string[]): boo
 /** A write under the student's code, which the repaired cluster has to accept. */
 function createTicket({ cluster }: WrittenLab, code: string) {
   const name = `ticket-${code}`;
-  const { nodes, etcd } = Object(cluster);
+  const { nodes, etcd, controlPlane } = Object(cluster);
   if (nodes === undefined && etcd === undefined) return null;
   const isKube = nodes !== undefined;
-  const line = isKube ? `kubectl create configmap ${name}` : `etcdctl put ${name} done`;
+  // A lab may leave the workstation's kubeconfig broken.
+  const kubectl = controlPlane ? 'ssh cp-1 kubectl' : 'kubectl';
+  const line = isKube ? `${kubectl} create configmap ${name}` : `etcdctl put ${name} done`;
   const check = isKube
     ? { path: `objects.configmaps.default/${name}.metadata.name`, equals: name }
     : { path: `etcd.members.e1.keys.${name}`, equals: 'done' };
