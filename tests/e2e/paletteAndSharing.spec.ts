@@ -170,7 +170,8 @@ test.describe('sharing', () => {
   });
 
   test('a short link has a QR code, and a long one says why it has none', async ({ page }) => {
-    await open(page, '#/s/minority-leader?t=2.92s');
+    // The bookmarks put the second link well over the limit, whatever times its actions get.
+    await open(page, `#/s/minority-leader?t=2.92s&m=1s,2s&mn=${'a'.repeat(60)},${'b'.repeat(60)}`);
     await page.keyboard.press('Alt+l');
     await page.getByRole('button', { name: 'QR code' }).click();
     await expect(page.getByRole('img', { name: /^QR code of the link/ })).toBeVisible();
