@@ -193,7 +193,7 @@ summary:
   task:
     text:
       en: e2 is the leader, e3 is cut off, and your terminal talks to e1. Use `etcdctl put` to commit the value `2` for the key `x`.
-      ko: 리더는 e2이고 e3은 고립됐으며 터미널은 e1에 연결돼 있어요. `etcdctl put` 명령으로 `x` 키에 값 `2`를 커밋하세요.
+      ko: 리더는 e2예요. e3은 고립됐으며 터미널은 e1에 연결돼 있어요. `etcdctl put` 명령으로 `x` 키에 값 `2`를 커밋하세요.
     start: 6s
     settle: 3s
     timeline: [{ at: 3s, do: transfer, to: e2 }, { at: 4s, do: isolate, target: e3 }]

@@ -11,7 +11,9 @@ import {
   getDumpRelease,
   withRemedies,
 } from '../explain/pending/diagnosis';
-import { readDump, runToCompletion } from '../explain/pending/dump';
+import { type Dump, readDump, runToCompletion } from '../explain/pending/dump';
+import { formatSubjectHeadline, getNextCheck } from '../explain/pending/paste/describePaste';
+import { buildReport } from '../explain/pending/paste/report';
 import { computeReplicaFit } from '../explain/pending/remedies';
 import { describeRefusal } from '../explain/refusalTexts';
 import { checkText, toProblem } from './arguments';
@@ -33,6 +35,8 @@ export function explainPod(
       : checkText('the dump', cluster as string);
   const dump = runToCompletion(readDump([{ name: 'dump', text }]));
   const found = findPod(dump, checkText('the pod', pod));
+  const listed = Array.isArray(found) && found.length === 0 && explainListedPod(dump, pod);
+  if (listed) return listed;
   if (Array.isArray(found))
     throw new OrreryError(
       formatPodNotFound(dump, pod, found),
@@ -62,8 +66,30 @@ export function explainPod(
     })),
     notes: [
       ...(firstStep ? [`First, ${firstStep.title}. ${firstStep.about}`] : []),
+      ...(diagnosis.events?.inference ? [getNextCheck(diagnosis.events, 'en')] : []),
       ...getDiagnosisNotes(diagnosis, 'en'),
       ...dump.problems.map(({ line, message }) => `line ${line} of the dump: ${message}`),
     ],
+  };
+}
+
+/** Answers for a pod that only a table or events name. */
+function explainListedPod({ rows }: Dump, query: string): PodExplanation | null {
+  const [subject, other] = buildReport(rows).subjects.filter(
+    ({ kind, namespace, name }) =>
+      kind === 'pod' &&
+      name !== '' &&
+      [name, `pod/${name}`, `${namespace}/${name}`].includes(query),
+  );
+  if (subject === undefined || other !== undefined) return null;
+  const { namespace, name, state } = subject;
+  return {
+    pod: namespace ? `${namespace}/${name}` : name,
+    verdict: state === 'unknown' ? state : state === 'unscheduled' ? 'pending' : 'ok',
+    summary: formatSubjectHeadline(subject, 'en').join(' '),
+    schedulerMessage: '',
+    nodes: [],
+    fixes: [],
+    notes: [getNextCheck(subject, 'en')].filter(Boolean),
   };
 }

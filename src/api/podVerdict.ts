@@ -7,9 +7,10 @@ import type { ReplicaFit } from '../explain/pending/remedies';
 import type { PodExplanation } from './types';
 
 export function getPodVerdict(
-  { state, isCertain, isUnseen, wanted }: Diagnosis,
+  { state, isCertain, isUnseen, isNodeMissing, wanted }: Diagnosis,
   { count, next }: ReplicaFit,
 ): PodExplanation['verdict'] {
+  if (isNodeMissing) return 'pending';
   if (state === 'noNodes' || state === 'otherScheduler') return 'unknown';
   if (state !== 'fits')
     return ['placed', 'starting', 'ended', 'deleted'].includes(state) ? 'ok' : 'pending';

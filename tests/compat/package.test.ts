@@ -12,7 +12,7 @@ const OPTIONS = {
   check: '--json --budget --initial',
   serve: '--port --rate --seed --control-plane --kubeconfig',
   find: '--scenario --off --actions --kinds --vary --fixed --until --keep-seed --budget --seed --first --shard --workers --json --out --base',
-  grade: '--out --json --base --workers --timeout',
+  grade: '--out --gradebook --json --base --workers --timeout',
   export: '--site',
   statechart: '',
 };

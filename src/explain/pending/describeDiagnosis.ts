@@ -9,6 +9,7 @@ import { recognizeReason } from './failedMessage';
 import { findDominantInitContainer } from './initRequests';
 import { explainReason, isKnownFilter } from './knownReasons';
 import { formatSubjectHeadline } from './paste/describePaste';
+import { blamesScheduler } from './paste/inferences';
 import { type Headline, pendingTexts } from './pendingTexts';
 import type { Remedy, ReplicaFit } from './remedies';
 import type { SuggestedFix } from './suggestedFix';
@@ -40,7 +41,7 @@ export function formatDiagnosisHeadline(
   lang: Lang,
 ): Headline {
   const texts = pendingTexts[lang];
-  const { state, review, node, detail, feasible, wanted } = diagnosis;
+  const { state, review, node, detail, feasible, wanted, events } = diagnosis;
   const victims = review.preemption?.victims.length ?? 0;
   const v = {
     pod: review.pod.metadata.name,
@@ -50,6 +51,8 @@ export function formatDiagnosisHeadline(
     detail,
     victims,
   };
+  if (events && diagnosis.isUnseen && blamesScheduler(events.inference))
+    return formatSubjectHeadline(events, lang);
   if (state === 'fits') {
     if (wanted !== null && replicas?.next && replicas.count < wanted)
       return [texts.fits(v), texts.onlySomeReplicas(replicas.count, wanted)];
@@ -66,7 +69,7 @@ export function formatDiagnosisHeadline(
     ];
   }
   // Without nodes, or for a reason that cannot be checked, the pod's own rows are all that is known.
-  const { events } = diagnosis;
+  if (events?.inference && state === 'noNodes') return formatSubjectHeadline(events, lang);
   if (events?.cause && (state === 'noNodes' || state === 'otherScheduler'))
     return formatSubjectHeadline(events, lang);
   if (events?.state === 'blocked' && state === 'starting')
@@ -234,7 +237,7 @@ export function describeReplicaFit({ count, next, mended }: ReplicaFit, lang: La
 
 /** Returns additional notes on the diagnosis. */
 export function getDiagnosisNotes(
-  { review, state, gaps, cause, isUnseen, events, resizes }: Diagnosis,
+  { review, state, gaps, cause, isUnseen, isNodeMissing, events, resizes }: Diagnosis,
   lang: Lang,
 ): string[] {
   const texts = pendingTexts[lang];
@@ -266,8 +269,10 @@ export function getDiagnosisNotes(
         isEnough,
       ),
     ),
-    ...(state === 'noNodes' && events?.cause ? [texts.addNodes] : []),
-    ...(state === 'starting' ? [texts.waitingForKubelet] : []),
+    ...(state === 'noNodes' && (events?.cause || events?.inference) ? [texts.addNodes] : []),
+    ...(state === 'starting' && !events?.inference
+      ? [isNodeMissing ? texts.missingNode : texts.waitingForKubelet]
+      : []),
     ...(isUnseen && state !== 'fits' && state !== 'unseen'
       ? [`${texts.mayBeNew} ${texts.schedulerLeaseHint}`]
       : []),

@@ -39,6 +39,7 @@ import {
 } from './dumpGaps';
 import { parseFailedMessage, recognizeReason } from './failedMessage';
 import { KNOWN_REASONS, type RecognizedReason } from './knownReasons';
+import { isDescribed } from './paste/describedObjects';
 import { type AnsweredSubject, findPodEvents } from './paste/pasteAnswer';
 import {
   findRemedies,
@@ -85,6 +86,8 @@ export interface Diagnosis {
   readonly isWithheld: boolean;
   /** The pod exists in the cluster, but no scheduler has written to it. */
   readonly isUnseen: boolean;
+  /** The pod names a node that is not among the dump's, and no kubelet has reported on it. */
+  readonly isNodeMissing: boolean;
   /**
    * The dump has the kinds that only the long command fetches, so suggesting that command would add
    * nothing.
@@ -173,7 +176,9 @@ export function* withRemedies(
   diagnosis: Diagnosis,
   search: SchedulingSearch,
 ): ProgressTask<Diagnosis> {
-  if (diagnosis.isWithheld) return diagnosis;
+  const { isWithheld, isNodeMissing, isUnseen, feasible } = diagnosis;
+  // No change to a node helps a pod that waits for something else.
+  if (isWithheld || isNodeMissing || (isUnseen && feasible.length > 0)) return diagnosis;
   const remedies = yield* findRemedies(search, diagnosis.review);
   const preferredNodes = new Set(diagnosis.cause?.nodes);
   const rank = ({ node, stuck }: Remedy) => Number(stuck !== null || !preferredNodes.has(node));
@@ -238,6 +243,11 @@ export function diagnoseWithoutRemedies(dump: Dump, pod: Pod, search: Scheduling
         : [],
     isUnseen:
       ['unseen', 'fits', 'unschedulable', 'preempts'].includes(state) && isUnseen(dump, pod),
+    isNodeMissing:
+      state === 'starting' &&
+      !pod.status.containerStatuses?.some(({ state }) => state?.waiting?.reason) &&
+      review.nodes.length > 0 &&
+      review.nodes.every(({ name }) => name !== pod.spec.nodeName),
     // Every cluster has objects of these kinds.
     isFullDump: ['Namespace', 'PriorityClass', 'Service'].every((kind) => dump.kinds.has(kind)),
     remedies: [],
@@ -288,7 +298,12 @@ function getStateWithoutSearch(dump: Dump, pod: Pod): DiagnosedState | null {
   return dump.objects.some(({ kind }) => kind === 'Node') ? null : 'noNodes';
 }
 
-function isUnseen({ objects }: Dump, pod: Pod): boolean {
+function isUnseen({ objects, rows }: Dump, pod: Pod): boolean {
+  const { name, namespace } = pod.metadata;
+  if (isDescribed(pod))
+    return rows.some(
+      (row) => row.absence === 'unseen' && row.name === name && row.namespace === namespace,
+    );
   const { phase, conditions, nominatedNodeName } = pod.status;
   if (isHandwritten(pod) || phase !== 'Pending' || nominatedNodeName) return false;
   if (conditions?.some(({ type }) => type === 'PodScheduled')) return false;

@@ -116,6 +116,7 @@ const en = {
   replicasAtLeast: (count: number) => `At least ${count} replicas would fit.`,
   replicasAfterFix: (count: string) => `No replica fits as it is; ${count} would after the smallest change.`,
   nextReplicaMessage: 'The next one would get:',
+  missingNode: 'A pod with spec.nodeName skips the scheduler, and without that node no kubelet starts it. Recreate the pod with nodeName corrected or removed.',
   waitingForKubelet: 'The scheduler has done its part. The events in kubectl describe pod show the rest.',
   victims: (node: string, pods: string) => `Pods to be preempted on ${node}: ${pods}.`,
   differs: {
@@ -258,6 +259,7 @@ const ko: typeof en = {
   replicasAtLeast: (count) => `레플리카가 적어도 ${count}개 들어가요.`,
   replicasAfterFix: (count) => `이대로는 레플리카가 들어가지 않고, 가장 작은 변경 뒤에는 ${count}개가 들어가요.`,
   nextReplicaMessage: '그다음 파드가 받을 메시지:',
+  missingNode: 'spec.nodeName이 있는 파드는 스케줄러를 거치지 않고, 그 노드가 없으면 파드를 시작할 kubelet도 없어요. nodeName을 고치거나 지우고 파드를 다시 만드세요.',
   waitingForKubelet: '스케줄러의 일은 끝났어요. 나머지는 kubectl describe pod의 이벤트에 있어요.',
   victims: (node, pods) => `${node}에서 선점될 파드: ${pods}.`,
   differs: {

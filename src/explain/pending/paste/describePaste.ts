@@ -6,7 +6,7 @@ import { type ParsedFailedMessage, type ParsedFragment, recognizeReason } from '
 import { explainReason, KNOWN_REASONS } from '../knownReasons';
 import { type Headline, lowerFirst } from '../pendingTexts';
 import type { Finding } from './findings';
-import { INFERENCES } from './inferences';
+import { blamesScheduler, INFERENCES } from './inferences';
 import { KNOWN_EVENTS } from './knownEvents';
 import type { PasteAnswer } from './pasteAnswer';
 import { pasteTexts } from './pasteTexts';
@@ -40,12 +40,7 @@ export function formatPasteHeadline(answer: PasteAnswer, lang: Lang): Headline {
   const [cause = '', ...otherCauses] = new Set(
     waiting.map((subject) => subject.inference && formatSubjectHeadline(subject, lang)[1]),
   );
-  if (
-    podCount > 1 &&
-    cause !== '' &&
-    otherCauses.length === 0 &&
-    first.inference?.id.startsWith('scheduler')
-  )
+  if (podCount > 1 && cause !== '' && otherCauses.length === 0 && blamesScheduler(first.inference))
     return [texts.waitingPods(podCount), [cause, ...warning].join(' ')];
   if (podCount > 1)
     return [texts.waitingPods(podCount), [...listCauses(waiting), ...warning].join(' ')];

@@ -39,6 +39,10 @@ export const INFERENCES = {
     ko: ['네트워크 플러그인이 동작하지 않는 것이 원인으로 보여요: *.', '파드는 주소가 없으면 시작하지 못해요. 플러그인의 로그를 읽으세요.'] },
 } as const;
 
+export function blamesScheduler(inference: Inference | undefined): boolean {
+  return inference?.id === 'schedulerDown' || inference?.id === 'schedulerMissing';
+}
+
 const NODE_ROW =
   /^([a-z\d][\w.-]*) +((?:Ready|NotReady|Unknown)(?:,SchedulingDisabled)?) +\S+ +\d/gm;
 

@@ -80,12 +80,14 @@ export function toStatusRows(pod: Pod, line: number, described?: EventRow['absen
   }
   const containers = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
   const hasState = containers.some(({ state }) => Object.keys(state ?? {}).length > 0);
+  const isUnready =
+    status.conditions?.some((item) => item.type === 'Ready' && item.status === 'False') ?? false;
   const waiting = containers
     .flatMap(({ state }) => state?.waiting ?? [])
     .map(({ reason = '', message }) => createRow(reason, message));
   return [
     { ...createRow('Node', spec.nodeName), absence: hasState ? undefined : 'unreported' },
-    ...(status.phase === 'Running' ? [createRow('Running')] : []),
+    ...(status.phase === 'Running' ? [{ ...createRow('Running'), isUnready }] : []),
     ...waiting,
   ];
 }

@@ -9,6 +9,7 @@ import { formatResourceAmount } from '../../refusalTexts';
 import { type Dump, type DumpProblem, filterByKind } from '../dump';
 import { isDescribed } from './describedObjects';
 import type { ObjectName } from './eventRow';
+import { blamesScheduler } from './inferences';
 import { buildReport, type PasteReport, type Subject } from './report';
 
 export interface PasteAnswer extends PasteReport {
@@ -62,7 +63,7 @@ export function findPodEvents(dump: Dump, pod: Pod): AnsweredSubject | null {
       ? isOnlyPod
       : row.name === name && (!row.namespace || row.namespace === namespace));
   const rows = dump.rows.filter(isAbout).map((row) => ({ ...row, name }));
-  const [subject] = buildReport(rows).subjects;
+  const [subject] = buildReport(rows, dump.rows).subjects;
   const hasNodes = dump.objects.some(({ kind }) => kind === 'Node');
   const isNews = subject?.findings.some(
     ({ row, role, reasons }) =>
@@ -70,7 +71,8 @@ export function findPodEvents(dump: Dump, pod: Pod): AnsweredSubject | null {
       role === 'blocked' ||
       (role === 'refused' && !(reasons && hasNodes)),
   );
-  return subject && isNews ? { ...subject, needs: listNeeds(pod) } : null;
+  const isInferred = subject?.inference && (!hasNodes || blamesScheduler(subject.inference));
+  return subject && (isNews || isInferred) ? { ...subject, needs: listNeeds(pod) } : null;
 }
 
 function listNeeds(pod: Pod): string[] {

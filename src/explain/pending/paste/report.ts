@@ -43,9 +43,9 @@ export function isWaiting({ state }: Subject): boolean {
   return state === 'unscheduled' || state === 'blocked' || state === 'unknown';
 }
 
-export function buildReport(rows: readonly EventRow[]): PasteReport {
+export function buildReport(rows: readonly EventRow[], allRows = rows): PasteReport {
   const subjects: Subject[] = [];
-  const surroundings = readSurroundings(rows);
+  const surroundings = readSurroundings(allRows);
   const all = rows.flatMap(toFindings);
   // A log line that names a pod does not make it a pod that waits.
   const others = all.filter(isUnknownLogLine);
