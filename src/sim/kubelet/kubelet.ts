@@ -33,7 +33,7 @@ import { closeAllStreams, handleServerEvent, refuseKubeletRequest } from './kube
 import { type HookCall, handlePreStopResult } from './lifecycleHooks';
 import { handleMirrorResponse, isMirrorPod, isStaticPod, syncMirrorPod } from './mirrorPod';
 import { detectNetworkAgent } from './networkAgent';
-import { checkPodAdmission, getNodeForAdmission } from './nodeAdmission';
+import { checkPodAdmission, checkStaticPodAdmission, getNodeForAdmission } from './nodeAdmission';
 import {
   handleNodeResponse,
   handleNodeTimer,
@@ -353,8 +353,9 @@ export function admitPod(ctx: KubeletContext, received: Pod): void {
     markPodTerminated(ctx, uid);
     return;
   }
-  const rejection =
-    metadata.deletionTimestamp === undefined && !isStaticPod(pod)
+  const rejection = isStaticPod(pod)
+    ? checkStaticPodAdmission(ctx, pod)
+    : metadata.deletionTimestamp === undefined
       ? (checkPressureAdmission(ctx.state.pressure, pod) ??
         checkPodAdmission(
           resize ? { ...pod, status: {} } : pod,

@@ -67,6 +67,12 @@ export function checkPodAdmission(
       );
 }
 
+/** A static pod is critical, so other pods do not count against it. */
+export function checkStaticPodAdmission(ctx: KubeletContext, pod: Pod): AdmissionRejection | null {
+  const rejection = checkPodAdmission(pod, [], getNodeForAdmission(ctx), ctx.state.release);
+  return rejection?.reason.startsWith('OutOf') ? rejection : null;
+}
+
 function createPredicateRejection(predicate: string, detail: string): AdmissionRejection {
   return { reason: predicate, message: `Predicate ${predicate} failed: ${detail}` };
 }

@@ -1,6 +1,6 @@
 /** Runs a component's program in a container: its start, its output and its probes. */
 
-import type { ProcessState } from '../kube/processLifecycle';
+import { type ProcessState, setProcessTimer } from '../kube/processLifecycle';
 import { isRunning } from '../kubelet/containerd';
 import { getImageTag } from '../kubelet/images/catalog';
 import { formatProbeFailure, resolveContainerPort } from '../kubelet/probeHandlers';
@@ -126,6 +126,25 @@ export function renewProbes(ctx: MachineContext): void {
   for (const { uid, entity, hasEnded } of getSystem(ctx).containers)
     if (entity !== '' && !hasEnded)
       changePod(ctx, uid, (run) => updateContents(run, { changedAt: ctx.now + 1 }));
+}
+
+/** The period of etcd's prober (rafthttp/probing_status.go, statusErrorInterval). */
+const FAULT_LOG_MICROS = 5_000_000;
+
+export function scheduleFaultLog(ctx: MachineContext): void {
+  setProcessTimer(ctx, 'faultLog', FAULT_LOG_MICROS, { type: 'FAULT_LOG' });
+}
+
+export function logFaults(ctx: MachineContext): void {
+  for (const watched of getSystem(ctx).containers) {
+    const component = parseComponentId(watched.entity)?.component;
+    if (!component || watched.hasEnded) continue;
+    const context = getProgramContext(ctx, watched.entity);
+    const log = context.state.status === 'running' && PROGRAMS[component].describeFaults?.(context);
+    if (!log || log.length === 0) continue;
+    applyOutput(ctx, watched, { log });
+    scheduleFaultLog(ctx);
+  }
 }
 
 /** Adds the result to a network probe of a component. */

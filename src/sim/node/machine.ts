@@ -8,7 +8,13 @@ import { copyKubelet } from '../kubelet/updates';
 import type { ClusterSpec } from '../spec';
 import { getHostFiles } from './access';
 import { applyChange, powerOff, powerOn } from './changes';
-import { answerProbe, applyOutput, renewProbes } from './componentRuns';
+import {
+  answerProbe,
+  applyOutput,
+  logFaults,
+  renewProbes,
+  scheduleFaultLog,
+} from './componentRuns';
 import { forgetContainerTimers, logSyncErrors, superviseContainers } from './containers';
 import {
   getSystem,
@@ -56,7 +62,11 @@ const HANDLERS: Readonly<Record<string, (ctx: MachineContext, body: never) => vo
   MIRROR: (ctx) => updateSystem(ctx, { mirrorRequests: [] }),
   MIRROR_DELETED: replaceDeletedMirror,
   CONTAINER_END: superviseContainers,
-  HEALTH_CHANGED: renewProbes,
+  HEALTH_CHANGED(ctx) {
+    renewProbes(ctx);
+    scheduleFaultLog(ctx);
+  },
+  FAULT_LOG: logFaults,
   PROBE: (ctx, body: ProbeTimerBody) => passToKubelet(ctx, answerProbe(ctx, body)),
   PROGRAM_OUTPUT(ctx, output: ProgramOutputBody) {
     const watched = getSystem(ctx).containers.findLast(({ entity }) => entity === ctx.event.from);
@@ -90,10 +100,6 @@ export function withMachine(
 
 function followChanges(ctx: MachineContext, before: KubeletState): void {
   const getPodCache = ({ connection }: KubeletState) => connection.informers.get('pods');
-  for (const effect of ctx.effects) {
-    if (effect.kind === 'cancelAll') forgetContainerTimers(ctx);
-    else if (effect.kind === 'note') logNote(ctx, effect);
-  }
   if (ctx.state.status === 'running') {
     if (getHostFiles(ctx.state) !== getHostFiles(before)) watchFolder(ctx);
     if (ctx.state.workers !== before.workers) logSyncErrors(ctx, before);
@@ -106,6 +112,12 @@ function followChanges(ctx: MachineContext, before: KubeletState): void {
     )
       syncMirrorPods(ctx, before);
   }
+  for (const effect of ctx.effects) {
+    if (effect.kind === 'cancelAll') {
+      forgetContainerTimers(ctx);
+      scheduleFaultLog(ctx);
+    } else if (effect.kind === 'note') logNote(ctx, effect);
+  }
   const { machine, workers, os } = ctx.state;
   if (machine !== before.machine || workers !== before.workers || os !== before.os)
     superviseContainers(ctx);
@@ -116,6 +128,11 @@ function logNote(ctx: MachineContext, { reason, data }: Extract<Effect, { kind: 
   if (reason === 'listFailed' && data.informer === 'nodes')
     logKubelet(ctx, 'reflector.go:205', 'Failed to watch', {
       err: `failed to list *v1.Node: ${data.error}`,
+    });
+  else if (reason === 'reported' && `${data.reason}`.startsWith('OutOf'))
+    logKubelet(ctx, 'predicate.go:212', 'Failed to admit pod', {
+      err: `${data.message}`,
+      pod: `${data.object}`.replace('pod/', ''),
     });
   else if (reason === 'mirrorRefused')
     logKubelet(ctx, 'kubelet.go:3221', 'Failed creating a mirror pod', {

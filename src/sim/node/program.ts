@@ -76,6 +76,8 @@ export interface Program<State = unknown, Settings = unknown> {
    * It is computed after each of the entity's events, so it must be cheap.
    */
   getHealth?(state: State): string | number | boolean;
+  /** What it logs every 5 s while a fault lasts. It is first asked after a change of health. */
+  describeFaults?(context: ProgramContext<State>): readonly string[];
 }
 
 export interface ProgramOutputBody extends ProgramOutput {

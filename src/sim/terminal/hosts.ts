@@ -6,13 +6,14 @@
 import type { Effect, Entities, Micros } from '../kernel/types';
 import { HOST_DNS_ADDRESS } from '../kube-proxy/resolverConfig';
 import type { ShellLocation } from '../kubectl/types';
-import { changeMachine, diffFiles, readKubelet, readMachine } from '../node/access';
+import { changeMachine, diffFiles, getHostFiles, readKubelet, readMachine } from '../node/access';
 import { SIMULATED_TOOLS } from '../shell/execute';
 import { HOME } from '../shell/sessions';
 import type { Login } from '../shell/state';
 import type { FileTree, Hosts, Machine } from '../shell/types';
 import type { KubeSpec } from '../spec';
 import { listHostMounts, listProcesses } from './nodeState';
+import { LOG_MOUNTS, listLogFiles } from './podLogFiles';
 import { getNodeHint, getNodeName } from './tool';
 import { TOOLS } from './tools';
 import type { TerminalState } from './types';
@@ -20,8 +21,8 @@ import type { TerminalState } from './types';
 const NODE_PATHS =
   /^\/(etc\/(kubernetes|systemd|cni|containerd)|var\/log\/(pods|containers|syslog|kube[^/]*)|var\/lib\/(kubelet|etcd|containerd))(\/|$)/;
 const RUNTIME_PATHS = {
-  pattern: /^\/(var\/log\/(pods|containers|syslog)|(etc|opt|run|var\/lib)\/(cni|containerd))(\/|$)/,
-  hint: 'for logs, use crictl logs and journalctl',
+  pattern: /^\/(var\/log\/syslog|(etc|opt|run|var\/lib)\/(cni|containerd))(\/|$)/,
+  hint: 'the network plugin, containerd and the journal have no files here; use crictl and journalctl',
 };
 const MANAGED_NODE_FILES: FileTree = {
   '/etc/resolv.conf': { kind: 'file', text: `nameserver ${HOST_DNS_ADDRESS}\n` },
@@ -64,12 +65,12 @@ export class TerminalHosts implements Hosts {
         (files, { path, hostPath }) => graft(files, path, this.getFiles(node), hostPath),
         this.ownFiles[host] ?? NO_FILES,
       );
-    return (
-      this.written.get(node)?.current ??
-      readMachine(this.entities, node)?.files ??
-      this.ownFiles[node] ??
-      MANAGED_NODE_FILES
-    );
+    const kubelet = readKubelet(this.entities, node);
+    if (kubelet !== null && !this.written.has(node)) {
+      const files = { ...getHostFiles(kubelet), ...listLogFiles(kubelet, this.now) };
+      this.written.set(node, { flushed: files, current: files });
+    }
+    return this.written.get(node)?.current ?? this.ownFiles[node] ?? MANAGED_NODE_FILES;
   }
 
   setFiles(host: string, files: FileTree): void {
@@ -107,7 +108,7 @@ export class TerminalHosts implements Hosts {
     const isContainer = host.includes('/');
     return {
       files: this.getFiles(host),
-      mounts: {},
+      mounts: kubelet === null || isContainer ? {} : LOG_MOUNTS,
       now: kube.epoch + now,
       startedAt: kube.epoch,
       hostname: node ?? 'workstation',

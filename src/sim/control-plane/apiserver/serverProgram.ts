@@ -6,6 +6,7 @@ import { EMPTY_ATTRIBUTES } from '../../apiserver/auth/rbacAuthorizer';
 import { FLAG_NAMES } from '../../apiserver/flagNames';
 import { canReadEtcd, getProbeStatus } from '../../apiserver/server/health';
 import type { ApiServerState } from '../../apiserver/types';
+import { formatLogLine } from '../../etcd/program/log';
 import type { Program } from '../../node/program';
 import { probeListener } from '../serving';
 import { startProgram } from '../startup';
@@ -38,6 +39,16 @@ export const serverProgram: Program<ApiServerState> = {
     const attributes = { ...EMPTY_ATTRIBUTES, isResource: false, verb: 'get', path };
     if (!isGranted(runAuthorizers({ state }, ANONYMOUS_USER, attributes))) return 403;
     return getProbeStatus(state, request.path, canReadEtcd(state, entities));
+  },
+  describeFaults({ state, entities, epoch, now }) {
+    // A server without a connection logs each failed dial.
+    if (!state.etcd.isOpen || canReadEtcd(state, entities)) return [];
+    const line = formatLogLine('warn', epoch + now, 'retrying of unary invoker failed', {
+      logger: 'etcd-client',
+      method: '/etcdserverpb.KV/Range',
+      error: 'rpc error: code = DeadlineExceeded desc = context deadline exceeded',
+    });
+    return [line];
   },
   getHealth: ({ etcd, isServing, cache }) => etcd.isOpen && isServing && cache.unreadable.length,
 };

@@ -7,7 +7,7 @@ import type { MemberSettings, MemberState } from '../types';
 import { createDataDirectory } from './dataFiles';
 import type { EtcdFlags } from './initialCluster';
 import { findListeningUrl } from './listener';
-import { formatLogLine } from './log';
+import { describeFaults, formatLogLine } from './log';
 import { BAD_FLAGS, getDataDirectory, LISTENER_FAILED, readSettings, StartError } from './settings';
 
 /** The flags that have an effect, and the others that kubeadm writes. */
@@ -77,5 +77,9 @@ export const etcdProgram: Program<MemberState, MemberSettings> = {
     if (!/^\/(readyz|health)\b/.test(request.path)) return 404;
     return isReady(state) ? 200 : 503;
   },
-  getHealth: (state) => (state.status === 'running' ? isReady(state) : state.status),
+  getHealth: (state) =>
+    state.status === 'running'
+      ? Object.keys(state.connected).length * 2 + Number(isReady(state))
+      : state.status,
+  describeFaults,
 };

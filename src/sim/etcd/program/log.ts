@@ -2,7 +2,7 @@
 
 import type { Effect } from '../../kernel/types';
 import { formatMicroTime } from '../../kube/time';
-import { reportOutput } from '../../node/program';
+import { type ProgramContext, reportOutput } from '../../node/program';
 import { toMemberId } from '../memberId';
 import type { MemberState } from '../types';
 
@@ -49,4 +49,43 @@ export function reportChanges(before: MemberState, after: MemberState, time: num
     }
   }
   return log.length > 0 ? reportOutput(self, { log }) : [];
+}
+
+/** The peers that a member cannot reach, and its elections that nobody wins. */
+export function describeFaults({
+  state,
+  entities,
+  cluster,
+  epoch,
+  now,
+}: ProgramContext<MemberState>): string[] {
+  const { config, connected, disk, raft, store } = state;
+  const time = epoch + now;
+  const lines = Object.entries(store.cluster.members).flatMap(([name, { id }]) => {
+    if (name === config.name || connected[name] !== undefined) return [];
+    const peer = entities.get(toMemberId(name))?.state as MemberState | undefined;
+    const [local, remote] = [disk.identity?.cluster, peer?.disk.identity?.cluster];
+    if (peer?.status === 'running' && remote !== undefined && remote !== local)
+      return formatLogLine(
+        'warn',
+        time,
+        'request sent was ignored by remote peer due to cluster ID mismatch',
+        {
+          'remote-peer-id': id,
+          'remote-peer-cluster-id': remote,
+          'local-member-cluster-id': local,
+        },
+      );
+    // A member whose own peer settings are wrong has logged that at its start.
+    if (config.listener?.isCutOff) return [];
+    const host = cluster.kube?.controlPlane?.machines.find((machine) => machine.name === name);
+    const cause = peer?.status === 'stopped' ? 'connect: connection refused' : 'i/o timeout';
+    return formatLogLine('warn', time, 'prober detected unhealthy status', {
+      'remote-peer-id': id,
+      error: `dial tcp ${host?.address ?? name}:2380: ${cause}`,
+    });
+  });
+  if (!/candidate/i.test(raft.role)) return lines;
+  const election = `${disk.identity?.member} is starting a new election at term ${raft.term}`;
+  return [formatLogLine('info', time, election), ...lines];
 }

@@ -82,4 +82,11 @@ export function* restoreSnapshotFile(
   io.err(
     'Orrery: once etcd runs on this directory, restart the API servers and the other components, whose caches are newer\n',
   );
+  const leftOut = (io.controlPlane?.machines ?? [])
+    .filter(({ name, role }) => role === 'control-plane' && !members.includes(name))
+    .map(({ name }) => name);
+  if (leftOut.length > 0 && io.controlPlane?.externalEtcd.length === 0)
+    io.err(
+      `Orrery: this starts a new etcd cluster without ${leftOut.join(' and ')}, so the API servers would disagree. Restore the snapshot on every member, each with its --name and --initial-advertise-peer-urls, and the same --initial-cluster\n`,
+    );
 }

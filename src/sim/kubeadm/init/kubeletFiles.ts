@@ -1,7 +1,13 @@
 /** The kubelet's files: those of its Debian package, and those that kubeadm writes. */
 
 import type { FileTree } from '../../shell/types';
-import { formatKubeconfig, KUBERNETES_DIR, PKI_DIR, toFile } from '../pki/certificateFiles';
+import {
+  formatKubeconfig,
+  KUBERNETES_DIR,
+  PKI_DIR,
+  toFile,
+  toKeyPairFiles,
+} from '../pki/certificateFiles';
 import {
   type Certificate,
   formatCertificate,
@@ -111,7 +117,16 @@ export function createKubeletFiles(
     `client-certificate: ${CLIENT_CERTIFICATE_PATH}`,
     `client-key: ${CLIENT_CERTIFICATE_PATH}`,
   ]);
+  // The kubelet signs its serving certificate with a CA of its own (client-go util/cert).
+  const stamp = Math.floor(now / 1_000_000);
+  const ownAuthority = issueCertificate({ commonName: `${nodeName}-ca@${stamp}` }, null, now);
+  const serving = issueCertificate(
+    { commonName: `${nodeName}@${stamp}`, names: [nodeName], usages: ['serverAuth'] },
+    ownAuthority,
+    now,
+  );
   return {
+    ...toKeyPairFiles('/var/lib/kubelet/pki/kubelet', serving),
     [`${KUBERNETES_DIR}/kubelet.conf`]: toFile(kubeconfig),
     [`${PKI_DIR}/ca.crt`]: toFile(formatCertificate(authority), 0o644),
     [KUBELET_CONFIG_PATH]: toFile(KUBELET_CONFIG, 0o644),

@@ -46,7 +46,7 @@ const COMMANDS = [
   versionCommand,
 ];
 const UNSIMULATED =
-  /^(init|config|kubeconfig|completion|alpha|upgrade diff|certs (certificate-key|generate-csr)|(join|reset|upgrade \w+) phase)\b/;
+  /^(init(?! phase certs )|config|kubeconfig|completion|alpha|upgrade diff|certs (certificate-key|generate-csr)|(join|reset|upgrade \w+) phase)\b/;
 
 function formatUsage({ name, description, operand = '', flags }: Command): string {
   const names = flags

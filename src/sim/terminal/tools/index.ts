@@ -3,9 +3,12 @@
 import { KUBEADM_TOOLS } from '../../kubeadm/tools';
 import type { Program } from '../../kubectl/cli/program';
 import { runKubectl } from '../../kubectl/cli/runKubectl';
+import { getImageTag } from '../../kubelet/images/catalog';
+import { getImageComponent } from '../../node/componentImages';
 import { SIMULATED_TOOLS } from '../../shell/execute';
 import { getOwn, UnsimulatedError } from '../../shell/limits';
 import { findClosestMatch } from '../../suggest';
+import { listContainers, readOwnNode } from '../nodeState';
 import { getNodeHint, runAtOnce, type Tool, type ToolIo } from '../tool';
 import { CRICTL } from './crictl';
 import { EDITORS } from './editors';
@@ -59,6 +62,14 @@ const HINTS: Readonly<Record<string, string>> = {
 };
 
 export function* runTool(name: string, args: readonly string[], io: ToolIo): Program<number> {
+  if (io.isInContainer && name === 'etcd' && /^--?version$/.test(args.join(' '))) {
+    const { image = '' } =
+      listContainers(yield* readOwnNode(io)).find(
+        (container) => getImageComponent(container.image) === 'etcd',
+      ) ?? {};
+    io.out(`etcd Version: ${getImageTag(image).replace(/^v|-.*/g, '')}\nGo OS/Arch: linux/amd64\n`);
+    return 0;
+  }
   if (io.isInContainer && !/^etcd[cu]tl$/.test(name))
     throw new UnsimulatedError(`${name} in etcd's container`, 'it has etcdctl and etcdutl');
   const isOnNode = io.node !== null && Boolean(io.kube.controlPlane);

@@ -62,7 +62,7 @@ test.each([
   ['crictl ps', 'run ssh cp-1 first'],
   ['ssh cp-1 tcpdump 2>/dev/null', 'tcpdump is not simulated'],
   ['ssh cp-1 crictl stats', 'crictl stats is not simulated'],
-  ['ssh cp-1 "cat /var/log/pods/*/*/0.log"', 'use crictl logs'],
+  ['ssh cp-1 ls /etc/cni/net.d', 'the network plugin'],
   ['kubectl get pod $(echo gA== | base64 -d)', 'NotFound'],
   ['ssh master', 'try cp-1, node-a'],
   ['ssh node-a kubectl get pods', 'localhost:8080 was refused'],
