@@ -20,6 +20,7 @@ import { canonicalJson } from '../sim/kernel/json';
 import type { ScriptBody } from '../sim/kernel/script';
 import { createLineHasher } from '../sim/kernel/sha256';
 import type { Body, SimEvent } from '../sim/kernel/types';
+import { resolveManagedId } from '../sim/node/managedNames';
 import { type AnyExplanation, loadQueryHandlersForCluster, type QueryMap } from '../sim/registry';
 import type { PlayerQueryContext } from './branchCache';
 import { getBranchPointTime } from './branchPoint';
@@ -215,7 +216,11 @@ const playerQueryHandlers: {
       request.figure,
       components,
     )(resolveQueryContext(context, request)),
-  snapshot(context, { entity }, components) {
+  snapshot(context, request, components) {
+    const entity = resolveManagedId(
+      request.entity,
+      context.history.runContext.cluster.kube?.controlPlane,
+    );
     const actor = findFirstResult(components, (handlers) => handlers.actor?.(context, entity));
     return actor === null
       ? null

@@ -10,6 +10,7 @@ import { validateCtlCommand } from '../sim/etcd/ctl/parseCtl';
 import { getEtcdRelease } from '../sim/etcd/members';
 import { getAddedMembers } from '../sim/etcd/metadata';
 import type { EtcdRelease } from '../sim/etcd/release';
+import { resolveManagedNames } from '../sim/node/managedNames';
 import type { ClusterSpec } from '../sim/spec';
 import { formatSuggestion } from '../sim/suggest';
 import { explainMissingProcess } from './checkKube';
@@ -154,6 +155,12 @@ export function getKnownNames(cluster: ClusterSpec, actions: readonly Action[]):
 
 /** Checks an action's requirement, its arguments and the names that it refers to. */
 export function checkAction(action: Action, known: KnownNames, path: DocumentPath): Finding[] {
+  // The actions for the other replicas differ only in their node.
+  const [resolved] = resolveManagedNames(action, known.kube?.controlPlane);
+  return checkResolvedAction(resolved as Action, known, path);
+}
+
+function checkResolvedAction(action: Action, known: KnownNames, path: DocumentPath): Finding[] {
   const definition = getActionDefinition(action);
   // A cluster that has only etcd has the terminal too, but no kubectl in it.
   const isForShell =

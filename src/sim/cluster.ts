@@ -27,6 +27,7 @@ import type { Component, EntitySlot, PendingEvent } from './kernel/types';
 import { handleNetworkEvent } from './network/faults';
 import { createNetworkState, isCut } from './network/state';
 import { isTimerCurrent, onMessagesSevered, routeMessage } from './network/transport';
+import { resolveManagedNames } from './node/managedNames';
 import type { ClusterSpec } from './spec';
 
 /** Event limits for a run. Every lesson stays well below them, so exceeding one indicates a bug. */
@@ -69,9 +70,9 @@ export function createClusterSystem(
       if (body.type !== 'action') return [];
       // The cast is safe: only the script compiler posts bodies of type `action`.
       const { action } = body as ActionBody;
-      return dispatch(
-        action,
-        createActionContext(world, getProcessKinds(), modules, cluster.kube?.zones),
+      const context = createActionContext(world, getProcessKinds(), modules, cluster.kube?.zones);
+      return resolveManagedNames(action, cluster.kube?.controlPlane).flatMap((resolved) =>
+        dispatch(resolved, context),
       );
     },
     resolveAddress,

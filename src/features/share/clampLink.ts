@@ -59,7 +59,11 @@ export async function clampLinkView(
     addClamp('s', stepId, stepLabels[(clamped.step ?? 1) - 1] ?? '');
 
   if (focus !== undefined) {
-    if (await entityMayExist(focus, scenario, forest)) clamped.focus = focus;
+    const spec = scenario.cluster.kube?.controlPlane;
+    const id = spec
+      ? (await import('../../sim/node/managedNames')).resolveManagedId(focus, spec)
+      : focus;
+    if (await entityMayExist(id, scenario, forest)) clamped.focus = id;
     else addClamp('f', focus.replace(/^\w+\//, ''), '');
   }
   const branchNames = forest.list.map(({ name }) => name);

@@ -70,6 +70,11 @@ function getEtcdOutcome(world: ClusterWorld, at: number): EtcdOutcome {
   const members = Object.fromEntries(
     listMembers(world).map((state) => [state.config.name, getMemberOutcome(state, at)]),
   );
+  // Paths may name a stacked member as a managed one. Lists do not show it twice.
+  for (const [name, value] of Object.entries(members)) {
+    const alias = name.replace(/^cp-/, 'e');
+    if (!(alias in members)) Object.defineProperty(members, alias, { value });
+  }
   const leaders = Object.entries(members)
     .filter(([, { role, status }]) => role === 'leader' && status !== 'stopped')
     .sort(([, a], [, b]) => b.term - a.term);

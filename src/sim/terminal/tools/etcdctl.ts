@@ -5,6 +5,7 @@ import { RESTART_REMARK } from '../../etcd/ctl/commandText';
 import { getNamedMembers, parseCtlArgs } from '../../etcd/ctl/parseCtl';
 import { isCtlProblem } from '../../etcd/ctl/types';
 import { saveSnapshotFile } from '../../etcd/program/snapshotCommands';
+import { resolveManagedEndpoints } from '../../node/managedNames';
 import { UnsimulatedError } from '../../shell/limits';
 import { inspect, readEtcdClient, runEtcdCall, type Tool } from '../tool';
 
@@ -20,7 +21,12 @@ export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
       const { release, members, exportedVariables } = yield* readEtcdClient();
       // Older links export variables with `etcdctl` actions.
       const env = { ...exportedVariables, ...io.env };
-      const call = parseCtlArgs([name, ...args], env, io.read('-') ?? '', release);
+      const words = args.map((arg, i) =>
+        arg.startsWith('--endpoints=') || args[i - 1] === '--endpoints'
+          ? resolveManagedEndpoints(arg, io.controlPlane)
+          : arg,
+      );
+      const call = parseCtlArgs([name, ...words], env, io.read('-') ?? '', release);
       if (isCtlProblem(call)) return fail(call.problem, call.remedy);
       if (call.does === 'restore' && io.controlPlane?.externalEtcd.length === 0)
         return fail(
