@@ -3,7 +3,7 @@
 import { isSameJson } from '../../kernel/json';
 import type { KubeObject } from '../../kube/types';
 import { errorsIf, type FieldErrors, invalidValue, validateEach } from './fieldErrors';
-import { type AddressRange, type Allocator, withField, type PortRange } from './kind';
+import { type AddressRange, type Allocator, type PortRange, withField } from './kind';
 import { replaceIfChanged } from './podDefaults';
 import {
   type DefaultedServiceSpec,
