@@ -64,6 +64,13 @@ lab:
       text:
         en: A user without a role cannot create a ConfigMap.
         ko: 롤이 없는 사용자는 컨피그맵을 만들 수 없어요.
+      because:
+        en: >-
+          Without `--authorization-mode`, the server allows every user everything. It also rejects
+          the kubelet's anonymous probes, so it never becomes ready.
+        ko: >-
+          `--authorization-mode` 플래그가 없으면 서버는 모든 사용자에게 모든 요청을 허용해요. kubelet의
+          익명 프로브는 거부하므로 Ready 상태도 되지 않아요.
       trial:
         - kubectl create configmap from-guest -n default --as=guest
       expect:

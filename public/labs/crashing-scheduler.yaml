@@ -54,9 +54,9 @@ lab:
     - id: running
       text:
         en: >-
-          `<<app>>` has two ready pods, and its template names no node.
+          `<<app>>` has two ready pods, without `nodeName` in its template.
         ko: >-
-          `<<app>>` 파드 2개가 Ready 상태이고 템플릿에 노드가 지정되어 있지 않아요.
+          `<<app>>` 파드 2개가 Ready 상태이고 템플릿에 `nodeName` 필드가 없어요.
       expect:
         - { path: objects.deployments.default/<<app>>.status.readyReplicas, atLeast: 2 }
         - { path: objects.deployments.default/<<app>>.spec.template.spec.nodeName, exists: false }
@@ -102,7 +102,7 @@ lab:
       cause:
         en: >-
           `--kubeconfig` named a file that does not exist, so the scheduler exited at every start.
-          The container sees only what its manifest mounts, and that is `scheduler.conf`.
+          The right file is `scheduler.conf`, the only one that the manifest mounts into the container.
         ko: >-
           `--kubeconfig` 플래그가 없는 파일을 가리켜서 스케줄러가 시작할 때마다 종료됐어요. 컨테이너에는
           매니페스트에서 마운트한 `scheduler.conf` 파일만 보여요.

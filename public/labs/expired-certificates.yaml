@@ -25,7 +25,7 @@ lab:
       Deployment cannot be started any more.
 
 
-      Make `kubectl create deployment` work on `cp-1`, up to a running pod, and leave no expired
+      Repair it, so that `kubectl create deployment` on `cp-1` starts a pod. Leave no expired
       certificate on that node. Log in with `ssh cp-1`.
     ko: >-
       클러스터를 만든 지 오늘로 1년이 됐어요. 동료가 인증서를 갱신했다는데도 새 디플로이먼트를 실행할
@@ -44,6 +44,9 @@ lab:
       text:
         en: A Deployment that is created on `cp-1` gets a ready pod.
         ko: "`cp-1`에서 만든 디플로이먼트의 파드가 Ready 상태가 돼요."
+      because:
+        en: Renewing changes only kubeadm's files. A running process or a copy can still hold the old certificate.
+        ko: 갱신하면 kubeadm의 파일만 바뀌어요. 실행 중인 프로세스나 사본에는 이전 인증서가 남아 있을 수 있어요.
       trial:
         - ssh cp-1 kubectl create deployment trial -n default --image=nginx:1.27
         - { wait: 40s }
@@ -77,10 +80,12 @@ lab:
       cause:
         en: >-
           The API server's serving certificate, `apiserver.crt`, had not been renewed. The server kept
-          running, but every client that verifies the certificate rejected the connection.
+          running, but every client that verifies the certificate rejected the connection. After
+          renewing, restart the server, as kubeadm asks, so that it loads the new file.
         ko: >-
           API 서버의 서버 인증서인 `apiserver.crt` 파일이 갱신에서 빠졌어요. 서버는 계속 실행됐지만
-          인증서를 검증하는 클라이언트가 모두 연결을 거부했어요.
+          인증서를 검증하는 클라이언트가 모두 연결을 거부했어요. 갱신한 뒤에는 kubeadm의 안내대로 서버를
+          재시작해서 새 파일을 읽게 해요.
       wrong: [{ name: a restart without renewing, fails: valid, steps: [*stop, *start] }]
     - name: etcd-client
       variables:

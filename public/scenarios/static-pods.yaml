@@ -15,7 +15,7 @@ metadata:
   level: 2
   minutes: 4
 seed: 42
-until: 90s
+until: 100s
 rate: 2
 panels: [machines]
 cluster:
@@ -44,6 +44,10 @@ timeline:
     name: typo
     do: kubectl
     command: ssh cp-1 sudo sed -i s/--secure-port/--secure-prot/ /etc/kubernetes/manifests/kube-apiserver.yaml
+  - at: 72s
+    name: repaired
+    do: kubectl
+    command: ssh cp-1 sudo sed -i s/--secure-prot/--secure-port/ /etc/kubernetes/manifests/kube-apiserver.yaml
 moments:
   stopped: { when: { event: { type: containerStopped }, after: deleted } }
   started: { when: { event: { type: containerStarted }, after: returned } }
@@ -59,6 +63,7 @@ expect:
       path: machines.cp-1.components.kube-apiserver.isRunning,
       equals: false,
     }
+  - { at: 98s, path: machines.cp-1.components.kube-apiserver.isReady, equals: true }
 figure: machines
 lesson:
   - id: control-plane-node
@@ -78,17 +83,30 @@ lesson:
     stop: 18s
     show: [machines, pods, files, workers]
     clauses:
-      - en: The scheduler cannot schedule itself, so systemd starts the kubelet, and the kubelet reads a folder.
-        ko: 스케줄러가 자기 자신을 배치할 수는 없어요. 그래서 systemd가 kubelet을 시작하고, kubelet이 폴더를 읽어요.
+      - en: No scheduler places these pods. The kubelet starts with the machine, and reads a folder on its disk.
+        ko: 이 파드들은 스케줄러가 배치하지 않아요. 머신이 켜질 때 시작된 kubelet이 디스크의 폴더를 읽어요.
       - en: Each file there becomes a static pod, which needs no API server.
         ko: 폴더의 파일은 각각 스태틱 파드(static pod)가 돼요. API 서버는 필요 없어요.
     real:
       - command: ssh cp-1 sudo grep staticPodPath /var/lib/kubelet/config.yaml
       - command: ssh cp-1 sudo ls -1 /etc/kubernetes/manifests
+  - id: manifest
+    from: 18500ms
+    stop: 18500ms
+    component: scheduler
+    clauses:
+      - en: "Each file is an ordinary Pod manifest, and `command` lists the component’s flags."
+        ko: "각 파일은 평범한 파드 매니페스트이고, `command` 필드에 컴포넌트의 플래그가 있어요."
+      - en: "The container sees a file of the node only if a `hostPath` volume mounts it."
+        ko: "노드의 파일은 `hostPath` 볼륨으로 마운트해야 컨테이너에서 보여요."
+    real:
+      - object: pod/kube-scheduler-cp-1
+        namespace: kube-system
+        fields: [kind, spec.containers.*.command, spec.containers.*.volumeMounts, spec.volumes]
+        mark: [--kubeconfig, mountPath, "path:"]
   - id: delete-the-pod
     from: 19s
     stop: 19s
-    component: scheduler
     clauses:
       - en: "kubectl lists these pods in the `kube-system` namespace."
         ko: "이 파드들은 kubectl로 `kube-system` 네임스페이스에서 볼 수 있어요."
@@ -147,8 +165,8 @@ lesson:
       - en: When the file is back, the kubelet starts a new scheduler.
         ko: 파일을 되돌려 놓으면 kubelet이 스케줄러를 새로 시작해요.
         when: { moment: started }
-      - en: That scheduler acquires the Lease and gives the pod a node.
-        ko: 새 스케줄러는 리스를 얻은 뒤 파드를 노드에 배치해요.
+      - en: That scheduler finds the Pending pod and gives it a node.
+        ko: 새 스케줄러는 Pending 파드를 찾아 노드에 배치해요.
         when: { moment: healed }
     real:
       - action: returned
@@ -156,8 +174,8 @@ lesson:
     component: apiserver
     stop: { moment: looping, plus: 100ms }
     clauses:
-      - en: The file also holds the component’s flags, and saving a change replaces the pod.
-        ko: 파일에는 컴포넌트의 플래그도 있어요. 고쳐서 저장하면 파드가 교체돼요.
+      - en: When you edit a manifest with vi or nano, saving it replaces the pod.
+        ko: vi나 nano로 매니페스트를 고쳐서 저장하면 파드가 교체돼요.
         when: { moment: typo }
       - en: With a misspelled flag, kube-apiserver exits each time that the kubelet starts it.
         ko: 플래그에 오타가 있으면 kube-apiserver는 시작될 때마다 종료돼요.
@@ -167,17 +185,20 @@ lesson:
       - { command: kubectl get pods, fails: true }
   - id: crictl
     from: { moment: looping, plus: 1s }
-    stop: { moment: looping, plus: 1s }
+    stop: 98s
     clauses:
-      - en: Your pods keep running, but kubectl cannot tell you what is wrong.
-        ko: 애플리케이션 파드는 계속 실행되지만 kubectl로는 원인을 알 수 없어요.
-      - en: On the node, crictl asks the container runtime directly, and the log names the flag.
-        ko: 노드에서 crictl로 컨테이너 런타임에 직접 물어보면 로그에 잘못된 플래그가 나와요.
+      - en: kubectl cannot connect, but on the node, crictl reads the log from the container runtime.
+        ko: kubectl은 연결되지 않지만, 노드에서 crictl로 컨테이너 런타임의 로그를 읽을 수 있어요.
+      - en: We correct the flag, and the server returns. Your own pods never stopped.
+        ko: 플래그를 고치면 서버가 돌아와요. 그동안 애플리케이션 파드는 멈추지 않았어요.
+        when: 98s
     real:
       - command: ssh cp-1 sudo crictl ps -a --name kube-apiserver
         columns: [CONTAINER, STATE, NAME]
+        at: 71s
       - command: ssh cp-1 'sudo crictl logs $(sudo crictl ps -a -q -l --name kube-apiserver)'
         keep: [unknown flag]
+        at: 71s
 summary:
   takeaway:
     en: "The kubelet runs each control plane component from a file in `/etc/kubernetes/manifests`. To stop, configure or repair a component, change its file."

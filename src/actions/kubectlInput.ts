@@ -41,8 +41,16 @@ export const inputAction = defineAction('input', {
   },
   phrases: {
     en: ({ text = '', key, edits }) =>
-      edits ? 'close the editor' : (key ?? `type ${text.slice(0, 80).trim()}`),
+      edits
+        ? edits[0]
+          ? 'save the file'
+          : 'close the editor'
+        : (key ?? `type ${text.slice(0, 80).trim()}`),
     ko: ({ text = '', key, edits }) =>
-      edits ? '편집기 닫기' : (key ?? `${text.slice(0, 80).trim()} 입력`),
+      edits
+        ? edits[0]
+          ? '파일 저장'
+          : '편집기 닫기'
+        : (key ?? `${text.slice(0, 80).trim()} 입력`),
   },
 });

@@ -59,7 +59,7 @@ test('Tab indents, a mistake is explained, and nano saves what :q! left unsaved'
   await expect(editorText(page)).toHaveText('');
   await editor(page).getByRole('button', { name: 'Restore your unsaved changes' }).click();
   await expect(editorText(page)).toContainText('b: 2');
-  for (const key of ['Control+End', 'Shift+Tab', 'Control+x', 'y', 'Enter'])
+  for (const key of ['Control+f', 'b', 'Enter', 'Shift+Tab', 'Control+x', 'y', 'Enter'])
     await page.keyboard.press(key);
   await enter(page, 'cat a.yaml');
   await expect(page.locator('[data-output]').last()).toHaveText(/^a: 1\nb: 2\n$/);

@@ -1,10 +1,10 @@
-/** nano's keys that save, exit, cut and paste, with its questions and messages. */
+/** nano's keys that save, exit, search, cut and paste, with its questions and messages. */
 
 import { type Extension, Prec } from '@codemirror/state';
 import { EditorView, showPanel } from '@codemirror/view';
 import type { EditorBuffer } from './types';
 
-const SHORTCUTS = '^O Write Out   ^X Exit   ^K Cut   ^U Paste';
+const SHORTCUTS = '^O Write Out   ^X Exit   ^F Where Is   ^K Cut   ^U Paste';
 
 export function createNanoKeys(getBuffer: () => EditorBuffer): Extension {
   const dom = Object.assign(document.createElement('div'), {
@@ -13,10 +13,13 @@ export function createNanoKeys(getBuffer: () => EditorBuffer): Extension {
   });
   /** While a question is open, every key is an answer. */
   let answers: Readonly<Record<string, () => void>> | null = null;
-  let [cutText, lastKey] = ['', ''];
+  let [cutText, lastKey, lastQuery] = ['', '', ''];
+  /** Takes the keys that are no answer, while a question asks for text. */
+  let onType: ((key: string) => void) | null = null;
 
   function show(text: string, nextAnswers: typeof answers = null): void {
     dom.textContent = text;
+    onType = null;
     answers = nextAnswers && { ...nextAnswers, '^c': () => show('[ Cancelled ]') };
   }
 
@@ -36,7 +39,25 @@ export function createNanoKeys(getBuffer: () => EditorBuffer): Extension {
           if (shouldQuit) buffer.quit();
         },
       });
+    function find(query: string): void {
+      lastQuery = query;
+      const [text, word] = [view.state.doc.toString().toLowerCase(), query.toLowerCase()];
+      const anchor = [text.indexOf(word, selection.main.head + 1), text.indexOf(word)].find(
+        (at) => at >= 0,
+      );
+      show(anchor === undefined ? `[ "${query}" not found ]` : SHORTCUTS);
+      if (anchor !== undefined) view.dispatch({ selection: { anchor }, scrollIntoView: true });
+    }
+    function askForQuery(query = ''): void {
+      show(`Search${lastQuery && ` [${lastQuery}]`}: ${query}`, {
+        enter: () => find(query || lastQuery),
+        backspace: () => askForQuery(query.slice(0, -1)),
+      });
+      onType = (key) => askForQuery(query + key);
+    }
     return {
+      '^f': askForQuery,
+      '^w': askForQuery,
       '^s': write,
       '^o': () => askForName(false),
       '^x': () =>
@@ -66,7 +87,8 @@ export function createNanoKeys(getBuffer: () => EditorBuffer): Extension {
     const isAsking = answers !== null;
     const command = (answers ?? createCommands(view))[name];
     if (!isAsking && dom.textContent !== SHORTCUTS) show(SHORTCUTS);
-    command?.();
+    if (command) command();
+    else if (key.length === 1 && !ctrlKey) onType?.(key);
     lastKey = name;
     return isAsking || command !== undefined;
   }

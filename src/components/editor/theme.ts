@@ -22,6 +22,8 @@ export const EDITOR_THEME = EditorView.theme({
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.55', fontVariantLigatures: 'none' },
   '.cm-content': { caretColor: 'var(--ink)', padding: '8px 0' },
+  // The rest of a wrapped line must not look like a line that lacks its indentation.
+  '.cm-line': { paddingLeft: 'calc(8ch + 6px)', textIndent: '-8ch' },
   '.cm-gutters': { background: 'var(--panel)', color: 'var(--ink3)', border: 'none' },
   '.cm-activeLineGutter': { background: 'none', color: 'var(--ink)' },
   '.cm-gutter-lint': { width: '1em' },

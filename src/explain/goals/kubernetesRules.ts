@@ -59,8 +59,7 @@ function describeObject(
   const { value } = found;
   if (found.isObjectMissing || (field === undefined && value === undefined))
     return { en: `${object} does not exist.`, ko: `${object} 오브젝트가 없어요.` };
-  if (field === undefined)
-    return { en: `${object} still exists.`, ko: `${object} 오브젝트가 아직 있어요.` };
+  if (field === undefined) return { en: `${object} exists.`, ko: `${object} 오브젝트가 있어요.` };
   const state = /^status\.(?:(ready|available|updated)Replicas|(succeeded))$/.exec(field);
   if (state !== null && name !== '*') return countPods(found, state[1] ?? state[2]);
   if (field === 'status.phase' && value !== undefined)

@@ -82,7 +82,7 @@ export const STALL_TEXTS = {
     ko: '새 파드가 Ready 상태가 될 때까지 롤아웃이 멈춰 있어요.',
   },
   stalled: {
-    en: 'Something holds up the work here. Look at the cluster to find out what.',
+    en: 'The work is stuck here. Look at the cluster to find out why.',
     ko: '여기서 작업이 막혔어요. 클러스터를 살펴보고 원인을 찾아보세요.',
   },
 };

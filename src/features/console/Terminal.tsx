@@ -195,6 +195,7 @@ function Suggestions({ tool }: { tool: ConsoleTool | null }) {
     .filter((line) =>
       orrery.labRules ? line.startsWith(tool) : hasPods || !line.includes('wide'),
     );
+  if (hasMachines && orrery.labRules) lines.splice(1, 0, 'ssh cp-1');
   function run(line: string): void {
     void submitLines(orrery, splitCommands(line, 'kubectl') ?? []);
     // The button goes away. A touch screen would raise its keyboard over the steps.

@@ -11,6 +11,11 @@ import { goToEvent } from '../inspector/chainNavigation';
 import { EntrySteps } from '../steps/EntrySteps';
 import { WholeWords } from '../timeline/SentenceText';
 import { consoleTexts } from './consoleTexts';
+import { FlagReference } from './FlagReference';
+
+/** A table scrolls to keep its columns, but the end of a log line is what matters. */
+const LOG_COMMAND = /\b(logs|journalctl|systemctl status)\b|\/var\/log\//;
+const COMPONENT_HELP = /\bkube(let|-apiserver|-scheduler|-controller-manager) +(-h|--help)\b/;
 
 interface Props {
   readonly entry: TranscriptEntry;
@@ -42,7 +47,7 @@ export const TranscriptItem = memo(
     };
     return (
       <div
-        className="tty-entry"
+        className={`tty-entry ${LOG_COMMAND.test(line) ? 'tty-log' : ''}`}
         style={{ '--output-rows': rows } as CSSProperties}
         data-command={line}
         data-running={entry.isRunning || undefined}
@@ -92,6 +97,7 @@ export const TranscriptItem = memo(
             </span>
           )}
         </Output>
+        {COMPONENT_HELP.test(line) && <FlagReference />}
         {hasSteps && (
           <EntrySteps
             event={entry.savedEvent ?? event}

@@ -7,14 +7,19 @@ import type { Goal, GoalResult, Lab } from '../../scenario/labs/types';
 import { LabText } from './LabText';
 import { useLabTexts } from './labTexts';
 import { type MarkKind, StatusMark } from './StatusMark';
-import type { ChecklistState } from './useChecklist';
+import { type ChecklistState, withLastTrials } from './useChecklist';
 
 export function Goals({ lab, state }: { readonly lab: Lab; readonly state: ChecklistState }) {
   const texts = useLabTexts();
-  const { checklist, judgment, isJudging, actions } = state;
+  const { judgment, lastFailure, isJudging, actions } = state;
+  const checklist = withLastTrials(state);
   // Later goals often fail only because an earlier one does.
   const missed =
-    actions.length > 0 ? judgment?.goals.find(({ status }) => status === 'unmet') : null;
+    actions.length > 0
+      ? (judgment ?? lastFailure)?.goals.find(
+          ({ status }, i) => status === 'unmet' && lab.goals[i]?.because,
+        )
+      : null;
   const root = useRef<HTMLElement>(null);
   // In a small dock, the goals take the place of the task's text once the work has begun.
   useEffect(() => {
@@ -30,6 +35,7 @@ export function Goals({ lab, state }: { readonly lab: Lab; readonly state: Check
             goal={goal}
             result={checklist?.goals[i]}
             hasReason={goal.id === missed?.id}
+            isOld={lastFailure !== null && goal.kind === 'trial'}
           />
         ))}
       </ul>
@@ -67,13 +73,15 @@ function GoalRow({
   goal,
   result,
   hasReason,
+  isOld,
 }: {
   readonly goal: Goal;
   readonly result: GoalResult | undefined;
   readonly hasReason: boolean;
+  readonly isOld: boolean;
 }) {
   const texts = useLabTexts();
-  const { status = 'unchecked', brokenAt, checks = [] } = result ?? {};
+  const { status = 'unchecked', brokenAt, connectionError, checks = [] } = result ?? {};
   const hasFailed = status === 'unmet' && goal.kind !== 'state';
   const marks: Record<typeof status, MarkKind> = {
     met: 'done',
@@ -95,12 +103,18 @@ function GoalRow({
         {notes[goal.kind] !== '' && (
           <small className={hasFailed ? 'failed' : ''}>{notes[goal.kind]}</small>
         )}
-        {failed !== undefined && (
+        {isOld && <small>{texts.lastCheck}</small>}
+        {connectionError && (
+          <div className="labs-found">
+            <code lang="en">{connectionError}</code>
+          </div>
+        )}
+        {failed !== undefined && !connectionError && (
           <div className="labs-found">
             <LabText text={describeFound(failed)} />
           </div>
         )}
-        {hasReason && goal.because && (
+        {hasReason && status !== 'met' && goal.because && (
           <div className="labs-reason">
             <LabText text={goal.because} />
           </div>

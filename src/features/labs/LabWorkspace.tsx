@@ -14,6 +14,7 @@ import {
 import { type Command, type CommandFinder, findCommand, useKeyboard } from '../../hooks/keymap';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { HidesCausesContext } from '../../hooks/viewProps';
 import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
 import { PromptContext } from '../console/promptContext';
 import { runCommand } from '../playback/keyboardCommands';
@@ -136,25 +137,27 @@ function RunningLab({ run, ...props }: LabWorkspaceProps & { readonly run: LabRu
     >
       {replayed !== null && mode !== 'preview' && <ReplayNotice opened={opened} />}
       <PromptContext value={prompt}>
-        <Workspace
-          task={
-            <TaskPane
-              {...{ opened, mode, hasTitle }}
-              isSaved={replayed === null && mode !== 'preview'}
-              state={checklistState}
-              onReveal={setRevealed}
-              onStartOver={run.startOver}
-            >
-              {renderExtra?.(checklistState)}
-            </TaskPane>
-          }
-          menus={<LabMenus opened={opened} onStartOver={run.startOver} />}
-          notices={
-            <LabNotices opened={opened} replayed={replayed} isPreview={mode === 'preview'} />
-          }
-          isBare={isBare}
-          isNested={mode === 'preview'}
-        />
+        <HidesCausesContext value={isBare}>
+          <Workspace
+            task={
+              <TaskPane
+                {...{ opened, mode, hasTitle }}
+                isSaved={replayed === null && mode !== 'preview'}
+                state={checklistState}
+                onReveal={setRevealed}
+                onStartOver={run.startOver}
+              >
+                {renderExtra?.(checklistState)}
+              </TaskPane>
+            }
+            menus={<LabMenus opened={opened} onStartOver={run.startOver} />}
+            notices={
+              <LabNotices opened={opened} replayed={replayed} isPreview={mode === 'preview'} />
+            }
+            isBare={isBare}
+            isNested={mode === 'preview'}
+          />
+        </HidesCausesContext>
       </PromptContext>
       {manifests !== null && <ManifestsDialog request={manifests} />}
     </div>

@@ -5,6 +5,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Hint } from '../../scenario/labs/types';
 import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
+import { FlagReference } from '../console/FlagReference';
 import { LabAnchor } from './AttemptLink';
 import { listAssignedSeeds } from './assignedSeeds';
 import { Words } from './CommandList';
@@ -15,7 +16,7 @@ import { useLabTexts } from './labTexts';
 import { createWork, type SavedWork } from './labWork';
 import { buildLabLink, findUnusedSeed, type OpenedLab } from './openLab';
 import { readWork, updateWork } from './savedWork';
-import { type ChecklistState, countMetGoals } from './useChecklist';
+import { type ChecklistState, countMetGoals, withLastTrials } from './useChecklist';
 
 export type LabMode = 'practice' | 'exam' | 'assignment' | 'preview';
 
@@ -42,7 +43,11 @@ export function TaskPane(props: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const [work, setWork] = useState(() => (isSaved ? readWork : createWork)(key, seed));
   const [debrief, setDebrief] = useState<'solved' | 'requested' | null>(null);
-  const [isFolded, setFolded] = useState(!lab.isGuided && lab.task.en.length > MAX_UNFOLDED_CHARS);
+  const hasMachines = scenario.cluster.kube?.controlPlane !== undefined;
+  // A task on a machine ends with how to get there.
+  const [isFolded, setFolded] = useState(
+    !lab.isGuided && !hasMachines && lab.task.en.length > MAX_UNFOLDED_CHARS,
+  );
   function record(changes: Partial<SavedWork>): void {
     setWork((before) => ({ ...before, ...changes }));
     if (isSaved) updateWork(key, seed, changes);
@@ -64,7 +69,8 @@ export function TaskPane(props: Props) {
   const isRevealed = hasSolution && debrief !== null;
   useEffect(() => onReveal(isRevealed), [onReveal, isRevealed]);
   const Heading = hasTitle && mode !== 'preview' ? 'h1' : 'h2';
-  const { checklist, judgment, isJudging, judge } = state;
+  const { judgment, isJudging, judge } = state;
+  const checklist = withLastTrials(state);
   // The goals do not wait for the picture, so they say when they are ahead of it.
   const isAhead = useOrreryState(({ steps, instant }) => instant.at < (steps.present ?? 0));
   const canRetry = lab.isGuided && judgment?.passed === false && state.actions.length > 0;
@@ -89,6 +95,7 @@ export function TaskPane(props: Props) {
         )}
         {scenario.cluster.lab !== null && lab.draft === undefined && <p>{texts.inMenu}</p>}
         {hasHelp && mode === 'practice' && <LessonLinks ids={lab.lessons} />}
+        {hasMachines && !lab.isGuided && <FlagReference />}
         {isAssigned && !lab.assigned && isSaved && mode === 'practice' && (
           <p>
             {texts.isHomework}{' '}
@@ -108,7 +115,7 @@ export function TaskPane(props: Props) {
         <button
           type="button"
           className="btn primary"
-          hidden={judgment?.passed || canRetry}
+          hidden={judgment?.passed}
           aria-disabled={isJudging}
           onClick={isJudging ? undefined : judge}
         >

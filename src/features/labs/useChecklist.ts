@@ -15,6 +15,8 @@ export interface ChecklistState {
   readonly checklist: Checklist | null;
   /** The result of handing in the actions up to the present; null if they have not been judged. */
   readonly judgment: Checklist | null;
+  /** A failed judgment that later commands have outdated. The student may still be reading it. */
+  readonly lastFailure: Checklist | null;
   /** The actions up to the present. */
   readonly actions: readonly UserAction[];
   readonly isJudging: boolean;
@@ -77,9 +79,11 @@ export function useChecklist(lab: Lab): ChecklistState {
   }, [isDue, isJudged, isJudging, judge]);
 
   const judgment = isJudged ? last.checklist : null;
+  const isContinued = !isJudged && last?.actions.every(({ at }, i) => actions[i]?.at === at);
+  const lastFailure = isContinued && last?.checklist?.passed === false ? last.checklist : null;
   return useMemo(
-    () => ({ checklist: judgment ?? preview, judgment, actions, isJudging, judge }),
-    [judgment, preview, actions, isJudging, judge],
+    () => ({ checklist: judgment ?? preview, judgment, lastFailure, actions, isJudging, judge }),
+    [judgment, lastFailure, preview, actions, isJudging, judge],
   );
 }
 
@@ -113,6 +117,15 @@ function useActionsToPresent(): readonly UserAction[] {
     (state) => state.run?.input.actions.filter(({ at }) => at <= getPresentTime(state)).length ?? 0,
   );
   return useMemo(() => all?.slice(0, count) ?? [], [all, count]);
+}
+
+/** The checklist to show: until the next check, each trial keeps its last result. */
+export function withLastTrials({ checklist, lastFailure }: ChecklistState): Checklist | null {
+  if (checklist === null || lastFailure === null) return checklist;
+  const goals = checklist.goals.map(
+    (goal, i) => (goal.kind === 'trial' && lastFailure.goals[i]) || goal,
+  );
+  return { ...checklist, goals };
 }
 
 export function countMetGoals({ goals }: Checklist): number {

@@ -18,9 +18,10 @@ const en = {
   difference: 'Compare with the live object',
   startOver: 'Start over',
   keyHints: {
-    plain: 'Ctrl Space completes · Ctrl Enter sends · Esc, then Tab leaves · what you type is kept',
-    vim: 'i inserts · Esc, then :wq saves and closes · :q! closes · Esc, then Tab leaves',
-    nano: 'Ctrl O saves · Ctrl X closes · Esc, then Tab leaves',
+    plain:
+      'Ctrl Space completes · Ctrl Enter sends · Esc and Tab go to the buttons · what you type is kept',
+    vim: 'i inserts · Esc, then :wq saves and closes · :q! closes · Esc and Tab go to the buttons',
+    nano: 'Ctrl O saves · Ctrl X closes · Esc and Tab go to the buttons',
   },
   vimKeys: 'Vim keys',
   restoreDraft: 'Restore your unsaved changes',
@@ -75,9 +76,9 @@ const ko: typeof en = {
   startOver: '처음부터',
   keyHints: {
     plain:
-      'Ctrl Space 자동 완성 · Ctrl Enter 보내기 · Esc 다음 Tab 나가기 · 닫아도 입력한 내용은 남아요',
-    vim: 'i 입력 · Esc 다음 :wq 저장하고 닫기 · :q! 닫기 · Esc 다음 Tab 나가기',
-    nano: 'Ctrl O 저장 · Ctrl X 닫기 · Esc 다음 Tab 나가기',
+      'Ctrl Space 자동 완성 · Ctrl Enter 보내기 · Esc 다음 Tab 버튼으로 이동 · 닫아도 입력한 내용은 남아요',
+    vim: 'i 입력 · Esc 다음 :wq 저장하고 닫기 · :q! 닫기 · Esc 다음 Tab 버튼으로 이동',
+    nano: 'Ctrl O 저장 · Ctrl X 닫기 · Esc 다음 Tab 버튼으로 이동',
   },
   vimKeys: 'Vim 키',
   restoreDraft: '저장하지 않은 변경 복원',

@@ -169,7 +169,11 @@ function PanelSwitch() {
   const shown = getStagePanel({ place, run, view });
   if (panels.length < 2) return null;
   return (
-    <fieldset className="stage-switch" aria-label={texts.views}>
+    <fieldset
+      className="stage-switch"
+      data-optional={shown?.name === 'machines' || undefined}
+      aria-label={texts.views}
+    >
       {panels.map((panel) => (
         <button
           key={panel.name}

@@ -3,6 +3,7 @@
 import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/contract';
 import { assert } from '../../sim/kernel/assert';
 import type { Micros } from '../../sim/kernel/types';
+import type { KubectlState } from '../../sim/kubectl/types';
 import { loadComponents } from '../../sim/registry';
 import { getOutcome } from '../outcome';
 import type { RunInput } from '../types';
@@ -107,7 +108,9 @@ export class LabChecker {
     const start = await this.replayer.replay(actions, judged.at);
     const watch = { goals: goal.always.length > 0 ? [goal] : [], from };
     const end = await this.replayer.advance(start, actions, from + goal.trial.duration, watch);
-    return this.readGoal(goal, end);
+    const result = this.readGoal(goal, end);
+    const connectionError = result.status === 'unmet' && findConnectionError(end.world, from);
+    return connectionError ? { ...result, connectionError } : result;
   }
 
   private readGoal({ id, kind, expect, always }: Goal, state: ReplayState): GoalResult {
@@ -122,6 +125,15 @@ export class LabChecker {
     );
     return { id, kind, status: checks.every(({ ok }) => ok) ? 'met' : 'unmet', checks };
   }
+}
+
+function findConnectionError({ entities }: ClusterWorld, from: Micros): string | undefined {
+  const state = entities.get('kubectl/kubectl')?.state as KubectlState | undefined;
+  return state?.commands
+    .flatMap(({ since, failed, output }) => (failed && since >= from ? output.slice(-1) : []))
+    .find((line) =>
+      /Unable to connect|connection.* refused|x509|Unauthorized|logged in/.test(line),
+    );
 }
 
 function toUnchecked({ id, kind }: Goal): GoalResult {

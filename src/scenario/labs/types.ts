@@ -119,6 +119,8 @@ export interface GoalResult {
   readonly checks: readonly CheckResult[];
   /** When `always` first did not hold; absent if it held. */
   readonly brokenAt?: Micros;
+  /** What kubectl printed, if a trial failed without reaching the cluster. */
+  readonly connectionError?: string;
 }
 
 export interface RefusedAction extends TimedAction {

@@ -130,7 +130,7 @@ function layoutFolder(
   }));
   const height = Math.min(54, bounds.height - 5);
   const marks = createFolderMarks({ ...toItem(path), path }, items, { ...bounds, height });
-  const { onePodPerFile, roles } = machinesTexts[lang];
+  const { onePodPerFile, unlisted } = machinesTexts[lang];
   const addLabel = (text: string, x: number, y: number) =>
     measureText(text, 12) <= bounds.width - x &&
     marks.push(
@@ -139,7 +139,7 @@ function layoutFolder(
         { x: bounds.x + x, y: bounds.y + y },
       ),
     );
-  if (files === null && height >= 44) addLabel(roles.unchecked, 44, height / 2 - 6);
+  if (files === null && height >= 44) addLabel(unlisted, 44, height / 2 - 6);
   if (bounds.height - height < 20) return marks;
   onePodPerFile.some((text) => addLabel(text, 30, height + 13));
   const route = [height + 5, bounds.height - 5].map((y) => ({ x: bounds.x + 19, y: bounds.y + y }));

@@ -18,6 +18,7 @@ export const COMPONENT_TONES: Readonly<Record<ComponentName, MapComponent>> = {
 
 export type ComponentRole =
   | 'serving'
+  | 'working'
   | 'leader'
   | 'standby'
   | 'follower'
@@ -173,7 +174,8 @@ function getRole(name: ComponentName, instance: MapInstance, map: MapModel): Com
   if (instance.status !== 'running') return instance.status === 'paused' ? 'paused' : 'starting';
   if (instance.isCutOff) return 'cutOff';
   if (name === 'kube-apiserver') return 'serving';
-  if (instance.isLeading) return 'leader';
+  if (instance.isLeading)
+    return map[COMPONENT_TONES[name]].instances.length > 1 ? 'leader' : 'working';
   if (!map[COMPONENT_TONES[name]].instances.some(({ isLeading }) => isLeading)) return 'noLeader';
   if (!('role' in instance)) return 'standby';
   return instance.role === 'learner' ? 'learner' : 'follower';

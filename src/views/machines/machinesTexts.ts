@@ -17,9 +17,11 @@ const en = {
   youAreHere: 'you are here',
   onePodPerFile: ['one static pod for each file', 'one pod for each file'],
   restarts: (count: number) => `restarts ${count}`,
+  unlisted: 'run ls to see',
   notReady: 'not ready',
   roles: {
     serving: 'serving',
+    working: 'working',
     leader: 'leader',
     standby: 'standby',
     follower: 'follower',
@@ -30,7 +32,7 @@ const en = {
     starting: 'starting',
     noFile: 'no file',
     stopped: 'not running',
-    unchecked: 'not checked yet',
+    unchecked: 'run crictl ps to see',
   },
   explanations: {
     loadBalancer:
@@ -84,9 +86,11 @@ const ko: typeof en = {
   youAreHere: '접속 중',
   onePodPerFile: ['파일마다 스태틱 파드 하나', '파일마다 파드 하나'],
   restarts: (count) => `재시작 ${count}회`,
+  unlisted: 'ls로 확인',
   notReady: '준비 안 됨',
   roles: {
     serving: '요청 처리',
+    working: '동작 중',
     leader: '리더',
     standby: '대기',
     follower: '팔로워',
@@ -97,7 +101,7 @@ const ko: typeof en = {
     starting: '시작 중',
     noFile: '파일 없음',
     stopped: '실행 안 됨',
-    unchecked: '확인 전',
+    unchecked: 'crictl ps로 확인',
   },
   explanations: {
     loadBalancer:

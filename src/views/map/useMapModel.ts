@@ -1,6 +1,6 @@
-import { useMemo, useRef } from 'react';
+import { useContext, useMemo, useRef } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { PanelProps } from '../../hooks/viewProps';
+import { HidesCausesContext, type PanelProps } from '../../hooks/viewProps';
 import { buildMapModel } from './buildMapModel';
 import { concealCauses, concealMachines } from './concealCauses';
 import type { MapModel } from './mapModel';
@@ -27,11 +27,8 @@ export function useMapModel(objects: PanelProps['instant']['objects']): MapModel
 
 /** Whether the student has to find out how the machines are doing. A guided lab has nothing to find. */
 export function useHidesCauses(): boolean {
-  const { labRules } = useOrrery();
+  const hidesCauses = useContext(HidesCausesContext);
   return useOrreryState(
-    ({ run }) =>
-      labRules !== undefined &&
-      !run?.input.scenario.lab?.isGuided &&
-      run?.input.scenario.cluster.kube?.controlPlane !== undefined,
+    ({ run }) => hidesCauses && run?.input.scenario.cluster.kube?.controlPlane !== undefined,
   );
 }
