@@ -239,8 +239,8 @@ lesson:
     stop: { moment: restored }
     answers: true
     clauses:
-      - en: The garbage collector deletes the pods, because their owner is gone. That is cascading deletion.
-        ko: 소유자가 사라진 파드는 가비지 수집기가 삭제해요. 이것이 캐스케이딩 삭제(cascading deletion)예요.
+      - en: The garbage collector deletes the pods, because their owner is gone. `--cascade=orphan` prevents this cascading deletion.
+        ko: 소유자가 사라진 파드는 가비지 수집기가 삭제해요. 이 캐스케이딩 삭제(cascading deletion)는 `--cascade=orphan` 옵션으로 막아요.
         when: { moment: collected }
       - en: The Deployment recreates its ReplicaSet, which creates new pods.
         ko: 디플로이먼트는 레플리카셋을 다시 만들고, 새 파드가 떠요.

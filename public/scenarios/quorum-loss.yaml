@@ -308,8 +308,8 @@ summary:
       ko: 나중에 커밋될 수도 있어요. 재시도하기 전에 키를 읽어 확인하세요.
   task:
     text:
-      en: e2 and e3 have stopped, and their disks are intact. Get a leader again. You can `restart` a `target`, or use `addMember` or `removeMember` with a `member`.
-      ko: e2와 e3이 멈췄고 디스크는 멀쩡해요. 리더가 다시 나오게 하세요. `restart`에는 `target`, `addMember`와 `removeMember`에는 `member` 필드를 적어요.
+      en: e2 and e3 have stopped, and their disks are intact. Get a leader again. Restart a member (`restart` with a `target`), or change the membership, as `etcdctl member add` and `remove` do.
+      ko: e2와 e3이 멈췄고 디스크는 멀쩡해요. 리더가 다시 나오게 하세요. 멤버를 재시작하거나(`restart`와 `target`), `etcdctl member add`, `remove`처럼 멤버 구성을 바꿀 수 있어요.
     start: 8s
     settle: 6s
     timeline:

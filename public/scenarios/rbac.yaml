@@ -185,8 +185,8 @@ lesson:
     from: { moment: nodes-sent }
     stop: { moment: nodes-sent }
     clauses:
-      - en: Nodes belong to no namespace, so the permission to list them goes in a ClusterRole. You grant it with another RoleBinding.
-        ko: 노드는 네임스페이스에 속하지 않아서 조회 권한을 클러스터롤(ClusterRole)에 적어요. 이 클러스터롤을 롤바인딩으로 부여했어요.
+      - en: Nodes belong to no namespace, so the permission to list them goes in a ClusterRole. You try granting it with a RoleBinding.
+        ko: 노드는 네임스페이스에 속하지 않아서 조회 권한을 클러스터롤(ClusterRole)에 적어요. 이 클러스터롤을 롤바인딩으로 부여해 봐요.
     notes:
       en: "If students are stuck, ask: in which namespace does the binding apply, and in which namespace are the nodes?"
       ko: 학생들이 막히면 이렇게 물어보세요. 이 바인딩은 어느 네임스페이스에 적용되고, 노드는 어느 네임스페이스에 있을까요?

@@ -2,7 +2,7 @@
 
 import { LESSON_PATH } from '../../src/features/home/lessonPath';
 import { getLabel, QUESTIONS } from '../../src/features/review/questions/questionBank';
-import { parseHistory } from '../../src/features/review/selfTest';
+import { parseHistory } from '../../src/features/review/testHistory';
 import { expect, expectAccessible, open, test } from './support/test';
 
 test('every summary shows all its lessons and some YAML or commands on one page', async ({

@@ -3,6 +3,7 @@
 import { useOrreryState } from '../../hooks/useOrrery';
 import { getProgress, type HomeChapter } from './homeChapters';
 import { LessonCount, ProgressBar } from './LessonProgress';
+import { COURSE_SLUG } from './lessonPath';
 import { useHomeTranslate } from './texts';
 
 interface Props {
@@ -21,7 +22,12 @@ export function Chapters({ chapters, currentChapters, openChapter, onShow }: Pro
   return (
     <nav className="home-path" aria-label={translate('path.label')}>
       <h2>
-        {translate('path.label')} <small>{translate('path.total', { done, count })}</small>
+        {translate('path.label')} <small>{translate('path.total', { done, count })}</small>{' '}
+        <small>
+          <a className="link" href={`#/self-test/${COURSE_SLUG}`}>
+            {translate('path.test')}
+          </a>
+        </small>
       </h2>
       <ol>
         {chapters.map((chapter) => {

@@ -31,6 +31,7 @@ export function toLessonDigest(scenario: Scenario, run: RunValues): LessonDigest
     }),
   );
   const terms = summary?.terms ?? [];
+  const object = chooseObject(blocks, terms);
   const questions = lesson.flatMap(({ ask }) => (ask && extractShortQuestion(ask.question)) ?? []);
   return {
     id,
@@ -43,7 +44,7 @@ export function toLessonDigest(scenario: Scenario, run: RunValues): LessonDigest
     references: summary?.references ?? [],
     commands: [...new Set(blocks.flatMap(({ command = '' }) => listCommandNames(command)))],
     keywords: listKeywords(scenario, blocks).join(' '),
-    snippets: [chooseObject(blocks, terms), chooseCommand(blocks, terms)].flatMap(
+    snippets: [findRole(object, blocks), object, chooseCommand(blocks, terms)].flatMap(
       (snippet) => snippet ?? [],
     ),
   };
@@ -122,6 +123,19 @@ function chooseObject(
     .toSorted((a, b) => score(b) - score(a))[0];
 }
 
+/** A binding makes sense only beside the role that it names. */
+function findRole(
+  binding: LessonSnippet | undefined,
+  blocks: readonly LessonSnippet[],
+): LessonSnippet | undefined {
+  const toYaml = (block?: LessonSnippet) =>
+    block?.lines.map(({ text }) => `${text}\n`).join('') ?? '';
+  const [, kind, name] = /^roleRef:.*?(kind: \S+\n).*?(name: \S+\n)/ms.exec(toYaml(binding)) ?? [];
+  return kind && name
+    ? blocks.find((block) => [kind, name, 'rules:'].every((part) => toYaml(block).includes(part)))
+    : undefined;
+}
+
 /** True for the commands that nearly every lesson has: listing, applying, a plain get or put. */
 export function isBasicCommand({ command = '' }: LessonSnippet): boolean {
   return /^kubectl (?:get|apply) |^etcdctl (?:--\S+ )*(?:get|put) (?!.* --)/.test(command);
@@ -137,6 +151,8 @@ function chooseCommand(
     lines.every(({ text }) => text.length <= SNIPPET_LIMITS.chars);
   const score = (block: LessonSnippet) =>
     (isBasicCommand(block) ? 0 : 4) +
+    // Creating an object is a lesson's set-up, or repeats its YAML.
+    (block.command?.startsWith('kubectl create ') ? -20 : 0) +
     (fits(block) ? 1 : 0) +
     countTerms({ ...block, lines: [] }, terms) * 2;
   const [best] = blocks.filter(({ command }) => command).toSorted((a, b) => score(b) - score(a));

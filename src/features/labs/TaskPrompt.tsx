@@ -3,12 +3,16 @@
 import './taskPrompt.css';
 import { type KeyboardEvent, useMemo, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatCommand } from '../../scenario/labs/formatCommand';
 import type { Lab } from '../../scenario/labs/types';
 import { changeView } from '../../store/store';
 import { Words } from './CommandList';
 import { useLabTexts } from './labTexts';
 import { performActions } from './performActions';
 import { listChoices, readDraft } from './taskInput';
+
+/** The actions that a short phrase describes. Others are shown as they are typed. */
+const PHRASED_ACTIONS = ['restart', 'crash', 'transfer', 'addMember', 'removeMember', 'promote'];
 
 export default function TaskPrompt({
   lab,
@@ -19,6 +23,7 @@ export default function TaskPrompt({
 }) {
   const orrery = useOrrery();
   const texts = useLabTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
   const choices = useMemo(() => listChoices(lab, Math.floor(Math.random() * 2 ** 32)), [lab]);
   const [canPick] = useState(
     () => !!lab.isGuided && matchMedia('(pointer: coarse), (max-width: 599px)').matches,
@@ -48,9 +53,13 @@ export default function TaskPrompt({
                 void performActions(orrery, lab, [action]);
               }}
             >
-              <code lang="en">
-                <Words line={text} />
-              </code>
+              {PHRASED_ACTIONS.includes(action.do) ? (
+                formatCommand(action, lang)
+              ) : (
+                <code lang="en">
+                  <Words line={text} />
+                </code>
+              )}
             </button>
           ))}
         </fieldset>

@@ -1,6 +1,6 @@
 import '../share/openDialog.css';
 import './progressDialog.css';
-import { useCallback, useEffect, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { Modal } from '../../components/Modal';
 import { saveFile } from '../../components/saveFile';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -8,6 +8,7 @@ import type { LocalizedText } from '../../i18n/text';
 import { readProgress } from '../../store/lessonProgress';
 import type { IncomingInput } from '../../store/view';
 import { importWork, useAllWork } from '../labs/savedWork';
+import { useTestHistory } from '../review/testHistory';
 import { readIncomingFile } from '../share/incomingFile';
 import { formatProgressFile, mergeProgress, parseProgressFile } from './progressFile';
 
@@ -18,7 +19,7 @@ interface Props {
 }
 
 type Outcome =
-  | { readonly changed: number; readonly changedLabs: number }
+  | { readonly changed: number; readonly changedLabs: number; readonly addedQuestions: number }
   | { readonly name: string; readonly problem: LocalizedText };
 
 /** Exports the progress in lessons and labs to a file, and merges such a file into it. */
@@ -37,21 +38,23 @@ export default function ProgressDialog({ incoming, onClose }: Props) {
   const countLabs = (list: typeof labs) => new Set(list.map(({ lab }) => lab)).size;
   const solvedLabs = countLabs(labs.filter(({ isSolved }) => isSolved));
   const [outcome, setOutcome] = useState<Outcome | null>(null);
-  const importFile = useCallback(
-    ({ name, text }: IncomingInput) => {
-      const parsed = parseProgressFile(text);
-      if ('problem' in parsed) return setOutcome({ name, problem: parsed.problem });
-      const before = mergeProgress(store.getState().lessonProgress, stored);
-      const lessonProgress = mergeProgress(before, parsed.progress);
-      store.setState({ lessonProgress });
-      setOutcome({
-        changed: lessonProgress.filter((visit) => !before.includes(visit)).length,
-        changedLabs: importWork(parsed.labs ?? []),
-      });
-    },
-    [store, stored],
-  );
-  useEffect(() => incoming && importFile(incoming), [incoming, importFile]);
+  const [{ missed, latest }, writeHistory] = useTestHistory();
+  function importFile({ name, text }: IncomingInput) {
+    const parsed = parseProgressFile(text);
+    if ('problem' in parsed) return setOutcome({ name, problem: parsed.problem });
+    const before = mergeProgress(store.getState().lessonProgress, stored);
+    const lessonProgress = mergeProgress(before, parsed.progress);
+    store.setState({ lessonProgress });
+    const added = [...new Set(parsed.missedQuestions)].filter((id) => !missed.includes(id));
+    if (added.length > 0) writeHistory({ missed: [...missed, ...added], latest });
+    setOutcome({
+      addedQuestions: added.length,
+      changed: lessonProgress.filter((visit) => !before.includes(visit)).length,
+      changedLabs: importWork(parsed.labs ?? []),
+    });
+  }
+  const onIncoming = useEffectEvent(importFile);
+  useEffect(() => incoming && onIncoming(incoming), [incoming]);
   return (
     <Modal className="open-dialog progress-dialog" labelledBy="progress-title" onClose={onClose}>
       {(close) => (
@@ -69,11 +72,11 @@ export default function ProgressDialog({ incoming, onClose }: Props) {
             <button
               type="button"
               className="btn"
-              disabled={progress.length + labs.length === 0}
+              disabled={progress.length + labs.length + missed.length === 0}
               onClick={() =>
                 saveFile(
                   `orrery-progress-${new Date().toISOString().slice(0, 10)}.json`,
-                  formatProgressFile(progress, labs),
+                  formatProgressFile(progress, labs, missed),
                   'application/json',
                 )
               }
@@ -97,9 +100,10 @@ export default function ProgressDialog({ incoming, onClose }: Props) {
             {outcome !== null &&
               'changed' in outcome &&
               [
-                (outcome.changed > 0 || outcome.changedLabs === 0) &&
+                (outcome.changed > 0 || outcome.changedLabs + outcome.addedQuestions === 0) &&
                   labels.imported(outcome.changed),
                 outcome.changedLabs > 0 && labels.importedLabs(outcome.changedLabs),
+                outcome.addedQuestions > 0 && labels.importedQuestions(outcome.addedQuestions),
               ]
                 .filter(Boolean)
                 .join(' ')}
@@ -123,6 +127,8 @@ const en = {
   labCount: (solved: number, started: number) =>
     `${solved} ${solved === 1 ? 'lab' : 'labs'} solved, ${started} in progress.`,
   importedLabs: (count: number) => `Imported work on ${count} ${count === 1 ? 'lab' : 'labs'}.`,
+  importedQuestions: (count: number) =>
+    `Imported ${count} missed ${count === 1 ? 'question' : 'questions'}.`,
   about:
     'Progress is stored only in this browser. Export it to keep a copy or to continue on another device. Importing adds to your progress and removes nothing.',
   export: 'Export',
@@ -140,6 +146,7 @@ const ko: typeof en = {
   count: (finished, started) => `완료한 레슨 ${finished}개, 진행 중인 레슨 ${started}개`,
   labCount: (solved, started) => `해결한 실습 ${solved}개, 진행 중인 실습 ${started}개`,
   importedLabs: (count) => `실습 ${count}개의 작업을 가져왔어요.`,
+  importedQuestions: (count) => `틀린 문제 ${count}개를 가져왔어요.`,
   about:
     '진도는 이 브라우저에만 저장돼요. 파일로 내보내면 보관하거나 다른 기기에서 이어 볼 수 있어요. 가져온 진도는 지금 진도에 합쳐지고, 아무것도 지워지지 않아요.',
   export: '내보내기',

@@ -10,6 +10,7 @@ const VERSION = 1;
 export function formatProgressFile(
   progress: LessonProgress,
   labs: readonly SavedWork[] = [],
+  missedQuestions: readonly string[] = [],
 ): string {
   const lessons = progress.map(({ lesson, step, stepId, isFinished }) => ({
     lesson,
@@ -17,7 +18,13 @@ export function formatProgressFile(
     stepId,
     isFinished,
   }));
-  const file = { format: FORMAT, version: VERSION, lessons, ...(labs.length > 0 && { labs }) };
+  const file = {
+    format: FORMAT,
+    version: VERSION,
+    lessons,
+    ...(labs.length > 0 && { labs }),
+    ...(missedQuestions.length > 0 && { missedQuestions }),
+  };
   return `${JSON.stringify(file, null, 2)}\n`;
 }
 
@@ -27,7 +34,11 @@ export function isProgressText(text: string): boolean {
 }
 
 export type ParsedProgress =
-  | { readonly progress: LessonProgress; readonly labs?: readonly SavedWork[] }
+  | {
+      readonly progress: LessonProgress;
+      readonly labs?: readonly SavedWork[];
+      readonly missedQuestions?: readonly string[];
+    }
   | { readonly problem: LocalizedText };
 
 /** Accepts the whole file or nothing. Lessons that this version does not have are kept. */
@@ -44,7 +55,7 @@ export function parseProgressFile(text: string): ParsedProgress {
     );
   }
   if (!isRecord(document) || document.format !== FORMAT) return { problem: NOT_PROGRESS };
-  const { version, lessons, labs = [] } = document;
+  const { version, lessons, labs = [], missedQuestions = [] } = document;
   if (typeof version === 'number' && version > VERSION) return { problem: NEWER_VERSION };
   if (version !== VERSION)
     return createFieldProblem('version', { en: `${VERSION}`, ko: `숫자 ${VERSION}` });
@@ -62,9 +73,15 @@ export function parseProgressFile(text: string): ParsedProgress {
     const invalid = findInvalidWorkField(entry);
     if (invalid) return createFieldProblem(`labs[${index}].${invalid.name}`, invalid.expected);
   }
+  if (!Array.isArray(missedQuestions) || missedQuestions.some((id) => typeof id !== 'string'))
+    return createFieldProblem('missedQuestions', {
+      en: 'a list of question ids',
+      ko: '문제 ID 목록',
+    });
   return {
     progress: mergeProgress([], visits),
     ...(labs.length > 0 && { labs: labs.flatMap((entry) => toSavedWork(entry) ?? []) }),
+    ...(missedQuestions.length > 0 && { missedQuestions }),
   };
 }
 

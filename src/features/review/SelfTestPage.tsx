@@ -4,7 +4,6 @@ import './selfTest.css';
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { useStoredText } from '../../components/storedText';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { COURSE_SLUG } from '../home/lessonPath';
 import { ReviewBar, useChapter } from './ReviewBar';
@@ -13,13 +12,13 @@ import { reviewTexts } from './reviewTexts';
 import {
   createSelfTest,
   getCurrentQuestion,
-  parseHistory,
   recordChoice,
   type SelfTest,
   type TestQuestion,
   updateMissed,
 } from './selfTest';
 import { TestQuestionView } from './TestQuestionView';
+import { useTestHistory } from './testHistory';
 
 interface OpenTest {
   readonly test: SelfTest;
@@ -34,8 +33,7 @@ export default function SelfTestPage() {
   const slug = chapter?.slug ?? COURSE_SLUG;
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = reviewTexts[lang];
-  const [historyText, writeHistory] = useStoredText('localStorage', 'orrery.selfTests', '');
-  const { missed, latest } = parseHistory(historyText);
+  const [{ missed, latest }, writeHistory] = useTestHistory();
   const open = useStore(testStore)[slug];
   const show = (test: SelfTest, choice: string | null = null) =>
     testStore.setState({ [slug]: { test, choice } });
@@ -43,9 +41,7 @@ export default function SelfTestPage() {
   function start(): void {
     const test = createSelfTest(chapter, missed, latest[slug] ?? [], Math.random);
     show(test);
-    writeHistory(
-      JSON.stringify({ missed, latest: { ...latest, [slug]: test.map(({ id }) => id) } }),
-    );
+    writeHistory({ missed, latest: { ...latest, [slug]: test.map(({ id }) => id) } });
   }
   useEffect(() => {
     if (testStore.getState()[slug] === undefined) start();
@@ -96,9 +92,7 @@ export default function SelfTestPage() {
             choice={open.choice}
             onChoose={(choice) => {
               show(test, choice);
-              writeHistory(
-                JSON.stringify({ missed: updateMissed(missed, question, choice), latest }),
-              );
+              writeHistory({ missed: updateMissed(missed, question, choice), latest });
             }}
             onContinue={(choice) => show(recordChoice(test, choice, Math.random))}
           />

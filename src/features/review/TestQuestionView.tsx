@@ -18,7 +18,7 @@ interface Props {
 export function TestQuestionView({ question, choice, onChoose, onContinue }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = reviewTexts[lang];
-  const { prompt, listing, options, answer, topic } = question;
+  const { prompt, listing, options, answer, reason, topic } = question;
   const heading = useRef<HTMLHeadingElement>(null);
   const next = useRef<HTMLButtonElement>(null);
   // The focused button is disabled by a choice, and removed with its question.
@@ -54,7 +54,7 @@ export function TestQuestionView({ question, choice, onChoose, onContinue }: Pro
             <b>
               {choice === answer ? labels.correct : labels.answer(getLabel(question, answer)[lang])}
             </b>{' '}
-            {topic.rule[lang]}
+            {reason?.[lang]} {topic.rule[lang]}
           </>
         )}
       </p>

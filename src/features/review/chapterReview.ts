@@ -40,12 +40,19 @@ export function rankSnippets(lessons: readonly ChapterLesson[]): readonly Lesson
     const terms = lesson.terms.map(({ name }) => name);
     return lesson.snippets.map((snippet) => ({
       ...snippet,
+      lesson: lesson.id,
       hasTerm: countTerms(snippet, terms) > 0,
     }));
   });
   const objects = uniqueBy(
     snippets
       .filter(({ command }) => command === undefined)
+      // Lessons reuse names, and a fragment of one object would be taken for its namesake.
+      .filter(
+        ({ heading, lines }, _, all) =>
+          !heading.startsWith('Role ') ||
+          !all.some((other) => other.heading === heading && other.lines.length > lines.length),
+      )
       .toSorted((a, b) => Number(b.hasTerm) - Number(a.hasTerm)),
     ({ lines }) => lines.map(({ text }) => text).join(),
   );
@@ -55,8 +62,12 @@ export function rankSnippets(lessons: readonly ChapterLesson[]): readonly Lesson
       .toSorted((a, b) => Number(isBasicCommand(a)) - Number(isBasicCommand(b))),
     ({ command = '' }) => listCommandNames(command).join(),
   );
+  // A role stays beside its binding.
+  const groups = uniqueBy(objects, ({ lesson }) => lesson).map(({ lesson }) =>
+    objects.filter((object) => object.lesson === lesson),
+  );
   return snippets
-    .flatMap((_, i) => [objects[i] ?? [], commands[i] ?? []].flat())
+    .flatMap((_, i) => [groups[i] ?? [], commands[i] ?? []].flat())
     .toSorted((a, b) => Number(a.isSimulated) - Number(b.isSimulated));
 }
 

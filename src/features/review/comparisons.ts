@@ -40,13 +40,15 @@ function yesNo(name: LocalizedText, yes: LocalizedText, no: LocalizedText): Colu
   return { name, describe: ({ en }) => (en === 'Yes' ? yes : no) };
 }
 
+// biome-ignore format: a table, one line for each case
 const STAGES = [
-  ['Authentication', '인증', 'an unknown token', '알 수 없는 토큰', 'stranger/80/5/shop'],
-  ['Authorization', '인가', 'a missing permission', '권한 없음', 'reader/80/5/shop'],
-  ['Validation', '유효성 검사', 'an invalid field', '잘못된 필드', 'writer/80000/5/shop'],
-  ['Validating admission', '검증 어드미션', 'an exceeded quota', '쿼터 초과', 'writer/80/1/shop'],
-  ['Storage', '저장', 'a name that is taken', '이미 있는 이름', 'writer/80/5/web'],
-  ['Storage', '저장', 'a new, valid object', '올바른 새 오브젝트', 'writer/80/5/shop'],
+  ['Authentication', '인증', 'an unknown token', '알 수 없는 토큰', 'status/stranger/80/5/shop'],
+  ['Authorization', '인가', 'a missing permission', '권한 없음', 'status/reader/80/5/shop'],
+  ['Mutating admission', '변형 어드미션', 'an unknown ServiceAccount', '없는 서비스어카운트', 'admission/robot/80'],
+  ['Validation', '요청 검증', 'an invalid field', '잘못된 필드', 'status/writer/80000/5/shop'],
+  ['Validating admission', '검증 어드미션', 'an exceeded quota', '쿼터 초과', 'status/writer/80/1/shop'],
+  ['Storage', '저장', 'a name that is taken', '이미 있는 이름', 'status/writer/80/5/web'],
+  ['Storage', '저장', 'a new, valid object', '올바른 새 오브젝트', 'status/writer/80/5/shop'],
 ] as const;
 
 const KOREAN_NAMES: Readonly<Record<string, string>> = {
@@ -128,8 +130,8 @@ export const COMPARISONS: readonly Comparison[] = [
     columns: [
       {
         name: text(
-          'Pods on 4 nodes (size 2, if it has one)',
-          '노드 4개의 파드 수 (지정 가능하면 2)',
+          'Pods on 4 nodes (replicas or parallelism: 2)',
+          '노드 4개의 파드 수 (replicas 또는 parallelism: 2)',
         ),
         describe: ({ en }) =>
           en === '4'
@@ -174,7 +176,7 @@ export const COMPARISONS: readonly Comparison[] = [
       row(
         text(`${en}: ${caseEn}`, `${ko}: ${caseKo}`),
         text(`${en} answers ${caseEn}`, `${ko} 단계는 ${caseKo}에`),
-        [`status/${id}`],
+        [id],
       ),
     ),
   },
@@ -183,18 +185,24 @@ export const COMPARISONS: readonly Comparison[] = [
     chapters: ['etcd'],
     subject: 'how many tolerate 몇 허용',
     rowHeading: text('Members', '멤버 수'),
-    columns: FAILURE_COUNTS.map((down) =>
-      yesNo(
-        text(`${down} down`, `${down}개 장애`),
-        text(`commits with ${down} down`, `${down}개 장애를 견뎌요`),
-        text(`has no quorum with ${down} down`, `${down}개 장애에는 쿼럼을 잃어요`),
+    columns: [
+      {
+        name: text('Quorum: ⌊n/2⌋ + 1', '쿼럼: ⌊n/2⌋ + 1'),
+        describe: ({ en }) => text(`has a quorum of ${en}`, `쿼럼이 ${en}개예요`),
+      },
+      ...FAILURE_COUNTS.map((down) =>
+        yesNo(
+          text(`${down} down`, `${down}개 장애`),
+          text(`commits with ${down} down`, `${down}개 장애를 견뎌요`),
+          text(`has no quorum with ${down} down`, `${down}개 장애에는 쿼럼을 잃어요`),
+        ),
       ),
-    ),
+    ],
     rows: MEMBER_COUNTS.map((members) =>
       row(
         text(`${members}`),
         text(`A ${members}-member etcd cluster`, `멤버가 ${members}개인 etcd는`),
-        FAILURE_COUNTS.map((down) => `commit/${members}/${down}`),
+        [`quorum-size/${members}`, ...FAILURE_COUNTS.map((down) => `commit/${members}/${down}`)],
       ),
     ),
   },

@@ -1,6 +1,5 @@
 /** Draws a self-test from the question bank, and keeps its order and score. */
 
-import * as v from 'valibot';
 import { type Chapter, getChapterLessons, LESSON_PATH } from '../home/lessonPath';
 import { QUESTIONS, type Question } from './questions/questionBank';
 
@@ -12,29 +11,11 @@ export interface TestQuestion extends Question {
 
 export type SelfTest = readonly TestQuestion[];
 
-const historySchema = v.object({
-  /** The ids of the questions to ask again, oldest first. */
-  missed: v.array(v.string()),
-  /** The ids in the latest test of each chapter, and of the course. */
-  latest: v.record(v.string(), v.array(v.string())),
-});
-
-export type TestHistory = v.InferOutput<typeof historySchema>;
-
 const CHAPTER_LENGTH = 8;
 const COURSE_QUESTIONS_PER_CHAPTER = 2;
 const MAX_OPTIONS = 4;
 /** The share of a test that may come from the test before. */
 const MAX_REPEATED_SHARE = 0.2;
-
-/** A damaged history counts as an empty one. */
-export function parseHistory(text: string): TestHistory {
-  try {
-    return v.parse(historySchema, JSON.parse(text));
-  } catch {
-    return { missed: [], latest: {} };
-  }
-}
 
 /** Without a chapter, the test covers the course. Missed questions make up at most half of it. */
 export function createSelfTest(
@@ -71,7 +52,7 @@ function listQuestions(chapter: Chapter): Question[] {
   return QUESTIONS.filter(({ topic }) => lessons.includes(topic.lesson));
 }
 
-/** Topics take turns, and so do the answers within a topic, so that no option is a better guess. */
+/** Lessons take turns, as do their topics and each topic's answers, so no option is a better guess. */
 function orderEvenly(questions: readonly Question[], random: () => number): Question[] {
   const group = (list: readonly Question[], getKey: (question: Question) => string) =>
     shuffle([...new Set(list.map(getKey))], random).map((key) =>
@@ -79,8 +60,11 @@ function orderEvenly(questions: readonly Question[], random: () => number): Ques
     );
   const interleave = (groups: readonly Question[][]) =>
     groups.flat().flatMap((_, turn) => groups.flatMap((list) => list[turn] ?? []));
-  const topics = group(shuffle(questions, random), ({ topic }) => topic.id);
-  return interleave(topics.map((list) => interleave(group(list, ({ answer }) => answer))));
+  const orderTopic = (list: readonly Question[]) => interleave(group(list, ({ answer }) => answer));
+  const lessons = group(shuffle(questions, random), ({ topic }) => topic.lesson);
+  return interleave(
+    lessons.map((list) => interleave(group(list, ({ topic }) => topic.id).map(orderTopic))),
+  );
 }
 
 /** Each wrong option is the answer to another question of the topic. */

@@ -14,7 +14,7 @@ const en = {
   skipWait: 'Skip the wait',
   skipping: 'Letting the time pass…',
   fold: 'Hide',
-  invitation: 'Type a command, and watch what each component does.',
+  invitation: 'Make a change, and watch what each component does.',
 };
 
 const ko: typeof en = {
@@ -31,7 +31,7 @@ const ko: typeof en = {
   skipWait: '대기 건너뛰기',
   skipping: '시간을 진행하는 중…',
   fold: '접기',
-  invitation: '명령을 입력하고 각 컴포넌트가 하는 일을 살펴보세요.',
+  invitation: '클러스터를 바꾸고 각 컴포넌트가 하는 일을 살펴보세요.',
 };
 
 export const stepsTexts = { en, ko };

@@ -174,8 +174,8 @@ export const CLUSTER_TERMS: readonly GlossaryEntry[] = [
   {
     name: { en: 'authorization', ko: '인가' },
     definition: {
-      en: 'decides whether the user may make the request. A denial is 403 Forbidden.',
-      ko: '사용자에게 그 요청을 할 권한이 있는지 확인해요. 없으면 403 Forbidden이에요.',
+      en: 'decides, after authentication, whether the user may make the request. A denial is 403 Forbidden.',
+      ko: '인증으로 누구인지 확인한 사용자에게 그 요청을 할 권한이 있는지 확인해요. 없으면 403 Forbidden이에요.',
     },
     lesson: 'rejected',
   },

@@ -63,8 +63,8 @@ export const CONSENSUS_TERMS: readonly GlossaryEntry[] = [
   {
     name: { en: 'leader', ko: '리더' },
     definition: {
-      en: 'orders all writes and replicates them to the followers.',
-      ko: '모든 쓰기의 순서를 정하고 팔로워에게 복제해요.',
+      en: 'orders all writes and replicates them to the followers. If etcd’s leader fails, writes pause until a majority votes for a new one.',
+      ko: '모든 쓰기의 순서를 정하고 팔로워에게 복제해요. etcd 리더에 장애가 나면 과반수가 새 리더를 선출할 때까지 쓰기가 멈춰요.',
     },
     lesson: 'first-election',
     topic: 'etcd',
@@ -157,8 +157,8 @@ export const CONSENSUS_TERMS: readonly GlossaryEntry[] = [
   {
     name: { en: 'quorum', ko: '쿼럼' },
     definition: {
-      en: 'is the number of members that must agree: in etcd, a majority.',
-      ko: '결정에 필요한 멤버 수(정족수)예요. etcd에서는 과반수예요.',
+      en: 'is the number of members that must agree: in etcd, a majority. The formula for n members is ⌊n/2⌋ + 1.',
+      ko: '결정에 필요한 멤버 수(정족수)예요. etcd에서는 과반수예요. 멤버가 n개일 때 계산 공식은 ⌊n/2⌋ + 1이에요.',
     },
     lesson: 'quorum-loss',
     aliases: ['정족수'],

@@ -229,8 +229,8 @@ export const CONTROLLER_TERMS: readonly GlossaryEntry[] = [
   {
     name: { en: 'garbage collector', ko: '가비지 수집기' },
     definition: {
-      en: 'deletes objects whose owners no longer exist.',
-      ko: '소유자가 사라진 오브젝트를 삭제해요.',
+      en: 'deletes objects whose owners no longer exist. With --cascade=background, the default, the owner is deleted first; with foreground, last. With orphan, its dependents stay.',
+      ko: '소유자가 사라진 오브젝트를 삭제해요. 기본값인 --cascade=background는 소유자를 먼저, foreground는 마지막에 삭제해요. orphan은 종속 오브젝트를 남겨요.',
     },
     lesson: 'deployments',
     aliases: ['garbage collection', '가비지 수집', '가비지 컬렉터'],

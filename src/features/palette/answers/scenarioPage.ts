@@ -8,14 +8,21 @@ import type { Passage, SearchPage } from './passages';
 
 export function toLessonPage(scenario: Scenario, run: RunValues): SearchPage {
   const { id, title, description, question, lesson, summary } = scenario;
-  const steps = lesson.flatMap(({ id: step = '', say }, i): Passage | [] => {
+  const steps = lesson.flatMap(({ id: step = '', say, ask }, i): Passage | [] => {
+    // A question's set-up may describe a mistake, which would read as a fact on its own.
+    if (ask) return [];
     const facts = run.steps[i] ?? {};
     const text = findMatchingVariant(say, facts)?.text;
     const keywords = (run.real[i] ?? []).flatMap(({ command }) => command ?? []).join(' ');
     return text === undefined ? [] : { ...fillFacts(text, facts), step, keywords };
   });
   const subject = [title.en, title.ko, question?.en, question?.ko].join(' ');
-  const closing = [summary?.takeaway, summary?.misconception?.correction].flatMap((text) =>
+  const myth = summary?.misconception;
+  const correction = myth && {
+    en: `Myth: “${myth.claim.en}” ${myth.correction.en}`,
+    ko: `오해: “${myth.claim.ko}” ${myth.correction.ko}`,
+  };
+  const closing = [summary?.takeaway, correction].flatMap((text) =>
     text === undefined ? [] : { ...fillFacts(text, run.summary), step: SUMMARY_STEP_ID, subject },
   );
   return {

@@ -17,6 +17,10 @@ const commit: Topic = {
     .filter(([members, down]) => down <= members)
     .map(([members, down]) => ({
       parameters: [members, down],
+      reason: text(
+        `That leaves ${members - down} of ${members}.`,
+        `${members}개 중 ${members - down}개가 남아요.`,
+      ),
       prompt: text(
         `A ${members}-member etcd cluster has ${down} down. After time for an election, does a write commit?`,
         `etcd 멤버 ${members}개 중 ${down}개가 멈췄어요. 리더를 선출할 시간이 지난 뒤, 쓰기는 커밋될까요?`,
@@ -33,6 +37,64 @@ const commit: Topic = {
       },
       readAnswer: (get) => get('clients.c1.ok') === 1,
     })),
+};
+
+const quorumSize: Topic = {
+  id: 'quorum-size',
+  lesson: 'first-election',
+  rule: text(
+    'The quorum of n voting members is n/2, rounded down, plus 1.',
+    '투표 멤버가 n개이면 쿼럼은 n/2를 내림하고 1을 더한 수예요.',
+  ),
+  variants: MEMBER_COUNTS.map((members) => ({
+    parameters: [members],
+    prompt: text(
+      `How many votes, with its own, does a candidate need in a ${members}-member etcd cluster?`,
+      `멤버가 ${members}개인 etcd에서 후보는 자기 표를 포함해 몇 표가 필요할까요?`,
+    ),
+    experiment: { cluster: { etcd: { members } }, timeline: [], seconds: 4 },
+    readAnswer: (get) => get('etcd.quorum'),
+  })),
+};
+
+const revisions: Topic = {
+  id: 'revisions',
+  lesson: 'revisions-watch',
+  rule: text(
+    'Each write adds 1 to the revision of the whole store, so these are revisions 2, 3 and 4. After a compaction, earlier revisions cannot be read or watched.',
+    '쓰기마다 저장소 전체의 리비전이 1씩 늘어서 세 쓰기는 리비전 2, 3, 4예요. 컴팩션한 리비전보다 앞선 리비전은 읽거나 워치할 수 없어요.',
+  ),
+  labels: { red: text('red'), blue: text('blue'), compacted: text('An error', '오류') },
+  variants: combine([2, 3, 4], [2, 3, 4]).map(([compacted, revision]) => {
+    const lines = [
+      'put color red',
+      'put size big',
+      'put color blue',
+      `compaction ${compacted}`,
+      `get color --rev=${revision}`,
+    ];
+    return {
+      parameters: [compacted, revision],
+      prompt: text(
+        'An empty etcd is at revision 1. What does the last command return?',
+        '빈 etcd의 리비전은 1이에요. 마지막 명령의 결과는 무엇일까요?',
+      ),
+      listing: lines.map((line) => `$ etcdctl ${line}`).join('\n'),
+      experiment: {
+        cluster: { etcd: { members: 1 }, clients: [{ name: 'c1' }] },
+        timeline: lines.map((command, i) => ({
+          at: `${3 + i}s`,
+          do: 'etcdctl',
+          client: 'c1',
+          member: 'e1',
+          command,
+        })),
+        seconds: 8,
+      },
+      readAnswer: (get) =>
+        /\b(?:red|blue|compacted)\b/.exec(String(get('clients.c1.last.text')))?.[0],
+    };
+  }),
 };
 
 function partition(prefix: string, count: number, firstSize: number) {
@@ -192,4 +254,4 @@ const pacelc: Topic = {
   ),
 };
 
-export const REPLICATION_TOPICS = [commit, read, quorums, cap, pacelc];
+export const REPLICATION_TOPICS = [commit, quorumSize, revisions, read, quorums, cap, pacelc];

@@ -20,6 +20,8 @@ export interface Variant {
   readonly prompt: LocalizedText;
   /** A manifest or a list of nodes, shown under the prompt. */
   readonly listing?: string;
+  /** What matters in this case. Shown after an answer, before the topic's rule. */
+  readonly reason?: LocalizedText;
   readonly experiment: Experiment;
   /** The second that it asks about. The default is the end. */
   readonly at?: number;

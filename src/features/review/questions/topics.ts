@@ -1,6 +1,8 @@
 /** Every variant of every topic, before its answer is known. */
 
 import { FAILURE_TOPICS } from './failures';
+import { OBJECT_TOPICS } from './objects';
+import { POD_RULE_TOPICS } from './podRules';
 import { REPLICATION_TOPICS } from './replication';
 import { REQUEST_TOPICS } from './requests';
 import { SCHEDULING_TOPICS } from './scheduling';
@@ -12,6 +14,8 @@ export const VARIANTS = [
   ...FAILURE_TOPICS,
   ...REQUEST_TOPICS,
   ...REPLICATION_TOPICS,
+  ...OBJECT_TOPICS,
+  ...POD_RULE_TOPICS,
 ].flatMap((topic) =>
   topic.variants.map((variant) => ({
     ...variant,

@@ -12,6 +12,14 @@ import { combine, type Topic, text, YES_NO } from './topic';
 
 export const WORKLOAD_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job'];
 
+function describeBound(replicas: number, [field, value]: [string, string | number]) {
+  const amount =
+    typeof value === 'number'
+      ? value
+      : `${value} × ${replicas} = ${(Number.parseInt(value, 10) * replicas) / 100}`;
+  return text(`Here ${field} decides: ${amount}.`, `여기서는 ${field} 값(${amount})이 기준이에요.`);
+}
+
 const rollout: Topic = {
   id: 'rollout',
   lesson: 'rollout',
@@ -22,6 +30,10 @@ const rollout: Topic = {
   variants: combine([4, 5], [1, '30%'], [0, '30%', 2], ['active', 'ready']).map(
     ([replicas, maxSurge, maxUnavailable, state]) => ({
       parameters: [replicas, maxSurge, maxUnavailable, state],
+      reason: describeBound(
+        replicas,
+        state === 'ready' ? ['maxUnavailable', maxUnavailable] : ['maxSurge', maxSurge],
+      ),
       prompt: text(
         `This Deployment gets an image that cannot be pulled. When the rollout stalls, how many pods ${state === 'ready' ? 'are ready' : 'exist, old and new together'}?`,
         `이 디플로이먼트의 이미지를 받을 수 없는 이미지로 바꿨어요. 롤아웃이 멈췄을 때 ${state === 'ready' ? '준비된 파드는' : '이전 파드와 새 파드는 모두'} 몇 개일까요?`,

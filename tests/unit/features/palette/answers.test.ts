@@ -63,6 +63,17 @@ test.each(['what is the', 'qqqzzzxxx', '((*', ''])('"%s" finds nothing', (questi
   expect(findAnswers(question)).toEqual([]);
 });
 
+test.each([
+  ['quorum formula', /n\/2/],
+  ['etcd 쿼럼 계산', /n\/2/],
+  ['foreground background deletion', /with foreground, last/],
+  ['what happens if etcd leader dies', /votes for a new one/],
+  ['인증 인가 차이', /whether the user may/],
+  ['level triggered vs edge triggered', /edge-triggered/],
+])('"%s" is answered', (question, answer) => {
+  expect(listFirstThree(question).join('\n')).toMatch(answer);
+});
+
 test('a lab’s cause is not indexed', () => {
   for (const lab of labs) expect(JSON.stringify(toLabPage(lab))).not.toContain(lab.lab?.cause.en);
 });

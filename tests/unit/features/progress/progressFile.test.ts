@@ -31,6 +31,14 @@ test('imported steps replace the stored ones, and what another tab stored stays'
   expect(readProgress(getStorage)).toEqual([visit('c', 4), visit('a', 5), visit('b', 6)]);
 });
 
+test('missed questions travel in the file', () => {
+  const missedQuestions = ['commit/4/2'];
+  expect(parseProgressFile(formatProgressFile([], [], missedQuestions))).toEqual({
+    progress: [],
+    missedQuestions,
+  });
+});
+
 test.each([
   ['a byte order mark', `\ufeff${FILE}`],
   ['Windows line ends', FILE.replaceAll('\n', '\r\n')],
@@ -46,6 +54,7 @@ test.each([
   ['', 'not an Orrery progress file'],
   ['apiVersion: orrery/v1', 'not an Orrery progress file'],
   ['["orrery-progress"]', 'not an Orrery progress file'],
+  [FILE.replace('{', '{"missedQuestions": [3],'), 'missedQuestions must be a list'],
   [FILE.slice(0, 90), 'not valid JSON'],
   [FILE.replace('"version": 1', '"version": 2'), 'A newer version'],
   [FILE.replace('"version": 1', '"version": "1"'), 'version must be 1'],

@@ -124,3 +124,13 @@ test("a summary marks Orrery's own notation, and prefers `snapshot save` to a pl
   const commands = snippets.flatMap(({ command }) => command ?? []);
   expect(commands.find((line) => / snapshot save | put x /.test(line))).toContain('snapshot save');
 });
+
+test('a summary shows a binding after its own role, and how to test it', () => {
+  const snippets = LESSON_PATH.filter(({ slug }) => slug === 'apiserver').flatMap((chapter) =>
+    rankSnippets(listChapterLessons(chapter, digests)),
+  );
+  const names = snippets.map(({ heading, command }) => command ?? heading).join();
+  expect(names).toContain('Role pod-reader,RoleBinding read-pods');
+  expect(names.match(/Role pod-reader/g)).toHaveLength(1);
+  expect(names).toContain('kubectl auth can-i');
+});

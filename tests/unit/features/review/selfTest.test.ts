@@ -5,12 +5,12 @@ import { getLabel } from '../../../../src/features/review/questions/questionBank
 import {
   createSelfTest,
   getCurrentQuestion,
-  parseHistory,
   recordChoice,
   type SelfTest,
   type TestQuestion,
   updateMissed,
 } from '../../../../src/features/review/selfTest';
+import { parseHistory } from '../../../../src/features/review/testHistory';
 
 function createRandom(name: string): () => number {
   let state = createHash('sha256').update(name).digest().readUInt32BE();
@@ -57,6 +57,13 @@ test.each([...LESSON_PATH.map(({ slug }) => slug), 'course'])(
     }
   },
 );
+
+test('a test asks about each lesson before it returns to one', () => {
+  const selfTest = createSelfTest(findChapter('apiserver'), [], [], createRandom('lessons'));
+  expect(selfTest.map(({ topic }) => topic.lesson).sort()).toEqual(
+    ['rbac', 'rejected', 'revisions-watch', 'two-writers'].flatMap((id) => [id, id]),
+  );
+});
 
 test('missed questions return at the end, and in later tests until a first try is right', () => {
   const random = createRandom('missed');

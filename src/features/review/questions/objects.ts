@@ -1,0 +1,185 @@
+/** Questions about permissions, concurrent writes, deletion and volumes. */
+
+import {
+  apply,
+  command,
+  createCluster,
+  createPod,
+  createWorkload,
+  readLastOutput,
+} from './manifests';
+import { combine, type Topic, text, YES_NO } from './topic';
+
+const access: Topic = {
+  id: 'access',
+  lesson: 'rbac',
+  rule: text(
+    'A role allows only the verbs and resources that it lists. A RoleBinding grants them in its own namespace, which holds no nodes. A ClusterRoleBinding grants them everywhere.',
+    '롤은 적힌 동작과 리소스만 허용해요. 롤바인딩은 자기 네임스페이스에서만 권한을 주는데, 노드는 네임스페이스에 속하지 않아요. 클러스터롤바인딩은 클러스터 전체에서 권한을 줘요.',
+  ),
+  labels: YES_NO,
+  variants: combine(
+    ['rolebinding -n default', 'rolebinding -n kube-system', 'clusterrolebinding'],
+    ['get pods -n default', 'get pods -A', 'get nodes', 'get secrets -n default'],
+  ).map(([binding, request]) => {
+    const lines = [
+      'kubectl create clusterrole read --verb=list --resource=pods,nodes',
+      `kubectl create ${binding} ann --clusterrole=read --user=ann`,
+      `kubectl ${request} --as=ann`,
+    ];
+    return {
+      parameters: [binding, request],
+      prompt: text(
+        'ann has no other role. Is the last request allowed?',
+        'ann에게 다른 롤은 없어요. 마지막 요청은 허용될까요?',
+      ),
+      listing: lines.map((line) => `$ ${line}`).join('\n'),
+      experiment: {
+        cluster: createCluster(1),
+        timeline: lines.map((line, i) => command(4 + i, line)),
+        seconds: 7,
+      },
+      readAnswer: (get) => get('kubectl.failed') === 0,
+    };
+  }),
+};
+
+const conflict: Topic = {
+  id: 'conflict',
+  lesson: 'two-writers',
+  rule: text(
+    'The saved file holds a resourceVersion. Any change to that object, even a label, makes it outdated. Reads, writes that change nothing and writes to other objects do not.',
+    '저장한 파일에는 resourceVersion이 들어 있어요. 그 오브젝트가 레이블 하나라도 바뀌면 오래된 버전이 돼요. 읽기, 내용이 그대로인 쓰기, 다른 오브젝트의 변경은 영향이 없어요.',
+  ),
+  labels: { replaced: text('200 OK'), Conflict: text('409 Conflict') },
+  variants: [
+    'get configmap app',
+    'label configmap app tier=web',
+    'annotate configmap app owner=bob',
+    'create configmap other',
+    `patch configmap app -p '{"data":{"size":"1"}}'`,
+    `patch configmap app -p '{"data":{"size":"2"}}'`,
+  ].map((line) => {
+    const lines = [
+      'kubectl create configmap app --from-literal=size=1',
+      'kubectl get configmap app -o yaml > app.yaml',
+      `kubectl ${line}`,
+      'kubectl replace -f app.yaml',
+    ];
+    return {
+      parameters: [line],
+      prompt: text(
+        'What is the response to the last command?',
+        '마지막 명령은 어떤 응답을 받을까요?',
+      ),
+      listing: lines.map((each) => `$ ${each}`).join('\n'),
+      experiment: {
+        cluster: createCluster(1),
+        timeline: lines.map((each, i) => command(4 + i, each)),
+        seconds: 8,
+      },
+      readAnswer: (get) => /replaced|Conflict/.exec(readLastOutput(get))?.[0],
+    };
+  }),
+};
+
+const deletion: Topic = {
+  id: 'deletion',
+  lesson: 'quiet-controllers',
+  rule: text(
+    'Background deletion removes the owner first, foreground deletion keeps it until its pods are gone, and orphan leaves the pods alone. A finalizer keeps a deleted object in the API.',
+    'background는 소유자부터 삭제하고, foreground는 파드가 사라질 때까지 소유자를 남기고, orphan은 파드를 그대로 둬요. 파이널라이저가 있는 오브젝트는 삭제해도 API에 남아요.',
+  ),
+  labels: {
+    'pod,replicaset': text('Both', '둘 다'),
+    pod: text('Only the pod', '파드만'),
+    none: text('Neither', '둘 다 없음'),
+  },
+  variants: combine(['background', 'foreground', 'orphan'], [0, 1]).map(([cascade, isHeld]) => {
+    const line = `kubectl delete rs web --cascade=${cascade} --wait=false`;
+    const metadata = { labels: { app: 'web' }, finalizers: isHeld ? ['example.com/hold'] : [] };
+    return {
+      parameters: [cascade, isHeld],
+      prompt: text(
+        `ReplicaSet web has one pod${isHeld ? ', with a finalizer that nothing removes' : ''}. Which of the two objects remain once this command has taken effect?`,
+        `레플리카셋 web에 파드가 하나 있어요.${isHeld ? ' 파드에는 아무도 지우지 않는 파이널라이저가 있어요.' : ''} 이 명령이 반영되고 나면 둘 중 무엇이 남을까요?`,
+      ),
+      listing: `$ ${line}`,
+      experiment: {
+        cluster: createCluster(1),
+        timeline: [
+          apply(
+            5,
+            createWorkload('ReplicaSet', { template: { metadata, spec: createPod('web').spec } }),
+          ),
+          command(10, line),
+          command(19, 'kubectl get pods,rs -o name'),
+        ],
+        seconds: 20,
+      },
+      readAnswer: (get) =>
+        readLastOutput(get)
+          .match(/^(?:pod|replicaset)/gm)
+          ?.join() ?? 'none',
+    };
+  }),
+};
+
+const volumes: Topic = {
+  id: 'volumes',
+  lesson: 'persistent-volumes',
+  rule: text(
+    'A claim binds the smallest free volume of its class that is large enough and has its access mode.',
+    '클레임은 같은 클래스의 빈 볼륨 가운데 용량이 충분하고 접근 모드가 맞는 가장 작은 볼륨에 바인딩돼요.',
+  ),
+  labels: { a: text('a'), b: text('b'), c: text('c'), none: text('None', '없음') },
+  variants: combine([1, 3, 8, 20], ['ReadWriteOnce', 'ReadWriteMany']).map(([size, mode]) => {
+    const offered = [
+      ['a', '10Gi', 'ReadWriteOnce'],
+      ['b', '2Gi', 'ReadWriteOnce'],
+      ['c', '5Gi', 'ReadWriteMany'],
+    ] as const;
+    const create = (kind: string, name: string, spec: object) => ({
+      apiVersion: 'v1',
+      kind,
+      metadata: { name },
+      spec: { storageClassName: '', ...spec },
+    });
+    return {
+      parameters: [size, mode],
+      prompt: text(
+        `These volumes are free, and nothing provisions more. Which one does a claim for ${size}Gi with ${mode} bind?`,
+        `아래 볼륨이 비어 있고 동적 프로비저닝은 없어요. ${size}Gi, ${mode} 클레임은 어느 볼륨에 바인딩될까요?`,
+      ),
+      listing: offered.map((fields) => fields.map((field) => field.padEnd(6)).join('')).join('\n'),
+      experiment: {
+        cluster: createCluster(1),
+        timeline: [
+          apply(
+            5,
+            ...offered.map(([name, storage, accessMode]) =>
+              create('PersistentVolume', name, {
+                capacity: { storage },
+                accessModes: [accessMode],
+                hostPath: { path: `/data/${name}` },
+              }),
+            ),
+          ),
+          apply(
+            7,
+            create('PersistentVolumeClaim', 'data', {
+              accessModes: [mode],
+              resources: { requests: { storage: `${size}Gi` } },
+            }),
+          ),
+          command(10, 'kubectl get pvc'),
+        ],
+        seconds: 11,
+      },
+      readAnswer: (get) =>
+        get('objects.persistentvolumeclaims.default/data.spec.volumeName') ?? 'none',
+    };
+  }),
+};
+
+export const OBJECT_TOPICS = [access, conflict, deletion, volumes];
