@@ -60,7 +60,11 @@ export function getActionEntries(history: History, step: number): TranscriptEntr
     previous = event;
     if (action.do === 'request') entries.push(addRequest(entry, action));
     else {
-      const phrase = { en: describeAction(action, 'en'), ko: describeAction(action, 'ko') };
+      const [en, ko] = [describeAction(action, 'en'), describeAction(action, 'ko')];
+      // etcd may refuse a change of membership.
+      const phrase = ['addMember', 'removeMember', 'promote'].includes(action.do)
+        ? { en: `ask to ${en}`, ko: `${ko} 요청` }
+        : { en, ko };
       const chunks = results
         .filter(({ id }) => id > event.id && id < step)
         .flatMap((result) => readOutput(event, result));

@@ -94,6 +94,7 @@ function GoalRow({
     trial: { met: '', unmet: texts.trialFailed, unchecked: texts.trialWaits }[status],
   };
   const failed = checks.find(({ ok }) => !ok);
+  const found = failed && describeFound(failed);
   return (
     <li data-goal={goal.id} data-status={status}>
       <StatusMark kind={marks[status]} />
@@ -109,9 +110,9 @@ function GoalRow({
             <code lang="en">{connectionError}</code>
           </div>
         )}
-        {failed !== undefined && !connectionError && (
+        {found !== undefined && !connectionError && (
           <div className="labs-found">
-            <LabText text={describeFound(failed)} />
+            <LabText text={{ en: `Found: ${found.en}`, ko: `확인 결과: ${found.ko}` }} />
           </div>
         )}
         {hasReason && status !== 'met' && goal.because && (

@@ -12,7 +12,7 @@ const CALLERS = {
 
 function describeRequest(token: string, port: number, quota: number, name: string): LocalizedText {
   if (token === 'stranger')
-    return text('The token identifies nobody.', '토큰으로 사용자를 알 수 없어요.');
+    return text('The token belongs to no user.', '토큰으로 사용자를 알 수 없어요.');
   if (token === 'reader')
     return text(
       'The user is known, but may not create pods.',
