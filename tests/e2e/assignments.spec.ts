@@ -64,7 +64,9 @@ test('an instructor sets an assignment, a student hands it in, and it is graded'
   await page.reload();
   await getButton(page, 'Hand in').click();
   await expect(page.locator('.labs-results li > span')).toHaveText(['Passed', 'Not passed']);
+  await expect(page.getByText(/^No answer/)).toContainText('Your first Deployment');
   await page.getByLabel('What was the cause?').first().fill('<b>None</b>');
+  await expect(page.getByText(/^No answer/)).not.toContainText('Your first Deployment');
   const link = await readLink(page);
   const handInFile = await download(page, 'Download file');
 
@@ -84,7 +86,7 @@ test('an instructor sets an assignment, a student hands it in, and it is graded'
   }, files);
   await page.dispatchEvent('main', 'drop', { dataTransfer });
   await expect(page.locator('tbody tr')).toHaveText([
-    /^김민수.*kim@example.org1\/210 points.*Passed.*<b>None<\/b>.*Not passedWatch/,
+    /^김민수.*kim@example.org1\/2.*Passed.*<b>None<\/b>.*Not passedWatchNo answer.*10 points$/,
     /ann@example.orgTruncated/,
     /Duplicate/,
     /No hand-in/,
@@ -97,6 +99,13 @@ test('an instructor sets an assignment, a student hands it in, and it is graded'
   const archive = Buffer.from(zipSync({ '김민수_42_9001_work.json': handInFile }));
   await page.getByLabel('Choose files…').setInputFiles(toFile('submissions.zip', archive));
   expect((await download(page, 'Canvas')).toString()).toContain('\n김민수,42,,,,10,0');
+  const points = page.getByLabel('Points for 김민수').last();
+  await points.fill('11');
+  await expect(getButton(page, 'Canvas')).toBeDisabled();
+  await points.fill('2.5');
+  await getButton(page, 'Remove all').click();
+  await page.getByLabel('Choose files…').setInputFiles(toFile('later.zip', archive));
+  expect((await download(page, 'Canvas')).toString()).toContain('\n김민수,42,,,,10,2.5');
 
   const watch = await page.getByRole('link', { name: 'Watch' }).first().getAttribute('href');
   await open(page, watch ?? '');

@@ -167,7 +167,7 @@ test('the page grades a hand-in of engine 12', async ({ page }) => {
     .first()
     .setInputFiles(`${folder}/hand-ins/s1001.json`);
   await page.locator('tbody tr').waitFor();
-  await expect(page.locator('tbody tr')).toHaveText(/^s1001.*2\/220 pointsPassed/);
+  await expect(page.locator('tbody tr')).toHaveText(/^s1001.*2\/2Passed.*20 points/s);
 });
 
 const hookFields = readRecorded<{ link: string; machine?: string; keys: string[] }[]>('hooks.json');

@@ -7,31 +7,18 @@ import {
   formatGradeBook,
   GRADE_BOOKS,
   type GradeBook,
+  getName,
 } from '../../scenario/grading/gradeBook';
-import {
-  countGoalsMet,
-  countLabsPassed,
-  countPoints,
-  type GradeRow,
-  type LabGrade,
-  listReasons,
-  POINTS_PER_LAB,
-} from '../../scenario/grading/grades';
+import { listReasons, POINTS_PER_LAB } from '../../scenario/grading/grades';
 import { formatGradesCsv, formatGradesJson } from '../../scenario/grading/gradeTable';
 import type { Submission } from '../../scenario/grading/submissions';
-import { StatusMark } from '../labs/StatusMark';
 import { useAssignmentTexts } from './assignmentTexts';
 import { ClassSummary } from './ClassSummary';
+import { GradeTableRow } from './GradeTableRow';
 import { toFileName } from './LinkAndFile';
 import type { OpenedAssignment } from './openAssignment';
+import { useEnteredPoints } from './useEnteredPoints';
 import { useGrades } from './useGrades';
-
-export const RESULT_MARKS = {
-  passed: 'done',
-  'not passed': 'failed',
-  'not started': 'empty',
-  error: 'failed',
-} as const;
 
 const BOOK_NAMES = { moodle: 'Moodle', canvas: 'Canvas', classroom: 'Classroom' };
 
@@ -44,14 +31,20 @@ export function GradeTable({ opened, submissions }: Props) {
   const { address } = useOrrery();
   const texts = useAssignmentTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const { done, total, rows } = useGrades(opened, submissions);
-  if (rows === null)
+  const { done, total, rows: replayed } = useGrades(opened, submissions);
+  const entries = useEnteredPoints(opened, replayed);
+  if (entries === undefined)
     return (
       <label className="assignment-progress">
         {texts.progress(done, total)}
         <progress value={done} max={total || 1} />
       </label>
     );
+  const rows = entries.map(({ row }) => row);
+  const invalidNames = entries
+    .filter(({ fields }) => fields.some(({ isInvalid }) => isInvalid))
+    .map(({ row }) => getName(row));
+  const isBlocked = invalidNames.length > 0;
   const download = async (extension: 'csv' | 'json' | GradeBook) => {
     const home = await address.toUrl({ route: { kind: 'gallery' }, view: {} });
     const table = { ...opened, rows, site: home.replace(/#.*/, '') };
@@ -60,17 +53,27 @@ export function GradeTable({ opened, submissions }: Props) {
     else if (extension === 'json') saveFile(name, formatGradesJson(table), 'application/json');
     else saveFile(`${name}.csv`, formatGradeBook(extension, table), 'text/csv');
   };
-  const { undecided } = chooseRows(rows);
+  const { counted, undecided } = chooseRows(rows);
   const gradedCount = rows.filter(({ status }) => status === 'graded').length;
   const flaggedCount = rows.filter((row) => listReasons(row, lang).length > 0).length;
   return (
     <>
       <div className="assignment-buttons assignment-summary">
         <b role="status">{texts.summary(gradedCount, rows.length, flaggedCount)}</b>
-        <button type="button" className="btn primary" onClick={() => void download('csv')}>
+        <button
+          type="button"
+          className="btn primary"
+          disabled={isBlocked}
+          onClick={() => void download('csv')}
+        >
           {texts.downloadCsv}
         </button>
-        <button type="button" className="btn" onClick={() => void download('json')}>
+        <button
+          type="button"
+          className="btn"
+          disabled={isBlocked}
+          onClick={() => void download('json')}
+        >
           {texts.downloadJson}
         </button>
       </div>
@@ -81,7 +84,12 @@ export function GradeTable({ opened, submissions }: Props) {
           <p>{texts.gradeBookAbout(POINTS_PER_LAB)}</p>
           {GRADE_BOOKS.map((book) => (
             <div key={book} className="assignment-book">
-              <button type="button" className="btn" onClick={() => void download(book)}>
+              <button
+                type="button"
+                className="btn"
+                disabled={isBlocked}
+                onClick={() => void download(book)}
+              >
                 {BOOK_NAMES[book]}
               </button>
               <small>{texts.importSteps[book]}</small>
@@ -90,8 +98,10 @@ export function GradeTable({ opened, submissions }: Props) {
           {undecided.length > 0 && (
             <p className="is-flagged">{texts.undecided(undecided.join(', '))}</p>
           )}
+          {isBlocked && <p role="alert">{texts.correctPoints(invalidNames.join(', '))}</p>}
         </section>
       </div>
+      <p>{texts.pointsAbout}</p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the table scrolls sideways */}
       <section className="assignment-table" aria-label={texts.grades} tabIndex={0}>
         <table>
@@ -104,83 +114,22 @@ export function GradeTable({ opened, submissions }: Props) {
                   {title[lang]}
                 </th>
               ))}
+              <th scope="col">{texts.total}</th>
             </tr>
           </thead>
           <tbody>
-            {rows.map((row, i) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: a file can be added twice
-              <Row key={i} row={row} labCount={opened.labs.length} />
+            {entries.map(({ row, fields }, i) => (
+              <GradeTableRow
+                // biome-ignore lint/suspicious/noArrayIndexKey: a file can be added twice
+                key={i}
+                {...{ opened, row, fields }}
+                isCounted={counted.includes(row)}
+              />
             ))}
           </tbody>
         </table>
       </section>
       <p>{texts.limits}</p>
     </>
-  );
-}
-
-function Row({ row, labCount }: { readonly row: GradeRow; readonly labCount: number }) {
-  const texts = useAssignmentTexts();
-  const lang = useOrreryState(({ view }) => view.lang);
-  const reasons = row.reasons.map((reason) => reason[lang]).join('; ');
-  return (
-    <tr data-status={row.status}>
-      <th scope="row">
-        <bdi>{row.student}</bdi>
-        {row.sender?.name && <small>{texts.sentBy(row.sender.name)}</small>}
-        <small>{row.source}</small>
-        <small>{row.context}</small>
-      </th>
-      {row.status === 'graded' ? (
-        <td>
-          <b>
-            {countLabsPassed(row.labs)}/{labCount}
-          </b>
-          <small>{texts.points(countPoints(row.labs))}</small>
-          {reasons !== '' && (
-            <details>
-              <summary className="is-flagged">{texts.hasMatch}</summary>
-              <small>{reasons}</small>
-            </details>
-          )}
-        </td>
-      ) : (
-        <td colSpan={labCount + 1}>
-          <b className="is-flagged">{texts.statuses[row.status]}</b>: {reasons}
-        </td>
-      )}
-      {row.labs.map((grade) => (
-        <LabCell key={grade.lab} grade={grade} />
-      ))}
-    </tr>
-  );
-}
-
-function LabCell({ grade }: { readonly grade: LabGrade }) {
-  const texts = useAssignmentTexts();
-  const lang = useOrreryState(({ view }) => view.lang);
-  const { result, goals, commands, fragment, notes, answer } = grade;
-  return (
-    <td data-result={result}>
-      <div>
-        <StatusMark kind={RESULT_MARKS[result]} />
-        {result === 'not passed'
-          ? texts.notPassed(countGoalsMet([grade]), goals.length)
-          : texts.results[result]}
-        {fragment !== null && (
-          <a className="link" href={fragment} target="_blank" rel="noopener">
-            {texts.watch}
-          </a>
-        )}
-      </div>
-      {answer && <blockquote dir="auto">{answer}</blockquote>}
-      {commands.length > 0 && (
-        <details>
-          <summary>{texts.commandCount(commands.length)}</summary>
-          <pre className="mono">{commands.map((command) => command[lang]).join('\n')}</pre>
-        </details>
-      )}
-      <small className="is-flagged">{notes.map((note) => note[lang]).join('; ')}</small>
-    </td>
   );
 }

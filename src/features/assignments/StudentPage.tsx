@@ -24,7 +24,7 @@ import { getWorkKey } from '../labs/openLab';
 import { StatusMark } from '../labs/StatusMark';
 import { readWork } from '../labs/savedWork';
 import { useAssignmentTexts } from './assignmentTexts';
-import { RESULT_MARKS } from './GradeTable';
+import { RESULT_MARKS } from './GradeTableRow';
 import { focusOnMount } from './inputs';
 import { LinkAndFile } from './LinkAndFile';
 import { type OpenedAssignment, useAssignment } from './openAssignment';
@@ -290,6 +290,9 @@ function HandInSheet({ opened, student, onOpen }: HandInProps) {
     [unanswered],
   );
   const isTooLarge = useMemo(() => 'damage' in toHandIn(handIn), [handIn]);
+  const blankTitles = opened.labs.flatMap(({ title }, i) =>
+    answers[i]?.trim() ? [] : title[lang],
+  );
   const grades = useGrades(opened, submissions).rows?.[0]?.labs;
   return (
     <main id="stage" tabIndex={-1} className="labs-sheet assignment-sheet">
@@ -311,6 +314,11 @@ function HandInSheet({ opened, student, onOpen }: HandInProps) {
             />
           </label>
         ))}
+      {question && blankTitles.length > 0 && (
+        <p role="status" className="is-flagged">
+          {texts.noAnswer}: {blankTitles.join(' · ')}
+        </p>
+      )}
       {isTooLarge && <p role="alert">{texts.tooLarge}</p>}
       <LinkAndFile value={handIn} name={`${student} ${opened.assignment.title}`} />
       <ol className="labs-results" aria-live="polite" data-busy={grades === undefined}>

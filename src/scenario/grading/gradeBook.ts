@@ -2,7 +2,15 @@
 
 import { getStudentKey } from '../../protocols/assignment/formats';
 import { toCsv } from '../../sim/text/csv';
-import { countPoints, type GradeRow, POINTS_PER_LAB } from './grades';
+import { readDocument } from '../read';
+import {
+  type AssignedLab,
+  type GradeRow,
+  getStudentDocument,
+  listPoints,
+  POINTS_PER_LAB,
+  sumPoints,
+} from './grades';
 import type { GradeTable } from './gradeTable';
 import { groupBy } from './matches';
 import { getSenderId } from './senders';
@@ -15,20 +23,47 @@ export function chooseRows(rows: readonly GradeRow[]) {
   const getKey = ({ sender, student }: GradeRow) => getStudentKey(getSenderId(sender) || student);
   const counted: GradeRow[] = [];
   const undecided: string[] = [];
-  const known = rows.filter(({ sender, status }) => sender !== undefined || status === 'graded');
+  const known = rows.filter((row) => row.sender !== undefined || sumPoints(row) !== null);
   for (const own of groupBy(known, getKey)) {
-    const graded = own.filter(({ status, isDisputed }) => status === 'graded' && !isDisputed);
-    const results = new Set(graded.map(({ labs }) => labs.map((lab) => countPoints([lab])).join()));
+    const decided = own.filter(({ enteredPoints }) => enteredPoints !== undefined);
+    const graded =
+      decided.length > 0
+        ? decided
+        : own.filter(({ status, isDisputed }) => status === 'graded' && !isDisputed);
+    const results = new Set(graded.map((row) => listPoints(row).join()));
     // Two students can have the same name on a form.
-    const seeds = new Set(graded.map(({ seed }) => seed));
-    if (results.size === 1 && seeds.size === 1) counted.push(...graded.slice(-1));
+    const seeds = new Set(graded.flatMap(({ seed }) => seed ?? []));
+    if (results.size === 1 && seeds.size <= 1) counted.push(...graded.slice(-1));
     else undecided.push(...own.slice(0, 1).map(getName));
   }
   return { counted, undecided };
 }
 
-function getName({ sender, student }: GradeRow): string {
+export function getName({ sender, student }: GradeRow): string {
   return sender?.name ?? (getSenderId(sender) || student);
+}
+
+function formatFeedback(row: GradeRow, labs: readonly AssignedLab[]): string {
+  const points = listPoints(row);
+  const parts = labs.map((lab, i) => {
+    const score = `${lab.title.en}: ${points[i]}/${POINTS_PER_LAB}`;
+    const grade = row.labs[i];
+    if (grade === undefined || typeof row.enteredPoints?.[i] === 'number')
+      return `${score}, set by the instructor.`;
+    if (grade.result === 'not started') return `${score}, not started.`;
+    if (grade.result === 'error') return `${score}, could not be replayed.`;
+    // The instructor's copy of a goal may name the objects of another variant.
+    const missed = grade.goals.filter(({ met }) => !met);
+    const own =
+      missed.length === 0 || row.seed === null
+        ? null
+        : readDocument(getStudentDocument(lab, row.seed));
+    const goals = own !== null && 'scenario' in own ? own.scenario.lab?.goals : undefined;
+    const texts = missed.map(({ id }) => goals?.find((goal) => goal.id === id)?.text.en ?? id);
+    return texts.length === 0 ? `${score}.` : `${score}. Missed: ${texts.join(' ')}`;
+  });
+  // Moodle shows feedback as HTML.
+  return parts.join(' ').replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 }
 
 export function formatGradeBook(book: GradeBook, { assignment, labs, rows }: GradeTable): string {
@@ -46,8 +81,9 @@ export function formatGradeBook(book: GradeBook, { assignment, labs, rows }: Gra
       ...row.sender,
       name: getName(row),
       typed: row.student,
-      points: row.labs.map((lab) => String(countPoints([lab]))),
-      percent: ((100 * countPoints(row.labs)) / (POINTS_PER_LAB * labs.length)).toFixed(2),
+      points: listPoints(row).map(String),
+      row,
+      percent: ((100 * (sumPoints(row) ?? 0)) / (POINTS_PER_LAB * labs.length)).toFixed(2),
     }))
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
   switch (book) {
@@ -75,7 +111,7 @@ export function formatGradeBook(book: GradeBook, { assignment, labs, rows }: Gra
         ...entries.map((it) => [
           ...[it.moodleId && `Participant ${it.moodleId}`, it.name, it.email, it.number, it.typed],
           ...[it.percent, '-'],
-          labs.map(({ id }, i) => `${id} ${it.points[i]}/${POINTS_PER_LAB}`).join(', '),
+          formatFeedback(it.row, labs),
           ...it.points,
         ]),
       ]);

@@ -6,10 +6,11 @@ import {
   type AssignedLab,
   countGoalsMet,
   countLabsPassed,
-  countPoints,
   type GradeRow,
   type LabGrade,
+  listPoints,
   listReasons,
+  sumPoints,
 } from './grades';
 import { listMissedGoals } from './missedGoals';
 import { getSenderId } from './senders';
@@ -44,15 +45,17 @@ export function formatGradesCsv({ assignment, labs, rows, site }: GradeTable): s
     ...(row.status === 'graded'
       ? [countLabsPassed(row.labs), labs.length, countGoalsMet(row.labs), goalCount].map(String)
       : ['', '', '', '']),
-    listReasons(row, 'en').join('; '),
+    [
+      ...listReasons(row, 'en'),
+      ...(row.enteredPoints ? ['the instructor entered points'] : []),
+    ].join('; '),
     row.source,
     row.context,
     ...labs.flatMap((_, i) => formatLabCells(row.labs[i], site)),
     getSenderId(row.sender),
     row.sender?.name ?? '',
-    ...[row.labs, ...labs.map((_, i) => row.labs.slice(i, i + 1))].map((grades) =>
-      row.status === 'graded' ? String(countPoints(grades)) : '',
-    ),
+    String(sumPoints(row) ?? ''),
+    ...labs.map((_, i) => String(listPoints(row)[i] ?? '')),
     ...asked.map((_, i) => row.labs[i]?.answer ?? ''),
   ]);
   return toCsv([head, ...body]);
@@ -88,14 +91,15 @@ export function formatGradesJson({ assignment, labs, rows, site }: GradeTable): 
       submittedWith: row.context,
       seed: row.seed,
       sender: row.sender ?? null,
-      points: row.status === 'graded' ? countPoints(row.labs) : null,
-      labs: row.labs.map((grade) => ({
+      points: sumPoints(row),
+      enteredPoints: row.enteredPoints,
+      labs: row.labs.map((grade, i) => ({
         lab: grade.lab,
         result: grade.result,
         goals: grade.goals,
         commands: grade.commands.map(({ en }) => en),
         link: grade.fragment === null ? null : site + grade.fragment,
-        points: countPoints([grade]),
+        points: listPoints(row)[i],
         answer: grade.answer,
       })),
     })),

@@ -54,6 +54,8 @@ export interface GradeRow {
   /** Null, and `labs` is empty, unless the status is `graded`. */
   readonly seed: number | null;
   readonly labs: readonly LabGrade[];
+  /** Set if the instructor entered any points. One for each lab; null keeps the replay's. */
+  readonly enteredPoints?: readonly (number | null)[];
 }
 
 /** `loadShipped` returns null for an unknown id. */
@@ -139,13 +141,28 @@ export function countGoalsMet(labs: readonly LabGrade[]): number {
 }
 
 /** A lab earns the share of its goals that count. A ticket earns nothing, but is required. */
-export function countPoints(labs: readonly LabGrade[]): number {
-  const tenths = labs.map((lab) => {
-    if (lab.goals.some(({ isTicket, met }) => isTicket && !met)) return 0;
-    const goals = lab.goals.filter(({ isTicket }) => !isTicket);
-    return Math.round((10 * POINTS_PER_LAB * countGoalsMet([{ ...lab, goals }])) / goals.length);
-  });
-  return tenths.reduce((a, b) => a + b, 0) / 10;
+function countPoints(lab: LabGrade): number {
+  if (lab.goals.some(({ isTicket, met }) => isTicket && !met)) return 0;
+  const goals = lab.goals.filter(({ isTicket }) => !isTicket);
+  return Math.round((10 * POINTS_PER_LAB * countGoalsMet([{ ...lab, goals }])) / goals.length) / 10;
+}
+
+/** Returns the points that count for each lab, or none if the row is neither graded nor decided. */
+export function listPoints({ labs, enteredPoints }: GradeRow): number[] {
+  const replayed = labs.map(countPoints);
+  return enteredPoints?.map((points, i) => points ?? replayed[i] ?? 0) ?? replayed;
+}
+
+export function sumPoints(row: GradeRow): number | null {
+  const points = listPoints(row);
+  return points.length === 0 ? null : Math.round(100 * points.reduce((a, b) => a + b)) / 100;
+}
+
+/** Takes a decimal point or comma. Returns null unless a lab can earn that number. */
+export function parsePoints(text: string): number | null {
+  const number = text.normalize('NFKC').trim().replace(',', '.');
+  const isNumber = /^(?:\d+(?:\.\d{0,2})?|\.\d{1,2})$/.test(number);
+  return isNumber && Number(number) <= POINTS_PER_LAB ? Number(number) : null;
 }
 
 export function countLabsPassed(labs: readonly LabGrade[]): number {

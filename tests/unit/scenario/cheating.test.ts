@@ -4,12 +4,12 @@ import { expect, test } from 'vitest';
 import { loadShippedLab } from '../../../src/cli/grade';
 import { createAssignment, createHandIn } from '../../../src/protocols/assignment/formats';
 import { chooseRows } from '../../../src/scenario/grading/gradeBook';
-import { countPoints, type GradeRow, listReasons } from '../../../src/scenario/grading/grades';
+import { type GradeRow, listReasons, sumPoints } from '../../../src/scenario/grading/grades';
 import { runScript } from '../../compat/commandLine';
 import { gradeFiles } from '../../support/grading';
 import { createSolvedHandIn, RESTART_LAB, toLink } from '../../support/handIns';
 
-const summarize = (row: GradeRow) => [row.status, countPoints(row.labs), ...listReasons(row, 'en')];
+const summarize = (row: GradeRow) => [row.status, sumPoints(row) ?? 0, ...listReasons(row, 'en')];
 
 async function assign(id: string) {
   const assignment = createAssignment({ id: 'week-3', title: 'Week 3', labs: [id] });

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { createAssignment, createHandIn } from '../../../src/protocols/assignment/formats';
 import { formatGradeBook } from '../../../src/scenario/grading/gradeBook';
+import { parsePoints } from '../../../src/scenario/grading/grades';
 import { formatGradesCsv, formatGradesJson } from '../../../src/scenario/grading/gradeTable';
 import { gradeFiles, zip } from '../../support/grading';
 import { createSolvedHandIn, RESTART_LAB, toLink } from '../../support/handIns';
@@ -73,7 +74,9 @@ test("a zip of 30 hand-ins gives Moodle's worksheet", async () => {
   expect(table.rows.flatMap(({ reasons }) => reasons)).toEqual([]);
   expect(toLines(formatGradeBook('moodle', table))).toEqual([
     'Identifier,Full name,Email address,ID number,Name in Orrery,Grade,Last modified (grade),Feedback comments,W3: restart',
-    ...files.map((_, i) => `Participant ${100 + i},Student ${i},,,s${i},100.00,-,restart 10/10,10`),
+    ...files.map(
+      (_, i) => `Participant ${100 + i},Student ${i},,,s${i},100.00,-,Restart a member: 10/10.,10`,
+    ),
   ]);
 });
 
@@ -97,10 +100,36 @@ test("a miss reaches the summary and the grade books, and students' text stays t
   ]);
   expect(toLines(formatGradeBook('classroom', table))[1]).toBe("'=1+1,,'=1+1,0.00,0");
   expect(formatGradesCsv(table)).toMatch(/restart answer\r\n.*,42,a,10,10,\r\n.*,0,0,'=A1\r\n$/);
+  expect(formatGradeBook('moodle', table)).toContain('Restart a member: 0/10. Missed: It runs.');
   const { missedGoals, rows } = JSON.parse(formatGradesJson(table));
   expect(missedGoals).toEqual([
     { lab: 'restart', goal: 'running', missed: 1, tried: 2, link: rows[1].labs[0].link },
   ]);
+});
+
+test('entered points replace the replay and settle a sender, unless two rows disagree', async () => {
+  const table = await gradeFiles(assignment, {
+    's1_1_text.html': link,
+    's2_2_text.html': link,
+    's2_2_link.html': 'Sorry',
+  });
+  const enter = (points: Record<string, number>) => ({
+    ...table,
+    rows: table.rows.map((row) =>
+      row.status in points ? { ...row, enteredPoints: [points[row.status] ?? null] } : row,
+    ),
+  });
+  const toBook = (points: Record<string, number>) =>
+    toLines(formatGradeBook('canvas', enter(points))).slice(2);
+  expect(toBook({ graded: 7.5, duplicate: 0 })).toEqual(['s1,1,,,,7.5', 's2,2,,,,0']);
+  expect(toBook({ duplicate: 0, missing: 5 })).toEqual(['s1,1,,,,10']);
+  expect(formatGradesCsv(enter({ missing: 5 }))).toMatch(/instructor entered points.*,s2,5,5,/);
+  expect(formatGradeBook('moodle', enter({ missing: 5 }))).toContain(',s2,,,,50.00');
+});
+
+test('typed points are plain numbers from 0 to 10', () => {
+  expect(['0', ' 7,5 ', '.25', '１０'].map(parsePoints)).toEqual([0, 7.5, 0.25, 10]);
+  for (const text of ['', '-1', '10.5', '1e1', '1,000', '=1']) expect(parsePoints(text)).toBeNull();
 });
 
 /** Overwrites a field of the record with this signature. */
