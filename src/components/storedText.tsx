@@ -25,14 +25,14 @@ function subscribe(onChange: () => void): () => void {
 }
 
 /**
- * Returns the text and its setter, in sync with other tabs. `defaultText` applies until the user
- * types.
+ * Returns the text, its setter and its getter, in sync with other tabs. `defaultText` applies until
+ * the user types.
  */
 export function useStoredText(
   area: 'localStorage' | 'sessionStorage',
   key: string,
   defaultText: string,
-): readonly [string, (text: string) => void] {
+): readonly [string, (text: string) => void, () => string] {
   function readStored(): string {
     try {
       return window[area].getItem(key) ?? defaultText;
@@ -56,7 +56,7 @@ export function useStoredText(
     }));
   }
   const read = () => useMemoryFallback.getState().texts.get(key) ?? readStored();
-  return [useSyncExternalStore(subscribe, read, () => defaultText), write];
+  return [useSyncExternalStore(subscribe, read, () => defaultText), write, read];
 }
 
 /**

@@ -15,6 +15,7 @@ test('a talk is built, printed, and played from its link with a clicker', async 
     await page.getByRole('searchbox').fill(id);
     await page.locator('.talk-picker .talk-offers button').click();
   }
+  await expect(parts).toHaveCount(3);
   await parts.nth(1).getByLabel('Move up').click();
   await page.getByLabel('Last step').selectOption({ index: 0 });
   await parts.first().getByLabel('Minutes').fill('12');
@@ -36,8 +37,11 @@ test('a talk is built, printed, and played from its link with a clicker', async 
   await expect(page.getByRole('heading', { name: '<b>Week 3</b>' })).toBeVisible();
   await page.getByRole('button', { name: 'Present', exact: true }).click();
   await expect(page.locator('.steps .next.primary')).toHaveText('Next part');
+  await expect(page.locator('.control .place')).toHaveText('1 of 1');
+  await expect(page.locator('html')).toHaveAttribute('data-clicker');
   await page.keyboard.press('PageDown');
   await expect(page.locator('html')).toHaveAttribute('data-time', '3000000');
+  await expect(page.locator('.header')).toContainText('Part 2 of 3');
   await page.reload();
   await expect(page.locator('html')).toHaveAttribute('data-time', '3000000');
   await expect(page.locator('.header')).toContainText('Part 2 of 3');
@@ -62,14 +66,37 @@ test('a what-if on a pod or a command unfolds into steps, and the clicker return
     .first()
     .click();
   await expect(steps).toContainText('ReplicaSet');
+  await expect(page.locator('html')).toHaveAttribute('data-clicker');
+  await expect(page.locator('.step-sentence')).toContainText('Step 1 of');
   await page.keyboard.press('PageUp');
   await expect(page.locator('.lesson-summary')).toBeVisible();
-  await page.keyboard.press('`');
+  // The key is ignored until the step has its picture.
+  await expect(async () => {
+    await page.keyboard.press('`');
+    expect(await page.locator('html').getAttribute('data-page')).toBe('stage');
+  }).toPass();
+  await expect(page.locator('[data-console] textarea')).toBeFocused();
   await page
     .locator('[data-console] textarea')
     .fill('kubectl create deployment more --image=nginx');
   await page.keyboard.press('Enter');
   await expect(steps).toContainText('Deployment');
+  await expect(page.locator('html')).toHaveAttribute('data-clicker');
   await page.keyboard.press('PageUp');
   await expect(page.locator('.lesson-summary')).toBeVisible();
+});
+
+test('a moment that is added while its command runs opens at the first step', async ({
+  cold: page,
+}) => {
+  const command = 'kubectl create deployment web --image=nginx';
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, '#/s/playground?lang=en');
+  await page.locator('[data-console] textarea').fill(command);
+  await page.keyboard.press('Enter');
+  await page.locator('.header-more summary').click();
+  await page.getByRole('button', { name: 'Add to talk' }).click();
+  await page.getByRole('button', { name: 'Added. Open the talk' }).click();
+  await page.locator('.talk-part-title', { hasText: command }).click();
+  await page.locator('.step-sentence', { hasText: 'Step 1 of' }).waitFor();
 });

@@ -27,6 +27,7 @@ export function useLinkedLab({ source, seed, attempt, at }: LabPlace) {
 export function LabPage({ place }: { readonly place: LabPlace }) {
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
+  const isPresented = useOrreryState(({ view }) => (view.talk ?? view.presenting) !== null);
   const { source } = place;
   const { load, replayed } = useLinkedLab(place);
   const isShown = ({ id }: { readonly id: string }) => source.kind === 'lab' && id === source.id;
@@ -45,7 +46,7 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
         heading={load.status === 'opened' ? title : undefined}
         share={load.status === 'opened' && <CopyAttemptLink opened={load.opened} />}
       >
-        {own !== undefined && (
+        {own !== undefined && !isPresented && (
           <span className="wide-only">
             {own.chapter.name[lang]} ·{' '}
             {texts.position(own.labs.findIndex(isShown) + 1, own.labs.length)}

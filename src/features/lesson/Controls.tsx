@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getNextLessonId } from '../home/lessonPath';
 import { isSearchResult } from '../playback/lessonSteps';
-import { isAtPartEdge } from '../talk/talkNavigation';
+import { getStepRange, isAtPartEdge } from '../talk/talkNavigation';
 import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
 import { buildSegments, findSegmentIndex } from './trackSegments';
@@ -22,10 +22,13 @@ function StepTrack() {
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const step = useLessonPlaybackState((playback) => playback.step);
   const { lessonNavigation } = useLessonContext();
-  const segments = useMemo(
-    () => buildSegments(scenario?.lesson ?? [], scenario?.summary != null),
-    [scenario],
-  );
+  const part = useOrreryState(({ view: { talk } }) => talk?.parts[talk.index]);
+  const segments = useMemo(() => {
+    const all = buildSegments(scenario?.lesson ?? [], scenario?.summary != null);
+    if (scenario === undefined || part?.target !== scenario.id) return all;
+    const [first, last] = getStepRange(scenario, part);
+    return all.slice(findSegmentIndex(all, first), findSegmentIndex(all, last) + 1);
+  }, [scenario, part]);
   const currentSegment = findSegmentIndex(segments, step);
   return (
     <>

@@ -134,7 +134,7 @@ export function createLessonNavigation(
       select(store, null);
       this.explore();
       const prompt = actions.length === 0 && { dock: 'terminal' as const, consoleLine: '' };
-      changeView(store, { whatIf: actions, ...prompt });
+      changeView(store, { whatIf: actions, dock: null, ...prompt });
     },
     explore(selection) {
       const { step, sceneFrame } = playbackStore.getState();

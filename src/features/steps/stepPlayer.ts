@@ -145,7 +145,7 @@ export class StepPlayer implements StepControls {
       if (end === null) this.playsOn ??= 'command';
       reach(Math.max(getPresentTime(store.getState()), ...this.unfinished.map(getEndTime)));
       this.show(command && cutAtLongWait(command, Math.max(at, end ?? 0)));
-      if (!isPlaying(store.getState().playback)) this.play();
+      if (!isPlaying(store.getState().playback)) this.playOrHold(0);
     };
     return this.track(findResult(), requestId);
   }
@@ -184,7 +184,7 @@ export class StepPlayer implements StepControls {
   }
 
   /** Moves the present past the long wait at which a command's steps end, and plays the rest. */
-  async skipLongWait({ event }: CommandSteps): Promise<void> {
+  async skipLongWait({ event, steps }: CommandSteps): Promise<void> {
     const { store, session } = this;
     await session.waitForEdits();
     const { branches } = store.getState();
@@ -197,7 +197,37 @@ export class StepPlayer implements StepControls {
     const end = getEndTime(command);
     this.setPresent(end > from || command.isFinal ? Math.max(from, end) : from + SKIPPED_MICROS);
     this.show(command);
-    this.play();
+    this.playOrHold(Math.min(steps.length, command.steps.length - 1));
+  }
+
+  /** Goes from a command's result to its first step. The result stays the present. */
+  async rewind(): Promise<void> {
+    const { store, session } = this;
+    const { instant, branches } = store.getState();
+    const whole = await session.query('steps', {});
+    if (whole === null || store.getState().branches !== branches) return;
+    const command = cutAtLongWait(whole, instant.at);
+    const stops = listStops(command);
+    const first = stops.findLast(({ index }) => index === 0);
+    if (first === undefined || stops.some(({ at }) => at > instant.at)) return;
+    this.latestRequestId += 1;
+    this.isAsking = false;
+    this.setPresent(instant.at);
+    session.look(first);
+    this.show(command);
+    this.setStop(first);
+  }
+
+  /** On a projector, the steps of a what-if or a talk wait for the clicker. */
+  private playOrHold(firstIndex: number): void {
+    const { view, place } = this.store.getState();
+    const hasClicker = place.page === 'stage' && (view.whatIf ?? view.talk) !== null;
+    const waits = hasClicker && view.theme === 'projector' && view.pace === 'steps';
+    const stop = this.stops.findLast(({ index }) => index === firstIndex);
+    if (waits && stop !== undefined && this.playsOn === null) {
+      this.session.look(stop);
+      this.setStop(stop);
+    } else this.play();
   }
 
   /** Jumps over the current step, such as a wait, and plays on. */

@@ -1,21 +1,42 @@
 import { useState } from 'react';
+import { describeAction } from '../../actions/registry';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import { MAX_TALK_PARTS } from '../../protocols/talk';
 import { TALK_PAGE } from '../../store/appLocation';
 import { getPresentTime } from '../../store/steps';
-import { createMomentPart, useTalkDraft } from './talkDraft';
+import { getUserActions } from '../../store/store';
+import { consoleStore } from '../console/consoleController';
+import { createMomentPart, usePendingMoment, useTalkDraft } from './talkDraft';
 import { useTalkTexts } from './talkTexts';
+
+function waitForConsole(): Promise<void> {
+  return new Promise((resolve) => {
+    const check = () => {
+      if (consoleStore.getState().isBusy) return;
+      unsubscribe();
+      resolve();
+    };
+    const unsubscribe = consoleStore.subscribe(check);
+    check();
+  });
+}
 
 /** A menu item that appends the moment on screen to the draft, and then leads to the draft. */
 export default function AddToTalk() {
   const { store, session, address } = useOrrery();
   const texts = useTalkTexts();
-  const [talk, save] = useTalkDraft();
-  const [addedAt, setAddedAt] = useState<number | 'failed' | null>(null);
+  const [talk, , append] = useTalkDraft();
+  const [, setPending] = usePendingMoment();
+  const [addedAt, setAddedAt] = useState<number | 'adding' | 'addFailed' | null>(null);
   const isAdded = useOrreryState(({ instant }) => instant.at === addedAt);
   async function add(): Promise<void> {
+    if (addedAt === 'adding') return;
+    setAddedAt('adding');
+    setPending(true);
     await address.waitUntilOpened();
+    const id = store.getState().run?.input.scenario.id;
+    await waitForConsole();
     await session.waitUntilSettled();
     // A command whose steps are still playing is saved with its result.
     await session.waitForEdits();
@@ -23,8 +44,13 @@ export default function AddToTalk() {
     if (present > store.getState().instant.at) session.look({ at: present });
     const link = await address.getMomentLink();
     const { run, view, instant } = store.getState();
-    const title = `${run?.input.scenario.title[view.lang]}, ${formatRunTime(instant.at)}`;
-    save({ ...talk, parts: [...talk.parts, await createMomentPart(link, title)] });
+    if (run === null || run.input.scenario.id !== id) throw new Error('The run was left');
+    const last = getUserActions(store.getState()).findLast(({ at }) => at > 0 && at <= instant.at);
+    const title = last
+      ? describeAction(last.action, view.lang).slice(0, 100)
+      : `${run.input.scenario.title[view.lang]}, ${formatRunTime(instant.at)}`;
+    append(await createMomentPart(link, title));
+    setPending(false);
     setAddedAt(instant.at);
   }
   return (
@@ -33,10 +59,10 @@ export default function AddToTalk() {
       aria-live="polite"
       disabled={!isAdded && talk.parts.length >= MAX_TALK_PARTS}
       onClick={() =>
-        isAdded ? location.assign(TALK_PAGE.link) : add().catch(() => setAddedAt('failed'))
+        isAdded ? location.assign(TALK_PAGE.link) : add().catch(() => setAddedAt('addFailed'))
       }
     >
-      {isAdded ? texts.added : addedAt === 'failed' ? texts.addFailed : texts.addToTalk}
+      {isAdded ? texts.added : typeof addedAt === 'string' ? texts[addedAt] : texts.addToTalk}
     </button>
   );
 }

@@ -4,7 +4,12 @@ import { type Orrery, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getUserActions, type State } from '../../store/store';
 import { accessTabStorage } from '../classroom/tabStorage';
 import { switchToLesson } from '../playback/switchMode';
+import { isAtLongWait } from '../steps/stepQueries';
+import { getStepPlayer } from '../steps/useStepPlayer';
 import { moveInTalk } from './talkNavigation';
+
+/** One long wait is skipped for each action, since some never stop waiting. */
+const skippedWaits = new WeakMap<State['branches'], 'computing' | 'done'>();
 
 /** Whether the presenter has left a lesson step to try something in the workspace. */
 function isOnDetour(state: State): boolean {
@@ -21,8 +26,23 @@ async function handleClick(orrery: Orrery, direction: 1 | -1): Promise<void> {
   const state = store.getState();
   if (state.place.page !== page) return;
   const { command, index, present } = state.steps;
-  const hasSteps = index < (command?.steps.length ?? 0) && state.instant.at < (present ?? 0);
-  if (direction > 0 && hasSteps && session.playNextStep()) return;
+  const steps = command?.steps ?? [];
+  const player = getStepPlayer(orrery);
+  const isOwn = state.view.role === 'own';
+  if (direction > 0) {
+    if (skippedWaits.get(state.branches) === 'computing') return;
+    const isAtWait = index >= steps.length - 1 && steps.at(-1)?.kind === 'wait';
+    const canSkip = isOwn && isAtWait && !skippedWaits.has(state.branches);
+    if (command !== null && canSkip && isAtLongWait(state, command)) {
+      skippedWaits.set(state.branches, 'computing');
+      // A crashed run shows its own error.
+      const finish = () => void skippedWaits.set(state.branches, 'done');
+      player.skipping = player.skipLongWait(command).then(finish, finish);
+      return;
+    }
+    const hasSteps = index < steps.length && state.instant.at < (present ?? state.instant.end.at);
+    if (hasSteps && session.playNextStep()) return;
+  } else if (isOwn && !isOnDetour(state) && index > 0 && player.step(-1)) return;
   if (isOnDetour(state)) await switchToLesson(store, session);
   else moveInTalk(orrery, direction);
 }
@@ -49,5 +69,10 @@ export default function Clicker() {
   );
   const onClick = useCallback((direction: 1 | -1) => void handleClick(orrery, direction), [orrery]);
   useKeyboard(findDirection, onClick, true, 'first');
+  // The clicker loads lazily, and this shows when its keys work.
+  useEffect(() => {
+    document.documentElement.toggleAttribute('data-clicker', true);
+    return () => document.documentElement.removeAttribute('data-clicker');
+  }, []);
   return null;
 }

@@ -4,7 +4,7 @@ import { parseLink } from '../../protocols/link/link';
 import { MAX_TALK_PARTS, type TalkPart } from '../../protocols/talk';
 import { getChapterLessons, LESSON_PATH } from '../home/lessonPath';
 import { COURSE_LABS } from '../labs/labCourse';
-import { createLessonPart, createMomentPart, useCatalog } from './talkDraft';
+import { createLessonPart, createMomentPart, useCatalog, usePendingMoment } from './talkDraft';
 import { useTalkTexts } from './talkTexts';
 
 interface Props {
@@ -17,6 +17,7 @@ export function PartPicker({ parts, onAdd }: Props) {
   const texts = useTalkTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const { lessons, getTitle } = useCatalog();
+  const [isPending, setPending] = usePendingMoment();
   const [filter, setFilter] = useState('');
   const chapters = LESSON_PATH.map((chapter) => {
     const name = chapter.name[lang];
@@ -37,6 +38,14 @@ export function PartPicker({ parts, onAdd }: Props) {
   if (parts.length >= MAX_TALK_PARTS) return <p role="status">{texts.full}</p>;
   return (
     <section className="talk-picker" aria-label={texts.course}>
+      {isPending && (
+        <p role="alert">
+          {texts.pending}{' '}
+          <button type="button" className="link" onClick={() => setPending(false)}>
+            {texts.dismiss}
+          </button>
+        </p>
+      )}
       <h2>{texts.course}</h2>
       <input
         type="search"
@@ -86,7 +95,12 @@ function LinkForm({ onAdd }: Pick<Props, 'onAdd'>) {
   }
   return (
     <form onSubmit={submit}>
-      <p role={isInvalid ? 'alert' : undefined}>{isInvalid ? texts.badLink : texts.momentHint}</p>
+      <p role={isInvalid ? 'alert' : undefined}>
+        {isInvalid ? texts.badLink : texts.momentHint}{' '}
+        <a className="link" href="#/s/playground">
+          {texts.playground}
+        </a>
+      </p>
       <input
         aria-label={texts.link}
         placeholder={texts.link}

@@ -4,7 +4,13 @@ import { useEffect, useMemo, useState } from 'react';
 import { useStoredText } from '../../components/storedText';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink, type Link } from '../../protocols/link/link';
-import { isTalk, parseStoredTalk, type Talk, type TalkPart } from '../../protocols/talk';
+import {
+  isTalk,
+  MAX_TALK_PARTS,
+  parseStoredTalk,
+  type Talk,
+  type TalkPart,
+} from '../../protocols/talk';
 import type { CatalogEntry } from '../../store/services/library';
 import { COURSE_LABS } from '../labs/labCourse';
 import { buildSharedLink } from '../share/sharedLink';
@@ -15,10 +21,23 @@ export const EMPTY_TALK: Talk = { version: 1, title: '', parts: [] };
 const CLASS_FACTOR = 2.5;
 const MOMENT_MINUTES = 3;
 
-export function useTalkDraft(): readonly [Talk, (talk: Talk) => void] {
-  const [text, write] = useStoredText('localStorage', DRAFT_KEY, '');
+export function useTalkDraft() {
+  const [text, write, read] = useStoredText('localStorage', DRAFT_KEY, '');
   const talk = useMemo(() => parseStoredTalk(text, isTalk) ?? EMPTY_TALK, [text]);
-  return [talk, (next) => write(JSON.stringify(next))];
+  const save = (next: Talk) => write(JSON.stringify(next));
+  /** Keeps what has changed since the render, also in another tab. */
+  function append(part: TalkPart): void {
+    const latest = parseStoredTalk(read(), isTalk) ?? EMPTY_TALK;
+    if (latest.parts.length >= MAX_TALK_PARTS) throw new Error('The talk is full');
+    save({ ...latest, parts: [...latest.parts, part] });
+  }
+  return [talk, save, append] as const;
+}
+
+/** Set until a moment is saved, so that the builder can tell if its run was left too early. */
+export function usePendingMoment(): readonly [boolean, (isPending: boolean) => void] {
+  const [text, write] = useStoredText('localStorage', `${DRAFT_KEY}.pending`, '');
+  return [text !== '', (isPending) => write(isPending ? 'true' : '')];
 }
 
 /** `share` is the fraction of the lesson's steps that are shown. */

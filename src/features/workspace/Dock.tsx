@@ -43,6 +43,7 @@ export function Dock({ task, place, isReady, frameWidth }: DockProps) {
   const hasTask = useOrreryState(
     ({ run, view }) => !!labRules || (!view.free && !!run?.input.scenario.lesson.length),
   );
+  const isFolded = useOrreryState(({ view }) => view.whatIf !== null && view.dock === null);
   const isHidden = useOrreryState(({ view }) => view.maximized);
   const hasChain = useOrreryState(({ chain }) => chain !== null);
   const marksOpen = useOrreryState(({ view }) => view.marksOpen);
@@ -99,6 +100,7 @@ export function Dock({ task, place, isReady, frameWidth }: DockProps) {
         id="dock"
         tabIndex={-1}
         data-tab={tab}
+        data-folded={(isFolded && place === 'strip' && !isFull) || undefined}
         data-sheet={isSide || place === 'strip' ? undefined : isFull ? 'full' : 'low'}
         style={!isSide || isFull ? undefined : { width }}
       >
