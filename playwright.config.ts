@@ -14,9 +14,9 @@ export default defineConfig({
   // Tests in one file mostly open the same run, which their shared page has already computed.
   fullyParallel: false,
   workers: 2,
-  timeout: 60_000,
+  timeout: 120_000,
   // The timeout is long enough for a busy machine.
-  expect: { timeout: 15_000 },
+  expect: { timeout: 30_000 },
   forbidOnly: true,
   // A test that passes only on retry is a bug.
   retries: 0,

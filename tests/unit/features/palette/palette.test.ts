@@ -221,6 +221,7 @@ describe('the palette on the home page', () => {
       'find-run',
       'classroom-file',
       'review/etcd',
+      'talk',
       'labs',
       'exam',
       'assign',
