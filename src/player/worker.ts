@@ -112,7 +112,9 @@ async function prefetchModules(): Promise<void> {
     import('../sim/kubectl/cli/editorQueries'),
     import('../sim/scheduler/boardQueries'),
     import('../sim/scheduler/framework/cel'),
+    import('../protocols/link/commandCoder'),
     import('../sim/apiserver/cel/programs'),
+    import('../sim/apiserver/cel/ruleDefinitions'),
     import('../sim/apiserver/cel/validationRules'),
   ]);
 }

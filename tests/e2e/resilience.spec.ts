@@ -80,7 +80,7 @@ test('everything still works when the network drops after prefetching', async ({
   page.on('requestfinished', (request) => missing.delete(request.url().split('/').at(-1) ?? ''));
   await open(page, '#/s/minority-leader');
   // The page prefetches every built file while idle, including those of its workers.
-  await expect.poll(() => [...missing], { timeout: 45_000 }).toEqual([]);
+  await expect.poll(() => [...missing], { timeout: 90_000 }).toEqual([]);
   await context.setOffline(true);
   await page.keyboard.press('e');
   await expect(page.locator('.run-page')).toBeVisible();

@@ -1,8 +1,11 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { createNanoKeys } from '../../components/editor/nanoKeys';
 import type { EditorBuffer, EditorKeys } from '../../components/editor/types';
+import { lazyImport } from '../../hooks/lazyModule';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { manifestTexts } from './manifestTexts';
+
+const loadVimKeys = lazyImport(() => import('../../components/editor/vimKeys'));
 
 /** The keys of the program that the user named, and a checkbox that turns Vim's on or off. */
 export function useEditorKeys(program: string, buffer: EditorBuffer) {
@@ -13,7 +16,7 @@ export function useEditorKeys(program: string, buffer: EditorBuffer) {
   );
   const [vim, setModule] = useState<typeof import('../../components/editor/vimKeys')>();
   useEffect(() => {
-    if (isVim) import('../../components/editor/vimKeys').then(setModule, () => setVim(false));
+    if (isVim) loadVimKeys().then(setModule, () => setVim(false));
   }, [isVim]);
   const keys: EditorKeys = isVim ? 'vim' : /\bnano\b/.test(program) ? 'nano' : 'plain';
   const create = { vim: vim?.createVimKeys, nano: createNanoKeys, plain: undefined }[keys];

@@ -42,6 +42,8 @@ const WRITE_DEBOUNCE_MS = 400;
 /** Packing imports every action definition, which home and lessons do not need. */
 const loadPacking = lazyImport(() => import('../../scenario/packBranches'));
 const loadMigrations = lazyImport(() => import('../../scenario/olderDocuments'));
+// Registered for prefetching, so that short links open after the network drops.
+lazyImport(() => import('../../protocols/link/commandCoder'));
 
 export function createAddressBar({
   browserWindow,
