@@ -7,8 +7,8 @@ metadata:
     en: The components identify each other with certificates that last one year. Renewing them takes a command and a restart.
     ko: 컴포넌트는 유효 기간이 1년인 인증서로 서로를 확인해요. 갱신하려면 명령을 실행하고 재시작해야 해요.
   question:
-    en: Why does a cluster stop after exactly one year?
-    ko: 클러스터는 왜 정확히 1년 뒤에 멈출까요?
+    en: Why does a cluster stop after one year?
+    ko: 클러스터는 왜 1년 뒤에 멈출까요?
   topic: apiserver
   level: 2
   minutes: 5

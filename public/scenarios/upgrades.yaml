@@ -7,8 +7,8 @@ metadata:
     en: kubeadm upgrades the control plane one node at a time. The kubelets follow, and are never newer than an API server.
     ko: kubeadm은 컨트롤 플레인을 노드 하나씩 업그레이드해요. kubelet은 API 서버보다 앞서지 않도록 그 뒤에 올려요.
   question:
-    en: In which order is a running cluster upgraded?
-    ko: 실행 중인 클러스터는 어떤 순서로 업그레이드할까요?
+    en: In which order is a cluster upgraded?
+    ko: 클러스터는 어떤 순서로 업그레이드할까요?
   topic: apiserver
   level: 2
   minutes: 6
