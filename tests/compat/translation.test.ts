@@ -57,7 +57,14 @@ test('work on such a lab is translated in memory only, and passes as new work', 
   expect(actions).toEqual(packActions(after.lab.solution));
   vi.unstubAllGlobals();
   const { id, title } = after.scenario;
-  const lab = { id, title, goals: after.lab.goals, document: written, isShipped: false };
+  const lab = {
+    id,
+    title,
+    goals: after.lab.goals,
+    document: written,
+    isShipped: false,
+    isPersonal: false,
+  };
   const grade = await gradeLab({
     lab,
     seed,

@@ -150,6 +150,6 @@ test('search takes a question with a typo, and opens the step that answers', asy
   await open(page, '#/');
   await page.keyboard.press('/');
   await page.getByRole('dialog').getByRole('combobox').fill('what is cascadng deletion');
-  await page.getByRole('option', { name: 'That is cascading deletion' }).click();
+  await page.getByRole('option', { name: 'this cascading deletion' }).click();
   await expect(page).toHaveURL(/#\/s\/deployments\?.*s=replicaset-restored/);
 });

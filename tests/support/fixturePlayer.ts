@@ -138,6 +138,8 @@ export class FixturePlayer implements Player {
       logTail: { uid: '', containers: [] },
       fieldTable: { types: {}, kinds: [] },
       feed: [],
+      journalTail: [],
+      machineFile: null,
       activityCauses: [],
       objectLife: {
         id: '',

@@ -96,7 +96,12 @@ class WarmPage {
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     // The pointer must not hover over anything.
     await page.mouse.move(0, 0);
-    if (!page.url().startsWith(baseURL)) {
+    // A reset does not undo what a query decided at load: an embed stores nothing and takes no drops.
+    const loadedUrl = await page.evaluate(
+      () => performance.getEntriesByType('navigation')[0]?.name ?? '',
+    );
+    if (!loadedUrl.startsWith(baseURL) || /^[^#]*\?|mode=embed/.test(loadedUrl)) {
+      await page.goto('about:blank');
       await page.goto('/#/');
       await waitForHooks(page);
     }

@@ -7,6 +7,6 @@ test.each([
 ])('serve refuses %j', async (args, message) => {
   const printed: string[] = [];
   const print = (text: string) => void printed.push(text);
-  expect(await runServeCommand(args, { out: print, err: print })).toBe(2);
+  expect(await runServeCommand(args, { out: print, err: print, readStdin: () => '' })).toBe(2);
   expect(printed.join('')).toContain(message);
 });
