@@ -138,8 +138,15 @@ export class FixturePlayer implements Player {
       logTail: { uid: '', containers: [] },
       fieldTable: { types: {}, kinds: [] },
       feed: [],
-      journalTail: [],
-      machineFile: null,
+      journalTail: '',
+      machineFile: {
+        node: '',
+        path: '',
+        exists: false,
+        text: null,
+        children: [],
+        isTruncated: false,
+      },
       activityCauses: [],
       objectLife: {
         id: '',
