@@ -10,17 +10,17 @@ import {
 } from '../sim/apiserver/commandLine';
 import { CLOUD_ONLY_FLAGS } from '../sim/cloud-controller-manager/schema';
 import { CLOUD_MANAGER } from '../sim/cloud-controller-manager/types';
+import type { ActionContext } from '../sim/cluster/dispatch';
 import {
   CONTROLLER_MANAGER,
   MANAGER_FLAGS,
   type TargetedAction,
   targetsManager,
 } from '../sim/controller-manager/flagNames';
-import type { ActionContext } from '../sim/dispatch';
 import type { Body } from '../sim/kernel/types';
-import type { KubeSpec } from '../sim/spec';
-import { formatSuggestion } from '../sim/suggest';
-import { name } from '../sim/valueSchemas';
+import type { KubeSpec } from '../sim/settings/spec';
+import { name } from '../sim/settings/valueSchemas';
+import { formatSuggestion } from '../sim/text/suggest';
 import { defineAction } from './definition';
 
 function validateServerTarget({ target }: TargetedAction, _lab: unknown, kube: KubeSpec | null) {

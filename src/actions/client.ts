@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { type ClientBody, type ClientView, VIEWER_CLIENT } from '../sim/client/types';
-import type { ActionContext } from '../sim/dispatch';
+import type { ActionContext } from '../sim/cluster/dispatch';
 import { withProgramName } from '../sim/etcd/ctl/commandText';
 import type { Operation } from '../sim/etcd/types';
 import {

@@ -3,8 +3,8 @@
 import type { LocalizedText } from '../i18n/text';
 import { choiceSchema, providerSettingFields } from '../sim/cloud-controller-manager/schema';
 import { PROVIDER_ID, type ProviderView } from '../sim/cloud-controller-manager/types';
-import type { AnyAction } from '../sim/dispatch';
-import { name, serializeDuration } from '../sim/valueSchemas';
+import type { AnyAction } from '../sim/cluster/dispatch';
+import { name, serializeDuration } from '../sim/settings/valueSchemas';
 import { type ActionScene, type AvailableAction, defineAction } from './definition';
 
 const getProviders = ({ entities }: ActionScene) =>

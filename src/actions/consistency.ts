@@ -3,8 +3,8 @@
 import * as v from 'valibot';
 import { withParticle } from '../i18n/korean';
 import { getReadModes, READ_MODES } from '../sim/consistency/types';
-import { formatSuggestion } from '../sim/suggest';
-import { integer, name, positiveDuration } from '../sim/valueSchemas';
+import { integer, name, positiveDuration } from '../sim/settings/valueSchemas';
+import { formatSuggestion } from '../sim/text/suggest';
 import type { ActionPhrase } from './definition';
 import { defineAction } from './definition';
 

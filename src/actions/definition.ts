@@ -1,18 +1,18 @@
 import * as v from 'valibot';
 import type { LocalizedText } from '../i18n/text';
-import type { LabSpec } from '../sim/consistency/types';
 import type {
   ActionContext,
   ActionValidationError,
   AddressedMessage,
   AnyAction,
-} from '../sim/dispatch';
+} from '../sim/cluster/dispatch';
+import type { LabSpec } from '../sim/consistency/types';
 import type { InvariantStatusView, MemberView } from '../sim/etcd/viewTypes';
 import type { EntityId } from '../sim/kernel/types';
 import type { NetworkView } from '../sim/network/types';
 import { parseComponentId } from '../sim/node/topology';
-import type { KubeSpec } from '../sim/spec';
-import { durationOrNone, name } from '../sim/valueSchemas';
+import type { KubeSpec } from '../sim/settings/spec';
+import { durationOrNone, name } from '../sim/settings/valueSchemas';
 
 /**
  * Defines one kind of action: its requirements, its field schemas, the messages that it sends, its

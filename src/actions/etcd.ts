@@ -2,11 +2,16 @@
 
 import * as v from 'valibot';
 import { withParticle } from '../i18n/korean';
-import type { ActionContext } from '../sim/dispatch';
+import type { ActionContext } from '../sim/cluster/dispatch';
 import type { MemberRequest } from '../sim/etcd/kv/types';
 import { toMemberId } from '../sim/etcd/members';
 import type { FireableEvent, MemberBody, RuleName } from '../sim/etcd/types';
-import { integer, parseDuration, positiveDuration, serializeDuration } from '../sim/valueSchemas';
+import {
+  integer,
+  parseDuration,
+  positiveDuration,
+  serializeDuration,
+} from '../sim/settings/valueSchemas';
 import type { ActionPhrase } from './definition';
 import {
   type ActionScene,

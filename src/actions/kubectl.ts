@@ -2,8 +2,7 @@
 
 import * as v from 'valibot';
 import type { ListedObjectView, ObjectView, WorkloadView } from '../sim/apiserver/objectViews';
-import type { AddressedMessage } from '../sim/dispatch';
-import { MAX_SCALE_REPLICAS } from '../sim/inputLimits';
+import type { AddressedMessage } from '../sim/cluster/dispatch';
 import { METHODS } from '../sim/kube/api';
 import type { Pod } from '../sim/kube/types';
 import { formatApplyFlags, formatCommandLine, STDIN } from '../sim/kubectl/formatCommand';
@@ -16,7 +15,8 @@ import type {
   Manifest,
   ObjectSelector,
 } from '../sim/kubectl/types';
-import { integer } from '../sim/valueSchemas';
+import { MAX_SCALE_REPLICAS } from '../sim/settings/inputLimits';
+import { integer } from '../sim/settings/valueSchemas';
 import {
   type ActionScene,
   type AvailableAction,

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import type { NodeView } from '../sim/apiserver/objectViews';
 import { formatCommandLine } from '../sim/kubectl/formatCommand';
 import { identitySchema } from '../sim/kubectl/schema';
-import { integer } from '../sim/valueSchemas';
+import { integer } from '../sim/settings/valueSchemas';
 import { type ActionScene, type AvailableAction, defineAction } from './definition';
 import { createObjectAction, runOperation, toObjectTarget } from './kubectl';
 

@@ -6,7 +6,7 @@ import { PROVIDER_ID } from '../sim/cloud-controller-manager/types';
 import { formatCommandLine } from '../sim/kubectl/formatCommand';
 import { identitySchema } from '../sim/kubectl/schema';
 import type { ObjectSelector } from '../sim/kubectl/types';
-import { integer } from '../sim/valueSchemas';
+import { integer } from '../sim/settings/valueSchemas';
 import { type ActionScene, defineAction } from './definition';
 import { createObjectAction, objectSelectorFields, runOperation, toObjectTarget } from './kubectl';
 

@@ -12,7 +12,7 @@ import {
   POD_FAULTS,
   ZONE_LABEL,
 } from '../sim/kubelet/types';
-import { name } from '../sim/valueSchemas';
+import { name } from '../sim/settings/valueSchemas';
 import { type ActionScene, type AvailableAction, defineAction } from './definition';
 
 interface ZonePowerFields {

@@ -1,12 +1,12 @@
 /** Actions on the files and units of a kubeadm cluster's machines. */
 
 import * as v from 'valibot';
-import type { ActionContext, ActionValidationError } from '../sim/dispatch';
+import type { ActionContext, ActionValidationError } from '../sim/cluster/dispatch';
 import { getParkedPath, MANIFESTS_FOLDER } from '../sim/node/topology';
 import type { MachineChange, MachineView } from '../sim/node/types';
-import type { KubeSpec } from '../sim/spec';
-import { formatSuggestion } from '../sim/suggest';
-import { name } from '../sim/valueSchemas';
+import type { KubeSpec } from '../sim/settings/spec';
+import { name } from '../sim/settings/valueSchemas';
+import { formatSuggestion } from '../sim/text/suggest';
 import {
   type ActionScene,
   type AvailableAction,

@@ -2,11 +2,11 @@
 
 import * as v from 'valibot';
 import { withParticle } from '../i18n/korean';
+import { getEntityKind } from '../sim/cluster/hosts';
 import { parseActorAddress } from '../sim/consistency/runtime/actor';
 import type { LabSpec } from '../sim/consistency/types';
 import type { MemberView } from '../sim/etcd/viewTypes';
-import { getEntityKind } from '../sim/hosts';
-import { formatSuggestion } from '../sim/suggest';
+import { formatSuggestion } from '../sim/text/suggest';
 import {
   type ActionPhrase,
   buildMemberActions,

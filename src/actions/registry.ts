@@ -1,6 +1,6 @@
 /** Registry of all actions, with the functions that look them up, dispatch and describe them. */
 
-import type { Dispatch } from '../sim/dispatch';
+import type { Dispatch } from '../sim/cluster/dispatch';
 import { assert } from '../sim/kernel/assert';
 import { apiserverActions } from './apiserver';
 import { clientActions } from './client';

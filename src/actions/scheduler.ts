@@ -12,8 +12,8 @@ import {
   SCORING_STRATEGIES,
 } from '../sim/scheduler/schedulerConfig';
 import { expressionSchema, MAX_PLUGIN_WEIGHT } from '../sim/scheduler/scoringLimits';
-import { formatSuggestion } from '../sim/suggest';
-import { integer, name } from '../sim/valueSchemas';
+import { integer, name } from '../sim/settings/valueSchemas';
+import { formatSuggestion } from '../sim/text/suggest';
 import { defineAction } from './definition';
 
 const reconfigureAction = defineAction('reconfigure', {

@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import type { ListedObjectView } from '../sim/apiserver/objectViews';
 import { type LoadBody, TRAFFIC_ID, type TrafficView } from '../sim/kube-proxy/types';
-import { integer, name } from '../sim/valueSchemas';
+import { integer, name } from '../sim/settings/valueSchemas';
 import { type AvailableAction, defineAction } from './definition';
 
 const DEFAULT_RATE = 5;

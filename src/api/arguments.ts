@@ -3,7 +3,7 @@
 import { MAX_RUN_MICROS } from '../scenario/schema';
 import type { Scenario as ParsedScenario } from '../scenario/types';
 import type { Micros } from '../sim/kernel/types';
-import { parseDuration } from '../sim/valueSchemas';
+import { parseDuration } from '../sim/settings/valueSchemas';
 import { OrreryError } from './error';
 import type { Duration, Problem, Scenario } from './types';
 

@@ -2,10 +2,10 @@ import { getByPath } from '../scenario/outcome';
 import { KINDS } from '../sim/apiserver/kinds';
 import { listRegistryEntries } from '../sim/apiserver/objectViews';
 import { decodeStoredObject } from '../sim/apiserver/server/etcdClient';
-import type { ClusterWorld } from '../sim/contract';
+import type { ClusterWorld } from '../sim/cluster/contract';
 import { getNewestStore, listMembers } from '../sim/etcd/members';
 import { matchKindName } from '../sim/kubectl/resourceLookup';
-import { formatSuggestion } from '../sim/suggest';
+import { formatSuggestion } from '../sim/text/suggest';
 import { OrreryError } from './error';
 import type { KubernetesObject, ObjectFilter } from './types';
 

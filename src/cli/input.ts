@@ -13,7 +13,7 @@ import type { Problem, RunInput, Scenario, UserAction } from '../scenario/types'
 import { getBranchActions, unpackBranches } from '../scenario/unpackBranches';
 import { locateFindings, parseScenario } from '../scenario/yaml';
 import { isSameJson } from '../sim/kernel/json';
-import { formatSuggestion } from '../sim/suggest';
+import { formatSuggestion } from '../sim/text/suggest';
 import type { Io } from './io';
 import { processIo, readTextInput } from './io';
 import { getScenarioLimit } from './limits';

@@ -1,6 +1,6 @@
 import { isAscii } from 'node:buffer';
 import { readFileSync } from 'node:fs';
-import { formatMegabytes } from '../sim/inputLimits';
+import { formatMegabytes } from '../sim/settings/inputLimits';
 import { decodeText, formatEncodingGuess } from '../sim/text/decode';
 import { checkHeap, readBytes, type SizeLimit } from './limits';
 

@@ -1,7 +1,7 @@
 /** `orrery statechart`, which prints the simulation's machines for XState. */
 
-import { findStatechart, formatStatechart, STATECHARTS } from '../sim/statecharts';
-import { findClosestMatch } from '../sim/suggest';
+import { findStatechart, formatStatechart, STATECHARTS } from '../sim/inspection/statecharts';
+import { findClosestMatch } from '../sim/text/suggest';
 import { createCommand, parseCommandLine, reportErrors } from './commandLine';
 import { UsageError } from './errors';
 import type { Io } from './io';

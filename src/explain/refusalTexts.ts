@@ -4,7 +4,7 @@
  */
 
 import type { Lang } from '../i18n/text';
-import type { ExplanationValues, FilterRefusal } from '../sim/explanation';
+import type { ExplanationValues, FilterRefusal } from '../sim/inspection/explanation';
 import type { ByPlugin } from '../sim/scheduler/plugins';
 
 /**

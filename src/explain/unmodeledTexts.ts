@@ -3,7 +3,7 @@
 import type { Lang } from '../i18n/text';
 import type { InertKind } from '../sim/apiserver/objectViews';
 import { formatReleaseVersion, NEWEST_VERSION } from '../sim/kube/release';
-import { CRD_KIND, type GapTranslations } from '../sim/unmodeled';
+import { CRD_KIND, type GapTranslations } from '../sim/settings/unmodeled';
 
 const INERT_KIND_REMEDIES_KO: Readonly<Record<InertKind, string>> = {
   Ingress: '실제로는 인그레스 컨트롤러가 이것을 보고 요청을 보내요',

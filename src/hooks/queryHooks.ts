@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from 'react';
 import type { Queries, QueryName } from '../player/types';
-import type { ChartView } from '../sim/contract';
+import type { ChartView } from '../sim/cluster/contract';
 import { useOrrery, useOrreryState } from './useOrrery';
 import type { BranchSide } from './viewProps';
 

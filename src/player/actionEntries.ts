@@ -3,8 +3,8 @@
 import { type Action, describeAction } from '../actions/registry';
 import { getConsoleTool } from '../scenario/runEnd';
 import { VIEWER_CLIENT } from '../sim/client/types';
-import type { ActionBody } from '../sim/contract';
-import { createRunIndex } from '../sim/eventIndex';
+import type { ActionBody } from '../sim/cluster/contract';
+import { createRunIndex } from '../sim/inspection/eventIndex';
 import type { ScriptBody } from '../sim/kernel/script';
 import type { SimEvent } from '../sim/kernel/types';
 import { toEventView } from './eventView';

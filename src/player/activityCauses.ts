@@ -2,8 +2,8 @@
 
 import { CAUSE_RULES, type CauseRule } from '../explain/activity/causeRules';
 import type { Activity, ActivityEntry, FeedRow } from '../explain/activity/types';
-import type { ActionBody } from '../sim/contract';
-import { getEntityKind } from '../sim/hosts';
+import type { ActionBody } from '../sim/cluster/contract';
+import { getEntityKind } from '../sim/cluster/hosts';
 import type { ScriptBody } from '../sim/kernel/script';
 import type { SimEvent } from '../sim/kernel/types';
 import type { ApiRequest, ApiWatch } from '../sim/kube/api';

@@ -3,8 +3,8 @@
 import { isReleaseAction } from '../scenario/runCluster';
 import { getRunEnd } from '../scenario/runEnd';
 import type { RunInput, Scenario, UserAction } from '../scenario/types';
-import { getLateJoinersKey } from '../sim/cluster';
-import type { ComponentModules, QueryContext } from '../sim/contract';
+import { getLateJoinersKey } from '../sim/cluster/cluster';
+import type { ComponentModules, QueryContext } from '../sim/cluster/contract';
 import type { Micros } from '../sim/kernel/types';
 import { getBranchPointTime } from './branchPoint';
 import { History } from './history';

@@ -1,6 +1,6 @@
 /** Builds causal chains by walking the direct causes that every event records. */
 
-import type { CausalChainView, EventView } from '../sim/contract';
+import type { CausalChainView, EventView } from '../sim/cluster/contract';
 import type { SimEvent } from '../sim/kernel/types';
 import { toEventView } from './eventView';
 import type { History } from './history';

@@ -5,7 +5,7 @@
 
 import { KINDS } from '../sim/apiserver/kinds';
 import { listStoredObjects } from '../sim/apiserver/objectViews';
-import type { ClusterWorld } from '../sim/contract';
+import type { ClusterWorld } from '../sim/cluster/contract';
 import { CTL_COMMANDS } from '../sim/etcd/ctl/commands';
 import { getNewestStore, listMembers } from '../sim/etcd/members';
 import { getKeysAt, toPrefixInterval } from '../sim/etcd/mvcc/keys';

@@ -1,7 +1,7 @@
-import type { EventView } from '../sim/contract';
+import type { EventView } from '../sim/cluster/contract';
+import { drawsMessages, toPastMessageView } from '../sim/inspection/observer';
+import type { ViewObject } from '../sim/inspection/viewObject';
 import type { FlightView } from '../sim/network/types';
-import { drawsMessages, toPastMessageView } from '../sim/observer';
-import type { ViewObject } from '../sim/viewObject';
 import type { RunPosition } from './activeRun';
 import type { History } from './history';
 import { indexByPoints, placeFlight } from './scene';

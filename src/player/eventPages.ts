@@ -1,6 +1,6 @@
 /** Paged storage of a run's events and checkpoints. */
 
-import type { ClusterWorld } from '../sim/contract';
+import type { ClusterWorld } from '../sim/cluster/contract';
 import type { Micros, SimEvent } from '../sim/kernel/types';
 import { estimateEventBytes, type Retention } from './runLimits';
 

@@ -1,6 +1,6 @@
 /** Computes the fingerprint that a link carries as `h=`, and checks a link against a replay. */
 
-import type { ClusterWorld } from '../sim/contract';
+import type { ClusterWorld } from '../sim/cluster/contract';
 import { canonicalJson } from '../sim/kernel/json';
 import { createLineHasher } from '../sim/kernel/sha256';
 import { formatFingerprint } from '../sim/kernel/traceDigest';

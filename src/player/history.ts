@@ -16,12 +16,12 @@ import type {
   RunContext,
   TimelineView,
   TransitionRecorder,
-} from '../sim/contract';
+} from '../sim/cluster/contract';
+import { loadComponents } from '../sim/cluster/registry';
 import { runUntil, type StopCondition } from '../sim/kernel/run';
 import { getNextEventTime, ModelError } from '../sim/kernel/step';
 import type { CurrentEvent, Micros, SimEvent } from '../sim/kernel/types';
-import { loadComponents } from '../sim/registry';
-import type { ClusterSpec } from '../sim/spec';
+import type { ClusterSpec } from '../sim/settings/spec';
 import { ActivityLog } from './activityLog';
 import { DigestCache } from './digestCache';
 import { EVENTS_PER_PAGE, EventPages } from './eventPages';

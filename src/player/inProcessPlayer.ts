@@ -1,10 +1,10 @@
 /** The player that runs the simulation in the caller's thread. */
 
 import type { RunInput, UserAction } from '../scenario/types';
-import type { ClusterWorld } from '../sim/contract';
-import { observeWorld } from '../sim/observer';
-import { loadComponents } from '../sim/registry';
-import type { ViewObject } from '../sim/viewObject';
+import type { ClusterWorld } from '../sim/cluster/contract';
+import { loadComponents } from '../sim/cluster/registry';
+import { observeWorld } from '../sim/inspection/observer';
+import type { ViewObject } from '../sim/inspection/viewObject';
 import { ActiveRun, BreakpointScanner, type RunPosition } from './activeRun';
 import { BranchCache, type PlayerQueryContext } from './branchCache';
 import type { EventPacer } from './eventPacer';

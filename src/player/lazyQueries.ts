@@ -10,10 +10,15 @@ import type {
   QueryContext,
   QueryHandlers,
   StatechartActor,
-} from '../sim/contract';
-import { createRunIndex } from '../sim/eventIndex';
-import { createExplanation, getShortName } from '../sim/explanation';
-import { getEntityKind } from '../sim/hosts';
+} from '../sim/cluster/contract';
+import { getEntityKind } from '../sim/cluster/hosts';
+import {
+  type AnyExplanation,
+  loadQueryHandlersForCluster,
+  type QueryMap,
+} from '../sim/cluster/registry';
+import { createRunIndex } from '../sim/inspection/eventIndex';
+import { createExplanation, getShortName } from '../sim/inspection/explanation';
 import { assert } from '../sim/kernel/assert';
 import type { DroppedBody } from '../sim/kernel/effects';
 import { canonicalJson } from '../sim/kernel/json';
@@ -21,7 +26,6 @@ import type { ScriptBody } from '../sim/kernel/script';
 import { createLineHasher } from '../sim/kernel/sha256';
 import type { Body, SimEvent } from '../sim/kernel/types';
 import { resolveManagedId } from '../sim/node/managedNames';
-import { type AnyExplanation, loadQueryHandlersForCluster, type QueryMap } from '../sim/registry';
 import type { PlayerQueryContext } from './branchCache';
 import { getBranchPointTime } from './branchPoint';
 import { buildCausalChain } from './causality';
@@ -154,7 +158,9 @@ const playerQueryHandlers: {
     return actor === null ? null : toChartView(actor);
   },
   async statechart(_context, shape) {
-    const { findStatechartOfShape, formatStatechart } = await import('../sim/statecharts');
+    const { findStatechartOfShape, formatStatechart } = await import(
+      '../sim/inspection/statecharts'
+    );
     const chart = findStatechartOfShape(shape);
     return chart === undefined ? null : { name: chart.id, json: formatStatechart(chart) };
   },

@@ -4,7 +4,7 @@ import type { ActivityKind } from '../explain/activity/texts';
 import type { ActivityEntry } from '../explain/activity/types';
 import { diffObjects } from '../explain/follow/diffObjects';
 import type { NoteStep, ObjectLife, WriteStep } from '../explain/follow/types';
-import { getEntityKind } from '../sim/hosts';
+import { getEntityKind } from '../sim/cluster/hosts';
 import type { SimEvent } from '../sim/kernel/types';
 import type { ApiRequest, ApiWatch } from '../sim/kube/api';
 import { CauseFinder } from './activityCauses';

@@ -5,7 +5,7 @@ import { STORE_PRESETS } from '../sim/consistency/presets';
 import { toLaneEntityId } from '../sim/consistency/runtime/protocol';
 import type { LabClientState, LabRecord } from '../sim/consistency/runtime/workloadTypes';
 import type { LaneSpec } from '../sim/consistency/types';
-import { serializeDuration } from '../sim/valueSchemas';
+import { serializeDuration } from '../sim/settings/valueSchemas';
 import type { History } from './history';
 import { formatFactDuration } from './narration';
 

@@ -5,8 +5,8 @@
 
 import type { Scenario } from '../scenario/types';
 import { parseRequestInfo } from '../sim/apiserver/server/requestInfo';
-import { RUN_LIMITS } from '../sim/cluster';
-import type { ClusterWorld } from '../sim/contract';
+import { RUN_LIMITS } from '../sim/cluster/cluster';
+import type { ClusterWorld } from '../sim/cluster/contract';
 import type { RequestBody } from '../sim/etcd/types';
 import type { SimEvent } from '../sim/kernel/types';
 import type { ApiRequest } from '../sim/kube/api';

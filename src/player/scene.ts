@@ -4,10 +4,10 @@
  */
 
 import type { FlightPattern, LessonStep, MomentRef } from '../scenario/types';
-import type { QueryContext, QueryHandlers } from '../sim/contract';
+import type { QueryContext, QueryHandlers } from '../sim/cluster/contract';
+import { observeWorld, toPastMessageView } from '../sim/inspection/observer';
+import type { ViewObject } from '../sim/inspection/viewObject';
 import type { FlightView } from '../sim/network/types';
-import { observeWorld, toPastMessageView } from '../sim/observer';
-import type { ViewObject } from '../sim/viewObject';
 import type { PlayerQueryContext } from './branchCache';
 import type { History } from './history';
 import { MAX_FLIGHT_MICROS, resolveFacts, resolveMoment } from './lessonResolver';

@@ -5,8 +5,8 @@ import { getOutcome } from '../scenario/outcome';
 import { type BatchReport, runBatch } from '../search/batch';
 import { type SearchProblem, SearchRequestError } from '../search/grammar';
 import { resolveSearch, type SearchRequest } from '../search/request';
+import { loadComponents } from '../sim/cluster/registry';
 import { runUntil } from '../sim/kernel/run';
-import { loadComponents } from '../sim/registry';
 
 /** Progress of a batch: the runs used from its budget, and whether it is shrinking a match. */
 export interface SearchProgress {

@@ -1,5 +1,5 @@
 import type { UserAction } from '../scenario/types';
-import { getLateJoinersKey } from '../sim/cluster';
+import { getLateJoinersKey } from '../sim/cluster/cluster';
 import type { Micros } from '../sim/kernel/types';
 import { History } from './history';
 

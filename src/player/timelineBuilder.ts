@@ -6,7 +6,7 @@ import type {
   LeaderBandView,
   PartitionInterval,
   TimelineView,
-} from '../sim/contract';
+} from '../sim/cluster/contract';
 import { parseMemberName } from '../sim/etcd/members';
 import type { Micros, SimEvent } from '../sim/kernel/types';
 import { EVENTS_PER_PAGE } from './eventPages';

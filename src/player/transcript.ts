@@ -17,7 +17,7 @@ import { isCtlProblem } from '../sim/etcd/ctl/types';
 import type { WatchResponseBody } from '../sim/etcd/kv/types';
 import { toMemberId } from '../sim/etcd/members';
 import type { MemberState } from '../sim/etcd/types';
-import { createRunIndex } from '../sim/eventIndex';
+import { createRunIndex } from '../sim/inspection/eventIndex';
 import type { SimEvent } from '../sim/kernel/types';
 import type { KubectlBody, KubectlState, OutputChunk } from '../sim/kubectl/types';
 import { getTypographyRemarks, removePrompt } from '../sim/text/commandLine';

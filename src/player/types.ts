@@ -13,14 +13,14 @@ import type {
   EventView,
   RefusedInput,
   TimelineView,
-} from '../sim/contract';
-import type { Explanation } from '../sim/explanation';
+} from '../sim/cluster/contract';
+import type { AnyExplanation, QueryMap } from '../sim/cluster/registry';
+import type { Explanation } from '../sim/inspection/explanation';
+import type { ViewObject } from '../sim/inspection/viewObject';
 import type { ChartShape } from '../sim/kernel/chartShape';
 import type { Note } from '../sim/kernel/types';
 import type { EditorRequest } from '../sim/kubectl/types';
 import type { FlightView } from '../sim/network/types';
-import type { AnyExplanation, QueryMap } from '../sim/registry';
-import type { ViewObject } from '../sim/viewObject';
 import type { Change } from './patch';
 import type { LimitReport, PeriodicSetting } from './runLimits';
 

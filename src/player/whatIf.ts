@@ -4,11 +4,11 @@
  */
 
 import type { FlightPattern, MomentRef, UserAction } from '../scenario/types';
-import type { QueryHandlers } from '../sim/contract';
+import type { QueryHandlers } from '../sim/cluster/contract';
+import { observeWorld } from '../sim/inspection/observer';
+import type { ViewObject } from '../sim/inspection/viewObject';
 import type { ScriptBody } from '../sim/kernel/script';
 import type { SimEvent } from '../sim/kernel/types';
-import { observeWorld } from '../sim/observer';
-import type { ViewObject } from '../sim/viewObject';
 import { playAttempt } from './attempt';
 import type { PlayerQueryContext } from './branchCache';
 import type { History } from './history';

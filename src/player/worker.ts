@@ -1,5 +1,5 @@
-import { COMPONENTS, loadQueryHandlersForCluster } from '../sim/registry';
-import type { ClusterSpec } from '../sim/spec';
+import { COMPONENTS, loadQueryHandlersForCluster } from '../sim/cluster/registry';
+import type { ClusterSpec } from '../sim/settings/spec';
 import { History } from './history';
 import { InProcessPlayer } from './inProcessPlayer';
 import type { Queries, QueryName } from './types';
@@ -108,7 +108,7 @@ async function prefetchModules(): Promise<void> {
     import('./steps/commandSteps'),
     import('./labChecklist'),
     import('../scenario/grading/gradeLab'),
-    import('../sim/statecharts'),
+    import('../sim/inspection/statecharts'),
     import('../sim/kubectl/cli/editorQueries'),
     import('../sim/scheduler/boardQueries'),
     import('../sim/scheduler/framework/cel'),

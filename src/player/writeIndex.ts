@@ -1,7 +1,7 @@
 /** Indexes etcd's writes, and walks the recorded causes from one API request to the next. */
 
-import { createRunIndex } from '../sim/eventIndex';
-import { getEntityKind } from '../sim/hosts';
+import { getEntityKind } from '../sim/cluster/hosts';
+import { createRunIndex } from '../sim/inspection/eventIndex';
 import { memoizeByIdentity } from '../sim/kernel/memoize';
 import type { Micros, Note, SimEvent } from '../sim/kernel/types';
 import type { ApiRequest, ApiResponse, ApiWatch } from '../sim/kube/api';

@@ -1,13 +1,13 @@
-import type { Condition } from '../sim/contract';
+import type { Condition } from '../sim/cluster/contract';
 import {
   getClusterLanes,
   listEntityIds,
   listEventTypes,
   listHostNames,
   listParticipantNames,
-} from '../sim/entityNames';
+} from '../sim/cluster/entityNames';
 import { getAddedMembers } from '../sim/etcd/metadata';
-import { formatSuggestion } from '../sim/suggest';
+import { formatSuggestion } from '../sim/text/suggest';
 import { ATTEMPT_MOMENTS } from './attempts';
 import { checkLesson } from './checkLesson';
 import {

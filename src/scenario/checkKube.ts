@@ -1,11 +1,11 @@
 /** Checks of a scenario's Kubernetes settings that the schema cannot express. */
 
-import { listEntityIds, listHostNames } from '../sim/entityNames';
+import { listEntityIds, listHostNames } from '../sim/cluster/entityNames';
 import { asFields } from '../sim/kernel/json';
 import { MAX_WORKER_MACHINES } from '../sim/node/schema';
 import { validateSchedulers } from '../sim/scheduler/schema';
-import { kubernetesFields, kubeSettingsFields, toClusterSpec } from '../sim/schema';
-import type { ClusterSpec } from '../sim/spec';
+import { kubernetesFields, kubeSettingsFields, toClusterSpec } from '../sim/settings/schema';
+import type { ClusterSpec } from '../sim/settings/spec';
 import { LAST_IN_TREE_MINOR } from '../sim/storage/types';
 import { createFinding, type DocumentPath, type Finding } from './findings';
 import type { RawDocument } from './schema';

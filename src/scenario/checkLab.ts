@@ -1,8 +1,8 @@
 import { STORE_PRESETS } from '../sim/consistency/presets';
 import type { RawLab } from '../sim/consistency/schema';
 import { READ_MODES } from '../sim/consistency/types';
-import { formatSuggestion } from '../sim/suggest';
-import { parseDuration } from '../sim/valueSchemas';
+import { parseDuration } from '../sim/settings/valueSchemas';
+import { formatSuggestion } from '../sim/text/suggest';
 import { createFinding, type Finding } from './findings';
 
 /**

@@ -1,5 +1,5 @@
 import type { LocalizedText } from '../i18n/text';
-import { formatSuggestion } from '../sim/suggest';
+import { formatSuggestion } from '../sim/text/suggest';
 import { isAttempt, type SummaryButton } from './attempts';
 import { checkRealItems } from './checkRealItems';
 import { findFigure } from './figures';

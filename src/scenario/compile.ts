@@ -2,8 +2,13 @@
 
 import type { Action } from '../actions/registry';
 import { dispatchAction } from '../actions/registry';
-import { createClusterSystem, createInitialWorld } from '../sim/cluster';
-import type { ClusterRun, ClusterScript, ClusterSystem, ComponentModules } from '../sim/contract';
+import { createClusterSystem, createInitialWorld } from '../sim/cluster/cluster';
+import type {
+  ClusterRun,
+  ClusterScript,
+  ClusterSystem,
+  ComponentModules,
+} from '../sim/cluster/contract';
 import { compileCondition } from './conditions';
 import { getRunCluster } from './runCluster';
 import type { RunInput, UserAction } from './types';

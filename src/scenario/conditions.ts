@@ -1,11 +1,11 @@
 import { parseRequestInfo } from '../sim/apiserver/server/requestInfo';
-import type { ClusterWorld, Condition, EventPattern, RunContext } from '../sim/contract';
+import type { ClusterWorld, Condition, EventPattern, RunContext } from '../sim/cluster/contract';
 import { findMember, listMembers } from '../sim/etcd/members';
 import { formatEntry } from '../sim/etcd/observer';
 import { getQuorumSize } from '../sim/etcd/raft/commit';
+import { observeWorld } from '../sim/inspection/observer';
 import type { SimEvent } from '../sim/kernel/types';
 import type { ApiRequest } from '../sim/kube/api';
-import { observeWorld } from '../sim/observer';
 import { createPathReader, getByPath, matchesComparison } from './outcome';
 
 /** Compiles conditions to predicates over the latest event and the world after it. */

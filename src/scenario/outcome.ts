@@ -1,13 +1,13 @@
 import { equalsExpected } from '../protocols/aliases';
 import type { ObjectOutcome } from '../sim/apiserver/objectOutcome';
 import type { ClientOutcome } from '../sim/client/observer';
+import type { ClusterWorld, ComponentModule, RunContext } from '../sim/cluster/contract';
 import type { LaneOutcome } from '../sim/consistency/measure/laneOutcome';
-import type { ClusterWorld, ComponentModule, RunContext } from '../sim/contract';
 import type { EtcdOutcome } from '../sim/etcd/component';
 import type { SimEvent } from '../sim/kernel/types';
 import { parseQuantityNanos } from '../sim/kube/quantity';
 import type { KubectlOutcome } from '../sim/kubectl/observer';
-import { findClosestMatch } from '../sim/suggest';
+import { findClosestMatch } from '../sim/text/suggest';
 import type { PathCheck } from './labs/types';
 
 /**

@@ -1,6 +1,6 @@
 import type { LocalizedText } from '../i18n/text';
-import type { ClusterSpec } from '../sim/spec';
-import type { ViewObject } from '../sim/viewObject';
+import type { ViewObject } from '../sim/inspection/viewObject';
+import type { ClusterSpec } from '../sim/settings/spec';
 
 /**
  * A picture that the stage can show. Panels are defined in `panels.ts`, and

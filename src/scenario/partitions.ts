@@ -1,7 +1,7 @@
 /** Tracks the network partitions of a run. */
 
-import type { ClusterWorld, PartitionInterval, RunContext } from '../sim/contract';
-import { getVisibleHosts } from '../sim/hosts';
+import type { ClusterWorld, PartitionInterval, RunContext } from '../sim/cluster/contract';
+import { getVisibleHosts } from '../sim/cluster/hosts';
 import type { SimEvent } from '../sim/kernel/types';
 import { toNetworkView } from '../sim/network/observer';
 

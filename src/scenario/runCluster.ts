@@ -9,7 +9,7 @@ import {
   toEtcdRelease,
 } from '../sim/etcd/release';
 import { parseVersion } from '../sim/kube/release';
-import type { ClusterSpec } from '../sim/spec';
+import type { ClusterSpec } from '../sim/settings/spec';
 import type { Scenario, UserAction } from './types';
 
 export function isReleaseAction(action: Action) {

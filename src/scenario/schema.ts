@@ -3,9 +3,9 @@
 import * as v from 'valibot';
 import { ACTIONS } from '../actions/registry';
 import { getOldActionName, toCurrentEventPattern, toCurrentEventType } from '../protocols/aliases';
-import { getLaneIds, getStaticEntityKinds } from '../sim/entityNames';
+import { getLaneIds, getStaticEntityKinds } from '../sim/cluster/entityNames';
 import { etcdVersionSchema } from '../sim/etcd/schema';
-import { clusterSchema, kubernetesFields } from '../sim/schema';
+import { clusterSchema, kubernetesFields } from '../sim/settings/schema';
 import {
   bilingual,
   duration,
@@ -15,7 +15,7 @@ import {
   positiveDuration,
   serializeDuration,
   signedDuration,
-} from '../sim/valueSchemas';
+} from '../sim/settings/valueSchemas';
 import {
   comparisons,
   expectationFields,

@@ -16,7 +16,7 @@ import {
   type YAMLError,
 } from 'yaml';
 import { KINDS } from '../sim/apiserver/kinds';
-import { isSavedSession, MAX_SCENARIO_BYTES, MAX_SESSION_BYTES } from '../sim/inputLimits';
+import { isSavedSession, MAX_SCENARIO_BYTES, MAX_SESSION_BYTES } from '../sim/settings/inputLimits';
 import { cleanDocument, findHtmlEntity } from '../sim/text/cleanup';
 import { findCommandNamespaces, withDefaultNamespace } from '../sim/text/hereDocuments';
 import { findRepeatedKeys, type YamlPosition } from '../sim/text/yamlPositions';

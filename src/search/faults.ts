@@ -5,9 +5,9 @@
 
 import { getOutcome } from '../scenario/outcome';
 import type { ObjectOutcome } from '../sim/apiserver/objectOutcome';
-import type { ClusterWorld, RunContext } from '../sim/contract';
-import { getShortName } from '../sim/explanation';
-import { getVisibleHosts } from '../sim/hosts';
+import type { ClusterWorld, RunContext } from '../sim/cluster/contract';
+import { getVisibleHosts } from '../sim/cluster/hosts';
+import { getShortName } from '../sim/inspection/explanation';
 import type { SimEvent } from '../sim/kernel/types';
 import type { Deployment, KubeObject, Pod } from '../sim/kube/types';
 import type { FaultKind, PlainDocument } from './goals';

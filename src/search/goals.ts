@@ -2,7 +2,7 @@
 
 import type { LocalizedText } from '../i18n/text';
 import type { SearchSpec } from '../scenario/types';
-import type { ClusterSpec } from '../sim/spec';
+import type { ClusterSpec } from '../sim/settings/spec';
 
 /** A scenario document, or a part of one, before parsing. */
 export type PlainDocument = Readonly<Record<string, unknown>>;

@@ -3,10 +3,10 @@
  */
 
 import type { LocalizedText } from '../i18n/text';
-import { needsKubernetes } from '../sim/entityNames';
+import { needsKubernetes } from '../sim/cluster/entityNames';
 import type { Micros } from '../sim/kernel/types';
-import { findClosestMatch, formatSuggestion } from '../sim/suggest';
-import { parseDuration } from '../sim/valueSchemas';
+import { parseDuration } from '../sim/settings/valueSchemas';
+import { findClosestMatch, formatSuggestion } from '../sim/text/suggest';
 import {
   ETCD_DOMAIN,
   KUBERNETES_DOMAIN,

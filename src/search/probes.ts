@@ -6,7 +6,7 @@
 import type { LocalizedText } from '../i18n/text';
 import { getOutcome } from '../scenario/outcome';
 import type { ClientState } from '../sim/client/types';
-import type { ClusterWorld, RunContext } from '../sim/contract';
+import type { ClusterWorld, RunContext } from '../sim/cluster/contract';
 import { listMembers } from '../sim/etcd/members';
 import { formatEntry } from '../sim/etcd/observer';
 import { getQuorumSize } from '../sim/etcd/raft/commit';
@@ -14,7 +14,7 @@ import type { RaftInvariantState, Violation } from '../sim/etcd/raft/invariants'
 import { getTermAt, isUpToDate, lastIndex, lastTerm } from '../sim/etcd/raft/log';
 import type { RaftLog } from '../sim/etcd/raft/types';
 import type { MemberState } from '../sim/etcd/types';
-import { getShortName } from '../sim/explanation';
+import { getShortName } from '../sim/inspection/explanation';
 import type { Micros, SimEvent } from '../sim/kernel/types';
 import { getObjectKey } from '../sim/kube/api';
 import { selectorMatches } from '../sim/kube/labelSelectors';

@@ -6,10 +6,10 @@ import { getByPath } from '../scenario/outcome';
 import { formatPath, readDocument } from '../scenario/read';
 import { FAULT_KINDS, SEARCH_LIMITS } from '../scenario/schema';
 import type { Scenario, SearchSpec } from '../scenario/types';
-import { listEventTypes, needsKubernetes } from '../sim/entityNames';
-import type { ClusterSpec } from '../sim/spec';
-import { findClosestMatch } from '../sim/suggest';
-import { serializeDuration } from '../sim/valueSchemas';
+import { listEventTypes, needsKubernetes } from '../sim/cluster/entityNames';
+import type { ClusterSpec } from '../sim/settings/spec';
+import { serializeDuration } from '../sim/settings/valueSchemas';
+import { findClosestMatch } from '../sim/text/suggest';
 import { getAvailableFaults } from './faults';
 import {
   type FaultKind,

@@ -10,7 +10,7 @@ import { ENGINE, type Link } from '../protocols/link/link';
 import { OPTIONAL_RAFT_RULES } from '../scenario/schema';
 import type { UserAction } from '../scenario/types';
 import type { Micros } from '../sim/kernel/types';
-import { serializeDuration } from '../sim/valueSchemas';
+import { serializeDuration } from '../sim/settings/valueSchemas';
 import { NOT_IN_ETCD, type PlainDocument } from './goals';
 import type { ResolvedSearch } from './request';
 

@@ -6,10 +6,15 @@ import type { LocalizedText } from '../i18n/text';
 import { compileRun, withExtraAction } from '../scenario/compile';
 import { actionSchema } from '../scenario/schema';
 import type { Scenario } from '../scenario/types';
-import type { ClusterSystem, ClusterWorld, ComponentModules, RunContext } from '../sim/contract';
+import type {
+  ClusterSystem,
+  ClusterWorld,
+  ComponentModules,
+  RunContext,
+} from '../sim/cluster/contract';
 import { ModelError, step } from '../sim/kernel/step';
 import type { Micros, SimEvent } from '../sim/kernel/types';
-import { serializeDuration } from '../sim/valueSchemas';
+import { serializeDuration } from '../sim/settings/valueSchemas';
 import { compileProbe, type PathProbeMemory } from './compileProbe';
 import { createFaultEntry, detectTrigger, type FaultDefinition } from './faults';
 import type { PlainDocument } from './goals';

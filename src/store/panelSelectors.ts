@@ -4,7 +4,7 @@
 
 import type { MapPart, Panel } from '../scenario/panel';
 import { findPanel, PANELS, type PanelName } from '../scenario/panels';
-import type { ClusterSpec } from '../sim/spec';
+import type { ClusterSpec } from '../sim/settings/spec';
 import type { State, Store } from './store';
 
 type PanelState = Pick<State, 'place' | 'run' | 'view'>;

@@ -2,10 +2,10 @@
 
 import type { ActionScene, EntityView } from '../actions/definition';
 import type { ClientView } from '../sim/client/types';
-import type { EventView, TimelineView } from '../sim/contract';
+import type { EventView, TimelineView } from '../sim/cluster/contract';
 import type { MemberView } from '../sim/etcd/viewTypes';
+import type { ViewObject } from '../sim/inspection/viewObject';
 import type { NetworkView } from '../sim/network/types';
-import type { ViewObject } from '../sim/viewObject';
 import type { Instant } from './instant';
 
 type ObjectLookup = { get(key: string): ViewObject | undefined; values(): Iterable<ViewObject> };

@@ -3,7 +3,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Frame } from '../player/types';
 import type { UserAction } from '../scenario/types';
-import type { CausalChainView, TimelineView } from '../sim/contract';
+import type { CausalChainView, TimelineView } from '../sim/cluster/contract';
 import type { AppLocation } from './appLocation';
 import { type Branches, getCurrentBranch, INITIAL_BRANCHES } from './branches';
 import type { ComparedBranch } from './comparedBranch';

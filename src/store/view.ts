@@ -7,7 +7,7 @@ import type { Lang } from '../i18n/text';
 import type { PlaybackRate } from '../player/playbackRate';
 import type { RunningTalk } from '../protocols/talk';
 import type { Theme } from '../protocols/theme';
-import type { AnyAction } from '../sim/dispatch';
+import type { AnyAction } from '../sim/cluster/dispatch';
 import type { EditorRequest } from '../sim/kubectl/types';
 import type { Pace } from './steps';
 

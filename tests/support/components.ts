@@ -6,12 +6,16 @@ import type { RunInput, Scenario } from '../../src/scenario/types';
 import { loadAdmissionCel } from '../../src/sim/apiserver/cel';
 import { loadRealValues } from '../../src/sim/apiserver/server/etcdClient';
 import { loadEtcdctl } from '../../src/sim/client/client';
-import type { ClusterRun, ComponentModules, RunContext } from '../../src/sim/contract';
+import type { ClusterRun, ComponentModules, RunContext } from '../../src/sim/cluster/contract';
+import { COMPONENTS } from '../../src/sim/cluster/registry';
 import { loadConsole } from '../../src/sim/kubectl/kubectl';
-import { COMPONENTS } from '../../src/sim/registry';
 import { loadCel } from '../../src/sim/scheduler/plugins/expression';
-import { kubernetesFields, clusterSchema as schema, toClusterSpec } from '../../src/sim/schema';
-import type { ClusterSpec } from '../../src/sim/spec';
+import {
+  kubernetesFields,
+  clusterSchema as schema,
+  toClusterSpec,
+} from '../../src/sim/settings/schema';
+import type { ClusterSpec } from '../../src/sim/settings/spec';
 
 // Loads all component modules when this file is imported, so that tests can build worlds
 // synchronously.

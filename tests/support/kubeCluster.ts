@@ -3,11 +3,11 @@
 import { getActionDefinition } from '../../src/actions/registry';
 import { readDocument } from '../../src/scenario/read';
 import { decodeStoredObject } from '../../src/sim/apiserver/server/etcdClient';
-import type { AnyAction } from '../../src/sim/dispatch';
-import { getProcessKinds } from '../../src/sim/entityNames';
+import type { AnyAction } from '../../src/sim/cluster/dispatch';
+import { getProcessKinds } from '../../src/sim/cluster/entityNames';
+import { createActionContext } from '../../src/sim/cluster/hosts';
 import { listMembers } from '../../src/sim/etcd/members';
 import { getKeysAt, toPrefixInterval } from '../../src/sim/etcd/mvcc/keys';
-import { createActionContext } from '../../src/sim/hosts';
 import { step } from '../../src/sim/kernel/step';
 import type { Component, SimEvent } from '../../src/sim/kernel/types';
 import type { ApiResponse } from '../../src/sim/kube/api';
@@ -15,7 +15,7 @@ import type { RequestOptions } from '../../src/sim/kube/client/apiClient';
 import type { KubeObject, Status } from '../../src/sim/kube/types';
 import { withIdentity } from '../../src/sim/kubectl/identity';
 import type { ClientIdentity, KubectlState, RunningCommand } from '../../src/sim/kubectl/types';
-import type { ClusterSpec } from '../../src/sim/spec';
+import type { ClusterSpec } from '../../src/sim/settings/spec';
 import { compileRun, getComponentModules } from './components';
 
 const SECOND = 1_000_000;

@@ -1,6 +1,6 @@
 import type { History } from '../../src/player/history';
 import { createFigureViewBuilder } from '../../src/player/scene';
-import { observeWorld } from '../../src/sim/observer';
+import { observeWorld } from '../../src/sim/inspection/observer';
 import { queryHandlers } from '../../src/sim/scheduler/queries';
 import { getLiveLayers } from '../../src/views/scheduler/placement/PlacementPanel';
 import { layoutPlacement } from '../../src/views/scheduler/placement/placementLayout';

@@ -1,5 +1,5 @@
 import { createActor, createMachine } from 'xstate';
-import { findStatechart, formatStatechart } from '../../src/sim/statecharts';
+import { findStatechart, formatStatechart } from '../../src/sim/inspection/statecharts';
 
 /** Loads a machine's exported JSON into stock XState, and starts it. */
 export function startExportedMachine(id: string, answer: (guard: string) => boolean) {

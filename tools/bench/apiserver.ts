@@ -3,12 +3,12 @@
 import { compileRun } from '../../src/scenario/compile';
 import { readDocument } from '../../src/scenario/read';
 import type { Scenario } from '../../src/scenario/types';
-import type { ClusterSystem, ClusterWorld, ComponentModules } from '../../src/sim/contract';
+import type { ClusterSystem, ClusterWorld, ComponentModules } from '../../src/sim/cluster/contract';
+import { loadComponents } from '../../src/sim/cluster/registry';
 import { runUntil } from '../../src/sim/kernel/run';
 import type { Body, EntityId } from '../../src/sim/kernel/types';
 import type { ApiRequest, ApiResponse, ApiWatch } from '../../src/sim/kube/api';
-import { loadComponents } from '../../src/sim/registry';
-import { createClientCertificate } from '../../src/sim/spec';
+import { createClientCertificate } from '../../src/sim/settings/spec';
 import { type BenchResults, measureCpuSeconds, quantile, roundTo } from './measure';
 import { measureMachineSpeed } from './raft';
 

@@ -2,7 +2,7 @@
 
 import { createHistory } from '../../src/player/history';
 import { readDocument } from '../../src/scenario/read';
-import { observeWorld } from '../../src/sim/observer';
+import { observeWorld } from '../../src/sim/inspection/observer';
 import { type BenchResults, measureCpuSeconds, roundTo } from './measure';
 import { measureMachineSpeed } from './raft';
 

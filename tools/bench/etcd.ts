@@ -2,13 +2,13 @@
 
 import { compileRun } from '../../src/scenario/compile';
 import { readDocument } from '../../src/scenario/read';
-import type { ClusterRun, ClusterSystem, ClusterWorld } from '../../src/sim/contract';
+import type { ClusterRun, ClusterSystem, ClusterWorld } from '../../src/sim/cluster/contract';
+import { loadComponents } from '../../src/sim/cluster/registry';
 import { createPutRequest } from '../../src/sim/etcd/kv/apply';
 import { createRangeRequest, rangeKeys, toPrefixInterval } from '../../src/sim/etcd/mvcc/keys';
 import type { MemberState, Operation } from '../../src/sim/etcd/types';
 import { step } from '../../src/sim/kernel/step';
 import type { Body } from '../../src/sim/kernel/types';
-import { loadComponents } from '../../src/sim/registry';
 import { type BenchResults, measureCpuSeconds, quantile, roundTo } from './measure';
 import { measureMachineSpeed } from './raft';
 

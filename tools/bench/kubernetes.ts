@@ -7,11 +7,11 @@ import { compileRun } from '../../src/scenario/compile';
 import { readDocument } from '../../src/scenario/read';
 import type { Scenario } from '../../src/scenario/types';
 import { parseScenario } from '../../src/scenario/yaml';
+import { loadComponents } from '../../src/sim/cluster/registry';
 import { step } from '../../src/sim/kernel/step';
 import type { SimEvent } from '../../src/sim/kernel/types';
 import type { ApiWatch } from '../../src/sim/kube/api';
 import type { Deployment } from '../../src/sim/kube/types';
-import { loadComponents } from '../../src/sim/registry';
 import { type BenchResults, measureCpuSeconds, quantile, roundTo } from './measure';
 import { measureMachineSpeed } from './raft';
 

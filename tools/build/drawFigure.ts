@@ -18,8 +18,8 @@ import { type SceneFrame, ScenePlayback } from '../../src/player/sceneTiming';
 import { findFigure } from '../../src/scenario/figures';
 import type { Scenario } from '../../src/scenario/types';
 import { parseScenario } from '../../src/scenario/yaml';
-import { observeWorld } from '../../src/sim/observer';
-import { loadComponents } from '../../src/sim/registry';
+import { loadComponents } from '../../src/sim/cluster/registry';
+import { observeWorld } from '../../src/sim/inspection/observer';
 import { FIGURE_LOADERS } from '../../src/views/figureLoaders';
 
 type FigureMarkup = Readonly<Record<Lang, string>>;

@@ -1,10 +1,10 @@
 /** Runs one random Raft world for the fuzzer. */
 
 import { compileRun } from '../../src/scenario/compile';
+import { loadComponents } from '../../src/sim/cluster/registry';
 import type { RaftInvariantState, Violation } from '../../src/sim/etcd/raft/invariants';
 import { runUntil } from '../../src/sim/kernel/run';
 import { ModelError } from '../../src/sim/kernel/step';
-import { loadComponents } from '../../src/sim/registry';
 import { type DisabledRule, type NetworkMode, randomScenario } from './randomWorld';
 
 interface WorldResult {

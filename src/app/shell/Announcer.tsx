@@ -7,7 +7,7 @@ import { useChangeOutlines } from '../../hooks/useChangeOutlines';
 import { useOrrery } from '../../hooks/useOrrery';
 import { type Translate, useTranslate } from '../../hooks/useTexts';
 import { formatRunTime } from '../../player/narration';
-import type { EventShape, EventView } from '../../sim/contract';
+import type { EventShape, EventView } from '../../sim/cluster/contract';
 import { findLessonStepAt } from '../../store/lessonSteps';
 import { isPlaying } from '../../store/playback';
 import { isGuided, type State } from '../../store/store';

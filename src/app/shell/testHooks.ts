@@ -3,7 +3,7 @@
 import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
 import { addOldFields, OLD_MACHINE_FIELDS } from '../../protocols/aliases';
-import type { CausalChainView } from '../../sim/contract';
+import type { CausalChainView } from '../../sim/cluster/contract';
 import { getDockTab } from '../../store/actionSelectors';
 import { getStagePanel } from '../../store/panelSelectors';
 import { type Preferences, writePreferences } from '../../store/preferences';

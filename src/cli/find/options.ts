@@ -8,8 +8,8 @@ import { FAULT_KINDS, OPTIONAL_RAFT_RULES, SEARCH_LIMITS } from '../../scenario/
 import { PRESET_GOALS, type SearchSettings } from '../../search/goals';
 import { COMPARISONS } from '../../search/grammar';
 import type { SearchRequest } from '../../search/request';
-import { formatSuggestion } from '../../sim/suggest';
-import { parseDuration, serializeDuration } from '../../sim/valueSchemas';
+import { parseDuration, serializeDuration } from '../../sim/settings/valueSchemas';
+import { formatSuggestion } from '../../sim/text/suggest';
 import { collect, createCommand, parseCommandLine } from '../commandLine';
 import { UsageError } from '../errors';
 import { type Io, processIo } from '../io';

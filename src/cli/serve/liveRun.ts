@@ -3,7 +3,7 @@
 import type { Action } from '../../actions/registry';
 import { compileRun, withExtraAction } from '../../scenario/compile';
 import type { RunInput, UserAction } from '../../scenario/types';
-import type { ClusterSystem, ClusterWorld, ComponentModules } from '../../sim/contract';
+import type { ClusterSystem, ClusterWorld, ComponentModules } from '../../sim/cluster/contract';
 import { runUntil } from '../../sim/kernel/run';
 import { getNextEventTime } from '../../sim/kernel/step';
 import type { Micros, SimEvent } from '../../sim/kernel/types';

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { readDocument } from '../../scenario/read';
 import type { UserAction } from '../../scenario/types';
 import { loadAdmissionCel } from '../../sim/apiserver/cel';
-import { loadComponents } from '../../sim/registry';
+import { loadComponents } from '../../sim/cluster/registry';
 import { formatYaml } from '../../sim/text/yamlWriter';
 import { LiveRun } from './liveRun';
 import type { Pacer } from './pacer';

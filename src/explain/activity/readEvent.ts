@@ -1,8 +1,8 @@
 /** Finds the activities in an event: an action, or the decisions in its notes. */
 
 import { getActionDefinition } from '../../actions/registry';
-import type { ActionBody } from '../../sim/contract';
-import { getEntityKind } from '../../sim/hosts';
+import type { ActionBody } from '../../sim/cluster/contract';
+import { getEntityKind } from '../../sim/cluster/hosts';
 import type { ScriptBody } from '../../sim/kernel/script';
 import { ETCD_READERS, LAB_READERS } from './etcdReaders';
 import { KUBERNETES_READERS, readStoredObject, readWarningEvent } from './kubernetesReaders';

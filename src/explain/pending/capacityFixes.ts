@@ -1,6 +1,6 @@
 /** Suggests fixes for a pod that needs a port, resources or a volume that a node cannot provide. */
 
-import type { ExplanationValues } from '../../sim/explanation';
+import type { ExplanationValues } from '../../sim/inspection/explanation';
 import { toMilliValue, toWholeUnits } from '../../sim/kube/quantity';
 import type { Pod, Resources } from '../../sim/kube/types';
 import { getPodPriority, withoutPod } from '../../sim/scheduler/framework/nodeCache';

@@ -1,6 +1,6 @@
 /** Finds a cause that affects all nodes alike. */
 
-import type { ExplanationValues } from '../../sim/explanation';
+import type { ExplanationValues } from '../../sim/inspection/explanation';
 import { selectorMatches, toRequirements } from '../../sim/kube/labelSelectors';
 import { toMilliValue } from '../../sim/kube/quantity';
 import {
@@ -20,7 +20,7 @@ import type {
   PluginRefusal,
   SchedulingReview,
 } from '../../sim/scheduler/types';
-import { findClosestMatch } from '../../sim/suggest';
+import { findClosestMatch } from '../../sim/text/suggest';
 import { formatResourceAmount, shortenLabelKey } from '../refusalTexts';
 import { getContainersWithPaths, getDaemonPodNode } from './capacityFixes';
 import { type Dump, filterByKind, isKindComplete } from './dump';

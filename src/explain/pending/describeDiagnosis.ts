@@ -1,6 +1,6 @@
 /** Chooses and fills in the sentences of `pendingTexts.ts` for a diagnosis. */
 
-import type { ExplanationValues, FilterRefusal } from '../../sim/explanation';
+import type { ExplanationValues, FilterRefusal } from '../../sim/inspection/explanation';
 import { getObjectKey } from '../../sim/kube/api';
 import { formatResourceAmount } from '../refusalTexts';
 import type { Diagnosis } from './diagnosis';

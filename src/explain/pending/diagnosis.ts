@@ -15,7 +15,7 @@ import { getPodPriority } from '../../sim/scheduler/framework/nodeCache';
 import { buildProfile } from '../../sim/scheduler/framework/profile';
 import { buildSnapshotFromObjects, reviewScheduling } from '../../sim/scheduler/review';
 import type { SchedulingReview, Snapshot } from '../../sim/scheduler/types';
-import { findClosestMatch } from '../../sim/suggest';
+import { findClosestMatch } from '../../sim/text/suggest';
 import { getDaemonPodNode } from './capacityFixes';
 import {
   type CommonCause,

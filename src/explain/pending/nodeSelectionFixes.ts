@@ -6,7 +6,7 @@ import { getPodRequests } from '../../sim/scheduler/framework/podRequests';
 import { UNSCHEDULABLE_TAINT } from '../../sim/scheduler/plugins/nodeUnschedulable';
 import { findUntoleratedTaint } from '../../sim/scheduler/plugins/taintToleration';
 import type { NodeInfo, Snapshot } from '../../sim/scheduler/types';
-import { findClosestMatch } from '../../sim/suggest';
+import { findClosestMatch } from '../../sim/text/suggest';
 import { shortenLabelKey } from '../refusalTexts';
 import { createEdit, type FieldEdit, type FieldPath, formatKubectlCommand } from './edits';
 import { recognizeReason } from './failedMessage';

@@ -1,6 +1,6 @@
 /** Sentences that describe a pending pod's diagnosis, shared by the page and the command line. */
 
-import type { ExplanationValues } from '../../sim/explanation';
+import type { ExplanationValues } from '../../sim/inspection/explanation';
 import { NEWEST_VERSION } from '../../sim/kube/release';
 import type { CommonCause } from './commonCause';
 import type { Diagnosis } from './diagnosis';

@@ -1,6 +1,6 @@
 /** The type of a suggested fix, and what all fix suggesters share. */
 
-import type { ExplanationValues } from '../../sim/explanation';
+import type { ExplanationValues } from '../../sim/inspection/explanation';
 import type { Release } from '../../sim/kube/release';
 import type { Node, Pod } from '../../sim/kube/types';
 import type { NodeInfo, PluginRefusal, Snapshot } from '../../sim/scheduler/types';

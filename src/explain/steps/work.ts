@@ -1,6 +1,6 @@
 /** A piece of work that follows from a command. Steps are groups of such pieces. */
 
-import { getEntityKind } from '../../sim/hosts';
+import { getEntityKind } from '../../sim/cluster/hosts';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
 import type { KubeObject } from '../../sim/kube/types';
 import type { ActivityKind } from '../activity/texts';

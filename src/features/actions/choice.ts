@@ -1,5 +1,5 @@
 import type { LocalizedText } from '../../i18n/text';
-import type { AnyAction } from '../../sim/dispatch';
+import type { AnyAction } from '../../sim/cluster/dispatch';
 import type { MenuItemName } from './menuItems';
 
 /** One thing that the user can do to one target. */

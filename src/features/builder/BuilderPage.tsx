@@ -14,7 +14,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink, type LinkViewState } from '../../protocols/link/link';
 import type { Problem } from '../../scenario/types';
 import { locateFindings, parseScenario } from '../../scenario/yaml';
-import { MAX_SCENARIO_BYTES } from '../../sim/inputLimits';
+import { MAX_SCENARIO_BYTES } from '../../sim/settings/inputLimits';
 import { BUILDER_PAGE, NEW_LESSON_PAGE } from '../../store/appLocation';
 import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';

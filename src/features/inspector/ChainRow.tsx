@@ -4,7 +4,7 @@ import '../../views/cards/why.css';
 import { useState } from 'react';
 import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { EventView } from '../../sim/contract';
+import type { EventView } from '../../sim/cluster/contract';
 import { changeView } from '../../store/store';
 import { whyTexts } from '../../views/cards/whyTexts';
 import { goToEvent, selectVisibleChain, walkToCause, walkToEffect } from './chainNavigation';

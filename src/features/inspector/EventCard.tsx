@@ -5,7 +5,7 @@ import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import type { Queries } from '../../player/types';
-import type { EventView } from '../../sim/contract';
+import type { EventView } from '../../sim/cluster/contract';
 import { useCardTranslate } from '../../views/cards/cardLabels';
 import { CardHead, EntityLinks, EventLinks, Fold, LazyWhyCard } from '../../views/cards/cardParts';
 import { cardTexts } from '../../views/cards/cardTexts';

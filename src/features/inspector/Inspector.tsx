@@ -3,7 +3,7 @@
 import './inspector.css';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { getEntityKind } from '../../sim/hosts';
+import { getEntityKind } from '../../sim/cluster/hosts';
 import { findMember } from '../../store/selectors';
 import { select } from '../../store/store';
 import { INSPECTOR_CARDS } from '../../views/cardLoaders';

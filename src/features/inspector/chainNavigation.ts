@@ -1,6 +1,6 @@
 /** Moves the selection along an event's causal chain. */
 
-import type { CausalChainView } from '../../sim/contract';
+import type { CausalChainView } from '../../sim/cluster/contract';
 import { findEventById } from '../../store/selectors';
 import type { Session } from '../../store/services/session';
 import { getQuestionHorizon, type State, type Store, select } from '../../store/store';

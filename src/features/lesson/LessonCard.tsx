@@ -6,7 +6,7 @@ import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Queries } from '../../player/types';
 import type { Size } from '../../scenario/panel';
-import type { ExplanationValues } from '../../sim/explanation';
+import type { ExplanationValues } from '../../sim/inspection/explanation';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { findClient, getLastOperationSelection, getMembers } from '../../store/selectors';
 import { select } from '../../store/store';

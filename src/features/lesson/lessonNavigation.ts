@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Orrery } from '../../hooks/useOrrery';
 import type { Guess } from '../../protocols/guess';
-import type { AnyAction } from '../../sim/dispatch';
+import type { AnyAction } from '../../sim/cluster/dispatch';
 import type { Guesses } from '../../store/guesses';
 import { clearAnswers, parseGuesses } from '../../store/guesses';
 import { parseSelection } from '../../store/selection';

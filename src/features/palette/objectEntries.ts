@@ -10,8 +10,8 @@ import type {
   WorkloadView,
 } from '../../sim/apiserver/objectViews';
 import type { MemberView } from '../../sim/etcd/viewTypes';
+import type { ViewObject } from '../../sim/inspection/viewObject';
 import type { EntityId } from '../../sim/kernel/types';
-import type { ViewObject } from '../../sim/viewObject';
 import { describeMemberRole } from '../../views/etcd/memberDescription';
 
 /** Palette entries for all visible objects. */

@@ -10,7 +10,7 @@ import {
 import { createExampleDump, EXAMPLE_FAILED_MESSAGE } from '../../explain/pending/exampleDump';
 import { formatPasteHeadline } from '../../explain/pending/paste/describePaste';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { formatMegabytes, MAX_DUMP_BYTES } from '../../sim/inputLimits';
+import { formatMegabytes, MAX_DUMP_BYTES } from '../../sim/settings/inputLimits';
 import { PENDING_PAGE } from '../../store/appLocation';
 import { changeView } from '../../store/store';
 import { HeaderActions } from '../home/HomeBar';

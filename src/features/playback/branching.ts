@@ -6,7 +6,7 @@
 import type { Action } from '../../actions/registry';
 import type { Player } from '../../player/types';
 import type { UserAction } from '../../scenario/types';
-import type { AnyAction } from '../../sim/dispatch';
+import type { AnyAction } from '../../sim/cluster/dispatch';
 import { getActionObstacle } from '../../store/actionSelectors';
 import {
   addActions,

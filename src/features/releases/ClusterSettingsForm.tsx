@@ -7,7 +7,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink } from '../../protocols/link/link';
 import { parseScenario } from '../../scenario/yaml';
 import { isSameJson } from '../../sim/kernel/json';
-import type { ClusterSpec } from '../../sim/spec';
+import type { ClusterSpec } from '../../sim/settings/spec';
 import { exportRunAsYaml } from '../share/runAsFile';
 import { writeClusterSettings } from './clusterSettings';
 import { listChoices } from './releaseDifferences';

@@ -13,7 +13,7 @@ import {
   parseVersion,
 } from '../../sim/kube/release';
 import { CHANGE_NAMES, type ChangeName } from '../../sim/kube/releaseChanges';
-import type { ClusterSpec } from '../../sim/spec';
+import type { ClusterSpec } from '../../sim/settings/spec';
 import type { RunRelease } from './runReleases';
 
 export interface ReleaseDifference {

@@ -1,6 +1,6 @@
 import { formatEtcdVersion, getEtcdRelease } from '../../sim/etcd/release';
 import { formatReleaseVersion } from '../../sim/kube/release';
-import type { ClusterSpec } from '../../sim/spec';
+import type { ClusterSpec } from '../../sim/settings/spec';
 
 export interface RunRelease {
   readonly program: 'kubernetes' | 'etcd';

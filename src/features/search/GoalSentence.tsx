@@ -13,7 +13,7 @@ import {
   getDefaultDuration,
 } from '../../search/grammar';
 import type { ResolvedSearch } from '../../search/request';
-import { listEventTypes } from '../../sim/entityNames';
+import { listEventTypes } from '../../sim/cluster/entityNames';
 import { findTexts } from './findTexts';
 import { buildSentence, type GoalSentenceValues, parseSentence, TRIVIAL_GOAL } from './searchForm';
 

@@ -84,7 +84,7 @@ async function entityMayExist(
   { cluster, timeline }: Scenario,
   { list }: BranchSet,
 ): Promise<boolean> {
-  const { listEntityIds, getStaticEntityKinds } = await import('../../sim/entityNames');
+  const { listEntityIds, getStaticEntityKinds } = await import('../../sim/cluster/entityNames');
   const [kind = '', name = ''] = focus.split('/');
   const allActions = [...timeline, ...list.flatMap(({ actions }) => actions)].map(
     ({ action }) => action,

@@ -10,7 +10,7 @@ import type { Finding } from '../../scenario/findings';
 import { isLabDocument } from '../../scenario/labs/seeds';
 import { findPanel, PANELS, type PanelName } from '../../scenario/panels';
 import type { Scenario } from '../../scenario/types';
-import { findClosestMatch } from '../../sim/suggest';
+import { findClosestMatch } from '../../sim/text/suggest';
 import type {
   AppLocation,
   LabSource,

@@ -4,7 +4,7 @@ import { lazyImport } from '../../hooks/lazyModule';
 import type { Lang } from '../../i18n/text';
 import { getRunEnd } from '../../scenario/runEnd';
 import type { RunInput } from '../../scenario/types';
-import { serializeDuration } from '../../sim/valueSchemas';
+import { serializeDuration } from '../../sim/settings/valueSchemas';
 import { BUILDER_PAGE } from '../../store/appLocation';
 import type { Library } from '../../store/services/library';
 import { changeView, type Store } from '../../store/store';

@@ -14,7 +14,7 @@ import {
 import type { CursorMove } from '../../player/types';
 import { getConsoleTool } from '../../scenario/runEnd';
 import type { UserAction } from '../../scenario/types';
-import type { AnyAction } from '../../sim/dispatch';
+import type { AnyAction } from '../../sim/cluster/dispatch';
 import { getVisibleTimes } from '../../store/loadedRun';
 import { closeStep } from '../../store/openStep';
 import { isPlaying } from '../../store/playback';

@@ -3,7 +3,7 @@
 import { type CSSProperties, useEffect, useId, useState } from 'react';
 import type { Lang } from '../../i18n/text';
 import type { Queries } from '../../player/types';
-import type { EventView } from '../../sim/contract';
+import type { EventView } from '../../sim/cluster/contract';
 import { formatTime } from '../../viz/axis';
 import { describeSign, type TimelineSign } from './signs';
 import { getTargetBranch, getTargetEventId, getTargetSign, type TimelineTarget } from './targets';

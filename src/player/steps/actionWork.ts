@@ -3,8 +3,8 @@
 import { FAULTS, REPAIRS } from '../../explain/activity/causeRules';
 import type { Activity } from '../../explain/activity/types';
 import { createWork, type Work } from '../../explain/steps/work';
-import type { ClusterWorld } from '../../sim/contract';
-import { getEntityKind } from '../../sim/hosts';
+import type { ClusterWorld } from '../../sim/cluster/contract';
+import { getEntityKind } from '../../sim/cluster/hosts';
 import type { Micros, Note, SimEvent } from '../../sim/kernel/types';
 import type { ProcessState } from '../../sim/kube/processLifecycle';
 import type { RequestRecord } from '../../sim/kube-proxy/types';

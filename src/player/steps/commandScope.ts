@@ -5,8 +5,8 @@
  */
 
 import type { Reconcile } from '../../explain/steps/work';
-import type { ClusterWorld } from '../../sim/contract';
-import { getEntityKind } from '../../sim/hosts';
+import type { ClusterWorld } from '../../sim/cluster/contract';
+import { getEntityKind } from '../../sim/cluster/hosts';
 import { isSameJson } from '../../sim/kernel/json';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
 import type { ApiResponse, ApiWatch } from '../../sim/kube/api';

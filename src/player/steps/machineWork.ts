@@ -9,7 +9,7 @@ import type { Activity } from '../../explain/activity/types';
 import { isSystemName } from '../../explain/podNames';
 import { isBookkeeping } from '../../explain/steps/selectWork';
 import { createWork, type Work } from '../../explain/steps/work';
-import { getEntityKind } from '../../sim/hosts';
+import { getEntityKind } from '../../sim/cluster/hosts';
 import type { SimEvent } from '../../sim/kernel/types';
 import { parseComponentId } from '../../sim/node/topology';
 import type { History } from '../history';

@@ -3,9 +3,9 @@
 import type { ActivityKind } from '../../explain/activity/texts';
 import type { Activity, ActivityValues } from '../../explain/activity/types';
 import { createWork, type Work } from '../../explain/steps/work';
-import type { ClusterWorld } from '../../sim/contract';
+import type { ClusterWorld } from '../../sim/cluster/contract';
+import { getEntityKind } from '../../sim/cluster/hosts';
 import { listMembers } from '../../sim/etcd/members';
-import { getEntityKind } from '../../sim/hosts';
 import type { SimEvent } from '../../sim/kernel/types';
 import type { ProcessState } from '../../sim/kube/processLifecycle';
 import type { KubeObject, Pod } from '../../sim/kube/types';

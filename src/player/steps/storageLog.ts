@@ -3,7 +3,7 @@
 import type { Reconcile } from '../../explain/steps/work';
 import { parseRequestInfo } from '../../sim/apiserver/server/requestInfo';
 import type { RequestInfo } from '../../sim/apiserver/types';
-import type { ClusterWorld } from '../../sim/contract';
+import type { ClusterWorld } from '../../sim/cluster/contract';
 import { getNewestStore, listMembers } from '../../sim/etcd/members';
 import { getLatestVersion } from '../../sim/etcd/mvcc/keys';
 import type { RequestBody } from '../../sim/etcd/types';

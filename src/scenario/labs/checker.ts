@@ -1,10 +1,10 @@
 /** Checks a student's work on a lab. The page, the command line and the tests all use it. */
 
-import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/contract';
+import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/cluster/contract';
+import { loadComponents } from '../../sim/cluster/registry';
 import { assert } from '../../sim/kernel/assert';
 import type { Micros } from '../../sim/kernel/types';
 import type { KubectlState } from '../../sim/kubectl/types';
-import { loadComponents } from '../../sim/registry';
 import { getOutcome } from '../outcome';
 import type { RunInput } from '../types';
 import { splitActions } from './allowedActions';

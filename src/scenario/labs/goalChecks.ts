@@ -1,6 +1,6 @@
 /** Evaluates the expectations of goals against a world. */
 
-import type { ClusterWorld, RunContext } from '../../sim/contract';
+import type { ClusterWorld, RunContext } from '../../sim/cluster/contract';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
 import { checkExpectation, createPathReader, getByPath } from '../outcome';
 import type { CheckResult, GoalCheck } from './types';

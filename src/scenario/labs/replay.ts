@@ -1,7 +1,7 @@
 /** Replays actions on a lab's cluster while watching its constraints. It keeps no events. */
 
-import { getLateJoinersKey } from '../../sim/cluster';
-import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/contract';
+import { getLateJoinersKey } from '../../sim/cluster/cluster';
+import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/cluster/contract';
 import { runUntil } from '../../sim/kernel/run';
 import type { Micros } from '../../sim/kernel/types';
 import { compileRun } from '../compile';

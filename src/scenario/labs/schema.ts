@@ -1,7 +1,13 @@
 /** The valibot schema of a scenario's `lab` section. */
 
 import * as v from 'valibot';
-import { bilingual, duration, integer, name, positiveDuration } from '../../sim/valueSchemas';
+import {
+  bilingual,
+  duration,
+  integer,
+  name,
+  positiveDuration,
+} from '../../sim/settings/valueSchemas';
 import { expectationFields, hasComparison, MISSING_COMPARISON_REMEDY } from '../comparisonSchema';
 
 /** Seeds 1 to 5 cover every variant. */

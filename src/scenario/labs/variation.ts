@@ -1,7 +1,7 @@
 /** Applies a seed's choices, a variant and the values of variables, to a lab's document. */
 
 import { randomUint32 } from '../../sim/kernel/random';
-import { formatSuggestion } from '../../sim/suggest';
+import { formatSuggestion } from '../../sim/text/suggest';
 import { createFinding, type DocumentPath, type Finding } from '../findings';
 import type { Variation } from './schema';
 

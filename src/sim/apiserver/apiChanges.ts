@@ -1,7 +1,7 @@
 /** Finds which client changed which object in a run. */
 
-import type { RunHistory } from '../contract';
-import { createRunIndex } from '../eventIndex';
+import type { RunHistory } from '../cluster/contract';
+import { createRunIndex } from '../inspection/eventIndex';
 import type { DroppedBody } from '../kernel/effects';
 import type { EntityId, EventId, SimEvent } from '../kernel/types';
 import { type ApiRequest, type ApiResponse, isReadMethod, type Method } from '../kube/api';

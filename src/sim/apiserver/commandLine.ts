@@ -5,7 +5,7 @@
 
 import * as v from 'valibot';
 import type { Release } from '../kube/release';
-import { findClosestMatch, formatSuggestion } from '../suggest';
+import { findClosestMatch, formatSuggestion } from '../text/suggest';
 import { FLAG_NAMES } from './flagNames';
 
 export { FLAG_NAMES };

@@ -1,11 +1,11 @@
 import { CLOUD_MANAGER, CLOUD_MANAGER_RULES } from '../cloud-controller-manager/types';
-import type { ComponentModule, ComponentModules } from '../contract';
+import type { ComponentModule, ComponentModules } from '../cluster/contract';
 import { hostServer } from '../control-plane/apiserver/hostedServer';
 import { toMemberId } from '../etcd/members';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Component } from '../kernel/types';
 import { createProcessState } from '../kube/processLifecycle';
-import { getApiServerIds, type KubeSpec } from '../spec';
+import { getApiServerIds, type KubeSpec } from '../settings/spec';
 import { loadAdmissionCel } from './cel';
 import { mayReadComponentLogs, withComponentLogs } from './component-logs/componentLogs';
 import { getObjectOutcome } from './objectOutcome';

@@ -1,7 +1,7 @@
 /** Builds the view model of the figure that shows a request passing through the API server. */
 
-import type { ClusterWorld, QueryContext } from '../contract';
-import { createRunIndex } from '../eventIndex';
+import type { ClusterWorld, QueryContext } from '../cluster/contract';
+import { createRunIndex } from '../inspection/eventIndex';
 import type { Role, RoleBinding } from '../kube/rbac';
 import type { KubeObject } from '../kube/types';
 import { getBoundRole } from './auth/rbacAuthorizer';

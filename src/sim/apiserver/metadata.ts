@@ -1,6 +1,6 @@
 /** Declares the API server's entity names, event types, timeline lanes and search results. */
 
-import type { ComponentMetadata } from '../contract';
+import type { ComponentMetadata } from '../cluster/contract';
 
 const getServerNames: NonNullable<ComponentMetadata['entities']>[string] = ({ kube }) =>
   kube?.apiserver.names ?? [];

@@ -1,4 +1,4 @@
-import type { ClusterWorld } from '../contract';
+import type { ClusterWorld } from '../cluster/contract';
 import { getNewestStore, listMembers } from '../etcd/members';
 import { getKeyHistories, type KeyHistory, type Mvcc, toPrefixInterval } from '../etcd/mvcc/keys';
 import { getObjectKey } from '../kube/api';

@@ -3,7 +3,7 @@
  * No component in the cluster has this complete a view.
  */
 
-import type { ClusterWorld } from '../contract';
+import type { ClusterWorld } from '../cluster/contract';
 import { getNewestStore, listMembers } from '../etcd/members';
 import { getKeysAt, type Mvcc, toPrefixInterval } from '../etcd/mvcc/keys';
 import { getObjectKey } from '../kube/api';

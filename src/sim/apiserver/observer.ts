@@ -1,12 +1,12 @@
+import { describeClientFlight, describeClientMessage } from '../client/clientMessages';
+import type { ComponentObserver, EventDescription } from '../cluster/contract';
 import {
   describeApiEvent,
   describeApiMessage,
   formatRequestLabel,
   isFailureResponse,
-} from '../apiMessageLabels';
-import { describeClientFlight, describeClientMessage } from '../client/clientMessages';
-import type { ComponentObserver, EventDescription } from '../contract';
-import { getShortName } from '../explanation';
+} from '../inspection/apiMessageLabels';
+import { getShortName } from '../inspection/explanation';
 import type { SimEvent } from '../kernel/types';
 import type { ApiServerState, ApiServerView } from './types';
 

@@ -3,18 +3,18 @@
  * or deleted.
  */
 
-import { formatRequestLabel } from '../apiMessageLabels';
-import type { ClusterWorld, QueryContext, QueryHandlers, RunHistory } from '../contract';
+import type { ClusterWorld, QueryContext, QueryHandlers, RunHistory } from '../cluster/contract';
 import { getNewestStore, listMembers } from '../etcd/members';
 import { getLatestVersion } from '../etcd/mvcc/keys';
-import { findLastNotedEvent } from '../eventIndex';
+import { formatRequestLabel } from '../inspection/apiMessageLabels';
+import { findLastNotedEvent } from '../inspection/eventIndex';
 import {
   createExplanation,
   type Explanation,
   type ExplanationReason,
   getLastSegment,
   getShortName,
-} from '../explanation';
+} from '../inspection/explanation';
 import { bisect } from '../kernel/lists';
 import type { EntityId, EventId } from '../kernel/types';
 import type { ApiRequest } from '../kube/api';

@@ -1,7 +1,7 @@
 /** Reconstructs how requests passed through the API server's pipeline. */
 
-import type { ClusterWorld, QueryContext, RunHistory } from '../contract';
-import { createRunIndex, findLastNotedEvent } from '../eventIndex';
+import type { ClusterWorld, QueryContext, RunHistory } from '../cluster/contract';
+import { createRunIndex, findLastNotedEvent } from '../inspection/eventIndex';
 import type { SimEvent } from '../kernel/types';
 import { type ApiRequest, isReadMethod } from '../kube/api';
 import type { KubectlState } from '../kubectl/types';

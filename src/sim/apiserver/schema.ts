@@ -2,8 +2,8 @@
 
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
-import { getReplicaNames } from '../spec';
-import { integer, name } from '../valueSchemas';
+import { getReplicaNames } from '../settings/spec';
+import { integer, name } from '../settings/valueSchemas';
 import {
   AUDIT_FILE_FLAGS,
   applyFlagChanges,

@@ -10,7 +10,7 @@ import {
 } from '../kube/storage';
 import type { KubeObject, Pod } from '../kube/types';
 import { NODE_TTL_ANNOTATION, type WakeUp } from '../kube/wakeUp';
-import type { KubeSpec } from '../spec';
+import type { KubeSpec } from '../settings/spec';
 import { certificateRequestKind } from './kinds/certificateKind';
 import { podKind } from './kinds/podKind';
 import { claimKind } from './kinds/storageKinds';

@@ -1,11 +1,11 @@
 /** Timeline descriptions of the messages between clients and members, shared by both ends. */
 
-import type { EventDescription, MessageDescription } from '../contract';
+import type { EventDescription, MessageDescription } from '../cluster/contract';
 import { formatKvRequest } from '../etcd/kv/formatRequest';
 import type { WatchResponseBody } from '../etcd/kv/types';
 import type { KeyValue } from '../etcd/mvcc/types';
 import type { Operation, RequestBody, ResponseBody } from '../etcd/types';
-import { getShortName } from '../explanation';
+import { getShortName } from '../inspection/explanation';
 import type { DroppedBody } from '../kernel/effects';
 import type { Body, SimEvent } from '../kernel/types';
 

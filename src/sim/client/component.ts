@@ -1,4 +1,4 @@
-import type { ComponentModule } from '../contract';
+import type { ComponentModule } from '../cluster/contract';
 import { getEtcdRelease } from '../etcd/members';
 import type { EtcdSpec } from '../etcd/types';
 import type { Component } from '../kernel/types';

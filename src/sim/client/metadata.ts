@@ -1,7 +1,7 @@
 /** Entity and event names of etcd clients, for validation and search. */
 
-import type { ComponentMetadata } from '../contract';
-import type { AnyAction } from '../dispatch';
+import type { ComponentMetadata } from '../cluster/contract';
+import type { AnyAction } from '../cluster/dispatch';
 import type { WatchResponseBody } from '../etcd/kv/types';
 import type { RequestBody, ResponseBody } from '../etcd/types';
 import { VIEWER_CLIENT } from './types';

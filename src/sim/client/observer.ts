@@ -1,7 +1,7 @@
-import type { ComponentObserver, EventDescription } from '../contract';
+import type { ComponentObserver, EventDescription } from '../cluster/contract';
 import { formatKvRequest, toLeaseHex } from '../etcd/kv/formatRequest';
 import type { WatchResponseBody } from '../etcd/kv/types';
-import { getShortName } from '../explanation';
+import { getShortName } from '../inspection/explanation';
 import { assert } from '../kernel/assert';
 import type { Note, SimEvent } from '../kernel/types';
 import {

@@ -1,7 +1,13 @@
 /** Scenario schema of an etcd client. */
 
 import * as v from 'valibot';
-import { bilingual, duration, durationOrNone, name, positiveDuration } from '../valueSchemas';
+import {
+  bilingual,
+  duration,
+  durationOrNone,
+  name,
+  positiveDuration,
+} from '../settings/valueSchemas';
 
 export const client = v.strictObject({
   name,

@@ -1,4 +1,4 @@
-import type { ComponentModule } from '../contract';
+import type { ComponentModule } from '../cluster/contract';
 import { assert } from '../kernel/assert';
 
 let standalone: typeof import('../terminal/standalone') | undefined;

@@ -1,6 +1,6 @@
 /** The component module of the cloud provider and the cloud-controller-manager. */
 
-import type { ClusterWorld, ComponentModule } from '../contract';
+import type { ClusterWorld, ComponentModule } from '../cluster/contract';
 import {
   buildControllersView,
   createManagerProcess,
@@ -11,7 +11,7 @@ import type { ControllersState } from '../controller-manager/types';
 import type { Component } from '../kernel/types';
 import { getNodeAddresses } from '../kubelet/component';
 import { ZONE_LABEL } from '../kubelet/types';
-import type { KubeSpec } from '../spec';
+import type { KubeSpec } from '../settings/spec';
 import { isCloudControllerEnabled, parseCloudFlags } from './cloudFlags';
 import { cloudNodeController, cloudNodeLifecycleController } from './cloudNodeControllers';
 import { cloudProvider } from './provider';

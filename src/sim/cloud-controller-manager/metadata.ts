@@ -1,7 +1,7 @@
 /** Declares the cloud component's entity names, event types, timeline lane and search results. */
 
-import type { ComponentMetadata } from '../contract';
-import type { ClusterSpec } from '../spec';
+import type { ComponentMetadata } from '../cluster/contract';
+import type { ClusterSpec } from '../settings/spec';
 
 const getManagerNames = ({ kube }: ClusterSpec) => kube?.cloud?.names ?? [];
 const getProviderNames = ({ kube }: ClusterSpec) => (kube?.cloud ? ['cloud'] : []);

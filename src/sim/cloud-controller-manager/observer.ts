@@ -1,7 +1,7 @@
 /** Describes cloud events and messages for the timeline. */
 
-import { describeApiEvent, describeApiMessage } from '../apiMessageLabels';
-import type { ComponentObserver, EventDescription, MessageDescription } from '../contract';
+import type { ComponentObserver, EventDescription, MessageDescription } from '../cluster/contract';
+import { describeApiEvent, describeApiMessage } from '../inspection/apiMessageLabels';
 import type { DroppedBody } from '../kernel/effects';
 import type { Body, SimEvent } from '../kernel/types';
 import type { CloudReply } from './types';

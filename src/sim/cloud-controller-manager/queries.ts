@@ -1,7 +1,6 @@
 /** Builds the view model of the cloud figure. */
 
-import type { ChartPathRequest } from '../chartPathView';
-import type { QueryContext, QueryHandlers } from '../contract';
+import type { QueryContext, QueryHandlers } from '../cluster/contract';
 import type { ControllersState } from '../controller-manager/types';
 import { getObjectId, getPlainEventMessage } from '../controller-manager/view-models/ownerChain';
 import { buildReconcilePath } from '../controller-manager/view-models/reconcilePath';
@@ -10,7 +9,8 @@ import {
   listObjectsOfKind,
 } from '../controller-manager/view-models/serviceViews';
 import { getRunSnapshot, type RunSnapshot } from '../controller-manager/view-models/workloads';
-import { createRunIndex } from '../eventIndex';
+import type { ChartPathRequest } from '../inspection/chartPathView';
+import { createRunIndex } from '../inspection/eventIndex';
 import type { DroppedBody } from '../kernel/effects';
 import type { EventId, Micros } from '../kernel/types';
 import { getObjectKey } from '../kube/api';

@@ -3,8 +3,8 @@
 import * as v from 'valibot';
 import { applyFlagChanges, commandLineSchema } from '../apiserver/commandLine';
 import { MANAGER_FLAGS } from '../controller-manager/flagNames';
-import { getReplicaNames } from '../spec';
-import { duration, integer, name } from '../valueSchemas';
+import { getReplicaNames } from '../settings/spec';
+import { duration, integer, name } from '../settings/valueSchemas';
 import { CLOUD_MANAGER, CLOUD_RESOURCE_TYPES, type CloudSpec } from './types';
 
 export const CLOUD_ONLY_FLAGS = [

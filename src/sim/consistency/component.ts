@@ -1,4 +1,4 @@
-import type { ComponentModule, RunContext } from '../contract';
+import type { ComponentModule, RunContext } from '../cluster/contract';
 import { assert } from '../kernel/assert';
 import type { LaneView } from './laneView';
 import { viewLanes } from './measure/lane';

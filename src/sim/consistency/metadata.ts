@@ -1,4 +1,4 @@
-import type { ComponentMetadata } from '../contract';
+import type { ComponentMetadata } from '../cluster/contract';
 
 /**
  * Names of the consistency lab's hosts, events and timeline lanes. Each store has a lane named as

@@ -1,4 +1,4 @@
-import type { ComponentObserver, EventView, MessageDescription } from '../contract';
+import type { ComponentObserver, EventView, MessageDescription } from '../cluster/contract';
 import { formatRaftMessage, isRaftMessage } from '../etcd/observer';
 import type { Body, Note, SimEvent } from '../kernel/types';
 import { getShortName, type LabRequest, type LabResponse } from './runtime/protocol';

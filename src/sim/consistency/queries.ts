@@ -8,9 +8,9 @@ import type {
   QueryHandlers,
   RunHistory,
   StatechartActor,
-} from '../contract';
+} from '../cluster/contract';
+import { getEntityKind } from '../cluster/hosts';
 import { explainEvent } from '../etcd/explainEvent';
-import { getEntityKind } from '../hosts';
 import { type ChartShape, getChartShape } from '../kernel/chartShape';
 import type { PendingEvent } from '../kernel/types';
 import { formatHistoryFile, getRecordedOperations } from './measure/historyFile';

@@ -13,7 +13,7 @@ import {
   positiveDuration,
   probability,
   signedDuration,
-} from '../valueSchemas';
+} from '../settings/valueSchemas';
 import { STORE_PRESETS } from './presets';
 import type { LabSpec, LaneSpec, ProtocolSpec } from './types';
 

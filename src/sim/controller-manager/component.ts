@@ -1,9 +1,9 @@
 import { loadAdmissionCel } from '../apiserver/cel';
-import type { ComponentModule } from '../contract';
+import type { ComponentModule } from '../cluster/contract';
 import { describeManagerNote } from '../control-plane/clientLog';
 import { asConfiguredProcess } from '../control-plane/configuredProcess';
 import type { Component } from '../kernel/types';
-import { createClientCertificate, type KubeSpec } from '../spec';
+import { createClientCertificate, type KubeSpec } from '../settings/spec';
 import { createCustomControllers, findRuleProblems } from './controllers/custom';
 import { CONTROLLERS, createControllerManager, getClusterControllers } from './manager';
 import { buildControllersView, createManagerState } from './runtime/managerProcess';

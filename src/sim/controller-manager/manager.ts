@@ -1,6 +1,6 @@
 /** Assembles kube-controller-manager from its controllers. */
 
-import type { ComponentModule, RunContext } from '../contract';
+import type { ComponentModule, RunContext } from '../cluster/contract';
 import {
   clusterRoleAggregationController,
   rootCaPublisher,

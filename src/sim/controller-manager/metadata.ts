@@ -3,7 +3,7 @@
  * search.
  */
 
-import type { ComponentMetadata } from '../contract';
+import type { ComponentMetadata } from '../cluster/contract';
 
 const getManagerNames: NonNullable<ComponentMetadata['entities']>[string] = ({ kube }) =>
   kube?.controllers.names ?? [];

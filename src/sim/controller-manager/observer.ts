@@ -1,8 +1,8 @@
 /** Describes the events of the controller manager and the storage sidecars for the timeline. */
 
-import { describeApiEvent, describeApiMessage } from '../apiMessageLabels';
 import { describeCloudEvent, describeCloudMessage } from '../cloud-controller-manager/observer';
-import type { ComponentObserver, EventDescription } from '../contract';
+import type { ComponentObserver, EventDescription } from '../cluster/contract';
+import { describeApiEvent, describeApiMessage } from '../inspection/apiMessageLabels';
 import type { SimEvent } from '../kernel/types';
 
 export const controllersObserver: ComponentObserver = {

@@ -1,7 +1,7 @@
 /** Query handlers and figure view models of the controllers. */
 
-import type { ChartPathRequest } from '../chartPathView';
-import type { QueryContext, QueryHandlers } from '../contract';
+import type { QueryContext, QueryHandlers } from '../cluster/contract';
+import type { ChartPathRequest } from '../inspection/chartPathView';
 import type { Micros } from '../kernel/types';
 import { toRunMicros } from '../kube/time';
 import { buildDisksView } from '../storage/disksView';

@@ -3,8 +3,8 @@
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
 import { applyFlagChanges, commandLineSchema } from '../apiserver/commandLine';
-import { getReplicaNames } from '../spec';
-import { integer, name, positiveDuration } from '../valueSchemas';
+import { getReplicaNames } from '../settings/spec';
+import { integer, name, positiveDuration } from '../settings/valueSchemas';
 import { customControllers } from './customSchema';
 import { MANAGER_FLAGS, type RawManagerFlags } from './flagNames';
 import type { ControllersSpec } from './types';

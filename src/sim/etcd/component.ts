@@ -1,4 +1,4 @@
-import type { ClusterWorld, ComponentModule } from '../contract';
+import type { ClusterWorld, ComponentModule } from '../cluster/contract';
 import type { Component } from '../kernel/types';
 import { toLeaseHex } from './kv/formatRequest';
 import { findMostAdvancedMember, listMembers, parseMemberName, toMemberId } from './members';

@@ -1,7 +1,7 @@
 /** Reconstructs the latest election from the trace. */
 
-import type { QueryContext } from '../contract';
-import { createEventFilter } from '../eventIndex';
+import type { QueryContext } from '../cluster/contract';
+import { createEventFilter } from '../inspection/eventIndex';
 import type { SimEvent } from '../kernel/types';
 import { findMember, parseMemberName } from './members';
 import { getQuorumSize, getVoterIds } from './raft/commit';

@@ -1,8 +1,8 @@
 /** Explains why members and log entries are in their current state. */
 
-import type { ClusterWorld, QueryContext, RunHistory } from '../contract';
-import { findLastNotedEvent } from '../eventIndex';
-import { createExplanation } from '../explanation';
+import type { ClusterWorld, QueryContext, RunHistory } from '../cluster/contract';
+import { findLastNotedEvent } from '../inspection/eventIndex';
+import { createExplanation } from '../inspection/explanation';
 import type { DroppedBody } from '../kernel/effects';
 import type { Body, SimEvent } from '../kernel/types';
 import { getPartitionSides } from '../network/faults';

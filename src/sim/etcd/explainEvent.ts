@@ -1,8 +1,8 @@
 /** Explains an etcd event from the notes that Raft and the store left on it. */
 
 import { formatClientMessage, isClientMessage } from '../client/clientMessages';
-import type { RunHistory } from '../contract';
-import { createExplanation, getShortName } from '../explanation';
+import type { RunHistory } from '../cluster/contract';
+import { createExplanation, getShortName } from '../inspection/explanation';
 import type { Body, Note, SimEvent } from '../kernel/types';
 import type { EtcdExplanation, Reason } from './explanationCodes';
 import type { Message } from './raft/types';

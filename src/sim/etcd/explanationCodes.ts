@@ -1,6 +1,6 @@
 /** Codes of the sentences and reasons in etcd's explanations. */
 
-import type { Explanation, ExplanationReason } from '../explanation';
+import type { Explanation, ExplanationReason } from '../inspection/explanation';
 
 /** Codes of the one-sentence explanations. */
 type SentenceCode =

@@ -1,6 +1,6 @@
 /** Finds etcd members among a world's entities. The entity `etcd/e1` is the member `e1`. */
 
-import type { ClusterWorld } from '../contract';
+import type { ClusterWorld } from '../cluster/contract';
 import type { EntityId } from '../kernel/types';
 import { MEMBER_ID_PREFIX, toMemberId } from './memberId';
 import type { EtcdRelease } from './release';

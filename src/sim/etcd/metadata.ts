@@ -1,8 +1,8 @@
 /** Entity, event and lane names of etcd, for validation and search. */
 
-import type { ComponentMetadata } from '../contract';
-import type { AnyAction } from '../dispatch';
-import type { ClusterSpec } from '../spec';
+import type { ComponentMetadata } from '../cluster/contract';
+import type { AnyAction } from '../cluster/dispatch';
+import type { ClusterSpec } from '../settings/spec';
 import type { MessageType, RaftNote } from './raft/types';
 import type { DialAnswerBody, DialBody, LeaseAnswerBody, LeaseForwardBody } from './types';
 

@@ -10,8 +10,8 @@ import type {
   EventDescription,
   EventLookup,
   MessageDescription,
-} from '../contract';
-import { getShortName } from '../explanation';
+} from '../cluster/contract';
+import { getShortName } from '../inspection/explanation';
 import { assert } from '../kernel/assert';
 import type { DroppedBody } from '../kernel/effects';
 import type { Body, Note, SimEvent } from '../kernel/types';

@@ -1,5 +1,5 @@
-import type { QueryContext, QueryHandlers, RunHistory, StatechartActor } from '../contract';
-import { createRunIndex, findLastNotedEvent, findLastTransition } from '../eventIndex';
+import type { QueryContext, QueryHandlers, RunHistory, StatechartActor } from '../cluster/contract';
+import { createRunIndex, findLastNotedEvent, findLastTransition } from '../inspection/eventIndex';
 import { getChartShape } from '../kernel/chartShape';
 import { memoizeByIdentity } from '../kernel/memoize';
 import type { SimEvent } from '../kernel/types';

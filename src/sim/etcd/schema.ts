@@ -1,7 +1,7 @@
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
 import type { Version } from '../kube/release';
-import { integer, latency, name, positiveDuration } from '../valueSchemas';
+import { integer, latency, name, positiveDuration } from '../settings/valueSchemas';
 import { DEFAULT_QUOTA_BYTES } from './kv/dbSize';
 import {
   getDefaultSnapshotCount,

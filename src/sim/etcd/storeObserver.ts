@@ -7,8 +7,8 @@ import {
   describeVisible,
   getSentBody,
 } from '../client/clientMessages';
-import type { EventDescription, MessageDescription } from '../contract';
-import { getShortName } from '../explanation';
+import type { EventDescription, MessageDescription } from '../cluster/contract';
+import { getShortName } from '../inspection/explanation';
 import type { Body, Note, SimEvent } from '../kernel/types';
 import type { DialAnswerBody, DialBody, LeaseForwardBody } from './types';
 

@@ -4,7 +4,7 @@
  */
 
 import type { ClientState, ClientWatch } from '../client/types';
-import type { ClusterWorld } from '../contract';
+import type { ClusterWorld } from '../cluster/contract';
 import { formatKvRequest, toLeaseHex } from './kv/formatRequest';
 import { listMembers } from './members';
 import type { Mvcc } from './mvcc/keys';

@@ -1,4 +1,4 @@
-import type { ComponentModule } from '../contract';
+import type { ComponentModule } from '../cluster/contract';
 import type { Component } from '../kernel/types';
 import { createConnection } from '../kube/client/apiClient';
 import { createProcessState } from '../kube/processLifecycle';
@@ -7,7 +7,7 @@ import {
   getApiServerIds,
   getNearestApiServerIndex,
   type KubeSpec,
-} from '../spec';
+} from '../settings/spec';
 import { getServiceOutcomes } from './outcome';
 import { proxyComponent } from './proxy';
 import { EMPTY_CACHE } from './serviceCache';

@@ -1,4 +1,4 @@
-import type { ComponentMetadata } from '../contract';
+import type { ComponentMetadata } from '../cluster/contract';
 
 export const proxyMetadata: ComponentMetadata = {
   eventTypes: [

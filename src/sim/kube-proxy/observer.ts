@@ -1,6 +1,6 @@
-import { describeApiEvent, describeApiMessage } from '../apiMessageLabels';
-import type { ComponentObserver, EventDescription } from '../contract';
-import { getShortName } from '../explanation';
+import type { ComponentObserver, EventDescription } from '../cluster/contract';
+import { describeApiEvent, describeApiMessage } from '../inspection/apiMessageLabels';
+import { getShortName } from '../inspection/explanation';
 import type { SimEvent } from '../kernel/types';
 import type { RequestRecord } from './types';
 

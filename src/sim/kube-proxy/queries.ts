@@ -1,7 +1,7 @@
 /** Explains where a request went and how it ended. */
 
-import type { QueryHandlers } from '../contract';
-import { createExplanation, type Explanation, getShortName } from '../explanation';
+import type { QueryHandlers } from '../cluster/contract';
+import { createExplanation, type Explanation, getShortName } from '../inspection/explanation';
 import { findRequest } from './observer';
 import type { RequestReason } from './types';
 

@@ -1,9 +1,9 @@
-import type { ClusterWorld, ComponentModule } from '../contract';
+import type { ClusterWorld, ComponentModule } from '../cluster/contract';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Component } from '../kernel/types';
 import { createConnection } from '../kube/client/apiClient';
 import { createProcessState } from '../kube/processLifecycle';
-import { createClientCertificate, getApiServerIds, type KubeSpec } from '../spec';
+import { createClientCertificate, getApiServerIds, type KubeSpec } from '../settings/spec';
 import { loadApiDescriptions } from './cli/descriptions';
 import { kubectlProcess, loadConsole } from './kubectl';
 import { getKubectlOutcome, toKubectlView } from './observer';

@@ -1,6 +1,6 @@
 /** kubectl's entity names and event types. */
 
-import type { ComponentMetadata } from '../contract';
+import type { ComponentMetadata } from '../cluster/contract';
 
 export const kubectlMetadata: ComponentMetadata = {
   eventTypes: ['asked', 'typed', 'printed', 'prompted', 'ended', 'unanswered'],

@@ -1,7 +1,7 @@
 /** Timeline descriptions, views and outcome values for kubectl. */
 
-import { describeApiEvent, describeApiMessage } from '../apiMessageLabels';
-import type { ComponentObserver, EventDescription } from '../contract';
+import type { ComponentObserver, EventDescription } from '../cluster/contract';
+import { describeApiEvent, describeApiMessage } from '../inspection/apiMessageLabels';
 import type { SimEvent } from '../kernel/types';
 import type { KubectlCommand, KubectlState, KubectlView, RunningCommand } from './types';
 

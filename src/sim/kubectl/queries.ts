@@ -3,7 +3,7 @@
 import { formatObjectId } from '../apiserver/apiChanges';
 import { KINDS } from '../apiserver/kinds';
 import { listStoredObjects } from '../apiserver/objectViews';
-import type { QueryContext, QueryHandlers } from '../contract';
+import type { QueryContext, QueryHandlers } from '../cluster/contract';
 import { getNewestStore, listMembers } from '../etcd/members';
 import type { Deployment, KubeObject } from '../kube/types';
 import type { DryRunRequest, ExportRequest } from './cli/editorQueries';

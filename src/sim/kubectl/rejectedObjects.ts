@@ -1,7 +1,7 @@
 /** Maps errors from applying a scenario's manifests back to their positions in the scenario. */
 
-import type { RefusedInput } from '../contract';
-import type { AnyAction } from '../dispatch';
+import type { RefusedInput } from '../cluster/contract';
+import type { AnyAction } from '../cluster/dispatch';
 import { canonicalJson } from '../kernel/json';
 import { isConnectionError } from './errors';
 import { SCENARIO_OBJECTS_FILE } from './kubectl';

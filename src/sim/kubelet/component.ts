@@ -1,5 +1,5 @@
-import type { ClusterWorld, ComponentModule } from '../contract';
-import { listStates } from '../hosts';
+import type { ClusterWorld, ComponentModule } from '../cluster/contract';
+import { listStates } from '../cluster/hosts';
 import { sumBy } from '../kernel/lists';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Component } from '../kernel/types';
@@ -12,7 +12,7 @@ import {
   getApiServerIds,
   getNearestApiServerIndex,
   type KubeSpec,
-} from '../spec';
+} from '../settings/spec';
 import { createHostState } from './containerd';
 import { INITIAL_EVICTION_STATE } from './evictionManager';
 import {

@@ -1,6 +1,6 @@
 /** Entity names, event types and lane labels that kubelets contribute to scenarios and search. */
 
-import type { ComponentMetadata } from '../contract';
+import type { ComponentMetadata } from '../cluster/contract';
 
 const getNodeNames: NonNullable<ComponentMetadata['entities']>[string] = ({ kube }) =>
   kube?.kubelets.map(({ name }) => name) ?? [];

@@ -1,6 +1,6 @@
-import { describeApiEvent, describeApiMessage } from '../apiMessageLabels';
-import type { ComponentObserver, EventDescription, MessageDescription } from '../contract';
-import { getShortName } from '../explanation';
+import type { ComponentObserver, EventDescription, MessageDescription } from '../cluster/contract';
+import { describeApiEvent, describeApiMessage } from '../inspection/apiMessageLabels';
+import { getShortName } from '../inspection/explanation';
 import type { Body, SimEvent } from '../kernel/types';
 import type { PeerCall } from '../kube-proxy/types';
 import { MACHINE_NOTES } from '../node/metadata';

@@ -1,10 +1,14 @@
 /** Explains why a scheduled pod is not ready, and reads the end of its logs. */
 
 import { listStoredObjects } from '../apiserver/objectViews';
-import type { QueryContext, QueryHandlers } from '../contract';
+import type { QueryContext, QueryHandlers } from '../cluster/contract';
 import { getNewestStore, listMembers } from '../etcd/members';
-import { findLastNotedEvent } from '../eventIndex';
-import { createExplanation, type Explanation, type ExplanationReason } from '../explanation';
+import { findLastNotedEvent } from '../inspection/eventIndex';
+import {
+  createExplanation,
+  type Explanation,
+  type ExplanationReason,
+} from '../inspection/explanation';
 import { isConditionTrue } from '../kube/conditions';
 import type { ContainerStatus, Node, Pod } from '../kube/types';
 import { readJournalTail, readMachineFile } from '../node/inspect';

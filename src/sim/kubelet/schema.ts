@@ -2,7 +2,6 @@
 
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
-import { MAX_NODES } from '../inputLimits';
 import {
   canonicalizeQuantity,
   parseQuantityNanos,
@@ -10,7 +9,8 @@ import {
   toWholeUnits,
 } from '../kube/quantity';
 import type { LinkSpec, Zones } from '../network/types';
-import { duration, integer, latency, name, positiveDuration } from '../valueSchemas';
+import { MAX_NODES } from '../settings/inputLimits';
+import { duration, integer, latency, name, positiveDuration } from '../settings/valueSchemas';
 import { DEFAULT_IMAGE_BYTES, getImageTableKey } from './imageRegistry';
 import { type EvictionThreshold, type ImageSpec, type KubeletSpec, ZONE_LABEL } from './types';
 

@@ -1,5 +1,5 @@
-import type { ClusterWorld, ComponentModule } from '../contract';
-import { getVisibleHosts } from '../hosts';
+import type { ClusterWorld, ComponentModule } from '../cluster/contract';
+import { getVisibleHosts } from '../cluster/hosts';
 import { failInvariant } from '../kernel/assert';
 import type { Component } from '../kernel/types';
 import { type FlapperState, flapper, IDLE_FLAPPER_STATE } from './faults';

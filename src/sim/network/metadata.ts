@@ -1,6 +1,6 @@
 /** The network's event types. */
 
-import type { ComponentMetadata } from '../contract';
+import type { ComponentMetadata } from '../cluster/contract';
 import type { NetworkAction } from './types';
 
 /**

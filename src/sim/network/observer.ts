@@ -1,6 +1,6 @@
 /** Builds the network view and describes network events for the timeline. */
 
-import type { ComponentObserver, EventDescription } from '../contract';
+import type { ComponentObserver, EventDescription } from '../cluster/contract';
 import { getQuorumSize } from '../etcd/raft/commit';
 import type { SimEvent, WakeBody } from '../kernel/types';
 import { getPartitionSides } from './faults';

@@ -1,7 +1,7 @@
 /** Schema of a scenario's network settings. */
 
 import * as v from 'valibot';
-import { duration, latency, linkFields, probability } from '../valueSchemas';
+import { duration, latency, linkFields, probability } from '../settings/valueSchemas';
 
 const linkSchema = v.strictObject(linkFields);
 

@@ -5,7 +5,7 @@ import { formatReleaseVersion } from '../kube/release';
 import { CLUSTER_DNS_ADDRESS } from '../kube-proxy/resolverConfig';
 import { getCoreDnsImage } from '../kubeadm/releases';
 import type { Manifest } from '../kubectl/types';
-import type { KubeSpec } from '../spec';
+import type { KubeSpec } from '../settings/spec';
 import { CONTROL_PLANE_ROLE } from './topology';
 
 export const getReleaseImage = (name: string, { release }: KubeSpec) =>

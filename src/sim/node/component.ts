@@ -1,12 +1,12 @@
 import type { ApiServerState } from '../apiserver/types';
-import type { ComponentModule } from '../contract';
-import { listStates } from '../hosts';
+import type { ComponentModule } from '../cluster/contract';
+import { listStates } from '../cluster/hosts';
 import { failInvariant } from '../kernel/assert';
 import type { Component } from '../kernel/types';
 import type { ProcessState } from '../kube/processLifecycle';
 import { getHostUsage } from '../kubelet/component';
 import type { KubeletState } from '../kubelet/types';
-import type { ClusterSpec } from '../spec';
+import type { ClusterSpec } from '../settings/spec';
 import { asHostedProcess } from './hostedProcess';
 import { installMachine, installObjects } from './install';
 import { withMachine } from './machine';

@@ -2,7 +2,7 @@
 
 import { memoizeByText } from '../kernel/memoize';
 import { NEWEST_VERSION } from '../kube/release';
-import { findClosestMatch } from '../suggest';
+import { findClosestMatch } from '../text/suggest';
 import { COMPONENT_NAMES } from './topology';
 import type { ComponentName } from './types';
 

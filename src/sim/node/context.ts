@@ -7,7 +7,7 @@ import { type KubeletContext, setHostState } from '../kubelet/kubeletContext';
 import { HOST_STORE } from '../kubelet/runtime/volumeMounts';
 import type { KubeletState } from '../kubelet/types';
 import { copyHost, copyKubelet } from '../kubelet/updates';
-import type { ClusterSpec } from '../spec';
+import type { ClusterSpec } from '../settings/spec';
 import { applyFileChanges, getHostFiles } from './access';
 import type { FileChanges, MachineNotes, RunningSystem, UnitName } from './types';
 

@@ -1,6 +1,6 @@
 /** The inspector's queries for a machine's files and journal. */
 
-import type { QueryContext } from '../contract';
+import type { QueryContext } from '../cluster/contract';
 import { readMachine } from './access';
 
 const MAX_SHOWN_CHARS = 20_000;

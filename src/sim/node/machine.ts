@@ -5,7 +5,7 @@ import { isFirstBoot } from '../kubelet/kubeletContext';
 import type { ProbeTimerBody } from '../kubelet/prober';
 import type { KubeletState } from '../kubelet/types';
 import { copyKubelet } from '../kubelet/updates';
-import type { ClusterSpec } from '../spec';
+import type { ClusterSpec } from '../settings/spec';
 import { getHostFiles } from './access';
 import { applyChange, powerOff, powerOn } from './changes';
 import {

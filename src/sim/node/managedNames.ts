@@ -1,6 +1,6 @@
 /** Lets what was written for a managed control plane, such as `crash scheduler`, run on machines. */
 
-import type { AnyAction } from '../dispatch';
+import type { AnyAction } from '../cluster/dispatch';
 import { getComponentId, getParkedPath, listControlPlaneNodes, MANIFESTS_FOLDER } from './topology';
 import type { ComponentName, ControlPlaneSpec } from './types';
 

@@ -1,4 +1,4 @@
-import type { ComponentMetadata } from '../contract';
+import type { ComponentMetadata } from '../cluster/contract';
 import type { MachineNotes } from './types';
 
 export const MACHINE_NOTES: readonly (keyof MachineNotes)[] = [

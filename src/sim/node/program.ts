@@ -4,8 +4,8 @@
  */
 
 import type { Effect, Entities, EntityId, Micros } from '../kernel/types';
+import type { ClusterSpec } from '../settings/spec';
 import type { FileTree } from '../shell/types';
-import type { ClusterSpec } from '../spec';
 import { parseComponentId } from './topology';
 import type { FileChanges, MachineSpec } from './types';
 

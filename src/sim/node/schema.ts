@@ -3,8 +3,8 @@
 import * as v from 'valibot';
 import { nodes } from '../kubelet/schema';
 import type { SchedulerConfiguration } from '../scheduler/schedulerConfig';
-import type { KubeSpec } from '../spec';
-import { name } from '../valueSchemas';
+import type { KubeSpec } from '../settings/spec';
+import { name } from '../settings/valueSchemas';
 import { CONTROL_PLANE_ROLE, LOAD_BALANCER_ADDRESS, listControlPlaneNodes } from './topology';
 import type { ComponentName, ControlPlaneSpec, MachineSpec } from './types';
 

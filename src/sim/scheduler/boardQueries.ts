@@ -1,9 +1,9 @@
 /** Query handlers of the scheduling board. */
 
 import { listStoredObjects } from '../apiserver/objectViews';
-import type { QueryContext } from '../contract';
+import type { QueryContext } from '../cluster/contract';
 import { getNewestStore, listMembers } from '../etcd/members';
-import { createRunIndex } from '../eventIndex';
+import { createRunIndex } from '../inspection/eventIndex';
 import type { Micros } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
 import { isLeading } from '../kube/client/leaderElection';

@@ -1,4 +1,4 @@
-import type { ComponentModule, EventLookup, RefusedInput } from '../contract';
+import type { ComponentModule, EventLookup, RefusedInput } from '../cluster/contract';
 import { describeSchedulerNote } from '../control-plane/clientLog';
 import { asConfiguredProcess } from '../control-plane/configuredProcess';
 import { SortedMap } from '../kernel/sortedMap';
@@ -14,7 +14,7 @@ import {
   getApiServerIds,
   getNearestApiServerIndex,
   type KubeSpec,
-} from '../spec';
+} from '../settings/spec';
 import { EMPTY_NODE_CACHE } from './framework/nodeCache';
 import { schedulerProcess } from './framework/scheduler';
 import { EMPTY_QUEUE } from './framework/schedulingQueue';

@@ -2,7 +2,7 @@
  * Entity names, event types and lane labels that the scheduler contributes to scenarios and search.
  */
 
-import type { ComponentMetadata } from '../contract';
+import type { ComponentMetadata } from '../cluster/contract';
 
 const getSchedulerNames: NonNullable<ComponentMetadata['entities']>[string] = ({ kube }) =>
   kube?.scheduler.names ?? [];

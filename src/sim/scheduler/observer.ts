@@ -1,7 +1,7 @@
 /** Describes the scheduler's events for the timeline. */
 
-import { describeApiEvent, describeApiMessage } from '../apiMessageLabels';
-import type { ComponentObserver, EventDescription } from '../contract';
+import type { ComponentObserver, EventDescription } from '../cluster/contract';
+import { describeApiEvent, describeApiMessage } from '../inspection/apiMessageLabels';
 import type { Note, SimEvent } from '../kernel/types';
 
 export const schedulerObserver: ComponentObserver = {

@@ -3,7 +3,7 @@
  * delivers the run's events to the schedulers again while it listens.
  */
 
-import type { RunHistory } from '../contract';
+import type { RunHistory } from '../cluster/contract';
 import type { AskedGuard, GuardValues } from '../controller-manager/runtime/reconcileRecord';
 import type { EventId, Micros, SimEvent } from '../kernel/types';
 import { type ApiResponse, getObjectKey } from '../kube/api';

@@ -1,5 +1,9 @@
 /** Builds the path of a pod's latest scheduling attempt, or of its latest stay in the queue. */
 
+import type { QueryContext } from '../cluster/contract';
+import type { AskedGuard, StateVisit } from '../controller-manager/runtime/reconcileRecord';
+import { measureCacheLag } from '../controller-manager/view-models/laneViews';
+import { getNewestStore, listMembers } from '../etcd/members';
 import {
   type ChartPass,
   type ChartPathRequest,
@@ -7,11 +11,7 @@ import {
   type ChartPathView,
   listKeys,
   MAX_QUEUED_KEYS,
-} from '../chartPathView';
-import type { QueryContext } from '../contract';
-import type { AskedGuard, StateVisit } from '../controller-manager/runtime/reconcileRecord';
-import { measureCacheLag } from '../controller-manager/view-models/laneViews';
-import { getNewestStore, listMembers } from '../etcd/members';
+} from '../inspection/chartPathView';
 import type { ChartShape } from '../kernel/chartShape';
 import { getObjectKey } from '../kube/api';
 import { isLeading } from '../kube/client/leaderElection';

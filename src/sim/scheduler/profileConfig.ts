@@ -1,6 +1,6 @@
 /** Resolves a profile against the plugin registry: which plugins run at each extension point, and why kube-scheduler would reject it. */
 
-import { formatSuggestion } from '../suggest';
+import { formatSuggestion } from '../text/suggest';
 import { FILTER_POINTS, SCORE_POINTS } from './framework/pluginDefinition';
 import { PLUGINS } from './plugins';
 import {

@@ -10,10 +10,14 @@ import type {
   QueryHandlers,
   RunHistory,
   StatechartActor,
-} from '../contract';
+} from '../cluster/contract';
 import { getNewestStore, listMembers } from '../etcd/members';
-import { findLastNotedEvent, findLastTransition } from '../eventIndex';
-import { createExplanation, type Explanation, type ExplanationReason } from '../explanation';
+import { findLastNotedEvent, findLastTransition } from '../inspection/eventIndex';
+import {
+  createExplanation,
+  type Explanation,
+  type ExplanationReason,
+} from '../inspection/explanation';
 import { createChart } from '../kernel/machine';
 import type { Note, SimEvent } from '../kernel/types';
 import { isLeading } from '../kube/client/leaderElection';

@@ -1,4 +1,4 @@
-import type { ClusterWorld, RunHistory } from '../contract';
+import type { ClusterWorld, RunHistory } from '../cluster/contract';
 import { OrderedMap } from '../kernel/orderedMap';
 import { SortedMap } from '../kernel/sortedMap';
 import { getObjectKey } from '../kube/api';

@@ -4,8 +4,8 @@
  */
 
 import * as v from 'valibot';
-import { getReplicaNames } from '../spec';
-import { integer, name } from '../valueSchemas';
+import { getReplicaNames } from '../settings/spec';
+import { integer, name } from '../settings/valueSchemas';
 import { API_VERSION, nonEmptyName, percentage } from './framework/pluginArgs';
 import { PLUGIN_TABLE, type PluginName } from './plugins';
 import { getPluginNamesForPoint, validateProfile } from './profileConfig';

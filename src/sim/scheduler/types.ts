@@ -1,7 +1,7 @@
 /** Spec, state and view types of the simulated kube-scheduler. */
 
 import type { Hosting } from '../control-plane/types';
-import type { ExplanationValues } from '../explanation';
+import type { ExplanationValues } from '../inspection/explanation';
 import type { ChartState } from '../kernel/machine';
 import type { SortedMap } from '../kernel/sortedMap';
 import type { EventId, Micros } from '../kernel/types';

@@ -15,7 +15,7 @@ import type { ControllersState } from '../controller-manager/types';
 import type { Component } from '../kernel/types';
 import type { Addon } from '../kube/api';
 import { RBAC_GROUP } from '../kube/rbac';
-import type { ClusterSpec, KubeSpec } from '../spec';
+import type { ClusterSpec, KubeSpec } from '../settings/spec';
 import { createAttachDetachController } from './attachDetach';
 import { attacherController } from './attacher';
 import { getSidecarNames } from './metadata';

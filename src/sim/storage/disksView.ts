@@ -1,4 +1,4 @@
-import type { QueryContext } from '../contract';
+import type { QueryContext } from '../cluster/contract';
 import { isReady } from '../controller-manager/runtime/pods';
 import {
   getObjectId,

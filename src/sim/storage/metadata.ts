@@ -1,7 +1,7 @@
 /** Declares the storage driver's entity names, event types and search results. */
 
-import type { ComponentMetadata } from '../contract';
-import type { ClusterSpec } from '../spec';
+import type { ComponentMetadata } from '../cluster/contract';
+import type { ClusterSpec } from '../settings/spec';
 
 const SIDECARS_BY_DRIVER = {
   local: ['provisioner'],

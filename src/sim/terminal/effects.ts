@@ -7,7 +7,7 @@ import type { StepContext } from '../kube/processLifecycle';
 import { type SendRequestBody, TRAFFIC_ID } from '../kube-proxy/types';
 import type { ProgramEffect } from '../kubectl/cli/program';
 import type { KubectlState, RequestResult, RunningCommand } from '../kubectl/types';
-import type { ClusterSpec } from '../spec';
+import type { ClusterSpec } from '../settings/spec';
 import type { TerminalHosts } from './hosts';
 import type { LineCallback, ShellJob, ToolCall } from './types';
 

@@ -6,6 +6,7 @@ import {
   type ProgramEffect,
   toWellFormed,
 } from '../kubectl/cli/program';
+import type { KubeSpec } from '../settings/spec';
 import {
   type Disk,
   FileError,
@@ -20,7 +21,6 @@ import { CommandError, LimitError, UnsimulatedError } from '../shell/limits';
 import { HOME } from '../shell/sessions';
 import type { Reply } from '../shell/state';
 import type { FileEntry, Machine, NextCommand, OutputLine, ProgramRequest } from '../shell/types';
-import type { KubeSpec } from '../spec';
 import { answerRequest } from './network';
 import { getNodeName, type ToolIo } from './tool';
 import { runTool } from './tools';

@@ -12,7 +12,7 @@ import type { ProbeAnswer, ProbeRequest } from '../node/program';
 import { PROGRAMS } from '../node/programs';
 import { COMPONENT_NAMES, getComponentId } from '../node/topology';
 import type { MachineChange, MachineChangeBody } from '../node/types';
-import type { ClusterSpec } from '../spec';
+import type { ClusterSpec } from '../settings/spec';
 import { callEntity, inspect, type ToolIo } from './tool';
 
 const KUBELET_HEALTH_PORT = 10_248;

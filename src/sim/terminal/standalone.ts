@@ -5,8 +5,8 @@ import type { Component } from '../kernel/types';
 import { createKubectlState } from '../kubectl/component';
 import { kubectlProcess } from '../kubectl/kubectl';
 import type { KubectlState } from '../kubectl/types';
-import { clusterSchema, kubernetesFields, toClusterSpec } from '../schema';
-import type { ClusterSpec, KubeSpec } from '../spec';
+import { clusterSchema, kubernetesFields, toClusterSpec } from '../settings/schema';
+import type { ClusterSpec, KubeSpec } from '../settings/spec';
 
 export { loadConsole } from '../kubectl/kubectl';
 

@@ -6,9 +6,9 @@ import type { Body, Entities, EntityId } from '../kernel/types';
 import type { Program } from '../kubectl/cli/program';
 import type { ConsoleIo } from '../kubectl/cli/runKubectl';
 import type { ControlPlaneSpec } from '../node/types';
+import type { KubeSpec } from '../settings/spec';
 import { LimitError, UnsimulatedError } from '../shell/limits';
 import type { FileEntry, FileTree, NextCommand } from '../shell/types';
-import type { KubeSpec } from '../spec';
 
 export interface Tool {
   readonly name: string;

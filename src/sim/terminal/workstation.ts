@@ -5,10 +5,10 @@ import { createNodeFiles } from '../kubeadm/init/nodeFiles';
 import { DEFAULT_KUBECONFIG, MANAGED_KUBECONFIG } from '../kubectl/cli/kubeconfig';
 import { normalizePath } from '../kubectl/cli/manifestFiles';
 import type { KubectlState } from '../kubectl/types';
+import type { ClusterSpec } from '../settings/spec';
 import { createLogin } from '../shell/sessions';
 import type { Session } from '../shell/state';
 import type { FileEntry, FileTree, Machine } from '../shell/types';
-import type { ClusterSpec } from '../spec';
 import type { TerminalState } from './types';
 
 export const NEW_SESSION: Session = { ...createLogin(''), outerLogins: [], status: 0 };

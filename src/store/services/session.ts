@@ -5,7 +5,7 @@
 import type { Action } from '../../actions/registry';
 import type { BreakSpec, CursorMove, Player, ProofClaim, SeekTarget } from '../../player/types';
 import type { RunInput, UserAction } from '../../scenario/types';
-import type { AnyAction } from '../../sim/dispatch';
+import type { AnyAction } from '../../sim/cluster/dispatch';
 import type { BranchSet } from '../branches';
 import type { Selection } from '../selection';
 import type { Bookmark } from '../timelineMarks';

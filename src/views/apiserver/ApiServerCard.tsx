@@ -4,7 +4,7 @@ import { useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHook
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import type { ApiServerView } from '../../sim/apiserver/types';
-import { getShortName } from '../../sim/explanation';
+import { getShortName } from '../../sim/inspection/explanation';
 import { select } from '../../store/store';
 import { EntityLink, Fields, ProcessCard } from '../cards/cardParts';
 import { AuditLog, PriorityLevels, ServerFlags, StartupFailure, TokenFile } from './ServerSettings';

@@ -8,6 +8,7 @@ import { formatRunTime } from '../../player/narration';
 import { WORKLOAD_ID_PATTERN } from '../../sim/apiserver/metadata';
 import type { PodView, WorkloadView } from '../../sim/apiserver/objectViews';
 import type { ObjectDetails, RecordedEvent } from '../../sim/apiserver/queries';
+import type { ViewObject } from '../../sim/inspection/viewObject';
 import { getPodClaims } from '../../sim/kube/storage';
 import type {
   Condition,
@@ -18,8 +19,7 @@ import type {
   PodDisruptionBudget,
 } from '../../sim/kube/types';
 import type { KubeletView } from '../../sim/kubelet/types';
-import { findUnmodeledFields } from '../../sim/unmodeled';
-import type { ViewObject } from '../../sim/viewObject';
+import { findUnmodeledFields } from '../../sim/settings/unmodeled';
 import { tryOpenKubectlEdit } from '../../store/kubectlEdit';
 import { changeView, select } from '../../store/store';
 import { useCardTranslate } from '../cards/cardLabels';

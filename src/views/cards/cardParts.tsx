@@ -7,8 +7,8 @@ import { useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHook
 import { useCopy } from '../../hooks/useCopy';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
-import type { ChartTransitionView, ChartView, EventView } from '../../sim/contract';
-import type { ViewObject } from '../../sim/viewObject';
+import type { ChartTransitionView, ChartView, EventView } from '../../sim/cluster/contract';
+import type { ViewObject } from '../../sim/inspection/viewObject';
 import { getRecentEvents } from '../../store/selectors';
 import { select } from '../../store/store';
 import { useCardTranslate } from './cardLabels';

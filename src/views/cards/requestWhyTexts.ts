@@ -1,7 +1,7 @@
 /** Why a request to a Service or a pod ended as it did. The Korean puts no particle after a name. */
 
 import type { Lang } from '../../i18n/text';
-import type { ExplanationValues } from '../../sim/explanation';
+import type { ExplanationValues } from '../../sim/inspection/explanation';
 import type { RequestSentence } from '../../sim/kube-proxy/queries';
 
 type Sentences = Readonly<Record<RequestSentence, (v: ExplanationValues) => string>>;

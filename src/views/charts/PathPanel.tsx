@@ -6,7 +6,7 @@ import { usePanelQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import type { PanelProps } from '../../hooks/viewProps';
-import type { ChartPathRequest } from '../../sim/chartPathView';
+import type { ChartPathRequest } from '../../sim/inspection/chartPathView';
 import { formatSelection } from '../../store/selection';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';

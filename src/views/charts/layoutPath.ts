@@ -3,7 +3,7 @@
 import { getMachineName } from '../../explain/reconcile/describeReconcile';
 import type { Lang } from '../../i18n/text';
 import { formatRunTime } from '../../player/narration';
-import type { ChartPathView } from '../../sim/chartPathView';
+import type { ChartPathView } from '../../sim/inspection/chartPathView';
 import { createLabelMark } from '../../viz/kit/label';
 import { assignLayer, type Mark, type Tone } from '../../viz/marks';
 import { layoutPathChart } from '../../viz/statechart/layoutPathChart';

@@ -12,7 +12,7 @@ import type {
   KeyVerdict,
   RegisterValue,
 } from '../../sim/consistency/checker/types';
-import { formatMegabytes, MAX_HISTORY_BYTES } from '../../sim/inputLimits';
+import { formatMegabytes, MAX_HISTORY_BYTES } from '../../sim/settings/inputLimits';
 import type { Lang } from './labTexts';
 import { formatCount } from './laneSummary';
 

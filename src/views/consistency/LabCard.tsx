@@ -4,6 +4,7 @@ import { useChart, useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Translate } from '../../hooks/useTexts';
 import { formatFactDuration, formatRunTime } from '../../player/narration';
+import type { ChartField } from '../../sim/cluster/contract';
 import type {
   LabClientView,
   LabNodeView,
@@ -11,7 +12,6 @@ import type {
   LaneView,
 } from '../../sim/consistency/laneView';
 import type { LabActorView } from '../../sim/consistency/queries';
-import type { ChartField } from '../../sim/contract';
 import { select } from '../../store/store';
 import { type CardLabelKey, useCardTranslate } from '../cards/cardLabels';
 import {

@@ -2,7 +2,7 @@
 
 import { useSize } from '../../hooks/useSize';
 import { formatRunTime } from '../../player/narration';
-import type { ChartView } from '../../sim/contract';
+import type { ChartView } from '../../sim/cluster/contract';
 import type { Role } from '../../sim/etcd/raft/types';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';

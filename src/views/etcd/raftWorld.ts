@@ -1,7 +1,7 @@
 import type { ClientView } from '../../sim/client/types';
 import type { ElectionView, InvariantStatusView, MemberView } from '../../sim/etcd/viewTypes';
+import type { ViewObject } from '../../sim/inspection/viewObject';
 import type { FlightView, NetworkView } from '../../sim/network/types';
-import type { ViewObject } from '../../sim/viewObject';
 
 /** The objects of a frame that the Raft panel draws, grouped and sorted. */
 export interface RaftWorld {

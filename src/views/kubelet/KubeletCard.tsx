@@ -1,6 +1,6 @@
 import { useOrreryState } from '../../hooks/useOrrery';
 import { formatFactDuration } from '../../player/narration';
-import { getShortName } from '../../sim/explanation';
+import { getShortName } from '../../sim/inspection/explanation';
 import type { NodePodView } from '../../sim/kubelet/types';
 import { EntityLink, EntityLinks, ProcessCard } from '../cards/cardParts';
 import { ConcealedCard, MachineSection } from '../machines/MachineCards';

@@ -3,8 +3,8 @@
 import type { ProcessView } from '../../actions/definition';
 import type { LaneView } from '../../sim/consistency/laneView';
 import type { MemberView } from '../../sim/etcd/viewTypes';
+import type { ViewObject } from '../../sim/inspection/viewObject';
 import type { LinkView, NetworkView } from '../../sim/network/types';
-import type { ViewObject } from '../../sim/viewObject';
 import { area, getCenter, type Point } from '../../viz/geometry';
 import { createStageMark } from '../../viz/kit/component';
 import { createIcon } from '../../viz/kit/icons';

@@ -4,8 +4,8 @@ import { isSystemId } from '../../explain/podNames';
 import type { ObjectSource } from '../../scenario/panel';
 import type { NodeView, PodView } from '../../sim/apiserver/objectViews';
 import { getQuorumSize } from '../../sim/etcd/raft/commit';
+import type { ViewObject } from '../../sim/inspection/viewObject';
 import { getProcessHost } from '../../sim/node/topology';
-import type { ViewObject } from '../../sim/viewObject';
 
 /**
  * A frame's objects by zone: which components lead and are reachable, and which pods really run

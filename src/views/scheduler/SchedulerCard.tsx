@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react';
 import { useKubeObject } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
-import { getShortName } from '../../sim/explanation';
+import { getShortName } from '../../sim/inspection/explanation';
 import { getSchedulerName } from '../../sim/scheduler/schedulerConfig';
 import type { QueuePart, SchedulerView } from '../../sim/scheduler/types';
 import { EntityLink, Fields, ProcessCard } from '../cards/cardParts';

@@ -16,7 +16,7 @@ import {
   useState,
 } from 'react';
 import { lazyImport } from '../../hooks/lazyModule';
-import type { ChartView } from '../../sim/contract';
+import type { ChartView } from '../../sim/cluster/contract';
 import { formatTime } from '../axis';
 import { Drawing } from '../Drawing';
 import { drawMarks } from '../drawMarks';

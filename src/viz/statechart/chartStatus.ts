@@ -1,6 +1,6 @@
 /** Derives the classes and labels of a statechart's states and transitions at one instant. */
 
-import type { ChartStateView, ChartTransitionView, ChartView } from '../../sim/contract';
+import type { ChartStateView, ChartTransitionView, ChartView } from '../../sim/cluster/contract';
 import type { ChartTexts } from './texts';
 
 /**

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import type { ActionScene, ProcessView } from '../../../src/actions/definition';
 import { getActionDefinition, getAvailableActions } from '../../../src/actions/registry';
 import { checkAction } from '../../../src/scenario/checkTimeline';
-import type { ClusterWorld } from '../../../src/sim/contract';
-import { createActionContext } from '../../../src/sim/hosts';
+import type { ClusterWorld } from '../../../src/sim/cluster/contract';
+import { createActionContext } from '../../../src/sim/cluster/hosts';
 import { FixedKeyMap } from '../../../src/sim/kernel/fixedKeyMap';
 
 /** A component that declares its processes is stopped and started like any other. */

@@ -15,8 +15,8 @@ import {
   getStaticEntityKinds,
   listEntityIds,
   listEventTypes,
-} from '../../../src/sim/entityNames';
-import { getEntityKind } from '../../../src/sim/hosts';
+} from '../../../src/sim/cluster/entityNames';
+import { getEntityKind } from '../../../src/sim/cluster/hosts';
 import { createHistory } from '../../support/components';
 import { getBranchLetters, getCachedRun, SHIPPED } from '../scenario/shipped';
 

@@ -19,7 +19,7 @@ import { MAX_ALIASES, parseScenario } from '../../../src/scenario/yaml';
 import { MAX_TRIAL_EVENTS } from '../../../src/search/trials';
 import { MAX_EDN_DEPTH } from '../../../src/sim/consistency/checker/edn';
 import { DEFAULT_SEARCH_BUDGET } from '../../../src/sim/consistency/checker/search';
-import * as inputLimits from '../../../src/sim/inputLimits';
+import * as inputLimits from '../../../src/sim/settings/inputLimits';
 import { normalizeLineEnds } from '../../../src/sim/text/decode';
 import { createHistory } from '../../support/components';
 

@@ -14,8 +14,8 @@ import { buildKubeconfig, openSession, type ServeSession } from '../../../src/cl
 import { serializeSession } from '../../../src/cli/serve/sessionFile';
 import { compileRun } from '../../../src/scenario/compile';
 import { parseScenario } from '../../../src/scenario/yaml';
+import { loadComponents } from '../../../src/sim/cluster/registry';
 import { runUntil } from '../../../src/sim/kernel/run';
-import { loadComponents } from '../../../src/sim/registry';
 import { findKubectl } from '../../support/kubectl';
 
 const command = ['sh', '-c', 'echo good morning; sleep 3600'];

@@ -11,9 +11,9 @@ import { compileRun } from '../../../src/scenario/compile';
 import { readDocument } from '../../../src/scenario/read';
 import type { Scenario } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { MAX_SCENARIO_BYTES } from '../../../src/sim/inputLimits';
+import { loadComponents } from '../../../src/sim/cluster/registry';
 import { runUntil } from '../../../src/sim/kernel/run';
-import { loadComponents } from '../../../src/sim/registry';
+import { MAX_SCENARIO_BYTES } from '../../../src/sim/settings/inputLimits';
 
 const SOURCE = {
   apiVersion: 'orrery/v1',

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
 import type { Scenario, UserAction } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';
-import type { ChartView } from '../../../src/sim/contract';
+import type { ChartView } from '../../../src/sim/cluster/contract';
 import { FIREABLE_EVENTS } from '../../../src/sim/etcd/types';
 
 const text = readFileSync(

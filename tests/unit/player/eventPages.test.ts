@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { EVENTS_PER_PAGE, EventPages } from '../../../src/player/eventPages';
-import type { ClusterWorld } from '../../../src/sim/contract';
+import type { ClusterWorld } from '../../../src/sim/cluster/contract';
 import type { SimEvent } from '../../../src/sim/kernel/types';
 
 /** The pages read only a world's position. */

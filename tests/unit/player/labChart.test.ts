@@ -3,8 +3,8 @@ import type { Action } from '../../../src/actions/registry';
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
 import type { Scenario, UserAction } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';
+import type { ChartView } from '../../../src/sim/cluster/contract';
 import type { LaneView } from '../../../src/sim/consistency/laneView';
-import type { ChartView } from '../../../src/sim/contract';
 import { randomInteger } from '../../../src/sim/kernel/random';
 
 /** One lane for each protocol, and for each state machine that a protocol has. */

@@ -15,7 +15,7 @@ import { buildScene } from '../../../src/player/scene';
 import { type SceneFrame, ScenePlayback } from '../../../src/player/sceneTiming';
 import { findFigure } from '../../../src/scenario/figures';
 import type { Scenario } from '../../../src/scenario/types';
-import { loadQueryHandlersForCluster } from '../../../src/sim/registry';
+import { loadQueryHandlersForCluster } from '../../../src/sim/cluster/registry';
 import { FIGURE_LOADERS } from '../../../src/views/figureLoaders';
 import { findSvgLayoutProblems } from '../../support/svgLayout';
 import { getCachedRun, SHIPPED } from './shipped';

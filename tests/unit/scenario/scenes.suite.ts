@@ -12,7 +12,7 @@ import { buildScene } from '../../../src/player/scene';
 import { LEAD_IN_MS, ScenePlayback } from '../../../src/player/sceneTiming';
 import type { FactValue, LessonScene } from '../../../src/player/types';
 import type { LessonStep, Scenario } from '../../../src/scenario/types';
-import { loadQueryHandlersForCluster } from '../../../src/sim/registry';
+import { loadQueryHandlersForCluster } from '../../../src/sim/cluster/registry';
 import { sheets as replicas } from '../../../src/views/controller-manager/ReplicasFigure';
 import { readWorkloadViews } from '../../../src/views/controller-manager/workloadViews';
 import { getVisibleMarks } from '../../../src/viz/SheetFigure';

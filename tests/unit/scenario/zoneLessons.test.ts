@@ -10,7 +10,7 @@ import { buildScene } from '../../../src/player/scene';
 import { ScenePlayback } from '../../../src/player/sceneTiming';
 import { getByPath, getOutcome } from '../../../src/scenario/outcome';
 import type { Scenario, UserAction } from '../../../src/scenario/types';
-import { loadQueryHandlersForCluster } from '../../../src/sim/registry';
+import { loadQueryHandlersForCluster } from '../../../src/sim/cluster/registry';
 import { layoutPlacement } from '../../../src/views/scheduler/placement/placementLayout';
 import { getButtons } from '../../support/buttonLessons';
 import { getComponentModules } from '../../support/components';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { buildCausalChain } from '../../../src/player/causality';
-import { findLastNotedEvent } from '../../../src/sim/eventIndex';
+import { findLastNotedEvent } from '../../../src/sim/inspection/eventIndex';
 import { createHistory } from '../../support/components';
 import { SHIPPED } from '../scenario/shipped';
 

@@ -9,8 +9,8 @@ import { type Action, getAvailableActions } from '../../../src/actions/registry'
 import { History } from '../../../src/player/history';
 import { checkAction } from '../../../src/scenario/checkTimeline';
 import { readDocument } from '../../../src/scenario/read';
-import type { ComponentModule } from '../../../src/sim/contract';
-import { getVisibleHosts } from '../../../src/sim/hosts';
+import type { ComponentModule } from '../../../src/sim/cluster/contract';
+import { getVisibleHosts } from '../../../src/sim/cluster/hosts';
 import type { Component } from '../../../src/sim/kernel/types';
 import { buildActionScene } from '../../../src/store/selectors';
 import { getComponentModules } from '../../support/components';

@@ -1,12 +1,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { runOrrery } from '../../../src/cli/orrery';
+import {
+  findStatechartOfShape,
+  STATECHARTS,
+  type Statechart,
+} from '../../../src/sim/inspection/statecharts';
 import { getChartShape } from '../../../src/sim/kernel/chartShape';
 import { assign, createChart } from '../../../src/sim/kernel/machine';
 import { attemptChart } from '../../../src/sim/scheduler/framework/attemptChart';
 import { createPodChart } from '../../../src/sim/scheduler/framework/podChart';
 import { queueChart } from '../../../src/sim/scheduler/framework/queueChart';
-import { findStatechartOfShape, STATECHARTS, type Statechart } from '../../../src/sim/statecharts';
 import { startExportedMachine } from '../../support/stockXState';
 
 test('every machine of the simulation is listed under an id of its own', () => {

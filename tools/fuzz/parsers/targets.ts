@@ -19,6 +19,7 @@ import {
   parseQuantityNanos,
 } from '../../../src/sim/kube/quantity';
 import { parseGoTemplate } from '../../../src/sim/kubectl/cli/goTemplate';
+import { parseDuration } from '../../../src/sim/settings/valueSchemas';
 import {
   evaluateJsonPath,
   findByJsonPath,
@@ -26,7 +27,6 @@ import {
   parseJsonPath,
 } from '../../../src/sim/text/jsonPath';
 import { MAX_TEMPLATE_CHARS, TemplateError } from '../../../src/sim/text/templateRun';
-import { parseDuration } from '../../../src/sim/valueSchemas';
 import { KubeCluster, webDeployment } from '../../../tests/support/kubeCluster';
 import { CLUSTER_OBJECTS, kubectlLine } from '../../../tests/support/kubectlLines';
 import { damagedJson } from '../../../tests/support/mutate';

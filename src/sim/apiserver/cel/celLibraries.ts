@@ -3,6 +3,7 @@
  * in pkg/cel/environment/base.go).
  */
 
+import { chargeCost, createMeteredEnvironment, Optional } from '../../kube/meteredCel';
 import {
   checkDns1035Label,
   checkDnsLabel,
@@ -13,7 +14,6 @@ import {
   type NameRule,
 } from '../../kube/nameRules';
 import { getQuantityError, parseQuantityNanos } from '../../kube/quantity';
-import { chargeCost, createMeteredEnvironment, Optional } from '../../meteredCel';
 import { splitUrl } from '../kinds/matchRules';
 import { findFormatCheck, isRequestUri } from '../kinds/schemaFormats';
 import { CelError, findAll } from './re2';

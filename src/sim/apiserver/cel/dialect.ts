@@ -6,7 +6,7 @@ import {
   type NodeOverride,
   Optional,
   type Scope,
-} from '../../meteredCel';
+} from '../../kube/meteredCel';
 import { celEquals, getMapEntries, isMemberOf, throwCelError } from './celLibraries';
 import { OPTIONAL_ITEMS, overrideLiteral } from './optionalItems';
 

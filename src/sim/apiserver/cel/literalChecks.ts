@@ -1,7 +1,7 @@
 /** The checks of a rule's constants, which follow type checking (cel-go cel/validator.go, ext/formatting.go). */
 
 import { parseGoDurationNanos } from '../../kube/goDuration';
-import { type ASTNode, getCalledFunctionName } from '../../meteredCel';
+import { type ASTNode, getCalledFunctionName } from '../../kube/meteredCel';
 import { findFormatCheck } from '../kinds/schemaFormats';
 import { compilePattern } from '../kinds/schemaValidation';
 import { formatType, type StaticType } from './schemaTypes';

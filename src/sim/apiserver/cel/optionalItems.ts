@@ -6,7 +6,7 @@ import {
   type NodeOverride,
   type ParseResult,
   walkNodes,
-} from '../../meteredCel';
+} from '../../kube/meteredCel';
 import { unwrapOptional } from './celLibraries';
 
 /** The items of lists, and the values of maps, that have a question mark. */

@@ -14,7 +14,7 @@ import {
   type ParseResult,
   PER_CALL_COST_LIMIT,
   walkNodes,
-} from '../../meteredCel';
+} from '../../kube/meteredCel';
 import {
   type Authorize,
   Authorizer,

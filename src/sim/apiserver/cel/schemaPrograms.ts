@@ -9,7 +9,7 @@ import {
   overrideNode,
   type ParseResult,
   PER_CALL_COST_LIMIT,
-} from '../../meteredCel';
+} from '../../kube/meteredCel';
 import { parseSchemaDurationNanos } from '../kinds/schemaFormats';
 import type { CrdSchema } from '../kinds/schemaRules';
 import { createKubernetesEnvironment, UNORDERED_LISTS } from './celLibraries';

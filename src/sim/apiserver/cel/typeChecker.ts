@@ -3,7 +3,7 @@
  * inferred here is `dyn`, and is left to the library.
  */
 
-import type { ASTNode } from '../../meteredCel';
+import type { ASTNode } from '../../kube/meteredCel';
 import { formatNotOptional, OPTIONAL_ITEMS } from './optionalItems';
 import { FUNCTIONS } from './programs';
 import { formatType, type StaticType } from './schemaTypes';

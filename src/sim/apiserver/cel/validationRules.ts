@@ -5,14 +5,14 @@
 
 import { isSameJson } from '../../kernel/json';
 import { memoizeByIdentity } from '../../kernel/memoize';
-import type { StatusCause } from '../../kube/types';
 import {
   COST_LIMIT_ERROR,
   evaluateWithBudget,
   Optional,
   PER_CALL_COST_LIMIT,
   walkNodes,
-} from '../../meteredCel';
+} from '../../kube/meteredCel';
+import type { StatusCause } from '../../kube/types';
 import {
   duplicate,
   type FieldErrors,

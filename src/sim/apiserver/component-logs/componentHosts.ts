@@ -1,6 +1,6 @@
 import { CLOUD_MANAGER } from '../../cloud-controller-manager/types';
 import type { EntityId } from '../../kernel/types';
-import type { KubeSpec } from '../../spec';
+import type { KubeSpec } from '../../settings/spec';
 
 export interface ComponentHost {
   readonly entity: EntityId;

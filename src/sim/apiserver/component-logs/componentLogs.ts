@@ -3,8 +3,8 @@
  * that may read them keeps them, and keeping them changes no event.
  */
 
-import type { ClusterRun } from '../../contract';
-import type { AnyAction } from '../../dispatch';
+import type { ClusterRun } from '../../cluster/contract';
+import type { AnyAction } from '../../cluster/dispatch';
 import { AppendList } from '../../kernel/appendList';
 import type { Component, CurrentEvent, Effect, EntityId, Micros, Note } from '../../kernel/types';
 import { formatLogText, getFollowOptions } from '../../kube/logText';
@@ -18,7 +18,7 @@ import {
 } from '../../kube/podStreams';
 import { formatTimestamp } from '../../kube/time';
 import type { Pod } from '../../kube/types';
-import type { KubeSpec } from '../../spec';
+import type { KubeSpec } from '../../settings/spec';
 import type { ControlPlanePod } from '../types';
 import { type ComponentHost, listComponentHosts } from './componentHosts';
 import { formatNoteLine, isLoggedNote } from './logLines';

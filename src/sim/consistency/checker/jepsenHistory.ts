@@ -3,7 +3,7 @@
  * knossos/history.clj, and the functions those of the CASRegister in knossos/model.clj.
  */
 
-import { findClosestMatch } from '../../suggest';
+import { findClosestMatch } from '../../text/suggest';
 import { EdnError, type EdnValue, readEdnForm, readEdnItems } from './edn';
 import type { HistoryOperation, OperationHistory, RegisterValue } from './types';
 

@@ -1,6 +1,6 @@
 /** Builds the view of each lane of the consistency lab from its clients' histories. */
 
-import type { ClusterWorld, PartitionInterval } from '../../contract';
+import type { ClusterWorld, PartitionInterval } from '../../cluster/contract';
 import type { Micros } from '../../kernel/types';
 import type { LabClientView, LabNodeView, LabOperationView, LaneView } from '../laneView';
 import { getLaneProtocol } from '../runtime/lanes';

@@ -1,6 +1,6 @@
 /** Builds the client and latency views for the lab's lesson figures. */
 
-import type { QueryContext } from '../../contract';
+import type { QueryContext } from '../../cluster/contract';
 import type { AdditionsView, LabRecord, LatencyView, ReaderView } from '../laneView';
 import { getLaneProtocol } from '../runtime/lanes';
 import { getShortName } from '../runtime/protocol';

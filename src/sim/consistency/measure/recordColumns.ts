@@ -1,6 +1,6 @@
 /** Column-wise access to the lab clients' records, and the anomaly marks of their reads. */
 
-import type { ClusterWorld } from '../../contract';
+import type { ClusterWorld } from '../../cluster/contract';
 import { DEADLINE_EXCEEDED } from '../../etcd/server/errors';
 import { AppendList } from '../../kernel/appendList';
 import { bisect } from '../../kernel/lists';

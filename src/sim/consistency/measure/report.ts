@@ -1,6 +1,6 @@
 /** Builds the numeric report of each lane of a lab run. */
 
-import type { ClusterWorld, PartitionInterval } from '../../contract';
+import type { ClusterWorld, PartitionInterval } from '../../cluster/contract';
 import type { Micros } from '../../kernel/types';
 import type { LabRow, LaneView } from '../laneView';
 import type { LabClientState } from '../runtime/workloadTypes';

@@ -1,6 +1,6 @@
 /** Picks the two clients that a lane's picture shows, and sums up the answers of one over time. */
 
-import type { ClusterWorld, PartitionInterval } from '../../contract';
+import type { ClusterWorld, PartitionInterval } from '../../cluster/contract';
 import type { Micros } from '../../kernel/types';
 import type { AnswerCell, LaneView, LaneWitnesses } from '../laneView';
 import type { LabClientState } from '../runtime/workloadTypes';

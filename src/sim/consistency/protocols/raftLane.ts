@@ -1,6 +1,6 @@
 /** The Raft protocol of the consistency lab, built on the simulation's etcd member. */
 
-import type { EntityStatechart } from '../../contract';
+import type { EntityStatechart } from '../../cluster/contract';
 import { DEFAULT_QUOTA_BYTES } from '../../etcd/kv/dbSize';
 import { getKeysAt, toPrefixInterval } from '../../etcd/mvcc/keys';
 import { roleChart } from '../../etcd/raft/roles';

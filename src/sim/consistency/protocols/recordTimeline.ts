@@ -3,7 +3,7 @@
  * them in order.
  */
 
-import type { EntityStatechart } from '../../contract';
+import type { EntityStatechart } from '../../cluster/contract';
 import { AppendList } from '../../kernel/appendList';
 import { assert } from '../../kernel/assert';
 import { createChart, setup } from '../../kernel/machine';

@@ -1,6 +1,6 @@
 /** The single-copy protocol: one node holds the data, and the others forward requests to it. */
 
-import type { EntityStatechart } from '../../contract';
+import type { EntityStatechart } from '../../cluster/contract';
 import { AppendList } from '../../kernel/appendList';
 import { assert } from '../../kernel/assert';
 import { createChart, setup } from '../../kernel/machine';

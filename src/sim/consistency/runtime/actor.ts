@@ -1,6 +1,6 @@
 /** Creates and addresses the statechart actors inside lab entities. */
 
-import type { EntityStatechart } from '../../contract';
+import type { EntityStatechart } from '../../cluster/contract';
 import type { EntityId } from '../../kernel/types';
 
 type ActorFields = Pick<EntityStatechart, 'machine' | 'value'> & Partial<EntityStatechart>;

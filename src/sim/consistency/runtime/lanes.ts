@@ -1,6 +1,6 @@
 /** Creates the entities of the lab's lanes and routes their events. */
 
-import type { ClusterWorld, EntityStatechart } from '../../contract';
+import type { ClusterWorld, EntityStatechart } from '../../cluster/contract';
 import { AppendList } from '../../kernel/appendList';
 import { assert } from '../../kernel/assert';
 import type { Component, Effect, EntityId, Micros } from '../../kernel/types';

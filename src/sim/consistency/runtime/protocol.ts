@@ -4,7 +4,7 @@
  * messages, the pure rules and statecharts, and the node's event handling.
  */
 
-import type { EntityStatechart } from '../../contract';
+import type { EntityStatechart } from '../../cluster/contract';
 import { type Chart, createChart, setup } from '../../kernel/machine';
 import type { Body, Component, CurrentEvent, Effect, EntityId, Micros } from '../../kernel/types';
 import type { ProtocolSpec, ReadMode } from '../types';

@@ -1,4 +1,4 @@
-import type { TakenTransition, TransitionRecorder } from '../../contract';
+import type { TakenTransition, TransitionRecorder } from '../../cluster/contract';
 import type { SimEvent } from '../../kernel/types';
 import { type ChartTransition, setTransitionSink } from './protocol';
 

@@ -1,6 +1,6 @@
 /** The lab's open-loop clients and their request schedule. */
 
-import type { EntityStatechart } from '../../contract';
+import type { EntityStatechart } from '../../cluster/contract';
 import { DEADLINE_EXCEEDED } from '../../etcd/server/errors';
 import { assert, unreachable } from '../../kernel/assert';
 import { createChart, setup } from '../../kernel/machine';

@@ -38,7 +38,7 @@ import {
 } from '../../kube/processLifecycle';
 import type { Release } from '../../kube/release';
 import type { WakeUp } from '../../kube/wakeUp';
-import { getApiServerIds, getNearestApiServerIndex, type KubeSpec } from '../../spec';
+import { getApiServerIds, getNearestApiServerIndex, type KubeSpec } from '../../settings/spec';
 import type { RawManagerFlags } from '../flagNames';
 import { getLeaseTimes, type ManagerFlags, parseManagerFlags } from '../managerFlags';
 import type { ControllersState, ControllersView, OwnerIndex } from '../types';

@@ -1,8 +1,8 @@
 /** Summarizes a run as a sequence of steps, from its notes and from what etcd stored. */
 
-import type { ActionBody, QueryContext } from '../../contract';
-import { createRunIndex } from '../../eventIndex';
-import { getLastSegment } from '../../explanation';
+import type { ActionBody, QueryContext } from '../../cluster/contract';
+import { createRunIndex } from '../../inspection/eventIndex';
+import { getLastSegment } from '../../inspection/explanation';
 import type { ScriptBody } from '../../kernel/script';
 import type { Micros, Note } from '../../kernel/types';
 import { isPodTerminal } from '../../kube/pods';

@@ -1,6 +1,6 @@
-import type { QueryContext } from '../../contract';
-import { createRunIndex } from '../../eventIndex';
-import { listStates } from '../../hosts';
+import type { QueryContext } from '../../cluster/contract';
+import { listStates } from '../../cluster/hosts';
+import { createRunIndex } from '../../inspection/eventIndex';
 import type { Note, SimEvent } from '../../kernel/types';
 import { type ApiRequest, type ApiResponse, type ApiWatch, getObjectKey } from '../../kube/api';
 import { isLeading } from '../../kube/client/leaderElection';

@@ -1,7 +1,7 @@
 import { listStoredObjects } from '../../apiserver/objectViews';
-import type { QueryContext } from '../../contract';
+import type { QueryContext } from '../../cluster/contract';
 import { getNewestStore, listMembers } from '../../etcd/members';
-import { createRunIndex } from '../../eventIndex';
+import { createRunIndex } from '../../inspection/eventIndex';
 import type { Note, SimEvent } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
 import { type BatchJob, type CronJob, getJobFinishedCondition } from '../../kube/jobs';

@@ -3,7 +3,8 @@
 import { KINDS } from '../../apiserver/kinds';
 import { decodeStoredObject } from '../../apiserver/server/etcdClient';
 import type { ApiServerState } from '../../apiserver/types';
-import type { QueryContext } from '../../contract';
+import type { QueryContext } from '../../cluster/contract';
+import { listStates } from '../../cluster/hosts';
 import { getNewestStore, listMembers } from '../../etcd/members';
 import {
   getKeyHistories,
@@ -11,8 +12,7 @@ import {
   type Mvcc,
   toPrefixInterval,
 } from '../../etcd/mvcc/keys';
-import { createEventFilter } from '../../eventIndex';
-import { listStates } from '../../hosts';
+import { createEventFilter } from '../../inspection/eventIndex';
 import type { Micros, SimEvent } from '../../kernel/types';
 import { type ApiWatch, getObjectKey } from '../../kube/api';
 import type { Informer } from '../../kube/client/apiClient';

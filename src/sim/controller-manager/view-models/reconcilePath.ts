@@ -1,5 +1,8 @@
 /** Builds the path of an object's latest reconcile, by rerunning the reconcile's last event. */
 
+import type { QueryContext, RunHistory } from '../../cluster/contract';
+import { listStates } from '../../cluster/hosts';
+import { getNewestStore, listMembers } from '../../etcd/members';
 import {
   type ChartPass,
   type ChartPathRequest,
@@ -7,14 +10,11 @@ import {
   type ChartPathView,
   listKeys,
   MAX_QUEUED_KEYS,
-} from '../../chartPathView';
-import type { QueryContext, RunHistory } from '../../contract';
-import { getNewestStore, listMembers } from '../../etcd/members';
-import { createRunIndex } from '../../eventIndex';
-import { listStates } from '../../hosts';
+} from '../../inspection/chartPathView';
+import { createRunIndex } from '../../inspection/eventIndex';
+import { RECONCILE_MACHINES } from '../../inspection/reconcileMachines';
 import type { EventId } from '../../kernel/types';
 import { isLeading } from '../../kube/client/leaderElection';
-import { RECONCILE_MACHINES } from '../../reconcileMachines';
 import { type Controller, PERIODIC_KEY } from '../runtime/controller';
 import type { ReconcileRecord } from '../runtime/reconcileRecord';
 import { recordReconciles } from '../runtime/syncRunner';

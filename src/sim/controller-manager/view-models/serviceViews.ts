@@ -11,9 +11,9 @@ import { listRegistryEntries, SYSTEM_NAMESPACE_PATTERN } from '../../apiserver/o
 import { decodeStoredObject } from '../../apiserver/server/etcdClient';
 import { getApiGroup } from '../../apiserver/server/status';
 import { PROVIDER_ID, type ProviderState } from '../../cloud-controller-manager/types';
-import type { QueryContext } from '../../contract';
+import type { QueryContext } from '../../cluster/contract';
 import { getNewestStore, listMembers } from '../../etcd/members';
-import { createRunIndex } from '../../eventIndex';
+import { createRunIndex } from '../../inspection/eventIndex';
 import type { Micros } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
 import { type Endpoint, type EndpointSlice, SERVICE_NAME_LABEL } from '../../kube/endpoints';

@@ -1,6 +1,6 @@
 /** The types of a shortfall and its evidence, and the functions that build them. */
 
-import type { ExplanationValues } from '../../explanation';
+import type { ExplanationValues } from '../../inspection/explanation';
 import type { Micros } from '../../kernel/types';
 import type { Condition, KubeEvent, KubeObject } from '../../kube/types';
 import type { ObjectIndex, WorkloadObject } from './ownerChain';

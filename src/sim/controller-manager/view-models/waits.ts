@@ -1,7 +1,7 @@
 /** Finds the long waits in a cluster, from the timers and records of the components that wait. */
 
-import type { ClusterWorld, QueryContext } from '../../contract';
-import { listStates } from '../../hosts';
+import type { ClusterWorld, QueryContext } from '../../cluster/contract';
+import { listStates } from '../../cluster/hosts';
 import type { Micros } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
 import { type CandidateState, isLeading } from '../../kube/client/leaderElection';

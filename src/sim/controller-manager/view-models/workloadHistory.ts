@@ -1,6 +1,6 @@
 /** Builds the view model of the workload panel. */
 
-import type { QueryContext } from '../../contract';
+import type { QueryContext } from '../../cluster/contract';
 import type { Micros } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
 import { toRunMicros } from '../../kube/time';

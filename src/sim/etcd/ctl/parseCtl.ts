@@ -1,7 +1,7 @@
-import type { ActionValidationError } from '../../dispatch';
+import type { ActionValidationError } from '../../cluster/dispatch';
 import { isSameJson } from '../../kernel/json';
-import { formatSuggestion } from '../../suggest';
 import { findTypographyProblem } from '../../text/commandLine';
+import { formatSuggestion } from '../../text/suggest';
 import { getAddedMembers } from '../metadata';
 import type { TxnOp } from '../mvcc/types';
 import { type EtcdRelease, formatEtcdVersion, hasEtcdChange, isNamedRelease } from '../release';

@@ -1,8 +1,8 @@
 /** Creates the initial state of etcd members. */
 
-import type { InitialEntity } from '../../contract';
+import type { InitialEntity } from '../../cluster/contract';
 import { AppendList } from '../../kernel/appendList';
-import type { ClusterSpec } from '../../spec';
+import type { ClusterSpec } from '../../settings/spec';
 import { applyCommand } from '../kv/apply';
 import type { KvLimits, Membership } from '../kv/types';
 import { getEtcdRelease, toMemberId } from '../members';

@@ -1,6 +1,6 @@
 /** Event handling of an etcd member. */
 
-import { getLastSegment } from '../../explanation';
+import { getLastSegment } from '../../inspection/explanation';
 import { addCause } from '../../kernel/effects';
 import type { Body, Component, CurrentEvent, Effect, Entities } from '../../kernel/types';
 import {

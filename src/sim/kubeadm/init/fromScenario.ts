@@ -3,8 +3,8 @@
 import { getDefaultSnapshotCount, getEtcdRelease } from '../../etcd/release';
 import { listControlPlaneNodes } from '../../node/topology';
 import type { ControlPlaneSpec } from '../../node/types';
+import type { ClusterSpec, KubeSpec } from '../../settings/spec';
 import { getParent } from '../../shell/files';
-import type { ClusterSpec, KubeSpec } from '../../spec';
 import { formatYaml } from '../../text/yamlWriter';
 import { toFile } from '../pki/certificateFiles';
 import type { HostPathMount, KubeadmCluster } from '../types';

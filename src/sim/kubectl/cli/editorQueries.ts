@@ -15,13 +15,13 @@ import { LAST_APPLIED_ANNOTATION } from '../../apiserver/managed-fields/fieldMan
 import { listRegistryEntries } from '../../apiserver/objectViews';
 import { API_TYPES } from '../../apiserver/server/decoding';
 import { decodeStoredObject } from '../../apiserver/server/etcdClient';
-import type { ClusterWorld, QueryContext } from '../../contract';
+import type { ClusterWorld, QueryContext } from '../../cluster/contract';
 import { getNewestStore, listMembers } from '../../etcd/members';
 import { isJsonObject } from '../../kernel/json';
 import type { KubeObject } from '../../kube/types';
+import { findUnmodeledFields } from '../../settings/unmodeled';
 import { formatDiffHunks } from '../../text/unifiedDiff';
 import { formatYaml } from '../../text/yamlWriter';
-import { findUnmodeledFields } from '../../unmodeled';
 import { isConnectionError, type KubectlError } from '../errors';
 import type { KubectlState, Manifest, RunningCommand } from '../types';
 

@@ -4,9 +4,9 @@ import { createFailureStatus } from '../../apiserver/server/status';
 import type { RequestInfo } from '../../apiserver/types';
 import type { ApiRequest, ApiResponse } from '../../kube/api';
 import type { KubeObject, Status } from '../../kube/types';
-import type { KubeSpec } from '../../spec';
-import { findUnmodeledFields } from '../../unmodeled';
-import { describeUnservedKind } from '../../unmodeledRelease';
+import type { KubeSpec } from '../../settings/spec';
+import { findUnmodeledFields } from '../../settings/unmodeled';
+import { describeUnservedKind } from '../../settings/unmodeledRelease';
 import { describeRemovedApi, findRemovedApisAt } from './removedApis';
 
 /**

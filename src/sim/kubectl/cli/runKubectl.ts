@@ -5,7 +5,7 @@
 
 import { INVALID_OBJECT_NOTE } from '../../kube/api';
 import type { RequestOptions } from '../../kube/client/apiClient';
-import { findClosestMatch } from '../../suggest';
+import { findClosestMatch } from '../../text/suggest';
 import { createClientError, formatErrors, type KubectlError } from '../errors';
 import { withIdentity } from '../identity';
 import { getAccess, readClientConfig } from './kubeconfig';

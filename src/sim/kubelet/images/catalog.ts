@@ -1,6 +1,6 @@
 /** Finds an image's record, and decides which images no registry has. */
 
-import { findClosestMatch } from '../../suggest';
+import { findClosestMatch } from '../../text/suggest';
 import { normalizeImageReference, parseImageReference } from '../imageRegistry';
 import type { ImageSpec } from '../types';
 import { BASE_IMAGES } from './baseImages';

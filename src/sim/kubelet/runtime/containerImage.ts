@@ -2,7 +2,7 @@
 
 import { ALPINE_TOOLS, BUSYBOX_TOOLS, DEBIAN_TOOLS } from '../../shell/toolSets';
 import type { FileEntry, FileTree } from '../../shell/types';
-import { findClosestMatch } from '../../suggest';
+import { findClosestMatch } from '../../text/suggest';
 import { findImageSpec } from '../imageRegistry';
 import { findImageRecord, getImageTag } from '../images/catalog';
 import type { BaseImage, ImageRecord, ProgramRecord } from '../images/types';

@@ -1,6 +1,5 @@
 /** The variables and functions available to a CEL scoring expression. */
 
-import type { Pod } from '../../kube/types';
 import {
   type ASTNode,
   COST_LIMIT_ERROR,
@@ -12,7 +11,8 @@ import {
   type ParseResult,
   PER_CALL_COST_LIMIT,
   walkNodes,
-} from '../../meteredCel';
+} from '../../kube/meteredCel';
+import type { Pod } from '../../kube/types';
 import type { NodeInfo, ResourceAmounts, Snapshot } from '../types';
 import { getPodRequests } from './podRequests';
 

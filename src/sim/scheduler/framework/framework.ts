@@ -1,6 +1,6 @@
 /** The scheduling framework's plugin interface and scoring helpers. */
 
-import type { ExplanationValues } from '../../explanation';
+import type { ExplanationValues } from '../../inspection/explanation';
 import type { Micros } from '../../kernel/types';
 import type { Release } from '../../kube/release';
 import type { KubeObject, Node, Pod } from '../../kube/types';

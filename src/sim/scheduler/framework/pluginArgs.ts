@@ -1,7 +1,7 @@
 /** Building blocks for the schemas of plugin args. */
 
 import * as v from 'valibot';
-import { integer } from '../../valueSchemas';
+import { integer } from '../../settings/valueSchemas';
 
 /** Builds the schema of one `pluginConfig` entry from the fields of the plugin's args. */
 export function createArgsSchema<const N extends string, F extends v.ObjectEntries>(

@@ -5,7 +5,7 @@ import { compareStrings } from '../../kernel/lists';
 import { memoizeByIdentity } from '../../kernel/memoize';
 import { matchesRequirements, toRequirements } from '../../kube/labelSelectors';
 import type { Pod, PodDisruptionBudget } from '../../kube/types';
-import { integer } from '../../valueSchemas';
+import { integer } from '../../settings/valueSchemas';
 import { buildFitError, type NodeReasons } from '../framework/fitError';
 import type { PluginFactory, PostFilterInput } from '../framework/framework';
 import { getOrderedNodes, getPodPriority } from '../framework/nodeCache';

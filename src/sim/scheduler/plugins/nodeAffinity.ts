@@ -1,7 +1,7 @@
 /** The NodeAffinity plugin. */
 
 import * as v from 'valibot';
-import type { ExplanationValues } from '../../explanation';
+import type { ExplanationValues } from '../../inspection/explanation';
 import { isRequirementMet, matchesRequirements, toRequirements } from '../../kube/labelSelectors';
 import type { Affinity, Labels, Node, NodeSelectorTerm, Pod, Requirement } from '../../kube/types';
 import {

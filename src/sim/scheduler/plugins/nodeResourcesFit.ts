@@ -1,12 +1,12 @@
 /** The NodeResourcesFit plugin. */
 
 import * as v from 'valibot';
-import type { ExplanationValues } from '../../explanation';
+import type { ExplanationValues } from '../../inspection/explanation';
 import { collect, NONE } from '../../kernel/lists';
 import { memoizeByText } from '../../kernel/memoize';
 import { hasChange } from '../../kube/release';
 import type { Node, Pod } from '../../kube/types';
-import { integer } from '../../valueSchemas';
+import { integer } from '../../settings/valueSchemas';
 import { MAX_NODE_SCORE, type PluginFactory } from '../framework/framework';
 import { getResourceColumns } from '../framework/nodeCache';
 import {

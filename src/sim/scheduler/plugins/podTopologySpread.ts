@@ -15,7 +15,7 @@ import type {
   Service,
   TopologySpreadConstraint,
 } from '../../kube/types';
-import { integer } from '../../valueSchemas';
+import { integer } from '../../settings/valueSchemas';
 import {
   getScoreExtent,
   MAX_NODE_SCORE,

@@ -1,7 +1,7 @@
 /** The VolumeBinding plugin. */
 
 import * as v from 'valibot';
-import type { ExplanationValues } from '../../explanation';
+import type { ExplanationValues } from '../../inspection/explanation';
 import { isSameJson } from '../../kernel/json';
 import { getObjectKey } from '../../kube/api';
 import { matchesRequirements } from '../../kube/labelSelectors';
@@ -26,7 +26,7 @@ import {
   withAnnotations,
 } from '../../kube/storage';
 import type { KubeObject, Node, NodeSelectorTerm, Pod } from '../../kube/types';
-import { integer } from '../../valueSchemas';
+import { integer } from '../../settings/valueSchemas';
 import {
   type PluginFactory,
   type PreBindInput,

@@ -7,7 +7,7 @@ import { getImageTag } from '../../kubelet/images/catalog';
 import { getImageComponent } from '../../node/componentImages';
 import { SIMULATED_TOOLS } from '../../shell/execute';
 import { getOwn, UnsimulatedError } from '../../shell/limits';
-import { findClosestMatch } from '../../suggest';
+import { findClosestMatch } from '../../text/suggest';
 import { listContainers, readOwnNode } from '../nodeState';
 import { getNodeHint, runAtOnce, type Tool, type ToolIo } from '../tool';
 import { CRICTL } from './crictl';

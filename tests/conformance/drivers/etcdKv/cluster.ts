@@ -1,8 +1,8 @@
 import { dispatchAction } from '../../../../src/actions/registry';
 import { readDocument } from '../../../../src/scenario/read';
 import type { ClientState } from '../../../../src/sim/client/types';
-import { createClusterSystem, createInitialWorld } from '../../../../src/sim/cluster';
-import type { ClusterWorld } from '../../../../src/sim/contract';
+import { createClusterSystem, createInitialWorld } from '../../../../src/sim/cluster/cluster';
+import type { ClusterWorld } from '../../../../src/sim/cluster/contract';
 import type { WatchResponseBody } from '../../../../src/sim/etcd/kv/types';
 import { findMember } from '../../../../src/sim/etcd/members';
 import type { MemberState, Operation, ResponseBody } from '../../../../src/sim/etcd/types';

@@ -1,6 +1,6 @@
 /** Timeline fixtures. */
 
-import type { EventShape, EventView, TimelineView } from '../../../../src/sim/contract';
+import type { EventShape, EventView, TimelineView } from '../../../../src/sim/cluster/contract';
 
 type Row = readonly [millis: number, lane: EventView['lane'], shape: EventShape, label: string];
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { formatRuntimeError, toCelValue } from '../../../../src/sim/apiserver/cel/programs';
 import { compileSchemaExpression } from '../../../../src/sim/apiserver/cel/schemaPrograms';
-import { evaluateWithBudget } from '../../../../src/sim/meteredCel';
+import { evaluateWithBudget } from '../../../../src/sim/kube/meteredCel';
 
 function evaluate(rule: string): unknown {
   const { program } = compileSchemaExpression(rule, {

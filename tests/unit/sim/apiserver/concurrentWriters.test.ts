@@ -10,7 +10,7 @@ import type { Mvcc } from '../../../../src/sim/etcd/mvcc/keys';
 import { randomInteger } from '../../../../src/sim/kernel/random';
 import type { ApiRequest, ApiResponse, ApiWatch } from '../../../../src/sim/kube/api';
 import type { ConfigMap } from '../../../../src/sim/kube/types';
-import { createClientCertificate } from '../../../../src/sim/spec';
+import { createClientCertificate } from '../../../../src/sim/settings/spec';
 import { KubeCluster } from '../../../support/kubeCluster';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';

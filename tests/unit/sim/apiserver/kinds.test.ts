@@ -11,8 +11,8 @@ import { buildObjectViews, isInertKind } from '../../../../src/sim/apiserver/obj
 import { type ApiWatch, buildApiPath } from '../../../../src/sim/kube/api';
 import { parseCronSchedule } from '../../../../src/sim/kube/cron';
 import type { KubeEvent, Pod, Status } from '../../../../src/sim/kube/types';
+import { findUnmodeledFields } from '../../../../src/sim/settings/unmodeled';
 import { findByJsonPath } from '../../../../src/sim/text/jsonPath';
-import { findUnmodeledFields } from '../../../../src/sim/unmodeled';
 import { INSPECTOR_CARDS } from '../../../../src/views/cardLoaders';
 import { KubeCluster } from '../../../support/kubeCluster';
 

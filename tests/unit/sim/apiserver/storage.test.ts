@@ -12,7 +12,7 @@ import type { ApiServerState } from '../../../../src/sim/apiserver/types';
 import type { ClientState } from '../../../../src/sim/client/types';
 import { getNewestStore, listMembers } from '../../../../src/sim/etcd/members';
 import { getKeysAt, toPrefixInterval } from '../../../../src/sim/etcd/mvcc/keys';
-import { observeWorld } from '../../../../src/sim/observer';
+import { observeWorld } from '../../../../src/sim/inspection/observer';
 import { fromBytes, toBytes } from '../../../../src/sim/text/bytes';
 import { getComponentModules } from '../../../support/components';
 import { runConsoleCommand } from '../../../support/console';

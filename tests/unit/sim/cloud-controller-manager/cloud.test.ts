@@ -9,11 +9,11 @@ import {
   PROVIDER_ID,
   type ProviderState,
 } from '../../../../src/sim/cloud-controller-manager/types';
+import { listEventTypes } from '../../../../src/sim/cluster/entityNames';
 import { STRATEGIC_PATCH_HEADERS } from '../../../../src/sim/controller-manager/runtime/controllerRef';
-import { listEventTypes } from '../../../../src/sim/entityNames';
+import { observeWorld } from '../../../../src/sim/inspection/observer';
 import type { SimEvent } from '../../../../src/sim/kernel/types';
 import type { KubeEvent, Lease, Node, Service } from '../../../../src/sim/kube/types';
-import { observeWorld } from '../../../../src/sim/observer';
 import { buildActionScene } from '../../../../src/store/selectors';
 import { createWatched } from '../../../support/components';
 import { getCausalAncestors, KubeCluster } from '../../../support/kubeCluster';

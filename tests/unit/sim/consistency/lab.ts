@@ -2,14 +2,14 @@
 
 import type { Action } from '../../../../src/actions/registry';
 import { dispatchAction } from '../../../../src/actions/registry';
-import { createClusterSystem, createInitialWorld } from '../../../../src/sim/cluster';
+import { createClusterSystem, createInitialWorld } from '../../../../src/sim/cluster/cluster';
+import type { ClusterSystem, ClusterWorld } from '../../../../src/sim/cluster/contract';
 import { createLabNetwork } from '../../../../src/sim/consistency/runtime/network';
 import type {
   LabClientState,
   LabRecord,
 } from '../../../../src/sim/consistency/runtime/workloadTypes';
 import type { LabSpec, ProtocolSpec, WorkloadSpec } from '../../../../src/sim/consistency/types';
-import type { ClusterSystem, ClusterWorld } from '../../../../src/sim/contract';
 import { runUntil } from '../../../../src/sim/kernel/run';
 import type { SimEvent } from '../../../../src/sim/kernel/types';
 import type { NetworkSpec } from '../../../../src/sim/network/types';

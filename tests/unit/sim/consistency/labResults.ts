@@ -1,5 +1,6 @@
 /** Helpers that inspect a lab run: its clients' results and its nodes' data. */
 
+import type { ClusterWorld } from '../../../../src/sim/cluster/contract';
 import {
   checkHistory,
   type HistoryVerdict,
@@ -10,7 +11,6 @@ import { getProtocol } from '../../../../src/sim/consistency/protocols';
 import type { ProcessState } from '../../../../src/sim/consistency/runtime/lifecycle';
 import type { LabClientState } from '../../../../src/sim/consistency/runtime/workloadTypes';
 import type { ProtocolSpec } from '../../../../src/sim/consistency/types';
-import type { ClusterWorld } from '../../../../src/sim/contract';
 import { getClientRecords, MS, S } from './lab';
 
 type ClientRecord = ReturnType<typeof getClientRecords>[number];

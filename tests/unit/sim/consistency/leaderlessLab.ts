@@ -1,12 +1,12 @@
 /** Shared spec and helpers for the leaderless store's tests. */
 
+import type { ClusterWorld } from '../../../../src/sim/cluster/contract';
 import {
   checkHistory,
   type HistoryVerdict,
 } from '../../../../src/sim/consistency/checker/checkHistory';
 import { leaderlessProtocol } from '../../../../src/sim/consistency/protocols/leaderless';
 import type { LeaderlessSpec } from '../../../../src/sim/consistency/types';
-import type { ClusterWorld } from '../../../../src/sim/contract';
 import { getClientRecords, S } from './lab';
 
 export const R3W3: LeaderlessSpec = {

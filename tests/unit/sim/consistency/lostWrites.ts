@@ -1,7 +1,7 @@
 /** Finds the writes that a primary failover lost. */
 
+import type { ClusterWorld } from '../../../../src/sim/cluster/contract';
 import type { primaryProtocol } from '../../../../src/sim/consistency/protocols/primary';
-import type { ClusterWorld } from '../../../../src/sim/contract';
 import { getClientRecords } from './lab';
 
 /** Returns the values in the log of the primary with the highest term. */

@@ -3,13 +3,13 @@
  * workload would not produce.
  */
 
+import type { ClusterSystem, ClusterWorld } from '../../../../src/sim/cluster/contract';
 import type { LifecycleBody } from '../../../../src/sim/consistency/runtime/lifecycle';
 import type {
   LabOperation,
   LabRequest,
   LabResponse,
 } from '../../../../src/sim/consistency/runtime/protocol';
-import type { ClusterSystem, ClusterWorld } from '../../../../src/sim/contract';
 import { step } from '../../../../src/sim/kernel/step';
 import type { Body, Micros } from '../../../../src/sim/kernel/types';
 import { type LabOptions, S, startLab } from './lab';

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Action } from '../../../../src/actions/registry';
+import type { ClusterWorld } from '../../../../src/sim/cluster/contract';
 import { multiMasterNode } from '../../../../src/sim/consistency/protocols/multiMaster/node';
 import type {
   Digest,
   MultiMasterNode,
 } from '../../../../src/sim/consistency/protocols/multiMaster/types';
 import type { MultiMasterSpec, ProtocolSpec } from '../../../../src/sim/consistency/types';
-import type { ClusterWorld } from '../../../../src/sim/contract';
 import { FIVE_NODES, getClientRecords, healAction, MS, partitionAction, runLab, S } from './lab';
 import {
   calledBetween,

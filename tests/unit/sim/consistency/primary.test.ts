@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { ClusterWorld } from '../../../../src/sim/cluster/contract';
 import type { primaryProtocol } from '../../../../src/sim/consistency/protocols/primary';
 import type { PrimarySpec } from '../../../../src/sim/consistency/types';
-import type { ClusterWorld } from '../../../../src/sim/contract';
 import {
   createFlappingActions,
   getClientRecords,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Action } from '../../../../src/actions/registry';
+import type { ClusterWorld } from '../../../../src/sim/cluster/contract';
 import type { twoPhaseProtocol } from '../../../../src/sim/consistency/protocols/primary2pc';
-import type { ClusterWorld } from '../../../../src/sim/contract';
 import {
   FIVE_NODES,
   getClientRecords,

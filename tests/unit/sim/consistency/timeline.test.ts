@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { ClusterWorld } from '../../../../src/sim/cluster/contract';
 import type { TimelineNode } from '../../../../src/sim/consistency/protocols/recordTimeline';
 import type { TimelineSpec } from '../../../../src/sim/consistency/types';
-import type { ClusterWorld } from '../../../../src/sim/contract';
 import { FIVE_NODES, getClientRecords, healAction, MS, partitionAction, runLab, S } from './lab';
 import {
   calledBetween,

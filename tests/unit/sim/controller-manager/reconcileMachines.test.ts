@@ -19,7 +19,7 @@ import type {
 } from '../../../../src/sim/controller-manager/runtime/reconcileRecord';
 import { recordReconciles } from '../../../../src/sim/controller-manager/runtime/syncRunner';
 import type { ControllersState } from '../../../../src/sim/controller-manager/types';
-import { RECONCILE_MACHINES } from '../../../../src/sim/reconcileMachines';
+import { RECONCILE_MACHINES } from '../../../../src/sim/inspection/reconcileMachines';
 import type { KubeCluster } from '../../../support/kubeCluster';
 import { startExportedMachine } from '../../../support/stockXState';
 import { bootCluster, RECONCILE_SCENARIOS } from './reconcileScenarios';

@@ -13,13 +13,13 @@ import {
   normalizeDesiredReplicas,
 } from '../../../../src/sim/controller-manager/controllers/podautoscaler/replicaCalculator';
 import type { ControllersState } from '../../../../src/sim/controller-manager/types';
+import type { ViewObject } from '../../../../src/sim/inspection/viewObject';
 import type { ApiResponse } from '../../../../src/sim/kube/api';
 import type { Autoscaler } from '../../../../src/sim/kube/autoscalers';
 import type { KubeEvent, Pod, StatefulSet } from '../../../../src/sim/kube/types';
 import { addModelWarnings } from '../../../../src/sim/kubectl/cli/modelWarnings';
 import { buildKubeletView } from '../../../../src/sim/kubelet/component';
 import type { KubeletState } from '../../../../src/sim/kubelet/types';
-import type { ViewObject } from '../../../../src/sim/viewObject';
 import { buildActionScene, findRootWorkload } from '../../../../src/store/selectors';
 import { desiredReplicas } from '../../../conformance/drivers/controllers/functions/autoscaler';
 import { KubeCluster, webAutoscaler, webDeployment } from '../../../support/kubeCluster';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { readDocument } from '../../../../src/scenario/read';
 import { parseCtl } from '../../../../src/sim/etcd/ctl/parseCtl';
 import { getEtcdRelease } from '../../../../src/sim/etcd/members';
-import { findUnmodeledSettings } from '../../../../src/sim/unmodeled';
+import { findUnmodeledSettings } from '../../../../src/sim/settings/unmodeled';
 import { runEtcdScenario } from '../../../support/etcdScenario';
 
 function readScenario(fields: object) {

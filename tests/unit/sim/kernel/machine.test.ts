@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { initialTransition, transition } from 'xstate';
-import type { ClusterWorld } from '../../../../src/sim/contract';
+import type { ClusterWorld } from '../../../../src/sim/cluster/contract';
 import { applyRoleEvent, type RoleEvent, roleChart } from '../../../../src/sim/etcd/raft/roles';
 import type { MemberState } from '../../../../src/sim/etcd/types';
 import { assign, createChart, setup } from '../../../../src/sim/kernel/machine';

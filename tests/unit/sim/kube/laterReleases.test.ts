@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { BatchJob } from '../../../../src/sim/kube/jobs';
 import type { Pod } from '../../../../src/sim/kube/types';
-import { findUnmodeledFields } from '../../../../src/sim/unmodeled';
+import { findUnmodeledFields } from '../../../../src/sim/settings/unmodeled';
 import { runConsoleCommand } from '../../../support/console';
 import { batchJob, KubeCluster } from '../../../support/kubeCluster';
 

@@ -3,7 +3,7 @@ import { GAP_TRANSLATIONS } from '../../../../src/explain/unmodeledTexts';
 import { readDocument } from '../../../../src/scenario/read';
 import { hasChange } from '../../../../src/sim/kube/release';
 import type { Deployment, Node, Pod } from '../../../../src/sim/kube/types';
-import { findUnmodeledSettings } from '../../../../src/sim/unmodeled';
+import { findUnmodeledSettings } from '../../../../src/sim/settings/unmodeled';
 import { runConsoleCommand } from '../../../support/console';
 import { KubeCluster, webAutoscaler, webDeployment } from '../../../support/kubeCluster';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { getAvailableActions } from '../../../../src/actions/registry';
-import type { AnyAction } from '../../../../src/sim/dispatch';
+import type { AnyAction } from '../../../../src/sim/cluster/dispatch';
+import { observeWorld } from '../../../../src/sim/inspection/observer';
 import type { Deployment, Pod } from '../../../../src/sim/kube/types';
-import { observeWorld } from '../../../../src/sim/observer';
 import { buildActionScene } from '../../../../src/store/selectors';
 import { getComponentModules } from '../../../support/components';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';

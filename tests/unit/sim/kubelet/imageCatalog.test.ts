@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { getPullError } from '../../../../src/sim/kubelet/images/catalog';
-import { findUnmodeledFields } from '../../../../src/sim/unmodeled';
+import { findUnmodeledFields } from '../../../../src/sim/settings/unmodeled';
 import { PodCluster } from './podCluster';
 
 const run = (container: object, seconds = 5, spec: object = {}) =>

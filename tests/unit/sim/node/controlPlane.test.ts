@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { parseScenario } from '../../../../src';
 import { loadInput } from '../../../../src/cli/input';
 import { compileRun } from '../../../../src/scenario/compile';
+import { loadComponents } from '../../../../src/sim/cluster/registry';
 import { runUntil } from '../../../../src/sim/kernel/run';
 import { readMachine } from '../../../../src/sim/node/access';
-import { loadComponents } from '../../../../src/sim/registry';
 import { bootCluster, MANIFESTS, toScenarioText } from './machineCluster';
 
 test('losing a node moves its leaders, and the load balancer hides the loss', async () => {

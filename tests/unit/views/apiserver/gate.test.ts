@@ -5,7 +5,7 @@ import { resolveMoment } from '../../../../src/player/lessonResolver';
 import { buildGateView, getRequestChoices } from '../../../../src/sim/apiserver/gateView';
 import { type PipelineQuery, queryPipeline } from '../../../../src/sim/apiserver/requestTraces';
 import type { RequestTrace } from '../../../../src/sim/apiserver/traceBuilder';
-import type { QueryContext } from '../../../../src/sim/contract';
+import type { QueryContext } from '../../../../src/sim/cluster/contract';
 import { fitGate } from '../../../../src/views/apiserver/gate/GateFigure';
 import { layoutGate } from '../../../../src/views/apiserver/gate/gateLayout';
 import {

@@ -1,6 +1,6 @@
 import { afterAll, expect, it } from 'vitest';
-import type { ChartPathView } from '../../../../src/sim/chartPathView';
-import { RECONCILE_MACHINES } from '../../../../src/sim/reconcileMachines';
+import type { ChartPathView } from '../../../../src/sim/inspection/chartPathView';
+import { RECONCILE_MACHINES } from '../../../../src/sim/inspection/reconcileMachines';
 import { attemptChart } from '../../../../src/sim/scheduler/framework/attemptChart';
 import { queueChart } from '../../../../src/sim/scheduler/framework/queueChart';
 import { buildPathChart } from '../../../../src/views/charts/buildPathChart';

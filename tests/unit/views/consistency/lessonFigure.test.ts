@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { buildScene } from '../../../../src/player/scene';
 import { ScenePlayback } from '../../../../src/player/sceneTiming';
-import { loadQueryHandlersForCluster } from '../../../../src/sim/registry';
+import { loadQueryHandlersForCluster } from '../../../../src/sim/cluster/registry';
 import { getCapLabel, getPacelcClass } from '../../../../src/views/consistency/figureCaptions';
 import { STORE_FIGURE_TEXTS } from '../../../../src/views/consistency/figureTexts';
 import { readLabObjects } from '../../../../src/views/consistency/laneSummary';

@@ -3,7 +3,7 @@ import { joinParts } from '../../../../src/explain/activity/describeActivity';
 import { describeStep } from '../../../../src/explain/steps/describeStep';
 import type { History } from '../../../../src/player/history';
 import { listCommandSteps, querySteps } from '../../../../src/player/steps/commandSteps';
-import { observeWorld } from '../../../../src/sim/observer';
+import { observeWorld } from '../../../../src/sim/inspection/observer';
 import { layoutMachines } from '../../../../src/views/machines/layoutMachines';
 import { buildMachinesModel } from '../../../../src/views/machines/machinesModel';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';

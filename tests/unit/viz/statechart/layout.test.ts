@@ -1,5 +1,6 @@
 import ELK, { type ElkNode } from 'elkjs/lib/elk.bundled.js';
 import { describe, expect, it } from 'vitest';
+import type { ChartView } from '../../../../src/sim/cluster/contract';
 import * as leaderless from '../../../../src/sim/consistency/protocols/leaderless/rules';
 import { operationChart } from '../../../../src/sim/consistency/protocols/leaderless/rules';
 import { multiMasterChart } from '../../../../src/sim/consistency/protocols/multiMaster/node';
@@ -11,7 +12,6 @@ import * as twoPhase from '../../../../src/sim/consistency/protocols/primary2pc/
 import { timelineChart } from '../../../../src/sim/consistency/protocols/recordTimeline';
 import { singleChart } from '../../../../src/sim/consistency/protocols/single';
 import { clientChart } from '../../../../src/sim/consistency/runtime/workload';
-import type { ChartView } from '../../../../src/sim/contract';
 import { getChartShape } from '../../../../src/sim/kernel/chartShape';
 import {
   type ChartMarks,

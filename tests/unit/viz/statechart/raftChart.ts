@@ -1,6 +1,6 @@
 /** Statechart fixtures for the chart tests. */
 
-import type { ChartTransitionView, ChartView } from '../../../../src/sim/contract';
+import type { ChartTransitionView, ChartView } from '../../../../src/sim/cluster/contract';
 
 /** The transitions of the Raft role machine: source, event, guard, target, fireable. */
 const RULES: readonly (readonly [string, string, string, string, boolean])[] = [

@@ -1,4 +1,4 @@
-import type { EntityStatechart } from '../../../contract';
+import type { EntityStatechart } from '../../../cluster/contract';
 import { LinkedMap } from '../../../kernel/linkedMap';
 import type { Micros } from '../../../kernel/types';
 import { createLabActor } from '../../runtime/actor';

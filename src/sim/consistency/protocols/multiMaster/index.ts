@@ -1,4 +1,4 @@
-import type { EntityStatechart } from '../../../contract';
+import type { EntityStatechart } from '../../../cluster/contract';
 import { createLabActor } from '../../runtime/actor';
 import { createStoppedProcess, type ProcessState, withLifecycle } from '../../runtime/lifecycle';
 import type { Protocol } from '../../runtime/protocol';

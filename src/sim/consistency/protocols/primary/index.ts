@@ -1,6 +1,6 @@
 /** The primary-replica protocol, modeled on MongoDB, Redis Sentinel and HBase. */
 
-import type { EntityStatechart } from '../../../contract';
+import type { EntityStatechart } from '../../../cluster/contract';
 import { createLabActor } from '../../runtime/actor';
 import { createStoppedProcess, type ProcessState, withLifecycle } from '../../runtime/lifecycle';
 import type { NodeProcess, NodeSetup, Protocol } from '../../runtime/protocol';

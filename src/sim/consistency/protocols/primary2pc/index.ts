@@ -1,6 +1,6 @@
 /** The two-phase commit protocol of the consistency lab. */
 
-import type { EntityStatechart } from '../../../contract';
+import type { EntityStatechart } from '../../../cluster/contract';
 import { AppendList } from '../../../kernel/appendList';
 import { createLabActor } from '../../runtime/actor';
 import { createStoppedProcess, type ProcessState, withLifecycle } from '../../runtime/lifecycle';

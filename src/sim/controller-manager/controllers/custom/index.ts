@@ -4,7 +4,7 @@
  */
 
 import { applyStrategicMergePatch } from '../../../apiserver/server/patching';
-import type { RefusedInput } from '../../../contract';
+import type { RefusedInput } from '../../../cluster/contract';
 import { isSameJson } from '../../../kernel/json';
 import { buildApiPath, getObjectKey } from '../../../kube/api';
 import type { RequestOptions } from '../../../kube/client/apiClient';

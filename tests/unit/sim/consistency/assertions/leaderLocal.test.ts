@@ -1,8 +1,8 @@
 /** Tests a Raft leader that serves reads without confirming that it is still the leader. */
 
 import { describe, expect, it } from 'vitest';
+import type { ClusterWorld } from '../../../../../src/sim/cluster/contract';
 import type { RaftSpec } from '../../../../../src/sim/consistency/types';
-import type { ClusterWorld } from '../../../../../src/sim/contract';
 import { getClientRecords, healAction, MS, partitionAction, S } from '../lab';
 import { checkLaneHistory } from '../labResults';
 import { etcd } from '../specs';

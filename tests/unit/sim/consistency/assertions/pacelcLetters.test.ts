@@ -1,11 +1,11 @@
 /** Checks that a lane's PACELC letters never claim more than its measurements show. */
 
 import { describe, expect, it } from 'vitest';
+import type { PartitionInterval } from '../../../../../src/sim/cluster/contract';
 import type { LabLetters, LaneView } from '../../../../../src/sim/consistency/laneView';
 import { viewLanes } from '../../../../../src/sim/consistency/measure/lane';
 import { STORE_PRESETS } from '../../../../../src/sim/consistency/presets';
 import type { StorePreset } from '../../../../../src/sim/consistency/presets/types';
-import type { PartitionInterval } from '../../../../../src/sim/contract';
 import { runUntil } from '../../../../../src/sim/kernel/run';
 import { labTexts } from '../../../../../src/views/consistency/labTexts';
 import { getLetterRows } from '../../../../../src/views/consistency/laneSummary';

@@ -1,8 +1,8 @@
 /** Properties of primary failover, by election and by sentinels. */
 
 import { describe, expect, it } from 'vitest';
+import type { ClusterWorld } from '../../../../../src/sim/cluster/contract';
 import type { PrimarySpec } from '../../../../../src/sim/consistency/types';
-import type { ClusterWorld } from '../../../../../src/sim/contract';
 import { getClientRecords, healAction, type LabOptions, partitionAction, runLab, S } from '../lab';
 import { checkLaneHistory } from '../labResults';
 import { findLostWrites } from '../lostWrites';

@@ -4,8 +4,8 @@
  */
 
 import { describe, expect, it } from 'vitest';
+import type { ClusterWorld } from '../../../../../src/sim/cluster/contract';
 import type { TwoPhaseNode } from '../../../../../src/sim/consistency/protocols/primary2pc/types';
-import type { ClusterWorld } from '../../../../../src/sim/contract';
 import {
   createFlappingActions,
   FIVE_NODES,

@@ -1,9 +1,9 @@
 /** Safety and availability properties of Raft under partitions and other faults. */
 
 import { describe, expect, it } from 'vitest';
+import type { ClusterWorld } from '../../../../../src/sim/cluster/contract';
 import { checkSequential } from '../../../../../src/sim/consistency/checker/sequential';
 import type { RaftSpec } from '../../../../../src/sim/consistency/types';
-import type { ClusterWorld } from '../../../../../src/sim/contract';
 import {
   createFlappingActions,
   FIVE_NODES,

@@ -1,6 +1,6 @@
 /** A lab run together with its Raft role changes. */
 
-import type { ClusterWorld } from '../../../../../src/sim/contract';
+import type { ClusterWorld } from '../../../../../src/sim/cluster/contract';
 import type { Micros } from '../../../../../src/sim/kernel/types';
 import { type LabOptions, runLab } from '../lab';
 

@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Action } from '../../../../../src/actions/registry';
+import type { ClusterWorld } from '../../../../../src/sim/cluster/contract';
 import type { TimelineNode } from '../../../../../src/sim/consistency/protocols/recordTimeline';
 import type { MultiMasterSpec, TimelineSpec } from '../../../../../src/sim/consistency/types';
-import type { ClusterWorld } from '../../../../../src/sim/contract';
 import { FIVE_NODES, getClientRecords, healAction, MS, partitionAction, runLab, S } from '../lab';
 import {
   checkLaneHistory,

@@ -1,6 +1,6 @@
 import { readDocument } from '../../../../../src/scenario/read';
 import type { Scenario } from '../../../../../src/scenario/types';
-import type { ClusterWorld } from '../../../../../src/sim/contract';
+import type { ClusterWorld } from '../../../../../src/sim/cluster/contract';
 import type { MemberState } from '../../../../../src/sim/etcd/types';
 import { runUntil } from '../../../../../src/sim/kernel/run';
 import { compileRun } from '../../../../support/components';

@@ -8,7 +8,7 @@ import {
 import { buildScene } from '../../../../../src/player/scene';
 import { LEAD_IN_MS, ScenePlayback } from '../../../../../src/player/sceneTiming';
 import { parseScenario } from '../../../../../src/scenario/yaml';
-import { loadQueryHandlersForCluster } from '../../../../../src/sim/registry';
+import { loadQueryHandlersForCluster } from '../../../../../src/sim/cluster/registry';
 import { raftTexts } from '../../../../../src/views/etcd/raftTexts';
 import { readRaftWorld } from '../../../../../src/views/etcd/raftWorld';
 import { layoutRing } from '../../../../../src/views/etcd/ring/layoutRing';

@@ -1,7 +1,7 @@
 import type { ClientView } from '../../../../../src/sim/client/types';
 import type { LogCell, MemberView } from '../../../../../src/sim/etcd/viewTypes';
+import type { ViewObject } from '../../../../../src/sim/inspection/viewObject';
 import type { FlightView, NetworkView } from '../../../../../src/sim/network/types';
-import type { ViewObject } from '../../../../../src/sim/viewObject';
 import { createMemberView as shared } from '../../../../support/memberView';
 
 /** Small fixed worlds for the reference pictures. Times in microseconds; now = 4.106 s. */

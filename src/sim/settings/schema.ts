@@ -2,13 +2,13 @@
 
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
-import { apiserverSchema, compileApiServerSpec } from './apiserver/schema';
-import { client } from './client/schema';
-import { choiceSchema, cloudSchema, compileCloudSpec } from './cloud-controller-manager/schema';
-import { createLabNetwork } from './consistency/runtime/network';
-import { lab, type RawLab, toLabSpec } from './consistency/schema';
-import { compileControllersSpec, controllers } from './controller-manager/schema';
-import { etcd, toEtcdSpec } from './etcd/schema';
+import { apiserverSchema, compileApiServerSpec } from '../apiserver/schema';
+import { client } from '../client/schema';
+import { choiceSchema, cloudSchema, compileCloudSpec } from '../cloud-controller-manager/schema';
+import { createLabNetwork } from '../consistency/runtime/network';
+import { lab, type RawLab, toLabSpec } from '../consistency/schema';
+import { compileControllersSpec, controllers } from '../controller-manager/schema';
+import { etcd, toEtcdSpec } from '../etcd/schema';
 import {
   DEFAULT_VERSION,
   formatReleaseVersion,
@@ -18,10 +18,10 @@ import {
   parseVersion,
   toKnownVersion,
   type Version,
-} from './kube/release';
-import { FEATURE_GATES } from './kube/releaseChanges';
-import { parseTime } from './kube/time';
-import { manifests } from './kubectl/schema';
+} from '../kube/release';
+import { FEATURE_GATES } from '../kube/releaseChanges';
+import { parseTime } from '../kube/time';
+import { manifests } from '../kubectl/schema';
 import {
   buildZoneLinks,
   compileKubeletSpecs,
@@ -29,18 +29,18 @@ import {
   images,
   nodes,
   zones,
-} from './kubelet/schema';
-import { networkSchema } from './network/schema';
+} from '../kubelet/schema';
+import { networkSchema } from '../network/schema';
 import {
   compileControlPlaneSpec,
   controlPlaneSchema,
   listAddedNodes,
   withControlPlane,
-} from './node/schema';
-import { listControlPlaneNodes } from './node/topology';
-import { compileSchedulerSpec, scheduler } from './scheduler/schema';
+} from '../node/schema';
+import { listControlPlaneNodes } from '../node/topology';
+import { compileSchedulerSpec, scheduler } from '../scheduler/schema';
+import { storageSchema } from '../storage/schema';
 import type { ClusterSpec, KubeSpec } from './spec';
-import { storageSchema } from './storage/schema';
 
 const NEWEST_RELEASE = formatReleaseVersion(NEWEST_VERSION).slice(1);
 const RELEASE_HELP = `write a release such as ${NEWEST_RELEASE}`;

@@ -1,18 +1,18 @@
-import type { ApiServerSpec } from './apiserver/types';
-import type { ClientSpec } from './client/types';
-import type { CloudSpec } from './cloud-controller-manager/types';
-import type { LabSpec } from './consistency/types';
-import type { ControllersSpec } from './controller-manager/types';
-import type { EtcdSpec } from './etcd/types';
-import type { EntityId } from './kernel/types';
-import type { Credentials } from './kube/api';
-import type { ClusterEnvironment, Version } from './kube/release';
-import type { Manifest } from './kubectl/types';
-import type { KubeletSpec } from './kubelet/types';
-import type { NetworkSpec, Zones } from './network/types';
-import type { ControlPlaneSpec } from './node/types';
-import type { SchedulerSpec } from './scheduler/types';
-import type { StorageSpec } from './storage/types';
+import type { ApiServerSpec } from '../apiserver/types';
+import type { ClientSpec } from '../client/types';
+import type { CloudSpec } from '../cloud-controller-manager/types';
+import type { LabSpec } from '../consistency/types';
+import type { ControllersSpec } from '../controller-manager/types';
+import type { EtcdSpec } from '../etcd/types';
+import type { EntityId } from '../kernel/types';
+import type { Credentials } from '../kube/api';
+import type { ClusterEnvironment, Version } from '../kube/release';
+import type { Manifest } from '../kubectl/types';
+import type { KubeletSpec } from '../kubelet/types';
+import type { NetworkSpec, Zones } from '../network/types';
+import type { ControlPlaneSpec } from '../node/types';
+import type { SchedulerSpec } from '../scheduler/types';
+import type { StorageSpec } from '../storage/types';
 
 /** The specification of a simulated cluster, already parsed and with all defaults applied. */
 export interface ClusterSpec {

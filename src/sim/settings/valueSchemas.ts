@@ -1,7 +1,7 @@
 /** Schemas for small values in scenarios: durations, latencies, names and bilingual texts. */
 
 import * as v from 'valibot';
-import type { LatencyModel } from './network/types';
+import type { LatencyModel } from '../network/types';
 
 const MICROS_PER_UNIT: Readonly<Record<string, number>> = {
   us: 1,

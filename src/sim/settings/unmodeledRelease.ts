@@ -1,14 +1,14 @@
 /** Warnings about a document's release and feature gates. */
 
-import type { RefusedInput } from './contract';
-import type { EtcdSpec } from './etcd/types';
+import type { RefusedInput } from '../cluster/contract';
+import type { EtcdSpec } from '../etcd/types';
 import {
   formatReleaseVersion,
   isFeatureEnabled,
   NEWEST_VERSION,
   type Release,
-} from './kube/release';
-import { FEATURE_GATES, type FeatureGate, RELEASE_CHANGES } from './kube/releaseChanges';
+} from '../kube/release';
+import { FEATURE_GATES, type FeatureGate, RELEASE_CHANGES } from '../kube/releaseChanges';
 import type { KubeSpec } from './spec';
 
 const RELEASE_GAP_TEXTS = {

@@ -3,20 +3,20 @@
  * describe them the same way.
  */
 
-import type { EventDescription, MessageDescription } from './contract';
-import { getShortName } from './explanation';
-import type { DroppedBody } from './kernel/effects';
-import type { Body, SimEvent } from './kernel/types';
-import type { ApiRefused, ApiRequest, ApiResponse, ApiWatch } from './kube/api';
-import type { PodCall } from './kube/endpoints';
+import type { EventDescription, MessageDescription } from '../cluster/contract';
+import type { DroppedBody } from '../kernel/effects';
+import type { Body, SimEvent } from '../kernel/types';
+import type { ApiRefused, ApiRequest, ApiResponse, ApiWatch } from '../kube/api';
+import type { PodCall } from '../kube/endpoints';
 import {
   type ApiStream,
   formatKubeletPath,
   type KubeletRequest,
   type KubeletResponse,
-} from './kube/podStreams';
-import type { Pod } from './kube/types';
-import type { PodRequest, PodResponse } from './kube-proxy/types';
+} from '../kube/podStreams';
+import type { Pod } from '../kube/types';
+import type { PodRequest, PodResponse } from '../kube-proxy/types';
+import { getShortName } from './explanation';
 
 /**
  * Describes an event at a process that talks to the API server. `lane` is the lane for the

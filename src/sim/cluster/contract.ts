@@ -3,11 +3,10 @@
  * conditions, and the records that each component exports.
  */
 
-import type { AnyAction } from './dispatch';
-import type { Explanation } from './explanation';
-import type { ChartShape, StateShape } from './kernel/chartShape';
-import type { Chart } from './kernel/machine';
-import type { StopCondition } from './kernel/run';
+import type { Explanation } from '../inspection/explanation';
+import type { ChartShape, StateShape } from '../kernel/chartShape';
+import type { Chart } from '../kernel/machine';
+import type { StopCondition } from '../kernel/run';
 import type {
   Body,
   Component,
@@ -18,11 +17,12 @@ import type {
   SimEvent,
   System,
   World,
-} from './kernel/types';
-import type { Addon } from './kube/api';
-import type { NetworkState } from './network/state';
-import type { FlightView, NetworkView } from './network/types';
-import type { ClusterSpec, KubeSpec } from './spec';
+} from '../kernel/types';
+import type { Addon } from '../kube/api';
+import type { NetworkState } from '../network/state';
+import type { FlightView, NetworkView } from '../network/types';
+import type { ClusterSpec, KubeSpec } from '../settings/spec';
+import type { AnyAction } from './dispatch';
 
 /** One event of the trace as the timeline and the inspector show it. */
 export interface EventView {

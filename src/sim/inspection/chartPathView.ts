@@ -3,9 +3,9 @@
  * pod's stay in the scheduling queue.
  */
 
-import type { StateVisit } from './controller-manager/runtime/reconcileRecord';
-import type { ChartShape } from './kernel/chartShape';
-import type { Micros } from './kernel/types';
+import type { StateVisit } from '../controller-manager/runtime/reconcileRecord';
+import type { ChartShape } from '../kernel/chartShape';
+import type { Micros } from '../kernel/types';
 
 /** Empty fields let the query choose. */
 export interface ChartPathRequest {

@@ -3,7 +3,7 @@
  * `src/actions`.
  */
 
-import type { Body, EntityId } from './kernel/types';
+import type { Body, EntityId } from '../kernel/types';
 
 /** Turns an action into messages to entities. The caller of `createClusterSystem` supplies it. */
 export type Dispatch = (action: AnyAction, context: ActionContext) => readonly AddressedMessage[];

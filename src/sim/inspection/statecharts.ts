@@ -3,27 +3,30 @@
  * list loads every component's code, so the page asks the worker for it.
  */
 
-import { requestChart } from './apiserver/server/requestChart';
-import { nodeChart, operationChart as quorumChart } from './consistency/protocols/leaderless/rules';
-import { multiMasterChart } from './consistency/protocols/multiMaster/node';
-import { replicaChart, sentinelChart } from './consistency/protocols/primary/rules';
-import { coordinatorChart, participantChart } from './consistency/protocols/primary2pc/rules';
-import { timelineChart } from './consistency/protocols/recordTimeline';
-import { singleChart } from './consistency/protocols/single';
-import { operationChart } from './consistency/runtime/protocol';
-import { clientChart } from './consistency/runtime/workload';
-import { workerChart } from './controller-manager/runtime/syncRunner';
-import { roleChart } from './etcd/raft/roles';
-import { assert } from './kernel/assert';
-import type { ChartShape } from './kernel/chartShape';
-import type { Chart } from './kernel/machine';
-import { reflectorChart } from './kube/client/informer';
-import { electionChart } from './kube/client/leaderElection';
-import { podWorkerChart } from './kubelet/podWorker';
-import { connectionChart } from './network/connection';
+import { requestChart } from '../apiserver/server/requestChart';
+import {
+  nodeChart,
+  operationChart as quorumChart,
+} from '../consistency/protocols/leaderless/rules';
+import { multiMasterChart } from '../consistency/protocols/multiMaster/node';
+import { replicaChart, sentinelChart } from '../consistency/protocols/primary/rules';
+import { coordinatorChart, participantChart } from '../consistency/protocols/primary2pc/rules';
+import { timelineChart } from '../consistency/protocols/recordTimeline';
+import { singleChart } from '../consistency/protocols/single';
+import { operationChart } from '../consistency/runtime/protocol';
+import { clientChart } from '../consistency/runtime/workload';
+import { workerChart } from '../controller-manager/runtime/syncRunner';
+import { roleChart } from '../etcd/raft/roles';
+import { assert } from '../kernel/assert';
+import type { ChartShape } from '../kernel/chartShape';
+import type { Chart } from '../kernel/machine';
+import { reflectorChart } from '../kube/client/informer';
+import { electionChart } from '../kube/client/leaderElection';
+import { podWorkerChart } from '../kubelet/podWorker';
+import { connectionChart } from '../network/connection';
+import { attemptChart } from '../scheduler/framework/attemptChart';
+import { queueChart } from '../scheduler/framework/queueChart';
 import { RECONCILE_MACHINES } from './reconcileMachines';
-import { attemptChart } from './scheduler/framework/attemptChart';
-import { queueChart } from './scheduler/framework/queueChart';
 
 type Machine = Chart<unknown, { type: string }>['machine'];
 

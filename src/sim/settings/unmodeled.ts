@@ -1,21 +1,21 @@
-import { FLAG_NAMES, isFlagRemoved } from './apiserver/commandLine';
-import type { InertKind } from './apiserver/objectViews';
-import { CLOUD_FLAGS } from './cloud-controller-manager/schema';
-import type { RefusedInput } from './contract';
-import { MANAGER_FLAGS, targetsManager } from './controller-manager/flagNames';
-import type { AnyAction } from './dispatch';
-import { parseQuantityNanos } from './kube/quantity';
-import { FEATURE_GATES } from './kube/releaseChanges';
-import type { KubeObject } from './kube/types';
-import { checkHostPath, type HostPathSource } from './kubelet/hostFiles';
-import { getImageBaseName, getImageNameError } from './kubelet/imageRegistry';
-import { findImageRecord, getPullError } from './kubelet/images/catalog';
+import { FLAG_NAMES, isFlagRemoved } from '../apiserver/commandLine';
+import type { InertKind } from '../apiserver/objectViews';
+import { CLOUD_FLAGS } from '../cloud-controller-manager/schema';
+import type { RefusedInput } from '../cluster/contract';
+import type { AnyAction } from '../cluster/dispatch';
+import { MANAGER_FLAGS, targetsManager } from '../controller-manager/flagNames';
+import { parseQuantityNanos } from '../kube/quantity';
+import { FEATURE_GATES } from '../kube/releaseChanges';
+import type { KubeObject } from '../kube/types';
+import { checkHostPath, type HostPathSource } from '../kubelet/hostFiles';
+import { getImageBaseName, getImageNameError } from '../kubelet/imageRegistry';
+import { findImageRecord, getPullError } from '../kubelet/images/catalog';
 import {
   type ContainerAssumption,
   findContainerAssumptions,
-} from './kubelet/images/containerAssumptions';
+} from '../kubelet/images/containerAssumptions';
+import { PROVISIONERS } from '../storage/types';
 import type { KubeSpec } from './spec';
-import { PROVISIONERS } from './storage/types';
 import { findReleaseGaps, RELEASE_FIELD_RULES, type ReleaseGapTexts } from './unmodeledRelease';
 
 /**

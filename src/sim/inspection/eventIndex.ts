@@ -1,7 +1,7 @@
 /** Incremental indexes over a run's events, to find events without scanning the whole run. */
 
-import type { ChartView, QueryContext, RunHistory } from './contract';
-import type { Note, SimEvent } from './kernel/types';
+import type { ChartView, QueryContext, RunHistory } from '../cluster/contract';
+import type { Note, SimEvent } from '../kernel/types';
 
 /**
  * Creates an index over a run's events that adds each event once. It catches up on every call,

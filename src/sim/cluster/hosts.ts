@@ -1,12 +1,12 @@
 /** Maps entities to hosts and resolves aliases such as `leader`. */
 
+import { getNewestStore, listMembers, parseMemberName, toMemberId } from '../etcd/members';
+import { getLatestVersion } from '../etcd/mvcc/keys';
+import type { EntityId } from '../kernel/types';
+import type { Zones } from '../network/types';
+import { parseComponentId } from '../node/topology';
 import type { ClusterWorld, ComponentModules, HostSet, RunContext } from './contract';
 import type { ActionContext } from './dispatch';
-import { getNewestStore, listMembers, parseMemberName, toMemberId } from './etcd/members';
-import { getLatestVersion } from './etcd/mvcc/keys';
-import type { EntityId } from './kernel/types';
-import type { Zones } from './network/types';
-import { parseComponentId } from './node/topology';
 
 /** Returns the part of an entity id before the first slash. */
 export function getEntityKind(id: string): string {

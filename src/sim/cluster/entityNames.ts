@@ -1,22 +1,22 @@
 /** Lists the entities, processes, hosts, event types and lanes of a cluster without running it. */
 
-import { apiserverMetadata } from './apiserver/metadata';
-import { clientMetadata } from './client/metadata';
-import { cloudMetadata } from './cloud-controller-manager/metadata';
-import { labMetadata } from './consistency/metadata';
+import { apiserverMetadata } from '../apiserver/metadata';
+import { clientMetadata } from '../client/metadata';
+import { cloudMetadata } from '../cloud-controller-manager/metadata';
+import { labMetadata } from '../consistency/metadata';
+import { controllersMetadata } from '../controller-manager/metadata';
+import { etcdMetadata } from '../etcd/metadata';
+import { proxyMetadata } from '../kube-proxy/metadata';
+import { kubectlMetadata } from '../kubectl/metadata';
+import { kubeletMetadata } from '../kubelet/metadata';
+import { networkMetadata } from '../network/metadata';
+import { machineMetadata } from '../node/metadata';
+import { COMPONENT_NAMES } from '../node/topology';
+import { schedulerMetadata } from '../scheduler/metadata';
+import type { ClusterSpec } from '../settings/spec';
+import { storageMetadata } from '../storage/metadata';
 import type { ComponentMetadata } from './contract';
-import { controllersMetadata } from './controller-manager/metadata';
 import type { AnyAction } from './dispatch';
-import { etcdMetadata } from './etcd/metadata';
-import { proxyMetadata } from './kube-proxy/metadata';
-import { kubectlMetadata } from './kubectl/metadata';
-import { kubeletMetadata } from './kubelet/metadata';
-import { networkMetadata } from './network/metadata';
-import { machineMetadata } from './node/metadata';
-import { COMPONENT_NAMES } from './node/topology';
-import { schedulerMetadata } from './scheduler/metadata';
-import type { ClusterSpec } from './spec';
-import { storageMetadata } from './storage/metadata';
 
 /**
  * The metadata of all components. It is separate from `registry.ts` so that the page does not

@@ -1,10 +1,10 @@
-import type { ClusterWorld, ComponentObserver, EventLookup, RunContext } from './contract';
-import { getEntityKind } from './hosts';
-import { assert } from './kernel/assert';
-import type { DroppedBody } from './kernel/effects';
-import type { Body, SimEvent } from './kernel/types';
-import type { FlightView } from './network/types';
-import { COMPONENTS } from './registry';
+import type { ClusterWorld, ComponentObserver, EventLookup, RunContext } from '../cluster/contract';
+import { getEntityKind } from '../cluster/hosts';
+import { COMPONENTS } from '../cluster/registry';
+import { assert } from '../kernel/assert';
+import type { DroppedBody } from '../kernel/effects';
+import type { Body, SimEvent } from '../kernel/types';
+import type { FlightView } from '../network/types';
 import type { ViewObject } from './viewObject';
 
 /**

@@ -1,7 +1,15 @@
-import { apiserverObserver } from './apiserver/observer';
-import { clientObserver } from './client/observer';
-import { cloudObserver } from './cloud-controller-manager/observer';
-import { labObserver } from './consistency/observer';
+import { apiserverObserver } from '../apiserver/observer';
+import { clientObserver } from '../client/observer';
+import { cloudObserver } from '../cloud-controller-manager/observer';
+import { labObserver } from '../consistency/observer';
+import { controllersObserver, storageObserver } from '../controller-manager/observer';
+import { etcdObserver } from '../etcd/observer';
+import { proxyObserver } from '../kube-proxy/observer';
+import { kubectlObserver } from '../kubectl/observer';
+import { kubeletObserver, machineObserver } from '../kubelet/observer';
+import { networkObserver } from '../network/observer';
+import { schedulerObserver } from '../scheduler/observer';
+import type { ClusterSpec } from '../settings/spec';
 import type {
   ComponentModule,
   ComponentModules,
@@ -9,14 +17,6 @@ import type {
   QueryContext,
   QueryHandlers,
 } from './contract';
-import { controllersObserver, storageObserver } from './controller-manager/observer';
-import { etcdObserver } from './etcd/observer';
-import { proxyObserver } from './kube-proxy/observer';
-import { kubectlObserver } from './kubectl/observer';
-import { kubeletObserver, machineObserver } from './kubelet/observer';
-import { networkObserver } from './network/observer';
-import { schedulerObserver } from './scheduler/observer';
-import type { ClusterSpec } from './spec';
 
 /**
  * Registry of the components that a cluster can be made of. A component's code is loaded only for
@@ -26,86 +26,86 @@ const REGISTRY = [
   {
     isEnabled: isEtcdCluster,
     observer: etcdObserver,
-    loadModule: async () => (await import('./etcd/component')).etcd,
-    loadQueryHandlers: async () => (await import('./etcd/queries')).queryHandlers,
+    loadModule: async () => (await import('../etcd/component')).etcd,
+    loadQueryHandlers: async () => (await import('../etcd/queries')).queryHandlers,
   },
   {
     isEnabled: isEtcdCluster,
     observer: clientObserver,
-    loadModule: async () => (await import('./client/component')).client,
+    loadModule: async () => (await import('../client/component')).client,
     loadQueryHandlers: null,
   },
   {
     isEnabled: (cluster) => isEtcdCluster(cluster) && !isKubernetes(cluster),
     observer: kubectlObserver,
-    loadModule: async () => (await import('./client/component')).terminal,
+    loadModule: async () => (await import('../client/component')).terminal,
     loadQueryHandlers: null,
   },
   {
     isEnabled: isKubernetes,
     observer: apiserverObserver,
-    loadModule: async () => (await import('./apiserver/component')).apiserver,
-    loadQueryHandlers: async () => (await import('./apiserver/queries')).queryHandlers,
+    loadModule: async () => (await import('../apiserver/component')).apiserver,
+    loadQueryHandlers: async () => (await import('../apiserver/queries')).queryHandlers,
   },
   {
     isEnabled: isKubernetes,
     observer: schedulerObserver,
-    loadModule: async () => (await import('./scheduler/component')).scheduler,
-    loadQueryHandlers: async () => (await import('./scheduler/queries')).queryHandlers,
+    loadModule: async () => (await import('../scheduler/component')).scheduler,
+    loadQueryHandlers: async () => (await import('../scheduler/queries')).queryHandlers,
   },
   {
     isEnabled: isKubernetes,
     observer: controllersObserver,
-    loadModule: async () => (await import('./controller-manager/component')).controllers,
-    loadQueryHandlers: async () => (await import('./controller-manager/queries')).queryHandlers,
+    loadModule: async () => (await import('../controller-manager/component')).controllers,
+    loadQueryHandlers: async () => (await import('../controller-manager/queries')).queryHandlers,
   },
   {
     isEnabled: isKubernetes,
     observer: kubeletObserver,
-    loadModule: async () => (await import('./kubelet/component')).kubelet,
-    loadQueryHandlers: async () => (await import('./kubelet/queries')).queryHandlers,
+    loadModule: async () => (await import('../kubelet/component')).kubelet,
+    loadQueryHandlers: async () => (await import('../kubelet/queries')).queryHandlers,
   },
   {
     isEnabled: ({ kube }) => kube?.controlPlane !== undefined,
     observer: machineObserver,
-    loadModule: async () => (await import('./node/component')).machines,
+    loadModule: async () => (await import('../node/component')).machines,
     loadQueryHandlers: null,
   },
   {
     isEnabled: isKubernetes,
     observer: proxyObserver,
-    loadModule: async () => (await import('./kube-proxy/component')).kubeProxy,
-    loadQueryHandlers: async () => (await import('./kube-proxy/queries')).queryHandlers,
+    loadModule: async () => (await import('../kube-proxy/component')).kubeProxy,
+    loadQueryHandlers: async () => (await import('../kube-proxy/queries')).queryHandlers,
   },
   {
     isEnabled: isKubernetes,
     observer: kubectlObserver,
-    loadModule: async () => (await import('./kubectl/component')).kubectl,
-    loadQueryHandlers: async () => (await import('./kubectl/queries')).queryHandlers,
+    loadModule: async () => (await import('../kubectl/component')).kubectl,
+    loadQueryHandlers: async () => (await import('../kubectl/queries')).queryHandlers,
   },
   {
     isEnabled: ({ kube }) => kube?.cloud !== undefined,
     observer: cloudObserver,
-    loadModule: async () => (await import('./cloud-controller-manager/component')).cloud,
+    loadModule: async () => (await import('../cloud-controller-manager/component')).cloud,
     loadQueryHandlers: async () =>
-      (await import('./cloud-controller-manager/queries')).queryHandlers,
+      (await import('../cloud-controller-manager/queries')).queryHandlers,
   },
   {
     isEnabled: ({ kube }) => kube?.storage !== undefined,
     observer: storageObserver,
-    loadModule: async () => (await import('./storage/component')).storage,
+    loadModule: async () => (await import('../storage/component')).storage,
     loadQueryHandlers: null,
   },
   {
     isEnabled: ({ lab }) => lab !== null,
     observer: labObserver,
-    loadModule: async () => (await import('./consistency/component')).consistencyLab,
-    loadQueryHandlers: async () => (await import('./consistency/queries')).queryHandlers,
+    loadModule: async () => (await import('../consistency/component')).consistencyLab,
+    loadQueryHandlers: async () => (await import('../consistency/queries')).queryHandlers,
   },
   {
     isEnabled: () => true,
     observer: networkObserver,
-    loadModule: async () => (await import('./network/component')).network,
+    loadModule: async () => (await import('../network/component')).network,
     loadQueryHandlers: null,
   },
 ] as const satisfies readonly ComponentRegistration[];

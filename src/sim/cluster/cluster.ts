@@ -1,5 +1,24 @@
 /** Assembles the component modules into the simulation kernel's system and its initial world. */
 
+import { isMemberId } from '../etcd/members';
+import type { RaftInvariantState } from '../etcd/raft/invariants';
+import {
+  affectsInvariants,
+  checkLineageInvariants,
+  createInvariantState,
+} from '../etcd/raft/invariants';
+import type { MemberState } from '../etcd/types';
+import { assert } from '../kernel/assert';
+import { FixedKeyMap } from '../kernel/fixedKeyMap';
+import { Heap } from '../kernel/heap';
+import { LinkedMap } from '../kernel/linkedMap';
+import { createScriptState } from '../kernel/script';
+import type { Component, EntitySlot, PendingEvent } from '../kernel/types';
+import { handleNetworkEvent } from '../network/faults';
+import { createNetworkState, isCut } from '../network/state';
+import { isTimerCurrent, onMessagesSevered, routeMessage } from '../network/transport';
+import { resolveManagedNames } from '../node/managedNames';
+import type { ClusterSpec } from '../settings/spec';
 import type {
   ActionBody,
   ClusterScript,
@@ -9,26 +28,7 @@ import type {
 } from './contract';
 import type { AnyAction, Dispatch } from './dispatch';
 import { getProcessKinds } from './entityNames';
-import { isMemberId } from './etcd/members';
-import type { RaftInvariantState } from './etcd/raft/invariants';
-import {
-  affectsInvariants,
-  checkLineageInvariants,
-  createInvariantState,
-} from './etcd/raft/invariants';
-import type { MemberState } from './etcd/types';
 import { createActionContext, getEntityHost, getEntityKind, resolveAddress } from './hosts';
-import { assert } from './kernel/assert';
-import { FixedKeyMap } from './kernel/fixedKeyMap';
-import { Heap } from './kernel/heap';
-import { LinkedMap } from './kernel/linkedMap';
-import { createScriptState } from './kernel/script';
-import type { Component, EntitySlot, PendingEvent } from './kernel/types';
-import { handleNetworkEvent } from './network/faults';
-import { createNetworkState, isCut } from './network/state';
-import { isTimerCurrent, onMessagesSevered, routeMessage } from './network/transport';
-import { resolveManagedNames } from './node/managedNames';
-import type { ClusterSpec } from './spec';
 
 /** Event limits for a run. Every lesson stays well below them, so exceeding one indicates a bug. */
 export const RUN_LIMITS = { eventsPerInstant: 10_000, eventsPerRun: 2_000_000 };
