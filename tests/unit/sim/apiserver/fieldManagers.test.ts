@@ -73,12 +73,16 @@ describe('field managers', () => {
     const cluster = fullCluster.fork();
     const stuck = { containers: [{ name: 'c', image: 'i' }], nodeSelector: { no: 'where' } };
     const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'z' }, spec: stuck };
-    cluster.runCommand({ do: 'apply', objects: [webDeployment(2), pod] });
+    cluster.runCommand({ do: 'apply', objects: [webDeployment(4), pod] });
     cluster.runFor(3);
-    const [one = null, other, pending] = cluster.listStored('/registry/pods/');
+    const pods = cluster.listStored('/registry/pods/');
+    const [one = null, pending] = [pods[0], pods[4]];
     expect(getManagers(one)).toEqual(['kube-controller-manager', 'kubelet']);
     expect(getManagers(pending).sort()).toEqual(['kube-scheduler', 'kubectl-client-side-apply']);
-    expect(getManagedFields(one)[0]?.fieldsV1).toBe(getManagedFields(other)[0]?.fieldsV1);
+    // The process-wide table of shared sets may start over during one pod's write. That leaves one
+    // set for the pods before it, one for that pod and one for those after it.
+    const fieldSets = new Set(pods.slice(0, 4).map((each) => getManagedFields(each)[0]?.fieldsV1));
+    expect(fieldSets.size).toBeLessThan(4);
     // Fields set by admission or by the binding have no manager.
     expect(JSON.stringify(getManagedFields(one))).not.toMatch(/tolerations|nodeName/);
 
