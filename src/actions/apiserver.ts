@@ -27,7 +27,7 @@ function validateServerTarget({ target }: TargetedAction, _lab: unknown, kube: K
   const names = kube?.apiserver.names ?? [];
   if (target === undefined || names.includes(target)) return null;
   const message = `there is no API server "${target}"`;
-  return { field: 'target', message, remedy: formatSuggestion(target, names) };
+  return { field: 'target', message, fix: formatSuggestion(target, names) };
 }
 
 function validateManagerTarget({ target = '' }: TargetedAction, kube: KubeSpec | null) {
@@ -37,7 +37,7 @@ function validateManagerTarget({ target = '' }: TargetedAction, kube: KubeSpec |
   return {
     field: 'target',
     message: `there is no "${target}"`,
-    remedy: formatSuggestion(target, names),
+    fix: formatSuggestion(target, names),
   };
 }
 

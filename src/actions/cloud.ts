@@ -36,7 +36,7 @@ const machineAction = defineAction('machine', {
       : {
           field: 'target',
           message: `${target} is not a node`,
-          remedy: 'use a name from cluster.nodes',
+          fix: 'use a name from cluster.nodes',
         },
   dispatch: ({ target, to }) => {
     const power = to === 'start' ? { type: 'START' } : { type: 'STOP', signal: 'KILL' };

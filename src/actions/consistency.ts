@@ -48,7 +48,7 @@ const reads = defineAction('reads', {
       return {
         field: 'lane',
         message: `there is no lane ${lane}`,
-        remedy: formatSuggestion(lane, names) || `write one of ${names.join(', ')}`,
+        fix: formatSuggestion(lane, names) || `write one of ${names.join(', ')}`,
       };
     const modes = getReadModes(laneSpec.protocol.kind);
     if (modes.includes(mode)) return null;
@@ -56,12 +56,12 @@ const reads = defineAction('reads', {
       ? {
           field: 'lane',
           message: `${lane} has only one read mode`,
-          remedy: 'remove the action',
+          fix: 'remove the action',
         }
       : {
           field: 'mode',
           message: `${lane} does not support ${mode} reads`,
-          remedy: `write one of ${modes.join(', ')}`,
+          fix: `write one of ${modes.join(', ')}`,
         };
   },
   dispatch: ({ lane, mode }, context) =>
@@ -88,14 +88,14 @@ const quorums = defineAction('quorums', {
       const names = lab.lanes.flatMap((other) =>
         other.protocol.kind === 'leaderless' ? [other.name] : [],
       );
-      const remedy = formatSuggestion(lane, names) || 'add a lane with a leaderless preset';
-      return { field: 'lane', message: `there is no leaderless lane ${lane}`, remedy };
+      const fix = formatSuggestion(lane, names) || 'add a lane with a leaderless preset';
+      return { field: 'lane', message: `there is no leaderless lane ${lane}`, fix };
     }
     if (Math.max(r, w) <= protocol.n) return null;
     return {
       field: r > protocol.n ? 'r' : 'w',
       message: `${lane} has only ${protocol.n} replicas of a key`,
-      remedy: `write at most ${protocol.n}`,
+      fix: `write at most ${protocol.n}`,
     };
   },
   dispatch: ({ lane, r, w }, context) =>
@@ -121,7 +121,7 @@ const follow = defineAction('follow', {
       : {
           field: 'node',
           message: `there is no node ${node}`,
-          remedy: `write one of ${lab.nodes.join(', ')}`,
+          fix: `write one of ${lab.nodes.join(', ')}`,
         },
   dispatch: () => [],
   label: ({ op }) => `follow a ${op}`,

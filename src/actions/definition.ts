@@ -273,7 +273,7 @@ export const CLIENT_TIMEOUT_MICROS = 5_000_000;
 /** A link must connect two different hosts. */
 export function validateLinkEnds({ from, to }: { readonly from: string; readonly to: string }) {
   if (from !== to) return null;
-  return { message: 'both ends of the link are the same', remedy: `replace ${from} at one end` };
+  return { message: 'both ends of the link are the same', fix: `replace ${from} at one end` };
 }
 
 /** Adds "the" before the aliases `leader` and `follower`. */

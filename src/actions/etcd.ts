@@ -349,7 +349,7 @@ const startMember = defineAction('startMember', {
     kube?.controlPlane?.machines.some(({ name }) => name === target)
       ? {
           message: `the kubelet of ${target} starts this member`,
-          remedy: 'change its manifest with editFile',
+          fix: 'change its manifest with editFile',
         }
       : null,
   dispatch: ({ target: member, clusterState, forceNewCluster: force, dataDir }, context) =>

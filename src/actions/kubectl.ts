@@ -80,7 +80,7 @@ function toObjectSelector({
 function validateSelector({ object, selector, first }: ObjectSelectorFields) {
   if (!object.includes('/') || (selector === '' && first === null)) return null;
   const message = `${object} is a single object, so "selector" and "first" do not apply`;
-  return { field: 'object', message, remedy: `write object: ${object.split('/')[0]}` };
+  return { field: 'object', message, fix: `write object: ${object.split('/')[0]}` };
 }
 
 /** `pod/web-1`; `2 × pod app=web`. */
@@ -113,7 +113,7 @@ const apply = defineAction('apply', {
       ? {
           field: 'force',
           message: '--force-conflicts only works with --server-side',
-          remedy: 'write serverSide: true',
+          fix: 'write serverSide: true',
         }
       : null,
   dispatch: ({ objects, serverSide, manager, force, by }) =>
@@ -342,7 +342,7 @@ const kill = defineAction('kill', {
       : {
           field: 'container',
           message: `${action.target} is not a pod, so it has no containers`,
-          remedy: 'use a pod such as pod/web-1, or remove "container"',
+          fix: 'use a pod such as pod/web-1, or remove "container"',
         },
   dispatch: (action, context) => {
     const pod = getTargetPodKey(action);

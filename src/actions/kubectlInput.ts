@@ -26,7 +26,7 @@ export const inputAction = defineAction('input', {
       ? {
           field: 'text',
           message: 'input is either text or a key',
-          remedy: 'write one of text, key and edits',
+          fix: 'write one of text, key and edits',
         }
       : null,
   dispatch: ({ text = '', key, request, edits }) => {

@@ -155,7 +155,7 @@ const fillAction = defineAction('fill', {
       : {
           field: 'target',
           message: `${target} is not a node`,
-          remedy: 'use a name from cluster.nodes',
+          fix: 'use a name from cluster.nodes',
         },
   dispatch: ({ target, what, leaves }, context) => {
     const body = { type: 'FILL', what, leaves };

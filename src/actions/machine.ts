@@ -31,7 +31,7 @@ function validateNode(node: string, kube: KubeSpec | null): ActionValidationErro
   return {
     field: 'node',
     message: `there is no node "${node}"`,
-    remedy: formatSuggestion(node, names),
+    fix: formatSuggestion(node, names),
   };
 }
 
@@ -109,7 +109,7 @@ const editFile = defineAction('editFile', {
     if (isClear) return validateNode(action.node, kube);
     return {
       message: 'this action needs exactly one edit',
-      remedy: 'write text, replace and with, moveTo, remove or expire',
+      fix: 'write text, replace and with, moveTo, remove or expire',
     };
   },
   dispatch: ({ do: _, node, ...edit }, context) =>

@@ -59,7 +59,7 @@ const cutZones = defineAction('cutZones', {
       : {
           field: 'zones',
           message: `there is no zone ${unknown}`,
-          remedy: 'set this zone on a node under cluster.nodes',
+          fix: 'set this zone on a node under cluster.nodes',
         };
   },
   dispatch: ({ zones }, context) => {

@@ -216,7 +216,7 @@ export function defineFireAction(
       if (parseActorAddress(targetName) === null && !namedProcessEvents.includes(event))
         return {
           message: `${targetName} has no event ${event}`,
-          remedy: `write one of ${namedProcessEvents.join(', ')}`,
+          fix: `write one of ${namedProcessEvents.join(', ')}`,
         };
       return validateLabTarget(targetName, lab);
     },
@@ -280,7 +280,7 @@ function getLabHost(targetName: string): string {
  */
 function validateLabTarget(targetName: string, lab: LabSpec | null) {
   const lane = parseActorAddress(targetName)?.entity.split('/')[1];
-  const createRefusal = (message: string, remedy: string) => ({ field: 'target', message, remedy });
+  const createRefusal = (message: string, fix: string) => ({ field: 'target', message, fix });
   if (lab === null)
     return lane === undefined
       ? null

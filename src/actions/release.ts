@@ -27,7 +27,7 @@ const useKubernetes = defineAction('useKubernetes', {
       ? {
           field: 'version',
           message: `in-tree storage is simulated only up to 1.${LAST_IN_TREE_MINOR}`,
-          remedy: 'write storage: csi',
+          fix: 'write storage: csi',
         }
       : null,
   dispatch: () => [],

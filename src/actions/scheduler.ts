@@ -37,7 +37,7 @@ const reconfigureAction = defineAction('reconfigure', {
     const createUnknownError = (field: string, value: string, validNames: readonly string[]) => ({
       field,
       message: `there is no ${field === 'target' ? 'scheduler' : field} "${value}"`,
-      remedy: formatSuggestion(value, validNames),
+      fix: formatSuggestion(value, validNames),
     });
     const target =
       kube.controlPlane && action.target === 'scheduler' ? (names[0] ?? '') : action.target;
@@ -50,7 +50,7 @@ const reconfigureAction = defineAction('reconfigure', {
     if (formatChanges(action) === '')
       return {
         message: 'this action changes nothing',
-        remedy: 'add weights, strategy or expression',
+        fix: 'add weights, strategy or expression',
       };
     return validateProfile(applyProfileChanges(profile, action))[0] ?? null;
   },

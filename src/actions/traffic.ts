@@ -37,7 +37,7 @@ export const trafficAction = defineAction('traffic', {
       : {
           field: 'from',
           message: `${from} is not a node`,
-          remedy: 'use a name from cluster.nodes',
+          fix: 'use a name from cluster.nodes',
         },
   dispatch: ({ service, namespace, rate, port = 0, path, from = '' }) => {
     const key = `${namespace}/${service}`;

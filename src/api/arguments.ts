@@ -56,8 +56,8 @@ export function toProblem(problem: {
   readonly column?: number;
   readonly path: string;
   readonly message: string;
-  readonly remedy: string;
+  readonly fix: string;
 }): Problem {
-  const { line = 0, column = 0, path, message, remedy } = problem;
-  return { line, column, path, message, fix: remedy };
+  const { line = 0, column = 0, path, message, fix } = problem;
+  return { line, column, path, message, fix };
 }

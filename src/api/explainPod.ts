@@ -18,7 +18,7 @@ import { computeReplicaFit } from '../explain/pending/remedies';
 import { describeRefusal } from '../explain/refusalTexts';
 import { checkText, toProblem } from './arguments';
 import { OrreryError } from './error';
-import { formatPodNotFound, getPodVerdict } from './podVerdict';
+import { formatPodNotFound, getPodOutcome } from './podOutcome';
 import type { KubernetesObject, PodExplanation } from './types';
 
 /**
@@ -41,7 +41,7 @@ export function explainPod(
     throw new OrreryError(
       formatPodNotFound(dump, pod, found),
       dump.problems.map(({ line, message }) =>
-        toProblem({ line, column: 1, path: '', message, remedy: '' }),
+        toProblem({ line, column: 1, path: '', message, fix: '' }),
       ),
     );
   const search = buildSearch(dump, found, getDumpRelease(dump));
@@ -52,7 +52,7 @@ export function explainPod(
   const firstStep = getFirstStep(diagnosis, 'en');
   return {
     pod: diagnosis.key,
-    verdict: getPodVerdict(diagnosis, replicas),
+    verdict: getPodOutcome(diagnosis, replicas),
     summary: formatDiagnosisHeadline(diagnosis, replicas, 'en').join(' '),
     schedulerMessage: diagnosis.message,
     nodes: diagnosis.review.nodes.map(({ name, refusals }) => ({

@@ -3,14 +3,14 @@
 import {
   checkHistory,
   getMaxStaleness,
-  type HistoryVerdict,
+  type HistoryCheckResult,
 } from '../sim/consistency/checker/checkHistory';
 import { EdnError, readEdnForm } from '../sim/consistency/checker/edn';
 import { parseHistoryFile } from '../sim/consistency/checker/parseHistory';
 import { DEFAULT_SEARCH_BUDGET } from '../sim/consistency/checker/search';
 import type {
   Certificate,
-  KeyVerdict,
+  KeyCheckResult,
   Linearizability,
   LinearizationPoint,
   OperationHistory,
@@ -55,7 +55,7 @@ interface CheckValues {
 interface CheckedHistory {
   readonly id: string;
   readonly history: OperationHistory;
-  readonly verdict: HistoryVerdict;
+  readonly verdict: HistoryCheckResult;
 }
 
 /** Checks every history in the file and returns one exit code for all of them. */
@@ -72,8 +72,8 @@ function checkFile(options: ReturnType<typeof readOptions>, io: Io): number {
   progress.clear();
   if ('problems' in parsed) {
     const lines = parsed.problems.map(
-      ({ path, line, message, remedy }) =>
-        `${line === undefined ? '' : `line ${line}: `}${path === '' ? '' : `${path}: `}${message}; ${remedy}`,
+      ({ path, line, message, fix }) =>
+        `${line === undefined ? '' : `line ${line}: `}${path === '' ? '' : `${path}: `}${message}; ${fix}`,
     );
     throw new RefusalError(lines.join('\n'));
   }
@@ -100,7 +100,7 @@ function checkWithProgress(
   history: OperationHistory,
   budget: number,
   progress: Progress,
-): HistoryVerdict {
+): HistoryCheckResult {
   let position = '';
   const report = () => {
     checkHeap(() => position);
@@ -172,16 +172,16 @@ function formatResult({ id, history, verdict }: CheckedHistory): string {
     const unit = TIME_UNITS[history.timeUnit ?? 'file'];
     lines.push(`  at most ${versions} versions behind, stale for at most ${time} ${unit}`);
   }
-  return [...lines, ...verdict.keys.map(formatKeyVerdict), ''].join('\n');
+  return [...lines, ...verdict.keys.map(formatKeyResult), ''].join('\n');
 }
 
-function formatKeyVerdict({
+function formatKeyResult({
   key,
   engine,
   linearizable,
   configurations,
   certificate,
-}: KeyVerdict): string {
+}: KeyCheckResult): string {
   const method = engine === 'zones' ? 'zones' : `search, ${configurations} configurations`;
   return `  key ${key}: ${formatAnswer(linearizable)} (${method})\n    ${formatCertificate(certificate)}`;
 }

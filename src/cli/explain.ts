@@ -1,6 +1,6 @@
 /** The `explain` command, which says why a pod is Pending. */
 
-import { formatNames, formatPodNotFound, getPodVerdict, MAX_LISTED } from '../api/podVerdict';
+import { formatNames, formatPodNotFound, getPodOutcome, MAX_LISTED } from '../api/podOutcome';
 import {
   describeFix,
   describeRemedy,
@@ -131,7 +131,7 @@ function explainPod(dump: Dump, pod: Pod, options: Options, io: Io): number {
   io.out(
     `${options.json ? JSON.stringify(toJson(diagnosis, replicas, dump, release)) : formatText(diagnosis, replicas, release)}\n`,
   );
-  return EXIT_CODES[getPodVerdict(diagnosis, replicas)];
+  return EXIT_CODES[getPodOutcome(diagnosis, replicas)];
 }
 
 function readOptions(args: readonly string[], io: Io) {

@@ -124,8 +124,8 @@ function loadById(id: string, overrides: Overrides): LoadedInput {
 
 function loadFromText(text: string, name: string, overrides: Overrides): LoadedInput {
   const parsed = parseScenario(text);
-  const formatProblem = ({ line, column, path, message, remedy }: Problem) =>
-    `${name}:${line}:${column}: ${path === '' ? '' : `${path}: `}${message}; ${remedy}`;
+  const formatProblem = ({ line, column, path, message, fix }: Problem) =>
+    `${name}:${line}:${column}: ${path === '' ? '' : `${path}: `}${message}; ${fix}`;
   if (!('scenario' in parsed)) return { errors: parsed.problems.map(formatProblem) };
   return {
     input: createRunInput(parsed.scenario, overrides, []),
@@ -225,8 +225,8 @@ function loadRouteScenario(
   return { scenario: parsedDocument.scenario, document: route.document as object, text: null };
 }
 
-function formatLinkFinding({ path, message, remedy }: Finding): string {
-  return `link, ${formatPath(path)}: ${message}; ${remedy}`;
+function formatLinkFinding({ path, message, fix }: Finding): string {
+  return `link, ${formatPath(path)}: ${message}; ${fix}`;
 }
 
 function createRunInput(

@@ -31,7 +31,7 @@ export async function reportLab(
     const transcript = await formatTranscript(input, checklist, (finding) =>
       io.err(`${formatFinding(finding)}\n`),
     );
-    const verdict = `${checklist.passed ? 'passed' : 'not passed'} at ${formatTime(checklist.at)}`;
+    const conclusion = `${checklist.passed ? 'passed' : 'not passed'} at ${formatTime(checklist.at)}`;
     const lines = [
       formatHeading(input, lab),
       '',
@@ -40,7 +40,7 @@ export async function reportLab(
       ...transcript,
       '',
       ...formatChecklist(lab, checklist),
-      verdict,
+      conclusion,
     ];
     io.out(`${lines.join('\n')}\n`);
   }

@@ -16,30 +16,29 @@ export interface SizeLimit {
   readonly maxBytes: number;
   /** What the input is, such as `a scenario`. */
   readonly subject: string;
-  readonly remedy: string;
+  readonly fix: string;
 }
 
 export const SIZE_LIMITS = {
   scenario: {
     maxBytes: MAX_SCENARIO_BYTES,
     subject: 'a scenario',
-    remedy: 'shorten it, or pass a dump to "orrery explain" and a history to "orrery check"',
+    fix: 'shorten it, or pass a dump to "orrery explain" and a history to "orrery check"',
   },
   session: {
     maxBytes: MAX_SESSION_BYTES,
     subject: 'a saved session',
-    remedy: 'remove entries from the end of its timeline',
+    fix: 'remove entries from the end of its timeline',
   },
   dump: {
     maxBytes: MAX_DUMP_BYTES,
     subject: 'a dump',
-    remedy:
-      'use -o yaml, which is less than half the size of -o json, and leave out finished pods with --field-selector status.phase!=Succeeded,status.phase!=Failed',
+    fix: 'use -o yaml, which is less than half the size of -o json, and leave out finished pods with --field-selector status.phase!=Succeeded,status.phase!=Failed',
   },
   history: {
     maxBytes: MAX_HISTORY_BYTES,
     subject: 'a history',
-    remedy: 'split it by key, since each key is checked on its own',
+    fix: 'split it by key, since each key is checked on its own',
   },
 } as const satisfies Record<string, SizeLimit>;
 
@@ -65,7 +64,7 @@ function createSizeRefusal(name: string, bytes: number | null, limit: SizeLimit)
   const max = formatMegabytes(limit.maxBytes);
   const size = bytes === null ? `more than ${max}` : formatMegabytes(bytes);
   return new RefusalError(
-    `${name} has ${size}, and ${limit.subject} may have at most ${max}; ${limit.remedy}`,
+    `${name} has ${size}, and ${limit.subject} may have at most ${max}; ${limit.fix}`,
   );
 }
 

@@ -5,7 +5,7 @@ import type { InertKind } from '../sim/apiserver/objectViews';
 import { formatReleaseVersion, NEWEST_VERSION } from '../sim/kube/release';
 import { CRD_KIND, type GapTranslations } from '../sim/settings/unmodeled';
 
-const INERT_KIND_REMEDIES_KO: Readonly<Record<InertKind, string>> = {
+const INERT_KIND_FIXES_KO: Readonly<Record<InertKind, string>> = {
   Ingress: '실제로는 인그레스 컨트롤러가 이것을 보고 요청을 보내요',
   IngressClass: '여기에 적힌 컨트롤러는 이곳에서 실행되지 않아요',
   NetworkPolicy: '실제로는 네트워크 플러그인이 이것을 보고 트래픽을 걸러요',
@@ -45,7 +45,7 @@ const ko: GapTranslations = {
     kind === CRD_KIND
       ? '새 종류는 제공되고 스키마로 검증돼요'
       : `이 ${kind} 오브젝트는 저장되지만 아무 효과가 없어요`,
-    INERT_KIND_REMEDIES_KO[kind as InertKind], // the gap matches only these kinds
+    INERT_KIND_FIXES_KO[kind as InertKind], // the gap matches only these kinds
   ],
   unservedKind: () => [
     'bindings 리소스는 시뮬레이션하지 않아서 이 Binding은 거부돼요',

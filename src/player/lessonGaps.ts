@@ -14,14 +14,14 @@ export function findLessonGaps({ lesson }: Scenario, steps: readonly ResolvedSte
   return lesson.flatMap(({ stop, say, facts, scene }, i): Finding[] => {
     const resolved = steps[i];
     if (resolved === undefined) return [];
-    const createFinding = (path: Finding['path'], message: string, remedy: string): Finding => ({
+    const createFinding = (path: Finding['path'], message: string, fix: string): Finding => ({
       path: ['lesson', i, ...path],
       message: `step ${i + 1} ${message}`,
-      remedy,
+      fix,
       atKey: false,
     });
     if (resolved.at === null)
-      return [createFinding(['stop'], 'is never reached', getStopRemedy(stop))];
+      return [createFinding(['stop'], 'is never reached', getStopFix(stop))];
     // A scene cannot play backward. Without scenes it is only a warning; see `findLessonWarnings`.
     const isOutOfOrder = scene !== null && resolved.at < latest;
     latest = Math.max(latest, resolved.at);
@@ -52,7 +52,7 @@ export function findLessonGaps({ lesson }: Scenario, steps: readonly ResolvedSte
   });
 }
 
-function getStopRemedy(stop: MomentRef): string {
+function getStopFix(stop: MomentRef): string {
   return 'moment' in stop
     ? `the moment ${stop.moment} does not happen in this run; change its condition, or increase "until"`
     : 'choose a time within the run';

@@ -38,7 +38,7 @@ export function findMaterialProblems({ real, attempts }: LessonMaterial): Findin
       blocks.flatMap(({ problem }, j) =>
         problem === undefined
           ? []
-          : createFinding(['lesson', i, 'real', j, problem.field], problem.message, problem.remedy),
+          : createFinding(['lesson', i, 'real', j, problem.field], problem.message, problem.fix),
       ),
     ),
     ...attempts.flatMap((result, i) => [

@@ -33,8 +33,8 @@ export function findLessonWarnings(history: History, branchOf: BranchLookup): Le
   );
 }
 
-function createWarning(path: DocumentPath, message: string, remedy: string): LessonWarning {
-  return { path, message, remedy, atKey: false };
+function createWarning(path: DocumentPath, message: string, fix: string): LessonWarning {
+  return { path, message, fix, atKey: false };
 }
 
 /** Engine 2 accepted steps in any order, so an older document is not reported outside the builder. */
@@ -121,10 +121,10 @@ function checkQuestion(history: History, branchOf: BranchLookup, index: number):
   );
   if (answer?.kind !== 'choice') {
     const details = testedValues.length === 0 ? '' : `: ${[...new Set(testedValues)].join(', ')}`;
-    const remedy = 'change an "if", or remove it from the last option';
+    const fix = 'change an "if", or remove it from the last option';
     return [
       ...missingPaths,
-      createWarning(['ask', 'question'], `no option is right in this run${details}`, remedy),
+      createWarning(['ask', 'question'], `no option is right in this run${details}`, fix),
     ];
   }
   const ambiguous = question.options.flatMap(({ if: test }, j) =>

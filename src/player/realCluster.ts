@@ -35,7 +35,7 @@ class ItemError extends Error {
   constructor(
     readonly field: keyof RealItem,
     message: string,
-    readonly remedy: string,
+    readonly fix: string,
   ) {
     super(message);
   }
@@ -67,8 +67,8 @@ export async function computeRealBlocks(
       });
     } catch (error) {
       if (!(error instanceof ItemError)) throw error;
-      const { field, message, remedy } = error;
-      blocks.push({ heading: '', lines: [], problem: { field, message, remedy } });
+      const { field, message, fix } = error;
+      blocks.push({ heading: '', lines: [], problem: { field, message, fix } });
     }
   }
   return blocks;

@@ -234,7 +234,7 @@ export interface RealBlock {
   readonly runAt?: number;
   readonly lines: readonly { readonly text: string; readonly isMarked: boolean }[];
   /** Set if this run cannot supply the item. `field` is the item's field at fault. */
-  readonly problem?: { readonly field: string; readonly message: string; readonly remedy: string };
+  readonly problem?: { readonly field: string; readonly message: string; readonly fix: string };
 }
 
 /** The run's answer to a lesson question, with the facts that explain it. */

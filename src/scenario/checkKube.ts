@@ -48,12 +48,12 @@ export function explainUnknownComponent(unknownField: Finding): Finding {
     ? {
         ...unknownField,
         message: formatNotModeled(name),
-        remedy: 'remove it',
+        fix: 'remove it',
       }
     : {
         ...unknownField,
         message: `${name} is called ${canonicalName} here`,
-        remedy: `write ${canonicalName}`,
+        fix: `write ${canonicalName}`,
       };
 }
 
@@ -96,8 +96,7 @@ export function checkKube(rawDocument: object, document: RawDocument): Finding[]
   const entities = listEntityIds(spec, []);
   const names = entities.map((id) => id.slice(id.indexOf('/') + 1));
   const schedulerFindings = validateSchedulers(cluster.scheduler, names).map(
-    ({ path, message, remedy }) =>
-      createFinding(['cluster', 'scheduler', ...path], message, remedy),
+    ({ path, message, fix }) => createFinding(['cluster', 'scheduler', ...path], message, fix),
   );
   const { mirrorOn, replicas } = cluster.controllers;
   const mirrorFindings = mirrorOn.flatMap((node, i) =>
@@ -146,8 +145,8 @@ function checkControlPlane(rawDocument: object, { cluster }: RawDocument): Findi
       'remove this field, or remove cluster.controlPlane',
     ),
   );
-  const report = (path: DocumentPath, message: string, remedy: string) =>
-    findings.push(createFinding(['cluster', ...path], message, remedy));
+  const report = (path: DocumentPath, message: string, fix: string) =>
+    findings.push(createFinding(['cluster', ...path], message, fix));
   const workers = nodes?.map(({ name }) => name) ?? [];
   const names = [...workers, ...controlPlane.spares];
   for (const [i, name] of names.entries())
@@ -189,8 +188,8 @@ function checkZones({ cluster }: RawDocument, spec: ClusterSpec): Finding[] {
 }
 
 function checkStorage({ cluster: { storage, cloud }, kubeVersion }: RawDocument): Finding[] {
-  const createFindings = (message: string, remedy: string) => [
-    createFinding(['cluster', 'storage'], message, remedy),
+  const createFindings = (message: string, fix: string) => [
+    createFinding(['cluster', 'storage'], message, fix),
   ];
   if (storage === undefined || storage.driver === 'local') return [];
   if (!cloud)

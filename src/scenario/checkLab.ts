@@ -103,10 +103,10 @@ function checkLane(lane: RawLab['lanes'][number], at: (string | number)[]): Find
         ),
       );
     else {
-      const remedy = checkProtocolValue(preset.protocol.kind, name, fields[name], lane.set[name]);
-      if (remedy !== null)
+      const fix = checkProtocolValue(preset.protocol.kind, name, fields[name], lane.set[name]);
+      if (fix !== null)
         findings.push(
-          createFinding([...at, 'set', name], 'this value is not valid for the setting', remedy),
+          createFinding([...at, 'set', name], 'this value is not valid for the setting', fix),
         );
     }
   return findings;
@@ -138,7 +138,7 @@ const ENUM_VALUES: Readonly<Record<string, readonly string[]>> = {
 const COUNT_FIELDS: readonly string[] = ['n', 'r', 'w', 'minReplicas'];
 const NULLABLE_DURATIONS: readonly string[] = ['antiEntropy', 'session'];
 
-/** Returns the remedy for an invalid value, or null if it is valid. */
+/** Returns the fix for an invalid value, or null if it is valid. */
 function checkProtocolValue(
   kind: string,
   field: string,

@@ -30,8 +30,8 @@ export function checkRealItems(scenario: Scenario): Finding[] {
 }
 
 function checkItem({ cluster, timeline }: Scenario, item: RealItem, path: DocumentPath): Finding[] {
-  const report = (field: string, message: string, remedy: string) => [
-    createFinding([...path, field], message, remedy),
+  const report = (field: string, message: string, fix: string) => [
+    createFinding([...path, field], message, fix),
   ];
   const [kind, ...otherKinds] = KINDS.filter((key) => item[key] !== undefined);
   if (kind === undefined || otherKinds.length > 0)

@@ -187,7 +187,7 @@ function checkResolvedAction(action: Action, known: KnownNames, path: DocumentPa
           createFinding(
             refusal.field === undefined ? path : [...path, refusal.field],
             refusal.message,
-            refusal.remedy,
+            refusal.fix,
           ),
         ]),
     ...checkNamesExist('process', definition.processes(action), {
@@ -258,7 +258,7 @@ const REQUIRED_RUN_KIND: Readonly<
   cloud: 'cloud',
 };
 
-/** Returns a message and remedy if the run lacks what an action requires; otherwise null. */
+/** Returns a message and fix if the run lacks what an action requires; otherwise null. */
 function checkRequirement(
   requirement: ActionRequirement,
   { lab, kube }: Pick<KnownNames, 'lab' | 'kube'>,

@@ -22,7 +22,7 @@ export const expectationFields = {
   every: v.optional(v.boolean('write true or false')),
 };
 
-export const MISSING_COMPARISON_REMEDY =
+export const MISSING_COMPARISON_FIX =
   'add a comparison: equals, atLeast, atMost or contains, or notEquals or exists';
 
 const COMPARISON_KEYS = ['equals', 'atLeast', 'atMost', 'contains', 'notEquals', 'exists'] as const;

@@ -1,4 +1,4 @@
-/** Converts valibot issues into findings with plain messages and remedies. */
+/** Converts valibot issues into findings with plain messages and fixes. */
 
 import * as v from 'valibot';
 import { findClosestMatch, formatSuggestion } from '../sim/text/suggest';
@@ -6,8 +6,8 @@ import { findClosestMatch, formatSuggestion } from '../sim/text/suggest';
 export type DocumentPath = readonly (string | number)[];
 
 /** Creates a finding about a value. */
-export function createFinding(path: DocumentPath, message: string, remedy: string): Finding {
-  return { path, message, remedy, atKey: false };
+export function createFinding(path: DocumentPath, message: string, fix: string): Finding {
+  return { path, message, fix, atKey: false };
 }
 
 /** The internals of a valibot schema, used to list the fields and alternatives at a path. */
@@ -86,7 +86,7 @@ function getFieldNames(shapes: readonly SchemaNode[]): string[] {
 export interface Finding {
   readonly path: readonly (string | number)[];
   readonly message: string;
-  readonly remedy: string;
+  readonly fix: string;
   /** True if the key itself is invalid rather than its value. */
   readonly atKey: boolean;
 }
@@ -94,7 +94,7 @@ export interface Finding {
 type Issue = v.BaseIssue<unknown>;
 type Schema = v.GenericSchema;
 
-/** Turns a schema's issues into findings with remedies. */
+/** Turns a schema's issues into findings with fixes. */
 export function toFindings(schema: Schema, issues: readonly Issue[]): Finding[] {
   const findings = issues.flatMap((issue) => convertIssue(schema, issue));
   const unique = new Map(
@@ -117,11 +117,11 @@ function convertIssue(schema: Schema, issue: Issue): Finding[] {
   if (issue.type === 'variant' || issue.type === 'picklist')
     return [reportInvalidChoice(issue, path)];
   if (issue.type === 'union') return reportUnionMismatch(schema, issue, path);
-  const { message, remedy } = describeIssue(
+  const { message, fix } = describeIssue(
     issue,
     getFieldNames(getSchemasAt(schema, path, getRootInput(issue))),
   );
-  return [{ path, message, remedy, atKey: issue.path?.at(-1)?.origin === 'key' }];
+  return [{ path, message, fix, atKey: issue.path?.at(-1)?.origin === 'key' }];
 }
 
 function getRootInput(issue: Issue): unknown {
@@ -130,14 +130,14 @@ function getRootInput(issue: Issue): unknown {
 
 function reportMissingField(path: DocumentPath): Finding {
   const field = String(path.at(-1));
-  const [message, remedy] = [`"${field}" is missing`, `add the field ${field}`];
-  return { path: path.slice(0, -1), message, remedy, atKey: false };
+  const [message, fix] = [`"${field}" is missing`, `add the field ${field}`];
+  return { path: path.slice(0, -1), message, fix, atKey: false };
 }
 
 function reportUnexpectedList(schema: Schema, issue: Issue, path: DocumentPath): Finding {
   const fields = getFieldNames(getSchemasAt(schema, path, getRootInput(issue)));
-  const remedy = `write a map with these fields: ${fields.join(', ')}`;
-  return { path, message: 'a list is not valid here', remedy, atKey: false };
+  const fix = `write a map with these fields: ${fields.join(', ')}`;
+  return { path, message: 'a list is not valid here', fix, atKey: false };
 }
 
 /** valibot stops at an object's first unknown field, so the others are collected here. */
@@ -156,26 +156,26 @@ function reportUnknownFields(schema: Schema, issue: Issue, parent: DocumentPath)
           key,
         ),
       );
-      const remedy = known.includes(name)
+      const fix = known.includes(name)
         ? `add a space after the colon: ${name}: ${value}`
         : owner !== undefined
           ? `indent it: it belongs to ${owner[0]}`
           : findClosestMatch(key, known) === null && known.includes('where')
             ? `write it as where: { ${key}: … }`
             : formatSuggestion(key, known);
-      return { path: [...parent, key], message: `unknown field "${key}"`, remedy, atKey: true };
+      return { path: [...parent, key], message: `unknown field "${key}"`, fix, atKey: true };
     });
 }
 
 function reportInvalidChoice(issue: Issue, path: DocumentPath): Finding {
   const choices = [...(issue.expected ?? '').matchAll(/"([^"]*)"/g)].map((match) => match[1] ?? '');
   const closest = typeof issue.input === 'string' ? findClosestMatch(issue.input, choices) : null;
-  const { message, remedy } = describeIssue(issue, []);
-  const fallbackRemedy = hasCustomMessage(issue) ? remedy : `write one of ${choices.join(', ')}`;
+  const { message, fix } = describeIssue(issue, []);
+  const fallbackFix = hasCustomMessage(issue) ? fix : `write one of ${choices.join(', ')}`;
   return {
     path,
     message,
-    remedy: closest === null ? fallbackRemedy : `did you mean "${closest}"?`,
+    fix: closest === null ? fallbackFix : `did you mean "${closest}"?`,
     atKey: false,
   };
 }
@@ -197,8 +197,8 @@ function reportUnionMismatch(schema: Schema, issue: Issue, path: DocumentPath): 
         path: [...path, ...finding.path],
       }));
   }
-  const { message, remedy } = describeIssue(issue, getFieldNames(shapes));
-  return [{ path, message, remedy, atKey: false }];
+  const { message, fix } = describeIssue(issue, getFieldNames(shapes));
+  return [{ path, message, fix, atKey: false }];
 }
 
 /** Returns the schema that shares the most fields with the input, counting near misses. */
@@ -215,14 +215,14 @@ function findClosestSchema(shapes: readonly SchemaNode[], input: unknown): Schem
   return best > 0 ? rated.find(({ shared }) => shared === best)?.shape : undefined;
 }
 
-/** Returns the message and remedy for an issue. */
+/** Returns the message and fix for an issue. */
 
 function describeIssue(
   issue: Issue,
   fields: readonly string[],
-): { readonly message: string; readonly remedy: string } {
-  const remedy = hasCustomMessage(issue) ? issue.message : getDefaultRemedy(issue, fields);
-  return { message: formatIssueMessage(issue), remedy };
+): { readonly message: string; readonly fix: string } {
+  const fix = hasCustomMessage(issue) ? issue.message : getDefaultFix(issue, fields);
+  return { message: formatIssueMessage(issue), fix };
 }
 
 /** valibot's default messages start with "Invalid "; custom ones never do. */
@@ -249,14 +249,14 @@ function formatValue(value: unknown): string {
   return value === undefined ? 'nothing' : String(value);
 }
 
-const REMEDIES_BY_TYPE: Readonly<Record<string, string>> = {
+const FIXES_BY_TYPE: Readonly<Record<string, string>> = {
   array: 'write a list: [ … ]',
   string: 'write a string',
   number: 'write a number',
   boolean: 'write true or false',
 };
 
-function getDefaultRemedy(issue: Issue, fields: readonly string[]): string {
+function getDefaultFix(issue: Issue, fields: readonly string[]): string {
   // Validation issues have a `requirement`; schema issues do not.
   const requirement = String((issue as { readonly requirement?: unknown }).requirement);
   switch (issue.type) {
@@ -276,6 +276,6 @@ function getDefaultRemedy(issue: Issue, fields: readonly string[]): string {
         ? 'write a map: { … }'
         : `write a map with these fields: ${fields.join(', ')}`;
     default:
-      return REMEDIES_BY_TYPE[issue.type] ?? 'see docs/scenario-format.md';
+      return FIXES_BY_TYPE[issue.type] ?? 'see docs/scenario-format.md';
   }
 }

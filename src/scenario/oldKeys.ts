@@ -24,7 +24,7 @@ export function findKeyConflicts(document: unknown): Finding[] {
     return {
       path: [...writtenParent, oldName],
       message: `"${oldName}" is the old name of "${name}", and both are set`,
-      remedy: `keep only "${name}"`,
+      fix: `keep only "${name}"`,
       atKey: true,
     };
   });
@@ -33,11 +33,11 @@ export function findKeyConflicts(document: unknown): Finding[] {
 /** Rewrites a finding about the renamed document with the key names that its author wrote. */
 export function toWrittenFinding(finding: Finding, document: unknown): Finding {
   const hasKey: HasKey = (path) => hasPath(document, path);
-  // The remedy for a field that lacks indentation names the sibling key that it belongs to.
-  const remedy = finding.remedy.replace(/(?<=it belongs to )\w+$/, (sibling) =>
+  // The fix for a field that lacks indentation names the sibling key that it belongs to.
+  const fix = finding.fix.replace(/(?<=it belongs to )\w+$/, (sibling) =>
     String(toWrittenPath([...finding.path.slice(0, -1), sibling], hasKey).at(-1)),
   );
-  return { ...finding, path: toWrittenPath(finding.path, hasKey), remedy };
+  return { ...finding, path: toWrittenPath(finding.path, hasKey), fix };
 }
 
 /** Replaces each key of a path with its old name, if the author wrote only that one. */

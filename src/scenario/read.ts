@@ -117,7 +117,7 @@ function checkVersion(value: unknown): Finding | null {
     return {
       path: [],
       message: 'this is not a scenario document',
-      remedy: `start the file with "apiVersion: ${API_VERSION}"`,
+      fix: `start the file with "apiVersion: ${API_VERSION}"`,
       atKey: false,
     };
   }
@@ -129,7 +129,7 @@ function checkVersion(value: unknown): Finding | null {
     message: newer
       ? `this document was made with a newer version (${apiVersion})`
       : `${JSON.stringify(apiVersion)} is not a version of the scenario format`,
-    remedy: newer ? 'open it with a newer Orrery' : `write apiVersion: ${API_VERSION}`,
+    fix: newer ? 'open it with a newer Orrery' : `write apiVersion: ${API_VERSION}`,
     atKey: false,
   };
 }
@@ -202,7 +202,7 @@ function isForbidden(key: string, holder: object): boolean {
 
 function reportForbiddenKey(path: DocumentPath, key: string): Finding {
   const message = `the key "${key}" is not allowed`;
-  return { path: [...path, key], message, remedy: 'remove it', atKey: true };
+  return { path: [...path, key], message, fix: 'remove it', atKey: true };
 }
 
 function reportCycle(path: DocumentPath): Finding {
@@ -214,6 +214,6 @@ function reportCycle(path: DocumentPath): Finding {
 }
 
 function reportTooDeep(path: DocumentPath): Finding {
-  const remedy = `use at most ${MAX_DEPTH} levels`;
-  return createFinding(path.slice(0, 4), 'the document is nested too deeply', remedy);
+  const fix = `use at most ${MAX_DEPTH} levels`;
+  return createFinding(path.slice(0, 4), 'the document is nested too deeply', fix);
 }

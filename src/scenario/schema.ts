@@ -20,7 +20,7 @@ import {
   comparisons,
   expectationFields,
   hasComparison,
-  MISSING_COMPARISON_REMEDY,
+  MISSING_COMPARISON_FIX,
   path,
 } from './comparisonSchema';
 import { FIGURES } from './figures';
@@ -352,13 +352,13 @@ const ACTION_ENTRIES = ACTIONS.flatMap(({ name, fields }) => {
   return [entries, { ...entries, do: renamed }];
 });
 
-const UNKNOWN_ACTION_REMEDY = `write one of ${ACTIONS.map(({ name }) => name).join(', ')}`;
+const UNKNOWN_ACTION_FIX = `write one of ${ACTIONS.map(({ name }) => name).join(', ')}`;
 
 /** An action without timing, as stored in links. */
 export const actionSchema = v.variant(
   'do',
   ACTION_ENTRIES.map((entries) => v.strictObject(entries)),
-  UNKNOWN_ACTION_REMEDY,
+  UNKNOWN_ACTION_FIX,
 );
 
 const expectation = v.pipe(
@@ -367,7 +367,7 @@ const expectation = v.pipe(
     branch,
     ...expectationFields,
   }),
-  v.check((input) => hasComparison(input), MISSING_COMPARISON_REMEDY),
+  v.check((input) => hasComparison(input), MISSING_COMPARISON_FIX),
 );
 
 export const API_VERSION = 'orrery/v1';
@@ -476,7 +476,7 @@ const branchSpec = v.strictObject({
         ACTION_ENTRIES.map(({ do: actionName, ...fields }) =>
           v.strictObject({ do: actionName, at: duration, ...fields }),
         ),
-        UNKNOWN_ACTION_REMEDY,
+        UNKNOWN_ACTION_FIX,
       ),
     ),
     v.minLength(1, 'add at least one action'),
@@ -485,7 +485,7 @@ const branchSpec = v.strictObject({
 });
 
 const timelineEntry = v.pipe(
-  v.variant('do', timelineEntryVariants, UNKNOWN_ACTION_REMEDY),
+  v.variant('do', timelineEntryVariants, UNKNOWN_ACTION_FIX),
   v.check(({ at, when }) => (at === null) !== (when === null), 'write either at or when'),
 );
 

@@ -8,6 +8,6 @@ export function createSizeProblem(bytes: number): Problem {
     column: 1,
     path: '',
     message: `the file is ${(bytes / 2 ** 20).toFixed(1)} MB`,
-    remedy: `reduce the scenario to at most ${formatMegabytes(MAX_SCENARIO_BYTES)}`,
+    fix: `reduce the scenario to at most ${formatMegabytes(MAX_SCENARIO_BYTES)}`,
   };
 }

@@ -412,7 +412,7 @@ export interface UserAction {
   readonly action: Action;
 }
 
-/** A problem in a document, link or input, with its location and remedy. */
+/** A problem in a document, link or input, with its location and fix. */
 export interface Problem {
   /** 1-based; 0 when there is no text (a link). */
   readonly line: number;
@@ -420,5 +420,5 @@ export interface Problem {
   /** For example `timeline[2].groups[0]`. */
   readonly path: string;
   readonly message: string;
-  readonly remedy: string;
+  readonly fix: string;
 }

@@ -51,7 +51,7 @@ export function unpackBranches(
       findings.push({
         path: ['a'],
         message: 'one of its branches cannot be read',
-        remedy: 'copy the link again',
+        fix: 'copy the link again',
         atKey: false,
       });
     else {
@@ -93,7 +93,7 @@ export function unpackActions(
         {
           path: ['a'],
           message: 'the actions are not a list of at most 2,000 entries',
-          remedy: 'copy the link again',
+          fix: 'copy the link again',
           atKey: false,
         },
       ],
@@ -120,8 +120,8 @@ function readAction(
   earlier: readonly UserAction[],
   i: number,
 ): UserAction | { findings: readonly Finding[] } {
-  const fail = (message: string, remedy: string) => ({
-    findings: [{ path: ['a', i], message, remedy, atKey: false }],
+  const fail = (message: string, fix: string) => ({
+    findings: [{ path: ['a', i], message, fix, atKey: false }],
   });
   if (
     !Array.isArray(packed) ||

@@ -104,10 +104,10 @@ function checkNoOp(
     );
   const target = getProcessTarget(action);
   const status = statuses.get(target);
-  const remedy = status === undefined ? undefined : NO_OP_REMEDIES[action.do]?.[status];
-  return remedy === undefined
+  const fix = status === undefined ? undefined : NO_OP_FIXES[action.do]?.[status];
+  return fix === undefined
     ? null
-    : createFinding([...path, 'target'], `${target} is already ${status} at that time`, remedy);
+    : createFinding([...path, 'target'], `${target} is already ${status} at that time`, fix);
 }
 
 /** Returns the process that the action starts, stops or pauses, or ''. */
@@ -116,21 +116,20 @@ function getProcessTarget(action: Action): string {
 }
 
 /** Remedies for actions that do nothing to a member with a given status. */
-const NO_OP_REMEDIES: Readonly<
-  Partial<Record<Action['do'], Partial<Record<ProcessStatus, string>>>>
-> = {
-  crash: { stopped: 'restart it first, or remove this entry' },
-  kill: { stopped: 'restart it first, or remove this entry' },
-  pause: {
-    stopped: 'restart it first, or remove this entry',
-    paused: 'resume it first, or remove this entry',
-  },
-  resume: {
-    running: 'pause it first, or remove this entry',
-    stopped: 'use restart instead',
-  },
-  restart: { running: 'crash it first, or remove this entry' },
-};
+const NO_OP_FIXES: Readonly<Partial<Record<Action['do'], Partial<Record<ProcessStatus, string>>>>> =
+  {
+    crash: { stopped: 'restart it first, or remove this entry' },
+    kill: { stopped: 'restart it first, or remove this entry' },
+    pause: {
+      stopped: 'restart it first, or remove this entry',
+      paused: 'resume it first, or remove this entry',
+    },
+    resume: {
+      running: 'pause it first, or remove this entry',
+      stopped: 'use restart instead',
+    },
+    restart: { running: 'crash it first, or remove this entry' },
+  };
 
 const STATUS_AFTER: Readonly<Partial<Record<Action['do'], ProcessStatus>>> = {
   crash: 'stopped',
@@ -147,7 +146,7 @@ function trackAction(known: KnownState, action: Action): void {
   const status = statuses.get(target);
   if (after === undefined) trackMembership(known, action);
   else if (status === undefined) invalidateTarget(known, action);
-  else if (NO_OP_REMEDIES[action.do]?.[status] === undefined) statuses.set(target, after);
+  else if (NO_OP_FIXES[action.do]?.[status] === undefined) statuses.set(target, after);
   if (action.do === 'promote') learners.delete(action.member);
 }
 

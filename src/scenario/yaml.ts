@@ -97,9 +97,9 @@ export function parseScenario(text: string): ParseResult {
   const escaped = findHtmlEntity(file.text);
   if (escaped !== null) {
     const { line, col } = lines.linePos(escaped.offset);
-    const remedy = 'replace each entity with its character, or copy the raw text';
+    const fix = 'replace each entity with its character, or copy the raw text';
     return {
-      problems: [createProblem(line, col, [], `${escaped.entity} is an HTML entity`, remedy)],
+      problems: [createProblem(line, col, [], `${escaped.entity} is an HTML entity`, fix)],
     };
   }
   const rows = file.text.split('\n');
@@ -115,10 +115,10 @@ export function parseScenario(text: string): ParseResult {
   if (syntaxProblems.length > 0) return { problems: limitProblems(syntaxProblems) };
   const repeated = findDuplicateKeys(file).map((offset) => {
     const { line, col } = lines.linePos(offset);
-    const remedy = /^(?:apiVersion|kind|metadata):/.test(rows[line - 1] ?? '')
+    const fix = /^(?:apiVersion|kind|metadata):/.test(rows[line - 1] ?? '')
       ? 'if another manifest begins here, add a line with --- before it'
       : 'keep one of them';
-    return createProblem(line, col, [], 'this key appears twice', remedy);
+    return createProblem(line, col, [], 'this key appears twice', fix);
   });
   if (repeated.length > 0) return { problems: limitProblems(repeated) };
   let value: unknown;
@@ -126,8 +126,8 @@ export function parseScenario(text: string): ParseResult {
     value = toCombinedValue(file);
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
-    const remedy = `use at most ${MAX_ALIASES} aliases, and write the other repeated parts in full`;
-    return { problems: [createProblem(1, 1, [], message, remedy)] };
+    const fix = `use at most ${MAX_ALIASES} aliases, and write the other repeated parts in full`;
+    return { problems: [createProblem(1, 1, [], message, fix)] };
   }
   const result = readDocument(value);
   // The cast is safe: only an object can be a valid scenario.
@@ -194,10 +194,10 @@ function toProblem(
   column: number,
   diagnosis: SyntaxDiagnosis,
 ): Problem {
-  const { message, remedy, at } = diagnosis;
+  const { message, fix, at } = diagnosis;
   const row = diagnosis.line === undefined ? line : diagnosis.line + 1;
   const index = at === undefined ? -1 : (rows[row - 1] ?? '').indexOf(at);
-  return createProblem(row, index < 0 ? column : index + 1, [], message, remedy);
+  return createProblem(row, index < 0 ? column : index + 1, [], message, fix);
 }
 
 /** Returns the offsets of keys that repeat within their map. */
@@ -239,7 +239,7 @@ export function locateFindings(text: string, findings: readonly Finding[]): Prob
 function dedupeProblems(problems: readonly Problem[]): Problem[] {
   const unique = new Map(
     problems.map((problem) => [
-      `${problem.line} ${problem.column} ${problem.message} ${problem.remedy}`,
+      `${problem.line} ${problem.column} ${problem.message} ${problem.fix}`,
       problem,
     ]),
   );
@@ -261,21 +261,21 @@ function createProblem(
   column: number,
   path: Finding['path'],
   message: string,
-  remedy: string,
+  fix: string,
 ): Problem {
-  return { line, column, path: formatPath(path), message, remedy };
+  return { line, column, path: formatPath(path), message, fix };
 }
 
 /**
  * Locates a finding in the text: at its key, its value, or the nearest enclosing node that exists.
  */
 function locateFinding(file: ScenarioFile, lines: LineCounter, finding: Finding): Problem {
-  const { path, message, remedy, atKey } = finding;
+  const { path, message, fix, atKey } = finding;
   let offset = findManifestOffset(file, finding);
   for (let depth = path.length; offset === null && depth >= 0; depth -= 1)
     offset = getOffset(file.scenario, path.slice(0, depth), atKey && depth === path.length);
   const { line, col } = offset === null ? { line: 1, col: 1 } : lines.linePos(offset);
-  return createProblem(line, col, path, message, remedy);
+  return createProblem(line, col, path, message, fix);
 }
 
 function getOffset(parsed: Document, path: Finding['path'], atKey: boolean): number | null {

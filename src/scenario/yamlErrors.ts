@@ -3,7 +3,7 @@ import type { ErrorCode } from 'yaml';
 /** Explains a YAML syntax error in terms that an author who does not know YAML can follow. */
 export interface SyntaxDiagnosis {
   readonly message: string;
-  readonly remedy: string;
+  readonly fix: string;
   /** The zero-based line of the mistake, if the parser noticed it only later. */
   readonly line?: number;
   /** The text at which the mistake starts in that line. */
@@ -32,7 +32,7 @@ export function diagnoseYamlError(
     const diagnosis = diagnose(location, code, message);
     if (diagnosis !== null) return diagnosis;
   }
-  return { message, remedy: 'check the indentation, quotes and brackets near this position' };
+  return { message, fix: 'check the indentation, quotes and brackets near this position' };
 }
 
 const CURLY_QUOTED = /(?:^|[\s:,{[])([“”„‘’][^“”„‘’]*[“”„‘’]?)/;
@@ -46,7 +46,7 @@ export function diagnoseCurlyQuotes(line: string): SyntaxDiagnosis | null {
   const straight = `"${quoted.replace(/[“”„‘’]/g, '')}"`;
   return {
     message: 'YAML does not treat curly quotation marks as quotes',
-    remedy: `use straight quotation marks: ${straight}`,
+    fix: `use straight quotation marks: ${straight}`,
     at: quoted,
   };
 }
@@ -54,12 +54,12 @@ export function diagnoseCurlyQuotes(line: string): SyntaxDiagnosis | null {
 const DIAGNOSERS: readonly Diagnoser[] = [
   (_location, code) =>
     code === 'TAB_AS_INDENT'
-      ? { message: 'this line is indented with a tab', remedy: 'indent with spaces' }
+      ? { message: 'this line is indented with a tab', fix: 'indent with spaces' }
       : null,
   // The parser overflows its stack on a very deeply nested file.
   (_location, _code, message) =>
     message.startsWith('Maximum call stack')
-      ? { message: 'the document is nested too deeply', remedy: 'use at most 64 levels' }
+      ? { message: 'the document is nested too deeply', fix: 'use at most 64 levels' }
       : null,
   ({ lines, line }) => diagnoseCurlyQuotes(lines[line] ?? ''),
   diagnoseUnclosedQuote,
@@ -73,8 +73,7 @@ const DIAGNOSERS: readonly Diagnoser[] = [
     code === 'UNEXPECTED_TOKEN' && /['"]/.test((lines[line] ?? '').slice(0, column))
       ? {
           message: 'the previous quotation mark ends the string',
-          remedy:
-            'put a string that contains an apostrophe in double quotation marks: "It\'s here"',
+          fix: 'put a string that contains an apostrophe in double quotation marks: "It\'s here"',
         }
       : null,
 ];
@@ -93,7 +92,7 @@ function diagnoseUnclosedQuote(
   const line = lines.findIndex((text) => text.replaceAll('\\"', '').split(quote).length % 2 === 0);
   return {
     message: 'this quotation mark is never closed',
-    remedy: `add a closing ${quote} at the end of the string`,
+    fix: `add a closing ${quote} at the end of the string`,
     ...(line >= 0 && { line, at: quote }),
   };
 }
@@ -110,7 +109,7 @@ function diagnoseUnclosedBracket(
   const before = lines.slice(0, line + 1).findLastIndex((text) => countUnclosed(text) > 0);
   return {
     message: `a "${open}" is not closed`,
-    remedy: `add the missing ${close}`,
+    fix: `add the missing ${close}`,
     ...(before >= 0 && { line: before, at: open }),
   };
 }
@@ -121,13 +120,13 @@ function diagnoseMissingSpace({ lines, line }: ErrorLocation): SyntaxDiagnosis |
   if (key !== undefined)
     return {
       message: `a space is missing after the colon of "${key}"`,
-      remedy: `write ${key}: ${value}`,
+      fix: `write ${key}: ${value}`,
       at: key,
     };
   const [, item] = /^\s*-([^\s-].*)$/.exec(text) ?? [];
   return item === undefined
     ? null
-    : { message: 'a space is missing after the dash', remedy: `write - ${item}`, at: '-' };
+    : { message: 'a space is missing after the dash', fix: `write - ${item}`, at: '-' };
 }
 
 /** Detects `title: Raft: the basics`, on its own line or inside braces. */
@@ -143,7 +142,7 @@ function diagnoseColonInText(
   const [key = ''] = /[\w-]+:\s*$/.exec(text.slice(0, column)) ?? [];
   return {
     message: 'this string contains a colon',
-    remedy: `put it in quotation marks: ${key}"${value.replaceAll('"', "'")}"`,
+    fix: `put it in quotation marks: ${key}"${value.replaceAll('"', "'")}"`,
   };
 }
 
@@ -156,7 +155,7 @@ function diagnoseOverIndent(
   if (getIndent(next) <= getIndent(lines[line] ?? '')) return null;
   return {
     message: 'this line is indented further than the one above',
-    remedy: `indent both lines equally, or remove the value after the colon above`,
+    fix: `indent both lines equally, or remove the value after the colon above`,
     line: line + 1,
     at: next.trim(),
   };
@@ -170,7 +169,7 @@ function diagnoseMisalignment(
   if (code !== 'BAD_INDENT' && !/same column|without - indicator/.test(message)) return null;
   return {
     message: 'this line is not aligned with the other lines of its block',
-    remedy: 'give it the same indentation',
+    fix: 'give it the same indentation',
     at: (lines[line] ?? '').trim(),
   };
 }
@@ -187,7 +186,7 @@ function diagnoseReservedStart(
   const first = value === '' ? (text[column] ?? '') : (value[0] ?? '');
   return {
     message: `an unquoted string cannot start with ${first}`,
-    remedy: `put it in quotation marks: "${value === '' ? text.slice(column) : value}"`,
+    fix: `put it in quotation marks: "${value === '' ? text.slice(column) : value}"`,
     ...(value !== '' && { at: value }),
   };
 }

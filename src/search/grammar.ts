@@ -60,23 +60,23 @@ export type Criterion =
  */
 export interface SearchProblem {
   readonly problem: LocalizedText;
-  readonly remedy: LocalizedText;
+  readonly fix: LocalizedText;
 }
 
 export class SearchRequestError extends Error {
   constructor(readonly refusal: SearchProblem) {
-    super(`${refusal.problem.en}; ${refusal.remedy.en}`);
+    super(`${refusal.problem.en}; ${refusal.fix.en}`);
   }
 }
 
 /** English, then Korean. */
 type TextPair = readonly [string, string];
 
-export function createSearchError([en, ko]: TextPair, remedy: TextPair): SearchRequestError {
-  return new SearchRequestError({ problem: { en, ko }, remedy: { en: remedy[0], ko: remedy[1] } });
+export function createSearchError([en, ko]: TextPair, fix: TextPair): SearchRequestError {
+  return new SearchRequestError({ problem: { en, ko }, fix: { en: fix[0], ko: fix[1] } });
 }
 
-/** Returns the remedy for a name that is not in the list. */
+/** Returns the fix for a name that is not in the list. */
 export function suggestName(input: string, names: readonly string[]): TextPair {
   const closest = findClosestMatch(input, names);
   if (names.length === 0) return ['none are defined', '하나도 없어요'];

@@ -228,10 +228,10 @@ export function toDisabledRuleSettings(rules: readonly string[]): PlainDocument 
 export function parseScenarioOrThrow(document: PlainDocument): Scenario {
   const result = readDocument(document);
   if ('scenario' in result) return result.scenario;
-  const [{ path = [], message = '', remedy = '' } = {}] = result.findings;
+  const [{ path = [], message = '', fix = '' } = {}] = result.findings;
   // Scenario validation messages exist only in English.
   const problem = `${formatPath(path)}: ${message}`;
-  throw createSearchError([problem, problem], [remedy, remedy]);
+  throw createSearchError([problem, problem], [fix, fix]);
 }
 
 function withSettings(document: PlainDocument, settings: PlainDocument): PlainDocument {

@@ -43,5 +43,5 @@ export const NUMBERS_LOADERS: Readonly<
   stores: async () => (await import('./consistency/StoresFigure')).getStoreNumbers,
   cloud: async () => (await import('./cloud-controller-manager/CloudFigure')).getCloudTable,
   placement: async () =>
-    (await import('./scheduler/placement/placementVerdicts')).buildPlacementTable,
+    (await import('./scheduler/placement/placementFilterResults')).buildPlacementTable,
 };

@@ -48,7 +48,7 @@ summary: { takeaway: Done., actions: [{ label: Try, at: 1s, actions: [{ do: ${na
     ['reconnect', 'from: e1, oneway: true', 'oneWay'],
   ])('%s with %s is rejected with the suggestion %s', (name, fields, suggestion) => {
     const parsed = parseScenario(write(name, fields));
-    expect('problems' in parsed && parsed.problems[0]?.remedy).toContain(suggestion);
+    expect('problems' in parsed && parsed.problems[0]?.fix).toContain(suggestion);
   });
 });
 
@@ -105,7 +105,7 @@ ${summaryKey}:
   ])('both names of one key are an error (%#)', (text, line, column, path, name) => {
     const message = `"${path.split('.').at(-1)}" is the old name of "${name}", and both are set`;
     expect(readProblems(text)).toEqual([
-      { line, column, path, message, remedy: `keep only "${name}"` },
+      { line, column, path, message, fix: `keep only "${name}"` },
     ]);
   });
 
@@ -119,11 +119,11 @@ ${summaryKey}:
 
   test('a field without indentation is told the key that the author wrote', () => {
     const text = old.replace(/ {2}takeaway.*/s, 'takeaway: Done.\n');
-    expect(readProblems(text)).toMatchObject([{ remedy: `indent it: it belongs to ${summary}` }]);
+    expect(readProblems(text)).toMatchObject([{ fix: `indent it: it belongs to ${summary}` }]);
   });
 
   test('the builder finds warnings and the summary screen under the old keys', () => {
-    const warning = createFinding(['summary', 'find', 'goal'], 'message', 'remedy');
+    const warning = createFinding(['summary', 'find', 'goal'], 'message', 'fix');
     expect(locateFindings(old, [warning])).toMatchObject([
       { line: 11, path: `${summary}.find.goal` },
     ]);

@@ -59,7 +59,7 @@ test('a history can be saved as a file, and the page and the CLI give it the sam
   await expect(page.locator('.check-state')).toHaveText('history.json');
 });
 
-test('problems in any file are reported with a position and a remedy', async ({ page }) => {
+test('problems in any file are reported with a position and a fix', async ({ page }) => {
   await open(page, `#/s/${SCENARIO_ELSE}?t=1s&free=1`);
   await uploadHistory(page, '{\n  "initial": null,\n  "ops": [}\n');
   await expect(page.locator('.check-problems')).toContainText('line 3, column 11');

@@ -66,8 +66,7 @@ export function scenariosPlugin(): Plugin {
         return `${code} export const headStart = import.meta.ROLLUP_FILE_URL_${asset};`;
       }
       const problems = parsed.problems.map(
-        ({ line, column, path, message, remedy }) =>
-          `${line}:${column} ${path}: ${message}; ${remedy}`,
+        ({ line, column, path, message, fix }) => `${line}:${column} ${path}: ${message}; ${fix}`,
       );
       return this.error(`${file}\n${problems.join('\n')}`);
     },

@@ -8,7 +8,7 @@ import {
 import { checkSequential } from '../../src/sim/consistency/checker/sequential';
 import type {
   HistoryOperation,
-  KeyVerdict,
+  KeyCheckResult,
   OperationHistory,
 } from '../../src/sim/consistency/checker/types';
 import { isLinearizable, isSequential } from './bruteForce';
@@ -185,7 +185,7 @@ function toPendingOperation({
 /** Returns a message for each witness that is not a legal order. */
 function findInvalidWitnesses(
   { ops, initial }: OperationHistory,
-  keys: readonly KeyVerdict[],
+  keys: readonly KeyCheckResult[],
 ): string[] {
   return keys.flatMap(({ key, certificate }) => {
     if (certificate.kind !== 'witness') return [];

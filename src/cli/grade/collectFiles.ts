@@ -14,7 +14,7 @@ import { readBytes, type SizeLimit } from '../limits';
 export const FILE_LIMIT: SizeLimit = {
   maxBytes: MAX_FILE_MEGABYTES * 1024 * 1024,
   subject: 'an input of grade',
-  remedy: 'split it',
+  fix: 'split it',
 };
 
 /** A source is a folder, a file, a link, or `-`. The files in `excluded` are left out of folders. */

@@ -169,7 +169,7 @@ function decodeBody(method: Method, body: Buffer, header: string | undefined): u
   // Pass a malformed body on as text, so that the API server reports the error after authorization.
   const isPlain =
     typeof parsed !== 'string' &&
-    parsed.doubts.length === 0 &&
+    parsed.duplicateFields.length === 0 &&
     typeof parsed.value === 'object' &&
     // This error quotes the start of the text.
     (method === 'PATCH' || getTypeMetaError(parsed.value ?? {}) === '');

@@ -1,7 +1,7 @@
 /** Puts the states and guards of the controllers' reconcile machines into words. */
 
 import type { Lang } from '../../i18n/text';
-import type { AskedGuard } from '../../sim/controller-manager/runtime/reconcileRecord';
+import type { EvaluatedGuard } from '../../sim/controller-manager/runtime/reconcileRecord';
 import { attachDetachTexts, attacherTexts } from './attachmentTexts';
 import { signingTexts } from './certificateTexts';
 import { cloudNodeLifecycleTexts, cloudNodeTexts, routeTexts } from './cloudTexts';
@@ -69,7 +69,7 @@ export function getGuardLabel(machine: string, guard: string, lang: Lang): strin
 /** A guard's answer with the values that decided it, such as "3 wanted, 2 exist: create 1." */
 export function describeGuard(
   machine: string,
-  { guard, answer, values }: Pick<AskedGuard, 'guard' | 'answer' | 'values'>,
+  { guard, answer, values }: Pick<EvaluatedGuard, 'guard' | 'answer' | 'values'>,
   lang: Lang,
 ): string {
   const text = findGuardText(machine, guard)?.[answer ? 'yes' : 'no'];

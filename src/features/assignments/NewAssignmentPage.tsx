@@ -71,8 +71,8 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
       const { text, largeFile } = await readIncomingFile(file);
       const parsed = largeFile ? { problems: [createSizeProblem(file.size)] } : parseScenario(text);
       if ('problems' in parsed)
-        for (const { line, column, message, remedy } of parsed.problems.slice(0, 3))
-          found.push(`${file.name}:${line}:${column}: ${message}; ${remedy}`);
+        for (const { line, column, message, fix } of parsed.problems.slice(0, 3))
+          found.push(`${file.name}:${line}:${column}: ${message}; ${fix}`);
       else if (parsed.scenario.lab === undefined) found.push(texts.notLab(file.name));
       else {
         const { title, minutes } = parsed.scenario;

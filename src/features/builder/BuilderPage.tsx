@@ -148,7 +148,7 @@ function DraftEditor({ draft, hasLesson, hasLab }: DraftEditorProps) {
       (isValid ? locateFindings(deferredDraft.text, warnings) : problems)
         .map((finding) => ({
           ...finding,
-          message: `${finding.message}; ${finding.remedy}`,
+          message: `${finding.message}; ${finding.fix}`,
           isWarning: isValid,
         }))
         .sort((a, b) => a.line - b.line),

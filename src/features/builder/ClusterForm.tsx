@@ -328,7 +328,7 @@ function Field({
       candidate.path === path ||
       (formatName !== 'number' && /^[.[]/.test(candidate.path.replace(path, ''))),
   );
-  const remedy = isUnparsable ? labels.formatHint(EXAMPLES[formatName] ?? '') : problem?.remedy;
+  const fix = isUnparsable ? labels.formatHint(EXAMPLES[formatName] ?? '') : problem?.fix;
 
   function onType(text: string): void {
     setPendingInput({ text, isLeft: false, over: displayValue });
@@ -353,8 +353,8 @@ function Field({
           autoCapitalize="off"
           spellCheck={false}
           aria-label={nodeNumber === undefined ? undefined : `${label} ${nodeNumber}`}
-          aria-invalid={remedy !== undefined}
-          aria-describedby={remedy === undefined ? undefined : id}
+          aria-invalid={fix !== undefined}
+          aria-describedby={fix === undefined ? undefined : id}
           title={EXAMPLES[formatName]}
           disabled={displayValue === null}
           placeholder={displayValue === null ? labels.seeYaml : placeholder}
@@ -364,9 +364,9 @@ function Field({
           onKeyDown={({ key }) => key === 'Enter' && commitInput()}
         />
       </label>
-      {remedy !== undefined && (
-        <p id={id} className="bd-remedy">
-          {label}: <span lang={isUnparsable ? undefined : 'en'}>{remedy}</span>
+      {fix !== undefined && (
+        <p id={id} className="bd-fix">
+          {label}: <span lang={isUnparsable ? undefined : 'en'}>{fix}</span>
         </p>
       )}
     </>

@@ -76,10 +76,10 @@ function createPreview(page: Orrery): Preview {
   async function buildRunReport({ run, instant, playback, view }: State): Promise<RunReport> {
     const failure = playback.state === 'broken' ? playback : instant.failure;
     const setting = instant.failure?.excess?.setting?.path.split('.');
-    const remedy = setting ? 'make this time longer' : 'let the run be shorter, or do less in it';
+    const fix = setting ? 'make this time longer' : 'let the run be shorter, or do less in it';
     if (failure !== null)
       return {
-        warnings: [createFinding(setting ?? ['until'], failure.message, remedy)],
+        warnings: [createFinding(setting ?? ['until'], failure.message, fix)],
         answers: [],
       };
     if (run === null) return EMPTY_REPORT;
@@ -197,7 +197,7 @@ export function usePreview(
   const preview = (hasLesson && previews.get(page)) || null;
   // Comments and blank lines do not affect the run.
   const documentJson = useMemo(() => JSON.stringify(parsed?.document), [parsed]);
-  const [lastResult, setLastResult] = useState({ documentJson: '', verdict: EMPTY_REPORT });
+  const [lastResult, setLastResult] = useState({ documentJson: '', conclusion: EMPTY_REPORT });
   const latest = useRef({ read: parsed, onExplore });
   latest.current = { read: parsed, onExplore };
 
@@ -235,7 +235,7 @@ export function usePreview(
     async function show(): Promise<void> {
       const { read: latestDraft } = latest.current;
       const report = latestDraft && (await preview?.show(latestDraft));
-      if (report) setLastResult({ documentJson, verdict: report });
+      if (report) setLastResult({ documentJson, conclusion: report });
     }
     const isFirst = preview.orrery.store.getState().run === null;
     const timer = setTimeout(() => void show(), isFirst ? 0 : DEBOUNCE_MS);
@@ -246,7 +246,7 @@ export function usePreview(
   const hasReport = preview !== null && !isChecking;
   const warnings = useMemo(() => {
     const allWarnings = hasReport
-      ? lastResult.verdict.warnings
+      ? lastResult.conclusion.warnings
       : parsed
         ? collectDocumentWarnings(parsed.scenario, lang)
         : [];
@@ -259,7 +259,7 @@ export function usePreview(
   return {
     preview,
     warnings,
-    answers: (hasReport ? lastResult.verdict : EMPTY_REPORT).answers,
+    answers: (hasReport ? lastResult.conclusion : EMPTY_REPORT).answers,
     isChecking,
   };
 }
@@ -275,7 +275,7 @@ function getSearchGoalWarnings(
     return [];
   } catch (error) {
     if (!(error instanceof SearchRequestError)) throw error;
-    const { problem, remedy } = error.refusal;
-    return [createFinding(['summary', 'find', 'goal'], problem[lang], remedy[lang])];
+    const { problem, fix } = error.refusal;
+    return [createFinding(['summary', 'find', 'goal'], problem[lang], fix[lang])];
   }
 }

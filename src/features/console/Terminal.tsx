@@ -134,7 +134,7 @@ function Screen({ tool }: { tool: ConsoleTool | null }) {
               </div>
               <pre>
                 <span className="tty-error">{`${rejectedLine.message}\n`}</span>
-                {rejectedLine.remedy}
+                {rejectedLine.fix}
               </pre>
             </div>
           )}

@@ -26,7 +26,7 @@ import { consoleTexts } from './consoleTexts';
 interface RejectedLine {
   readonly line: string;
   readonly message: string;
-  readonly remedy: string;
+  readonly fix: string;
 }
 
 /** Console state that is not part of the run. */
@@ -104,16 +104,16 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   if (run === null) return;
   const labels = consoleTexts[view.lang];
   // Lines pasted after a rejected line depend on it, so they are dropped.
-  const refuse = (message: string, remedy: string) =>
+  const refuse = (message: string, fix: string) =>
     consoleStore.setState({
-      rejectedLine: { line: command.slice(0, 500), message, remedy },
+      rejectedLine: { line: command.slice(0, 500), message, fix },
       queuedLines: [],
     });
   if (command === 'clear') return clearTranscript();
   const [, sleepSeconds] = /^sleep +(\d{1,4})$/.exec(command) ?? [];
   if (tool === 'etcdctl' && sleepSeconds !== undefined)
     return advanceTime(orrery, Number(sleepSeconds));
-  if (playback.state === 'broken') return refuse(labels.runFailed, labels.runFailedRemedy);
+  if (playback.state === 'broken') return refuse(labels.runFailed, labels.runFailedFix);
   if (run.input.scenario.cluster.lab !== null) return refuse(labels.noShell, labels.useMenus);
   if (tool === 'etcdctl' && (await needsShell(orrery, line)))
     return executeLine(orrery, toShellLine(line));
@@ -121,9 +121,9 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
     (tool === 'etcdctl' || runsEtcdctl(command)) &&
     orrery.labRules?.allowsAction('etcdctl') === false
   )
-    return refuse(labels.notInLab, labels.notInLabRemedy);
+    return refuse(labels.notInLab, labels.notInLabFix);
   if (command.length > MAX_CHARS.command || (stdin?.length ?? 0) > MAX_CHARS.stdin)
-    return refuse(labels.tooLong, labels.tooLongRemedy);
+    return refuse(labels.tooLong, labels.tooLongFix);
 
   const { scenario, actions } = run.input;
   const knownNames = getKnownNames(
@@ -143,7 +143,7 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
       ? await session.query('commandEnd', { tool, within: Number.MAX_SAFE_INTEGER })
       : undefined;
   if (blockedUntil === null)
-    return refuse(labels.commandStillRunning(last?.line ?? ''), labels.stillRunningRemedy);
+    return refuse(labels.commandStillRunning(last?.line ?? ''), labels.stillRunningFix);
   // An undo or a link has left a command at its editor.
   if (last?.editor !== undefined) {
     await performAction(orrery, { do: 'input', edits: [] });
@@ -168,7 +168,7 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
         };
   // Validate as a link would, so that every action created here can be restored from a link.
   const [finding] = checkAction(action, knownNames, []);
-  if (finding !== undefined) return refuse(finding.message, finding.remedy);
+  if (finding !== undefined) return refuse(finding.message, finding.fix);
   // Future events may reuse the ids of commands that were cleared in another branch.
   consoleStore.setState(({ clearedEventIds }) => ({
     clearedEventIds: clearedEventIds.filter((id) => transcript.some(({ event }) => event === id)),

@@ -29,14 +29,14 @@ const en = {
   more: (count: number) => `${count} more`,
   stdinSummary: (count: number) => `standard input, ${count} lines`,
   commandStillRunning: (line: string) => `${line} has not ended.`,
-  stillRunningRemedy: 'Ctrl+C ends it; ↑ brings this line back.',
+  stillRunningFix: 'Ctrl+C ends it; ↑ brings this line back.',
   notRun: 'not run',
   notInLab: 'This lab gives you no access to etcd.',
-  notInLabRemedy: 'Use kubectl.',
+  notInLabFix: 'Use kubectl.',
   runFailed: 'This run has stopped.',
-  runFailedRemedy: 'Go back to its last good moment first.',
+  runFailedFix: 'Go back to its last good moment first.',
   tooLong: 'This line is too long.',
-  tooLongRemedy: 'Drop large texts on the page as files.',
+  tooLongFix: 'Drop large texts on the page as files.',
 };
 
 const ko: typeof en = {
@@ -68,14 +68,14 @@ const ko: typeof en = {
   more: (count) => `외 ${count}개`,
   stdinSummary: (count) => `표준 입력 ${count}줄`,
   commandStillRunning: (line: string) => `${line} 명령이 아직 끝나지 않았어요.`,
-  stillRunningRemedy: 'Ctrl+C로 끝낸 뒤 ↑로 이 줄을 다시 불러오세요.',
+  stillRunningFix: 'Ctrl+C로 끝낸 뒤 ↑로 이 줄을 다시 불러오세요.',
   notRun: '실행하지 않음',
   notInLab: '이 실습에서는 etcd에 접근할 수 없어요.',
-  notInLabRemedy: 'kubectl을 사용해 주세요.',
+  notInLabFix: 'kubectl을 사용해 주세요.',
   runFailed: '이 실행은 멈췄어요.',
-  runFailedRemedy: '먼저 마지막으로 정상이던 순간으로 돌아가세요.',
+  runFailedFix: '먼저 마지막으로 정상이던 순간으로 돌아가세요.',
   tooLong: '줄이 너무 길어요.',
-  tooLongRemedy: '큰 텍스트는 파일로 페이지에 끌어다 놓으세요.',
+  tooLongFix: '큰 텍스트는 파일로 페이지에 끌어다 놓으세요.',
 };
 
 export const consoleTexts = { en, ko };

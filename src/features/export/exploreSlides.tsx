@@ -94,7 +94,7 @@ async function renderOffscreenPanels(
  * Returns the verdicts and scores that the scheduler board would show now, or null if no pod has
  * been attempted.
  */
-export async function readSchedulerVerdicts(orrery: Orrery, job: ExportJob): Promise<Rows | null> {
+export async function readFilterResults(orrery: Orrery, job: ExportJob): Promise<Rows | null> {
   const store = cloneStore(orrery.store.getState());
   store.setState(({ place, view }) => ({
     place: place.page === 'stage' ? { ...place, panels: ['scheduler'] } : place,

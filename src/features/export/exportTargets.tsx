@@ -173,9 +173,9 @@ export function getPanelTargets(
 /** The current Kubernetes state, regardless of which panel is open. */
 export function getClusterTargets(orrery: Orrery, lang: Lang): ExportTarget[] {
   const labels = exportTexts[lang];
-  async function getVerdictRows(job: ExportJob): Promise<Rows> {
-    const rows = await (await loadExploreSlides()).readSchedulerVerdicts(orrery, job);
-    if (rows === null) throw new Error(labels.noVerdicts);
+  async function getFilterResultRows(job: ExportJob): Promise<Rows> {
+    const rows = await (await loadExploreSlides()).readFilterResults(orrery, job);
+    if (rows === null) throw new Error(labels.noFilterResults);
     return rows;
   }
   return [
@@ -186,7 +186,11 @@ export function getClusterTargets(orrery: Orrery, lang: Lang): ExportTarget[] {
         async () => (await orrery.session.query('schedulingSheets', {}))[name],
       ),
     })),
-    { title: labels.verdicts, name: 'verdicts', files: createTableExporters(getVerdictRows) },
+    {
+      title: labels.filterResults,
+      name: 'verdicts',
+      files: createTableExporters(getFilterResultRows),
+    },
   ];
 }
 

@@ -27,8 +27,8 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
   const [otherSeed] = useState(() => findUnusedSeed(opened));
   useEffect(() => {
     if (takesFocus) root.current?.focus({ preventScroll: true });
-    const verdict = root.current?.parentElement?.querySelector<HTMLElement>('.labs-goals');
-    const top = (takesFocus ? root.current : verdict)?.offsetTop ?? 0;
+    const conclusion = root.current?.parentElement?.querySelector<HTMLElement>('.labs-goals');
+    const top = (takesFocus ? root.current : conclusion)?.offsetTop ?? 0;
     root.current?.closest('.workspace-task')?.scrollTo({ top: top - 8 });
   }, [takesFocus]);
   const next = source.kind === 'lab' ? findNextLab(source.id) : undefined;

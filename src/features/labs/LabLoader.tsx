@@ -67,9 +67,9 @@ export function LabLoader({ source, load, children }: Props) {
           <>
             <h1>{texts.invalid}</h1>
             <ul lang="en">
-              {load.findings.map(({ path, message, remedy }) => (
+              {load.findings.map(({ path, message, fix }) => (
                 <li key={formatPath(path) + message}>
-                  <code>{formatPath(path)}</code> {message}; {remedy}
+                  <code>{formatPath(path)}</code> {message}; {fix}
                 </li>
               ))}
             </ul>

@@ -235,7 +235,7 @@ function ActionForm({ lab, entry, names, onSubmit }: ActionFormProps) {
       </button>
       {problem !== undefined && (
         <p role="alert" lang="en">
-          {problem.message}; {problem.remedy}
+          {problem.message}; {problem.fix}
         </p>
       )}
     </form>

@@ -74,7 +74,7 @@ export function readDraft(
     ? checkAction(action, getKnownNames(scenario.cluster, earlier), [])
     : toFindings(actionSchema, parsed.issues);
   if (finding !== undefined)
-    return { problem: `${finding.path[0] ?? 'do'}: ${finding.message}; ${finding.remedy}` };
+    return { problem: `${finding.path[0] ?? 'do'}: ${finding.message}; ${finding.fix}` };
   return isActionAllowed(lab, action)
     ? { action }
     : { problem: 'this task does not allow these values; use those that its text names' };

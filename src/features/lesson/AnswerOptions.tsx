@@ -40,7 +40,7 @@ export function AnswerOptions(props: Props) {
   return (
     <>
       {activeQuestion.state === 'open' && (
-        <PreviousVerdict index={activeQuestion.index - 1} aside={props.aside} />
+        <PreviousFeedback index={activeQuestion.index - 1} aside={props.aside} />
       )}
       <AnchoredOptions key={activeQuestion.index} activeQuestion={activeQuestion} {...props} />
     </>
@@ -51,7 +51,7 @@ export function AnswerOptions(props: Props) {
  * A step that answers one question and asks the next keeps the verdict visible, because its
  * animation is too short to read it.
  */
-function PreviousVerdict({ index, aside }: { index: number; aside: LessonAreas['aside'] }) {
+function PreviousFeedback({ index, aside }: { index: number; aside: LessonAreas['aside'] }) {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const question = getFigureQuestion(
@@ -72,14 +72,14 @@ function PreviousVerdict({ index, aside }: { index: number; aside: LessonAreas['
   if (chosenOption === undefined) return null;
   const isCorrect = isCorrectGuess(guess, answer);
   const { yourGuess, correctAnswer } = lessonTexts[lang];
-  const verdictText = `${chosenOption.text} (${yourGuess}): ${isCorrect ? correctAnswer : (chosenOption.explanation ?? '')}`;
+  const feedbackText = `${chosenOption.text} (${yourGuess}): ${isCorrect ? correctAnswer : (chosenOption.explanation ?? '')}`;
   return (
     <p className="earlier-guess" lang={lang} style={{ left: aside.x, width: aside.width }}>
       <b data-right={isCorrect} aria-hidden="true">
         {isCorrect ? '✓' : '✗'}
       </b>{' '}
       <InlineNarration
-        segments={renderNarration(verdictText, { ...stepFacts, ...answer.facts }, lang)}
+        segments={renderNarration(feedbackText, { ...stepFacts, ...answer.facts }, lang)}
         lang={lang}
       />
     </p>

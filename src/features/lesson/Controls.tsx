@@ -70,12 +70,12 @@ function StepProgress() {
  */
 function useIsLate(): boolean {
   const shownStep = useLessonPlaybackState((playback) => playback.step);
-  const isAwaitingVerdict = useLessonPlaybackState(
-    (playback) => playback.awaitingVerdictAt === playback.step,
+  const isAwaitingFeedback = useLessonPlaybackState(
+    (playback) => playback.awaitingFeedbackAt === playback.step,
   );
   const isBehind =
     useOrreryState(({ place }) => place.page === 'lesson' && place.step !== shownStep) ||
-    isAwaitingVerdict;
+    isAwaitingFeedback;
   const [isLate, setLate] = useState(false);
   useEffect(() => {
     if (!isBehind) return;

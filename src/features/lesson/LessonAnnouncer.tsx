@@ -68,7 +68,7 @@ export default function LessonAnnouncer() {
       // Describe the figure once per step; later selections are announced by their cards.
       picture ||= describeFigureChanges(names, before, lang);
       const parts = [
-        describeVerdict(container, lang),
+        describeFeedback(container, lang),
         picture,
         describeOptions(container, lang),
         describeSummary(container),
@@ -208,7 +208,7 @@ function describeSummary(stage: Element): string {
   return joinSentences(queryAll(stage, '.lesson-summary h2').map(getAccessibleName));
 }
 
-function describeVerdict(stage: Element, lang: Lang): string {
+function describeFeedback(stage: Element, lang: Lang): string {
   const { right, wrong } = announcerTexts[lang];
   const earlier = stage.querySelector('.earlier-guess');
   if (earlier !== null) {

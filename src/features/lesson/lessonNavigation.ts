@@ -83,14 +83,14 @@ export function createLessonNavigation(
   const queriedGuesses = new WeakSet<object>();
 
   /** Returns whether the previous step's guess still needs its verdict, and if so requests it. */
-  function awaitVerdict(step: number): boolean {
+  function awaitFeedback(step: number): boolean {
     const guess = store.getState().guesses[step - 1];
     if (guess?.state !== 'guessed' || guess.answer !== null || queriedGuesses.has(guess))
       return false;
-    playbackStore.setState({ awaitingVerdictAt: step });
+    playbackStore.setState({ awaitingFeedbackAt: step });
     void fetchAnswer(store, session, step - 1).then(() => {
       queriedGuesses.add(guess);
-      playbackStore.setState({ awaitingVerdictAt: null });
+      playbackStore.setState({ awaitingFeedbackAt: null });
     });
     return true;
   }
@@ -102,12 +102,12 @@ export function createLessonNavigation(
       // Ignore Next until the requested step has appeared, so that extra presses do not skip steps.
       if (shownStep !== step) return;
       const lessonStep = getScenario()?.lesson[step];
-      const isAwaitingVerdict = lessonStep !== undefined && awaitVerdict(step);
+      const isAwaitingFeedback = lessonStep !== undefined && awaitFeedback(step);
       const isAnswer =
         lessonStep !== undefined && getFigureQuestion(getScenario()?.lesson[step - 1]) !== null;
       const hasPendingReveal = isAnswer || getFigureQuestion(lessonStep) !== null;
       // Next first finishes the animation if it ends in a question, an answer or a verdict.
-      if (isAwaitingVerdict || (hasPendingReveal && state !== 'over')) lessonPlayback.finish();
+      if (isAwaitingFeedback || (hasPendingReveal && state !== 'over')) lessonPlayback.finish();
       else if (isAtPartEdge(store.getState(), 1)) moveInTalk(orrery, 1);
       else showStep(step + 1);
     },

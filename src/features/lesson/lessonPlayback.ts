@@ -16,7 +16,7 @@ export interface LessonPlaybackState {
   readonly sceneFrame: SceneFrame | null;
   readonly state: 'coming' | 'playing' | 'paused' | 'over';
   /** The step that Next cannot leave until the previous guess has been checked. */
-  readonly awaitingVerdictAt?: number | null;
+  readonly awaitingFeedbackAt?: number | null;
   /**
    * The what-if shown in place of the step: the member to stop, or the index of a challenge button.
    */

@@ -103,7 +103,7 @@ export function FileEditor({ file, saved, onDone }: FileEditorProps) {
             {isTooLarge && <b className="manifest-error">{labels.fileTooLarge}</b>}
             {findings.length > 0 ? <b>{labels.invalidYaml}</b> : checked && labels.validYaml}
           </p>
-          <Findings verdict={{ findings }} onGo={({ line }) => editor.current?.goTo(line)} />
+          <Findings report={{ findings }} onGo={({ line }) => editor.current?.goTo(line)} />
         </section>
       </div>
       <footer>

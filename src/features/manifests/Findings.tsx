@@ -2,7 +2,7 @@ import type { CodeProblem } from '../../components/YamlEditor';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import type { ManifestFinding } from './documents';
-import type { DryRunVerdict } from './dryRun';
+import type { DryRunReport } from './dryRun';
 import { explainMistake } from './explainMistake';
 import { manifestTexts } from './manifestTexts';
 
@@ -11,15 +11,15 @@ const MAX_LISTED_ACCEPTED = 50;
 
 /** Lists errors first, each linked to its line, then kubectl's output and the diffs. */
 export function Findings({
-  verdict,
+  report,
   onGo,
 }: {
-  verdict: Pick<DryRunVerdict, 'findings'> & Partial<DryRunVerdict>;
+  report: Pick<DryRunReport, 'findings'> & Partial<DryRunReport>;
   onGo: (cursorTarget: { file: string; line: number }) => void;
 }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = manifestTexts[lang];
-  const { findings, accepted = [], noResponseReason, files = [] } = verdict;
+  const { findings, accepted = [], noResponseReason, files = [] } = report;
   const acceptedOutputs = [...accepted].flatMap(([{ file, line }, outcome]) =>
     outcome?.output ? { file, line, ...outcome } : [],
   );

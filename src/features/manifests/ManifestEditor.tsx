@@ -18,7 +18,7 @@ import {
   type ManifestFile,
   readManifestFiles,
 } from './documents';
-import { type DryRunProgress, type DryRunVerdict, runDryRun, useDryRun } from './dryRun';
+import { type DryRunProgress, type DryRunReport, runDryRun, useDryRun } from './dryRun';
 import { Findings, toCodeProblem } from './Findings';
 import { getCompletions, getHoverInfo } from './fieldHelp';
 import { canPickFolder } from './folderPicker';
@@ -299,19 +299,19 @@ function ManifestEditor({
   /** The text for which Ctrl+Enter was pressed before validation finished. */
   const [submittedText, setSubmittedText] = useState<string | null>(null);
   const isTooLarge = drafts.reduce((sum, { text }) => sum + text.length, 0) > MAX_MANIFEST_CHARS;
-  const { verdict, progress } = useDryRun(drafts, line, canceledDrafts !== drafts && !isTooLarge);
+  const { report, progress } = useDryRun(drafts, line, canceledDrafts !== drafts && !isTooLarge);
   const draft =
     drafts.find(({ name }) => name === cursorTarget.file) ?? (drafts[0] as ManifestDraft); // There is always at least one draft.
   const problems = useMemo(
     () =>
-      verdict?.findings
+      report?.findings
         .filter(({ file }) => file === draft.name)
         .map((finding) => toCodeProblem(finding, lang)) ?? [],
-    [verdict, draft.name, lang],
+    [report, draft.name, lang],
   );
-  const errors = verdict?.findings.filter(({ isWarning }) => !isWarning) ?? [];
-  const isValidated = verdict?.files === drafts && progress === null;
-  const canSend = isValidated && verdict.accepted.size > 0 && obstacle === 'none';
+  const errors = report?.findings.filter(({ isWarning }) => !isWarning) ?? [];
+  const isValidated = report?.files === drafts && progress === null;
+  const canSend = isValidated && report.accepted.size > 0 && obstacle === 'none';
   useEffect(() => {
     if (cursorTarget.line !== undefined) editor.current?.goTo(cursorTarget.line);
   }, [cursorTarget]);
@@ -335,13 +335,13 @@ function ManifestEditor({
 
   async function send(): Promise<void> {
     if (!canSend) return;
-    const { docs, accepted } = verdict;
+    const { docs, accepted } = report;
     const action =
       line === undefined
         ? createApplyAction(drafts, docs, new Set(accepted.keys()))
         : ({ do: 'kubectl', command: line, stdin: draft.text } as const);
     // Accepted manifests are now in the run; only rejected ones still count as edits.
-    if (verdict.noResponseReason === null)
+    if (report.noResponseReason === null)
       savedDrafts.set(
         line ?? '',
         drafts.map((fileDraft) => ({
@@ -434,17 +434,17 @@ function ManifestEditor({
           ) : progress !== null ? (
             <ValidationProgress progress={progress} onCancel={() => setCanceledDrafts(drafts)} />
           ) : (
-            verdict !== null && (
+            report !== null && (
               <p role="status">
-                <b>{summarizeVerdict(verdict, labels, line !== undefined)}</b>
+                <b>{summarizeReport(report, labels, line !== undefined)}</b>
               </p>
             )
           )}
-          {obstacle === 'none' && (verdict?.durationMicros ?? 0) > remainingMicros && (
+          {obstacle === 'none' && (report?.durationMicros ?? 0) > remainingMicros && (
             <p role="alert">{labels.runEndsTooSoon}</p>
           )}
           {note !== '' && <p className="hint-text">{note}</p>}
-          {verdict !== null && <Findings verdict={verdict} onGo={setCursorTarget} />}
+          {report !== null && <Findings report={report} onGo={setCursorTarget} />}
         </section>
       </div>
       <footer>
@@ -459,8 +459,8 @@ function ManifestEditor({
         >
           {line !== undefined
             ? labels.save
-            : errors.length > 0 && verdict?.accepted.size
-              ? labels.applySome(verdict.accepted.size)
+            : errors.length > 0 && report?.accepted.size
+              ? labels.applySome(report.accepted.size)
               : labels.apply}
         </button>
       </footer>
@@ -468,8 +468,8 @@ function ManifestEditor({
   );
 }
 
-function summarizeVerdict(
-  { docs, accepted, noResponseReason }: DryRunVerdict,
+function summarizeReport(
+  { docs, accepted, noResponseReason }: DryRunReport,
   labels: (typeof manifestTexts)['en'],
   isEdit: boolean,
 ): string {

@@ -80,7 +80,7 @@ export async function runDryRun(
   return result;
 }
 
-export interface DryRunVerdict {
+export interface DryRunReport {
   readonly files: readonly ManifestFile[];
   readonly docs: readonly ManifestDocument[];
   readonly findings: readonly ManifestFinding[];
@@ -112,7 +112,7 @@ export function useDryRun(
 ) {
   const { session } = useOrrery();
   const momentKey = useMomentKey();
-  const [verdict, setVerdict] = useState<DryRunVerdict | null>(null);
+  const [report, setReport] = useState<DryRunReport | null>(null);
   const [progress, setProgress] = useState<DryRunProgress | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the response depends on the cursor
   useEffect(() => {
@@ -120,7 +120,7 @@ export function useDryRun(
     const controller = new AbortController();
     const { signal } = controller;
     setProgress({ stage: 'reading', done: 0, total: 0 });
-    async function validate(): Promise<DryRunVerdict> {
+    async function validate(): Promise<DryRunReport> {
       const docs = await parseInWorker(texts, signal, (done) =>
         setProgress({ stage: 'reading', done, total: 0 }),
       );
@@ -160,8 +160,8 @@ export function useDryRun(
       };
     }
     const timer = setTimeout(async () => {
-      const nextVerdict = await validate().catch(
-        (error: Error): DryRunVerdict => ({
+      const nextReport = await validate().catch(
+        (error: Error): DryRunReport => ({
           files: texts,
           docs: [],
           findings: [],
@@ -171,7 +171,7 @@ export function useDryRun(
         }),
       );
       if (signal.aborted) return;
-      setVerdict(nextVerdict);
+      setReport(nextReport);
       setProgress(null);
     }, DEBOUNCE_MS);
     return () => {
@@ -180,5 +180,5 @@ export function useDryRun(
       setProgress(null);
     };
   }, [session, texts, line, isEnabled, momentKey]);
-  return { verdict, progress };
+  return { report, progress };
 }

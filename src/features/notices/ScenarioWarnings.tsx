@@ -93,11 +93,9 @@ export default function ScenarioWarnings() {
 async function formatFindings(findings: readonly Finding[], source: string): Promise<string[]> {
   if (findings.length === 0) return [];
   if (source === '')
-    return findings.map(
-      ({ path, message, remedy }) => `${formatPath(path)}: ${message}; ${remedy}`,
-    );
+    return findings.map(({ path, message, fix }) => `${formatPath(path)}: ${message}; ${fix}`);
   const { locateFindings } = await loadYamlParser();
   return locateFindings(source, findings).map(
-    ({ line, column, path, message, remedy }) => `${line}:${column} ${path}: ${message}; ${remedy}`,
+    ({ line, column, path, message, fix }) => `${line}:${column} ${path}: ${message}; ${fix}`,
   );
 }

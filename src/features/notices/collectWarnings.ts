@@ -13,11 +13,11 @@ export const BARE_PACKETS_HINT = {
   en: {
     message:
       'this lesson works if lost messages are not retransmitted, as in earlier versions of Orrery',
-    remedy: 'add "raw: true" to run it that way',
+    fix: 'add "raw: true" to run it that way',
   },
   ko: {
     message: 'Orrery의 이전 버전처럼 유실된 메시지를 재전송하지 않으면 이 레슨이 동작해요',
-    remedy: '그렇게 실행하려면 "raw: true"를 추가해 주세요',
+    fix: '그렇게 실행하려면 "raw: true"를 추가해 주세요',
   },
 } as const;
 

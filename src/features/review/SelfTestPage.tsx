@@ -63,7 +63,7 @@ export default function SelfTestPage() {
           {question !== null && (
             <span>
               {question.misses > 0
-                ? labels.askedAgain
+                ? labels.repeatedQuestion
                 : labels.question(test.indexOf(question) + 1, test.length)}
             </span>
           )}

@@ -23,7 +23,7 @@ export function TestQuestionView({ question, choice, onChoose, onContinue }: Pro
   const next = useRef<HTMLButtonElement>(null);
   // The focused button is disabled by a choice, and removed with its question.
   useEffect(() => (choice === null ? heading : next).current?.focus(), [choice]);
-  const getVerdict = (option: string) =>
+  const getFeedback = (option: string) =>
     option === answer ? 'right' : option === choice ? 'wrong' : 'other';
   return (
     <>
@@ -40,7 +40,7 @@ export function TestQuestionView({ question, choice, onChoose, onContinue }: Pro
           <button
             key={option}
             type="button"
-            data-verdict={choice === null ? undefined : getVerdict(option)}
+            data-verdict={choice === null ? undefined : getFeedback(option)}
             disabled={choice !== null}
             onClick={() => onChoose(option)}
           >

@@ -59,7 +59,7 @@ function orderEvenly(questions: readonly Question[], random: () => number): Ques
       list.filter((question) => getKey(question) === key),
     );
   const interleave = (groups: readonly Question[][]) =>
-    groups.flat().flatMap((_, turn) => groups.flatMap((list) => list[turn] ?? []));
+    groups.flat().flatMap((_, round) => groups.flatMap((list) => list[round] ?? []));
   const orderTopic = (list: readonly Question[]) => interleave(group(list, ({ answer }) => answer));
   const lessons = group(shuffle(questions, random), ({ topic }) => topic.lesson);
   return interleave(

@@ -229,12 +229,12 @@ function useCurrentDocument(isEnabled: boolean): PlainDocument | 'coming' | 'fai
   return document;
 }
 
-function ProblemMessage({ problem, remedy }: SearchProblem) {
+function ProblemMessage({ problem, fix }: SearchProblem) {
   const lang = useOrreryState(({ view }) => view.lang);
   return (
     <p>
       <b>{problem[lang]}</b>
-      {remedy[lang] !== '' && `${lang === 'ko' ? ' —' : ';'} ${remedy[lang]}`}
+      {fix[lang] !== '' && `${lang === 'ko' ? ' —' : ';'} ${fix[lang]}`}
     </p>
   );
 }

@@ -163,13 +163,13 @@ function OpenForm({ incoming, onOpened }: { incoming: IncomingInput; onOpened: (
             <b>{labels.cannotOpen(name)}</b>
           </p>
           <ul className="open-dialog-problems">
-            {problems.map(({ line, column, message, remedy }) => (
+            {problems.map(({ line, column, message, fix }) => (
               <li key={`${line} ${column} ${message}`}>
                 <button type="button" className="link" onClick={() => selectPosition(line, column)}>
                   {labels.position(line, column)}
                 </button>{' '}
                 <span lang="en">
-                  {message}; {remedy}
+                  {message}; {fix}
                 </span>
               </li>
             ))}
@@ -309,6 +309,6 @@ function isDocument(text: string): boolean {
   return /^\s*["']?(?:apiVersion|kind|metadata)["']?\s*:|^\s*\{/m.test(text);
 }
 
-function createProblem(message: string, remedy: string): OpenResult {
-  return { problems: [{ line: 1, column: 1, message, remedy }] };
+function createProblem(message: string, fix: string): OpenResult {
+  return { problems: [{ line: 1, column: 1, message, fix }] };
 }

@@ -51,7 +51,7 @@ export function QrScreen({ url, caption, onClose, children }: QrScreenProps) {
           {encodedUrl !== '' && <QrCode text={encodedUrl} label={labels.qrLabel(encodedUrl)} />}
           {isTooLong && encodedUrl === '' && (
             <p role="alert">
-              {labels.qrTooLong(formatGroupedNumber(url.length), MAX_QR_CHARS)} {labels.qrRemedy}
+              {labels.qrTooLong(formatGroupedNumber(url.length), MAX_QR_CHARS)} {labels.qrFix}
             </p>
           )}
           {isTooLong && (

@@ -424,10 +424,10 @@ function createBrokenNotice(
 }
 
 function toInvalidProblems(part: string, findings: readonly Finding[]): LinkNoticeProblem[] {
-  return findings.map(({ message, remedy }) => ({
+  return findings.map(({ message, fix }) => ({
     kind: 'invalid',
     part,
-    detail: `${message}; ${remedy}`,
+    detail: `${message}; ${fix}`,
   }));
 }
 

@@ -29,7 +29,7 @@ interface ShareTexts {
   readonly copied: string;
   readonly failed: string;
   readonly qr: string;
-  readonly qrRemedy: string;
+  readonly qrFix: string;
   readonly qrCustomUrl: string;
   readonly qrSearchCaption: string;
   readonly qrLabel: (title: string) => string;
@@ -90,7 +90,7 @@ const en: ShareTexts = {
   copied: 'Copied',
   failed: 'Could not copy: copy it from the field',
   qr: 'QR code',
-  qrRemedy: 'Copy it from Share to your course page, and have that page’s address shown here.',
+  qrFix: 'Copy it from Share to your course page, and have that page’s address shown here.',
   qrCustomUrl: 'Address of your page',
   qrSearchCaption: 'The end of the lesson: search there for this run yourself',
   qrLabel: (title) => `QR code of the link: ${title}`,
@@ -153,7 +153,7 @@ const ko: ShareTexts = {
   copied: '복사했어요',
   failed: '복사하지 못했어요. 입력란에서 직접 복사하세요',
   qr: 'QR 코드',
-  qrRemedy: '공유에서 링크를 복사해 강의 페이지에 올리고, 그 페이지 주소를 여기에 넣으세요.',
+  qrFix: '공유에서 링크를 복사해 강의 페이지에 올리고, 그 페이지 주소를 여기에 넣으세요.',
   qrCustomUrl: '내 페이지 주소',
   qrSearchCaption: '레슨의 끝이에요. 거기서 이 실행을 직접 찾아보세요',
   qrLabel: (title) => `링크의 QR 코드: ${title}`,

@@ -22,7 +22,7 @@ function TooLargeNotice({ failure }: { failure: RunFailure }) {
         {labels.limit(failure.excess.limit)}{' '}
         {setting !== null && (
           <>
-            {labels.remedy} <code>{setting.path}</code>
+            {labels.fix} <code>{setting.path}</code>
           </>
         )}{' '}
         <button type="button" className="link" onClick={() => setDismissed(true)}>

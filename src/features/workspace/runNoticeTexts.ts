@@ -18,7 +18,7 @@ interface RunNoticeTexts {
   /** Names the limit, and what a user can do about it in the page. */
   readonly limit: (limit: ExceededLimit) => string;
   readonly endsAt: (at: string) => string;
-  readonly remedy: string;
+  readonly fix: string;
   readonly restarted: (at: string) => string;
   readonly dismiss: string;
 }
@@ -66,7 +66,7 @@ const en: RunNoticeTexts = {
   limit: (limit) =>
     `It stopped because ${describeLimit(limit)}. A shorter run, a smaller cluster or fewer requests stay within the limit.`,
   endsAt: (at) => `The run ends here, at ${at}.`,
-  remedy: 'Set a longer interval at',
+  fix: 'Set a longer interval at',
   restarted: (at) => `The simulation stopped responding and was restarted. It is back at ${at}.`,
   dismiss: 'Hide this message',
 };
@@ -98,7 +98,7 @@ const ko: RunNoticeTexts = {
     return `${reason}. 실행 시간이나 클러스터 크기, 요청 수를 줄여 주세요.`;
   },
   endsAt: (at) => `그래서 실행은 ${at}에서 끝나요.`,
-  remedy: '더 긴 시간은 여기에 적어요:',
+  fix: '더 긴 시간은 여기에 적어요:',
   restarted: (at) => `시뮬레이션이 응답하지 않아 다시 시작했어요. 전과 같이 ${at}에 있어요.`,
   dismiss: '이 메시지 숨기기',
 };

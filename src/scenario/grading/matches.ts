@@ -70,7 +70,7 @@ export function matchByName(submissions: readonly Submission[]): Map<Submission,
     const owned = new Set(findOwned(group));
     const [owner] = owned;
     const hasRivals = new Set(group.map(getSenderKey).filter(Boolean)).size > 1;
-    const verdicts =
+    const conclusions =
       owner !== undefined && owned.size < group.length
         ? [REASONS.fitsSender(owner.handIn.student, describeSender(owner))]
         : hasRivals
@@ -92,7 +92,7 @@ export function matchByName(submissions: readonly Submission[]): Map<Submission,
           reasons: [
             ...(others.length > 0 ? [REASONS.duplicate(sources)] : []),
             ...(versions.length > 1 ? [REASONS.sameStudent(versions.length)] : []),
-            ...verdicts,
+            ...conclusions,
           ],
         });
       }

@@ -30,8 +30,8 @@ export function readLab(
   scenario: Scenario,
 ): { readonly lab: Lab } | { readonly findings: readonly Finding[] } {
   const context: Context = { scenario, findings: [] };
-  const report = (path: DocumentPath, message: string, remedy: string) =>
-    context.findings.push(createFinding(path, message, remedy));
+  const report = (path: DocumentPath, message: string, fix: string) =>
+    context.findings.push(createFinding(path, message, fix));
   const [variant] = raw.variants;
   const common = { part: raw, path: ['lab'] };
   const own = variant === undefined ? common : { part: variant, path: ['lab', 'variants', 0] };
@@ -182,8 +182,8 @@ function readAllowed(
   }
   const schemas: Readonly<Record<string, v.GenericSchema>> = definition.fields;
   const choices = Object.entries(fields).map(([field, value]) => {
-    const report = (message: string, remedy: string) => {
-      findings.push(createFinding([...path, field], message, remedy));
+    const report = (message: string, fix: string) => {
+      findings.push(createFinding([...path, field], message, fix));
       return [];
     };
     const schema = schemas[field];
@@ -198,10 +198,10 @@ function readAllowed(
     const values = [value].flat().flatMap((item) => {
       const { success, output, issues } = v.safeParse(schema, item);
       if (success && typeof output !== 'object') return [output];
-      const remedy = issues && toFindings(schema, issues)[0]?.remedy;
+      const fix = issues && toFindings(schema, issues)[0]?.fix;
       return report(
         `${JSON.stringify(item)} cannot be a choice of ${field}`,
-        remedy ?? 'restrict only fields that hold a string, a number, true or false',
+        fix ?? 'restrict only fields that hold a string, a number, true or false',
       );
     });
     return [field, values];

@@ -8,7 +8,7 @@ import {
   name,
   positiveDuration,
 } from '../../sim/settings/valueSchemas';
-import { expectationFields, hasComparison, MISSING_COMPARISON_REMEDY } from '../comparisonSchema';
+import { expectationFields, hasComparison, MISSING_COMPARISON_FIX } from '../comparisonSchema';
 
 /** Seeds 1 to 5 cover every variant. */
 export const MAX_VARIANTS = 5;
@@ -26,7 +26,7 @@ const variableName = v.pipe(
 
 const pathCheck = v.pipe(
   v.strictObject(expectationFields),
-  v.check((input) => hasComparison(input), MISSING_COMPARISON_REMEDY),
+  v.check((input) => hasComparison(input), MISSING_COMPARISON_FIX),
 );
 
 const check = v.pipe(
@@ -40,7 +40,7 @@ const check = v.pipe(
       input.anyOf === undefined ? input.path !== undefined : Object.keys(input).length === 1,
     'write either a path with a comparison, or only anyOf',
   ),
-  v.check((input) => input.path === undefined || hasComparison(input), MISSING_COMPARISON_REMEDY),
+  v.check((input) => input.path === undefined || hasComparison(input), MISSING_COMPARISON_FIX),
 );
 const checks = v.optional(v.pipe(v.array(check), v.maxLength(20)), []);
 

@@ -81,8 +81,8 @@ function substitute(
   const fill = (text: string, at: DocumentPath) =>
     text.replace(PLACEHOLDER, (placeholder, name: string) => {
       if (values.has(name)) return String(values.get(name));
-      const remedy = formatSuggestion(name, [...values.keys()]) || 'add it under lab.variables';
-      findings.push(createFinding(at, `there is no variable ${name}`, remedy));
+      const fix = formatSuggestion(name, [...values.keys()]) || 'add it under lab.variables';
+      findings.push(createFinding(at, `there is no variable ${name}`, fix));
       return placeholder;
     });
   // A placeholder that is the whole value keeps the type of a number.

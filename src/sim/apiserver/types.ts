@@ -442,7 +442,7 @@ export interface InFlightRequest {
 export interface ParsedBody {
   readonly value: unknown;
   /** Verbatim warnings about duplicate fields, which strict decoding would reject. */
-  readonly doubts: readonly string[];
+  readonly duplicateFields: readonly string[];
 }
 
 export interface Mutation {

@@ -73,7 +73,7 @@ export function runCommand(
       label: REJECTED_COMMAND_LABEL,
       to: toMemberId(member),
     };
-    finishOperation(ctx, createOperation(ctx, fields), 'failed', `${call.problem}; ${call.remedy}`);
+    finishOperation(ctx, createOperation(ctx, fields), 'failed', `${call.problem}; ${call.fix}`);
     return;
   }
   if (call.exported !== undefined) client.exportedVariables = call.exported;
@@ -132,7 +132,7 @@ function startCall(
     to: hosts.length > 1 ? '' : first,
     completedStepResults: [],
     step: 'ask',
-    asked: [],
+    sentRequests: [],
     sent: 0,
     isExpired: false,
   });
@@ -205,7 +205,7 @@ function resumeCommand(
   const command = {
     ...before,
     completedStepResults: [...before.completedStepResults, ...results],
-    asked: [],
+    sentRequests: [],
   };
   const next = getNextStep(command.call, command.shell, command.completedStepResults);
   if (next.done) endCommand(ctx, command, next.value);
@@ -222,7 +222,7 @@ function performStep(ctx: ClientContext, command: EtcdctlCommand, step: CtlStep)
       return;
     case 'restore': {
       const pending = createCommandRequest(ctx, command, { kv: { op: 'connect' } });
-      saveCommand(ctx, { ...command, step: 'restore', asked: [pending] });
+      saveCommand(ctx, { ...command, step: 'restore', sentRequests: [pending] });
       const body: RestoreBody = { type: 'RESTORE', id: pending.id, client: event.to, ...step.how };
       ctx.effects.push({ kind: 'call', to: toMemberId(step.at), body });
       return;
@@ -346,9 +346,15 @@ function sendStepRequests(
     return;
   }
   const deadline = isAfresh && timeout !== null ? now + timeout : before.deadline;
-  const asked = requests.map((request, i) => createCommandRequest(ctx, before, request, i));
-  saveCommand(ctx, { ...before, step: 'ask', asked, deadline, sent: sent + requests.length });
-  for (const { id } of asked) dispatchRequest(ctx, id);
+  const sentRequests = requests.map((request, i) => createCommandRequest(ctx, before, request, i));
+  saveCommand(ctx, {
+    ...before,
+    step: 'ask',
+    sentRequests,
+    deadline,
+    sent: sent + requests.length,
+  });
+  for (const { id } of sentRequests) dispatchRequest(ctx, id);
   const isLogin =
     requests[0]?.kv.op === 'authLogin' && (timeout !== null || isLongRunning(before.call));
   const remaining = isLogin ? before.call.dialTimeout : deadline && Math.max(0, deadline - now);
@@ -362,7 +368,7 @@ function findOpenRequest(
   id: string,
 ): readonly [EtcdctlCommand, CommandRequest] | null {
   for (const command of client.commands) {
-    const pending = command.asked.find(
+    const pending = command.sentRequests.find(
       (candidate) => candidate.id === id && candidate.lastResponse === null,
     );
     if (pending !== undefined) return [command, pending];
@@ -376,10 +382,10 @@ function updateRequest(
   changes: Partial<CommandRequest>,
   to = command.to,
 ): EtcdctlCommand {
-  const asked = command.asked.map((other) =>
+  const sentRequests = command.sentRequests.map((other) =>
     other === pending ? { ...other, ...changes } : other,
   );
-  const next = { ...command, asked, to };
+  const next = { ...command, sentRequests, to };
   saveCommand(ctx, next);
   return next;
 }
@@ -473,8 +479,8 @@ export function handleCommandResponse(ctx: ClientContext, answer: ResponseBody):
 }
 
 function resumeIfAnswered(ctx: ClientContext, command: EtcdctlCommand): void {
-  const responses = command.asked.flatMap((pending) => pending.lastResponse ?? []);
-  if (responses.length === command.asked.length) resumeCommand(ctx, command, responses);
+  const responses = command.sentRequests.flatMap((pending) => pending.lastResponse ?? []);
+  if (responses.length === command.sentRequests.length) resumeCommand(ctx, command, responses);
 }
 
 /** Fails all unanswered requests with a client-side error. */
@@ -483,7 +489,7 @@ function failOpenRequests(
   command: EtcdctlCommand,
   error: string,
 ): EtcdctlCommand {
-  const asked = command.asked.map((pending) => {
+  const sentRequests = command.sentRequests.map((pending) => {
     const answer: ResponseBody = {
       type: 'Response',
       id: pending.id,
@@ -497,7 +503,7 @@ function failOpenRequests(
       lastResponse: pending.lastResponse ?? { answer, took: ctx.event.at - pending.since },
     };
   });
-  return { ...command, asked };
+  return { ...command, sentRequests };
 }
 
 export function handleCommandTimeout(ctx: ClientContext, number: number): void {
@@ -523,8 +529,8 @@ export function wakeCommand(
 /** Ends all commands. On INT, a command that holds or waits for a lock deletes its key first. */
 export function endCommands(ctx: ClientContext, signal: 'KILL' | 'INT'): void {
   for (const command of ctx.client.commands) {
-    const { step, number, asked } = command;
-    const kv = asked[0]?.kv;
+    const { step, number, sentRequests } = command;
+    const kv = sentRequests[0]?.kv;
     const hasPrinted = ctx.client.waiting.every((operation) => operation.number !== number);
     if (signal === 'INT' && (step === 'watch' || step === 'hold'))
       resumeCommand(ctx, command, 'interrupted');

@@ -66,7 +66,7 @@ export interface EtcdctlCommand {
   readonly completedStepResults: readonly CtlStepResult[];
   /** The step that the command is blocked on. `asked` holds the requests of that step. */
   readonly step: 'ask' | 'restore' | 'watch' | 'hold' | 'sleep';
-  readonly asked: readonly CommandRequest[];
+  readonly sentRequests: readonly CommandRequest[];
   /** Number of requests sent so far. */
   readonly sent: number;
   /** True once the command's lease has expired. */

@@ -360,7 +360,7 @@ export type ComponentModules = Readonly<Record<string, ComponentModule>>;
 export interface RefusedInput {
   readonly path: readonly (string | number)[];
   readonly message: string;
-  readonly remedy: string;
+  readonly fix: string;
   /** The run follows the scenario as written, under an assumption that the model cannot verify. */
   readonly isAssumed?: true;
 }

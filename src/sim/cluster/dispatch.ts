@@ -10,7 +10,7 @@ export type Dispatch = (action: AnyAction, context: ActionContext) => readonly A
 
 export interface ActionValidationError {
   readonly message: string;
-  readonly remedy: string;
+  readonly fix: string;
   /** The invalid field; absent if the combination of fields is invalid. */
   readonly field?: string;
 }

@@ -27,7 +27,7 @@ export interface LaneView extends LaneSpec {
    */
   readonly rows: readonly LabRow[];
   readonly errors: readonly LabError[];
-  readonly verdict: LabVerdict;
+  readonly verdict: LabCheckResult;
   /**
    * For the set workload: the acknowledged elements, and those missing from every running replica.
    * Null without that workload.
@@ -103,7 +103,7 @@ export interface LabError {
 }
 
 /** The checker's result for everything up to `until`. */
-export interface LabVerdict {
+export interface LabCheckResult {
   readonly linearizable: boolean | 'unknown';
   /** Time of the latest check. The checker runs every 250 ms of simulated time. */
   readonly until: number;

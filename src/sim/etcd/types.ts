@@ -246,12 +246,12 @@ export interface MemberState {
    */
   readonly leadElectedAt: Micros | null;
   /** Time of the last message from each peer. */
-  readonly heard: LinkedMap<Micros>;
+  readonly lastMessageAt: LinkedMap<Micros>;
   readonly waiting: readonly PendingRequest[];
   /** Watch streams that clients have opened on this member. */
   readonly watchers: readonly Watcher[];
   /** All watchers have been notified up to this revision. */
-  readonly toldRevision: number;
+  readonly notifiedRevision: number;
   readonly lessor: Lessor;
   /**
    * Set while the database file is being rewritten. Until then nothing is applied and no client is

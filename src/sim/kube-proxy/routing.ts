@@ -32,7 +32,7 @@ export interface ProxyContext extends StepContext<ProxyState> {
   readonly host: KubeletState;
 }
 
-type Verdict =
+type RouteOutcome =
   | { readonly kind: 'forward'; readonly destination: Destination }
   | { readonly kind: 'apiserver' }
   /** The client learns the result at once. */
@@ -40,7 +40,7 @@ type Verdict =
   /** The packets vanish, and the client waits for its timeout. */
   | { readonly kind: 'drop'; readonly reason: RequestReason };
 
-export type Route = Verdict & { readonly service: string; readonly address: string };
+export type Route = RouteOutcome & { readonly service: string; readonly address: string };
 
 /** The address of the console's machine, as pods see it. */
 const OUTSIDE_ADDRESS = '10.0.0.1';
@@ -74,8 +74,8 @@ export function routeRequest(
     }
     ip = pickRandom(ctx, reply.addresses);
   }
-  const verdict = routeAddress(ctx, source, ip, port);
-  return { ...verdict, service: key || (verdict.service ?? ''), address: `${ip}:${port}` };
+  const outcome = routeAddress(ctx, source, ip, port);
+  return { ...outcome, service: key || (outcome.service ?? ''), address: `${ip}:${port}` };
 }
 
 function routeAddress(
@@ -83,7 +83,7 @@ function routeAddress(
   source: RequestSource,
   dialedIp: string,
   port: number,
-): Verdict & { readonly service?: string } {
+): RouteOutcome & { readonly service?: string } {
   if (!isPoweredOn(ctx.host)) return { kind: 'drop', reason: 'hostOff' };
   const isLoopback = dialedIp.startsWith('127.') || dialedIp === '0.0.0.0';
   const ip = isLoopback ? getClientAddress(ctx, source) : dialedIp;
@@ -92,10 +92,10 @@ function routeAddress(
   const match = matchService(getNodeCache(ctx.state), { ip, port, isNodeAddress });
   if (match !== null) {
     const entry = (isNodeAddress && findHost(ctx.entities, owner.node)) || ctx.host;
-    const verdict: Verdict = isPoweredOn(entry)
+    const outcome: RouteOutcome = isPoweredOn(entry)
       ? routeToService(ctx, source, match, entry)
       : { kind: 'drop', reason: 'hostOff' };
-    return { ...verdict, service: getObjectKey(match.service) };
+    return { ...outcome, service: getObjectKey(match.service) };
   }
   if (ip === CLUSTER_DNS_ADDRESS && port === 53)
     return { kind: 'reply', reply: { kind: 'connected' }, reason: 'answered' };
@@ -106,7 +106,7 @@ function routeAddress(
   return forwardTo(owner, ip);
 }
 
-function forwardTo(destination: Destination | null, ip: string): Verdict {
+function forwardTo(destination: Destination | null, ip: string): RouteOutcome {
   if (destination !== null) return { kind: 'forward', destination };
   return isPrivateAddress(ip)
     ? { kind: 'drop', reason: 'noSuchAddress' }
@@ -119,7 +119,7 @@ function routeToService(
   source: RequestSource,
   match: ServiceMatch,
   entry: KubeletState,
-): Verdict {
+): RouteOutcome {
   const { service, port, isExternal } = match;
   if (port === undefined) return { kind: 'drop', reason: 'noSuchPort' };
   if (getObjectKey(service) === 'default/kubernetes') return { kind: 'apiserver' };

@@ -107,7 +107,7 @@ function callProxy(node: string, body: SendRequestBody): Effect {
  * The console's machine has routes only to nodes and load balancers, and a tunnel only to pods. Any
  * other address gets the reply `unsimulated`, for which the console has its own words.
  */
-function enterCluster(body: SendRequestBody, entities: Entities, turn: number): Effect[] {
+function enterCluster(body: SendRequestBody, entities: Entities, requestIndex: number): Effect[] {
   const { source, callback } = body;
   if (body.request.kind === 'hosts') {
     const statuses = listHosts(entities).map((host): HostStatus => {
@@ -131,7 +131,7 @@ function enterCluster(body: SendRequestBody, entities: Entities, turn: number): 
   const hosts = (balancer?.hosts ?? []).flatMap((node) => findHost(entities, node) ?? []);
   const healthy = hosts.filter((host) => isHealthyBackend(entities, host, balancer?.service ?? ''));
   const backends = healthy.length > 0 ? healthy : hosts;
-  const backend = backends[turn % backends.length];
+  const backend = backends[requestIndex % backends.length];
   if (backend !== undefined && nodePort !== undefined) {
     const forwarded = { ...request, host: backend.address, port: nodePort };
     return [callProxy(backend.spec.name, { ...body, request: forwarded })];

@@ -25,7 +25,7 @@ export function findRejectedObjects(
       getFieldErrors(error).map(({ field, message }) => ({
         path: [...basePath, error.task, ...field],
         message,
-        remedy: getRemedy(message),
+        fix: getFix(message),
       })),
     );
   });
@@ -93,7 +93,7 @@ function parseFieldPath(field: string): FieldPath {
   );
 }
 
-function getRemedy(message: string): string {
+function getFix(message: string): string {
   if (/no matches for kind/.test(message))
     return 'remove it, or apply it in the timeline after its CustomResourceDefinition';
   return /unknown field/.test(message)

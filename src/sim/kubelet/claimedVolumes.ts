@@ -45,7 +45,7 @@ export function resolveClaimVolume(
   const toError = (reason: string) => ({ error: `error processing PVC ${key}: ${reason}` });
   const claim = fetchOnce<PersistentVolumeClaim>(ctx, pod, 'persistentvolumeclaims', key);
   if ('error' in claim) return toError(`failed to fetch PVC from API server: ${claim.error}`);
-  if ('asked' in claim) return claim;
+  if ('requestedAt' in claim) return claim;
   const { volumeName } = claim.spec;
   if (claim.metadata.deletionTimestamp !== undefined) return toError('PVC is being deleted');
   if (claim.status?.phase !== 'Bound') return toError('PVC is not bound');
@@ -78,8 +78,8 @@ function fetchOnce<O extends KubeObject>(
     { method: 'GET', path: buildApiPath({ apiVersion: 'v1', resource }, { namespace, name }) },
     what,
   );
-  storeFetched(ctx, fetchKey, { asked: ctx.now });
-  return { asked: ctx.now };
+  storeFetched(ctx, fetchKey, { requestedAt: ctx.now });
+  return { requestedAt: ctx.now };
 }
 
 function storeFetched(ctx: KubeletContext, fetchKey: string, result: Fetched): void {

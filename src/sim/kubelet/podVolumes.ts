@@ -198,10 +198,10 @@ export function mountVolumes(ctx: KubeletContext, pod: Pod): Micros | null {
     .filter((claimUse) => volumes.some(({ name }) => name === claimUse.volume))
     .map((claimUse) => ({ name: claimUse.volume, ...resolveClaimVolume(ctx, pod, claimUse) }));
   for (const item of claimVolumes)
-    if ('asked' in item)
+    if ('requestedAt' in item)
       return (
         now +
-        (now < item.asked + WATCH_SYNC_TIMEOUT_MICROS
+        (now < item.requestedAt + WATCH_SYNC_TIMEOUT_MICROS
           ? RECONCILE_PERIOD_MICROS
           : WATCH_SYNC_TIMEOUT_MICROS)
       );

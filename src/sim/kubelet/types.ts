@@ -539,4 +539,4 @@ export type Fetched<O = KubeObject> =
   | O
   | { readonly error: string }
   /** Requested at this time, with no response from the API server yet. */
-  | { readonly asked: Micros };
+  | { readonly requestedAt: Micros };

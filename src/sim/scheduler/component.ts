@@ -122,8 +122,8 @@ function getPointsByNode(scores: readonly NodeScore[]) {
 function validateExpression(source: unknown, path: RefusedInput['path']): RefusedInput[] {
   const result = typeof source === 'string' ? compileExpression(source) : null;
   if (result === null || typeof result === 'function') return [];
-  const remedy = 'fix the expression; every pod that it has to score stays Pending';
-  return [{ path: [...path, 'expression'], message: result.message, remedy }];
+  const fix = 'fix the expression; every pod that it has to score stays Pending';
+  return [{ path: [...path, 'expression'], message: result.message, fix }];
 }
 
 function createInitialState(name: string, kube: KubeSpec, seed: number): SchedulerState {

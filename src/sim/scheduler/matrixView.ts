@@ -128,14 +128,14 @@ export function rankNodes({
  * `wouldRefuse`: the filter rejects the node, but the scheduler stopped earlier. `notRun`: an
  * earlier filter rejected the node.
  */
-export type FilterVerdict = 'passed' | 'refused' | 'wouldRefuse' | 'notRun' | 'skipped' | 'unasked';
+export type FilterOutcome = 'passed' | 'refused' | 'wouldRefuse' | 'notRun' | 'skipped' | 'unasked';
 
 /** Returns the result of the filter at `column` for a node. */
-export function getFilterVerdict(
+export function getFilterOutcome(
   { filters, refused }: MatrixView,
   row: MatrixRow,
   column: number,
-): FilterVerdict {
+): FilterOutcome {
   const { plugin, isSkipped } = filters[column] ?? {};
   const decidingPlugin = (refused ?? (row.wasAsked ? row.refusals[0] : undefined))?.plugin;
   if (plugin === decidingPlugin) return 'refused';

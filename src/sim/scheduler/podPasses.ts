@@ -4,7 +4,7 @@
  */
 
 import type { RunHistory } from '../cluster/contract';
-import type { AskedGuard, GuardValues } from '../controller-manager/runtime/reconcileRecord';
+import type { EvaluatedGuard, GuardValues } from '../controller-manager/runtime/reconcileRecord';
 import type { EventId, Micros, SimEvent } from '../kernel/types';
 import { type ApiResponse, getObjectKey } from '../kube/api';
 import { isLeading } from '../kube/client/leaderElection';
@@ -26,7 +26,7 @@ export interface PodPass {
 interface Choice {
   readonly event: EventId;
   readonly state: string;
-  readonly guards: readonly AskedGuard[];
+  readonly guards: readonly EvaluatedGuard[];
   readonly taken: { readonly id: string; readonly target: string } | null;
 }
 

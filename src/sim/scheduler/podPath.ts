@@ -1,7 +1,7 @@
 /** Builds the path of a pod's latest scheduling attempt, or of its latest stay in the queue. */
 
 import type { QueryContext } from '../cluster/contract';
-import type { AskedGuard, StateVisit } from '../controller-manager/runtime/reconcileRecord';
+import type { EvaluatedGuard, StateVisit } from '../controller-manager/runtime/reconcileRecord';
 import { measureCacheLag } from '../controller-manager/view-models/laneViews';
 import { getNewestStore, listMembers } from '../etcd/members';
 import {
@@ -102,7 +102,7 @@ function toChartPass(
 ): ChartPass {
   const visits: StateVisit[] = [];
   let state = choices[0]?.state ?? '';
-  let guards: AskedGuard[] = [];
+  let guards: EvaluatedGuard[] = [];
   const endVisit = (transition: string | null) => {
     const calls = requests
       .filter(({ event, visit }) => event < step && visit === visits.length)

@@ -121,8 +121,8 @@ export function validateProfile(profile: ProfileConfig): ConfigError[] {
       validateEnabledPlugins(point, profile.plugins?.[point]?.enabled ?? []),
     ),
   );
-  const addError = (message: string, remedy: string) =>
-    errors.push({ path: ['plugins'], message, remedy });
+  const addError = (message: string, fix: string) =>
+    errors.push({ path: ['plugins'], message, fix });
   const profileSuffix = `for profile with scheduler name "${getSchedulerName(profile)}"`;
   if (getNamesAt('queueSort').length === 0)
     addError(
@@ -175,10 +175,10 @@ function validateEnabledPlugins(
         ? EXTENSION_POINTS.find((candidate) => getPluginNamesForPoint(candidate).includes(name))
         : point;
     const kind = `${reportedPoint?.replace(/^./, (first) => first.toUpperCase())}Plugin`;
-    const createError = (problem: string, remedy: string) => ({
+    const createError = (problem: string, fix: string) => ({
       path: [i, 'name'],
       message: `plugin "${name}" ${problem}`,
-      remedy,
+      fix,
     });
     if (!supported.includes(name))
       return createError(

@@ -97,7 +97,7 @@ export function getScoreExpression(profile: ProfileConfig): string | undefined {
 export interface ConfigError {
   readonly path: readonly (string | number)[];
   readonly message: string;
-  readonly remedy: string;
+  readonly fix: string;
 }
 
 export function prefixErrorPaths(
@@ -111,11 +111,11 @@ export function prefixErrorPaths(
 export function findDuplicates(
   names: readonly string[],
   field: string,
-  remedy: string,
+  fix: string,
 ): ConfigError[] {
   return names.flatMap((name, i) =>
     names.indexOf(name) === i
       ? []
-      : { path: [i, field], message: `Duplicate value: "${name}"`, remedy },
+      : { path: [i, field], message: `Duplicate value: "${name}"`, fix },
   );
 }

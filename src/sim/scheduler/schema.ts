@@ -150,8 +150,8 @@ export function validateSchedulers(raw: RawScheduler, processes: readonly string
       other.name === PRIMARY_SCHEDULER ||
       getReplicaNames(other.name, other.replicas).some(isTaken)
     ) {
-      const remedy = 'give it a unique name, such as my-scheduler';
-      errors.push({ path: ['name'], message: `the name ${other.name} is already in use`, remedy });
+      const fix = 'give it a unique name, such as my-scheduler';
+      errors.push({ path: ['name'], message: `the name ${other.name} is already in use`, fix });
     }
     return prefixErrorPaths(['others', i], errors);
   });
@@ -160,10 +160,10 @@ export function validateSchedulers(raw: RawScheduler, processes: readonly string
 
 function validateProcess(raw: RawProcess): ConfigError[] {
   const { profiles } = compileConfiguration(raw);
-  const nameRemedy = 'give each profile a unique schedulerName';
+  const nameFix = 'give each profile a unique schedulerName';
   const nameless = raw.profiles.flatMap(({ schedulerName }, i) =>
     schedulerName === undefined && profiles.length > 1
-      ? { path: [i], message: '"schedulerName" is missing', remedy: nameRemedy }
+      ? { path: [i], message: '"schedulerName" is missing', fix: nameFix }
       : [],
   );
   const errors = prefixErrorPaths(
@@ -171,7 +171,7 @@ function validateProcess(raw: RawProcess): ConfigError[] {
     [
       ...(nameless.length > 0
         ? nameless
-        : findDuplicates(profiles.map(getSchedulerName), 'schedulerName', nameRemedy)),
+        : findDuplicates(profiles.map(getSchedulerName), 'schedulerName', nameFix)),
       ...profiles.flatMap((profileConfig, i) =>
         prefixErrorPaths([i], validateProfile(profileConfig)),
       ),
@@ -181,7 +181,7 @@ function validateProcess(raw: RawProcess): ConfigError[] {
     errors.push({
       path: ['podInitialBackoffSeconds'],
       message: `this is greater than podMaxBackoffSeconds (${raw.podMaxBackoffSeconds})`,
-      remedy: 'decrease this value, or increase podMaxBackoffSeconds',
+      fix: 'decrease this value, or increase podMaxBackoffSeconds',
     });
   return errors;
 }

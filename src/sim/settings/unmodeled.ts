@@ -36,7 +36,7 @@ interface UnmodeledRule {
   readonly unless?: (value: string, kube: KubeSpec | null, parent: unknown) => boolean;
   /** What the message names; absent = the field's value. */
   readonly getSubject?: (parent: unknown) => string;
-  /** Returns the message (what happens in the simulation) and the remedy. */
+  /** Returns the message (what happens in the simulation) and the fix. */
   readonly describe: GapText;
   readonly isAssumed?: true;
 }
@@ -70,8 +70,8 @@ type GapCode =
   | 'runAsNonRoot'
   | 'unknownImage';
 
-/** Returns a gap's message and remedy. */
-export type GapText = (subject: string) => readonly [message: string, remedy: string];
+/** Returns a gap's message and fix. */
+export type GapText = (subject: string) => readonly [message: string, fix: string];
 
 /** Replacements for the English messages, which are the ones that kubectl prints. */
 export type GapTranslations = Readonly<Record<GapCode, GapText>> & ReleaseGapTexts;
@@ -455,8 +455,8 @@ export function findUnmodeledFields(
       );
       return rules.map((rule) => {
         const getText = translations?.[rule.code] ?? rule.describe;
-        const [message, remedy] = getText(rule.getSubject?.(parent) ?? value);
-        return { path, message, remedy, ...(rule.isAssumed && { isAssumed: rule.isAssumed }) };
+        const [message, fix] = getText(rule.getSubject?.(parent) ?? value);
+        return { path, message, fix, ...(rule.isAssumed && { isAssumed: rule.isAssumed }) };
       });
     }),
   );
@@ -484,7 +484,7 @@ function findUnmodeledFlags(
     cloud: CLOUD_FLAGS,
   }[program];
   const warnings: RefusedInput[] = [];
-  const addWarning = (message: string, remedy: string) => warnings.push({ path, message, remedy });
+  const addWarning = (message: string, fix: string) => warnings.push({ path, message, fix });
   const ignoredFlags: string[] = [];
   for (const [name, value] of Object.entries(flags)) {
     if (value === null || knownFlags.includes(name)) continue;

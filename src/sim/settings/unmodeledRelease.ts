@@ -12,23 +12,23 @@ import { FEATURE_GATES, type FeatureGate, RELEASE_CHANGES } from '../kube/releas
 import type { KubeSpec } from './spec';
 
 const RELEASE_GAP_TEXTS = {
-  newerRelease: (version: string): readonly [message: string, remedy: string] => [
+  newerRelease: (version: string): readonly [message: string, fix: string] => [
     `Kubernetes ${version} is newer than the releases that Orrery knows, so it runs as ${formatReleaseVersion(NEWEST_VERSION)}`,
     'later changes are not simulated',
   ],
-  newerEtcd: (version: string, known: string): readonly [message: string, remedy: string] => [
+  newerEtcd: (version: string, known: string): readonly [message: string, fix: string] => [
     `etcd ${version} is newer than the releases that Orrery knows, so it runs as ${known}`,
     'later changes are not simulated',
   ],
-  idleGate: (gate: string): readonly [message: string, remedy: string] => [
+  idleGate: (gate: string): readonly [message: string, fix: string] => [
     `The feature gate ${gate} is not simulated, whether it is on or off`,
     'a real cluster behaves differently with it',
   ],
-  idleFeature: (gate: string): readonly [message: string, remedy: string] => [
+  idleFeature: (gate: string): readonly [message: string, fix: string] => [
     `The feature ${gate} is not simulated, so this has no effect or is rejected`,
     'a real cluster with that feature gate behaves differently',
   ],
-  restartAll: (): readonly [message: string, remedy: string] => [
+  restartAll: (): readonly [message: string, fix: string] => [
     'RestartAllContainers is not simulated, so only the container that exits restarts',
     "a real kubelet restarts all of the pod's containers",
   ],
@@ -93,10 +93,10 @@ export function findReleaseGaps(
   { kube, etcd }: { readonly kube: KubeSpec | null; readonly etcd?: EtcdSpec },
   texts: ReleaseGapTexts = RELEASE_GAP_TEXTS,
 ): RefusedInput[] {
-  const toWarning = ([message, remedy]: readonly [string, string], ...path: string[]) => ({
+  const toWarning = ([message, fix]: readonly [string, string], ...path: string[]) => ({
     path,
     message,
-    remedy,
+    fix,
   });
   const etcdGaps = etcd?.unknownRelease
     ? [toWarning(texts.newerEtcd(etcd.unknownRelease, etcd.release ?? ''), 'etcdVersion')]

@@ -183,7 +183,7 @@ function advance(run: Run, task: Task, frame: NodeFrame): void {
     case 'while':
       if (phase === 0) call(node.condition, true);
       else if (phase === 2) {
-        countTurn(run);
+        countIteration(run);
         frame.status = task.status;
         if (node.update.kind === 'list') call(node.condition, true, 1);
         else call(node.update, true, 0);
@@ -195,7 +195,7 @@ function advance(run: Run, task: Task, frame: NodeFrame): void {
       const value = frame.values[phase];
       if (value === undefined) end(phase === 0 ? 0 : task.status);
       else {
-        countTurn(run);
+        countIteration(run);
         scope.set(node.name, value);
         call(node.body);
       }
@@ -263,11 +263,11 @@ function advance(run: Run, task: Task, frame: NodeFrame): void {
   }
 }
 
-function countTurn({ state, machine }: Run): void {
-  const { loopTurns } = getLimits(machine);
-  state.turns += 1;
-  if (state.turns > loopTurns)
-    throw new LimitError(`more than ${loopTurns} turns of loops in one line`);
+function countIteration({ state, machine }: Run): void {
+  const { loopIterations } = getLimits(machine);
+  state.iterations += 1;
+  if (state.iterations > loopIterations)
+    throw new LimitError(`more than ${loopIterations} turns of loops in one line`);
 }
 
 function isTestTrue(

@@ -15,7 +15,7 @@ export const LIMITS = {
   file: 262_144,
   /** Characters of an input that a command needs in one piece. */
   input: 262_144,
-  loopTurns: Infinity,
+  loopIterations: Infinity,
   /** Characters that a pipe holds before its writer waits. */
   pipe: 8_192,
   /** Characters of all variables, arguments and pipes of a process. */
@@ -38,7 +38,7 @@ const TERMINAL_LIMITS: typeof LIMITS = {
   commandUnits: 8_000_000,
   file: 1_048_576,
   input: 4_194_304,
-  loopTurns: 500,
+  loopIterations: 500,
   memory: 16_777_216,
   disk: 33_554_432,
 };

@@ -35,7 +35,7 @@ export type ShellProcess = Readonly<ProcessState>;
 /** The work of a step of the interpreter, apart from the text that it handles. */
 const STEP_UNITS = 5;
 /** The steps that a task takes before the next one has its turn. */
-const TURN_STEPS = 200;
+const STEPS_PER_TIME_SLICE = 200;
 
 /** Nothing runs before the first `advanceProcess`. */
 export function startProcess(
@@ -83,7 +83,7 @@ export function startProcess(
     nextId: 1,
     random: 0,
     commands: 0,
-    turns: 0,
+    iterations: 0,
     units: 0,
     substituted: {},
     hasTty,
@@ -146,7 +146,7 @@ export function advanceProcess(
       for (const task of [...state.tasks])
         for (
           let i = 0;
-          i < TURN_STEPS && main.exitCode === null && task.exitCode === null;
+          i < STEPS_PER_TIME_SLICE && main.exitCode === null && task.exitCode === null;
           i += 1
         ) {
           if (!stepSafely(run, task)) break;

@@ -145,7 +145,7 @@ export interface ProcessState {
   random: number;
   /** The simple commands and the turns of loops so far. */
   commands: number;
-  turns: number;
+  iterations: number;
   /** The work that counts against the next step's limit. */
   units: number;
   /** The outputs of the latest `<(...)`, by path. */

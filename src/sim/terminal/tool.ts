@@ -53,11 +53,11 @@ export const CLEAR_SCREEN = '\x1b[H\x1b[2J';
 /** How often a command with `-f` looks for new lines. */
 export const FOLLOW_INTERVAL_MICROS = 1_000_000;
 
-const MAX_FOLLOW_TURNS = 2_000;
+const MAX_FOLLOW_POLLS = 2_000;
 
 /** Waits for the next look. A command keeps all that it has read, so it cannot go on forever. */
-export function* pauseFollowing(turn: number): Program {
-  if (turn >= MAX_FOLLOW_TURNS) throw new LimitError(`following a log for more than ${turn} s`);
+export function* pauseFollowing(poll: number): Program {
+  if (poll >= MAX_FOLLOW_POLLS) throw new LimitError(`following a log for more than ${poll} s`);
   yield { kind: 'pause', after: FOLLOW_INTERVAL_MICROS };
 }
 

@@ -36,7 +36,7 @@ export function removeComments(line: string): string {
 
 export interface TypographyProblem {
   readonly problem: string;
-  readonly remedy: string;
+  readonly fix: string;
 }
 
 /**
@@ -50,18 +50,18 @@ export function findTypographyProblem(line: string): TypographyProblem | null {
   if (dash !== undefined)
     return {
       problem: `${dash}${name} has a typographic dash, so it is not read as a flag`,
-      remedy: `write ${name.length === 1 ? '-' : '--'}${name}`,
+      fix: `write ${name.length === 1 ? '-' : '--'}${name}`,
     };
   const [quote] = /(?<=^|[\s=])[“”„‘’]/.exec(unquoted) ?? [];
   if (quote === undefined) return null;
   return {
     problem: `${quote} is a curly quotation mark, which a shell takes as part of the text`,
-    remedy: `write straight ones: ${/[‘’]/.test(quote) ? "'" : '"'}`,
+    fix: `write straight ones: ${/[‘’]/.test(quote) ? "'" : '"'}`,
   };
 }
 
 /** The remark to show after the output of a line that has run: one line, or none. */
 export function getTypographyRemarks(line: string): string[] {
   const found = findTypographyProblem(line);
-  return found === null ? [] : [`Orrery: ${found.problem}; ${found.remedy}`];
+  return found === null ? [] : [`Orrery: ${found.problem}; ${found.fix}`];
 }

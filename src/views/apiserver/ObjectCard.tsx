@@ -195,7 +195,7 @@ function HealthSummary({ details, cardTexts }: { details: ObjectDetails; cardTex
 export function summarizeHealth(
   { object, conditions, conflicts }: ObjectDetails,
   messages: ObjectTexts['health'],
-): readonly [sentence?: string, said?: Condition] {
+): readonly [sentence?: string, reported?: Condition] {
   const matchCondition = (type: string, status: string, sentence: string) => {
     const condition = conditions.find(
       (candidate) => candidate.type === type && candidate.status === status,
@@ -278,11 +278,11 @@ function UnmodeledNotice({ object }: { object: KubeObject }) {
   return (
     <section data-unmodelled>
       <h3>{objectCardTexts[lang].unmodeled}</h3>
-      {notices.map(({ message, remedy }) => (
+      {notices.map(({ message, fix }) => (
         <p key={message}>
           {message}
           {lang === 'ko' ? '. ' : '; '}
-          {remedy}.
+          {fix}.
         </p>
       ))}
     </section>

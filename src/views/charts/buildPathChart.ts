@@ -8,7 +8,7 @@ import {
 import type { GuardText } from '../../explain/reconcile/types';
 import type { Lang } from '../../i18n/text';
 import type {
-  AskedGuard,
+  EvaluatedGuard,
   RecordedCall,
 } from '../../sim/controller-manager/runtime/reconcileRecord';
 import type { ChartPathView } from '../../sim/inspection/chartPathView';
@@ -58,10 +58,11 @@ export function buildPathChart(
         const asked = answers.findLast(({ transition }) => transition === exit);
         const question = `${words.question(guard)}?`;
         const reason = asked && show.has('values') ? words.answer(asked) : '';
-        const verdict = texts.answers[asked === undefined ? 'none' : asked.answer ? 'yes' : 'no'];
+        const conclusion =
+          texts.answers[asked === undefined ? 'none' : asked.answer ? 'yes' : 'no'];
         const label = joinSentences(
           question,
-          verdict,
+          conclusion,
           reason,
           texts.leadsTo(words.state(target).label),
         );
@@ -122,7 +123,7 @@ function getMachineWords({ chart, shape }: ChartPathView, lang: Lang) {
           ? { label: texts.withoutMachine, description: texts.withoutMachineNote }
           : describeState(machine, state, lang),
       question: (guard: string) => getGuardLabel(machine, guard, lang),
-      answer: (asked: AskedGuard) => joinSentences(describeGuard(machine, asked, lang)),
+      answer: (asked: EvaluatedGuard) => joinSentences(describeGuard(machine, asked, lang)),
     };
   const index = lang === 'en' ? 0 : 1;
   const guards: Readonly<Record<string, GuardText<never>>> = SCHEDULER_GUARD_TEXTS;
@@ -132,7 +133,7 @@ function getMachineWords({ chart, shape }: ChartPathView, lang: Lang) {
       return { label: label?.[index] ?? state, description: description?.[index] ?? '' };
     },
     question: (guard: string) => guards[guard]?.label[index] ?? guard,
-    answer: ({ guard, answer, values }: AskedGuard) => {
+    answer: ({ guard, answer, values }: EvaluatedGuard) => {
       const text = guards[guard]?.[answer ? 'yes' : 'no'];
       // The table's type ties each text to the values of its own guard.
       return (typeof text === 'function' ? text(values as never) : text)?.[index] ?? '';

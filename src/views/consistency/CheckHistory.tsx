@@ -9,7 +9,7 @@ import type { HistoryProblem } from '../../sim/consistency/checker/parseHistory'
 import type {
   ClusterEvidence,
   HistoryOperation,
-  KeyVerdict,
+  KeyCheckResult,
   RegisterValue,
 } from '../../sim/consistency/checker/types';
 import { formatMegabytes, MAX_HISTORY_BYTES } from '../../sim/settings/inputLimits';
@@ -116,10 +116,10 @@ function CheckResult({ checkState, texts }: { checkState: CheckState; texts: Che
       </p>
       {problems.length > 0 && (
         <ul className="check-problems">
-          {problems.map(({ path, line, message, remedy }) => (
+          {problems.map(({ path, line, message, fix }) => (
             <li key={`${path} ${message}`}>
               {path !== '' && <code>{line === undefined ? path : `line ${line}: ${path}`}</code>}{' '}
-              {message}; {remedy}
+              {message}; {fix}
             </li>
           ))}
         </ul>
@@ -245,7 +245,7 @@ function KeyResult({
   history,
   texts,
 }: {
-  verdict: KeyVerdict;
+  verdict: KeyCheckResult;
   history: CheckedHistory;
   texts: CheckTexts;
 }) {
@@ -356,7 +356,7 @@ interface CertificateExplanation {
 }
 
 function explainCertificate(
-  { certificate }: KeyVerdict,
+  { certificate }: KeyCheckResult,
   { mentioned }: CheckedHistory,
   texts: CheckTexts,
 ): CertificateExplanation {

@@ -186,7 +186,7 @@ function Ballots({ member }: { member: MemberView }) {
       <ul className="verdicts">
         {member.ballots.map((ballot) => (
           <li key={ballot.from}>
-            <Verdict granted={ballot.granted} />
+            <Outcome granted={ballot.granted} />
             <b>{ballot.from}</b>
             <span>{ballot.because}</span>
           </li>
@@ -196,7 +196,7 @@ function Ballots({ member }: { member: MemberView }) {
   );
 }
 
-function Verdict({ granted }: { granted: boolean }) {
+function Outcome({ granted }: { granted: boolean }) {
   const t = useCardTranslate();
   return (
     <span className={granted ? 'yes' : 'no'}>
@@ -230,7 +230,7 @@ function ProgressTable({ member }: { member: MemberView }) {
               <td>{peer.next}</td>
               <td>{peer.paused ? `${peer.state}, paused` : peer.state}</td>
               <td>
-                <Verdict granted={peer.recentActive} />
+                <Outcome granted={peer.recentActive} />
               </td>
             </tr>
           ))}

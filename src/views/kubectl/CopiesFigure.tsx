@@ -65,7 +65,7 @@ function layoutCopies(input: SheetInput): Mark[] {
     return [
       ...layoutCopy(ctx, copy, bounds),
       ...layoutRequest(ctx, copy, bounds),
-      ...layoutVerdict(ctx, copy, bounds),
+      ...layoutOutcome(ctx, copy, bounds),
     ];
   });
   const { message = '' } = view.copies.find(({ sent }) => sent?.state === 'refused')?.sent ?? {};
@@ -252,24 +252,24 @@ function layoutRequest(
   return [link, move(0.45, 0.75, 0.45), { ...rejection, timeSpan: ARRIVAL_SPAN }];
 }
 
-function layoutVerdict(
+function layoutOutcome(
   { labels, view, isNarrow }: LayoutContext,
   copy: FileCopy,
   sheet: Area,
 ): Mark[] {
   const { file, sent } = copy;
   if (sent === null || sent.state === 'waiting') return [];
-  const verdict = Object.keys(copy.read).some((field) => isLost(copy, view, field))
+  const outcome = Object.keys(copy.read).some((field) => isLost(copy, view, field))
     ? 'lost'
     : sent.state;
-  const [text, label] = labels.verdicts[verdict];
+  const [text, label] = labels.outcomes[outcome];
   const mark = createLabelMark(
     {
-      id: `${file} ${verdict}`,
+      id: `${file} ${outcome}`,
       entity: `${file}-answer`,
       layer: 'answers',
       text: sent.status ? `${text}: ${sent.status}` : text,
-      style: verdict === 'accepted' ? 'quiet' : 'strong no',
+      style: outcome === 'accepted' ? 'quiet' : 'strong no',
       label,
     },
     { x: sheet.x, y: sheet.y + sheet.height + (isNarrow ? 11 : 15) },
@@ -279,7 +279,9 @@ function layoutVerdict(
   return [{ ...mark, timeSpan: ARRIVAL_SPAN }];
 }
 
-type Verdicts = Readonly<Record<'accepted' | 'refused' | 'lost', readonly [string, why: string]>>;
+type OutcomeTexts = Readonly<
+  Record<'accepted' | 'refused' | 'lost', readonly [string, why: string]>
+>;
 
 export const texts = {
   en: {
@@ -303,11 +305,11 @@ export const texts = {
     differ: (copyVersion: string, stored: string) =>
       `The copy names ${copyVersion}, the stored object has ${stored}: another write came in between.`,
     message: 'The API server’s error message.',
-    verdicts: {
+    outcomes: {
       accepted: ['accepted', 'The API server stored the whole copy in place of what was there.'],
       refused: ['rejected', 'Nothing of this copy was stored.'],
       lost: ['accepted, then lost', 'A later write has undone this change. No error was reported.'],
-    } as Verdicts,
+    } as OutcomeTexts,
   },
   ko: {
     copy: (owner: string) => `${owner}의 사본`,
@@ -330,10 +332,10 @@ export const texts = {
     differ: (copyVersion: string, stored: string) =>
       `사본은 ${copyVersion}, 저장된 것은 ${stored}. 그사이 다른 쓰기가 있었어요.`,
     message: '거부 메시지 그대로예요.',
-    verdicts: {
+    outcomes: {
       accepted: ['저장됨', 'API 서버가 있던 것 대신 이 사본을 통째로 저장했어요.'],
       refused: ['거부', '이 사본에서는 아무것도 저장되지 않았어요.'],
       lost: ['저장 후 유실', '나중의 쓰기가 이 변경을 되돌렸어요. 오류는 보고되지 않았어요.'],
-    } as Verdicts,
+    } as OutcomeTexts,
   },
 };

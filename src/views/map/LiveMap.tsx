@@ -56,7 +56,7 @@ export function LiveMap(props: LiveMapProps) {
     return isSuspect && !steps.some(({ place, isWork }) => isWork && place === wire);
   });
   const followsClock = rate > 0 && !isUnfolding({ steps });
-  const { traveling, ...shown } = useTurns(
+  const { traveling, ...shown } = useStaggeredUpdates(
     { ...model, traveling: followsClock ? listTravelingPods(model, clock) : [] },
     followsClock && rate === 1 && !reducedMotion,
   );
@@ -114,7 +114,7 @@ export function fitMap(size: Size, isProjector: boolean, getMaxScale = getMaxMap
  * At full speed the cards change faster than anyone can read. They then take turns, one in every
  * other frame, and the nodes have the frames between, so that no frame redraws everything.
  */
-function useTurns<T extends MapModel>(model: T, isFast: boolean): T {
+function useStaggeredUpdates<T extends MapModel>(model: T, isFast: boolean): T {
   const frame = useOrreryState(({ instant }) => (isFast ? instant.played : null));
   const shown = useRef(model);
   if (frame === null) shown.current = model;

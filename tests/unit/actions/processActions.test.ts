@@ -34,7 +34,7 @@ it('a process can be named in a document', () => {
   };
   expect(checkAction(crash('s1'), known, [])).toEqual([]);
   expect(checkAction(crash('s2'), known, [])).toMatchObject([
-    { message: 'there is no process s2', remedy: expect.stringContaining('s1') },
+    { message: 'there is no process s2', fix: expect.stringContaining('s1') },
   ]);
   const [finding] = checkAction({ do: 'transfer', to: 's1' }, known, []);
   expect(finding?.message).toBe('there is no member s1');

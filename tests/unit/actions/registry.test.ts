@@ -116,7 +116,7 @@ describe.each(definitions.map((verb) => [verb.name, verb] as const))(
       if (!isEverywhere) {
         const [finding] = checkAction(action, known(elsewhere), ['timeline', 0]);
         expect(finding?.message).toMatch(/consistency lab|Kubernetes/);
-        expect(finding?.remedy).not.toBe('');
+        expect(finding?.fix).not.toBe('');
       }
     });
   },

@@ -146,7 +146,7 @@ describe('files', () => {
       else
         expect(parsed.problems[0]).toMatchObject({
           message: expect.stringMatching(/./),
-          remedy: expect.stringMatching(/./),
+          fix: expect.stringMatching(/./),
           line: expect.any(Number),
         });
       return 'scenario' in parsed;

@@ -133,7 +133,7 @@ ${toLesson(
     const parsed = parseScenario(HEAD + text);
     const [problem] = 'problems' in parsed ? parsed.problems : [];
     expect(problem?.path).toBe(`lesson[0].${path}`);
-    expect(`${problem?.message} ${problem?.remedy}`).toContain(words);
+    expect(`${problem?.message} ${problem?.fix}`).toContain(words);
   });
 });
 

@@ -22,7 +22,7 @@ function createScenario(text = ''): Scenario {
 }
 
 describe('a broken document', () => {
-  test('reports all its problems at once, each with a position and a remedy', () => {
+  test('reports all its problems at once, each with a position and a fix', () => {
     const found = getProblems(
       `${HEAD}sed: 4\nuntil: 5\ntimeline:\n  - { at: 1s, do: partion, groups: [[e1], [e2, e3]] }\n  - { at: 1s, do: crash, target: e9 }\n`,
     );
@@ -34,10 +34,10 @@ describe('a broken document', () => {
     expect(found[0]).toMatchObject({
       column: 1,
       message: 'unknown field "sed"',
-      remedy: 'did you mean "seed"?',
+      fix: 'did you mean "seed"?',
     });
-    expect(found[1]?.remedy).toContain('150ms');
-    expect(found[2]?.remedy).toBe('did you mean "partition"?');
+    expect(found[1]?.fix).toContain('150ms');
+    expect(found[2]?.fix).toBe('did you mean "partition"?');
   });
 
   test.each([
@@ -199,9 +199,9 @@ describe('a broken document', () => {
   ])('with %s says so', (_what, text, message) => {
     const found = getProblems(`${HEAD}${text}\n`);
     expect(found.map((problem) => problem.message).join('\n')).toContain(message);
-    for (const { line, remedy } of found) {
+    for (const { line, fix } of found) {
       expect(line).toBeGreaterThan(0);
-      expect(remedy).not.toBe('');
+      expect(fix).not.toBe('');
     }
   });
 
@@ -223,7 +223,7 @@ describe('a broken document', () => {
       `${head}cluster: { nodes: 1, storage: { driver: csi, reclaimPolcy: Retain } }`,
     );
     expect(parsed).toMatchObject({
-      problems: [{ remedy: expect.stringContaining('reclaimPolicy') }],
+      problems: [{ fix: expect.stringContaining('reclaimPolicy') }],
     });
   });
 
@@ -273,9 +273,9 @@ describe('a broken document', () => {
       (_, i) =>
         `a${i}: &a${i} [${Array.from({ length: 9 }, () => (i === 0 ? 'x' : `*a${i - 1}`)).join(', ')}]`,
     );
-    expect(getProblems(layers.join('\n'))[0]?.remedy).toContain('aliases');
+    expect(getProblems(layers.join('\n'))[0]?.fix).toContain('aliases');
     expect(getProblems('x'.repeat(10 * 1024 * 1024))).toMatchObject([
-      { message: 'the file is 10.0 MB', remedy: 'reduce the scenario to at most 2 MB' },
+      { message: 'the file is 10.0 MB', fix: 'reduce the scenario to at most 2 MB' },
     ]);
     expect(getProblems(`${HEAD}cluster: ${'['.repeat(3_000)}`).length).toBeGreaterThan(0);
   });

@@ -73,13 +73,13 @@ test.each([
   ['cause: own', 'wrong: [{ name: a, fails: don, steps: [ls] }]', 23, 'wrong[0].fails', '"done"'],
   ['  task:', '  allow: [{ do: restar }]\n  task:', 9, 'lab.allow[0].do', '"restart"'],
   ['  task:', '  allow: [{ do: restart, targt: e1 }]\n  task:', 9, 'allow[0].targt', '"target"'],
-])('%s changed to %s is reported with its place and a fix', (from, to, line, path, remedy) => {
+])('%s changed to %s is reported with its place and a fix', (from, to, line, path, fix) => {
   const parsed = parseScenario(LAB.replace(from, to));
   expect('problems' in parsed && parsed.problems).toContainEqual(
     expect.objectContaining({
       line,
       path: expect.stringContaining(path),
-      remedy: expect.stringContaining(remedy),
+      fix: expect.stringContaining(fix),
     }),
   );
 });

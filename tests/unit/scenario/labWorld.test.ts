@@ -19,7 +19,7 @@ ${timeline}`);
 
 function formatSelector(lines: string, timeline = ''): readonly (readonly [string, string])[] {
   const found = parseLab(lines, timeline);
-  return 'problems' in found ? found.problems.map(({ path, remedy }) => [path, remedy]) : [];
+  return 'problems' in found ? found.problems.map(({ path, fix }) => [path, fix]) : [];
 }
 
 function parseCluster(lines: string) {
@@ -82,11 +82,11 @@ test.each([
   ],
   ['a delay that means nothing', '    near: { min: 5ms, max: 1ms }', 'cluster.lab.near', 'min'],
   ['an order that is no order', '    fifo: sometimes', 'cluster.lab.fifo', 'true or false'],
-])('%s is reported with its path and a remedy', (_what, lines, path, remedy) => {
+])('%s is reported with its path and a fix', (_what, lines, path, fix) => {
   const problems = parseLab(lines);
   const found = 'problems' in problems ? problems.problems : [];
   expect(found.map((problem) => problem.path)).toEqual([path]);
-  expect(`${found[0]?.message} ${found[0]?.remedy}`).toContain(remedy);
+  expect(`${found[0]?.message} ${found[0]?.fix}`).toContain(fix);
 });
 
 test('a fire action must name a known store and event', () => {

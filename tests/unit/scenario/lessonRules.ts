@@ -155,7 +155,7 @@ function checkStepText({ en, ko }: LocalizedText): string[] {
     [/\{[a-z0-9]+:/.test(en), 'remove the particle from the English text'],
     [`${en}${ko}`.includes('!') || /\b(simply|just)\b/i.test(en), 'remove "!", "simply", "just"'],
   ];
-  return rules.flatMap(([isBroken, remedy]) => (isBroken ? `${remedy}: ${en}` : []));
+  return rules.flatMap(([isBroken, fix]) => (isBroken ? `${fix}: ${en}` : []));
 }
 
 function collectFactNames(condition: RunTest | null): string[] {
@@ -217,7 +217,7 @@ export function findCourseProblems(scenario: Scenario): string[] {
     [actions.length > 0, 'remove summary.actions: the task takes their place'],
   ];
   return [
-    ...rules.flatMap(([isBroken, remedy]) => (isBroken ? remedy : [])),
+    ...rules.flatMap(([isBroken, fix]) => (isBroken ? fix : [])),
     ...terms.flatMap((term) =>
       (['en', 'ko'] as const).flatMap((lang) =>
         narration.some((text) => text[lang].toLowerCase().includes(term[lang].toLowerCase()))

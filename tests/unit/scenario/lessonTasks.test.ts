@@ -65,7 +65,7 @@ test.each([
   ['do: partition\ngroups: &a [*a]', /alias/],
   ['do: partition\ngroups: [[e1], [e9]]', /e9/],
   ['do: partition\ngrups: [[e1], [e2]]', /groups/],
-])('the draft %j is rejected with a remedy', (text, problem) => {
+])('the draft %j is rejected with a fix', (text, problem) => {
   const { scenario, lab } = readTask('first-election');
   expect(readDraft(text, lab, { scenario, actions: [] })).toEqual({
     problem: expect.stringMatching(problem),

@@ -64,7 +64,7 @@ data: { port: 0o17, mode: 0755, "on": yes, at: 12:30:45 }
     const found = {
       path: ['objects', 1, 'metadata', 'name'],
       message: '',
-      remedy: '',
+      fix: '',
       atKey: false,
     };
     expect(locateFindings(text, [found])[0]?.line).toBe(line);
@@ -103,8 +103,8 @@ data: { port: 0o17, mode: 0755, "on": yes, at: 12:30:45 }
     ['start: 2026-01-05', 'add the time: 2026-01-05T00:00:00Z'],
     ['objects: { apiVersion: v1 }', expect.stringContaining('each after a line with ---')],
     ['timeline: [{ at: 1s, do: delete, object: pod/a, selector: app=web }]', 'write object: pod'],
-  ])('get a remedy for a mistake in a related field: %s', (line, remedy) => {
-    expect(getProblems(`${HEAD}${line}\n`)).toMatchObject([{ remedy }]);
+  ])('get a fix for a mistake in a related field: %s', (line, fix) => {
+    expect(getProblems(`${HEAD}${line}\n`)).toMatchObject([{ fix }]);
   });
 
   it('that are rejected are reported with the original error and their line; the others are created', () => {

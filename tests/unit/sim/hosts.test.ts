@@ -147,7 +147,7 @@ describe('a component that declares its hosts', () => {
     };
     expect(checkAction({ do: 'isolate', target: 'api' }, known, [])).toEqual([]);
     expect(checkAction({ do: 'isolate', target: 'apo' }, known, [])).toMatchObject([
-      { message: 'there is no machine apo', remedy: expect.stringContaining('api') },
+      { message: 'there is no machine apo', fix: expect.stringContaining('api') },
     ]);
   });
 });

@@ -492,8 +492,8 @@ const AUTHORIZER_FUNCTIONS: FunctionTable = {
     chargeCost(350_000);
     return new Decision(authorize({ ...question, verb }));
   },
-  'Decision.allowed(): bool': ({ decision: said }: Decision) => said.isAllowed,
-  'Decision.reason(): string': ({ decision: said }: Decision) => said.reason,
+  'Decision.allowed(): bool': ({ decision: result }: Decision) => result.isAllowed,
+  'Decision.reason(): string': ({ decision: result }: Decision) => result.reason,
 };
 
 export function createKubernetesEnvironment() {

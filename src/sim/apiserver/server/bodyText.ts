@@ -13,7 +13,7 @@ import type { ParsedBody } from '../types';
 export function parseBody(text: string, isYaml: boolean): ParsedBody | string {
   if (isYaml) return parseYaml(normalizeLineEnds(text));
   try {
-    return { value: JSON.parse(text), doubts: findStrictErrors(text) };
+    return { value: JSON.parse(text), duplicateFields: findStrictErrors(text) };
   } catch {
     // JavaScript engines word their errors differently, and a run must be identical in all of them.
     return findJsonSyntaxError(text);
@@ -56,13 +56,13 @@ const MAX_STRICT_ERRORS = 100;
 /** Like the real server, reads the first document only and removes nothing that was pasted along. */
 function parseYaml(text: string): ParsedBody | string {
   const [document] = readYamlDocuments(text);
-  if (document === undefined) return { value: null, doubts: [] };
+  if (document === undefined) return { value: null, duplicateFields: [] };
   if ('error' in document) return formatYamlError(document.error, text);
   const locate = createLineIndex(text);
-  const doubts = findRepeatedKeys(document.position)
+  const duplicateFields = findRepeatedKeys(document.position)
     .slice(0, MAX_STRICT_ERRORS)
     .map(({ key, offset }) => `line ${locate(offset).line}: key "${key}" already set in map`);
-  return { value: document.value, doubts };
+  return { value: document.value, duplicateFields };
 }
 
 /** Joins strict decoding errors into one message, with YAML errors on separate lines. */

@@ -89,7 +89,7 @@ export function applyRequestPatch(
       .filter((name) => !OPERATION_FIELDS.includes(name))
       .map((name) => `unknown field "[${i}].${name}"`),
   );
-  const strictErrors = [...(inFlight.parsed?.doubts ?? []), ...unknownFieldErrors];
+  const strictErrors = [...(inFlight.parsed?.duplicateFields ?? []), ...unknownFieldErrors];
   return decodeTyped(
     ctx,
     inFlight,

@@ -184,7 +184,7 @@ export function decodeTyped(
       `${kind} in version "${version}" cannot be handled as a ${kind}: ${detail}`,
     );
   },
-  strictErrors = parsed?.doubts ?? [],
+  strictErrors = parsed?.duplicateFields ?? [],
 ): DecodedObject {
   const { apiVersion, kind } = expected;
   // An empty managedFields list clears the owners like a single empty entry, but decoding would
@@ -255,9 +255,9 @@ export function decodeApplyPatch(
     );
   const result = serverSideApply(ctx, inFlight, { before, live, wanted: desired });
   if (!('owners' in result)) return { object: result, warnings };
-  if (parsed?.doubts.length && getWriteOptions(inFlight).fieldValidation === 'Strict')
+  if (parsed?.duplicateFields.length && getWriteOptions(inFlight).fieldValidation === 'Strict')
     return fail(
-      `error strict decoding YAML: error converting YAML to JSON: ${formatStrictErrors(parsed.doubts)}`,
+      `error strict decoding YAML: error converting YAML to JSON: ${formatStrictErrors(parsed.duplicateFields)}`,
     );
   const { value, owners } = result;
   const toStatus = (_: string, detail: string) => conversionErrorStatus(desired, detail);

@@ -8,7 +8,7 @@ import type {
   Certificate,
   ClusterEvidence,
   HistoryOperation,
-  KeyVerdict,
+  KeyCheckResult,
   Linearizability,
   LinearizationPoint,
   OperationHistory,
@@ -27,7 +27,7 @@ interface CheckOptions {
 }
 
 /** The result for a whole history. */
-export interface HistoryVerdict {
+export interface HistoryCheckResult {
   readonly linearizable: Linearizability;
   /** Keys that have no legal order, in byte order. */
   readonly violatingKeys: readonly string[];
@@ -41,18 +41,18 @@ export interface HistoryVerdict {
    */
   readonly culprits: readonly AnomalyEvidence[] | null;
   /** By key, in byte order. Keys without a relevant operation are omitted. */
-  readonly keys: readonly KeyVerdict[];
+  readonly keys: readonly KeyCheckResult[];
 }
 
 /** Checks a history key by key and labels its reads. */
 export function checkHistory(
   history: OperationHistory,
   options: CheckOptions = {},
-): HistoryVerdict {
+): HistoryCheckResult {
   const keys = checkKeys(history, options);
   const labels = labelReads(history);
   return {
-    linearizable: combineVerdicts(keys),
+    linearizable: combineCheckResults(keys),
     violatingKeys: keys.filter(({ linearizable }) => linearizable === false).map(({ key }) => key),
     anomalies: labels?.anomalies ?? null,
     staleness: labels?.staleness ?? null,
@@ -65,7 +65,7 @@ export function checkHistory(
 export function checkKeys(
   { ops, initial }: OperationHistory,
   options: CheckOptions = {},
-): KeyVerdict[] {
+): KeyCheckResult[] {
   return groupByKey(getRelevantOps(ops)).map(([key, keyOps], i, { length }) => {
     options.onKey?.(i, length);
     return checkKey(key, keyOps, initial, options);
@@ -77,7 +77,7 @@ function checkKey(
   ops: readonly HistoryOperation[],
   initial: OperationHistory['initial'],
   { engine = 'auto', budget = DEFAULT_SEARCH_BUDGET, shouldStop }: CheckOptions,
-): KeyVerdict {
+): KeyCheckResult {
   if (engine === 'auto' && hasUniqueWrites(ops, initial)) {
     const certificate = checkZones(ops, initial);
     const linearizable = certificate.kind === 'witness';
@@ -88,7 +88,7 @@ function checkKey(
 }
 
 /** One non-linearizable key makes the result false. Otherwise one unknown key makes it unknown. */
-function combineVerdicts(keys: readonly KeyVerdict[]): Linearizability {
+function combineCheckResults(keys: readonly KeyCheckResult[]): Linearizability {
   if (keys.some(({ linearizable }) => linearizable === false)) return false;
   return keys.some(({ linearizable }) => linearizable === 'unknown') ? 'unknown' : true;
 }
@@ -109,7 +109,7 @@ export interface CheckedHistory
   readonly id: string;
   readonly operations: number;
   readonly clients: number;
-  readonly verdict: HistoryVerdict;
+  readonly verdict: HistoryCheckResult;
   /** The operations that the certificates and the first labels refer to. */
   readonly mentioned: readonly HistoryOperation[];
 }

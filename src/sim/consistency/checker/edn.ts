@@ -14,7 +14,7 @@ export class EdnError extends Error {
   constructor(
     readonly offset: number,
     message: string,
-    readonly remedy: string,
+    readonly fix: string,
   ) {
     super(message);
   }
@@ -30,7 +30,7 @@ const STRING_DELIMITER = /["\\]/g;
 const NUMBER = /^[-+]?\d+(?:N|(?:\.\d*)?(?:[eE][-+]?\d+)?M?)$/;
 const CLOSERS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
 const ESCAPES: Readonly<Record<string, string>> = { t: '\t', r: '\r', n: '\n', b: '\b', f: '\f' };
-const SYNTAX_REMEDY = 'correct the EDN, or copy the whole file again';
+const SYNTAX_FIX = 'correct the EDN, or copy the whole file again';
 
 /** A form and the offset at which it starts. */
 export interface EdnForm {
@@ -82,8 +82,8 @@ class EdnReader {
       );
     const first = this.peek(depth);
     const start = this.offset;
-    if (first === '') throw new EdnError(start, 'the text ends before a value', SYNTAX_REMEDY);
-    if (')]}'.includes(first)) throw new EdnError(start, `unexpected ${first}`, SYNTAX_REMEDY);
+    if (first === '') throw new EdnError(start, 'the text ends before a value', SYNTAX_FIX);
+    if (')]}'.includes(first)) throw new EdnError(start, `unexpected ${first}`, SYNTAX_FIX);
     if (first === '"') return this.readString();
     if (first === '{') return this.readMap(depth + 1);
     if (first === '[' || first === '(') return this.readList(depth + 1);
@@ -99,7 +99,7 @@ class EdnReader {
     const opener = this.text[start] ?? '';
     this.offset += 1;
     for (let next = this.peek(depth); next !== CLOSERS[opener]; next = this.peek(depth)) {
-      if (next === '') throw new EdnError(start, `this ${opener} is never closed`, SYNTAX_REMEDY);
+      if (next === '') throw new EdnError(start, `this ${opener} is never closed`, SYNTAX_FIX);
       yield { offset: this.offset, value: this.readForm(depth) };
     }
     this.offset += 1;
@@ -115,7 +115,7 @@ class EdnReader {
     const start = this.offset;
     const items = this.readList(depth);
     if (items.length % 2 === 1)
-      throw new EdnError(start, 'this map has a key without a value', SYNTAX_REMEDY);
+      throw new EdnError(start, 'this map has a key without a value', SYNTAX_FIX);
     const map = new Map<EdnValue, EdnValue>();
     for (let i = 0; i < items.length; i += 2) map.set(items[i] ?? null, items[i + 1] ?? null);
     return map;
@@ -136,7 +136,7 @@ class EdnReader {
           );
       STRING_DELIMITER.lastIndex += 1;
     }
-    throw new EdnError(start, 'this " is never closed', SYNTAX_REMEDY);
+    throw new EdnError(start, 'this " is never closed', SYNTAX_FIX);
   }
 
   private take(pattern: RegExp): string {

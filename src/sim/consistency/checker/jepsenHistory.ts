@@ -184,8 +184,8 @@ function toEntry(form: EdnValue, offset: number, position: number): Entry | null
     const similar = listKeys(form).find(
       (key) => /^:?v(?:al|$)/i.test(key) || findClosestMatch(key, [':value'], 2) !== null,
     );
-    const remedy = similar ? `write :value for ${similar}` : 'add it; nil means absent';
-    throw new EdnError(offset, `:value is missing in this ${name}`, remedy);
+    const fix = similar ? `write :value for ${similar}` : 'add it; nil means absent';
+    throw new EdnError(offset, `:value is missing in this ${name}`, fix);
   }
   const misspelled = !form.has(':key') && listKeys(form).find((key) => MISSPELLED_KEY.test(key));
   if (misspelled) throw new EdnError(offset, ':key is missing', `write :key for ${misspelled}`);

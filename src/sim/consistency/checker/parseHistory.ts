@@ -11,14 +11,14 @@ import { EdnError } from './edn';
 import { isJepsenHistory, parseJepsenHistory, removeReplLines } from './jepsenHistory';
 import type { HistoryOperation, OperationHistory, RegisterValue } from './types';
 
-/** An error in a document, with its location and remedy. */
+/** An error in a document, with its location and fix. */
 export interface HistoryProblem {
   /** Such as `histories[2].ops[3].ret`; '' = the document itself. */
   readonly path: string;
   /** In a JSON text, the line of `path`, or of the object that lacks it. */
   readonly line?: number;
   readonly message: string;
-  readonly remedy: string;
+  readonly fix: string;
 }
 
 type ParseResult =
@@ -35,8 +35,8 @@ const MAX_PROBLEMS = 50;
  */
 export function parseHistories(document: unknown): ParseResult {
   const problems: HistoryProblem[] = [];
-  const report: ReportProblem = (path, message, remedy) => {
-    if (problems.length < MAX_PROBLEMS) problems.push({ path, message, remedy });
+  const report: ReportProblem = (path, message, fix) => {
+    if (problems.length < MAX_PROBLEMS) problems.push({ path, message, fix });
   };
   const histories = readDocument(document, report);
   return problems.length > 0 ? { problems } : { histories };
@@ -151,13 +151,13 @@ function checkClients(ops: LocatedOps, report: ReportProblem): void {
 }
 
 /** Records a problem. */
-type ReportProblem = (path: string, message: string, remedy: string) => void;
+type ReportProblem = (path: string, message: string, fix: string) => void;
 
 type RawObject = Readonly<Record<string, unknown>>;
 
 const FUNCTIONS = ['read', 'write', 'cas'] as const;
 const OUTCOMES = ['ok', 'fail', 'info'] as const;
-const VALUE_REMEDY = 'write a string, a number, or null for absent';
+const VALUE_FIX = 'write a string, a number, or null for absent';
 
 /**
  * Reads one operation and reports its problems. Returns null if it is invalid or carries no
@@ -278,7 +278,7 @@ function readFields(
       if (values !== null) values = { ...values, [field]: value };
       continue;
     }
-    report(`${path}.${field}`, describeBadField(raw, field), VALUE_REMEDY);
+    report(`${path}.${field}`, describeBadField(raw, field), VALUE_FIX);
     values = null;
   }
   return values;
@@ -339,9 +339,8 @@ function parseText(text: string, onProgress: (fraction: number) => void): ParseR
     document = JSON.parse(text);
   } catch {
     if (isJepsenHistory(text)) return parseJepsenFile(text, onProgress);
-    const remedy =
-      findJsonRemedy(text) ?? "save the history as JSON, or use a Jepsen test's history.edn";
-    return createSyntaxProblem(locateJsonError(text), 'this is not valid JSON', remedy);
+    const fix = findJsonFix(text) ?? "save the history as JSON, or use a Jepsen test's history.edn";
+    return createSyntaxProblem(locateJsonError(text), 'this is not valid JSON', fix);
   }
   const result = parseHistories(document);
   return 'problems' in result ? { problems: addLines(result.problems, text) } : result;
@@ -385,7 +384,7 @@ function findPathOffsets(text: string, paths: ReadonlySet<string>): Map<string, 
 }
 
 /** Names the usual causes of invalid JSON. */
-function findJsonRemedy(text: string): string | null {
+function findJsonFix(text: string): string | null {
   const offset = findJsonErrorOffset(text);
   const rest = text.slice(offset, offset + 200);
   const [curly] = findCurlyQuotes(rest.split(/[,:\n]/, 1)[0] ?? '');
@@ -404,7 +403,7 @@ function parseJepsenFile(text: string, onProgress: (fraction: number) => void): 
     return { histories: [parseJepsenHistory(text, onProgress)] };
   } catch (error) {
     if (!(error instanceof EdnError)) throw error;
-    return createSyntaxProblem(locateOffset(text, error.offset), error.message, error.remedy);
+    return createSyntaxProblem(locateOffset(text, error.offset), error.message, error.fix);
   }
 }
 
@@ -416,9 +415,9 @@ interface TextPosition {
 function createSyntaxProblem(
   { line, column }: TextPosition,
   message: string,
-  remedy: string,
+  fix: string,
 ): ParseResult {
-  return { problems: [{ path: `line ${line}, column ${column}`, message, remedy }] };
+  return { problems: [{ path: `line ${line}, column ${column}`, message, fix }] };
 }
 
 /** Any JSON token (RFC 8259) after white space: punctuation, a string, or another scalar. */

@@ -11,7 +11,7 @@ import {
 } from './search';
 import type { Linearizability, OperationHistory } from './types';
 
-interface SequentialVerdict {
+interface SequentialCheckResult {
   readonly sequential: Linearizability;
   /** IDs of one legal order; null if there is none or none was found. */
   readonly order: readonly number[] | null;
@@ -37,10 +37,10 @@ const SLICE_SIZE = 1_024;
 export function checkSequential(
   { ops, initial }: OperationHistory,
   { budget = DEFAULT_SEARCH_BUDGET, maxOps = DEFAULT_MAX_OPS, shouldStop }: SequentialOptions = {},
-): SequentialVerdict {
+): SequentialCheckResult {
   const encoded = encodeHistory(getRelevantOps(ops), initial);
   if (encoded.ops.length > maxOps)
-    return toUnknownVerdict(
+    return toUnknownResult(
       `the history has ${encoded.ops.length} relevant operations, and the search handles at most ${maxOps}`,
     );
   const slices = exploreOrders(encoded, createClientOrderFrontier(encoded.ops), {
@@ -49,13 +49,13 @@ export function checkSequential(
   });
   const { state, order } = runSlices(slices, shouldStop);
   if (state === 'exhausted')
-    return toUnknownVerdict(`the search was stopped or exceeded ${budget} configurations`);
+    return toUnknownResult(`the search was stopped or exceeded ${budget} configurations`);
   return state === 'found'
     ? { sequential: true, order: order.map(({ source }) => source.id), reason: null }
     : { sequential: false, order: null, reason: null };
 }
 
-function toUnknownVerdict(reason: string): SequentialVerdict {
+function toUnknownResult(reason: string): SequentialCheckResult {
   return { sequential: 'unknown', order: null, reason };
 }
 

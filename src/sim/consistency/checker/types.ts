@@ -82,7 +82,7 @@ export type Certificate =
       readonly holds: RegisterValue;
     };
 
-export interface KeyVerdict {
+export interface KeyCheckResult {
   readonly key: string;
   readonly linearizable: Linearizability;
   readonly engine: 'zones' | 'search';

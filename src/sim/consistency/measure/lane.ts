@@ -27,7 +27,7 @@ import {
   getAvailabilityTrail,
   getMajorityRoundTrip,
   getSortedLatencies,
-  viewVerdict,
+  viewCheckResult,
 } from './pacelc';
 import type { AnomalyMarks, NodeVisit } from './recordColumns';
 import {
@@ -86,7 +86,7 @@ export function viewLane(
     nodes: lab.nodes.map((name) => viewNode(world, lab, lane, name, getSide(name), at)),
     window,
     ...buildLaneTable(inWindow, marks),
-    verdict: viewVerdict(check, findOperation),
+    verdict: viewCheckResult(check, findOperation),
     ...measureDurability(world, lab, lane),
     divergence: measureDivergence(world, lab, lane, at),
     ...measured,

@@ -103,7 +103,7 @@ function advanceCheckpoint(
   const unknown = checkpoint.unknown + slice.ended.filter(isUnknownWrite).length;
   const next: Checkpoint = {
     until,
-    linearizable: combineVerdicts(keys),
+    linearizable: combineCheckResults(keys),
     open: unknown + slice.open.filter(isUnknownWrite).length,
     reads: checkpoint.reads + slice.ended.filter(isSuccessfulRead).length,
     labels,
@@ -226,7 +226,7 @@ function groupByKey(ended: readonly HistoryOperation[], open: readonly HistoryOp
 }
 
 /** One non-linearizable key makes the result false. Otherwise one unknown key makes it unknown. */
-function combineVerdicts(keys: KeyStates): boolean | 'unknown' {
+function combineCheckResults(keys: KeyStates): boolean | 'unknown' {
   const verdicts = [...keys.values()].map(({ live }) => live.verdict);
   if (verdicts.includes(false)) return false;
   return verdicts.includes('unknown') ? 'unknown' : true;

@@ -3,7 +3,7 @@
 import type { Micros } from '../../kernel/types';
 import { getTypicalLatency } from '../../network/latency';
 import { getRuleBetweenHosts, type NetworkState } from '../../network/state';
-import type { LabLetters, LabOperationView, LabVerdict } from '../laneView';
+import type { LabCheckResult, LabLetters, LabOperationView } from '../laneView';
 import { getScheduledTime } from '../runtime/workload';
 import type { LabClientSpec, LabRecord } from '../runtime/workloadTypes';
 import {
@@ -190,10 +190,10 @@ function getTypicalDelay(net: NetworkState, from: string, to: string): Micros {
 }
 
 /** Builds the view of the checker's latest result, with its latest violation. */
-export function viewVerdict(
+export function viewCheckResult(
   { labels, linearizable, until, open, reads }: LaneCheck,
   findOperation: (id: number) => LabOperationView | null,
-): LabVerdict {
+): LabCheckResult {
   const counts = labels ?? EMPTY_LABEL_COUNTS;
   const ages = Float64Array.from(counts.ages.slice()).sort();
   return {
@@ -217,7 +217,7 @@ export function viewVerdict(
 function viewProof(
   { read, against }: { readonly read: number; readonly against: number },
   findOperation: (id: number) => LabOperationView | null,
-): LabVerdict['proof'] {
+): LabCheckResult['proof'] {
   const [readView, againstView] = [findOperation(read), findOperation(against)];
   if (readView === null || againstView === null || againstView.ret === null) return null;
   return { read: readView, against: againstView, gap: readView.call - againstView.ret };

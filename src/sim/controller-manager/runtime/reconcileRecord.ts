@@ -29,12 +29,12 @@ export interface StateVisit {
   readonly state: string;
   readonly calls: readonly RecordedCall[];
   /** The guards asked after the state's step, in order. Only the last one can have answered yes. */
-  readonly guards: readonly AskedGuard[];
+  readonly guards: readonly EvaluatedGuard[];
   /** ID of the transition taken (see `formatTransitionId`), or null if the state was not left. */
   readonly transition: string | null;
 }
 
-export interface AskedGuard {
+export interface EvaluatedGuard {
   readonly guard: string;
   /** ID of the transition that it guards. */
   readonly transition: string;
@@ -59,7 +59,7 @@ export interface RecordedCall {
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 interface OpenVisit extends Mutable<StateVisit> {
   readonly calls: RecordedCall[];
-  readonly guards: AskedGuard[];
+  readonly guards: EvaluatedGuard[];
 }
 
 /** Collects the visits of a reconcile while it is replayed. */

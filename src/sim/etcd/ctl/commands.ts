@@ -270,16 +270,16 @@ const memberAdd: CtlCommand = {
   flags: ['learner', 'peer-urls='],
   arity: [1, Number.POSITIVE_INFINITY, 'member name not provided'],
   parse({ args: [member = '', ...others], flags, isExact }) {
-    const remedy = `write member add ${member} --peer-urls=http://${member}:2380`;
+    const fix = `write member add ${member} --peer-urls=http://${member}:2380`;
     const url = String(flags['peer-urls'] ?? (isExact ? '' : member));
-    if (others.length > 0) return problem('too many arguments', remedy);
-    if (url === '') return problem('member peer urls not provided', remedy);
+    if (others.length > 0) return problem('too many arguments', fix);
+    if (url === '') return problem('member peer urls not provided', fix);
     if (isExact && !/^https?:\/\//.test(url))
-      return problem(`URL scheme must be http, https, unix, or unixs: ${url}`, remedy);
+      return problem(`URL scheme must be http, https, unix, or unixs: ${url}`, fix);
     if (isExact && !/:\d+\/?$/.test(url))
-      return problem(`URL address does not have the form "host:port": ${url}`, remedy);
+      return problem(`URL address does not have the form "host:port": ${url}`, fix);
     if (parseMemberAddress(url) !== member)
-      return problem(`the machine of ${member} is called ${member} here`, remedy);
+      return problem(`the machine of ${member} is called ${member} here`, fix);
     return { does: 'request', kv: { op: 'memberAdd', member, isLearner: flags.learner === true } };
   },
 };
@@ -345,13 +345,13 @@ const elect: CtlCommand = {
   flags: ['listen'],
   arity: [1, 2, 'elect takes one election name argument and an optional proposal argument'],
   parse({ args: [name = '', value], flags }) {
-    const remedy = `write ${elect.usage}`;
+    const fix = `write ${elect.usage}`;
     if (value === undefined)
       return flags.listen
         ? { does: 'observe', name }
-        : problem('no proposal argument but -l not set', remedy);
+        : problem('no proposal argument but -l not set', fix);
     return flags.listen
-      ? problem('proposal given but -l is set', remedy)
+      ? problem('proposal given but -l is set', fix)
       : { does: 'elect', name, value, ttl: SESSION_TTL_SECONDS };
   },
 };

@@ -40,7 +40,7 @@ export function parseArgs(
     if (isCtlProblem(value))
       return problem(
         `invalid argument "${text}" for "--${name}" flag: ${value.problem}`,
-        value.remedy,
+        value.fix,
       );
     if (value === false) delete flags[name];
     else flags[name] = value;

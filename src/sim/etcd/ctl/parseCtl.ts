@@ -25,7 +25,7 @@ import { findUnmodeledInEtcdctl, listUnmodeledEtcdutlCommands } from './unmodele
 
 /**
  * Parses an etcdctl command line, with or without the leading `etcdctl` or `etcdutl`. `variables`
- * are those that earlier lines exported. Returns the call, or an error with its remedy.
+ * are those that earlier lines exported. Returns the call, or an error with its fix.
  */
 export function parseCtl(
   command: string,
@@ -146,15 +146,15 @@ function parseAction(
 
 function parseTxnOp(line: string, release: EtcdRelease): TxnOp | CtlProblem {
   const isExact = isNamedRelease(release);
-  const remedy = 'write get, put or del with a key';
+  const fix = 'write get, put or del with a key';
   const words = splitTxnLine(line);
-  if (words.length < 2) return problem(`invalid txn compare request: ${line}`, remedy);
-  const invalid = problem(`invalid txn request: ${line}`, remedy);
+  if (words.length < 2) return problem(`invalid txn compare request: ${line}`, fix);
+  const invalid = problem(`invalid txn request: ${line}`, fix);
   // Without a named release, the line is read as a shell would read it.
   const call = isExact ? parseWords(words, release) : parseCtl(line);
   if (isCtlProblem(call))
     return isExact && FLAG_ERROR_PATTERN.test(call.problem)
-      ? { ...invalid, remedy: `${call.problem}: ${call.remedy}` }
+      ? { ...invalid, fix: `${call.problem}: ${call.fix}` }
       : call;
   if (call.does !== 'request' || ('user' in call && call.user !== null)) return invalid;
   if (isExact && call.lacksValue)
@@ -179,8 +179,8 @@ export function validateCtlCommand(
   const exactProblem = 'inputProblem' in exact ? exact.inputProblem : exact;
   const call = isCtlProblem(exactProblem) ? parseCtl(command) : exact;
   if (isCtlProblem(call)) {
-    const { problem: message, remedy } = isCtlProblem(exactProblem) ? exactProblem : call;
-    return { message, remedy };
+    const { problem: message, fix } = isCtlProblem(exactProblem) ? exactProblem : call;
+    return { message, fix };
   }
   if (call.does === 'request' && call.kv.op === 'memberAdd') {
     const { member } = call.kv;
@@ -193,8 +193,7 @@ export function validateCtlCommand(
     )
       return {
         message: `${member} is not a valid member name`,
-        remedy:
-          'write a short name of lowercase letters and digits after member add: member add e4',
+        fix: 'write a short name of lowercase letters and digits after member add: member add e4',
       };
   }
   // An endpoint may be a variable that an earlier action exports. The client checks it.
@@ -206,7 +205,7 @@ export function validateCtlCommand(
   const typography = findTypographyProblem(command);
   return {
     message: typography?.problem ?? `there is no member ${unknownMember}`,
-    remedy: typography?.remedy ?? formatSuggestion(unknownMember, members),
+    fix: typography?.fix ?? formatSuggestion(unknownMember, members),
   };
 }
 

@@ -317,7 +317,7 @@ const RANGE_DELETE_DELAY_MICROS = 2_000_000;
 
 function* runRequestCall(call: RequestCall, context: ProgramContext): Program {
   const { kv, longLeaseId, inputProblem } = call;
-  if (inputProblem !== undefined) fail(`${inputProblem.problem}\nOrrery: ${inputProblem.remedy}`);
+  if (inputProblem !== undefined) fail(`${inputProblem.problem}\nOrrery: ${inputProblem.fix}`);
   if (kv.op === 'watch') {
     yield {
       step: 'stream',

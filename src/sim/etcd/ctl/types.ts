@@ -116,10 +116,10 @@ export function isLoopback(address: string): boolean {
   return /^(localhost|\[?127\.0\.0\.1\]?|\[::1\])$/.test(parseEndpointHost(address));
 }
 
-/** A command line error and its remedy. */
+/** A command line error and its fix. */
 export interface CtlProblem {
   readonly problem: string;
-  readonly remedy: string;
+  readonly fix: string;
 }
 
 export interface CtlArgs {
@@ -162,8 +162,8 @@ export function defineSimpleCommand(
   };
 }
 
-export function problem(problem: string, remedy: string): CtlProblem {
-  return { problem, remedy };
+export function problem(problem: string, fix: string): CtlProblem {
+  return { problem, fix };
 }
 
 /** The errors of a command for `--prefix` with `--from-key`, and for either with a range end. */

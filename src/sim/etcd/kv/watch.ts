@@ -107,11 +107,11 @@ export function sendWatchProgress(ctx: MemberContext, id: string): void {
  * messages.
  */
 export function notifyWatchers(ctx: MemberContext): void {
-  const { watchers, store, toldRevision } = ctx.member;
-  if (toldRevision === store.revision) return;
-  ctx.member.toldRevision = store.revision;
+  const { watchers, store, notifiedRevision } = ctx.member;
+  if (notifiedRevision === store.revision) return;
+  ctx.member.notifiedRevision = store.revision;
   if (watchers.length === 0) return;
-  const changes = getChangesSince(store, toldRevision + 1);
+  const changes = getChangesSince(store, notifiedRevision + 1);
   const next = [...watchers];
   for (const position of findAffectedWatchers(watchers, changes)) {
     const watcher = watchers[position];

@@ -143,7 +143,7 @@ function* run(program: string, args: readonly string[], io: ToolIo): Program<num
   const parse = (stdin: string) => parseCtlArgs([program, ...args], io.env, stdin, release);
   const bare = parse('');
   const call = 'lacksValue' in bare || args.includes('txn') ? parse(io.read('-') ?? '') : bare;
-  if (isCtlProblem(call)) throw new EtcdToolError(`${call.problem}\nOrrery: ${call.remedy}`);
+  if (isCtlProblem(call)) throw new EtcdToolError(`${call.problem}\nOrrery: ${call.fix}`);
   if (call.does === 'version') return (yield* runEtcdCall({ ...call, release }, name)).code;
   if (call.does !== 'restore' && call.does !== 'inspect')
     return yield* runRemote(io, { ...call, release }, members);

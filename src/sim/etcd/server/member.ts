@@ -176,7 +176,7 @@ function dispatchBody(ctx: MemberContext, event: CurrentEvent, body: MemberBody)
 
 function handlePeerMessage(ctx: MemberContext, event: CurrentEvent, message: StampedMessage): void {
   if (!admitMessage(ctx, message)) return;
-  ctx.member.heard = ctx.member.heard.with(message.from, event.at);
+  ctx.member.lastMessageAt = ctx.member.lastMessageAt.with(message.from, event.at);
   stepRaft(ctx, { type: 'message', message });
 }
 

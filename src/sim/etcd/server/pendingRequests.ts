@@ -223,7 +223,7 @@ function reachesQuorum(ctx: MemberContext): boolean {
 }
 
 export function isPeerActive(ctx: MemberContext, peer: string): boolean {
-  const at = ctx.member.heard.get(peer);
+  const at = ctx.member.lastMessageAt.get(peer);
   return at !== undefined && ctx.now - at <= CONNECTION_TIMEOUT_MICROS;
 }
 

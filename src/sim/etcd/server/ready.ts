@@ -227,7 +227,7 @@ function applyCommitted(ctx: MemberContext): void {
 function notifyOfChanges(ctx: MemberContext): void {
   const { watchers, store } = ctx.member;
   if (watchers.length > 0) notifyWatchers(ctx);
-  else ctx.member.toldRevision = store.revision;
+  else ctx.member.notifiedRevision = store.revision;
 }
 
 /** A snapshot from the leader replaces the store. */

@@ -19,7 +19,7 @@ import { type BucketRate, reserveToken, type TokenBucket } from './workqueue';
 export interface EventRecorder {
   readonly source: EventSourceInfo;
   /** Events recorded before, by key. A repeat only increments the count. */
-  readonly said: SortedMap<EventLogEntry>;
+  readonly eventLog: SortedMap<EventLogEntry>;
   /** Messages of similar Events, by aggregation key. */
   readonly aggregateRecords: SortedMap<AggregateRecord>;
   /** The spam filter's token bucket for each object. */
@@ -75,7 +75,7 @@ const EVENT_RESOURCE = { apiVersion: 'v1', resource: 'events' };
 
 export function createRecorder(source: EventSourceInfo): EventRecorder {
   const empty = SortedMap.of<never>();
-  return { source, said: empty, aggregateRecords: empty, spamFilterBuckets: empty, queue: [] };
+  return { source, eventLog: empty, aggregateRecords: empty, spamFilterBuckets: empty, queue: [] };
 }
 
 /**
@@ -98,7 +98,7 @@ export function recordEvent<S extends RecordingState>(
   const aggregate = addToAggregate(recorder.aggregateRecords.get(aggregateKey), message, ctx.now);
   const isCombined = aggregate.messages.length >= AGGREGATE_MAX_EVENTS;
   const key = isCombined ? aggregateKey : `${aggregateKey}/${fieldPath}/${message}`;
-  const before = recorder.said.get(key);
+  const before = recorder.eventLog.get(key);
   const now = formatTimestamp(epoch, ctx.now);
   const logEntry: EventLogEntry =
     before === undefined
@@ -108,7 +108,7 @@ export function recordEvent<S extends RecordingState>(
   const budget = recorder.spamFilterBuckets.get(spamKey) ?? 0;
   const [wait, nextBudget] = reserveToken(budget, SPAM_FILTER_RATE, ctx.now);
   updateRecorder(ctx, {
-    said: recorder.said.with(key, logEntry),
+    eventLog: recorder.eventLog.with(key, logEntry),
     // Drop the oldest message, so that the next new one is the tenth again.
     aggregateRecords: recorder.aggregateRecords.with(
       aggregateKey,
@@ -222,7 +222,7 @@ function generateEventName<S extends RecordingState>(
   name: string,
 ): string {
   // Events of the same instant differ in their last digits, as real nanoseconds would.
-  const nanos = BigInt(state.epoch + now) * 1000n + BigInt(state.recorder.said.size % 1000);
+  const nanos = BigInt(state.epoch + now) * 1000n + BigInt(state.recorder.eventLog.size % 1000);
   return `${name}.${nanos.toString(16)}`;
 }
 
@@ -248,7 +248,7 @@ export function toObjectReference(subject: KubeObject | ObjectReference): Object
 
 const updateEventRecorder = defineUpdate<EventRecorder>((recorder) => ({
   source: recorder.source,
-  said: recorder.said,
+  eventLog: recorder.eventLog,
   aggregateRecords: recorder.aggregateRecords,
   spamFilterBuckets: recorder.spamFilterBuckets,
   queue: recorder.queue,

@@ -160,7 +160,7 @@ function* simulateAction(
         ? []
         : findUnmodeledFields(after(manifest) ?? manifest, history.runContext.cluster.kube);
     const modelWarnings = unmodeledFields.map(
-      ({ message, remedy }) => `Warning: Orrery: ${message}; ${remedy}`,
+      ({ message, fix }) => `Warning: Orrery: ${message}; ${fix}`,
     );
     return {
       output,

@@ -28,7 +28,7 @@ export function addModelWarnings(
   }
   if (code >= 300 || !['create', 'update', 'patch'].includes(info.verb)) return response;
   const unmodeledFields = findUnmodeledFields(body as KubeObject, kube); // The response to a write is the object.
-  const texts = unmodeledFields.map(({ message, remedy }) => `${message}; ${remedy}`);
+  const texts = unmodeledFields.map(({ message, fix }) => `${message}; ${fix}`);
   if (code === 201 && info.resource === 'horizontalpodautoscalers') texts.push(LOAD_HINT);
   if (info.subresource === 'ephemeralcontainers') texts.push(EPHEMERAL_CONTAINERS_HINT);
   return withWarnings(response, ...texts);

@@ -47,7 +47,7 @@ export const expressionDefinition = {
           {
             path: ['plugins'],
             message: `${EXPRESSION_PLUGIN} has no expression`,
-            remedy: 'set args.expression under pluginConfig',
+            fix: 'set args.expression under pluginConfig',
           },
         ]
       : [],

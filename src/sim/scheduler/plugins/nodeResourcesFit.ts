@@ -307,7 +307,7 @@ export const nodeResourcesFitDefinition = {
       {
         path: ['pluginConfig'],
         message: `${type} has no shape`,
-        remedy: "add requestedToCapacityRatio: { shape: […] } to the profile's scoringStrategy",
+        fix: "add requestedToCapacityRatio: { shape: […] } to the profile's scoringStrategy",
       },
     ];
   },

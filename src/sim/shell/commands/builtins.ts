@@ -124,7 +124,7 @@ function read(context: Context): Outcome {
   const input = readInput(run, task, 'line');
   if (input === null) return { kind: 'input' };
   // A loop over lines ends with its input.
-  if (input !== '') run.state.turns -= 1;
+  if (input !== '') run.state.iterations -= 1;
   let line = `${memory.line ?? ''}${input}`;
   checkLength(line.length);
   if (!options.has('r') && /(?<!\\)\\\n$/.test(line)) {

@@ -133,7 +133,7 @@ function* printLogs(request: Request): Program {
   if (id === undefined) throw new FatalMessage(`previous terminated container ${name} not found`);
   const tail = /^(-|$)/.test(get('tail') ?? '') ? Infinity : parseCount(get('tail') ?? '');
   let shown: number | undefined;
-  for (let turn = 0; ; turn += 1) {
+  for (let poll = 0; ; poll += 1) {
     const node = yield* readOwnNode(io);
     const now = getRunTime(io);
     const { lines = [], dropped = 0 } = readContainerLog(node, pod.uid, id, now) ?? {};
@@ -144,7 +144,7 @@ function* printLogs(request: Request): Program {
     }
     shown = dropped + lines.length;
     if (!has('f') || !listContainers(node).some((it) => it.id === id && isRunning(it, now))) return;
-    yield* pauseFollowing(turn);
+    yield* pauseFollowing(poll);
   }
 }
 

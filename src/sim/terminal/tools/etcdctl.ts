@@ -14,8 +14,8 @@ export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
     name,
     description: name === 'etcdctl' ? 'Talk to etcd' : '',
     *run(args, io) {
-      const fail = (problem: string, remedy: string) => {
-        io.err(`Error: ${problem}; ${remedy}\n`);
+      const fail = (problem: string, fix: string) => {
+        io.err(`Error: ${problem}; ${fix}\n`);
         return 1;
       };
       const { release, members, exportedVariables } = yield* readEtcdClient();
@@ -27,7 +27,7 @@ export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
           : arg,
       );
       const call = parseCtlArgs([name, ...words], env, io.read('-') ?? '', release);
-      if (isCtlProblem(call)) return fail(call.problem, call.remedy);
+      if (isCtlProblem(call)) return fail(call.problem, call.fix);
       if (call.does === 'restore' && io.controlPlane?.externalEtcd.length === 0)
         return fail(
           'no member reads a directory of the workstation',

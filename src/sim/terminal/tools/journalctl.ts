@@ -49,7 +49,7 @@ export const JOURNALCTL: Tool = {
     const lines = get('n') ?? (has('f') ? '10' : 'all');
     let count = lines === 'all' ? Infinity : parseCount(lines);
     let last: JournalEntry | undefined;
-    for (let turn = 0; ; turn += 1) {
+    for (let poll = 0; ; poll += 1) {
       const { journal = [], bootedAt = 0 } = (yield* readOwnNode(io)).os ?? {};
       const found = journal
         .slice(last ? journal.lastIndexOf(last) + 1 : 0)
@@ -64,7 +64,7 @@ export const JOURNALCTL: Tool = {
       );
       if (!has('f')) return 0;
       [last, count] = [journal.at(-1), Infinity];
-      yield* pauseFollowing(turn);
+      yield* pauseFollowing(poll);
     }
   },
 };

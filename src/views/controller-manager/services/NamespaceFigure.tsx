@@ -289,7 +289,7 @@ function layoutApis(
     id: service.id,
     text: `Service ${service.name}`,
     details: [state],
-    label: labels.verdict(service),
+    label: labels.conclusion(service),
   };
   const [x, y] = [list.x + 11, getCenter(place).y];
   return [

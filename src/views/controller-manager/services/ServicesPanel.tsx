@@ -83,7 +83,7 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
               onChange={setId}
             />
           )}
-          <b>{service ? labels.verdict(service) : labels.empty}</b>
+          <b>{service ? labels.conclusion(service) : labels.empty}</b>
         </>
       }
     >

@@ -30,7 +30,7 @@ function ServiceExplanation({ id, labels }: Props) {
     <>
       <section className="why-short" data-why={cause}>
         <h3>{ready === 0 || cause === 'noPort' ? labels.whyNone : labels.endpoints}</h3>
-        <p className="verdict">{labels.verdict(view)}</p>
+        <p className="verdict">{labels.conclusion(view)}</p>
         <ol>
           {rows.slice(0, 4).map(({ id: to, name, pod, endpoint }) => (
             <li key={to}>

@@ -90,11 +90,11 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceSty
     ];
     return createArrowMark({ id: `selects ${y}`, route });
   };
-  const verdict = labels.verdict(view);
+  const conclusion = labels.conclusion(view);
   const createGap = (text: string, at: Area, isRound: boolean) =>
     rows.length > 0
       ? []
-      : [createBoxMark({ id: text, variant: 'empty', text, label: verdict, isRound }, at)];
+      : [createBoxMark({ id: text, variant: 'empty', text, label: conclusion, isRound }, at)];
 
   const podMarks = rows.flatMap(({ id, name, pod }, i) => {
     const item = items[i];
@@ -145,7 +145,7 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceSty
           id: view.id,
           kind: style.showsPorts ? `Service · ${view.type}` : 'Service',
           name: view.name,
-          label: verdict,
+          label: conclusion,
           lines: getServiceLines(view, style),
           tone: 'apiserver',
         },
@@ -170,7 +170,7 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceSty
           entity: 'endpoints',
           kind: 'EndpointSlice',
           name: labels.readyCount(view.ready, total),
-          label: selector.length > 0 ? labels.endpointsHint : verdict,
+          label: selector.length > 0 ? labels.endpointsHint : conclusion,
           tone,
         },
         sheet,
@@ -250,12 +250,12 @@ function createEndpoint(
   const isWrong = isStale || (isPortless && endpoint !== null);
   const item = { id: `endpoint ${id}`, tone: isWrong ? 'fail' : tone } as const;
   if (endpoint === null) {
-    const label = isStale ? labels.verdict(view) : labels.entry.absent;
+    const label = isStale ? labels.conclusion(view) : labels.entry.absent;
     return createBoxMark({ ...item, variant: 'empty', text: labels.unlisted, label }, at);
   }
   const { address, ready, serving, terminating } = endpoint;
   const hint = isWrong
-    ? labels.verdict(view)
+    ? labels.conclusion(view)
     : labels.entry[ready ? 'ready' : serving ? 'serving' : 'idle'];
   const details = isWrong
     ? [isStale ? labels.stale : labels.portMissing, '!']

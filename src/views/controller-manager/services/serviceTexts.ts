@@ -37,7 +37,7 @@ const en = {
   hosts: (count: number) => (count === 1 ? 'to 1 node' : `to ${count} nodes`),
   whyNone: 'Why no endpoints?',
   whyPending: 'Why no external address?',
-  verdict: ({ cause, detail, ready, total, selector }: ServiceView): string =>
+  conclusion: ({ cause, detail, ready, total, selector }: ServiceView): string =>
     ({
       served: `${ready} of ${total} selected pods may get requests.`,
       external: `It is only another name for ${detail}, and needs no endpoints.`,
@@ -149,7 +149,7 @@ const ko: ServiceTexts = {
   hosts: (count) => `노드 ${count}개로`,
   whyNone: '왜 엔드포인트가 없을까요?',
   whyPending: '왜 외부 주소가 없을까요?',
-  verdict: ({ cause, detail, ready, total, selector }) =>
+  conclusion: ({ cause, detail, ready, total, selector }) =>
     ({
       served: `선택된 파드 ${total}개 중 ${ready}개가 요청을 받을 수 있어요.`,
       external: `${detail}의 다른 이름일 뿐이라 엔드포인트가 필요 없어요.`,

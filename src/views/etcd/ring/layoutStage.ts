@@ -196,8 +196,8 @@ function listCountPlaces(
   const count = write?.confirmed.length ?? countActiveVoters(members, names);
   const hasQuorum = 2 * count > total;
   const short = texts.countOfTotal(count, total);
-  const verdict = hasQuorum ? texts.figure.quorum : texts.noQuorum;
-  const long = write ? texts.onDisks(write.index, short) : `${short}: ${verdict}`;
+  const conclusion = hasQuorum ? texts.figure.quorum : texts.noQuorum;
+  const long = write ? texts.onDisks(write.index, short) : `${short}: ${conclusion}`;
   const size = bounds.width > 55 * fontSize ? 1.2 * fontSize : fontSize;
   const margin = Math.min(size, bounds.height / 35);
   const item = {

@@ -41,11 +41,11 @@ export const schedulerMiniature: Miniature = {
     }
     if (unschedulable === null) return { candidates: [texts.waitingPods(pending.length), short] };
     const { pod, message } = unschedulable;
-    const [verdict = ''] = message.split(/ (?:no new claims|preemption:)/);
+    const [conclusion = ''] = message.split(/ (?:no new claims|preemption:)/);
     const reasons = [
-      verdict,
-      verdict.replace(/^.*?available: /, '').replace(/(^|, )\d+ (node\(s\) )?/g, '$1'),
-      verdict.replace(/:.*/, '.'),
+      conclusion,
+      conclusion.replace(/^.*?available: /, '').replace(/(^|, )\d+ (node\(s\) )?/g, '$1'),
+      conclusion.replace(/:.*/, '.'),
     ];
     return {
       candidates: [

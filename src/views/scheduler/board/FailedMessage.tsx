@@ -1,6 +1,6 @@
 /** The interactive `FailedScheduling` message. */
 
-import './verdicts.css';
+import './filterResults.css';
 import { useMemo, useState } from 'react';
 import type { MessageFragment, MessageParts } from '../../../sim/scheduler/types';
 

@@ -6,8 +6,8 @@ import type { Lang } from '../../../i18n/text';
 import { withoutCordonTaint } from '../../../sim/scheduler/distinctRefusals';
 import {
   buildMatrixView,
-  type FilterVerdict,
-  getFilterVerdict,
+  type FilterOutcome,
+  getFilterOutcome,
   getPackedItem,
   type MatrixRow,
   type MatrixView,
@@ -55,7 +55,14 @@ interface MatrixProps {
   readonly onNode?: (name: string) => void;
 }
 
-const VERDICTS = ['passed', 'refused', 'wouldRefuse', 'notRun', 'skipped', 'unasked'] as const;
+const FILTER_OUTCOMES = [
+  'passed',
+  'refused',
+  'wouldRefuse',
+  'notRun',
+  'skipped',
+  'unasked',
+] as const;
 
 /**
  * Shows every filter result and score of one search. It depends on neither the store nor the
@@ -122,12 +129,12 @@ export const Matrix = memo(function Matrix({
   function buildRow(index: number): GridRow {
     const row = getRowAt(index) as MatrixRow; // the grid requests only valid rows
     const isHighlighted = fragmentCountsNode(highlight.highlighted, row.name);
-    const verdicts = filters.map(({ plugin, index }): GridCell => {
-      const verdict = getFilterVerdict(matrix, row, index);
+    const filterOutcomes = filters.map(({ plugin, index }): GridCell => {
+      const filterOutcome = getFilterOutcome(matrix, row, index);
       return {
         className: 'ng-verdict',
-        'aria-label': labels.verdict[verdict],
-        'data-verdict': verdict,
+        'aria-label': labels.filterOutcome[filterOutcome],
+        'data-verdict': filterOutcome,
         'data-turned': row.changed.includes(plugin) || undefined,
         'data-outlined': plugin === outlined || undefined,
       };
@@ -172,7 +179,7 @@ export const Matrix = memo(function Matrix({
           children: name,
           'data-columns': serializeColumns(getInputColumns(matrix, row)),
         },
-        ...(isSummary ? [buildSummaryCell(matrix, row, lang)] : verdicts),
+        ...(isSummary ? [buildSummaryCell(matrix, row, lang)] : filterOutcomes),
         {
           className: 'ng-result',
           children: result,
@@ -216,8 +223,8 @@ export const Matrix = memo(function Matrix({
     ? ['11.5em']
     : filters.map(({ isSkipped }) => (isSkipped ? '1.5em' : 'minmax(1.5em, 2.25em)'));
   const pickedRow = getRowAt(activeRow);
-  const isInLegend = (verdict: FilterVerdict) =>
-    verdict === 'unasked' ? matrix.asked < count : verdict !== 'skipped' || hasSkipped;
+  const isInLegend = (filterOutcome: FilterOutcome) =>
+    filterOutcome === 'unasked' ? matrix.asked < count : filterOutcome !== 'skipped' || hasSkipped;
   return (
     <div className="verdicts" data-narrow={isNarrow} data-failed={matrix.feasible === 0}>
       {ruler}
@@ -256,10 +263,10 @@ export const Matrix = memo(function Matrix({
       )}
       <div className="ng-legend">
         {hasFilters &&
-          VERDICTS.filter(isInLegend).map((verdict) => (
-            <span key={verdict}>
-              <i className="ng-verdict" data-verdict={verdict} />
-              {labels.verdict[verdict]}
+          FILTER_OUTCOMES.filter(isInLegend).map((filterOutcome) => (
+            <span key={filterOutcome}>
+              <i className="ng-verdict" data-verdict={filterOutcome} />
+              {labels.filterOutcome[filterOutcome]}
             </span>
           ))}
         {hasFilters && (matrix.changes?.turned ?? 0) > 0 && (
@@ -333,10 +340,10 @@ interface RowProps {
 function buildSummaryCell(matrix: MatrixView, row: MatrixRow, lang: Lang): GridCell {
   const labels = matrixTexts[lang];
   const refusal = matrix.refused ?? row.refusals[0];
-  const verdict = refusal ? 'refused' : row.wasAsked ? 'passed' : 'unasked';
+  const filterOutcome = refusal ? 'refused' : row.wasAsked ? 'passed' : 'unasked';
   const columns = matrix.filters.map(({ plugin }, i) => [
     plugin,
-    labels.verdict[getFilterVerdict(matrix, row, i)],
+    labels.filterOutcome[getFilterOutcome(matrix, row, i)],
   ]);
   return {
     className: 'ng-filter',
@@ -345,7 +352,7 @@ function buildSummaryCell(matrix: MatrixView, row: MatrixRow, lang: Lang): GridC
       <>
         <i
           className="ng-verdict"
-          data-verdict={verdict}
+          data-verdict={filterOutcome}
           data-turned={row.changed.length > 0 || undefined}
         />
         {refusal ? (
@@ -353,7 +360,7 @@ function buildSummaryCell(matrix: MatrixView, row: MatrixRow, lang: Lang): GridC
         ) : row.wasAsked ? (
           labels.fits
         ) : (
-          labels.verdict.unasked
+          labels.filterOutcome.unasked
         )}
       </>
     ),
@@ -446,7 +453,7 @@ export function describeCell({ matrix, row, lang }: RowProps, filterIndex: numbe
     PLUGIN_TEXTS[plugin]?.passes?.[lang] ?? labels.filterPassed,
     ...(plugin === 'NodeResourcesFit' ? resourceSentences : []),
   ];
-  const sentences: Readonly<Record<FilterVerdict, readonly string[]>> = {
+  const sentences: Readonly<Record<FilterOutcome, readonly string[]>> = {
     passed: passes,
     refused: [
       rejectionText,
@@ -460,7 +467,7 @@ export function describeCell({ matrix, row, lang }: RowProps, filterIndex: numbe
   const changeNote = row.changed.includes(plugin)
     ? [refusal ? labels.passedBefore : labels.refusedBefore]
     : [];
-  return [...sentences[getFilterVerdict(matrix, row, filterIndex)], ...changeNote].join(' ');
+  return [...sentences[getFilterOutcome(matrix, row, filterIndex)], ...changeNote].join(' ');
 }
 
 function describeWhyNotEvaluated(

@@ -5,7 +5,7 @@
 
 // biome-ignore-all lint/a11y/useSemanticElements: rows that come and go while it is scrolled cannot be those of a table
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid keeps the focus and names its active cell
-import './verdicts.css';
+import './filterResults.css';
 import { useVirtualizer } from '@tanstack/react-virtual';
 import {
   type KeyboardEvent,

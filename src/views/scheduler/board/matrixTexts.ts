@@ -26,7 +26,7 @@ export const matrixTexts = {
     },
     steps: ['plugin', 'raw', 'normalized', 'weight', 'points'],
     total: 'Total',
-    verdict: {
+    filterOutcome: {
       passed: 'passed',
       refused: 'rejected here',
       wouldRefuse: 'would reject too',
@@ -90,7 +90,7 @@ export const matrixTexts = {
     },
     steps: ['플러그인', '원점수', '정규화', '가중치', '점수'],
     total: '합계',
-    verdict: {
+    filterOutcome: {
       passed: '통과',
       refused: '여기서 거부',
       wouldRefuse: '실행했다면 거부',

@@ -14,13 +14,14 @@ import { createTagMark, measureTag, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import {
   compareByAge,
-  findVerdict,
+  findFilterResult,
   hasTerminated,
   isHostOff,
   isUnscheduled,
   listNodePods,
   type PlacementContext,
 } from './placementContext';
+import { describeFilterResult } from './placementFilterResults';
 import {
   buildNodeItem,
   buildNodeTags,
@@ -31,7 +32,6 @@ import {
 import { layoutRules } from './placementRules';
 import { formatCpu } from './placementTexts';
 import { layoutTraffic } from './placementTraffic';
-import { describeVerdict } from './placementVerdicts';
 
 /** A zone, or a single node in a figure without zones. */
 interface Domain extends Area {
@@ -282,16 +282,16 @@ function layoutCount(ctx: PlacementContext, domain: Domain, spread: Spread): Mar
   // A domain is feasible if one of its nodes is.
   const [best] = domain.boxes
     .flatMap((box) =>
-      [findVerdict(ctx, box.node) ?? []].flat().map((verdict) => ({ box, verdict })),
+      [findFilterResult(ctx, box.node) ?? []].flat().map((filterResult) => ({ box, filterResult })),
     )
-    .sort((a, b) => a.verdict.refusals.length - b.verdict.refusals.length);
-  const [refusal] = best?.verdict.refusals ?? [];
+    .sort((a, b) => a.filterResult.refusals.length - b.filterResult.refusals.length);
+  const [refusal] = best?.filterResult.refusals ?? [];
   const { count: here, least } =
     (refusal?.plugin === 'PodTopologySpread' && refusal.operands[0]) || {};
   const isSkewed = typeof here === 'number';
   if (best === undefined || !(isSkewed || (subject && isUnscheduled(subject)))) return [countMark];
-  const { box, verdict } = best;
-  const { icon, tone, title } = describeVerdict(ctx, verdict);
+  const { box, filterResult } = best;
+  const { icon, tone, title } = describeFilterResult(ctx, filterResult);
   const text = `${icon === 'check' ? '✓' : '✕'} ${isSkewed ? labels.skew(here, Number(least)) : title}`;
   const indent = buildNodeItem(ctx, box.node).isClosed ? 14 : 8;
   const result = layoutNote(
@@ -299,7 +299,7 @@ function layoutCount(ctx: PlacementContext, domain: Domain, spread: Spread): Mar
       id: `verdict-${domain.name}`,
       layer: 'verdicts',
       tone,
-      label: describeNode(ctx, box.node, verdict),
+      label: describeNode(ctx, box.node, filterResult),
       lines: [[text, tone === 'muted' ? 'strong quiet' : 'strong tone']],
     },
     { x: box.x + indent, y: box.y + 30 + 23 * listColumnTags(ctx, box.node).length },

@@ -130,7 +130,7 @@ export function listNodePods({ pods }: PlacementContext, { name }: PlacementNode
 }
 
 /** The node's result in the subject's latest attempt, if the step shows it. */
-export function findVerdict(
+export function findFilterResult(
   { review, show }: PlacementContext,
   node: PlacementNode,
 ): NodeReview | undefined {

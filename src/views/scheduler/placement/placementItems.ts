@@ -12,7 +12,7 @@ import type { PodItem } from '../../../viz/kit/pod';
 import type { TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import {
-  findVerdict,
+  findFilterResult,
   isHostOff,
   isUnscheduled,
   listNodePods,
@@ -75,17 +75,17 @@ function getPodNote({ show, labels, nodes }: PlacementContext, item: PlacementPo
 
 /** The stripe appears only once the step shows why the node is closed. */
 export function buildNodeItem(ctx: PlacementContext, node: PlacementNode): NodeItem {
-  const verdict = findVerdict(ctx, node);
+  const filterResult = findFilterResult(ctx, node);
   const isOff = isHostOff(ctx, node.name);
   return {
     id: node.id,
     name: node.name,
     layer: 'nodes',
-    label: describeNode(ctx, node, verdict),
+    label: describeNode(ctx, node, filterResult),
     kubelet: isOff ? 'down' : 'running',
     isNotReady: isOff,
     isClosed:
-      (ctx.show.has('taints') || verdict !== undefined) &&
+      (ctx.show.has('taints') || filterResult !== undefined) &&
       (node.node.spec.taints ?? []).some(({ effect }) => effect !== 'PreferNoSchedule'),
   };
 }
@@ -107,11 +107,11 @@ export function buildRequestBar(
 export function describeNode(
   { labels, lang }: PlacementContext,
   { name, allocatable, requested }: PlacementNode,
-  verdict: NodeReview | undefined,
+  filterResult: NodeReview | undefined,
 ): string {
   const resources = labels.requested(formatCpu(requested.cpu), formatCpu(allocatable.cpu));
-  if (verdict === undefined) return `${name}: ${resources}`;
-  const reasons = withoutCordonTaint(verdict.refusals).map(
+  if (filterResult === undefined) return `${name}: ${resources}`;
+  const reasons = withoutCordonTaint(filterResult.refusals).map(
     (refusal) => `${describeRefusal(refusal, lang)} (${refusal.plugin})`,
   );
   return `${name}: ${reasons.join('; ') || `${labels.passes} ${resources}`}`;

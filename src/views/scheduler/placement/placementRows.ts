@@ -17,6 +17,14 @@ import {
   type PlacementContext,
 } from './placementContext';
 import {
+  getRevealSpan,
+  layoutFilterResultInside,
+  layoutFilterResults,
+  MAX_NODE_SCORE,
+  type NodeBox,
+  sumShownScores,
+} from './placementFilterResults';
+import {
   buildNodeItem,
   buildNodeTags,
   buildPodItem,
@@ -24,14 +32,6 @@ import {
   layoutNote,
 } from './placementItems';
 import { layoutRules } from './placementRules';
-import {
-  getRevealSpan,
-  layoutVerdictInside,
-  layoutVerdicts,
-  MAX_NODE_SCORE,
-  type NodeBox,
-  sumShownScores,
-} from './placementVerdicts';
 
 const GAP = 6;
 const HEADER_HEIGHT = 32;
@@ -81,7 +81,7 @@ export function layoutRows(ctx: PlacementContext, space: Area): Mark[] {
     ...boxes.flatMap((box, i) =>
       isGrid ? layoutCard(ctx, box, getRevealSpan(i, boxes.length)) : layoutRow(ctx, box, density),
     ),
-    ...(hasLines && lobby.port ? layoutVerdicts(ctx, boxes, lobby.port, lineStart) : []),
+    ...(hasLines && lobby.port ? layoutFilterResults(ctx, boxes, lobby.port, lineStart) : []),
     ...lobby.marks,
     ...boxes.flatMap((box) => layoutNodeContent(ctx, box, density).marks),
   ];
@@ -134,7 +134,7 @@ function arrangeAsGrid({ nodes }: PlacementContext, field: Area) {
 function layoutCard(ctx: PlacementContext, box: NodeBox, timeSpan: readonly [number, number]) {
   const { kubelet, ...item } = buildNodeItem(ctx, box.node);
   const inside = { ...getNodeContentArea(item, box), y: box.y + 24, height: box.height - 30 };
-  const marks = [createNodeMark(item, box), ...layoutVerdictInside(ctx, box.node, inside)];
+  const marks = [createNodeMark(item, box), ...layoutFilterResultInside(ctx, box.node, inside)];
   return marks.map((mark) => ({ ...mark, timeSpan }));
 }
 

@@ -141,15 +141,15 @@ function layoutNewPod(
   at: Area,
 ): Mark[] {
   const { name } = item.pod.metadata;
-  const verdict = item.review?.nodes.find((review) => review.name === node.name);
-  const reasons = ctx.show.has('verdicts') ? verdict?.refusals[0]?.reasons : undefined;
+  const filterResult = item.review?.nodes.find((review) => review.name === node.name);
+  const reasons = ctx.show.has('verdicts') ? filterResult?.refusals[0]?.reasons : undefined;
   const limit = item.pod.spec.containers.reduce(
     (sum, { resources }) => sum + toMilliValue(resources?.limits?.cpu),
     0,
   );
   const amounts = `request: ${formatCpu(item.requests.cpu)}`;
   const note = reasons
-    ? { id: `verdict-${name}`, layer: 'verdicts', label: describeNode(ctx, node, verdict) }
+    ? { id: `verdict-${name}`, layer: 'verdicts', label: describeNode(ctx, node, filterResult) }
     : { id: `limit-${name}`, layer: 'use', label: ctx.labels.usageHints.limit };
   const lines = [
     [amounts, 'mono'],

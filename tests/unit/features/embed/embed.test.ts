@@ -33,7 +33,7 @@ describe('a command from the host page', () => {
     [{ orrery: 1, type: 'seek', t: 1, step: 2 }, 'step', 'remove one'],
     [{ orrery: 1, type: 'play', rate: 2 }, 'rate', 'remove it'],
     ['{"orrery":1,"type":"play"}', '', 'the object itself'],
-  ])('%j is rejected with a path and a remedy', (data, path, remedy) => {
+  ])('%j is rejected with a path and a fix', (data, path, remedy) => {
     expect(parseHostCommand(data)).toMatchObject({
       refusal: { path, remedy: expect.stringContaining(remedy) },
     });
@@ -44,7 +44,7 @@ describe('a command from the host page', () => {
       expect(parseHostCommand(data)).toBeNull();
   });
 
-  test('of any shape is either rejected with a remedy or valid', () => {
+  test('of any shape is either rejected with a fix or valid', () => {
     const junk = fc.anything({ withBigInt: true, withMap: true, withNullPrototype: true });
     const value = fc.oneof(junk, fc.double(), fc.constantFrom(1, -1, 3, 'ko', 'dark'));
     const name = fc.constantFrom('id', 't', 'step', 'by', 'lang', 'theme', '__proto__', 'type');

@@ -222,9 +222,9 @@ describe('a lesson', () => {
         expect(page.store.getState().place).toMatchObject({ step: 2 });
         expect(page.shown()).toMatchObject({ step: 2, state: 'over' });
       }
-      expect(page.shown().awaitingVerdictAt).toBe(2);
+      expect(page.shown().awaitingFeedbackAt).toBe(2);
       await page.judge(answer);
-      expect(page.shown().awaitingVerdictAt).toBeNull();
+      expect(page.shown().awaitingFeedbackAt).toBeNull();
       page.moves.next();
       await page.arrive();
       expect(page.shown().step).toBe(3);

@@ -25,7 +25,7 @@ function getProblems(text: string): string[] {
   const parsed = parseScenario(text);
   return 'problems' in parsed
     ? parsed.problems.map(
-        ({ line, column, message, remedy }) => `${line}:${column} ${message}; ${remedy}`,
+        ({ line, column, message, fix }) => `${line}:${column} ${message}; ${fix}`,
       )
     : [];
 }
@@ -131,10 +131,10 @@ describe('invalid YAML is explained for authors who do not know YAML:', () => {
       '1:1',
       'start the file with "apiVersion: orrery/v1"',
     ],
-  ])('%s', (_what, text, position, remedy) => {
+  ])('%s', (_what, text, position, fix) => {
     const texts = getProblems(text);
-    expect(texts.join('\n')).toContain(remedy);
-    expect(texts.find((line) => line.includes(remedy))).toMatch(new RegExp(`^${position} `));
+    expect(texts.join('\n')).toContain(fix);
+    expect(texts.find((line) => line.includes(fix))).toMatch(new RegExp(`^${position} `));
   });
 
   test('Windows line endings and a byte order mark are accepted', () => {
@@ -157,7 +157,7 @@ describe('parts of a scenario that can have no effect are reported with their li
   test('a step at 5 s followed by one at 2 s, in a scenario that still opens', () => {
     const text = `${HEAD}lesson:\n  - { stop: 5s, say: One }\n  - { stop: 2s, say: Two }\n`;
     expect(locateFindings(text, findScenarioWarnings(parseOrThrow(text)))).toMatchObject([
-      { line: 8, column: 13, path: 'lesson[1].stop', remedy: 'sort the steps by time' },
+      { line: 8, column: 13, path: 'lesson[1].stop', fix: 'sort the steps by time' },
     ]);
   });
 
@@ -168,7 +168,7 @@ describe('parts of a scenario that can have no effect are reported with their li
     const [gap, ...more] = locateFindings(text, findLessonGaps(scenario, steps));
     expect(more).toEqual([]);
     expect(gap).toMatchObject({ line: 6, column: 11, message: 'step 1 is never reached' });
-    expect(gap?.remedy).toContain('the moment a does not happen');
+    expect(gap?.fix).toContain('the moment a does not happen');
   });
 
   test('an option whose path is misspelled', () => {
@@ -262,6 +262,6 @@ cluster: {nodes: 1, controllers: {flags: --pod-eviction-timeout=30s --feature-ga
 `);
   expect(findUnmodeledSettings(scenario)).toMatchObject([
     { message: expect.stringContaining('unknown flag') },
-    { remedy: expect.stringContaining('featureGates') },
+    { fix: expect.stringContaining('featureGates') },
   ]);
 });

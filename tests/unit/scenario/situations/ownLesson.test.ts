@@ -37,7 +37,7 @@ function runLesson(text: string) {
   const sceneSource = { history, getPresetBranch: branchOf } as Parameters<typeof buildScene>[0];
   return {
     warnings: locateFindings(text, found).map(
-      (item) => `${item.line} ${item.message}; ${item.remedy}`,
+      (item) => `${item.line} ${item.message}; ${item.fix}`,
     ),
     answers: resolveAllAnswers(history, branchOf, scenario).map(({ answer }) => answer),
     plays: hasScenes(scenario) && steps.every((_, i) => buildScene(sceneSource, i, []) !== null),
@@ -143,10 +143,10 @@ test.each([
     '      kind: choice\n      unit: s\n      options:',
     '22 unknown field "unit"',
   ],
-])('%s miswritten as %j is rejected with a remedy', (before, after, expected) => {
+])('%s miswritten as %j is rejected with a fix', (before, after, expected) => {
   const parsed = parseScenario(TEMPLATE.replace(before, after));
   const problems = 'problems' in parsed ? parsed.problems : [];
-  expect(problems.map((item) => `${item.line} ${item.message}; ${item.remedy}`)).toEqual([
+  expect(problems.map((item) => `${item.line} ${item.message}; ${item.fix}`)).toEqual([
     expect.stringMatching(`^${expected}`),
   ]);
 });

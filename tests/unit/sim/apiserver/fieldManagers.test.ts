@@ -214,7 +214,7 @@ describe('request bodies', () => {
   it('are parsed as YAML 1.1, with a warning for each duplicate key', () => {
     expect(parseBody('a: &x {"b":1,"b":0755}\nc: 1\nc: {<<: *x, d: off}', true)).toEqual({
       value: { a: { b: 493 }, c: { b: 493, d: false } },
-      doubts: ['line 1: key "b" already set in map', 'line 3: key "c" already set in map'],
+      duplicateFields: ['line 1: key "b" already set in map', 'line 3: key "c" already set in map'],
     });
   });
 

@@ -3,7 +3,7 @@
 import type { ClusterWorld } from '../../../../src/sim/cluster/contract';
 import {
   checkHistory,
-  type HistoryVerdict,
+  type HistoryCheckResult,
 } from '../../../../src/sim/consistency/checker/checkHistory';
 import type { OperationHistory } from '../../../../src/sim/consistency/checker/types';
 import { getHistorySince } from '../../../../src/sim/consistency/measure/historyFile';
@@ -79,7 +79,7 @@ export function getLaneHistory(world: ClusterWorld, lane: string): OperationHist
 }
 
 /** Returns the checker's verdict on the lane's history. */
-export function checkLaneHistory(world: ClusterWorld, lane: string): HistoryVerdict {
+export function checkLaneHistory(world: ClusterWorld, lane: string): HistoryCheckResult {
   return checkHistory(getLaneHistory(world, lane));
 }
 

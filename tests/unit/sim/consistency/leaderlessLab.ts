@@ -3,7 +3,7 @@
 import type { ClusterWorld } from '../../../../src/sim/cluster/contract';
 import {
   checkHistory,
-  type HistoryVerdict,
+  type HistoryCheckResult,
 } from '../../../../src/sim/consistency/checker/checkHistory';
 import { leaderlessProtocol } from '../../../../src/sim/consistency/protocols/leaderless';
 import type { LeaderlessSpec } from '../../../../src/sim/consistency/types';
@@ -37,7 +37,7 @@ export function getOkPercent(
 }
 
 /** Returns the checker's verdict on these records. The workload's values are unique. */
-export function checkRecords(clientRecords: ClientRecords): HistoryVerdict {
+export function checkRecords(clientRecords: ClientRecords): HistoryCheckResult {
   const ops = clientRecords.map(({ operation, client, outcome, call, ret, value }, id) => ({
     id,
     // After a write with an unknown outcome, the client counts as a new one.

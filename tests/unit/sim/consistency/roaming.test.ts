@@ -28,7 +28,7 @@ function createOptions(protocol: ProtocolSpec, more: Partial<LabOptions> = {}): 
   };
 }
 
-function getVerdict(options: LabOptions) {
+function getFeedback(options: LabOptions) {
   const world = runLab(options);
   const spec = createLabSpec(options);
   const [lane] = spec.lanes;
@@ -46,8 +46,8 @@ const withIsolatedNode = (roam: typeof ROAM | null): Partial<LabOptions> => ({
 describe('a roaming client', () => {
   test('violates read-your-writes and monotonic reads when reads are local', () => {
     const local: ProtocolSpec = { ...etcd, reads: 'serializable' };
-    const roams = getVerdict(createOptions(local, withIsolatedNode(ROAM)));
-    const stays = getVerdict(createOptions(local, withIsolatedNode(null)));
+    const roams = getFeedback(createOptions(local, withIsolatedNode(ROAM)));
+    const stays = getFeedback(createOptions(local, withIsolatedNode(null)));
     expect(roams.readYourWrites).toBeGreaterThan(0);
     expect(roams.monotonicReads).toBeGreaterThan(0);
     expect(stays.readYourWrites + stays.monotonicReads).toBe(0);
@@ -58,7 +58,7 @@ describe('a roaming client', () => {
       { ...etcd, reads: 'serializable', sessionReads: true },
       etcd,
     ] as const) {
-      const { readYourWrites, monotonicReads } = getVerdict(
+      const { readYourWrites, monotonicReads } = getFeedback(
         createOptions(protocol, withIsolatedNode(ROAM)),
       );
       expect({ readYourWrites, monotonicReads }).toEqual({ readYourWrites: 0, monotonicReads: 0 });

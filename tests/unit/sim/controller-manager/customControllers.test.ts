@@ -169,7 +169,7 @@ describe('a rule', () => {
       cluster: { nodes: 1, controllers: { custom } },
     });
     const findings = 'findings' in read ? read.findings : [];
-    expect(findings.map(({ message, remedy }) => `${message}; ${remedy}`)).toEqual([
+    expect(findings.map(({ message, fix }) => `${message}; ${fix}`)).toEqual([
       expect.stringContaining(text),
     ]);
   });

@@ -13,7 +13,7 @@ import {
 } from '../../../../src/explain/reconcile/describeReconcile';
 import type { ReconcileMachine } from '../../../../src/sim/controller-manager/runtime/reconcileMachine';
 import type {
-  AskedGuard,
+  EvaluatedGuard,
   GuardResult,
   ReconcileRecord,
 } from '../../../../src/sim/controller-manager/runtime/reconcileRecord';
@@ -66,7 +66,7 @@ function rerun({ record, cluster, start, endSeconds }: Reconcile): string {
 /** Gives the opposite answer the first time that the guard is asked with these values. */
 function invertAnswer(
   machine: ReconcileMachine,
-  { guard, answer, values }: AskedGuard,
+  { guard, answer, values }: EvaluatedGuard,
 ): () => void {
   const { run, guards } = machine;
   const original = guards[guard];
@@ -87,7 +87,11 @@ function invertAnswer(
 }
 
 /** A step that throws, because the answer was its precondition, does not count as a change. */
-function changesRun(machine: ReconcileMachine, reconcile: Reconcile, asked: AskedGuard): boolean {
+function changesRun(
+  machine: ReconcileMachine,
+  reconcile: Reconcile,
+  asked: EvaluatedGuard,
+): boolean {
   const expected = rerun(reconcile);
   const restore = invertAnswer(machine, asked);
   try {
@@ -138,7 +142,7 @@ describe.each(RECONCILE_MACHINES.map((machine) => [machine.id, machine] as const
       const getPath = ({ visits }: ReconcileRecord) => visits.map((visit) => visit.transition);
       const records = new Map(getOwn().map(({ record }) => [getPath(record).join(), record]));
       for (const { visits } of records.values()) {
-        let asked: readonly AskedGuard[] = [];
+        let asked: readonly EvaluatedGuard[] = [];
         const actor = startExportedMachine(
           id,
           (name) => asked.find(({ guard }) => guard === name)?.answer ?? expect.fail(name),

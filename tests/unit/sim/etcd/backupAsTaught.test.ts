@@ -129,7 +129,7 @@ test.each([
 test.each(['help', 'snapshot', 'snapshot status', 'snapshot restore'])(
   'the advice for "%s" names etcdutl',
   (command) => {
-    expect(parseCtl(command)).toMatchObject({ remedy: expect.stringContaining('etcdutl') });
+    expect(parseCtl(command)).toMatchObject({ fix: expect.stringContaining('etcdutl') });
   },
 );
 

@@ -175,10 +175,10 @@ it.each([
     'profiles[0].pluginConfig[0].args.resources',
     /scoringStrategy/,
   ],
-])('the scheduler configuration %j is rejected at %s', (scheduler, path, remedy) => {
+])('the scheduler configuration %j is rejected at %s', (scheduler, path, fix) => {
   const head = { apiVersion: 'orrery/v1', kind: 'Scenario', metadata: { name: 't', title: 'T' } };
   const read = readDocument({ ...head, until: '1s', cluster: { nodes: 1, scheduler } });
   const [first] = 'findings' in read ? read.findings : [];
   expect(formatPath(first?.path ?? [])).toBe(`cluster.scheduler.${path}`);
-  expect(first?.remedy).toMatch(remedy);
+  expect(first?.fix).toMatch(fix);
 });

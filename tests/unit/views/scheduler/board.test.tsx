@@ -11,7 +11,7 @@ import { findFeasibleNodes } from '../../../../src/sim/scheduler/framework/algor
 import { buildProfile } from '../../../../src/sim/scheduler/framework/profile';
 import {
   buildMatrixView,
-  getFilterVerdict,
+  getFilterOutcome,
   getPackedItem,
   type PackedList,
 } from '../../../../src/sim/scheduler/matrixView';
@@ -129,7 +129,7 @@ describe('in random worlds', () => {
           matrix.filters.map(({ plugin }, at) => ({ row, plugin, at })),
         );
         const crosses = cells.filter(
-          ({ row, at }) => getFilterVerdict(matrix, row, at) === 'refused',
+          ({ row, at }) => getFilterOutcome(matrix, row, at) === 'refused',
         );
         const { refusals } = findFeasibleNodes(profile, pod, snapshot);
         expect(crosses.map(({ row, plugin }) => row.name + plugin).sort()).toEqual(

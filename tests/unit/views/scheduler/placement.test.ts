@@ -10,8 +10,8 @@ import {
   type PlacementInput,
   scaleBounds,
 } from '../../../../src/views/scheduler/placement/placementContext';
+import { buildPlacementTable } from '../../../../src/views/scheduler/placement/placementFilterResults';
 import { layoutPlacement } from '../../../../src/views/scheduler/placement/placementLayout';
-import { buildPlacementTable } from '../../../../src/views/scheduler/placement/placementVerdicts';
 import type { Area } from '../../../../src/viz/geometry';
 import { interpolateMarks } from '../../../../src/viz/interpolateMarks';
 import type { Mark } from '../../../../src/viz/marks';

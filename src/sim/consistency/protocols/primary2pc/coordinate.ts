@@ -259,13 +259,13 @@ export function handlePrepare(
     at,
     logged: node.fsync === 0,
   };
-  const [locked, doubtEffects] = scheduleInDoubtCheck(lockRow(node, row, prepared));
+  const [locked, inDoubtEffects] = scheduleInDoubtCheck(lockRow(node, row, prepared));
   const body: TwoPhaseTimer = { type: 'PREPARE_LOGGED', tx, row };
   const next =
     node.fsync === 0
       ? sendVote(locked, from, tx, true)
       : createTimer(`log/${tx}`, node.fsync, body);
-  return [locked, [...doubtEffects, next]];
+  return [locked, [...inDoubtEffects, next]];
 }
 
 /**

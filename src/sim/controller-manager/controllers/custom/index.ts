@@ -52,12 +52,12 @@ export function findRuleProblems(rules: readonly ControllerRule[] = []): Refused
       return {
         path: [...base, 'name'],
         message: `${rule.name} is a built-in controller`,
-        remedy: 'choose another name; until then the rule is ignored',
+        fix: 'choose another name; until then the rule is ignored',
       };
     return compileRule(rule).errors.map(({ path, message }) => ({
       path: [...base, ...path],
       message,
-      remedy: 'fix the expression; until then the controller changes nothing',
+      fix: 'fix the expression; until then the controller changes nothing',
     }));
   });
 }

@@ -299,7 +299,7 @@ function describePod(pod: FullPod, shell: Shell): Lines[] {
     section(
       title,
       'Type\tStatus',
-      rows.map(([type, verdict]) => `${type} \t${verdict} `),
+      rows.map(([type, conclusion]) => `${type} \t${conclusion} `),
     );
   const hasEnded = status.phase === 'Succeeded' || status.phase === 'Failed';
   const seccomp = spec.securityContext?.seccompProfile;

@@ -122,7 +122,7 @@ describe('a history document', () => {
       fc.property(fc.array(anyOp), (ops) => {
         const parsed = parseHistories({ initial: 0, ops });
         for (const problem of 'problems' in parsed ? parsed.problems : [])
-          expect(problem.remedy).not.toBe('');
+          expect(problem.fix).not.toBe('');
       }),
     );
   });

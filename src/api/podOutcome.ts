@@ -6,7 +6,7 @@ import { type Dump, hasUnreadableObjects } from '../explain/pending/dump';
 import type { ReplicaFit } from '../explain/pending/remedies';
 import type { PodExplanation } from './types';
 
-export function getPodVerdict(
+export function getPodOutcome(
   { state, isCertain, isUnseen, isNodeMissing, wanted }: Diagnosis,
   { count, next }: ReplicaFit,
 ): PodExplanation['verdict'] {

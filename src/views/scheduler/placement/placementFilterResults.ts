@@ -14,7 +14,7 @@ import { buildRect, pathData } from '../../../viz/kit/paths';
 import { type Mark, type MarkPart, markText, type Tone } from '../../../viz/marks';
 import { truncateEnd } from '../../../viz/text';
 import { summarizeRefusal } from '../summarizeRefusal';
-import { findVerdict, getPlacementSubjects, type PlacementContext } from './placementContext';
+import { findFilterResult, getPlacementSubjects, type PlacementContext } from './placementContext';
 import { describeNode, layoutNote } from './placementItems';
 import { formatCpu, texts } from './placementTexts';
 
@@ -31,22 +31,22 @@ const BADGE_RADIUS = 8;
 const SCORE_ROW_HEIGHT = 26;
 
 /** One node's rejection is routine and gray. It is a failure only if no node accepts the pod. */
-export function describeVerdict(ctx: PlacementContext, verdict: NodeReview) {
+export function describeFilterResult(ctx: PlacementContext, filterResult: NodeReview) {
   const { labels, show, review, lang } = ctx;
-  const refusal = review?.refused ?? verdict.refusals[0];
+  const refusal = review?.refused ?? filterResult.refusals[0];
   if (refusal !== undefined) {
     const tone: Tone = review?.node === '' ? 'fail' : 'muted';
     const detail = describeDetail(refusal, lang);
     return { icon: 'cross', tone, title: summarizeRefusal(refusal, lang), detail } as const;
   }
-  const total = show.has('totals') ? verdict.score?.total : undefined;
+  const total = show.has('totals') ? filterResult.score?.total : undefined;
   const isTolerated = ctx.nodes
-    .find(({ name }) => name === verdict.name)
+    .find(({ name }) => name === filterResult.name)
     ?.node.spec.taints?.some(({ effect }) => effect !== 'PreferNoSchedule');
   const title =
     total === undefined
       ? labels[isTolerated ? 'tolerated' : 'fits']
-      : labels.score(total, review?.node === verdict.name);
+      : labels.score(total, review?.node === filterResult.name);
   return { icon: 'check', tone: 'scheduler', title, detail: '' } as const;
 }
 
@@ -71,7 +71,7 @@ export function getRevealSpan(index: number, count: number): readonly [number, n
 }
 
 /** Lines leave `from` to the right, or downward on a narrow canvas, and are level from `left` on. */
-export function layoutVerdicts(
+export function layoutFilterResults(
   ctx: PlacementContext,
   boxes: readonly NodeBox[],
   from: Point,
@@ -81,10 +81,11 @@ export function layoutVerdicts(
   const isContest = show.has('rope');
   return boxes.flatMap((box, i) => {
     const { node } = box;
-    const verdict = findVerdict(ctx, node);
-    if (verdict === undefined && !isContest && !(show.has('asked') && review !== null)) return [];
-    const result = verdict && describeVerdict(ctx, verdict);
-    const layer = verdict ? 'verdicts' : isContest ? 'rope' : 'asked';
+    const filterResult = findFilterResult(ctx, node);
+    if (filterResult === undefined && !isContest && !(show.has('asked') && review !== null))
+      return [];
+    const result = filterResult && describeFilterResult(ctx, filterResult);
+    const layer = filterResult ? 'verdicts' : isContest ? 'rope' : 'asked';
     const isWinner =
       review?.node === node.name && (show.has('sums') || (result && show.has('totals')));
     const tone = result?.tone ?? (isWinner ? 'scheduler' : 'muted');
@@ -98,7 +99,7 @@ export function layoutVerdicts(
       layer,
       tone,
       entity: `verdict-${node.name}`,
-      label: result ? describeNode(ctx, node, verdict) : labels.asking(node.name),
+      label: result ? describeNode(ctx, node, filterResult) : labels.asking(node.name),
     };
     const icon = result?.icon ?? (isContest ? 'check' : undefined);
     const parts = createLineParts(ctx, { x: from.x - left, y: from.y - y }, end.x - left, icon);
@@ -209,13 +210,17 @@ function layoutScores(ctx: PlacementContext, node: PlacementNode, { x, y, width 
 }
 
 /** A node's result inside its box, for arrangements without space for lines. */
-export function layoutVerdictInside(ctx: PlacementContext, node: PlacementNode, at: Area): Mark[] {
-  const verdict = findVerdict(ctx, node);
-  if (verdict === undefined)
+export function layoutFilterResultInside(
+  ctx: PlacementContext,
+  node: PlacementNode,
+  at: Area,
+): Mark[] {
+  const filterResult = findFilterResult(ctx, node);
+  if (filterResult === undefined)
     return ctx.review === null
       ? []
       : [layoutNote({ id: `asked ${node.id}`, layer: 'asked', lines: [['?']] }, at, 12)];
-  const { icon, tone, title } = describeVerdict(ctx, verdict);
+  const { icon, tone, title } = describeFilterResult(ctx, filterResult);
   const item = { id: `${node.id} ${title}`, layer: 'verdicts', tone };
   const lines = [[title, tone === 'muted' ? 'quiet' : 'tone']] as const;
   const text = layoutNote({ ...item, lines }, { x: at.x + 15, y: at.y }, at.width - 13);
@@ -249,12 +254,12 @@ export const buildPlacementTable: NumbersTableBuilder = ({ instant, show, lang }
     caption: labels.cpuCaption,
     columns: [labels.node, ...labels.cpus, ...(verdicts ? [labels.verdicts] : [])],
     rows: nodes.map(({ name, allocatable, requested }) => {
-      const verdict = verdicts?.find((item) => item.name === name);
-      const results = withoutCordonTaint(verdict?.refusals ?? []).map((refusal) =>
+      const filterResult = verdicts?.find((item) => item.name === name);
+      const results = withoutCordonTaint(filterResult?.refusals ?? []).map((refusal) =>
         summarizeRefusal(refusal, lang),
       );
       const cpu = [requested, allocatable].map((item) => String((item.cpu ?? 0) / 1_000));
-      return [name, ...cpu, ...(verdict ? [results.join(', ') || labels.fits] : [])];
+      return [name, ...cpu, ...(filterResult ? [results.join(', ') || labels.fits] : [])];
     }),
   };
 };
