@@ -16,6 +16,7 @@ const DEFAULT_BENCHMARKS = [
   'open replicas-heal apply-journey minority-leader --runs 3',
   'console',
   'far-seek',
+  'grade 200',
 ];
 
 /**
@@ -24,6 +25,8 @@ const DEFAULT_BENCHMARKS = [
  */
 const PAGE_BENCHMARKS = ['open', 'console', 'far-seek'];
 const PROCESS_BENCHMARKS = ['sim'];
+/** These take minutes and repeat their work hundreds of times, so one round is enough. */
+const LONG_BENCHMARKS = ['grade'];
 
 interface Side {
   readonly root: string;
@@ -40,7 +43,7 @@ interface CompareOptions {
 }
 
 export function benchCompare(options: CompareOptions): BenchResults {
-  const { commit, knownNames, rounds, onProgress } = options;
+  const { commit, knownNames, onProgress } = options;
   const calls = (options.benchmarks.length > 0 ? options.benchmarks : DEFAULT_BENCHMARKS).map(
     (call) => call.trim().split(/\s+/),
   );
@@ -68,6 +71,7 @@ export function benchCompare(options: CompareOptions): BenchResults {
         [before, []],
         [after, []],
       ]);
+      const rounds = LONG_BENCHMARKS.includes(call[0] ?? '') ? 1 : options.rounds;
       for (let round = 0; round < rounds; round += 1) {
         onProgress(`${call.join(' ')}: round ${round + 1} of ${rounds}`);
         // Swapping the order cancels a steady drift in the machine's speed.
@@ -75,6 +79,8 @@ export function benchCompare(options: CompareOptions): BenchResults {
           samples.get(side)?.push(measure(side, call));
       }
       const comparison = compareResults(samples.get(before) ?? [], samples.get(after) ?? []);
+      // A later benchmark may fail, and these results took minutes.
+      for (const [metric, row] of Object.entries(comparison)) onProgress(`  ${metric}: ${row}`);
       return Object.entries(comparison).map(([metric, row]) => [`${call[0]}: ${metric}`, row]);
     });
     return { 'each row': `${commit} → working tree (ratio)`, ...Object.fromEntries(rows) };

@@ -4,11 +4,23 @@
  */
 
 import type { Page } from '@playwright/test';
-import { formatLink } from '../../src/protocols/link/link';
+import { ENGINE, formatLink } from '../../src/protocols/link/link';
+import { packActions } from '../../src/scenario/packBranches';
 import { type BrowserHarness, openAndSettle, withBrowserHarness } from './browser';
 import { type BenchResults, quantile, roundTo } from './measure';
 
 const PLAYGROUND = '#/s/playground?lang=en&t=10s';
+/** The playground's cluster differs between commits. This one travels in the link. */
+const FIXED_CLUSTER = {
+  apiVersion: 'orrery/v1',
+  kind: 'Scenario',
+  metadata: { name: 'three-nodes', title: 'Three nodes' },
+  until: '60s',
+  rate: 1,
+  poster: '10s',
+  panels: ['cluster'],
+  cluster: { nodes: 3, etcd: { members: 1 }, storage: 'local' },
+};
 const COMMAND_FIELD = '[data-console] textarea';
 const LINK_OPENINGS = 3;
 const TIMEOUT_MS = 60_000;
@@ -47,22 +59,48 @@ addEventListener('keydown', (event) => { window.keyPressedAt = event.timeStamp; 
 export function benchConsole(dist?: string): Promise<BenchResults> {
   return withBrowserHarness(
     async (harness) => {
-      const page = await openAndSettle(harness, PLAYGROUND);
-      await page.evaluate(OUTPUT_SCRIPT);
-      const delays: number[] = [];
-      for (const command of COMMANDS) delays.push(await measureCommand(page, command));
-      const link = await readSettledAddress(page);
-      await page.close();
-      const openings: number[] = [];
-      for (let i = 0; i < LINK_OPENINGS; i += 1) openings.push(await measureOpening(harness, link));
       return {
-        'Enter to output: median ms': roundTo(quantile(delays, 0.5), 0),
-        'Enter to output: p95 ms': roundTo(quantile(delays, 0.95), 0),
-        [`link with ${COMMANDS.length} commands: ms`]: roundTo(quantile(openings, 0.5), 0),
+        ...(await measurePlayground(harness)),
+        [`fixed link with ${COMMANDS.length} commands: ms`]: await measureOpenings(
+          harness,
+          harness.address + (await formatFixedLink()),
+        ),
       };
     },
     dist === undefined ? {} : { dist },
   );
+}
+
+/** The same cluster, commands and times on every commit. */
+function formatFixedLink(): Promise<string> {
+  const getTime = (i: number) => (10 + 2 * i) * 1_000_000;
+  const actions = COMMANDS.map((command, i) => ({
+    at: getTime(i),
+    action: { do: 'kubectl', command } as const,
+  }));
+  return formatLink({
+    route: { kind: 'custom', document: FIXED_CLUSTER },
+    view: {
+      lang: 'en',
+      t: getTime(COMMANDS.length),
+      actions: packActions(actions),
+      engine: ENGINE,
+    },
+  });
+}
+
+async function measurePlayground(harness: BrowserHarness): Promise<BenchResults> {
+  const page = await openAndSettle(harness, PLAYGROUND);
+  await page.evaluate(OUTPUT_SCRIPT);
+  const delays: number[] = [];
+  for (const command of COMMANDS) delays.push(await measureCommand(page, command));
+  const link = await readSettledAddress(page);
+  await page.close();
+  return {
+    'Enter to output: median ms': roundTo(quantile(delays, 0.5), 0),
+    'Enter to output: p95 ms': roundTo(quantile(delays, 0.95), 0),
+    [`link with ${COMMANDS.length} commands: ms`]: await measureOpenings(harness, link),
+  };
 }
 
 async function measureCommand(page: Page, command: string): Promise<number> {
@@ -79,6 +117,13 @@ async function readSettledAddress(page: Page): Promise<string> {
   await page.evaluate(() => window.orrery?.settled());
   await page.waitForTimeout(2_000);
   return page.url();
+}
+
+/** Returns the median in milliseconds. */
+async function measureOpenings(harness: BrowserHarness, link: string): Promise<number> {
+  const openings: number[] = [];
+  for (let i = 0; i < LINK_OPENINGS; i += 1) openings.push(await measureOpening(harness, link));
+  return roundTo(quantile(openings, 0.5), 0);
 }
 
 /** Returns the milliseconds from navigation, with an empty cache, until the last output is drawn. */
