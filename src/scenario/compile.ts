@@ -7,6 +7,7 @@ import type {
   ClusterRun,
   ClusterScript,
   ClusterSystem,
+  ClusterWorld,
   ComponentModules,
 } from '../sim/cluster/contract';
 import { compileCondition } from './conditions';
@@ -15,15 +16,20 @@ import type { RunInput, UserAction } from './types';
 
 /**
  * Turns a scenario, a seed and the viewer's actions into a system and its world at time 0.
- * `modules` comes from `loadComponents`.
+ * `modules` comes from `loadComponents`. A caller that already has a world of the run passes it as
+ * `start`, because the files and certificates of a cluster take long to create.
  */
-export function compileRun(input: RunInput, modules: ComponentModules): ClusterRun {
+export function compileRun(
+  input: RunInput,
+  modules: ComponentModules,
+  start?: ClusterWorld,
+): ClusterRun {
   const { scenario, seed, actions } = input;
   const cluster = getRunCluster(scenario, actions);
   const script = buildScript(input, modules);
   const system = createClusterSystem(script, cluster, modules, dispatchAction);
   const allActions = [...scenario.timeline, ...actions].map(({ action }) => action);
-  const world = createInitialWorld(system, cluster, modules, seed, allActions);
+  const world = start ?? createInitialWorld(system, cluster, modules, seed, allActions);
   const knownActions = input.now === undefined ? allActions : null;
   return [...new Set(Object.values(modules))].reduce<ClusterRun>(
     (run, module) => module.extendRun?.(run, cluster, knownActions) ?? run,

@@ -45,9 +45,9 @@ export function createConstraintMonitor(
   const values: unknown[] = [];
   return (event, world) => {
     if (!readers.some(([, reader]) => reader.isChangedBy(event))) return null;
-    const outcome = Object.fromEntries(
-      readers.map(([root, reader]) => [root, reader.read(world, event.at)]),
-    );
+    const current = readers.map(([, reader]) => reader.read(world, event.at));
+    if (last !== null && roots.every((root, i) => last?.[root] === current[i])) return null;
+    const outcome = Object.fromEntries(roots.map((root, i) => [root, current[i]]));
     const changedRoots = roots.filter((root) => last?.[root] !== outcome[root]);
     // Some roots, such as `machines`, are new objects after every event.
     const changed = paths.filter(({ path }, i) => {

@@ -77,7 +77,8 @@ export class LabReplayer {
     watch: Watch,
   ): Promise<ReplayState> {
     const { modules } = this;
-    const { system, world: initialWorld } = compileRun({ ...this.input, actions }, modules);
+    const input = { ...this.input, actions };
+    const { system, world: initialWorld } = compileRun(input, modules, state?.world);
     const runContext = { cluster: this.input.scenario.cluster, modules, cuts: state?.cuts ?? [] };
     const violations = { ...state?.violations };
     const monitors = watch.goals.map(
