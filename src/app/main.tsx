@@ -128,6 +128,8 @@ async function prefetchForOffline(): Promise<void> {
   const { connection } = navigator as { connection?: { readonly saveData?: boolean } };
   const savesData = connection?.saveData === true;
   if (isEmbed) return;
+  // A link's run may still be on its way to its moment.
+  await session.waitUntilSettled();
   await new Promise((resolve) => setTimeout(resolve, STARTUP_GRACE_MS));
   // Install the service worker first, so that the page can read from its cache.
   await loadOfflineCache().then(

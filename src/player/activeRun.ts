@@ -164,9 +164,14 @@ export class ActiveRun {
 
   /** What is known of the run so far. */
   get view(): RunView {
+    const timelines = [...this.startedBranches].map(([name, run]) => [name, run.timeline] as const);
+    return this.buildView(Object.fromEntries(timelines));
+  }
+
+  /** `timelines` may be those of an earlier view. */
+  buildView(timelines: RunView['timelines']): RunView {
     const { history } = this;
     const isComplete = this.isComplete && this.input.now === undefined;
-    const timelines = [...this.startedBranches].map(([name, run]) => [name, run.timeline] as const);
     const { summary } = this.input.scenario;
     this.breakpoints.scan(this.history);
     return {
@@ -174,7 +179,7 @@ export class ActiveRun {
       isComplete,
       end: { at: history.endAt, step: history.length },
       failure: this.failure,
-      timelines: Object.fromEntries(timelines),
+      timelines,
       lesson: {
         steps: this.lesson.resolveSteps(isComplete),
         openingCursor: this.resolveTarget('poster', { at: 0, step: 0 }),

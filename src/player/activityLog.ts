@@ -75,8 +75,12 @@ export class ActivityLog {
     const copy = new ActivityLog();
     copy.scannedEvents = Math.min(step, this.scannedEvents);
     for (const entry of this.entries) if (entry.event < step) copy.add(entry);
-    for (const [event, topic, value] of this.changes)
-      if (event < step) copy.track(event, topic, value);
+    for (const change of this.changes) {
+      const [event, topic, value] = change;
+      if (event >= step) break;
+      copy.tracked.set(topic, value);
+      copy.changes.push(change);
+    }
     return copy;
   }
 

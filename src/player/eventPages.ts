@@ -60,7 +60,7 @@ export class EventPages {
   private readonly eventCache = new Map<number, SimEvent>();
 
   constructor(
-    private readonly start: ClusterWorld,
+    readonly start: ClusterWorld,
     /** The sampling interval of a high-volume run; otherwise null. */
     private readonly sampleInterval: Micros | null,
     private readonly replay: Replay,
@@ -224,8 +224,9 @@ export class EventPages {
     const since = after.step - (checkpoints.at(-1)?.step ?? 0);
     const { sampleInterval } = this;
     if (sampleInterval === null) {
-      if (since >= CHECKPOINT_INTERVAL && this.retention?.hasCheckpoints !== false)
-        checkpoints.push(after);
+      // The terminal reads the worlds in which a command starts and ends.
+      const isDue = since >= CHECKPOINT_INTERVAL || isCommandBoundary(event);
+      if (isDue && this.retention?.hasCheckpoints !== false) checkpoints.push(after);
     } else if (
       since > 1 &&
       Math.ceil(before.at / sampleInterval) < Math.ceil(after.at / sampleInterval)
@@ -236,6 +237,15 @@ export class EventPages {
     contents.events.push(event);
     contents.end = after;
   }
+}
+
+/** Whether a command of the terminal starts, prompts or ends at this event. */
+export function isCommandBoundary({ to, notes, body }: SimEvent): boolean {
+  if (to !== 'kubectl/kubectl') return false;
+  return (
+    body.type === 'CLOSE_EDITOR' ||
+    notes.some(({ reason }) => /^(typed|prompted|ended)$/.test(reason))
+  );
 }
 
 function getGapAround(positions: readonly number[], i: number): number {

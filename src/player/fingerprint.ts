@@ -9,8 +9,8 @@ import { nextTask } from './nextTask';
 import { encodeTraceChecksums } from './traceChecksums';
 import type { ProofClaim, ProofResult } from './types';
 
-/** The worker yields after hashing this many events, which takes some tens of milliseconds. */
-const EVENTS_PER_TASK = 10_000;
+/** The worker yields after hashing this many events, which takes some milliseconds. */
+const EVENTS_PER_TASK = 1_000;
 const CHARS_PER_TASK = 250_000;
 
 /** Returns the fingerprint of the first `step` events. It depends on the trace alone, not on the state. */

@@ -18,6 +18,7 @@ import type {
   TransitionRecorder,
 } from '../sim/cluster/contract';
 import { loadComponents } from '../sim/cluster/registry';
+import { inheritRunIndexes } from '../sim/inspection/eventIndex';
 import { runUntil, type StopCondition } from '../sim/kernel/run';
 import { getNextEventTime, ModelError } from '../sim/kernel/step';
 import type { CurrentEvent, Micros, SimEvent } from '../sim/kernel/types';
@@ -113,7 +114,7 @@ export class History {
     inherited: InheritedHistory | null = null,
     private readonly bounds: RunLimits = DEFAULT_RUN_LIMITS,
   ) {
-    const { system, world } = compileRun(input, modules);
+    const { system, world } = compileRun(input, modules, inherited?.pages.start);
     this.cluster = getRunCluster(input.scenario, input.actions);
     this.system = { ...system, bounds };
     this.until = getRunEnd(input.scenario, input.actions, input.until);
@@ -150,7 +151,9 @@ export class History {
       timeline: this.timelineBuilder.copyPrefix(step, at),
       activity: this.activity.copyPrefix(step),
     };
-    return new History(input, this.modules, inherited, this.bounds);
+    const branch = new History(input, this.modules, inherited, this.bounds);
+    inheritRunIndexes(this, branch, step);
+    return branch;
   }
 
   /** Extends a live run with its new actions and its current time. */

@@ -26,6 +26,8 @@ import type {
   PlayerListener,
   Queries,
   QueryName,
+  RunView,
+  SeekTarget,
 } from './types';
 
 /** Frequent queries that are handled here. All others are loaded lazily. */
@@ -64,6 +66,17 @@ const MAX_OPEN_WAIT_MS = 250;
  */
 const MAX_BRANCH_WAIT_MS = 5_000;
 const PROGRESS_INTERVAL_MS = 200;
+/** Other work waits at most this long for a run to reach the target at which it was opened. */
+const MAX_TARGET_PRIORITY_MS = 10_000;
+
+/** The target at which a run was opened, until the run reaches it or the cursor moves. */
+interface PendingTarget {
+  readonly to: SeekTarget;
+  /** When the run was opened, by `performance.now()`. */
+  readonly since: number;
+  /** The timelines that the caller got then. */
+  readonly timelines: RunView['timelines'];
+}
 
 let lazyQueries: typeof import('./lazyQueries') | undefined;
 
@@ -81,8 +94,15 @@ export class InProcessPlayer implements Player {
   private openCount = 0;
   /** Counts the cursor's moves to another page, so that work for the previous one stops. */
   private detailCount = 0;
+  private pendingTarget: PendingTarget | null = null;
 
   constructor(private readonly bounds?: RunLimits) {}
+
+  /** Whether the user is waiting for the run to reach its first target, so that other work should wait. */
+  get isHurrying(): boolean {
+    if (this.pendingTarget === null || this.run?.isComplete !== false) return false;
+    return performance.now() - this.pendingTarget.since < MAX_TARGET_PRIORITY_MS;
+  }
 
   /**
    * Runs an input to its end and puts the cursor at the start. For callers that show nothing in the
@@ -163,12 +183,15 @@ export class InProcessPlayer implements Player {
       this.assertCurrent(run);
     }
     const frame = this.buildFrame(target ?? run.resolveTarget('start', this.cursor), true);
+    const { view } = run;
+    if (target === null) this.pendingTarget = { to: options.at, since, timelines: view.timelines };
     if (!run.isComplete) void this.computeInBackground(run, listener);
-    return { frame, run: run.view, isTargetPending: target === null };
+    return { frame, run: view, isTargetPending: target === null };
   }
 
   async seek(to: CursorMove, within = Number.POSITIVE_INFINITY): Promise<Frame> {
     const run = this.requireRun();
+    this.pendingTarget = null;
     if (typeof to === 'object' && 'screenMillis' in to) return this.advancePaced(run, to);
     this.pacer = null;
     const target = run.resolveTarget(to, this.cursor) ?? run.furthestPosition;
@@ -295,6 +318,7 @@ export class InProcessPlayer implements Player {
     this.run = new ActiveRun(this.branchCache, input, options);
     this.cursor = { at: 0, step: 0 };
     this.world = null;
+    this.pendingTarget = null;
     this.pacer = null;
     return this.run;
   }
@@ -308,8 +332,13 @@ export class InProcessPlayer implements Player {
       if (run !== this.run) return;
       run.computeSlice();
       const from = performance.now();
-      if (from < due && !run.isComplete) continue;
-      onProgress(run.view);
+      const pending = this.pendingTarget;
+      const hasArrived = pending !== null && run.resolveTarget(pending.to, this.cursor) !== null;
+      if (from < due && !run.isComplete && !hasArrived) continue;
+      // Timelines are most of a report, so they follow the target. A lesson is played from them.
+      const defersTimelines = this.isHurrying && run.history.input.scenario.lesson.length === 0;
+      onProgress(pending && defersTimelines ? run.buildView(pending.timelines) : run.view);
+      if (hasArrived) this.pendingTarget = null;
       // Reporting and drawing get slower as the run grows, so report less often to keep them from
       // dominating.
       due = from + Math.max(PROGRESS_INTERVAL_MS, (from - since) / 4);

@@ -104,7 +104,7 @@ export function applyPatch(before: unknown, patch: Patch): unknown {
   }
   const next = (before as readonly unknown[]).slice(patch.d, patch.d + patch.k);
   for (const [i, change] of patch.e) next[i] = applyPatch(next[i], change);
-  return [...next, ...patch.p];
+  return next.concat(patch.p);
 }
 
 type Fields = Readonly<Record<string, unknown>>;

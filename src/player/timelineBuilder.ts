@@ -65,7 +65,7 @@ export class TimelineBuilder {
     copy.isVisibleOnly = this.isVisibleOnly;
     copy.isLandmarksOnly = this.isLandmarksOnly;
     copy.page = Math.floor(step / EVENTS_PER_PAGE);
-    copy.events = this.events.filter(({ id }) => id < copy.scannedEvents);
+    copy.events = this.events.slice(0, this.events.findLastIndex(({ id }) => id < step) + 1);
     for (const leaderTerm of truncateIntervals(
       [...this.endedTerms, ...this.openTerms.values()],
       at,
@@ -147,7 +147,7 @@ export class TimelineBuilder {
       this.trackLeaders(event);
     }
     this.scannedEvents = history.length;
-    if (added.length > 0) this.events = [...this.events, ...added];
+    if (added.length > 0) this.events = this.events.concat(added);
     if (!this.isVisibleOnly && this.events.length > MAX_UNFILTERED_EVENTS) {
       this.isVisibleOnly = true;
       this.events = this.events.filter(({ visible }) => visible);

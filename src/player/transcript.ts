@@ -23,6 +23,7 @@ import type { KubectlBody, KubectlState, OutputChunk } from '../sim/kubectl/type
 import { getTypographyRemarks, removePrompt } from '../sim/text/commandLine';
 import { getActionEntries } from './actionEntries';
 import type { PlayerQueryContext } from './branchCache';
+import { isCommandBoundary } from './eventPages';
 import type { History } from './history';
 import { nextTask } from './nextTask';
 import type { ConsoleTool, Queries, TranscriptEntry } from './types';
@@ -101,17 +102,19 @@ type ProcessStart = Pick<ClientState, 'sent' | 'exportedVariables' | 'release'>;
 const getConsoleEventIndex = createRunIndex(
   (): ConsoleEventIndex => ({ events: { kubectl: [], etcdctl: [] }, processStarts: new Map() }),
   ({ events }, event) => {
-    const hasNote = (...reasons: string[]) =>
-      event.notes.some((note) => reasons.includes(note.reason));
-    if (
-      event.to === 'kubectl/kubectl' &&
-      (hasNote('typed', 'prompted', 'ended') || event.body.type === 'CLOSE_EDITOR')
-    )
-      events.kubectl.push(event);
+    if (isCommandBoundary(event)) events.kubectl.push(event);
     if (!event.to.startsWith('client/')) return;
-    if (event.body.type === 'ETCDCTL' || event.body.type === 'QUIT' || hasNote('answer', 'watched'))
+    const hasOutput = event.notes.some(({ reason }) => reason === 'answer' || reason === 'watched');
+    if (event.body.type === 'ETCDCTL' || event.body.type === 'QUIT' || hasOutput)
       events.etcdctl.push(event);
   },
+  ({ events, processStarts }, step) => ({
+    events: {
+      kubectl: events.kubectl.filter(({ id }) => id < step),
+      etcdctl: events.etcdctl.filter(({ id }) => id < step),
+    },
+    processStarts: new Map([...processStarts].filter(([id]) => id < step)),
+  }),
 );
 
 function getKubectlEntries(history: History, step: number): TranscriptEntry[] {

@@ -20,7 +20,11 @@ const encoder = new RunViewEncoder();
 History.onReplayed = () => reply({ id: -1, answer: null });
 
 // Prefetch early: the network may be gone by the time another scenario is opened.
-const prefetchTimer = setTimeout(() => void prefetchModules(), 3_000);
+const prefetchTimer = setInterval(() => {
+  if (player.isHurrying) return;
+  clearInterval(prefetchTimer);
+  void prefetchModules();
+}, 3_000);
 
 addEventListener('message', (event: MessageEvent<WorkerRequest>) => {
   const id = event.data?.id;
@@ -60,20 +64,20 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
       return player.precompute(request.input);
     case 'searchBatch':
       // A search worker never opens another scenario.
-      clearTimeout(prefetchTimer);
+      clearInterval(prefetchTimer);
       return (await import('./searchWorker')).runSearchBatch(
         request.request,
         request.batch,
         (answer) => reply({ id: -1, answer }),
       );
     case 'paths':
-      clearTimeout(prefetchTimer);
+      clearInterval(prefetchTimer);
       return (await import('./searchWorker')).listOutcomePaths(request.request);
     case 'gradeLab':
-      clearTimeout(prefetchTimer);
+      clearInterval(prefetchTimer);
       return (await import('../scenario/grading/gradeLab')).gradeLab(request.job);
     case 'migrateRun':
-      clearTimeout(prefetchTimer);
+      clearInterval(prefetchTimer);
       return (await import('../scenario/migration/migrateRun')).migrateRun(request.run);
     case 'ping':
       return null;

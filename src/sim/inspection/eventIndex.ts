@@ -6,11 +6,13 @@ import type { Note, SimEvent } from '../kernel/types';
 /**
  * Creates an index over a run's events that adds each event once. It catches up on every call,
  * because a run grows (a followed run even after it was complete). It covers at least the events
- * before any queried moment, and all computed events if `isWhole` is set.
+ * before any queried moment, and all computed events if `isWhole` is set. With `copyPrefix`, a
+ * branch takes over the index of the first `step` events from its parent.
  */
 export function createRunIndex<I>(
   empty: () => I,
   add: (index: I, event: SimEvent) => void,
+  copyPrefix?: (index: I, step: number) => I,
 ): (history: EventReader, isWhole?: true) => I {
   const indexesByRun = new WeakMap<object, { readonly index: I; length: number }>();
   const getEntry = (history: EventReader) => {
@@ -18,6 +20,11 @@ export function createRunIndex<I>(
     indexesByRun.set(history, entry);
     return entry;
   };
+  if (copyPrefix !== undefined)
+    indexCopiers.push((parent, branch, step) => {
+      const { index, length } = getEntry(parent);
+      indexesByRun.set(branch, { index: copyPrefix(index, step), length: Math.min(length, step) });
+    });
   const indexEvent: EventIndexer = (history, event) => {
     const entry = getEntry(history);
     if (entry.length !== event.id) return;
@@ -34,6 +41,13 @@ export function createRunIndex<I>(
     return entry.index;
   };
 }
+
+/** Gives a branch its parent's indexes of the first `step` events, which the two share. */
+export function inheritRunIndexes(parent: EventReader, branch: EventReader, step: number): void {
+  for (const copyIndex of indexCopiers) copyIndex(parent, branch, step);
+}
+
+const indexCopiers: (typeof inheritRunIndexes)[] = [];
 
 type EventReader = Pick<RunHistory, 'readSequentially' | 'isLong'>;
 type EventIndexer = (history: EventReader, event: SimEvent) => void;
