@@ -43,7 +43,7 @@ const identifyAccount = memoizeByText((account) =>
 );
 const certificateCache = new WeakMap<object, AuthenticationResult>();
 
-function identify(
+export function identify(
   ctx: ApiServerContext,
   { credentials, headers, client }: ApiRequest,
 ): AuthenticationResult {

@@ -6,7 +6,7 @@
 import { isSameJson } from '../../kernel/json';
 import { checkQualifiedName } from '../../kube/nameRules';
 import type { KubeEvent } from '../../kube/types';
-import { errorsIf, type FieldErrors, invalidValue, required } from './fieldErrors';
+import { errorsIf, type FieldErrors, invalidValue, NO_ERRORS, required } from './fieldErrors';
 import { toInternal } from './goValues';
 import { getField } from './kind';
 import { validateWith } from './metadataRules';
@@ -18,12 +18,13 @@ const MAX_NOTE_BYTES = 1024;
 export function validateEvent(event: KubeEvent, reporterField = 'reportingComponent'): FieldErrors {
   const { involvedObject, metadata, eventTime, reportingComponent = '' } = event;
   const { namespace = '' } = involvedObject ?? {};
+  if (!eventTime && metadata.namespace === (namespace || 'default')) return NO_ERRORS;
   const mismatch = invalidValue(
     'involvedObject.namespace',
     namespace,
     'does not match event.namespace',
   );
-  if (!eventTime) return errorsIf(metadata.namespace !== (namespace || 'default'), mismatch);
+  if (!eventTime) return [mismatch];
   return [
     ...errorsIf(
       namespace === '' && metadata.namespace !== 'default' && metadata.namespace !== 'kube-system',

@@ -16,6 +16,7 @@ import { getWriteOptions } from '../server/requestOptions';
 import { badRequestStatus, createFailureStatus, internalErrorStatus } from '../server/status';
 import { ignoresMetadataOnStatus } from '../server/subresources';
 import type { InFlightRequest } from '../types';
+import { compareWithEmpty } from './createdFields';
 import {
   createManagedFieldsEntry,
   difference,
@@ -166,7 +167,7 @@ export function updateManagedFields(
 /** Returns the fields that the creator of a built-in object owns. Its status is not among them. */
 export function getCreatedFields(type: string, object: object): FieldPaths {
   const write = { shape: getShape(type), ignored: STATUS_FIELDS };
-  return compareOwnable(write, {}, object, true).changed;
+  return keepOwnable(write, compareWithEmpty(write.shape, object)).changed;
 }
 
 interface ExistingObject {
@@ -199,8 +200,11 @@ function recordUpdate(
   live: object | null,
   desired: object,
 ): ManagedFields {
-  const { owner, time } = write;
-  const { changed, removed } = compareOwnable(write, live ?? {}, desired, true);
+  const { owner, time, shape } = write;
+  const { changed, removed } = keepOwnable(
+    write,
+    live === null ? compareWithEmpty(shape, desired) : compareValues(shape, live, desired, true),
+  );
   const rest = removeFromEach(entries, (entry) =>
     isSameManager(entry, owner) ? removed : union(changed, removed),
   );
@@ -209,13 +213,10 @@ function recordUpdate(
   return capUpdateManagers(withEntry(rest, owner, time, union(ownFields, changed)));
 }
 
-function compareOwnable(
-  { shape, ignored }: Pick<ManagedWrite, 'shape' | 'ignored'>,
-  a: unknown,
-  b: unknown,
-  isTyped: boolean,
+function keepOwnable(
+  { ignored }: Pick<ManagedWrite, 'ignored'>,
+  { changed, removed }: Comparison,
 ): Comparison {
-  const { changed, removed } = compareValues(shape, a, b, isTyped);
   return {
     changed: difference(excludeSubtrees(changed, ignored), STRIPPED_FIELDS),
     removed: excludeSubtrees(removed, ignored),
@@ -349,9 +350,15 @@ export function withManagedFields(
   before: KubeObject | null,
 ) {
   const old = before?.metadata.managedFields ?? NO_ENTRIES;
-  const isUnchanged = (entry: ManagedFieldsEntry) =>
-    old.some((other) => isSameManager(entry, other) && isSameJson(entry.fieldsV1, other.fieldsV1));
-  if (before !== null && entries.length === old.length && entries.every(isUnchanged)) {
+  if (
+    before !== null &&
+    entries.length === old.length &&
+    entries.every((entry) =>
+      old.some(
+        (other) => isSameManager(entry, other) && isSameJson(entry.fieldsV1, other.fieldsV1),
+      ),
+    )
+  ) {
     const withOldEntries = setManagedFields(object, old);
     if (
       entries.every((entry, i) => entry.time === old[i]?.time && entry.manager === old[i]?.manager)
@@ -410,7 +417,7 @@ export function serverSideApply(
     lastEntry?.fieldsV1,
     union(owned, STRIPPED_FIELDS),
   );
-  const { changed, removed } = compareOwnable(write, liveValue, next, false);
+  const { changed, removed } = keepOwnable(write, compareValues(shape, liveValue, next, false));
 
   const isKubectl = owner.manager === 'kubectl';
   if (!getWriteOptions(inFlight).force) {

@@ -3,7 +3,7 @@
  * undefined means absent, while null is a value.
  */
 
-import { asArray, asFields, isJsonObject, isSameJson } from '../../kernel/json';
+import { asArray, asFields, type Fields, isJsonObject, isSameJson } from '../../kernel/json';
 import { formatGoSyntax, formatGoValue } from '../../text/goFormat';
 import { sortKeys } from '../kinds/goValues';
 import {
@@ -65,16 +65,18 @@ function isSameInGo(shape: Shape, a: unknown, b: unknown): boolean {
       a.length === b.length && a.every((item, i) => isSameInGo(shape.item ?? ANY_SHAPE, item, b[i]))
     );
   if (!isJsonObject(a) || !isJsonObject(b)) return false;
-  const isSameField = (name: string) => {
-    const field = shape.fields.get(name);
-    const x = applyGoZeroValue(field, getOwnField(a, name));
-    const y = applyGoZeroValue(field, getOwnField(b, name));
-    return isSameInGo(getFieldShape(shape, name), x, y);
-  };
-  return (
-    Object.keys(a).every(isSameField) &&
-    Object.keys(b).every((name) => Object.hasOwn(a, name) || isSameField(name))
-  );
+  for (const name in a)
+    if (a[name] !== b[name] && !isSameFieldInGo(shape, name, a, b)) return false;
+  for (const name in b)
+    if (!Object.hasOwn(a, name) && !isSameFieldInGo(shape, name, a, b)) return false;
+  return true;
+}
+
+function isSameFieldInGo(shape: Shape, name: string, a: Fields, b: Fields): boolean {
+  const field = shape.fields.get(name);
+  const x = applyGoZeroValue(field, getOwnField(a, name));
+  const y = applyGoZeroValue(field, getOwnField(b, name));
+  return isSameInGo(getFieldShape(shape, name), x, y);
 }
 
 /**
@@ -118,9 +120,22 @@ function compareLists(
   isTyped: boolean,
   children: ChildChanges,
 ): void {
+  const itemShape = shape.item ?? ANY_SHAPE;
+  const before = asArray(a);
+  const after = asArray(b);
+  const steps = after.map((item) => getItemStep(shape, item));
+  // Most updates keep the items in their places.
+  if (
+    before.every((item, i) => item === after[i] || getItemStep(shape, item) === steps[i]) &&
+    new Set(steps).size === steps.length
+  ) {
+    steps.forEach((step, i) => {
+      addComparison(children, step, compareValues(itemShape, before[i], after[i], isTyped));
+    });
+    return;
+  }
   const old = groupByPathElement(shape, a);
   const current = groupByPathElement(shape, b);
-  const itemShape = shape.item ?? ANY_SHAPE;
   current.forEach((items, step) => {
     addComparison(children, step, compareItems(itemShape, old.get(step) ?? [], items, isTyped));
   });
@@ -139,22 +154,40 @@ function compareFields(
 ): void {
   const old = asFields(a);
   const current = asFields(b);
-  const visit = (name: string, before: unknown, after: unknown) => {
-    const field = shape.fields.get(name);
-    const x = isTyped && old === a ? applyGoZeroValue(field, before) : before;
-    const y = isTyped && current === b ? applyGoZeroValue(field, after) : after;
-    if (x === y) return;
-    const comparison = compareValues(field?.shape ?? shape.item ?? ANY_SHAPE, x, y, isTyped);
-    addComparison(children, field?.step ?? `f:${name}`, comparison);
-  };
+  const sides = { shape, isTyped, hasOld: old === a, hasCurrent: current === b, children };
   for (const name in current) {
-    if (old !== a) visit(name, undefined, current[name]);
-    else if (current[name] !== old[name]) visit(name, getOwnField(old, name), current[name]);
+    if (old !== a) compareField(sides, name, undefined, current[name]);
+    else if (current[name] !== old[name])
+      compareField(sides, name, getOwnField(old, name), current[name]);
   }
-  for (const name in old) if (!Object.hasOwn(current, name)) visit(name, old[name], undefined);
+  for (const name in old)
+    if (!Object.hasOwn(current, name)) compareField(sides, name, old[name], undefined);
   if (isTyped && !shape.isAtomic)
     for (const name of shape.written)
-      if (!(name in current || name in old)) visit(name, undefined, undefined);
+      if (!(name in current || name in old)) compareField(sides, name, undefined, undefined);
+}
+
+/** Two maps under comparison, either of which may be absent. */
+interface ComparedMaps {
+  readonly shape: Shape;
+  readonly isTyped: boolean;
+  readonly hasOld: boolean;
+  readonly hasCurrent: boolean;
+  readonly children: ChildChanges;
+}
+
+function compareField(
+  { shape, isTyped, hasOld, hasCurrent, children }: ComparedMaps,
+  name: string,
+  before: unknown,
+  after: unknown,
+): void {
+  const field = shape.fields.get(name);
+  const x = isTyped && hasOld ? applyGoZeroValue(field, before) : before;
+  const y = isTyped && hasCurrent ? applyGoZeroValue(field, after) : after;
+  if (x === y) return;
+  const comparison = compareValues(field?.shape ?? shape.item ?? ANY_SHAPE, x, y, isTyped);
+  addComparison(children, field?.step ?? `f:${name}`, comparison);
 }
 
 /** Several items with the same key are owned together, as a whole. */

@@ -42,6 +42,11 @@ export function inheritConfiguration(
     versions.set(objects, getVersion(before));
 }
 
+/** Returns a token that stays the same as long as the configuration does. */
+export function getConfigurationVersion({ objects }: WatchCache): object {
+  return getVersion(objects);
+}
+
 function getVersion(objects: Objects): object {
   let version = versions.get(objects);
   if (version === undefined) {

@@ -115,6 +115,8 @@ interface StructField {
   /** A missing time is written as null, except in metadata. */
   readonly keepsNull: boolean;
   readonly isGated: boolean;
+  /** The field takes any string. */
+  readonly isText: boolean;
   /** True for the decoded values that Go would not write again (omitempty). */
   readonly isOmitted: (value: unknown) => boolean;
 }
@@ -343,6 +345,7 @@ function createObjectDecoder(type: string, fieldTypes: Readonly<Record<string, s
       type: fieldType,
       decoder: UNION_DECODERS[`${type}.${name}`] ?? null,
       keepsNull: /^(Micro)?Time/.test(fieldType) && type !== 'ObjectMeta',
+      isText: /^string!?$/.test(fieldType),
       isGated: isGatedField(type, name),
       isOmitted: zeroOmitted.has(name)
         ? isZero
@@ -360,6 +363,7 @@ function createObjectDecoder(type: string, fieldTypes: Readonly<Record<string, s
     }
     if (element === null) return field.keepsNull ? null : undefined;
     if (field.isGated) state.hasGatedFields = true;
+    if (field.isText && typeof element === 'string' && element !== '') return element;
     field.decoder ??= getDecoder(field.type);
     const decoded = decodeChild(field.decoder, element, field, state);
     return field.isOmitted(decoded) ? undefined : decoded;

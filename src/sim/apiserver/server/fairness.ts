@@ -275,6 +275,12 @@ function matchesRule(rule: FlowRule, info: RequestInfo, { method }: ApiRequest) 
   );
 }
 
+/** Whether a request of this flow would be served at once. */
+export function canSeat(ctx: ApiServerContext, flow: RequestFlow | undefined): boolean {
+  const level = ctx.state.fairness.levels.find(({ name }) => name === flow?.level);
+  return level === undefined || hasFreeSeat(ctx, level);
+}
+
 function hasFreeSeat({ state }: ApiServerContext, { name, seats }: PriorityLevelState): boolean {
   // The current request is counted as in flight too.
   if (seats === null || state.inFlight.length <= seats) return true;

@@ -78,14 +78,6 @@ function mergeMap(type: string, before: Fields, patch: Fields, state: MergeState
   let next: Record<string, unknown> = Array.isArray(retained)
     ? Object.fromEntries(Object.entries(before).filter(([key]) => retained.includes(key)))
     : before;
-  const setField = (name: string, value: unknown) => {
-    if (value === next[name]) return;
-    if (value === undefined) next = omitKey(next, name);
-    else {
-      if (next === before) next = copyFields(before);
-      next[name] = value;
-    }
-  };
   for (const key in patch) {
     const value = patch[key];
     if (key === PATCH_DIRECTIVE || key === RETAIN_KEYS_DIRECTIVE) continue;
@@ -94,11 +86,13 @@ function mergeMap(type: string, before: Fields, patch: Fields, state: MergeState
       const name = key.slice(SET_ORDER_PREFIX.length);
       // Together with changes to the list, the directive positions them. Alone, it only reorders.
       if (!(name in patch) && Array.isArray(next[name]))
-        setField(name, mergeList(type, name, next[name], [], value, state));
+        next = setField(before, next, name, mergeList(type, name, next[name], [], value, state));
     } else if (isDirective && key.startsWith(DELETE_PRIMITIVE_PREFIX)) {
       const name = key.slice(DELETE_PRIMITIVE_PREFIX.length);
       if (Array.isArray(next[name]))
-        setField(
+        next = setField(
+          before,
+          next,
           name,
           next[name].filter((element) => !(value as readonly unknown[]).includes(element)),
         );
@@ -106,20 +100,39 @@ function mergeMap(type: string, before: Fields, patch: Fields, state: MergeState
       state.error ||= `unable to find api field in struct RawExtension for the json field "${key}"`;
     // The only field whose patch strategy is `replace`.
     else if (key === 'selector' && type === 'PodDisruptionBudgetSpec')
-      setField(key, value ?? undefined);
+      next = setField(before, next, key, value ?? undefined);
     else if (
       value instanceof Object &&
       isJsonObject(value) !== isJsonObject(next[key]) &&
       hasDirective(value)
     )
-      setField(key, undefined);
+      next = setField(before, next, key, undefined);
     else if (Array.isArray(value)) {
       const list = mergeList(type, key, next[key], value, patch[SET_ORDER_PREFIX + key], state);
-      setField(key, list.length === 0 && !state.keepsEmptyLists ? undefined : list);
+      next = setField(
+        before,
+        next,
+        key,
+        list.length === 0 && !state.keepsEmptyLists ? undefined : list,
+      );
     } else if (isJsonObject(value))
-      setField(key, mergeMap(getItemType(type, key), asFields(next[key]), value, state));
-    else setField(key, value ?? undefined);
+      next = setField(
+        before,
+        next,
+        key,
+        mergeMap(getItemType(type, key), asFields(next[key]), value, state),
+      );
+    else next = setField(before, next, key, value ?? undefined);
   }
+  return next;
+}
+
+/** Returns `draft` with a field set or removed. It is copied first if it is still the `original`. */
+function setField(original: Fields, draft: Fields, name: string, value: unknown): Fields {
+  if (value === draft[name]) return draft;
+  if (value === undefined) return omitKey(draft, name);
+  const next: Record<string, unknown> = draft === original ? copyFields(original) : draft;
+  next[name] = value;
   return next;
 }
 
@@ -186,8 +199,6 @@ function mergeList(
     return before === undefined ? patch.filter((item) => !hasDirective(item)) : patch;
   if (before !== undefined) state.error ||= checkListPatch(live, patch, key);
   const itemType = getItemType(type, field);
-  const isSame = (a: unknown, b: unknown) =>
-    key === '' ? a === b : isSameJson(asFields(a)[key], asFields(b)[key]);
   const isReplace =
     before !== undefined &&
     patch.some((element) => isJsonObject(element) && element[PATCH_DIRECTIVE] === 'replace');
@@ -202,20 +213,20 @@ function mergeList(
       .map((element) => (isJsonObject(element) ? mergeMap(itemType, {}, element, state) : element));
   let items = [...live];
   for (const element of patch) {
-    const at = items.findIndex((item) => isSame(item, element));
+    const at = items.findIndex((item) => isSameItem(key, item, element));
     if (!isJsonObject(element)) {
       if (at < 0) items.push(element);
       continue;
     }
     if (element[PATCH_DIRECTIVE] === 'delete')
-      items = items.filter((item) => !isSame(item, element));
+      items = items.filter((item) => !isSameItem(key, item, element));
     else {
       const merged = mergeMap(itemType, asFields(items[at]), element, state);
       if (at < 0) items.push(merged);
       else items[at] = merged;
     }
   }
-  const ordered = orderMergedItems(items, Array.isArray(order) ? order : patch, live, isSame);
+  const ordered = orderMergedItems(items, Array.isArray(order) ? order : patch, live, key);
   return ordered.length === live.length && ordered.every((item, i) => item === live[i])
     ? live
     : ordered;
@@ -229,12 +240,20 @@ function orderMergedItems(
   items: readonly unknown[],
   order: readonly unknown[],
   live: readonly unknown[],
-  isSame: (a: unknown, b: unknown) => boolean,
+  key: string,
 ): readonly unknown[] {
+  const keys = order.map((element) => asFields(element)[key]);
+  const isOrdered =
+    key !== '' &&
+    items.every((item, i) => {
+      const value = asFields(item)[key];
+      return typeof value === 'string' && keys.indexOf(value) === i;
+    });
+  if (isOrdered) return items;
   const positions = items.map((item) => ({
     item,
-    inOrder: order.findIndex((element) => isSame(element, item)),
-    inLive: live.findIndex((element) => isSame(element, item)),
+    inOrder: order.findIndex((element) => isSameItem(key, element, item)),
+    inLive: live.findIndex((element) => isSameItem(key, element, item)),
   }));
   const named = positions
     .filter(({ inOrder }) => inOrder >= 0)
@@ -247,4 +266,8 @@ function orderMergedItems(
     result.push((takeOther ? others : named).shift()?.item);
   }
   return result;
+}
+
+function isSameItem(key: string, a: unknown, b: unknown): boolean {
+  return key === '' ? a === b : isSameJson(asFields(a)[key], asFields(b)[key]);
 }

@@ -33,6 +33,7 @@ import {
 } from './etcdClient';
 import { runFairnessStage, setInFlight } from './fairness';
 import { HEALTH_PATH_PATTERN, serveHealth } from './health';
+import { followKnownRoute, rememberRoute } from './knownRoutes';
 import { getNotServedReply, serveNonResourcePath } from './nonResourcePaths';
 import { withThrowawayIdentity } from './objectIdentity';
 import { ensureOnDemandObjects } from './onDemandObjects';
@@ -176,7 +177,11 @@ export function receiveRequest(ctx: ApiServerContext, request: ApiRequest): void
       type: 'DEADLINE',
     });
   updateState(ctx, { inFlight: inFlight.toSpliced(inFlight.length, 0, incoming) });
-  advanceRequest(ctx, incoming);
+  const routed = followKnownRoute(ctx, incoming);
+  advanceRequest(ctx, routed ?? incoming);
+  if (routed?.stage === 'storage') return;
+  const advanced = ctx.state.inFlight.at(-1);
+  if (advanced?.request === request && advanced.stage === 'storage') rememberRoute(ctx, advanced);
 }
 
 /** Stages whose responses depend on the stored object. */

@@ -158,7 +158,11 @@ export function getDeleteOptions(inFlight: InFlightRequest): DeleteOptions {
 export function isDryRun(inFlight: InFlightRequest): boolean {
   const { request, info } = inFlight;
   if (info.verb === 'delete' && getDeleteOptions(inFlight).dryRun?.length) return true;
-  return request.method !== 'DELETE' && getWriteOptions(inFlight).dryRun.length > 0;
+  return (
+    request.method !== 'DELETE' &&
+    info.query.dryRun !== undefined &&
+    getWriteOptions(inFlight).dryRun.length > 0
+  );
 }
 
 /** Returns the query with which a collection delete deletes each object. */

@@ -270,7 +270,7 @@ function finishMutation(
   const object = withManagedFields(preparedObject, owners, inFlight.existing);
   return {
     event: 'PASSED',
-    flight: { ...recordMutation(inFlight, 'strategy', preparedObject), object },
+    flight: updateRequest(recordMutation(inFlight, 'strategy', preparedObject), { object }),
   };
 }
 
@@ -440,13 +440,10 @@ function resolveDesiredObject(
     : info.verb === 'patch'
       ? applyRequestPatch(ctx, inFlight, isScale ? SCALE_KIND : kind, current)
       : { object: sent as KubeObject, warnings: inFlight.warnings }; // set by the decoding stage
-  const reject = (status: Status) => ({
-    ...rejectWith(status),
-    flight: updateRequest(inFlight, { warnings }),
-  });
-  if (isStatus(object)) return reject(object);
+  if (isStatus(object)) return rejectWithWarnings(inFlight, object, warnings);
   const errorMessage = checkNameMatchesPath(inFlight, object);
-  if (errorMessage !== '') return reject(badRequestStatus(errorMessage));
+  if (errorMessage !== '')
+    return rejectWithWarnings(inFlight, badRequestStatus(errorMessage), warnings);
   // No manager owns the fields that a binding writes.
   const fixedOwners = isBinding ? (before.metadata.managedFields ?? []) : owners;
   const admission = applyDefaultsAndMutate(
@@ -463,4 +460,12 @@ function resolveDesiredObject(
   if (isBinding)
     return { ...admission, object: bindPod(ctx, inFlight, before as Pod, admission.object) };
   return isScale ? { ...admission, object: applyScale(admission.object, before, kind) } : admission;
+}
+
+function rejectWithWarnings(
+  inFlight: InFlightRequest,
+  status: Status,
+  warnings: readonly string[],
+) {
+  return { ...rejectWith(status), flight: updateRequest(inFlight, { warnings }) };
 }
