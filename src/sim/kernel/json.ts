@@ -27,11 +27,19 @@ export function isRepeatedInTraces(value: unknown): boolean {
   );
 }
 
+/**
+ * Reading a concatenated string makes the engine keep it in one piece, so a stored value would stop
+ * sharing text with its other versions. Reading this copy leaves it as it is.
+ */
+export function copyIfText(value: unknown): unknown {
+  return typeof value === 'string' ? ` ${value}`.slice(1) : value;
+}
+
 type RecentTexts = RecentMap<unknown, string> | null;
 
 function write(value: unknown, recent: RecentTexts): string {
   if (recent !== null && isRepeatedInTraces(value))
-    return recent.get(value) ?? recent.set(value, write(value, null));
+    return recent.get(value) ?? recent.set(value, write(copyIfText(value), null));
   if (value === null || typeof value !== 'object') return stringifyScalar(value);
   // Whole worlds and traces pass through here, so intermediate arrays would dominate the cost.
   if (Array.isArray(value)) {

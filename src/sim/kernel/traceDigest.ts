@@ -4,7 +4,7 @@
  * accidents and is no defense against forgery.
  */
 
-import { isRepeatedInTraces } from './json';
+import { copyIfText, isRepeatedInTraces } from './json';
 import { RecentMap } from './recentMap';
 import type { SimEvent } from './types';
 
@@ -28,7 +28,7 @@ const recentHashes = new RecentMap<unknown, number>(500);
 
 function hashValue(value: unknown): number {
   if (!isRepeatedInTraces(value)) return computeHash(value);
-  return recentHashes.get(value) ?? recentHashes.set(value, computeHash(value));
+  return recentHashes.get(value) ?? recentHashes.set(value, computeHash(copyIfText(value)));
 }
 
 function computeHash(value: unknown): number {

@@ -4,8 +4,10 @@
  */
 
 import { assert } from '../../kernel/assert';
+import { isSameJson } from '../../kernel/json';
+import { memoizeByIdentity, memoizeByText } from '../../kernel/memoize';
 import { extend } from '../../kernel/update';
-import type { KubeObject } from '../../kube/types';
+import type { KubeObject, ManagedFieldsEntry } from '../../kube/types';
 import { findKindByEtcdKey } from '../kinds';
 import { packEntry, unpackEntry } from '../managed-fields/fieldSets';
 import { decodeKind } from '../server/decoding';
@@ -26,15 +28,65 @@ const MASTER_LEASE =
   /^\{"apiVersion":"v1","kind":"Endpoints","metadata":\{"name":("[^"]*")\},"subsets":\[\{"addresses":\[\{"ip":\1\}\]\}\]\}$/;
 
 export function toModelValue({ object, encryptedWith }: StoredValue): string {
+  if (encryptedWith === null && 'status' in object) return joinSharedPieces(object);
   const managedFields = object.metadata.managedFields?.map(packEntry);
   const metadata = extend(object.metadata, { resourceVersion: undefined, managedFields });
   // No client can set an unknown field of the metadata.
   if (encryptedWith) Object.assign(metadata, { [KEY_FIELD]: encryptedWith });
-  const value = JSON.stringify({ ...object, metadata });
-  // V8 returns the text in pieces, which take twice the memory until it is first read.
-  assert(value.startsWith('{'), 'a stored object is a JSON object');
-  return value;
+  return stringifyFlat({ ...object, metadata });
 }
+
+function stringifyFlat(value: unknown): string {
+  const text = JSON.stringify(value);
+  // V8 returns the text in pieces, which take twice the memory until it is first read.
+  assert(text.charCodeAt(0) > 0, 'JSON is not empty');
+  return text;
+}
+
+/**
+ * An object with a status is written many times, and most of its text stays the same. Engines
+ * concatenate strings by reference, so its versions share that text until someone reads them.
+ */
+function joinSharedPieces(object: KubeObject): string {
+  let text = '';
+  for (const name in object) {
+    const field: unknown = object[name as keyof KubeObject];
+    if (field === undefined) continue;
+    text += text === '' ? `{${JSON.stringify(name)}:` : encodeLaterName(name);
+    if (name === 'metadata') text += encodeMetadata(object.metadata);
+    else text += typeof field === 'object' && field ? encodePart(field) : JSON.stringify(field);
+  }
+  return `${text}}`;
+}
+
+const encodeLaterName = memoizeByText((name) => `,${JSON.stringify(name)}:`);
+const encodePart = memoizeByIdentity<object, string>(stringifyFlat);
+
+/** The maps in metadata hold only strings, so this text cannot occur elsewhere in it. */
+const EMPTY_MANAGED_FIELDS = '"managedFields":[]';
+
+function encodeMetadata(metadata: KubeObject['metadata']): string {
+  const entries = metadata.managedFields;
+  const rest = stringifyFlat(
+    extend(metadata, { resourceVersion: undefined, managedFields: entries ? [] : undefined }),
+  );
+  if (!entries) return rest;
+  const end = rest.lastIndexOf(EMPTY_MANAGED_FIELDS) + EMPTY_MANAGED_FIELDS.length - 1;
+  let list = '';
+  for (const entry of entries) list += list === '' ? encodeEntry(entry) : `,${encodeEntry(entry)}`;
+  return rest.slice(0, end) + list + rest.slice(end);
+}
+
+/** Field sets are interned, so the pods that one manager writes in one second have equal entries. */
+const lastEntries = new WeakMap<object, { entry: ManagedFieldsEntry; text: string }>();
+
+const encodeEntry = memoizeByIdentity((entry: ManagedFieldsEntry): string => {
+  const last = lastEntries.get(entry.fieldsV1);
+  if (last !== undefined && isSameJson(last.entry, entry)) return last.text;
+  const text = stringifyFlat(packEntry(entry));
+  lastEntries.set(entry.fieldsV1, { entry, text });
+  return text;
+});
 
 /** Returns null for a value that no simulated server wrote under this key. */
 export function parseModelValue(key: string, value: string): StoredValue | null {

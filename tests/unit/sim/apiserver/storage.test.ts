@@ -3,9 +3,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { KINDS } from '../../../../src/sim/apiserver/kinds';
+import { packEntry } from '../../../../src/sim/apiserver/managed-fields/fieldSets';
 import { parseEncryptionConfig } from '../../../../src/sim/apiserver/storage/encryptionConfig';
 import { describeCacheFailures } from '../../../../src/sim/apiserver/storage/failures';
-import { parseModelValue } from '../../../../src/sim/apiserver/storage/modelValue';
+import { parseModelValue, toModelValue } from '../../../../src/sim/apiserver/storage/modelValue';
 import { encodeProtobuf } from '../../../../src/sim/apiserver/storage/protobufWriter';
 import { parseRealValue, toRealValue } from '../../../../src/sim/apiserver/storage/realValue';
 import type { ApiServerState } from '../../../../src/sim/apiserver/types';
@@ -13,6 +14,7 @@ import type { ClientState } from '../../../../src/sim/client/types';
 import { getNewestStore, listMembers } from '../../../../src/sim/etcd/members';
 import { getKeysAt, toPrefixInterval } from '../../../../src/sim/etcd/mvcc/keys';
 import { observeWorld } from '../../../../src/sim/inspection/observer';
+import type { KubeObject } from '../../../../src/sim/kube/types';
 import { fromBytes, toBytes } from '../../../../src/sim/text/bytes';
 import { getComponentModules } from '../../../support/components';
 import { runConsoleCommand } from '../../../support/console';
@@ -259,5 +261,37 @@ test('no value under /registry makes the simulation throw', { timeout: 300_000 }
       cluster.runFor(12);
     }),
     { seed: 1, numRuns: process.env.ORRERY_FULL === '1' ? 300 : 12, endOnFailure: true },
+  );
+});
+
+test('a value that is joined from shared pieces has the text of the whole object', () => {
+  const decoy = '"managedFields":[]';
+  const entry = fc.record({
+    manager: fc.constantFrom('kubelet', decoy),
+    operation: fc.constantFrom('Apply', 'Update'),
+    apiVersion: fc.constant('v1'),
+    time: fc.constantFrom('2026-01-01T00:00:00Z', '2026-01-01T00:00:01Z'),
+    fieldsV1: fc.constantFrom({ 'f:spec': {} }, { 'k:{"name":"a"}': {} }),
+  });
+  const part = fc.option(fc.jsonValue(), { nil: undefined });
+  const objects = fc.record({
+    spec: part,
+    metadata: fc.record({
+      resourceVersion: fc.constant('7'),
+      managedFields: fc.option(fc.array(entry), { nil: undefined }),
+      annotations: fc.constantFrom(undefined, { managedFields: decoy, [decoy]: '[]' }),
+    }),
+    status: part,
+  });
+  fc.assert(
+    fc.property(objects, (generated) => {
+      const object = generated as unknown as KubeObject;
+      const managedFields = object.metadata.managedFields?.map(packEntry);
+      const metadata = { ...object.metadata, resourceVersion: undefined, managedFields };
+      expect(toModelValue({ object, encryptedWith: null })).toBe(
+        JSON.stringify({ ...object, metadata }),
+      );
+    }),
+    { seed: 1, numRuns: 300 },
   );
 });
