@@ -161,8 +161,14 @@ export function buildApiPath(
  */
 export function getObjectKey({ metadata }: Pick<KubeObject, 'metadata'>): string {
   const { namespace, name } = metadata;
-  return namespace === undefined ? name : `${namespace}/${name}`;
+  if (namespace === undefined) return name;
+  if (name !== lastKey.name || namespace !== lastKey.namespace)
+    lastKey = { namespace, name, text: `${namespace}/${name}` };
+  return lastKey.text;
 }
+
+/** Every handler of a change asks for the same key, and a new string is copied when first compared. */
+let lastKey = { namespace: '', name: '', text: '/' };
 
 /** An object that is installed with a cluster. */
 export interface Addon {

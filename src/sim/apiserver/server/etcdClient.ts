@@ -14,7 +14,7 @@ import { memoizeByText } from '../../kernel/memoize';
 import { RecentMap } from '../../kernel/recentMap';
 import { type AllFields, extend } from '../../kernel/update';
 import type { StepContext } from '../../kube/processLifecycle';
-import { setProcessTimer, updateState } from '../../kube/processLifecycle';
+import { draftState, setProcessTimer, updateState } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
 import { parseModelValue, type StoredValue, toModelValue } from '../storage/modelValue';
 import type { EncryptionKey } from '../storage/transformers';
@@ -42,7 +42,9 @@ export function callEtcd(
   const to = etcd.isOpen ? getCurrentEndpoint(etcd) : '';
   if (to !== '') sendToMember(ctx, id, to, kv);
   const call = { id, to, kv, waitingRequestId: requestId, what: purpose, since: ctx.now };
-  setEtcd(ctx, { sent, calls: etcd.calls.toSpliced(etcd.calls.length, 0, call) });
+  const draft = draftEtcd(ctx);
+  draft.sent = sent;
+  draft.calls = etcd.calls.toSpliced(etcd.calls.length, 0, call);
 }
 
 /**
@@ -85,9 +87,14 @@ export function getCurrentEndpoint({ endpoints, at }: EtcdConnection): string {
 }
 
 function setEtcd(ctx: ApiServerContext, change: Partial<EtcdConnection>): void {
+  Object.assign(draftEtcd(ctx), change);
+}
+
+function draftEtcd(ctx: ApiServerContext): AllFields<EtcdConnection> {
   const { endpoints, at, isOpen, failures, sent, calls } = ctx.state.etcd;
   const copy: AllFields<EtcdConnection> = { endpoints, at, isOpen, failures, sent, calls };
-  updateState(ctx, { etcd: Object.assign(copy, change) });
+  draftState(ctx).etcd = copy;
+  return copy;
 }
 
 /** Marks the connection as open and sends the waiting calls. */
@@ -176,7 +183,7 @@ export function completeEtcdCall(ctx: ApiServerContext, response: ResponseBody):
   const index = etcd.calls.findIndex(({ id }) => id === response.id);
   const pendingCall = etcd.calls[index];
   if (pendingCall === undefined) return null;
-  setEtcd(ctx, { calls: etcd.calls.toSpliced(index, 1) });
+  draftEtcd(ctx).calls = etcd.calls.toSpliced(index, 1);
   if (response.error === '') return pendingCall;
   const isUnavailable = UNAVAILABLE_ERRORS.some((text) => response.error.startsWith(text));
   const isTimedOut = response.error === DEADLINE_EXCEEDED;
@@ -249,8 +256,9 @@ export function buildOptimisticTxn(
 const getReadBack = memoizeByText((key) => [createRangeRequest({ key, end: '' })]);
 
 /** The last write of each recent key, so that a value that comes back from etcd needs no parsing. */
-const recentWrites = new Map<string, { readonly value: string; readonly object: KubeObject }>();
-const MAX_RECENT_WRITES = 4096;
+const recentWrites = new RecentMap<string, { readonly value: string; readonly object: KubeObject }>(
+  1024,
+);
 
 function encodeStoredObject(
   key: string,
@@ -259,7 +267,6 @@ function encodeStoredObject(
 ): string {
   const value = toModelValue({ object, encryptedWith });
   if (encryptedWith !== null) return value;
-  if (recentWrites.size >= MAX_RECENT_WRITES) recentWrites.clear();
   recentWrites.set(key, { value, object });
   return value;
 }

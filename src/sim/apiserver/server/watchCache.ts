@@ -8,8 +8,7 @@ import { createRangeRequest, toPrefixInterval } from '../../etcd/mvcc/keys';
 import type { RangeResponse } from '../../etcd/mvcc/types';
 import { AppendList } from '../../kernel/appendList';
 import { SortedMap } from '../../kernel/sortedMap';
-import type { AllFields } from '../../kernel/update';
-import { updateState } from '../../kube/processLifecycle';
+import { draftState } from '../../kube/processLifecycle';
 import type { KubeObject } from '../../kube/types';
 import { getRelationEntries, updateRelations } from '../auth/relations';
 import { findReadFailure } from '../storage/failures';
@@ -119,16 +118,18 @@ export function applyWatchResponse(
   const excess = grown.length - WINDOW_SIZE;
   // Dropping entries copies the list, so drop a tenth of the window at a time.
   const isFull = excess > WINDOW_SIZE / 10;
-  setCache(ctx, {
+  draftState(ctx).cache = {
+    isReady: true,
+    revision: Math.max(cache.revision, revision),
     objects,
     unreadable,
     relations,
-    revision: Math.max(cache.revision, revision),
     window: isFull ? grown.drop(excess) : grown,
     oldestWatchableRevision: isFull
       ? (grown.at(excess - 1)?.revision ?? cache.oldestWatchableRevision)
       : cache.oldestWatchableRevision,
-  });
+    stream: cache.stream,
+  };
   return changes;
 }
 
@@ -149,17 +150,5 @@ export function getUncachedWrites({ state }: ApiServerContext): KubeObject[] {
 }
 
 function setCache(ctx: ApiServerContext, change: Partial<WatchCache>): void {
-  const { isReady, revision, objects, relations, window, oldestWatchableRevision, stream } =
-    ctx.state.cache;
-  const copy: AllFields<WatchCache> = {
-    isReady,
-    revision,
-    objects,
-    unreadable: ctx.state.cache.unreadable,
-    relations,
-    window,
-    oldestWatchableRevision,
-    stream,
-  };
-  updateState(ctx, { cache: Object.assign(copy, change) });
+  draftState(ctx).cache = { ...ctx.state.cache, ...change };
 }

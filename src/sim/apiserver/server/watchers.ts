@@ -3,6 +3,8 @@
  * storage/cacher/cache_watcher.go).
  */
 
+import { toPrefixInterval } from '../../etcd/mvcc/keys';
+import { memoizeByIdentity, memoizeByText } from '../../kernel/memoize';
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { ApiWatch, Resource, WatchedChange } from '../../kube/api';
 import { getRequiredFieldValues, parseFieldSelector } from '../../kube/fieldSelectors';
@@ -123,18 +125,39 @@ function formatTopic({ prefix }: Kind, field: string, value: string): string {
   return `${prefix}?${field}=${value}`;
 }
 
-/** Returns the topics whose watchers a change can match. */
-function getChangeTopics(kind: Kind, { object, before }: CacheChange): readonly string[] {
+/** The watchers of each kind. They change far less often than objects do. */
+const getWatcherIndex = memoizeByIdentity((watchers: ApiServerState['watchers']) =>
+  memoizeByIdentity((kind: Kind) => {
+    const named = formatTopic(kind, NAME_FIELD, '');
+    return {
+      general: watchers.get(kind.prefix) ?? [],
+      hasNamed: watchers.valuesInRange(named, toPrefixInterval(named).end).length > 0,
+      listTriggered: memoizeByText(
+        (value) => watchers.get(formatTopic(kind, kind.trigger, value)) ?? [],
+      ),
+    };
+  }),
+);
+
+/** Returns the watchers that a change can match. */
+function listConcernedWatchers(
+  { watchers }: ApiServerState,
+  kind: Kind,
+  { object, before }: CacheChange,
+): readonly Watcher[] {
   const changedObject = object ?? before;
   if (changedObject === null) return [];
-  const topics = [kind.prefix, formatTopic(kind, NAME_FIELD, changedObject.metadata.name)];
-  if (kind.trigger === '') return topics;
+  const { general, hasNamed, listTriggered } = getWatcherIndex(watchers)(kind);
+  const named =
+    hasNamed && watchers.get(formatTopic(kind, NAME_FIELD, changedObject.metadata.name));
+  let found = named ? [...general, ...named] : general;
+  if (kind.trigger === '') return found;
   const value = object === null ? undefined : kind.fields(object)[kind.trigger];
   const oldValue = before === null ? undefined : kind.fields(before)[kind.trigger];
-  if (value !== undefined) topics.push(formatTopic(kind, kind.trigger, value));
-  if (oldValue !== undefined && oldValue !== value)
-    topics.push(formatTopic(kind, kind.trigger, oldValue));
-  return topics;
+  if (value !== undefined) found = [...found, ...listTriggered(value)];
+  return oldValue === undefined || oldValue === value
+    ? found
+    : [...found, ...listTriggered(oldValue)];
 }
 
 /** Opens a watch. It starts with all existing objects, or with the changes since its revision. */
@@ -219,15 +242,14 @@ export function dispatchChanges(
   for (const change of changes) {
     const kind = findKind(change.key);
     if (kind === null) continue;
-    for (const topicKey of getChangeTopics(kind, change))
-      for (const watcher of ctx.state.watchers.get(topicKey) ?? []) {
-        if (change.revision <= watcher.from) continue;
-        const watchEvent = toWatchEvent(getObjectFilter(watcher.kind, watcher.info), change);
-        if (watchEvent === null) continue;
-        const pending = eventsByWatcher.get(watcher);
-        if (pending === undefined) eventsByWatcher.set(watcher, [watchEvent]);
-        else pending.push(watchEvent);
-      }
+    for (const watcher of listConcernedWatchers(ctx.state, kind, change)) {
+      if (change.revision <= watcher.from) continue;
+      const watchEvent = toWatchEvent(getObjectFilter(watcher.kind, watcher.info), change);
+      if (watchEvent === null) continue;
+      const pending = eventsByWatcher.get(watcher);
+      if (pending === undefined) eventsByWatcher.set(watcher, [watchEvent]);
+      else pending.push(watchEvent);
+    }
   }
   eventsByWatcher.forEach((events, watcher) => {
     sendWatchEvents(ctx, watcher, events);
@@ -347,8 +369,10 @@ export function closeWatchers(
   notifyClient: boolean,
 ): void {
   let { watchers } = ctx.state;
-  for (const [topicKey, topicWatchers] of watchers) {
-    if (!topicWatchers.some(shouldClose)) continue;
+  for (const topicWatchers of watchers.valuesInRange('', '\uffff')) {
+    const first = topicWatchers.find(shouldClose);
+    if (first === undefined) continue;
+    const topicKey = getWatcherTopic(first);
     const remaining = topicWatchers.filter((other) => !shouldClose(other));
     watchers =
       remaining.length === 0 ? watchers.without(topicKey) : watchers.with(topicKey, remaining);

@@ -141,7 +141,8 @@ function buildWriteReply(inFlight: InFlightRequest, object: KubeObject | null): 
 
 function toResponseObject({ info, kind }: InFlightRequest, object: KubeObject): KubeObject {
   if (info.subresource === 'scale') return toScale(object, kind);
-  const { resourceVersion, ...metadata } = object.metadata;
+  if (object.metadata.resourceVersion !== '') return object;
   // A dry run has no resourceVersion, and Go omits empty strings.
-  return resourceVersion === '' ? ({ ...object, metadata } as KubeObject) : object;
+  const { resourceVersion: _, ...metadata } = object.metadata;
+  return { ...object, metadata } as KubeObject;
 }

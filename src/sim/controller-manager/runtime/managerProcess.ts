@@ -32,6 +32,7 @@ import {
   addNote,
   createProcess,
   createProcessState,
+  draftState,
   failToStart,
   type StepContext,
   setProcessTimer,
@@ -357,9 +358,7 @@ function dispatchChange(
 ): void {
   const subscribers = manager.subscribers.get(change.informer);
   if (subscribers !== undefined)
-    ctx.state = updateManagerState(ctx.state, {
-      controlled: updateOwnerIndex(ctx.state.controlled, change),
-    });
+    draftState(ctx).controlled = updateOwnerIndex(ctx.state.controlled, change);
   for (const subscriber of subscribers ?? manager.privateSubscribers) {
     const before = ctx.state;
     notify(ctx, subscriber, change);

@@ -4,7 +4,7 @@ import type { ChartState } from '../../kernel/machine';
 import { OrderedMap } from '../../kernel/orderedMap';
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
-import { type Draft, defineUpdate } from '../../kernel/update';
+import type { AllFields, Draft } from '../../kernel/update';
 import { parseComponentId } from '../../node/topology';
 import type {
   ApiClientMessage,
@@ -18,7 +18,7 @@ import type {
 } from '../api';
 import { type ApiStreamInput, isStreamStart, type StreamInput } from '../podStreams';
 import type { ProcessState, StepContext } from '../processLifecycle';
-import { setProcessTimer, updateState } from '../processLifecycle';
+import { draftState, setProcessTimer } from '../processLifecycle';
 import type { KubeObject, Status } from '../types';
 import { formatRequestError, toGenericStatus } from './requestErrors';
 
@@ -38,17 +38,6 @@ export interface ApiConnection {
   readonly calls: readonly PendingRequest[];
   readonly informers: OrderedMap<Informer>;
 }
-
-const updateConnection = defineUpdate<ApiConnection>((connection) => ({
-  credentials: connection.credentials,
-  endpoint: connection.endpoint,
-  servers: connection.servers,
-  at: connection.at,
-  connectedServers: connection.connectedServers,
-  sent: connection.sent,
-  calls: connection.calls,
-  informers: connection.informers,
-}));
 
 /** The caller's tag for a request, returned with the result. */
 export type RequestPurpose = Body;
@@ -207,7 +196,9 @@ export function sendRequest<S extends ConnectedState>(
   if (endpoint !== undefined) request.endpoint = endpoint;
   const isWaiting = !connectedServers.includes(to);
   const pending = { request, to, what: purpose, isWaiting, retries, because: ctx.event.id };
-  setConnection(ctx, { sent: sent + 1, calls: [...calls, pending] });
+  const draft = draftConnection(ctx);
+  draft.sent = sent + 1;
+  draft.calls = calls.toSpliced(calls.length, 0, pending);
   if (to === '') {
     const failure = { type: 'API_TIMEOUT', id, why: endpoint?.dialError };
     setProcessTimer(ctx, `timeout/${id}`, FAILED_DIAL_MICROS, failure);
@@ -327,7 +318,25 @@ export function setConnection<S extends ConnectedState>(
   ctx: StepContext<S>,
   change: Partial<ApiConnection>,
 ): void {
-  updateState<ConnectedState>(ctx, { connection: updateConnection(ctx.state.connection, change) });
+  Object.assign(draftConnection(ctx), change);
+}
+
+/** Like `draftState`, for the process's connection. */
+export function draftConnection(ctx: StepContext<ConnectedState>): Draft<ApiConnection> {
+  const { credentials, endpoint, servers, at, connectedServers, sent, calls, informers } =
+    ctx.state.connection;
+  const copy: AllFields<ApiConnection> = {
+    credentials,
+    endpoint,
+    servers,
+    at,
+    connectedServers,
+    sent,
+    calls,
+    informers,
+  };
+  draftState(ctx).connection = copy;
+  return copy;
 }
 
 export function removePendingRequests<S extends ConnectedState>(
@@ -336,7 +345,7 @@ export function removePendingRequests<S extends ConnectedState>(
 ): void {
   const { connection } = ctx.state;
   const calls = connection.calls.filter((call) => !finishedRequests.includes(call));
-  setConnection(ctx, { calls });
+  draftConnection(ctx).calls = calls;
   for (const { request } of finishedRequests)
     ctx.effects.push({ kind: 'cancel', key: `timeout/${request.id}` });
 }
@@ -351,7 +360,8 @@ export function settleRequests<S extends ConnectedState>(
   const { calls } = ctx.state.connection;
   if (body.type === 'ApiResponse') {
     const response = body as ApiResponse;
-    const pending = calls.find(({ request }) => request.id === response.id);
+    // The oldest calls are watches.
+    const pending = calls.findLast(({ request }) => request.id === response.id);
     if (pending === undefined || scheduleRetry(ctx, pending, response)) return [];
     if (!isStreamStart(response)) removePendingRequests(ctx, [pending]);
     return [toApiResult(pending, response)];

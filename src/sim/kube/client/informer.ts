@@ -4,8 +4,8 @@ import { createChart, setup } from '../../kernel/machine';
 import { randomFraction } from '../../kernel/random';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Body } from '../../kernel/types';
-import { defineUpdate } from '../../kernel/update';
-import { type ApiWatch, buildApiPath, getObjectKey, type WatchedChange } from '../api';
+import type { AllFields, Draft } from '../../kernel/update';
+import { type ApiWatch, buildApiPath, getObjectKey } from '../api';
 import type { StepContext } from '../processLifecycle';
 import { addNote, setProcessTimer } from '../processLifecycle';
 import type { KubeList, KubeObject, Status } from '../types';
@@ -14,6 +14,7 @@ import {
   type ConnectedState,
   cancelRequest,
   type DelayedRequestBody,
+  draftConnection,
   type Informer,
   type InformerOptions,
   removePendingRequests,
@@ -69,21 +70,23 @@ export interface ClientUpdates {
 }
 const NO_UPDATES: ClientUpdates = { results: [], changes: [] };
 
-const updateInformer = defineUpdate<Informer>((informer) => ({
-  apiVersion: informer.apiVersion,
-  resource: informer.resource,
-  namespace: informer.namespace,
-  query: informer.query,
-  credentials: informer.credentials,
-  standsIn: informer.standsIn,
-  chart: informer.chart,
-  objects: informer.objects,
-  version: informer.version,
-  lastReceivedAt: informer.lastReceivedAt,
-  hasSynced: informer.hasSynced,
-  failures: informer.failures,
-  stream: informer.stream,
-}));
+function copyInformer(informer: Informer): AllFields<Informer> {
+  return {
+    apiVersion: informer.apiVersion,
+    resource: informer.resource,
+    namespace: informer.namespace,
+    query: informer.query,
+    credentials: informer.credentials,
+    standsIn: informer.standsIn,
+    chart: informer.chart,
+    objects: informer.objects,
+    version: informer.version,
+    lastReceivedAt: informer.lastReceivedAt,
+    hasSynced: informer.hasSynced,
+    failures: informer.failures,
+    stream: informer.stream,
+  };
+}
 
 /** Starts an informer, which lists immediately. */
 export function startInformer<S extends ConnectedState>(
@@ -326,11 +329,22 @@ function onWatchEvents<S extends ConnectedState>(
     if (version !== '' && Number(eventVersion) <= Number(version)) continue;
     version = eventVersion;
     if (event.type === 'BOOKMARK') continue;
-    const [next, change] = applyWatchEvent(name, objects, event);
-    objects = next;
-    if (change !== null) changes.push(change);
+    const { object } = event;
+    const key = getObjectKey(object);
+    const before = objects.get(key) ?? null;
+    if (event.type !== 'DELETED') {
+      objects = objects.with(key, object);
+      changes.push({ informer: name, type: before === null ? 'added' : 'updated', object, before });
+    } else if (before !== null) {
+      objects = objects.without(key);
+      changes.push({ informer: name, type: 'deleted', object, before });
+    }
   }
-  setInformer(ctx, name, { objects, version, lastReceivedAt: ctx.now, failures: 0 });
+  const draft = draftInformer(ctx, name);
+  draft.objects = objects;
+  draft.version = version;
+  draft.lastReceivedAt = ctx.now;
+  draft.failures = 0;
   if (ends === true) {
     removeWatchRequest(ctx, id);
     transitionReflector(ctx, name, 'ENDED');
@@ -344,21 +358,6 @@ function removeWatchRequest<S extends ConnectedState>(ctx: StepContext<S>, id: s
     ctx,
     ctx.state.connection.calls.filter(({ request }) => request.id === id),
   );
-}
-
-function applyWatchEvent(
-  informer: string,
-  objects: SortedMap<KubeObject>,
-  { type, object }: WatchedChange,
-): readonly [SortedMap<KubeObject>, InformerChange | null] {
-  const key = getObjectKey(object);
-  const before = objects.get(key) ?? null;
-  if (type === 'DELETED')
-    return before === null
-      ? [objects, null]
-      : [objects.without(key), { informer, type: 'deleted', object, before }];
-  const changeType = before === null ? 'added' : 'updated';
-  return [objects.with(key, object), { informer, type: changeType, object, before }];
 }
 
 function onWatchExpired<S extends ConnectedState>(ctx: StepContext<S>, name: string): void {
@@ -418,6 +417,12 @@ function setInformer<S extends ConnectedState>(
   name: string,
   change: Partial<Informer>,
 ): void {
-  const informer = updateInformer(getInformer(ctx, name), change);
-  setConnection(ctx, { informers: ctx.state.connection.informers.with(name, informer) });
+  Object.assign(draftInformer(ctx, name), change);
+}
+
+function draftInformer(ctx: StepContext<ConnectedState>, name: string): Draft<Informer> {
+  const copy = copyInformer(getInformer(ctx, name)) as Informer; // undefined stands for absent
+  const connection = draftConnection(ctx);
+  connection.informers = connection.informers.with(name, copy);
+  return copy;
 }

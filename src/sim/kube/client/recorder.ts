@@ -1,9 +1,9 @@
 import { randomFraction } from '../../kernel/random';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Body, Micros } from '../../kernel/types';
-import { defineUpdate } from '../../kernel/update';
+import type { AllFields } from '../../kernel/update';
 import { buildApiPath } from '../api';
-import { type StepContext, updateState } from '../processLifecycle';
+import { draftState, type StepContext } from '../processLifecycle';
 import { formatTimestamp } from '../time';
 import type { KubeEvent, KubeObject, ObjectReference } from '../types';
 import {
@@ -18,12 +18,10 @@ import { type BucketRate, reserveToken, type TokenBucket } from './workqueue';
 /** Records Kubernetes Events about objects (client-go tools/record: event.go, events_cache.go). */
 export interface EventRecorder {
   readonly source: EventSourceInfo;
-  /** Events recorded before, by key. A repeat only increments the count. */
-  readonly eventLog: SortedMap<EventLogEntry>;
-  /** Messages of similar Events, by aggregation key. */
-  readonly aggregateRecords: SortedMap<AggregateRecord>;
-  /** The spam filter's token bucket for each object. */
-  readonly spamFilterBuckets: SortedMap<TokenBucket>;
+  /** What has been recorded, by object and component. */
+  readonly subjects: SortedMap<SubjectRecord>;
+  /** Number of distinct Events so far. */
+  readonly eventCount: number;
   /**
    * Pending writes. Each component writes its Events one at a time, and its first entry is in
    * flight.
@@ -34,12 +32,25 @@ interface EventSourceInfo {
   readonly component: string;
   readonly host?: string;
 }
+interface SubjectRecord {
+  readonly spamFilterBucket: TokenBucket;
+  /** One for each type and reason. */
+  readonly aggregates: readonly AggregateRecord[];
+}
+/** An Event recorded before. A repeat only increments the count. */
 interface EventLogEntry {
+  readonly fieldPath: string;
+  /** null = the Event that combines similar ones. */
+  readonly message: string | null;
   readonly name: string;
   readonly count: number;
   readonly first: string;
 }
 interface AggregateRecord {
+  readonly type: string;
+  readonly reason: string;
+  readonly log: readonly EventLogEntry[];
+  /** The recent distinct messages. */
   readonly messages: readonly string[];
   readonly at: Micros;
 }
@@ -71,11 +82,12 @@ const COMBINED_PREFIX = '(combined from similar events): ';
 const RETRY_DELAY_MICROS = 10_000_000;
 const MAX_ATTEMPTS = 12;
 
+const NEW_SUBJECT: SubjectRecord = { spamFilterBucket: 0, aggregates: [] };
+
 const EVENT_RESOURCE = { apiVersion: 'v1', resource: 'events' };
 
 export function createRecorder(source: EventSourceInfo): EventRecorder {
-  const empty = SortedMap.of<never>();
-  return { source, eventLog: empty, aggregateRecords: empty, spamFilterBuckets: empty, queue: [] };
+  return { source, subjects: SortedMap.of(), eventCount: 0, queue: [] };
 }
 
 /**
@@ -93,28 +105,40 @@ export function recordEvent<S extends RecordingState>(
   const involvedObject = toObjectReference(subject);
   const { recorder, epoch } = ctx.state;
   const { kind, namespace = 'default', name = '', uid, fieldPath = '' } = involvedObject;
-  const spamKey = `${component}/${kind}/${namespace}/${name}/${uid}`;
-  const aggregateKey = `${spamKey}/${type}/${reason}`;
-  const aggregate = addToAggregate(recorder.aggregateRecords.get(aggregateKey), message, ctx.now);
-  const isCombined = aggregate.messages.length >= AGGREGATE_MAX_EVENTS;
-  const key = isCombined ? aggregateKey : `${aggregateKey}/${fieldPath}/${message}`;
-  const before = recorder.eventLog.get(key);
+  // The UID comes first, so that keys differ early.
+  const key = `${uid}/${component}/${kind}/${namespace}/${name}`;
+  const { spamFilterBucket, aggregates } = recorder.subjects.get(key) ?? NEW_SUBJECT;
+  const similar = aggregates.find((other) => other.reason === reason && other.type === type);
+  const messages = addMessage(similar, message, ctx.now);
+  const isCombined = messages.length >= AGGREGATE_MAX_EVENTS;
+  const before = similar?.log.findLast((entry) =>
+    isCombined
+      ? entry.message === null
+      : entry.message === message && entry.fieldPath === fieldPath,
+  );
   const now = formatTimestamp(epoch, ctx.now);
-  const logEntry: EventLogEntry =
-    before === undefined
-      ? { name: generateEventName(ctx, name), count: 1, first: now }
-      : { ...before, count: before.count + 1 };
-  // An Event over the rate limit is counted but not written.
-  const budget = recorder.spamFilterBuckets.get(spamKey) ?? 0;
-  const [wait, nextBudget] = reserveToken(budget, SPAM_FILTER_RATE, ctx.now);
-  updateRecorder(ctx, {
-    eventLog: recorder.eventLog.with(key, logEntry),
+  const logEntry: EventLogEntry = {
+    fieldPath,
+    message: isCombined ? null : message,
+    name: before?.name ?? generateEventName(ctx, name),
+    count: (before?.count ?? 0) + 1,
+    first: before?.first ?? now,
+  };
+  const aggregate: AggregateRecord = {
+    type,
+    reason,
+    log: replaceOrAppend(similar?.log ?? [], before, logEntry),
     // Drop the oldest message, so that the next new one is the tenth again.
-    aggregateRecords: recorder.aggregateRecords.with(
-      aggregateKey,
-      isCombined ? { ...aggregate, messages: aggregate.messages.slice(1) } : aggregate,
-    ),
-    spamFilterBuckets: recorder.spamFilterBuckets.with(spamKey, wait > 0 ? budget : nextBudget),
+    messages: isCombined ? messages.slice(1) : messages,
+    at: ctx.now,
+  };
+  // An Event over the rate limit is counted but not written.
+  const [wait, nextBucket] = reserveToken(spamFilterBucket, SPAM_FILTER_RATE, ctx.now);
+  const draft = draftRecorder(ctx);
+  if (before === undefined) draft.eventCount += 1;
+  draft.subjects = recorder.subjects.with(key, {
+    spamFilterBucket: wait > 0 ? spamFilterBucket : nextBucket,
+    aggregates: replaceOrAppend(aggregates, similar, aggregate),
   });
   if (wait > 0) return;
   const { host = '' } = recorder.source;
@@ -136,7 +160,7 @@ export function recordEvent<S extends RecordingState>(
   };
   const eventWrite = { event, isNew: before === undefined, tries: 0 };
   const isFirst = getCurrentWrite(ctx, component) === undefined;
-  updateRecorder(ctx, { queue: [...ctx.state.recorder.queue, eventWrite] });
+  draft.queue = [...draft.queue, eventWrite];
   if (isFirst) sendWrite(ctx, eventWrite);
 }
 
@@ -167,7 +191,7 @@ export function handleRecorderResult<S extends RecordingState>(
     retryWrite(ctx, current, { event, isNew, tries: tries + 1 }, after);
     return true;
   }
-  updateRecorder(ctx, { queue: ctx.state.recorder.queue.filter((entry) => entry !== current) });
+  draftRecorder(ctx).queue = ctx.state.recorder.queue.filter((entry) => entry !== current);
   const next = getCurrentWrite(ctx, component);
   if (next !== undefined) sendWrite(ctx, next);
   return true;
@@ -188,7 +212,7 @@ function retryWrite<S extends RecordingState>(
   after = 0,
 ): void {
   const { queue } = ctx.state.recorder;
-  updateRecorder(ctx, { queue: queue.map((entry) => (entry === before ? eventWrite : entry)) });
+  draftRecorder(ctx).queue = replaceOrAppend(queue, before, eventWrite);
   sendWrite(ctx, eventWrite, after);
 }
 
@@ -222,19 +246,22 @@ function generateEventName<S extends RecordingState>(
   name: string,
 ): string {
   // Events of the same instant differ in their last digits, as real nanoseconds would.
-  const nanos = BigInt(state.epoch + now) * 1000n + BigInt(state.recorder.eventLog.size % 1000);
+  const nanos = BigInt(state.epoch + now) * 1000n + BigInt(state.recorder.eventCount % 1000);
   return `${name}.${nanos.toString(16)}`;
 }
 
-function addToAggregate(
+function addMessage(
   before: AggregateRecord | undefined,
   message: string,
   now: Micros,
-): AggregateRecord {
-  if (before === undefined || now - before.at > AGGREGATE_INTERVAL_MICROS)
-    return { messages: [message], at: now };
+): readonly string[] {
+  if (before === undefined || now - before.at > AGGREGATE_INTERVAL_MICROS) return [message];
   const { messages } = before;
-  return { messages: messages.includes(message) ? messages : [...messages, message], at: now };
+  return messages.includes(message) ? messages : [...messages, message];
+}
+
+function replaceOrAppend<T>(list: readonly T[], old: T | undefined, item: T): readonly T[] {
+  return list.toSpliced(old === undefined ? list.length : list.indexOf(old), 1, item);
 }
 
 export function toObjectReference(subject: KubeObject | ObjectReference): ObjectReference {
@@ -246,17 +273,9 @@ export function toObjectReference(subject: KubeObject | ObjectReference): Object
     : { kind, namespace, name, uid, apiVersion, resourceVersion };
 }
 
-const updateEventRecorder = defineUpdate<EventRecorder>((recorder) => ({
-  source: recorder.source,
-  eventLog: recorder.eventLog,
-  aggregateRecords: recorder.aggregateRecords,
-  spamFilterBuckets: recorder.spamFilterBuckets,
-  queue: recorder.queue,
-}));
-
-function updateRecorder<S extends RecordingState>(
-  ctx: StepContext<S>,
-  change: Partial<EventRecorder>,
-): void {
-  updateState<RecordingState>(ctx, { recorder: updateEventRecorder(ctx.state.recorder, change) });
+function draftRecorder(ctx: StepContext<RecordingState>): AllFields<EventRecorder> {
+  const { source, subjects, eventCount, queue } = ctx.state.recorder;
+  const copy = { source, subjects, eventCount, queue };
+  draftState(ctx).recorder = copy;
+  return copy;
 }
