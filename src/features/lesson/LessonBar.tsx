@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { MenuButton } from '../../components/Dropdown';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { BatchNotice } from '../notices/BatchNotice';
 import { Header } from '../workspace/Header';
 import { useLessonContext } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
@@ -32,6 +33,7 @@ export function LessonBar() {
       </Header>
       {isSourceOpen && <SourceDialog onClose={() => setSourceOpen(false)} />}
       {isAuthor && <ScenarioWarnings />}
+      <BatchNotice />
     </>
   );
 }

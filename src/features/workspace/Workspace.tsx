@@ -11,6 +11,7 @@ import { useSize } from '../../hooks/useSize';
 import { useTranslate } from '../../hooks/useTexts';
 import type { LayoutVariant } from '../../scenario/panel';
 import { getStagePanel, hasMap, listSwitchPanels, showMainPanel } from '../../store/panelSelectors';
+import { BatchNotice } from '../notices/BatchNotice';
 import StepSentence from '../steps/StepSentence';
 import Transport from '../timeline/Transport';
 import { Dock, type DockPlace } from './Dock';
@@ -153,6 +154,7 @@ function StageNotices({ children }: { readonly children: ReactNode }) {
   return (
     <div className="notices">
       {children}
+      <BatchNotice />
       {hasFailed && <RunFailure />}
       {hasRunNotice && <RunNotices />}
     </div>

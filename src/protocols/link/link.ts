@@ -565,7 +565,7 @@ function fromBase64Url(text: string): Uint8Array<ArrayBuffer> | null {
  * Incremented whenever the same scenario, seed and actions produce a different trace. Links carry
  * it, so that a changed engine can be distinguished from a changed link.
  */
-export const ENGINE = '14';
+export const ENGINE = '15';
 
 /** Whether the archive of engine 12 reproduces this engine's runs. Later ones name themselves. */
 export function isArchivedEngine(engine: string | number = 12): boolean {

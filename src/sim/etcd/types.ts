@@ -31,6 +31,8 @@ import type { EtcdRelease } from './release';
 import type { GrpcCode } from './server/errors';
 
 export interface MemberConfig {
+  /** See `server/batching.ts`. */
+  readonly isBatched?: true;
   readonly name: string;
   readonly seed: number;
   readonly tick: Micros;
@@ -467,6 +469,8 @@ export type MutableMember = {
 };
 
 export interface EtcdSpec {
+  /** Whether Raft's messages are batched. If absent, the number of nodes decides. */
+  readonly batch?: boolean;
   readonly preset: 'etcd-3.6' | 'etcd-3.5' | 'etcd-3.4' | 'paper';
   /** The release that the document selects; absent if it selects none. */
   readonly release?: EtcdRelease;

@@ -9,6 +9,7 @@ import {
   verifyCertificate,
 } from '../../kubeadm/pki/certificates';
 import type { ProgramLaunch } from '../../node/program';
+import { isRaftBatched } from '../batchMode';
 import { cleanPath } from '../paths';
 import { parseEtcdVersion, toEtcdRelease } from '../release';
 import { createMemberConfig } from '../server/bootstrap';
@@ -72,13 +73,15 @@ function readAutoCompaction(flags: EtcdFlags, spec: EtcdSpec): AutoCompaction | 
 }
 
 /** A flag that is absent keeps the scenario's setting. */
-function readSpec(flags: EtcdFlags, { cluster: { etcd: spec }, tag }: Launch): EtcdSpec {
+function readSpec(flags: EtcdFlags, { cluster, tag }: Launch): EtcdSpec {
+  const spec = cluster.etcd;
   const version = parseEtcdVersion(tag);
   const getPositive = (name: string) => (Number(flags[name]) > 0 ? Number(flags[name]) : undefined);
   return {
     ...spec,
     ...(version && { release: toEtcdRelease(version) }),
     ...readTiming(flags, spec),
+    batch: isRaftBatched(cluster),
     autoCompaction: readAutoCompaction(flags, spec),
     quota: getPositive('quota-backend-bytes') ?? spec.quota,
     snapshotCount: getPositive('snapshot-count') ?? spec.snapshotCount,

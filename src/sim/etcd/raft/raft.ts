@@ -1,6 +1,6 @@
 /**
  * etcd's Raft node as a pure library. The host calls `step` with an input, takes the resulting work
- * with `takeReady`, applies it and repeats. The rules follow etcd-io/raft. See README.md.
+ * with `takeReady`, applies it and repeats. The rules follow etcd-io/raft. See ../README.md.
  */
 
 import { unreachable } from '../../kernel/assert';

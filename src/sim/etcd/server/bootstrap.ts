@@ -3,6 +3,7 @@
 import type { InitialEntity } from '../../cluster/contract';
 import { AppendList } from '../../kernel/appendList';
 import type { ClusterSpec } from '../../settings/spec';
+import { isRaftBatched } from '../batchMode';
 import { applyCommand } from '../kv/apply';
 import type { KvLimits, Membership } from '../kv/types';
 import { getEtcdRelease, toMemberId } from '../members';
@@ -17,10 +18,11 @@ const MAX_INFLIGHT = 512;
 
 /** Creates a cluster's members before it starts. Members that join later come last. */
 export function createEtcdEntities(
-  { etcd }: ClusterSpec,
+  cluster: ClusterSpec,
   seed: number,
   lateMembers: readonly string[],
 ): InitialEntity[] {
+  const etcd = { ...cluster.etcd, batch: isRaftBatched(cluster) };
   const initialMembers = [...etcd.members, ...etcd.learners];
   const names = [...new Set([...initialMembers, ...lateMembers])];
   const initialCluster = createMembership(etcd.members, etcd.learners);
@@ -79,6 +81,7 @@ export function createMemberConfig(
     autoCompaction: spec.autoCompaction,
     founders: initialCluster,
     peers: [],
+    ...(spec.batch && { isBatched: true }),
   };
 }
 

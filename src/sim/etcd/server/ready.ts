@@ -1,6 +1,6 @@
 import { assert } from '../../kernel/assert';
 import { addCause } from '../../kernel/effects';
-import { collect, concatLists, NONE } from '../../kernel/lists';
+import { collect, concatLists, keepIf, NONE } from '../../kernel/lists';
 import { memoizeByText } from '../../kernel/memoize';
 import { openStream } from '../../kernel/random';
 import type { EventId } from '../../kernel/types';
@@ -12,6 +12,7 @@ import { notifyWatchers } from '../kv/watch';
 import { getEntriesToApply, hasReady, takeReady } from '../raft/raft';
 import type { Entry, Message, Ready, Snapshot } from '../raft/types';
 import type { Disk, MemberBody, MemberContext } from '../types';
+import { getMinSyncDuration, mergeMessages } from './batching';
 import { toLogCommand } from './database';
 import {
   discardMissedTicks,
@@ -79,8 +80,10 @@ const getFsyncStream = memoizeByText((name) => openStream(`etcd/${name}/fsync`))
 function beginSync(ctx: MemberContext, ready: Ready): void {
   const { member } = ctx;
   const { name, seed, fsync, raft } = member.config;
-  const duration =
-    member.slowDisk ?? sampleLatency(fsync, seed, getFsyncStream(name), member.syncs);
+  const duration = Math.max(
+    member.slowDisk ?? sampleLatency(fsync, seed, getFsyncStream(name), member.syncs),
+    getMinSyncDuration(member),
+  );
   let held: readonly Message[];
   if (!raft.rules.persistBeforeAnswer) {
     const all = [...ready.messages, ...ready.afterAppend];
@@ -138,25 +141,24 @@ function getDiskAfterSync(ctx: MemberContext, ready: Ready): Disk {
 function sendAll(ctx: MemberContext, messages: readonly Message[]): void {
   const { member } = ctx;
   const { name } = member.config;
-  for (const message of messages) {
+  for (const message of mergeMessages(ctx, messages)) {
     if (message.to === name) stepRaft(ctx, { type: 'message', message });
     else
       sendMessage(
         ctx,
         getPeerId(ctx, message.to),
         stampMessage(member, message.type === 'Snap' ? attachStore(ctx, message) : message),
-        concatLists(takeDelayCause(ctx, message), getAppendCauses(ctx, message.entries ?? NONE)),
+        concatLists(takeDelayCauses(ctx, message), getAppendCauses(ctx, message.entries ?? NONE)),
       );
   }
 }
 
-/** Removes a delayed message's record and returns the event that caused it. */
-function takeDelayCause({ member }: MemberContext, message: Message): readonly EventId[] {
+/** Removes a delayed message's records and returns the events that caused it. */
+function takeDelayCauses({ member }: MemberContext, message: Message): readonly EventId[] {
   if (member.delayed.length === 0) return NONE;
-  const record = member.delayed.find((delayed) => delayed.message === message);
-  if (record === undefined) return NONE;
-  member.delayed = member.delayed.filter((delayed) => delayed !== record);
-  return [record.event];
+  const records = keepIf(member.delayed, (delayed) => delayed.message === message);
+  member.delayed = keepIf(member.delayed, (delayed) => delayed.message !== message);
+  return records.map(({ event }) => event);
 }
 
 /** Returns the events that appended these entries. */
