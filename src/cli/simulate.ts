@@ -68,7 +68,7 @@ export async function simulate(
   const { scenario } = input;
   const { maxEvents } = options;
   const components = await loadComponents(scenario.cluster, input);
-  const bounds = createHeadlessLimits(maxEvents);
+  const bounds = { ...createHeadlessLimits(maxEvents), readsOnlyEnd: readsOnlyEnd(input, options) };
   const runs = new BranchCache(scenario, input.seed, components, bounds);
   const history = runs.getOrCreate(input.actions);
   const isTraced = options.hash || options.json || options.trace !== null;
@@ -127,6 +127,18 @@ export async function simulate(
   }
   if (commands && !options.json) io.out(formatSteps(commands));
   return failed ? 1 : 0;
+}
+
+/** Whether the report needs nothing of the run but its last world. */
+function readsOnlyEnd({ scenario, actions }: RunInput, options: SimulateOptions): boolean {
+  const { lesson, branches, expect, timeline, cluster } = scenario;
+  if (options.stepsLang || options.lessonLang || options.proof || cluster.lab !== null)
+    return false;
+  return (
+    lesson.length + branches.length === 0 &&
+    expect.every(({ at, branch }) => at === 'end' && branch === undefined) &&
+    [...timeline, ...actions].every(({ action }) => action.do !== 'etcdctl')
+  );
 }
 
 /** Formats an answer with the options' text, as students see it. */

@@ -167,7 +167,7 @@ export class EventPages {
   evict(): void {
     const { pages, retention } = this;
     if (retention === null || this.bytes <= retention.bytes) return;
-    this.thinAnchors(retention.anchors);
+    this.thinAnchors(retention);
     const evictable = pages.filter((page, pageIndex) => {
       const isNear =
         Math.abs(pageIndex - this.cursor / EVENTS_PER_PAGE) <= retention.pinnedPages ||
@@ -181,13 +181,13 @@ export class EventPages {
     }
   }
 
-  /** Drops the anchors that leave the smallest gaps, so that the rest stay evenly spread. */
-  private thinAnchors(maxCount: number): void {
+  /** Drops the oldest anchors, or those that leave the smallest gaps, so that the rest stay evenly spread. */
+  private thinAnchors({ anchors: maxCount, anchorsAtEnd }: Retention): void {
     const anchored: number[] = [];
     for (let i = 0; i < this.pages.length; i += 1) if (this.pages[i]?.anchor) anchored.push(i);
     while (anchored.length > Math.max(2, maxCount)) {
       let best = 1;
-      for (let i = 2; i < anchored.length - 1; i += 1)
+      for (let i = 2; !anchorsAtEnd && i < anchored.length - 1; i += 1)
         if (getGapAround(anchored, i) < getGapAround(anchored, best)) best = i;
       this.getPage(anchored.splice(best, 1)[0] ?? 0).anchor = null;
     }

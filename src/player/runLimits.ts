@@ -35,6 +35,8 @@ export interface RunLimits {
    * timeline.
    */
   readonly isHeadless: boolean;
+  /** Nothing but the end of this headless run is read, so it keeps no world of its middle. */
+  readonly readsOnlyEnd?: boolean;
 }
 
 export const DEFAULT_RUN_LIMITS: RunLimits = {
@@ -152,6 +154,8 @@ export interface Retention {
   readonly pinnedPages: number;
   /** Number of pages that keep their starting world when evicted. */
   readonly anchors: number;
+  /** Whether those pages are the first and the latest ones, instead of being spread over the run. */
+  readonly anchorsAtEnd?: boolean;
   /** Whether new pages get checkpoints besides their starting world. */
   readonly hasCheckpoints: boolean;
 }
@@ -169,6 +173,9 @@ export function getRetention(
   limits: RunLimits,
 ): Retention {
   const { retainedBytes, isHeadless } = limits;
+  // The anchors cover the events that the report of an exceeded limit samples.
+  if (limits.readsOnlyEnd)
+    return { bytes: 0, pinnedPages: 2, anchors: 12, anchorsAtEnd: true, hasCheckpoints: false };
   if (isHeadless && lesson.length === 0) {
     const anchors = Math.min(16, 4 + expect.length);
     return { bytes: retainedBytes / 5, pinnedPages: 2, anchors, hasCheckpoints: false };

@@ -140,16 +140,23 @@ describe('a run', () => {
     });
   });
 
-  test('on the command line discards old events, and can still return to them', () => {
-    const parsed = parseScenario(createScenario('until: 1000s'));
-    if (!('scenario' in parsed)) expect.fail('invalid scenario');
-    const input = { scenario: parsed.scenario, seed: 1, actions: [] };
-    const history = createHistory(input, { ...createHeadlessLimits(null), retainedBytes: 1 });
-    history.extend(12_000);
-    const event = history.event(11_500);
-    history.extend(11_000);
-    expect([history.isInMemory(11_500), history.event(11_500)]).toEqual([false, event]);
-  });
+  test.each([false, true])(
+    'on the command line discards old events, and can still return to them (readsOnlyEnd: %s)',
+    (readsOnlyEnd) => {
+      const parsed = parseScenario(createScenario('until: 1000s'));
+      if (!('scenario' in parsed)) expect.fail('invalid scenario');
+      const input = { scenario: parsed.scenario, seed: 1, actions: [] };
+      const history = createHistory(input, {
+        ...createHeadlessLimits(null),
+        retainedBytes: 1,
+        readsOnlyEnd,
+      });
+      history.extend(12_000);
+      const event = history.event(11_500);
+      history.extend(11_000);
+      expect([history.isInMemory(11_500), history.event(11_500)]).toEqual([false, event]);
+    },
+  );
 
   test.runIf(process.env.ORRERY_FULL === '1')(
     'that is too large for the page finishes on the command line',
