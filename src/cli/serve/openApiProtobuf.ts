@@ -13,23 +13,22 @@ type Message = readonly Field[];
 export function encodeOpenApiV2(document: object): Uint8Array {
   const { swagger, info, paths, definitions } = document as Json;
   const { title, version } = info as Json;
-  return encodeMessage([
+  return writeMessage(new BinaryWriter(), [
     toText(1, swagger),
     [2, [toText(1, title), toText(2, version)]],
     [8, toNamed(2, paths, toPathItem)],
     [9, toNamed(1, definitions, toSchema)],
-  ]);
+  ]).finish();
 }
 
-function encodeMessage(fields: Message): Uint8Array {
-  const writer = new BinaryWriter();
+function writeMessage(writer: BinaryWriter, fields: Message): BinaryWriter {
   for (const [number, value] of fields) {
     if (value === undefined) continue;
     writer.tag(number, WireType.LengthDelimited);
     if (typeof value === 'string') writer.string(value);
-    else writer.bytes(encodeMessage(value));
+    else writeMessage(writer.fork(), value).join();
   }
-  return writer.finish();
+  return writer;
 }
 
 function toText(number: number, value: unknown): Field {
