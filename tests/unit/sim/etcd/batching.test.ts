@@ -20,17 +20,22 @@ function readScenario(cluster: object, timeline: object[] = []) {
     cluster,
     timeline,
   });
-  return 'scenario' in parsed ? parsed.scenario : expect.fail(JSON.stringify(parsed.findings));
+  return 'scenario' in parsed ? parsed.scenario : expect.fail(JSON.stringify(parsed.findings[0]));
 }
 
 async function runWrites(batch: boolean, faults: object[] = [], seed = 1) {
   const writes = Array.from({ length: WRITES }, (_, i) => ({
     at: `${3000 + 2 * i}ms`,
     do: 'put',
+    client: 'c1',
+    member: 'e1',
     key: `k${i}`,
     value: 'v',
   }));
-  const scenario = readScenario({ etcd: { batch } }, [...writes, ...faults]);
+  const scenario = readScenario({ etcd: { batch }, clients: [{ name: 'c1', member: 'e1' }] }, [
+    ...writes,
+    ...faults,
+  ]);
   const run = compileRun({ scenario, seed, actions: [] }, await loadComponents(scenario.cluster));
   const events: SimEvent[] = [];
   const world = runUntil(run.system, run.world, { at: scenario.until }, (event) =>
