@@ -273,11 +273,28 @@ function scoreEvent(
   // Scored in quarters, so that holding for an instant longer is not progress.
   const quarters = held === null ? 0 : Math.floor((4 * (event.at - held.since)) / goal.holdMicros);
   const near = goal.holdMicros === 0 ? score : (score + Math.min(1, quarters / 4)) / 2;
-  const { peak } = state;
-  const next = { ...state, world, readings, goalHeld: held, hasGoalBeenFalse: isArmed };
+  const { system, counts, injectedFaults, peak } = state;
+  // Spreading `state` and `peak` for every event would take a seventh of a search's time.
+  const next = {
+    system,
+    world,
+    counts,
+    injectedFaults,
+    readings,
+    goalHeld: held,
+    hasGoalBeenFalse: isArmed,
+    peak,
+  };
   if (near > peak.score) next.peak = createBestScore(near, next, goal);
   else if (near === peak.score && peak.until >= state.world.at)
-    next.peak = { ...peak, until: event.at };
+    next.peak = {
+      score: near,
+      at: peak.at,
+      step: peak.step,
+      until: event.at,
+      about: peak.about,
+      descriptions: peak.descriptions,
+    };
   return next;
 }
 
