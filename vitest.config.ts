@@ -23,11 +23,18 @@ const NATIVE_LAYERS = [
   'cli',
 ];
 
-/** Test files that need a DOM. Vitest restarts a worker whenever the environment changes. */
-const DOM_TEST_FILES = readdirSync('tests', { recursive: true, encoding: 'utf8' })
+const TEST_FILES = readdirSync('tests', { recursive: true, encoding: 'utf8' })
   .map((file) => normalizePath(`tests/${file}`))
-  .filter((file) => /\.test\.tsx?$/.test(file))
-  .filter((file) => readFileSync(file, 'utf8').includes('@vitest-environment'));
+  .filter((file) => /\.test\.tsx?$/.test(file));
+
+/** Test files that need a DOM. Vitest restarts a worker whenever the environment changes. */
+const DOM_TEST_FILES = findTestFiles(/@vitest-environment/);
+
+/**
+ * Test files that replace or reload modules get a process of their own. In a shared one, a mock
+ * would miss the modules that earlier files have loaded, and a reset would discard their cached runs.
+ */
+const ISOLATED_TEST_FILES = findTestFiles(/\bvi\.(?:mock|doMock|resetModules)\(/);
 
 /**
  * Small files that take long. Without a cache of durations Vitest starts the largest files first,
@@ -37,6 +44,10 @@ const SLOW_TEST_FILES = [
   'tests/unit/scenario/shipped.test.ts',
   'tests/conformance/vectors.test.ts',
   'tests/unit/cli/kubectl.test.ts',
+  'tests/unit/player/long.test.ts',
+  'tests/unit/scenario/labProofs.test.ts',
+  'tests/unit/scenario/lessonTasks.test.ts',
+  'tests/unit/sim/apiserver/badManifests.test.ts',
 ];
 
 /** Slow files that `npm test` (ORRERY_QUICK=1) leaves to CI, to stay short. */
@@ -90,10 +101,11 @@ export default defineConfig({
           include: ['tests/**/*.test.{ts,tsx}'],
           exclude: [
             ...DOM_TEST_FILES,
+            ...ISOLATED_TEST_FILES,
             ...PACKAGE_FILES,
             ...(process.env.ORRERY_QUICK === '1' ? CI_ONLY_FILES : []),
           ],
-          sequence: { groupOrder: 1 },
+          sequence: { groupOrder: 2 },
           setupFiles: ['tests/setup/properties.ts', 'tests/setup/determinismGuard.ts'],
         },
       },
@@ -107,9 +119,23 @@ export default defineConfig({
           setupFiles: ['tests/setup/properties.ts'],
         },
       },
+      {
+        test: {
+          ...sharedOptions,
+          name: 'isolated',
+          include: ISOLATED_TEST_FILES,
+          isolate: true,
+          sequence: { groupOrder: 1 },
+          maxWorkers: 1,
+        },
+      },
     ],
   },
 });
+
+function findTestFiles(content: RegExp): string[] {
+  return TEST_FILES.filter((file) => content.test(readFileSync(file, 'utf8')));
+}
 
 /** Matches the absolute paths of a layer's files. */
 function createLayerPattern(layer: string): RegExp {
