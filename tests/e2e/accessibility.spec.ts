@@ -323,7 +323,7 @@ for (const [minPixels, options] of [
       for (const hash of EXPLORED) {
         await open(page, `${hash}&lang=en`);
         await expect(page.locator('.run-page [data-panel]').first()).toBeVisible();
-        expect(await findSmallControls(page, minPixels, '.run-page')).toEqual([]);
+        expect.soft(await findSmallControls(page, minPixels, '.run-page'), hash).toEqual([]);
       }
     });
   });
