@@ -48,7 +48,14 @@ function isSmokeWalk(id: string, width: number, lang: string, theme: string): bo
   return index % 2 === 0 ? width === 1366 && lang === 'en' : width === 390 && lang === 'ko';
 }
 
-for (const id of LESSONS_WITH_SCENES)
+// Both workers take lessons. One lesson's walks stay in one worker, whose page has its run.
+test.describe(() => {
+  test.describe.configure({ mode: 'parallel' });
+  for (const id of LESSONS_WITH_SCENES) test.describe(() => declareWalks(id));
+});
+
+function declareWalks(id: string): void {
+  test.describe.configure({ mode: 'default' });
   for (const { width, height, theme } of VIEWPORTS)
     for (const lang of isFull ? ['en', 'ko'] : [width === 390 ? 'ko' : 'en'])
       test(
@@ -86,6 +93,7 @@ for (const id of LESSONS_WITH_SCENES)
           expect(faults).toEqual([]);
         },
       );
+}
 
 /**
  * Runs in the page. Waits until a step is shown with `awaited` visible, and returns its figure's

@@ -19,6 +19,7 @@ import { type BatchReport, runBatch } from '../../../src/search/batch';
 import { PRESET_GOALS } from '../../../src/search/goals';
 import { resolveSearch, type SearchRequest } from '../../../src/search/request';
 import type { Pod } from '../../../src/sim/kube/types';
+import { V8_FLAGS } from '../../../tools/test/v8Flags';
 import { KubeCluster } from '../../support/kubeCluster';
 
 const FULL = process.env.ORRERY_FULL === '1';
@@ -304,7 +305,7 @@ test('the Job manifest passes strict validation and creates a pod for each of fo
 });
 
 describe.runIf(FULL)('in real processes and threads', () => {
-  const NODE = ['node', '--import', 'tsx', 'src/cli/run.ts', 'find'];
+  const NODE = ['node', ...V8_FLAGS, '--import', 'tsx', 'src/cli/run.ts', 'find'];
   /** `signal` is sent as soon as the process has printed something. */
   function spawnCommand([program = '', ...args]: readonly string[], signal?: NodeJS.Signals) {
     const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
