@@ -47,6 +47,7 @@ const SLOW_TEST_FILES = [
   'tests/unit/player/long.test.ts',
   'tests/unit/scenario/labProofs.test.ts',
   'tests/unit/scenario/lessonTasks.test.ts',
+  'tests/unit/scenario/personalLab.test.ts',
   'tests/unit/sim/apiserver/badManifests.test.ts',
 ];
 
@@ -80,6 +81,8 @@ const sharedOptions = {
   isolate: false,
   execArgv: [
     ...V8_FLAGS,
+    // The full run keeps the runs of all lessons with all seeds at once.
+    '--max-old-space-size=6144',
     '--enable-source-maps',
     `--import=${new URL('./tools/test/registerLoader.mjs', import.meta.url)}`,
   ],

@@ -6,7 +6,7 @@ import { withSeed } from '../../src/scenario/labs/seeds';
 import type { Lab } from '../../src/scenario/labs/types';
 import { readDocument } from '../../src/scenario/read';
 import type { Scenario } from '../../src/scenario/types';
-import { parseScenario } from '../../src/scenario/yaml';
+import { parseScenarioOnce } from './parsedScenarios';
 
 export const SHIPPED_LABS = readdirSync('public/labs').map((file) => ({
   id: file.replace('.yaml', ''),
@@ -23,7 +23,7 @@ export function toLabText(fields: string): string {
 }
 
 export function readLabText(text: string, seed = 1): Scenario & { readonly lab: Lab } {
-  const parsed = parseScenario(text);
+  const parsed = parseScenarioOnce(text);
   const read = readDocument(withSeed('document' in parsed ? parsed.document : parse(text), seed));
   if ('findings' in read) throw new Error(JSON.stringify(read.findings));
   const { lab } = read.scenario;

@@ -8,7 +8,7 @@ import { resolveLink } from '../../src/features/share/resolveLink';
 import { InProcessPlayer } from '../../src/player/inProcessPlayer';
 import { parseLink } from '../../src/protocols/link/link';
 import type { Scenario } from '../../src/scenario/types';
-import { parseScenario } from '../../src/scenario/yaml';
+import { parseScenarioOnce } from './parsedScenarios';
 import type { AddressBar } from '../../src/store/services/addressBar';
 import type { LessonDigest, Library } from '../../src/store/services/library';
 import type { Session } from '../../src/store/services/session';
@@ -40,7 +40,7 @@ export function readDigest(scenario: Scenario): LessonDigest {
 
 export function createTestLibrary(...ids: readonly string[]): Library {
   const scenarios = ids.map((id) => {
-    const parsed = parseScenario(readScenarioFile(id));
+    const parsed = parseScenarioOnce(readScenarioFile(id));
     if (!('scenario' in parsed)) throw new Error(`${id} cannot be read`);
     return parsed.scenario;
   });

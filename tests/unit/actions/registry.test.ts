@@ -9,16 +9,8 @@ import { readDocument } from '../../../src/scenario/read';
 import { actionSchema } from '../../../src/scenario/schema';
 import type { Scenario } from '../../../src/scenario/types';
 import { unpackActions } from '../../../src/scenario/unpackBranches';
-import {
-  getClusterLanes,
-  getLaneIds,
-  getStaticEntityKinds,
-  listEntityIds,
-  listEventTypes,
-} from '../../../src/sim/cluster/entityNames';
-import { getEntityKind } from '../../../src/sim/cluster/hosts';
+import { getClusterLanes, getLaneIds } from '../../../src/sim/cluster/entityNames';
 import { createHistory } from '../../support/components';
-import { getBranchLetters, getCachedRun, SHIPPED } from '../scenario/shipped';
 
 /**
  * Checks that hold for every registered component. A new component is tested by being registered.
@@ -122,44 +114,12 @@ describe.each(definitions.map((verb) => [verb.name, verb] as const))(
   },
 );
 
-describe('the declarations of components', () => {
-  /** The runs of all shipped cluster scenarios, including their predefined branches. */
-  const runs = SHIPPED.filter(({ cluster }) => cluster.lab === null).flatMap((scenario) =>
-    getBranchLetters(scenario).flatMap(
-      (letter) => getCachedRun(scenario, scenario.seed).branchOf(letter) ?? [],
-    ),
+it('every event of a consistency lab has a declared lane', () => {
+  const run = createHistory({ scenario: { ...lab, until: 600_000 }, seed: 1, actions: [] });
+  run.complete();
+  expect(run.length).toBeGreaterThan(0);
+  const usedLanes = new Set([...run.iterateEvents()].map((event) => run.view(event).lane));
+  expect(['you', ...getLaneIds(), ...getClusterLanes(lab.cluster)]).toEqual(
+    expect.arrayContaining([...usedLanes]),
   );
-
-  it('name exactly the entities that exist', () => {
-    for (const run of runs) {
-      const { scenario, actions } = run.input;
-      const done = [...scenario.timeline, ...actions].map(({ action }) => action);
-      const there = [...run.worldAt(0).entities.keys()].filter((id) =>
-        getStaticEntityKinds().includes(getEntityKind(id)),
-      );
-      expect(there.sort()).toEqual(listEntityIds(scenario.cluster, done).sort());
-    }
-  });
-
-  it('name every event type that occurs, so that conditions can wait for it', () => {
-    const happened = new Set<string>();
-    for (const run of runs)
-      for (const { kind, body, notes } of run.iterateEvents()) {
-        if (kind === 'message') happened.add(body.type);
-        for (const { reason } of notes) happened.add(reason);
-      }
-    expect(happened.size).toBeGreaterThan(40);
-    expect([...happened].filter((eventType) => !listEventTypes().includes(eventType))).toEqual([]);
-  });
-
-  it('name a lane for every event', () => {
-    const short = createHistory({ scenario: { ...lab, until: 600_000 }, seed: 1, actions: [] });
-    short.complete();
-    for (const run of [...runs, short]) {
-      expect(run.length).toBeGreaterThan(0);
-      const known = ['you', ...getLaneIds(), ...getClusterLanes(run.input.scenario.cluster)];
-      const usedLanes = new Set([...run.iterateEvents()].map((event) => run.view(event).lane));
-      expect(known).toEqual(expect.arrayContaining([...usedLanes]));
-    }
-  });
 });

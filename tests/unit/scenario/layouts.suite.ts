@@ -11,14 +11,12 @@ import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { getFigureVariant, layoutLessonAreas } from '../../../src/features/lesson/lessonLayout';
-import { buildScene } from '../../../src/player/scene';
-import { type SceneFrame, ScenePlayback } from '../../../src/player/sceneTiming';
 import { findFigure } from '../../../src/scenario/figures';
 import type { Scenario } from '../../../src/scenario/types';
-import { loadQueryHandlersForCluster } from '../../../src/sim/cluster/registry';
 import { FIGURE_LOADERS } from '../../../src/views/figureLoaders';
 import { findSvgLayoutProblems } from '../../support/svgLayout';
-import { getCachedRun, SHIPPED } from './shipped';
+import { SHIPPED } from './shipped';
+import { getFinalFrame } from './shippedScenes';
 
 /** The size of the figure area in windows of 1366×768 and 390×844. */
 const SCREENS = [
@@ -26,30 +24,12 @@ const SCREENS = [
   { name: 'phone', lang: 'ko', size: { width: 390, height: 556 } },
 ] as const;
 
-const components = await loadQueryHandlersForCluster();
 const LESSONS = SHIPPED.filter(({ figure }) => figure !== null);
-
-function getFinalFrames(scenario: Scenario): SceneFrame[] {
-  const { history, branchOf } = getCachedRun(scenario, scenario.seed);
-  const world = history.worldAt(0);
-  const context = {
-    history,
-    getPresetBranch: branchOf,
-    world,
-    at: 0,
-    step: 0,
-    branch: () => history,
-  };
-  return scenario.lesson.map((_, index) => {
-    const scene = buildScene(context, index, components) ?? expect.fail('a step has no scene');
-    return new ScenePlayback(scene, 0).getFrame(Number.POSITIVE_INFINITY);
-  });
-}
 
 async function findLessonProblems(scenario: Scenario): Promise<string[]> {
   const figure = findFigure(scenario.figure ?? '') ?? expect.fail('the lesson has no figure');
   const { default: Figure } = await FIGURE_LOADERS[figure.name]();
-  const frames = getFinalFrames(scenario);
+  const frames = scenario.lesson.map((_, index) => getFinalFrame(scenario, index));
   const allLayers = new Set(scenario.lesson.flatMap(({ scene }) => scene?.show ?? []));
   return SCREENS.flatMap(({ name, lang, size }) => {
     const container = document.createElement('div');

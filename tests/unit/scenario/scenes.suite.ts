@@ -8,18 +8,15 @@ import { getTermsBeforeStep } from '../../../src/components/glossaryMatching';
 import type { LocalizedText } from '../../../src/i18n/text';
 import { resolveFacts, resolveStep } from '../../../src/player/lessonResolver';
 import { findMatchingVariant, renderNarration, toPlainText } from '../../../src/player/narration';
-import { buildScene } from '../../../src/player/scene';
 import { LEAD_IN_MS, ScenePlayback } from '../../../src/player/sceneTiming';
 import type { FactValue, LessonScene } from '../../../src/player/types';
-import type { LessonStep, Scenario } from '../../../src/scenario/types';
-import { loadQueryHandlersForCluster } from '../../../src/sim/cluster/registry';
+import type { LessonStep } from '../../../src/scenario/types';
 import { sheets as replicas } from '../../../src/views/controller-manager/ReplicasFigure';
 import { readWorkloadViews } from '../../../src/views/controller-manager/workloadViews';
 import { getVisibleMarks } from '../../../src/viz/SheetFigure';
 import { findLiteralNumbers } from './lessonRules';
 import { getCachedRun, getTestSeeds, SHIPPED } from './shipped';
-
-const components = await loadQueryHandlersForCluster();
+import { getFinalFrame, getScene } from './shippedScenes';
 
 const LESSONS = SHIPPED.filter(({ figure }) => figure !== null);
 const STEPS = LESSONS.flatMap((scenario) =>
@@ -27,27 +24,6 @@ const STEPS = LESSONS.flatMap((scenario) =>
     scenario.lesson.map((step, index) => [scenario.id, seed, index + 1, scenario, step] as const),
   ),
 );
-
-/** Caches the last scene, because consecutive tests use the same one. */
-let latest: { readonly key: string; readonly scene: LessonScene } | null = null;
-
-function getScene(scenario: Scenario, seed: number, index: number): LessonScene {
-  const key = `${scenario.id} ${seed} ${index}`;
-  if (latest?.key === key) return latest.scene;
-  const { history, branchOf } = getCachedRun(scenario, seed);
-  const place = {
-    history,
-    getPresetBranch: branchOf,
-    world: history.worldAt(0),
-    at: 0,
-    step: 0,
-    branch: () => history,
-  };
-  const scene = buildScene(place, index, components);
-  if (scene === null) throw new Error(`step ${index + 1} of ${scenario.id} has no scene`);
-  latest = { key, scene };
-  return scene;
-}
 
 function createFilm(scene: LessonScene, step: LessonStep): ScenePlayback {
   return new ScenePlayback(
@@ -154,10 +130,7 @@ describe('the figure at the end of a step', () => {
   /** `number` is counted from 1. */
   function getStepEnd(id: string, number: number) {
     const scenario = LESSONS.find((item) => item.id === id) ?? expect.fail(`there is no ${id}`);
-    const { objects } = new ScenePlayback(
-      getScene(scenario, scenario.seed, number - 1),
-      0,
-    ).getFrame(Number.POSITIVE_INFINITY);
+    const { objects } = getFinalFrame(scenario, number - 1);
     return {
       ...readWorkloadViews(objects),
       instant: { at: 0, objects },

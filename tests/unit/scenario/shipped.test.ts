@@ -1,6 +1,7 @@
 // These suites all use the runs of all shipped scenarios. As one file they share a process, which
 // computes each run once.
 import './hashes.suite';
+import './declarations.suite';
 import './articles.suite';
 import './lessons.suite';
 import './material.suite';
@@ -10,6 +11,6 @@ import './breakLessons.suite';
 import './scenes.suite';
 import './layouts.suite';
 import { afterAll } from 'vitest';
-import { evictOtherSeeds } from './shipped';
+import { evictShippedRuns } from './shipped';
 
-afterAll(evictOtherSeeds);
+afterAll(evictShippedRuns);

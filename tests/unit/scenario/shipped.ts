@@ -5,7 +5,7 @@ import type { BranchLookup } from '../../../src/player/branchCache';
 import { BranchCache } from '../../../src/player/branchCache';
 import type { History } from '../../../src/player/history';
 import type { Scenario } from '../../../src/scenario/types';
-import { parseScenario } from '../../../src/scenario/yaml';
+import { parseScenarioOnce } from '../../support/parsedScenarios';
 import { computeLessonFacts, type LessonFacts } from '../../../tools/build/lessonFacts';
 import { getComponentModules } from '../../support/components';
 
@@ -14,7 +14,7 @@ function readScenarios(folder: string): readonly Scenario[] {
     .filter((file) => file.endsWith('.yaml'))
     .sort()
     .map((file) => {
-      const parsed = parseScenario(readFileSync(`${folder}/${file}`, 'utf8'));
+      const parsed = parseScenarioOnce(readFileSync(`${folder}/${file}`, 'utf8'));
       if ('problems' in parsed) throw new Error(`${file}: ${JSON.stringify(parsed.problems)}`);
       if (`${parsed.scenario.id}.yaml` !== file) throw new Error(`${file} calls itself otherwise`);
       return parsed.scenario;
@@ -55,13 +55,9 @@ export interface ActionPhrase {
 
 const runCache = new WeakMap<Scenario, Map<number, ActionPhrase>>();
 
-/**
- * Frees the runs of other seeds. They take hundreds of megabytes, which every later garbage
- * collection would scan. Each scenario's own seed is kept for later tests.
- */
-export function evictOtherSeeds(): void {
-  for (const scenario of SHIPPED)
-    for (const seed of SEEDS) if (seed !== scenario.seed) runCache.get(scenario)?.delete(seed);
+/** The runs take hundreds of megabytes, which every later garbage collection would scan. */
+export function evictShippedRuns(): void {
+  for (const scenario of SHIPPED) runCache.delete(scenario);
 }
 
 /** Gets the run of a scenario and a seed. All tests of a worker share it. */

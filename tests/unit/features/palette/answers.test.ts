@@ -8,7 +8,7 @@ import { toLabPage, toLessonPage } from '../../../../src/features/palette/answer
 import { TABLE_PAGES } from '../../../../src/features/palette/answers/tablePages';
 import { buildPaletteEntries } from '../../../../src/features/palette/paletteEntries';
 import { searchEntries } from '../../../../src/features/palette/paletteEntry';
-import { parseScenario } from '../../../../src/scenario/yaml';
+import { parseScenarioOnce } from '../../../support/parsedScenarios';
 import { createOrreryStore } from '../../../../src/store/store';
 import { readRecordedFacts } from '../../../../tools/build/lessonFacts';
 import { readDigest } from '../../../support/testApp';
@@ -16,7 +16,7 @@ import { SHIPPED } from '../../scenario/shipped';
 import { QUESTIONS } from './questions';
 
 const labs = readdirSync('public/labs').flatMap((file) => {
-  const parsed = parseScenario(readFileSync(`public/labs/${file}`, 'utf8'));
+  const parsed = parseScenarioOnce(readFileSync(`public/labs/${file}`, 'utf8'));
   return 'scenario' in parsed ? parsed.scenario : [];
 });
 const findAnswers = createAnswerSearch([
