@@ -8,12 +8,12 @@ import { resolveLink } from '../../src/features/share/resolveLink';
 import { InProcessPlayer } from '../../src/player/inProcessPlayer';
 import { parseLink } from '../../src/protocols/link/link';
 import type { Scenario } from '../../src/scenario/types';
-import { parseScenarioOnce } from './parsedScenarios';
 import type { AddressBar } from '../../src/store/services/addressBar';
 import type { LessonDigest, Library } from '../../src/store/services/library';
 import type { Session } from '../../src/store/services/session';
 import { createOrreryStore, type Store } from '../../src/store/store';
 import { readRecordedFacts } from '../../tools/build/lessonFacts';
+import { parseScenarioOnce } from './parsedScenarios';
 
 /** The app without a browser: real scenarios, the real player and the real session. */
 export interface TestApp {

@@ -5,9 +5,9 @@ import type { BranchLookup } from '../../../src/player/branchCache';
 import { BranchCache } from '../../../src/player/branchCache';
 import type { History } from '../../../src/player/history';
 import type { Scenario } from '../../../src/scenario/types';
-import { parseScenarioOnce } from '../../support/parsedScenarios';
 import { computeLessonFacts, type LessonFacts } from '../../../tools/build/lessonFacts';
 import { getComponentModules } from '../../support/components';
+import { parseScenarioOnce } from '../../support/parsedScenarios';
 
 function readScenarios(folder: string): readonly Scenario[] {
   return readdirSync(folder)

@@ -8,9 +8,9 @@ import { toLabPage, toLessonPage } from '../../../../src/features/palette/answer
 import { TABLE_PAGES } from '../../../../src/features/palette/answers/tablePages';
 import { buildPaletteEntries } from '../../../../src/features/palette/paletteEntries';
 import { searchEntries } from '../../../../src/features/palette/paletteEntry';
-import { parseScenarioOnce } from '../../../support/parsedScenarios';
 import { createOrreryStore } from '../../../../src/store/store';
 import { readRecordedFacts } from '../../../../tools/build/lessonFacts';
+import { parseScenarioOnce } from '../../../support/parsedScenarios';
 import { readDigest } from '../../../support/testApp';
 import { SHIPPED } from '../../scenario/shipped';
 import { QUESTIONS } from './questions';
