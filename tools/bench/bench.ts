@@ -6,7 +6,7 @@ import { benchCap } from './cap';
 import { benchChecker } from './checker';
 import { benchCompare } from './compare';
 import { benchEtcd } from './etcd';
-import { benchCluster, benchRollout } from './kubernetes';
+import { benchCluster, benchRollout, benchScale } from './kubernetes';
 import { benchLink } from './link';
 import { type BenchResults, BenchUsageError } from './measure';
 import { benchRaft, measureMachineSpeed } from './raft';
@@ -40,6 +40,8 @@ const BENCHMARKS: Readonly<
   }),
   cluster: benchCluster,
   rollout: ({ names: [nodes = 200, pods = 2_000] }) => benchRollout(Number(nodes), Number(pods)),
+  scale: ({ names: [nodes = 20, pods = 200] }) => benchScale(Number(nodes), Number(pods)),
+  events: async () => (await import('./events')).benchEvents(),
   apiserver: async () => (await import('./apiserver')).benchApiServer(),
   scheduler: async () => (await import('./scheduler')).benchScheduler(),
   cap: benchCap,

@@ -19,7 +19,7 @@ const SECOND = 1_000_000;
 /** By then all 50 pods are running and only heartbeats remain. */
 const SETTLE_SECONDS = 60;
 const MEASURED_SECONDS = 120;
-const [OLD_IMAGE, NEW_IMAGE] = ['nginx:1.29', 'nginx:1.30'];
+export const [OLD_IMAGE, NEW_IMAGE] = ['nginx:1.29', 'nginx:1.30'];
 
 /**
  * Measures an idle cluster (three etcd members, 10 nodes, 50 pods) relative to workload W, the cost
@@ -127,11 +127,33 @@ export async function benchRollout(nodes: number, pods: number): Promise<BenchRe
   };
 }
 
+/**
+ * Compares the cost per event of a rollout with that of one with ten times the nodes and pods. The
+ * small one runs ten times, so that both collect about as much garbage.
+ */
+export async function benchScale(nodes: number, pods: number): Promise<BenchResults> {
+  const measure = async (factor: number, runs: number) => {
+    let total = 0;
+    for (let i = 0; i < runs; i += 1)
+      total += Number((await benchRollout(nodes * factor, pods * factor))['rollout: µs per event']);
+    return total / runs;
+  };
+  // These runs warm up the JIT compiler.
+  await measure(1, 5);
+  const [before, large, after] = [await measure(1, 5), await measure(10, 1), await measure(1, 5)];
+  const small = (before + after) / 2;
+  return {
+    [`${nodes} nodes, ${pods} pods: µs per event`]: roundTo(small),
+    [`${nodes * 10} nodes, ${pods * 10} pods: µs per event`]: roundTo(large),
+    'ten times the size, per event': roundTo(large / small),
+  };
+}
+
 export function createIdleScenario(nodes: number) {
   return createScenario(nodes, 50, { until: `${SETTLE_SECONDS + MEASURED_SECONDS}s` });
 }
 
-function createScenario(nodes: number, pods: number, extraFields: object) {
+export function createScenario(nodes: number, pods: number, extraFields: object) {
   const parsed = readDocument({
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
@@ -144,7 +166,7 @@ function createScenario(nodes: number, pods: number, extraFields: object) {
   return parsed.scenario;
 }
 
-function createDeployment(replicas: number, image: string) {
+export function createDeployment(replicas: number, image: string) {
   const labels = { app: 'web' };
   return {
     apiVersion: 'apps/v1',
