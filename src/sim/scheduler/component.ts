@@ -16,6 +16,7 @@ import {
   type KubeSpec,
 } from '../settings/spec';
 import { EMPTY_NODE_CACHE } from './framework/nodeCache';
+import { rankNodes } from './framework/ranking';
 import { schedulerProcess } from './framework/scheduler';
 import { EMPTY_QUEUE } from './framework/schedulingQueue';
 import { compileExpression, loadCel } from './plugins/expression';
@@ -71,7 +72,7 @@ export const scheduler: ComponentModule = {
       return Object.fromEntries(
         bindings.map(({ queued }) => [
           getObjectKey(queued.pod),
-          getPointsByNode(queued.last?.scores ?? []),
+          getPointsByNode(queued.last ? rankNodes(queued.last.feasible, queued.last.columns) : []),
         ]),
       );
     },

@@ -26,6 +26,7 @@ import { withoutCordonTaint } from './distinctRefusals';
 import { attemptChart } from './framework/attemptChart';
 import { formatNotedTransition } from './framework/cycle';
 import { isResponsibleForPod } from './framework/profile';
+import { rankNodes } from './framework/ranking';
 import { buildPlacementView } from './placementView';
 import { buildAttemptsFigure, buildPodPath } from './podPath';
 import { getSchedulerStates, reviewAttemptAtEvent } from './review';
@@ -267,7 +268,7 @@ function explainPod(
 
 /** Explains an attempt's result, with the reasons for and against each node. */
 function explainAttempt(
-  { node, nodes, tied, scores, feasible, refusals, message }: SchedulingAttempt,
+  { node, nodes, tied, columns, feasible, refusals, message }: SchedulingAttempt,
   values: { readonly pod: string },
   event: number | null = null,
   review: SchedulingReview | null = null,
@@ -275,6 +276,7 @@ function explainAttempt(
   // The scheduler stops at a node's first rejection. Later ones are listed because fixing the first
   // would expose them.
   const refusalsByNode = new Map(review?.nodes.map((item) => [item.name, item.refusals]));
+  const scores = rankNodes(feasible, columns);
   const reasons = [
     ...scores.map((score) => createScoreReason(score, node, event)),
     ...refusals.flatMap((refusal) => [

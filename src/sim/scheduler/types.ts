@@ -298,6 +298,12 @@ export interface PluginScore {
    */
   readonly operands?: readonly ExplanationValues[];
 }
+/** One plugin's scores, in the order of the feasible nodes. */
+export interface ScoreColumn extends Pick<PluginScore, 'plugin' | 'weight'> {
+  readonly raw: readonly number[];
+  readonly scores: readonly number[];
+  readonly operands?: readonly (readonly ExplanationValues[])[];
+}
 export interface NodeScore {
   readonly node: string;
   readonly plugins: readonly PluginScore[];
@@ -317,11 +323,8 @@ export interface SchedulingAttempt {
   /** Plugins that restricted the search to named nodes. */
   readonly narrowedBy: readonly string[];
   readonly feasible: readonly string[];
-  /**
-   * The top 25 scores, best first (a `SchedulingReview` has all). Empty if at most one node is
-   * feasible.
-   */
-  readonly scores: readonly NodeScore[];
+  /** Null if no node was scored, as when at most one is feasible. */
+  readonly columns: readonly ScoreColumn[] | null;
   /** All nodes with the highest total. One is chosen at random. */
   readonly tied: readonly string[];
   /** The chosen node, or ''. */

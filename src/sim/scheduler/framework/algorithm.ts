@@ -12,9 +12,9 @@ import type {
   NodeRefusal,
   NodeScore,
   PluginRefusal,
-  PluginScore,
   Refusal,
   SchedulingAttempt,
+  ScoreColumn,
   Snapshot,
 } from '../types';
 import { buildFitError, formatNoNodesPrefix } from './fitError';
@@ -28,6 +28,7 @@ import {
 import { getOrderedNodes, getPodPriority, withPod } from './nodeCache';
 import { getInstanceId, memoizeByNode } from './nodeMemo';
 import type { Profile } from './profile';
+import { rankNodes, sumScores } from './ranking';
 
 export type { Profile };
 
@@ -240,56 +241,57 @@ function runFilterPlugins(
   return null;
 }
 
-/** One plugin's scores, in the order of the feasible nodes. */
-interface PluginScoreColumn extends Pick<PluginScore, 'plugin' | 'weight'> {
+interface PluginScoreColumn extends ScoreColumn {
   readonly scorer: Scorer;
-  readonly raw: readonly number[];
-  readonly scores: readonly number[];
 }
 
-interface ScoringResult extends Pick<SchedulingAttempt, 'scores' | 'tied'> {
+interface ScoringOptions {
+  readonly snapshot: Snapshot;
+  readonly isDetailed?: boolean;
+}
+
+interface ScoringResult extends Pick<SchedulingAttempt, 'columns' | 'tied'> {
   /**
    * Set if a plugin failed, in which case there are no scores (framework/runtime, RunScorePlugins).
    */
   readonly error?: string;
 }
 
-/** Recording the scores of hundreds of nodes would take longer than computing them. */
-const MAX_RECORDED_SCORES = 25;
-
-/**
- * Returns scores best first, with ties in node order. With `isDetailed`, returns all scores and
- * their operands.
- */
+/** Scores and ranks the nodes. With `isDetailed`, returns all scores and their operands. */
 export function scoreNodes(
   profile: Profile,
   pod: Pod,
   filtered: Pick<FilterResult, 'feasible' | 'feasibleIndexes'>,
-  { snapshot, isDetailed = false }: { readonly snapshot: Snapshot; readonly isDetailed?: boolean },
+  options: ScoringOptions,
+): Omit<ScoringResult, 'columns'> & { readonly scores: readonly NodeScore[] } {
+  const { feasible } = filtered;
+  const { columns, ...result } = prioritizeNodes(profile, pod, filtered, options);
+  const limit = options.isDetailed ? feasible.length : undefined;
+  return { scores: rankNodes(feasible, columns, limit), ...result };
+}
+
+/** Finds the best nodes without ranking the others, which is all that a scheduling cycle needs. */
+export function prioritizeNodes(
+  profile: Profile,
+  pod: Pod,
+  filtered: Pick<FilterResult, 'feasible' | 'feasibleIndexes'>,
+  { snapshot, isDetailed = false }: ScoringOptions,
 ): ScoringResult {
   const { getNodeAt, getIndex } = getOrderedNodes(snapshot);
   const { feasible, feasibleIndexes: indexes = feasible.map(getIndex) } = filtered;
   const nodes = indexes.map(getNodeAt);
   const columns = runScorePlugins(profile, pod, { nodes, places: indexes }, snapshot);
-  if (typeof columns === 'string') return { scores: [], tied: [], error: columns };
-  const totals = new Float64Array(nodes.length);
-  for (const { scores, weight } of columns)
-    for (let i = 0; i < totals.length; i += 1)
-      totals[i] = (totals[i] ?? 0) + (scores[i] ?? 0) * weight;
-  const scores = findTopIndexes(totals, isDetailed ? nodes.length : MAX_RECORDED_SCORES).map(
-    (i): NodeScore => {
-      const node = nodes[i] as NodeInfo; // the index is in range
-      const plugins = columns.map(({ plugin, weight, raw, scores, scorer }) => {
-        const pluginScore = { plugin, weight, raw: raw[i] ?? 0, score: scores[i] ?? 0 };
-        return isDetailed
-          ? { ...pluginScore, operands: scorer.operands?.(pod, node, indexes[i] ?? 0) ?? [] }
-          : pluginScore;
-      });
-      return { node: feasible[i] ?? '', plugins, total: totals[i] ?? 0 };
-    },
-  );
-  const best = scores[0]?.total;
-  return { scores, tied: feasible.filter((_, i) => totals[i] === best) };
+  if (typeof columns === 'string') return { columns: null, tied: [], error: columns };
+  const totals = sumScores(columns, nodes.length);
+  const best = totals.reduce((max, total) => Math.max(max, total), 0);
+  return {
+    columns: columns.map(({ plugin, weight, raw, scores, scorer }) => {
+      if (!isDetailed) return { plugin, weight, raw, scores };
+      const operands = nodes.map((node, i) => scorer.operands?.(pod, node, indexes[i] ?? 0) ?? []);
+      return { plugin, weight, raw, scores, operands };
+    }),
+    tied: feasible.filter((_, i) => totals[i] === best),
+  };
 }
 
 function runScorePlugins(
@@ -330,23 +332,6 @@ function runScorePlugins(
     columns.push({ plugin: plugin.name, weight, scorer, raw, scores });
   }
   return columns;
-}
-
-/** Returns the indexes of the highest totals, highest first. */
-function findTopIndexes(totals: Float64Array, count: number): readonly number[] {
-  const getTotal = (i = 0) => totals[i] ?? 0;
-  if (count >= totals.length) return [...totals.keys()].sort((a, b) => getTotal(b) - getTotal(a));
-  const best: number[] = [];
-  let threshold = -1;
-  for (let i = 0; i < totals.length; i += 1) {
-    const total = getTotal(i);
-    if (total <= threshold) continue;
-    let at = Math.min(best.length, count - 1);
-    for (; at > 0 && getTotal(best[at - 1]) < total; at -= 1) best[at] = best[at - 1] ?? 0;
-    best[at] = i;
-    if (best.length === count) threshold = getTotal(best[count - 1]);
-  }
-  return best;
 }
 
 /** Handles a pod that fits nowhere: decides on preemption and builds the Event's message. */

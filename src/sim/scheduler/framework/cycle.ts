@@ -6,7 +6,7 @@ import { randomFraction, randomInteger } from '../../kernel/random';
 import { getObjectKey } from '../../kube/api';
 import { addNote, setProcessTimer } from '../../kube/processLifecycle';
 import type { FilterResult, QueuedPod, SchedulingAttempt, SchedulingCycle } from '../types';
-import { findFeasibleNodes, runPostFilter, scoreNodes } from './algorithm';
+import { findFeasibleNodes, prioritizeNodes, runPostFilter } from './algorithm';
 import { type AttemptFacts, attemptChart, getNextPhase } from './attemptChart';
 import { beginBinding, isAssumed } from './binding';
 import { FAILED_SCHEDULING_EVENT, recordPodEvent } from './eventSeries';
@@ -101,14 +101,14 @@ export function advanceCycle(ctx: SchedulerContext): void {
     return;
   }
   const {
-    scores,
+    columns,
     tied,
     error: message = '',
-  } = scoreNodes(profile, pod, filterResult, { snapshot });
+  } = prioritizeNodes(profile, pod, filterResult, { snapshot });
   const node = selectHost(ctx, tied);
   const because = message || `${node} has the highest total`;
   if (transitionCycle(ctx, cycle, { error: message, node }, because) === 'PreBind') {
-    handleScheduled(ctx, cycle, Object.assign(attempt, { scores, tied, node }));
+    handleScheduled(ctx, cycle, Object.assign(attempt, { columns, tied, node }));
     return;
   }
   addNote(ctx, 'unschedulable', { pod: getObjectKey(pod), message });
@@ -128,7 +128,7 @@ function createAttempt(
     refusals,
     narrowedBy,
     feasible,
-    scores: [],
+    columns: null,
     tied: [],
     node: '',
     preemption: null,

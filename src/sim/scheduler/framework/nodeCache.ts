@@ -309,28 +309,44 @@ type ResourceColumns = Readonly<
   Record<'allocatable' | 'requested' | 'nonZeroRequested', Float64Array>
 >;
 
-function getNodeTable(snapshot: Snapshot) {
-  const { order } = snapshot;
-  return getNodeAggregate(snapshot, {
-    key: 'nodes',
-    empty: () => ({
-      indexes: new Map(order.map((name, i) => [name, i])),
-      list: order.map(createEmptyNodeInfo),
-      usages: new Map<string, ResourceColumns>(),
-      labels: new Map<string, (string | undefined)[]>(),
-      open: order.map(() => false),
+const getTableForOrder = memoizeByIdentity((order: Snapshot['order']) => {
+  const indexes = new Map(order.map((name, i) => [name, i]));
+  const list = order.map(createEmptyNodeInfo);
+  const open = order.map(() => false);
+  return {
+    /** The nodes that the table shows. */
+    nodes: EMPTY_NODE_CACHE.nodes,
+    list,
+    open,
+    usages: new Map<string, ResourceColumns>(),
+    labels: new Map<string, (string | undefined)[]>(),
+    ordered: {
+      getNodeAt: (index: number) => list[index] as NodeInfo, // the index is in range
+      /** Whether the node is known to have neither a cordon nor taints, as most nodes do not. */
+      isOpen: (index: number | undefined) => index !== undefined && open[index] === true,
+      /** A node's number rises whenever its NodeInfo is replaced. */
       versions: new Int32Array(order.length).fill(1),
-    }),
-    count: ({ indexes, list, usages, labels, open, versions }, node, sign) => {
-      const index = indexes.get(node.name);
-      if (index === undefined || sign === -1) return;
-      list[index] = node;
-      versions[index] = (versions[index] ?? 0) + 1;
-      open[index] = !node.node?.spec?.unschedulable && !node.node?.spec?.taints?.length;
-      for (const [key, values] of labels) values[index] = getNodeLabel(node, key);
-      for (const [resource, usage] of usages) writeUsage(usage, resource, node, index);
+      getIndex: (name: string) => indexes.get(name) ?? -1,
     },
-  });
+  };
+});
+
+/** Snapshots with one node order share a table, which is updated from the nodes that changed. */
+function getNodeTable({ order, nodes }: Snapshot) {
+  const table = getTableForOrder(order);
+  if (table.nodes === nodes) return table;
+  const { list, usages, labels, open, ordered } = table;
+  for (const node of nodes.changesSince(table.nodes).added) {
+    const index = ordered.getIndex(node.name);
+    if (index < 0) continue;
+    list[index] = node;
+    ordered.versions[index] = (ordered.versions[index] ?? 0) + 1;
+    open[index] = !node.node?.spec?.unschedulable && !node.node?.spec?.taints?.length;
+    for (const [key, values] of labels) values[index] = getNodeLabel(node, key);
+    for (const [resource, usage] of usages) writeUsage(usage, resource, node, index);
+  }
+  table.nodes = nodes;
+  return table;
 }
 
 function writeUsage(usage: ResourceColumns, resource: string, node: NodeInfo, index: number): void {
@@ -341,7 +357,7 @@ function writeUsage(usage: ResourceColumns, resource: string, node: NodeInfo, in
 
 /** Valid for one pass over the nodes, until another snapshot is queried. */
 export function getResourceColumns(snapshot: Snapshot, resource: string): ResourceColumns {
-  const { list, usages } = getNodeTable(snapshot)();
+  const { list, usages } = getNodeTable(snapshot);
   let usage = usages.get(resource);
   if (usage === undefined) {
     const column = () => new Float64Array(list.length);
@@ -354,7 +370,7 @@ export function getResourceColumns(snapshot: Snapshot, resource: string): Resour
 
 /** Returns one label of all nodes, valid until another snapshot is queried. */
 export function getLabelColumn(snapshot: Snapshot, key: string): readonly (string | undefined)[] {
-  const { list, labels } = getNodeTable(snapshot)();
+  const { list, labels } = getNodeTable(snapshot);
   const values = labels.get(key) ?? list.map((node) => getNodeLabel(node, key));
   labels.set(key, values);
   return values;
@@ -362,15 +378,7 @@ export function getLabelColumn(snapshot: Snapshot, key: string): readonly (strin
 
 /** Returns indexed access to the nodes, valid until another snapshot is queried. */
 export function getOrderedNodes(snapshot: Snapshot) {
-  const { indexes, list, open, versions } = getNodeTable(snapshot)();
-  return {
-    getNodeAt: (index: number) => list[index] as NodeInfo, // the index is in range
-    /** Whether the node is known to have neither a cordon nor taints, as most nodes do not. */
-    isOpen: (index: number | undefined) => index !== undefined && open[index] === true,
-    /** A node's number rises whenever its NodeInfo is replaced. */
-    versions,
-    getIndex: (name: string) => indexes.get(name) ?? -1,
-  };
+  return getNodeTable(snapshot).ordered;
 }
 
 /** Orders nodes round robin across zones. */

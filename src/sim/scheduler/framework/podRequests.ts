@@ -3,6 +3,7 @@
  * scheduler framework/types.go).
  */
 
+import { isSameJson } from '../../kernel/json';
 import { memoizeByIdentity } from '../../kernel/memoize';
 import { compareQuantities, toMilliValue, toWholeUnits } from '../../kube/quantity';
 import type { Container, Node, Pod, ResourceList } from '../../kube/types';
@@ -22,7 +23,12 @@ export interface PodRequests {
 /** Scoring defaults for a container without requests (scheduler util/pod_resources.go). */
 const NON_ZERO_DEFAULTS: ResourceAmounts = { cpu: 100, memory: 200 * 1024 * 1024 };
 
-export const getPodRequests = memoizeByIdentity((pod: Pod) =>
+export function getPodRequests(pod: Pod): PodRequests {
+  // A pod of the first generation has never been resized.
+  return pod.metadata.generation === 1 ? getSpecRequests(pod.spec) : getHeldRequests(pod);
+}
+
+const getHeldRequests = memoizeByIdentity((pod: Pod) =>
   getSpecRequests(withHeldRequests(pod).spec),
 );
 
@@ -49,7 +55,7 @@ const getSpecRequests = memoizeByIdentity((spec: Pod['spec']): PodRequests => {
  */
 function withHeldRequests(pod: Pod): Pod {
   const { spec, status } = pod;
-  if (pod.metadata.generation === 1 || status?.containerStatuses === undefined) return pod;
+  if (status?.containerStatuses === undefined) return pod;
   const statuses = [...status.containerStatuses, ...(status.initContainerStatuses ?? [])];
   const isInfeasible = status.conditions?.some(
     ({ type, reason }) => type === 'PodResizePending' && reason === 'Infeasible',
@@ -58,6 +64,12 @@ function withHeldRequests(pod: Pod): Pod {
     const { resources, allocatedResources } =
       statuses.find(({ name }) => name === container.name) ?? {};
     if (resources === undefined) return container;
+    if (
+      allocatedResources === undefined &&
+      !isInfeasible &&
+      isSameJson(resources.requests, container.resources?.requests)
+    )
+      return container;
     const desired = isInfeasible ? {} : container.resources?.requests;
     const requests: Record<string, string> = { ...desired };
     for (const held of [resources.requests, allocatedResources])
@@ -66,6 +78,8 @@ function withHeldRequests(pod: Pod): Pod {
     return { ...container, resources: { ...container.resources, requests } };
   };
   const containers = spec.containers.map(hold);
+  if (!spec.initContainers && containers.every((item, i) => item === spec.containers[i]))
+    return pod;
   const initContainers = spec.initContainers?.map((container) =>
     container.restartPolicy === 'Always' ? hold(container) : container,
   );

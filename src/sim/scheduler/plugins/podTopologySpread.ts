@@ -340,7 +340,8 @@ function createScorer(
 ): Scorer {
   const { snapshot, requiredConstraints } = scope;
   const required = requiredConstraints.map((item) => getLabelColumn(snapshot, item.topologyKey));
-  const isEligible = (index: number) => required.every((labels) => labels[index] !== undefined);
+  const isEligible = (index: number) =>
+    required.length === 0 || required.every((labels) => labels[index] !== undefined);
   const scored = feasible.filter(isEligible);
   const parts = constraints.map((constraint) => {
     const { topologyKey, maxSkew } = constraint;
