@@ -35,7 +35,9 @@ import { resolveImage } from './runtime/containerImage';
 import { verifyRunAsNonRoot } from './runtime/environment';
 import { launchContainer } from './runtime/launch';
 import { type PodRun, updateContainer, updateContents } from './runtime/podRun';
+import { EMPTY_LOG } from './runtime/storedLog';
 import type { Backoff, ImageSpec, KubeletState, PodSyncProgress, ReasonAndMessage } from './types';
+import { copyKubelet } from './updates';
 import { buildCgroup } from './usage';
 
 const SECOND = 1_000_000;
@@ -164,7 +166,7 @@ function ensureImage(ctx: KubeletContext, pod: Pod, container: Container): Worke
   const until =
     from +
     getPullDuration(isPresent || isPullQueued(ctx, fullReference) ? 0 : getImageBytes(ctx, image));
-  ctx.state = { ...ctx.state, pullsUntil: until };
+  ctx.state = copyKubelet(ctx.state, { pullsUntil: until });
   return { until, container: name, pull: { askedAt: now, from } };
 }
 
@@ -312,12 +314,16 @@ function runContainer(
   const runtime = getRuntimePod(ctx, uid);
   const last = findLatestContainer(runtime, name);
   const snapshot = takePodSnapshot(ctx, pod);
-  const log = { lines: [], dropped: 0 };
   const nextHost = withContainer(state.machine, uid, {
     name,
     image,
     program: createProgram(container, imageSpec),
-    instance: { snapshot, log, servers: [], ...(imageSpec?.exits === 0 && { exitCode: 0 }) },
+    instance: {
+      snapshot,
+      log: EMPTY_LOG,
+      servers: [],
+      ...(imageSpec?.exits === 0 && { exitCode: 0 }),
+    },
     cgroup: buildCgroup(container),
     restarts: Math.max(last?.restarts ?? -1, runtime?.removedRestarts?.get(name) ?? -1) + 1,
     now,

@@ -3,7 +3,8 @@
  * whether it is running depends only on the time, even while the kubelet is down.
  */
 
-import { randomUint32 } from '../kernel/random';
+import { memoizeByText } from '../kernel/memoize';
+import { openStream, randomUint32 } from '../kernel/random';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Micros } from '../kernel/types';
 import { formatIpv4, type Ipv4Range } from '../kube/addresses';
@@ -184,10 +185,14 @@ export function withContainerFault(
   };
 }
 
+const getIdStreams = memoizeByText((stream) =>
+  Array.from({ length: 8 }, (_, i) => openStream(`${stream}/${i}`)),
+);
+
 function generateContainerId(stream: string, n: number): string {
-  return Array.from({ length: 8 }, (_, i) =>
-    randomUint32(0, `${stream}/${i}`, n).toString(16).padStart(8, '0'),
-  ).join('');
+  return getIdStreams(stream)
+    .map((part) => randomUint32(0, part, n).toString(16).padStart(8, '0'))
+    .join('');
 }
 
 export function createContainerEnd(at: Micros, exitCode: number): ContainerEnd {

@@ -70,9 +70,9 @@ export function findImageSpec(
   return images[fullReference] ?? images[withoutVersion(fullReference)] ?? null;
 }
 
-function withoutVersion(fullReference: string): string {
-  return fullReference.replace(/(:[^:/]*|@.*)$/, '');
-}
+const withoutVersion = memoizeByText((fullReference) =>
+  fullReference.replace(/(:[^:/]*|@.*)$/, ''),
+);
 
 /** Returns why an image name is invalid, or null (pkg/util/parsers). */
 export function getImageNameError(image: string): string | null {

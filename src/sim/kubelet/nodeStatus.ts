@@ -5,7 +5,8 @@
  */
 
 import { PROVIDER_NODE_LABELS, UNINITIALIZED_TAINT } from '../cloud-controller-manager/types';
-import { memoizeByText } from '../kernel/memoize';
+import { isSameJsonText } from '../kernel/json';
+import { memoizeByIdentity, memoizeByText } from '../kernel/memoize';
 import { randomFraction, randomUint32 } from '../kernel/random';
 import type { Micros } from '../kernel/types';
 import { type Ipv4Range, parseIpv4Cidr } from '../kube/addresses';
@@ -250,6 +251,7 @@ function buildNodeStatus({ state, now }: KubeletContext, before: Node | null): N
     .slice(0, MAX_REPORTED_IMAGES)
     .map(([name, sizeBytes]) => ({ names: [getImageDigest(name), name], sizeBytes }));
   const disks = Object.values(state.disks ?? {}).flatMap(({ names }) => names);
+  const { machineID, systemUUID } = getHardwareIds(spec);
   const declaredFeatures = getDeclaredFeatures(release);
   return {
     capacity: spec.capacity,
@@ -263,8 +265,8 @@ function buildNodeStatus({ state, now }: KubeletContext, before: Node | null): N
     }),
     daemonEndpoints: { kubeletEndpoint: { Port: 10_250 } },
     nodeInfo: {
-      machineID: generateUuid(`${spec.name}/machine`, 0).replaceAll('-', ''),
-      systemUUID: generateUuid(`${spec.name}/system`, 0),
+      machineID,
+      systemUUID,
       bootID: generateUuid(`${spec.name}/boot`, machine.boots),
       kernelVersion: KERNEL_VERSION,
       osImage: 'Debian GNU/Linux 13 (trixie)',
@@ -279,6 +281,11 @@ function buildNodeStatus({ state, now }: KubeletContext, before: Node | null): N
     ...(disks.length > 0 && { volumesInUse: [...new Set(disks)].sort() }),
   } as Node['status'];
 }
+
+const getHardwareIds = memoizeByIdentity(({ name }: KubeletState['spec']) => ({
+  machineID: generateUuid(`${name}/machine`, 0).replaceAll('-', ''),
+  systemUUID: generateUuid(`${name}/system`, 0),
+}));
 
 function generateUuid(stream: string, n: number): string {
   const digits = [0, 1, 2, 3].map((i) =>
@@ -330,22 +337,18 @@ function getNextStatusCheck({ state, now, self }: KubeletContext, { status }: No
   );
 }
 
+const COMPARED_FIELDS = ['images', 'nodeInfo', 'capacity', 'allocatable'] as const;
+
 /** Whether the statuses differ in anything other than heartbeat times. */
 function hasStatusChanged({ status }: Node, desired: Node['status']): boolean {
-  const serialize = (nodeStatus: Node['status'] | undefined) =>
-    JSON.stringify(
-      ['conditions', 'images', 'nodeInfo', 'capacity', 'allocatable', 'addresses'].map((field) =>
-        field === 'conditions'
-          ? HEALTHY_CONDITIONS.map(
-              ([type]) =>
-                nodeStatus?.conditions?.find((condition) => condition.type === type)?.status,
-            )
-          : (nodeStatus as Record<string, unknown> | undefined)?.[field],
-      ),
-    );
+  const getStatus = (nodeStatus: Node['status'] | undefined, type: string) =>
+    nodeStatus?.conditions?.find((condition) => condition.type === type)?.status;
   return (
-    serialize(status) !==
-      serialize({ addresses: status?.addresses, ...desired } as typeof desired) ||
+    HEALTHY_CONDITIONS.some(([type]) => getStatus(status, type) !== getStatus(desired, type)) ||
+    COMPARED_FIELDS.some(
+      (field) => !isSameJsonText(status?.[field] ?? null, desired[field] ?? null),
+    ) ||
+    (desired.addresses !== undefined && !isSameJsonText(status?.addresses, desired.addresses)) ||
     status?.volumesInUse?.join() !== desired.volumesInUse?.join()
   );
 }

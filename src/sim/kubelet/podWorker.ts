@@ -467,10 +467,9 @@ function getRetryDelay(ctx: KubeletContext, { pod, reasons }: PodWorker): Micros
 /** Returns the first container change after an instant, which may be in the future. */
 function findNextContainerChange(runtime: RuntimePod | null, after: Micros): Micros | null {
   if (runtime === null) return null;
-  const changes = [
-    runtime.sandbox?.since ?? 0,
-    ...runtime.containers.flatMap(({ startedAt, end }) => [startedAt, end?.at ?? 0]),
-  ].filter((at) => at > after);
+  const times = [runtime.sandbox?.since ?? 0];
+  for (const { startedAt, end } of runtime.containers) times.push(startedAt, end?.at ?? 0);
+  const changes = times.filter((at) => at > after);
   return changes.length === 0 ? null : Math.min(...changes);
 }
 

@@ -162,16 +162,17 @@ export function handleStatusResponse(
   } else if (what.type === 'POD_DELETED') {
     updatePodWorker(ctx, uid, { isDeleted: true });
     finishPod(ctx, uid);
+  } else if (what.type === 'STATUS_WRITTEN') {
+    onStatusStored(ctx, worker, body as Pod, version);
   } else {
     const stored = body as Pod; // the request was for a pod
     const patch = buildStatusPatch(stored.status ?? {}, worker.status, !isTerminated(worker));
-    if (what.type === 'STATUS_READ' && patch !== null)
+    if (patch !== null)
       sendPodRequest(ctx, uid, 'STATUS_WRITTEN', {
         metadata: { uid: stored.metadata.uid },
         status: patch,
       });
-    else
-      onStatusStored(ctx, worker, stored, what.type === 'STATUS_READ' ? worker.version : version);
+    else onStatusStored(ctx, worker, stored, worker.version);
   }
   return true;
 }

@@ -17,6 +17,7 @@ import {
   updateContents,
   updateInstance,
 } from '../kubelet/runtime/podRun';
+import { EMPTY_LOG } from '../kubelet/runtime/storedLog';
 import { getMounts } from '../kubelet/runtime/volumeMounts';
 import type { KubeletState } from '../kubelet/types';
 import type { FileEntry, FileTree } from '../shell/types';
@@ -80,7 +81,7 @@ export function startComponent(ctx: MachineContext, watched: WatchedContainer): 
     })),
   });
   // The runtime has logged that it does not know the program.
-  changePod(ctx, uid, (pod) => updateInstance(pod, id, { log: { lines: [], dropped: 0 } }), true);
+  changePod(ctx, uid, (pod) => updateInstance(pod, id, { log: EMPTY_LOG }), true);
   applyOutput(ctx, watched, start);
   if ('settings' in start) callEntity(ctx, entity, { type: 'START', settings: start.settings });
 }

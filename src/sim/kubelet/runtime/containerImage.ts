@@ -1,5 +1,6 @@
 /** An image as a container sees it: the catalog's record, its base image and the scenario's entry. */
 
+import { memoizeByIdentity, memoizeByText } from '../../kernel/memoize';
 import { ALPINE_TOOLS, BUSYBOX_TOOLS, DEBIAN_TOOLS } from '../../shell/toolSets';
 import type { FileEntry, FileTree } from '../../shell/types';
 import { findClosestMatch } from '../../text/suggest';
@@ -49,15 +50,15 @@ const OS_RELEASES: Readonly<Partial<Record<BaseImage, string>>> = {
   ubuntu: 'NAME="Ubuntu"\nID=ubuntu\nID_LIKE=debian\n',
 };
 
-const cache = new WeakMap<KubeletSpec['images'], Map<string, ContainerImage>>();
+/** Hosts share an image, even if each has its own table of images. */
+const getCatalogImage = memoizeByText((reference) => buildImage(reference, null));
+const getImageBuilder = memoizeByIdentity((spec: ImageSpec) =>
+  memoizeByText((reference) => buildImage(reference, spec)),
+);
 
 export function resolveImage(images: KubeletSpec['images'], reference: string): ContainerImage {
-  const byReference = cache.get(images) ?? new Map<string, ContainerImage>();
-  cache.set(images, byReference);
-  const image =
-    byReference.get(reference) ?? buildImage(reference, findImageSpec(images, reference));
-  byReference.set(reference, image);
-  return image;
+  const spec = findImageSpec(images, reference);
+  return spec === null ? getCatalogImage(reference) : getImageBuilder(spec)(reference);
 }
 
 function buildImage(reference: string, spec: ImageSpec | null): ContainerImage {

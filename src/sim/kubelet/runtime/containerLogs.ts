@@ -4,6 +4,7 @@ import type { ContainerLog } from './contract';
 import { findContainerById, openPodRun } from './podRun';
 import { logSteadyProbes } from './podServer';
 import { catchUp } from './processes';
+import { renderLog } from './storedLog';
 
 /** Returns what a container has printed up to now, or null if the host no longer has it. */
 export function readContainerLog(
@@ -16,5 +17,6 @@ export function readContainerLog(
   if (run === null) return null;
   logSteadyProbes(run);
   catchUp(run);
-  return findContainerById(run, containerId)?.instance.log ?? null;
+  const container = findContainerById(run, containerId);
+  return container ? renderLog(container.instance.log) : null;
 }

@@ -3,9 +3,8 @@
 import type { Micros } from '../../kernel/types';
 import type { RuntimeContainer } from '../types';
 import { getBaseName } from './containerImage';
-import { getImage } from './environment';
-import { appendLog, type PodRun, toOutput } from './podRun';
-import { fillTemplate, getTemplateValues } from './templates';
+import { getImage, getTemplateSource } from './environment';
+import { appendTemplates, type PodRun } from './podRun';
 
 /** Returns the command that the script executes, or null if `argv` does not start the script. */
 export function runEntrypointScript(
@@ -20,9 +19,8 @@ export function runEntrypointScript(
   const isFlag = /^-|\.conf$|\.js$|^https?:/.test(args[0] ?? '');
   const argv = script.acceptsFlags && isFlag ? [program, ...args] : args;
   if (argv[0] === program && script.log) {
-    const values = getTemplateValues(run, container, at);
-    const lines = script.log.map((line) => fillTemplate(line, values));
-    appendLog(run, container.id, at, toOutput('stdout', lines));
+    const source = getTemplateSource(run, container, at);
+    appendTemplates(run, container.id, { stream: 'stdout', templates: script.log, source });
   }
   return argv;
 }

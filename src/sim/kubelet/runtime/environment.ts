@@ -1,12 +1,13 @@
 /** A container's environment variables and its user (pkg/kubelet/kubelet_pods.go, envvars). */
 
+import type { Micros } from '../../kernel/types';
 import { toMilliValue, toWholeUnits } from '../../kube/quantity';
 import type { Container, Pod, ResourceFieldReference, Service } from '../../kube/types';
 import type { ShellUser } from '../../shell/types';
 import type { RuntimeContainer } from '../types';
 import { type ContainerImage, resolveImage } from './containerImage';
 import { getContainerSpec, type PodRun } from './podRun';
-import type { PodSnapshot, Variables } from './types';
+import type { PodSnapshot, TemplateSource, Variables } from './types';
 
 const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 /** Stands for a user that an image names, such as `memcache`. */
@@ -23,6 +24,20 @@ export function getHostname({ state }: PodRun, { metadata, spec }: Pod): string 
 
 export function getPodAddress({ state, pod, contents }: PodRun): string {
   return contents.snapshot.pod.spec.hostNetwork ? state.address : (pod.sandbox?.address ?? '');
+}
+
+export function getTemplateSource(
+  run: PodRun,
+  container: RuntimeContainer,
+  at: Micros,
+): TemplateSource {
+  return {
+    epoch: run.state.epoch,
+    at,
+    host: getHostname(run, container.instance.snapshot.pod),
+    address: getPodAddress(run),
+    version: getImage(run, container).version,
+  };
 }
 
 export function getUser(run: PodRun, container: RuntimeContainer): ShellUser {

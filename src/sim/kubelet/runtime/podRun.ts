@@ -13,12 +13,14 @@ import {
   copyKubelet,
   copyRuntimePod,
 } from '../updates';
-import type { LogLine } from './contract';
-import type { ContainerExit, ContainerInstance, PodContents, PodProcess } from './types';
-
-/** The log keeps the newest lines, within both limits. */
-const MAX_LOG_LINES = 1_000;
-const MAX_LOG_CHARS = 100_000;
+import { withLines, withTemplates } from './storedLog';
+import type {
+  ContainerExit,
+  ContainerInstance,
+  PodContents,
+  PodProcess,
+  TemplateOutput,
+} from './types';
 
 export interface PodRun {
   /** The kubelet as it was when the run was opened. */
@@ -145,15 +147,13 @@ export function appendLog(
 ): void {
   const log = findContainerById(run, id)?.instance.log;
   if (log === undefined || output.length === 0 || run.isForecast) return;
-  const lines: LogLine[] = [...log.lines, ...output.map((line) => Object.assign({ at }, line))];
-  let first = lines.length - 1;
-  let chars = lines[first]?.text.length ?? 0;
-  while (first > 0 && lines.length - first < MAX_LOG_LINES) {
-    chars += lines[first - 1]?.text.length ?? 0;
-    if (chars > MAX_LOG_CHARS) break;
-    first -= 1;
-  }
-  updateInstance(run, id, { log: { lines: lines.slice(first), dropped: log.dropped + first } });
+  updateInstance(run, id, { log: withLines(log, at, output) });
+}
+
+export function appendTemplates(run: PodRun, id: string, output: TemplateOutput): void {
+  const log = findContainerById(run, id)?.instance.log;
+  if (log === undefined || output.templates.length === 0 || run.isForecast) return;
+  updateInstance(run, id, { log: withTemplates(log, output) });
 }
 
 export function toOutput(stream: OutputLine['stream'], lines: readonly string[]): OutputLine[] {

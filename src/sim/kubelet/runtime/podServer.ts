@@ -8,7 +8,7 @@ import type { ProgramRecord, StaticSite } from '../images/types';
 import type { KubeletState, RuntimeContainer } from '../types';
 import { SCENARIO_PROGRAM } from './containerImage';
 import type { PodRequest } from './contract';
-import { getImage } from './environment';
+import { getImage, getTemplateSource } from './environment';
 import { isDirectory, readFiles, readTextFile, resolvePath } from './fileSystem';
 import { findLocation, type NginxLocation } from './nginxConfig';
 import {
@@ -90,7 +90,7 @@ function serve(run: PodRun, request: PodRequest, at: Micros): NetworkReply {
   if (http.isTls) return { kind: 'unsimulated', reason: 'TLS is not simulated' };
   const requestCount = server.requestCount + 1;
   const values: TemplateValues = {
-    ...getTemplateValues(run, container, at),
+    ...getTemplateValues(getTemplateSource(run, container, at)),
     port,
     from,
     method: http.method,

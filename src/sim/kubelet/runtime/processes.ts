@@ -35,6 +35,7 @@ import {
   withEnd,
 } from './podRun';
 import { assumeProgram, isMeantToEnd, logShutdown, setServers, startProgram } from './programs';
+import { renderLog } from './storedLog';
 import type { PodProcess } from './types';
 
 /** A process may take 20 steps a second, or one step every 5 s that uses the shell's whole budget. */
@@ -316,7 +317,9 @@ function readTerminationMessage(
     getContainerSpec(container).terminationMessagePolicy === 'FallbackToLogsOnError';
   // A forecast keeps no log, so this exit must happen in an event.
   if (usesLog) run.needsEvent = true;
-  const lines = usesLog ? container.instance.log.lines.slice(-MAX_FALLBACK_LOG_LINES) : [{ text }];
+  const lines = usesLog
+    ? renderLog(container.instance.log).lines.slice(-MAX_FALLBACK_LOG_LINES)
+    : [{ text }];
   return lines
     .map((line) => line.text)
     .join('')

@@ -7,11 +7,12 @@ import type { ProgramFailure, ProgramRecord } from '../images/types';
 import type { ContainerProgram, RuntimeContainer } from '../types';
 import { copyContainer } from '../updates';
 import { findProgramKey, getBaseName, SCENARIO_PROGRAM } from './containerImage';
-import { getEnvironment, getImage } from './environment';
+import { getEnvironment, getImage, getTemplateSource } from './environment';
 import { isWithin, readFiles, readTextFile, resolvePath, writeFiles } from './fileSystem';
 import { getNginxConfigPath, hasDefaultNginxConfig, loadNginxConfig } from './nginx';
 import {
   appendLog,
+  appendTemplates,
   findContainerById,
   getContainerSpec,
   type PodRun,
@@ -57,7 +58,7 @@ export function startProgram(run: PodRun, start: ProgramStart, key?: string): Pr
   if (name === null || program === undefined) return 'unknown';
   const outcome = runProgram(run, container, start, name, program);
   if (typeof outcome === 'string') return outcome;
-  const values = getTemplateValues(run, container, start.at);
+  const values = getTemplateValues(getTemplateSource(run, container, start.at));
   return { ...outcome, log: outcome.log.map((line) => fillTemplate(line, values)) };
 }
 
@@ -112,11 +113,12 @@ function runProgram(
     };
   }
   addServer(run, container.id, isDaemon ? detachServer(server) : server);
-  const values = Object.assign(getTemplateValues(run, container, at), {
+  appendTemplates(run, container.id, {
+    stream: 'stdout',
+    templates: program.startLog ?? [],
+    source: getTemplateSource(run, container, at),
     port: server.ports[0] ?? 0,
   });
-  const lines = (program.startLog ?? []).map((line) => fillTemplate(line, values));
-  appendLog(run, container.id, at, toOutput('stdout', lines));
   return isDaemon ? { log: [], exitCode: 0 } : 'serving';
 }
 
@@ -347,14 +349,6 @@ export function logShutdown(run: PodRun, container: RuntimeContainer, at: Micros
   const { stopLog } =
     (program !== null && getImage(run, container).record.programs?.[program]) || {};
   if (stopLog === undefined) return;
-  const values = getTemplateValues(run, container, at);
-  appendLog(
-    run,
-    container.id,
-    at,
-    toOutput(
-      'stderr',
-      stopLog.map((line) => fillTemplate(line, values)),
-    ),
-  );
+  const source = getTemplateSource(run, container, at);
+  appendTemplates(run, container.id, { stream: 'stderr', templates: stopLog, source });
 }

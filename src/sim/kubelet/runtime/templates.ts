@@ -1,11 +1,8 @@
 /** Fills the placeholders in the catalog's log lines and response bodies. */
 
 import { memoizeByText } from '../../kernel/memoize';
-import type { Micros } from '../../kernel/types';
 import { formatMicroTime } from '../../kube/time';
-import type { RuntimeContainer } from '../types';
-import { getHostname, getImage, getPodAddress } from './environment';
-import type { PodRun } from './podRun';
+import type { TemplateSource } from './types';
 
 const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 /** 1 January 1970 was a Thursday. */
@@ -19,17 +16,12 @@ export type TemplateValues = Readonly<Record<string, string | number>>;
  * `method`, `path`, `hostHeader`, `agent`, `status`, `statusText`, `bytes`, `count`, `uptime`,
  * `message` (the query parameter `msg`) and `textFlag` (the argument `-text`).
  */
-export function getTemplateValues(
-  run: PodRun,
-  container: RuntimeContainer,
-  at: Micros,
-): TemplateValues {
-  const { epoch } = run.state;
+export function getTemplateValues(source: TemplateSource): TemplateValues {
+  const { epoch, at, host, address, version } = source;
   const stamp = formatMicroTime(epoch, at);
   const [date, time, micros] = [stamp.slice(0, 10), stamp.slice(11, 19), stamp.slice(20, 26)];
   const [year = '', monthNumber = '', day = ''] = date.split('-');
   const month = MONTHS[Number(monthNumber) - 1] ?? '';
-  const { version } = getImage(run, container);
   return {
     date,
     time,
@@ -42,8 +34,8 @@ export function getTemplateValues(
     weekday: WEEKDAYS[Math.floor((epoch + at) / DAY_MICROS) % 7] ?? '',
     slashDate: `${year}/${monthNumber}/${day}`,
     commonLogTime: `${day}/${month}/${year}:${time} +0000`,
-    host: getHostname(run, container.instance.snapshot.pod),
-    address: getPodAddress(run),
+    host,
+    address,
     version,
     major: version.replace(/\..*/, ''),
   };

@@ -45,11 +45,34 @@ export interface ContainerExit {
   readonly message?: string;
 }
 
+/** The facts from which a template's placeholders are filled. */
+export interface TemplateSource {
+  readonly epoch: Micros;
+  readonly at: Micros;
+  readonly host: string;
+  readonly address: string;
+  readonly version: string;
+}
+
+export interface TemplateOutput {
+  readonly stream: OutputLine['stream'];
+  readonly templates: readonly string[];
+  readonly source: TemplateSource;
+  readonly port?: number;
+}
+
+/** Few logs are ever read, so the catalog's lines stay templates until `renderLog` needs them. */
+export interface StoredLog {
+  readonly rendered: ContainerLog;
+  /** The output that follows the rendered lines. */
+  readonly pending: readonly TemplateOutput[];
+}
+
 /** One run of a container. A restart begins with a new instance. */
 export interface ContainerInstance {
   /** What its environment and its `subPath` mounts show. */
   readonly snapshot: PodSnapshot;
-  readonly log: ContainerLog;
+  readonly log: StoredLog;
   readonly servers: readonly Server[];
   /** Changes to the image's files. A deleted file is null. */
   readonly files?: Readonly<Record<string, FileEntry | null>>;
