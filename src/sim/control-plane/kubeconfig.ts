@@ -1,5 +1,6 @@
 /** Reads a kubeconfig file, with the errors of client-go's tools/clientcmd. */
 
+import { memoizeByText } from '../kernel/memoize';
 import { decodeDocument, formatAggregate, type Shape } from './configFile';
 
 /** What the selected context gives a client. Certificates and keys are PEM text; '' = none. */
@@ -60,7 +61,9 @@ const KUBECONFIG = {
   fields,
 };
 
-export const parseKubeconfig = (text: string) => decodeDocument<Kubeconfig>(text, KUBECONFIG);
+export const parseKubeconfig = memoizeByText((text) =>
+  decodeDocument<Kubeconfig>(text, KUBECONFIG),
+);
 
 export function loadKubeconfig(
   path: string,

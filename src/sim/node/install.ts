@@ -1,6 +1,7 @@
 /** A machine at time 0: Debian with the packages, the images and the files that kubeadm leaves. */
 
 import type { ApiServerState } from '../apiserver/types';
+import { RecentMap } from '../kernel/recentMap';
 import type { Addon } from '../kube/api';
 import { formatReleaseVersion } from '../kube/release';
 import { createKubeadmObjects } from '../kubeadm/init/clusterObjects';
@@ -110,6 +111,18 @@ function describeCluster(cluster: ClusterSpec, node: string) {
   return toKubeadmCluster(cluster, kube, kube.controlPlane as ControlPlaneSpec, node);
 }
 
+/** Every run of a scenario starts with the same certificates and manifests. */
+const recentFiles = new RecentMap<string, FileTree>(32);
+
+function getKubeadmFiles(cluster: ClusterSpec, machine: MachineSpec): FileTree {
+  const described = describeCluster(cluster, machine.name);
+  const key = JSON.stringify([described, machine]);
+  return (
+    recentFiles.get(key) ??
+    recentFiles.set(key, createNodeFiles(described, machine, machine.role !== 'spare'))
+  );
+}
+
 /** Gives the first server what `kubeadm init` creates. No later start brings it back. */
 export function installObjects(state: ApiServerState, cluster: ClusterSpec): ApiServerState {
   const addons = [
@@ -130,7 +143,7 @@ export function installMachine(state: KubeletState, cluster: ClusterSpec): Kubel
   const { name, role } = machine;
   const files = {
     ...createSystemFiles(name, machines),
-    ...createNodeFiles(describeCluster(cluster, name), machine, role !== 'spare'),
+    ...getKubeadmFiles(cluster, machine),
   };
   const pulled = [
     ...state.spec.pulled,
