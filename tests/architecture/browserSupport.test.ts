@@ -1,4 +1,4 @@
-/** Keeps out features that a browser of docs/browsers.md lacks. Versions are from MDN's data. */
+/** Keeps out features that a browser of docs/hosting.md lacks. Versions are from MDN's data. */
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -24,7 +24,7 @@ const PRECACHED_ROOT_FILES = /^(?:icon.*|manifest\.webmanifest)$/;
 /**
  * After the bundle is written, versions the build and writes the service worker, the table of
  * contents used to pack the classroom file, and the precache list for `npm run size`. See
- * docs/offline.md.
+ * docs/hosting.md.
  */
 export function offlinePlugin(): Plugin {
   return {
