@@ -97,6 +97,8 @@ test.runIf(kubectl && scheduler && manager)(
     // The programs end with all their watches open, just before the session does.
     await Promise.all(children.map((child) => child.kill('SIGKILL') && once(child, 'close')));
     await session.close();
+    // On a busy machine, the last slice may have ended between two events of one instant.
+    while (!session.live.advance(session.live.now));
     const saved = parseScenario(serializeSession(session, document, 20_000_000));
     if (!('scenario' in saved)) expect.fail(JSON.stringify(saved.problems.slice(0, 3)));
     const input = { scenario: saved.scenario, seed: 1, actions: [] };
