@@ -162,7 +162,9 @@ describe('a run', () => {
     'that is too large for the page finishes on the command line',
     { timeout: 900_000 },
     async () => {
-      const { status, stderr } = await run(['tests/unit/cli/limits/rollout-100-nodes.yaml']);
+      const rollout = readFileSync('tests/unit/cli/limits/rollout-100-nodes.yaml', 'utf8');
+      const unbatched = rollout.replace('nodes: 100', 'nodes: 100, etcd: { batch: false }');
+      const { status, stderr } = await run(['-'], unbatched);
       expect([status, stderr]).toEqual([0, expect.stringContaining("the page's memory limit")]);
     },
   );

@@ -258,7 +258,7 @@ export interface Watcher extends WatchFilter {
   readonly client: EntityId;
   /**
    * First revision that the watcher wants. It has received everything from there up to the member's
-   * `toldRevision`.
+   * `notifiedRevision`.
    */
   readonly from: number;
   /** True if the watch is canceled when the member has no leader (clientv3 WithRequireLeader). */

@@ -2,7 +2,7 @@ apiVersion: orrery/v1
 kind: Scenario
 metadata: { name: big, title: Big }
 until: 120s
-cluster: { nodes: 100, etcd: { batch: false } }
+cluster: { nodes: 100 }
 objects:
   - {
       apiVersion: apps/v1,
