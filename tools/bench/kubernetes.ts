@@ -82,7 +82,11 @@ async function measureOnce(scenario: Scenario) {
  * Starts a Deployment and then changes its image. It records no history, because nothing seeks
  * back.
  */
-export async function benchRollout(nodes: number, pods: number): Promise<BenchResults> {
+export async function benchRollout(
+  nodes: number,
+  pods: number,
+  settings: object = {},
+): Promise<BenchResults> {
   const isRolledOut = (image: string) => (event: SimEvent) =>
     event.body.type === 'ApiWatch' &&
     (event.body as ApiWatch).events.some(({ type, object }) => {
@@ -98,7 +102,11 @@ export async function benchRollout(nodes: number, pods: number): Promise<BenchRe
   // A controller creates 20 pods per second.
   const at = `${30 + Math.ceil(pods / 20)}s`;
   const timeline = [{ at, do: 'apply', objects: [createDeployment(pods, NEW_IMAGE)] }];
-  const scenario = createScenario(nodes, pods, { until: '1h', timeline });
+  const scenario = createScenario(nodes, pods, {
+    until: '1h',
+    timeline,
+    cluster: { nodes, ...settings },
+  });
   const run = compileRun(
     { scenario, seed: 42, actions: [] },
     await loadComponents(scenario.cluster),
@@ -129,13 +137,16 @@ export async function benchRollout(nodes: number, pods: number): Promise<BenchRe
 
 /**
  * Compares the cost per event of a rollout with that of one with ten times the nodes and pods. The
- * small one runs ten times, so that both collect about as much garbage.
+ * small one runs ten times, so that both collect about as much garbage. Neither batches its Raft
+ * messages, because batching removes the cheapest events from one side only.
  */
 export async function benchScale(nodes: number, pods: number): Promise<BenchResults> {
   const measure = async (factor: number, runs: number) => {
     let total = 0;
-    for (let i = 0; i < runs; i += 1)
-      total += Number((await benchRollout(nodes * factor, pods * factor))['rollout: µs per event']);
+    for (let i = 0; i < runs; i += 1) {
+      const results = await benchRollout(nodes * factor, pods * factor, { etcd: { batch: false } });
+      total += Number(results['rollout: µs per event']);
+    }
     return total / runs;
   };
   // These runs warm up the JIT compiler.
