@@ -99,7 +99,7 @@ export class InProcessPlayer implements Player {
   constructor(private readonly bounds?: RunLimits) {}
 
   /** Whether the user is waiting for the run to reach its first target, so that other work should wait. */
-  get isHurrying(): boolean {
+  get isAwaitingTarget(): boolean {
     if (this.pendingTarget === null || this.run?.isComplete !== false) return false;
     return performance.now() - this.pendingTarget.since < MAX_TARGET_PRIORITY_MS;
   }
@@ -336,7 +336,8 @@ export class InProcessPlayer implements Player {
       const hasArrived = pending !== null && run.resolveTarget(pending.to, this.cursor) !== null;
       if (from < due && !run.isComplete && !hasArrived) continue;
       // Timelines are most of a report, so they follow the target. A lesson is played from them.
-      const defersTimelines = this.isHurrying && run.history.input.scenario.lesson.length === 0;
+      const defersTimelines =
+        this.isAwaitingTarget && run.history.input.scenario.lesson.length === 0;
       onProgress(pending && defersTimelines ? run.buildView(pending.timelines) : run.view);
       if (hasArrived) this.pendingTarget = null;
       // Reporting and drawing get slower as the run grows, so report less often to keep them from

@@ -21,7 +21,7 @@ History.onReplayed = () => reply({ id: -1, answer: null });
 
 // Prefetch early: the network may be gone by the time another scenario is opened.
 const prefetchTimer = setInterval(() => {
-  if (player.isHurrying) return;
+  if (player.isAwaitingTarget) return;
   clearInterval(prefetchTimer);
   void prefetchModules();
 }, 3_000);

@@ -37,7 +37,7 @@ export function getOutcome(world: ClusterWorld, runContext: RunContext, at = wor
   const outcome: Outcome = { ...EMPTY_OUTCOME, events: { total: world.step } };
   for (const componentModule of getUniqueModules(runContext)) {
     const componentOutcome =
-      componentModule.outcome?.({ world, at, getEvent: () => undefined, runContext }) ?? {};
+      componentModule.outcome?.({ world, at, getEvent: getNoEvent, runContext }) ?? {};
     // Copies getters without calling them, so unused values are never computed.
     Object.defineProperties(outcome, Object.getOwnPropertyDescriptors(componentOutcome));
     if ('events' in componentOutcome)
@@ -68,7 +68,7 @@ export function createPathReader(path: string, runContext: RunContext): PathRead
   let last: { readonly outcome: object; readonly value: unknown } | null = null;
   return {
     read: (world, at) => {
-      const context = { world, at, getEvent: () => undefined, runContext };
+      const context = { world, at, getEvent: getNoEvent, runContext };
       if (owner === undefined)
         owner =
           getUniqueModules(runContext).findLast((componentModule) =>
@@ -205,3 +205,6 @@ function toNumber(value: unknown): number {
   if (!Number.isNaN(number) || typeof value !== 'string') return number;
   return Number(parseQuantityNanos(value) ?? Number.NaN) / 1e9;
 }
+
+/** An outcome is read from a world alone, without its trace. */
+function getNoEvent(): undefined {}

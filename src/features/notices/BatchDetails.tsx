@@ -4,7 +4,7 @@ import './notices.css';
 import { useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 
-const texts = {
+export const texts = {
   en: {
     dismiss: 'Hide',
     title: 'Raft runs in batches in this cluster',

@@ -34,12 +34,19 @@ export function findMember(world: ClusterWorld, name: string): MemberState | nul
  * members.
  */
 export function findMostAdvancedMember(members: readonly MemberState[]): MemberState | null {
-  const rank = ({ disk }: MemberState) => disk.identity?.since ?? -1;
   let best: MemberState | null = null;
   for (const member of members)
-    if (best === null || (rank(member) - rank(best) || member.raft.applied - best.raft.applied) > 0)
+    if (
+      best === null ||
+      (getLineageStart(member) - getLineageStart(best) || member.raft.applied - best.raft.applied) >
+        0
+    )
       best = member;
   return best;
+}
+
+function getLineageStart({ disk }: MemberState): number {
+  return disk.identity?.since ?? -1;
 }
 
 /** Returns the key space of the most advanced member. */

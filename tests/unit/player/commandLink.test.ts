@@ -54,7 +54,7 @@ test('a distant target is reported when it is reached, and the timeline follows'
     onProgress: (run) => reports.push(run),
     onRestarted: () => {},
   });
-  expect([opened.isTargetPending, player.isHurrying]).toEqual([true, true]);
+  expect([opened.isTargetPending, player.isAwaitingTarget]).toEqual([true, true]);
   const timeline = await player.query('timeline', {});
   expect(reports.map(({ isComplete }) => isComplete)).toEqual([false, true]);
   expect(reports[0]?.computedUntil).toBeGreaterThanOrEqual(6e6);
@@ -62,5 +62,5 @@ test('a distant target is reported when it is reached, and the timeline follows'
     opened.run.timelines,
     { A: timeline },
   ]);
-  expect(player.isHurrying).toBe(false);
+  expect(player.isAwaitingTarget).toBe(false);
 });
