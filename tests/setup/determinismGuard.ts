@@ -1,3 +1,5 @@
+// The library remembers the Date constructor when it loads, so it must load before that is replaced.
+import '@marcbachmann/cel-js';
 import { afterEach, beforeEach } from 'vitest';
 
 /**
