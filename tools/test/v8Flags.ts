@@ -1,3 +1,5 @@
+import { OPTIMIZER_FLAGS } from '../../src/cli/v8Flags.ts';
+
 /**
  * V8 flags that lower the total CPU time of the tests, by about 15 % for tests/unit/sim/kubelet. By
  * default V8 optimizes and collects garbage on extra threads, which does not help when every core is
@@ -8,8 +10,5 @@ export const V8_FLAGS: readonly string[] = [
   '--max-semi-space-size=64',
   '--initial-old-space-size=768',
   '--single-threaded-gc',
-  // Later Node releases have a cheaper optimizer, and refuse to start with an unknown flag.
-  ...(process.versions.node.startsWith('20.')
-    ? ['--interrupt-budget=400000', '--max-inlined-bytecode-size-cumulative=150']
-    : []),
+  ...OPTIMIZER_FLAGS,
 ];

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import type { GradingWorker } from '../../player/gradingPool';
+import { tuneForWorkerThreads } from '../v8Flags';
 
 /** A hand-in that needs more memory ends its own thread, not the command. */
 const MAX_HEAP_MEGABYTES = 1_024;
@@ -8,6 +9,7 @@ const MAX_HEAP_MEGABYTES = 1_024;
 const NURSERY_MEGABYTES = 96;
 
 export function createGradingThread(): GradingWorker {
+  tuneForWorkerThreads();
   const worker = new Worker(new URL('./gradeEntry.mjs', import.meta.url), {
     execArgv: [],
     resourceLimits: {
