@@ -56,8 +56,44 @@ function formatTwoUnits(
 const RFC3339 =
   /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?(?:[Zz]|([+-])(\d\d):(\d\d))$/;
 
+/** Most times need no look at the calendar. */
+const PLAIN_TIME =
+  /^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|1\d|2[0-8])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{6})?Z$/;
+
 export function isTime(text: string): boolean {
-  return RFC3339.test(text);
+  return findTimeError(text) === null;
+}
+
+/** Returns the error of Go's `time.Parse`, or null. `fraction` is the layout's part after the seconds. */
+export function findTimeError(text: string, fraction = ''): string | null {
+  if (PLAIN_TIME.test(text)) return null;
+  const subject = `parsing time ${JSON.stringify(text)}`;
+  const match = RFC3339.exec(text);
+  if (match !== null) {
+    const field = findFieldOutOfRange(match);
+    return field === null ? null : `${subject}: ${field} out of range`;
+  }
+  const layout = [...'2006 - 01 - 02 T 15 : 04 : 05'.split(' '), fraction];
+  let rest = text;
+  const part = layout.find((item) => {
+    const fits = rest.replace(/\d/g, '0').startsWith(item.replace(/\d/g, '0'));
+    if (fits) rest = rest.slice(item.length);
+    return !fits;
+  });
+  return `${subject} as "${layout.join('')}Z07:00": cannot parse ${JSON.stringify(rest)} as "${part ?? 'Z07:00'}"`;
+}
+
+/** Checks in Go's order, and with its limits for an offset. */
+function findFieldOutOfRange(match: RegExpExecArray): string | null {
+  const read = (group: number) => Number(match[group] ?? 0);
+  if (read(2) < 1 || read(2) > 12) return 'month';
+  if (read(4) > 23) return 'hour';
+  if (read(5) > 59) return 'minute';
+  if (read(6) > 59) return 'second';
+  if (read(10) > 60) return 'time zone offset minute';
+  if (read(9) > 24) return 'time zone offset hour';
+  const date = formatCivilDate(daysFromCivil(read(1), read(2), read(3)));
+  return match[0].startsWith(date) ? null : 'day';
 }
 
 /** Returns microseconds since 1970 UTC, or NaN if the text is not an RFC 3339 time. */

@@ -5,7 +5,7 @@
 
 import { isJsonObject } from '../../kernel/json';
 import { canonicalizeQuantity, getQuantityError, toMilliValue } from '../../kube/quantity';
-import { isTime } from '../../kube/time';
+import { findTimeError } from '../../kube/time';
 import table from '../fields.json' with { type: 'json' };
 import { invalidValue } from '../kinds/fieldErrors';
 import { isGatedField } from '../kinds/gatedFields';
@@ -477,9 +477,8 @@ function decodeBytes(value: unknown, state: DecodeState): unknown {
 
 function decodeTime(value: unknown, state: DecodeState, fraction = ''): unknown {
   if (typeof value !== 'string') return recordMismatch(value, 'string', state, true);
-  if (isTime(value)) return value;
-  const error = `parsing time "${value}" as "2006-01-02T15:04:05${fraction}Z07:00": cannot parse "${value}" as "2006"`;
-  return abortDecoding(error, state, null);
+  const error = findTimeError(value, fraction);
+  return error === null ? value : abortDecoding(error, state, null);
 }
 
 function decodeMicroTime(value: unknown, state: DecodeState): unknown {

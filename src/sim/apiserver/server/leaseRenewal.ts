@@ -5,7 +5,7 @@
 
 import { isSameJson } from '../../kernel/json';
 import type { Draft } from '../../kernel/update';
-import { formatTimestamp } from '../../kube/time';
+import { formatTimestamp, isTime } from '../../kube/time';
 import type { Lease } from '../../kube/types';
 import { leaseKind } from '../kinds/leaseKind';
 import {
@@ -43,6 +43,7 @@ export function prepareRenewal(
     typeof renewTime !== 'string' ||
     renewTime === last.spec.renewTime ||
     !MICRO_TIME_PATTERN.test(renewTime) ||
+    !isTime(renewTime) ||
     !isSameExcept('spec', sent, existing) ||
     !isSameExcept('renewTime', sent.spec, last.spec) ||
     !isSameExcept('metadata', existing, last) ||

@@ -5,7 +5,7 @@
 
 import type { LogOptions, SessionOptions } from '../../kube/podStreams';
 import { getQueryValues, parseBoolParam } from '../../kube/requestUrl';
-import { toRunMicros } from '../../kube/time';
+import { findTimeError, toRunMicros } from '../../kube/time';
 import type { Pod, Status, StatusCause } from '../../kube/types';
 import { forbiddenField } from '../kinds/fieldErrors';
 import type { InFlightRequest } from '../types';
@@ -22,7 +22,7 @@ export function parseLogOptions(
   const sinceTime = query.sinceTime ? toRunMicros(state.epoch, query.sinceTime) : null;
   const decodingError =
     getIntegerError(query.sinceSeconds) ||
-    (Number.isNaN(sinceTime) ? formatTimeError(query.sinceTime ?? '') : '') ||
+    (query.sinceTime && findTimeError(query.sinceTime)) ||
     getIntegerError(query.tailLines) ||
     getIntegerError(query.limitBytes);
   if (decodingError !== '') return badRequestStatus(decodingError);
@@ -60,19 +60,6 @@ export function parseLogOptions(
     tailLines,
     limitBytes,
   };
-}
-
-const TIME_LAYOUT = '2006 - 01 - 02 T 15 : 04 : 05 Z07:00'.split(' ');
-
-/** Go's error names the first part of the layout that does not fit. */
-export function formatTimeError(text: string): string {
-  let rest = text;
-  const part = TIME_LAYOUT.find((item) => {
-    const fits = new RegExp(`^${item.replace(/\d/g, '\\d')}`).test(rest);
-    if (fits) rest = rest.slice(item.length);
-    return !fits;
-  });
-  return `parsing time ${JSON.stringify(text)} as "${TIME_LAYOUT.join('')}": cannot parse ${JSON.stringify(rest)} as "${part}"`;
 }
 
 export function parseSessionOptions(

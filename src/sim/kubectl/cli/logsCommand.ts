@@ -1,9 +1,8 @@
 /** `kubectl logs` (kubectl pkg/cmd/logs; pkg/polymorphichelpers/logsforobject.go). */
 
-import { formatTimeError } from '../../apiserver/server/podStreamOptions';
 import { buildApiPath } from '../../kube/api';
 import { findContainer } from '../../kube/pods';
-import { parseTime } from '../../kube/time';
+import { findTimeError } from '../../kube/time';
 import type { Pod } from '../../kube/types';
 import { createRequestError } from '../errors';
 import { listPods, PODS, resolvePods, selectDefaultContainer } from './podLookup';
@@ -80,7 +79,8 @@ function buildLogQuery(shell: Shell): string[] {
   const since = Math.round(getDurationFlag(shell, 'since') / 1_000_000);
   const limitBytes = getNumberFlag(shell, 'limit-bytes');
   const tail = getNumberFlag(shell, 'tail', shell.getString('selector') ? SELECTOR_TAIL_LINES : -1);
-  if (sinceTime !== '' && Number.isNaN(parseTime(sinceTime))) fatal(formatTimeError(sinceTime));
+  const timeError = sinceTime && findTimeError(sinceTime);
+  if (timeError) fatal(timeError);
   if (sinceTime !== '' && since !== 0)
     fatal('at most one of `sinceTime` or `since` may be specified');
   if (limitBytes < 0) fatal('--limit-bytes must be greater than 0');
