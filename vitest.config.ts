@@ -49,6 +49,9 @@ const SLOW_TEST_FILES = [
   'tests/unit/scenario/lessonTasks.test.ts',
   'tests/unit/scenario/personalLab.test.ts',
   'tests/unit/sim/apiserver/badManifests.test.ts',
+  'tests/unit/sim/consistency/assertions/pacelcLetters.test.ts',
+  'tests/unit/sim/consistency/checker/agreement.test.ts',
+  'tests/unit/sim/controller-manager/convergence.test.ts',
 ];
 
 /** Slow files that `npm test` (ORRERY_QUICK=1) leaves to CI, to stay short. */
