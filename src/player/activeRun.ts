@@ -305,7 +305,7 @@ export class BreakpointScanner {
    */
   scan(history: History): boolean {
     if (this.specs.length === 0) return true;
-    const { violations } = history.lastWorld.witness as {
+    const { violations } = history.lastWorld.invariantState as {
       readonly violations: readonly { readonly events: readonly number[] }[];
     };
     const violatingEvents = new Set(violations.map(({ events }) => events.at(-1)));

@@ -195,9 +195,9 @@ export function findExceededLimit(
   until: number,
   limits: RunLimits,
 ): ExceededLimit | null {
-  const { step, at, crowd } = world;
+  const { step, at, eventsAtInstant } = world;
   if (step >= limits.eventsPerRun) return { name: 'eventsPerRun', value: limits.eventsPerRun };
-  if (crowd >= limits.eventsPerInstant)
+  if (eventsAtInstant >= limits.eventsPerInstant)
     return { name: 'eventsPerInstant', value: limits.eventsPerInstant };
   if (exceedsMemoryLimit(world, size, limits))
     return { name: 'bytesPerRun', value: limits.bytesPerRun };

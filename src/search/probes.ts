@@ -199,7 +199,7 @@ function describeViolation(
 }
 
 export const safetyViolation: Probe<readonly Ballot[]> = (before, event, world) => {
-  const checker = world.witness as RaftInvariantState;
+  const checker = world.invariantState as RaftInvariantState;
   const [broken] = checker.violations;
   if (before.score === 1 || (broken === undefined && !affectsRaft(event))) return before;
   const memory = [...(before.memory ?? []), ...getBallots(event)];

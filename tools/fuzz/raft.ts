@@ -30,7 +30,7 @@ export async function playWorld(
     await loadComponents(scenario.cluster),
   );
   let events = 0;
-  let checker = world.witness as RaftInvariantState;
+  let checker = world.invariantState as RaftInvariantState;
   let brokenAt: number | null = null;
   let failure: string | null = null;
   try {
@@ -40,7 +40,7 @@ export async function playWorld(
       { at: scenario.until, when: () => brokenAt !== null },
       (event, after) => {
         events += 1;
-        checker = after.witness as RaftInvariantState;
+        checker = after.invariantState as RaftInvariantState;
         if (checker.violations.length > 0 && brokenAt === null) brokenAt = event.at;
       },
     );

@@ -135,8 +135,8 @@ export function createInitialWorld(
     posted: starters.length,
     network: createNetworkState(cluster.network, seed, (id) => getEntityHost(modules, id)),
     script: createScriptState(system.script),
-    witness: createInvariantState(),
-    crowd: 0,
+    invariantState: createInvariantState(),
+    eventsAtInstant: 0,
   };
 }
 

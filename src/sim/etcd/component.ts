@@ -30,7 +30,10 @@ export const etcd: ComponentModule = {
     const cluster = findMostAdvancedMember(members);
     for (const state of members)
       yield [toMemberId(state.config.name), viewMember(state, getEvent, cluster ?? state)];
-    yield ['lamp', viewInvariantStatus(world.witness as RaftInvariantState, members, getEvent)];
+    yield [
+      'lamp',
+      viewInvariantStatus(world.invariantState as RaftInvariantState, members, getEvent),
+    ];
   },
   outcome: ({ world, at }) => getEtcdOutcome(world, at),
 };
@@ -78,7 +81,7 @@ function getEtcdOutcome(world: ClusterWorld, at: number): EtcdOutcome {
   const leaders = Object.entries(members)
     .filter(([, { role, status }]) => role === 'leader' && status !== 'stopped')
     .sort(([, a], [, b]) => b.term - a.term);
-  const { violations } = world.witness as RaftInvariantState;
+  const { violations } = world.invariantState as RaftInvariantState;
   const voters = getVoterNames(listMembers(world)).length;
   return {
     etcd: {

@@ -104,8 +104,8 @@ function createDraft<N>(
     posted: before.posted,
     network: before.network,
     script,
-    witness: before.witness,
-    crowd: at === before.at ? before.crowd + 1 : 0,
+    invariantState: before.invariantState,
+    eventsAtInstant: at === before.at ? before.eventsAtInstant + 1 : 0,
   };
 }
 
@@ -115,7 +115,7 @@ function deliver<N>(
   draft: WorldDraft<N>,
   pending: PendingEvent,
 ): readonly [World<N>, SimEvent] {
-  const { at, crowd, step: count } = draft;
+  const { at, eventsAtInstant, step: count } = draft;
   const currentEvent: CurrentEvent = {
     id: count - 1,
     kind: pending.kind,
@@ -129,7 +129,7 @@ function deliver<N>(
   try {
     assert(at >= before.at, 'virtual time never goes back');
     const { eventsPerInstant, eventsPerRun } = system.bounds;
-    if (crowd > eventsPerInstant)
+    if (eventsAtInstant > eventsPerInstant)
       failInvariant(`at most ${eventsPerInstant} events happen at one instant`);
     if (count > eventsPerRun) failInvariant(`a run has at most ${eventsPerRun} events`);
     const event = dispatchEvent(system, draft, currentEvent, pending);
@@ -181,7 +181,7 @@ function runEntity<N>(
   if (isChanged || applied.timers !== slot.timers)
     draft.entities = draft.entities.withAt(position, { state, timers: applied.timers });
   if (isChanged)
-    draft.witness = system.checkInvariants(draft.witness, {
+    draft.invariantState = system.checkInvariants(draft.invariantState, {
       id: event.to,
       before: slot.state,
       after: state,

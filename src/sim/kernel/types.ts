@@ -207,12 +207,12 @@ export interface World<N = unknown> {
   readonly network: N;
   readonly script: ScriptState;
   /** The invariant checker's state (see `System.checkInvariants`). */
-  readonly witness: unknown;
+  readonly invariantState: unknown;
   /**
    * Number of consecutive events that did not advance the clock, limited by `eventsPerInstant` to
    * catch endless loops.
    */
-  readonly crowd: number;
+  readonly eventsAtInstant: number;
 }
 
 /** The rules of a run, which stay constant while it lasts. */
@@ -230,7 +230,7 @@ export interface System<N = unknown> {
   readonly resolveAddress: (world: World<N>, to: EntityId) => EntityId;
   readonly script: Script<N>;
   /** Updates the invariant checker's state after every change to an entity. */
-  readonly checkInvariants: (witness: unknown, change: EntityChange) => unknown;
+  readonly checkInvariants: (invariantState: unknown, change: EntityChange) => unknown;
   readonly bounds: RunLimits;
 }
 export interface EntityChange {

@@ -58,7 +58,7 @@ export function buildMatrixView(
   const fragmentNodes = review.wording.flatMap((part) =>
     typeof part !== 'string' && part.of === 'filter' ? [new Set(part.nodes)] : [],
   );
-  const rows = rankNodes({ ...review, nodes }).map(({ labels, ...node }): MatrixRow => {
+  const rows = sortReviewedNodes({ ...review, nodes }).map(({ labels, ...node }): MatrixRow => {
     const previous = previousNodes.get(node.name);
     const changed = previous
       ? plugins.filter((item) => refuses(previous, item) !== refuses(node, item))
@@ -109,7 +109,7 @@ export function getMaxNameLength(nodes: readonly { readonly name: string }[]): n
   return nodes.reduce((max, { name }) => Math.max(max, name.length), 0);
 }
 
-export function rankNodes({
+export function sortReviewedNodes({
   nodes,
   node,
   filters,

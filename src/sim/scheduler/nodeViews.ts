@@ -18,7 +18,7 @@ import {
   type PackedList,
   type PackedNames,
   packList,
-  rankNodes,
+  sortReviewedNodes,
   ZONE_LABEL,
 } from './matrixView';
 import { applyProfileChanges } from './profileConfig';
@@ -331,7 +331,7 @@ export function buildProfilesView(
       pod,
       snapshot,
     );
-    const nodes = rankNodes(review);
+    const nodes = sortReviewedNodes(review);
     return {
       name,
       tied: review.tied,

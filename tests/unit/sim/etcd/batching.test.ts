@@ -77,7 +77,7 @@ test.each([1, 2, 3, 4])(
     const restarts = ['e1', 'e2', 'e3'].map((target) => ({ at: '7s', do: 'restart', target }));
     const crash = { at: `${3040 + 7 * seed}ms`, do: 'crash', target: 'leader', signal: 'KILL' };
     const { world, revisions } = await runWrites(true, [crash, ...restarts], seed);
-    expect(world.witness).toMatchObject({ violations: [] });
+    expect(world.invariantState).toMatchObject({ violations: [] });
     expect(new Set(revisions).size).toBe(1);
   },
 );

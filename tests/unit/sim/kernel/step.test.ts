@@ -31,7 +31,7 @@ function createSystem(
     routeAction: (_world, body) => [{ to: body.type === 'cut' ? 'network' : 'a', body }],
     resolveAddress: (_world, to) => to,
     script: { timed: [], conditional: [] },
-    checkInvariants: (witness) => witness,
+    checkInvariants: (invariantState) => invariantState,
     bounds: { eventsPerInstant: 100, eventsPerRun: 1_000 },
     ...changes,
   };
@@ -60,8 +60,8 @@ function createWorld(
     posted: start.length,
     network: { cut: false },
     script: createScriptState(system.script),
-    witness: null,
-    crowd: 0,
+    invariantState: null,
+    eventsAtInstant: 0,
   };
 }
 
