@@ -99,9 +99,7 @@ async function serve(options: ReturnType<typeof readOptions>, io: Io): Promise<n
     'Containers run no real programs. kubectl prints a warning for other things that are not simulated.\n',
   );
   io.out('Press Ctrl+C to stop and save the session.\n');
-  // Ctrl+C arrives twice, from the terminal and from npm; the second must not interrupt saving. For
-  // the same reason `npm run serve` avoids the `tsx` command, which kills a child that does not
-  // respond at once.
+  // Ctrl+C arrives twice, from the terminal and from npm; the second must not interrupt saving.
   let stop = () => {};
   await new Promise<void>((onStop) => {
     stop = onStop;

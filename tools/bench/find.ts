@@ -22,6 +22,8 @@ const CORES =
  * core for JIT compilation and garbage collection.
  */
 export async function benchFind(budget: string): Promise<BenchResults> {
+  // The first call after a change bundles the sources, which is not part of the search.
+  spawnSync(process.execPath, ['bin/orrery.js', '--version'], { cwd: ROOT });
   // With nothing to find, every batch uses its full budget.
   const unsatisfiableArgs = ['broken-promise', '--budget', budget];
   const [singleProcess, twoShards] = [
@@ -49,16 +51,7 @@ export async function benchFind(budget: string): Promise<BenchResults> {
 
 /** Waits for all shards. `matches` holds their sorted match lines. */
 async function runInShards(args: readonly string[], shards: number) {
-  const command = [
-    '--import',
-    'tsx',
-    'src/cli/run.ts',
-    'find',
-    ...args,
-    '--workers',
-    '1',
-    '--json',
-  ];
+  const command = ['bin/orrery.js', 'find', ...args, '--workers', '1', '--json'];
   const startedAt = performance.now();
   const outputs = await Promise.all(
     Array.from({ length: shards }, (_, shard) => {

@@ -5,6 +5,7 @@ import { resolve } from 'node:path';
 import { type BenchResults, roundTo } from './measure';
 
 const DEFAULT_FILE = 'tests/unit/cli/limits/rollout-100-nodes.yaml';
+const COMMAND = 'bin/orrery.js';
 const USAGE_FD = 3;
 
 /** Makes the process report its own use of resources when it exits. */
@@ -14,12 +15,14 @@ import { isMainThread } from 'node:worker_threads';
 if (isMainThread)
   process.on('exit', () => writeSync(${USAGE_FD}, JSON.stringify(process.resourceUsage())));`;
 
-/** Runs a scenario file with the sources in `root`. Exit code 0 means that the run finished. */
+/** Runs a scenario file with the command of the checkout in `root`. Exit code 0 means that the run finished. */
 export function benchSim(file = DEFAULT_FILE, root = '.'): BenchResults {
+  // The first call after a change compiles the sources, which is not part of the run.
+  spawnSync(process.execPath, [COMMAND, 'sim', 'first-election'], { cwd: root });
   const preload = `data:text/javascript,${encodeURIComponent(REPORT_USAGE)}`;
   const { status, output } = spawnSync(
     process.execPath,
-    ['--import', 'tsx', '--import', preload, 'src/cli/run.ts', 'sim', resolve(file)],
+    ['--import', preload, COMMAND, 'sim', resolve(file)],
     { cwd: root, stdio: ['ignore', 'ignore', 'ignore', 'pipe'], encoding: 'utf8' },
   );
   const report = output[USAGE_FD];

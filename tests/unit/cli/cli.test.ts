@@ -276,14 +276,16 @@ describe('npm run conformance', () => {
 
 test('as a process, a command reads standard input, prints its output and sets its exit code', () => {
   const start = (file: string, args: readonly string[], input = '') =>
-    spawnSync('node_modules/.bin/tsx', [file, ...args], { encoding: 'utf8', input });
+    spawnSync(file, args, { encoding: 'utf8', input });
   const document = readFileSync('public/scenarios/first-election.yaml', 'utf8');
-  expect(start('src/cli/run.ts', ['sim', '-'], document)).toMatchObject({
+  expect(start('bin/orrery.js', ['sim', '-'], document)).toMatchObject({
     status: 0,
     stdout: expect.stringContaining('first-election · seed'),
     stderr: '',
   });
-  expect(start('tests/conformance/run.ts', ['no-such-folder'])).toMatchObject({
+  expect(
+    start('node_modules/.bin/tsx', ['tests/conformance/run.ts', 'no-such-folder']),
+  ).toMatchObject({
     status: 2,
     stdout: '',
     stderr: expect.stringContaining('usage: npm run conformance'),

@@ -305,7 +305,7 @@ test('the Job manifest passes strict validation and creates a pod for each of fo
 });
 
 describe.runIf(FULL)('in real processes and threads', () => {
-  const NODE = ['node', ...V8_FLAGS, '--import', 'tsx', 'src/cli/run.ts', 'find'];
+  const NODE = ['node', ...V8_FLAGS, 'bin/orrery.js', 'find'];
   /** `signal` is sent as soon as the process has printed something. */
   function spawnCommand([program = '', ...args]: readonly string[], signal?: NodeJS.Signals) {
     const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
