@@ -407,11 +407,10 @@ function findNearestNodeReason(
   // Among equally close nodes, prefer the most frequent reason from nodes of the right kind, or
   // else the reason from the latest filter.
   const getWeight = (text: string) => {
-    // `hurdle` is the filter stage that reports the reason.
-    const { hurdle, isFixedByEviction } = KNOWN_REASONS[recognizeReason(text).id];
+    const { stage, isFixedByEviction } = KNOWN_REASONS[recognizeReason(text).id];
     return isFixedByEviction
       ? FILTER_STAGES.length + reasonTexts.filter((reasonText) => reasonText === text).length
-      : FILTER_STAGES.indexOf(hurdle ?? 'pod');
+      : FILTER_STAGES.indexOf(stage ?? 'pod');
   };
   const [text] = [...new Set(reasonTexts)].sort((a, b) => getWeight(b) - getWeight(a));
   const rejectingNode = nearestNodes.find(({ refusals }) => refusals[0]?.reasons[0] === text);

@@ -18,7 +18,7 @@ export function formatMessageHeadline(
   const texts = pendingTexts[lang];
   const { format, nodes, isCut, tail } = message;
   const [main] = findMainCauses(message);
-  const isAboutPod = main !== undefined && KNOWN_REASONS[main.id].hurdle === 'pod';
+  const isAboutPod = main !== undefined && KNOWN_REASONS[main.id].stage === 'pod';
   const plain = isAboutPod
     ? texts.notScheduled(pod)
     : format === 'partial' && nodes === null
@@ -36,7 +36,7 @@ export function describeMainCauses(message: ParsedFailedMessage, lang: Lang): st
     const { id, count, reason } = fragment;
     const { title } = explainReason(fragment, lang);
     const text = id === 'unknown' ? `“${reason}”` : i === 0 ? title : lowerFirst(title);
-    const isCounted = count !== null && KNOWN_REASONS[id].hurdle !== 'pod' && message.nodes !== 1;
+    const isCounted = count !== null && KNOWN_REASONS[id].stage !== 'pod' && message.nodes !== 1;
     return isCounted ? `${text} (${texts.nodeShare(count, i === 0 ? message.nodes : null)})` : text;
   });
   return causes.join('; ') || texts.noReasonGiven;
@@ -50,7 +50,7 @@ const RANKS = ['none', 'expected', 'selection', 'volume', 'volumeNode', 'capacit
 type Rank = (typeof RANKS)[number];
 
 const isOutOfService = ({ id }: ParsedFragment) =>
-  id === 'unwell' || KNOWN_REASONS[id].hurdle === 'open';
+  id === 'unwell' || KNOWN_REASONS[id].stage === 'open';
 const isVolumeElsewhere = ({ id }: ParsedFragment) =>
   id === 'volumeElsewhere' || id === 'volumeZone';
 
@@ -60,11 +60,11 @@ function rankReason(
   hasVolume: boolean,
 ): Rank {
   const { id, name, count } = fragment;
-  const { hurdle } = KNOWN_REASONS[id];
+  const { stage } = KNOWN_REASONS[id];
   if (id === 'cut' || (id === 'company' && format !== 'predicates')) return 'none';
   // Old schedulers report every failed check of a node, so only the counts tell them apart.
   if (format === 'predicates') return 'capacity';
-  if (hurdle === 'pod' || (nodes !== null && count === nodes)) return 'pod';
+  if (stage === 'pod' || (nodes !== null && count === nodes)) return 'pod';
   const isFargate = id === 'taint' && name === 'eks.amazonaws.com/compute-type';
   if (id === 'controlPlane' || id === 'named' || isFargate) return 'expected';
   // Every node outside the volume's zone reports this, whatever is wrong inside it.
@@ -72,7 +72,7 @@ function rankReason(
   // So does every node without the pod that it must be near, which may run on a full node.
   if (id === 'seeks') return 'volume';
   if (isOutOfService(fragment)) return hasVolume ? 'volumeNode' : 'selection';
-  return hurdle === 'name' || hurdle === 'taints' || hurdle === 'labels' ? 'selection' : 'capacity';
+  return stage === 'name' || stage === 'taints' || stage === 'labels' ? 'selection' : 'capacity';
 }
 
 /** Returns the one or two reasons that the headline names. */
@@ -82,7 +82,7 @@ export function findMainCauses(message: ParsedFailedMessage): ParsedFragment[] {
   const getRank = (fragment: ParsedFragment) =>
     RANKS.indexOf(rankReason(fragment, message, hasVolume));
   const getStage = ({ id }: ParsedFragment) =>
-    FILTER_STAGES.indexOf(KNOWN_REASONS[id].hurdle ?? 'other');
+    FILTER_STAGES.indexOf(KNOWN_REASONS[id].stage ?? 'other');
   const [main, ...others] = (fragments.length > 0 ? fragments : tail).toSorted(
     (a, b) =>
       getRank(b) - getRank(a) || (b.count ?? 0) - (a.count ?? 0) || getStage(b) - getStage(a),
@@ -107,8 +107,8 @@ export function explainPreemptionFragment(
   lang: Lang,
 ): { readonly title: string; readonly advice: string } {
   const meaning = explainReason(fragment, lang);
-  const { hurdle } = KNOWN_REASONS[fragment.id];
-  return hurdle === null || hurdle === 'other'
+  const { stage } = KNOWN_REASONS[fragment.id];
+  return stage === null || stage === 'other'
     ? meaning
     : { ...meaning, advice: pendingTexts[lang].evenAfterPreemption };
 }
@@ -118,8 +118,8 @@ export function canEvictionHelp(
   { nodes, tail }: ParsedFailedMessage,
   id: ParsedFragment['id'],
 ): boolean | null {
-  const { hurdle, isFixedByEviction = false } = KNOWN_REASONS[id];
-  if (hurdle === 'other' || id === 'company') return null;
+  const { stage, isFixedByEviction = false } = KNOWN_REASONS[id];
+  if (stage === 'other' || id === 'company') return null;
   return (
     isFixedByEviction &&
     !tail.some((fragment) => fragment.id === 'hopeless' && fragment.count === nodes)
@@ -136,7 +136,7 @@ export function describeEvictionOptions(message: ParsedFailedMessage, lang: Lang
     (sum, { id, count }) => sum + (KNOWN_REASONS[id].isFixedByEviction ? 0 : (count ?? 0)),
     silent,
   );
-  const tooSmall = fragments.some(({ id }) => KNOWN_REASONS[id].hurdle === 'room')
+  const tooSmall = fragments.some(({ id }) => KNOWN_REASONS[id].stage === 'room')
     ? hopeless - hopelessByOtherReasons
     : 0;
   const sentences = [true, false].flatMap((canHelp) => {
@@ -157,9 +157,9 @@ export function getMessageNotes(message: ParsedFailedMessage, lang: Lang): strin
   if (format === 'volcano') return [texts.volcano];
   return [
     nodes !== null && counted > nodes && texts.overlappingReasons(counted, nodes),
-    fragments.some(({ id }) => KNOWN_REASONS[id].hurdle !== 'pod') && texts.firstFilterOnly,
+    fragments.some(({ id }) => KNOWN_REASONS[id].stage !== 'pod') && texts.firstFilterOnly,
     fragments.some(({ id }) => id === 'seeks') &&
-      fragments.some(({ id }) => KNOWN_REASONS[id].hurdle !== 'company') &&
+      fragments.some(({ id }) => KNOWN_REASONS[id].stage !== 'company') &&
       texts.affinityElsewhere,
     silent > 0 && (isCut ? texts.truncatedReasons(silent) : texts.nodesWithoutReason(silent)),
     order !== 'present' && texts[order],

@@ -208,7 +208,7 @@ export function diagnoseWithoutRemedies(dump: Dump, pod: Pod, search: Scheduling
     (state === 'unschedulable' &&
       gaps.includes('volumes') &&
       getRecordedReasons(pod).some(({ id }) =>
-        STAGES_HIDDEN_BY_GAP.volumes?.some((item) => item === KNOWN_REASONS[id].hurdle),
+        STAGES_HIDDEN_BY_GAP.volumes?.some((item) => item === KNOWN_REASONS[id].stage),
       ));
   return {
     key: getObjectKey(pod),
@@ -387,7 +387,7 @@ function compareMessages(recorded: string, computed: string): 'no' | 'inWords' |
     const line = parseFailedMessage(message);
     const counts = new Map<string, number>();
     for (const { id, name, count } of line?.fragments ?? []) {
-      const key = KNOWN_REASONS[id].hurdle === 'taints' ? 'taints' : `${id} ${name}`;
+      const key = KNOWN_REASONS[id].stage === 'taints' ? 'taints' : `${id} ${name}`;
       if (id !== 'company') counts.set(key, (counts.get(key) ?? 0) + (count ?? line?.nodes ?? 0));
     }
     return line === null ? message : JSON.stringify([line.nodes, [...counts].sort()]);

@@ -151,7 +151,7 @@ export function findUncheckedReason(dump: Dump, pod: Pod, gaps: readonly DumpGap
     if (id === 'enforced') return findProfile(dump, pod) === undefined;
     if (id === 'attach' && !dump.kinds.has('CSINode')) return true;
     return gaps.some((gap) =>
-      STAGES_HIDDEN_BY_GAP[gap]?.some((stage) => stage === KNOWN_REASONS[id].hurdle),
+      STAGES_HIDDEN_BY_GAP[gap]?.some((stage) => stage === KNOWN_REASONS[id].stage),
     );
   });
 }

@@ -32,7 +32,7 @@ export interface ParsedFailedMessage {
   readonly counted: number;
   /** Minimum number of nodes that no fragment accounts for. */
   readonly silent: number;
-  /** Nodes remaining after each filter stage (`hurdle`) that rejected some. */
+  /** Nodes remaining after each filter stage that rejected some. `hurdle` is its key in `--json`. */
   readonly funnel: readonly (CountRange & { readonly hurdle: FilterStage })[];
   /**
    * Order of the filters. `unsure`: the wording fits releases with either order, and the present
@@ -213,7 +213,7 @@ function findHeadlessStart(text: string): number | undefined {
   for (const { index, 0: count } of text.slice(from).matchAll(/\b(?:\d+ )?(?=[A-Za-z])/g)) {
     const match = matchKnownReason(text.slice(from + index + count.length));
     if (match === undefined) continue;
-    if (KNOWN_REASONS[match.id].hurdle !== null || match.id === 'gangRejected') return from + index;
+    if (KNOWN_REASONS[match.id].stage !== null || match.id === 'gangRejected') return from + index;
   }
   return undefined;
 }
@@ -254,7 +254,7 @@ function parsePreemptionTail(cursor: Cursor): ParsedFragment[] {
   const parseAside = () => {
     consume(cursor, ',?');
     const known = matchKnownReason(cursor.rest);
-    if (known === undefined || KNOWN_REASONS[known.id].hurdle !== null) return;
+    if (known === undefined || KNOWN_REASONS[known.id].stage !== null) return;
     const { length, ...reason } = known;
     fragments.push({ count: null, ...reason });
     cursor.rest = cursor.rest.slice(length);
@@ -338,9 +338,9 @@ function computeFunnel(
   isCut: boolean,
 ): Pick<ParsedFailedMessage, 'funnel' | 'silent'> {
   if (nodes === null) return { funnel: [], silent: 0 };
-  const refused = order.flatMap((hurdle) => {
+  const refused = order.flatMap((stage) => {
     const stageFragments = fragments.filter(
-      ({ id }) => id !== 'cut' && KNOWN_REASONS[id].hurdle === hurdle,
+      ({ id }) => id !== 'cut' && KNOWN_REASONS[id].stage === stage,
     );
     const summaryFragment = stageFragments.find(({ id }) => id === 'company');
     const counts = (summaryFragment === undefined ? stageFragments : [summaryFragment]).map(
@@ -350,9 +350,9 @@ function computeFunnel(
     return stageFragments.length === 0
       ? []
       : {
-          hurdle,
+          stage,
           most: max,
-          least: MULTI_REASON_STAGES.includes(hurdle)
+          least: MULTI_REASON_STAGES.includes(stage)
             ? counts.reduce((a, b) => Math.max(a, b))
             : max,
         };
@@ -363,8 +363,8 @@ function computeFunnel(
   // A scheduler that stops at a node's first rejection cannot have written these counts.
   if (total('least', 0) > nodes) return { funnel: [], silent };
   const slack = isCut || silent > 0 ? nodes : 0;
-  const funnel = refused.map(({ hurdle }, i) => ({
-    hurdle,
+  const funnel = refused.map(({ stage }, i) => ({
+    hurdle: stage,
     least: Math.max(total('least', i + 1), nodes - total('most', 0, i + 1) - slack),
     most: Math.min(total('most', i + 1) + slack, nodes - total('least', 0, i + 1)),
   }));

@@ -28,7 +28,7 @@ export function MessageView({ line }: { readonly line: ParsedFailedMessage }) {
   ) => {
     const { title, advice } =
       list === tail ? explainPreemptionFragment(fragment, lang) : explainReason(fragment, lang);
-    const { hurdle } = KNOWN_REASONS[fragment.id];
+    const { stage } = KNOWN_REASONS[fragment.id];
     const nodeCount = list === tail ? 0 : (fragment.count ?? 0);
     return (
       <li key={`${index} ${fragment.reason}`} data-reason={fragment.id} data-tail={list === tail}>
@@ -42,8 +42,8 @@ export function MessageView({ line }: { readonly line: ParsedFailedMessage }) {
             <button
               type="button"
               className="wp-marks"
-              aria-pressed={hurdle === highlighted}
-              onClick={() => toggle(hurdle)}
+              aria-pressed={stage === highlighted}
+              onClick={() => toggle(stage)}
             >
               <span className="sr-only">{title}</span>
               {[...Array(Math.min(nodeCount, MAX_NODE_MARKS)).keys()].map((box) => (

@@ -30,14 +30,14 @@ export interface GradeTable {
 
 export function formatGradesCsv({ assignment, labs, rows, site }: GradeTable): string {
   const goalCount = labs.flatMap(({ goals }) => goals).length;
-  const asked = assignment.question ? labs : [];
+  const labsWithQuestion = assignment.question ? labs : [];
   const head = [
     ...['student', 'status', 'labs passed', 'labs', 'goals met', 'goals'],
     ...['reason', 'source', 'submitted with'],
     ...labs.flatMap(({ id }) => LAB_COLUMNS.map((column) => `${id} ${column}`)),
     ...['sender id', 'sender name', 'points'],
     ...labs.map(({ id }) => `${id} points`),
-    ...asked.map(({ id }) => `${id} answer`),
+    ...labsWithQuestion.map(({ id }) => `${id} answer`),
   ];
   const body = rows.map((row) => [
     row.student,
@@ -56,7 +56,7 @@ export function formatGradesCsv({ assignment, labs, rows, site }: GradeTable): s
     row.sender?.name ?? '',
     String(sumPoints(row) ?? ''),
     ...labs.map((_, i) => String(listPoints(row)[i] ?? '')),
-    ...asked.map((_, i) => row.labs[i]?.answer ?? ''),
+    ...labsWithQuestion.map((_, i) => row.labs[i]?.answer ?? ''),
   ]);
   return toCsv([head, ...body]);
 }

@@ -20,7 +20,7 @@ export interface MatrixView extends Omit<SchedulingReview, 'nodes' | 'wording'> 
   /** Indexes into `names`, in the scheduler's node order. */
   readonly order: Uint32Array;
   /** Number of nodes that the scheduler evaluated. */
-  readonly asked: number;
+  readonly evaluated: number;
   /** Number of evaluated nodes that are feasible. */
   readonly feasible: number;
   /** See `findUniformScorePlugins`. */
@@ -79,7 +79,7 @@ export function buildMatrixView(
     names: [...rowIndexes.keys()].join('\n'),
     rows: packList(rows),
     order: Uint32Array.from(nodes, ({ name }) => rowIndexes.get(name) ?? 0),
-    asked: countRows(({ wasAsked }) => wasAsked),
+    evaluated: countRows(({ wasAsked }) => wasAsked),
     feasible: countRows(({ wasAsked, refusals }) => wasAsked && refusals.length === 0),
     uniformPlugins: findUniformScorePlugins(nodes),
     hasZones: rows.some(({ zone }) => zone !== ''),

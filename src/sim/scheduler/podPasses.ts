@@ -97,9 +97,9 @@ class PassRecorder {
     const stay = pass.choices.slice(pass.choices.findLastIndex((item) => item.taken !== null) + 1);
     if (taken === null && stay.some(({ guards }) => guards[0]?.transition === alternatives[0]?.id))
       return;
-    const asked =
+    const evaluated =
       taken === null ? alternatives : alternatives.slice(0, alternatives.indexOf(taken) + 1);
-    const guards = asked.flatMap(({ id, guard }) => {
+    const guards = evaluated.flatMap(({ id, guard }) => {
       if (guard === null) return [];
       // Each guard belongs to one machine, whose facts these are.
       const values: GuardValues = GUARD_VALUES[guard as keyof typeof GUARD_VALUES](facts as never);

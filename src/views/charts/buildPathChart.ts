@@ -55,11 +55,11 @@ export function buildPathChart(
       .map(({ id: exit, target, guard }): PathExit => {
         const isTaken = own.some(({ transition }) => transition === exit);
         if (guard === null) return { id: exit, target, isTaken, guard };
-        const asked = answers.findLast(({ transition }) => transition === exit);
+        const result = answers.findLast(({ transition }) => transition === exit);
         const question = `${words.question(guard)}?`;
-        const reason = asked && show.has('values') ? words.answer(asked) : '';
+        const reason = result && show.has('values') ? words.answer(result) : '';
         const conclusion =
-          texts.answers[asked === undefined ? 'none' : asked.answer ? 'yes' : 'no'];
+          texts.answers[result === undefined ? 'none' : result.answer ? 'yes' : 'no'];
         const label = joinSentences(
           question,
           conclusion,
@@ -70,7 +70,7 @@ export function buildPathChart(
           id: exit,
           target,
           isTaken,
-          guard: { question, label, answer: asked?.answer ?? null, reason },
+          guard: { question, label, answer: result?.answer ?? null, reason },
         };
       });
     // Only the states that a guard chose, and the one where the pass rests, say what they do.
@@ -123,7 +123,7 @@ function getMachineWords({ chart, shape }: ChartPathView, lang: Lang) {
           ? { label: texts.withoutMachine, description: texts.withoutMachineNote }
           : describeState(machine, state, lang),
       question: (guard: string) => getGuardLabel(machine, guard, lang),
-      answer: (asked: EvaluatedGuard) => joinSentences(describeGuard(machine, asked, lang)),
+      answer: (result: EvaluatedGuard) => joinSentences(describeGuard(machine, result, lang)),
     };
   const index = lang === 'en' ? 0 : 1;
   const guards: Readonly<Record<string, GuardText<never>>> = SCHEDULER_GUARD_TEXTS;

@@ -77,7 +77,7 @@ export function formatSubjectHeadline(subject: Subject, lang: Lang): Headline {
         : [texts.unscheduled(pod), toSentence(cause)];
       // A new node does not help a pod that lacks its claim, so the autoscaler's view is left out.
       const [main] = cause?.reasons ? findMainCauses(cause.reasons) : [];
-      const isAboutPod = main && main.id !== 'noNodes' && KNOWN_REASONS[main.id].hurdle === 'pod';
+      const isAboutPod = main && main.id !== 'noNodes' && KNOWN_REASONS[main.id].stage === 'pod';
       return [
         kind === 'pod' ? plain : texts.stuck(getSubjectName(subject, lang)),
         [point, ...(isAboutPod ? [] : listScaling(subject).map(toSentence))].join(' ').trim(),
@@ -172,7 +172,7 @@ export function explainRowReasons({ reasons }: Finding, lang: Lang): (ParsedFrag
     .map((fragment) => ({
       ...fragment,
       ...explainReason(fragment, lang),
-      ...(KNOWN_REASONS[fragment.id].hurdle !== 'other' && {
+      ...(KNOWN_REASONS[fragment.id].stage !== 'other' && {
         advice: pasteTexts[lang].groupRejects,
       }),
     }));

@@ -61,7 +61,7 @@ export interface TimelineNode {
    * At a replica: its log length when it last requested missing updates; -1 if no request is
    * outstanding. Volatile.
    */
-  readonly asked: number;
+  readonly lengthAtRequest: number;
   /** Time of the last message from the master. */
   readonly lastMasterMessageAt: Micros;
 }
@@ -128,7 +128,13 @@ const timelineNode: NodeProcess<TimelineNode> = {
     ];
   },
   react,
-  crash: (node) => ({ ...node, role: 'replica', relay: {}, confirmedLogLengths: {}, asked: -1 }),
+  crash: (node) => ({
+    ...node,
+    role: 'replica',
+    relay: {},
+    confirmedLogLengths: {},
+    lengthAtRequest: -1,
+  }),
 };
 
 /** Every record has a master that numbers its versions; all replicas apply them in that order. */
@@ -150,7 +156,7 @@ export const timelineProtocol: Protocol<'timeline', ProcessState<TimelineNode>> 
       acceptedRequestNumbers: {},
       relay: {},
       confirmedLogLengths: {},
-      asked: -1,
+      lengthAtRequest: -1,
       lastMasterMessageAt: 0,
     });
   },
@@ -335,10 +341,10 @@ function handlePublish(
   const missing = body.start > length;
   if (body.updates.length > 0 && !missing) return [appendUpdates(refreshed, body), notes];
   // Requests each gap only once: the reply contains everything, and the next check retries.
-  if (body.updates.length > 0 && refreshed.asked === length) return [refreshed, notes];
+  if (body.updates.length > 0 && refreshed.lengthAtRequest === length) return [refreshed, notes];
   const answer: TimelineBody = { type: 'Confirm', epoch: senderEpoch.epoch, length };
   return [
-    { ...refreshed, asked: missing ? length : -1 },
+    { ...refreshed, lengthAtRequest: missing ? length : -1 },
     [...notes, { kind: 'send', to: event.from, body: answer }],
   ];
 }
@@ -351,7 +357,7 @@ function appendUpdates(node: TimelineNode, { start, updates }: Publish): Timelin
     ...node,
     log: node.log.append(...newUpdates),
     records: newUpdates.reduce<Records>(applyUpdate, node.records),
-    asked: -1,
+    lengthAtRequest: -1,
   };
 }
 
@@ -369,7 +375,7 @@ function followMaster(node: TimelineNode, { reigns }: Publish): Reaction<Timelin
     reigns,
     log,
     records: dropped === 0 ? node.records : log.slice().reduce<Records>(applyUpdate, EMPTY_RECORDS),
-    asked: -1,
+    lengthAtRequest: -1,
   };
   if (dropped === 0) return [next, []];
   const data = { updates: dropped, lost: node.log.slice(sharedLength).map(formatUpdate) };

@@ -39,12 +39,12 @@ function listCommands(program: string, release: EtcdRelease) {
 
 function formatHelp(program: string, args: readonly string[], release: EtcdRelease): string {
   const all = listCommands(program, release);
-  const asked = all.filter(({ name }) => args.includes(name.split(' ')[0] ?? ''));
+  const named = all.filter(({ name }) => args.includes(name.split(' ')[0] ?? ''));
   const flags = [
-    ...asked.flatMap((command) => command.flags.map((flag) => `--${flag.replace('=', '')}`)),
+    ...named.flatMap((command) => command.flags.map((flag) => `--${flag.replace('=', '')}`)),
     ...(program === 'etcdctl' ? GLOBAL_FLAGS : ['--write-out']),
   ];
-  const usages = (asked.length > 0 ? asked : all).map(({ usage }) => usage);
+  const usages = (named.length > 0 ? named : all).map(({ usage }) => usage);
   return `Commands:\n  ${usages.join('\n  ')}\n\nFlags:\n  ${flags.join('\n  ')}\n`;
 }
 

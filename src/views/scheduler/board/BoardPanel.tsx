@@ -371,13 +371,17 @@ const MatrixTab = memo(function MatrixTab({
         <p className="board-outcome">
           {messageParts.length === 0 && (
             <b>
-              {labels.feasibleSummary(matrix.feasible, matrix.asked, isAttempt ? matrix.node : '')}
+              {labels.feasibleSummary(
+                matrix.feasible,
+                matrix.evaluated,
+                isAttempt ? matrix.node : '',
+              )}
             </b>
           )}
           {messageParts.length > 0 && isAttempt && <b className="board-failed">FailedScheduling</b>}{' '}
           {messageParts.length === 0 &&
-            matrix.asked < order.length &&
-            labels.notEvaluated(order.length - matrix.asked)}{' '}
+            matrix.evaluated < order.length &&
+            labels.notEvaluated(order.length - matrix.evaluated)}{' '}
           {matrix.tied.length > 1 && labels.tiedNodes(matrix.tied.length)}{' '}
           {changes !== null && labels.changesSince(changes)}
         </p>

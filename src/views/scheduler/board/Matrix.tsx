@@ -224,7 +224,9 @@ export const Matrix = memo(function Matrix({
     : filters.map(({ isSkipped }) => (isSkipped ? '1.5em' : 'minmax(1.5em, 2.25em)'));
   const pickedRow = getRowAt(activeRow);
   const isInLegend = (filterOutcome: FilterOutcome) =>
-    filterOutcome === 'unasked' ? matrix.asked < count : filterOutcome !== 'skipped' || hasSkipped;
+    filterOutcome === 'unasked'
+      ? matrix.evaluated < count
+      : filterOutcome !== 'skipped' || hasSkipped;
   return (
     <div className="verdicts" data-narrow={isNarrow} data-failed={matrix.feasible === 0}>
       {ruler}
@@ -471,12 +473,12 @@ export function describeCell({ matrix, row, lang }: RowProps, filterIndex: numbe
 }
 
 function describeWhyNotEvaluated(
-  { refused, narrowedBy, pod, node, asked, feasible }: MatrixView,
+  { refused, narrowedBy, pod, node, evaluated, feasible }: MatrixView,
   lang: Lang,
 ): string {
   const labels = matrixTexts[lang];
   if (refused !== null) return labels.podRefused(refused.plugin);
-  if (asked === 1 && node !== '' && node === pod.status?.nominatedNodeName)
+  if (evaluated === 1 && node !== '' && node === pod.status?.nominatedNodeName)
     return labels.wentToNominated;
   return narrowedBy.length > 0
     ? labels.excludedByPreFilter(narrowedBy.join(', '))

@@ -46,8 +46,8 @@ export const boardTexts = {
     failedOnNode: 'The pod was scheduled, but failed on its node:',
     alreadyBound: (node: string) => `No scheduler of this run chose ${node} for it.`,
     untried: 'The scheduler has not tried this pod. An attempt now would give these results.',
-    feasibleSummary: (feasible: number, asked: number, node: string) =>
-      `${feasible} of ${formatNodeCount(asked)} feasible${node && `: it goes to ${node}`}.`,
+    feasibleSummary: (feasible: number, evaluated: number, node: string) =>
+      `${feasible} of ${formatNodeCount(evaluated)} feasible${node && `: it goes to ${node}`}.`,
     notEvaluated: (count: number) => `${count} more not evaluated.`,
     changesSince: ({ came, went, turned }: Changes) =>
       `Since the previous attempt: ${joinNonEmpty(came && `${formatNodeCount(came)} added`, went && `${formatNodeCount(went)} removed`, turned && `verdicts changed on ${formatNodeCount(turned)}`) || 'no verdict has changed'}.`,
@@ -154,8 +154,8 @@ export const boardTexts = {
     failedOnNode: '노드는 받았지만 거기서 실패했어요:',
     alreadyBound: (node: string) => `노드(${node})를 고른 것은 이 실행의 스케줄러가 아니에요.`,
     untried: '시도한 적이 없어요. 지금 찾는다면 나올 결과예요.',
-    feasibleSummary: (feasible: number, asked: number, node: string) =>
-      `노드 ${asked}개 중 ${feasible}개가 가능해요.${node && ` ${node}에 배치해요.`}`,
+    feasibleSummary: (feasible: number, evaluated: number, node: string) =>
+      `노드 ${evaluated}개 중 ${feasible}개가 가능해요.${node && ` ${node}에 배치해요.`}`,
     notEvaluated: (count: number) => `나머지 ${count}개는 평가하지 않았어요.`,
     changesSince: ({ came, went, turned }: Changes) =>
       `이전 시도 이후: ${joinNonEmpty(came && `노드 ${came}개 추가`, went && `노드 ${went}개 삭제`, turned && `노드 ${turned}개의 판정이 바뀜`) || '바뀐 판정 없음'}.`,

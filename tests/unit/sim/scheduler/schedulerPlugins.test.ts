@@ -64,7 +64,7 @@ it('a non-default plugin is only in a profile that enables it', () => {
 });
 
 it('each filter has a reason that can be recognized in a pasted event', () => {
-  const known = Object.values(KNOWN_REASONS).map(({ hurdle }) => hurdle);
+  const known = Object.values(KNOWN_REASONS).map(({ stage }) => stage);
   expect(FILTER_STAGES.filter((one) => !known.includes(one))).toEqual([]);
 });
 

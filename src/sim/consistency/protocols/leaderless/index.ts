@@ -91,7 +91,7 @@ function getLeaderlessActors(
 }
 
 function getOperationActor(operation: CoordinatedOperation, isRunning: boolean): EntityStatechart {
-  const { request, value, kind, key, requiredResponses, asked, replicaResponses, repairs, due } =
+  const { request, value, kind, key, requiredResponses, targets, replicaResponses, repairs, due } =
     operation;
   return createLabActor({
     machine: operationChart.machine,
@@ -102,7 +102,7 @@ function getOperationActor(operation: CoordinatedOperation, isRunning: boolean):
       { name: 'kind', value: kind },
       { name: 'key', value: key },
       { name: 'need', value: requiredResponses },
-      { name: 'asked', value: asked.map(({ at }) => at).join(', ') },
+      { name: 'asked', value: targets.map(({ at }) => at).join(', ') },
       { name: 'heard', value: replicaResponses.map(({ from }) => from).join(', ') || null },
       { name: 'repairs', value: repairs.join(', ') || null },
       { name: 'due', value: due, unit: 'time' },

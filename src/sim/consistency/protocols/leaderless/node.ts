@@ -52,11 +52,11 @@ export const leaderlessNode = withLifecycle(nodeProcess);
 /** A starting node treats all peers as alive until they have been silent for long enough. */
 function start(node: LeaderlessNode, { at }: CurrentEvent): LeaderlessStep {
   const { name, nodes, spec } = node.setup;
-  const heard = Object.fromEntries(nodes.map((other) => [other, at]));
+  const lastMessageAt = Object.fromEntries(nodes.map((other) => [other, at]));
   const lives = node.incarnationNumber + 1;
   // Staggers the pings, so that the nodes do not all send them at the same instant.
   const firstPingDelay = Math.floor((getPingInterval(spec) * nodes.indexOf(name)) / nodes.length);
-  const started: LeaderlessNode = { ...node, lastMessageAt: heard, incarnationNumber: lives };
+  const started: LeaderlessNode = { ...node, lastMessageAt, incarnationNumber: lives };
   return Object.keys(node.hints).reduce(
     (step: LeaderlessStep, owner) => andThen(step, (next) => handleOwnerReachable(next, owner)),
     [

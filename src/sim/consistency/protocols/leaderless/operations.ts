@@ -54,7 +54,7 @@ function createOperation(
     request: { id, client },
     key: operation.key,
     requiredResponses: isRead ? r : w,
-    asked: targets,
+    targets,
     replicaResponses: [],
     versions: NO_VERSIONS,
     repairs: [],
@@ -123,7 +123,7 @@ function respondToClient(
     request,
     value,
     requiredResponses,
-    asked,
+    targets,
     replicaResponses,
     repairs,
   }: CoordinatedOperation,
@@ -142,7 +142,7 @@ function respondToClient(
   // Only an Unavailable error comes before anything is sent, so only it certainly had no effect.
   const certain = value === 'unavailable';
   const error = certain
-    ? formatUnavailableError(requirement, asked.length)
+    ? formatUnavailableError(requirement, targets.length)
     : formatTimeoutError(kind, requirement, replicaResponses.length - repairs.length);
   return withCauses(respondToRequest(request, { ok: false, error, certain }), causes);
 }
@@ -205,11 +205,11 @@ export function coordinateRead(
   const { key } = request.operation;
   const started = createOperation(node, event, request, planReplicas(node, key, event.at));
   if (started.value === 'unavailable') return [node, [respondToClient(node, started)]];
-  const { number, asked } = started;
+  const { number, targets } = started;
   const next = updateNode(node, { count: number });
-  const effects = sendToReplicas(node, asked, () => ({ type: 'GET', number, key }));
+  const effects = sendToReplicas(node, targets, () => ({ type: 'GET', number, key }));
   return andThen([next, effects], (current) =>
-    asked.some(({ at }) => at === current.setup.name)
+    targets.some(({ at }) => at === current.setup.name)
       ? handleReadResponse(
           current,
           event,
@@ -231,10 +231,10 @@ export function handleReadResponse(
   const isLate = operation.value === 'repairing';
   if (isLate || operation.replicaResponses.some((response) => response.from === from))
     return [node, []];
-  const heard = [...operation.replicaResponses, { from, versions, event: event.id }];
-  const after = { ...operation, replicaResponses: heard };
+  const responses = [...operation.replicaResponses, { from, versions, event: event.id }];
+  const after = { ...operation, replicaResponses: responses };
   if (operation.value === 'ok') return awaitLateResponses(node, after, event.at);
-  return heard.length < operation.requiredResponses
+  return responses.length < operation.requiredResponses
     ? saveOperation(node, after, event.at)
     : resolveRead(node, event, after);
 }
@@ -285,7 +285,7 @@ function awaitLateResponses(
   now: Micros,
 ): LeaderlessStep {
   if (node.setup.spec.readRepair !== 'async') return [removeOperation(node, operation), []];
-  if (operation.replicaResponses.length < operation.asked.length)
+  if (operation.replicaResponses.length < operation.targets.length)
     return saveOperation(node, operation, now);
   return repairInBackground(node, operation, now);
 }
@@ -326,19 +326,19 @@ function repairBeforeResponding(
 /** Sends the operation's versions to the named replicas. Number 0 requests no acknowledgment. */
 function sendRepairs(
   node: LeaderlessNode,
-  { number, key, versions, asked }: CoordinatedOperation,
+  { number, key, versions, targets }: CoordinatedOperation,
   names: readonly string[],
   now: Micros,
 ): LeaderlessStep {
-  const targets = asked.filter(({ at }) => names.includes(at));
-  const effects = sendToReplicas(node, targets, ({ owner }) => ({
+  const outdated = targets.filter(({ at }) => names.includes(at));
+  const effects = sendToReplicas(node, outdated, ({ owner }) => ({
     type: 'REPAIR',
     number,
     key,
     versions,
     owner,
   }));
-  const ownTarget = targets.find(({ at }) => at === node.setup.name);
+  const ownTarget = outdated.find(({ at }) => at === node.setup.name);
   if (ownTarget === undefined) return [node, effects];
   const body: LeaderlessBody = { type: 'ACK', number };
   const reply = number === 0 ? null : { to: ownTarget.at, body };
@@ -356,10 +356,10 @@ export function handleRepairAck(
   if (!operation.repairs.includes(from)) return [node, []];
   const repairs = operation.repairs.filter((name) => name !== from);
   const repairedResponse = { from, versions: operation.versions, event: event.id };
-  const heard = operation.replicaResponses.map((response) =>
+  const responses = operation.replicaResponses.map((response) =>
     response.from === from ? repairedResponse : response,
   );
-  const after = { ...operation, repairs, replicaResponses: heard };
+  const after = { ...operation, repairs, replicaResponses: responses };
   return repairs.length > 0
     ? saveOperation(node, after, event.at)
     : finishRead(node, event, transitionOperation(after, 'REPAIRED'));
@@ -401,9 +401,9 @@ export function coordinateWrite(
   if (started.value === 'unavailable') return [node, [respondToClient(node, started)]];
   const version = createVersion(node, event.at, operation, readContext);
   const versions = [version];
-  const { number, asked } = started;
+  const { number, targets } = started;
   let next = updateNode(node, { stamp: version.stamp, count: number });
-  const effects: Effect[] = sendToReplicas(node, asked, ({ owner }) => ({
+  const effects: Effect[] = sendToReplicas(node, targets, ({ owner }) => ({
     type: 'PUT',
     number,
     key,
@@ -417,7 +417,7 @@ export function coordinateWrite(
     effects.push(...hintEffects);
   }
   const pending = { ...started, versions };
-  const ownTarget = asked.find(({ at }) => at === setup.name);
+  const ownTarget = targets.find(({ at }) => at === setup.name);
   if (ownTarget === undefined)
     return andThen([next, effects], (current) => saveOperation(current, pending, event.at));
   const body: LeaderlessBody = { type: 'ACK', number };
@@ -466,14 +466,14 @@ export function handleWriteAck(
   from: string,
 ): LeaderlessStep {
   if (operation.replicaResponses.some((response) => response.from === from)) return [node, []];
-  const heard = [...operation.replicaResponses, { from, versions: NO_VERSIONS, event: event.id }];
-  const after = { ...operation, replicaResponses: heard };
-  const isEnough = operation.value === 'waitW' && heard.length >= operation.requiredResponses;
+  const acks = [...operation.replicaResponses, { from, versions: NO_VERSIONS, event: event.id }];
+  const after = { ...operation, replicaResponses: acks };
+  const isEnough = operation.value === 'waitW' && acks.length >= operation.requiredResponses;
   const updated = isEnough ? transitionOperation(after, 'ENOUGH_ACKS') : after;
   const responses = isEnough ? [respondToClient(node, updated)] : [];
   // Replicas that have not acknowledged get a hint when the operation times out.
   const stored: LeaderlessStep =
-    heard.length === updated.asked.length
+    acks.length === updated.targets.length
       ? [removeOperation(node, updated), []]
       : saveOperation(node, updated, event.at);
   return andThen([node, responses], () => stored);
@@ -488,7 +488,7 @@ export function handleWriteTimeout(
   const ended =
     operation.value === 'waitW' ? transitionOperation(operation, 'OUT_OF_TIME') : operation;
   const responses = ended === operation ? [] : [respondToClient(node, ended)];
-  const unacknowledged = ended.asked.filter(
+  const unacknowledged = ended.targets.filter(
     ({ at, owner }) =>
       owner !== node.setup.name &&
       canHint(node, owner, now) &&

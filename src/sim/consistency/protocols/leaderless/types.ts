@@ -61,7 +61,7 @@ export interface CoordinatedOperation {
   readonly key: string;
   readonly requiredResponses: number;
   /** The replicas that were contacted. */
-  readonly asked: readonly ReplicaTarget[];
+  readonly targets: readonly ReplicaTarget[];
   readonly replicaResponses: readonly ReplicaResponse[];
   /** The versions being written, or the target of a read repair. */
   readonly versions: readonly Version[];

@@ -59,13 +59,13 @@ import type {
  */
 export function startNode(node: TwoPhaseNode, { at }: CurrentEvent): Reaction<TwoPhaseNode> {
   const { spec, view } = node;
-  const heard = Object.fromEntries(view.members.map((name) => [name, at]));
+  const lastMessageAt = Object.fromEntries(view.members.map((name) => [name, at]));
   const inDoubtCount = Object.keys(node.locks).length + node.heuristicAborts.length;
   const [next, effects] = inDoubtCount === 0 ? [node, []] : scheduleInDoubtCheck(node);
   if (!spec.fencing || node.servingStatus === 'halted') return [next, effects];
   const body: TwoPhaseTimer = { type: 'ALIVE_DUE' };
   return [
-    { ...next, lastMessageAt: heard },
+    { ...next, lastMessageAt },
     [...effects, createTimer('alive', getHeartbeatInterval(spec), body)],
   ];
 }
@@ -320,12 +320,12 @@ function installView(
     return [before, []];
   const data = { number: view.number, members: view.members };
   const effects: Effect[] = [{ kind: 'note', reason: 'view', about: before.name, data }];
-  const heard = Object.fromEntries(view.members.map((member) => [member, at]));
+  const lastMessageAt = Object.fromEntries(view.members.map((member) => [member, at]));
   let node: TwoPhaseNode = {
     ...before,
     view,
     promisedViewNumber: view.number,
-    lastMessageAt: heard,
+    lastMessageAt,
   };
   for (const [row, { tx, coordinator }] of Object.entries(before.locks)) {
     if (view.members.includes(coordinator)) continue;
