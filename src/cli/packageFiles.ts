@@ -1,6 +1,6 @@
 /**
- * The package's own files. The bundle in `lib/node` is as deep as `src/cli`, so the same relative
- * paths work in both.
+ * The package's own files. The bundles in `lib` and `.cache` are as deep as `src/cli`, so the same
+ * relative paths work everywhere.
  */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';

@@ -5,13 +5,27 @@
 
 import { spawnSync } from 'node:child_process';
 import { createHash, randomUUID } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 
-const INPUTS = ['src', 'tools/build', 'package.json', 'node_modules/.package-lock.json'];
+const INPUTS = [
+  'src',
+  'tools/build',
+  'tools/engine12',
+  'package.json',
+  'tsconfig.json',
+  'node_modules/.package-lock.json',
+];
+const BUNDLED_FILE = /\.(?:ts|m?js|json)$/;
 const PREFIX = 'command-';
-/** A running `orrery serve` still loads files from the bundle with which it started. */
-const KEPT_BUNDLES = 8;
 
 /**
  * Returns the entry of a bundle that is as new as the sources, and builds it if there is none.
@@ -23,13 +37,13 @@ export function prepareCommand(root) {
   const cache = join(root, '.cache');
   const bundle = join(cache, PREFIX + hashInputs(root));
   const entry = join(bundle, 'cli.js');
-  if (!existsSync(entry)) {
-    try {
-      buildBundle(root, cache, bundle);
-      removeOldBundles(cache);
-    } catch {
-      // Another call may have finished the same bundle first.
-    }
+  try {
+    if (!existsSync(entry)) buildBundle(root, cache, bundle);
+    const claim = claimFolder(bundle);
+    process.once('exit', () => rmSync(claim, { force: true }));
+    removeUnusedBundles(cache);
+  } catch {
+    // A bundle that is already there works without being written to.
   }
   return existsSync(entry) ? entry : null;
 }
@@ -40,8 +54,9 @@ function hashInputs(root) {
   /** @param {string} path */
   const add = (path) => {
     const stats = statSync(join(root, path), { throwIfNoEntry: false });
-    if (!stats?.isDirectory()) hash.update(`${path} ${stats?.size} ${stats?.mtimeMs}\n`);
-    else for (const name of readdirSync(join(root, path))) add(join(path, name));
+    if (stats?.isDirectory())
+      for (const name of readdirSync(join(root, path))) add(join(path, name));
+    else if (BUNDLED_FILE.test(path)) hash.update(`${path} ${stats?.size} ${stats?.mtimeMs}\n`);
   };
   for (const path of INPUTS) add(path);
   return hash.digest('hex').slice(0, 16);
@@ -57,20 +72,47 @@ function buildBundle(root, cache, bundle) {
   const draft = join(cache, PREFIX + randomUUID());
   mkdirSync(draft, { recursive: true });
   try {
+    claimFolder(draft);
     const args = ['--import', 'tsx', 'tools/build/command.ts', draft];
-    const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'ignore' });
+    const { status, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
     if (status === 0) renameSync(draft, bundle);
+    else process.stderr.write(`${stderr}note: bundling failed, so the command runs its sources\n`);
+  } catch (error) {
+    // Another call may have finished the same bundle first.
+    if (!existsSync(bundle)) throw error;
   } finally {
     rmSync(draft, { recursive: true, force: true });
   }
 }
 
+/**
+ * Marks a folder as used by this process, because a running command loads files as it needs them.
+ * @param {string} folder
+ * @returns {string} The file that marks it.
+ */
+function claimFolder(folder) {
+  const file = join(folder, `${process.pid}.pid`);
+  writeFileSync(file, '');
+  return file;
+}
+
 /** @param {string} cache */
-function removeOldBundles(cache) {
-  const newestFirst = readdirSync(cache)
-    .filter((name) => name.startsWith(PREFIX))
-    .map((name) => join(cache, name))
-    .sort((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs);
-  for (const folder of newestFirst.slice(KEPT_BUNDLES))
-    rmSync(folder, { recursive: true, force: true });
+function removeUnusedBundles(cache) {
+  for (const name of readdirSync(cache).filter((it) => it.startsWith(PREFIX))) {
+    const folder = join(cache, name);
+    const files = readdirSync(folder);
+    const isUsed = files.some((it) => it.endsWith('.pid') && isRunning(Number.parseInt(it, 10)));
+    // An empty folder is a draft that is about to be claimed.
+    if (!isUsed && files.length > 0) rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** @param {number} pid */
+function isRunning(pid) {
+  try {
+    // Signal 0 only tests whether the process exists.
+    return process.kill(pid, 0);
+  } catch (error) {
+    return Object(error).code === 'EPERM';
+  }
 }

@@ -1,6 +1,7 @@
 /** Runs `bin/orrery.js` in a tiny checkout, whose build copies one source file. */
 
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import {
   cpSync,
   mkdirSync,
@@ -28,10 +29,9 @@ function write(path: string, text: string) {
   writeFileSync(join(root, path), text);
 }
 
-async function runCommand() {
-  const args = [join(root, 'bin/orrery.js')];
-  return (await promisify(execFile)(process.execPath, args, { cwd: tmpdir() })).stdout.trim();
-}
+const startCommand = () =>
+  promisify(execFile)(process.execPath, [join(root, 'bin/orrery.js')], { cwd: tmpdir() });
+const runCommand = async () => (await startCommand()).stdout.trim();
 
 const countBuilds = () => readFileSync(join(root, 'builds.txt'), 'utf8').length;
 const listCache = () => readdirSync(join(root, '.cache'));
@@ -50,11 +50,9 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true }));
 
 test('the bundle is reused until a source file is changed or added', async () => {
-  expect([await runCommand(), await runCommand(), countBuilds()]).toEqual([
-    'bundle 1',
-    'bundle 1',
-    1,
-  ]);
+  await runCommand();
+  write('src/page.css', '');
+  expect([await runCommand(), countBuilds()]).toEqual(['bundle 1', 1]);
   write('src/cli/run.ts', "console.log('source 2');");
   expect([await runCommand(), countBuilds()]).toEqual(['bundle 2', 2]);
   write('src/sim/new.ts', '');
@@ -69,8 +67,11 @@ test('simultaneous first calls leave one bundle', async () => {
 
 test('after a failed build the sources run, not the earlier bundle', async () => {
   await runCommand();
-  write('tools/build/command.ts', `${BUILD} process.exit(1);`);
-  expect(await runCommand()).toBe('source 1');
+  write('tools/build/command.ts', `${BUILD} throw new Error('no bundler');`);
+  expect(await startCommand()).toEqual({
+    stdout: 'source 1\n',
+    stderr: expect.stringMatching(/no bundler.*bundling failed/s),
+  });
   expect(listCache()).toHaveLength(1);
 });
 
@@ -79,10 +80,19 @@ test('the sources run if the cache cannot be written', async () => {
   expect(await runCommand()).toBe('source 1');
 });
 
-test('only the newest bundles stay, and nothing else in the cache is removed', async () => {
+test('an old bundle stays as long as a command runs from it', async () => {
   write('.cache/other/file', '');
-  for (let i = 0; i < 12; i += 1) write(`.cache/command-${i}/cli.js`, '');
-  expect(await runCommand()).toBe('bundle 1');
-  expect(listCache()).toContain('other');
-  expect(listCache()).toHaveLength(9);
+  write(
+    'src/cli/run.ts',
+    "import { text } from 'node:stream/consumers'; console.log('up'); await text(process.stdin);",
+  );
+  const running = startCommand();
+  await once(running.child.stdout ?? running.child, 'data');
+  write('src/cli/run.ts', "console.log('source 2');");
+  await runCommand();
+  expect(listCache()).toHaveLength(3);
+  running.child.kill('SIGKILL');
+  await running.catch(() => {});
+  await runCommand();
+  expect(listCache()).toEqual([expect.stringMatching(/^command-/), 'other']);
 });
