@@ -24,10 +24,9 @@ import { type Io, readTextInput } from './io';
 import { LABS_DIR, listBundledIds } from './packageFiles';
 import { checkWritable } from './paths';
 import { createProgress, formatRoughDuration } from './progress';
-import { DEFAULT_SITE_PORT } from './startOptions';
+import { LOCAL_SITE } from './startOptions';
 
 const NAME = 'orrery grade';
-const LOCAL_SITE = `http://localhost:${DEFAULT_SITE_PORT}/`;
 const MAX_PRINTED_ROWS = 20;
 const MAX_PRINTED_GOALS = 3;
 

@@ -17,10 +17,20 @@ import type { Io } from './io';
 import { reportLab, reportProofs } from './labReport';
 import { checkWritable, checkWritableFolder } from './paths';
 import { simulate } from './simulate';
+import { LOCAL_SITE } from './startOptions';
 
 const NAME = 'orrery sim';
 /** Outside a lab, the first line of `--command` is typed at this time. */
 const CLUSTER_READY_MICROS = 10_000_000;
+/** The options about one plain run, which not every report reads. */
+const RUN_OPTIONS = {
+  '--until': 'until',
+  '--events': 'maxEvents',
+  '--trace': 'trace',
+  '--lesson': 'lessonLang',
+  '--hash': 'hash',
+  '--histories': 'historiesDir',
+} as const;
 
 function createSimCommand() {
   return createCommand(NAME, {
@@ -89,7 +99,7 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
   const { lab } = loaded.input.scenario;
   if (lab === undefined && needsLab)
     throw new UsageError(
-      `--solution, --command and --prove need a lab, and ${loaded.input.scenario.id} has no "lab" section`,
+      `--solution, --command and --prove need a lab, and ${loaded.input.scenario.id} has no "lab" section${commands.length > 0 ? '; to type commands in any cluster, add --steps' : ''}`,
     );
   const input = withCommands(loaded.input, lab, options);
   for (const warning of findScenarioWarnings(input.scenario)) io.err(`${formatFinding(warning)}\n`);
@@ -100,6 +110,7 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
     return 0;
   }
   if (prove) {
+    noteUnusedOptions(options, Object.keys(RUN_OPTIONS), 'with --prove', io);
     const seeds = Array.from({ length: MAX_VARIANTS }, (_, i) => i + 1);
     const inputs = (options.seed === null ? seeds : [options.seed]).map((seed) => {
       const seeded = applyLabSeed(loaded, seed);
@@ -116,10 +127,22 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
     options.historiesDir !== null;
   if (lab !== undefined && !isAboutRun) {
     for (const note of notes) io.err(`note: ${note}\n`);
+    noteUnusedOptions(options, ['--events', '--lesson'], "on a lab's check", io);
     const until = options.until ?? loaded.handedInAt ?? null;
     return reportLab(input, lab, { ...options, until }, formatFinding, io);
   }
   return simulate(input, formatFinding, { ...options, proof, notes }, io);
+}
+
+/** A note and not an error, because scripts may pass such options. */
+function noteUnusedOptions(
+  options: ReturnType<typeof readOptions>,
+  flags: readonly string[],
+  where: string,
+  io: Io,
+): void {
+  for (const [flag, key] of Object.entries(RUN_OPTIONS))
+    if (flags.includes(flag) && options[key]) io.err(`note: ${flag} has no effect ${where}\n`);
 }
 
 /** `--solution` replaces a link's actions, and the lines of `--command` come last. */
@@ -152,7 +175,7 @@ function buildLocalUrl({ scenario, seed, actions }: RunInput, route: Route): Pro
     ...(seed !== scenario.seed && { seed }),
     ...(actions.length > 0 && { actions: packActions(actions), engine: ENGINE }),
   };
-  return formatLink({ route, view }).then((fragment) => `http://localhost:4173/${fragment}`);
+  return formatLink({ route, view }).then((fragment) => LOCAL_SITE + fragment);
 }
 
 function readOptions(args: readonly string[], io: Io) {

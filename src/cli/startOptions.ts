@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 
 export const DEFAULT_SITE_PORT = 4173;
+export const LOCAL_SITE = `http://localhost:${DEFAULT_SITE_PORT}/`;
 export const START_USAGE = '[--class] [--host [ADDRESS]] [--port N] [--strictPort] [--open]';
 
 export interface StartValues {

@@ -14,10 +14,10 @@ import { collect, createCommand, parseCommandLine } from '../commandLine';
 import { UsageError } from '../errors';
 import { type Io, processIo } from '../io';
 import { checkWritable } from '../paths';
+import { LOCAL_SITE } from '../startOptions';
 
 /** A range expands to at most this many values. */
 const MAX_RANGE_VALUES = 9;
-const DEFAULT_BASE_URL = 'http://localhost:4173/';
 
 export const FIND_NAME = 'orrery find';
 
@@ -83,7 +83,7 @@ function createFindCommand() {
     .optionsGroup('Output:')
     .option('--json', 'print a JSON line for each match, and a last one for the shard')
     .option('--out <FILE>', 'save the best run as a scenario')
-    .option('--base <URL>', `the site that links point to (default: ${DEFAULT_BASE_URL})`);
+    .option('--base <URL>', `the site that links point to (default: ${LOCAL_SITE})`);
 }
 
 /** The answer to a call without a condition. */
@@ -141,7 +141,7 @@ export function readFindOptions(args: readonly string[], io: Io = processIo) {
     first: values.first === true,
     json: values.json === true,
     out: checkWritable('--out', values.out),
-    base: parseBaseUrl(values.base ?? DEFAULT_BASE_URL),
+    base: parseBaseUrl(values.base ?? LOCAL_SITE),
   };
 }
 

@@ -130,6 +130,14 @@ describe('the template of the guide', () => {
     expect(code).toBe(1);
   });
 
+  test.each([
+    [['--solution', '--events', '5'], "note: --events has no effect on a lab's check"],
+    [['--prove', '--seed', '1', '--hash'], 'note: --hash has no effect with --prove'],
+  ])('%j names the option that it does not use', async (args, note) => {
+    const { code, output } = await sim(LAB_TEMPLATE, ...args);
+    expect([code, output.match(/^note: .*/gm)]).toEqual([0, [note]]);
+  });
+
   test('--prove needs a lab', async () => {
     expect(await sim(toLabText(''), '--prove')).toMatchObject({ code: 2 });
   });
