@@ -17,6 +17,7 @@ import type { MemberState } from '../sim/etcd/types';
 import { getShortName } from '../sim/inspection/explanation';
 import type { Micros, SimEvent } from '../sim/kernel/types';
 import { getObjectKey } from '../sim/kube/api';
+import { isReady } from '../sim/kube/conditions';
 import { selectorMatches } from '../sim/kube/labelSelectors';
 import type { Deployment, KubeObject, Node, Pod } from '../sim/kube/types';
 import type { KubeletState } from '../sim/kubelet/types';
@@ -512,12 +513,6 @@ export const rollingOut = createObjectProbe<Readonly<Record<string, string>>>(
     return { ...toObjectReading(match, description), memory };
   },
 );
-
-function isReady({ status }: Pod | Node): boolean {
-  return (
-    status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true
-  );
-}
 
 export const terminating = createObjectProbe(({ listObjects }) => {
   const match = listObjects('namespaces').find(

@@ -62,7 +62,7 @@ export function Drawing<M extends { readonly width: number; readonly height: num
 }
 
 /** A drawing with a line under it that explains the selected mark. */
-export function ExplainedDrawing({
+export function CaptionedDrawing({
   selection,
   ...props
 }: Omit<DrawingProps<Canvas>, 'draw' | 'className'> & { readonly selection: string | null }) {

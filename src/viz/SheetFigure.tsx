@@ -8,7 +8,7 @@ import { findLessonStepAt } from '../store/lessonSteps';
 import { findRootWorkload } from '../store/selectors';
 import { type State, select } from '../store/store';
 import { placeOnStage } from './arrange';
-import { Drawing, ExplainedDrawing } from './Drawing';
+import { CaptionedDrawing, Drawing } from './Drawing';
 import { drawMarks } from './drawMarks';
 import { fitFluidCanvas } from './fluidCanvas';
 import { interpolateMarks } from './interpolateMarks';
@@ -163,7 +163,7 @@ export function SheetPanel(props: PanelProps & { readonly sheets: SheetSpec }) {
     if (id !== null && frame.objects.get(id) !== undefined) select(store, { kind: 'entity', id });
   }
   return (
-    <ExplainedDrawing
+    <CaptionedDrawing
       caption={sheets.caption[lang]}
       {...drawing}
       selection={selection}

@@ -7,8 +7,10 @@ import type { RequestBody } from '../../sim/etcd/types';
 import { isSameJson } from '../../sim/kernel/json';
 import type { Note, SimEvent } from '../../sim/kernel/types';
 import type { ApiResponse } from '../../sim/kube/api';
+import { isReady } from '../../sim/kube/conditions';
+import { isMirrorPod } from '../../sim/kube/pods';
 import type { KubeObject, Node, Pod } from '../../sim/kube/types';
-import { type CommandScope, isMirrorPod, isReady } from './commandScope';
+import type { CommandScope } from './commandScope';
 import { getClientName, REQUEST_GAP_MICROS } from './findCommand';
 import { type ApiCall, isUserCall, type ObjectWrite } from './storageLog';
 

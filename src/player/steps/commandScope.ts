@@ -10,6 +10,8 @@ import { getEntityKind } from '../../sim/cluster/hosts';
 import { isSameJson } from '../../sim/kernel/json';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
 import type { ApiResponse, ApiWatch } from '../../sim/kube/api';
+import { isReady } from '../../sim/kube/conditions';
+import { isMirrorPod } from '../../sim/kube/pods';
 import type { KubeObject, Node, Pod } from '../../sim/kube/types';
 import { type ApiCall, isUserCall, type ObjectWrite, StorageLog } from './storageLog';
 
@@ -220,10 +222,6 @@ export class CommandScope {
   }
 }
 
-export function isMirrorPod({ metadata }: KubeObject): boolean {
-  return metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
-}
-
 function countVolumes(node: KubeObject | null): number {
   return (node as Node | null)?.status?.volumesInUse?.length ?? 0;
 }
@@ -231,8 +229,4 @@ function countVolumes(node: KubeObject | null): number {
 function listOwners({ metadata }: Partial<KubeObject>): string[] {
   const owners = metadata?.ownerReferences;
   return Array.isArray(owners) ? owners.map((owner) => String(owner?.name)) : [];
-}
-
-export function isReady({ status }: Pod): boolean {
-  return status?.conditions?.some((c) => c.type === 'Ready' && c.status === 'True') === true;
 }

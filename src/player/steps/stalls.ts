@@ -7,11 +7,11 @@ import type { ClusterWorld } from '../../sim/cluster/contract';
 import { getEntityKind } from '../../sim/cluster/hosts';
 import { listMembers } from '../../sim/etcd/members';
 import type { SimEvent } from '../../sim/kernel/types';
+import { isReady } from '../../sim/kube/conditions';
 import type { ProcessState } from '../../sim/kube/processLifecycle';
 import type { KubeObject, Pod } from '../../sim/kube/types';
 import type { History } from '../history';
 import { getPhase } from './apiWork';
-import { isReady } from './commandScope';
 import type { ObjectWrite, StorageLog } from './storageLog';
 
 const OUTAGES: Readonly<Record<string, ActivityKind>> = {

@@ -1,5 +1,5 @@
 import type { ComponentModule } from '../cluster/contract';
-import { getEtcdRelease } from '../etcd/members';
+import { getEtcdRelease } from '../etcd/release';
 import type { EtcdSpec } from '../etcd/types';
 import type { Component } from '../kernel/types';
 import { client as clientComponent, loadEtcdctl } from './client';

@@ -3,8 +3,7 @@
 import type { ClusterWorld } from '../cluster/contract';
 import type { EntityId } from '../kernel/types';
 import { MEMBER_ID_PREFIX, toMemberId } from './memberId';
-import type { EtcdRelease } from './release';
-import type { EtcdSpec, MemberState } from './types';
+import type { MemberState } from './types';
 
 export { toMemberId };
 
@@ -52,9 +51,4 @@ function getLineageStart({ disk }: MemberState): number {
 /** Returns the key space of the most advanced member. */
 export function getNewestStore(members: readonly MemberState[]): MemberState['store'] | null {
   return findMostAdvancedMember(members)?.store ?? null;
-}
-
-/** Returns the etcd release whose responses a cluster gives. The `paper` preset uses 3.5. */
-export function getEtcdRelease({ preset, release }: EtcdSpec): EtcdRelease {
-  return release ?? (preset === 'etcd-3.4' ? '3.4' : '3.5');
 }

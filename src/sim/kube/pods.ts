@@ -1,6 +1,13 @@
 /** What several components read from a pod. */
 
-import type { Container, Pod, PodSpec } from './types';
+import type { Container, KubeObject, Pod, PodSpec } from './types';
+
+export const MIRROR_POD_ANNOTATION = 'kubernetes.io/config.mirror';
+
+/** A mirror pod represents a static pod, which a kubelet runs from a file. */
+export function isMirrorPod({ metadata }: Pick<KubeObject, 'metadata'>): boolean {
+  return metadata.annotations?.[MIRROR_POD_ANNOTATION] !== undefined;
+}
 
 export function isPodTerminal({ status }: Pod): boolean {
   return status.phase === 'Succeeded' || status.phase === 'Failed';

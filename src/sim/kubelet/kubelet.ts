@@ -4,6 +4,7 @@ import type { Component } from '../kernel/types';
 import { closeConnection, resetConnection } from '../kube/client/apiClient';
 import { handleClientEvent, type InformerChange, startInformer } from '../kube/client/informer';
 import { createRecorder, handleRecorderResult } from '../kube/client/recorder';
+import { isMirrorPod } from '../kube/pods';
 import { addNote, createProcess } from '../kube/processLifecycle';
 import { toWholeUnits } from '../kube/quantity';
 import { formatTimestamp } from '../kube/time';
@@ -31,7 +32,7 @@ import {
 } from './kubeletContext';
 import { closeAllStreams, handleServerEvent, refuseKubeletRequest } from './kubeletServer';
 import { type HookCall, handlePreStopResult } from './lifecycleHooks';
-import { handleMirrorResponse, isMirrorPod, isStaticPod, syncMirrorPod } from './mirrorPod';
+import { handleMirrorResponse, isStaticPod, syncMirrorPod } from './mirrorPod';
 import { detectNetworkAgent } from './networkAgent';
 import { checkPodAdmission, checkStaticPodAdmission, getNodeForAdmission } from './nodeAdmission';
 import {

@@ -2,6 +2,7 @@ import { randomUint32 } from '../kernel/random';
 import { buildApiPath, getObjectKey } from '../kube/api';
 import { type ApiResult, type RequestOptions, sendRequest } from '../kube/client/apiClient';
 import { getCached } from '../kube/client/informer';
+import { MIRROR_POD_ANNOTATION } from '../kube/pods';
 import { addNote, setProcessTimer } from '../kube/processLifecycle';
 import { formatTimestamp } from '../kube/time';
 import type { Node, Pod, PodStatus } from '../kube/types';
@@ -12,7 +13,6 @@ import type { StaticPod } from './types';
  * A static pod runs from a file, and the API holds only its mirror pod. Deleting the mirror stops
  * nothing, and the kubelet recreates it (pkg/kubelet/pod/mirror_client.go, config/common.go).
  */
-const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror';
 export const HASH_ANNOTATION = 'kubernetes.io/config.hash';
 export const SOURCE_ANNOTATION = 'kubernetes.io/config.source';
 const PODS = { apiVersion: 'v1', resource: 'pods' };
@@ -20,10 +20,6 @@ const PODS = { apiVersion: 'v1', resource: 'pods' };
 const RETRY_DELAY_MICROS = 10_000_000;
 /** How long the watch gets to report a deletion. */
 const WATCH_WAIT_MICROS = 1_000_000;
-
-export function isMirrorPod({ metadata }: Pod): boolean {
-  return metadata.annotations?.[MIRROR_ANNOTATION] !== undefined;
-}
 
 /** A pod from a file has its hash as its UID. */
 export function isStaticPod({ metadata }: Pod): boolean {
@@ -34,7 +30,7 @@ export function isStaticPod({ metadata }: Pod): boolean {
 
 /** The UID under which the kubelet knows an API object. */
 export function getMirroredUid({ metadata }: Pod): string {
-  return metadata.annotations?.[MIRROR_ANNOTATION] ?? metadata.uid;
+  return metadata.annotations?.[MIRROR_POD_ANNOTATION] ?? metadata.uid;
 }
 
 /**
@@ -103,7 +99,7 @@ export function buildMirrorCreation(
   const annotations = {
     ...metadata.annotations,
     [HASH_ANNOTATION]: hash,
-    [MIRROR_ANNOTATION]: hash,
+    [MIRROR_POD_ANNOTATION]: hash,
     [SOURCE_ANNOTATION]: 'file',
   };
   const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name, uid, controller: true }];

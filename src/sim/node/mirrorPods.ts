@@ -4,13 +4,13 @@ import { getObjectKey } from '../kube/api';
 import { type RequestOptions, sendRequest } from '../kube/client/apiClient';
 import { getCached, listCached } from '../kube/client/informer';
 import { isConditionTrue } from '../kube/conditions';
+import { isMirrorPod } from '../kube/pods';
 import type { Node, Pod } from '../kube/types';
 import { updatePodWorker } from '../kubelet/kubeletContext';
 import {
   buildMirrorCreation,
   buildMirrorDeletion,
   getMirroredUid,
-  isMirrorPod,
   isStaticPod,
 } from '../kubelet/mirrorPod';
 import { enqueueStatus } from '../kubelet/statusManager';

@@ -7,7 +7,7 @@ import { createRunIndex } from '../inspection/eventIndex';
 import type { Micros } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
 import { isLeading } from '../kube/client/leaderElection';
-import { isConditionTrue } from '../kube/conditions';
+import { isReady } from '../kube/conditions';
 import { formatMicroTime } from '../kube/time';
 import type { KubeEvent, KubeObject, Node, Pod } from '../kube/types';
 import { ALL_EVENTS } from './framework/framework';
@@ -315,7 +315,6 @@ export function querySheets(moment: QueryContext, _: object) {
     Object.entries(labels)
       .map((pair) => pair.join('='))
       .join(' ');
-  const isReady = ({ status }: Pod | Node) => isConditionTrue(status.conditions, 'Ready');
   const getPodsOnNode = ({ metadata }: Node) =>
     pods.filter(
       ({ spec, status }) =>

@@ -1,7 +1,8 @@
 /** What a kernel does for tasks: variables, descriptors, pipes, forks, signals and exits. */
 
+import { omitKey } from '../kernel/update';
 import { getEntry, putEntry } from './files';
-import { CHARS_PER_UNIT, checkLength, getOwn, LIMITS, LimitError, omitKey } from './limits';
+import { CHARS_PER_UNIT, checkLength, getOwn, LIMITS, LimitError } from './limits';
 import { parseScript } from './parse';
 import { enterHost } from './sessions';
 import type {

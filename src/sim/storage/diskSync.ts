@@ -11,11 +11,11 @@ import {
   buildGetRequest,
   STRATEGIC_PATCH_HEADERS,
 } from '../controller-manager/runtime/controllerRef';
-import { isReady } from '../controller-manager/runtime/pods';
 import { sha256Hex } from '../kernel/sha256';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Micros } from '../kernel/types';
 import { buildApiPath, getObjectKey } from '../kube/api';
+import { isReady } from '../kube/conditions';
 import { isPodTerminal } from '../kube/pods';
 import { hasChange } from '../kube/release';
 import {

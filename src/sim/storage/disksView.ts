@@ -1,5 +1,4 @@
 import type { QueryContext } from '../cluster/contract';
-import { isReady } from '../controller-manager/runtime/pods';
 import {
   getObjectId,
   getPlainEventMessage,
@@ -12,6 +11,7 @@ import {
   type RunSnapshot,
 } from '../controller-manager/view-models/workloads';
 import { getObjectKey } from '../kube/api';
+import { isReady } from '../kube/conditions';
 import { isPodTerminal } from '../kube/pods';
 import {
   type PersistentVolumeClaim as Claim,

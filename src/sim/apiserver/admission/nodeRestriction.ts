@@ -2,6 +2,7 @@
 
 import { isSameJson } from '../../kernel/json';
 import { canKubeletSetLabel } from '../../kube/labelSelectors';
+import { isMirrorPod, MIRROR_POD_ANNOTATION } from '../../kube/pods';
 import type { PersistentVolumeClaim } from '../../kube/storage';
 import type { KubeObject, Node, Pod, PodSpec } from '../../kube/types';
 import { getNodeNameFromUser } from '../auth/nodeAuthorizer';
@@ -82,13 +83,6 @@ function checkPodWrite(
   return getChangedLabels(object, stored).length === 0
     ? ''
     : `${nodeLabel} cannot update labels through pod status`;
-}
-
-const MIRROR_POD_ANNOTATION = 'kubernetes.io/config.mirror';
-
-/** A mirror pod represents a static pod, which a kubelet runs from a file. */
-export function isMirrorPod({ metadata }: Pod): boolean {
-  return metadata.annotations?.[MIRROR_POD_ANNOTATION] !== undefined;
 }
 
 function checkMirrorPod(node: string, pod: Pod): string {

@@ -4,9 +4,10 @@ import { randomInteger } from '../../kernel/random';
 import { extend } from '../../kernel/update';
 import { buildApiPath } from '../../kube/api';
 import { generateSuffix } from '../../kube/generatedNames';
+import { isMirrorPod } from '../../kube/pods';
 import type { KubeObject, Pod, PodSpec, Status } from '../../kube/types';
 import { serviceAccountKind } from '../kinds/configKinds';
-import { isMirrorPod, listApiObjectReferences } from './nodeRestriction';
+import { listApiObjectReferences } from './nodeRestriction';
 import {
   type AdmissionAttributes,
   type AdmissionDecision,

@@ -6,7 +6,7 @@
 import { isSameJson } from '../../kernel/json';
 import type { StatusCause } from '../../kube/types';
 import { formatGoFloat, quoteGoString } from '../../text/goFormat';
-import { formatGoJson, toInternal } from './goValues';
+import { formatGoStructJson, toInternal } from './goValues';
 
 export type FieldErrors = readonly StatusCause[];
 export const NO_ERRORS: FieldErrors = [];
@@ -191,5 +191,5 @@ function appendDetail(message: string, detail: string): string {
 /** Since 1.34, values other than strings are also printed as JSON. */
 function formatValue(value: unknown): string {
   if (typeof value === 'number' && !Number.isInteger(value)) return formatGoFloat(value);
-  return typeof value === 'string' ? quoteGoString(value) : formatGoJson(value ?? null);
+  return typeof value === 'string' ? quoteGoString(value) : formatGoStructJson(value ?? null);
 }

@@ -113,8 +113,8 @@ export function sortKeys<T>(value: T): T {
   return Object.fromEntries(entries) as T;
 }
 
-/** Go's encoder escapes the characters that are special in HTML. */
-export function formatGoJson(value: unknown, indent?: number): string {
+/** Go's encoder keeps the order of a struct's fields, and escapes what is special in HTML. */
+export function formatGoStructJson(value: unknown, indent?: number): string {
   return JSON.stringify(value, null, indent).replace(
     /[<>&\u2028\u2029]/g,
     (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
@@ -123,6 +123,6 @@ export function formatGoJson(value: unknown, indent?: number): string {
 
 /** The difference that follows an "immutable" error (apimachinery util/diff). */
 export function formatInternalDiff(type: string, before: object, after: object): string {
-  const toLines = (value: object) => formatGoJson(toInternal(type, value), 1).split('\n');
+  const toLines = (value: object) => formatGoStructJson(toInternal(type, value), 1).split('\n');
   return formatUnifiedDiff(toLines(before), toLines(after));
 }

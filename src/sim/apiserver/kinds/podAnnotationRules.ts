@@ -1,5 +1,6 @@
 /** Validation of the annotations that act as fields of a pod (ValidatePodSpecificAnnotations). */
 
+import { MIRROR_POD_ANNOTATION } from '../../kube/pods';
 import type { Pod, PodTemplate } from '../../kube/types';
 import { validateAllContainers } from './containerLists';
 import {
@@ -13,7 +14,6 @@ import {
 import { validateWith } from './metadataRules';
 import { checkRelativePath } from './sourceRules';
 
-const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror';
 const DELETION_COST_ANNOTATION = 'controller.kubernetes.io/pod-deletion-cost';
 const POD_SECCOMP_ANNOTATION = 'seccomp.security.alpha.kubernetes.io/pod';
 const SECCOMP_PREFIX = 'container.seccomp.security.alpha.kubernetes.io/';
@@ -24,7 +24,7 @@ export function validatePodAnnotations(
   field: string,
 ): FieldErrors {
   return validateEntries(metadata?.annotations, field, (key, value, at) => {
-    if (key === MIRROR_ANNOTATION && !spec.nodeName)
+    if (key === MIRROR_POD_ANNOTATION && !spec.nodeName)
       return [invalidValue(at, value, 'must set spec.nodeName if mirror pod annotation is set')];
     if (key === DELETION_COST_ANNOTATION)
       return errorsIf(
@@ -105,7 +105,7 @@ export function validatePodAnnotationUpdate(pod: Pod, before: Pod): FieldErrors 
         forbiddenField(`${field}[${key}]`, `may not ${verb} AppArmor annotations`),
       ),
       ...errorsIf(
-        key === MIRROR_ANNOTATION,
+        key === MIRROR_POD_ANNOTATION,
         forbiddenField(`${field}[${key}]`, `may not ${verb} mirror pod annotation`),
       ),
     ]);

@@ -5,7 +5,7 @@ import type { KubeObject, Status } from '../../kube/types';
 import { formatGoValue } from '../../text/goFormat';
 import { eventKind } from '../kinds/eventKind';
 import { invalidValue } from '../kinds/fieldErrors';
-import { formatGoJson, sortKeys } from '../kinds/goValues';
+import { formatGoStructJson, sortKeys } from '../kinds/goValues';
 import { findJsonSyntaxError } from '../kinds/jsonSyntax';
 import type { Kind } from '../kinds/kind';
 import { mapFields } from '../managed-fields/shapes';
@@ -71,7 +71,7 @@ export function applyRequestPatch(
     for (const { op, path, from = path } of operations)
       if (op === 'copy' || op === 'test')
         for (const parent of listParents(original, String(from))) unread.delete(parent);
-    return formatGoJson(sortChangedMaps(apply(original) ?? value, unread));
+    return formatGoStructJson(sortChangedMaps(apply(original) ?? value, unread));
   };
   const toStatus = (detail: string) => invalidPatchStatus(formatResult(), detail);
   const typeError = getTypeMetaError(value) || getKindError(asFields(value), expected);

@@ -2,6 +2,7 @@ import { isSameJson } from '../../kernel/json';
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import { withDisruptionsAllowed } from '../../kube/budgets';
 import type { InformerChange } from '../../kube/client/informer';
+import { isReady } from '../../kube/conditions';
 import { selectorMatches } from '../../kube/labelSelectors';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
 import type {
@@ -25,7 +26,6 @@ import {
   unwrapResponse,
 } from '../runtime/controller';
 import { buildUpdateRequest, discoverOwnerResource } from '../runtime/controllerRef';
-import { isReady } from '../runtime/pods';
 import { resolveIntOrPercent } from './deployment/rollout';
 
 /**

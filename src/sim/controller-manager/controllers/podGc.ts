@@ -2,6 +2,7 @@ import { SortedMap } from '../../kernel/sortedMap';
 import type { Micros } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
 import type { InformerChange } from '../../kube/client/informer';
+import { isReady } from '../../kube/conditions';
 import { isPodTerminal } from '../../kube/pods';
 import { parseTime } from '../../kube/time';
 import type { Node, Pod, PodStatus } from '../../kube/types';
@@ -16,7 +17,7 @@ import {
   type SyncTask,
 } from '../runtime/controller';
 import { buildGetRequest } from '../runtime/controllerRef';
-import { buildDisruptionStatus, isReady, patchStatusAndDeletePod } from '../runtime/pods';
+import { buildDisruptionStatus, patchStatusAndDeletePod } from '../runtime/pods';
 
 /** gcCheckPeriod and quarantineTime in gc_controller.go. */
 const GC_CHECK_PERIOD_MICROS = 20_000_000;

@@ -3,6 +3,7 @@ import { SortedMap } from '../../kernel/sortedMap';
 import type { Micros } from '../../kernel/types';
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import type { InformerChange } from '../../kube/client/informer';
+import { isReady } from '../../kube/conditions';
 import { createLabelMatcher, selectorMatches } from '../../kube/labelSelectors';
 import { hasChange, isFeatureEnabled, type Release } from '../../kube/release';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
@@ -46,7 +47,6 @@ import {
   getSidecarStatuses,
   getTimeUntilAvailable,
   isPodActive,
-  isReady,
   lowerExpectations,
   observeDeletion,
   slowStartBatch,

@@ -4,6 +4,7 @@ import type { SortedMap } from '../../kernel/sortedMap';
 import type { Micros } from '../../kernel/types';
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import type { ApiResult } from '../../kube/client/apiClient';
+import { isReady } from '../../kube/conditions';
 import { isPodTerminal } from '../../kube/pods';
 import { formatTimestamp, toRunMicros } from '../../kube/time';
 import type { Condition, KubeObject, Node, Pod, PodStatus, PodTemplate } from '../../kube/types';
@@ -32,10 +33,6 @@ function findTrueReadyCondition({ status }: Pod | Node): Condition | null {
       (condition) => condition.type === 'Ready' && condition.status === 'True',
     ) ?? null
   );
-}
-
-export function isReady(object: Pod | Node): boolean {
-  return findTrueReadyCondition(object) !== null;
 }
 
 /**

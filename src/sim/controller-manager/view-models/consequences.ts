@@ -5,9 +5,9 @@ import { createRunIndex } from '../../inspection/eventIndex';
 import { getLastSegment } from '../../inspection/explanation';
 import type { ScriptBody } from '../../kernel/script';
 import type { Micros, Note } from '../../kernel/types';
+import { isReady } from '../../kube/conditions';
 import { isPodTerminal } from '../../kube/pods';
 import type { Node, Pod } from '../../kube/types';
-import { isReady } from '../runtime/pods';
 import { getDescendantIds, getObjectHistory, SETTLE_MICROS } from './workloads';
 
 /** One step of a run, for a viewer who advances through it one click at a time. */

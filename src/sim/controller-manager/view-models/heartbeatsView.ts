@@ -4,6 +4,7 @@ import { createRunIndex } from '../../inspection/eventIndex';
 import type { Note, SimEvent } from '../../kernel/types';
 import { type ApiRequest, type ApiResponse, type ApiWatch, getObjectKey } from '../../kube/api';
 import { isLeading } from '../../kube/client/leaderElection';
+import { isReady } from '../../kube/conditions';
 import { isPodTerminal } from '../../kube/pods';
 import type { KubeList, KubeObject, Node, Pod } from '../../kube/types';
 import { isRunning } from '../../kubelet/containerd';
@@ -16,7 +17,6 @@ import {
 } from '../controllers/nodeLifecycle/sync';
 import { getNoExecuteTaints, getToleratedSeconds } from '../controllers/taintEviction';
 import { getControllerRef } from '../runtime/caches';
-import { isReady } from '../runtime/pods';
 import type { ControllersState } from '../types';
 
 /**

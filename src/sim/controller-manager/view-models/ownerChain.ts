@@ -1,6 +1,7 @@
 import { formatLabelSelector } from '../../apiserver/kinds/columns';
 import { formatPodStatus } from '../../apiserver/kinds/podColumns';
 import { getObjectKey } from '../../kube/api';
+import { isReady } from '../../kube/conditions';
 import type {
   Condition,
   Deployment,
@@ -14,7 +15,7 @@ import type {
 } from '../../kube/types';
 import { REVISION_ANNOTATION } from '../controllers/deployment/revisions';
 import { getControllerRef } from '../runtime/caches';
-import { isPodActive, isReady } from '../runtime/pods';
+import { isPodActive } from '../runtime/pods';
 
 /**
  * The chain from an owner of any kind down to its pods. It needs only objects, not a run, so it

@@ -3,12 +3,13 @@
  */
 
 import type { Micros } from '../../kernel/types';
+import { isReady } from '../../kube/conditions';
 import { isPodTerminal } from '../../kube/pods';
 import type { ControllerRevision, KubeObject, Pod } from '../../kube/types';
 import { getRevisionHash } from '../controllers/controllerRevisions';
 import { areTemplatesEqual } from '../controllers/deployment/revisions';
 import { getControllerRef } from '../runtime/caches';
-import { isPodActive, isReady } from '../runtime/pods';
+import { isPodActive } from '../runtime/pods';
 import { getObjectId, isWorkload, type WorkloadObject } from './ownerChain';
 import { getObjectHistory, type ObjectVersion, type RunSnapshot } from './workloads';
 

@@ -1,5 +1,6 @@
 /** Finds why a pod is not ready, from its scheduling, its volumes and its containers. */
 
+import { isReady } from '../../kube/conditions';
 import {
   getPodClaims,
   getUniqueVolumeName,
@@ -9,7 +10,7 @@ import {
 } from '../../kube/storage';
 import { toRunMicros } from '../../kube/time';
 import type { KubeEvent, Node, Pod } from '../../kube/types';
-import { getTimeUntilAvailable, isPodActive, isReady } from '../runtime/pods';
+import { getTimeUntilAvailable, isPodActive } from '../runtime/pods';
 import { getObjectId, type WorkloadObject } from './ownerChain';
 import {
   appendEvidence,

@@ -16,6 +16,7 @@ import { getNewestStore, listMembers } from '../../etcd/members';
 import { createRunIndex } from '../../inspection/eventIndex';
 import type { Micros } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
+import { isReady } from '../../kube/conditions';
 import { type Endpoint, type EndpointSlice, SERVICE_NAME_LABEL } from '../../kube/endpoints';
 import { isPodTerminal } from '../../kube/pods';
 import { toRunMicros } from '../../kube/time';
@@ -28,7 +29,6 @@ import {
   shouldPodBeInEndpoints,
 } from '../controllers/endpoints/shared';
 import { getControllerRef } from '../runtime/caches';
-import { isReady } from '../runtime/pods';
 import { getObjectId, getPlainEventMessage } from './ownerChain';
 import { getRunSnapshot, type RunSnapshot } from './workloads';
 

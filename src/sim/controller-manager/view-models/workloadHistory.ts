@@ -3,6 +3,7 @@
 import type { QueryContext } from '../../cluster/contract';
 import type { Micros } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
+import { isReady } from '../../kube/conditions';
 import { toRunMicros } from '../../kube/time';
 import type { KubeObject, Pod } from '../../kube/types';
 import {
@@ -13,7 +14,7 @@ import {
   type ScaleCalculation,
 } from '../autoscaling';
 import { getControllerRef } from '../runtime/caches';
-import { isPodActive, isReady } from '../runtime/pods';
+import { isPodActive } from '../runtime/pods';
 import {
   getObjectId,
   getReplicaCounts,

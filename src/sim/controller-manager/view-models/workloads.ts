@@ -12,6 +12,7 @@ import { createRunIndex, findLastNotedEvent } from '../../inspection/eventIndex'
 import type { EventId, Micros, Note } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
 import { isLeading } from '../../kube/client/leaderElection';
+import { isReady } from '../../kube/conditions';
 import { isPodTerminal } from '../../kube/pods';
 import type { ProcessState } from '../../kube/processLifecycle';
 import { addQuantities, compareQuantities } from '../../kube/quantity';
@@ -26,7 +27,6 @@ import type { Deployment, KubeObject, Lease, Node, Pod, ReplicaSet } from '../..
 import { splitNewAndOldReplicaSets } from '../controllers/deployment/revisions';
 import { getClusterControllers } from '../manager';
 import { getControllerRef } from '../runtime/caches';
-import { isReady } from '../runtime/pods';
 import type { ControllersState } from '../types';
 import {
   buildObjectIndex,

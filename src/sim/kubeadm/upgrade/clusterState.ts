@@ -1,5 +1,6 @@
 /** What an upgrade reads from the API server. */
 
+import { isReady } from '../../kube/conditions';
 import { formatReleaseVersion, parseVersion, type Version } from '../../kube/release';
 import type { Node, Pod } from '../../kube/types';
 import type { Program } from '../../kubectl/cli/program';
@@ -44,10 +45,6 @@ export function* fetchConfiguration(ctx: Context, client: Client, phase: string)
       `[${phase}] FATAL: this version of kubeadm only supports deploying clusters with the control plane version >= 1.${oldest}.0. Current version: ${formatReleaseVersion(config.version)}`,
     );
   return { config, text };
-}
-
-export function isReady({ status }: Node | Pod): boolean {
-  return status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
 }
 
 /** A component on one node, with its release as the cluster reports it. */

@@ -2,6 +2,7 @@
 
 import { parseEtcdVersion } from '../../etcd/release';
 import type { MemberState } from '../../etcd/types';
+import { isReady } from '../../kube/conditions';
 import type { Pod } from '../../kube/types';
 import type { Program } from '../../kubectl/cli/program';
 import { getComponentId, listControlPlaneNodes } from '../../node/topology';
@@ -33,7 +34,6 @@ import { KUBERNETES_DIR, toFile } from '../pki/certificateFiles';
 import { compareVersions } from '../releases';
 import { getTime, listEntries, writeFiles } from '../tools/machine';
 import type { ComponentName } from '../types';
-import { isReady } from './clusterState';
 
 const TIMEOUT_SECONDS = 300;
 const PHASE = '[upgrade/staticpods]';

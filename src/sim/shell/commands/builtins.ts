@@ -1,15 +1,9 @@
 /** The commands that change the shell itself. */
 
+import { omitKey } from '../../kernel/update';
 import { evaluateArithmetic } from '../arithmetic';
 import { FileError, readFile, requireEntry } from '../files';
-import {
-  CommandError,
-  checkLength,
-  getOwn,
-  omitKey,
-  ShellError,
-  UnsimulatedError,
-} from '../limits';
+import { CommandError, checkLength, getOwn, ShellError, UnsimulatedError } from '../limits';
 import { lookUp } from '../lookup';
 import { logOut } from '../sessions';
 import {

@@ -8,7 +8,7 @@ import type { FigureProps, PanelProps } from '../../../hooks/viewProps';
 import { findLessonStepAt } from '../../../store/lessonSteps';
 import { changeView, select } from '../../../store/store';
 import { centerVertically, placeOnStage } from '../../../viz/arrange';
-import { Drawing, ExplainedDrawing } from '../../../viz/Drawing';
+import { CaptionedDrawing, Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import { fitFluidCanvas } from '../../../viz/fluidCanvas';
 import { getExploreLayers } from './gateFlags';
@@ -82,7 +82,7 @@ export function GatePanel({ size, side, variant }: PanelProps) {
   const bounds = { ...canvas, x: 2, y: 0, width: size.width - 4 };
   const drawing = fitGate({ gate, show, next: null, texts }, { size: canvas, bounds, selection });
   return (
-    <ExplainedDrawing
+    <CaptionedDrawing
       caption={texts.caption}
       {...drawing}
       selection={selection}

@@ -5,7 +5,7 @@ import { useSize } from '../../../hooks/useSize';
 import type { Lang } from '../../../i18n/text';
 import { getObjectKey } from '../../../sim/kube/api';
 import type { SchedulingBoard } from '../../../sim/scheduler/boardQueries';
-import { ExplainedDrawing } from '../../../viz/Drawing';
+import { CaptionedDrawing } from '../../../viz/Drawing';
 import { highlightMarks } from '../../../viz/marks';
 import { createPodDescriber } from './boardPods';
 import { layoutPipeline } from './pipelineLayout';
@@ -40,7 +40,7 @@ export const Pipeline = memo(function Pipeline({ board, scale, lang, onChoose }:
   }
   return (
     <div ref={ref} className="board-pipeline">
-      <ExplainedDrawing
+      <CaptionedDrawing
         caption={labels.caption}
         marks={{ ...layout, marks: highlightMarks(layout.marks, selection) }}
         selection={selection}

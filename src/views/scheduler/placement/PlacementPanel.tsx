@@ -5,7 +5,7 @@ import { usePanelQuery } from '../../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import type { PanelProps } from '../../../hooks/viewProps';
 import { select } from '../../../store/store';
-import { ExplainedDrawing } from '../../../viz/Drawing';
+import { CaptionedDrawing } from '../../../viz/Drawing';
 import {
   getPlacementScale,
   getPlacementSubjects,
@@ -53,7 +53,7 @@ export default function PlacementPanel({ instant: frame, size, side, variant }: 
     setSelection(id);
     if (id !== null && /^(pod|node)\//.test(id)) select(store, { kind: 'entity', id });
   }
-  return <ExplainedDrawing {...drawing} selection={selection} onSelect={onSelect} />;
+  return <CaptionedDrawing {...drawing} selection={selection} onSelect={onSelect} />;
 }
 
 /** Layers used when no lesson has chosen any. */

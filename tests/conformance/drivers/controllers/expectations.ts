@@ -1,8 +1,8 @@
 /** Checks the `then` of a reconcile case. */
 
 import type { NodeLifecycleMemory } from '../../../../src/sim/controller-manager/controllers/nodeLifecycle/sync';
-import { isReady } from '../../../../src/sim/controller-manager/runtime/pods';
 import { canonicalJson } from '../../../../src/sim/kernel/json';
+import { isReady } from '../../../../src/sim/kube/conditions';
 import type { CronJob } from '../../../../src/sim/kube/jobs';
 import type { KubeEvent, Node, Pod, ReplicaSet } from '../../../../src/sim/kube/types';
 import { compareLoosely } from '../compare';

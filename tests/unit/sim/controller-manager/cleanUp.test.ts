@@ -9,10 +9,10 @@ import {
   newControllerRef,
   STRATEGIC_PATCH_HEADERS,
 } from '../../../../src/sim/controller-manager/runtime/controllerRef';
-import { isReady } from '../../../../src/sim/controller-manager/runtime/pods';
 import { getNewestStore, listMembers } from '../../../../src/sim/etcd/members';
 import { randomUint32 } from '../../../../src/sim/kernel/random';
 import { getObjectKey } from '../../../../src/sim/kube/api';
+import { isReady } from '../../../../src/sim/kube/conditions';
 import {
   type Endpoint,
   type EndpointSlice,

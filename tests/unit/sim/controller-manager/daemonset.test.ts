@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { isPodActive, isReady } from '../../../../src/sim/controller-manager/runtime/pods';
+import { isPodActive } from '../../../../src/sim/controller-manager/runtime/pods';
+import { isReady } from '../../../../src/sim/kube/conditions';
 import type { ControllerRevision, DaemonSet, Pod } from '../../../../src/sim/kube/types';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
 

@@ -6,8 +6,9 @@
 import { describe, expect, it } from 'vitest';
 import { controllersObserver } from '../../../../src/sim/controller-manager/observer';
 import { STRATEGIC_PATCH_HEADERS } from '../../../../src/sim/controller-manager/runtime/controllerRef';
-import { isPodActive, isReady } from '../../../../src/sim/controller-manager/runtime/pods';
+import { isPodActive } from '../../../../src/sim/controller-manager/runtime/pods';
 import type { SimEvent } from '../../../../src/sim/kernel/types';
+import { isReady } from '../../../../src/sim/kube/conditions';
 import type { Node, Pod } from '../../../../src/sim/kube/types';
 import { getCausalAncestors, KubeCluster, webDeployment } from '../../../support/kubeCluster';
 

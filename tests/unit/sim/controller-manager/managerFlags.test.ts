@@ -10,11 +10,11 @@ import {
   type ManagerFlags,
   parseManagerFlags,
 } from '../../../../src/sim/controller-manager/managerFlags';
-import { isReady } from '../../../../src/sim/controller-manager/runtime/pods';
 import type { ControllersState } from '../../../../src/sim/controller-manager/types';
 import { randomInteger } from '../../../../src/sim/kernel/random';
 import type { ApiRequest } from '../../../../src/sim/kube/api';
 import { isLeading } from '../../../../src/sim/kube/client/leaderElection';
+import { isReady } from '../../../../src/sim/kube/conditions';
 import type { KubeEvent, Pod } from '../../../../src/sim/kube/types';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
 

@@ -1,8 +1,8 @@
 /** Tests pod CIDR allocation, which no conformance vector covers. */
 
 import { expect, test } from 'vitest';
-import { isReady } from '../../../../src/sim/controller-manager/runtime/pods';
 import type { ControllersState } from '../../../../src/sim/controller-manager/types';
+import { isReady } from '../../../../src/sim/kube/conditions';
 import type { KubeObject, Node, Pod } from '../../../../src/sim/kube/types';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readDocument } from '../../../../src/scenario/read';
 import { parseCtl } from '../../../../src/sim/etcd/ctl/parseCtl';
-import { getEtcdRelease } from '../../../../src/sim/etcd/members';
+import { getEtcdRelease } from '../../../../src/sim/etcd/release';
 import { findUnmodeledSettings } from '../../../../src/sim/settings/unmodeled';
 import { runEtcdScenario } from '../../../support/etcdScenario';
 

@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from 'vitest';
 import { STRATEGIC_PATCH_HEADERS } from '../../../../src/sim/controller-manager/runtime/controllerRef';
-import { isReady } from '../../../../src/sim/controller-manager/runtime/pods';
 import type { SimEvent } from '../../../../src/sim/kernel/types';
 import type { ApiRequest, ApiResponse } from '../../../../src/sim/kube/api';
+import { isReady } from '../../../../src/sim/kube/conditions';
 import type { EndpointSlice } from '../../../../src/sim/kube/endpoints';
 import type { KubeEvent, Namespace, Node, Pod, ReplicaSet } from '../../../../src/sim/kube/types';
 import recorded from '../../../conformance/vectors/kubectl/policy-drain-daemonset.json';

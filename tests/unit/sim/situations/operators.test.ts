@@ -1,7 +1,7 @@
 /** Less common controller behavior that operators run into. */
 
 import { describe, expect, test } from 'vitest';
-import { isReady } from '../../../../src/sim/controller-manager/runtime/pods';
+import { isReady } from '../../../../src/sim/kube/conditions';
 import type { EndpointSlice } from '../../../../src/sim/kube/endpoints';
 import type {
   KubeEvent,

@@ -23,7 +23,7 @@ export const multiMasterProtocol: Protocol<'multiMaster', ProcessState<MultiMast
       phase: 'serving',
       data: { register: {}, set: {} },
       updates: {},
-      taken: 0,
+      acceptedWriteCount: 0,
       exchangeCount: 0,
       partner: null,
       unresponsivePartners: [],
@@ -54,7 +54,7 @@ function getMultiMasterActors({
   const {
     phase,
     nodes,
-    taken,
+    acceptedWriteCount,
     exchangeCount,
     partner,
     unresponsivePartners,
@@ -69,7 +69,7 @@ function getMultiMasterActors({
       context: inner,
       fields: [
         { name: 'phase', value: phase },
-        { name: 'taken', value: taken },
+        { name: 'taken', value: acceptedWriteCount },
         { name: 'updates', value: updateCount },
         { name: 'round', value: exchangeCount },
         { name: 'partner', value: partner },

@@ -37,7 +37,7 @@ export const multiMasterNode: NodeProcess<MultiMasterNode> = {
   crash: (node) => ({
     ...node,
     phase: 'serving',
-    taken: node.updates[node.name]?.length ?? 0,
+    acceptedWriteCount: node.updates[node.name]?.length ?? 0,
     partner: null,
     unresponsivePartners: [],
   }),
@@ -83,8 +83,8 @@ function acceptWrite(
   event: CurrentEvent,
   request: LabRequest,
 ): Reaction<MultiMasterNode> {
-  const n = node.taken + 1;
-  const next = { ...node, taken: n };
+  const n = node.acceptedWriteCount + 1;
+  const next = { ...node, acceptedWriteCount: n };
   if (node.fsync === 0) return commitWrite(next, event, request, n);
   const body: MultiMasterBody = { type: 'WRITTEN', request, n };
   return [next, [createTimer(`disk/${request.id}`, node.fsync, body)]];

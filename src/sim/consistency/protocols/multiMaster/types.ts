@@ -23,7 +23,7 @@ export interface MultiMasterNode {
   /** All known updates by the node that accepted them, in that node's order and without gaps. */
   readonly updates: Readonly<Record<string, AppendList<DeltaUpdate>>>;
   /** Number of writes accepted so far, including those being written to disk. */
-  readonly taken: number;
+  readonly acceptedWriteCount: number;
   /** Number of exchanges started, which determines the partner. */
   readonly exchangeCount: number;
   /** The node whose response is awaited. Volatile. */

@@ -3,6 +3,7 @@ import { SortedMap } from '../../../kernel/sortedMap';
 import type { Micros } from '../../../kernel/types';
 import { getObjectKey } from '../../../kube/api';
 import type { InformerChange } from '../../../kube/client/informer';
+import { isReady } from '../../../kube/conditions';
 import { selectorMatches } from '../../../kube/labelSelectors';
 import { isPodTerminal } from '../../../kube/pods';
 import type { ControllerRevision, DaemonSet, KubeObject, Node, Pod } from '../../../kube/types';
@@ -37,7 +38,6 @@ import {
   createPod,
   deletePod,
   type Expectations,
-  isReady,
   lowerExpectations,
   slowStartBatch,
   updateExpectations,

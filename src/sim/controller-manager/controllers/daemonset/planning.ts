@@ -3,13 +3,14 @@
  * util).
  */
 
+import { isReady } from '../../../kube/conditions';
 import { isPodTerminal } from '../../../kube/pods';
 import { parseTime } from '../../../kube/time';
 import type { DaemonSet, Node, Pod, PodSpec, PodTemplate, Toleration } from '../../../kube/types';
 import { podToleratesTaint } from '../../../scheduler/framework/taints';
 import { matchesRequiredNodeAffinity } from '../../../scheduler/plugins/nodeAffinity';
 import type { SyncContext } from '../../runtime/controller';
-import { getTimeUntilAvailable, isPodActive, isReady } from '../../runtime/pods';
+import { getTimeUntilAvailable, isPodActive } from '../../runtime/pods';
 import { getRevisionHash, REVISION_HASH_LABEL } from '../controllerRevisions';
 import { resolveIntOrPercent } from '../deployment/rollout';
 

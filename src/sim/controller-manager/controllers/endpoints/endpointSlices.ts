@@ -5,6 +5,7 @@ import { SortedMap } from '../../../kernel/sortedMap';
 import { getObjectKey } from '../../../kube/api';
 import type { RequestOptions } from '../../../kube/client/apiClient';
 import type { InformerChange } from '../../../kube/client/informer';
+import { isReady } from '../../../kube/conditions';
 import {
   type Endpoint,
   type EndpointPort,
@@ -25,7 +26,6 @@ import {
   type SyncTask,
 } from '../../runtime/controller';
 import { buildGetRequest, buildUpdateRequest, newControllerRef } from '../../runtime/controllerRef';
-import { isReady } from '../../runtime/pods';
 import { setupReconcile } from '../../runtime/reconcileMachine';
 import {
   buildCreateRequest,

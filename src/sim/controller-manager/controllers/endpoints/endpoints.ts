@@ -4,6 +4,7 @@ import { canonicalJson, isSameJson } from '../../../kernel/json';
 import { getObjectKey } from '../../../kube/api';
 import type { RequestOptions } from '../../../kube/client/apiClient';
 import type { InformerChange } from '../../../kube/client/informer';
+import { isReady } from '../../../kube/conditions';
 import type { EndpointPort, Endpoints } from '../../../kube/endpoints';
 import { hasChange } from '../../../kube/release';
 import type { Pod, Service } from '../../../kube/types';
@@ -17,7 +18,6 @@ import {
   unwrapResponse,
 } from '../../runtime/controller';
 import { buildGetRequest, buildUpdateRequest } from '../../runtime/controllerRef';
-import { isReady } from '../../runtime/pods';
 import { setupReconcile } from '../../runtime/reconcileMachine';
 import {
   buildCreateRequest,

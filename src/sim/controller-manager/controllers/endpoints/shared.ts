@@ -9,6 +9,7 @@ import { SortedMap } from '../../../kernel/sortedMap';
 import { buildApiPath, getObjectKey } from '../../../kube/api';
 import type { RequestOptions } from '../../../kube/client/apiClient';
 import type { InformerChange } from '../../../kube/client/informer';
+import { isReady } from '../../../kube/conditions';
 import type { EndpointPort } from '../../../kube/endpoints';
 import { selectorMatches } from '../../../kube/labelSelectors';
 import { isPodTerminal } from '../../../kube/pods';
@@ -20,7 +21,6 @@ import {
   defineController,
   type SyncContext,
 } from '../../runtime/controller';
-import { isReady } from '../../runtime/pods';
 
 /** Controller memory. Both maps are keyed by Service. */
 export interface EndpointsMemory<W> {

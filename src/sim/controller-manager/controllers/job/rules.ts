@@ -5,11 +5,12 @@
 
 import type { Micros } from '../../../kernel/types';
 import { getObjectKey } from '../../../kube/api';
+import { isReady } from '../../../kube/conditions';
 import type { BatchJob, FailureRule, JobSpec } from '../../../kube/jobs';
 import { hasChange, type Release } from '../../../kube/release';
 import { parseTime } from '../../../kube/time';
 import type { Container, Pod, PodTemplate } from '../../../kube/types';
-import { getMaxRestartCount, getReadyTime, getSidecarStatuses, isReady } from '../../runtime/pods';
+import { getMaxRestartCount, getReadyTime, getSidecarStatuses } from '../../runtime/pods';
 
 export const SECOND = 1_000_000;
 /** Finalizer that keeps a pod until its Job has recorded its termination. */

@@ -3,6 +3,7 @@
 import { isSameJson } from '../../../kernel/json';
 import type { Micros } from '../../../kernel/types';
 import { getObjectKey } from '../../../kube/api';
+import { isReady } from '../../../kube/conditions';
 import {
   type BatchJob,
   findJobCondition,
@@ -21,7 +22,6 @@ import {
   deletePod,
   expectCreations,
   expectDeletions,
-  isReady,
   lowerExpectations,
   slowStartBatch,
   updateExpectations,

@@ -1,6 +1,6 @@
+import { isReady } from '../../../kube/conditions';
 import type { Node } from '../../../kube/types';
 import { PERIODIC_KEY } from '../../runtime/controller';
-import { isReady } from '../../runtime/pods';
 import { setupReconcile } from '../../runtime/reconcileMachine';
 import {
   applyNoExecuteTaint,

@@ -3,6 +3,7 @@
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { EventId, Micros } from '../../../kernel/types';
 import { getObjectKey } from '../../../kube/api';
+import { isReady } from '../../../kube/conditions';
 import { hasChange } from '../../../kube/release';
 import { formatTimestamp, toRunMicros } from '../../../kube/time';
 import type { Node, NodeCondition, Pod, Taint } from '../../../kube/types';
@@ -21,7 +22,7 @@ import {
   buildPatchRequest,
   buildUpdateRequest,
 } from '../../runtime/controllerRef';
-import { isReady, listPodsOnNode } from '../../runtime/pods';
+import { listPodsOnNode } from '../../runtime/pods';
 import { rateToInterval } from '../../runtime/syncRunner';
 
 export const SECOND = 1_000_000;

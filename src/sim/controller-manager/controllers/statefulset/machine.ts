@@ -1,6 +1,6 @@
+import { isReady } from '../../../kube/conditions';
 import { isPodTerminal } from '../../../kube/pods';
 import type { Pod } from '../../../kube/types';
-import { isReady } from '../../runtime/pods';
 import { setupReconcile } from '../../runtime/reconcileMachine';
 import { getRevisionHash } from '../controllerRevisions';
 import {

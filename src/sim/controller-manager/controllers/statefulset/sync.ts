@@ -1,6 +1,7 @@
 /** The steps of a StatefulSet's reconcile. `statefulSetMachine` decides which of them run. */
 
 import { isSameJson } from '../../../kernel/json';
+import { isReady } from '../../../kube/conditions';
 import { isPodTerminal } from '../../../kube/pods';
 import { isFeatureEnabled } from '../../../kube/release';
 import type { ControllerRevision, Pod, StatefulSet } from '../../../kube/types';
@@ -8,7 +9,7 @@ import { aggregateErrors } from '../../../text/goFormat';
 import { getCached, listControlledBy, listOrphans } from '../../runtime/caches';
 import { callApi, failSync, type SyncContext, type SyncTask } from '../../runtime/controller';
 import { buildUpdateRequest, claimObjects } from '../../runtime/controllerRef';
-import { getTimeUntilAvailable, isReady, slowStartBatch } from '../../runtime/pods';
+import { getTimeUntilAvailable, slowStartBatch } from '../../runtime/pods';
 import {
   claimControllerRevisions,
   createControllerRevision,
