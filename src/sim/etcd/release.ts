@@ -77,6 +77,7 @@ export function getDefaultSnapshotCount(release: EtcdRelease): number {
   return hasEtcdChange(release, 'etcdLowerSnapshotCount') ? 10_000 : 100_000;
 }
 
+/** Returns the etcd release whose responses a cluster gives. The `paper` preset uses 3.5. */
 export function getEtcdRelease(spec: {
   readonly release?: EtcdRelease;
   readonly preset: string;
