@@ -11,6 +11,9 @@ import { createPodDescriber } from './boardPods';
 import { layoutPipeline } from './pipelineLayout';
 import { pipelineTexts } from './pipelineTexts';
 
+/** The box is far narrower for a moment while the window changes to the phone's layout. */
+const MIN_WIDTH = 120;
+
 interface PipelineProps {
   readonly board: SchedulingBoard;
   readonly scale: number;
@@ -32,7 +35,7 @@ export const Pipeline = memo(function Pipeline({ board, scale, lang, onChoose }:
     queues[0];
   if (queue === undefined) return null;
   const labels = pipelineTexts[lang];
-  const width = (size?.width || 720) / scale;
+  const width = Math.max(MIN_WIDTH, (size?.width || 720) / scale);
   const layout = layoutPipeline({ ...queue, width, labels, getPod: createPodDescriber(board) });
   function onSelect(id: string | null): void {
     if (id?.startsWith('pod/')) onChoose(id.slice('pod/'.length));
