@@ -55,4 +55,10 @@ test('a link opens the diagram of a Deployment on a phone, in Korean', async ({ 
   ).toBeVisible();
   await expect(diagram(page).getByRole('button', { name: /축출했어요/ })).toBeAttached();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  const box = await diagram(page).boundingBox();
+  expect(box?.x).toBeGreaterThanOrEqual(0);
+  expect(Number(box?.x) + Number(box?.width)).toBeLessThanOrEqual(390);
+  await diagram(page).getByRole('button').first().hover();
+  await page.mouse.wheel(0, 100_000);
+  await expect(diagram(page).locator('.kit-row').last()).toBeInViewport();
 });

@@ -24,6 +24,8 @@ const loadExport = lazyImport(() => import('../export/domToSvg'));
 
 /** Time between queries while the run grows. */
 const POLL_MS = 500;
+/** The stage is narrower only for a moment, while the window changes to the phone's layout. */
+const MIN_WIDTH = 120;
 const PROJECTOR_SCALE = 1.5;
 
 /** Returns the life in the computed part of the run, up to an open question. */
@@ -63,7 +65,8 @@ export default function FollowView({ id, layout }: { id: string; layout: LayoutV
   const scale = layout === 'projector' ? PROJECTOR_SCALE : 1;
   const width = (size?.width ?? 0) / scale;
   const diagram = useMemo(
-    () => (width > 0 && rows.length > 0 ? layoutSequence(rows, { width, lang, expanded }) : null),
+    () =>
+      width > MIN_WIDTH && rows.length > 0 ? layoutSequence(rows, { width, lang, expanded }) : null,
     [rows, width, lang, expanded],
   );
   const [chosenKey, setChosenKey] = useState('');
