@@ -94,6 +94,7 @@ const etcdctl = defineAction('etcdctl', {
       v.maxLength(16_384),
     ),
     timeout: clientTimeoutSchema,
+    legacyShell: v.optional(v.boolean('write true or false')),
   },
   members: ({ member }) => [member],
   clients: ({ client }) => [client],

@@ -513,7 +513,7 @@ const fileTextSchema = v.pipe(v.string('write a string'), v.maxLength(4_000_000)
 const consoleLine = defineAction('kubectl', {
   requires: 'kubernetes',
   description:
-    "Runs a line in the terminal. `files` maps paths to contents, which later commands can also read; `stdin` is the input of `-f -`; `member` is where the workstation's etcdctl connects; `newShell` first leaves any node and forgets aliases and functions.",
+    "Runs a line in the terminal. `files` maps paths to contents, which later commands can also read; `stdin` is the input of `-f -`; `member` is where the workstation's etcdctl connects; `newShell` first leaves any node and forgets aliases and functions; `legacyShell` marks a line that was saved before engine 16, and keeps the shell's behavior of that time.",
   example: { command: 'kubectl get pods -o wide' },
   fields: {
     command: v.pipe(v.string('write a line such as kubectl get pods'), v.maxLength(16_384)),
@@ -521,14 +521,16 @@ const consoleLine = defineAction('kubectl', {
     stdin: v.optional(fileTextSchema),
     newShell: v.optional(v.boolean('write true or false')),
     member: v.optional(v.pipe(v.string('write the name of an etcd member'), v.maxLength(63))),
+    legacyShell: v.optional(v.boolean('write true or false')),
   },
-  dispatch: ({ command, files, stdin, member, newShell }, context) =>
+  dispatch: ({ command, files, stdin, member, newShell, legacyShell }, context) =>
     sendToKubectl({
       type: 'TYPE',
       line: command,
       files,
       stdin,
       ...(newShell && { newShell }),
+      ...(legacyShell && { legacyShell }),
       ...(member && { member: context.resolveName(member) }),
     }),
   phrases: { en: ({ command }) => command, ko: ({ command }) => `${command} 입력` },

@@ -4,6 +4,7 @@ import {
   type Charge,
   checkLength,
   getLimits,
+  isLegacyWorkstation,
   LIMITS,
   LimitError,
   UnsimulatedError,
@@ -188,7 +189,7 @@ export function putEntry(disk: Disk, path: string, entry: FileEntry): void {
 }
 
 export function createEntry(disk: Disk, path: string, entry: FileEntry): void {
-  const createsFolders = disk.machine.role === 'workstation' && entry.kind === 'file';
+  const createsFolders = isLegacyWorkstation(disk.machine) && entry.kind === 'file';
   const parent = createsFolders ? DIRECTORY : requireEntry(disk, getParent(path));
   if (getEntry(disk, path) !== undefined) throw new FileError('File exists');
   checkMount(disk, path);

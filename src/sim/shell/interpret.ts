@@ -12,10 +12,12 @@ import {
   type Scope,
 } from './expand';
 import { expandGlob, FileError, NOT_FOUND, readFile, resolvePath, writeFile } from './files';
+import { expandTypedWords, keepOverwrittenInput } from './legacyLines';
 import {
   checkLength,
   getLimits,
   getOwn,
+  isLegacyWorkstation,
   LIMITS,
   LimitError,
   ShellError,
@@ -23,7 +25,6 @@ import {
 } from './limits';
 import { formatSyntaxProblem } from './parse';
 import { compilePattern, escapeRegexp, matchesGlob, translateRegexp } from './patterns';
-import { expandTypedWords, keepOverwrittenInput } from './savedLines';
 import type { Descriptor, NodeFrame, Run, Task } from './state';
 import type { Node, Redirect, SimpleCommand } from './syntax';
 import {
@@ -94,13 +95,16 @@ function collectOutput(
   return true;
 }
 
+const getOptions = ({ machine }: Run, { options }: Task): string =>
+  options.replace('U', machine.isLegacy ? 'u' : '');
+
 function getParameter(run: Run, task: Task, name: string): string | undefined {
   if (/^\d+$/.test(name)) return name === '0' ? task.name : task.args[Number(name) - 1];
   if (name === '?') return `${task.status}`;
   if (name === '#') return `${task.args.length}`;
   if (name === '$') return `${task.shellPid}`;
   if (name === '!') return task.lastJob?.toString();
-  if (name === '-') return task.options.replace('P', '');
+  if (name === '-') return getOptions(run, task).replace('P', '');
   const value = getOwn(task.variables, name);
   if (value !== undefined || task.dialect === 'dash') return value;
   const { machine } = run;
@@ -115,7 +119,7 @@ function createScope(run: Run, task: Task, frame: NodeFrame): Scope {
   return {
     dialect: task.dialect,
     args: task.args,
-    rejectsUnset: task.options.includes('u'),
+    rejectsUnset: getOptions(run, task).includes('u'),
     charge: run.charge,
     get: (name) => getParameter(run, task, name),
     set: (name, value) => setVariable(run, task, name, value),
@@ -312,11 +316,11 @@ function startCommand(
   scope: Scope,
 ): void {
   task.line = task.source === 'terminal' ? task.line : node.line;
-  const isWorkstation = run.machine.role === 'workstation';
-  const fields = isWorkstation ? expandTypedWords(node, scope) : expandFields(node.words, scope);
+  const isLegacy = isLegacyWorkstation(run.machine);
+  const fields = isLegacy ? expandTypedWords(node, scope) : expandFields(node.words, scope);
   const targets = node.redirects.map(({ target }) => expandText(target, scope));
   const overwritten = targets.find((_, i) => node.redirects[i]?.operator === '>');
-  const argv = isWorkstation ? keepOverwrittenInput(run, task, fields, overwritten) : fields;
+  const argv = isLegacy ? keepOverwrittenInput(run, task, fields, overwritten) : fields;
   const before = task.variables;
   const env = Object.fromEntries(
     node.assignments.map(({ name, value }) => {

@@ -45,6 +45,9 @@ const TERMINAL_LIMITS: typeof LIMITS = {
 
 export const getLimits = ({ role }: Machine) => (role === undefined ? LIMITS : TERMINAL_LIMITS);
 
+export const isLegacyWorkstation = ({ role, isLegacy }: Machine): boolean =>
+  role === 'workstation' && isLegacy === true;
+
 /** Adds to the work done, and throws when there is too much. */
 export type Charge = (units: number) => void;
 

@@ -317,16 +317,16 @@ function stepSafely(run: Run, task: Task): boolean {
         writeShellError(run, task, error.message);
         finish(run, task, frame, error.status);
       } else if (error instanceof ShellError) {
-        const isTyped = run.hosts !== undefined && task.source === 'terminal';
+        const isLegacy = run.machine.isLegacy === true && task.source === 'terminal';
         writeShellError(
           run,
           task,
-          isTyped ? error.message.replace(/: unbound variable$/, UNSET_HINT) : error.message,
+          isLegacy ? error.message.replace(/: unbound variable$/, UNSET_HINT) : error.message,
         );
-        task.status = task.dialect === 'bash' && !isTyped && !isSyntaxError(error.message) ? 1 : 2;
+        task.status = task.dialect === 'bash' && !isLegacy && !isSyntaxError(error.message) ? 1 : 2;
         if (isInteractive(task)) unwind(run, task, 1);
-        // A mistake in a pipe or in `$(...)` ends the line, before it acts on an empty text.
-        else exitTask(run, (isTyped && run.state.tasks[0]) || task, task.status);
+        // A mistake in a pipe or in `$(...)` ends all of a legacy line.
+        else exitTask(run, (isLegacy && run.state.tasks[0]) || task, task.status);
       } else throw error;
     }
   } catch (error) {

@@ -5,7 +5,6 @@ import type { Login, Run, Session, Task } from './state';
 
 export const HOME = '/root';
 
-/** With `-u`, because `kubectl get pod $POD` would otherwise list all pods after a typo. */
 export function createLogin(host: string): Login {
   const variables = { HOME, PATH: DEFAULT_PATH, PWD: HOME, SHELL: '/bin/bash', USER: 'root' };
   return {
@@ -16,7 +15,7 @@ export function createLogin(host: string): Login {
     exported: Object.keys(variables),
     functions: {},
     aliases: {},
-    options: 'u',
+    options: 'U',
   };
 }
 

@@ -100,7 +100,7 @@ export interface Login {
   exported: readonly string[];
   functions: Readonly<Record<string, Node>>;
   aliases: Env;
-  /** Letters of `set`, and `P` for `pipefail`. */
+  /** Letters of `set`, `P` for `pipefail`, and `U` for a `-u` that only legacy lines have. */
   options: string;
 }
 

@@ -52,11 +52,10 @@ export interface Machine {
   readonly mainCommand?: readonly string[];
   /** Other processes that `ps` shows. */
   readonly processes?: readonly { readonly pid: number; readonly argv: readonly string[] }[];
-  /**
-   * Set on the machines of the terminal, which have higher limits. The workstation creates missing
-   * folders, and its `grep` and `base64` differ a little, because saved command lines rely on that.
-   */
+  /** Set on the machines of the terminal, which have higher limits. */
   readonly role?: 'workstation' | 'node';
+  /** The running line is marked with `legacyShell`. docs/terminal.md lists what that changes. */
+  readonly isLegacy?: boolean;
   /** Paths that exist only in reality, and what to tell a user who names one. */
   readonly unsimulatedPaths?: { readonly pattern: RegExp; readonly hint: string };
 }

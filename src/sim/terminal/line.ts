@@ -8,7 +8,7 @@ import type { KubeSpec } from '../settings/spec';
 import { advanceProcess } from '../shell/process';
 import { getSession } from '../shell/sessions';
 import type { Session, Task } from '../shell/state';
-import type { ShellEvent, ShellRequest } from '../shell/types';
+import type { Hosts, ShellEvent, ShellRequest } from '../shell/types';
 import { closeCall, type LineContext, performEffect, takeQueued, toResult } from './effects';
 import { resumeExecution } from './execution';
 import { getLocation, TerminalHosts } from './hosts';
@@ -81,7 +81,11 @@ export class Line implements LineContext {
 
   advanceShell(event?: ShellEvent): void {
     if (this.exit !== null) return;
-    const { ctx, hosts, job } = this;
+    const { ctx, job } = this;
+    const hosts: Hosts = {
+      getMachine: (host) => ({ ...this.hosts.getMachine(host), isLegacy: job.isLegacy }),
+      setFiles: (host, files) => this.hosts.setFiles(host, files),
+    };
     const step = advanceProcess(job.process, hosts.getMachine(''), event, hosts);
     const { process, watchesFiles } = step;
     const wakeAt = step.wakeAt === null ? null : step.wakeAt - ctx.state.epoch;

@@ -53,7 +53,8 @@ export function startLine(ctx: KubectlContext, typed: TypedLine): void {
 }
 
 /** A line that brings its files, as from the manifest editor, runs on the workstation. */
-function addLine(ctx: KubectlContext, { line, stdin, files, member }: TypedLine, node: Node): Line {
+function addLine(ctx: KubectlContext, typed: TypedLine, node: Node): Line {
+  const { line, stdin, files, member, legacyShell: isLegacy = false } = typed;
   const number = ctx.state.commands.length + 1;
   const { session: current } = getTerminalState(ctx.state);
   const isDetached = files !== undefined && current.host !== '';
@@ -66,7 +67,7 @@ function addLine(ctx: KubectlContext, { line, stdin, files, member }: TypedLine,
   ctx.state = { ...ctx.state, commands: [...ctx.state.commands, command] };
   addNote(ctx, 'typed', { number, command: line });
   return new Line(ctx, command, {
-    ...{ process: startLineProcess(node, session, stdin), stdin, member, isDetached },
+    ...{ process: startLineProcess(node, session, stdin), stdin, member, isDetached, isLegacy },
     ...{ calls: [], retiredSlots: [], typeahead: [] },
     ...{ wakeAt: null, timerAt: null, watchesFiles: false },
   });

@@ -104,7 +104,8 @@ function set({ task, args, out }: Context): Outcome {
       // dash has had `pipefail` since Debian 13.
       if (option === undefined || !(long !== null || 'euxfaEmh'.includes(option)))
         throw new UnsimulatedError(`set ${sign}${letter}${long ? ` ${long}` : ''}`);
-      task.options = task.options.replace(option, '') + (sign === '-' ? option : '');
+      task.options =
+        task.options.replace(option === 'u' ? /u/i : option, '') + (sign === '-' ? option : '');
     }
   }
   if (rest.length > 0) task.args = rest[0] === '--' ? rest.slice(1) : rest;

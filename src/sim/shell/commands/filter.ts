@@ -7,8 +7,8 @@ export interface FilterIo {
   readonly name: string;
   readonly args: readonly string[];
   readonly flavor: 'busybox' | 'gnu';
-  /** See `Machine.role`. */
-  readonly isWorkstation: boolean;
+  /** See `Machine.isLegacy`. */
+  readonly isLegacyWorkstation: boolean;
   /** All that a filter remembers: it is created again for each part of a stream. */
   readonly memory: Memory;
   readonly charge: Charge;

@@ -272,7 +272,7 @@ function createAwk(io: FilterIo): Filter {
 
 function createBase64(io: FilterIo): Filter {
   const options = parseOptions(io, 'd,decode w,wrap=');
-  const width = parseCount(options.get('w') ?? (io.isWorkstation ? '0' : '76'));
+  const width = parseCount(options.get('w') ?? (io.isLegacyWorkstation ? '0' : '76'));
   return mapText(io, options.operands, (text) => {
     io.charge(text.length);
     if (!options.has('d')) {

@@ -16,7 +16,7 @@ const SPEC =
   'i,ignore-case v,invert-match c,count q,quiet,silent n,line-number o,only-matching w x l h H s a,text I r,R,recursive E,extended-regexp P,perl-regexp F,fixed-strings e,regexp= m,max-count= A,after-context= B,before-context= C,context= color,colour line-buffered';
 
 export function createGrep(io: FilterIo): Filter {
-  const { memory, charge, isWorkstation } = io;
+  const { memory, charge, isLegacyWorkstation } = io;
   const { has, get, getAll, operands } = parseOptions(io, SPEC);
   const [patterns, named] = has('e')
     ? [getAll('e'), operands]
@@ -30,7 +30,7 @@ export function createGrep(io: FilterIo): Filter {
   const sources = patterns.map((pattern) =>
     has('F')
       ? escapeRegexp(pattern)
-      : has('P') || (has('E') && isWorkstation)
+      : has('P') || (has('E') && isLegacyWorkstation)
         ? pattern
         : translateRegexp(pattern, has('E')),
   );
@@ -61,7 +61,7 @@ export function createGrep(io: FilterIo): Filter {
       const show = (number: number, mark: string) => {
         const line = lines[number - offset - 1] ?? '';
         const shown = getCount(memory, 'shown');
-        if (after + before > 0 && shown > 0 && number > shown + 1 && !isWorkstation)
+        if (after + before > 0 && shown > 0 && number > shown + 1 && !isLegacyWorkstation)
           output.push('--\n');
         const prefix = (name && name + mark) + (has('n') ? number + mark : '');
         for (const part of has('o') ? listMatches(line) : [line]) output.push(`${prefix}${part}\n`);
@@ -73,7 +73,7 @@ export function createGrep(io: FilterIo): Filter {
         // kubectl pads its columns with spaces.
         const isHit =
           getCount(memory, 'hits') < max &&
-          hasMatch(steps, isWorkstation ? line.trimEnd() : line, charge) !== has('v');
+          hasMatch(steps, isLegacyWorkstation ? line.trimEnd() : line, charge) !== has('v');
         if (isHit) {
           addCount(memory, 'hits');
           memory.hasMatched = 1;
@@ -98,7 +98,7 @@ export function createGrep(io: FilterIo): Filter {
     },
     finish() {
       if (has('c') && !has('q') && files.length === 0) io.out(`${getCount(memory, 'hits')}\n`);
-      return Number(memory.hasMatched === undefined && !(isWorkstation && has('c')));
+      return Number(memory.hasMatched === undefined && !(isLegacyWorkstation && has('c')));
     },
   };
 }

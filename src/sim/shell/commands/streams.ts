@@ -2,7 +2,13 @@
 
 import { fromByteString } from '../../text/bytes';
 import { findEntry, getEntry, readFile, walkTree, writeFile } from '../files';
-import { CommandError, checkLength, getLimits, UnsimulatedError } from '../limits';
+import {
+  CommandError,
+  checkLength,
+  getLimits,
+  isLegacyWorkstation,
+  UnsimulatedError,
+} from '../limits';
 import { drawRandom, readInput } from '../tasks';
 import { type Command, type Context, type Outcome, tryFile, type Wording } from './context';
 import { addCount, type Filter, type FilterFactory, getCount } from './filter';
@@ -36,7 +42,7 @@ function runFilter(context: Context, create: FilterFactory): Outcome {
     memory,
     flavor: run.machine.flavor,
     charge: run.charge,
-    isWorkstation: run.machine.role === 'workstation',
+    isLegacyWorkstation: isLegacyWorkstation(run.machine),
     out,
     listFiles(root) {
       if (findEntry(run, task.cwd, root)?.kind !== 'directory') return [root];

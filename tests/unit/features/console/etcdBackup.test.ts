@@ -32,6 +32,7 @@ test('a backup pasted from a guide runs in the console, also where kubectl is th
     expect.stringMatching(/^Snapshot saved at \/opt\/backup.db\nOrrery: TLS is not simulated/),
     expect.stringMatching(/with etcdutl: etcdctl lost them in etcd 3.6\n\w+, \d+, /),
     expect.stringMatching(/^restored snapshot/),
-    expect.stringMatching(/^sh: OTHER is not set/),
+    // The unset variable vanishes, so `member` becomes the endpoint.
+    expect.stringMatching(/^Error: unknown command "list"/),
   ]);
 });

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { splitCommands } from '../../../../src/features/console/commandLines';
+import type { KubectlState } from '../../../../src/sim/kubectl/types';
 import { runConsoleCommand } from '../../../support/console';
 import { KubeCluster } from '../../../support/kubeCluster';
 
@@ -15,7 +16,7 @@ test('a variable keeps the output of kubectl for later lines', () => {
   expect(run('echo Name of the map: $NAME').stdout).toBe('Name of the map: web-1\n');
   expect(run('kubectl get cm "$NAME" -o jsonpath={.data.n}').stdout).toBe('6');
   expect(run('ls').stdout).toBe('');
-  expect(run('unset NAME; echo $NAME').stderr).toMatch(/^sh: NAME is not set/);
+  expect(run('unset NAME; echo $NAME').stdout).toBe('\n');
 });
 
 test.each([
@@ -28,11 +29,9 @@ test.each([
   ['x=$(kubectl get cm no 2>/dev/null) || echo failed', 'failed\n'],
   ['do="--dry-run=client -o name"; kubectl create cm a $do', 'configmap/a\n'],
   ['kubectl get cm web-0\n  -o name', 'configmap/web-0\n'],
-  ['echo {a,b} * "#" # comment', '{a,b} * #\n'],
+  ['echo {a,b} * "#" # comment', 'a b * #\n'],
   ['kubectl get cm web-0 -o name & echo first', 'first\nconfigmap/web-0\n'],
   ['KUBECONFIG=other kubectl get cm 2>&1 | grep -c localhost:8080', '1\n'],
-  ['echo a > /tmp/new/f; sed s/a/b/ /tmp/new/f > /tmp/new/f; cat /tmp/new/f', 'b\n'],
-  ['touch f g; kubectl auth can-i * *', 'yes\n'],
   ['x=1; (x=2); echo a | sed s/a/$x/ | tr 1 2', '2\n'],
 ])('%s', (line, stdout) => {
   expect(run(line)).toMatchObject({ stdout, exit: 0 });
@@ -44,10 +43,36 @@ test.each([
   ['kubectl delete cm web-0 <<name>> -o name', 'the here-document after << has no end'],
   ['kubectl delete cm <name>', "a file's name must follow >"],
   ['kubectl delete cm "web-0', 'without its closing "'],
-  ['kubectl delete cm web-0 $(echo $TYPO)', 'TYPO is not set'],
 ])('%s is refused', (line, message) => {
   expect(run(line)).toMatchObject({ stderr: expect.stringContaining(message), exit: 2 });
   expect(run('kubectl get cm web-0').exit).toBe(0);
+});
+
+function runLegacy(command: string) {
+  const getLast = () =>
+    (cluster.world.entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.commands.at(
+      -1,
+    );
+  const before = getLast()?.number;
+  cluster.runAction({ do: 'kubectl', command, legacyShell: true });
+  cluster.runUntilTrue(() => getLast()?.number !== before && getLast()?.exit !== undefined);
+  return getLast()?.output.join('\n');
+}
+
+test.each([
+  ['echo {1..3}', '1 2 3', '{1..3}'],
+  ['kubectl get cm web-{0,1} -o name 2>&- | wc -l', '2', '0'],
+  ['echo a > f; sed s/a/b/ f > f; cat f', '', 'b'],
+  ['echo a 2>&- > /tmp/new/f; echo $?', '1', '0'],
+  ['seq 40 | base64 | wc -l', '2', '1'],
+  ['echo a | grep -c b; echo $?', '0\n1', '0\n0'],
+  ["echo 'a ' | grep -c ' $'", '1', '0'],
+  ['touch f g; kubectl auth can-i * *', '', 'yes'],
+  ['echo a $(echo $TYPO)', 'a', expect.stringContaining('TYPO is not set')],
+  ['(set +u; echo a $TYPO)', 'a', 'a'],
+])('%s runs as in Bash, unless it is marked with legacyShell', (line, inBash, asSaved) => {
+  expect(run(line).stdout.trim()).toBe(inBash);
+  expect(runLegacy(line)).toEqual(asSaved);
 });
 
 describe('a pasted loop', () => {

@@ -1,4 +1,4 @@
-/** Where the workstation's shell is more lenient than Bash, because saved command lines rely on it. */
+/** Where a line with `legacyShell` differs from Bash on the workstation, as it did when it was saved. */
 
 import { getPlainName } from './aliases';
 import { expandFields, type Scope } from './expand';
