@@ -5,6 +5,7 @@ import { createHistory } from '../player/history';
 import { createHeadlessLimits } from '../player/runLimits';
 import type { Finding } from '../scenario/findings';
 import { createLabChecker } from '../scenario/labs/checker';
+import { tryMutants } from '../scenario/labs/mutants';
 import { proveLab } from '../scenario/labs/proofs';
 import type { Checklist, Lab, TimedAction } from '../scenario/labs/types';
 import { getOutcome } from '../scenario/outcome';
@@ -54,11 +55,14 @@ export async function reportProofs(
   io: Io,
 ): Promise<number> {
   const all = [];
+  const mutants = [];
   const variants = new Set<string>();
   for (const [input, lab] of inputs) {
     const { scenario, seed } = input;
     const checker = await createLabChecker(scenario, seed);
     const results = await proveLab(lab, checker, !variants.has(lab.variant));
+    const mutated = variants.has(lab.variant) ? null : await tryMutants(lab, checker);
+    if (mutated) mutants.push({ seed, variant: lab.variant, ...mutated });
     variants.add(lab.variant);
     all.push(
       ...results.map(({ name, problem }) => ({ seed, variant: lab.variant, name, problem })),
@@ -71,9 +75,16 @@ export async function reportProofs(
       const transcript = await formatTranscript({ ...input, actions }, checklist, () => {});
       lines.push(...[...transcript, ...formatChecklist(lab, checklist)].map((line) => `  ${line}`));
     }
+    if (mutated) {
+      const { tried, passed } = mutated;
+      const advice = passed.length > 0 ? '; tighten the goals unless each is a right answer' : '';
+      lines.push(`  mutants of the solution that pass: ${passed.length} of ${tried}${advice}`);
+      lines.push(...passed.map((name) => `    ? ${name}`));
+    }
     io.out(`${lines.join('\n')}\n`);
   }
-  if (json) io.out(`${JSON.stringify({ scenario: inputs[0]?.[0].scenario.id, proofs: all })}\n`);
+  if (json)
+    io.out(`${JSON.stringify({ scenario: inputs[0]?.[0].scenario.id, proofs: all, mutants })}\n`);
   return all.every(({ problem }) => problem === null) ? 0 : 1;
 }
 
@@ -104,9 +115,10 @@ async function formatTranscript(
 function formatChecklist(lab: Lab, { goals, refused, failure }: Checklist): string[] {
   const marks = { met: '✓', unmet: '✕', unchecked: '?' };
   return [
-    ...goals.flatMap(({ id, status, checks, brokenAt }, i) => [
+    ...goals.flatMap(({ id, status, checks, brokenAt, note }, i) => [
       `  ${marks[status]} ${id}: ${lab.goals[i]?.text.en.trim()}${brokenAt === undefined ? '' : ` (broken at ${formatTime(brokenAt)})`}`,
       ...checks.flatMap((check) => (check.ok ? [] : `  ${formatExpectation(check)}`)),
+      ...(note ? [`    ${note.en.trim()}`] : []),
     ]),
     ...refused.map(
       ({ at, action, reason }) =>

@@ -131,7 +131,10 @@ export function checkExpectation(check: PathCheck, outcome: object | null): Expe
 
 /** Follows a path in which `*` stands for every element of a list or every value of a map. */
 export function getAllByPath(value: unknown, path: string): unknown[] {
-  const [, head, tail] = /^(?:(.*?)\.)??\*(?:\.(.*))?$/.exec(path) ?? [path, null];
+  const [, head, tail] = /^(?:(.*?)\.)??\*(?:\.(.*))?$/.exec(path.replaceAll('[*]', '.*')) ?? [
+    path,
+    null,
+  ];
   if (head === null) return [getByPath(value, path)];
   const parent = head === undefined ? value : getByPath(value, head);
   const items = isObject(parent) ? Object.values(parent) : [undefined];
@@ -177,8 +180,14 @@ export function getByPath(value: unknown, path: string): unknown {
   }
 }
 
+/** Turns kubectl's `containers[0]` into `containers.0`. */
+export function toDottedPath(path: string): string {
+  return path.replace(/\[(\d+|\*)\]/g, '.$1');
+}
+
 function getField(value: object, key: string): unknown {
   if (Object.hasOwn(value, key)) return (value as Readonly<Record<string, unknown>>)[key];
+  if (key.endsWith(']') && toDottedPath(key) !== key) return getByPath(value, toDottedPath(key));
   if (!Array.isArray(value)) return undefined;
   return value.find((item) => item?.name === key || item?.type === key);
 }

@@ -2,7 +2,7 @@
 
 import type { LocalizedText } from '../../i18n/text';
 import { describeValue, type Found, type PathRule } from './found';
-import { KUBERNETES_RULES } from './kubernetesRules';
+import { describeChange, KUBERNETES_RULES } from './kubernetesRules';
 import { MACHINE_RULES } from './machineRules';
 import { STORE_RULES } from './storeRules';
 
@@ -11,13 +11,28 @@ interface FailedCheck {
   readonly expected: string;
   readonly actual: unknown;
   readonly isObjectMissing?: true;
+  readonly change?: { readonly kind: string; readonly what: string };
 }
 
 const RULES: readonly PathRule[] = [...KUBERNETES_RULES, ...MACHINE_RULES, ...STORE_RULES];
 
 /** Code is in backticks. */
 export function describeFound(check: FailedCheck): LocalizedText {
-  const { path, expected, actual, isObjectMissing = false } = check;
+  const { expected, actual, isObjectMissing = false, change } = check;
+  const path = check.path.replace(/\[(\d+|\*)\]/g, '.$1');
+  if (change && !isObjectMissing) return describeChange(path, change.kind, change.what);
+  if (actual === 'unchanged' && expected.startsWith('is not'))
+    return { en: 'This is still as it was at the start.', ko: '아직 처음 상태 그대로예요.' };
+  if (expected.startsWith('matches')) {
+    const list = path
+      .replace(/^select\.(\w+).*/, '$1')
+      .split('.')
+      .findLast((key) => key !== '*');
+    return {
+      en: `The number of such \`${list}\` is ${actual}.`,
+      ko: `해당하는 \`${list}\` 항목은 ${actual}개예요.`,
+    };
+  }
   const value = actual === 'no such path' ? undefined : actual;
   const found: Found = {
     value,

@@ -84,6 +84,35 @@ function describeObject(
   return describeValue({ en: `${shown} of ${object}`, ko: `${object}의 ${shown}` }, value);
 }
 
+/** `what` is the path of what differs from the start, or an item of the list at `path`. */
+export function describeChange(path: string, kind: string, what: string): LocalizedText {
+  if (kind === 'gained' || kind === 'missing') {
+    const owner = `\`${path.replace(/^rights\.(system:serviceaccount:[^:]+:)?/, '')}\``;
+    const noun = path.startsWith('rights.') ? '권한' : '항목';
+    return kind === 'gained'
+      ? { en: `${owner} has gained \`${what}\`.`, ko: `${owner}에 \`${what}\` ${noun}이 생겼어요.` }
+      : { en: `${owner} lacks \`${what}\`.`, ko: `${owner}에 \`${what}\` ${noun}이 없어요.` };
+  }
+  const [, resource, name, field] =
+    /^objects\.([^.]+)\.(?:[^./]+\/)?(.+?)(?:\.((?:metadata|spec|status|data|rules|subjects|roleRef|value)\b.*))?$/.exec(
+      what,
+    ) ?? [];
+  const object = resource
+    ? formatObject(resource, name)
+    : `\`${what.replace(/^machines\..*?\.files\./, '')}\``;
+  if (kind === 'deleted')
+    return { en: `${object} was deleted.`, ko: `${object} 오브젝트가 삭제됐어요.` };
+  if (kind === 'replaced')
+    return {
+      en: `${object} was deleted, and a new object has its name.`,
+      ko: `${object} 오브젝트가 삭제되고, 이름만 같은 새 오브젝트가 생겼어요.`,
+    };
+  return {
+    en: `${field ? `${formatField(field)} of ` : ''}${object} has changed.`,
+    ko: `${object}의 ${field ? `${formatField(field)} 값` : '내용'}이 바뀌었어요.`,
+  };
+}
+
 export const KUBERNETES_RULES: readonly PathRule[] = [
   [new RegExp(`${OBJECT}(?:\\.(.+))?$`), describeObject],
   [

@@ -8,7 +8,9 @@ import type { KubectlState } from '../../sim/kubectl/types';
 import { getOutcome } from '../outcome';
 import type { RunInput } from '../types';
 import { splitActions } from './allowedActions';
-import { evaluateChecks } from './goalChecks';
+import { comparesWithStart } from './changes';
+import { evaluateChecks, listAlternatives } from './goalChecks';
+import { findNote, isLooking, toLine } from './notes';
 import { LabReplayer, type ReplayState } from './replay';
 import type { Checklist, Goal, GoalResult, Lab, LabWork, TimedAction } from './types';
 
@@ -44,14 +46,19 @@ export class LabChecker {
   }
 
   /** The final result: lets the cluster settle, reads the goals and plays the trials. */
-  async judge(work: LabWork): Promise<Checklist> {
+  async judge(work: LabWork, { stopsAtUnmet = false } = {}): Promise<Checklist> {
     const { accepted, refused } = splitActions(this.lab, work.actions);
     const at = getJudgingTime(this.lab, [...this.input.scenario.timeline, ...accepted], work.at);
     return this.report({ at, refused }, async () => {
       await loadComponents(this.input.scenario.cluster, accepted);
       const state = await this.replayer.replay(accepted, at);
-      const goals: GoalResult[] = [];
-      for (const goal of this.lab.goals) goals.push(await this.judgeGoal(goal, accepted, state));
+      const attempt = accepted.findLast(({ action }) => !isLooking(action));
+      const line = attempt && toLine(attempt.action);
+      const goals = this.readGoals(state, line);
+      for (const [i, goal] of this.lab.goals.entries()) {
+        if (stopsAtUnmet && goals.some(({ status }) => status === 'unmet')) break;
+        if (goal.trial) goals[i] = await this.playTrial(goal, accepted, state, line);
+      }
       return { goals, passed: goals.every(({ status }) => status === 'met') };
     });
   }
@@ -73,12 +80,20 @@ export class LabChecker {
       const state =
         known === undefined || needsReplay
           ? await this.replayer.replay(accepted, at)
-          : { ...known, at, violations: {} };
-      const goals = this.lab.goals.map((goal) =>
-        goal.kind === 'trial' ? toUnchecked(goal) : this.readGoal(goal, state),
-      );
-      return { goals, passed: false };
+          : { ...known, at, violations: {}, start: await this.findStart(accepted, at) };
+      return { goals: this.readGoals(state), passed: false };
     });
+  }
+
+  /** Replays the setup only if a goal compares with it. */
+  private async findStart(
+    actions: readonly TimedAction[],
+    at: Micros,
+  ): Promise<object | undefined> {
+    const { goals, start } = this.lab;
+    const checks = goals.flatMap(({ expect }) => expect.flatMap(listAlternatives));
+    if (at < start || !checks.some(comparesWithStart)) return undefined;
+    return (await this.replayer.replay(actions, start - 1)).start;
   }
 
   /** Turns a run that fails or exceeds its limit into a result. */
@@ -95,12 +110,13 @@ export class LabChecker {
   }
 
   /** Each trial starts from the judged state, on a branch of its own. */
-  private async judgeGoal(
+  private async playTrial(
     goal: Goal,
     accepted: readonly TimedAction[],
     judged: ReplayState,
+    attempt: string | undefined,
   ): Promise<GoalResult> {
-    if (goal.trial === null) return this.readGoal(goal, judged);
+    assert(goal.trial !== null, `${goal.id} is a trial`);
     const from = judged.at + 1;
     const trialActions = goal.trial.actions.map(({ at, action }) => ({ at: from + at, action }));
     const actions = [...accepted, ...trialActions];
@@ -108,22 +124,38 @@ export class LabChecker {
     const start = await this.replayer.replay(actions, judged.at);
     const watch = { goals: goal.always.length > 0 ? [goal] : [], from };
     const end = await this.replayer.advance(start, actions, from + goal.trial.duration, watch);
-    const result = this.readGoal(goal, end);
+    const result = this.readGoal(goal, end, attempt);
     const connectionError = result.status === 'unmet' && findConnectionError(end.world, from);
     return connectionError ? { ...result, connectionError } : result;
   }
 
-  private readGoal({ id, kind, expect, always }: Goal, state: ReplayState): GoalResult {
-    const violation = state.violations[id];
-    if (violation !== undefined)
-      return { id, kind, status: 'unmet', checks: violation.checks, brokenAt: violation.at };
+  private readGoals(state: ReplayState, attempt?: string): GoalResult[] {
+    return this.lab.goals.map((goal) =>
+      goal.kind === 'trial' ? toUnchecked(goal) : this.readGoal(goal, state, attempt),
+    );
+  }
+
+  /** Without the line of an attempt, the result has no note. */
+  private readGoal(goal: Goal, state: ReplayState, attempt?: string): GoalResult {
+    const { id, kind, expect, always } = goal;
     const { cluster } = this.input.scenario;
     const runContext = { cluster, modules: this.modules, cuts: state.cuts };
-    const checks = evaluateChecks(
-      [...always, ...expect],
-      getOutcome(state.world, runContext, state.at),
-    );
-    return { id, kind, status: checks.every(({ ok }) => ok) ? 'met' : 'unmet', checks };
+    const outcome = getOutcome(state.world, runContext, state.at);
+    const { start = outcome } = state;
+    const violation = state.violations[id];
+    const checks = violation?.checks ?? evaluateChecks([...always, ...expect], outcome, start);
+    if (checks.every(({ ok }) => ok)) return { id, kind, status: 'met', checks };
+    // What a trial breaks is broken only on its own branch.
+    const isDeadEnd = kind !== 'trial' && (violation || checks.some((check) => check.isDeadEnd));
+    return {
+      id,
+      kind,
+      status: 'unmet',
+      checks,
+      ...(violation && { brokenAt: violation.at }),
+      ...(isDeadEnd && { isDeadEnd: true }),
+      ...(attempt !== undefined && findNote(goal, attempt, outcome, start)),
+    };
   }
 }
 

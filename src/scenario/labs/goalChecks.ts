@@ -2,20 +2,48 @@
 
 import type { ClusterWorld, RunContext } from '../../sim/cluster/contract';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
-import { checkExpectation, createPathReader, getByPath } from '../outcome';
-import type { CheckResult, GoalCheck } from './types';
+import { checkExpectation, createPathReader, getAllByPath, getByPath } from '../outcome';
+import { checkAgainstStart, comparesWithStart } from './changes';
+import type { CheckResult, GoalCheck, ValueCheck } from './types';
 
-/** An `anyOf` reports the alternative that holds, or else its first one. */
-export function evaluateChecks(checks: readonly GoalCheck[], outcome: object): CheckResult[] {
+/**
+ * `start` is the outcome when the work started. An `anyOf` reports the alternative that holds, or
+ * else the first one that still can.
+ */
+export function evaluateChecks(
+  checks: readonly GoalCheck[],
+  outcome: object,
+  start = outcome,
+): CheckResult[] {
   return checks.flatMap((check) => {
-    const results = ('anyOf' in check ? check.anyOf : [check]).map((alternative) =>
-      checkExpectation(alternative, outcome),
-    );
-    return (
-      results.find(({ ok }) => ok) ??
-      results.slice(0, 1).map((result) => markMissingObject(result, outcome))
-    );
+    const results = listAlternatives(check).map((each): CheckResult => {
+      if (comparesWithStart(each)) return checkAgainstStart(each, outcome, start);
+      return each.where ? checkItems(each, outcome) : checkExpectation(each, outcome);
+    });
+    const failed = results.find(({ isDeadEnd }) => !isDeadEnd) ?? results[0];
+    return results.find(({ ok }) => ok) ?? (failed ? markMissingObject(failed, outcome) : []);
   });
+}
+
+export function listAlternatives(check: GoalCheck): readonly ValueCheck[] {
+  return 'anyOf' in check ? check.anyOf : [check];
+}
+
+/** If too few values meet `where`, the result is what the closest of the others lacks. */
+function checkItems(check: ValueCheck, outcome: object): CheckResult {
+  const { path, where = [], every, exists, count = exists === false ? 0 : undefined } = check;
+  const items = getAllByPath(outcome, path).filter((item) => item !== undefined);
+  if (items.length === 0) return checkExpectation({ path, exists: count !== 0 }, outcome);
+  const failures = items
+    .map((item) => evaluateChecks(where, Object(item)).filter(({ ok }) => !ok))
+    .filter((failed) => failed.length > 0)
+    .sort((a, b) => a.length - b.length);
+  const matches = items.length - failures.length;
+  const closest = failures[0]?.[0];
+  if (closest && (every || matches < (count ?? 1)))
+    return { ...closest, path: `${path}.${closest.path}` };
+  const expected = `matches: ${count ?? 'at least 1'}`;
+  return { ok: matches === (count ?? matches), path, expected, actual: matches };
 }
 
 /** Tells a missing object from a missing field. */
@@ -37,8 +65,12 @@ export type ConstraintMonitor = (event: SimEvent, world: ClusterWorld) => Violat
 export function createConstraintMonitor(
   checks: readonly GoalCheck[],
   runContext: RunContext,
+  start: object | undefined,
 ): ConstraintMonitor {
-  const paths = checks.flatMap((check) => ('anyOf' in check ? check.anyOf : [check]));
+  // What a selection found at the start is looked up under `objects`.
+  const paths = checks
+    .flatMap(listAlternatives)
+    .flatMap((check) => (comparesWithStart(check) ? [check, { path: 'objects' }] : [check]));
   const roots = [...new Set(paths.map(({ path }) => path.split('.', 1).join()))];
   const readers = roots.map((root) => [root, createPathReader(root, runContext)] as const);
   let last: Readonly<Record<string, unknown>> | null = null;
@@ -59,7 +91,7 @@ export function createConstraintMonitor(
     const isFirst = last === null;
     last = outcome;
     if (!isFirst && changed.length === 0) return null;
-    const results = evaluateChecks(checks, outcome);
+    const results = evaluateChecks(checks, outcome, start);
     return results.every(({ ok }) => ok) ? null : { at: event.at, checks: results };
   };
 }

@@ -12,7 +12,7 @@ import { actionSchema } from '../schema';
 import type { Scenario } from '../types';
 import { isActionAllowed } from './allowedActions';
 import { type RawLab, waitSchema } from './schema';
-import type { AllowedAction, Goal, GoalCheck, Lab, TimedAction } from './types';
+import type { AllowedAction, Goal, GoalCheck, GoalNote, Lab, TimedAction } from './types';
 
 /** The time from one step to the next, unless a `wait` follows it. */
 export const STEP_MICROS = 5_000_000;
@@ -112,6 +112,7 @@ function readGoal(raw: RawLab['goals'][number], path: DocumentPath, context: Con
     // The schema and the type differ only in `undefined` versus absent.
     expect: raw.expect as GoalCheck[],
     always: raw.always as GoalCheck[],
+    ...(raw.notes && { notes: raw.notes as GoalNote[] }),
     trial: trial && { actions: trial.actions, duration: trial.end },
   };
 }

@@ -5,6 +5,7 @@ import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/clust
 import { runUntil } from '../../sim/kernel/run';
 import type { Micros } from '../../sim/kernel/types';
 import { compileRun } from '../compile';
+import { getOutcome } from '../outcome';
 import { mayChangePartition, updatePartitions } from '../partitions';
 import type { RunInput } from '../types';
 import { createConstraintMonitor, type Violation } from './goalChecks';
@@ -22,6 +23,8 @@ export interface ReplayState {
   readonly cuts: RunContext['cuts'];
   /** The first violation of each goal's `always`, by the goal's id. */
   readonly violations: Readonly<Record<string, Violation>>;
+  /** The outcome just before the work starts; undefined until then. */
+  readonly start: object | undefined;
 }
 
 interface Checkpoint extends ReplayState {
@@ -82,7 +85,7 @@ export class LabReplayer {
     const runContext = { cluster: this.input.scenario.cluster, modules, cuts: state?.cuts ?? [] };
     const violations = { ...state?.violations };
     const monitors = watch.goals.map(
-      ({ id, always }) => [id, createConstraintMonitor(always, runContext)] as const,
+      ({ id, always }) => [id, createConstraintMonitor(always, runContext, state?.start)] as const,
     );
     // A consistency lab has too many events to measure after each.
     const interval = Object.values(modules).find((module) => module.sampleInterval)?.sampleInterval;
@@ -101,7 +104,10 @@ export class LabReplayer {
           if (violation !== null) violations[id] = violation;
         }
       });
-      if (world.step < step) return { at, world, cuts: runContext.cuts, violations };
+      if (world.step < step) {
+        const start = at === this.watch.from - 1 ? getOutcome(world, runContext, at) : state?.start;
+        return { at, world, cuts: runContext.cuts, violations, start };
+      }
       if (world.step > MAX_EVENTS) throw new Error('the replay needs more than 1,000,000 events');
     }
   }

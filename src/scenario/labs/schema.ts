@@ -24,24 +24,61 @@ const variableName = v.pipe(
   v.regex(/^[a-z][A-Za-z0-9]*$/, 'write a name of letters and digits, such as app'),
 );
 
-const pathCheck = v.pipe(
-  v.strictObject(expectationFields),
-  v.check((input) => hasComparison(input), MISSING_COMPARISON_FIX),
-);
+const flag = v.optional(v.boolean('write true or false'));
+const strings = v.optional(v.array(v.string(), 'write a list of strings'));
 
-const check = v.pipe(
-  v.strictObject({
-    ...expectationFields,
+/** The fields that may stand beside each form that only goals have. */
+const FORMS: Readonly<Record<string, readonly string[]>> = {
+  where: ['count', 'every', 'exists'],
+  same: [],
+  unchanged: ['except'],
+  gained: ['except'],
+};
+
+/** Returns the fix, or '' if the fields make up one check. */
+function findCheckProblem(input: object): string {
+  const keys = Object.keys(input);
+  if ('anyOf' in input ? keys.length > 1 : !('path' in input))
+    return 'write either a path with a comparison, or only anyOf';
+  if ('anyOf' in input) return '';
+  const form = keys.find((key) => key in FORMS);
+  if (form === undefined) {
+    if ('count' in input) return 'add "where", or remove "count"';
+    if ('except' in input) return 'add "unchanged" or "gained", or remove "except"';
+    return hasComparison(input) ? '' : MISSING_COMPARISON_FIX;
+  }
+  const extra = keys.find((key) => !['path', form, ...(FORMS[form] ?? [])].includes(key));
+  return extra === undefined ? '' : `write "${form}" and "${extra}" as two expectations`;
+}
+
+function createCheckSchema(fields: v.ObjectEntries): v.GenericSchema<unknown, object> {
+  const toSchema = (entries: v.ObjectEntries) =>
+    v.pipe(
+      v.strictObject(entries),
+      v.check(
+        (input) => findCheckProblem(input) === '',
+        ({ input }) => findCheckProblem(input),
+      ),
+    );
+  const anyOf = v.pipe(v.array(toSchema(fields)), v.minLength(2, 'add at least two expectations'));
+  return toSchema({
+    ...fields,
     path: v.optional(expectationFields.path),
-    anyOf: v.optional(v.pipe(v.array(pathCheck), v.minLength(2, 'add at least two expectations'))),
-  }),
-  v.check(
-    (input) =>
-      input.anyOf === undefined ? input.path !== undefined : Object.keys(input).length === 1,
-    'write either a path with a comparison, or only anyOf',
+    anyOf: v.optional(anyOf),
+  });
+}
+
+const check = createCheckSchema({
+  ...expectationFields,
+  where: v.optional(
+    v.pipe(v.array(createCheckSchema(expectationFields)), v.minLength(1), v.maxLength(20)),
   ),
-  v.check((input) => input.path === undefined || hasComparison(input), MISSING_COMPARISON_FIX),
-);
+  count: v.optional(integer(0, 10_000)),
+  same: flag,
+  unchanged: flag,
+  gained: strings,
+  except: strings,
+});
 const checks = v.optional(v.pipe(v.array(check), v.maxLength(20)), []);
 
 /** `readSteps` applies the schema of actions, which would otherwise be repeated for every list. */
@@ -51,11 +88,22 @@ const steps = v.pipe(
   v.maxLength(100),
 );
 
+const note = v.pipe(
+  v.strictObject({
+    text: bilingual,
+    after: v.optional(v.string('write words of a command, such as delete pod')),
+    when: checks,
+    deadEnd: flag,
+  }),
+  v.check(({ after, when }) => Boolean(after) || when.length > 0, 'add after or when'),
+);
+
 const goal = v.pipe(
   v.strictObject({
     id: name,
     text: bilingual,
     because: v.optional(bilingual),
+    notes: v.optional(v.pipe(v.array(note), v.maxLength(10))),
     expect: checks,
     always: checks,
     trial: v.optional(steps),
@@ -127,7 +175,7 @@ export const labSchema = v.strictObject({
   goals: v.pipe(v.array(goal), v.minLength(1, 'add at least one goal'), v.maxLength(10)),
   allow: v.optional(v.array(anyMap), []),
   assigned: v.optional(v.record(v.string(), anyMap, 'write a map such as {}')),
-  guided: v.optional(v.boolean('write true or false')),
+  guided: flag,
   draft: v.optional(v.string('write an action as YAML text, after "draft: |"')),
   ...variationFields,
   ...variantFields,

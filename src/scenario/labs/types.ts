@@ -66,6 +66,7 @@ export interface Goal {
   readonly text: LocalizedText;
   /** Shown when an attempt has missed the goal. */
   readonly because?: LocalizedText;
+  readonly notes?: readonly GoalNote[];
   /** A trial has `trial`, a constraint has only `always`, and a state goal has only `expect`. */
   readonly kind: 'state' | 'constraint' | 'trial';
   /** Must hold when the work is judged, or at the end of the trial. */
@@ -89,7 +90,36 @@ export interface PathCheck {
   readonly every?: boolean;
 }
 
-export type GoalCheck = PathCheck | { readonly anyOf: readonly PathCheck[] };
+/** The forms that only goals have. See docs/scenario/labs.md. */
+export interface ValueCheck extends PathCheck {
+  /** Checks that one value must meet together. Their paths start at that value. */
+  readonly where?: readonly GoalCheck[];
+  /** The exact number of values that meet `where`. */
+  readonly count?: number;
+  readonly same?: boolean;
+  readonly unchanged?: boolean;
+  readonly gained?: readonly string[];
+  /** The fields that may change, or the items that may also be gained. */
+  readonly except?: readonly string[];
+}
+
+export type GoalCheck = ValueCheck | { readonly anyOf: readonly ValueCheck[] };
+
+/** The answer to one mistake. */
+export interface GoalNote {
+  readonly text: LocalizedText;
+  /** Words of the latest attempt. */
+  readonly after?: string;
+  readonly when: readonly GoalCheck[];
+  readonly deadEnd?: boolean;
+}
+
+/** A difference from the start of the work. */
+export interface Change {
+  readonly kind: 'deleted' | 'replaced' | 'changed' | 'gained' | 'missing';
+  /** A path, or the item that was gained or is missing. */
+  readonly what: string;
+}
 
 /** What a student hands in, besides the lab and the seed. */
 export interface LabWork {
@@ -108,6 +138,9 @@ export interface CheckResult {
   readonly hint?: string;
   /** The path leads into a Kubernetes object that does not exist. */
   readonly isObjectMissing?: true;
+  readonly change?: Change;
+  /** An object that had to stay is gone. */
+  readonly isDeadEnd?: true;
 }
 
 export interface GoalResult {
@@ -121,6 +154,10 @@ export interface GoalResult {
   readonly brokenAt?: Micros;
   /** What kubectl printed, if a trial failed without reaching the cluster. */
   readonly connectionError?: string;
+  /** The note whose mistake was made. */
+  readonly note?: LocalizedText;
+  /** No further command can meet the goal. */
+  readonly isDeadEnd?: true;
 }
 
 export interface RefusedAction extends TimedAction {

@@ -1,11 +1,11 @@
 /**
- * Outcome paths whose key is a question about the stored objects: `select`, `endpoints` and `can`.
+ * Outcome paths whose key is a question about the stored objects, such as `select` and `can`.
  * See docs/scenario/expectations.md.
  */
 
 import type { EndpointSlice } from '../kube/endpoints';
 import { matchesRequirements, tryParseSelector } from '../kube/labelSelectors';
-import type { Role, RoleBinding, Subject } from '../kube/rbac';
+import type { PolicyRule, Role, RoleBinding, Subject } from '../kube/rbac';
 import type { KubeObject, Pod } from '../kube/types';
 import { addAuthenticatedGroup, createServiceAccountUser } from './auth/authentication';
 import { EMPTY_ATTRIBUTES, ruleAllows } from './auth/rbacAuthorizer';
@@ -24,6 +24,7 @@ export function createObjectQueries(
     select: { value: createLookup((query) => selectObjects(query, getObjects, countPods)) },
     endpoints: { value: createLookup((service) => countEndpoints(service, getObjects)) },
     encrypted: { value: createLookup((key) => isEncrypted(key, getObjects)) },
+    rights: { value: createLookup((subject) => listRights(subject, getObjects)) },
     can: { value: createLookup((query) => isAllowed(query, getObjects)) },
   };
 }
@@ -127,8 +128,7 @@ function isAllowed(query: string, getObjects: GetObjects): boolean | undefined {
     ) ?? [];
   const kind = KINDS.find((candidate) => candidate.resource === resource);
   if (kind === undefined) return undefined;
-  const user = parseUser(subject);
-  const group = kind.apiVersion.split('/').slice(0, -1).join();
+  const group = getGroup(kind.apiVersion);
   const attributes = {
     ...EMPTY_ATTRIBUTES,
     verb,
@@ -137,19 +137,54 @@ function isAllowed(query: string, getObjects: GetObjects): boolean | undefined {
     subresource,
     name,
   };
-  return [
-    ...listObjects<RoleBinding>(getObjects, 'clusterrolebindings'),
-    ...listObjects<RoleBinding>(getObjects, 'rolebindings').filter(
-      ({ metadata }) => metadata.namespace === namespace,
-    ),
-  ].some(({ metadata, subjects = [], roleRef }) => {
-    if (!subjects.some((candidate) => isSubject(user, candidate, metadata.namespace))) return false;
-    const role: Role | undefined =
-      roleRef.kind === 'Role'
-        ? getObjects('roles')?.[`${namespace}/${roleRef.name}`]
-        : getObjects('clusterroles')?.[roleRef.name];
-    return role?.rules?.some((rule) => ruleAllows(rule, attributes)) === true;
+  return listGrants(subject, getObjects).some(
+    ({ rule, scope }) => (scope === '' || scope === namespace) && ruleAllows(rule, attributes),
+  );
+}
+
+/** The rules bound to a subject, each with its binding's namespace, or '' for the whole cluster. */
+function listGrants(
+  subject: string,
+  getObjects: GetObjects,
+): { rule: PolicyRule; scope: string }[] {
+  const user = parseUser(subject);
+  return ['clusterrolebindings', 'rolebindings']
+    .flatMap((resource) => listObjects<RoleBinding>(getObjects, resource))
+    .flatMap(({ metadata: { namespace: scope = '' }, subjects = [], roleRef }) => {
+      if (!subjects.some((candidate) => isSubject(user, candidate, scope))) return [];
+      const role: Role | undefined =
+        roleRef.kind === 'Role'
+          ? getObjects('roles')?.[`${scope}/${roleRef.name}`]
+          : getObjects('clusterroles')?.[roleRef.name];
+      return (role?.rules ?? []).map((rule) => ({ rule, scope }));
+    });
+}
+
+/** Everything that a subject may do, worded like the requests of `can`. */
+function listRights(subject: string, getObjects: GetObjects): string[] {
+  const rights = listGrants(subject, getObjects).flatMap(({ rule, scope }) => {
+    const names = rule.resourceNames?.length ? rule.resourceNames : [''];
+    const targets = (rule.resources ?? [])
+      .filter((resource) => isInGroups(resource, rule.apiGroups ?? []))
+      .flatMap((resource) =>
+        names.map((name) => resource + (name && ` named ${name}`) + (scope && ` in ${scope}`)),
+      );
+    const urls = scope === '' ? (rule.nonResourceURLs ?? []) : [];
+    return [...targets, ...urls].flatMap((target) =>
+      (rule.verbs ?? []).map((verb) => `${verb} ${target}`),
+    );
   });
+  return [...new Set(rights)];
+}
+
+/** A rule that names a built-in resource under another API group grants nothing. */
+function isInGroups(resource: string, groups: readonly string[]): boolean {
+  const kind = KINDS.find((candidate) => candidate.resource === resource.split('/')[0]);
+  return !kind || groups.includes('*') || groups.includes(getGroup(kind.apiVersion));
+}
+
+function getGroup(apiVersion: string): string {
+  return apiVersion.split('/').slice(0, -1).join();
 }
 
 function parseUser(subject: string): UserInfo {

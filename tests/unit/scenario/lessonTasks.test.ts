@@ -28,7 +28,14 @@ describe.each(SHIPPED.map(({ id }) => id))('the task of %s', { timeout: 60_000 }
       for (const { en, ko } of failed.map(describeFound))
         expect(en + ko).not.toMatch(/undefined|NaN/);
     }
-    for (const goal of lab.goals) expect(goal.because?.ko, goal.id).toMatch(/[가-힣]/);
+    const reasons = lab.goals.flatMap(
+      ({ because, notes = [] }) => because ?? notes.map(({ text }) => text),
+    );
+    for (const { ko } of reasons) expect(ko).toMatch(/[가-힣]/);
+    const mistake = proofs.find(({ name }) => name.startsWith('wrong'))?.checklist.goals;
+    expect(
+      mistake?.some(({ status, note }, i) => status === 'unmet' && (note ?? lab.goals[i]?.because)),
+    ).toBe(true);
 
     const choices = listChoices(lab, 1);
     expect(choices.length).toBeGreaterThan(1);
