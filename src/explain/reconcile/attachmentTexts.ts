@@ -190,7 +190,7 @@ export const attacherTexts: MachineTexts<typeof attacherMachine> = {
       no: ['The key names a VolumeAttachment.', '키가 VolumeAttachment를 가리켜요.'],
     },
     isForeign: {
-      label: ["not this driver's", '담당 아님'],
+      label: ['gone or foreign', '삭제됐거나 다른 드라이버 담당'],
       yes: ({ attacher }) =>
         attacher === ''
           ? ['The VolumeAttachment is not in the cache.', '캐시에 VolumeAttachment가 없어요.']

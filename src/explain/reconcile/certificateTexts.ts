@@ -34,7 +34,7 @@ export const signingTexts: MachineTexts<typeof signingMachine> = {
       no: ['The request is still open.', '아직 처리가 끝나지 않은 요청이에요.'],
     },
     awaitsApproval: {
-      label: ['not approved', '승인 전'],
+      label: ['awaiting approval', '승인 대기'],
       yes: [
         'The request stays Pending until it is approved.',
         '승인될 때까지 요청은 Pending으로 남아요.',

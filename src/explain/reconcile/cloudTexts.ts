@@ -51,7 +51,7 @@ export const cloudNodeTexts: MachineTexts<typeof cloudNodeMachine> = {
   guards: {
     isPeriodic: IS_PERIODIC,
     isUninitialized: {
-      label: ['uninitialized', '초기화 전'],
+      label: ['awaiting initialization', '초기화 대기'],
       yes: [
         'The node has the uninitialized taint, which keeps pods off it.',
         '노드에 uninitialized 테인트가 있어서 파드가 배치되지 않아요.',
@@ -118,7 +118,7 @@ export const cloudNodeLifecycleTexts: MachineTexts<typeof cloudNodeLifecycleMach
     },
     hasFailed: HAS_FAILED,
     isInstanceGone: {
-      label: ['machine gone', '머신 없음'],
+      label: ['machine gone', '머신 삭제됨'],
       yes: [
         'The provider reports no such machine: delete the Node.',
         '머신이 없다는 응답을 받아서 노드를 삭제해요.',

@@ -11,7 +11,7 @@ export const DONE: StateText = [
 ];
 
 export const IS_NOT_FOUND: GuardText = {
-  label: ['not found', '없음'],
+  label: ['object gone', '오브젝트 삭제됨'],
   yes: [
     'The object is not in the cache: nothing to do.',
     '캐시에 오브젝트가 없어서 할 일이 없어요.',
@@ -83,7 +83,7 @@ export const IS_PERIODIC: GuardText<unknown> = {
 };
 
 export const IS_PASS_COMPLETE: GuardText<{ node: string }> = {
-  label: ['no node left', '남은 노드 없음'],
+  label: ['all nodes checked', '모든 노드 확인'],
   yes: ['No node is left to check.', '더 살펴볼 노드가 없어요.'],
   no: ({ node }) => [`Next is ${node}.`, `${node} 노드를 살펴볼 차례예요.`],
 };

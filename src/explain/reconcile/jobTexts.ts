@@ -236,7 +236,7 @@ export const cronJobTexts: MachineTexts<typeof cronJobMachine> = {
     },
     isBeingDeleted: describeDeletion(['no Job starts.', '잡을 만들지 않아요.']),
     hasUnknownTimeZone: {
-      label: ['unknown time zone', '알 수 없는 시간대'],
+      label: ['time zone error', '시간대 오류'],
       yes: ({ timeZone }) => [
         `The time zone ${timeZone} is unknown: no Job starts.`,
         `${timeZone} 시간대를 알 수 없어서 잡을 만들지 않아요.`,
@@ -252,7 +252,7 @@ export const cronJobTexts: MachineTexts<typeof cronJobMachine> = {
       no: ['The CronJob is not suspended.', '크론잡이 일시 중지 상태가 아니에요.'],
     },
     isScheduleUnusable: {
-      label: ['unusable schedule', '쓸 수 없는 스케줄'],
+      label: ['schedule error', '스케줄 오류'],
       yes: ({ message }) => [
         `No Job can start from this schedule: ${message}`,
         `이 스케줄로는 잡을 만들 수 없어요: ${message}`,
@@ -263,7 +263,7 @@ export const cronJobTexts: MachineTexts<typeof cronJobMachine> = {
       ],
     },
     isNothingDue: {
-      label: ['nothing due', '실행할 차례 아님'],
+      label: ['next run still ahead', '다음 실행 대기'],
       yes: ({ job }) =>
         job === ''
           ? ['No scheduled time is waiting to be started.', '실행을 기다리는 예정 시각이 없어요.']

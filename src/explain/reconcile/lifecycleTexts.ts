@@ -132,7 +132,7 @@ export const serviceAccountTexts: MachineTexts<typeof serviceAccountMachine> = {
       ],
     },
     isAccountMissing: {
-      label: ['account missing', '어카운트 없음'],
+      label: ['account needed', '어카운트 필요'],
       yes: ({ names }) => [
         `The ServiceAccount ${names} is missing: create it.`,
         `${names} 서비스어카운트가 없어서 만들어요.`,

@@ -144,7 +144,7 @@ export const nodeLifecycleTexts: MachineTexts<typeof nodeLifecycleMachine> = {
       ],
     },
     isZoneSettled: {
-      label: ['no taint needed', '테인트 불필요'],
+      label: ['taints up to date', '테인트 처리 완료'],
       yes: [
         'No node in the zone is waiting for a NoExecute taint.',
         '이 영역에 NoExecute 테인트를 기다리는 노드가 없어요.',

@@ -7,7 +7,7 @@ import { READ_CACHE, TAKE_KEY } from './commonTexts';
 import type { GuardText, MachineTexts } from './types';
 
 const IS_SERVICE_GONE: GuardText<unknown> = {
-  label: ['Service gone', '서비스 없음'],
+  label: ['Service gone', '서비스 삭제됨'],
   yes: ['The Service is not in the cache.', '캐시에 서비스가 없어요.'],
   no: ['The Service is in the cache.', '캐시에 서비스가 있어요.'],
 };
@@ -52,7 +52,7 @@ export const endpointsTexts: MachineTexts<typeof endpointsMachine> = {
     isServiceGone: IS_SERVICE_GONE,
     hasSelector: HAS_SELECTOR,
     isMissing: {
-      label: ['no Endpoints yet', '엔드포인트 없음'],
+      label: ['Endpoints needed', '엔드포인트 필요'],
       yes: [
         'The Service has no Endpoints object: create it.',
         '서비스에 엔드포인트 오브젝트가 없어서 만들어요.',

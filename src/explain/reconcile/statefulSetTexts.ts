@@ -112,7 +112,7 @@ export const statefulSetTexts: MachineTexts<typeof statefulSetMachine> = {
           : [`${pod} has not finished.`, `${pod} 파드는 종료되지 않았어요.`],
     },
     isPodUnavailable: {
-      label: ['pod not ready', '파드 준비 안 됨'],
+      label: ['waiting for a pod', '파드 준비 대기'],
       yes: ({ pod, reason, nextMissing }) => {
         const [en, ko] = UNAVAILABLE_REASONS[reason] ?? NOT_READY;
         return nextMissing === ''

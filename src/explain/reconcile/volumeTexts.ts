@@ -208,7 +208,7 @@ export const volumeTexts: MachineTexts<typeof volumeMachine> = {
   },
   guards: {
     isUnclaimed: {
-      label: ['unclaimed', '클레임 없음'],
+      label: ['free to claim', '바인딩 가능'],
       yes: ['No claim is bound to the volume.', '볼륨에 바인딩된 클레임이 없어요.'],
       no: ['The volume refers to a claim.', '볼륨이 클레임을 가리켜요.'],
     },

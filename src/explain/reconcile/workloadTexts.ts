@@ -71,7 +71,7 @@ export const replicaSetTexts: MachineTexts<typeof replicaSetMachine> = {
       ],
     },
     awaitsMinReadySeconds: {
-      label: ['not yet available', '아직 사용 불가'],
+      label: ['within minReadySeconds', 'minReadySeconds 대기'],
       yes: ({ ready, available, seconds }) => [
         `${ready} ready, ${available} available: a pod must stay ready for ${seconds} s to count.`,
         `Ready인 파드는 ${ready}개, 사용 가능한 파드는 ${available}개예요. ${seconds}초 동안 Ready여야 사용 가능해져요.`,

@@ -138,7 +138,7 @@ export const SCHEDULER_GUARD_TEXTS: GuardTexts = {
     no: ['No plugin rejects the pod.', '파드를 거부한 플러그인이 없어요.'],
   },
   noFeasibleNode: {
-    label: ['no feasible node', '피지블 노드 없음'],
+    label: ['all nodes filtered out', '모든 노드 탈락'],
     yes: ({ evaluated, rejections }) => [
       `Feasible nodes: 0 of ${evaluated}.${rejections && ` Rejected by: ${rejections}.`}`,
       `노드 ${evaluated}개 중 피지블 노드가 없어요.${rejections && ` 거부: ${rejections}`}`,
