@@ -41,6 +41,7 @@ const ISOLATED_TEST_FILES = findTestFiles(/\bvi\.(?:mock|doMock|resetModules)\(/
  * so these would run last and leave a core idle.
  */
 const SLOW_TEST_FILES = [
+  'tests/compat/allLabs.test.ts',
   'tests/unit/scenario/shipped.test.ts',
   'tests/conformance/vectors.test.ts',
   'tests/unit/cli/kubectl.test.ts',
@@ -56,6 +57,8 @@ const SLOW_TEST_FILES = [
 
 /** Slow files that `npm test` (ORRERY_QUICK=1) leaves to CI, to stay short. */
 const CI_ONLY_FILES = [
+  'tests/compat/allLabs.test.ts',
+  'tests/compat/engine15.test.ts',
   'tests/unit/cli/cli.test.ts',
   'tests/unit/cli/kubectl.test.ts',
   'tests/unit/player/determinism.test.ts',

@@ -1,0 +1,37 @@
+/** A solved and a failed hand-in for every variant of every lab, with the grades of engine 15. */
+
+import { readdirSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import type { Assignment, HandIn } from '../../src/protocols/assignment/formats';
+import { sumPoints } from '../../src/scenario/grading/grades';
+import { gradeFiles } from '../support/grading';
+import { RECORDED_DIR, readRecorded } from './recorded';
+
+interface Recording {
+  assignment: Assignment;
+  cases: {
+    variant: string;
+    kind: string;
+    result: string;
+    met: string[];
+    points: number;
+    handIn: HandIn;
+  }[];
+}
+
+describe.each(readdirSync(`${RECORDED_DIR}/engine-15/all-labs`))('%s', (file) => {
+  const { assignment, cases } = readRecorded<Recording>(`engine-15/all-labs/${file}`);
+
+  test.each(cases)(
+    'a $kind hand-in of $variant keeps its grade',
+    async ({ handIn, result, met, points }) => {
+      const { rows } = await gradeFiles(assignment, { handIn });
+      const grades = rows.map((row) => ({
+        result: row.labs[0]?.result,
+        met: row.labs[0]?.goals.flatMap((goal) => (goal.met ? goal.id : [])),
+        points: sumPoints(row),
+      }));
+      expect(grades).toEqual([{ result, met, points }]);
+    },
+  );
+});
