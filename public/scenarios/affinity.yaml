@@ -1,5 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
+engine: 16
 metadata:
   name: affinity
   title:

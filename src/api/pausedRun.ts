@@ -12,6 +12,7 @@ import { type Finding, toFindings } from '../scenario/findings';
 import { getByPath, getOutcome } from '../scenario/outcome';
 import { packActions } from '../scenario/packBranches';
 import { formatPath } from '../scenario/read';
+import { computeRevision } from '../scenario/revisions';
 import { actionSchema } from '../scenario/schema';
 import type { UserAction } from '../scenario/types';
 import { MAX_ACTIONS } from '../scenario/unpackBranches';
@@ -142,6 +143,7 @@ export class PausedRun implements Api.Run {
       t: this.#toPastTime('at', at),
       ...(seed !== scenario.seed && { seed }),
       ...(actions.length > 0 && { actions: packActions(actions), engine: ENGINE }),
+      ...(this.#source.isBundled && { revision: computeRevision(this.#source.document) }),
     };
     return new URL(await formatLink({ route: this.#route, view }), base).href;
   }

@@ -14,6 +14,7 @@ import { formatGradesCsv, formatGradesJson } from '../scenario/grading/gradeTabl
 import { listMissedGoals } from '../scenario/grading/missedGoals';
 import { describeDamage } from '../scenario/grading/reasons';
 import { readSubmissions } from '../scenario/grading/submissions';
+import { findRevision, type Origin, toStoredRevision } from '../scenario/revisions';
 import { parseScenario } from '../scenario/yaml';
 import { createCommand, parseCommandLine, parseIntegerOption, reportErrors } from './commandLine';
 import { RefusalError, UsageError } from './errors';
@@ -21,6 +22,7 @@ import { countUsableCores } from './find/workerPool';
 import { collectFiles, FILE_LIMIT } from './grade/collectFiles';
 import { createGradingThread } from './grade/threadWorker';
 import { type Io, readTextInput } from './io';
+import { readStoredRevisions } from './olderInput';
 import { LABS_DIR, listBundledIds } from './packageFiles';
 import { checkWritable } from './paths';
 import { createProgress, formatRoughDuration } from './progress';
@@ -175,10 +177,13 @@ async function loadAssignment(source: string, io: Io) {
   return { assignment: found.value, labs: loaded.labs };
 }
 
-export async function loadShippedLab(id: string): Promise<object | null> {
+export async function loadShippedLab(id: string, origin: Origin = {}): Promise<object | null> {
   if (!listBundledIds(LABS_DIR).includes(id)) return null;
   const parsed = parseScenario(readFileSync(new URL(`${id}.yaml`, LABS_DIR), 'utf8'));
-  return 'document' in parsed ? Object(parsed.document) : null;
+  if (!('document' in parsed)) return null;
+  const current = toStoredRevision(Object(parsed.document));
+  const found = await findRevision(current, origin, async () => readStoredRevisions(id));
+  return found?.document ?? null;
 }
 
 function formatSummary(rows: readonly GradeRow[], flagged: readonly GradeRow[]): string {

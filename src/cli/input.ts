@@ -143,11 +143,13 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
   const current = loadRouteScenario(link.route);
   if ('errors' in current) return current;
   const migration = await migrateLink(link, current);
+  if (migration !== null && 'errors' in migration) return migration;
   const { document, scenario } = migration ?? current;
   const seed = link.view.seed ?? scenario.seed;
   const seeded = scenario.lab && readDocument(withSeed(document, seed));
   const saved = {
-    source: migration === null && 'id' in link.route ? link.route.id : document,
+    source:
+      (migration === null || migration.isShipped) && 'id' in link.route ? link.route.id : document,
     scenario: seeded && 'scenario' in seeded ? seeded.scenario : scenario,
     view: link.view,
   };
@@ -159,6 +161,7 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
     run.view.actions,
     run.scenario,
     link.view.until ?? handedInAt,
+    link.view.engine ?? 0,
   );
   const linkUntil =
     link.view.until === undefined ? null : Math.max(link.view.until, scenario.until);
@@ -170,6 +173,7 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
   const hasMoment = step !== undefined || at !== undefined;
   const hasFingerprint = hasMoment && fingerprint !== undefined;
   const isSameRun = overrides.seed === null && overrides.until === null;
+  const runDocument = typeof run.source === 'string' ? document : run.source;
   return {
     ...(handedInAt !== undefined && { handedInAt }),
     ...(hasFingerprint &&
@@ -179,7 +183,10 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
       { seed: overrides.seed ?? link.view.seed ?? null, until: overrides.until ?? linkUntil },
       getBranchActions(run.scenario, branches, link.view.branch),
     ),
-    route: typeof run.source === 'string' ? link.route : { kind: 'custom', document: run.source },
+    route:
+      migration === null && 'id' in link.route
+        ? link.route
+        : { kind: 'custom', document: runDocument },
     notes: [
       ...(migration === null ? [] : [migration.note]),
       ...(isRenamed ? [NAMES_NOTE] : []),
@@ -190,7 +197,7 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
             `the link's fingerprint is not compared, because ${hasMoment ? '--seed or --until changes the run' : 'the link has neither t nor k'}`,
           ]),
     ],
-    document: typeof run.source === 'string' ? document : run.source,
+    document: runDocument,
     text: migration === null ? current.text : null,
     formatFinding: formatLinkFinding,
   };
@@ -206,7 +213,10 @@ function loadRouteScenario(
     const found = loadById(route.id, overrides);
     const loaded = route.kind === 'lab' ? selectTask(found, overrides) : found;
     if ('errors' in loaded) return loaded;
-    const { input, document, text } = loaded;
+    const { input, text } = loaded;
+    // `selectTask` adds a seed, which would change the revision.
+    const task = loaded !== found && 'input' in found && found.input.scenario.summary?.task;
+    const { document } = task || loaded;
     return { scenario: input.scenario, document, text };
   }
   if (route.kind === 'hand-in' || route.kind === 'assignment')

@@ -1,8 +1,8 @@
 /** Applies the migrations for older documents and links that the page applies. */
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { needsBarePackets } from '../player/scenarioChecks';
-import { ENGINE_2, findOlderPlayground, isEngine2, type Link } from '../protocols/link/link';
+import { ENGINE_2, getLinkEngine, isEngine2, type Link } from '../protocols/link/link';
 import { findArchivedLesson, isAmbiguousPlayground } from '../scenario/archive';
 import { mayPickOtherPod, type SavedRun } from '../scenario/migration/drawnValues';
 import { migrateNames } from '../scenario/migration/migrateNames';
@@ -12,6 +12,7 @@ import {
   withBarePackets,
 } from '../scenario/olderDocuments';
 import { readDocument } from '../scenario/read';
+import { findRevision, type StoredRevision, toStoredRevision } from '../scenario/revisions';
 import type { Scenario } from '../scenario/types';
 import { parseScenario } from '../scenario/yaml';
 import { ARCHIVE_DIR } from './packageFiles';
@@ -24,6 +25,8 @@ interface ReadDocument {
 /** The document to run instead, and a note that says why. */
 interface Migration extends ReadDocument {
   readonly note: string;
+  /** Set if the archive of engine 12 knows the run by its id, and not by this document. */
+  readonly isShipped?: boolean;
 }
 
 export const NAMES_NOTE =
@@ -65,20 +68,36 @@ async function migrateNetwork({ scenario, document }: ReadDocument): Promise<Mig
 export async function migrateLink(
   { route, view }: Link,
   current: ReadDocument,
-): Promise<Migration | null> {
-  const playground = route.kind === 'scenario' && findOlderPlayground(route.id, view);
-  if (playground)
-    return toMigration(
-      readArchived(playground),
-      'this link was made for an earlier playground, whose cluster runs here',
-    );
-  if (route.kind === 'scenario')
-    return findArchivedLesson(route.id, view, current.scenario, async () => loadArchived(route.id));
+): Promise<Migration | { readonly errors: readonly string[] } | null> {
+  if ('id' in route) {
+    const { id } = route;
+    const archived =
+      route.kind === 'scenario' &&
+      (await findArchivedLesson(id, view, current.scenario, async () => loadArchived(id)));
+    if (archived) return archived;
+    const latest = toStoredRevision(current.document);
+    const origin = { revision: view.revision, engine: getLinkEngine(id, view) };
+    const found = await findRevision(latest, origin, async () => readStoredRevisions(id));
+    if (found === null)
+      return {
+        errors: [
+          `link, r: ${id} has no revision ${view.revision} in this version; use a newer Orrery`,
+        ],
+      };
+    if (found.revision === latest.revision) return null;
+    const note = `this link was made for an earlier ${id === 'playground' ? id : `revision of ${id}`}, whose cluster runs here`;
+    return { ...toMigration(found.document, note), isShipped: id !== 'playground' };
+  }
   if (!isEngine2(view.engine)) return view.engine === undefined ? migrateNetwork(current) : null;
   return toMigration(
     migrateOlderDocument(current.document),
     `this link was made with an earlier version (engine ${view.engine}); the simulation has changed since, so details may differ`,
   );
+}
+
+export function readStoredRevisions(id: string): StoredRevision[] {
+  const file = new URL(`${id}.revisions.json`, ARCHIVE_DIR);
+  return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : [];
 }
 
 function readArchived(id: string): object {

@@ -5,6 +5,7 @@ import { STEP_MICROS } from '../scenario/labs/readLab';
 import { MAX_VARIANTS } from '../scenario/labs/schema';
 import type { Lab } from '../scenario/labs/types';
 import { packActions } from '../scenario/packBranches';
+import { computeRevision } from '../scenario/revisions';
 import { MAX_RUN_MICROS } from '../scenario/schema';
 import type { RunInput } from '../scenario/types';
 import { findScenarioWarnings } from '../scenario/warnings';
@@ -106,7 +107,7 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
   for (const gap of findUnmodeledSettings(input.scenario))
     io.err(`${formatFinding({ ...gap, atKey: false })}\n`);
   if (options.link) {
-    io.out(`${await buildLocalUrl(input, route)}\n`);
+    io.out(`${await buildLocalUrl(input, route, loaded.document)}\n`);
     return 0;
   }
   if (prove) {
@@ -170,10 +171,20 @@ function withCommands(
  * Returns the URL at which `orrery` shows this run. For another host, replace the part before
  * the `#`.
  */
-function buildLocalUrl({ scenario, seed, actions }: RunInput, route: Route): Promise<string> {
+function buildLocalUrl(
+  { scenario, seed, actions }: RunInput,
+  route: Route,
+  document: object,
+): Promise<string> {
+  const lastAt = actions.at(-1)?.at ?? 0;
   const view = {
+    ...(lastAt > scenario.until && { until: lastAt }),
     ...(seed !== scenario.seed && { seed }),
-    ...(actions.length > 0 && { actions: packActions(actions), engine: ENGINE }),
+    ...(actions.length > 0 && {
+      actions: packActions(actions),
+      engine: ENGINE,
+      revision: computeRevision(document),
+    }),
   };
   return formatLink({ route, view }).then((fragment) => LOCAL_SITE + fragment);
 }

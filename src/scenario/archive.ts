@@ -1,8 +1,7 @@
 /**
  * public/archive holds the lessons as engine 2 shipped them. They have since been rewritten under
  * the same ids, with other steps, clients, branches and lengths, so an older link fits only the
- * archived lesson. The page and the command line choose between the two here. The folder also holds
- * the earlier playgrounds; see `findOlderPlayground`.
+ * archived lesson. The page and the command line choose between the two here.
  */
 
 import { isEngine2, type LinkViewState } from '../protocols/link/link';

@@ -10,6 +10,7 @@ import { readLab } from './labs/readLab';
 import { variationSchema } from './labs/schema';
 import { isLabDocument } from './labs/seeds';
 import { type Choice, chooseBySeed, expandLab, listCoveringChoices } from './labs/variation';
+import { markScenarioCommands } from './migration/legacyShell';
 import { normalizeScenario } from './normalize';
 import { withOlderDefaults } from './olderDocuments';
 import { findKeyConflicts, renameOldKeys, toWrittenFinding } from './oldKeys';
@@ -31,7 +32,7 @@ export function readDocument(value: unknown): ReadResult {
   const current = withOlderDefaults(renameOldKeys(value));
   const result = isLabDocument(current) ? validateLabDocument(current) : validateDocument(current);
   return 'scenario' in result
-    ? result
+    ? { scenario: markScenarioCommands(result.scenario, Object(value).engine) }
     : { findings: result.findings.map((finding) => toWrittenFinding(finding, value)) };
 }
 

@@ -3,11 +3,12 @@
 import { Document, isMap, isSeq } from 'yaml';
 import { serializeActionFields } from '../actions/definition';
 import { getActionDefinition } from '../actions/registry';
-import { ENGINE } from '../protocols/link/link';
+import { hasLegacyShell, LAST_LEGACY_SHELL_ENGINE } from '../protocols/link/engines';
 import { serializeDuration } from '../sim/settings/valueSchemas';
 import type { YamlDocument } from '../sim/text/yamlReader';
 import { formatYaml } from '../sim/text/yamlWriter';
 import { getUntranslatedParts, mayNameDrawnValue } from './migration/drawnValues';
+import { isShellAction } from './migration/legacyShell';
 import { renameOldKeys } from './oldKeys';
 import type { UserAction } from './types';
 import { parseScenarioFile } from './yaml';
@@ -40,8 +41,12 @@ export function serializeWithActions(
   if (document.get('seed') !== seed) document.set('seed', seed);
   for (const [name, value] of Object.entries(fields)) document.set(name, value);
   // A draft's own timeline may still have an earlier engine's names.
-  if (mayNameDrawnValue(actions) && !mayNameDrawnValue(getUntranslatedParts(document.toJSON())))
-    document.set('engine', Number(ENGINE));
+  if (
+    !document.has('engine') &&
+    mayNameDrawnValue(actions) &&
+    !mayNameDrawnValue(getUntranslatedParts(document.toJSON()))
+  )
+    document.set('engine', LAST_LEGACY_SHELL_ENGINE);
   if (actions.length > 0) {
     // Expectations for the unmodified run may not hold for this one.
     document.delete('expect');
@@ -86,10 +91,15 @@ function sortKeys(source: object): Record<string, unknown> {
 }
 
 function createTimelineNode(document: Document, { at, action }: UserAction) {
+  const isInOlderDocument = hasLegacyShell(Number(document.get('engine') ?? 0));
   const entry = {
     at: serializeDuration(at),
     do: action.do,
     ...serializeActionFields(getActionDefinition(action), action),
+    ...(isInOlderDocument &&
+      isShellAction(action.do) && {
+        legacyShell: 'legacyShell' in action && action.legacyShell === true,
+      }),
   };
   const node = document.createNode(entry, { keepUndefined: false, aliasDuplicateObjects: false });
   // Entries with file contents are readable only in block style.

@@ -58,6 +58,8 @@ export interface Scenario {
   readonly lab?: Lab;
   /** Whether the document was written for engine 2; see olderDocuments.ts. */
   readonly isOlder?: true;
+  /** The revision of a shipped scenario in the page; see revisions.ts. */
+  readonly revision?: string;
 }
 export interface BranchSpec {
   readonly label: LocalizedText;

@@ -2,8 +2,10 @@
 
 import * as v from 'valibot';
 import type { Action } from '../actions/registry';
+import { ENGINE } from '../protocols/link/link';
 import { checkAction, getKnownNames } from './checkTimeline';
 import { type Finding, toFindings } from './findings';
+import { markPackedCommands } from './migration/legacyShell';
 import { getRunEnd } from './runEnd';
 import { actionSchema } from './schema';
 import type { Scenario, UserAction } from './types';
@@ -23,15 +25,17 @@ export const BRANCH_NAMES = ['B', 'C', 'D'];
 
 /**
  * Reads a link's `a` parameter: a list of actions for one branch, or `{b: [[name, parent, from,
- * label, actions], …]}` for several. Invalid parts are reported and valid ones kept. `until` is
- * the link's parameter of that name.
+ * label, actions], …]}` for several. Invalid parts are reported and valid ones kept. `until` and
+ * `engine` are the link's.
  */
 export function unpackBranches(
-  value: unknown,
+  saved: unknown,
   original: Scenario,
   until = 0,
+  engine: string | number = ENGINE,
 ): { readonly branches: readonly UnpackedBranch[]; readonly findings: readonly Finding[] } {
-  if (value === undefined) return { branches: [], findings: [] };
+  if (saved === undefined) return { branches: [], findings: [] };
+  const value = markPackedCommands(saved, engine);
   const scenario = { ...original, until: Math.max(original.until, until) };
   const packedBranches = (value as { b?: unknown } | null)?.b;
   if (!Array.isArray(packedBranches)) {

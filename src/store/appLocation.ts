@@ -1,6 +1,8 @@
 /** The current page and its route, as resolved from the URL. */
+
 import type { AssignmentRoute } from '../protocols/link/link';
 import type { PanelName } from '../scenario/panels';
+import type { Origin } from '../scenario/revisions';
 
 /** The source of a run: a bundled scenario, a document in the link, or a live run on a server. */
 export type RunRoute =
@@ -34,7 +36,13 @@ export const LABS_PAGE = { link: '#/labs', title: { en: 'Labs', ko: '실습' } }
 /** A shipped lab, or a scenario document with a `lab` section. */
 export type LabSource =
   | Exclude<RunRoute, { readonly kind: 'live' | 'scenario' }>
-  | { readonly kind: 'lab'; readonly id: string };
+  | {
+      readonly kind: 'lab';
+      readonly id: string;
+      /** Chooses the revision, unless the student has work on another and `isAttempt` is unset. */
+      readonly origin?: Origin;
+      readonly isAttempt?: boolean;
+    };
 
 /** A dialog, so it has no link. */
 export const FIND_DIALOG = { title: { en: 'Find a run', ko: '실행 찾기' } } as const;
@@ -124,6 +132,8 @@ export interface VersionNote {
     | 'otherPod'
     | 'newPlayground'
     | 'olderLink'
+    | 'olderLab'
+    | 'unknownRevision'
     | 'barePackets'
     | 'replacedStep';
   /** A link to the version that is not shown. */

@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { openRun } from '#engine-12';
 import { createWork } from '../../src/features/labs/labWork';
-import { hasUntranslatedWork, openLab, readSavedAttempt } from '../../src/features/labs/openLab';
+import { needsReopening, openLab, readSavedAttempt } from '../../src/features/labs/openLab';
 import { importWork, readWork } from '../../src/features/labs/savedWork';
 import { findLinkTarget, translateTarget } from '../../src/features/share/olderLinks';
 import { buildSharedLink } from '../../src/features/share/sharedLink';
@@ -51,7 +51,7 @@ test('work on such a lab is translated in memory only, and passes as new work', 
   const old = { ...createWork(key, seed), actions: packActions(read(written).lab?.solution ?? []) };
   importWork([old]);
   const after = await open();
-  expect([before, after].map(hasUntranslatedWork)).toEqual([true, false]);
+  expect([before, after].map(needsReopening)).toEqual([true, false]);
   expect(readWork(key, seed)).toEqual(old);
   const actions = packActions(readSavedAttempt(after).actions);
   expect(actions).toEqual(packActions(after.lab.solution));

@@ -3,7 +3,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type Page, test as plainTest } from '@playwright/test';
-import { listKeyPaths, RECORDED_DIR, readRecorded } from '../compat/recorded';
+import { listKeyPaths, RECORDED_DIR, readRecorded, readRecordedText } from '../compat/recorded';
 import { expect, open, SMOKE, test } from './support/test';
 
 type Fields = Record<string, unknown>;
@@ -168,6 +168,62 @@ test('the page grades a hand-in of engine 12', async ({ page }) => {
     .setInputFiles(`${folder}/hand-ins/s1001.json`);
   await page.locator('tbody tr').waitFor();
   await expect(page.locator('tbody tr')).toHaveText(/^s1001.*2\/2Passed.*20 points/s);
+});
+
+const links15 =
+  readRecorded<{ name: string; link: string; shows?: Fields }[]>('engine-15/links.json');
+
+for (const { name, link, shows } of links15.filter((it) => it.shows?.micros !== undefined))
+  test(`a link of engine 15 opens at its time: ${name}`, async ({ page }) => {
+    await open(page, link.slice(link.indexOf('#')));
+    await expect
+      .poll(() => readSnapshot(page))
+      .toMatchObject({ at: shows?.micros, branch: shows?.branch });
+  });
+
+test('what engine 15 stored opens: homework and a talk', async ({ cold: page }) => {
+  await page.addInitScript((stored) => {
+    if (localStorage.length === 0) Object.assign(localStorage, stored);
+  }, readRecorded<{ localStorage: Fields }>('engine-15/storage.json').localStorage);
+  await open(
+    page,
+    readRecordedText('engine-15/assignment/link.txt')
+      .trim()
+      .replace(/^[^#]*/, ''),
+  );
+  await expect(page.locator('[data-command]').first()).toContainText(/z6kv9|cp-1/);
+  await open(page, '#/talk');
+  await expect(page.locator('input[value="Week 9"]')).toBeVisible();
+});
+
+test('saved work stays on its revision until the student leaves it', async ({ cold: page }) => {
+  const actions = [[12e6, 'kubectl', { command: 'echo old{1,2}' }]];
+  const work = {
+    lab: 'affinity',
+    seed: 1,
+    actions,
+    engine: 15,
+    at: 13e6,
+    hints: 0,
+    isSolved: false,
+    hasGivenUp: false,
+    savedAt: 1,
+  };
+  await page.addInitScript((text) => {
+    localStorage['orrery.labs work affinity 1'] ??= text;
+  }, JSON.stringify(work));
+  await open(page, '#/lab/affinity');
+  await page.locator('[data-console="ready"]').waitFor();
+  await page.getByLabel('Command line').fill('echo new{1,2}');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('body')).toContainText('new1 new2');
+  await page.reload();
+  await expect(page.locator('body')).toContainText('new1 new2');
+  await expect(page.locator('body')).not.toContainText('old1 old2');
+  await page.getByRole('button', { name: 'start the current version' }).click();
+  await expect(page.locator('body')).not.toContainText('earlier version of the task');
+  await page.locator('[data-console="ready"]').waitFor();
+  await expect(page.locator('[data-command]')).toHaveCount(0);
 });
 
 const hookFields = readRecorded<{ link: string; machine?: string; keys: string[] }[]>('hooks.json');

@@ -75,8 +75,9 @@ test('everything still works when the network drops after prefetching', async ({
   context,
 }) => {
   const missing = new Set(readdirSync('dist/assets').filter((name) => /\.(?:js|css)$/.test(name)));
-  // The archive of engine 12 is fetched only for an older run that needs it.
-  for (const name of missing) if (/^(engine12|migrateRun)-/.test(name)) missing.delete(name);
+  // The archive of engine 12 and earlier revisions are fetched only for a run that needs them.
+  for (const name of missing)
+    if (/^(engine12|migrateRun|[\w-]+\.revisions)-/.test(name)) missing.delete(name);
   page.on('requestfinished', (request) => missing.delete(request.url().split('/').at(-1) ?? ''));
   await open(page, '#/s/minority-leader');
   // The page prefetches every built file while idle, including those of its workers.

@@ -7,6 +7,7 @@ import { createAddressBar } from '../../src/features/share/addressBar';
 import { resolveLink } from '../../src/features/share/resolveLink';
 import { InProcessPlayer } from '../../src/player/inProcessPlayer';
 import { parseLink } from '../../src/protocols/link/link';
+import { computeRevision } from '../../src/scenario/revisions';
 import type { Scenario } from '../../src/scenario/types';
 import type { AddressBar } from '../../src/store/services/addressBar';
 import type { LessonDigest, Library } from '../../src/store/services/library';
@@ -42,7 +43,7 @@ export function createTestLibrary(...ids: readonly string[]): Library {
   const scenarios = ids.map((id) => {
     const parsed = parseScenarioOnce(readScenarioFile(id));
     if (!('scenario' in parsed)) throw new Error(`${id} cannot be read`);
-    return parsed.scenario;
+    return { ...parsed.scenario, revision: computeRevision(Object(parsed.document)) };
   });
   return createLibrary({
     entries: async () => scenarios.map(toCatalogEntry),

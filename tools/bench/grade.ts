@@ -24,7 +24,8 @@ export async function benchGrade(count: number, ids: readonly string[]): Promise
     throw new BenchUsageError('usage: bench grade [N [LAB…]]');
   const labs = ids.length > 0 ? [...ids] : DEFAULT_LABS;
   const assignment = createAssignment({ id: 'bench', title: 'Benchmark', labs });
-  const documents = await Promise.all(labs.map(loadShippedLab));
+  // Without `revisions`, the assignment has the same labs in every version that is compared.
+  const documents = await Promise.all(labs.map((id) => loadShippedLab(id, { engine: 15 })));
   const folder = mkdtempSync(join(tmpdir(), 'orrery-grade-'));
   const [assignmentFile, handInsDir] = [join(folder, 'assignment.json'), join(folder, 'hand-ins')];
   const results: Record<string, number> = { cores: countUsableCores(), labs: labs.length };

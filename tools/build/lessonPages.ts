@@ -14,6 +14,7 @@ import { createCardRenderer, type FlattenedSvg } from './lessonCard';
 import { getLessonFacts } from './lessonFacts';
 
 export { toCatalogEntry } from '../../src/features/home/catalogEntry';
+export { computeRevision } from '../../src/scenario/revisions';
 export { getHeadStart, parseScenarioCached } from './drawFigure';
 export { renderHomeMap } from './drawHomeMap';
 

@@ -39,6 +39,7 @@ export function scenariosPlugin(): Plugin {
         buildSearchPage,
         renderHomeMap,
         getHeadStart,
+        computeRevision,
       } = await lessonPages;
       const parsed = parseScenarioCached(text);
       if ('scenario' in parsed) {
@@ -50,15 +51,16 @@ export function scenariosPlugin(): Plugin {
           mapsBySource.set(text, map);
           return generateMapModule(await map, basename(file), query);
         }
+        const revision = computeRevision(Object(parsed.document));
         const exportsByQuery: Readonly<Record<string, () => unknown>> = {
           text: () => text,
           document: () => parsed.document,
-          lab: () => toLabEntry(scenario),
+          lab: () => ({ ...toLabEntry(scenario), revision }),
           digest: () => buildDigest(scenario),
           passages: () => buildSearchPage(scenario),
           entry: () => toCatalogEntry(scenario),
         };
-        const exported = (await exportsByQuery[query]?.()) ?? scenario;
+        const exported = (await exportsByQuery[query]?.()) ?? { ...scenario, revision };
         const code = `export default ${JSON.stringify(exported)};`;
         if (query !== '' || this.environment.mode !== 'build') return code;
         const source = JSON.stringify(await getHeadStart(scenario), assertJsonSafe);
@@ -88,7 +90,14 @@ export function scenariosPlugin(): Plugin {
   };
 }
 
-function toLabEntry({ id, title, description, level, minutes, lab }: Scenario): LabEntry {
+function toLabEntry({
+  id,
+  title,
+  description,
+  level,
+  minutes,
+  lab,
+}: Scenario): Omit<LabEntry, 'revision'> {
   if (lab === undefined) throw new Error(`${id} has no "lab" section`);
   const { chapter, order, lessons } = lab;
   return { id, title, summary: description, level, minutes, chapter, order, lessons };

@@ -86,10 +86,12 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
 
   function create(event: FormEvent): void {
     event.preventDefault();
+    const shipped = COURSE_LABS.filter(({ id }) => picked.some(({ entry }) => entry === id));
     const assignment = createAssignment({
       id: bytesToHex(randomBytes(6)),
       title: cleanName(title) || texts.assignment,
       labs: picked.map(({ entry }) => entry),
+      revisions: Object.fromEntries(shipped.map(({ id, revision }) => [id, revision])),
       ...(question.trim() !== '' && { question: question.trim() }),
     });
     rememberAssignment(assignment);

@@ -70,9 +70,9 @@ function Frame({ title, controls, isWorking, children }: FrameProps) {
 }
 
 function toSource(lab: AssignedLab, seed: number): LabSource {
-  const { id, isShipped, isPersonal, document } = lab;
+  const { id, isShipped, isPersonal, document, revision } = lab;
   if (isPersonal) return { kind: 'custom', document: getStudentDocument(lab, seed) };
-  return isShipped ? { kind: 'lab', id } : { kind: 'custom', document };
+  return isShipped ? { kind: 'lab', id, origin: { revision } } : { kind: 'custom', document };
 }
 
 /** Returns the name that was last used for an assignment in this browser, and the open lab. */
@@ -275,7 +275,14 @@ function HandInSheet({ opened, student, onOpen }: HandInProps) {
   const unanswered = useMemo(() => {
     const labs = opened.labs.map((lab) => {
       const { actions, at, engine = 12 } = readWork(getWorkKey(toSource(lab, seed)), seed);
-      return { lab: lab.id, copy: hashLab(lab.document), engine, at, actions: [...actions] };
+      return {
+        lab: lab.id,
+        copy: hashLab(lab.document),
+        revision: lab.revision,
+        engine,
+        at,
+        actions: [...actions],
+      };
     });
     return createHandIn(opened.assignment, student, labs);
   }, [opened, student, seed]);

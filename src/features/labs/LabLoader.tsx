@@ -3,7 +3,7 @@ import { formatPath } from '../../scenario/read';
 import { LABS_PAGE, type LabSource } from '../../store/appLocation';
 import { subscribeToStorage } from './labStorage';
 import { useLabTexts } from './labTexts';
-import { hasUntranslatedWork, type OpenedLab, type OpenLabResult, openLab } from './openLab';
+import { needsReopening, type OpenedLab, type OpenLabResult, openLab } from './openLab';
 
 export type LabLoad =
   | OpenLabResult
@@ -12,7 +12,7 @@ export type LabLoad =
 
 const LOADING: LabLoad = { status: 'loading' };
 
-/** Opens the lab again whenever `source` is another object, or work of engine 12 arrives. */
+/** Opens the lab again whenever `source` is another object, or stored work needs that. */
 export function useLab(source: LabSource, seed: number | undefined): LabLoad {
   const [last, setLast] = useState({ source, seed, load: LOADING });
   useEffect(() => {
@@ -28,7 +28,7 @@ export function useLab(source: LabSource, seed: number | undefined): LabLoad {
     }
     open(seed);
     const unsubscribe = subscribeToStorage(() => {
-      if (shown.status !== 'opened' || !hasUntranslatedWork(shown.opened)) return;
+      if (shown.status !== 'opened' || !needsReopening(shown.opened)) return;
       open(shown.opened.seed);
       show(LOADING);
     });

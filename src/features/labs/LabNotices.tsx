@@ -4,7 +4,7 @@ import { packActions } from '../../scenario/packBranches';
 import { getPresentTime } from '../../store/steps';
 import { versionTexts } from '../notices/VersionNotice';
 import { getWork, LabAnchor } from './AttemptLink';
-import { hasUnstoredValues, useStorageVersion } from './labStorage';
+import { hasUnstoredValues, useStorageVersion, writeValue } from './labStorage';
 import { useLabTexts } from './labTexts';
 import { type Attempt, buildLabLink, type OpenedLab, readSavedAttempt } from './openLab';
 import { readWork, updateWork } from './savedWork';
@@ -21,18 +21,39 @@ interface Props {
 /** Says that work is incomplete or not stored, or that the student has rewound. */
 export function LabNotices({ opened, replayed, isPreview }: Props) {
   const texts = useLabTexts();
-  const lang = useOrreryState(({ view }) => view.lang);
   useStorageVersion();
   const [{ droppedCount }] = useState(() => replayed ?? readSavedAttempt(opened));
   return (
     <>
-      {opened.versionNote && <p role="status">{versionTexts[lang][opened.versionNote].text}</p>}
+      <RevisionNotice opened={opened} />
       {droppedCount > 0 && <p role="status">{texts.dropped(droppedCount)}</p>}
       {replayed === null && !isPreview && hasUnstoredValues() && (
         <p role="alert">{texts.notStored}</p>
       )}
       <RewoundNotice start={opened.lab.start} />
     </>
+  );
+}
+
+function RevisionNotice({ opened }: Pick<Props, 'opened'>) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const { source, key, seed, versionNote } = opened;
+  if (versionNote === null) return null;
+  const { text, otherLabel } = versionTexts[lang][versionNote];
+  const canLeave = versionNote === 'olderLab' && !('origin' in source);
+  function startCurrentRevision(): void {
+    writeValue(`drafts ${key} ${seed}`, {});
+    updateWork(key, seed, { actions: [], at: 0, hints: 0, revision: undefined });
+  }
+  return (
+    <p role="status">
+      {text}
+      {canLeave && (
+        <button type="button" className="link" onClick={startCurrentRevision}>
+          {otherLabel}
+        </button>
+      )}
+    </p>
   );
 }
 
@@ -74,7 +95,7 @@ export function ReplayNotice({ opened }: Pick<Props, 'opened'>) {
   }
   function keep(): void {
     const { actions, at = 0 } = getWork(store.getState());
-    updateWork(key, seed, { actions: packActions(actions), at });
+    updateWork(key, seed, { actions: packActions(actions), at, revision: opened.revision });
   }
   return (
     <p data-replaying>

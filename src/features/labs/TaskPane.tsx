@@ -101,7 +101,7 @@ export function TaskPane(props: Props) {
             {texts.isHomework}{' '}
             <LabAnchor
               className="link"
-              link={buildLabLink({ ...opened, seed: findUnusedSeed(opened) })}
+              link={buildLabLink({ source: opened.source, seed: findUnusedSeed(opened) })}
             >
               {texts.otherVariant}
             </LabAnchor>

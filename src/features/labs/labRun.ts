@@ -26,7 +26,7 @@ import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
 import { restrictSession } from './labSession';
 import { readValue, subscribeToStorage, writeValue } from './labStorage';
-import { hasUntranslatedWork, type OpenedLab, readSavedAttempt } from './openLab';
+import { needsReopening, type OpenedLab, readSavedAttempt } from './openLab';
 import { readWork, updateWork } from './savedWork';
 
 export interface LabRun {
@@ -104,13 +104,13 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
   function write(actions: readonly UserAction[], at: number): void {
     const packed = packActions(actions);
     syncedActions = JSON.stringify(packed);
-    updateWork(key, seed, { actions: packed, at });
+    updateWork(key, seed, { actions: packed, at, revision: opened.revision });
   }
 
   /** Another tab, or an import, may have changed the work. */
   function followStorage(): void {
     // `useLab` opens the lab again. Until then, nothing may overwrite that work.
-    if (hasUntranslatedWork(opened)) syncedActions = null;
+    if (needsReopening(opened)) syncedActions = null;
     if (syncedActions !== null && syncedActions !== JSON.stringify(readWork(key, seed).actions))
       void open(readSavedAttempt(opened));
   }

@@ -8,6 +8,8 @@ export interface SavedWork {
   readonly actions: readonly unknown[];
   /** The engine whose generated names the actions use. Absent means 12. */
   readonly engine?: number;
+  /** The revision of a shipped lab on which the actions were taken. Absent up to engine 15. */
+  readonly revision?: string | undefined;
   /** The simulated time on screen, in microseconds. */
   readonly at: number;
   /** The number of hints that are shown. */
@@ -70,10 +72,14 @@ export function findInvalidWorkField(value: unknown): (typeof WORK_FIELDS)[numbe
 export function toSavedWork(value: unknown): SavedWork | null {
   if (findInvalidWorkField(value) !== undefined) return null;
   // Every field was validated above.
-  const { lab, seed, actions, at, hints, isSolved, hasGivenUp, savedAt, engine } =
+  const { lab, seed, actions, at, hints, isSolved, hasGivenUp, savedAt, engine, revision } =
     value as SavedWork;
   const work = { lab, seed, actions, at, hints, isSolved, hasGivenUp, savedAt };
-  return COUNT.isValid(engine) ? { ...work, engine: Number(engine) } : work;
+  return {
+    ...work,
+    ...(COUNT.isValid(engine) && { engine: Number(engine) }),
+    ...(typeof revision === 'string' && { revision }),
+  };
 }
 
 /** Adds what `added` has achieved. Its actions are used only if `current` has none to lose. */

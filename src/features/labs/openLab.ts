@@ -1,12 +1,13 @@
 /** Opens a lab with a seed, and reads the student's actions on it from storage or a link. */
 
 import { migrateInWorker } from '../../player/workerJobs';
-import { ENGINE, isArchivedEngine, type Link } from '../../protocols/link/link';
+import { ENGINE, getLinkEngine, isArchivedEngine, type Link } from '../../protocols/link/link';
 import type { Finding } from '../../scenario/findings';
 import { splitActions } from '../../scenario/labs/allowedActions';
 import { withSeed } from '../../scenario/labs/seeds';
 import type { Lab, LabWork } from '../../scenario/labs/types';
 import { mayPickOtherPod, type SavedRun } from '../../scenario/migration/drawnValues';
+import { markPackedCommands } from '../../scenario/migration/legacyShell';
 import { packActions } from '../../scenario/packBranches';
 import { readDocument } from '../../scenario/read';
 import type { Scenario, UserAction } from '../../scenario/types';
@@ -14,15 +15,19 @@ import { unpackActions } from '../../scenario/unpackBranches';
 import { randomUint32 } from '../../sim/kernel/random';
 import type { LabSource, VersionNote } from '../../store/appLocation';
 import { MAX_EXTENDED_MICROS } from '../../store/runExtension';
-import { findLatestWork } from './labWork';
+import { findLatestWork, type SavedWork } from './labWork';
 import { readAllWork, readWork } from './savedWork';
-import { loadLabDocument, loadTaskDocument } from './shippedLabs';
+import { loadCurrentRevision, loadRevision } from './shippedLabs';
 
 export interface OpenedLab {
   readonly source: LabSource;
   /** Identifies the lab in saved work. */
   readonly key: string;
   readonly seed: number;
+  /** The revision of a shipped lab. */
+  readonly revision: string | undefined;
+  /** The student's work when the lab was opened, if that chose the revision. */
+  readonly pinningWork: SavedWork | null;
   readonly scenario: Scenario;
   readonly lab: Lab;
   /** The lab before its generated names were translated. */
@@ -42,13 +47,12 @@ export type OpenLabResult =
  * if a shipped lab, or the archive that older work needs, cannot be fetched.
  */
 export async function openLab(source: LabSource, seed?: number): Promise<OpenLabResult> {
-  const document: unknown =
-    source.kind === 'lab'
-      ? ((await loadLabDocument(source.id)) ?? (await loadTaskDocument(source.id)))
-      : source.document;
-  if (typeof document !== 'object' || document === null) return { status: 'missing' };
   const key = getWorkKey(source);
   const chosenSeed = seed ?? findLatestWork(readAllWork(), key)?.seed;
+  const work = chosenSeed === undefined ? null : readWork(key, chosenSeed);
+  const pinningWork = followsOwnWork(source) && work?.actions.length ? work : null;
+  const { document, revision, note } = await chooseRevision(source, pinningWork);
+  if (typeof document !== 'object' || document === null) return { status: 'missing' };
   const read = readDocument(chosenSeed === undefined ? document : withSeed(document, chosenSeed));
   if ('findings' in read) return { status: 'invalid', findings: read.findings };
   const { scenario } = read;
@@ -61,6 +65,8 @@ export async function openLab(source: LabSource, seed?: number): Promise<OpenLab
     source,
     key,
     seed: scenario.seed,
+    revision,
+    pinningWork,
     scenario: run?.scenario ?? scenario,
     lab: run?.scenario.lab ?? scenario.lab,
     written,
@@ -73,9 +79,33 @@ export async function openLab(source: LabSource, seed?: number): Promise<OpenLab
         ? 'noArchive'
         : actions && mayPickOtherPod({ ...written, view })
           ? 'otherPod'
-          : null,
+          : note,
   };
-  return hasUntranslatedWork(opened) ? openLab(source, opened.seed) : { status: 'opened', opened };
+  return needsReopening(opened) ? openLab(source, opened.seed) : { status: 'opened', opened };
+}
+
+function followsOwnWork(source: LabSource): boolean {
+  return source.kind === 'lab' && source.isAttempt !== true;
+}
+
+interface ChosenRevision {
+  readonly document: unknown;
+  readonly revision?: string;
+  readonly note: OpenedLab['versionNote'];
+}
+
+async function chooseRevision(source: LabSource, work: SavedWork | null): Promise<ChosenRevision> {
+  if (source.kind !== 'lab') return { document: source.document, note: null };
+  const current = await loadCurrentRevision(source.id);
+  if (current === null) return { document: null, note: null };
+  const origin =
+    work === null ? source.origin : { revision: work.revision, engine: work.engine ?? 12 };
+  const found = await loadRevision(source.id, origin ?? {});
+  if (found === null) return { ...current, note: 'unknownRevision' };
+  // The current document of the same revision may have corrected prose.
+  return found.revision === current.revision
+    ? { ...current, note: null }
+    : { ...found, note: 'olderLab' };
 }
 
 function readOlderActions(key: string, seed: number): readonly unknown[] | null {
@@ -83,14 +113,39 @@ function readOlderActions(key: string, seed: number): readonly unknown[] | null 
   return actions.length > 0 && isArchivedEngine(engine) ? actions : null;
 }
 
-/** Whether work of engine 12 has arrived since the lab was opened. It must then be opened again. */
-export function hasUntranslatedWork({ key, seed, olderWork }: OpenedLab): boolean {
-  const actions = readOlderActions(key, seed);
-  return actions !== null && JSON.stringify(actions) !== olderWork.stored;
+/** Whether the stored work has become work of engine 12, or work on another revision. */
+export function needsReopening(opened: OpenedLab): boolean {
+  const { source, key, seed, olderWork, pinningWork } = opened;
+  const olderActions = readOlderActions(key, seed);
+  if (olderActions !== null && JSON.stringify(olderActions) !== olderWork.stored) return true;
+  const { actions, revision } = readWork(key, seed);
+  if (!followsOwnWork(source) || revision === opened.revision) return false;
+  if (pinningWork === null) return actions.length > 0;
+  return actions.length === 0 || revision !== pinningWork.revision;
+}
+
+/** Returns the lab that a link names, and its attempt as the current engine plays it. */
+export async function readLabLink(
+  route: LabSource,
+  view: Link['view'],
+): Promise<{ readonly source: LabSource; readonly attempt: unknown }> {
+  const isAttempt = view.actions !== undefined;
+  const source: LabSource =
+    route.kind === 'lab'
+      ? {
+          ...route,
+          isAttempt,
+          origin: { revision: view.revision, engine: getLinkEngine(route.id, view) },
+        }
+      : route;
+  const load = isAttempt && isArchivedEngine(view.engine) ? await openLab(source, view.seed) : null;
+  const actions =
+    load?.status === 'opened' ? await migrateAttempt(load.opened, view) : view.actions;
+  return { source, attempt: markPackedCommands(actions, view.engine) };
 }
 
 /** Returns the packed actions with the current engine's generated names. */
-export async function migrateAttempt(
+async function migrateAttempt(
   { written }: Pick<OpenedLab, 'written'>,
   view: Link['view'],
 ): Promise<unknown> {
@@ -133,14 +188,19 @@ export function readAttempt({ scenario, lab }: OpenedLab, packed: unknown, at?: 
 
 /** Returns what the student has done in this browser. `LabChecker.judge` accepts the result. */
 export function readSavedAttempt(opened: OpenedLab): Attempt {
-  const { actions, at } = readWork(opened.key, opened.seed);
+  const { actions, at, engine } = readWork(opened.key, opened.seed);
   const { stored, actions: translated } = opened.olderWork;
-  return readAttempt(opened, JSON.stringify(actions) === stored ? translated : actions, at);
+  const packed = JSON.stringify(actions) === stored ? translated : actions;
+  return readAttempt(opened, markPackedCommands(packed, engine), at);
 }
 
 /** Without actions, the link opens the viewer's own work. With them, it replays the attempt. */
 export function buildLabLink(
-  { source, seed }: Pick<OpenedLab, 'source' | 'seed'>,
+  {
+    source,
+    seed,
+    revision,
+  }: Pick<OpenedLab, 'source' | 'seed'> & Partial<Pick<OpenedLab, 'revision'>>,
   { actions, at }: LabWork = { actions: [] },
 ): Link {
   const attempt = actions.length > 0 && {
@@ -148,7 +208,7 @@ export function buildLabLink(
     engine: ENGINE,
     ...(at !== undefined && { t: at }),
   };
-  return { route: source, view: { seed, ...attempt } };
+  return { route: source, view: { seed, ...(revision !== undefined && { revision }), ...attempt } };
 }
 
 /** Returns the next seed without saved commands. Consecutive seeds take the variants in turn. */

@@ -2,6 +2,12 @@
 
 import { lazyImport } from '../../hooks/lazyModule';
 import type { LabEntry } from '../../scenario/labs/types';
+import {
+  findRevision,
+  type Origin,
+  type StoredRevision,
+  toStoredRevision,
+} from '../../scenario/revisions';
 import { bundledScenarios } from '../home/bundledScenarios';
 
 /** Sorted by `order`. A list groups them by chapter. */
@@ -22,12 +28,24 @@ const documentLoaders = new Map(
   ).map(([path, load]) => [path.replace(/.*\/|\.yaml$/g, ''), lazyImport(load)]),
 );
 
-/** A shipped lesson's task has the lesson's id. */
-export async function loadTaskDocument(id: string): Promise<object | null> {
-  return (await bundledScenarios.read(id))?.summary?.task?.document ?? null;
+const loadArchive = lazyImport(() => import('../home/storedRevisions'));
+
+/** Returns null for an unknown id. A shipped lesson's task has the lesson's id. */
+export async function loadCurrentRevision(id: string): Promise<StoredRevision | null> {
+  const document =
+    (await documentLoaders.get(id)?.()) ??
+    (await bundledScenarios.read(id))?.summary?.task?.document;
+  return document === undefined ? null : toStoredRevision(document);
 }
 
-/** Returns the document as written, for `readDocument(withSeed(…))`; null for an unknown id. */
-export async function loadLabDocument(id: string): Promise<object | null> {
-  return (await documentLoaders.get(id)?.()) ?? null;
+/** Returns null for an unknown id or revision. */
+export async function loadRevision(id: string, origin: Origin): Promise<StoredRevision | null> {
+  const current = await loadCurrentRevision(id);
+  const loadStored = async () => (await loadArchive()).loadStoredRevisions(id);
+  return current && findRevision(current, origin, loadStored);
+}
+
+/** Returns a lab as written, for `readDocument(withSeed(…))`; null for an unknown id or revision. */
+export async function loadLabDocument(id: string, origin: Origin = {}): Promise<object | null> {
+  return documentLoaders.has(id) ? ((await loadRevision(id, origin))?.document ?? null) : null;
 }

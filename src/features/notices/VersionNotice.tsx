@@ -59,6 +59,13 @@ export const versionTexts: Readonly<
     olderLink: {
       text: 'This link was made with an earlier version of Orrery. The simulation has changed since, so details may differ.',
     },
+    olderLab: {
+      text: 'This is the earlier version of the task that your work or link was made with.',
+      otherLabel: 'Discard my commands and start the current version',
+    },
+    unknownRevision: {
+      text: 'This was made with a version of the cluster or task that this copy of Orrery does not have. Its own version is shown, so results may differ.',
+    },
     noArchive: {
       text: 'Generated names from an earlier version of Orrery could not be updated. If a pod is not found, go online and reload.',
     },
@@ -87,6 +94,13 @@ export const versionTexts: Readonly<
     },
     olderLink: {
       text: 'Orrery의 이전 버전에서 만든 링크예요. 그 뒤로 시뮬레이션이 바뀌어 세부 내용은 다를 수 있어요.',
+    },
+    olderLab: {
+      text: '작업이나 링크를 만들 때 쓴 이전 버전의 문제예요.',
+      otherLabel: '내 명령을 지우고 현재 버전 시작하기',
+    },
+    unknownRevision: {
+      text: '이 Orrery에 없는 버전의 클러스터나 문제로 만들었어요. 여기 있는 버전을 보여 주므로 결과가 다를 수 있어요.',
     },
     noArchive: {
       text: 'Orrery의 이전 버전에서 자동으로 생성한 이름을 바꾸지 못했어요. 파드를 찾지 못하면 인터넷에 연결한 뒤 새로고침하세요.',

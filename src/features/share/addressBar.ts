@@ -359,6 +359,7 @@ export async function buildLink(state: State): Promise<Link> {
     route: place.route,
     view: {
       t: instant.at,
+      ...(scenario.revision !== undefined && { revision: scenario.revision }),
       ...(isAtEvent && { k: instant.step }),
       ...(until > 0 && { until }),
       ...commonParams,

@@ -4,12 +4,7 @@
  */
 
 import { migrateInWorker } from '../../player/workerJobs';
-import {
-  ENGINE_2,
-  findOlderPlayground,
-  formatLink,
-  type LinkViewState,
-} from '../../protocols/link/link';
+import { ENGINE_2, formatLink, getLinkEngine, type LinkViewState } from '../../protocols/link/link';
 import {
   findLinkedStepId,
   followRedirects,
@@ -23,10 +18,12 @@ import {
 } from '../../scenario/archive';
 import { mayPickOtherPod } from '../../scenario/migration/drawnValues';
 import { migrateOlderDocument } from '../../scenario/olderDocuments';
+import { findRevision } from '../../scenario/revisions';
 import { listStepIds } from '../../scenario/stepIds';
 import type { Scenario } from '../../scenario/types';
 import type { RunRoute, VersionNote } from '../../store/appLocation';
 import type { Library } from '../../store/services/library';
+import { loadStoredRevisions } from '../home/storedRevisions';
 
 /** The run and position that a link means, and what the user must be told about that choice. */
 export interface LinkTarget {
@@ -34,6 +31,8 @@ export interface LinkTarget {
   readonly scenario: Scenario;
   readonly view: LinkViewState;
   readonly note: VersionNote | null;
+  /** The document of an earlier revision, which later links carry in place of the route's id. */
+  readonly revised?: object;
 }
 
 /** `current` is today's scenario of that id, if any. Returns null if there is nothing to open. */
@@ -44,19 +43,12 @@ export async function findLinkTarget(
   library: Library,
   redirects: StepRedirects = STEP_REDIRECTS,
 ): Promise<LinkTarget | null> {
-  const playground = findOlderPlayground(id, view);
-  if (playground !== null) {
-    const { scenario, document } = await loadArchived(playground, library, Object);
-    return { route: { kind: 'custom', document }, scenario, view, note: null };
-  }
-  if (current !== null && isAmbiguousPlayground(id, view)) {
+  if (current !== null && isAmbiguousPlayground(id, view) && getLinkEngine(id, view) > 12) {
     const route = { kind: 'scenario', id } as const;
     const otherLink = await formatLink({ route, view: { ...view, engine: '12' } });
     return { route, scenario: current, view, note: { reason: 'newPlayground', otherLink } };
   }
-  const archived = await findArchivedLesson(id, view, current, () =>
-    loadArchived(id, library, migrateOlderDocument),
-  );
+  const archived = await findArchivedLesson(id, view, current, () => loadArchived(id, library));
   if (archived !== null) {
     const { scenario, document } = archived;
     const otherLink = await formatLink({
@@ -66,6 +58,8 @@ export async function findLinkTarget(
     const note = { reason: 'archivedLesson', otherLink } as const;
     return { route: { kind: 'custom', document }, scenario, view, note };
   }
+  const revised = current && (await findRevisedTarget(id, view, current));
+  if (revised !== null) return revised;
   const target = await findStep(id, view, current, library, redirects);
   if (target === null || !hasAmbiguousStep(id, view)) return target;
   const otherLink = await formatLink({
@@ -73,6 +67,36 @@ export async function findLinkTarget(
     view: { ...view, engine: ENGINE_2 },
   });
   return { ...target, note: { reason: 'ambiguousStep', otherLink } };
+}
+
+/** Returns null if the link was made for the current revision. */
+async function findRevisedTarget(
+  id: string,
+  view: LinkViewState,
+  current: Scenario,
+): Promise<LinkTarget | null> {
+  const route = { kind: 'scenario', id } as const;
+  const latest = { revision: current.revision ?? '', document: {} };
+  const origin = { revision: view.revision, engine: getLinkEngine(id, view) };
+  const found = await findRevision(latest, origin, () => loadStoredRevisions(id));
+  if (found === null)
+    return { route, scenario: current, view, note: { reason: 'unknownRevision' } };
+  if (found.revision === latest.revision) return null;
+  const { document } = found;
+  const read = (await import('../../scenario/read')).readDocument(document);
+  if ('findings' in read) throw new Error(`revision ${found.revision} of ${id} is invalid`);
+  const { scenario } = read;
+  // The archive of engine 12 has one revision of each scenario, and the playground had several.
+  if (id === 'playground')
+    return { route: { kind: 'custom', document }, scenario, view, note: null };
+  const otherLink = await formatLink({ route, view: pickLangAndTheme(view) });
+  return {
+    route,
+    scenario,
+    view,
+    note: { reason: 'archivedLesson', otherLink },
+    revised: document,
+  };
 }
 
 /** Translates generated names. Rejects if the link has actions and the archive cannot be fetched. */
@@ -127,14 +151,14 @@ async function findStep(
   };
 }
 
-async function loadArchived(id: string, library: Library, migrate: (document: unknown) => object) {
+async function loadArchived(id: string, library: Library) {
   const [text, { parseScenario }, { readDocument }] = await Promise.all([
     library.loadArchivedText(id),
     import('../../scenario/yaml'),
     import('../../scenario/read'),
   ]);
   const parsed = parseScenario(text ?? '');
-  const document = migrate('document' in parsed ? parsed.document : null);
+  const document = migrateOlderDocument('document' in parsed ? parsed.document : null);
   const result = readDocument(document);
   if (!('scenario' in result)) throw new Error(`the archive has no valid lesson ${id}`);
   return { scenario: result.scenario, document };

@@ -4,8 +4,9 @@
  */
 
 import { lazyImport } from '../../hooks/lazyModule';
+import { LAST_UNREVISED_ENGINE } from '../../protocols/link/engines';
 import type { LinkProblem, LinkViewState, ParsedLink } from '../../protocols/link/link';
-import { findOlderPlayground, isArchivedEngine, isEngine2 } from '../../protocols/link/link';
+import { getLinkEngine, isArchivedEngine, isEngine2 } from '../../protocols/link/link';
 import type { Finding } from '../../scenario/findings';
 import { isLabDocument } from '../../scenario/labs/seeds';
 import { findPanel, PANELS, type PanelName } from '../../scenario/panels';
@@ -120,16 +121,14 @@ export async function resolveLink(
 }
 
 async function resolveLab(
-  source: LabSource,
+  route: LabSource,
   view: LinkViewState,
   notice: LinkNoticeData | null,
 ): Promise<LinkResolution> {
-  let attempt = view.actions;
-  if (attempt !== undefined && isArchivedEngine(view.engine)) {
-    const { openLab, migrateAttempt } = await loadLabOpener();
-    const load = await openLab(source, view.seed);
-    if (load.status === 'opened') attempt = await migrateAttempt(load.opened, view);
-  }
+  const { source, attempt } =
+    (view.actions ?? view.revision) === undefined
+      ? { source: route, attempt: undefined }
+      : await (await loadLabOpener()).readLabLink(route, view);
   return {
     place: { page: 'lab', source, seed: view.seed, attempt, at: view.t, notice },
     view: getRequestedView(view),
@@ -148,11 +147,11 @@ async function resolveBundled(
   const mayBeOlder =
     hasStepNumber ||
     view.branch !== undefined ||
-    isEngine2(view.engine) ||
     (route.id === 'playground' && view.t !== undefined && view.engine === undefined) ||
-    findOlderPlayground(route.id, view) !== null;
+    getLinkEngine(route.id, view) <= LAST_UNREVISED_ENGINE;
   const [scenario] = await Promise.all([library.find(route.id), mayBeOlder && loadOlderLinks()]);
-  if (scenario !== null && !mayBeOlder) {
+  const isOtherRevision = view.revision !== undefined && view.revision !== scenario?.revision;
+  if (scenario !== null && !mayBeOlder && !isOtherRevision) {
     const resolution = await resolveRun(route, scenario, view, problems, raw);
     // A link that fits the current lesson needs none of the tables.
     const { notice } = resolution.place;
@@ -162,7 +161,13 @@ async function resolveBundled(
   if (target === null)
     return resolveHome(createMissingNotice(route.id, await library.list()), view);
   const resolution = await resolveRun(target.route, target.scenario, target.view, problems, raw);
-  return withVersionNote(resolution, target.note);
+  const revised = target.revised && {
+    route: { kind: 'custom', document: target.revised } as const,
+  };
+  return withVersionNote(
+    { ...resolution, place: { ...resolution.place, ...revised } },
+    target.note,
+  );
 }
 
 export function withVersionNote(
@@ -332,10 +337,10 @@ async function resolveCurrentRun(
  * The action parser includes every action definition, so it is loaded only for links that have
  * actions.
  */
-async function readBranches({ actions: packed, until }: LinkViewState, scenario: Scenario) {
+async function readBranches({ actions: packed, until, engine }: LinkViewState, scenario: Scenario) {
   if (packed === undefined) return { branches: [], findings: [] };
   const { unpackBranches } = await loadBranchReader();
-  return unpackBranches(packed, scenario, until);
+  return unpackBranches(packed, scenario, until, engine ?? 0);
 }
 
 /** Returns null if the link has no fingerprint. */

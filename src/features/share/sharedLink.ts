@@ -33,6 +33,7 @@ export function buildSharedLink(
   // Actions and documents may name what only this engine generates.
   if (route.kind !== 'custom' && (!isSameRun || (scope === 'run' && view.actions === undefined)))
     omitted.push('engine');
+  if (scope === 'run' && omitted.includes('engine')) omitted.push('revision');
   const kept = { ...view };
   for (const name of omitted) delete kept[name];
   return { route, view: { ...kept, ...(lang && { lang }), ...(theme && { theme }) } };

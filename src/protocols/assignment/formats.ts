@@ -33,6 +33,8 @@ const assignmentSchema = v.object({
     v.maxLength(MAX_LABS),
     v.check((labs) => new Set(labs.map(getLabId)).size === labs.length),
   ),
+  /** The revisions of the shipped labs, by id. Absent means those of engine 15. */
+  revisions: v.optional(v.record(idSchema, idSchema)),
   /** Students answer it in writing, once for each lab. */
   question: v.optional(v.pipe(v.string(), v.maxLength(MAX_QUESTION_CHARS))),
   /** Only in a file: the address of the site, for links to attempts. */
@@ -53,8 +55,9 @@ const handInSchema = v.object({
     v.array(
       v.object({
         lab: idSchema,
-        /** `hashLab` of the student's copy. It only leads to a warning. */
+        /** `hashLab` of the student's copy. It identifies the lab if `revision` is absent. */
         copy: nameSchema,
+        revision: v.optional(idSchema),
         /** The engine on which the work was done. Absent means 12. */
         engine: v.optional(v.pipe(v.number(), v.safeInteger())),
         /** The model time at the hand-in, in microseconds. */
@@ -87,7 +90,7 @@ export function getLabId(lab: string | LabDocument): string {
 }
 
 export function createAssignment(
-  fields: Pick<Assignment, 'id' | 'title' | 'labs' | 'question'>,
+  fields: Pick<Assignment, 'id' | 'title' | 'labs' | 'revisions' | 'question'>,
 ): Assignment {
   return { orrery: 'assignment', version: VERSION, ...fields };
 }
@@ -108,12 +111,9 @@ function computeChecksum(content: object): string {
   return sha256Hex(JSON.stringify({ ...content, checksum: undefined })).slice(0, 16);
 }
 
-/** The oldest engine whose hand-ins the current one grades alike. */
-const LAB_HASH_ENGINE = '13';
-
-/** Differs between two copies of a lab if the same actions may lead to different results. */
+/** Hashes a lab with its prose. Hand-ins hold the result, so the prefix never changes. */
 export function hashLab(document: object): string {
-  return sha256Hex(LAB_HASH_ENGINE + JSON.stringify(document)).slice(0, 8);
+  return sha256Hex(`13${JSON.stringify(document)}`).slice(0, 8);
 }
 
 export function toAssignment(value: unknown): Decoded<Assignment> {

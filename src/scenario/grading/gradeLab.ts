@@ -6,6 +6,7 @@ import { ENGINE, formatLink, isArchivedEngine } from '../../protocols/link/link'
 import { splitActions } from '../labs/allowedActions';
 import { createLabChecker } from '../labs/checker';
 import { formatCommand } from '../labs/formatCommand';
+import { markPackedCommands } from '../migration/legacyShell';
 import { migrateNames } from '../migration/migrateNames';
 import { packActions } from '../packBranches';
 import { readDocument } from '../read';
@@ -25,13 +26,31 @@ export interface LabJob {
   readonly work: HandIn['labs'][number];
 }
 
-/** Work that was done on engine 12 is graded by its archive, so it keeps its grade. */
+/** Work that cannot be replayed as it was made gets the result `error`, and no grade. */
 export async function gradeLab(job: LabJob): Promise<LabGrade> {
+  const { lab, work } = job;
+  if ((work.engine ?? 0) > Number(ENGINE))
+    return createUngraded(lab, 'error', [REASONS.newerEngine]);
+  const grade = await gradeOnOwnEngine(job);
+  const isOtherCopy = grade.notes.some(({ en }) => en === REASONS.otherCopy.en);
+  // `copy` also changes with a corrected sentence, and did with each engine up to 12.
+  const mayBeSame =
+    work.revision === undefined && (!lab.isShipped || isArchivedEngine(work.engine));
+  const isProven = mayBeSame && grade.result === 'passed';
+  return isOtherCopy && !isProven ? createUngraded(lab, 'error', [REASONS.otherRevision]) : grade;
+}
+
+/** Work that was done on engine 12 is graded by its archive, so it keeps its grade. */
+async function gradeOnOwnEngine(job: LabJob): Promise<LabGrade> {
   if (job.lab.isPersonal || !isArchivedEngine(job.work.engine)) return replayWork(job);
   const archive = await import('#engine-12').catch(() => null);
   if (archive === null) return createUngraded(job.lab, 'error', [REASONS.noArchive]);
-  const isCurrentCopy = job.work.copy === hashLab(job.lab.document);
+  const isCurrentCopy = isSameLab(job.lab, job.work);
   return (await archive.gradeLab(job, isCurrentCopy)) ?? replayWork(job);
+}
+
+function isSameLab({ document, revision }: AssignedLab, work: LabJob['work']): boolean {
+  return work.revision === undefined ? work.copy === hashLab(document) : work.revision === revision;
 }
 
 async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGrade> {
@@ -48,7 +67,8 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
   if (run?.scenario.lab === undefined) return fail(REASONS.noArchive);
   const { scenario } = run;
   const { lab } = run.scenario;
-  const unpacked = unpackActions(work.actions, { ...scenario, until: Number.MAX_SAFE_INTEGER });
+  const packed = markPackedCommands(work.actions, work.engine);
+  const unpacked = unpackActions(packed, { ...scenario, until: Number.MAX_SAFE_INTEGER });
   const { accepted: actions } = splitActions(lab, unpacked.actions);
   const lastAt = actions.at(-1)?.at ?? lab.start;
   if (lastAt > lab.start + MAX_WORK_HOURS * 60 * MINUTE_MICROS)
@@ -56,7 +76,7 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
   const droppedCount = work.actions.length - actions.length;
   const notes = [
     ...(droppedCount > 0 ? [REASONS.dropped(droppedCount)] : []),
-    ...(work.copy === hashLab(assigned.document) ? [] : [REASONS.otherCopy]),
+    ...(isSameLab(assigned, work) ? [] : [REASONS.otherCopy]),
   ];
   if (actions.length === 0) return createUngraded(assigned, 'not started', notes);
   const checker = await createLabChecker(scenario);
@@ -80,7 +100,13 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
     })),
     fragment: await formatLink({
       route: hasRoute ? { kind: 'lab', id: assigned.id } : { kind: 'custom', document },
-      view: { seed, t: judgedAt, actions: packActions(actions), engine: ENGINE },
+      view: {
+        seed,
+        t: judgedAt,
+        actions: packActions(actions),
+        engine: ENGINE,
+        revision: assigned.revision,
+      },
     }),
     notes: failure === null ? notes : [REASONS.failure(failure), ...notes],
   };

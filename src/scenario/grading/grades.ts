@@ -2,10 +2,12 @@
 
 import type { LocalizedText } from '../../i18n/text';
 import { type Assignment, getLabId, type LabDocument } from '../../protocols/assignment/formats';
+import { LAST_UNREVISED_ENGINE } from '../../protocols/link/engines';
 import { withSeed } from '../labs/seeds';
 import type { Goal } from '../labs/types';
 import { withoutSolution } from '../labs/withoutSolution';
 import { formatPath, readDocument } from '../read';
+import { computeRevision, type Origin } from '../revisions';
 import { getStudentCode, personalizeLab } from './personalLab';
 import type { Sender } from './senders';
 import type { Rejection } from './submissions';
@@ -19,6 +21,7 @@ export interface AssignedLab {
   /** Whether each student gets a copy with other names. */
   readonly isPersonal: boolean;
   readonly document: LabDocument;
+  readonly revision: string;
   readonly goals: readonly Pick<Goal, 'id' | 'kind' | 'text'>[];
 }
 
@@ -58,21 +61,23 @@ export interface GradeRow {
   readonly enteredPoints?: readonly (number | null)[];
 }
 
-/** `loadShipped` returns null for an unknown id. */
+/** `loadShipped` returns null for an unknown id or revision. */
 export async function loadAssignedLabs(
   assignment: Assignment,
-  loadShipped: (id: string) => Promise<object | null>,
+  loadShipped: (id: string, origin: Origin) => Promise<object | null>,
 ): Promise<{ readonly labs: readonly AssignedLab[] } | { readonly problem: LocalizedText }> {
   const labs: AssignedLab[] = [];
   for (const entry of assignment.labs) {
     const id = getLabId(entry);
     const isShipped = typeof entry === 'string';
-    const document = isShipped ? await loadShipped(id) : entry;
+    const revision = assignment.revisions?.[id];
+    const origin = { revision, engine: LAST_UNREVISED_ENGINE };
+    const document = isShipped ? await loadShipped(id, origin) : entry;
     if (document === null)
       return {
         problem: {
-          en: `this version of Orrery has no lab "${id}"`,
-          ko: `이 버전의 Orrery에는 ‘${id}’ 실습이 없어요`,
+          en: `this version of Orrery has no lab "${id}"${revision ? ` of revision ${revision}; use a newer version` : ''}`,
+          ko: `이 버전의 Orrery에는 ‘${id}’ 실습이 없어요${revision ? `(리비전 ${revision}). 더 새로운 버전을 쓰세요` : ''}`,
         },
       };
     const isPersonal = assignment.version > 1;
@@ -104,6 +109,7 @@ export async function loadAssignedLabs(
       isShipped,
       isPersonal,
       document: document as LabDocument,
+      revision: computeRevision(document),
       goals,
     });
   }

@@ -53,7 +53,7 @@ export function personalizeLab(document: object, seed: number, isShipped: boolea
   const json = JSON.stringify({
     ...written,
     seed,
-    engine: FIRST_ENGINE,
+    engine: Math.max(FIRST_ENGINE, Number(written.engine ?? 0)),
     lab: {
       ...narrow(lab),
       assigned: withoutSolution(written).lab.assigned,

@@ -84,6 +84,14 @@ export const REASONS = {
     en: 'the student had another version of this lab or of Orrery',
     ko: '학생이 쓴 실습이나 Orrery의 버전이 달라요',
   },
+  otherRevision: {
+    en: 'the student had another version of this lab, so it is not graded; grade with the assignment that the student opened, or enter points',
+    ko: '학생이 쓴 실습의 버전이 달라 채점하지 않았어요. 학생이 연 과제로 채점하거나 점수를 직접 입력하세요',
+  },
+  newerEngine: {
+    en: 'the student had a newer version of Orrery, so it is not graded; grade with that version',
+    ko: '학생이 더 새로운 버전의 Orrery를 써서 채점하지 않았어요. 그 버전으로 채점하세요',
+  },
   dropped: (count: number) => ({
     en: `${count === 1 ? '1 action is' : `${count} actions are`} invalid or not allowed, and had no effect`,
     ko: `잘못됐거나 허용되지 않은 조작 ${count}개는 반영하지 않았어요`,

@@ -184,4 +184,5 @@ export interface LabEntry extends Pick<Lab, 'chapter' | 'order' | 'lessons'> {
   readonly summary: LocalizedText;
   readonly level: 1 | 2 | 3;
   readonly minutes: number;
+  readonly revision: string;
 }

@@ -4,7 +4,8 @@
  */
 
 import { openRun } from '#engine-12';
-import { ENGINE, isArchivedEngine, type LinkViewState } from '../../protocols/link/link';
+import { LAST_LEGACY_SHELL_ENGINE } from '../../protocols/link/engines';
+import { isArchivedEngine, type LinkViewState } from '../../protocols/link/link';
 import { listRegistryEntries } from '../../sim/apiserver/objectViews';
 import { decodeStoredObject } from '../../sim/apiserver/server/etcdClient';
 import { loadComponents } from '../../sim/cluster/registry';
@@ -26,6 +27,7 @@ import {
   type SavedRun,
   TOKEN_PATTERN,
 } from './drawnValues';
+import { markActions } from './legacyShell';
 import { findCounterpart, pairValues } from './pairValues';
 
 const MAX_EVENTS = 1_000_000;
@@ -115,11 +117,15 @@ async function translateDocument(run: SavedRun): Promise<object | null> {
     JSON.stringify({ branches, ...parts }).replace(counted, (value) => (mayBeNew ? '' : value));
   return serialize(translated) === serialize(references)
     ? null
-    : { ...document, ...translated, engine: Number(ENGINE) };
+    : { ...document, ...translated, engine: LAST_LEGACY_SHELL_ENGINE };
 }
 
 function openOldRun({ source, scenario, view }: SavedRun, actions: readonly UserAction[]) {
-  return openRun({ source, seed: view.seed ?? scenario.seed, actions: packActions(actions) });
+  // The archive does not know the mark that a document's commands get.
+  const packed = JSON.stringify(packActions(actions), (key, value) =>
+    key === 'legacyShell' ? undefined : value,
+  );
+  return openRun({ source, seed: view.seed ?? scenario.seed, actions: JSON.parse(packed) });
 }
 
 /** Returns `value` with the current names of what it refers to in the run with these actions. */
@@ -127,7 +133,7 @@ async function translate<T>(run: SavedRun, actions: readonly UserAction[], value
   const old = mayNameDrawnValue(value) ? await openOldRun(run, actions) : null;
   if (old === null) return value;
   const { scenario, view } = run;
-  const input = { scenario, seed: view.seed ?? scenario.seed, actions };
+  const input = { scenario, seed: view.seed ?? scenario.seed, actions: markActions(actions) };
   const modules = await loadComponents(scenario.cluster, input);
   let { system, world } = compileRun(input, modules);
   const current = {
@@ -139,7 +145,10 @@ async function translate<T>(run: SavedRun, actions: readonly UserAction[], value
   };
   // A shipped scenario already has the current names.
   const { timeline, moments } = scenario;
-  const script = { actions, ...(typeof run.source !== 'string' && { timeline, moments }) };
+  const script = {
+    actions: input.actions,
+    ...(typeof run.source !== 'string' && { timeline, moments }),
+  };
   /** The replacement of each token, by the time at which it is used. */
   const uses = new Map<number | null, Map<string, string>>();
   mapTokens([script, value], null, (token, at) => {

@@ -9,6 +9,7 @@ import {
   createHandIn,
   getStudentSeed,
   type HandIn,
+  hashLab,
 } from '../../../src/protocols/assignment/formats';
 import { gradeLab } from '../../../src/scenario/grading/gradeLab';
 import { countGoalsMet, listReasons, loadAssignedLabs } from '../../../src/scenario/grading/grades';
@@ -130,7 +131,7 @@ test.each([
     const own = createAssignment({ id: 'a', title: 'A', labs: [document] });
     const loaded = await loadAssignedLabs(own, async () => null);
     const actions = targets.map((target) => [3e6, 'restart', { target }]);
-    const work = { lab: 'restart', copy: '', at: 0, actions };
+    const work = { lab: 'restart', copy: hashLab(document), at: 0, actions };
     const labs = 'labs' in loaded ? loaded.labs : [];
     const grades = await Promise.all(labs.map((lab) => gradeLab({ lab, seed: 1, work })));
     expect([grades[0]?.result, countGoalsMet(grades)]).toEqual([result, count]);

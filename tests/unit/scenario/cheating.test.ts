@@ -5,6 +5,7 @@ import { loadShippedLab } from '../../../src/cli/grade';
 import { createAssignment, createHandIn } from '../../../src/protocols/assignment/formats';
 import { chooseRows } from '../../../src/scenario/grading/gradeBook';
 import { type GradeRow, listReasons, sumPoints } from '../../../src/scenario/grading/grades';
+import { computeRevision } from '../../../src/scenario/revisions';
 import { runScript } from '../../compat/commandLine';
 import { gradeFiles } from '../../support/grading';
 import { createSolvedHandIn, RESTART_LAB, toLink } from '../../support/handIns';
@@ -12,8 +13,10 @@ import { createSolvedHandIn, RESTART_LAB, toLink } from '../../support/handIns';
 const summarize = (row: GradeRow) => [row.status, sumPoints(row) ?? 0, ...listReasons(row, 'en')];
 
 async function assign(id: string) {
-  const assignment = createAssignment({ id: 'week-3', title: 'Week 3', labs: [id] });
-  return { assignment, documents: [await loadShippedLab(id)] };
+  const document = await loadShippedLab(id);
+  const revisions = { [id]: computeRevision(Object(document)) };
+  const assignment = createAssignment({ id: 'week-3', title: 'Week 3', labs: [id], revisions });
+  return { assignment, documents: [document] };
 }
 
 test("the practice solution for one's own seed fails, even as work of an older engine", async () => {

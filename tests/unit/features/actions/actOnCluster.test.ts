@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { readStoredRevisions } from '../../../../src/cli/olderInput';
 import { listChoices, listEntityChoices } from '../../../../src/features/actions/choices';
 import type { MenuItemName } from '../../../../src/features/actions/menuItems';
 import { createSession } from '../../../../src/features/playback/session';
@@ -15,7 +16,9 @@ import { createOrreryStore } from '../../../../src/store/store';
 
 const SECOND = 1_000_000;
 const playground = parse(readFileSync('public/examples/playground.yaml', 'utf8'));
-const managed = parse(readFileSync('public/archive/playground-13.yaml', 'utf8'));
+const managed = Object(
+  readStoredRevisions('playground').find(({ lastEngine }) => lastEngine === 13)?.document,
+);
 
 /** Opens a run in Explore, with a frame clock that the test advances. */
 async function openRun(document: unknown, at = 10 * SECOND) {

@@ -1,0 +1,13 @@
+/** The revisions in public/archive. Each file is fetched only for work that may need it. */
+
+import type { StoredRevision } from '../../scenario/revisions';
+
+const loaders = import.meta.glob<readonly StoredRevision[]>(
+  '../../../public/archive/*.revisions.json',
+  { import: 'default' },
+);
+
+export async function loadStoredRevisions(id: string): Promise<readonly StoredRevision[]> {
+  const load = loaders[`../../../public/archive/${id}.revisions.json`];
+  return load === undefined ? [] : load();
+}

@@ -1,0 +1,134 @@
+/** Encodes and decodes the compressed parts of a link. */
+
+const PAYLOAD_VERSION = 1;
+const COMMANDS_VERSION = 2;
+const loadCommandCoder = () => import('./commandCoder').catch(() => null);
+/** Decompression stops at this size. Orrery never creates a larger link. */
+export const MAX_PAYLOAD_BYTES = 5 * 1024 * 1024;
+
+export type DecodeResult = { readonly value: unknown } | { readonly problem: LinkProblem };
+
+/** Why a part of a link could not be parsed. */
+export interface LinkProblem {
+  readonly kind: 'truncated' | 'tampered' | 'oversized' | 'newer' | 'invalid';
+  /** The part of the link: `payload`, `a`, `t`, … */
+  readonly part: string;
+  readonly message: string;
+}
+
+/**
+ * Encodes a payload as its format version plus deflated JSON in base64url. Browsers and Node both
+ * have the compression streams. Keys keep their order: a manifest's key order is stored in etcd, so
+ * sorting would change the run.
+ */
+export async function encodePayload(value: unknown): Promise<string> {
+  const bytes = new TextEncoder().encode(JSON.stringify(value));
+  const packed = await readStream(
+    new Blob([bytes]).stream().pipeThrough(new CompressionStream('deflate-raw')),
+    Number.POSITIVE_INFINITY,
+  );
+  return `${PAYLOAD_VERSION}.${toBase64Url(packed ?? new Uint8Array())}`;
+}
+
+/** Uses format 2 for actions with commands, if its code can be loaded and its result is shorter. */
+export async function encodeCommands(actions: unknown): Promise<string> {
+  const [json, deflated] = [JSON.stringify(actions), await encodePayload(actions)];
+  const packed = json.includes('"command":') && (await loadCommandCoder())?.compressCommands(json);
+  const coded = packed ? `${COMMANDS_VERSION}.${toBase64Url(packed)}` : deflated;
+  return coded.length < deflated.length ? coded : deflated;
+}
+
+/** Never throws. `part` names the link part in the returned problem. */
+export async function decodePayload(text: string, part: string): Promise<DecodeResult> {
+  // Line wrapping may have inserted whitespace, which no payload contains.
+  const match = /^(\d{1,6})\.(.*)$/s.exec(text.replace(/\s+/g, ''));
+  if (match === null)
+    return createProblem('truncated', part, 'the link is cut off or was never complete');
+  const coder = Number(match[1]) === COMMANDS_VERSION && part === 'a' && (await loadCommandCoder());
+  if (coder === null)
+    return createProblem('invalid', part, 'the code that reads it did not load; reload the page');
+  if (!coder && Number(match[1]) !== PAYLOAD_VERSION)
+    return createProblem(
+      'newer',
+      part,
+      `the link was made with a newer version (format ${match[1]})`,
+    );
+  const packed = fromBase64Url(match[2] ?? '');
+  if (packed === null)
+    return createProblem('tampered', part, 'the link contains invalid characters');
+  let bytes: Uint8Array | null;
+  try {
+    bytes = coder
+      ? coder.expandCommands(packed)
+      : await readStream(
+          new Blob([packed]).stream().pipeThrough(new DecompressionStream('deflate-raw')),
+          MAX_PAYLOAD_BYTES,
+        );
+  } catch {
+    return createProblem('truncated', part, 'the link is cut off or corrupted');
+  }
+  if (bytes === null) return createProblem('oversized', part, 'the link contains more than 5 MB');
+  try {
+    const json = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return isSafe(json)
+      ? { value: JSON.parse(json) }
+      : createProblem('tampered', part, 'the link contains a key that is not allowed');
+  } catch {
+    return createProblem('tampered', part, 'the link is corrupted');
+  }
+}
+
+/** Rejects `__proto__` keys, which could reach an object's prototype. */
+function isSafe(json: string): boolean {
+  let safe = true;
+  JSON.parse(json, (key, inner: unknown) => {
+    if (key === '__proto__') safe = false;
+    return inner;
+  });
+  return safe;
+}
+
+function createProblem(kind: LinkProblem['kind'], part: string, message: string): DecodeResult {
+  return { problem: { kind, part, message } };
+}
+
+/** Reads a stream to its end; null if it is longer than `max` bytes. */
+async function readStream(
+  stream: ReadableStream<Uint8Array>,
+  max: number,
+): Promise<Uint8Array<ArrayBuffer> | null> {
+  const reader = stream.getReader();
+  const chunks: Uint8Array[] = [];
+  let length = 0;
+  for (let next = await reader.read(); !next.done; next = await reader.read()) {
+    length += next.value.length;
+    if (length > max) {
+      await reader.cancel();
+      return null;
+    }
+    chunks.push(next.value);
+  }
+  const bytes = new Uint8Array(length);
+  let position = 0;
+  for (const chunk of chunks) {
+    bytes.set(chunk, position);
+    position += chunk.length;
+  }
+  return bytes;
+}
+
+function toBase64Url(bytes: Uint8Array): string {
+  let text = '';
+  for (const byte of bytes) text += String.fromCharCode(byte);
+  return btoa(text).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+}
+
+function fromBase64Url(text: string): Uint8Array<ArrayBuffer> | null {
+  if (!/^[A-Za-z0-9_-]*$/.test(text)) return null;
+  try {
+    const plain = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
+    return Uint8Array.from(plain, (char) => char.charCodeAt(0));
+  } catch {
+    return null;
+  }
+}

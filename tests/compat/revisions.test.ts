@@ -1,0 +1,110 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { loadShippedLab } from '../../src/cli/grade';
+import { loadInput } from '../../src/cli/input';
+import { migrateLink, readStoredRevisions } from '../../src/cli/olderInput';
+import { SCENARIO_TEXTS } from '../../src/cli/scenarioTexts';
+import { createAssignment, createHandIn } from '../../src/protocols/assignment/formats';
+import { parseLink } from '../../src/protocols/link/link';
+import { formatGradeBook } from '../../src/scenario/grading/gradeBook';
+import { listReasons } from '../../src/scenario/grading/grades';
+import { readDocument } from '../../src/scenario/read';
+import { computeRevision } from '../../src/scenario/revisions';
+import { parseScenario } from '../../src/scenario/yaml';
+import { gradeFiles } from '../support/grading';
+import { createSolvedHandIn, RESTART_LAB } from '../support/handIns';
+
+const FIX = 'run "npm run revisions", and commit what it writes';
+const released = readFileSync('tests/compat/releasedRevisions.txt', 'utf8').trim().split(/\r?\n/);
+
+function parse(text = '') {
+  const parsed = parseScenario(text);
+  return 'problems' in parsed
+    ? expect.fail(JSON.stringify(parsed))
+    : { scenario: parsed.scenario, document: Object(parsed.document) };
+}
+
+test('every released revision is still stored, unchanged and valid', () => {
+  const lost = released.filter((line) => {
+    const [id = '', revision] = line.split(' ');
+    const document = readStoredRevisions(id).find((it) => it.revision === revision)?.document;
+    return !(
+      id in SCENARIO_TEXTS &&
+      document &&
+      computeRevision(document) === revision &&
+      'scenario' in readDocument(document)
+    );
+  });
+  expect(lost, FIX).toEqual([]);
+});
+
+test('every shipped lab, task and starting cluster is stored as a revision', () => {
+  const current = Object.entries(SCENARIO_TEXTS).flatMap(([id, text]) => {
+    const { document, scenario } = parse(text);
+    return [document, scenario.summary?.task?.document]
+      .filter(Boolean)
+      .map((it) => `${id} ${computeRevision(it)}`);
+  });
+  expect(
+    current.filter((line) => !released.includes(line)),
+    FIX,
+  ).toEqual([]);
+});
+
+test('correcting prose makes no new revision', () => {
+  const reword = (document: object) =>
+    JSON.parse(
+      JSON.stringify(document, (key, value) =>
+        key === 'en' || key === 'ko' ? `${value}!` : value,
+      ),
+    );
+  const changed = Object.keys(SCENARIO_TEXTS).filter((id) =>
+    readStoredRevisions(id).some(
+      ({ revision, document }) => computeRevision(reword(document)) !== revision,
+    ),
+  );
+  expect(changed).toEqual([]);
+});
+
+test.each([
+  ['variables', { lab: { ...RESTART_LAB.lab, variables: { member: ['e1', 'e2'] } } }],
+  ['goals', { lab: { ...RESTART_LAB.lab, goals: [{ ...RESTART_LAB.lab.goals[0], expect: [] }] } }],
+  ['fault', { timeline: [{ at: '1s', do: 'isolate', target: '<<member>>' }] }],
+])("a change to a lab's %s makes a new revision", (_, change) => {
+  expect(computeRevision({ ...RESTART_LAB, ...change })).not.toBe(computeRevision(RESTART_LAB));
+});
+
+test('after a lab has changed, links open the revision that they name or imply', async () => {
+  const changed = parse(SCENARIO_TEXTS['no-endpoints']?.replace('gallery]', 'gallery, forum]'));
+  const [first] = readStoredRevisions('no-endpoints');
+  for (const query of ['e=15', `e=16&r=${first?.revision}`]) {
+    const { link } = await parseLink(`#/lab/no-endpoints?${query}`);
+    expect(await migrateLink(link, changed)).toMatchObject({ document: first?.document });
+  }
+  expect(await migrateLink((await parseLink('#/lab/no-endpoints')).link, changed)).toBeNull();
+});
+
+test('a link or an assignment of an unknown revision is refused', async () => {
+  expect(await loadInput('#/s/playground?r=00000000', { seed: null, until: null })).toEqual({
+    errors: [expect.stringContaining('no revision 00000000')],
+  });
+  expect(await loadShippedLab('no-endpoints', { revision: '00000000' })).toBeNull();
+});
+
+test.each([
+  [{ revision: '00000000' }, 'another version of this lab'],
+  [{ engine: 9_999 }, 'a newer version of Orrery'],
+])('work with %o stays out of the grade book, with its reason', async (change, reason) => {
+  const assignment = createAssignment({ id: 'a', title: 'A', labs: [RESTART_LAB] });
+  const { labs } = createSolvedHandIn(assignment, 's1001', [RESTART_LAB]);
+  const handIn = createHandIn(
+    assignment,
+    's1001',
+    labs.map((work) => ({ ...work, ...change })),
+  );
+  const table = await gradeFiles(assignment, { handIn });
+  expect(table.rows.flatMap((row) => listReasons(row, 'en'))).toEqual([
+    expect.stringContaining(reason),
+  ]);
+  expect(formatGradeBook('classroom', table)).not.toContain('s1001');
+});
