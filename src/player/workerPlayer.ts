@@ -24,6 +24,8 @@ interface PendingCall {
   readonly call: WorkerCall;
   readonly resolve: (answer: unknown) => void;
   readonly reject: (error: Error) => void;
+  /** The worker that has received the call, if any. */
+  sentTo: Worker | null;
 }
 
 /** The open run, with what a replacement worker needs to reopen it. */
@@ -164,9 +166,7 @@ class WorkerPlayer implements Player {
     this.decoder = new RunViewDecoder();
     const { session } = this;
     if (session !== null && !this.pendingCalls.has(session.id)) void this.restoreSession(session);
-    else
-      for (const [id, { call }] of this.pendingCalls)
-        if (this.openCallId === null || this.openCallId === id) this.post(id, call);
+    else this.postPendingCalls();
   }
 
   /** Restores a new worker to the dead worker's position. */
@@ -202,7 +202,24 @@ class WorkerPlayer implements Player {
     this.pendingCalls.delete(reply.id);
     if (reply.id !== this.openCallId) return;
     this.openCallId = null;
-    for (const [id, { call }] of this.pendingCalls) this.post(id, call);
+    this.postPendingCalls();
+  }
+
+  /**
+   * A worker gets each call once. An earlier `open` can still be loading its code when a later one
+   * is answered, and sending it again would replace the run that the user chose last.
+   */
+  private postPendingCalls(): void {
+    for (const [id, pending] of this.pendingCalls) {
+      if (pending.sentTo === this.worker) continue;
+      if (pending.call.call === 'open' && id !== this.openCallId) {
+        this.pendingCalls.delete(id);
+        pending.reject(new Error('another run was opened'));
+      } else if (this.openCallId === null || this.openCallId === id) {
+        pending.sentTo = this.worker;
+        this.post(id, pending.call);
+      }
+    }
   }
 
   private sendCall<T>(call: WorkerCall): Promise<T> {
@@ -211,8 +228,13 @@ class WorkerPlayer implements Player {
     this.watchdog ??= setInterval(() => this.checkLiveness(), WATCHDOG_INTERVAL_MS);
     return new Promise<T>((resolve, reject) => {
       // The worker responds to each call with the type that `Player` declares.
-      this.pendingCalls.set(id, { call, resolve: resolve as PendingCall['resolve'], reject });
-      if (this.openCallId === null || this.openCallId === id) this.post(id, call);
+      this.pendingCalls.set(id, {
+        call,
+        resolve: resolve as PendingCall['resolve'],
+        reject,
+        sentTo: null,
+      });
+      this.postPendingCalls();
     });
   }
 

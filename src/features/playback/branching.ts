@@ -168,6 +168,8 @@ export function createBranching({
     await waitForSeeks();
     const { branches, instant, run } = store.getState();
     if (run === null || actions[0] === undefined) return;
+    // The user has left for another run meanwhile.
+    if (store.getState().playback.state === 'loading') return;
     const controls = getStepControls();
     const after = controls?.getActionTime(actions[0]) ?? null;
     const obstacle = getActionObstacle(store.getState());

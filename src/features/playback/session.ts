@@ -194,7 +194,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     syncLoop();
     const { branchSet, bookmarks, selection } = options;
     const branches = createBranches(branchSet.list, branchSet.current);
-    await loadBranch(options.input, branches, options.moment, {
+    const isOpen = await loadBranch(options.input, branches, options.moment, {
       selection,
       steps: NO_STEPS,
       workload: options.workload ?? '',
@@ -204,7 +204,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       chain: null,
       marks: { ...store.getState().marks, bookmarks, search: '' },
     });
-    if (options.comparedBranchName !== null)
+    if (isOpen && options.comparedBranchName !== null)
       await branching.compareWith(options.comparedBranchName);
   }
 
@@ -239,8 +239,9 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       await seekQueue?.waitUntilSettled();
     },
     async openBranch(branches, cursor, present = null) {
-      const { run, comparedBranch: beside, guesses, view } = store.getState();
-      if (run === null) return;
+      const { run, comparedBranch: beside, guesses, view, playback } = store.getState();
+      // While another run loads, an edit that was still waiting must not bring this one back.
+      if (run === null || playback.state === 'loading') return;
       dispatchPlayback(store, { type: 'LOAD' });
       const { actions, name } = getCurrentBranch(branches);
       // A branch cannot be compared with itself.

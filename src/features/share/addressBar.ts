@@ -52,6 +52,8 @@ export function createAddressBar({
   library,
 }: AddressBarDeps): AddressBar {
   let latestRequestId = 0;
+  /** Whether the URL already names the next page, while the store still holds the previous one. */
+  let isResolving = false;
   let lastHash = '';
   let openPromise: Promise<void> = Promise.resolve();
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -70,9 +72,11 @@ export function createAddressBar({
     clearTimeout(timer);
     shouldPush = false;
     lastHash = raw;
+    isResolving = true;
     const parsed = await parseLink(raw);
     const resolution = await resolveLink(parsed, raw, library).catch(() => null);
     if (requestId !== latestRequestId) return;
+    isResolving = false;
     if (resolution === null) {
       const { place } = store.getState();
       const notice = { kind: 'unfetched' } as const;
@@ -102,9 +106,11 @@ export function createAddressBar({
   ): Promise<void> {
     liveRun?.close();
     liveRun = rest.live ?? null;
-    const { run, branches } = store.getState();
+    const { run, branches, playback } = store.getState();
+    // While a run loads, the store still holds the one before it.
     const isSameRun =
       openOptions !== null &&
+      playback.state !== 'loading' &&
       getRunKey(openOptions.input, openOptions.branchSet) === getRunKey(run?.input, branches);
     store.setState((state) => ({
       place:
@@ -135,6 +141,7 @@ export function createAddressBar({
         await session.compareWith(openOptions.comparedBranchName);
       await session.waitUntilSettled();
     } else await session.open(openOptions);
+    if (!isCurrent()) return;
     if (liveRun !== null) followLiveRun(liveRun);
     // Verification fails if the run is closed first, which needs no message.
     if (openOptions !== null)
@@ -188,7 +195,7 @@ export function createAddressBar({
     const state = store.getState();
     const result = withStepsSkipped(state);
     const momentKey = getMomentKey(state);
-    if (momentKey === null || momentKey === writtenKey) return;
+    if (isResolving || momentKey === null || momentKey === writtenKey) return;
     const [requestId, hashAtStart] = [latestRequestId, browserWindow.location.hash];
     // The fingerprint query fails if the run is closed or crashes meanwhile.
     const link = await (result === state ? buildFingerprintedLink() : buildLink(result)).catch(
