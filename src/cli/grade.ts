@@ -8,12 +8,13 @@ import {
   gradeSubmissions,
 } from '../player/gradingPool';
 import { findAssignment } from '../protocols/assignment/findInText';
-import { chooseRows, formatGradeBook, GRADE_BOOKS } from '../scenario/grading/gradeBook';
-import { type GradeRow, listReasons, loadAssignedLabs } from '../scenario/grading/grades';
+import { chooseRows, getName, listReasonsAndNotes } from '../scenario/grading/chooseRows';
+import { formatGradeBook, GRADE_BOOKS, reviewGradeBook } from '../scenario/grading/gradeBook';
+import { type GradeRow, loadAssignedLabs } from '../scenario/grading/grades';
 import { formatGradesCsv, formatGradesJson } from '../scenario/grading/gradeTable';
 import { listMissedGoals } from '../scenario/grading/missedGoals';
 import { describeDamage } from '../scenario/grading/reasons';
-import { readSubmissions } from '../scenario/grading/submissions';
+import { readCollection } from '../scenario/grading/submissions';
 import { findRevision, type Origin, toStoredRevision } from '../scenario/revisions';
 import { parseScenario } from '../scenario/yaml';
 import { createCommand, parseCommandLine, parseIntegerOption, reportErrors } from './commandLine';
@@ -38,6 +39,10 @@ function createGradeCommand() {
     examples: [
       ['orrery grade week-3.assignment.json hand-ins --out grades.csv', 'Grade a folder'],
       ['orrery grade week-3.assignment.json responses.csv --json', "Grade a form's export"],
+      [
+        'orrery grade a.json all.zip sheet.csv --out g --gradebook moodle',
+        "Fill in Moodle's sheet",
+      ],
     ],
     footer:
       'Exit codes: 0 every row was graded, whatever its result; 1 the table is written, but a row has a\nreason to look at; 2 invalid arguments or assignment, or no hand-in was found.',
@@ -113,7 +118,8 @@ async function runGrade(
 ): Promise<number> {
   const { out, gradeBook, sources } = options;
   const { assignment, labs } = await loadAssignment(options.assignment, io);
-  const submissions = await readSubmissions(collectFiles(sources, [options.assignment], io));
+  const excluded = [options.assignment, ...(gradeBook ? [gradeBook.path] : [])];
+  const { submissions, worksheet } = await readCollection(collectFiles(sources, excluded, io));
   if (submissions.every((item) => 'status' in item && item.status === 'missing')) {
     const details = submissions
       .slice(0, MAX_PRINTED_ROWS)
@@ -137,14 +143,14 @@ async function runGrade(
   });
   progress.clear();
   const site = [options.base, assignment.site].find((url) => url && isWebAddress(url));
-  const table = { assignment, labs, rows, site: site ?? LOCAL_SITE };
+  const table = { assignment, labs, rows, worksheet, site: site ?? LOCAL_SITE };
   if (out !== null) {
     writeFileSync(out.csv, formatGradesCsv(table));
     writeFileSync(out.json, formatGradesJson(table));
   }
   if (options.json) io.out(formatGradesJson(table));
   else if (out === null) io.out(formatGradesCsv(table));
-  const flagged = rows.filter((row) => listReasons(row, 'en').length > 0);
+  const flagged = rows.filter((row) => listReasonsAndNotes(row, 'en').length > 0);
   for (const { lab, goal, missed, tried } of listMissedGoals(labs, rows).slice(
     0,
     MAX_PRINTED_GOALS,
@@ -154,10 +160,16 @@ async function runGrade(
   if (out !== null) io.err(`wrote ${out.csv} and ${out.json}\n`);
   if (gradeBook !== undefined) {
     writeFileSync(gradeBook.path, formatGradeBook(gradeBook.book, table));
-    const undecided = chooseRows(rows).undecided.join(', ');
-    io.err(
-      `wrote ${gradeBook.path}${undecided && `; left out, for you to decide: ${undecided}`}\n`,
-    );
+    const report = reviewGradeBook(gradeBook.book, table);
+    const leftOut = [...chooseRows(rows).undecided, ...report.leftOut];
+    const names = leftOut.map(({ row }) => getName(row)).join(', ');
+    const lines = [
+      `wrote ${gradeBook.path}${names && `; left out, for you to decide: ${names}`}`,
+      ...leftOut.map(({ row, reason }) => `  ${getName(row)}: ${reason.en}`),
+      ...report.notes.map(({ en }) => en),
+    ];
+    io.err(`${lines.map(toPrintable).join('\n')}\n`);
+    if (leftOut.length > 0) return 1;
   }
   return flagged.length > 0 ? 1 : 0;
 }
@@ -192,7 +204,7 @@ function formatSummary(rows: readonly GradeRow[], flagged: readonly GradeRow[]):
   const lines = flagged
     .slice(0, MAX_PRINTED_ROWS)
     .map((row) =>
-      toPrintable(`${row.source}: ${row.status}: ${listReasons(row, 'en').join('; ')}`),
+      toPrintable(`${row.source}: ${row.status}: ${listReasonsAndNotes(row, 'en').join('; ')}`),
     );
   if (flagged.length > lines.length) lines.push(`and ${flagged.length - lines.length} more`);
   lines.push(`graded ${graded.length} of ${rows.length}; ${passed.length} passed every lab`);

@@ -4,7 +4,7 @@ import { gradeSubmissions } from '../../src/player/gradingPool';
 import type { Assignment } from '../../src/protocols/assignment/formats';
 import { gradeLab } from '../../src/scenario/grading/gradeLab';
 import { loadAssignedLabs } from '../../src/scenario/grading/grades';
-import { readSubmissions } from '../../src/scenario/grading/submissions';
+import { readCollection } from '../../src/scenario/grading/submissions';
 
 type Files = Readonly<Record<string, string | object>>;
 
@@ -25,7 +25,7 @@ export function zip(files: Files): Uint8Array {
 export async function gradeFiles(assignment: Assignment, files: Files) {
   const loaded = await loadAssignedLabs(assignment, loadShippedLab);
   if ('problem' in loaded) throw new Error(loaded.problem.en);
-  const submissions = await readSubmissions(
+  const { submissions, worksheet } = await readCollection(
     toEntries(files).map(([path, bytes]) => ({
       path,
       size: bytes.length,
@@ -37,5 +37,5 @@ export async function gradeFiles(assignment: Assignment, files: Files) {
     timeoutSeconds: 600,
     createWorker: () => ({ grade: gradeLab, close() {} }),
   });
-  return { assignment, labs: loaded.labs, rows, site: 'https://example.org/' };
+  return { assignment, labs: loaded.labs, rows, worksheet, site: 'https://example.org/' };
 }

@@ -1,12 +1,10 @@
 /** Lists the files that `orrery grade` reads. */
 
-import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { createReadStream, existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import {
-  type CollectedFile,
-  isSystemFile,
-  MAX_FILE_MEGABYTES,
-} from '../../scenario/grading/submissions';
+import { buffer } from 'node:stream/consumers';
+import { MAX_FILE_MEGABYTES } from '../../scenario/grading/reasons';
+import { type CollectedFile, isSystemFile } from '../../scenario/grading/submissions';
 import { RefusalError } from '../errors';
 import type { Io } from '../io';
 import { readBytes, type SizeLimit } from '../limits';
@@ -27,7 +25,12 @@ export function collectFiles(
     excluded.filter((path) => existsSync(path)).map((path) => realpathSync(path)),
   );
   function visit(path: string, isNamed: boolean): CollectedFile[] {
-    const file = { path: path.replaceAll(sep, '/'), read: async () => readBytes(path, FILE_LIMIT) };
+    const file = {
+      path: path.replaceAll(sep, '/'),
+      read: async () => readBytes(path, FILE_LIMIT),
+      readRange: async (start: number, end: number) =>
+        start === end ? new Uint8Array() : buffer(createReadStream(path, { start, end: end - 1 })),
+    };
     try {
       const [stats, realPath] = [statSync(path), realpathSync(path)];
       // Symbolic links can form a cycle, and reading a pipe in a folder would never end.

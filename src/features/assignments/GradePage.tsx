@@ -6,7 +6,8 @@ import { findAssignment } from '../../protocols/assignment/findInText';
 import type { AssignmentRoute } from '../../protocols/link/link';
 import {
   type CollectedFile,
-  readSubmissions,
+  type Collection,
+  readCollection,
   type Submission,
 } from '../../scenario/grading/submissions';
 import { LABS_PAGE } from '../../store/appLocation';
@@ -20,10 +21,10 @@ import { collectFiles, FileButton, useDroppedInput } from './inputs';
 import { LinkAndFile } from './LinkAndFile';
 import { readOwnAssignments, useAssignment } from './openAssignment';
 
-function readTextSubmissions(path: string, text: string): Promise<Submission[]> {
+function readTextSubmissions(path: string, text: string): Promise<Collection> {
   const bytes = new TextEncoder().encode(text);
   const file: CollectedFile = { path, size: bytes.length, read: async () => bytes };
-  return readSubmissions([file]);
+  return readCollection([file]);
 }
 
 export function GradePage({ address: { kind, payload } }: { readonly address: AssignmentRoute }) {
@@ -32,7 +33,7 @@ export function GradePage({ address: { kind, payload } }: { readonly address: As
   const [assignmentText, setAssignmentText] = useState(
     kind === 'grade' && payload !== '' ? `#/grade/${payload}` : null,
   );
-  const [submissions, setSubmissions] = useState<readonly Submission[]>([]);
+  const [{ submissions, worksheet }, setCollection] = useState<Collection>({ submissions: [] });
   const [readingCount, setReadingCount] = useState(0);
   const pasteCount = useRef(0);
   const result = useAssignment(assignmentText);
@@ -41,21 +42,24 @@ export function GradePage({ address: { kind, payload } }: { readonly address: As
   useEffect(() => {
     if (kind !== 'hand-in') return;
     void readTextSubmissions('link', `#/hand-in/${payload}`).then((found) => {
-      setSubmissions(found);
-      const ids = found.map((item) => 'handIn' in item && item.handIn.assignment);
+      setCollection(found);
+      const ids = found.submissions.map((item) => 'handIn' in item && item.handIn.assignment);
       const own = readOwnAssignments().find(({ id }) => ids.includes(id));
       if (own !== undefined) setAssignmentText(JSON.stringify(own));
     });
   }, [kind, payload]);
 
-  async function add(reading: Promise<Submission[]>): Promise<void> {
+  async function add(reading: Promise<Collection>): Promise<void> {
     setReadingCount((count) => count + 1);
     const added = await reading;
-    setSubmissions((before) => [...before, ...added]);
+    setCollection((before) => ({
+      submissions: [...before.submissions, ...added.submissions],
+      worksheet: added.worksheet ?? before.worksheet,
+    }));
     setReadingCount((count) => count - 1);
   }
   const addFiles = (entries: readonly (File | FileSystemEntry)[]) =>
-    void add(collectFiles(entries).then(readSubmissions));
+    void add(collectFiles(entries).then(readCollection));
   const chooseAssignment = ([file]: readonly File[]) =>
     void (file && readIncomingFile(file).then(({ text }) => setAssignmentText(text)));
 
@@ -123,13 +127,18 @@ export function GradePage({ address: { kind, payload } }: { readonly address: As
           <section>
             <h2>2. {texts.handIns}</h2>
             <p>{texts.chooseHandIns}</p>
+            {worksheet && <p role="status">{texts.worksheet(worksheet.source)}</p>}
             <div className="assignment-buttons">
               <FileButton label={texts.chooseFiles} multiple onChosen={addFiles} />
               {canPickFolder() && (
                 <FileButton label={texts.chooseFolder} isFolder onChosen={addFiles} />
               )}
-              {submissions.length > 0 && (
-                <button type="button" className="btn" onClick={() => setSubmissions([])}>
+              {(submissions.length > 0 || worksheet) && (
+                <button
+                  type="button"
+                  className="btn"
+                  onClick={() => setCollection({ submissions: [] })}
+                >
                   {texts.clear}
                 </button>
               )}
@@ -141,7 +150,7 @@ export function GradePage({ address: { kind, payload } }: { readonly address: As
           (opened === null ? (
             <WaitingList submissions={submissions} />
           ) : (
-            <GradeTable opened={opened} submissions={submissions} />
+            <GradeTable opened={opened} submissions={submissions} worksheet={worksheet} />
           ))}
       </main>
     </div>

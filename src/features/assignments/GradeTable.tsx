@@ -1,17 +1,24 @@
 /** Grades the submissions, and shows the table. */
 
+import { useState } from 'react';
 import { saveFile } from '../../components/saveFile';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import {
   chooseRows,
+  getName,
+  type LeftOut,
+  listReasonsAndNotes,
+} from '../../scenario/grading/chooseRows';
+import {
   formatGradeBook,
   GRADE_BOOKS,
   type GradeBook,
-  getName,
+  reviewGradeBook,
 } from '../../scenario/grading/gradeBook';
-import { listReasons, POINTS_PER_LAB } from '../../scenario/grading/grades';
+import { POINTS_PER_LAB } from '../../scenario/grading/grades';
 import { formatGradesCsv, formatGradesJson } from '../../scenario/grading/gradeTable';
-import type { Submission } from '../../scenario/grading/submissions';
+import { groupBy } from '../../scenario/grading/matches';
+import type { Collection } from '../../scenario/grading/submissions';
 import { useAssignmentTexts } from './assignmentTexts';
 import { ClassSummary } from './ClassSummary';
 import { GradeTableRow } from './GradeTableRow';
@@ -22,17 +29,17 @@ import { useGrades } from './useGrades';
 
 const BOOK_NAMES = { moodle: 'Moodle', canvas: 'Canvas', classroom: 'Classroom' };
 
-interface Props {
+interface Props extends Collection {
   readonly opened: OpenedAssignment;
-  readonly submissions: readonly Submission[];
 }
 
-export function GradeTable({ opened, submissions }: Props) {
+export function GradeTable({ opened, submissions, worksheet }: Props) {
   const { address } = useOrrery();
   const texts = useAssignmentTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const { done, total, rows: replayed } = useGrades(opened, submissions);
   const entries = useEnteredPoints(opened, replayed);
+  const [chosenBook, setChosenBook] = useState<GradeBook | null>(null);
   if (entries === undefined)
     return (
       <label className="assignment-progress">
@@ -47,15 +54,18 @@ export function GradeTable({ opened, submissions }: Props) {
   const isBlocked = invalidNames.length > 0;
   const download = async (extension: 'csv' | 'json' | GradeBook) => {
     const home = await address.toUrl({ route: { kind: 'gallery' }, view: {} });
-    const table = { ...opened, rows, site: home.replace(/#.*/, '') };
+    const table = { ...opened, rows, worksheet, site: home.replace(/#.*/, '') };
     const name = `${toFileName(opened.assignment.title)}.grades.${extension}`;
     if (extension === 'csv') saveFile(name, formatGradesCsv(table), 'text/csv');
     else if (extension === 'json') saveFile(name, formatGradesJson(table), 'application/json');
     else saveFile(`${name}.csv`, formatGradeBook(extension, table), 'text/csv');
   };
   const { counted, undecided } = chooseRows(rows);
+  const isMoodle = worksheet !== undefined || rows.some(({ sender }) => sender?.moodleId);
+  const shownBook = chosenBook ?? (isMoodle ? 'moodle' : null);
+  const report = shownBook && reviewGradeBook(shownBook, { ...opened, rows, worksheet });
   const gradedCount = rows.filter(({ status }) => status === 'graded').length;
-  const flaggedCount = rows.filter((row) => listReasons(row, lang).length > 0).length;
+  const flaggedCount = rows.filter((row) => listReasonsAndNotes(row, lang).length > 0).length;
   return (
     <>
       <div className="assignment-buttons assignment-summary">
@@ -88,16 +98,31 @@ export function GradeTable({ opened, submissions }: Props) {
                 type="button"
                 className="btn"
                 disabled={isBlocked}
-                onClick={() => void download(book)}
+                onClick={() => {
+                  setChosenBook(book);
+                  void download(book);
+                }}
               >
                 {BOOK_NAMES[book]}
               </button>
-              <small>{texts.importSteps[book]}</small>
+              <div>
+                <small>
+                  {texts.importSteps[book === 'moodle' && worksheet ? 'worksheet' : book]}
+                </small>
+                {report && book === shownBook && (
+                  <div role="status">
+                    {report.notes.map((note) => (
+                      <small key={note.en} className="assignment-note">
+                        {note[lang]}.
+                      </small>
+                    ))}
+                    <LeftOutList title={texts.leftOut} items={report.leftOut} />
+                  </div>
+                )}
+              </div>
             </div>
           ))}
-          {undecided.length > 0 && (
-            <p className="is-flagged">{texts.undecided(undecided.join(', '))}</p>
-          )}
+          <LeftOutList title={texts.undecided} items={undecided} />
           {isBlocked && <p role="alert">{texts.correctPoints(invalidNames.join(', '))}</p>}
         </section>
       </div>
@@ -123,7 +148,7 @@ export function GradeTable({ opened, submissions }: Props) {
                 // biome-ignore lint/suspicious/noArrayIndexKey: a file can be added twice
                 key={i}
                 {...{ opened, row, fields }}
-                isCounted={counted.includes(row)}
+                isCounted={counted.some(({ labs }) => labs === row.labs)}
               />
             ))}
           </tbody>
@@ -131,5 +156,26 @@ export function GradeTable({ opened, submissions }: Props) {
       </section>
       <p>{texts.limits}</p>
     </>
+  );
+}
+
+function LeftOutList({
+  title,
+  items,
+}: {
+  readonly title: string;
+  readonly items: readonly LeftOut[];
+}) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  if (items.length === 0) return null;
+  return (
+    <div className="assignment-left-out">
+      <span className="is-flagged">{title}</span>
+      {groupBy(items, ({ reason }) => reason.en).map((same) => (
+        <small key={same[0]?.reason.en}>
+          <b>{same.map(({ row }) => getName(row)).join(', ')}</b>: {same[0]?.reason[lang]}
+        </small>
+      ))}
+    </div>
   );
 }

@@ -1,16 +1,20 @@
 /** One hand-in: who sent it, its results, and fields for the instructor's points. */
 
 import { useOrreryState } from '../../hooks/useOrrery';
-import { getName } from '../../scenario/grading/gradeBook';
+import {
+  getName,
+  getTotal,
+  lacksOnlyTicket,
+  listKnownPoints,
+} from '../../scenario/grading/chooseRows';
 import {
   countGoalsMet,
   countLabsPassed,
   type GradeRow,
   type LabGrade,
-  listPoints,
   POINTS_PER_LAB,
-  sumPoints,
 } from '../../scenario/grading/grades';
+import { REASONS } from '../../scenario/grading/reasons';
 import { StatusMark } from '../labs/StatusMark';
 import { useAssignmentTexts } from './assignmentTexts';
 import type { OpenedAssignment } from './openAssignment';
@@ -36,7 +40,7 @@ export function GradeTableRow({ opened: { assignment, labs }, row, fields, isCou
   const lang = useOrreryState(({ view }) => view.lang);
   const reasons = row.reasons.map((reason) => reason[lang]).join('; ');
   const name = row.isDisputed ? getName(row) : (row.sender?.name ?? row.student);
-  const [points, total] = [listPoints(row), sumPoints(row)];
+  const [points, total] = [listKnownPoints(row), getTotal(row)];
   const origin = (
     <>
       <small>{row.source}</small>
@@ -130,7 +134,8 @@ function LabResult({
 }) {
   const texts = useAssignmentTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const { result, goals, commands, fragment, notes, answer } = grade;
+  const { result, goals, commands, fragment, answer } = grade;
+  const notes = [...grade.notes, ...(lacksOnlyTicket(grade) ? [REASONS.onlyTicket] : [])];
   return (
     <>
       <div>

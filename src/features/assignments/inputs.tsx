@@ -47,9 +47,9 @@ export async function collectFiles(
       if (!(entry instanceof File) && entry.isDirectory)
         return await collectFiles(await listFolder(entry));
       const file = await getFile(entry);
-      return [
-        { path, size: file.size, read: async () => new Uint8Array(await file.arrayBuffer()) },
-      ];
+      const read = async (start?: number, end?: number) =>
+        new Uint8Array(await file.slice(start, end).arrayBuffer());
+      return [{ path, size: file.size, read, readRange: read }];
     } catch (error) {
       return [{ path, size: 0, read: () => Promise.reject(error) }];
     }

@@ -1,8 +1,10 @@
 /** Writes points in the forms that grade books import. See docs/assignments.md. */
 
-import { getStudentKey } from '../../protocols/assignment/formats';
+import type { LocalizedText } from '../../i18n/text';
 import { toCsv } from '../../sim/text/csv';
 import { readDocument } from '../read';
+import { chooseRows, getName, type LeftOut, mayHoldWork } from './chooseRows';
+import { BOOK_TEXTS } from './gradeBookTexts';
 import {
   type AssignedLab,
   type GradeRow,
@@ -12,35 +14,115 @@ import {
   sumPoints,
 } from './grades';
 import type { GradeTable } from './gradeTable';
-import { groupBy } from './matches';
-import { getSenderId } from './senders';
+import { findParticipants, type Participant, type Worksheet } from './worksheet';
 
 export const GRADE_BOOKS = ['moodle', 'canvas', 'classroom'] as const;
 export type GradeBook = (typeof GRADE_BOOKS)[number];
 
-/** Returns one row for each sender, and the senders whose points the instructor has to decide. */
-export function chooseRows(rows: readonly GradeRow[]) {
-  const getKey = ({ sender, student }: GradeRow) => getStudentKey(getSenderId(sender) || student);
-  const counted: GradeRow[] = [];
-  const undecided: string[] = [];
-  const known = rows.filter((row) => row.sender !== undefined || sumPoints(row) !== null);
-  for (const own of groupBy(known, getKey)) {
-    const decided = own.filter(({ enteredPoints }) => enteredPoints !== undefined);
-    const graded =
-      decided.length > 0
-        ? decided
-        : own.filter(({ status, isDisputed }) => status === 'graded' && !isDisputed);
-    const results = new Set(graded.map((row) => listPoints(row).join()));
-    // Two students can have the same name on a form.
-    const seeds = new Set(graded.flatMap(({ seed }) => seed ?? []));
-    if (results.size === 1 && seeds.size <= 1) counted.push(...graded.slice(-1));
-    else undecided.push(...own.slice(0, 1).map(getName));
-  }
-  return { counted, undecided };
+export interface GradeBookReport {
+  /** The senders who have points, but no place in this grade book. */
+  readonly leftOut: readonly LeftOut[];
+  readonly notes: readonly LocalizedText[];
 }
 
-export function getName({ sender, student }: GradeRow): string {
-  return sender?.name ?? (getSenderId(sender) || student);
+/** Only the worksheet tells a group from a student for certain. */
+const GROUP_NAME = /\b(?:team|group|gruppe|groupe|grupo)(?![a-z])|팀|그룹|모둠|[a-z\d] ?조$/i;
+
+function isMoodleGroup({ sender }: GradeRow): boolean {
+  return sender?.moodleId !== undefined && GROUP_NAME.test(sender.name ?? '');
+}
+
+export function reviewGradeBook(book: GradeBook, table: Omit<GradeTable, 'site'>): GradeBookReport {
+  if (book === 'classroom') return { leftOut: [], notes: [] };
+  if (book === 'moodle' && table.worksheet) return reviewWorksheet(table.worksheet, table.rows);
+  const { counted } = chooseRows(table.rows);
+  const withoutId = counted.filter(({ sender = {} }) =>
+    book === 'moodle'
+      ? !sender.moodleId
+      : !(sender.canvasId || sender.number || sender.login || sender.email),
+  );
+  const notes = withoutId.length > 0 ? [BOOK_TEXTS.withoutId(formatNames(withoutId))] : [];
+  if (book === 'canvas') return { leftOut: [], notes };
+  return {
+    leftOut: counted.filter(isMoodleGroup).map((row) => ({ row, reason: BOOK_TEXTS.group })),
+    notes: [BOOK_TEXTS.noWorksheet, ...notes],
+  };
+}
+
+function formatNames(rows: readonly GradeRow[]): string {
+  return [...new Set(rows)].map(getName).join(', ');
+}
+
+function scaleGrade(row: GradeRow, maxGrade: number): string {
+  return ((maxGrade * (sumPoints(row) ?? 0)) / (POINTS_PER_LAB * listPoints(row).length)).toFixed(
+    2,
+  );
+}
+
+/** Finds the row that counts for each participant. */
+function matchParticipants(worksheet: Worksheet, rows: readonly GradeRow[]) {
+  const { counted, undecided } = chooseRows(rows);
+  const claims = [...counted, ...undecided.map(({ row }) => row).filter(mayHoldWork)].map(
+    (row) => ({
+      row,
+      points: counted.includes(row) ? sumPoints(row) : null,
+      participants: findParticipants(worksheet, row.sender, row.student),
+    }),
+  );
+  const matched = new Map<Participant, GradeRow>();
+  const leftOut: LeftOut[] = [];
+  for (const { row, points, participants } of claims.slice(0, counted.length)) {
+    if (participants.length === 0) leftOut.push({ row, reason: BOOK_TEXTS.notInWorksheet });
+    for (const participant of participants) {
+      const leaveOut = (reason: LocalizedText) => {
+        const name = participants.length > 1 ? participant.names[0] : undefined;
+        leftOut.push({ row: name ? { ...row, sender: { name } } : row, reason });
+      };
+      if (worksheet.maxGrade === null) leaveOut(BOOK_TEXTS.noMaximum);
+      else if (participant.isLocked) leaveOut(BOOK_TEXTS.locked);
+      else if (claims.some((it) => it.points !== points && it.participants.includes(participant)))
+        leaveOut(BOOK_TEXTS.sameParticipant);
+      else matched.set(participant, row);
+    }
+  }
+  return { matched, leftOut };
+}
+
+function reviewWorksheet(worksheet: Worksheet, rows: readonly GradeRow[]): GradeBookReport {
+  const { source, participants, gradeColumn, maxGrade } = worksheet;
+  const { matched, leftOut } = matchParticipants(worksheet, rows);
+  const replaced = [...matched].flatMap(([{ cells }, row]) => {
+    const earlier = cells[gradeColumn]?.trim().replace(',', '.');
+    return earlier && Number(earlier) !== Number(scaleGrade(row, maxGrade ?? 0)) ? row : [];
+  });
+  const notes = [BOOK_TEXTS.filled(source, matched.size, participants.length)];
+  if (replaced.length > 0) notes.push(BOOK_TEXTS.replaced(formatNames(replaced)));
+  return { leftOut, notes };
+}
+
+/** All other cells stay, among them the dates by which Moodle tells that a grade is newer. */
+function fillWorksheet(worksheet: Worksheet, { labs, rows }: GradeTable): string {
+  const { header, participants, gradeColumn, feedbackColumn, maxGrade } = worksheet;
+  const { matched } = matchParticipants(worksheet, rows);
+  const body = participants.map((participant) => {
+    const cells = header.map((_, i) => participant.cells[i] ?? '');
+    const row = matched.get(participant);
+    if (row === undefined || maxGrade === null) return cells;
+    const grade = scaleGrade(row, maxGrade);
+    cells[gradeColumn] = worksheet.hasDecimalComma ? grade.replace('.', ',') : grade;
+    // The instructor's own comment stays, and that of an earlier upload is replaced.
+    const [comment] = cells[feedbackColumn]?.split(toHtml(`${labs[0]?.title.en}: `)) ?? [];
+    if (comment !== undefined)
+      cells[feedbackColumn] = `${comment.trim()} ${formatFeedback(row, labs)}`.trim();
+    return cells;
+  });
+  return toCsv([header, ...body]);
+}
+
+/** Moodle shows feedback as HTML. */
+function toHtml(text: string): string {
+  const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+  return escaped.replace(/`([^`]*)`/g, '<code>$1</code>');
 }
 
 function formatFeedback(row: GradeRow, labs: readonly AssignedLab[]): string {
@@ -51,7 +133,6 @@ function formatFeedback(row: GradeRow, labs: readonly AssignedLab[]): string {
     if (grade === undefined || typeof row.enteredPoints?.[i] === 'number')
       return `${score}, set by the instructor.`;
     if (grade.result === 'not started') return `${score}, not started.`;
-    if (grade.result === 'error') return `${score}, could not be replayed.`;
     // The instructor's copy of a goal may name the objects of another variant.
     const missed = grade.goals.filter(({ met }) => !met);
     const own =
@@ -62,14 +143,16 @@ function formatFeedback(row: GradeRow, labs: readonly AssignedLab[]): string {
     const texts = missed.map(({ id }) => goals?.find((goal) => goal.id === id)?.text.en ?? id);
     return texts.length === 0 ? `${score}.` : `${score}. Missed: ${texts.join(' ')}`;
   });
-  // Moodle shows feedback as HTML.
-  return parts.join(' ').replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+  return parts.map(toHtml).join(' <br>');
 }
 
-export function formatGradeBook(book: GradeBook, { assignment, labs, rows }: GradeTable): string {
+export function formatGradeBook(book: GradeBook, table: GradeTable): string {
+  const { assignment, labs, rows, worksheet } = table;
+  if (book === 'moodle' && worksheet) return fillWorksheet(worksheet, table);
   const titles = labs.map(({ id }) => `${assignment.title}: ${id}`);
   const entries = chooseRows(rows)
-    .counted.map((row) => ({
+    .counted.filter((row) => book !== 'moodle' || !isMoodleGroup(row))
+    .map((row) => ({
       // Without a sender, what the student typed is all there is.
       ...{
         email: '',
@@ -83,7 +166,7 @@ export function formatGradeBook(book: GradeBook, { assignment, labs, rows }: Gra
       typed: row.student,
       points: listPoints(row).map(String),
       row,
-      percent: ((100 * (sumPoints(row) ?? 0)) / (POINTS_PER_LAB * labs.length)).toFixed(2),
+      percent: scaleGrade(row, 100),
     }))
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
   switch (book) {

@@ -2,18 +2,18 @@
 
 import type { Assignment } from '../../protocols/assignment/formats';
 import { toCsv } from '../../sim/text/csv';
+import { getTotal, listKnownPoints, listNotes, listReasonsAndNotes } from './chooseRows';
 import {
   type AssignedLab,
   countGoalsMet,
   countLabsPassed,
   type GradeRow,
   type LabGrade,
-  listPoints,
   listReasons,
-  sumPoints,
 } from './grades';
 import { listMissedGoals } from './missedGoals';
 import { getSenderId } from './senders';
+import type { Worksheet } from './worksheet';
 
 /** A cell of Excel holds 32,767 characters, and a longer one breaks the row. */
 const MAX_CELL_CHARS = 32_000;
@@ -24,6 +24,7 @@ export interface GradeTable {
   readonly assignment: Assignment;
   readonly labs: readonly AssignedLab[];
   readonly rows: readonly GradeRow[];
+  readonly worksheet?: Worksheet | undefined;
   /** The address of the site that links point to. */
   readonly site: string;
 }
@@ -46,7 +47,7 @@ export function formatGradesCsv({ assignment, labs, rows, site }: GradeTable): s
       ? [countLabsPassed(row.labs), labs.length, countGoalsMet(row.labs), goalCount].map(String)
       : ['', '', '', '']),
     [
-      ...listReasons(row, 'en'),
+      ...listReasonsAndNotes(row, 'en'),
       ...(row.enteredPoints ? ['the instructor entered points'] : []),
     ].join('; '),
     row.source,
@@ -54,8 +55,8 @@ export function formatGradesCsv({ assignment, labs, rows, site }: GradeTable): s
     ...labs.flatMap((_, i) => formatLabCells(row.labs[i], site)),
     getSenderId(row.sender),
     row.sender?.name ?? '',
-    String(sumPoints(row) ?? ''),
-    ...labs.map((_, i) => String(listPoints(row)[i] ?? '')),
+    String(getTotal(row) ?? ''),
+    ...labs.map((_, i) => String(listKnownPoints(row)[i] ?? '')),
     ...labsWithQuestion.map((_, i) => row.labs[i]?.answer ?? ''),
   ]);
   return toCsv([head, ...body]);
@@ -87,11 +88,12 @@ export function formatGradesJson({ assignment, labs, rows, site }: GradeTable): 
       labsPassed: row.status === 'graded' ? countLabsPassed(row.labs) : null,
       goalsMet: row.status === 'graded' ? countGoalsMet(row.labs) : null,
       reasons: listReasons(row, 'en'),
+      notes: listNotes(row, 'en'),
       source: row.source,
       submittedWith: row.context,
       seed: row.seed,
       sender: row.sender ?? null,
-      points: sumPoints(row),
+      points: getTotal(row),
       enteredPoints: row.enteredPoints,
       labs: row.labs.map((grade, i) => ({
         lab: grade.lab,
@@ -99,7 +101,7 @@ export function formatGradesJson({ assignment, labs, rows, site }: GradeTable): 
         goals: grade.goals,
         commands: grade.commands.map(({ en }) => en),
         link: grade.fragment === null ? null : site + grade.fragment,
-        points: listPoints(row)[i],
+        points: listKnownPoints(row)[i],
         answer: grade.answer,
       })),
     })),

@@ -58,6 +58,26 @@ export function readDocumentText(parts: Parts): string | null {
   return result;
 }
 
+/** Returns each cell style's number format if it only places digits, as `0000-000` does. */
+function readDigitFormats(parts: Parts): string[] {
+  const codes = new Map<string, string>();
+  let formats: string[] = [];
+  for (const { name, get } of readTags(parts, 'xl/styles.xml'))
+    if (name === 'numFmt') codes.set(get('numFmtId'), get('formatCode').replace(/[\\"]/g, ''));
+    else if (name === 'cellXfs') formats = [];
+    else if (name === 'xf') formats.push(codes.get(get('numFmtId')) ?? '');
+  return formats.map((code) => (/^0[0-]{1,30}$/.test(code) ? code : ''));
+}
+
+/** A student number may be stored as 2.0261234E7, or as 123 and shown as 00123. */
+function formatNumber(stored: string, format = ''): string {
+  const text = stored && String(Number(stored));
+  if (!/^\d+$/.test(text)) return text;
+  const digits = [...text];
+  const placed = [...format].reverse().map((char) => (char === '0' ? (digits.pop() ?? '0') : char));
+  return [...digits, ...placed.reverse()].join('');
+}
+
 /** Returns the rows of each sheet, or null unless the parts are those of an .xlsx file. */
 export function readSheets(parts: Parts): string[][][] | null {
   if (!parts.has('xl/workbook.xml')) return null;
@@ -65,6 +85,7 @@ export function readSheets(parts: Parts): string[][][] | null {
   for (const { name, text } of readTags(parts, 'xl/sharedStrings.xml'))
     if (name === 'si') strings.push('');
     else if (name === 't') strings.push(`${strings.pop()}${text}`);
+  const formats = readDigitFormats(parts);
   let [cellCount, charCount] = [0, 0];
   function append(rows: string[][], [row, column]: Position, text: string): void {
     cellCount += Math.max(0, row - rows.length) + Math.max(1, column - (rows[row]?.length ?? 0));
@@ -80,13 +101,15 @@ export function readSheets(parts: Parts): string[][][] | null {
     const getAddress = readLinks(parts, path);
     const rows: string[][] = [];
     let at: Position = [-1, -1];
-    let type = '';
+    let [type, style] = ['', 0];
     for (const { name, get, text } of readTags(parts, path)) {
       if (name === 'row') at = [(Number(get('r')) || at[0] + 2) - 1, -1];
-      else if (name === 'c') [at, type] = [toPosition(get('r')) ?? [at[0], at[1] + 1], get('t')];
-      else if (name === 'v' && type === 's') append(rows, at, strings[Number(text)] ?? '');
-      // A student number may be stored as 2.0261234E7.
-      else if (name === 'v' && /^n?$/.test(type)) append(rows, at, text && String(Number(text)));
+      else if (name === 'c') {
+        at = toPosition(get('r')) ?? [at[0], at[1] + 1];
+        [type, style] = [get('t'), Number(get('s'))];
+      } else if (name === 'v' && type === 's') append(rows, at, strings[Number(text)] ?? '');
+      else if (name === 'v' && /^n?$/.test(type))
+        append(rows, at, formatNumber(text, formats[style]));
       else if (name === 'v' || name === 't') append(rows, at, text);
       else if (name === 'hyperlink' && getAddress(get).includes('hand-in'))
         append(rows, toPosition(get('ref')) ?? at, ` | ${getAddress(get)}`);

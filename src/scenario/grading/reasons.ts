@@ -3,6 +3,8 @@
 import type { LocalizedText } from '../../i18n/text';
 import type { Decoded } from '../../protocols/assignment/formats';
 
+export const MAX_FILE_MEGABYTES = 50;
+
 const DAMAGES = {
   truncated: { en: 'it is cut off or corrupted', ko: '중간에 잘렸거나 손상됐어요' },
   tampered: { en: 'it was changed after Orrery wrote it', ko: '만들어진 뒤에 내용이 바뀌었어요' },
@@ -28,18 +30,26 @@ export const REASONS = {
     ko: '압축 파일이 손상됐거나 암호가 걸려 있어요. 다시 내려받거나 직접 압축을 푸세요',
   },
   largeArchive: (max: Record<'megabytes' | 'entries' | 'depth', number>) => ({
-    en: `the archive unpacks to more than ${max.megabytes} MB, ${max.entries} files or ${max.depth} levels of archives, or to too large a table; add only the hand-ins`,
-    ko: `압축을 풀면 ${max.megabytes} MB, 파일 ${max.entries}개, 중첩 ${max.depth}단계 중 하나를 넘거나 표가 너무 커요. 제출물만 골라 추가하세요`,
+    en: `the archive grows by more than ${max.megabytes} MB when unpacked, or has more than ${max.entries} files, ${max.depth} levels of archives or too large a table; add only the hand-ins`,
+    ko: `압축을 풀면 늘어나는 크기 ${max.megabytes} MB, 파일 ${max.entries}개, 중첩 ${max.depth}단계 중 하나를 넘거나 표가 너무 커요. 제출물만 골라 추가하세요`,
   }),
   unreadableFile: { en: 'the file cannot be read', ko: '파일을 읽을 수 없어요' },
   otherLink: {
     en: 'this links to an assignment or a single lab; ask for the link that "Hand in" gives',
     ko: '과제나 실습 하나로 가는 링크예요. ‘제출하기’에서 만든 링크를 받으세요',
   },
-  largeFile: (megabytes: number) => ({
-    en: `the file has more than ${megabytes} MB`,
-    ko: `파일이 ${megabytes} MB를 넘어요`,
-  }),
+  largeFile: {
+    en: `the file has more than ${MAX_FILE_MEGABYTES} MB and was skipped; take the hand-in out of it`,
+    ko: `파일이 ${MAX_FILE_MEGABYTES} MB를 넘어 건너뛰었어요. 안에 든 제출물만 꺼내 추가하세요`,
+  },
+  largeAttachment: {
+    en: `the file has more than ${MAX_FILE_MEGABYTES} MB and was skipped; the rest of the archive or folder was read`,
+    ko: `파일이 ${MAX_FILE_MEGABYTES} MB를 넘어 건너뛰었어요. 나머지 파일은 읽었어요`,
+  },
+  onlyTicket: {
+    en: 'every goal is met except the ticket, so the lab earns 0 unless you enter points',
+    ko: '티켓만 빼고 모든 목표를 달성했어요. 점수를 직접 입력하지 않으면 0점이에요',
+  },
   foreign: (title: string, id: string) => ({
     en: `it belongs to another assignment, "${title}" (${id})`,
     ko: `다른 과제의 제출물이에요: ‘${title}’(${id})`,

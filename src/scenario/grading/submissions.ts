@@ -6,18 +6,36 @@ import { containsFile, findHandIns, getFileKind } from '../../protocols/assignme
 import { cleanName, type Damage, type HandIn } from '../../protocols/assignment/formats';
 import { decodeText } from '../../sim/text/decode';
 import { readDocumentText, readSheets } from './officeFiles';
-import { describeDamage, REASONS } from './reasons';
-import { findSenderInPath, findSenderInRow, type Sender } from './senders';
-import { createZipBudget, isZip, unzip, ZIP_LIMITS, type ZipBudget, ZipLimitError } from './zip';
+import { describeDamage, MAX_FILE_MEGABYTES, REASONS } from './reasons';
+import { findSenderInRow, findSenders, isInMoodleSubmission, type Sender } from './senders';
+import { readWorksheet, type Worksheet } from './worksheet';
+import {
+  createZipBudget,
+  isZip,
+  listEntries,
+  MEGABYTE,
+  reserveEntries,
+  ZIP_LIMITS,
+  type ZipBudget,
+  ZipLimitError,
+  type ZipSource,
+} from './zip';
 
-export const MAX_FILE_MEGABYTES = 50;
+const MEDIA_FILE =
+  /\.(?:png|jpe?g|gif|webp|heic|bmp|tiff?|mp[34]|m4[av]|mov|avi|mkv|webm|wmv|wav)$/i;
+/** Files in which students send their hand-in, as opposed to slides or a recording. */
+const WORK_FILE = /\.(?:zip|docx|xlsx|[ct]sv|json)$/i;
 const MAX_CONTEXT_CHARS = 200;
 
 export interface CollectedFile {
   /** With `/` between folders. */
   readonly path: string;
   readonly size: number;
+  /** Set for an entry of an archive. */
+  readonly packedSize?: number;
   read(): Promise<Uint8Array>;
+  /** With this, an archive can have any size. */
+  readonly readRange?: ZipSource['readRange'];
 }
 
 interface Origin {
@@ -41,9 +59,30 @@ export function isSystemFile(name: string): boolean {
   return /^(?:\.|~\$|(?:__MACOSX|Thumbs\.db|desktop\.ini|node_modules)$)/i.test(name);
 }
 
-/** Returns the submissions in the order of paths and rows. No file can stop the others. */
-export function readSubmissions(files: readonly CollectedFile[]): Promise<Submission[]> {
-  return readFiles(files, null);
+export interface Collection {
+  /** In the order of paths and rows. */
+  readonly submissions: readonly Submission[];
+  /** The last Moodle worksheet among the files. */
+  readonly worksheet?: Worksheet | undefined;
+}
+
+type Found = Submission | Worksheet;
+
+/** No file can stop the others. */
+export async function readCollection(files: readonly CollectedFile[]): Promise<Collection> {
+  const found = await readFiles(files, null);
+  const submissions = found.filter((item) => 'context' in item);
+  const senders = findSenders(
+    submissions.map((item) => ({
+      path: item.source.replace(/(?:, (?:sheet|row|link) \d+){1,3}$/, ''),
+      sender: item.sender,
+      student: 'handIn' in item ? item.handIn.student : item.student,
+    })),
+  );
+  return {
+    submissions: submissions.map((item, i) => ({ ...item, sender: senders[i] })),
+    worksheet: found.findLast((item) => 'participants' in item),
+  };
 }
 
 /** The archives around a file. */
@@ -55,16 +94,16 @@ interface Nesting {
 async function readFiles(
   files: readonly CollectedFile[],
   nesting: Nesting | null,
-): Promise<Submission[]> {
+): Promise<Found[]> {
   const { compare } = new Intl.Collator('en', { numeric: true });
-  const byFile: Submission[][] = [];
+  const byFile: Found[][] = [];
   for (const file of files.toSorted((a, b) => compare(a.path, b.path))) {
     // macOS decomposes the Hangul in file names.
-    const source = file.path.normalize();
-    const origin = { source, context: '', sender: findSenderInPath(source) };
-    byFile.push(
-      await readFile(file, origin, nesting).catch(() => [reject(origin, REASONS.unreadableFile)]),
-    );
+    const origin = { source: file.path.normalize(), context: '' };
+    const onError = (error: unknown) => [
+      nesting === null ? reject(origin, REASONS.unreadableFile) : rejectArchive(origin, error),
+    ];
+    byFile.push(await readFile(file, origin, nesting).catch(onError));
   }
   return byFile.flat();
 }
@@ -77,49 +116,75 @@ function reject(
   return { ...origin, status, student: '', reason };
 }
 
+function rejectArchive(origin: Origin, error: unknown): Submission {
+  return error instanceof ZipLimitError
+    ? reject(origin, REASONS.largeArchive(ZIP_LIMITS), 'oversized')
+    : reject(origin, REASONS.damagedArchive);
+}
+
 async function readArchive(
-  bytes: Uint8Array,
+  source: ZipSource,
   origin: Origin,
-  { depth, budget }: Nesting,
-): Promise<Submission[]> {
+  nesting: Nesting | null,
+): Promise<Found[]> {
+  const { depth, budget } = nesting ?? { depth: 0, budget: createZipBudget(source.size) };
   if (depth === ZIP_LIMITS.depth) throw new ZipLimitError();
-  const entries = unzip(bytes, budget);
-  const parts = new Map(entries);
-  const text = readDocumentText(parts);
-  if (text !== null) return readText(text, origin, REASONS.emptyFile);
-  const sheets = readSheets(parts);
+  const entries = await listEntries(source, budget);
+  if (entries.some(({ path }) => /^(?:word\/document|xl\/workbook)\.xml$/.test(path))) {
+    const xml = entries.filter(({ path }) => /\.(?:xml|rels)$/.test(path));
+    reserveEntries(xml, budget);
+    const parts = new Map<string, Uint8Array>();
+    for (const { path, read } of xml) parts.set(path, await read());
+    const text = readDocumentText(parts);
+    if (text !== null) return readText(text, origin, REASONS.emptyFile);
+    const readSheet = (rows: string[][], i: number) =>
+      readTable(rows, i === 0 ? origin : { ...origin, source: `${origin.source}, sheet ${i + 1}` });
+    return (await Promise.all(readSheets(parts)?.map(readSheet) ?? [])).flat();
+  }
   const files = entries
-    .filter(([path]) => !path.split('/').some((name) => name !== '.' && isSystemFile(name)))
-    .map(([path, data]) => ({
-      path: `${origin.source}/${path}`,
-      size: data.length,
-      read: async () => data,
-    }));
-  const readSheet = (rows: string[][], i: number) =>
-    readTable(rows, i === 0 ? origin : { ...origin, source: `${origin.source}, sheet ${i + 1}` });
-  const found =
-    sheets === null
-      ? await readFiles(files, { depth: depth + 1, budget })
-      : (await Promise.all(sheets.map(readSheet))).flat();
-  return found.length > 0 ? found : [reject(origin, REASONS.emptyFile)];
+    .filter(({ path }) => !path.split('/').some((name) => name !== '.' && isSystemFile(name)))
+    .map((entry) => ({ ...entry, path: `${origin.source}/${entry.path}` }));
+  reserveEntries(
+    files.filter((file) => !isTooLarge(file) && !MEDIA_FILE.test(file.path)),
+    budget,
+  );
+  return readFiles(files, { depth: depth + 1, budget });
+}
+
+/** A student's own archive may be large, as with a video in it, unless unpacking makes it so. */
+function isTooLarge({ path, size, packedSize = 0 }: CollectedFile): boolean {
+  const isPacked = /\.(?:zip|docx)$/i.test(path) && packedSize > 0.9 * size;
+  return size > (isPacked ? ZIP_LIMITS.megabytes : MAX_FILE_MEGABYTES) * MEGABYTE;
 }
 
 async function readFile(
   file: CollectedFile,
   origin: Origin,
   nesting: Nesting | null,
-): Promise<Submission[]> {
-  if (file.size > MAX_FILE_MEGABYTES * 1024 * 1024)
-    return [reject(origin, REASONS.largeFile(MAX_FILE_MEGABYTES), 'oversized')];
+): Promise<Found[]> {
+  const unpack = (source: ZipSource) =>
+    readArchive(source, origin, nesting).then(
+      (found) => (found.length > 0 ? found : [reject(origin, REASONS.emptyFile)]),
+      (error) => [rejectArchive(origin, error)],
+    );
+  if (isTooLarge(file)) {
+    const { path, size, readRange } = file;
+    if (readRange && isZip(await readRange(0, 4))) return unpack({ size, readRange });
+    return [
+      reject(
+        origin,
+        WORK_FILE.test(path) ? REASONS.largeFile : REASONS.largeAttachment,
+        'oversized',
+      ),
+    ];
+  }
+  if (MEDIA_FILE.test(file.path)) return [reject(origin, REASONS.emptyFile)];
   const bytes = await file.read();
   if (isZip(bytes))
-    return readArchive(bytes, origin, nesting ?? { depth: 0, budget: createZipBudget() }).catch(
-      (error) => [
-        error instanceof ZipLimitError
-          ? reject(origin, REASONS.largeArchive(ZIP_LIMITS), 'oversized')
-          : reject(origin, REASONS.damagedArchive),
-      ],
-    );
+    return unpack({
+      size: bytes.length,
+      readRange: async (start, end) => bytes.subarray(start, end),
+    });
   const { text } = decodeText(bytes);
   // An earlier result may be in the same folder.
   if (getFileKind(text) === 'grades' || text.startsWith('student,status,labs passed,')) return [];
@@ -146,11 +211,14 @@ function mayHoldHandIn(cell: string): boolean {
   return /(?:\/|%\w{2,8}|;)hand-in[/\\%&]/i.test(cell) || containsFile(cell, 'hand-in');
 }
 
-/** Returns nothing if no cell has a hand-in. */
-async function readTable(rows: readonly string[][], file: Origin): Promise<Submission[]> {
+/** Returns nothing if the table is no worksheet and no cell has a hand-in. */
+async function readTable(rows: readonly string[][], file: Origin): Promise<Found[]> {
+  // A worksheet that a student has sent is not the instructor's.
+  const worksheet = isInMoodleSubmission(file.source) ? null : readWorksheet(rows, file.source);
+  const byRow: Found[][] = worksheet === null ? [] : [[worksheet]];
   const first = rows.findIndex((cells) => cells.some(mayHoldHandIn));
   const firstCells = rows[first];
-  if (firstCells === undefined) return [];
+  if (firstCells === undefined) return byRow.flat();
   // The header is the first row that names the link's column. A title above it fills one cell.
   const column = firstCells.findIndex(mayHoldHandIn);
   const countFilled = (cells: readonly string[]) => cells.filter((cell) => cell.trim()).length;
@@ -159,7 +227,6 @@ async function readTable(rows: readonly string[][], file: Origin): Promise<Submi
     .findIndex(
       (cells) => cells[column] && countFilled(cells) >= Math.min(2, countFilled(firstCells)),
     );
-  const byRow: Submission[][] = [];
   for (const [i, cells] of rows.entries()) {
     if (i <= header || countFilled(cells) === 0) continue;
     const context = cells
@@ -169,7 +236,9 @@ async function readTable(rows: readonly string[][], file: Origin): Promise<Submi
       .join(' | ')
       .slice(0, MAX_CONTEXT_CHARS);
     const otherCells = cells.map((cell) => (mayHoldHandIn(cell) ? '' : cell));
-    const sender = file.sender ?? findSenderInRow(rows[header] ?? [], otherCells);
+    const titled = findSenderInRow(rows[header] ?? [], otherCells);
+    const moodleId = worksheet?.participants.find((it) => it.cells === cells)?.id;
+    const sender = moodleId === undefined ? titled : { moodleId, ...titled };
     const origin = { source: `${file.source}, row ${i + 1}`, context, sender };
     const pastedFile = cells.find((cell) => containsFile(cell, 'hand-in'));
     byRow.push(await readText(pastedFile ?? cells.join(' | '), origin, REASONS.emptyRow));

@@ -1,5 +1,7 @@
 /** Decodes the bytes of a text file, in the encodings that editors and shells write. */
 
+import { decodeCp949 } from './cp949';
+
 export interface DecodedText {
   /** Without a byte order mark, and with `\n` as the only line end. */
   readonly text: string;
@@ -14,7 +16,7 @@ export interface EncodingGuess {
 }
 
 export function decodeText(bytes: Uint8Array): DecodedText {
-  const exact = decodeUtf16(bytes) ?? decodeStrictly(bytes, 'utf-8');
+  const exact = decodeUtf16(bytes) ?? decodeUtf8(bytes);
   if (exact !== null) return { text: normalizeLineEnds(exact), guess: null };
   const lossy = normalizeLineEnds(new TextDecoder().decode(bytes));
   const line = lossy.slice(0, lossy.indexOf('\ufffd')).split('\n').length;
@@ -69,9 +71,9 @@ function decodeUtf16(bytes: Uint8Array): string | null {
   return null;
 }
 
-function decodeStrictly(bytes: Uint8Array, encoding: string): string | null {
+function decodeUtf8(bytes: Uint8Array): string | null {
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
     return null;
   }
@@ -82,10 +84,16 @@ const WINDOWS_1252_EXTRAS = '€\ufffd‚ƒ„…†‡ˆ‰Š‹Œ\ufffdŽ\ufff
 
 function guessEncoding(bytes: Uint8Array, lossy: string): [EncodingGuess['encoding'], string] {
   const count = (text: string, pattern: RegExp) => text.length - text.replace(pattern, '').length;
-  const korean = decodeStrictly(bytes, 'euc-kr') ?? '';
+  // A curly quote before a letter is a rare syllable too, so a common one has to be present.
+  const hasCommonSyllable = bytes.some(
+    (byte, i) => byte >= 0xb0 && byte <= 0xc8 && (bytes[i + 1] ?? 0) > 0xa0,
+  );
+  const korean = (hasCommonSyllable && decodeCp949(bytes)) || '';
   // Western letters next to each other can form a Hangul syllable, but hardly two in a row.
   if (/[\uac00-\ud7a3]{2}/.test(korean)) return ['CP949', korean];
   if (count(lossy, /[\u0080-\ufffc]/g) > count(lossy, /\ufffd/g)) return ['UTF-8', lossy];
+  // Nor do they form one that is a word of its own.
+  if (/(?:^|[^a-z])[\uac00-\ud7a3](?![a-z])/i.test(korean)) return ['CP949', korean];
   const western = new TextDecoder('windows-1252')
     .decode(bytes)
     .replace(/[\u0080-\u009f]/g, (char) => WINDOWS_1252_EXTRAS.charAt(char.charCodeAt(0) - 0x80));

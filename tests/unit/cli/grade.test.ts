@@ -77,7 +77,9 @@ test('every file in a folder gets a row, and a bad one stops no other', async ()
     ['', 'missing', '', 'this file has no hand-in'],
   ]);
   expect(JSON.parse(readFileSync(join(root, 'class/grades.json'), 'utf8')).rows).toHaveLength(8);
-  expect(first.stderr).toContain('left out, for you to decide: =1+1');
+  expect(first.stderr).toContain(
+    'left out, for you to decide: Eve, Di, =1+1\n  Eve: it was changed',
+  );
   expect(readFileSync(join(root, 'class/grades.canvas.csv'), 'utf8')).toMatch(
     /\n김민수,,김민수,,,10\r\n$/,
   );

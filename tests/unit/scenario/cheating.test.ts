@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { loadShippedLab } from '../../../src/cli/grade';
 import { createAssignment, createHandIn } from '../../../src/protocols/assignment/formats';
-import { chooseRows } from '../../../src/scenario/grading/gradeBook';
+import { chooseRows } from '../../../src/scenario/grading/chooseRows';
 import { type GradeRow, listReasons, sumPoints } from '../../../src/scenario/grading/grades';
 import { computeRevision } from '../../../src/scenario/revisions';
 import { runScript } from '../../compat/commandLine';
@@ -72,7 +72,9 @@ test.each([
       'the name in it, s1001, fits the sender s1001@example.org',
     ]),
   );
-  expect(chooseRows(rows).undecided).toEqual(['s1002@example.org']);
+  expect(chooseRows(rows).undecided).toMatchObject([
+    { row: { sender: { email: 's1002@example.org' } } },
+  ]);
 });
 
 test('if the name fits neither sender, both are treated alike', async () => {
@@ -82,7 +84,7 @@ test('if the name fits neither sender, both are treated alike', async () => {
   });
   const row = ['graded', 10, expect.any(String), expect.stringContaining('several people')];
   expect(rows.map(summarize)).toEqual([row, row]);
-  expect(chooseRows(rows)).toEqual({ counted: [], undecided: ['A', 'B'] });
+  expect(chooseRows(rows)).toMatchObject({ counted: [], undecided: rows.map((row) => ({ row })) });
 });
 
 test('a copied answer marks both rows', async () => {

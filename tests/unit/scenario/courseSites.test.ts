@@ -20,12 +20,18 @@ const link = await toLink(handIn);
 const [site, fragment] = link.split('#');
 const toLines = (csv: string) => csv.trim().split('\r\n');
 
-function createWorkbook(cell: string, rest = ''): Uint8Array {
+function createWorkbook(
+  cell: string,
+  rest = '',
+  id = '<c r="A3"><v>2.0261234E7</v></c>',
+): Uint8Array {
   return zip({
     'xl/workbook.xml': '<workbook/>',
+    'xl/styles.xml':
+      '<numFmt numFmtId="164" formatCode="00000"/><cellStyleXfs><xf/></cellStyleXfs><cellXfs><xf/><xf numFmtId="164"/></cellXfs>',
     'xl/sharedStrings.xml': `<sst><si><t>학번</t></si><si/><si><r><t>${link.slice(0, 60)}</t></r><r><t>${link.slice(60)}</t></r></si></sst>`,
     'xl/worksheets/_rels/sheet1.xml.rels': `<Relationship Id="rId1" Target="${site}"/>`,
-    'xl/worksheets/sheet1.xml': `<row r="1"><c r="A1" t="s"><v>0</v></c><c r="C1" t="inlineStr"><is><t>Link</t></is></c></row><row r="3"><c r="A3"><v>2.0261234E7</v></c>${cell}</row>${rest}`,
+    'xl/worksheets/sheet1.xml': `<row r="1"><c r="A1" t="s"><v>0</v></c><c r="C1" t="inlineStr"><is><t>Link</t></is></c></row><row r="3">${id}${cell}</row>${rest}`,
   });
 }
 
@@ -56,6 +62,26 @@ test.each([
     'link.xlsx',
     { number: '20261234' },
     createWorkbook('', `<hyperlink ref="C3" r:id="rId1" location="${fragment}"/>`),
+  ],
+  ['s1-W3.hand-in - 복사본 (2).json', undefined, handIn],
+  ['s1-W3.hand-in - Copy - A B - Copy.json', { name: 'A B' }, handIn],
+  ['학생나_컴공_LATE_44_903_a_1_2_b.json', { name: '학생나_컴공', canvasId: '44' }, handIn],
+  ['शर्मा_45_text.html', { name: 'शर्मा', canvasId: '45' }, link],
+  ['LATE_anon_12345_903_a.json', { name: 'anon_12345' }, handIn],
+  [
+    'form.csv',
+    { name: '가', number: '20260004' },
+    `Name,이름,학번을 입력하세요,Link\n,가,20260004.0,${link}`,
+  ],
+  [
+    'asked.csv',
+    { name: 'A', number: '7' },
+    `Team name,1. What is your name?,Please enter your student ID (8 digits),Link\nT,A,7,${link}`,
+  ],
+  [
+    'zeros.xlsx',
+    { number: '00123' },
+    createWorkbook('<c r="C3" t="s"><v>2</v></c>', '', '<c r="A3" s="1"><v>123</v></c>'),
   ],
   ['a.docx', undefined, zip({ 'word/document.xml': `<w:p><w:r><w:t>${link}</w:t></w:r></w:p>` })],
 ])('%s in a zip is graded with its sender', async (path, sender, content) => {

@@ -5,7 +5,7 @@ import {
   getStudentSeed,
 } from '../../../src/protocols/assignment/formats';
 import { encodePayload } from '../../../src/protocols/link/link';
-import { readSubmissions } from '../../../src/scenario/grading/submissions';
+import { readCollection } from '../../../src/scenario/grading/submissions';
 import { createSolvedHandIn, RESTART_LAB, toLink } from '../../support/handIns';
 
 const assignment = createAssignment({ id: 'week-3', title: 'Week 3', labs: [RESTART_LAB] });
@@ -16,8 +16,10 @@ const json = JSON.stringify(handIn, null, 2);
 
 async function read(path: string, content: string | Uint8Array): Promise<string[]> {
   const bytes = typeof content === 'string' ? Buffer.from(content) : content;
-  const found = await readSubmissions([{ path, size: bytes.length, read: async () => bytes }]);
-  return found.map((item) =>
+  const { submissions } = await readCollection([
+    { path, size: bytes.length, read: async () => bytes },
+  ]);
+  return submissions.map((item) =>
     [item.source, 'handIn' in item ? item.handIn.student : item.status, item.context]
       .filter(Boolean)
       .join(': '),
@@ -102,12 +104,12 @@ describe('a file', () => {
   test('that is huge or unreadable stops no other', async () => {
     const fail = () => Promise.reject(new Error('EACCES'));
     expect(
-      await readSubmissions([
+      await readCollection([
         { path: '10', size: 1, read: async () => Buffer.from(link) },
         { path: '2', size: 1, read: fail },
         { path: '1', size: 1e10, read: fail },
       ]),
-    ).toMatchObject([{ status: 'oversized' }, { status: 'missing' }, { handIn }]);
+    ).toMatchObject({ submissions: [{ status: 'oversized' }, { status: 'missing' }, { handIn }] });
   });
 });
 
