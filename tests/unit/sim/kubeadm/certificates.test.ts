@@ -65,6 +65,7 @@ test('a certificate is checked for its dates, names, issuer, usage and key', () 
     verifyCertificate(leaf, roots, { now, ...options });
   expect(verify({ host: 'a', usage: 'serverAuth' })).toBeNull();
   expect(verify({ now: now + 366 * DAY })).toContain('has expired');
+  expect(verify({}, [{ ...ca, notAfter: now - DAY }])).toContain('has expired');
   expect(verify({ host: 'b' })).toBe('x509: certificate is valid for a, not b');
   expect(verify({ usage: 'clientAuth' })).toContain('incompatible key usage');
   expect(verify({}, [])).toContain('unknown authority');

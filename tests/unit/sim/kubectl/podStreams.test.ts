@@ -281,6 +281,21 @@ describe('kubectl attach and run', () => {
     expect(kubectl('wait --for=delete pod/box --timeout=50s').exit).toBe(0);
   });
 
+  test('delete --grace-period=0 leaves a pod one second, and only --force removes it at once', () => {
+    const { kubectl } = startCluster();
+    kubectl('run box --image=busybox:1.36 -- sleep 600');
+    kubectl('wait --for=condition=Ready pod/box');
+    kubectl(`patch pod box -p '{"metadata":{"finalizers":["example.org/keep"]}}'`);
+    const readGrace = (flags: string) =>
+      kubectl(
+        `delete pod box ${flags} --wait=false >/dev/null; kubectl get pod box -o jsonpath={.metadata.deletionGracePeriodSeconds}`,
+      ).stdout;
+    expect([readGrace('--grace-period=0'), readGrace('--grace-period=0 --force')]).toEqual([
+      '1',
+      '0',
+    ]);
+  });
+
   test('run prints the output and the exit code of a short command', () => {
     const { stdout, stderr, exit } = startCluster().kubectl(
       `run box -i --rm --restart=Never --image=busybox:1.36 -- sh -c 'echo hi; exit 4'`,
