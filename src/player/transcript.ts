@@ -4,7 +4,7 @@
 
 import { type ClientBody, type ClientState, VIEWER_CLIENT } from '../sim/client/types';
 import { ETCDUTL_ADVICE } from '../sim/etcd/ctl/commands';
-import { RESTART_REMARK, withProgramName } from '../sim/etcd/ctl/commandText';
+import { hasWritten, RESTART_REMARK, withProgramName } from '../sim/etcd/ctl/commandText';
 import { parseCtl } from '../sim/etcd/ctl/parseCtl';
 import type { PrintOptions } from '../sim/etcd/ctl/printResponse';
 import { printWatchResponse } from '../sim/etcd/ctl/printWatch';
@@ -20,6 +20,7 @@ import type { MemberState } from '../sim/etcd/types';
 import { createRunIndex } from '../sim/inspection/eventIndex';
 import type { SimEvent } from '../sim/kernel/types';
 import type { KubectlBody, KubectlState, OutputChunk } from '../sim/kubectl/types';
+import type { Session } from '../sim/shell/state';
 import { getTypographyRemarks, removePrompt } from '../sim/text/commandLine';
 import { getActionEntries } from './actionEntries';
 import type { PlayerQueryContext } from './branchCache';
@@ -127,7 +128,7 @@ function getKubectlEntries(history: History, step: number): TranscriptEntry[] {
     if (event.body.type === 'CLOSE_EDITOR' && event.id < step)
       savedEvents.set([...startEvents.keys()].at(-1), event.id);
   }
-  const { commands = [], location } = (state as KubectlState | undefined) ?? {};
+  const { commands = [], location, terminal } = (state as KubectlState | undefined) ?? {};
   return commands.map((command): TranscriptEntry => {
     const { number, line, since, endedAt, output, failed, said, exit, hasChanged } = command;
     const event = startEvents.get(number);
@@ -145,6 +146,11 @@ function getKubectlEntries(history: History, step: number): TranscriptEntry[] {
       ...(command.editor && { editor: command.editor, prompt: '' }),
       ...(command.location && { shellPrompt: command.location.prompt }),
       ...(location && command === commands.at(-1) && { nextPrompt: location.prompt }),
+      ...(terminal &&
+        command === commands.at(-1) && { sessionNames: listSessionNames(terminal.session) }),
+      ...(command.isStreaming && { isStreaming: true }),
+      ...(command.unsimulated !== undefined && { isUnsimulated: true }),
+      ...(command.showed?.some(({ part }) => part === 'logs') && { showsLogs: true }),
       ...(savedEvent !== undefined && { savedEvent }),
       event: event?.id ?? 0,
       since,
@@ -162,6 +168,10 @@ function getKubectlEntries(history: History, step: number): TranscriptEntry[] {
       hasChanged: said === undefined ? isWrite : hasChanged === true,
     };
   });
+}
+
+function listSessionNames({ exported, aliases, functions }: Session): string[] {
+  return [...exported, ...Object.keys({ ...aliases, ...functions })];
 }
 
 /** The prompt is what follows the last newline of the output. */
@@ -185,17 +195,6 @@ function updateRestoreRemarks(output: string, history: History, step: number): s
   });
   const hasApiServer = [...world.entities.keys()].some((id) => id.startsWith('apiserver/'));
   return hasApiServer ? `${text}\n${RESTART_REMARK}` : text;
-}
-
-/**
- * Commands that request a change. A transaction counts only if the branch that it took has a write.
- */
-const WRITE_COMMANDS =
-  /^(put|del|compact|defrag|lock|elect (?!--listen)|move-leader|lease (grant|revoke|keep-alive)|member (add|remove|promote)|alarm disarm|snapshot restore|auth (en|dis)able|(user|role) (add|delete|grant|revoke))/;
-
-function hasWritten(label: string, text: string): boolean {
-  if (label.startsWith('txn')) return /^(OK|[1-9]\d*)$/m.test(text);
-  return WRITE_COMMANDS.test(label) && !(label.startsWith('del') && text.split('\n')[0] === '0');
 }
 
 interface EtcdctlProcess {

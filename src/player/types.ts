@@ -326,6 +326,13 @@ export interface TranscriptEntry {
   readonly shellPrompt?: string;
   /** On the shell's latest command, the prompt after it. */
   readonly nextPrompt?: string;
+  /** On the shell's latest command, the exported variables, aliases and functions after it. */
+  readonly sessionNames?: readonly string[];
+  /** It runs beside later lines, as a watch does. */
+  readonly isStreaming?: true;
+  /** It was stopped at something that is not simulated. */
+  readonly isUnsimulated?: true;
+  readonly showsLogs?: true;
   /** What an action that has no command line does, in words. */
   readonly phrase?: { readonly en: string; readonly ko: string };
   /** The user did this, not the scenario. */

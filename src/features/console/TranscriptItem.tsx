@@ -13,8 +13,6 @@ import { WholeWords } from '../timeline/SentenceText';
 import { consoleTexts } from './consoleTexts';
 import { FlagReference } from './FlagReference';
 
-/** A table scrolls to keep its columns, but the end of a log line is what matters. */
-const LOG_COMMAND = /\b(logs|journalctl|systemctl status)\b|\/var\/log\//;
 const COMPONENT_HELP = /\bkube(let|-apiserver|-scheduler|-controller-manager) +(-h|--help)\b/;
 
 interface Props {
@@ -47,7 +45,8 @@ export const TranscriptItem = memo(
     };
     return (
       <div
-        className={`tty-entry ${LOG_COMMAND.test(line) ? 'tty-log' : ''}`}
+        // A table scrolls to keep its columns, but the end of a log line is what matters.
+        className={`tty-entry ${entry.showsLogs ? 'tty-log' : ''}`}
         style={{ '--output-rows': rows } as CSSProperties}
         data-command={line}
         data-running={entry.isRunning || undefined}

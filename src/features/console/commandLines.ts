@@ -1,7 +1,11 @@
-/** Splits the console's input into commands. The simulated shell parses each command's words. */
+/** Splits the console's input into commands. The shell's parser says where each one ends. */
 
 import type { ConsoleTool } from '../../player/types';
 import { isEtcdCommandLine, withProgramName } from '../../sim/etcd/ctl/commandText';
+import { getPlainName } from '../../sim/shell/aliases';
+import { LimitError } from '../../sim/shell/limits';
+import { type ParsedScript, parseScript } from '../../sim/shell/parse';
+import type { Node } from '../../sim/shell/syntax';
 import { removePrompt, removeRootPrompts } from '../../sim/text/commandLine';
 
 export interface ConsoleLine {
@@ -17,72 +21,110 @@ export interface ConsoleLine {
 
 /** Where `get foo` means `etcdctl get foo`, these first words still start a line for the shell. */
 const SHELL_LINE =
-  /^(k|kubectl|curl|wget|minikube|ssh|sudo|for|while|until|if|(un)?alias|source|(ba)?sh|vim?|nano|echo|printf|seq|cat|ls|cd|pwd|cp|mv|rm|mkdir|grep|sed|head|tail|wc|diff|base64|hexdump|timeout|date|watch .*etcdctl|sleep \S+ ?[;&]+)(\s|$)/;
-const HEREDOC_PATTERN = /(?<!<)<<-?\s*(['"]?)(\w+)\1/;
+  /^(k|kubectl|curl|wget|minikube|ssh|sudo|for|while|until|if|(un)?alias|source|(ba)?sh|vim?|nano|echo|printf|seq|cat|ls|cd|pwd|cp|mv|rm|mkdir|grep|sed|awk|jq|sort|case|declare|head|tail|wc|diff|base64|hexdump|timeout|date|watch .*etcdctl|sleep \S+ ?[;&]+)(\s|$)/;
 
-/**
- * Returns null if the last command is incomplete: an open quote, a trailing `\` or `|`, or an
- * unterminated loop, `if` or here-document.
- */
+/** Returns null if the last command is incomplete, as when a shell would prompt for more. */
 export function splitCommands(text: string, defaultTool: ConsoleTool): ConsoleLine[] | null {
   const rows = removeRootPrompts(text.replaceAll('\r', '')).split('\n');
   const lines: ConsoleLine[] = [];
   for (let row = rows.shift(); row !== undefined; row = rows.shift()) {
     if (/^\s*#/.test(row)) continue;
-    let command = removePrompt(trimAfterBackslash(row)).trimStart();
-    if (command === '' || command.startsWith('#')) continue;
-    while (isIncomplete(command)) {
-      const next = rows.shift();
-      if (next === undefined) return null;
-      command = command.endsWith('\\')
-        ? command.slice(0, -1) + trimAfterBackslash(next)
-        : `${command}\n${next}`;
-    }
-    command = command.trim();
+    const first = removePrompt(trimAfterBackslash(row)).trimStart();
+    if (first === '' || first.startsWith('#')) continue;
+    const taken = takeCommand(first, rows);
+    if (taken === null) return null;
+    let { command, source, stdin } = taken;
     const tool = isEtcdCommandLine(command)
       ? 'etcdctl'
       : SHELL_LINE.test(command)
         ? 'kubectl'
         : defaultTool;
-    const [heredocMarker, quote, delimiter] = HEREDOC_PATTERN.exec(command) ?? [];
-    if (heredocMarker === undefined) {
-      if (tool === 'etcdctl' && /(^|etcdctl +)(-\S+ +)*txn\b/.test(command)) {
-        // `txn` reads all remaining lines: comparisons, success requests and failure requests, each
-        // ended by an empty line.
-        if (rows.length === 0 || (rows.length < 3 && rows.at(-1) !== '')) return null;
-        if (rows.filter((textRow) => textRow.trim() === '').length < 2) return null;
-        command = [command, ...rows.splice(0)].join('\n');
-      }
-      lines.push({ tool, command, source: command });
+    if (tool === 'kubectl') {
+      lines.push({ tool, ...taken });
       continue;
     }
-    const length = rows.findIndex((textRow) => textRow.trim() === delimiter);
-    if (length < 0) return null;
-    const body = rows.splice(0, length + 1);
-    const stdin = body.slice(0, -1).map((textRow) => `${textRow}\n`);
-    const [stripped, originalText] = [
-      command.replace(` ${heredocMarker}`, '').replace(heredocMarker, '').trim(),
-      [command, ...body].join('\n'),
-    ];
-    // Only the shell can expand the text, or tell which of several commands reads it.
-    const staysInline = (quote === '' && /[$`]/.test(stdin.join(''))) || /<<-|[;&\n]/.test(command);
-    if (staysInline && tool === 'kubectl') {
-      lines.push({ tool, command: originalText, source: originalText });
-      continue;
+    if (stdin !== undefined) command = `${command}\n${stdin}`;
+    else if (/(^|etcdctl +)(-\S+ +)*txn\b[^<]*$/.test(command)) {
+      // `txn` reads all remaining lines: comparisons, success requests and failure requests, each
+      // ended by an empty line.
+      if (rows.filter((textRow) => textRow.trim() === '').length < 2) return null;
+      command = [command, ...rows.splice(0)].join('\n');
+      source = command;
     }
-    lines.push(
-      tool === 'etcdctl'
-        ? { tool, command: `${stripped}\n${stdin.join('')}`, source: originalText }
-        : { tool, command: stripped, stdin: stdin.join(''), source: originalText },
-    );
+    lines.push({ tool, command, source });
   }
   return lines;
 }
 
-/** Whether an etcdctl line has pipes, redirections or variables, or only sets variables. */
+/** Removes from `rows` those that continue `first`. Returns null if they do not complete it. */
+function takeCommand(first: string, rows: string[]): Omit<ConsoleLine, 'tool'> | null {
+  let text = first;
+  for (let script = tryParse(text); script?.isIncomplete; script = tryParse(text)) {
+    const [document] = script.openDocuments;
+    if (document === undefined || script.isContinued) {
+      const next = rows.shift();
+      if (next === undefined) return null;
+      text = script.isContinued ? text.slice(0, -1) + trimAfterBackslash(next) : `${text}\n${next}`;
+      continue;
+    }
+    const { delimiter, operator, pos } = document;
+    if (delimiter === undefined) break;
+    // A page may have indented the delimiter along with the rest.
+    const length = rows.findIndex((row) => row.trim() === delimiter.value);
+    if (length < 0) return null;
+    const stdin = [...rows.splice(0, length + 1).slice(0, -1), ''].join('\n');
+    const source = `${text}\n${stdin}${delimiter.value}`;
+    const isLiteral = operator === '<<' && (delimiter.quoted || !/[$`]|\\[\\\n]/.test(stdin));
+    // An action's input may be much longer than its command.
+    if (
+      isLiteral &&
+      script.openDocuments.length === 1 &&
+      !text.includes('\n') &&
+      startsWithDocument(script.node)
+    )
+      return {
+        command: (text.slice(0, pos).trimEnd() + text.slice(delimiter.end)).trim(),
+        stdin,
+        source,
+      };
+    text = source;
+  }
+  return { command: text.trim(), source: text.trim() };
+}
+
+/** Null for a text beyond the shell's limits, which is refused when it runs. */
+function tryParse(text: string): ParsedScript | null {
+  try {
+    return parseScript(text, 'bash');
+  } catch (error) {
+    if (error instanceof LimitError) return null;
+    throw error;
+  }
+}
+
+const getOnlyItem = (node: Node | undefined): Node | undefined =>
+  node?.kind === 'list' && node.items.length === 1 ? node.items[0] : undefined;
+
+/** Whether the script is one command or pipeline, whose input is a here-document. */
+function startsWithDocument(script: Node): boolean {
+  const only = getOnlyItem(script);
+  const first = only?.kind === 'pipeline' ? only.items[0] : only;
+  return (
+    first?.kind === 'simple' &&
+    first.redirects.some(({ fd, operator }) => fd === 0 && operator === '<<')
+  );
+}
+
+/** Whether an etcdctl line is more than one command whose words need no expansion. */
 export function hasShellSyntax({ command }: ConsoleLine): boolean {
-  const [first = ''] = command.replace(/\\.|'[^']*'|"[^"$]*"/g, '').split('\n');
-  return /[|&;<>`]|\$[\w({]|^(export|unset)\s/.test(first) || /^\w+=\S*$/.test(first);
+  const [first = ''] = command.split('\n');
+  const node = getOnlyItem(tryParse(first)?.node);
+  if (node?.kind !== 'simple' || node.redirects.length > 0 || node.words.length === 0) return true;
+  const parts = [...node.words, ...node.assignments.map(({ value }) => value)].flat();
+  return (
+    ['export', 'unset'].includes(getPlainName(node)) ||
+    parts.some((part) => part.kind !== 'text' || (!part.isQuoted && part.text.includes('{')))
+  );
 }
 
 /** Turns an etcdctl line into one for the shell, where the rows of `txn` are standard input. */
@@ -97,15 +139,6 @@ export function toShellLine(line: ConsoleLine): ConsoleLine {
 /** A line copied from a web page often has spaces after the backslash that continues it. */
 function trimAfterBackslash(row: string): string {
   return row.replace(/ \\[ \t]+$/, ' \\');
-}
-
-function isIncomplete(command: string): boolean {
-  const stripped = command.replace(/\\.|'[^']*'|"(?:\\.|[^"\\])*"|\s#.*/gs, 'x');
-  const count = (pattern: RegExp) => stripped.match(pattern)?.length ?? 0;
-  const isBlockOpen =
-    count(/(?:^|[;\n|&]|\b(?:do|then|else) ) *(?:for|while|until|if|case)\s|\(\) *\{(?=\s|$)/g) >
-    count(/[;\n]\s*(?:(?:done|fi|esac)\b|\})/g);
-  return isBlockOpen || /['"]|\\$|(\||&&)\s*$/.test(stripped);
 }
 
 /**

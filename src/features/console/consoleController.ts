@@ -137,6 +137,8 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   const last = transcript.findLast(
     (entry) => tool === 'kubectl' && entry.source === '' && entry.member === '',
   );
+  if (line.followsCommand && transcript.at(-1)?.isUnsimulated)
+    return refuse(labels.afterUnsimulated, labels.afterUnsimulatedFix);
   // Wait as a terminal does, or `rollout status` would report the success of a later command.
   const blockedUntil =
     last !== undefined && isBlocking(last)
@@ -174,7 +176,9 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
     clearedEventIds: clearedEventIds.filter((id) => transcript.some(({ event }) => event === id)),
   }));
   // Only the shell knows which editor a variable names.
-  const hasEditorVariable = transcript.some((entry) => /export \w*EDITOR=/.test(entry.line));
+  const hasEditorVariable = transcript.some(({ sessionNames }) =>
+    sessionNames?.some((name) => name.endsWith('EDITOR')),
+  );
   if (!isInput && !hasEditorVariable && stdin === undefined && tryOpenKubectlEdit(store, command))
     return waitForEditor(orrery);
 
@@ -217,20 +221,17 @@ async function needsShell(orrery: Orrery, line: ConsoleLine): Promise<boolean> {
   const kube = orrery.store.getState().run?.input.scenario.cluster.kube;
   if (hasShellSyntax(line) || (kube?.controlPlane && /\bsnapshot\b/.test(line.command)))
     return true;
-  const typed = (await queryTranscript(orrery)).filter(({ member }) => member === '');
+  const last = (await queryTranscript(orrery)).findLast(({ sessionNames }) => sessionNames);
+  const { prompt, nextPrompt, sessionNames = [] } = last ?? {};
   return (
-    typed.at(-1)?.prompt !== undefined ||
-    typed.some(
-      (entry) => entry.shellPrompt || /\b(ssh|exec|alias|source)\b|ETCDCTL_/.test(entry.line),
-    )
+    (prompt ?? nextPrompt) !== undefined ||
+    sessionNames.some((name) => /^etcd[cu]tl/i.test(name) || name === line.command.split(' ')[0])
   );
 }
 
 /** A watch or a followed log runs beside later lines, as in a second terminal. */
-function isBlocking({ line, isRunning, prompt }: TranscriptEntry): boolean {
-  const watch =
-    /\s(-[A-Za-z]*w|--watch\S*)(\s|$)|\b(logs|journalctl|tail)\s(.*\s)?(-[a-z]*fu?|--follow)\b|(^|\s)watch\s|\betcdctl\s|&$/;
-  return isRunning && prompt === undefined && !watch.test(line);
+function isBlocking({ isRunning, prompt, isStreaming }: TranscriptEntry): boolean {
+  return isRunning && prompt === undefined && !isStreaming;
 }
 
 function queryTranscript({ store, session }: Orrery): Promise<readonly TranscriptEntry[]> {

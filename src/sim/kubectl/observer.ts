@@ -47,6 +47,7 @@ export function toKubectlView(id: string, { commands, location }: KubectlState):
 export function toCommandView(command: RunningCommand): KubectlCommand {
   const { number, line, since, endedAt, output, failed, said, exit, hasChanged, location, editor } =
     command;
+  const { hasTriedChange, showed, isStreaming, unsimulated } = command;
   return {
     number,
     line,
@@ -54,7 +55,7 @@ export function toCommandView(command: RunningCommand): KubectlCommand {
     endedAt,
     output,
     failed,
-    ...(said && { said, exit, hasChanged }),
+    ...(said && { said, exit, hasChanged, hasTriedChange, showed, isStreaming, unsimulated }),
     ...(location && { location }),
     ...(editor && { editor }),
   };

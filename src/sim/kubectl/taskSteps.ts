@@ -16,7 +16,10 @@ import type { DrainProgress, RequestResult, SavedFile } from './types';
  */
 export type KubectlTask = Generator<TaskEffect, void, RequestResult>;
 
-export type TaskEffect = RequestEffect | { readonly kind: 'pause'; readonly after: Micros };
+export type TaskEffect =
+  | RequestEffect
+  /** `isEndless`: the command polls until it is interrupted. */
+  | { readonly kind: 'pause'; readonly after: Micros; readonly isEndless?: true };
 
 interface RequestEffect {
   /** `open` starts a watch and closes the previous one. `deletion` watches until the object is gone. */

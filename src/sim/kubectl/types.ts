@@ -179,16 +179,30 @@ export interface KubectlCommand {
   readonly output: readonly string[];
   readonly failed: boolean;
   /**
-   * Console lines only: the output in chunks (`said`), the exit code, and whether the server
-   * accepted a write.
+   * Console lines only: the output in chunks (`said`), the exit code, and whether the API
+   * server, etcd or a node accepted a write.
    */
   readonly said?: readonly OutputChunk[] | undefined;
   readonly exit?: number | undefined;
   readonly hasChanged?: boolean | undefined;
+  /** It asked for a write, accepted or not. Without this, it has only looked. */
+  readonly hasTriedChange?: boolean | undefined;
+  readonly showed?: readonly ShownPart[] | undefined;
+  /** It has begun to follow something, or to run in the background, so later lines do not wait. */
+  readonly isStreaming?: boolean | undefined;
+  /** The notice at which it stopped. Its output and exit code then say nothing about the cluster. */
+  readonly unsimulated?: string | undefined;
   /** Where the line was typed; absent in the workstation's home folder. */
   readonly location?: ShellLocation | undefined;
   /** The line waits until an `input` action closes this editor. */
   readonly editor?: EditorRequest | undefined;
+}
+
+/** What a command has looked at. */
+export interface ShownPart {
+  /** Null on the workstation. */
+  readonly node: string | null;
+  readonly part: 'logs' | 'containers' | 'manifests' | 'kubelet';
 }
 
 export interface ShellLocation {

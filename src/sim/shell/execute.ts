@@ -69,6 +69,8 @@ function isOver(run: Run, task: Task, wait: Wait): boolean {
 export function stepCommand(run: Run, task: Task, frame: CommandFrame): boolean {
   if ((frame.wait !== null && !isOver(run, task, frame.wait)) || isOutputFull(run, task))
     return false;
+  if (run.hosts && frame.wait === null)
+    run.started.push({ host: task.host, cwd: task.cwd, argv: frame.argv });
   const context = createContext(run, task, frame);
   const outcome = catchErrors(context);
   if (typeof outcome === 'number') {
@@ -102,10 +104,8 @@ function dispatch(context: Context): Outcome {
   if (typeof memory.shell === 'number') return reap(run, memory.shell);
   const [reply] = frame.replies;
   if (reply?.kind === 'exited') return finishProgram(context, reply);
-  if (reply?.kind === 'unsimulated' && memory.isProgram) {
-    reportUnsimulated(run, reply.reason, reply.reason);
-    return 127;
-  }
+  if (reply?.kind === 'unsimulated' && memory.isProgram)
+    return reportUnsimulated(run, reply.reason, reply.reason, 127);
   if (memory.stdin !== undefined) return startProgram(context, isLastCommand(task));
   const isAbsent = MISSING_BUILTINS[task.dialect].includes(command);
   const builtin = isAbsent

@@ -11,7 +11,7 @@ import {
   PendingSubstitution,
   type Scope,
 } from './expand';
-import { expandGlob, FileError, NOT_FOUND, readFile, resolvePath, writeFile } from './files';
+import { expandGlob, FileError, NOT_FOUND, readFile, resolvePath } from './files';
 import { expandTypedWords, keepOverwrittenInput } from './legacyLines';
 import {
   checkLength,
@@ -37,6 +37,7 @@ import {
   haveEnded,
   isPipeOpen,
   NULL_DEVICE,
+  openFile,
   pushFrame,
   pushNode,
   reap,
@@ -139,7 +140,8 @@ function createScope(run: Run, task: Task, frame: NodeFrame): Scope {
 export function finish(run: Run, task: Task, frame: NodeFrame, status: number): void {
   task.frames.pop();
   task.status = status;
-  if (status !== 0 && !frame.isTested && task.options.includes('e')) exitTask(run, task, status);
+  if (status !== 0 && !frame.isTested && !run.stop && task.options.includes('e'))
+    exitTask(run, task, status);
 }
 
 function advance(run: Run, task: Task, frame: NodeFrame): void {
@@ -434,6 +436,5 @@ function openTarget(
   }
   const path = resolvePath(run, task.cwd, target);
   if (operator === '<') return { kind: 'reader', pipe: createPipe(run, readFile(run, path)) };
-  writeFile(run, path, '', operator === '>>');
-  return { kind: 'file', host: task.host, path };
+  return openFile(run, path, operator === '>>');
 }

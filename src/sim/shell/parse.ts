@@ -35,8 +35,12 @@ export interface ParsedScript {
   /** As in a real shell, the lines before a syntax error run, and then the error is reported. */
   readonly node: Node;
   readonly problem: SyntaxProblem | null;
-  /** A here-document lacks its last line. */
-  readonly hasOpenDocument: boolean;
+  /** The here-documents that lack their last line. */
+  readonly openDocuments: readonly Bash.HereDoc[];
+  /** The text ends with a backslash that joins it with the next line. */
+  readonly isContinued: boolean;
+  /** A shell would prompt for another line. */
+  readonly isIncomplete: boolean;
 }
 
 const NOTHING: Node = { kind: 'list', items: [] };
@@ -70,26 +74,48 @@ export function parseScript(text: string, dialect: Dialect): ParsedScript {
   }
   if (problem !== null)
     items.splice(itemsOnEarlierLines, items.length, { kind: 'syntaxError', problem });
+  const openDocuments = text.includes('<<')
+    ? commands.flatMap((command) => listOpenDocuments(command))
+    : [];
+  const isContinued = problem?.expected !== "'" && endsWithContinuation(text);
+  const lacksEnd = problem?.token === null && !/redirect|delimiter/.test(error?.message ?? '');
   return {
     node: { kind: 'list', items },
     problem,
-    hasOpenDocument: text.includes('<<') && commands.some((command) => hasOpenDocument(command)),
+    openDocuments,
+    isContinued,
+    isIncomplete: lacksEnd || isContinued || openDocuments.length > 0,
   };
+}
+
+/** A backslash in a comment, or one that is escaped, continues nothing. */
+function endsWithContinuation(text: string): boolean {
+  if (!/\\\n?$/.test(text)) return false;
+  const line = text.replace(/\n$/, '');
+  return (
+    line.trim() === '\\' ||
+    /[;&]\s*\\$/.test(line) ||
+    (parse(`${line}\n:`).commands.at(-1)?.pos ?? 0) < line.length
+  );
 }
 
 const DOCUMENT_ERROR = /here-?doc/i;
 
-function hasOpenDocument(node: Bash.SyntaxNode, depth = 0): boolean {
-  let isOpen = node.type === 'HereDoc' && node.closing === undefined;
+function listOpenDocuments(node: Bash.SyntaxNode, depth = 0): Bash.HereDoc[] {
+  const found = node.type === 'HereDoc' && node.closing === undefined ? [node] : [];
   if (depth < LIMITS.frames)
     forEachChild(node, (child) => {
-      isOpen ||= hasOpenDocument(child, depth + 1);
+      found.push(...listOpenDocuments(child, depth + 1));
     });
-  return isOpen;
+  return found;
 }
 
 function toProblem(errors: readonly Bash.ParseError[], source: Source): SyntaxProblem {
-  const { message = '', pos = 0 } = errors[0] ?? {};
+  // A group that has only just opened is first reported as empty.
+  const isOpenGroup =
+    /^expected command in/.test(errors[0]?.message ?? '') &&
+    / to close /.test(errors[1]?.message ?? '');
+  const { message = '', pos = 0 } = errors[Number(isOpenGroup)] ?? {};
   if (/nesting|depth/.test(message)) throw new LimitError('a script that is nested too deeply');
   const { text, getLine } = source;
   const line = getLine(Math.min(pos, text.length));

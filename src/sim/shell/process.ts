@@ -21,6 +21,7 @@ import {
   pushScript,
   readInput,
   reportUnsimulated,
+  restoreOpenFiles,
   SIGNALS,
   sendSignal,
   unwind,
@@ -137,6 +138,7 @@ export function advanceProcess(
     requests: [],
     unsimulated: [],
     signalsToMain: [],
+    started: [],
   };
   let isBusy = false;
   try {
@@ -151,6 +153,11 @@ export function advanceProcess(
         ) {
           if (!stepSafely(run, task)) break;
           hasMoved = true;
+          if (run.stop) {
+            restoreOpenFiles(run);
+            unwind(run, main, 0);
+            endTask(run, main, run.stop.code);
+          }
           // Every task gets a step, however much the others have used.
           if (units > limits.stepUnits) break;
         }
@@ -166,6 +173,7 @@ export function advanceProcess(
       error.message,
       `the process was stopped, because the simulation does not allow ${error.message}`,
     );
+    restoreOpenFiles(run);
     endTask(run, main, hosts === undefined ? 128 + SIGNALS.KILL : 2);
   }
   if (hosts !== undefined) {
@@ -196,6 +204,8 @@ export function advanceProcess(
     wantsInput,
     watchesFiles: waits.some(({ kind }) => kind === 'files'),
     unsimulated: run.unsimulated,
+    stoppedAt: run.stop?.notice ?? null,
+    started: run.started,
     signalsToMain: run.signalsToMain,
   };
 }
@@ -293,9 +303,10 @@ function handleEvent(run: Run, main: Task, event: ShellEvent): void {
 }
 
 function writeProgramOutput(run: Run, task: Task, event: ShellEvent & { kind: 'output' }): void {
-  for (const { stream, text } of event.lines)
+  for (const { stream, text, isNotice } of event.lines)
     try {
-      write(run, task, stream === 'stdout' ? 1 : 2, text);
+      if (isNotice) print(run, stream, text);
+      else write(run, task, stream === 'stdout' ? 1 : 2, text);
     } catch (error) {
       if (!(error instanceof BrokenPipe)) throw error;
       if (event.isEndless) endTask(run, task, 141);
@@ -411,9 +422,8 @@ function stepPrompt(run: Run, task: Task, frame: Frame & { kind: 'prompt' }): bo
   if (task.source === 'terminal') task.line += 1;
   if (text === '') task.frames.pop();
   run.charge(text.length * 2);
-  const { node, problem, hasOpenDocument } = parseScript(text, task.dialect);
-  if (line !== '' && (problem?.token === null || hasOpenDocument || /(?<!\\)\\\n$/.test(text)))
-    frame.text = text;
+  const { node, isIncomplete } = parseScript(text, task.dialect);
+  if (line !== '' && isIncomplete) frame.text = text;
   else if (node.kind !== 'list' || node.items.length > 0) pushNode(task, node, false);
   return true;
 }

@@ -11,6 +11,7 @@ import {
   pushFrame,
   readInput,
   sendRequest,
+  stopLine,
 } from './tasks';
 import type { ProgramReply } from './types';
 
@@ -55,6 +56,7 @@ export function finishProgram(context: Context, reply: ProgramReply): Outcome {
   const { run, task, frame, memory } = context;
   context.out(reply.stdout ?? '');
   context.err(reply.stderr ?? '');
+  if (reply.unsimulated) stopLine(run, reply.unsimulated, reply.code || 125);
   if (reply.next === undefined) return reply.code;
   const { host, argv } = reply.next;
   const login = host === undefined ? undefined : createLogin(host);

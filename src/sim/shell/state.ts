@@ -6,6 +6,7 @@
 import type { Disk } from './files';
 import type { Dialect, Node } from './syntax';
 import type {
+  FileEntry,
   Hosts,
   NetworkReply,
   NetworkRequest,
@@ -14,6 +15,7 @@ import type {
   ProgramRequest,
   ShellRequest,
   Signal,
+  StartedCommand,
 } from './types';
 
 export type Env = Readonly<Record<string, string>>;
@@ -22,7 +24,15 @@ export type Descriptor =
   /** `main` is the standard output of PID 1. */
   | { readonly kind: 'stdout' | 'stderr' | 'main' | 'null' }
   | { readonly kind: 'reader' | 'writer'; readonly pipe: number }
-  | { readonly kind: 'file'; readonly host: string; readonly path: string };
+  | OpenFile;
+
+export interface OpenFile {
+  readonly kind: 'file';
+  readonly host: string;
+  readonly path: string;
+  /** What a stopped line puts back; null if the file is new. `order` counts the line's commands. */
+  readonly before?: { readonly entry: FileEntry | null; readonly order: number };
+}
 
 export type Descriptors = Readonly<Record<number, Descriptor>>;
 
@@ -67,6 +77,8 @@ export interface CommandFrame {
   readonly launcher?: string;
   readonly isTested: boolean;
   memory: Readonly<Memory>;
+  /** The files that `tee` writes. */
+  opened?: readonly OpenFile[];
   replies: readonly Reply[];
   wait: Wait | null;
 }
@@ -164,6 +176,9 @@ export interface Run extends Disk {
   readonly requests: ShellRequest[];
   readonly unsimulated: string[];
   readonly signalsToMain: Signal[];
+  readonly started: StartedCommand[];
+  /** Ends a line of the terminal after the current step. */
+  stop?: { readonly notice: string; readonly code: number };
 }
 
 export type Request = NetworkRequest | ProgramRequest;

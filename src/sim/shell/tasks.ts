@@ -1,7 +1,7 @@
 /** What a kernel does for tasks: variables, descriptors, pipes, forks, signals and exits. */
 
 import { omitKey } from '../kernel/update';
-import { getEntry, putEntry } from './files';
+import { getEntry, putEntry, writeFile } from './files';
 import { CHARS_PER_UNIT, checkLength, getOwn, LIMITS, LimitError } from './limits';
 import { parseScript } from './parse';
 import { enterHost } from './sessions';
@@ -11,6 +11,7 @@ import type {
   Descriptors,
   Env,
   Frame,
+  OpenFile,
   Request,
   Run,
   Task,
@@ -102,6 +103,7 @@ export function listDescriptors(task: Task): Descriptor[] {
   const descriptors = Object.values(task.fds);
   for (const frame of task.frames) {
     if (frame.kind === 'redirects') descriptors.push(...Object.values(frame.fds));
+    if (frame.kind === 'command' && frame.opened) descriptors.push(...frame.opened);
     if (frame.kind === 'node' && frame.capture)
       descriptors.push({ kind: 'reader', pipe: frame.capture.pipe });
   }
@@ -226,10 +228,36 @@ export function reportUnsimulated(
   run: Run,
   what: string,
   message = `${what} is not simulated`,
+  code = 125,
 ): number {
+  stopLine(run, `Orrery: ${message}`, code);
   if (!run.unsimulated.includes(what)) run.unsimulated.push(what);
   print(run, 'stderr', `Orrery: ${message}\n`);
-  return run.state.assumesSuccess ? 0 : 125;
+  return run.state.assumesSuccess ? 0 : code;
+}
+
+const canStop = ({ hosts, machine }: Run): boolean => hosts !== undefined && !machine.isLegacy;
+
+/** What follows would act on a result that never was. A container's script and a legacy line go on. */
+export function stopLine(run: Run, notice: string, code: number): void {
+  if (canStop(run)) run.stop ??= { notice, code };
+}
+
+export function openFile(run: Run, path: string, isAppended: boolean): OpenFile {
+  const before = { entry: run.files[path] ?? null, order: run.state.commands };
+  writeFile(run, path, '', isAppended);
+  return { kind: 'file', host: run.host, path, ...(canStop(run) && { before }) };
+}
+
+/** Puts the files that are open for writing back as they were. */
+export function restoreOpenFiles(run: Run): void {
+  const files = run.state.tasks
+    .flatMap(listDescriptors)
+    .flatMap((fd) => (fd.kind === 'file' && fd.before ? [{ ...fd, ...fd.before }] : []));
+  for (const { host, path, entry } of files.sort((a, b) => a.order - b.order).reverse()) {
+    enterHost(run, host);
+    run.files = entry === null ? omitKey(run.files, path) : { ...run.files, [path]: entry };
+  }
 }
 
 export function sendRequest(run: Run, request: Request): Wait {

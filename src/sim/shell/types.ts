@@ -154,6 +154,8 @@ export interface ProgramReply {
   readonly stdout?: string;
   readonly stderr?: string;
   readonly next?: NextCommand;
+  /** The notice, already printed, with which it refused something that is not simulated. */
+  readonly unsimulated?: string;
 }
 
 /** A command that runs in a program's place, as after `ssh`. No `argv` means a shell. */
@@ -194,6 +196,15 @@ export interface OutputLine {
   readonly text: string;
   /** Another process wrote it to `/proc/1/fd/1`, so it belongs in the container's log. */
   readonly isForMain?: boolean;
+  /** Orrery says this, not the program, so no redirection hides it. */
+  readonly isNotice?: boolean;
+}
+
+/** A command as it ran, after aliases and expansion. */
+export interface StartedCommand {
+  readonly host: string;
+  readonly cwd: string;
+  readonly argv: readonly string[];
 }
 
 /** The result of running a process until all of it waits, it ends, or its step budget is used up. */
@@ -218,6 +229,10 @@ export interface ShellStep<Process> {
   readonly watchesFiles: boolean;
   /** What this step met and does not simulate, such as `apt-get`. The output says so too. */
   readonly unsimulated: readonly string[];
+  /** In the terminal: the notice at which this step stopped the line. */
+  readonly stoppedAt: string | null;
+  /** In the terminal: the commands that this step started. */
+  readonly started: readonly StartedCommand[];
   /** Signals that `kill` sent to PID 1 from another process. */
   readonly signalsToMain: readonly Signal[];
 }

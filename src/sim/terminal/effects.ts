@@ -1,12 +1,14 @@
 /** Carries out what a tool yields. */
 
 import { type ClientBody, VIEWER_CLIENT } from '../client/types';
+import { hasWritten } from '../etcd/ctl/commandText';
+import { formatCtlCall } from '../etcd/ctl/programs';
 import type { Entities } from '../kernel/types';
 import { cancelRequest, sendRequest, sendStreamInput } from '../kube/client/apiClient';
 import type { StepContext } from '../kube/processLifecycle';
 import { type SendRequestBody, TRAFFIC_ID } from '../kube-proxy/types';
 import type { ProgramEffect } from '../kubectl/cli/program';
-import type { KubectlState, RequestResult, RunningCommand } from '../kubectl/types';
+import type { KubectlCommand, KubectlState, RequestResult, RunningCommand } from '../kubectl/types';
 import type { ClusterSpec } from '../settings/spec';
 import type { TerminalHosts } from './hosts';
 import type { LineCallback, ShellJob, ToolCall } from './types';
@@ -16,6 +18,7 @@ export interface LineContext {
   readonly hosts: TerminalHosts;
   command: RunningCommand;
   job: ShellJob;
+  record(facts: Partial<KubectlCommand>): void;
   printError(text: string): void;
   end(exit: number): void;
   updateCall(call: ToolCall, change: Partial<ToolCall>): void;
@@ -24,6 +27,12 @@ export interface LineContext {
 }
 
 const ETCD_CLIENT = `client/${VIEWER_CLIENT}`;
+
+const ENDLESS_ETCD_CALL = /^(watch|lock|elect|lease keep-alive) /;
+
+export function isWriteRequest({ method, path }: { method: string; path: string }): boolean {
+  return method !== 'GET' && !/dryRun=|(reviews|\/exec|\/attach|\/portforward)(\?|$)/.test(path);
+}
 
 export function toResult(body: unknown): RequestResult {
   return { code: 200, body, error: '', warnings: [] };
@@ -51,6 +60,7 @@ export function performEffect(line: LineContext, call: ToolCall, effect: Program
       line.updateCall(call, { wakeAt: after(effect.after) });
       break;
     case 'request':
+      if (isWriteRequest(effect.request)) line.record({ hasTriedChange: true });
       sendRequest(ctx, effect.request, token);
       break;
     case 'open':
@@ -83,6 +93,7 @@ export function performEffect(line: LineContext, call: ToolCall, effect: Program
       line.resume(call, toResult(effect.read(ctx.entities as Entities)));
       break;
     case 'call':
+      line.record({ hasChanged: true, hasTriedChange: true });
       ctx.effects.push(...line.hosts.flush(), effect);
       // Only the next event sees the entity's new state.
       line.updateCall(call, { wakeAt: after(1) });
@@ -91,7 +102,10 @@ export function performEffect(line: LineContext, call: ToolCall, effect: Program
       const callback = { to: ctx.self, token };
       const body: ClientBody = { type: 'CALL', call: effect.call, member: effect.member, callback };
       ctx.effects.push({ kind: 'call', to: ETCD_CLIENT, body });
-      line.updateCall(call, { awaits: 'etcd' });
+      const etcdLabel = formatCtlCall(effect.call);
+      if (hasWritten(etcdLabel, 'OK')) line.record({ hasTriedChange: true });
+      if (ENDLESS_ETCD_CALL.test(etcdLabel)) line.record({ isStreaming: true });
+      line.updateCall(call, { awaits: 'etcd', etcdLabel });
       break;
     }
     case 'edit':

@@ -22,6 +22,7 @@ import { HOME } from '../shell/sessions';
 import type { Reply } from '../shell/state';
 import type { FileEntry, Machine, NextCommand, OutputLine, ProgramRequest } from '../shell/types';
 import { answerRequest } from './network';
+import { findRefusal, isNotice } from './notices';
 import { getNodeName, type ToolIo } from './tool';
 import { runTool } from './tools';
 import type { Resumption, ShellJob, ToolCall } from './types';
@@ -33,6 +34,8 @@ const KUBECTL_STARTUP_MICROS = 50_000;
 interface Progress extends Disk {
   lines: OutputLine[];
   next?: NextCommand;
+  isEndless?: boolean;
+  refusal?: string | undefined;
 }
 
 interface Execution {
@@ -66,7 +69,8 @@ export function resumeExecution(call: ToolCall, resumption: Resumption, around: 
   const step = resume(resumption);
   const history = [...call.history, resumption];
   if (!step.done) executions.set(history, execution);
-  return { step, history, lines: progress.lines, files: progress.files };
+  const { lines, files, isEndless = false } = progress;
+  return { step, history, lines, files, isEndless };
 }
 
 function startExecution({ request }: ToolCall, around: Surroundings): Execution {
@@ -84,7 +88,9 @@ function createIo(request: ToolCall['request'], disk: Progress, { job, kube }: S
   const { origin: host = '' } = request;
   const resolve = (path: string) => resolvePath(disk, cwd, path);
   const print = (stream: OutputLine['stream']) => (text: string) => {
-    if (text !== '') disk.lines.push({ stream, text });
+    const isOwn = stream === 'stderr' && !job.isLegacy && isNotice(text);
+    if (isOwn) disk.refusal ??= findRefusal(text);
+    if (text !== '') disk.lines.push({ stream, text, isNotice: isOwn });
   };
   const put = (name: string, entry: FileEntry | null) => {
     const path = resolve(name);
@@ -132,6 +138,10 @@ function createIo(request: ToolCall['request'], disk: Progress, { job, kube }: S
     findEntry: (name) => findEntry(disk, cwd, name),
     getFileTree: () => disk.files,
     putEntry: put,
+    isLegacy: job.isLegacy,
+    markEndless() {
+      disk.isEndless = true;
+    },
     continueWith(next) {
       disk.next = next;
     },
@@ -151,7 +161,10 @@ function* runProgram(request: ProgramRequest, io: ToolIo, progress: Progress): P
       : args.map((arg) => (arg.startsWith('--from-literal=') ? arg : toWellFormed(arg)));
   try {
     const code = yield* withDeletionWatches(runTool(name, words, io));
-    return { kind: 'exited', code, ...(progress.next && { next: progress.next }) };
+    const { next, refusal } = progress;
+    // A script in a container goes on after the notice, and so may end with 0.
+    const unsimulated = (code !== 0 || args.includes('exec')) && refusal;
+    return { kind: 'exited', code, ...(next && { next }), ...(unsimulated && { unsimulated }) };
   } catch (error) {
     if (error instanceof UnsimulatedError) return { kind: 'unsimulated', reason: error.text };
     if (error instanceof LimitError)
@@ -159,7 +172,11 @@ function* runProgram(request: ProgramRequest, io: ToolIo, progress: Progress): P
     else if (error instanceof CommandError || error instanceof FileError)
       io.err(`${name}: ${error.message}\n`);
     else throw error;
-    return { kind: 'exited', code: error instanceof CommandError ? error.status : 1 };
+    return {
+      kind: 'exited',
+      code: error instanceof CommandError ? error.status : 1,
+      ...(progress.refusal && { unsimulated: progress.refusal }),
+    };
   }
 }
 

@@ -3,7 +3,13 @@
 import type { Entities } from '../kernel/types';
 import { addNote, type StepContext, setProcessTimer } from '../kube/processLifecycle';
 import { toWellFormed } from '../kubectl/cli/program';
-import type { KubectlState, OutputChunk, RequestResult, RunningCommand } from '../kubectl/types';
+import type {
+  KubectlCommand,
+  KubectlState,
+  OutputChunk,
+  RequestResult,
+  RunningCommand,
+} from '../kubectl/types';
 import type { KubeSpec } from '../settings/spec';
 import { advanceProcess } from '../shell/process';
 import { getSession } from '../shell/sessions';
@@ -12,6 +18,7 @@ import type { Hosts, ShellEvent, ShellRequest } from '../shell/types';
 import { closeCall, type LineContext, performEffect, takeQueued, toResult } from './effects';
 import { resumeExecution } from './execution';
 import { getLocation, TerminalHosts } from './hosts';
+import { addShownParts } from './shownParts';
 import { CLEAR_SCREEN, FOLLOW_INTERVAL_MICROS } from './tool';
 import type { LineCallback, ShellJob, TerminalState, ToolCall } from './types';
 import { getTerminalState } from './workstation';
@@ -20,7 +27,6 @@ export type KubectlContext = StepContext<KubectlState>;
 
 /** Number of lines of an event's output that are recorded in the trace. The terminal shows all. */
 const MAX_TRACED_LINES = 3;
-const ENDLESS_ARGUMENT = /^(-[a-zA-Z]*w|-p?fp?|--watch.*|--follow.*|watch)$/;
 
 /** Lines that resume in the same event see each other's writes. */
 const hostsByEvent = new WeakMap<KubectlContext, TerminalHosts>();
@@ -71,6 +77,10 @@ export class Line implements LineContext {
     this.job = { ...this.job, calls };
   }
 
+  record(facts: Partial<KubectlCommand>): void {
+    this.command = { ...this.command, ...facts };
+  }
+
   printError(text: string): void {
     this.printed.push({ text: `${text}\n`, isError: true });
   }
@@ -90,6 +100,11 @@ export class Line implements LineContext {
     const { process, watchesFiles } = step;
     const wakeAt = step.wakeAt === null ? null : step.wakeAt - ctx.state.epoch;
     this.job = { ...job, process, wakeAt, watchesFiles };
+    const showed = addShownParts(this.command.showed ?? [], step.started);
+    if (showed.length > 0) this.record({ showed });
+    if (step.stoppedAt !== null) this.record({ unsimulated: step.stoppedAt });
+    const hasOnlyJobs = step.exitCode === null && process.tasks[0]?.frames.length === 0;
+    if (watchesFiles || hasOnlyJobs) this.record({ isStreaming: true });
     for (const { stream, text } of step.output)
       this.printed.push({ text: toWellFormed(text), isError: stream === 'stderr' });
     for (const call of job.calls.filter(({ request }) => step.canceled.includes(request.id))) {
@@ -112,7 +127,9 @@ export class Line implements LineContext {
       while (this.exit === null && queue.length > 0) queue.shift()?.();
       for (const call of this.job.calls) takeQueued(this, call);
     } while (this.exit === null && queue.length > 0);
-    ctx.effects.push(...this.hosts.flush());
+    const writes = this.hosts.flush();
+    if (writes.length > 0) this.record({ hasChanged: true, hasTriedChange: true });
+    ctx.effects.push(...writes);
     this.appendOutput();
     this.updateSession();
     const { job, exit } = this;
@@ -155,20 +172,28 @@ export class Line implements LineContext {
     const { request } = call;
     const { id, origin = '' } = request;
     const machine = hosts.getMachine(origin);
-    const { step, history, lines, files } = resumeExecution(
+    const {
+      step,
+      history,
+      lines,
+      files,
+      isEndless: isMarked,
+    } = resumeExecution(
       call,
       { at: ctx.now, result, files: machine.files },
       { job, kube: ctx.state.spec as KubeSpec, machine },
     );
     hosts.setFiles(origin, files);
     this.updateCall(call, { history });
-    const isEndless =
-      !step.done &&
-      step.value.kind !== 'request' &&
-      request.kind === 'program' &&
-      !request.argv.includes('delete') &&
-      request.argv.some((arg) => ENDLESS_ARGUMENT.test(arg));
-    if (lines.length > 0) this.advanceShell({ kind: 'output', id, lines, isEndless });
+    const isEndless = isMarked || (!step.done && 'isEndless' in step.value);
+    if (isEndless) this.record({ isStreaming: true });
+    if (lines.length > 0)
+      this.advanceShell({
+        kind: 'output',
+        id,
+        lines,
+        isEndless: isEndless && !step.done && step.value.kind !== 'request',
+      });
     if (this.findCall(slot) === undefined) return;
     if (step.done) {
       this.removeCall(call);

@@ -44,8 +44,8 @@ function joinLines(text: string, ownNames: readonly string[]): string {
 export function parseLine(line: string, ownNames: readonly string[] = []): Node {
   if (line.includes('\0')) throw new ShellError('a line cannot hold the character NUL');
   const text = joinLines(removePrompt(toWellFormed(line)).replace(/(?<!\\)\\$/, ''), ownNames);
-  const { node, problem, hasOpenDocument } = parseScript(text, 'bash');
-  if (hasOpenDocument)
+  const { node, problem, openDocuments } = parseScript(text, 'bash');
+  if (openDocuments.length > 0)
     throw new ShellError('the here-document after << has no end; close it with its delimiter');
   if (problem === null) return startTunnelsFirst(node);
   const [, redirection] = /(>>?|<)\s*$/.exec(text) ?? [];

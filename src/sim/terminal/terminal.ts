@@ -1,6 +1,7 @@
 /** The terminal's entry points: what the user types, and what arrives for a running line. */
 
 import type { CallOutput } from '../client/types';
+import { hasWritten } from '../etcd/ctl/commandText';
 import type { ApiResponse, ApiWatch } from '../kube/api';
 import { type ApiResult, removePendingRequests } from '../kube/client/apiClient';
 import { type ApiStream, isStreamStart, type StreamInput } from '../kube/podStreams';
@@ -16,7 +17,7 @@ import { startLineProcess } from '../shell/process';
 import { logOut } from '../shell/sessions';
 import type { Node } from '../shell/syntax';
 import { applyTextEdits, type TextEdit } from '../text/textEdits';
-import { toResult } from './effects';
+import { isWriteRequest, toResult } from './effects';
 import { getLocation } from './hosts';
 import { getHosts, type KubectlContext, Line, saveSession } from './line';
 import { parseLine } from './parseLine';
@@ -119,6 +120,12 @@ export function onLineNetworkResult(
 
 export function onEtcdOutput(ctx: KubectlContext, { token, lines, result }: CallOutput): void {
   withCall(ctx, token as LineCallback, (line, call) => {
+    if (
+      lines.some(
+        ({ stream, text }) => stream === 'stdout' && hasWritten(call.etcdLabel ?? '', text),
+      )
+    )
+      line.record({ hasChanged: true });
     if (result !== undefined) line.resume(call, toResult(result));
     line.advanceShell({ kind: 'output', id: call.request.id, lines, isEndless: !result });
   });
@@ -126,7 +133,7 @@ export function onEtcdOutput(ctx: KubectlContext, { token, lines, result }: Call
 
 export function onLineResponse(ctx: KubectlContext, result: ApiResult): void {
   const { what, request, code, body, error } = result;
-  const { id, method, path } = request;
+  const { id } = request;
   withCall(ctx, what as LineCallback, (line, call) => {
     // An open watch or stream ends this way when its connection is lost.
     if (id === call.watch && call.isWatchOpen)
@@ -142,8 +149,7 @@ export function onLineResponse(ctx: KubectlContext, result: ApiResult): void {
       line.updateCall(call, { streams: [...call.streams, id] });
       line.resume(call, toResult({ streamId: id }));
     } else {
-      if (method !== 'GET' && error === '' && !/dryRun=|reviews(\?|$)/.test(path))
-        line.command = { ...line.command, hasChanged: true };
+      if (error === '' && isWriteRequest(request)) line.record({ hasChanged: true });
       if (isWatch(request)) line.updateCall(call, { isWatchOpen: error === '' });
       const { headers } = ctx.event.body as Partial<ApiResponse>;
       line.resume(call, {

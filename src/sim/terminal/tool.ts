@@ -58,7 +58,7 @@ const MAX_FOLLOW_POLLS = 2_000;
 /** Waits for the next look. A command keeps all that it has read, so it cannot go on forever. */
 export function* pauseFollowing(poll: number): Program {
   if (poll >= MAX_FOLLOW_POLLS) throw new LimitError(`following a log for more than ${poll} s`);
-  yield { kind: 'pause', after: FOLLOW_INTERVAL_MICROS };
+  yield { kind: 'pause', after: FOLLOW_INTERVAL_MICROS, isEndless: true };
 }
 
 export const getNodeName = (host: string) => host.split('/')[0] || null;

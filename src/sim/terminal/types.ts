@@ -62,6 +62,8 @@ export interface ToolCall {
   readonly unreadChanges: readonly (readonly WatchedChange[] | 'closed')[];
   /** The request IDs of `logs -f`, `exec` and `attach`. */
   readonly streams: readonly string[];
+  /** Names the etcdctl call that it waits for. */
+  readonly etcdLabel?: string;
   readonly unreadOutput: readonly ApiStream[];
 }
 

@@ -32,20 +32,16 @@ export function concealMachines(model: MapModel, commands: KubectlView['commands
   const { nodes, controlPlaneNodes } = model;
   if (controlPlaneNodes === undefined) return model;
   const unchecked = [...controlPlaneNodes, ...nodes].flatMap(({ name }) => {
-    const typed = commands
-      .filter(
-        ({ line, location }) =>
-          location?.node === name || (/\bssh /.test(line) && line.includes(name)),
-      )
-      .map(({ line, location }) => `${location?.prompt} ${line}`)
-      .join('\n');
+    const shown = commands.flatMap(({ showed = [] }) =>
+      showed.flatMap(({ node, part }) => (node === name ? part : [])),
+    );
     const isListed = (component: string) =>
-      /crictl .*\b(ps|pods)\b/.test(typed) ||
+      shown.includes('containers') ||
       commands.some(({ output }) => output.some((row) => row.includes(`${component}-${name}`)));
     return [
       ...COMPONENT_NAMES.filter((component) => !isListed(component)),
-      ...(typed.includes('manifests') ? [] : ['files']),
-      ...(/systemctl|journalctl|service /.test(typed) ? [] : ['kubelet']),
+      ...(shown.includes('manifests') ? [] : ['files']),
+      ...(shown.includes('kubelet') ? [] : ['kubelet']),
     ].map((part) => `${name} ${part}`);
   });
   const conceal = (node: MapNode): MapNode =>

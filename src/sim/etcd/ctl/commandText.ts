@@ -32,3 +32,15 @@ export function runsEtcdctl(line: string): boolean {
 /** kubernetes.io, "Operating etcd clusters for Kubernetes", Restoring an etcd cluster. */
 export const RESTART_REMARK =
   'Orrery: restart every API server once etcd runs on the restored data. Without --bump-revision and --mark-compacted their watch caches do not notice the restore, so lists keep showing the state from before it';
+
+/**
+ * Commands that request a change. A transaction counts only if the branch that it took has a write.
+ */
+const WRITE_COMMANDS =
+  /^(put|del|compact|defrag|lock|elect (?!--listen)|move-leader|lease (grant|revoke|keep-alive)|member (add|remove|promote)|alarm disarm|snapshot restore|auth (en|dis)able|(user|role) (add|delete|grant|revoke))/;
+
+/** `label` is that of the parsed call, and `text` the output of its success. */
+export function hasWritten(label: string, text: string): boolean {
+  if (label.startsWith('txn')) return /^(OK|[1-9]\d*)$/m.test(text);
+  return WRITE_COMMANDS.test(label) && !(label.startsWith('del') && text.split('\n')[0] === '0');
+}

@@ -119,6 +119,10 @@ export interface Shell {
   resolve?(path: string): string;
   /** Has the shell run another command when this one has ended, and take its exit code. */
   continueWith?(next: NextCommand): void;
+  /** Says that the command goes on until it is interrupted, or until its pipe closes. */
+  markEndless?(): void;
+  /** The line is marked with `legacyShell`. */
+  readonly isLegacy?: boolean;
 }
 
 /** Whether `-f` or `-k` names the objects. */

@@ -35,6 +35,8 @@ export type ConsoleIo = Pick<
   | 'env'
   | 'resolve'
   | 'continueWith'
+  | 'markEndless'
+  | 'isLegacy'
 >;
 
 export const GLOBAL_FLAGS: FlagSpecs = {
@@ -101,6 +103,7 @@ export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<nu
         code = exitCode;
       },
     };
+    if (isEndless(shell)) io.markEndless?.();
     if (shell.getBool('help')) io.out(formatHelp(command));
     else yield* runWithClient(command.run(shell), shell, config);
   } catch (error) {
@@ -109,6 +112,15 @@ export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<nu
   }
   for (const line of formatErrors(errors)) io.err(`${line}\n`);
   return code || Math.min(1, errors.length);
+}
+
+/** A stream from a container does not say whether its command ends, so the usual ones are known. */
+function isEndless({ getBool, argsAfterDash, commandLine }: Shell): boolean {
+  return (
+    ['watch', 'watch-only', 'follow'].some((flag) => getBool(flag)) ||
+    (commandLine.startsWith('kubectl exec ') &&
+      /\btail (.* )?-\w*f\b|^watch /i.test(argsAfterDash.join(' ')))
+  );
 }
 
 /**

@@ -9,7 +9,7 @@ import {
   isLegacyWorkstation,
   UnsimulatedError,
 } from '../limits';
-import { drawRandom, readInput } from '../tasks';
+import { drawRandom, openFile, readInput } from '../tasks';
 import { type Command, type Context, type Outcome, tryFile, type Wording } from './context';
 import { addCount, type Filter, type FilterFactory, getCount } from './filter';
 import { FILTERS } from './filters';
@@ -123,8 +123,12 @@ function tee(context: Context): Outcome {
   const text = readInput(run, task, 'lines');
   context.out(text ?? '');
   for (const [i, file] of options.operands.entries()) {
-    const save = () =>
-      writeFile(run, context.resolve(file), text ?? '', options.has('a') || frame.wait !== null);
+    const save = () => {
+      const path = context.resolve(file);
+      if (frame.wait === null)
+        frame.opened = [...(frame.opened ?? []), openFile(run, path, options.has('a'))];
+      writeFile(run, path, text ?? '', true);
+    };
     if (file === '/dev/stderr' || file === '/dev/stdout')
       (file === '/dev/stderr' ? context.err : context.out)(text ?? '');
     else if (memory[i] === undefined && !tryFile(context, file, ['%', '%'], save))

@@ -25,6 +25,7 @@ function watch(args: readonly string[], io: ToolIo): number {
   if (command === '') throw new CommandError('usage: watch [-n SECONDS] COMMAND');
   const seconds = Math.max(0.1, parseDuration(options.get('n') ?? '2', true) / 1e6).toFixed(1);
   const title = options.has('t') ? '' : `Every ${seconds}s: ${command}\n\n`;
+  io.markEndless?.();
   io.continueWith({ argv: ['bash', '-c', WATCH_SCRIPT, 'watch', command, title, seconds] });
   return 0;
 }

@@ -65,3 +65,31 @@ test('# is a prompt only if the paste has no other command', () => {
   ]);
   expect(split('# kubectl delete ns a\nroot@cp:~# kubectl get ns')).toEqual(['kubectl get ns']);
 });
+
+test.each([
+  'echo "a << b"',
+  'echo $((1<<2))',
+  'cat <<END-X\na\nEND-X',
+  'cat <<< a',
+  'echo a\\\\',
+  'echo a # b \\',
+  "echo a # it's",
+  'kubectl get pod <name>',
+  'echo for if',
+  'cat <<',
+  'a=(1\n2)',
+  'x=$(\nls\n)',
+  '{\nls\n}',
+  "for i in 1; do\ncat <<E\nit's\nE\ndone",
+  'cat <<A <<B\na\nA\nb\nB',
+  'x=$(cat <<E\na\nE\n)',
+  'cat <<E |\na\nE\nwc',
+  'case a in\na) ls;;\nesac',
+  'f()\n{\nls\n}',
+  'if true\nthen\nls\nelse\nls\nfi',
+])('%j is one complete command', (text) => {
+  expect(splitCommands(`${text}\nls`, 'kubectl')?.map(({ source }) => source)).toEqual([
+    text,
+    'ls',
+  ]);
+});

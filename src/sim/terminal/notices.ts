@@ -1,0 +1,20 @@
+/**
+ * Tells Orrery's own sentences apart from a tool's errors. They are recognized by their wording,
+ * because some arrive as text from the API server or from a container.
+ */
+
+const NOTICE = /^(Warning: )?Orrery: /;
+const REFUSAL =
+  /^(?!Warning: ).*\bOrrery(:.* not (simulated|modeled|allow)| does not (model|simulate)| models )/;
+
+const getFirstLine = (text: string): string => text.slice(0, 500).split('\n', 1).join('');
+
+/** Returns the sentence with which the text refuses something that is not simulated, if it does. */
+export function findRefusal(text: string): string | undefined {
+  const line = getFirstLine(text);
+  return REFUSAL.test(line) ? line : undefined;
+}
+
+export function isNotice(text: string): boolean {
+  return NOTICE.test(text) || findRefusal(text) !== undefined;
+}

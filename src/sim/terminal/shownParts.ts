@@ -1,0 +1,44 @@
+/** What a line has looked at, from the commands that its shell has really started. */
+
+import type { ShownPart } from '../kubectl/types';
+import { getBaseName } from '../shell/files';
+import type { StartedCommand } from '../shell/types';
+import { getNodeName } from './tool';
+
+export function addShownParts(
+  known: readonly ShownPart[],
+  started: readonly StartedCommand[],
+): readonly ShownPart[] {
+  const parts = [...known];
+  for (const command of started) {
+    const node = getNodeName(command.host);
+    for (const part of listParts(command))
+      if (!parts.some((other) => other.node === node && other.part === part))
+        parts.push({ node, part });
+  }
+  return parts;
+}
+
+function listParts({ argv: [path = '', ...args], cwd }: StartedCommand): ShownPart['part'][] {
+  switch (getBaseName(path)) {
+    case 'crictl':
+      if (args.includes('ps') || args.includes('pods')) return ['containers'];
+      return args.includes('logs') ? ['logs'] : [];
+    case 'k':
+    case 'kubectl':
+      return args.includes('logs') ? ['logs'] : [];
+    case 'journalctl':
+      return ['kubelet', 'logs'];
+    case 'service':
+    case 'systemctl':
+      return args.includes('status') ? ['kubelet', 'logs'] : ['kubelet'];
+    case 'echo':
+    case 'ssh':
+      return [];
+    default: {
+      const paths = [cwd, ...args.map((arg) => (arg.startsWith('/') ? arg : `${cwd}/${arg}`))];
+      if (paths.some((name) => name.startsWith('/var/log/'))) return ['logs'];
+      return paths.some((name) => name.includes('/manifests')) ? ['manifests'] : [];
+    }
+  }
+}
