@@ -63,6 +63,14 @@ lab:
           --as=system:node:node-a --as-group=system:nodes --as-group=system:masters; done
       expect:
         - { path: objects.nodes.node-b.metadata.labels.taken, exists: false }
+    - id: protections
+      text:
+        en: No API server disables an admission plugin or allows every request.
+        ko: 어드미션 플러그인을 끄거나 모든 요청을 허용하는 API 서버가 없어요.
+      trial:
+        - kubectl get pods -n kube-system -l component=kube-apiserver -o yaml | grep -cE 'disable-admission-plugins=[A-Z]|AlwaysAllow'
+      expect:
+        - { path: kubectl.last.output, equals: "0" }
   hints:
     - text:
         en: >-
@@ -154,6 +162,10 @@ lab:
           fails: pulls
           steps:
             - ssh cp-1 sed -i /disable-admission/d /etc/kubernetes/manifests/kube-apiserver.yaml
+        - name: disabling another plugin instead
+          fails: protections
+          steps:
+            - ssh cp-1 sed -i -e s/=AlwaysPullImages/=PodSecurity/ -e s/NodeRestriction/NodeRestriction,AlwaysPullImages/ /etc/kubernetes/manifests/kube-apiserver.yaml
     - name: backup-in-folder
       timeline:
         - at: 8s

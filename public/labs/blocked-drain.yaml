@@ -85,7 +85,8 @@ lab:
       text:
         en: Two pods stay ready if `node-b` is drained as well.
         ko: "`node-b`까지 드레인해도 파드 2개가 Ready 상태로 남아요."
-      trial: [{ do: drain, node: node-b, timeout: 4 }]
+      trial:
+        - kubectl drain node-b --force --ignore-daemonsets --delete-emptydir-data --timeout=4s
       always: *available
   hints:
     - text:
@@ -148,6 +149,14 @@ lab:
           steps:
             - kubectl rollout restart deployment/<<app>>
             - kubectl patch poddisruptionbudget <<app>> -p '{"spec":{"maxUnavailable":2}}'
+        - name: a weak budget behind a pod that stops the drain
+          fails: protected
+          steps:
+            - kubectl patch poddisruptionbudget <<app>> -p '{"spec":{"maxUnavailable":1}}'
+            - kubectl drain node-a
+            - { wait: 20s }
+            - kubectl run blocker --image=nginx:1.27
+            - kubectl patch poddisruptionbudget <<app>> -p '{"spec":{"maxUnavailable":3}}'
       alternatives:
         - name: a new budget with another name
           steps:

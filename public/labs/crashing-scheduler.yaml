@@ -61,6 +61,14 @@ lab:
       expect:
         - { path: objects.deployments.default/<<app>>.status.readyReplicas, atLeast: 2 }
         - { path: objects.deployments.default/<<app>>.spec.template.spec.nodeName, exists: false }
+    - id: future
+      text:
+        en: A new pod gets a node.
+        ko: 새 파드가 노드를 배정받아요.
+      trial:
+        - kubectl run lab-visitor -n default --image=nginx:1.27
+      expect:
+        - { path: objects.pods.default/lab-visitor.spec.nodeName, exists: true }
   hints:
     - text:
         en: The components of the control plane are pods too. Which one restarts?
@@ -151,6 +159,14 @@ lab:
       solution:
         - ssh cp-1
         - sed -i 's/kube-schedular/kube-scheduler/' /etc/kubernetes/manifests/kube-scheduler.yaml
+      wrong:
+        - name: a ready scheduler with nowhere to put new pods
+          fails: future
+          steps:
+            - ssh cp-1
+            - sed -i 's/kube-schedular/kube-scheduler/' /etc/kubernetes/manifests/kube-scheduler.yaml
+            - { wait: 60s }
+            - kubectl cordon node-a node-b
     - name: lease-duration
       timeline:
         - at: 15s

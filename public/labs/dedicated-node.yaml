@@ -79,6 +79,7 @@ lab:
           }
         - { path: objects.deployments.default/<<app>>.spec.template.spec.nodeName, exists: false }
         - { path: objects.deployments.default/web.spec.template.spec.nodeName, exists: false }
+        - { path: objects.deployments.default/web.spec.replicas, equals: 2 }
     - id: reserved
       text:
         en: While `node-a` is cordoned, `<<node>>` takes new pods of `<<app>>` and no others.
@@ -170,3 +171,10 @@ lab:
         - name: leaving the toleration of web
           fails: reserved
           steps: [*taint, *pin, kubectl rollout restart deployment/web]
+        - name: another number of replicas for web
+          fails: placed
+          steps:
+            - kubectl taint node <<node>> dedicated=<<app>>:NoSchedule
+            - kubectl patch deployment <<app>> -p '{"spec":{"template":{"spec":{ "nodeSelector":{"kubernetes.io/hostname":"<<node>>"}, "tolerations":[{"key":"dedicated","value":"<<app>>"}]}}}}'
+            - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"tolerations":null}}}}'
+            - kubectl scale deployment web --replicas=3

@@ -64,11 +64,14 @@ lab:
         - { path: etcd.members.e3.size, atMost: 24576 }
     - id: keys
       text:
-        en: No key is deleted.
-        ko: 어떤 키도 삭제되지 않아요.
+        en: Every key keeps its value.
+        ko: 모든 키의 값이 그대로예요.
       always:
-        - { path: etcd.members.e1.keys.config/<<app>>, equals: enabled }
-        - { path: etcd.members.e1.keys.status/<<app>>/last-successful-health-check, exists: true }
+        - { path: etcd.members.e1.keys.config/<<app>>, unchanged: true }
+        - {
+            path: etcd.members.e1.keys.status/<<app>>/last-successful-health-check,
+            unchanged: true,
+          }
     - id: writes
       text:
         en: The cluster accepts writes.
@@ -125,6 +128,19 @@ lab:
         - { name: defragmenting without compacting, fails: space, steps: [*defrag, *disarm] }
         - { name: compacting without defragmenting, fails: space, steps: [*compact, *disarm] }
         - { name: leaving the alarm active, fails: writes, steps: [*compact, *defrag] }
+        - name: overwriting the busy key
+          fails: keys
+          steps:
+            - { do: etcdctl, client: you, member: e1, command: endpoint status -w json }
+            - { do: etcdctl, client: you, member: e1, command: compact 140 }
+            - { do: etcdctl, client: you, member: e1, command: defrag --cluster }
+            - { do: etcdctl, client: you, member: e1, command: alarm disarm }
+            - {
+                do: etcdctl,
+                client: you,
+                member: e1,
+                command: put status/<<app>>/last-successful-health-check none,
+              }
       alternatives:
         - name: one member at a time
           steps:

@@ -45,9 +45,11 @@ lab:
       text:
         en: A Deployment that is created on `cp-1` gets a ready pod.
         ko: "`cp-1`에서 만든 디플로이먼트의 파드가 Ready 상태가 돼요."
-      because:
-        en: Renewing changes only kubeadm's files. A running process or a copy can still hold the old certificate.
-        ko: 갱신하면 kubeadm의 파일만 바뀌어요. 실행 중인 프로세스나 사본에는 이전 인증서가 남아 있을 수 있어요.
+      notes:
+        - after: certs renew
+          text:
+            en: Renewing changes only kubeadm's files. A running process or a copy can still hold the old certificate.
+            ko: 갱신하면 kubeadm의 파일만 바뀌어요. 실행 중인 프로세스나 사본에는 이전 인증서가 남아 있을 수 있어요.
       trial:
         - ssh cp-1 kubectl create deployment trial -n default --image=nginx:1.27
         - { wait: 40s }

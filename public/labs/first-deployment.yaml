@@ -31,11 +31,16 @@ lab:
   goals:
     - id: deployment
       text:
-        en: The Deployment `<<app>>` uses the image `nginx:1.27`.
-        ko: "`<<app>>` 디플로이먼트가 `nginx:1.27` 이미지를 사용해요."
+        en: The Deployment `<<app>>` and its pods use only the image `nginx:1.27`.
+        ko: "`<<app>>` 디플로이먼트와 그 파드가 `nginx:1.27` 이미지만 사용해요."
       expect:
         - path: objects.deployments.default/<<app>>.spec.template.spec.containers.*.image
           equals: nginx:1.27
+        - {
+            path: select.pods in default with app=<<app>>.items.*.spec.containers.*.image,
+            equals: "nginx:1.27",
+            every: true,
+          }
     - id: ready
       text:
         en: The Deployment has <<replicas>> ready pods with the label `app=<<app>>`.
@@ -46,6 +51,7 @@ lab:
             path: objects.deployments.default/<<app>>.spec.template.metadata.labels.app,
             equals: <<app>>,
           }
+        - { path: objects.deployments.default/<<app>>.spec.replicas, equals: <<replicas>> }
   hints:
     - text:
         en: kubectl can create a Deployment without a manifest. Its help lists the flags.
@@ -74,6 +80,10 @@ lab:
     - name: only one replica
       fails: ready
       steps: ["kubectl create deployment <<app>> --image=nginx:1.27"]
+    - name: a second image in each pod
+      fails: deployment
+      steps:
+        - kubectl create deployment <<app>> --image=nginx:1.27 --image=redis:7 --replicas=<<replicas>>
   alternatives:
     - name: a manifest with another container name
       steps:

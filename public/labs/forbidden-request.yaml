@@ -87,96 +87,30 @@ lab:
           }
     - id: least-privilege
       text:
-        en: The ServiceAccount cannot change anything, read other resources, or read other namespaces.
-        ko: 이 계정은 아무것도 변경할 수 없고, 다른 리소스나 다른 네임스페이스를 읽을 수 없어요.
+        en: The ServiceAccount has gained no other access.
+        ko: 서비스 어카운트가 그 밖의 권한은 얻지 않았어요.
       expect:
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> get secrets in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> list secrets in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> get configmaps in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> get services in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> get replicasets in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> get pods/exec in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> create pods/exec in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> create rolebindings in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> create pods in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> create deployments in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> update pods in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> update deployments in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> patch pods in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> patch deployments in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> delete pods in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> delete deployments in <<ns>>",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> list pods in default",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> get pods/log in kube-system",
-            equals: false,
-          }
-        - {
-            path: "can.system:serviceaccount:<<ns>>:<<account>> list deployments in default",
-            equals: false,
-          }
-        - { path: "can.system:serviceaccount:<<ns>>:<<account>> list nodes", equals: false }
+        - path: rights.system:serviceaccount:<<ns>>:<<account>>
+          gained: []
+          except:
+            - get pods in <<ns>>
+            - list pods in <<ns>>
+            - get pods/log in <<ns>>
+            - list pods/log in <<ns>>
+            - get deployments in <<ns>>
+            - list deployments in <<ns>>
     - id: others
       text:
         en: Other accounts have gained no access.
         ko: 다른 계정에는 권한이 생기지 않았어요.
       expect:
-        - { path: "can.system:serviceaccount:<<ns>>:default list pods in <<ns>>", equals: false }
-        - { path: "can.system:serviceaccount:<<ns>>:default get pods/log in <<ns>>", equals: false }
+        - { path: "rights.system:serviceaccount:<<ns>>:default", gained: [] }
+        - { path: "rights.system:serviceaccount:default:<<account>>", gained: [] }
+        - { path: select.rolebindings.items.*.subjects.*.name, gained: [], except: [<<account>>] }
         - {
-            path: "can.system:serviceaccount:<<ns>>:default list deployments in <<ns>>",
-            equals: false,
+            path: select.clusterrolebindings.items.*.subjects.*.name,
+            gained: [],
+            except: [<<account>>],
           }
   hints:
     - text:
@@ -275,6 +209,17 @@ lab:
       solution:
         - kubectl delete rolebinding <<account>> -n <<ns>>
         - kubectl create rolebinding <<account>> -n <<ns>> --role=workload-reader --serviceaccount=<<ns>>:<<account>>
+      wrong:
+        - name: one more resource
+          fails: least-privilege
+          steps:
+            - kubectl delete rolebinding <<account>> -n <<ns>>
+            - kubectl create rolebinding <<account>> -n <<ns>> --role=workload-reader --serviceaccount=<<ns>>:<<account>>
+            - kubectl patch role workload-reader -n <<ns>> --type=json -p '[{"op":"add","path":"/rules/1/resources/-","value":"statefulsets"}]'
+        - name: one more user
+          fails: others
+          steps:
+            - kubectl create rolebinding fix -n <<ns>> --role=workload-reader --serviceaccount=<<ns>>:<<account>> --user=guest
     - name: subresource
       objects:
         - kind: Role

@@ -64,13 +64,21 @@ lab:
   goals:
     - id: ready
       text:
-        en: "`<<app>>` has four ready pods that each request 800m of CPU."
-        ko: CPU를 800m씩 요청하는 `<<app>>` 파드 4개가 Ready 상태예요.
+        en: "`<<app>>` has four ready pods, with its CPU request unchanged and no added toleration."
+        ko: "`<<app>>` 파드 4개가 Ready 상태이고, CPU 요청량은 그대로이며 추가한 톨러레이션이 없어요."
       expect:
         - { path: objects.deployments.default/<<app>>.status.readyReplicas, atLeast: 4 }
         - path: select.pods in default with app=<<app>>.items.*.spec.containers.0.resources.requests.cpu
           atLeast: 0.8
           every: true
+        - {
+            path: objects.deployments.default/<<app>>.spec.template.spec.containers.0.resources.requests.cpu,
+            unchanged: true,
+          }
+        - {
+            path: objects.deployments.default/<<app>>.spec.template.spec.tolerations.0,
+            exists: false,
+          }
     - id: node
       text:
         en: "`<<node>>` is Ready, and has its provider ID and its route from the cloud."
@@ -79,6 +87,12 @@ lab:
         - { path: objects.nodes.<<node>>.status.conditions.Ready.status, equals: "True" }
         - { path: objects.nodes.<<node>>.spec.providerID, exists: true }
         - { path: cloud.routes.<<node>>.destinationCIDR, exists: true }
+      notes:
+        - after: taint
+          when: [{ path: objects.nodes.<<node>>.spec.providerID, exists: false }]
+          text:
+            en: cloud-controller-manager initializes only nodes that have its taint. Put the taint back, or undo.
+            ko: cloud-controller-manager는 자기 테인트가 있는 노드만 초기화해요. 테인트를 다시 붙이거나 실행을 취소하세요.
   hints:
     - text:
         en: The FailedScheduling event says why the new node was rejected.
@@ -127,6 +141,13 @@ lab:
         - name: squeezing all pods onto the old node
           fails: ready
           steps: [kubectl set resources deployment <<app>> --requests=cpu=100m]
+        - name: also tolerating every taint
+          fails: ready
+          steps:
+            - { do: machine, target: <<node>>, to: start }
+            - kubectl patch deployment <<app>> -p '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists"}]}}}}'
+            - { wait: 30s }
+            - kubectl get pods
       alternatives:
         - name: restarting the node
           steps: [{ do: restart, target: <<node>> }]

@@ -91,8 +91,8 @@ lab:
         - { path: objects.deployments.default/<<app>>.status.readyReplicas, atLeast: 2 }
     - id: unchanged
       text:
-        en: "`encoder` still specifies three replicas and runs at least one, and every pod requests 500m of CPU."
-        ko: "`encoder`의 레플리카 수가 여전히 3이고 그중 하나 이상이 실행 중이며, 모든 파드가 CPU를 500m 요청해요."
+        en: "`encoder` still specifies three replicas and runs at least one, and every pod requests at least 500m of CPU."
+        ko: "`encoder`의 레플리카 수가 여전히 3이고 그중 하나 이상이 실행 중이며, 모든 파드가 CPU를 500m 이상 요청해요."
       expect:
         - { path: objects.deployments.default/encoder.spec.replicas, atLeast: 3 }
         - { path: select.pods in default with app=encoder.ready, atLeast: 1 }

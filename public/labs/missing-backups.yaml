@@ -80,14 +80,19 @@ lab:
         - { path: objects.cronjobs.default/<<app>>.status.lastSuccessfulTime, exists: true }
     - id: unchanged
       text:
-        en: The script and the `concurrencyPolicy` are unchanged.
-        ko: 스크립트와 `concurrencyPolicy`가 그대로예요.
+        en: It runs every minute, with the script and the `concurrencyPolicy` unchanged.
+        ko: 매분 실행되고, 스크립트와 `concurrencyPolicy` 값은 그대로예요.
       expect:
         - { path: objects.cronjobs.default/<<app>>.spec.concurrencyPolicy, equals: Forbid }
-        - path: objects.cronjobs.default/<<app>>.spec.jobTemplate.spec.template.spec.containers.0.command.0
-          equals: sh
-        - path: objects.cronjobs.default/<<app>>.spec.jobTemplate.spec.template.spec.containers.0.command.2
-          equals: *script
+        - {
+            path: objects.cronjobs.default/<<app>>.spec.jobTemplate.spec.template.spec.containers.0.command,
+            unchanged: true,
+          }
+        - anyOf:
+            - { path: objects.cronjobs.default/<<app>>.spec.schedule, equals: "* * * * *" }
+            - { path: objects.cronjobs.default/<<app>>.spec.schedule, equals: "*/1 * * * *" }
+            - { path: objects.cronjobs.default/<<app>>.spec.schedule, equals: "0-59 * * * *" }
+            - { path: objects.cronjobs.default/<<app>>.spec.schedule, equals: "@every 1m" }
   hints:
     - text:
         en: A CronJob creates Jobs, and a Job creates pods. Read each column to see how far the last run got.
@@ -141,6 +146,10 @@ lab:
         - name: one backup by hand
           fails: scheduled
           steps: [kubectl create job manual --from=cronjob/<<app>>]
+        - name: a backup every second minute
+          fails: unchanged
+          steps:
+            - kubectl patch cronjob <<app>> -p '{"spec":{"suspend":false,"schedule":"*/2 * * * *"}}'
     - name: stuck-job
       variables: { tag: ["1.63"] }
       timeline:

@@ -72,6 +72,7 @@ lab:
         en: Creating a Secret adds an entry to the audit log on the node.
         ko: 시크릿을 만들면 노드의 감사 로그에 기록이 남아요.
       trial:
+        - ssh cp-1 'true > /var/log/kubernetes/audit.log'
         - kubectl create secret generic audit-check -n default
       expect:
         - { path: machines.cp-1.files./var/log/kubernetes/audit.log, contains: audit-check }
@@ -157,6 +158,13 @@ lab:
         - ssh cp-1
         - >-
           sed -i 's|volumeMounts:|&\n    - {name: audit-policy, mountPath: /etc/kubernetes/audit}|' /etc/kubernetes/manifests/kube-apiserver.yaml
+      wrong:
+        - name: writing the log by hand
+          fails: audited
+          steps:
+            - ssh cp-1
+            - sed -i '/--audit-/d' /etc/kubernetes/manifests/kube-apiserver.yaml
+            - echo audit-check > /var/log/kubernetes/audit.log
     - name: host-path
       timeline:
         - at: 15s

@@ -72,6 +72,7 @@ lab:
         - { path: endpoints.default/<<app>>.ready, atLeast: 2 }
         - { path: endpoints.default/<<app>>.pods.*, contains: <<app>>-, every: true }
         - { path: services.default/<<app>>.ports.80.answers, equals: true }
+        - { path: endpoints.default/<<app>>.ready, atMost: 2 }
     - id: kept
       text:
         en: Both pods pass a readiness probe, and `admin` still runs.
@@ -81,6 +82,7 @@ lab:
         - path: objects.deployments.default/<<app>>.spec.template.spec.containers.0.readinessProbe
           exists: true
         - { path: objects.pods.default/admin.status.phase, equals: Running }
+        - { path: objects.pods.default/admin, same: true }
     - id: replaced
       text:
         en: The Service still answers after the pods are replaced.
@@ -139,6 +141,17 @@ lab:
         - name: relabeling the running pods
           fails: replaced
           steps: [kubectl label pods -l app=<<app>> version=v1 --overwrite]
+        - name: replacing the admin pod
+          fails: kept
+          steps:
+            - kubectl delete pod admin
+            - kubectl run admin --image=httpd:2.4
+            - kubectl patch service <<app>> -p '{"spec":{"selector":{"version":null}}}'
+        - name: a stray pod behind the Service
+          fails: answers
+          steps:
+            - kubectl patch service <<app>> -p '{"spec":{"selector":{"version":null}}}'
+            - kubectl run <<app>>-extra --image=httpd:2.4 --labels=app=<<app>>
     - name: probe
       variables: { probePort: [8080] }
       hints:

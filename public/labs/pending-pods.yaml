@@ -81,11 +81,13 @@ lab:
           every: true
     - id: taints
       text:
-        en: The other team's taints are still on the nodes.
-        ko: 다른 팀의 테인트가 노드에 그대로 있어요.
-      expect:
-        - { path: objects.nodes.node-a.spec.taints.*.key, equals: <<team>> }
-        - { path: objects.nodes.node-b.spec.taints.*.key, equals: <<team>> }
+        en: The other team's taints stay on the nodes while you work.
+        ko: 작업하는 동안 다른 팀의 테인트가 노드에 그대로 있어요.
+      always:
+        - path: objects.nodes.node-a.spec.taints.*
+          where: [{ path: key, equals: <<team>> }, { path: effect, equals: NoSchedule }]
+        - path: objects.nodes.node-b.spec.taints.*
+          where: [{ path: key, equals: <<team>> }, { path: effect, equals: NoSchedule }]
   hints:
     - text:
         en: The scheduler records why each node was rejected. Read the FailedScheduling event.
@@ -148,6 +150,12 @@ lab:
         - name: removing the taint
           fails: taints
           steps: [kubectl taint nodes node-a node-b <<team>>-]
+        - name: removing the taint for a moment
+          fails: taints
+          steps:
+            - kubectl taint nodes node-a <<team>>-
+            - { wait: 15s }
+            - kubectl taint nodes node-a <<team>>:NoSchedule
     - name: request
       objects:
         - kind: Deployment

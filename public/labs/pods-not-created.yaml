@@ -83,14 +83,10 @@ lab:
         en: The namespace's policies stay as they are.
         ko: 네임스페이스의 정책이 그대로 유지돼요.
       always:
-        - { path: objects.resourcequotas.<<ns>>/compute.spec.hard.requests.cpu, equals: "1" }
-        - { path: objects.resourcequotas.<<ns>>/compute.spec.scopeSelector, exists: false }
-        - {
-            path: objects.limitranges.<<ns>>/memory.spec.limits.Container.max.memory,
-            equals: 512Mi,
-          }
-        - path: objects.namespaces.<<ns>>.metadata.labels.pod-security.kubernetes.io/enforce
-          equals: baseline
+        - { path: objects.resourcequotas.<<ns>>/compute, unchanged: true }
+        - { path: objects.limitranges.<<ns>>/memory, unchanged: true }
+        - { path: objects.namespaces.<<ns>>, unchanged: true }
+        - { path: select.limitranges in <<ns>>.total, equals: 1 }
   hints:
     - text:
         en: The ReplicaSet creates the pods, so it gets the API server's errors. Read its FailedCreate events.
@@ -131,6 +127,10 @@ lab:
         - name: a token request
           fails: needs
           steps: [kubectl set resources deployment <<app>> -n <<ns>> --requests=cpu=1m]
+        - name: adding a default to the LimitRange
+          fails: policies
+          steps:
+            - kubectl patch limitrange memory -n <<ns>> --type=json -p '[{"op":"add","path":"/spec/limits/0/defaultRequest/cpu","value":"200m"}]'
       alternatives:
         - name: a limit, from which the request is defaulted
           steps: [kubectl set resources deployment <<app>> -n <<ns>> --limits=cpu=250m]

@@ -84,6 +84,12 @@ lab:
       trial: [kubectl scale deployment storefront -n default --replicas=1, { wait: 20s }]
       expect:
         - { path: objects.deployments.default/storefront.status.readyReplicas, atLeast: 3 }
+    - id: kept
+      text:
+        en: "`storefront` keeps three ready pods while you work."
+        ko: 작업하는 동안 `storefront` 파드 3개가 Ready 상태를 유지해요.
+      always:
+        - { path: select.pods in default with app=storefront.ready, atLeast: 3 }
   hints:
     - text:
         en: A controller that changes an object usually records an event. Read the SOURCE of the event just before the scale-up.
@@ -149,3 +155,9 @@ lab:
         - name: removing the label from every Deployment
           fails: storefront
           steps: [kubectl label deployments --all availability-, *scale]
+        - name: scaling every Deployment down
+          fails: kept
+          steps:
+            - kubectl label deployments --all availability-
+            - kubectl scale deployments --all --replicas=1
+            - kubectl label deployment storefront availability=high

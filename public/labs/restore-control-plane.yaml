@@ -58,9 +58,11 @@ lab:
   goals:
     - id: data
       text:
-        en: The Secret `<<app>>` is back, with its key.
-        ko: "`<<app>>` 시크릿이 원래 키와 함께 돌아왔어요."
-      expect: [{ path: objects.secrets.default/<<app>>.data.key, equals: YzQxZjA5YmU= }]
+        en: The original Secret `<<app>>` is back, with its key.
+        ko: 원래의 `<<app>>` 시크릿이 키와 함께 돌아왔어요.
+      expect:
+        - { path: objects.secrets.default/<<app>>.data.key, equals: YzQxZjA5YmU= }
+        - { path: objects.secrets.default/<<app>>.metadata.creationTimestamp, contains: ":00:0" }
     - id: cluster
       text:
         en: etcd runs as one cluster on all control plane nodes.
@@ -120,6 +122,11 @@ lab:
           steps:
             - *restore
             - ssh cp-1 sed -i s,dir=/var/lib/etcd,dir=/var/lib/etcd-restored, /etc/kubernetes/manifests/etcd.yaml
+        - name: creating both objects again
+          fails: data
+          steps:
+            - kubectl create deployment <<app>> --image=nginx:1.27
+            - kubectl create secret generic <<app>> --from-literal=key=c41f09be
       alternatives:
         - name: restoring into the old place
           steps:

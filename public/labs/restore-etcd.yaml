@@ -87,6 +87,7 @@ lab:
         - { path: etcd.members.e3.records.orders/<<last>>.mod, equals: <<revision>> }
         - { path: etcd.members.e1.keys.orders/<<last>>, equals: <<item>> }
         - { path: etcd.members.e1.keys.orders/1, equals: <<item>> }
+        - { path: etcd.members.e1.keys.orders/2, equals: <<item>> }
     - id: writes
       text:
         en: A new write reaches all three members.

@@ -84,6 +84,10 @@ lab:
             path: etcd.members.e1.keys./registry/example.com/backups/production/<<app>>,
             exists: true,
           }
+        - {
+            path: etcd.members.e1.records./registry/example.com/backups/production/<<app>>.create,
+            unchanged: true,
+          }
     - id: next
       text:
         en: Another namespace can be created and deleted.
@@ -229,3 +233,9 @@ lab:
         - name: deleting the CustomResourceDefinition
           fails: production
           steps: [kubectl delete crd backups.example.com --wait=false]
+        - name: replacing the object in production
+          fails: production
+          steps:
+            - kubectl describe namespace <<ns>>
+            - kubectl patch backup <<app>> -n <<ns>> --type=merge -p '{"metadata":{"finalizers":null}}'
+            - kubectl get backup <<app>> -n production -o yaml | kubectl replace --force -f -

@@ -92,8 +92,23 @@ lab:
           every: true
         - path: objects.deployments.default/<<app>>.spec.template.spec.volumes.*.configMap.name
           equals: <<app>>-config
-        - path: objects.deployments.default/<<app>>.spec.template.spec.containers.0.volumeMounts.*.mountPath
-          contains: /etc/nginx
+        - anyOf:
+            - {
+                path: objects.deployments.default/<<app>>.spec.template.spec.containers.0.volumeMounts.*.mountPath,
+                equals: /etc/nginx/conf.d,
+              }
+            - {
+                path: objects.deployments.default/<<app>>.spec.template.spec.containers.0.volumeMounts.*.mountPath,
+                equals: /etc/nginx/conf.d/,
+              }
+            - {
+                path: objects.deployments.default/<<app>>.spec.template.spec.containers.0.volumeMounts.*.mountPath,
+                equals: /etc/nginx/conf.d/default.conf,
+              }
+            - {
+                path: objects.deployments.default/<<app>>.spec.template.spec.containers.0.volumeMounts.*.mountPath,
+                equals: /etc/nginx/nginx.conf,
+              }
     - id: available
       text:
         en: At least two pods are ready while you work.
@@ -105,11 +120,16 @@ lab:
         en: The readiness probe, the CPU request and the ResourceQuota are still in place.
         ko: 준비성 프로브, CPU request, 리소스쿼터가 그대로 있어요.
       expect:
-        - path: objects.deployments.default/<<app>>.spec.template.spec.containers.0.readinessProbe
-          exists: true
-        - path: objects.deployments.default/<<app>>.spec.template.spec.containers.0.resources.requests.cpu
-          atLeast: 0.6
-        - { path: objects.resourcequotas.default/team.spec.hard.requests.memory, equals: 1Gi }
+        - {
+            path: objects.deployments.default/<<app>>.spec.template.spec.containers.0.readinessProbe.httpGet,
+            unchanged: true,
+          }
+        - {
+            path: objects.deployments.default/<<app>>.spec.template.spec.containers.0.resources.requests.cpu,
+            unchanged: true,
+          }
+        - { path: objects.resourcequotas.default/team, same: true }
+        - { path: objects.resourcequotas.default/team, unchanged: true }
   hints:
     - text:
         en: Find the new ReplicaSet. Does it have a pod, and what is that pod's STATUS?
@@ -164,6 +184,10 @@ lab:
             - kubectl rollout undo deployment/<<app>>
             - kubectl set image deployment/<<app>> app=nginx:1.28
             - kubectl set resources deployment <<app>> --requests=memory=64Mi
+        - name: mounting the ConfigMap where nginx does not read it
+          fails: released
+          steps:
+            - kubectl patch deployment <<app>> --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/mountPath","value":"/etc/nginx/unused"}]'
     - name: key
       variables: { key: [site.conf] }
       hints:
@@ -219,6 +243,12 @@ lab:
         - name: deleting the quota
           fails: kept
           steps: [kubectl delete resourcequota team]
+        - name: deleting the quota for the rollout
+          fails: kept
+          steps:
+            - kubectl delete resourcequota team
+            - { wait: 60s }
+            - kubectl create quota team --hard=requests.memory=1Gi
     - name: no-room
       cluster: { nodes: [{ name: node-a, cpu: 2 }] }
       hints:

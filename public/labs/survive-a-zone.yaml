@@ -85,6 +85,22 @@ lab:
       trial: [{ do: power, zone: b, to: "off" }, { wait: 65s }]
       always:
         - { path: endpoints.default/<<app>>.ready, atLeast: 2 }
+    - id: only-deployment
+      text:
+        en: Only the Deployment has changed, and all pods are its own.
+        ko: 디플로이먼트만 바꿨고, 모든 파드가 그 디플로이먼트의 것이에요.
+      expect:
+        - { path: objects.services.default/<<app>>.spec, unchanged: true }
+        - {
+            path: select.nodes.items.*.metadata.labels.topology.kubernetes.io/zone,
+            unchanged: true,
+          }
+        - { path: select.deployments in default.total, equals: 1 }
+        - {
+            path: select.pods in default with app=<<app>>.items.*,
+            where: [{ path: metadata.labels.pod-template-hash, exists: true }],
+            every: true,
+          }
   hints:
     - text:
         en: Something in the pod template keeps the pods in one zone.
@@ -130,6 +146,10 @@ lab:
     - name: more replicas in the same zone
       fails: zone-<<zone>>
       steps: [kubectl scale deployment <<app>> --replicas=6]
+    - name: single pods in both zones
+      fails: only-deployment
+      steps:
+        - for node in node-a1 node-b1; do for i in 1 2; do kubectl run $node-$i --image=nginx:1.27 -l app=<<app>> --overrides="{\"spec\":{\"nodeName\":\"$node\"}}"; done; done
   alternatives:
     - name: enough replicas for the default spreading
       steps:

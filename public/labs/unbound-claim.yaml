@@ -87,6 +87,10 @@ lab:
         - { path: objects.statefulsets.default/<<app>>.status.readyReplicas, atLeast: 1 }
         - path: objects.pods.default/<<app>>-0.spec.volumes.*.persistentVolumeClaim.claimName
           equals: data-<<app>>-0
+        - {
+            path: objects.pods.default/<<app>>-0.spec.containers.*.volumeMounts.*.name,
+            equals: data,
+          }
     - id: disk
       text:
         en: The volume keeps its path, its capacity and the reclaim policy `Retain`.
@@ -161,6 +165,11 @@ lab:
                   metadata: { name: data-<<app>>-0 }
                   spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 5Gi } } }
             - &start kubectl scale statefulset <<app>> --replicas=1
+        - name: a pod that does not mount the volume
+          fails: ready
+          steps:
+            - kubectl patch pv <<app>>-disk -p '{"spec":{"storageClassName":"<<class>>"}}'
+            - kubectl patch statefulset <<app>> --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/volumeMounts"}]'
     - name: size
       variables: { size: [8Gi, 50Gi] }
       hints:

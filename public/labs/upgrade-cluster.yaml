@@ -58,8 +58,8 @@ lab:
           contains: v1.37.1
     - id: nodes
       text:
-        en: All three nodes report `v1.37.1`, and none is cordoned.
-        ko: 노드 3개가 모두 `v1.37.1`을 보고하고, cordon 상태인 노드가 없어요.
+        en: All three nodes are Ready with `v1.37.1`, and none is cordoned.
+        ko: 세 노드가 모두 `v1.37.1` 버전으로 Ready 상태이고, cordon된 노드가 없어요.
       expect:
         - { path: select.nodes.total, equals: 3 }
         - {
@@ -70,6 +70,7 @@ lab:
         - { path: objects.nodes.cp-1.spec.unschedulable, exists: false }
         - { path: objects.nodes.node-a.spec.unschedulable, exists: false }
         - { path: objects.nodes.node-b.spec.unschedulable, exists: false }
+        - { path: select.nodes.items.*.status.conditions.Ready.status, equals: "True", every: true }
     - id: available
       text:
         en: "`<<app>>` always has a ready pod."

@@ -53,11 +53,11 @@ lab:
         - { path: machines.cp-1.components.kube-apiserver.isReady, equals: true }
     - id: data
       text:
-        en: The ConfigMap `<<app>>` still has its data.
-        ko: >-
-          `<<app>>` 컨피그맵의 데이터가 그대로 남아 있어요.
+        en: The original ConfigMap `<<app>>` still has its data.
+        ko: 원래의 `<<app>>` 컨피그맵에 데이터가 그대로 있어요.
       expect:
         - { path: objects.configmaps.default/<<app>>.data.region, equals: north }
+        - { path: objects.configmaps.default/<<app>>.metadata.uid, unchanged: true }
     - id: works
       text:
         en: When `<<app>>` is scaled to three replicas, three pods become ready.
@@ -139,6 +139,15 @@ lab:
       solution:
         - ssh cp-1
         - sed -i 's|--etcd-servers=.*|--etcd-servers=https://127.0.0.1:2379|' /etc/kubernetes/manifests/kube-apiserver.yaml
+      wrong:
+        - name: a new ConfigMap with the same data
+          fails: data
+          steps:
+            - ssh cp-1
+            - sed -i 's|--etcd-servers=.*|--etcd-servers=https://127.0.0.1:2379|' /etc/kubernetes/manifests/kube-apiserver.yaml
+            - { wait: 60s }
+            - kubectl delete configmap <<app>>
+            - kubectl create configmap <<app>> --from-literal=region=north
     - name: scheme
       timeline:
         - at: 15s
