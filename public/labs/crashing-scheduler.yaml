@@ -26,7 +26,7 @@ timeline:
 lab:
   chapter: kubeadm
   order: 1
-  lessons: [static-pods, cluster-components]
+  lessons: [static-pods]
   start: 70s
   settle: 60s
   variables:

@@ -15,7 +15,7 @@ cluster:
 lab:
   chapter: overview
   order: 1
-  lessons: [replicas-heal, deployments]
+  lessons: [cluster-components, replicas-heal, deployments]
   start: 15s
   settle: 20s
   variables:

@@ -31,7 +31,7 @@ timeline:
 lab:
   chapter: filtering
   order: 3
-  lessons: [cluster-components, apply-journey, scheduling-queue, custom-scheduler, one-binary]
+  lessons: [apply-journey, scheduling-queue, custom-scheduler, one-binary]
   start: 25s
   settle: 30s
   variables:
