@@ -35,7 +35,7 @@ timeline:
     objects:
       - apiVersion: v1
         kind: Pod
-        metadata: { name: job }
+        metadata: { name: report }
         spec: &prefers
           affinity:
             nodeAffinity:
@@ -51,12 +51,12 @@ timeline:
     objects:
       - apiVersion: apps/v1
         kind: ReplicaSet
-        metadata: { name: must }
+        metadata: { name: search }
         spec:
           replicas: 1
-          selector: { matchLabels: { app: must } }
+          selector: { matchLabels: { app: search } }
           template:
-            metadata: { labels: { app: must } }
+            metadata: { labels: { app: search } }
             spec:
               affinity:
                 nodeAffinity:
@@ -67,9 +67,9 @@ timeline:
                 - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }
       - apiVersion: v1
         kind: Pod
-        metadata: { name: like, labels: { app: like } }
+        metadata: { name: web, labels: { app: web } }
         spec: *prefers
-  - { at: 12s, name: end, do: delete, object: pod/job }
+  - { at: 12s, name: end, do: delete, object: pod/report }
   - { at: 18s, name: unlabel, do: label, node: node-1, changes: [disk-] }
 moments:
   come: { when: { path: pods.total, equals: 2, after: first } }
@@ -81,9 +81,9 @@ moments:
   bare: { when: { event: { type: printed }, after: unlabel } }
 poster: { moment: bound, plus: 100ms }
 expect:
-  - { at: { moment: both }, path: objects.pods.default/job.spec.nodeName, equals: node-1 }
+  - { at: { moment: both }, path: objects.pods.default/report.spec.nodeName, equals: node-1 }
   - { at: { moment: both, plus: 10us }, path: pods.scheduled, equals: 2 }
-  - { path: objects.pods.default/like.spec.nodeName, equals: node-2 }
+  - { path: objects.pods.default/web.spec.nodeName, equals: node-2 }
   - { path: pods.nodes.node-1.ready, equals: 2 }
   - { path: kubectl.failed, equals: 0 }
 figure: placement
@@ -94,14 +94,14 @@ lesson:
     show: [nodes, pods, waiting, labels, rules]
     lasts: 3s
     clauses:
-      - en: "Node affinity selects nodes by their labels. The pod `job` has a preferred rule for `disk: ssd`."
-        ko: "노드 어피니티(node affinity)는 레이블로 노드를 골라요. `job` 파드에는 `disk: ssd` 선호(preferred) 규칙이 있어요."
+      - en: "Node affinity selects nodes by their labels. The pod `report` has a preferred rule for `disk: ssd`."
+        ko: "노드 어피니티(node affinity)는 레이블로 노드를 골라요. `report` 파드에는 `disk: ssd` 선호(preferred) 규칙이 있어요."
         when: { moment: come }
       - en: "The rule’s `weight` raises the score of node-1, so the fuller node wins."
         ko: "규칙의 `weight` 덕분에 점수가 높아진 node-1이 여유가 적은데도 선택돼요."
         when: { moment: won }
     real:
-      - object: pod/job
+      - object: pod/report
         title:
           en: A preferred rule, with a weight from 1 to 100
           ko: 선호 규칙(weight는 1~100)
@@ -112,8 +112,8 @@ lesson:
     stop: { moment: both }
     show: [nodes, pods, waiting, labels]
     clauses:
-      - en: "Two more pods, `must` and `like`, ask for an SSD."
-        ko: "SSD를 원하는 `must` 파드와 `like` 파드가 더 생겨요."
+      - en: "Two more pods, `search` and `web`, ask for an SSD."
+        ko: "SSD를 원하는 `search` 파드와 `web` 파드가 더 생겨요."
         when: { moment: both }
       - en: Only node-1 has an SSD, and all of its CPU is now requested.
         ko: SSD는 node-1에만 있는데, 이 노드에는 남은 CPU가 없어요.
@@ -121,8 +121,8 @@ lesson:
     stop: { moment: both, plus: 10us }
     show: [nodes, pods, waiting, labels, rules]
     clauses:
-      - en: "The pod `must` has a required rule. The pod `like` has a preferred rule."
-        ko: "`must` 파드의 규칙은 필수(required)이고, `like` 파드의 규칙은 선호(preferred)예요."
+      - en: "The pod `search` has a required rule. The pod `web` has a preferred rule."
+        ko: "`search` 파드의 규칙은 필수(required)이고, `web` 파드의 규칙은 선호(preferred)예요."
         when: { moment: both, plus: 10us }
     notes:
       en: "If students are stuck, ask: which rule is a filter, and which only changes the score?"
@@ -136,36 +136,36 @@ lesson:
         - text: { en: Both pods, ko: 두 파드 모두 }
           if: { path: pods.scheduled, equals: 4 }
           because:
-            en: "node-2 has no SSD, so it is not feasible for the pod `must`."
-            ko: "node-2에는 SSD가 없어서 `must` 파드가 들어갈 수 없어요."
+            en: "node-2 has no SSD, so it is not feasible for the pod `search`."
+            ko: "node-2에는 SSD가 없어서 `search` 파드가 들어갈 수 없어요."
         - text: { en: Neither pod, ko: 둘 다 안 돼요 }
           if: { path: pods.scheduled, equals: 2 }
           because:
-            en: "A preferred rule never filters out a node, so the pod `like` can use node-2."
-            ko: "선호 규칙은 노드를 제외하지 않으므로 `like` 파드는 node-2를 쓸 수 있어요."
-        - text: { en: "Only the pod `like`", ko: "`like` 파드만" }
-          if: { path: pods.labels.app=like.scheduled, equals: 1 }
+            en: "A preferred rule never filters out a node, so the pod `web` can use node-2."
+            ko: "선호 규칙은 노드를 제외하지 않으므로 `web` 파드는 node-2를 쓸 수 있어요."
+        - text: { en: "Only the pod `web`", ko: "`web` 파드만" }
+          if: { path: pods.labels.app=web.scheduled, equals: 1 }
   - id: preferred-runs
     stop: { moment: bound }
     answers: true
     lasts: 1400ms
     clauses:
-      - en: "A preferred rule only affects scoring. The scheduler binds the pod `like` to node-2, although that node has no SSD."
-        ko: "선호 규칙은 스코어링에만 쓰여요. 그래서 `like` 파드는 SSD가 없는 node-2에라도 배치돼요."
+      - en: "A preferred rule only affects scoring. The scheduler binds the pod `web` to node-2, although that node has no SSD."
+        ko: "선호 규칙은 스코어링에만 쓰여요. 그래서 `web` 파드는 SSD가 없는 node-2에라도 배치돼요."
         when: { moment: bound }
   - id: required-waits
     stop: { moment: bound, plus: 100ms }
     show: [nodes, pods, waiting, labels, rules, verdicts]
     lasts: 2s
     clauses:
-      - en: "A required rule is a filter, so the pod `must` stays `Pending`."
-        ko: "필수 규칙은 필터라서 `must` 파드는 `Pending` 상태로 남아요."
+      - en: "A required rule is a filter, so the pod `search` stays `Pending`."
+        ko: "필수 규칙은 필터라서 `search` 파드는 `Pending` 상태로 남아요."
         when: { moment: bound, plus: 100ms }
       - en: "Unlike a `nodeSelector`, node affinity has operators such as `In`, `NotIn` and `Exists`."
         ko: "노드 어피니티는 `nodeSelector`와 달리 `In`, `NotIn`, `Exists` 같은 연산자를 쓸 수 있어요."
     real:
       - object: pod
-        selector: app=must
+        selector: app=search
         title: { en: A required rule, ko: 필수 규칙 }
         fields: [spec.affinity]
         mark: [requiredDuring, operator]
@@ -179,7 +179,7 @@ lesson:
         ko: "한 항목 안의 `matchExpressions`는 AND로 묶여요. 노드가 모두 만족해야 해요."
     real:
       - object: pod
-        selector: app=must
+        selector: app=search
         title: { en: One term with one expression, ko: 표현식이 하나인 항목 하나 }
         fields: [spec.affinity]
         mark: [nodeSelectorTerms, matchExpressions]
@@ -189,11 +189,11 @@ lesson:
     show: [nodes, pods, waiting, labels, rules]
     lasts: 2600ms
     clauses:
-      - en: "You delete the pod `job`, which frees one CPU on node-1. The scheduler binds the pod `must` to that node."
-        ko: "`job` 파드를 삭제하면 node-1에 CPU 1개가 생겨요. 스케줄러가 `must` 파드를 이 노드에 바인딩해요."
+      - en: "You delete the pod `report`, which frees one CPU on node-1. The scheduler binds the pod `search` to that node."
+        ko: "`report` 파드를 삭제하면 node-1에 CPU 1개가 생겨요. 스케줄러가 `search` 파드를 이 노드에 바인딩해요."
         when: { moment: placed }
-      - en: "The pod `like` stays on node-2."
-        ko: "`like` 파드는 node-2에 그대로 있어요."
+      - en: "The pod `web` stays on node-2."
+        ko: "`web` 파드는 node-2에 그대로 있어요."
   - id: remove-label
     from: { moment: unlabel }
     stop: { moment: bare }
@@ -204,7 +204,7 @@ lesson:
     ask:
       kind: choice
       at: pods
-      question: { en: "What happens to the pod `must`?", ko: "`must` 파드는 어떻게 될까요?" }
+      question: { en: "What happens to the pod `search`?", ko: "`search` 파드는 어떻게 될까요?" }
       options:
         - text: { en: It keeps running, ko: 계속 실행돼요 }
           if: { at: end, path: pods.nodes.node-1.ready, equals: 2 }
@@ -231,7 +231,7 @@ lesson:
       - action: unlabel
       - command: kubectl get pods -o wide
         columns: [NAME, STATUS, NODE]
-        mark: [must]
+        mark: [search]
 summary:
   takeaway:
     en: Required node affinity is a filter, and preferred node affinity raises a node’s score. Both are ignored once the pod is running.
@@ -276,22 +276,78 @@ summary:
     goals:
       - id: running
         text:
-          en: "`cache` is running."
-          ko: "`cache` 파드가 실행 중이에요."
-        expect: [{ path: objects.pods.default/cache.status.phase, equals: Running }]
-        because:
-          en: Required affinity and `nodeSelector` are filters. They leave only the node that has too little CPU.
-          ko: 필수 어피니티와 `nodeSelector` 필드는 필터라서 CPU가 부족한 노드만 남겨요.
+          en: "`cache` is running, with its image and CPU request."
+          ko: "`cache` 파드가 원래 이미지와 CPU request로 실행 중이에요."
+        expect:
+          - { path: objects.pods.default/cache.status.phase, equals: Running }
+          - { path: objects.pods.default/cache.spec.containers.0.image, equals: "nginx:1.27" }
+          - path: objects.pods.default/cache.spec.containers.0.resources.requests.cpu
+            equals: "2"
+          - path: objects.pods.default/cache.metadata.managedFields.*.fieldsV1.f:spec.f:nodeName
+            exists: false
+        notes:
+          - when: [{ path: kubectl.last.output, contains: pod updates may not change }]
+            text:
+              en: Most of a pod’s spec cannot be changed. Delete the pod, and apply the file again.
+              ko: 파드의 spec은 대부분 바꿀 수 없어요. 파드를 삭제하고 파일을 다시 적용하세요.
+          - when:
+              - path: objects.pods.default/cache.metadata.managedFields.*.fieldsV1.f:spec.f:nodeName
+                exists: true
+            text:
+              en: A pod that has `nodeName` skips the scheduler.
+              ko: "`nodeName` 필드가 있는 파드는 스케줄러를 거치지 않아요."
+          - when:
+              - { path: objects.pods.default/cache.spec.nodeName, exists: false }
+              - anyOf:
+                  - path: objects.pods.default/cache.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution
+                    exists: true
+                  - { path: objects.pods.default/cache.spec.nodeSelector.disk, exists: true }
+            text:
+              en: Required affinity and `nodeSelector` are filters. They leave only the node that has too little CPU.
+              ko: 필수 어피니티와 `nodeSelector` 필드는 필터라서 CPU가 부족한 노드만 남겨요.
       - id: prefers
         text:
-          en: "`cache` favors nodes with an SSD."
-          ko: "`cache` 파드가 SSD 노드를 선호해요."
+          en: "`cache` favors nodes with an SSD: a smaller copy of it goes wherever the SSD is."
+          ko: "`cache` 파드가 SSD 노드를 선호해요. 크기를 줄인 사본은 SSD가 있는 노드로 가요."
+        trial:
+          - kubectl label node node-2 disk=magnetic --overwrite
+          - { wait: 1s }
+          - kubectl patch pod cache -n default --dry-run=client -o yaml --type=json -p '[{"op":"add","path":"/metadata","value":{"name":"cache-copy"}},{"op":"add","path":"/spec/nodeName","value":""},{"op":"add","path":"/spec/containers/0/resources","value":{}}]' | kubectl create -n default -f -
+          - { wait: 1s }
+          - kubectl label node node-1 disk- && kubectl label node node-2 disk=ssd --overwrite
+          - { wait: 1s }
+          - kubectl patch pod cache -n default --dry-run=client -o yaml --type=json -p '[{"op":"add","path":"/metadata","value":{"name":"cache-copy-2"}},{"op":"add","path":"/spec/nodeName","value":""},{"op":"add","path":"/spec/containers/0/resources","value":{}}]' | kubectl create -n default -f -
+          - { wait: 1s }
         expect:
-          - path: objects.pods.default/cache.spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution.*.preference.matchExpressions.*.values.*
-            equals: ssd
-        because:
-          en: Only preferred affinity adds to a node’s score.
-          ko: 선호 어피니티만 노드의 점수를 올려요.
+          - path: objects.pods.default/cache.spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution
+            exists: true
+          - { path: objects.pods.default/cache-copy.spec.nodeName, equals: node-1 }
+          - { path: objects.pods.default/cache-copy-2.spec.nodeName, equals: node-2 }
+        notes:
+          - when: [{ path: kubectl.last.output, contains: pod updates may not change }]
+            text:
+              en: Most of a pod’s spec cannot be changed. Delete the pod, and apply the file again.
+              ko: 파드의 spec은 대부분 바꿀 수 없어요. 파드를 삭제하고 파일을 다시 적용하세요.
+          - when:
+              - path: objects.pods.default/cache.spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution.*.preference.matchExpressions.*
+                where: [{ path: operator, equals: NotIn }, { path: values.*, equals: ssd }]
+            text:
+              en: "`NotIn` favors the nodes that do not have the value."
+              ko: "`NotIn` 연산자는 그 값이 없는 노드를 선호해요."
+          - when:
+              - { path: objects.pods.default/cache, exists: true }
+              - path: objects.pods.default/cache.spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution
+                exists: false
+            text:
+              en: Only preferred affinity adds to a node’s score.
+              ko: 선호 어피니티만 노드의 점수를 올려요.
+      - id: rest
+        text:
+          en: The nodes and the other pods are unchanged.
+          ko: 노드와 다른 파드는 그대로예요.
+        expect:
+          - { path: select.pods in default.items.*, unchanged: true, except: [metadata] }
+          - { path: objects.nodes.*, unchanged: true }
     hints:
       - text:
           en: kubectl lists the fields.
@@ -374,3 +430,97 @@ summary:
                       resources:
                         requests:
                           cpu: 2
+      - name: avoiding SSDs
+        fails: prefers
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: cache }
+                spec:
+                  containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 2 } } }]
+                  affinity:
+                    nodeAffinity:
+                      preferredDuringSchedulingIgnoredDuringExecution:
+                        - weight: 100
+                          preference: { matchExpressions: [{ key: disk, operator: NotIn, values: [ssd] }] }
+      - name: any disk
+        fails: prefers
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: cache }
+                spec:
+                  containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 2 } } }]
+                  affinity:
+                    nodeAffinity:
+                      preferredDuringSchedulingIgnoredDuringExecution:
+                        - { weight: 100, preference: { matchExpressions: [{ key: disk, operator: Exists }] } }
+      - name: the node instead of its disk
+        fails: prefers
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: cache }
+                spec:
+                  containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 2 } } }]
+                  affinity:
+                    nodeAffinity:
+                      preferredDuringSchedulingIgnoredDuringExecution:
+                        - weight: 100
+                          preference:
+                            matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [node-1] }]
+      - name: a smaller pod
+        fails: running
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: cache }
+                spec:
+                  containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }]
+                  affinity:
+                    nodeAffinity:
+                      preferredDuringSchedulingIgnoredDuringExecution:
+                        - weight: 100
+                          preference: { matchExpressions: [{ key: disk, operator: In, values: [ssd] }] }
+    alternatives:
+      - name: a low weight, at the second attempt
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: cache }
+                spec: { containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 2 } } }] }
+          - kubectl delete pod cache
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: cache }
+                spec:
+                  containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 2 } } }]
+                  affinity:
+                    nodeAffinity:
+                      preferredDuringSchedulingIgnoredDuringExecution:
+                        - weight: 1
+                          preference: { matchExpressions: [{ key: disk, operator: In, values: [ssd] }] }

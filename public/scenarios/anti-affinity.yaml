@@ -184,11 +184,30 @@ summary:
           ko: 같은 규칙 아래에서 Ready 파드 2개가 `nginx:1.28` 이미지를 실행해요.
         expect:
           - { path: "pods.images.nginx:1.28.ready", equals: 2 }
-          - path: objects.deployments.default/web.spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution
-            exists: true
-        because:
-          en: An old pod blocks each node, so no extra pod fits. The strategy must let an old pod go first.
-          ko: 이전 파드가 노드마다 있어서 추가 파드가 들어갈 곳이 없어요. 이전 파드를 먼저 내리는 전략이 필요해요.
+          - { path: objects.deployments.default/web.status.readyReplicas, equals: 2 }
+          - { path: objects.deployments.default/web.status.updatedReplicas, equals: 2 }
+          - { path: objects.deployments.default/web.status.replicas, equals: 2 }
+          - { path: objects.deployments.default/web.spec.template.spec.affinity, unchanged: true }
+        notes:
+          - after: maxSurge|restart
+            text:
+              en: An old pod blocks each node, so no extra pod fits. The strategy must let an old pod go first.
+              ko: 이전 파드가 노드마다 있어서 추가 파드가 들어갈 곳이 없어요. 이전 파드를 먼저 내리는 전략이 필요해요.
+      - id: edited
+        text:
+          en: The Deployment is edited, and the nodes keep their labels.
+          ko: 노드의 레이블은 그대로 두고 디플로이먼트를 수정했어요.
+        expect:
+          - { path: objects.deployments.default/web, same: true }
+          - anyOf:
+              - { path: objects.deployments.default/web.spec.strategy, unchanged: false }
+              - { path: objects.deployments.default/web.metadata.generation, atLeast: 4 }
+          - { path: objects.nodes.*.metadata.labels, unchanged: true }
+        notes:
+          - after: delete po|rs|replicaset
+            text:
+              en: Removing old pods by hand helps once at most. The next update would be stuck again.
+              ko: 이전 파드를 직접 지우면 이번만 넘어갈 뿐이에요. 다음 업데이트는 또 멈춰요.
     cause:
       en: "With `maxUnavailable: 1`, the Deployment frees a node before it needs one."
       ko: "`maxUnavailable: 1` 설정이면 디플로이먼트가 노드를 먼저 비워요."
@@ -202,3 +221,19 @@ summary:
       - name: restarting
         fails: updated
         steps: [kubectl rollout restart deployment web]
+      - name: deleting the old ReplicaSet
+        fails: edited
+        steps: [kubectl delete replicaset -l app=web]
+      - name: a rule that matches no pod
+        fails: updated
+        steps:
+          - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"affinity":{"podAntiAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":[{"topologyKey":"kubernetes.io/hostname","labelSelector":{"matchLabels":{"app":"none"}}}]}}}}}}'
+          - kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
+    alternatives:
+      - name: the Recreate strategy
+        steps:
+          - kubectl patch deployment web -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
+      - name: scaling down and up
+        steps:
+          - kubectl scale deployment web --replicas=0
+          - kubectl scale deployment web --replicas=2

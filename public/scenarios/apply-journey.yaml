@@ -258,9 +258,21 @@ summary:
         expect:
           - { path: objects.pods.default/web.spec.nodeName, equals: node-b }
           - { path: objects.pods.default/web.status.phase, equals: Running }
-        because:
-          en: A kubelet watches only pods whose `spec.nodeName` names its node. Selectors and priorities are input for the scheduler.
-          ko: kubelet은 `spec.nodeName` 필드가 자기 노드인 파드만 지켜봐요. 셀렉터와 우선순위는 스케줄러가 읽는 값이에요.
+          - { path: objects.pods.default/web.spec.containers.0.image, equals: "nginx:1.27" }
+        notes:
+          - when: [{ path: kubectl.last.output, contains: pod updates may not change }]
+            text:
+              en: Most of a pod’s spec cannot be changed. Delete the pod, and apply the file again.
+              ko: 파드의 spec은 대부분 바꿀 수 없어요. 파드를 삭제하고 파일을 다시 적용하세요.
+          - when:
+              - { path: objects.pods.default/web.spec.nodeName, exists: false }
+              - anyOf:
+                  - { path: objects.pods.default/web.spec.nodeSelector, exists: true }
+                  - { path: objects.pods.default/web.spec.affinity, exists: true }
+                  - { path: objects.pods.default/web.spec.priorityClassName, exists: true }
+            text:
+              en: A kubelet watches only pods whose `spec.nodeName` names its node. Selectors and priorities are input for the scheduler.
+              ko: kubelet은 `spec.nodeName` 필드가 자기 노드인 파드만 지켜봐요. 셀렉터와 우선순위는 스케줄러가 읽는 값이에요.
     cause:
       en: Binding a pod only sets `spec.nodeName`. You set it yourself, so the kubelet took over.
       ko: 바인딩은 `spec.nodeName` 필드를 채우는 일이에요. 직접 채웠으므로 kubelet이 바로 이어받았어요.
@@ -312,3 +324,34 @@ summary:
                   containers:
                     - name: app
                       image: nginx:1.27
+      - name: another image
+        fails: running
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: web }
+                spec: { containers: [{ name: app, image: "redis:7" }], nodeName: node-b }
+    alternatives:
+      - name: a second attempt
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: web }
+                spec: { containers: [{ name: app, image: "nginx:1.27" }] }
+          - kubectl delete pod web
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: web }
+                spec: { containers: [{ name: app, image: "nginx:1.27" }], nodeName: node-b }

@@ -231,17 +231,29 @@ summary:
         expect:
           - { path: "pods.images.shop:2.ready", equals: 3 }
           - { path: select.pods in default on node-d.active, equals: 0 }
-        because:
-          en: No schedulable node has CPU for an extra pod, so an old pod must go first.
-          ko: 추가 파드를 받을 CPU가 어느 노드에도 없어서 이전 파드를 먼저 내려야 해요.
+          - { path: objects.deployments.default/web.status.readyReplicas, equals: 3 }
+          - { path: objects.deployments.default/web.status.updatedReplicas, equals: 3 }
+          - { path: objects.deployments.default/web.status.replicas, equals: 3 }
+        notes:
+          - after: maxSurge
+            text:
+              en: No schedulable node has CPU for an extra pod, so an old pod must go first.
+              ko: 추가 파드를 받을 CPU가 어느 노드에도 없어서 이전 파드를 먼저 내려야 해요.
       - id: serving
         text:
           en: At least two pods are ready.
           ko: Ready 파드가 2개 이상이에요.
         always: [{ path: select.pods in default with app=web.ready, atLeast: 2 }]
-        because:
-          en: The Deployment immediately removes as many pods as its strategy allows.
-          ko: 디플로이먼트는 전략이 허용하는 만큼의 파드를 즉시 내려요.
+        notes:
+          - when: [{ path: objects.deployments.default/web.spec.strategy, unchanged: false }]
+            text:
+              en: The Deployment immediately removes as many pods as its strategy allows.
+              ko: 디플로이먼트는 전략이 허용하는 만큼의 파드를 즉시 내려요.
+      - id: cordoned
+        text:
+          en: "`node-d` stays cordoned."
+          ko: "`node-d` 노드는 계속 cordon 상태예요."
+        always: [{ path: objects.nodes.node-d.spec.unschedulable, equals: true }]
     cause:
       en: "The default of 25% rounds down to 0 of three pods. `maxUnavailable: 1` frees one node at a time."
       ko: "기본값 25%는 파드 3개에서 0개로 내림돼요. `maxUnavailable: 1` 설정은 노드를 하나씩 비워요."
@@ -256,3 +268,14 @@ summary:
         fails: serving
         steps:
           - kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":3}}}}'
+      - name: opening the node afterwards
+        fails: cordoned
+        steps:
+          - kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
+          - { wait: 25s }
+          - kubectl uncordon node-d
+    alternatives:
+      - name: a percentage
+        steps:
+          - kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":"34%","maxSurge":0}}}}'
+      - { name: smaller pods, steps: [kubectl set resources deployment web --requests=cpu=100m] }

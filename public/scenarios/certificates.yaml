@@ -178,27 +178,45 @@ summary:
     text:
       en: The scheduler on `cp-1` logs `Unauthorized`, and the pod `web` is Pending. Get it scheduled.
       ko: "`cp-1`의 스케줄러가 `Unauthorized` 로그를 남기고 `web` 파드는 Pending 상태예요. 파드가 스케줄링되게 하세요."
-    cluster: { controlPlane: 1, nodes: 1 }
     start: 12s
     settle: 45s
     keepUntil: 0s
+    cluster: { controlPlane: 1, nodes: 1 }
     timeline:
       - { at: 5s, do: editFile, node: cp-1, path: /etc/kubernetes/scheduler.conf, expire: true }
       - { at: 6s, do: crash, target: kube-scheduler-cp-1 }
       - { at: 10s, do: kubectl, command: "kubectl run web --image=nginx:1.27" }
     goals:
       - id: valid
-        text: { en: The scheduler’s certificate is valid., ko: 스케줄러의 인증서가 유효해요. }
+        text:
+          en: The scheduler’s certificate is valid.
+          ko: 스케줄러의 인증서가 유효해요.
         expect: [{ path: machines.cp-1.certificateDays, atLeast: 1 }]
-        because:
-          en: "`Unauthorized` is about the client’s certificate, which is in `scheduler.conf`."
-          ko: "`Unauthorized` 오류는 클라이언트 인증서의 문제이고, 그 인증서는 `scheduler.conf` 안에 있어요."
+        notes:
+          - after: renew
+            text:
+              en: "`Unauthorized` is about the client’s certificate, which is in `scheduler.conf`."
+              ko: "`Unauthorized` 오류는 클라이언트 인증서의 문제이고, 그 인증서는 `scheduler.conf` 안에 있어요."
       - id: scheduled
-        text: { en: "`web` has a node.", ko: "`web` 파드가 노드에 배치됐어요." }
-        expect: [{ path: select.pods in default with run=web.scheduled, equals: 1 }]
-        because:
-          en: The container must restart to read the file. Deleting the mirror pod does not restart it.
-          ko: 컨테이너가 재시작해야 파일을 다시 읽어요. 미러 파드를 삭제해도 재시작되지 않아요.
+        text:
+          en: The scheduler has given `web` a node.
+          ko: 스케줄러가 `web` 파드를 노드에 배치했어요.
+        expect:
+          - { path: select.pods in default with run=web.scheduled, equals: 1 }
+          - path: objects.pods.default/web.metadata.managedFields.*.fieldsV1.f:spec.f:nodeName
+            exists: false
+          - { path: objects.pods.default/web.spec.nodeName, exists: true }
+        notes:
+          - when:
+              - path: objects.pods.default/web.metadata.managedFields.*.fieldsV1.f:spec.f:nodeName
+                exists: true
+            text:
+              en: A pod that has `nodeName` skips the scheduler.
+              ko: "`nodeName` 필드가 있는 파드는 스케줄러를 거치지 않아요."
+          - after: delete kube-scheduler
+            text:
+              en: The container must restart to read the file. Deleting the mirror pod does not restart it.
+              ko: 컨테이너가 재시작해야 파일을 다시 읽어요. 미러 파드를 삭제해도 재시작되지 않아요.
     cause:
       en: Renewing changes the file, and a restart makes the process read it.
       ko: 갱신은 파일을 바꾸고, 프로세스는 재시작할 때 그 파일을 읽어요.
@@ -214,3 +232,16 @@ summary:
       - name: the mirror pod
         fails: scheduled
         steps: [*renew, kubectl delete pod -n kube-system kube-scheduler-cp-1]
+      - name: placing the pod by hand
+        fails: scheduled
+        steps:
+          - ssh cp-1 kubeadm certs renew scheduler.conf
+          - kubectl delete pod web
+          - kubectl run web --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-a"}}'
+    alternatives:
+      - name: moving the manifest away and back
+        steps:
+          - ssh cp-1 kubeadm certs renew all
+          - ssh cp-1 mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/
+          - { wait: 20s }
+          - ssh cp-1 mv /root/kube-scheduler.yaml /etc/kubernetes/manifests/

@@ -231,22 +231,37 @@ summary:
     goals:
       - id: address
         text:
-          en: "`shop` has an external address."
-          ko: "`shop` 서비스에 외부 주소가 있어요."
+          en: "`shop` has an external address, and responds."
+          ko: "`shop` 서비스에 외부 주소가 있고, 요청에 응답해요."
         expect:
-          - path: objects.services.default/shop.status.loadBalancer.ingress.0.ip
-            exists: true
-        because:
-          en: The account’s quota is one load balancer, and each `LoadBalancer` Service takes one. The controller retries with a backoff.
-          ko: 계정의 쿼터는 로드밸런서 1개이고 `LoadBalancer` 서비스마다 하나씩 써요. 컨트롤러는 백오프를 두고 재시도해요.
+          - { path: objects.services.default/shop.status.loadBalancer.ingress.0.ip, exists: true }
+          - { path: cloud.loadBalancers.shop.ip, exists: true }
+          - { path: services.default/shop.ports.80.answers, equals: true }
+        notes:
+          - when: [{ path: objects.services.default/shop.spec.type, notEquals: LoadBalancer }]
+            text:
+              en: Only a Service of the type `LoadBalancer` gets an address from the provider.
+              ko: "`LoadBalancer` 타입의 서비스만 클라우드에서 주소를 받아요."
       - id: kept
         text:
-          en: "`old` still exists."
-          ko: "`old` 서비스가 남아 있어요."
-        expect: [{ path: objects.services.default/old, exists: true }]
-        because:
-          en: Deleting a Service also removes its cluster IP.
-          ko: 서비스를 삭제하면 클러스터 IP도 사라져요.
+          en: "`old` remains, for use inside the cluster only."
+          ko: "`old` 서비스는 클러스터 내부용으로 남아 있어요."
+        expect:
+          - { path: objects.services.default/old, same: true }
+          - { path: objects.services.default/old.spec.type, equals: ClusterIP }
+          - { path: objects.services.default/old.spec.selector, unchanged: true }
+          - path: objects.services.default/old.spec.ports
+            unchanged: true
+            except: ["*.nodePort"]
+        notes:
+          - when: [{ path: objects.services.default/old, same: false }]
+            text:
+              en: Deleting a Service also removes its cluster IP.
+              ko: 서비스를 삭제하면 클러스터 IP도 사라져요.
+          - when: [{ path: objects.services.default/old.spec.type, equals: NodePort }]
+            text:
+              en: A node port is open to the outside too.
+              ko: 노드 포트도 외부에 열려 있어요.
     hints:
       - text:
           en: Read the Service’s events.
@@ -265,3 +280,13 @@ summary:
         fails: address
         steps:
           - kubectl patch service shop -p '{"spec":{"type":"NodePort"}}'
+      - name: recreating the other Service
+        fails: kept
+        steps:
+          - kubectl delete service old
+          - { wait: 15s }
+          - kubectl create service clusterip old --tcp=80
+      - name: a node port for the other Service
+        fails: kept
+        steps:
+          - kubectl patch service old -p '{"spec":{"type":"NodePort"}}'

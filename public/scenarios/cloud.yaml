@@ -224,35 +224,78 @@ summary:
       ko: 선택 사항인 컴포넌트예요. 자체 서버에 구축한 클러스터에는 보통 없어요.
   task:
     text:
-      en: The new `node-2` has a taint and no provider ID, because a component has stopped. Look at the node, and restart that component.
-      ko: 컴포넌트 하나가 멈춰서 새 `node-2` 노드에 테인트가 남아 있고 프로바이더 ID가 없어요. 노드를 살펴보고 그 컴포넌트를 재시작하세요.
+      en: The new `node-2` has a taint and no provider ID, because a component in `kube-system` hangs. Look at the node, and restart that component.
+      ko: "`kube-system` 네임스페이스의 컴포넌트 하나가 멈춰서, 새 `node-2` 노드에 테인트가 남아 있고 프로바이더 ID가 없어요. 노드를 살펴보고 그 컴포넌트를 재시작하세요."
     start: 20s
-    settle: 12s
+    settle: 45s
     keepUntil: 0s
+    cluster:
+      controlPlane: 1
+      nodes: [{ name: node-1, zone: a }, { name: node-2, zone: b, later: true }]
+      cloud: { flags: { leader-elect: "false" } }
     timeline:
       - { at: 8s, do: crash, target: cloud-controller-manager }
       - { at: 9s, do: machine, target: node-2, to: start }
-    draft: |
-      do: restart
-      target: controller-manager
-    allow: [{ do: restart }]
     goals:
       - id: initialized
         text:
           en: "`node-2` is linked to its machine."
           ko: "`node-2` 노드가 머신과 연결됐어요."
-        expect: [{ path: objects.nodes.node-2.spec.providerID, exists: true }]
-        because:
-          en: The taint only marks the node as uninitialized. The ID comes from the one component that talks to the provider.
-          ko: 테인트는 초기화 전이라는 표시일 뿐이에요. ID는 프로바이더와 통신하는 컴포넌트가 채워요.
+        expect:
+          - { path: objects.nodes.node-2.spec.providerID, exists: true }
+          - path: objects.nodes.node-2.metadata.labels.topology.kubernetes.io/zone
+            exists: true
+          - path: objects.nodes.node-2.spec.taints.*
+            where: [{ path: key, equals: node.cloudprovider.kubernetes.io/uninitialized }]
+            exists: false
+          - { path: cloud.routes.node-2.destinationCIDR, exists: true }
+        notes:
+          - when:
+              - { path: objects.nodes.node-2, exists: true }
+              - path: objects.nodes.node-2.metadata.labels.topology.kubernetes.io/zone
+                exists: false
+              - path: objects.nodes.node-2.spec.taints.*
+                where: [{ path: key, equals: node.cloudprovider.kubernetes.io/uninitialized }]
+                exists: false
+            text:
+              en: Without its taint, the node counts as initialized, so no restart will give it an ID. Undo the removal, or put the taint back.
+              ko: 테인트가 없는 노드는 초기화가 끝난 것으로 보기 때문에, 무엇을 재시작해도 ID를 받지 못해요. 실행을 취소하거나 테인트를 다시 추가하세요.
+          - after: kube-controller-manager|kube-scheduler|kubelet|kube-proxy|providerID
+            text:
+              en: The ID comes from the one component that talks to the provider.
+              ko: ID는 프로바이더와 통신하는 컴포넌트가 채워요.
+    hints:
+      - text:
+          en: The taint’s key says what the node is waiting for.
+          ko: 테인트의 키를 보면 노드가 무엇을 기다리는지 알 수 있어요.
+        command: kubectl describe node node-2
     cause:
       en: cloud-controller-manager looked the machine up, set the ID, the zone and the addresses, and removed the taint.
       ko: cloud-controller-manager가 머신을 조회해 ID, 영역, 주소를 채우고 테인트를 제거했어요.
-    solution: [{ do: restart, target: cloud-controller-manager }]
+    solution: [kubectl rollout restart daemonset cloud-controller-manager -n kube-system]
     wrong:
       - name: removing the taint
         fails: initialized
         steps: [kubectl taint node node-2 node.cloudprovider.kubernetes.io/uninitialized-]
       - name: the other manager
         fails: initialized
-        steps: [{ do: restart, target: controller-manager }]
+        steps: [ssh cp-1 'crictl stop $(crictl ps -q --name kube-controller-manager)']
+      - name: a restart after removing the taint
+        fails: initialized
+        steps:
+          - kubectl taint node node-2 node.cloudprovider.kubernetes.io/uninitialized-
+          - kubectl rollout restart daemonset cloud-controller-manager -n kube-system
+      - name: an invented ID
+        fails: initialized
+        steps:
+          - kubectl patch node node-2 -p '{"spec":{"providerID":"made-up"}}'
+    alternatives:
+      - name: deleting its pod
+        steps: [kubectl delete pod -n kube-system -l k8s-app=cloud-controller-manager]
+      - name: stopping its container
+        steps: [ssh cp-1 'crictl stop $(crictl ps -q --name cloud-controller-manager)']
+      - name: putting the taint back
+        steps:
+          - kubectl taint node node-2 node.cloudprovider.kubernetes.io/uninitialized-
+          - kubectl rollout restart daemonset cloud-controller-manager -n kube-system
+          - kubectl taint node node-2 node.cloudprovider.kubernetes.io/uninitialized=true:NoSchedule

@@ -232,12 +232,26 @@ summary:
     goals:
       - id: ready
         text:
-          en: "`shop` has three ready pods."
-          ko: "`shop` 파드 3개가 Ready 상태예요."
-        expect: [{ path: objects.deployments.default/shop.status.readyReplicas, equals: 3 }]
-        because:
-          en: "`kubectl run` creates one bare pod. `kubectl create deployment` asks for one replica, unless you add `--replicas`."
-          ko: "`kubectl run` 명령은 파드 하나만 만들어요. `kubectl create deployment` 명령은 `--replicas` 옵션이 없으면 레플리카 1개를 요청해요."
+          en: "`shop` has three ready pods of `nginx:1.27`."
+          ko: "`shop` 디플로이먼트에 준비된 `nginx:1.27` 파드가 3개 있어요."
+        expect:
+          - { path: objects.deployments.default/shop.status.readyReplicas, equals: 3 }
+          - { path: objects.deployments.default/shop.status.updatedReplicas, equals: 3 }
+          - path: objects.deployments.default/shop.spec.template.spec.containers.*
+            every: true
+            where:
+              - anyOf:
+                  - { path: image, equals: "nginx:1.27" }
+                  - { path: image, equals: "docker.io/library/nginx:1.27" }
+        notes:
+          - after: run
+            text:
+              en: "`kubectl run` creates one bare pod."
+              ko: "`kubectl run` 명령은 파드 하나만 만들어요."
+          - when: [{ path: objects.deployments.default/shop.spec.replicas, equals: 1 }]
+            text:
+              en: "`kubectl create deployment` asks for one replica, unless you add `--replicas`."
+              ko: "`kubectl create deployment` 명령은 `--replicas` 옵션이 없으면 레플리카 1개를 요청해요."
     hints:
       - text:
           en: The command’s help lists its options.
@@ -254,3 +268,11 @@ summary:
       - name: the default size
         fails: ready
         steps: ["kubectl create deployment shop --image=nginx:1.27"]
+      - name: another image
+        fails: ready
+        steps: [kubectl create deployment shop --image=redis --replicas=3]
+    alternatives:
+      - name: scaling afterwards
+        steps:
+          - kubectl create deployment shop --image=nginx:1.27
+          - kubectl scale deployment shop --replicas=3

@@ -223,14 +223,23 @@ summary:
     goals:
       - id: gone
         text:
-          en: The Service is gone, and the pods still run.
-          ko: 서비스가 없고 파드는 계속 실행돼요.
+          en: The Service is gone permanently, and the same Deployment still runs.
+          ko: 서비스는 완전히 사라지고, 원래 디플로이먼트는 계속 실행 중이에요.
         expect:
           - { path: objects.services.default/web, exists: false }
           - { path: objects.deployments.default/web.status.readyReplicas, atLeast: 2 }
-        because:
-          en: Each reconcile recreates the Service while the Deployment has the label, whatever its value.
-          ko: 값이 무엇이든 디플로이먼트에 레이블이 있으면 조정할 때마다 서비스를 다시 만들어요.
+          - { path: objects.deployments.default/web, same: true }
+          - { path: objects.deployments.default/web.metadata.labels.expose, exists: false }
+        notes:
+          - after: delete svc|service
+            text:
+              en: Each reconcile recreates the Service while the Deployment has the label, whatever its value.
+              ko: 값이 무엇이든 디플로이먼트에 레이블이 있으면 조정할 때마다 서비스를 다시 만들어요.
+          - when:
+              - { path: objects.deployments.default/web.metadata.labels.expose, notEquals: "true" }
+            text:
+              en: Each reconcile recreates the Service while the Deployment has the label, whatever its value.
+              ko: 값이 무엇이든 디플로이먼트에 레이블이 있으면 조정할 때마다 서비스를 다시 만들어요.
     cause:
       en: You changed the controller’s input, so it deleted the Service itself.
       ko: 컨트롤러의 입력을 바꾸자 컨트롤러가 직접 서비스를 삭제했어요.
@@ -242,3 +251,15 @@ summary:
       - name: another value
         fails: gone
         steps: [kubectl label deployment web expose=false --overwrite]
+      - name: a new Deployment
+        fails: gone
+        steps:
+          - kubectl delete deployment web
+          - kubectl create deployment web --image=nginx:1.27 --replicas=2
+      - name: blocking Services with a quota
+        fails: gone
+        steps: [kubectl create quota none --hard=services=0, kubectl delete service web]
+    alternatives:
+      - name: a patch
+        steps:
+          - kubectl patch deployment web -p '{"metadata":{"labels":{"expose":null}}}'

@@ -234,9 +234,27 @@ summary:
         expect:
           - { path: objects.pods.default/mail.spec.schedulerName, equals: packer }
           - { path: objects.pods.default/mail.spec.nodeName, equals: node-1 }
-        because:
-          en: A scheduler takes only pods whose `spec.schedulerName` is the name of one of its profiles.
-          ko: 스케줄러는 `spec.schedulerName` 값이 자기 프로파일 이름인 파드만 처리해요.
+          - path: objects.pods.default/mail.metadata.managedFields.*.fieldsV1.f:spec.f:nodeName
+            exists: false
+          - { path: objects.pods.default/mail.status.phase, equals: Running }
+          - { path: objects.pods.default/mail.spec.containers.0.image, equals: "nginx:1.27" }
+          - path: objects.pods.default/mail.spec.containers.0.resources.requests.cpu
+            equals: "1"
+        notes:
+          - when: [{ path: kubectl.last.output, contains: pod updates may not change }]
+            text:
+              en: Most of a pod’s spec cannot be changed. Delete the pod, and apply the file again.
+              ko: 파드의 spec은 대부분 바꿀 수 없어요. 파드를 삭제하고 파일을 다시 적용하세요.
+          - when:
+              - path: objects.pods.default/mail.metadata.managedFields.*.fieldsV1.f:spec.f:nodeName
+                exists: true
+            text:
+              en: A pod that has `nodeName` skips the scheduler.
+              ko: "`nodeName` 필드가 있는 파드는 스케줄러를 거치지 않아요."
+          - when: [{ path: objects.pods.default/mail.spec.schedulerName, notEquals: packer }]
+            text:
+              en: A scheduler takes only pods whose `spec.schedulerName` is the name of one of its profiles.
+              ko: 스케줄러는 `spec.schedulerName` 값이 자기 프로파일 이름인 파드만 처리해요.
     cause:
       en: The default scheduler ignored the pod. `packer` scores with `MostAllocated`, so it chose the fuller node.
       ko: 기본 스케줄러는 이 파드를 무시했어요. `packer` 스케줄러는 `MostAllocated` 전략으로 더 찬 노드를 골랐어요.
@@ -297,3 +315,17 @@ summary:
                       resources:
                         requests:
                           cpu: 1
+      - name: naming the node too
+        fails: packed
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: mail }
+                spec:
+                  containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }]
+                  schedulerName: packer
+                  nodeName: node-1

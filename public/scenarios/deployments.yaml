@@ -295,9 +295,16 @@ summary:
           - path: objects.deployments.default/web.spec.template.spec.containers.0.image
             equals: shop:2
           - { path: "pods.images.shop:2.ready", atLeast: 2 }
-        because:
-          en: Changes pass from an owner to what it owns. Editing a pod or a ReplicaSet leaves the Deployment’s template as it was.
-          ko: 변경은 소유자에서 아래로만 전달돼요. 파드나 레플리카셋을 고쳐도 디플로이먼트의 템플릿은 그대로예요.
+          - { path: objects.deployments.default/web.status.readyReplicas, equals: 2 }
+          - { path: objects.deployments.default/web.status.updatedReplicas, equals: 2 }
+          - { path: objects.deployments.default/web.status.replicas, equals: 2 }
+          - { path: objects.deployments.default/web, same: true }
+        notes:
+          - after: image|edit|patch po|rs|replicaset
+            when: [{ path: objects.deployments.default/web.spec.template.spec, unchanged: true }]
+            text:
+              en: Changes pass from an owner to what it owns. Editing a pod or a ReplicaSet leaves the Deployment’s template as it was.
+              ko: 변경은 소유자에서 아래로만 전달돼요. 파드나 레플리카셋을 고쳐도 디플로이먼트의 템플릿은 그대로예요.
     cause:
       en: The new template got a new ReplicaSet, and the Deployment moved the replicas over to it.
       ko: 새 템플릿에 맞는 레플리카셋이 생겼고, 디플로이먼트가 레플리카를 그쪽으로 옮겼어요.
@@ -309,3 +316,18 @@ summary:
       - name: the pods
         fails: updated
         steps: ["kubectl set image pod -l app=web shop=shop:2"]
+      - name: a new Deployment
+        fails: updated
+        steps:
+          - kubectl delete deployment web
+          - kubectl create deployment web --image=shop:2 --replicas=2
+      - name: a paused rollout with edited pods
+        fails: updated
+        steps:
+          - kubectl rollout pause deployment web
+          - kubectl set image deployment -l app=web shop=shop:2
+          - kubectl set image pod -l app=web shop=shop:2
+    alternatives:
+      - name: a patch
+        steps:
+          - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","image":"shop:2"}]}}}}'

@@ -282,17 +282,24 @@ summary:
         expect:
           - { path: etcd.members.e1.keys./app/port, exists: false }
           - { path: etcd.members.e1.keys./app/host, exists: false }
-        because:
-          en: etcd has no directories. Without `--prefix`, a command names exactly one key.
-          ko: etcd에는 디렉터리가 없어요. `--prefix` 옵션이 없으면 정확히 그 키 하나만 가리켜요.
+        notes:
+          - after: del app
+            when:
+              - { path: etcd.members.e1.keys./app/port, exists: true }
+              - { path: etcd.members.e1.keys./app/host, exists: true }
+            text:
+              en: etcd has no directories. Without `--prefix`, a command names exactly one key.
+              ko: etcd에는 디렉터리가 없어요. `--prefix` 옵션이 없으면 정확히 그 키 하나만 가리켜요.
       - id: kept
         text:
           en: The other keys remain.
           ko: 다른 키는 남아 있어요.
-        expect: [{ path: etcd.members.e1.keys./apple/color, equals: red }]
-        because:
-          en: A prefix matches characters, so `/app` also matches `/apple`.
-          ko: 접두사는 글자 단위로 비교해서 `/app` 접두사는 `/apple` 키에도 맞아요.
+        always: [{ path: etcd.members.e1.keys./apple/color, equals: red }]
+        notes:
+          - after: del app --prefix
+            text:
+              en: A prefix matches characters, so `/app` also matches `/apple`.
+              ko: 접두사는 글자 단위로 비교해서 `/app` 접두사는 `/apple` 키에도 맞아요.
     cause:
       en: Keys form one flat, sorted list. Kubernetes lists objects the same way, with a prefix such as `/registry/pods/`.
       ko: 키는 계층 없이 정렬된 목록이에요. 쿠버네티스도 `/registry/pods/` 같은 접두사로 오브젝트를 조회해요.
@@ -304,5 +311,15 @@ summary:
       - name: a prefix without the slash
         fails: kept
         steps: [{ do: etcdctl, client: you, member: e1, command: del /app --prefix }]
+      - name: writing the other key again
+        fails: kept
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: del / --prefix }
+          - { do: etcdctl, client: you, member: e1, command: put /apple/color red }
+    alternatives:
+      - name: one by one
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: del /app/port }
+          - { do: etcdctl, client: you, member: e1, command: del /app/host }
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

@@ -269,10 +269,20 @@ summary:
         text:
           en: "`train` is running."
           ko: "`train` 파드가 실행 중이에요."
-        expect: [{ path: objects.pods.default/train.status.phase, equals: Running }]
-        because:
-          en: A feasible node needs five unrequested CPUs and no taint that the pod does not tolerate.
-          ko: 실행 가능한 노드에는 요청되지 않은 CPU가 5개 있어야 하고, 파드가 허용하지 않는 테인트가 없어야 해요.
+        expect:
+          - { path: objects.pods.default/train.status.phase, equals: Running }
+          - { path: objects.pods.default/train, same: true }
+          - { path: objects.pods.default/train.spec.nodeName, equals: node-b }
+        notes:
+          - when: [{ path: objects.pods.default/train.spec.nodeName, notEquals: node-b }]
+            text:
+              en: The pod is bound to a node that did not pass the filters at first, and a bound pod never moves.
+              ko: 처음에는 필터를 통과하지 못하던 노드에 파드가 바인딩됐어요. 바인딩된 파드는 옮길 수 없어요.
+            deadEnd: true
+          - after: uncordon node-a|node-c
+            text:
+              en: A feasible node needs five unrequested CPUs and no taint that the pod does not tolerate.
+              ko: 실행 가능한 노드에는 요청되지 않은 CPU가 5개 있어야 하고, 파드가 허용하지 않는 테인트가 없어야 해요.
       - id: others
         text:
           en: The nodes that cannot help stay cordoned.
@@ -280,9 +290,11 @@ summary:
         expect:
           - { path: objects.nodes.node-a.spec.unschedulable, equals: true }
           - { path: objects.nodes.node-c.spec.unschedulable, equals: true }
-        because:
-          en: The event names only the first filter that rejects a node. Another can fail after it.
-          ko: 이벤트에는 노드를 처음 탈락시킨 필터만 나와요. 그다음 필터에서도 탈락할 수 있어요.
+        notes:
+          - after: uncordon node-a|node-c
+            text:
+              en: The event names only the first filter that rejects a node. Another can fail after it.
+              ko: 이벤트에는 노드를 처음 탈락시킨 필터만 나와요. 그다음 필터에서도 탈락할 수 있어요.
     hints:
       - text:
           en: Compare each node’s CPU and taints with the pod.
@@ -299,3 +311,15 @@ summary:
       - name: the tainted node
         fails: running
         steps: [kubectl uncordon node-c]
+      - name: a smaller pod
+        fails: running
+        steps:
+          - kubectl delete pod train
+          - kubectl run train --image=nginx:1.27
+          - kubectl uncordon node-b
+      - name: removing the taint
+        fails: running
+        steps: [kubectl taint node node-c gpu-, kubectl uncordon node-c, kubectl cordon node-c]
+    alternatives:
+      - name: correcting a wrong guess
+        steps: [kubectl uncordon node-a, kubectl cordon node-a, kubectl uncordon node-b]

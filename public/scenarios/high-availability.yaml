@@ -152,7 +152,7 @@ lesson:
         ko: 컨트롤 플레인 노드를 잃어도 멤버는 줄지 않아요. 이어지는 과제에서 직접 확인해 보세요.
 summary:
   takeaway:
-    en: A control plane needs a quorum of etcd members and one instance of each other component. Three nodes with stacked etcd survive one loss. With external etcd, two nodes and one of three members can fail.
+    en: A control plane needs a quorum of etcd members and one instance of each other component. Three nodes with stacked etcd survive one loss. With external etcd, they survive two, as long as etcd keeps its quorum.
     ko: 컨트롤 플레인에는 etcd 쿼럼과 나머지 컴포넌트가 하나씩 필요해요. 중첩된 etcd는 노드 3대 중 1대까지, 외부 etcd는 노드 2대와 멤버 3개 중 1개까지 잃어도 동작해요.
   terms:
     - { en: high availability, ko: 고가용성 }
@@ -176,26 +176,45 @@ summary:
     text:
       en: "This cluster has external etcd, and cp-3 is off. Take down cp-2 too, with `poweroff` over ssh, and run three pods of `web`."
       ko: "외부 etcd를 쓰는 클러스터이고 cp-3은 꺼져 있어요. ssh와 `poweroff` 명령으로 cp-2도 끄고, `web` 파드 3개를 실행해 보세요."
+    start: 42s
+    settle: 70s
     cluster:
       controlPlane: { nodes: 3, etcd: external }
       nodes: [{ name: node-a, images: ["nginx:1.27"] }, { name: node-b, images: ["nginx:1.27"] }]
-    start: 42s
-    settle: 70s
     goals:
       - id: down
-        text: { en: Only the API server on cp-1 runs., ko: cp-1의 API 서버만 실행 중이에요. }
-        because:
-          en: Draining a node or stopping its kubelet leaves its static pods running.
-          ko: 노드를 드레인하거나 kubelet을 중지해도 스태틱 파드는 계속 실행돼요.
+        text:
+          en: cp-2 is off, and the API server on cp-1 runs.
+          ko: cp-2는 꺼져 있고, cp-1의 API 서버는 실행 중이에요.
         expect:
-          - { path: machines.cp-2.components.kube-apiserver.isRunning, equals: false }
+          - { path: machines.cp-2.isOff, equals: true }
           - { path: machines.cp-1.components.kube-apiserver.isRunning, equals: true }
+        notes:
+          - when: [{ path: machines.cp-1.isOff, equals: true }]
+            text:
+              en: You powered off cp-1, and ssh cannot turn a machine on.
+              ko: cp-1을 껐어요. 꺼진 머신은 ssh로 켤 수 없어요.
+            deadEnd: true
+          - after: drain
+            text:
+              en: Draining a node or stopping its kubelet leaves its static pods running.
+              ko: 노드를 드레인하거나 kubelet을 중지해도 스태틱 파드는 계속 실행돼요.
+          - after: stop kubelet
+            text:
+              en: Draining a node or stopping its kubelet leaves its static pods running.
+              ko: 노드를 드레인하거나 kubelet을 중지해도 스태틱 파드는 계속 실행돼요.
       - id: ready
-        text: { en: "Three pods of `web` are ready.", ko: "`web` 파드 3개가 준비됐어요." }
-        because:
-          en: Scale the Deployment. One control plane node can do that while etcd has a quorum.
-          ko: 디플로이먼트의 레플리카를 늘려 보세요. etcd에 쿼럼이 있으면 컨트롤 플레인 노드 1대로도 처리돼요.
-        expect: [{ path: select.pods with app=web.ready, equals: 3 }]
+        text:
+          en: Three pods of `web` are ready.
+          ko: "`web` 파드 3개가 준비됐어요."
+        expect:
+          - { path: select.pods with app=web.ready, equals: 3 }
+          - { path: objects.deployments.default/web.status.readyReplicas, equals: 3 }
+        notes:
+          - after: kubectl run
+            text:
+              en: Scale the Deployment. One control plane node can do that while etcd has a quorum.
+              ko: 디플로이먼트의 레플리카를 늘려 보세요. etcd에 쿼럼이 있으면 컨트롤 플레인 노드 1대로도 처리돼요.
     cause:
       en: All three etcd members survived, so one control plane node is enough. With stacked etcd, the same loss stopped every write.
       ko: etcd 멤버 3개가 모두 남아 있어서 컨트롤 플레인 노드 1대로 충분해요. 중첩된 etcd에서는 같은 장애로 모든 쓰기가 멈췄어요.
@@ -203,3 +222,14 @@ summary:
     wrong:
       - { name: stopping the kubelet, fails: down, steps: [ssh cp-2 sudo systemctl stop kubelet] }
       - { name: draining the node, fails: down, steps: [kubectl drain cp-2 --ignore-daemonsets] }
+      - name: stopping only the API server
+        fails: down
+        steps:
+          - ssh cp-2 sudo mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/
+          - kubectl scale deployment web --replicas=3
+      - name: a bare pod
+        fails: ready
+        steps: ["kubectl run third --image=nginx:1.27 -l app=web", ssh cp-2 sudo poweroff]
+    alternatives:
+      - name: scaling first
+        steps: [kubectl scale deployment web --replicas=3, ssh cp-2 sudo poweroff]

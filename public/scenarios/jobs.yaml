@@ -273,20 +273,38 @@ summary:
     goals:
       - id: ran
         text:
-          en: The Job `manual` has succeeded.
-          ko: "`manual` 잡이 성공했어요."
-        expect: [{ path: objects.jobs.default/manual.status.succeeded, atLeast: 1 }]
-        because:
-          en: A bare pod is not a Job. `kubectl create job` can copy a CronJob’s template with `--from`.
-          ko: 파드만 만들면 잡이 아니에요. `kubectl create job` 명령은 `--from` 옵션으로 크론잡의 템플릿을 복사해요.
+          en: The Job `manual` has done the work of `tick`.
+          ko: "`manual` 잡이 `tick` 크론잡의 작업을 마쳤어요."
+        expect:
+          - { path: objects.jobs.default/manual.status.succeeded, atLeast: 1 }
+          - path: objects.jobs.default/manual.spec.template.spec.containers.0
+            where:
+              - { path: image, equals: "busybox:1.36" }
+              - { path: command.0, equals: echo }
+              - { path: command.1, equals: tick }
+        notes:
+          - after: run
+            text:
+              en: A bare pod is not a Job. `kubectl create job` can copy a CronJob’s template with `--from`.
+              ko: 파드만 만들면 잡이 아니에요. `kubectl create job` 명령은 `--from` 옵션으로 크론잡의 템플릿을 복사해요.
+          - when: [{ path: objects.jobs.default/manual.status.succeeded, equals: 1 }]
+            text:
+              en: "`kubectl create job` can copy a CronJob’s template with `--from`."
+              ko: "`kubectl create job` 명령은 `--from` 옵션으로 크론잡의 템플릿을 복사해요."
       - id: paused
         text:
           en: "`tick` creates no more Jobs."
           ko: "`tick` 크론잡이 잡을 더 만들지 않아요."
-        expect: [{ path: objects.cronjobs.default/tick.spec.suspend, equals: true }]
-        because:
-          en: "`concurrencyPolicy` only prevents overlapping runs. `spec.suspend` stops the schedule."
-          ko: "`concurrencyPolicy` 필드는 실행이 겹치는 것만 막아요. 일정은 `spec.suspend` 필드로 멈춰요."
+        expect:
+          - { path: objects.cronjobs.default/tick.spec.suspend, equals: true }
+          - { path: objects.cronjobs.default/tick, same: true }
+          - { path: objects.cronjobs.default/tick.spec.schedule, unchanged: true }
+        notes:
+          - when:
+              - { path: objects.cronjobs.default/tick.spec.concurrencyPolicy, unchanged: false }
+            text:
+              en: "`concurrencyPolicy` only prevents overlapping runs. `spec.suspend` stops the schedule."
+              ko: "`concurrencyPolicy` 필드는 실행이 겹치는 것만 막아요. 일정은 `spec.suspend` 필드로 멈춰요."
     cause:
       en: A CronJob only creates Jobs. Suspending it does not affect Jobs that exist or that you create.
       ko: 크론잡은 잡을 만들기만 해요. 일시 중지해도 이미 있거나 직접 만든 잡에는 영향이 없어요.
@@ -301,3 +319,20 @@ summary:
         fails: paused
         steps:
           - kubectl patch cronjob tick -p '{"spec":{"concurrencyPolicy":"Forbid"}}'
+      - name: another Job of that name
+        fails: ran
+        steps:
+          - kubectl create job manual --image=busybox:1.36 -- echo hello
+          - kubectl patch cronjob tick -p '{"spec":{"suspend":true}}'
+      - name: a new CronJob
+        fails: paused
+        steps:
+          - kubectl create job manual --from=cronjob/tick
+          - kubectl delete cronjob tick --cascade=orphan
+          - kubectl create cronjob tick --image=busybox:1.36 --schedule='* * * * *'
+          - kubectl patch cronjob tick -p '{"spec":{"suspend":true}}'
+    alternatives:
+      - name: pausing first
+        steps:
+          - kubectl patch cronjob tick -p '{"spec":{"suspend":true}}'
+          - kubectl create job manual --from=cronjob/tick

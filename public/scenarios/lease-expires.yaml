@@ -204,20 +204,35 @@ summary:
           en: The key has its value.
           ko: 키에 값이 그대로 있어요.
         expect: [{ path: etcd.members.e1.keys./web, equals: 10.0.0.7 }]
-        because:
-          en: Clients need the address for as long as the lease lasts.
-          ko: 리스가 유지되는 동안에는 클라이언트에 이 주소가 필요해요.
+        notes:
+          - after: revoke
+            when: [{ path: etcd.members.e1.leases.7b, exists: false }]
+            text:
+              en: Revoking a lease deletes its keys.
+              ko: 리스를 폐기하면 연결된 키도 삭제돼요.
+          - after: put|del
+            text:
+              en: Clients need the address for as long as the lease lasts.
+              ko: 리스가 유지되는 동안에는 클라이언트에 이 주소가 필요해요.
       - id: attached
         text:
           en: The key is deleted when the lease ends.
           ko: 리스가 끝나면 키가 삭제돼요.
-        trial:
-          - { do: etcdctl, client: web, member: e1, command: lease revoke 7b }
-          - { wait: 1s }
+        trial: [{ do: etcdctl, client: web, member: e1, command: lease revoke 7b }, { wait: 1s }]
         expect: [{ path: etcd.members.e1.keys./web, exists: false }]
-        because:
-          en: A key is attached only by a `put` with `--lease`. A keep-alive renews the lease and attaches nothing.
-          ko: 키는 `put` 명령에 `--lease` 옵션을 줘야 연결돼요. keep-alive는 리스를 갱신할 뿐이에요.
+        notes:
+          - after: keep-alive
+            text:
+              en: A key is attached only by a `put` with `--lease`. A keep-alive renews the lease and attaches nothing.
+              ko: 키는 `put` 명령에 `--lease` 옵션을 줘야 연결돼요. keep-alive는 리스를 갱신할 뿐이에요.
+          - after: put --lease
+            text:
+              en: The key must be attached to the app’s own lease, `7b`.
+              ko: 키를 앱이 가진 `7b` 리스에 연결해야 해요.
+          - after: put
+            text:
+              en: A key is attached only by a `put` with `--lease`.
+              ko: 키는 `put` 명령에 `--lease` 옵션을 줘야 연결돼요.
     cause:
       en: Each `put` sets the key’s lease. A later `put` without `--lease` would detach it again.
       ko: "`put` 명령은 매번 키의 리스를 정해요. 나중에 `--lease` 없이 쓰면 연결이 다시 풀려요."
@@ -229,5 +244,14 @@ summary:
       - name: writing the key again
         fails: attached
         steps: [{ do: etcdctl, client: you, member: e1, command: put /web 10.0.0.7 }]
+      - name: another lease
+        fails: attached
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: lease grant 600 --id=7c }
+          - { do: etcdctl, client: you, member: e1, command: put /web 10.0.0.7 --lease=7c }
+    alternatives:
+      - name: keeping the value
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: put /web --ignore-value --lease=7b }
 focus: etcd/e2
 lanes: [you, client, raft, log, net]

@@ -208,14 +208,60 @@ summary:
     goals:
       - id: near
         text:
-          en: Pod affinity has placed `web` in the cache’s zone.
-          ko: 파드 어피니티로 `web` 파드가 캐시와 같은 영역에 배치됐어요.
+          en: The scheduler has placed `web` in the cache’s zone.
+          ko: 스케줄러가 `web` 파드를 캐시가 있는 영역에 배치했어요.
         expect:
+          - { path: objects.pods.default/web.status.phase, equals: Running }
+          - { path: objects.pods.default/web.spec.containers.0.image, equals: "nginx:1.27" }
+          - path: objects.pods.default/web.spec.containers.0.resources.requests.cpu
+            equals: "1"
           - { path: objects.pods.default/web.spec.nodeName, equals: node-b1 }
-          - { path: objects.pods.default/web.spec.affinity.podAffinity, exists: true }
-        because:
-          en: "`topologyKey` is a node label. The pod may use only nodes that have the same value for it as the cache’s node."
-          ko: "`topologyKey` 값은 노드 레이블이에요. 파드는 그 레이블 값이 캐시의 노드와 같은 노드에만 갈 수 있어요."
+          - path: objects.pods.default/web.metadata.managedFields.*.fieldsV1.f:spec.f:nodeName
+            exists: false
+        notes:
+          - when: [{ path: kubectl.last.output, contains: pod updates may not change }]
+            text:
+              en: Most of a pod’s spec cannot be changed. Delete the pod, and apply the file again.
+              ko: 파드의 spec은 대부분 바꿀 수 없어요. 파드를 삭제하고 파일을 다시 적용하세요.
+          - when:
+              - path: objects.pods.default/web.metadata.managedFields.*.fieldsV1.f:spec.f:nodeName
+                exists: true
+            text:
+              en: A pod that has `nodeName` skips the scheduler.
+              ko: "`nodeName` 필드가 있는 파드는 스케줄러를 거치지 않아요."
+          - when:
+              - path: objects.pods.default/web.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution.*.topologyKey
+                notEquals: topology.kubernetes.io/zone
+            text:
+              en: "`topologyKey` is a node label. The pod may use only nodes that have the same value for it as the cache’s node."
+              ko: "`topologyKey` 값은 노드 레이블이에요. 파드는 그 레이블 값이 캐시의 노드와 같은 노드에만 갈 수 있어요."
+      - id: follows
+        text:
+          en: If the cache moves, pod affinity sends a copy of `web` after it.
+          ko: 캐시가 옮겨 가면 파드 어피니티에 따라 `web` 파드의 사본도 따라가요.
+        trial:
+          - kubectl delete pod cache -n default --force
+          - { wait: 1s }
+          - do: apply
+            objects:
+              - apiVersion: v1
+                kind: Pod
+                metadata: { name: cache, labels: { app: cache } }
+                spec:
+                  nodeName: node-a1
+                  containers:
+                    - { name: cache, image: "cache:1", resources: { requests: { cpu: 3 } } }
+          - { wait: 1s }
+          - kubectl patch pod web -n default --dry-run=client -o yaml --type=json -p '[{"op":"add","path":"/metadata","value":{"name":"web-copy"}},{"op":"add","path":"/spec/nodeName","value":""},{"op":"add","path":"/spec/containers/0/resources","value":{}}]' | kubectl create -n default -f -
+          - { wait: 1s }
+        expect: [{ path: objects.pods.default/web-copy.spec.nodeName, equals: node-a1 }]
+      - id: rest
+        text:
+          en: The nodes and the other pods are unchanged.
+          ko: 노드와 다른 파드는 그대로예요.
+        expect:
+          - { path: select.pods in default.items.*, unchanged: true, except: [metadata] }
+          - { path: objects.nodes.*, unchanged: true }
     hints:
       - text:
           en: Look at the nodes’ labels.
@@ -298,3 +344,56 @@ summary:
                       resources:
                         requests:
                           cpu: 1
+      - name: a node selector
+        fails: follows
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: web }
+                spec:
+                  affinity:
+                    podAffinity:
+                      requiredDuringSchedulingIgnoredDuringExecution:
+                        - { labelSelector: { matchLabels: { app: cache } }, topologyKey: kubernetes.io/os }
+                  containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }]
+                  nodeSelector: { kubernetes.io/hostname: node-b1 }
+      - name: closing the other zone
+        fails: rest
+        steps:
+          - kubectl cordon node-a1
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: web }
+                spec:
+                  affinity:
+                    podAffinity:
+                      requiredDuringSchedulingIgnoredDuringExecution:
+                        - { labelSelector: { matchLabels: { app: cache } }, topologyKey: kubernetes.io/os }
+                  containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }]
+    alternatives:
+      - name: a preference
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: web }
+                spec:
+                  affinity:
+                    podAffinity:
+                      preferredDuringSchedulingIgnoredDuringExecution:
+                        - weight: 100
+                          podAffinityTerm:
+                            labelSelector: { matchLabels: { app: cache } }
+                            topologyKey: topology.kubernetes.io/zone
+                  containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }]

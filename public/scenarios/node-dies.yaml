@@ -268,7 +268,7 @@ summary:
       en: "`node-2` is powered off and will not return. Get the StatefulSet’s pod `db-0` running on another node now."
       ko: "`node-2` 노드는 전원이 꺼졌고 돌아오지 않아요. 스테이트풀셋의 `db-0` 파드를 지금 다른 노드에서 실행하세요."
     start: 70s
-    settle: 45s
+    settle: 75s
     keepUntil: 9s
     timeline: [{ at: 14s, do: crash, target: node-2 }]
     goals:
@@ -279,9 +279,21 @@ summary:
         expect:
           - { path: objects.pods.default/db-0.spec.nodeName, notEquals: node-2 }
           - { path: select.pods in default with app=db.ready, atLeast: 1 }
-        because:
-          en: The replacement needs the old pod’s name. A normal deletion waits for the kubelet to confirm it, and that kubelet is gone.
-          ko: 대체 파드는 이전 파드와 같은 이름을 써요. 일반 삭제는 kubelet의 확인을 기다리는데 그 kubelet이 없어요.
+          - { path: objects.pods.default/db-0.status.conditions.Ready.status, equals: "True" }
+          - path: objects.pods.default/db-0.metadata.ownerReferences.0.kind
+            equals: StatefulSet
+          - path: objects.statefulsets.default/db.spec.template.spec.containers
+            unchanged: true
+        notes:
+          - after: delete|drain
+            when: [{ path: objects.pods.default/db-0.metadata.deletionTimestamp, exists: true }]
+            text:
+              en: The replacement needs the old pod’s name. A normal deletion waits for the kubelet to confirm it, and that kubelet is gone.
+              ko: 대체 파드는 이전 파드와 같은 이름을 써요. 일반 삭제는 kubelet의 확인을 기다리는데 그 kubelet이 없어요.
+          - after: cordon
+            text:
+              en: A cordon moves no pod.
+              ko: cordon은 파드를 옮기지 않아요.
     cause:
       en: The pod object was removed without the kubelet. Do this only if the machine is really off, or two instances of `db-0` may run.
       ko: kubelet 없이 파드 오브젝트를 제거했어요. 머신이 정말 꺼졌을 때만 이렇게 하세요. 아니면 `db-0` 인스턴스가 2개 실행될 수 있어요.
@@ -293,3 +305,14 @@ summary:
       - name: a cordon
         fails: moved
         steps: [kubectl cordon node-2]
+      - name: a bare pod of that name
+        fails: moved
+        steps:
+          - kubectl delete statefulset db
+          - kubectl delete pod db-0 --force
+          - kubectl run db-0 --image=redis:7 -l app=db
+    alternatives:
+      - name: the out-of-service taint
+        steps:
+          - kubectl taint node node-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+      - { name: deleting the node, steps: [kubectl delete node node-2] }

@@ -217,14 +217,23 @@ summary:
     goals:
       - id: placed
         text:
-          en: "`cache` runs on `node-2`."
-          ko: "`cache` 파드가 `node-2` 노드에서 실행돼요."
+          en: The original `cache` runs on `node-2`.
+          ko: 원래의 `cache` 파드가 `node-2` 노드에서 실행 중이에요.
         expect:
+          - { path: objects.pods.default/cache, same: true }
           - { path: objects.pods.default/cache.spec.nodeName, equals: node-2 }
-          - { path: objects.pods.default/cache.spec.nodeSelector.disk, equals: nvme }
-        because:
-          en: The pod selects `disk=nvme`. A `nodeSelector` reads only the node’s labels, and both key and value must match.
-          ko: 파드의 셀렉터는 `disk=nvme`예요. `nodeSelector` 필드는 노드의 레이블만 보고, 키와 값이 모두 같아야 해요.
+          - { path: objects.pods.default/cache.status.phase, equals: Running }
+        notes:
+          - when: [{ path: objects.pods.default/cache.spec.nodeName, notEquals: node-2 }]
+            text:
+              en: The pod is bound to another node, and a bound pod never moves.
+              ko: 파드가 다른 노드에 바인딩됐어요. 바인딩된 파드는 옮길 수 없어요.
+            deadEnd: true
+          - after: label|annotate|taint
+            when: [{ path: objects.pods.default/cache, same: true }]
+            text:
+              en: The pod selects `disk=nvme`. A `nodeSelector` reads only the node’s labels, and both key and value must match.
+              ko: 파드의 셀렉터는 `disk=nvme`예요. `nodeSelector` 필드는 노드의 레이블만 보고, 키와 값이 모두 같아야 해요.
     hints:
       - text:
           en: Read the pod’s `Node-Selectors`.
@@ -241,3 +250,16 @@ summary:
       - name: an annotation
         fails: placed
         steps: [kubectl annotate node node-2 disk=nvme]
+      - name: recreating the pod
+        fails: placed
+        steps:
+          - kubectl get pod cache -o yaml | grep -v resourceVersion | kubectl replace --force -f -
+          - kubectl label node node-2 disk=nvme
+      - name: another node first
+        fails: placed
+        steps: [kubectl label node node-1 disk=nvme, kubectl label node node-2 disk=nvme]
+    alternatives:
+      - name: correcting the value
+        steps:
+          - kubectl label node node-2 disk=ssd
+          - kubectl label node node-2 disk=nvme --overwrite

@@ -207,34 +207,88 @@ summary:
       ko: 인스턴스끼리는 통신하지 않아요. 만료된 리스를 먼저 갱신한 인스턴스가 리더가 돼요.
   task:
     text:
-      en: Test the failover. Find out which kube-controller-manager holds the Lease, and make the other one take over.
-      ko: 장애 조치를 시험해요. 어느 kube-controller-manager가 리스를 가졌는지 확인하고, 다른 인스턴스가 이어받게 하세요.
-    start: 12s
-    settle: 22s
-    keepUntil: 10s
-    draft: |
-      do: crash
-      target: controller-manager-2
-    allow: [{ do: crash }]
+      en: Test the failover. Find out which node’s kube-controller-manager holds the Lease, and make another one take over. `ssh` logs in to `cp-1`, `cp-2` or `cp-3`.
+      ko: 장애 조치를 시험해 보세요. 어느 노드의 kube-controller-manager가 리스를 가졌는지 찾아서, 다른 인스턴스가 이어받게 하세요. `cp-1`, `cp-2`, `cp-3` 노드에는 `ssh` 명령으로 로그인해요.
+    start: 32s
+    settle: 25s
+    keepUntil: 0s
+    cluster: { controlPlane: 3, nodes: 1 }
+    timeline:
+      - at: 5s
+        do: editFile
+        node: cp-1
+        path: /etc/kubernetes/manifests/kube-controller-manager.yaml
+        moveTo: /root/manager.yaml
+      - at: 5s
+        do: editFile
+        node: cp-3
+        path: /etc/kubernetes/manifests/kube-controller-manager.yaml
+        moveTo: /root/manager.yaml
+      - at: 27s
+        do: editFile
+        node: cp-1
+        moveTo: /etc/kubernetes/manifests/kube-controller-manager.yaml
+        path: /root/manager.yaml
+      - at: 27s
+        do: editFile
+        node: cp-3
+        moveTo: /etc/kubernetes/manifests/kube-controller-manager.yaml
+        path: /root/manager.yaml
     goals:
       - id: failover
         text:
-          en: The Lease has a new holder.
-          ko: 리스의 보유자가 바뀌었어요.
+          en: Another node holds the Lease.
+          ko: 다른 노드가 리스를 가졌어요.
         expect:
-          - path: objects.leases.kube-system/kube-controller-manager.spec.leaseTransitions
-            atLeast: 1
-        because:
-          en: A running standby takes over only when the holder stops renewing. Deleting a mirror pod does not stop its process.
-          ko: 보유자가 갱신을 멈춰야 대기 중인 인스턴스가 이어받아요. 미러 파드를 삭제해도 프로세스는 멈추지 않아요.
+          - anyOf:
+              - path: objects.leases.kube-system/kube-controller-manager.spec.holderIdentity
+                contains: cp-1_
+              - path: objects.leases.kube-system/kube-controller-manager.spec.holderIdentity
+                contains: cp-3_
+        notes:
+          - after: delete po
+            text:
+              en: Deleting a mirror pod does not stop its process.
+              ko: 미러 파드를 삭제해도 프로세스는 멈추지 않아요.
+          - when:
+              - { path: machines.cp-2.components.kube-controller-manager.isRunning, equals: true }
+              - anyOf:
+                  - path: machines.cp-1.components.kube-controller-manager.isRunning
+                    equals: false
+                  - path: machines.cp-3.components.kube-controller-manager.isRunning
+                    equals: false
+            text:
+              en: A running standby takes over only when the holder stops renewing.
+              ko: 보유자가 갱신을 멈춰야 대기 중인 인스턴스가 이어받아요.
+      - id: working
+        text:
+          en: The controllers still work.
+          ko: 컨트롤러가 계속 동작해요.
+        trial: ["kubectl create deployment trial -n default --image=nginx:1.27", { wait: 3s }]
+        expect: [{ path: select.pods in default with app=trial.total, equals: 1 }]
+    hints:
+      - text:
+          en: The holder’s name starts with its node.
+          ko: 리스 보유자의 이름은 노드 이름으로 시작해요.
+        command: kubectl get leases -n kube-system
+      - text:
+          en: The process runs while its file is in `/etc/kubernetes/manifests`. Move that file away.
+          ko: 프로세스는 `/etc/kubernetes/manifests` 폴더에 파일이 있는 동안 실행돼요. 그 파일을 다른 곳으로 옮기세요.
     cause:
       en: The standby waited until the Lease had not been renewed for 15 seconds, and then started its controllers.
       ko: 대기 인스턴스는 리스가 15초 동안 갱신되지 않자 컨트롤러를 시작했어요.
-    solution: [kubectl get leases -n kube-system, { do: crash, target: controller-manager-1 }]
+    solution:
+      - kubectl get leases -n kube-system
+      - ssh cp-2 sudo mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/
     wrong:
-      - name: stopping the standby
+      - name: stopping a standby
         fails: failover
-        steps: [{ do: crash, target: controller-manager-2 }]
+        steps: [ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/]
       - name: deleting the mirror pod
         fails: failover
-        steps: [kubectl delete pod kube-controller-manager-node-a -n kube-system --wait=false]
+        steps: [kubectl delete pod kube-controller-manager-cp-2 -n kube-system --wait=false]
+      - name: an invented holder
+        fails: working
+        steps:
+          - kubectl patch lease kube-controller-manager -n kube-system -p '{"spec":{"holderIdentity":"cp-1_x","leaseDurationSeconds":3600,"leaseTransitions":9}}'
+    alternatives: [{ name: powering the node off, steps: [ssh cp-2 sudo poweroff] }]

@@ -267,36 +267,67 @@ summary:
       ko: 어드미션 플러그인, 주소, 인증서, CORS는 시작할 때 읽는 플래그예요. kubectl로는 바꿀 수 없어요.
   task:
     text:
-      en: Change the API server’s flags so that every new pod pulls its image, whatever its manifest says.
-      ko: 매니페스트와 상관없이 새 파드가 항상 이미지를 내려받도록 API 서버의 플래그를 바꾸세요.
+      en: Change the API server’s flags so that every new pod pulls its image, whatever its manifest says. They are in `/etc/kubernetes/manifests/kube-apiserver.yaml` on `cp-1`, which you reach with `ssh cp-1`.
+      ko: 매니페스트와 상관없이 새 파드가 항상 이미지를 내려받도록 API 서버의 플래그를 바꾸세요. 플래그는 `cp-1` 노드의 `/etc/kubernetes/manifests/kube-apiserver.yaml` 파일에 있어요. `ssh cp-1` 명령으로 로그인하세요.
     start: 8s
-    settle: 6s
+    settle: 30s
     keepUntil: 0s
-    draft: |
-      do: flags
-      set:
-        enable-admission-plugins: NodeRestriction
-    allow: [{ do: flags }]
+    cluster: { controlPlane: 1, nodes: 1 }
     goals:
       - id: pulls
         text:
           en: "A new pod gets `imagePullPolicy: Always`."
           ko: "새 파드에 `imagePullPolicy: Always` 설정이 들어가요."
-        trial: ["kubectl run trial -n default --image=nginx:1.27", { wait: 2s }]
+        trial:
+          - kubectl run trial -n default --image=nginx:1.27 --image-pull-policy=Never
+          - { wait: 2s }
         expect:
-          - path: objects.pods.default/trial.spec.containers.0.imagePullPolicy
-            equals: Always
-        because:
-          en: The admission plugin `AlwaysPullImages` sets this field. With an unknown plugin name, the API server does not start.
-          ko: 이 필드는 `AlwaysPullImages` 어드미션 플러그인이 채워요. 모르는 플러그인 이름이 있으면 API 서버가 시작되지 않아요.
+          - { path: objects.pods.default/trial.spec.containers.0.imagePullPolicy, equals: Always }
+          - { path: machines.cp-1.components.kube-apiserver.command, contains: AlwaysPullImages }
+        notes:
+          - when:
+              - { path: machines.cp-1.components.kube-apiserver.isReady, equals: false }
+              - path: machines.cp-1.files./etc/kubernetes/manifests/kube-apiserver.yaml
+                unchanged: false
+            text:
+              en: The API server has not come back after your edit. An unknown flag or plugin name stops it, and so does broken YAML.
+              ko: 파일을 고친 뒤 API 서버가 돌아오지 않았어요. 모르는 플래그나 플러그인 이름, 잘못된 YAML이 있으면 시작하지 못해요.
+      - id: kept
+        text:
+          en: "`NodeRestriction` stays enabled."
+          ko: "`NodeRestriction` 플러그인은 계속 켜져 있어요."
+        expect:
+          - { path: machines.cp-1.components.kube-apiserver.command, contains: NodeRestriction }
+        notes:
+          - when:
+              - path: machines.cp-1.components.kube-apiserver.command
+                contains: plugins=AlwaysPullImages
+            text:
+              en: The flag takes a list, separated by commas.
+              ko: 이 플래그에는 쉼표로 구분한 목록을 써요.
+    hints:
+      - text:
+          en: An admission plugin can change every new pod. The one for this is `AlwaysPullImages`.
+          ko: 어드미션 플러그인은 새 파드를 모두 고칠 수 있어요. 여기에는 `AlwaysPullImages` 플러그인을 써요.
+        command: ssh cp-1 sudo grep admission /etc/kubernetes/manifests/kube-apiserver.yaml
     cause:
       en: The API server restarted with the plugin, which changes each new pod before it is stored.
       ko: API 서버가 플러그인을 켜고 재시작했어요. 이 플러그인은 새 파드를 저장하기 전에 고쳐요.
-    solution: [{ do: flags, set: { enable-admission-plugins: "NodeRestriction,AlwaysPullImages" } }]
+    solution:
+      - ssh cp-1 sudo sed -i s/NodeRestriction/NodeRestriction,AlwaysPullImages/ /etc/kubernetes/manifests/kube-apiserver.yaml
     wrong:
       - name: an unknown plugin
         fails: pulls
-        steps: [{ do: flags, set: { enable-admission-plugins: "NodeRestriction,ImagePullPolicy" } }]
-      - name: another flag
+        steps:
+          - ssh cp-1 sudo sed -i s/NodeRestriction/NodeRestriction,ImagePullPolicy/ /etc/kubernetes/manifests/kube-apiserver.yaml
+      - name: replacing the list
+        fails: kept
+        steps:
+          - ssh cp-1 sudo sed -i s/NodeRestriction/AlwaysPullImages/ /etc/kubernetes/manifests/kube-apiserver.yaml
+      - name: only one pod
         fails: pulls
-        steps: [{ do: flags, set: { allow-privileged: "true" } }]
+        steps: ["kubectl run trial --image=nginx:1.27 --image-pull-policy=Always"]
+    alternatives:
+      - name: the other order
+        steps:
+          - ssh cp-1 sudo sed -i s/NodeRestriction/AlwaysPullImages,NodeRestriction/ /etc/kubernetes/manifests/kube-apiserver.yaml

@@ -316,15 +316,23 @@ summary:
     goals:
       - id: bound
         text:
-          en: "`rescue` is bound to `pv-5gi`."
-          ko: "`rescue` 클레임이 `pv-5gi` 볼륨에 바인딩됐어요."
+          en: "`rescue` is bound to the original `pv-5gi`."
+          ko: "`rescue` 클레임이 원래의 `pv-5gi` 볼륨에 바인딩됐어요."
         expect:
           - { path: objects.persistentvolumeclaims.default/rescue.status.phase, equals: Bound }
-          - path: objects.persistentvolumeclaims.default/rescue.spec.volumeName
-            equals: pv-5gi
-        because:
-          en: A `Released` volume stays reserved while its `claimRef` has the deleted claim’s UID.
-          ko: "`claimRef` 필드에 삭제된 클레임의 UID가 남아 있는 동안 `Released` 볼륨은 예약된 상태예요."
+          - { path: objects.persistentvolumeclaims.default/rescue.spec.volumeName, equals: pv-5gi }
+          - { path: objects.persistentvolumes.pv-5gi, same: true }
+          - { path: objects.persistentvolumes.pv-5gi.status.phase, equals: Bound }
+        notes:
+          - when:
+              - { path: objects.persistentvolumes.pv-5gi.status.phase, equals: Released }
+              - anyOf:
+                  - { path: objects.persistentvolumes.pv-5gi.spec.claimRef, unchanged: false }
+                  - path: objects.persistentvolumeclaims.default/rescue.spec.volumeName
+                    exists: true
+            text:
+              en: A `Released` volume stays reserved while its `claimRef` has the deleted claim’s UID.
+              ko: "`claimRef` 필드에 삭제된 클레임의 UID가 남아 있는 동안 `Released` 볼륨은 예약된 상태예요."
     cause:
       en: Without the old `claimRef`, the volume became `Available` and was bound again. `Retain` had kept its data.
       ko: 이전 `claimRef` 필드를 지우자 볼륨이 `Available` 상태가 되어 다시 바인딩됐어요. 데이터는 `Retain` 정책 덕분에 남아 있었어요.
@@ -339,3 +347,11 @@ summary:
         fails: bound
         steps:
           - kubectl patch pv pv-5gi -p '{"spec":{"claimRef":{"name":"rescue"}}}'
+      - name: an empty volume of that name
+        fails: bound
+        steps:
+          - "kubectl get pv pv-5gi -o yaml | sed 's/large/new/; s/name: data/name: rescue/; /uid:/d; /resourceVersion/d' | kubectl replace --force -f -"
+    alternatives:
+      - name: reserving it for the new claim
+        steps:
+          - kubectl patch pv pv-5gi -p '{"spec":{"claimRef":{"name":"rescue","uid":null}}}'

@@ -227,14 +227,36 @@ summary:
     goals:
       - id: running
         text:
-          en: "`pay` runs after a preemption."
-          ko: 선점을 거쳐 `pay` 파드가 실행돼요.
+          en: "`pay` has a whole node after a preemption."
+          ko: "`pay` 파드가 선점으로 노드 하나를 모두 차지했어요."
         expect:
           - { path: objects.pods.default/pay.status.phase, equals: Running }
           - { path: events.reasons.Preempted.count, atLeast: 1 }
-        because:
-          en: Victims must have a lower priority, not an equal one. A pod gets its priority only from `priorityClassName`.
-          ko: 우선순위가 같은 파드는 선점할 수 없고 더 낮아야 해요. 우선순위는 `priorityClassName` 필드로만 정해요.
+          - { path: objects.pods.default/pay.spec.containers.0.image, equals: "nginx:1.27" }
+          - path: objects.pods.default/pay.spec.containers.0.resources.requests.cpu
+            equals: "2"
+          - { path: objects.pods.default/pay.spec.priority, atLeast: 101 }
+        notes:
+          - when: [{ path: kubectl.last.output, contains: pod updates may not change }]
+            text:
+              en: Most of a pod’s spec cannot be changed. Delete the pod, and apply the file again.
+              ko: 파드의 spec은 대부분 바꿀 수 없어요. 파드를 삭제하고 파일을 다시 적용하세요.
+          - when:
+              - { path: objects.pods.default/pay.spec.priority, equals: 100 }
+              - { path: objects.pods.default/pay.spec.nodeName, exists: false }
+            text:
+              en: Victims must have a lower priority, not an equal one.
+              ko: 우선순위가 같은 파드는 선점할 수 없고 더 낮아야 해요.
+          - when:
+              - { path: objects.pods.default/pay, exists: false }
+              - { path: kubectl.commands.*.output, contains: integer value of priority }
+            text:
+              en: A pod gets its priority only from `priorityClassName`.
+              ko: 우선순위는 `priorityClassName` 필드로만 정해요.
+          - after: delete shop|mail|report
+            text:
+              en: The scheduler preempts nothing on a node that you have emptied yourself.
+              ko: 직접 비운 노드에서는 스케줄러가 선점할 일이 없어요.
     hints:
       - text:
           en: Compare the classes with those of the running pods.
@@ -299,3 +321,44 @@ summary:
                       resources:
                         requests:
                           cpu: 2
+      - name: half a node
+        fails: running
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: pay }
+                spec:
+                  containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }]
+                  priorityClassName: usual
+      - name: deleting a pod by hand
+        fails: running
+        steps:
+          - kubectl delete pod shop
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: pay }
+                spec:
+                  containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 2 } } }]
+                  priorityClassName: usual
+    alternatives:
+      - name: a new class
+        steps:
+          - kubectl create priorityclass payments --value=101
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: pay }
+                spec:
+                  containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 2 } } }]
+                  priorityClassName: payments

@@ -238,9 +238,15 @@ summary:
         expect:
           - { path: objects.configmaps.team/notes, exists: false }
           - { path: objects.namespaces.team, exists: false }
-        because:
-          en: An object stays until its list of finalizers is empty. `--force` does not skip finalizers.
-          ko: 오브젝트는 파이널라이저 목록이 빌 때까지 남아요. `--force` 옵션도 파이널라이저를 건너뛰지 않아요.
+        notes:
+          - after: delete --force
+            text:
+              en: An object stays until its list of finalizers is empty. `--force` does not skip finalizers.
+              ko: 오브젝트는 파이널라이저 목록이 빌 때까지 남아요. `--force` 옵션도 파이널라이저를 건너뛰지 않아요.
+          - after: delete
+            text:
+              en: An object stays until its list of finalizers is empty.
+              ko: 오브젝트는 파이널라이저 목록이 빌 때까지 남아요.
     hints:
       - text:
           en: Read the namespace’s conditions.
@@ -258,3 +264,7 @@ summary:
       - name: forcing the namespace
         fails: gone
         steps: [kubectl delete namespace team --force --wait=false]
+    alternatives:
+      - name: a JSON patch
+        steps:
+          - kubectl patch configmap notes -n team --type=json -p '[{"op":"remove","path":"/metadata/finalizers/0"}]'

@@ -273,24 +273,33 @@ summary:
     goals:
       - id: allowed
         text:
-          en: "`monitor` can list pods in `default`."
-          ko: "`monitor` 계정이 `default` 네임스페이스의 파드를 조회할 수 있어요."
+          en: A binding of `pod-reader` in `default` lets `monitor` list pods there.
+          ko: "`default` 네임스페이스의 `pod-reader` 바인딩으로 `monitor` 계정이 파드 목록을 볼 수 있어요."
         expect:
-          [{ path: "can.system:serviceaccount:team:monitor list pods in default", equals: true }]
-        because:
-          en: A RoleBinding grants access in its own namespace, wherever its subject is.
-          ko: 롤바인딩은 대상이 어디에 있든 롤바인딩이 속한 네임스페이스의 권한을 줘요.
+          - { path: "can.system:serviceaccount:team:monitor list pods in default", equals: true }
+          - path: select.rolebindings in default.items.*
+            where:
+              - { path: roleRef.kind, equals: ClusterRole }
+              - { path: roleRef.name, equals: pod-reader }
+        notes:
+          - when: [{ path: select.rolebindings in team.items.*.roleRef.name, equals: pod-reader }]
+            text:
+              en: A RoleBinding grants access in its own namespace, wherever its subject is.
+              ko: 롤바인딩은 대상이 어디에 있든 롤바인딩이 속한 네임스페이스의 권한을 줘요.
       - id: limited
         text:
-          en: "`monitor` can do nothing more."
-          ko: "`monitor` 계정에 그 밖의 권한은 없어요."
+          en: "`monitor` gains nothing more, and the rest of `team` nothing."
+          ko: "`monitor` 계정은 그 밖의 권한을 얻지 않고, `team` 네임스페이스의 다른 계정은 그대로예요."
         expect:
-          - { path: "can.system:serviceaccount:team:monitor list pods in team", equals: false }
-          - path: can.system:serviceaccount:team:monitor list services in default
-            equals: false
-        because:
-          en: The binding decides where a role applies. A ClusterRoleBinding applies in every namespace.
-          ko: 롤이 적용되는 범위는 바인딩이 정해요. 클러스터롤바인딩은 모든 네임스페이스에 적용돼요.
+          - path: rights.system:serviceaccount:team:monitor
+            gained: []
+            except: [list pods in default]
+          - { path: "rights.system:serviceaccount:team:default", gained: [] }
+        notes:
+          - when: [{ path: "can.system:serviceaccount:team:monitor list pods", equals: true }]
+            text:
+              en: The binding decides where a role applies. A ClusterRoleBinding applies in every namespace.
+              ko: 롤이 적용되는 범위는 바인딩이 정해요. 클러스터롤바인딩은 모든 네임스페이스에 적용돼요.
     cause:
       en: A RoleBinding can refer to a ClusterRole, and limits it to one namespace.
       ko: 롤바인딩은 클러스터롤을 참조할 수 있고, 그 권한을 네임스페이스 하나로 제한해요.
@@ -305,3 +314,21 @@ summary:
         fails: limited
         steps:
           - kubectl create clusterrolebinding read-pods --clusterrole=pod-reader --serviceaccount=team:monitor
+      - name: a third namespace
+        fails: limited
+        steps:
+          - kubectl create rolebinding read -n default --clusterrole=pod-reader --serviceaccount=team:monitor
+          - kubectl create rolebinding read -n kube-system --clusterrole=pod-reader --serviceaccount=team:monitor
+      - name: a wider role
+        fails: limited
+        steps:
+          - kubectl create role wide --verb=list,delete --resource=pods
+          - kubectl create rolebinding read --role=wide --serviceaccount=team:monitor
+      - name: the whole group
+        fails: limited
+        steps:
+          - kubectl create rolebinding read --clusterrole=pod-reader --group=system:serviceaccounts:team
+    alternatives:
+      - name: its user name
+        steps:
+          - kubectl create rolebinding read --clusterrole=pod-reader --user=system:serviceaccount:team:monitor

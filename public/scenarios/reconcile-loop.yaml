@@ -192,14 +192,43 @@ summary:
     goals:
       - id: released
         text:
-          en: Four pods run, and the ReplicaSet counts two.
-          ko: 파드 4개가 실행되고 레플리카셋은 그중 2개만 집계해요.
+          en: The ReplicaSet has released two pods, and runs two fresh ones.
+          ko: 레플리카셋이 파드 2개를 놓아주고 새 파드 2개를 실행해요.
         expect:
           - { path: select.pods in default.active, equals: 4 }
           - { path: select.pods in default with app=web.active, equals: 2 }
-        because:
-          en: A reconcile counts the pods that match the selector `app=web`. Additional labels do not matter.
-          ko: 조정할 때는 `app=web` 셀렉터에 맞는 파드를 집계해요. 다른 레이블이 더 있어도 상관없어요.
+          - { path: objects.replicasets.default/web.status.readyReplicas, equals: 2 }
+          - { path: select.pods in default.running, equals: 4 }
+          - path: select.pods in default.items.*
+            where:
+              - { path: metadata.generateName, exists: true }
+              - { path: metadata.ownerReferences.0, exists: false }
+            count: 2
+        notes:
+          - after: label po
+            when: [{ path: select.pods in default.active, equals: 2 }]
+            text:
+              en: A reconcile counts the pods that match the selector `app=web`. Additional labels do not matter.
+              ko: 조정할 때는 `app=web` 셀렉터에 맞는 파드를 집계해요. 다른 레이블이 더 있어도 상관없어요.
+      - id: kept
+        text:
+          en: The first two pods remain, and the ReplicaSet was not changed.
+          ko: 처음의 파드 2개가 남아 있고, 레플리카셋은 바뀐 적이 없어요.
+        expect:
+          - { path: select.pods in default.items.*, same: true }
+          - { path: objects.replicasets.default/web, same: true }
+          - { path: objects.replicasets.default/web, unchanged: true }
+          - { path: objects.replicasets.default/web.metadata.generation, unchanged: true }
+        notes:
+          - when: [{ path: select.pods in default.items.*, same: false }]
+            text:
+              en: A deleted pod is replaced, but what you wanted to debug is gone.
+              ko: 삭제한 파드는 대체되지만, 디버깅하려던 파드는 사라져요.
+          - when: [{ path: objects.replicasets.default/web.metadata.generation, unchanged: false }]
+            text:
+              en: You changed the ReplicaSet’s spec, which the task rules out.
+              ko: 과제에서 바꾸지 말라고 한 레플리카셋의 spec을 바꿨어요.
+            deadEnd: true
     cause:
       en: The pods no longer matched the selector. The next reconcile released them and created the missing replicas.
       ko: 파드가 셀렉터에 맞지 않게 되자, 다음 조정에서 소유 관계를 끊고 모자란 레플리카를 만들었어요.
@@ -211,3 +240,14 @@ summary:
       - name: deleting the pods
         fails: released
         steps: [kubectl delete pods -l app=web]
+      - name: two bare pods after deleting
+        fails: kept
+        steps:
+          - kubectl delete pods --all
+          - kubectl run a --image=nginx:1.27
+          - kubectl run b --image=nginx:1.27
+      - name: two bare pods
+        fails: released
+        steps: ["kubectl run a --image=nginx:1.27", "kubectl run b --image=nginx:1.27"]
+      - { name: scaling up, fails: kept, steps: [kubectl scale replicaset web --replicas=4] }
+    alternatives: [{ name: removing the label, steps: [kubectl label pods --all app-] }]

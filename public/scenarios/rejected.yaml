@@ -319,21 +319,31 @@ summary:
         text:
           en: Ann can create the pod.
           ko: Ann이 파드를 만들 수 있어요.
-        trial: [kubectl run shop --image=nginx -n team --as=Ann, { wait: 2s }]
+        trial:
+          - kubectl delete pod shop -n team --force --ignore-not-found
+          - { wait: 2s }
+          - kubectl run shop --image=nginx -n team --as=Ann
+          - { wait: 2s }
         expect: [{ path: objects.pods.team/shop, exists: true }]
-        because:
-          en: Both authorization and admission return 403. This message says `exceeded quota`, and no permission overrides a quota.
-          ko: 인가와 어드미션 모두 403을 반환해요. 이 메시지는 `exceeded quota`이고, 어떤 권한으로도 쿼터를 넘을 수 없어요.
+        notes:
+          - when: [{ path: rights.Ann, unchanged: false }]
+            text:
+              en: Both authorization and admission return 403. This message says `exceeded quota`, and no permission overrides a quota.
+              ko: 인가와 어드미션 모두 403을 반환해요. 이 메시지는 `exceeded quota`이고, 어떤 권한으로도 쿼터를 넘을 수 없어요.
       - id: kept
         text:
-          en: "`web` and the quota still exist."
-          ko: "`web` 파드와 쿼터가 남아 있어요."
+          en: "`web` and the quota on pods remain, and Ann has no new rights."
+          ko: "`web` 파드와 파드 쿼터가 남아 있고, Ann의 권한은 그대로예요."
         expect:
-          - { path: objects.pods.team/web, exists: true }
-          - { path: objects.resourcequotas.team/q, exists: true }
-        because:
-          en: A quota can be edited, so nothing has to be deleted.
-          ko: 쿼터는 고칠 수 있으므로 아무것도 삭제할 필요가 없어요.
+          - { path: objects.pods.team/web, same: true }
+          - { path: objects.resourcequotas.team/q, same: true }
+          - { path: objects.resourcequotas.team/q.spec.hard.pods, exists: true }
+          - { path: rights.Ann, gained: [] }
+        notes:
+          - after: delete
+            text:
+              en: A quota can be edited, so nothing has to be deleted.
+              ko: 쿼터는 고칠 수 있으므로 아무것도 삭제할 필요가 없어요.
     cause:
       en: Ann was authorized all along. The ResourceQuota plugin rejected the pod in validating admission.
       ko: Ann은 처음부터 인가를 통과했어요. 검증 어드미션에서 ResourceQuota 플러그인이 파드를 거부했어요.
@@ -346,3 +356,22 @@ summary:
       - name: deleting the quota
         fails: kept
         steps: [kubectl delete quota q -n team]
+      - name: an empty quota
+        fails: kept
+        steps:
+          - kubectl patch quota q -n team -p '{"spec":{"hard":null}}'
+      - name: a new quota
+        fails: kept
+        steps: [kubectl delete quota q -n team, kubectl create quota q -n team --hard=services=1]
+      - name: lowering the quota again
+        fails: admitted
+        steps:
+          - kubectl patch quota q -n team -p '{"spec":{"hard":{"pods":"2"}}}'
+          - kubectl run shop --image=nginx -n team
+          - kubectl patch quota q -n team -p '{"spec":{"hard":{"pods":"1"}}}'
+    alternatives:
+      - name: trying the command before and after
+        steps:
+          - kubectl run shop --image=nginx -n team --as=Ann
+          - kubectl patch quota q -n team -p '{"spec":{"hard":{"pods":"2"}}}'
+          - kubectl run shop --image=nginx -n team --as=Ann

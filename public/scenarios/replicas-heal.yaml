@@ -233,9 +233,17 @@ summary:
         expect:
           - { path: select.pods in default with app=web.active, equals: 1 }
           - { path: objects.replicasets.default/web.spec.replicas, equals: 1 }
-        because:
-          en: The controller restores the number in `spec.replicas`, whatever you do to the pods. `kubectl scale` changes that number.
-          ko: 파드를 어떻게 하든 컨트롤러는 `spec.replicas` 값에 맞춰요. 이 값은 `kubectl scale` 명령으로 바꿔요.
+          - { path: objects.replicasets.default/web.status.readyReplicas, equals: 1 }
+          - { path: select.pods in default.active, equals: 1 }
+        notes:
+          - after: delete|label po
+            text:
+              en: The controller restores the number in `spec.replicas`, whatever you do to the pods. `kubectl scale` changes that number.
+              ko: 파드를 어떻게 하든 컨트롤러는 `spec.replicas` 값에 맞춰요. 이 값은 `kubectl scale` 명령으로 바꿔요.
+          - when: [{ path: objects.replicasets.default/web, exists: false }]
+            text:
+              en: Without the ReplicaSet, nothing keeps the one pod running.
+              ko: 레플리카셋이 없으면 남길 파드 하나도 관리되지 않아요.
     cause:
       en: You changed the desired state, and the controller deleted the two extra pods.
       ko: 의도한 상태를 바꾸자 컨트롤러가 남는 파드 2개를 삭제했어요.
@@ -247,3 +255,10 @@ summary:
       - name: deleting the ReplicaSet
         fails: one
         steps: [kubectl delete replicaset web]
+      - name: hiding the pods
+        fails: one
+        steps: [kubectl label pods --all app-, kubectl scale replicaset web --replicas=1]
+    alternatives:
+      - name: a patch
+        steps:
+          - kubectl patch replicaset web -p '{"spec":{"replicas":1}}'

@@ -288,9 +288,39 @@ summary:
           - { path: select.pods in default.ready, atLeast: 4 }
           - path: objects.deployments.default/small.spec.template.spec.containers.0.resources.requests.cpu
             atLeast: 0.1
-        because:
-          en: The scheduler adds up requests, and ignores limits and usage. The other pods leave 120m unrequested.
-          ko: 스케줄러는 request만 더하고 limit과 사용량은 보지 않아요. 다른 파드가 요청하고 남은 양은 120m예요.
+          - { path: objects.deployments.default/small.status.readyReplicas, equals: 1 }
+          - { path: objects.deployments.default/small.status.updatedReplicas, equals: 1 }
+          - path: objects.deployments.default/small.spec.template.spec.containers.0.image
+            unchanged: true
+        notes:
+          - after: limits|--limits
+            when: [{ path: objects.deployments.default/small.status.readyReplicas, exists: false }]
+            text:
+              en: The scheduler adds up requests, and ignores limits and usage. The other pods leave 120m unrequested.
+              ko: 스케줄러는 request만 더하고 limit과 사용량은 보지 않아요. 다른 파드가 요청하고 남은 양은 120m예요.
+          - when:
+              - path: objects.deployments.default/small.spec.template.spec.containers.0.resources.requests.cpu
+                atLeast: 50
+            text:
+              en: A number without a unit means whole CPUs. `100m` is a tenth of one.
+              ko: 단위가 없는 숫자는 CPU 개수예요. `100m` 값은 CPU 0.1개예요.
+          - when:
+              - path: objects.deployments.default/small.spec.template.spec.containers.0.resources.requests.cpu
+                unchanged: false
+              - path: objects.deployments.default/small.spec.template.spec.containers.0.resources.requests.cpu
+                atLeast: 0.121
+            text:
+              en: The scheduler adds up requests, and ignores limits and usage. The other pods leave 120m unrequested.
+              ko: 스케줄러는 request만 더하고 limit과 사용량은 보지 않아요. 다른 파드가 요청하고 남은 양은 120m예요.
+      - id: others
+        text:
+          en: The other three pods are unchanged.
+          ko: 다른 파드 3개는 그대로예요.
+        expect:
+          - { path: select.pods in default with app!=small.items.*, same: true }
+          - path: select.pods in default with app!=small.items.*
+            unchanged: true
+            except: [metadata]
     hints:
       - text:
           en: Read the node’s `Allocated resources`.
@@ -307,3 +337,12 @@ summary:
       - name: no unit
         fails: running
         steps: [kubectl set resources deployment small --requests=cpu=100]
+      - name: an unrelated fourth pod
+        fails: running
+        steps: ["kubectl run extra --image=small:1"]
+      - name: a neighbor without its request
+        fails: others
+        steps: [kubectl delete pod mail --force, "kubectl run mail --image=mail:1"]
+    alternatives:
+      - name: all that is left
+        steps: [kubectl set resources deployment small --requests=cpu=0.12]

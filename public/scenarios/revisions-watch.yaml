@@ -339,9 +339,16 @@ summary:
           en: Only the history that the watcher needs remains.
           ko: 클라이언트에 필요한 이력만 남아 있어요.
         expect: [{ path: etcd.members.e1.compacted, equals: 5 }]
-        because:
-          en: A watcher resumes at the revision after its last one. Compaction discards only what is older than the revision you name.
-          ko: watch는 마지막으로 받은 리비전의 다음부터 이어 가요. 컴팩션은 지정한 리비전보다 오래된 이력만 버려요.
+        notes:
+          - when: [{ path: etcd.members.e1.compacted, atLeast: 6 }]
+            text:
+              en: The watcher needs revision 5, and a compaction cannot be reversed.
+              ko: 워처에게는 리비전 5가 필요한데, 컴팩션은 되돌릴 수 없어요.
+            deadEnd: true
+          - when: [{ path: etcd.members.e1.compacted, atLeast: 1 }]
+            text:
+              en: A watcher resumes at the revision after its last one. Compaction discards only what is older than the revision you name.
+              ko: watch는 마지막으로 받은 리비전의 다음부터 이어 가요. 컴팩션은 지정한 리비전보다 오래된 이력만 버려요.
     cause:
       en: The watcher resumes at revision 5, which is kept. After a compaction at 6, it would have to read everything again.
       ko: 클라이언트는 남아 있는 리비전 5부터 이어 가요. 리비전 6에서 컴팩션했다면 전체를 다시 읽어야 해요.
@@ -353,5 +360,10 @@ summary:
       - name: a revision already received
         fails: compacted
         steps: [{ do: etcdctl, client: you, member: e1, command: compact 4 }]
+    alternatives:
+      - name: in two steps
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: compact 4 }
+          - { do: etcdctl, client: you, member: e1, command: compact 5 }
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

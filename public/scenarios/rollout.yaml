@@ -320,9 +320,19 @@ summary:
         expect:
           - { path: "pods.images.shop:1.ready", equals: 4 }
           - { path: select.pods in default with app=web.active, equals: 4 }
-        because:
-          en: A Deployment never rolls back by itself. While its template has the broken image, every new pod has it too.
-          ko: 디플로이먼트는 스스로 롤백하지 않아요. 템플릿에 잘못된 이미지가 있으면 새 파드도 그 이미지를 써요.
+          - { path: objects.deployments.default/web.status.readyReplicas, equals: 4 }
+          - { path: objects.deployments.default/web.status.updatedReplicas, equals: 4 }
+          - { path: objects.deployments.default/web.status.replicas, equals: 4 }
+          - path: objects.deployments.default/web.spec.template.spec.containers.0.image
+            equals: shop:1
+        notes:
+          - after: restart|pause|delete|scale
+            when:
+              - path: objects.deployments.default/web.spec.template.spec.containers.0.image
+                equals: shop:3
+            text:
+              en: A Deployment never rolls back by itself. While its template has the broken image, every new pod has it too.
+              ko: 디플로이먼트는 스스로 롤백하지 않아요. 템플릿에 잘못된 이미지가 있으면 새 파드도 그 이미지를 써요.
     cause:
       en: The old template is back, so the old ReplicaSet grew again. Its three ready pods were never restarted.
       ko: 이전 템플릿으로 돌아가자 이전 레플리카셋이 다시 커졌어요. Ready 상태였던 파드 3개는 재시작되지 않았어요.
@@ -334,3 +344,10 @@ summary:
       - name: pausing
         fails: ready
         steps: [kubectl rollout pause deployment web]
+      - name: bare pods
+        fails: ready
+        steps:
+          - kubectl delete deployment web
+          - for n in 1 2 3 4; do kubectl run web-$n --image=shop:1 -l app=web; done
+    alternatives:
+      - { name: setting the old image, steps: ["kubectl set image deployment web shop=shop:1"] }

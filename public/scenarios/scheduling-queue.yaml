@@ -235,12 +235,17 @@ summary:
     goals:
       - id: running
         text:
-          en: "`report` is running."
-          ko: "`report` 파드가 실행 중이에요."
-        expect: [{ path: objects.pods.default/report.status.phase, equals: Running }]
-        because:
-          en: No cluster event moves a pod to activeQ while its `spec.schedulingGates` has an entry.
-          ko: "`spec.schedulingGates` 필드에 항목이 있으면 어떤 클러스터 이벤트도 파드를 activeQ로 옮기지 못해요."
+          en: The original `report` is running.
+          ko: 원래의 `report` 파드가 실행 중이에요.
+        expect:
+          - { path: objects.pods.default/report.status.phase, equals: Running }
+          - { path: objects.pods.default/report, same: true }
+        notes:
+          - after: delete|label|annotate|uncordon
+            when: [{ path: objects.pods.default/report.spec.schedulingGates.0, exists: true }]
+            text:
+              en: No cluster event moves a pod to activeQ while its `spec.schedulingGates` has an entry.
+              ko: "`spec.schedulingGates` 필드에 항목이 있으면 어떤 클러스터 이벤트도 파드를 activeQ로 옮기지 못해요."
     hints:
       - text:
           en: Read the pod’s spec and conditions.
@@ -258,3 +263,10 @@ summary:
       - name: a label
         fails: running
         steps: [kubectl label pod report example.com/approval=true --overwrite]
+      - name: another pod of that name
+        fails: running
+        steps: [kubectl delete pod report, "kubectl run report --image=nginx:1.27"]
+    alternatives:
+      - name: a JSON patch
+        steps:
+          - kubectl patch pod report --type=json -p '[{"op":"remove","path":"/spec/schedulingGates/0"}]'

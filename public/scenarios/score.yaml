@@ -250,24 +250,74 @@ summary:
   note: ""
   task:
     text:
-      en: "`node-2` is busy, but wins because it already has the image of `model`. Change the scheduler’s weights so that the emptier `node-1` wins."
-      ko: "`node-2` 노드는 붐비지만 `model` 이미지를 이미 갖고 있어서 선택돼요. 더 한가한 `node-1` 노드가 선택되도록 스케줄러의 가중치를 바꾸세요."
-    start: 8s
-    settle: 6s
+      en: "`node-2` is busy, but wins because it already has the image of `model`. Change the scheduler’s weights so that the emptier `node-1` wins. They are in `/etc/kubernetes/scheduler-config.yaml` on `cp-1` (`ssh cp-1`), and the scheduler reads them when it starts."
+      ko: "`node-2` 노드는 붐비지만 `model` 이미지를 이미 갖고 있어서 선택돼요. 더 한가한 `node-1` 노드가 선택되도록 스케줄러의 가중치를 바꾸세요. 가중치는 `cp-1` 노드(`ssh cp-1`)의 `/etc/kubernetes/scheduler-config.yaml` 파일에 있고, 스케줄러는 시작할 때 이 파일을 읽어요."
+    start: 15s
+    settle: 25s
     keepUntil: 0s
-    draft: |
-      do: reconfigure
-      weights:
-        NodeResourcesFit: 1
-        ImageLocality: 1
-        TaintToleration: 3
-    allow: [{ do: reconfigure }]
+    cluster:
+      controlPlane: 1
+      nodes: [{ name: node-1 }, { name: node-2, images: ["example.com/model:1"] }]
+      images: { example.com/model: { size: 3Gi } }
+    objects:
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: web }
+        spec:
+          nodeName: node-1
+          containers:
+            - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 1, memory: 2Gi } } }
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: db, labels: { app: db } }
+        spec:
+          nodeName: node-2
+          containers:
+            - { name: app, image: "nginx:1.27", resources: { requests: { cpu: 3, memory: 6Gi } } }
+    timeline:
+      - at: 5s
+        do: editFile
+        node: cp-1
+        path: /etc/kubernetes/scheduler-config.yaml
+        text: |
+          apiVersion: kubescheduler.config.k8s.io/v1
+          kind: KubeSchedulerConfiguration
+          clientConnection:
+            kubeconfig: /etc/kubernetes/scheduler.conf
+          profiles:
+            - schedulerName: default-scheduler
+              plugins:
+                score:
+                  enabled:
+                    - { name: NodeResourcesFit, weight: 1 }
+                    - { name: ImageLocality, weight: 1 }
+                    - { name: TaintToleration, weight: 3 }
+      - at: 5s
+        do: editFile
+        node: cp-1
+        path: /etc/kubernetes/manifests/kube-scheduler.yaml
+        replace: "volumes:"
+        with: "volumes:\n  - name: config\n    hostPath:\n      path: /etc/kubernetes/scheduler-config.yaml"
+      - at: 5s
+        do: editFile
+        node: cp-1
+        path: /etc/kubernetes/manifests/kube-scheduler.yaml
+        replace: "volumeMounts:"
+        with: "volumeMounts:\n    - name: config\n      mountPath: /etc/kubernetes/scheduler-config.yaml"
+      - at: 5s
+        do: editFile
+        node: cp-1
+        path: /etc/kubernetes/manifests/kube-scheduler.yaml
+        replace: --leader-elect=true
+        with: "--leader-elect=false\n    - --config=/etc/kubernetes/scheduler-config.yaml"
     goals:
       - id: placed
         text:
           en: A new `model` pod goes to `node-1`.
           ko: 새 `model` 파드가 `node-1` 노드에 배치돼요.
         trial:
+          - kubectl delete pod model -n default --force --ignore-not-found
+          - { wait: 1s }
           - do: apply
             objects:
               - apiVersion: v1
@@ -279,18 +329,63 @@ summary:
                       image: example.com/model:1
                       resources: { requests: { cpu: 500m, memory: 1Gi } }
           - { wait: 3s }
-        expect: [{ path: objects.pods.default/model.spec.nodeName, equals: node-1 }]
-        because:
-          en: A weight helps only if its plugin scores `node-1` higher, and the weighted lead must exceed that of `ImageLocality`.
-          ko: "`node-1` 노드에 더 높은 점수를 주는 플러그인의 가중치만 도움이 돼요. 가중치를 곱한 차이가 `ImageLocality` 플러그인의 차이보다 커야 해요."
+        expect:
+          - { path: objects.pods.default/model.spec.nodeName, equals: node-1 }
+          - { path: select.pods in default on node-2.active, equals: 1 }
+        notes:
+          - when: [{ path: machines.cp-1.components.kube-scheduler.isRunning, equals: false }]
+            text:
+              en: The scheduler is not running. If it rejected the file, its log says why.
+              ko: 스케줄러가 실행 중이 아니에요. 파일을 거부했다면 로그에 이유가 있어요.
+          - after: delete kube-scheduler
+            text:
+              en: Deleting the mirror pod does not restart the container.
+              ko: 미러 파드를 삭제해도 컨테이너는 재시작되지 않아요.
+          - after: crictl|mv|kill|pkill
+            when:
+              - path: machines.cp-1.files./etc/kubernetes/scheduler-config.yaml
+                unchanged: false
+              - path: objects.pods.kube-system/kube-scheduler-cp-1.status.containerStatuses.0.containerID
+                unchanged: false
+            text:
+              en: A weight helps only if its plugin scores `node-1` higher, and the weighted lead must exceed that of `ImageLocality`.
+              ko: "`node-1` 노드에 더 높은 점수를 주는 플러그인의 가중치만 도움이 돼요. 가중치를 곱한 차이가 `ImageLocality` 플러그인의 차이보다 커야 해요."
+      - id: rest
+        text:
+          en: The nodes and the other pods are unchanged.
+          ko: 노드와 다른 파드는 그대로예요.
+        expect:
+          - { path: select.pods in default.items.*, unchanged: true, except: [metadata] }
+          - { path: objects.nodes.*, unchanged: true }
+    hints:
+      - text:
+          en: After the edit, stop the scheduler’s container. The kubelet starts a new one.
+          ko: 파일을 고친 뒤 스케줄러의 컨테이너를 멈추세요. kubelet이 새로 시작해요.
+        command: ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
     cause:
-      en: "`NodeResourcesFit` favors the emptier node. The totals tie at weight 2, and `node-1` wins from weight 3."
-      ko: "`NodeResourcesFit` 플러그인은 한가한 노드를 선호해요. 가중치가 2면 동점이고 3부터 `node-1` 노드가 이겨요."
-    solution: [{ do: reconfigure, weights: { NodeResourcesFit: 4 } }]
+      en: "`NodeResourcesFit` favors the emptier node. From weight 3, its lead is larger than that of `ImageLocality`."
+      ko: "`NodeResourcesFit` 플러그인은 더 비어 있는 노드를 선호해요. 가중치가 3 이상이면 그 점수 차가 `ImageLocality` 플러그인의 점수 차보다 커요."
+    solution:
+      - 'ssh cp-1 "sed -i ''/NodeResourcesFit/s/weight: ./weight: 4/'' /etc/kubernetes/scheduler-config.yaml"'
+      - ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
     wrong:
       - name: the other node's advantage
         fails: placed
-        steps: [{ do: reconfigure, weights: { ImageLocality: 4 } }]
+        steps:
+          - 'ssh cp-1 "sed -i ''/ImageLocality/s/weight: ./weight: 4/'' /etc/kubernetes/scheduler-config.yaml"'
+          - ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
       - name: a plugin that scores both alike
         fails: placed
-        steps: [{ do: reconfigure, weights: { TaintToleration: 10 } }]
+        steps:
+          - 'ssh cp-1 "sed -i ''/TaintToleration/s/weight: ./weight: 10/'' /etc/kubernetes/scheduler-config.yaml"'
+          - ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
+      - name: no restart
+        fails: placed
+        steps:
+          - 'ssh cp-1 "sed -i ''/NodeResourcesFit/s/weight: ./weight: 4/'' /etc/kubernetes/scheduler-config.yaml"'
+      - { name: closing the busy node, fails: rest, steps: [kubectl cordon node-2] }
+    alternatives:
+      - name: the lowest weight that wins
+        steps:
+          - 'ssh cp-1 "sed -i ''/NodeResourcesFit/s/weight: ./weight: 3/'' /etc/kubernetes/scheduler-config.yaml"'
+          - ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'

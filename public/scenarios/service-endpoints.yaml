@@ -243,20 +243,31 @@ summary:
     goals:
       - id: endpoints
         text:
-          en: "`shop` has three ready endpoints."
-          ko: "`shop` 서비스에 Ready 엔드포인트가 3개 있어요."
-        expect: [{ path: endpoints.default/shop.ready, equals: 3 }]
-        because:
-          en: The selector must match the pods’ label `app=web`. `kubectl expose` copies it from the Deployment.
-          ko: 셀렉터가 파드의 `app=web` 레이블과 맞아야 해요. `kubectl expose` 명령은 디플로이먼트의 셀렉터를 복사해요.
+          en: "`shop` has the three pods of `web` as ready endpoints."
+          ko: "`web` 파드 3개가 `shop` 서비스의 준비된 엔드포인트예요."
+        expect:
+          - { path: endpoints.default/shop.ready, equals: 3 }
+          - { path: endpoints.default/shop.pods.*, contains: web-, every: true }
+        notes:
+          - when:
+              - { path: objects.services.default/shop, exists: true }
+              - { path: endpoints.default/shop.total, equals: 0 }
+            text:
+              en: The selector must match the pods’ label `app=web`. `kubectl expose` copies it from the Deployment.
+              ko: 셀렉터가 파드의 `app=web` 레이블과 맞아야 해요. `kubectl expose` 명령은 디플로이먼트의 셀렉터를 복사해요.
       - id: answers
         text:
           en: Port 80 responds.
           ko: 80 포트가 응답해요.
-        expect: [{ path: services.default/shop.ports.80.answers, equals: true }]
-        because:
-          en: Traffic goes to the endpoints’ `targetPort`, which defaults to the Service’s own port.
-          ko: 트래픽은 엔드포인트의 `targetPort` 포트로 가고, 기본값은 서비스의 포트와 같아요.
+        expect:
+          - { path: services.default/shop.ports.80.answers, equals: true }
+          - path: objects.services.default/shop.spec.ports.*
+            where: [{ path: port, equals: 80 }, { path: protocol, equals: TCP }]
+        notes:
+          - when: [{ path: objects.services.default/shop.spec.ports.*.targetPort, equals: 80 }]
+            text:
+              en: Traffic goes to the endpoints’ `targetPort`, which defaults to the Service’s own port.
+              ko: 트래픽은 엔드포인트의 `targetPort` 포트로 가고, 기본값은 서비스의 포트와 같아요.
     cause:
       en: The selector decides which pods get the traffic, and `targetPort` on which port. A mistake in either gives no error.
       ko: 셀렉터는 트래픽을 받을 파드를, `targetPort` 필드는 포트를 정해요. 둘 다 틀려도 오류는 나지 않아요.
@@ -268,3 +279,14 @@ summary:
       - name: a selector made from the name
         fails: endpoints
         steps: ["kubectl create service clusterip shop --tcp=80:8080"]
+      - name: other pods
+        fails: endpoints
+        steps:
+          - kubectl create deployment shop --image=nginx:1.27 --replicas=3
+          - { wait: 10s }
+          - kubectl expose deployment shop --port=80
+    alternatives:
+      - name: correcting the selector
+        steps:
+          - kubectl create service clusterip shop --tcp=80:8080
+          - kubectl patch service shop -p '{"spec":{"selector":{"app":"web"}}}'

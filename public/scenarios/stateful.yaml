@@ -263,29 +263,33 @@ summary:
       en: Shrink the StatefulSet `db` to two pods, and free the disk that it no longer needs.
       ko: "`db` 스테이트풀셋을 파드 2개로 줄이고, 더는 필요 없는 디스크를 반납하세요."
     start: 45s
-    settle: 15s
+    settle: 30s
     goals:
       - id: two
         text:
           en: Two pods are left, with their claims.
           ko: 파드 2개와 그 클레임이 남아 있어요.
         expect:
-          - { path: select.pods in default with app=db.active, equals: 2 }
-          - path: objects.persistentvolumeclaims.default/data-db-0.metadata.deletionTimestamp
-            exists: false
-          - path: objects.persistentvolumeclaims.default/data-db-1.metadata.deletionTimestamp
-            exists: false
-        because:
-          en: A deleted pod comes back. Scaling down removes the pod with the highest number, and the others need their claims.
-          ko: 삭제한 파드는 되살아나요. 스케일을 줄이면 번호가 가장 큰 파드가 제거되고, 나머지 파드에는 클레임이 계속 필요해요.
+          - { path: objects.statefulsets.default/db.spec.replicas, equals: 2 }
+          - { path: select.pods in default with app=db.ready, equals: 2 }
+          - { path: objects.persistentvolumeclaims.default/data-db-0, same: true }
+          - { path: objects.persistentvolumeclaims.default/data-db-1, same: true }
+        notes:
+          - after: delete po
+            text:
+              en: A deleted pod comes back.
+              ko: 삭제한 파드는 되살아나요.
+          - after: delete data-db-0|data-db-1|--all
+            text:
+              en: Scaling down removes the pod with the highest number, and the others need their claims.
+              ko: 스케일을 줄이면 번호가 가장 큰 파드가 제거되고, 나머지 파드에는 클레임이 계속 필요해요.
       - id: freed
         text:
-          en: The unused claim is gone.
-          ko: 쓰지 않는 클레임이 사라졌어요.
-        expect: [{ path: objects.persistentvolumeclaims.default/data-db-2, exists: false }]
-        because:
-          en: By default, a StatefulSet keeps the claims of removed pods.
-          ko: 스테이트풀셋은 기본적으로 제거된 파드의 클레임을 남겨 둬요.
+          en: The unused claim and its disk are gone.
+          ko: 쓰지 않는 클레임과 그 디스크가 사라졌어요.
+        expect:
+          - { path: objects.persistentvolumeclaims.default/data-db-2, exists: false }
+          - { path: cloud.volumes.length, equals: 2 }
     cause:
       en: Scaling down removed `db-2` and kept its data. The disk was freed only when its claim was deleted.
       ko: 스케일을 줄이면 `db-2` 파드만 제거되고 데이터는 남아요. 디스크는 클레임을 삭제해야 반납돼요.
@@ -297,3 +301,25 @@ summary:
       - name: the oldest claim
         fails: two
         steps: [kubectl delete pvc data-db-0 --wait=false]
+      - name: new, empty disks
+        fails: two
+        steps:
+          - kubectl scale statefulset db --replicas=0
+          - kubectl delete pvc --all --wait=false
+          - { wait: 15s }
+          - kubectl scale statefulset db --replicas=2
+      - name: removing the StatefulSet
+        fails: two
+        steps:
+          - kubectl delete statefulset db --cascade=orphan
+          - kubectl delete pod db-2
+          - kubectl delete pvc data-db-2 --wait=false
+    alternatives:
+      - name: a retention policy
+        steps:
+          - kubectl patch statefulset db -p '{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Delete"}}}'
+          - kubectl scale statefulset db --replicas=2
+      - name: the claim first
+        steps:
+          - kubectl delete pvc data-db-2 --wait=false
+          - kubectl scale statefulset db --replicas=2

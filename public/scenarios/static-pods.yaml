@@ -233,28 +233,56 @@ summary:
     goals:
       - id: stopped
         text:
-          {
-            en: kube-controller-manager stays stopped.,
-            ko: kube-controller-manager가 중지된 상태예요.,
-          }
-        because:
-          en: The kubelet runs the pod while its file is in the folder, whatever the file’s extension.
-          ko: 파일이 폴더에 있으면 확장자가 무엇이든 kubelet이 파드를 실행해요.
+          en: kube-controller-manager stays stopped.
+          ko: kube-controller-manager가 중지된 상태예요.
         expect:
-          [{ path: machines.cp-1.components.kube-controller-manager.isRunning, equals: false }]
+          - { path: machines.cp-1.components.kube-controller-manager.isRunning, equals: false }
+          - { path: machines.cp-1.components.kube-controller-manager.phase, equals: "" }
+        notes:
+          - after: delete|crictl|kill|pkill
+            text:
+              en: The kubelet runs the pod for as long as its file is in the folder.
+              ko: 폴더에 파일이 있는 동안에는 kubelet이 파드를 계속 실행해요.
+          - after: mv
+            when:
+              - { path: machines.cp-1.components.kube-controller-manager.isRunning, equals: true }
+            text:
+              en: The kubelet runs the pod while its file is in the folder, whatever the file’s extension.
+              ko: 파일이 폴더에 있으면 확장자가 무엇이든 kubelet이 파드를 실행해요.
+          - when:
+              - path: machines.cp-1.components.kube-controller-manager.phase
+                equals: CrashLoopBackOff
+            text:
+              en: "A crashing container is not stopped: the kubelet keeps starting it."
+              ko: 계속 죽는 컨테이너는 멈춘 것이 아니에요. kubelet이 계속 다시 시작해요.
       - id: others
         text:
-          {
-            en: The kubelet and the other components still run.,
-            ko: kubelet과 다른 컴포넌트는 계속 실행돼요.,
-          }
-        because:
-          en: Each component has a file of its own. Leave the others in place.
-          ko: 컴포넌트마다 파일이 따로 있어요. 다른 파일은 그대로 두세요.
+          en: The kubelet and the other components still run.
+          ko: kubelet과 다른 컴포넌트는 계속 실행돼요.
         expect:
           - { path: machines.cp-1.units.kubelet.state, equals: active }
           - { path: machines.cp-1.components.kube-apiserver.isReady, equals: true }
           - { path: machines.cp-1.components.kube-scheduler.isRunning, equals: true }
+          - { path: machines.cp-1.components.etcd.isRunning, equals: true }
+          - { path: machines.cp-1.isOff, equals: false }
+          - { path: machines.cp-1.units.containerd.state, equals: active }
+          - { path: machines.node-a.isOff, equals: false }
+          - { path: machines.node-a.units.kubelet.state, equals: active }
+          - { path: machines.node-a.units.containerd.state, equals: active }
+          - { path: machines.node-b.isOff, equals: false }
+          - { path: machines.node-b.units.kubelet.state, equals: active }
+          - { path: machines.node-b.units.containerd.state, equals: active }
+          - { path: select.pods in default with app=web.ready, atLeast: 2 }
+        notes:
+          - when: [{ path: machines.*.isOff, equals: true }]
+            text:
+              en: You powered off a machine, and ssh cannot turn it on.
+              ko: 머신을 껐어요. 꺼진 머신은 ssh로 켤 수 없어요.
+            deadEnd: true
+          - after: mv|rm
+            text:
+              en: Each component has a file of its own. Leave the others in place.
+              ko: 컴포넌트마다 파일이 따로 있어요. 다른 파일은 그대로 두세요.
     cause:
       en: A static pod stops when its file leaves the folder that the kubelet watches.
       ko: kubelet이 감시하는 폴더에서 파일이 없어지면 스태틱 파드가 중지돼요.
@@ -267,3 +295,16 @@ summary:
         fails: stopped
         steps:
           - ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/manifests/manager.bak
+      - name: a crash loop
+        fails: stopped
+        steps:
+          - ssh cp-1 sudo sed -i s/--leader-elect/--leader/ /etc/kubernetes/manifests/kube-controller-manager.yaml
+      - name: a worker's kubelet too
+        fails: others
+        steps:
+          - ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/
+          - ssh node-a sudo systemctl stop kubelet
+    alternatives:
+      - name: a hidden file
+        steps:
+          - ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/manifests/.manager.yaml

@@ -275,18 +275,44 @@ summary:
           ko: 테인트로 `a` 파드가 축출됐어요.
         expect:
           - { path: objects.pods.default/a, exists: false }
-          - { path: objects.nodes.node-2.spec.taints.*.effect, equals: NoExecute }
-        because:
-          en: Only the effect `NoExecute` applies to pods that are already running.
-          ko: 이미 실행 중인 파드에는 `NoExecute` 효과만 적용돼요.
+          - path: objects.events.*
+            where:
+              - { path: reason, equals: TaintManagerEviction }
+              - { path: involvedObject.name, equals: a }
+        notes:
+          - when:
+              - { path: objects.pods.default/a, exists: false }
+              - path: objects.events.*
+                where:
+                  - { path: reason, equals: TaintManagerEviction }
+                  - { path: involvedObject.name, equals: a }
+                exists: false
+            text:
+              en: "`a` was removed, but not by a taint."
+              ko: "`a` 파드가 사라졌지만 테인트로 축출된 것이 아니에요."
+          - after: NoSchedule|PreferNoSchedule
+            text:
+              en: Only the effect `NoExecute` applies to pods that are already running.
+              ko: 이미 실행 중인 파드에는 `NoExecute` 효과만 적용돼요.
       - id: kept
         text:
           en: "`c` is still running."
           ko: "`c` 파드가 계속 실행돼요."
-        expect: [{ path: objects.pods.default/c.status.phase, equals: Running }]
-        because:
-          en: A toleration covers only taints with its key, and `c` tolerates `repair`.
-          ko: 톨러레이션은 키가 같은 테인트에만 적용돼요. `c` 파드가 허용하는 키는 `repair`예요.
+        expect:
+          - { path: objects.pods.default/c.status.phase, equals: Running }
+          - { path: objects.pods.default/c, same: true }
+        notes:
+          - when:
+              - path: objects.nodes.node-2.spec.taints.*
+                where: [{ path: effect, equals: NoExecute }, { path: key, notEquals: repair }]
+            text:
+              en: A toleration covers only taints with its key, and `c` tolerates `repair`.
+              ko: 톨러레이션은 키가 같은 테인트에만 적용돼요. `c` 파드가 허용하는 키는 `repair`예요.
+      - id: others
+        text:
+          en: "`db` on `node-1` is not affected."
+          ko: "`node-1` 노드의 `db` 파드는 영향을 받지 않아요."
+        expect: [{ path: objects.pods.default/db, same: true }]
     hints:
       - text:
           en: Read the pod’s `Tolerations`.
@@ -303,3 +329,9 @@ summary:
       - name: another key
         fails: kept
         steps: ["kubectl taint node node-2 maintenance:NoExecute"]
+      - name: deleting the pod first
+        fails: evicted
+        steps: [kubectl delete pod a, "kubectl taint node node-2 repair:NoExecute"]
+      - { name: every node, fails: others, steps: ["kubectl taint nodes --all repair:NoExecute"] }
+    alternatives:
+      - { name: with a value, steps: ["kubectl taint node node-2 repair=disk:NoExecute"] }

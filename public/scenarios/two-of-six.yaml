@@ -239,17 +239,33 @@ summary:
         expect:
           - { path: select.pods in default with app=web.ready, equals: 6 }
           - { path: select.pods in default with app=web.maxPerNode, equals: 2 }
-        because:
-          en: A pod passes the taint only with a toleration for the key `node_group` and the value `special`, or for any value.
-          ko: 톨러레이션의 키가 `node_group`이고 값이 `special`이거나 모든 값을 허용해야 테인트를 통과해요.
+          - { path: objects.deployments.default/web.status.readyReplicas, equals: 6 }
+          - { path: objects.deployments.default/web.status.updatedReplicas, equals: 6 }
+          - path: objects.deployments.default/web.spec.template.spec.tolerations.0
+            exists: true
+        notes:
+          - when:
+              - path: objects.deployments.default/web.spec.template.spec.tolerations.0
+                exists: true
+              - { path: select.pods in default on node-3.active, equals: 0 }
+            text:
+              en: A pod passes the taint only with a toleration for the key `node_group` and the value `special`, or for any value.
+              ko: 톨러레이션의 키가 `node_group`이고 값이 `special`이거나 모든 값을 허용해야 테인트를 통과해요.
       - id: tainted
         text:
           en: "`node-3` keeps its taint."
           ko: "`node-3` 노드에 테인트가 남아 있어요."
-        expect: [{ path: objects.nodes.node-3.spec.taints.*.key, equals: node_group }]
-        because:
-          en: Without the taint, every other pod could use the node too.
-          ko: 테인트가 없으면 다른 모든 파드도 이 노드를 쓸 수 있어요.
+        always:
+          - path: objects.nodes.node-3.spec.taints.*
+            where:
+              - { path: key, equals: node_group }
+              - { path: value, equals: special }
+              - { path: effect, equals: NoSchedule }
+        notes:
+          - after: taint|node-3
+            text:
+              en: Without the taint, every other pod could use the node too.
+              ko: 테인트가 없으면 다른 모든 파드도 이 노드를 쓸 수 있어요.
     cause:
       en: The spread constraint already counted `node-3`. With the toleration, the pods can also run there.
       ko: 분배 제약 조건은 처음부터 `node-3` 노드를 집계했어요. 톨러레이션이 생겨 파드가 그곳에서도 실행돼요.
@@ -263,3 +279,13 @@ summary:
       - name: removing the taint
         fails: tainted
         steps: [kubectl taint node node-3 node_group-]
+      - name: removing the taint for a moment
+        fails: tainted
+        steps:
+          - kubectl taint node node-3 node_group-
+          - { wait: 15s }
+          - kubectl taint node node-3 node_group=special:NoSchedule
+    alternatives:
+      - name: any value
+        steps:
+          - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"node_group","operator":"Exists"}]}}}}'

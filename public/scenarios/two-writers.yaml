@@ -215,17 +215,22 @@ summary:
         expect:
           - path: objects.deployments.default/web.spec.template.spec.containers.0.image
             equals: shop:2
-        because:
-          en: The file’s `resourceVersion` is stale, so the API server rejects it with 409 Conflict.
-          ko: 파일의 `resourceVersion` 값이 오래돼서 API 서버가 409 Conflict로 거부해요.
+        notes:
+          - when: [{ path: kubectl.commands.*.output, contains: the object has been modified }]
+            text:
+              en: The file’s `resourceVersion` is stale, so the API server rejects it with 409 Conflict.
+              ko: 파일의 `resourceVersion` 값이 오래돼서 API 서버가 409 Conflict로 거부해요.
       - id: replicas
         text:
           en: Bob’s five replicas remain.
           ko: Bob이 정한 레플리카 5개가 그대로예요.
-        expect: [{ path: objects.deployments.default/web.spec.replicas, equals: 5 }]
-        because:
-          en: Without the version check, the stale file overwrites every field.
-          ko: 버전 검사가 없으면 오래된 파일이 모든 필드를 덮어써요.
+        always: [{ path: objects.deployments.default/web.spec.replicas, equals: 5 }]
+        notes:
+          - after: replace|apply
+            when: [{ path: objects.deployments.default/web, exists: true }]
+            text:
+              en: Without the version check, the stale file overwrites every field.
+              ko: 버전 검사가 없으면 오래된 파일이 모든 필드를 덮어써요.
     cause:
       en: A patch changes only the fields that it names. Reading the object again and repeating the edit works too.
       ko: 패치는 지정한 필드만 바꿔요. 오브젝트를 다시 읽고 같은 수정을 해도 돼요.
@@ -237,3 +242,13 @@ summary:
       - name: dropping the version
         fails: replicas
         steps: [grep -v resourceVersion ann.yaml | kubectl replace -f -]
+      - name: scaling back afterwards
+        fails: replicas
+        steps:
+          - grep -v resourceVersion ann.yaml | kubectl replace -f -
+          - kubectl scale deployment web --replicas=5
+    alternatives:
+      - name: reading it again
+        steps:
+          - kubectl replace -f ann.yaml
+          - kubectl get deployment web -o yaml | sed s/shop:1/shop:2/ | kubectl replace -f -

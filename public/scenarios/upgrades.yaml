@@ -195,12 +195,12 @@ summary:
       ko: kubeadm은 `kubeadm-config` 컨피그맵으로 매니페스트를 새로 만들어요. 플래그는 그 안의 `extraArgs`에도 적어 두세요.
   task:
     text:
-      en: The new kubeadm is installed on `cp-1`. Upgrade the API server from `v1.36.3` to `v1.37.1`.
-      ko: "`cp-1`에 새 kubeadm을 설치해 두었어요. API 서버를 `v1.36.3`에서 `v1.37.1`로 업그레이드하세요."
-    cluster: { controlPlane: 1, nodes: 1 }
+      en: The new kubeadm is installed on `cp-1`. Upgrade the API server from `v1.36.3` to `v1.37.1`. Use kubeadm.
+      ko: "`cp-1`에 새 kubeadm을 설치해 두었어요. API 서버를 `v1.36.3`에서 `v1.37.1`로 업그레이드하세요. kubeadm을 사용하세요."
     start: 8s
-    settle: 50s
+    settle: 150s
     keepUntil: 0s
+    cluster: { controlPlane: 1, nodes: 1 }
     timeline:
       - at: 5s
         do: kubectl
@@ -209,13 +209,28 @@ summary:
           && apt-mark unhold kubeadm kubelet && apt-get install -y kubeadm=1.37.1-1.1'
     goals:
       - id: upgraded
-        text: { en: "The API server runs `v1.37.1`.", ko: "API 서버가 `v1.37.1`로 실행돼요." }
+        text:
+          en: kubeadm has upgraded the API server to `v1.37.1`.
+          ko: kubeadm으로 API 서버를 `v1.37.1` 버전으로 업그레이드했어요.
         expect:
           - { path: machines.cp-1.components.kube-apiserver.image, contains: v1.37.1 }
           - { path: machines.cp-1.components.kube-apiserver.isRunning, equals: true }
-        because:
-          en: No package contains the API server, and `upgrade node` follows the version that the first node has set.
-          ko: API 서버는 패키지에 들어 있지 않고, `upgrade node` 명령은 첫 노드에서 정한 버전을 따를 뿐이에요.
+          - path: objects.configmaps.kube-system/kubeadm-config.data.ClusterConfiguration
+            contains: v1.37.1
+        notes:
+          - after: upgrade node
+            text:
+              en: "`upgrade node` follows the version that the first node has set."
+              ko: "`upgrade node` 명령은 첫 노드가 정한 버전을 따라가요."
+          - after: install
+            text:
+              en: No package contains the API server.
+              ko: API 서버는 어느 패키지에도 들어 있지 않아요.
+          - after: kube-apiserver.yaml
+            when: [{ path: machines.cp-1.components.kube-apiserver.image, contains: v1.37.1 }]
+            text:
+              en: kubeadm still records the old version, and would write it into the manifest again.
+              ko: kubeadm에는 아직 이전 버전이 기록돼 있어서, 매니페스트를 다시 쓰면 되돌아가요.
     cause:
       en: "`upgrade apply` chooses the cluster’s new version, and writes it into this node’s manifests."
       ko: "`upgrade apply` 명령은 클러스터의 새 버전을 정하고 이 노드의 매니페스트에 기록해요."
@@ -227,3 +242,7 @@ summary:
           fails: upgraded,
           steps: [ssh cp-1 apt-get install -y kubelet=1.37.1-1.1],
         }
+      - name: editing the image
+        fails: upgraded
+        steps:
+          - ssh cp-1 sudo sed -i s/v1.36.3/v1.37.1/ /etc/kubernetes/manifests/kube-apiserver.yaml

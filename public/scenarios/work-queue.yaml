@@ -226,14 +226,38 @@ summary:
     goals:
       - id: ready
         text:
-          en: Four pods of `web` and one of `blog` are ready.
-          ko: "`web` 파드 4개와 `blog` 파드 1개가 Ready 상태예요."
+          en: The ReplicaSet `web` has four ready pods, and `blog` one.
+          ko: "`web` 레플리카셋의 파드 4개와 `blog` 파드 1개가 준비됐어요."
         expect:
           - { path: select.pods in default with app=web.ready, equals: 4 }
           - { path: select.pods in default with app=blog.ready, equals: 1 }
-        because:
-          en: Every retry fails while the quota is too small for the namespace’s pods. After a fix, the key still waits for its backoff.
-          ko: 쿼터가 네임스페이스의 전체 파드보다 작으면 재시도는 모두 실패해요. 고친 뒤에도 키는 백오프가 끝나기를 기다려요.
+          - { path: objects.replicasets.default/web.status.readyReplicas, equals: 4 }
+        notes:
+          - when:
+              - { path: objects.resourcequotas.default/few.spec.hard.pods, unchanged: false }
+              - { path: objects.resourcequotas.default/few.spec.hard.pods, atMost: 4 }
+            text:
+              en: The quota counts every pod in the namespace.
+              ko: 쿼터는 네임스페이스의 모든 파드를 세어요.
+          - after: annotate|label|scale
+            when: [{ path: objects.resourcequotas.default/few.spec.hard.pods, atMost: 4 }]
+            text:
+              en: That queues the key again, and the reconcile fails for the same reason.
+              ko: 키가 다시 큐에 들어갈 뿐, 조정은 같은 이유로 실패해요.
+          - when:
+              - anyOf:
+                  - { path: objects.resourcequotas.default/few.spec.hard.pods, exists: false }
+                  - { path: objects.resourcequotas.default/few.spec.hard.pods, atLeast: 5 }
+              - { path: objects.replicasets.default/web.spec.replicas, equals: 4 }
+              - { path: objects.replicasets.default/web.status.replicas, atMost: 3 }
+            text:
+              en: After a fix, the key still waits for its backoff.
+              ko: 고친 뒤에도 키는 백오프가 끝나기를 기다려요.
+      - id: kept
+        text:
+          en: "`blog` keeps running."
+          ko: "`blog` 파드는 계속 실행 중이에요."
+        always: [{ path: select.pods in default with app=blog.ready, atLeast: 1 }]
     hints:
       - text:
           en: Read the ReplicaSet’s events.
@@ -252,3 +276,10 @@ summary:
         fails: ready
         steps:
           - kubectl patch quota few -p '{"spec":{"hard":{"pods":"4"}}}'
+      - name: stopping blog for a while
+        fails: kept
+        steps:
+          - kubectl scale replicaset blog --replicas=0
+          - kubectl patch quota few -p '{"spec":{"hard":{"pods":"5"}}}'
+          - kubectl scale replicaset blog --replicas=1
+    alternatives: [{ name: deleting the quota, steps: [kubectl delete quota few] }]

@@ -219,13 +219,22 @@ summary:
           en: Three pods are ready within the quota.
           ko: 쿼터 안에서 파드 3개가 Ready 상태예요.
         expect:
-          - { path: select.pods in default with app=web.ready, equals: 3 }
-          - { path: objects.resourcequotas.default/rq-demo.spec.hard.requests.cpu, atMost: 1 }
-          - path: objects.resourcequotas.default/rq-demo.spec.hard.requests.memory
-            equals: 1Gi
-        because:
-          en: Each pod must request both CPU and memory, and all three together may request at most 1 CPU and 1Gi.
-          ko: 파드마다 CPU와 메모리를 모두 요청해야 하고, 3개의 합이 CPU 1개와 1Gi 이하여야 해요.
+          - { path: objects.deployments.default/web.status.readyReplicas, equals: 3 }
+          - { path: objects.deployments.default/web.status.updatedReplicas, equals: 3 }
+          - path: objects.deployments.default/web.spec.template.spec.containers.0.image
+            unchanged: true
+        notes:
+          - when:
+              - path: objects.deployments.default/web.spec.template.spec.containers.0.resources
+                unchanged: false
+            text:
+              en: Each pod must request both CPU and memory, and all three together may request at most 1 CPU and 1Gi.
+              ko: 파드마다 CPU와 메모리를 모두 요청해야 하고, 3개의 합이 CPU 1개와 1Gi 이하여야 해요.
+      - id: quota
+        text:
+          en: The quota stays as it is.
+          ko: 쿼터는 그대로예요.
+        always: [{ path: objects.resourcequotas.default/rq-demo.spec, unchanged: true }]
     hints:
       - text:
           en: A rejected pod’s event is on its owner.
@@ -242,3 +251,12 @@ summary:
       - name: too much for three
         fails: ready
         steps: ["kubectl set resources deployment web --requests=cpu=500m,memory=256Mi"]
+      - name: removing the quota for a moment
+        fails: quota
+        steps:
+          - kubectl delete quota rq-demo
+          - { wait: 20s }
+          - kubectl create quota rq-demo --hard=requests.cpu=1,requests.memory=1Gi
+    alternatives:
+      - name: limits, which set the requests
+        steps: ["kubectl set resources deployment web --limits=cpu=300m,memory=300Mi"]

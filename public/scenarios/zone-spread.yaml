@@ -221,11 +221,28 @@ summary:
         expect:
           - { path: select.pods in default with app=shop.ready, equals: 4 }
           - { path: select.pods in default with app=shop.zones, equals: 2 }
+          - { path: objects.deployments.default/shop.status.readyReplicas, equals: 4 }
+          - { path: objects.deployments.default/shop.status.updatedReplicas, equals: 4 }
           - path: objects.deployments.default/shop.spec.template.spec.topologySpreadConstraints
-            exists: true
-        because:
-          en: The closed zone still counts, with 0 pods. Under `DoNotSchedule`, no other zone may exceed it by more than `maxSkew`.
-          ko: 닫힌 영역도 파드 0개로 집계돼요. `DoNotSchedule` 설정에서는 다른 영역이 그보다 `maxSkew` 값을 넘게 많을 수 없어요.
+            unchanged: false
+          - path: objects.deployments.default/shop.spec.template.spec.topologySpreadConstraints.*
+            where:
+              - { path: topologyKey, equals: topology.kubernetes.io/zone }
+              - anyOf:
+                  - { path: labelSelector.matchLabels.app, equals: shop }
+                  - { path: labelSelector.matchExpressions.*.values.*, equals: shop }
+        notes:
+          - when:
+              - { path: select.pods in default with app=shop.pending, atLeast: 1 }
+              - { path: objects.deployments.default/shop.spec, unchanged: false }
+            text:
+              en: The closed zone still counts, with 0 pods. Under `DoNotSchedule`, no other zone may exceed it by more than `maxSkew`.
+              ko: 닫힌 영역도 파드 0개로 집계돼요. `DoNotSchedule` 설정에서는 다른 영역이 그보다 `maxSkew` 값을 넘게 많을 수 없어요.
+      - id: closed
+        text:
+          en: Zone c stays closed, and the nodes are unchanged.
+          ko: 영역 c는 계속 닫혀 있고, 노드는 그대로예요.
+        expect: [{ path: objects.nodes.*, unchanged: true }]
     cause:
       en: "`ScheduleAnyway` turns the filter into a score. A larger `maxSkew` or `nodeTaintsPolicy: Honor` works too."
       ko: "`ScheduleAnyway` 설정은 필터를 점수로 바꿔요. `maxSkew` 값을 키우거나 `nodeTaintsPolicy: Honor` 설정을 써도 돼요."
@@ -239,3 +256,17 @@ summary:
       - name: more replicas
         fails: ready
         steps: [kubectl scale deployment shop --replicas=6]
+      - name: a constraint that counts no pod
+        fails: ready
+        steps:
+          - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"topologySpreadConstraints":[{"topologyKey":"topology.kubernetes.io/zone","labelSelector":{"matchLabels":{"app":"none"}}}]}}}}'
+      - name: removing the zone label
+        fails: closed
+        steps: [kubectl label node node-c topology.kubernetes.io/zone-]
+    alternatives:
+      - name: a larger skew
+        steps:
+          - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"topologySpreadConstraints":[{"topologyKey":"topology.kubernetes.io/zone","maxSkew":2}]}}}}'
+      - name: leaving out tainted nodes
+        steps:
+          - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"topologySpreadConstraints":[{"topologyKey":"topology.kubernetes.io/zone","nodeTaintsPolicy":"Honor"}]}}}}'

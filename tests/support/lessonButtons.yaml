@@ -1,15 +1,15 @@
 # Summaries with buttons instead of a task, as users' copies of the lessons have them.
 affinity:
-  challenge: Where does the replacement run if you delete the pod `must` now?
+  challenge: Where does the replacement run if you delete the pod `search` now?
   actions:
     - label: Delete the pod
       at: 50s
       after: 6s
       show: [nodes, pods, waiting, labels, rules, verdicts]
-      actions: [{ do: delete, object: pod, selector: app=must }]
+      actions: [{ do: delete, object: pod, selector: app=search }]
       expect:
-        - { path: pods.labels.app=must.pending, equals: 1 }
-        - { path: pods.labels.app=must.scheduled, equals: 0 }
+        - { path: pods.labels.app=search.pending, equals: 1 }
+        - { path: pods.labels.app=search.scheduled, equals: 0 }
       because: The replacement stays Pending. It is a new pod, so the scheduler checks the rule again, and no node has the label.
     - label: Label node-2, then delete the pod
       at: 50s
@@ -17,9 +17,9 @@ affinity:
       show: [nodes, pods, waiting, labels, rules, verdicts]
       actions:
         - { do: label, node: node-2, changes: [disk=ssd] }
-        - { do: delete, object: pod, selector: app=must }
+        - { do: delete, object: pod, selector: app=search }
       expect:
-        - { path: pods.labels.app=must.ready, equals: 1 }
+        - { path: pods.labels.app=search.ready, equals: 1 }
         - { path: pods.nodes.node-2.ready, equals: 2 }
       because: The replacement runs on node-2, the only node that has the label now.
 anti-affinity:

@@ -22,7 +22,7 @@ export function describeFound(check: FailedCheck): LocalizedText {
   const path = check.path.replace(/\[(\d+|\*)\]/g, '.$1');
   if (change && !isObjectMissing) return describeChange(path, change.kind, change.what);
   if (actual === 'unchanged' && expected.startsWith('is not'))
-    return { en: 'This is still as it was at the start.', ko: '아직 처음 상태 그대로예요.' };
+    return describeChange(path, 'unchanged', path);
   if (expected.startsWith('matches')) {
     const list = path
       .replace(/^select\.(\w+).*/, '$1')

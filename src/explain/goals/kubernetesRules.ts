@@ -45,7 +45,7 @@ function formatObject(resource = '', name = ''): string {
 
 /** The last two names of a path, which are enough to find the field. */
 function formatField(path = ''): string {
-  const names = path.split('.').filter((name) => !/^(\*|\d+|containers|spec)$/.test(name));
+  const names = path.split('.').filter((name) => !/^(\*|\d+|containers|template|spec)$/.test(name));
   return `\`${/(?:labels|annotations)\.(.+)/.exec(path)?.[1] ?? (names.slice(-2).join('.') || path)}\``;
 }
 
@@ -68,6 +68,11 @@ function describeObject(
     return { en: `${object} is being deleted.`, ko: `${object} 오브젝트는 삭제 중이에요.` };
   if (field.startsWith('spec.taints') && value === undefined)
     return { en: `\`${name}\` has no such taint.`, ko: `\`${name}\` 노드에 그런 테인트가 없어요.` };
+  if (field.endsWith('f:nodeName') && value !== undefined)
+    return {
+      en: `${object} names its node itself.`,
+      ko: `\`${name}\` 파드에 노드가 직접 지정돼 있어요.`,
+    };
   if (field === 'spec.unschedulable')
     return {
       en: `\`${name}\` is ${value ? '' : 'not '}cordoned.`,
@@ -108,12 +113,23 @@ export function describeChange(path: string, kind: string, what: string): Locali
       ko: `${object} 오브젝트가 삭제되고, 이름만 같은 새 오브젝트가 생겼어요.`,
     };
   return {
-    en: `${field ? `${formatField(field)} of ` : ''}${object} has changed.`,
-    ko: `${object}의 ${field ? `${formatField(field)} 값` : '내용'}이 바뀌었어요.`,
+    en: `${field ? `${formatField(field)} of ` : ''}${object} has ${kind === 'unchanged' ? 'not ' : ''}changed.`,
+    ko: `${object}의 ${field ? `${formatField(field)} 값` : '내용'}이 ${kind === 'unchanged' ? '그대로예요' : '바뀌었어요'}.`,
   };
 }
 
 export const KUBERNETES_RULES: readonly PathRule[] = [
+  [
+    /^objects\.events\.\*/,
+    () => ({ en: 'No event reports this.', ko: '이를 알리는 이벤트가 없어요.' }),
+  ],
+  [
+    /^select\.(\w+).*\.items\.\*$/,
+    ({ value }, resource) => ({
+      en: `There are ${value ? '' : 'no '}such ${resource}.`,
+      ko: `해당하는 \`${resource}\` 오브젝트가 ${value ? '있어요' : '없어요'}.`,
+    }),
+  ],
   [new RegExp(`${OBJECT}(?:\\.(.+))?$`), describeObject],
   [
     /^select\.(\w+).*?\.items\.[^.]+\.(.+)$/,

@@ -4,6 +4,20 @@ import { describeValue, formatCount, formatValue, type PathRule } from './found'
 
 export const MACHINE_RULES: readonly PathRule[] = [
   [
+    /^machines\.([^.]+)\.isOff$/,
+    ({ value }, node) => ({
+      en: `\`${node}\` is powered ${value ? 'off' : 'on'}.`,
+      ko: `\`${node}\` 노드는 ${value ? '꺼져' : '켜져'} 있어요.`,
+    }),
+  ],
+  [
+    /^machines\.([^.]+)\.components\.([^.]+)\.command$/,
+    (_found, node, component) => ({
+      en: `On \`${node}\`, ${component} does not run with the flags that this needs.`,
+      ko: `\`${node}\` 노드의 ${component} 컴포넌트가 필요한 플래그로 실행되고 있지 않아요.`,
+    }),
+  ],
+  [
     /^machines\.([^.]+)\.components\.([^.]+)\.is(Running|Ready)$/,
     ({ value }, node, component, state = '') => ({
       en: `${component} is ${value ? '' : 'not '}${state.toLowerCase()} on \`${node}\`.`,
@@ -33,8 +47,8 @@ export const MACHINE_RULES: readonly PathRule[] = [
     ({ count }, node) =>
       count <= 0
         ? {
-            en: `A certificate on \`${node}\` has no full day left.`,
-            ko: `\`${node}\` 노드에 유효 기간이 하루도 남지 않은 인증서가 있어요.`,
+            en: `A certificate on \`${node}\` ${count < 0 ? 'has expired' : 'has expired, or expires today'}.`,
+            ko: `\`${node}\` 노드에 ${count < 0 ? '만료된' : '만료됐거나 오늘 만료되는'} 인증서가 있어요.`,
           }
         : {
             en: `A certificate on \`${node}\` expires in ${formatCount(count, 'day')}.`,

@@ -20,8 +20,13 @@ describe.each(SHIPPED.map(({ id }) => id))('the task of %s', { timeout: 60_000 }
   test('fails without work, passes with the solution, and gives a mistake its reason', async () => {
     const { scenario, lab } = readTask(id);
     const wrong = IS_FULL ? lab.wrong : lab.wrong.slice(0, 1);
+    const alternatives = IS_FULL ? lab.alternatives : [];
     expect(wrong.length).toBeGreaterThan(0);
-    const proofs = await proveLab({ ...lab, wrong }, await createLabChecker(scenario), false);
+    const proofs = await proveLab(
+      { ...lab, wrong, alternatives },
+      await createLabChecker(scenario),
+      false,
+    );
     for (const { name, problem, checklist } of proofs) {
       expect(problem, name).toBeNull();
       const failed = checklist.goals.flatMap(({ checks }) => checks.filter(({ ok }) => !ok));

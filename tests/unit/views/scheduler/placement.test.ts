@@ -263,7 +263,7 @@ test.each([
   ['taints', 0, 'objects.pods.default/b.status.phase', 'Running', /\|b\|\|c\|/],
   ['anti-affinity', 0, 'pods.images.nginx:1.28.scheduled', 0, /(Already runs web.*){3}Pending/],
   ['score', 0, 'objects.pods.default/model.spec.nodeName', 'node-2', /Total 62.*Total 112/],
-  ['affinity', 0, 'pods.labels.app=must.scheduled', 0, /(Lacks disk: ssd.*){2}Pending/],
+  ['affinity', 0, 'pods.labels.app=search.scheduled', 0, /(Lacks disk: ssd.*){2}Pending/],
   ['preemption', 0, 'events.reasons.Preempted.count', 1, /Event of pay-never/],
 ])(
   'the challenge of %s, by button %i, ends with %s = %s',
