@@ -82,8 +82,12 @@ export const KUBERNETES_READERS: Readonly<Record<string, NoteReader>> = {
   scaled: createReader('scaled', ({ deployment, replicaSet, from, to }) =>
     named(deployment, { replicaSet: String(replicaSet), from: Number(from), to: Number(to) }),
   ),
-  rescaled: createReader('autoscaled', ({ target, from, to }) =>
-    named(target, { from: Number(from), to: Number(to) }),
+  rescaled: createReader('autoscaled', ({ target, from, to, why }) =>
+    named(target, {
+      from: Number(from),
+      to: Number(to),
+      message: String(why || `New size: ${to}`),
+    }),
   ),
   tooFewReplicas: trackMissingPods('ReplicaSet', 'replicaSet'),
   ordinalMissing: trackMissingPods('StatefulSet', 'statefulSet'),
@@ -177,7 +181,7 @@ export const KUBERNETES_READERS: Readonly<Record<string, NoteReader>> = {
   })),
   bindingRejected: createReader('bindingRejected', (data) => ({
     ...aboutPod(data),
-    latest: { message: String(data.error) },
+    latest: { message: String(data.error), object: `pods/${data.pod}` },
   })),
 
   reported: readKubeletEvent,
@@ -220,7 +224,7 @@ export const KUBERNETES_READERS: Readonly<Record<string, NoteReader>> = {
     const message = String(data.line);
     if (data.isError !== true || message.startsWith('Warning')) return;
     if (ctx.set('kubectl error', { number: Number(data.number) }))
-      report(ctx, data, 'commandFailed', { values: { message } });
+      report(ctx, data, 'commandFailed', { values: { message }, ...ctx.get('program') });
   },
 };
 
@@ -272,9 +276,19 @@ export function readWarningEvent(ctx: ReaderContext): void {
   const { reason = '', message = '', involvedObject, source } = object;
   if (!/^(controllers|cloud|storage)\//.test(from) || IGNORED_WARNINGS.test(reason)) return;
   const name = `${involvedObject?.kind} ${involvedObject?.name}`;
-  if (!ctx.set(`warning ${name} ${reason}`, {})) return;
+  const key = `${involvedObject?.namespace}/${involvedObject?.name}`;
+  // The same warning is news again once the owner has, or wants, another number of pods.
+  const { has = 0, wants = 0 } = ctx.get(`owner ${involvedObject?.kind} ${key}`) ?? {};
+  if (!ctx.set(`warning ${name} ${reason}`, { has, wants })) return;
+  const latest = { object: `${involvedObject?.kind?.toLowerCase()}s/${key}` };
   const controller = source?.component ?? '';
-  ctx.report({ kind: 'warning', actor: from, controller, values: { name, message } });
+  ctx.report({
+    kind: 'warning',
+    actor: from,
+    controller,
+    values: { name, message },
+    ...(reason === 'FailedCreate' && { latest }),
+  });
 }
 
 const STORED_KEY = /^\/registry\/(pods|endpointslices)\/([^/]+)\/(.+)$/;

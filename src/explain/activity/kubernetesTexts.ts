@@ -25,8 +25,8 @@ export const KUBERNETES_TEXTS = {
     milestone: { en: '{name} scaled to {to}', ko: '{name} {to}개로 조정' },
   },
   autoscaled: {
-    en: 'scaled {name} from {from} to {to} to match the load.',
-    ko: '부하에 맞춰 {name} 레플리카를 {from}개에서 {to}개로 조정했어요.',
+    en: 'scaled {name} from {from} to {to}: {message}',
+    ko: '{name} 레플리카를 {from}개에서 {to}개로 조정했어요: {message}',
     milestone: { en: 'Autoscaled to {to}', ko: '{to}개로 오토스케일' },
   },
   replicasCreated: {
@@ -191,8 +191,8 @@ export const KUBERNETES_TEXTS = {
     milestone: { en: 'Preemption', ko: '선점' },
   },
   bindingRejected: {
-    en: 'could not bind {pods} to {nodes}: {message}',
-    ko: '{pods:을/를} {nodes}에 바인딩하지 못했어요: {message}',
+    en: 'could not bind {pods}[ to {nodes}|]: {message}',
+    ko: '{pods:을/를} [{nodes}에 |]바인딩하지 못했어요: {message}',
     milestone: { en: 'Binding fails', ko: '바인딩 실패' },
   },
 

@@ -10,8 +10,8 @@ const BOOT_MICROS = 5_000_000;
 /** Nor, within this time, is the first start of CoreDNS and the DaemonSets. */
 const ADDON_BOOT_MICROS = 40_000_000;
 
-/** What kubectl and apt write on their own account. */
-const CACHE_PATH = /\/\.kube\/cache|^\/var\/lib\/apt/;
+/** What programs write on their own account. */
+const CACHE_PATH = /\/\.kube\/cache|^\/var\/lib\/apt|\/random-seed$/;
 
 type MachineKind = keyof typeof MACHINE_TEXTS;
 type ContainerNote = MachineNotes['containerReady'];

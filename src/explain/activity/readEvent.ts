@@ -33,6 +33,9 @@ function readAction(ctx: ReaderContext): void {
   const { action } = body as ActionBody;
   const actor = ctx.isUserAction(action.do) ? 'you' : 'scenario';
   ctx.set('action', { event: ctx.event.id });
+  const isKubectl =
+    !('command' in action) || /^\s*(kubectl|k) [^|;&\n]*$/m.test(String(action.command));
+  ctx.set('program', isKubectl ? {} : { actor: 'shell' });
   if ('command' in action && typeof action.command === 'string') {
     const [command = ''] = action.command.trim().split('\n');
     if (command.includes('kube-system') && !READ_ONLY_COMMAND.test(command))

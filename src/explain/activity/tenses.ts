@@ -7,6 +7,7 @@ const IRREGULAR_VERBS: ReadonlyMap<string, string> = new Map([
   ['apply', 'applied'],
   ['begin', 'began'],
   ['retry', 'retried'],
+  ['try', 'tried'],
   ['bind', 'bound'],
   ['choose', 'chose'],
   ['find', 'found'],

@@ -27,7 +27,7 @@ const WAITS: Readonly<Partial<Record<ActivityKind, ActivityKind>>> = {
   podsReady: 'waitForProbe',
   started: 'waitForStart',
   containerStopped: 'waitForShutdown',
-  containerReady: 'waitForProbe',
+  containerReady: 'waitForStaticPod',
   balancerCreated: 'waitForProvider',
   balancerDeleted: 'waitForProvider',
   leaseAcquired: 'waitForLease',
@@ -35,8 +35,12 @@ const WAITS: Readonly<Partial<Record<ActivityKind, ActivityKind>>> = {
   namespaceEmptied: 'waitForNamespace',
   cronStarted: 'waitForSchedule',
   requestFailed: 'waitForResponse',
-  commandFailed: 'waitForResponse',
 };
+
+/** These waits begin with other work. Without it, the pause has another reason. */
+const WAIT_STARTS: typeof WAITS = { podsReady: 'started', podsRemoved: 'stopping' };
+/** A Lease that is acquired sooner after a command was free, or had already expired. */
+const MIN_LEASE_WAIT_MICROS = 10_000_000;
 
 /** The pairs that are joined first. */
 const SEQUELS: typeof WAITS = {
@@ -91,6 +95,9 @@ function getGroupKey(work: Work): string {
     values.replicaSet,
     values.stage,
     values.container,
+    values.code,
+    values.taint,
+    values.finalizer,
     isWait && work.event,
   ].join();
 }
@@ -128,7 +135,7 @@ function addWaits(
     const isNew = !seen.has(getGroupKey(work));
     seen.add(getGroupKey(work));
     const pause = work.start.at - (previous?.at ?? Infinity);
-    const { kind, actor, controller = '' } = work.activity;
+    const { kind, actor, controller = '', names = [] } = work.activity;
     if (
       !previous ||
       !isNew ||
@@ -152,13 +159,32 @@ function addWaits(
       seconds: Math.round((kind === 'evicted' && plan ? work.at - plan.at : pause) / 1e6),
     };
     const activity = {
-      kind: WAITS[kind] ?? (work.request ? 'waitForResponse' : 'waitForTimer'),
+      kind:
+        (kind !== 'evicted' || plan ? findWait(work, all.slice(0, i)) : undefined) ??
+        'waitForTimer',
+      ...(kind === 'containerReady' && { names }),
       actor,
       controller,
       values,
     };
     return [{ ...base, event: work.start.id, at: work.start.at, activity }, work];
   });
+}
+
+/** Names the pause before some work only if the earlier work shows what it was spent on. */
+function findWait(work: Work, earlier: readonly Work[]): ActivityKind | undefined {
+  const { kind } = work.activity;
+  if (work.isRetry) return 'waitForRetry';
+  if (work.request !== undefined || kind === 'commandFailed') {
+    const isOpen = earlier.at(-1)?.activity.kind.startsWith('sent') && !kind.startsWith('sent');
+    return isOpen ? 'waitForResponse' : undefined;
+  }
+  if (kind === 'leaseAcquired' && work.at - (earlier[0]?.at ?? 0) < MIN_LEASE_WAIT_MICROS)
+    return undefined;
+  const start = WAIT_STARTS[kind];
+  return !start || earlier.some(({ activity }) => activity.kind === start)
+    ? WAITS[kind]
+    : undefined;
 }
 
 /** Joins the two steps that belong together most, or drops a wait if that loses less. */
@@ -194,7 +220,7 @@ function getJoinCost(earlier: Work, later: Work, distance: number): number {
     SEQUELS[earlier.activity.kind] === later.activity.kind &&
     later.start.at - earlier.at < MIN_WAIT_MICROS
   )
-    return 0;
+    return getWorker(earlier) === getWorker(later) ? 0 : 1;
   const isAlike = getStepKind(earlier) === getStepKind(later) && getStepKind(later) !== 'wait';
   const isMuchLater = later.start.at - earlier.start.at > MIN_WAIT_MICROS;
   const isSame =
@@ -265,5 +291,16 @@ function summarize(group: Group): FeedRow {
     group.filter(isJoint).map((work) => work.activity.actor.slice('etcd/'.length)),
   );
   const actor = members.size > 1 ? `etcd/${[...members].sort().join(', ')}` : row.actor;
-  return { ...row, actor, values, count: objectKind === undefined ? row.count : objects.size };
+  // Pods can lack a node for different reasons, and the sentence has only the last one.
+  const named = group.filter(
+    (work) => row.kind !== 'unschedulable' || work.activity.values?.message === row.values.message,
+  );
+  const names = [...new Set(named.flatMap((work) => work.activity.names ?? []))];
+  return {
+    ...row,
+    actor,
+    values,
+    names,
+    count: objectKind === undefined ? row.count : objects.size,
+  };
 }

@@ -12,7 +12,7 @@ import { type ActorTone, describeActor } from '../activity/describeActor';
 import { toPresentTense } from '../activity/tenses';
 import { ACTIVITY_TEXTS } from '../activity/texts';
 import type { FeedRow } from '../activity/types';
-import { LINE_TEXTS, SENTENCE_TEXTS } from './lineTexts';
+import { LINE_TEXTS, SCALING_TEXTS, SENTENCE_TEXTS } from './lineTexts';
 import { STALL_TEXTS, WAIT_TEXTS } from './stallTexts';
 import type { Step } from './types';
 
@@ -94,16 +94,27 @@ function withShortTitles(context: WordingContext): WordingContext {
 
 function shortenMessage(part: TextPart): TextPart {
   if (!part.isCode || part.text.length <= MAX_MESSAGE_CHARS) return part;
-  return { ...part, text: `${part.text.slice(0, MAX_MESSAGE_CHARS).replace(/ \S*$/, '')} …` };
+  // Go puts a request's URL before the reason for its failure.
+  const text = part.text.replace(/"(https?:|\/api)[^"]*"/, '"…"');
+  if (text.length <= MAX_MESSAGE_CHARS) return { ...part, text };
+  return { ...part, text: `${text.slice(0, MAX_MESSAGE_CHARS).replace(/ \S*$/, '')} …` };
 }
 
-function getSentenceTemplate({ kind, values, count }: FeedRow, lang: Lang): string {
+function getSentenceTemplate(row: FeedRow, lang: Lang): string {
+  const { kind, values, count, names } = row;
+  // The pods of several reconciles do not follow from the count that one of them made.
+  const isSum =
+    kind.startsWith('replicas') &&
+    names.length > Math.abs(Number(values.wants) - Number(values.has));
+  if (isSum || kind === 'scaled') return `${getLineTemplate(row, lang)}.`;
   if (count === 1 && Number(values.tied) > 1) return TIE[lang];
   // The scheduler does not score the only node that fits.
   return ((values.feasible !== 1 && SENTENCE_TEXTS[kind]) || ACTIVITY_TEXTS[kind])[lang];
 }
 
-function getLineTemplate({ kind }: FeedRow, lang: Lang): string {
+function getLineTemplate({ kind, values: { version } }: FeedRow, lang: Lang): string {
+  if (kind === 'scaled')
+    return SCALING_TEXTS[version === 'old' || version === 'new' ? version : 'any'][lang];
   return LINE_TEXTS[kind]?.[lang] ?? ACTIVITY_TEXTS[kind][lang].replace(/\.( .*)?$/, '');
 }
 
@@ -128,10 +139,16 @@ function describeRows(
     const isSameActor = name !== '' && name === previous;
     previous = name;
     if (isSameActor) return [plain(lang === 'ko' ? '. 이어서 ' : ', then '), ...clause];
+    const isEffect =
+      lang === 'en' && row.kind === 'replicasDeleted' && rows[i - 1]?.kind === 'scaled';
     const subject = [
-      { ...plain(name), tone: actor.tone },
+      { ...plain(isEffect ? name.replace('The', 'the') : name), tone: actor.tone },
       plain(lang === 'ko' ? `${actor.particle} ` : ' '),
     ];
-    return [...(i > 0 ? [plain('. ')] : []), ...(name === '' ? [] : subject), ...clause];
+    return [
+      ...(i > 0 ? [plain(isEffect ? ', so ' : '. ')] : []),
+      ...(name === '' ? [] : subject),
+      ...clause,
+    ];
   });
 }

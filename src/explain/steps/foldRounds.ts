@@ -14,7 +14,27 @@ export const isFolded = ({ activity }: Work) =>
 
 /** `all` is in order. */
 export function foldRounds(all: readonly Work[]): readonly Work[] {
-  return [...foldRetries(joinScalings(foldRollout(all))), ...findStuckRollout(all)];
+  return [...foldRetries(joinScalings(foldRollout(markVersions(all)))), ...findStuckRollout(all)];
+}
+
+/** A Deployment that moves pods between ReplicaSets shrinks the old ones and grows the new one. */
+function markVersions(all: readonly Work[]): readonly Work[] {
+  const isShrinking = ({ activity: { values } }: Work) => Number(values?.to) < Number(values?.from);
+  const getReplicaSet = ({ activity }: Work) =>
+    String(activity.values?.replicaSet ?? activity.names);
+  const getDeployment = (work: Work) => getReplicaSet(work).replace(/-\w+$/, '');
+  const changes = all.filter(
+    (work) => isScaling(work) || work.activity.kind === 'replicaSetCreated',
+  );
+  return all.map((work) => {
+    const isOpposite = (other: Work) =>
+      getDeployment(other) === getDeployment(work) &&
+      getReplicaSet(other) !== getReplicaSet(work) &&
+      isShrinking(other) !== isShrinking(work);
+    if (!isScaling(work) || !changes.some(isOpposite)) return work;
+    const latest = { version: isShrinking(work) ? 'old' : 'new' };
+    return { ...work, activity: { ...work.activity, latest } };
+  });
 }
 
 function foldRetries(all: readonly Work[]): readonly Work[] {

@@ -63,6 +63,22 @@ export const LINE_TEXTS: Readonly<Partial<Record<ActivityKind, ActivityText>>> =
   answered: { en: 'received the response', ko: '응답을 받았어요' },
 };
 
+/** A ReplicaSet's name ends in a hash, so a step calls it by its part in the rollout. */
+export const SCALING_TEXTS = {
+  old: {
+    en: 'scaled the old ReplicaSet from {from} to {to}',
+    ko: '이전 레플리카셋을 {from}개에서 {to}개로 줄였어요',
+  },
+  new: {
+    en: 'scaled the new ReplicaSet from {from} to {to}',
+    ko: '새 레플리카셋을 {from}개에서 {to}개로 늘렸어요',
+  },
+  any: {
+    en: 'scaled a ReplicaSet of {name} from {from} to {to}',
+    ko: '{name}의 레플리카셋을 {from}개에서 {to}개로 조정했어요',
+  },
+};
+
 /** Sentences that say more in a step than in the feed. */
 export const SENTENCE_TEXTS: typeof LINE_TEXTS = {
   bound: {

@@ -1,7 +1,11 @@
 /** Leaves out work that other work already tells, and in a lab what would give the fault away. */
 
+import { isMirrorPod } from '../../sim/kube/pods';
 import type { ActivityKind } from '../activity/texts';
 import { getComponent, getStepKind, type Work } from './work';
+
+/** A pod that finds a node this soon after a failed attempt was not stuck. */
+const BRIEF_STALL_MICROS = 1_500_000;
 
 /** Writes that no reader of the feed describes. */
 const isPlainWrite = ({ activity }: Work) => /^(objects[A-Z]|statusUpdated)/.test(activity.kind);
@@ -59,6 +63,11 @@ export function selectWork(all: readonly Work[]): Work[] {
     ({ event, activity }) => event > firstCommit && activity.kind !== requests[0]?.activity.kind,
   );
   const ended = collectNames(/^pods(Succeeded|Failed)$/);
+  const boundAt = new Map(
+    all.flatMap(({ at, activity }) =>
+      activity.kind === 'bound' ? [[`${activity.names}`, at] as const] : [],
+    ),
+  );
   return all.filter((work) => {
     const { kind, names = [], values } = work.activity;
     if (isBookkeeping(work))
@@ -66,7 +75,12 @@ export function selectWork(all: readonly Work[]): Work[] {
         !busy.has(getComponent(work)) && lastWorkers.get(getComponent(work)) === getWorker(work)
       );
     if (isPlainWrite(work)) return !described.has(getWorker(work));
-    if (kind === 'unschedulable') return !preemptors.has(names[0] ?? '');
+    if (kind === 'unschedulable')
+      return (
+        !preemptors.has(names[0] ?? '') &&
+        (boundAt.get(`${names}`) ?? Infinity) - work.at > BRIEF_STALL_MICROS
+      );
+    if (kind === 'podsRemoved' && work.change) return !isMirrorPod(work.change.object);
     if (isCommit(work)) return work.event < (nextRequest?.event ?? Infinity);
     if (kind === 'noKubelet') return !isNodeLost;
     if (kind === 'nothingStored') return !busy.has('etcd');

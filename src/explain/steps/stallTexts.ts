@@ -41,6 +41,10 @@ export const STALL_TEXTS = {
     en: '{pods} [waits|wait] for the scheduler named {name}.',
     ko: '{pods:이/가} {name} 스케줄러를 기다려요.',
   },
+  awaitsBinding: {
+    en: '{pods} [stays|stay] Pending while kube-scheduler keeps trying.',
+    ko: 'kube-scheduler가 다시 시도하는 동안 {pods:은/는} Pending 상태예요.',
+  },
   awaitsGates: {
     en: '{pods} [waits|wait] for scheduling gates to be removed.',
     ko: '{pods:이/가} 스케줄링 게이트가 제거되기를 기다려요.',
@@ -103,6 +107,14 @@ export const WAIT_TEXTS = {
   waitForProbe: {
     en: 'kubelet waits for the containers to become ready.',
     ko: 'kubelet이 컨테이너가 준비되기를 기다려요.',
+  },
+  waitForStaticPod: {
+    en: 'kubelet waits for {names} to pass its probes.',
+    ko: 'kubelet이 {names} 컨테이너의 프로브 통과를 기다려요.',
+  },
+  waitForRetry: {
+    en: 'The rejected work waits for its next retry. The backoff grows with each failure.',
+    ko: '거부됐던 작업이 다음 재시도를 기다려요. 실패할 때마다 백오프가 늘어요.',
   },
   waitForStart: {
     en: 'kubelet waits until the containers can start.',

@@ -23,6 +23,8 @@ export interface Work extends ActivityEntry {
   readonly selection?: string;
   /** The ID of the user's API request. */
   readonly request?: string;
+  /** The work had been rejected, and is tried again after a backoff. */
+  readonly isRetry?: boolean;
   readonly reconcile?: Reconcile | undefined;
   readonly change?: {
     readonly before: KubeObject | null;
@@ -63,6 +65,9 @@ export function getComponent({ activity, entity, request }: Work): StepComponent
 
 const REFUSALS: readonly ActivityKind[] = [
   'requestRejected',
+  'evictionRejected',
+  'serverFailed',
+  'connectionFailed',
   'writeTimedOut',
   'readTimedOut',
   'notFound',
@@ -78,6 +83,7 @@ const STALLS: readonly ActivityKind[] = [
   'unschedulable',
   'warning',
   'podWarning',
+  'retryRejected',
   'evictionsStopped',
   'containerBackOff',
   'manifestInvalid',

@@ -20,6 +20,11 @@ export const WORK_TEXTS = {
     ko: 'kube-apiserver에 {objects} 스케줄링 차단(cordon)을 요청했어요. 새 파드가 배치되지 않아요.',
     label: { en: 'Cordon', ko: '스케줄링 차단' },
   },
+  sentUncordon: {
+    en: 'asked kube-apiserver to uncordon {objects}.',
+    ko: 'kube-apiserver에 {objects} 스케줄링 차단 해제(uncordon)를 요청했어요.',
+    label: { en: 'Uncordon', ko: '차단 해제' },
+  },
   sentDelete: {
     en: 'asked kube-apiserver to delete {objects}.',
     ko: 'kube-apiserver에 {objects} 삭제를 요청했어요.',
@@ -44,6 +49,26 @@ export const WORK_TEXTS = {
     en: 'rejected the request at {stage} ({code}): {message}',
     ko: '{stage} 단계에서 요청을 거부했어요({code}): {message}',
     label: { en: '{code} at {stage}', ko: '{stage} {code}' },
+  },
+  serverFailed: {
+    en: 'failed at {stage} ({code}): {message}',
+    ko: '{stage} 단계에서 요청을 처리하지 못했어요({code}): {message}',
+    label: { en: '{code} at {stage}', ko: '{stage} {code}' },
+  },
+  evictionRejected: {
+    en: 'checked the PodDisruptionBudget and rejected the eviction ({code}): {message}',
+    ko: 'PodDisruptionBudget을 확인하고 축출을 거부했어요({code}): {message}',
+    label: { en: 'Eviction rejected', ko: '축출 거부' },
+  },
+  connectionFailed: {
+    en: 'could not connect to kube-apiserver. The request was not received, so it changed nothing.',
+    ko: 'kube-apiserver에 연결하지 못했어요. 요청이 전달되지 않아 바뀐 것은 없어요.',
+    label: { en: 'No connection', ko: '연결 실패' },
+  },
+  commandFinished: {
+    en: 'finished without an answer from kube-apiserver.',
+    ko: 'kube-apiserver의 응답 없이 끝났어요.',
+    label: { en: 'Finished', ko: '완료' },
   },
   writeTimedOut: {
     en: 'timed out ({code}), so the outcome is unknown. The write may still be committed later.',
@@ -108,6 +133,11 @@ export const WORK_TEXTS = {
     ko: 'etcd를 거치지 않고 응답했어요.',
     label: { en: 'Response', ko: '응답' },
   },
+  servedHealth: {
+    en: 'checked that it can read from etcd, and answered.',
+    ko: 'etcd를 읽을 수 있는지 확인하고 응답했어요.',
+    label: { en: 'Health check', ko: '상태 확인' },
+  },
   watchOpened: {
     en: 'opened a watch. It sends each change as it happens.',
     ko: '워치를 시작했어요. 변경이 생길 때마다 보내 줘요.',
@@ -135,6 +165,31 @@ export const WORK_TEXTS = {
     ko: '레플리카셋[을| {count}개를] 만들었어요. 레플리카셋은 한 버전의 파드 개수를 유지해요.',
     label: { en: 'ReplicaSet created', ko: '레플리카셋 생성' },
   },
+  released: {
+    en: 'released {objects}, whose labels no longer match the selector. Releasing removes the owner, and deletes nothing.',
+    ko: '레이블이 셀렉터와 맞지 않는 {objects}의 소유를 해제했어요. 소유자만 지우고 삭제하지는 않아요.',
+    label: { en: 'Released', ko: '소유 해제' },
+  },
+  orphaned: {
+    en: 'removed the owner reference from {objects}. [It stays|They stay] when the owner is gone.',
+    ko: '{objects}에서 소유자 참조를 제거했어요. 소유자가 없어져도 그대로 남아요.',
+    label: { en: 'Owner removed', ko: '소유자 제거' },
+  },
+  retryRejected: {
+    en: 'tried again, but was rejected: {message}',
+    ko: '다시 시도했지만 거부됐어요: {message}',
+    label: { en: 'Rejected again', ko: '다시 거부됨' },
+  },
+  leaseKept: {
+    en: 'created its Lease again at the next renewal, and still holds it.',
+    ko: '다음 갱신 때 리스를 다시 만들어 계속 보유해요.',
+    label: { en: 'Lease kept', ko: '리스 유지' },
+  },
+  leaseRecreated: {
+    en: 'found no Lease, and created one in its own name.',
+    ko: '리스가 없는 것을 보고 자신의 이름으로 새로 만들었어요.',
+    label: { en: 'New Lease', ko: '새 리스' },
+  },
   rolloutContinued: {
     en: 'repeated this in rounds: {created} more created, {deleted} more deleted. Each round waits for a new pod to be Ready.',
     ko: '이 과정을 반복해 파드 {created}개를 더 만들고 {deleted}개를 더 삭제했어요. 매번 새 파드가 Ready 상태가 되기를 기다려요.',
@@ -161,7 +216,7 @@ export const WORK_TEXTS = {
     label: { en: 'Bind {podCount}', ko: '{podCount} 바인딩' },
   },
   podsRemoved: {
-    en: 'removed {pods}. The containers have stopped, so the Pod [object|objects] can go.',
+    en: 'removed {pods}. No container is running, so the Pod [object|objects] can go.',
     ko: '{pods:을/를} 제거했어요. 컨테이너가 멈춘 뒤에야 파드 오브젝트가 사라져요.',
     label: { en: '{podCount} removed', ko: '{podCount} 제거' },
   },
@@ -181,7 +236,7 @@ export const WORK_TEXTS = {
     label: { en: 'Claim bound', ko: '클레임 바인딩' },
   },
   finalizerRemoved: {
-    en: 'removed its finalizer from {objects}. {finalizer} no longer holds up the deletion.',
+    en: 'removed its finalizer from {objects}. {finalizer} can no longer hold up a deletion.',
     ko: '{objects}의 파이널라이저를 제거했어요. 이제 {finalizer} 파이널라이저가 삭제를 막지 않아요.',
     label: { en: 'Finalizer removed', ko: '파이널라이저 제거' },
   },
@@ -201,8 +256,8 @@ export const WORK_TEXTS = {
     label: { en: 'Delete {objects}', ko: '{objects} 삭제' },
   },
   taintsUpdated: {
-    en: 'updated the taints of {objects}. Taints keep pods away from a node.',
-    ko: '{objects}의 테인트를 갱신했어요. 테인트는 파드가 노드에 배치되는 것을 막아요.',
+    en: 'updated the taints of {objects} to match [its|their] state.',
+    ko: '{objects}의 상태에 맞춰 테인트를 갱신했어요.',
     label: { en: 'Taints', ko: '테인트' },
   },
   statusUpdated: {

@@ -8,9 +8,34 @@ import { getEntityKind } from '../../sim/cluster/hosts';
 import type { Micros, Note, SimEvent } from '../../sim/kernel/types';
 import type { ProcessState } from '../../sim/kube/processLifecycle';
 import type { RequestRecord } from '../../sim/kube-proxy/types';
+import { getAction } from '../activityCauses';
 import type { History } from '../history';
 import { countMembers, findOutage } from './stalls';
 import { getName, getStore } from './storeWork';
+
+/** The action itself, at the moment when it has taken effect, and at what it acts on. */
+export function createActionWork(
+  history: History,
+  start: SimEvent,
+  activity: Activity,
+  deliveries: readonly SimEvent[],
+): Work {
+  const receiver = deliveries[0]?.to ?? '';
+  const { target, groups }: Readonly<Record<string, unknown>> = { ...getAction(start) };
+  // The network receives a cut, which is shown at its smaller side.
+  const host = Array.isArray(groups)
+    ? groups.toSorted((a, b) => a.length - b.length)[0]?.[0]
+    : target;
+  const named = [...history.worldAt(start.id).entities.keys()].filter((id) => getName(id) === host);
+  const entity =
+    named.find((id) => id.startsWith('kubelet/')) ??
+    (receiver.startsWith('network') ? named[0] : undefined) ??
+    receiver;
+  return createWork(deliveries.findLast(({ at }) => at === start.at) ?? start, activity, {
+    start,
+    entity,
+  });
+}
 
 /** Says what it means for a component that an action has stopped or started one of its processes. */
 export function readProcessChanges(history: History, deliveries: readonly SimEvent[]): Work[] {

@@ -6,7 +6,7 @@ import { createWork, type Work } from '../../explain/steps/work';
 import type { RequestBody } from '../../sim/etcd/types';
 import { isSameJson } from '../../sim/kernel/json';
 import type { Note, SimEvent } from '../../sim/kernel/types';
-import type { ApiResponse } from '../../sim/kube/api';
+import type { ApiRequest, ApiResponse } from '../../sim/kube/api';
 import { isReady } from '../../sim/kube/conditions';
 import { isMirrorPod } from '../../sim/kube/pods';
 import type { KubeObject, Node, Pod } from '../../sim/kube/types';
@@ -31,7 +31,10 @@ const isRejected = ({ reply }: Exchange) => Number(reply?.data.code) >= 400;
 /** The requests that a command's kubectl sends. */
 export class UserRequests {
   private readonly exchanges = new Map<string, Exchange>();
-  private client = 'kubectl';
+  /** The name in the latest User-Agent header. */
+  private client: string | undefined;
+  /** The command's first attempt to reach an API server since the last response. */
+  private attempt: SimEvent | undefined;
 
   constructor(private readonly scope: CommandScope) {}
 
@@ -58,6 +61,13 @@ export class UserRequests {
     const id = 'id' in body ? String(body.id) : '';
     const call = calls.get(id) ?? callsByEtcdRequest.get(id);
     const isDropped = notes.some(({ reason }) => reason === 'dropped');
+    const isAttempt =
+      /^(ApiRequest|ApiDial|API_TIMEOUT)$/.test(body.type) &&
+      [event.from, event.to].some((entity) => entity.startsWith('kubectl/'));
+    if (isAttempt && this.scope.has(event.id)) this.attempt ??= event;
+    if (body.type === 'ApiResponse' && this.exchanges.has(id)) this.attempt = undefined;
+    // The handshake failed, so the server never read the request.
+    if (body.type === 'ApiRefused' && !this.exchanges.get(id)?.reply) this.exchanges.delete(id);
     if (body.type === 'ApiRequest' && call?.isOwn && isUserCall(call) && !isDropped) {
       this.exchanges.set(id, { call });
       this.client = getClientName(body) ?? this.client;
@@ -87,9 +97,29 @@ export class UserRequests {
       }
   }
 
+  /** Returns the attempt that no API server has accepted. */
+  findFailedConnection(): Work | undefined {
+    const { attempt } = this;
+    const isReceived = [...this.exchanges.values()].some(
+      ({ call, reply }) =>
+        call.event.kind !== 'dropped' && (!reply || call.event.id >= Number(attempt?.id)),
+    );
+    if (attempt === undefined || isReceived) return undefined;
+    return createWork(
+      attempt,
+      { kind: 'connectionFailed', actor: this.getActor(attempt) },
+      { entity: '' },
+    );
+  }
+
+  private getActor({ body }: SimEvent): string {
+    const name = this.client ?? (body as Partial<ApiRequest>).agent;
+    return name === undefined ? 'shell' : `kubectl/${name}`;
+  }
+
   /** Discovery, and the lookups that prepare a change, are left out if there is more to tell. */
   listWork(): Work[] {
-    const all = [...this.exchanges.values()];
+    const all = [...this.exchanges.values()].filter(({ call }) => call.event.kind !== 'dropped');
     const isProbe = (exchange: Exchange) =>
       exchange.reply?.data.code === 404 && exchange !== all.at(-1);
     const choices = [
@@ -130,18 +160,22 @@ export class UserRequests {
         { kind: did, actor, names: [name], values: { objectKind: kind ?? '', ...values } },
         { request: call.id, objects: write ? [write.id] : [], ...(write && { change: write }) },
       );
-    const sent = create(event, getRequestKind(exchange), `kubectl/${this.client}`);
+    const sent = create(event, getRequestKind(exchange), this.getActor(event));
     if (reply === undefined) return [sent];
     if (isRejected(exchange)) {
       const { code, stage, message } = reply.data;
       // The note has the stage that the request was in last, and a conflict starts them again.
       const isFromStorage = code === 409 && exchange.hasReachedStorage;
+      // An eviction's own handler checks the budget, after admission.
+      const isBudget =
+        info.subresource === 'eviction' && /disruption ?budget/i.test(String(message));
       const values = {
         code: Number(code),
-        stage: isFromStorage ? 'storage' : String(stage),
+        stage: isFromStorage || isBudget ? 'storage' : String(stage),
         message: String(message),
       };
-      return [sent, create(reply.event, getFailureKind(exchange, values), event.to, values)];
+      const failure = isBudget ? 'evictionRejected' : getFailureKind(exchange, values);
+      return [sent, create(reply.event, failure, event.to, values)];
     }
     if (kubelet)
       return [sent, create(kubelet, info.subresource === 'log' ? 'logsServed' : 'sessionServed')];
@@ -160,6 +194,7 @@ export class UserRequests {
             : 'servedDirectly',
         ),
       ];
+    if (!info.isResource) return [sent, create(reply.event, 'servedHealth')];
     return read.isRevisionOnly
       ? [
           sent,
@@ -173,11 +208,13 @@ export class UserRequests {
 function getFailureKind(exchange: Exchange, { code, message }: ActivityValues): ActivityKind {
   if (code === 504 || String(message).startsWith('etcdserver: request timed out'))
     return isRead(exchange) ? 'readTimedOut' : 'writeTimedOut';
+  if (Number(code) >= 500) return 'serverFailed';
   return code === 404 ? 'notFound' : 'requestRejected';
 }
 
 const getNodeSpec = (object?: KubeObject | null) =>
   object?.kind === 'Node' ? (object as Node).spec : undefined;
+const countOwners = ({ metadata }: KubeObject) => metadata.ownerReferences?.length ?? 0;
 const countEvictionTaints = (object: KubeObject) =>
   getNodeSpec(object)?.taints?.filter(({ effect }) => effect === 'NoExecute').length ?? 0;
 
@@ -188,8 +225,8 @@ function getRequestKind(exchange: Exchange): ActivityKind {
   if (isRead(exchange)) return 'sentRead';
   if (verb.startsWith('delete')) return 'sentDelete';
   const { before, object } = exchange.write ?? {};
-  if (before && getNodeSpec(object)?.unschedulable && !getNodeSpec(before)?.unschedulable)
-    return 'sentCordon';
+  if (before && !getNodeSpec(object)?.unschedulable !== !getNodeSpec(before)?.unschedulable)
+    return getNodeSpec(object)?.unschedulable ? 'sentCordon' : 'sentUncordon';
   return verb === 'create' || exchange.write?.before === null ? 'sentCreate' : 'sentUpdate';
 }
 
@@ -223,6 +260,8 @@ function getWriteKind({ call, object, before, isRemoval }: ObjectWrite): Activit
   if (isRemoval && object.kind === 'Pod' && call.event.from.startsWith('kubelet/'))
     return 'podsRemoved';
   if (isRemoval || call.info.verb.startsWith('delete')) return 'objectsDeleted';
+  if (countOwners(object) < countOwners(before) && call.reconcile)
+    return call.reconcile.controller.startsWith('garbage') ? 'orphaned' : 'released';
   if (countEvictionTaints(object) < countEvictionTaints(before)) return 'evictionTaintRemoved';
   if (
     object.kind === 'PersistentVolumeClaim' &&

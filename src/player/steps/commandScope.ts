@@ -11,8 +11,8 @@ import { isSameJson } from '../../sim/kernel/json';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
 import type { ApiResponse, ApiWatch } from '../../sim/kube/api';
 import { isReady } from '../../sim/kube/conditions';
-import { isMirrorPod } from '../../sim/kube/pods';
 import type { KubeObject, Node, Pod } from '../../sim/kube/types';
+import { Obstacles } from './obstacles';
 import { type ApiCall, isUserCall, type ObjectWrite, StorageLog } from './storageLog';
 
 /** Events that would happen without the command, or that serve everyone on a connection. */
@@ -27,6 +27,7 @@ const BACKLOG_MICROS = 1_000_000;
 
 export class CommandScope {
   readonly storage: StorageLog;
+  readonly obstacles: Obstacles;
   /** By manager, the names of the user's objects that it has yet to reconcile. */
   readonly backlogs = new Map<string, { readonly names: Set<string>; until: Micros }>();
   /** Until when a controller's periodic pass over `RESOURCE/NAME` acts on the command's change. */
@@ -45,6 +46,7 @@ export class CommandScope {
 
   constructor(world: ClusterWorld) {
     this.storage = new StorageLog(world);
+    this.obstacles = new Obstacles(this.storage);
   }
 
   has(event: number): boolean {
@@ -115,7 +117,10 @@ export class CommandScope {
     switch (body.type) {
       case 'ApiRequest': {
         const call = this.storage.addCall(event, this.reconciles.get(event.id));
-        call.isOwn = this.ownsCall(call, isCaused);
+        call.isRetry = this.obstacles.takeRetry(call);
+        if (call.isRetry && call.info.subresource === 'binding')
+          this.adoptPod(`${call.info.namespace}/${call.name}`);
+        call.isOwn = call.isRetry || this.ownsCall(call, isCaused);
         if (call.isOwn) this.requests.add(id);
         return call.isOwn;
       }
@@ -200,7 +205,12 @@ export class CommandScope {
 
   private addToBacklogs(object: KubeObject): void {
     const names = CONTROLLED_KIND.test(object.kind) ? [object.metadata.name] : listOwners(object);
-    if (names.length === 0 || isMirrorPod(object)) return;
+    const isWatched = CONTROLLED_KIND.test(
+      /^(Pod|EndpointSlice)$/.test(object.kind)
+        ? String(object.metadata.ownerReferences?.[0]?.kind)
+        : object.kind,
+    );
+    if (!isWatched) return;
     for (const manager of object.kind === 'Service' ? ['controllers', 'cloud'] : ['controllers']) {
       const backlog = this.backlogs.get(manager) ?? { names: new Set(), until: Infinity };
       for (const name of names) backlog.names.add(name);

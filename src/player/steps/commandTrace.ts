@@ -13,11 +13,18 @@ import type { Micros, SimEvent } from '../../sim/kernel/types';
 import type { KubeObject } from '../../sim/kube/types';
 import { findTrigger, getAction } from '../activityCauses';
 import type { History } from '../history';
-import { readProcessChanges, readRoutedRequest, TrafficEffects } from './actionWork';
+import {
+  createActionWork,
+  readProcessChanges,
+  readRoutedRequest,
+  TrafficEffects,
+} from './actionWork';
 import { getPhase, readWrite, UserRequests } from './apiWork';
 import { CommandScope } from './commandScope';
 import { continuesCommand, REQUEST_GAP_MICROS } from './findCommand';
+import { LeaseEffects } from './leaseWork';
 import { createMachineWork, MachineEffects } from './machineWork';
+import { findRejections } from './obstacles';
 import { countMembers, findPolledObject, findUnfinishedWork, listStalls } from './stalls';
 import { isUserCall, type ObjectWrite } from './storageLog';
 import { getStore, StoreRequests } from './storeWork';
@@ -39,6 +46,8 @@ const MAX_EVENTS = 100_000;
 const REPLACED_KINDS = /^(action|command|appended|entriesCommitted|committed|serving)$/;
 /** Activities that are read from a stored object. */
 const STORED_KINDS = /^(endpoints|pods(Ready|Succeeded|Failed)|\w+Created)$/;
+/** Decisions about a pod or a node, which the picture shows only once they are stored. */
+const DECIDED_KINDS = /^(nodeSilent|tainted|machineShutDown|evicted|(replicas|pods)Deleted)$/;
 const LAB_SETTING = /^(follow|reads|quorums|clients|network|link)$/;
 
 export class CommandTrace {
@@ -68,6 +77,11 @@ export class CommandTrace {
   private isClientRunning = false;
   private hasSucceeded = false;
   private hasLaterFault = false;
+  /** The time of the latest fault or write that another command made. */
+  private laterChangeAt: Micros = 0;
+  /** The decisions that have not been stored yet, by the name of their pod or node. */
+  private readonly decisions = new Map<string, Work[]>();
+  private readonly leases = new LeaseEffects();
   private nextCheckAt: Micros = 0;
   private expectedUntil: Micros = 0;
   private readonly machines = new MachineEffects();
@@ -94,11 +108,12 @@ export class CommandTrace {
 
   /** The time until which a known timer or timeout may bring more work. */
   get waitsUntil(): Micros {
-    const isWaiting = [...this.unfinished.values()].some(({ activity }) =>
+    const isWaiting = [...this.unfinished.values(), ...this.retries].some(({ activity }) =>
       activity.kind.startsWith('waitFor'),
     );
     return Math.max(
       this.expectedUntil,
+      this.leases.waitsUntil,
       ...this.plans.values(),
       this.lastWorkAt + (isWaiting ? WAIT_MICROS : 0),
     );
@@ -111,7 +126,8 @@ export class CommandTrace {
     if (time <= Math.max(this.waitsUntil, this.nextCheckAt) || quiet <= REQUEST_GAP_MICROS)
       return false;
     if (quiet > WAIT_MICROS) return true;
-    if (this.unfinished.size > 0 || this.hasBacklog || this.storeRequests.isWaiting) {
+    const isBlocked = findRejections(this.work.values(), this.next).size > 0;
+    if (isBlocked || this.unfinished.size > 0 || this.hasBacklog || this.storeRequests.isWaiting) {
       // Any later action may end the stall.
       const { actions, scenario } = history.input;
       const mayHelp = ({ at }: { at: Micros | null }) =>
@@ -169,13 +185,16 @@ export class CommandTrace {
     const now = history.getTimeAtStep(this.next);
     const requests = this.userRequests.listWork();
     const isRejected = requests.some(({ activity }) => 'stage' in (activity.values ?? {}));
+    // A client tries several servers, which takes a moment.
+    const isConnecting = this.isClientRunning && now - start.at < TRAILING_MICROS;
+    const failedConnection =
+      client === 'kubectl' && !isConnecting && this.userRequests.findFailedConnection();
     const isQuiet = client !== undefined || this.action.do === 'follow';
     const work = [
-      ...(isQuiet
-        ? []
-        : [createWork(start, this.entry.activity, { entity: this.deliveries[0]?.to ?? '' })]),
+      ...(isQuiet ? [] : [createActionWork(history, start, this.entry.activity, this.deliveries)]),
       ...(client || this.machines.isActive ? [] : readProcessChanges(history, this.deliveries)),
       ...requests,
+      ...(failedConnection ? [failedConnection] : []),
       ...this.traffic.work.values(),
       ...this.storeRequests.listWork(now),
       ...[...this.work.values()].filter(
@@ -203,9 +222,11 @@ export class CommandTrace {
       unfinished,
       hasBacklog,
       isFinal,
+      hasSucceeded,
+      retries,
       userRequests: { isUnanswered },
     } = this;
-    const open = { unfinished, hasBacklog, isFinal, isUnanswered, client };
+    const open = { unfinished, hasBacklog, isFinal, isUnanswered, hasSucceeded, retries, client };
     return isOver ? [...work, ...listStalls(history, start, work, open)] : work;
   }
 
@@ -216,6 +237,10 @@ export class CommandTrace {
     return /^(kubectl|client)$/.test(kind) && first?.body.type !== 'QUIT' ? kind : undefined;
   }
 
+  private get retries(): Work[] {
+    return this.scope.obstacles.listWaits(this.history.getTimeAtStep(this.next));
+  }
+
   private get hasBacklog(): boolean {
     return this.scope.backlogs.get('controllers')?.until === Infinity;
   }
@@ -224,21 +249,17 @@ export class CommandTrace {
     const { scope, history } = this;
     const writes = scope.add(event);
     if (event.kind === 'action') this.readAction(event);
+    // A tool that polls or reconnects may end on an event that no recorded cause leads to.
+    if (this.endsLine(event)) scope.set(event.id, true);
     if (event.body.type === 'Request' && this.isFollowed(event)) this.storeRequests.follow(event);
     this.storeRequests.add(event);
     this.userRequests.add(event, writes);
     for (const write of writes) this.addWrite(event, write);
+    this.addWork(...scope.obstacles.readReplies(event));
     const { entries } = history.activity;
     for (; entries[this.nextEntry]?.event === event.id; this.nextEntry += 1)
       this.readEntry(event, entries[this.nextEntry] as ActivityEntry, writes);
     if (!this.hasLaterFault) this.traffic.add(event);
-    // A tool that polls may end on an event that no recorded cause leads to.
-    if (
-      this.machines.isActive &&
-      event.to === this.deliveries[0]?.to &&
-      event.notes.some(({ reason }) => reason === 'ended')
-    )
-      this.isClientRunning = false;
     if (!scope.has(event.id)) return;
     for (const { reason, data } of event.notes)
       if (reason === 'stored' && this.client === 'client')
@@ -265,6 +286,13 @@ export class CommandTrace {
     }
   }
 
+  private endsLine({ to, notes }: SimEvent): boolean {
+    const [delivery] = this.deliveries;
+    if (to !== delivery?.to) return false;
+    const line = delivery.notes.find(({ data }) => 'number' in data)?.data.number;
+    return notes.some(({ reason, data }) => reason === 'ended' && data.number === line);
+  }
+
   private readAction(event: SimEvent): void {
     if (event.causes.includes(this.start.id)) {
       this.deliveries.push(event);
@@ -277,6 +305,10 @@ export class CommandTrace {
     if (this.history.activity.entries[this.nextEntry]?.event !== event.id || event.to !== '')
       return;
     this.hasLaterFault ||= [...FAULTS, ...REPAIRS].includes(getAction(event).do);
+    if (FAULTS.includes(getAction(event).do)) {
+      this.laterChangeAt = event.at;
+      if (event.at > this.start.at) this.machines.supersede(event);
+    }
     if (!continuesCommand(this.lastRequest, event)) return;
     this.scope.set(event.id, true);
     if (this.userRequests.isReadOnly)
@@ -309,6 +341,13 @@ export class CommandTrace {
 
   private addWrite(event: SimEvent, write: ObjectWrite): void {
     const { call, id, object } = write;
+    if (object.kind === 'Lease') this.addWork(...this.leases.addWrite(event, write));
+    if (object.kind === 'Lease' && !isUserCall(call)) return;
+    if (call.isOwn) this.scope.obstacles.addWrite(event, write, this.history.activity.entries);
+    else if (isUserCall(call)) {
+      this.laterChangeAt = event.at;
+      this.scope.obstacles.addWrite(event, write, this.work.values());
+    }
     if (this.machines.isActive && isSystemName(object.metadata.name)) return;
     const isOwn =
       object.kind === 'Pod'
@@ -329,6 +368,7 @@ export class CommandTrace {
       this.addWork(stall, readWrite(event, write));
     if (!call.isOwn) return;
     this.writes.set(call.id, write);
+    this.completeDecision(event, write);
     if (write.isRemoval && this.scope.unmountingNodes.size > 0)
       this.expect(event.at + RETRY_MICROS);
     if (event.at - this.lastWriteAt <= TRAILING_MICROS) this.lastWriteAt = event.at;
@@ -346,6 +386,28 @@ export class CommandTrace {
       this.expect(event.at + STALL_MICROS);
     }
     if (/^(ConfigMap|Secret)$/.test(object.kind)) this.adoptWaitingPods(event, object.metadata);
+  }
+
+  /** Extends a decision to the write that carries it out. */
+  private completeDecision({ id, at }: SimEvent, { object, call }: ObjectWrite): void {
+    if (object.kind !== 'Node' && !(object.kind === 'Pod' && call.info.verb === 'delete')) return;
+    const decision = this.decisions.get(object.metadata.name)?.shift();
+    if (decision?.entity === call.event.from && at - decision.at < TRAILING_MICROS)
+      this.work.set(getWorkKey(decision), { ...decision, event: id, at });
+  }
+
+  /** Whether a component's timer leads back to the command, although the trouble is another's. */
+  private isOtherTrouble({ at, activity: { kind, node, values } }: ActivityEntry): boolean {
+    if (kind === 'tainted' && String(values?.taint).startsWith('unreachable'))
+      return ![...this.work.values()].some(
+        ({ activity }) => activity.kind === 'nodeSilent' && activity.node === node,
+      );
+    return (
+      kind === 'warning' &&
+      this.unfinished.size === 0 &&
+      this.laterChangeAt > this.lastWorkAt &&
+      at - this.lastWorkAt > TRAILING_MICROS
+    );
   }
 
   /** A kubelet finds missing configuration at its next attempt, which records no cause. */
@@ -370,6 +432,12 @@ export class CommandTrace {
     const { activity } = entry;
     const { kind, names = [], values } = activity;
     if (REPLACED_KINDS.test(kind)) return;
+    if (this.isOtherTrouble(entry)) {
+      scope.set(event.id, false);
+      return;
+    }
+    if (!this.hasLaterFault && this.leases.owns(event, activity))
+      this.addWork(createWork(event, activity));
     const isStored = event.to.startsWith('etcd/') && STORED_KINDS.test(kind);
     const write = isStored
       ? writes.find(({ object: { kind: stored, metadata } }) =>
@@ -413,7 +481,10 @@ export class CommandTrace {
           this.work.delete(key);
     const endsPlan = kind === 'evictionCanceled' && this.plans.has(`${names}`);
     if (endsPlan) this.plans.set(`${names}`, event.at + RETRY_MICROS);
-    else if (!(isStored ? write?.call.isOwn : scope.has(event.id))) return;
+    else if (kind === 'evicted' && this.plans.has(`${names}`) && !scope.has(event.id)) {
+      this.dropPlan(`${names}`);
+      return;
+    } else if (!(isStored ? write?.call.isOwn : scope.has(event.id))) return;
     // The feed credits every pod status to the kubelet, and etcd's own affairs are not kubectl's.
     if (isStored && activity.actor === 'kubelet' && !write?.call.event.from.startsWith('kubelet/'))
       return;
@@ -448,19 +519,35 @@ export class CommandTrace {
           write?.call.event.from ?? (event.body.type === 'ApiRequest' ? event.from : event.to),
         objects: objects.length === 0 && write ? [write.id] : objects,
         reconcile: write?.call.reconcile ?? scope.getReconcile(event.id),
-        ...(write && { change: write }),
+        ...(write && { change: write, isRetry: write.call.isRetry === true }),
       }),
     );
+  }
+
+  /** Another command's taint has evicted the pod sooner. */
+  private dropPlan(pod: string): void {
+    this.plans.delete(pod);
+    for (const [key, { activity }] of this.work)
+      if (/^eviction(Planned|Canceled)$/.test(activity.kind) && activity.names?.[0] === pod)
+        this.work.delete(key);
   }
 
   /** Repeated work, as in a crash loop, counts once. */
   private addWork(...all: Work[]): void {
     for (const work of all) {
-      const { kind, actor, controller, names, node, values, latest } = work.activity;
-      const key = JSON.stringify([kind, actor, controller, names, node, values, latest?.ready]);
+      const { kind, node = '', names = [node] } = work.activity;
+      const key = getWorkKey(work);
       if (this.work.has(key)) continue;
       this.work.set(key, work);
+      if (DECIDED_KINDS.test(kind))
+        for (const name of names)
+          this.decisions.set(name, [...(this.decisions.get(name) ?? []), work]);
       [this.lastWorkAt, this.lastWriteAt] = [work.at, work.at];
     }
   }
+}
+
+function getWorkKey({ activity }: Work): string {
+  const { kind, actor, controller, names, node, values, latest } = activity;
+  return JSON.stringify([kind, actor, controller, names, node, values, latest?.ready]);
 }

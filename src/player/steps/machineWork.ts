@@ -15,13 +15,26 @@ import { parseComponentId } from '../../sim/node/topology';
 import type { History } from '../history';
 import { countMembers, findOutage } from './stalls';
 
+const isStop = ({ activity }: Work) =>
+  /^(poweredOff|container(Stopped|Exited|BackOff))$/.test(activity.kind);
+
 export class MachineEffects {
   /** Whether the command has changed any machine. */
   isActive = false;
   /** By node, the files and processes that the command has changed, and `unit` or `power`. */
   private readonly changed = new Map<string, Set<string>>();
-  /** A later action has changed a machine, so further elections may be its work. */
-  private isSuperseded = false;
+  /** The event of the first later fault or change to a machine. What fails next may be its work. */
+  private supersededAt = Infinity;
+  /** The processes that have come up since the command. */
+  private readonly ready = new Set<string>();
+
+  private get isSuperseded(): boolean {
+    return this.supersededAt < Infinity;
+  }
+
+  supersede({ id }: SimEvent): void {
+    this.supersededAt = Math.min(this.supersededAt, id);
+  }
 
   /** `isCaused`: the recorded causes lead to the command. Undefined leaves it to the usual rules. */
   owns(event: SimEvent, activity: Activity, isCaused: boolean): boolean | undefined {
@@ -45,12 +58,16 @@ export class MachineEffects {
     const isRequested = event.kind === 'action' || event.to.startsWith('kubectl/');
     if (isRequested && !isCaused) {
       this.changed.delete(node);
-      this.isSuperseded = true;
+      this.supersede(event);
       return false;
     }
     if (!isRequested && !this.changed.has(node)) return false;
     const subjects = this.changed.get(node) ?? new Set();
     const subject = String(latest?.process ?? (kind === 'poweredOff' ? 'power' : 'unit'));
+    // A process that had become ready, or the leader, did not fail because of how it was started.
+    if (kind === 'containerReady' || /leaderelection/i.test(String(latest?.message)))
+      this.ready.add(subject);
+    if (this.isSuperseded && this.ready.has(subject) && kind !== 'containerReady') return false;
     const isOwn =
       (isCaused && kind !== 'containerReady') ||
       subjects.has(subject) ||
@@ -58,7 +75,12 @@ export class MachineEffects {
       // A failing unit reads its files again at its next attempt.
       kind === 'unitStarted';
     // The other components depend on the API server and the etcd member of their node.
-    if (!isOwn) return kind === 'containerExited' && this.hasChanged(/^(etcd|apiserver)\//, node);
+    if (!isOwn)
+      return (
+        kind === 'containerExited' &&
+        !this.isSuperseded &&
+        this.hasChanged(/^(etcd|apiserver)\//, node)
+      );
     for (const name of kind === 'filesChanged' ? names : [subject]) subjects.add(name);
     this.changed.set(node, subjects);
     this.isActive = true;
@@ -84,13 +106,20 @@ export class MachineEffects {
         ? !(isAction && /^(filesChanged|poweredOff)$/.test(item.activity.kind))
         : !isEcho(item) && !staticPods.includes(item.activity.names?.[0]),
     );
-    const last = all.findLast(({ activity }) => isMachineActivity(activity));
+    // Whatever else exits after an etcd member, the quorum was decided when the member stopped.
+    const changes = all.filter(
+      ({ event, activity }) => isMachineActivity(activity) && event < this.supersededAt,
+    );
+    const member = changes.findLast(({ activity }) =>
+      String(activity.latest?.process).startsWith('etcd/'),
+    );
+    const last = member && isStop(member) ? member : changes.at(-1);
     const event = last && history.event(last.event);
-    if (!event || !/^(poweredOff|container(Stopped|Exited|BackOff))$/.test(last.activity.kind))
-      return work;
+    if (!event || !isStop(last)) return work;
     const world = history.worldAt(event.id + 1);
     const isMemberLost =
-      last.activity.kind === 'poweredOff' && world.entities.get(`etcd/${last.activity.node}`);
+      (last === member && last.activity.kind === 'containerStopped') ||
+      (last.activity.kind === 'poweredOff' && world.entities.get(`etcd/${last.activity.node}`));
     const outage = ['etcd', 'apiserver', 'scheduler', 'controllers']
       .filter((kind) =>
         all.some(
@@ -139,7 +168,7 @@ function isEcho(work: Work): boolean {
   return (
     work.request !== undefined ||
     isBookkeeping(work) ||
-    /^(objects[A-Z]|write(Committed|Stored)|evictionTaintRemoved|awaits(Controller|Response))/.test(
+    /^(objects[A-Z]|write(Committed|Stored)|evictionTaintRemoved|awaits(Controller|Response)|connectionFailed|commandFinished)/.test(
       kind,
     ) ||
     isAboutSystemObject(work.activity)

@@ -129,6 +129,10 @@ interface OpenWork {
   /** The controller manager has not seen the change. */
   readonly hasBacklog: boolean;
   readonly isUnanswered: boolean;
+  /** The command has exited with code 0, so it no longer waits for any request. */
+  readonly hasSucceeded: boolean;
+  /** The retries that are still to come. */
+  readonly retries: readonly Work[];
   readonly isFinal: boolean;
   readonly client: string | undefined;
 }
@@ -145,17 +149,22 @@ export function listStalls(
   const has = (kind: ActivityKind) => work.some(({ activity }) => activity.kind === kind);
   const waits: [string, Activity][] = [...open.unfinished].map(([id, { activity }]) => [
     id,
-    activity,
+    activity.kind === 'awaitsScheduler' && has('bindingRejected')
+      ? { ...activity, kind: 'awaitsBinding' }
+      : activity,
   ]);
+  for (const { activity } of open.retries) waits.push(['', activity]);
   if (open.hasBacklog) waits.push(['', { kind: 'awaitsController', actor: 'controllers' }]);
-  if (open.isUnanswered && !has('awaitsQuorum'))
+  if (open.hasSucceeded && (open.isUnanswered || has('connectionFailed')))
+    waits.push(['', { kind: 'commandFinished', actor: 'shell' }]);
+  else if (open.isUnanswered && !has('awaitsQuorum'))
     waits.push(['', { kind: 'awaitsResponse', actor: 'apiserver' }]);
   if (has('noKubelet') && !has('nodeSilent') && !open.isFinal)
     waits.push(['', { kind: 'waitForHeartbeat', actor: 'controllers' }]);
   const world = history.worldAt(last.id + 1);
   const stalls = waits.map(([id, activity]) => {
     const outage = findOutage(world, activity.actor);
-    const node = activity.actor.split('/')[1] ?? '';
+    const node = /^kubelet\/(.+)/.exec(activity.actor)?.[1] ?? '';
     const details = { entity: activity.actor, objects: id === '' ? [] : [id] };
     const isTerminating = activity.kind === 'awaitsTermination';
     return createWork(last, { ...activity, node, ...(!isTerminating && outage) }, details);
@@ -164,10 +173,11 @@ export function listStalls(
   const hasFailed = work.some(
     ({ activity: { kind, values } }) =>
       kind === 'requestFailed' ||
+      kind === 'connectionFailed' ||
       Number(values?.code) >= 500 ||
       (kind === 'commandFailed' && /connect|timeout/i.test(String(values?.message))),
   );
-  if ((!hasFailed && !open.isUnanswered) || has('awaitsQuorum')) return stalls;
+  if ((!hasFailed && !open.isUnanswered) || open.hasSucceeded || has('awaitsQuorum')) return stalls;
   const before = history.worldAt(start.id);
   const outage =
     (open.client === 'kubectl' && findOutage(before, 'apiserver')) || findOutage(before, 'etcd');

@@ -23,6 +23,8 @@ export interface ApiCall {
   readonly reconcile: Reconcile | undefined;
   /** Whether the request follows from the command. */
   isOwn: boolean;
+  /** Whether it repeats a request that an obstacle had blocked. */
+  isRetry?: boolean;
 }
 
 export interface ObjectWrite {
@@ -58,6 +60,8 @@ export class StorageLog {
   /** The values written since the command, by key. */
   private readonly values = new Map<string, string | null>();
   private readonly store: ReturnType<typeof getNewestStore>;
+  /** Even routine writes count for a key that the user has written. */
+  private readonly userKeys = new Set<string>();
   private revision = 0;
 
   constructor(world: ClusterWorld) {
@@ -94,7 +98,8 @@ export class StorageLog {
       cause && isAbout(cause) ? cause : ([...this.calls.values()].find(isAbout) ?? cause);
     if (call === undefined) return undefined;
     this.callsByEtcdRequest.set(id, call);
-    if (isWrite && (isUserCall(call) || !ROUTINE_RESOURCE.test(key.split('/')[2] ?? '')))
+    if (isWrite && isUserCall(call)) this.userKeys.add(key);
+    if (isWrite && (this.userKeys.has(key) || !ROUTINE_RESOURCE.test(key.split('/')[2] ?? '')))
       this.proposals.set(id, { key, value: kv?.op === 'put' ? kv.value : null, call });
     return call;
   }

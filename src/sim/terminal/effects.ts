@@ -38,6 +38,12 @@ export function toResult(body: unknown): RequestResult {
   return { code: 200, body, error: '', warnings: [] };
 }
 
+/** Returns the name by which a call's program introduces itself to the API server. */
+function getAgent({ request }: ToolCall): string {
+  if (request.kind === 'http') return request.userAgent.replace(/\/.*/, '');
+  return request.kind === 'program' && request.argv[0]?.endsWith('kubeadm') ? 'kubeadm' : 'kubectl';
+}
+
 export function performEffect(line: LineContext, call: ToolCall, effect: ProgramEffect): void {
   const { ctx } = line;
   const { slot } = call;
@@ -61,12 +67,12 @@ export function performEffect(line: LineContext, call: ToolCall, effect: Program
       break;
     case 'request':
       if (isWriteRequest(effect.request)) line.record({ hasTriedChange: true });
-      sendRequest(ctx, effect.request, token);
+      sendRequest(ctx, { agent: getAgent(call), ...effect.request }, token);
       break;
     case 'open':
     case 'deletion': {
       closeWatch(line, call);
-      const watch = sendRequest(ctx, effect.request, token);
+      const watch = sendRequest(ctx, { agent: getAgent(call), ...effect.request }, token);
       line.updateCall(call, { watch, isWatchOpen: false, unreadChanges: [] });
       break;
     }

@@ -58,7 +58,7 @@ export interface PendingRequest {
 }
 
 /** The parts of a request that the caller specifies. The connection adds the rest. */
-export interface RequestOptions extends Pick<ApiRequest, 'standsIn' | 'endpoint'> {
+export interface RequestOptions extends Pick<ApiRequest, 'standsIn' | 'endpoint' | 'agent'> {
   readonly method: Method;
   readonly path: string;
   readonly body?: unknown;
@@ -184,7 +184,7 @@ export function sendRequest<S extends ConnectedState>(
     type: 'ApiRequest',
     id,
     client: ctx.self,
-    agent: getUserAgent(ctx.self),
+    agent: options.agent ?? getUserAgent(ctx.self),
     // Null credentials make the request anonymous.
     credentials: options.credentials === undefined ? credentials : options.credentials,
     method: options.method,

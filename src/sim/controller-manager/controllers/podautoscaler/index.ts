@@ -247,8 +247,9 @@ function* rescale(
 ): SyncTask {
   const { ctx, hpa } = state;
   const { target, current, desired } = calculation;
-  const message = `New size: ${desired}; reason: ${getRescaleReason(hpa, calculation)}`;
-  ctx.note('rescaled', { autoscaler: ctx.key, target, from: current, to: desired });
+  const why = getRescaleReason(hpa, calculation);
+  const message = `New size: ${desired}; reason: ${why}`;
+  ctx.note('rescaled', { autoscaler: ctx.key, target, from: current, to: desired, why });
   const put = (latest: unknown) =>
     callApi({ method: 'PUT', path, body: { ...(latest as Scale), spec: { replicas: desired } } });
   let response = yield* put(scale);
