@@ -26,7 +26,7 @@ const SCRIPT_RULES: readonly Rule[] = [
     pattern: /\binner(?:Width|Height)\b/,
     example: 'window.innerHeight',
     instead: 'use getWindowSize',
-    allowedIn: ['src/hooks/pageLayout.ts', 'src/views/scheduler/board/packingMarks.ts'],
+    allowedIn: ['src/hooks/pageLayout.ts'],
   },
   {
     name: 'getScreenCTM, which ignores CSS transforms in WebKit',

@@ -1,4 +1,4 @@
-import type { Locator, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { formatLink } from '../../src/protocols/link/link';
 import { BOARD_SCENARIO } from '../support/boardScenario';
 import { expect, expectAccessible, open, snapshot, test } from './support/test';
@@ -10,23 +10,21 @@ async function openBoard(page: Page, theme: 'light' | 'dark' | 'projector'): Pro
   await open(page, await formatLink({ route, view: { t: 8e6, lang: 'en', theme } }));
 }
 
-async function moveTo(page: Page, target: Locator): Promise<void> {
-  await target.scrollIntoViewIfNeeded();
-  const { x = 0, y = 0, width = 0, height = 0 } = (await target.boundingBox()) ?? {};
-  await page.mouse.move(x + width / 2, y + height / 2, { steps: 2 });
-}
-
 test('the scheduler board explains a decision, by pointer and by keyboard', async ({ page }) => {
   await openBoard(page, 'light');
   const why = page.locator('.ng-why');
-  const button = (name: string) => page.locator('.map-card').getByRole('button', { name });
+  const button = (name: string) =>
+    page.locator('.map-card').getByRole('button', { name }).and(page.locator('button'));
+
+  await test.step('the picture shows the pod’s needs, and explains a clicked node', async () => {
+    await expect(page.locator('[data-entity="needs tolerates maintenance"]')).toBeVisible();
+    await expect(page.locator('[data-entity=phase-Bind]')).toContainText('Bound to node-a3');
+    await page.locator('[data-entity="verdict-node-a1"]').first().press('Enter');
+    await expect(page.locator('.board footer')).toContainText('cpu: needs 1500m, 800m free');
+  });
 
   await test.step('each message fragment highlights as many nodes as it counts, and a node highlights its fragments', async () => {
-    await expect(page.locator('[data-new=true]')).toHaveText('+ tolerates maintenance');
-    await expect(page.locator('.ng-filter').first()).toHaveText('Fits');
-    await page.locator('[data-entity=phase-Filter]').click();
-    await expect(page.locator('.board-pipeline p')).toContainText('Filter: removes the nodes');
-    await button('Show each filter').click();
+    await button('Filters').click();
     await button('Earlier attempt').click();
     // The board scrolls, which would move a row under the pointer.
     await page.mouse.move(0, 0);
@@ -54,24 +52,8 @@ test('the scheduler board explains a decision, by pointer and by keyboard', asyn
     await expect(page.locator('[data-queue=unschedulable]')).toContainText('checkout2');
   });
 
-  await test.step('dragging a pod onto a node explains why it does not fit', async () => {
-    await button('Packing').click();
-    for (const [tile, node, answer] of [
-      ['button.board-tile', 'node-a1', 'Why not node-a1? cpu: needs 1500m, 800m free'],
-      ['[data-pod="default/db-2"]', 'node-b2', 'Why not node-b2? cpu: needs 3, 2500m free'],
-    ] as const) {
-      await moveTo(page, page.locator(tile));
-      await page.mouse.down();
-      await moveTo(page, page.locator(`[data-node=${node}]`));
-      await expect(why).toContainText(answer);
-      await page.mouse.up();
-    }
-    await page.getByRole('listbox', { name: 'Why not here?' }).focus();
-    for (const key of ['Control+Home', 'ArrowRight']) await page.keyboard.press(key);
-    await expect(why).toContainText('It is on node-a2.');
-  });
-
   await test.step('it closes to the cluster map, and follows the selection', async () => {
+    await page.getByRole('combobox', { name: 'Pod' }).selectOption('default/db-2');
     await button('Close kube-scheduler').click();
     await expect(page.locator('#stage [data-panel]')).toHaveAttribute('data-panel', 'cluster');
     await page.locator('[data-entity="open/scheduler"]').press('Enter');
@@ -84,14 +66,14 @@ for (const theme of FULL ? (['light', 'dark', 'projector'] as const) : [])
     test.slow();
     await openBoard(page, theme);
     const views = {
-      Decision: '.ng-matrix',
-      Scoring: '.ng-brief',
-      Packing: '.board-floor',
+      Decision: '[data-entity=phase-Filter]',
+      Filters: '.ng-matrix',
       Topology: '.board-tree',
+      Scoring: '.ng-brief',
       Profiles: '.board-both',
     };
     for (const [name, view] of Object.entries(views)) {
-      await page.getByRole('button', { name }).click();
+      await page.getByRole('button', { name, exact: true }).click();
       await page.locator(view).press('ArrowDown');
       await expectAccessible(page);
     }

@@ -238,7 +238,6 @@ export class FixturePlayer implements Player {
       },
       schedulingMatrix: null,
       schedulingTrial: null,
-      schedulingPacking: null,
       schedulingSheets: { events: [], pods: [], nodes: [] },
       schedulingTopology: null,
       schedulingProfiles: null,

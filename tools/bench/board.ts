@@ -5,7 +5,7 @@ import { traceFrames, withBrowserHarness } from './browser';
 import { type BenchResults, quantile, roundTo } from './measure';
 import { measureMachineSpeed } from './raft';
 
-const TABS = ['matrix', 'packing', 'topology', 'profiles'];
+const TABS = ['decision', 'matrix', 'topology', 'profiles'];
 const WARM_UP = 6;
 const CHANGES = 20;
 
@@ -29,10 +29,10 @@ export function benchBoard({
       page.setDefaultTimeout(120_000);
       const change = (fraction: number, times: number) =>
         page.evaluate<number[]>(`change(${fraction}, ${times})`);
-      await page.waitForSelector('[aria-rowcount="5001"] [data-node]');
+      await page.waitForSelector('[data-entity^="verdict-"]');
       for (const tab of names.length === 0 ? TABS : names) {
-        await page.getByRole('button', { name: tab }).click();
-        await page.waitForSelector(tab === 'packing' ? 'canvas' : '.ng-row');
+        await page.evaluate(`showTab(${JSON.stringify(tab)})`);
+        await page.waitForSelector(TABS.indexOf(tab) > 0 ? '.ng-row' : 'svg');
         if (tab === 'topology') await page.getByRole('rowheader').first().click();
         await change(1, WARM_UP);
         // A trace ends within its last frame, so make one extra change. Half of the small changes

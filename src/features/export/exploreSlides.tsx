@@ -98,7 +98,7 @@ export async function readFilterResults(orrery: Orrery, job: ExportJob): Promise
   const store = cloneStore(orrery.store.getState());
   store.setState(({ place, view }) => ({
     place: place.page === 'stage' ? { ...place, panels: ['scheduler'] } : place,
-    view: { ...view, tab: '' },
+    view: { ...view, tab: 'matrix' },
   }));
   const { slide } = await renderOffscreenPanels(orrery, store, orrery.session, job);
   const table = slide.querySelector('.ng-matrix, .ng-brief');

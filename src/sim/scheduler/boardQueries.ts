@@ -16,12 +16,7 @@ import { addAmounts, getNodeAllocatable, getPodRequests } from './framework/podR
 import { buildProfile, getProfileForPod, isResponsibleForPod } from './framework/profile';
 import { getUnschedulableFlushTime } from './framework/schedulingQueue';
 import { buildMatrixView, type MatrixView, ZONE_LABEL } from './matrixView';
-import {
-  buildPackingView,
-  buildProfilesView,
-  buildTopologyView,
-  type SchedulingInput,
-} from './nodeViews';
+import { buildProfilesView, buildTopologyView, type SchedulingInput } from './nodeViews';
 import { loadCel } from './plugins/expression';
 import {
   buildSnapshotFromObjects,
@@ -35,9 +30,12 @@ import type { PluginRefusal, QueuedPod, ResourceAmounts, SchedulerState } from '
 
 /** The board's overview of a run. Pods are identified by key, such as `default/web`. */
 export interface SchedulingBoard {
-  /** The requested pod if it exists, else a rejected pod, else the last one placed, or null. */
+  /** The requested pod if it exists, else one of the newest, a rejected one first, or null. */
   readonly pod: Pod | null;
   readonly hasScheduler: boolean;
+  /** One of the pod's schedulers is running and leads. */
+  readonly isSchedulerWorking: boolean;
+  readonly isBinding: boolean;
   /** Oldest first. */
   readonly attempts: readonly AttemptRef[];
   /** Unscheduled pods first. */
@@ -55,6 +53,8 @@ export interface AttemptRef {
   /** The event in which the search ended. */
   readonly event: number;
   readonly at: Micros;
+  /** When its binding succeeds, which may be after the cursor. */
+  readonly boundAt?: Micros;
 }
 export type QueueLane = 'inFlight' | 'active' | 'backoff' | 'unschedulable' | 'gated';
 export interface QueueView {
@@ -102,16 +102,19 @@ export function queryBoard(
   });
   return {
     ...view,
-    attempts: first < 0 ? [] : podAttempts.slice(first).map(({ event, at }) => ({ event, at })),
+    attempts: first < 0 ? [] : podAttempts.slice(first).map(({ uid, ...attempt }) => attempt),
   };
 }
 
 const getAttemptIndex = createRunIndex(
   () => new Map<string, (AttemptRef & { uid?: string })[]>(),
   (index, { id, at, notes }) => {
-    for (const { reason, data } of notes)
+    for (const { reason, data } of notes) {
       if (reason === 'scheduled' || reason === 'unschedulable')
         index.set(String(data.pod), [...(index.get(String(data.pod)) ?? []), { event: id, at }]);
+      if (reason === 'bound')
+        Object.assign(index.get(String(data.pod))?.at(-1) ?? {}, { boundAt: at });
+    }
   },
 );
 
@@ -133,16 +136,32 @@ export function buildBoard(
     ...waiting,
     ...entries.filter(({ node }) => node !== '').sort((a, b) => b.last - a.last),
   ];
+  // Static pods never reach a scheduler.
+  const candidates = sorted.filter(({ node, last }) => node === '' || last >= 0);
+  const newestTime = candidates.reduce(
+    (time, { pod: { metadata } }) =>
+      metadata.creationTimestamp > time ? metadata.creationTimestamp : time,
+    '',
+  );
+  const newest = candidates.filter(({ pod }) => pod.metadata.creationTimestamp === newestTime);
   const shown =
     entries.find(({ key }) => key === query.pod) ??
-    sorted.find(({ last }) => last >= 0) ??
+    newest.find(({ last }) => last >= 0) ??
+    newest[0] ??
     sorted[0];
+  const owners = schedulers.filter(
+    (scheduler) => shown && isResponsibleForPod(scheduler, shown.pod),
+  );
   const matching = sorted.filter(({ key }) => key.includes(query.search));
   const isOwned = (pod: Pod) => schedulers.some((scheduler) => isResponsibleForPod(scheduler, pod));
   const unowned = waiting.filter(({ pod }) => !isOwned(pod));
   return {
     pod: shown?.pod ?? null,
-    hasScheduler: shown !== undefined && isOwned(shown.pod),
+    hasScheduler: owners.length > 0,
+    isSchedulerWorking: owners.some(isWorking),
+    isBinding: owners.some(({ bindings }) =>
+      [...bindings.values()].some(({ queued }) => getObjectKey(queued.pod) === shown?.key),
+    ),
     choices: truncateList(matching, MAX_POD_CHOICES, ({ key, node }) => ({ key, node })),
     pods: pods.length,
     queues: getActiveSchedulers(schedulers).map(buildQueueView),
@@ -241,11 +260,11 @@ interface PodQuery {
   readonly event?: number | undefined;
 }
 
-/** `before` is the attempt to compare with, and `previousPod` is the pod as that attempt saw it. */
+/** `before` is the attempt to compare with. */
 export function queryMatrix(
   moment: QueryContext,
   query: PodQuery & { readonly before?: number | undefined },
-): (MatrixView & { readonly previousPod: Pod | null; readonly isAttempt: boolean }) | null {
+): (MatrixView & Pick<PodQuery, 'event'>) | null {
   const { history } = moment;
   const review =
     query.event === undefined
@@ -254,13 +273,7 @@ export function queryMatrix(
         )
       : reviewAttemptAtEvent(history, query.event);
   const before = query.before === undefined ? null : reviewAttemptAtEvent(history, query.before);
-  return (
-    review && {
-      ...buildMatrixView(review, before),
-      previousPod: before?.pod ?? null,
-      isAttempt: query.event !== undefined,
-    }
-  );
+  return review && { ...buildMatrixView(review, before), event: query.event };
 }
 
 /** Repeats the search with a profile that no scheduler has yet. */
@@ -278,10 +291,6 @@ export async function queryTrialProfile(
       input.snapshot,
     ),
   );
-}
-
-export function queryPacking(moment: QueryContext, query: PodQuery) {
-  return withSchedulingInput(moment, query, buildPackingView);
 }
 
 export function queryTopology(

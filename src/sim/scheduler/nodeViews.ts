@@ -1,22 +1,18 @@
 /**
- * Views of the nodes for one pod: by free resources, by topology domain, and under two profiles.
+ * Views of the nodes for one pod: by topology domain and under two profiles.
  * The real plugins do the evaluation.
  */
 
 import { sumBy } from '../kernel/lists';
-import { getObjectKey } from '../kube/api';
-import { toMilliValue, toWholeUnits } from '../kube/quantity';
 import type { Pod } from '../kube/types';
 import { withoutCordonTaint } from './distinctRefusals';
 import type { SpreadConstraintInfo } from './framework/framework';
 import { getNodeLabel } from './framework/nodeCache';
-import { getPodRequests } from './framework/podRequests';
 import { buildProfile, type ConfiguredScheduler, getProfileForPod } from './framework/profile';
 import {
   findUniformScorePlugins,
   getMaxNameLength,
   type PackedList,
-  type PackedNames,
   packList,
   sortReviewedNodes,
   ZONE_LABEL,
@@ -34,73 +30,6 @@ export interface SchedulingInput {
   readonly snapshot: Snapshot;
   /** The node that the pod is bound to, or ''. */
   readonly currentNode: string;
-}
-
-/** CPU in millicores and memory in bytes. */
-export type CpuAndMemory = readonly [cpu: number, memory: number];
-export type PodTile = readonly [key: string, requests: CpuAndMemory, limits: CpuAndMemory];
-
-export interface PackingView extends PackedNames {
-  readonly tile: PodTile;
-  readonly currentNode: string;
-  /** In the order of `names`. */
-  readonly boxes: PackedList<NodeBox>;
-  /** The largest allocatable CPU and memory of any node. */
-  readonly maxAllocatable: CpuAndMemory;
-  /** The pod requests no memory, so other pods' memory does not affect it. */
-  readonly isFlat: boolean;
-  readonly pods: number;
-  readonly feasible: number;
-}
-export interface NodeBox {
-  readonly name: string;
-  readonly allocatable: CpuAndMemory;
-  /** Oldest first. */
-  readonly tiles: readonly PodTile[];
-  readonly refusals: readonly PluginRefusal[];
-}
-
-export function buildPackingView(input: SchedulingInput): PackingView {
-  const getCreationTime = ({ metadata }: Pod) => metadata.creationTimestamp ?? '';
-  const boxes = filterNodes(input).map(
-    ({ name, allocatable, pods, refusals }): NodeBox => ({
-      name,
-      allocatable: [allocatable.cpu ?? 0, allocatable.memory ?? 0],
-      tiles: pods
-        .toSorted(
-          (a, b) =>
-            Number(getCreationTime(a) > getCreationTime(b)) -
-            Number(getCreationTime(a) < getCreationTime(b)),
-        )
-        .map(toPodTile),
-      refusals,
-    }),
-  );
-  const getMax = (axis: 0 | 1) => Math.max(1, ...boxes.map(({ allocatable }) => allocatable[axis]));
-  return {
-    tile: toPodTile(input.pod),
-    currentNode: input.currentNode,
-    names: boxes.map(({ name }) => name).join('\n'),
-    boxes: packList(boxes),
-    maxAllocatable: [getMax(0), getMax(1)],
-    isFlat: !getPodRequests(input.pod).requests.memory,
-    pods: sumBy(boxes, ({ tiles }) => tiles.length),
-    feasible: boxes.filter(isFeasible).length,
-  };
-}
-
-function toPodTile(pod: Pod): PodTile {
-  const { cpu = 0, memory = 0 } = getPodRequests(pod).requests;
-  // If any container has no limit, the pod has none.
-  const sumLimits = (resource: string, parse: typeof toWholeUnits) => {
-    const limits = pod.spec.containers.map(({ resources }) => parse(resources?.limits?.[resource]));
-    return limits.includes(0) ? 0 : sumBy(limits, (limit) => limit);
-  };
-  return [
-    getObjectKey(pod),
-    [cpu, memory],
-    [sumLimits('cpu', toMilliValue), sumLimits('memory', toWholeUnits)],
-  ];
 }
 
 type FilteredNode = NodeInfo & Pick<NodeReview, 'refusals'>;

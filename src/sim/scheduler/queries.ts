@@ -71,7 +71,6 @@ export const queryHandlers = {
     schedulingBoard: lazyBoardQuery(({ queryBoard }) => queryBoard),
     schedulingMatrix: lazyBoardQuery(({ queryMatrix }) => queryMatrix),
     schedulingTrial: lazyBoardQuery(({ queryTrialProfile }) => queryTrialProfile),
-    schedulingPacking: lazyBoardQuery(({ queryPacking }) => queryPacking),
     schedulingSheets: lazyBoardQuery(({ querySheets }) => querySheets),
     schedulingTopology: lazyBoardQuery(({ queryTopology }) => queryTopology),
     schedulingProfiles: lazyBoardQuery(({ queryProfiles }) => queryProfiles),

@@ -9,7 +9,7 @@ import '../../../src/styles/controls.css';
 import '../../../src/styles/fonts';
 import { createRoot } from 'react-dom/client';
 import { type Orrery, OrreryContext, useOrreryState } from '../../../src/hooks/useOrrery';
-import { createOrreryStore } from '../../../src/store/store';
+import { changeView, createOrreryStore } from '../../../src/store/store';
 import BoardPanel from '../../../src/views/scheduler/board/BoardPanel';
 
 const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
@@ -76,7 +76,7 @@ async function change(fraction: number, times: number): Promise<number[]> {
   }
   return counts;
 }
-Object.assign(window, { change });
+Object.assign(window, { change, showTab: (tab: string) => changeView(store, { tab }) });
 
 function BenchBoard() {
   const instant = useOrreryState((state) => state.instant);

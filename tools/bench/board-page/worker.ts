@@ -18,11 +18,7 @@ import {
 import { getProfileForPod } from '../../../src/sim/scheduler/framework/profile';
 import { addPod } from '../../../src/sim/scheduler/framework/schedulingQueue';
 import { buildMatrixView, ZONE_LABEL } from '../../../src/sim/scheduler/matrixView';
-import {
-  buildPackingView,
-  buildProfilesView,
-  buildTopologyView,
-} from '../../../src/sim/scheduler/nodeViews';
+import { buildProfilesView, buildTopologyView } from '../../../src/sim/scheduler/nodeViews';
 import { reviewScheduling } from '../../../src/sim/scheduler/review';
 import type { NodeCache, SchedulerState } from '../../../src/sim/scheduler/types';
 
@@ -142,11 +138,9 @@ const QUERY_HANDLERS: Readonly<Record<string, (request: never) => unknown>> = {
     const { scheduler, pod, snapshot } = getCurrentCluster();
     return {
       ...buildMatrixView(reviewScheduling(getProfileForPod(scheduler, pod), pod, snapshot)),
-      previousPod: null,
-      isAttempt: true,
+      event,
     };
   },
-  schedulingPacking: () => buildPackingView(getCurrentCluster()),
   schedulingTopology: (request) => buildTopologyView(getCurrentCluster(), request),
   schedulingProfiles: () => buildProfilesView(getCurrentCluster(), [], []),
 };

@@ -14,7 +14,6 @@ import {
   unpackNames,
 } from '../../../sim/scheduler/matrixView';
 import type { SchedulingReview } from '../../../sim/scheduler/types';
-import { summarizeRefusal } from '../summarizeRefusal';
 import { fragmentCountsNode, getFragmentLetter, type MessageHighlight } from './FailedMessage';
 import { matrixTexts, PLUGIN_TEXTS } from './matrixTexts';
 import {
@@ -29,8 +28,6 @@ import {
   formatUniformPoints,
   getDecidingPoints,
   ScoreBar,
-  ScoreColumns,
-  ScoreHeadings,
   ScoreLegend,
   ScoreTable,
 } from './Scores';
@@ -45,12 +42,8 @@ interface MatrixProps {
   readonly lang: Lang;
   /** Height available for rows, in pixels. Further rows scroll. */
   readonly height?: number;
-  /** The plugin whose column and score segment are outlined. */
-  readonly outlined?: string;
   /** Hides the filter columns, leaving each node's points or reason. */
   readonly isBrief?: boolean;
-  /** Starts with one column for all filters, which the user can expand. */
-  readonly startsCollapsed?: boolean;
   /** Called when a node's name is pressed. */
   readonly onNode?: (name: string) => void;
 }
@@ -73,18 +66,14 @@ export const Matrix = memo(function Matrix({
   highlight,
   lang,
   height = 420,
-  outlined = '',
   isBrief = false,
-  startsCollapsed = false,
   onNode,
 }: MatrixProps) {
   const labels = matrixTexts[lang];
   const matrix = useMemo(() => ('rows' in review ? review : buildMatrixView(review)), [review]);
   const { ruler, em, width, isNarrow, isProjector, pitch } = useGridMetrics();
   const hasSkipped = !isNarrow && !isProjector;
-  const [isCollapsed, setCollapsed] = useState(startsCollapsed);
-  const isSummary = isCollapsed && !isBrief;
-  const hasFilters = !isCollapsed && !isBrief;
+  const hasFilters = !isBrief;
   const [isRanked, setRanked] = useState(true);
   const [requestedColumn, setColumn] = useState(0);
   const count = matrix.order.length;
@@ -112,17 +101,16 @@ export const Matrix = memo(function Matrix({
     highlight.pickedNode === ''
       ? -1
       : rowIndexes.indexOf(unpackNames(matrix).indexOf(highlight.pickedNode));
-  const column = Math.min(requestedColumn, filters.length + (isSummary ? 2 : 1));
+  const column = Math.min(requestedColumn, filters.length + 1);
   const explanationRef = useScrollIntoView(
     activeRow < 0 ? '' : `${highlight.pickedNode} ${column}`,
   );
-  const hasZones = matrix.hasZones && width >= (isSummary ? 72 : 58) * em;
+  const hasZones = matrix.hasZones && width >= 58 * em;
   const decidingPlugins = (best?.plugins ?? []).filter(
     // If all nodes tie, no plugin decides, and those that give points are shown.
     ({ plugin, score }) =>
       !uniformPlugins.includes(plugin) && (score > 0 || matrix.tied.length < matrix.feasible),
   );
-  const hasScoreColumns = isSummary && width >= (28 + 9 * decidingPlugins.length) * em;
   const nameChars =
     Math.min(isNarrow ? 14 : 26, Math.max(8, matrix.maxNameLength)) + (hasZones ? 11 : 0);
 
@@ -136,7 +124,6 @@ export const Matrix = memo(function Matrix({
         'aria-label': labels.filterOutcome[filterOutcome],
         'data-verdict': filterOutcome,
         'data-turned': row.changed.includes(plugin) || undefined,
-        'data-outlined': plugin === outlined || undefined,
       };
     });
     const name = (
@@ -148,20 +135,12 @@ export const Matrix = memo(function Matrix({
     const result =
       row.score === null ? (
         <UnscoredOutcome matrix={matrix} row={row} lang={lang} />
-      ) : hasScoreColumns ? (
-        <ScoreColumns
-          score={row.score}
-          plugins={decidingPlugins}
-          outlined={outlined}
-          note={isTied(matrix, row) ? labels.tie : row.name === matrix.node ? labels.highest : ''}
-        />
       ) : (
         <>
           <ScoreBar
             score={row.score}
             uniformPlugins={uniformPlugins}
             fullWidthPoints={span}
-            outlined={outlined}
             tieLabel={isTied(matrix, row) ? labels.tie : ''}
           />
           {uniformNote && hasFilters && (
@@ -179,7 +158,7 @@ export const Matrix = memo(function Matrix({
           children: name,
           'data-columns': serializeColumns(getInputColumns(matrix, row)),
         },
-        ...(isSummary ? [buildSummaryCell(matrix, row, lang)] : filterOutcomes),
+        ...filterOutcomes,
         {
           className: 'ng-result',
           children: result,
@@ -198,11 +177,9 @@ export const Matrix = memo(function Matrix({
         </>
       ),
     },
-    ...(isSummary ? [{ className: 'ng-name', children: labels.filter }] : []),
     ...filters.map(({ plugin, isSkipped }) => ({
       className: 'ng-plugin',
       'data-skipped': isSkipped,
-      'data-outlined': plugin === outlined || undefined,
       children: <span lang="en">{plugin}</span>,
     })),
     {
@@ -210,8 +187,6 @@ export const Matrix = memo(function Matrix({
       children:
         best === null ? (
           labels.reason
-        ) : hasScoreColumns ? (
-          <ScoreHeadings plugins={decidingPlugins} uniformNote={uniformNote} lang={lang} />
         ) : (
           <>
             {labels.scores} {uniformNote && <span className="ng-shared">{uniformNote}</span>}
@@ -219,9 +194,7 @@ export const Matrix = memo(function Matrix({
         ),
     },
   ];
-  const widths = isSummary
-    ? ['11.5em']
-    : filters.map(({ isSkipped }) => (isSkipped ? '1.5em' : 'minmax(1.5em, 2.25em)'));
+  const widths = filters.map(({ isSkipped }) => (isSkipped ? '1.5em' : 'minmax(1.5em, 2.25em)'));
   const pickedRow = getRowAt(activeRow);
   const isInLegend = (filterOutcome: FilterOutcome) =>
     filterOutcome === 'unasked'
@@ -233,7 +206,7 @@ export const Matrix = memo(function Matrix({
       <NodeGrid
         source={matrix}
         label={labels.caption(matrix.pod.metadata.name)}
-        className={isBrief ? 'ng-brief' : isSummary ? 'ng-matrix ng-summary' : 'ng-matrix'}
+        className={isBrief ? 'ng-brief' : 'ng-matrix'}
         head={head}
         columns={`${nameChars * 0.6 + 1}em ${widths.join(' ')} minmax(0, 1fr)`}
         count={rowIndexes.length}
@@ -257,7 +230,7 @@ export const Matrix = memo(function Matrix({
               )
         }
       />
-      {best !== null && !hasScoreColumns && (
+      {best !== null && (
         <ScoreLegend
           plugins={decidingPlugins}
           uniformNote={isNarrow && !isBrief ? uniformNote : ''}
@@ -280,11 +253,6 @@ export const Matrix = memo(function Matrix({
         {fragmentFilter !== null && (
           <button type="button" className="link" onClick={() => highlight.press(null)}>
             {labels.showAll(rowIndexes.length, count)}
-          </button>
-        )}
-        {!isBrief && (
-          <button type="button" className="link" onClick={() => setCollapsed(!isCollapsed)}>
-            {isCollapsed ? labels.showFilters : labels.hideFilters}
           </button>
         )}
         <button type="button" className="link" onClick={() => setRanked(!isRanked)}>
@@ -338,37 +306,6 @@ interface RowProps {
   readonly lang: Lang;
 }
 
-/** One cell for all filters. It is exported as one column for each. */
-function buildSummaryCell(matrix: MatrixView, row: MatrixRow, lang: Lang): GridCell {
-  const labels = matrixTexts[lang];
-  const refusal = matrix.refused ?? row.refusals[0];
-  const filterOutcome = refusal ? 'refused' : row.wasAsked ? 'passed' : 'unasked';
-  const columns = matrix.filters.map(({ plugin }, i) => [
-    plugin,
-    labels.filterOutcome[getFilterOutcome(matrix, row, i)],
-  ]);
-  return {
-    className: 'ng-filter',
-    'data-columns': serializeColumns(Object.fromEntries(columns)),
-    children: (
-      <>
-        <i
-          className="ng-verdict"
-          data-verdict={filterOutcome}
-          data-turned={row.changed.length > 0 || undefined}
-        />
-        {refusal ? (
-          <b>{summarizeRefusal(refusal, lang)}</b>
-        ) : row.wasAsked ? (
-          labels.fits
-        ) : (
-          labels.filterOutcome.unasked
-        )}
-      </>
-    ),
-  };
-}
-
 function isTied({ tied }: MatrixView, { name }: MatrixRow): boolean {
   return tied.length > 1 && tied.includes(name);
 }
@@ -403,7 +340,6 @@ function CellExplanation({
   index,
   lang,
 }: RowProps & { readonly index: number | null }) {
-  const labels = matrixTexts[lang];
   if (index !== null)
     return (
       <p>
@@ -413,6 +349,20 @@ function CellExplanation({
         {describeCell({ matrix, row, lang }, index)}
       </p>
     );
+  return (
+    <>
+      <p>
+        <b>{row.name}:</b> {describeRow({ matrix, row, lang })}
+      </p>
+      {row.score !== null && (
+        <ScoreTable score={row.score} uniformPlugins={matrix.uniformPlugins} lang={lang} />
+      )}
+    </>
+  );
+}
+
+export function describeRow({ matrix, row, lang }: RowProps): string {
+  const labels = matrixTexts[lang];
   const refusals = withoutCordonTaint(row.refusals).map(
     (refusal) => `${describeRefusal(refusal, lang)} (${refusal.plugin}).`,
   );
@@ -421,16 +371,7 @@ function CellExplanation({
     ...(row.wasAsked ? [] : [describeWhyNotEvaluated(matrix, lang)]),
     ...(isTied(matrix, row) ? [labels.tieExplanation(matrix.tied.length)] : []),
   ];
-  return (
-    <>
-      <p>
-        <b>{row.name}:</b> {sentences.join(' ')}
-      </p>
-      {row.score !== null && (
-        <ScoreTable score={row.score} uniformPlugins={matrix.uniformPlugins} lang={lang} />
-      )}
-    </>
-  );
+  return sentences.join(' ');
 }
 
 export function describeCell({ matrix, row, lang }: RowProps, filterIndex: number): string {

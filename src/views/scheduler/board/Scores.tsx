@@ -40,7 +40,6 @@ const getPluginInitial = (plugin: string) => PLUGIN_TEXTS[plugin]?.initial ?? pl
 interface ScoreBarProps extends ScoreProps {
   /** The number of deciding points that fills the full width. */
   readonly fullWidthPoints: number;
-  readonly outlined?: string;
   /** The label for a tie, or '' if there is none. */
   readonly tieLabel: string;
 }
@@ -49,7 +48,6 @@ export function ScoreBar({
   score: nodeScore,
   uniformPlugins,
   fullWidthPoints,
-  outlined,
   tieLabel,
 }: ScoreBarProps) {
   return (
@@ -60,7 +58,6 @@ export function ScoreBar({
           .map(({ plugin, raw, score, weight }) => (
             <span
               key={plugin}
-              data-outlined={plugin === outlined || undefined}
               style={{ width: `${(100 * score * weight) / fullWidthPoints}%` }}
               title={`${plugin}: ${raw} → ${score} × ${weight} = ${score * weight}`}
             >
@@ -70,50 +67,6 @@ export function ScoreBar({
       </span>
       <span className="ng-total">
         <small>{tieLabel}</small> {getDecidingPoints(nodeScore, uniformPlugins)}
-      </span>
-    </>
-  );
-}
-
-interface ScoreColumnsProps extends Pick<NodeScore, 'plugins'> {
-  readonly score: NodeScore;
-  readonly outlined: string;
-  /** Follows the total. */
-  readonly note: string;
-}
-
-/** One bar for each of `plugins`, which is full at a score of 100, and the total of all plugins. */
-export function ScoreColumns({ score, plugins, outlined, note }: ScoreColumnsProps) {
-  return (
-    <>
-      {score.plugins
-        .filter((own) => plugins.some(({ plugin }) => plugin === own.plugin))
-        .map(({ plugin, score: value, weight }) => (
-          <span key={plugin} className="ng-score" data-outlined={plugin === outlined || undefined}>
-            <i style={{ width: `${0.6 * value}%` }} /> {value * weight}
-          </span>
-        ))}
-      <span className="ng-sum">
-        {score.total} <small>{note}</small>
-      </span>
-    </>
-  );
-}
-
-export function ScoreHeadings({
-  plugins,
-  uniformNote,
-  lang,
-}: Pick<NodeScore, 'plugins'> & { readonly uniformNote: string; readonly lang: Lang }) {
-  return (
-    <>
-      {plugins.map(({ plugin, weight }) => (
-        <span key={plugin} className="ng-score" title={plugin}>
-          {PLUGIN_TEXTS[plugin]?.scoreName?.[lang] ?? plugin} ×{weight}
-        </span>
-      ))}
-      <span className="ng-sum">
-        {matrixTexts[lang].total} <small>{uniformNote}</small>
       </span>
     </>
   );
@@ -183,7 +136,7 @@ export function ScoreTable({ score, uniformPlugins, lang }: ScoreProps & { reado
 }
 
 /** Explains the raw score with the plugin's operands. Returns '' if there is nothing to explain. */
-function formatScoreFormula({ plugin, operands = [] }: PluginScore, lang: Lang): string {
+export function formatScoreFormula({ plugin, operands = [] }: PluginScore, lang: Lang): string {
   type Operand = (typeof operands)[number];
   const labels = matrixTexts[lang].formula;
   const formatEach = (format: (operand: Operand) => unknown, separator = ', ') =>

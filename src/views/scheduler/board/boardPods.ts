@@ -43,7 +43,3 @@ export function describeChosenPod(board: SchedulingBoard, pod: Pod): PodItem {
   const item = createPodDescriber(board)(getObjectKey(pod));
   return { ...item, state, status: isEnding ? 'Terminating' : phase };
 }
-
-export function getPodTone(key: string): PodItem['tone'] {
-  return getWorkloadTone(shortenPodNames([getName(key)]).get(getName(key))?.workload ?? '');
-}

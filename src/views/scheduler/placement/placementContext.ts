@@ -49,7 +49,7 @@ export const CORNER_WIDTH = 72;
 /** 20 px type, which is still smaller than the lesson's narration. */
 const MAX_SCALE = 20 / 12;
 
-/** For legible type, the figure gives up first the scheduler's card and then the wide arrangement. */
+/** For legible type, the figure gives up first the stages and then the wide arrangement. */
 export function getPlacementScale({ width, height }: Area, isProjector = false): number {
   const getScale = (canvas: typeof WIDE_CANVAS) =>
     Math.min(MAX_SCALE, width / canvas.width, height / canvas.height);
@@ -65,8 +65,8 @@ export function scaleBounds({ x, y, width, height }: Area, scale: number): Area 
   return { x: x / scale, y: y / scale, width: width / scale, height: height / scale };
 }
 
-/** Whether the figure has space for the scheduler's card around it. */
-export function canFitCard({ isNarrow, bounds }: PlacementContext): boolean {
+/** Whether the figure has space for the stages above it. */
+export function canFitStages({ isNarrow, bounds }: PlacementContext): boolean {
   return !isNarrow && bounds.height > CARD_CANVAS.height - 1;
 }
 

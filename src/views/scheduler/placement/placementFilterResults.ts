@@ -1,4 +1,4 @@
-/** The line from a new pod to each node, with the node's filter result or its scores. */
+/** The lane from a new pod to each node, with the node's filter result or its scores. */
 
 import { describeRefusal, shortenLabelKey } from '../../../explain/refusalTexts';
 import type { NumbersTableBuilder } from '../../../hooks/viewProps';
@@ -7,12 +7,9 @@ import { withoutCordonTaint } from '../../../sim/scheduler/distinctRefusals';
 import type { PlacementNode } from '../../../sim/scheduler/placementView';
 import type { NodeReview, PluginRefusal } from '../../../sim/scheduler/types';
 import { type Area, area, type Point } from '../../../viz/geometry';
-import { createIcon } from '../../../viz/kit/icons';
-import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
-import { buildRect, pathData } from '../../../viz/kit/paths';
-import { type Mark, type MarkPart, markText, type Tone } from '../../../viz/marks';
-import { truncateEnd } from '../../../viz/text';
+import type { Mark, Tone } from '../../../viz/marks';
+import { type Lane, layoutLane, type ScoreTerm } from '../decision/lanes';
 import { summarizeRefusal } from '../summarizeRefusal';
 import { findFilterResult, getPlacementSubjects, type PlacementContext } from './placementContext';
 import { describeNode, layoutNote } from './placementItems';
@@ -27,8 +24,6 @@ const SCORE_PLUGINS = { room: 'NodeResourcesFit', image: 'ImageLocality' } as co
 const SCORE_LAYERS = ['room', 'image'] as const;
 /** framework.MaxNodeScore. */
 export const MAX_NODE_SCORE = 100;
-const BADGE_RADIUS = 8;
-const SCORE_ROW_HEIGHT = 26;
 
 /** One node's rejection is routine and gray. It is a failure only if no node accepts the pod. */
 export function describeFilterResult(ctx: PlacementContext, filterResult: NodeReview) {
@@ -70,14 +65,14 @@ export function getRevealSpan(index: number, count: number): readonly [number, n
   return [(index + 0.25) / count, (index + 1) / count];
 }
 
-/** Lines leave `from` to the right, or downward on a narrow canvas, and are level from `left` on. */
+/** `left` is where the filter's badges are. */
 export function layoutFilterResults(
   ctx: PlacementContext,
   boxes: readonly NodeBox[],
   from: Point,
   left: number,
 ): Mark[] {
-  const { review, show, labels } = ctx;
+  const { review, show, labels, subject, isNarrow } = ctx;
   const isContest = show.has('rope');
   return boxes.flatMap((box, i) => {
     const { node } = box;
@@ -86,66 +81,23 @@ export function layoutFilterResults(
       return [];
     const result = filterResult && describeFilterResult(ctx, filterResult);
     const layer = filterResult ? 'verdicts' : isContest ? 'rope' : 'asked';
-    const isWinner =
-      review?.node === node.name && (show.has('sums') || (result && show.has('totals')));
-    const tone = result?.tone ?? (isWinner ? 'scheduler' : 'muted');
-    const isLow = box.height < 40;
-    const y = box.y + box.height / 2 + (isContest ? SCORE_ROW_HEIGHT / 2 : isLow ? 6 : 0);
-    const end = { x: box.x - BADGE_RADIUS - 4, y };
-    const width = end.x - BADGE_RADIUS - 2 - left;
-    // A line that changes its course fades, because a path cannot follow a transition.
-    const id = `${layer} ${node.id} ${result?.title} ${tone} ${from.y} ${end.x} ${y}`;
-    const item = {
+    const isChosen =
+      show.has('sums') || show.has('totals') || subject?.pod.spec.nodeName === node.name;
+    const lane: Lane = {
+      id: `${layer} ${node.id}`,
       layer,
-      tone,
       entity: `verdict-${node.name}`,
       label: result ? describeNode(ctx, node, filterResult) : labels.asking(node.name),
+      isWinner: review?.node === node.name && isChosen,
+      ...(result ?? { tone: 'muted', title: '', detail: '' }),
+      ...(isContest && { icon: 'check', tone: 'scheduler', terms: listTerms(ctx, node) }),
     };
-    const icon = result?.icon ?? (isContest ? 'check' : undefined);
-    const parts = createLineParts(ctx, { x: from.x - left, y: from.y - y }, end.x - left, icon);
-    const line = createKitMark('link', { id, layer }, tone, area(left, y, end.x - left, 0), {
-      parts: parts.map((part, j) => (j === 0 && isWinner ? { ...part, strokeWidth: 2.4 } : part)),
-      texts: icon ? [] : [markText('?', end.x - left, 0, 12, 'middle strong quiet')],
-    });
-    const marks = [line];
-    if (result !== undefined) {
-      const style = tone === 'muted' ? 'strong quiet' : 'strong tone';
-      const title = createLabelMark(
-        { ...item, id: `${id} title`, text: result.title, style },
-        { x: left, y: y - 10 },
-        12,
-        width + 8,
-      );
-      const detail = { ...item, id: `${id} detail`, text: result.detail, style: 'quiet' };
-      const at = isLow ? { x: left + title.width + 8, y: y - 10 } : { x: left, y: y + 10 };
-      const detailMark = createLabelMark(detail, at);
-      marks.push(title);
-      if (result.detail !== '' && at.x + detailMark.width <= left + width) marks.push(detailMark);
-    }
+    const space = area(left, box.y, box.x - left, box.height);
     const timeSpan = getRevealSpan(i, boxes.length);
-    return [
-      ...marks.map((mark) => ({ ...mark, timeSpan })),
-      ...(isContest ? layoutScores(ctx, node, area(left, y, width - 4, 0)) : []),
-    ];
+    return layoutLane(lane, space, { from, isNarrow, isStacked: true }).map((mark) =>
+      isContest ? mark : { ...mark, timeSpan },
+    );
   });
-}
-
-/** The origin is where the line becomes level. It ends in a badge at `length`. */
-function createLineParts(
-  { isNarrow }: PlacementContext,
-  { x, y }: Point,
-  length: number,
-  icon: 'check' | 'cross' | undefined,
-): MarkPart[] {
-  const center = { x: length, y: 0 };
-  const curve = isNarrow
-    ? pathData`M${x} ${y}V${x}Q${x} 0 0 0`
-    : pathData`M${x} ${y}C${x / 2} ${y} ${x / 2} 0 0 0`;
-  return [
-    { path: curve + pathData`H${length - BADGE_RADIUS}`, stroke: 'tone', strokeWidth: 1.3 },
-    ...createIcon(icon ? 'dot' : 'ring', center, BADGE_RADIUS),
-    ...(icon ? createIcon(icon, center, 4.6, 'on-solid') : []),
-  ];
 }
 
 function findScore({ review }: PlacementContext, node: PlacementNode, layer: 'room' | 'image') {
@@ -160,53 +112,30 @@ export function sumShownScores(ctx: PlacementContext, node: PlacementNode): numb
     .reduce((sum, { score, weight }) => sum + score * weight, 0);
 }
 
-/** Each plugin's score is above the node's line, and their sum is below it. */
-function layoutScores(ctx: PlacementContext, node: PlacementNode, { x, y, width }: Area): Mark[] {
+/** The scores that the step shows, and their sum. */
+function listTerms(ctx: PlacementContext, node: PlacementNode): ScoreTerm[] {
   const { show, labels, review } = ctx;
   if (!review?.nodes.some(({ name, score }) => name === node.name && score !== null)) return [];
   // Weights apply only once the sums are shown, so that the learner can predict the result.
   const sums = show.has('sums') ? ctx.nodes.map((other) => sumShownScores(ctx, other)) : [];
-  const unit = width / Math.max(MAX_NODE_SCORE, ...sums);
-  const isWinner = show.has('sums') && review.node === node.name;
-  const createRow = (layer: string, top: number, name: string, value: number, label: string) => {
-    const style = layer === 'sums' ? `strong ${isWinner ? 'tone' : ''}` : '';
-    const item = {
-      id: `${layer} ${node.id}`,
-      entity: `points-${layer}-${node.name}`,
-      layer,
-      label,
-    };
-    return createKitMark('label', item, 'scheduler', area(x, top, width, 22), {
-      parts: [
-        { path: buildRect(area(0, 16, width, 5)), fill: 'wash' },
-        { path: buildRect(area(0, 16, value * unit, 5)), fill: isWinner ? 'tone' : 'edge' },
-      ],
-      texts: [
-        markText(truncateEnd(name, 12, width - 26, style), 0, 7, 12, style),
-        markText(String(value), width, 7, 12, `right strong ${style}`),
-      ],
-    });
+  const createTerm = (layer: string, name: string, points: number, label: string): ScoreTerm => {
+    const fraction = points / Math.max(MAX_NODE_SCORE, ...sums);
+    const id = `points-${layer}-${node.name}`;
+    return { id, layer, label, name, points, fraction, isTotal: layer === 'sums' };
   };
   const isTie = review.tied.length > 1 && review.tied.includes(node.name);
   return [
-    ...SCORE_LAYERS.map((layer, i) => {
+    ...SCORE_LAYERS.map((layer) => {
       const { score = 0, weight = 1 } = findScore(ctx, node, layer) ?? {};
-      return createRow(
+      return createTerm(
         layer,
-        y - (SCORE_LAYERS.length - i) * SCORE_ROW_HEIGHT - 2,
         labels.scoreNames[layer] + (show.has('weights') && weight !== 1 ? ` ×${weight}` : ''),
         score * (show.has('sums') ? weight : 1),
         `${SCORE_PLUGINS[layer]}: ${labels.scoreHints[layer]} ${labels.weightHint(weight)}`,
       );
     }),
-    createRow(
-      'sums',
-      y + 6,
-      labels[isTie ? 'tie' : 'sum'],
-      sumShownScores(ctx, node),
-      labels.sumHint,
-    ),
-  ];
+    createTerm('sums', labels[isTie ? 'tie' : 'sum'], sumShownScores(ctx, node), labels.sumHint),
+  ].filter(({ layer = '' }) => show.has(layer));
 }
 
 /** A node's result inside its box, for arrangements without space for lines. */

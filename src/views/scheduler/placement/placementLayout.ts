@@ -1,17 +1,23 @@
-/** Lays out one instant of the placement figure: the scheduler's card, an arrangement, a footer. */
+/** Lays out one instant of the placement figure: the stages, an arrangement, a footer. */
 
+import { memoizeByIdentity } from '../../../sim/kernel/memoize';
+import { buildMatrixView } from '../../../sim/scheduler/matrixView';
+import type { SchedulingReview } from '../../../sim/scheduler/types';
 import { type Area, area } from '../../../viz/geometry';
-import { createComponentMark, createStageMark } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';
-import { createArrowMark } from '../../../viz/kit/link';
-import { createQueueMark } from '../../../viz/kit/queue';
 import { highlightMarks, type Mark } from '../../../viz/marks';
+import { decisionTexts } from '../decision/decisionTexts';
+import {
+  describeFilterStage,
+  describeScoreStage,
+  layoutStages,
+  type Stage,
+} from '../decision/stages';
 import { layoutColumns } from './placementColumns';
 import {
   CORNER_WIDTH,
-  canFitCard,
+  canFitStages,
   createPlacementContext,
-  isUnscheduled,
   type PlacementContext,
   type PlacementInput,
 } from './placementContext';
@@ -20,26 +26,24 @@ import { layoutRows } from './placementRows';
 import { layoutSchedulers } from './placementSchedulers';
 import { layoutUsage } from './placementUsage';
 
-const HEADER_HEIGHT = 44;
-const PADDING = 14;
-const PHASES = ['Filter', 'Score', 'Bind'] as const;
-const STAGE = { width: 50, height: 24, gap: 12 };
+const STAGES_HEIGHT = 56;
 
 export function layoutPlacement(input: PlacementInput): readonly Mark[] {
   const ctx = createPlacementContext(input);
   const { bounds, allLayers, show, isNarrow } = ctx;
   const arrange = chooseArrangement(allLayers);
-  const hasCard = arrange !== layoutSchedulers && canFitCard(ctx);
-  const [side, top, bottom] = hasCard ? [PADDING, HEADER_HEIGHT + 10, 10] : [1, 6, 2];
+  const hasStages = arrange !== layoutSchedulers && canFitStages(ctx);
+  const [side, top, bottom] = [1, hasStages ? STAGES_HEIGHT + 14 : 6, 2];
+  const strip = area(bounds.x + side, bounds.y + 6, bounds.width - CORNER_WIDTH, STAGES_HEIGHT);
   const inside = area(
     bounds.x + side,
     bounds.y + top,
-    bounds.width - 2 * side - (hasCard || isNarrow ? 0 : CORNER_WIDTH),
+    bounds.width - 2 * side - (hasStages || isNarrow ? 0 : CORNER_WIDTH),
     bounds.height - top - bottom,
   );
   const footer = layoutFooter(ctx, inside);
   const marks = [
-    ...(hasCard ? layoutCard(ctx) : []),
+    ...(hasStages ? layoutStages(listStages(ctx), strip, ctx.lang) : []),
     ...arrange(ctx, { ...inside, height: inside.height - footer.height }),
     ...footer.marks,
     ...layoutElapsedTime(ctx, inside),
@@ -54,62 +58,27 @@ function chooseArrangement(allLayers: ReadonlySet<string>) {
   return allLayers.has('schedulers') ? layoutSchedulers : layoutRows;
 }
 
-/** The phase that the step's layers show, which gives no answer away. */
-function getShownPhase({ show, review }: PlacementContext) {
-  if (review === null) return undefined;
-  if (show.has('totals') || show.has('room') || show.has('image')) return 'Score';
-  return show.has('verdicts') || show.has('asked') ? 'Filter' : undefined;
-}
+const getMatrix = memoizeByIdentity((review: SchedulingReview) => buildMatrixView(review));
 
-function layoutCard(ctx: PlacementContext): Mark[] {
-  const { bounds, labels, subject, review } = ctx;
-  const phase = getShownPhase(ctx);
-  const isBound = subject !== null && !isUnscheduled(subject);
-  const hasScores = review?.nodes.some(({ score }) => score !== null) === true;
-  const isDone = {
-    Filter: isBound || phase === 'Score',
-    Score: isBound && hasScores,
-    Bind: isBound,
-  };
-  const pitch = STAGE.width + STAGE.gap;
-  const getSlot = (i: number) =>
-    area(
-      bounds.x + bounds.width - CORNER_WIDTH - (4 - i) * pitch,
-      bounds.y + 10,
-      STAGE.width,
-      STAGE.height,
-    );
-  const tone = 'scheduler';
-  return [
-    createComponentMark(
-      {
-        id: 'scheduler card',
-        name: 'kube-scheduler',
-        tone,
-        subtitle: labels.phases[phase ?? 'none'],
-      },
-      area(bounds.x + 1, bounds.y + 1, bounds.width - 2, bounds.height - 2),
-    ),
-    createQueueMark(
-      { id: 'phase-Queue', name: labels.queue, label: labels.phases.Queue, tone },
-      getSlot(0),
-    ),
-    ...PHASES.flatMap((name, i) => {
-      const slot = getSlot(i + 1);
-      const route = [2 - STAGE.gap, -2].map((x) => ({
-        x: slot.x + x,
-        y: slot.y + slot.height / 2,
-      }));
-      const state = name === phase ? 'active' : isDone[name] ? 'done' : 'ahead';
-      return [
-        createArrowMark({ id: `to ${name}`, route }),
-        createStageMark(
-          { id: `phase-${name}`, label: labels.phases[name], name, tone, state },
-          slot,
-        ),
-      ];
-    }),
+/** A stage has a finding only once the step's layers show it, which gives no answer away. */
+function listStages({ show, review, subject, lang }: PlacementContext): Stage[] {
+  const isFiltered = review !== null && (show.has('verdicts') || show.has('rope'));
+  const matrix = isFiltered ? getMatrix(review) : null;
+  const node = isFiltered ? subject?.pod.spec.nodeName : undefined;
+  const isScored = node || show.has('totals') || show.has('sums') || show.has('message');
+  const stages: Stage[] = [
+    { name: 'Queue', state: isFiltered || show.has('asked') ? 'done' : 'ahead' },
+    show.has('asked') ? { name: 'Filter', state: 'active' } : describeFilterStage(matrix, lang),
+    isScored
+      ? describeScoreStage(matrix, lang)
+      : { name: 'Score', state: show.has('room') ? 'active' : 'ahead' },
+    node
+      ? { name: 'Bind', state: 'done', lines: [decisionTexts[lang].bound(node)] }
+      : { name: 'Bind', state: 'ahead' },
   ];
+  return stages.map((stage) =>
+    stage.lines ? { ...stage, lines: stage.lines.slice(0, 1) } : stage,
+  );
 }
 
 /** Shows the elapsed time in steps whose point is that nothing happens. */

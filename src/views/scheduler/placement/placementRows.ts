@@ -11,7 +11,7 @@ import { type Mark, markText } from '../../../viz/marks';
 import { measureText, truncateText } from '../../../viz/text';
 import {
   CORNER_WIDTH,
-  canFitCard,
+  canFitStages,
   isUnscheduled,
   listNodePods,
   type PlacementContext,
@@ -40,7 +40,7 @@ const MAX_NODE_HEIGHT = 150;
 /** With less height for each node, nodes form a grid. */
 const MIN_ROW_PITCH = 27;
 /**
- * Assumed for the new pods, the footer and the scheduler's card, so that the choice of a grid holds
+ * Assumed for the new pods, the footer and the stages, so that the choice of a grid holds
  * for a whole lesson.
  */
 const RESERVED_HEIGHT = { card: 116, wide: 64, narrow: 150 };
@@ -50,16 +50,16 @@ type Density = (typeof DENSITIES)[number];
 
 export function layoutRows(ctx: PlacementContext, space: Area): Mark[] {
   const { isNarrow, show, nodes, labels, bounds } = ctx;
-  const reserved = RESERVED_HEIGHT[isNarrow ? 'narrow' : canFitCard(ctx) ? 'card' : 'wide'];
+  const reserved = RESERVED_HEIGHT[isNarrow ? 'narrow' : canFitStages(ctx) ? 'card' : 'wide'];
   const pitch = (bounds.height - reserved) / nodes.length;
   const isGrid = pitch < (isNarrow ? 44 : MIN_ROW_PITCH);
   const hasLines = !isGrid && ['verdicts', 'asked', 'rope'].some((layer) => show.has(layer));
   const sideWidth = Math.max(150, 0.22 * space.width);
   const lineWidth = isNarrow
-    ? Number(hasLines) * (show.has('rope') ? 172 : 136)
+    ? Number(hasLines) * (show.has('rope') ? 184 : 140)
     : isGrid
       ? 8
-      : (show.has('rope') ? 0.36 : ctx.allLayers.has('pods') ? 0.26 : 0.39) * space.width;
+      : (show.has('rope') ? 0.38 : ctx.allLayers.has('pods') ? 0.26 : 0.42) * space.width;
   const headingHeight =
     isNarrow || nodes.length > 4 || (bounds.height < 320 && !show.has('later')) ? 0 : 20;
   const body = { ...space, y: space.y + headingHeight, height: space.height - headingHeight };
@@ -75,7 +75,7 @@ export function layoutRows(ctx: PlacementContext, space: Area): Mark[] {
   ].map(({ x, ...item }) =>
     createLabelMark({ ...item, style: 'strong quiet' }, { x, y: space.y + 6 }),
   );
-  const lineStart = isNarrow ? body.x + 12 : body.x + sideWidth + 0.14 * lineWidth;
+  const lineStart = isNarrow ? body.x + 12 : body.x + sideWidth + 0.1 * lineWidth;
   return [
     ...(headingHeight > 0 ? headings : []),
     ...boxes.flatMap((box, i) =>

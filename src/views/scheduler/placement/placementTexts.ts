@@ -8,14 +8,6 @@ const en = {
   caption: 'New pods and the nodes that they can run on',
   newPods: 'New pods',
   nodes: 'Nodes',
-  queue: 'Queue',
-  phases: {
-    none: 'Chooses a node for each new pod.',
-    Queue: 'New pods wait here, highest priority first.',
-    Filter: 'Filter asks of each node: can this pod run here?',
-    Score: 'Score ranks the nodes that passed the filters.',
-    Bind: 'Bind records the chosen node in the pod.',
-  },
   pod: (name: string, cpu: string, node: string) =>
     `${name} requests ${cpu} and ${node === '' ? 'has no node' : `is on ${node}`}.`,
   requested: (used: string, total: string) => `its pods request ${used} of ${total}.`,
@@ -129,14 +121,6 @@ const ko: PlacementTexts = {
   caption: '새 파드와 파드를 실행할 수 있는 노드',
   newPods: '새 파드',
   nodes: '노드',
-  queue: '큐',
-  phases: {
-    none: '새 파드마다 노드를 골라요.',
-    Queue: '새 파드가 우선순위가 높은 순서로 기다려요.',
-    Filter: 'Filter는 노드마다 파드를 실행할 수 있는지 확인해요.',
-    Score: 'Score는 필터를 통과한 노드의 순위를 정해요.',
-    Bind: 'Bind는 고른 노드를 파드에 기록해요.',
-  },
   pod: (name, cpu, node) =>
     `${name}: ${cpu}만큼 요청했고 ${node === '' ? '아직 노드가 없어요' : `${node}에 있어요`}.`,
   requested: (used, total) => `파드가 ${total} 중 ${used}만큼 요청했어요.`,

@@ -5,6 +5,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { formatResourceAmount } from '../../../../src/explain/refusalTexts';
 import { InProcessPlayer } from '../../../../src/player/inProcessPlayer';
 import { readDocument } from '../../../../src/scenario/read';
+import { sumBy } from '../../../../src/sim/kernel/lists';
 import { toMilliValue, toWholeUnits } from '../../../../src/sim/kube/quantity';
 import type { KubeObject, Pod } from '../../../../src/sim/kube/types';
 import { findFeasibleNodes } from '../../../../src/sim/scheduler/framework/algorithm';
@@ -16,7 +17,6 @@ import {
   type PackedList,
 } from '../../../../src/sim/scheduler/matrixView';
 import {
-  buildPackingView,
   buildProfilesView,
   buildTopologyView,
   type SchedulingInput,
@@ -29,13 +29,10 @@ import {
   useMessageHighlight,
 } from '../../../../src/views/scheduler/board/FailedMessage';
 import { describeCell, Matrix } from '../../../../src/views/scheduler/board/Matrix';
-import { Packing } from '../../../../src/views/scheduler/board/Packing';
-import { listPodRequirements } from '../../../../src/views/scheduler/board/PodRequirements';
-import {
-  buildNodeMarks,
-  computePackingLayout,
-} from '../../../../src/views/scheduler/board/packingMarks';
 import { QueueStrip } from '../../../../src/views/scheduler/board/QueueStrip';
+import { type Decision, listLanes } from '../../../../src/views/scheduler/decision/describeAttempt';
+import { layoutDecision } from '../../../../src/views/scheduler/decision/layoutDecision';
+import { listPodRequirements } from '../../../../src/views/scheduler/decision/podRequirements';
 import { BOARD_SCENARIO, createBoardPod } from '../../../support/boardScenario';
 import { schedulerWorlds, ZONE } from '../../../support/schedulerWorlds';
 
@@ -77,6 +74,18 @@ async function loadPlayer(document: object) {
     return player.query('schedulingBoard', { pod, search: '' });
   };
   return { player, boardAt };
+}
+
+function readPicture(decision: Omit<Decision, 'lang'>): string {
+  const { marks } = layoutDecision({
+    ...decision,
+    lang: 'en',
+    nodeNames: [],
+    width: 700,
+    height: 400,
+  });
+  expect(new Set(marks.map(({ key }) => key)).size).toBe(marks.length);
+  return marks.flatMap(({ texts = [] }) => texts.map(({ text }) => text)).join(' ');
 }
 
 function mount(drawing: ReactNode): HTMLElement {
@@ -229,22 +238,27 @@ describe('in a run', () => {
     expect(failed.error).toContain('power');
   });
 
-  test('a dragged pod does not count against its own node, and overflows nodes that lack capacity', async () => {
+  test('a bound pod that is checked again does not count against its own node', async () => {
     const { boardAt, player } = await run;
     await boardAt(8);
-    const packing = (await player.query('schedulingPacking', { pod })) ?? expect.fail('no packing');
-    const boxes = toArray(packing.boxes);
-    expect(boxes.find(({ name }) => name === packing.currentNode)).toMatchObject({
-      tiles: [],
-      refusals: [],
-    });
-    const over = boxes.filter((box) => {
-      const edges = buildNodeMarks(packing, computePackingLayout(packing, 800, 12), box, 0).map(
-        ({ x, width }) => x + width,
-      );
-      return Number(edges.at(-1)) > Number(edges[0]);
-    });
-    expect(over.map(({ name }) => name)).toEqual(['node-a1', 'node-a2', 'node-c1']);
+    const rows = toArray((await player.query('schedulingMatrix', { pod }))?.rows);
+    expect(rows.find(({ name }) => name === 'node-a3')?.refusals).toEqual([]);
+  });
+
+  test('the picture says why no node was found, and then why this one', async () => {
+    const { boardAt, player } = await run;
+    const read = async (seconds: number, key: string, index = -1) => {
+      const board = await boardAt(seconds, key);
+      const attempt = board.attempts.at(index);
+      const matrix = await player.query('schedulingMatrix', { pod: key, event: attempt?.event });
+      return readPicture({ board, attempt, matrix });
+    };
+    expect(await read(0, '')).toContain('No pod yet');
+    expect(await read(8, pod, 0)).toMatch(
+      /0 of \d nodes fit.*stays Pending.*needs 1500m, 800m free/,
+    );
+    expect(await read(8, pod)).toMatch(/Bound to node-a3.*tolerates maintenance/);
+    expect(await read(8, 'default/mailer')).toMatch(/named typo(?!.*(Fits|nodes fit))/);
   });
 
   test('a backoff counts down, and a new pod of the same name inherits no attempts', async () => {
@@ -272,19 +286,6 @@ describe('in a run', () => {
     expect((await boardAt(7.9)).attempts[1]?.at).toBeCloseTo(7e6, -4);
     expect((await boardAt(9)).attempts).toHaveLength(1);
   });
-});
-
-test('for a pod without a memory request, tiles are as tall as their node', () => {
-  const db = createBoardPod('db', '2', '1Gi', { nodeName: 'n1000' });
-  const packing = buildPackingView(
-    createCase(createBoardPod('web', '1', '0'), [...createNodes(1), db]),
-  );
-  const marks = toArray(packing.boxes).flatMap((box) =>
-    buildNodeMarks(packing, computePackingLayout(packing, 800, 12), box, 0),
-  );
-  expect(marks.map(({ y, height }) => [y, height])).toEqual(
-    Array(3).fill([marks[0]?.y, marks[0]?.height]),
-  );
 });
 
 test('two scoring strategies choose different nodes', () => {
@@ -363,16 +364,12 @@ describe('among 600 nodes', () => {
     expect(counted).toEqual([200, 400, 600].map((count) => [count, count]));
   });
 
-  test('packing is drawn on a canvas, with an accessible list of its contents', () => {
-    const box = mount(
-      <Packing packing={buildPackingView(found)} lang="en" height={300} onChoose={() => {}} />,
-    );
-    expect([...box.querySelectorAll('canvas, svg')].map(({ localName }) => localName)).toEqual([
-      'canvas',
-    ]);
-    pressControlEnd(box.querySelector('[role=listbox]'));
-    expect(
-      box.querySelector('[aria-selected=true][aria-posinset="600"]')?.getAttribute('aria-label'),
-    ).toBe('n1599: cordoned');
+  test('a few lanes account for every node, and their points add up', () => {
+    const matrix = buildMatrixView(reviewScheduling(profile, found.pod, found.snapshot));
+    const lanes = listLanes(matrix, { maxLanes: 8, maxTerms: 2 }, 'en');
+    expect(lanes.map(({ title }) => title).slice(5)).toEqual(['Fits', 'Cordoned', 'Not checked']);
+    expect(sumBy(lanes, ({ count }) => count)).toBe(600);
+    for (const { terms = [], row } of lanes.slice(0, 5))
+      expect(sumBy(terms.slice(0, -1), ({ points }) => points)).toBe(row.score?.total);
   });
 });

@@ -1,4 +1,4 @@
-/** Chips that show what a pod requires of a node. */
+/** What a pod requires of a node. */
 
 import { formatResourceAmount, refusalTexts, shortenLabelKey } from '../../../explain/refusalTexts';
 import type { Lang } from '../../../i18n/text';
@@ -12,43 +12,7 @@ import type {
 } from '../../../sim/kube/types';
 import { getPodRequests } from '../../../sim/scheduler/framework/podRequests';
 import type { ByPlugin } from '../../../sim/scheduler/plugins';
-import { boardTexts } from './boardTexts';
-
-interface PodRequirementsProps {
-  readonly pod: Pod;
-  /** The pod in the previous attempt. Requirements added since then are marked. */
-  readonly previousPod: Pod | null;
-  readonly lang: Lang;
-  /** Called with the plugin that checks the hovered requirement, or '' if none is hovered. */
-  readonly onOutline: (plugin: string) => void;
-}
-
-export function PodRequirements({ pod, previousPod, lang, onOutline }: PodRequirementsProps) {
-  const requirements = [...listPodRequirements(pod, lang)];
-  const previous = listPodRequirements(previousPod ?? pod, lang);
-  if (requirements.length === 0)
-    return <p className="hint-text">{boardTexts[lang].noRequirements}</p>;
-  return (
-    <ul className="board-chips mono" aria-label={boardTexts[lang].requirements}>
-      {requirements.map(([text, plugin]) => (
-        <li key={text}>
-          <button
-            type="button"
-            title={plugin}
-            data-new={!previous.has(text)}
-            onPointerEnter={() => onOutline(plugin)}
-            onPointerLeave={() => onOutline('')}
-            onClick={() => onOutline(plugin)}
-            onFocus={() => onOutline(plugin)}
-            onBlur={() => onOutline('')}
-          >
-            {previous.has(text) ? text : `+ ${text}`}
-          </button>
-        </li>
-      ))}
-    </ul>
-  );
-}
+import { boardTexts } from '../board/boardTexts';
 
 /** Returns each requirement as a short text, mapped to the plugin that checks it. */
 export function listPodRequirements(pod: Pod, lang: Lang): ReadonlyMap<string, string> {

@@ -1,0 +1,190 @@
+/** The scheduler's tables and its scoring form, each with its query. */
+
+import { memo, useCallback, useMemo, useState, useSyncExternalStore } from 'react';
+import { getWindowSize, subscribeToResize } from '../../../hooks/pageLayout';
+import { usePanelQuery } from '../../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { getPageScale } from '../../../hooks/useSize';
+import type { BranchSide } from '../../../hooks/viewProps';
+import type { Lang } from '../../../i18n/text';
+import { unpackMessageParts } from '../../../sim/scheduler/matrixView';
+import { getSchedulerName, type ProfileConfig } from '../../../sim/scheduler/schedulerConfig';
+import { select } from '../../../store/store';
+import { ScoringForm } from '../ScoringForm';
+import { boardTexts } from './boardTexts';
+import { FailedMessage, useMessageHighlight } from './FailedMessage';
+import { Matrix } from './Matrix';
+import { Profiles } from './Profiles';
+import { Topology } from './Topology';
+
+interface TabProps {
+  readonly pod: string;
+  readonly side: BranchSide;
+  readonly lang: Lang;
+  /** The events of the shown attempt and of the one before it. */
+  readonly event?: number | undefined;
+  readonly previousEvent?: number | undefined;
+}
+
+/** Placeholder for a result that is loading (undefined), or has no pod (null) or no nodes. */
+function EmptyResult({ result, lang }: { readonly result: unknown; readonly lang: Lang }) {
+  return (
+    <p className="board-empty" data-busy={result === undefined}>
+      {result !== undefined && boardTexts[lang][result === null ? 'noPods' : 'noNodes']}
+    </p>
+  );
+}
+
+/**
+ * Returns the pixels available for rows: the window's height minus the page's bars and
+ * `reservedHeight`.
+ */
+function useRowsHeight(reservedHeight: number): number {
+  return useSyncExternalStore(subscribeToResize, () =>
+    Math.max(260, getWindowSize().height / getPageScale() - 290 - reservedHeight),
+  );
+}
+
+export const MatrixTab = memo(function MatrixTab(props: TabProps & { readonly isBrief: boolean }) {
+  const { pod, event, previousEvent, side, lang, isBrief } = props;
+  const labels = boardTexts[lang];
+  const height = useRowsHeight(200);
+  const [wantsNow, setWantsNow] = useState(false);
+  const isNow = wantsNow || event === undefined;
+  const request = isNow ? { pod } : { pod, event, before: previousEvent };
+  const matrix = usePanelQuery('schedulingMatrix', request, side, !isNow);
+  const messageParts = useMemo(() => unpackMessageParts(matrix?.wording ?? []), [matrix]);
+  const highlight = useMessageHighlight(messageParts);
+  const { store } = useOrrery();
+  // Selecting the node makes the toolbar show its actions.
+  const onNode = useCallback(
+    (name: string) => select(store, { kind: 'entity', id: `node/${name}` }),
+    [store],
+  );
+  if (!matrix?.order.length) return <EmptyResult result={matrix} lang={lang} />;
+  return (
+    <>
+      <p className="board-chips">
+        {event !== undefined && (
+          <button type="button" aria-pressed={isNow} onClick={() => setWantsNow(!wantsNow)}>
+            {labels.tryNow}
+          </button>
+        )}
+        {isNow ? labels.untried : matrix.changes && labels.changesSince(matrix.changes)}
+      </p>
+      {messageParts.length > 0 && <FailedMessage wording={messageParts} highlight={highlight} />}
+      <ScoringError error={matrix.error} />
+      <Matrix review={matrix} {...{ highlight, lang, height, isBrief, onNode }} />
+    </>
+  );
+});
+
+function ScoringError({ error }: { readonly error: string | undefined }) {
+  return (
+    error && (
+      <p className="board-outcome" lang="en">
+        <b className="board-failed">SchedulerError</b> <span className="mono">{error}</span>
+      </p>
+    )
+  );
+}
+
+/**
+ * Shows the profile called `name`, or else the first one, and previews how a change would affect
+ * the pod's search.
+ */
+export const ScoringTab = memo(function ScoringTab({
+  name,
+  ...tabProps
+}: TabProps & { readonly name: string }) {
+  // Serialized to a string, because the scheduler's view is a new object in every frame.
+  const serializedForm = useOrreryState(({ instant }) => {
+    const profiles = [...instant.objects.values()]
+      .filter((view) => view.kind === 'scheduler')
+      .sort((a, b) => Number(b.isLeading) - Number(a.isLeading))
+      .flatMap((view) =>
+        view.configuration.profiles.map((profile) => ({ target: view.name, profile })),
+      );
+    return JSON.stringify(
+      profiles.find(({ profile }) => getSchedulerName(profile) === name) ?? profiles[0] ?? null,
+    );
+  });
+  const form: { target: string; profile: ProfileConfig } | null = JSON.parse(serializedForm);
+  return (
+    form && (
+      <div className="board-scoring">
+        <ScoringForm
+          key={serializedForm}
+          {...form}
+          preview={(draft) => draft && <TrialPreview {...tabProps} profile={draft} />}
+        />
+      </div>
+    )
+  );
+});
+
+function TrialPreview({
+  pod,
+  event,
+  profile,
+  side,
+  lang,
+}: TabProps & { readonly profile: ProfileConfig }) {
+  const labels = boardTexts[lang];
+  const matrix = usePanelQuery(
+    'schedulingTrial',
+    { pod, event, profile },
+    side,
+    event !== undefined,
+  );
+  const highlight = useMessageHighlight(
+    useMemo(() => unpackMessageParts(matrix?.wording ?? []), [matrix]),
+  );
+  if (!matrix?.order.length) return <EmptyResult result={matrix} lang={lang} />;
+  return (
+    <div className="board-trial">
+      <p className="board-outcome" role="status">
+        <b>{labels.previewResult(labels.choice(matrix.tied))}</b>
+      </p>
+      <ScoringError error={matrix.error} />
+      <Matrix review={matrix} highlight={highlight} lang={lang} isBrief />
+    </div>
+  );
+}
+
+export const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabProps) {
+  const [constraint, setConstraint] = useState(0);
+  const [toggled, setToggled] = useState<readonly string[]>([]);
+  const height = useRowsHeight(140);
+  const toggle = useCallback(
+    (path: string) =>
+      setToggled((old) =>
+        old.includes(path) ? old.filter((other) => other !== path) : [...old, path],
+      ),
+    [],
+  );
+  const topology = usePanelQuery('schedulingTopology', { pod, constraint, toggled }, side);
+  if (!topology?.branches.ends.length) return <EmptyResult result={topology} lang={lang} />;
+  return (
+    <Topology
+      topology={topology}
+      height={height}
+      lang={lang}
+      onConstraint={setConstraint}
+      onToggle={toggle}
+    />
+  );
+});
+
+export const ProfilesTab = memo(function ProfilesTab({ pod, event, side, lang }: TabProps) {
+  const [sides, setSides] = useState<readonly string[]>([]);
+  const height = useRowsHeight(200);
+  const comparison = usePanelQuery(
+    'schedulingProfiles',
+    { pod, event, sides },
+    side,
+    event !== undefined,
+  );
+  if (!comparison?.rows.ends.length) return <EmptyResult result={comparison} lang={lang} />;
+  return <Profiles profiles={comparison} lang={lang} height={height} onProfilesChange={setSides} />;
+});

@@ -1,0 +1,98 @@
+/** The scheduler's stages above the lanes, each with what it found. */
+
+import type { Lang } from '../../../i18n/text';
+import { getPackedItem, type MatrixView } from '../../../sim/scheduler/matrixView';
+import type { NodeScore } from '../../../sim/scheduler/types';
+import { addTexts, connectAreas, getColumn } from '../../../viz/arrange';
+import { type Area, area } from '../../../viz/geometry';
+import { createKitMark } from '../../../viz/kit/kitMark';
+import { createNoteMark } from '../../../viz/kit/note';
+import type { Mark } from '../../../viz/marks';
+import { decisionTexts, getScoreName } from './decisionTexts';
+
+export interface Stage {
+  readonly name: keyof typeof decisionTexts.en.stages;
+  readonly state: 'ahead' | 'active' | 'done' | 'failed';
+  /** The finding, then its evidence. Without them, the stage says what it is for. */
+  readonly lines?: readonly string[];
+}
+
+export function describeFilterStage(matrix: MatrixView | null, lang: Lang): Stage {
+  if (matrix === null) return { name: 'Filter', state: 'ahead' };
+  const texts = decisionTexts[lang];
+  const { feasible, evaluated, refused, order } = matrix;
+  const lines =
+    order.length === 0
+      ? [texts.noNodes]
+      : refused
+        ? [texts.podRefused(refused.plugin)]
+        : texts.filtered(feasible, evaluated, order.length - evaluated);
+  return { name: 'Filter', state: feasible === 0 ? 'failed' : 'done', lines };
+}
+
+/** If no node is feasible, PostFilter runs instead of Score. */
+export function describeScoreStage(matrix: MatrixView | null, lang: Lang): Stage {
+  const name = 'Score';
+  if (!matrix?.order.length) return { name, state: 'ahead' };
+  const texts = decisionTexts[lang];
+  const { feasible, preemption, tied, node, error } = matrix;
+  if (feasible === 0) {
+    const victims = (preemption?.victims ?? []).map(({ metadata }) => metadata.name);
+    const lines = preemption ? texts.preempts(preemption.node, victims) : [texts.noVictims];
+    return { name: 'PostFilter', state: 'done', lines };
+  }
+  if (error) return { name, state: 'failed', lines: ['SchedulerError'] };
+  if (tied.length > 1) return { name, state: 'done', lines: texts.tie(tied.length, node) };
+  const [best, next] = [0, 1].map((i) => getPackedItem(matrix.rows, i)?.score);
+  if (!best || !next) return { name, state: 'done', lines: [texts.unscored] };
+  const [{ plugin = '', lead = 0 } = {}] = listLeads(best, next);
+  const reason = `${getScoreName(plugin, lang)} +${lead}`;
+  return { name, state: 'done', lines: [texts.leads(node, best.total - next.total), reason] };
+}
+
+/** How many points each plugin gives `best` more than `other`, the most first. */
+export function listLeads(best: NodeScore, other: NodeScore): { plugin: string; lead: number }[] {
+  return best.plugins
+    .map(({ plugin, score, weight }, i) => ({
+      plugin,
+      lead: weight * (score - (other.plugins[i]?.score ?? 0)),
+    }))
+    .sort((a, b) => b.lead - a.lead);
+}
+
+const SIGNS = { ahead: '', active: '', done: '✓ ', failed: '✕ ' };
+const GAP = 14;
+
+/** One row of cards. They are as high as `space`, or as their text needs. */
+export function layoutStages(stages: readonly Stage[], space: Area, lang: Lang): Mark[] {
+  const getCard = (i: number) => getColumn(space, i, stages.length, GAP);
+  const notes = stages.map(({ name, state, lines }, i) => {
+    const { x, y, width } = getCard(i);
+    const [finding = '', evidence = ''] = lines ?? [decisionTexts[lang].stages[name][0]];
+    const color = state === 'active' ? 'inverse' : state === 'ahead' ? 'quiet' : '';
+    const paragraphs = [
+      [SIGNS[state] + name, `strong ${color || 'tone'}`],
+      [finding, color],
+      [evidence, color || 'quiet'],
+    ] as const;
+    return createNoteMark({ id: name, paragraphs }, area(x + 8, y + 5, width - 13, 112));
+  });
+  const height = Math.max(space.height, ...notes.map((note) => note.height + 9));
+  return stages.flatMap(({ name, state }, i) => {
+    const item = { id: `phase-${name}`, label: decisionTexts[lang].stages[name][1] ?? name };
+    const bounds = { ...getCard(i), height };
+    const card = createKitMark('stage', item, state === 'failed' ? 'fail' : 'scheduler', bounds, {
+      body:
+        state === 'ahead'
+          ? { radius: 7, fill: 'card', stroke: 'edge', strokeWidth: 1, dash: '4 3' }
+          : {
+              radius: 7,
+              fill: state === 'active' ? 'tone' : 'wash',
+              stroke: 'tone',
+              strokeWidth: 1,
+            },
+    });
+    const arrow = { ...connectAreas({ ...getCard(i - 1), height }, bounds), key: `to ${name}` };
+    return [...(i > 0 ? [arrow] : []), addTexts(card, ...notes.slice(i, i + 1))];
+  });
+}
