@@ -56,6 +56,8 @@ export interface ResourceBand {
   readonly hasController: boolean;
   readonly pairs: readonly ResourcePair[];
   readonly last: CallExchange | null;
+  /** The latest notable call about each pair, by the ID of its object. */
+  readonly lastByObject: Readonly<Record<string, CallExchange | undefined>>;
   readonly calls: number;
   readonly refused: number;
 }
@@ -67,6 +69,8 @@ export interface CloudItem {
   /** For an existing object, its view ID. */
   readonly id: string;
   readonly name: string;
+  /** What calls name a resource of the provider. */
+  readonly subject: string;
   readonly state: CloudItemState;
   /** Values for the item's label. */
   readonly facts: readonly string[];
@@ -155,7 +159,7 @@ export function buildCloudView(moment: QueryContext): CloudView {
       resourceType,
       hasController: hasControllerFor[resourceType],
       pairs: pairs[resourceType],
-      ...summarizeCalls(moment, resourceType),
+      ...summarizeCalls(moment, resourceType, pairs[resourceType]),
     })),
     latestEvent: notableEvents.at(-1) ?? null,
   };
@@ -167,7 +171,7 @@ function createItem(
   state: CloudItemState,
   ...facts: string[]
 ): CloudItem {
-  return { id, name, state, facts };
+  return { id, name, subject: name, state, facts };
 }
 
 /**
@@ -274,19 +278,14 @@ function buildServicePairs(run: RunSnapshot, { loadBalancers }: ProviderState): 
     (service, balancer) => {
       const key = (service ? getObjectKey(service) : (balancer?.service ?? '')).replace('/', ' ');
       const name = key.replace(/.* /, '');
+      const resource = balancer
+        ? createItem(`balancer ${balancer.name}`, name, 'balancer', balancer.ip, ...balancer.hosts)
+        : createItem(`no balancer ${key}`, name, 'noBalancer');
       return [
         service
           ? toClusterItem(service)
           : createItem(`no service ${balancer?.name}`, name, 'noService'),
-        balancer
-          ? createItem(
-              `balancer ${balancer.name}`,
-              name,
-              'balancer',
-              balancer.ip,
-              ...balancer.hosts,
-            )
-          : createItem(`no balancer ${key}`, name, 'noBalancer'),
+        { ...resource, subject: key.replace(' ', '/') },
       ];
     },
   );
@@ -358,7 +357,11 @@ const getTracedCalls = createRunIndex(
 /** For this long, a notable call is not replaced by the routine calls that follow it. */
 const NOTABLE_CALL_HOLD_MICROS = 4_000_000;
 
-function summarizeCalls({ history, step, at }: QueryContext, resourceType: CloudResourceType) {
+function summarizeCalls(
+  { history, step, at }: QueryContext,
+  resourceType: CloudResourceType,
+  pairs: readonly ResourcePair[],
+) {
   const calls = getTracedCalls(history)
     .filter(({ event, call }) => event < step && getCallResourceType(call) === resourceType)
     .map((tracedCall) =>
@@ -367,15 +370,34 @@ function summarizeCalls({ history, step, at }: QueryContext, resourceType: Cloud
         : tracedCall,
     );
   const isRejected = ({ answer }: TracedCall) => answer !== null && answer.code !== 200;
-  const notable = calls.findLast(
+  const notableCalls = calls.filter(
     (tracedCall) =>
       isRejected(tracedCall) ||
       tracedCall.answer?.said === 'true' ||
       (!tracedCall.call.startsWith('List') && tracedCall.call !== 'InstanceShutdown'),
   );
+  const notable = notableCalls.at(-1);
+  const latest = new Map(notableCalls.map((item) => [item.about, item]));
+  // What was asked while a node was not ready says nothing about it once it is.
+  const identified = new Map(
+    notableCalls
+      .filter(({ call }) => call === 'InstanceMetadata')
+      .map((item) => [item.about, item]),
+  );
+  const lastByObject = Object.fromEntries(
+    pairs.map(([{ id, state }, { subject }]) => [
+      id,
+      (state === 'ready' ? identified : latest).get(subject),
+    ]),
+  );
   const last =
     notable && at - (notable.answer?.at ?? notable.at) < NOTABLE_CALL_HOLD_MICROS
       ? notable
       : calls.at(-1);
-  return { last: last ?? null, calls: calls.length, refused: calls.filter(isRejected).length };
+  return {
+    last: last ?? null,
+    lastByObject,
+    calls: calls.length,
+    refused: calls.filter(isRejected).length,
+  };
 }

@@ -20,9 +20,9 @@ import { CloudActionButtons } from './ProviderCard';
  */
 const RESERVED_SPACE = { width: 12, explanation: 26, row: 36, projectorRow: 50 };
 /** The width that all buttons need in a single row. */
-const BUTTON_ROW_WIDTH = { study: 620, article: 620, projector: 900 };
+const BUTTON_ROW_WIDTH = { study: 700, article: 700, projector: 960 };
 /** Rather than shrink below this, the drawing scrolls. */
-const MIN_SCALE = { study: 1.17, article: 1, projector: 1.5 };
+const MIN_SCALE = { study: 1.25, article: 1, projector: 1.5 };
 const MAX_SCALE = 1.6;
 /** The narrow layout is almost twice as tall, so a panel keeps the wide one as long as it can. */
 const MIN_WIDE_WIDTH = { study: 560, article: 620, projector: 620 };
@@ -60,12 +60,9 @@ export default function CloudPanel({ instant, side, size, variant, isHalf }: Pan
   const layoutAt = (factor: number, space: number) =>
     layoutCloud({ ...data, width: width / factor - 2, height: space / factor - 2 });
   const { narrow, wide } = FLUID_SIZES;
-  const minWidth = isNarrow ? narrow.min.width : Math.min(width, wide.min.width);
+  const minWidth = isNarrow ? narrow.min.width : Math.min(width / MIN_SCALE.study, wide.min.width);
   const widest = Math.min(MAX_SCALE, width / minWidth);
-  const scale = Math.min(
-    widest,
-    Math.max(MIN_SCALE[variant], height / (layoutAt(widest, 0).height + 2)),
-  );
+  const scale = Math.min(widest, Math.max(MIN_SCALE[variant], height / 400));
   const layout = layoutAt(scale, height);
   const marks = layout.marks.map((mark) => ({ ...mark, x: mark.x + 1, y: mark.y + 1 }));
   function onSelect(id: string | null): void {

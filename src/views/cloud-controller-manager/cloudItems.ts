@@ -8,14 +8,15 @@ import type {
   CloudItemState,
   CloudView,
   ResourceBand,
+  ResourcePair,
 } from '../../sim/cloud-controller-manager/queries';
 import { addTexts } from '../../viz/arrange';
 import { type Area, area } from '../../viz/geometry';
 import { createBoxMark } from '../../viz/kit/box';
 import { createLabelMark } from '../../viz/kit/label';
 import { createNodeMark } from '../../viz/kit/node';
-import type { Mark } from '../../viz/marks';
-import { measureText } from '../../viz/text';
+import { type Mark, markText } from '../../viz/marks';
+import { measureText, truncateText } from '../../viz/text';
 import type { CloudTexts } from './cloudTexts';
 
 /** `absent` and `lost` mark slots that hold nothing. */
@@ -101,6 +102,10 @@ export function layoutHeadings(
   });
 }
 
+export function isHealthy(pair: ResourcePair): boolean {
+  return pair.every(({ state }) => STATE_TONES[state] === 'well');
+}
+
 /** A row for each pair, or a small cell without text if `usesCells`. */
 export function layoutItems(
   { resourceType, pairs }: ResourceBand,
@@ -109,7 +114,7 @@ export function layoutItems(
   labels: CloudTexts,
 ): Mark[] {
   const { width, height } = sides[1];
-  const pitch = Math.min(44, height / Math.max(1, pairs.length));
+  const pitch = height / Math.max(1, pairs.length);
   if (pairs.length === 0)
     return sides.map((side, i) =>
       createBoxMark(
@@ -123,11 +128,9 @@ export function layoutItems(
       ),
     );
   const getCapacity = (size: number) => Math.floor(width / size) * Math.floor(height / size);
-  const cell = [28, 22, 18, 15, 12].find((size) => getCapacity(size) >= pairs.length) ?? 10;
+  const cell = [22, 18, 15, 12].find((size) => getCapacity(size) >= pairs.length) ?? 10;
   const columns = Math.floor(width / cell);
   // The heading counts all pairs. If they do not all fit, healthy ones are dropped first.
-  const isHealthy = (pair: readonly CloudItem[]) =>
-    pair.every(({ state }) => STATE_TONES[state] === 'well');
   const shown =
     usesCells && pairs.length > getCapacity(cell)
       ? pairs
@@ -144,7 +147,7 @@ export function layoutItems(
             cell - 3,
             cell - 3,
           )
-        : { ...side, y: side.y + i * pitch, height: pitch - Math.max(3, pitch / 8) };
+        : { ...side, y: side.y + i * pitch, height: pitch - 3 };
       return item
         ? layoutItem(item, at, resourceType === 'machines' && sideIndex === 0, labels)
         : [];
@@ -175,14 +178,20 @@ function layoutItem(item: CloudItem, at: Area, isNode: boolean, labels: CloudTex
   const style = { id, label, ...BOX_STYLES[health] };
   if (at.width < 48)
     return [createBoxMark({ ...style, ...(health !== 'well' && { icon: 'cross' }) }, at)];
-  return [
-    createBoxMark(
-      health === 'absent'
-        ? { ...style, text: details[0] ?? '' }
-        : { ...style, text: name, details },
-      at,
+  if (health === 'absent') return [createBoxMark({ ...style, text: details[0] ?? '' }, at)];
+  const box = createBoxMark({ ...style, text: name, details }, at);
+  if (box.texts?.length === 2 || at.height < 29) return [box];
+  // A detail that does not fit beside the name goes below it.
+  const lines = [name, details.at(-1) ?? ''].map((text, i) =>
+    markText(
+      truncateText(text, 12, at.width - 10),
+      6,
+      at.height / 2 + 14 * i - 7,
+      12,
+      i ? 'quiet' : '',
     ),
-  ];
+  );
+  return [{ ...box, texts: lines }];
 }
 
 /** A provisioner names a volume after its claim's UID, of which a few digits are enough. */

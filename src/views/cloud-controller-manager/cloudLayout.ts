@@ -1,53 +1,40 @@
 /**
  * Layout of the cloud figure. Each resource type has a band with the objects on the left, their
- * counterparts on the right, and the calling controller between them.
+ * counterparts on the right, and the controller's latest call about each between them.
  */
 
 import type { Size } from '../../scenario/panel';
-import type { CloudView, ResourceBand } from '../../sim/cloud-controller-manager/queries';
-import {
-  type CloudCallName,
-  getCallResourceType,
-  PROVIDER_ID,
-} from '../../sim/cloud-controller-manager/types';
-import type { FlightView } from '../../sim/network/types';
+import type {
+  CloudView,
+  ResourceBand,
+  ResourcePair,
+} from '../../sim/cloud-controller-manager/queries';
+import { PROVIDER_ID } from '../../sim/cloud-controller-manager/types';
 import { addTexts } from '../../viz/arrange';
 import { type Area, area } from '../../viz/geometry';
-import { createComponentMark, createFrameMark, createStageMark } from '../../viz/kit/component';
+import { createComponentMark, createFrameMark } from '../../viz/kit/component';
+import { createKitMark } from '../../viz/kit/kitMark';
 import { createLabelMark } from '../../viz/kit/label';
-import { createLinkMark } from '../../viz/kit/link';
-import { createMessageMark, type MessageItem, measureMessage } from '../../viz/kit/message';
 import { createNoteMark } from '../../viz/kit/note';
 import { assignLayer, type Mark } from '../../viz/marks';
-import { measureText, truncateEnd } from '../../viz/text';
-import { layoutHeadings, layoutItems, type Sides, shortenName } from './cloudItems';
-import type { CloudTexts } from './cloudTexts';
+import { measureText } from '../../viz/text';
+import { type CallInput, describeCall, findCall, layoutCall } from './cloudCalls';
+import { isHealthy, layoutHeadings, layoutItems, type Sides } from './cloudItems';
 
-export interface CloudLayoutInput extends Size {
+export interface CloudLayoutInput extends Size, CallInput {
   readonly view: CloudView;
-  readonly at: number;
-  /** In-flight messages that a lesson follows. */
-  readonly inFlightMessages: readonly FlightView[];
-  readonly show: ReadonlySet<string>;
-  readonly labels: CloudTexts;
-  /** Puts each controller above its objects, instead of in a column of its own. */
-  readonly isNarrow: boolean;
-  /** The drawing grows taller rather than draw a few rows as cells. */
+  /** The drawing grows taller rather than squeeze its rows. */
   readonly canGrow: boolean;
 }
 
 const tone = 'cloud-controller-manager';
-const [TITLE_HEIGHT, MIN_ROW_PITCH, CALL_HEIGHT] = [32, 20, 25];
-const MIN_CONTROLLER_WIDTH = 111;
+const [TITLE_HEIGHT, MIN_ROW_PITCH, CALL_HEIGHT] = [32, 22, 25];
+const [HEADING_HEIGHT, HIDDEN_HEIGHT, MAX_ROW_PITCH] = [22, 28, 56];
 /** New marks appear after the old ones have moved aside. */
 const LATE_ENTRY_SPAN = [0.7, 1] as const;
+const MAX_CELLS_PER_ROW = 24;
 const SECOND = 1_000_000;
-/** How long a response is drawn as new, and how long a response and an Event stay visible. */
-const [FRESH_MICROS, CALL_VISIBLE_MICROS, EVENT_VISIBLE_MICROS] = [
-  2 * SECOND,
-  6 * SECOND,
-  20 * SECOND,
-];
+const EVENT_VISIBLE_MICROS = 20 * SECOND;
 
 /** The manager's three controllers are always drawn, even where their objects are hidden. */
 export function layoutCloud(input: CloudLayoutInput): Size & { readonly marks: Mark[] } {
@@ -65,65 +52,42 @@ export function layoutCloud(input: CloudLayoutInput): Size & { readonly marks: M
     { id: 'event', layer: 'event', label: labels.event, paragraphs: [[eventText, 'no']] },
     area(0, 0, width, 48),
   );
-  const showsCall = (band: ResourceBand) =>
-    show.has('calls') || (show.has('call') && band === bands.at(-1));
-  const head = isNarrow ? 23 : 18;
-  // With enough height, a narrow layout gives the call and its response a line each.
-  const callLines = !isNarrow ? 0 : canGrow || input.height >= 110 * bands.length ? 2 : 1;
-  const getFoot = (band: ResourceBand) => (showsCall(band) ? callLines * CALL_HEIGHT : 0) + 2;
+  // A narrow layout has only a band's latest call, below its rows.
+  const getFoot = (band: ResourceBand) =>
+    isNarrow && band.last && (show.has('calls') || (show.has('call') && band === bands.at(-1)))
+      ? CALL_HEIGHT + 2
+      : 2;
   const below = eventText === '' ? 0 : event.height + 6;
   const fixed = bands.reduce(
-    (sum, band) => sum + head + getFoot(band),
-    TITLE_HEIGHT + 2 + below + 28 * hidden.length,
+    (sum, band) => sum + HEADING_HEIGHT + getFoot(band),
+    TITLE_HEIGHT + 6 + below + HIDDEN_HEIGHT * hidden.length,
   );
-  // A band with more than `maxRows` pairs uses cells. A wide band is tall enough for two messages.
-  const countRows = ({ pairs }: ResourceBand, maxRows: number) =>
-    pairs.length > maxRows ? 2.5 : Math.max(isNarrow ? 1 : 1.4, pairs.length);
-  const getPitch = (maxRows: number) =>
-    (input.height - fixed) / bands.reduce((sum, band) => sum + countRows(band, maxRows), 0);
-  const maxRows =
-    (canGrow ? [8] : [8, 6, 4, 3]).find((count) => getPitch(count) >= MIN_ROW_PITCH) ??
-    (canGrow ? 6 : 2);
-  const pitch = Math.max(canGrow ? MIN_ROW_PITCH + 1 : 0, Math.min(44, getPitch(maxRows)));
-  const columns = getColumns(input);
-  // In a wide layout, the controllers share the height that the rows do not need.
-  const rowsHeight = bands.reduce((sum, band) => sum + countRows(band, maxRows) * pitch, 0);
-  const spare = isNarrow ? 0 : Math.max(0, input.height - fixed - rowsHeight);
-  const padding = spare / (bands.length + hidden.length);
+  const countRows = ({ pairs }: ResourceBand, max: number) =>
+    Math.max(1, Math.min(max, pairs.length)) + Number(pairs.length > max + MAX_CELLS_PER_ROW);
+  const getPitch = (max: number) =>
+    (input.height - fixed) / bands.reduce((sum, band) => sum + countRows(band, max), 0);
+  const maxRows = [8, 6, 5, 4, 3].find((count) => getPitch(count) >= MIN_ROW_PITCH) ?? 2;
+  const pitch = Math.max(canGrow ? MIN_ROW_PITCH : 0, Math.min(MAX_ROW_PITCH, getPitch(maxRows)));
+  const { calls } = getColumns(input);
 
   let y = TITLE_HEIGHT;
   let managerBottom = y;
   const marks = view.bands.flatMap((band) => {
-    const top = y;
     const isShown = bands.includes(band);
     if (!isShown && !hidden.includes(band)) return [];
-    const height = countRows(band, maxRows) * pitch;
-    y += padding + (isShown ? head + height + getFoot(band) : 28);
-    if (band.resourceType !== 'volumes') managerBottom = y + 2;
-    const inset = isNarrow ? 1 : band.resourceType === 'volumes' ? 9 : 4;
-    const stage = {
-      ...columns.controller,
-      y: top + inset,
-      height: isNarrow ? 19 : y - top - 4 - inset,
-    };
-    const wireY = isNarrow ? y - (callLines * CALL_HEIGHT) / 2 - 3 : (top + y) / 2;
-    const route = [stage.x + stage.width, columns.provider.x - 6].map((x) => ({ x, y: wireY }));
-    const state = isShown && band.hasController ? 'healthy' : 'unused';
-    const wire = isNarrow
-      ? []
-      : [createLinkMark({ id: `wire ${band.resourceType}`, route, state, portTone: tone })];
-    if (!isShown) return [...wire, createController(input, band, stage, 'ahead')];
-    const sides: Sides = [
-      { ...columns.cluster, y: top + padding / 2 + head, height },
-      { ...columns.provider, y: top + padding / 2 + head, height },
-    ];
-    const call = showsCall(band) ? getCallState(input, band) : null;
+    const isDriver = band.resourceType === 'volumes';
+    const top = y + (isDriver ? 4 : 0);
+    const rows = area(0, top + HEADING_HEIGHT, width, countRows(band, maxRows) * pitch);
+    y = isShown ? rows.y + rows.height + getFoot(band) : top + HIDDEN_HEIGHT;
+    if (!isDriver) managerBottom = y + 2;
+    const card = { ...calls, y: top + 1, height: isNarrow ? 19 : y - top - 3 };
+    const controller = layoutController(input, band, card);
+    if (!isShown) return [controller];
+    const foot = area(0, rows.y + rows.height, width - 4, CALL_HEIGHT);
     return assignLayer(band.resourceType, [
-      ...wire,
-      ...layoutHeadings(view, band, sides, labels).slice(isNarrow ? 1 : 0),
-      ...layoutItems(band, sides, band.pairs.length > maxRows, labels),
-      createController(input, band, stage, call && !call.isPast ? 'active' : 'done'),
-      ...(call ? layoutCall(input, band, call, wireY, callLines === 1) : []),
+      controller,
+      ...layoutRows(input, band, rows, { pitch, maxRows }),
+      ...(getFoot(band) > 2 ? layoutCall(input, band, undefined, foot) : []),
     ]);
   });
   const all = [
@@ -140,18 +104,64 @@ export function layoutCloud(input: CloudLayoutInput): Size & { readonly marks: M
   };
 }
 
+/** If not all pairs fit, those in trouble and those called about last get a row, the rest a cell. */
+function layoutRows(
+  input: CloudLayoutInput,
+  band: ResourceBand,
+  { y, height }: Area,
+  { pitch, maxRows }: Readonly<Record<'pitch' | 'maxRows', number>>,
+): Mark[] {
+  const { view, labels, isNarrow } = input;
+  const { cluster, provider, calls } = getColumns(input);
+  const getSides = (top: number, size: number): Sides => [
+    { ...cluster, y: top, height: size },
+    { ...provider, y: top, height: size },
+  ];
+  const getCallTime = ([{ id }]: ResourcePair) => band.lastByObject[id]?.at ?? 0;
+  const chosen = band.pairs
+    .toSorted(
+      (a, b) => Number(isHealthy(a)) - Number(isHealthy(b)) || getCallTime(b) - getCallTime(a),
+    )
+    .slice(0, band.pairs.length > maxRows ? maxRows - 1 : maxRows);
+  const pairs = band.pairs.filter((pair) => chosen.includes(pair));
+  const rest = band.pairs.filter((pair) => !chosen.includes(pair));
+  const used = Math.max(1, pairs.length) * pitch;
+  const marks = [
+    ...layoutHeadings(view, band, getSides(y, used), labels).slice(isNarrow ? 1 : 0),
+    ...layoutItems({ ...band, pairs }, getSides(y, used), false, labels),
+  ];
+  if (rest.length > 0)
+    marks.push(
+      ...layoutItems({ ...band, pairs: rest }, getSides(y + used, height - used), true, labels),
+    );
+  if (isNarrow) return marks;
+  for (const [i, pair] of (pairs.length > 0 ? pairs : [undefined]).entries())
+    marks.push(
+      ...layoutCall(
+        input,
+        band,
+        pair,
+        area(cluster.width, y + i * pitch, provider.x - cluster.width, pitch - 3),
+      ),
+    );
+  const more = { id: `more ${band.resourceType}`, text: labels.more(rest.length), style: 'quiet' };
+  return rest.length > 0
+    ? [...marks, createLabelMark(more, { x: calls.x + 8, y: y + used + 9 })]
+    : marks;
+}
+
 function getColumns({ width, isNarrow }: CloudLayoutInput) {
   const getColumn = (from: number, to: number) => area(from * width, 0, (to - from) * width, 0);
   return isNarrow
     ? {
         cluster: getColumn(0, 0.47),
-        controller: getColumn(0, 0.47),
+        calls: getColumn(0, 0.47),
         manager: getColumn(0, 0.56),
         provider: getColumn(0.51, 0.985),
       }
     : {
         cluster: getColumn(0, 0.235),
-        controller: getColumn(0.26, 0.26 + Math.max(0.18, MIN_CONTROLLER_WIDTH / width)),
+        calls: getColumn(0.254, 0.728),
         manager: getColumn(0.248, 0.734),
         provider: getColumn(0.755, 0.99),
       };
@@ -171,7 +181,7 @@ function layoutFrames(input: CloudLayoutInput, managerBottom: number, bottom: nu
     label: outage ? labels.outageExplanation : labels.providerExplanation,
   };
   const titleX = isNarrow ? manager.width + 8 : provider.x;
-  const title = fault === '' ? labels.provider : `${labels.provider}: ${fault}`;
+  const title = fault === '' ? labels.providerHas : `${labels.provider}: ${fault}`;
   const text = measureText(title, 12, 'strong') <= width - titleX - 4 ? title : fault;
   // The frame starts below its title, clear of a lesson's link to the table.
   const top = TITLE_HEIGHT - (isNarrow ? 1 : 3);
@@ -208,138 +218,39 @@ function layoutFrames(input: CloudLayoutInput, managerBottom: number, bottom: nu
   ];
 }
 
-function createController(
-  { view, labels }: CloudLayoutInput,
-  { resourceType, hasController }: ResourceBand,
-  bounds: Area,
-  state: 'ahead' | 'done' | 'active',
-): Mark {
+/** A controller's name, then its job, or the listing on which it is stuck. */
+function layoutController(input: CloudLayoutInput, band: ResourceBand, bounds: Area): Mark {
+  const { view, labels, isNarrow } = input;
+  const { resourceType, hasController } = band;
   const isDriver = resourceType === 'volumes';
   const [name, hint] = isDriver ? labels.drivers[view.driver] : labels.controllers[resourceType];
-  const label =
-    hasController || (isDriver && view.driver === 'nobody')
-      ? hint
-      : `${hint} ${labels.controllerNotRunning}`;
-  return createStageMark(
-    {
-      id: `keeper ${resourceType}`,
-      name,
-      label,
-      tone: isDriver ? 'muted' : tone,
-      state: hasController ? state : 'ahead',
-    },
-    bounds,
+  const call = findCall(input, band, undefined);
+  const isStuck =
+    call?.call.startsWith('List') && (call.isFailure || (call.back === 0 && call.age >= SECOND));
+  const trouble = !hasController
+    ? labels.stopped
+    : call && isStuck
+      ? `${call.call} ${describeCall(call, labels)[0]}`
+      : '';
+  const isAbsent = isDriver && view.driver === 'nobody';
+  const id = `keeper ${resourceType}`;
+  const label = isAbsent
+    ? hint
+    : `${hint} ${hasController ? trouble : labels.controllerNotRunning}`;
+  const at = { x: bounds.x + 8, y: bounds.y + (isNarrow ? 9.5 : 12) };
+  const title = createLabelMark({ id, text: name, style: 'strong tone' }, at);
+  const space = bounds.width - title.width - 20;
+  const job = labels.jobs[resourceType];
+  const text = isAbsent || isNarrow ? '' : trouble || (measureText(job, 12) <= space ? job : '');
+  const note = { id, text, style: trouble ? 'no' : 'quiet' };
+  const paint = hasController
+    ? ({ fill: 'wash' } as const)
+    : ({ stroke: 'edge', dash: '4 3' } as const);
+  return addTexts(
+    createKitMark('stage', { id, label: label.trim() }, isDriver ? 'muted' : tone, bounds, {
+      body: { radius: 5, ...paint },
+    }),
+    title,
+    createLabelMark(note, { ...at, x: at.x + title.width + 8 }, 12, space),
   );
-}
-
-/** Returns the call on the wire, with the progress of the call and its response from 0 to 1. */
-function getCallState(
-  { inFlightMessages, at, show }: CloudLayoutInput,
-  { resourceType, last }: ResourceBand,
-) {
-  for (const { type, label, reject, sentAt, dueAt } of inFlightMessages) {
-    const [, call = '', about = '', said = ''] = /^(\w+) ?([^:]*)(?:: (.*))?$/.exec(label) ?? [];
-    if (!type.startsWith('Cloud') || getCallResourceType(call as CloudCallName) !== resourceType)
-      continue;
-    const progress = Math.min(1, Math.max(0, (at - sentAt) / Math.max(1, dueAt - sentAt)));
-    const [out, back] = type === 'CloudCall' ? [progress, 0] : [1, progress];
-    return {
-      call,
-      about,
-      said,
-      out,
-      back,
-      isRefusal: reject === true,
-      age: 0,
-      isLost: false,
-      isPast: false,
-    };
-  }
-  if (last === null) return null;
-  const { call, about, answer, isLost } = last;
-  const age = at - (answer?.at ?? last.at);
-  if (!show.has('calls') && (age > CALL_VISIBLE_MICROS || call.startsWith('List'))) return null;
-  const [said, isRefusal] = [answer?.said ?? '', answer !== null && answer.code !== 200];
-  const [out, back] = [isLost ? 0.6 : 1, answer ? 1 : 0];
-  const isPast = show.has('calls') && answer !== null && age > FRESH_MICROS;
-  return { call, about, said, out, back, isRefusal, age, isLost, isPast };
-}
-
-type CallState = NonNullable<ReturnType<typeof getCallState>>;
-
-/** The call and its response stay until the next call. In a wide layout they share a wire. */
-function layoutCall(
-  input: CloudLayoutInput,
-  { resourceType }: ResourceBand,
-  state: CallState,
-  y: number,
-  isOneLine: boolean,
-): Mark[] {
-  const { labels, show, isNarrow } = input;
-  const { call, said, out, back, isRefusal, isLost, isPast, age } = state;
-  const { cluster, controller, provider } = getColumns(input);
-  const subject = `${call} ${shortenName(state.about)}`.trim();
-  const seconds = Math.floor(age / SECOND);
-  const label = [
-    subject + (back > 0 ? `: ${said}.` : '.'),
-    labels.calls[call as CloudCallName],
-    isLost ? labels.lost[1] : back === 0 ? labels.waiting(seconds)[1] : '',
-    isPast ? labels.ago(seconds) : '',
-  ]
-    .filter(Boolean)
-    .join(' ');
-  const start = isNarrow ? 0 : controller.x + controller.width;
-  const wire = area(start, y, provider.x - start + (isNarrow ? provider.width : -6), 0);
-  const [there, home] = isOneLine
-    ? [
-        { ...cluster, y },
-        { ...provider, y },
-      ]
-    : [
-        { ...wire, y: y - 13 },
-        { ...wire, y: y + 13 },
-      ];
-  /** Shows the first text that fits, at `progress` from the left to the right end of its track. */
-  function createMessage(
-    kind: MessageItem['kind'],
-    texts: readonly string[],
-    track: Area,
-    progress: number,
-  ): Mark {
-    const isCall = track === there;
-    const item = {
-      id: `${isCall ? 'call' : 'answer'} ${resourceType}`,
-      label,
-      kind,
-      tone: isPast ? 'muted' : tone,
-    } as const;
-    const space = track.width - 13 - measureMessage({ ...item, text: ' ' }).width + 3;
-    const text =
-      texts.find((option) => measureText(option, 12, 'strong') <= space) ??
-      truncateEnd(texts.at(-1) ?? '', 12, space, 'strong');
-    const { width } = measureMessage({ ...item, text });
-    const x = track.x + (isCall ? 2 : 11) + width / 2 + progress * (track.width - 13 - width);
-    return createMessageMark(
-      { ...item, text },
-      { x, y: track.y, direction: { x: isCall ? 1 : -1, y: 0 } },
-    );
-  }
-  const gloss = labels.resultDescriptions[`${call} ${said}`];
-  const answers = isRefusal
-    ? [said, said.replace(/[:(].*/, '')]
-    : [...(gloss ? [`${said}: ${gloss}`] : []), said];
-  const silence = isLost ? labels.lost[0] : show.has('calls') ? labels.waiting(seconds)[0] : '';
-  const marks = [createMessage(isPast ? 'response' : 'request', [subject, call], there, out)];
-  if (back > 0)
-    marks.push(createMessage(isRefusal ? 'rejected' : 'response', answers, home, 1 - back));
-  else if (silence !== '') {
-    const item = {
-      id: `silence ${resourceType}`,
-      text: silence,
-      label,
-      style: isLost ? 'right no' : 'right quiet',
-    };
-    marks.push(createLabelMark(item, { x: home.x + home.width - 8, y: home.y }));
-  }
-  return marks.map((mark) => ({ ...mark, timeSpan: [0, 0.01] }));
 }

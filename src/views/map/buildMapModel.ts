@@ -326,6 +326,7 @@ function buildProvider(view: ProviderView | undefined, link: MapLink): MapCloudM
     link,
     machineCount: view.machines.filter(({ state }) => state === 'running').length,
     routeCount: view.routes.length,
+    diskCount: view.volumes.length,
     loadBalancerIps: view.loadBalancers.map(({ ip }) => ip),
     call: isSettled ? null : { name: last.call, error: last.answer?.said ?? '' },
   };

@@ -116,7 +116,7 @@ function layoutGrid(bounds: Area, { isLesson, hasCloud }: GeometryInput, indent:
 /** kubectl and the cloud on the left, the nodes on the right. */
 function arrangeWide(input: GeometryInput): MapGeometry {
   const { width, height, isLesson } = input;
-  // A roomy side column shows kubectl's command and the provider's resources.
+  // A roomy side column shows kubectl's command.
   const isRoomy = width >= (isLesson ? 780 : 960);
   const sideWidth = isRoomy ? 120 : KUBECTL.width;
   const [top, padding] = height >= MIN_FRAMED_HEIGHT ? [FRAME_TITLE_HEIGHT, 12] : [0, 0];
@@ -133,7 +133,7 @@ function arrangeWide(input: GeometryInput): MapGeometry {
   const { apiserver, 'cloud-controller-manager': cloud } = cards;
   const [{ y }, { y: cloudY }] = [getCenter(apiserver), getCenter(cloud)];
   const kubectlHeight = isRoomy ? Math.min(92, apiserver.height) : KUBECTL.height;
-  const providerHeight = isRoomy ? cloud.height : 56;
+  const providerY = Math.min(cloud.y, Math.max(height - 112, y + kubectlHeight / 2 + 24));
   return {
     cards,
     routes: {
@@ -144,7 +144,7 @@ function arrangeWide(input: GeometryInput): MapGeometry {
     },
     frame: top > 0 ? frame : null,
     kubectl: area(0, y - kubectlHeight / 2, sideWidth, kubectlHeight),
-    provider: area(0, cloudY - providerHeight / 2, sideWidth, providerHeight),
+    provider: area(0, providerY, sideWidth, height - providerY),
     nodes,
     isTall: false,
   };
@@ -157,7 +157,7 @@ function arrangeTall(input: GeometryInput): MapGeometry {
   const { cards, routes, passageX } = layoutGrid(plane, input, KUBECTL.width + 34);
   const { apiserver } = cards;
   const { y } = getCenter(apiserver);
-  const left = input.isLesson && input.hasCloud ? 76 : 0;
+  const left = input.hasCloud && (input.isLesson || width >= 560) ? 76 : 0;
   const nodes = area(left, plane.height + 2, width - left, height - plane.height - 2);
   return {
     cards,
@@ -169,7 +169,7 @@ function arrangeTall(input: GeometryInput): MapGeometry {
     },
     frame: null,
     kubectl: { ...KUBECTL, x: 0, y: y - KUBECTL.height / 2 },
-    provider: left > 0 ? area(0, nodes.y + 18, 68, 56) : null,
+    provider: left > 0 ? area(0, nodes.y + 18, 68, nodes.height - 18) : null,
     nodes,
     isTall: true,
   };

@@ -147,6 +147,7 @@ export interface MapCloudManager extends MapProcess {
     readonly link: MapLink;
     readonly machineCount: number;
     readonly routeCount: number;
+    readonly diskCount: number;
     readonly loadBalancerIps: readonly string[];
     /** The latest call, if it failed or has no response yet. `error` is '' while it waits. */
     readonly call: { readonly name: string; readonly error: string } | null;

@@ -92,7 +92,8 @@ const en = {
 
   provider: 'Cloud provider',
   outside: 'outside the cluster',
-  resources: ['Machines', 'Routes', 'Load balancers'],
+  resources: ['Machines', 'Routes', 'Load balancers', 'Disks'],
+  shortResources: ['VMs', 'Routes', 'LBs', 'Disks'],
   cloudControllers: ['Node controller', 'Route controller', 'Service controller'],
   machines: (n: number) => `${count(n, 'machine')} running`,
   routes: (n: number) => `${count(n, 'pod range')} routed`,
@@ -240,7 +241,8 @@ const ko: MapTexts = {
 
   provider: '클라우드 공급자',
   outside: '클러스터 바깥',
-  resources: ['머신', '라우트', '로드밸런서'],
+  resources: ['머신', '라우트', '로드밸런서', '디스크'],
+  shortResources: ['머신', '라우트', 'LB', '디스크'],
   cloudControllers: ['노드 컨트롤러', '라우트 컨트롤러', '서비스 컨트롤러'],
   machines: (n) => `머신 ${n}대 실행 중`,
   routes: (n) => `파드 대역 ${n}개 라우팅`,

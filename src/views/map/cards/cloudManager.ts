@@ -1,7 +1,8 @@
 /** cloud-controller-manager: its three controllers, and the cloud provider that they call. */
 
+import { addTexts } from '../../../viz/arrange';
 import { type Area, area } from '../../../viz/geometry';
-import { createFrameMark, createStageMark } from '../../../viz/kit/component';
+import { createFrameMark } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createNoteMark } from '../../../viz/kit/note';
 import type { Mark } from '../../../viz/marks';
@@ -76,40 +77,35 @@ export const cloudManagerMiniature: Miniature = {
 export function layoutProvider({ model, texts }: MapContext, bounds: Area): Mark[] {
   const { provider } = model['cloud-controller-manager'];
   if (provider === null) return [];
-  const title = bounds.width >= 110 ? texts.provider : '';
-  const label = `${texts.provider}, ${texts.outside}`;
-  const marks = [createFrameMark({ id: provider.id, title, label, kind: 'outside' }, bounds)];
-  if (title === '') {
-    const paragraphs = texts.provider
-      .split(' ')
-      .map((word) => [word, 'middle strong quiet'] as const);
-    return [
-      ...marks,
-      createNoteMark({ id: 'provider', paragraphs }, { ...bounds, y: bounds.y + 12 }),
-    ];
-  }
-  const x = bounds.x + 10;
-  if (bounds.height >= 48)
-    marks.push(
-      createLabelMark(
-        { id: 'outside', text: texts.outside, style: 'quiet' },
-        { x, y: bounds.y + 32 },
-        12,
-        bounds.width - 12,
-      ),
-    );
-  // A low frame keeps the last resources, which are the ones that a user asks for.
-  const count = Math.min(texts.resources.length, Math.floor((bounds.height - 52) / 22));
-  if (count < 1) return marks;
-  const pitch = Math.min(32, (bounds.height - 52) / count);
-  return marks.concat(
-    texts.resources
-      .slice(-count)
-      .map((name, i) =>
-        createStageMark(
-          { id: `cloud resource ${i}`, name, tone: 'muted', state: 'ahead' },
-          area(x - 2, bounds.y + 50 + i * pitch, bounds.width - 16, Math.min(22, pitch - 4)),
-        ),
-      ),
-  );
+  const { id, machineCount, routeCount, loadBalancerIps: ips, diskCount } = provider;
+  const counts = [machineCount, routeCount, ips.length, diskCount];
+  const facts = [
+    texts.machines(machineCount),
+    texts.routes(routeCount),
+    texts.loadBalancers(ips),
+    `${texts.resources[3]}: ${diskCount}`,
+  ];
+  const label = `${texts.provider}, ${texts.outside}: ${facts.join(', ')}`;
+  const inside = area(bounds.x + 5, bounds.y + 5, bounds.width - 10, 32);
+  const name = bounds.height < 104 ? texts.provider.replace(/ .*/, '') : texts.provider;
+  const title = createNoteMark({ id: 'provider', paragraphs: [[name, 'middle strong']] }, inside);
+  const space = bounds.height - title.height - 10;
+  // A low frame leaves out first what the provider does not have.
+  const rows = [...counts.entries()]
+    .sort(([, a], [, b]) => Math.sign(b) - Math.sign(a))
+    .slice(0, Math.max(0, space / 13))
+    .sort(([a], [b]) => a - b);
+  const pitch = Math.min(ROW_HEIGHT.max, space / rows.length);
+  const lines = rows.flatMap(([i, count], row) => {
+    const y = title.y + title.height + 2 + (row + 0.5) * pitch;
+    const style = count > 0 ? '' : 'quiet';
+    const number = { id, text: String(count), style: `right ${style || 'strong'}` };
+    const value = createLabelMark(number, { x: inside.x + inside.width, y });
+    const width = inside.width - value.width - 2;
+    const full = texts.resources[i] ?? '';
+    const text = measureText(full, 12) <= width ? full : (texts.shortResources[i] ?? '');
+    return [createLabelMark({ id, text, style }, { x: inside.x, y }, 12, width), value];
+  });
+  const frame = createFrameMark({ id, title: '', label, kind: 'outside' }, bounds);
+  return [addTexts(frame, title, ...lines)];
 }

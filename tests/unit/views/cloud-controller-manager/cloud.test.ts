@@ -74,12 +74,13 @@ test('each provider fault is shown where it occurs, and no response before it ar
   ]);
   expect(at(6).words).toMatch(/load balancers: 0 of 0 shop <pending> none yet .* quota exceeded/);
   expect(at(6).rows[2]).toEqual(['load balancers', '1', '0', '1', '1']);
-  expect(at(11).words).toMatch(/EnsureLoadBalancer shop no response for 0 s/);
+  expect(at(11).words).toMatch(/shop <pending> none yet EnsureLoadBalancer no response for 0 s/);
   expect(at(17).words).toMatch(/shop 203.0.113.10 203.0.113.10 to 2 nodes/);
   expect(at(17, 342).words).toMatch(/n1 Ready, zone a n1 run.* n1 10.244.0.0.24 n1 .*2 nodes/);
+  expect(at(17).words).toMatch(/(CreateRoute ok ){2}.* EnsureLoadBalancer 203.0.113.10/);
   expect(at(24).words).toMatch(/outage .* ListRoutes the provider is unavailable/);
   expect(at(35).words).toMatch(/5 s a call .* ListRoutes no response for 3 s/);
-  expect(at(45).words).toMatch(/n2 Ready, zone a n2 deleted .* leads nowhere .* ListRoutes lost/);
+  expect(at(45).words).toMatch(/n2 Ready, zone a n2 deleted .* ListRoutes lost .* leads nowhere/);
 });
 
 test.each([340, 780])(
