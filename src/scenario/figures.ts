@@ -396,7 +396,7 @@ export const FIGURES = [
   /** The scheduler's statechart of a pod's latest attempt, or of its stay in the queue. */
   defineFigure({
     name: 'attempts',
-    layers: [...CHART_LAYERS, 'attempt', 'stay'],
+    layers: [...CHART_LAYERS, 'attempt', 'stay', 'nodes'],
     defaultLayers: ['chart', 'path', 'values'],
     choicesPlacement: 'below',
     fillsStage: true,

@@ -261,7 +261,12 @@ const zonesPanel = definePanel({
 const schedulerBoardPanel = definePanel({
   name: 'scheduler',
   inside: 'scheduler',
-  tabTitle: { en: 'Board', ko: '보드' },
+  tabTitle: { en: 'Decision', ko: '결정' },
+  tabs: [
+    { title: { en: 'Filters', ko: '필터' }, values: ['matrix', 'topology'] },
+    { title: { en: 'Scoring', ko: '스코어링' }, values: ['scoring', 'profiles'] },
+    { title: { en: 'Queue', ko: '큐' }, values: ['queue'] },
+  ],
   title: { en: 'Scheduler', ko: '스케줄러' },
   minSize: { width: 340, height: 340 },
   isScrollable: true,
@@ -276,8 +281,7 @@ const schedulerBoardPanel = definePanel({
 /** The placement figure as a panel on the viewer's branch. */
 const placementPanel = definePanel({
   name: 'placement',
-  inside: 'scheduler',
-  tabTitle: { en: 'Placement', ko: '배치' },
+  outsideLesson: 'scheduler',
   title: { en: 'Picture', ko: '그림' },
   minSize: { width: 340, height: 200 },
   figure: 'placement',
@@ -364,8 +368,8 @@ export const PANELS = [
   watchCachePanel,
   kubeletPanel,
   heartbeatsPanel,
-  cloudReconcilePanel,
   cloudPanel,
+  cloudReconcilePanel,
   zonesPanel,
   queuePanel,
   managersPanel,

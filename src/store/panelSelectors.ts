@@ -45,7 +45,8 @@ export function getStagePanel(state: PanelState): Panel<PanelName> | null {
     listed.find(({ name }) => name !== home && !panels.includes(name)) ??
     listed.find(({ inside, figure }) => home === 'cluster' && (inside ?? figure)) ??
     listed[0];
-  const name = panel?.name ?? home;
+  const isInLesson = panel?.figure === state.run.input.scenario.figure;
+  const name = (isInLesson ? undefined : panel?.outsideLesson) ?? panel?.name ?? home;
   return findPanel(
     state.view.cutting === null || CUTTABLE_PANELS.includes(name) ? name : 'network',
   );
@@ -93,5 +94,6 @@ export function showMainPanel(store: Store, name: PanelName, showsPicture = fals
 export function openMapPart(store: Store, part: MapPart): void {
   const cluster = store.getState().run?.input.scenario.cluster;
   const [first] = cluster === undefined ? [] : listMapTabs(part, cluster);
+  if (first?.tabs) store.setState(({ view }) => ({ view: { ...view, tab: '' } }));
   if (first !== undefined) showMainPanel(store, first.name);
 }

@@ -138,11 +138,8 @@ export function buildBoard(
   ];
   // Static pods never reach a scheduler.
   const candidates = sorted.filter(({ node, last }) => node === '' || last >= 0);
-  const newestTime = candidates.reduce(
-    (time, { pod: { metadata } }) =>
-      metadata.creationTimestamp > time ? metadata.creationTimestamp : time,
-    '',
-  );
+  const times = new Set(candidates.map(({ pod }) => pod.metadata.creationTimestamp));
+  const newestTime = [...times].sort().at(-1);
   const newest = candidates.filter(({ pod }) => pod.metadata.creationTimestamp === newestTime);
   const shown =
     entries.find(({ key }) => key === query.pod) ??

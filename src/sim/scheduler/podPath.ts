@@ -81,17 +81,31 @@ function holdsPod({ queue, cycle, bindings }: SchedulerState, key: string): bool
   return isInCycle || queue.pods.has(key) || bindings.has(key);
 }
 
-/** Both backoff queues are shown as one. */
-function summarizeQueues({ queue }: SchedulerState): ChartPathView['queues'] {
+/** Both backoff queues are shown as one. Pods that are being tried are listed last. */
+function summarizeQueues({ queue, cycle, bindings }: SchedulerState): ChartPathView['queues'] {
   const groups: readonly (readonly [QueuePart, ...QueuePart[]])[] = [
     ['activeQ'],
     ['backoffQ', 'errorBackoffQ'],
     ['unschedulablePods'],
   ];
-  return groups.map((parts) => {
-    const keys = parts.flatMap((part) => [...queue.order[part].values()]);
-    return { name: parts[0], keys: keys.slice(0, MAX_QUEUED_KEYS), size: keys.length };
+  const summarize = (name: string, keys: readonly string[]) => ({
+    name,
+    keys: keys.slice(0, MAX_QUEUED_KEYS),
+    size: keys.length,
   });
+  const inFlight = [...(cycle ? [cycle] : []), ...bindings.values()];
+  return [
+    ...groups.map((parts) =>
+      summarize(
+        parts[0],
+        parts.flatMap((part) => [...queue.order[part].values()]),
+      ),
+    ),
+    summarize(
+      'inFlightPods',
+      inFlight.map(({ queued }) => getObjectKey(queued.pod)),
+    ),
+  ];
 }
 
 /** Cuts a pass off at `step`. `isHeld` means that the scheduler still has the pod. */

@@ -88,8 +88,7 @@ export const queryHandlers = {
     return null;
   },
   buildFigureViews(moment, { figure, since }) {
-    if (figure === 'attempts') return [[figure, buildAttemptsFigure(moment)]];
-    if (figure !== 'placement') return [];
+    if (figure !== 'placement' && figure !== 'attempts') return [];
     const epoch = getSchedulerStates(moment.world)[0]?.epoch ?? 0;
     const cache = reviewCache.get(moment.history) ?? new Map<number, SchedulingReview | null>();
     reviewCache.set(moment.history, cache);
@@ -97,7 +96,13 @@ export const queryHandlers = {
       if (!cache.has(event)) cache.set(event, reviewAttemptAtEvent(moment.history, event));
       return cache.get(event) ?? null;
     };
-    return [[figure, buildPlacementView(moment, { since, epoch, reviewAt: getCachedReview })]];
+    const placement = [
+      'placement',
+      buildPlacementView(moment, { since, epoch, reviewAt: getCachedReview }),
+    ] as const;
+    return figure === 'placement'
+      ? [placement]
+      : [[figure, buildAttemptsFigure(moment)], placement];
   },
   actor: getSchedulerActor,
 } satisfies QueryHandlers;

@@ -5,10 +5,13 @@ import type { FigureProps } from '../../hooks/viewProps';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { highlightMarks } from '../../viz/marks';
+import { createPlacementContext } from '../scheduler/placement/placementContext';
+import { layoutNodeLine } from '../scheduler/placement/placementItems';
 import { getChartName, layoutPath } from './layoutPath';
 import { pathTexts } from './pathTexts';
 
 const MIN_SCALE = 0.9;
+const NODE_LAYERS = new Set(['labels']);
 
 export const ReconcileFigure = (props: FigureProps) => <PathFigure {...props} name="reconcile" />;
 export const AttemptsFigure = (props: FigureProps) => <PathFigure {...props} name="attempts" />;
@@ -23,6 +26,14 @@ function PathFigure(props: FigureProps & { readonly name: 'reconcile' | 'attempt
     lang,
     tone: name === 'attempts' ? 'scheduler' : 'controller-manager',
     show: show.has('path') ? new Set([...show, 'title']) : show,
+    layoutHeader: (width, fontSize) =>
+      show.has('nodes')
+        ? layoutNodeLine(
+            createPlacementContext({ ...props, show: NODE_LAYERS, allLayers: show }),
+            width,
+            fontSize,
+          )
+        : [],
     width: bounds.width,
     height: bounds.height,
     details: show.has('pathOnly') ? ['path', 'brief'] : ['whole', 'path', 'brief'],

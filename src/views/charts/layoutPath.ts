@@ -21,6 +21,8 @@ export interface PathOptions {
   /** The first detail that fits is used, at the largest size that fits. */
   readonly details: readonly ChartDetail[];
   readonly fontSizes: { readonly min: number; readonly max: number };
+  /** Draws something above everything else. */
+  readonly layoutHeader?: (width: number, fontSize: number) => Mark[];
 }
 
 /** Space for the outlines of the outermost marks. */
@@ -31,7 +33,10 @@ export function layoutPath(view: ChartPathView, options: PathOptions) {
   const texts = pathTexts[lang];
   const width = options.width - 2 * MARGIN;
   const layoutAt = (fontSize: number, detail: ChartDetail): Mark[] => {
-    const marks = layoutInputs(view, { width, fontSize, tone, texts, show });
+    const marks = options.layoutHeader?.(width, fontSize) ?? [];
+    const offset = marks.length === 0 ? 0 : getBottom(marks) + 0.5 * fontSize;
+    for (const mark of layoutInputs(view, { width, fontSize, tone, texts, show }))
+      marks.push({ ...mark, y: mark.y + offset });
     if (!show.has('chart')) return marks;
     let top = marks.length === 0 ? 0 : getBottom(marks) + 0.9 * fontSize;
     if (show.has('title')) {

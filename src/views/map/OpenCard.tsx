@@ -4,6 +4,7 @@ import { createContext, type ReactNode, useEffect, useRef } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { MAP_PART_NAMES, type MapPart, type Panel } from '../../scenario/panel';
 import { listMapTabs, showMainPanel } from '../../store/panelSelectors';
+import { changeView } from '../../store/store';
 import { describeInstance } from './layoutInstances';
 import type { MapModel, MapNode } from './mapModel';
 import { mapTexts } from './mapTexts';
@@ -26,7 +27,15 @@ export function OpenCard({ part, panel, model, node, onSelect, children }: OpenC
   const cluster = useOrreryState(({ run }) => run?.input.scenario.cluster);
   const texts = mapTexts[lang];
   const name = part === 'node' ? (node?.name ?? texts.workerNodes) : MAP_PART_NAMES[part];
-  const tabs = cluster ? listMapTabs(part, cluster) : [];
+  const tabs = (cluster ? listMapTabs(part, cluster) : []).flatMap((item) =>
+    [{ title: item.tabTitle ?? item.title, values: [''] }, ...(item.tabs ?? [])].map((tab) => ({
+      ...tab,
+      name: item.name,
+    })),
+  );
+  const value = useOrreryState(({ view }) => view.tab);
+  const ownTabs = tabs.filter((tab) => tab.name === panel.name);
+  const current = ownTabs.find(({ values }) => values.includes(value)) ?? ownTabs[0];
   const instances =
     part === 'node'
       ? node && [{ id: node.id, text: texts.states[node.kubelet], label: `kubelet ${node.name}` }]
@@ -57,12 +66,15 @@ export function OpenCard({ part, panel, model, node, onSelect, children }: OpenC
           <nav aria-label={texts.tabs(name)}>
             {tabs.map((tab) => (
               <button
-                key={tab.name}
+                key={tab.title.en}
                 type="button"
-                aria-pressed={tab.name === panel.name}
-                onClick={() => showMainPanel(store, tab.name)}
+                aria-pressed={tab === current}
+                onClick={() => {
+                  showMainPanel(store, tab.name);
+                  changeView(store, { tab: tab.values[0] ?? '' });
+                }}
               >
-                {(tab.tabTitle ?? tab.title)[lang]}
+                {tab.title[lang]}
               </button>
             ))}
           </nav>

@@ -76,7 +76,7 @@ export function DecisionTab(props: PanelProps & Omit<Decision, 'matrix'>) {
           />
         )}
       </div>
-      <footer>
+      <footer data-selected={selected !== undefined}>
         <p aria-live="polite">
           {selected?.target?.label ?? (shown && getFootnote({ ...shown, lang }))}
         </p>

@@ -1,9 +1,13 @@
 /** Texts of the scheduler's stages and lanes. */
 
 import type { Lang } from '../../../i18n/text';
+import type { PluginScore } from '../../../sim/scheduler/types';
 import { PLUGIN_TEXTS } from '../board/matrixTexts';
 
-export function getScoreName(plugin: string, lang: Lang): string {
+export function getScoreName({ plugin, operands }: PluginScore, lang: Lang): string {
+  const strategy = operands?.[0]?.strategy;
+  if (strategy === 'LeastAllocated' || strategy === 'MostAllocated')
+    return decisionTexts[lang][strategy];
   return PLUGIN_TEXTS[plugin]?.scoreName?.[lang] ?? plugin;
 }
 
@@ -38,18 +42,21 @@ const en = {
   noVictims: 'Preempts no pod',
   tie: (count: number, node: string) => [`${count} nodes tie`, `Random pick: ${node}`],
   unscored: 'One node needs no score',
-  leads: (node: string, points: number) => `${node} leads by ${points}`,
+  leads: (node: string, points: number) => `${node} wins by ${points}`,
+  share: (name: string, points: number) => `${points} from ${name}`,
   bound: (node: string) => `Bound to ${node}`,
   binding: (node: string) => `Binding to ${node}`,
   notBound: (node: string) => `Not bound to ${node}`,
-  pending: 'No node: the pod stays Pending',
+  pending: 'The pod stays Pending',
   asks: 'Asks for',
   asksNothing: 'No requests or rules',
   checkedBy: (plugin: string) => `the plugin ${plugin} takes this into account.`,
   nodes: (count: number) => `${count} nodes`,
   atMost: (points: number) => `${points} points or fewer`,
-  example: (node: string, reason: string) => `such as ${node}: ${reason}`,
+  example: (node: string, reason: string) => `${node}, for one: ${reason}`,
   notChecked: 'Not checked',
+  LeastAllocated: 'Free resources',
+  MostAllocated: 'Requested resources',
   same: 'Same for all',
   others: 'Others',
 };
@@ -82,6 +89,7 @@ const ko: typeof en = {
   tie: (count, node) => [`노드 ${count}개 동점`, `무작위로 ${node} 선택`],
   unscored: '노드가 하나라서 생략',
   leads: (node, points) => `${node}, ${points}점 차로 1위`,
+  share: (name, points) => `${name}에서 ${points}점`,
   bound: (node) => `${node}에 바인딩됨`,
   binding: (node) => `${node}에 바인딩 중`,
   notBound: (node) => `${node}에 바인딩되지 않음`,
@@ -93,6 +101,8 @@ const ko: typeof en = {
   atMost: (points) => `${points}점 이하`,
   example: (node, reason) => `예: ${node}, ${reason}`,
   notChecked: '확인 안 함',
+  LeastAllocated: '남는 리소스',
+  MostAllocated: '요청된 리소스',
   same: '공통 점수',
   others: '나머지',
 };

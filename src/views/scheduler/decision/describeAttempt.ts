@@ -70,6 +70,8 @@ export interface NodeLane extends Lane {
   readonly count: number;
 }
 
+const MAX_FINALISTS = 4;
+
 /** With more than `maxLanes` nodes, only the best keep a lane of their own. */
 export function listLanes(
   matrix: MatrixView,
@@ -79,7 +81,7 @@ export function listLanes(
   const texts = decisionTexts[lang];
   const { order, feasible, groups } = matrix;
   const isGrouped = order.length > maxLanes;
-  const own = Math.min(feasible, Math.max(2, maxLanes - groups.length - 1));
+  const own = Math.min(feasible, MAX_FINALISTS, Math.max(2, maxLanes - groups.length - 1));
   const spans = [
     ...Array.from({ length: isGrouped ? own : order.length }, (_, first) => ({ first, count: 1 })),
     ...(isGrouped ? [{ first: own, count: feasible - own }, ...groups] : []),
@@ -95,7 +97,11 @@ export function listLanes(
     const refusal = matrix.refused ?? (row.wasAsked ? row.refusals[0] : undefined);
     if (refusal) {
       const title = summarizeRefusal(refusal, lang);
-      const reason = refusal.plugin === 'NodeUnschedulable' ? '' : describeRefusal(refusal, lang);
+      // The title already names a cordon, a taint or a single resource.
+      const reason = describeRefusal(refusal, lang).replace(
+        /^cordon.*|^(taint|테인트|cpu:|memory:) (?!.*;)/,
+        '',
+      );
       const detail = count > 1 && reason && !matrix.refused ? texts.example(name, reason) : reason;
       return [{ ...lane, icon: 'cross', tone: feasible === 0 ? 'fail' : 'muted', title, detail }];
     }
@@ -130,7 +136,7 @@ function createTermLister(matrix: MatrixView, maxTerms: number, lang: Lang) {
     const own = plugins
       .filter(({ plugin }) => named.includes(plugin))
       .map((entry) =>
-        createTerm(getScoreName(entry.plugin, lang), [entry], formatScoreFormula(entry, lang)),
+        createTerm(getScoreName(entry, lang), [entry], formatScoreFormula(entry, lang)),
       );
     const hasOthers = named.length < deciding.length;
     const rest = createTerm(

@@ -1,12 +1,15 @@
 /** One attempt as a picture: the stages, the pod and what it asks for, and a lane to each node. */
 
 import type { Size } from '../../../scenario/panel';
+import { addTexts } from '../../../viz/arrange';
 import { type Area, area } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
+import { createLabelMark } from '../../../viz/kit/label';
 import { createNodeMark } from '../../../viz/kit/node';
 import { createNoteMark, type Paragraph } from '../../../viz/kit/note';
 import { createPodMark, measurePod, type PodItem } from '../../../viz/kit/pod';
 import type { Mark } from '../../../viz/marks';
+import { measureText } from '../../../viz/text';
 import { describeChosenPod } from '../board/boardPods';
 import { decisionTexts } from './decisionTexts';
 import {
@@ -29,6 +32,7 @@ export interface DecisionInput extends Decision, Size {
 const MIN_WIDE_WIDTH = 440;
 const ROW = { min: 25, max: 64, withPod: 56, gap: 3 };
 const HEADING_HEIGHT = 32;
+const MAX_POD_WIDTH = 160;
 const TERM_PITCH = 72;
 
 const getBottom = (marks: readonly Area[]) => Math.max(...marks.map(({ y, height }) => y + height));
@@ -41,7 +45,7 @@ export function layoutDecision(input: DecisionInput): Size & { readonly marks: M
   const marks: Mark[] = [];
   let top = 1;
   for (const row of isNarrow ? [stages.slice(0, 2), stages.slice(2)] : [stages]) {
-    marks.push(...layoutStages(row, area(1, top, width - 2, 56), lang));
+    marks.push(...layoutStages(row, area(1, top, width - 2, isNarrow ? 0 : 56), lang));
     top = getBottom(marks) + 8;
   }
   const pod = board.pod && describeChosenPod(board, board.pod);
@@ -69,10 +73,12 @@ export function layoutDecision(input: DecisionInput): Size & { readonly marks: M
       ...layoutLaneText(lane, { ...track, height: 100 }).map((mark) => mark.height),
     ),
   );
-  let y = top + (headings.length > 0 ? HEADING_HEIGHT : 0);
+  let y = top + (headings.length > 0 ? HEADING_HEIGHT - 16 : 0);
   const free = Math.max(0, height - y - needs.reduce((sum, need) => sum + need + ROW.gap, 0));
   const spare = free / lanes.length;
-  const from = isNarrow ? { x: 4, y: lobbyY + 34 } : { x: lobby.width + 1, y: lobbyY + 23 };
+  const from = isNarrow
+    ? { x: 4, y: lobbyY + 34 }
+    : { x: Math.min(MAX_POD_WIDTH, lobby.width) + 1, y: lobbyY + 23 };
   const placed: Mark[] = [];
   for (const [i, lane] of lanes.entries()) {
     const need = needs[i] ?? 0;
@@ -117,7 +123,7 @@ function layoutHeadings(lane: DrawnLane | undefined, track: Area): Mark[] {
   });
 }
 
-/** The bar shows the CPU that was requested at the attempt, and what the pod then added. */
+/** A node shows the CPU that was requested at the attempt, with the pod's own once it is there. */
 function layoutNode(input: DecisionInput, lane: DrawnLane, box: Area, guest: PodItem | null): Mark {
   const { row, count, label = '' } = lane;
   if (count > 1) {
@@ -126,23 +132,28 @@ function layoutNode(input: DecisionInput, lane: DrawnLane, box: Area, guest: Pod
   }
   const [used, total] = [row.requested?.cpu ?? 0, row.allocatable?.cpu ?? 0];
   const added = guest ? (input.matrix?.requests.cpu ?? 0) : 0;
-  const segments = [
-    { fraction: used / total, tone: 'muted' },
-    { fraction: added / total, tone: guest?.tone ?? 'muted' },
-  ] as const;
-  const requests = { segments, text: `${(used + added) / 1_000}/${total / 1_000} CPU` };
-  const hasBar = total > 0 && box.width >= 76 + 8.5 * (input.matrix?.maxNameLength ?? 0);
-  const item = { id: `node/${row.name}`, name: row.name, label, ...(hasBar && { requests }) };
-  const mark = createNodeMark(item, box);
+  const id = `node/${row.name}`;
+  const text = `${(used + added) / 1_000}/${total / 1_000} CPU`;
+  const usage = createLabelMark(
+    { id, text, style: 'right quiet' },
+    { ...box, x: box.x + box.width - 7 },
+  );
+  const fits =
+    total > 0 && box.width >= Math.max(130, measureText(row.name, 13, 'strong') + usage.width + 22);
+  const mark = addTexts(
+    createNodeMark({ id, name: row.name, label }, box),
+    ...(fits ? [usage] : []),
+  );
+  const texts = (mark.texts ?? []).map((line) => ({ ...line, y: guest ? 16 : box.height / 2 }));
   const body = lane.isWinner ? { strokeWidth: 2.4 } : ({ stroke: 'edge', strokeWidth: 1 } as const);
-  return { ...mark, body: { ...mark.body, ...body } };
+  return { ...mark, texts, body: { ...mark.body, ...body } };
 }
 
 /** The pod, or the place that it has left, above its requirements. */
 function layoutLobby(input: DecisionInput, pod: PodItem | null, space: Area): Mark[] {
   const { board, matrix, lang } = input;
   const texts = decisionTexts[lang];
-  const slot = { ...space, height: 46 };
+  const slot = { ...space, width: Math.min(MAX_POD_WIDTH, space.width), height: 46 };
   const text = pod ? `${pod.workload} ${pod.suffix}`.trim() : texts.noPod;
   const marks = [
     pod && !getBoundNode(input)

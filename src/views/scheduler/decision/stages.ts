@@ -2,7 +2,7 @@
 
 import type { Lang } from '../../../i18n/text';
 import { getPackedItem, type MatrixView } from '../../../sim/scheduler/matrixView';
-import type { NodeScore } from '../../../sim/scheduler/types';
+import type { NodeScore, PluginScore } from '../../../sim/scheduler/types';
 import { addTexts, connectAreas, getColumn } from '../../../viz/arrange';
 import { type Area, area } from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
@@ -39,23 +39,23 @@ export function describeScoreStage(matrix: MatrixView | null, lang: Lang): Stage
   if (feasible === 0) {
     const victims = (preemption?.victims ?? []).map(({ metadata }) => metadata.name);
     const lines = preemption ? texts.preempts(preemption.node, victims) : [texts.noVictims];
-    return { name: 'PostFilter', state: 'done', lines };
+    return { name: 'PostFilter', state: preemption ? 'done' : 'failed', lines };
   }
   if (error) return { name, state: 'failed', lines: ['SchedulerError'] };
   if (tied.length > 1) return { name, state: 'done', lines: texts.tie(tied.length, node) };
   const [best, next] = [0, 1].map((i) => getPackedItem(matrix.rows, i)?.score);
   if (!best || !next) return { name, state: 'done', lines: [texts.unscored] };
-  const [{ plugin = '', lead = 0 } = {}] = listLeads(best, next);
-  const reason = `${getScoreName(plugin, lang)} +${lead}`;
+  const [most] = listLeads(best, next);
+  const reason = most ? texts.share(getScoreName(most, lang), most.lead) : '';
   return { name, state: 'done', lines: [texts.leads(node, best.total - next.total), reason] };
 }
 
 /** How many points each plugin gives `best` more than `other`, the most first. */
-export function listLeads(best: NodeScore, other: NodeScore): { plugin: string; lead: number }[] {
+export function listLeads(best: NodeScore, other: NodeScore): (PluginScore & { lead: number })[] {
   return best.plugins
-    .map(({ plugin, score, weight }, i) => ({
-      plugin,
-      lead: weight * (score - (other.plugins[i]?.score ?? 0)),
+    .map((entry, i) => ({
+      ...entry,
+      lead: entry.weight * (entry.score - (other.plugins[i]?.score ?? 0)),
     }))
     .sort((a, b) => b.lead - a.lead);
 }

@@ -41,7 +41,7 @@ export default function PlacementPanel({ instant: frame, size, side, variant }: 
   const steps =
     scenario?.figure === 'placement'
       ? scenario.lesson.map(({ scene }) => scene?.show ?? [])
-      : [DEFAULT_LAYERS];
+      : [['nodes', 'pods', 'waiting']];
   const layers = getLiveLayers(steps, instant);
   const height = variant === 'article' ? PHONE_HEIGHT : size.height - CAPTION_HEIGHT;
   const space = { x: 0, y: 0, width: size.width, height };
@@ -56,8 +56,6 @@ export default function PlacementPanel({ instant: frame, size, side, variant }: 
   return <CaptionedDrawing {...drawing} selection={selection} onSelect={onSelect} />;
 }
 
-/** Layers used when no lesson has chosen any. */
-const DEFAULT_LAYERS = ['nodes', 'pods', 'waiting', 'labels', 'taints', 'soft', 'rules'];
 /** These layers refer to the lesson's earlier actions, which the viewer may have undone. */
 const HISTORY_LAYERS = ['later', 'field', 'reasons'];
 

@@ -60,7 +60,7 @@ export function layoutColumns(ctx: PlacementContext, space: Area): Mark[] {
   const rules = spread
     ? layoutConstraint(ctx, spread, lobby)
     : subject
-      ? layoutRules(ctx, subject, lobby, lobby.width)
+      ? layoutRules(ctx, subject, lobby, lobby.width, subject.pod.metadata.name)
       : [];
   // Desired pods wait before they exist. Keyed by age, each then travels to its node.
   const count = Math.max(spread?.replicas ?? 0, pods.length);

@@ -6,11 +6,12 @@ import type { PlacementNode, PlacementPod } from '../../../sim/scheduler/placeme
 import type { NodeReview } from '../../../sim/scheduler/types';
 import type { Point } from '../../../viz/geometry';
 import { getPodState, getWorkloadTone } from '../../../viz/kit/describePods';
-import type { NodeItem } from '../../../viz/kit/node';
+import { createNodeMark, type NodeItem } from '../../../viz/kit/node';
 import { createNoteMark, type NoteItem, type Paragraph } from '../../../viz/kit/note';
-import type { PodItem } from '../../../viz/kit/pod';
-import type { TagItem } from '../../../viz/kit/tag';
+import { createPodMark, type PodItem } from '../../../viz/kit/pod';
+import { createTagMark, type TagItem } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
+import { measureText } from '../../../viz/text';
 import {
   findFilterResult,
   isHostOff,
@@ -152,4 +153,29 @@ export function buildNodeTags(
       entity: `tag-${name}-${i}`,
       label: `${tag.text}: ${tag.label}`,
     }));
+}
+
+/** The first node on one line, with its labels and pods, for a picture that is about the queue. */
+export function layoutNodeLine(ctx: PlacementContext, width: number, fontSize: number): Mark[] {
+  const [node] = ctx.nodes;
+  if (node === undefined) return [];
+  const unit = fontSize / 12;
+  const { kubelet, ...item } = buildNodeItem(ctx, node);
+  const origin = { x: 0, y: 0 };
+  let x = (24 + measureText(node.name, 13, 'strong')) * unit;
+  const content = [
+    ...listNodePods(ctx, node).map((pod) =>
+      createPodMark(buildPodItem(ctx, pod), origin, { fontSize }),
+    ),
+    ...buildNodeTags(ctx, node).map((tag) => createTagMark(tag, origin, fontSize)),
+  ].flatMap((mark) => {
+    const placed = { ...mark, layer: 'nodes', x, y: 16 * unit - mark.height / 2 };
+    x += mark.width + 4 * unit;
+    return x <= width ? [placed] : [];
+  });
+  const bar = x + 154 * unit <= width && { requests: buildRequestBar(ctx, node) };
+  return [
+    createNodeMark({ ...item, ...bar }, { ...origin, width, height: 32 * unit }, fontSize),
+    ...content,
+  ];
 }

@@ -25,6 +25,7 @@ export function layoutRules(
   item: PlacementPod,
   at: Point,
   width: number,
+  heading = '',
 ): Mark[] {
   const { show, labels, isNarrow } = ctx;
   const layer = show.has('needs') ? 'needs' : 'rules';
@@ -38,6 +39,7 @@ export function layoutRules(
       ? [[`${rule.title}: ${join(rule)}`]]
       : [[rule.title, 'quiet'], ...rule.lines],
   );
+  lines.unshift([heading, 'strong']);
   const id = `${name}: ${label.join(' ')}`;
   return [layoutNote({ id, label: id, entity: `needs-${name}`, layer, lines }, at, width)];
 }

@@ -20,7 +20,9 @@ export function layoutSchedulers(ctx: PlacementContext, space: Area): Mark[] {
   );
   const names = [...strategies.keys()].sort();
   const gap = isNarrow ? 6 : 20;
-  const pitch = (space.width + gap) / (names.length + (isNarrow ? 0.8 : 1));
+  const waiting = pods.filter(isUnscheduled);
+  const hasStray = waiting.some(({ pod }) => !strategies.has(pod.spec.schedulerName ?? ''));
+  const pitch = (space.width + gap) / (names.length + (hasStray ? (isNarrow ? 0.8 : 1) : 0));
   const size = isNarrow || space.height < 320 ? 'medium' : 'large';
   const nodeHeight = size === 'medium' ? 66 : 88;
   const nodesY = space.y + space.height - nodeHeight - (isNarrow ? 54 : 22);
@@ -28,9 +30,9 @@ export function layoutSchedulers(ctx: PlacementContext, space: Area): Mark[] {
     const x = space.x + (names.includes(name) ? names.indexOf(name) : names.length) * pitch;
     return area(
       x,
-      (space.y + 84 + nodesY) / 2 - 40,
+      (space.y + (waiting.length > 0 ? 84 : -40) + nodesY) / 2 - 40,
       Math.min(pitch - gap, space.x + space.width - x),
-      64,
+      isNarrow ? 64 : 72,
     );
   };
   function createScheduler(name: string): Mark {
@@ -46,7 +48,13 @@ export function layoutSchedulers(ctx: PlacementContext, space: Area): Mark[] {
           getCard(name),
         )
       : createComponentMark(
-          { ...base, name, status: subtitle, state: strategy ? 'running' : 'absent' },
+          {
+            ...base,
+            name,
+            subtitle: strategy ?? '',
+            status: subtitle,
+            state: strategy ? 'running' : 'absent',
+          },
           getCard(name),
         );
   }
@@ -103,7 +111,7 @@ export function layoutSchedulers(ctx: PlacementContext, space: Area): Mark[] {
       x += width + 4;
     }
   }
-  for (const item of pods.filter(isUnscheduled)) {
+  for (const item of waiting) {
     const { schedulerName: name = '' } = item.pod.spec;
     const { x, width } = getCard(name);
     const pod = createPodMark(

@@ -1,5 +1,6 @@
 /** The arrangement that shows the first node's CPU twice on one scale: as used and as requested. */
 
+import { sumBy } from '../../../sim/kernel/lists';
 import { toMilliValue } from '../../../sim/kube/quantity';
 import type { PlacementNode, PlacementPod } from '../../../sim/scheduler/placementView';
 import { type Area, area } from '../../../viz/geometry';
@@ -108,6 +109,13 @@ export function layoutUsage(ctx: PlacementContext, space: Area): Mark[] {
       ),
     );
   }
+  const limited = listNodePods(ctx, node).findLast((item) => getCpuLimit(item) > 0);
+  if (limited !== undefined && pending.length < 2) {
+    const { metadata, status } = limited.pod;
+    const text = `${metadata.name}: request ${formatCpu(limited.requests.cpu)}, limit ${formatCpu(getCpuLimit(limited))}, ${status.qosClass}`;
+    const item = { id: 'limit', layer: 'pods', text, label: labels.usageHints.limit };
+    marks.push(createLabelMark(item, { x: box.x, y: box.y - 14 }, 12, space.width));
+  }
   for (const [i, item] of pending.slice(0, 2).entries()) {
     marks.push(...layoutNewPod(ctx, item, node, { ...space, y: space.y + i * 52 }));
     const request = item.requests.cpu ?? 0;
@@ -134,6 +142,10 @@ export function layoutUsage(ctx: PlacementContext, space: Area): Mark[] {
   return marks;
 }
 
+function getCpuLimit({ pod }: PlacementPod): number {
+  return sumBy(pod.spec.containers, ({ resources }) => toMilliValue(resources?.limits?.cpu));
+}
+
 function layoutNewPod(
   ctx: PlacementContext,
   item: PlacementPod,
@@ -143,10 +155,7 @@ function layoutNewPod(
   const { name } = item.pod.metadata;
   const filterResult = item.review?.nodes.find((review) => review.name === node.name);
   const reasons = ctx.show.has('verdicts') ? filterResult?.refusals[0]?.reasons : undefined;
-  const limit = item.pod.spec.containers.reduce(
-    (sum, { resources }) => sum + toMilliValue(resources?.limits?.cpu),
-    0,
-  );
+  const limit = getCpuLimit(item);
   const amounts = `request: ${formatCpu(item.requests.cpu)}`;
   const note = reasons
     ? { id: `verdict-${name}`, layer: 'verdicts', label: describeNode(ctx, node, filterResult) }

@@ -367,9 +367,9 @@ describe('among 600 nodes', () => {
   test('a few lanes account for every node, and their points add up', () => {
     const matrix = buildMatrixView(reviewScheduling(profile, found.pod, found.snapshot));
     const lanes = listLanes(matrix, { maxLanes: 8, maxTerms: 2 }, 'en');
-    expect(lanes.map(({ title }) => title).slice(5)).toEqual(['Fits', 'Cordoned', 'Not checked']);
+    expect(lanes.map(({ title }) => title).slice(4)).toEqual(['Fits', 'Cordoned', 'Not checked']);
     expect(sumBy(lanes, ({ count }) => count)).toBe(600);
-    for (const { terms = [], row } of lanes.slice(0, 5))
+    for (const { terms = [], row } of lanes.slice(0, 4))
       expect(sumBy(terms.slice(0, -1), ({ points }) => points)).toBe(row.score?.total);
   });
 });
