@@ -68,12 +68,12 @@ lesson:
   - id: three-parts
     from: { moment: create }
     stop: { moment: tried, plus: -20us }
-    show: [stay, queue, chart, path, pathOnly, notes]
+    show: [nodes, stay, queue, chart, path, pathOnly, notes]
     clauses:
       - en: "Pods without a node wait in the scheduling queue: in `activeQ`, `backoffQ` or `unschedulablePods`."
         ko: "노드가 없는 파드는 스케줄링 큐(scheduling queue)에서 대기해요. 큐는 `activeQ`, `backoffQ`, `unschedulablePods`로 나뉘어요."
-      - en: "The new pod `report` enters `activeQ`, which is sorted by priority."
-        ko: "새로 만든 `report` 파드는 우선순위 순인 `activeQ`에 들어가요."
+      - en: "The new pod `report` passes through `activeQ`, which is sorted by priority."
+        ko: "새로 만든 `report` 파드는 우선순위 순인 `activeQ`를 거쳐요."
         when: { moment: tried, plus: -20us }
     real:
       - object: pod/report
@@ -106,7 +106,7 @@ lesson:
   - id: unschedulable
     stop: { moment: reported }
     answers: true
-    show: [stay, queue, chart, path, pathOnly, values]
+    show: [nodes, stay, queue, chart, path, pathOnly, values]
     clauses:
       - en: "The pod moves to `unschedulablePods` and waits for a cluster event, such as a new node."
         ko: "파드는 `unschedulablePods`로 옮겨져 노드 추가 같은 클러스터 이벤트(cluster event)를 기다려요."
@@ -158,7 +158,7 @@ lesson:
   - id: pod-deleted
     from: { moment: first-delete }
     stop: { moment: retried, plus: -10us }
-    show: [stay, chart, path, pathOnly, values]
+    show: [nodes, stay, chart, path, pathOnly, values]
     clauses:
       - en: "You delete the pod `mail`, which frees one CPU. That may help, so `report` returns to `activeQ`."
         ko: "`mail` 파드를 삭제하면 CPU 1개가 생겨요. 도움이 될 수 있으므로 `report` 파드가 `activeQ`로 돌아가요."

@@ -89,7 +89,7 @@ lesson:
   - id: max-skew
     from: { moment: apply }
     stop: { moment: accepted }
-    show: [nodes, waiting, pods, spread]
+    show: [nodes, waiting, pods, spread, free]
     clauses:
       - en: "The Deployment `web` asks for six replicas, and every node has plenty of CPU."
         ko: "`web` 디플로이먼트의 레플리카는 6개이고, 노드의 CPU는 넉넉해요."
@@ -103,7 +103,7 @@ lesson:
         mark: [maxSkew, topologyKey]
   - id: tainted-node
     stop: { moment: accepted, plus: 1ms }
-    show: [nodes, waiting, pods, spread, taints]
+    show: [nodes, waiting, pods, spread, taints, free]
     clauses:
       - en: "node-3 has a `NoSchedule` taint that these pods do not tolerate."
         ko: "node-3에는 `NoSchedule` 테인트(taint)가 있고, 이 파드들에는 톨러레이션이 없어요."

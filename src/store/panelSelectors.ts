@@ -80,12 +80,12 @@ export function listMapTabs(part: MapPart, cluster: ClusterSpec): Panel<PanelNam
   return PANELS.filter(({ inside, isAvailable }) => inside === part && isAvailable(cluster));
 }
 
-/** Puts a panel on the stage. `cluster` closes the open card. */
+/** Puts a panel on the stage, at its first tab. `cluster` closes the open card. */
 export function showMainPanel(store: Store, name: PanelName, showsPicture = false): void {
   store.setState((state) => {
     const { place } = state;
     if (place.page !== 'stage') return state;
-    const view = state.view.followed === '' ? state.view : { ...state.view, followed: '' };
+    const view = { ...state.view, followed: '', tab: '' };
     return { place: { ...place, panels: [name], showsPicture }, view };
   });
 }
@@ -94,6 +94,5 @@ export function showMainPanel(store: Store, name: PanelName, showsPicture = fals
 export function openMapPart(store: Store, part: MapPart): void {
   const cluster = store.getState().run?.input.scenario.cluster;
   const [first] = cluster === undefined ? [] : listMapTabs(part, cluster);
-  if (first?.tabs) store.setState(({ view }) => ({ view: { ...view, tab: '' } }));
   if (first !== undefined) showMainPanel(store, first.name);
 }

@@ -448,7 +448,7 @@ test('1.4.10: a phone with a short window shows the sentence and every option at
 });
 
 // Only Kubernetes runs have such panels, and they are slow to compute.
-for (const panel of isFull ? ['placement', 'heartbeats'] : [])
+for (const panel of isFull ? ['scheduler', 'heartbeats'] : [])
   test(`1.1.1: T shows a generated table for ${panel}, which has none of its own`, async ({
     page,
   }) => {

@@ -2,6 +2,7 @@
 
 import { shortenPodNames, splitPodName } from '../../explain/podNames';
 import type { PodView } from '../../sim/apiserver/objectViews';
+import type { Pod } from '../../sim/kube/types';
 import type { Tone } from '../marks';
 import type { PodItem, PodState } from './pod';
 
@@ -59,4 +60,14 @@ export function getWorkloadTone(workload: string): Tone {
   let hash = 0;
   for (const char of workload) hash = (hash * 31 + char.charCodeAt(0)) % 1_000_003;
   return RESERVED_TONES.get(workload) ?? WORKLOAD_TONES[hash % WORKLOAD_TONES.length] ?? 'w0';
+}
+
+export function getStoredPodState({ metadata, spec, status }: Pod, printedStatus = ''): PodState {
+  return getPodState({
+    node: spec.nodeName ?? '',
+    phase: status.phase ?? 'Pending',
+    printedStatus,
+    isReady: status.conditions?.find(({ type }) => type === 'Ready')?.status === 'True',
+    isEnding: metadata.deletionTimestamp !== undefined,
+  });
 }

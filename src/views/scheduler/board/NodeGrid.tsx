@@ -61,7 +61,7 @@ interface GridProps {
 export const MAX_UNVIRTUALIZED_ROWS = 100;
 
 /** With this few nodes the grid grows to fit, because users would not expect a scroll bar. */
-export const MAX_UNSCROLLED_NODES = 10;
+const MAX_UNSCROLLED_NODES = 10;
 
 export function NodeGrid(props: GridProps) {
   const { head, count, rowHeight, cursor, onCursor, onHover, onPress, scrollToRow = -1 } = props;
@@ -220,12 +220,7 @@ function getCursorFromTarget(target: EventTarget): GridCursor | null {
 }
 
 /** `page` is the number of visible rows. */
-export function scrollRowIntoView(
-  box: Element | null,
-  row: number,
-  pitch: number,
-  page: number,
-): void {
+function scrollRowIntoView(box: Element | null, row: number, pitch: number, page: number): void {
   if (box === null || row < 0) return;
   box.scrollTop = Math.min(row * pitch, Math.max(box.scrollTop, (row + 1 - page) * pitch));
 }
@@ -234,7 +229,7 @@ export function scrollRowIntoView(
  * Returns the cursor after a key press, or null if the key does not move it. The first arrow key
  * goes to the first cell.
  */
-export function moveCursor(
+function moveCursor(
   { key, ctrlKey, altKey, shiftKey }: KeyboardEvent,
   from: GridCursor | null,
   { rows, columns, page }: Readonly<Record<'rows' | 'columns' | 'page', number>>,

@@ -3,7 +3,7 @@
 import { getObjectKey } from '../../../sim/kube/api';
 import type { Pod } from '../../../sim/kube/types';
 import type { SchedulingBoard } from '../../../sim/scheduler/boardQueries';
-import { getPodState, getWorkloadTone, shortenPodNames } from '../../../viz/kit/describePods';
+import { getStoredPodState, getWorkloadTone, shortenPodNames } from '../../../viz/kit/describePods';
 import type { PodItem } from '../../../viz/kit/pod';
 import { formatPodName } from './boardTexts';
 
@@ -30,16 +30,7 @@ export function createPodDescriber({ choices, queues, unowned }: SchedulingBoard
 }
 
 export function describeChosenPod(board: SchedulingBoard, pod: Pod): PodItem {
-  const { metadata, spec, status } = pod;
-  const isEnding = metadata.deletionTimestamp !== undefined;
-  const phase = status.phase ?? 'Pending';
-  const state = getPodState({
-    node: spec.nodeName ?? '',
-    phase,
-    printedStatus: '',
-    isReady: status.conditions?.find(({ type }) => type === 'Ready')?.status === 'True',
-    isEnding,
-  });
   const item = createPodDescriber(board)(getObjectKey(pod));
-  return { ...item, state, status: isEnding ? 'Terminating' : phase };
+  const status = pod.metadata.deletionTimestamp ? 'Terminating' : (pod.status.phase ?? 'Pending');
+  return { ...item, state: getStoredPodState(pod), status };
 }

@@ -12,41 +12,25 @@ import type {
 } from '../../../sim/kube/types';
 import { getPodRequests } from '../../../sim/scheduler/framework/podRequests';
 import type { ByPlugin } from '../../../sim/scheduler/plugins';
+import type { Paragraph } from '../../../viz/kit/note';
 import { boardTexts } from '../board/boardTexts';
+import { decisionTexts } from './decisionTexts';
 
 /** Returns each requirement as a short text, mapped to the plugin that checks it. */
 export function listPodRequirements(pod: Pod, lang: Lang): ReadonlyMap<string, string> {
   const labels = boardTexts[lang];
   const { spec } = pod;
-  const { nodeAffinity, podAffinity, podAntiAffinity } = spec.affinity ?? {};
-  const formatNodeTerm = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm) =>
-    formatRequirements([...matchExpressions, ...matchFields]);
-  const formatPodRules = (rules: PodAffinity | undefined, format: typeof labels.podAffinity) => {
-    const formatTerm = ({ labelSelector = {}, topologyKey }: PodAffinityTerm) =>
-      format(
-        formatRequirements(toRequirements(labelSelector)) || '*',
-        shortenLabelKey(topologyKey),
+  const listLines = (subject: 'node' | 'pod') =>
+    listRules(pod, lang)
+      .filter(({ title }) => title.startsWith(subject))
+      .flatMap(({ lines, phase }) =>
+        lines.map(([text]) => (phase === 'score' ? labels.prefers(text) : text)),
       );
-    return [
-      ...(rules?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map(formatTerm),
-      ...(rules?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(({ podAffinityTerm }) =>
-        labels.prefers(formatTerm(podAffinityTerm)),
-      ),
-    ];
-  };
   const byPlugin: ByPlugin<'filter' | 'postFilter', readonly string[]> = {
     NodeResourcesFit: Object.entries(getPodRequests(pod).requests).map(
       ([resource, amount]) => `${resource}: ${formatResourceAmount(resource, amount)}`,
     ),
-    NodeAffinity: [
-      formatRequirements(toRequirements({ matchLabels: spec.nodeSelector ?? {} })),
-      (nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [])
-        .map(formatNodeTerm)
-        .join(refusalTexts[lang].or),
-      ...(nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
-        ({ preference }) => labels.prefers(formatNodeTerm(preference)),
-      ),
-    ],
+    NodeAffinity: listLines('node'),
     TaintToleration: (spec.tolerations ?? [])
       // Admission adds these two tolerations to every pod.
       .filter(
@@ -66,10 +50,7 @@ export function listPodRequirements(pod: Pod, lang: Lang): ReadonlyMap<string, s
       const text = labels.spread(shortenLabelKey(constraint.topologyKey), constraint.maxSkew);
       return constraint.whenUnsatisfiable === 'DoNotSchedule' ? text : labels.prefers(text);
     }),
-    InterPodAffinity: [
-      ...formatPodRules(podAffinity, labels.podAffinity),
-      ...formatPodRules(podAntiAffinity, labels.podAntiAffinity),
-    ],
+    InterPodAffinity: listLines('pod'),
     DefaultPreemption: [spec.priority ? labels.priority(spec.priority) : ''],
   };
   return new Map(
@@ -77,6 +58,58 @@ export function listPodRequirements(pod: Pod, lang: Lang): ReadonlyMap<string, s
       texts.filter((text) => text !== '').map((text) => [text, plugin] as const),
     ),
   );
+}
+
+export interface Rule {
+  readonly title: string;
+  readonly lines: readonly Paragraph[];
+  readonly phase: 'filter' | 'score';
+}
+
+const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
+
+/** The pod's selector and affinities, by field. */
+export function listRules({ spec }: Pod, lang: Lang): Rule[] {
+  const labels = decisionTexts[lang];
+  const formatNodeTerm = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm) =>
+    formatRequirements([...matchExpressions, ...matchFields]);
+  const { nodeAffinity, podAffinity, podAntiAffinity } = spec.affinity ?? {};
+  const listPodRules = (name: string, format: typeof labels.near, rules?: PodAffinity) => {
+    const formatTerm = ({ labelSelector, topologyKey }: PodAffinityTerm): Paragraph => [
+      format(
+        formatRequirements(toRequirements(labelSelector ?? {})).replace(/^app: /, '') || '*',
+        shortenLabelKey(topologyKey).replace(/^hostname$/, ''),
+      ),
+    ];
+    return createRulePair(
+      name,
+      rules?.[REQUIRED]?.map(formatTerm),
+      rules?.[PREFERRED]?.map(({ podAffinityTerm }) => formatTerm(podAffinityTerm)),
+    );
+  };
+  const selector = Object.entries(spec.nodeSelector ?? {}).map(
+    ([key, value]): Paragraph => [`${shortenLabelKey(key)}: ${value}`, 'mono'],
+  );
+  const terms = nodeAffinity?.[REQUIRED]?.nodeSelectorTerms;
+  const rules: Rule[] = [
+    { title: 'nodeSelector', lines: selector, phase: 'filter' },
+    ...createRulePair(
+      'nodeAffinity',
+      terms && [[terms.map(formatNodeTerm).join(refusalTexts[lang].or), 'mono']],
+      nodeAffinity?.[PREFERRED]?.map(({ preference }) => [formatNodeTerm(preference), 'mono']),
+    ),
+    ...listPodRules('podAffinity', labels.near, podAffinity),
+    ...listPodRules('podAntiAffinity', labels.apart, podAntiAffinity),
+  ];
+  return rules.filter(({ lines }) => lines.length > 0);
+}
+
+function createRulePair(name: string, required: Paragraph[] = [], preferred: Paragraph[] = []) {
+  return [
+    { title: `${name}, required`, lines: required, phase: 'filter' },
+    { title: `${name}, preferred`, lines: preferred, phase: 'score' },
+  ] as const;
 }
 
 const OPERATOR_SYMBOLS: Readonly<Record<string, string>> = {

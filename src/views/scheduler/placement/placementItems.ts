@@ -5,7 +5,7 @@ import { withoutCordonTaint } from '../../../sim/scheduler/distinctRefusals';
 import type { PlacementNode, PlacementPod } from '../../../sim/scheduler/placementView';
 import type { NodeReview } from '../../../sim/scheduler/types';
 import type { Point } from '../../../viz/geometry';
-import { getPodState, getWorkloadTone } from '../../../viz/kit/describePods';
+import { getStoredPodState, getWorkloadTone } from '../../../viz/kit/describePods';
 import { createNodeMark, type NodeItem } from '../../../viz/kit/node';
 import { createNoteMark, type NoteItem, type Paragraph } from '../../../viz/kit/note';
 import { createPodMark, type PodItem } from '../../../viz/kit/pod';
@@ -36,13 +36,7 @@ export function buildPodItem(ctx: PlacementContext, item: PlacementPod): PodItem
   const { metadata, spec, status } = item.pod;
   const { workload = metadata.name, suffix = '' } = ctx.podNames.get(metadata.name) ?? {};
   const view = ctx.instant.objects.get(item.id);
-  const state = getPodState({
-    node: spec.nodeName ?? '',
-    phase: status.phase ?? 'Pending',
-    printedStatus: view?.kind === 'pod' ? view.printedStatus : '',
-    isReady: status.conditions?.find(({ type }) => type === 'Ready')?.status === 'True',
-    isEnding: metadata.deletionTimestamp !== undefined,
-  });
+  const state = getStoredPodState(item.pod, view?.kind === 'pod' ? view.printedStatus : '');
   const disruption = status.conditions?.find(({ type }) => type === 'DisruptionTarget')?.message;
   const label =
     disruption === undefined

@@ -16,9 +16,6 @@ const en = {
   asking: (node: string) => `The scheduler checks ${node}.`,
   needs: 'Needs',
   memory: (amount: string) => `${amount} memory`,
-  near: (app: string, domain: string) => `Same ${domain || 'node'} as ${app}`,
-  apart: (app: string, domain: string) =>
-    `No other ${app} ${domain ? `in its ${domain}` : 'on its node'}`,
   does: {
     filter: 'A node that does not match is filtered out.',
     score: 'A node that matches gets a higher score.',
@@ -129,8 +126,6 @@ const ko: PlacementTexts = {
   asking: (node) => `스케줄러가 ${node} 노드를 확인해요.`,
   needs: '필요 조건',
   memory: (amount) => `메모리 ${amount}`,
-  near: (app, domain) => `${app} 파드와 같은 ${domain.replace(/^zone$/, '영역') || '노드'}`,
-  apart: (app, domain) => `다른 ${app} 파드가 없는 ${domain.replace(/^zone$/, '영역') || '노드'}`,
   does: {
     filter: '조건에 맞지 않는 노드는 제외돼요.',
     score: '조건에 맞는 노드는 점수를 더 받아요.',

@@ -74,7 +74,7 @@ it("splits a pod's way through the queues at each attempt", async () => {
   const second = await queryAt({ at: 13_000_000 }, ...subject);
   expect(listStates(second)).toEqual(['inFlight', 'unschedulablePods']);
   expect(second.pass).toMatchObject({ number: 2, status: 'waiting' });
-  expect(second.queues.map(({ keys }) => keys)).toEqual([[], [], ['default/large']]);
+  expect(second.queues.map(({ keys }) => keys)).toEqual([[], [], ['default/large'], []]);
   const first = await queryAt({ step: second.previousStep ?? 0 }, ...subject);
   expect(listStates(first)).toEqual(['PreEnqueue', 'activeQ', 'inFlight']);
 });
