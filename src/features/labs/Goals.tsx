@@ -6,6 +6,7 @@ import { formatRunTime } from '../../player/narration';
 import type { Goal, GoalResult, Lab } from '../../scenario/labs/types';
 import { LabText } from './LabText';
 import { useLabTexts } from './labTexts';
+import { findMistake, MistakeNote } from './MistakeNote';
 import { type MarkKind, StatusMark } from './StatusMark';
 import { type ChecklistState, withLastTrials } from './useChecklist';
 
@@ -13,13 +14,7 @@ export function Goals({ lab, state }: { readonly lab: Lab; readonly state: Check
   const texts = useLabTexts();
   const { judgment, lastFailure, isJudging, actions } = state;
   const checklist = withLastTrials(state);
-  // Later goals often fail only because an earlier one does.
-  const missed =
-    actions.length > 0
-      ? (judgment ?? lastFailure)?.goals.find(
-          ({ status }, i) => status === 'unmet' && lab.goals[i]?.because,
-        )
-      : null;
+  const mistake = findMistake(lab, state);
   const root = useRef<HTMLElement>(null);
   // In a small dock, the goals take the place of the task's text once the work has begun.
   useEffect(() => {
@@ -34,7 +29,7 @@ export function Goals({ lab, state }: { readonly lab: Lab; readonly state: Check
             key={goal.id}
             goal={goal}
             result={checklist?.goals[i]}
-            hasReason={goal.id === missed?.id}
+            mistake={goal.id === mistake?.id ? mistake : undefined}
             isOld={lastFailure !== null && goal.kind === 'trial'}
           />
         ))}
@@ -72,17 +67,17 @@ export function scrollIntoTask(element: HTMLElement | null): void {
 function GoalRow({
   goal,
   result,
-  hasReason,
+  mistake,
   isOld,
 }: {
   readonly goal: Goal;
   readonly result: GoalResult | undefined;
-  readonly hasReason: boolean;
+  readonly mistake: GoalResult | undefined;
   readonly isOld: boolean;
 }) {
   const texts = useLabTexts();
   const { status = 'unchecked', brokenAt, connectionError, checks = [] } = result ?? {};
-  const hasFailed = status === 'unmet' && goal.kind !== 'state';
+  const hasFailed = status === 'unmet' && (goal.kind !== 'state' || result?.isDeadEnd === true);
   const marks: Record<typeof status, MarkKind> = {
     met: 'done',
     unmet: hasFailed ? 'failed' : 'empty',
@@ -93,7 +88,7 @@ function GoalRow({
     constraint: brokenAt === undefined ? texts.holds : texts.brokenAt(formatRunTime(brokenAt)),
     trial: { met: '', unmet: texts.trialFailed, unchecked: texts.trialWaits }[status],
   };
-  const failed = checks.find(({ ok }) => !ok);
+  const failed = checks.find(({ isDeadEnd }) => isDeadEnd) ?? checks.find(({ ok }) => !ok);
   const found = failed && describeFound(failed);
   return (
     <li data-goal={goal.id} data-status={status}>
@@ -115,11 +110,7 @@ function GoalRow({
             <LabText text={{ en: `Found: ${found.en}`, ko: `확인 결과: ${found.ko}` }} />
           </div>
         )}
-        {hasReason && status !== 'met' && goal.because && (
-          <div className="labs-reason">
-            <LabText text={goal.because} />
-          </div>
-        )}
+        {mistake && status !== 'met' && <MistakeNote mistake={mistake} />}
       </div>
     </li>
   );

@@ -71,7 +71,8 @@ export function useChecklist(lab: Lab): ChecklistState {
     preview !== null &&
     preview.at >= (actions.at(-1)?.at ?? Number.POSITIVE_INFINITY) &&
     preview.goals.every(({ kind, status }) => kind === 'trial' || status === 'met');
-  const isAttempted = lab.isGuided === true && actions.some(({ action }) => !isLooking(action));
+  const isAttempted =
+    lab.isGuided === true && actions.some(({ at }) => at === preview?.attemptedAt);
   const isDue =
     isReady && (looksComplete || isAttempted) && (isPaused || last?.actions !== actions);
   useEffect(() => {
@@ -85,15 +86,6 @@ export function useChecklist(lab: Lab): ChecklistState {
     () => ({ checklist: judgment ?? preview, judgment, lastFailure, actions, isJudging, judge }),
     [judgment, lastFailure, preview, actions, isJudging, judge],
   );
-}
-
-/** A command that only shows the cluster is no attempt. */
-function isLooking(action: UserAction['action']): boolean {
-  if (action.do === 'etcdctl')
-    return /\b(list|status|health|help)\b|get .*--prefix/.test(action.command);
-  const looks =
-    /^(ssh|exit|ls|cat|journalctl)\b[^>]*$|\s(get|describe|explain|logs|events|top|can-i|history|status|ps|-*help|-h)\b/;
-  return action.do === 'kubectl' && looks.test(action.command);
 }
 
 /** Null if the cursor is the present. The present moves several times before it is final. */

@@ -10,7 +10,7 @@ import type { RunInput } from '../types';
 import { splitActions } from './allowedActions';
 import { comparesWithStart } from './changes';
 import { evaluateChecks, listAlternatives } from './goalChecks';
-import { findNote, isLooking, toLine } from './notes';
+import { findAttempt, findNote } from './notes';
 import { LabReplayer, type ReplayState } from './replay';
 import type { Checklist, Goal, GoalResult, Lab, LabWork, TimedAction } from './types';
 
@@ -52,14 +52,16 @@ export class LabChecker {
     return this.report({ at, refused }, async () => {
       await loadComponents(this.input.scenario.cluster, accepted);
       const state = await this.replayer.replay(accepted, at);
-      const attempt = accepted.findLast(({ action }) => !isLooking(action));
-      const line = attempt && toLine(attempt.action);
+      requireSimulated(state.world, 0, this.lab.start);
+      const attempt = findAttempt(this.lab, accepted, listCommands(state.world));
+      const line = attempt?.line;
       const goals = this.readGoals(state, line);
       for (const [i, goal] of this.lab.goals.entries()) {
         if (stopsAtUnmet && goals.some(({ status }) => status === 'unmet')) break;
         if (goal.trial) goals[i] = await this.playTrial(goal, accepted, state, line);
       }
-      return { goals, passed: goals.every(({ status }) => status === 'met') };
+      const passed = goals.every(({ status }) => status === 'met');
+      return { goals, passed, ...(attempt && { attemptedAt: attempt.at }) };
     });
   }
 
@@ -81,7 +83,9 @@ export class LabChecker {
         known === undefined || needsReplay
           ? await this.replayer.replay(accepted, at)
           : { ...known, at, violations: {}, start: await this.findStart(accepted, at) };
-      return { goals: this.readGoals(state), passed: false };
+      const attempt = findAttempt(this.lab, accepted, listCommands(state.world));
+      const goals = this.readGoals(state);
+      return { goals, passed: false, ...(attempt && { attemptedAt: attempt.at }) };
     });
   }
 
@@ -99,7 +103,7 @@ export class LabChecker {
   /** Turns a run that fails or exceeds its limit into a result. */
   private async report(
     known: Pick<Checklist, 'at' | 'refused'>,
-    check: () => Promise<Pick<Checklist, 'goals' | 'passed'>>,
+    check: () => Promise<Pick<Checklist, 'goals' | 'passed' | 'attemptedAt'>>,
   ): Promise<Checklist> {
     try {
       return { ...known, ...(await check()), failure: null };
@@ -124,6 +128,7 @@ export class LabChecker {
     const start = await this.replayer.replay(actions, judged.at);
     const watch = { goals: goal.always.length > 0 ? [goal] : [], from };
     const end = await this.replayer.advance(start, actions, from + goal.trial.duration, watch);
+    requireSimulated(end.world, from, end.at);
     const result = this.readGoal(goal, end, attempt);
     const connectionError = result.status === 'unmet' && findConnectionError(end.world, from);
     return connectionError ? { ...result, connectionError } : result;
@@ -138,6 +143,10 @@ export class LabChecker {
   /** Without the line of an attempt, the result has no note. */
   private readGoal(goal: Goal, state: ReplayState, attempt?: string): GoalResult {
     const { id, kind, expect, always } = goal;
+    const readsOutput = expect
+      .flatMap(listAlternatives)
+      .some(({ path }) => path.startsWith('kubectl.last.'));
+    if (readsOutput && listCommands(state.world).at(-1)?.unsimulated) return toUnchecked(goal);
     const { cluster } = this.input.scenario;
     const runContext = { cluster, modules: this.modules, cuts: state.cuts };
     const outcome = getOutcome(state.world, runContext, state.at);
@@ -159,9 +168,18 @@ export class LabChecker {
   }
 }
 
-function findConnectionError({ entities }: ClusterWorld, from: Micros): string | undefined {
-  const state = entities.get('kubectl/kubectl')?.state as KubectlState | undefined;
-  return state?.commands
+function listCommands({ entities }: ClusterWorld): KubectlState['commands'] {
+  return (entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.commands ?? [];
+}
+
+/** If a line of the lab's own could not be simulated, no verdict would mean anything. */
+function requireSimulated(world: ClusterWorld, from: Micros, to: Micros): void {
+  for (const { since, unsimulated } of listCommands(world))
+    if (unsimulated && since >= from && since < to) throw new Error(unsimulated);
+}
+
+function findConnectionError(world: ClusterWorld, from: Micros): string | undefined {
+  return listCommands(world)
     .flatMap(({ since, failed, output }) => (failed && since >= from ? output.slice(-1) : []))
     .find((line) =>
       /Unable to connect|connection.* refused|x509|Unauthorized|logged in/.test(line),

@@ -1,20 +1,49 @@
 /** Finds the note that answers what a student has done. */
 
 import type { Action } from '../../actions/registry';
-import { evaluateChecks } from './goalChecks';
-import type { Goal, GoalResult } from './types';
+import type { Micros } from '../../sim/kernel/types';
+import type { KubectlState } from '../../sim/kubectl/types';
+import { evaluateChecks, listAlternatives } from './goalChecks';
+import type { Goal, GoalResult, Lab, TimedAction } from './types';
 
-/** A command that only shows the cluster is no attempt. */
-export function isLooking(action: Action): boolean {
-  if (action.do === 'etcdctl')
-    return /\b(list|status|health|help)\b|get .*--prefix/.test(action.command);
-  const looks =
-    /^(exit|ls|cat|journalctl)\b[^>]*$|\s(get|describe|explain|logs|events|top|can-i|history|status|-*help|-h)\b/;
-  return action.do === 'kubectl' && looks.test(action.command);
+interface Attempt {
+  /** The time of its action. */
+  readonly at: Micros;
+  /** A command's line, or an action's name and values, as in `crash e1`. */
+  readonly line: string;
 }
 
-/** A command's line, or an action's name and values, as in `crash e1`. */
-export function toLine(action: Action): string {
+/** The terminal records what these have done. */
+const TERMINAL_ACTIONS = ['kubectl', 'input', 'interrupt', 'hangup', 'quit'];
+
+/** The latest thing that the student did, apart from looking. */
+export function findAttempt(
+  lab: Lab,
+  actions: readonly TimedAction[],
+  commands: KubectlState['commands'],
+): Attempt | undefined {
+  const typed = commands.flatMap(({ since, line, hasTriedChange }) => {
+    const cause = hasTriedChange && actions.findLast(({ at }) => at <= since);
+    return cause ? { at: cause.at, line } : [];
+  });
+  const others = actions
+    .filter(({ action }) => !TERMINAL_ACTIONS.includes(action.do) && !isLooking(action, lab))
+    .map(({ at, action }) => ({ at, line: toLine(action) }));
+  return [...typed, ...others].sort((a, b) => a.at - b.at).at(-1);
+}
+
+/** A read is an attempt only if a goal is about what clients get. */
+function isLooking(action: Action, { goals }: Lab): boolean {
+  if (action.do !== 'etcdctl') return false;
+  if (/\b(list|status|health|help|timetolive|version)\b|get .*--prefix/.test(action.command))
+    return true;
+  const checks = goals.flatMap(({ expect }) => expect.flatMap(listAlternatives));
+  return (
+    /\b(get|watch) /.test(action.command) && checks.every(({ path }) => path.startsWith('etcd.'))
+  );
+}
+
+function toLine(action: Action): string {
   return 'command' in action ? String(action.command) : Object.values(action).flat(2).join(' ');
 }
 

@@ -171,6 +171,8 @@ export interface Checklist {
   readonly passed: boolean;
   /** In the order of `Lab.goals`. */
   readonly goals: readonly GoalResult[];
+  /** When the student last did more than look; absent if never. */
+  readonly attemptedAt?: Micros;
   /** Actions that were left out of the replay, so that they had no effect on the goals. */
   readonly refused: readonly RefusedAction[];
   /** Why the replay could not be completed, in English, or null. */

@@ -77,6 +77,8 @@ test.each([
   [['kubectl delete po/a', LOOK], 'Deleted.'],
   [['kubectl delete pod --help'], undefined],
   [['kubectl auth can-i delete pods'], undefined],
+  [['kubectl delete pod a --dry-run=client'], undefined],
+  [['echo delete pod'], undefined],
   [[RELABEL], undefined],
 ])('after %j, the note is %s', async (lines, note) => {
   const goal =
