@@ -25,7 +25,7 @@ export function describeFound(check: FailedCheck): LocalizedText {
     return describeChange(path, 'unchanged', path);
   if (expected.startsWith('matches')) {
     const list = path
-      .replace(/^select\.(\w+).*/, '$1')
+      .replace(/^select\.(\w+).*\.items\b/, '$1')
       .split('.')
       .findLast((key) => key !== '*');
     return {

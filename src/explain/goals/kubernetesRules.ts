@@ -222,6 +222,13 @@ export const KUBERNETES_RULES: readonly PathRule[] = [
     },
   ],
   [
+    /^cloud\.volumes\.length$/,
+    ({ count }) => ({
+      en: `The provider has ${formatCount(count, 'disk')}.`,
+      ko: `클라우드에 디스크가 ${count}개 있어요.`,
+    }),
+  ],
+  [
     /^cloud\.routes\.(.+)\.destinationCIDR$/,
     ({ value }, node) =>
       describeValue({ en: `The route to \`${node}\``, ko: `\`${node}\` 노드의 라우트` }, value),

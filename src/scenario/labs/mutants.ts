@@ -5,6 +5,8 @@ import type { LabChecker } from './checker';
 import type { Lab, TimedAction } from './types';
 
 const MAX_MUTANTS = 16;
+/** The fields of an action that a student does not choose. */
+const FIXED_FIELDS = ['do', 'client', 'timeout', 'legacyShell'];
 
 interface Mutant {
   /** Such as `step 1: --replicas=3 → 4`. */
@@ -39,8 +41,9 @@ const OPERATORS: Mutation = [
       .flat()
       .filter((it) => it !== word),
 ];
+/** Of a version, only the last part. */
 const NUMBERS: Mutation = [
-  /(?<![\d.v]|ssh \S{1,63})\d+(?![\d.]|s\.io)/g,
+  /(?<![\d.v]|ssh \S{1,63})\d+(?![\d.]|s\.io)|(?<=v\d\.\d+\.)\d+/g,
   (digits) => {
     const number = Number(digits);
     return number < 10 ? [number + 1, Math.abs(number - 1)] : [number * 2, Math.floor(number / 2)];
@@ -48,13 +51,13 @@ const NUMBERS: Mutation = [
 ];
 /** Values in flags, YAML and JSON, and the arguments after a command's verb. */
 const NAMES: Mutation = [
-  /(?<=[=,[]"?|: |":"|- |(?:kubectl \S+|etcdctl) .{1,200}[ /])(?<!(?:apiVersion:|image:|-f) |image=)[a-z][\w./-]*(?![\w./-]|"?:\s|":)/g,
+  /(?<=[=,[]"?|: |":"|- |(?:kubectl \S+|etcdctl) .{1,200}[ /]|\b(?:(?:un)?cordon|drain|renew|put|del|mv|--name) \/?)(?<!(?:apiVersion:|image:|-f) |image=)(?:[a-z]|(?<=[=,])[A-Z])[\w./-]*(?![\w./-]|"?:\s|":)/g,
   (name) => [`${name}x`],
 ];
 
 /** Returns each changed copy of `value`, with a description of the change. */
 function mutate(value: unknown, mutation: Mutation, field: string): [unknown, string][] {
-  if (value === null || value === undefined || field === 'do') return [];
+  if (value === null || value === undefined || FIXED_FIELDS.includes(field)) return [];
   if (typeof value === 'object')
     return Object.entries(value).flatMap(([key, inner]) =>
       mutate(inner, mutation, Array.isArray(value) ? field : key).map(
