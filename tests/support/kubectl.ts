@@ -63,6 +63,15 @@ export const findEtcdctl = createFinder({
   versionPattern: /^etcdctl version: 3\.[4-9]\./,
 });
 
+export const findJq = createFinder({
+  name: 'jq',
+  package: 'jq',
+  version: '1.8',
+  versionArgs: ['--version'],
+  versionPattern: /^jq-1\.8/,
+  needsPrefix: true,
+});
+
 export const findApiServer = createServerFinder('kube-apiserver');
 export const findScheduler = createServerFinder('kube-scheduler');
 export const findControllerManager = createServerFinder('kube-controller-manager');

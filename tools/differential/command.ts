@@ -16,6 +16,7 @@ const TARGETS: Readonly<Record<string, () => Promise<Target<unknown, unknown>>>>
   parameters: async () => loadHttpTarget((await import('./http/queries')).generateParameters),
   'crd-schemas': async () => loadHttpTarget((await import('./crd/generate')).generateDefinitions),
   'crd-objects': async () => loadHttpTarget((await import('./crd/generate')).generateObjects),
+  shell: async () => (await import('./shell')).shellTarget,
   kubectl: async () => (await import('./kubectl')).kubectlTarget,
 };
 

@@ -14,9 +14,10 @@ function getStandalone() {
 export const terminal: ComponentModule = {
   kinds: ['kubectl'],
   prepare: async (source) => {
-    if (!LINE_ACTION.test(JSON.stringify(source))) return;
+    const text = JSON.stringify(source);
+    if (!LINE_ACTION.test(text)) return;
     standalone ??= await import('../terminal/standalone');
-    await standalone.loadConsole();
+    await standalone.loadConsole({ needsJq: text.includes('jq') });
   },
   createResolver: () => () => getStandalone().terminalProcess,
   getLateJoiners: (_, actions) => (LINE_ACTION.test(JSON.stringify(actions)) ? ['terminal'] : []),

@@ -16,7 +16,10 @@ export const kubectl: ComponentModule = {
   prepare: async (settings) => {
     const text = JSON.stringify(settings);
     if (!/"do":"(kubectl|input)"/.test(text)) return;
-    await Promise.all([loadConsole(), text.includes('explain') && loadApiDescriptions()]);
+    await Promise.all([
+      loadConsole({ needsJq: text.includes('jq') }),
+      text.includes('explain') && loadApiDescriptions(),
+    ]);
   },
   // The cast is safe: the only entity created here has a `KubectlState`.
   createResolver: () => () => kubectlProcess as unknown as Component,

@@ -69,8 +69,9 @@ export const kubectlProcess = createProcess<KubectlState>({
 /** Loaded only for runs that have console lines; undefined otherwise. */
 let consoleModule: typeof import('../terminal/terminal') | undefined;
 
-export async function loadConsole(): Promise<void> {
+export async function loadConsole({ needsJq = true } = {}): Promise<void> {
   consoleModule ??= await import('../terminal/terminal');
+  if (needsJq) await consoleModule.loadJq();
 }
 
 function handleEvent(ctx: KubectlContext): void {

@@ -35,6 +35,8 @@ export interface KubectlState extends ProcessState {
   readonly files: SortedMap<SavedFile>;
   /** Absent until the first line. */
   readonly terminal?: TerminalState;
+  /** A line, a file or an edit has named jq, so it is loaded. */
+  readonly hasJq?: true;
   readonly location?: ShellLocation | undefined;
 }
 

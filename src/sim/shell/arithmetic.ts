@@ -1,15 +1,9 @@
 /** Evaluates the text of `$((...))` after its expansion, in 64-bit integers. */
 
+import { getElementName, isAssociative, resolveIndex, type Variables } from './arrays';
 import { LIMITS, LimitError, ShellError } from './limits';
-import type { Dialect } from './syntax';
 
-export interface Variables {
-  readonly dialect: Dialect;
-  get(name: string): string | undefined;
-  set(name: string, value: string): void;
-}
-
-const TOKEN = /\w+|<<=?|>>=?|\+\+|--|\*\*|&&|\|\||[-+*/%&|^<>=!]=|\S/g;
+const TOKEN = /\w+(?:\[[^[\]]*\])?|<<=?|>>=?|\+\+|--|\*\*|&&|\|\||[-+*/%&|^<>=!]=|\S/g;
 const LEVELS = ['||', '&&', '|', '^', '&', '== !=', '< <= > >=', '<< >>', '+ -', '* / %', '**'].map(
   (operators) => operators.split(' '),
 );
@@ -47,6 +41,19 @@ function parseInteger(text: string): bigint | null {
   return BigInt.asIntN(64, BigInt(digits.replace(/^0(?=\d)/, '0o')) * (sign === '-' ? -1n : 1n));
 }
 
+export function evaluateKey(name: string, subscript: string, variables: Variables): string {
+  if (isAssociative(variables, name)) return subscript;
+  return resolveIndex(variables, name, evaluateArithmetic(subscript, variables));
+}
+
+/** Returns the name under which `a` or `a[i+1]` is stored. */
+export function resolveName(text: string, variables: Variables): string {
+  const [, name, subscript = ''] = /^(\w+)\[(.*)\]$/s.exec(text) ?? [];
+  return name === undefined
+    ? text
+    : getElementName(name, evaluateKey(name, subscript.replace(/^(["'])(.*)\1$/, '$2'), variables));
+}
+
 export function evaluateArithmetic(text: string, variables: Variables): bigint {
   const { dialect } = variables;
   const tokens = (text.match(TOKEN) ?? []).reverse();
@@ -60,7 +67,7 @@ export function evaluateArithmetic(text: string, variables: Variables): bigint {
   };
   const accept = (token: string) => tokens.at(-1) === token && tokens.pop() !== undefined;
   const read = (name: string): bigint => {
-    const value = variables.get(name)?.trim() || '0';
+    const value = variables.get(resolveName(name, variables))?.trim() || '0';
     if (dialect !== 'dash' && /^[a-z_]\w*$/i.test(value))
       return parseInteger(variables.get(value) || '0') ?? fail();
     if (dialect === 'dash' && parseInteger(value) === null)
@@ -74,7 +81,7 @@ export function evaluateArithmetic(text: string, variables: Variables): bigint {
     return BigInt.asIntN(64, BigInt(OPERATORS[operator]?.(a, b) ?? fail()));
   };
   const write = (name: string, value: bigint, isLive: boolean) => {
-    if (isLive) variables.set(name, `${value}`);
+    if (isLive) variables.set(resolveName(name, variables), `${value}`);
     return value;
   };
   const parseOperand = (isLive: boolean, depth: number): bigint => {

@@ -40,8 +40,8 @@ const TOOLS: Readonly<Record<string, Command>> = {
 export const SIMULATED_TOOLS = Object.keys(TOOLS).sort();
 
 const MISSING_BUILTINS: Readonly<Record<Task['dialect'], readonly string[]>> = {
-  ash: ['declare', 'shopt'],
-  dash: ['declare', 'history', 'let', 'shopt', 'source'],
+  ash: ['declare', 'mapfile', 'readarray', 'shopt'],
+  dash: ['declare', 'history', 'let', 'mapfile', 'readarray', 'shopt', 'source'],
   bash: [],
 };
 

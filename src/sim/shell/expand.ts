@@ -1,6 +1,14 @@
 /** Word expansion (POSIX shell, 2.6): braces, tilde, parameters, commands, fields and paths. */
 
-import { evaluateArithmetic, type Variables } from './arithmetic';
+import { evaluateArithmetic, evaluateKey, resolveName } from './arithmetic';
+import {
+  getElementName,
+  getNextIndex,
+  isAssociative,
+  listKeys,
+  setElements,
+  type Variables,
+} from './arrays';
 import {
   CHARS_PER_UNIT,
   type Charge,
@@ -11,7 +19,14 @@ import {
   UnsimulatedError,
 } from './limits';
 import { compileGlob, escapeGlob } from './patterns';
-import { createText, type Node, type Word, type WordPart } from './syntax';
+import {
+  type ArrayAssignment,
+  createText,
+  getLiteral,
+  type Node,
+  type Word,
+  type WordPart,
+} from './syntax';
 
 export interface Scope extends Variables {
   /** `$1`, `$2` and so on. */
@@ -153,38 +168,32 @@ export function evaluateWord(word: Word, scope: Scope): bigint {
   return evaluateArithmetic(text, scope);
 }
 
-function expandParameter(part: WordPart & { kind: 'parameter' }, scope: Scope): Piece[] {
+function expandParameter(part: Parameter, scope: Scope): Piece[] {
   const { name, operator = '', operands: [first = [], second] = [] } = part;
   const kind = part.isQuoted ? 'quoted' : 'expanded';
-  const { args, dialect } = scope;
+  const { dialect } = scope;
   if (operator === 'invalid')
     throw new ShellError(
       { ash: 'syntax error: bad substitution', dash: 'Bad substitution', bash: 'bad substitution' }[
         dialect
       ],
     );
-  const isList = name === '@' || name === '*';
-  if (isList && operator === '' && (name === '@' || !part.isQuoted))
-    return args.flatMap((text, i): Piece[] =>
-      i === 0
-        ? [{ kind, text }]
-        : [
-            { kind: 'break', text: ' ' },
-            { kind, text },
-          ],
-    );
-  const value = isList ? args.join((scope.get('IFS') ?? ' ').charAt(0)) : scope.get(name);
+  const isList = name === '@' || name === '*' || typeof part.index === 'string';
   const [, colon, action] = /^(:?)([-=+?])$/.exec(operator) ?? [];
+  if (isList && action === undefined) return expandList(part, scope);
+  const stored = isList ? name : getStoredName(part, scope);
+  const value = isList ? listValues(part, scope).join(' ') || undefined : scope.get(stored);
   if (action !== undefined) {
     const isMissing = value === undefined || (colon === ':' && value === '');
-    if (isMissing === (action === '+')) return [{ kind, text: value ?? '' }];
+    if (isMissing === (action === '+'))
+      return isList ? expandList({ ...part, operator: '' }, scope) : [{ kind, text: value ?? '' }];
     if (action === '?')
       throw new ShellError(
         `${name}: ${expandText(first, scope) || `parameter not set${colon && ' or null'}`}`,
       );
     if (action === '=') {
       const text = expandText(first, scope);
-      scope.set(name, text);
+      scope.set(stored, text);
       return [{ kind, text }];
     }
     const pieces = expandPieces(first, scope);
@@ -198,6 +207,65 @@ function expandParameter(part: WordPart & { kind: 'parameter' }, scope: Scope): 
       `${name}: ${dialect === 'bash' ? 'unbound variable' : 'parameter not set'}`,
     );
   return [{ kind, text: transform(value ?? '', operator, first, second, scope) }];
+}
+
+type Parameter = WordPart & { kind: 'parameter' };
+
+function getStoredName({ name, index, isIndirect }: Parameter, scope: Scope): string {
+  const stored =
+    typeof index === 'object'
+      ? getElementName(name, evaluateKey(name, expandText(index, scope), scope))
+      : name;
+  return isIndirect ? resolveName(scope.get(stored) ?? '', scope) : stored;
+}
+
+function listValues({ name, index, isIndirect }: Parameter, scope: Scope): readonly string[] {
+  if (index === undefined) return scope.args;
+  return listKeys(scope, name).map((key) =>
+    isIndirect ? key : (scope.get(getElementName(name, key)) ?? ''),
+  );
+}
+
+/** `$@`, `$*` and all elements of an array. An operator applies to each. */
+function expandList(part: Parameter, scope: Scope): Piece[] {
+  const { name, index, operator = '', operands: [first = [], second] = [] } = part;
+  const kind = part.isQuoted ? 'quoted' : 'expanded';
+  let values = listValues(part, scope);
+  if (operator === 'length') return [{ kind, text: `${values.length}` }];
+  if (operator === ':') {
+    const offset = Number(evaluateWord(first, scope));
+    if (index === undefined) values = [scope.get('0') ?? '', ...values];
+    // An offset is an index, and an array may have gaps.
+    const skipped =
+      index && offset > 0
+        ? listKeys(scope, name).filter((key) => Number(key) < offset).length
+        : offset;
+    values = values.slice(skipped).slice(0, second && Number(evaluateWord(second, scope)));
+  } else values = values.map((value) => transform(value, operator, first, second, scope));
+  if ((index ?? name) === '*' && part.isQuoted)
+    return [{ kind, text: values.join((scope.get('IFS') ?? ' ').charAt(0)) }];
+  return values
+    .flatMap((text): Piece[] => [
+      { kind: 'break', text: ' ' },
+      { kind, text },
+    ])
+    .slice(1);
+}
+
+export function assignArray({ name, keepsOthers, elements }: ArrayAssignment, scope: Scope): void {
+  let next = keepsOthers ? getNextIndex(scope, name) : 0;
+  const entries = elements.flatMap(({ index, value }) => {
+    if (index === undefined) {
+      if (isAssociative(scope, name))
+        throw new UnsimulatedError('an element of an associative array without [key]=');
+      return expandFields([value], scope).map((text) => ({ key: `${next++}`, text }));
+    }
+    const key = evaluateKey(name, expandText(index, scope), scope);
+    next = Number(key) + 1;
+    return { key, text: expandText(value, scope) };
+  });
+  if (!keepsOthers) setElements(scope, name, []);
+  for (const { key, text } of entries) scope.set(getElementName(name, key), text);
 }
 
 function transform(
@@ -266,9 +334,6 @@ function expandBraces(word: Word, charge: Charge): Word[] {
   }
   return results;
 }
-
-const getLiteral = (part: WordPart | undefined) =>
-  part?.kind === 'text' && !part.isQuoted ? part.text : '';
 
 function expandFirstBraces(atoms: Word, charge: Charge): Word[] | null {
   for (const [open, atom] of atoms.entries()) {

@@ -2,8 +2,11 @@
 
 import { findGroups } from '../apiserver/cel/re2';
 import { expandAlias } from './aliases';
+import { resolveName } from './arithmetic';
+import { getElementName, setElements } from './arrays';
 import { evaluateTest } from './commands/test';
 import {
+  assignArray,
   evaluateWord,
   expandFields,
   expandPattern,
@@ -23,10 +26,10 @@ import {
   ShellError,
   UnsimulatedError,
 } from './limits';
-import { formatSyntaxProblem } from './parse';
 import { compilePattern, escapeRegexp, matchesGlob, translateRegexp } from './patterns';
 import type { Descriptor, NodeFrame, Run, Task } from './state';
 import type { Node, Redirect, SimpleCommand } from './syntax';
+import { formatSyntaxProblem } from './syntaxMessages';
 import {
   createCommandFrame,
   createPipe,
@@ -34,6 +37,7 @@ import {
   exitTask,
   exportVariable,
   fork,
+  getVariables,
   haveEnded,
   isPipeOpen,
   NULL_DEVICE,
@@ -41,7 +45,6 @@ import {
   pushFrame,
   pushNode,
   reap,
-  setVariable,
   write,
   writeShellError,
 } from './tasks';
@@ -58,6 +61,7 @@ export function stepNode(run: Run, task: Task, frame: NodeFrame): boolean {
       frame,
       (task.options.includes('P') ? codes.findLast(Boolean) : codes.at(-1)) ?? 0,
     );
+    task.pipeStatus = codes;
     return true;
   }
   const [{ variables }, { random }] = [task, run.state];
@@ -110,20 +114,37 @@ function getParameter(run: Run, task: Task, name: string): string | undefined {
   if (value !== undefined || task.dialect === 'dash') return value;
   const { machine } = run;
   if (name === 'HOSTNAME') return machine.hostname;
-  if (name === 'SECONDS' && task.dialect === 'bash')
-    return `${Math.floor((machine.now - machine.startedAt) / 1e6)}`;
-  return name === 'RANDOM' ? `${drawRandom(run)}` : undefined;
+  if (name === 'RANDOM') return `${drawRandom(run)}`;
+  if (task.dialect !== 'bash') return undefined;
+  if (name === 'SECONDS') return `${Math.floor((machine.now - machine.startedAt) / 1e6)}`;
+  if (machine.isLegacy) return undefined;
+  if (name === 'UID' || name === 'EUID') return `${machine.user.uid}`;
+  if (name === 'IFS') return ' \t\n';
+  if (name === 'LINENO') return `${task.line}`;
+  if (name === 'BASH_SOURCE' && task.source === 'file') return task.name;
+  if (/^PIPESTATUS\b/.test(name))
+    return (task.pipeStatus ?? [task.status])[Number(name.replace(/\D/g, ''))]?.toString();
+  if (
+    run.hosts &&
+    /^(_|BASH_VERS\w+|BASHPID|PPID|FUNCNAME|OSTYPE|EPOCH(SECONDS|REALTIME))$/.test(name)
+  )
+    throw new UnsimulatedError(`$${name}`);
+  return undefined;
 }
 
 function createScope(run: Run, task: Task, frame: NodeFrame): Scope {
   let used = 0;
+  const variables = getVariables(run, task);
   return {
-    dialect: task.dialect,
+    ...variables,
     args: task.args,
     rejectsUnset: getOptions(run, task).includes('u'),
     charge: run.charge,
     get: (name) => getParameter(run, task, name),
-    set: (name, value) => setVariable(run, task, name, value),
+    listNames: (name) =>
+      name === 'PIPESTATUS'
+        ? (task.pipeStatus ?? [0]).map((_, i) => getElementName(name, i))
+        : variables.listNames(name),
     glob: (pattern) => (task.options.includes('f') ? [] : expandGlob(run, task.cwd, pattern)),
     substitute(body, isFile) {
       const output = frame.outputs?.[used++];
@@ -140,6 +161,7 @@ function createScope(run: Run, task: Task, frame: NodeFrame): Scope {
 export function finish(run: Run, task: Task, frame: NodeFrame, status: number): void {
   task.frames.pop();
   task.status = status;
+  task.pipeStatus = undefined;
   if (status !== 0 && !frame.isTested && !run.stop && task.options.includes('e'))
     exitTask(run, task, status);
 }
@@ -255,6 +277,10 @@ function advance(run: Run, task: Task, frame: NodeFrame): void {
       });
       break;
     }
+    case 'array':
+      assignArray(node, scope);
+      finish(run, task, frame, frame.status ?? 0);
+      break;
     case 'arithmetic':
       finish(run, task, frame, Number(evaluateWord(node.expression, scope) === 0n));
       break;
@@ -284,19 +310,15 @@ function isTestTrue(
 ): boolean {
   const [first = [], second] = operands;
   const text = expandText(first, scope);
+  if (operator === '-v') return scope.get(resolveName(text, scope)) !== undefined;
   if (second === undefined) return evaluateTest(run, task, [operator, text]);
   if (operator === '=~') {
     const source = translateRegexp(expandPattern(second, scope, escapeRegexp), true);
     const bounds = findGroups(compilePattern(source, run.charge, true), text, 0, run.charge);
-    for (let group = 0; group < 10; group += 1) {
-      const [from, to] = bounds?.slice(2 * group) ?? [];
-      setVariable(
-        run,
-        task,
-        `BASH_REMATCH[${group}]`,
-        from === undefined ? null : text.slice(from, to),
-      );
-    }
+    const groups = Array.from({ length: (bounds?.length ?? 0) / 2 }, (_, i) =>
+      text.slice(bounds?.[2 * i] ?? 0, bounds?.[2 * i + 1] ?? 0),
+    );
+    setElements(scope, 'BASH_REMATCH', groups);
     return bounds !== null;
   }
   if (operator.endsWith('='))

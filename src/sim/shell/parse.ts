@@ -5,10 +5,12 @@ import { forEachChild, parse } from 'unbash';
 import { bisect } from '../kernel/lists';
 import { checkLength, LIMITS, LimitError } from './limits';
 import {
+  type ArrayAssignment,
   type Assignment,
   createCommand,
   createText,
   type Dialect,
+  getLiteral,
   type Node,
   type Redirect,
   type SyntaxProblem,
@@ -273,24 +275,88 @@ function convertTest(test: Bash.TestExpression, outer: Source): Node {
 
 function convertCommand(command: Bash.Command, source: Source): Node {
   const assignments: Assignment[] = [];
+  const arrays: Node[] = [];
   const words = command.name === undefined ? [] : [convertWord(command.name, source)];
   for (const item of [...command.prefix, ...command.suffix]) {
     if (item.type === 'Word') words.push(convertWord(item, source));
     if (item.type !== 'Assignment') continue;
     if (item.value.type === 'ArrayValue' && source.dialect !== 'bash')
       reject('(', item.pos, source);
-    if (item.value.type === 'ArrayValue' || item.index !== undefined)
-      return { kind: 'unsupported', what: 'an array' };
     const { name } = item;
-    const old: Word = item.append ? [{ kind: 'parameter', name, isQuoted: true }] : [];
+    const isPrefix = item.pos < (command.name?.pos ?? Infinity);
+    if (item.value.type === 'ArrayValue' || item.index !== undefined) {
+      if (source.dialect !== 'bash' || (isPrefix && command.name))
+        return { kind: 'unsupported', what: 'an array here' };
+      arrays.push(convertArray(item, source));
+      // `declare -A a=(...)` declares, and then assigns.
+      if (!isPrefix) words.push([createText(name)]);
+      continue;
+    }
+    const old: Word = item.append
+      ? [{ kind: 'parameter', name, isQuoted: true, operator: '-' }]
+      : [];
     const value = [...old, ...convertWord(item.value, source)];
-    if (item.pos < (command.name?.pos ?? Infinity)) assignments.push({ name, value });
+    if (isPrefix) assignments.push({ name, value });
     // The value in `export A=$B` is not split into fields.
-    else
-      words.push([createText(`${name}=`), ...value.map((part) => ({ ...part, isQuoted: true }))]);
+    else words.push([createText(`${name}=`), ...value.flatMap(quoteValuePart)]);
   }
   const redirects = command.redirects.flatMap((redirect) => convertRedirect(redirect, source));
-  return { kind: 'simple', line: source.getLine(command.pos), assignments, words, redirects };
+  const simple: Node = {
+    kind: 'simple',
+    line: source.getLine(command.pos),
+    assignments,
+    words,
+    redirects,
+  };
+  if (arrays.length === 0) return simple;
+  return {
+    kind: 'list',
+    items: words.length + assignments.length > 0 ? [simple, ...arrays] : arrays,
+  };
+}
+
+function quoteValuePart(part: WordPart, position: number): Word {
+  const isHome =
+    position === 0 && part.kind === 'text' && !part.isQuoted && /^~(\/|$)/.test(part.text);
+  return isHome
+    ? [{ kind: 'parameter', name: 'HOME', isQuoted: true }, createText(part.text.slice(1))]
+    : [{ ...part, isQuoted: true }];
+}
+
+function convertArray(item: Bash.Assignment, source: Source): Node {
+  const { name, value, append = false } = item;
+  if (value.type === 'ArrayValue') {
+    const elements = value.elements.map((word) => splitElement(convertWord(word, source)));
+    return { kind: 'array', name, keepsOthers: append, elements };
+  }
+  const index = item.index ? convertWord(item.index, source) : [];
+  const old: Word = append
+    ? [{ kind: 'parameter', name, index, isQuoted: true, operator: '-' }]
+    : [];
+  return {
+    kind: 'array',
+    name,
+    keepsOthers: true,
+    elements: [{ index, value: [...old, ...convertWord(value, source)] }],
+  };
+}
+
+/** Splits `[key]=value`. */
+function splitElement(word: Word): ArrayAssignment['elements'][number] {
+  const parts = word.flatMap((part) =>
+    getLiteral(part)
+      ? getLiteral(part)
+          .split(/([[\]=])/)
+          .filter(Boolean)
+          .map((text) => createText(text, false))
+      : part,
+  );
+  const end = parts.findIndex(
+    (part, i) => getLiteral(part) === ']' && getLiteral(parts[i + 1]) === '=',
+  );
+  return getLiteral(parts[0]) === '[' && end > 0
+    ? { index: parts.slice(1, end), value: parts.slice(end + 2) }
+    : { value: word };
 }
 
 const JOIN_STDERR: Redirect = { fd: 2, operator: '>&', target: [createText('1')] };
@@ -390,7 +456,13 @@ function convertParts(parts: readonly Bash.WordPart[], isQuoted: boolean, outer:
       case 'ParameterExpansion':
         return [convertParameter(part, isQuoted, source)];
       case 'CommandExpansion':
-        return [{ kind: 'command', body: convertScript(part.script, source), isQuoted }];
+        return [
+          {
+            kind: 'command',
+            body: withFileRead(convertScript(part.script, source), source),
+            isQuoted,
+          },
+        ];
       case 'ProcessSubstitution':
         return part.operator === '<' && source.dialect === 'bash'
           ? [{ kind: 'command', body: convertScript(part.script, source), isQuoted, isFile: true }]
@@ -406,16 +478,31 @@ function convertParts(parts: readonly Bash.WordPart[], isQuoted: boolean, outer:
   });
 }
 
+/** In Bash, `$(<file)` is `$(cat <file)`. */
+function withFileRead(body: Node, { dialect }: Source): Node {
+  const [only, more] = body.kind === 'list' && dialect === 'bash' ? body.items : [];
+  const isRead =
+    !more &&
+    only?.kind === 'simple' &&
+    only.words.length === 0 &&
+    only.redirects[0]?.operator === '<';
+  return isRead ? { ...only, words: [[createText('cat')]] } : body;
+}
+
 function convertParameter(
   part: Bash.ParameterExpansionPart,
   isQuoted: boolean,
   source: Source,
 ): WordPart {
-  const { parameter: name, operation, prefix } = part;
+  const { parameter: name, operation, prefix, index } = part;
   const create = (operator: string, ...words: (Bash.Word | undefined)[]): WordPart => ({
     kind: 'parameter',
     name,
     isQuoted,
+    ...(index && {
+      index: index.text === '@' || index.text === '*' ? index.text : convertWord(index, source),
+    }),
+    ...(prefix === '!' && { isIndirect: true }),
     operator,
     operands: words.flatMap((word) =>
       word === undefined
@@ -428,11 +515,10 @@ function convertParameter(
       ? { kind: 'unsupported', what: part.text.slice(0, 40), isQuoted }
       : create('invalid');
   if (!/^(\w+|[@*#?$!-])$/.test(name)) return create('invalid');
-  if (source.dialect === 'bash' && /^\$\{BASH_REMATCH\[\d\]\}$/.test(part.text))
-    return { kind: 'parameter', name: part.text.slice(2, -1), isQuoted };
-  if (part.index !== undefined || prefix === '!') return unsupported;
+  if (source.dialect === 'bash' ? /^\$\{!\w+[@*]/.test(part.text) : index || prefix === '!')
+    return unsupported;
   if (prefix === '#') return create('length');
-  if (operation === undefined) return { kind: 'parameter', name, isQuoted };
+  if (operation === undefined) return create('');
   if (operation.type === 'Default' || operation.type === 'Remove')
     return create(operation.operator, operation.operand);
   if (source.dialect === 'dash' || operation.type === 'Unknown') return create('invalid');
@@ -442,35 +528,4 @@ function convertParameter(
   return operation.type === 'CaseModification' && source.dialect === 'bash'
     ? create(operation.operator)
     : unsupported;
-}
-
-function nameToken(token: string): string {
-  if (token === 'newline') return token;
-  if (token.startsWith('<') || token.startsWith('>')) return 'redirection';
-  return /^(\W+|if|then|elif|else|fi|for|while|until|do|done|case|esac|in)$/.test(token)
-    ? `"${token}"`
-    : 'word';
-}
-
-/** The message of each shell for a syntax error, without the shell's name. */
-export function formatSyntaxProblem({ token, expected }: SyntaxProblem, dialect: Dialect): string {
-  const isQuote = token === null && /^["'`]$/.test(expected ?? '');
-  if (dialect === 'bash') {
-    if (token !== null) return `syntax error near unexpected token \`${token}'`;
-    return isQuote
-      ? `unexpected EOF while looking for matching \`${expected}'`
-      : 'syntax error: unexpected end of file';
-  }
-  const isDash = dialect === 'dash';
-  if (isQuote)
-    return isDash
-      ? 'Syntax error: Unterminated quoted string'
-      : 'syntax error: unterminated quoted string';
-  if (token === 'for ((')
-    return isDash ? 'Syntax error: Bad for loop variable' : 'syntax error: bad for loop variable';
-  const found = token === null ? 'end of file' : nameToken(token);
-  const hint = expected === null ? '' : ` (expecting "${expected}")`;
-  return isDash
-    ? `Syntax error: ${found} unexpected${hint}`
-    : `syntax error: unexpected ${found}${hint}`;
 }

@@ -1,6 +1,6 @@
 /** Glob patterns and the regular expressions of `grep` and `sed`. All matching is charged. */
 
-import { CelError, compileRegexp } from '../apiserver/cel/re2';
+import { CelError, compileRegexp, findGroups } from '../apiserver/cel/re2';
 import { type Charge, CommandError, UnsimulatedError } from './limits';
 
 const BRACKET = String.raw`\[[!^]?\]?(?:\[:\w+:\]|[^\]]){0,200}?\]`;
@@ -56,12 +56,12 @@ export function matchesGlob(pattern: string, text: string, charge: Charge): bool
 
 const REGEXP_TOKEN = new RegExp(String.raw`${BRACKET}|\\.|.`, 'gs');
 
-/** Translates a POSIX basic or extended expression to Go's syntax. */
-export function translateRegexp(pattern: string, isExtended: boolean): string {
+/** Translates a POSIX basic or extended expression to Go's syntax. Only awk has escapes in brackets. */
+export function translateRegexp(pattern: string, isExtended: boolean, isAwk = false): string {
   return pattern.replace(REGEXP_TOKEN, (token: string, at: number) => {
     if (/^\\[1-9]$/.test(token)) throw new UnsimulatedError('a back-reference in a pattern');
     if (token === '\\<' || token === '\\>') return '\\b';
-    if (token.startsWith('[')) return token.replaceAll('\\', '\\\\');
+    if (token.startsWith('[') && !isAwk) return token.replaceAll('\\', '\\\\');
     if (isExtended) return token;
     // These are anchors only at the edge of the pattern, a group or an alternative.
     if (token === '^' && at > 0 && !/^\\[(|]$/.test(pattern.slice(Math.max(0, at - 2), at)))
@@ -82,5 +82,20 @@ export function compilePattern(source: string, charge: Charge, hasGroups = false
     return steps;
   } catch (error) {
     throw error instanceof CelError ? new CommandError(error.message, 2) : error;
+  }
+}
+
+/** Yields the bounds of each match, and then those of its groups. */
+export function* listMatches(
+  steps: ReturnType<typeof compilePattern>,
+  text: string,
+  charge: Charge,
+): Generator<[number, number, ...(number | undefined)[]]> {
+  for (let [at, lastEnd] = [0, -1]; at <= text.length; ) {
+    const [from, to = 0, ...groups] = findGroups(steps, text, at, charge) ?? [];
+    if (from === undefined) return;
+    // An empty match directly after another one does not count.
+    if (to !== lastEnd) yield [from, to, ...groups];
+    [at, lastEnd] = [Math.max(to, from + 1), to];
   }
 }

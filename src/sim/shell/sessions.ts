@@ -25,7 +25,12 @@ function getLogin(task: Login): Login {
 }
 
 export function getSession(task: Task): Session {
-  return { ...getLogin(task), outerLogins: task.outerLogins, status: task.status };
+  return {
+    ...getLogin(task),
+    outerLogins: task.outerLogins,
+    status: task.status,
+    pipeStatus: task.pipeStatus,
+  };
 }
 
 /** Starts an interactive shell, in which the following commands run until `exit`. */

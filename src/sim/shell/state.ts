@@ -120,6 +120,8 @@ export interface Session extends Login {
   /** The shells that `exit` returns to, the innermost last. */
   outerLogins: readonly Login[];
   status: number;
+  /** The exit codes of the last command, if that was a pipeline. */
+  pipeStatus?: readonly number[] | undefined;
 }
 
 /** A Unix process: the first one, a subshell, a stage of a pipeline or a background job. */

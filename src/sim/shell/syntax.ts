@@ -8,6 +8,9 @@ export type WordPart = { readonly isQuoted: boolean } & (
       /** As written, such as `:-` or `##`. `length` is `${#name}`, and `invalid` is an error. */
       readonly operator?: string;
       readonly operands?: readonly Word[];
+      readonly index?: Word | '@' | '*';
+      /** `${!name}`, or the keys in `${!name[@]}`. */
+      readonly isIndirect?: boolean;
     }
   /** With `isFile` it is `<(...)`, which expands to a path. */
   | { readonly kind: 'command'; readonly body: Node; readonly isFile?: boolean }
@@ -27,6 +30,14 @@ export interface Redirect {
 export interface Assignment {
   readonly name: string;
   readonly value: Word;
+}
+
+/** `a=(x y)`, `a+=([k]=x)` or `a[k]=x`. */
+export interface ArrayAssignment {
+  readonly kind: 'array';
+  readonly name: string;
+  readonly keepsOthers: boolean;
+  readonly elements: readonly { readonly index?: Word; readonly value: Word }[];
 }
 
 export interface SimpleCommand {
@@ -52,6 +63,7 @@ export interface SyntaxProblem {
 
 export type Node =
   | SimpleCommand
+  | ArrayAssignment
   | { readonly kind: 'list' | 'pipeline'; readonly items: readonly Node[] }
   | {
       readonly kind: 'andOr';
@@ -90,3 +102,7 @@ export function createCommand(argv: readonly string[], line = 1): SimpleCommand 
   const words = argv.map((text) => [createText(text)]);
   return { kind: 'simple', line, assignments: [], words, redirects: [] };
 }
+
+/** The text of a part without quotes, and otherwise ''. */
+export const getLiteral = (part: WordPart | undefined) =>
+  part?.kind === 'text' && !part.isQuoted ? part.text : '';

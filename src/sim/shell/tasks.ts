@@ -1,6 +1,7 @@
 /** What a kernel does for tasks: variables, descriptors, pipes, forks, signals and exits. */
 
 import { omitKey } from '../kernel/update';
+import { listStoredNames, type Variables } from './arrays';
 import { getEntry, putEntry, writeFile } from './files';
 import { CHARS_PER_UNIT, checkLength, getOwn, LIMITS, LimitError } from './limits';
 import { parseScript } from './parse';
@@ -42,6 +43,24 @@ export function setVariable(run: Run, task: Task, name: string, value: string | 
   task.variables =
     value === null ? omitKey(task.variables, name) : { ...task.variables, [name]: value };
   if (task.options.includes('a')) exportVariable(task, name);
+}
+
+export function getVariables(run: Run, task: Task): Variables {
+  return {
+    dialect: task.dialect,
+    get: (name) => getOwn(task.variables, name),
+    set: (name, value) => setVariable(run, task, name, value),
+    listNames(name) {
+      run.charge(Object.keys(task.variables).length / 4);
+      return listStoredNames(task.variables, name);
+    },
+  };
+}
+
+/** Removes a variable with all its elements. */
+export function unsetVariable(run: Run, task: Task, name: string): void {
+  for (const stored of getVariables(run, task).listNames(name))
+    setVariable(run, task, stored, null);
 }
 
 export function exportVariable(task: Task, name: string): void {
@@ -88,6 +107,7 @@ export function unwind(run: Run, task: Task, depth: number): void {
     if (frame?.kind !== 'call') continue;
     task.args = frame.args ?? task.args;
     task.exported = task.exported.filter((name) => !frame.exported.includes(name));
+    for (const name of Object.keys(frame.locals)) unsetVariable(run, task, name);
     for (const [name, value] of Object.entries(frame.locals)) setVariable(run, task, name, value);
   }
 }

@@ -56,6 +56,8 @@ export interface Machine {
   readonly role?: 'workstation' | 'node';
   /** The running line is marked with `legacyShell`. docs/terminal.md lists what that changes. */
   readonly isLegacy?: boolean;
+  /** See `jq/load.ts`. */
+  readonly hasJq?: boolean;
   /** Paths that exist only in reality, and what to tell a user who names one. */
   readonly unsimulatedPaths?: { readonly pattern: RegExp; readonly hint: string };
 }

@@ -93,7 +93,11 @@ export class Line implements LineContext {
     if (this.exit !== null) return;
     const { ctx, job } = this;
     const hosts: Hosts = {
-      getMachine: (host) => ({ ...this.hosts.getMachine(host), isLegacy: job.isLegacy }),
+      getMachine: (host) => ({
+        ...this.hosts.getMachine(host),
+        isLegacy: job.isLegacy,
+        hasJq: ctx.state.hasJq === true,
+      }),
       setFiles: (host, files) => this.hosts.setFiles(host, files),
     };
     const step = advanceProcess(job.process, hosts.getMachine(''), event, hosts);

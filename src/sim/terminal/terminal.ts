@@ -26,7 +26,14 @@ import { addFiles, getTerminalState, resetSession } from './workstation';
 
 type TypedLine = Omit<Extract<KubectlBody, { type: 'TYPE' }>, 'type'>;
 
+export { loadJq } from '../shell/jq/load';
+
+function noteJq(ctx: KubectlContext, input: object): void {
+  if (JSON.stringify(input).includes('jq')) ctx.state = { ...ctx.state, hasJq: true };
+}
+
 export function startLine(ctx: KubectlContext, typed: TypedLine): void {
+  noteJq(ctx, typed);
   const hosts = getHosts(ctx);
   if (typed.newShell) saveSession(ctx, resetSession(getTerminalState(ctx.state).session));
   let { session } = getTerminalState(ctx.state);
@@ -234,6 +241,7 @@ export function typeInput(ctx: KubectlContext, input: StreamInput): void {
 }
 
 export function closeEditor(ctx: KubectlContext, edits: readonly TextEdit[]): void {
+  noteJq(ctx, edits);
   const { number = 0, editor } = ctx.state.commands.findLast((command) => command.editor) ?? {};
   if (editor === undefined) {
     refuse(ctx, ':wq', 'Orrery: no editor is open, so nothing was saved', 1);

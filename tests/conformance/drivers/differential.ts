@@ -10,6 +10,7 @@ import {
   maskOutcome,
 } from '../../../tools/differential/kubectl/step';
 import { maskValue } from '../../../tools/differential/kubernetes/masks';
+import { runInOrrery } from '../../../tools/differential/shell/orrery';
 import type { CaseFailure, Driver } from './types';
 
 interface VectorStep<Step> {
@@ -21,6 +22,7 @@ interface VectorStep<Step> {
 export function differentialDriver(file: unknown): Driver | undefined {
   const { format } = file as { readonly format?: string };
   if (format === 'differential-http/1') return playHttp;
+  if (format === 'differential-shell/1') return playShell;
   return format === 'differential-kubectl/1' ? playKubectl : undefined;
 }
 
@@ -47,6 +49,10 @@ async function playKubectl({ steps }: Record<string, unknown>): Promise<CaseFail
     if (failure !== null) return failure;
   }
   return null;
+}
+
+async function playShell({ line, expect }: Record<string, unknown>): Promise<CaseFailure | null> {
+  return compare(String(line), expect, await runInOrrery(String(line)));
 }
 
 function compare(step: string, expected: unknown, actual: unknown): CaseFailure | null {

@@ -1,9 +1,10 @@
 /** The commands that change the shell itself. */
 
 import { omitKey } from '../../kernel/update';
-import { evaluateArithmetic } from '../arithmetic';
+import { evaluateArithmetic, resolveName } from '../arithmetic';
+import { getMarkerName, listStoredNames } from '../arrays';
 import { FileError, readFile, requireEntry } from '../files';
-import { CommandError, checkLength, getOwn, ShellError, UnsimulatedError } from '../limits';
+import { CommandError, getOwn, ShellError, UnsimulatedError } from '../limits';
 import { lookUp } from '../lookup';
 import { logOut } from '../sessions';
 import {
@@ -11,17 +12,19 @@ import {
   exportVariable,
   findTask,
   getEnv,
+  getVariables,
   haveEnded,
   parseSignal,
   pushFrame,
   pushScript,
-  readInput,
   reap,
   setVariable,
+  unsetVariable,
   unwind,
 } from '../tasks';
 import type { Command, Context, Outcome } from './context';
 import { parseOptions } from './options';
+import { mapfile, read } from './read';
 
 /** Tools that are also part of every shell. */
 export const BUILT_IN_TOOLS = ['echo', 'printf', 'test', '[', 'true', 'false', 'pwd', 'kill'];
@@ -64,7 +67,10 @@ function leaveLoop(context: Context): Outcome {
 
 /** `export`, `local` and their relatives. */
 function declare({ run, task, name, args, out, frame }: Context): Outcome {
-  const option = args.find((arg) => /^-/.test(arg) && !/^-[prx]$/.test(arg));
+  const option = args.find(
+    (arg) => /^-/.test(arg) && !(name === 'export' ? /^-p$/ : /^-[aAgrx]+$/).test(arg),
+  );
+  const has = (letter: string) => args.some((arg) => arg.startsWith('-') && arg.includes(letter));
   if (option !== undefined) throw new UnsimulatedError(`${name} ${option}`);
   const operands = args.filter((arg) => !arg.startsWith('-'));
   if (name === 'export' && operands.length === 0)
@@ -82,11 +88,22 @@ function declare({ run, task, name, args, out, frame }: Context): Outcome {
       throw new CommandError(`\`${operand}': not a valid identifier`);
     if (key === undefined)
       throw new ShellError(`${name}: ${operand.split('=')[0]}: bad variable name`);
-    if (call !== undefined && (name === 'local' || name === 'declare'))
-      call.locals = { [key]: getOwn(task.variables, key) ?? null, ...call.locals };
-    if (value !== undefined || (name === 'local' && task.dialect !== 'dash'))
-      setVariable(run, task, key, value ?? null);
-    if (name === 'export' || args.includes('-x')) exportVariable(task, key);
+    if (
+      call !== undefined &&
+      (name === 'local' || name === 'declare') &&
+      !has('g') &&
+      !Object.hasOwn(call.locals, key)
+    ) {
+      const saved = listStoredNames(task.variables, key).map((stored) => [
+        stored,
+        task.variables[stored],
+      ]);
+      call.locals = { [key]: null, ...Object.fromEntries(saved), ...call.locals };
+      if (task.dialect !== 'dash') unsetVariable(run, task, key);
+    }
+    if (has('A')) setVariable(run, task, getMarkerName(key), '');
+    if (value !== undefined) setVariable(run, task, key, value);
+    if (name === 'export' || has('x')) exportVariable(task, key);
   }
   return 0;
 }
@@ -94,7 +111,7 @@ function declare({ run, task, name, args, out, frame }: Context): Outcome {
 function set({ task, args, out }: Context): Outcome {
   if (args.length === 0)
     for (const [key, value] of Object.entries(task.variables).sort())
-      out(`${key}=${quote(value)}\n`);
+      if (!key.endsWith('[')) out(`${key}=${quote(value)}\n`);
   const rest = [...args];
   while (/^[-+]./.test(rest[0] ?? '') && rest[0] !== '--') {
     const [sign, ...letters] = rest.shift() ?? '';
@@ -110,41 +127,6 @@ function set({ task, args, out }: Context): Outcome {
   }
   if (rest.length > 0) task.args = rest[0] === '--' ? rest.slice(1) : rest;
   return 0;
-}
-
-function read(context: Context): Outcome {
-  const { run, task, frame, memory } = context;
-  const options = parseOptions(context, 'r s p=');
-  if (frame.wait === null && run.state.hasTty) context.err(options.get('p') ?? '');
-  const input = readInput(run, task, 'line');
-  if (input === null) return { kind: 'input' };
-  // A loop over lines ends with its input.
-  if (input !== '') run.state.iterations -= 1;
-  let line = `${memory.line ?? ''}${input}`;
-  checkLength(line.length);
-  if (!options.has('r') && /(?<!\\)\\\n$/.test(line)) {
-    memory.line = line.slice(0, -2);
-    return { kind: 'input' };
-  }
-  line = line.replace(/\n$/, '');
-  if (!options.has('r')) line = line.replace(/\\(.)/g, '$1');
-  const separators = frame.env.IFS ?? task.variables.IFS ?? ' \t\n';
-  run.charge((line.length * separators.length) / 64);
-  const isSeparator = (at: number) => at < line.length && separators.includes(line.charAt(at));
-  const isSpace = (at: number) => isSeparator(at) && /\s/.test(line.charAt(at));
-  const names = options.operands.length === 0 ? ['REPLY'] : options.operands;
-  let at = 0;
-  while (isSpace(at)) at += 1;
-  for (const [i, name] of names.entries()) {
-    let end = i === names.length - 1 ? line.length : at;
-    while (end < line.length && !isSeparator(end)) end += 1;
-    while (end > at && isSpace(end - 1)) end -= 1;
-    setVariable(run, task, name, line.slice(at, end));
-    for (at = end; isSpace(at); ) at += 1;
-    if (isSeparator(at)) at += 1;
-    while (isSpace(at)) at += 1;
-  }
-  return Number(!input.endsWith('\n'));
 }
 
 function trap({ task, args, out }: Context): Outcome {
@@ -326,6 +308,8 @@ export const BUILTINS: Readonly<Record<string, Command>> = {
   local: declare,
   readonly: declare,
   read,
+  mapfile,
+  readarray: mapfile,
   set,
   trap,
   wait,
@@ -337,11 +321,7 @@ export const BUILTINS: Readonly<Record<string, Command>> = {
     return options.operands.length === 0 ? 0 : context.replace(options.operands);
   },
   let({ run, task, args }) {
-    const variables = {
-      dialect: task.dialect,
-      get: (name: string) => getOwn(task.variables, name),
-      set: (name: string, value: string) => setVariable(run, task, name, value),
-    };
+    const variables = getVariables(run, task);
     return Number(!args.map((arg) => evaluateArithmetic(arg, variables)).at(-1));
   },
   eval({ run, task, args, frame }) {
@@ -388,7 +368,9 @@ export const BUILTINS: Readonly<Record<string, Command>> = {
       run.charge((task.exported.length + Object.keys(task.functions).length) / 4);
       if (options.has('f')) task.functions = omitKey(task.functions, name);
       else {
-        setVariable(run, task, name, null);
+        if (/\[[^@*]/.test(name))
+          setVariable(run, task, resolveName(name, getVariables(run, task)), null);
+        else unsetVariable(run, task, name.replace(/\[.*/, ''));
         task.exported = task.exported.filter((other) => other !== name);
       }
     }

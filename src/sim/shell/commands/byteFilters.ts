@@ -1,5 +1,8 @@
 /** Filters that show binary data. */
 
+import { md5, sha1 } from '@noble/hashes/legacy.js';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { toByteString } from '../../text/bytes';
 import { UnsimulatedError } from '../limits';
 import { type FilterFactory, type FilterIo, mapText, parseCount } from './filter';
@@ -19,7 +22,22 @@ function mapBytes(io: FilterIo, files: readonly string[], toLines: (bytes: strin
   });
 }
 
+function defineChecksum(hash: (bytes: Uint8Array) => Uint8Array): FilterFactory {
+  return (io) => ({
+    files: parseOptions(io, '').operands,
+    needsWholeInput: true,
+    push(text, file) {
+      const bytes = Uint8Array.from(toByteString(text), (byte) => byte.charCodeAt(0));
+      io.out(`${bytesToHex(hash(bytes))}  ${file ?? '-'}\n`);
+      return false;
+    },
+  });
+}
+
 export const BYTE_FILTERS: Readonly<Record<string, FilterFactory>> = {
+  md5sum: defineChecksum(md5),
+  sha1sum: defineChecksum(sha1),
+  sha256sum: defineChecksum(sha256),
   hexdump(io) {
     const options = parseOptions(io, 'C,canonical v n=');
     if (!options.has('C')) throw new UnsimulatedError('hexdump without -C');

@@ -1,11 +1,11 @@
 import { findHunks } from '../../text/textEdits';
 import { formatDiffHunks, markDiffLine } from '../../text/unifiedDiff';
 import { findEntry, getBaseName, joinPath, readFile } from '../files';
-import { CommandError, checkLength, getLimits, UnsimulatedError } from '../limits';
-import { readInput } from '../tasks';
+import { CommandError, UnsimulatedError } from '../limits';
 import { type Context, type Outcome, tryFile } from './context';
 import { splitLines } from './filter';
 import { parseOptions } from './options';
+import { readWholeInput } from './read';
 
 /** Compares two files. BusyBox has only the unified format. */
 export function diff(context: Context): Outcome {
@@ -14,12 +14,7 @@ export function diff(context: Context): Outcome {
   if (operands.length > 2) throw new CommandError(`extra operand '${operands[2]}'`, 2);
   if (operands.length < 2)
     throw new CommandError(`missing operand after '${operands[0] ?? 'diff'}'`, 2);
-  if (operands.includes('-')) {
-    const text = readInput(run, task, 'lines');
-    memory.input = `${memory.input ?? ''}${text ?? ''}`;
-    checkLength(memory.input.length, getLimits(run.machine).input);
-    if (text !== '') return { kind: 'input' };
-  }
+  if (operands.includes('-') && readWholeInput(context) === null) return { kind: 'input' };
   const isDirectory = (name: string) => findEntry(run, task.cwd, name)?.kind === 'directory';
   if (operands.every(isDirectory)) throw new UnsimulatedError('diff of two directories');
   const names = operands.map((name, i) =>

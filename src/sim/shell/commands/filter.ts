@@ -1,18 +1,26 @@
 /** A text filter: a command that turns files or its input into output. */
 
 import { type Charge, CommandError } from '../limits';
-import type { Memory } from '../state';
+import type { Env, Memory } from '../state';
 
 export interface FilterIo {
   readonly name: string;
   readonly args: readonly string[];
   readonly flavor: 'busybox' | 'gnu';
   /** See `Machine.isLegacy`. */
+  readonly isLegacy: boolean;
   readonly isLegacyWorkstation: boolean;
+  readonly hasJq: boolean;
+  /** Microseconds since the Unix epoch. */
+  readonly now: number;
   /** All that a filter remembers: it is created again for each part of a stream. */
   readonly memory: Memory;
   readonly charge: Charge;
   out(text: string): void;
+  err(text: string): void;
+  getEnv(): Env;
+  readFile(name: string): string;
+  writeFile(name: string, text: string, isAppended: boolean): void;
   /** Returns the files in and below a directory, or else the name itself. */
   listFiles(name: string): string[];
 }
@@ -26,6 +34,8 @@ export interface Filter {
   readonly joinsFiles?: boolean;
   /** `sed -i`: the output replaces each file. */
   readonly isInPlace?: boolean;
+  /** `grep -s`: a missing file gets no message. */
+  readonly isQuiet?: boolean;
   /** `sed -i.bak`. */
   readonly backupSuffix?: string | undefined;
   /** `head -c`: all that it reads of an endless device. */
@@ -48,6 +58,8 @@ export function splitLines(text: string, charge: Charge): string[] {
 }
 
 export const chomp = (line: string) => (line.endsWith('\n') ? line.slice(0, -1) : line);
+export const joinLines = (lines: readonly string[]): string =>
+  lines.map((line) => `${line}\n`).join('');
 export const getCount = (memory: Memory, key: string) => Number(memory[key] ?? 0);
 
 /** Adds to a counter in `memory`, and returns the new value. */

@@ -1,9 +1,9 @@
 /** The text filters that need no patterns, and the table of all filters. */
 
-import { hasMatch } from '../../apiserver/cel/re2';
 import { fromByteString, toByteString } from '../../text/bytes';
-import { CHARS_PER_UNIT, CommandError, checkLength, UnsimulatedError } from '../limits';
-import { compilePattern, translateRegexp } from '../patterns';
+import { createAwk } from '../awk/awk';
+import { createLoadedJq } from '../jq/load';
+import { CommandError, checkLength, getOwn } from '../limits';
 import { BYTE_FILTERS } from './byteFilters';
 import {
   addCount,
@@ -12,6 +12,7 @@ import {
   type FilterFactory,
   type FilterIo,
   getCount,
+  joinLines,
   mapLines,
   mapText,
   parseCount,
@@ -21,9 +22,10 @@ import { decodeEscapes } from './format';
 import { createGrep } from './grep';
 import { parseOptions } from './options';
 import { createSed } from './sed';
+import { createSort } from './sort';
+import { TABLE_FILTERS } from './tableFilters';
 
 export const countBytes = (text: string) => toByteString(text).length;
-const joinLines = (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('');
 
 function createCat(io: FilterIo): Filter {
   const options = parseOptions(io, 'n u');
@@ -46,7 +48,9 @@ function createCat(io: FilterIo): Filter {
 function createSlice(io: FilterIo): Filter {
   const { name, memory } = io;
   const args = io.args.map((arg, i) =>
-    /^-\d+$/.test(arg) && !/^-\w*[nc]$/.test(io.args[i - 1] ?? '') ? `-n${arg.slice(1)}` : arg,
+    /^[-+]\d+$/.test(arg) && !/^-\w*[nc]$|^--(lines|bytes)$/.test(io.args[i - 1] ?? '')
+      ? `-n${arg.replace('-', '')}`
+      : arg,
   );
   const options = parseOptions(
     { name, args },
@@ -124,33 +128,6 @@ function createWordCount(io: FilterIo): Filter {
       return 0;
     },
   };
-}
-
-function createSort(io: FilterIo): Filter {
-  const options = parseOptions(io, 'r,reverse n,numeric-sort u,unique f k= t=');
-  const [, from, to, modifiers = ''] =
-    /^(\d+)(?:,(\d+))?([nr]*)$/.exec(options.get('k') ?? '1') ?? [];
-  if (from === undefined || options.getAll('k').length > 1)
-    throw new UnsimulatedError(`sort -k ${options.get('k')}`);
-  const has = (letter: string) => options.has(letter) || modifiers.includes(letter);
-  const separator = options.get('t');
-  const getKey = (line: string) => {
-    const fields = separator === undefined ? line.split(/(?<=\S)(?=\s)/) : line.split(separator);
-    const key = fields
-      .slice(Number(from) - 1, to === undefined ? undefined : Number(to))
-      .join(separator ?? '');
-    return has('n') ? Number.parseFloat(key) || 0 : has('f') ? key.toUpperCase() : key;
-  };
-  const compare = (a: string | number, b: string | number) => Number(a > b) - Number(a < b);
-  return mapText(io, options.operands, (text) => {
-    const rows = splitLines(text, io.charge)
-      .map(chomp)
-      .map((line) => ({ line, key: getKey(line) }));
-    rows.sort((a, b) => (compare(a.key, b.key) || compare(a.line, b.line)) * (has('r') ? -1 : 1));
-    return joinLines(
-      rows.filter(({ key }, i) => !has('u') || key !== rows[i - 1]?.key).map(({ line }) => line),
-    );
-  });
 }
 
 function createUniq(io: FilterIo): Filter {
@@ -241,35 +218,6 @@ function createTranslate(io: FilterIo): Filter {
   };
 }
 
-/** Only programs that print columns. */
-function createAwk(io: FilterIo): Filter {
-  const options = parseOptions(io, 'F=');
-  const [program = '', ...files] = options.operands;
-  const [, comparison, bound, source, columns] =
-    /^(?:NR\s*(>|==)\s*(\d+)\s*|\/((?:\\.|[^/\\])+)\/\s*)?\{\s*print ([$\dNF, ]+);?\}$/.exec(
-      program.trim(),
-    ) ?? [];
-  const references = columns?.split(',').map((column) => /^\$(\d+|NF)$/.exec(column.trim())?.[1]);
-  const separator = options.get('F');
-  if (references === undefined || references.includes(undefined) || (separator?.length ?? 1) !== 1)
-    throw new UnsimulatedError("awk beyond 'NR>1 {print $1, $NF}'");
-  const pattern = source && compilePattern(translateRegexp(source, true), io.charge);
-  return mapLines(io, files, (line) => {
-    const number = addCount(io.memory, 'line');
-    if (comparison === '==' ? number !== Number(bound) : number <= Number(bound ?? 0)) return null;
-    if (pattern && !hasMatch(pattern, line, io.charge)) return null;
-    const fields = [
-      line,
-      ...(separator === undefined ? line.trim().split(/\s+/) : line.split(separator)),
-    ];
-    const values = references.map(
-      (reference) => fields.at(reference === 'NF' ? -1 : Number(reference)) ?? '',
-    );
-    for (const { length } of values) io.charge((1 + length) / CHARS_PER_UNIT);
-    return values.join(' ');
-  });
-}
-
 function createBase64(io: FilterIo): Filter {
   const options = parseOptions(io, 'd,decode w,wrap=');
   const width = parseCount(options.get('w') ?? (io.isLegacyWorkstation ? '0' : '76'));
@@ -289,8 +237,23 @@ function createBase64(io: FilterIo): Filter {
   });
 }
 
+function createEnvsubst(io: FilterIo): Filter {
+  const [format] = parseOptions(io, '').operands;
+  const chosen = format === undefined ? undefined : new Set(format.match(/(?<=\$\{?)\w+/g));
+  const env = io.getEnv();
+  return mapText(io, [], (text) =>
+    text.replace(/\$(?:[a-z_]\w*|\{[a-z_]\w*\})/gi, (reference) => {
+      const name = reference.replace(/\W/g, '');
+      const value = chosen?.has(name) === false ? reference : (getOwn(env, name) ?? '');
+      io.charge(value.length);
+      return value;
+    }),
+  );
+}
+
 export const FILTERS: Readonly<Record<string, FilterFactory>> = {
   ...BYTE_FILTERS,
+  ...TABLE_FILTERS,
   // As pagers do when their output is no terminal.
   less: createCat,
   more: createCat,
@@ -306,6 +269,10 @@ export const FILTERS: Readonly<Record<string, FilterFactory>> = {
   egrep: (io) => createGrep({ ...io, args: ['-E', ...io.args] }),
   grep: createGrep,
   head: createSlice,
+  jq: createLoadedJq,
+  envsubst: createEnvsubst,
+  fgrep: (io) => createGrep({ ...io, args: ['-F', ...io.args] }),
+  rev: (io) => mapLines(io, parseOptions(io, '').operands, (line) => [...line].reverse().join('')),
   sed: createSed,
   sort: createSort,
   tail: createSlice,

@@ -40,6 +40,24 @@ export function formatEcho(args: readonly string[], dialect: Dialect): string {
   return decodeEscapes(text.slice(0, stop?.index));
 }
 
+/** C's `%f`, `%e` and `%g`. */
+export function formatFloat(value: number, type: string, precision: number): string {
+  const digits = Math.max(0, precision);
+  if (type === 'e') return value.toExponential(digits).replace(/(?<=e.)\d$/, '0$&');
+  if (type === 'f') {
+    // C rounds an exact half to the even digit.
+    const [, even] = /^(.*[02468])\.?50{29}$/.exec(value.toFixed(digits + 30)) ?? [];
+    return even ?? value.toFixed(digits);
+  }
+  const decimals = Math.max(0, digits - 1);
+  const exponent = Number(value.toExponential(decimals).split('e')[1] ?? 0);
+  const text =
+    exponent < -4 || exponent > decimals
+      ? formatFloat(value, 'e', decimals)
+      : formatFloat(value, 'f', decimals - exponent);
+  return text.includes('.') ? text.replace(/\.?0*(e.*)?$/, '$1') : text;
+}
+
 export function formatPrintf(
   format: string,
   args: readonly string[],
@@ -64,13 +82,13 @@ export function formatPrintf(
     else {
       const value = readNumber(arg);
       const integer = /^-?[1-9]\d{0,18}$/.test(arg) ? BigInt(arg) : BigInt(Math.trunc(value));
-      const digits =
-        type === 'f'
-          ? Math.abs(value).toFixed(Math.min(precision ?? 6, 100))
-          : (integer < 0n ? -integer : integer)
-              .toString({ x: 16, X: 16, o: 8 }[type] ?? 10)
-              .padStart(precision ?? 0, '0');
-      const sign = value < 0 ? '-' : flags.includes('+') ? '+' : '';
+      const digits = 'feg'.includes(type)
+        ? formatFloat(Math.abs(value), type, Math.min(precision ?? 6, 60))
+        : (integer < 0n ? -integer : integer)
+            .toString({ x: 16, X: 16, o: 8 }[type] ?? 10)
+            .padStart(precision ?? 0, '0');
+      const sign =
+        ('feg'.includes(type) ? value : integer) < 0 ? '-' : flags.includes('+') ? '+' : '';
       text =
         sign +
         digits.padStart(/0/.test(flags) && !flags.includes('-') ? width - sign.length : 0, '0');
@@ -79,15 +97,16 @@ export function formatPrintf(
       ? text.padEnd(width)
       : (type === 'X' ? text.toUpperCase() : text).padStart(width);
   };
-  const pieces = [...format.matchAll(/%([-+ #0]{0,5})(\d*)(?:\.(\d*))?l{0,2}(.?)|[^%]+/gs)];
+  const readSize = (text = '') => (text === '*' ? readNumber(args[used++] ?? '') : Number(text));
+  const pieces = [...format.matchAll(/%([-+ #0]{0,5})(\*|\d*)(?:\.(\*|\d*))?l{0,2}(.?)|[^%]+/gs)];
   do {
     for (const [piece, flags = '', width, precision, type] of pieces) {
       if (type === undefined || type === '%') result += type ?? decodeEscapes(piece);
-      else if (/[sbcdiuxXof]/.test(type))
+      else if (/[sbcdiuxXofeg]/.test(type))
         result += convert(
           flags,
-          Number(width),
-          precision === undefined ? undefined : Number(precision),
+          readSize(width),
+          precision === undefined ? undefined : readSize(precision),
           type,
         );
       else throw new UnsimulatedError(`printf ${piece}`);

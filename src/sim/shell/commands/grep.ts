@@ -1,6 +1,6 @@
-import { findGroups, hasMatch } from '../../apiserver/cel/re2';
-import { CommandError } from '../limits';
-import { compilePattern, escapeRegexp, translateRegexp } from '../patterns';
+import { hasMatch } from '../../apiserver/cel/re2';
+import { CommandError, UnsimulatedError } from '../limits';
+import { compilePattern, escapeRegexp, listMatches, translateRegexp } from '../patterns';
 import {
   addCount,
   chomp,
@@ -13,44 +13,51 @@ import {
 import { parseOptions } from './options';
 
 const SPEC =
-  'i,ignore-case v,invert-match c,count q,quiet,silent n,line-number o,only-matching w x l h H s a,text I r,R,recursive E,extended-regexp P,perl-regexp F,fixed-strings e,regexp= m,max-count= A,after-context= B,before-context= C,context= color,colour line-buffered';
+  'i,ignore-case v,invert-match c,count q,quiet,silent n,line-number o,only-matching w,word-regexp x l,files-with-matches h H s a,text I r,R,recursive E,extended-regexp P,perl-regexp F,fixed-strings e,regexp= f,file= m,max-count= A,after-context= B,before-context= C,context= color,colour line-buffered';
 
 export function createGrep(io: FilterIo): Filter {
   const { memory, charge, isLegacyWorkstation } = io;
   const { has, get, getAll, operands } = parseOptions(io, SPEC);
-  const [patterns, named] = has('e')
-    ? [getAll('e'), operands]
-    : [operands.slice(0, 1), operands.slice(1)];
+  const [patterns, named] =
+    has('e') || has('f')
+      ? [
+          [
+            ...getAll('e'),
+            ...getAll('f').flatMap((file) => splitLines(io.readFile(file), charge).map(chomp)),
+          ],
+          operands,
+        ]
+      : [operands.slice(0, 1), operands.slice(1)];
   const files = !has('r')
     ? named
     : named.length > 0
       ? named.flatMap(io.listFiles)
       : io.listFiles('.').map((name) => name.replace(/^\.\//, ''));
-  if (patterns.length === 0) throw new CommandError('no pattern was given', 2);
-  const sources = patterns.map((pattern) =>
-    has('F')
-      ? escapeRegexp(pattern)
-      : has('P') || (has('E') && isLegacyWorkstation)
-        ? pattern
-        : translateRegexp(pattern, has('E')),
-  );
-  const source = sources.join('|');
+  if (patterns.length === 0 && !has('f')) throw new CommandError('no pattern was given', 2);
+  const sources = patterns
+    .flatMap((text) => (io.isLegacy ? text : text.split('\n')))
+    .map((pattern) =>
+      has('F')
+        ? escapeRegexp(pattern)
+        : has('P') || (has('E') && isLegacyWorkstation)
+          ? pattern
+          : translateRegexp(pattern, has('E')),
+    );
+  const joined = sources.length === 0 ? '[^\\s\\S]' : sources.join('|');
+  const marked = has('P') ? markShownPart(joined) : null;
+  const source = marked ?? joined;
   const bounded = has('x') ? `^(?:${source})$` : has('w') ? `\\b(?:${source})\\b` : source;
-  const steps = compilePattern(has('i') ? `(?i)${bounded}` : bounded, charge);
+  const steps = compilePattern(has('i') ? `(?i)${bounded}` : bounded, charge, marked !== null);
   const [after = 0, before = 0] = ['A', 'B'].map((key) => parseCount(get(key) ?? get('C') ?? '0'));
   const max = has('m') ? parseCount(get('m') ?? '') : Infinity;
   const showsNames = has('H') || ((files.length > 1 || files[0] !== named[0]) && !has('h'));
-  const listMatches = (line: string) => {
-    const matches: string[] = [];
-    for (let at = 0; at < line.length; ) {
-      const [from = line.length, to = from] = findGroups(steps, line, at, charge) ?? [];
-      if (to > from) matches.push(line.slice(from, to));
-      at = Math.max(to, from + 1);
-    }
-    return matches;
-  };
+  const listParts = (line: string) =>
+    [...listMatches(steps, line, charge)]
+      .map(([from, to, start = from, end = to]) => line.slice(start, end))
+      .filter(Boolean);
   return {
     files,
+    isQuiet: has('s'),
     needsWholeInput: before > 0,
     push(text, file) {
       if (file !== null) Object.assign(memory, { line: 0, hits: 0, shown: 0, until: 0 });
@@ -64,7 +71,7 @@ export function createGrep(io: FilterIo): Filter {
         if (after + before > 0 && shown > 0 && number > shown + 1 && !isLegacyWorkstation)
           output.push('--\n');
         const prefix = (name && name + mark) + (has('n') ? number + mark : '');
-        for (const part of has('o') ? listMatches(line) : [line]) output.push(`${prefix}${part}\n`);
+        for (const part of has('o') ? listParts(line) : [line]) output.push(`${prefix}${part}\n`);
         memory.shown = number;
       };
       const isSilent = has('q') || has('c') || has('l');
@@ -101,4 +108,22 @@ export function createGrep(io: FilterIo): Filter {
       return Number(memory.hasMatched === undefined && !(isLegacyWorkstation && has('c')));
     },
   };
+}
+
+/**
+ * Go's syntax has no `\K` or lookaround. At the ends of a pattern they only say which part `-o`
+ * shows, so that part becomes the only group. Returns null for a pattern without them.
+ */
+function markShownPart(pattern: string): string | null {
+  const perlOnly = /\\[K1-9h]|\(\?<?[=!>]/;
+  if (!perlOnly.test(pattern)) return null;
+  const plain = pattern.replace(/\\.|\[[^\]]{1,200}\]|\((?!\?)/g, (token) =>
+    token === '(' ? '(?:' : token,
+  );
+  const [head = '', behind, kept] = /^(?:\(\?<=((?:\\.|[^()\\])*)\)|(.*)\\K)/.exec(plain) ?? [];
+  const [tail = '', ahead = ''] = /\(\?=((?:\\.|[^()\\])*)\)$/.exec(plain) ?? [];
+  const marked = `(?:${behind ?? kept ?? ''})(${plain.slice(head.length, plain.length - tail.length)})(?:${ahead})`;
+  if (perlOnly.test(marked) || plain.replace(/\\.|\([^()]*\)/g, '').includes('|'))
+    throw new UnsimulatedError('this pattern of grep -P');
+  return marked;
 }

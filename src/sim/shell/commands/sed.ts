@@ -1,8 +1,8 @@
 /** `sed` with the commands `s p d q a i c n =`, blocks, and addresses by number, pattern and range. */
 
-import { findGroups, hasMatch } from '../../apiserver/cel/re2';
+import { hasMatch } from '../../apiserver/cel/re2';
 import { type Charge, CommandError, checkLength, UnsimulatedError } from '../limits';
-import { compilePattern, escapeRegexp, translateRegexp } from '../patterns';
+import { compilePattern, escapeRegexp, listMatches, translateRegexp } from '../patterns';
 import { addCount, chomp, type Filter, type FilterIo, splitLines } from './filter';
 import { decodeEscapes } from './format';
 import { parseOptions } from './options';
@@ -30,7 +30,11 @@ interface Substitution {
   readonly flags: string;
 }
 
-function parseProgram(program: string, isExtended: boolean, charge: Charge): SedCommand[] {
+function parseProgram(
+  program: string,
+  isExtended: boolean,
+  { charge, isLegacy }: FilterIo,
+): SedCommand[] {
   let at = 0;
   const take = (pattern: RegExp) => {
     pattern.lastIndex = at;
@@ -90,6 +94,8 @@ function parseProgram(program: string, isExtended: boolean, charge: Charge): Sed
     const delimiter = take(/./sy);
     const source = takePattern(delimiter || '/');
     const replacement = takeUntil(delimiter, `\\${delimiter}`);
+    if (!isLegacy && (source === '' || /(?<!\\)\\[ULul]/.test(replacement)))
+      throw new UnsimulatedError(source ? 'a change of case in sed' : 'an empty pattern in sed');
     const flags = take(/[gpiI\d]*/y);
     const pattern = compilePattern(/i/i.test(flags) ? `(?i)${source}` : source, charge, true);
     if (!/^ *(?:[;\n}]|$)/.test(program.slice(at)))
@@ -107,14 +113,10 @@ function substitute(
   charge: Charge,
 ): string | null {
   const first = Number(/\d+/.exec(flags)?.[0] ?? 1);
-  let [result, copied, count, lastEnd] = ['', 0, 0, -1];
-  for (let at = 0; at <= line.length && (count < first || flags.includes('g')); ) {
-    const bounds = findGroups(pattern, line, at, charge);
-    if (bounds === null) break;
-    const [from = 0, to = 0] = bounds;
-    at = Math.max(to, from + 1);
-    if (to === lastEnd) continue;
-    [count, lastEnd] = [count + 1, to];
+  let [result, copied, count] = ['', 0, 0];
+  for (const bounds of listMatches(pattern, line, charge)) {
+    const [from, to] = bounds;
+    count += 1;
     if (count < first) continue;
     result += line.slice(copied, from);
     copied = to;
@@ -125,6 +127,7 @@ function substitute(
       charge(1);
       checkLength(result.length);
     }
+    if (!flags.includes('g')) break;
   }
   return count < first ? null : result + line.slice(copied);
 }
@@ -139,7 +142,7 @@ export function createSed(io: FilterIo): Filter {
   const [scripts, files] = options.has('e')
     ? [options.getAll('e'), options.operands]
     : [options.operands.slice(0, 1), options.operands.slice(1)];
-  const commands = parseProgram(scripts.join('\n'), options.has('E'), charge);
+  const commands = parseProgram(scripts.join('\n'), options.has('E'), io);
   if (options.has('i') && files.length === 0) throw new CommandError('no input files', 4);
   return {
     files,

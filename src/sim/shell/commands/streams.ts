@@ -9,22 +9,27 @@ import {
   isLegacyWorkstation,
   UnsimulatedError,
 } from '../limits';
-import { drawRandom, openFile, readInput } from '../tasks';
+import { drawRandom, getEnv, openFile, readInput } from '../tasks';
 import { type Command, type Context, type Outcome, tryFile, type Wording } from './context';
 import { addCount, type Filter, type FilterFactory, getCount } from './filter';
 import { FILTERS } from './filters';
 import { parseOptions } from './options';
+import { readWholeInput } from './read';
 
 const OPEN_ERRORS: Readonly<Record<string, Wording>> = {
   cat: ["can't open '%'", '%'],
   head: ['%', "cannot open '%' for reading"],
   tail: ["can't open '%'", "cannot open '%' for reading"],
   sort: ['%', 'cannot read: %'],
+  awk: ['%', 'cannot open %'],
+  jq: ['%', 'error: Could not open %'],
   sed: ['%', "can't read %"],
 };
 
 /** The characters that `yes` and `seq` print in one turn. */
 const CHUNK = 2_048;
+
+const isStdin = (file: string): boolean => file === '-' || file === '/dev/stdin';
 
 function runFilter(context: Context, create: FilterFactory): Outcome {
   const { run, task, name, args, memory, frame } = context;
@@ -43,7 +48,14 @@ function runFilter(context: Context, create: FilterFactory): Outcome {
     flavor: run.machine.flavor,
     charge: run.charge,
     isLegacyWorkstation: isLegacyWorkstation(run.machine),
+    isLegacy: run.machine.isLegacy === true,
+    hasJq: run.machine.hasJq === true,
+    now: run.machine.now,
     out,
+    err: context.err,
+    getEnv: () => getEnv(task, frame),
+    readFile: (file) => readFile(run, context.resolve(file)),
+    writeFile: (file, text, isAppended) => writeFile(run, context.resolve(file), text, isAppended),
     listFiles(root) {
       if (findEntry(run, task.cwd, root)?.kind !== 'directory') return [root];
       const files = walkTree(run, task.cwd, root).filter(({ kind }) => kind === 'file');
@@ -51,24 +63,39 @@ function runFilter(context: Context, create: FilterFactory): Outcome {
       return files.length === 0 ? ['/dev/null'] : files.map((file) => file.name);
     },
   });
-  const files = filter.files.filter((file) => file !== '-' && file !== '/dev/stdin');
-  if (frame.wait === null) {
+  // Among other files, standard input is read to its end first, so that it keeps its place.
+  const isMixed =
+    filter.files.length > 1 &&
+    filter.files.slice(0, filter.needsWholeInput ? undefined : -1).some(isStdin);
+  const input = isMixed ? readWholeInput(context) : '';
+  if (input === null) return { kind: 'input' };
+  const files = filter.files.filter((file) => isMixed || !isStdin(file));
+  if (frame.wait === null || isMixed) {
     const texts: string[] = [];
     for (const file of files) {
-      const isRead = tryFile(context, file, OPEN_ERRORS[name] ?? ['%', '%'], () => {
-        const path = context.resolve(file);
-        const text = /^\/dev\/(zero|u?random)$/.test(path)
-          ? readDevice(context, path, filter)
-          : readFile(run, path);
-        run.charge(text.length / 4);
-        edited = filter.isInPlace ? '' : null;
-        if (filter.joinsFiles) texts.push(text);
-        else filter.push(text, file);
-        if (filter.backupSuffix) writeFile(run, path + filter.backupSuffix, text, false);
-        if (edited !== null) writeFile(run, path, edited, false);
-        if (filter.follows) memory[`length ${file}`] = text.length;
-      });
-      if (!isRead) memory.failure = name.endsWith('grep') || name === 'sort' ? 2 : 1;
+      const isRead = tryFile(
+        filter.isQuiet ? { ...context, err() {} } : context,
+        file,
+        OPEN_ERRORS[name] ?? ['%', '%'],
+        () => {
+          const path = context.resolve(file);
+          const text = /^\/dev\/(zero|u?random)$/.test(path)
+            ? readDevice(context, path, filter)
+            : isStdin(file)
+              ? input
+              : readFile(run, path);
+          run.charge(text.length / 4);
+          edited = filter.isInPlace ? '' : null;
+          if (filter.joinsFiles) texts.push(text);
+          else filter.push(text, file);
+          if (filter.backupSuffix) writeFile(run, path + filter.backupSuffix, text, false);
+          if (edited !== null) writeFile(run, path, edited, false);
+          if (filter.follows) memory[`length ${file}`] = text.length;
+        },
+      );
+      if (!isRead)
+        memory.failure =
+          /grep|sort|jq/.test(name) || (context.isGnu && /awk|sed/.test(name)) ? 2 : 1;
     }
     if (texts.length > 0) filter.push(texts.join(''), files[0] ?? null);
   }

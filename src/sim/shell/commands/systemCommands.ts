@@ -2,10 +2,10 @@
 
 import { KERNEL_VERSION } from '../../kube/release';
 import { parseTime } from '../../kube/time';
-import { getBaseName } from '../files';
+import { createEntry, findEntry, getBaseName, joinPath } from '../files';
 import { CommandError, getOwn, UnsimulatedError } from '../limits';
 import { lookUp } from '../lookup';
-import { getEnv, writeShellError } from '../tasks';
+import { drawRandom, getEnv, setVariable, writeShellError } from '../tasks';
 import type { Command, Context, Outcome } from './context';
 import { formatDate, formatEcho, formatPrintf } from './format';
 import { parseOptions } from './options';
@@ -81,7 +81,30 @@ function runEnv(context: Context): Outcome {
   return 0;
 }
 
+function createTemporary(context: Context): string {
+  const { run, task, frame } = context;
+  const { has, get, operands } = parseOptions(context, 'd,directory u,dry-run t p= suffix=');
+  const [template = 'tmp.XXXXXXXXXX'] = operands;
+  if (!template.includes('XXX')) throw new CommandError(`too few X's in template '${template}'`);
+  const isInFolder = operands.length === 0 || has('t') || has('p');
+  const folder = get('p') ?? getEnv(task, frame).TMPDIR ?? '/tmp';
+  const fill = (marks: string) => marks.replace(/X/g, () => (drawRandom(run) % 36).toString(36));
+  for (;;) {
+    const base = template.replace(/X{3,}/g, fill) + (get('suffix') ?? '');
+    const name = isInFolder ? joinPath(folder, base) : base;
+    if (findEntry(run, task.cwd, name)) continue;
+    if (!has('u'))
+      createEntry(
+        run,
+        context.resolve(name),
+        has('d') ? { kind: 'directory', mode: 0o700 } : { kind: 'file', text: '', mode: 0o600 },
+      );
+    return name;
+  }
+}
+
 export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
+  mktemp: printLine(createTemporary),
   true: () => 0,
   false: () => 1,
   sync: () => 0,
@@ -97,7 +120,9 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
     return 0;
   },
   printf({ run, task, args, out }) {
-    const [format, ...values] = args[0] === '--' ? args.slice(1) : args;
+    const variable = args[0] === '-v' && task.dialect === 'bash' ? args[1] : undefined;
+    const rest = args.slice(variable === undefined ? 0 : 2);
+    const [format, ...values] = rest[0] === '--' ? rest.slice(1) : rest;
     if (format === undefined) throw new CommandError('usage: printf format [arguments]', 2);
     if (format === '-v') throw new UnsimulatedError('printf -v');
     let status = 0;
@@ -110,7 +135,9 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
       writeShellError(run, task, messages[task.dialect]);
       status = 1;
     };
-    out(formatPrintf(format, values, onBadNumber));
+    const text = formatPrintf(format, values, onBadNumber);
+    if (variable === undefined) out(text);
+    else setVariable(run, task, variable, text);
     return status;
   },
   printenv(context) {

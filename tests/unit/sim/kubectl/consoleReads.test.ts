@@ -121,7 +121,7 @@ describe('output formats', () => {
 });
 
 describe('reading in the console', () => {
-  beforeAll(loadConsole);
+  beforeAll(() => loadConsole());
   const createCluster = () => new KubeCluster({ objects: [webDeployment(3)], ready: 8 });
 
   it('gives the same list with and without --chunk-size', () => {

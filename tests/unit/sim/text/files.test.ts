@@ -114,7 +114,7 @@ describe('a dump', () => {
 });
 
 describe('a manifest', () => {
-  beforeAll(loadConsole);
+  beforeAll(() => loadConsole());
   const apply = (text: string, flags = '') =>
     runConsoleCommand(new KubeCluster(), `kubectl apply -f a.yaml ${flags}`, { 'a.yaml': text });
 

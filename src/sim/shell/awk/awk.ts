@@ -1,0 +1,116 @@
+/** The `awk` command. Between two parts of a stream, its variables are kept as JSON. */
+
+import { type Filter, type FilterIo, getCount } from '../commands/filter';
+import { decodeEscapes } from '../commands/format';
+import { parseOptions } from '../commands/options';
+import { CommandError, UnsimulatedError } from '../limits';
+import { AwkInterpreter, Jump } from './interpreter';
+import { type AwkNode, AwkParser } from './parse';
+import { type AwkValue, isTrue } from './values';
+
+const DEFAULTS = ['FS= ', 'OFS= ', 'RS=\n', 'ORS=\n', 'SUBSEP=\x1c', 'NR=0', 'FNR=0'];
+const ASSIGNMENT = /^([a-z_]\w*)=(.*)$/is;
+
+export function createAwk(io: FilterIo): Filter {
+  const { memory } = io;
+  const { get, getAll, has, operands } = parseOptions(io, 'F= v= f=', !io.isLegacy);
+  const [source, ...rest] = has('f')
+    ? [getAll('f').map(io.readFile).join('\n'), ...operands]
+    : operands;
+  if (source === undefined)
+    throw new CommandError("usage: awk [-F value] [-v var=value] 'program text' [file ...]", 2);
+  const files = rest.filter((operand) => !ASSIGNMENT.test(operand));
+  const assignments = rest.slice(0, rest.length - files.length);
+  io.charge(source.length);
+  const { begin, rules, end, functions } = new AwkParser(source).parseProgram();
+  if (!assignments.every((operand) => ASSIGNMENT.test(operand)))
+    throw new UnsimulatedError('an assignment after a file in awk');
+  if (JSON.stringify(files.length > 1 ? [begin, rules] : begin).includes('"op":"getline"'))
+    throw new UnsimulatedError('getline in BEGIN or with several files');
+  const awk = new AwkInterpreter(io, functions);
+
+  function run(statements: Iterable<AwkNode>): void {
+    try {
+      for (const statement of statements) awk.execute(statement);
+    } catch (jump) {
+      if (!(jump instanceof Jump)) throw jump;
+      if (jump.op === 'exit') memory.exit = jump.status ?? memory.exit ?? 0;
+    }
+  }
+
+  function* listSelectedBodies(): Generator<AwkNode> {
+    for (const [
+      i,
+      {
+        patterns: [from, to],
+        body,
+      },
+    ] of rules.entries()) {
+      if (from && !memory[`range${i}`] && !isTrue(awk.evaluate(from))) continue;
+      if (to) memory[`range${i}`] = Number(!isTrue(awk.evaluate(to)));
+      yield body;
+    }
+  }
+
+  if (memory.state === undefined) {
+    assign(awk, [...DEFAULTS, `FS=${get('F') ?? ' '}`, ...getAll('v')]);
+    if (source.includes('ENVIRON'))
+      for (const [name, input] of Object.entries(io.getEnv()))
+        awk.getVariable('ENVIRON').elements.set(name, { input });
+    run(begin);
+    assign(awk, assignments);
+    save(awk, io);
+  } else restore(awk, `${memory.state}`);
+  return {
+    files: rules.length + end.length === 0 || memory.exit !== undefined ? ['/dev/null'] : files,
+    needsWholeInput: files.length > 1 || source.includes('getline') || awk.getText('RS') !== '\n',
+    push(text, file) {
+      if (memory.exit !== undefined) return true;
+      awk.getVariable('FILENAME').value = file ?? '-';
+      if (file !== null) awk.getVariable('FNR').value = 0;
+      awk.unread = splitRecords(awk, text).reverse();
+      while (memory.exit === undefined && awk.readRecord()) run(listSelectedBodies());
+      if (file === null) save(awk, io);
+      return memory.exit !== undefined;
+    },
+    finish() {
+      if (memory.failure === undefined) run(end);
+      return getCount(memory, 'exit');
+    },
+  };
+}
+
+function assign(awk: AwkInterpreter, assignments: readonly string[]): void {
+  for (const assignment of assignments) {
+    const [, name, text = ''] = ASSIGNMENT.exec(assignment) ?? [];
+    if (name === undefined) throw new CommandError(`improper assignment: -v ${assignment}`, 2);
+    awk.getVariable(name).value = { input: decodeEscapes(text) };
+  }
+}
+
+function splitRecords(awk: AwkInterpreter, text: string): string[] {
+  const separator = awk.getText('RS');
+  const records =
+    separator === ''
+      ? text.replace(/^\n+/, '').split(/\n\n+|\n$/)
+      : awk.split(text, separator === ' ' ? '[ ]' : separator);
+  return records.at(-1) === '' ? records.slice(0, -1) : records;
+}
+
+type SavedState = [fields: AwkValue[], variables: [string, AwkValue, [string, AwkValue][]][]];
+
+function save({ fields, globals }: AwkInterpreter, { memory, charge }: FilterIo): void {
+  const state: SavedState = [
+    fields,
+    [...globals].map(([name, { value, elements }]) => [name, value, [...elements]]),
+  ];
+  memory.state = JSON.stringify(state);
+  charge(memory.state.length / 16);
+}
+
+function restore(awk: AwkInterpreter, text: string): void {
+  const [fields, variables]: SavedState = JSON.parse(text);
+  awk.fields = fields;
+  for (const [name, value, elements] of variables)
+    awk.globals.set(name, { value, elements: new Map(elements) });
+}

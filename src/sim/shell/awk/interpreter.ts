@@ -1,0 +1,409 @@
+/** Runs the statements and expressions of an awk program. */
+
+import { hasMatch } from '../../apiserver/cel/re2';
+import type { FilterIo } from '../commands/filter';
+import { formatPrintf } from '../commands/format';
+import { CommandError, checkLength, LIMITS, LimitError, UnsimulatedError } from '../limits';
+import { compilePattern, listMatches, translateRegexp } from '../patterns';
+import { type AwkNode, type AwkProgram, NOTHING, RECORD } from './parse';
+import { type AwkValue, applyOperator, isNumeric, isTrue, toNumber, toText } from './values';
+
+export interface Variable {
+  value: AwkValue;
+  readonly elements: Map<string, AwkValue>;
+}
+
+interface Reference {
+  get(): AwkValue;
+  set(value: AwkValue): void;
+}
+
+/** `next` and `exit`, which also leave functions. */
+export class Jump {
+  constructor(
+    readonly op: string,
+    readonly status: number | undefined,
+  ) {}
+}
+
+/** `break`, `continue` or `return`, on its way out of the enclosing statements. */
+type Flow = { readonly op: string; readonly value: AwkValue } | undefined;
+
+const MAX_DEPTH = 600;
+
+export class AwkInterpreter {
+  /** The record, and then its fields. */
+  fields: AwkValue[] = [''];
+  /** The last one is next. */
+  unread: string[] = [];
+  readonly globals = new Map<string, Variable>();
+  private locals = new Map<string, Variable>();
+  private readonly patterns = new Map<string, ReturnType<typeof compilePattern>>();
+  private depth = 0;
+
+  constructor(
+    private readonly io: FilterIo,
+    private readonly functions: AwkProgram['functions'],
+  ) {}
+
+  getVariable(name: string): Variable {
+    const known = this.locals.get(name) ?? this.globals.get(name);
+    const variable = known ?? { value: null, elements: new Map() };
+    if (known === undefined) this.globals.set(name, variable);
+    return variable;
+  }
+
+  getText(name: string): string {
+    return toText(this.getVariable(name).value);
+  }
+
+  /** Returns false at the end of the input. */
+  readRecord(target = RECORD): boolean {
+    const input = this.unread.pop();
+    if (input === undefined) return false;
+    for (const counter of [this.getVariable('NR'), this.getVariable('FNR')])
+      counter.value = toNumber(counter.value) + 1;
+    this.refer(target).set({ input });
+    return true;
+  }
+
+  execute(node: AwkNode): Flow {
+    return this.nest(() => this.runStatement(node));
+  }
+
+  evaluate(node: AwkNode): AwkValue {
+    const value = this.nest(() => this.compute(node));
+    const length = typeof value === 'number' ? 0 : toText(value).length;
+    checkLength(length);
+    this.io.charge(length / 16);
+    return value;
+  }
+
+  /** A separator of one character is literal, unless it is written as a pattern. */
+  split(text: string, separator: string, isPattern = separator.length > 1): string[] {
+    this.io.charge(text.length / 4);
+    if (text === '') return [];
+    if (!isPattern)
+      return separator === ' ' ? (text.match(/[^ \t\n]+/g) ?? []) : text.split(separator);
+    const cuts = [...listMatches(this.compile(separator), text, this.io.charge)].filter(
+      ([from, to]) => to > from,
+    );
+    return [...cuts, [text.length]].map(([from], i) => text.slice(cuts[i - 1]?.[1] ?? 0, from));
+  }
+
+  private nest<T>(action: () => T): T {
+    this.io.charge(2);
+    if (++this.depth > MAX_DEPTH) throw new LimitError('calls that are nested too deeply');
+    try {
+      return action();
+    } finally {
+      this.depth -= 1;
+    }
+  }
+
+  private runStatement(node: AwkNode): Flow {
+    const { op, args } = node;
+    const [first = NOTHING, second = NOTHING, third = NOTHING] = args;
+    switch (op) {
+      case 'block':
+        for (const statement of args) {
+          const flow = this.execute(statement);
+          if (flow) return flow;
+        }
+        break;
+      case 'if':
+        return this.execute(isTrue(this.evaluate(first)) ? second : third);
+      case 'for':
+      case 'forIn':
+        for (const _ of this.listTurns(node)) {
+          const flow = this.execute(args.at(-1) ?? NOTHING);
+          if (flow?.op === 'break') break;
+          if (flow?.op === 'return') return flow;
+        }
+        break;
+      case 'break':
+      case 'continue':
+      case 'return':
+        return { op, value: this.evaluate(first) };
+      case 'next':
+      case 'exit':
+        throw new Jump(op, args.length === 0 ? undefined : toNumber(this.evaluate(first)));
+      case 'delete':
+        if (first.op === 'element')
+          this.getVariable(first.text).elements.delete(this.join(first.args, 'SUBSEP'));
+        else this.getVariable(first.text).elements.clear();
+        break;
+      case 'print':
+      case 'printf':
+        this.print(node);
+        break;
+      default:
+        this.evaluate(node);
+    }
+    return undefined;
+  }
+
+  private *listTurns({
+    op,
+    text,
+    args: [first = NOTHING, second = NOTHING, third = NOTHING],
+  }: AwkNode): Generator<void> {
+    if (op === 'forIn') {
+      const keys = [...this.getVariable(second.text).elements.keys()];
+      this.io.charge(keys.length);
+      for (const key of keys) yield this.refer(first).set(key);
+      return;
+    }
+    if (text === 'do') yield;
+    for (this.evaluate(first); isTrue(this.evaluate(second)); this.evaluate(third)) yield;
+  }
+
+  private print({ op, text: redirection, args: [target = NOTHING, ...values] }: AwkNode): void {
+    const { io } = this;
+    const text =
+      op === 'printf'
+        ? this.format(values)
+        : this.join(values.length === 0 ? [RECORD] : values, 'OFS') + this.getText('ORS');
+    const file = redirection ? toText(this.evaluate(target)) : '/dev/stdout';
+    if (file === '/dev/stdout') io.out(text);
+    else if (file === '/dev/stderr') io.err(text);
+    else {
+      io.writeFile(file, text, redirection === '>>' || io.memory[`open ${file}`] === 1);
+      io.memory[`open ${file}`] = 1;
+    }
+  }
+
+  private join(nodes: readonly AwkNode[], separator: 'OFS' | 'SUBSEP'): string {
+    checkLength(nodes.length * this.getText(separator).length);
+    return nodes.map((node) => toText(this.evaluate(node))).join(this.getText(separator));
+  }
+
+  private format(nodes: readonly AwkNode[]): string {
+    const [first = null, ...values] = nodes.map((node) => this.evaluate(node));
+    const format = toText(first);
+    const types = [...format.matchAll(/%[^a-km-z%]*./gi)].flatMap(
+      ([piece]) => piece.match(/\*|[^%]$/g) ?? [],
+    );
+    const args = types.map((type, i) => {
+      const value = values[i];
+      if (value === undefined)
+        throw new CommandError(
+          `run time error: not enough arguments passed to printf("${format}")`,
+          2,
+        );
+      if (type === 'c' && isNumeric(value)) return String.fromCharCode(toNumber(value));
+      return 'sc'.includes(type) ? toText(value) : `${toNumber(value)}`;
+    });
+    // The escapes of an awk string are decoded already.
+    return formatPrintf(format.replaceAll('\\', '\\\\'), args, () => {});
+  }
+
+  private compute(node: AwkNode): AwkValue {
+    const { op, text, args } = node;
+    const [first = NOTHING, second = NOTHING, third = NOTHING] = args;
+    const test = (operand: AwkNode) => isTrue(this.evaluate(operand));
+    switch (op) {
+      case 'block':
+        return null;
+      case 'number':
+        return Number(text);
+      case 'string':
+        return text;
+      case 'variable':
+      case 'element':
+      case '$':
+        return this.refer(node).get();
+      case 'group':
+        return args.length === 1 ? this.evaluate(first) : this.join(args, 'SUBSEP');
+      case 'assign':
+      case 'postfix': {
+        const [target, operand] = [this.refer(first), this.evaluate(second)];
+        const old = target.get();
+        const value = text === '' ? operand : applyOperator(text, old, operand);
+        target.set(value);
+        return op === 'postfix' ? toNumber(old) : value;
+      }
+      case '?':
+        return this.evaluate(test(first) ? second : third);
+      case '!':
+        return Number(!test(first));
+      case '&&':
+        return Number(test(first) && test(second));
+      case '||':
+        return Number(test(first) || test(second));
+      case 'in':
+        return Number(this.getVariable(second.text).elements.has(toText(this.evaluate(first))));
+      case 'regex':
+        return this.compute({ op: '~', text, args: [RECORD, node] });
+      case '~':
+      case '!~':
+        return Number(
+          hasMatch(
+            this.compile(this.getSource(second)),
+            toText(this.evaluate(first)),
+            this.io.charge,
+          ) ===
+            (op === '~'),
+        );
+      case 'getline':
+        return Number(this.readRecord(first));
+      case 'call':
+        return this.call(node);
+      default:
+        return applyOperator(op, this.evaluate(first), this.evaluate(second));
+    }
+  }
+
+  private refer({ op, text, args }: AwkNode): Reference {
+    if (op === '$') {
+      const index = Math.trunc(toNumber(this.evaluate(args[0] ?? NOTHING)));
+      if (index < 0) throw new CommandError(`run time error: negative field index $${index}`, 2);
+      return { get: () => this.fields[index] ?? '', set: (value) => this.setField(index, value) };
+    }
+    if (text === 'NF')
+      return {
+        get: () => this.fields.length - 1,
+        set: (value) => this.rebuildRecord(toNumber(value)),
+      };
+    const variable = this.getVariable(text);
+    if (op !== 'element')
+      return { get: () => variable.value, set: (value) => Object.assign(variable, { value }) };
+    const [{ elements }, key] = [variable, this.join(args, 'SUBSEP')];
+    if (!elements.has(key)) elements.set(key, null);
+    return { get: () => elements.get(key) ?? null, set: (value) => elements.set(key, value) };
+  }
+
+  private setField(index: number, value: AwkValue): void {
+    if (index > 0) {
+      this.fields[index] = value;
+      this.rebuildRecord(Math.max(index, this.fields.length - 1));
+    } else
+      this.fields = [
+        value,
+        ...this.split(toText(value), this.getText('FS')).map((input) => ({ input })),
+      ];
+  }
+
+  private rebuildRecord(count: number): void {
+    if (count > LIMITS.fields) throw new LimitError(`more than ${LIMITS.fields} fields`);
+    const fields = Array.from({ length: count }, (_, i) => this.fields[i + 1] ?? '');
+    checkLength(fields.length * this.getText('OFS').length);
+    const input = fields.map(toText).join(this.getText('OFS'));
+    this.io.charge(fields.length + input.length / 16);
+    this.fields = [{ input }, ...fields];
+  }
+
+  private getSource(node: AwkNode): string {
+    return node.op === 'regex' ? node.text : toText(this.evaluate(node));
+  }
+
+  private compile(source: string): ReturnType<typeof compilePattern> {
+    const steps =
+      this.patterns.get(source) ??
+      compilePattern(translateRegexp(source, true, true), this.io.charge);
+    this.patterns.set(source, steps);
+    return steps;
+  }
+
+  private call(node: AwkNode): AwkValue {
+    const definition = this.functions.get(node.text);
+    if (definition === undefined) return this.callBuiltin(node);
+    const { locals } = this;
+    this.locals = new Map(
+      definition.names.map((name, i) => {
+        const arg = node.args[i] ?? NOTHING;
+        const elements = arg.op === 'variable' ? this.getVariable(arg.text).elements : new Map();
+        return [name, { value: this.evaluate(arg), elements }];
+      }),
+    );
+    try {
+      return this.execute(definition.body)?.value ?? null;
+    } finally {
+      this.locals = locals;
+    }
+  }
+
+  private callBuiltin({ text: name, args }: AwkNode): AwkValue {
+    const [first = RECORD, second = NOTHING, third] = args;
+    const getText = (node: AwkNode) => toText(this.evaluate(node));
+    const getInteger = (node: AwkNode) => Math.trunc(toNumber(this.evaluate(node)));
+    switch (name) {
+      case 'length':
+        return (
+          (first.op === 'variable' && this.getVariable(first.text).elements.size) ||
+          getText(first).length
+        );
+      case 'substr': {
+        const [text, from] = [getText(first), Math.max(0, getInteger(second) - 1)];
+        return text.slice(from, third && from + Math.max(0, getInteger(third)));
+      }
+      case 'index':
+        return getText(first).indexOf(getText(second)) + 1;
+      case 'tolower':
+        return getText(first).toLowerCase();
+      case 'toupper':
+        return getText(first).toUpperCase();
+      case 'int':
+        return getInteger(first);
+      case 'sqrt':
+        return Math.sqrt(toNumber(this.evaluate(first)));
+      case 'sprintf':
+        return this.format(args);
+      case 'split': {
+        const separator = third ? this.getSource(third) : this.getText('FS');
+        const parts = this.split(getText(first), separator, third?.op === 'regex' || undefined);
+        const { elements } = this.getVariable(second.text);
+        this.io.charge(parts.length * 4);
+        elements.clear();
+        for (const [i, input] of parts.entries()) elements.set(`${i + 1}`, { input });
+        return parts.length;
+      }
+      case 'match': {
+        if (third) throw new UnsimulatedError('match with an array in awk');
+        const [[from, to] = [-1, -2]] = listMatches(
+          this.compile(this.getSource(second)),
+          getText(first),
+          this.io.charge,
+        );
+        this.getVariable('RSTART').value = from + 1;
+        this.getVariable('RLENGTH').value = to - from;
+        return from + 1;
+      }
+      case 'sub':
+      case 'gsub':
+        return this.substitute(
+          this.getSource(first),
+          getText(second),
+          this.refer(third ?? RECORD),
+          name === 'gsub',
+        );
+      case 'close':
+        delete this.io.memory[`open ${getText(first)}`];
+        return 0;
+      case 'fflush':
+        return 0;
+      default:
+        throw new CommandError(`function ${name} never defined`, 2);
+    }
+  }
+
+  private substitute(
+    source: string,
+    replacement: string,
+    target: Reference,
+    isGlobal: boolean,
+  ): number {
+    const text = toText(target.get());
+    let [result, copied, count] = ['', 0, 0];
+    for (const [from, to] of listMatches(this.compile(source), text, this.io.charge)) {
+      this.io.charge((replacement.length * (1 + to - from)) / 4);
+      result += text.slice(copied, from);
+      result += replacement.replace(/\\[\\&]|&/g, (piece) => piece[1] ?? text.slice(from, to));
+      checkLength(result.length);
+      [copied, count] = [to, count + 1];
+      if (!isGlobal) break;
+    }
+    if (count > 0) target.set(result + text.slice(copied));
+    return count;
+  }
+}

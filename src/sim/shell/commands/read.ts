@@ -1,0 +1,69 @@
+/** Reads standard input in one piece, or into variables. */
+
+import { setElements } from '../arrays';
+import { checkLength, getLimits } from '../limits';
+import { getVariables, readInput, setVariable } from '../tasks';
+import type { Context, Outcome } from './context';
+import { chomp, splitLines } from './filter';
+import { parseOptions } from './options';
+
+/** Returns null until standard input has ended. The command then waits for `input`. */
+export function readWholeInput({ run, task, memory }: Context): string | null {
+  const text = readInput(run, task, 'lines');
+  memory.input = `${memory.input ?? ''}${text ?? ''}`;
+  checkLength(memory.input.length, getLimits(run.machine).input);
+  return text === '' ? memory.input : null;
+}
+
+export function read(context: Context): Outcome {
+  const { run, task, frame, memory } = context;
+  const options = parseOptions(context, task.dialect === 'bash' ? 'r s p= a=' : 'r s p=');
+  if (frame.wait === null && run.state.hasTty) context.err(options.get('p') ?? '');
+  const input = readInput(run, task, 'line');
+  if (input === null) return { kind: 'input' };
+  // A loop over lines ends with its input.
+  if (input !== '') run.state.iterations -= 1;
+  let line = `${memory.line ?? ''}${input}`;
+  checkLength(line.length);
+  if (!options.has('r') && /(?<!\\)\\\n$/.test(line)) {
+    memory.line = line.slice(0, -2);
+    return { kind: 'input' };
+  }
+  line = line.replace(/\n$/, '');
+  if (!options.has('r')) line = line.replace(/\\(.)/g, '$1');
+  const separators = frame.env.IFS ?? task.variables.IFS ?? ' \t\n';
+  run.charge((line.length * separators.length) / 64);
+  const isSeparator = (at: number) => at < line.length && separators.includes(line.charAt(at));
+  const isSpace = (at: number) => isSeparator(at) && /\s/.test(line.charAt(at));
+  const names = options.operands.length === 0 ? ['REPLY'] : options.operands;
+  let at = 0;
+  while (isSpace(at)) at += 1;
+  const array = options.get('a');
+  const fields: string[] = [];
+  while (array ? at < line.length : fields.length < names.length) {
+    let end = !array && fields.length === names.length - 1 ? line.length : at;
+    while (end < line.length && !isSeparator(end)) end += 1;
+    while (end > at && isSpace(end - 1)) end -= 1;
+    fields.push(line.slice(at, end));
+    for (at = end; isSpace(at); ) at += 1;
+    if (isSeparator(at)) at += 1;
+    while (isSpace(at)) at += 1;
+  }
+  if (array) setElements(getVariables(run, task), array, fields);
+  else for (const [i, name] of names.entries()) setVariable(run, task, name, fields[i] ?? '');
+  return Number(!input.endsWith('\n'));
+}
+
+export function mapfile(context: Context): Outcome {
+  const { run, task } = context;
+  const { has, operands } = parseOptions(context, 't');
+  const input = readWholeInput(context);
+  if (input === null) return { kind: 'input' };
+  const lines = splitLines(input, run.charge);
+  setElements(
+    getVariables(run, task),
+    operands[0] ?? 'MAPFILE',
+    has('t') ? lines.map(chomp) : lines,
+  );
+  return 0;
+}

@@ -1,0 +1,145 @@
+/** jq's functions: those of values come from jq-ts, and those of filters are written in jq. */
+
+import { RuntimeError, runAst, ValidationError, type Value, validate } from '@gabrielbryk/jq-ts';
+import { type Charge, LimitError, UnsimulatedError } from '../limits';
+import type { FilterNode } from './parseFilter';
+import { checkSize, FilterError, measure } from './values';
+
+export const DEFINITIONS: readonly string[] = `
+def error(f): f | error;
+def select(f): if f then . else empty end;
+def map(f): [.[] | f];
+def map_values(f): .[] |= f;
+def recurse: ..;
+def recurse(f; c): recurse(f | select(c));
+def repeat(f): recurse(f);
+def while(c; f): select(c) | recurse(f; c);
+def until(c; f): recurse(select(c | not) | f) | select(c);
+def range(n): range(0; n; 1);
+def range(a; b): range(a; b; 1);
+def first: .[0];
+def last: .[-1];
+def nth(n): .[n];
+def first(f): limit(1; f);
+def last(f): [f] | .[-1:][];
+def nth($n; f): [limit($n + 1; f)] | .[$n:][];
+def isempty(f): [first(f)] == [];
+def any(g; c): isempty(g | select(c)) | not;
+def all(g; c): isempty(g | select(c | not));
+def any(c): any(.[]; c);
+def all(c): all(.[]; c);
+def any: any(.);
+def all: all(.);
+def IN(f): . as $x | any(f; . == $x);
+def IN(g; f): any(g; IN(f));
+def INDEX(g; k): [g | {key: (k | tostring), value: .}] | from_entries;
+def INDEX(k): INDEX(.[]; k);
+def add(f): [f] | add;
+def del(f): delpaths([path(f)]);
+def paths(c): path(.[]? | .. | select(c));
+def paths: paths(true);
+def pick(f): . as $all | reduce path(f) as $p (null; setpath($p; $all | getpath($p)));
+def to_entries: [keys_unsorted[] as $key | {$key, value: .[$key]}];
+def with_entries(f): to_entries | map(f) | from_entries;
+def walk(f): (arrays |= map(walk(f))) | (objects |= map_values(walk(f))) | f;
+def sort_by(f): map([[f], .]) | _sort_by | map(.[1]);
+def group_by(f): map([[f], .]) | _group_by | map(map(.[1]));
+def unique_by(f): group_by(f) | map(first);
+def unique: unique_by(.);
+def min_by(f): sort_by(f) | first;
+def max_by(f): sort_by(f) | last;
+def sub(re; f; flags): . as $text | reduce match(re; flags) as $m (["", 0]; [.[0] + $text[.[1]:$m.offset] + ($m.captures | map(select(.name) | {key: .name, value: .string}) | from_entries | f), $m.offset + $m.length]) | .[0] + $text[.[1]:];
+def sub(re; f): sub(re; f; "");
+def gsub(re; f; flags): sub(re; f; flags + "g");
+def gsub(re; f): sub(re; f; "g");
+def from_entries: map({(.key // .Key // .name // .Name): (if has("value") then .value else .Value end)}) | add // {};
+def localtime: gmtime;
+def strflocaltime(f): strftime(f);
+def env: $ENV;
+def input: [first(inputs)] | if . == [] then error("No more inputs") else .[0] end;
+def _assign(p; $v): reduce path(p) as $p (.; setpath($p; $v));
+def _update(p; f): reduce path(p) as $p ([., []]; [first(.[0] | getpath($p) | f)] as $new | if $new == [] then [.[0], .[1] + [$p]] else [(.[0] | setpath($p; $new[0])), .[1]] end) | .[1] as $gone | .[0] | delpaths($gone);
+`
+  .trim()
+  .split('\n');
+
+/** Real functions that the library lacks, or whose work it does not bound. */
+const UNSIMULATED =
+  /^(debug|stderr|input_\w+|halt\w*|builtins|getpath|have_\w+|combinations|skip|(from|truncate_)stream|pow|(log|exp)\d*|a?(sin|cos|tan)h?|trunc|fabs|cbrt|JOIN)$/;
+
+export const SPAN = { start: 0, end: 0 };
+export const createVariable = (name: string | number): FilterNode => ({
+  kind: 'Var',
+  name: `${name}`,
+  span: SPAN,
+});
+export const createCall = (name: string, ...args: FilterNode[]): FilterNode => ({
+  kind: 'Call',
+  name,
+  args,
+  span: SPAN,
+});
+
+/** Returns a call whose arguments are `$0`, `$1` and so on, or null if jq has no such function. */
+export function findLibraryCall(name: string, arity: number): FilterNode | null {
+  if (UNSIMULATED.test(name)) throw new UnsimulatedError(`${name} in jq`);
+  if (name in Object.prototype) return null;
+  // These order pairs of a key and a value.
+  if (name === '_sort_by' || name === '_group_by')
+    return createCall(name.slice(1), createCall('first'));
+  const call = createCall(name, ...Array.from({ length: arity }, (_, i) => createVariable(i)));
+  try {
+    validate(call);
+    return call;
+  } catch (error) {
+    if (error instanceof ValidationError) return null;
+    throw error;
+  }
+}
+
+const LIBRARY_LIMITS = { maxSteps: 200_000, maxOutputs: 200_000 };
+/** These look at one level or one path of their input. */
+const SHALLOW = /^(type|length|not|has|keys\w*|setpath|arrays|objects|strings|scalars|values)$/;
+/** The work of these grows with the product of their input and their argument. */
+const QUADRATIC = /^(test|match|capture|scan|splits?|contains|inside|r?index|indices|delpaths)$/;
+
+/** Runs one function, operator or format of the library. */
+export function runLibrary(
+  node: FilterNode,
+  input: Value,
+  args: readonly Value[],
+  charge: Charge,
+): Value[] {
+  const name = node.kind === 'Call' ? node.name : node.kind === 'Binary' ? node.op : '';
+  const [size, argumentSize] = [measure(input).size, measure([...args]).size];
+  charge(10 + (size + argumentSize) / (SHALLOW.test(name) ? 512 : 16));
+  if (QUADRATIC.test(name))
+    charge((size * argumentSize) / (typeof input === 'string' ? 16 : 4_096));
+  checkGrowth(name, input, args);
+  try {
+    const vars = Object.fromEntries(args.entries());
+    const results = runAst(node, input, { vars, limits: LIBRARY_LIMITS });
+    charge(Math.max(0, measure(results).size - size) / 16);
+    return results;
+  } catch (error) {
+    if (!(error instanceof RuntimeError)) throw error;
+    if (/(limit|depth) exceeded$/.test(error.message))
+      throw new LimitError('a command that needs this much work');
+    if (/unsupported|not supported/i.test(error.message))
+      throw new UnsimulatedError(`this use of ${name} in jq`, error.message);
+    throw new FilterError(error.message);
+  }
+}
+
+/** Stops the calls that would make a huge value of small ones before they do. */
+function checkGrowth(name: string, input: Value, args: readonly Value[]): void {
+  const [first = null] = args;
+  const text = args.find((arg) => typeof arg === 'string');
+  if (name === '*' && text)
+    checkSize(text.length * Number(args.find((arg) => typeof arg === 'number')));
+  if (name === 'join' && text && Array.isArray(input)) checkSize(text.length * input.length);
+  if (name === 'transpose' && Array.isArray(input))
+    for (const row of input) checkSize(measure(row).size * input.length);
+  if (name === 'setpath' && Array.isArray(first))
+    for (const key of first) checkSize(typeof key === 'number' ? key * 64 : 0, first.length);
+}

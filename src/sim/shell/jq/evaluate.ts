@@ -1,0 +1,370 @@
+/**
+ * Passes values through a filter's tree. The library's own walk sorts keys, iterates over null,
+ * drops the results before an error and has no bound on memory, so it gets only the leaves.
+ */
+
+import type { Value } from '@gabrielbryk/jq-ts';
+import { type Charge, LimitError, UnsimulatedError } from '../limits';
+import {
+  createCall,
+  createVariable,
+  DEFINITIONS,
+  findLibraryCall,
+  runLibrary,
+  SPAN,
+} from './builtins';
+import { CompileError, type FilterNode, parseFilter } from './parseFilter';
+import {
+  checkSize,
+  describeValue,
+  FilterError,
+  getIndex,
+  getType,
+  isTruthy,
+  listKeys,
+  measure,
+} from './values';
+
+type NodeOf<Kind> = Extract<FilterNode, { kind: Kind }>;
+
+interface Item {
+  readonly value: Value;
+  /** Only inside `path(...)`, while the value is a part of its input. */
+  readonly path?: Value[] | undefined;
+}
+
+interface Scope {
+  readonly variables: ReadonlyMap<string, Value>;
+  /** By name and arity, such as `map/1`. */
+  readonly functions: ReadonlyMap<string, Closure>;
+}
+
+interface Closure {
+  readonly args: readonly string[];
+  readonly body: FilterNode;
+  readonly scope?: Scope;
+}
+
+export interface Surroundings {
+  readonly variables: ReadonlyMap<string, Value>;
+  /** In seconds. */
+  readonly now: number;
+  /** The inputs that have not been read. */
+  readonly inputs: Iterable<Value>;
+  readonly charge: Charge;
+}
+
+/** Far below any engine's stack, so that a filter ends alike in all. */
+const MAX_DEPTH = 300;
+const IDENTITY: FilterNode = { kind: 'Identity', span: SPAN };
+const CHILDREN = parseFilter('.[]?');
+const DEFINED = new Map<string, Closure>(
+  DEFINITIONS.map((text) => {
+    const definition = parseFilter(`${text} .`) as NodeOf<'Def'>;
+    return [`${definition.name}/${definition.args.length}`, definition];
+  }),
+);
+
+export class Evaluator {
+  private readonly root: Scope;
+
+  constructor(private readonly around: Surroundings) {
+    this.root = { variables: around.variables, functions: new Map() };
+  }
+
+  *run(filter: FilterNode, input: Value): Generator<Value> {
+    for (const { value } of this.evaluate(filter, { value: input }, this.root, 0)) yield value;
+  }
+
+  private *evaluate(node: FilterNode, input: Item, scope: Scope, depth: number): Generator<Item> {
+    const { charge } = this.around;
+    if (depth > MAX_DEPTH) throw new LimitError('calls that are nested too deeply');
+    charge(4 + (depth + scope.variables.size + scope.functions.size) / 4);
+    const run = (child: FilterNode, item = input, inner = scope) =>
+      this.evaluate(child, item, inner, depth + 1);
+    const combine = (children: FilterNode[]) => this.combine(children, input, scope, depth);
+    switch (node.kind) {
+      case 'Identity':
+        return yield input;
+      case 'Literal':
+        return yield { value: node.value };
+      case 'Var':
+        if (!scope.variables.has(node.name)) throw new CompileError(`$${node.name} is not defined`);
+        return yield { value: scope.variables.get(node.name) ?? null };
+      case 'FieldAccess':
+      case 'IndexAccess':
+      case 'Iterate':
+      case 'Slice':
+        return yield* this.access(node, input, scope, depth, false);
+      case 'Recurse':
+        return yield* run(createCall('recurse', CHILDREN));
+      case 'Pipe':
+        for (const item of run(node.left)) yield* run(node.right, item);
+        return;
+      case 'Comma':
+        yield* run(node.left);
+        return yield* run(node.right);
+      case 'Array':
+        return yield toItem(
+          node.items.flatMap((child) => Array.from(run(child), ({ value }) => value)),
+        );
+      case 'Object':
+        for (const values of combine(
+          node.entries.flatMap(({ key, value }) => [toKeyNode(key), value]),
+        ))
+          yield toItem(toObject(values));
+        return;
+      case 'Alt': {
+        const found = [...run(node.left)].filter(({ value }) => isTruthy(value));
+        return yield* found.length > 0 ? found : run(node.right);
+      }
+      case 'Bool':
+        for (const left of run(node.left))
+          for (const { value } of isTruthy(left.value) === (node.op === 'Or')
+            ? [left]
+            : run(node.right))
+            yield { value: isTruthy(value) };
+        return;
+      case 'Unary':
+        for (const values of combine([node.expr]))
+          yield* runLibrary({ ...node, expr: createVariable(0) }, null, values, charge).map(toItem);
+        return;
+      case 'Binary': {
+        const operation = { ...node, right: createVariable(0), left: createVariable(1) };
+        for (const values of combine([node.right, node.left]))
+          yield* runLibrary(operation, null, values, charge).map(toItem);
+        return;
+      }
+      case 'Format': {
+        if (node.str) return yield* run(node.str);
+        if (node.name === 'json') return yield* run(createCall('tojson'));
+        const takesArray = ['csv', 'tsv', 'sh'].includes(node.name);
+        for (const { value } of takesArray ? [input] : run(createCall('tostring')))
+          yield* runLibrary(node, value, [], charge).map(toItem);
+        return;
+      }
+      case 'If': {
+        const [first, ...branches] = node.branches;
+        if (first === undefined) return yield* run(node.else);
+        for (const { value } of run(first.cond))
+          yield* run(isTruthy(value) ? first.then : { ...node, branches });
+        return;
+      }
+      case 'Try':
+        if (!node.handler && 'target' in node.body)
+          return yield* this.access(node.body, input, scope, depth, true);
+        try {
+          yield* run(node.body);
+        } catch (error) {
+          if (!(error instanceof FilterError)) throw error;
+          if (node.handler) yield* run(node.handler, { value: error.value });
+        }
+        return;
+      case 'As':
+        for (const { value } of run(node.bind))
+          yield* run(node.body, input, bind(scope, node.pattern, value));
+        return;
+      case 'Reduce':
+      case 'Foreach':
+        for (let state of run(node.init)) {
+          for (const { value } of run(node.source)) {
+            const inner = bind(scope, node.pattern, value);
+            const states = [...run(node.update, state, inner)];
+            if (node.kind === 'Foreach')
+              for (const item of states) yield* run(node.extract ?? IDENTITY, item, inner);
+            state = states.at(-1) ?? { value: null };
+          }
+          if (node.kind === 'Reduce') yield state;
+        }
+        return;
+      case 'Assignment':
+        return yield* run(expandAssignment(node));
+      case 'Def': {
+        const inner = { ...scope, functions: new Map(scope.functions) };
+        inner.functions.set(`${node.name}/${node.args.length}`, { ...node, scope: inner });
+        return yield* run(node.next, input, inner);
+      }
+      case 'Call': {
+        const key = `${node.name}/${node.args.length}`;
+        const closure = scope.functions.get(key) ?? DEFINED.get(key);
+        if (closure === undefined) return yield* this.callBuiltin(node, input, scope, depth);
+        const { variables, functions: outer } = closure.scope ?? this.root;
+        const functions = new Map(outer);
+        for (const [i, body] of node.args.entries())
+          functions.set(`${closure.args[i]}/0`, { args: [], body, scope });
+        return yield* run(closure.body, input, { variables, functions });
+      }
+      default:
+        throw new UnsimulatedError(`${node.kind.toLowerCase()} in jq`);
+    }
+  }
+
+  /** Yields each combination of the results of `nodes`. The last one varies fastest. */
+  private *combine(
+    [first, ...rest]: readonly FilterNode[],
+    input: Item,
+    scope: Scope,
+    depth: number,
+  ): Generator<Value[]> {
+    if (first === undefined) return yield [];
+    for (const { value } of this.evaluate(first, input, scope, depth + 1))
+      for (const others of this.combine(rest, input, scope, depth + 1)) yield [value, ...others];
+  }
+
+  private *access(
+    node: Extract<FilterNode, { target: unknown }>,
+    input: Item,
+    scope: Scope,
+    depth: number,
+    isOptional: boolean,
+  ): Generator<Item> {
+    const operands =
+      node.kind === 'Slice'
+        ? [node.start ?? toLiteral(null), node.end ?? toLiteral(null)]
+        : node.kind === 'IndexAccess'
+          ? [node.index]
+          : [];
+    for (const [start = null, end = null] of this.combine(operands, input, scope, depth))
+      for (const item of this.evaluate(node.target, input, scope, depth + 1))
+        try {
+          const key =
+            node.kind === 'FieldAccess'
+              ? node.field
+              : node.kind === 'Slice'
+                ? { start, end }
+                : start;
+          if (getType(key) === 'object') this.around.charge(measure(item.value).size / 16);
+          const keys = node.kind === 'Iterate' ? listKeys(item.value) : [key];
+          this.around.charge(keys.length * (2 + depth / 4));
+          for (const each of keys) yield descend(item, each);
+        } catch (error) {
+          if (!isOptional || !(error instanceof FilterError)) throw error;
+        }
+  }
+
+  private *callBuiltin(
+    { name, args }: NodeOf<'Call'>,
+    input: Item,
+    scope: Scope,
+    depth: number,
+  ): Generator<Item> {
+    const { charge, now, inputs } = this.around;
+    const [first = IDENTITY, second = IDENTITY] = args;
+    const run = (child: FilterNode, item = input) => this.evaluate(child, item, scope, depth + 1);
+    const combinations = this.combine(args, input, scope, depth);
+    switch (`${name}/${args.length}`) {
+      case 'empty/0':
+        return;
+      case 'error/0':
+        throw new FilterError(input.value);
+      case 'now/0':
+        return yield { value: now };
+      case 'inputs/0':
+        for (const value of inputs) yield { value };
+        return;
+      case 'tostring/0':
+      case 'tojson/0':
+        charge(measure(input.value).size / 16);
+        return yield name === 'tostring' && typeof input.value === 'string'
+          ? input
+          : toItem(JSON.stringify(input.value));
+      case 'path/1':
+        for (const { path, value } of run(first, { ...input, path: [] })) {
+          if (path === undefined)
+            throw new FilterError(`Invalid path expression with result ${JSON.stringify(value)}`);
+          yield toItem(path);
+        }
+        return;
+      case 'getpath/1':
+        for (const [path] of combinations) {
+          if (!Array.isArray(path)) throw new FilterError('Path must be specified as an array');
+          checkSize(0, path.length);
+          yield path.reduce<Item>(descend, input);
+        }
+        return;
+      case 'limit/2':
+        for (const { value } of run(first)) {
+          let left = Number(value);
+          for (const item of left > 0 ? run(second) : []) {
+            yield item;
+            if (--left <= 0) break;
+          }
+        }
+        return;
+      case 'range/3':
+        for (const values of combinations) {
+          if (values.some((value) => typeof value !== 'number'))
+            throw new FilterError('Range bounds must be numeric');
+          const [from = 0, to = 0, step = 1] = values.map(Number);
+          for (let value = from; (to - value) * step > 0; value += step) {
+            charge(16 + depth);
+            yield { value };
+          }
+        }
+        return;
+      case 'recurse/1': {
+        const pending = [input];
+        for (let item = pending.pop(); item !== undefined; item = pending.pop()) {
+          yield item;
+          for (const child of [...run(first, item)].reverse()) pending.push(child);
+        }
+        return;
+      }
+    }
+    const call = findLibraryCall(name, args.length);
+    if (call === null) throw new CompileError(`${name}/${args.length} is not defined`);
+    // In jq, these take the values of an object too.
+    const subject = ['add', 'join', 'flatten'].includes(name)
+      ? listKeys(input.value).map((key) => getIndex(input.value, key))
+      : input.value;
+    // A function that selects by type keeps the path.
+    for (const values of combinations)
+      for (const value of runLibrary(call, subject, values, charge))
+        yield value === input.value ? input : { value };
+  }
+}
+
+const toLiteral = (value: string | null): FilterNode => ({ kind: 'Literal', value, span: SPAN });
+
+function toItem(value: Value): Item {
+  measure(value);
+  return { value };
+}
+
+function descend({ value, path }: Item, key: Value): Item {
+  checkSize(0, path?.length);
+  return { value: getIndex(value, key), path: path && [...path, key] };
+}
+
+function toKeyNode(key: NodeOf<'Object'>['entries'][number]['key']): FilterNode {
+  return key.kind === 'KeyExpr' ? key.expr : toLiteral('name' in key ? key.name : key.value);
+}
+
+function toObject(keysAndValues: readonly Value[]): Value {
+  return Object.fromEntries(
+    keysAndValues.flatMap((key, i) => {
+      if (i % 2 === 1) return [];
+      if (typeof key !== 'string')
+        throw new FilterError(`Cannot use ${describeValue(key)} as object key`);
+      return [[key, keysAndValues[i + 1] ?? null]];
+    }),
+  );
+}
+
+function bind(scope: Scope, pattern: NodeOf<'As'>['pattern'], value: Value): Scope {
+  if (pattern.kind === 'VariablePattern')
+    return { ...scope, variables: new Map(scope.variables).set(pattern.name, value) };
+  if (pattern.kind === 'ArrayPattern')
+    return pattern.items.reduce((inner, item, i) => bind(inner, item, getIndex(value, i)), scope);
+  return pattern.entries.reduce(
+    (inner, entry) => bind(inner, entry.pattern, getIndex(value, entry.key)),
+    scope,
+  );
+}
+
+/** `a += b` is `b as $x | a |= . + $x`. */
+function expandAssignment({ op, left, right }: NodeOf<'Assignment'>): FilterNode {
+  if (op === '=' || op === '|=') return createCall(op === '=' ? '_assign' : '_update', left, right);
+  const binding = parseFilter(`. as $_operand | . ${op.slice(0, -1)} $_operand`) as NodeOf<'As'>;
+  return { ...binding, bind: right, body: createCall('_update', left, binding.body) };
+}

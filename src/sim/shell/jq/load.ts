@@ -1,0 +1,22 @@
+/** jq is fetched only for a run whose actions name it. */
+
+import { assert } from '../../kernel/assert';
+import type { FilterFactory } from '../commands/filter';
+import { UnsimulatedError } from '../limits';
+
+let loaded: FilterFactory | undefined;
+
+export async function loadJq(): Promise<void> {
+  loaded ??= (await import('./jq')).createJq;
+}
+
+/** `hasJq` comes from the run's own state, so the result is the same whatever ran before it. */
+export const createLoadedJq: FilterFactory = (io) => {
+  if (!io.hasJq)
+    throw new UnsimulatedError(
+      'jq',
+      'it runs in the terminal, once a line has spelled out its name',
+    );
+  assert(loaded !== undefined, 'jq is fetched before a run that uses it');
+  return loaded(io);
+};

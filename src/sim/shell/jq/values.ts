@@ -1,0 +1,75 @@
+/** jq's values: indexing with jq's errors, and their sizes, which bound a filter's memory. */
+
+import type { Value } from '@gabrielbryk/jq-ts';
+import { LimitError } from '../limits';
+
+/** What `try` catches. */
+export class FilterError {
+  constructor(readonly value: Value) {}
+}
+
+export const isObject = (value: Value): value is Record<string, Value> =>
+  getType(value) === 'object';
+export const isTruthy = (value: Value): boolean => value !== null && value !== false;
+
+export function getType(value: Value): string {
+  return value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value;
+}
+
+export function describeValue(value: Value): string {
+  const text = JSON.stringify(value);
+  return `${getType(value)} (${text.length > 29 ? `${text.slice(0, 25)}...${text.at(-1)}` : text})`;
+}
+
+/** A slice's key is `{start, end}`, as in jq's paths. */
+export function getIndex(value: Value, key: Value): Value {
+  if (value === null) return null;
+  if (isObject(value) && typeof key === 'string')
+    return Object.hasOwn(value, key) ? (value[key] ?? null) : null;
+  if (Array.isArray(value) && typeof key === 'number') return value.at(key) ?? null;
+  if (isObject(key) && (Array.isArray(value) || typeof value === 'string')) {
+    const part = [...value].slice(Number(key.start), Math.ceil(Number(key.end ?? Infinity)));
+    return typeof value === 'string' ? part.join('') : part;
+  }
+  throw new FilterError(`Cannot index ${getType(value)} with ${describeValue(key)}`);
+}
+
+export function listKeys(value: Value): Value[] {
+  if (Array.isArray(value)) return [...value.keys()];
+  if (isObject(value)) return Object.keys(value);
+  throw new FilterError(`Cannot iterate over ${describeValue(value)}`);
+}
+
+const MAX_SIZE = 4_194_304;
+const MAX_DEPTH = 200;
+
+export function checkSize(size: number, depth = 0): void {
+  if (size > MAX_SIZE || depth > MAX_DEPTH) throw new LimitError('a value of this size in jq');
+}
+
+interface Extent {
+  /** About the length of the value as JSON. */
+  readonly size: number;
+  readonly depth: number;
+}
+
+/** Values never change, so each is measured once, however often it is shared. */
+const extents = new WeakMap<object, Extent>();
+
+/** Throws if the value is too large. */
+export function measure(value: Value, level = 0): Extent {
+  checkSize(typeof value === 'string' ? value.length : 0, level);
+  if (typeof value !== 'object' || value === null)
+    return { size: typeof value === 'string' ? value.length + 2 : 8, depth: 0 };
+  const known = extents.get(value);
+  if (known !== undefined) return known;
+  let [size, depth] = [Array.isArray(value) ? 2 : Object.keys(value).join('":,').length + 2, 0];
+  for (const item of Object.values(value)) {
+    const inner = measure(item, level + 1);
+    size += inner.size;
+    depth = Math.max(depth, inner.depth + 1);
+  }
+  checkSize(size, depth);
+  extents.set(value, { size, depth });
+  return { size, depth };
+}
