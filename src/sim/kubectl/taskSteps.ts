@@ -21,7 +21,7 @@ export type TaskEffect =
   /** `isEndless`: the command polls until it is interrupted. */
   | { readonly kind: 'pause'; readonly after: Micros; readonly isEndless?: true };
 
-interface RequestEffect {
+export interface RequestEffect {
   /** `open` starts a watch and closes the previous one. `deletion` watches until the object is gone. */
   readonly kind: 'request' | 'open' | 'deletion';
   readonly request: RequestOptions;

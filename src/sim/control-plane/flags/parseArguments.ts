@@ -1,5 +1,6 @@
-/** Parses a program's arguments as pflag does, or for etcd as Go's `flag` package does. */
+/** Checks a control plane program's arguments against its table of flags. */
 
+import { readArguments } from '../../text/goFlags';
 import { FLAG_TABLES, type ProgramName } from './flagTables';
 import { FLAG_CHECKS, type FlagType, LIST_TYPES } from './flagTypes';
 
@@ -21,64 +22,43 @@ export function parseArguments(
   args: readonly string[],
   isExtraFlag: (name: string) => boolean = () => false,
 ): Arguments | Error {
-  const syntax = program === 'etcd' ? GO_FLAG : PFLAG;
+  const isGoFlag = program === 'etcd';
+  const find = (typed: string, isShorthand: boolean) => {
+    const name = isGoFlag
+      ? typed
+      : isShorthand && typed === 'h'
+        ? 'help'
+        : typed.replaceAll('_', '-');
+    const type = FLAG_TABLES[program].get(name) ?? (isExtraFlag(name) ? 'string' : undefined);
+    return (
+      type && { name, type, implied: type === 'bool' || type === 'version' ? 'true' : undefined }
+    );
+  };
   const flags: Record<string, string> = {};
   const operands: string[] = [];
-  const rest = [...args];
-  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    if (word === '--') break;
-    if (!/^-./s.test(word)) {
-      operands.push(word);
-      if (syntax === GO_FLAG) break;
+  for (const argument of readArguments(args, { find, isGoFlag })) {
+    if ('error' in argument) return new Error(argument.error);
+    if (argument.kind !== 'flag') {
+      operands.push(argument.word);
       continue;
     }
-    if (/^--[-=]/.test(word)) return new Error(`bad flag syntax: ${word}`);
-    const [name = '', attached] = syntax.split(word);
-    const type = FLAG_TABLES[program].get(name) ?? (isExtraFlag(name) ? 'string' : undefined);
-    if (type === undefined) return new Error(syntax.unknown(word, name));
-    const value = attached ?? (type === 'bool' || type === 'version' ? 'true' : rest.shift());
-    if (value === undefined)
-      return new Error(`flag needs an argument: ${syntax.mention(word, name)}`);
+    const { flag, value } = argument;
+    const { name, type } = flag;
     const error = FLAG_CHECKS[type](value);
-    if (error !== '') return new Error(syntax.invalid(name, type, value, error));
+    if (error !== '')
+      return new Error(
+        isGoFlag
+          ? formatGoFlagError(name, type, value, error)
+          : `invalid argument ${quote(value)} for "${name === 'v' ? '-v, ' : ''}--${name}" flag: ${error}`,
+      );
     const earlier = LIST_TYPES.includes(type) ? flags[name] : '';
     flags[name] = [earlier, value].filter(Boolean).join(',');
   }
-  return { flags, operands: [...operands, ...rest] };
+  return { flags, operands };
 }
 
-interface Syntax {
-  /** Returns the name and, if the word has one, the value. */
-  split(word: string): readonly (string | undefined)[];
-  unknown(word: string, name: string): string;
-  mention(word: string, name: string): string;
-  invalid(name: string, type: FlagType, value: string, error: string): string;
+function formatGoFlagError(name: string, type: FlagType, value: string, error: string): string {
+  return type === 'bool'
+    ? `invalid boolean value ${quote(value)} for -${name}: parse error`
+    : `invalid value ${quote(value)} for flag -${name}: ${type === 'urls' ? error : 'parse error'}`;
 }
-
-const splitAtEquals = (word: string) => word.replace(/^--?/, '').split(/=(.*)/s);
-
-const PFLAG: Syntax = {
-  split(word) {
-    if (word === '-h') return ['help'];
-    if (!word.startsWith('--')) return [word[1], word.slice(2).replace(/^=/, '') || undefined];
-    const [name, value] = splitAtEquals(word);
-    return [name?.replaceAll('_', '-'), value];
-  },
-  unknown: (word, name) =>
-    word.startsWith('--')
-      ? `unknown flag: --${splitAtEquals(word)[0]}`
-      : `unknown shorthand flag: '${name}' in ${word}`,
-  mention: (word, name) => (word.startsWith('--') ? word : `'${name}' in ${word}`),
-  invalid: (name, _, value, error) =>
-    `invalid argument ${quote(value)} for "${name === 'v' ? '-v, ' : ''}--${name}" flag: ${error}`,
-};
-
-const GO_FLAG: Syntax = {
-  split: splitAtEquals,
-  unknown: (_, name) => `flag provided but not defined: -${name}`,
-  mention: (_, name) => `-${name}`,
-  invalid: (name, type, value, error) =>
-    type === 'bool'
-      ? `invalid boolean value ${quote(value)} for -${name}: parse error`
-      : `invalid value ${quote(value)} for flag -${name}: ${type === 'urls' ? error : 'parse error'}`,
-};

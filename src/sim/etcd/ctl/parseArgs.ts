@@ -1,5 +1,6 @@
-/** Splits a command's words into arguments and flags, as spf13/pflag does. */
+/** Checks an etcdctl command's own flags and their values. */
 
+import { readArguments } from '../../text/goFlags';
 import { type EtcdRelease, hasEtcdChange, isNamedRelease } from '../release';
 import { type CtlArgs, type CtlCommand, type CtlProblem, isCtlProblem, problem } from './types';
 
@@ -17,26 +18,26 @@ export function parseArgs(
   const usage = `write ${definition.usage}`;
   const args: string[] = [];
   const flags: Record<string, string | true> = {};
-  for (let i = 0; i < words.length; i += 1) {
-    const typed = words[i] ?? '';
-    if (typed === '--') return { args: [...args, ...words.slice(i + 1)], flags, isExact };
-    const long = /^-[a-z]$/.test(typed) ? SHORTHANDS[typed.charAt(1)] : undefined;
-    const word = long !== undefined && known.includes(long) ? `--${long}` : typed;
-    if (!word.startsWith('--')) {
-      if (isExact && /^-./.test(word))
+  const find = (typed: string, isShorthand: boolean) => {
+    const name = (isShorthand ? SHORTHANDS[typed] : typed) ?? '';
+    if (known.includes(name)) return { name, implied: 'true' };
+    return known.includes(`${name}=`) ? { name, implied: undefined } : undefined;
+  };
+  for (const argument of readArguments(words, { find })) {
+    if (argument.kind !== 'flag') {
+      if ('error' in argument && argument.word.startsWith('--'))
+        return problem(argument.error, usage);
+      if ('error' in argument && isExact)
         return problem(
-          `unknown shorthand flag: '${word.charAt(1)}' in ${word}`,
+          argument.error,
           `put -- before an argument that starts with a dash, or ${usage}`,
         );
-      args.push(word);
+      args.push(argument.word);
       continue;
     }
-    const [name = '', ...rest] = word.slice(2).split('=');
-    const isSwitch = known.includes(name);
-    if (!isSwitch && !known.includes(`${name}=`)) return problem(`unknown flag: --${name}`, usage);
-    const text = rest.length > 0 ? rest.join('=') : isSwitch ? 'true' : words[++i];
-    if (text === undefined) return problem(`flag needs an argument: --${name}`, usage);
-    const value = isSwitch ? parseSwitch(text, isExact) : parseValue(name, text, isExact);
+    const { flag, value: text } = argument;
+    const { name, implied } = flag;
+    const value = implied ? parseSwitch(text, isExact) : parseValue(name, text, isExact);
     if (isCtlProblem(value))
       return problem(
         `invalid argument "${text}" for "--${name}" flag: ${value.problem}`,

@@ -5,6 +5,7 @@
 
 import { compareStrings } from '../../kernel/lists';
 import type { DiscoveryList } from '../../kube/api';
+import { formatReleaseVersion } from '../../kube/release';
 import { parseTime } from '../../kube/time';
 import type { KubeEvent, KubeList, Status } from '../../kube/types';
 import { readMachine } from '../../node/access';
@@ -202,32 +203,36 @@ function* runApiResources(shell: Shell): Program {
 
 /** The kubectl version of the recordings that this console is tested against. */
 const CLIENT_VERSION = { major: '1', minor: '34', gitVersion: 'v1.34.5' };
-const KUSTOMIZE_VERSION = 'v5.7.1';
 
-/** A node reports its package's version. The commands are the same in all. */
-function* getClientVersion({ node }: Shell): Program<typeof CLIENT_VERSION> {
-  if (!node) return CLIENT_VERSION;
+/** A node has its package's version, and the workstation the cluster's. The commands are the same. */
+function* getClientVersion({ node, release, isLegacy }: Shell): Program<typeof CLIENT_VERSION> {
+  const own =
+    release && !isLegacy
+      ? { major: '1', minor: `${release.minor}`, gitVersion: formatReleaseVersion(release) }
+      : CLIENT_VERSION;
+  if (!node) return own;
   const { body } = yield {
     kind: 'inspect',
     read: (entities) => readMachine(entities, node)?.packages.kubectl?.version,
   };
   const [version, minor = ''] = /^1\.(\d+)\.\d+/.exec(String(body)) ?? [];
-  return version ? { major: '1', minor, gitVersion: `v${version}` } : CLIENT_VERSION;
+  return version ? { major: '1', minor, gitVersion: `v${version}` } : own;
 }
 
 function* runVersion(shell: Shell): Program {
   const client = yield* getClientVersion(shell);
+  const kustomizeVersion = Number(client.minor) >= 36 && !shell.isLegacy ? 'v5.8.1' : 'v5.7.1';
   const format = shell.getString('output');
   if (shell.args.length > 0) fatal(`extra arguments: [${shell.args.join(' ')}]`);
   if (!['', 'yaml', 'json'].includes(format)) fatal("--output must be 'yaml' or 'json'");
   if (format === '')
-    shell.out(`Client Version: ${client.gitVersion}\nKustomize Version: ${KUSTOMIZE_VERSION}\n`);
+    shell.out(`Client Version: ${client.gitVersion}\nKustomize Version: ${kustomizeVersion}\n`);
   const server = shell.getBool('client')
     ? undefined
     : yield* getPath<typeof client>(shell, '/version');
   const versions = {
     clientVersion: client,
-    kustomizeVersion: KUSTOMIZE_VERSION,
+    kustomizeVersion,
     serverVersion: server,
   };
   if (format !== '')

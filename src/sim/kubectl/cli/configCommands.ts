@@ -52,6 +52,20 @@ function writeConfig(shell: Shell, config: Config): void {
   shell.write(getKubeconfigPath(shell), formatYaml(toFile(config)));
 }
 
+/** Replaces each path of a certificate or key by its content. */
+function embedFiles(shell: Shell, config: Config): void {
+  const folder = getKubeconfigPath(shell).replace(/[^/]*$/, '');
+  const embed = ([key, value]: [string, unknown]) => {
+    if (!/^(certificate-authority|client-(certificate|key))$/.test(key)) return [key, value];
+    const path = `${value}`.startsWith('/') ? `${value}` : folder + value;
+    const pem = shell.read(path) ?? fatal(`open ${path}: no such file or directory`);
+    return [`${key}-data`, btoa(toByteString(pem))];
+  };
+  for (const entries of [config.cluster, config.user])
+    for (const [name, fields] of entries)
+      entries.set(name, Object.fromEntries(Object.entries(fields).map(embed)));
+}
+
 function view(shell: Shell, config: Config): string {
   if (shell.getBool('minify')) {
     config.current =
@@ -63,12 +77,17 @@ function view(shell: Shell, config: Config): string {
     for (const section of SECTIONS)
       config[section] = new Map([...config[section]].filter(([name]) => name === kept[section]));
   }
+  if (shell.getBool('flatten')) embedFiles(shell, config);
   const redact = (key: string, value: unknown) =>
     key.endsWith('-data') ? 'DATA+OMITTED' : /^(token|password)$/.test(key) ? 'REDACTED' : value;
   const file = toFile(config);
   const print =
     shell.hasFlag('output') || shell.hasFlag('template') ? createPrinter(shell) : formatYaml;
-  return print(shell.getBool('raw') ? file : JSON.parse(JSON.stringify(file, redact)));
+  return print(
+    shell.getBool('raw') || shell.getBool('flatten')
+      ? file
+      : JSON.parse(JSON.stringify(file, redact)),
+  );
 }
 
 function getContexts(shell: Shell, config: Config): string {
@@ -135,7 +154,7 @@ function define(
     description,
     usage: rest.join(' '),
     flags,
-    unmodeledFlags: ['flatten', 'merge', 'username', 'password', 'exec-command'],
+    unmodeledFlags: ['merge', 'username', 'password', 'exec-command'],
     // biome-ignore lint/correctness/useYield: the command sends no request
     *run(shell) {
       shell.out(getOutput(shell, readConfig(shell), shell.args[0] ?? ''));
@@ -144,10 +163,11 @@ function define(
 }
 
 export const CONFIG_COMMANDS: readonly KubectlCommand[] = [
-  define('view [--minify] [--raw] [-o FORMAT]', 'Show the kubeconfig', view, {
+  define('view [--minify] [--raw] [--flatten] [-o FORMAT]', 'Show the kubeconfig', view, {
     ...OUTPUT_FLAGS,
     minify: 'switch',
     raw: 'switch',
+    flatten: 'switch',
   }),
   define(
     'current-context',

@@ -5,6 +5,7 @@
 
 import { INVALID_OBJECT_NOTE } from '../../kube/api';
 import type { RequestOptions } from '../../kube/client/apiClient';
+import { readArguments } from '../../text/goFlags';
 import { findClosestMatch } from '../../text/suggest';
 import { createClientError, formatErrors, type KubectlError } from '../errors';
 import { withIdentity } from '../identity';
@@ -19,6 +20,7 @@ import {
   type Program,
   type Shell,
 } from './program';
+import { createTransport } from './transport';
 
 /** The clock, output streams and files that a console program can use. */
 export type ConsoleIo = Pick<
@@ -47,13 +49,13 @@ export const GLOBAL_FLAGS: FlagSpecs = {
   kubeconfig: 'text',
   context: 'text',
   'server,s': 'text',
+  'request-timeout': 'text',
+  'v,v': 'text',
   'help,h': 'switch',
 };
 const UNMODELED_GLOBAL_FLAGS = [
   'cluster',
   'user',
-  'request-timeout',
-  'v',
   'as-uid',
   ...'cache-dir certificate-authority client-certificate client-key disable-compression insecure-skip-tls-verify kuberc log-flush-frequency match-server-version password profile profile-output tls-server-name username vmodule warnings-as-errors'.split(
     ' ',
@@ -141,11 +143,13 @@ function* runWithClient(
   };
   const addIdentity = (request: RequestOptions) =>
     withIdentity({ ...request, ...(shell.kube && getAccess(config, shell)) }, identity);
+  const send = createTransport(shell, 'server' in config ? config.server : '');
   for (let step = program.next(); !step.done; ) {
     const effect = step.value;
-    const result = yield 'request' in effect && effect.kind !== 'network'
-      ? { ...effect, request: addIdentity(effect.request) }
-      : effect;
+    const result =
+      'request' in effect && effect.kind !== 'network'
+        ? yield* send({ ...effect, request: addIdentity(effect.request) })
+        : yield effect;
     if (effect.kind !== 'request') {
       step = program.next(result);
       continue;
@@ -184,7 +188,7 @@ function findPositionalIndexes(words: readonly string[]): number[] {
 }
 
 const LEADING_VALUE_FLAG =
-  /^(-n|--namespace|--as|--as-group|--token|--context|--kubeconfig|--server|-s|-f|--filename|-k|--kustomize)$/;
+  /^(-n|--namespace|--as|--as-group|--token|--context|--kubeconfig|--request-timeout|--?v|--server|-s|-f|--filename|-k|--kustomize)$/;
 
 /** Returns the command with the longest matching name, and the remaining words. */
 export function findCommand(
@@ -267,52 +271,42 @@ function parseFlags(
   }: Pick<KubectlCommand, 'name' | 'flags' | 'unmodeledFlags'>,
   words: readonly string[],
 ) {
-  const knownFlags = Object.entries({ ...GLOBAL_FLAGS, ...flags }).map(([names, kind]) => [
-    ...names.split(','),
-    kind,
-  ]);
+  const known = Object.entries({ ...GLOBAL_FLAGS, ...flags }).map(([names, kind]) => {
+    const [name = '', shorthand] = names.split(',');
+    return {
+      name,
+      shorthand,
+      implied: kind === 'switch' ? 'true' : kind === 'optional' ? '' : undefined,
+    };
+  });
+  const find = (name: string, isShorthand: boolean) =>
+    known.find((flag) => name === (isShorthand ? flag.shorthand : flag.name));
   const usageError = (text: string) => fatal(`${text}\nSee 'kubectl ${command} --help' for usage.`);
   const args: string[] = [];
   const values = new Map<string, string[]>();
-  const queue = [...words];
-  for (let word = queue.shift(); word !== undefined && word !== '--'; word = queue.shift()) {
-    if (!/^-./.test(word)) {
-      args.push(word);
-      continue;
-    }
-    const isLong = word.startsWith('--');
-    const [, name = '', equals, tail] =
-      (isLong ? /^--([^=]*)(=)?(.*)$/s : /^-(.)(=)?(.*)$/s).exec(word) ?? [];
-    const flag = knownFlags.find((candidate) =>
-      isLong ? candidate[0] === name : candidate.length === 3 && candidate[1] === name,
-    );
-    if (flag === undefined && [...unmodeledFlags, ...UNMODELED_GLOBAL_FLAGS].includes(name))
-      failNotModeled(`${isLong ? '--' : '-'}${name} of kubectl ${command}`, getFlagHint(name));
-    if (flag === undefined)
-      return usageError(
-        isLong ? `unknown flag: --${name}` : `unknown shorthand flag: '${name}' in ${word}`,
-      );
-    const [long = '', kind] = [flag[0], flag.at(-1)];
-    const isBare = kind === 'switch' || kind === 'optional';
-    // `-Aw` is two switches.
-    if (isBare && !equals && tail) queue.unshift(`-${tail}`);
-    const value =
-      equals || (tail && !isBare)
-        ? tail
-        : isBare
-          ? kind === 'switch'
-            ? 'true'
-            : ''
-          : queue.shift();
-    if (value === undefined)
-      return usageError(`flag needs an argument: ${isLong ? `--${name}` : `'${name}' in ${word}`}`);
-    if (kind === 'switch' && value !== 'true' && value !== 'false')
-      usageError(
-        `invalid argument "${value}" for "--${long}" flag: strconv.ParseBool: parsing "${value}": invalid syntax`,
-      );
-    values.set(long, [...(values.get(long) ?? []), value]);
+  const rest: string[] = [];
+  for (const argument of readArguments(words, { find })) {
+    if ('error' in argument) {
+      const { kind, name, word, error } = argument;
+      if (kind === 'unknown' && [...unmodeledFlags, ...UNMODELED_GLOBAL_FLAGS].includes(name))
+        failNotModeled(
+          `${word.startsWith('--') ? '--' : '-'}${name} of kubectl ${command}`,
+          getFlagHint(name),
+        );
+      usageError(error);
+    } else if (argument.kind === 'flag') {
+      const { flag, value } = argument;
+      const reject = (names: string, parser: string) =>
+        usageError(
+          `invalid argument "${value}" for "${names}" flag: strconv.${parser}: parsing "${value}": invalid syntax`,
+        );
+      if (flag.implied === 'true' && value !== 'true' && value !== 'false')
+        reject(`--${flag.name}`, 'ParseBool');
+      if (flag.name === 'v' && !/^[-+]?\d+$/.test(value)) reject('-v, --v', 'ParseInt');
+      values.set(flag.name, [...(values.get(flag.name) ?? []), value]);
+    } else (argument.kind === 'rest' ? rest : args).push(argument.word);
   }
-  return { args, rest: queue, values };
+  return { args, rest, values };
 }
 
 function getFlagHint(flag: string): string {

@@ -1,0 +1,97 @@
+/** `--request-timeout`, and the log of requests at `-v=6` to `-v=8` (client-go, round_trippers.go). */
+
+import { parseGoDuration } from '../../apiserver/flags';
+import { stampLine } from '../../control-plane/klog';
+import { formatStatus } from '../../shell/commands/requests';
+import type { RequestEffect } from '../taskSteps';
+import type { RequestResult } from '../types';
+import { getKubeconfigPath } from './kubeconfig';
+import { fatal, type Program, type Shell } from './program';
+import { getStreamId } from './streamReader';
+
+/** rest/request.go, truncateBody. */
+const MAX_BODY_CHARS = 1_024;
+
+/** Returns the function through which a command sends its requests to `server`. */
+export function createTransport(
+  shell: Shell,
+  server: string,
+): (effect: RequestEffect) => Program<RequestResult> {
+  const verbosity = Number(shell.getString('v', '0'));
+  const duration = shell.getString('request-timeout', '0').replace(/^\d+$/, '$&s');
+  const timeout = parseGoDuration(duration);
+  if (timeout instanceof Error)
+    fatal(
+      'Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)',
+    );
+  const log = (text: string) =>
+    shell.err(`${stampLine(`I ${text}`, Math.round(shell.now() * 1_000))}\n`);
+  const logBody = (title: string, body: unknown) => {
+    if (verbosity >= 8 && body != null)
+      log(`type.go:213] "${title} Body" body=${formatBody(body)}`);
+  };
+  if (verbosity > 8) shell.err('Orrery: levels above -v=8 show the same as -v=8\n');
+  if (verbosity >= 6 && server !== '')
+    log(`loader.go:402] Config loaded from file:  ${getKubeconfigPath(shell)}`);
+
+  return function* send(effect) {
+    let { request } = effect;
+    // An upgraded connection has no time limit.
+    if (timeout > 0 && !/\/(exec|attach)\?/.test(request.path)) {
+      const path = request.path.replace(/\?timeout=\w+$/, '');
+      request = {
+        ...request,
+        timeout,
+        path: `${path}${path.includes('?') ? '&' : '?'}timeout=${duration}`,
+      };
+    }
+    const target = `verb="${request.method}" url=${JSON.stringify(server + request.path)}`;
+    logBody('Request', request.body);
+    if (verbosity >= 7)
+      log(`round_trippers.go:527] "Request" ${target} ${formatHeaders(getHeaders(request))}`);
+    const start = shell.now();
+    const result = yield { ...effect, request };
+    if (verbosity < 6) return result;
+    const { code, body, headers } = result;
+    const type = typeof body === 'string' ? 'text/plain; charset=utf-8' : 'application/json';
+    const fields = [
+      verbosity === 6 && target,
+      `status="${code === 0 ? '' : formatStatus(code)}"`,
+      verbosity >= 8 && code !== 0 && formatHeaders({ 'content-type': type, ...headers }),
+      `milliseconds=${Math.floor(shell.now() - start)}`,
+    ];
+    log(`round_trippers.go:632] "Response" ${fields.filter(Boolean).join(' ')}`);
+    if (effect.kind === 'request' && getStreamId(result) === null) logBody('Response', body);
+    return result;
+  };
+}
+
+function getHeaders({
+  headers,
+  body,
+  credentials,
+}: RequestEffect['request']): Record<string, string> {
+  return {
+    accept: 'application/json',
+    ...(body !== undefined && { 'content-type': 'application/json' }),
+    ...headers,
+    ...(credentials && 'token' in credentials && { authorization: 'Bearer <masked>' }),
+  };
+}
+
+/** klog's form of a value with line breaks. */
+const formatBlock = (lines: readonly string[]): string => `<\n\t${lines.join('\n\t')}\n >`;
+
+function formatHeaders(headers: Readonly<Record<string, string>>): string {
+  const lines = Object.entries(headers).map(
+    ([name, value]) => `${name.replace(/\b[a-z]/g, (letter) => letter.toUpperCase())}: ${value}`,
+  );
+  return `headers=${formatBlock(lines.sort())}`;
+}
+
+function formatBody(body: unknown): string {
+  const whole = typeof body === 'string' ? body : `${JSON.stringify(body)}\n`;
+  const excess = whole.length - MAX_BODY_CHARS;
+  const text = excess > 0 ? `${whole.slice(0, MAX_BODY_CHARS)} [truncated ${excess} chars]` : whole;
+  return text.includes('\n') ? formatBlock(text.trimEnd().split('\n')) : JSON.stringify(text);
+}
