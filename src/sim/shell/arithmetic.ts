@@ -56,7 +56,7 @@ export function resolveName(text: string, variables: Variables): string {
 
 export function evaluateArithmetic(text: string, variables: Variables): bigint {
   const { dialect } = variables;
-  const tokens = (text.match(TOKEN) ?? []).reverse();
+  const tokens = (text.replace(/\b10#0*(?=\d)/g, '').match(TOKEN) ?? []).reverse();
   const fail = (isDivision = false): never => {
     const messages = {
       ash: isDivision ? 'divide by zero' : 'arithmetic syntax error',

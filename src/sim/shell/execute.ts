@@ -7,6 +7,7 @@ import { NETWORK_COMMANDS } from './commands/network';
 import { PROCESS_COMMANDS } from './commands/processCommands';
 import { STREAM_COMMANDS } from './commands/streams';
 import { SYSTEM_COMMANDS } from './commands/systemCommands';
+import { xargs } from './commands/xargs';
 import { FileError, getBaseName, getEntry, NOT_FOUND, readFile, resolvePath } from './files';
 import { CommandError, getOwn, UnsimulatedError } from './limits';
 import { lookUp } from './lookup';
@@ -31,6 +32,7 @@ const TOOLS: Readonly<Record<string, Command>> = {
   ...PROCESS_COMMANDS,
   ...STREAM_COMMANDS,
   ...SYSTEM_COMMANDS,
+  xargs,
   sh: runShell,
   ash: runShell,
   bash: runShell,

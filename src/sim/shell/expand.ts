@@ -279,7 +279,8 @@ function transform(
   scope.charge(value.length / CHARS_PER_UNIT);
   if (operator === 'length') return `${value.length}`;
   if (operator === ':') {
-    const rest = value.slice(Number(evaluateWord(first, scope)));
+    const offset = Number(evaluateWord(first, scope));
+    const rest = -offset > value.length ? '' : value.slice(offset);
     return second === undefined ? rest : rest.slice(0, Number(evaluateWord(second, scope)));
   }
   if (/^[,^]/.test(operator)) {
@@ -362,7 +363,7 @@ function expandFirstBraces(atoms: Word, charge: Charge): Word[] | null {
 function listRange(text: string): string[] {
   const [, from, to = '', by = '1'] =
     /^(-?\d{1,15})\.\.(-?\d{1,15})(?:\.\.-?(\d{1,15}))?$/.exec(text) ??
-    /^([a-z])\.\.([a-z])$/i.exec(text) ??
+    /^([a-z])\.\.([a-z])(?:\.\.(\d{1,2}))?$/i.exec(text) ??
     [];
   if (from === undefined) return [];
   const isLetter = !/\d/.test(from);

@@ -2,7 +2,7 @@
 
 import { findGroups } from '../apiserver/cel/re2';
 import { expandAlias } from './aliases';
-import { resolveName } from './arithmetic';
+import { evaluateArithmetic, resolveName } from './arithmetic';
 import { getElementName, setElements } from './arrays';
 import { evaluateTest } from './commands/test';
 import {
@@ -122,7 +122,7 @@ function getParameter(run: Run, task: Task, name: string): string | undefined {
   if (name === 'IFS') return ' \t\n';
   if (name === 'LINENO') return `${task.line}`;
   if (name === 'BASH_SOURCE' && task.source === 'file') return task.name;
-  if (/^PIPESTATUS\b/.test(name))
+  if (/^PIPESTATUS(\[\d+\])?$/.test(name))
     return (task.pipeStatus ?? [task.status])[Number(name.replace(/\D/g, ''))]?.toString();
   if (
     run.hosts &&
@@ -325,11 +325,13 @@ function isTestTrue(
     return matchesGlob(expandPattern(second, scope), text, run.charge) === (operator !== '!=');
   const isNumeric = /^-(eq|ne|[lg][te])$/.test(operator);
   const right = expandText(second, scope);
-  return evaluateTest(
-    run,
-    task,
-    isNumeric ? [text || '0', operator, right || '0'] : [text, operator, right],
-  );
+  const read = (operand: string) => {
+    if (!isNumeric) return operand;
+    return task.dialect === 'bash' && /^[a-z_]\w*$/i.test(operand) && !run.machine.isLegacy
+      ? `${evaluateArithmetic(operand, scope)}`
+      : operand || '0';
+  };
+  return evaluateTest(run, task, [read(text), operator, read(right)]);
 }
 
 function startCommand(
@@ -457,6 +459,7 @@ function openTarget(
     return copy;
   }
   const path = resolvePath(run, task.cwd, target);
-  if (operator === '<') return { kind: 'reader', pipe: createPipe(run, readFile(run, path)) };
+  if (operator === '<')
+    return { kind: 'reader', pipe: createPipe(run, readFile(run, path)), isFile: true };
   return openFile(run, path, operator === '>>');
 }

@@ -373,6 +373,13 @@ function convertRedirect(redirect: Bash.Redirection, source: Source): Redirect[]
   }
   if (redirect.target === undefined) reject('newline', redirect.pos, source);
   const target = convertWord(redirect.target, source);
+  if (
+    operator === '>&' &&
+    source.dialect === 'bash' &&
+    !descriptor &&
+    /^[a-z/.]/i.test(redirect.target.text)
+  )
+    return [{ fd, operator: '>', target }, JOIN_STDERR];
   switch (redirect.operator) {
     case '<<<':
       if (source.dialect !== 'bash') reject('<<<', redirect.pos, source);

@@ -62,7 +62,7 @@ export function translateRegexp(pattern: string, isExtended: boolean, isAwk = fa
     if (/^\\[1-9]$/.test(token)) throw new UnsimulatedError('a back-reference in a pattern');
     if (token === '\\<' || token === '\\>') return '\\b';
     if (token.startsWith('[') && !isAwk) return token.replaceAll('\\', '\\\\');
-    if (isExtended) return token;
+    if (isExtended) return token === '*' && at === 0 ? '' : token;
     // These are anchors only at the edge of the pattern, a group or an alternative.
     if (token === '^' && at > 0 && !/^\\[(|]$/.test(pattern.slice(Math.max(0, at - 2), at)))
       return '\\^';
@@ -73,13 +73,24 @@ export function translateRegexp(pattern: string, isExtended: boolean, isAwk = fa
   });
 }
 
+/** `\d` is a digit only in Perl's syntax. GNU's tools read it as `d`. */
+export const withoutDigitClass = (pattern: string): string =>
+  pattern.replace(/\\./g, (pair) => (pair === '\\d' ? 'd' : pair));
+
+/** Two noncharacters stand in a pattern for the tests of `grep -w`, which Go's syntax lacks. */
+export const WORD_EDGES = { start: '\ufdd0', end: '\ufdd1' };
+const EDGE_TESTS = new Map([
+  [WORD_EDGES.start, /(?<!\w)/y],
+  [WORD_EDGES.end, /(?!\w)/y],
+]);
+
 /** A script may come from a shared link, so its patterns must not run on a backtracking engine. */
 export function compilePattern(source: string, charge: Charge, hasGroups = false) {
   try {
     charge(source.length);
     const steps = compileRegexp(source, hasGroups);
     charge(steps.length);
-    return steps;
+    return steps.map((step) => (step instanceof RegExp && EDGE_TESTS.get(step.source)) || step);
   } catch (error) {
     throw error instanceof CelError ? new CommandError(error.message, 2) : error;
   }
@@ -90,9 +101,10 @@ export function* listMatches(
   steps: ReturnType<typeof compilePattern>,
   text: string,
   charge: Charge,
+  isLongest = true,
 ): Generator<[number, number, ...(number | undefined)[]]> {
   for (let [at, lastEnd] = [0, -1]; at <= text.length; ) {
-    const [from, to = 0, ...groups] = findGroups(steps, text, at, charge) ?? [];
+    const [from, to = 0, ...groups] = findGroups(steps, text, at, charge, isLongest) ?? [];
     if (from === undefined) return;
     // An empty match directly after another one does not count.
     if (to !== lastEnd) yield [from, to, ...groups];

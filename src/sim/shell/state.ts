@@ -23,7 +23,7 @@ export type Env = Readonly<Record<string, string>>;
 export type Descriptor =
   /** `main` is the standard output of PID 1. */
   | { readonly kind: 'stdout' | 'stderr' | 'main' | 'null' }
-  | { readonly kind: 'reader' | 'writer'; readonly pipe: number }
+  | { readonly kind: 'reader' | 'writer'; readonly pipe: number; readonly isFile?: true }
   | OpenFile;
 
 export interface OpenFile {

@@ -193,11 +193,12 @@ export function findGroups(
   text: string,
   start: number,
   chargeCost: ChargeCost,
+  isLongest = false,
 ): (number | undefined)[] | null {
   const visited = new Set<number>();
   for (let from = start; from <= text.length; from += 1) {
     const bounds: (number | undefined)[] = [];
-    const end = findMatchEnd(steps, text, from, visited, chargeCost, bounds);
+    const end = findMatchEnd(steps, text, from, visited, chargeCost, bounds, isLongest);
     if (end >= 0) return [from, end, ...bounds.slice(2)];
   }
   return null;
@@ -211,7 +212,9 @@ function findMatchEnd(
   visited: Set<number>,
   chargeCost: ChargeCost,
   bounds: (number | undefined)[] = [],
+  isLongest = false,
 ): number {
+  let longest: { end: number; bounds: typeof bounds } | undefined;
   const undo: [slot: number, value: number | undefined][] = [];
   const width = steps.length + 1;
   const stack = [from * width];
@@ -225,8 +228,11 @@ function findMatchEnd(
     visited.add(thread);
     chargeCost(1);
     const [at, step] = [Math.floor(thread / width), steps[thread % width]];
-    if (step === undefined) return at;
-    if (typeof step === 'number') {
+    if (step === undefined) {
+      if (!isLongest) return at;
+      // POSIX takes the longest alternative, where Go and Perl take the first.
+      if (at > (longest?.end ?? -1)) longest = { end: at, bounds: [...bounds] };
+    } else if (typeof step === 'number') {
       undo.push([step, bounds[step]]);
       bounds[step] = at;
       stack.push(-1, thread + 1);
@@ -235,5 +241,6 @@ function findMatchEnd(
       if (step.test(text)) stack.push(thread + (step.lastIndex - at) * width + 1);
     } else for (const offset of step.toReversed()) stack.push(thread + offset);
   }
-  return -1;
+  if (longest) bounds.splice(0, bounds.length, ...longest.bounds);
+  return longest?.end ?? -1;
 }

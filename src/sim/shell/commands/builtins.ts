@@ -313,7 +313,7 @@ export const BUILTINS: Readonly<Record<string, Command>> = {
   set,
   trap,
   wait,
-  type: (context) => describeNames(context, context.args, false),
+  type: (context) => describeNames(context, parseOptions(context, '').operands, false),
   command(context) {
     const options = parseOptions(context, 'v V p', true);
     if (options.has('v') || options.has('V'))

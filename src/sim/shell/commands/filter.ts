@@ -11,6 +11,8 @@ export interface FilterIo {
   readonly isLegacy: boolean;
   readonly isLegacyWorkstation: boolean;
   readonly hasJq: boolean;
+  /** Standard input is redirected from a file. */
+  readonly readsFile: boolean;
   /** Microseconds since the Unix epoch. */
   readonly now: number;
   /** All that a filter remembers: it is created again for each part of a stream. */
@@ -78,12 +80,14 @@ export function mapLines(
   io: FilterIo,
   files: readonly string[],
   convert: (line: string) => string | null,
+  endsLastLine = true,
 ): Filter {
   return {
     files,
     push(text) {
       const lines = splitLines(text, io.charge).map((line) => convert(chomp(line)));
-      io.out(lines.map((line) => (line === null ? '' : `${line}\n`)).join(''));
+      const output = joinLines(lines.filter((line) => line !== null));
+      io.out(endsLastLine || text.endsWith('\n') ? output : chomp(output));
       return false;
     },
   };

@@ -3,7 +3,7 @@
 import { fromByteString, toByteString } from '../../text/bytes';
 import { createAwk } from '../awk/awk';
 import { createLoadedJq } from '../jq/load';
-import { CommandError, checkLength, getOwn } from '../limits';
+import { CommandError, checkLength, getOwn, UnsimulatedError } from '../limits';
 import { BYTE_FILTERS } from './byteFilters';
 import {
   addCount,
@@ -34,6 +34,7 @@ function createCat(io: FilterIo): Filter {
       io,
       options.operands,
       (line) => `${`${addCount(io.memory, 'line')}`.padStart(6)}\t${line}`,
+      io.isLegacy,
     );
   return {
     files: options.operands,
@@ -115,7 +116,11 @@ function createWordCount(io: FilterIo): Filter {
       if (isStream || files.length > 1)
         rows.push([keys.map((key) => getCount(memory, key)), isStream ? '' : ' total']);
       const inGnu =
-        keys.length === 1 && rows.length === 1 ? 0 : isStream ? 7 : `${memory.c}`.length;
+        keys.length === 1 && rows.length === 1
+          ? 0
+          : isStream && !io.readsFile
+            ? 7
+            : `${memory.c}`.length;
       const width = flavor === 'busybox' ? (keys.length === 1 && rows.length === 1 ? 0 : 9) : inGnu;
       io.out(
         joinLines(
@@ -132,6 +137,7 @@ function createWordCount(io: FilterIo): Filter {
 
 function createUniq(io: FilterIo): Filter {
   const options = parseOptions(io, 'c,count d u');
+  if (options.operands.length > 1) throw new UnsimulatedError('uniq with an output file');
   return mapText(io, options.operands, (text) => {
     const groups: { line: string; count: number }[] = [];
     for (const line of splitLines(text, io.charge).map(chomp)) {
@@ -229,11 +235,18 @@ function createBase64(io: FilterIo): Filter {
         return joinLines(encoded.match(new RegExp(`.{1,${Math.min(width, 1e9)}}`, 'g')) ?? []);
       return options.has('w') ? encoded : `${encoded}\n`;
     }
-    try {
-      return fromByteString(atob(text));
-    } catch {
-      throw new CommandError('invalid input');
-    }
+    // What comes before an error is still printed.
+    const isLenient = io.isLegacy || io.flavor === 'busybox';
+    const compact = text.replace(isLenient ? /\s/g : /\n/g, '');
+    const [valid = ''] = /^[a-z\d+/=]*/i.exec(compact) ?? [];
+    const pieces = valid
+      .split(/=+/)
+      .map((piece) => (piece.length % 4 === 1 ? piece.slice(0, -1) : piece));
+    const decoded = fromByteString(pieces.map((piece) => atob(piece)).join(''));
+    if (valid === compact && (isLenient ? valid.length % 4 !== 1 : valid.length % 4 === 0))
+      return decoded;
+    if (!isLenient) io.out(decoded);
+    throw new CommandError('invalid input');
   });
 }
 
@@ -272,7 +285,8 @@ export const FILTERS: Readonly<Record<string, FilterFactory>> = {
   jq: createLoadedJq,
   envsubst: createEnvsubst,
   fgrep: (io) => createGrep({ ...io, args: ['-F', ...io.args] }),
-  rev: (io) => mapLines(io, parseOptions(io, '').operands, (line) => [...line].reverse().join('')),
+  rev: (io) =>
+    mapLines(io, parseOptions(io, '').operands, (line) => [...line].reverse().join(''), false),
   sed: createSed,
   sort: createSort,
   tail: createSlice,

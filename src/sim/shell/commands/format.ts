@@ -88,7 +88,9 @@ export function formatPrintf(
             .toString({ x: 16, X: 16, o: 8 }[type] ?? 10)
             .padStart(precision ?? 0, '0');
       const sign =
-        ('feg'.includes(type) ? value : integer) < 0 ? '-' : flags.includes('+') ? '+' : '';
+        ('feg'.includes(type) ? value : integer) < 0
+          ? '-'
+          : (/\+| (?!.*\+)/.exec(flags)?.[0] ?? '');
       text =
         sign +
         digits.padStart(/0/.test(flags) && !flags.includes('-') ? width - sign.length : 0, '0');
@@ -117,7 +119,7 @@ export function formatPrintf(
 }
 
 const WEEKDAYS = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
-const MONTHS =
+export const MONTHS =
   'January February March April May June July August September October November December'.split(
     ' ',
   );

@@ -1,6 +1,15 @@
 import { hasMatch } from '../../apiserver/cel/re2';
+import { getBaseName } from '../files';
 import { CommandError, UnsimulatedError } from '../limits';
-import { compilePattern, escapeRegexp, listMatches, translateRegexp } from '../patterns';
+import {
+  compilePattern,
+  escapeRegexp,
+  listMatches,
+  matchesGlob,
+  translateRegexp,
+  WORD_EDGES,
+  withoutDigitClass,
+} from '../patterns';
 import {
   addCount,
   chomp,
@@ -13,7 +22,7 @@ import {
 import { parseOptions } from './options';
 
 const SPEC =
-  'i,ignore-case v,invert-match c,count q,quiet,silent n,line-number o,only-matching w,word-regexp x l,files-with-matches h H s a,text I r,R,recursive E,extended-regexp P,perl-regexp F,fixed-strings e,regexp= f,file= m,max-count= A,after-context= B,before-context= C,context= color,colour line-buffered';
+  'i,ignore-case v,invert-match c,count q,quiet,silent n,line-number o,only-matching w,word-regexp x l,files-with-matches h H s a,text I r,R,recursive E,extended-regexp P,perl-regexp F,fixed-strings e,regexp= f,file= m,max-count= A,after-context= B,before-context= C,context= color,colour line-buffered include=';
 
 export function createGrep(io: FilterIo): Filter {
   const { memory, charge, isLegacyWorkstation } = io;
@@ -28,11 +37,17 @@ export function createGrep(io: FilterIo): Filter {
           operands,
         ]
       : [operands.slice(0, 1), operands.slice(1)];
-  const files = !has('r')
+  const found = !has('r')
     ? named
     : named.length > 0
       ? named.flatMap(io.listFiles)
       : io.listFiles('.').map((name) => name.replace(/^\.\//, ''));
+  const included = found.filter(
+    (name) =>
+      !has('include') ||
+      getAll('include').some((glob) => matchesGlob(glob, getBaseName(name), charge)),
+  );
+  const files = included.length === 0 && found.length > 0 ? ['/dev/null'] : included;
   if (patterns.length === 0 && !has('f')) throw new CommandError('no pattern was given', 2);
   const sources = patterns
     .flatMap((text) => (io.isLegacy ? text : text.split('\n')))
@@ -41,18 +56,19 @@ export function createGrep(io: FilterIo): Filter {
         ? escapeRegexp(pattern)
         : has('P') || (has('E') && isLegacyWorkstation)
           ? pattern
-          : translateRegexp(pattern, has('E')),
+          : translateRegexp(io.isLegacy ? pattern : withoutDigitClass(pattern), has('E')),
     );
   const joined = sources.length === 0 ? '[^\\s\\S]' : sources.join('|');
   const marked = has('P') ? markShownPart(joined) : null;
   const source = marked ?? joined;
-  const bounded = has('x') ? `^(?:${source})$` : has('w') ? `\\b(?:${source})\\b` : source;
+  const bounded = has('x') ? `^(?:${source})$` : has('w') ? toWord(source, io.isLegacy) : source;
   const steps = compilePattern(has('i') ? `(?i)${bounded}` : bounded, charge, marked !== null);
   const [after = 0, before = 0] = ['A', 'B'].map((key) => parseCount(get(key) ?? get('C') ?? '0'));
   const max = has('m') ? parseCount(get('m') ?? '') : Infinity;
+  const printsCount = has('c') && !has('q') && !has('l');
   const showsNames = has('H') || ((files.length > 1 || files[0] !== named[0]) && !has('h'));
   const listParts = (line: string) =>
-    [...listMatches(steps, line, charge)]
+    [...listMatches(steps, line, charge, !has('P') && !io.isLegacy)]
       .map(([from, to, start = from, end = to]) => line.slice(start, end))
       .filter(Boolean);
   return {
@@ -68,8 +84,9 @@ export function createGrep(io: FilterIo): Filter {
       const show = (number: number, mark: string) => {
         const line = lines[number - offset - 1] ?? '';
         const shown = getCount(memory, 'shown');
-        if (after + before > 0 && shown > 0 && number > shown + 1 && !isLegacyWorkstation)
-          output.push('--\n');
+        const isApart = shown > 0 ? number > shown + 1 : memory.hasShown === 1;
+        memory.hasShown = 1;
+        if (after + before > 0 && isApart && !isLegacyWorkstation) output.push('--\n');
         const prefix = (name && name + mark) + (has('n') ? number + mark : '');
         for (const part of has('o') ? listParts(line) : [line]) output.push(`${prefix}${part}\n`);
         memory.shown = number;
@@ -96,7 +113,7 @@ export function createGrep(io: FilterIo): Filter {
         } else if (number <= getCount(memory, 'until')) show(number, '-');
       }
       const hits = getCount(memory, 'hits');
-      if (file !== null && has('c') && !has('q')) output.push(`${name && `${name}:`}${hits}\n`);
+      if (file !== null && printsCount) output.push(`${name && `${name}:`}${hits}\n`);
       if (has('l') && hits > 0 && !has('q')) output.push(`${file ?? '(standard input)'}\n`);
       io.out(output.join(''));
       return has('q') || has('l')
@@ -104,7 +121,8 @@ export function createGrep(io: FilterIo): Filter {
         : hits >= max && offset + lines.length >= getCount(memory, 'until');
     },
     finish() {
-      if (has('c') && !has('q') && files.length === 0) io.out(`${getCount(memory, 'hits')}\n`);
+      if (has('q') && memory.hasMatched) delete memory.failure;
+      if (printsCount && files.length === 0) io.out(`${getCount(memory, 'hits')}\n`);
       return Number(memory.hasMatched === undefined && !(isLegacyWorkstation && has('c')));
     },
   };
@@ -126,4 +144,9 @@ function markShownPart(pattern: string): string | null {
   if (perlOnly.test(marked) || plain.replace(/\\.|\([^()]*\)/g, '').includes('|'))
     throw new UnsimulatedError('this pattern of grep -P');
   return marked;
+}
+
+/** `-w`: no letter may stand next to the match, which need not begin or end with one itself. */
+function toWord(source: string, isLegacy: boolean): string {
+  return isLegacy ? `\\b(?:${source})\\b` : `${WORD_EDGES.start}(?:${source})${WORD_EDGES.end}`;
 }

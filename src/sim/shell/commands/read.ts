@@ -31,7 +31,8 @@ export function read(context: Context): Outcome {
   }
   line = line.replace(/\n$/, '');
   if (!options.has('r')) line = line.replace(/\\(.)/g, '$1');
-  const separators = frame.env.IFS ?? task.variables.IFS ?? ' \t\n';
+  const isWhole = options.operands.length === 0 && !options.has('a');
+  const separators = isWhole ? '' : (frame.env.IFS ?? task.variables.IFS ?? ' \t\n');
   run.charge((line.length * separators.length) / 64);
   const isSeparator = (at: number) => at < line.length && separators.includes(line.charAt(at));
   const isSpace = (at: number) => isSeparator(at) && /\s/.test(line.charAt(at));

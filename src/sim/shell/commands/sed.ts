@@ -1,8 +1,14 @@
-/** `sed` with the commands `s p d q a i c n =`, blocks, and addresses by number, pattern and range. */
+/** `sed` with the commands `s p d q a i c n N =`, blocks, and addresses by number, pattern and range. */
 
 import { hasMatch } from '../../apiserver/cel/re2';
 import { type Charge, CommandError, checkLength, UnsimulatedError } from '../limits';
-import { compilePattern, escapeRegexp, listMatches, translateRegexp } from '../patterns';
+import {
+  compilePattern,
+  escapeRegexp,
+  listMatches,
+  translateRegexp,
+  withoutDigitClass,
+} from '../patterns';
 import { addCount, chomp, type Filter, type FilterIo, splitLines } from './filter';
 import { decodeEscapes } from './format';
 import { parseOptions } from './options';
@@ -28,6 +34,7 @@ interface Substitution {
   readonly pattern: Pattern;
   readonly replacement: string;
   readonly flags: string;
+  readonly isLongest: boolean;
 }
 
 function parseProgram(
@@ -55,14 +62,22 @@ function parseProgram(
     }
     return text;
   };
-  const takePattern = (delimiter: string) =>
-    translateRegexp(
-      takeUntil(delimiter, escapeRegexp(delimiter) === delimiter ? delimiter : `[${delimiter}]`),
-      isExtended,
+  let previous = '';
+  const takePattern = (delimiter: string) => {
+    const text = takeUntil(
+      delimiter,
+      escapeRegexp(delimiter) === delimiter ? delimiter : `[${delimiter}]`,
     );
+    // An empty pattern repeats the one before it.
+    previous = isLegacy ? text : withoutDigitClass(text) || previous;
+    return translateRegexp(previous, isExtended);
+  };
   const takeAddress = (): Address | undefined => {
     const text = take(/\d+|[$/]|\\./y);
-    if (/^[/\\]/.test(text)) return compilePattern(takePattern(text.slice(-1)), charge);
+    if (/^[/\\]/.test(text)) {
+      const source = takePattern(text.slice(-1));
+      return compilePattern(take(/I/y) ? `(?i)${source}` : source, charge);
+    }
     return text === '' ? undefined : text === '$' ? text : Number(text);
   };
   const commands: SedCommand[] = [];
@@ -74,7 +89,7 @@ function parseProgram(
     const isNegated = take(/ *!? */y).includes('!');
     const letter = take(/./sy);
     if (letter === '') throw new CommandError('missing command');
-    if (!/[spdqaicn={}]/.test(letter)) throw new UnsimulatedError(`the sed command '${letter}'`);
+    if (!/[spdqaicnN={}]/.test(letter)) throw new UnsimulatedError(`the sed command '${letter}'`);
     const command: SedCommand = { from, to, isRelative: comma === ',+', isNegated, letter };
     if (letter === '}') {
       const block = blocks.pop();
@@ -100,7 +115,10 @@ function parseProgram(
     const pattern = compilePattern(/i/i.test(flags) ? `(?i)${source}` : source, charge, true);
     if (!/^ *(?:[;\n}]|$)/.test(program.slice(at)))
       throw new CommandError('bad option in substitution expression');
-    commands.push({ ...command, substitution: { pattern, replacement, flags } });
+    commands.push({
+      ...command,
+      substitution: { pattern, replacement, flags, isLongest: !isLegacy && source.includes('|') },
+    });
   }
   if (blocks.length > 0) throw new CommandError("unmatched `{'");
   return commands;
@@ -109,12 +127,12 @@ function parseProgram(
 /** Returns null if nothing matches. */
 function substitute(
   line: string,
-  { pattern, replacement, flags }: Substitution,
+  { pattern, replacement, flags, isLongest }: Substitution,
   charge: Charge,
 ): string | null {
   const first = Number(/\d+/.exec(flags)?.[0] ?? 1);
   let [result, copied, count] = ['', 0, 0];
-  for (const bounds of listMatches(pattern, line, charge)) {
+  for (const bounds of listMatches(pattern, line, charge, isLongest)) {
     const [from, to] = bounds;
     count += 1;
     if (count < first) continue;
@@ -150,7 +168,7 @@ export function createSed(io: FilterIo): Filter {
     isInPlace: options.has('i'),
     joinsFiles: !options.has('i'),
     needsWholeInput: commands.some(
-      ({ from, to, letter }) => from === '$' || to === '$' || letter === 'n',
+      ({ from, to, letter }) => from === '$' || to === '$' || /n/i.test(letter),
     ),
     push(text, file) {
       if (file !== null)
@@ -164,11 +182,24 @@ export function createSed(io: FilterIo): Filter {
 
 /** Runs the commands on the next line, which is the last of `unread`. Returns true after `q`. */
 function runCycle(
-  { memory, charge, out }: FilterIo,
+  io: FilterIo,
   commands: readonly SedCommand[],
   unread: string[],
   isQuiet: boolean,
 ): boolean {
+  const { memory, charge } = io;
+  // A last line without a newline gets one only if more text follows it.
+  let owed = '';
+  const out = (text: string) => {
+    if (text === '') return;
+    io.out(owed + text);
+    owed = '';
+  };
+  const printLine = () => {
+    const isUnended = !whole.endsWith('\n') && !io.isLegacy && io.flavor === 'gnu';
+    out(isUnended ? line : `${line}\n`);
+    if (isUnended) owed = '\n';
+  };
   let [whole, line, appended, number] = ['', '', '', 0];
   const read = () => {
     whole = unread.pop() ?? '';
@@ -208,7 +239,13 @@ function runCycle(
     }
     const changed = substitution === undefined ? null : substitute(line, substitution, charge);
     line = changed ?? line;
-    if (letter === 'p' || (changed !== null && substitution?.flags.includes('p'))) out(`${line}\n`);
+    if (letter === 'p' || (changed !== null && substitution?.flags.includes('p'))) printLine();
+    if (letter === 'N') {
+      if (unread.length === 0) break;
+      const [first, pending] = [line, appended];
+      read();
+      [line, appended] = [`${first}\n${line}`, pending];
+    }
     if (letter === '=') out(`${number}\n`);
     if (letter === 'a') appended += text;
     if (letter === 'i' || (letter === 'c' && !memory[`range${index}`])) out(text);

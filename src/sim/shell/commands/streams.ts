@@ -13,6 +13,7 @@ import { drawRandom, getEnv, openFile, readInput } from '../tasks';
 import { type Command, type Context, type Outcome, tryFile, type Wording } from './context';
 import { addCount, type Filter, type FilterFactory, getCount } from './filter';
 import { FILTERS } from './filters';
+import { formatPrintf } from './format';
 import { parseOptions } from './options';
 import { readWholeInput } from './read';
 
@@ -22,7 +23,7 @@ const OPEN_ERRORS: Readonly<Record<string, Wording>> = {
   tail: ["can't open '%'", "cannot open '%' for reading"],
   sort: ['%', 'cannot read: %'],
   awk: ['%', 'cannot open %'],
-  jq: ['%', 'error: Could not open %'],
+  jq: ['%', 'error: Could not open file %'],
   sed: ['%', "can't read %"],
 };
 
@@ -50,6 +51,7 @@ function runFilter(context: Context, create: FilterFactory): Outcome {
     isLegacyWorkstation: isLegacyWorkstation(run.machine),
     isLegacy: run.machine.isLegacy === true,
     hasJq: run.machine.hasJq === true,
+    readsFile: 'isFile' in (task.fds[0] ?? {}),
     now: run.machine.now,
     out,
     err: context.err,
@@ -168,7 +170,7 @@ function seq(context: Context): Outcome {
   const { memory, isGnu } = context;
   // A negative number is no option.
   const args = context.args.map((arg) => arg.replace(/^-(?=[\d.])/, ' -'));
-  const options = parseOptions({ name: 'seq', args }, 'w s=', true);
+  const options = parseOptions({ name: 'seq', args }, 'w s= f=', true);
   const operands = options.operands.map((operand) => operand.trim());
   const bad = operands.find((operand) => operand === '' || Number.isNaN(Number(operand)));
   if (bad !== undefined)
@@ -191,6 +193,7 @@ function seq(context: Context): Outcome {
   const width = options.has('w')
     ? Math.max(first.toFixed(decimals).length, last.toFixed(decimals).length)
     : 0;
+  const format = options.get('f');
   const separator = options.get('s') ?? '\n';
   let text = '';
   while (text.length < CHUNK) {
@@ -200,7 +203,9 @@ function seq(context: Context): Outcome {
       context.out(index === 0 ? '' : `${text}\n`);
       return 0;
     }
-    text += (index === 0 ? '' : separator) + value.padStart(width, '0');
+    text +=
+      (index === 0 ? '' : separator) +
+      (format ? formatPrintf(format, [value], () => {}) : value.padStart(width, '0'));
   }
   context.out(text);
   return { kind: 'turn' };

@@ -7,7 +7,7 @@ import { CommandError, getOwn, UnsimulatedError } from '../limits';
 import { lookUp } from '../lookup';
 import { drawRandom, getEnv, setVariable, writeShellError } from '../tasks';
 import type { Command, Context, Outcome } from './context';
-import { formatDate, formatEcho, formatPrintf } from './format';
+import { formatDate, formatEcho, formatPrintf, MONTHS } from './format';
 import { parseOptions } from './options';
 import { runExpr, runTest } from './test';
 
@@ -18,6 +18,28 @@ const printLine =
     context.out(`${getText(context)}\n`);
     return 0;
   };
+
+const UNIT_SECONDS: Readonly<Record<string, number>> = {
+  sec: 1,
+  min: 60,
+  hou: 3_600,
+  day: 86_400,
+  wee: 604_800,
+};
+
+/** Reads `@SECONDS`, `2 days ago`, ISO dates and OpenSSL's. Anything else is NaN. */
+function parseDate(text: string, now: number): number {
+  if (text === 'now') return now;
+  if (/^@\d{1,10}$/.test(text)) return Number(text.slice(1)) * 1e6;
+  const [, count, unit = '', ago] =
+    /^([-+]?\d{1,5}) ?(sec|second|min|minute|hour|day|week)s?( ago)?$/.exec(text) ?? [];
+  if (count)
+    return now + Number(count) * (UNIT_SECONDS[unit.slice(0, 3)] ?? 0) * (ago ? -1e6 : 1e6);
+  const [, name, day = '', clock, year] = /^(\w{3}) +(\d\d?) (\S+) (\d{4}) GMT$/.exec(text) ?? [];
+  const month = `${MONTHS.findIndex((full) => full.slice(0, 3) === name) + 1}`;
+  if (name) return parseTime(`${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}T${clock}Z`);
+  return parseTime(text.replace(/^[\d-]{10}$/, '$& 00:00:00').replace(/ ([\d:]{8})$/, 'T$1Z'));
+}
 
 function getDate(context: Context): string {
   const { run, isGnu } = context;
@@ -30,12 +52,7 @@ function getDate(context: Context): string {
   if (operand !== undefined && !operand.startsWith('+'))
     throw new CommandError(`invalid date '${operand}'`);
   const given = options.get('d');
-  const time =
-    given === undefined
-      ? run.machine.now
-      : /^@\d{1,10}$/.test(given)
-        ? Number(given.slice(1)) * 1e6
-        : parseTime(given);
+  const time = parseDate(given ?? 'now', run.machine.now);
   if (!(time >= 0)) throw new UnsimulatedError(`date -d '${given}'`);
   const iso =
     isoPrecision === undefined
@@ -181,13 +198,16 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
         .join(' ') || 'Linux'
     );
   }),
-  basename: printLine(({ args: [path = '', suffix = ''] }) => {
+  basename: printLine((context) => {
+    const [path = '', suffix = ''] = parseOptions(context, '', true).operands;
     const name = getBaseName(path);
     return name !== suffix && name.endsWith(suffix)
       ? name.slice(0, name.length - suffix.length)
       : name;
   }),
-  dirname: printLine(({ args: [path = ''] }) => {
+  dirname: printLine(({ args }) => {
+    const [path = '', more] = args[0] === '--' ? args.slice(1) : args;
+    if (more !== undefined) throw new UnsimulatedError('dirname of several paths');
     const parts = path.split('/');
     return (
       parts.slice(0, Math.max(0, parts.findLastIndex(Boolean))).join('/') ||

@@ -2,8 +2,8 @@
 
 import { RuntimeError, runAst, ValidationError, type Value, validate } from '@gabrielbryk/jq-ts';
 import { type Charge, LimitError, UnsimulatedError } from '../limits';
-import type { FilterNode } from './parseFilter';
-import { checkSize, FilterError, measure } from './values';
+import { CompileError, type FilterNode } from './parseFilter';
+import { checkSize, describeValue, FilterError, getType, measure } from './values';
 
 export const DEFINITIONS: readonly string[] = `
 def error(f): f | error;
@@ -12,7 +12,7 @@ def map(f): [.[] | f];
 def map_values(f): .[] |= f;
 def recurse: ..;
 def recurse(f; c): recurse(f | select(c));
-def repeat(f): recurse(f);
+def repeat(f): range(infinite) as $turn | f;
 def while(c; f): select(c) | recurse(f; c);
 def until(c; f): recurse(select(c | not) | f) | select(c);
 def range(n): range(0; n; 1);
@@ -35,7 +35,8 @@ def IN(g; f): any(g; IN(f));
 def INDEX(g; k): [g | {key: (k | tostring), value: .}] | from_entries;
 def INDEX(k): INDEX(.[]; k);
 def add(f): [f] | add;
-def del(f): delpaths([path(f)]);
+def del(f): delpaths([path(f) as $p | if $p[-1] | type == "object" then $p[:-1] + (getpath($p[:-1]) // [] | keys[$p[-1]][] | [.]) else $p end]);
+def reverse: if type == "string" then explode | reverse | implode else [.[range(length - 1; -1; -1)]] end;
 def paths(c): path(.[]? | .. | select(c));
 def paths: paths(true);
 def pick(f): . as $all | reduce path(f) as $p (null; setpath($p; $all | getpath($p)));
@@ -65,7 +66,7 @@ def _update(p; f): reduce path(p) as $p ([., []]; [first(.[0] | getpath($p) | f)
 
 /** Real functions that the library lacks, or whose work it does not bound. */
 const UNSIMULATED =
-  /^(debug|stderr|input_\w+|halt\w*|builtins|getpath|have_\w+|combinations|skip|(from|truncate_)stream|pow|(log|exp)\d*|a?(sin|cos|tan)h?|trunc|fabs|cbrt|JOIN)$/;
+  /^(debug|stderr|input_\w+|halt\w*|builtins|have_\w+|combinations|skip|(from|truncate_)stream|pow|(log|exp)\d*|a?(sin|cos|tan)h?|trunc|fabs|cbrt|JOIN)$/;
 
 export const SPAN = { start: 0, end: 0 };
 export const createVariable = (name: string | number): FilterNode => ({
@@ -80,10 +81,11 @@ export const createCall = (name: string, ...args: FilterNode[]): FilterNode => (
   span: SPAN,
 });
 
-/** Returns a call whose arguments are `$0`, `$1` and so on, or null if jq has no such function. */
-export function findLibraryCall(name: string, arity: number): FilterNode | null {
+/** Returns a call whose arguments are `$0`, `$1` and so on. */
+export function getLibraryCall(name: string, arity: number): FilterNode {
   if (UNSIMULATED.test(name)) throw new UnsimulatedError(`${name} in jq`);
-  if (name in Object.prototype) return null;
+  const missing = () => new CompileError(`${name}/${arity} is not defined`);
+  if (name in Object.prototype) throw missing();
   // These order pairs of a key and a value.
   if (name === '_sort_by' || name === '_group_by')
     return createCall(name.slice(1), createCall('first'));
@@ -92,8 +94,7 @@ export function findLibraryCall(name: string, arity: number): FilterNode | null 
     validate(call);
     return call;
   } catch (error) {
-    if (error instanceof ValidationError) return null;
-    throw error;
+    throw error instanceof ValidationError ? missing() : error;
   }
 }
 
@@ -116,11 +117,14 @@ export function runLibrary(
   if (QUADRATIC.test(name))
     charge((size * argumentSize) / (typeof input === 'string' ? 16 : 4_096));
   checkGrowth(name, input, args);
+  const corrected = findCorrection(name, input, args);
+  if (corrected !== undefined) return [corrected];
   try {
     const vars = Object.fromEntries(args.entries());
     const results = runAst(node, input, { vars, limits: LIBRARY_LIMITS });
     charge(Math.max(0, measure(results).size - size) / 16);
-    return results;
+    // The library tells -0 from 0.
+    return results.map((value) => (value === 0 ? 0 : value));
   } catch (error) {
     if (!(error instanceof RuntimeError)) throw error;
     if (/(limit|depth) exceeded$/.test(error.message))
@@ -129,6 +133,31 @@ export function runLibrary(
       throw new UnsimulatedError(`this use of ${name} in jq`, error.message);
     throw new FilterError(error.message);
   }
+}
+
+/** jq's result or error where the library's differs. */
+function findCorrection(
+  name: string,
+  input: Value,
+  [first = null, second]: readonly Value[],
+): Value | undefined {
+  const [type, argumentType] = [getType(input), getType(first)];
+  if (input === null && (name === 'has' || name === 'length')) return name === 'has' ? false : 0;
+  if (name === 'split' && input === '' && second === undefined) return [];
+  if (name === '*' && first === 0 && typeof second === 'string') return '';
+  if (name === 'has' && type === 'object' && argumentType !== 'string')
+    throw new FilterError(`Cannot check whether object has a ${argumentType} key`);
+  if ((name === 'contains' || name === 'inside') && type !== argumentType)
+    throw new FilterError(
+      `${describeValue(input)} and ${describeValue(first)} cannot have their containment checked`,
+    );
+  if (
+    name === 'tonumber' &&
+    typeof input !== 'number' &&
+    !/^"[-+.\de]+"$/i.test(JSON.stringify(input))
+  )
+    throw new FilterError(`${describeValue(input)} cannot be parsed as a number`);
+  return undefined;
 }
 
 /** Stops the calls that would make a huge value of small ones before they do. */

@@ -9,7 +9,7 @@ import {
   createCall,
   createVariable,
   DEFINITIONS,
-  findLibraryCall,
+  getLibraryCall,
   runLibrary,
   SPAN,
 } from './builtins';
@@ -64,6 +64,28 @@ const DEFINED = new Map<string, Closure>(
     return [`${definition.name}/${definition.args.length}`, definition];
   }),
 );
+
+/** The cases of `callBuiltin` that the library does not know. */
+const OWN_FUNCTIONS = ['error/0', 'inputs/0'];
+
+/** As jq does, rejects a name that is defined nowhere before the filter runs. */
+export function checkNames(filter: FilterNode, variables: ReadonlyMap<string, Value>): void {
+  const nodes: (FilterNode | NodeOf<'As'>['pattern'])[] = [filter];
+  const known = new Set([...variables.keys(), ...DEFINED.keys(), ...OWN_FUNCTIONS]);
+  for (const node of nodes) {
+    nodes.push(...Object.values(node).filter((child) => child && typeof child === 'object'));
+    if (node.kind === 'VariablePattern') known.add(node.name);
+    if (node.kind !== 'Def') continue;
+    known.add(`${node.name}/${node.args.length}`);
+    for (const name of node.args) known.add(`${name}/0`);
+  }
+  for (const node of nodes) {
+    if (node.kind === 'Var' && !known.has(node.name))
+      throw new CompileError(`$${node.name} is not defined`);
+    if (node.kind === 'Call' && !known.has(`${node.name}/${node.args.length}`))
+      getLibraryCall(node.name, node.args.length);
+  }
+}
 
 export class Evaluator {
   private readonly root: Scope;
@@ -136,7 +158,6 @@ export class Evaluator {
         return;
       }
       case 'Format': {
-        if (node.str) return yield* run(node.str);
         if (node.name === 'json') return yield* run(createCall('tojson'));
         const takesArray = ['csv', 'tsv', 'sh'].includes(node.name);
         for (const { value } of takesArray ? [input] : run(createCall('tostring')))
@@ -311,8 +332,7 @@ export class Evaluator {
         return;
       }
     }
-    const call = findLibraryCall(name, args.length);
-    if (call === null) throw new CompileError(`${name}/${args.length} is not defined`);
+    const call = getLibraryCall(name, args.length);
     // In jq, these take the values of an object too.
     const subject = ['add', 'join', 'flatten'].includes(name)
       ? listKeys(input.value).map((key) => getIndex(input.value, key))

@@ -13,7 +13,7 @@ import {
 } from '../commands/filter';
 import { type Options, parseOptions } from '../commands/options';
 import { CommandError } from '../limits';
-import { Evaluator } from './evaluate';
+import { checkNames, Evaluator } from './evaluate';
 import { CompileError, parseFilter } from './parseFilter';
 import { checkSize, FilterError, isObject, isTruthy, measure } from './values';
 
@@ -37,6 +37,7 @@ export function createJq(io: FilterIo): Filter {
     ['ENV', { ...io.getEnv() }],
     ['ARGS', { positional: [], named: Object.fromEntries(named) }],
   ]);
+  reportCompileError(() => checkNames(filter, variables));
   const needsWholeInput = has('s') || has('n') || readsInputs;
   return {
     files: has('n') && !readsInputs ? ['/dev/null'] : files,

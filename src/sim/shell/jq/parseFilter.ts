@@ -40,11 +40,14 @@ function normalize(source: string): string {
     at += text.length;
     return text;
   };
-  const readString = (depth: number): string => {
-    let text = take(/(?:[^"\\]|\\[^(])*/y);
+  /** A string with `\(...)` becomes a sum. */
+  const readString = (format: string, depth: number): string => {
+    const readText = () => `"${take(/(?:[^"\\]|\\[^(])*/y).replaceAll('\n', '\\n')}"`;
+    const terms = [readText()];
     while (take(/\\\(/y))
-      text += `\\(${regroup(readAtoms(')', depth + 1))})${take(/(?:[^"\\]|\\[^(])*/y)}`;
-    return `"${text.replaceAll('\n', '\\n')}${take(/"/y)}`;
+      terms.push(`((${regroup(readAtoms(')', depth + 1))})|${format})`, readText());
+    if (!take(/"/y)) throw new CompileError('syntax error, unexpected end of file');
+    return terms.length === 1 ? terms.join('') : `(${terms.join('+')})`;
   };
   /** An atom is a token, a string, or a group that is already normalized. */
   const readAtoms = (closer: string, depth: number): string[] => {
@@ -67,17 +70,24 @@ function normalize(source: string): string {
       else if (/^(\?\/\/|\$__\w+|import|include|label)$/.test(token))
         throw new UnsimulatedError(`${token} in jq`);
       else if (token === '"') {
-        const text = readString(depth);
-        atoms.push(isKey && text.includes('\\(') ? `(${text})` : text);
+        const format = previous.startsWith('@') ? atoms.pop() : undefined;
+        const text = readString(format ?? 'tostring', depth);
+        if (previous === '.') addGroup(atoms, `[${text}]`);
+        else atoms.push(text);
       } else if (end !== undefined) {
-        // `.a.[0]` is `.a[0]`.
-        if (previous === '.' && !OPERATOR.test(atoms.at(-2) ?? ',')) atoms.pop();
-        atoms.push(closeGroup(token, readAtoms(end, depth + 1), end));
+        addGroup(atoms, closeGroup(token, readAtoms(end, depth + 1), end));
       } else atoms.push(token.replace(/^\.([a-z_]\w*)$/i, '."$1"'));
     }
     return atoms;
   };
   return regroup(readAtoms('', 0));
+}
+
+/** `.a.[0]` is `.a[0]`. */
+function addGroup(atoms: string[], group: string): void {
+  if (group.startsWith('[') && atoms.at(-1) === '.' && !OPERATOR.test(atoms.at(-2) ?? ','))
+    atoms.pop();
+  atoms.push(group);
 }
 
 function closeGroup(opener: string, atoms: string[], closer: string): string {
