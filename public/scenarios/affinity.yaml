@@ -91,7 +91,7 @@ lesson:
   - id: preferred-affinity
     from: { moment: first }
     stop: { moment: won }
-    show: [nodes, pods, waiting, labels, rules]
+    show: [nodes, pods, waiting, labels, rules, verdicts, totals]
     lasts: 3s
     clauses:
       - en: "Node affinity selects nodes by their labels. The pod `report` has a preferred rule for `disk: ssd`."
@@ -112,8 +112,8 @@ lesson:
     stop: { moment: both }
     show: [nodes, pods, waiting, labels]
     clauses:
-      - en: "Two more pods, `search` and `web`, ask for an SSD."
-        ko: "SSD를 원하는 `search` 파드와 `web` 파드가 더 생겨요."
+      - en: "Two more pods, `search` and `web`, need one CPU each."
+        ko: "CPU가 1개씩 필요한 `search` 파드와 `web` 파드가 더 생겨요."
         when: { moment: both }
       - en: Only node-1 has an SSD, and all of its CPU is now requested.
         ko: SSD는 node-1에만 있는데, 이 노드에는 남은 CPU가 없어요.

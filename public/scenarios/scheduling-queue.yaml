@@ -44,7 +44,7 @@ timeline:
   - { at: 12s, name: label, do: label, node: node-1, changes: [disk=ssd] }
   - { at: 20s, name: first-delete, do: delete, object: pod/mail }
   # Within the backoff of the second failed attempt, which is 2 s.
-  - { at: 21s, name: second-delete, do: delete, object: pod/shop }
+  - { at: 21200ms, name: second-delete, do: delete, object: pod/shop }
 moments:
   tried: { when: { event: { type: unschedulable }, after: create } }
   reported: { when: { path: events.reasons.FailedScheduling.count, atLeast: 1, after: create } }

@@ -88,3 +88,8 @@ test('a typed scoring rule survives switching to the queue tab', async ({ page }
   await expect(rule).toHaveValue(/node-1/);
   await expect(page.locator('.board-trial [role="status"]')).toContainText('node-1');
 });
+
+test('links to the placement and packing views open the decision', async ({ page }) => {
+  await open(page, '#/s/replicas-heal?t=5s&free=1&p=placement&tab=packing&lang=en');
+  await expect(page.locator('.map-card [data-entity=phase-Filter]')).toBeVisible();
+});

@@ -88,16 +88,15 @@ export function layoutCall(
   const isFresh = isShown && state !== null && (state.back < 1 || state.age < FRESH_MICROS);
   const marks: Mark[] = [];
   if (state === null) {
-    marks.push(
-      createLabelMark({ id: `no ${id}`, text: labels.noCall, style: 'quiet' }, { x: start, y }),
-    );
+    const [text, label] = labels.noCall;
+    marks.push(createLabelMark({ id: `no ${id}`, text, label, style: 'quiet' }, { x: start, y }));
   } else if (isShown || state.back > 0) {
     const { call, about, back, out, isFailure } = state;
     const results = describeCall(state, labels);
     const label = [
       `${`${call} ${shortenName(about)}`.trim()}: ${results[0]}.`,
       labels.calls[call as CloudCallName],
-      back === 1 ? labels.ago(Math.floor(state.age / SECOND)) : '',
+      back === 1 && show.has('calls') ? labels.ago(Math.floor(state.age / SECOND)) : '',
     ].join(' ');
     const request = { id, label, text: call, kind: 'request', tone } as const;
     const width = isFresh ? measureMessage(request).width : measureText(call, 12);
@@ -117,7 +116,7 @@ export function layoutCall(
     marks.push(
       isFresh
         ? createMessageMark(request, position)
-        : createLabelMark({ id: `past ${id}`, label, text: call }, { x: start, y }),
+        : createLabelMark({ id: `past ${id}`, entity: id, label, text: call }, { x: start, y }),
     );
     if (out === 1) marks.push({ ...answer, x: left + offset });
   }

@@ -60,7 +60,7 @@ export function layoutCloud(input: CloudLayoutInput): Size & { readonly marks: M
   const below = eventText === '' ? 0 : event.height + 6;
   const fixed = bands.reduce(
     (sum, band) => sum + HEADING_HEIGHT + getFoot(band),
-    TITLE_HEIGHT + 6 + below + HIDDEN_HEIGHT * hidden.length,
+    TITLE_HEIGHT + 7 + below + HIDDEN_HEIGHT * hidden.length,
   );
   const countRows = ({ pairs }: ResourceBand, max: number) =>
     Math.max(1, Math.min(max, pairs.length)) + Number(pairs.length > max + MAX_CELLS_PER_ROW);
@@ -144,7 +144,8 @@ function layoutRows(
         area(cluster.width, y + i * pitch, provider.x - cluster.width, pitch - 3),
       ),
     );
-  const more = { id: `more ${band.resourceType}`, text: labels.more(rest.length), style: 'quiet' };
+  const text = labels.more(rest.length);
+  const more = { id: `more ${band.resourceType}`, text, label: text, style: 'quiet' };
   return rest.length > 0
     ? [...marks, createLabelMark(more, { x: calls.x + 8, y: y + used + 9 })]
     : marks;

@@ -21,7 +21,7 @@ const en = {
   ),
   provider: 'Cloud provider',
   providerHas: 'The provider has',
-  noCall: 'no call yet',
+  noCall: labelWithHint('no call yet', 'The provider has not been asked about this.'),
   more: (count: number) => `${count} more`,
   jobs: {
     machines: 'identifies each machine',
@@ -259,7 +259,7 @@ const ko: CloudTexts = {
   ),
   provider: '클라우드 공급자',
   providerHas: '공급자에 있는 것',
-  noCall: '아직 호출 없음',
+  noCall: labelWithHint('아직 호출 없음', '공급자에 아직 요청하지 않았어요.'),
   more: (count) => `그 외 ${count}개`,
   jobs: {
     machines: '노드의 머신 확인',

@@ -28,7 +28,7 @@ const en = {
   untried: 'Not tried yet',
   stopped: 'No scheduler is working',
   noScheduler: (name: string) => `No scheduler is named ${name}`,
-  bypassed: (node: string) => `Got ${node} without a scheduler`,
+  bypassed: (node: string) => `Not queued: already on ${node}`,
   noNodes: 'There are no nodes',
   podRefused: (plugin: string) => `${plugin} rejects the pod`,
   filtered: (feasible: number, all: number, skipped: number) => [
@@ -48,6 +48,7 @@ const en = {
   binding: (node: string) => `Binding to ${node}`,
   notBound: (node: string) => `Not bound to ${node}`,
   pending: 'The pod stays Pending',
+  boundLater: (node: string) => `Bound later, to ${node}`,
   asks: 'Asks for',
   near: (app: string, domain: string) => `Same ${domain || 'node'} as ${app}`,
   apart: (app: string, domain: string) =>
@@ -80,7 +81,7 @@ const ko: typeof en = {
   untried: '아직 시도하지 않음',
   stopped: '동작 중인 스케줄러 없음',
   noScheduler: (name) => `이름이 ${name}인 스케줄러 없음`,
-  bypassed: (node) => `스케줄러 없이 ${node}에 배치됨`,
+  bypassed: (node) => `이미 ${node}에 있어서 큐를 거치지 않음`,
   noNodes: '노드가 하나도 없음',
   podRefused: (plugin) => `${plugin}에서 파드 거부`,
   filtered: (feasible, all, skipped) => [
@@ -97,6 +98,7 @@ const ko: typeof en = {
   binding: (node) => `${node}에 바인딩 중`,
   notBound: (node) => `${node}에 바인딩되지 않음`,
   pending: '노드 없이 Pending 상태로 대기',
+  boundLater: (node) => `나중에 ${node}에 바인딩됨`,
   asks: '필요 조건',
   near: (app, domain) => `${app} 파드와 같은 ${domain.replace(/^zone$/, '영역') || '노드'}`,
   apart: (app, domain) => `다른 ${app} 파드가 없는 ${domain.replace(/^zone$/, '영역') || '노드'}`,

@@ -57,7 +57,9 @@ function describeBinding(decision: Decision): Omit<Stage, 'name'> {
   const { board, attempt, matrix, lang } = decision;
   const texts = decisionTexts[lang];
   if (!attempt || !matrix) return { state: 'ahead' };
-  if (matrix.node === '') return { state: 'ahead', lines: [texts.pending] };
+  const node = board.pod?.spec.nodeName;
+  const outcome = node ? texts.boundLater(node) : texts.pending;
+  if (matrix.node === '') return { state: 'ahead', lines: [outcome] };
   if (getBoundNode(decision)) return { state: 'done', lines: [texts.bound(matrix.node)] };
   return board.isBinding && attempt.event === board.attempts.at(-1)?.event
     ? { state: 'active', lines: [texts.binding(matrix.node)] }

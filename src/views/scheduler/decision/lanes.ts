@@ -81,7 +81,7 @@ export function layoutLaneText({ icon, title, detail, ...item }: Lane, space: Ar
   const width = space.width - INDENT - (item.isWinner ? 10 : 2);
   const style = item.tone === 'muted' ? 'strong' : 'strong tone';
   const heading = createLabelMark({ ...item, id: `${item.id} title`, text: title, style }, at);
-  if (detail !== '' && heading.width + 8 + measureText(detail, 12) <= width) {
+  if (detail !== '' && heading.width + 10 + measureText(detail, 12) <= width) {
     const rest = { ...item, id: `${item.id} detail`, text: detail, style: 'quiet' };
     return [heading, createLabelMark(rest, { ...at, x: at.x + heading.width + 8 })];
   }

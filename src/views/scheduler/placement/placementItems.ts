@@ -59,8 +59,9 @@ export function buildPodItem(ctx: PlacementContext, item: PlacementPod): PodItem
 /** The one fact about a pod that the step is about. */
 function getPodNote({ show, labels, nodes }: PlacementContext, item: PlacementPod): string {
   const { metadata, spec } = item.pod;
-  if (metadata.deletionTimestamp !== undefined) return 'Terminating';
-  if (show.has('priorities')) return labels.priority(spec.priority ?? 0);
+  const priority = show.has('priorities') ? labels.priority(spec.priority ?? 0) : '';
+  if (metadata.deletionTimestamp !== undefined) return `${priority && `${priority}, `}Terminating`;
+  if (priority !== '') return priority;
   if (isUnscheduled(item) && item.review?.node === '' && show.has('verdicts')) return 'Pending';
   if (!show.has('tolerations')) return formatCpu(item.requests.cpu);
   const taints = nodes.find(({ name }) => name === spec.nodeName)?.node.spec.taints ?? [];

@@ -66,7 +66,7 @@ export function layoutRows(ctx: PlacementContext, space: Area): Mark[] {
   const lobby = isNarrow ? layoutLobbyAbove(ctx, body) : layoutLobbyBeside(ctx, body, sideWidth);
   const [left, top] = isNarrow
     ? [lineWidth, Math.max(52, lobby.height + GAP)]
-    : [sideWidth + lineWidth, 0];
+    : [lobby.marks.length > 0 ? sideWidth + lineWidth : 0, 0];
   const field = area(body.x + left, body.y + top, body.width - left, body.height - top);
   const { boxes, density } = isGrid ? arrangeAsGrid(ctx, field) : arrangeAsRows(ctx, field);
   const headings = [
@@ -77,7 +77,7 @@ export function layoutRows(ctx: PlacementContext, space: Area): Mark[] {
   );
   const lineStart = isNarrow ? body.x + 12 : body.x + sideWidth + 0.1 * lineWidth;
   return [
-    ...(headingHeight > 0 ? headings : []),
+    ...(headingHeight > 0 ? headings.slice(left > 0 ? 0 : 1) : []),
     ...boxes.flatMap((box, i) =>
       isGrid ? layoutCard(ctx, box, getRevealSpan(i, boxes.length)) : layoutRow(ctx, box, density),
     ),
@@ -198,7 +198,8 @@ function listShownPods(ctx: PlacementContext, node: PlacementNode): PlacementPod
 
 function layoutPodsInHeader(ctx: PlacementContext, box: NodeBox, placed: PlacementPod[]): Mark[] {
   const pods = placed.map((item) => buildPodItem(ctx, item));
-  const start = 26 + measureText(box.node.name, 13, 'strong');
+  const start =
+    (buildNodeItem(ctx, box.node).isClosed ? 26 : 18) + measureText(box.node.name, 13, 'strong');
   const space = box.width - start - 4;
   const [first] = pods;
   if (first && pods.length === 1 && measurePod(first).width <= space) {
@@ -226,7 +227,7 @@ function describeTimer({ show, labels, instant }: PlacementContext, item: Placem
     id: `${layer} ${item.id}`,
     entity: `left-${pod.metadata.name}`,
     label: labels[countdown.kind](countdown.seconds),
-    text: labels.left(Math.ceil(seconds)),
+    text: labels.left(Math.ceil(seconds), countdown.seconds),
     style: 'strong',
     layer,
   };

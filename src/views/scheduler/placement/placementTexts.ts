@@ -36,7 +36,7 @@ const en = {
   priority: (value: number) => `Priority ${value}`,
   nominated: (node: string) =>
     `Preemption is freeing resources on ${node}. Pods with a lower priority cannot take them.`,
-  left: (seconds: number) => `${seconds} s left`,
+  left: (seconds: number, total: number) => `${seconds} of ${total} s left`,
   grace: (seconds: number) => `The pod is terminating. After ${seconds} s it is killed.`,
   toleration: (seconds: number) =>
     `tolerationSeconds: ${seconds}. The pod is then evicted if the taint is still there.`,
@@ -145,7 +145,7 @@ const ko: PlacementTexts = {
   priority: (value) => `우선순위 ${value}`,
   nominated: (node) =>
     `선점으로 ${node}의 리소스를 비우는 중이에요. 우선순위가 낮은 파드는 이 리소스를 쓸 수 없어요.`,
-  left: (seconds) => `${seconds}초 남음`,
+  left: (seconds, total) => `${total}초 중 ${seconds}초 남음`,
   grace: (seconds) => `파드가 종료 중이에요. ${seconds}초가 지나면 강제로 종료돼요.`,
   toleration: (seconds) => `tolerationSeconds: ${seconds}. 그때도 테인트가 있으면 축출돼요.`,
   later: (seconds) => `${seconds}초 뒤`,

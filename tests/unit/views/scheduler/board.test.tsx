@@ -254,9 +254,8 @@ describe('in a run', () => {
       return readPicture({ board, attempt, matrix });
     };
     expect(await read(0, '')).toContain('No pod yet');
-    expect(await read(8, pod, 0)).toMatch(
-      /0 of \d nodes fit.*stays Pending.*needs 1500m, 800m free/,
-    );
+    expect(await read(8, pod, 0)).toContain('Bound later');
+    expect(await read(6, pod)).toMatch(/0 of \d nodes fit.*stays Pending.*needs 1500m, 800m free/);
     expect(await read(8, pod)).toMatch(/Bound to node-a3.*tolerates maintenance/);
     expect(await read(8, 'default/mailer')).toMatch(/named typo(?!.*(Fits|nodes fit))/);
   });
