@@ -95,7 +95,7 @@ export function findSenderInRow(
   const titles = header.map((title) => cleanName(title).toLowerCase().replace(TITLE_FILLER, ''));
   const get = (title: RegExp) =>
     cells.find((cell, i) => title.test(titles[i] ?? '') && cell.trim() !== '')?.trim();
-  const getId = (title: RegExp) => withoutDecimalZero(get(title) ?? '');
+  const getId = (title: RegExp) => toPlainId(get(title) ?? '');
   const nameParts = [get(/^firstname$/), get(/^(?:lastname|surname)$/)];
   const account = get(/^(?:e?mail(?:address)?|이메일(?:주소)?)$/);
   return toSender({
@@ -109,9 +109,10 @@ export function findSenderInRow(
   });
 }
 
-/** A spreadsheet that takes an ID for a number may write it as `20260004.0`. */
-export function withoutDecimalZero(text: string): string {
-  return text.replace(/^(\d+)[.,]00?$/, '$1');
+/** A spreadsheet that takes an ID for a number may write it as `20260004.0` or `20,260,004`. */
+export function toPlainId(text: string): string {
+  const [, digits] = /^(\d+|\d{1,3}(?:[.,]\d{3})+)(?:[.,]00?)?$/.exec(text) ?? [];
+  return digits?.replace(/\D/g, '') ?? text;
 }
 
 function toSender(

@@ -4,7 +4,7 @@
  */
 
 import { cleanName } from '../../protocols/assignment/formats';
-import { type Sender, withoutDecimalZero } from './senders';
+import { type Sender, toPlainId } from './senders';
 
 type Cells = readonly string[];
 
@@ -56,14 +56,14 @@ export function readWorksheet(table: readonly Cells[], source: string): Workshee
     return {
       id,
       names: [texts[nameColumn < 0 ? idColumn + 1 : nameColumn] ?? '', prefix],
-      details: texts.slice(0, gradeColumn).map(withoutDecimalZero),
+      details: texts.slice(0, gradeColumn).map(toPlainId),
       isLocked: texts[lockColumn] === 'No',
       cells,
     };
   });
   return {
     source,
-    header,
+    header: header.map((title) => title.trim()),
     participants,
     maxGrade: Number(max.replace(',', '.')) || null,
     hasDecimalComma: max.includes(','),
