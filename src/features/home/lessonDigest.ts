@@ -85,10 +85,15 @@ export function listCommandNames(line: string): string[] {
   return line.split(/[;|&]/).flatMap((command) => {
     const [tool = '', verb, next = ''] = command
       .trim()
+      .replace(/^ssh \S+ '?(?:sudo )?/, '')
       .replace(/ (?:-n|--namespace|--as|--endpoints) \S+/g, '')
       .split(/\s+/)
       .filter((word) => !word.startsWith('-'));
-    if (!['kubectl', 'etcdctl', 'etcdutl'].includes(tool) || verb === undefined) return [];
+    if (
+      !['kubectl', 'etcdctl', 'etcdutl', 'kubeadm', 'crictl'].includes(tool) ||
+      verb === undefined
+    )
+      return [];
     const isKey = tool === 'etcdctl' && ['get', 'put', 'del', 'watch'].includes(verb);
     const [subcommand] = /^[a-z][a-z-]*[a-z](?=$|\/)/.exec(next) ?? [];
     return subcommand === undefined || isKey ? `${tool} ${verb}` : `${tool} ${verb} ${subcommand}`;

@@ -5,7 +5,13 @@ import { getLabel } from './questions/questionBank';
 import { RunLink } from './RunLink';
 import { reviewTexts } from './reviewTexts';
 
-export function ComparisonTable({ title, rowHeading, columns, rows }: Comparison) {
+export function ComparisonTable({
+  title,
+  rowHeading,
+  columns,
+  conclusionHeading,
+  rows,
+}: Comparison) {
   const lang = useOrreryState(({ view }) => view.lang);
   return (
     <section className="review-table">
@@ -20,10 +26,11 @@ export function ComparisonTable({ title, rowHeading, columns, rows }: Comparison
                 {name[lang]}
               </th>
             ))}
+            {conclusionHeading && <th scope="col">{conclusionHeading[lang]}</th>}
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ name, cells }) => (
+          {rows.map(({ name, cells, conclusion }) => (
             <tr key={name.en}>
               <th scope="row">{name[lang]}</th>
               {cells.map((cell, i) => (
@@ -31,6 +38,7 @@ export function ComparisonTable({ title, rowHeading, columns, rows }: Comparison
                   {cell && <RunLink question={cell}>{getLabel(cell, cell.answer)[lang]}</RunLink>}
                 </td>
               ))}
+              {conclusion && <td>{conclusion}</td>}
             </tr>
           ))}
         </tbody>

@@ -1,6 +1,6 @@
 /** A chapter's review page: its one-page summary, and the way to its self-test. */
 
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { DigestsFailure } from '../home/DigestsFailure';
 import { COURSE_SLUG, LESSON_PATH } from '../home/lessonPath';
@@ -8,6 +8,7 @@ import { useDigests } from '../home/useDigests';
 import { ComparisonTable } from './ComparisonTable';
 import { listChapterLessons } from './chapterReview';
 import { COMPARISONS } from './comparisons';
+import { ReferenceSheet } from './ReferenceSheet';
 import { ReviewBar, useChapter } from './ReviewBar';
 import { reviewTexts } from './reviewTexts';
 import { SummarySheet } from './SummarySheet';
@@ -16,6 +17,7 @@ export default function ReviewPage() {
   const chapter = useChapter();
   const lang = useOrreryState(({ view }) => view.lang);
   const { status, lessons, retry } = useDigests();
+  const [printsAll, setPrintsAll] = useState(false);
   useLightThemeInPrint();
   if (chapter === null) return null;
   const labels = reviewTexts[lang];
@@ -32,6 +34,10 @@ export default function ReviewPage() {
               {labels.print}
             </button>
           </div>
+          <label className="review-print-all">
+            <input type="checkbox" checked={printsAll} onChange={() => setPrintsAll(!printsAll)} />{' '}
+            {labels.printAll}
+          </label>
           <nav aria-label={labels.otherChapters}>
             {LESSON_PATH.map(({ slug, name }, index) => (
               <a
@@ -49,7 +55,7 @@ export default function ReviewPage() {
         </div>
         {status === 'failed' && <DigestsFailure retry={retry} />}
         {status === 'ready' && (
-          <div className="review-sheets">
+          <div className="review-sheets" data-prints-all={printsAll}>
             {COMPARISONS.filter(({ chapters }) => chapters.includes(chapter.slug)).map((table) => (
               <ComparisonTable key={table.title.en} {...table} />
             ))}
@@ -58,6 +64,7 @@ export default function ReviewPage() {
               chapter={chapter}
               lessons={listChapterLessons(chapter, lessons)}
             />
+            <ReferenceSheet chapter={chapter} />
           </div>
         )}
       </main>

@@ -7,11 +7,13 @@ import { createStore } from 'zustand/vanilla';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { COURSE_SLUG } from '../home/lessonPath';
 import { ReviewBar, useChapter } from './ReviewBar';
+import { ReviewLinks } from './ReviewLinks';
 import { RunLink } from './RunLink';
 import { reviewTexts } from './reviewTexts';
 import {
   createSelfTest,
   getCurrentQuestion,
+  listWeakChapters,
   recordChoice,
   type SelfTest,
   type TestQuestion,
@@ -73,7 +75,7 @@ export default function SelfTestPage() {
         </div>
         {question === null ? (
           <>
-            <Score test={test} />
+            <Score test={test} isCourse={chapter === null} />
             <div className="test-actions">
               <button type="button" className="btn primary" onClick={start}>
                 {labels.restart}
@@ -102,7 +104,7 @@ export default function SelfTestPage() {
   );
 }
 
-function Score({ test }: { readonly test: SelfTest }) {
+function Score({ test, isCourse }: { readonly test: SelfTest; readonly isCourse: boolean }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = reviewTexts[lang];
   const heading = useRef<HTMLHeadingElement>(null);
@@ -114,6 +116,19 @@ function Score({ test }: { readonly test: SelfTest }) {
       <h2 ref={heading} tabIndex={-1}>
         {labels.score(test.length - missed.length, test.length)}
       </h2>
+      {isCourse && missed.length > 0 && (
+        <>
+          <p>{labels.weakChapters}</p>
+          <ul aria-label={labels.weakChapters}>
+            {listWeakChapters(test).map(({ chapter, correct, count }) => (
+              <li key={chapter.slug} className="test-chapter">
+                <b>{chapter.name[lang]}</b> {labels.question(correct, count)}
+                <ReviewLinks slug={chapter.slug} />
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
       <p>{missed.length === 0 ? labels.noneMissed : labels.someMissed}</p>
       <ul>
         {missed.map((question) => (

@@ -117,7 +117,7 @@ function Snippet({ snippet, lang }: { readonly snippet: LessonSnippet; readonly 
 }
 
 /** Each word is a box, so that a long line does not break at the hyphens of a flag. */
-function Command({ command }: { readonly command: string }) {
+export function Command({ command }: { readonly command: string }) {
   const words = `$ ${command}`.split(/(\s+)/);
   return (
     <b>
@@ -128,7 +128,7 @@ function Command({ command }: { readonly command: string }) {
   );
 }
 
-function TextWithCode({ text }: { readonly text: string }) {
+export function TextWithCode({ text }: { readonly text: string }) {
   // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a text are never reordered.
   return text.split('`').map((part, i) => (i % 2 === 1 ? <code key={i}>{part}</code> : part));
 }

@@ -2,6 +2,7 @@
 
 import { useEffect, useRef } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { useDigests } from '../home/useDigests';
 import { getLabel } from './questions/questionBank';
 import { RunLink } from './RunLink';
 import { reviewTexts } from './reviewTexts';
@@ -19,6 +20,7 @@ export function TestQuestionView({ question, choice, onChoose, onContinue }: Pro
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = reviewTexts[lang];
   const { prompt, listing, options, answer, reason, topic } = question;
+  const lesson = useDigests().lessons.find(({ id }) => id === topic.lesson);
   const heading = useRef<HTMLHeadingElement>(null);
   const next = useRef<HTMLButtonElement>(null);
   // The focused button is disabled by a choice, and removed with its question.
@@ -54,7 +56,7 @@ export function TestQuestionView({ question, choice, onChoose, onContinue }: Pro
             <b>
               {choice === answer ? labels.correct : labels.answer(getLabel(question, answer)[lang])}
             </b>{' '}
-            {reason?.[lang]} {topic.rule[lang]}
+            {reason?.[lang]} {(topic.rule ?? lesson?.takeaway)?.[lang].replaceAll('`', '')}
           </>
         )}
       </p>

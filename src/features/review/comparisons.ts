@@ -18,6 +18,8 @@ interface Row {
   readonly name: LocalizedText;
   /** Begins the sentence that the cells' clauses complete. */
   readonly lead: LocalizedText;
+  /** Sums up the cells, in a last column. */
+  readonly conclusion?: string;
   /** Undefined where the case cannot occur. */
   readonly cells: readonly (Question | undefined)[];
 }
@@ -27,6 +29,7 @@ export interface Comparison {
   readonly chapters: readonly string[];
   readonly rowHeading: LocalizedText;
   readonly columns: readonly Column[];
+  readonly conclusionHeading?: LocalizedText;
   readonly rows: readonly Row[];
   /** More words that search finds its rows by. */
   readonly subject: string;
@@ -228,8 +231,11 @@ export const COMPARISONS: readonly Comparison[] = [
           text(`otherwise its reads are ${en.toLowerCase()}`, `평소의 읽기: ${ko}`),
       },
     ],
-    rows: Object.keys(STORES).map((name) =>
-      row(text(name), text(name, `${name}:`), [`cap/${name}`, `pacelc/${name}`]),
-    ),
+    conclusionHeading: text('PACELC'),
+    rows: Object.keys(STORES).map((name) => {
+      const store = row(text(name), text(name, `${name}:`), [`cap/${name}`, `pacelc/${name}`]);
+      const [partition, otherwise] = store.cells.map((cell) => cell?.answer);
+      return { ...store, conclusion: `${partition === '-' ? '–' : `P${partition}`}/E${otherwise}` };
+    }),
   },
 ];

@@ -6,6 +6,7 @@ const en = {
   summary: 'One-page summary',
   selfTest: 'Self-test',
   print: 'Print',
+  printAll: 'Print the tables and lists too',
   chapter: (number: number) => `Chapter ${number}`,
   otherChapters: 'Summaries of all chapters',
   pictureFrom: (title: string) => `The end of the lesson “${title}”`,
@@ -27,6 +28,7 @@ const en = {
   score: (correct: number, count: number) => `${correct} of ${count} correct on the first try`,
   noneMissed: 'You predicted every run correctly.',
   someMissed: 'These questions will come back in later tests:',
+  weakChapters: 'Chapters to review, the weakest first:',
   restart: 'Take a new test',
 };
 
@@ -36,6 +38,7 @@ const ko: typeof en = {
   summary: '한 장 요약',
   selfTest: '셀프 테스트',
   print: '인쇄',
+  printAll: '표와 목록도 함께 인쇄',
   chapter: (number) => `챕터 ${number}`,
   otherChapters: '챕터별 요약',
   pictureFrom: (title) => `‘${title}’ 레슨의 마지막 장면`,
@@ -57,6 +60,7 @@ const ko: typeof en = {
   score: (correct, count) => `${count}문제 중 ${correct}문제를 한 번에 맞혔어요`,
   noneMissed: '모든 실행 결과를 정확히 예측했어요.',
   someMissed: '틀린 문제는 이후 테스트에 다시 나와요.',
+  weakChapters: '복습할 챕터예요. 많이 틀린 순서로 나와요.',
   restart: '새 문제 풀기',
 };
 

@@ -11,13 +11,16 @@ export interface TestQuestion extends Question {
 
 export type SelfTest = readonly TestQuestion[];
 
-const CHAPTER_LENGTH = 8;
+const MIN_CHAPTER_LENGTH = 8;
 const COURSE_QUESTIONS_PER_CHAPTER = 2;
 const MAX_OPTIONS = 4;
 /** The share of a test that may come from the test before. */
 const MAX_REPEATED_SHARE = 0.2;
 
-/** Without a chapter, the test covers the course. Missed questions make up at most half of it. */
+/**
+ * A chapter's test asks about each of its required lessons. Without a chapter, the test covers the
+ * course. Missed questions make up at most half of it.
+ */
 export function createSelfTest(
   chapter: Chapter | null,
   missed: readonly string[],
@@ -25,19 +28,31 @@ export function createSelfTest(
   random: () => number,
 ): SelfTest {
   const chapters = chapter === null ? LESSON_PATH : [chapter];
-  const count = chapter === null ? COURSE_QUESTIONS_PER_CHAPTER : CHAPTER_LENGTH;
+  const count =
+    chapter === null
+      ? COURSE_QUESTIONS_PER_CHAPTER
+      : Math.max(MIN_CHAPTER_LENGTH, countLessons(listQuestions(chapter)));
   let repeatsLeft = Math.floor(chapters.length * count * MAX_REPEATED_SHARE);
   const questions = chapters.map(listQuestions).flatMap((bank) => {
     const due: Question[] = [];
     for (const id of new Set(missed)) {
       const question = bank.find((other) => other.id === id);
       if (question === undefined || due.length >= count / 2) continue;
+      const lessonsLeft = countLessons(bank) - countLessons([...due, question]);
+      if (chapter !== null && due.length + lessonsLeft >= count) continue;
       if (!previous.includes(id) || repeatsLeft-- > 0) due.push(question);
     }
     const others = bank.filter(
       (question) => !previous.includes(question.id) && !due.includes(question),
     );
-    return [...due, ...orderEvenly(others, random)].slice(0, count);
+    // With so few questions a chapter, a coin would hide too many of the weak ones.
+    const pool =
+      chapter === null ? others.filter(({ topic }) => listAnswers(topic).length > 2) : others;
+    const ordered = [...due, ...orderEvenly(pool, random)];
+    const firstOfLessons = ordered.filter(
+      ({ topic }, i) => ordered.findIndex((other) => other.topic.lesson === topic.lesson) === i,
+    );
+    return [...new Set([...due, ...firstOfLessons, ...ordered])].slice(0, count);
   });
   return shuffle(questions, random).map((question) => ({
     ...question,
@@ -49,7 +64,28 @@ export function createSelfTest(
 
 function listQuestions(chapter: Chapter): Question[] {
   const lessons = getChapterLessons(chapter).map(({ id }) => id);
-  return QUESTIONS.filter(({ topic }) => lessons.includes(topic.lesson));
+  return QUESTIONS.filter(({ topic, isTrivial }) => !isTrivial && lessons.includes(topic.lesson));
+}
+
+function countLessons(questions: readonly Question[]): number {
+  return new Set(questions.map(({ topic }) => topic.lesson)).size;
+}
+
+function listAnswers(topic: Question['topic']): string[] {
+  return [...new Set(QUESTIONS.filter((it) => it.topic === topic).map(({ answer }) => answer))];
+}
+
+/** Returns the chapters with a miss, the weakest first. */
+export function listWeakChapters(
+  test: SelfTest,
+): { chapter: Chapter; correct: number; count: number }[] {
+  return LESSON_PATH.map((chapter) => {
+    const lessons = getChapterLessons(chapter).map(({ id }) => id);
+    const own = test.filter(({ topic }) => lessons.includes(topic.lesson));
+    return { chapter, correct: own.filter(({ misses }) => misses === 0).length, count: own.length };
+  })
+    .filter(({ correct, count }) => correct < count)
+    .sort((a, b) => a.correct - b.correct);
 }
 
 /** Lessons take turns, as do their topics and each topic's answers, so no option is a better guess. */
@@ -69,8 +105,7 @@ function orderEvenly(questions: readonly Question[], random: () => number): Ques
 
 /** Each wrong option is the answer to another question of the topic. */
 function drawOptions({ topic, answer }: Question, random: () => number): string[] {
-  const others = QUESTIONS.filter((other) => other.topic === topic && other.answer !== answer);
-  const wrong = shuffle([...new Set(others.map((other) => other.answer))], random);
+  const wrong = shuffle(listAnswers(topic), random).filter((other) => other !== answer);
   return shuffle([answer, ...wrong].slice(0, MAX_OPTIONS), random);
 }
 

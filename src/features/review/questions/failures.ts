@@ -1,7 +1,15 @@
 /** Questions about stopped components, control plane nodes and worker nodes. */
 
 import type { LocalizedText } from '../../../i18n/text';
-import { apply, command, countPods, createCluster, createPod, createWorkload } from './manifests';
+import {
+  act,
+  apply,
+  command,
+  countPods,
+  createCluster,
+  createPod,
+  createWorkload,
+} from './manifests';
 import {
   combine,
   listNames,
@@ -71,13 +79,13 @@ function askWhatWorks(
   }));
 }
 
-const crash = (target: string) => ({ at: '15s', do: 'crash', target });
+const crash = (target: string) => act(15, 'crash', target);
 const createKubeadmCluster = (controlPlane: number) => ({
   controlPlane,
   nodes: createCluster(1).nodes,
 });
 
-const outage: Topic = {
+const outage: Required<Topic> = {
   id: 'outage',
   lesson: 'cluster-components',
   rule: text(
@@ -141,8 +149,8 @@ const availability: Topic = {
     askWhatWorks(
       `${size}-${down}`,
       text(
-        `A cluster with stacked etcd lost ${down} of ${size} control plane nodes a minute ago.`,
-        `etcd가 함께 실행되는 컨트롤 플레인 노드 ${size}개 중 ${down}개가 1분 전에 꺼졌어요.`,
+        `A cluster with stacked etcd lost ${size === 1 ? 'its only control plane node' : `${down} of its ${size} control plane nodes`} a minute ago.`,
+        `etcd가 함께 실행되는 ${size === 1 ? '하나뿐인 컨트롤 플레인 노드' : `컨트롤 플레인 노드 ${size}개 중 ${down}개`}가 1분 전에 꺼졌어요.`,
       ),
       createKubeadmCluster(size),
       listNames('cp-', size).slice(-down).map(crash),

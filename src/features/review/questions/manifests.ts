@@ -44,6 +44,10 @@ export function apply(second: number, ...objects: object[]) {
   return { at: `${second}s`, do: 'apply', objects };
 }
 
+export function act(second: number, verb: string, target: string) {
+  return { at: `${second}s`, do: verb, target };
+}
+
 export function command(second: number, line: string) {
   return { at: `${second}s`, do: 'kubectl', command: line };
 }

@@ -17,6 +17,7 @@ const commit: Topic = {
     .filter(([members, down]) => down <= members)
     .map(([members, down]) => ({
       parameters: [members, down],
+      isTrivial: members === down,
       reason: text(
         `That leaves ${members - down} of ${members}.`,
         `${members}개 중 ${members - down}개가 남아요.`,
@@ -49,10 +50,11 @@ const quorumSize: Topic = {
   variants: MEMBER_COUNTS.map((members) => ({
     parameters: [members],
     prompt: text(
-      `How many votes, with its own, does a candidate need in a ${members}-member etcd cluster?`,
+      `A candidate in a ${members}-member etcd cluster votes for itself. How many votes does it need in total?`,
       `멤버가 ${members}개인 etcd에서 후보는 자기 표를 포함해 몇 표가 필요할까요?`,
     ),
     experiment: { cluster: { etcd: { members } }, timeline: [], seconds: 4 },
+    isTrivial: members === 1,
     readAnswer: (get) => get('etcd.quorum'),
   })),
 };
@@ -97,7 +99,7 @@ const revisions: Topic = {
   }),
 };
 
-function partition(prefix: string, count: number, firstSize: number) {
+export function partition(prefix: string, count: number, firstSize: number) {
   const names = listNames(prefix, count);
   return { at: '4s', do: 'partition', groups: [names.slice(0, firstSize), names.slice(firstSize)] };
 }

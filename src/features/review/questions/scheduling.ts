@@ -160,7 +160,7 @@ const winner: Topic = {
       return {
         parameters: [shift, strategy, prefers, hasTaint],
         prompt: text(
-          `The scheduler scores with ${strategy}. A small pod has no toleration, and ${prefers ? 'prefers disk=ssd' : 'has no affinity'}. The list shows the CPU already requested; memory is as full. Which node wins?`,
+          `The scheduler scores with ${strategy}. A small pod has no toleration, and ${prefers ? 'prefers disk=ssd' : 'has no affinity'}. The list shows the CPU already requested, and the same share of memory is requested. Which node wins?`,
           `스케줄러는 ${strategy} 전략을 써요. 작은 파드에 톨러레이션은 없고, ${prefers ? 'disk=ssd를 선호해요' : '어피니티도 없어요'}. 목록의 CPU는 이미 요청된 양이고 메모리도 같은 비율이에요. 어느 노드가 선택될까요?`,
         ),
         listing,

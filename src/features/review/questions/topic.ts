@@ -4,6 +4,7 @@ import type { LocalizedText } from '../../../i18n/text';
 
 /** The part of a scenario document that a question varies. */
 export interface Experiment {
+  readonly kubeVersion?: string;
   readonly cluster: object;
   readonly objects?: readonly object[];
   readonly timeline: readonly object[];
@@ -22,6 +23,8 @@ export interface Variant {
   readonly listing?: string;
   /** What matters in this case. Shown after an answer, before the topic's rule. */
   readonly reason?: LocalizedText;
+  /** It fills a cell of a table, but no test asks it. */
+  readonly isTrivial?: boolean;
   readonly experiment: Experiment;
   /** The second that it asks about. The default is the end. */
   readonly at?: number;
@@ -34,11 +37,26 @@ export interface Topic {
   readonly id: string;
   /** The lesson that teaches it, which also decides the chapter. */
   readonly lesson: string;
-  /** Shown after an answer. */
-  readonly rule: LocalizedText;
+  /** Shown after an answer. The default is the lesson's takeaway. */
+  readonly rule?: LocalizedText;
   /** The wording of answers. Any other answer is shown as it is. */
   readonly labels?: Readonly<Record<string, LocalizedText>>;
   readonly variants: readonly Variant[];
+}
+
+/** A topic that asks about its lesson's takeaway, once for each list of parameters. */
+export function createTopic<T extends (string | number)[]>(
+  lesson: string,
+  cases: readonly T[],
+  ask: (...parameters: T) => Omit<Variant, 'parameters'>,
+  labels?: Topic['labels'],
+): Topic {
+  const variants = cases.map((parameters) => ({ parameters, ...ask(...parameters) }));
+  return { id: `lesson-${lesson}`, lesson, variants, ...(labels && { labels }) };
+}
+
+export function listKeys<K extends string>(table: Readonly<Record<K, unknown>>): K[] {
+  return Object.keys(table) as K[];
 }
 
 export function text(en: string, ko = en): LocalizedText {

@@ -1,7 +1,11 @@
 /** Every variant of every topic, before its answer is known. */
 
+import { COMMAND_TOPICS } from './commands';
+import { CONSENSUS_TOPICS } from './consensus';
 import { FAILURE_TOPICS } from './failures';
 import { OBJECT_TOPICS } from './objects';
+import { OPERATION_TOPICS } from './operations';
+import { PLACEMENT_TOPICS } from './placement';
 import { POD_RULE_TOPICS } from './podRules';
 import { REPLICATION_TOPICS } from './replication';
 import { REQUEST_TOPICS } from './requests';
@@ -16,6 +20,10 @@ export const VARIANTS = [
   ...REPLICATION_TOPICS,
   ...OBJECT_TOPICS,
   ...POD_RULE_TOPICS,
+  ...COMMAND_TOPICS,
+  ...PLACEMENT_TOPICS,
+  ...OPERATION_TOPICS,
+  ...CONSENSUS_TOPICS,
 ].flatMap((topic) =>
   topic.variants.map((variant) => ({
     ...variant,

@@ -1,10 +1,15 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { findChapter, LESSON_PATH } from '../../../../src/features/home/lessonPath';
+import {
+  findChapter,
+  getChapterLessons,
+  LESSON_PATH,
+} from '../../../../src/features/home/lessonPath';
 import { getLabel } from '../../../../src/features/review/questions/questionBank';
 import {
   createSelfTest,
   getCurrentQuestion,
+  listWeakChapters,
   recordChoice,
   type SelfTest,
   type TestQuestion,
@@ -58,10 +63,33 @@ test.each([...LESSON_PATH.map(({ slug }) => slug), 'course'])(
   },
 );
 
-test('a test asks about each lesson before it returns to one', () => {
-  const selfTest = createSelfTest(findChapter('apiserver'), [], [], createRandom('lessons'));
-  expect(selfTest.map(({ topic }) => topic.lesson).sort()).toEqual(
-    ['rbac', 'rejected', 'revisions-watch', 'two-writers'].flatMap((id) => [id, id]),
+test.each(LESSON_PATH)('$slug: every test asks about each required lesson', (chapter) => {
+  const random = createRandom('lessons');
+  const required = getChapterLessons(chapter).flatMap(({ id, isOptional }) =>
+    isOptional ? [] : id,
+  );
+  const missed: string[] = [];
+  let previous: string[] = [];
+  for (let i = 0; i < 30; i += 1) {
+    const selfTest = createSelfTest(chapter, missed, previous, random);
+    expect(selfTest.map(({ topic }) => topic.lesson)).toEqual(expect.arrayContaining(required));
+    previous = listIds(selfTest);
+    missed.push(...listIds(selfTest.filter(({ topic }) => topic.lesson === required[0])));
+  }
+});
+
+test('the course test has no question with two options, and names the weak chapters', () => {
+  const selfTest = createSelfTest(null, [], [], createRandom('weak'));
+  expect(selfTest.filter(({ options }) => options.length < 3)).toEqual([]);
+  const select = (slug: string) =>
+    selfTest.filter(({ topic }) => findChapter(slug)?.lessons.includes(topic.lesson));
+  const missed = [select('overview')[0], ...select('cap')];
+  const answered = selfTest.map((it) => ({ ...it, misses: Number(missed.includes(it)) }));
+  expect(listWeakChapters(answered).map(({ chapter, correct }) => [chapter.slug, correct])).toEqual(
+    [
+      ['cap', 0],
+      ['overview', 1],
+    ],
   );
 });
 

@@ -1,0 +1,190 @@
+/** Questions about what a few commands leave behind. */
+
+import {
+  act,
+  apply,
+  command,
+  countPods,
+  createCluster,
+  createWorkload,
+  IMAGE,
+  readLastOutput,
+} from './manifests';
+import { combine, createTopic, listKeys, listNames, text } from './topic';
+
+const web = (replicas: number) => apply(5, createWorkload('Deployment', { replicas }));
+
+/** Shows the lines, and runs them 6 seconds apart from second 10. */
+function runLines(lines: readonly string[], setup: readonly object[], settings: object = {}) {
+  const timeline = [...setup, ...lines.map((line, i) => command(10 + 6 * i, line))];
+  const cluster = { ...createCluster(2), ...settings };
+  const listing = lines.map((line) => `$ ${line}`).join('\n');
+  return { listing, experiment: { cluster, timeline, seconds: 14 + 6 * lines.length } };
+}
+
+const healing = createTopic('replicas-heal', combine([3, 4, 5], [1, 2]), (replicas, first) => {
+  const deletion = { at: '10s', do: 'delete', object: 'pod', selector: 'app=web', first };
+  return {
+    prompt: text(
+      `A ReplicaSet has ${replicas} replicas. You delete ${first} of its pods. How many run a little later?`,
+      `레플리카가 ${replicas}개인 레플리카셋의 파드 ${first}개를 삭제했어요. 잠시 뒤 실행 중인 파드는 몇 개일까요?`,
+    ),
+    experiment: runLines([], [apply(5, createWorkload('ReplicaSet', { replicas })), deletion])
+      .experiment,
+    readAnswer: (get) => countPods(get, 'ready'),
+  };
+});
+
+const STAGES = {
+  ScalingReplicaSet: text('creates the ReplicaSet', '레플리카셋을 만드는'),
+  SuccessfulCreate: text('creates the Pod object', '파드 오브젝트를 만드는'),
+  Scheduled: text('chooses the pod’s node', '파드의 노드를 고르는'),
+  Started: text('starts the container', '컨테이너를 시작하는'),
+};
+
+const journey = createTopic('apply-journey', combine(listKeys(STAGES)), (reason) => {
+  const line = `kubectl get events --field-selector reason=${reason} -o jsonpath={.items[0].reportingComponent}`;
+  return {
+    prompt: text(
+      `You apply a Deployment. Who ${STAGES[reason].en}?`,
+      `디플로이먼트를 적용했어요. ${STAGES[reason].ko} 것은 누구일까요?`,
+    ),
+    experiment: runLines([line], [web(1)]).experiment,
+    readAnswer: readLastOutput,
+  };
+});
+
+const CHANGES = {
+  scale: 'kubectl scale deployment web --replicas=2',
+  label: 'kubectl label deployment web team=shop',
+  image: 'kubectl set image deployment/web app=nginx:1.28',
+  env: 'kubectl set env deployment/web COLOR=red',
+};
+
+const templates = createTopic(
+  'deployments',
+  combine(['scale', 'env'] as const, ['label', 'image'] as const),
+  (...names) => ({
+    prompt: text(
+      'web has one ReplicaSet. How many does it have after these commands?',
+      'web의 레플리카셋은 하나예요. 아래 명령 뒤에는 몇 개일까요?',
+    ),
+    reason: text(
+      'Only a change to the pod template adds one.',
+      '파드 템플릿이 바뀔 때만 하나 늘어요.',
+    ),
+    ...runLines(
+      names.map((name) => CHANGES[name]),
+      [web(1)],
+    ),
+    readAnswer: (get) => Object.keys(get('objects.replicasets') ?? {}).length,
+  }),
+);
+
+const endpoints = createTopic(
+  'service-endpoints',
+  combine([2, 3], ['web', 'db'], ['web', 'db']),
+  (replicas, label, selector) => {
+    const lines = [
+      `kubectl run extra --image=${IMAGE} -l app=${label}`,
+      `kubectl expose deployment web --port=80 --selector app=${selector}`,
+    ];
+    const count = `kubectl get endpointslices -l kubernetes.io/service-name=web -o jsonpath='{.items[*].endpoints[*].targetRef.name}' | wc -w`;
+    return {
+      prompt: text(
+        `web has ${replicas} ready pods with the label app=web. How many endpoints does the Service get?`,
+        `web에는 레이블이 app=web인 준비된 파드가 ${replicas}개 있어요. 서비스의 엔드포인트는 몇 개가 될까요?`,
+      ),
+      ...runLines(lines, [web(replicas), command(22, count)]),
+      readAnswer: readLastOutput,
+    };
+  },
+);
+
+const quota = createTopic(
+  'zero-of-three',
+  combine(['pods=1', 'pods=2', 'pods=5', 'requests.cpu=4']),
+  (hard) => ({
+    prompt: text(
+      'How many Pod objects exist after these commands?',
+      '아래 명령 뒤에 파드 오브젝트는 몇 개일까요?',
+    ),
+    reason: text(
+      'A quota rejects pods beyond its limit, and pods without a request that it counts.',
+      '쿼터는 한도를 넘는 파드와, 집계 대상인 request가 없는 파드를 거부해요.',
+    ),
+    ...runLines(
+      [
+        `kubectl create quota team --hard=${hard}`,
+        `kubectl create deployment web --image=${IMAGE} --replicas=3`,
+      ],
+      [],
+    ),
+    readAnswer: (get) => countPods(get, 'total'),
+  }),
+);
+
+const queue = createTopic('work-queue', combine([1, 2, 3, 4], [2, 3]), (count, times) => {
+  const names = ['busy', ...listNames('web', count)];
+  const sets = names.map((name) => ({
+    ...createWorkload('ReplicaSet', { replicas: 0 }),
+    metadata: { name },
+  }));
+  const changes = listNames('v', times).map(
+    (value) => `kubectl label rs ${names.slice(1).join(' ')} ${value}=x`,
+  );
+  const controllers = {
+    flags: { 'concurrent-replicaset-syncs': 1 },
+    syncTime: { 'replicaset-controller': '2s' },
+  };
+  const timeline = [
+    apply(5, ...sets),
+    command(40, ['kubectl label rs busy a=b', ...changes].join('; ')),
+  ];
+  return {
+    prompt: text(
+      `While a controller’s only worker is busy with another object, you change ${count} of its ReplicaSets ${times} times each. How many keys wait in its queue?`,
+      `컨트롤러의 유일한 워커가 다른 오브젝트를 처리하는 동안 레플리카셋 ${count}개를 ${times}번씩 바꿨어요. 큐에서 기다리는 키는 몇 개일까요?`,
+    ),
+    experiment: { cluster: { ...createCluster(1), controllers }, timeline, seconds: 41.5 },
+    readAnswer: (get) => get('queues.replicaset-controller.waiting'),
+  };
+});
+
+const levels = createTopic(
+  'custom-controller',
+  combine([4, 5], [1, 2, 3, 4]).filter(([peak, last]) => peak !== last),
+  (...sizes) => ({
+    prompt: text(
+      'web has one pod. You run these commands while its controllers are down. How many pods do they create once they are back?',
+      'web의 파드는 하나예요. 컨트롤러가 멈춘 동안 아래 명령을 실행했어요. 컨트롤러는 다시 시작한 뒤 파드를 몇 개 만들까요?',
+    ),
+    ...runLines(
+      sizes.map((size) => `kubectl scale deployment web --replicas=${size}`),
+      [web(1), act(9, 'crash', 'controller-manager'), act(18, 'restart', 'controller-manager')],
+      { controllers: { flags: { 'leader-elect': false } } },
+    ),
+    readAnswer: (get) => Number(get('events.reasons.SuccessfulCreate.count')) - 1,
+  }),
+);
+
+const flags = createTopic(
+  'options',
+  combine(['AlwaysPullImages', 'NodeRestriction'], ['Never', 'IfNotPresent']),
+  (plugin, policy) => ({
+    prompt: text(
+      `kube-apiserver runs with --enable-admission-plugins=${plugin}. Which imagePullPolicy is stored?`,
+      `kube-apiserver에 --enable-admission-plugins=${plugin} 플래그를 줬어요. 저장되는 imagePullPolicy는 무엇일까요?`,
+    ),
+    reason: text(
+      'The plugin that changes this field is AlwaysPullImages.',
+      '파드의 정책을 바꾸는 플러그인은 AlwaysPullImages예요.',
+    ),
+    ...runLines([`kubectl run web --image=${IMAGE} --image-pull-policy=${policy}`], [], {
+      apiserver: { flags: { 'enable-admission-plugins': plugin } },
+    }),
+    readAnswer: (get) => get('objects.pods.default/web.spec.containers.0.imagePullPolicy'),
+  }),
+);
+
+export const COMMAND_TOPICS = [healing, journey, templates, endpoints, quota, queue, levels, flags];

@@ -1,0 +1,160 @@
+/** Questions about how many replicas the placement rules let run, all in one cluster. */
+
+import type { LocalizedText } from '../../../i18n/text';
+import {
+  apply,
+  command,
+  countPods,
+  createCluster,
+  createPod,
+  createWorkload,
+  IMAGE,
+} from './manifests';
+import { combine, createTopic, listKeys, text, type Variant } from './topic';
+
+const KEYS = { hostname: 'kubernetes.io/hostname', zone: 'topology.kubernetes.io/zone' };
+const NODES = [...'aaabbc'].map((zone, i) => ({
+  zone,
+  cpu: 2,
+  labels: { disk: i % 3 ? 'hdd' : 'ssd' },
+}));
+const REPLICAS = 8;
+const select = (app: string, key: keyof typeof KEYS) => ({
+  topologyKey: KEYS[key],
+  labelSelector: { matchLabels: { app } },
+});
+const withResources = (resources: object) => ({
+  containers: [{ name: 'app', image: IMAGE, resources }],
+});
+const WHOLE_NODE = withResources({ requests: { cpu: '1500m' } });
+
+function askHowMany(
+  rule: LocalizedText,
+  spec: object,
+  setup: readonly object[] = [],
+): Omit<Variant, 'parameters'> {
+  const timeline = [...setup, apply(8, createWorkload('Deployment', { replicas: REPLICAS }, spec))];
+  return {
+    prompt: text(
+      `A Deployment has ${REPLICAS} replicas. ${rule.en} How many get a node?`,
+      `디플로이먼트의 레플리카는 ${REPLICAS}개예요. ${rule.ko} 노드에 배치되는 파드는 몇 개일까요?`,
+    ),
+    listing: NODES.map(
+      ({ zone, labels }, i) => `node-${i + 1}  2 CPUs  zone=${zone}  disk=${labels.disk}`,
+    ).join('\n'),
+    experiment: { cluster: createCluster(NODES), timeline, seconds: 11 },
+    readAnswer: (get) => countPods(get, 'scheduled'),
+  };
+}
+
+const selector = createTopic('node-selector', combine(['ssd', 'hdd'], [...'abc']), (disk, zone) =>
+  askHowMany(
+    text(
+      `Each requests 1.5 CPUs, and its nodeSelector has disk=${disk} and zone=${zone}.`,
+      `파드마다 CPU 1.5개를 요청하고, nodeSelector에는 disk=${disk}, zone=${zone} 조건이 있어요.`,
+    ),
+    { ...WHOLE_NODE, nodeSelector: { disk, [KEYS.zone]: zone } },
+  ),
+);
+
+const apart = createTopic(
+  'anti-affinity',
+  combine(['required', 'preferred'], listKeys(KEYS)),
+  (type, key) => {
+    const podAffinityTerm = select('web', key);
+    const term = type === 'required' ? podAffinityTerm : { weight: 100, podAffinityTerm };
+    return askHowMany(
+      text(
+        `They have a ${type} podAntiAffinity to each other, by ${key}.`,
+        `파드끼리 ${key} 기준의 ${type} podAntiAffinity가 있어요.`,
+      ),
+      {
+        affinity: {
+          podAntiAffinity: { [`${type}DuringSchedulingIgnoredDuringExecution`]: [term] },
+        },
+      },
+    );
+  },
+);
+
+const requests = createTopic(
+  'requests-limits',
+  combine([0.5, 1.5, 2.5], [3, 4]),
+  (request, limit) =>
+    askHowMany(
+      text(
+        `Each requests ${request} CPUs, with a limit of ${limit}.`,
+        `파드마다 CPU request는 ${request}개, limit은 ${limit}개예요.`,
+      ),
+      withResources({ requests: { cpu: `${request}` }, limits: { cpu: `${limit}` } }),
+    ),
+);
+
+const near = createTopic(
+  'near-data',
+  combine(['node-1', 'node-4'], listKeys(KEYS)),
+  (nodeName, key) =>
+    askHowMany(
+      text(
+        `Each requests 1.5 CPUs, and has a required podAffinity by ${key} to a tiny pod on ${nodeName}.`,
+        `파드마다 CPU 1.5개를 요청하고, ${nodeName}의 작은 파드에 대해 ${key} 기준의 required podAffinity가 있어요.`,
+      ),
+      {
+        ...WHOLE_NODE,
+        affinity: {
+          podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [select('db', key)] },
+        },
+      },
+      [apply(5, createPod('db', { nodeName }))],
+    ),
+);
+
+const spreadBy = (maxSkew: number, fields: object = {}) => ({
+  topologySpreadConstraints: [
+    { ...select('web', 'zone'), maxSkew, whenUnsatisfiable: 'DoNotSchedule', ...fields },
+  ],
+});
+
+const spread = createTopic('zone-spread', combine([1, 2], [0.5, 1.5]), (maxSkew, cpu) =>
+  askHowMany(
+    text(
+      `Each requests ${cpu} CPUs, and they must spread over the zones with maxSkew ${maxSkew}.`,
+      `파드마다 CPU ${cpu}개를 요청하고, maxSkew ${maxSkew} 이내로 영역에 분산돼야 해요.`,
+    ),
+    { ...withResources({ requests: { cpu: `${cpu}` } }), ...spreadBy(maxSkew) },
+  ),
+);
+
+const twoRules = createTopic(
+  'two-of-six',
+  combine([1, 2, 3], ['Ignore', 'Honor']),
+  (maxSkew, nodeTaintsPolicy) => ({
+    ...askHowMany(
+      text(
+        `They must spread over the zones with maxSkew ${maxSkew} and nodeTaintsPolicy ${nodeTaintsPolicy}. node-6 has a NoSchedule taint.`,
+        `maxSkew ${maxSkew}, nodeTaintsPolicy ${nodeTaintsPolicy} 설정으로 영역에 분산돼야 해요. node-6에는 NoSchedule 테인트가 있어요.`,
+      ),
+      spreadBy(maxSkew, { nodeTaintsPolicy }),
+      [command(6, 'kubectl taint node node-6 repair:NoSchedule')],
+    ),
+    reason: text(
+      'With Ignore, the empty zone c still counts for the skew.',
+      'Ignore이면 비어 있는 영역 c도 skew 계산에 들어가요.',
+    ),
+  }),
+);
+
+const scheduler = createTopic(
+  'custom-scheduler',
+  combine(['default-scheduler', 'packer'], [0.5, 1.5]),
+  (schedulerName, cpu) =>
+    askHowMany(
+      text(
+        `Each requests ${cpu} CPUs and has the schedulerName ${schedulerName}. kube-scheduler runs alone, with its default configuration.`,
+        `파드마다 CPU ${cpu}개를 요청하고 schedulerName은 ${schedulerName}예요. 스케줄러는 기본 설정의 kube-scheduler뿐이에요.`,
+      ),
+      { ...withResources({ requests: { cpu: `${cpu}` } }), schedulerName },
+    ),
+);
+
+export const PLACEMENT_TOPICS = [selector, apart, requests, near, spread, twoRules, scheduler];
