@@ -107,6 +107,11 @@ test('an instructor sets an assignment, a student hands it in, and it is graded'
   await page.getByLabel('Choose files…').setInputFiles(toFile('later.zip', archive));
   expect((await download(page, 'Canvas')).toString()).toContain('\n김민수,42,,,,10,2.5');
 
+  const sheet = 'Identifier,Full name,Grade,Maximum Grade\nParticipant 7,김민수,,40.00';
+  await page.getByLabel('Choose files…').setInputFiles(toFile('sheet.csv', sheet));
+  await expect(page.getByText('Moodle worksheet to fill in')).toBeVisible();
+  expect((await download(page, 'Moodle')).toString()).toContain('7,김민수,25.00,40.00');
+
   const watch = await page.getByRole('link', { name: 'Watch' }).first().getAttribute('href');
   await open(page, watch ?? '');
   await expect(page.locator('[data-replaying]')).toBeVisible();

@@ -392,6 +392,16 @@ test(
   },
 );
 
+test('on a phone, the last step has the task in view and its track in one row', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, '#/s/cluster-components?s=summary');
+  await expect(page.getByRole('link', { name: 'Start the task' })).toBeInViewport();
+  expect((await page.locator('.track').boundingBox())?.height).toBe(44);
+  await expect(page.locator('[data-labs] a')).toHaveText(['Your first Deployment']);
+});
+
 test('"In a real cluster" waits for the answer, and its command runs in the terminal', async ({
   page,
 }) => {

@@ -1,7 +1,7 @@
 /** The shipped labs in the order of the course. */
 
 import type { LabEntry } from '../../scenario/labs/types';
-import { type Chapter, getChapterLessons, LESSON_PATH } from '../home/lessonPath';
+import { type Chapter, getChapterLessons, getPathIndex, LESSON_PATH } from '../home/lessonPath';
 import { LAB_ENTRIES } from './shippedLabs';
 
 export interface LabChapter {
@@ -20,10 +20,12 @@ export const LAB_CHAPTERS: readonly LabChapter[] = LESSON_PATH.map((chapter, ind
 
 export const COURSE_LABS: readonly LabEntry[] = LAB_CHAPTERS.flatMap(({ labs }) => labs);
 
-/** Returns the labs that name a lesson, or else the first lab of its chapter. */
+/** Returns the labs that name a lesson, the easiest first, or else the first lab of its chapter. */
 export function findLabsAfterLesson(lesson: string): readonly LabEntry[] {
+  // The labs that name the first lesson need most of the course.
+  if (getPathIndex(lesson) === 0) return COURSE_LABS.slice(0, 1);
   const named = COURSE_LABS.filter(({ lessons }) => lessons.includes(lesson));
-  if (named.length > 0) return named;
+  if (named.length > 0) return named.sort((a, b) => a.level - b.level);
   const own = LAB_CHAPTERS.find(({ chapter }) =>
     getChapterLessons(chapter).some(({ id }) => id === lesson),
   );

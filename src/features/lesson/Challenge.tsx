@@ -9,7 +9,7 @@ import { useNextLesson } from './LessonPage';
 import { LessonSearchButton } from './LessonSearchButton';
 import { lessonTexts } from './lessonTexts';
 import { InlineNarration } from './Sentence';
-import { TaskLink } from './TaskLink';
+import TaskLink from './TaskLink';
 
 /** Shows the challenge from a lesson's summary above Explore. Loaded on demand. */
 export default function Challenge() {

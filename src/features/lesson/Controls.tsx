@@ -1,4 +1,5 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getNextLessonId } from '../home/lessonPath';
 import { isSearchResult } from '../playback/lessonSteps';
@@ -6,6 +7,8 @@ import { getStepRange, isAtPartEdge } from '../talk/talkNavigation';
 import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
 import { buildSegments, findSegmentIndex } from './trackSegments';
+
+const TaskLink = lazyComponent(() => import('./TaskLink'));
 
 /** The lesson's progress track and three buttons, which keep their position and size throughout. */
 export function Controls() {
@@ -30,12 +33,19 @@ function StepTrack() {
     return all.slice(findSegmentIndex(all, first), findSegmentIndex(all, last) + 1);
   }, [scenario, part]);
   const currentSegment = findSegmentIndex(segments, step);
+  const track = useRef<HTMLElement>(null);
+  // On a phone, many steps of a finger's width do not fit, so the track moves along with them.
+  useEffect(() => {
+    const { current: nav } = track;
+    const share = currentSegment / Math.max(1, segments.length - 1);
+    if (nav !== null) nav.scrollLeft = share * (nav.scrollWidth - nav.clientWidth);
+  }, [currentSegment, segments]);
   return (
     <>
       <span className="place">
         {step >= 0 && labels.position(currentSegment + 1, segments.length)}
       </span>
-      <nav className="track" aria-label={labels.track}>
+      <nav ref={track} className="track" aria-label={labels.track}>
         {segments.map((segment, i) => (
           <button
             key={segment.step}
@@ -106,6 +116,7 @@ function StepButtons() {
   // After a search result, Next returns to where the search started.
   const leadsBack = useOrreryState(isSearchResult) && isAtEnd;
   const talk = useOrreryState(({ view }) => view.talk);
+  const task = useOrreryState(({ run }) => run?.input.scenario.summary?.task);
   const endsPart = useOrreryState((current) => isAtPartEdge(current, 1));
   const endsTalk = endsPart && talk?.parts[talk.index + 1] === undefined;
   const hasNoNext = talk ? endsTalk : (isEmbedded && isLast) || (isAtEnd && !leadsBack);
@@ -162,6 +173,7 @@ function StepButtons() {
       >
         {isLate ? labels.computing : nextLabel}
       </button>
+      {isLast && task && !talk && !isEmbedded && <TaskLink document={task.document} />}
     </div>
   );
 }

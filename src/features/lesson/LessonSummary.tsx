@@ -16,7 +16,7 @@ import { useLessonContext } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
 import { InlineNarration } from './Sentence';
 import { summaryTexts } from './summaryTexts';
-import { TaskLink } from './TaskLink';
+import TaskLink from './TaskLink';
 
 /** `nextLesson` is null after the last lesson. */
 export default function LessonSummary({

@@ -6,7 +6,7 @@ import { useAllWork } from '../labs/savedWork';
 import { summaryTexts } from './summaryTexts';
 
 /** Opens a lesson's task. A user's lesson carries the task's document in the link. */
-export function TaskLink({ document }: { readonly document: object }) {
+export default function TaskLink({ document }: { readonly document: object }) {
   const { containerRef } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const isEmbedded = useOrreryState(({ view }) => view.role === 'embed');
@@ -28,7 +28,7 @@ export function TaskLink({ document }: { readonly document: object }) {
   }, [id, document, isEmbedded, lang]);
   return (
     <a
-      className="btn attempt"
+      className={`btn task-link ${status === 'solved' ? 'attempt' : 'primary'}`}
       href={hash}
       target={isEmbedded || containerRef ? '_blank' : undefined}
     >

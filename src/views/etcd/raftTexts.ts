@@ -197,7 +197,7 @@ const ko: RaftTexts = {
   commit: '커밋',
   applied: '적용',
   differs: '비교하는 분기와 다름',
-  countOfTotal: (count, total) => `${total} 중 ${count}`,
+  countOfTotal: (count, total) => `${count}/${total}개`,
   entry: (member, index, term, committed) =>
     `${member}, ${index}번, 임기 ${term}, ${committed ? '커밋됨' : '커밋 전'}`,
   memberName: (name, role, term, last, commit) =>

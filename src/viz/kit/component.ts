@@ -212,11 +212,12 @@ export function createClientMark(
   const padding = (10 / BASE_FONT_SIZE) * fontSize;
   const lineHeight = 1.35 * fontSize;
   const textWidth = bounds.width - 1.5 * padding;
-  const lines = [
-    `$ ${client.name}`,
-    ...(client.command ? wrapText(client.command, fontSize, textWidth, 'mono') : []),
-    ...(client.output ?? []),
-  ].slice(0, Math.max(1, (bounds.height - padding) / lineHeight));
+  const command = client.command ? wrapText(client.command, fontSize, textWidth, 'mono') : [];
+  const maxLines = Math.max(1, Math.floor((bounds.height - padding) / lineHeight));
+  // What has no line of its own joins the last one, which then ends in an ellipsis.
+  if (maxLines > 1 && command.length >= maxLines)
+    command.push(command.splice(maxLines - 2).join(' '));
+  const lines = [`$ ${client.name}`, ...command, ...(client.output ?? [])].slice(0, maxLines);
   const top = (bounds.height - (lines.length - 1) * lineHeight) / 2;
   return createKitMark('client', client, 'ink', bounds, {
     body: { radius: padding / 2, fill: 'tone' },
