@@ -9,6 +9,7 @@ import { toLabPage, toLessonPage } from '../../src/features/palette/answers/scen
 import type { Scenario } from '../../src/scenario/types';
 import type { LessonDigest } from '../../src/store/services/library';
 import { COVER_SIZE, renderCover } from './drawFigure';
+import labErrors from './labErrors.json' with { type: 'json' };
 import { CARD, renderLessonPage } from './lessonArticle';
 import { createCardRenderer, type FlattenedSvg } from './lessonCard';
 import { getLessonFacts } from './lessonFacts';
@@ -24,7 +25,7 @@ export async function buildDigest(scenario: Scenario): Promise<LessonDigest> {
 
 export async function buildSearchPage(scenario: Scenario): Promise<SearchPage> {
   return scenario.lab
-    ? toLabPage(scenario)
+    ? toLabPage(scenario, labErrors)
     : toLessonPage(scenario, await getLessonFacts(scenario));
 }
 

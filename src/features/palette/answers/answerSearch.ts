@@ -4,6 +4,7 @@ import MiniSearch, { type SearchOptions } from 'minisearch';
 import type { LocalizedText } from '../../../i18n/text';
 import { SUMMARY_STEP_ID } from '../../../scenario/stepIds';
 import { listSpellings } from '../spellings';
+import { createErrorSearch } from './errorSearch';
 import type { Passage, SearchPage } from './passages';
 import { isKorean, listIndexTerms, listStems, listSynonyms } from './words';
 
@@ -29,7 +30,15 @@ const MAX_WORDS = 16;
 const MIN_SCORE_SHARE = 0.15;
 const SYNONYM_WEIGHT = 0.7;
 /** A general statement answers better than a step's account of one run. */
-const WEIGHTS = { term: 1.2, table: 1.3, summary: 1.3, lesson: 1, lab: 0.6, namedTerm: 8 };
+const WEIGHTS = {
+  term: 1.2,
+  table: 1.3,
+  summary: 1.3,
+  lesson: 1,
+  command: 0.9,
+  lab: 0.6,
+  namedTerm: 8,
+};
 
 /** The index is built for the first question. */
 export function createAnswerSearch(pages: readonly SearchPage[]): AnswerSearch {
@@ -37,6 +46,7 @@ export function createAnswerSearch(pages: readonly SearchPage[]): AnswerSearch {
     .flatMap((page) => page.passages.map((passage) => ({ page, passage })))
     .map((document, id): Document => ({ ...document, id }));
   let index: MiniSearch | undefined;
+  const findByError = createErrorSearch(pages);
   return (question) => {
     index ??= buildIndex(documents);
     const scores = new Map<Document, number>();
@@ -46,12 +56,19 @@ export function createAnswerSearch(pages: readonly SearchPage[]): AnswerSearch {
         scores.set(document, Math.max(score, scores.get(document) ?? 0));
     }
     const ranked = [...scores].sort(([, a], [, b]) => b - a);
-    return ranked
+    const found = ranked
       .filter(([, score]) => score >= MIN_SCORE_SHARE * (ranked[0]?.[1] ?? 0))
       .map(([document]) => document)
       .filter(
         ({ page }, i, all) => all.slice(0, i).filter((other) => other.page === page).length < 2,
-      )
+      );
+    const labs = findByError(question).flatMap((lab) =>
+      documents.filter(({ page }) => page === lab),
+    );
+    // A word or two more likely ask what the error means.
+    const first =
+      listStems(question).length > 2 ? labs : [found, labs].flatMap(([best]) => best ?? []);
+    return [...new Set([...first, ...found, ...labs])]
       .slice(0, MAX_ANSWERS)
       .map(({ id, page, passage }) => ({
         id,
@@ -85,18 +102,21 @@ function buildIndex(documents: readonly Document[]): MiniSearch {
   return index;
 }
 
-/** A document scores for each word once, and more the more of the question's words it has. */
+/** A document scores for each word once, and more the more of the question's rare words it has. */
 function scoreDocuments(
   index: MiniSearch,
   documents: readonly Document[],
   stems: readonly string[],
 ): [Document, number][] {
   const matches = stems.map((stem) => scoreWord(index, stem));
+  const rarities = matches.map(({ size }) => (size === 0 ? 0 : Math.log(documents.length / size)));
+  const total = rarities.reduce((a, b) => a + b, 0);
   return documents.flatMap((document): [Document, number][] => {
     const scores = matches.flatMap((match) => match.get(document.id) ?? []);
     if (scores.length === 0) return [];
     const sum = scores.reduce((a, b) => a + b);
-    return [[document, sum * (scores.length / stems.length) * getWeight(document, stems)]];
+    const covered = rarities.reduce((a, b, i) => (matches[i]?.has(document.id) ? a + b : a), 0);
+    return [[document, sum * (covered / total) * getWeight(document, stems)]];
   });
 }
 

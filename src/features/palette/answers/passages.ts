@@ -5,10 +5,12 @@ import type { LocalizedText } from '../../../i18n/text';
 
 /** The texts of one lesson, lab, table or term. */
 export interface SearchPage {
-  readonly kind: 'lesson' | 'lab' | 'table' | 'term';
+  readonly kind: 'lesson' | 'lab' | 'table' | 'command' | 'term';
   readonly title: LocalizedText;
   readonly link: string;
   readonly passages: readonly Passage[];
+  /** The error messages of a lab, the most common first. They are never shown. */
+  readonly errors?: readonly string[];
 }
 
 export interface Passage extends LocalizedText {

@@ -34,12 +34,16 @@ export function toLessonPage(scenario: Scenario, run: RunValues): SearchPage {
 }
 
 /** The cause, the hints and the solution stay out, because a result would give them away. */
-export function toLabPage({ id, title, description, lab }: Scenario): SearchPage {
+export function toLabPage(
+  { id, title, description, lab }: Scenario,
+  errorsByLab: Readonly<Record<string, readonly string[]>>,
+): SearchPage {
   const texts = lab === undefined ? [] : [lab.task, ...lab.goals.map(({ text }) => text)];
   return {
     kind: 'lab',
     title: { en: `Lab: ${title.en}`, ko: `실습: ${title.ko}` },
     link: `#/lab/${id}`,
+    errors: errorsByLab[id] ?? [],
     passages: [{ ...description, keywords: texts.map(({ en, ko }) => `${en} ${ko}`).join(' ') }],
   };
 }

@@ -1,11 +1,13 @@
-/** The comparison tables for search, with each row as a plain sentence. */
+/** The summaries' tables and lists for search, with each row as a plain sentence. */
 
 import type { Lang } from '../../../i18n/text';
+import { LESSON_PATH } from '../../home/lessonPath';
 import { COMPARISONS } from '../../review/comparisons';
 import { getLabel } from '../../review/questions/questionBank';
+import { getReferenceLists } from '../../review/referenceLists';
 import type { SearchPage } from './passages';
 
-export const TABLE_PAGES = COMPARISONS.map(
+const COMPARISON_PAGES = COMPARISONS.map(
   ({ title, chapters, columns, rows, subject }): SearchPage => {
     const sentences = rows.map(({ lead, cells }) => {
       const clauses = cells.flatMap(
@@ -23,3 +25,27 @@ export const TABLE_PAGES = COMPARISONS.map(
     return { kind: 'table', title, link: `#/review/${chapters[0]}`, passages };
   },
 );
+
+/** An entry leads to the first chapter that lists it. The glossary already has the definitions. */
+const REFERENCE_PAGES = LESSON_PATH.flatMap((chapter) =>
+  getReferenceLists(chapter).flatMap(({ kind, title, entries }) =>
+    (kind === 'definitions' ? [] : entries).map(
+      ({ name, definition: { en, ko } }): SearchPage => ({
+        kind: kind === 'ports' ? 'table' : 'command',
+        title,
+        link: `#/review/${chapter.slug}`,
+        passages: [
+          {
+            en: `${name.en}: ${en}`,
+            ko: `${name.ko}: ${ko}`,
+            subject: `${title.en} ${title.ko} ${kind}`,
+          },
+        ],
+      }),
+    ),
+  ),
+).filter(
+  ({ passages }, i, all) => all.findIndex((it) => it.passages[0]?.en === passages[0]?.en) === i,
+);
+
+export const TABLE_PAGES: readonly SearchPage[] = [...COMPARISON_PAGES, ...REFERENCE_PAGES];

@@ -9,6 +9,7 @@ import { TABLE_PAGES } from '../../../../src/features/palette/answers/tablePages
 import { buildPaletteEntries } from '../../../../src/features/palette/paletteEntries';
 import { searchEntries } from '../../../../src/features/palette/paletteEntry';
 import { createOrreryStore } from '../../../../src/store/store';
+import labErrors from '../../../../tools/build/labErrors.json' with { type: 'json' };
 import { readRecordedFacts } from '../../../../tools/build/lessonFacts';
 import { parseScenarioOnce } from '../../../support/parsedScenarios';
 import { readDigest } from '../../../support/testApp';
@@ -22,7 +23,7 @@ const labs = readdirSync('public/labs').flatMap((file) => {
 const findAnswers = createAnswerSearch([
   ...GLOSSARY_PAGES,
   ...TABLE_PAGES,
-  ...labs.map(toLabPage),
+  ...labs.map((lab) => toLabPage(lab, labErrors)),
   ...SHIPPED.map((lesson) =>
     toLessonPage(lesson, readRecordedFacts(lesson.id) ?? { steps: [], summary: {}, real: [] }),
   ),
@@ -64,6 +65,19 @@ test.each(['what is the', 'qqqzzzxxx', '((*', ''])('"%s" finds nothing', (questi
 });
 
 test.each([
+  ['connection refused 6443', /Lab: kubectl cannot connect/],
+  [
+    'The connection to the server 192.168.1.7:6443 was refused - did you specify the right host or port?',
+    /Lab: kubectl cannot connect/,
+  ],
+  ['x509: certificate has expired or is not yet valid', /Lab: .*expired certificate/],
+  ['mvcc: database space exceeded', /Lab: .*without losing a key/],
+  ["Cannot evict pod as it would violate the pod's disruption budget", /Lab: .*Empty a node/],
+  ['ImagePullBackOff', /Lab: /],
+  ['6443', /6443: kube-apiserver/],
+  ['etcd port', /2379/],
+  ['kubelet 포트', /10250/],
+  ['etcd는 왜 홀수로 구성하나요', /odd/],
   ['quorum formula', /n\/2/],
   ['etcd 쿼럼 계산', /n\/2/],
   ['foreground background deletion', /with foreground, last/],
@@ -75,7 +89,8 @@ test.each([
 });
 
 test('a lab’s cause is not indexed', () => {
-  for (const lab of labs) expect(JSON.stringify(toLabPage(lab))).not.toContain(lab.lab?.cause.en);
+  for (const lab of labs)
+    expect(JSON.stringify(toLabPage(lab, labErrors))).not.toContain(lab.lab?.cause.en);
 });
 
 test.each([
