@@ -11,6 +11,7 @@ import {
 } from '../../../src/scenario/grading/gradeBook';
 import { formatGradesCsv, formatGradesJson } from '../../../src/scenario/grading/gradeTable';
 import { readCollection } from '../../../src/scenario/grading/submissions';
+import { computeRevision } from '../../../src/scenario/revisions';
 import { gradeFiles, zip } from '../../support/grading';
 import { createSolvedHandIn, RESTART_LAB, toLink } from '../../support/handIns';
 
@@ -190,8 +191,10 @@ test('CP949 names may be short or have rare syllables', async () => {
 });
 
 test('a row that lacks only its ticket is pointed out', async () => {
-  const own = createAssignment({ id: 'a', title: 'A', labs: ['nothing-starts'] });
-  const solved = createSolvedHandIn(own, 's1', [await loadShippedLab('nothing-starts')]);
+  const document = (await loadShippedLab('nothing-starts')) ?? {};
+  const revisions = { 'nothing-starts': computeRevision(document) };
+  const own = createAssignment({ id: 'a', title: 'A', labs: ['nothing-starts'], revisions });
+  const solved = createSolvedHandIn(own, 's1', [document]);
   const work = solved.labs.map((it) => ({ ...it, actions: it.actions.slice(0, -1) }));
   const table = await gradeFiles(own, { a: createHandIn(own, 's1', work) });
   expect(formatGradesCsv(table)).toContain('every goal is met except the ticket');
