@@ -92,7 +92,7 @@ figure: gate
 lesson:
   - id: service-account
     stop: 9s
-    show: [stations]
+    show: [stations, accounts]
     clauses:
       - en: A ServiceAccount is the identity that a pod uses with the API server.
         ko: 서비스어카운트(ServiceAccount)는 파드가 API 서버에 접근할 때 쓰는 신원이에요.

@@ -11,16 +11,17 @@ metadata:
     { en: "What if a controller misses a change?", ko: "컨트롤러가 변경을 놓치면 어떻게 될까요?" }
   topic: controllers
   level: 2
-  minutes: 4
+  minutes: 6
 seed: 42
-until: 50s
+until: 110s
 rate: 1
 cluster:
   etcd: { members: 1 }
   nodes: [{ name: node-a, images: ["nginx:1.27"] }]
   controllers:
     # Without an election, the restarted process does not wait for its old Lease to expire.
-    flags: { leader-elect: "false" }
+    # The resync period is short, so that the run has a resync.
+    flags: { leader-elect: "false", min-resync-period: 40s }
     syncTime: { replicaset-controller: 500ms }
 objects:
   - apiVersion: apps/v1
@@ -40,13 +41,17 @@ timeline:
   - { at: 23s, do: scale, object: replicaset/web, replicas: 6 }
   - { at: 24s, do: scale, object: replicaset/web, replicas: 4 }
   - { at: 26s, name: restart, do: restart, target: controller-manager }
+  - { at: 52s, name: outage, do: crash, target: apiserver }
+  - { at: 53s, do: restart, target: apiserver }
 moments:
+  stored: { when: { path: objects.replicasets.default/web.spec.replicas, equals: 3 } }
   short: { when: { event: { type: tooFewReplicas }, after: scale } }
   created:
     when: { event: &synced { type: synced, where: { key: default/web } }, after: short }
   noticed: { when: { event: { type: tooFewReplicas }, after: restart } }
   caught-up: { when: { event: *synced, after: noticed } }
-poster: { moment: created }
+  resync: { when: { event: { type: resync }, after: outage } }
+poster: { moment: short }
 expect:
   - { at: { moment: created }, path: pods.active, equals: 3 }
   - { at: 25s, path: pods.active, equals: 3 }
@@ -57,11 +62,11 @@ lesson:
   - id: control-loop
     from: 12s
     stop: 12s
-    show: [replicaset, chart]
+    show: [replicaset]
     clauses:
       - en: "A controller is a control loop. It compares the desired state in `spec` with the actual state, and acts on the difference."
         ko: "컨트롤러는 컨트롤 루프(control loop)예요. `spec`에 적힌 의도한 상태(desired state)와 실제 상태를 비교해 차이를 없애요."
-      - en: These are the steps of the ReplicaSet controller.
+      - en: This is the loop of the ReplicaSet controller.
         ko: 레플리카셋 컨트롤러를 예로 살펴봐요.
     real:
       - object: replicaset/web
@@ -72,10 +77,10 @@ lesson:
         mark: [" replicas:"]
   - id: informer
     stop: 13s
-    show: [replicaset, cache, chart]
+    show: [replicaset, reflector, cache]
     clauses:
-      - en: The controller does not poll. An informer lists the objects once, then watches kube-apiserver for changes.
-        ko: 컨트롤러는 폴링하지 않아요. 인포머(informer)가 목록을 한 번 조회(list)한 뒤, kube-apiserver에서 변경만 워치(watch)해요.
+      - en: The controller does not poll. Its informer has a reflector, which lists the objects once and then watches them.
+        ko: 컨트롤러는 폴링하지 않아요. 인포머(informer)의 리플렉터(reflector)가 목록을 한 번 조회(list)한 뒤 변경만 워치(watch)해요.
       - en: The informer keeps the objects in a local cache.
         ko: 받은 오브젝트는 로컬 캐시(cache)에 보관해요.
     real:
@@ -83,38 +88,51 @@ lesson:
         title: { en: kubectl can list and watch too, ko: kubectl로 해 보는 조회와 워치 }
         columns: [EVENT, NAME, DESIRED, CURRENT]
         wait: 1200ms
-  - id: key-queued
+  - id: watch-event
     from: { moment: scale }
-    stop: { moment: scale, plus: 150ms }
-    show: [replicaset, cache, queue, chart]
+    stop: { moment: stored }
+    show: [replicaset, reflector]
     clauses:
       - en: "You scale `web` from two replicas to three."
         ko: "`web` 레플리카셋의 레플리카를 2개에서 3개로 늘려요."
-      - en: "The informer updates its cache, and an event handler adds the key `default/web` to the work queue."
-        ko: "인포머가 캐시를 갱신하고, 이벤트 핸들러가 작업 큐(work queue)에 `default/web` 키를 넣어요."
-        when: { moment: scale, plus: 150ms }
+      - en: The watch event has not arrived yet, so the cache still says two.
+        ko: 워치 이벤트가 아직 도착하지 않아서 캐시에는 여전히 2개로 적혀 있어요.
+        when: { moment: stored }
     real:
       - action: scale
+  - id: key-queued
+    stop: { moment: scale, plus: 150ms }
+    show: [replicaset, fifo, cache, handler, queue]
+    clauses:
+      - en: "The change reaches the cache through a queue: RealFIFO, the successor of DeltaFIFO."
+        ko: 변경은 큐를 거쳐 캐시에 반영돼요. 이 큐는 DeltaFIFO의 후속인 RealFIFO예요.
+      - en: "An event handler adds the key `default/web` to the work queue, behind an earlier reconcile."
+        ko: "이벤트 핸들러가 작업 큐(work queue)에 넣은 `default/web` 키는 앞선 조정을 기다려요."
+        when: { moment: scale, plus: 150ms }
+    notes:
+      en: The slow worker is still busy with an earlier change, so the key waits. RealFIFO is the default since Kubernetes 1.33.
+      ko: 느린 워커가 아직 이전 변경을 처리하고 있어서 키가 기다려요. RealFIFO는 쿠버네티스 1.33부터 기본값이에요.
   - id: reconcile
-    stop: { moment: created }
-    show: [replicaset, cache, queue, chart, path, values, calls]
+    stop: { moment: short }
+    show: [replicaset, worker]
     clauses:
       - en: A worker takes the key, and finds only two pods in the cache.
         ko: 워커가 키를 꺼내고 캐시를 읽어 보니 파드가 2개뿐이에요.
-      - en: The worker creates one pod through kube-apiserver. One such pass is a reconcile.
-        ko: 워커는 kube-apiserver에 요청해 파드 1개를 만들어요. 이 한 차례의 과정이 조정(reconcile)이에요.
-        when: { moment: created }
+      - en: The worker asks kube-apiserver to create one pod. One such pass is a reconcile.
+        ko: 워커는 kube-apiserver에 파드 1개를 만들어 달라고 요청해요. 이 한 차례의 과정이 조정(reconcile)이에요.
+        when: { moment: short }
   - id: idempotent
     stop: 21s
+    show: [replicaset, chart, path, values, calls]
     clauses:
-      - en: The new pod is a change too, so the key is queued again.
-        ko: 새 파드도 변경이므로 키가 다시 큐에 들어가요.
+      - en: The new pod is a change too, so another reconcile follows. Here are its decisions.
+        ko: 새 파드도 변경이므로 조정을 또 해요. 그 조정의 판단 과정이에요.
       - en: This time no pod is missing, and none is created. A reconcile is idempotent, so repeating it is safe.
         ko: 이번에는 부족한 파드가 없어 만들지 않아요. 조정은 멱등(idempotent)이라 반복해도 안전해요.
         when: 21s
   - id: changes-missed
     stop: 25s
-    show: [replicaset, chart]
+    show: [replicaset]
     clauses:
       - en: "kube-controller-manager stops. Meanwhile you scale `web` from three replicas to six, and then to four."
         ko: "kube-controller-manager가 멈춘 사이에 `web` 레플리카를 3개에서 6개로, 다시 4개로 바꿔요."
@@ -127,7 +145,7 @@ lesson:
       question:
         en: What happens after the restart?
         ko: 다시 시작한 컨트롤러는 무엇을 할까요?
-      reveal: { moment: caught-up }
+      reveal: { moment: noticed }
       facts:
         count: { field: count, of: noticed }
       options:
@@ -146,25 +164,51 @@ lesson:
             en: A new informer lists every object, so every key is queued.
             ko: 새 인포머가 모든 오브젝트를 조회하므로 모든 키가 큐에 들어가요.
   - id: level-triggered
-    stop: { moment: caught-up }
+    stop: { moment: noticed }
     answers: true
-    show: [replicaset, chart, path, pathOnly, calls]
+    show: [replicaset, reflector, worker]
     clauses:
-      - en: The informer lists again, and the worker creates the one missing pod.
-        ko: 인포머가 목록을 다시 조회하고, 워커는 부족한 파드 1개를 만들어요.
+      - en: The new informer lists the objects, and the worker creates the one missing pod.
+        ko: 새 인포머가 목록을 조회하고, 워커는 부족한 파드 1개를 만들어요.
       - en: "Controllers are level-triggered: they act on the current state, not on each event."
         ko: 이처럼 개별 이벤트가 아니라 현재 상태를 보고 동작하는 방식이 레벨 트리거(level-triggered)예요.
-        when: { moment: caught-up }
+        when: { moment: noticed }
+  - id: relist
+    from: 51900ms
+    stop: 52500ms
+    show: [replicaset, reflector]
+    clauses:
+      - en: Later kube-apiserver stops, and the watch breaks. The cache keeps its objects.
+        ko: 얼마 뒤 kube-apiserver가 멈춰 워치가 끊겨요. 캐시의 오브젝트는 그대로 남아요.
+      - en: A reflector that cannot resume its watch lists everything again. That is a relist.
+        ko: 워치를 이어 갈 수 없으면 리플렉터가 전체 목록을 다시 받아요. 이것이 재조회(relist)예요.
+        when: 52500ms
+    notes:
+      en: "A watch cannot resume if the server no longer has its resourceVersion, and answers `410 Gone`."
+      ko: "서버에 해당 resourceVersion이 더는 없으면 `410 Gone` 응답이 와서 워치를 이어 갈 수 없어요."
+  - id: resync
+    from: { moment: resync, plus: -100ms }
+    stop: { moment: resync, plus: 100ms }
+    show: [replicaset, cache, handler]
+    clauses:
+      - en: A resync asks kube-apiserver for nothing. A timer passes each cached object to the event handler again.
+        ko: 재동기화(resync)는 kube-apiserver에 요청하지 않아요. 타이머가 캐시의 오브젝트를 이벤트 핸들러에 다시 전달해요.
+      - en: "So `web` is reconciled without any change."
+        ko: "그래서 변경이 없어도 `web` 레플리카셋을 조정해요."
+        when: { moment: resync, plus: 100ms }
+    notes:
+      en: "By default, a resync comes every 12 to 24 hours. This cluster sets `--min-resync-period=40s`."
+      ko: "재동기화는 기본적으로 12~24시간마다 일어나요. 이 클러스터에는 `--min-resync-period=40s` 설정이 있어요."
 summary:
   takeaway:
     en: An informer lists, watches and caches objects. Each change queues a key, and a reconcile moves the actual state toward the desired state.
     ko: 인포머는 오브젝트를 조회하고 워치해서 캐시해요. 변경이 생기면 키가 큐에 들어가고, 조정이 실제 상태를 의도한 상태에 맞춰요.
   terms:
     - { en: control loop, ko: 컨트롤 루프 }
-    - { en: desired state, ko: 의도한 상태 }
     - { en: informer, ko: 인포머 }
-    - { en: cache, ko: 캐시 }
-    - { en: work queue, ko: 작업 큐 }
+    - { en: reflector, ko: 리플렉터 }
+    - { en: relist, ko: 재조회 }
+    - { en: resync, ko: 재동기화 }
     - { en: reconcile, ko: 조정 }
     - { en: idempotent, ko: 멱등 }
     - { en: level-triggered, ko: 레벨 트리거 }

@@ -153,8 +153,8 @@ lesson:
     clauses:
       - en: Every request to the cluster goes to kube-apiserver, the API server.
         ko: 클러스터로 보내는 요청은 모두 API 서버인 kube-apiserver가 받아요.
-      - en: A new object must pass five stages, always in the same order, before etcd stores it.
-        ko: 새 오브젝트는 항상 같은 순서로 5단계를 통과해야 etcd에 저장돼요.
+      - en: A new object must pass five stages, always in the same order. The sixth stores it in etcd.
+        ko: 새 오브젝트는 항상 같은 순서로 5단계를 통과해야 6번째 단계에서 etcd에 저장돼요.
   - id: unauthorized
     from: { moment: guess-sent }
     stop: { moment: unknown }
@@ -273,7 +273,7 @@ lesson:
         when: { moment: created, plus: 100ms }
   - id: mutating-admission
     stop: { moment: created, plus: 110ms }
-    show: [stations, request, rights, quota, names, filled]
+    show: [stations, request, filled]
     clauses:
       - en: The stored pod has fields that Ann never wrote.
         ko: 저장된 파드에는 Ann이 적지 않은 필드도 있어요.

@@ -175,16 +175,16 @@ lesson:
         ko: 이 지수 백오프(exponential backoff) 덕분에 재시도가 kube-apiserver에 과부하를 주지 않아요.
         when: { moment: thrice }
   - id: retry-succeeds
-    stop: 40100ms
+    stop: 39500ms
     through: [{ moment: ninth }]
     show: [queue, keys, worker, server]
     clauses:
       - en: kube-apiserver is back, and a retry creates the ninth pod.
         ko: kube-apiserver가 복구되자 재시도가 성공해 9번째 파드가 생겨요.
         when: { moment: ninth }
-      - en: "The success resets the backoff, and the worker continues with `blog`."
-        ko: "성공하면 백오프가 초기화돼요. 워커는 이어서 `blog` 키를 처리해요."
-        when: 40100ms
+      - en: "The success resets the backoff, and the work queue is empty again."
+        ko: "성공하면 백오프가 초기화돼요. 작업 큐는 다시 비었어요."
+        when: 39500ms
     real:
       - command: kubectl get replicasets
         at: 39s

@@ -4,7 +4,9 @@ import './outlines.css';
 import { useEffect } from 'react';
 import { useOrrery } from './useOrrery';
 
-const MARK_SELECTOR = ':is(.picture, .panel-space) svg [role="button"][aria-label]';
+/** The rows of a listing mark their own changes. */
+const MARK_SELECTOR =
+  ':is(.picture, .panel-space) svg [role="button"][aria-label]:not(.kit-row, .kit-listing)';
 /** If more marks than this are drawn and all changed, outlines would highlight nothing. */
 const MAX_MARKS_IF_ALL_CHANGED = 4;
 /**

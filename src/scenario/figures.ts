@@ -158,7 +158,7 @@ export const FIGURES = [
     fillsStage: true,
   }),
   /**
-   * Figure of one controller's work queue. Its contents are hidden unless the `keys` layer is on.
+   * The ReplicaSet controller's loop. Its work queue is hidden unless the `keys` layer is on.
    */
   defineFigure({
     name: 'queue',
@@ -339,7 +339,7 @@ export const FIGURES = [
     isAnimated: true,
   }),
   /**
-   * The request pipeline, simplified to five stages. A layer named after a flag highlights that
+   * A request on its way through the API server. A layer named after a flag highlights that
    * flag.
    */
   defineFigure({
@@ -349,6 +349,7 @@ export const FIGURES = [
       'request',
       'rights',
       'bindings',
+      'accounts',
       'quota',
       'names',
       'switches',
@@ -385,10 +386,21 @@ export const FIGURES = [
     fillsStage: true,
     isAnimated: true,
   }),
-  /** A controller's statechart with the path of its latest reconcile. */
+  /** A controller's loop, or with `chart` its statechart and the path of its latest reconcile. */
   defineFigure({
     name: 'reconcile',
-    layers: [...CHART_LAYERS, 'deployment', 'replicaset', 'statefulset', 'daemonset', 'job'],
+    layers: [
+      ...CHART_LAYERS,
+      'reflector',
+      'fifo',
+      'handler',
+      'worker',
+      'deployment',
+      'replicaset',
+      'statefulset',
+      'daemonset',
+      'job',
+    ],
     defaultLayers: ['chart', 'path', 'values'],
     choicesPlacement: 'below',
     fillsStage: true,

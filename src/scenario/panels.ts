@@ -50,6 +50,7 @@ const gatePanel = definePanel({
   name: 'gate',
   title: { en: 'Picture', ko: '그림' },
   minSize: { width: 340, height: 260 },
+  isScrollable: true,
   figure: 'gate',
   isAvailable: ({ kube }) => kube !== null,
 });
@@ -136,24 +137,27 @@ const namespacePanel = definePanel({
   figure: 'namespace',
 });
 
-/** Panel that shows the controllers as lanes of one process. */
+/** Panel that shows one controller's loop, from its informer to its reconcile. */
 const controllersPanel = definePanel({
   name: 'controllers',
   inside: 'controller-manager',
   title: { en: 'Controllers', ko: '컨트롤러' },
+  figure: 'reconcile',
   minSize: { width: 340, height: 340 },
   isScrollable: true,
   isAvailable: ({ kube }) => kube !== null,
   paletteEntry: {
     open: { en: 'Show the controllers and their queues', ko: '컨트롤러와 큐 보기' },
     close: { en: 'Close the controllers', ko: '컨트롤러 닫기' },
-    keywords: 'lanes work queue worker backoff cache lease 작업 큐 워커 캐시 리스',
+    keywords: 'informer reflector work queue worker backoff cache lease 작업 큐 워커 캐시 리스',
   },
 });
 
 const queuePanel = definePanel({
   ...ownersPanel,
   name: 'queue',
+  minSize: controllersPanel.minSize,
+  isScrollable: true,
   figure: 'queue',
 });
 
@@ -323,7 +327,6 @@ const reconcilePanel = definePanel({
   name: 'reconcile',
   inside: 'controller-manager',
   title: { en: 'Reconcile', ko: '조정' },
-  figure: 'reconcile',
 });
 
 const cloudReconcilePanel = definePanel({
@@ -355,8 +358,8 @@ export const PANELS = [
   labPanel,
   storePanel,
   latencyPanel,
-  reconcilePanel,
   controllersPanel,
+  reconcilePanel,
   workloadPanel,
   servicesPanel,
   namespacePanel,

@@ -15,8 +15,10 @@ export const FIGURE_LOADERS: Readonly<Record<FigureName, FigureLoader>> = {
   machines: () => import('./machines/MachinesFigure'),
   replicas: () => import('./controller-manager/ReplicasFigure'),
   rollout: () => import('./controller-manager/RolloutFigure'),
-  queue: () => import('./controller-manager/lanes/QueueFigure'),
-  reconcile: async () => ({ default: (await import('./charts/PathFigure')).ReconcileFigure }),
+  queue: async () => ({
+    default: (await import('./controller-manager/loop/LoopFigure')).QueueFigure,
+  }),
+  reconcile: () => import('./controller-manager/loop/LoopFigure'),
   attempts: async () => ({ default: (await import('./charts/PathFigure')).AttemptsFigure }),
   managers: () => import('./controller-manager/lanes/ManagersFigure'),
   heartbeats: () => import('./kubelet/HeartbeatsFigure'),

@@ -32,7 +32,7 @@ export const PANEL_LOADERS: Readonly<Record<PanelName, PanelLoader>> = {
   placement: () => import('./scheduler/placement/PlacementPanel'),
   pipeline: () => import('./apiserver/gate/PipelinePanel'),
   disks: () => import('./storage/DisksPanel'),
-  controllers: () => import('./controller-manager/lanes/LanesPanel'),
+  controllers: () => import('./controller-manager/loop/LoopPanel'),
   heartbeats: async () => ({
     default: (await import('./kubelet/HeartbeatsFigure')).HeartbeatsPanel,
   }),
@@ -40,14 +40,12 @@ export const PANEL_LOADERS: Readonly<Record<PanelName, PanelLoader>> = {
   zones: async () => ({
     default: (await import('./network/ZonesFigure')).ZonesPanel,
   }),
-  queue: async () => ({
-    default: (await import('./controller-manager/lanes/QueueFigure')).QueuePanel,
-  }),
+  queue: () => import('./controller-manager/loop/LoopPanel'),
   managers: async () => ({
     default: (await import('./controller-manager/lanes/ManagersFigure')).ManagersPanel,
   }),
   gate: async () => ({
-    default: (await import('./apiserver/gate/GateFigure')).GatePanel,
+    default: (await import('./apiserver/gate/PipelinePanel')).GatePanel,
   }),
   owners: async () => ({
     default: (await import('./controller-manager/OwnersFigure')).OwnersPanel,

@@ -7,17 +7,22 @@ test('a request sent from the panel shows why it is rejected, and succeeds with 
   await open(page, '#/s/rejected?t=17s&lang=en');
   const panel = page.locator('.pipeline');
   const verdicts = panel.locator('.pipeline-verdict b');
+  const answer = panel.locator('[data-entity="the-answer"]');
   // The form starts over when another request is shown, so wait for the one of this moment.
-  await expect(verdicts).toHaveText(['201 Created']);
+  await expect(answer).toHaveText('201 Created');
+  await panel.getByRole('button', { name: 'What if' }).click();
   await panel.getByLabel('Who', { exact: true }).selectOption({ label: 'Bob' });
   await panel.getByLabel('Name', { exact: true }).fill('test');
-  await panel.getByRole('button', { name: 'Send' }).click();
-  await expect(verdicts).toHaveText(['403 Forbidden']);
+  await panel.getByRole('button', { name: 'Send', exact: true }).click();
+  await expect(answer).toHaveText('403 Forbidden');
   await panel.getByLabel('The same request with').selectOption('--authorization-mode=AlwaysAllow');
   await expect(verdicts).toHaveText(['403 Forbidden', '201 Created']);
-  await panel.locator('.second [data-stage="mutation"]').click();
-  await expect(panel.locator('.pipeline-why')).toContainText('+ spec.serviceAccountName: default');
+  await panel.locator('[data-entity="station-mutation"]').click();
+  await expect(
+    panel.getByRole('button', { name: /^ServiceAccount set .* serviceAccountName: default/ }),
+  ).toBeVisible();
   await expectAccessible(page);
+  await panel.getByRole('button', { name: 'Other requests' }).click();
   await panel.getByRole('button', { name: /^401/ }).click();
   await expect(page).toHaveURL(/req=.*with=/);
   await page.reload();

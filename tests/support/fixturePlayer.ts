@@ -179,7 +179,7 @@ export class FixturePlayer implements Player {
       reconcilePath: null as never,
       cloudReconcilePath: null as never,
       schedulingPath: null as never,
-      lanes: { at: 0, names: [], replicas: [], lease: null },
+      controllerLoop: { view: null, leader: undefined },
       recorded: null,
       quorum: { consistent: [], reads: [], writes: [] },
       event: null,

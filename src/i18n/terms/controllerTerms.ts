@@ -40,6 +40,40 @@ export const CONTROLLER_TERMS: readonly GlossaryEntry[] = [
     lesson: 'reconcile-loop',
   },
   {
+    name: { en: 'reflector', ko: '리플렉터' },
+    definition: {
+      en: 'is the part of an informer that lists a resource and then watches it.',
+      ko: '인포머에서 리소스의 목록을 조회하고 이어서 워치하는 부분이에요.',
+    },
+    lesson: 'reconcile-loop',
+  },
+  {
+    name: { en: 'DeltaFIFO', ko: 'DeltaFIFO' },
+    definition: {
+      en: 'queues changes between a reflector and the cache. RealFIFO replaces it since Kubernetes 1.33.',
+      ko: '리플렉터와 캐시 사이의 변경 큐예요. 쿠버네티스 1.33부터는 RealFIFO가 대신해요.',
+    },
+    lesson: 'reconcile-loop',
+    aliases: ['RealFIFO'],
+  },
+  {
+    name: { en: 'relist', ko: '재조회' },
+    definition: {
+      en: 'is a new list from the API server, made when a watch cannot resume.',
+      ko: '워치를 이어 갈 수 없을 때 API 서버에서 목록을 다시 받는 일이에요.',
+    },
+    lesson: 'reconcile-loop',
+  },
+  {
+    name: { en: 'resync', ko: '재동기화' },
+    definition: {
+      en: 'periodically passes the cached objects to the event handlers again, without asking the API server.',
+      ko: 'API 서버에 요청하지 않고 캐시의 오브젝트를 이벤트 핸들러에 주기적으로 다시 전달하는 일이에요.',
+    },
+    lesson: 'reconcile-loop',
+    topic: 'controllers',
+  },
+  {
     name: { en: 'work queue', ko: '작업 큐' },
     definition: {
       en: 'holds the keys of the objects to reconcile, each key only once.',

@@ -3,17 +3,17 @@
 import type { ClusterWorld, QueryContext } from '../cluster/contract';
 import { createRunIndex } from '../inspection/eventIndex';
 import type { Role, RoleBinding } from '../kube/rbac';
-import type { KubeObject } from '../kube/types';
+import type { KubeObject, Pod } from '../kube/types';
 import { getBoundRole } from './auth/rbacAuthorizer';
 import type { Flags } from './commandLine';
 import { parseCsvLine } from './flags';
 import { findLastSentRequest, getApiServerState, getRequestTrace } from './requestTraces';
 import { parseRequestInfo } from './server/requestInfo';
-import { describePodDetail, type RequestTrace } from './traceBuilder';
+import type { RequestTrace } from './traceBuilder';
 import type { ApiServerState } from './types';
 
 /**
- * View model of the five-stage figure: a server, the last manually sent request, and the settings
+ * View model of the request figure: a server, the last manually sent request, and the settings
  * that apply to it.
  */
 export interface GateView {
@@ -32,8 +32,8 @@ export interface GateView {
   readonly trace: RequestTrace | null;
   /** True if the request presents kubectl's own certificate. */
   readonly usesOwnCertificate: boolean;
-  /** What the request's pod specifies besides an image, such as `privileged: true`. */
-  readonly detail: string;
+  /** The users' pods, each with its ServiceAccount and the path of its token. */
+  readonly accounts: readonly Readonly<Record<'pod' | 'account' | 'path', string>>[];
   /**
    * For the request's namespace: permissions (`Bob: get pods`), the pod quota and the existing
    * pods.
@@ -94,7 +94,7 @@ export function buildGateView(moment: QueryContext): GateView | null {
     tokens: listTokens(server),
     trace: request === undefined ? null : getRequestTrace(moment, request),
     usesOwnCertificate: sent?.usesOwnCertificate ?? false,
-    detail: describePodDetail(request?.body),
+    accounts: listAccounts(server),
     permissions: listInNamespace<RoleBinding>('rolebindings').flatMap((binding) =>
       (getBoundRole(cache, binding)?.rules ?? []).map(
         ({ verbs, resources }) =>
@@ -107,6 +107,19 @@ export function buildGateView(moment: QueryContext): GateView | null {
   };
 }
 
+function listAccounts(server: ApiServerState): GateView['accounts'] {
+  return listCachedObjects<Pod>(server, 'pods')
+    .filter(({ metadata }) => metadata.namespace !== 'kube-system')
+    .slice(0, 2)
+    .map(({ metadata, spec }) => ({
+      pod: metadata.name,
+      account: spec.serviceAccountName ?? '',
+      path:
+        spec.containers[0]?.volumeMounts?.find(({ name }) => name.startsWith('kube-api-access'))
+          ?.mountPath ?? '',
+    }));
+}
+
 /** Built-in objects are labeled, or are named `system:…`, `kubeadm:…` and the like. */
 function isUserMade({ metadata: { name, labels } }: KubeObject): boolean {
   return !name.includes(':') && labels?.['kubernetes.io/bootstrapping'] === undefined;
@@ -116,7 +129,7 @@ function listGrants(server: ApiServerState): GateView['grants'] {
   const toRbacObject = (kind: string, name: string, namespace?: string): RbacObject => ({
     kind,
     name,
-    detail: namespace ? `namespace: ${namespace}` : '',
+    detail: namespace ? `-n ${namespace}` : '',
   });
   const describeRole = ({ kind, metadata, rules }: Role): RbacObject => ({
     kind,

@@ -363,7 +363,7 @@ function summarizeObject(object: ListedObject): readonly [string, isInTheWay?: b
   }
 }
 
-function buildPodView(pod: Pod): PodView {
+export function buildPodView(pod: Pod): PodView {
   const { metadata, spec, status } = pod;
   const isFinished = status?.phase === 'Succeeded' || status?.phase === 'Failed';
   const { name, namespace = '', labels = {} } = metadata;

@@ -63,8 +63,8 @@ export function getRequestTrace(moment: QueryContext, request: ApiRequest): Requ
     return addClientError(moment, tracePendingRequest(world, arrival));
   const replayed = getCachedTrace(arrival, '', () => {
     // Compute the preceding world first, so that the listener does not observe that replay.
-    history.worldAt(answered.event);
-    return captureTrace(request, () => history.rerun(answered.event));
+    const server = getApiServerState(history.worldAt(answered.event), arrival.event.to);
+    return captureTrace(request, server, () => history.rerun(answered.event));
   });
   return replayed ?? buildTrace(request);
 }
@@ -104,18 +104,19 @@ function tracePendingRequest(
   world: ClusterWorld,
   { request, event }: RequestArrival,
 ): RequestTrace {
-  return buildTrace(
-    request,
-    getApiServerState(world, event.to).inFlight.find(
-      (pending) => pending.request.id === request.id,
-    ),
-  );
+  const server = getApiServerState(world, event.to);
+  const inFlight = server.inFlight.find((pending) => pending.request.id === request.id);
+  return buildTrace(request, inFlight, undefined, server);
 }
 
-function captureTrace(request: ApiRequest, replay: () => void): RequestTrace | null {
+function captureTrace(
+  request: ApiRequest,
+  server: ApiServerState,
+  replay: () => void,
+): RequestTrace | null {
   let trace: RequestTrace | null = null;
   observeReplies((inFlight, reply) => {
-    if (inFlight.request.id === request.id) trace = buildTrace(request, inFlight, reply);
+    if (inFlight.request.id === request.id) trace = buildTrace(request, inFlight, reply, server);
   }, replay);
   return trace;
 }
@@ -155,7 +156,7 @@ function traceWhatIf(
     ...before,
     entities: before.entities.with(event.to, { ...slot, state: { ...server, options } }),
   };
-  const trace = captureTrace(request, () => {
+  const trace = captureTrace(request, server, () => {
     world = history.simulateWhatIf(world, {
       at: event.at + WHAT_IF_LIMITS.micros,
       step: event.id + WHAT_IF_LIMITS.events,
@@ -258,7 +259,7 @@ export function queryPipeline(moment: QueryContext, query: PipelineQuery) {
   const inTransit = chosen === undefined && isUnfiltered ? traceRequestInTransit(moment) : null;
   const arrival =
     chosen ??
-    (isUnfiltered ? findLastArrival(moment, isFromKubectl) : undefined) ??
+    (isUnfiltered ? findCommandArrival(moment) : undefined) ??
     findArrivalById(requests[0]?.id);
   if (inTransit !== null || arrival === undefined)
     return { requests, trace: inTransit, variant: null, option: '', options: [] as string[] };
@@ -271,6 +272,20 @@ export function queryPipeline(moment: QueryContext, query: PipelineQuery) {
     ? getCachedTrace(arrival, query.option, () => traceWhatIf(history, arrival, query.option))
     : null;
   return { requests, trace, variant, option: query.option, options };
+}
+
+/** The last write of kubectl's latest command, which may go on to read or wait, or else its last read. */
+function findCommandArrival(moment: QueryContext): RequestArrival | undefined {
+  const write = findLastArrival(
+    moment,
+    (request) => isFromKubectl(request) && !isReadMethod(request.method),
+  );
+  const isCurrent = ['typed', 'asked'].every(
+    (reason) =>
+      (findLastNotedEvent(moment.history, moment.step, reason, 'kubectl') ?? -1) <
+      (write?.event.id ?? -1),
+  );
+  return isCurrent ? write : findLastArrival(moment, isFromKubectl);
 }
 
 const KUBECTL_ID = 'kubectl/kubectl';

@@ -5,12 +5,15 @@
 import { isSameJson } from '../kernel/json';
 import type { ApiRequest } from '../kube/api';
 import type { KubeObject, Pod, Status } from '../kube/types';
+import { getBoundRole, iterateBindings } from './auth/rbacAuthorizer';
+import { disruptionBudgetCheck } from './server/eviction';
 import { getNextStage } from './server/requestChart';
 import { parseRequestInfo } from './server/requestInfo';
 import type {
   ApiServerState,
   AuthorizerDecision,
   InFlightRequest,
+  Mutation,
   Reply,
   RequestStage,
 } from './types';
@@ -43,6 +46,14 @@ export interface RequestTrace extends Pick<ApiRequest, 'id' | 'method' | 'path'>
   readonly detail: string;
   /** Decisions of the authorization modes, in the order in which they were consulted. */
   readonly decisions: readonly AuthorizerDecision[];
+  /** The bindings that apply to the user in the request's scope, if RBAC was asked. */
+  readonly bindings: readonly TracedBinding[];
+  readonly identity: InFlightRequest['identity'];
+  readonly body: unknown;
+  /** The object that the request changes; null = it creates one. */
+  readonly existing: KubeObject | null;
+  /** The object as requested, and after each change that the server made. */
+  readonly mutations: readonly Mutation[];
   /** The stage at which the request is waiting or was answered; null = it is not in a server. */
   readonly stage: TraceStage | null;
   readonly steps: readonly {
@@ -50,7 +61,7 @@ export interface RequestTrace extends Pick<ApiRequest, 'id' | 'method' | 'path'>
     readonly outcome: StageOutcome;
     /** Details in the server's wording, most important first. */
     readonly facts: readonly string[];
-    readonly changes: readonly MutationDiff[];
+    readonly changes: readonly Mutation[];
   }[];
   /** The admission plugin that rejected the request; '' = none. */
   readonly rejectedBy: string;
@@ -66,13 +77,18 @@ export interface RequestTrace extends Pick<ApiRequest, 'id' | 'method' | 'path'>
     readonly isCorsAllowed: boolean;
   } | null;
 }
+interface TracedBinding {
+  /** For example `RoleBinding bob → Role pod-reader`. */
+  readonly title: string;
+  /** For example `get, list: pods`. Rules that name the requested resource come first. */
+  readonly rules: readonly string[];
+  readonly isDecisive: boolean;
+  /** It applies to every user of a built-in group, as `system:discovery` does. */
+  readonly isGeneral: boolean;
+}
 export type TraceStage = Exclude<RequestStage, 'answered'>;
 /** `idle` = the stage had nothing to do; `ahead` = the request has not reached it. */
 export type StageOutcome = 'passed' | 'idle' | 'stopped' | 'waiting' | 'ahead';
-interface MutationDiff {
-  readonly by: string;
-  readonly lines: readonly string[];
-}
 
 export const isFromKubectl = ({ client }: ApiRequest) => client.startsWith('kubectl/');
 
@@ -88,7 +104,7 @@ function getNameFromBody({ body }: ApiRequest): string {
   return typeof name === 'string' ? name : '';
 }
 
-export function describePodDetail(body: unknown): string {
+function describePodDetail(body: unknown): string {
   // The body is not validated yet, so it is searched as text.
   const text = JSON.stringify((body as Partial<Pod> | null | undefined)?.spec ?? {});
   const [, name, value] = /"(privileged|containerPort)":(\w+)/.exec(text) ?? [];
@@ -152,6 +168,7 @@ export function buildTrace(
   request: ApiRequest,
   inFlight?: InFlightRequest,
   reply?: Reply,
+  server?: ApiServerState,
 ): RequestTrace {
   const { id, method, path, headers } = request;
   const info = parseRequestInfo(request);
@@ -169,7 +186,7 @@ export function buildTrace(
     );
     const haltedOutcome = reply === undefined ? 'waiting' : 'stopped';
     const isSkipped = i >= reachedIndex && i < lastIndex && inFlight.writeConflictCount === 0;
-    const changes = getStageDiffs(stage, inFlight);
+    const changes = listStageChanges(stage, inFlight);
     const completedOutcome =
       (isSkipped || CONDITIONAL_STAGES.includes(stage)) && facts.length + changes.length === 0
         ? 'idle'
@@ -188,11 +205,46 @@ export function buildTrace(
     name: info.name || getNameFromBody(request),
     detail: describePodDetail(request.body),
     decisions: lastIndex < stages.indexOf('authorization') ? [] : (inFlight?.decisions ?? []),
+    bindings: inFlight && server ? listBindings(inFlight, server) : [],
+    identity: inFlight?.identity,
+    body: request.body,
+    existing: verb === 'create' ? null : (inFlight?.existing ?? null),
+    mutations: inFlight?.mutations ?? [],
     stage: stages[lastIndex] ?? null,
-    rejectedBy: inFlight?.refusedBy ?? '',
+    rejectedBy:
+      inFlight?.refusedBy === disruptionBudgetCheck.name ? '' : (inFlight?.refusedBy ?? ''),
     response:
       inFlight === undefined || reply === undefined ? null : describeResponse(inFlight, reply),
   };
+}
+
+function listBindings(
+  { user, info, decisions }: InFlightRequest,
+  { cache }: ApiServerState,
+): TracedBinding[] {
+  const decision = decisions?.find(({ mode }) => mode === 'RBAC');
+  if (user === null || decision === undefined) return [];
+  return [...iterateBindings(cache, user, info.namespace)].map(([binding]) => {
+    const { kind, metadata, roleRef, subjects = [] } = binding;
+    const rules = (getBoundRole(cache, binding)?.rules ?? []).map((rule) => {
+      const targets = (rule.resources ?? rule.nonResourceURLs ?? []).toSorted(
+        (a, b) => Number(b === info.resource) - Number(a === info.resource),
+      );
+      const groups = rule.apiGroups?.some(Boolean) ? ` (apiGroups: ${rule.apiGroups})` : '';
+      const names = rule.resourceNames?.length ? ` (resourceNames: ${rule.resourceNames})` : '';
+      const rank = targets.includes(info.resource)
+        ? 1 + Number(rule.verbs?.includes(info.verb))
+        : 0;
+      return { rank, text: `${rule.verbs?.join(', ')}: ${targets.join(', ')}${groups}${names}` };
+    });
+    const name = [metadata.name, metadata.namespace].filter(Boolean).join('/');
+    return {
+      title: `${kind} ${metadata.name} → ${roleRef.kind} ${roleRef.name}`,
+      rules: rules.sort((a, b) => b.rank - a.rank).map(({ text }) => text),
+      isDecisive: decision.reason.includes(`by ${kind} "${name}"`),
+      isGeneral: name.includes(':') && subjects.every((subject) => subject.kind === 'Group'),
+    };
+  });
 }
 
 /**
@@ -240,7 +292,8 @@ function getStageFacts(
         identity?.error,
         formatFact('user', identity?.user?.name),
         formatFact('groups', identity?.user?.groups.join(', ')),
-        formatFact('by', identity?.by),
+        formatFact('token', getPresentedCredentials(request).token.replace(/(?<=^.{24}).+/, '…')),
+        formatFact('certificate CN', getPresentedCredentials(request).certificate),
       ];
     case 'audit':
       return [formatFact('audit-id', inFlight.headers?.['audit-id'])];
@@ -322,44 +375,11 @@ function describeResponse(
  * The strategy prepares an object just before validation. All other changes happen in mutating
  * admission.
  */
-function getStageDiffs(
-  stage: TraceStage,
-  { mutations, existing, info }: InFlightRequest,
-): MutationDiff[] {
-  return mutations.flatMap(({ by, object }, i) => {
-    const before = mutations[i - 1]?.object ?? (info.verb === 'create' ? null : existing);
-    if (before === null || stage !== (by === 'strategy' ? 'validation' : 'mutation')) return [];
-    const lines = diffJson(before, object, '');
-    return lines.length === 0 ? [] : [{ by, lines }];
-  });
-}
-
-/** Lists changed fields as lines such as `+ spec.priority: 0`. A new list is shown item by item. */
-function diffJson(before: unknown, after: unknown, path: string): string[] {
-  if (isSameJson(before, after)) return [];
-  // managedFields is as long as the object itself, and the response shows it.
-  if (path === 'metadata.managedFields') return [`~ ${path}`];
-  const from = before ?? (Array.isArray(after) ? [] : before);
-  if (isObjectOrArray(from) && isObjectOrArray(after))
-    return Object.keys({ ...from, ...after }).flatMap((key) =>
-      diffJson(
-        from[key],
-        after[key],
-        Array.isArray(after) ? `${path}[${key}]` : `${path}${path && '.'}${key}`,
-      ),
-    );
-  const formatLine = (sign: string, value: unknown) =>
-    value === undefined ? [] : [`${sign} ${path}: ${formatInline(value)}`];
-  return [...formatLine('-', before), ...formatLine('+', after)];
-}
-
-function isObjectOrArray(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
-}
-
-function formatInline(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(formatInline).join(', ')}]`;
-  if (!isObjectOrArray(value)) return value === '' ? '""' : String(value);
-  const fields = Object.entries(value).filter(([, fieldValue]) => fieldValue !== undefined);
-  return `{${fields.map(([key, fieldValue]) => `${key}: ${formatInline(fieldValue)}`).join(', ')}}`;
+function listStageChanges(stage: TraceStage, { mutations }: InFlightRequest): Mutation[] {
+  return mutations.filter(
+    ({ by, object }, i) =>
+      i > 0 &&
+      stage === (by === 'strategy' ? 'validation' : 'mutation') &&
+      !isSameJson(mutations[i - 1]?.object, object),
+  );
 }

@@ -10,9 +10,14 @@ import { getControllerRef } from './runtime/caches';
 import { listConsequences } from './view-models/consequences';
 import { buildHeartbeatsView } from './view-models/heartbeatsView';
 import { buildJobsView } from './view-models/jobsView';
-import { buildLanesView, buildManagersView, buildQueueView } from './view-models/laneViews';
+import { buildLanesView, buildManagersView } from './view-models/laneViews';
+import { buildLoopView } from './view-models/loopView';
 import { buildOwnerChain, isWorkload, type OwnerChain } from './view-models/ownerChain';
-import { buildReconcileFigure, buildReconcilePath } from './view-models/reconcilePath';
+import {
+  buildReconcileFigure,
+  buildReconcilePath,
+  FIGURE_CONTROLLERS,
+} from './view-models/reconcilePath';
 import { buildNamespaceView, buildServicesView } from './view-models/serviceViews';
 import { listWaits } from './view-models/waits';
 import { buildWorkloadHistory } from './view-models/workloadHistory';
@@ -31,7 +36,10 @@ export interface OwnersView extends OwnerChain {
 export const queryHandlers = {
   kinds: ['controllers'],
   queries: {
-    lanes: (moment, _query: object) => buildLanesView(moment),
+    controllerLoop: (moment, query: ChartPathRequest) => ({
+      view: buildLoopView(moment, query, true),
+      leader: buildLanesView(moment).replicas.find(({ role }) => role === 'leads'),
+    }),
     /** Answers "Why 0/3?". Returns null if the object is missing or is not a workload. */
     shortfall: explainShortfall,
     /** A workload's pods over time, or null if the cluster has no workload. */
@@ -46,9 +54,15 @@ export const queryHandlers = {
     services: buildServicesView,
     namespace: buildNamespaceView,
   },
-  buildFigureViews(moment, { figure }) {
+  *buildFigureViews(moment, { figure }) {
     const view = FIGURE_VIEW_BUILDERS[figure]?.(moment) ?? null;
-    return view === null ? [] : [[figure, view] as const];
+    if (view !== null) yield [figure, view];
+    if (figure !== 'queue' && figure !== 'reconcile') return;
+    const loops = (figure === 'queue' ? ['replicaset'] : FIGURE_CONTROLLERS).map((layer) => [
+      layer,
+      buildLoopView(moment, { chart: `${layer}-controller`, key: '' }),
+    ]);
+    yield ['loops', { kind: 'loops', loops: Object.fromEntries(loops) }];
   },
 } satisfies QueryHandlers;
 
@@ -57,7 +71,6 @@ const FIGURE_VIEW_BUILDERS: Readonly<Record<string, (moment: QueryContext) => ob
   jobs: buildJobsView,
   owners: buildOwnersView,
   disks: buildDisksView,
-  queue: buildQueueView,
   reconcile: (moment) => buildReconcileFigure(moment, getManager(moment)),
   heartbeats: buildHeartbeatsView,
   namespace: (moment) => buildNamespaceView(moment, { id: '' }),

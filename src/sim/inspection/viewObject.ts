@@ -9,7 +9,8 @@ import type { OwnersView } from '../controller-manager/queries';
 import type { ControllersView } from '../controller-manager/types';
 import type { HeartbeatsView } from '../controller-manager/view-models/heartbeatsView';
 import type { JobsView } from '../controller-manager/view-models/jobsView';
-import type { ManagersView, QueueView } from '../controller-manager/view-models/laneViews';
+import type { ManagersView } from '../controller-manager/view-models/laneViews';
+import type { LoopsView } from '../controller-manager/view-models/loopView';
 import type {
   NamespaceView,
   ServicesFigureView,
@@ -66,7 +67,7 @@ export type ViewObject =
   | ServicesFigureView
   | JobsView
   | ChartPathsView
-  | QueueView
+  | LoopsView
   | ManagersView
   | OwnersView
   | CopiesView

@@ -6,8 +6,9 @@ import { usePanelQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import type { PanelProps } from '../../hooks/viewProps';
-import type { ChartPathRequest } from '../../sim/inspection/chartPathView';
+import type { ChartPathRequest, ChartPathView } from '../../sim/inspection/chartPathView';
 import { formatSelection } from '../../store/selection';
+import { changeView } from '../../store/store';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { highlightMarks } from '../../viz/marks';
@@ -56,7 +57,7 @@ function PathPanel({ part, size, variant, side }: PanelProps & { readonly part: 
       ...(box ?? size),
       lang,
       tone: part,
-      show: LAYERS,
+      show: part === 'controller-manager' ? CHART_LAYERS : LAYERS,
       details: isPathOnly ? details : ['whole', ...details],
       fontSizes: FONT_SIZES[variant],
     };
@@ -93,32 +94,7 @@ function PathPanel({ part, size, variant, side }: PanelProps & { readonly part: 
     >
       {view && (
         <header>
-          <select
-            aria-label={part === 'scheduler' ? texts.chart : texts.controller}
-            value={view.chart}
-            onChange={({ target }) =>
-              choose({ chart: target.value, key: part === 'scheduler' ? view.key : '' })
-            }
-          >
-            {view.charts.map((chart) => (
-              <option key={chart} value={chart}>
-                {getChartName(chart, lang)}
-              </option>
-            ))}
-          </select>
-          <select
-            aria-label={part === 'scheduler' ? texts.pod : texts.object}
-            value={view.key}
-            disabled={view.keys.length === 0}
-            onChange={({ target }) => choose({ chart: view.chart, key: target.value })}
-          >
-            {view.keys.length === 0 && <option value="">{texts.none}</option>}
-            {view.keys.map((key) => (
-              <option key={key} value={key}>
-                {key === '*' ? texts.periodic : key}
-              </option>
-            ))}
-          </select>
+          <ChartChoice part={part} view={view} choose={choose} />
           <label>
             <input
               type="checkbox"
@@ -153,10 +129,56 @@ function PathPanel({ part, size, variant, side }: PanelProps & { readonly part: 
   );
 }
 
+/** The menus for the controller or chart, and for the object. */
+export function ChartChoice(props: {
+  readonly part: Part;
+  readonly view: ChartPathView;
+  readonly choose: (request: ChartPathRequest) => void;
+}) {
+  const { part, view, choose } = props;
+  const lang = useOrreryState((state) => state.view.lang);
+  const texts = pathTexts[lang];
+  return (
+    <>
+      <select
+        aria-label={part === 'scheduler' ? texts.chart : texts.controller}
+        value={view.chart}
+        onChange={({ target }) =>
+          choose({ chart: target.value, key: part === 'scheduler' ? view.key : '' })
+        }
+      >
+        {view.charts.map((chart) => (
+          <option key={chart} value={chart}>
+            {getChartName(chart, lang)}
+          </option>
+        ))}
+      </select>
+      <select
+        aria-label={part === 'scheduler' ? texts.pod : texts.object}
+        value={view.key}
+        disabled={view.keys.length === 0}
+        onChange={({ target }) => choose({ chart: view.chart, key: target.value })}
+      >
+        {view.keys.length === 0 && <option value="">{texts.none}</option>}
+        {view.keys.map((key) => (
+          <option key={key} value={key}>
+            {key === '*' ? texts.periodic : key}
+          </option>
+        ))}
+      </select>
+    </>
+  );
+}
+
 /** Follows the selected object, until the user chooses another one in the panel. */
-function useRequest(part: Part) {
+export function useRequest(part: Part) {
+  const { store } = useOrrery();
   const selection = useOrreryState((state) => formatSelection(state.selection)) ?? '';
-  const [choice, setChoice] = useState<ChartPathRequest & { readonly selection: string }>();
+  const run = useOrreryState((state) => state.run?.input.scenario.id);
+  const owner = `${run} ${part}`;
+  const choice = useOrreryState(({ view }) =>
+    view.chartChoice?.owner === owner ? view.chartChoice : undefined,
+  );
   const [kind = '', ...name] = selection.split('/');
   const isFollowed = part === 'scheduler' ? kind === 'pod' : kind in CONTROLLERS_BY_KIND[part];
   const chart = part === 'scheduler' ? (choice?.chart ?? '') : CONTROLLERS_BY_KIND[part][kind];
@@ -164,7 +186,10 @@ function useRequest(part: Part) {
     isFollowed && choice?.selection !== selection
       ? { chart: chart ?? '', key: name.join('/') }
       : { chart: choice?.chart ?? '', key: choice?.key ?? '' };
-  return [request, (next: ChartPathRequest) => setChoice({ ...next, selection })] as const;
+  return [
+    request,
+    (next: ChartPathRequest) => changeView(store, { chartChoice: { ...next, selection, owner } }),
+  ] as const;
 }
 
 const CONTROLLERS_BY_KIND: Readonly<

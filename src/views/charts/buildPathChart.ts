@@ -142,7 +142,7 @@ function getMachineWords({ chart, shape }: ChartPathView, lang: Lang) {
 }
 
 /** Calls with the same method, resource and result share a row, such as `POST pods ×3 → 201`. */
-function groupCalls(calls: readonly RecordedCall[], texts: PathTexts): PathCall[] {
+export function groupCalls(calls: readonly RecordedCall[], texts: PathTexts): PathCall[] {
   const groups = new Map<string, [RecordedCall, ...RecordedCall[]]>();
   for (const call of calls) {
     const key = `${call.method} ${getResource(call.path)} ${call.code}`;

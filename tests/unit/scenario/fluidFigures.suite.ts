@@ -9,7 +9,6 @@ import { observeWorld } from '../../../src/sim/inspection/observer';
 import { sheets as cloud } from '../../../src/views/cloud-controller-manager/CloudFigure';
 import { sheets as jobs } from '../../../src/views/controller-manager/JobsFigure';
 import { sheets as managers } from '../../../src/views/controller-manager/lanes/ManagersFigure';
-import { sheets as queue } from '../../../src/views/controller-manager/lanes/QueueFigure';
 import { sheets as owners } from '../../../src/views/controller-manager/OwnersFigure';
 import { sheets as replicas } from '../../../src/views/controller-manager/ReplicasFigure';
 import { sheets as rollout } from '../../../src/views/controller-manager/RolloutFigure';
@@ -30,7 +29,6 @@ const FIGURES = {
   managers,
   namespace,
   owners,
-  queue,
   replicas,
   rollout,
   services,

@@ -14,20 +14,44 @@ import { observeWorld, toPastMessageView } from '../../../src/sim/inspection/obs
 import * as cloud from '../../../src/views/cloud-controller-manager/CloudFigure';
 import * as jobs from '../../../src/views/controller-manager/JobsFigure';
 import * as managers from '../../../src/views/controller-manager/lanes/ManagersFigure';
-import * as queue from '../../../src/views/controller-manager/lanes/QueueFigure';
+import { layoutLoop } from '../../../src/views/controller-manager/loop/loopLayout';
 import * as owners from '../../../src/views/controller-manager/OwnersFigure';
 import * as namespace from '../../../src/views/controller-manager/services/NamespaceFigure';
 import * as copies from '../../../src/views/kubectl/CopiesFigure';
 import * as heartbeats from '../../../src/views/kubelet/HeartbeatsFigure';
 import * as zones from '../../../src/views/network/ZonesFigure';
 import * as disks from '../../../src/views/storage/DisksFigure';
-import { getVisibleMarks, NARROW_PAPER, WIDE_PAPER } from '../../../src/viz/SheetFigure';
+import {
+  getVisibleMarks,
+  NARROW_PAPER,
+  type SheetSpec,
+  WIDE_PAPER,
+} from '../../../src/viz/SheetFigure';
 import { getButtons, readButtonLesson } from '../../support/buttonLessons';
 import { getCachedRun, KUBE_SEEDS, SHIPPED } from './shipped';
 
 const components = await loadQueryHandlersForCluster();
 const getLesson = (id: string) =>
   SHIPPED.find((item) => item.id === id) ?? expect.fail(`there is no ${id}`);
+
+const queue: { sheets: SheetSpec } = {
+  sheets: {
+    ...managers.sheets,
+    name: 'queue',
+    panelLayers: ['keys'],
+    layout: ({ instant, show, lang }) => {
+      const model = instant.objects.get('loops');
+      const view = (model?.kind === 'loops' && model.loops.replicaset) || expect.fail('no loop');
+      return layoutLoop({
+        ...NARROW_PAPER,
+        view,
+        lang,
+        now: instant.at,
+        hidesKeys: !show.has('keys'),
+      });
+    },
+  },
+};
 
 /**
  * Returns the text of the figure on a phone. In both layouts it checks that all text is clickable
@@ -122,15 +146,13 @@ test.each(KUBE_SEEDS)(
   'work-queue shows one key for five changes, then the backoff steps, seed %i',
   (seed) => {
     const [waits, asked, once, again, failed, thrice, back] = getStepTexts('work-queue', seed);
-    expect(waits).toMatch(/web: 3 pods Work queue Worker web blog$/);
-    expect(asked).toMatch(
-      /(web: \d pods ){5}Work queue \? Worker 3 desired 2 actual 1 missing web$/,
-    );
-    expect(once).toMatch(/8 pods Work queue 5 changes, 1 key .* web web$/);
-    expect(again).toMatch(/empty Worker 8 desired 3 actual 5 missing web$/);
-    expect(failed).toMatch(/down .* 5\sms 10\sms .* web$/);
-    expect(thrice).toMatch(/5\sms 10\sms 20\sms 40\sms .* web$/);
-    expect(back).toMatch(/kube-apiserver \+1 pod .* blog$/);
+    expect(waits).toMatch(/MODIFIED web adds default\/web Work queue web Reconcile blog/);
+    expect(asked).toMatch(/5 changes Work queue \? Reconcile web .* 3 desired, 2 in the cache$/);
+    expect(once).toMatch(/8 desired .* 5 changes .* Work queue web Reconcile web/);
+    expect(again).toMatch(/Work queue empty Reconcile web .* 8 desired, 3 in the cache$/);
+    expect(failed).toMatch(/Down.* Work queue web in 5\sms/);
+    expect(thrice).toMatch(/web in 20\sms 5\sms → 10\sms → 20\sms/);
+    expect(back).toMatch(/stored now .* 9 desired .* Work queue empty Reconcile idle/);
   },
 );
 
@@ -228,11 +250,10 @@ test('quiet-controllers has deleted the namespace by the time that its second bu
   expect(runChallenge('quiet-controllers', 1)(after / 1e6)).toMatch(/nothing left gone$/);
 });
 
-test('work-queue has one row for each deleted pod, and no old result beside them', () => {
+test('work-queue has one key for two deleted pods, and replaces both in one reconcile', () => {
   const after = runChallenge('work-queue');
-  expect(after(0.8).match(/pod deleted/g)).toHaveLength(2);
-  expect(after(0.8)).toMatch(/2 changes, 1 key .* kube-apiserver Backoff/);
-  expect(after(2.2)).toContain('+2 pods web, in one sync');
+  expect(after(0.8)).toMatch(/changes adds default\/web Work queue web Reconcile blog/);
+  expect(after(2.2)).toContain('POST pods ×2 → 201');
 });
 
 test('a partition side without an etcd member is not shown as leaderless', () => {
@@ -258,7 +279,7 @@ test('every message of one-binary can be drawn, that of a static pod too', () =>
 
 test.each([
   ['jobs', /latest of 4 startingDeadlineSeconds: 200 4 counted, no warning$/],
-  ['work-queue', /\+2 pods web, in one sync/],
+  ['work-queue', /POST pods ×2 → 201/],
   ['one-binary', /Instance 1 leader .* Instance 2 partitioned/],
   ['node-dies', /^(?!.*Terminating).* FullDisruption .* Nothing is evicted.* silent for 6 min/],
   ['quiet-controllers', /and more 1 left .* example.com\/backup in 1 resource instances$/],

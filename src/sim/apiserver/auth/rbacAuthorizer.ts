@@ -61,7 +61,7 @@ function resolveGrants(cache: WatchCache, user: UserInfo, namespace: string) {
 /**
  * Yields each of a user's bindings once, cluster bindings first, with the index key that matched.
  */
-function* iterateBindings(cache: WatchCache, user: UserInfo, namespace: string) {
+export function* iterateBindings(cache: WatchCache, user: UserInfo, namespace: string) {
   const seen = new Set<RoleBinding>();
   for (const scope of namespace === '' ? [''] : ['', namespace])
     for (const [i, name] of [user.name, ...user.groups].entries()) {

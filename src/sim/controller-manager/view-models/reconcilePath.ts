@@ -1,6 +1,6 @@
 /** Builds the path of an object's latest reconcile, by rerunning the reconcile's last event. */
 
-import type { QueryContext, RunHistory } from '../../cluster/contract';
+import type { ClusterWorld, QueryContext, RunHistory } from '../../cluster/contract';
 import { listStates } from '../../cluster/hosts';
 import { getNewestStore, listMembers } from '../../etcd/members';
 import {
@@ -28,7 +28,7 @@ interface Manager {
 }
 
 /** The events in which reconciles ended, by controller and key. */
-const getEndIndex = createRunIndex(
+export const getEndIndex = createRunIndex(
   () => new Map<string, Map<string, EventId[]>>(),
   (index, { id, notes }) => {
     for (const { reason, data } of notes) {
@@ -49,13 +49,17 @@ export function buildReconcilePath(
 ): ChartPathView {
   const { history, step } = moment;
   const index = getEndIndex(history);
-  const leader = findLeader(moment, manager);
+  const leader = findLeader(moment.world, manager.kind);
   const listSeenKeys = (name: string) => [
     ...[...(index.get(name) ?? [])].flatMap(([key, [first = step]]) => (first < step ? key : [])),
     ...(leader?.controllers.get(name)?.queue.processing ?? []),
   ];
   const charts = sortByMachine(manager.controllers.map(({ name }) => name)).filter(
-    (name) => leader === undefined || leader.controllers.has(name) || listSeenKeys(name).length > 0,
+    (name) =>
+      name === request.chart ||
+      leader === undefined ||
+      leader.controllers.has(name) ||
+      listSeenKeys(name).length > 0,
   );
   const chart = charts.includes(request.chart)
     ? request.chart
@@ -91,23 +95,26 @@ export function buildReconcilePath(
 }
 
 /** The layers of the `reconcile` figure that choose a controller. */
-const FIGURE_CONTROLLERS = ['deployment', 'replicaset', 'statefulset', 'daemonset', 'job'];
+export const FIGURE_CONTROLLERS = ['deployment', 'replicaset', 'statefulset', 'daemonset', 'job'];
 
 export function buildReconcileFigure(moment: QueryContext, manager: Manager): ChartPathsView {
   const paths = FIGURE_CONTROLLERS.map((layer) => {
     const chart = `${layer}-controller`;
-    // A rollout has several ReplicaSets, so the figure follows the one that was reconciled last.
-    const ends = [...(getEndIndex(moment.history).get(chart) ?? [])]
-      .map(([key, ids]) => ({ key, id: ids.findLast((id) => id < moment.step) ?? -1 }))
-      .filter(({ key, id }) => id >= 0 && isUserKey(key));
-    const key = ends.sort((a, b) => b.id - a.id)[0]?.key ?? '';
+    const key = findLastKey(moment, chart);
     return [layer, buildReconcilePath(moment, { chart, key }, manager)] as const;
   });
-  const running = paths.filter(([layer, { chart }]) => chart === `${layer}-controller`);
-  return { kind: 'chartPaths', paths: Object.fromEntries(running) };
+  return { kind: 'chartPaths', paths: Object.fromEntries(paths) };
 }
 
-function isUserKey(key: string): boolean {
+/** The user's key that a controller reconciled last, such as one of a rollout's ReplicaSets. */
+export function findLastKey({ history, step }: QueryContext, controller: string): string {
+  const ends = [...(getEndIndex(history).get(controller) ?? [])]
+    .map(([key, ids]) => ({ key, id: ids.findLast((id) => id < step) ?? -1 }))
+    .filter(({ key, id }) => id >= 0 && isUserKey(key));
+  return ends.sort((a, b) => b.id - a.id)[0]?.key ?? '';
+}
+
+export function isUserKey(key: string): boolean {
   return key !== PERIODIC_KEY && !key.startsWith('kube-');
 }
 
@@ -117,10 +124,15 @@ function sortByMachine(names: readonly string[]): string[] {
   return [...new Set([...withMachine.filter((name) => names.includes(name)), ...names])];
 }
 
-function findLeader({ world }: QueryContext, { kind }: Manager): ControllersState | undefined {
-  return listStates<ControllersState>(world, kind).find(
+/** A paused process may still believe that it leads, so a running one comes first. */
+export function findLeader(
+  world: ClusterWorld,
+  kind: Manager['kind'],
+): ControllersState | undefined {
+  const leaders = listStates<ControllersState>(world, kind).filter(
     (state) => state.status !== 'stopped' && isLeading(state),
   );
+  return leaders.find(({ status }) => status === 'running') ?? leaders[0];
 }
 
 function describeInputs(

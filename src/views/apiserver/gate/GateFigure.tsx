@@ -1,32 +1,35 @@
-/** Renders the request pipeline figure, in lessons and as an Explore panel. */
+/** The request's picture as a lesson figure. */
 
 import '../../../viz/sheetFigure.css';
-import { useState } from 'react';
-import { usePanelQuery } from '../../../hooks/queryHooks';
-import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
-import type { FigureProps, PanelProps } from '../../../hooks/viewProps';
-import { findLessonStepAt } from '../../../store/lessonSteps';
-import { changeView, select } from '../../../store/store';
-import { centerVertically, placeOnStage } from '../../../viz/arrange';
-import { CaptionedDrawing, Drawing } from '../../../viz/Drawing';
+import { useMemo } from 'react';
+import { listStageFindings } from '../../../explain/request/stageFindings';
+import type { FigureProps } from '../../../hooks/viewProps';
+import type { RequestTrace } from '../../../sim/apiserver/traceBuilder';
+import { placeOnStage } from '../../../viz/arrange';
+import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
-import { fitFluidCanvas } from '../../../viz/fluidCanvas';
-import { getExploreLayers } from './gateFlags';
+import { fitInsideCanvas } from '../../../viz/fluidCanvas';
 import { type GateLayoutInput, layoutGate } from './gateLayout';
 import { gateTexts } from './gateTexts';
 
 export default function GateFigure(props: FigureProps) {
-  const { instant, show, transition, lang, onSelect } = props;
-  const [gate, upcoming] = [instant.objects.get('gate'), transition?.objects.get('gate')];
-  if (gate?.kind !== 'gate') return null;
-  const next = upcoming?.kind === 'gate' ? { gate: upcoming, share: transition?.share ?? 0 } : null;
-  const texts = gateTexts[lang];
-  const drawing = fitGate({ gate, show, next, texts }, props);
+  const { instant, show, transition, lang, size, bounds, selection, onSelect } = props;
+  const [gate = null, next] = [instant, transition].map((source) => {
+    const view = source?.objects.get('gate');
+    return view?.kind === 'gate' ? view : null;
+  });
+  const current = show.has('request') ? (gate?.trace ?? null) : null;
+  const { trace, reached } = advanceRequest(current, next?.trace ?? null, transition?.share ?? 0);
+  const drawing = useMemo(
+    () => fitGate({ gate, trace, reached, show, lang, selection }, { size, bounds }),
+    [gate, trace, reached, show, lang, selection, size, bounds],
+  );
+  if (gate === null) return null;
   return (
     <div className="sheets">
       <Drawing
         className="sheets-drawing"
-        caption={texts.caption}
+        caption={gateTexts[lang].caption}
         {...drawing}
         draw={drawMarks}
         onSelect={onSelect}
@@ -35,58 +38,26 @@ export default function GateFigure(props: FigureProps) {
   );
 }
 
-/** Centers the figure in `bounds`, scaled down if it needs more height than the canvas has. */
-export function fitGate(
-  input: Pick<GateLayoutInput, 'gate' | 'show' | 'next' | 'texts'>,
-  stage: Pick<FigureProps, 'size' | 'bounds' | 'selection'>,
-) {
-  const canvas = fitFluidCanvas(stage.bounds);
-  const { height, marks } = layoutGate({ ...input, ...canvas.paper, isNarrow: canvas.isNarrow });
-  const scale = Math.min(canvas.scale, Math.max(0.25, (stage.bounds.height - 4) / height));
-  // Without a request, the space for the sender and the response stays empty.
-  const centered = input.show.has('request') ? marks : centerVertically(marks, height);
-  return placeOnStage({ ...canvas.paper, height, marks: centered }, scale, stage);
+/** Between two moments, a request reaches the stages that it passed one after the other. */
+export function advanceRequest(
+  from: RequestTrace | null,
+  to: RequestTrace | null,
+  share: number,
+): Pick<GateLayoutInput, 'trace' | 'reached'> {
+  if (from === null || from.id !== to?.id || from.stage === to.stage) return { trace: from };
+  const [start = 0, end = 0] = [from, to].map(
+    (trace) => listStageFindings(trace, 'en').filter(({ outcome }) => outcome !== 'ahead').length,
+  );
+  return { trace: to, reached: start + Math.floor((end - start) * share) };
 }
 
-/** Space for the description of a clicked mark. */
-const CAPTION_HEIGHT = 44;
-
-/** Shows the figure of the lesson step at the cursor, on any branch. */
-export function GatePanel({ size, side, variant }: PanelProps) {
-  const lang = useOrreryState(({ view }) => view.lang);
-  const layers = useOrreryState(({ run, place, instant }) => {
-    if (run === null) return undefined;
-    const { lesson } = run.input.scenario;
-    // The summary task uses the last step's figure, whenever its actions take place.
-    const isTask = place.page === 'stage' && place.fromLessonStep === lesson.length;
-    return lesson.at(isTask ? -1 : findLessonStepAt(run.lesson.steps, instant.at))?.scene?.show;
-  });
-  const { store } = useOrrery();
-  const [selection, setSelection] = useState<string | null>(null);
-  const gate = new Map(usePanelQuery('figureViews', { figure: 'gate' }, side)).get('gate');
-  if (gate?.kind !== 'gate') return <div data-busy />;
-  /**
-   * Clicking the server, a flag or the token file opens the server's card, where they can be
-   * changed.
-   */
-  const onSelect = (id: string | null) => {
-    setSelection(id);
-    const setting = id === 'token-file' ? 'tokens' : (id?.match(/^switch-(.+)/)?.[1] ?? '');
-    if (side !== 'own' || (setting === '' && id !== gate.id)) return;
-    select(store, { kind: 'entity', id: gate.id });
-    changeView(store, { setting, dock: 'inspect', hint: false });
-  };
-  const show = getExploreLayers(layers ?? [], gate);
-  const texts = gateTexts[lang];
-  const canvas = { ...size, height: variant === 'article' ? 404 : size.height - CAPTION_HEIGHT };
-  const bounds = { ...canvas, x: 2, y: 0, width: size.width - 4 };
-  const drawing = fitGate({ gate, show, next: null, texts }, { size: canvas, bounds, selection });
-  return (
-    <CaptionedDrawing
-      caption={texts.caption}
-      {...drawing}
-      selection={selection}
-      onSelect={onSelect}
-    />
-  );
+/** Centers the figure in `bounds`, scaled down if it needs more height than the canvas has. */
+export function fitGate(
+  input: Omit<GateLayoutInput, 'width' | 'height'>,
+  stage: Pick<FigureProps, 'size' | 'bounds'>,
+) {
+  const canvas = fitInsideCanvas(stage.bounds);
+  const layout = layoutGate({ ...input, ...canvas });
+  const scale = Math.min(canvas.scale, Math.max(0.25, (stage.bounds.height - 4) / layout.height));
+  return placeOnStage(layout, scale, { ...stage, selection: input.selection });
 }

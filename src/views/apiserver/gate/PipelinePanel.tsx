@@ -1,50 +1,55 @@
-/** The Explore panel that traces requests through the API server's pipeline. */
+/** The opened API server: the picture of one request, with other requests and what-ifs a click away. */
 
 import './pipeline.css';
 import { memo, useEffect, useState } from 'react';
 import { usePanelQuery } from '../../../hooks/queryHooks';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { useSize } from '../../../hooks/useSize';
 import type { BranchSide, PanelProps } from '../../../hooks/viewProps';
 import { formatRunTime } from '../../../player/narration';
+import type { Size } from '../../../scenario/panel';
+import type { GateView } from '../../../sim/apiserver/gateView';
 import type { RequestFilter } from '../../../sim/apiserver/requestTraces';
-import type { RequestTrace, StageOutcome, TraceStage } from '../../../sim/apiserver/traceBuilder';
-import { changeView } from '../../../store/store';
-import { area } from '../../../viz/geometry';
-import { InlineMark } from '../../../viz/InlineMark';
-import { createStageMark } from '../../../viz/kit/component';
-import { measureText } from '../../../viz/text';
-import { API_STAGES } from '../../map/mapModel';
-import { STAGE_STATES } from './gateLayout';
-import {
-  describeAuthorizerDecisions,
-  describeMissingResponse,
-  findDivergence,
-  formatStatusCode,
-  type GateTexts,
-  gateTexts,
-} from './gateTexts';
+import { findLessonStepAt } from '../../../store/lessonSteps';
+import { changeView, select } from '../../../store/store';
+import { ExplainedDrawing } from '../../../viz/ExplainedDrawing';
+import { fitInsideCanvas } from '../../../viz/fluidCanvas';
+import { type GateLayoutInput, layoutGate } from './gateLayout';
+import { describeMissingResponse, findDivergence, formatStatusCode, gateTexts } from './gateTexts';
 import { createRequestDraft, WhatIfForm } from './WhatIfForm';
 
-/** From this width on, the explanation is beside the list of requests. */
-const WIDE_MIN_WIDTH = { desktop: 640, projector: 960 };
 const REQUEST_FILTERS: readonly RequestFilter[] = ['all', 'refused', 'changes', 'mine'];
+const DEFAULT_SELECTION = { request: '', among: 'all' as RequestFilter, search: '' };
+const DRAWERS = ['requests', 'whatIf', 'verbatim'] as const;
 
-/** Shows any request of the run with all its stages, and the same request with one flag changed. */
-export default function PipelinePanel({ size, variant, side }: PanelProps) {
-  return (
-    <Pipeline
-      side={side}
-      isWide={
-        size.width >= (variant === 'projector' ? WIDE_MIN_WIDTH.projector : WIDE_MIN_WIDTH.desktop)
-      }
-    />
-  );
+export default function PipelinePanel({ size, side }: PanelProps) {
+  return <Pipeline {...size} side={side} gate={null} />;
 }
 
-const DEFAULT_SELECTION = { request: '', among: 'all' as RequestFilter, search: '' };
+/** Adds the flags and objects of the lesson step at the cursor. */
+export function GatePanel({ size, side }: PanelProps) {
+  const layers = useOrreryState(({ run, place, instant }) => {
+    if (run === null) return undefined;
+    const { lesson } = run.input.scenario;
+    // The summary task uses the last step's figure, whenever its actions take place.
+    const isTask = place.page === 'stage' && place.fromLessonStep === lesson.length;
+    return lesson.at(isTask ? -1 : findLessonStepAt(run.lesson.steps, instant.at))?.scene?.show;
+  });
+  const gate = new Map(usePanelQuery('figureViews', { figure: 'gate' }, side)).get('gate');
+  if (gate?.kind !== 'gate') return <div data-busy />;
+  return <Pipeline {...size} side={side} gate={gate} layers={layers} />;
+}
 
-const Pipeline = memo(function Pipeline({ side, isWide }: { side: BranchSide; isWide: boolean }) {
-  const texts = gateTexts[useOrreryState(({ view }) => view.lang)];
+interface PipelineProps extends Size {
+  readonly side: BranchSide;
+  readonly gate: GateView | null;
+  readonly layers?: readonly string[] | undefined;
+}
+
+const Pipeline = memo(function Pipeline(props: PipelineProps) {
+  const { side } = props;
+  const lang = useOrreryState(({ view }) => view.lang);
+  const texts = gateTexts[lang];
   const { store } = useOrrery();
   const allowsAction = useAllowsAction();
   const [localChoice, setLocalChoice] = useState(DEFAULT_SELECTION);
@@ -56,11 +61,6 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: BranchSide; is
     setLocalChoice(next);
     if (side === 'own') changeView(store, { request: next.request });
   };
-  const [pickedStage, setPickedStage] = useState<{
-    traceKey: string;
-    stage: TraceStage;
-    isVariant: boolean;
-  } | null>(null);
   const result = usePanelQuery('pipeline', { ...choice, option }, side);
   // Links do not store the filter, so the first match becomes the selected request.
   const isFiltered = side === 'own' && (localChoice.among !== 'all' || localChoice.search !== '');
@@ -71,77 +71,42 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: BranchSide; is
   useEffect(() => {
     if (firstMatchId !== undefined) changeView(store, { request: firstMatchId });
   }, [store, firstMatchId]);
+  const [drawer, setDrawer] = useState<(typeof DRAWERS)[number] | null>(null);
+  const [details, setDetails] = useState({ allStages: false, allFields: false });
+  const [showsOriginal, setShowsOriginal] = useState(false);
   if (result === undefined) return <div data-busy />;
-  const { trace, variant, options, requests } = result;
-  const shownKey = `${trace?.id} ${option}`;
-  const currentPick = pickedStage?.traceKey === shownKey ? pickedStage : null;
+  const { trace, variant, options, requests, requestChoices } = result;
   const divergence = findDivergence(result, texts);
-  const explained = (currentPick?.isVariant === false ? null : variant) ?? trace;
-  const stage =
-    currentPick?.stage ?? divergence?.stage ?? (explained && pickDefaultStage(explained));
-  const draft = createRequestDraft(trace, result.requestChoices);
-  const renderTrack = (rowTrace: RequestTrace) => (
-    <StageTrack
-      trace={rowTrace}
-      isVariant={rowTrace === variant}
-      chosen={rowTrace === explained ? stage : null}
-      texts={texts}
-      onChoose={(next) =>
-        setPickedStage({ traceKey: shownKey, stage: next, isVariant: rowTrace === variant })
-      }
-    />
-  );
+  const shown = (showsOriginal ? null : variant) ?? trace;
   return (
-    <section className="pipeline" aria-label={texts.title} data-wide={isWide}>
-      {side === 'own' && allowsAction('request') && (
-        <WhatIfForm
-          draft={draft}
-          requestChoices={result.requestChoices}
-          texts={texts}
-          onSend={() => choose(DEFAULT_SELECTION)}
-        />
-      )}
-      {trace !== null && (
-        <>
-          <p className="pipeline-row" lang="en">
-            <b>{trace.summary}</b>
-            <code>
-              {trace.method} {trace.path}
-            </code>
-            <span className="hint-text">{trace.user}</span>
-          </p>
-          {renderTrack(trace)}
-          <label className="pipeline-row">
-            <span className="label">{texts.variant}</span>
-            <select
-              disabled={options.length === 0}
-              value={options.includes(option) ? option : ''}
-              onChange={({ target }) => changeView(store, { option: target.value })}
-            >
-              <option value="">{texts.noVariant}</option>
-              {options.map((item) => (
-                <option key={item}>{item}</option>
-              ))}
-            </select>
-          </label>
-          {variant !== null && renderTrack(variant)}
-        </>
-      )}
-      <div className="pipeline-foot">
-        {explained === null ? (
-          <div />
-        ) : (
-          <StageDetails
-            trace={explained}
-            stage={stage}
-            option={explained === variant ? result.option : ''}
-            cause={explained === variant && stage === divergence?.stage ? divergence.cause : ''}
-            texts={texts}
-          />
-        )}
+    <section className="pipeline" aria-label={texts.title} style={{ height: props.height }}>
+      <div className="pipeline-row">
+        {DRAWERS.map((name) => (
+          <button
+            key={name}
+            type="button"
+            className="quiet"
+            aria-expanded={name === drawer}
+            onClick={() => setDrawer(name === drawer ? null : name)}
+          >
+            {texts[name]}
+          </button>
+        ))}
+        {(['allStages', 'allFields'] as const).map((name) => (
+          <button
+            key={name}
+            type="button"
+            className="quiet"
+            aria-pressed={details[name]}
+            onClick={() => setDetails({ ...details, [name]: !details[name] })}
+          >
+            {texts[name]}
+          </button>
+        ))}
+      </div>
+      {drawer === 'requests' && (
         <div className="pipeline-requests">
           <div className="pipeline-row">
-            <span className="label">{texts.requests}</span>
             {REQUEST_FILTERS.map((among) => (
               <button
                 key={among}
@@ -179,110 +144,106 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: BranchSide; is
             ))}
           </ul>
         </div>
-      </div>
+      )}
+      {drawer === 'whatIf' && side === 'own' && allowsAction('request') && (
+        <WhatIfForm
+          draft={createRequestDraft(trace, requestChoices)}
+          requestChoices={requestChoices}
+          texts={texts}
+          onSend={() => choose(DEFAULT_SELECTION)}
+        />
+      )}
+      {drawer === 'whatIf' && (
+        <label className="pipeline-row">
+          <span className="label">{texts.variant}</span>
+          <select
+            disabled={options.length === 0}
+            value={options.includes(option) ? option : ''}
+            onChange={({ target }) => changeView(store, { option: target.value })}
+          >
+            <option value="">{texts.noVariant}</option>
+            {options.map((item) => (
+              <option key={item}>{item}</option>
+            ))}
+          </select>
+        </label>
+      )}
+      {drawer === 'verbatim' && <pre>{shown?.response?.verbatim ?? texts.noResponse}</pre>}
+      {trace && variant && (
+        <div className="pipeline-row">
+          {[trace, variant].map((item) => (
+            <button
+              key={String(item === trace)}
+              type="button"
+              className="quiet pipeline-verdict"
+              aria-pressed={item === shown}
+              onClick={() => setShowsOriginal(item === trace)}
+            >
+              {item === trace ? texts.asItWas : option}:&nbsp;
+              <b>
+                {item.response
+                  ? formatStatusCode(item.response)
+                  : describeMissingResponse(item, texts)}
+              </b>
+            </button>
+          ))}
+          <p>{divergence?.cause}</p>
+        </div>
+      )}
+      <RequestPicture
+        key={`${trace?.id} ${option}`}
+        {...props}
+        trace={shown}
+        lang={lang}
+        selection={divergence && `station-${divergence.stage}`}
+        showsAllStages={details.allStages}
+        showsAllFields={details.allFields}
+        onExpand={() => setDetails({ ...details, allFields: true })}
+      />
     </section>
   );
 });
 
-/**
- * Prefers the stage that blocked the request, then one that changed its object, then authorization.
- */
-function pickDefaultStage({ steps, stage }: RequestTrace): TraceStage | null {
-  if (stage === null) return null;
-  const blocked = steps.find(({ outcome }) => outcome === 'stopped' || outcome === 'waiting');
-  return (blocked ?? steps.find(({ changes }) => changes.length > 0))?.stage ?? 'authorization';
-}
+/** Space for the scrollbar, and for the description of a clicked mark. */
+const MARGIN = { width: 12, height: 12 };
 
-function StageTrack(props: {
-  trace: RequestTrace;
-  isVariant: boolean;
-  chosen: TraceStage | null;
-  texts: GateTexts;
-  onChoose: (stage: TraceStage) => void;
-}) {
-  const { trace, isVariant, chosen, texts, onChoose } = props;
-  const { steps, response, origin, loss } = trace;
-  const fontSize = useOrreryState(({ view }) => (view.theme === 'projector' ? 15 : 12));
+function RequestPicture(
+  props: PipelineProps & Omit<GateLayoutInput, 'show'> & { onExpand: () => void },
+) {
+  const { store } = useOrrery();
+  const [space, box] = useSize<HTMLDivElement>();
+  const [clicked, setClicked] = useState<string | null>(null);
+  const [stage, setStage] = useState<string | null>(null);
+  const { width, height } = box ?? props;
+  const canvas = fitInsideCanvas({
+    width: width - MARGIN.width,
+    height: Math.max(350, height - MARGIN.height),
+  });
+  const show = new Set(['stations', 'filled', ...(props.layers ?? [])]);
+  const selection = stage ?? props.selection;
+  /** The server, a flag and the token file open the server's card, where they can be changed. */
+  function onSelect(id: string | null): void {
+    setClicked(id);
+    if (id === 'evidence-rest') props.onExpand();
+    if (id === 'sender' || id?.startsWith('station-')) setStage(id);
+    const setting = id?.startsWith('token-file')
+      ? 'tokens'
+      : (id?.match(/^switch-(.+)/)?.[1] ?? '');
+    if (props.side !== 'own' || !props.gate || (setting === '' && id !== props.gate.id)) return;
+    select(store, { kind: 'entity', id: props.gate.id });
+    changeView(store, { setting, dock: 'inspect', hint: false });
+  }
   return (
-    <>
-      <ol className={isVariant ? 'pipeline-track second' : 'pipeline-track'}>
-        {steps.map(({ stage, outcome }) => (
-          <li key={stage} data-major={[...API_STAGES, trace.stage].includes(stage)}>
-            <button
-              type="button"
-              data-stage={stage}
-              aria-label={`${texts.stageNames[stage]}: ${texts.outcomes[outcome]}`}
-              aria-pressed={stage === chosen}
-              onClick={() => onChoose(stage)}
-            >
-              <InlineMark mark={createTrackStage(texts.stageNames[stage], outcome, fontSize)} />
-            </button>
-          </li>
-        ))}
-      </ol>
-      <p
-        className="pipeline-verdict"
-        data-refused={loss !== undefined || (response?.code ?? 0) >= 400}
-      >
-        <b>
-          {response === null ? describeMissingResponse(trace, texts) : formatStatusCode(response)}
-        </b>{' '}
-        <code lang="en">{response?.message ?? loss?.error}</code>{' '}
-        {response !== null &&
-          origin !== '' &&
-          (response.isCorsAllowed ? texts.corsAllowed : texts.corsBlocked)}
-      </p>
-    </>
-  );
-}
-
-function createTrackStage(id: string, outcome: StageOutcome, fontSize: number) {
-  const name = outcome === 'idle' ? `(${id})` : id;
-  const bounds = area(2, 3, measureText(id, fontSize, 'strong') + 1.2 * fontSize, 2 * fontSize);
-  const state = STAGE_STATES[outcome];
-  return createStageMark({ id, name, tone: 'apiserver', state }, bounds, fontSize);
-}
-
-function StageDetails(props: {
-  trace: RequestTrace;
-  stage: TraceStage | null;
-  option: string;
-  cause: string;
-  texts: GateTexts;
-}) {
-  const { trace, stage, option, cause, texts } = props;
-  const step = trace.steps.find((candidate) => candidate.stage === stage);
-  if (step === undefined)
-    return trace.loss ? <div className="pipeline-why">{texts.clientError}</div> : <div />;
-  const facts = stage === 'authorization' ? describeAuthorizerDecisions(trace, texts) : step.facts;
-  return (
-    <div className="pipeline-why">
-      {option !== '' && <code>{option}</code>}
-      {cause !== '' && <b>{cause}</b>}
-      <p>
-        {texts.stages[step.stage]} <b>{texts.outcomes[step.outcome]}</b>
-      </p>
-      {facts.length > 0 && (
-        <pre lang={facts === step.facts ? 'en' : undefined}>{facts.join('\n')}</pre>
-      )}
-      {step.changes.map(({ by, lines }) => (
-        // Defaults are collapsed, because they are numerous and always the same.
-        <details
-          open={by !== 'defaults'}
-          key={by + lines.join()}
-          className="pipeline-change"
-          lang="en"
-        >
-          <summary>{by}</summary>
-          <pre>{lines.join('\n')}</pre>
-        </details>
-      ))}
-      {trace.response !== null && trace.response.verbatim !== '' && (
-        <details>
-          <summary>{texts.verbatim}</summary>
-          <pre lang="en">{trace.response.verbatim}</pre>
-        </details>
-      )}
+    <div ref={space} className="pipeline-picture">
+      <ExplainedDrawing
+        className="sheets-drawing"
+        caption={gateTexts[props.lang].caption}
+        height={height}
+        scale={canvas.scale}
+        marks={layoutGate({ ...props, ...canvas, show, selection, canGrow: true })}
+        selectedId={clicked}
+        onSelect={onSelect}
+      />
     </div>
   );
 }

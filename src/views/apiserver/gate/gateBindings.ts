@@ -10,15 +10,14 @@ import { assignLayer, type Mark } from '../../../viz/marks';
 const MAX_ROWS = 2;
 const ROW_GAP = 6;
 
-/** The height is that of a full table, so that the stages do not move when a row is added. */
-export function measureBindingsHeight(show: ReadonlySet<string>): number {
-  return show.has('bindings') ? MAX_ROWS * (measureStoredObjectHeight(1) + ROW_GAP) - 2 : 0;
+export function measureBindingsHeight({ grants }: GateView): number {
+  return Math.min(MAX_ROWS, grants.length) * (measureStoredObjectHeight(1) + ROW_GAP) - ROW_GAP;
 }
 
-export function layoutBindings({ grants }: GateView, bounds: Area, isNarrow: boolean): Mark[] {
-  const marks = grants.slice(-MAX_ROWS).flatMap(({ subject, binding, role }, i) => {
-    const row = getRow(bounds, i, MAX_ROWS, ROW_GAP);
-    const getCell = (column: number) => getColumn(row, column, 3, isNarrow ? 10 : 26);
+export function layoutBindings({ grants }: GateView, bounds: Area): Mark[] {
+  const marks = grants.slice(-MAX_ROWS).flatMap(({ subject, binding, role }, i, { length }) => {
+    const row = getRow(bounds, i, length, ROW_GAP);
+    const getCell = (column: number) => getColumn(row, column, 3, bounds.width < 420 ? 10 : 20);
     return [subject, binding, role].flatMap((object, column) => {
       if (object === null) return [];
       const { kind, name, detail } = object;

@@ -9,22 +9,6 @@ import { type Mark, markText } from '../../../viz/marks';
 import { truncateEnd } from '../../../viz/text';
 import { describeFlagEffect, FEATURED_FLAGS, type GateTexts } from './gateTexts';
 
-/** Layers that Explore keeps. The others only illustrate one sentence. */
-const PERSISTENT_LAYERS = ['rights', 'bindings', 'quota', 'names', 'file', ...FLAG_NAMES];
-
-/**
- * Returns the layers of a step that Explore shows, including the stages as soon as there is a
- * request.
- */
-export function getExploreLayers(step: readonly string[], { trace }: GateView): Set<string> {
-  if (trace === null && step.join() === 'switches') return new Set(step);
-  return new Set([
-    'stations',
-    'request',
-    ...step.filter((layer) => PERSISTENT_LAYERS.includes(layer)),
-  ]);
-}
-
 /** The flags among the layers. A single flag is replaced by one that was just changed. */
 export function getVisibleFlags(show: ReadonlySet<string>, gate: GateView): FlagName[] {
   const layers = FLAG_NAMES.filter((name) => show.has(name));
@@ -45,8 +29,6 @@ export function layoutFlags(
     const at = getRow(getColumn(bounds, i % columns, columns, 4), Math.floor(i / columns), rows, 4);
     const value = gate.flags[name] || texts.unset;
     const isHighlighted = names.length === 1 || show.has(name);
-    const isPattern =
-      names.length === 1 && name === 'cors-allowed-origins' && value !== texts.unset;
     const box = createBoxMark(
       {
         id: `switch-${name}`,
@@ -60,8 +42,6 @@ export function layoutFlags(
     const createLine = (text: string, offset: number, style: string) =>
       markText(truncateEnd(text, 12, at.width - 16, style), 8, at.height / 2 + offset, 12, style);
     const lines = [createLine(`--${name}`, -7.5, 'mono'), createLine(value, 7.5, 'mono strong')];
-    if (isPattern)
-      lines.push(markText(texts.pattern, at.width - 8, at.height / 2 - 7.5, 12, 'right quiet'));
     return { ...box, texts: lines };
   });
 }

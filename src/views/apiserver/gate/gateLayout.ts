@@ -1,386 +1,286 @@
 /**
- * Layout of the gate figure: the sender, the stages in the API server, etcd and the response. The
- * stages form a row, or a column in the narrow layout.
+ * The picture of a request in the API server: the stages from top to bottom, each with its finding,
+ * and the evidence of one stage beside them, or below them in the narrow layout.
  */
 
+import { listStageFindings, type StageFinding } from '../../../explain/request/stageFindings';
+import type { Lang } from '../../../i18n/text';
 import type { Size } from '../../../scenario/panel';
 import type { GateView } from '../../../sim/apiserver/gateView';
-import type { RequestTrace, StageOutcome } from '../../../sim/apiserver/traceBuilder';
-import { addTexts, getRow, routeBetween } from '../../../viz/arrange';
-import { type Area, area, getCenter, getRoutePosition, type Point } from '../../../viz/geometry';
+import type { RequestTrace } from '../../../sim/apiserver/traceBuilder';
+import { addTexts, connectAreas, getRow } from '../../../viz/arrange';
+import { MIN_WIDE_INSIDE } from '../../../viz/fluidCanvas';
+import { type Area, area, getCenter } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
-import { createComponentMark, createStageMark, type StageItem } from '../../../viz/kit/component';
+import { createComponentMark, createStageMark } from '../../../viz/kit/component';
+import { createIcon } from '../../../viz/kit/icons';
+import { createLabelMark } from '../../../viz/kit/label';
 import { createArrowMark } from '../../../viz/kit/link';
+import { createListingMarks, type ListingItem } from '../../../viz/kit/listing';
 import { createMessageMark } from '../../../viz/kit/message';
-import { createNoteMark, type Paragraph } from '../../../viz/kit/note';
-import { createStoredObjectMark } from '../../../viz/kit/storedObject';
-import { assignLayer, type Mark } from '../../../viz/marks';
-import { truncateEnd } from '../../../viz/text';
-import { API_STAGES, type ApiStage } from '../../map/mapModel';
+import { createNoteMark } from '../../../viz/kit/note';
+import { assignLayer, type Mark, markText } from '../../../viz/marks';
+import { measureText } from '../../../viz/text';
 import { layoutBindings, measureBindingsHeight } from './gateBindings';
+import { describeContext, describeEvidence, toError } from './gateEvidence';
 import { getVisibleFlags, layoutFlags } from './gateFlags';
-import {
-  findTraceStep,
-  getProgress,
-  getStageOutcome,
-  isSuccessful,
-  STOP_OFFSET,
-} from './gateProgress';
-import {
-  describeAuthorizerDecisions,
-  describeMissingResponse,
-  formatStatusCode,
-  type GateTexts,
-} from './gateTexts';
+import { describeMissingResponse, formatStatusCode, gateTexts } from './gateTexts';
 
 export interface GateLayoutInput extends Size {
-  readonly gate: GateView;
+  readonly trace: RequestTrace | null;
+  /** The server and its settings. Without it, the card around the picture names the server. */
+  readonly gate: GateView | null;
   readonly show: ReadonlySet<string>;
-  readonly isNarrow: boolean;
-  /** The state that the figure is animating toward; null = no animation. */
-  readonly next: { readonly gate: GateView; readonly share: number } | null;
-  readonly texts: GateTexts;
+  readonly lang: Lang;
+  /** `sender`, or a stage such as `station-mutation`, whose evidence is shown. */
+  readonly selection: string | null;
+  /** While the request travels, the number of stages that it has reached. */
+  readonly reached?: number | undefined;
+  readonly showsAllStages?: boolean;
+  readonly showsAllFields?: boolean;
+  /** The picture can scroll, so it may be higher than `height`. */
+  readonly canGrow?: boolean;
 }
 
-export const STAGE_STATES: Readonly<Record<StageOutcome, StageItem['state']>> = {
-  ahead: 'ahead',
-  idle: 'ahead',
-  waiting: 'active',
-  passed: 'done',
-  stopped: 'failed',
-};
-const FLAG_PITCH = 38;
+const [BAR_HEIGHT, FLAG_PITCH, GAP] = [24, 40, 6];
+const tone = 'apiserver';
 
-/** The result is taller than the input if many flags and the stages do not fit together. */
-export function layoutGate(input: GateLayoutInput): {
-  readonly height: number;
-  readonly marks: Mark[];
-} {
-  const { show, gate, next, texts } = input;
-  const areas = (input.isNarrow ? stackAreas : lineUpAreas)(input);
-  const current = show.has('request') ? gate.trace : null;
-  const upcoming = current !== null && next?.gate.trace?.id === current.id ? next : null;
-  const trace = upcoming?.gate.trace ?? current;
-  const progress =
-    getProgress(current) + (getProgress(trace) - getProgress(current)) * (upcoming?.share ?? 0);
-  const name = gate.state === 'serving' ? 'kube-apiserver' : `kube-apiserver: ${texts[gate.state]}`;
-  const marks = [
-    createComponentMark(
-      {
-        id: gate.id,
-        layer: show.has('stations') ? 'stations' : 'switches',
-        name,
-        label: name,
-        tone: 'apiserver',
-        state: gate.state === 'down' ? 'down' : 'running',
-      },
-      areas.server,
-    ),
-    ...(show.has('bindings')
-      ? layoutBindings(gate, areas.flags, input.isNarrow)
-      : layoutFlags(input, areas.flags, areas.flagColumns)),
-    ...layoutResponse(input, current, areas.response),
-  ];
-  if (show.has('file')) {
-    const lines = gate.tokens
-      .slice(-2)
-      .map(({ token, user }): Paragraph => [`${token},${user}`, 'mono']);
-    const item = { entity: 'token-file', layer: 'file', label: texts.fileDescription };
-    const { x, y, width, height } = areas.file;
-    marks.push(
-      addTexts(
-        createStoredObjectMark(
-          { ...item, id: 'token-file', kind: texts.file, name: '' },
-          areas.file,
-        ),
-        createNoteMark(
-          { ...item, id: 'tokens', paragraphs: lines },
-          area(x + 9, y + 21, width - 12, height - 22),
-        ),
-      ),
+export function layoutGate(input: GateLayoutInput): Size & { readonly marks: Mark[] } {
+  const { trace, gate, show, lang, width, height, reached = Number.POSITIVE_INFINITY } = input;
+  const isNarrow = width < MIN_WIDE_INSIDE;
+  const texts = gateTexts[lang];
+  if (gate !== null && !show.has('stations') && trace === null) {
+    const flags = layoutFlags(
+      { gate, show, texts },
+      area(8, 38, width - 16, 284),
+      isNarrow ? 1 : 2,
     );
+    return {
+      width,
+      height: 330,
+      marks: [createServer(input, gate, area(0, 0, width, 330)), ...flags],
+    };
   }
-  if (current !== null) marks.push(...layoutSender(input, current, areas.sender));
-  if (!show.has('stations')) return { height: areas.height, marks };
-
-  // In the column the arrows run down the left side, clear of the names.
-  const ports = areas.stages.map((stage, i) =>
-    input.isNarrow && i < 5 ? { ...stage, width: 30 } : stage,
+  const steps = listStageFindings(trace, lang, input.showsAllStages).map(
+    (step, i): StageFinding =>
+      i < reached ? step : { ...step, outcome: 'ahead', finding: '', source: '' },
   );
-  const routes = ports.map((stage, i) =>
-    i === 0
-      ? areas.entrance
-      : routeBetween((i === 5 ? areas.stages : ports)[i - 1] ?? stage, stage),
-  );
-  const stages = API_STAGES.flatMap((stage, i) => {
-    const [bounds, route] = [areas.stages[i], routes[i]];
-    if (bounds === undefined || route === undefined) return [];
-    const tone = progress >= i + 1 - STOP_OFFSET ? 'ink' : 'muted';
+  const chosen = chooseStage(input, steps);
+  const top = trace === null ? 0 : BAR_HEIGHT + GAP;
+  const [header, inset] = gate === null ? [GAP, 0] : [30 + GAP, GAP];
+  const isAlone =
+    trace === null && layoutSide(input, chosen, area(0, 0, width, height)).length === 0;
+  const columnWidth =
+    isNarrow || isAlone
+      ? width
+      : Math.round(Math.min(340, (show.has('bindings') ? 0.35 : 0.42) * width));
+  const space = height - top - header - inset - BAR_HEIGHT - GAP;
+  const share = isNarrow && !isAlone ? (input.canGrow ? 40 * steps.length : space - 230) : space;
+  const pitch = Math.max(input.canGrow && !isNarrow ? 38 : 22, Math.min(84, share / steps.length));
+  const gap = pitch < 42 ? 3 : GAP;
+  const column = area(inset, top + header, columnWidth - 2 * inset, pitch * steps.length - gap);
+  const bottom = column.y + column.height + inset;
+  const footer = area(0, bottom + 9, columnWidth, BAR_HEIGHT);
+  const sideY = isNarrow ? footer.y + BAR_HEIGHT + GAP : top + GAP - inset;
+  const sideX = isNarrow ? 0 : columnWidth + 20;
+  const side = layoutSide(input, chosen, area(sideX, sideY, width - sideX, height - sideY));
+  const evidence = side.find(({ key }) => key === 'evidence');
+  const stages = steps.flatMap((step, i) => {
+    const bounds = getRow(column, i, steps.length, gap);
+    const isBeside = !isNarrow && step === chosen && evidence !== undefined;
     return [
-      ...(i === 0 && current === null ? [] : [createArrowMark({ id: `to ${stage}`, route, tone })]),
-      // A stage shows its outcome once the request has passed it.
-      ...layoutStage(input, stage, progress > i + 1 ? trace : current, bounds),
+      createStage(step, bounds, step === chosen, input),
+      ...(isBeside ? [connectAreas(bounds, evidence, { tone })] : []),
     ];
+  });
+  const marks = [
+    ...(gate ? [createServer(input, gate, area(0, top, columnWidth, bottom - top))] : []),
+    ...assignLayer('stations', [...layoutWire(input, steps, column, footer), ...stages]),
+    ...(trace ? assignLayer('request', layoutExchange(input, trace, footer)) : []),
+    ...side,
+  ];
+  return { width, marks, height: Math.max(height, ...marks.map((mark) => mark.y + mark.height)) };
+}
+
+/** By default, the stage that holds the request, then one that changed it, then authorization. */
+function chooseStage(
+  { selection, reached, show, trace }: GateLayoutInput,
+  steps: readonly StageFinding[],
+): StageFinding | undefined {
+  const visited = steps.filter(({ outcome }) => outcome !== 'ahead');
+  const find = (name: string) => visited.find(({ stage }) => stage === name);
+  if (selection === 'sender') return undefined;
+  if (reached !== undefined) return visited.at(-1);
+  return (
+    steps.find(({ stage }) => `station-${stage}` === selection) ??
+    visited.find(({ outcome }) => outcome === 'stopped') ??
+    visited.find(({ outcome, stage }) => outcome === 'waiting' && stage !== 'storage') ??
+    find(trace?.origin ? 'cors' : show.has('file') ? 'authentication' : '') ??
+    (trace?.mutations.length ? find(show.has('filled') ? 'mutation' : 'storage') : undefined) ??
+    find('authorization')
+  );
+}
+
+function createServer(
+  { lang, show }: GateLayoutInput,
+  { id, state }: GateView,
+  bounds: Area,
+): Mark {
+  const name = state === 'serving' ? 'kube-apiserver' : `kube-apiserver: ${gateTexts[lang][state]}`;
+  const layer = show.has('stations') ? 'stations' : 'switches';
+  return createComponentMark(
+    { id, layer, name, label: name, tone, state: state === 'down' ? 'down' : 'running' },
+    bounds,
+  );
+}
+
+function createStage(
+  step: StageFinding,
+  bounds: Area,
+  isChosen: boolean,
+  { lang, trace }: GateLayoutInput,
+): Mark {
+  const { stage, name, outcome, source } = step;
+  const texts = gateTexts[lang];
+  const isAhead = outcome === 'ahead';
+  const isSolid = isChosen && !isAhead;
+  const label = `${name}: ${step.finding || (trace ? texts.outcomes.ahead : '')} ${texts.stages[stage]}`;
+  const state = isSolid ? 'active' : isAhead || outcome === 'idle' ? 'ahead' : 'done';
+  const box = createStageMark(
+    { id: `station-${stage}`, name: '', label, state, tone: outcome === 'stopped' ? 'fail' : tone },
+    bounds,
+  );
+  const paint = (style: string) => (isSolid ? 'inverse' : style);
+  const inner = area(bounds.x + 26, 0, bounds.width - 32, bounds.height - 1);
+  const finding = trace === null && bounds.width > 330 ? texts.stages[stage] : step.finding;
+  const paragraphs = [
+    [name, `strong ${paint(isAhead && trace ? 'quiet' : 'tone')}`],
+    [finding, paint('')],
+    [source, paint('quiet')],
+  ] as const;
+  // The evidence repeats the source, so it is left out rather than cut.
+  const whole = createNoteMark(
+    { id: '', paragraphs },
+    { ...inner, height: Number.POSITIVE_INFINITY },
+  );
+  const note =
+    whole.height <= inner.height
+      ? whole
+      : createNoteMark({ id: '', paragraphs: paragraphs.slice(0, 2) }, inner);
+  const top = (bounds.height - note.height) / 2;
+  const icon = outcome === 'stopped' ? 'cross' : outcome === 'waiting' ? 'half' : 'check';
+  // A stage of one line has its finding beside its name, if there is space.
+  const isInline =
+    note.texts?.length === 1 && measureText(`${name}  ${finding}`, 12, 'strong') < inner.width;
+  const mark: Mark = {
+    ...box,
+    state: outcome,
+    body: { ...box.body, ...(isAhead && trace && { dash: '4 3' }) },
+    parts:
+      state === 'ahead'
+        ? []
+        : createIcon(icon, { x: 14, y: top + 8 }, 4.5, isSolid ? 'on-solid' : 'tone'),
+    texts: isInline
+      ? [markText(finding, bounds.width - GAP, bounds.height / 2, 12, `right ${paint('')}`)]
+      : [],
+  };
+  return addTexts(mark, { ...note, y: bounds.y + top });
+}
+
+/** The line behind the stages. It goes on to etcd only for a request that may write. */
+function layoutWire(
+  { lang, trace }: GateLayoutInput,
+  steps: readonly StageFinding[],
+  column: Area,
+  footer: Area,
+): Mark[] {
+  const last = steps.at(-1);
+  const isWrite = last?.stage === 'storage';
+  const isReached = trace === null || last?.outcome !== 'ahead';
+  const route = [
+    column.y - (column.x > 0 ? GAP : 2 * GAP),
+    isWrite ? footer.y : column.y + column.height - GAP,
+  ].map((y) => ({ x: column.x + 14, y }));
+  const wire = createArrowMark({
+    id: 'wire',
+    route,
+    tone: isReached ? tone : 'muted',
+    isDashed: !isReached,
   });
   const store = {
     id: 'the-store',
     name: 'etcd',
     tone: 'etcd',
-    label: texts.stages.storage,
+    label: gateTexts[lang].stages.storage,
   } as const;
-  marks.push(...assignLayer('stations', [createComponentMark(store, areas.store), ...stages]));
-  if (current !== null && !isSuccessful(current) && progress < API_STAGES.length)
-    marks.push(createRequestPointer(routes, progress));
-  return { height: areas.height, marks };
+  return isWrite ? [wire, createComponentMark(store, { ...footer, width: 58 })] : [wire];
 }
 
-function lineUpAreas({ width, height: available, show, gate }: GateLayoutInput) {
-  const count = getVisibleFlags(show, gate).length;
-  const flagColumns = count > 1 ? 2 : 1;
-  const flagsHeight = measureBindingsHeight(show) || Math.ceil(count / flagColumns) * FLAG_PITCH;
-  const hasStages = show.has('stations');
-  const footer = hasStages || count < 2 ? 96 : 0;
-  const needed = 34 + flagsHeight + (hasStages ? (flagsHeight > 0 ? 62 : 102) : 4) + footer;
-  const height = Math.max(available, needed);
-  const spare = height - needed;
-  const server = area(
-    0,
-    0,
-    hasStages || show.has('file') ? width - 134 : width,
-    height - footer - spare / 5,
-  );
-  const row = area(26, 40 + flagsHeight + spare / 4, server.width - 36, 48 + spare / 6);
-  const store = area(width - 120, row.y - 38, 120, server.height - row.y + 38);
-  // The first two names are the longest.
-  const unit = (row.width - 4 * 13) / 5;
-  const stages = [0, 1.2, 2.35, 3.23, 4.11].map((start, i, starts) => ({
-    ...row,
-    x: row.x + start * unit + 13 * i,
-    width: ((starts[i + 1] ?? 5) - start) * unit,
-  }));
-  const top = server.height + 10 + spare / 10;
-  const { y } = getCenter(row);
-  return {
-    height,
-    server,
-    flagColumns,
-    flags: area(8, 36, server.width - 16, hasStages ? flagsHeight - 4 : server.height - 44),
-    stages: [...stages, { ...row, x: store.x + 10, width: store.width - 20 }],
-    store,
-    entrance: [
-      { x: 9, y: top },
-      { x: 9, y },
-      { x: row.x, y },
-    ],
-    sender: area(0, top, 166, 72),
-    file: area(width - 120, top, 120, 58),
-    response: area(180, top, width - 180 - (show.has('file') ? 128 : 0), height - top),
-  };
-}
-
-function stackAreas({ width, height: available, show, gate }: GateLayoutInput) {
-  const flagsHeight =
-    measureBindingsHeight(show) || getVisibleFlags(show, gate).length * FLAG_PITCH;
-  const hasStages = show.has('stations');
-  const top = hasStages || show.has('request') || show.has('file') ? 60 : 0;
-  const needed = top + 34 + flagsHeight + (hasStages ? 236 : top);
-  const height = Math.max(available, needed);
-  const column = area(
-    18,
-    top + 36 + flagsHeight,
-    128,
-    hasStages ? 122 + (height - needed) * 0.6 : 0,
-  );
-  const server = area(0, top, width, column.y + column.height + 4 - top);
-  const store = area(0, top + server.height + 5, width, 32);
-  const stages = [0, 1, 2, 3, 4].map((i) => getRow(column, i, 5, 7));
-  const first = getCenter(stages[0] ?? column);
-  const responseY = hasStages ? store.y + store.height + 5 : store.y;
-  return {
-    height,
-    server,
-    flagColumns: 1,
-    flags: area(14, top + 34, width - 22, flagsHeight - 4),
-    stages: [...stages, { ...column, x: 62, y: store.y + 5, height: 22 }],
-    store,
-    entrance: [
-      { x: 7, y: 54 },
-      { x: 7, y: first.y },
-      { x: column.x, y: first.y },
-    ],
-    sender: area(0, 0, show.has('file') ? width - 128 : width, 54),
-    file: area(width - 120, 0, 120, 54),
-    response: area(0, responseY, width, height - responseY),
-  };
-}
-
-function layoutStage(
-  input: GateLayoutInput,
-  stage: ApiStage,
-  trace: RequestTrace | null,
-  bounds: Area,
-): Mark[] {
-  const { texts, show, isNarrow, width } = input;
-  const outcome = getStageOutcome(trace, stage);
-  const step = findTraceStep(trace, stage);
-  const name = texts.stageNames[step?.stage ?? stage];
-  const decision =
-    stage === 'authorization' && trace && describeAuthorizerDecisions(trace, texts).at(-1);
-  const reasons =
-    outcome === 'ahead' ? [] : decision ? [decision] : (step?.facts.slice(0, 1) ?? []);
-  const label = [
-    texts.stages[step?.stage ?? stage],
-    ...(trace === null ? [] : [texts.outcomes[outcome]]),
-    ...reasons,
-  ].join(' ');
-  const state =
-    stage === 'mutation' && outcome === 'passed' && show.has('filled')
-      ? 'active'
-      : STAGE_STATES[outcome];
-  const id = `station-${stage}`;
-  const notes = getStageNotes(input, stage);
-  const paragraphs = isNarrow
-    ? [[notes.join(', '), 'quiet'] as const]
-    : notes.map((note): Paragraph => [note, 'middle quiet']);
-  const right = bounds.x + bounds.width + 8;
-  return [
-    createStageMark(
-      {
-        id,
-        name: outcome === 'idle' ? `(${name})` : name,
-        label,
-        state,
-        tone: stage === 'storage' ? 'etcd' : 'apiserver',
-      },
-      bounds,
-    ),
-    createNoteMark(
-      { id: `${id} notes`, paragraphs, ...(notes.length > 0 && { entity: id, label }) },
-      isNarrow
-        ? area(right, getCenter(bounds).y - 8, width - right - 4, 16)
-        : area(bounds.x - 7, bounds.y + bounds.height + 4, bounds.width + 14, 64),
-    ),
-  ];
-}
-
-/** Returns the data that a stage decides by. */
-function getStageNotes(
-  { gate, show, texts }: GateLayoutInput,
-  figureStage: ApiStage,
-): readonly string[] {
-  const { permissions, quota, pods } = gate;
-  if (figureStage === 'authorization' && show.has('rights')) return permissions.slice(0, 2);
-  if (gate.trace?.summary.startsWith('create pods') === false) return [];
-  if (figureStage === 'admission' && show.has('quota') && quota !== null)
-    return [texts.quota(pods.length, quota)];
-  if (figureStage === 'storage' && show.has('names') && pods.length > 0)
-    return [texts.storedNames(truncateEnd(pods.join(', '), 12, 80))];
-  return [];
-}
-
-/** The request waits on the arrow before a stage, and moves from arrow to arrow. */
-function createRequestPointer(routes: readonly (readonly Point[])[], progress: number): Mark {
-  const stops = routes.map((route, i) => getRoutePosition(route, i === 0 ? 0.75 : 0.2));
-  const position = Math.max(0, progress + STOP_OFFSET) + 1e-6;
-  const start = getRoutePosition(routes[0] ?? [], 0.1);
-  const [from = start, to = from] = [start, ...stops].slice(
-    progress === 0 ? 0 : Math.floor(position),
-  );
-  const share = progress === 0 ? 0 : position % 1;
-  return createMessageMark(
-    { id: 'request', layer: 'request', text: '', kind: 'request', tone: 'ink' },
-    { ...from, x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share },
-  );
-}
-
-/**
- * Describes one simple field that an admission plugin has set, preferring explicitly enabled
- * plugins.
- */
-function describeMutation({ gate, texts }: GateLayoutInput, trace: RequestTrace): string {
-  const enabled = gate.flags['enable-admission-plugins']?.split(',') ?? [];
-  const mutations = (findTraceStep(trace, 'mutation')?.changes ?? []).flatMap(({ by, lines }) => {
-    const field = /^\+ \S*\.(\w+: \w+)$/m.exec(lines.join('\n'))?.[1];
-    return field !== undefined && /^[A-Z]/.test(by) ? { by, field } : [];
-  });
-  const mutation = mutations.find(({ by }) => enabled.includes(by)) ?? mutations[0];
-  return mutation === undefined ? '' : texts.fieldSetByPlugin(mutation.by, mutation.field);
-}
-
-function layoutSender(
-  { gate, texts, isNarrow }: GateLayoutInput,
+/** The request above the stages, and the response below them. */
+function layoutExchange(
+  { gate, lang, width, reached }: GateLayoutInput,
   trace: RequestTrace,
+  footer: Area,
+): Mark[] {
+  const texts = gateTexts[lang];
+  const { token, origin, method, path, loss } = trace;
+  const holder = gate?.tokens.findLast((entry) => entry.token === token)?.user;
+  const user = holder ?? (trace.certificate || trace.user || texts.unknownSender);
+  const account = trace.impersonatedUser.replace(/^.*:/, '');
+  const who = origin
+    ? texts.page
+    : account
+      ? `${account} (--as)`
+      : gate?.usesOwnCertificate
+        ? texts.you
+        : user;
+  const text = `${method} ${path.split('?')[0]}`;
+  const label = texts.requestSummary(who, `${method} ${path}`);
+  const request = createBoxMark(
+    { id: 'sender', label, text, details: [who], isCode: true, variant: 'solid', tone: 'ink' },
+    area(0, 0, width, BAR_HEIGHT),
+  );
+  const response = reached === undefined ? trace.response : null;
+  const title = response ? formatStatusCode(response) : describeMissingResponse(trace, texts);
+  const item = { id: 'the-answer', text: title, label: `${title}. ${response?.message ?? ''}` };
+  const at = { ...getCenter(footer), direction: { x: -1, y: 0 } };
+  const answer =
+    response || loss
+      ? createMessageMark(
+          { ...item, tone, kind: response && response.code < 400 ? 'response' : 'rejected' },
+          at,
+        )
+      : createLabelMark({ ...item, style: 'quiet' }, at);
+  return [request, { ...answer, x: footer.width - answer.width }];
+}
+
+/** Stacks a lesson's flags, bindings and context, and gives the evidence the rest. */
+function layoutSide(
+  input: GateLayoutInput,
+  chosen: StageFinding | undefined,
   bounds: Area,
 ): Mark[] {
-  const { token, origin, summary, method, path } = trace;
-  const holder = gate.tokens.findLast((entry) => entry.token === token)?.user;
-  const user = gate.usesOwnCertificate
-    ? texts.you
-    : (holder ?? (trace.certificate || texts.unknownSender));
-  const account = trace.impersonatedUser.replace(/^.*:/, '');
-  const who = origin !== '' ? texts.page : account === '' ? user : `${account} (--as)`;
-  const lines = [token === '' ? origin : `token: ${token}`, summary, gate.detail]
-    .filter(Boolean)
-    .slice(isNarrow ? -2 : 0);
-  const width = bounds.width - 12;
-  const paragraphs: Paragraph[] = [
-    [who, 'inverse strong'],
-    ...lines.map((line): Paragraph => [truncateEnd(line, 12, width, 'mono'), 'inverse mono']),
-  ];
-  const item = { entity: 'sender', label: texts.requestSummary(who, `${method} ${path}`) };
-  const note = createNoteMark(
-    { ...item, id: 'sender text', paragraphs },
-    { ...bounds, x: 8, width },
-  );
-  return assignLayer('request', [
-    addTexts(createBoxMark({ ...item, id: 'sender', variant: 'solid', tone: 'ink' }, bounds), {
-      ...note,
-      y: getCenter(bounds).y - note.height / 2,
-    }),
-  ]);
-}
-
-function layoutResponse(input: GateLayoutInput, trace: RequestTrace | null, bounds: Area): Mark[] {
-  const response = describeResponse(input, trace);
-  if (response === null) return [];
-  const { title, text, hint, isError } = response;
-  const item = { entity: 'the-answer', label: `${title}. ${hint}` };
-  const tag = createMessageMark(
-    {
-      ...item,
-      id: 'the-answer',
-      text: title,
-      kind: isError ? 'rejected' : 'response',
-      tone: 'apiserver',
-    },
-    { x: 0, y: bounds.y + 11, direction: { x: -1, y: 0 } },
-  );
-  const note = createNoteMark(
-    { ...item, id: 'answer text', paragraphs: [[text]] },
-    { ...bounds, y: bounds.y + 25, height: bounds.height - 25 },
-  );
-  return assignLayer('request', [{ ...tag, x: bounds.x + 10 }, ...(text === '' ? [] : [note])]);
-}
-
-function describeResponse(input: GateLayoutInput, trace: RequestTrace | null) {
-  const { gate, texts, show } = input;
-  if (gate.failure !== '')
-    return { title: texts.failed, text: gate.failure, hint: texts.down, isError: true };
-  if (trace?.loss) {
-    const title = describeMissingResponse(trace, texts);
-    return { title, text: trace.loss.error, hint: texts.clientError, isError: true };
+  const { gate, trace, show, lang, canGrow } = input;
+  const texts = gateTexts[lang];
+  const marks: Mark[] = [];
+  const getNext = (height: number): Area => ({
+    ...bounds,
+    height,
+    y: Math.max(bounds.y, ...marks.map((mark) => mark.y + mark.height + GAP)),
+  });
+  const list = (item: ListingItem, height = Number.POSITIVE_INFINITY) =>
+    createListingMarks(item, getNext(height), texts.moreLines);
+  if (gate !== null) {
+    const flagsHeight = getVisibleFlags(show, gate).length * FLAG_PITCH - 4;
+    marks.push(...layoutFlags({ gate, show, texts }, getNext(flagsHeight), 1));
+    if (show.has('bindings'))
+      marks.push(...layoutBindings(gate, getNext(measureBindingsHeight(gate))));
+    for (const item of describeContext(gate, show, texts)) marks.push(...list(item));
+    if (gate.failure !== '')
+      marks.push(...list({ id: 'failure', title: texts.failed, rows: [toError(gate.failure)] }));
   }
-  if (trace?.response == null) return null;
-  const { message, reason, isCorsAllowed } = trace.response;
-  const title = formatStatusCode(trace.response);
-  if (!isSuccessful(trace)) {
-    const hint = texts.stages[trace.stage ?? 'cors'];
-    return { title, text: message === reason ? '' : message, hint, isError: true };
-  }
-  if (trace.origin !== '') {
-    const text = isCorsAllowed ? texts.corsAllowed : texts.corsBlocked;
-    return { title, text, hint: texts.stages.cors, isError: !isCorsAllowed };
-  }
-  const text = show.has('filled') ? describeMutation(input, trace) : '';
-  return { title, text, hint: texts.outcomes.passed, isError: false };
+  const space = bounds.y + bounds.height - getNext(0).y;
+  if (trace === null || (space < 72 && !canGrow)) return marks;
+  const isWhole = canGrow && (input.showsAllFields || bounds.x === 0 || space < 144);
+  return [...marks, ...list(describeEvidence(trace, chosen, input), isWhole ? undefined : space)];
 }

@@ -1,6 +1,5 @@
 /** Texts of the request pipeline. Server output is never translated. */
 
-import { API_STAGE_NAMES } from '../../../i18n/apiStages';
 import { FLAG_NAMES, type FlagName } from '../../../sim/apiserver/commandLine';
 import type { RequestTrace, StageOutcome, TraceStage } from '../../../sim/apiserver/traceBuilder';
 import { getFlagDescription } from '../flagTexts';
@@ -37,7 +36,8 @@ export function describeAuthorizerDecisions(trace: RequestTrace, texts: GateText
 /** Returns the text shown in place of a response. */
 export function describeMissingResponse({ loss, stage }: RequestTrace, texts: GateTexts): string {
   if (loss?.isDown) return texts.isDown;
-  return stage === null && loss === undefined ? texts.inTransit : texts.noResponse;
+  if (loss !== undefined) return texts.noResponse;
+  return stage === null ? texts.inTransit : texts.underWay;
 }
 
 /**
@@ -113,8 +113,6 @@ export function findDivergence(
 
 const en = {
   caption: 'A request on its way through the API server',
-  pattern: 'a regular expression',
-  fieldSetByPlugin: (plugin: string, field: string) => `${plugin} has set ${field}`,
   starting: 'restarting',
   down: 'down',
   failed: 'Startup failed',
@@ -130,7 +128,6 @@ const en = {
   unset: 'not set',
   quota: (used: number, hard: string) => `quota: ${used} of ${hard} pods`,
   storedNames: (names: string) => `stored: ${names}`,
-  stageNames: API_STAGE_NAMES.en,
   outcomes: {
     passed: 'Passed.',
     idle: 'Nothing to do for this request.',
@@ -154,8 +151,9 @@ const en = {
     validation: 'Validation checks each field by the rules of its kind.',
     admission: 'Admission applies this cluster’s own rules, the quota last.',
     storage: 'etcd stores the object, unless its name is taken or its resourceVersion is stale.',
-    reading: 'The object is read from the watch cache or from etcd.',
-  } satisfies Record<TraceStage, string>,
+    reading: 'The object is read from the watch cache or from etcd. Reads skip admission.',
+    handler: 'The code that serves this resource has checks of its own, apart from admission.',
+  } satisfies Record<TraceStage | 'handler', string>,
   featuredFlags: {
     'token-auth-file': 'Names the file of tokens and their users. It is read once, at the start.',
     'allow-privileged': 'Whether validation accepts privileged containers.',
@@ -190,12 +188,18 @@ const en = {
   clientError: 'No response arrived, so there is no status code. The error comes from the client.',
   title: 'Request pipeline',
   none: 'No such request so far.',
-  requests: 'Requests',
+  requests: 'Other requests',
+  allStages: 'All stages',
+  allFields: 'All fields',
+  asItWas: 'As it happened',
+  noResponse: 'no response',
+  underWay: 'in progress',
+  inCluster: 'In the cluster',
+  moreLines: (count: number) => `… ${count} more`,
   requestFilters: { all: 'all', refused: 'rejected', changes: 'changes', mine: 'kubectl' },
   search: 'Find',
   variant: 'The same request with',
   noVariant: 'one option changed…',
-  noResponse: 'no response',
   verbatim: 'Raw response',
   inTransit: 'sent, not received yet',
   unknown: 'not recognized',
@@ -222,8 +226,6 @@ const en = {
 
 const ko: typeof en = {
   caption: 'API 서버를 지나는 요청',
-  pattern: '정규 표현식',
-  fieldSetByPlugin: (plugin, field) => `${plugin} → ${field}`,
   starting: '다시 시작하는 중',
   down: '멈춰 있음',
   failed: '시작하지 못해요',
@@ -239,7 +241,6 @@ const ko: typeof en = {
   unset: '설정 안 함',
   quota: (used, hard) => `쿼터: ${hard}개 중 ${used}개`,
   storedNames: (names) => `저장됨: ${names}`,
-  stageNames: API_STAGE_NAMES.ko,
   outcomes: {
     passed: '통과했어요.',
     idle: '이 요청에는 할 일이 없어요.',
@@ -262,7 +263,8 @@ const ko: typeof en = {
     validation: '요청 검증은 필드마다 그 종류의 규칙에 맞는지 봐요.',
     admission: '어드미션 컨트롤러는 이 클러스터만의 규칙을 적용해요. 쿼터가 마지막이에요.',
     storage: 'etcd가 저장해요. 이름이 이미 있거나 버전이 오래됐으면 거부돼요.',
-    reading: '이제야 캐시나 etcd에서 오브젝트를 찾아요.',
+    reading: '워치 캐시나 etcd에서 오브젝트를 읽어요. 읽기는 어드미션을 거치지 않아요.',
+    handler: '이 리소스를 처리하는 코드에는 어드미션과 별개인 자체 검사가 있어요.',
   },
   featuredFlags: {
     'token-auth-file': '토큰과 사용자가 적힌 파일이에요. 시작할 때 한 번만 읽어요.',
@@ -296,12 +298,18 @@ const ko: typeof en = {
   clientError: '응답이 오지 않아서 상태 코드도 없어요. 이 오류는 클라이언트가 낸 거예요.',
   title: '요청 파이프라인',
   none: '아직 그런 요청이 없어요.',
-  requests: '요청',
+  requests: '다른 요청',
+  allStages: '모든 단계',
+  allFields: '모든 필드',
+  asItWas: '실제 결과',
+  noResponse: '응답 없음',
+  underWay: '처리 중',
+  inCluster: '클러스터의 현재 상태',
+  moreLines: (count) => `… ${count}줄 더 있음`,
   requestFilters: { all: '전체', refused: '거부', changes: '변경', mine: 'kubectl' },
   search: '찾기',
   variant: '같은 요청, 다른 옵션',
   noVariant: '옵션 하나 바꾸기…',
-  noResponse: '응답 없음',
   verbatim: '응답 원문',
   whatIf: '만약에',
   who: '누가',
@@ -311,7 +319,7 @@ const ko: typeof en = {
   namespace: '네임스페이스',
   send: '보내기',
   senders: { admin: '나(관리자)', nobody: '토큰 없이', wrong: '틀린 토큰' },
-  inTransit: '보냈지만 서버에는 없어요',
+  inTransit: '서버로 가는 중',
   unknown: '알 수 없음',
   nodeAuthorizerNoOpinion: '의견 없음. kubelet에 필요한 것만 허용해요.',
   noBinding: ({ user, verb, resource, namespace }) =>

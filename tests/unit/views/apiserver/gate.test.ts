@@ -6,7 +6,7 @@ import { buildGateView, getRequestChoices } from '../../../../src/sim/apiserver/
 import { type PipelineQuery, queryPipeline } from '../../../../src/sim/apiserver/requestTraces';
 import type { RequestTrace } from '../../../../src/sim/apiserver/traceBuilder';
 import type { QueryContext } from '../../../../src/sim/cluster/contract';
-import { fitGate } from '../../../../src/views/apiserver/gate/GateFigure';
+import { advanceRequest, fitGate } from '../../../../src/views/apiserver/gate/GateFigure';
 import { layoutGate } from '../../../../src/views/apiserver/gate/gateLayout';
 import {
   describeAuthorizerDecisions,
@@ -56,24 +56,17 @@ function layoutPicture(
   const show = new Set(['stations', 'request', 'rights', 'quota', 'names', 'filled']);
   const gate = (at: QueryContext) => buildGateView(at) ?? expect.fail('no server');
   const { marks } = layoutGate({
-    ...{ width: 750, height: 330, isNarrow: false, show, texts: gateTexts.en },
+    ...{ width: 900, height: 480, show, lang: 'en', selection: null },
     gate: gate(moment),
-    next: next && { gate: gate(next.moment), share: next.share },
+    ...advanceRequest(gate(moment).trace, next && gate(next.moment).trace, next?.share ?? 0),
   });
-  const stages = marks.filter(({ className }) => className.includes('kit-stage'));
   return {
-    fates: stages
-      .map(({ body, texts }) => {
-        if (body?.stroke === 'fail') return 's';
-        if (body?.stroke === 'tone') return 'p';
-        return texts?.[0]?.text.startsWith('(') ? 'i' : 'a';
-      })
-      .join(''),
+    fates: marks.map(({ state = '' }) => state.slice(0, 1)).join(''),
     said: marks.flatMap(({ texts = [] }) => texts.map(({ text }) => text)).join(' '),
   };
 }
 
-describe('the five stages', () => {
+describe('the stages', () => {
   test.each([
     [10.5, 'saaaaa', '401 Unauthorized'],
     [11.5, 'psaaaa', 'User "Bob" cannot create'],
@@ -91,7 +84,7 @@ describe('the five stages', () => {
   test('show no result before the request has reached them', () => {
     const [sent, moment] = [getMoment(rejected, 13), getMoment(rejected, 13.5)];
     expect(layoutPicture(sent).fates).toBe('aaaaaa');
-    expect(layoutPicture(sent, { moment, share: 0.6 })).toEqual({
+    expect(layoutPicture(sent, { moment, share: 0.5 })).toEqual({
       fates: 'ppaaaa',
       said: expect.not.stringContaining('403'),
     });
@@ -101,7 +94,7 @@ describe('the five stages', () => {
     const stop = rejected.input.scenario.lesson.at(-2)?.stop ?? expect.fail('no step');
     expect(
       layoutPicture(getMoment(rejected, (resolveMoment(rejected, stop)?.at ?? 0) / 1e6)).said,
-    ).toMatch(/serviceAccountName: default .* 2 of 5 pods .* stored: shop, web/);
+    ).toMatch(/2 of 5 pods .* stored: shop, web .* serviceAccountName: default ServiceAccount/);
     expect(layoutPicture(getMoment(options, 25.5)).said).toContain('imagePullPolicy: Always');
   });
 
@@ -119,8 +112,8 @@ describe('the five stages', () => {
       const bounds = { x: 0, y: 0, width, height };
       const gate = buildGateView(getMoment(options, seconds)) ?? expect.fail('no server');
       const { marks: canvas } = fitGate(
-        { gate, show, next: null, texts: gateTexts.en },
-        { size: bounds, bounds, selection: null },
+        { gate, show, trace: gate.trace, lang: 'en', selection: null },
+        { size: bounds, bounds },
       );
       expect(
         canvas.marks.filter((item) => item.y < 0 || item.y + item.height > canvas.height),
@@ -134,7 +127,7 @@ describe('the five stages', () => {
       getSummaryActions(rejected).map(
         (action) => layoutPicture(runActions(rejected, action)).fates,
       ),
-    ).toEqual(['psaaaa', 'psaaaa', 'ppiiis']);
+    ).toEqual(['psa', 'psa', 'pps']);
   });
 
   test('show what a browser does with the response', () => {
@@ -168,7 +161,7 @@ test('the bindings are drawn between their subjects and roles, and a Role withou
     'monitor|RoleBinding|Role|get,list pods',
     'monitor|ClusterRoleBinding|ClusterRole|list nodes',
   ]);
-  expect(layoutPicture(getMoment(history, 21.5)).said).toMatch(/200 OK.*monitor \(--as\)/);
+  expect(layoutPicture(getMoment(history, 21.5)).said).toMatch(/monitor \(--as\) 200 OK/);
 });
 
 describe('the pipeline', () => {
@@ -179,7 +172,7 @@ describe('the pipeline', () => {
     expect(findStep(trace, 'authorization')?.facts[0]).toContain('RoleBinding "ann/team"');
     expect(findStep(trace, 'mutation')?.changes).toContainEqual({
       by: 'Priority',
-      lines: expect.arrayContaining(['+ spec.priority: 0']),
+      object: expect.objectContaining({ spec: expect.objectContaining({ priority: 0 }) }),
     });
     expect(findStep(trace, 'admission')).toMatchObject({
       outcome: 'stopped',

@@ -1,0 +1,118 @@
+/** Compares the objects that a controller watches, as etcd holds them, with its caches. */
+
+import { findKindByResource } from '../../apiserver/kinds';
+import { buildPodView, type PodView } from '../../apiserver/objectViews';
+import { decodeStoredObject, holdsValidObject } from '../../apiserver/server/etcdClient';
+import type { ClusterWorld } from '../../cluster/contract';
+import { getNewestStore, listMembers } from '../../etcd/members';
+import { getKeyHistories, isTombstone, toPrefixInterval } from '../../etcd/mvcc/keys';
+import { getObjectKey } from '../../kube/api';
+import type { Informer, InformerOptions } from '../../kube/client/apiClient';
+import type { KubeObject, Pod } from '../../kube/types';
+import { type CacheName, RESOURCES } from '../runtime/caches';
+import type { Controller } from '../runtime/controller';
+import type { ControllersState } from '../types';
+
+export interface Watch extends Omit<InformerOptions, 'query'> {
+  /** Absent while no process runs it. */
+  readonly informer: Informer | undefined;
+}
+
+export interface WatchedObject {
+  /** The newest known version, even of a deleted object. */
+  readonly object: KubeObject;
+  readonly stored: KubeObject | undefined;
+  readonly cached: KubeObject | undefined;
+  /** A filled cache has not received the last change. */
+  readonly isStale: boolean;
+  readonly revision: number;
+}
+
+export interface ObjectSummary {
+  readonly id: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly version: string;
+  readonly replicas: number | null;
+  readonly pod: PodView | null;
+}
+
+export function listWatches(
+  controller: Controller,
+  manager: ControllersState | undefined,
+): Watch[] {
+  const { eventHandlers, readOnlyCaches = [], privateInformers = {} } = controller;
+  const names = new Set([
+    ...Object.keys({ ...privateInformers, ...eventHandlers }),
+    ...readOnlyCaches,
+  ]);
+  return [...names].map((name) => ({
+    ...(privateInformers[name] ?? RESOURCES[name as CacheName]),
+    informer: manager?.connection.informers.get(name),
+  }));
+}
+
+/** Of the objects that are gone on both sides, only those named after `key` are listed. */
+export function listWatchedObjects(
+  world: ClusterWorld,
+  watches: readonly Watch[],
+  key: string,
+): WatchedObject[] {
+  const store = getNewestStore(listMembers(world));
+  if (store === null) return [];
+  return watches.flatMap(({ apiVersion, resource, namespace, informer }) => {
+    const prefix =
+      findKindByResource(apiVersion, resource)?.prefix ??
+      `/registry/${apiVersion.split('/')[0]}/${resource}/`;
+    const histories = getKeyHistories(
+      store,
+      toPrefixInterval(prefix + (namespace ? `${namespace}/` : '')),
+    );
+    const found = histories.flatMap(({ newest, older }) => {
+      const name = newest.key.slice(prefix.length);
+      const cached = informer?.objects.get(name);
+      const isGone = isTombstone(newest);
+      const kv = isGone ? older?.newest : newest;
+      // An informer with a selector is not meant to hold every object.
+      if (!cached && (informer?.query || (isGone && !(key && name.startsWith(key))))) return [];
+      const isCached = cached?.metadata.resourceVersion === String(newest.mod);
+      const object = !isCached && kv && holdsValidObject(kv) ? decodeStoredObject(kv) : cached;
+      const isStale = informer?.hasSynced === true && (isGone ? cached !== undefined : !isCached);
+      return object
+        ? { object, stored: isGone ? undefined : object, cached, isStale, revision: newest.mod }
+        : [];
+    });
+    // After a compaction or a restore, etcd has no trace of an object that a cache may still hold.
+    const forgotten = [...(informer?.objects ?? [])]
+      .filter(([name]) => !store.keys.has(prefix + name))
+      .map(([, object]) => ({
+        object,
+        stored: undefined,
+        cached: object,
+        isStale: true,
+        revision: 0,
+      }));
+    return [...found, ...forgotten];
+  });
+}
+
+/** Whether the key names the object or one of its owners. */
+export function belongsToKey(object: KubeObject, key: string): boolean {
+  const { namespace, ownerReferences = [] } = object.metadata;
+  return (
+    getObjectKey(object) === key ||
+    ownerReferences.some(({ name }) => `${namespace}/${name}` === key)
+  );
+}
+
+export function summarizeObject(object: KubeObject): ObjectSummary {
+  const { kind, metadata, spec } = object as KubeObject & { spec?: { replicas?: unknown } };
+  return {
+    id: `${kind.toLowerCase()}/${getObjectKey(object)}`,
+    kind,
+    name: metadata.name,
+    version: metadata.resourceVersion,
+    replicas: typeof spec?.replicas === 'number' ? spec.replicas : null,
+    pod: kind === 'Pod' && object.apiVersion === 'v1' ? buildPodView(object as Pod) : null,
+  };
+}

@@ -1,0 +1,47 @@
+/** A controller's loop as the lesson figures `queue` and `reconcile`. */
+
+import '../../../viz/sheetFigure.css';
+import { loopTexts } from '../../../explain/reconcile/loopTexts';
+import type { FigureProps } from '../../../hooks/viewProps';
+import { placeOnStage } from '../../../viz/arrange';
+import { Drawing } from '../../../viz/Drawing';
+import { drawMarks } from '../../../viz/drawMarks';
+import { fitInsideCanvas } from '../../../viz/fluidCanvas';
+import { assignLayer } from '../../../viz/marks';
+import { ReconcileFigure } from '../../charts/PathFigure';
+import { layoutLoop } from './loopLayout';
+
+/** The layer `chart` opens the statechart, and the names of the parts highlight them. */
+export default function ControllerFigure(props: FigureProps) {
+  return props.show.has('chart') ? (
+    <ReconcileFigure {...props} />
+  ) : (
+    <Loop {...props} highlighted={props.show} />
+  );
+}
+
+export function QueueFigure(props: FigureProps) {
+  return <Loop {...props} hidesKeys={!props.show.has('keys')} />;
+}
+
+function Loop(props: FigureProps & { highlighted?: ReadonlySet<string>; hidesKeys?: boolean }) {
+  const { instant, show, lang, bounds, onSelect } = props;
+  const model = instant.objects.get('loops');
+  const loops = model?.kind === 'loops' ? Object.entries(model.loops) : [];
+  const [, view] = loops.find(([layer]) => show.has(layer)) ?? loops[0] ?? [];
+  if (!view) return null;
+  const canvas = fitInsideCanvas(bounds);
+  const [layer = ''] = show;
+  const marks = assignLayer(layer, layoutLoop({ ...props, ...canvas, view, now: instant.at }));
+  return (
+    <div className="sheets">
+      <Drawing
+        className="sheets-drawing"
+        caption={loopTexts[lang].caption}
+        {...placeOnStage({ ...canvas, marks }, canvas.scale, props)}
+        draw={drawMarks}
+        onSelect={onSelect}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,120 @@
+/** The opened controller manager: the loop of one controller, and what held it up. */
+
+import '../../charts/path.css';
+import { useContext, useMemo, useState } from 'react';
+import { type LoopTexts, loopTexts } from '../../../explain/reconcile/loopTexts';
+import { usePanelQuery } from '../../../hooks/queryHooks';
+import { useAllowsAction, useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { useSize } from '../../../hooks/useSize';
+import { HidesCausesContext, type PanelProps } from '../../../hooks/viewProps';
+import { formatFactDuration, formatRunTime } from '../../../player/narration';
+import type { ManagerReplicaView } from '../../../sim/controller-manager/view-models/laneViews';
+import type { Obstacle } from '../../../sim/controller-manager/view-models/loopDelays';
+import type { LoopView } from '../../../sim/controller-manager/view-models/loopView';
+import { showMainPanel } from '../../../store/panelSelectors';
+import { Drawing } from '../../../viz/Drawing';
+import { drawMarks } from '../../../viz/drawMarks';
+import { fitInsideCanvas } from '../../../viz/fluidCanvas';
+import { highlightMarks } from '../../../viz/marks';
+import { ChartChoice, useRequest } from '../../charts/PathPanel';
+import { layoutLoop } from './loopLayout';
+
+export default function LoopPanel({ instant, side, size }: PanelProps) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const texts = loopTexts[lang];
+  const { session, store } = useOrrery();
+  const allowsAction = useAllowsAction();
+  const hidesCauses = useContext(HidesCausesContext);
+  const [request, choose] = useRequest('controller-manager');
+  const [selection, setSelection] = useState<string | null>(null);
+  const [space, box] = useSize<HTMLDivElement>();
+  const result = usePanelQuery('controllerLoop', request, side);
+  const { view, leader } = result ?? {};
+  const { width, height } = box ?? size;
+  // Only a delayed key counts down, so other pictures need no layout for each frame.
+  const now = view?.queue[0]?.dueAt ? instant.at : 0;
+  const drawing = useMemo(() => {
+    const canvas = fitInsideCanvas({ width, height: Math.max(350, height) });
+    const marks = view ? layoutLoop({ ...canvas, view, lang, now, canOpen: true }) : [];
+    return { ...canvas, marks: highlightMarks(marks, selection) };
+  }, [view, lang, now, width, height, selection]);
+  function onSelect(id: string | null): void {
+    setSelection(id === selection ? null : id);
+    if (id !== 'worker' || !view) return;
+    choose({ chart: view.path.chart, key: view.path.key });
+    showMainPanel(store, 'reconcile');
+  }
+  return (
+    <div
+      className="chart-path"
+      style={{ height: size.height }}
+      data-busy={result === undefined || undefined}
+    >
+      {view && (
+        <header>
+          <ChartChoice
+            part="controller-manager"
+            choose={choose}
+            view={{
+              ...view.path,
+              charts: [...new Set([...view.path.charts, ...(leader?.disabled ?? [])])],
+            }}
+          />
+          {leader && side === 'own' && allowsAction('flags') && (
+            <button
+              type="button"
+              className="quiet"
+              onClick={() => {
+                choose({ chart: view.path.chart, key: request.key });
+                void session.act([createToggleAction(leader, view.path.chart)]);
+              }}
+            >
+              {leader.disabled.includes(view.path.chart) ? texts.switchOn : texts.switchOff}
+            </button>
+          )}
+        </header>
+      )}
+      <div ref={space} className="chart-path-space">
+        <Drawing
+          className="chart-path-drawing loop"
+          caption={texts.caption}
+          marks={drawing}
+          scale={drawing.scale}
+          draw={drawMarks}
+          onSelect={onSelect}
+        />
+      </div>
+      <footer>{view && !hidesCauses && describeDelay(view, texts)}</footer>
+      <p aria-live="polite">
+        {drawing.marks.find(({ target }) => target?.entity === selection)?.target?.label}
+      </p>
+    </div>
+  );
+}
+
+function describeDelay({ obstacle, delay }: LoopView, texts: LoopTexts): string {
+  const formatObstacle = ({ cause, error }: Obstacle) =>
+    texts.obstacles[cause] + (error ? ` (${error.split('\n')[0]})` : '');
+  if (obstacle !== null) return texts.heldUp(formatObstacle(obstacle));
+  if (delay === null) return texts.hint;
+  const causes = delay.obstacles.map(formatObstacle).join(' → ');
+  return texts.late(
+    delay.name,
+    formatRunTime(delay.changedAt),
+    formatFactDuration(delay.wait),
+    causes,
+  );
+}
+
+/**
+ * Builds the action that toggles a controller. The first entry that names a controller wins, so an
+ * alias later in the list can stay.
+ */
+function createToggleAction({ disabled, controllersFlag }: ManagerReplicaView, controller: string) {
+  const others = controllersFlag.filter((entry) => entry.replace(/^-/, '') !== controller);
+  const controllers = [
+    disabled.includes(controller) ? controller : `-${controller}`,
+    ...others,
+  ].join();
+  return { do: 'flags', target: 'controller-manager', set: { controllers } } as const;
+}
