@@ -2,7 +2,8 @@
 
 import * as v from 'valibot';
 import { withParticle } from '../i18n/korean';
-import { getReadModes, READ_MODES } from '../sim/consistency/types';
+import { getRequestOptions } from '../sim/consistency/requestOptions';
+import { getReadModes, isMeasuredKey, READ_MODES } from '../sim/consistency/types';
 import { integer, name, positiveDuration } from '../sim/settings/valueSchemas';
 import { formatSuggestion } from '../sim/text/suggest';
 import type { ActionPhrase } from './definition';
@@ -132,7 +133,74 @@ const follow = defineAction('follow', {
   },
 });
 
-export const labActions = [clients, reads, quorums, follow] as const;
+const replicas = defineAction('replicas', {
+  requires: 'lab',
+  description:
+    'Sets how many replicas a key has in a leaderless lane of the consistency lab, at most as many as at the start. No data is copied.',
+  example: { lane: 'store', n: 2 },
+  fields: { lane: name, n: integer(1, 9) },
+  validate({ lane, n }, lab) {
+    const error = quorums.validate({ do: 'quorums', lane, r: n, w: n }, lab, null);
+    return error?.field === 'r' ? { ...error, field: 'n' } : error;
+  },
+  dispatch: ({ lane, n }, context) =>
+    context
+      .findEntities(new RegExp(`^lab/${lane}/[nu]\\d+$`))
+      .map((to) => ({ to, body: { type: 'QUORUMS', n } })),
+  phrases: {
+    en: ({ lane, n }) => `set ${lane} to N=${n}`,
+    ko: ({ lane, n }) => `${lane} 복제본 수 설정 N=${n}`,
+  },
+});
+
+const word = v.pipe(
+  v.string('write a word in quotes'),
+  v.regex(/^[^\s|]{1,64}$/, 'write 1 to 64 characters, without spaces or |'),
+  // Replicas keep their keys in plain objects.
+  v.check((text) => !(text in {}), 'write another word'),
+);
+
+export const sendAction = defineAction('send', {
+  requires: 'lab',
+  description:
+    'Sends one request to `node` in every store of the consistency lab: a write if it has a `value`, else a read. `option` applies in the stores that know it. `line` is the etcdctl command that the terminal shows for it.',
+  example: { node: 'n2', key: 'y', value: '2' },
+  fields: {
+    node: name,
+    key: v.optional(word, 'x'),
+    value: v.optional(word),
+    option: v.optional(v.string('write an option, such as CONSISTENCY ONE'), ''),
+    timeout: v.optional(positiveDuration, '5s'),
+    line: v.optional(v.pipe(v.string(), v.maxLength(500, 'write at most 500 characters'))),
+  },
+  validate({ node, key, value, option }, lab) {
+    if (lab === null) return null;
+    const op = value === undefined ? 'read' : 'write';
+    if (op === 'write' && isMeasuredKey(lab, key)) {
+      const message = `Orrery's own clients measure the stores with the key ${key}`;
+      return { field: 'key', message, fix: 'write to another key' };
+    }
+    const known = lab.lanes.flatMap((lane) => Object.keys(getRequestOptions(lane, op, 1)));
+    if (option === '' || known.includes(option))
+      return follow.validate({ do: 'follow', op, node }, lab, null);
+    const fix = known[0] ? `write one of ${[...new Set(known)].join(', ')}` : 'remove the option';
+    return { field: 'option', message: `no store has the ${op} option ${option}`, fix };
+  },
+  dispatch({ node, key, value, option, timeout }, context) {
+    const operation = value === undefined ? { op: 'get', key } : { op: 'put', key, value };
+    return context
+      .findEntities(new RegExp(`^lab/[^/]+/u${node.slice(1)}$`))
+      .map((to) => ({ to, body: { type: 'SEND', operation, option, timeout } }));
+  },
+  phrases: {
+    en: ({ node, key, value, option }) =>
+      `${value ? `write ${key}=${value}` : `read ${key}`} at ${node}${option && ` (${option})`}`,
+    ko: ({ node, key, value, option }) =>
+      `${node}에서 ${value ? `${key}=${value} 쓰기` : `${key} 읽기`}${option && `(${option})`}`,
+  },
+});
+
+export const labActions = [clients, reads, quorums, replicas, follow, sendAction] as const;
 
 /** Statechart events of a lab's processes that `fire` can trigger, with their descriptions. */
 export const LAB_FIRE_EVENTS: Readonly<Record<string, ActionPhrase>> = {

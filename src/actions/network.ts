@@ -203,6 +203,20 @@ const link = defineAction('link', {
   },
 });
 
+const relocate = defineAction('relocate', {
+  requires: 'lab',
+  description: 'Moves a machine of the consistency lab into the region of the machine `beside`.',
+  example: { target: 'n3', beside: 'n1' },
+  fields: { target: targetSchema, beside: targetSchema },
+  hosts: ({ target, beside }) => [target, beside],
+  acceptsRoleAliases: false,
+  dispatch: (action, context) => [toNetworkMessage(action, context)],
+  phrases: {
+    en: ({ target, beside }) => `move ${target} to the region of ${beside}`,
+    ko: ({ target, beside }) => `${withParticle(target, '을/를')} ${beside}의 리전으로 이동`,
+  },
+});
+
 const network = defineAction('network', {
   requires: 'network',
   description: 'Changes the settings of all links, and discards the settings of individual links.',
@@ -250,6 +264,7 @@ export const networkActions = [
   isolate,
   reconnect,
   link,
+  relocate,
   network,
   flap,
 ] as const;

@@ -4,6 +4,8 @@ import { type Action, describeAction } from '../actions/registry';
 import { getConsoleTool } from '../scenario/runEnd';
 import { VIEWER_CLIENT } from '../sim/client/types';
 import type { ActionBody } from '../sim/cluster/contract';
+import type { LabResponse } from '../sim/consistency/runtime/protocol';
+import { findEtcdLane, type LabSpec } from '../sim/consistency/types';
 import { createRunIndex } from '../sim/inspection/eventIndex';
 import type { ScriptBody } from '../sim/kernel/script';
 import type { SimEvent } from '../sim/kernel/types';
@@ -32,10 +34,10 @@ const getIndex = createRunIndex(
   () => ({ actions: [] as SimEvent[], results: [] as SimEvent[] }),
   ({ actions, results }, event) => {
     if (event.body.type === 'script') actions.push(event);
-    else if (event.to === USER_CLIENT || event.at === actions.at(-1)?.at) results.push(event);
+    else if (USER_CLIENT.test(event.to) || event.at === actions.at(-1)?.at) results.push(event);
   },
 );
-const USER_CLIENT = `client/${VIEWER_CLIENT}`;
+const USER_CLIENT = new RegExp(`^(client/${VIEWER_CLIENT}|lab/[^/]+/u\\d+)$`);
 
 export function getActionEntries(history: History, step: number): TranscriptEntry[] {
   const own = new Set(
@@ -65,9 +67,17 @@ export function getActionEntries(history: History, step: number): TranscriptEntr
       const phrase = ['addMember', 'removeMember', 'promote'].includes(action.do)
         ? { en: `ask to ${en}`, ko: `${ko} 요청` }
         : { en, ko };
-      const chunks = results
-        .filter(({ id }) => id > event.id && id < step)
-        .flatMap((result) => readOutput(event, result));
+      const later = results.filter(({ id }) => id > event.id && id < step);
+      const { lab } = history.input.scenario.cluster;
+      if (action.do === 'send' && lab !== null) {
+        const chunks = later.flatMap((result) => readStoreOutput(action, event.at, result, lab));
+        const title = action.line
+          ? { line: action.line, source: 'scenario' }
+          : { line: en, phrase };
+        entries.push({ ...entry, ...title, chunks, hasChanged: action.value !== undefined });
+        continue;
+      }
+      const chunks = later.flatMap((result) => readOutput(event, result));
       entries.push({ ...entry, line: phrase.en, phrase, chunks, hasChanged: action.do !== 'get' });
     }
   }
@@ -101,4 +111,24 @@ function readOutput(action: SimEvent, result: SimEvent): TranscriptEntry['chunks
   if (!result.causes.includes(action.id)) return [];
   const { lane, shape, label } = toEventView(result);
   return lane === 'you' && shape === 'error' ? [{ text: `${label}\n`, isError: true }] : [];
+}
+
+/** etcdctl prints etcd's answer. Any other request lists the answer of each store. */
+function readStoreOutput(
+  { key, value: written, line }: Extract<Action, { do: 'send' }>,
+  sentAt: number,
+  { to, notes, body }: SimEvent,
+  lab: LabSpec,
+): TranscriptEntry['chunks'] {
+  const answer = notes.find(({ reason, data }) => reason === 'answer' && data.sentAt === sentAt);
+  const lane = lab.lanes.find(({ name }) => to.startsWith(`lab/${name}/u`));
+  if (!answer || !lane || (line && lane !== findEtcdLane(lab))) return [];
+  const prefix = line || lab.lanes.length === 1 ? '' : `${lane.title.en}: `;
+  if (answer.data.outcome !== 'ok')
+    return [{ text: `${prefix}Error: ${answer.data.text}\n`, isError: true }];
+  const { value } = body as LabResponse;
+  if (written || !line)
+    return [{ text: `${prefix}${written ? 'OK' : `${key}=${value ?? '∅'}`}\n`, isError: false }];
+  const heading = /--print-value-only(?!=false)/.test(line) ? '' : `${key}\n`;
+  return value === null ? [] : [{ text: `${heading}${value}\n`, isError: false }];
 }

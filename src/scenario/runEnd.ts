@@ -31,7 +31,8 @@ export function getRunEnd(
   let end = scenario.until;
   for (const userAction of actions) {
     const { at, action } = userAction;
-    if (at < end && getConsoleTool(userAction) === null) continue;
+    const lastsUntil = at + (action.do === 'send' ? action.timeout : 0);
+    if (lastsUntil < end && getConsoleTool(userAction) === null) continue;
     let slept = 0;
     const line = action.do === 'input' ? action.text : 'command' in action ? action.command : '';
     for (const [, seconds] of (line ?? '').matchAll(/sleep +(\d+)/g)) slept += Number(seconds);

@@ -53,8 +53,8 @@ const afterStart: CauseRule = { kinds: ['started', 'bound'], isAboutPod: true };
 const afterAction: CauseRule = {};
 const etcdTimeout = after(10, ...FAULTS, 'fire');
 const election = after(10, ...FAULTS, ...REPAIRS, 'removeMember', 'fire', 'transfer');
-const storeFailure = after(12, ...FAULTS, 'quorums', 'reads');
-const storeChange = after(30, ...FAULTS, ...REPAIRS, 'quorums', 'reads');
+const storeFailure = after(12, ...FAULTS, 'quorums', 'replicas', 'reads');
+const storeChange = after(30, ...FAULTS, ...REPAIRS, 'quorums', 'replicas', 'reads');
 
 /** A kind without a rule has only its raw events. */
 export const CAUSE_RULES: Readonly<Partial<Record<ActivityKind, CauseRule>>> = {

@@ -140,6 +140,8 @@ export const LAB_READERS: Readonly<Record<string, NoteReader>> = {
   /** A lab has thousands of answers, so only a change between success and failure is reported. */
   answer({ label, outcome, text }, ctx, client) {
     const { to } = ctx.event;
+    // The user's own request has its steps.
+    if (client.startsWith('u')) return;
     const isRead = /^(get|read)/.test(String(label));
     const topic = `${isRead ? 'reads' : 'writes'} ${to}`;
     const isFirst = ctx.get(topic) === undefined;

@@ -125,8 +125,8 @@ export const ETCD_TEXTS = {
 
   // The consistency lab
   serving: {
-    en: 'began to serve {names}.',
-    ko: '{names}의 요청을 처리하기 시작했어요.',
+    en: 'began to serve its clients.',
+    ko: '클라이언트의 요청을 처리하기 시작했어요.',
     milestone: { en: 'Clients start', ko: '클라이언트 시작' },
   },
   writesFail: {

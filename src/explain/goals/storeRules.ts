@@ -137,6 +137,29 @@ export const STORE_RULES: readonly PathRule[] = [
             ko: `${kind === 'read' ? '읽기' : '쓰기'}의 ${percent}%가 끝나는 데 ${count}ms가 걸려요.`,
           },
   ],
+  [
+    /^lab\.[^.]+\.sent\..+\.(read|write)\.(ok|stale|fastest)$/,
+    ({ value, count }, kind = '', result) => {
+      if (result === 'fastest' && value !== undefined)
+        return { en: `The fastest took ${count} ms.`, ko: `가장 빠른 요청은 ${count}ms 걸렸어요.` };
+      if (count > 0) return countRequests(count, kind, result);
+      return { en: `No such ${kind} yet.`, ko: `조건에 맞는 ${WORDS[kind]?.ko} 아직 없어요.` };
+    },
+  ],
+  [
+    /^lab\.[^.]+\.(cutOff|running)$/,
+    ({ count }, state) => ({
+      en: `The store has ${formatCount(count, 'node')} ${state === 'cutOff' ? 'cut off' : state}.`,
+      ko: `${state === 'cutOff' ? '끊긴' : '실행 중인'} 노드는 ${count}개예요.`,
+    }),
+  ],
+  [
+    /^lab\.[^.]+\.regions$/,
+    ({ count }) => ({
+      en: `Members run in ${formatCount(count, 'region')}.`,
+      ko: `멤버가 리전 ${count}곳에서 실행 중이에요.`,
+    }),
+  ],
   [/^lab\.[^.]+\.verdict\.stale$/, ({ count }) => countRequests(count, 'read', 'stale')],
   [
     /^lab\.[^.]+\.answered$/,

@@ -272,6 +272,8 @@ function MemberSelect() {
     ({ run }) => run?.input.scenario.cluster.etcd.members[0] ?? '',
   );
   const member = useStore(consoleStore, (state) => state.member) ?? firstMember;
+  // The stores of a consistency lab are addressed with --endpoints.
+  if (names[0] === '') return null;
   return (
     <label className="tty-note">
       {labels.member}

@@ -4,8 +4,9 @@ import './terminal.css';
 import { type MouseEvent, useContext, useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { ConsoleTool } from '../../player/types';
+import { findEtcdLane } from '../../sim/consistency/types';
 import { isCatchingUp } from '../../store/steps';
 import { changeView } from '../../store/store';
 import { CommandLine } from './CommandLine';
@@ -24,10 +25,16 @@ export default function Terminal() {
   const cluster = useOrreryState(({ run }) => run?.input.scenario.cluster);
   useLayoutEffect(() => resetConsoleForRun(runKey), [runKey]);
   const isBusy = useStore(consoleStore, (state) => state.isBusy);
+  const canSend = useAllowsAction()('send');
   const tool = cluster?.kube ? 'kubectl' : 'etcdctl';
   return (
     <section className="tty" aria-label={labels.console} data-console={isBusy ? 'busy' : 'ready'}>
-      {cluster && <Screen key={runKey} tool={cluster.lab === null ? tool : null} />}
+      {cluster && (
+        <Screen
+          key={runKey}
+          tool={cluster.lab === null || (canSend && findEtcdLane(cluster.lab)) ? tool : null}
+        />
+      )}
     </section>
   );
 }
@@ -56,7 +63,7 @@ function TranscriptUpdater({ isBusy }: { isBusy: boolean }) {
   return null;
 }
 
-/** `tool` runs the lines that name no program. The stores of a consistency lab have none. */
+/** `tool` runs the lines that name no program. A consistency lab without etcd has none. */
 function Screen({ tool }: { tool: ConsoleTool | null }) {
   const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
   const { transcript, clearedEventIds, rejectedLine, queuedLines, history, isBusy } =
@@ -174,6 +181,7 @@ const SUGGESTED_COMMANDS = {
     'ssh cp-1',
     'help',
   ],
+  stores: ['etcdctl put y 1', 'etcdctl get x', 'etcdctl get x --consistency=s'],
   etcdctl: [
     'etcdctl put color green',
     'etcdctl member list -w table',
@@ -188,9 +196,10 @@ function Suggestions({ tool }: { tool: ConsoleTool | null }) {
     [...instant.objects.keys()].some((id) => id.startsWith('pod/default/')),
   );
   const hasMachines = useOrreryState(({ run }) => !!run?.input.scenario.cluster.kube?.controlPlane);
+  const hasStores = useOrreryState(({ run }) => !!run?.input.scenario.cluster.lab);
   if (tool === null) return <p className="tty-empty">{labels.useMenus}</p>;
   // Only the first command changes anything, which suits neither a lab nor a busy cluster.
-  const lines = SUGGESTED_COMMANDS[hasMachines ? 'kubeadm' : tool]
+  const lines = SUGGESTED_COMMANDS[hasMachines ? 'kubeadm' : hasStores ? 'stores' : tool]
     .slice(hasPods || orrery.labRules ? 1 : 0)
     .filter((line) =>
       orrery.labRules ? line.startsWith(tool) : hasPods || !line.includes('wide'),

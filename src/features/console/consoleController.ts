@@ -8,6 +8,7 @@ import type { TranscriptEntry } from '../../player/types';
 import { checkAction, getKnownNames } from '../../scenario/checkTimeline';
 import { getExtensionMicros } from '../../scenario/runEnd';
 import { VIEWER_CLIENT } from '../../sim/client/types';
+import { findEtcdLane } from '../../sim/consistency/types';
 import { runsEtcdctl } from '../../sim/etcd/ctl/commandText';
 import { findTextEdits } from '../../sim/text/textEdits';
 import { tryOpenKubectlEdit } from '../../store/kubectlEdit';
@@ -18,6 +19,7 @@ import { changeView } from '../../store/store';
 import { getStepPlayer } from '../steps/useStepPlayer';
 import { type ConsoleLine, hasShellSyntax, toShellLine } from './commandLines';
 import { consoleTexts } from './consoleTexts';
+import { parseStoreCommand } from './storeCommands';
 
 /**
  * A line that was rejected and never became an action. It stays in the transcript until the next
@@ -114,7 +116,17 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   if (tool === 'etcdctl' && sleepSeconds !== undefined)
     return advanceTime(orrery, Number(sleepSeconds));
   if (playback.state === 'broken') return refuse(labels.runFailed, labels.runFailedFix);
-  if (run.input.scenario.cluster.lab !== null) return refuse(labels.noShell, labels.useMenus);
+  const { lab } = run.input.scenario.cluster;
+  if (lab !== null) {
+    if (!findEtcdLane(lab)) return refuse(labels.noShell, labels.useMenus);
+    const isPlain = tool === 'etcdctl' && !hasShellSyntax(line);
+    const request = isPlain ? parseStoreCommand(command, lab) : null;
+    if (request === null) return refuse(labels.onlyGetAndPut, labels.onlyGetAndPutFix);
+    if ('problem' in request) return refuse(request.problem, request.fix);
+    if (orrery.labRules?.allowsAction(request) === false) return refuse(labels.notInLab, '');
+    await session.act([request]);
+    return session.waitUntilSettled();
+  }
   if (tool === 'etcdctl' && (await needsShell(orrery, line)))
     return executeLine(orrery, toShellLine(line));
   if (

@@ -29,7 +29,7 @@ export function CommandList({ actions }: { readonly actions: readonly TimedActio
     if (action.do !== 'kubectl') {
       const fields = serializeActionFields(getActionDefinition(action), action);
       const isNested = Object.values(fields).some((value) => typeof value === 'object');
-      return isNested ? [[texts.details, formatYaml(fields)]] : [];
+      return isNested && action.do !== 'partition' ? [[texts.details, formatYaml(fields)]] : [];
     }
     for (const [name, text] of Object.entries(action.files ?? {})) files.set(name, text);
     const named = [...files].filter(([name]) => action.command.includes(name));
@@ -40,14 +40,16 @@ export function CommandList({ actions }: { readonly actions: readonly TimedActio
       {actions.map(({ action }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a command can occur twice
         <li key={i}>
-          {action.do.endsWith('ctl') ? (
+          {action.do.endsWith('ctl') || 'line' in action ? (
             <code lang="en">
               <Words line={formatCommand(action, lang)} />
             </code>
           ) : (
             formatCommand(action, lang)
           )}
-          {action.do === 'etcdctl' && <small lang="en"> → {action.member}</small>}
+          {action.do === 'etcdctl' && !action.command.includes('--endpoints') && (
+            <small lang="en"> → {action.member}</small>
+          )}
           {listInputs(action).map(([name, text]) => (
             <details key={name}>
               <summary>{name}</summary>

@@ -10,19 +10,15 @@ import { changeView } from '../../store/store';
 import { keepAllowed, listChoices } from '../actions/choices';
 import { type ClusterMenuName, menuTexts } from '../actions/menuItems';
 import { SkipButtons } from '../actions/SkipButtons';
-import {
-  buildAction,
-  type FormValues,
-  getCurrentValues,
-  listFormFields,
-  withAllTargets,
-} from './actionForms';
+import { buildAction, type FormValues, listFormFields, withAllTargets } from './actionForms';
 import { useLabTexts } from './labTexts';
 import type { OpenedLab } from './openLab';
 import { performActions } from './performActions';
 
 /** Actions whose form is on a component's card in the inspector. */
 const CARD_ACTIONS: readonly string[] = ['flags', 'tokens', 'reconfigure'];
+
+const PICTURE_ACTIONS = ['partition', 'heal', 'relocate', 'send', 'quorums', 'replicas', 'reads'];
 
 /** The allowed actions that are listed under Break. */
 const FAULTS: readonly string[] = [
@@ -49,8 +45,10 @@ export function LabMenus({ opened: { lab, scenario }, onStartOver }: LabMenusPro
   const hasActions = useOrreryState(({ run }) => (run?.input.actions.length ?? 0) > 0);
   const canRedo = useOrreryState(({ branches }) => branches.future.length > 0);
   const [openMenu, setOpenMenu] = useState<ClusterMenuName | null>(null);
+  const hasTools = scenario.cluster.kube === null && (lab.isGuided || scenario.cluster.lab);
+  const elsewhere = ['kubectl', 'etcdctl', ...(hasTools ? PICTURE_ACTIONS : [])];
   const allowed = lab.allow.filter(
-    (entry) => lab.draft === undefined && entry.do !== 'kubectl' && entry.do !== 'etcdctl',
+    (entry) => lab.draft === undefined && !elsewhere.includes(entry.do),
   );
   const faults = allowed.filter((entry) => FAULTS.includes(entry.do));
   const changes = allowed.filter((entry) => !faults.includes(entry));
@@ -174,18 +172,9 @@ interface ActionFormProps {
 function ActionForm({ lab, entry, names, onSubmit }: ActionFormProps) {
   const lang = useOrreryState(({ view }) => view.lang);
   const { fieldNames } = useLabTexts();
-  const objects = useOrreryState(({ instant }) => instant.objects);
   const [chosen, setChosen] = useState<FormValues>({});
   const fields = listFormFields(lab, entry);
-  const current = getCurrentValues(fields, chosen, objects);
-  // When the store's settings change, as after an undo, the form shows them again.
-  const [shown, setShown] = useState(JSON.stringify(current));
-  if (shown !== JSON.stringify(current)) {
-    setShown(JSON.stringify(current));
-    setChosen({ ...chosen, ...current });
-  }
-  const values = { ...current, ...chosen };
-  const action = buildAction(entry.do, fields, values);
+  const action = buildAction(entry.do, fields, chosen);
   // Validate as a link would, so that the action can be restored.
   const [problem] = action === null ? [] : checkAction(action, names, []);
   const label = action === null ? entry.do : describeAction(action, lang);
@@ -212,7 +201,7 @@ function ActionForm({ lab, entry, names, onSubmit }: ActionFormProps) {
                 />
               ) : (
                 <select
-                  value={String(values[name] ?? options[0])}
+                  value={String(chosen[name] ?? options[0])}
                   onChange={({ target }) =>
                     setChosen({ ...chosen, [name]: options[target.selectedIndex] ?? '' })
                   }

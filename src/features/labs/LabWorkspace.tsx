@@ -27,6 +27,7 @@ import { type LabMode, TaskPane } from './TaskPane';
 import { type ChecklistState, useChecklist } from './useChecklist';
 
 const ManifestsDialog = lazyComponent(() => import('../manifests/ManifestsDialog'));
+const StageTools = lazyComponent(() => import('./StageTools'));
 const TaskPrompt = lazyComponent(() => import('./TaskPrompt'));
 
 export interface LabWorkspaceProps {
@@ -151,6 +152,7 @@ function RunningLab({ run, ...props }: LabWorkspaceProps & { readonly run: LabRu
               </TaskPane>
             }
             menus={<LabMenus opened={opened} onStartOver={run.startOver} />}
+            tools={<StageTools lab={opened.lab} />}
             notices={
               <LabNotices opened={opened} replayed={replayed} isPreview={mode === 'preview'} />
             }

@@ -93,7 +93,6 @@ export function TaskPane(props: Props) {
             {texts.wholeTask}
           </button>
         )}
-        {scenario.cluster.lab !== null && lab.draft === undefined && <p>{texts.inMenu}</p>}
         {hasHelp && mode === 'practice' && <LessonLinks ids={lab.lessons} />}
         {hasMachines && !lab.isGuided && <FlagReference />}
         {isAssigned && !lab.assigned && isSaved && mode === 'practice' && (

@@ -6,13 +6,11 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatCommand } from '../../scenario/labs/formatCommand';
 import type { Lab } from '../../scenario/labs/types';
 import { changeView } from '../../store/store';
+import { consoleTexts } from '../console/consoleTexts';
 import { Words } from './CommandList';
 import { useLabTexts } from './labTexts';
 import { performActions } from './performActions';
 import { listChoices, readDraft } from './taskInput';
-
-/** The actions that a short phrase describes. Others are shown as they are typed. */
-const PHRASED_ACTIONS = ['restart', 'crash', 'transfer', 'addMember', 'removeMember', 'promote'];
 
 export default function TaskPrompt({
   lab,
@@ -25,22 +23,27 @@ export default function TaskPrompt({
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const choices = useMemo(() => listChoices(lab, Math.floor(Math.random() * 2 ** 32)), [lab]);
+  const hasShell =
+    useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null) ||
+    lab.allow.some((entry) => entry.do === 'etcdctl');
+  const hasCommands = hasShell || lab.allow.some((entry) => entry.do === 'send');
+  // Picking spares a phone the typing. Other tasks are done in the picture.
+  const needsTyping = hasShell || lab.draft !== undefined;
   const [canPick] = useState(
-    () => !!lab.isGuided && matchMedia('(pointer: coarse), (max-width: 599px)').matches,
+    () =>
+      !!lab.isGuided && needsTyping && matchMedia('(pointer: coarse), (max-width: 599px)').matches,
   );
   const [isTyping, setTyping] = useState(!canPick);
   // After a pick, the list makes room for the command's output and steps.
   const actionCount = useOrreryState(({ run }) => run?.input.actions.length ?? 0);
   const [reopenedAt, setReopenedAt] = useState(0);
   const isPicking = !isTyping && (actionCount === 0 || actionCount === reopenedAt);
-  const hasCommands =
-    useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null) ||
-    lab.allow.some((entry) => entry.do === 'etcdctl');
   const [draft, setDraft] = useState(lab.draft?.trimEnd());
   const [file] = Object.keys(lab.files);
   if (isSolved) return null;
   return (
     <div className="labs-prompt" data-commands={hasCommands}>
+      {!needsTyping && actionCount === 0 && <p>{consoleTexts[lang].useMenus}</p>}
       {isPicking ? (
         <fieldset>
           <legend>{texts.pickOne}</legend>
@@ -53,7 +56,7 @@ export default function TaskPrompt({
                 void performActions(orrery, lab, [action]);
               }}
             >
-              {PHRASED_ACTIONS.includes(action.do) ? (
+              {!/ctl$|^(flags|reconfigure|link)$/.test(action.do) ? (
                 formatCommand(action, lang)
               ) : (
                 <code lang="en">

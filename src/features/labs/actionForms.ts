@@ -4,7 +4,6 @@ import * as v from 'valibot';
 import { serializeActionFields } from '../../actions/definition';
 import { type Action, getActionDefinition } from '../../actions/registry';
 import type { AllowedAction, Lab } from '../../scenario/labs/types';
-import type { ObjectSource } from '../../scenario/panel';
 import { actionSchema } from '../../scenario/schema';
 
 export type FieldValue = string | number | boolean;
@@ -47,27 +46,6 @@ export function withAllTargets(
 ): AllowedAction {
   const isRepair = allowed.do === 'restart' || allowed.do === 'resume';
   return isRepair ? { ...allowed, choices: { target: processes, ...allowed.choices } } : allowed;
-}
-
-/** Returns the current settings of the store that a form changes, where they are among its options. */
-export function getCurrentValues(
-  fields: readonly FormField[],
-  chosen: FormValues,
-  objects: ObjectSource,
-): FormValues {
-  const name = chosen.lane ?? fields.find((field) => field.name === 'lane')?.options[0];
-  const lane = [...objects.values()].find((view) => view.kind === 'lane' && view.name === name);
-  if (lane?.kind !== 'lane') return {};
-  const { protocol } = lane;
-  const settings: FormValues = {
-    ...(protocol.kind === 'leaderless' && { r: protocol.r, w: protocol.w }),
-    ...('reads' in protocol && { mode: protocol.reads }),
-  };
-  return Object.fromEntries(
-    Object.entries(settings).filter(([setting, value]) =>
-      fields.some((field) => field.name === setting && field.options.includes(value)),
-    ),
-  );
 }
 
 /** A field without a value takes its first option. Returns null if the action is incomplete. */

@@ -57,12 +57,10 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
   const session = restrictSession(unrestricted, store, lab, drafts);
   const labRules: LabRules = {
     start: lab.start,
-    // Everything that goes through the Kubernetes API is done in the console or the editor,
-    // and a draft replaces the buttons.
+    // Everything that goes through the Kubernetes API is done in the console or the editor.
     allowsAction: (action) =>
       typeof action === 'string'
-        ? (lab.draft === undefined || action === 'etcdctl') &&
-          lab.allow.some((allowed) => allowed.do === action)
+        ? lab.allow.some((allowed) => allowed.do === action)
         : labRules.allowsAction(action.do) && isActionAllowed(lab, action as Action),
     drafts,
   };

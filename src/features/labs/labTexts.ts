@@ -83,9 +83,8 @@ const en = {
   otherVariant: 'Try another variant',
 
   editor: 'YAML editor',
-  fieldNames: { target: 'Target', r: 'R', w: 'W', mode: 'Read mode' } as Record<string, string>,
+  fieldNames: { target: 'Target' } as Record<string, string>,
   onCard: 'To change a component’s settings, select it on the map.',
-  inMenu: 'The stores’ settings are in the Change menu.',
   redo: 'Redo',
   startOver: 'Start over',
   startOverIs: 'Removes all your commands. Undo brings them back.',
@@ -187,9 +186,8 @@ const ko: typeof en = {
   otherVariant: '다른 변형으로 풀기',
 
   editor: 'YAML 편집기',
-  fieldNames: { target: '대상', r: 'R', w: 'W', mode: '읽기 모드' },
+  fieldNames: { target: '대상' },
   onCard: '컴포넌트의 설정을 바꾸려면 지도에서 컴포넌트를 선택해 주세요.',
-  inMenu: '저장소 설정은 바꾸기 메뉴에 있어요.',
   redo: '다시 실행',
   startOver: '처음부터',
   startOverIs: '실행한 명령을 모두 지워요. 실행 취소로 되살릴 수 있어요.',

@@ -10,7 +10,8 @@ export async function performActions(
   await session.act(actions);
   await session.waitUntilSettled();
   const { run, instant, steps } = store.getState();
-  if (run?.input.scenario.cluster.kube !== null || actions[0]?.do === 'etcdctl') return;
+  if (run?.input.scenario.cluster.kube !== null || /^(etcdctl|send)$/.test(actions[0]?.do ?? ''))
+    return;
   // A store's clients never rest, so its goals are read once they have used the new settings.
   const settledAt = (run.input.actions.at(-1)?.at ?? 0) + lab.settle;
   const present = Math.max(steps.present ?? 0, Math.min(settledAt, instant.end.at));

@@ -19,9 +19,9 @@ export interface Choice {
   readonly text: string;
 }
 
-/** The distinct steps of the solution and of the wrong attempts, in an order that `seed` decides. */
+/** The distinct steps of the solution and of two wrong attempts, in an order that `seed` decides. */
 export function listChoices(lab: Lab, seed: number): Choice[] {
-  const steps = [...lab.solution, ...lab.wrong.flatMap(({ actions }) => actions)];
+  const steps = [...lab.solution, ...lab.wrong.slice(0, 2).flatMap(({ actions }) => actions)];
   const byText = new Map(steps.map(({ action }) => [formatChoice(action, lab), action]));
   return [...byText]
     .map(([text, action]) => ({ text, action }))

@@ -45,6 +45,8 @@ interface WorkspaceProps {
   readonly task?: ReactNode;
   /** Replaces the Change and Break menus. */
   readonly menus?: ReactNode;
+  /** Stays below the picture. */
+  readonly tools?: ReactNode;
   /** Lies over the picture. */
   readonly notices?: ReactNode;
   /** The map's components do not open. */
@@ -110,6 +112,7 @@ export function Workspace(props: WorkspaceProps) {
               </p>
             )}
           </section>
+          {isReady && props.tools}
           {compact !== 'none' && (
             <div className={`stage-transport ${labRules ? 'without-branches' : ''}`}>
               {isReady && (

@@ -48,7 +48,8 @@ const REPLACED_KINDS = /^(action|command|appended|entriesCommitted|committed|ser
 const STORED_KINDS = /^(endpoints|pods(Ready|Succeeded|Failed)|\w+Created)$/;
 /** Decisions about a pod or a node, which the picture shows only once they are stored. */
 const DECIDED_KINDS = /^(nodeSilent|tainted|machineShutDown|evicted|(replicas|pods)Deleted)$/;
-const LAB_SETTING = /^(follow|reads|quorums|clients|network|link)$/;
+const LAB_SETTING = /^(follow|reads|quorums|clients|network|link|relocate|replicas)$/;
+const LAB_REQUEST = /^(follow|send)$/;
 
 export class CommandTrace {
   /** The next event to read. */
@@ -145,7 +146,7 @@ export class CommandTrace {
     if (client === undefined && time - this.start.at <= RETRY_MICROS)
       return (
         this.followedStores.size === history.input.scenario.cluster.lab?.lanes.length &&
-        this.action.do === 'follow'
+        LAB_REQUEST.test(this.action.do)
       );
     if (time - Math.max(this.lastWriteAt, this.lastWorkAt) <= TRAILING_MICROS) return false;
     const due = this.scope.findNextTimer(history.worldAt(this.next));
@@ -189,7 +190,7 @@ export class CommandTrace {
     const isConnecting = this.isClientRunning && now - start.at < TRAILING_MICROS;
     const failedConnection =
       client === 'kubectl' && !isConnecting && this.userRequests.findFailedConnection();
-    const isQuiet = client !== undefined || this.action.do === 'follow';
+    const isQuiet = client !== undefined || LAB_REQUEST.test(this.action.do);
     const work = [
       ...(isQuiet ? [] : [createActionWork(history, start, this.entry.activity, this.deliveries)]),
       ...(client || this.machines.isActive ? [] : readProcessChanges(history, this.deliveries)),
@@ -331,6 +332,11 @@ export class CommandTrace {
     // The clients of a consistency lab keep their schedule, so each store's next request is shown.
     const { do: name, op, lane, node }: Readonly<Record<string, unknown>> = { ...this.action };
     const store = getStore(to);
+    if (/\/u\d+$/.test(from)) {
+      const isOwn = name === 'send' && !this.followedStores.has(store);
+      if (isOwn) this.followedStores.add(store);
+      return isOwn;
+    }
     if (!LAB_SETTING.test(String(name)) || this.followedStores.has(store)) return false;
     if ((lane && store !== `lab/${lane}`) || (node && to !== `${store}/${node}`)) return false;
     if ((operation.op === 'get') !== (name === 'reads' || op === 'read')) return false;

@@ -5,7 +5,7 @@
 
 import type { ReplicaView } from './runtime/protocol';
 import type { LabRecord, OpenOperation } from './runtime/workloadTypes';
-import type { LaneSpec } from './types';
+import type { LabSpec, LaneSpec } from './types';
 
 export interface LaneView extends LaneSpec {
   readonly kind: 'lane';
@@ -39,8 +39,13 @@ export interface LaneView extends LaneSpec {
   readonly divergence: number;
   readonly letters: LabLetters;
   readonly point: LabPoint;
-  /** Only frames have them. */
-  readonly witnesses?: LaneWitnesses | undefined;
+  /** Only frames and outcomes have the next six. `key` is the one whose values `nodes` hold. */
+  readonly key?: string;
+  readonly witnesses?: readonly ReaderView[];
+  readonly sent?: readonly SentRequest[];
+  readonly showsSent?: boolean;
+  readonly regions?: readonly (readonly string[])[];
+  readonly clocks?: LabSpec['clocks'];
   /** Each client's recent and open operations. The drawing covers `recent.from` to `recent.to`. */
   readonly recent: {
     readonly from: number;
@@ -49,21 +54,16 @@ export interface LaneView extends LaneSpec {
   };
 }
 
-/** Two clients on opposite sides of a partition, and the answers that the first one got. */
-export interface LaneWitnesses {
-  readonly readers: readonly ReaderView[];
-  readonly from: number;
-  readonly to: number;
-  /** Equal parts of that time. Null where the client had no finished request. */
-  readonly cells: readonly (AnswerCell | null)[];
-  /** When partitions began and ended. */
-  readonly changes: readonly { readonly at: number; readonly isPartition: boolean }[];
-}
-
-export interface AnswerCell {
-  readonly result: 'answered' | 'rejected' | 'noAnswer' | 'stale';
-  /** The event that ended a request with this result. */
+/** One of the user's own requests. */
+export interface SentRequest extends ReaderView {
+  /** Empty if the store's own setting applied. */
+  readonly option: string;
+  /** The event that ended it, or else the one that sent it. */
   readonly event: number;
+  /** The side that its node was on; '' if there was no partition. */
+  readonly side: string;
+  /** Null unless it was sent during the current partition. */
+  readonly group: 'majority' | 'minority' | null;
 }
 
 export interface LabNodeView extends Omit<ReplicaView, 'conflicts'> {

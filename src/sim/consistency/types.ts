@@ -236,3 +236,17 @@ export interface MultiMasterSpec {
 
 /** Interval of simulated time between runs of the linearizability checker. */
 export const CHECK_INTERVAL_MICROS: Micros = 250_000;
+
+/** Without a workload, the only requests are the user's own. */
+export function hasWorkload({ workload: { start, stop } }: LabSpec): boolean {
+  return stop === null || stop > start;
+}
+
+/** The checker knows only the workload's writes, so nobody else may write its keys. */
+export function isMeasuredKey(lab: LabSpec, key: string): boolean {
+  return hasWorkload(lab) && (lab.workload.keys.includes(key) || /^set(\/|$)/.test(key));
+}
+
+export function findEtcdLane({ lanes }: LabSpec): LaneSpec | undefined {
+  return lanes.find(({ preset }) => preset.startsWith('etcd'));
+}

@@ -64,6 +64,17 @@ function applyNetworkAction(net: NetworkState, action: NetworkAction): NetworkSt
     }
     case 'network':
       return { ...net, spec: { ...net.spec, ...resolveLinkRule(net.spec, action) }, rules: {} };
+    case 'relocate': {
+      // The host gets the links of its new neighbor, and the default link to that neighbor.
+      const rules = { ...net.rules };
+      for (const other of action.members.filter((name) => name !== action.target)) {
+        const rule = net.rules[getLinkKey(toHostId(action.beside), toHostId(other))];
+        for (const key of Object.keys(getLinkCuts(action.target, other, false)))
+          if (rule === undefined) delete rules[key];
+          else rules[key] = rule;
+      }
+      return { ...net, rules };
+    }
     case 'link': {
       const rules = { ...net.rules };
       const rule = resolveLinkRule(net.spec, action);

@@ -13,6 +13,7 @@ const NOTE_KINDS: Readonly<Record<NetworkAction['do'] | 'connection', true>> = {
   cut: true,
   isolate: true,
   link: true,
+  relocate: true,
   reconnect: true,
   network: true,
   connection: true,

@@ -140,6 +140,7 @@ export type NetworkAction = { readonly type: 'network'; readonly members: readon
   | { readonly do: 'heal' }
   | { readonly do: 'cut'; readonly from: string; readonly to: string; readonly oneWay: boolean }
   | { readonly do: 'isolate'; readonly target: string }
+  | { readonly do: 'relocate'; readonly target: string; readonly beside: string }
   | ({ readonly do: 'link' } & LinkSpec)
   /** Restores a cut link, or all links of `from` if `to` is null. */
   | {

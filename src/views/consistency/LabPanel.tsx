@@ -1,25 +1,27 @@
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
 import { HostPicture } from '../network/HostPicture';
 import { STORE_FIGURE_TEXTS } from './figureTexts';
 import LabSettings from './LabSettings';
-import { layoutStage, PLATE_GAP } from './stageLayout';
+import { layoutStage } from './stageLayout';
 
-const SETTINGS_HEIGHT = 70;
+const SETTINGS_HEIGHT = 80;
 
 /** The stores of a consistency lab, and below them its two main settings if there is space. */
 export default function LabPanel({ instant, size: box, variant, side, isHalf }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const isFree = useOrrery().labRules === undefined;
+  const start = useOrrery().labRules?.start;
+  const canHeal = useAllowsAction()('heal') && side === 'own';
   const hasSettings =
-    isFree && !isHalf && variant === 'study' && box.width >= 700 && box.height >= 520;
-  const size = { ...box, height: box.height - (hasSettings ? SETTINGS_HEIGHT + PLATE_GAP : 0) };
+    start === undefined && !isHalf && variant === 'study' && box.width >= 700 && box.height >= 520;
+  const size = { ...box, height: box.height - (hasSettings ? SETTINGS_HEIGHT : 0) };
   return (
     <div className="cap-stage" data-figure="stores">
       <HostPicture
         className="cap-stores"
         caption={STORE_FIGURE_TEXTS[lang].caption}
-        layout={layoutStage({ instant, size, variant, lang })}
+        layout={layoutStage({ instant, size, variant, lang, start, canHeal })}
+        keepsCuts={canHeal}
         size={size}
         side={side}
       />

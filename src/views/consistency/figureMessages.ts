@@ -1,54 +1,37 @@
 /** The messages of one store in the lesson figure, and the latencies between its regions. */
 
-import { least, range } from 'd3-array';
-import type { FigureProps } from '../../hooks/viewProps';
+import { least } from 'd3-array';
+import { getTypicalLatency } from '../../sim/network/latency';
 import type { FlightView } from '../../sim/network/types';
-import {
-  areasOverlap,
-  getBounds,
-  getCenter,
-  getRoutePosition,
-  type Point,
-} from '../../viz/geometry';
+import { areasOverlap, getRoutePosition, type Point } from '../../viz/geometry';
 import { createLabelMark } from '../../viz/kit/label';
 import { createArrowMark } from '../../viz/kit/link';
 import { createMessageMark } from '../../viz/kit/message';
 import { createTagMark, measureTag } from '../../viz/kit/tag';
 import type { Mark } from '../../viz/marks';
-import type { StoreFigureTexts } from './figureTexts';
 import { formatSpan } from './laneSummary';
-import { findRemoteLink, getMinLatency, type StoreGeometry } from './storeGeometry';
-import { getLinkRoute, getStoreTone, isLinkCut, type StoreContext } from './storeMarks';
-
-export interface MessagesInput
-  extends StoreContext,
-    Pick<FigureProps, 'instant' | 'arrivedMessages' | 'reducedMotion' | 'show'> {
-  readonly geometry: StoreGeometry;
-  readonly figureTexts: StoreFigureTexts;
-}
+import { getLinkRoute } from './storeGeometry';
+import { getStoreTone, type StoreContext } from './storeMarks';
 
 /** Position of a message on its route when animation is off. */
 const REDUCED_MOTION_PROGRESS = 0.62;
 
-/** `clients` has the point at which each drawn client sends and receives. */
-export function layoutMessages(input: MessagesInput, clients: ReadonlyMap<string, Point>): Mark[] {
-  const { instant, geometry, reducedMotion, fontSize, r } = input;
-  const locate = (id: string) => geometry.nodes.find((node) => node.id === id) ?? clients.get(id);
+/** `clients` has the wire of each drawn client, from its node. */
+export function layoutMessages(
+  input: StoreContext,
+  clients: ReadonlyMap<string, readonly Point[]>,
+): Mark[] {
+  const { instant, geometry, reducedMotion, fontSize } = input;
+  const locate = (id: string) => geometry.nodes.find((node) => node.id === id);
   const flights = [...instant.objects.values()].filter((object) => object.kind === 'flight');
   return flights.flatMap((flight) => {
     const { id, from, to, dropped, sentAt, dueAt } = flight;
     const [a, b] = [locate(from), locate(to)];
-    if (a === undefined || b === undefined) return [];
-    const corners = [a, ...(findRemoteLink(geometry, from, to) ?? []), b];
-    const [, second = b, ...rest] = corners.filter((corner, i) => corner !== corners[i - 1]);
-    const inner = [second, ...rest].slice(0, -1);
-    const route = [
-      clients.has(from) ? a : getLinkRoute(a, second, r)[0],
-      ...inner,
-      clients.has(to) ? b : getLinkRoute(inner.at(-1) ?? a, b, r)[1],
-    ];
+    const wire = a && b && getLinkRoute(a, b, geometry.r);
+    const route = wire ?? clients.get(to) ?? clients.get(from)?.toReversed();
+    if (route === undefined) return [];
     const elapsed = Math.min(1, Math.max(0, (instant.at - sentAt) / Math.max(1, dueAt - sentAt)));
-    const cutAt = findCutFraction(route, input);
+    const cutAt = wire && a.side !== b.side ? least(findGapFractions(wire, input)) : undefined;
     // The simulation drops a message halfway along its link; the figure drops it at the cut.
     const progress =
       cutAt === undefined
@@ -70,70 +53,63 @@ export function layoutMessages(input: MessagesInput, clients: ReadonlyMap<string
   });
 }
 
-/** The fraction of a route at which it first passes the gap of a cut link. */
-function findCutFraction(route: readonly Point[], input: MessagesInput): number | undefined {
-  const { geometry, network, r } = input;
-  const gaps = [...geometry.localLinks, ...geometry.remoteLinks]
-    .filter(([a, b]) => a.side !== b.side && isLinkCut(a, b, network))
-    .map((link) => getCenter(getBounds(link)));
-  const crossings = gaps.flatMap((gap) => {
-    const getDistance = (fraction: number) => {
-      const { x, y } = getRoutePosition(route, fraction);
-      return Math.hypot(x - gap.x, y - gap.y);
-    };
-    const nearest = least(range(0, 1, 0.01), getDistance) ?? 0;
-    return getDistance(nearest) < r / 3 ? [nearest] : [];
-  });
-  return least(crossings);
+/** The fractions of a wire at which it passes from one plate to the next. */
+function findGapFractions([a, b]: readonly [Point, Point], { geometry }: StoreContext): number[] {
+  return geometry.gaps.map((x) => (x - a.x) / (b.x - a.x)).filter((at) => at > 0 && at < 1);
 }
 
 /**
- * Labels each link between regions with its latency. In a step about time, the messages that
- * crossed a link stay beside it as arrows instead, so that the parts of a wait can be added up.
- * A label moves above any of `clients` in its way, and is left out while one of `messages`
- * covers it.
+ * Labels one wire between each two regions with its latency, unless one of `obstacles` is in the
+ * way. In a step about time, the messages between regions stay as arrows instead, so that the parts
+ * of a wait can be added up.
  */
-export function layoutLatencies(
-  input: MessagesInput,
-  messages: readonly Mark[],
-  clients: readonly Mark[],
-): Mark[] {
-  const { geometry, network, arrivedMessages, show, lane, fontSize, r } = input;
-  const createTime = (id: string, micros: number, at: Point, isTrip: boolean) => {
-    const tone = isTrip ? getStoreTone(lane) : 'ink';
-    const tag = { id, text: formatSpan(micros), tone, isSolid: isTrip };
+export function layoutLatencies(store: StoreContext, obstacles: readonly Mark[]): Mark[] {
+  const {
+    geometry: { plates, nodes, r },
+    network,
+    arrivedMessages,
+    show,
+    lane,
+    fontSize,
+  } = store;
+  if (nodes[0]?.side !== '') return [];
+  const createTime = (id: string, micros: number, wire: [Point, Point], shift: number) => {
+    const tone = shift ? getStoreTone(lane) : 'ink';
+    const tag = { id, text: formatSpan(micros), tone, isSolid: shift !== 0 };
     const { width, height } = measureTag(tag, fontSize);
-    return createTagMark(tag, { x: at.x - width / 2, y: at.y - height / 2 }, fontSize);
+    const fractions = findGapFractions(wire, store);
+    const { x, y } = getRoutePosition(wire, fractions.at(-1) ?? 0.5);
+    return createTagMark(tag, { x: x - width / 2, y: y - height / 2 + shift }, fontSize);
   };
-  return geometry.remoteLinks.flatMap(([left, right]) => {
-    if (isLinkCut(left, right, network)) return [];
-    const trips = [[left, right] as const, [right, left] as const].flatMap(([a, b]) => {
-      const flight = (show.has('times') ? arrivedMessages : []).findLast(({ from, to }) => {
-        const link = findRemoteLink(geometry, from, to);
-        return link?.[0] === a && link[1] === b;
-      });
-      if (flight === undefined) return [];
-      const { direction } = getRoutePosition([a, b], 0);
-      const offset = (0.95 * fontSize) / Math.abs(direction.x);
-      const route = getLinkRoute(a, b, 1.3 * r).map(({ x, y }) => ({
-        x,
-        y: y - Math.sign(direction.x) * offset,
-      }));
-      const id = `${a.id} to ${b.name}`;
-      return [
-        createArrowMark({ id, route, tone: getStoreTone(lane) }, fontSize),
-        createTime(`${id} time`, flight.dueAt - flight.sentAt, getRoutePosition(route, 0.5), true),
-      ];
-    });
-    if (trips.length > 0) return trips;
-    const latency = getMinLatency(network, left.name, right.name);
-    const middle = getCenter(getBounds([left, right]));
-    const centered = createTime(`${left.id} ${right.name} latency`, latency, middle, false);
-    const inTheWay = clients.filter((client) => areasOverlap(client, centered));
-    const y = Math.min(centered.y, ...inTheWay.map((client) => client.y - centered.height - 2));
-    const label = { ...centered, y };
-    return messages.some((message) => areasOverlap(message, label)) ? [] : label;
-  });
+  const trips = new Map<string, Mark[]>();
+  for (const { from, to, sentAt, dueAt } of show.has('times') ? arrivedMessages : []) {
+    const [a, b] = [from, to].map((id) => nodes.find((node) => node.id === id));
+    if (!a || !b || findGapFractions([a, b], store).length === 0) continue;
+    const shift = Math.sign(a.x - b.x) * 0.45 * fontSize;
+    const route = getLinkRoute({ x: a.x, y: a.y + shift }, { x: b.x, y: b.y + shift }, 1.1 * r);
+    const id = `${a.id} to ${b.name}`;
+    const arrow = createArrowMark({ id, route, tone: getStoreTone(lane) }, 1.3 * fontSize);
+    trips.set(id, [arrow, createTime(`${id} time`, dueAt - sentAt, route, shift)]);
+  }
+  if (trips.size > 0)
+    return [0, 1].flatMap((i) => [...trips.values()].flatMap((trip) => trip[i] ?? []));
+  const labels: Mark[] = [];
+  for (const [i, left] of plates.entries())
+    for (const [k, right] of plates.slice(i + 1).entries()) {
+      // Neighbors use their upper wire, and others the lower one.
+      const a = left.nodes.findLast(({ outward }) => k > 0 || outward < 0);
+      const b = right.nodes.at(k > 0 ? -1 : 0);
+      const link = network?.links.find(({ from, to }) => from === a?.name && to === b?.name);
+      if (!a || !b || !link) continue;
+      const label = createTime(
+        `${a.id} ${b.name} latency`,
+        getTypicalLatency(link.latency),
+        [a, b],
+        0,
+      );
+      if (![...obstacles, ...labels].some((mark) => areasOverlap(mark, label))) labels.push(label);
+    }
+  return labels;
 }
 
 /** Whether the message acknowledges a write, in any protocol. */
@@ -147,7 +123,7 @@ export function isConfirmation({ type, label, reject }: FlightView): boolean {
 /** Returns a message's label in the lesson's terms; '' draws a small pointer. */
 function getMessageLabel(
   flight: FlightView,
-  { register: key, lane, figureTexts }: MessagesInput,
+  { register: key, lane, figureTexts }: StoreContext,
 ): string {
   const { type, label, reject } = flight;
   if (isConfirmation(flight)) return '✓';

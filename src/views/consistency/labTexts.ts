@@ -50,9 +50,6 @@ export interface LabPanelTexts {
   readonly tradeOff: Readonly<
     Record<'CP' | 'AP' | 'neither' | `P${'C' | 'A'}/E${'C' | 'L'}`, string>
   >;
-  readonly answers: Readonly<
-    Record<'answered' | 'rejected' | 'noAnswer' | 'stale' | 'healed', string>
-  > & { readonly title: (node: string) => string };
   readonly replicasAgree: string;
   readonly replicasDiffer: (values: number) => string;
   readonly strip: {
@@ -194,14 +191,6 @@ const en: LabPanelTexts = {
     'PA/EL':
       'trades consistency for availability during a partition, and for low latency otherwise',
   },
-  answers: {
-    title: (node) => `Answers at ${node}`,
-    answered: 'answered',
-    rejected: 'rejected',
-    noAnswer: 'no answer',
-    stale: 'stale',
-    healed: 'healed',
-  },
   replicasAgree: 'running replicas agree',
   replicasDiffer: (values) => `running replicas hold ${values} values`,
   strip: {
@@ -340,14 +329,6 @@ const ko: LabPanelTexts = {
     'PC/EL': '분할 중에는 일관성을, 평소에는 짧은 지연 시간을 택해요',
     'PA/EC': '분할 중에는 가용성을, 평소에는 일관성을 택해요',
     'PA/EL': '일관성 대신 분할 중에는 가용성을, 평소에는 짧은 지연 시간을 택해요',
-  },
-  answers: {
-    title: (node) => `${node}의 응답`,
-    answered: '응답 받음',
-    rejected: '거부됨',
-    noAnswer: '응답 없음',
-    stale: '오래된 값',
-    healed: '복구',
   },
   replicasAgree: '실행 중인 복제본이 모두 같아요',
   replicasDiffer: (values) => `실행 중인 복제본의 값 ${values}가지`,

@@ -1,87 +1,98 @@
-/** Where the nodes of one store go in the lesson figure: in a row, or in a triangle of regions. */
+/** Where the stores go in a picture, and the nodes in a store. */
 
+import { greatest, groups, range, sum } from 'd3-array';
 import type { LabNodeView, LaneView } from '../../sim/consistency/laneView';
-import type { NetworkView } from '../../sim/network/types';
-import type { Area } from '../../viz/geometry';
-import { type PlacedNode, sortBySide } from './storeMarks';
+import { type Area, area, type Point } from '../../viz/geometry';
+
+/** A node with the center of its cylinder. */
+export interface PlacedNode extends LabNodeView, Point {
+  /** -1 if its labels are above it, and 1 if they are below. */
+  readonly outward: number;
+}
 
 export interface StoreGeometry {
   readonly nodes: readonly PlacedNode[];
-  readonly regions: readonly (readonly PlacedNode[])[];
-  /** Neighbors within a region. */
-  readonly localLinks: readonly Link[];
-  /** Between regions, with the left end first. */
-  readonly remoteLinks: readonly Link[];
+  /** The sides of a partition, or else the regions, from left to right. */
+  readonly plates: readonly (Area & { readonly nodes: readonly PlacedNode[] })[];
+  /** The x of the gap after each plate but the last. */
+  readonly gaps: readonly number[];
   readonly slotWidth: number;
+  /** Half the width of a cylinder. */
+  readonly r: number;
 }
 
-export type Link = readonly [PlacedNode, PlacedNode];
-
-/** A link more than this many times slower than the fastest one leads to another region. */
-const REMOTE_LATENCY_FACTOR = 4;
-
-/** Groups consecutive nodes into regions. */
-export function groupIntoRegions(lane: LaneView, network: NetworkView | null): LabNodeView[][] {
-  const fastest = Math.min(
-    ...(network?.links ?? []).map(({ from, to }) => getMinLatency(network, from, to)),
-  );
-  const regions: LabNodeView[][] = [];
-  for (const node of sortBySide(lane)) {
-    const region = regions.at(-1);
-    const latency = getMinLatency(network, region?.at(-1)?.name ?? '', node.name);
-    if (region !== undefined && latency <= REMOTE_LATENCY_FACTOR * fastest) region.push(node);
-    else regions.push([node]);
-  }
-  return regions;
+/** Picks the grid that allows the largest type. A store needs `width` by `height` font sizes. */
+export function placeStores(count: number, bounds: Area, width: number, height: number) {
+  const [gapX, gapY] = [bounds.width / 45, 4];
+  const grids = range(1, count + 1).map((columns) => {
+    const pitchX = (bounds.width + gapX) / columns;
+    const pitchY = (bounds.height + gapY) / Math.ceil(count / columns);
+    const cells = range(count).map((i) => {
+      const [x, y] = [(i % columns) * pitchX, Math.floor(i / columns) * pitchY];
+      return area(bounds.x + x, bounds.y + y, pitchX - gapX, pitchY - gapY);
+    });
+    return { cells, fontSize: Math.min((pitchX - gapX) / width, (pitchY - gapY) / height) };
+  });
+  return greatest(grids, ({ fontSize }) => fontSize) ?? { cells: [], fontSize: 12 };
 }
 
-export function getMinLatency(network: NetworkView | null, source: string, target: string): number {
-  const latency = network?.links.find(({ from, to }) => from === source && to === target)?.latency;
-  if (latency === undefined) return 0;
-  if (latency.kind === 'constant') return latency.value;
-  return latency.kind === 'trace' ? Math.min(...latency.values) : latency.min;
+export function groupNodes({ nodes, regions }: LaneView, byRegion: boolean): LabNodeView[][] {
+  const findRegion = (name: string) => byRegion && regions?.find((all) => all.includes(name));
+  return groups(nodes, ({ side, name }) => side || findRegion(name)).map(([, group]) => group);
 }
 
 /**
- * Spreads the nodes along the top edge of `bounds`, with a free slot between regions. The middle
- * one of three regions goes to the bottom edge, so that all three links between them are drawn.
+ * Puts the nodes in columns of two around an oval, so that no wire passes through a third node.
+ * `margins` is the space that a plate keeps above and below its cylinders.
  */
-export function placeNodes(groups: readonly LabNodeView[][], bounds: Area): StoreGeometry {
-  const isTriangle = groups.length === 3;
-  const slotWidth = bounds.width / (groups.flat().length + groups.length - 1);
-  const regions = groups.map((group, i) => {
-    const firstSlot = groups.slice(0, i).flat().length + i;
-    const y = bounds.y + (isTriangle && i === 1 ? bounds.height : 0);
-    return group.map((node, k) => ({
-      ...node,
-      x: bounds.x + (firstSlot + k + 0.5) * slotWidth,
-      y,
-    }));
+export function placeNodes(
+  nodeGroups: readonly LabNodeView[][],
+  bounds: Area,
+  margins: { readonly top: number; readonly bottom: number },
+  fontSize: number,
+): StoreGeometry {
+  const columnsByGroup = nodeGroups.map((group, i) => {
+    const shift = i === 0 ? group.length % 2 : 0;
+    return groups(group, (_, k) => Math.floor((k + shift) / 2)).map(([, column]) => column);
   });
-  const link = (a?: PlacedNode, b?: PlacedNode): Link[] => (a && b ? [[a, b]] : []);
-  return {
-    nodes: regions.flat(),
-    regions,
-    localLinks: regions.flatMap((nodes) => nodes.flatMap((node, i) => link(nodes[i - 1], node))),
-    remoteLinks: [
-      ...regions.flatMap((nodes, i) => link(regions[i - 1]?.at(-1), nodes[0])),
-      ...(isTriangle ? link(regions[0]?.at(-1), regions[2]?.[0]) : []),
-    ],
-    slotWidth,
-  };
+  const columns = columnsByGroup.flat();
+  const gap = Math.min(1.8 * fontSize, bounds.width / 24);
+  // A plate with a single column still needs room for its heading.
+  const weights = columnsByGroup.map(({ length }) => length + 1);
+  const unit = (bounds.width - gap * (weights.length - 1)) / sum(weights);
+  const height = bounds.height - margins.top - margins.bottom;
+  const r = Math.max(8, Math.min(2.1 * fontSize, Math.max(height / 5.6, fontSize), 0.5 * unit));
+  const spread = Math.max(r, Math.min(height / 2 - r, bounds.width / 4));
+  const isOuter = (column: LabNodeView[]) => column === columns[0] || column === columns.at(-1);
+  const isPointed = (column: LabNodeView[]) => column.length === 1 && isOuter(column);
+  const isCurved = columns.filter((column) => !isPointed(column)).length > 2;
+  const plates = columnsByGroup.map((own, i) => {
+    const left = bounds.x + sum(weights.slice(0, i)) * unit + i * gap;
+    const width = (own.length + 1) * unit;
+    const nodes = own.flatMap((column, c) => {
+      const isDrawnIn =
+        isCurved && Math.abs(columns.indexOf(column) - columns.length / 2 + 0.2) > 0.5;
+      const reach = isDrawnIn ? Math.max(1.05 * r, spread - 1.3 * r) : spread;
+      return column.map((node, k) => {
+        const outward = 2 * k - 1;
+        const y = bounds.y + margins.top + height / 2 + (isPointed(column) ? 0 : outward * reach);
+        return { ...node, outward, x: left + ((c + 0.5) * width) / own.length, y };
+      });
+    });
+    return { ...area(left, bounds.y, width, bounds.height), nodes };
+  });
+  const gaps = plates.slice(1).map(({ x }) => x - gap / 2);
+  return { plates, gaps, nodes: plates.flatMap(({ nodes }) => nodes), slotWidth: 1.3 * unit, r };
 }
 
-/** The link that joins the regions of two nodes, in the direction from `a` to `b`. */
-export function findRemoteLink(
-  { regions, remoteLinks }: StoreGeometry,
-  a: string,
-  b: string,
-): Link | undefined {
-  const findRegion = (id: string) => regions.find((nodes) => nodes.some((node) => node.id === id));
-  return remoteLinks
-    .flatMap(([left, right]): Link[] => [
-      [left, right],
-      [right, left],
-    ])
-    .find(([from, to]) => findRegion(a)?.includes(from) && findRegion(b)?.includes(to));
+/** The part of the line between two centers that is outside both cylinders. */
+export function getLinkRoute(a: Point, b: Point, r: number): [Point, Point] {
+  const share =
+    r /
+    Math.max(r, Math.abs(b.x - a.x), Math.abs(b.y - a.y), 0.85 * Math.hypot(b.x - a.x, b.y - a.y));
+  const [dx, dy] = [share * (b.x - a.x), share * (b.y - a.y)];
+  return [
+    { x: a.x + dx, y: a.y + dy },
+    { x: b.x - dx, y: b.y - dy },
+  ];
 }

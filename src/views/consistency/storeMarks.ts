@@ -1,27 +1,39 @@
-/** What the lab panel and the lesson figure draw alike: a store's replicas, links and clients. */
+/** What all parts of a store's picture share. */
 
-import type { LabNodeView, LaneView } from '../../sim/consistency/laneView';
+import type { FigureProps } from '../../hooks/viewProps';
+import type { LabNodeView, LaneView, ReaderView } from '../../sim/consistency/laneView';
 import type { NetworkView } from '../../sim/network/types';
-import { type Area, area, type Point } from '../../viz/geometry';
-import { createClientMark } from '../../viz/kit/component';
+import type { Point } from '../../viz/geometry';
 import { createLabelMark, type LabelItem } from '../../viz/kit/label';
-import { createLinkMark } from '../../viz/kit/link';
-import { createMemberMark, type MemberRole } from '../../viz/kit/member';
+import type { MemberRole } from '../../viz/kit/member';
 import type { Mark, Tone } from '../../viz/marks';
+import { measureText } from '../../viz/text';
+import type { StoreFigureTexts } from './figureTexts';
 import type { LabPanelTexts } from './labTexts';
+import type { StoreGeometry } from './storeGeometry';
 
-/** A node with the center of its cylinder. */
-export interface PlacedNode extends LabNodeView, Point {}
+export type FigureInput = Pick<
+  FigureProps,
+  'instant' | 'bounds' | 'show' | 'arrivedMessages' | 'reducedMotion' | 'lang'
+>;
 
-export interface StoreContext {
+export interface StoreInput extends FigureInput {
   readonly lane: LaneView;
+  readonly readers: readonly ReaderView[];
+  readonly fontSize: number;
+  /** The first of these that fits follows the title. */
+  readonly notes?: readonly string[];
+}
+
+export interface StoreContext extends StoreInput {
   readonly network: NetworkView | null;
   /** The key whose values the nodes show. */
   readonly register: string;
   readonly texts: LabPanelTexts;
-  /** Half the width of a cylinder. */
-  readonly r: number;
-  readonly fontSize: number;
+  readonly figureTexts: StoreFigureTexts;
+  readonly geometry: StoreGeometry;
+  /** The top of what is drawn below the plates. */
+  readonly footY: number;
 }
 
 const STORE_TONES = ['w0', 'w5', 'w3', 'w2'] as const;
@@ -57,11 +69,6 @@ export function getProductName({ preset, title }: LaneView, lang: 'en' | 'ko'): 
   return title[lang].includes(name.split(' ')[0] ?? '') ? '' : name;
 }
 
-/** Orders the nodes by their side of the partition. */
-export function sortBySide({ nodes }: LaneView): LabNodeView[] {
-  return nodes.toSorted((a, b) => a.side.localeCompare(b.side));
-}
-
 /** Formats siblings compactly. More than two are shown as a count. */
 export function formatSiblings(values: readonly string[]): string {
   const [first = '', second] = values;
@@ -75,82 +82,8 @@ export function getMemberRole({ status, leads, role }: LabNodeView): MemberRole 
   return role === 'candidate' || role === 'precandidate' ? 'candidate' : 'follower';
 }
 
-export function createReplicaMarks(
-  node: PlacedNode,
-  role: MemberRole,
-  { lane, register, texts: { strip }, r, fontSize }: StoreContext,
-): Mark[] {
-  const { id, name, side, status, term, x, y } = node;
-  const values = formatSiblings(node.values);
-  const label = strip.node({
-    name,
-    side,
-    state: status === 'running' ? node.role : strip.status[status],
-    term: term === null ? '' : `, ${strip.term(term)}`,
-    values: values === '' ? strip.neverWritten : `${register}=${values}`,
-  });
-  const member = { id, name, role, label, tone: getStoreTone(lane) };
-  const pause = { id: `${id} paused`, text: '', icon: 'pause', tone: 'ink' } as const;
-  return [
-    { ...createMemberMark(member, area(x - r, y - r, 2 * r, 2 * r), fontSize), state: role },
-    ...(status === 'paused' ? [createLabelMark(pause, { x: x + r, y: y - r }, fontSize)] : []),
-  ];
-}
-
-/** A link counts as cut if either direction is. */
-export function isLinkCut(a: LabNodeView, b: LabNodeView, network: NetworkView | null): boolean {
-  const names = [a.name, b.name];
-  return (
-    a.side !== b.side ||
-    (network?.cuts ?? []).some(({ from, to }) => names.includes(from) && names.includes(to))
-  );
-}
-
-/** The part of the line between two centers that is outside both cylinders. */
-export function getLinkRoute(a: Point, b: Point, r: number): [Point, Point] {
-  const share = r / Math.max(r, Math.abs(b.x - a.x), Math.abs(b.y - a.y));
-  const [dx, dy] = [share * (b.x - a.x), share * (b.y - a.y)];
-  return [
-    { x: a.x + dx, y: a.y + dy },
-    { x: b.x - dx, y: b.y - dy },
-  ];
-}
-
-export function createReplicaLink(a: PlacedNode, b: PlacedNode, context: StoreContext): Mark {
-  const { lane, network, texts, r, fontSize } = context;
-  const [first = '', second = ''] = [a.name, b.name].sort();
-  const isCut = isLinkCut(a, b, network);
-  return createLinkMark(
-    {
-      id: `${lane.id} link ${first}-${second}`,
-      entity: `link/${first}-${second}`,
-      label: texts.strip.link(first, second, isCut),
-      route: getLinkRoute(a, b, r),
-      state: isCut ? 'cut' : 'healthy',
-    },
-    fontSize,
-  );
-}
-
-/** A client below its node, with the link between them. */
-export function createClientMarks(
-  client: Parameters<typeof createClientMark>[0],
-  bounds: Area,
-  { x, y }: Point,
-  { r, fontSize }: StoreContext,
-): Mark[] {
-  const isBelow = bounds.x <= x && x <= bounds.x + bounds.width;
-  const [portX, bendY] = [isBelow ? x : bounds.x + bounds.width / 2, (y + r + bounds.y) / 2];
-  const route = [
-    { x, y: y + r },
-    { x, y: bendY },
-    { x: portX, y: bendY },
-    { x: portX, y: bounds.y },
-  ];
-  return [
-    createLinkMark({ id: `${client.id} link`, route }, fontSize),
-    createClientMark(client, bounds, fontSize),
-  ];
+export function findFitting(texts: readonly string[], size: number, width: number, style = '') {
+  return texts.find((text) => measureText(text, size, style) <= width) ?? '';
 }
 
 export const LINE_HEIGHT = 1.3;

@@ -1,10 +1,11 @@
-/** The lesson figure of the lab's stores: one below the other, under the same partition. */
+/** The picture of the lab's stores: side by side, under the same partition. */
 
 import type { FigureProps } from '../../hooks/viewProps';
 import type { LaneView, ReaderView } from '../../sim/consistency/laneView';
-import { type Area, area, type Point } from '../../viz/geometry';
-import { createFrameMark } from '../../viz/kit/component';
+import { area, type Point } from '../../viz/geometry';
+import { createClientMark } from '../../viz/kit/component';
 import { createLabelMark } from '../../viz/kit/label';
+import { createLinkMark } from '../../viz/kit/link';
 import { createLogEntryMark } from '../../viz/kit/member';
 import { createTagMark, measureTag, type TagItem } from '../../viz/kit/tag';
 import { assignLayer, type Mark } from '../../viz/marks';
@@ -15,45 +16,20 @@ import {
   getReaderCaption,
   getStalenessCaption,
 } from './figureCaptions';
-import {
-  isConfirmation,
-  layoutLatencies,
-  layoutMessages,
-  type MessagesInput,
-} from './figureMessages';
+import { layoutLatencies, layoutMessages } from './figureMessages';
 import { STORE_FIGURE_TEXTS } from './figureTexts';
 import { labTexts } from './labTexts';
-import { formatSpan, readLabObjects } from './laneSummary';
-import { groupIntoRegions, placeNodes } from './storeGeometry';
+import { readLabObjects } from './laneSummary';
+import { groupNodes, placeNodes, placeStores } from './storeGeometry';
 import {
-  createClientMarks,
   createLineMarks,
-  createReplicaLink,
-  createReplicaMarks,
-  formatSiblings,
-  getMemberRole,
+  type FigureInput,
   getProductName,
   getStoreTone,
-  type PlacedNode,
-  sortBySide,
+  type StoreContext,
+  type StoreInput,
 } from './storeMarks';
-
-type StoresInput = Pick<
-  FigureProps,
-  'instant' | 'bounds' | 'variant' | 'show' | 'arrivedMessages' | 'reducedMotion' | 'lang'
->;
-
-export interface Row extends MessagesInput, Pick<StoresInput, 'lang'> {
-  /** The store's part of the figure. */
-  readonly bounds: Area;
-  readonly readers: readonly ReaderView[];
-  /** The top of what is drawn below the nodes. */
-  readonly footY: number;
-  /** Whether a client's result is below it instead of beside it. */
-  readonly isStacked: boolean;
-  /** The first of these that fits follows the title. */
-  readonly notes?: readonly string[];
-}
+import { layoutCuts, layoutNode, layoutPlates, layoutWires } from './storeNetwork';
 
 const ROW_LAYERS = ['first', 'second', 'third', 'fourth'];
 
@@ -65,88 +41,96 @@ export function isShown({ protocol, order }: LaneView, show: ReadonlySet<string>
   return show.has(isLinearizable ? 'strict' : 'local');
 }
 
-/** The layers that draw below the nodes. */
-const FOOT_LAYERS = ['readers', 'writers', 'places', 'alone', 'list', 'lost', 'stale'];
-
+/** The least space for a store and its parts, in font sizes. `labels` is a line above and below. */
+export const STORE_WIDTH = 30;
+export const HEIGHTS = { title: 2.1, heading: 1.6, labels: 2.8, nodes: 5.4, foot: 4.2 };
 const MIN_FONT_SIZE = 12;
-/** In a narrower figure, the results do not fit beside the clients. */
-const MIN_WIDE_WIDTH = 640;
 
-/** `scale` is below 1 if the stores do not fit with the smallest type. */
-export function layoutStores(input: StoresInput): { marks: Mark[]; scale: number } {
-  const { instant, show, lang, variant } = input;
-  const { lanes, network } = readLabObjects(instant.objects);
-  const stores = lanes
-    .filter((lane) => isShown(lane, show))
-    .map((lane) => ({
-      lane,
-      groups: show.has('places') ? groupIntoRegions(lane, network) : [sortBySide(lane)],
-    }));
-  const groups = stores[0]?.groups ?? [];
-  const isStacked = input.bounds.width < MIN_WIDE_WIDTH || groups.length === 3;
-  // Lengths are in units. The type is one unit large, up to its maximum.
-  const headUnits = (show.has('clocks') && show.has('values') ? 7.1 : 5.8) + (groups[1] ? 0.5 : 0);
-  const rowUnits = headUnits + (isStacked ? 8.7 : 6.9);
-  const fittingUnit = Math.min(
-    input.bounds.height / Math.max(1, stores.length) / rowUnits,
-    input.bounds.width / (4.2 * (groups.flat().length + groups.length - 1)),
-    36,
-  );
-  const scale = Math.max(0.25, Math.min(1, fittingUnit / MIN_FONT_SIZE));
-  const unit = fittingUnit / scale;
-  const maxFontSize = variant === 'projector' ? 26 : input.bounds.width < MIN_WIDE_WIDTH ? 14 : 20;
-  const fontSize = Math.min(maxFontSize, unit);
-  const [left, width] = [input.bounds.x / scale, input.bounds.width / scale];
-  const pitch = input.bounds.height / scale / stores.length;
-  const hasFoot = FOOT_LAYERS.some((layer) => show.has(layer));
-  const height = (hasFoot ? rowUnits : headUnits + 3.5) * unit;
-  const marks = stores.flatMap(({ lane, groups }, i) => {
-    const top = input.bounds.y / scale + i * pitch + (pitch - height) / 2;
-    const rowY = top + headUnits * unit;
-    const readers = [...instant.objects.values()].filter(
-      (object): object is ReaderView => object.kind === 'reader' && object.lane === lane.name,
+/** The lesson figure. `scale` is below 1 if the stores do not fit with the smallest type. */
+export function layoutStores(input: FigureInput & Pick<FigureProps, 'variant'>) {
+  const { objects } = input.instant;
+  const lanes = readLabObjects(objects).lanes.filter((lane) => isShown(lane, input.show));
+  const grid = placeStores(lanes.length, input.bounds, STORE_WIDTH, 16);
+  const scale = Math.max(0.25, Math.min(1, grid.fontSize / MIN_FONT_SIZE));
+  const marks = lanes.flatMap((lane, i) => {
+    const { x, y, width, height } = grid.cells[i] ?? input.bounds;
+    const largest =
+      input.variant === 'projector' ? Math.min(26, height / 21) : Math.min(20, height / 27);
+    const fontSize = Math.max(MIN_FONT_SIZE, Math.min(largest, grid.fontSize));
+    const inset = Math.max(0, width - 56 * fontSize) / 2;
+    const bounds = area(
+      (x + inset) / scale,
+      y / scale,
+      (width - 2 * inset) / scale,
+      height / scale,
     );
-    const row: Row = {
-      ...input,
-      ...{ lane, network, readers, fontSize, isStacked },
-      texts: labTexts[lang],
-      figureTexts: STORE_FIGURE_TEXTS[lang],
-      register: readers[0]?.key ?? 'x',
-      r: 1.5 * unit,
-      bounds: area(left, top, width, height),
-      geometry: placeNodes(groups, area(left, rowY, width, 5.6 * unit)),
-      footY: rowY + (isStacked ? 2.7 : 3.3) * unit,
-    };
-    return layoutRow(row);
+    const show = new Set([...input.show, 'headings']);
+    if (!show.has('values') || height > 19 * fontSize || show.has('clocks')) show.add('remarks');
+    const nodes = groupNodes(lane, show.has('places')).flat();
+    const readers = [...new Set([nodes[0], nodes.at(-1)])].flatMap((node) => {
+      const reader = objects.get(`${lane.id}/c${node?.name.slice(1)}`);
+      // Lessons about distance follow the reader that is far from the leader.
+      const isNear = show.has('places') && node?.leads;
+      return reader?.kind === 'reader' && (reader.writes || !isNear) ? reader : [];
+    });
+    return layoutStore({ ...input, lane, readers, fontSize, bounds, show }).marks;
   });
   return { marks, scale };
 }
 
 /** One store. The stage draws it too, with the layer `details`. */
-export function layoutRow(row: Row): Mark[] {
-  const clients = new Map<string, Point>();
-  const clientMarks = layoutClients(row, clients);
-  const messages = layoutMessages(row, clients);
-  const { localLinks, remoteLinks, nodes } = row.geometry;
-  return [
-    ...assignLayer('names', layoutTitle(row)),
-    ...assignLayer('places', layoutRegions(row)),
-    ...[...localLinks, ...remoteLinks].map(([a, b]) => createReplicaLink(a, b, row)),
-    ...layoutPartitionLabel(row),
-    ...nodes.flatMap((node) => layoutNode(node, row)),
-    ...assignLayer('places', layoutLatencies(row, messages, clientMarks)),
-    ...clientMarks,
-    ...assignLayer('alone', layoutUnreplicatedWrites(row)),
-    ...assignLayer('list', layoutAdditions(row)),
-    ...layoutSummary(row),
+export function layoutStore(input: StoreInput) {
+  const { instant, lane, show, lang, bounds, fontSize } = input;
+  const isStage = show.has('details');
+  const top = bounds.y + HEIGHTS.title * fontSize;
+  const bottom =
+    bounds.y + bounds.height - (isStage && !show.has('readers') ? 0 : HEIGHTS.foot * fontSize);
+  const lines = isStage
+    ? Number(show.has('values')) + Number(show.has('remarks'))
+    : 1 + Number(show.has('remarks') && (show.has('values') || bounds.height > 19 * fontSize));
+  const margin = ((lines * HEIGHTS.labels) / 2 + 0.3) * fontSize;
+  const groups = groupNodes(lane, show.has('places'));
+  const heading = show.has('headings') && groups.length > 1 ? HEIGHTS.heading * fontSize : 0;
+  const plates = area(bounds.x, top, bounds.width, Math.max(0, bottom - top));
+  const geometry = placeNodes(groups, plates, { top: margin + heading, bottom: margin }, fontSize);
+  const store: StoreContext = {
+    ...{ ...input, geometry, register: lane.key ?? 'x', footY: bottom + 0.6 * fontSize },
+    network: readLabObjects(instant.objects).network,
+    texts: labTexts[lang],
+    figureTexts: STORE_FIGURE_TEXTS[lang],
+  };
+  const routes = new Map<string, readonly Point[]>();
+  const clients = input.readers.flatMap((reader) => layoutClient(reader, store, routes));
+  const messages = layoutMessages(store, routes);
+  const nodes = geometry.nodes.flatMap((node) => layoutNode(node, store));
+  const marks = [
+    ...assignLayer('names', layoutTitle(store)),
+    ...layoutPlates(store),
+    ...layoutWires(store),
+    ...clients,
+    ...layoutCuts(store),
+    ...nodes,
+    ...assignLayer('places', layoutLatencies(store, [...messages, ...nodes])),
+    ...assignLayer('alone', layoutUnreplicatedWrites(store)),
+    ...assignLayer('list', layoutAdditions(store)),
+    ...layoutSummary(store),
     ...messages,
   ];
+  return { marks, geometry };
 }
 
 /** The title, the real database behind it, and CP or AP. */
-function layoutTitle({ lane, show, lang, bounds, fontSize, figureTexts, notes }: Row): Mark[] {
+function layoutTitle({
+  lane,
+  show,
+  lang,
+  bounds,
+  fontSize,
+  figureTexts,
+  notes,
+}: StoreContext): Mark[] {
   const marks: Mark[] = [];
-  const y = bounds.y + 1.6 * fontSize;
+  const y = bounds.y + fontSize;
   const letters =
     show.has('letters') && bounds.width > 20 * fontSize ? getCapLabel(lane, figureTexts) : '';
   const tag = { id: `${lane.id} letters`, text: letters, tone: getStoreTone(lane), isSolid: true };
@@ -191,163 +175,97 @@ function layoutTitle({ lane, show, lang, bounds, fontSize, figureTexts, notes }:
   return marks;
 }
 
-/** Names the gap between the sides, unless the space below the nodes is taken. */
-function layoutPartitionLabel({ lane, geometry, show, figureTexts, fontSize, r }: Row): Mark[] {
-  const [a, b] =
-    [...geometry.localLinks, ...geometry.remoteLinks].find(
-      ([left, right]) => left.side !== right.side && left.y === right.y,
-    ) ?? [];
-  if (a === undefined || b === undefined || show.has('alone') || show.has('list')) return [];
-  const label = { id: `${lane.id} partition`, text: figureTexts.partition, style: 'middle no' };
-  const hasRoom = measureText(label.text, fontSize) < b.x - a.x - 2 * r;
-  if (show.has('details') && !(hasRoom && show.has('readers'))) return [];
-  const y = a.y + (hasRoom ? 1.5 * fontSize : r + 0.5 * fontSize);
-  return [createLabelMark(label, { x: (a.x + b.x) / 2, y }, fontSize)];
-}
-
-function layoutRegions({ geometry: { regions, slotWidth }, r, fontSize }: Row): Mark[] {
-  const padding = Math.min(slotWidth / 2, 1.7 * r);
-  return (regions.length > 1 ? regions : []).flatMap(([first, ...others]) => {
-    if (first === undefined) return [];
-    const width = (others.at(-1) ?? first).x - first.x + 2 * padding;
-    const above = r + 1.7 * fontSize;
-    const bounds = area(first.x - padding, first.y - above, width, above + 1.35 * r);
-    return createFrameMark({ id: `${first.id} region`, title: '', kind: 'zone' }, bounds, fontSize);
-  });
-}
-
-/**
- * Above a node is its value, or a check mark if it confirmed a write. A node that is not a replica
- * is dotted and shows the hint that it holds. Candidates are another lesson's topic.
- */
-function layoutNode(node: PlacedNode, row: Row): Mark[] {
-  const { show, arrivedMessages, register, readers, instant, geometry, fontSize, r } = row;
-  const { id, x, y } = node;
-  const isOutsider = show.has('owners') && (node.owns === false || node.role === 'gateway');
-  const role = getMemberRole(node);
-  const marks = createReplicaMarks(
-    node,
-    isOutsider ? 'learner' : role === 'candidate' && !show.has('details') ? 'follower' : role,
-    row,
-  );
-  const at = { x, y: y - r - 0.85 * fontSize };
-  const value = isOutsider
-    ? (node.hinted?.[0] ?? '')
-    : show.has('values')
-      ? formatSiblings(node.values) || '–'
-      : '';
-  if (show.has('copies') && !isOutsider) {
-    // The node that distributes a write has it too.
-    const hasWrite = arrivedMessages.some((flight) =>
-      isConfirmation(flight) ? flight.from === id : flight.type === 'Request' && flight.to === id,
-    );
-    const check = { id: `${id} value`, text: '✓', style: 'middle strong', layer: 'copies' };
-    if (hasWrite) marks.push(createLabelMark(check, at, 1.2 * fontSize));
-  } else if (value !== '') {
-    const full = `${register}=${value}`;
-    const text = measureText(full, fontSize, 'mono') < geometry.slotWidth ? full : value;
-    const label = { id: `${id} value`, text, style: 'mono middle', layer: 'values' };
-    marks.push(createLabelMark(label, at, fontSize));
-  }
-  if (show.has('clocks')) {
-    const ahead = readers.find((reader) => reader.node === node.name)?.ahead ?? 0;
-    const style = `middle ${ahead === 0 ? 'quiet' : 'strong no'}`;
-    const clock = {
-      id: `${id} clock`,
-      text: formatSpan(instant.at + ahead),
-      style,
-      layer: 'clocks',
-    };
-    const clockY = at.y - (show.has('values') ? 1.3 * fontSize : 0);
-    marks.push(createLabelMark(clock, { x, y: clockY }, fontSize));
-  }
-  return marks;
-}
-
 const RESULT_ICONS = { fail: 'cross', stale: 'warning' } as const;
 
-/** A client at each end of the row, for its side. Adds their ports to `ports`. */
-function layoutClients(row: Row, ports: Map<string, Point>): Mark[] {
-  const { geometry, readers, show, figureTexts, bounds, fontSize, r, isStacked } = row;
-  const { nodes, regions } = geometry;
-  return [...new Set([nodes[0], nodes.at(-1)])].flatMap((outer, end) => {
-    const reader = show.has('details')
-      ? readers[end]
-      : readers.find((candidate) => candidate.node === outer?.name);
-    const node = nodes.find((candidate) => candidate.name === reader?.node);
-    const layer = reader?.writes ? 'writers' : 'readers';
-    if (node === undefined || reader === undefined || !show.has(layer)) return [];
-    // Lessons about distance follow the reader that is far from the leader.
-    const region = regions[1] && regions.find((members) => members.includes(node));
-    if (!reader.writes && region?.some(({ leads }) => leads)) return [];
-    const { id } = reader;
-    const role = reader.writes ? figureTexts.writer : figureTexts.reader;
-    const isTight = show.has('details') && bounds.width < 44 * fontSize;
-    const name = isTight ? id.slice(id.lastIndexOf('/') + 1) : role;
-    const width = measureText(`$ ${name}`, fontSize, 'mono') + 1.7 * fontSize;
-    const centerX = isTight ? bounds.x + end * bounds.width : (outer ?? node).x;
-    const x = Math.max(bounds.x, Math.min(bounds.x + bounds.width - width, centerX - width / 2));
-    // A client that runs on the host itself touches it, with no link in between.
-    const isAboard = show.has('aboard');
-    const box = area(
-      x,
-      isAboard ? node.y + r : row.footY,
-      width,
-      (isStacked ? 1.8 : 2.4) * fontSize,
-    );
-    ports.set(id, { x: node.x, y: box.y });
-    const hasNewResponse = row.arrivedMessages.some(
-      ({ type, to }) => type === 'Response' && to === id,
-    );
-    const at = row.instant.at;
-    const caption = getReaderCaption(reader, { figureTexts, at, hasNewResponse, show });
-    const result = caption === null ? '' : [caption.heading, ...caption.lines].join(' ');
-    const label = figureTexts.readerAt(role, node.name, result);
-    const marks = createClientMarks({ id, name, label }, box, node, row);
-    if (caption === null) return assignLayer(layer, marks);
-    const { tone, heading } = caption;
-    const tag: TagItem = {
-      ...{ id: `${id} result`, text: heading, tone },
-      ...(tone !== 'ink' && { icon: RESULT_ICONS[tone], isSolid: true }),
-    };
-    const size = measureTag(tag, fontSize);
-    const isLeft = end === 0;
-    const edges = isStacked ? [x, x + width] : [x + width + 0.7 * fontSize, x - 0.7 * fontSize];
-    const edge = edges[end] ?? x;
-    const top = isStacked ? box.y + box.height + 0.3 * fontSize : box.y - 0.2 * fontSize;
-    const maxWidth = Math.abs(bounds.x + bounds.width / 2 - edge) - 0.2 * fontSize;
-    const detail = caption.lines.join(' ');
-    const lines = show.has('details') ? [caption.lines[0]?.replace(/,$/, '') ?? ''] : caption.lines;
-    const style = isLeft ? '' : 'right';
-    return assignLayer(layer, [
-      ...marks,
-      tone === 'ink'
-        ? createLabelMark(
-            { ...tag, style: `${style} strong` },
-            { x: edge, y: top + size.height / 2 },
-            1.2 * fontSize,
-          )
-        : createTagMark(tag, { x: isLeft ? edge : edge - size.width, y: top }, fontSize),
-      ...createLineMarks(
-        { id: `${id} detail`, style: `${style} quiet` },
-        measureText(detail, fontSize) <= maxWidth ? [detail] : lines,
-        { x: edge, y: top + size.height + 0.75 * fontSize },
-        fontSize,
-      ),
-    ]);
-  });
+/** A client in a corner below the plates. Adds its wire, which starts at its node, to `routes`. */
+function layoutClient(
+  reader: ReaderView,
+  store: StoreContext,
+  routes: Map<string, readonly Point[]>,
+): Mark[] {
+  const {
+    geometry: { nodes, r },
+    instant: { at },
+    show,
+    figureTexts,
+    bounds,
+    fontSize,
+    footY,
+  } = store;
+  const { id, writes, key } = reader;
+  const node = nodes.find(({ name }) => name === reader.node);
+  const layer = writes ? 'writers' : 'readers';
+  if (node === undefined || !show.has(layer)) return [];
+  const name = `${writes ? 'put' : 'get'} ${key}`;
+  const width = Math.min(
+    bounds.width / 3,
+    measureText(`$ ${name}`, fontSize, 'mono') + 1.5 * fontSize,
+  );
+  const isLeft = node === nodes[0] || node.x < bounds.x + bounds.width / 2;
+  const inward = isLeft ? 1 : -1;
+  const port = { x: node.x - inward * r, y: node.y };
+  const wireX = node.x - inward * Math.min(3.8 * fontSize, 0.62 * store.geometry.slotWidth);
+  // The box sits under its wire if its result still fits into its half.
+  const corner = isLeft ? bounds.x : bounds.x + bounds.width;
+  const slack = bounds.width / (store.readers[1] ? 2 : 1) - width - 10 * fontSize;
+  const edge = corner + inward * Math.max(0, Math.min(slack, Math.abs(wireX - corner) - width / 2));
+  // A client that runs on the server itself touches it, with no wire in between.
+  const isAboard = show.has('aboard') && node === nodes[0];
+  const box = isAboard
+    ? area(Math.max(bounds.x, port.x - width), node.y - fontSize, width, 2 * fontSize)
+    : area(isLeft ? edge : edge - width, footY, width, 2 * fontSize);
+  const x = Math.max(box.x + fontSize, Math.min(box.x + width - fontSize, wireX));
+  const route = isAboard ? [port, port] : [port, { x, y: port.y }, { x, y: box.y }];
+  routes.set(id, route);
+  const hasNewResponse = store.arrivedMessages.some(
+    ({ type, to }) => type === 'Response' && to === id,
+  );
+  const caption = getReaderCaption(reader, { figureTexts, at, hasNewResponse, show });
+  const result = caption === null ? '' : [caption.heading, ...caption.lines].join(' ');
+  const label = figureTexts.readerAt(figureTexts[writes ? 'writer' : 'reader'], node.name, result);
+  const entity = 'event' in reader ? `event/${reader.event}` : id;
+  const marks = [
+    createLinkMark({ id: `${id} link`, route, tone: 'ink' }, 0.6 * fontSize),
+    createClientMark({ id, entity, name, label }, box, fontSize),
+  ];
+  if (caption === null) return assignLayer(layer, marks);
+  const { tone, heading, lines } = caption;
+  const tag: TagItem = {
+    ...{ id: `${id} result`, text: heading, tone },
+    ...(tone !== 'ink' && { isSolid: true, ...(slack > 0 && { icon: RESULT_ICONS[tone] }) }),
+  };
+  const size = measureTag(tag, fontSize);
+  const beside = isAboard
+    ? { x: box.x, y: box.y - fontSize }
+    : { x: edge + inward * (width + 0.5 * fontSize), y: box.y + fontSize };
+  const style = isLeft ? '' : 'right';
+  return assignLayer(layer, [
+    ...marks,
+    tone === 'ink'
+      ? createLabelMark({ ...tag, style: `${style} strong` }, beside, 1.1 * fontSize)
+      : createTagMark(
+          tag,
+          { x: beside.x - (isLeft ? 0 : size.width), y: beside.y - size.height / 2 },
+          fontSize,
+        ),
+    createLabelMark(
+      { id: `${id} detail`, text: lines.join(' '), style: `${style} quiet` },
+      { x: isLeft ? box.x : edge, y: box.y + 2.85 * fontSize },
+      fontSize,
+      bounds.width / 2,
+    ),
+  ]);
 }
 
-const WRITES_PER_LINE = 11;
+const WRITES_PER_LINE = 15;
 
-/** Below the first node: a square for each write that only it has, crossed out once it is lost. */
-function layoutUnreplicatedWrites({ lane, show, bounds, geometry, fontSize, r }: Row): Mark[] {
+/** A square for each write that only the first node has, crossed out once it is lost. */
+function layoutUnreplicatedWrites({ lane, show, bounds, footY, fontSize }: StoreContext): Mark[] {
   const lost = lane.durability?.lost ?? 0;
-  const top = (geometry.nodes[0]?.y ?? 0) + 1.4 * r;
   return Array.from({ length: show.has('alone') ? lost + lane.alone : 0 }, (_, i) => {
     const id = `${lane.id} write ${i}`;
     const x = bounds.x + fontSize * (i % WRITES_PER_LINE);
-    const y = top + fontSize * Math.floor(i / WRITES_PER_LINE);
+    const y = footY + fontSize * Math.floor(i / WRITES_PER_LINE);
     const size = 0.8 * fontSize;
     const entry = { id, text: '', state: 'committed', tone: getStoreTone(lane) } as const;
     return i < lost
@@ -356,32 +274,32 @@ function layoutUnreplicatedWrites({ lane, show, bounds, geometry, fontSize, r }:
   });
 }
 
-/** Three items of the list, each below the node that acknowledged it during the partition. */
-function layoutAdditions(row: Row): Mark[] {
-  const { instant, lane, show, geometry, figureTexts, bounds, fontSize, r } = row;
+/** Three items of the list, each at the node that acknowledged it during the partition. */
+function layoutAdditions(store: StoreContext): Mark[] {
+  const { instant, lane, show, geometry, figureTexts, fontSize } = store;
   const view = instant.objects.get(`additions/${lane.name}`);
   if (!show.has('list') || view?.kind !== 'additions') return [];
   return view.samples.flatMap(({ node: name, value, isLost }) => {
     const node = geometry.nodes.find((candidate) => candidate.name === name);
     if (node === undefined) return [];
     const fate = show.has('lost') ? (isLost ? 'lost' : 'kept') : 'hidden';
-    const fullText = figureTexts.item(value);
     const tag: TagItem = {
       id: `${lane.id} item ${value}`,
       entity: node.id,
       label: figureTexts.addition(value, name, fate),
-      text: bounds.width < MIN_WIDE_WIDTH ? `+${value}` : fullText,
+      text: geometry.slotWidth < 7 * fontSize ? `+${value}` : figureTexts.item(value),
       tone: fate === 'lost' ? 'fail' : getStoreTone(lane),
       isSolid: fate === 'lost',
       ...(fate !== 'hidden' && { icon: isLost ? 'cross' : 'check' }),
     };
     const x = node.x - measureTag(tag, fontSize).width / 2;
-    return createTagMark(tag, { x, y: node.y + 1.35 * r }, fontSize);
+    const y = node.y + node.outward * (geometry.r + fontSize) - 0.83 * fontSize;
+    return createTagMark(tag, { x, y }, fontSize);
   });
 }
 
 /** One sentence about the whole store. */
-function layoutSummary({ lane, show, figureTexts, bounds, footY, fontSize }: Row): Mark[] {
+function layoutSummary({ lane, show, figureTexts, bounds, footY, fontSize }: StoreContext): Mark[] {
   const summary = show.has('lost')
     ? getDurabilityCaption(lane, figureTexts)
     : show.has('stale')
@@ -390,11 +308,11 @@ function layoutSummary({ lane, show, figureTexts, bounds, footY, fontSize }: Row
   if (summary === null && !show.has('list')) return [];
   const { text, tone } = summary ?? { text: figureTexts.listNote, tone: 'ink' };
   const [size, style] = summary ? [1.2 * fontSize, 'strong tone'] : [fontSize, 'quiet'];
-  const indent = show.has('alone') ? (WRITES_PER_LINE + 1) * fontSize : 0;
+  const indent = show.has('alone') && lane.durability?.lost ? (WRITES_PER_LINE + 1) * fontSize : 0;
   return createLineMarks(
     { id: `${lane.id} summary`, style: `middle ${style}`, tone },
     wrapText(text, size, bounds.width - indent, style),
-    { x: bounds.x + (bounds.width + indent) / 2, y: footY + (show.has('list') ? 2 : 1) * fontSize },
+    { x: bounds.x + (bounds.width + indent) / 2, y: footY + fontSize },
     size,
   );
 }

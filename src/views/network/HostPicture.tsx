@@ -30,6 +30,8 @@ interface HostPictureProps {
   readonly layout: HostLayout;
   readonly size: Size;
   readonly side: BranchSide;
+  /** A stroke adds to the partition instead of replacing it. */
+  readonly keepsCuts?: boolean;
   readonly children?: ReactNode;
 }
 
@@ -42,6 +44,7 @@ export function HostPicture({
   layout,
   size,
   side,
+  keepsCuts,
   children,
 }: HostPictureProps) {
   const orrery = useOrrery();
@@ -54,15 +57,16 @@ export function HostPicture({
   const names = [...new Set(hosts.map(({ name }) => name))];
   const setDraft = (cutting: PartitionDraft | null) => changeView(orrery.store, { cutting });
 
-  function cut(group: readonly string[], isOneWay = false): void {
+  function cut(group: readonly string[], isOneWay = false, isAdded = false): void {
     // Hosts that are not drawn stay with the larger side.
-    const links = findNetwork(orrery.store.getState().instant.objects)?.links ?? [];
+    const { links = [], sides = [] } = findNetwork(orrery.store.getState().instant.objects) ?? {};
     const all = [...new Set([...names, ...links.map(({ from }) => from)])];
     const hidden = 2 * group.length > names.length ? all.slice(names.length) : [];
     const actions = createCutActions(
       all,
       [...group, ...hidden],
       isOneWay || draft?.oneWay === true,
+      isAdded ? sides.map(({ members }) => members) : [],
     );
     setDraft(actions === null && draft ? { ...draft, group: [], missed: true } : null);
     if (actions !== null) void orrery.session.act(actions);
@@ -73,7 +77,7 @@ export function HostPicture({
     scale,
     // A finger scrolls the page, unless the tool is open.
     ({ pointerType }) => canCut && (draft !== null || pointerType !== 'touch'),
-    (points, { altKey }) => cut(getSeparatedHosts(points, layout.rows), altKey),
+    (points, { altKey }) => cut(getSeparatedHosts(points, layout.rows), altKey, keepsCuts),
   );
   const group = stroke.length > 0 ? getSeparatedHosts(stroke, layout.rows) : (draft?.group ?? []);
   const groups = splitIntoGroups(names, group);
@@ -96,6 +100,7 @@ export function HostPicture({
       const toggled = names.filter((name) => group.includes(name) !== (name === picked));
       setDraft({ ...draft, group: toggled, missed: false });
     } else if (id?.startsWith('step/')) openStep(orrery, Number(id.slice('step/'.length)));
+    else if (id === 'heal') void orrery.session.act([{ do: 'heal' }]);
     else onSelect(id);
   }
 
@@ -136,6 +141,7 @@ export function HostPicture({
           <button
             type="button"
             className="btn"
+            hidden={orrery.labRules?.allowsAction('cut') === false}
             aria-pressed={draft.oneWay === true}
             title={texts.oneWayTitle}
             onClick={() => setDraft({ ...draft, oneWay: !draft.oneWay })}

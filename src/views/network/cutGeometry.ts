@@ -92,10 +92,12 @@ export function createCutActions(
   members: readonly string[],
   separated: readonly string[],
   isOneWay: boolean,
+  keptSides: readonly (readonly string[])[] = [],
 ): readonly Action[] | null {
   const groups = splitIntoGroups(members, separated);
   if (groups === null) return null;
-  if (!isOneWay) return [{ do: 'partition', groups }];
+  const finer = keptSides.flatMap((side) => splitIntoGroups(side, separated) ?? [side]);
+  if (!isOneWay) return [{ do: 'partition', groups: finer.length > 0 ? finer : groups }];
   const [senders, others] = separated.includes(groups[0][0] ?? '')
     ? groups
     : [groups[1], groups[0]];

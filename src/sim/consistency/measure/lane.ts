@@ -109,11 +109,11 @@ function getCurrentConfig(
   const first = world.entities.get(toLaneEntityId(lane.name, nodes[0] ?? ''))?.state;
   const { protocol, title } = lane;
   if (quorums !== undefined && first !== undefined && protocol.kind === 'leaderless') {
-    const { r, w } = quorums.of(first);
-    if (r === protocol.r && w === protocol.w) return lane;
-    const change = ` → R=${r} W=${w}`;
+    const { n, r, w } = quorums.of(first);
+    if (n === protocol.n && r === protocol.r && w === protocol.w) return lane;
+    const change = ` → ${n === protocol.n ? '' : `N=${n} `}R=${r} W=${w}`;
     return {
-      protocol: { ...protocol, r, w },
+      protocol: { ...protocol, n, r, w },
       title: { en: title.en + change, ko: title.ko + change },
     };
   }
@@ -208,18 +208,19 @@ function createOperationFinder(clients: readonly LabClientState[], marks: Anomal
   };
 }
 
-function viewNode(
+export function viewNode(
   world: ClusterWorld,
   lab: LabSpec,
   lane: LaneSpec,
   name: string,
   side: string,
   at: Micros,
+  key = lab.workload.keys[0] ?? 'x',
 ): LabNodeView {
   const protocol = getLaneProtocol(lane);
   const id = toLaneEntityId(lane.name, name);
   const state = world.entities.get(id)?.state;
-  const replica = protocol.replica(state, lab.workload.keys[0] ?? 'x', at);
+  const replica = protocol.replica(state, key, at);
   return { id, name, side, status: protocol.status(state), ...replica };
 }
 

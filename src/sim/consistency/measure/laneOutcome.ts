@@ -35,11 +35,27 @@ export interface LaneOutcome {
   readonly latency: number;
   readonly letters: { readonly p: string; readonly e: string };
   readonly leader: string;
+  /** The number of running nodes, and of regions that have one. */
+  readonly running: number;
+  readonly regions: number;
+  /** The number of nodes outside the largest side of the partition. */
+  readonly cutOff: number;
+  /** The user's successful requests, as in `sent.x.n5.read.ok`. */
+  readonly sent: Record<string, Record<string, Partial<Record<LabRow['f'], SentCounts>>>>;
+}
+
+interface SentCounts {
+  readonly ok: number;
+  readonly stale: number;
+  /** In milliseconds. */
+  readonly fastest: number;
 }
 
 export function getLaneOutcome(lane: LaneView): LaneOutcome {
   const { verdict, durability, divergence, letters, point, rows, nodes } = lane;
   const { proof: _proof, ...counts } = verdict;
+  const running = nodes.filter(({ status }) => status === 'running');
+  const sideSizes = nodes.map(({ side }) => nodes.filter((node) => node.side === side).length);
   return {
     ...groupRowsBySide(rows),
     verdict: {
@@ -58,7 +74,30 @@ export function getLaneOutcome(lane: LaneView): LaneOutcome {
       e: formatHealthyLetters(letters.healthy),
     },
     leader: nodes.find(({ leads }) => leads)?.name ?? '',
+    running: running.length,
+    regions: new Set(running.map(({ name }) => lane.regions?.find((all) => all.includes(name))))
+      .size,
+    cutOff: nodes.length - Math.max(...sideSizes),
+    sent: countSentRequests(lane),
   };
+}
+
+function countSentRequests({ sent = [] }: LaneView): LaneOutcome['sent'] {
+  const counts: LaneOutcome['sent'] = {};
+  for (const { key, node, group, writes, heard } of sent) {
+    if (heard?.outcome !== 'ok') continue;
+    const f = writes ? 'write' : 'read';
+    for (const place of group ? [node, group] : [node]) {
+      const { ok = 0, stale = 0, fastest = Infinity } = counts[key]?.[place]?.[f] ?? {};
+      const next: SentCounts = {
+        ok: ok + 1,
+        stale: stale + Number(heard.missed !== null),
+        fastest: Math.min(fastest, toMillis(heard.took)),
+      };
+      counts[key] = { ...counts[key], [place]: { ...counts[key]?.[place], [f]: next } };
+    }
+  }
+  return counts;
 }
 
 /**

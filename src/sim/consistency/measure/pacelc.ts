@@ -185,6 +185,21 @@ export function getMajorityRoundTrip(net: NetworkState, nodes: readonly string[]
   return Math.min(...trips);
 }
 
+/** A link more than this many times slower than the default leads to another region. */
+const REMOTE_LATENCY_FACTOR = 4;
+
+/** Groups the nodes that are near each other. */
+export function findRegions(net: NetworkState, nodes: readonly string[]): string[][] {
+  const limit = REMOTE_LATENCY_FACTOR * getTypicalLatency(net.spec.latency);
+  const regions: string[][] = [];
+  for (const node of nodes) {
+    const near = regions.find((all) => all.every((to) => getTypicalDelay(net, node, to) <= limit));
+    if (near) near.push(node);
+    else regions.push([node]);
+  }
+  return regions;
+}
+
 function getTypicalDelay(net: NetworkState, from: string, to: string): Micros {
   return getTypicalLatency(getRuleBetweenHosts(net, from, to).latency);
 }

@@ -104,7 +104,12 @@ function getLatestResult(
 ): ReaderView['heard'] {
   const last = done.at(done.length - 1);
   // A result from before the last network change says nothing about the current network.
-  if (last === undefined || last.call < since) return null;
+  return last === undefined || last.call < since ? null : viewResult(last, clients);
+}
+
+type Histories = readonly { readonly done: Iterable<LabRecord> }[];
+
+export function viewResult(last: LabRecord, clients: Histories): ReaderView['heard'] {
   const { outcome, value, ret, call } = last;
   const missed = outcome === 'ok' && last.f === 'read' ? findMissedValue(last, clients) : null;
   return { outcome, value: getWrittenValue(last) ?? value, sentAt: call, took: ret - call, missed };
@@ -115,11 +120,15 @@ function getLatestResult(
  * read, and acknowledged before the read was sent. The checker itself runs only four times a
  * second.
  */
-function findMissedValue(read: LabRecord, clients: readonly LabClientState[]): string | null {
+function findMissedValue(read: LabRecord, clients: Histories): string | null {
   const writes = clients.flatMap(({ done }) =>
     [...done].filter(({ f, operation }) => f === 'write' && operation.key === read.operation.key),
   );
-  const returnedWrite = writes.find((write) => getWrittenValue(write) === read.value);
+  // The user may write a value twice.
+  const returnedWrite = writes.findLast(
+    (write) =>
+      write.call <= read.ret && getWrittenValue(write) === read.value && write.outcome !== 'fail',
+  );
   // It is unknown when an unacknowledged write took effect.
   if (read.value !== null && returnedWrite?.outcome !== 'ok') return null;
   const missed = writes.filter(

@@ -11,6 +11,7 @@ import { memberComponent } from '../../etcd/server/member';
 import {
   type EtcdSpec,
   FIREABLE_EVENTS,
+  type LogCommand,
   type MemberState,
   type Operation,
   type ResponseBody,
@@ -56,7 +57,10 @@ export const raftProtocol: Protocol<'raft', RaftNode> = {
   replica({ member }, key) {
     const { raft: node, store } = member;
     const value = readValue(store, key);
+    const last = node.log.entries.at(node.log.entries.length - 1);
+    const put = last && last.index > node.applied ? (last.data as LogCommand | null) : null;
     return {
+      ...(put?.op === 'put' && put.key === key && { logged: put.value }),
       role: node.role,
       leads: member.status === 'running' && node.role === 'leader',
       term: node.term,
@@ -253,7 +257,9 @@ function toLabResponse({ id, ok, value, revision, error }: ResponseBody): LabRes
 
 function handleRequest(node: RaftNode, event: CurrentEvent, body: LabRequest): Reaction<RaftNode> {
   const { operation } = body;
-  const { reads, sessionReads } = node.spec;
+  const { sessionReads } = node.spec;
+  // The cast is safe: a request has only the options of its own store.
+  const reads = (body.reads ?? node.spec.reads) as RaftSpec['reads'];
   if (operation.op !== 'get') {
     const key =
       operation.op === 'add' ? getElementKey(operation.key, operation.value) : operation.key;

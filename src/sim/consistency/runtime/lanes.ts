@@ -1,6 +1,6 @@
 /** Creates the entities of the lab's lanes and routes their events. */
 
-import type { ClusterWorld, EntityStatechart } from '../../cluster/contract';
+import type { ClusterWorld, EntityStatechart, InitialEntity } from '../../cluster/contract';
 import { AppendList } from '../../kernel/appendList';
 import { assert } from '../../kernel/assert';
 import type { Component, Effect, EntityId, Micros } from '../../kernel/types';
@@ -13,6 +13,7 @@ import {
   type ReadsBody,
   toLaneEntityId,
 } from './protocol';
+import { type UserClientState, userClient } from './userClient';
 import { getClientActors, labClient, startPace } from './workload';
 import type { LabClientSpec, LabClientState } from './workloadTypes';
 
@@ -36,6 +37,7 @@ export function createLabComponents(lab: LabSpec): (id: EntityId) => Component {
     let component = componentCache.get(id);
     if (component === undefined) {
       const [, lane = '', name = ''] = id.split('/');
+      if (name.startsWith('u')) return userClient as Component;
       const base = isClient(name) ? labClient : byLane.get(lane);
       assert(base !== undefined, `${id} is an entity of a lane`);
       // The casts below are safe: each entity is created with the state of its own kind.
@@ -74,7 +76,7 @@ export function getEntityActors(
   const slot = world.entities.get(entity);
   const [, laneName, name = ''] = entity.split('/');
   const lane = lab.lanes.find((candidate) => candidate.name === laneName);
-  if (slot === undefined || lane === undefined) return null;
+  if (slot === undefined || lane === undefined || name.startsWith('u')) return null;
   // The cast is safe: each entity is created with the state of its own kind.
   if (isClient(name)) return getClientActors(slot.state as LabClientState);
   return getLaneProtocol(lane).actors(slot.state, getDriftedTime(getClockDrift(lab, name), at));
@@ -102,6 +104,17 @@ export function createLabEntities(
       { spec, due: 0, open: null, done: AppendList.of(), seen: 0, value: 'idle' },
     ]),
   ]);
+}
+
+/** These do nothing until the user sends a request. */
+export function createUserClients({ lanes, nodes }: LabSpec): InitialEntity[] {
+  return lanes.flatMap((lane) =>
+    nodes.map((name) => {
+      const node = toLaneEntityId(lane.name, name);
+      const state: UserClientState = { lane, node, nodeCount: nodes.length, requests: [] };
+      return { id: toLaneEntityId(lane.name, `u${name.slice(1)}`), state, autoStart: false };
+    }),
+  );
 }
 
 function createNodeEntities(

@@ -7,6 +7,7 @@
 import type { EntityStatechart } from '../../cluster/contract';
 import { type Chart, createChart, setup } from '../../kernel/machine';
 import type { Body, Component, CurrentEvent, Effect, EntityId, Micros } from '../../kernel/types';
+import type { RequestLevel } from '../requestOptions';
 import type { ProtocolSpec, ReadMode } from '../types';
 import { createLabActor } from './actor';
 
@@ -36,7 +37,7 @@ export type LabOperation =
   | { readonly op: 'add'; readonly key: string; readonly value: string };
 
 /** A client's request to its node. */
-export interface LabRequest {
+export interface LabRequest extends RequestLevel {
   readonly type: 'Request';
   /** Unique in the run: `lab/etcd/c1#4`. */
   readonly id: string;
@@ -70,8 +71,9 @@ export interface ReadsBody {
   readonly mode: ReadMode;
 }
 
-/** How many replicas must answer a read and a write. */
+/** How many replicas a key has, and how many must answer a read and a write. */
 export interface Quorums {
+  readonly n: number;
   readonly r: number;
   readonly w: number;
 }
@@ -120,6 +122,8 @@ export interface ReplicaView {
   readonly term: number | null;
   /** The key's values in this replica's own copy. Several values are siblings or conflicts. */
   readonly values: readonly string[];
+  /** A newer value that is in the replica's log, but not applied yet. */
+  readonly logged?: string;
   /** Number of losing revisions or extra unmerged siblings; absent if the protocol has none. */
   readonly conflicts?: number;
   /**
@@ -157,7 +161,7 @@ export interface Protocol<K extends ProtocolSpec['kind'], S = unknown> {
   /** Gets and sets a node's quorums; absent if the protocol has none to choose. */
   readonly quorums?: {
     readonly of: (state: S) => Quorums;
-    readonly with: (state: S, quorums: Quorums) => S;
+    readonly with: (state: S, quorums: Partial<Quorums>) => S;
   };
   /**
    * Creates the lane's other entities, such as sentinels, with their short names and initial

@@ -290,18 +290,6 @@ function finishOperation(
     error,
     ended: event.id,
   };
-  const note: Effect = {
-    kind: 'note',
-    reason: 'answer',
-    about: spec.name,
-    data: {
-      client: spec.name,
-      label: formatRecord(record),
-      outcome,
-      text: error,
-      sentAt: open.call,
-    },
-  };
   return [
     {
       spec,
@@ -311,8 +299,14 @@ function finishOperation(
       seen,
       value: getNextClientState(state.value, event.body.type),
     },
-    [{ kind: 'cancel', key: 'giveUp' }, note],
+    [{ kind: 'cancel', key: 'giveUp' }, createAnswerNote(spec.name, record)],
   ];
+}
+
+export function createAnswerNote(client: string, record: LabRecord): Effect {
+  const { outcome, error: text, call: sentAt } = record;
+  const data = { client, label: formatRecord(record), outcome, text, sentAt };
+  return { kind: 'note', reason: 'answer', about: client, data };
 }
 
 /** Formats a record as `put x=431`, `get x → 430` or `add 12`. */

@@ -55,8 +55,9 @@ export const leaderlessProtocol: Protocol<'leaderless', ProcessState<LeaderlessN
   actors: getLeaderlessActors,
   quorums: {
     of: ({ inner }) => inner.setup.spec,
-    with(state, { r, w }) {
-      const setup = { ...state.inner.setup, spec: { ...state.inner.setup.spec, r, w } };
+    with(state, quorums) {
+      const { n, r, w } = { ...state.inner.setup.spec, ...quorums };
+      const setup = { ...state.inner.setup, spec: { ...state.inner.setup.spec, n, r, w } };
       return { ...state, inner: { ...state.inner, setup } };
     },
   },

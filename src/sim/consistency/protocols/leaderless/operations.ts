@@ -43,7 +43,7 @@ import type {
 function createOperation(
   node: LeaderlessNode,
   { at }: CurrentEvent,
-  { id, client, operation }: LabRequest,
+  { id, client, operation, acks }: LabRequest,
   { targets }: ReplicaPlan,
 ): CoordinatedOperation {
   const { r, w } = node.setup.spec;
@@ -53,7 +53,7 @@ function createOperation(
     kind: isRead ? 'read' : 'write',
     request: { id, client },
     key: operation.key,
-    requiredResponses: isRead ? r : w,
+    requiredResponses: acks ?? (isRead ? r : w),
     targets,
     replicaResponses: [],
     versions: NO_VERSIONS,

@@ -42,7 +42,8 @@ export function handleClientRequest(
   body: LabRequest,
 ): Reaction<PrimaryNode> {
   const { spec, role } = node;
-  if (body.operation.op === 'get' && spec.reads === 'any') return [node, [readLocally(node, body)]];
+  if (body.operation.op === 'get' && (body.reads ?? spec.reads) === 'any')
+    return [node, [readLocally(node, body)]];
   if (role === 'primary' && event.at <= getSessionExpiry(node))
     return handleAtPrimary(node, body, event.at);
   return [node, [forwardOrRefuse(node, event, body)]];
@@ -69,14 +70,15 @@ function handleAtPrimary(node: PrimaryNode, body: LabRequest, at: Micros): React
     const accepted = acceptOnce(node.accepted, body);
     if (accepted === null) return [node, []];
     return writeAndAwaitAcks(updateNode(node, { accepted }), body, {
-      requiredResponses: getRequiredAcks(spec, nodes.length),
+      requiredResponses: body.acks ?? getRequiredAcks(spec, nodes.length),
       value: null,
     });
   }
   const readsCommitted = spec.session !== null && !isNewOwner(node);
-  const upTo = spec.reads === 'majority' || readsCommitted ? node.commit : getLogLength(log);
+  const { reads = spec.reads } = body;
+  const upTo = reads === 'majority' || readsCommitted ? node.commit : getLogLength(log);
   const value = readRegister(log, operation.key, upTo);
-  if (spec.reads !== 'linearizable' && !isNewOwner(node)) return [node, [respondOk(body, value)]];
+  if (reads !== 'linearizable' && !isNewOwner(node)) return [node, [respondOk(body, value)]];
   // A node that can still replicate a write to a majority was the primary when it read.
   return writeAndAwaitAcks(node, body, { requiredResponses: getMajoritySize(nodes.length), value });
 }

@@ -1,0 +1,72 @@
+/** Below a lab's picture: how to act on it, and the settings of its stores. */
+
+import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { Lab } from '../../scenario/labs/types';
+import { hasMap } from '../../store/panelSelectors';
+import { findNetwork } from '../../store/selectors';
+import { changeView } from '../../store/store';
+import { readLabObjects } from '../../views/consistency/laneSummary';
+import { ContextMenu } from '../actions/ContextMenu';
+import { StoreSettings } from '../actions/StoreSettings';
+import { performActions } from './performActions';
+
+const CLICK_ACTIONS = ['crash', 'restart', 'set', 'relocate', 'send'];
+
+const TEXTS = {
+  en: {
+    cut: 'Cut the network',
+    heal: 'Heal',
+    drag: 'Drag across the wires to cut them.',
+    click: 'Select a member to act on it.',
+  },
+  ko: {
+    cut: '네트워크 끊기',
+    heal: '복구',
+    drag: '연결선을 가로질러 드래그하면 끊겨요.',
+    click: '멤버를 누르면 메뉴가 열려요.',
+  },
+};
+
+export default function StageTools({ lab }: { readonly lab: Lab }) {
+  const orrery = useOrrery();
+  const allows = useAllowsAction();
+  const { lang, cutting } = useOrreryState(({ view }) => view);
+  const objects = useOrreryState((state) => (hasMap(state) ? null : state.instant.objects));
+  const lanes = objects ? readLabObjects(objects).lanes : [];
+  const texts = TEXTS[lang];
+  const onAct: typeof orrery.session.act = (actions) => performActions(orrery, lab, actions);
+  const opensOnClick = lab.isGuided === true || lanes.length > 0;
+  const canCut = allows('partition');
+  const canClick = canCut || CLICK_ACTIONS.some((name) => allows(name));
+  return (
+    <>
+      <ContextMenu opensOnClick={opensOnClick} {...(lanes.length > 0 && { onAct })} />
+      {objects && opensOnClick && cutting === null && (
+        <div className="stage-tools">
+          {canCut && (
+            <button
+              type="button"
+              className="btn"
+              onClick={() => changeView(orrery.store, { cutting: { group: [] } })}
+            >
+              {texts.cut}
+            </button>
+          )}
+          {allows('heal') && lanes.length === 0 && findNetwork(objects)?.cuts[0] && (
+            <button type="button" className="btn" onClick={() => void onAct([{ do: 'heal' }])}>
+              {texts.heal}
+            </button>
+          )}
+          {lanes.map((lane) => (
+            <StoreSettings key={lane.id} lane={lane} onAct={onAct} />
+          ))}
+          {canClick && (
+            <p>
+              {canCut && matchMedia('(pointer: fine)').matches && texts.drag} {texts.click}
+            </p>
+          )}
+        </div>
+      )}
+    </>
+  );
+}
