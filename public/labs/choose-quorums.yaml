@@ -94,10 +94,10 @@ lab:
   hints:
     - text:
         en: >-
-          The line above the history counts the stale reads. A read is sure to see a write only if at least one
+          A card below the replicas counts the stale reads. A read is sure to see a write only if at least one
           replica is in both quorums. How large must R + W be for that?
         ko: >-
-          요청 기록 바로 위에 오래된 값을 읽은 횟수가 나와요. 쓴 값을 반드시 읽으려면 두 쿼럼에 모두
+          복제본 아래의 카드에 오래된 값을 읽은 횟수가 나와요. 쓴 값을 반드시 읽으려면 두 쿼럼에 모두
           속하는 복제본이 하나는 있어야 해요. 그러려면 R + W가 얼마여야 할까요?
     - text:
         en: A request needs its whole quorum among the reachable nodes. This rule sets an upper limit for R and for W.

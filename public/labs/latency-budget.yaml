@@ -106,10 +106,10 @@ lab:
           읽으려면 R + W가 4보다 커야 해요.
     - text:
         en: >-
-          `<<slow>>` has time for one round trip. `any` reads the nearest copy, `primary` and
+          `<<slow>>` has time for one round trip. `nearest` reads the nearest copy, `primary` and
           `majority` ask the primary, and with `linearizable` the primary also contacts a majority.
         ko: >-
-          `<<slow>>` 저장소는 리전 사이를 한 번만 왕복할 수 있어요. `any`는 가장 가까운 복제본을
+          `<<slow>>` 저장소는 리전 사이를 한 번만 왕복할 수 있어요. `nearest`는 가장 가까운 복제본을
           읽고, `primary`와 `majority`는 프라이머리에서 읽어요. `linearizable`에서는 프라이머리가
           과반수에 한 번 더 확인해요.
   cause:

@@ -334,18 +334,33 @@ summary:
         expect:
           - { path: select.pods in default on node-a1.active, equals: 0 }
           - { path: select.pods in default with app=web.ready, atLeast: 3 }
-        because:
-          en: A cordon moves no running pod, and a deleted pod’s replacement can return to the same node. You need both effects.
-          ko: cordon은 실행 중인 파드를 옮기지 않고, 삭제한 파드의 대체 파드는 같은 노드로 돌아올 수 있어요. 두 효과가 모두 필요해요.
+          - { path: objects.deployments.default/web, same: true }
+          - { path: objects.deployments.default/web.status.readyReplicas, atLeast: 3 }
+          - { path: objects.deployments.default/web.spec.template.spec.containers, unchanged: true }
+        notes:
+          - after: cordon|delete|taint
+            text:
+              en: A cordon moves no running pod, and a deleted pod’s replacement can return to the same node. You need both effects.
+              ko: cordon은 실행 중인 파드를 옮기지 않고, 삭제한 파드의 대체 파드는 같은 노드로 돌아올 수 있어요. 두 효과가 모두 필요해요.
       - id: closed
         text:
-          en: New pods avoid zone a.
-          ko: 새 파드가 영역 a에 배치되지 않아요.
-        trial: [{ do: scale, object: deployment/web, replicas: 6 }, { wait: 3s }]
-        expect: [{ path: select.pods in default on node-a1.active, equals: 0 }]
-        because:
-          en: The scheduler uses a ready node until it is cordoned or tainted.
-          ko: 스케줄러는 cordon하거나 테인트를 걸기 전까지 Ready 노드를 계속 써요.
+          en: New pods of any app go to the other zones.
+          ko: 어떤 앱이든 새 파드는 다른 영역에 배치돼요.
+        trial:
+          - >-
+            kubectl run zone-probe --image=nginx:1.27
+            --overrides='{"spec":{"nodeSelector":{"topology.kubernetes.io/zone":"a"}}}'
+          - { wait: 1s }
+          - kubectl run any-probe --image=nginx:1.27
+          - { wait: 3s }
+        expect:
+          - { path: select.pods in default on node-a1.active, equals: 0 }
+          - { path: objects.pods.default/any-probe.spec.nodeName, exists: true }
+        notes:
+          - after: delete|taint|patch|edit|uncordon
+            text:
+              en: The scheduler uses a ready node until it is cordoned or tainted.
+              ko: 스케줄러는 cordon하거나 테인트를 걸기 전까지 Ready 노드를 계속 써요.
     cause:
       en: A drain cordons the node and evicts its pods in seconds. After an unplanned partition, replacing them takes minutes by default.
       ko: drain은 노드를 cordon하고 몇 초 만에 파드를 축출해요. 예고 없이 분할되면 기본 설정에서는 교체에 몇 분이 걸려요.
@@ -357,3 +372,24 @@ summary:
       - name: only deleting
         fails: closed
         steps: [kubectl delete pods --field-selector spec.nodeName=node-a1]
+      - name: a taint that only discourages
+        fails: closed
+        steps:
+          - kubectl taint node node-a1 maintenance:PreferNoSchedule
+          - kubectl delete pods --field-selector spec.nodeName=node-a1
+      - name: closing every zone
+        fails: closed
+        steps:
+          - kubectl drain node-a1 --ignore-daemonsets
+          - { wait: 15s }
+          - kubectl cordon node-b1 node-c1
+      - name: another app under the same name
+        fails: moved
+        steps:
+          - kubectl cordon node-a1
+          - kubectl delete deployment web
+          - kubectl create deployment web --image=redis:7 --replicas=3
+    alternatives:
+      - name: a taint that evicts
+        steps:
+          - kubectl taint node node-a1 maintenance:NoExecute

@@ -219,12 +219,7 @@ summary:
     timeline:
       - { at: 200ms, do: fire, target: e1, event: TIMER_FIRED }
       - { at: 650ms, do: put, client: writer, member: leader, key: x, value: "1" }
-    draft: |
-      do: set
-      rule: persistBeforeAnswer
-      to: true
-      target: e1
-    allow: [{ do: set }]
+    allow: [{ do: set, rule: persistBeforeAnswer, to: true }]
     goals:
       - id: safe
         text:
@@ -244,9 +239,11 @@ summary:
           - { do: restart, target: e2 }
           - { wait: 8s }
         expect: [{ path: raft.violations, equals: 0 }]
-        because:
-          en: The leader counts a follower’s reply as a stored replica, even if the entry was only in that follower’s memory.
-          ko: 엔트리가 팔로워의 메모리에만 있어도 리더는 그 응답을 저장된 복제본으로 집계해요.
+        notes:
+          - after: set
+            text:
+              en: The leader counts a follower’s reply as a stored replica, even if the entry was only in that follower’s memory.
+              ko: 엔트리가 팔로워의 메모리에만 있어도 리더는 그 응답을 저장된 복제본으로 집계해요.
     cause:
       en: e2 now crashes before it replies, so the write is never acknowledged. Any member can crash, so all need this rule.
       ko: 이제 e2는 응답하기 전에 멈추므로 쓰기가 성공으로 처리되지 않아요. 어느 멤버든 멈출 수 있어서 모두에게 이 규칙이 필요해요.

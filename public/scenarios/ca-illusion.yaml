@@ -227,11 +227,12 @@ summary:
     start: 1s
     settle: 8s
     keepUntil: 0s
-    timeline: [{ at: 0s, do: clients, every: 400ms }]
-    draft: |
-      do: partition
-      groups: [[n1, n2], [n3]]
-    allow: [{ do: partition }]
+    cluster:
+      lab:
+        nodes: 3
+        lanes: [{ name: fenced, preset: voltdb-2s, title: VoltDB }]
+        workload: { every: 400ms, reads: 0, readers: [n2], timeout: 800ms }
+    allow: [{ do: partition }, { do: heal }]
     goals:
       - id: down
         text:
@@ -240,9 +241,12 @@ summary:
         expect:
           - { path: lab.fenced.answered, atLeast: 0 }
           - { path: lab.fenced.answered, atMost: 0.2 }
-        because:
-          en: VoltDB stops the minority and continues on a side that has most of the nodes.
-          ko: VoltDB는 소수 그룹을 멈추고, 노드가 과반수인 그룹에서 계속 동작해요.
+          - { path: lab.fenced.cutOff, atLeast: 1 }
+        notes:
+          - after: partition
+            text:
+              en: VoltDB stops the minority and continues on a side that has most of the nodes.
+              ko: VoltDB는 소수 그룹을 멈추고, 노드가 과반수인 그룹에서 계속 동작해요.
     cause:
       en: No side has a majority, so every side stops to stay consistent. In a partition, this CA system is CP.
       ko: 과반수인 그룹이 없어서 일관성을 지키려고 모두 멈춰요. 분할되면 이 CA 시스템은 CP예요.
@@ -254,4 +258,10 @@ summary:
       - name: isolating a replica
         fails: down
         steps: [{ do: partition, groups: [[n1, n2], [n3]] }]
+      - name: a partition that has ended
+        fails: down
+        steps:
+          - { do: partition, groups: [[n1], [n2, n3]] }
+          - { wait: 300ms }
+          - { do: heal }
 lanes: [you, single, copies, fenced]

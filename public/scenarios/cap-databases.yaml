@@ -234,8 +234,8 @@ summary:
       ko: 성공한 응답만 인정해요. 오류를 돌려주는 것이 바로 CP 시스템이 가용성을 포기하는 방식이에요.
   task:
     text:
-      en: "This Cassandra has five replicas and is AP. Make it CP: choose how many replicas a read (`r`) and a write (`w`) wait for."
-      ko: 이 Cassandra는 복제본이 5개인 AP 저장소예요. 읽기(`r`)와 쓰기(`w`)가 기다릴 복제본 수를 정해 CP로 바꾸세요.
+      en: "This Cassandra has five replicas and is AP. Make it CP: choose how many replicas a read (R) and a write (W) wait for."
+      ko: 이 Cassandra는 복제본이 5개인 AP 저장소예요. 읽기(R)와 쓰기(W)가 기다릴 복제본 수를 정해 CP로 바꾸세요.
     start: 5s
     settle: 12s
     cluster:
@@ -243,38 +243,39 @@ summary:
         nodes: 5
         lanes: [{ name: one, preset: cassandra-one, set: { n: 5 }, title: Cassandra }]
         workload: { every: 200ms, reads: 0, readers: [n1, n2, n3, n4], adds: none }
-    draft: |
-      do: quorums
-      lane: one
-      r: 1
-      w: 1
-    allow: [{ do: quorums }]
+    allow: [{ do: quorums }, { do: send }]
     goals:
       - id: fresh
         text:
           en: The minority returns no stale value.
           ko: 소수 그룹이 오래된 값을 반환하지 않아요.
         expect: [{ path: lab.one.A.read.stale, equals: 0 }]
-        because:
-          en: A read that two replicas can answer misses the writes of the other three.
-          ko: 복제본 2개로 끝나는 읽기는 나머지 3개에 기록된 쓰기를 놓쳐요.
+        notes:
+          - after: quorums
+            text:
+              en: A read that two replicas can answer misses the writes of the other three.
+              ko: 복제본 2개로 끝나는 읽기는 나머지 3개에 기록된 쓰기를 놓쳐요.
       - id: serving
         text:
           en: The majority still reads and writes.
           ko: 과반수 그룹은 계속 읽고 써요.
         expect: [{ path: lab.one.B.read.ok, atLeast: 5 }, { path: lab.one.B.write.ok, atLeast: 5 }]
-        because:
-          en: A request fails if it waits for more replicas than its side has.
-          ko: 그룹에 있는 것보다 많은 복제본을 기다리는 요청은 실패해요.
+        notes:
+          - after: quorums
+            text:
+              en: A request fails if it waits for more replicas than its side has.
+              ko: 그룹에 있는 것보다 많은 복제본을 기다리는 요청은 실패해요.
       - id: overlap
         text:
           en: A minority cannot acknowledge a write.
           ko: 소수 그룹에서는 쓰기가 성공하지 않아요.
         trial: [{ do: partition, groups: [[n1, n2, n3], [n4, n5]] }, { wait: 2s }]
         expect: [{ path: lab.one.B.write.ok, equals: 0 }]
-        because:
-          en: Reads and writes must share a replica, so R + W must exceed five.
-          ko: 읽기와 쓰기가 복제본 하나는 공유해야 하므로 R + W 값이 5보다 커야 해요.
+        notes:
+          - after: quorums
+            text:
+              en: Reads and writes must share a replica, so R + W must exceed five.
+              ko: 읽기와 쓰기가 복제본 하나는 공유해야 하므로 R + W 값이 5보다 커야 해요.
     cause:
       en: With majorities for both, the minority returns errors instead of stale values. The settings decide the class.
       ko: 읽기와 쓰기 모두 과반수를 기다리면 소수 그룹은 오래된 값 대신 오류를 반환해요. 분류는 설정이 정해요.
@@ -286,4 +287,8 @@ summary:
       - name: all replicas
         fails: serving
         steps: [{ do: quorums, lane: one, r: 5, w: 5 }]
+      - name: only the reads
+        fails: overlap
+        steps:
+          - { do: quorums, lane: one, r: 3, w: 2 }
 lanes: [you, mongodb, redis, one, quorum]

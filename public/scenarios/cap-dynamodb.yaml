@@ -181,33 +181,55 @@ summary:
       ko: Dynamo는 Cassandra, Riak처럼 리더가 없는 PA/EL 시스템이에요. DynamoDB는 나중에 나온, 리더가 있는 설계예요.
   task:
     text:
-      en: The client at n2 only reads, and the other two write. Partition the network so that DynamoDB’s default reads return stale values.
-      ko: n2의 클라이언트는 읽기만 하고 나머지 둘은 써요. DynamoDB의 기본 읽기가 오래된 값을 반환하도록 네트워크를 분할하세요.
-    start: 2s
-    settle: 4s
+      en: Both stores get your cut and your requests. Make DynamoDB return a stale value of `x`, and find a write that only CouchDB accepts.
+      ko: 두 저장소에 같은 분할과 같은 요청이 적용돼요. DynamoDB가 `x`의 오래된 값을 반환하게 하고, CouchDB만 받아 주는 쓰기를 찾으세요.
+    start: 4s
+    settle: 6s
     keepUntil: 0s
-    draft: |
-      do: partition
-      groups: [[n1, n2], [n3]]
-    allow: [{ do: partition }]
+    cluster:
+      lab:
+        nodes: 3
+        lanes: [{ name: dynamodb, preset: dynamodb-default, title: DynamoDB }, { name: couchdb, preset: couchdb, title: CouchDB }]
+        workload: { stop: 0s }
+    timeline: [{ at: 1s, do: send, node: n1, value: "1" }]
+    allow: [{ do: partition }, { do: heal }, { do: send }]
     goals:
       - id: stale
         text:
-          en: At least three default reads are stale.
-          ko: 기본 읽기가 오래된 값을 3번 이상 반환해요.
-        expect: [{ path: lab.dynamodb.verdict.stale, atLeast: 3 }]
-        because:
-          en: A value becomes stale only if a majority keeps writing while the reader’s replica is cut off from it.
-          ko: 과반수가 계속 쓰는 동안 읽는 복제본이 고립돼야 값이 오래된 값이 돼요.
+          en: A DynamoDB read is stale.
+          ko: DynamoDB의 읽기가 오래된 값을 반환해요.
+        expect:
+          - { path: lab.dynamodb.sent.x.all.read.stale, atLeast: 1 }
+        notes:
+          - when: [{ path: lab.dynamodb.sent.x.minority.read.failed, atLeast: 1 }]
+            text:
+              en: A strongly consistent read needs the leader, so it fails instead.
+              ko: 강력한 일관된 읽기는 리더가 필요해서, 오래된 값을 주는 대신 실패해요.
+      - id: write
+        text:
+          en: Only CouchDB accepts a write.
+          ko: CouchDB만 쓰기를 받아 줘요.
+        expect:
+          - { path: lab.dynamodb.sent.x.all.write.failed, atLeast: 1 }
     cause:
-      en: A default read uses any replica and stays available. With `ConsistentRead`, the same read fails instead.
-      ko: 기본 읽기는 아무 복제본이나 써서 가용성을 지켜요. `ConsistentRead` 옵션을 켜면 같은 읽기가 실패해요.
-    solution: [{ do: partition, groups: [[n1, n3], [n2]] }]
+      en: A default DynamoDB read uses any replica, but a write needs the leader and a quorum. CouchDB accepts both everywhere.
+      ko: DynamoDB의 기본 읽기는 아무 복제본이나 쓰지만, 쓰기에는 리더와 쿼럼이 필요해요. CouchDB는 어디서나 둘 다 받아 줘요.
+    solution:
+      - { do: partition, groups: [[n1, n2], [n3]] }
+      - { do: send, node: n1, value: "2" }
+      - { do: send, node: n3, option: "ConsistentRead: false" }
+      - { do: send, node: n3, value: "3" }
     wrong:
-      - name: isolating a writer
+      - name: a strongly consistent read
         fails: stale
-        steps: [{ do: partition, groups: [[n1, n2], [n3]] }]
-      - name: stopping all writes
-        fails: stale
-        steps: [{ do: partition, groups: [[n1], [n2], [n3]] }]
+        steps:
+          - { do: partition, groups: [[n1, n2], [n3]] }
+          - { do: send, node: n1, value: "2" }
+          - { do: send, node: n3, option: "ConsistentRead: true" }
+      - name: staying with the majority
+        fails: write
+        steps:
+          - { do: partition, groups: [[n1, n2], [n3]] }
+          - { do: send, node: n1, value: "2" }
+          - { do: send, node: n2, option: "ConsistentRead: false" }
 lanes: [you, dynamodb, strong, couchdb, hbase]

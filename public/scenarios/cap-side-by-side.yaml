@@ -249,40 +249,89 @@ summary:
       ko: 네트워크 분할은 피할 수 없어요. 분할 중에는 일관성과 가용성 중 하나를 골라야 해요.
   task:
     text:
-      en: Make etcd serve reads on the minority side. Its read modes are `linearizable`, `lease`, `serializable` and `leader-local`.
-      ko: etcd가 소수 그룹에서도 읽기를 처리하게 하세요. 읽기 모드는 `linearizable`, `lease`, `serializable`, `leader-local` 중에서 골라요.
-    start: 4s
-    settle: 4s
+      en: Make etcd give a stale answer for the key `x`. Cut off two members, then use `etcdctl put` and `get`. `--endpoints=n5:2379` chooses a member.
+      ko: etcd가 `x` 키의 오래된 값(stale)을 응답하게 하세요. 멤버 2개를 끊은 뒤 `etcdctl put`과 `get`을 쓰세요. 멤버는 `--endpoints=n5:2379`처럼 골라요.
+    start: 2s
+    settle: 6s
     keepUntil: 0s
     cluster:
       lab:
         nodes: 5
         lanes: [{ name: etcd, preset: etcd-linearizable, title: etcd }]
-        workload: { every: 200ms, readers: [n4, n5], adds: none }
-    timeline: [{ at: 2s, do: partition, groups: [[n1, n2, n3], [n4, n5]] }]
-    draft: |
-      do: reads
-      lane: etcd
-      mode: linearizable
-    allow: [{ do: reads }]
+        workload: { stop: 0s }
+    timeline: [{ at: 1s, do: send, node: n1, value: "1" }]
+    allow: [{ do: partition }, { do: heal }, { do: send }]
     goals:
-      - id: available
+      - id: cut
         text:
-          en: Reads succeed on the side of n4 and n5.
-          ko: n4와 n5가 있는 그룹에서 읽기가 성공해요.
-        expect: [{ path: lab.etcd.B.read.ok, atLeast: 5 }]
-        because:
-          en: The minority reaches neither the leader nor a quorum, so a read that needs either one fails there.
-          ko: 소수 그룹은 리더와도 쿼럼과도 통신할 수 없어서, 둘 중 하나라도 필요한 읽기는 실패해요.
+          en: Two members are cut off.
+          ko: 멤버 2개가 끊겼어요.
+        expect:
+          - { path: lab.etcd.cutOff, equals: 2 }
+      - id: written
+        text:
+          en: A write commits without them.
+          ko: 그 둘 없이 쓰기가 커밋돼요.
+        expect:
+          - { path: lab.etcd.sent.x.majority.write.ok, atLeast: 1 }
+        notes:
+          - when: [{ path: lab.etcd.sent.x.minority.write.failed, atLeast: 1 }]
+            text:
+              en: A write needs a quorum, three of the five members.
+              ko: 쓰기에는 쿼럼, 즉 멤버 5개 중 3개가 필요해요.
+      - id: stale
+        text:
+          en: A later read returns the old value.
+          ko: 그 뒤의 읽기가 오래된 값을 반환해요.
+        expect:
+          - { path: lab.etcd.sent.x.minority.read.stale, atLeast: 1 }
+        notes:
+          - when: [{ path: lab.etcd.sent.x.minority.read.failed, atLeast: 1 }]
+            text:
+              en: The default read asks a quorum, and fails without one. With `--consistency=s`, a member answers alone.
+              ko: 기본 읽기는 쿼럼에 확인하므로 쿼럼이 없으면 실패해요. `--consistency=s`를 주면 멤버가 혼자 응답해요.
     cause:
-      en: "Each member now replies from its own replica. You gained availability and gave up consistency: those reads are stale."
-      ko: 이제 멤버가 자기 복제본으로 응답해요. 가용성을 얻은 대신 일관성을 포기해서 오래된 값을 읽어요.
-    solution: [{ do: reads, lane: etcd, mode: serializable }]
+      en: The member answered from its own replica, which missed the write. That read was available, but not consistent.
+      ko: 멤버가 쓰기를 놓친 자기 복제본으로 응답했어요. 이 읽기는 가용성을 얻는 대신 일관성을 잃었어요.
+    solution:
+      - { do: partition, groups: [[n1, n2, n3], [n4, n5]] }
+      - { do: send, node: n1, value: "2", line: "etcdctl --endpoints=n1:2379 put x 2" }
+      - { do: send, node: n5, option: --consistency=s, line: "etcdctl --endpoints=n5:2379 get x --consistency=s" }
     wrong:
-      - name: the leader's lease
-        fails: available
-        steps: [{ do: reads, lane: etcd, mode: lease }]
-      - name: the leader's replica
-        fails: available
-        steps: [{ do: reads, lane: etcd, mode: leader-local }]
+      - name: a linearizable read
+        fails: stale
+        steps:
+          - { do: partition, groups: [[n1, n2, n3], [n4, n5]] }
+          - { do: send, node: n1, value: "2", line: "etcdctl --endpoints=n1:2379 put x 2" }
+          - { do: send, node: n5, option: --consistency=l, line: "etcdctl --endpoints=n5:2379 get x" }
+      - name: writing to the minority
+        fails: written
+        steps:
+          - { do: partition, groups: [[n1, n2, n3], [n4, n5]] }
+          - { do: send, node: n5, value: "2", line: "etcdctl --endpoints=n5:2379 put x 2" }
+          - { do: send, node: n5, option: --consistency=s, line: "etcdctl --endpoints=n5:2379 get x --consistency=s" }
+      - name: reading before the write
+        fails: stale
+        steps:
+          - { do: partition, groups: [[n1, n2, n3], [n4, n5]] }
+          - { do: send, node: n5, option: --consistency=s, line: "etcdctl --endpoints=n5:2379 get x --consistency=s" }
+          - { do: send, node: n1, value: "2", line: "etcdctl --endpoints=n1:2379 put x 2" }
+      - name: writing the same value
+        fails: stale
+        steps:
+          - { do: partition, groups: [[n1, n2, n3], [n4, n5]] }
+          - { do: send, node: n1, value: "1", line: "etcdctl --endpoints=n1:2379 put x 1" }
+          - { do: send, node: n5, option: --consistency=s, line: "etcdctl --endpoints=n5:2379 get x --consistency=s" }
+      - name: cutting off one member
+        fails: cut
+        steps:
+          - { do: partition, groups: [[n1, n2, n3, n4], [n5]] }
+          - { do: send, node: n1, value: "2", line: "etcdctl --endpoints=n1:2379 put x 2" }
+          - { do: send, node: n5, option: --consistency=s, line: "etcdctl --endpoints=n5:2379 get x --consistency=s" }
+    alternatives:
+      - name: cutting off the leader
+        steps:
+          - { do: partition, groups: [[n1, n2], [n3, n4, n5]] }
+          - { do: send, node: n3, value: "2", line: "etcdctl --endpoints=n3:2379 put x 2" }
+          - { do: send, node: n1, option: --consistency=s, line: "etcdctl --endpoints=n1:2379 get x --consistency=s" }
 lanes: [you, etcd, always]

@@ -177,8 +177,8 @@ summary:
       ko: 여기서는 모든 복제본이 똑같이 오래된 값을 가졌어요. CAP의 C는 완료된 쓰기를 놓치는 읽기가 없다는 뜻이에요.
   task:
     text:
-      en: The fast clock of n5 makes Cassandra return stale values. Stop that. You can change the `quorums`, or `crash` a `target` such as n1.
-      ko: n5의 빠른 시계 때문에 Cassandra가 오래된 값을 반환해요. 이를 막으세요. `quorums` 설정을 바꾸거나, `crash` 동작의 `target` 필드에 n1 같은 노드를 적을 수 있어요.
+      en: The fast clock of n5 makes Cassandra return stale values. Stop that. You can change R and W, or stop one node.
+      ko: n5의 빠른 시계 때문에 Cassandra가 오래된 값을 반환해요. 이를 막으세요. R과 W를 바꾸거나 노드 하나를 정지할 수 있어요.
     start: 3s
     settle: 11s
     cluster:
@@ -191,12 +191,7 @@ summary:
             set: { n: 5, r: 3, w: 3 }
             title: Cassandra
         workload: { every: 200ms, adds: none }
-    draft: |
-      do: quorums
-      lane: clock
-      r: 3
-      w: 3
-    allow: [{ do: crash }, { do: quorums }]
+    allow: [{ do: crash }, { do: restart }, { do: quorums }]
     goals:
       - id: fresh
         text:
@@ -206,9 +201,18 @@ summary:
           - { path: lab.clock.all.read.stale, equals: 0 }
           - { path: lab.clock.all.read.ok, atLeast: 5 }
           - { path: lab.clock.all.write.ok, atLeast: 5 }
-        because:
-          en: Every replica keeps the write with the highest timestamp. Asking more replicas does not correct n5’s timestamps.
-          ko: 모든 복제본은 타임스탬프가 가장 큰 쓰기를 남겨요. 더 많은 복제본에 물어도 n5의 타임스탬프는 고쳐지지 않아요.
+        notes:
+          - after: quorums|crash
+            when: [{ path: lab.clock.all.read.stale, atLeast: 1 }]
+            text:
+              en: Every replica keeps the write with the highest timestamp. Asking more replicas does not correct n5’s timestamps.
+              ko: 모든 복제본은 타임스탬프가 가장 큰 쓰기를 남겨요. 더 많은 복제본에 물어도 n5의 타임스탬프는 고쳐지지 않아요.
+      - id: running
+        text:
+          en: At least four nodes run.
+          ko: 노드가 4개 이상 실행 중이에요.
+        expect:
+          - { path: lab.clock.running, atLeast: 4 }
     cause:
       en: Without n5, timestamps follow the real order again. In production, take such a node out until its clock is synchronized.
       ko: n5가 빠지면 타임스탬프가 다시 실제 순서를 따라요. 운영 환경에서도 시계를 맞출 때까지 그 노드를 빼 둬요.
@@ -220,4 +224,12 @@ summary:
       - name: stopping a node with a correct clock
         fails: fresh
         steps: [{ do: crash, target: n2 }]
+      - name: keeping only the fast clock
+        fails: running
+        steps:
+          - { do: quorums, lane: clock, r: 1, w: 1 }
+          - { do: crash, target: n1 }
+          - { do: crash, target: n2 }
+          - { do: crash, target: n3 }
+          - { do: crash, target: n4 }
 lanes: [you, etcd, clock]

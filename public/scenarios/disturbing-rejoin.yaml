@@ -282,12 +282,7 @@ summary:
     start: 5s
     settle: 1s
     timeline: [{ at: 3s, do: transfer, to: e1 }]
-    draft: |
-      do: set
-      rule: preVote
-      to: true
-      target: e1
-    allow: [{ do: set }]
+    allow: [{ do: set, rule: preVote, to: true }]
     goals:
       - id: stable
         text:
@@ -295,9 +290,11 @@ summary:
           ko: e3이 끊겼다 돌아와도 e1이 계속 리더예요.
         trial: [{ do: isolate, target: e3 }, { wait: 5s }, { do: heal }, { wait: 6s }]
         always: [{ path: etcd.leader, equals: e1 }]
-        because:
-          en: The isolated member raises its own term, and any higher term makes the leader step down.
-          ko: 고립된 멤버는 스스로 임기를 올리고, 리더는 더 높은 임기를 보면 물러나요.
+        notes:
+          - after: set
+            text:
+              en: The isolated member raises its own term, and any higher term makes the leader step down.
+              ko: 고립된 멤버는 스스로 임기를 올리고, 리더는 더 높은 임기를 보면 물러나요.
     cause:
       en: With PreVote, e3 keeps its term while it is alone. Any member can be cut off, so real clusters enable it on all.
       ko: PreVote를 켜면 e3은 고립된 동안 임기를 올리지 않아요. 어느 멤버든 고립될 수 있어서 실제로는 모든 멤버에서 켜요.

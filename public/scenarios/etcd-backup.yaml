@@ -240,9 +240,11 @@ summary:
           - { wait: 1s }
           - { do: startMember, target: e1, dataDir: /var/lib/trial }
         expect: [{ path: etcd.members.e1.keys.x, equals: "2" }]
-        because:
-          en: "`snapshot save` copies the database of exactly one member, however stale it is. `--endpoints` chooses that member."
-          ko: "`snapshot save` 명령은 멤버 하나의 데이터베이스를 오래됐더라도 그대로 복사해요. 멤버는 `--endpoints` 옵션으로 골라요."
+        notes:
+          - after: snapshot save
+            text:
+              en: "`snapshot save` copies the database of exactly one member, however stale it is. `--endpoints` chooses that member."
+              ko: "`snapshot save` 명령은 멤버 하나의 데이터베이스를 오래됐더라도 그대로 복사해요. 멤버는 `--endpoints` 옵션으로 골라요."
     cause:
       en: A snapshot needs no quorum, so it succeeds on a stale member too. Check `endpoint status` before a backup.
       ko: 스냅샷에는 쿼럼이 필요 없어서 뒤처진 멤버에서도 성공해요. 백업 전에 `endpoint status` 명령으로 확인하세요.

@@ -204,16 +204,11 @@ summary:
       ko: 둘 중 한 곳에는 멤버가 절반 이상 있어서, 그곳을 잃으면 쿼럼도 잃어요. 3곳에 나눠야 해요.
   task:
     text:
-      en: n1 is the leader and n3 is down. Speed up the one link that brings the median write under 15 ms.
-      ko: 리더는 n1이고 n3은 멈췄어요. 링크 하나를 빠르게 해서 쓰기 지연 시간의 중앙값을 15ms 아래로 낮추세요.
+      en: n1 is the leader and n3 is down. Move members between the regions to bring the median write under 15 ms. Keep a running member in each region.
+      ko: n1이 리더이고 n3은 멈췄어요. 멤버를 다른 리전으로 옮겨 쓰기 지연 시간의 중앙값을 15ms 아래로 낮추세요. 두 리전 모두에 실행 중인 멤버를 남겨야 해요.
     start: 3s
     settle: 11s
-    draft: |
-      do: link
-      from: n1
-      to: n2
-      latency: 1ms
-    allow: [{ do: link }]
+    allow: [{ do: relocate }]
     goals:
       - id: fast
         text:
@@ -222,18 +217,44 @@ summary:
         expect:
           - { path: lab.etcd.all.write.ok, atLeast: 1 }
           - { path: lab.etcd.all.write.p50, atMost: 15 }
-        because:
-          en: The leader waits for its second-fastest follower. Followers do not replicate to each other.
-          ko: 리더는 두 번째로 빠른 팔로워를 기다려요. 팔로워끼리는 복제하지 않아요.
+        notes:
+          - after: relocate
+            text:
+              en: The leader waits for its second-fastest follower. Followers do not replicate to each other.
+              ko: 리더는 두 번째로 빠른 팔로워를 기다려요. 팔로워끼리는 복제하지 않아요.
+      - id: spread
+        text:
+          en: Both regions have a running member.
+          ko: 두 리전 모두에 실행 중인 멤버가 있어요.
+        expect:
+          - { path: lab.etcd.regions, equals: 2 }
+        notes:
+          - after: relocate
+            text:
+              en: With every running member in one region, losing that region loses the latest data.
+              ko: 실행 중인 멤버가 한 리전에만 있으면 그 리전을 잃을 때 최신 데이터도 잃어요.
     cause:
       en: The leader and two near followers are a quorum. The remaining distant member delays nothing.
       ko: 리더와 가까운 팔로워 2개가 쿼럼을 이뤄요. 멀리 남은 멤버는 쓰기를 늦추지 않아요.
-    solution: [{ do: link, from: n1, to: n4, latency: 1ms }]
+    solution:
+      - { do: relocate, target: n4, beside: n1 }
     wrong:
-      - name: the fastest follower
+      - name: a quorum far from the leader
         fails: fast
-        steps: [{ do: link, from: n1, to: n2, latency: 1ms }]
-      - name: a link between followers
-        fails: fast
-        steps: [{ do: link, from: n2, to: n4, latency: 1ms }]
+        steps:
+          - { do: relocate, target: n2, beside: n4 }
+      - name: all in one region
+        fails: spread
+        steps:
+          - { do: relocate, target: n4, beside: n1 }
+          - { do: relocate, target: n5, beside: n1 }
+      - name: leaving only the stopped member
+        fails: spread
+        steps:
+          - { do: relocate, target: n1, beside: n4 }
+          - { do: relocate, target: n2, beside: n4 }
+    alternatives:
+      - name: moving the leader
+        steps:
+          - { do: relocate, target: n1, beside: n4 }
 lanes: [you, etcd]

@@ -257,19 +257,19 @@ summary:
       - { at: 4s, do: partition, groups: [[e1, e2], [e3], [e4], [e5]] }
       - { at: 4100ms, do: put, client: writer, member: leader, key: x, value: "1" }
       - { at: 4300ms, do: crash, target: e1 }
-    draft: |
-      do: partition
-      groups: [[e1], [e2], [e3], [e4], [e5]]
-    allow: [{ do: partition }]
+    allow: [{ do: partition }, { do: heal }]
     goals:
       - id: lost
         text:
           en: x=1 is never applied.
           ko: x=1 엔트리가 적용되지 않아요.
         expect: [{ path: etcd.members.e2.keys.x, exists: false }]
-        because:
-          en: A leader never overwrites its own log. If e2 wins, its entry is committed.
-          ko: 리더는 자기 로그를 덮어쓰지 않아요. e2가 당선되면 그 엔트리는 커밋돼요.
+        notes:
+          - when: [{ path: etcd.members.e2.keys.x, exists: true }]
+            deadEnd: true
+            text:
+              en: A leader never overwrites its own log. If e2 wins, its entry is committed.
+              ko: 리더는 자기 로그를 덮어쓰지 않아요. e2가 당선되면 그 엔트리는 커밋돼요.
       - id: follows
         text:
           en: e2 has a new leader.
@@ -278,9 +278,12 @@ summary:
           - { path: etcd.leaderCount, equals: 1 }
           - { path: etcd.members.e2.lead, notEquals: "" }
           - { path: etcd.members.e2.lead, notEquals: e1 }
-        because:
-          en: A quorum must elect a leader, and that leader must then reach e2.
-          ko: 쿼럼이 리더를 선출한 다음, 그 리더가 e2와 통신할 수 있어야 해요.
+        notes:
+          - after: partition
+            when: [{ path: etcd.leaderCount, equals: 0 }]
+            text:
+              en: A quorum must elect a leader, and that leader must then reach e2.
+              ko: 쿼럼이 리더를 선출한 다음, 그 리더가 e2와 통신할 수 있어야 해요.
     cause:
       en: A leader without the entry wrote its own at the same index, and e2 replaced x=1 with it.
       ko: 그 엔트리가 없는 리더가 같은 인덱스에 자기 엔트리를 썼고, e2는 x=1 엔트리를 그것으로 바꿨어요.

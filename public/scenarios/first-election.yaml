@@ -201,19 +201,18 @@ summary:
     start: 5s
     settle: 6s
     timeline: [{ at: 3s, do: transfer, to: e1 }]
-    draft: |
-      do: partition
-      groups: [[e1, e2, e3, e4], [e5]]
-    allow: [{ do: partition }]
+    allow: [{ do: partition }, { do: heal }]
     goals:
       - id: elected
         text:
           en: Another member is the leader.
           ko: 다른 멤버가 리더예요.
         expect: [{ path: etcd.leaderCount, atLeast: 1 }, { path: etcd.leader, notEquals: e1 }]
-        because:
-          en: A candidate needs three votes from members that no longer receive e1’s heartbeats.
-          ko: 후보는 e1의 하트비트를 받지 못하는 멤버에게서 3표를 얻어야 해요.
+        notes:
+          - after: partition
+            text:
+              en: A candidate needs three votes from members that no longer receive e1’s heartbeats.
+              ko: 후보는 e1의 하트비트를 받지 못하는 멤버에게서 3표를 얻어야 해요.
     cause:
       en: The side without e1 received no heartbeats and had a quorum, so it elected a leader for a new term.
       ko: e1이 없는 그룹은 하트비트를 받지 못했고 쿼럼이 있어서 새 임기의 리더를 선출했어요.

@@ -207,9 +207,11 @@ summary:
         expect:
           - { path: etcd.members.e1.keys.x, equals: "2" }
           - { path: etcd.members.e2.keys.x, equals: "2" }
-        because:
-          en: A write must go to a member that can reach the leader. The key and the value are two arguments.
-          ko: 쓰기는 리더와 통신할 수 있는 멤버로 보내야 해요. 키와 값은 별도의 인자예요.
+        notes:
+          - after: put
+            text:
+              en: A write must go to a member that can reach the leader. The key and the value are two arguments.
+              ko: 쓰기는 리더와 통신할 수 있는 멤버로 보내야 해요. 키와 값은 별도의 인자예요.
     cause:
       en: A follower forwards a write to the leader. Two of three members stored the entry, so it was committed without e3.
       ko: 팔로워는 쓰기를 리더에게 전달해요. 멤버 3개 중 2개가 엔트리를 저장해서 e3 없이 커밋됐어요.

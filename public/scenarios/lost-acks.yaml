@@ -212,10 +212,7 @@ summary:
         nodes: 5
         lanes: [{ name: open, preset: redis-sentinel-5s, title: Redis with Sentinel }]
         workload: { every: 1s, timeout: 500ms, adds: 1s }
-    draft: |
-      do: partition
-      groups: [[n1, n2, n3, n4], [n5]]
-    allow: [{ do: partition }]
+    allow: [{ do: partition }, { do: heal }]
     goals:
       - id: lost
         text:
@@ -223,9 +220,11 @@ summary:
           ko: 분할이 끝나면 성공한 쓰기가 사라져요.
         trial: [{ do: heal }, { wait: 12s }]
         expect: [{ path: lab.open.lost, atLeast: 1 }]
-        because:
-          en: Writes are lost in a failover, and a failover needs a majority of Sentinels that cannot reach the primary.
-          ko: 쓰기는 장애 조치 때 사라져요. 장애 조치에는 프라이머리와 끊긴 Sentinel 과반수가 필요해요.
+        notes:
+          - after: partition
+            text:
+              en: Writes are lost in a failover, and a failover needs a majority of Sentinels that cannot reach the primary.
+              ko: 쓰기는 장애 조치 때 사라져요. 장애 조치에는 프라이머리와 끊긴 Sentinel 과반수가 필요해요.
     cause:
       en: The old primary kept acknowledging writes while the majority promoted a replica. It discarded them when it rejoined.
       ko: 과반수가 복제본을 승격하는 동안 이전 프라이머리는 쓰기를 계속 받았고, 다시 합류하면서 그 쓰기를 버렸어요.

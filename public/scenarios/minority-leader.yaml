@@ -290,9 +290,11 @@ summary:
           en: The write is committed.
           ko: 쓰기가 커밋됐어요.
         expect: [{ path: etcd.members.*.keys.x, equals: "3" }]
-        because:
-          en: Two of five members cannot commit. `--endpoints` chooses the member that receives the write.
-          ko: 멤버 5개 중 2개로는 커밋할 수 없어요. 쓰기를 받을 멤버는 `--endpoints` 옵션으로 골라요.
+        notes:
+          - after: put
+            text:
+              en: Two of five members cannot commit. `--endpoints` chooses the member that receives the write.
+              ko: 멤버 5개 중 2개로는 커밋할 수 없어요. 쓰기를 받을 멤버는 `--endpoints` 옵션으로 골라요.
     cause:
       en: The side with three members has the quorum and the only leader that can commit.
       ko: 멤버가 3개인 그룹에만 쿼럼이 있어서 그 그룹의 리더만 커밋할 수 있어요.

@@ -252,19 +252,18 @@ summary:
       - { at: 4s, do: partition, groups: [[e1, e2], [e3], [e4], [e5]] }
       - { at: 4100ms, do: put, client: writer, member: leader, key: x, value: "1" }
       - { at: 4300ms, do: crash, target: e1 }
-    draft: |
-      do: partition
-      groups: [[e1], [e2], [e3], [e4], [e5]]
-    allow: [{ do: partition }]
+    allow: [{ do: partition }, { do: heal }]
     goals:
       - id: committed
         text:
           en: e2 has applied x=1.
           ko: e2가 x=1 엔트리를 적용했어요.
         expect: [{ path: etcd.members.e2.keys.x, equals: "1" }]
-        because:
-          en: The entry survives only if e2 wins. That is certain in a quorum that needs e2’s vote.
-          ko: e2가 당선돼야 엔트리가 남아요. e2의 표가 꼭 필요한 쿼럼에서는 e2만 당선될 수 있어요.
+        notes:
+          - after: partition
+            text:
+              en: The entry survives only if e2 wins. That is certain in a quorum that needs e2’s vote.
+              ko: e2가 당선돼야 엔트리가 남아요. e2의 표가 꼭 필요한 쿼럼에서는 e2만 당선될 수 있어요.
     cause:
       en: e2 won and committed a no-op entry of its own term. That also committed the older entry before it.
       ko: e2가 당선돼 자기 임기의 no-op 엔트리를 커밋했고, 그 앞의 엔트리도 함께 커밋됐어요.

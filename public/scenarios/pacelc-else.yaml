@@ -156,8 +156,8 @@ lesson:
       - { type: App, from: local/n1, to: local/n5, first: 1 }
       - { type: Request, from: local/c5, first: 1 }
     clauses:
-      - en: A write to x completes in the leader’s region.
-        ko: 리더가 있는 리전에서 x에 대한 쓰기가 완료돼요.
+      - en: A write to x is committed, because a quorum has it in its log. Only the leader’s region has applied it.
+        ko: 쿼럼이 로그에 저장해서 x 쓰기가 커밋돼요. 아직은 리더가 있는 리전만 값을 반영했어요.
         when: { moment: written }
       - en: A moment later, n5 receives a serializable read.
         ko: 그 직후 n5에 로컬 읽기 요청이 와요.
@@ -253,10 +253,10 @@ summary:
       ko: E는 “그 밖에(else)”라는 뜻으로, 같은 시스템에 분할이 없을 때를 가리켜요.
   task:
     text:
-      en: The network is healthy. Bring reads under 10 ms in all three regions. The read modes are `linearizable`, `lease`, `serializable` and `leader-local`.
-      ko: 네트워크는 정상이에요. 리전 3개 모두에서 읽기를 10ms 아래로 낮추세요. 읽기 모드는 `linearizable`, `lease`, `serializable`, `leader-local` 중에서 골라요.
+      en: The network is healthy. Use `etcdctl get` to read `x` in under 10 ms in each of the three regions. `--endpoints=n5:2379` chooses a member.
+      ko: 네트워크는 정상이에요. `etcdctl get`으로 리전 3곳 모두에서 `x`를 10ms 안에 읽으세요. 멤버는 `--endpoints=n5:2379`처럼 골라요.
     start: 2s
-    settle: 11s
+    settle: 1s
     cluster:
       lab:
         nodes: 5
@@ -264,30 +264,59 @@ summary:
         near: 500us
         far: 40ms
         lanes: [{ name: etcd, preset: etcd-linearizable, title: etcd }]
-        workload: { every: 200ms, adds: none }
-    draft: |
-      do: reads
-      lane: etcd
-      mode: linearizable
-    allow: [{ do: reads }]
+        workload: { stop: 0s }
+    timeline: [{ at: 1s, do: send, node: n1, value: "1" }]
+    allow: [{ do: send }]
     goals:
-      - id: fast
+      - id: region-1
         text:
-          en: 99% of the reads take at most 10 ms.
-          ko: 읽기의 99%가 10ms 안에 끝나요.
-        expect: [{ path: lab.etcd.all.read.p99, atMost: 10 }]
-        because:
-          en: A read that involves the leader costs a distant client a round trip between regions.
-          ko: 리더를 거치는 읽기는 먼 클라이언트에게 리전 간 왕복 시간만큼 걸려요.
+          en: A read in region 1 takes under 10 ms.
+          ko: 리전 1에서 읽기가 10ms 안에 끝나요.
+        expect:
+          - anyOf: [{ path: lab.etcd.sent.x.n1.read.fastest, atMost: 10 }, { path: lab.etcd.sent.x.n2.read.fastest, atMost: 10 }]
+        notes:
+          - when: [{ anyOf: [{ path: lab.etcd.sent.x.n1.read.fastest, atLeast: 10 }, { path: lab.etcd.sent.x.n2.read.fastest, atLeast: 10 }] }]
+            text:
+              en: A linearizable read waits for a quorum, and no region has one.
+              ko: 선형화 가능한 읽기는 쿼럼을 기다리는데, 어느 리전에도 쿼럼만큼의 멤버가 없어요.
+      - id: region-2
+        text:
+          en: A read in region 2 takes under 10 ms.
+          ko: 리전 2에서 읽기가 10ms 안에 끝나요.
+        expect:
+          - anyOf: [{ path: lab.etcd.sent.x.n3.read.fastest, atMost: 10 }, { path: lab.etcd.sent.x.n4.read.fastest, atMost: 10 }]
+        notes:
+          - when: [{ anyOf: [{ path: lab.etcd.sent.x.n3.read.fastest, atLeast: 10 }, { path: lab.etcd.sent.x.n4.read.fastest, atLeast: 10 }] }]
+            text:
+              en: A linearizable read waits for a quorum, and no region has one.
+              ko: 선형화 가능한 읽기는 쿼럼을 기다리는데, 어느 리전에도 쿼럼만큼의 멤버가 없어요.
+      - id: region-3
+        text:
+          en: A read in region 3 takes under 10 ms.
+          ko: 리전 3에서 읽기가 10ms 안에 끝나요.
+        expect:
+          - { path: lab.etcd.sent.x.n5.read.fastest, atMost: 10 }
+        notes:
+          - when: [{ path: lab.etcd.sent.x.n5.read.fastest, atLeast: 10 }]
+            text:
+              en: A linearizable read waits for a quorum, and no region has one.
+              ko: 선형화 가능한 읽기는 쿼럼을 기다리는데, 어느 리전에도 쿼럼만큼의 멤버가 없어요.
     cause:
       en: Only a local read avoids the round trip, and it can be stale. That is PACELC’s choice of latency over consistency.
       ko: 로컬 읽기만 왕복을 피할 수 있고, 대신 오래된 값을 읽을 수 있어요. PACELC에서 일관성보다 지연 시간을 택한 거예요.
-    solution: [{ do: reads, lane: etcd, mode: serializable }]
+    solution:
+      - { do: send, node: n1, option: --consistency=s, line: "etcdctl --endpoints=n1:2379 get x --consistency=s" }
+      - { do: send, node: n3, option: --consistency=s, line: "etcdctl --endpoints=n3:2379 get x --consistency=s" }
+      - { do: send, node: n5, option: --consistency=s, line: "etcdctl --endpoints=n5:2379 get x --consistency=s" }
     wrong:
-      - name: the leader's lease
-        fails: fast
-        steps: [{ do: reads, lane: etcd, mode: lease }]
-      - name: the leader's replica
-        fails: fast
-        steps: [{ do: reads, lane: etcd, mode: leader-local }]
+      - name: a linearizable read at the leader
+        fails: region-1
+        steps:
+          - { do: send, node: n1, option: --consistency=l, line: "etcdctl --endpoints=n1:2379 get x" }
+      - name: three reads in two regions
+        fails: region-3
+        steps:
+          - { do: send, node: n1, option: --consistency=s, line: "etcdctl --endpoints=n1:2379 get x --consistency=s" }
+          - { do: send, node: n2, option: --consistency=s, line: "etcdctl --endpoints=n2:2379 get x --consistency=s" }
+          - { do: send, node: n3, option: --consistency=s, line: "etcdctl --endpoints=n3:2379 get x --consistency=s" }
 lanes: [you, majority, local]

@@ -210,19 +210,18 @@ summary:
     start: 2s
     settle: 8s
     keepUntil: 0s
-    draft: |
-      do: partition
-      groups: [[n1, n2, n3], [n4, n5]]
-    allow: [{ do: partition }]
+    allow: [{ do: partition }, { do: heal }]
     goals:
       - id: served
         text:
           en: At least 70% of the requests succeed during the partition.
           ko: 분할된 동안 요청의 70% 이상이 성공해요.
-        expect: [{ path: lab.etcd.answered, atLeast: 0.7 }]
-        because:
-          en: Only clients on the side with the quorum are served, and only while that side has a leader.
-          ko: 쿼럼이 있는 그룹의 클라이언트만, 그 그룹에 리더가 있는 동안에만 응답을 받아요.
+        expect: [{ path: lab.etcd.answered, atLeast: 0.7 }, { path: lab.etcd.cutOff, atLeast: 1 }]
+        notes:
+          - after: partition
+            text:
+              en: Only clients on the side with the quorum are served, and only while that side has a leader.
+              ko: 쿼럼이 있는 그룹의 클라이언트만, 그 그룹에 리더가 있는 동안에만 응답을 받아요.
     cause:
       en: Four of five clients stay with the quorum. A PC system loses only the clients outside it.
       ko: 클라이언트 5개 중 4개가 쿼럼과 함께 있어요. PC 시스템은 쿼럼 밖의 클라이언트만 잃어요.
@@ -234,4 +233,10 @@ summary:
       - name: no quorum
         fails: served
         steps: [{ do: partition, groups: [[n1, n2], [n3, n4], [n5]] }]
+      - name: a partition that ends at once
+        fails: served
+        steps:
+          - { do: partition, groups: [[n1, n2, n3], [n4, n5]] }
+          - { wait: 150ms }
+          - { do: heal }
 lanes: [you, etcd, local]

@@ -309,27 +309,26 @@ summary:
       ko: 나중에 커밋될 수도 있어요. 재시도하기 전에 키를 읽어 확인하세요.
   task:
     text:
-      en: e2 and e3 have stopped, and their disks are intact. Get a leader again. Restart a member (`restart` with a `target`), or change the membership, as `etcdctl member add` and `remove` do.
-      ko: e2와 e3이 멈췄고 디스크는 멀쩡해요. 리더가 다시 나오게 하세요. 멤버를 재시작하거나(`restart`와 `target`), `etcdctl member add`, `remove`처럼 멤버 구성을 바꿀 수 있어요.
+      en: e2 and e3 have stopped, and their disks are intact. Get a leader again. You can change the membership with `etcdctl member`, or select a member in the picture.
+      ko: e2와 e3이 멈췄고 디스크는 온전해요. 리더가 다시 선출되게 하세요. `etcdctl member`로 멤버 구성을 바꾸거나 그림에서 멤버를 눌러 조작할 수 있어요.
     start: 8s
     settle: 6s
     timeline:
       - { at: 3s, do: transfer, to: e1 }
       - { at: 4s, do: crash, target: e2 }
       - { at: 4s, do: crash, target: e3 }
-    draft: |
-      do: removeMember
-      member: e3
-    allow: [{ do: restart }, { do: removeMember }, { do: addMember }]
+    allow: [{ do: restart }, { do: etcdctl }]
     goals:
       - id: leader
         text:
           en: The cluster has a leader.
           ko: 클러스터에 리더가 있어요.
         expect: [{ path: etcd.leaderCount, equals: 1 }]
-        because:
-          en: One of three members is no quorum. A membership change is a log entry, so it needs a quorum too.
-          ko: 멤버 3개 중 1개는 쿼럼이 아니에요. 멤버 변경도 로그 엔트리라서 쿼럼이 필요해요.
+        notes:
+          - after: member add|remove
+            text:
+              en: One of three members is no quorum. A membership change is a log entry, so it needs a quorum too.
+              ko: 멤버 3개 중 1개는 쿼럼이 아니에요. 멤버 변경도 로그 엔트리라서 쿼럼이 필요해요.
     cause:
       en: One restarted member restores the quorum of two, and no committed write is lost.
       ko: 멤버 1개만 재시작해도 쿼럼이 돌아오고, 커밋된 쓰기는 사라지지 않아요.
@@ -337,9 +336,9 @@ summary:
     wrong:
       - name: removing a stopped member
         fails: leader
-        steps: [{ do: removeMember, member: e3 }]
+        steps: [{ do: etcdctl, client: you, member: e1, command: "member remove e3" }]
       - name: adding a member
         fails: leader
-        steps: [{ do: addMember, member: e4 }]
+        steps: [{ do: etcdctl, client: you, member: e1, command: "member add e4" }]
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

@@ -265,19 +265,23 @@ summary:
         text:
           en: Only the two healthy members vote.
           ko: 정상 멤버 2개만 투표해요.
-        expect: [{ path: etcd.voters, equals: 2 }, { path: etcd.leaderCount, equals: 1 }]
-        because:
-          en: A failed member is a voter until it is removed, and a new one is a voter unless it is a learner.
-          ko: 고장 난 멤버는 제거할 때까지 투표 멤버이고, 새 멤버도 러너가 아니면 투표 멤버예요.
+        expect: [{ path: etcd.voters, equals: 2 }, { path: etcd.leaderCount, equals: 1 }, { path: etcd.members.e1.serving, equals: true }, { path: etcd.members.e2.serving, equals: true }]
+        notes:
+          - after: member add
+            text:
+              en: A failed member is a voter until it is removed, and a new one is a voter unless it is a learner.
+              ko: 고장 난 멤버는 제거할 때까지 투표 멤버이고, 새 멤버도 러너가 아니면 투표 멤버예요.
       - id: joins
         text:
           en: e4 receives the data once it is started.
           ko: e4를 시작하면 데이터를 받아요.
         trial: [{ do: startMember, target: e4 }]
         expect: [{ path: etcd.members.e4.keys.x, equals: "1" }]
-        because:
-          en: e4 must be added before it starts. etcd rejects that while a voter is unreachable.
-          ko: e4는 시작하기 전에 추가해야 해요. 연결되지 않는 투표 멤버가 있으면 etcd가 추가를 거부해요.
+        notes:
+          - after: member add
+            text:
+              en: e4 must be added before it starts. etcd rejects that while a voter is unreachable.
+              ko: e4는 시작하기 전에 추가해야 해요. 연결되지 않는 투표 멤버가 있으면 etcd가 추가를 거부해요.
     cause:
       en: Remove first, then add a learner. It catches up without affecting the quorum, and can then be promoted.
       ko: 먼저 제거하고 러너로 추가해요. 러너는 쿼럼에 영향을 주지 않고 따라잡은 뒤 승격할 수 있어요.
@@ -288,5 +292,11 @@ summary:
       - name: adding first
         fails: voters
         steps: [{ do: etcdctl, client: you, member: e1, command: member add e4 }]
+      - name: a voter in place of a healthy member
+        fails: voters
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: "member remove e3" }
+          - { do: etcdctl, client: you, member: e1, command: "member remove e2" }
+          - { do: etcdctl, client: you, member: e1, command: "member add e4" }
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

@@ -215,8 +215,8 @@ summary:
       ko: 두 쿼럼을 같은 복제본 N개에서 고를 때만 서로 겹쳐요.
   task:
     text:
-      en: This Riak has three replicas and no fallback nodes. Choose `r` and `w` so that the isolated n3 accepts writes, and no read is stale. Reads may fail.
-      ko: 이 Riak에는 복제본이 3개 있고 대체 노드는 없어요. 고립된 n3이 쓰기를 받으면서도 오래된 값을 읽지 않도록 `r`, `w` 값을 정하세요. 읽기는 실패해도 돼요.
+      en: This Riak has three replicas and no fallback nodes. Choose R and W so that the isolated n3 accepts writes, and no read is stale. Reads may fail.
+      ko: 이 Riak에는 복제본이 3개 있고 대체 노드는 없어요. 고립된 n3이 쓰기를 받으면서도 오래된 값을 읽지 않도록 R, W 값을 정하세요. 읽기는 실패해도 돼요.
     start: 3s
     settle: 11s
     keepUntil: 0s
@@ -226,21 +226,18 @@ summary:
         lanes: [{ name: strict, preset: riak-lww, set: { sloppy: false }, title: Riak }]
         workload: { every: 200ms, timeout: 400ms, adds: none }
     timeline: [{ at: 1s, do: partition, groups: [[n1, n2], [n3]] }]
-    draft: |
-      do: quorums
-      lane: strict
-      r: 2
-      w: 2
-    allow: [{ do: quorums }]
+    allow: [{ do: quorums }, { do: send }]
     goals:
       - id: writes
         text:
           en: n3 accepts writes.
           ko: n3이 쓰기를 받아요.
         expect: [{ path: lab.strict.B.write.ok, atLeast: 1 }]
-        because:
-          en: n3 reaches only its own replica.
-          ko: n3은 자기 복제본에만 접근할 수 있어요.
+        notes:
+          - after: quorums
+            text:
+              en: n3 reaches only its own replica.
+              ko: n3은 자기 복제본에만 접근할 수 있어요.
       - id: fresh
         text:
           en: No read is stale.
@@ -248,9 +245,11 @@ summary:
         expect:
           - { path: lab.strict.A.read.stale, equals: 0 }
           - { path: lab.strict.B.read.stale, equals: 0 }
-        because:
-          en: A read is sure to include the latest write only if R + W > N.
-          ko: R + W > N 조건을 만족해야 읽기에 최신 쓰기가 반드시 포함돼요.
+        notes:
+          - after: quorums
+            text:
+              en: A read is sure to include the latest write only if R + W > N.
+              ko: R + W > N 조건을 만족해야 읽기에 최신 쓰기가 반드시 포함돼요.
     cause:
       en: With W = 1, only R = 3 overlaps every write. Reads now fail in any partition, which a sloppy quorum avoids by giving up the overlap.
       ko: W = 1이면 R = 3이어야 모든 쓰기와 겹쳐요. 이제 분할되면 읽기가 실패해요. 느슨한 쿼럼은 겹침을 포기해서 이를 피해요.

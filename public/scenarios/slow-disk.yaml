@@ -289,10 +289,12 @@ summary:
         text:
           en: e3 leads three members.
           ko: e3이 멤버 3개의 리더예요.
-        expect: [{ path: etcd.voters, equals: 3 }, { path: etcd.leader, equals: e3 }]
-        because:
-          en: Only the leader can hand over its role, so `move-leader` needs the leader among its `--endpoints`.
-          ko: 리더만 역할을 넘길 수 있어서 `move-leader` 명령의 `--endpoints` 옵션에 리더가 있어야 해요.
+        expect: [{ path: etcd.voters, equals: 3 }, { path: etcd.leader, equals: e3 }, { path: etcd.members.e1.serving, equals: true }, { path: etcd.members.e2.serving, equals: true }]
+        notes:
+          - after: move-leader
+            text:
+              en: Only the leader can hand over its role, so `move-leader` needs the leader among its `--endpoints`.
+              ko: 리더만 역할을 넘길 수 있어서 `move-leader` 명령의 `--endpoints` 옵션에 리더가 있어야 해요.
     cause:
       en: The two fast members are a quorum, so a slow follower no longer delays commits.
       ko: 빠른 멤버 2개가 쿼럼을 이루므로 느린 팔로워는 커밋을 늦추지 않아요.
@@ -312,5 +314,11 @@ summary:
       - name: removing the slow member
         fails: moved
         steps: [{ do: etcdctl, client: you, member: e1, command: member remove e2 }]
+      - name: swapping the slow member for one that never starts
+        fails: moved
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: "--endpoints=e2:2379 move-leader e3" }
+          - { do: etcdctl, client: you, member: e1, command: "member remove e2" }
+          - { do: etcdctl, client: you, member: e1, command: "member add e4" }
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

@@ -195,10 +195,12 @@ summary:
         text:
           en: The cluster tolerates one failure with the fewest members.
           ko: 가장 적은 멤버로 장애 1개를 견뎌요.
-        expect: [{ path: etcd.voters, equals: 3 }, { path: etcd.leaderCount, equals: 1 }]
-        because:
-          en: After one failure, the running members must still be more than half of all voters.
-          ko: 멤버 1개가 멈춰도 남은 멤버가 전체 투표 멤버의 절반보다 많아야 해요.
+        expect: [{ path: etcd.voters, equals: 3 }, { path: etcd.leaderCount, equals: 1 }, { path: etcd.members.*, count: 3, where: [{ path: serving, equals: true }] }]
+        notes:
+          - after: member add|remove
+            text:
+              en: After one failure, the running members must still be more than half of all voters.
+              ko: 멤버 1개가 멈춰도 남은 멤버가 전체 투표 멤버의 절반보다 많아야 해요.
     cause:
       en: Three members have a quorum of two. A fourth raises it to three and tolerates no further failure.
       ko: 멤버가 3개면 쿼럼은 2예요. 4개가 되면 쿼럼만 3으로 늘고 견디는 장애 수는 같아요.
@@ -212,5 +214,11 @@ summary:
         steps:
           - { do: etcdctl, client: you, member: e1, command: member remove e4 }
           - { do: etcdctl, client: you, member: e1, command: member remove e3 }
+      - name: a third voter that never starts
+        fails: size
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: "member remove e4" }
+          - { do: etcdctl, client: you, member: e1, command: "member remove e3" }
+          - { do: etcdctl, client: you, member: e1, command: "member add e5" }
 focus: etcd/e1
 lanes: [you, raft, log, net]

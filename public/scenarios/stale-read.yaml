@@ -228,9 +228,23 @@ summary:
           en: Your last command returned the current value.
           ko: 마지막 명령이 최신 값을 반환했어요.
         expect: [{ path: clients.you.last.text, contains: green }]
-        because:
-          en: On e1, a linearizable read finds no quorum and a serializable read is stale. `--endpoints` chooses the member.
-          ko: e1에서 선형화 가능한 읽기는 쿼럼을 얻지 못하고, 로컬 읽기는 오래된 값을 반환해요. 멤버는 `--endpoints` 옵션으로 골라요.
+        notes:
+          - after: get color
+            text:
+              en: On e1, a linearizable read finds no quorum and a serializable read is stale. `--endpoints` chooses the member.
+              ko: e1에서 선형화 가능한 읽기는 쿼럼을 얻지 못하고, 로컬 읽기는 오래된 값을 반환해요. 멤버는 `--endpoints` 옵션으로 골라요.
+      - id: untouched
+        text:
+          en: No key was changed.
+          ko: 어떤 키도 바뀌지 않았어요.
+        expect:
+          - { path: etcd.members.e2.revision, unchanged: true }
+        notes:
+          - after: put|del|txn
+            deadEnd: true
+            text:
+              en: The task is to read the value. A write changes the store.
+              ko: 값을 읽는 과제예요. 쓰기는 저장소를 바꿔요.
     cause:
       en: Only a member that reaches a quorum can confirm that its value is current.
       ko: 쿼럼과 통신하는 멤버만 자기 값이 최신인지 확인할 수 있어요.
@@ -242,5 +256,14 @@ summary:
       - name: a linearizable read on e1
         fails: current
         steps: [{ do: etcdctl, client: you, member: e1, command: get color --consistency=l }]
+      - name: overwriting the value to see it
+        fails: untouched
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: "--endpoints=e3:2379 put color blue --prev-kv" }
+      - name: reading a key of your own
+        fails: untouched
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: "--endpoints=e3:2379 put guess green" }
+          - { do: etcdctl, client: you, member: e1, command: "--endpoints=e3:2379 get guess" }
 focus: etcd/e2
 lanes: [you, client, raft, log, net]

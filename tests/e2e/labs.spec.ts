@@ -104,14 +104,12 @@ test('a lab shows none of its setup commands, and only the actions that it allow
 
 test("a store's form follows its current settings", async ({ page }) => {
   await open(page, '#/lab/latency-budget');
-  const mode = page.getByLabel('Read mode');
-  await chooseFromMenu(page, 'Change');
+  const mode = page.getByRole('combobox', { name: 'Reads' });
   await expect(mode).toHaveValue('linearizable');
   await mode.selectOption('primary');
-  await page.locator('[data-action="reads"]').click();
-  await expect(page.getByText(/nodes, primary reads/)).toBeVisible();
+  await page.locator('.store-settings button:enabled').click();
+  await expect(page.getByText(/→ primary/)).toBeVisible();
   await page.locator('[data-undo]').click();
-  await chooseFromMenu(page, 'Change');
   await expect(mode).toHaveValue('linearizable');
 });
 

@@ -20,18 +20,6 @@ test('on a phone, a wrong pick gets a reason, and the right one solves the task'
   await expect(page.locator('[data-verdict="true"]')).toHaveText('Solved');
 });
 
-test('an action is edited as YAML', async ({ page }) => {
-  await open(page, '#/lab/quorum-loss?lang=en');
-  const draft = page.locator('.labs-prompt textarea');
-  await draft.fill('do: restart\ntarget: e9');
-  await draft.press('Control+Enter');
-  await expect(page.locator('.labs-prompt [role="alert"]')).toContainText('e9');
-  await draft.fill('do: restart\ntarget: e3');
-  await page.getByRole('button', { name: 'Apply' }).click();
-  await expect(page.locator('.tty-entry')).toContainText('e3');
-  await expect(page.locator('[data-verdict="true"]')).toHaveText('Solved');
-});
-
 test("a phone shows a lab's goals and its command line together", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await open(page, '#/lab/pending-pods?seed=3&lang=en');

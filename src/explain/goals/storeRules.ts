@@ -138,7 +138,7 @@ export const STORE_RULES: readonly PathRule[] = [
           },
   ],
   [
-    /^lab\.[^.]+\.sent\..+\.(read|write)\.(ok|stale|fastest)$/,
+    /^lab\.[^.]+\.sent\..+\.(read|write)\.(ok|failed|stale|fastest)$/,
     ({ value, count }, kind = '', result) => {
       if (result === 'fastest' && value !== undefined)
         return { en: `The fastest took ${count} ms.`, ko: `가장 빠른 요청은 ${count}ms 걸렸어요.` };

@@ -21,7 +21,7 @@ export default function LabPanel({ instant, size: box, variant, side, isHalf }: 
         className="cap-stores"
         caption={STORE_FIGURE_TEXTS[lang].caption}
         layout={layoutStage({ instant, size, variant, lang, start, canHeal })}
-        keepsCuts={canHeal}
+        keepsCuts={canHeal && start !== undefined}
         size={size}
         side={side}
       />

@@ -52,12 +52,17 @@ export function layoutStage({
     const cardsHeight = Math.max(1, Math.ceil(cards.length / columns)) * CARD_HEIGHT * cardFont;
     const show = new Set(['details', 'names', 'letters', 'answers', 'owners', 'places', 'writers']);
     if (canHeal) show.add('heal');
-    // A small store leaves out the later of these.
+    const results = { cards: cardsHeight / fontSize };
+    // A small store leaves out the later of these. In a lab, the results come before the clients.
     const optional = {
       values: HEIGHTS.labels,
       headings: HEIGHTS.heading,
       ...(Object.keys(lane.clocks ?? {}).length > 0 && { remarks: HEIGHTS.labels }),
-      ...(cell.width > 28 * fontSize && { cards: cardsHeight / fontSize, readers: HEIGHTS.foot }),
+      ...(cell.width > 28 * fontSize && {
+        ...(start > 0 && results),
+        readers: HEIGHTS.foot,
+        ...results,
+      }),
     };
     let free = cell.height / fontSize - HEIGHTS.title - HEIGHTS.nodes;
     for (const [layer, height] of Object.entries(optional)) {

@@ -72,7 +72,7 @@ test('the solution takes every position among the choices', () => {
 
 test.each([
   ['', /start with "do: partition"/],
-  ['do: heal', /start with "do: partition"/],
+  ['do: crash', /start with "do: partition"/],
   ['do: partition\ngroups: [[e1]', /line 2/],
   ['do: partition\ngroups: &a [*a]', /alias/],
   ['do: partition\ngroups: [[e1], [e9]]', /e9/],

@@ -40,15 +40,16 @@ export interface LaneOutcome {
   readonly regions: number;
   /** The number of nodes outside the largest side of the partition. */
   readonly cutOff: number;
-  /** The user's successful requests, as in `sent.x.n5.read.ok`. */
+  /** The user's finished requests, as in `sent.x.n5.read.ok`. */
   readonly sent: Record<string, Record<string, Partial<Record<LabRow['f'], SentCounts>>>>;
 }
 
 interface SentCounts {
   readonly ok: number;
   readonly stale: number;
-  /** In milliseconds. */
-  readonly fastest: number;
+  readonly failed: number;
+  /** Of the successful ones, in milliseconds. */
+  readonly fastest: number | undefined;
 }
 
 export function getLaneOutcome(lane: LaneView): LaneOutcome {
@@ -85,14 +86,16 @@ export function getLaneOutcome(lane: LaneView): LaneOutcome {
 function countSentRequests({ sent = [] }: LaneView): LaneOutcome['sent'] {
   const counts: LaneOutcome['sent'] = {};
   for (const { key, node, group, writes, heard } of sent) {
-    if (heard?.outcome !== 'ok') continue;
+    if (heard === null) continue;
+    const isOk = heard.outcome === 'ok';
     const f = writes ? 'write' : 'read';
-    for (const place of group ? [node, group] : [node]) {
-      const { ok = 0, stale = 0, fastest = Infinity } = counts[key]?.[place]?.[f] ?? {};
+    for (const place of ['all', node, ...(group ? [group] : [])]) {
+      const { ok = 0, stale = 0, failed = 0, fastest } = counts[key]?.[place]?.[f] ?? {};
       const next: SentCounts = {
-        ok: ok + 1,
+        ok: ok + Number(isOk),
+        failed: failed + Number(!isOk),
         stale: stale + Number(heard.missed !== null),
-        fastest: Math.min(fastest, toMillis(heard.took)),
+        fastest: isOk ? Math.min(fastest ?? Infinity, toMillis(heard.took)) : fastest,
       };
       counts[key] = { ...counts[key], [place]: { ...counts[key]?.[place], [f]: next } };
     }

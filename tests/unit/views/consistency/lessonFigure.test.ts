@@ -58,17 +58,29 @@ function layoutStepEnd(id: string, number: number, name: string) {
       .map(({ className }) => (className.includes('kit-entry') ? '■' : '×'))
       .join(''),
     heads: getTexts('/c. result'),
-    lines: getTexts('/c. detail 0'),
+    lines: getTexts('/c. detail'),
   };
 }
 
-test('three regions form a triangle with a latency on each side', () => {
+test('every member is wired to every other, with a latency between each two regions', () => {
   const { findMarks, getTexts } = layoutStepEnd('pacelc-else', 1, 'local');
   expect(getTexts('/n. n. latency')).toEqual(['40 ms', '40 ms', '40 ms']);
-  const [left, middle, right] = findMarks('/n[135]').map(({ y }) => y);
-  expect(right).toBe(left);
-  expect(middle).toBeGreaterThan(left ?? Number.NaN);
-  expect(layoutStepEnd('pacelc-else', 4, 'majority').getTexts('/n. to n. time')).toHaveLength(4);
+  expect(findMarks(' link .*')).toHaveLength(10);
+});
+
+test('the arrows of a linearizable read touch the leader', () => {
+  const arrows = layoutStepEnd('pacelc-else', 4, 'majority').findMarks('/n. to n.');
+  expect(arrows.map(({ key }) => key.slice(-8))).toEqual([
+    'n5 to n1',
+    'n1 to n3',
+    'n3 to n1',
+    'n1 to n5',
+  ]);
+});
+
+test('a committed write is drawn in the logs of the members that have not applied it', () => {
+  const remarks = layoutStepEnd('pacelc-else', 5, 'local').getTexts('/n[345] remark');
+  expect(remarks).toEqual(Array(3).fill(expect.stringContaining('in its log')));
 });
 
 test('three items of the list are drawn, and only the answer shows which is lost', () => {

@@ -27,14 +27,14 @@ test('behind the partition etcd gives no answer, and Cassandra a stale one', asy
   const { lanes } = readLabObjects(instant.objects);
   const squeezed = layoutStage({ ...DESKTOP, instant, size: { width: 18, height: 600 } });
   expect(squeezed.marks.filter(({ width }) => width < 0)).toEqual([]);
-  // Cells last 0.5 s, and the partition begins at 10 s.
-  const getResults = (from: number, to?: number) =>
-    lanes.flatMap(({ witnesses }) => [
-      ...new Set(witnesses?.cells.slice(from, to).map((cell) => cell?.result)),
-    ]);
-  expect(getResults(4, 20)).toEqual(['answered', 'answered']);
-  expect(getResults(20, 26)).toEqual(['noAnswer', 'stale']);
-  expect(getResults(29)).toEqual([undefined, undefined]);
+  expect(read(/etcd plate . heading$/)).toEqual([
+    expect.stringMatching(/^Side A.*: quorum/),
+    expect.stringMatching(/^Side B.*: no quorum/),
+  ]);
+  expect(read(/ card 3$/)).toEqual([
+    expect.stringMatching(/^Reads on side B 0 of \d+ succeeded/),
+    expect.stringMatching(/^Reads on side B \d+ of \d+ stale/),
+  ]);
   expect(lanes.map(getPacelcClass)).toEqual(['PC/EC', 'PA/EL']);
 });
 
@@ -60,15 +60,15 @@ test.each(['cap-databases', 'cap-dynamodb', 'pacelc-point'])(
   },
 );
 
-test('names each node with its side, state and value, and cuts the link between the sides', () => {
+test('names each node with its side, state and value, and cuts every link between the sides', () => {
   const getLabels = (lane: LaneView) =>
     layoutStage({
       ...DESKTOP,
       instant: { at: 0, objects: new Map([[lane.id, lane]]) },
     }).marks.flatMap(({ target }) => target?.label ?? []);
   expect(getLabels(ETCD_LANE)).toContain('node n1, side A, leader, term 2, x=549');
-  expect(getLabels(ETCD_LANE).filter((label) => label.endsWith(', cut'))).toEqual([
-    'link n3 to n4, cut',
-  ]);
+  expect(getLabels(ETCD_LANE).filter((label) => label.endsWith(', cut'))).toEqual(
+    ['n1', 'n2', 'n3'].flatMap((a) => [`link ${a} to n4, cut`, `link ${a} to n5, cut`]),
+  );
   expect(getLabels(HEALTHY_LANE)).toContain('node n5, stopped, term 1, never written');
 });
