@@ -31,7 +31,7 @@ test('behind the partition etcd gives no answer, and Cassandra a stale one', asy
     expect.stringMatching(/^Side A.*: quorum/),
     expect.stringMatching(/^Side B.*: no quorum/),
   ]);
-  expect(read(/ card 3$/)).toEqual([
+  expect(read(/ card 2$/)).toEqual([
     expect.stringMatching(/^Reads on side B 0 of \d+ succeeded/),
     expect.stringMatching(/^Reads on side B \d+ of \d+ stale/),
   ]);
