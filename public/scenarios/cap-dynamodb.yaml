@@ -189,7 +189,11 @@ summary:
     cluster:
       lab:
         nodes: 3
-        lanes: [{ name: dynamodb, preset: dynamodb-default, title: DynamoDB }, { name: couchdb, preset: couchdb, title: CouchDB }]
+        lanes:
+          [
+            { name: dynamodb, preset: dynamodb-default, title: DynamoDB },
+            { name: couchdb, preset: couchdb, title: CouchDB },
+          ]
         workload: { stop: 0s }
     timeline: [{ at: 1s, do: send, node: n1, value: "1" }]
     allow: [{ do: partition }, { do: heal }, { do: send }]

@@ -296,42 +296,77 @@ summary:
     solution:
       - { do: partition, groups: [[n1, n2, n3], [n4, n5]] }
       - { do: send, node: n1, value: "2", line: "etcdctl --endpoints=n1:2379 put x 2" }
-      - { do: send, node: n5, option: --consistency=s, line: "etcdctl --endpoints=n5:2379 get x --consistency=s" }
+      - {
+          do: send,
+          node: n5,
+          option: --consistency=s,
+          line: "etcdctl --endpoints=n5:2379 get x --consistency=s",
+        }
     wrong:
       - name: a linearizable read
         fails: stale
         steps:
           - { do: partition, groups: [[n1, n2, n3], [n4, n5]] }
           - { do: send, node: n1, value: "2", line: "etcdctl --endpoints=n1:2379 put x 2" }
-          - { do: send, node: n5, option: --consistency=l, line: "etcdctl --endpoints=n5:2379 get x" }
+          - {
+              do: send,
+              node: n5,
+              option: --consistency=l,
+              line: "etcdctl --endpoints=n5:2379 get x",
+            }
       - name: writing to the minority
         fails: written
         steps:
           - { do: partition, groups: [[n1, n2, n3], [n4, n5]] }
           - { do: send, node: n5, value: "2", line: "etcdctl --endpoints=n5:2379 put x 2" }
-          - { do: send, node: n5, option: --consistency=s, line: "etcdctl --endpoints=n5:2379 get x --consistency=s" }
+          - {
+              do: send,
+              node: n5,
+              option: --consistency=s,
+              line: "etcdctl --endpoints=n5:2379 get x --consistency=s",
+            }
       - name: reading before the write
         fails: stale
         steps:
           - { do: partition, groups: [[n1, n2, n3], [n4, n5]] }
-          - { do: send, node: n5, option: --consistency=s, line: "etcdctl --endpoints=n5:2379 get x --consistency=s" }
+          - {
+              do: send,
+              node: n5,
+              option: --consistency=s,
+              line: "etcdctl --endpoints=n5:2379 get x --consistency=s",
+            }
           - { do: send, node: n1, value: "2", line: "etcdctl --endpoints=n1:2379 put x 2" }
       - name: writing the same value
         fails: stale
         steps:
           - { do: partition, groups: [[n1, n2, n3], [n4, n5]] }
           - { do: send, node: n1, value: "1", line: "etcdctl --endpoints=n1:2379 put x 1" }
-          - { do: send, node: n5, option: --consistency=s, line: "etcdctl --endpoints=n5:2379 get x --consistency=s" }
+          - {
+              do: send,
+              node: n5,
+              option: --consistency=s,
+              line: "etcdctl --endpoints=n5:2379 get x --consistency=s",
+            }
       - name: cutting off one member
         fails: cut
         steps:
           - { do: partition, groups: [[n1, n2, n3, n4], [n5]] }
           - { do: send, node: n1, value: "2", line: "etcdctl --endpoints=n1:2379 put x 2" }
-          - { do: send, node: n5, option: --consistency=s, line: "etcdctl --endpoints=n5:2379 get x --consistency=s" }
+          - {
+              do: send,
+              node: n5,
+              option: --consistency=s,
+              line: "etcdctl --endpoints=n5:2379 get x --consistency=s",
+            }
     alternatives:
       - name: cutting off the leader
         steps:
           - { do: partition, groups: [[n1, n2], [n3, n4, n5]] }
           - { do: send, node: n3, value: "2", line: "etcdctl --endpoints=n3:2379 put x 2" }
-          - { do: send, node: n1, option: --consistency=s, line: "etcdctl --endpoints=n1:2379 get x --consistency=s" }
+          - {
+              do: send,
+              node: n1,
+              option: --consistency=s,
+              line: "etcdctl --endpoints=n1:2379 get x --consistency=s",
+            }
 lanes: [you, etcd, always]

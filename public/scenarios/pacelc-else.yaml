@@ -273,9 +273,22 @@ summary:
           en: A read in region 1 takes under 10 ms.
           ko: 리전 1에서 읽기가 10ms 안에 끝나요.
         expect:
-          - anyOf: [{ path: lab.etcd.sent.x.n1.read.fastest, atMost: 10 }, { path: lab.etcd.sent.x.n2.read.fastest, atMost: 10 }]
+          - anyOf:
+              [
+                { path: lab.etcd.sent.x.n1.read.fastest, atMost: 10 },
+                { path: lab.etcd.sent.x.n2.read.fastest, atMost: 10 },
+              ]
         notes:
-          - when: [{ anyOf: [{ path: lab.etcd.sent.x.n1.read.fastest, atLeast: 10 }, { path: lab.etcd.sent.x.n2.read.fastest, atLeast: 10 }] }]
+          - when:
+              [
+                {
+                  anyOf:
+                    [
+                      { path: lab.etcd.sent.x.n1.read.fastest, atLeast: 10 },
+                      { path: lab.etcd.sent.x.n2.read.fastest, atLeast: 10 },
+                    ],
+                },
+              ]
             text:
               en: A linearizable read waits for a quorum, and no region has one.
               ko: 선형화 가능한 읽기는 쿼럼을 기다리는데, 어느 리전에도 쿼럼만큼의 멤버가 없어요.
@@ -284,9 +297,22 @@ summary:
           en: A read in region 2 takes under 10 ms.
           ko: 리전 2에서 읽기가 10ms 안에 끝나요.
         expect:
-          - anyOf: [{ path: lab.etcd.sent.x.n3.read.fastest, atMost: 10 }, { path: lab.etcd.sent.x.n4.read.fastest, atMost: 10 }]
+          - anyOf:
+              [
+                { path: lab.etcd.sent.x.n3.read.fastest, atMost: 10 },
+                { path: lab.etcd.sent.x.n4.read.fastest, atMost: 10 },
+              ]
         notes:
-          - when: [{ anyOf: [{ path: lab.etcd.sent.x.n3.read.fastest, atLeast: 10 }, { path: lab.etcd.sent.x.n4.read.fastest, atLeast: 10 }] }]
+          - when:
+              [
+                {
+                  anyOf:
+                    [
+                      { path: lab.etcd.sent.x.n3.read.fastest, atLeast: 10 },
+                      { path: lab.etcd.sent.x.n4.read.fastest, atLeast: 10 },
+                    ],
+                },
+              ]
             text:
               en: A linearizable read waits for a quorum, and no region has one.
               ko: 선형화 가능한 읽기는 쿼럼을 기다리는데, 어느 리전에도 쿼럼만큼의 멤버가 없어요.
@@ -305,18 +331,53 @@ summary:
       en: Only a local read avoids the round trip, and it can be stale. That is PACELC’s choice of latency over consistency.
       ko: 로컬 읽기만 왕복을 피할 수 있고, 대신 오래된 값을 읽을 수 있어요. PACELC에서 일관성보다 지연 시간을 택한 거예요.
     solution:
-      - { do: send, node: n1, option: --consistency=s, line: "etcdctl --endpoints=n1:2379 get x --consistency=s" }
-      - { do: send, node: n3, option: --consistency=s, line: "etcdctl --endpoints=n3:2379 get x --consistency=s" }
-      - { do: send, node: n5, option: --consistency=s, line: "etcdctl --endpoints=n5:2379 get x --consistency=s" }
+      - {
+          do: send,
+          node: n1,
+          option: --consistency=s,
+          line: "etcdctl --endpoints=n1:2379 get x --consistency=s",
+        }
+      - {
+          do: send,
+          node: n3,
+          option: --consistency=s,
+          line: "etcdctl --endpoints=n3:2379 get x --consistency=s",
+        }
+      - {
+          do: send,
+          node: n5,
+          option: --consistency=s,
+          line: "etcdctl --endpoints=n5:2379 get x --consistency=s",
+        }
     wrong:
       - name: a linearizable read at the leader
         fails: region-1
         steps:
-          - { do: send, node: n1, option: --consistency=l, line: "etcdctl --endpoints=n1:2379 get x" }
+          - {
+              do: send,
+              node: n1,
+              option: --consistency=l,
+              line: "etcdctl --endpoints=n1:2379 get x",
+            }
       - name: three reads in two regions
         fails: region-3
         steps:
-          - { do: send, node: n1, option: --consistency=s, line: "etcdctl --endpoints=n1:2379 get x --consistency=s" }
-          - { do: send, node: n2, option: --consistency=s, line: "etcdctl --endpoints=n2:2379 get x --consistency=s" }
-          - { do: send, node: n3, option: --consistency=s, line: "etcdctl --endpoints=n3:2379 get x --consistency=s" }
+          - {
+              do: send,
+              node: n1,
+              option: --consistency=s,
+              line: "etcdctl --endpoints=n1:2379 get x --consistency=s",
+            }
+          - {
+              do: send,
+              node: n2,
+              option: --consistency=s,
+              line: "etcdctl --endpoints=n2:2379 get x --consistency=s",
+            }
+          - {
+              do: send,
+              node: n3,
+              option: --consistency=s,
+              line: "etcdctl --endpoints=n3:2379 get x --consistency=s",
+            }
 lanes: [you, majority, local]

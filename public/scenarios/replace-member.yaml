@@ -265,7 +265,13 @@ summary:
         text:
           en: Only the two healthy members vote.
           ko: 정상 멤버 2개만 투표해요.
-        expect: [{ path: etcd.voters, equals: 2 }, { path: etcd.leaderCount, equals: 1 }, { path: etcd.members.e1.serving, equals: true }, { path: etcd.members.e2.serving, equals: true }]
+        expect:
+          [
+            { path: etcd.voters, equals: 2 },
+            { path: etcd.leaderCount, equals: 1 },
+            { path: etcd.members.e1.serving, equals: true },
+            { path: etcd.members.e2.serving, equals: true },
+          ]
         notes:
           - after: member add
             text:

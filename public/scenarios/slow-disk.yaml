@@ -289,7 +289,13 @@ summary:
         text:
           en: e3 leads three members.
           ko: e3이 멤버 3개의 리더예요.
-        expect: [{ path: etcd.voters, equals: 3 }, { path: etcd.leader, equals: e3 }, { path: etcd.members.e1.serving, equals: true }, { path: etcd.members.e2.serving, equals: true }]
+        expect:
+          [
+            { path: etcd.voters, equals: 3 },
+            { path: etcd.leader, equals: e3 },
+            { path: etcd.members.e1.serving, equals: true },
+            { path: etcd.members.e2.serving, equals: true },
+          ]
         notes:
           - after: move-leader
             text:

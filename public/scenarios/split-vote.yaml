@@ -195,7 +195,12 @@ summary:
         text:
           en: The cluster tolerates one failure with the fewest members.
           ko: 가장 적은 멤버로 장애 1개를 견뎌요.
-        expect: [{ path: etcd.voters, equals: 3 }, { path: etcd.leaderCount, equals: 1 }, { path: etcd.members.*, count: 3, where: [{ path: serving, equals: true }] }]
+        expect:
+          [
+            { path: etcd.voters, equals: 3 },
+            { path: etcd.leaderCount, equals: 1 },
+            { path: etcd.members.*, count: 3, where: [{ path: serving, equals: true }] },
+          ]
         notes:
           - after: member add|remove
             text:

@@ -259,7 +259,12 @@ summary:
       - name: overwriting the value to see it
         fails: untouched
         steps:
-          - { do: etcdctl, client: you, member: e1, command: "--endpoints=e3:2379 put color blue --prev-kv" }
+          - {
+              do: etcdctl,
+              client: you,
+              member: e1,
+              command: "--endpoints=e3:2379 put color blue --prev-kv",
+            }
       - name: reading a key of your own
         fails: untouched
         steps:
