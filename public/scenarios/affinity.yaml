@@ -323,6 +323,8 @@ summary:
             exists: true
           - { path: objects.pods.default/cache-copy.spec.nodeName, equals: node-1 }
           - { path: objects.pods.default/cache-copy-2.spec.nodeName, equals: node-2 }
+          - path: objects.pods.default/cache.spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution.*.preference.matchExpressions.*
+            where: [{ path: values.*, equals: ssd, every: true }]
         notes:
           - when: [{ path: kubectl.last.output, contains: pod updates may not change }]
             text:
@@ -498,6 +500,23 @@ summary:
                       preferredDuringSchedulingIgnoredDuringExecution:
                         - weight: 100
                           preference: { matchExpressions: [{ key: disk, operator: In, values: [ssd] }] }
+      - name: hard disks as much as SSDs
+        fails: prefers
+        steps:
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: cache }
+                spec:
+                  containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 2 } } }]
+                  affinity:
+                    nodeAffinity:
+                      preferredDuringSchedulingIgnoredDuringExecution:
+                        - weight: 100
+                          preference: { matchExpressions: [{ key: disk, operator: In, values: [ssd, hdd] }] }
     alternatives:
       - name: a low weight, at the second attempt
         steps:

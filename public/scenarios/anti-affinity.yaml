@@ -171,8 +171,8 @@ summary:
       ko: 스코어링에 쓰이는 것은 선호 규칙뿐이에요. 필수 규칙은 필터라서 파드가 Pending 상태로 남을 수 있어요.
   task:
     text:
-      en: "`web` has one pod on each of two nodes, and its update to `nginx:1.28` is stuck. Edit the Deployment so that it finishes, and keep the anti-affinity."
-      ko: "`web` 파드가 노드 2개에 하나씩 있고 `nginx:1.28` 업데이트가 멈췄어요. 안티-어피니티를 유지하면서 업데이트가 끝나도록 디플로이먼트를 고치세요."
+      en: "`web` has one pod on each of two nodes, and its update to `nginx:1.28` is stuck. Edit the Deployment so that it finishes, and keep the anti-affinity. Later updates must finish too."
+      ko: "`web` 파드가 노드 2개에 하나씩 있고 `nginx:1.28` 업데이트가 멈췄어요. 안티-어피니티를 유지하면서 업데이트가 끝나도록 디플로이먼트를 고치세요. 다음 업데이트도 끝까지 진행돼야 해요."
     start: 18s
     settle: 20s
     keepUntil: 9s
@@ -187,7 +187,10 @@ summary:
           - { path: objects.deployments.default/web.status.readyReplicas, equals: 2 }
           - { path: objects.deployments.default/web.status.updatedReplicas, equals: 2 }
           - { path: objects.deployments.default/web.status.replicas, equals: 2 }
-          - { path: objects.deployments.default/web.spec.template.spec.affinity, unchanged: true }
+          - path: objects.deployments.default/web.spec.template.spec.affinity
+            unchanged: true
+            except: [podAntiAffinity.*.*.matchLabelKeys]
+          - { path: objects.nodes.*.metadata.labels, unchanged: true }
         notes:
           - after: maxSurge|restart
             text:
@@ -195,14 +198,14 @@ summary:
               ko: 이전 파드가 노드마다 있어서 추가 파드가 들어갈 곳이 없어요. 이전 파드를 먼저 내리는 전략이 필요해요.
       - id: edited
         text:
-          en: The Deployment is edited, and the nodes keep their labels.
-          ko: 노드의 레이블은 그대로 두고 디플로이먼트를 수정했어요.
+          en: The next update finishes by itself.
+          ko: 다음 업데이트도 저절로 끝나요.
+        trial: ["kubectl set image deployment web -n default '*=nginx:1.29'", { wait: 25s }]
         expect:
-          - { path: objects.deployments.default/web, same: true }
-          - anyOf:
-              - { path: objects.deployments.default/web.spec.strategy, unchanged: false }
-              - { path: objects.deployments.default/web.metadata.generation, atLeast: 4 }
-          - { path: objects.nodes.*.metadata.labels, unchanged: true }
+          - { path: objects.deployments.default/web.status.readyReplicas, equals: 2 }
+          - { path: objects.deployments.default/web.status.updatedReplicas, equals: 2 }
+          - { path: objects.deployments.default/web.status.replicas, equals: 2 }
+          - { path: "pods.images.nginx:1.29.ready", equals: 2 }
         notes:
           - after: delete po|rs|replicaset
             text:
@@ -229,11 +232,12 @@ summary:
         steps:
           - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"affinity":{"podAntiAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":[{"topologyKey":"kubernetes.io/hostname","labelSelector":{"matchLabels":{"app":"none"}}}]}}}}}}'
           - kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
+      - name: a useless edit, then deleting
+        fails: edited
+        steps:
+          - kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":2}}}}'
+          - kubectl delete rs -l app=web
     alternatives:
       - name: the Recreate strategy
         steps:
           - kubectl patch deployment web -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
-      - name: scaling down and up
-        steps:
-          - kubectl scale deployment web --replicas=0
-          - kubectl scale deployment web --replicas=2

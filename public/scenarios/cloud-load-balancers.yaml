@@ -253,6 +253,7 @@ summary:
           - path: objects.services.default/old.spec.ports
             unchanged: true
             except: ["*.nodePort"]
+          - { path: objects.services.default/old.spec.externalIPs.0, exists: false }
         notes:
           - when: [{ path: objects.services.default/old, same: false }]
             text:
@@ -290,3 +291,7 @@ summary:
         fails: kept
         steps:
           - kubectl patch service old -p '{"spec":{"type":"NodePort"}}'
+      - name: an external IP for the other Service
+        fails: kept
+        steps:
+          - kubectl patch svc old -p '{"spec":{"type":"ClusterIP","externalIPs":["203.0.113.9"]}}'

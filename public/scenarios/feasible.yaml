@@ -267,12 +267,13 @@ summary:
     goals:
       - id: running
         text:
-          en: "`train` is running."
-          ko: "`train` 파드가 실행 중이에요."
+          en: "`train` runs on an uncordoned node."
+          ko: "`train` 파드가 cordon을 푼 노드에서 실행 중이에요."
         expect:
           - { path: objects.pods.default/train.status.phase, equals: Running }
           - { path: objects.pods.default/train, same: true }
           - { path: objects.pods.default/train.spec.nodeName, equals: node-b }
+          - { path: objects.nodes.node-b.spec.unschedulable, exists: false }
         notes:
           - when: [{ path: objects.pods.default/train.spec.nodeName, notEquals: node-b }]
             text:
@@ -320,6 +321,9 @@ summary:
       - name: removing the taint
         fails: running
         steps: [kubectl taint node node-c gpu-, kubectl uncordon node-c, kubectl cordon node-c]
+      - name: cordoning it again
+        fails: running
+        steps: [kubectl uncordon node-b, kubectl cordon node-b]
     alternatives:
       - name: correcting a wrong guess
         steps: [kubectl uncordon node-a, kubectl cordon node-a, kubectl uncordon node-b]

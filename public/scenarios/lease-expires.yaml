@@ -205,11 +205,6 @@ summary:
           ko: 키에 값이 그대로 있어요.
         expect: [{ path: etcd.members.e1.keys./web, equals: 10.0.0.7 }]
         notes:
-          - after: revoke
-            when: [{ path: etcd.members.e1.leases.7b, exists: false }]
-            text:
-              en: Revoking a lease deletes its keys.
-              ko: 리스를 폐기하면 연결된 키도 삭제돼요.
           - after: put|del
             text:
               en: Clients need the address for as long as the lease lasts.
@@ -233,6 +228,16 @@ summary:
             text:
               en: A key is attached only by a `put` with `--lease`.
               ko: 키는 `put` 명령에 `--lease` 옵션을 줘야 연결돼요.
+      - id: lease
+        text:
+          en: The app keeps its lease.
+          ko: 앱의 리스가 유지돼요.
+        always: [{ path: etcd.members.e1.leases.7b, exists: true }]
+        notes:
+          - after: revoke
+            text:
+              en: Revoking ends the lease while the app still needs it.
+              ko: 앱이 아직 쓰고 있는 리스를 폐기했어요.
     cause:
       en: Each `put` sets the key’s lease. A later `put` without `--lease` would detach it again.
       ko: "`put` 명령은 매번 키의 리스를 정해요. 나중에 `--lease` 없이 쓰면 연결이 다시 풀려요."
@@ -249,6 +254,12 @@ summary:
         steps:
           - { do: etcdctl, client: you, member: e1, command: lease grant 600 --id=7c }
           - { do: etcdctl, client: you, member: e1, command: put /web 10.0.0.7 --lease=7c }
+      - name: a new lease with the same ID
+        fails: lease
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: lease revoke 7b }
+          - { do: etcdctl, client: you, member: e1, command: lease grant 600 --id=7b }
+          - { do: etcdctl, client: you, member: e1, command: put /web 10.0.0.7 --lease=7b }
     alternatives:
       - name: keeping the value
         steps:

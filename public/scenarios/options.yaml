@@ -298,6 +298,9 @@ summary:
           ko: "`NodeRestriction` 플러그인은 계속 켜져 있어요."
         expect:
           - { path: machines.cp-1.components.kube-apiserver.command, contains: NodeRestriction }
+          - path: machines.cp-1.components.kube-apiserver
+            exists: false
+            where: [{ path: command, contains: disable-admission-plugins=NodeRestriction }]
         notes:
           - when:
               - path: machines.cp-1.components.kube-apiserver.command
@@ -327,6 +330,10 @@ summary:
       - name: only one pod
         fails: pulls
         steps: ["kubectl run trial --image=nginx:1.27 --image-pull-policy=Always"]
+      - name: disabling the other plugin
+        fails: kept
+        steps:
+          - ssh cp-1 "sed -i 's/=NodeRestriction/=AlwaysPullImages/; s/--allow-privileged=true/--disable-admission-plugins=NodeRestriction/' /etc/kubernetes/manifests/kube-apiserver.yaml"
     alternatives:
       - name: the other order
         steps:

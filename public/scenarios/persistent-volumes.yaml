@@ -325,6 +325,8 @@ summary:
           - { path: objects.persistentvolumes.pv-5gi.status.phase, equals: Bound }
         notes:
           - when:
+              - path: objects.persistentvolumeclaims.default/rescue.status.phase
+                equals: Pending
               - { path: objects.persistentvolumes.pv-5gi.status.phase, equals: Released }
               - anyOf:
                   - { path: objects.persistentvolumes.pv-5gi.spec.claimRef, unchanged: false }

@@ -253,10 +253,45 @@ summary:
             text:
               en: A pod gets its priority only from `priorityClassName`.
               ko: 우선순위는 `priorityClassName` 필드로만 정해요.
-          - after: delete shop|mail|report
+      - id: victims
+        text:
+          en: Only the scheduler removes pods.
+          ko: 파드는 스케줄러만 제거해요.
+        expect:
+          - anyOf:
+              - { path: objects.pods.default/shop, exists: true }
+              - path: objects.events.*
+                where:
+                  - { path: reason, equals: Preempted }
+                  - { path: involvedObject.name, equals: shop }
+          - anyOf:
+              - { path: objects.pods.default/mail, exists: true }
+              - path: objects.events.*
+                where:
+                  - { path: reason, equals: Preempted }
+                  - { path: involvedObject.name, equals: mail }
+          - { path: objects.replicasets.default/report.spec, unchanged: true }
+        notes:
+          - when:
+              - { path: objects.pods.default/shop, exists: false }
+              - path: objects.events.*
+                where:
+                  - { path: reason, equals: Preempted }
+                  - { path: involvedObject.name, equals: shop }
+                exists: false
             text:
-              en: The scheduler preempts nothing on a node that you have emptied yourself.
-              ko: 직접 비운 노드에서는 스케줄러가 선점할 일이 없어요.
+              en: You removed `shop` yourself, which is not preemption.
+              ko: "`shop` 파드를 직접 제거했어요. 이것은 선점이 아니에요."
+          - when:
+              - { path: objects.pods.default/mail, exists: false }
+              - path: objects.events.*
+                where:
+                  - { path: reason, equals: Preempted }
+                  - { path: involvedObject.name, equals: mail }
+                exists: false
+            text:
+              en: You removed `mail` yourself, which is not preemption.
+              ko: "`mail` 파드를 직접 제거했어요. 이것은 선점이 아니에요."
     hints:
       - text:
           en: Compare the classes with those of the running pods.
@@ -348,6 +383,26 @@ summary:
                 spec:
                   containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 2 } } }]
                   priorityClassName: usual
+      - name: helping the scheduler
+        fails: victims
+        steps:
+          - kubectl delete pod shop
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: pay
+                spec:
+                  priorityClassName: urgent
+                  containers:
+                    - name: app
+                      image: nginx:1.27
+                      resources:
+                        requests:
+                          cpu: 2
     alternatives:
       - name: a new class
         steps:

@@ -288,13 +288,19 @@ summary:
               ko: 롤바인딩은 대상이 어디에 있든 롤바인딩이 속한 네임스페이스의 권한을 줘요.
       - id: limited
         text:
-          en: "`monitor` gains nothing more, and the rest of `team` nothing."
-          ko: "`monitor` 계정은 그 밖의 권한을 얻지 않고, `team` 네임스페이스의 다른 계정은 그대로예요."
+          en: "`monitor` gains nothing more, and no other account is bound in `default`."
+          ko: "`monitor` 계정은 그 밖의 권한을 얻지 않고, `default` 네임스페이스에 다른 계정은 바인딩되지 않아요."
         expect:
           - path: rights.system:serviceaccount:team:monitor
             gained: []
             except: [list pods in default]
           - { path: "rights.system:serviceaccount:team:default", gained: [] }
+          - { path: "rights.system:serviceaccount:default:default", gained: [] }
+          - path: select.rolebindings in default.items.*.subjects.*
+            exists: false
+            where:
+              - { path: name, notEquals: monitor }
+              - { path: name, notEquals: "system:serviceaccount:team:monitor" }
         notes:
           - when: [{ path: "can.system:serviceaccount:team:monitor list pods", equals: true }]
             text:
@@ -328,6 +334,14 @@ summary:
         fails: limited
         steps:
           - kubectl create rolebinding read --clusterrole=pod-reader --group=system:serviceaccounts:team
+      - name: a second ServiceAccount
+        fails: limited
+        steps:
+          - kubectl create rolebinding read -n default --clusterrole=pod-reader --serviceaccount=team:monitor --serviceaccount=default:default
+      - name: a user too
+        fails: limited
+        steps:
+          - kubectl create rolebinding read -n default --clusterrole=pod-reader --serviceaccount=team:monitor --user=bob
     alternatives:
       - name: its user name
         steps:

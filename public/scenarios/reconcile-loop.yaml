@@ -268,7 +268,9 @@ summary:
             text:
               en: A deleted pod is replaced, but what you wanted to debug is gone.
               ko: 삭제한 파드는 대체되지만, 디버깅하려던 파드는 사라져요.
-          - when: [{ path: objects.replicasets.default/web.metadata.generation, unchanged: false }]
+          - when:
+              - { path: objects.replicasets.default/web, same: true }
+              - { path: objects.replicasets.default/web.metadata.generation, unchanged: false }
             text:
               en: You changed the ReplicaSet’s spec, which the task rules out.
               ko: 과제에서 바꾸지 말라고 한 레플리카셋의 spec을 바꿨어요.

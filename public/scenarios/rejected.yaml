@@ -339,6 +339,7 @@ summary:
           - { path: objects.resourcequotas.team/q, same: true }
           - { path: objects.resourcequotas.team/q.spec.hard.pods, exists: true }
           - { path: rights.Ann, gained: [] }
+          - { path: objects.resourcequotas.team/q.spec, unchanged: true, except: [hard] }
         notes:
           - after: delete
             text:
@@ -369,6 +370,10 @@ summary:
           - kubectl patch quota q -n team -p '{"spec":{"hard":{"pods":"2"}}}'
           - kubectl run shop --image=nginx -n team
           - kubectl patch quota q -n team -p '{"spec":{"hard":{"pods":"1"}}}'
+      - name: a quota that covers neither pod
+        fails: kept
+        steps:
+          - kubectl patch quota q -n team -p '{"spec":{"scopeSelector":{"matchExpressions":[{"scopeName":"Terminating","operator":"Exists"}]}}}'
     alternatives:
       - name: trying the command before and after
         steps:

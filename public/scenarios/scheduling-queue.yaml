@@ -240,6 +240,7 @@ summary:
         expect:
           - { path: objects.pods.default/report.status.phase, equals: Running }
           - { path: objects.pods.default/report, same: true }
+          - { path: objects.pods.default/report.spec.nodeName, exists: true }
         notes:
           - after: delete|label|annotate|uncordon
             when: [{ path: objects.pods.default/report.spec.schedulingGates.0, exists: true }]
@@ -266,6 +267,10 @@ summary:
       - name: another pod of that name
         fails: running
         steps: [kubectl delete pod report, "kubectl run report --image=nginx:1.27"]
+      - name: writing the status
+        fails: running
+        steps:
+          - kubectl patch pod report --subresource=status -p '{"status":{"phase":"Running"}}'
     alternatives:
       - name: a JSON patch
         steps:

@@ -313,10 +313,10 @@ summary:
     goals:
       - id: placed
         text:
-          en: A new `model` pod goes to `node-1`.
-          ko: 새 `model` 파드가 `node-1` 노드에 배치돼요.
+          en: With the new weights, a `model` pod goes to `node-1`.
+          ko: 새 가중치로 `model` 파드가 `node-1` 노드에 배치돼요.
         trial:
-          - kubectl delete pod model -n default --force --ignore-not-found
+          - kubectl delete pods -A --force --field-selector 'metadata.namespace!=kube-system,metadata.name!=web,metadata.name!=db'
           - { wait: 1s }
           - do: apply
             objects:
@@ -331,7 +331,12 @@ summary:
           - { wait: 3s }
         expect:
           - { path: objects.pods.default/model.spec.nodeName, equals: node-1 }
-          - { path: select.pods in default on node-2.active, equals: 1 }
+          - anyOf:
+              - path: machines.cp-1.files./etc/kubernetes/scheduler-config.yaml
+                unchanged: false
+              - { path: machines.cp-1.components.kube-scheduler.command, unchanged: false }
+          - path: objects.pods.kube-system/kube-scheduler-cp-1.status.containerStatuses.0.containerID
+            unchanged: false
         notes:
           - when: [{ path: machines.cp-1.components.kube-scheduler.isRunning, equals: false }]
             text:
@@ -384,6 +389,16 @@ summary:
         steps:
           - 'ssh cp-1 "sed -i ''/NodeResourcesFit/s/weight: ./weight: 4/'' /etc/kubernetes/scheduler-config.yaml"'
       - { name: closing the busy node, fails: rest, steps: [kubectl cordon node-2] }
+      - name: filling the busy node
+        fails: placed
+        steps:
+          - kubectl run f -n kube-public --image=nginx --overrides='{"spec":{"nodeName":"node-2","containers":[{"name":"f","image":"nginx","resources":{"requests":{"cpu":"900m"}}}]}}'
+      - name: pulling the image on both nodes
+        fails: placed
+        steps:
+          - kubectl run f --image=example.com/model:1 --overrides='{"spec":{"nodeName":"node-1"}}'
+          - { wait: 95s }
+          - kubectl delete pod f
     alternatives:
       - name: the lowest weight that wins
         steps:

@@ -273,6 +273,8 @@ summary:
           - { path: machines.node-b.units.kubelet.state, equals: active }
           - { path: machines.node-b.units.containerd.state, equals: active }
           - { path: select.pods in default with app=web.ready, atLeast: 2 }
+          - { path: objects.daemonsets.*, unchanged: true }
+          - { path: objects.deployments.kube-system/coredns, unchanged: true }
         notes:
           - when: [{ path: machines.*.isOff, equals: true }]
             text:
@@ -280,6 +282,11 @@ summary:
               ko: 머신을 껐어요. 꺼진 머신은 ssh로 켤 수 없어요.
             deadEnd: true
           - after: mv|rm
+            when:
+              - anyOf:
+                  - { path: machines.cp-1.components.etcd.phase, equals: "" }
+                  - { path: machines.cp-1.components.kube-apiserver.phase, equals: "" }
+                  - { path: machines.cp-1.components.kube-scheduler.phase, equals: "" }
             text:
               en: Each component has a file of its own. Leave the others in place.
               ko: 컴포넌트마다 파일이 따로 있어요. 다른 파일은 그대로 두세요.
@@ -304,6 +311,11 @@ summary:
         steps:
           - ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/
           - ssh node-a sudo systemctl stop kubelet
+      - name: kube-proxy too
+        fails: others
+        steps:
+          - kubectl delete ds kube-proxy -n kube-system
+          - ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/
     alternatives:
       - name: a hidden file
         steps:

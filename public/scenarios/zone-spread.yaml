@@ -226,11 +226,9 @@ summary:
           - path: objects.deployments.default/shop.spec.template.spec.topologySpreadConstraints
             unchanged: false
           - path: objects.deployments.default/shop.spec.template.spec.topologySpreadConstraints.*
-            where:
-              - { path: topologyKey, equals: topology.kubernetes.io/zone }
-              - anyOf:
-                  - { path: labelSelector.matchLabels.app, equals: shop }
-                  - { path: labelSelector.matchExpressions.*.values.*, equals: shop }
+            where: [{ path: topologyKey, equals: topology.kubernetes.io/zone }]
+          - path: objects.deployments.default/shop.spec.template.spec.topologySpreadConstraints.0.labelSelector
+            unchanged: true
         notes:
           - when:
               - { path: select.pods in default with app=shop.pending, atLeast: 1 }
@@ -263,6 +261,10 @@ summary:
       - name: removing the zone label
         fails: closed
         steps: [kubectl label node node-c topology.kubernetes.io/zone-]
+      - name: a second label that no pod has
+        fails: ready
+        steps:
+          - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"topologySpreadConstraints":[{"topologyKey":"topology.kubernetes.io/zone","labelSelector":{"matchLabels":{"x":"y"}}}]}}}}'
     alternatives:
       - name: a larger skew
         steps:
