@@ -38,7 +38,11 @@ async function readOutputs(id: string, text: string, seed: number): Promise<stri
   for (const line of [LOOKS, cluster.kube.controlPlane ? NODE_LOOKS : [], TRIES[id] ?? []].flat()) {
     const { stdout, stderr } = await run.kubectl(line);
     expect.soft(stderr, line).not.toContain('Orrery');
-    outputs.push(stderr, stdout);
+    // In every kubeadm cluster, CoreDNS first had to wait for a ready node.
+    outputs.push(
+      stderr,
+      cluster.kube.controlPlane ? stdout.replace(/^FailedScheduling.*/gm, '') : stdout,
+    );
   }
   return outputs;
 }
