@@ -122,6 +122,7 @@ export function hasShellSyntax({ command }: ConsoleLine): boolean {
   if (node?.kind !== 'simple' || node.redirects.length > 0 || node.words.length === 0) return true;
   const parts = [...node.words, ...node.assignments.map(({ value }) => value)].flat();
   return (
+    first.includes(' #') ||
     ['export', 'unset'].includes(getPlainName(node)) ||
     parts.some((part) => part.kind !== 'text' || (!part.isQuoted && part.text.includes('{')))
   );

@@ -2,6 +2,8 @@
 
 import { parseGoDuration } from '../../apiserver/flags';
 import { stampLine } from '../../control-plane/klog';
+import { isJsonObject } from '../../kernel/json';
+import { omitKey } from '../../kernel/update';
 import { formatStatus } from '../../shell/commands/requests';
 import type { RequestEffect } from '../taskSteps';
 import type { RequestResult } from '../types';
@@ -35,7 +37,7 @@ export function createTransport(
     log(`loader.go:402] Config loaded from file:  ${getKubeconfigPath(shell)}`);
 
   return function* send(effect) {
-    let { request } = effect;
+    let request = shell.isLegacy ? effect.request : withoutOldVersion(effect.request);
     // An upgraded connection has no time limit.
     if (timeout > 0 && !/\/(exec|attach)\?/.test(request.path)) {
       const path = request.path.replace(/\?timeout=\w+$/, '');
@@ -64,6 +66,19 @@ export function createTransport(
     if (effect.kind === 'request' && getStreamId(result) === null) logBody('Response', body);
     return result;
   };
+}
+
+/** cli-runtime's Helper.Create clears the version, so that a saved object can be created again. */
+function withoutOldVersion(request: RequestEffect['request']): RequestEffect['request'] {
+  const { method, path, body } = request;
+  if (
+    method !== 'POST' ||
+    !path.includes('fieldManager=') ||
+    !isJsonObject(body) ||
+    !isJsonObject(body.metadata)
+  )
+    return request;
+  return { ...request, body: { ...body, metadata: omitKey(body.metadata, 'resourceVersion') } };
 }
 
 function getHeaders({

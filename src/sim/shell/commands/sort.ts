@@ -1,6 +1,6 @@
 /** `sort` in the C locale. */
 
-import { UnsimulatedError } from '../limits';
+import { CommandError, UnsimulatedError } from '../limits';
 import { chomp, type Filter, type FilterIo, joinLines, mapText, splitLines } from './filter';
 import { parseOptions } from './options';
 
@@ -19,6 +19,8 @@ export function createSort(io: FilterIo): Filter {
     // A key with letters of its own takes none of the options.
     const own = key.replace(/[\d,]/g, '');
     const letters = own && !io.isLegacy ? own : own + [...'bfghnrV'].filter(has).join('');
+    const orders = [...'ghnV'].filter((letter) => letters.includes(letter)).join('');
+    if (orders.length > 1) throw new CommandError(`options '-${orders}' are incompatible`, 2);
     return { from: Number(from) - 1, to: to === undefined ? undefined : Number(to), letters };
   });
   const toRow = (line: string) => {

@@ -36,15 +36,16 @@ def INDEX(g; k): [g | {key: (k | tostring), value: .}] | from_entries;
 def INDEX(k): INDEX(.[]; k);
 def add(f): [f] | add;
 def del(f): delpaths([path(f) as $p | if $p[-1] | type == "object" then $p[:-1] + (getpath($p[:-1]) // [] | keys[$p[-1]][] | [.]) else $p end]);
-def reverse: if type == "string" then explode | reverse | implode else [.[range(length - 1; -1; -1)]] end;
+def reverse: [.[range(length - 1; -1; -1)]];
 def paths(c): path(.[]? | .. | select(c));
 def paths: paths(true);
 def pick(f): . as $all | reduce path(f) as $p (null; setpath($p; $all | getpath($p)));
 def to_entries: [keys_unsorted[] as $key | {$key, value: .[$key]}];
 def with_entries(f): to_entries | map(f) | from_entries;
 def walk(f): (arrays |= map(walk(f))) | (objects |= map_values(walk(f))) | f;
-def sort_by(f): map([[f], .]) | _sort_by | map(.[1]);
-def group_by(f): map([[f], .]) | _group_by | map(map(.[1]));
+def _pair(f): if type == "object" then error("object cannot be sorted, as it is not an array") else map([[f], .]) end;
+def sort_by(f): _pair(f) | _sort_by | map(.[1]);
+def group_by(f): _pair(f) | _group_by | map(map(.[1]));
 def unique_by(f): group_by(f) | map(first);
 def unique: unique_by(.);
 def min_by(f): sort_by(f) | first;
@@ -66,7 +67,7 @@ def _update(p; f): reduce path(p) as $p ([., []]; [first(.[0] | getpath($p) | f)
 
 /** Real functions that the library lacks, or whose work it does not bound. */
 const UNSIMULATED =
-  /^(debug|stderr|input_\w+|halt\w*|builtins|have_\w+|combinations|skip|(from|truncate_)stream|pow|(log|exp)\d*|a?(sin|cos|tan)h?|trunc|fabs|cbrt|JOIN)$/;
+  /^(debug|stderr|input_\w+|halt\w*|builtins|have_\w+|combinations|skip|(to|from|truncate_)stream|pow|(log|exp)\d*|a?(sin|cos|tan)h?|trunc|fabs|cbrt|JOIN)$/;
 
 export const SPAN = { start: 0, end: 0 };
 export const createVariable = (name: string | number): FilterNode => ({
@@ -120,7 +121,9 @@ export function runLibrary(
   const corrected = findCorrection(name, input, args);
   if (corrected !== undefined) return [corrected];
   try {
-    const vars = Object.fromEntries(args.entries());
+    const vars = Object.fromEntries(
+      args.map((arg, i) => [i, name === '%' && typeof arg === 'number' ? Math.trunc(arg) : arg]),
+    );
     const results = runAst(node, input, { vars, limits: LIBRARY_LIMITS });
     charge(Math.max(0, measure(results).size - size) / 16);
     // The library tells -0 from 0.
@@ -145,8 +148,8 @@ function findCorrection(
   if (input === null && (name === 'has' || name === 'length')) return name === 'has' ? false : 0;
   if (name === 'split' && input === '' && second === undefined) return [];
   if (name === '*' && first === 0 && typeof second === 'string') return '';
-  if (name === 'has' && type === 'object' && argumentType !== 'string')
-    throw new FilterError(`Cannot check whether object has a ${argumentType} key`);
+  if (name === 'has' && argumentType !== (type === 'array' ? 'number' : 'string'))
+    throw new FilterError(`Cannot check whether ${type} has a ${argumentType} key`);
   if ((name === 'contains' || name === 'inside') && type !== argumentType)
     throw new FilterError(
       `${describeValue(input)} and ${describeValue(first)} cannot have their containment checked`,

@@ -40,11 +40,9 @@ export const TOOLS: readonly Tool[] = [
   { name: 'help', description: '', run: runAtOnce(printHelp) },
 ];
 
-const JSONPATH_HINT = 'kubectl itself picks fields with -o jsonpath';
 const PORTS_HINT = 'test a port with nc -z or curl -k';
 const HINTS: Readonly<Record<string, string>> = {
-  jq: JSONPATH_HINT,
-  yq: JSONPATH_HINT,
+  yq: 'use kubectl -o json with jq',
   complete: 'Tab completes kubectl and its aliases already',
   docker: 'the nodes run containerd, so use crictl',
   whereis: 'use which',

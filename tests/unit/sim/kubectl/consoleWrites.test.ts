@@ -170,7 +170,7 @@ describe('the shell', () => {
     expect(run('get cm no 2>&1 >/dev/null').stdout).toContain('NotFound');
     expect(run('get cm no 2>log; cat log').stdout).toContain('NotFound');
     expect(run("get cm one | awk 'NR>1 {print $2, $1}'").stdout).toMatch(/^\d one\n$/);
-    expect(run("get cm | awk '{sum += $2}'").stderr).toContain('is not simulated');
+    expect(run("get cm | awk '{system($2)}'").stderr).toContain('is not simulated');
     expect(run('get cm -o name | grep one | xargs kubectl delete').stdout).toMatch(/"one" deleted/);
   });
 });

@@ -58,3 +58,8 @@ test.each([
 ])('%s stops at a limit', (line) => {
   expect(run(line)).toMatchObject({ exit: 2, stderr: expect.stringContaining('does not allow') });
 });
+
+test.each(['apply', 'create', 'replace --force'])('%s creates a saved object again', (verb) => {
+  type('kubectl create cm a; kubectl get cm a -o yaml > a.yaml; kubectl delete cm a');
+  expect(type(`kubectl ${verb} -f a.yaml && kubectl delete cm a`)).toMatch(/created|replaced/);
+});
