@@ -220,7 +220,7 @@ summary:
       en: The Service `shop` gets no external address. Find out why and fix it. The Service `old` must remain, but is used only inside the cluster.
       ko: "`shop` 서비스가 외부 주소를 받지 못해요. 원인을 찾아 고치세요. `old` 서비스는 남겨야 하지만 클러스터 안에서만 써요."
     start: 20s
-    settle: 90s
+    settle: 315s
     keepUntil: 0s
     timeline:
       - { at: 5s, do: cloud, quota: { loadBalancers: 1 } }

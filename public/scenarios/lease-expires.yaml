@@ -238,6 +238,11 @@ summary:
             text:
               en: Revoking ends the lease while the app still needs it.
               ko: 앱이 아직 쓰고 있는 리스를 폐기했어요.
+      - id: holds
+        text:
+          en: The lease `7b` holds a key.
+          ko: "`7b` 리스에 키가 연결돼 있어요."
+        expect: [{ path: etcd.members.e1.leases.7b.keys, atLeast: 1 }]
     cause:
       en: Each `put` sets the key’s lease. A later `put` without `--lease` would detach it again.
       ko: "`put` 명령은 매번 키의 리스를 정해요. 나중에 `--lease` 없이 쓰면 연결이 다시 풀려요."
@@ -260,6 +265,11 @@ summary:
           - { do: etcdctl, client: you, member: e1, command: lease revoke 7b }
           - { do: etcdctl, client: you, member: e1, command: lease grant 600 --id=7b }
           - { do: etcdctl, client: you, member: e1, command: put /web 10.0.0.7 --lease=7b }
+      - name: a lease that ends during the check
+        fails: holds
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: lease grant 7 --id=7c }
+          - { do: etcdctl, client: you, member: e1, command: put /web 10.0.0.7 --lease=7c }
     alternatives:
       - name: keeping the value
         steps:

@@ -218,7 +218,7 @@ summary:
       en: The key of the ReplicaSet `web` is requeued again and again. Find out why its reconcile fails, and get four pods. Keep `blog` running.
       ko: "`web` 레플리카셋의 키가 계속 큐에 다시 들어가요. 조정이 실패하는 이유를 찾아 파드 4개를 실행하세요. `blog` 파드는 그대로 두세요."
     start: 18s
-    settle: 60s
+    settle: 300s
     keepUntil: 0s
     timeline:
       - { at: 10s, do: kubectl, command: kubectl create quota few --hard=pods=3 }
@@ -244,15 +244,6 @@ summary:
             text:
               en: That queues the key again, and the reconcile fails for the same reason.
               ko: 키가 다시 큐에 들어갈 뿐, 조정은 같은 이유로 실패해요.
-          - when:
-              - anyOf:
-                  - { path: objects.resourcequotas.default/few.spec.hard.pods, exists: false }
-                  - { path: objects.resourcequotas.default/few.spec.hard.pods, atLeast: 5 }
-              - { path: objects.replicasets.default/web.spec.replicas, equals: 4 }
-              - { path: objects.replicasets.default/web.status.replicas, atMost: 3 }
-            text:
-              en: After a fix, the key still waits for its backoff.
-              ko: 고친 뒤에도 키는 백오프가 끝나기를 기다려요.
       - id: kept
         text:
           en: "`blog` keeps running."
@@ -263,6 +254,9 @@ summary:
           en: Read the ReplicaSet’s events.
           ko: 레플리카셋의 이벤트를 읽어 보세요.
         command: kubectl describe replicaset web
+      - text:
+          en: After a fix, the key still waits for its backoff.
+          ko: 고친 뒤에도 키는 백오프가 끝나기를 기다려요.
     cause:
       en: The controller does not watch quotas. It succeeded because the failed key came back after its backoff.
       ko: 컨트롤러는 쿼터를 지켜보지 않아요. 실패한 키가 백오프 뒤에 돌아와서 성공한 거예요.

@@ -100,6 +100,19 @@ export const STORE_RULES: readonly PathRule[] = [
           },
   ],
   [
+    /^etcd\.members\.[^.]+\.leases\.([^.]+)(\.keys)?$/,
+    ({ value, count }, id, keys) =>
+      keys && value !== undefined
+        ? {
+            en: `The lease \`${id}\` has ${formatCount(count, 'key')}.`,
+            ko: `\`${id}\` 리스의 키는 ${count}개예요.`,
+          }
+        : {
+            en: `The lease \`${id}\` ${value ? 'exists' : 'does not exist'}.`,
+            ko: `\`${id}\` 리스가 ${value ? '있어요' : '없어요'}.`,
+          },
+  ],
+  [
     /^raft\.violations$/,
     ({ count }) => ({
       en: `Raft’s invariants were violated ${formatCount(count, 'time')}.`,

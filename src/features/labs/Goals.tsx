@@ -110,7 +110,7 @@ function GoalRow({
             <LabText text={{ en: `Found: ${found.en}`, ko: `확인 결과: ${found.ko}` }} />
           </div>
         )}
-        {mistake && status !== 'met' && <MistakeNote mistake={mistake} />}
+        {mistake && status !== 'met' && <MistakeNote goal={goal} mistake={mistake} />}
       </div>
     </li>
   );

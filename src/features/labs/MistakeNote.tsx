@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { GoalResult, Lab } from '../../scenario/labs/types';
+import type { Goal, GoalResult, Lab } from '../../scenario/labs/types';
 import { getPresentTime } from '../../store/steps';
 import { LabText } from './LabText';
 import type { ChecklistState } from './useChecklist';
@@ -30,20 +30,28 @@ export function findMistake(lab: Lab, state: ChecklistState): GoalResult | undef
   );
 }
 
-export function MistakeNote({ mistake }: { readonly mistake: GoalResult }) {
+export function MistakeNote({
+  goal,
+  mistake,
+}: {
+  readonly goal: Goal;
+  readonly mistake: GoalResult;
+}) {
   const { id, note, isDeadEnd, brokenAt = 0 } = mistake;
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   // A judgment looks ahead, and a violation that lies ahead may still be prevented.
   const hasHappened = useOrreryState((state) => brokenAt <= getPresentTime(state));
   const [isUndoing, setUndoing] = useState(false);
+  // `because` also follows an attempt that is only unfinished.
+  const isKnownMistake = isDeadEnd || note !== goal.because;
   const countActions = () => store.getState().run?.input.actions.length ?? 0;
 
   async function remains(): Promise<boolean> {
     const at = getPresentTime(store.getState());
     // The query fails if the run is closed, which leaves nothing to undo.
     const checklist = await session.query('labChecklist', { judge: true, at }).catch(() => null);
-    const result = checklist?.goals.find((goal) => goal.id === id);
+    const result = checklist?.goals.find((each) => each.id === id);
     return isDeadEnd ? result?.isDeadEnd === true : result?.note?.en === note?.en;
   }
 
@@ -64,14 +72,16 @@ export function MistakeNote({ mistake }: { readonly mistake: GoalResult }) {
     <div className="labs-reason">
       {note && <LabText text={note} />}
       {isDeadEnd && hasHappened && <LabText text={DEAD_END} />}
-      <button
-        type="button"
-        className="btn"
-        disabled={isUndoing}
-        onClick={(event) => undo(event.currentTarget)}
-      >
-        {UNDO[lang]}
-      </button>
+      {isKnownMistake && (
+        <button
+          type="button"
+          className="btn"
+          disabled={isUndoing}
+          onClick={(event) => undo(event.currentTarget)}
+        >
+          {UNDO[lang]}
+        </button>
+      )}
     </div>
   );
 }

@@ -62,6 +62,25 @@ describe.each(SHIPPED.map(({ id }) => id))('the task of %s', { timeout: 60_000 }
   });
 });
 
+test.each([
+  ['affinity', 'vi pod.yaml', false],
+  ['static-pods', 'ssh cp-1 crictl ps', false],
+  ['high-availability', 'kubectl scale deployment web --replicas=3', true],
+  ['rejected', 'kubectl run shop --image=nginx -n team --as=Ann', true],
+])(
+  'in %s, "%s" is no mistake',
+  async (id, command, isAttempt) => {
+    const { scenario, lab } = readTask(id);
+    const actions = lab.solution
+      .slice(0, 1)
+      .map(({ at, action }) => ({ at, action: { ...action, command } }));
+    const { goals, attemptedAt } = await (await createLabChecker(scenario)).judge({ actions });
+    expect(goals.filter(({ note, isDeadEnd }) => note ?? isDeadEnd)).toEqual([]);
+    expect(attemptedAt !== undefined).toBe(isAttempt);
+  },
+  60_000,
+);
+
 test('the solution takes every position among the choices', () => {
   const { lab } = readTask('taints');
   const positions = Array.from({ length: 20 }, (_, seed) =>
