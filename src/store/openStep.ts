@@ -35,7 +35,7 @@ export function openStep(
   if (name !== undefined) showMainPanel(store, name);
   openings.set(store, { before, after: store.getState().place });
   // A selection would otherwise replace the terminal with the inspector.
-  changeView(store, { request, dock: getDockTab(store.getState()) });
+  changeView(store, { request, chartChoice: null, dock: getDockTab(store.getState()) });
   select(store, parseSelection(selection));
 }
 

@@ -34,7 +34,7 @@ export interface View {
   readonly request: string;
   readonly option: string;
   /** The controller and object that a component's tabs share, and the selection when they were chosen. */
-  readonly chartChoice?: Readonly<Record<'owner' | 'chart' | 'key' | 'selection', string>>;
+  readonly chartChoice?: Readonly<Record<'owner' | 'chart' | 'key' | 'selection', string>> | null;
   /** The pod or workload whose sequence diagram replaces the panels; '' for none. */
   readonly followed: string;
   /** The field to reveal on an API server's card: a flag's name or `tokens`; '' for none. */

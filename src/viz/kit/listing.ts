@@ -45,11 +45,13 @@ export function createListingMarks(
   const measure = () =>
     rows.reduce((sum, { mark }) => sum + mark.height + GAP, TITLE_HEIGHT + PADDING);
   if (measure() > bounds.height) {
-    while (rows.length > 0 && measure() + LINE_HEIGHT + GAP > bounds.height)
-      rows.splice(
-        rows.findLastIndex(({ isOptional }) => isOptional),
-        1,
-      );
+    // A heading goes with the last of its rows.
+    const findOptional = () => rows.findLastIndex(({ isOptional }) => isOptional);
+    while (
+      rows.length > 0 &&
+      (measure() + LINE_HEIGHT + GAP > bounds.height || rows.at(findOptional())?.text.endsWith(':'))
+    )
+      rows.splice(findOptional(), 1);
     const text = describeRest(listing.rows.length - rows.length);
     rows.push(createRow({ text, style: 'quiet', isCode: true }, 'rest'));
   }

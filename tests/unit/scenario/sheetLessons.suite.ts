@@ -147,9 +147,9 @@ test.each(KUBE_SEEDS)(
   (seed) => {
     const [waits, asked, once, again, failed, thrice, back] = getStepTexts('work-queue', seed);
     expect(waits).toMatch(/MODIFIED web adds default\/web Work queue web Reconcile blog/);
-    expect(asked).toMatch(/5 changes Work queue \? Reconcile web .* 3 desired, 2 in the cache$/);
-    expect(once).toMatch(/8 desired .* 5 changes .* Work queue web Reconcile web/);
-    expect(again).toMatch(/Work queue empty Reconcile web .* 8 desired, 3 in the cache$/);
+    expect(asked).toMatch(/5 changes Work queue \? Reconcile web .* 3 desired, 2 in the cache/);
+    expect(once).toMatch(/Cache web: 8 desired .*5 changes .* Work queue web Reconcile web/);
+    expect(again).toMatch(/Work queue empty Reconcile web .* 8 desired, 3 in the cache/);
     expect(failed).toMatch(/Down.* Work queue web in 5\sms/);
     expect(thrice).toMatch(/web in 20\sms 5\sms → 10\sms → 20\sms/);
     expect(back).toMatch(/stored now .* 9 desired .* Work queue empty Reconcile idle/);

@@ -6,6 +6,7 @@ import { listStates } from '../../cluster/hosts';
 import type { EventId, Micros, SimEvent } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
 import { countRequeues } from '../../kube/client/workqueue';
+import { isControllerEnabled } from '../managerFlags';
 import type { Controller } from '../runtime/controller';
 import type { ControllersState } from '../types';
 import { isPartitioned } from './laneViews';
@@ -59,7 +60,10 @@ export function findObstacle(
   if (leader.status === 'paused') return { cause: 'paused' };
   if (state === undefined) {
     const error = leader.hosting?.controllerError;
-    return error ? { cause: 'stopped', error } : { cause: 'disabled' };
+    if (error) return { cause: 'stopped', error };
+    return isControllerEnabled(controller.name, leader.flags, leader.release)
+      ? null
+      : { cause: 'disabled' };
   }
   if (isPartitioned(world, leader)) return { cause: 'partitioned' };
   const { queue, because } = state;

@@ -182,7 +182,6 @@ export function WhatIfForm({
         void send();
       }}
     >
-      <span className="label">{texts.whatIf}</span>
       {renderSelect('who', senders)}
       {renderSelect(
         'verb',

@@ -17,7 +17,13 @@ export function measureBindingsHeight({ grants }: GateView): number {
 export function layoutBindings({ grants }: GateView, bounds: Area): Mark[] {
   const marks = grants.slice(-MAX_ROWS).flatMap(({ subject, binding, role }, i, { length }) => {
     const row = getRow(bounds, i, length, ROW_GAP);
-    const getCell = (column: number) => getColumn(row, column, 3, bounds.width < 420 ? 10 : 20);
+    const extra = binding?.kind === 'ClusterRoleBinding' ? 16 : 0;
+    const getCell = (column: number): Area => {
+      const cell = getColumn(row, column, 3, bounds.width < 420 ? 10 : 20);
+      // The longest kind takes some width from its role.
+      if (column === 2) return { ...cell, x: cell.x + extra, width: cell.width - extra };
+      return { ...cell, width: cell.width + column * extra };
+    };
     return [subject, binding, role].flatMap((object, column) => {
       if (object === null) return [];
       const { kind, name, detail } = object;

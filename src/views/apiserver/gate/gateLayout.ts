@@ -73,9 +73,9 @@ export function layoutGate(input: GateLayoutInput): Size & { readonly marks: Mar
   const columnWidth =
     isNarrow || isAlone
       ? width
-      : Math.round(Math.min(340, (show.has('bindings') ? 0.35 : 0.42) * width));
+      : Math.round(Math.min(340, (show.has('bindings') ? 0.32 : 0.42) * width));
   const space = height - top - header - inset - BAR_HEIGHT - GAP;
-  const share = isNarrow && !isAlone ? (input.canGrow ? 40 * steps.length : space - 230) : space;
+  const share = isNarrow && !isAlone ? (input.canGrow ? 28 * steps.length : space - 230) : space;
   const pitch = Math.max(input.canGrow && !isNarrow ? 38 : 22, Math.min(84, share / steps.length));
   const gap = pitch < 42 ? 3 : GAP;
   const column = area(inset, top + header, columnWidth - 2 * inset, pitch * steps.length - gap);
@@ -109,6 +109,9 @@ function chooseStage(
 ): StageFinding | undefined {
   const visited = steps.filter(({ outcome }) => outcome !== 'ahead');
   const find = (name: string) => visited.find(({ stage }) => stage === name);
+  const isFilled = trace?.steps.some(
+    ({ stage, changes }) => stage === 'mutation' && changes.length > 0,
+  );
   if (selection === 'sender') return undefined;
   if (reached !== undefined) return visited.at(-1);
   return (
@@ -116,7 +119,9 @@ function chooseStage(
     visited.find(({ outcome }) => outcome === 'stopped') ??
     visited.find(({ outcome, stage }) => outcome === 'waiting' && stage !== 'storage') ??
     find(trace?.origin ? 'cors' : show.has('file') ? 'authentication' : '') ??
-    (trace?.mutations.length ? find(show.has('filled') ? 'mutation' : 'storage') : undefined) ??
+    (trace?.mutations.length
+      ? find(show.has('filled') && isFilled ? 'mutation' : 'storage')
+      : undefined) ??
     find('authorization')
   );
 }
@@ -175,6 +180,7 @@ function createStage(
   const mark: Mark = {
     ...box,
     state: outcome,
+    data: { outcome },
     body: { ...box.body, ...(isAhead && trace && { dash: '4 3' }) },
     parts:
       state === 'ahead'
@@ -280,7 +286,15 @@ function layoutSide(
       marks.push(...list({ id: 'failure', title: texts.failed, rows: [toError(gate.failure)] }));
   }
   const space = bounds.y + bounds.height - getNext(0).y;
-  if (trace === null || (space < 72 && !canGrow)) return marks;
+  if (trace === null) return marks;
+  if (space < 72 && !canGrow) {
+    const text = trace.detail || (trace.token && `token: ${trace.token}`);
+    const note = createNoteMark(
+      { id: 'detail', label: text, paragraphs: [[text, 'mono']] },
+      getNext(space),
+    );
+    return note.height > 0 ? [...marks, note] : marks;
+  }
   const isWhole = canGrow && (input.showsAllFields || bounds.x === 0 || space < 144);
   return [...marks, ...list(describeEvidence(trace, chosen, input), isWhole ? undefined : space)];
 }

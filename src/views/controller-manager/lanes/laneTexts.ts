@@ -1,7 +1,10 @@
 /** Texts and status formatters of the managers figure. */
 
 import { formatFactDuration } from '../../../player/narration';
-import type { ManagerReplicaView } from '../../../sim/controller-manager/view-models/laneViews';
+import type {
+  LanesView,
+  ManagerReplicaView,
+} from '../../../sim/controller-manager/view-models/laneViews';
 
 /** A label and the explanation shown when it is clicked. */
 type ExplainedLabel = readonly [name: string, why: string];

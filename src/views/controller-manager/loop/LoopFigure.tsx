@@ -1,6 +1,7 @@
 /** A controller's loop as the lesson figures `queue` and `reconcile`. */
 
 import '../../../viz/sheetFigure.css';
+import { useMemo } from 'react';
 import { loopTexts } from '../../../explain/reconcile/loopTexts';
 import type { FigureProps } from '../../../hooks/viewProps';
 import { placeOnStage } from '../../../viz/arrange';
@@ -25,22 +26,29 @@ export function QueueFigure(props: FigureProps) {
 }
 
 function Loop(props: FigureProps & { highlighted?: ReadonlySet<string>; hidesKeys?: boolean }) {
-  const { instant, show, lang, bounds, onSelect } = props;
+  const { instant, show, lang, size, bounds, selection, highlighted, hidesKeys = false } = props;
   const model = instant.objects.get('loops');
   const loops = model?.kind === 'loops' ? Object.entries(model.loops) : [];
   const [, view] = loops.find(([layer]) => show.has(layer)) ?? loops[0] ?? [];
-  if (!view) return null;
-  const canvas = fitInsideCanvas(bounds);
-  const [layer = ''] = show;
-  const marks = assignLayer(layer, layoutLoop({ ...props, ...canvas, view, now: instant.at }));
+  const now = view?.queue[0]?.dueAt ? instant.at : 0;
+  const drawing = useMemo(() => {
+    const canvas = fitInsideCanvas(bounds);
+    const [layer = ''] = show;
+    const marks = view ? layoutLoop({ ...canvas, view, now, lang, highlighted, hidesKeys }) : [];
+    return placeOnStage({ ...canvas, marks: assignLayer(layer, marks) }, canvas.scale, {
+      size,
+      bounds,
+      selection,
+    });
+  }, [view, now, lang, highlighted, hidesKeys, show, size, bounds, selection]);
   return (
     <div className="sheets">
       <Drawing
         className="sheets-drawing"
         caption={loopTexts[lang].caption}
-        {...placeOnStage({ ...canvas, marks }, canvas.scale, props)}
+        {...drawing}
         draw={drawMarks}
-        onSelect={onSelect}
+        onSelect={props.onSelect}
       />
     </div>
   );

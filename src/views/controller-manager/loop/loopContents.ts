@@ -25,7 +25,7 @@ export interface LoopContext {
 }
 
 const ORIGIN = { x: 0, y: 0 };
-const [ROW_HEIGHT, GAP] = [21, 5];
+const [ROW_HEIGHT, GAP, COUNT_WIDTH] = [21, 5, 34];
 
 /** Each part has two rows. */
 export function layoutContents(part: LoopPart, bounds: Area, ctx: LoopContext): Mark[] {
@@ -138,14 +138,14 @@ export function layoutObjects(
           ORIGIN,
           isSmall ? { size: 'cell', width: 12 } : { size: 'small' },
         );
+      const width = bounds.width - (isSmall ? COUNT_WIDTH : 0);
       const short = replicas === null ? name : `${name}: ${texts.desired(replicas)}`;
-      const text =
-        measureText(`${kind} ${short}`, 12) + 14 < bounds.width ? `${kind} ${short}` : short;
+      const text = measureText(`${kind} ${short}`, 12) + 14 < width ? `${kind} ${short}` : short;
       return createTagMark(
         { ...item, text, tone: isStale && side === 'cached' ? 'stale' : 'ink' },
         ORIGIN,
         12,
-        bounds.width,
+        width,
       );
     });
   for (const isSmall of [false, true]) {
@@ -163,7 +163,7 @@ export function layoutObjects(
 
 /** Places marks from left to right, in rows around the middle of `bounds`, as far as they fit. */
 function flowMarks(marks: readonly Mark[], bounds: Area): Mark[] {
-  const maxRows = Math.max(1, Math.floor((bounds.height + 4) / ROW_HEIGHT));
+  const maxRows = Math.max(1, Math.floor(bounds.height / ROW_HEIGHT));
   let [x, row] = [0, 0];
   const placed = marks.flatMap((mark) => {
     if (x > 0 && x + mark.width > bounds.width) [x, row] = [0, row + 1];
