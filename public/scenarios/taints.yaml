@@ -222,7 +222,7 @@ lesson:
         fields: [spec.tolerations.0]
   - id: operator-equal
     stop: { moment: over, plus: 10us }
-    show: [nodes, pods, waiting, taints, tolerations]
+    show: [nodes, pods, taints, soft, tolerations]
     clauses:
       - en: "With `operator: Equal`, the default, the toleration’s `value` must match too."
         ko: "기본값인 `operator: Equal`을 쓰면 톨러레이션의 `value`까지 같아야 해요."

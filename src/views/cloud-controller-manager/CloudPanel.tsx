@@ -48,22 +48,13 @@ export default function CloudPanel({ instant, side, size, variant, isHalf }: Pan
   // An Event on only one side would misalign the rows of two branches.
   if (isHalf) show.delete('event');
   const isNarrow = width < MIN_WIDE_WIDTH[variant];
-  const data = {
-    view,
-    at: instant.at,
-    inFlightMessages: [],
-    show,
-    labels,
-    isNarrow,
-    canGrow: true,
-  };
-  const layoutAt = (factor: number, space: number) =>
-    layoutCloud({ ...data, width: width / factor - 2, height: space / factor - 2 });
   const { narrow, wide } = FLUID_SIZES;
   const minWidth = isNarrow ? narrow.min.width : Math.min(width / MIN_SCALE.study, wide.min.width);
   const widest = Math.min(MAX_SCALE, width / minWidth);
   const scale = Math.min(widest, Math.max(MIN_SCALE[variant], height / 400));
-  const layout = layoutAt(scale, height);
+  const data = { view, at: instant.at, inFlightMessages: [], show, labels };
+  const canvas = { width: width / scale - 2, height: height / scale - 2 };
+  const layout = layoutCloud({ ...data, ...canvas, isNarrow, canGrow: true });
   const marks = layout.marks.map((mark) => ({ ...mark, x: mark.x + 1, y: mark.y + 1 }));
   function onSelect(id: string | null): void {
     setSelectedId(id === selectedId ? null : id);

@@ -93,13 +93,15 @@ export function layoutCall(
   } else if (isShown || state.back > 0) {
     const { call, about, back, out, isFailure } = state;
     const results = describeCall(state, labels);
+    const subject = `${call} ${shortenName(about)}`.trim();
+    const name = pair || measureText(subject, 12) > 0.45 * track.width ? call : subject;
     const label = [
-      `${`${call} ${shortenName(about)}`.trim()}: ${results[0]}.`,
+      `${subject}: ${results[0]}.`,
       labels.calls[call as CloudCallName],
       back === 1 && show.has('calls') ? labels.ago(Math.floor(state.age / SECOND)) : '',
     ].join(' ');
-    const request = { id, label, text: call, kind: 'request', tone } as const;
-    const width = isFresh ? measureMessage(request).width : measureText(call, 12);
+    const request = { id, label, text: name, kind: 'request', tone } as const;
+    const width = isFresh ? measureMessage(request).width : measureText(name, 12);
     const left = Math.max(start + width + (isFresh ? 14 : 8), isNarrow ? 0.53 * end : 0);
     const style = isFailure ? 'strong no' : isFresh && back > 0 ? 'strong tone' : 'quiet';
     const text =
@@ -116,7 +118,7 @@ export function layoutCall(
     marks.push(
       isFresh
         ? createMessageMark(request, position)
-        : createLabelMark({ id: `past ${id}`, entity: id, label, text: call }, { x: start, y }),
+        : createLabelMark({ id: `past ${id}`, entity: id, label, text: name }, { x: start, y }),
     );
     if (out === 1) marks.push({ ...answer, x: left + offset });
   }

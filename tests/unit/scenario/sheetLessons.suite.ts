@@ -327,16 +327,14 @@ test('persistent-volumes shows the binding and each finalizer only after the gue
 test('cloud-load-balancers shows the targets only after the guess', () => {
   const [, routed, , asked, balanced] = getStepTexts('cloud-load-balancers', 42);
   expect(asked).not.toContain('2 nodes');
-  expect(routed).toMatch(
-    /node-2 ← 10.244.1.0\/24 CreateRoute ok CreateRoute ok service controller/,
-  );
+  expect(routed).toMatch(/node-2 ← 10.244.1.0\/24 CreateRoute node-2 ok service controller$/);
   expect(balanced).toMatch(/shop 203.0.113.10 203.0.113.10 to 2 nodes/);
 });
 
 test.each(KUBE_SEEDS)('cloud keeps node-3 until after the guess, seed %i', (seed) => {
   const [, , , found, asked, deleted, back] = getStepTexts('cloud', seed);
   expect(found).toMatch(
-    /node-3 NotReady .* InstanceExists true: it exists route controller .* service controller/,
+    /node-3 NotReady .* InstanceExists node-3 true: it exists route controller service controller$/,
   );
   expect(asked).toMatch(/hidden .* node-3 NotReady .* false: no such machine route/);
   expect(deleted).toMatch(

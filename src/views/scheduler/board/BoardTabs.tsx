@@ -123,20 +123,9 @@ export const ScoringTab = memo(function ScoringTab({
   );
 });
 
-function TrialPreview({
-  pod,
-  event,
-  profile,
-  side,
-  lang,
-}: TabProps & { readonly profile: ProfileConfig }) {
+function TrialPreview({ side, lang, ...request }: TabProps & { readonly profile: ProfileConfig }) {
   const labels = boardTexts[lang];
-  const matrix = usePanelQuery(
-    'schedulingTrial',
-    { pod, event, profile },
-    side,
-    event !== undefined,
-  );
+  const matrix = usePanelQuery('schedulingTrial', request, side, request.event !== undefined);
   const highlight = useMessageHighlight(
     useMemo(() => unpackMessageParts(matrix?.wording ?? []), [matrix]),
   );
@@ -179,12 +168,8 @@ export const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabPro
 export const ProfilesTab = memo(function ProfilesTab({ pod, event, side, lang }: TabProps) {
   const [sides, setSides] = useState<readonly string[]>([]);
   const height = useRowsHeight(200);
-  const comparison = usePanelQuery(
-    'schedulingProfiles',
-    { pod, event, sides },
-    side,
-    event !== undefined,
-  );
+  const request = { pod, event, sides };
+  const comparison = usePanelQuery('schedulingProfiles', request, side, event !== undefined);
   if (!comparison?.rows.ends.length) return <EmptyResult result={comparison} lang={lang} />;
   return <Profiles profiles={comparison} lang={lang} height={height} onProfilesChange={setSides} />;
 });

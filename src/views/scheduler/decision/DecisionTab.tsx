@@ -3,7 +3,7 @@
 import '../../../viz/explainedDrawing.css';
 import { useMemo, useState } from 'react';
 import { useIsPaused, usePanelQuery } from '../../../hooks/queryHooks';
-import { useOrrery } from '../../../hooks/useOrrery';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useSize } from '../../../hooks/useSize';
 import type { PanelProps } from '../../../hooks/viewProps';
 import { getObjectKey } from '../../../sim/kube/api';
@@ -43,8 +43,9 @@ export function DecisionTab(props: PanelProps & Omit<Decision, 'matrix'>) {
   const names = nodes.flatMap((view) => (view.kind === 'node' ? view.name : [])).join();
   // The pod travels for as long as its binding takes. At rest it would hide the scores.
   const { at = 0, boundAt = 0 } = shown?.attempt ?? {};
-  const share =
-    useIsPaused() || boundAt <= at ? 0 : Math.min(1, (instant.at - at) / (boundAt - at));
+  const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
+  const isStill = useIsPaused() || reducedMotion || boundAt <= at;
+  const share = isStill ? 0 : Math.min(1, (instant.at - at) / (boundAt - at));
   const drawing = useMemo(() => {
     if (shown === undefined) return undefined;
     const canvas = { width: Math.floor(width / scale), height: Math.floor(height / scale) };
@@ -55,7 +56,11 @@ export function DecisionTab(props: PanelProps & Omit<Decision, 'matrix'>) {
     if (share > 0 && pod && !pod.spec.nodeName) {
       const bound = { ...pod, spec: { ...pod.spec, nodeName: shown.matrix?.node ?? '' } };
       const end = layoutDecision({ ...input, board: { ...shown.board, pod: bound } });
-      marks = interpolateMarks(marks, end.marks, share);
+      const small = end.marks.find(({ key }) => key.startsWith('pod/'));
+      const start = marks.map((mark) =>
+        mark.key === small?.key ? { ...small, x: mark.x, y: mark.y } : mark,
+      );
+      marks = interpolateMarks(start, end.marks, share);
     }
     return { ...layout, marks: highlightMarks(marks, selection) };
   }, [shown, width, height, scale, lang, names, selection, share]);

@@ -56,7 +56,7 @@ export function layoutDecision(input: DecisionInput): Size & { readonly marks: M
   if (isNarrow) top = getBottom(lobbyMarks) + 8;
 
   const left = isNarrow ? 10 : lobby.width + 0.055 * width;
-  const nodeWidth = Math.max(96, 0.3 * width - 48);
+  const nodeWidth = Math.max(102, 0.3 * width - 48);
   const track = area(left, top, width - 1 - nodeWidth - left, height - top - 1);
   const maxLanes = isNarrow ? 6 : Math.max(6, Math.floor(track.height / (ROW.min + 8)));
   const maxTerms = isNarrow ? 4 : Math.max(2, Math.floor((track.width - 14) / TERM_PITCH) - 1);

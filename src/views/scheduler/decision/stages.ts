@@ -46,7 +46,7 @@ export function describeScoreStage(matrix: MatrixView | null, lang: Lang): Stage
   const [best, next] = [0, 1].map((i) => getPackedItem(matrix.rows, i)?.score);
   if (!best || !next) return { name, state: 'done', lines: [texts.unscored] };
   const [most] = listLeads(best, next);
-  const reason = most ? texts.share(getScoreName(most, lang), most.lead) : '';
+  const reason = most ? `${getScoreName(most, lang)} +${most.lead}` : '';
   return { name, state: 'done', lines: [texts.leads(node, best.total - next.total), reason] };
 }
 
@@ -57,7 +57,7 @@ export function listLeads(best: NodeScore, other: NodeScore): (PluginScore & { l
       ...entry,
       lead: entry.weight * (entry.score - (other.plugins[i]?.score ?? 0)),
     }))
-    .sort((a, b) => b.lead - a.lead);
+    .sort((a, b) => b.lead - a.lead || a.weight - b.weight);
 }
 
 const SIGNS = { ahead: '', active: '', done: '✓ ', failed: '✕ ' };

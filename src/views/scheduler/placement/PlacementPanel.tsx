@@ -67,7 +67,9 @@ export function getLiveLayers(
   steps: readonly (readonly string[])[],
   instant: PlacementInput['instant'],
 ) {
-  const lastLayers = (steps.at(-1) ?? []).filter((layer) => !HISTORY_LAYERS.includes(layer));
+  const lastLayers = ['waiting', ...(steps.at(-1) ?? [])].filter(
+    (layer) => !HISTORY_LAYERS.includes(layer),
+  );
   const hasFooter = !lastLayers.some((layer) => ['use', 'schedulers', 'rope'].includes(layer));
   const explanationLayers = hasFooter ? ['verdicts', 'message'] : [];
   const { subject } = getPlacementSubjects(instant);

@@ -9,6 +9,7 @@ import type { NodeReview, PluginRefusal } from '../../../sim/scheduler/types';
 import { type Area, area, type Point } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import type { Mark, Tone } from '../../../viz/marks';
+import { getScoreName } from '../decision/decisionTexts';
 import { type Lane, layoutLane, type ScoreTerm } from '../decision/lanes';
 import { summarizeRefusal } from '../summarizeRefusal';
 import { findFilterResult, getPlacementSubjects, type PlacementContext } from './placementContext';
@@ -125,11 +126,13 @@ function listTerms(ctx: PlacementContext, node: PlacementNode): ScoreTerm[] {
   };
   const isTie = review.tied.length > 1 && review.tied.includes(node.name);
   return [
-    ...SCORE_LAYERS.map((layer) => {
-      const { score = 0, weight = 1 } = findScore(ctx, node, layer) ?? {};
+    ...SCORE_LAYERS.flatMap((layer) => {
+      const entry = findScore(ctx, node, layer);
+      if (entry === undefined) return [];
+      const { score, weight } = entry;
       return createTerm(
         layer,
-        labels.scoreNames[layer] + (show.has('weights') && weight !== 1 ? ` ×${weight}` : ''),
+        getScoreName(entry, ctx.lang) + (show.has('weights') && weight !== 1 ? ` ×${weight}` : ''),
         score * (show.has('sums') ? weight : 1),
         `${SCORE_PLUGINS[layer]}: ${labels.scoreHints[layer]} ${labels.weightHint(weight)}`,
       );

@@ -26,6 +26,7 @@ import { layoutRows } from './placementRows';
 import { layoutSchedulers } from './placementSchedulers';
 import { layoutUsage } from './placementUsage';
 
+const STAGE_NAMES = ['Queue', 'Filter', 'Score', 'Bind'] as const;
 const STAGES_HEIGHT = 56;
 
 export function layoutPlacement(input: PlacementInput): readonly Mark[] {
@@ -62,12 +63,12 @@ const getMatrix = memoizeByIdentity((review: SchedulingReview) => buildMatrixVie
 
 /** A stage has a finding only once the step's layers show it, which gives no answer away. */
 function listStages({ show, review, subject, lang }: PlacementContext): Stage[] {
-  const isFiltered = review !== null && (show.has('verdicts') || show.has('rope'));
-  const matrix = isFiltered ? getMatrix(review) : null;
-  const node = isFiltered ? subject?.pod.spec.nodeName : undefined;
+  const node = subject?.pod.spec.nodeName;
+  const matrix = review && (show.has('verdicts') || show.has('rope')) ? getMatrix(review) : null;
+  if (node && !matrix) return STAGE_NAMES.map((name) => ({ name, state: 'done' }));
   const isScored = node || show.has('totals') || show.has('sums') || show.has('message');
   const stages: Stage[] = [
-    { name: 'Queue', state: isFiltered || show.has('asked') ? 'done' : 'ahead' },
+    { name: 'Queue', state: matrix || show.has('asked') ? 'done' : subject ? 'active' : 'ahead' },
     show.has('asked') ? { name: 'Filter', state: 'active' } : describeFilterStage(matrix, lang),
     isScored
       ? describeScoreStage(matrix, lang)

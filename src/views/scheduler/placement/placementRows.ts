@@ -66,7 +66,7 @@ export function layoutRows(ctx: PlacementContext, space: Area): Mark[] {
   const lobby = isNarrow ? layoutLobbyAbove(ctx, body) : layoutLobbyBeside(ctx, body, sideWidth);
   const [left, top] = isNarrow
     ? [lineWidth, Math.max(52, lobby.height + GAP)]
-    : [lobby.marks.length > 0 ? sideWidth + lineWidth : 0, 0];
+    : [lobby.marks.some(({ layer }) => show.has(layer)) || hasLines ? sideWidth + lineWidth : 0, 0];
   const field = area(body.x + left, body.y + top, body.width - left, body.height - top);
   const { boxes, density } = isGrid ? arrangeAsGrid(ctx, field) : arrangeAsRows(ctx, field);
   const headings = [

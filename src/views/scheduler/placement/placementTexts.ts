@@ -47,7 +47,6 @@ const en = {
   whenRunning: 'once the pod runs, the scheduler does not check again.',
 
   score: (total: number, isBest: boolean) => `Score ${total}${isBest ? ', highest' : ''}`,
-  scoreNames: { room: 'Free resources', image: 'Image locality' },
   scoreHints: {
     room: 'scores the CPU and memory that would stay unrequested, from 0 to 100.',
     image: 'scores images that the node has already pulled, from 0 to 100.',
@@ -155,7 +154,6 @@ const ko: PlacementTexts = {
   whenRunning: '파드가 실행된 뒤에는 스케줄러가 다시 확인하지 않아요.',
 
   score: (total, isBest) => `${total}점${isBest ? ', 최고점' : ''}`,
-  scoreNames: { room: '남는 리소스', image: '이미지 보유' },
   scoreHints: {
     room: '요청되지 않고 남을 CPU와 메모리에 0~100점을 줘요.',
     image: '노드가 이미 내려받은 이미지에 0~100점을 줘요.',
