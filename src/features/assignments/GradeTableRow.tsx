@@ -97,6 +97,7 @@ export function GradeTableRow({ opened: { assignment, labs }, row, fields, isCou
           ) : (
             <>
               <b className="is-flagged">{texts.statuses[row.status]}</b>: {reasons}
+              {row.status === 'oversized' && ` (${row.source.split('/').at(-1)})`}
             </>
           )}
           {inputs}
