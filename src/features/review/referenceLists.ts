@@ -41,7 +41,7 @@ const COMMANDS: readonly Row[] = [
   ['kubeadm', 'kubeadm certs check-expiration', 'Show when certificates expire', '인증서 만료일 보기'],
   ['kubeadm', 'kubeadm certs renew all', 'Renew certificates; then restart the static pods', '인증서 갱신하기(이후 스태틱 파드 재시작)'],
   ['kubeadm', 'kubeadm upgrade apply VERSION', 'Upgrade the first control plane node', '첫 컨트롤 플레인 노드 업그레이드하기'],
-  ['kubeadm', 'kubeadm upgrade node', 'Upgrade each other node', '나머지 노드 업그레이드하기'],
+  ['kubeadm', 'kubeadm upgrade node', 'Upgrade the remaining nodes', '나머지 노드 업그레이드하기'],
 ];
 
 /** See "Ports and Protocols" in the Kubernetes reference. */

@@ -174,7 +174,7 @@ function askAboutSides(lesson: string, presets: readonly (keyof typeof STORES)[]
       return {
         prompt: text(
           `${STORES[preset].en} is partitioned as shown. Where do writes succeed a few seconds later?`,
-          `${STORES[preset].ko}가 아래처럼 분할됐어요. 몇 초 뒤 쓰기가 성공하는 곳은 어디일까요?`,
+          `${STORES[preset].ko}의 네트워크가 아래처럼 분할됐어요. 몇 초 뒤 쓰기가 성공하는 곳은 어디일까요?`,
         ),
         listing: cut.groups.map((group) => group.join(' ')).join('  |  '),
         experiment: runStore(

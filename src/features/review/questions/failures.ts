@@ -150,7 +150,7 @@ const availability: Topic = {
       `${size}-${down}`,
       text(
         `A cluster with stacked etcd lost ${size === 1 ? 'its only control plane node' : `${down} of its ${size} control plane nodes`} a minute ago.`,
-        `etcd가 함께 실행되는 ${size === 1 ? '하나뿐인 컨트롤 플레인 노드' : `컨트롤 플레인 노드 ${size}개 중 ${down}개`}가 1분 전에 꺼졌어요.`,
+        `etcd가 함께 실행되는 ${size === 1 ? '하나뿐인 컨트롤 플레인 노드가' : `컨트롤 플레인 노드 ${size}개 중 ${down}개가`} 1분 전에 꺼졌어요.`,
       ),
       createKubeadmCluster(size),
       listNames('cp-', size).slice(-down).map(crash),

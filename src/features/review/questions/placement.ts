@@ -151,7 +151,7 @@ const scheduler = createTopic(
     askHowMany(
       text(
         `Each requests ${cpu} CPUs and has the schedulerName ${schedulerName}. kube-scheduler runs alone, with its default configuration.`,
-        `파드마다 CPU ${cpu}개를 요청하고 schedulerName은 ${schedulerName}예요. 스케줄러는 기본 설정의 kube-scheduler뿐이에요.`,
+        `파드마다 CPU ${cpu}개를 요청하고 schedulerName에 ${schedulerName} 값을 적었어요. 스케줄러는 기본 설정의 kube-scheduler뿐이에요.`,
       ),
       { ...withResources({ requests: { cpu: `${cpu}` } }), schedulerName },
     ),
