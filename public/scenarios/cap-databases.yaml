@@ -194,8 +194,8 @@ lesson:
     clauses:
       - en: PACELC also compares the latency before the partition.
         ko: PACELC는 분할이 없을 때의 지연 시간(latency)도 비교해요.
-      - en: "Only Cassandra at `ONE` answers locally in every region, and it pays with stale reads."
-        ko: "어느 리전에서나 즉시 응답하는 것은 `ONE` 수준의 Cassandra뿐이고, 그 대신 가끔 오래된 값을 읽어요."
+      - en: "Only Cassandra at `ONE` answers without waiting for a distant node, and it pays with stale reads."
+        ko: "먼 노드를 기다리지 않고 응답하는 것은 `ONE` 수준의 Cassandra뿐이고, 그 대신 가끔 오래된 값을 읽어요."
   - id: classes
     stop: 26202ms
     show: [plane, letters]
@@ -241,7 +241,7 @@ summary:
     cluster:
       lab:
         nodes: 5
-        lanes: [{ name: one, preset: cassandra-one, set: { n: 5 }, title: Cassandra }]
+        lanes: [{ name: cassandra, preset: cassandra-one, set: { n: 5 }, title: Cassandra }]
         workload: { every: 200ms, reads: 0, readers: [n1, n2, n3, n4], adds: none }
     allow: [{ do: quorums }, { do: send }]
     goals:
@@ -249,7 +249,7 @@ summary:
         text:
           en: The minority returns no stale value.
           ko: 소수 그룹이 오래된 값을 반환하지 않아요.
-        expect: [{ path: lab.one.A.read.stale, equals: 0 }]
+        expect: [{ path: lab.cassandra.A.read.stale, equals: 0 }]
         notes:
           - after: quorums
             text:
@@ -259,7 +259,11 @@ summary:
         text:
           en: The majority still reads and writes.
           ko: 과반수 그룹은 계속 읽고 써요.
-        expect: [{ path: lab.one.B.read.ok, atLeast: 5 }, { path: lab.one.B.write.ok, atLeast: 5 }]
+        expect:
+          [
+            { path: lab.cassandra.B.read.ok, atLeast: 5 },
+            { path: lab.cassandra.B.write.ok, atLeast: 5 },
+          ]
         notes:
           - after: quorums
             text:
@@ -270,7 +274,7 @@ summary:
           en: A minority cannot acknowledge a write.
           ko: 소수 그룹에서는 쓰기가 성공하지 않아요.
         trial: [{ do: partition, groups: [[n1, n2, n3], [n4, n5]] }, { wait: 2s }]
-        expect: [{ path: lab.one.B.write.ok, equals: 0 }]
+        expect: [{ path: lab.cassandra.B.write.ok, equals: 0 }]
         notes:
           - after: quorums
             text:
@@ -279,16 +283,16 @@ summary:
     cause:
       en: With majorities for both, the minority returns errors instead of stale values. The settings decide the class.
       ko: 읽기와 쓰기 모두 과반수를 기다리면 소수 그룹은 오래된 값 대신 오류를 반환해요. 분류는 설정이 정해요.
-    solution: [{ do: quorums, lane: one, r: 3, w: 3 }]
+    solution: [{ do: quorums, lane: cassandra, r: 3, w: 3 }]
     wrong:
       - name: only the writes
         fails: fresh
-        steps: [{ do: quorums, lane: one, r: 1, w: 3 }]
+        steps: [{ do: quorums, lane: cassandra, r: 1, w: 3 }]
       - name: all replicas
         fails: serving
-        steps: [{ do: quorums, lane: one, r: 5, w: 5 }]
+        steps: [{ do: quorums, lane: cassandra, r: 5, w: 5 }]
       - name: only the reads
         fails: overlap
         steps:
-          - { do: quorums, lane: one, r: 3, w: 2 }
+          - { do: quorums, lane: cassandra, r: 3, w: 2 }
 lanes: [you, mongodb, redis, one, quorum]

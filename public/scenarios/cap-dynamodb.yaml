@@ -54,7 +54,7 @@ lesson:
   - id: two-designs
     stop: 2190ms
     from: 2190ms
-    show: [first, third, names, values, writers, answers]
+    show: [first, third, names, values, writers]
     clauses:
       - en: "DynamoDB uses single-leader replication: a write needs the leader and a quorum of replicas."
         ko: DynamoDB는 쓰기에 리더와 쿼럼이 필요한 단일 리더 복제(single-leader replication)를 써요.

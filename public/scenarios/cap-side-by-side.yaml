@@ -64,7 +64,7 @@ lesson:
   - id: two-stores
     stop: { moment: both }
     from: { moment: first, plus: -8ms }
-    show: [names, readers, answers]
+    show: [names, values, readers, answers]
     fly:
       - { type: Request, from: etcd/c5, first: 1 }
       - { type: Request, from: always/c5, first: 1 }
@@ -126,7 +126,7 @@ lesson:
     stop: { moment: silent, plus: 30ms }
     answers: true
     from: { moment: asked, plus: -1ms }
-    show: [names, readers, answers]
+    show: [names, values, readers, answers]
     wait: 1200ms
     fly:
       - { type: Request, from: etcd/c5, first: 1 }
@@ -155,7 +155,7 @@ lesson:
       ko: 일관성은 모든 복제본이 항상 같아야 한다는 뜻이 아니에요. 클라이언트가 읽는 값에 대한 조건이에요.
   - id: partition-tolerance
     stop: { moment: silent, plus: 32ms }
-    show: [names, readers, answers, letters]
+    show: [names, values, readers, answers, letters]
     clauses:
       - en: Partition tolerance (P) means keeping a guarantee although the network loses messages.
         ko: 분할 허용성(partition tolerance)은 메시지가 유실돼도 보장을 지키는 성질이에요.

@@ -186,7 +186,7 @@ summary:
         nodes: 5
         clocks: { n5: 500ms }
         lanes:
-          - name: clock
+          - name: cassandra
             preset: cassandra-quorum
             set: { n: 5, r: 3, w: 3 }
             title: Cassandra
@@ -198,12 +198,12 @@ summary:
           en: Cassandra serves reads and writes, and no read is stale.
           ko: Cassandra가 읽기와 쓰기를 처리하고 오래된 값을 반환하지 않아요.
         expect:
-          - { path: lab.clock.all.read.stale, equals: 0 }
-          - { path: lab.clock.all.read.ok, atLeast: 5 }
-          - { path: lab.clock.all.write.ok, atLeast: 5 }
+          - { path: lab.cassandra.all.read.stale, equals: 0 }
+          - { path: lab.cassandra.all.read.ok, atLeast: 5 }
+          - { path: lab.cassandra.all.write.ok, atLeast: 5 }
         notes:
           - after: quorums|crash
-            when: [{ path: lab.clock.all.read.stale, atLeast: 1 }]
+            when: [{ path: lab.cassandra.all.read.stale, atLeast: 1 }]
             text:
               en: Every replica keeps the write with the highest timestamp. Asking more replicas does not correct n5’s timestamps.
               ko: 모든 복제본은 타임스탬프가 가장 큰 쓰기를 남겨요. 더 많은 복제본에 물어도 n5의 타임스탬프는 고쳐지지 않아요.
@@ -212,7 +212,7 @@ summary:
           en: At least four nodes run.
           ko: 노드가 4개 이상 실행 중이에요.
         expect:
-          - { path: lab.clock.running, atLeast: 4 }
+          - { path: lab.cassandra.running, atLeast: 4 }
     cause:
       en: Without n5, timestamps follow the real order again. In production, take such a node out until its clock is synchronized.
       ko: n5가 빠지면 타임스탬프가 다시 실제 순서를 따라요. 운영 환경에서도 시계를 맞출 때까지 그 노드를 빼 둬요.
@@ -220,14 +220,14 @@ summary:
     wrong:
       - name: asking all replicas
         fails: fresh
-        steps: [{ do: quorums, lane: clock, r: 5, w: 5 }]
+        steps: [{ do: quorums, lane: cassandra, r: 5, w: 5 }]
       - name: stopping a node with a correct clock
         fails: fresh
         steps: [{ do: crash, target: n2 }]
       - name: keeping only the fast clock
         fails: running
         steps:
-          - { do: quorums, lane: clock, r: 1, w: 1 }
+          - { do: quorums, lane: cassandra, r: 1, w: 1 }
           - { do: crash, target: n1 }
           - { do: crash, target: n2 }
           - { do: crash, target: n3 }

@@ -53,8 +53,8 @@ lesson:
     stop: { moment: write, plus: -1ms }
     show: [places]
     clauses:
-      - en: An etcd cluster of five members spans two data centers.
-        ko: 멤버가 5개인 etcd 클러스터가 데이터 센터(data center) 2곳에 걸쳐 있어요.
+      - en: An etcd cluster of five members spans two data centers in different regions.
+        ko: 멤버가 5개인 etcd 클러스터가 서로 다른 리전의 데이터 센터(data center) 2곳에 걸쳐 있어요.
       - en: The leader, n1, shares one with the followers n2 and n3. The followers n4 and n5 are far away.
         ko: 리더 n1은 팔로워(follower) n2, n3과 같은 곳에 있고, n4와 n5는 멀리 있어요.
   - id: whose-answer-decides
@@ -231,8 +231,8 @@ summary:
         notes:
           - after: relocate
             text:
-              en: With every running member in one region, losing that region loses the latest data.
-              ko: 실행 중인 멤버가 한 리전에만 있으면 그 리전을 잃을 때 최신 데이터도 잃어요.
+              en: With every running member in one region, losing that region loses the latest data. Undo the last move.
+              ko: 실행 중인 멤버가 한 리전에만 있으면 그 리전을 잃을 때 최신 데이터도 잃어요. 마지막 이동을 실행 취소하세요.
     cause:
       en: The leader and two near followers are a quorum. The remaining distant member delays nothing.
       ko: 리더와 가까운 팔로워 2개가 쿼럼을 이뤄요. 멀리 남은 멤버는 쓰기를 늦추지 않아요.

@@ -156,8 +156,8 @@ lesson:
       - { type: App, from: local/n1, to: local/n5, first: 1 }
       - { type: Request, from: local/c5, first: 1 }
     clauses:
-      - en: A write to x is committed, because a quorum has it in its log. Only the leader’s region has applied it.
-        ko: 쿼럼이 로그에 저장해서 x 쓰기가 커밋돼요. 아직은 리더가 있는 리전만 값을 반영했어요.
+      - en: A quorum has logged a write, but only region 1 has applied it.
+        ko: 쿼럼이 쓰기를 로그에 저장했지만, 아직 리전 1만 값을 반영했어요.
         when: { moment: written }
       - en: A moment later, n5 receives a serializable read.
         ko: 그 직후 n5에 로컬 읽기 요청이 와요.
@@ -187,7 +187,7 @@ lesson:
             en: Only a linearizable read asks the leader.
             ko: 리더에게 묻는 것은 선형화 가능한 읽기뿐이에요.
   - id: stale-reads
-    stop: { moment: news }
+    stop: { moment: old, plus: 1ms }
     answers: true
     facts:
       old: { path: lab.local.verdict.stale, at: 11s }

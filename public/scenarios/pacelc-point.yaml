@@ -88,7 +88,7 @@ lesson:
   - id: partition
     stop: { moment: silent }
     from: { moment: cut, plus: -5ms }
-    show: [names, places, readers, answers]
+    show: [names, places, values, readers, answers]
     fly:
       - { type: Request, from: etcd/c5, first: 1 }
       - { type: ReadIndex, from: etcd/n5, first: 1 }
@@ -128,8 +128,8 @@ lesson:
     from: { moment: heal, plus: -5ms }
     show: [strict, names, places]
     clauses:
-      - en: The partition heals, and n3 moves from the leader’s region to a third region.
-        ko: 네트워크가 복구되고, n3이 리더의 리전을 떠나 세 번째 리전으로 옮겨 가요.
+      - en: The partition heals, and n3 moves from the leader’s region to a region of its own.
+        ko: 네트워크가 복구되고, n3이 리더의 리전을 떠나 별도의 리전으로 옮겨 가요.
         when: { moment: heal, plus: 1ms }
   - id: where-point-moves
     stop: { moment: heal, plus: 1001us }

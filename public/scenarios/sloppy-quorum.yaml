@@ -223,7 +223,7 @@ summary:
     cluster:
       lab:
         nodes: 3
-        lanes: [{ name: strict, preset: riak-lww, set: { sloppy: false }, title: Riak }]
+        lanes: [{ name: riak, preset: riak-lww, set: { sloppy: false }, title: Riak }]
         workload: { every: 200ms, timeout: 400ms, adds: none }
     timeline: [{ at: 1s, do: partition, groups: [[n1, n2], [n3]] }]
     allow: [{ do: quorums }, { do: send }]
@@ -232,7 +232,7 @@ summary:
         text:
           en: n3 accepts writes.
           ko: n3이 쓰기를 받아요.
-        expect: [{ path: lab.strict.B.write.ok, atLeast: 1 }]
+        expect: [{ path: lab.riak.B.write.ok, atLeast: 1 }]
         notes:
           - after: quorums
             text:
@@ -243,8 +243,8 @@ summary:
           en: No read is stale.
           ko: 오래된 값을 읽지 않아요.
         expect:
-          - { path: lab.strict.A.read.stale, equals: 0 }
-          - { path: lab.strict.B.read.stale, equals: 0 }
+          - { path: lab.riak.A.read.stale, equals: 0 }
+          - { path: lab.riak.B.read.stale, equals: 0 }
         notes:
           - after: quorums
             text:
@@ -253,12 +253,12 @@ summary:
     cause:
       en: With W = 1, only R = 3 overlaps every write. Reads now fail in any partition, which a sloppy quorum avoids by giving up the overlap.
       ko: W = 1이면 R = 3이어야 모든 쓰기와 겹쳐요. 이제 분할되면 읽기가 실패해요. 느슨한 쿼럼은 겹침을 포기해서 이를 피해요.
-    solution: [{ do: quorums, lane: strict, r: 3, w: 1 }]
+    solution: [{ do: quorums, lane: riak, r: 3, w: 1 }]
     wrong:
       - name: lowering only W
         fails: fresh
-        steps: [{ do: quorums, lane: strict, r: 2, w: 1 }]
+        steps: [{ do: quorums, lane: riak, r: 2, w: 1 }]
       - name: the reverse
         fails: writes
-        steps: [{ do: quorums, lane: strict, r: 1, w: 3 }]
+        steps: [{ do: quorums, lane: riak, r: 1, w: 3 }]
 lanes: [you, strict, clock, vectors]

@@ -108,7 +108,7 @@ test("a store's form follows its current settings", async ({ page }) => {
   await expect(mode).toHaveValue('linearizable');
   await mode.selectOption('primary');
   await page.locator('.store-settings button:enabled').click();
-  await expect(page.getByText(/→ primary/)).toBeVisible();
+  await expect(page.locator('.cap-stores').getByText(/→ primary/)).toBeVisible();
   await page.locator('[data-undo]').click();
   await expect(mode).toHaveValue('linearizable');
 });

@@ -20,6 +20,26 @@ test('on a phone, a wrong pick gets a reason, and the right one solves the task'
   await expect(page.locator('[data-verdict="true"]')).toHaveText('Solved');
 });
 
+test('in an older revision, an action is edited as YAML', async ({ page }) => {
+  await open(page, '#/lab/quorum-loss?r=0a45baef&lang=en');
+  const draft = page.locator('.labs-prompt textarea');
+  await draft.fill('do: restart\ntarget: e9');
+  await draft.press('Control+Enter');
+  await expect(page.locator('.labs-prompt [role="alert"]')).toContainText('e9');
+  await draft.fill('do: restart\ntarget: e3');
+  await page.getByRole('button', { name: 'Apply' }).click();
+  await expect(page.locator('.tty-entry')).toContainText('e3');
+  await expect(page.locator('[data-verdict="true"]')).toHaveText('Solved');
+});
+
+test('selecting a component of the map offers what the task allows', async ({ page }) => {
+  await open(page, '#/lab/cloud?r=dac028bb&lang=en');
+  await page.locator('#stage [data-entity="open/cloud-controller-manager"]').first().press('Enter');
+  await expect(page.locator('.pointer-menu button')).toHaveText(['Restart', 'Details']);
+  await page.keyboard.press('Enter');
+  await expect(page.locator('[data-verdict="true"]')).toHaveText('Solved');
+});
+
 test("a phone shows a lab's goals and its command line together", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await open(page, '#/lab/pending-pods?seed=3&lang=en');

@@ -146,7 +146,11 @@ export const LAB_READERS: Readonly<Record<string, NoteReader>> = {
     const topic = `${isRead ? 'reads' : 'writes'} ${to}`;
     const isFirst = ctx.get(topic) === undefined;
     if (!ctx.set(topic, { isOk: Number(outcome === 'ok') })) return;
-    const details = { actor: to.slice(0, to.lastIndexOf('/')), names: [client] };
+    // The picture names nodes, not their clients.
+    const details = {
+      actor: to.slice(0, to.lastIndexOf('/')),
+      names: [client.replace(/^[cs]/, 'n')],
+    };
     if (outcome !== 'ok') {
       const latest = { message: shorten(text) };
       ctx.report({ kind: isRead ? 'readsFail' : 'writesFail', ...details, latest });

@@ -130,22 +130,22 @@ export const ETCD_TEXTS = {
     milestone: { en: 'Clients start', ko: '클라이언트 시작' },
   },
   writesFail: {
-    en: 'stopped confirming writes from {names}: {message}',
+    en: 'stopped confirming writes at {names}: {message}',
     ko: '{names}의 쓰기에 성공 응답을 주지 못해요: {message}',
     milestone: { en: 'Writes fail', ko: '쓰기 실패' },
   },
   readsFail: {
-    en: 'stopped answering reads from {names}: {message}',
+    en: 'stopped answering reads at {names}: {message}',
     ko: '{names}의 읽기를 처리하지 못해요: {message}',
     milestone: { en: 'Reads fail', ko: '읽기 실패' },
   },
   writesRecover: {
-    en: 'confirms writes from {names} again.',
+    en: 'confirms writes at {names} again.',
     ko: '{names}의 쓰기를 다시 처리해요.',
     milestone: { en: 'Writes work', ko: '쓰기 재개' },
   },
   readsRecover: {
-    en: 'answers reads from {names} again.',
+    en: 'answers reads at {names} again.',
     ko: '{names}의 읽기를 다시 처리해요.',
     milestone: { en: 'Reads work', ko: '읽기 재개' },
   },

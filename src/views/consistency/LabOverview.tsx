@@ -35,6 +35,8 @@ export default function LabOverview() {
   const texts = labTexts[lang];
   const width = Math.min(size?.width || 340, 760);
   const scale = theme === 'projector' ? Math.max(1, Math.min(1.5, width / 280)) : 1;
+  // The plane would be empty until there has been a partition.
+  const view = lanes.some(({ point }) => point.answered !== null) ? 'pacelc' : 'healthy';
   const props = { lanes, lang, texts, width, scale, tableView, onSelect };
 
   function onSave(lane: string): void {
@@ -46,7 +48,7 @@ export default function LabOverview() {
   return (
     <article ref={ref} className="cap" data-figure="pacelc">
       <CardHead glyph={null} name={texts.plane.title} sentence={texts.plane.subtitle} />
-      {tableView ? <PlaneTable {...props} /> : <PacelcPlane {...props} view="pacelc" />}
+      {tableView ? <PlaneTable {...props} /> : <PacelcPlane {...props} view={view} />}
       {lanes.map((lane) => {
         const letters = getPacelcClass(lane);
         return (

@@ -1,6 +1,6 @@
 /** The results so far, below a store: of the user's own requests, or else of its clients. */
 
-import type { LabRow, SentRequest } from '../../sim/consistency/laneView';
+import type { LabRow, LaneView, SentRequest } from '../../sim/consistency/laneView';
 import { type Area, area } from '../../viz/geometry';
 import { createKitMark } from '../../viz/kit/kitMark';
 import { fitMarkText, type Mark, type Tone } from '../../viz/marks';
@@ -39,11 +39,19 @@ export function describeRequest(request: SentRequest, texts: StoreFigureTexts): 
     );
   const value = `${key}=${heard.value ?? '∅'}`;
   if (heard.missed !== null) return create('stale', texts.old, texts.notConsistent);
-  return create('ink', `✓ ${formatTook(heard.took, texts)}`, value);
+  return create(
+    'ink',
+    `✓ ${value.slice(0, 12)}${value[12] ? '…' : ''}`,
+    formatTook(heard.took, texts),
+  );
 }
 
-export function describeRow(row: LabRow, entity: string, texts: StoreFigureTexts): ResultCard {
+export function describeRow(row: LabRow, lane: LaneView, texts: StoreFigureTexts): ResultCard {
   const { f, side, ok, offered, stale, p50 } = row;
+  // The card opens a client that sends such requests.
+  const clients = lane.recent.clients.filter((client) => client.side === side);
+  const client = clients.find(({ operations }) => operations.at(-1)?.f === f) ?? clients[0];
+  const entity = client ? `${lane.id}/${client.name}` : lane.id;
   const count = stale ? texts.staleOf(stale, ok) : texts.answeredOf(ok, offered);
   const time = p50 === null ? '' : `${count} · ${texts.median} ${formatTook(p50, texts)}`;
   const tone = stale ? 'stale' : ok < offered ? 'fail' : 'ink';

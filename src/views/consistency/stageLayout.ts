@@ -37,7 +37,9 @@ export function layoutStage({
       cell.width / STORE_WIDTH,
       cell.height / (variant === 'projector' ? 20 : 32),
     );
-    const fontSize = Math.round(Math.max(12, Math.min(20, fitting)));
+    const fontSize = Math.round(
+      Math.max(cell.width > 600 && cell.height > 260 ? 14 : 12, Math.min(20, fitting)),
+    );
     const cardFont = variant === 'projector' ? fontSize : Math.min(15, fontSize);
     const columns = cell.width > 56 * cardFont ? 4 : 2;
     const sent =
@@ -48,21 +50,22 @@ export function layoutStage({
       ? sent
           .slice(cell.height < 27 * fontSize ? -columns : -4)
           .map((request) => describeRequest(request, texts))
-      : lane.rows.flatMap((row) => (row.offered > 0 ? describeRow(row, lane.id, texts) : []));
+      : lane.rows.flatMap((row) => (row.offered > 0 ? describeRow(row, lane, texts) : []));
     const cardsHeight = Math.max(1, Math.ceil(cards.length / columns)) * CARD_HEIGHT * cardFont;
-    const show = new Set(['details', 'names', 'letters', 'answers', 'owners', 'places', 'writers']);
+    const show = new Set(['details', 'names', 'answers', 'owners', 'places', 'writers']);
+    // The class covers a whole partition, during which a lab's settings change.
+    if (start === 0) show.add('letters');
     if (canHeal) show.add('heal');
-    const results = { cards: cardsHeight / fontSize };
-    // A small store leaves out the later of these. In a lab, the results come before the clients.
+    const isWide = cell.width > 28 * fontSize;
+    const readers = isWide && { readers: HEIGHTS.foot };
+    // A small store leaves out the later of these. A lab's goals name the sides and the results.
     const optional = {
       values: HEIGHTS.labels,
+      ...(start === 0 && readers),
       headings: HEIGHTS.heading,
       ...(Object.keys(lane.clocks ?? {}).length > 0 && { remarks: HEIGHTS.labels }),
-      ...(cell.width > 28 * fontSize && {
-        ...(start > 0 && results),
-        readers: HEIGHTS.foot,
-        ...results,
-      }),
+      ...(isWide && { cards: cardsHeight / fontSize }),
+      ...readers,
     };
     let free = cell.height / fontSize - HEIGHTS.title - HEIGHTS.nodes;
     for (const [layer, height] of Object.entries(optional)) {
@@ -77,7 +80,7 @@ export function layoutStage({
       readers: sent[0]
         ? sent.slice(-1)
         : (lane.witnesses ?? []).map((reader) => hideUsualWait(reader, instant.at)),
-      notes: describeStore(lane, lang),
+      notes: describeStore(lane, lang, start === 0),
     });
     const below = { ...bounds, y: bounds.y + bounds.height };
     const across = Math.min(columns, Math.max(2, cards.length));
@@ -100,11 +103,11 @@ function hideUsualWait(reader: ReaderView, now: number): ReaderView {
 }
 
 /** What follows a store's title, most telling first. */
-function describeStore(lane: LaneView, lang: StageInput['lang']): string[] {
+function describeStore(lane: LaneView, lang: StageInput['lang'], hasClass: boolean): string[] {
   // Without a workload, each request brings its own options.
   if (lane.witnesses?.length === 0) return [];
   const { lost, isLossy } = summarizeReplicas(lane, labTexts[lang]);
-  const capClass = getCapClass(lane);
+  const capClass = hasClass && getCapClass(lane);
   return [
     ...(isLossy && lost ? [lost] : []),
     capClass

@@ -23,7 +23,7 @@ export interface StoreGeometry {
 
 /** Picks the grid that allows the largest type. A store needs `width` by `height` font sizes. */
 export function placeStores(count: number, bounds: Area, width: number, height: number) {
-  const [gapX, gapY] = [bounds.width / 45, 4];
+  const [gapX, gapY] = [bounds.width / 32, 4];
   const grids = range(1, count + 1).map((columns) => {
     const pitchX = (bounds.width + gapX) / columns;
     const pitchY = (bounds.height + gapY) / Math.ceil(count / columns);
@@ -61,8 +61,8 @@ export function placeNodes(
   const weights = columnsByGroup.map(({ length }) => length + 1);
   const unit = (bounds.width - gap * (weights.length - 1)) / sum(weights);
   const height = bounds.height - margins.top - margins.bottom;
-  const r = Math.max(8, Math.min(2.1 * fontSize, Math.max(height / 5.6, fontSize), 0.5 * unit));
-  const spread = Math.max(r, Math.min(height / 2 - r, bounds.width / 4));
+  const r = Math.max(8, Math.min(2.1 * fontSize, Math.max(height / 6.4, fontSize), 0.5 * unit));
+  const spread = Math.max(r, Math.min(height / 2 - r, bounds.width / 3));
   const isOuter = (column: LabNodeView[]) => column === columns[0] || column === columns.at(-1);
   const isPointed = (column: LabNodeView[]) => column.length === 1 && isOuter(column);
   const isCurved = columns.filter((column) => !isPointed(column)).length > 2;
@@ -72,10 +72,18 @@ export function placeNodes(
     const nodes = own.flatMap((column, c) => {
       const isDrawnIn =
         isCurved && Math.abs(columns.indexOf(column) - columns.length / 2 + 0.2) > 0.5;
-      const reach = isDrawnIn ? Math.max(1.05 * r, spread - 1.3 * r) : spread;
+      const reach = isDrawnIn
+        ? spread - 1.3 * r
+        : isOuter(column) && columns[2]
+          ? 0.75 * spread
+          : spread;
       return column.map((node, k) => {
         const outward = 2 * k - 1;
-        const y = bounds.y + margins.top + height / 2 + (isPointed(column) ? 0 : outward * reach);
+        const y =
+          bounds.y +
+          margins.top +
+          height / 2 +
+          (isPointed(column) ? 0 : outward * Math.max(reach, Math.min(spread, 1.2 * r)));
         return { ...node, outward, x: left + ((c + 0.5) * width) / own.length, y };
       });
     });

@@ -31,7 +31,8 @@ export function layoutPlates(store: StoreContext): Mark[] {
     const running = nodes.filter(({ status }) => status === 'running').length;
     const hasQuorum = isVoting && side !== '' && 2 * running > total;
     const [id, tone] = [`${lane.id} plate ${i}`, getStoreTone(lane)];
-    const body = { radius: 0.6 * fontSize, fill: hasQuorum ? 'wash' : 'panel' } as const;
+    const plain = show.has('details') ? 'panel' : 'card';
+    const body = { radius: 0.6 * fontSize, fill: hasQuorum ? 'wash' : plain } as const;
     const plate = createKitMark('frame', { id }, tone, bounds, { body });
     if (geometry.plates.length === 1 || !show.has('headings')) return plate;
     const name = side ? figureTexts.side(side) : figureTexts.region(i + 1);
@@ -69,7 +70,7 @@ export function layoutWires({
       route: getLinkRoute(a, b, r),
       state: isIdle ? 'unused' : isCut ? 'cut' : 'healthy',
     } as const;
-    return { ...createLinkMark(link, Math.min(16, fontSize)), opacity: isIdle ? 0.45 : 1 };
+    return { ...createLinkMark(link, Math.min(16, fontSize)), opacity: isIdle ? 0.6 : 1 };
   });
 }
 
@@ -119,7 +120,7 @@ export function layoutNode(node: PlacedNode, store: StoreContext): Mark[] {
   const { id, name, side, status, term, x, y, outward } = node;
   const isOutsider = show.has('owners') && (node.owns === false || node.role === 'gateway');
   const actual = getMemberRole(node);
-  const isPlain = actual === 'candidate' && !show.has('details');
+  const isPlain = actual === 'candidate' && (!show.has('details') || side !== '');
   const role = isOutsider && actual !== 'down' ? 'learner' : isPlain ? 'follower' : actual;
   const values = formatSiblings(node.values);
   const label = strip.node({
@@ -133,6 +134,7 @@ export function layoutNode(node: PlacedNode, store: StoreContext): Mark[] {
   const note = r < 1.8 * fontSize ? '' : findFitting([office], fontSize, 2 * r - 6);
   const member = { id, name, role, label, note, tone: getStoreTone(lane) };
   const pause = { id: `${id} paused`, text: '', icon: 'pause', tone: 'ink' } as const;
+  const remarkStyle = lane.clocks?.[name] ? 'middle strong no' : 'middle quiet';
   const captions = [
     {
       id: `${id} value`,
@@ -140,7 +142,7 @@ export function layoutNode(node: PlacedNode, store: StoreContext): Mark[] {
       style: 'middle strong',
       text: getValue(node, isOutsider, store),
     },
-    { id: `${id} remark`, layer: 'clocks', style: 'middle quiet', text: getRemark(node, store) },
+    { id: `${id} remark`, layer: 'clocks', style: remarkStyle, text: getRemark(node, store) },
   ].filter(({ text }) => text !== '');
   return [
     { ...createMemberMark(member, area(x - r, y - r, 2 * r, 2 * r), fontSize), state: role },

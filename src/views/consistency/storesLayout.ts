@@ -43,20 +43,28 @@ export function isShown({ protocol, order }: LaneView, show: ReadonlySet<string>
 
 /** The least space for a store and its parts, in font sizes. `labels` is a line above and below. */
 export const STORE_WIDTH = 30;
-export const HEIGHTS = { title: 2.1, heading: 1.6, labels: 2.8, nodes: 5.4, foot: 4.2 };
+export const HEIGHTS = { title: 2.1, heading: 1.6, labels: 2.8, nodes: 4.8, foot: 4.2 };
 const MIN_FONT_SIZE = 12;
 
 /** The lesson figure. `scale` is below 1 if the stores do not fit with the smallest type. */
 export function layoutStores(input: FigureInput & Pick<FigureProps, 'variant'>) {
   const { objects } = input.instant;
   const lanes = readLabObjects(objects).lanes.filter((lane) => isShown(lane, input.show));
-  const grid = placeStores(lanes.length, input.bounds, STORE_WIDTH, 16);
-  const scale = Math.max(0.25, Math.min(1, grid.fontSize / MIN_FONT_SIZE));
+  const padding = input.bounds.width > 600 ? 12 : 0;
+  const whole = {
+    ...input.bounds,
+    y: input.bounds.y + padding,
+    height: input.bounds.height - 1.5 * padding,
+  };
+  const { cells } = placeStores(lanes.length, whole, STORE_WIDTH, 21);
+  const { width, height } = cells[0] ?? whole;
+  const fitting = Math.min(width / STORE_WIDTH, height / 16);
+  const scale = Math.max(0.25, Math.min(1, fitting / MIN_FONT_SIZE));
   const marks = lanes.flatMap((lane, i) => {
-    const { x, y, width, height } = grid.cells[i] ?? input.bounds;
+    const { x, y } = cells[i] ?? whole;
     const largest =
-      input.variant === 'projector' ? Math.min(26, height / 21) : Math.min(20, height / 27);
-    const fontSize = Math.max(MIN_FONT_SIZE, Math.min(largest, grid.fontSize));
+      input.variant === 'projector' ? Math.min(26, height / 21) : Math.min(20, height / 26);
+    const fontSize = Math.max(MIN_FONT_SIZE, Math.min(largest, fitting));
     const inset = Math.max(0, width - 56 * fontSize) / 2;
     const bounds = area(
       (x + inset) / scale,
@@ -85,9 +93,10 @@ export function layoutStore(input: StoreInput) {
   const top = bounds.y + HEIGHTS.title * fontSize;
   const bottom =
     bounds.y + bounds.height - (isStage && !show.has('readers') ? 0 : HEIGHTS.foot * fontSize);
-  const lines = isStage
-    ? Number(show.has('values')) + Number(show.has('remarks'))
-    : 1 + Number(show.has('remarks') && (show.has('values') || bounds.height > 19 * fontSize));
+  const hasTwoLines = isStage || ['clocks', 'owners', 'places'].some((layer) => show.has(layer));
+  const hasValues = show.has('values');
+  const lines =
+    Number(hasValues || !isStage) + Number(hasValues && hasTwoLines && show.has('remarks'));
   const margin = ((lines * HEIGHTS.labels) / 2 + 0.3) * fontSize;
   const groups = groupNodes(lane, show.has('places'));
   const heading = show.has('headings') && groups.length > 1 ? HEIGHTS.heading * fontSize : 0;
@@ -305,10 +314,12 @@ function layoutSummary({ lane, show, figureTexts, bounds, footY, fontSize }: Sto
     : show.has('stale')
       ? getStalenessCaption(lane, figureTexts)
       : null;
-  if (summary === null && !show.has('list')) return [];
-  const { text, tone } = summary ?? { text: figureTexts.listNote, tone: 'ink' };
+  const hasPile = show.has('alone') && lane.alone + (lane.durability?.lost ?? 0) > 0;
+  if (summary === null && !show.has('list') && !hasPile) return [];
+  const note = hasPile ? figureTexts.onlyFirst : figureTexts.listNote;
+  const { text, tone } = summary ?? { text: note, tone: 'ink' };
   const [size, style] = summary ? [1.2 * fontSize, 'strong tone'] : [fontSize, 'quiet'];
-  const indent = show.has('alone') && lane.durability?.lost ? (WRITES_PER_LINE + 1) * fontSize : 0;
+  const indent = hasPile ? (WRITES_PER_LINE + 1) * fontSize : 0;
   return createLineMarks(
     { id: `${lane.id} summary`, style: `middle ${style}`, tone },
     wrapText(text, size, bounds.width - indent, style),

@@ -12,7 +12,7 @@ import { changeView } from '../../store/store';
 import type { PartitionDraft } from '../../store/view';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
-import { highlightMarks } from '../../viz/marks';
+import { highlightMarks, type Mark } from '../../viz/marks';
 import {
   createCutActions,
   getSeparatedHosts,
@@ -110,13 +110,16 @@ export function HostPicture({
     cut(group);
   }
 
+  // In a lab the hosts are buttons, which a ring of discs would cover.
+  const isShownDisc = ({ key }: Mark) =>
+    !orrery.labRules || key.startsWith(`step ${steps?.index} `);
   const marks = isCutting
     ? layout.marks.map(({ target, ...mark }) =>
         target && hosts.some(({ id }) => id === mark.key) ? { ...mark, target } : mark,
       )
     : [
         ...highlightMarks(layout.marks, selection),
-        ...(steps ? layoutStepDiscs(layout, size, steps, texts) : []),
+        ...(steps ? layoutStepDiscs(layout, size, steps, texts).filter(isShownDisc) : []),
       ];
   const hint = draft?.missed ? texts.noSplit : texts.cutHint;
   return (
