@@ -13,7 +13,9 @@ import type {
   TrackedValue,
 } from '../explain/activity/types';
 import type { RunInput } from '../scenario/types';
+import type { ClusterWorld } from '../sim/cluster/contract';
 import type { Micros, SimEvent } from '../sim/kernel/types';
+import type { KubectlState } from '../sim/kubectl/types';
 
 /** A burst ends after a pause of this length, or once it has lasted `MAX_BURST_MICROS`. */
 const MAX_PAUSE_MICROS = 1_000_000;
@@ -138,12 +140,15 @@ export class ActivityLog {
 
   /** Chooses up to `count` milestones as if the run ended at `until`. */
   getMilestones(
-    history: ActivitySource,
+    history: ActivitySource & { readonly latestWorld: ClusterWorld },
     until: Micros,
     count: number,
     onlyActor?: string,
   ): Milestones {
     this.scan(history);
+    const terminal = history.latestWorld.entities.get('kubectl/kubectl')?.state as
+      | KubectlState
+      | undefined;
     const candidates = this.list.bursts
       .filter(
         ([{ at, activity }]) => at <= until && activity.actor === (onlyActor ?? activity.actor),
@@ -153,7 +158,8 @@ export class ActivityLog {
         const burst = isCut ? (whole.filter(({ at }) => at <= until) as Burst) : whole;
         const { at, activity } = getLast(burst);
         const { kind, actor, values = {} } = activity;
-        return { kind, actor, values, at, burst, index };
+        const hasOnlyLooked = kind === 'command' && isLookup(terminal, at, String(values.command));
+        return { kind, actor, values, at, burst, index, hasOnlyLooked };
       });
     const stride = Math.ceil(candidates.length / MAX_BUSY_TIMES);
     return {
@@ -192,4 +198,10 @@ function readRoutineRows(history: ActivitySource, step: number): FeedRow[] {
     ...toRow(burst, `routine ${burst[0].event}`),
     isRoutine: true,
   }));
+}
+
+/** A line of the terminal has a record. An `etcdctl` action starts with its verb. */
+function isLookup(terminal: KubectlState | undefined, at: Micros, text: string): boolean {
+  const record = terminal?.commands.find(({ since, line }) => since === at && line.includes(text));
+  return record ? !record.hasTriedChange : text.split(' ', 2).includes('get');
 }

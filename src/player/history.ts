@@ -87,7 +87,7 @@ export class History {
   /** The latest step whose world has been requested. */
   private viewedUntil = 0;
   private system: ClusterSystem;
-  private latestWorld: ClusterWorld;
+  latestWorld: ClusterWorld;
   private recentWorlds: readonly ClusterWorld[] = [];
   private partitions: readonly PartitionInterval[] = [];
   /** Number of events already scanned for partitions. */

@@ -95,28 +95,21 @@ export const MILESTONE_RANKS: Readonly<Partial<Record<ActivityKind, number>>> = 
   primaryDown: 3,
 };
 
-export const READ_ONLY_COMMAND =
-  /^(\S+ )?(get|describe|logs|top|explain|events|version|help|api-|auth|config|cluster-info)/;
-/** Shell commands that only look around. */
-const LOOKING_COMMAND =
-  /^(ssh \S+ )?(sudo )?(cd|ls|cat|grep|pwd|head|tail|exit|journalctl|crictl (ps|pods|logs)|systemctl status)\b[^>|]*$/;
 /** What a row loses for each chosen one that is like it. Different actions are less alike. */
 const REPEAT_PENALTY = 2;
 /** What a row gains for being far from all chosen ones. */
 const MAX_DISTANCE_BONUS = 2.5;
 
-type Candidate = Pick<FeedRow, 'kind' | 'actor' | 'at' | 'values'>;
+type Candidate = Pick<FeedRow, 'kind' | 'actor' | 'at' | 'values'> & {
+  readonly hasOnlyLooked: boolean;
+};
 
 const getVerb = ({ values }: Candidate) => String(values.en).split(' ')[0];
 
-function getRank({ kind, actor, at, values }: Candidate): number {
+function getRank({ kind, actor, at, values, hasOnlyLooked }: Candidate): number {
   // Actions at time 0 only set the scenario up.
   if (at === 0) return 0;
-  if (
-    kind === 'command' &&
-    [READ_ONLY_COMMAND, LOOKING_COMMAND].some((pattern) => pattern.test(String(values.command)))
-  )
-    return 0;
+  if (kind === 'command' && hasOnlyLooked) return 0;
   if (kind === 'action' && /^(send GET|close request)/.test(String(values.en))) return 0;
   return (MILESTONE_RANKS[kind] ?? 0) + (actor === 'you' ? 2 : 0);
 }

@@ -4,16 +4,21 @@ import { getActionDefinition } from '../../actions/registry';
 import type { ActionBody } from '../../sim/cluster/contract';
 import { getEntityKind } from '../../sim/cluster/hosts';
 import type { ScriptBody } from '../../sim/kernel/script';
+import type { ApiRequest } from '../../sim/kube/api';
 import { ETCD_READERS, LAB_READERS } from './etcdReaders';
 import { KUBERNETES_READERS, readStoredObject, readWarningEvent } from './kubernetesReaders';
 import { MACHINE_READERS } from './machineReaders';
-import { READ_ONLY_COMMAND } from './milestones';
 import type { ReaderContext } from './types';
 
 export function readEvent(ctx: ReaderContext): void {
   const { event, isKubernetes } = ctx;
   if (event.body.type === 'script') readAction(ctx);
-  else if (event.body.type === 'ApiRequest' && event.kind === 'message') readWarningEvent(ctx);
+  else if (event.body.type === 'ApiRequest' && event.kind === 'message') {
+    readWarningEvent(ctx);
+    const { client, method, path } = event.body as ApiRequest;
+    if (client === 'kubectl/kubectl' && method !== 'GET' && path.includes('/kube-system/'))
+      ctx.set('system changed', {});
+  }
   if (event.notes.length === 0) return;
   const kind = getEntityKind(event.to);
   const readers =
@@ -38,8 +43,6 @@ function readAction(ctx: ReaderContext): void {
   ctx.set('program', isKubectl ? {} : { actor: 'shell' });
   if ('command' in action && typeof action.command === 'string') {
     const [command = ''] = action.command.trim().split('\n');
-    if (command.includes('kube-system') && !READ_ONLY_COMMAND.test(command))
-      ctx.set('system changed', {});
     ctx.report({ kind: 'command', actor, values: { command } });
     return;
   }

@@ -34,7 +34,7 @@ test.each(Object.entries(PARSER_TARGETS))(
 );
 
 test.each([
-  ['shell', 'a file that doubles', `${'cat a a > a && '.repeat(1_000)}ls`],
+  ['shell', 'a file that doubles', `${'cat a a >> a && '.repeat(1_000)}ls`],
   ['shell', 'a substitution that is not closed', `echo "'\${'"`],
   ['shell', 'a pipe that grows', `cat a${'|base64'.repeat(2_000)}`],
   ['shell', 'alternatives that backtrack', `grep -E '${'(a|a)'.repeat(40)}x' a`],

@@ -101,8 +101,8 @@ function runEnv(context: Context): Outcome {
 function createTemporary(context: Context): string {
   const { run, task, frame } = context;
   const { has, get, operands } = parseOptions(context, 'd,directory u,dry-run t p= suffix=');
-  const [template = 'tmp.XXXXXXXXXX'] = operands;
-  if (!template.includes('XXX')) throw new CommandError(`too few X's in template '${template}'`);
+  const [template = `tmp.${'X'.repeat(10)}`] = operands;
+  if (!/X{3}/.test(template)) throw new CommandError(`too few X's in template '${template}'`);
   const isInFolder = operands.length === 0 || has('t') || has('p');
   const folder = get('p') ?? getEnv(task, frame).TMPDIR ?? '/tmp';
   const fill = (marks: string) => marks.replace(/X/g, () => (drawRandom(run) % 36).toString(36));

@@ -237,3 +237,15 @@ describe("the scrubber's scale", () => {
     expect(toPosition(SECOND)).toBeGreaterThan(0.4);
   });
 });
+
+it.each([
+  ['kubectl -n default get pods | wc -l', 0],
+  ['kubectl get pods -o name | xargs kubectl delete', 1],
+])('%s is a milestone only if it writes', (command, count) => {
+  const history = run(createInput([{ at: 20 * SECOND, action: { do: 'kubectl', command } }]));
+  expect(
+    history.activity
+      .getMilestones(history, history.endAt, 6, 'you')
+      .rows.filter(({ kind }) => kind === 'command'),
+  ).toHaveLength(count);
+});
