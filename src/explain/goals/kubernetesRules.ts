@@ -93,10 +93,10 @@ function describeObject(
 export function describeChange(path: string, kind: string, what: string): LocalizedText {
   if (kind === 'gained' || kind === 'missing') {
     const owner = `\`${path.replace(/^rights\.(system:serviceaccount:[^:]+:)?/, '')}\``;
-    const noun = path.startsWith('rights.') ? '권한' : '항목';
+    const noun = path.startsWith('rights.') ? '권한이' : '항목이';
     return kind === 'gained'
-      ? { en: `${owner} has gained \`${what}\`.`, ko: `${owner}에 \`${what}\` ${noun}이 생겼어요.` }
-      : { en: `${owner} lacks \`${what}\`.`, ko: `${owner}에 \`${what}\` ${noun}이 없어요.` };
+      ? { en: `${owner} has gained \`${what}\`.`, ko: `${owner}에 \`${what}\` ${noun} 생겼어요.` }
+      : { en: `${owner} lacks \`${what}\`.`, ko: `${owner}에 \`${what}\` ${noun} 없어요.` };
   }
   const [, resource, name, field] =
     /^objects\.([^.]+)\.(?:[^./]+\/)?(.+?)(?:\.((?:metadata|spec|status|data|rules|subjects|roleRef|value)\b.*))?$/.exec(
@@ -114,7 +114,7 @@ export function describeChange(path: string, kind: string, what: string): Locali
     };
   return {
     en: `${field ? `${formatField(field)} of ` : ''}${object} has ${kind === 'unchanged' ? 'not ' : ''}changed.`,
-    ko: `${object}의 ${field ? `${formatField(field)} 값` : '내용'}이 ${kind === 'unchanged' ? '그대로예요' : '바뀌었어요'}.`,
+    ko: `${object}의 ${field ? `${formatField(field)} 값이` : '내용이'} ${kind === 'unchanged' ? '그대로예요' : '바뀌었어요'}.`,
   };
 }
 
