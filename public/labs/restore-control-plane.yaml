@@ -27,7 +27,6 @@ timeline:
       kubectl create deployment <<app>> --image=nginx:1.27 &&
       kubectl create secret generic <<app>> --from-literal=key=c41f09be
   - { at: 14s, do: kubectl, command: ssh cp-1 sh /root/backup.sh /backup/<<newer>>.db }
-  - { at: 15s, do: kubectl, command: "ssh cp-1 'touch /backup/*'" }
 lab:
   chapter: kubeadm
   order: 7

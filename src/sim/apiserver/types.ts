@@ -52,8 +52,18 @@ export interface ServerOptions extends FlagValues {
   readonly tolerationSeconds?: readonly [notReady: number, unreachable: number];
   readonly eventTtlSeconds?: number;
   readonly acceptsBootstrapTokens?: boolean;
+  /** From --runtime-config, by keys such as `batch/v1`, `batch/v1/jobs` and `api/all`. */
+  readonly runtimeConfig?: Readonly<Record<string, boolean>>;
+  readonly podSecurity?: PodSecurityConfiguration;
   /** Why clients cannot connect; null = they can. */
   readonly unreachableReason: 'loopback' | 'self-signed' | null;
+}
+export interface PodSecurityConfiguration {
+  /** What a namespace has without a label, by the label's last part, such as `enforce-version`. */
+  readonly defaults?: Readonly<Record<string, string>>;
+  readonly exemptions?: {
+    readonly [K in 'usernames' | 'namespaces' | 'runtimeClasses']?: readonly string[];
+  };
 }
 export interface TokenUser {
   readonly token: string;

@@ -1,6 +1,8 @@
 /** The component module of the cloud provider and the cloud-controller-manager. */
 
 import type { ClusterWorld, ComponentModule } from '../cluster/contract';
+import { describeCloudNote } from '../control-plane/clientLog';
+import { asConfiguredProcess } from '../control-plane/configuredProcess';
 import {
   buildControllersView,
   createManagerProcess,
@@ -45,8 +47,12 @@ const cloudManager = asStaticPod(
 export const cloud: ComponentModule = {
   kinds: ['provider', 'cloud'],
   // Each entity is created with the state type that its component expects.
-  createResolver: () => (id) =>
-    (id === PROVIDER_ID ? cloudProvider : cloudManager) as unknown as Component,
+  createResolver: ({ kube }) => {
+    const manager = kube?.controlPlane
+      ? asConfiguredProcess(cloudManager, describeCloudNote)
+      : cloudManager;
+    return (id) => (id === PROVIDER_ID ? cloudProvider : manager) as unknown as Component;
+  },
   bootstrap: ({ kube }, seed) => {
     if (!kube?.cloud) return [];
     const { names, line } = kube.cloud;

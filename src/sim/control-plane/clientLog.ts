@@ -1,10 +1,10 @@
 /** What the scheduler and the controller manager print while they run. */
 
-import { findKindByResource } from '../apiserver/kinds';
 import type { ControllersState } from '../controller-manager/types';
 import type { CandidateState } from '../kube/client/leaderElection';
 import type { ProgramOutput } from '../node/program';
 import type { RecordedNote } from './configuredProcess';
+import { formatWatchFailure } from './klog';
 
 function describeClientNote(
   { reason, data }: RecordedNote,
@@ -27,18 +27,8 @@ function describeClientNote(
         ],
         exit: { code: 1 },
       };
-    case 'listFailed': {
-      const { apiVersion = '', resource = '' } =
-        connection.informers.get(String(data.informer)) ?? {};
-      const kind = findKindByResource(apiVersion, resource)?.kind ?? 'PartialObjectMetadata';
-      const type = `*${apiVersion.split('/').at(-1)}.${kind}`;
-      const error = JSON.stringify(`failed to list ${type}: ${data.error}`);
-      return {
-        log: [
-          `E reflector.go:205] "Failed to watch" err=${error} logger="UnhandledError" reflector="k8s.io/client-go/informers/factory.go:160" type="${type}"`,
-        ],
-      };
-    }
+    case 'listFailed':
+      return { log: [formatWatchFailure(connection, data)] };
     default:
       return null;
   }
@@ -74,6 +64,20 @@ export function describeManagerNote(
       ...enabled.map(
         (name) => `I controllermanager.go:781] "Started controller" controller="${name}"`,
       ),
+    ],
+  };
+}
+
+export function describeCloudNote(
+  note: RecordedNote,
+  state: ControllersState,
+): ProgramOutput | null {
+  if (note.reason !== 'controllersStarted') return describeManagerNote(note, state);
+  const { enabled, disabled } = note.data as { enabled: string[]; disabled: string[] };
+  return {
+    log: [
+      ...disabled.map((name) => `W controllermanager.go:306] "${name}" is disabled`),
+      ...enabled.map((name) => `I controllermanager.go:329] Started "${name}"`),
     ],
   };
 }

@@ -7,28 +7,23 @@ import {
   parseManagerFlags,
 } from '../controller-manager/managerFlags';
 import type { ControllersState } from '../controller-manager/types';
+import { parseIpv4Cidr } from '../kube/addresses';
 import { createElection } from '../kube/client/leaderElection';
 import { formatReleaseVersion } from '../kube/release';
+import type { Node } from '../kube/types';
+import { listStoredObjects } from '../kube-proxy/serviceCache';
 import { parseCertificates } from '../kubeadm/pki/certificates';
 import type { Program } from '../node/program';
 import { formatCampaignLine, logSelfSignedCertificate, setUpClient } from './clientStartup';
-import {
-  formatServingLine,
-  NO_CERTIFICATES,
-  probeListener,
-  readKeyPair,
-  readPrivateKey,
-} from './serving';
+import { formatServingLine, NO_CERTIFICATES, readKeyPair, readPrivateKey } from './serving';
 import { Exit, fail, type Startup, startProgram } from './startup';
 
 const component = 'kube-controller-manager';
-const quietFlags = [...MANAGER_FLAGS, 'cluster-name', 'service-cluster-ip-range'];
 
 export const managerProgram: Program<ControllersState> = {
-  start: (launch) => startProgram({ component, quietFlags, configure }, launch),
-  probe: (request, { state, machine }) =>
-    probeListener(request, state.hosting, machine) ??
-    (/^\/healthz\b/.test(request.path) ? 200 : /^\/(livez|readyz)$/.test(request.path) ? 404 : 403),
+  start: (launch) => startProgram({ component, quietFlags: MANAGER_FLAGS, configure }, launch),
+  probe: ({ path }) =>
+    /^\/healthz\b/.test(path) ? 200 : /^\/(livez|readyz)$/.test(path) ? 404 : 403,
 };
 
 function configure(startup: Startup<ControllersState>): Partial<ControllersState> {
@@ -64,7 +59,11 @@ function configure(startup: Startup<ControllersState>): Partial<ControllersState
     connection,
     line,
     election: createElection(machine.name, lease),
-    hosting: { ...hosting, controllerError: findFileError(startup, values) || rangeError },
+    hosting: {
+      ...hosting,
+      controllerError:
+        findFileError(startup, values) || rangeError || findOccupiedError(startup, withRanges),
+    },
   };
 }
 
@@ -85,4 +84,18 @@ function findFileError(startup: Startup, values: ManagerFlags): string {
     isControllerEnabled('certificatesigningrequest-signing-controller', values, release)
     ? `failed to start kubernetes.io/kubelet-serving certificate controller: error reading CA cert file "${getFlag('cluster-signing-cert-file')}": ${signer.message}`
     : '';
+}
+
+/** The allocator first reserves the ranges that nodes have (nodeipam/ipam/range_allocator.go). */
+function findOccupiedError({ entities, release }: Startup, values: ManagerFlags | string): string {
+  if (typeof values === 'string' || !values['allocate-node-cidrs']) return '';
+  const cluster = parseIpv4Cidr(values['cluster-cidr']);
+  if (!cluster || !isControllerEnabled('node-ipam-controller', values, release)) return '';
+  for (const { metadata, spec } of listStoredObjects<Node>(entities, 'minions')) {
+    const cidr = spec?.podCIDR ?? '';
+    const own = parseIpv4Cidr(cidr);
+    if (own && (own.first >= cluster.first + cluster.size || own.first + own.size <= cluster.first))
+      return `failed to mark cidr[${cidr}] at idx [0] as occupied for node: ${metadata.name}: cidr ${cidr} is out the range of cluster cidr ${values['cluster-cidr']}`;
+  }
+  return '';
 }

@@ -70,7 +70,7 @@ export function editManifest(
 ): Effect | null {
   const edit = toEdit(state, event);
   const host = edit && parseComponentId(event.to);
-  if (edit === null || host === null) return null;
+  if (edit === null || host === null || host.component === 'cloud-controller-manager') return null;
   const path = `/etc/kubernetes/manifests/${host.component}.yaml`;
   const files = readMachine(entities, host.node)?.files ?? {};
   const yaml = readYaml(files[path]?.text ?? '');

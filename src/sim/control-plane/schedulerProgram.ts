@@ -11,17 +11,17 @@ import { DEFAULT_CONFIGURATION, getSchedulerName } from '../scheduler/schedulerC
 import type { SchedulerState } from '../scheduler/types';
 import { formatCampaignLine, logSelfSignedCertificate, setUpClient } from './clientStartup';
 import { parseSchedulerFile, type SchedulerFile } from './schedulerFile';
-import { formatServingLine, probeListener } from './serving';
-import { fail, failOn, formatUnsimulatedNote, orFail, type Startup, startProgram } from './startup';
+import { formatServingLine } from './serving';
+import { fail, failOn, orFail, type Startup, startProgram } from './startup';
 
 const component = 'kube-scheduler';
 
 export const schedulerProgram: Program<SchedulerState> = {
   start: (launch) => startProgram({ component, quietFlags: ['kubeconfig'], configure }, launch),
-  probe(request, { state, machine }) {
+  probe(request, { state }) {
     const [, check] = /^\/(healthz|livez|readyz)\b/.exec(request.path) ?? [];
     const code = check === 'readyz' && !hasSynced(state) ? 500 : 200;
-    return probeListener(request, state.hosting, machine) ?? (check ? code : 403);
+    return check ? code : 403;
   },
 };
 
@@ -38,7 +38,8 @@ function configure(startup: Startup<SchedulerState>): Partial<SchedulerState> {
       };
   const client = setUpClient(startup, file.clientConnection?.kubeconfig ?? '', 10_259);
   const { times, ...leaderElection } = readLeaderElection(startup, file);
-  if (file.extenders !== undefined) log(formatUnsimulatedNote('the field extenders'));
+  for (const field of ['extenders', 'parallelism', 'delayCacheUntilActive'])
+    if (field in file) startup.ignore(`the field ${field}`);
   log(
     `I server.go:175] "Starting Kubernetes Scheduler" version="${formatReleaseVersion(release)}"`,
     formatServingLine(client.hosting.listener),

@@ -7,16 +7,10 @@ import {
   parseCertificates,
   parseKey,
 } from '../kubeadm/pki/certificates';
-import type { ProbeAnswer, ProbeRequest } from '../node/program';
-import { COMPONENT_NAMES, getComponentId } from '../node/topology';
-import type { MachineSpec } from '../node/types';
+import { ANY_ADDRESS, isLoopback, isTaken } from '../node/sockets';
+import type { Socket } from '../node/types';
 import { fail, failOn, orFail, type Startup } from './startup';
-import type { Hosting, Listener } from './types';
-
-const ANY_ADDRESS = '0.0.0.0';
-const isLoopback = (host: string) => host === 'localhost' || host.startsWith('127.');
-/** The ports of etcd and the kubelet. */
-const TAKEN_PORTS = [2379, 2380, 10_250];
+import type { Hosting } from './types';
 
 export function validatePort({ flags }: Startup): string {
   const port = Number(flags['secure-port'] ?? 1);
@@ -26,51 +20,28 @@ export function validatePort({ flags }: Startup): string {
 }
 
 export function listen(startup: Startup, defaultPort: number): Hosting {
-  const { getFlag, flags, machine, entities, self } = startup;
+  const { getFlag, flags, machine, takenSockets } = startup;
   failOn(validatePort(startup));
   const port = Number(getFlag('secure-port') || defaultPort);
   const address = getFlag('bind-address').replace(/^::$/, '') || ANY_ADDRESS;
   const prefix = `failed to create listener: failed to listen on ${address}:${port}: listen tcp ${address}:${port}: bind: `;
   if (![ANY_ADDRESS, '::1', machine.address].includes(address) && !isLoopback(address))
     fail(`${prefix}cannot assign requested address`);
-  const isTaken = COMPONENT_NAMES.map((name) => getComponentId(name, machine.name)).some((id) => {
-    const other = entities.get(id)?.state as { status: string; hosting?: Hosting } | undefined;
-    return id !== self && other?.status === 'running' && other.hosting?.listener.port === port;
-  });
-  if (isTaken || TAKEN_PORTS.includes(port)) fail(`${prefix}address already in use`);
+  if (isTaken({ address, port }, takenSockets)) fail(`${prefix}address already in use`);
   for (const suite of parseList(flags['tls-cipher-suites'] ?? ''))
     if (!CIPHER_SUITE.test(suite)) fail(`Cipher suite ${suite} not supported or doesn't exist`);
   const { 'tls-min-version': version = '' } = flags;
   if (!/^(VersionTLS1[0-3])?$/.test(version)) fail(`unknown tls version "${version}"`);
-  return { listener: { address, port }, verbosity: Number(getFlag('v')) };
+  const listener = { address, port, isTls: true };
+  startup.bind(listener);
+  return { listener, verbosity: Number(getFlag('v')) };
 }
 
 const CIPHER_SUITE =
   /^TLS_((ECDHE_ECDSA|ECDHE_RSA|RSA)_WITH_)?(AES_(128|256)_(CBC|GCM)|CHACHA20_POLY1305|3DES_EDE_CBC|RC4_128)(_SHA(256|384)?)?$/;
 
-export const formatServingLine = ({ address, port }: Listener) =>
+export const formatServingLine = ({ address, port }: Socket) =>
   `I secure_serving.go:211] Serving securely on ${address === ANY_ADDRESS ? '[::]' : address}:${port}`;
-
-/** `host` is one that leads to the listener's machine. */
-export function isListening(listener: Listener, host: string, port: number): boolean {
-  return (
-    port === listener.port &&
-    (listener.address === ANY_ADDRESS || isLoopback(listener.address) === isLoopback(host))
-  );
-}
-
-/** Answers a probe that does not get as far as a handler. Null if it does. */
-export function probeListener(
-  { host, port, path, isTls }: ProbeRequest,
-  hosting: Hosting | undefined,
-  { name, address }: MachineSpec,
-): ProbeAnswer | null {
-  const isLocal = isLoopback(host) || host === address || host === name;
-  if (hosting === undefined || !isLocal || !isListening(hosting.listener, host, port))
-    return 'refused';
-  if (path === '') return 200;
-  return isTls ? null : 400;
-}
 
 /** Null unless both flags are set. */
 export function readKeyPair(

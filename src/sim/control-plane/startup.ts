@@ -5,14 +5,17 @@ import { hasLegacyFlag } from '../apiserver/commandLine';
 import { parseBool } from '../apiserver/flags';
 import { formatReleaseVersion, parseVersion, type Release, toKnownVersion } from '../kube/release';
 import { FEATURE_GATES } from '../kube/releaseChanges';
+import { getDefaultFlags } from '../kubeadm/init/manifests';
 import type { ProgramLaunch, ProgramStart } from '../node/program';
+import type { Socket, SystemProgramName } from '../node/types';
+import type { KubeSpec } from '../settings/spec';
 import type { FileTree } from '../shell/types';
 import { parseFeatureGates, validateFeatureGates } from './flags/featureGates';
 import { type Arguments, parseArguments } from './flags/parseArguments';
 import { stampLine } from './klog';
 import type { ReadFile } from './kubeconfig';
 
-export type KubeComponent = 'kube-apiserver' | 'kube-controller-manager' | 'kube-scheduler';
+export type KubeComponent = Exclude<SystemProgramName, 'etcd' | 'coredns'>;
 
 export interface Startup<State = unknown> extends ProgramLaunch<State> {
   readonly flags: Arguments['flags'];
@@ -21,6 +24,10 @@ export interface Startup<State = unknown> extends ProgramLaunch<State> {
   /** Returns a flag's text, or ''. A flag that is never asked for is reported as not simulated. */
   getFlag(name: string): string;
   log(...lines: string[]): void;
+  /** Reports settings whose effect is not simulated. */
+  ignore(...settings: string[]): void;
+  /** Starts to listen. */
+  bind(socket: Socket): void;
 }
 
 /** Ends a starting program. The message is its last log line. */
@@ -62,7 +69,7 @@ export function toAbsolutePath(name: string): string {
 const MAX_LINKS = 40;
 
 /** Like Go's os.ReadFile. */
-function readMountedFile(files: FileTree, name: string): string | Error {
+export function readMountedFile(files: FileTree, name: string): string | Error {
   let path = toAbsolutePath(name);
   for (let links = 0; files[path]?.kind === 'link' && links < MAX_LINKS; links += 1) {
     const target = files[path]?.text ?? '';
@@ -89,15 +96,17 @@ interface ProgramDefinition<State> {
   configure(startup: Startup<State>): Partial<State>;
 }
 
-export function startProgram<State extends { readonly release: Release }>(
+export function startProgram<State>(
   { component, quietFlags, configure }: ProgramDefinition<State>,
   launch: ProgramLaunch<State>,
 ): ProgramStart<Partial<State>> {
   const date = launch.epoch + launch.now;
   const log: string[] = [];
+  const ignored: string[] = [];
+  const sockets: Socket[] = [];
   const used = new Set([...quietFlags, 'feature-gates']);
   try {
-    const cluster = launch.cluster.kube?.release ?? launch.state.release;
+    const cluster = (launch.cluster.kube as KubeSpec).release;
     const version = { ...cluster, ...toKnownVersion(parseVersion(launch.tag) ?? cluster) };
     const flags = readCommandLine(component, launch.argv, version);
     const gates = orFail(parseFeatureGates(flags['feature-gates'] ?? ''));
@@ -113,24 +122,30 @@ export function startProgram<State extends { readonly release: Release }>(
         used.add(name);
         return flags[name] ?? '';
       },
+      ignore: (...names) => ignored.push(...names),
+      bind: (socket) => sockets.push(socket),
       log: (...lines) => log.push(...lines.map((line) => stampLine(line, date))),
     });
-    const notes = [
-      ...Object.keys(flags).flatMap((name) => (used.has(name) ? [] : `--${name}`)),
+    // The simulation always behaves as with kubeadm's values.
+    const usual =
+      component === 'kube-apiserver' || component === 'kube-controller-manager'
+        ? getDefaultFlags(component)
+        : {};
+    ignored.push(
+      ...Object.keys(flags).flatMap((name) =>
+        used.has(name) || flags[name] === usual[name] ? [] : `--${name}`,
+      ),
       ...Object.keys(gates).flatMap((name) =>
         FEATURE_GATES.some((gate) => gate === name) ? [] : `the feature gate ${name}`,
       ),
-    ].map(formatUnsimulatedNote);
-    return { log: [...notes, ...log], settings: { ...settings, release } };
+    );
+    return { log, ignored, sockets, settings: { ...settings, release } };
   } catch (error) {
     if (!(error instanceof Exit)) throw error;
     const last = stampLine(error.message, date + EXIT_DELAY_MICROS);
     return { log, exit: { code: error.code, after: EXIT_DELAY_MICROS, log: last.split('\n') } };
   }
 }
-
-export const formatUnsimulatedNote = (setting: string) =>
-  `Orrery: ${setting} is accepted, but its effect is not simulated`;
 
 function readCommandLine(component: KubeComponent, argv: readonly string[], release: Release) {
   const parsed = parseArguments(component, argv.slice(1), (name) =>

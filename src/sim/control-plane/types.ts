@@ -1,16 +1,12 @@
 /** What a component in a static pod has read at its start, beyond the settings that it always has. */
 
+import type { FlagChanges } from '../apiserver/commandLine';
 import type { EntityId } from '../kernel/types';
 import type { Certificate } from '../kubeadm/pki/certificates';
-
-export interface Listener {
-  /** `0.0.0.0` for all of the machine's addresses. */
-  readonly address: string;
-  readonly port: number;
-}
+import type { Socket } from '../node/types';
 
 export interface Hosting {
-  readonly listener: Listener;
+  readonly listener: Socket;
   /** The value of --v. */
   readonly verbosity: number;
 }
@@ -18,10 +14,16 @@ export interface Hosting {
 export interface ManagerHosting extends Hosting {
   /** Controllers read their files only once the manager leads, so this error ends only a leader. */
   readonly controllerError: string;
+  /** What the action `flags` has changed on a manager that has no manifest to edit. */
+  readonly flagChanges?: FlagChanges | undefined;
 }
 
 export interface ServerHosting extends Hosting {
   readonly certificate: Certificate;
+  /** What it shows to kubelets. */
+  readonly kubeletCertificate: Certificate | null;
+  /** The data of the ConfigMap extension-apiserver-authentication. */
+  readonly authenticationInfo: Readonly<Record<string, string>>;
   readonly clientAuthorities: readonly Certificate[];
   /** A key of --service-account-key-file belongs to the signing key. */
   readonly verifiesOwnTokens: boolean;

@@ -8,11 +8,13 @@ import {
   getNearestApiServerIndex,
   type KubeSpec,
 } from '../settings/spec';
+import { coreDnsComponent, type DnsState } from './coredns/server';
 import { getServiceOutcomes } from './outcome';
 import { proxyComponent } from './proxy';
 import { EMPTY_CACHE } from './serviceCache';
 import { INITIAL_TRAFFIC_STATE, trafficComponent } from './traffic';
 import {
+  DNS_ID_PREFIX,
   PROXY_ID_PREFIX,
   type ProxyState,
   TRAFFIC_ID,
@@ -24,10 +26,14 @@ const viewCache = new WeakMap<TrafficState, TrafficView>();
 
 /** The component module of cluster DNS, kube-proxy and the clients of Services. */
 export const kubeProxy: ComponentModule = {
-  kinds: ['kube-proxy', 'traffic'],
+  kinds: ['kube-proxy', 'traffic', 'coredns'],
   // The cast is safe because each entity is bootstrapped with the matching state.
   createResolver: () => (id) =>
-    (id === TRAFFIC_ID ? trafficComponent : proxyComponent) as unknown as Component,
+    (id === TRAFFIC_ID
+      ? trafficComponent
+      : id.startsWith(DNS_ID_PREFIX)
+        ? coreDnsComponent
+        : proxyComponent) as unknown as Component,
   bootstrap: ({ kube }, seed) => [
     { id: TRAFFIC_ID, state: INITIAL_TRAFFIC_STATE, autoStart: false, isFleetMember: true },
     ...(kube?.kubelets ?? []).map(({ name }, position) => ({
@@ -36,8 +42,13 @@ export const kubeProxy: ComponentModule = {
       autoStart: false,
       isFleetMember: true,
     })),
+    ...(kube?.controlPlane?.machines ?? []).map(({ name }, position) => {
+      const { connection, epoch } = createProxyState(kube as KubeSpec, name, position, seed);
+      const state: DnsState = { ...createProcessState(epoch, seed), connection, servers: {} };
+      return { id: DNS_ID_PREFIX + name, state, autoStart: false, isFleetMember: true };
+    }),
   ],
-  getHost: (id) => (id === TRAFFIC_ID ? null : id.slice(PROXY_ID_PREFIX.length)),
+  getHost: (id) => (id === TRAFFIC_ID ? null : id.slice(id.indexOf('/') + 1)),
   *view({ world }) {
     const state = world.entities.get(TRAFFIC_ID)?.state as TrafficState;
     if (state === INITIAL_TRAFFIC_STATE) return;
@@ -72,6 +83,7 @@ function createProxyState(
       getNearestApiServerIndex(kube, node, position),
     ),
     boot: 0,
+    ...(kube.controlPlane && { isFrozen: true }),
     initialCache: EMPTY_CACHE,
     sentCount: 0,
     openRequests: {},

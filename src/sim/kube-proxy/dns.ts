@@ -44,18 +44,31 @@ export function resolveName(
   const [server = HOST_DNS_ADDRESS] = config.nameservers;
   if (server !== CLUSTER_DNS_ADDRESS) return lookUpOutside(name);
   if (isIpAddress(name)) return lookUpAddress(cache, name);
+  return searchName(config, text, (candidate) => lookUpName(cache, candidate));
+}
+
+/** Tries a name with each domain of the search list, as a client's resolver does. */
+export function searchName(
+  config: ResolverConfig,
+  text: string,
+  lookUp: (name: string) => NetworkReply,
+): NetworkReply {
+  const name = text.toLowerCase().replace(/\.$/, '');
+  let failure = NXDOMAIN;
   const expanded = text.endsWith('.') ? [] : config.searches.map((domain) => `${name}.${domain}`);
   const isTriedFirst = name.split('.').length > config.ndots;
   for (const candidate of isTriedFirst ? [name, ...expanded] : [...expanded, name]) {
-    const reply = lookUpName(cache, candidate);
+    const reply = lookUp(candidate);
     // An added search domain is no sign that the user meant the internet.
-    const isGuess = candidate !== name && !candidate.endsWith(CLUSTER_DOMAIN);
+    const isGuess =
+      reply.kind === 'unsimulated' && candidate !== name && !candidate.endsWith(CLUSTER_DOMAIN);
     if (reply.kind !== 'nxdomain' && !isGuess) return reply;
+    if (reply.kind === 'nxdomain' && reply.code) failure = reply;
   }
-  return NXDOMAIN;
+  return failure;
 }
 
-function lookUpOutside(name: string): NetworkReply {
+export function lookUpOutside(name: string): NetworkReply {
   return isPublicName(name) ? rejectInternet(name) : NXDOMAIN;
 }
 
@@ -105,7 +118,7 @@ export function getServiceDomain({ metadata }: Service): string {
   return `${metadata.name}.${metadata.namespace}${SERVICE_SUFFIX}`;
 }
 
-function lookUpAddress(cache: ServiceCache, ip: string): NetworkReply {
+export function lookUpAddress(cache: ServiceCache, ip: string): NetworkReply {
   const names = cache.services.flatMap((service) =>
     service.spec.clusterIP === ip
       ? getServiceDomain(service)

@@ -5,7 +5,7 @@ import type { SimEvent } from '../kernel/types';
 import type { RequestRecord } from './types';
 
 export const proxyObserver: ComponentObserver = {
-  kinds: ['kube-proxy', 'traffic'],
+  kinds: ['kube-proxy', 'traffic', 'coredns'],
   describe,
   describeMessage: describeApiMessage,
 };

@@ -3,23 +3,27 @@
  * host but no kubelet, and costs nothing until the node's first request.
  */
 
+import { formatWatchFailure, stampLine } from '../control-plane/klog';
 import type { Body, Component } from '../kernel/types';
 import { type ApiResult, resetConnection, sendRequest } from '../kube/client/apiClient';
-import { handleClientEvent, startInformer, stopInformer } from '../kube/client/informer';
+import { handleClientEvent, hasSynced, startInformer, stopInformer } from '../kube/client/informer';
 import { addNote, setProcessTimer } from '../kube/processLifecycle';
-import { isServing } from '../kubelet/podNetwork';
+import { isFirstBoot } from '../kubelet/kubeletContext';
 import type { KubeletState } from '../kubelet/types';
+import { reportOutput } from '../node/program';
+import { isLoopback } from '../node/sockets';
 import type { NetworkReply } from '../shell/types';
+import { askNameServers } from './coredns/resolve';
 import { resolveName } from './dns';
 import { findHost, isPoweredOn } from './hostLookup';
 import { formatIptablesSave } from './iptablesSave';
 import { getClientAddress, type ProxyContext, routeRequest } from './routing';
 import {
   EMPTY_CACHE,
-  findService,
   getNodeCache,
-  listSlices,
+  readRules,
   readStoredServices,
+  SERVICE_INFORMERS,
 } from './serviceCache';
 import { type RecordBody, sendResult } from './traffic';
 import {
@@ -33,6 +37,7 @@ import {
   type RequestRecord,
   type RequestResult,
   type SendRequestBody,
+  type ServiceCache,
   TRAFFIC_ID,
 } from './types';
 
@@ -69,6 +74,7 @@ export const proxyComponent: Component<ProxyState> = {
     const base = { now: event.at, event, self: event.to, state, effects: [] };
     const ctx: ProxyContext = { ...base, entities: world, host };
     handleEvent(ctx);
+    if (host.os !== undefined) writeLog(ctx, state);
     return [ctx.state, ctx.effects];
   },
 };
@@ -88,39 +94,53 @@ function handleEvent(ctx: ProxyContext): void {
 
 /** On a kubeadm cluster, the rules stay as they are while the node's kube-proxy pod does not run. */
 function followContainer(ctx: ProxyContext): boolean {
-  const { type } = ctx.event.body;
+  const { type, settings } = ctx.event.body as { type: string; settings?: Partial<ProxyState> };
   const { boot, isFrozen, connection } = ctx.state;
+  const { boots } = ctx.host.machine;
+  // The rules are in the kernel's memory.
+  if (isFrozen && boot !== 0 && boot !== boots)
+    ctx.state = { ...ctx.state, initialCache: EMPTY_CACHE };
   if (type === 'START' || type === 'RESUME') {
-    ctx.state = { ...ctx.state, isFrozen: false, boot: isFrozen ? 0 : boot };
+    ctx.state = { ...ctx.state, ...settings, isFrozen: false };
+    if (boot === 0 && isFirstBoot({ state: ctx.host, now: ctx.now })) print(ctx, SYNCED_LINES);
+    else start(ctx, ctx.state.initialCache);
     return true;
   }
   if (type !== 'STOP' && type !== 'PAUSE') return false;
-  const rules =
-    boot === 0 && !isFrozen ? readStoredServices(ctx.entities) : getNodeCache(ctx.state);
+  const rules = readRules(ctx.state, ctx.entities);
   for (const name of connection.informers.keys()) stopInformer(ctx, name);
   const initialCache = isPoweredOn(ctx.host) ? rules : EMPTY_CACHE;
-  ctx.state = { ...ctx.state, isFrozen: true, initialCache };
+  ctx.state = { ...ctx.state, isFrozen: true, boot: boots, initialCache };
   return true;
 }
 
-/** On a kubeadm cluster, a name resolves only if the node's rules lead to a CoreDNS pod that runs. */
-function reachesDns({ state, host, entities, now }: ProxyContext): boolean {
-  if (host.os === undefined) return true;
-  const cache = getNodeCache(state);
-  const service = findService(cache, 'kube-system/kube-dns');
-  return (service ? listSlices(cache, service) : []).some(({ endpoints }) =>
-    endpoints?.some(({ addresses: [ip = ''], nodeName = '' }) => {
-      const server = findHost(entities, nodeName);
-      return server !== undefined && isServing(server, ip, 53, now);
-    }),
+const SYNCED_LINES = ['service config', 'endpoint slice config'].map(
+  (name) => `I shared_informer.go:356] "Caches are synced" controller="${name}"`,
+);
+
+function print({ self, state, now, effects }: ProxyContext, lines: readonly string[]): void {
+  const log = lines.map((line) => stampLine(line, state.epoch + now));
+  if (log.length > 0) effects.push(...reportOutput(self, { log }));
+}
+
+function writeLog(ctx: ProxyContext, before: ProxyState): void {
+  const { state, effects } = ctx;
+  const failures = effects.flatMap((effect) =>
+    effect.kind === 'note' && effect.reason === 'listFailed'
+      ? formatWatchFailure(state.connection, effect.data)
+      : [],
   );
+  const hasJustSynced =
+    state.starts > 0 && !state.isFrozen && hasSynced(state) && !hasSynced(before);
+  print(ctx, hasJustSynced ? SYNCED_LINES : failures);
 }
 
 /**
  * A real kube-proxy would have been watching all along, so this one starts from what etcd holds. A
- * host that has rebooted and not reached the API server since has no rules.
+ * host that has rebooted and not reached the API server since has no rules. A pod that starts
+ * during the run has only the rules that its predecessor has `left`, until it has listed.
  */
-function start(ctx: ProxyContext): void {
+function start(ctx: ProxyContext, left?: ServiceCache): void {
   const { machine, connection, status } = ctx.host;
   const hasRules =
     machine.boots === 1 ||
@@ -133,15 +153,12 @@ function start(ctx: ProxyContext): void {
     status: 'running',
     boot: machine.boots,
     connection: resetConnection(ctx.state.connection),
-    initialCache: hasRules ? readStoredServices(ctx.entities) : EMPTY_CACHE,
+    starts: ctx.state.starts + Number(left !== undefined),
+    initialCache: left ?? (hasRules ? readStoredServices(ctx.entities) : EMPTY_CACHE),
     affinities: {},
   };
-  startInformer(ctx, 'services', { apiVersion: 'v1', resource: 'services', query: '' });
-  startInformer(ctx, 'endpointslices', {
-    apiVersion: 'discovery.k8s.io/v1',
-    resource: 'endpointslices',
-    query: '',
-  });
+  for (const [name, options] of Object.entries(SERVICE_INFORMERS))
+    startInformer(ctx, name, options);
 }
 
 function acceptRequest(ctx: ProxyContext, body: SendRequestBody): void {
@@ -165,10 +182,9 @@ function startRequest(ctx: ProxyContext, { id, source, request, callback }: Star
   }
   if (request.kind === 'resolve') {
     if (!('resolver' in source) || callback === undefined) return;
-    const records = ctx.state.isFrozen ? readStoredServices(ctx.entities) : getNodeCache(ctx.state);
-    const reply: NetworkReply = reachesDns(ctx)
-      ? resolveName(records, source.resolver, request.name)
-      : { kind: 'timeout' };
+    const reply = ctx.host.os
+      ? askNameServers(ctx, source.resolver, request.name, getClientAddress(ctx, source))
+      : resolveName(getNodeCache(ctx.state), source.resolver, request.name);
     if (source.kind === 'pod')
       addNote(ctx, 'resolved', { pod: source.pod, name: request.name, reply });
     ctx.effects.push(sendResult(callback, reply));
@@ -209,6 +225,7 @@ function startRequest(ctx: ProxyContext, { id, source, request, callback }: Star
     id,
     clientAddress: getClientAddress(ctx, source),
     request: { ...request, host: ip, port },
+    ...(ctx.host.os && route.service === '' && isLoopback(request.host) && { isLoopback: true }),
   };
   ctx.effects.push({ kind: 'send', to: `kubelet/${route.destination.node}`, body });
 }

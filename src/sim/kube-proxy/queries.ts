@@ -8,7 +8,7 @@ import type { RequestReason } from './types';
 export type RequestSentence = `request/${RequestReason | 'open'}`;
 
 export const queryHandlers = {
-  kinds: ['kube-proxy', 'traffic'],
+  kinds: ['kube-proxy', 'traffic', 'coredns'],
   queries: {},
   explainEvent(_history, event): Explanation<RequestSentence, never> | null {
     const record = findRequest(event);

@@ -1,6 +1,7 @@
 /** The name resolution settings that the kubelet gives a pod (pkg/kubelet/network/dns). */
 
 import type { Pod } from '../kube/types';
+import type { KubeletSettings } from '../node/types';
 import type { ResolverConfig } from './types';
 
 export const CLUSTER_DOMAIN = 'cluster.local';
@@ -18,13 +19,20 @@ interface DnsFields {
   };
 }
 
-export function buildResolverConfig({ metadata, spec }: Pod): ResolverConfig {
+export function buildResolverConfig(
+  { metadata, spec }: Pod,
+  { servers, domain }: KubeletSettings['dns'] = {
+    servers: [CLUSTER_DNS_ADDRESS],
+    domain: CLUSTER_DOMAIN,
+  },
+): ResolverConfig {
   const { dnsPolicy = 'ClusterFirst', dnsConfig = {} } = spec as DnsFields;
-  const namespaceDomain = `${metadata.namespace}.svc.${CLUSTER_DOMAIN}`;
-  const usesCluster =
+  const wantsCluster =
     dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !spec.hostNetwork);
-  const nameservers = usesCluster ? [CLUSTER_DNS_ADDRESS] : [HOST_DNS_ADDRESS];
-  const searches = usesCluster ? [namespaceDomain, `svc.${CLUSTER_DOMAIN}`, CLUSTER_DOMAIN] : [];
+  const usesCluster = wantsCluster && servers.length > 0;
+  const nameservers = usesCluster ? servers : [HOST_DNS_ADDRESS];
+  const searches =
+    usesCluster && domain ? [`${metadata.namespace}.svc.${domain}`, `svc.${domain}`, domain] : [];
   const ndots = Number(dnsConfig.options?.findLast(({ name }) => name === 'ndots')?.value);
   return {
     nameservers: [...(dnsPolicy === 'None' ? [] : nameservers), ...(dnsConfig.nameservers ?? [])],

@@ -5,11 +5,14 @@ import type { Entities } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
 import type { StepContext } from '../kube/processLifecycle';
 import { type KubeletState, ZONE_LABEL } from '../kubelet/types';
+import { API_SERVER_PORT, LOAD_BALANCER_ADDRESS } from '../node/topology';
 import type { NetworkReply } from '../shell/types';
 import { getServiceDomain, isIpAddress, lookUpName, rejectInternet } from './dns';
 import { findAddress, findHost, isPoweredOn, isPrivateAddress } from './hostLookup';
 import { CLUSTER_DNS_ADDRESS } from './resolverConfig';
 import {
+  admitsSource,
+  answerHealthCheck,
   filterByHints,
   filterUsable,
   listEndpoints,
@@ -18,13 +21,15 @@ import {
   type ServiceEndpoint,
   type ServiceMatch,
 } from './rules';
-import { findService, getNodeCache } from './serviceCache';
-import type {
-  ConnectionRequest,
-  Destination,
-  ProxyState,
-  RequestReason,
-  RequestSource,
+import { findService, getNodeCache, readRules } from './serviceCache';
+import {
+  type ConnectionRequest,
+  type Destination,
+  PROXY_ID_PREFIX,
+  type ProxyState,
+  type RequestReason,
+  type RequestSource,
+  type ServiceCache,
 } from './types';
 
 export interface ProxyContext extends StepContext<ProxyState> {
@@ -43,7 +48,7 @@ type RouteOutcome =
 export type Route = RouteOutcome & { readonly service: string; readonly address: string };
 
 /** The address of the console's machine, as pods see it. */
-const OUTSIDE_ADDRESS = '10.0.0.1';
+export const OUTSIDE_ADDRESS = '10.0.0.1';
 /** v1.DefaultClientIPServiceAffinitySeconds. */
 const DEFAULT_AFFINITY_SECONDS = 10_800;
 const MAX_AFFINITIES = 256;
@@ -89,14 +94,34 @@ function routeAddress(
   const ip = isLoopback ? getClientAddress(ctx, source) : dialedIp;
   const owner = findAddress(ctx.entities, ip, port);
   const isNodeAddress = owner?.pod === '';
-  const match = matchService(getNodeCache(ctx.state), { ip, port, isNodeAddress });
+  const entry = (isNodeAddress && findHost(ctx.entities, owner.node)) || ctx.host;
+  const match = matchService(getEntryRules(ctx, entry), { ip, port, isNodeAddress });
   if (match !== null) {
-    const entry = (isNodeAddress && findHost(ctx.entities, owner.node)) || ctx.host;
+    const isBalanced = match.service.status?.loadBalancer?.ingress?.some((item) => item.ip === ip);
+    if (isBalanced && !admitsSource(match.service, getClientAddress(ctx, source)))
+      return { kind: 'drop', reason: 'noResponse', service: getObjectKey(match.service) };
     const outcome: RouteOutcome = isPoweredOn(entry)
       ? routeToService(ctx, source, match, entry)
       : { kind: 'drop', reason: 'hostOff' };
     return { ...outcome, service: getObjectKey(match.service) };
   }
+  // A machine answers for its own ports.
+  if (ctx.host.os !== undefined)
+    return ip === LOAD_BALANCER_ADDRESS &&
+      port === API_SERVER_PORT &&
+      findHost(ctx.entities, 'cp-2')
+      ? { kind: 'apiserver' }
+      : forwardTo(owner, ip);
+  const check =
+    isNodeAddress &&
+    isPoweredOn(entry) &&
+    answerHealthCheck(getNodeCache(ctx.state), entry.spec.name, port);
+  if (check)
+    return {
+      kind: 'reply',
+      reply: check,
+      reason: check.status === 200 ? 'answered' : 'serverError',
+    };
   if (ip === CLUSTER_DNS_ADDRESS && port === 53)
     return { kind: 'reply', reply: { kind: 'connected' }, reason: 'answered' };
   if (isNodeAddress && SYSTEM_PORTS.includes(port)) {
@@ -104,6 +129,12 @@ function routeAddress(
     return { kind: 'reply', reply: { kind: 'unsimulated', reason }, reason: 'notSimulated' };
   }
   return forwardTo(owner, ip);
+}
+
+/** A node port follows the rules of its own node, whose kube-proxy pod may not run. */
+function getEntryRules({ host, state, entities }: ProxyContext, entry: KubeletState): ServiceCache {
+  if (entry === host || entry.os === undefined) return getNodeCache(state);
+  return readRules(entities.get(PROXY_ID_PREFIX + entry.spec.name)?.state as ProxyState, entities);
 }
 
 function forwardTo(destination: Destination | null, ip: string): RouteOutcome {
@@ -123,7 +154,7 @@ function routeToService(
   const { service, port, isExternal } = match;
   if (port === undefined) return { kind: 'drop', reason: 'noSuchPort' };
   if (getObjectKey(service) === 'default/kubernetes') return { kind: 'apiserver' };
-  const all = listEndpoints(getNodeCache(ctx.state), service, port);
+  const all = listEndpoints(getEntryRules(ctx, entry), service, port);
   const usable = filterUsable(all);
   if (usable.length === 0)
     return { kind: 'reply', reply: { kind: 'refused' }, reason: 'noEndpoints' };
@@ -167,6 +198,6 @@ function pickEndpoint(
 }
 
 /** `items` is not empty. */
-function pickRandom<T>({ state, self, event }: ProxyContext, items: readonly T[]): T {
+export function pickRandom<T>({ state, self, event }: ProxyContext, items: readonly T[]): T {
   return items[Math.floor(randomFraction(state.seed, self, event.id) * items.length)] as T;
 }

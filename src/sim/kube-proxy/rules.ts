@@ -3,8 +3,10 @@
  * and pkg/proxy/topology.go).
  */
 
+import { parseIpv4Cidr } from '../kube/addresses';
 import type { Endpoint } from '../kube/endpoints';
 import type { Service } from '../kube/types';
+import type { NetworkReply } from '../shell/types';
 import { listSlices } from './serviceCache';
 import type { Destination, ServiceCache } from './types';
 
@@ -89,4 +91,37 @@ export function filterByHints(
     if (near.length > 0 && endpoints.every(({ hints }) => hints?.[field]?.length)) return near;
   }
   return endpoints;
+}
+
+/** Whether a client may use a Service's load balancer (pkg/api/v1/service, GetLoadBalancerSourceRanges). */
+export function admitsSource({ metadata, spec }: Service, address: string): boolean {
+  const annotated =
+    metadata.annotations?.['service.beta.kubernetes.io/load-balancer-source-ranges'];
+  const ranges = spec.loadBalancerSourceRanges?.length
+    ? spec.loadBalancerSourceRanges
+    : (annotated || '0.0.0.0/0').split(',');
+  const client = parseIpv4Cidr(`${address}/32`)?.first ?? 0;
+  return ranges
+    .map((text) => parseIpv4Cidr(text.trim()))
+    .some((range) => range !== null && client >= range.first && client < range.first + range.size);
+}
+
+/** What a `healthCheckNodePort` answers (pkg/proxy/healthcheck). Null for any other port. */
+export function answerHealthCheck(
+  cache: ServiceCache,
+  node: string,
+  port: number,
+): Extract<NetworkReply, { kind: 'response' }> | null {
+  const service = cache.services.find(({ spec }) => spec.healthCheckNodePort === port);
+  if (service === undefined) return null;
+  const { namespace, name } = service.metadata;
+  const localEndpoints = listSlices(cache, service)
+    .flatMap(({ endpoints }) => endpoints ?? [])
+    .filter(({ nodeName, conditions }) => nodeName === node && conditions?.ready !== false).length;
+  const body = JSON.stringify(
+    { service: { namespace, name }, localEndpoints, serviceProxyHealthy: true },
+    null,
+    '\t',
+  );
+  return { kind: 'response', status: localEndpoints > 0 ? 200 : 503, body };
 }

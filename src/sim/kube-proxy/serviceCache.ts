@@ -14,16 +14,22 @@ export const EMPTY_CACHE: ServiceCache = { services: [], slices: [] };
 
 const storedCaches = new WeakMap<Mvcc['keys'], ServiceCache>();
 
+/** `prefix` is the objects' folder in `/registry`. */
+export function listStoredObjects<O extends KubeObject>(entities: Entities, prefix: string): O[] {
+  const store = getNewestStore(listMembers({ entities }));
+  if (store === null) return [];
+  return getKeysAt(store, toPrefixInterval(`/registry/${prefix}/`), store.revision)
+    .filter(holdsValidObject)
+    .map((kv) => decodeStoredObject(kv) as O);
+}
+
 export function readStoredServices(entities: Entities): ServiceCache {
   const store = getNewestStore(listMembers({ entities }));
   if (store === null) return EMPTY_CACHE;
-  const list = <O extends KubeObject>(prefix: string) =>
-    getKeysAt(store, toPrefixInterval(`/registry/${prefix}/`), store.revision)
-      .filter(holdsValidObject)
-      .map((kv) => decodeStoredObject(kv) as O);
+
   const cache = storedCaches.get(store.keys) ?? {
-    services: list<Service>('services/specs'),
-    slices: list<EndpointSlice>('endpointslices'),
+    services: listStoredObjects<Service>(entities, 'services/specs'),
+    slices: listStoredObjects<EndpointSlice>(entities, 'endpointslices'),
   };
   storedCaches.set(store.keys, cache);
   return cache;
@@ -39,6 +45,16 @@ export function getNodeCache(state: ProxyState): ServiceCache {
       : slices,
   };
 }
+
+/** Like `getNodeCache`, but also for a node that has not begun to watch. */
+export function readRules(state: ProxyState, entities: Entities): ServiceCache {
+  return state.boot === 0 && !state.isFrozen ? readStoredServices(entities) : getNodeCache(state);
+}
+
+export const SERVICE_INFORMERS = {
+  services: { apiVersion: 'v1', resource: 'services', query: '' },
+  endpointslices: { apiVersion: 'discovery.k8s.io/v1', resource: 'endpointslices', query: '' },
+};
 
 export function findService({ services }: ServiceCache, key: string): Service | undefined {
   return services.find((service) => getObjectKey(service) === key);

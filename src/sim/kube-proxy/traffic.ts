@@ -5,7 +5,8 @@ import type { Component, Effect, Entities } from '../kernel/types';
 import type { KubeletState } from '../kubelet/types';
 import type { NetworkReply } from '../shell/types';
 import { findAddress, findHost, isPoweredOn, listHosts } from './hostLookup';
-import { filterUsable, listEndpoints, listTcpPorts } from './rules';
+import { OUTSIDE_ADDRESS } from './routing';
+import { admitsSource, filterUsable, listEndpoints, listTcpPorts } from './rules';
 import { findService, readStoredServices } from './serviceCache';
 import {
   type ConnectionRequest,
@@ -133,7 +134,10 @@ function enterCluster(body: SendRequestBody, entities: Entities, requestIndex: n
   const backends = healthy.length > 0 ? healthy : hosts;
   const backend = backends[requestIndex % backends.length];
   if (backend !== undefined && nodePort !== undefined) {
-    const forwarded = { ...request, host: backend.address, port: nodePort };
+    const service = findService(readStoredServices(entities), balancer?.service ?? '');
+    // The node's rules for the balancer's own address drop a client that is not admitted.
+    const isDropped = service !== undefined && !admitsSource(service, OUTSIDE_ADDRESS);
+    const forwarded = isDropped ? request : { ...request, host: backend.address, port: nodePort };
     return [callProxy(backend.spec.name, { ...body, request: forwarded })];
   }
   if (callback === undefined) return [];

@@ -8,6 +8,8 @@ import type { Service } from '../kube/types';
 import type { NetworkReply, NetworkRequest } from '../shell/types';
 
 export const PROXY_ID_PREFIX = 'kube-proxy/';
+/** On a kubeadm cluster, each node has an entity for the CoreDNS processes that run there. */
+export const DNS_ID_PREFIX = 'coredns/';
 /** The entity that sends steady loads and keeps the record of all requests. */
 export const TRAFFIC_ID = 'traffic/clients';
 
@@ -81,6 +83,8 @@ export interface PodRequest extends Partial<PeerCall> {
   readonly type: 'PodRequest';
   readonly id: string;
   readonly clientAddress: string;
+  /** The client dialed a loopback address. */
+  readonly isLoopback?: true;
   readonly request: ConnectionRequest;
 }
 
@@ -152,6 +156,9 @@ export interface ProxyState extends ProcessState {
   readonly initialCache: ServiceCache;
   /** Its pod does not run, so `initialCache` has the rules. */
   readonly isFrozen?: boolean;
+
+  /** The port of `/metrics` and `/proxyMode`. */
+  readonly metricsPort?: number;
   readonly sentCount: number;
   readonly openRequests: Readonly<Record<string, OpenRequest>>;
   /** For `sessionAffinity: ClientIP`, the last endpoint by Service port and client address. */

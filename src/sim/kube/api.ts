@@ -170,10 +170,10 @@ export function getObjectKey({ metadata }: Pick<KubeObject, 'metadata'>): string
 /** Every handler of a change asks for the same key, and a new string is copied when first compared. */
 let lastKey = { namespace: '', name: '', text: '/' };
 
-/** An object that is installed with a cluster. */
+/** An object that is installed with a cluster. Nothing brings it back once it is deleted. */
 export interface Addon {
-  /** Only a server's first start creates it. */
-  readonly isCreatedOnce?: boolean;
+  /** It needs no defaults, so it is written in one batch with the server's default objects. */
+  readonly isComplete?: boolean;
   readonly resource: string;
   readonly object: {
     readonly apiVersion: string;

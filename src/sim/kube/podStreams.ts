@@ -74,7 +74,7 @@ export type KubeletResult =
   | { readonly kind: 'text'; readonly text: string }
   /** `ApiStream` messages follow. */
   | { readonly kind: 'stream' }
-  | { readonly kind: 'rejected'; readonly code: 400 | 404; readonly message: string }
+  | { readonly kind: 'rejected'; readonly code: 400 | 401 | 404; readonly message: string }
   /** The host is on, and its kubelet is stopped. */
   | { readonly kind: 'refused' }
   /** The host accepts the connection, and its kubelet is paused. */

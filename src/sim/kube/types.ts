@@ -391,6 +391,8 @@ export interface Service extends KubeObject {
   readonly spec: {
     readonly type?: 'ClusterIP' | 'NodePort' | 'LoadBalancer' | 'ExternalName';
     readonly clusterIP?: string;
+    readonly healthCheckNodePort?: number;
+    readonly loadBalancerSourceRanges?: readonly string[];
     readonly externalIPs?: readonly string[];
     readonly externalName?: string;
     readonly ipFamilies?: readonly string[];

@@ -42,7 +42,10 @@ const SECOND = 1_000_000;
  * A kubeadm cluster counts as installed before the run. Its own pods therefore start without delay
  * in the first seconds, and their Events have expired.
  */
-export function isFirstBoot({ state, now }: KubeletContext, pod?: Pod): boolean {
+export function isFirstBoot(
+  { state, now }: Pick<KubeletContext, 'state' | 'now'>,
+  pod?: Pod,
+): boolean {
   if (state.os === undefined || now >= 5 * SECOND) return false;
   return pod === undefined || pod.spec.priorityClassName?.startsWith('system-') === true;
 }

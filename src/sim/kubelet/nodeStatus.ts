@@ -129,9 +129,15 @@ const ADMIN_CREDENTIALS = {
 };
 
 function registerNode(ctx: KubeletContext): void {
-  const { spec, isInCloud } = ctx.state;
+  const { spec, isInCloud, os } = ctx.state;
   const { name } = spec;
-  const taints = isInCloud ? [...spec.taints, UNINITIALIZED_TAINT] : spec.taints;
+  // kubeadm and the administrator mark a Node once. A later one has only what the kubelet gives it.
+  const marks = os?.wasMarked ? { labels: {}, taints: [] } : spec;
+  const taints = [
+    ...marks.taints,
+    ...(os?.kubelet?.taints ?? []),
+    ...(isInCloud ? [UNINITIALIZED_TAINT] : []),
+  ];
   const cloudOwnedLabels: readonly string[] = isInCloud
     ? Object.values(PROVIDER_NODE_LABELS).flat()
     : [];
@@ -147,7 +153,9 @@ function registerNode(ctx: KubeletContext): void {
         ...systemLabels,
         'kubernetes.io/hostname': name,
         ...Object.fromEntries(
-          Object.entries(spec.labels).filter(([key]) => !cloudOwnedLabels.includes(key)),
+          Object.entries({ ...marks.labels, ...os?.kubelet?.labels }).filter(
+            ([key]) => !cloudOwnedLabels.includes(key),
+          ),
         ),
       },
       annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
@@ -157,7 +165,7 @@ function registerNode(ctx: KubeletContext): void {
   };
   // A kubelet may not give itself a role label, so such a Node is created with the credentials of
   // the host's administrator.
-  const auth = Object.keys(spec.labels).every(canKubeletSetLabel)
+  const auth = Object.keys(marks.labels).every(canKubeletSetLabel)
     ? {}
     : { credentials: ADMIN_CREDENTIALS };
   sendRequest(

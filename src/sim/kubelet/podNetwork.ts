@@ -31,7 +31,7 @@ export function sendNetworkRequest(
   const { machine, spec } = ctx.state;
   const sandbox = machine.pods.get(pod.metadata.uid)?.sandbox;
   const address = pod.spec.hostNetwork ? ctx.state.address : (sandbox?.address ?? '');
-  const resolver = buildResolverConfig(pod);
+  const resolver = buildResolverConfig(pod, sandbox?.dns);
   const body: SendRequestBody = {
     type: 'SEND_REQUEST',
     source: { kind: 'pod', pod: getObjectKey(pod), address, resolver },
@@ -61,11 +61,15 @@ function isHanging(pod: RuntimePod | null, now: Micros): boolean {
 }
 
 /** Returns the pods that a packet can be for, each with the port that it arrives at. */
-function listReceivers({ machine, workers, address }: KubeletState, ip: string, port: number) {
+export function listReceivers(
+  { machine, workers, address }: KubeletState,
+  ip: string,
+  port: number,
+) {
   return [...machine.pods.values()].flatMap((pod) => {
     if (!pod.sandbox?.isReady) return [];
     if (ip !== address) return pod.sandbox.address === ip ? { pod, port } : [];
-    const spec = workers.get(pod.uid)?.pod.spec;
+    const spec = (workers.get(pod.uid)?.pod ?? pod.contents?.snapshot.pod)?.spec;
     if (spec?.hostNetwork) return { pod, port };
     const mapping = spec?.containers
       .flatMap(({ ports }) => ports ?? [])

@@ -25,6 +25,7 @@ import { checkHostPath, type HostPathSource } from './hostFiles';
 import {
   getPodWorker,
   getRuntimePod,
+  isFirstBoot,
   type KubeletContext,
   recordKubeletEvent,
   setHostState,
@@ -45,6 +46,8 @@ const SYNC_PERIOD_MICROS: Micros = 60_000_000;
  */
 const WATCH_SYNC_TIMEOUT_MICROS: Micros = 1_000_000;
 const RECONCILE_PERIOD_MICROS: Micros = 100_000;
+/** In a new cluster kube-proxy starts before CoreDNS, and the order decides the containers' IDs. */
+const INSTALLED_PERIOD_MICROS: Micros = 5_000;
 /** pkg/util/goroutinemap/exponentialbackoff. */
 const MOUNT_BACKOFF = { initial: 500_000, max: 122_000_000 };
 /** Delay after a failed pod sync, plus up to 50% jitter (kubelet.go, backOffPeriod). */
@@ -187,7 +190,12 @@ export function mountVolumes(ctx: KubeletContext, pod: Pod): Micros | null {
       (item) => item?.hasSynced === false && now < item.lastReceivedAt + WATCH_SYNC_TIMEOUT_MICROS,
     )
   )
-    return now + RECONCILE_PERIOD_MICROS;
+    return (
+      now +
+      (isFirstBoot(ctx, pod) && pod.spec.hostNetwork
+        ? INSTALLED_PERIOD_MICROS
+        : RECONCILE_PERIOD_MICROS)
+    );
   const retry = (wait: Micros, messages: readonly string[]) => {
     for (const message of messages) recordKubeletEvent(ctx, pod, 'Warning', 'FailedMount', message);
     ctx.state = { ...ctx.state, backoffs: ctx.state.backoffs.with(key, { wait, at: now }) };
@@ -286,7 +294,9 @@ export function createPodContents(ctx: KubeletContext, pod: Pod): void {
     snapshot: takePodSnapshot(ctx, pod),
     claims: getPodWorker(ctx, runtime.uid)?.claimLocations ?? {},
   };
-  setRuntimePod(ctx, copyRuntimePod(runtime, { contents }));
+  const dns = ctx.state.os?.kubelet?.dns;
+  const sandbox = runtime.sandbox && dns ? { ...runtime.sandbox, dns } : runtime.sandbox;
+  setRuntimePod(ctx, copyRuntimePod(runtime, { contents, sandbox }));
 }
 
 export interface RefreshVolumesBody {

@@ -161,6 +161,8 @@ function getNextProbeTime(
   if (!isRunning(container, now) || isOnHold) return null;
   if ((type === 'startup') === isContainerStarted(worker, container)) return null;
   if (type === 'startup' && isFirstBoot(ctx, worker.pod)) return now + SECOND / 2;
+  const isWaiting = type === 'readiness' && result !== 'success' && !worker.pod.spec.hostNetwork;
+  if (isWaiting && isFirstBoot(ctx, worker.pod)) return now + SECOND / 10;
   const delay = (spec.initialDelaySeconds ?? 0) * SECOND;
   let from = Math.max(now + 1, container.startedAt + delay);
   if (type === 'readiness' && result !== 'success' && probedAt < 0 && from === now + 1)

@@ -23,7 +23,7 @@ import type {
   ResourceList,
   Taint,
 } from '../kube/types';
-import type { RunningSystem } from '../node/types';
+import type { KubeletSettings, RunningSystem } from '../node/types';
 import type { FileTree } from '../shell/types';
 import type { Route } from './images/types';
 import type { ContainerInstance, PodContents, VolumeLocation } from './runtime/types';
@@ -346,6 +346,8 @@ export interface RuntimePod {
   readonly fault?: PodFault;
 }
 export interface Sandbox {
+  /** What a kubelet with a configuration file has written to the pod's resolv.conf. */
+  readonly dns?: KubeletSettings['dns'];
   readonly address: string;
   readonly since: Micros;
   /** False after the host lost power, so a new sandbox must be created. */

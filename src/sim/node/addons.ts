@@ -1,8 +1,10 @@
 /** The workloads of kube-system that are no static pods. */
 
 import { CLOUD_MANAGER, UNINITIALIZED_TAINT } from '../cloud-controller-manager/types';
+import { COREDNS_CONTAINER_FIELDS, COREDNS_VOLUMES } from '../kube/coreDnsTemplate';
 import { formatReleaseVersion } from '../kube/release';
 import { CLUSTER_DNS_ADDRESS } from '../kube-proxy/resolverConfig';
+import { PROXY_FOLDER } from '../kubeadm/init/addonConfig';
 import { getCoreDnsImage } from '../kubeadm/releases';
 import type { Manifest } from '../kubectl/types';
 import type { KubeSpec } from '../settings/spec';
@@ -61,10 +63,11 @@ function placeCoreDns({ apiserver }: KubeSpec, matchLabels: object) {
       };
 }
 
-function createCoreDns(kube: KubeSpec): Manifest[] {
+export function createCoreDns(kube: KubeSpec): Manifest[] {
   const labels = { 'k8s-app': 'kube-dns' };
   const container = {
     name: 'coredns',
+    ...COREDNS_CONTAINER_FIELDS,
     image: getCoreDnsImage(kube.release),
     ports: DNS_PORTS.map(({ port, ...rest }) => ({ ...rest, containerPort: port })),
     resources: { limits: { memory: '170Mi' }, requests: { cpu: '100m', memory: '70Mi' } },
@@ -72,14 +75,23 @@ function createCoreDns(kube: KubeSpec): Manifest[] {
   const podSpec = {
     containers: [container],
     dnsPolicy: 'Default',
+    volumes: COREDNS_VOLUMES,
     priorityClassName: 'system-cluster-critical',
     tolerations: [{ key: 'CriticalAddonsOnly', operator: 'Exists' }, tolerate(CONTROL_PLANE_ROLE)],
     ...placeCoreDns(kube, labels),
   };
   const service = { clusterIP: CLUSTER_DNS_ADDRESS, selector: labels, ports: DNS_PORTS };
   return [
-    ...createWorkload('Deployment', 'coredns', 'kube-dns', podSpec, { replicas: 2 }),
-    createObject('Service', 'kube-dns', { spec: service }, labels),
+    ...createWorkload('Deployment', 'coredns', 'kube-dns', podSpec, {
+      replicas: 2,
+      strategy: { rollingUpdate: { maxUnavailable: 1 } },
+    }),
+    createObject(
+      'Service',
+      'kube-dns',
+      { spec: service },
+      { ...labels, 'kubernetes.io/cluster-service': 'true', 'kubernetes.io/name': 'CoreDNS' },
+    ),
   ];
 }
 
@@ -109,10 +121,23 @@ function createCloudManager(kube: KubeSpec): Manifest[] {
   );
 }
 
+export function createKubeProxy(kube: KubeSpec): Manifest[] {
+  const name = 'kube-proxy';
+  const container = {
+    command: [
+      '/usr/local/bin/kube-proxy',
+      `--config=${PROXY_FOLDER}/config.conf`,
+      '--hostname-override=$(NODE_NAME)',
+    ],
+    env: [{ name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } }],
+    volumeMounts: [{ name, mountPath: PROXY_FOLDER }],
+  };
+  return createDaemon(kube, name, container, {
+    tolerations: [{ operator: 'Exists' }],
+    volumes: [{ name, configMap: { name } }],
+  });
+}
+
 export function createSystemWorkloads(kube: KubeSpec): Manifest[] {
-  return [
-    ...createCloudManager(kube),
-    ...createDaemon(kube, 'kube-proxy', {}, { tolerations: [{ operator: 'Exists' }] }),
-    ...createCoreDns(kube),
-  ];
+  return [...createCloudManager(kube), ...createKubeProxy(kube), ...createCoreDns(kube)];
 }

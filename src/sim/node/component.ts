@@ -35,7 +35,9 @@ export const machines: ComponentModule = {
     return {
       ...entity,
       autoStart: false,
-      state: isFirstServer ? installObjects(state as ApiServerState, cluster) : state,
+      state: id.startsWith('apiserver/')
+        ? installObjects(state as ApiServerState, cluster, isFirstServer)
+        : state,
     };
   },
   *view({ world, runContext }) {

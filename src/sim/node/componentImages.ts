@@ -4,7 +4,7 @@ import { memoizeByText } from '../kernel/memoize';
 import { NEWEST_VERSION } from '../kube/release';
 import { findClosestMatch } from '../text/suggest';
 import { COMPONENT_NAMES } from './topology';
-import type { ComponentName } from './types';
+import type { ComponentName, SystemProgramName } from './types';
 
 const IMAGE_PATTERN = /^(?:registry\.k8s\.io|k8s\.gcr\.io)\/([^/:@]+)(?::([^@]+))?$/;
 
@@ -13,11 +13,23 @@ export const getImageComponent = memoizeByText((image): ComponentName | '' => {
   return COMPONENT_NAMES.find((name) => name === repository) ?? '';
 });
 
-/** Whether the name of a component's image is misspelled, or its tag names no release. */
+const COREDNS_IMAGE =
+  /^((registry\.k8s\.io|k8s\.gcr\.io)\/(coredns\/)?|(docker\.io\/)?coredns\/)coredns([:@]|$)/;
+
+export function getImageProgram(image: string): SystemProgramName | '' {
+  if (COREDNS_IMAGE.test(image)) return 'coredns';
+  return IMAGE_PATTERN.exec(image)?.[1] === 'kube-proxy' ? 'kube-proxy' : getImageComponent(image);
+}
+
+/** Whether the name of a system program's image is misspelled, or its tag names no release. */
 export function isUnpublishedImage(image: string): boolean {
   const [, repository = '', tag = ''] = IMAGE_PATTERN.exec(image) ?? [];
-  const component = getImageComponent(image);
-  if (component === '') return findClosestMatch(repository, COMPONENT_NAMES, 2) !== null;
+  const component = getImageProgram(image);
+  if (image.startsWith('registry.k8s.io/coredns/'))
+    return !/\/coredns(:v1\.(\d|1[0-4])\.\d$|(:.*)?@)/.test(image);
+  if (component === 'coredns' || image.includes('@')) return false;
+  if (component === '')
+    return findClosestMatch(repository, [...COMPONENT_NAMES, 'kube-proxy'], 2) !== null;
   if (component === 'etcd') return !/^(3\.\d\.\d\d?-\d|v3\.\d\.\d\d?)$/.test(tag);
   return !(Number(/^v1\.(\d\d)\.[12]?\d$/.exec(tag)?.[1]) <= NEWEST_VERSION.minor);
 }

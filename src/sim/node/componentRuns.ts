@@ -3,6 +3,7 @@
 import { type ProcessState, setProcessTimer } from '../kube/processLifecycle';
 import { isRunning } from '../kubelet/containerd';
 import { getImageTag } from '../kubelet/images/catalog';
+import { getRuntimePod } from '../kubelet/kubeletContext';
 import { formatProbeFailure, resolveContainerPort } from '../kubelet/probeHandlers';
 import type { ProbeTimerBody } from '../kubelet/prober';
 import { changePod } from '../kubelet/runtime/commands';
@@ -12,21 +13,27 @@ import {
   appendLog,
   getContainerSpec,
   openPodRun,
+  type PodRun,
   settleEnd,
   toOutput,
+  updateContainer,
   updateContents,
   updateInstance,
 } from '../kubelet/runtime/podRun';
 import { EMPTY_LOG } from '../kubelet/runtime/storedLog';
 import { getMounts } from '../kubelet/runtime/volumeMounts';
 import type { KubeletState } from '../kubelet/types';
+import { copyContainer, copyInstance } from '../kubelet/updates';
 import type { FileEntry, FileTree } from '../shell/types';
 import { applyFileChanges } from './access';
-import { callEntity, getSystem, type MachineContext, updateSystem } from './context';
-import type { ProbeAnswer, ProgramContext, ProgramOutput } from './program';
-import { PROGRAMS } from './programs';
+import { getImageProgram } from './componentImages';
+import { askProcess, findAcceptor, getProgramContext } from './connections';
+import { callEntity, getSystem, type MachineContext, reportIgnored, updateSystem } from './context';
+import { getNetwork, listHostProcesses } from './processTable';
+import type { ProgramLaunch, ProgramOutput } from './program';
+import { findProgram } from './programs';
 import { parseComponentId } from './topology';
-import type { WatchedContainer } from './types';
+import type { Socket, WatchedContainer } from './types';
 
 const MAX_APPENDED_CHARS = 200_000;
 
@@ -43,51 +50,79 @@ export function updateWatch(ctx: MachineContext, id: string, change: Partial<Wat
   });
 }
 
-function getProgramContext(ctx: MachineContext, self: string): ProgramContext<ProcessState> {
-  const { cluster, entities, now } = ctx;
-  const { name, role, address } = getSystem(ctx);
-  const state = entities.get(self)?.state as ProcessState;
-  return {
-    self,
-    state,
-    machine: { name, role, address },
-    cluster,
-    entities,
-    now,
-    epoch: ctx.state.epoch,
-  };
-}
-
-export function startComponent(ctx: MachineContext, watched: WatchedContainer): void {
+/** Describes a container to its program, which knows nothing else about what has started it. */
+function describeLaunch(
+  ctx: MachineContext,
+  watched: WatchedContainer,
+): ProgramLaunch<ProcessState> | null {
   const { id, uid, entity } = watched;
-  const component = parseComponentId(entity)?.component;
   const container = findWatchedContainer(ctx.state, watched);
   const run = openPodRun(ctx.state, uid, ctx.now);
-  if (!component || !container || !run) return;
+  if (!container || !run) return null;
   const { command = [], args = [] } = getContainerSpec(container);
+  const { metadata, spec } = container.instance.snapshot.pod;
+  const executable = command.length > 0 ? command : [getImageProgram(container.image)];
   const mounts = getMounts(run, container);
-  const start = PROGRAMS[component].start({
-    ...getProgramContext(ctx, entity),
-    argv: expandArguments(run, container, [
-      ...(command.length > 0 ? command : [component]),
-      ...args,
-    ]),
+  const network = getNetwork(ctx.state, run.pod, entity);
+  return {
+    ...getProgramContext(ctx, entity, id),
+    argv: expandArguments(run, container, [...executable, ...args]),
     tag: getImageTag(container.image),
+    takenSockets: listHostProcesses(ctx.state, ctx.entities, ctx.now).flatMap((process) =>
+      process.network === network ? process.sockets : [],
+    ),
+    account: (metadata.namespace === 'kube-system' && spec.serviceAccountName) || '',
     files: readFiles(run, container, mounts),
     mounts: mounts.map(({ path, directory, target, isReadOnly }) => ({
       path,
       hostPath: 'store' in target ? directory : null,
       isReadOnly,
     })),
-  });
+  };
+}
+
+export function startComponent(ctx: MachineContext, watched: WatchedContainer): void {
+  const { id, uid, entity } = watched;
+  const launch = describeLaunch(ctx, watched);
+  const start = launch && findProgram(entity)?.start(launch);
+  if (!start) return;
   // The runtime has logged that it does not know the program.
   changePod(ctx, uid, (pod) => updateInstance(pod, id, { log: EMPTY_LOG }), true);
-  applyOutput(ctx, watched, start);
+  applyOutput(ctx, watched, { sockets: [], ...start });
+  if (parseComponentId(entity) && getRuntimePod(ctx, uid)?.sandbox?.address !== ctx.state.address)
+    applyOutput(ctx, watched, { ignored: ['a pod without hostNetwork'] });
   if ('settings' in start) callEntity(ctx, entity, { type: 'START', settings: start.settings });
 }
 
+/** Called after the kubelet has rewritten a pod's volumes. */
+export function reloadPrograms(ctx: MachineContext, uid: string): void {
+  for (const watched of getSystem(ctx).containers) {
+    const launch = watched.uid === uid && !watched.hasEnded && describeLaunch(ctx, watched);
+    const output = launch && findProgram(watched.entity)?.reload?.(launch);
+    if (!output) continue;
+    applyOutput(ctx, watched, output);
+    if ('settings' in output)
+      callEntity(ctx, watched.entity, { type: 'RELOAD', settings: output.settings });
+  }
+}
+
+/** Replaces the ports that the runtime has assumed for the image. */
+function setPorts(run: PodRun, id: string, sockets: readonly Socket[]): void {
+  const ports = sockets.map(({ port }) => port);
+  updateContainer(run, id, (container) => {
+    const { program, instance } = container;
+    const servers = instance.servers.map((server) => ({ ...server, ports }));
+    return copyContainer(container, {
+      program: { ...program, ports, ...(ports.length === 0 && { respondsAfter: null }) },
+      instance: copyInstance(instance, { servers }),
+    });
+  });
+}
+
 function withOutputFiles(before: FileTree, { files, append }: ProgramOutput, modifiedAt: number) {
-  const changes: Record<string, FileEntry | null> = { ...files };
+  const changes: Record<string, FileEntry | null> = {};
+  for (const [path, entry] of Object.entries(files ?? {}))
+    changes[path] = entry && { modifiedAt, ...entry };
   for (const [path, added] of Object.entries(append ?? {})) {
     const all = (before[path]?.text ?? '') + added;
     const text =
@@ -108,8 +143,12 @@ export function applyOutput(ctx: MachineContext, watched: WatchedContainer, outp
   const at = now + (output.exit?.after ?? 0);
   const exit = !isStopping && isRunning(container, at) ? output.exit : undefined;
   if (exit) updateWatch(ctx, id, { exitLog: exit.log ?? [] });
+  const { sockets, ignored = [], log = [] } = output;
+  if (sockets) updateWatch(ctx, id, { sockets });
+  const notice = reportIgnored(ctx, getImageProgram(container.image), ignored);
   changePod(ctx, uid, (run) => {
-    appendLog(run, id, now, toOutput('stderr', output.log ?? []));
+    appendLog(run, id, now, toOutput('stderr', notice ? [`Orrery: ${notice}`, ...log] : log));
+    if (sockets) setPorts(run, id, sockets);
     if (output.files || output.append) {
       const { changedAt } = run.contents;
       const before = readFiles(run, container);
@@ -138,10 +177,10 @@ export function scheduleFaultLog(ctx: MachineContext): void {
 
 export function logFaults(ctx: MachineContext): void {
   for (const watched of getSystem(ctx).containers) {
-    const component = parseComponentId(watched.entity)?.component;
-    if (!component || watched.hasEnded) continue;
-    const context = getProgramContext(ctx, watched.entity);
-    const log = context.state.status === 'running' && PROGRAMS[component].describeFaults?.(context);
+    const program = findProgram(watched.entity);
+    if (!program || watched.hasEnded) continue;
+    const context = getProgramContext(ctx, watched.entity, watched.id);
+    const log = context.state.status === 'running' && program.describeFaults?.(context);
     if (!log || log.length === 0) continue;
     applyOutput(ctx, watched, { log });
     scheduleFaultLog(ctx);
@@ -154,22 +193,20 @@ export function answerProbe(ctx: MachineContext, body: ProbeTimerBody): ProbeTim
     ({ uid, container }) => uid === body.uid && container === body.container,
   );
   const container = watched && findWatchedContainer(ctx.state, watched);
-  const component = watched && parseComponentId(watched.entity)?.component;
-  if (!watched || !container || !component) return body;
+  const pod = getRuntimePod(ctx, body.uid);
+  if (!watched?.entity || !container || !pod) return body;
   const spec = getContainerSpec(container);
   const { httpGet, tcpSocket } = spec[`${body.probe}Probe`] ?? {};
   const handler: { port?: number | string; host?: string; scheme?: string } | undefined =
     httpGet ?? tcpSocket;
   if (handler === undefined) return body;
   const request = {
-    host: handler.host || ctx.state.address,
+    host: handler.host || getNetwork(ctx.state, pod, watched.entity),
     port: resolveContainerPort(spec, handler.port),
     path: httpGet ? (httpGet.path ?? '/') : '',
     isTls: handler.scheme === 'HTTPS',
   };
-  const context = getProgramContext(ctx, watched.entity);
-  const { status } = context.state;
-  const silence: ProbeAnswer = status === 'paused' ? 'timeout' : 'refused';
-  const answer = status === 'running' ? PROGRAMS[component].probe(request, context) : silence;
+  const acceptor = findAcceptor(ctx, request);
+  const answer = acceptor ? askProcess(ctx, acceptor, request)[0] : 'refused';
   return { ...body, failure: formatProbeFailure(request, answer) };
 }

@@ -3,13 +3,13 @@
 import { getObjectKey } from '../kube/api';
 import { setProcessTimer } from '../kube/processLifecycle';
 import type { Pod } from '../kube/types';
-import { PROXY_ID_PREFIX } from '../kube-proxy/types';
+import { DNS_ID_PREFIX } from '../kube-proxy/types';
 import { findLatestContainer, isRunning, SIGKILL_EXIT_CODE } from '../kubelet/containerd';
 import { isStaticPod } from '../kubelet/mirrorPod';
 import { isContainerReady } from '../kubelet/prober';
 import { readContainerLog } from '../kubelet/runtime/containerLogs';
 import type { KubeletState, RuntimeContainer, RuntimePod } from '../kubelet/types';
-import { getImageComponent } from './componentImages';
+import { getImageProgram } from './componentImages';
 import { applyOutput, findWatchedContainer, startComponent, updateWatch } from './componentRuns';
 import {
   callEntity,
@@ -22,18 +22,22 @@ import {
 import { getComponentId } from './topology';
 import type { WatchedContainer } from './types';
 
-const isProxyImage = (image: string) => image.startsWith('registry.k8s.io/kube-proxy:');
-
 /** A node has one entity for each component. A second container of that image is not simulated. */
 function findEntity(ctx: MachineContext, pod: Pod, { image }: RuntimeContainer): string {
-  const { name, containers } = getSystem(ctx);
-  const component = getImageComponent(image);
-  if (isProxyImage(image)) return PROXY_ID_PREFIX + name;
+  const { name } = getSystem(ctx);
+  const component = getImageProgram(image);
+  if (component === 'kube-proxy' || component === 'coredns') return `${component}/${name}`;
   if (component === '' || !(isStaticPod(pod) || component === 'cloud-controller-manager'))
     return '';
   const id = getComponentId(component, name);
-  const isTaken = containers.some(({ entity, hasEnded }) => entity === id && !hasEnded);
-  return isTaken || ctx.entities.get(id) === undefined ? '' : id;
+  return findRunner(ctx, id) || ctx.entities.get(id) === undefined ? '' : id;
+}
+
+/** The container whose program an entity runs now. */
+function findRunner(ctx: MachineContext, id: string): WatchedContainer | undefined {
+  return getSystem(ctx).containers.findLast(
+    ({ entity, hasEnded, isStopping }) => entity === id && !hasEnded && !isStopping,
+  );
 }
 
 function toNoted({ pod, file, entity, container }: WatchedContainer) {
@@ -60,13 +64,15 @@ function beginWatch(ctx: MachineContext, { uid }: RuntimePod, container: Runtime
   const watched: WatchedContainer = { id, uid, pod: key, file, entity, container: name };
   updateSystem(ctx, { containers: [...containers, watched] });
   noteMachine(ctx, 'containerStarted', { ...toNoted(watched), restarts });
-  if (isProxyImage(container.image)) callEntity(ctx, entity, { type: 'START' });
-  else if (entity !== '' && container.end?.reason !== 'StartError') startComponent(ctx, watched);
+  if (entity !== '' && container.end?.reason !== 'StartError') startComponent(ctx, watched);
   followContainer(ctx, getSystem(ctx).containers.at(-1) ?? watched);
 }
 
 function signal<B extends { type: string }>(ctx: MachineContext, to: WatchedContainer, body: B) {
-  if (to.entity !== '') callEntity(ctx, to.entity, body);
+  // A pod that was deleted by force may end after its successor has started.
+  const isReplaced = (findRunner(ctx, to.entity)?.id ?? to.id) !== to.id;
+  if (to.entity.startsWith(DNS_ID_PREFIX)) callEntity(ctx, to.entity, { ...body, instance: to.id });
+  else if (to.entity !== '' && !isReplaced) callEntity(ctx, to.entity, body);
 }
 
 function followContainer(ctx: MachineContext, watched: WatchedContainer): void {

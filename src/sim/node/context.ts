@@ -3,7 +3,8 @@
 import { stampLine } from '../control-plane/klog';
 import type { Body, Component, Entities } from '../kernel/types';
 import { addNote } from '../kube/processLifecycle';
-import { type KubeletContext, setHostState } from '../kubelet/kubeletContext';
+import { DNS_ID_PREFIX } from '../kube-proxy/types';
+import { isFirstBoot, type KubeletContext, setHostState } from '../kubelet/kubeletContext';
 import { HOST_STORE } from '../kubelet/runtime/volumeMounts';
 import type { KubeletState } from '../kubelet/types';
 import { copyHost, copyKubelet } from '../kubelet/updates';
@@ -46,6 +47,8 @@ export function noteMachine<R extends keyof MachineNotes>(
   reason: R,
   data: MachineNotes[R],
 ): void {
+  // CoreDNS is told like any other Deployment.
+  if ('entity' in data && String(data.entity).startsWith(DNS_ID_PREFIX)) return;
   addNote(ctx, reason, { node: ctx.state.spec.name, ...data });
 }
 
@@ -84,4 +87,23 @@ export function logKubelet(
     [stampLine(line, ctx.state.epoch + ctx.now, pid)],
     `kubelet[${pid}]`,
   );
+}
+
+const MAX_NOTICES = 10;
+
+/**
+ * Leaves a notice for the terminal about settings that have no effect. Returns its text, or ''. The
+ * settings of the first boot are the scenario's, whose author has been warned.
+ */
+export function reportIgnored(
+  ctx: KubeletContext,
+  program: string,
+  settings: readonly string[],
+): string {
+  if (settings.length === 0) return '';
+  const text = `${program} accepts ${settings.join(', ')}, but the effect is not simulated`;
+  const others = getSystem(ctx).notices.filter((notice) => notice.text !== text);
+  if (!isFirstBoot(ctx))
+    updateSystem(ctx, { notices: [...others, { at: ctx.now, text }].slice(-MAX_NOTICES) });
+  return text;
 }

@@ -4,10 +4,12 @@ import type { ApiServerState } from '../apiserver/types';
 import { RecentMap } from '../kernel/recentMap';
 import type { Addon } from '../kube/api';
 import { formatReleaseVersion } from '../kube/release';
+import { createCoreDnsConfig, createProxyConfig } from '../kubeadm/init/addonConfig';
 import { createKubeadmObjects } from '../kubeadm/init/clusterObjects';
 import { toKubeadmCluster } from '../kubeadm/init/fromScenario';
 import { createNodeFiles } from '../kubeadm/init/nodeFiles';
 import { getCoreDnsImage } from '../kubeadm/releases';
+import type { Manifest } from '../kubectl/types';
 import { createHostState } from '../kubelet/containerd';
 import { HOST_STORE } from '../kubelet/runtime/volumeMounts';
 import type { ImageSpec, KubeletState } from '../kubelet/types';
@@ -15,7 +17,7 @@ import type { ClusterSpec, KubeSpec } from '../settings/spec';
 import type { FileTree } from '../shell/types';
 import { createSystemWorkloads, getReleaseImage } from './addons';
 import { listManifestFiles } from './manifestFiles';
-import { MANIFESTS_FOLDER } from './topology';
+import { API_SERVER_PORT, LAST_MASTER_MINOR, MANIFESTS_FOLDER, MASTER_ROLE } from './topology';
 import type { ControlPlaneSpec, MachineSpec, RunningSystem, Unit, UnitName } from './types';
 import { loadUnitFiles } from './unitFiles';
 
@@ -103,6 +105,7 @@ function createSystem(machine: MachineSpec, files: FileTree, kube: KubeSpec): Ru
     staticPods: {},
     mirrorRequests: [],
     containers: [],
+    notices: [],
   };
 }
 
@@ -123,28 +126,42 @@ function getKubeadmFiles(cluster: ClusterSpec, machine: MachineSpec): FileTree {
   );
 }
 
-/** Gives the first server what `kubeadm init` creates. No later start brings it back. */
-export function installObjects(state: ApiServerState, cluster: ClusterSpec): ApiServerState {
-  const addons = [
-    ...createKubeadmObjects(describeCluster(cluster, 'cp-1')),
-    ...createSystemWorkloads(cluster.kube as KubeSpec),
-  ].map((object) => ({
-    resource: `${object.kind}s`.toLowerCase(),
-    object: object as Addon['object'],
-    isCreatedOnce: true,
-  }));
-  return { ...state, addons: [...(state.addons ?? []), ...addons] };
+/** Gives a server what `kubeadm init` creates. Only the first one sends requests for that. */
+export function installObjects(
+  state: ApiServerState,
+  cluster: ClusterSpec,
+  isFirst: boolean,
+): ApiServerState {
+  const kube = cluster.kube as KubeSpec;
+  const toAddons = (objects: readonly Manifest[], isComplete: boolean): Addon[] =>
+    objects.map((object) => ({
+      resource: `${object.kind}s`.toLowerCase(),
+      object: object as Addon['object'],
+      isComplete,
+    }));
+  const configs = [
+    ...createCoreDnsConfig(),
+    ...createProxyConfig(`https://${kube.controlPlane?.endpoint}:${API_SERVER_PORT}`),
+  ];
+  const others = isFirst
+    ? [...createKubeadmObjects(describeCluster(cluster, 'cp-1')), ...createSystemWorkloads(kube)]
+    : [];
+  return {
+    ...state,
+    addons: [...(state.addons ?? []), ...toAddons(configs, true), ...toAddons(others, false)],
+  };
 }
 
 export function installMachine(state: KubeletState, cluster: ClusterSpec): KubeletState {
   const kube = cluster.kube as KubeSpec;
-  const { machines = [] } = kube.controlPlane ?? {};
+  const { machines = [], age = 0 } = kube.controlPlane ?? {};
   const machine = machines.find(({ name }) => name === state.spec.name) as MachineSpec;
   const { name, role } = machine;
-  const files = {
-    ...createSystemFiles(name, machines),
-    ...getKubeadmFiles(cluster, machine),
-  };
+  const installed = { ...createSystemFiles(name, machines), ...getKubeadmFiles(cluster, machine) };
+  const modifiedAt = kube.epoch - age;
+  const files = Object.fromEntries(
+    Object.entries(installed).map(([path, entry]) => [path, { modifiedAt, ...entry }]),
+  );
   const pulled = [
     ...state.spec.pulled,
     ...Object.values(listManifestFiles(files, MANIFESTS_FOLDER)).flatMap(
@@ -156,7 +173,14 @@ export function installMachine(state: KubeletState, cluster: ClusterSpec): Kubel
       : []),
     getReleaseImage('kube-proxy', kube),
   ];
-  const spec = { ...state.spec, pulled, images: { ...SYSTEM_IMAGES, ...state.spec.images } };
+  const isMaster = role === 'control-plane' && kube.release.minor <= LAST_MASTER_MINOR;
+  const labels = { ...state.spec.labels, ...(isMaster && { [MASTER_ROLE]: '' }) };
+  const spec = {
+    ...state.spec,
+    pulled,
+    labels,
+    images: { ...SYSTEM_IMAGES, ...state.spec.images },
+  };
   const host = createHostState({ ...spec, joinsLater: spec.joinsLater && role !== 'spare' });
   return {
     ...state,

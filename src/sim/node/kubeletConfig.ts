@@ -12,16 +12,23 @@ import { normalizePath } from '../kubelet/runtime/volumeMounts';
 import { copyKubelet } from '../kubelet/updates';
 import { formatYamlError, readYaml } from '../text/yamlReader';
 import { getHostFiles } from './access';
-import { getSystem, type MachineContext, updateSystem, writeJournal } from './context';
+import {
+  getSystem,
+  type MachineContext,
+  reportIgnored,
+  updateSystem,
+  writeJournal,
+} from './context';
+import { readKubeletSettings, type SettingFields } from './kubeletSettings';
 import type { ControlPlaneSpec } from './types';
 
-interface KubeletConfiguration {
+interface KubeletConfiguration extends SettingFields {
   readonly apiVersion?: string;
   readonly kind?: string;
   readonly staticPodPath?: string;
   readonly containerRuntimeEndpoint?: string;
   readonly maxPods?: number;
-  readonly authentication?: { readonly x509?: { readonly clientCAFile?: string } };
+
   /** The other top-level fields, as JSON. */
   readonly others: Readonly<Record<string, string>>;
 }
@@ -33,15 +40,23 @@ const SHAPE = {
   staticPodPath: 'string',
   containerRuntimeEndpoint: 'string',
   maxPods: 'int32',
+  clusterDNS: ['string'],
+  clusterDomain: 'string',
+  healthzBindAddress: 'string',
+  healthzPort: 'int32',
+  readOnlyPort: 'int32',
+  registerWithTaints: [{ $: 'Taint', key: 'string', value: 'string', effect: 'string' }],
+  authorization: { $: 'KubeletAuthorization', mode: 'string' },
   authentication: {
     $: 'KubeletAuthentication',
+    anonymous: { $: 'KubeletAnonymousAuthentication', enabled: 'bool' },
     x509: { $: 'KubeletX509Authentication', clientCAFile: 'string' },
   },
 } satisfies Shape;
-const MODELED_FLAGS =
-  'config kubeconfig bootstrap-kubeconfig pod-manifest-path container-runtime-endpoint client-ca-file max-pods'.split(
-    ' ',
-  );
+const MODELED_FLAGS = `config kubeconfig bootstrap-kubeconfig pod-manifest-path max-pods
+  container-runtime-endpoint client-ca-file anonymous-auth authorization-mode cluster-dns
+  cluster-domain healthz-bind-address healthz-port read-only-port node-labels
+  register-with-taints`.split(/\s+/);
 const CONTAINERD_SOCKET = '/run/containerd/containerd.sock';
 
 const decodeConfiguration = memoizeByText((text): KubeletConfiguration | Error => {
@@ -97,10 +112,13 @@ export function configureKubelet(ctx: MachineContext, args: readonly string[]): 
   const authority = authorityPath && readFile(authorityPath);
   if (authority instanceof Error)
     return `failed to construct kubelet dependencies: unable to load client CA file ${authorityPath}: ${authority.message}`;
+  const kubelet = readKubeletSettings(flags, config, authority ?? '');
+  if (kubelet instanceof Error) return kubelet.message;
   const error =
     connectKubelet(ctx, flags, readFile) ??
     checkRuntime(ctx, flags['container-runtime-endpoint'] ?? config.containerRuntimeEndpoint);
   if (error !== null) return `failed to run Kubelet: ${error}`;
+  updateSystem(ctx, { kubelet });
   applySettings(ctx, flags, config);
   return null;
 }
@@ -153,6 +171,6 @@ function applySettings(ctx: MachineContext, flags: Flags, config: KubeletConfigu
     ...Object.keys(flags).flatMap((flag) => (MODELED_FLAGS.includes(flag) ? [] : `--${flag}`)),
     ...Object.keys(config.others).filter((field) => config.others[field] !== defaults[field]),
   ];
-  if (ignored.length > 0)
-    writeJournal(ctx, 'kubelet', [`accepted, but not simulated: ${ignored.join(', ')}`], 'Orrery');
+  const notice = reportIgnored(ctx, 'the kubelet', ignored);
+  if (notice !== '') writeJournal(ctx, 'kubelet', [notice], 'Orrery');
 }

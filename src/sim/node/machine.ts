@@ -1,7 +1,9 @@
 /** Wraps a kubelet in its machine: power, systemd, static pods and the components' containers. */
 
 import type { Component, Effect, Entities } from '../kernel/types';
+import { PROXY_ID_PREFIX } from '../kube-proxy/types';
 import { isFirstBoot } from '../kubelet/kubeletContext';
+import type { RefreshVolumesBody } from '../kubelet/podVolumes';
 import type { ProbeTimerBody } from '../kubelet/prober';
 import type { KubeletState } from '../kubelet/types';
 import { copyKubelet } from '../kubelet/updates';
@@ -12,11 +14,14 @@ import {
   answerProbe,
   applyOutput,
   logFaults,
+  reloadPrograms,
   renewProbes,
   scheduleFaultLog,
 } from './componentRuns';
+import { acceptConnection, authenticateServer } from './connections';
 import { forgetContainerTimers, logSyncErrors, superviseContainers } from './containers';
 import {
+  callEntity,
   getSystem,
   logKubelet,
   type MachineContext,
@@ -67,9 +72,17 @@ const HANDLERS: Readonly<Record<string, (ctx: MachineContext, body: never) => vo
     scheduleFaultLog(ctx);
   },
   FAULT_LOG: logFaults,
+  PodRequest: acceptConnection,
+  KubeletRequest: authenticateServer,
+  REFRESH_VOLUMES(ctx, body: RefreshVolumesBody) {
+    passToKubelet(ctx, body);
+    reloadPrograms(ctx, body.uid);
+  },
   PROBE: (ctx, body: ProbeTimerBody) => passToKubelet(ctx, answerProbe(ctx, body)),
   PROGRAM_OUTPUT(ctx, output: ProgramOutputBody) {
-    const watched = getSystem(ctx).containers.findLast(({ entity }) => entity === ctx.event.from);
+    const watched = getSystem(ctx).containers.findLast(({ entity, id }) =>
+      output.instance ? id === output.instance : entity === ctx.event.from,
+    );
     if (watched !== undefined) applyOutput(ctx, watched, output);
   },
 };
@@ -101,6 +114,15 @@ export function withMachine(
 function followChanges(ctx: MachineContext, before: KubeletState): void {
   const getPodCache = ({ connection }: KubeletState) => connection.informers.get('pods');
   if (ctx.state.status === 'running') {
+    if (ctx.state.node.isRegistered && !getSystem(ctx).wasMarked)
+      updateSystem(ctx, { wasMarked: true });
+    // A kube-proxy that has not begun to watch would miss the outage.
+    if (
+      getPodCache(ctx.state)?.failures === 1 &&
+      getPodCache(before)?.failures === 0 &&
+      !isFirstBoot(ctx)
+    )
+      callEntity(ctx, PROXY_ID_PREFIX + ctx.state.spec.name, { type: 'WAKE_UP' });
     if (getHostFiles(ctx.state) !== getHostFiles(before)) watchFolder(ctx);
     if (ctx.state.workers !== before.workers) logSyncErrors(ctx, before);
     const hasOtherPods = ctx.state.workers.size !== before.workers.size;

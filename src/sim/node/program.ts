@@ -6,13 +6,15 @@
 import type { Effect, Entities, EntityId, Micros } from '../kernel/types';
 import type { ClusterSpec } from '../settings/spec';
 import type { FileTree } from '../shell/types';
-import { parseComponentId } from './topology';
-import type { FileChanges, MachineSpec } from './types';
+import { parseProgramId } from './topology';
+import type { FileChanges, MachineSpec, Socket } from './types';
 
 export interface ProgramContext<State> {
   readonly self: EntityId;
   /** The state of the component's entity. */
   readonly state: State;
+  /** Tells apart the processes of an entity that runs several: the ID of the container. */
+  readonly instance: string;
   readonly machine: MachineSpec;
   readonly cluster: ClusterSpec;
   readonly entities: Entities;
@@ -26,6 +28,10 @@ export interface ProgramLaunch<State> extends ProgramContext<State> {
   readonly argv: readonly string[];
   /** The image's tag, such as `v1.34.3` or `3.6.5-0`. */
   readonly tag: string;
+  /** What other processes have bound in its network. */
+  readonly takenSockets: readonly Socket[];
+  /** The ServiceAccount of kube-system whose token it has, or ''. */
+  readonly account: string;
   /** What the container sees: its mounts, at their paths in the container. */
   readonly files: FileTree;
   /** Outer mounts first. `hostPath` is null for any other kind of volume. */
@@ -40,6 +46,10 @@ export interface ProgramLaunch<State> extends ProgramContext<State> {
 export interface ProgramOutput {
   /** Lines without their newline. */
   readonly log?: readonly string[];
+  /** All that it listens on from now on. */
+  readonly sockets?: readonly Socket[];
+  /** Settings whose effect is not simulated, such as `--profiling`. */
+  readonly ignored?: readonly string[];
   readonly files?: FileChanges;
   /** Text to add to files, by path. A file keeps its newest lines. */
   readonly append?: Readonly<Record<string, string>>;
@@ -69,8 +79,12 @@ export type ProbeAnswer = number | 'refused' | 'timeout' | { readonly error: str
 
 export interface Program<State = unknown, Settings = unknown> {
   start(launch: ProgramLaunch<State>): ProgramStart<Settings>;
-  /** Called only while the entity runs. */
+  /** Called when its mounted files have changed. The entity gets `{ type: 'RELOAD', settings }`. */
+  reload?(launch: ProgramLaunch<State>): ProgramStart<Settings>;
+  /** Answers an HTTP request that has reached one of its sockets. */
   probe(request: ProbeRequest, context: ProgramContext<State>): ProbeAnswer;
+  /** The body of that answer, unless it is a Kubernetes component's usual one. */
+  getBody?(request: ProbeRequest, context: ProgramContext<State>): string | undefined;
   /**
    * A probe that succeeds is not repeated until this value changes for a component on its machine.
    * It is computed after each of the entity's events, so it must be cheap.
@@ -82,11 +96,13 @@ export interface Program<State = unknown, Settings = unknown> {
 
 export interface ProgramOutputBody extends ProgramOutput {
   readonly type: 'PROGRAM_OUTPUT';
+  /** The default is the entity's latest process. */
+  readonly instance?: string;
 }
 
 /** The effects with which a running component prints, writes or exits. None outside a machine. */
-export function reportOutput(self: EntityId, output: ProgramOutput): Effect[] {
-  const node = parseComponentId(self)?.node;
+export function reportOutput(self: EntityId, output: Omit<ProgramOutputBody, 'type'>): Effect[] {
+  const node = parseProgramId(self)?.node;
   const body: ProgramOutputBody = { type: 'PROGRAM_OUTPUT', ...output };
   return node === undefined ? [] : [{ kind: 'call', to: `kubelet/${node}`, body }];
 }

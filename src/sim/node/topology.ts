@@ -1,11 +1,15 @@
 /** The names and addresses of a kubeadm cluster's machines and components. */
 
 import type { EntityId } from '../kernel/types';
-import type { ComponentName, ControlPlaneSpec, MachineSpec } from './types';
+import { isLoopback } from './sockets';
+import type { ComponentName, ControlPlaneSpec, MachineSpec, SystemProgramName } from './types';
 
 export const LOAD_BALANCER_ADDRESS = '10.0.0.10';
 export const API_SERVER_PORT = 6443;
 export const CONTROL_PLANE_ROLE = 'node-role.kubernetes.io/control-plane';
+/** kubeadm sets this label too up to 1.23, and the upgrade to 1.24 removes it. */
+export const MASTER_ROLE = 'node-role.kubernetes.io/master';
+export const LAST_MASTER_MINOR = 23;
 export const MANIFESTS_FOLDER = '/etc/kubernetes/manifests';
 
 export const getParkedPath = (component: ComponentName) => `/etc/kubernetes/${component}.yaml`;
@@ -31,6 +35,16 @@ export function parseComponentId(id: EntityId): { component: ComponentName; node
   return node && component ? { component, node } : null;
 }
 
+/** Like `parseComponentId`, but also for the add-ons, which any node can run. */
+export function parseProgramId(
+  id: EntityId,
+): { component: SystemProgramName; node: string } | null {
+  const [kind, node = ''] = id.split('/');
+  return kind === 'kube-proxy' || kind === 'coredns'
+    ? { component: kind, node }
+    : parseComponentId(id);
+}
+
 export function listControlPlaneNodes({ machines }: ControlPlaneSpec): MachineSpec[] {
   return machines.filter(({ role }) => role === 'control-plane');
 }
@@ -40,7 +54,7 @@ export function listControlPlaneNodes({ machines }: ControlPlaneSpec): MachineSp
  * control plane nodes for the load balancer, and none if nothing has the address.
  */
 export function resolveHost(spec: ControlPlaneSpec, from: string, host: string): string[] {
-  if (host === 'localhost' || host.startsWith('127.')) return [from];
+  if (isLoopback(host)) return [from];
   const hosts =
     host === spec.endpoint
       ? listControlPlaneNodes(spec)

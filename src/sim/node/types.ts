@@ -1,7 +1,7 @@
 /** The machines of a kubeadm cluster: their settings, their state, and the changes they accept. */
 
 import type { EntityId, Micros } from '../kernel/types';
-import type { Pod } from '../kube/types';
+import type { Pod, Taint } from '../kube/types';
 import type { FileEntry, FileTree } from '../shell/types';
 
 export type ComponentName =
@@ -10,6 +10,17 @@ export type ComponentName =
   | 'kube-controller-manager'
   | 'kube-scheduler'
   | 'cloud-controller-manager';
+
+/** The components, and the add-ons whose programs are simulated. */
+export type SystemProgramName = ComponentName | 'kube-proxy' | 'coredns';
+
+/** A TCP port that a process listens on. */
+export interface Socket {
+  /** `0.0.0.0` for all addresses. */
+  readonly address: string;
+  readonly port: number;
+  readonly isTls?: boolean;
+}
 
 export interface MachineSpec {
   readonly name: string;
@@ -35,6 +46,8 @@ export type UnitName = 'kubelet' | 'containerd';
 export interface Unit {
   /** `activating` is the wait between a failed start and the next one. */
   readonly state: 'active' | 'inactive' | 'activating';
+  /** It is inactive because its process has failed and is not restarted. */
+  readonly hasFailed?: boolean;
   readonly since: Micros;
   /** It starts when the machine boots. */
   readonly isEnabled: boolean;
@@ -86,6 +99,8 @@ export interface WatchedContainer extends NotedContainer {
   readonly timerAt?: Micros;
   /** What its program prints as it exits. */
   readonly exitLog?: readonly string[];
+  /** What its program has bound. */
+  readonly sockets?: readonly Socket[];
   readonly wasReady?: true;
   readonly isHung?: boolean;
   readonly isStopping?: true;
@@ -93,7 +108,26 @@ export interface WatchedContainer extends NotedContainer {
   readonly isBackingOff?: true;
 }
 
+/** What the kubelet read at its latest start. */
+export interface KubeletSettings {
+  readonly sockets: readonly Socket[];
+  readonly healthPort: number;
+  /** The PEM text of the CA whose clients its server accepts. */
+  readonly clientAuthority: string;
+  /** What its server answers to a caller without credentials. */
+  readonly anonymousStatus: 200 | 401 | 403;
+  readonly dns: { readonly servers: readonly string[]; readonly domain: string };
+  /** What it puts on a Node that it creates. */
+  readonly labels: Readonly<Record<string, string>>;
+  readonly taints: readonly Taint[];
+}
+
 export interface RunningSystem extends OperatingSystem {
+  readonly kubelet?: KubeletSettings;
+  /** Its Node has been given the labels and taints of kubeadm and the scenario, which happens once. */
+  readonly wasMarked?: true;
+  /** Settings that a program has accepted and that have no effect, for the terminal to tell. */
+  readonly notices: readonly { readonly at: Micros; readonly text: string }[];
   readonly staticPodPath: string;
   /** The texts that the kubelet last read in that folder, by path. */
   readonly seenManifests: Readonly<Record<string, string>>;

@@ -40,7 +40,7 @@ function updateUnit(ctx: MachineContext, name: UnitName, change: Partial<Unit>):
 }
 
 function enterState(ctx: MachineContext, unit: UnitName, state: Unit['state'], error = ''): void {
-  updateUnit(ctx, unit, { state, since: ctx.now });
+  updateUnit(ctx, unit, { state, since: ctx.now, hasFailed: state === 'inactive' && error !== '' });
   noteMachine(ctx, 'unitChanged', { unit, state, error });
   if (unit !== 'containerd' || ctx.state.status === 'stopped') return;
   scheduleNodeStatusUpdate(ctx);

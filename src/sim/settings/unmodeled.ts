@@ -14,6 +14,7 @@ import {
   type ContainerAssumption,
   findContainerAssumptions,
 } from '../kubelet/images/containerAssumptions';
+import { getImageProgram } from '../node/componentImages';
 import { PROVISIONERS } from '../storage/types';
 import type { KubeSpec } from './spec';
 import { findReleaseGaps, RELEASE_FIELD_RULES, type ReleaseGapTexts } from './unmodeledRelease';
@@ -343,7 +344,9 @@ const UNMODELED_RULES: readonly UnmodeledRule[] = [
   {
     code: 'tinyMemoryLimit',
     fieldPattern: /^Pod\.spec\.(initC|c)ontainers\.\d+\.resources\.limits\.memory$/,
-    unless: (limit) => !TINY_MEMORY_LIMIT.test(limit),
+    unless: (limit, kube, container) =>
+      !TINY_MEMORY_LIMIT.test(limit) ||
+      getStringsAt(container, 'image').some((image) => isSystemImage(image, kube)),
     describe: (limit) => [
       `A container uses no memory unless its image says so (uses), so a limit of ${limit} is taken to be enough`,
       'a real container that needs more is OOMKilled or does not start',
@@ -373,8 +376,14 @@ function isImageModeled(image: string, kube: KubeSpec | null): boolean {
   const described = Object.keys(kube?.kubelets[0]?.images ?? {}).map(getImageBaseName);
   return (
     (getImageNameError(image) ?? getPullError(image, null)) !== null ||
-    described.includes(getImageBaseName(image))
+    described.includes(getImageBaseName(image)) ||
+    isSystemImage(image, kube)
   );
+}
+
+/** A kubeadm cluster runs these programs in any pod, and the other components only in static ones. */
+function isSystemImage(image: string, kube: KubeSpec | null): boolean {
+  return Boolean(kube?.controlPlane) && /^(coredns|kube-proxy|cloud-)/.test(getImageProgram(image));
 }
 
 /** Whether some node can mount every volume of `spec` that has this path. */

@@ -1,5 +1,6 @@
 /** A container's file system: paths, links, permissions and read-only mounts. */
 
+import { toByteString } from '../text/bytes';
 import {
   type Charge,
   checkLength,
@@ -47,6 +48,17 @@ export const joinPath = (directory: string, name: string) =>
   directory.endsWith('/') ? directory + name : `${directory}/${name}`;
 export const getMode = (entry: FileEntry) =>
   entry.mode ?? { file: 0o644, directory: 0o755, link: 0o777 }[entry.kind];
+
+/** Starts a text that stands for a binary file. Copies of it thus keep the size. */
+export const formatPlaceholder = (bytes: number): string =>
+  `Orrery does not simulate the ${bytes} bytes of this file.`;
+
+export function getSize({ kind, text = '' }: FileEntry): number {
+  if (kind === 'directory') return 4_096;
+  return Number(
+    /^Orrery does not simulate the (\d{1,12}) bytes/.exec(text)?.[1] ?? toByteString(text).length,
+  );
+}
 
 function listPaths(disk: Disk): string[] {
   const paths = [...Object.keys(disk.files), ...Object.keys(disk.machine.mounts)];
@@ -198,6 +210,12 @@ export function createEntry(disk: Disk, path: string, entry: FileEntry): void {
   // A directory with the setgid bit, such as a volume with `fsGroup`, passes on its group.
   const gid = getMode(parent) & 0o2000 ? (parent.gid ?? 0) : user.gid;
   putEntry(disk, path, { ...entry, uid: user.uid, gid, modifiedAt: now });
+  touchParent(disk, path);
+}
+
+function touchParent(disk: Disk, path: string): void {
+  const parent = disk.files[getParent(path)];
+  if (parent) putEntry(disk, getParent(path), { ...parent, modifiedAt: disk.machine.now });
 }
 
 export function writeFile(disk: Disk, path: string, text: string, isAppended: boolean): void {
@@ -228,6 +246,7 @@ export function removeEntry(disk: Disk, path: string): void {
   disk.files = rest;
   // A directory without an entry would vanish with its last file.
   if (getEntry(disk, getParent(path)) === undefined) putEntry(disk, getParent(path), parent);
+  touchParent(disk, path);
 }
 
 /** Returns the names that match a pattern, relative to `cwd` if the pattern is. */

@@ -25,6 +25,14 @@ export interface ShellUser {
   readonly groups?: readonly number[];
 }
 
+export interface ListedProcess {
+  readonly pid: number;
+  readonly argv: readonly string[];
+  /** Microseconds after `Machine.startedAt`. */
+  readonly startedAt?: number;
+  readonly isFrozen?: boolean;
+}
+
 /** The container as a process sees it. */
 export interface Machine {
   readonly files: FileTree;
@@ -51,7 +59,7 @@ export interface Machine {
   /** The command line of PID 1, which `ps` shows to any other process. */
   readonly mainCommand?: readonly string[];
   /** Other processes that `ps` shows. */
-  readonly processes?: readonly { readonly pid: number; readonly argv: readonly string[] }[];
+  readonly processes?: readonly ListedProcess[];
   /** Set on the machines of the terminal, which have higher limits. */
   readonly role?: 'workstation' | 'node';
   /** The running line is marked with `legacyShell`. docs/terminal.md lists what that changes. */
@@ -116,7 +124,11 @@ export type NetworkReply =
       readonly name: string;
       readonly addresses: readonly string[];
     }
-  | { readonly kind: 'nxdomain' }
+  | {
+      readonly kind: 'nxdomain';
+      /** The server has answered with this error instead. */
+      readonly code?: 'SERVFAIL' | 'REFUSED';
+    }
   | { readonly kind: 'connected' }
   | {
       readonly kind: 'response';
@@ -128,6 +140,8 @@ export type NetworkReply =
       readonly kind: 'refused';
       /** Why the server's certificate was not accepted, in OpenSSL's words. */
       readonly certificateProblem?: string;
+      /** The connection was made and then failed, with this exit code and message of curl. */
+      readonly failure?: { readonly code: number; readonly message: string };
     }
   /** Also the reply to `resolve` when no DNS server answers. */
   | { readonly kind: 'timeout' }

@@ -7,12 +7,13 @@ import type { Effect, Entities, Micros } from '../kernel/types';
 import { HOST_DNS_ADDRESS } from '../kube-proxy/resolverConfig';
 import type { ShellLocation } from '../kubectl/types';
 import { changeMachine, diffFiles, getHostFiles, readKubelet, readMachine } from '../node/access';
+import { listHostProcesses } from '../node/processTable';
 import type { KubeSpec } from '../settings/spec';
 import { SIMULATED_TOOLS } from '../shell/execute';
 import { HOME } from '../shell/sessions';
 import type { Login } from '../shell/state';
 import type { FileTree, Hosts, Machine } from '../shell/types';
-import { listHostMounts, listProcesses } from './nodeState';
+import { listDatabaseFiles, listHostMounts } from './nodeState';
 import { LOG_MOUNTS, listLogFiles } from './podLogFiles';
 import { getNodeHint, getNodeName } from './tool';
 import { TOOLS } from './tools';
@@ -67,7 +68,11 @@ export class TerminalHosts implements Hosts {
       );
     const kubelet = readKubelet(this.entities, node);
     if (kubelet !== null && !this.written.has(node)) {
-      const files = { ...getHostFiles(kubelet), ...listLogFiles(kubelet, this.now) };
+      const files = {
+        ...getHostFiles(kubelet),
+        ...listDatabaseFiles(kubelet, this.entities),
+        ...listLogFiles(kubelet, this.now),
+      };
       this.written.set(node, { flushed: files, current: files });
     }
     return this.written.get(node)?.current ?? this.ownFiles[node] ?? MANAGED_NODE_FILES;
@@ -122,7 +127,7 @@ export class TerminalHosts implements Hosts {
         : {
             unsimulatedPaths: RUNTIME_PATHS,
             address: kubelet.address,
-            processes: listProcesses(kubelet, now),
+            processes: listHostProcesses(kubelet, this.entities, now),
           }),
     };
   }

@@ -18,6 +18,7 @@ import type { Hosts, ShellEvent, ShellRequest } from '../shell/types';
 import { closeCall, type LineContext, performEffect, takeQueued, toResult } from './effects';
 import { resumeExecution } from './execution';
 import { getLocation, TerminalHosts } from './hosts';
+import { listNotices } from './nodeState';
 import { addShownParts } from './shownParts';
 import { CLEAR_SCREEN, FOLLOW_INTERVAL_MICROS } from './tool';
 import type { LineCallback, ShellJob, TerminalState, ToolCall } from './types';
@@ -134,6 +135,7 @@ export class Line implements LineContext {
     const writes = this.hosts.flush();
     if (writes.length > 0) this.record({ hasChanged: true, hasTriedChange: true });
     ctx.effects.push(...writes);
+    if (this.exit !== null) this.printNotices();
     this.appendOutput();
     this.updateSession();
     const { job, exit } = this;
@@ -151,6 +153,17 @@ export class Line implements LineContext {
       saved = { ...command, editor: undefined, exit, failed: exit !== 0, endedAt: ctx.now };
     }
     ctx.state = { ...ctx.state, commands: ctx.state.commands.with(number - 1, saved) };
+  }
+
+  /** A program reads a setting some time after the edit, so the next line that ends tells of it. */
+  private printNotices(): void {
+    const { state, entities, now } = this.ctx;
+    const since = state.commands.reduce(
+      (last, { said, endedAt }) => Math.max(last, (said && endedAt) ?? 0),
+      0,
+    );
+    for (const text of listNotices(entities as Entities, since, now))
+      this.printError(`Warning: Orrery: ${text}`);
   }
 
   private startCall(request: ShellRequest): void {

@@ -1,16 +1,19 @@
 /** Answers curl, wget, nc and nslookup on the terminal's machines. */
 
 import { connect } from '../control-plane/connect';
+import type { MemberState } from '../etcd/types';
+import type { Entities } from '../kernel/types';
 import { HOST_DNS_ADDRESS } from '../kube-proxy/resolverConfig';
 import type { SendRequestBody } from '../kube-proxy/types';
 import type { Program } from '../kubectl/cli/program';
 import { readListeners } from '../kubectl/cli/tunnelCommands';
 import { requestApi } from '../kubectl/taskSteps';
-import { resolveHost } from '../node/topology';
+import { readKubelet } from '../node/access';
+import { findAcceptor, isWorkload, rejectCertificate, replyToClient } from '../node/connections';
+import { API_SERVER_PORT, resolveHost } from '../node/topology';
 import type { ControlPlaneSpec } from '../node/types';
-import { formatStatus } from '../shell/commands/requests';
 import type { NetworkReply, NetworkRequest } from '../shell/types';
-import { probePort } from './nodeState';
+import { readClusterSpec } from './nodeState';
 import { getRunTime, inspect, type ToolIo } from './tool';
 import { answerWorkstationRequest, refuseApiRequest, toReply } from './workstationNetwork';
 
@@ -21,8 +24,8 @@ export function* answerRequest(request: NetworkRequest, io: ToolIo): Program<Net
   if (request.kind === 'resolve') {
     const machine = controlPlane?.machines.find(({ name }) => name === request.name);
     if (machine) return { kind: 'addresses', name: machine.name, addresses: [machine.address] };
-  } else if (controlPlane) {
-    const reply = yield* callComponent(request, controlPlane, io);
+  } else if (controlPlane && !hasListener(request, io)) {
+    const reply = yield* callMachine(request, controlPlane, io);
     if (reply !== null) return reply;
   }
   if (io.node === null || (request.kind !== 'resolve' && hasListener(request, io)))
@@ -49,51 +52,55 @@ export function* sendFromNode(
     .body as NetworkReply;
 }
 
-const COMPONENT_PORTS = [2379, 2381, 6443, 10_257, 10_259];
-
-/** Returns null if no component of the control plane, and no kubelet, has the port. */
-function* callComponent(
+/** Returns null if the connection must travel the network, which also knows Services and workloads. */
+function* callMachine(
   request: Connection,
   spec: ControlPlaneSpec,
   io: ToolIo,
 ): Program<NetworkReply | null> {
-  const nodes = resolveHost(spec, io.node ?? '', request.host);
-  const { path = '', isTls = false } = request.kind === 'http' ? request : {};
-  const probe = { host: request.host, port: request.port, path, isTls };
-  const found = yield* inspect((entities) =>
-    nodes.map((node) => probePort(entities, node, probe, getRunTime(io))).find(Boolean),
+  const names = resolveHost(spec, io.node ?? '', request.host);
+  const isBalanced = names.length > 1;
+  if (isBalanced && request.port !== API_SERVER_PORT) return { kind: 'refused' };
+  const ask = (entities: Entities, name: string): NetworkReply | 'apiserver' | null => {
+    const state = readKubelet(entities, name);
+    if (state === null) return askExternalMember(entities, name, request);
+    const machine = { state, entities, cluster: readClusterSpec(entities), now: getRunTime(io) };
+    const acceptor = findAcceptor(machine, isBalanced ? { ...request, host: name } : request);
+    if (acceptor === null || isWorkload(acceptor)) return null;
+    if (
+      acceptor.process.entity.startsWith('apiserver/') &&
+      request.kind === 'http' &&
+      request.isTls
+    )
+      return 'apiserver';
+    return isBalanced || (io.node ?? name) === name
+      ? replyToClient(machine, acceptor, request)
+      : null;
+  };
+  const reply = yield* inspect((entities) =>
+    names.map((name) => ask(entities, name)).find(Boolean),
   );
-  const isComponentPort =
-    nodes.length > 0 && COMPONENT_PORTS.includes(request.port) && !hasListener(request, io);
-  if (!found) return nodes.length > 1 || isComponentPort ? { kind: 'refused' } : null;
-  const { component, answer } = found;
-  if (request.kind === 'connect') return { kind: 'connected' };
-  if (component === 'kube-apiserver' && isTls) return yield* callApiServer(request, spec, io);
-  if (answer === 'timeout') {
-    yield { kind: 'pause', after: request.timeout };
-    return { kind: 'timeout' };
-  }
-  if (typeof answer !== 'number')
-    return {
-      kind: 'unsimulated',
-      reason: `the connection to ${component} failed: ${answer.error}`,
-    };
-  if (isTls && !request.client?.isInsecure && component !== 'etcd')
-    return { kind: 'refused', certificateProblem: 'self-signed certificate in certificate chain' };
-  if (answer === 400 && !isTls)
-    return {
-      kind: 'response',
-      status: 400,
-      body: 'Client sent an HTTP request to an HTTPS server.\n',
-    };
-  if (!/^\/(healthz?|livez|readyz)$/.test(path))
-    return {
-      kind: 'unsimulated',
-      reason: `${path} of ${component} is not simulated; its health checks are`,
-    };
-  const healthy = path === '/health' ? '{"health":"true","reason":""}' : 'ok';
-  const body = answer === 200 ? healthy : `${formatStatus(answer)}\n`;
-  return { kind: 'response', status: answer, body };
+  if (!reply) return isBalanced ? { kind: 'refused' } : null;
+  if (reply === 'apiserver')
+    return yield* callApiServer(request as Connection & { kind: 'http' }, spec, io);
+  if (reply.kind === 'timeout') yield { kind: 'pause', after: request.timeout };
+  return reply;
+}
+
+function askExternalMember(
+  entities: Entities,
+  name: string,
+  { kind, port }: Connection,
+): NetworkReply | null {
+  const member = entities.get(`etcd/${name}`)?.state as MemberState | undefined;
+  if (member === undefined) return null;
+  if (member.status === 'stopped' || ![2379, 2380].includes(port)) return { kind: 'refused' };
+  return kind === 'connect'
+    ? { kind: 'connected' }
+    : {
+        kind: 'unsimulated',
+        reason: 'HTTP to an external etcd member is not simulated; use etcdctl',
+      };
 }
 
 function* callApiServer(
@@ -127,10 +134,5 @@ function* callApiServer(
   if (result.code !== 0) return toReply(result);
   if (!result.error.includes('x509'))
     return { kind: /timeout|deadline/i.test(result.error) ? 'timeout' : 'refused' };
-  const certificateProblem = result.error.includes('expired')
-    ? 'certificate has expired'
-    : result.error.includes('unknown authority')
-      ? 'unable to get local issuer certificate'
-      : `no alternative certificate subject name matches target hostname '${config.serverName}'`;
-  return { kind: 'refused', certificateProblem };
+  return rejectCertificate(result.error, config.serverName);
 }

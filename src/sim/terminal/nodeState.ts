@@ -1,22 +1,19 @@
 /** What the terminal's tools read of a node, and how they change it. */
 
+import { DATABASE_FILE, formatDataFile, parseDataFile } from '../etcd/program/dataFiles';
+import { findStore } from '../etcd/server/dataDirectory';
 import type { Entities, Micros } from '../kernel/types';
 import { findContainer } from '../kube/pods';
-import type { ProcessState } from '../kube/processLifecycle';
+import { listHosts } from '../kube-proxy/hostLookup';
 import type { Program } from '../kubectl/cli/program';
 import type { KubectlState } from '../kubectl/types';
-import { isRunning } from '../kubelet/containerd';
 import type { KubeletState, RuntimeContainer } from '../kubelet/types';
-import { readKubelet } from '../node/access';
-import type { ProbeAnswer, ProbeRequest } from '../node/program';
-import { PROGRAMS } from '../node/programs';
-import { COMPONENT_NAMES, getComponentId } from '../node/topology';
+import { getHostFiles, readKubelet } from '../node/access';
+import { type HostProcess, listHostProcesses } from '../node/processTable';
 import type { MachineChange, MachineChangeBody } from '../node/types';
 import type { ClusterSpec } from '../settings/spec';
-import { callEntity, inspect, type ToolIo } from './tool';
-
-const KUBELET_HEALTH_PORT = 10_248;
-const KUBELET_PORT = 10_250;
+import type { FileTree } from '../shell/types';
+import { callEntity, getRunTime, inspect, type ToolIo } from './tool';
 
 /** Only for a tool that needs a node. */
 export function readOwnNode({ node }: ToolIo): Program<KubeletState> {
@@ -35,26 +32,6 @@ export function listContainers({ machine }: KubeletState) {
     .sort((a, b) => b.startedAt - a.startedAt);
 }
 
-/** Without a command in its spec, a container's process is shown under the name of its image. */
-export function getProcess({ id, name, image, instance }: RuntimeContainer) {
-  const { command = [], args = [] } = findContainer(instance.snapshot.pod, name) ?? {};
-  const program = command.length > 0 ? command : [image.replace(/^.*\/|[:@].*$/g, '')];
-  return {
-    pid: 2_000 + (Number.parseInt(id.slice(0, 8), 16) % 27_000),
-    argv: [...program, ...args],
-  };
-}
-
-export function listProcesses(kubelet: KubeletState, now: Micros) {
-  return [
-    { pid: 1, argv: ['/sbin/init'] },
-    ...Object.values(kubelet.os?.units ?? {}).filter(({ state }) => state === 'active'),
-    ...listContainers(kubelet)
-      .filter((container) => isRunning(container, now))
-      .map(getProcess),
-  ];
-}
-
 export function getHostMounts({ name, instance }: RuntimeContainer) {
   const { pod } = instance.snapshot;
   const trim = (path: string) => path.replace(/\/$/, '');
@@ -71,31 +48,33 @@ export function listHostMounts(kubelet: KubeletState | null, podName: string) {
   return container ? getHostMounts(container) : [];
 }
 
-/** Returns the component that listens at the request's port, and its answer. */
-export function probePort(
-  entities: Entities,
-  node: string,
-  request: ProbeRequest,
-  now: Micros,
-): { component: string; answer: Exclude<ProbeAnswer, 'refused'> } | null {
-  const { os: machine, epoch = 0, status } = readKubelet(entities, node) ?? {};
-  if (machine === undefined) return null;
-  const isLocal = request.host.startsWith('127.');
-  if (status === 'running' && request.port === KUBELET_HEALTH_PORT && isLocal && !request.isTls)
-    return { component: 'kubelet', answer: request.path === '/healthz' ? 200 : 404 };
-  if (status === 'running' && request.port === KUBELET_PORT)
-    return { component: 'kubelet', answer: request.isTls ? 401 : 400 };
-  const cluster = (entities.get('kubectl/kubectl')?.state as KubectlState | undefined)
+export function readProcesses(io: ToolIo): Program<HostProcess[]> {
+  return inspect((entities) =>
+    listHostProcesses(
+      readKubelet(entities, io.node ?? '') as KubeletState,
+      entities,
+      getRunTime(io),
+    ),
+  );
+}
+
+export function readClusterSpec(entities: Entities): ClusterSpec {
+  return (entities.get('kubectl/kubectl')?.state as KubectlState | undefined)
     ?.cluster as ClusterSpec;
-  const local = { ...request, host: isLocal ? request.host : machine.address };
-  for (const component of COMPONENT_NAMES) {
-    const self = getComponentId(component, node);
-    const state = entities.get(self)?.state as ProcessState | undefined;
-    if (state === undefined || state.status === 'stopped') continue;
-    const context = { self, state, machine, cluster, entities, now, epoch };
-    const answer = PROGRAMS[component].probe(local, context);
-    if (answer !== 'refused')
-      return { component, answer: state.status === 'paused' ? 'timeout' : answer };
-  }
-  return null;
+}
+
+/** What programs have said about settings without effect, from `since` until before `now`. */
+export function listNotices(entities: Entities, since: Micros, now: Micros): string[] {
+  const notices = listHosts(entities).flatMap(({ os }) => os?.notices ?? []);
+  return [...new Set(notices.filter(({ at }) => at >= since && at < now).map(({ text }) => text))];
+}
+
+/** The databases of etcd among a machine's files, with the sizes that they have now. */
+export function listDatabaseFiles(kubelet: KubeletState, entities: Entities): FileTree {
+  const entries = Object.entries(getHostFiles(kubelet)).flatMap(([path, entry]) => {
+    const source = path.endsWith(DATABASE_FILE) && parseDataFile(entry.text ?? '');
+    const store = source && findStore(entities, source);
+    return store ? [[path, { ...entry, text: formatDataFile(source, store.bytes.allocated) }]] : [];
+  });
+  return Object.fromEntries(entries);
 }

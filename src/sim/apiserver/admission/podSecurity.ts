@@ -60,21 +60,39 @@ type NamespacePolicy = Readonly<Record<Mode, PodSecurityStandard>> & {
   readonly errors: readonly StatusCause[];
 };
 
-const getPolicy = memoizeByIdentity(
+const getLabeledPolicy = memoizeByIdentity(
   (namespace: KubeObject): NamespacePolicy => parsePolicy(namespace.metadata.labels ?? {}),
 );
 
+function getPolicy({ state }: ApiServerContext, namespace: KubeObject): NamespacePolicy {
+  const defaults = state.options.podSecurity?.defaults;
+  return defaults
+    ? parsePolicy(namespace.metadata.labels ?? {}, defaults)
+    : getLabeledPolicy(namespace);
+}
+
+function isExempt({ ctx, namespace, user, object }: AdmissionAttributes<KubeObject>): boolean {
+  const { namespaces, usernames, runtimeClasses } = ctx.state.options.podSecurity?.exemptions ?? {};
+  return Boolean(
+    namespaces?.includes(namespace) ||
+      usernames?.includes(user.name) ||
+      runtimeClasses?.includes(getPodTemplate(object).spec?.runtimeClassName ?? ''),
+  );
+}
+
 /** api/helpers.go, PolicyToEvaluate. */
-function parsePolicy(labels: Labels): NamespacePolicy {
+function parsePolicy(labels: Labels, defaults: Labels = {}): NamespacePolicy {
   const errors: StatusCause[] = [];
   const addError = (key: string, detail: string) =>
     errors.push(invalidValue(`metadata.labels[${key}]`, labels[key], detail));
   const parseMode = (mode: Mode): PodSecurityStandard => {
     const key = LABEL_PREFIX + mode;
     const level = POD_SECURITY_LEVELS.find(
-      (candidate) => candidate === (labels[key] ?? 'privileged'),
+      (candidate) => candidate === (labels[key] ?? (defaults[mode] || 'privileged')),
     );
-    const version = /^(?:latest|v1\.(0|[1-9]\d*))$/.exec(labels[`${key}-version`] ?? 'latest');
+    const version = /^(?:latest|v1\.(0|[1-9]\d*))$/.exec(
+      labels[`${key}-version`] ?? (defaults[`${mode}-version`] || 'latest'),
+    );
     if (level === undefined) addError(key, `must be one of ${POD_SECURITY_LEVELS.join(', ')}`);
     if (version === null) addError(`${key}-version`, 'must be "latest" or "v1.x"');
     return {
@@ -83,7 +101,10 @@ function parsePolicy(labels: Labels): NamespacePolicy {
     };
   };
   const [enforce, audit, warn] = [parseMode('enforce'), parseMode('audit'), parseMode('warn')];
-  if (`${LABEL_PREFIX}warn` in labels) return { enforce, audit, warn, errors };
+  const isStricter =
+    `${LABEL_PREFIX}enforce` in labels &&
+    POD_SECURITY_LEVELS.indexOf(enforce.level) > POD_SECURITY_LEVELS.indexOf(warn.level);
+  if (`${LABEL_PREFIX}warn` in labels || !isStricter) return { enforce, audit, warn, errors };
   // The warn level defaults to the enforce level.
   const { minor } = `${LABEL_PREFIX}warn-version` in labels ? warn : enforce;
   return { enforce, audit, warn: { ...enforce, minor }, errors };
@@ -94,13 +115,14 @@ const formatStandard = ({ level, minor }: PodSecurityStandard) =>
 
 function checkPodSecurity(attributes: AdmissionAttributes<KubeObject>): AdmissionDecision {
   const { ctx, inFlight, object, before } = attributes;
+  if (isExempt(attributes)) return ALLOWED;
   const isPod = object.kind === 'Pod';
   // Otherwise a pod that predates the namespace's label could not even be relabeled.
   if (isPod && before !== null && getImageKey(object) === getImageKey(before)) return ALLOWED;
   const namespace = getRequestNamespace(ctx, inFlight);
   if (namespace === null)
     return isPod ? { refused: notFoundStatus(namespaceKind, attributes.namespace) } : ALLOWED;
-  const policy = getPolicy(namespace);
+  const policy = getPolicy(ctx, namespace);
   const describeViolations = (mode: Mode) => {
     const violations = findViolations(
       getPodTemplate(object),
@@ -148,8 +170,8 @@ function checkNamespaceLabels({
   object,
   before,
 }: AdmissionAttributes<KubeObject>): AdmissionDecision {
-  const { enforce, errors } = getPolicy(object);
-  const old = before && getPolicy(before);
+  const { enforce, errors } = getPolicy(ctx, object);
+  const old = before && getPolicy(ctx, before);
   if (errors.length > 0 && !isSameJson(errors, old?.errors))
     return { refused: invalidStatus(kind, name, errors) };
   if (old === null) return ALLOWED;

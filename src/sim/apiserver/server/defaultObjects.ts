@@ -4,6 +4,7 @@
  * startup cheap and the timeline clear.
  */
 
+import type { ServerHosting } from '../../control-plane/types';
 import type { TxnResponse } from '../../etcd/mvcc/types';
 import { memoizeByIdentity } from '../../kernel/memoize';
 import { extend } from '../../kernel/update';
@@ -43,7 +44,7 @@ interface DesiredObject {
 
 /** Called at each start, and every minute while the server is serving. */
 function listDefaultObjectSets({
-  state: { options, isServing, epoch, release, addonAccountRules = {} },
+  state: { options, isServing, epoch, release, addonAccountRules = {}, addons = [], hosting },
   now,
 }: ApiServerContext): readonly DefaultObjectSet[] {
   // Roles are reconciled only at startup, so a deleted binding stays deleted until the next start.
@@ -51,6 +52,12 @@ function listDefaultObjectSets({
   return [
     { objects: hasRoles ? BOOTSTRAP_POLICY : [], reconcile: reconcileRbacObject },
     { objects: hasRoles ? Object.entries(addonAccountRules).flatMap(createAddOnPolicy) : [] },
+    {
+      objects: addons.flatMap(({ isComplete, object }) =>
+        isComplete ? (object as DesiredObject) : [],
+      ),
+    },
+    { objects: hosting ? [createAuthenticationConfigMap(hosting)] : [] },
     { objects: FLOW_OBJECTS, reconcile: reconcileFlowObject },
     { objects: isServing ? [] : createBuiltInApiServices(epoch) },
     {
@@ -71,6 +78,12 @@ function createTokenTrackingConfigMap(now: string) {
     namespace: 'kube-system',
   };
   return { kind: 'ConfigMap', metadata, data: { since: now.slice(0, 10) } };
+}
+
+/** For extension API servers (pkg/controlplane/controller/clusterauthenticationtrust). */
+function createAuthenticationConfigMap({ authenticationInfo: data }: ServerHosting) {
+  const metadata = { name: 'extension-apiserver-authentication', namespace: 'kube-system' };
+  return { kind: 'ConfigMap', metadata, data };
 }
 
 /** The default of etcd's --max-txn-ops. */

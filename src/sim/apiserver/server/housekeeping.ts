@@ -173,7 +173,7 @@ export function nextBootstrapRequest(ctx: ApiServerContext): ApiRequest | null {
     updateState(ctx, { bootstrapObjectsEnsured: next + 1 });
     if (
       kind === null ||
-      (state.starts > 1 && state.addons?.[next - BOOTSTRAP_OBJECTS.length]?.isCreatedOnce) ||
+      state.addons?.[next - BOOTSTRAP_OBJECTS.length]?.isComplete ||
       cache.objects.has(getRegistryKey(kind, metadata.namespace ?? '', metadata.name))
     )
       continue;

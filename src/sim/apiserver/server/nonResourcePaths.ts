@@ -2,6 +2,7 @@
 
 import type { Status } from '../../kube/types';
 import { KIND_VERSIONS, KINDS } from '../kinds';
+import type { Kind } from '../kinds/kind';
 import type { InFlightRequest, Reply, RequestInfo } from '../types';
 import { listServedCustomKinds } from './crdControllers';
 import { serveDiscovery } from './discovery';
@@ -25,12 +26,31 @@ export function serveNonResourcePath(ctx: ApiServerContext, inFlight: InFlightRe
   const { info, request } = inFlight;
   if (info.path === '/metrics') return { code: 200, body: formatMetrics(ctx.state) };
   const accept = request.headers?.accept;
-  const kinds = [...KIND_VERSIONS, ...listServedCustomKinds(ctx)];
+  const kinds = [
+    ...KIND_VERSIONS.filter((kind) => isApiEnabled(ctx, kind)),
+    ...listServedCustomKinds(ctx),
+  ];
   if (info.path === '/openapi/v2') return serveOpenApiV2(kinds, accept, ctx.state.release);
   const reply = serveDiscovery(ctx, kinds, info.path, accept);
   if (reply === null) return serveOpenApi(kinds, info.path, accept) ?? getNotServedReply(info);
   const rejection = checkDiscoveryRequest(inFlight, reply);
   return rejection === null ? reply : toErrorReply(rejection);
+}
+
+/** The most specific key of --runtime-config decides (apiserver pkg/server/resourceconfig). */
+export function isApiEnabled(
+  { state }: ApiServerContext,
+  { apiVersion, resource, custom }: Kind,
+): boolean {
+  const config = state.options.runtimeConfig;
+  if (config === undefined || custom) return true;
+  return (
+    config[`${apiVersion}/${resource}`] ??
+    config[apiVersion] ??
+    config['api/ga'] ??
+    config['api/all'] ??
+    true
+  );
 }
 
 /** Only the paths below a built-in group get a Status. */

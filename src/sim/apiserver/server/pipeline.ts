@@ -34,7 +34,7 @@ import {
 import { runFairnessStage, setInFlight } from './fairness';
 import { HEALTH_PATH_PATTERN, serveHealth } from './health';
 import { followKnownRoute, rememberRoute } from './knownRoutes';
-import { getNotServedReply, serveNonResourcePath } from './nonResourcePaths';
+import { getNotServedReply, isApiEnabled, serveNonResourcePath } from './nonResourcePaths';
 import { withThrowawayIdentity } from './objectIdentity';
 import { ensureOnDemandObjects } from './onDemandObjects';
 import { getRequestTimeout } from './options';
@@ -448,6 +448,7 @@ function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): Stag
   const { subresource, verb, namespace, name } = info;
   if (apiVersion === 'v1' && info.resource === 'componentstatuses')
     return serveComponentStatuses(ctx, inFlight);
+  if (kind !== null && !isApiEnabled(ctx, kind)) return rejectWith(NOT_SERVED_STATUS);
   // Pods are namespaced, and nodes are not.
   const isInScope =
     kind !== null &&

@@ -1,5 +1,6 @@
 /** The kube-apiserver process: startup, shutdown and event dispatch. */
 
+import { CLOUD_MANAGER } from '../../cloud-controller-manager/types';
 import type { KvResponse, WatchResponseBody } from '../../etcd/kv/types';
 import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
@@ -179,7 +180,9 @@ const apiServerProcess = createProcess<ApiServerState>({
 
 /** Marks the server as ready (/readyz) and resumes the requests that arrived earlier. */
 function startServing(ctx: ApiServerContext): void {
-  updateState(ctx, { isServing: true });
+  // The cluster is installed now, and no later start or check repeats that.
+  const { [CLOUD_MANAGER]: _installed, ...addonAccountRules } = ctx.state.addonAccountRules ?? {};
+  updateState(ctx, { isServing: true, addons: undefined, addonAccountRules });
   runCrdControllers(ctx);
   for (const inFlight of ctx.state.inFlight)
     if (inFlight.stage === 'authentication') advanceRequest(ctx, inFlight);

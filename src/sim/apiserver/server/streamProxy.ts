@@ -60,7 +60,11 @@ function onKubeletResponse(
 }
 
 /** registry/generic/rest/response_checker.go keeps the kubelet's text only for a 400. */
-function toRejectionReply({ inFlight }: ProxiedStream, code: 400 | 404, message: string): Reply {
+function toRejectionReply({ inFlight }: ProxiedStream, code: number, message: string): Reply {
+  if (code === 401) {
+    const text = `the server has asked for the client to provide credentials ( pods/log ${inFlight.info.name})`;
+    return toErrorReply(createFailureStatus(401, 'Unauthorized', text));
+  }
   const notFound = `the server could not find the requested resource ( pods/log ${inFlight.info.name})`;
   return toErrorReply(
     code === 400

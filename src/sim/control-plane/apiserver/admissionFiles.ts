@@ -1,12 +1,17 @@
-/** Checks --admission-control-config-file as far as a start can fail on it (apiserver pkg/admission/config.go). */
+/** Reads --admission-control-config-file (apiserver pkg/admission/config.go). */
 
 import { parseList } from '../../apiserver/flags';
+import type { PodSecurityConfiguration, ServerOptions } from '../../apiserver/types';
 import { getParent } from '../../shell/files';
 import { formatYamlError, readYaml } from '../../text/yamlReader';
+import { decodeDocument, formatAggregate } from '../configFile';
 import { loadKubeconfig } from '../kubeconfig';
-import { Exit, fail, orFail, type Startup } from '../startup';
+import { Exit, fail, failOn, orFail, type Startup } from '../startup';
 
 const READ_FAILURE = 'failed to apply admission: failed to read plugin config: ';
+
+const formatInitFailure = (plugin: string) =>
+  `failed to apply admission: couldn't init admission plugin "${plugin}": `;
 
 interface PluginEntry {
   readonly name?: unknown;
@@ -19,8 +24,13 @@ function parseFile(text: string, prefix: string): unknown {
   return 'error' in yaml ? fail(prefix + formatYamlError(yaml.error, text)) : yaml.value;
 }
 
-export function checkAdmissionFiles({ flags, readFile }: Startup): void {
-  const path = flags['admission-control-config-file'] ?? '';
+export function readAdmissionFiles({
+  flags,
+  getFlag,
+  readFile,
+  ignore,
+}: Startup): Pick<ServerOptions, 'podSecurity'> {
+  const path = getFlag('admission-control-config-file');
   const text = path && readFile(path);
   if (text instanceof Error)
     fail(
@@ -43,8 +53,8 @@ export function checkAdmissionFiles({ flags, readFile }: Startup): void {
     );
   };
 
-  for (const plugin of ['PodSecurity', ...parseList(flags['enable-admission-plugins'] ?? '')]) {
-    const prefix = `failed to apply admission: couldn't init admission plugin "${plugin}": `;
+  for (const plugin of parseList(flags['enable-admission-plugins'] ?? '')) {
+    const prefix = formatInitFailure(plugin);
     const configuration = readConfiguration(plugin, prefix);
     const { limits, imagePolicy } = Object(configuration);
     if (plugin === 'EventRateLimit' && !limits)
@@ -54,4 +64,56 @@ export function checkAdmissionFiles({ flags, readFile }: Startup): void {
     if (typeof imagePolicy?.kubeConfigFile === 'string')
       orFail(loadKubeconfig(imagePolicy.kubeConfigFile, readFile), prefix);
   }
+  if (!Array.isArray(plugins)) {
+    if (path !== '') ignore('--admission-control-config-file without a list of plugins');
+    return {};
+  }
+  for (const entry of plugins)
+    if (entry?.name !== 'PodSecurity')
+      ignore(`the configuration of ${JSON.stringify(entry?.name)}`);
+  const prefix = formatInitFailure('PodSecurity');
+  const configuration = readConfiguration('PodSecurity', prefix);
+  return configuration
+    ? { podSecurity: orFail(parsePodSecurity(JSON.stringify(configuration)), prefix) }
+    : {};
+}
+
+const DEFAULT_FIELDS = ['enforce', 'warn', 'audit'].flatMap((mode) => [mode, `${mode}-version`]);
+
+/** k8s.io/pod-security-admission, admission/api. */
+function parsePodSecurity(text: string): PodSecurityConfiguration | Error {
+  const group = 'pod-security.admission.config.k8s.io';
+  const configuration = decodeDocument<PodSecurityConfiguration>(text, {
+    apiVersion: `${group}/${/\.io\/(v1(alpha|beta)1)"/.exec(text)?.[1] ?? 'v1'}`,
+    kind: 'PodSecurityConfiguration',
+    scheme: 'k8s.io/pod-security-admission/admission/api/scheme/scheme.go:31',
+    fields: {
+      defaults: {
+        $: 'PodSecurityDefaults',
+        ...Object.fromEntries(DEFAULT_FIELDS.map((name) => [name, 'string'])),
+      },
+      exemptions: {
+        $: 'PodSecurityExemptions',
+        usernames: ['string'],
+        namespaces: ['string'],
+        runtimeClasses: ['string'],
+      },
+    },
+    isStrict: true,
+  });
+  if (configuration instanceof Error) return configuration;
+  const errors = DEFAULT_FIELDS.flatMap((name) => {
+    const value = configuration.defaults?.[name];
+    const [pattern, wanted] = name.endsWith('-version')
+      ? [/^(latest|v1\.(0|[1-9]\d*))$/, '"latest" or "v1.x"']
+      : [/^(privileged|baseline|restricted)$/, 'one of privileged, baseline, restricted'];
+    return !value || pattern.test(value)
+      ? []
+      : `defaults.${name}: Invalid value: "${value}": must be ${wanted}`;
+  });
+  failOn(
+    formatAggregate(errors),
+    'failed to apply admission: failed to initialize admission plugin "PodSecurity": PodSecurity invalid: ',
+  );
+  return configuration;
 }

@@ -21,7 +21,7 @@ import {
 } from '../serving';
 import { Exit, fail, failOn, orFail, type Startup } from '../startup';
 import type { ServerHosting } from '../types';
-import { checkAdmissionFiles } from './admissionFiles';
+import { readAdmissionFiles } from './admissionFiles';
 import { setUpAudit } from './auditFiles';
 import { FILE_MODES, getNodePortRange, validateHostFlags } from './validateFlags';
 
@@ -50,7 +50,7 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
 
   const port = listen(startup, API_SERVER_PORT);
   const certificate = readServingCertificate(startup) ?? findDefaultCertificate(startup);
-  for (const entry of parseList(flags['runtime-config'] ?? '')) checkRuntimeConfig(entry);
+  const runtimeConfig = readRuntimeConfig(startup);
   const encryption = readEncryptionConfig(startup);
   const clientAuthorities = orFail(readAuthorities(startup, 'client-ca-file'));
   orFail(readAuthorities(startup, 'requestheader-client-ca-file'));
@@ -63,22 +63,41 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
     throw new Exit(`F instance.go:249] ${options}`, 255);
   if (typeof options === 'string') fail(options);
   checkUnsimulatedFiles(startup);
-  checkAdmissionFiles(startup);
+  const kubeletCertificate = orFail(
+    readKeyPair(startup, 'kubelet-client-certificate', 'kubelet-client-key'),
+    'problem initializing API group "": ',
+  );
+  const admission = readAdmissionFiles(startup);
   log(`I instance.go:239] Using reconciler: ${values['endpoint-reconciler-type']}`);
   const etcd = readEtcdClient(startup);
   orFail(readKeyPair(startup, 'proxy-client-cert-file', 'proxy-client-key-file'));
   return {
     machine: host,
-    options: { ...options, ...readTuning(startup), ...encryption },
-    hosting: { ...port, certificate, clientAuthorities, verifiesOwnTokens, etcd },
+    options: { ...options, ...readTuning(startup), ...encryption, ...runtimeConfig, ...admission },
+    hosting: {
+      ...port,
+      certificate,
+      kubeletCertificate,
+      authenticationInfo: readAuthenticationInfo(startup),
+      clientAuthorities,
+      verifiesOwnTokens,
+      etcd,
+    },
     etcd: { ...state.etcd, endpoints: etcd.servers.map(({ member }) => member), at: 0 },
   };
 }
 
-function checkRuntimeConfig(entry: string): void {
-  const [key = '', value] = entry.split('=');
-  if (key !== 'v1' && !key.includes('/')) fail(`runtime-config invalid key ${key}`);
-  if (value) failOn(FLAG_CHECKS.boolMap(entry));
+/** Only generally available APIs are simulated, so no key can add one. */
+function readRuntimeConfig({ getFlag, ignore }: Startup): Pick<ServerOptions, 'runtimeConfig'> {
+  const entries = parseList(getFlag('runtime-config')).map((entry) => {
+    const [key = '', value] = entry.replace(/^(api)?\/v1\b/, 'v1').split('=');
+    if (key !== 'v1' && !key.includes('/')) fail(`runtime-config invalid key ${key}`);
+    if (value) failOn(FLAG_CHECKS.boolMap(entry));
+    const isOn = parseBool(value || 'true') === true;
+    if (isOn && /alpha|beta|^api\/all$/.test(key)) ignore(`--runtime-config=${entry}`);
+    return [key, isOn] as const;
+  });
+  return entries.length === 0 ? {} : { runtimeConfig: Object.fromEntries(entries) };
 }
 
 /** Without the flags, the server takes the certificate in --cert-dir, or signs one itself. */
@@ -95,7 +114,7 @@ function findDefaultCertificate({ getFlag, readFile, machine, epoch, now }: Star
 }
 
 /** Leaves out the modes that are not simulated, so that they allow nothing. */
-function readAuthorizationModes({ flags, getFlag, readFile }: Startup): readonly string[] {
+function readAuthorizationModes({ ignore, flags, getFlag, readFile }: Startup): readonly string[] {
   const path = getFlag('authorization-config');
   const isFromFile = path !== '' && flags['authorization-mode'] === undefined;
   const modes = isFromFile
@@ -104,6 +123,8 @@ function readAuthorizationModes({ flags, getFlag, readFile }: Startup): readonly
   const simulated = modes.filter(
     (name) => !FILE_MODES.some(([mode, flag]) => mode === name && (isFromFile || flags[flag])),
   );
+  if (isFromFile && simulated.length < modes.length)
+    ignore('an authorizer with a file or a webhook');
   return simulated.length > 0 ? simulated : ['AlwaysDeny'];
 }
 
@@ -146,6 +167,18 @@ function readEncryptionConfig({ getFlag, readFile }: Startup): Pick<ServerOption
   return typeof encryption === 'string' ? fail(encryption) : { encryption };
 }
 
+function readAuthenticationInfo({ flags, readFile }: Startup): Record<string, string> {
+  const entries = Object.entries(flags).filter(
+    ([name, value]) => value !== '' && /^(client-ca-file|requestheader-)/.test(name),
+  );
+  return Object.fromEntries(
+    entries.map(([name, value]) => [
+      name,
+      name.endsWith('-file') ? orFail(readFile(value)) : JSON.stringify(parseList(value)),
+    ]),
+  );
+}
+
 function readVerificationKeys({ getFlag, readFile }: Startup): string[] {
   return parseList(getFlag('service-account-key-file')).map(
     (path) =>
@@ -170,8 +203,6 @@ const UNSIMULATED_FILES: Readonly<Record<string, (path: string, error: string) =
   'oidc-ca-file': (_, error) => error,
   'authorization-policy-file': (_, error) => `invalid authorization config: ${error}`,
   'kubelet-certificate-authority': describeKubeletFile,
-  'kubelet-client-certificate': describeKubeletFile,
-  'kubelet-client-key': describeKubeletFile,
 };
 const WEBHOOK_KUBECONFIGS = {
   'authentication-token-webhook-config-file': '',

@@ -10,12 +10,13 @@ import type { Body, Component, CurrentEvent, Effect, Entities } from '../../kern
 import type { ApiRefused, ApiRequest, ApiResponse } from '../../kube/api';
 import { verifyCertificate } from '../../kubeadm/pki/certificates';
 import { type ProgramOutput, reportOutput } from '../../node/program';
+import { accepts } from '../../node/sockets';
 import { API_SERVER_PORT, getComponentId, listControlPlaneNodes } from '../../node/topology';
 import type { ControlPlaneSpec } from '../../node/types';
 import { asConfiguredProcess, type RecordedNote } from '../configuredProcess';
 import { formatDialError } from '../connect';
 import { stampLine } from '../klog';
-import { formatServingLine, isListening } from '../serving';
+import { formatServingLine } from '../serving';
 import { toAbsolutePath } from '../startup';
 import type { ServerHosting } from '../types';
 import { STORAGE_FAILURE } from './configure';
@@ -157,7 +158,7 @@ function checkHandshake(step: Step): ApiRefused | ApiResponse | null {
   const { id, endpoint } = event.body as ApiRequest;
   const host = endpoint?.host ?? spec.endpoint;
   if (
-    !isListening(listener, host, endpoint?.port ?? API_SERVER_PORT) ||
+    !accepts(listener, host, endpoint?.port ?? API_SERVER_PORT) ||
     (host === spec.endpoint && isSkippedByBalancer(step))
   )
     return { type: 'ApiRefused', id };

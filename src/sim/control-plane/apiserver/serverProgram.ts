@@ -8,29 +8,15 @@ import { canReadEtcd, getProbeStatus } from '../../apiserver/server/health';
 import type { ApiServerState } from '../../apiserver/types';
 import { formatLogLine } from '../../etcd/program/log';
 import type { Program } from '../../node/program';
-import { probeListener } from '../serving';
 import { startProgram } from '../startup';
 import { configureServer } from './configure';
 
-/** The simulation always behaves as with kubeadm's values of these flags. */
-const KUBEADM_FLAGS = [
-  'kubelet-client-certificate',
-  'kubelet-client-key',
-  'kubelet-preferred-address-types',
-  'requestheader-allowed-names',
-  'requestheader-extra-headers-prefix',
-  'requestheader-group-headers',
-  'requestheader-username-headers',
-  'service-account-issuer',
-];
-const quietFlags = [...FLAG_NAMES, ...KUBEADM_FLAGS, 'service-node-port-range'];
+const quietFlags = [...FLAG_NAMES, 'service-node-port-range'];
 
 export const serverProgram: Program<ApiServerState> = {
   start: (launch) =>
     startProgram({ component: 'kube-apiserver', quietFlags, configure: configureServer }, launch),
-  probe(request, { state, machine, entities }) {
-    const early = probeListener(request, state.hosting, machine);
-    if (early !== null) return early;
+  probe(request, { state, entities }) {
     if (!state.isServing)
       return state.etcd.failures > 0 ? { error: 'net/http: TLS handshake timeout' } : 500;
     // The kubelet sends no credentials.

@@ -130,6 +130,42 @@ const CONTROLLER_MANAGER: FlagGroup = {
     service-account-private-key-file service-cluster-ip-range`,
 };
 
+/** k8s.io/cloud-provider, options. */
+const CLOUD_MANAGER: FlagGroup = {
+  bool: `allocate-node-cidrs allow-untagged-cloud configure-cloud-routes enable-leader-migration
+    use-service-account-credentials`,
+  csv: 'controllers webhooks',
+  duration: `controller-start-interval min-resync-period node-monitor-period
+    node-status-update-frequency node-sync-period route-reconciliation-period`,
+  int32: 'concurrent-node-syncs concurrent-service-syncs webhook-secure-port',
+  string: `cidr-allocator-type cloud-config cloud-provider cluster-cidr cluster-name
+    external-cloud-volume-plugin leader-migration-config webhook-bind-address webhook-cert-dir
+    webhook-tls-cert-file webhook-tls-private-key-file`,
+};
+
+const PROXY: FlagGroup = {
+  bool: `bind-address-hard-fail cleanup conntrack-tcp-be-liberal help init-only
+    iptables-localhost-nodeports ipvs-strict-arp log-json-split-stream log-text-split-stream
+    masquerade-all profiling`,
+  boolMap: 'feature-gates',
+  csv: 'ipvs-exclude-cidrs nodeport-addresses',
+  duration: `config-sync-period conntrack-tcp-timeout-close-wait conntrack-tcp-timeout-established
+    conntrack-udp-timeout conntrack-udp-timeout-stream iptables-min-sync-period iptables-sync-period
+    ipvs-min-sync-period ipvs-sync-period ipvs-tcp-timeout ipvs-tcpfin-timeout ipvs-udp-timeout
+    log-flush-frequency`,
+  float: 'kube-api-qps',
+  int32:
+    'conntrack-max-per-core conntrack-min iptables-masquerade-bit kube-api-burst oom-score-adj',
+  level: 'v',
+  quantity: 'log-json-info-buffer-size log-text-info-buffer-size',
+  string: `bind-address boot-id-file cluster-cidr config detect-local-mode healthz-bind-address
+    hostname-override ipvs-scheduler kube-api-content-type kubeconfig logging-format machine-id-file
+    master metrics-bind-address pod-bridge-interface pod-interface-name-prefix proxy-mode
+    show-hidden-metrics-for-version write-config-to`,
+  version: 'version',
+  vmodule: 'vmodule',
+};
+
 const SCHEDULER: FlagGroup = {
   duration: 'pod-max-in-unschedulable-pods-duration',
   string: 'config write-config-to',
@@ -213,6 +249,8 @@ export const FLAG_TABLES = {
   'kube-apiserver': toTable(COMMON, SERVING, API_SERVER),
   'kube-controller-manager': toTable(COMMON, SERVING, ELECTED, CONTROLLER_MANAGER),
   'kube-scheduler': toTable(COMMON, SERVING, ELECTED, SCHEDULER),
+  'cloud-controller-manager': toTable(COMMON, SERVING, ELECTED, CLOUD_MANAGER),
+  'kube-proxy': toTable(PROXY),
   kubelet: toTable(COMMON, KUBELET),
   etcd: toTable(ETCD),
 };

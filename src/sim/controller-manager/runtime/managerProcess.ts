@@ -430,9 +430,16 @@ function runWorkers(ctx: ManagerContext, controller: Controller): void {
   if (ctx.state.controllers.get(name) === undefined) return;
   const { informers } = ctx.state.connection;
   const hasWork = getControllerState(ctx, name).queue.waiting.length > 0;
+  // The garbage collector goes on without a resource that --runtime-config has turned off.
+  const isDispensable = (cache: string) =>
+    ctx.state.hosting !== undefined &&
+    name === 'garbage-collector-controller' &&
+    (informers.get(cache)?.failures ?? 0) > 1;
   if (
     hasWork &&
-    getRequiredCaches(controller).every((cache) => informers.get(cache)?.hasSynced === true) &&
+    getRequiredCaches(controller).every(
+      (cache) => informers.get(cache)?.hasSynced || isDispensable(cache),
+    ) &&
     (!controller.privateInformers ||
       Object.keys(controller.privateInformers).every((cache) => informers.get(cache)?.hasSynced)) &&
     !controller.isWaitingForPrivateInformers?.(new EventHandlerContext(ctx, name))

@@ -38,6 +38,9 @@ function restartWithFlags(state: ControllersState, { body }: CurrentEvent): Cont
   return {
     ...state,
     line: applyFlagChanges(state.line, set),
+    ...(state.hosting && {
+      hosting: { ...state.hosting, flagChanges: { ...state.hosting.flagChanges, ...set } },
+    }),
     failure: null,
     status: 'running',
     startsOfEarlierPods: state.starts,

@@ -4,6 +4,7 @@
  */
 
 import * as v from 'valibot';
+import { formatPlaceholder } from '../../shell/files';
 import type { FileTree } from '../../shell/types';
 
 const sourceSchema = v.object({
@@ -21,21 +22,29 @@ const sourceSchema = v.object({
 });
 export type DataSource = v.InferOutput<typeof sourceSchema>;
 
-const HEADER = 'Orrery does not simulate the bytes of this file. It stands for the etcd data ';
 export const DATABASE_FILE = 'member/snap/db';
 export const WAL_FILE = 'member/wal/0000000000000000-0000000000000000.wal';
 
-export const formatDataFile = (source: DataSource) => `${HEADER}${JSON.stringify(source)}\n`;
+/** etcd allocates a whole segment of its log in advance (wal.SegmentSizeBytes). */
+const WAL_BYTES = 64_000_000;
+const EMPTY_DATABASE_BYTES = 20_480;
+
+export const formatDataFile = (source: DataSource, bytes: number) =>
+  `${formatPlaceholder(bytes)} It stands for the etcd data ${JSON.stringify(source)}\n`;
 
 export function parseDataFile(text: string): DataSource | null {
   try {
-    return v.parse(sourceSchema, JSON.parse(text.slice(HEADER.length)));
+    return v.parse(sourceSchema, JSON.parse(/^Orrery [^{]*(.*)/s.exec(text)?.[1] ?? ''));
   } catch {
     return null;
   }
 }
 
 export function createDataDirectory(path: string, source: DataSource): FileTree {
-  const file = { kind: 'file', text: formatDataFile(source), mode: 0o600 } as const;
-  return { [`${path}/${DATABASE_FILE}`]: file, [`${path}/${WAL_FILE}`]: file };
+  const toFile = (bytes: number) =>
+    ({ kind: 'file', text: formatDataFile(source, bytes), mode: 0o600 }) as const;
+  return {
+    [`${path}/${DATABASE_FILE}`]: toFile(EMPTY_DATABASE_BYTES),
+    [`${path}/${WAL_FILE}`]: toFile(WAL_BYTES),
+  };
 }

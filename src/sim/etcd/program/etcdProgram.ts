@@ -6,13 +6,15 @@ import { formatEtcdVersion } from '../release';
 import type { MemberSettings, MemberState } from '../types';
 import { createDataDirectory } from './dataFiles';
 import type { EtcdFlags } from './initialCluster';
-import { findListeningUrl } from './listener';
+import { toSocket } from './listener';
 import { describeFaults, formatLogLine } from './log';
 import { BAD_FLAGS, getDataDirectory, LISTENER_FAILED, readSettings, StartError } from './settings';
 
-/** The flags that have an effect, and the others that kubeadm writes. */
+/** The flags that have an effect. */
 const EXPECTED_FLAGS =
-  /^(name|data-dir|(peer-)?((cert|key|trusted-ca)-file|client-cert-auth)|listen-\w+-urls|advertise-client-urls|initial-(advertise-peer-urls|cluster|cluster-state)|heartbeat-interval|election-timeout|auto-compaction-.*|quota-backend-bytes|snapshot-count|pre-vote|strict-reconfig-check|force-new-cluster|feature-gates|.*(corrupt-check|notify-interval))$/;
+  /^(name|data-dir|(peer-)?((cert|key|trusted-ca)-file|client-cert-auth)|listen-\w+-urls|advertise-client-urls|initial-(advertise-peer-urls|cluster|cluster-state)|heartbeat-interval|election-timeout|auto-compaction-.*|quota-backend-bytes|snapshot-count|pre-vote|strict-reconfig-check|force-new-cluster)$/;
+const KUBEADM_FLAGS =
+  /(^feature-gates=InitialCorruptCheck=true|corrupt-check=true|notify-interval=5s)$/;
 const EXIT_DELAY = 100_000;
 /** A member with a bad serving certificate first holds an election. */
 const LISTENER_EXIT_DELAY = 1_700_000;
@@ -32,14 +34,16 @@ function run(flags: EtcdFlags, launch: ProgramLaunch<MemberState>): ProgramStart
       name: flags.name ?? 'default',
       'data-dir': directory,
     }),
-    ...Object.keys(flags)
-      .filter((flag) => !EXPECTED_FLAGS.test(flag))
-      .map((flag) => `Orrery: --${flag} is accepted, but has no effect in the simulation`),
   ];
   if (peerError !== null && peers.length > 1)
     log.push(formatLogLine('warn', time, 'prober detected unhealthy status', { error: peerError }));
   const files = createDataDirectory(directory, { member: name, key: launch.state.starts + 1 });
-  return { settings, log, files };
+  const ignored = Object.keys(flags).flatMap((flag) =>
+    EXPECTED_FLAGS.test(flag) || KUBEADM_FLAGS.test(`${flag}=${flags[flag]}`) ? [] : `--${flag}`,
+  );
+  const { clientUrls = [], peerUrls = [], metricsUrls = [] } = settings.config.listener ?? {};
+  const sockets = [...clientUrls, ...peerUrls, ...metricsUrls].map(toSocket);
+  return { settings, log, files, ignored, sockets };
 }
 
 const isReady = ({ joining, raft }: MemberState) => joining === null && raft.lead !== null;
@@ -70,12 +74,14 @@ export const etcdProgram: Program<MemberState, MemberSettings> = {
     }
   },
   probe(request, { state }) {
-    if (!findListeningUrl(state.config.listener?.metricsUrls ?? [], request)) return 'refused';
-    if (state.status === 'paused') return 'timeout';
-    if (request.isTls) return { error: 'http: server gave HTTP response to HTTPS client' };
-    if (/^(\/livez|\/metrics|$)|serializable=true/.test(request.path)) return 200;
+    if (/^(\/livez|\/metrics|\/version|\/v3\/)|serializable=true/.test(request.path)) return 200;
     if (!/^\/(readyz|health)\b/.test(request.path)) return 404;
     return isReady(state) ? 200 : 503;
+  },
+  getBody({ path }, { state }) {
+    if (!/^\/health(\?|$)/.test(path)) return undefined;
+    const isHealthy = isReady(state) || path.includes('serializable=true');
+    return JSON.stringify({ health: `${isHealthy}`, reason: isHealthy ? '' : 'RAFT NO LEADER' });
   },
   getHealth: (state) =>
     state.status === 'running'

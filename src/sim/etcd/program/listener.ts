@@ -1,6 +1,7 @@
 /** Whether a client can connect to a member that runs on a machine. */
 
 import { type Certificate, verifyCertificate } from '../../kubeadm/pki/certificates';
+import type { Socket } from '../../node/types';
 
 export interface Address {
   /** '' if the text has none. */
@@ -11,6 +12,7 @@ export interface Address {
 
 export interface Listener {
   readonly clientUrls: readonly Address[];
+  readonly peerUrls: readonly Address[];
   readonly metricsUrls: readonly Address[];
   readonly certificate: Certificate | null;
   /** Null if clients need no certificate. */
@@ -71,4 +73,8 @@ export function checkEtcdHandshake(
   return verifyCertificate(certificate, listener.clientRoots, { now, usage: 'clientAuth' })
     ? `${rejected} bad certificate`
     : '';
+}
+
+export function toSocket({ scheme, host, port }: Address): Socket {
+  return { address: toIp(host), port, isTls: scheme === 'https' };
 }

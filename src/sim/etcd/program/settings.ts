@@ -1,5 +1,6 @@
 /** Turns etcd's flags and files into a member's settings (server/embed/config.go, etcd.go). */
 
+import { isSameJson } from '../../kernel/json';
 import { parseGoDurationNanos } from '../../kube/goDuration';
 import {
   type Certificate,
@@ -9,6 +10,7 @@ import {
   verifyCertificate,
 } from '../../kubeadm/pki/certificates';
 import type { ProgramLaunch } from '../../node/program';
+import { isTaken } from '../../node/sockets';
 import { isRaftBatched } from '../batchMode';
 import { cleanPath } from '../paths';
 import { parseEtcdVersion, toEtcdRelease } from '../release';
@@ -17,7 +19,7 @@ import { findStore } from '../server/dataDirectory';
 import type { AutoCompaction, EtcdSpec, MemberSettings, MemberState } from '../types';
 import { DATABASE_FILE, type DataSource, parseDataFile, WAL_FILE } from './dataFiles';
 import { DEFAULT_PEER_URL, type EtcdFlags, readOtherPeers } from './initialCluster';
-import { findListeningUrl, type Listener, parseAddress } from './listener';
+import { findListeningUrl, type Listener, parseAddress, toSocket } from './listener';
 
 type Launch = ProgramLaunch<MemberState>;
 
@@ -90,7 +92,11 @@ function readSpec(flags: EtcdFlags, { cluster, tag }: Launch): EtcdSpec {
   };
 }
 
-function bindUrls(text: string, { machine }: Launch, usedPorts: readonly number[] = []) {
+function bindUrls(
+  text: string,
+  { machine, takenSockets }: Launch,
+  usedPorts: readonly number[] = [],
+) {
   return (text === '' ? [] : text.split(',')).map((url) => {
     const address = parseAddress(url);
     const { host, port } = address;
@@ -98,7 +104,7 @@ function bindUrls(text: string, { machine }: Launch, usedPorts: readonly number[
       throw new StartError(`expected IP in URL for binding (${url})`, BAD_FLAGS);
     if (!/^(localhost$|0\.0\.0\.0$|127\.|::)/.test(host) && host !== machine.address)
       throw new StartError(`listen tcp ${host}:${port}: bind: cannot assign requested address`);
-    if (usedPorts.includes(port))
+    if (usedPorts.includes(port) || isTaken(toSocket(address), takenSockets))
       throw new StartError(`listen tcp ${host}:${port}: bind: address already in use`);
     return address;
   });
@@ -165,6 +171,7 @@ function listen(flags: EtcdFlags, launch: Launch) {
       : `dial tcp ${host}:2380: connect: connection refused`;
   const listener: Listener = {
     clientUrls,
+    peerUrls,
     metricsUrls: bindUrls(flags['listen-metrics-urls'] ?? '', launch, peerPorts),
     certificate,
     clientRoots: roots,
@@ -187,7 +194,7 @@ function readData(path: string, { files, mounts, entities, machine }: Launch): D
   const data = parseDataFile(text ?? '');
   if (text !== undefined && !(data && findStore(entities, data)))
     throw new StartError('invalid database', 'failed to open database');
-  if (data === null || text !== log)
+  if (data === null || !isSameJson(data, parseDataFile(log)))
     throw new StartError(
       "failed to find database snapshot file (snap: snapshot file doesn't exist)",
       'failed to recover v3 backend from snapshot',

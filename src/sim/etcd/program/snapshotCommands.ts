@@ -31,7 +31,8 @@ export function* saveSnapshotFile(
   path: string,
   store: KvStore,
 ): Program {
-  const text = formatDataFile(yield* keepStore(io, member, store));
+  // The file ends with the SHA-256 of the database.
+  const text = formatDataFile(yield* keepStore(io, member, store), store.bytes.allocated + 32);
   writeFiles(io, { [io.resolve(path)]: { kind: 'file', text, mode: 0o600 } });
 }
 
@@ -82,6 +83,10 @@ export function* restoreSnapshotFile(
   io.err(
     'Orrery: once etcd runs on this directory, restart the API servers and the other components, whose caches are newer\n',
   );
+  if (!flags['initial-advertise-peer-urls'])
+    io.err(
+      `Orrery: a real member that is restored without --initial-advertise-peer-urls lists ${DEFAULT_PEER_URL} as its peer URL; here it keeps its node's, by which members are told apart\n`,
+    );
   const leftOut = (io.controlPlane?.machines ?? [])
     .filter(({ name, role }) => role === 'control-plane' && !members.includes(name))
     .map(({ name }) => name);

@@ -10,6 +10,7 @@ import { formatYaml } from '../../text/yamlWriter';
 import { CERTS_COMMANDS } from '../commands/certs';
 import { type Command, fail, KubeadmError } from '../commands/command';
 import { JOIN_COMMANDS } from '../commands/join';
+import { PHASE_COMMANDS } from '../commands/phases';
 import { TOKEN_COMMANDS } from '../commands/token';
 import { applyCommand, nodeCommand } from '../upgrade/apply';
 import { planCommand } from '../upgrade/plan';
@@ -38,6 +39,7 @@ const versionCommand: Command = {
 
 const COMMANDS = [
   ...CERTS_COMMANDS,
+  ...PHASE_COMMANDS,
   ...TOKEN_COMMANDS,
   ...JOIN_COMMANDS,
   planCommand,
@@ -46,7 +48,7 @@ const COMMANDS = [
   versionCommand,
 ];
 const UNSIMULATED =
-  /^(init(?! phase certs )|config|kubeconfig|completion|alpha|upgrade diff|certs (certificate-key|generate-csr)|(join|reset|upgrade \w+) phase)\b/;
+  /^(init(?! phase (certs|addon|upload-config|mark-control-plane) )( phase [\w-]+)?|config|kubeconfig|completion|alpha|upgrade diff|certs (certificate-key|generate-csr)|(join|reset|upgrade \w+) phase)\b/;
 
 function formatUsage({ name, description, operand = '', flags }: Command): string {
   const names = flags

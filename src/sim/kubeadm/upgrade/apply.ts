@@ -3,6 +3,12 @@
 import { formatReleaseVersion, parseVersion, type Version } from '../../kube/release';
 import type { Program } from '../../kubectl/cli/program';
 import {
+  CONTROL_PLANE_ROLE,
+  LAST_MASTER_MINOR,
+  listControlPlaneNodes,
+  MASTER_ROLE,
+} from '../../node/topology';
+import {
   type Client,
   type Command,
   type Context,
@@ -96,6 +102,16 @@ function* upgradeAddons(ctx: Context, client: Client, version: Version): Program
   }
 }
 
+function* removeMasterLabels({ print, topology }: Context, client: Client): Program {
+  print(
+    `[upgrade/postupgrade] Removing the deprecated label ${MASTER_ROLE}='' from all control plane Nodes. After this step only the label ${CONTROL_PLANE_ROLE}='' will be present on control plane Nodes.`,
+  );
+  for (const { name } of listControlPlaneNodes(topology))
+    yield* client.send('PATCH', `/api/v1/nodes/${name}`, {
+      metadata: { labels: { [MASTER_ROLE]: null } },
+    });
+}
+
 export const applyCommand: Command = {
   name: 'upgrade apply',
   description: 'Upgrade the first control plane node',
@@ -137,6 +153,7 @@ export const applyCommand: Command = {
     const patch = { data: { ClusterConfiguration: updated } };
     yield* request(client, 'error execution phase upload-config', 'PATCH', CONFIG_PATH, patch);
     yield* upgradeKubeletConfig(ctx, client);
+    if (target.minor === LAST_MASTER_MINOR + 1) yield* removeMasterLabels(ctx, client);
     yield* upgradeAddons(ctx, client, target);
     print(
       `\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${release}".`,

@@ -7,7 +7,7 @@ import { compareStrings } from '../../kernel/lists';
 import type { DiscoveryList } from '../../kube/api';
 import { formatReleaseVersion } from '../../kube/release';
 import { parseTime } from '../../kube/time';
-import type { KubeEvent, KubeList, Status } from '../../kube/types';
+import type { KubeEvent, KubeList, Service, Status } from '../../kube/types';
 import { readMachine } from '../../node/access';
 import { formatGoJson } from '../../text/goFormat';
 import { formatYaml } from '../../text/yamlWriter';
@@ -250,13 +250,19 @@ function* runClusterInfo(shell: Shell): Program {
   requireNoArgs(shell, 'cluster-info');
   const namespace = shell.getString('namespace', 'kube-system');
   const services = `/api/v1/namespaces/${encodeURIComponent(namespace)}/services`;
-  // The real command prints proxy URLs for these Services. The proxy is not modeled, so this
-  // request only checks access.
-  yield* getPath(shell, `${services}?labelSelector=kubernetes.io%2Fcluster-service%3Dtrue`);
-  const config = readClientConfig(shell);
-  shell.out(
-    `Kubernetes control plane is running at ${'server' in config ? config.server : ''}\n\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n`,
+  const list = yield* getPath<KubeList<Service>>(
+    shell,
+    `${services}?labelSelector=kubernetes.io%2Fcluster-service%3Dtrue`,
   );
+  const config = readClientConfig(shell);
+  const server = 'server' in config ? config.server : '';
+  shell.out(`Kubernetes control plane is running at ${server}\n`);
+  for (const { metadata, spec } of list.items) {
+    const title = metadata.labels?.['kubernetes.io/name'] ?? metadata.name;
+    const target = [metadata.name, spec.ports?.[0]?.name].filter(Boolean).join(':');
+    shell.out(`${title} is running at ${server}${services}/${target}/proxy\n`);
+  }
+  shell.out("\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n");
 }
 
 export const CLUSTER_COMMANDS: readonly KubectlCommand[] = [

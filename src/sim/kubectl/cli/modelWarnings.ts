@@ -23,9 +23,18 @@ export function addModelWarnings(
   if (code === 404) return explainNotFound(info, response, kube);
   if (code === 200 && info.verb === 'list' && info.resource === 'pods' && info.group === '') {
     const { items, rows } = body as { items?: unknown[]; rows?: unknown[] };
-    if (info.namespace === 'kube-system' && (items ?? rows)?.length === 0)
+    if (!kube?.controlPlane && info.namespace === 'kube-system' && (items ?? rows)?.length === 0)
       return withWarnings(response, formatNoSystemPodsWarning(kube), formatLogsHint(kube));
   }
+  if (
+    code === 200 &&
+    kube?.controlPlane &&
+    info.verb === 'list' &&
+    info.resource === 'leases' &&
+    info.namespace === 'kube-system' &&
+    !info.query.fieldSelector
+  )
+    return withWarnings(response, IDENTITY_LEASES_HINT);
   if (code >= 300 || !['create', 'update', 'patch'].includes(info.verb)) return response;
   const unmodeledFields = findUnmodeledFields(body as KubeObject, kube); // The response to a write is the object.
   const texts = unmodeledFields.map(({ message, fix }) => `${message}; ${fix}`);
@@ -50,6 +59,9 @@ function formatLogsHint(kube: KubeSpec | null): string {
   const names = kube === null ? [] : listComponentHosts(kube, ['MEMBER']).map(({ pod }) => pod);
   return `kubectl logs -n kube-system NAME summarizes the decisions of ${names.join(', ')}`;
 }
+
+const IDENTITY_LEASES_HINT =
+  'a real API server also renews a Lease of its own, apiserver-…; it elects nobody, and is left out here';
 
 const LOAD_HINT =
   'No program really runs, so requests cause no load; set it with kubectl annotate pods -l KEY=VALUE --overwrite orrery/load=600m, or in their template: the ready pods with that annotation share so much CPU';

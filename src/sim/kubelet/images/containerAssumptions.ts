@@ -30,7 +30,9 @@ export function findContainerAssumptions(container: ContainerTexts): {
   const argv = command.length > 0 || (record && !record.entrypoint) ? [...command, ...args] : [];
   const hog = RESOURCE_HOG.exec(argv.join(' '))?.[0];
   if (hog !== undefined) return { resourceUse: hog };
-  const [path = ''] = argv;
+  // The entrypoint of these images is the client that they are named after.
+  const client = /(?:^|\/)(kubectl|helm|etcdctl)(?:[:@]|$)/.exec(image)?.[1];
+  const [path = client ?? ''] = argv;
   const name = path.slice(path.lastIndexOf('/') + 1);
   const programs = Object.entries(record?.programs ?? {});
   const isKnown = programs.some(([key, { isInterpreter }]) =>

@@ -55,7 +55,10 @@ function buildManagedFiles(run: PodRun, container: RuntimeContainer): FileTree {
       kind: 'file',
       text: `# Kubernetes-managed hosts file.\n${LOOPBACK_HOSTS}${address}\t${fullName}${hostname}\n${aliasText}`,
     },
-    '/etc/resolv.conf': { kind: 'file', text: formatResolvConf(buildResolverConfig(pod)) },
+    '/etc/resolv.conf': {
+      kind: 'file',
+      text: formatResolvConf(buildResolverConfig(pod, run.pod.sandbox?.dns)),
+    },
     [getTerminationMessagePath(container)]: { kind: 'file', text: '', mode: 0o666 },
   };
 }

@@ -2,7 +2,7 @@
 
 import type { Micros } from '../../kernel/types';
 import type { Container } from '../../kube/types';
-import { getImageComponent } from '../../node/componentImages';
+import { getImageProgram } from '../../node/componentImages';
 import type { RuntimeContainer } from '../types';
 import {
   type ContainerImage,
@@ -47,9 +47,9 @@ export function expandArguments(run: PodRun, container: RuntimeContainer, argv: 
 }
 
 export function classifyCommand(run: PodRun, container: RuntimeContainer, path: string) {
-  const component = run.state.os && getImageComponent(container.image);
-  // The components' images have no shell.
-  if (component)
+  const component = run.state.os && getImageProgram(container.image);
+  // Of these images, only kube-proxy's has other tools.
+  if (component && component !== 'kube-proxy')
     return getBaseName(path).replace(/^etcd[cu]tl$/, 'etcd') === component ? 'unknown' : 'missing';
   return classifyExecutable(
     getImage(run, container),

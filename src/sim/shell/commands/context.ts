@@ -1,6 +1,7 @@
 /** What a command gets for its turn, and what it returns. */
 
 import { FileError, resolvePath } from '../files';
+import { CommandError } from '../limits';
 import type { CommandFrame, Env, Memory, Run, Task, Wait } from '../state';
 import { createCommandFrame, fork, getEnv, pushFrame, write } from '../tasks';
 
@@ -84,4 +85,17 @@ export function tryFile(
     context.err(`${context.name}: ${subject}: ${error.message}\n`);
     return false;
   }
+}
+
+/** Goes on after an error, as the real tools do, and returns the exit status. */
+export function forEachFile(
+  context: Context,
+  files: readonly string[],
+  wording: Wording,
+  action: (file: string) => void,
+): number {
+  if (files.length === 0) throw new CommandError('missing operand');
+  return Number(
+    files.map((file) => tryFile(context, file, wording, () => action(file))).includes(false),
+  );
 }

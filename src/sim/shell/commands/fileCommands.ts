@@ -1,5 +1,6 @@
-/** Commands that list, create, copy and remove files. */
+/** Commands that create, copy and remove files. */
 
+import { parseTime } from '../../kube/time';
 import {
   checkMount,
   createEntry,
@@ -21,121 +22,11 @@ import { CommandError, UnsimulatedError } from '../limits';
 import type { Run } from '../state';
 import { readInput } from '../tasks';
 import type { FileEntry } from '../types';
-import { type Command, type Context, tryFile, type Wording } from './context';
+import { type Command, type Context, forEachFile, tryFile, type Wording } from './context';
 import { diff } from './diff';
-import { countBytes } from './filters';
+import { STATUS_COMMANDS } from './fileStatus';
 import { find } from './find';
-import { formatDate } from './format';
-import { type Options, parseOptions } from './options';
-
-/** Goes on after an error, as the real tools do, and returns the exit status. */
-function forEachFile(
-  context: Context,
-  files: readonly string[],
-  wording: Wording,
-  action: (file: string) => void,
-): number {
-  if (files.length === 0) throw new CommandError('missing operand');
-  return Number(
-    files.map((file) => tryFile(context, file, wording, () => action(file))).includes(false),
-  );
-}
-
-function formatMode(entry: FileEntry): string {
-  const mode = getMode(entry);
-  const letters = [...'rwxrwxrwx'].map((letter, i) => (mode & (0o400 >> i) ? letter : '-'));
-  if (mode & 0o2000) letters[5] = 's';
-  if (mode & 0o1000) letters[8] = 't';
-  return { file: '-', directory: 'd', link: 'l' }[entry.kind] + letters.join('');
-}
-
-const getSize = ({ kind, text = '' }: FileEntry) =>
-  kind === 'directory' ? 4_096 : countBytes(text);
-
-function formatEntries(
-  context: Context,
-  entries: readonly (readonly [string, FileEntry])[],
-  options: Options,
-): string {
-  const { run, task, isGnu } = context;
-  if (!options.has('l')) {
-    const isRow = run.state.hasTty && task.fds[1]?.kind === 'stdout' && !options.has('1');
-    return entries.length === 0
-      ? ''
-      : `${entries.map(([name]) => name).join(isRow ? '  ' : '\n')}\n`;
-  }
-  const { user, startedAt } = run.machine;
-  const getOwner = (id = 0) => (id === 0 ? 'root' : (id === user.uid && user.name) || `${id}`);
-  const rows = entries.map(([name, entry]) => {
-    const size = getSize(entry);
-    run.charge(size / 16);
-    return [
-      formatMode(entry),
-      entry.kind === 'directory' ? '2' : '1',
-      getOwner(entry.uid),
-      getOwner(entry.gid),
-      options.has('h') && size >= 1_024 ? `${(size / 1_024).toFixed(1)}K` : `${size}`,
-      formatDate('%b %e %H:%M', entry.modifiedAt ?? startedAt),
-      entry.kind === 'link' ? `${name} -> ${entry.text}` : name,
-    ];
-  });
-  const widths = isGnu
-    ? [0, 1, 2, 3, 4].map((i) => Math.max(...rows.map((row) => row[i]?.length ?? 0)))
-    : [0, 4, 8, 8, 9];
-  const pad = (cell: string, i: number) =>
-    i === 2 || i === 3 ? cell.padEnd(widths[i] ?? 0) : cell.padStart(widths[i] ?? 0);
-  return rows.map((row) => `${row.map(pad).join(' ')}\n`).join('');
-}
-
-function list(context: Context): number {
-  const { run, task, out } = context;
-  const options = parseOptions(context, 'l a,all A 1 d h r t R,recursive L color');
-  const operands = options.operands.length === 0 ? ['.'] : options.operands.toSorted();
-  const followsLinks = options.has('L') || !(options.has('l') || options.has('d'));
-  const wording: Wording = ['%', "cannot access '%'"];
-  const files: [string, FileEntry][] = [];
-  const directories: string[] = [];
-  let status = forEachFile(context, operands, wording, (name) => {
-    const entry = requireEntry(run, context.resolve(name, followsLinks));
-    if (entry.kind === 'directory' && !options.has('d')) directories.push(name);
-    else files.push([name, entry]);
-  });
-  out(formatEntries(context, files, options));
-  let hasPrinted = files.length > 0;
-  const show = (directory: string) => {
-    const names = listDirectory(run, context.resolve(directory)).filter(
-      (name) => name[0] !== '.' || options.has('a') || options.has('A'),
-    );
-    const entries = (options.has('a') ? ['.', '..', ...names] : names).map(
-      (name) =>
-        [
-          name,
-          findEntry(run, task.cwd, joinPath(directory, name), options.has('L')) ?? { kind: 'file' },
-        ] as const,
-    );
-    if (options.has('t')) entries.sort(([, a], [, b]) => getTime(b) - getTime(a));
-    if (options.has('r')) entries.reverse();
-    if (operands.length > 1 || options.has('R')) out(`${hasPrinted ? '\n' : ''}${directory}:\n`);
-    hasPrinted = true;
-    const blocks = entries.reduce(
-      (sum, [, entry]) => sum + (entry.kind === 'link' ? 0 : Math.ceil(getSize(entry) / 4_096) * 4),
-      0,
-    );
-    out((options.has('l') ? `total ${blocks}\n` : '') + formatEntries(context, entries, options));
-    for (const [name, { kind }] of options.has('R') ? entries : [])
-      if (kind === 'directory' && name !== '.' && name !== '..') show(joinPath(directory, name));
-  };
-  if (directories.length > 0)
-    status |= forEachFile(
-      context,
-      directories,
-      ["can't open '%'", "cannot open directory '%'"],
-      show,
-    );
-  return status * (context.isGnu ? 2 : 1);
-}
-
-const getTime = (entry: FileEntry) => entry.modifiedAt ?? 0;
+import { type Options, parseDuration, parseOptions } from './options';
 
 function removeTree(run: Run, path: string): void {
   if (requireEntry(run, path).kind === 'directory')
@@ -187,6 +78,11 @@ function copyTree(run: Run, from: string, to: string, keepsEntries: boolean): vo
     removeEntry(run, to);
     createEntry(run, to, entry);
   }
+  const copy = run.files[to];
+  if (keepsEntries && copy) {
+    const { modifiedAt = run.machine.startedAt, uid = 0, gid = 0 } = entry;
+    putEntry(run, to, { ...copy, modifiedAt, ...(run.machine.user.uid === 0 && { uid, gid }) });
+  }
 }
 
 /** `cp`, `mv` and `ln -s`, whose last operand is the new name or a directory. */
@@ -194,9 +90,14 @@ function transfer(context: Context): number {
   const { run, task, name, isGnu } = context;
   const options = parseOptions(
     context,
-    name === 'cp' ? 'r,R,a,recursive f,force p L i v' : name === 'ln' ? 's f n' : 'f,force i v',
+    name === 'cp'
+      ? 'r,R,recursive a,archive f,force p,preserve L i v'
+      : name === 'ln'
+        ? 's f n'
+        : 'f,force i v',
   );
   if (name === 'ln' && !options.has('s')) throw new UnsimulatedError('ln without -s');
+  const isRecursive = options.has('r') || options.has('a');
   const target = options.operands.at(-1) ?? '';
   const sources = options.operands.slice(0, -1);
   if (isGnu && options.operands.length === 1)
@@ -224,8 +125,8 @@ function transfer(context: Context): number {
       );
       return;
     }
-    const from = context.resolve(source, name === 'cp' && (!options.has('r') || options.has('L')));
-    if (requireEntry(run, from).kind === 'directory' && name === 'cp' && !options.has('r'))
+    const from = context.resolve(source, name === 'cp' && (!isRecursive || options.has('L')));
+    if (requireEntry(run, from).kind === 'directory' && name === 'cp' && !isRecursive)
       throw new CommandError(`${isGnu ? '-r not specified; ' : ''}omitting directory '${source}'`);
     if (options.has('i') && findEntry(run, task.cwd, destination) !== undefined) {
       const answer = readInput(run, task, 'line') || 'y (answered by Orrery)\n';
@@ -246,7 +147,7 @@ function transfer(context: Context): number {
           throw new CommandError(
             `cannot copy a directory, '${source}', into itself, '${destination}'`,
           );
-        copyTree(run, from, to, name === 'mv');
+        copyTree(run, from, to, name === 'mv' || options.has('p') || options.has('a'));
       },
     );
     if (isCopied && options.has('v'))
@@ -308,8 +209,44 @@ function changeEntries(
   });
 }
 
+/** The time that `-d`, `-t` or `-r` names, or else the present. */
+function readTouchTime({ run, resolve }: Context, { get }: Options): number {
+  const { now, startedAt } = run.machine;
+  const reference = get('r');
+  if (reference) return requireEntry(run, resolve(reference)).modifiedAt ?? startedAt;
+  const text =
+    get('d') ??
+    get('t')
+      ?.replace(/^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)/, '$1-$2-$3 $4:$5')
+      .replace('.', ':');
+  if (text === undefined) return now;
+  const [, count, unit = ''] = /^(\d{1,4}) (sec|min|hour|day)\w* ago$/.exec(text) ?? [];
+  const [, date, clock = '00:00', seconds = ':00'] =
+    /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d)(:\d\d)?Z?)?$/.exec(text) ?? [];
+  const time = count
+    ? now - parseDuration(count + unit[0], true)
+    : /^@\d{1,10}$/.test(text)
+      ? Number(text.slice(1)) * 1e6
+      : parseTime(`${date}T${clock}${seconds}Z`);
+  if (!(time >= 0)) throw new UnsimulatedError(`the date '${text}'`);
+  return time;
+}
+
+function touch(context: Context): number {
+  const { run } = context;
+  const options = parseOptions(context, 'a m c,no-create d,date= t= r,reference=');
+  return forEachFile(context, options.operands, ['%', "cannot touch '%'"], (file) => {
+    const [path, modifiedAt] = [context.resolve(file), readTouchTime(context, options)];
+    const old = getEntry(run, path);
+    if (old ? options.has('a') && !options.has('m') : options.has('c')) return;
+    if (old?.kind === 'directory') checkMount(run, path);
+    else writeFile(run, path, '', true);
+    if (path !== '/dev/null') putEntry(run, path, { ...requireEntry(run, path), modifiedAt });
+  });
+}
+
 export const FILE_COMMANDS: Readonly<Record<string, Command>> = {
-  ls: list,
+  ...STATUS_COMMANDS,
   rm: remove,
   cp: transfer,
   mv: transfer,
@@ -326,17 +263,7 @@ export const FILE_COMMANDS: Readonly<Record<string, Command>> = {
       });
       return { ...entry, uid, gid };
     }),
-  touch: (context) =>
-    forEachFile(
-      context,
-      parseOptions(context, 'a m').operands,
-      ['%', "cannot touch '%'"],
-      (file) => {
-        const path = context.resolve(file);
-        if (getEntry(context.run, path)?.kind === 'directory') checkMount(context.run, path);
-        else writeFile(context.run, path, '', true);
-      },
-    ),
+  touch,
   mkdir(context) {
     const { run } = context;
     const options = parseOptions(context, 'p,parents m,mode=');

@@ -126,6 +126,8 @@ export function* curl(context: Context): Exchange<number> {
   };
   if (reply.kind === 'refused' && reply.certificateProblem)
     return end(60, `SSL certificate problem: ${reply.certificateProblem}`);
+  if (reply.kind === 'refused' && reply.failure)
+    return end(reply.failure.code, reply.failure.message);
   const millis = Math.round(elapsed / 1_000);
   const failure = `Failed to connect to ${url.host} port ${url.port} after ${millis} ms: Could not connect to server`;
   if (reply.kind === 'timeout')

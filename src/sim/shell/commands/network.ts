@@ -63,7 +63,7 @@ function* nslookup(context: Context): Exchange<number> {
       out(
         reply.kind === 'addresses'
           ? `${formatAnswers(reply)}\n`
-          : `** server can't find ${query}: NXDOMAIN\n\n`,
+          : `** server can't find ${query}: ${(reply.kind === 'nxdomain' && reply.code) || 'NXDOMAIN'}\n\n`,
       );
       if (reply.kind !== 'addresses') status = 1;
     }
@@ -134,10 +134,11 @@ function* netcat(context: Context): Exchange<number> {
   );
   const { kind } = yield { kind: 'connect', host, port: Number(port), timeout };
   const reason = kind === 'timeout' ? 'Connection timed out' : 'Connection refused';
+  const target = name === host ? host : `${name} (${host})`;
   const [success, failure] = context.isGnu
     ? [
-        `Connection to ${name} (${host}) ${port} port [tcp/*] succeeded!`,
-        `nc: connect to ${name} (${host}) port ${port} (tcp) failed: ${reason}`,
+        `Connection to ${target} ${port} port [tcp/*] succeeded!`,
+        `nc: connect to ${target} port ${port} (tcp) failed: ${reason}`,
       ]
     : [`${name} (${host}:${port}) open`, `nc: ${name} (${host}:${port}): ${reason}`];
   if (options.has('v')) context.err(`${kind === 'connected' ? success : failure}\n`);

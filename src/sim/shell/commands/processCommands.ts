@@ -1,12 +1,11 @@
-/** Commands that wait, or that start, list and signal other tasks. */
+/** Commands that wait, or that start and signal other tasks. */
 
 import { CommandError, checkLength, UnsimulatedError } from '../limits';
-import type { Task } from '../state';
 import { findTask, haveEnded, parseSignal, readInput, reap, sendSignal } from '../tasks';
 import type { Command, Context, Outcome } from './context';
 import { addCount, getCount, parseCount } from './filter';
-import { formatDate } from './format';
 import { parseDuration, parseOptions } from './options';
+import { LIST_COMMANDS } from './processList';
 
 function sleep({ run, args, frame, name, isGnu }: Context): Outcome {
   if (frame.wait !== null) return 0;
@@ -70,48 +69,6 @@ function kill({ run, args }: Context): Outcome {
   return 0;
 }
 
-/** Shows PID 1 and the tasks of this process. CPU time, memory and parent PIDs show as 0. */
-function listProcesses({ run, task, frame, args, isGnu, out }: Context): Outcome {
-  const { mainCommand, user } = run.machine;
-  const getRows = (other: Task) => {
-    const top = other.frames.at(-1);
-    const own = { pid: other.pid, argv: other.argv };
-    // A tool runs inside its shell's task, where a real one has a process of its own.
-    const hasTool =
-      top?.kind === 'command' &&
-      top.argv !== other.argv &&
-      (other === task || top.wait?.kind !== 'children');
-    return hasTool
-      ? [own, { pid: run.state.nextPid++, argv: other === task ? frame.argv : top.argv }]
-      : [own];
-  };
-  const rows = run.state.tasks
-    .filter(({ exitCode, host }) => exitCode === null && host === task.host)
-    .flatMap(getRows);
-  if (rows[0]?.pid !== 1 && mainCommand !== undefined) rows.unshift({ pid: 1, argv: mainCommand });
-  if (/[aexA]/.test(args.join(''))) rows.push(...(run.machine.processes ?? []));
-  const owner = (user.name ?? (user.uid === 0 ? 'root' : `${user.uid}`)).padEnd(8);
-  const options = args.join('');
-  const start = formatDate('%H:%M', run.machine.startedAt);
-  const format = (pid: string, argv: readonly string[]) => {
-    const command = argv.join(' ');
-    if (!isGnu) return `${pid.padStart(5)} ${owner}  0:00 ${command}`;
-    if (options.includes('u'))
-      return `${owner} ${pid.padStart(7)}  0.0  0.0      0     0 ?        S    ${start}   0:00 ${command}`;
-    if (options.includes('f'))
-      return `${owner} ${pid.padStart(7)}       0  0 ${start} ?        00:00:00 ${command}`;
-    return `${pid.padStart(7)} ?        00:00:00 ${argv[0]}`;
-  };
-  if (!isGnu) out('PID   USER     TIME  COMMAND\n');
-  else if (options.includes('u'))
-    out('USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND\n');
-  else if (options.includes('f')) out('UID          PID    PPID  C STIME TTY          TIME CMD\n');
-  else out('    PID TTY          TIME CMD\n');
-  for (const { pid, argv } of rows.toSorted((a, b) => a.pid - b.pid))
-    out(`${format(`${pid}`, argv)}\n`);
-  return 0;
-}
-
 function xargs(context: Context): Outcome {
   const { run, task, memory } = context;
   const options = parseOptions(context, 'n= I= r', true);
@@ -154,7 +111,7 @@ function sudo(context: Context): Outcome {
 export const PROCESS_COMMANDS: Readonly<Record<string, Command>> = {
   kill,
   nohup: (context) => context.replace(context.args),
-  ps: listProcesses,
+  ...LIST_COMMANDS,
   sleep,
   sudo,
   timeout,

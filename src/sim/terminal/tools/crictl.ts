@@ -8,18 +8,14 @@ import type { Program } from '../../kubectl/cli/program';
 import { formatTable } from '../../kubectl/cli/resources';
 import { isRunning } from '../../kubelet/containerd';
 import { readContainerLog } from '../../kubelet/runtime/containerLogs';
-import type { KubeletState, RuntimePod } from '../../kubelet/types';
+import type { KubeletState, RuntimeContainer, RuntimePod } from '../../kubelet/types';
+import { getMainProcess } from '../../node/processTable';
 import { parseCount } from '../../shell/commands/filter';
 import { type Options, parseOptions } from '../../shell/commands/options';
 import { getOwn, UnsimulatedError } from '../../shell/limits';
 import { compilePattern } from '../../shell/patterns';
-import {
-  changeOwnNode,
-  getHostMounts,
-  getProcess,
-  listContainers,
-  readOwnNode,
-} from '../nodeState';
+import { formatYaml } from '../../text/yamlWriter';
+import { changeOwnNode, getHostMounts, listContainers, readOwnNode } from '../nodeState';
 import { getRunTime, pauseFollowing, type Tool, type ToolIo } from '../tool';
 
 const SOCKET = '/run/containerd/containerd.sock';
@@ -69,24 +65,62 @@ function printRows({ io, has }: Request, heading: string, all: string[][], idCol
   else io.out(formatTable([heading.split(','), ...rows.map((row) => row.map(shorten))], 3, 20));
 }
 
+/** pkg/kubelet/kuberuntime/labels.go. */
+function getLabels(
+  container: string,
+  { name, namespace, uid }: RuntimePod,
+): Record<string, string> {
+  return {
+    'io.kubernetes.container.name': container,
+    'io.kubernetes.pod.name': name,
+    'io.kubernetes.pod.namespace': namespace,
+    'io.kubernetes.pod.uid': uid,
+  };
+}
+
 function printContainers(request: Request): void {
   const { node, now, has, get } = request;
   const wanted = get('s')?.toLowerCase() ?? (has('a') || has('l') ? '' : 'running');
   if (!/^(|created|running|exited|unknown)$/.test(wanted))
     throw new FatalMessage('--state should be one of created, running, exited or unknown');
-  const rows = listContainers(node).flatMap((container) => {
-    const { id, image, startedAt, name, restarts, pod } = container;
-    const [state, podId] = [isRunning(container, now) ? 'Running' : 'Exited', getSandboxId(pod)];
-    const isShown =
-      state.toLowerCase().startsWith(wanted) &&
+  const getState = (container: RuntimeContainer) =>
+    isRunning(container, now) ? 'Running' : 'Exited';
+  const shown = listContainers(node).filter((container) => {
+    const { id, name, pod } = container;
+    const labels = Object.entries(getLabels(name, pod)).map((pair) => pair.join('='));
+    return (
+      getState(container).toLowerCase().startsWith(wanted) &&
       id.startsWith(get('id') ?? '') &&
-      podId.startsWith(get('p') ?? '') &&
+      getSandboxId(pod).startsWith(get('p') ?? '') &&
       matches(request, 'name', name) &&
-      matches(request, 'namespace', pod.namespace);
-    const cells = [id, deriveId(image), formatAge(now - startedAt), state, name, `${restarts}`];
-    return isShown ? [[...cells, podId, pod.name, pod.namespace]] : [];
+      matches(request, 'namespace', pod.namespace) &&
+      request.getAll('label').every((label) => labels.includes(label))
+    );
   });
-  printRows(request, 'CONTAINER,IMAGE,CREATED,STATE,NAME,ATTEMPT,POD ID,POD,NAMESPACE', rows);
+  const format = get('o') ?? 'table';
+  if (format === 'table') {
+    const rows = shown.map((container) => {
+      const { id, image, startedAt, name, restarts, pod } = container;
+      const cells = [id, deriveId(image), formatAge(now - startedAt), getState(container), name];
+      return [...cells, `${restarts}`, getSandboxId(pod), pod.name, pod.namespace];
+    });
+    printRows(request, 'CONTAINER,IMAGE,CREATED,STATE,NAME,ATTEMPT,POD ID,POD,NAMESPACE', rows);
+    return;
+  }
+  if (format !== 'json' && format !== 'yaml')
+    throw new FatalMessage(`unsupported output format "${format}"`);
+  const containers = (has('l') ? shown.slice(0, 1) : shown).map((container) => ({
+    createdAt: `${node.epoch + container.startedAt}000`,
+    id: container.id,
+    image: { image: `sha256:${deriveId(container.image)}`, userSpecifiedImage: container.image },
+    labels: getLabels(container.name, container.pod),
+    metadata: { attempt: container.restarts, name: container.name },
+    podSandboxId: getSandboxId(container.pod),
+    state: `CONTAINER_${getState(container).toUpperCase()}`,
+  }));
+  request.io.out(
+    format === 'yaml' ? formatYaml({ containers }) : `${JSON.stringify({ containers }, null, 2)}\n`,
+  );
 }
 
 function printPods(request: Request): void {
@@ -154,7 +188,7 @@ function printStatus(request: Request): void {
   const container = findContainer(request);
   const { id, name, restarts, image, startedAt, pod } = container;
   const end = isRunning(container, now) ? null : container.end;
-  const { pid, argv } = getProcess(container);
+  const { pid, argv } = getMainProcess(container);
   const status = {
     exitCode: end?.exitCode ?? 0,
     finishedAt: end ? formatMicroTime(node.epoch, end.at) : '0001-01-01T00:00:00Z',
@@ -218,11 +252,18 @@ type Subcommand = readonly [
 ];
 
 const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
-  ps: [`${LIST_OPTIONS} a,all s,state= p,pod= id=`, printContainers],
+  ps: [`${LIST_OPTIONS} a,all s,state= p,pod= id= label= o,output=`, printContainers],
   pods: [LIST_OPTIONS, printPods],
   images: ['q,quiet no-trunc', printImages],
   logs: ['f,follow p,previous t,timestamps tail=', printLogs],
   inspect: ['', printStatus],
+  version: [
+    '',
+    ({ io }) =>
+      io.out(
+        'Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v2.1.4\nRuntimeApiVersion:  v1\n',
+      ),
+  ],
   exec: ['i t', exec],
   stop: ['', (request) => changeContainers(request, 'stopContainer')],
   rm: ['f,force', (request) => changeContainers(request, 'removeContainer')],

@@ -15,6 +15,7 @@ import { EDITORS } from './editors';
 import { WORKSTATION_ETCD_TOOLS } from './etcdctl';
 import { JOURNALCTL } from './journalctl';
 import { runMinikube } from './minikube';
+import { SOCKET_TOOLS } from './sockets';
 import { SSH_TOOLS } from './ssh';
 import { SYSTEMD_TOOLS } from './systemctl';
 import { RULES_HINT, UTILITIES } from './utilities';
@@ -26,6 +27,7 @@ export const TOOLS: readonly Tool[] = [
   CRICTL,
   ...SYSTEMD_TOOLS,
   JOURNALCTL,
+  ...SOCKET_TOOLS,
   ...KUBEADM_TOOLS,
   ...WORKSTATION_ETCD_TOOLS,
   ...SSH_TOOLS,
@@ -40,16 +42,13 @@ export const TOOLS: readonly Tool[] = [
   { name: 'help', description: '', run: runAtOnce(printHelp) },
 ];
 
-const PORTS_HINT = 'test a port with nc -z or curl -k';
 const HINTS: Readonly<Record<string, string>> = {
   yq: 'use kubectl -o json with jq',
   complete: 'Tab completes kubectl and its aliases already',
   docker: 'the nodes run containerd, so use crictl',
   whereis: 'use which',
   ll: 'write ls -l',
-  netstat: PORTS_HINT,
-  ss: PORTS_HINT,
-  pgrep: 'try ps aux | grep NAME',
+  lsof: 'list the open ports with ss -tlnp',
   ctr: 'use crictl',
   helm: 'render the chart with helm template, and drop the result on the page',
   top: 'try kubectl top or ps aux',

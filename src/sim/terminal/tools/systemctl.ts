@@ -17,14 +17,22 @@ import { formatJournalEntry } from './journalctl';
 
 const UNITS: readonly UnitName[] = ['containerd', 'kubelet'];
 const CHANGES: readonly UnitVerb[] = ['start', 'stop', 'restart', 'enable', 'disable'];
-const UNIT_VERBS = ['status', 'cat', 'is-active', 'is-enabled', ...CHANGES];
+const UNIT_VERBS = ['status', 'cat', 'is-active', 'is-enabled', 'is-failed', 'show', ...CHANGES];
 const MACHINE_CHANGES = new Map([
   ['daemon-reload', 'daemonReload'],
   ['daemon-reexec', 'daemonReload'],
   ['reboot', 'reboot'],
   ['poweroff', 'powerOff'],
 ] as [string, 'daemonReload' | 'reboot' | 'powerOff'][]);
-const SUBSTATES = { active: 'running', inactive: 'dead', activating: 'auto-restart' };
+const SUBSTATES = {
+  active: 'running',
+  inactive: 'dead',
+  activating: 'auto-restart',
+  failed: 'failed',
+};
+
+const getActiveState = ({ state, hasFailed }: Unit): keyof typeof SUBSTATES =>
+  hasFailed ? 'failed' : state;
 
 function readSetting({ loaded }: Unit, name: 'Description' | 'Documentation'): string {
   return new RegExp(`^${name}=(.*)`, 'm').exec(Object.values(loaded).join('\n'))?.[1] ?? '';
@@ -40,14 +48,15 @@ function formatAge(age: Micros): string {
 
 function formatStatus(machine: MachineState, name: UnitName, count: number, io: ToolIo): string {
   const unit = machine.units[name];
-  const { state, since, pid, argv, exitCode, isEnabled } = unit;
+  const state = getActiveState(unit);
+  const { since, pid, argv, exitCode, isEnabled } = unit;
   const [file, ...dropIns] = Object.keys(unit.loaded);
   const field = (label: string, text: string) => `${label.padStart(11)}: ${text}`;
   const branch = (text: string) => `${' '.repeat(13)}└─${text}`;
   const meaning = { 0: '/SUCCESS', 1: '/FAILURE', 203: '/EXEC' }[exitCode ?? 0] ?? '';
   const exit = `(code=exited, status=${exitCode}${meaning})`;
   const time = `${formatDate('%a %F %T UTC', io.kube.epoch + since)}; ${formatAge(getRunTime(io) - since)} ago`;
-  const result = state === 'activating' ? ' (Result: exit-code)' : '';
+  const result = state === 'activating' || state === 'failed' ? ' (Result: exit-code)' : '';
   const lines = [
     `${state === 'inactive' ? '○' : '●'} ${name}.service - ${readSetting(unit, 'Description')}`,
     field('Loaded', `loaded (${file}; ${isEnabled ? 'enabled' : 'disabled'}; preset: enabled)`),
@@ -71,6 +80,55 @@ function formatStatus(machine: MachineState, name: UnitName, count: number, io: 
   return `${lines.join('\n')}\n${log && `\n${log}`}`;
 }
 
+function formatProperties(name: UnitName, unit: Unit, { getAll, has }: Options): string {
+  const [state, [file = '', ...dropIns]] = [getActiveState(unit), Object.keys(unit.loaded)];
+  const properties = {
+    MainPID: state === 'active' ? unit.pid : 0,
+    NRestarts: unit.restarts,
+    ExecMainStatus: unit.exitCode ?? 0,
+    Id: `${name}.service`,
+    Description: readSetting(unit, 'Description'),
+    LoadState: 'loaded',
+    ActiveState: state,
+    SubState: SUBSTATES[state],
+    FragmentPath: file,
+    DropInPaths: dropIns.join(' '),
+    UnitFileState: unit.isEnabled ? 'enabled' : 'disabled',
+  };
+  const wanted = getAll('p').join().split(',');
+  if (!wanted.every((key) => Object.hasOwn(properties, key)))
+    throw new UnsimulatedError(
+      `systemctl show ${has('p') ? `-p ${wanted}` : 'without -p'}`,
+      `there is -p ${Object.keys(properties)}`,
+    );
+  return Object.entries(properties)
+    .flatMap(([key, value]) =>
+      wanted.includes(key) ? `${has('value') ? '' : `${key}=`}${value}\n` : [],
+    )
+    .join('');
+}
+
+function formatUnits(
+  verb: string,
+  { units }: MachineState,
+  { has, get, operands }: Options,
+): string {
+  if ((get('t') ?? 'service') !== 'service' || operands.length > 1)
+    throw new UnsimulatedError(`systemctl ${verb} with a pattern or another type than service`);
+  const wanted = has('failed') ? 'failed' : get('state');
+  const isFiles = verb === 'list-unit-files';
+  const rows = UNITS.map((name) => {
+    const [unit, state] = [units[name], getActiveState(units[name])];
+    return isFiles
+      ? [`${name}.service`, unit.isEnabled ? 'enabled' : 'disabled', 'enabled']
+      : [`${name}.service`, 'loaded', state, SUBSTATES[state], readSetting(unit, 'Description')];
+  }).filter((row) =>
+    wanted ? row.slice(1, -1).includes(wanted) : has('a') || !row.includes('inactive'),
+  );
+  const heading = isFiles ? 'UNIT FILE,STATE,PRESET' : 'UNIT,LOAD,ACTIVE,SUB,DESCRIPTION';
+  return formatTable([heading.split(','), ...rows], 1, 0);
+}
+
 function readOwnMachine(io: ToolIo): Program<MachineState> {
   const files = io.getFileTree();
   return inspect((entities) => ({
@@ -85,7 +143,15 @@ function* runOnUnit(verb: string, typed: string, options: Options, io: ToolIo): 
   const name = UNITS.find((unit) => `${unit}.service` === service);
   const change = CHANGES.find((other) => other === verb);
   const [file] = name ? Object.keys(machine.units[name].loaded) : [];
+  const answer = (text: string, code: number) => {
+    if (!options.has('q')) io.out(text);
+    return code;
+  };
+  if (/^(sshd?|systemd-.*|cron|dbus)\.service$/.test(service))
+    throw new UnsimulatedError(service, 'the services are kubelet and containerd');
   if (name === undefined || file === undefined) {
+    if (verb.startsWith('is-'))
+      return answer(verb === 'is-enabled' ? 'not-found\n' : 'inactive\n', 4);
     io.err(
       change
         ? `Failed to ${verb} ${service}: Unit ${service} not found.\n`
@@ -95,17 +161,16 @@ function* runOnUnit(verb: string, typed: string, options: Options, io: ToolIo): 
       io.err('Orrery: the services are kubelet and containerd; for static pods, use crictl\n');
     return change ? 5 : 4;
   }
-  const { state, isEnabled, loaded } = machine.units[name];
-  const answer = (text: string, code: number) => {
-    if (!options.has('q')) io.out(text);
-    return code;
-  };
+  const { isEnabled, loaded } = machine.units[name];
+  const state = getActiveState(machine.units[name]);
+  if (verb === 'show') return answer(formatProperties(name, machine.units[name], options), 0);
+  if (verb === 'is-failed') return answer(`${state}\n`, Number(state !== 'failed'));
   if (verb === 'is-active') return answer(`${state}\n`, state === 'active' ? 0 : 3);
   if (verb === 'is-enabled') return isEnabled ? answer('enabled\n', 0) : answer('disabled\n', 1);
   if (change === 'enable' || change === 'disable') {
     const link = `/etc/systemd/system/multi-user.target.wants/${service}`;
-    if (isEnabled !== (change === 'enable'))
-      io.out(isEnabled ? `Removed '${link}'.\n` : `Created symlink '${link}' → '${file}'.\n`);
+    if (isEnabled !== (change === 'enable') && !options.has('q'))
+      io.err(isEnabled ? `Removed '${link}'.\n` : `Created symlink '${link}' → '${file}'.\n`);
     yield* changeOwnNode(io, [
       { kind: 'unit', unit: name, verb: change },
       { kind: 'daemonReload' },
@@ -132,7 +197,7 @@ function* runOnUnit(verb: string, typed: string, options: Options, io: ToolIo): 
 }
 
 function* systemctl(args: readonly string[], io: ToolIo): Program<number> {
-  const spec = 'now q,quiet n,lines= l,full a,all t,type= no-pager';
+  const spec = 'now q,quiet n,lines= l,full a,all t,type= no-pager p,property= value failed state=';
   const options = parseOptions({ name: 'systemctl', args }, spec);
   const [verb = 'list-units', ...names] = options.operands;
   const kind = MACHINE_CHANGES.get(verb);
@@ -141,23 +206,12 @@ function* systemctl(args: readonly string[], io: ToolIo): Program<number> {
     yield* changeOwnNode(io, [{ kind }]);
     return 0;
   }
-  if (verb === 'list-units') {
-    const { units } = yield* readOwnMachine(io);
-    const rows = UNITS.filter((name) => options.has('a') || units[name].state !== 'inactive').map(
-      (name) => {
-        const { state } = units[name];
-        return [
-          `${name}.service`,
-          'loaded',
-          state,
-          SUBSTATES[state],
-          readSetting(units[name], 'Description'),
-        ];
-      },
-    );
-    io.out(formatTable([['UNIT', 'LOAD', 'ACTIVE', 'SUB', 'DESCRIPTION'], ...rows], 1, 0));
+  if (verb === 'list-units' || verb === 'list-unit-files') {
+    io.out(formatUnits(verb, yield* readOwnMachine(io), options));
     return 0;
   }
+  if (verb === 'status' && names.length === 0)
+    throw new UnsimulatedError("the whole system's status", 'try systemctl status kubelet');
   if (!UNIT_VERBS.includes(verb))
     throw new UnsimulatedError(
       `systemctl ${verb}`,
@@ -165,9 +219,10 @@ function* systemctl(args: readonly string[], io: ToolIo): Program<number> {
     );
   if (names.length === 0)
     throw new CommandError(`Too few arguments; try systemctl ${verb} kubelet`);
-  let code = 0;
-  for (const name of names) code = (yield* runOnUnit(verb, name, options, io)) || code;
-  return code;
+  const codes: number[] = [];
+  for (const name of names) codes.push(yield* runOnUnit(verb, name, options, io));
+  // A question is answered with yes if that holds for any unit.
+  return verb.startsWith('is-') ? Math.min(...codes) : (codes.findLast(Boolean) ?? 0);
 }
 
 const defineShorthand = (name: string, toArgs: (args: readonly string[]) => string[]): Tool => ({

@@ -3,11 +3,12 @@
 import type { Program } from '../../kubectl/cli/program';
 import { readListeners, writeListeners } from '../../kubectl/cli/tunnelCommands';
 import { isRunning } from '../../kubelet/containerd';
+import { getMainProcess } from '../../node/processTable';
 import { parseDuration, parseOptions } from '../../shell/commands/options';
 import { getBaseName } from '../../shell/files';
 import { CommandError, UnsimulatedError } from '../../shell/limits';
 import { sendFromNode } from '../network';
-import { changeOwnNode, getProcess, listContainers, readOwnNode } from '../nodeState';
+import { changeOwnNode, listContainers, readOwnNode } from '../nodeState';
 import { CLEAR_SCREEN, getNodeHint, getRunTime, runAtOnce, type Tool, type ToolIo } from '../tool';
 
 export const RULES_HINT = 'try ssh NODE iptables-save, or kubectl get endpointslices';
@@ -44,7 +45,7 @@ function* killByName(name: string, args: readonly string[], io: ToolIo): Program
   if (operands.some((operand) => /^(kubelet|containerd)$|[^\w-]/.test(operand)))
     throw new UnsimulatedError(`${name} of a service or by a pattern`, 'use systemctl or crictl');
   const targets = listContainers(yield* readOwnNode(io)).filter((container) => {
-    const { argv } = getProcess(container);
+    const { argv } = getMainProcess(container);
     const text = has('f') ? argv.join(' ') : getBaseName(argv[0] ?? '');
     const isNamed = (word: string) => (name === 'pkill' ? text.includes(word) : text === word);
     return isRunning(container, getRunTime(io)) && operands.some(isNamed);

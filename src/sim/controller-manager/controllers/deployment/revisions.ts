@@ -5,6 +5,7 @@
 
 import { canonicalJson } from '../../../kernel/json';
 import { memoizeByIdentity } from '../../../kernel/memoize';
+import { withoutCoreDnsFields } from '../../../kube/coreDnsTemplate';
 import type { Deployment, Labels, PodTemplate, ReplicaSet } from '../../../kube/types';
 import { newControllerRef } from '../../runtime/controllerRef';
 import {
@@ -77,7 +78,7 @@ const SAFE_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 
 /** FNV-32a of the template and the collision count (controller_utils.go, ComputeHash). */
 export function computeTemplateHash(template: PodTemplate, collisions: number | undefined): string {
-  const bytes = new TextEncoder().encode(serializeTemplate(template));
+  const bytes = new TextEncoder().encode(serializeTemplate(withoutCoreDnsFields(template)));
   const count =
     collisions === undefined ? [] : [0, 8, 16, 24].map((shift) => (collisions >>> shift) & 255);
   let hash = 0x811c9dc5;

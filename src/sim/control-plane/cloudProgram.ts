@@ -1,0 +1,67 @@
+/** cloud-controller-manager in a pod (k8s.io/cloud-provider, app/controllermanager.go). */
+
+import { applyFlagChanges } from '../apiserver/commandLine';
+import { parseCloudFlags } from '../cloud-controller-manager/cloudFlags';
+import { CLOUD_FLAGS } from '../cloud-controller-manager/schema';
+import type { ControllersState } from '../controller-manager/types';
+import { createElection } from '../kube/client/leaderElection';
+import { formatReleaseVersion } from '../kube/release';
+import type { Program } from '../node/program';
+import { formatCampaignLine, logSelfSignedCertificate, setUpClient } from './clientStartup';
+import { managerProgram } from './managerProgram';
+import { formatServingLine, listen } from './serving';
+import { Exit, fail, type Startup, startProgram } from './startup';
+
+const component = 'cloud-controller-manager';
+/** The scheme of the nodes' provider IDs. */
+const PROVIDER_NAME = 'orrery';
+
+export const cloudProgram: Program<ControllersState> = {
+  start: (launch) => startProgram({ component, quietFlags: CLOUD_FLAGS, configure }, launch),
+  probe: managerProgram.probe,
+};
+
+function configure(startup: Startup<ControllersState>): Partial<ControllersState> {
+  const { flags, getFlag, readFile, release, state, account, log } = startup;
+  const flagChanges = state.hosting?.flagChanges;
+  const line = applyFlagChanges(flags, flagChanges ?? {});
+  const values = parseCloudFlags(line, release);
+  if (typeof values === 'string' && values.startsWith('panic')) throw new Exit(values, 2);
+  if (typeof values === 'string') fail(values);
+  logSelfSignedCertificate(startup);
+  const kubeconfig = getFlag('kubeconfig');
+  const { connection, hosting } = kubeconfig
+    ? setUpClient(startup, kubeconfig, 10_258)
+    : {
+        connection: {
+          ...state.connection,
+          endpoint: undefined,
+          credentials: { account: account || 'default' },
+        },
+        hosting: listen(startup, 10_258),
+      };
+  const provider = getFlag('cloud-provider') || PROVIDER_NAME;
+  if (provider !== PROVIDER_NAME)
+    throw new Exit(
+      `F main.go:84] Cloud provider could not be initialized: unknown cloud provider "${provider}"`,
+      255,
+    );
+  const config = flags['cloud-config'];
+  if (config && readFile(config) instanceof Error)
+    throw new Exit(
+      `F plugins.go:154] Couldn't open cloud provider configuration ${config}: &fs.PathError{Op:"open", Path:"${config}", Err:0x2}`,
+      255,
+    );
+  const lease = getFlag('leader-elect-resource-name') || component;
+  log(
+    `I controllermanager.go:160] Version: ${formatReleaseVersion(release)}`,
+    formatServingLine(hosting.listener),
+  );
+  if (values['leader-elect']) log(formatCampaignLine(lease));
+  return {
+    connection,
+    line,
+    election: createElection(state.name, lease),
+    hosting: { ...hosting, flagChanges, controllerError: '' },
+  };
+}

@@ -1,0 +1,136 @@
+/** CoreDNS in a pod (coremain/run.go). */
+
+import { readMountedFile } from '../../control-plane/startup';
+import type {
+  ProbeRequest,
+  Program,
+  ProgramContext,
+  ProgramLaunch,
+  ProgramStart,
+} from '../../node/program';
+import { ANY_ADDRESS, isTaken } from '../../node/sockets';
+import { getOwn } from '../../shell/limits';
+import type { FileTree } from '../../shell/types';
+import { CLUSTER_DNS_ADDRESS } from '../resolverConfig';
+import { type Directive, findDirective, parseCorefile, readRewrite, type Zone } from './corefile';
+import { type DnsServer, type DnsState, isWaitingForApi } from './server';
+
+type DnsStart = ProgramStart<DnsServer>;
+
+/** The default ports of the plugins that serve HTTP, and their paths. */
+const HTTP_PLUGINS = [
+  ['health', 8080, '/health'],
+  ['ready', 8181, '/ready'],
+  ['prometheus', 9153, '/metrics'],
+] as const;
+
+/** The plugins that have an effect, and the others of kubeadm's Corefile. */
+const EXPECTED_PLUGINS =
+  /^(kubernetes|forward|hosts|log|loop|reload|health|ready|prometheus|errors|cache|loadbalance)$/;
+const EXPECTED_PROPERTIES = /^(pods insecure|fallthrough|ttl)\b/;
+const DEFAULT_COREFILE = '.:53 {\nwhoami\nlog\n}';
+const EXIT_DELAY_MICROS = 300_000;
+
+const exitWith = (line: string, code = 1): DnsStart => ({
+  exit: { code, after: EXIT_DELAY_MICROS, log: [line] },
+});
+
+function listHttpPorts(zones: readonly Zone[]): { port: number; path: string }[] {
+  const plugins = zones.flatMap((zone) => zone.plugins);
+  return HTTP_PLUGINS.flatMap(([name, port, path]) => {
+    const plugin = findDirective(plugins, name);
+    return plugin ? { port: Number(plugin.args[0]?.split(':')[1]) || port, path } : [];
+  });
+}
+
+function listIgnored(plugin: Directive): string[] {
+  const { name, block } = plugin;
+  if (name !== 'kubernetes')
+    return EXPECTED_PLUGINS.test(name) || readRewrite(plugin) ? [] : [`the plugin ${name}`];
+  return block
+    .map((property) => [property.name, ...property.args].join(' '))
+    .filter((line) => !EXPECTED_PROPERTIES.test(line));
+}
+
+/** The loop plugin sends a query to its own server, and exits if that comes back. */
+function hasLoop({ plugins }: Zone, files: FileTree): boolean {
+  const [, upstream = ''] = findDirective(plugins, 'forward')?.args ?? [];
+  const address =
+    /^nameserver (\S+)/m.exec(getOwn(files, upstream)?.text ?? '')?.[1] ??
+    upstream.replace(/:53$/, '');
+  return (
+    findDirective(plugins, 'loop') !== undefined &&
+    (/^127\.[\d.]+$/.test(address) || address === CLUSTER_DNS_ADDRESS)
+  );
+}
+
+/** An Error is one of the file, which a running server survives. */
+function load({ argv, files, instance, account }: ProgramLaunch<DnsState>): DnsStart | Error {
+  const path = / --?conf[= ](\S+)/.exec(argv.join(' '))?.[1];
+  const text = readMountedFile(files, path ?? 'Corefile');
+  if (text instanceof Error && path)
+    return new Error(`loading Caddyfile via flag: ${text.message}`);
+  const corefile = text instanceof Error ? DEFAULT_COREFILE : text;
+  const zones = parseCorefile(corefile, path ?? 'Corefile');
+  if (zones instanceof Error) return zones;
+  const looping = zones.find((zone) => hasLoop(zone, files));
+  if (looping)
+    return exitWith(
+      `[FATAL] plugin/loop: Loop (127.0.0.1 -> :${looping.port}) detected for zone "${looping.name}.", see https://coredns.io/plugins/loop#troubleshooting`,
+    );
+  const ports = new Set([...zones, ...listHttpPorts(zones)].map(({ port }) => port));
+  return {
+    settings: { instance, account: account || 'coredns', corefile, zones },
+    sockets: [...ports].map((port) => ({ address: ANY_ADDRESS, port })),
+    ignored: [...new Set(zones.flatMap(({ plugins }) => plugins.flatMap(listIgnored)))],
+  };
+}
+
+function getStatus(
+  { port, path }: ProbeRequest,
+  { state, instance }: ProgramContext<DnsState>,
+): number {
+  const served = listHttpPorts(state.servers[instance]?.zones ?? []);
+  if (!served.some((other) => other.port === port && other.path === path)) return 404;
+  return path === '/ready' && isWaitingForApi(state, instance) ? 503 : 200;
+}
+
+export const coreDnsProgram: Program<DnsState, DnsServer> = {
+  start(launch) {
+    const flags = launch.argv
+      .flatMap((word) => /^-?(-[^=]+)/.exec(word)?.[1] ?? [])
+      .filter((flag) => flag !== '-conf');
+    const unknown = flags.find(
+      (flag) => !/^-(dns\.port|p|pidfile|plugins|quiet|version)$/.test(flag),
+    );
+    if (unknown) return exitWith(`flag provided but not defined: ${unknown}`, 2);
+    const loaded = load(launch);
+    if (loaded instanceof Error) return exitWith(loaded.message);
+    const taken = loaded.sockets?.find((socket) => isTaken(socket, launch.takenSockets));
+    if (taken) return exitWith(`Listen: listen tcp :${taken.port}: bind: address already in use`);
+    const zones = (loaded.settings?.zones ?? []).map(({ name, port }) => `${name}.:${port}`);
+    const log = [...zones, `CoreDNS-${launch.tag.replace(/^v/, '')}`, 'linux/amd64'];
+    return { ...loaded, log, ignored: [...flags, ...(loaded.ignored ?? [])] };
+  },
+  reload(launch) {
+    const running = launch.state.servers[launch.instance];
+    if (!running?.zones.some(({ plugins }) => findDirective(plugins, 'reload'))) return {};
+    const loaded = load(launch);
+    if (loaded instanceof Error)
+      return {
+        log: [
+          '[INFO] Reloading',
+          `[ERROR] Restart failed: ${loaded.message}`,
+          `[ERROR] plugin/reload: Corefile changed but reload failed: starting with listener file descriptors: ${loaded.message}`,
+        ],
+      };
+    if (loaded.settings?.corefile === running.corefile) return {};
+    return { ...loaded, log: ['[INFO] Reloading', '[INFO] Reloading complete'] };
+  },
+  probe: getStatus,
+  getBody(request, context) {
+    const status = getStatus(request, context);
+    if (status === 503) return 'kubernetes';
+    return status === 200 && request.path !== '/metrics' ? 'OK' : undefined;
+  },
+};

@@ -1,0 +1,126 @@
+/** A lookup on a kubeadm cluster: through the node's rules to a CoreDNS pod, and through its plugins. */
+
+import { isServing } from '../../kubelet/podNetwork';
+import { getImageProgram } from '../../node/componentImages';
+import { reportOutput } from '../../node/program';
+import type { NetworkReply } from '../../shell/types';
+import { isIpAddress, lookUpAddress, lookUpName, lookUpOutside, searchName } from '../dns';
+import { findAddress, findHost, isPrivateAddress } from '../hostLookup';
+import { CLUSTER_DOMAIN, HOST_DNS_ADDRESS } from '../resolverConfig';
+import { type ProxyContext, pickRandom } from '../routing';
+import { filterUsable, listEndpoints } from '../rules';
+import { getNodeCache } from '../serviceCache';
+import { type Destination, DNS_ID_PREFIX, type ResolverConfig, type ServiceCache } from '../types';
+import { findDirective, isInZone, normalizeZone, readRewrite, type Zone } from './corefile';
+import { type DnsState, readRecords } from './server';
+
+const DNS_PORT = 53;
+const SERVFAIL: NetworkReply = { kind: 'nxdomain', code: 'SERVFAIL' };
+
+/** The first name server that can be reached answers. `client` is the asking address. */
+export function askNameServers(
+  ctx: ProxyContext,
+  config: ResolverConfig,
+  text: string,
+  client: string,
+): NetworkReply {
+  for (const address of config.nameservers) {
+    if (isOutsideResolver(address)) return lookUpOutside(normalizeZone(text));
+    const servers = listServers(ctx, address);
+    if (servers.length === 0) continue;
+    const server = pickRandom(ctx, servers);
+    const lookUp = (name: string) => askServer(ctx, server, name, client);
+    return isIpAddress(text) ? lookUp(text) : searchName(config, text, lookUp);
+  }
+  return { kind: 'timeout' };
+}
+
+function isOutsideResolver(address: string): boolean {
+  return (
+    address === HOST_DNS_ADDRESS ||
+    !(isPrivateAddress(address) || /^(127|169\.254)\./.test(address))
+  );
+}
+
+/** The pods that a query to an address may reach, and that would answer. */
+function listServers({ state, entities, now }: ProxyContext, address: string): Destination[] {
+  const rules = getNodeCache(state);
+  const service = rules.services.find(({ spec }) => spec.clusterIP === address);
+  const port = service?.spec.ports?.find(
+    (item) => item.port === DNS_PORT && item.protocol === 'UDP',
+  );
+  const targets: Destination[] =
+    service && port
+      ? filterUsable(listEndpoints(rules, service, port))
+      : [findAddress(entities, address, DNS_PORT) ?? []].flat();
+  return targets.filter((target) => {
+    const host = findHost(entities, target.node);
+    return host !== undefined && isServing(host, target.ip, target.port, now);
+  });
+}
+
+function askServer(
+  ctx: ProxyContext,
+  { node, ip, port }: Destination,
+  name: string,
+  client: string,
+): NetworkReply {
+  const state = ctx.entities.get(DNS_ID_PREFIX + node)?.state as DnsState;
+  const pods = [...(findHost(ctx.entities, node)?.machine.pods.values() ?? [])];
+  const containers = pods.flatMap((pod) => (pod.sandbox?.address === ip ? pod.containers : []));
+  if (!containers.some(({ image }) => getImageProgram(image) === 'coredns'))
+    return {
+      kind: 'unsimulated',
+      reason: `the name server at ${ip} is not CoreDNS, and is not simulated`,
+    };
+  const [server] = containers.flatMap(({ id }) => state.servers[id] ?? []);
+  if (server === undefined) return { kind: 'timeout' };
+  const { instance, zones } = server;
+  const [zone] = zones
+    .filter((other) => other.port === port && isInZone(name, other.name))
+    .sort((a, b) => b.name.length - a.name.length);
+  if (zone === undefined) return { kind: 'nxdomain', code: 'REFUSED' };
+  const reply = runPlugins(zone, readRecords(state, instance), name);
+  if (findDirective(zone.plugins, 'log')) {
+    const code = reply.kind === 'nxdomain' ? (reply.code ?? 'NXDOMAIN') : 'NOERROR';
+    ctx.effects.push(
+      ...reportOutput(DNS_ID_PREFIX + node, {
+        instance,
+        log: [`[INFO] ${client} - "A IN ${name}. udp" ${code}`],
+      }),
+    );
+  }
+  return reply;
+}
+
+/** Plugins run in the order of plugin.cfg, not in that of the file. `records` is null before a sync. */
+function runPlugins(
+  { name: origin, plugins }: Zone,
+  records: ServiceCache | null,
+  asked: string,
+): NetworkReply {
+  const name = plugins.map(readRewrite).find((rule) => rule?.[0] === asked)?.[1] ?? asked;
+  const findZone = (zones: readonly string[]) =>
+    (zones.length > 0 ? zones.map(normalizeZone) : [origin]).find((zone) => isInZone(name, zone));
+  const hosts = findDirective(plugins, 'hosts');
+  if (hosts && findZone(hosts.args.slice(1)) !== undefined) {
+    const addresses = hosts.block
+      .filter((entry) => isIpAddress(entry.name) && entry.args.map(normalizeZone).includes(name))
+      .map((entry) => entry.name);
+    if (addresses.length > 0) return { kind: 'addresses', name: asked, addresses };
+    if (!findDirective(hosts.block, 'fallthrough')) return SERVFAIL;
+  }
+  const kubernetes = findDirective(plugins, 'kubernetes');
+  if (kubernetes && isIpAddress(name)) return records ? lookUpAddress(records, name) : SERVFAIL;
+  const domain = kubernetes && findZone(kubernetes.args);
+  if (domain !== undefined) {
+    if (records === null) return SERVFAIL;
+    const usual = name.slice(0, name.length - domain.length) + CLUSTER_DOMAIN;
+    const reply = lookUpName(records, usual);
+    return reply.kind === 'addresses' && reply.name === usual ? { ...reply, name: asked } : reply;
+  }
+  const forward = plugins.find(
+    (plugin) => plugin.name === 'forward' && findZone(plugin.args.slice(0, 1)) !== undefined,
+  );
+  return forward?.args.slice(1).some(isOutsideResolver) ? lookUpOutside(name) : SERVFAIL;
+}

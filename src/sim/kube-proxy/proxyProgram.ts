@@ -1,0 +1,161 @@
+/** kube-proxy in a pod (cmd/kube-proxy/app). Its errors were recorded from 1.34.3. */
+
+import { isIPv4 } from '../apiserver/flags';
+import { decodeDocument, formatAggregate } from '../control-plane/configFile';
+import { connect } from '../control-plane/connect';
+import { loadKubeconfig } from '../control-plane/kubeconfig';
+import { failOn, orFail, type Startup, startProgram } from '../control-plane/startup';
+import { isSameJson } from '../kernel/json';
+import { memoizeByText } from '../kernel/memoize';
+import { parseIpv4Cidr } from '../kube/addresses';
+import type { ApiConnection } from '../kube/client/apiClient';
+import { formatReleaseVersion } from '../kube/release';
+import { formatMicroTime } from '../kube/time';
+import { PROXY_CONFIG } from '../kubeadm/init/addonConfig';
+import type { ProbeRequest, Program, ProgramContext } from '../node/program';
+import { ANY_ADDRESS, isTaken, LOOPBACK } from '../node/sockets';
+import { API_SERVER_PORT } from '../node/topology';
+import type { ControlPlaneSpec, Socket } from '../node/types';
+import { readYaml } from '../text/yamlReader';
+import { answerHealthCheck } from './rules';
+import { readRules } from './serviceCache';
+import type { ProxyState } from './types';
+
+interface ProxyConfiguration {
+  readonly mode?: string;
+  readonly clusterCIDR?: string;
+  readonly healthzBindAddress?: string;
+  readonly metricsBindAddress?: string;
+  readonly clientConnection?: { readonly kubeconfig?: string };
+}
+
+const FILE_TYPE = {
+  apiVersion: 'kubeproxy.config.k8s.io/v1alpha1',
+  kind: 'KubeProxyConfiguration',
+  scheme: 'pkg/proxy/apis/config/scheme/scheme.go:29',
+  fields: {
+    mode: 'v1alpha1.ProxyMode',
+    clusterCIDR: 'string',
+    healthzBindAddress: 'string',
+    metricsBindAddress: 'string',
+    clientConnection: { $: 'ClientConnectionConfiguration', kubeconfig: 'string' },
+  },
+};
+
+export const proxyProgram: Program<ProxyState> = {
+  start: (launch) => startProgram({ component: 'kube-proxy', quietFlags: [], configure }, launch),
+  probe: (request, context) => respond(request, context).status,
+  getBody: (request, context) => respond(request, context).body,
+};
+
+function respond(
+  { port, path }: ProbeRequest,
+  { state, entities, machine, epoch, now }: ProgramContext<ProxyState>,
+): { status: number; body?: string } {
+  const check = answerHealthCheck(readRules(state, entities), machine.name, port);
+  if (check !== null) return check;
+  if (port === state.metricsPort)
+    return path === '/proxyMode'
+      ? { status: 200, body: 'iptables' }
+      : { status: /^\/(healthz|metrics|configz)/.test(path) ? 200 : 404 };
+  if (!/^\/(healthz|livez)$/.test(path)) return { status: 404 };
+  return {
+    status: 200,
+    body: JSON.stringify({ currentTime: formatMicroTime(epoch, now), healthy: true }),
+  };
+}
+
+const decodeFile = memoizeByText((text) => decodeDocument<ProxyConfiguration>(text, FILE_TYPE));
+
+/** The fields without an effect that differ from kubeadm's. */
+function listIgnoredFields(text: string): string[] {
+  if (text === PROXY_CONFIG) return [];
+  const [own, usual] = [text, PROXY_CONFIG].map((yaml) => Object(readYaml(yaml)).value ?? {});
+  return Object.keys(own).filter(
+    (key) =>
+      !/^(mode|clientConnection|\w+BindAddress)$/.test(key) && !isSameJson(own[key], usual[key]),
+  );
+}
+
+function configure(startup: Startup<ProxyState>): Partial<ProxyState> {
+  const { getFlag, readFile, log, ignore, machine, release } = startup;
+  const path = getFlag('config');
+  const configText = path && orFail(readFile(path), 'failed complete: ');
+  const config: ProxyConfiguration = path
+    ? orFail(decodeFile(configText), 'failed complete: failed to decode: ')
+    : { mode: getFlag('proxy-mode'), clientConnection: { kubeconfig: getFlag('kubeconfig') } };
+  const health = parseSocket(config.healthzBindAddress || ANY_ADDRESS, 10_256);
+  const metrics = parseSocket(config.metricsBindAddress || LOOPBACK, 10_249);
+  failOn(validate(config), 'failed validate: ');
+  const connection = openConnection(startup, config.clientConnection?.kubeconfig ?? '');
+  ignore(...listIgnoredFields(configText));
+  if ((config.mode || 'iptables') !== 'iptables') ignore(`the mode ${config.mode}`);
+  if ((getFlag('hostname-override') || machine.name) !== machine.name)
+    ignore('--hostname-override');
+  for (const socket of [health, metrics])
+    if (!isTaken(socket, startup.takenSockets)) startup.bind(socket);
+  log(
+    'I server_linux.go:132] "Using iptables Proxier"',
+    `I server.go:527] "Version info" version="${formatReleaseVersion(release)}"`,
+    'I config.go:200] "Starting service config controller"',
+    'I config.go:106] "Starting endpoint slice config controller"',
+  );
+  return { connection, metricsPort: metrics.port };
+}
+
+function parseSocket(text: string, defaultPort: number): Socket {
+  const [address = '', port = defaultPort] = text.split(':');
+  return { address, port: Number(port) };
+}
+
+function validate({
+  mode = '',
+  clusterCIDR = '',
+  healthzBindAddress,
+  metricsBindAddress,
+}: ProxyConfiguration): string {
+  const isAddress = (text = '') => text === '' || isIPv4(text.replace(/:\d{1,5}$/, ''));
+  const checks = [
+    [
+      'Mode.ProxyMode',
+      mode,
+      /^(|iptables|ipvs|nftables)$/.test(mode),
+      'iptables, ipvs, nftables or blank (blank means the best-available proxy [currently iptables])',
+    ],
+    ['HealthzBindAddress', healthzBindAddress, isAddress(healthzBindAddress), 'IP:port'],
+    ['MetricsBindAddress', metricsBindAddress, isAddress(metricsBindAddress), 'IP:port'],
+    [
+      'DetectLocalConfiguration.ClusterCIDRs[0]',
+      clusterCIDR,
+      /^$|:/.test(clusterCIDR) || parseIpv4Cidr(clusterCIDR),
+      'a valid CIDR block (e.g. 10.100.0.0/16 or fde4:8dba:82e1::/48)',
+    ],
+  ] as const;
+  return formatAggregate(
+    checks.flatMap(([field, value, isValid, wanted]) =>
+      isValid
+        ? []
+        : `KubeProxyConfiguration.${field}: Invalid value: "${value}": must be ${wanted}`,
+    ),
+  );
+}
+
+/** The kubeconfig decides the server. The credentials are those of the pod's ServiceAccount. */
+function openConnection(
+  { state, account, readFile, cluster, machine }: Startup<ProxyState>,
+  path: string,
+): ApiConnection {
+  const connection = {
+    ...state.connection,
+    endpoint: undefined,
+    credentials: { account: account || 'default' },
+  };
+  if (path === '') return connection;
+  const spec = cluster.kube?.controlPlane as ControlPlaneSpec; // only a cluster with machines starts programs
+  const config = orFail(loadKubeconfig(path, readFile));
+  if (config.server === `https://${spec.endpoint}:${API_SERVER_PORT}`) return connection;
+  const { endpoint } = orFail(
+    connect({ ...config, authority: '', isInsecure: true }, spec, machine.name),
+  );
+  return { ...connection, endpoint };
+}

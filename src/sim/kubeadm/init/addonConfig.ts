@@ -1,0 +1,106 @@
+/** The ConfigMaps and the rights of kubeadm's two add-ons (cmd/kubeadm/app/phases/addons). */
+
+import type { Manifest } from '../../kubectl/types';
+import { formatYaml } from '../../text/yamlWriter';
+import { POD_SUBNET } from './manifests';
+
+const COREFILE = `.:53 {
+    errors
+    health {
+       lameduck 5s
+    }
+    ready
+    kubernetes cluster.local in-addr.arpa ip6.arpa {
+       pods insecure
+       fallthrough in-addr.arpa ip6.arpa
+       ttl 30
+    }
+    prometheus :9153
+    forward . /etc/resolv.conf {
+       max_concurrent 1000
+    }
+    cache 30 {
+       disable success cluster.local
+       disable denial cluster.local
+    }
+    loop
+    reload
+    loadbalance
+}
+`;
+
+export const PROXY_FOLDER = '/var/lib/kube-proxy';
+
+/** kubeadm also writes the zero values of many more fields. */
+export const PROXY_CONFIG = `apiVersion: kubeproxy.config.k8s.io/v1alpha1
+bindAddress: 0.0.0.0
+clientConnection:
+  kubeconfig: ${PROXY_FOLDER}/kubeconfig.conf
+clusterCIDR: ${POD_SUBNET}
+healthzBindAddress: ""
+hostnameOverride: ""
+iptables:
+  masqueradeAll: false
+  minSyncPeriod: 0s
+  syncPeriod: 0s
+ipvs:
+  scheduler: ""
+  strictARP: false
+kind: KubeProxyConfiguration
+metricsBindAddress: ""
+mode: ""
+nodePortAddresses: null`;
+
+const ACCOUNT_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
+const apiGroup = 'rbac.authorization.k8s.io';
+const namespace = 'kube-system';
+
+function bindRole(name: string, role: string, account: string): Manifest {
+  return {
+    apiVersion: `${apiGroup}/v1`,
+    kind: 'ClusterRoleBinding',
+    metadata: { name },
+    roleRef: { apiGroup, kind: 'ClusterRole', name: role },
+    subjects: [{ kind: 'ServiceAccount', name: account, namespace }],
+  };
+}
+
+export function createCoreDnsConfig(): Manifest[] {
+  const [name, verbs] = ['system:coredns', ['list', 'watch']];
+  const rules = [
+    { apiGroups: [''], resources: ['endpoints', 'services', 'pods', 'namespaces'], verbs },
+    { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs },
+  ];
+  return [
+    {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: 'coredns', namespace },
+      data: { Corefile: COREFILE },
+    },
+    { apiVersion: `${apiGroup}/v1`, kind: 'ClusterRole', metadata: { name }, rules },
+    bindRole(name, name, 'coredns'),
+  ];
+}
+
+/** `server` is the URL of the API server. */
+export function createProxyConfig(server: string): Manifest[] {
+  const name = 'default';
+  const kubeconfig = formatYaml({
+    apiVersion: 'v1',
+    kind: 'Config',
+    clusters: [{ name, cluster: { 'certificate-authority': `${ACCOUNT_FOLDER}/ca.crt`, server } }],
+    contexts: [{ name, context: { cluster: name, namespace: name, user: name } }],
+    'current-context': name,
+    users: [{ name, user: { tokenFile: `${ACCOUNT_FOLDER}/token` } }],
+  });
+  return [
+    {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: 'kube-proxy', namespace, labels: { app: 'kube-proxy' } },
+      data: { 'config.conf': PROXY_CONFIG, 'kubeconfig.conf': kubeconfig },
+    },
+    bindRole('kubeadm:node-proxier', 'system:node-proxier', 'kube-proxy'),
+  ];
+}

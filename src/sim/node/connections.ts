@@ -1,0 +1,239 @@
+/** What a connection to a port of a machine gets, whether a probe, a pod or the terminal opens it. */
+
+import { createFailureStatus } from '../apiserver/server/status';
+import type { ApiServerState } from '../apiserver/types';
+import { checkEtcdHandshake } from '../etcd/program/listener';
+import type { MemberState } from '../etcd/types';
+import type { EntityId } from '../kernel/types';
+import type { KubeletRequest, KubeletResponse } from '../kube/podStreams';
+import type { ProcessState } from '../kube/processLifecycle';
+import type { ConnectionRequest, PodRequest, PodResponse } from '../kube-proxy/types';
+import { loadKeyPair, parseCertificates, verifyCertificate } from '../kubeadm/pki/certificates';
+import { listReceivers } from '../kubelet/podNetwork';
+import type { KubeletState } from '../kubelet/types';
+import { getBaseName } from '../shell/files';
+import type { NetworkReply } from '../shell/types';
+import { getSystem, type MachineContext, passToKubelet } from './context';
+import { type HostProcess, listHostProcesses } from './processTable';
+import type { ProbeAnswer, ProbeRequest, ProgramContext } from './program';
+import { findProgram } from './programs';
+import { accepts, isLoopback, LOOPBACK } from './sockets';
+import type { Socket } from './types';
+
+/** A machine at one instant. */
+export type MachineSnapshot = Pick<MachineContext, 'state' | 'cluster' | 'entities' | 'now'>;
+
+export interface Acceptor {
+  readonly process: HostProcess;
+  readonly socket: Socket;
+}
+
+/** `host` is a loopback address, the machine's, or that of one of its pods. */
+export function findAcceptor(
+  { state, entities, now }: MachineSnapshot,
+  { host, port }: Pick<ProbeRequest, 'host' | 'port'>,
+): Acceptor | null {
+  const network = isLoopback(host) || host === state.spec.name ? state.address : host;
+  for (const process of listHostProcesses(state, entities, now)) {
+    const socket = process.sockets.find((candidate) => accepts(candidate, host, port));
+    if (socket !== undefined && process.network === network) return { process, socket };
+  }
+  return null;
+}
+
+/** The container runtime answers for these. */
+export function isWorkload({ process }: Acceptor): boolean {
+  return process.owner.kind === 'container' && process.entity === '';
+}
+
+export function getProgramContext(
+  machine: MachineSnapshot,
+  self: EntityId,
+  instance: string,
+): ProgramContext<ProcessState> {
+  const { cluster, entities, now } = machine;
+  const { name, role, address } = getSystem(machine);
+  const state = entities.get(self)?.state as ProcessState;
+  return {
+    self,
+    instance,
+    state,
+    machine: { name, role, address },
+    cluster,
+    entities,
+    now,
+    epoch: machine.state.epoch,
+  };
+}
+
+/** Answers a request without credentials. The body is absent if it is the usual one for the status. */
+export function askProcess(
+  machine: MachineSnapshot,
+  { process, socket }: Acceptor,
+  request: ProbeRequest,
+): readonly [answer: ProbeAnswer, body?: string | undefined] {
+  const { entity, owner, isFrozen } = process;
+  if (request.path === '') return [200];
+  if (isFrozen) return ['timeout'];
+  if (request.isTls && !socket.isTls)
+    return [{ error: 'http: server gave HTTP response to HTTPS client' }];
+  if (!request.isTls && socket.isTls)
+    return [400, 'Client sent an HTTP request to an HTTPS server.\n'];
+  if (owner.kind === 'system') return [{ error: 'malformed HTTP response' }];
+  if (owner.kind === 'unit') return askKubelet(machine.state, request);
+  const program = findProgram(entity);
+  const context = getProgramContext(machine, entity, owner.id);
+  return [program?.probe(request, context) ?? 200, program?.getBody?.(request, context)];
+}
+
+/** pkg/kubelet/server/server.go. Only its HTTPS port checks the caller. */
+function askKubelet(
+  { os, workers }: KubeletState,
+  { port, path, isTls }: ProbeRequest,
+): readonly [number, string?] {
+  const { healthPort, anonymousStatus } = os?.kubelet ?? {};
+  if (port === healthPort) return [/^\/healthz\b/.test(path) ? 200 : 404];
+  if (isTls && anonymousStatus === 401) return [401, 'Unauthorized'];
+  if (isTls && anonymousStatus === 403)
+    return [403, 'Forbidden (user=system:anonymous, verb=get, resource=nodes, subresource=proxy)'];
+  if (!/^\/pods\/?$/.test(path)) return [path === '/' ? 404 : 200];
+  const items = [...workers.values()].map(({ pod: { metadata, spec }, status }) => ({
+    metadata,
+    spec,
+    status,
+  }));
+  return [200, `${JSON.stringify({ kind: 'PodList', apiVersion: 'v1', metadata: {}, items })}\n`];
+}
+
+const failTransfer = (code: number, message: string): NetworkReply => ({
+  kind: 'refused',
+  failure: { code, message },
+});
+
+/** What curl, wget or nc gets from a process that is no workload. */
+export function replyToClient(
+  machine: MachineSnapshot,
+  acceptor: Acceptor,
+  request: ConnectionRequest,
+): NetworkReply {
+  if (request.kind === 'connect') return { kind: 'connected' };
+  const { process, socket } = acceptor;
+  const { path, isTls, client } = request;
+  const name = getBaseName(process.argv[0] ?? '');
+  if (process.isFrozen) return { kind: 'timeout' };
+  if (isTls && !socket.isTls)
+    return failTransfer(35, 'TLS connect error: error:0A00010B:SSL routines::wrong version number');
+  if (name === 'sshd') return failTransfer(1, 'Received HTTP/0.9 when not allowed');
+  if (name === 'etcd' && socket.isTls) {
+    const failure = shakeHandsWithEtcd(machine, process, request);
+    if (failure !== null) return failure;
+  } else if (client?.isInsecure === false)
+    return { kind: 'refused', certificateProblem: 'self-signed certificate in certificate chain' };
+  const [status, own] = askProcess(machine, acceptor, request);
+  if (typeof status !== 'number') return { kind: 'timeout' };
+  const hasCredentials =
+    isTls && (client === undefined || client.certificate + client.token !== '');
+  if (hasCredentials && (status === 401 || status === 403))
+    return {
+      kind: 'unsimulated',
+      reason: `a request with credentials to ${name} is not simulated`,
+    };
+  const body = own ?? getUsualBody(status, path);
+  return body === undefined
+    ? { kind: 'unsimulated', reason: `${path} of ${name} is not simulated; its health checks are` }
+    : { kind: 'response', status, body };
+}
+
+function getUsualBody(status: number, path: string): string | undefined {
+  if (status === 404) return '404 page not found\n';
+  if (status === 403) {
+    const message = `forbidden: User "system:anonymous" cannot get path "${path}"`;
+    return JSON.stringify(createFailureStatus(403, 'Forbidden', message), null, 2);
+  }
+  if (!/^\/(healthz|livez|readyz)$/.test(path)) return undefined;
+  return status === 200 ? 'ok' : `${path.slice(1)} check failed\n`;
+}
+
+/** Returns null if the client is admitted. */
+function shakeHandsWithEtcd(
+  { entities, state, now }: MachineSnapshot,
+  { entity }: HostProcess,
+  { host, port, isTls, client }: ConnectionRequest & { readonly kind: 'http' },
+): NetworkReply | null {
+  if (!isTls) return failTransfer(52, 'Empty reply from server');
+  const listener = (entities.get(entity)?.state as MemberState | undefined)?.config.listener;
+  if (client === undefined || !listener?.clientUrls.some((url) => url.port === port))
+    return {
+      kind: 'unsimulated',
+      reason: "TLS with etcd is not simulated, except for the terminal's curl on its client port",
+    };
+  const certificate = loadKeyPair(client.certificate, client.key);
+  const tls = {
+    url: `https://${host}:${port}`,
+    roots: parseCertificates(client.authority),
+    certificate: certificate instanceof Error ? null : certificate,
+    skipsVerification: client.isInsecure,
+  };
+  const error = checkEtcdHandshake(listener, tls, state.epoch + now);
+  if (error === '') return null;
+  return error.includes('x509')
+    ? rejectCertificate(error, host)
+    : failTransfer(56, `OpenSSL SSL_read: tlsv13 alert ${error.replace(/.*tls: /, '')}`);
+}
+
+/** Puts one of Go's x509 errors into OpenSSL's words. */
+export function rejectCertificate(error: string, host: string): NetworkReply {
+  const certificateProblem = error.includes('expired')
+    ? 'certificate has expired'
+    : error.includes('unknown authority')
+      ? 'unable to get local issuer certificate'
+      : `no alternative certificate subject name matches target hostname '${host}'`;
+  return { kind: 'refused', certificateProblem };
+}
+
+/** Handles a connection that has come over the network. */
+export function acceptConnection(ctx: MachineContext, body: PodRequest): void {
+  const { request: arrived, clientAddress: _, isLoopback: isLocal, ...call } = body;
+  const { state, event } = ctx;
+  const isForMachine = arrived.host === state.address;
+  const request = isForMachine && isLocal ? { ...arrived, host: LOOPBACK } : arrived;
+  const acceptor = findAcceptor(ctx, request);
+  // A hostPort is a rule that forwards packets, and no socket.
+  const isForwarded =
+    !isForMachine ||
+    request.port === 0 ||
+    listReceivers(state, arrived.host, request.port).some(
+      ({ pod }) => pod.sandbox?.address !== state.address,
+    );
+  if (state.machine.offSince !== null || (acceptor ? isWorkload(acceptor) : isForwarded)) {
+    passToKubelet(ctx, body);
+    return;
+  }
+  const reply: NetworkReply = acceptor
+    ? replyToClient(ctx, acceptor, request)
+    : { kind: 'refused' };
+  const response: PodResponse = { ...call, type: 'PodResponse', reply };
+  if (reply.kind !== 'timeout') ctx.effects.push({ kind: 'send', to: event.from, body: response });
+}
+
+/** The kubelet serves logs and exec only to an API server that it has authenticated. */
+export function authenticateServer(ctx: MachineContext, request: KubeletRequest): void {
+  const { state, entities, event, now } = ctx;
+  const { clientAuthority = '', anonymousStatus } = getSystem(ctx).kubelet ?? {};
+  const certificate = (entities.get(event.from)?.state as ApiServerState | undefined)?.hosting
+    ?.kubeletCertificate;
+  const isAdmitted =
+    certificate && clientAuthority !== ''
+      ? verifyCertificate(certificate, parseCertificates(clientAuthority), {
+          now: state.epoch + now,
+          usage: 'clientAuth',
+        }) === null
+      : anonymousStatus === 200;
+  if (isAdmitted || state.status !== 'running') {
+    passToKubelet(ctx, request);
+    return;
+  }
+  const result = { kind: 'rejected', code: 401, message: 'Unauthorized' } as const;
+  const body: KubeletResponse = { type: 'KubeletResponse', id: request.id, result };
+  ctx.effects.push({ kind: 'send', to: event.from, body });
+}

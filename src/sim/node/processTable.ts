@@ -1,0 +1,133 @@
+/**
+ * The processes of a machine and their ports. `ps`, `pgrep`, `ss` and `crictl` print this table, and
+ * connections and probes look up their port in it.
+ */
+
+import type { Entities, EntityId, Micros } from '../kernel/types';
+import type { ProcessState } from '../kube/processLifecycle';
+import { readRules } from '../kube-proxy/serviceCache';
+import { PROXY_ID_PREFIX, type ProxyState } from '../kube-proxy/types';
+import { isRunning } from '../kubelet/containerd';
+import { isHung } from '../kubelet/containerPrograms';
+import { getImageBaseName } from '../kubelet/imageRegistry';
+import { getContainerSpec } from '../kubelet/runtime/podRun';
+import type { KubeletState, RuntimeContainer, RuntimePod } from '../kubelet/types';
+import { ANY_ADDRESS } from './sockets';
+import { parseComponentId } from './topology';
+import type { Socket, Unit, UnitName, WatchedContainer } from './types';
+
+export interface HostProcess {
+  readonly pid: number;
+  readonly argv: readonly string[];
+  readonly startedAt: Micros;
+  /** What started it, and so what stops it. */
+  readonly owner:
+    | { readonly kind: 'system' }
+    | { readonly kind: 'unit'; readonly unit: UnitName }
+    | { readonly kind: 'container'; readonly id: string };
+  /** The entity that runs its program; '' if that is no system program. */
+  readonly entity: EntityId;
+  /** The kernel accepts its connections, but it answers none. */
+  readonly isFrozen: boolean;
+  /** The address of the network that has its sockets: the machine's, or its pod's. */
+  readonly network: string;
+  readonly sockets: readonly Socket[];
+}
+
+const SYSTEM_PROCESSES = [
+  { pid: 1, argv: ['/sbin/init'], sockets: [] },
+  { pid: 540, argv: ['/usr/sbin/sshd', '-D'], sockets: [{ address: ANY_ADDRESS, port: 22 }] },
+];
+
+/** In the order of their IDs. A machine that is off has none. */
+export function listHostProcesses(
+  state: KubeletState,
+  entities: Entities,
+  now: Micros,
+): HostProcess[] {
+  const { os, machine, status } = state;
+  if (os === undefined || machine.offSince !== null) return [];
+  const common = { entity: '', isFrozen: false, network: os.address };
+  const system = SYSTEM_PROCESSES.map(
+    (process): HostProcess => ({
+      ...common,
+      ...process,
+      startedAt: os.bootedAt,
+      owner: { kind: 'system' },
+    }),
+  );
+  const units = (Object.entries(os.units) as [UnitName, Unit][])
+    .filter(([, unit]) => unit.state === 'active')
+    .map(
+      ([unit, { pid, argv, since }]): HostProcess => ({
+        ...common,
+        pid,
+        argv,
+        startedAt: since,
+        owner: { kind: 'unit', unit },
+        isFrozen: unit === 'kubelet' && status === 'paused',
+        sockets: (unit === 'kubelet' && os.kubelet?.sockets) || [],
+      }),
+    );
+  const containers = [...machine.pods.values()].flatMap((pod) =>
+    pod.containers
+      .filter((container) => isRunning(container, now))
+      .map((container): HostProcess => {
+        const { id, startedAt, program } = container;
+        const watched = os.containers.find((other) => other.id === id);
+        const entity = watched?.entity ?? '';
+        const process = entities.get(entity)?.state as ProcessState | undefined;
+        return {
+          ...getMainProcess(container),
+          startedAt,
+          owner: { kind: 'container', id },
+          entity,
+          isFrozen: process?.status === 'paused' || isHung(program, now - startedAt),
+          network: getNetwork(state, pod, entity),
+          sockets: watched?.entity
+            ? listProgramSockets(watched, entities)
+            : listImageSockets(container, now),
+        };
+      }),
+  );
+  return [...system, ...units, ...containers].sort((a, b) => a.pid - b.pid);
+}
+
+/** A component always uses the machine's network. */
+export function getNetwork(
+  { address }: KubeletState,
+  { sandbox }: RuntimePod,
+  entity: EntityId,
+): string {
+  return parseComponentId(entity) === null ? (sandbox?.address ?? '') : address;
+}
+
+/** A program that is unknown is shown under the name of its image. */
+export function getMainProcess(container: RuntimeContainer): Pick<HostProcess, 'pid' | 'argv'> {
+  const { id, image, instance } = container;
+  const { command = [], args = [] } = getContainerSpec(container);
+  const started = instance.servers.find(({ isMain }) => isMain)?.argv ?? [];
+  const declared = [...(command.length > 0 ? command : [getImageBaseName(image)]), ...args];
+  return {
+    pid: 2_000 + (Number.parseInt(id.slice(0, 8), 16) % 27_000),
+    argv: started.length > 0 ? started : declared,
+  };
+}
+
+/** A program closes its ports when it is asked to stop. */
+function listProgramSockets(
+  { entity, isStopping, sockets = [] }: WatchedContainer,
+  entities: Entities,
+): readonly Socket[] {
+  if (isStopping) return [];
+  if (!entity.startsWith(PROXY_ID_PREFIX) || sockets.length === 0) return sockets;
+  const { services } = readRules(entities.get(entity)?.state as ProxyState, entities);
+  const checks = services.flatMap(({ spec }) => spec.healthCheckNodePort || []);
+  return [...sockets, ...checks.map((port) => ({ address: ANY_ADDRESS, port }))];
+}
+
+function listImageSockets({ program, startedAt }: RuntimeContainer, now: Micros): Socket[] {
+  const { respondsAfter, ports } = program;
+  if (respondsAfter === null || now < startedAt + respondsAfter) return [];
+  return [...new Set(ports)].map((port) => ({ address: ANY_ADDRESS, port }));
+}

@@ -1,0 +1,112 @@
+/** `ss` and `netstat`, for the TCP ports that a node listens on. */
+
+import type { Program } from '../../kubectl/cli/program';
+import { formatTable } from '../../kubectl/cli/resources';
+import type { HostProcess } from '../../node/processTable';
+import { ANY_ADDRESS } from '../../node/sockets';
+import type { Socket } from '../../node/types';
+import { type Options, parseOptions } from '../../shell/commands/options';
+import { getBaseName } from '../../shell/files';
+import { UnsimulatedError } from '../../shell/limits';
+import { readOwnNode, readProcesses } from '../nodeState';
+import type { Tool, ToolIo } from '../tool';
+
+const OPTIONS = 't,tcp u,udp l,listening a,all n,numeric p,processes,programs H,no-header';
+
+/** The Go programs listen on all addresses with one IPv6 socket. */
+const isDualStack = ({ address }: Socket, { owner, entity }: HostProcess) =>
+  address === ANY_ADDRESS && (entity !== '' || owner.kind === 'unit');
+
+function* listSockets(
+  name: string,
+  { has, operands }: Options,
+  io: ToolIo,
+): Program<(readonly [Socket, HostProcess])[]> {
+  if (!has('l') && !has('a'))
+    throw new UnsimulatedError(`the list of open connections`, `write ${name} -tlnp`);
+  const [filter, port] = /^$|^\(? ?sport (?:=|==|eq) :?(\d+) ?\)?$/.exec(operands.join(' ')) ?? [];
+  if (filter === undefined)
+    throw new UnsimulatedError(`${name} ${operands.join(' ')}`, 'filter with grep');
+  if (has('a')) io.err('Orrery: only listening sockets are listed, and no open connections\n');
+  if (has('u') && !has('t')) return [];
+  const { address } = yield* readOwnNode(io);
+  return (yield* readProcesses(io))
+    .filter(({ network }) => network === address)
+    .flatMap((process) =>
+      process.sockets
+        .filter((socket) => port === undefined || socket.port === Number(port))
+        .map((socket) => [socket, process] as const),
+    );
+}
+
+const getName = ({ argv }: HostProcess) => getBaseName(argv[0] ?? '');
+
+function* ss(args: readonly string[], io: ToolIo): Program<number> {
+  const options = parseOptions({ name: 'ss', args }, OPTIONS);
+  const { has } = options;
+  const rows = (yield* listSockets('ss', options, io)).map(([socket, process]) => {
+    const [local, peer] = isDualStack(socket, process) ? ['*', '*'] : [socket.address, ANY_ADDRESS];
+    const users = `users:(("${getName(process).slice(0, 15)}",pid=${process.pid},fd=${3 + process.sockets.indexOf(socket)}))`;
+    return [
+      'tcp',
+      'LISTEN',
+      '0',
+      '4096',
+      `${local}:${socket.port}`,
+      `${peer}:*`,
+      has('p') ? users : '',
+    ];
+  });
+  if (!has('H'))
+    rows.unshift(
+      'Netid,State,Recv-Q,Send-Q,Local Address:Port,Peer Address:Port,Process'.split(','),
+    );
+  io.out(
+    formatTable(
+      rows.map((row) => row.slice(Number(has('t') !== has('u')))),
+      1,
+      0,
+    ),
+  );
+  return 0;
+}
+
+function* netstat(args: readonly string[], io: ToolIo): Program<number> {
+  const options = parseOptions({ name: 'netstat', args }, OPTIONS);
+  const rows = (yield* listSockets('netstat', options, io)).map(([socket, process]) => {
+    const [protocol, local, peer] = isDualStack(socket, process)
+      ? ['tcp6', '::', '::']
+      : ['tcp', socket.address, ANY_ADDRESS];
+    return [
+      protocol,
+      '     0',
+      '     0',
+      `${local}:${socket.port}`.padEnd(23),
+      `${peer}:*`.padEnd(23),
+      'LISTEN     ',
+      `${process.pid}/${getName(process)}`.slice(0, 19),
+    ];
+  });
+  rows.unshift(
+    'Proto,Recv-Q,Send-Q,Local Address,Foreign Address,State,PID/Program name'.split(','),
+  );
+  io.out('Active Internet connections (only servers)\n');
+  io.out(
+    formatTable(
+      rows.map((row) => (options.has('p') ? row : row.slice(0, -1))),
+      1,
+      0,
+    ),
+  );
+  return 0;
+}
+
+export const SOCKET_TOOLS: readonly Tool[] = [
+  {
+    name: 'ss',
+    description: 'List the open ports and their processes: ss -tlnp',
+    needsNode: true,
+    run: ss,
+  },
+  { name: 'netstat', description: '', needsNode: true, run: netstat },
+];

@@ -1,0 +1,34 @@
+import { KubeCluster } from '../../../support/kubeCluster';
+import { openSession } from '../terminal/session';
+
+const SHORTHANDS = String.raw`M=/etc/kubernetes/manifests
+ks() { kubectl -n kube-system "$@"; }
+flag() { sed -i "/^    - $1$/a\    - $2" $M/$1.yaml; }
+config() { ks get configmap $1 -o yaml | sed "$2" | kubectl replace -f -; }`;
+
+/** Logs in to cp-1 of a new cluster. `sh` returns all that a line prints. */
+export function openNodeShell(settings: object = {}) {
+  const cluster = new KubeCluster({
+    cluster: {
+      controlPlane: 1,
+      nodes: 1,
+      cloud: {},
+      storage: 'local',
+      clients: [{ name: 'you' }],
+      ...settings,
+    },
+    kubeVersion: '1.37.0',
+    ready: 8,
+  });
+  const { run } = openSession(cluster);
+  const sh = (line: string) => {
+    const { stdout, stderr } = run(line, 400);
+    return stdout + stderr;
+  };
+  sh('ssh cp-1');
+  sh(SHORTHANDS);
+  return { cluster, sh };
+}
+
+export const START_WEB = 'kubectl run web --image=nginx --port=80 --expose; sleep 6';
+export const FETCH_WEB = 'kubectl exec web -- curl -sS -m 2 web.default';

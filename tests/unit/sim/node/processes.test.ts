@@ -1,0 +1,100 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { KubeletState } from '../../../../src/sim/kubelet/types';
+import { readKubelet } from '../../../../src/sim/node/access';
+import { buildMachineView } from '../../../../src/sim/node/machineView';
+import { ETCD_TLS } from '../terminal/session';
+import { openNodeShell, START_WEB } from './nodeShell';
+
+const HEALTH_URLS = {
+  etcd: 'http://127.0.0.1:2381/livez',
+  'kube-apiserver': 'https://127.0.0.1:6443/livez/ping',
+  'kube-controller-manager': 'https://127.0.0.1:10257/healthz',
+  'kube-scheduler': 'https://127.0.0.1:10259/healthz',
+  'cloud-controller-manager': 'https://127.0.0.1:10258/healthz',
+};
+
+const CHANGES = Object.keys(HEALTH_URLS).flatMap((name) => [
+  `crictl stop $(crictl ps -q --name ${name})`,
+  ...(name.startsWith('cloud')
+    ? ['systemctl stop kubelet', 'systemctl start kubelet']
+    : [`mv $M/${name}.yaml /tmp`, `mv /tmp/${name}.yaml $M`, `flag ${name} --nonsense`]),
+]);
+
+test('after any stops and starts, all ways of asking agree on what runs', () => {
+  const property = fc.property(
+    fc.array(fc.constantFrom(...CHANGES), { minLength: 2, maxLength: 5 }),
+    (changes) => {
+      const { cluster, sh } = openNodeShell();
+      // Without the kubelet and after every deadline, no crash loop changes an answer.
+      sh(`${changes.join('; sleep 3; ')}; sleep 5; systemctl stop kubelet; sleep 45`);
+      const { pods } = buildMachineView(
+        readKubelet(cluster.world.entities, 'cp-1') as KubeletState,
+      );
+      for (const [name, url] of Object.entries(HEALTH_URLS)) {
+        const { port } = new URL(url);
+        const isDrawn = pods.some(
+          ({ component, phase }) => component === name && phase === 'Running',
+        );
+        for (const question of [
+          `crictl ps | grep ${name}`,
+          `pgrep -f ^${name}`,
+          `ps -C ${name}`,
+          `ss -tln | grep :${port}`,
+          `nc -z 127.0.0.1 ${port}`,
+          `curl -skf ${url}`,
+        ])
+          expect(sh(`${question} >/dev/null && echo true || echo false`), question).toBe(
+            `${isDrawn}\n`,
+          );
+      }
+    },
+  );
+  fc.assert(property, { numRuns: process.env.ORRERY_FULL ? 100 : 6 });
+});
+
+test.each([
+  ['nc -zv 127.0.0.1 12345', 'Connection refused'],
+  ['nc -zv 10.0.0.11 10259', 'Connection refused'],
+  ['nc -zv node-a 22', 'succeeded'],
+  ['ssh node-a nc -zv cp-1 2380', 'succeeded'],
+  ['ssh node-a nc -zv cp-1 2381', 'Connection refused'],
+  ['mv $M/kube-apiserver.yaml /tmp; sleep 3; curl -k https://127.0.0.1:6443/livez', 'curl: (7)'],
+  ['ssh node-a poweroff; nc -zv -w 1 node-a 10250', 'timed out'],
+  ['curl -k https://localhost:2379/health', 'certificate required'],
+  [`curl ${ETCD_TLS} https://127.0.0.1:2379/health`, '"health":"true"'],
+  ['curl -k https://node-a:10250/pods', 'Unauthorized'],
+  ['flag kube-scheduler --secure-port=10300; sleep 5; ss -tlnp | grep sched', '127.0.0.1:10300'],
+  [
+    'flag kube-scheduler --secure-port=10249; sleep 5; crictl logs $(crictl ps -ql)',
+    'address already in use',
+  ],
+  [
+    `${START_WEB}; kubectl patch svc web -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}'; curl cp-1:30080`,
+    'Welcome to nginx',
+  ],
+  [`${START_WEB}; kubectl exec web -- curl -sS 10.0.0.11:2381/health`, 'curl: (7)'],
+  ['pgrep kube-controller-manager', 'longer than 15 characters'],
+  ['crictl ps -o json --label io.kubernetes.container.name=etcd | grep -c RUNNING', /^1\n$/],
+  [
+    'systemctl stop kubelet; systemctl is-active kubelet containerd; echo $?',
+    'inactive\nactive\n0',
+  ],
+  ['systemctl is-active docker', /^inactive\n$/],
+  ['systemctl disable kubelet 2>/dev/null; systemctl enable -q kubelet', /^$/],
+  ['systemctl show -p ActiveState --value kubelet', /^active\n$/],
+  ['systemctl list-units --type=timer', 'not simulated'],
+  ['touch b; sleep 1; touch c; sleep 1; mv b a; cp -p a d; ls -t a c d | xargs', 'c a d'],
+  ['stat -c "%a %U:%G" $M/etcd.yaml', '600 root:root'],
+  ['touch -d "2020-02-03 04:05" a; ls -l a', 'Feb  3  2020 a'],
+])('%s', (line, expected) => {
+  expect(openNodeShell().sh(line)).toMatch(expected);
+});
+
+test('a snapshot is as large as its database, and its hash', () => {
+  const { sh } = openNodeShell();
+  sh(`etcdctl ${ETCD_TLS} snapshot save s.db; cp s.db t.db`);
+  const size = JSON.parse(sh('etcdutl snapshot status t.db -w json')).totalSize + 32;
+  expect(sh('stat -c %s t.db; wc -c < t.db')).toBe(`${size}\n${size}\n`);
+  expect(sh('etcdutl snapshot restore t.db --data-dir /tmp/d')).toContain('http://localhost:2380');
+});
