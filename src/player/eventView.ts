@@ -21,8 +21,8 @@ export function toEventView(event: SimEvent): EventView {
 /** The pseudo-entity `you`, which performs actions, and the clients of a load are not part of the cluster. */
 const isClusterEntity = (id: string) => id.includes('/') && !/^(you|traffic)\//.test(id);
 
-/** A kube-proxy has no card of its own, so it is shown as its node. */
-const toSelectable = (id: string) => id.replace(/^kube-proxy\//, 'kubelet/');
+/** kube-proxy and CoreDNS have no cards of their own, so each is shown as its node. */
+const toSelectable = (id: string) => id.replace(/^(kube-proxy|coredns)\//, 'kubelet/');
 
 /** Describes a scripted action, or a named moment that was reached. */
 function describeScript({ body }: SimEvent): EventDescription {

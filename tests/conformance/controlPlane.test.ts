@@ -66,7 +66,7 @@ const DESCRIBED_CHANGES: Readonly<Record<string, (plane: ControlPlane) => unknow
 };
 
 /** These programs stay up, and their last lines are about something that is not simulated. */
-const UNCOMPARED_LOGS = ['apiserver-kubelet-key-mismatch', 'apiserver-audit-no-kind'];
+const UNCOMPARED_LOGS = ['apiserver-audit-no-kind'];
 
 function applyChange(plane: ControlPlane, { id, component, change }: Fault): void {
   const { expire, server, replace } = change;

@@ -17,6 +17,7 @@ const TARGETS: Readonly<Record<string, () => Promise<Target<unknown, unknown>>>>
   'crd-schemas': async () => loadHttpTarget((await import('./crd/generate')).generateDefinitions),
   'crd-objects': async () => loadHttpTarget((await import('./crd/generate')).generateObjects),
   shell: async () => (await import('./shell')).shellTarget,
+  flags: async () => (await import('./flags')).flagsTarget,
   kubectl: async () => (await import('./kubectl')).kubectlTarget,
 };
 

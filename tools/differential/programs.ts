@@ -58,6 +58,16 @@ export class Programs {
     return child;
   }
 
+  /** Ends a server that may have exited already, which is then no error. */
+  release(child: ChildProcess): void {
+    child.kill('SIGKILL');
+    this.logs.delete(child);
+  }
+
+  readLog(child: ChildProcess): string {
+    return readFileSync(this.logs.get(child) ?? '', 'utf8');
+  }
+
   /** Registers something else for `stop` to close. */
   onStop(cleanup: () => unknown): void {
     this.cleanups.push(cleanup);

@@ -32,6 +32,7 @@ const COMPONENTS: Readonly<Record<string, readonly [name: string, tone: ActorTon
   controllers: ['kube-controller-manager', 'controller-manager'],
   cloud: ['cloud-controller-manager', 'cloud-controller-manager'],
   'kube-proxy': ['kube-proxy', 'kubelet'],
+  coredns: ['CoreDNS', 'kubelet'],
   systemd: ['systemd', 'kubelet'],
   storage: ['CSI driver', 'ink'],
 };

@@ -289,6 +289,9 @@ export const cloudNodeLifecycleMachine = setupReconcile<MonitorSync>().createMac
     removeShutdownTaint: (sync) => setShutdownTaint(getCurrentNode(sync), false),
     *instanceExists(sync) {
       sync.reply = yield* callCloud('InstanceExists', getInstanceRef(getCurrentNode(sync)));
+      const { error } = sync.reply;
+      if (error !== '')
+        sync.ctx.note('machineUnknown', { node: getCurrentNode(sync).metadata.name, error });
     },
     deleteNode,
     *instanceShutdown(sync) {

@@ -16,6 +16,8 @@ export const cloudMetadata: ComponentMetadata = {
     'machine',
     'nodeInitialized',
     'machineMissing',
+    'machineUnknown',
+    'eventRecorded',
     'machineShutDown',
     'balancerEnsured',
     'balancerDeleted',

@@ -1,10 +1,17 @@
-/** What the scheduler and the controller manager print while they run. */
+/** What the scheduler and the two controller managers print while they run. */
 
 import type { ControllersState } from '../controller-manager/types';
 import type { CandidateState } from '../kube/client/leaderElection';
 import type { ProgramOutput } from '../node/program';
+import type { SchedulerState } from '../scheduler/types';
 import type { RecordedNote } from './configuredProcess';
-import { formatWatchFailure } from './klog';
+import { describeControllerNote } from './controllerLog';
+import {
+  formatEventFailure,
+  formatStructured,
+  formatWatchFailure,
+  withServerAddress,
+} from './klog';
 
 function describeClientNote(
   { reason, data }: RecordedNote,
@@ -16,9 +23,16 @@ function describeClientNote(
     case 'elected':
       return { log: [`I leaderelection.go:271] successfully acquired lease ${lease}`] };
     case 'leaseUnread':
-      return {
-        log: [`E leaderelection.go:448] error retrieving resource lock ${lease}: ${data.error}`],
-      };
+    case 'requestFailed': {
+      const error = withServerAddress(data.error);
+      if (data.purpose === 'EVENT_WRITTEN')
+        return { log: [formatEventFailure({ ...data, error })] };
+      const text =
+        reason === 'leaseUnread'
+          ? `448] error retrieving resource lock ${lease}`
+          : '488] Failed to update lock';
+      return { log: [`E leaderelection.go:${text}: ${error}`] };
+    }
     case 'leaseLost':
       return {
         log: [
@@ -34,13 +48,41 @@ function describeClientNote(
   }
 }
 
-export const describeSchedulerNote = (note: RecordedNote, state: CandidateState) =>
-  describeClientNote(note, state, 'E server.go:319] "Leaderelection lost"');
+/** A pod that fits nowhere is no error, so the scheduler logs it only from --v=2 on. */
+export function describeSchedulerNote(
+  note: RecordedNote,
+  state: SchedulerState,
+): ProgramOutput | null {
+  const {
+    reason,
+    data: { pod, node, error, message },
+  } = note;
+  const print = (head: string, text: string, values: RecordedNote['data']) => ({
+    log: [formatStructured(head, text, values)],
+  });
+  const isVerbose = (state.hosting?.verbosity ?? 0) >= 2;
+  if (reason === 'bindingRejected')
+    return print('E schedule_one.go:1079', 'Error scheduling pod; retrying', {
+      err: error,
+      logger: 'UnhandledError',
+      pod,
+    });
+  if (reason === 'unschedulable' && isVerbose)
+    return print('I schedule_one.go:1077', 'Unable to schedule pod; no fit; waiting', {
+      pod,
+      err: message,
+    });
+  if (reason === 'bound' && isVerbose)
+    return print('I schedule_one.go:346', 'Successfully bound pod to node', { pod, node });
+  return describeClientNote(note, state, 'E server.go:319] "Leaderelection lost"');
+}
 
 export function describeManagerNote(
   note: RecordedNote,
   state: ControllersState,
 ): ProgramOutput | null {
+  const line = describeControllerNote(note, state.hosting?.verbosity ?? 0);
+  if (line !== null) return { log: [line] };
   if (note.reason !== 'controllersStarted')
     return describeClientNote(note, state, 'E controllermanager.go:343] "leaderelection lost"');
   const { error, enabled, disabled } = note.data as {

@@ -21,8 +21,39 @@ export function getWatchedType({ informers }: ApiConnection, informer: unknown):
 }
 
 /** client-go's line for the note `listFailed`. */
-export function formatWatchFailure(connection: ApiConnection, data: Note['data']): string {
+export function formatWatchFailure(
+  connection: ApiConnection,
+  data: Note['data'],
+  address?: string,
+): string {
   const type = getWatchedType(connection, data.informer);
-  const error = JSON.stringify(`failed to list ${type}: ${data.error}`);
+  const error = JSON.stringify(`failed to list ${type}: ${withServerAddress(data.error, address)}`);
   return `E reflector.go:205] "Failed to watch" err=${error} logger="UnhandledError" reflector="k8s.io/client-go/informers/factory.go:160" type="${type}"`;
+}
+
+/** One of klog's structured lines. `head` is the severity and the place, such as `E run.go:72`. */
+export function formatStructured(head: string, message: string, values: Note['data'] = {}): string {
+  const pairs = Object.entries(values).map(([key, value]) => ` ${key}=${JSON.stringify(value)}`);
+  return `${head}] "${message}"${pairs.join('')}`;
+}
+
+/** apimachinery's HandleError. */
+export function formatUnhandled(place: string, err: string): string {
+  return formatStructured(`E ${place}`, 'Unhandled Error', { err, logger: 'UnhandledError' });
+}
+
+/** client-go's line for an Event that was not written. */
+export function formatEventFailure({ code, error: err }: Note['data']): string {
+  return code === 0
+    ? formatStructured('E event.go:368', 'Unable to write event (may retry after sleeping)', {
+        err,
+      })
+    : formatStructured('E event.go:359', 'Server rejected event (will not retry!)', { err });
+}
+
+/** A client without a kubeconfig has no address in its errors. In a pod it dials the Service `kubernetes`. */
+export function withServerAddress(error: unknown, address = '10.96.0.1:443'): string {
+  return String(error)
+    .replace(/^(\w+ ")\//, `$1https://${address}/`)
+    .replace('dial tcp:', `dial tcp ${address}:`);
 }

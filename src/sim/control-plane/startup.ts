@@ -4,7 +4,7 @@ import { formatGoStringList } from '../apiserver/auth/authentication';
 import { hasLegacyFlag } from '../apiserver/commandLine';
 import { parseBool } from '../apiserver/flags';
 import { formatReleaseVersion, parseVersion, type Release, toKnownVersion } from '../kube/release';
-import { FEATURE_GATES } from '../kube/releaseChanges';
+import { FEATURE_GATES, RELEASE_CHANGES } from '../kube/releaseChanges';
 import { getDefaultFlags } from '../kubeadm/init/manifests';
 import type { ProgramLaunch, ProgramStart } from '../node/program';
 import type { Socket, SystemProgramName } from '../node/types';
@@ -85,8 +85,6 @@ export function readMountedFile(files: FileTree, name: string): string | Error {
 
 /** The recorded programs took from 0.1 to 0.8 s to fail. */
 const EXIT_DELAY_MICROS = 300_000;
-/** The release whose flags and feature gates are known. */
-const RECORDED_MINOR = 34;
 
 interface ProgramDefinition<State> {
   readonly component: KubeComponent;
@@ -111,7 +109,7 @@ export function startProgram<State>(
     const flags = readCommandLine(component, launch.argv, version);
     const gates = orFail(parseFeatureGates(flags['feature-gates'] ?? ''));
     const added = Object.entries(gates).filter(([name]) => !(name in cluster.featureGates));
-    if (version.minor === RECORDED_MINOR) failOn(validateFeatureGates(Object.fromEntries(added)));
+    failOn(validateFeatureGates(Object.fromEntries(added), version.minor));
     const release = { ...version, featureGates: { ...cluster.featureGates, ...gates } };
     const settings = configure({
       ...launch,
@@ -136,7 +134,9 @@ export function startProgram<State>(
         used.has(name) || flags[name] === usual[name] ? [] : `--${name}`,
       ),
       ...Object.keys(gates).flatMap((name) =>
-        FEATURE_GATES.some((gate) => gate === name) ? [] : `the feature gate ${name}`,
+        FEATURE_GATES.some((gate) => gate === name && !RELEASE_CHANGES[gate].isNotSimulated)
+          ? []
+          : `the feature gate ${name}`,
       ),
     );
     return { log, ignored, sockets, settings: { ...settings, release } };

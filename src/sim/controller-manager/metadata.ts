@@ -16,6 +16,7 @@ export const controllersMetadata: ComponentMetadata = {
     'elected',
     'leaseLost',
     'leaseUnread',
+    'requestFailed',
     'controllersStarted',
     'exited',
     'synced',

@@ -127,7 +127,7 @@ function writeLog(ctx: ProxyContext, before: ProxyState): void {
   const { state, effects } = ctx;
   const failures = effects.flatMap((effect) =>
     effect.kind === 'note' && effect.reason === 'listFailed'
-      ? formatWatchFailure(state.connection, effect.data)
+      ? formatWatchFailure(state.connection, effect.data, state.serverAddress)
       : [],
   );
   const hasJustSynced =

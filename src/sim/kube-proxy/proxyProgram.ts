@@ -3,6 +3,7 @@
 import { isIPv4 } from '../apiserver/flags';
 import { decodeDocument, formatAggregate } from '../control-plane/configFile';
 import { connect } from '../control-plane/connect';
+import { validateFeatureGates } from '../control-plane/flags/featureGates';
 import { loadKubeconfig } from '../control-plane/kubeconfig';
 import { failOn, orFail, type Startup, startProgram } from '../control-plane/startup';
 import { isSameJson } from '../kernel/json';
@@ -23,6 +24,7 @@ import type { ProxyState } from './types';
 
 interface ProxyConfiguration {
   readonly mode?: string;
+  readonly featureGates?: Readonly<Record<string, unknown>>;
   readonly clusterCIDR?: string;
   readonly healthzBindAddress?: string;
   readonly metricsBindAddress?: string;
@@ -36,6 +38,7 @@ const FILE_TYPE = {
   fields: {
     mode: 'v1alpha1.ProxyMode',
     clusterCIDR: 'string',
+    featureGates: 'any',
     healthzBindAddress: 'string',
     metricsBindAddress: 'string',
     clientConnection: { $: 'ClientConnectionConfiguration', kubeconfig: 'string' },
@@ -86,6 +89,7 @@ function configure(startup: Startup<ProxyState>): Partial<ProxyState> {
     : { mode: getFlag('proxy-mode'), clientConnection: { kubeconfig: getFlag('kubeconfig') } };
   const health = parseSocket(config.healthzBindAddress || ANY_ADDRESS, 10_256);
   const metrics = parseSocket(config.metricsBindAddress || LOOPBACK, 10_249);
+  failOn(validateFeatureGates(config.featureGates ?? {}, release.minor), 'failed complete: ');
   failOn(validate(config), 'failed validate: ');
   const connection = openConnection(startup, config.clientConnection?.kubeconfig ?? '');
   ignore(...listIgnoredFields(configText));
@@ -100,7 +104,8 @@ function configure(startup: Startup<ProxyState>): Partial<ProxyState> {
     'I config.go:200] "Starting service config controller"',
     'I config.go:106] "Starting endpoint slice config controller"',
   );
-  return { connection, metricsPort: metrics.port };
+  const serverAddress = `${startup.cluster.kube?.controlPlane?.endpoint}:${API_SERVER_PORT}`;
+  return { connection, serverAddress, metricsPort: metrics.port };
 }
 
 function parseSocket(text: string, defaultPort: number): Socket {

@@ -159,6 +159,8 @@ export interface ProxyState extends ProcessState {
 
   /** The port of `/metrics` and `/proxyMode`. */
   readonly metricsPort?: number;
+  /** The API server's host and port, for the log. */
+  readonly serverAddress?: string;
   readonly sentCount: number;
   readonly openRequests: Readonly<Record<string, OpenRequest>>;
   /** For `sessionAffinity: ClientIP`, the last endpoint by Service port and client address. */

@@ -46,8 +46,6 @@ const SYNC_PERIOD_MICROS: Micros = 60_000_000;
  */
 const WATCH_SYNC_TIMEOUT_MICROS: Micros = 1_000_000;
 const RECONCILE_PERIOD_MICROS: Micros = 100_000;
-/** In a new cluster kube-proxy starts before CoreDNS, and the order decides the containers' IDs. */
-const INSTALLED_PERIOD_MICROS: Micros = 5_000;
 /** pkg/util/goroutinemap/exponentialbackoff. */
 const MOUNT_BACKOFF = { initial: 500_000, max: 122_000_000 };
 /** Delay after a failed pod sync, plus up to 50% jitter (kubelet.go, backOffPeriod). */
@@ -190,12 +188,13 @@ export function mountVolumes(ctx: KubeletContext, pod: Pod): Micros | null {
       (item) => item?.hasSynced === false && now < item.lastReceivedAt + WATCH_SYNC_TIMEOUT_MICROS,
     )
   )
-    return (
-      now +
-      (isFirstBoot(ctx, pod) && pod.spec.hostNetwork
-        ? INSTALLED_PERIOD_MICROS
-        : RECONCILE_PERIOD_MICROS)
-    );
+    return now + RECONCILE_PERIOD_MICROS;
+  // In a new cluster kube-proxy starts before CoreDNS, and the order decides the containers' IDs.
+  const isFresh = caches.some(
+    (item) => item && now < item.lastReceivedAt + RECONCILE_PERIOD_MICROS,
+  );
+  if (isFresh && isFirstBoot(ctx, pod) && !pod.spec.hostNetwork)
+    return now + RECONCILE_PERIOD_MICROS;
   const retry = (wait: Micros, messages: readonly string[]) => {
     for (const message of messages) recordKubeletEvent(ctx, pod, 'Warning', 'FailedMount', message);
     ctx.state = { ...ctx.state, backoffs: ctx.state.backoffs.with(key, { wait, at: now }) };

@@ -8,17 +8,10 @@ import { findLatestContainer, isRunning, SIGKILL_EXIT_CODE } from '../kubelet/co
 import { isStaticPod } from '../kubelet/mirrorPod';
 import { isContainerReady } from '../kubelet/prober';
 import { readContainerLog } from '../kubelet/runtime/containerLogs';
-import type { KubeletState, RuntimeContainer, RuntimePod } from '../kubelet/types';
+import type { RuntimeContainer, RuntimePod } from '../kubelet/types';
 import { getImageProgram } from './componentImages';
 import { applyOutput, findWatchedContainer, startComponent, updateWatch } from './componentRuns';
-import {
-  callEntity,
-  getSystem,
-  logKubelet,
-  type MachineContext,
-  noteMachine,
-  updateSystem,
-} from './context';
+import { callEntity, getSystem, type MachineContext, noteMachine, updateSystem } from './context';
 import { getComponentId } from './topology';
 import type { WatchedContainer } from './types';
 
@@ -133,19 +126,4 @@ function noteBackOff(ctx: MachineContext, watched: WatchedContainer): void {
 /** A kubelet that stops cancels every timer of its entity. */
 export function forgetContainerTimers(ctx: MachineContext): void {
   for (const { id } of getSystem(ctx).containers) updateWatch(ctx, id, { timerAt: -1 });
-}
-
-/** Without an API server, only the journal tells why a container does not start. */
-export function logSyncErrors(ctx: MachineContext, before: KubeletState): void {
-  for (const [podUID, { pod, reasons }] of ctx.state.workers) {
-    const old = before.workers.get(podUID)?.reasons;
-    if (reasons === old) continue;
-    for (const [name, waiting] of Object.entries(reasons))
-      if (waiting !== old?.[name])
-        logKubelet(ctx, 'pod_workers.go:1324', 'Error syncing pod, skipping', {
-          err: `failed to "StartContainer" for "${name}" with ${waiting.reason}: ${JSON.stringify(waiting.message)}`,
-          pod: getObjectKey(pod),
-          podUID,
-        });
-  }
 }

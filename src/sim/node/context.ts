@@ -1,6 +1,6 @@
 /** A machine's context for handling one event, and helpers that its modules share. */
 
-import { stampLine } from '../control-plane/klog';
+import { formatStructured, stampLine } from '../control-plane/klog';
 import type { Body, Component, Entities } from '../kernel/types';
 import { addNote } from '../kube/processLifecycle';
 import { DNS_ID_PREFIX } from '../kube-proxy/types';
@@ -78,9 +78,14 @@ export function logKubelet(
   message: string,
   values: Readonly<Record<string, string>> = {},
 ): void {
+  printKubeletLine(
+    ctx,
+    formatStructured(`${'err' in values ? 'E' : 'I'} ${place}`, message, values),
+  );
+}
+
+export function printKubeletLine(ctx: KubeletContext, line: string): void {
   const { pid } = getSystem(ctx).units.kubelet;
-  const pairs = Object.entries(values).map(([key, value]) => ` ${key}=${JSON.stringify(value)}`);
-  const line = `${'err' in values ? 'E' : 'I'} ${place}] "${message}"${pairs.join('')}`;
   writeJournal(
     ctx,
     'kubelet',

@@ -2,9 +2,11 @@
 
 import { decodeFields, type Shape } from '../control-plane/configFile';
 import { connect } from '../control-plane/connect';
+import { parseFeatureGates, validateFeatureGates } from '../control-plane/flags/featureGates';
 import { parseArguments } from '../control-plane/flags/parseArguments';
 import { loadKubeconfig, type ReadFile } from '../control-plane/kubeconfig';
 import { memoizeByText } from '../kernel/memoize';
+import type { Version } from '../kube/release';
 import { parseVersion } from '../kube/release';
 import { KUBELET_CONFIG } from '../kubeadm/init/kubeletFiles';
 import { isDirectory, readTextFile } from '../kubelet/runtime/fileSystem';
@@ -108,6 +110,13 @@ export function configureKubelet(ctx: MachineContext, args: readonly string[]): 
     : { others: {} };
   if (config instanceof Error)
     return `failed to load kubelet config file, path: ${flags.config}, error: failed to load Kubelet config file ${flags.config}, error ${config.message}`;
+  const gates = {
+    ...JSON.parse(config.others.featureGates ?? '{}'),
+    ...parseFeatureGates(flags['feature-gates'] ?? ''),
+  };
+  const gateError = validateFeatureGates(gates, getInstalledVersion(ctx).minor);
+  if (gateError !== '')
+    return `failed to set feature gates from initial flags-based config: ${gateError}`;
   const authorityPath = flags['client-ca-file'] ?? config.authentication?.x509?.clientCAFile;
   const authority = authorityPath && readFile(authorityPath);
   if (authority instanceof Error)
@@ -154,11 +163,15 @@ function checkRuntime(ctx: MachineContext, configured: string | undefined): stri
     : `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${socket}: connect: no such file or directory"`;
 }
 
+function getInstalledVersion(ctx: MachineContext): Version {
+  return parseVersion(getSystem(ctx).packages.kubelet?.version ?? '') ?? ctx.state.release;
+}
+
 function applySettings(ctx: MachineContext, flags: Flags, config: KubeletConfiguration): void {
   const { spec, release } = ctx.state;
   const maxPods = Number(flags['max-pods'] ?? config.maxPods);
   const { capacity } = ctx.cluster.kube?.kubelets.find(({ name }) => name === spec.name) ?? spec;
-  const version = parseVersion(getSystem(ctx).packages.kubelet?.version ?? '') ?? release;
+  const version = getInstalledVersion(ctx);
   const isSameRelease = version.minor === release.minor && version.patch === release.patch;
   ctx.state = copyKubelet(ctx.state, {
     spec: { ...spec, capacity: maxPods > 0 ? { ...capacity, pods: `${maxPods}` } : capacity },

@@ -1,6 +1,6 @@
 /** Wraps a kubelet in its machine: power, systemd, static pods and the components' containers. */
 
-import type { Component, Effect, Entities } from '../kernel/types';
+import type { Component, Entities } from '../kernel/types';
 import { PROXY_ID_PREFIX } from '../kube-proxy/types';
 import { isFirstBoot } from '../kubelet/kubeletContext';
 import type { RefreshVolumesBody } from '../kubelet/podVolumes';
@@ -19,17 +19,17 @@ import {
   scheduleFaultLog,
 } from './componentRuns';
 import { acceptConnection, authenticateServer } from './connections';
-import { forgetContainerTimers, logSyncErrors, superviseContainers } from './containers';
+import { forgetContainerTimers, superviseContainers } from './containers';
 import {
   callEntity,
   getSystem,
-  logKubelet,
   type MachineContext,
   passToKubelet,
   updateSystem,
   writeJournal,
 } from './context';
 import { editFile } from './fileEdits';
+import { logMissingNode, logNote, logSyncErrors } from './kubeletLog';
 import { replaceDeletedMirror, syncMirrorPods } from './mirrorPods';
 import type { ProgramOutputBody } from './program';
 import { handleWatchEvents, listFolder, syncStaticPods, watchFolder } from './staticPods';
@@ -72,6 +72,10 @@ const HANDLERS: Readonly<Record<string, (ctx: MachineContext, body: never) => vo
     scheduleFaultLog(ctx);
   },
   FAULT_LOG: logFaults,
+  LEASE(ctx) {
+    passToKubelet(ctx, ctx.event.body);
+    logMissingNode(ctx);
+  },
   PodRequest: acceptConnection,
   KubeletRequest: authenticateServer,
   REFRESH_VOLUMES(ctx, body: RefreshVolumesBody) {
@@ -143,27 +147,4 @@ function followChanges(ctx: MachineContext, before: KubeletState): void {
   const { machine, workers, os } = ctx.state;
   if (machine !== before.machine || workers !== before.workers || os !== before.os)
     superviseContainers(ctx);
-}
-
-function logNote(ctx: MachineContext, { reason, data }: Extract<Effect, { kind: 'note' }>): void {
-  if (isFirstBoot(ctx)) return;
-  if (reason === 'listFailed' && data.informer === 'nodes')
-    logKubelet(ctx, 'reflector.go:205', 'Failed to watch', {
-      err: `failed to list *v1.Node: ${data.error}`,
-    });
-  else if (reason === 'reported' && `${data.reason}`.startsWith('OutOf'))
-    logKubelet(ctx, 'predicate.go:212', 'Failed to admit pod', {
-      err: `${data.message}`,
-      pod: `${data.object}`.replace('pod/', ''),
-    });
-  else if (reason === 'mirrorRefused')
-    logKubelet(ctx, 'kubelet.go:3221', 'Failed creating a mirror pod', {
-      err: `${data.error}`,
-      pod: `${data.pod}`,
-    });
-  else if (reason === 'reported' && data.reason === 'FailedMount')
-    logKubelet(ctx, 'kubelet.go:2096', 'Unable to attach or mount volumes for pod; skipping pod', {
-      err: `${data.message}`,
-      pod: `${data.object}`.replace('pod/', ''),
-    });
 }

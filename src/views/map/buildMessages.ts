@@ -61,7 +61,9 @@ const REASON_PHRASES: Readonly<Record<string, string>> = {
 
 export function findWire(entity: string): MapWire | undefined {
   const [kind = '', name] = entity.split('/');
-  return kind === 'kubelet' || kind === 'kube-proxy' ? `kubelet/${name}` : WIRES_BY_KIND.get(kind);
+  return ['kubelet', 'kube-proxy', 'coredns'].includes(kind)
+    ? `kubelet/${name}`
+    : WIRES_BY_KIND.get(kind);
 }
 
 export function formatPodName({ workload, suffix }: PodItem): string {

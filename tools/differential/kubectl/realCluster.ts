@@ -5,7 +5,12 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { findControllerManager, findKubectl, findScheduler } from '../../../tests/support/kubectl';
-import { type ControlPlane, formatFlags, startControlPlane } from '../kubernetes/controlPlane';
+import {
+  buildKubeconfig,
+  type ControlPlane,
+  formatFlags,
+  startControlPlane,
+} from '../kubernetes/controlPlane';
 import { type Programs, requireProgram } from '../programs';
 import { MANAGER_FLAGS, NodeScript, type Send } from './nodeScript';
 import { type CommandOutput, type KubectlStep, ObjectReader, type Revisions } from './step';
@@ -48,21 +53,6 @@ export async function startRealCluster(programs: Programs): Promise<RealCluster>
   const cluster = new RealCluster(controlPlane, programs, kubectl);
   await cluster.prepare();
   return cluster;
-}
-
-function buildKubeconfig({ server: { port, token, certificate } }: ControlPlane): string {
-  const cluster = {
-    server: `https://127.0.0.1:${port}`,
-    'certificate-authority-data': btoa(certificate),
-  };
-  return JSON.stringify({
-    apiVersion: 'v1',
-    kind: 'Config',
-    clusters: [{ name: 'real', cluster }],
-    users: [{ name: 'admin', user: { token } }],
-    contexts: [{ name: 'real', context: { cluster: 'real', user: 'admin' } }],
-    'current-context': 'real',
-  });
 }
 
 export class RealCluster {

@@ -14,6 +14,8 @@ export interface ControlPlane {
   readonly server: HttpServer;
   readonly client: ApiClient;
   readonly store: EtcdStore;
+  /** The API server's command line. */
+  readonly flags: Readonly<Record<string, string | number>>;
 }
 
 /** The administrator's name, uid and groups, as in a line of a token file. */
@@ -85,7 +87,7 @@ export async function startControlPlane(programs: Programs, admin = ADMIN): Prom
     await programs.waitUntil(`kube-apiserver serves ${path}`, async () => {
       return (await client.send({ method: 'GET', path })).code === 200;
     });
-  return { server, client, store: new EtcdStore(etcdPort) };
+  return { server, client, flags, store: new EtcdStore(etcdPort) };
 }
 
 function generateCertificate() {
@@ -112,5 +114,20 @@ function buildClosedEgress(folder: string): string {
       name,
       connection: { proxyProtocol: 'HTTPConnect', transport },
     })),
+  });
+}
+
+export function buildKubeconfig({ server: { port, token, certificate } }: ControlPlane): string {
+  const cluster = {
+    server: `https://127.0.0.1:${port}`,
+    'certificate-authority-data': btoa(certificate),
+  };
+  return JSON.stringify({
+    apiVersion: 'v1',
+    kind: 'Config',
+    clusters: [{ name: 'real', cluster }],
+    users: [{ name: 'admin', user: { token } }],
+    contexts: [{ name: 'real', context: { cluster: 'real', user: 'admin' } }],
+    'current-context': 'real',
   });
 }

@@ -182,7 +182,11 @@ const apiServerProcess = createProcess<ApiServerState>({
 function startServing(ctx: ApiServerContext): void {
   // The cluster is installed now, and no later start or check repeats that.
   const { [CLOUD_MANAGER]: _installed, ...addonAccountRules } = ctx.state.addonAccountRules ?? {};
-  updateState(ctx, { isServing: true, addons: undefined, addonAccountRules });
+  updateState(ctx, {
+    isServing: true,
+    addons: undefined,
+    ...(ctx.state.hosting && { addonAccountRules }),
+  });
   runCrdControllers(ctx);
   for (const inFlight of ctx.state.inFlight)
     if (inFlight.stage === 'authentication') advanceRequest(ctx, inFlight);

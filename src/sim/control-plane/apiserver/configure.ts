@@ -5,7 +5,12 @@ import { createServerOptions, parseServerFlags } from '../../apiserver/server/op
 import { parseEncryptionConfig } from '../../apiserver/storage/encryptionConfig';
 import type { ApiServerState, ServerOptions } from '../../apiserver/types';
 import { formatReleaseVersion } from '../../kube/release';
-import { issueCertificate, parseCertificates, parseKey } from '../../kubeadm/pki/certificates';
+import {
+  type Certificate,
+  issueCertificate,
+  parseCertificates,
+  parseKey,
+} from '../../kubeadm/pki/certificates';
 import { API_SERVER_PORT, resolveHost } from '../../node/topology';
 import type { ControlPlaneSpec } from '../../node/types';
 import { decodeDocument } from '../configFile';
@@ -63,10 +68,7 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
     throw new Exit(`F instance.go:249] ${options}`, 255);
   if (typeof options === 'string') fail(options);
   checkUnsimulatedFiles(startup);
-  const kubeletCertificate = orFail(
-    readKeyPair(startup, 'kubelet-client-certificate', 'kubelet-client-key'),
-    'problem initializing API group "": ',
-  );
+  const kubeletCertificate = readKubeletCertificate(startup);
   const admission = readAdmissionFiles(startup);
   log(`I instance.go:239] Using reconciler: ${values['endpoint-reconciler-type']}`);
   const etcd = readEtcdClient(startup);
@@ -165,6 +167,17 @@ function readEncryptionConfig({ getFlag, readFile }: Startup): Pick<ServerOption
   const prefix = `error while parsing file: error while loading file: error reading encryption provider configuration file "${path}": `;
   const encryption = parseEncryptionConfig(orFail(readFile(path), prefix), path);
   return typeof encryption === 'string' ? fail(encryption) : { encryption };
+}
+
+/** Only a missing file ends the server. */
+function readKubeletCertificate(startup: Startup): Certificate | null {
+  const pair = readKeyPair(startup, 'kubelet-client-certificate', 'kubelet-client-key');
+  if (!(pair instanceof Error)) return pair;
+  if (/^(open|read) /.test(pair.message)) fail(describeKubeletFile('', pair.message));
+  startup.log(
+    `E cert_rotation.go:172] "Loading client cert failed" err="${pair.message}" logger="tls-transport-cache.UnhandledError" key="key"`,
+  );
+  return null;
 }
 
 function readAuthenticationInfo({ flags, readFile }: Startup): Record<string, string> {

@@ -15,7 +15,7 @@ import { API_SERVER_PORT, getComponentId, listControlPlaneNodes } from '../../no
 import type { ControlPlaneSpec } from '../../node/types';
 import { asConfiguredProcess, type RecordedNote } from '../configuredProcess';
 import { formatDialError } from '../connect';
-import { stampLine } from '../klog';
+import { formatUnhandled, stampLine } from '../klog';
 import { formatServingLine } from '../serving';
 import { toAbsolutePath } from '../startup';
 import type { ServerHosting } from '../types';
@@ -70,9 +70,32 @@ function describeNote(
         `E authentication.go:75] "Unable to authenticate the request" err=${JSON.stringify(data.error)}`,
       ],
     };
+  if (reason === 'replied' && Number(data.code) >= 500)
+    return describeServerError(String(data.message));
   if (reason !== 'audited') return null;
   const [path, line] = [options['audit-log-path'], JSON.stringify(data)];
   return path === '-' ? { log: [line] } : { append: { [toAbsolutePath(path)]: `${line}\n` } };
+}
+
+function describeServerError(message: string): ProgramOutput | null {
+  const [error, webhook] = /failed calling webhook "([^"]*)".*/.exec(message) ?? [];
+  if (error)
+    return {
+      log: [`W dispatcher.go:217] Failed calling webhook, failing closed ${webhook}: ${error}`],
+    };
+  const cause = message.startsWith('Timeout')
+    ? 'context deadline exceeded'
+    : /etcdserver: .*/.exec(message)?.[0];
+  return cause
+    ? {
+        log: [
+          formatUnhandled(
+            'status.go:71',
+            `apiserver received an error that is not an metav1.Status: ${cause}`,
+          ),
+        ],
+      }
+    : null;
 }
 
 function print({ state, event }: Step, lines: readonly string[], rest?: ProgramOutput): Effect[] {

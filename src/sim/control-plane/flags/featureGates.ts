@@ -67,6 +67,58 @@ const LOCKED_ON = `APIServerTracing AnonymousAuthConfigurableEndpoints AnyVolume
   StructuredAuthorizationConfiguration TopologyAwareHints WinDSR WinOverlay`;
 const LOCKED_OFF = `AllowServiceLBStatusOnNonLB WatchFromStorageWithoutResourceVersion`;
 
+/** The next two lists follow pkg/features/kube_features.go and the API server's help of 1.37. */
+const ADDED_LATER = `APIServerWebhookAuthenticationToken AllowServiceExternalIPs AtomicFIFO
+  AtomicWriteVolumeUserFields AuthorizePodWebsocketUpgradeCreatePermission
+  CRDObservedGenerationTracking CRIListStreaming CSIServiceAccountTokenSecrets
+  ChangeContainerStatusOnKubeletRestart ClientsAllowCARotation ClientsAllowTLSCacheGC
+  CloudControllerManagerWatchBasedRoutesReconciliation CompositePodGroup
+  ConsistentListFromCacheSkipTimeoutFallback ConstrainedImpersonation
+  ControllerManagerReleaseLeaderElectionLockOnExit DRADerivedAttributes
+  DRADeviceCompatibilityGroups DRADeviceTaintRules DRAFractionalCapacityRange
+  DRAListTypeAttributes DRANodeAllocatableResources DRAOptionalNodeOperations
+  DRAPartitionableDevicesType DRAResourceClaimGranularStatusAuthorization DRAResourcePoolStatus
+  DRAWorkloadResourceClaims DeclarativeValidationBeta DefaultPodSysctls EmptyDirVolumeMode
+  EtcdRangeStream EvictionRequestAPI ExcludeAdmissionWebhookVirtualResources
+  ExtendWebSocketsToKubelet GRPCContainerProbeTLS GangScheduling GenericWorkload H2CContainerProbe
+  HPAGeneration HPAOptimizedSelectorStore HugepageAwareEviction ImageVolumeWithDigest
+  InOrderInformersBatchProcess InPlacePodLevelResourcesVerticalScaling
+  InPlacePodVerticalScalingInitContainers InPlacePodVerticalScalingMemoryBackedVolumes
+  InPlacePodVerticalScalingSchedulerPreemption InterPodAffinityHostnameFastPath KubeProxyIPVS
+  KubeProxyNFTablesLocalhostNodePorts KubeletAllocatedPodsEndpoint
+  ManifestBasedAdmissionControlConfig MutablePVNodeAffinity MutablePodResourcesForSuspendedJobs
+  MutableSchedulingDirectivesForSuspendedJobs NFTablesNetlink NativeHistograms
+  NodeControllerLeaseCircuitBreaker NodeDeclaredFeatures NodeLifecycleConditions
+  OpportunisticBatching PLEGOnDemandRelist PersistentVolumeClaimUnusedSinceTime
+  PodGroupPreemptionPolicy PodLevelResourceManagers PodLevelResourcesFixDefaulting
+  PodLevelResourcesFixKubeletQOSClass PodsAPI ReloadKubeletClientCAFile
+  ResourceHealthStatusMessage RestartAllContainersOnContainerExits SchedulerPreQueueingHints
+  ServiceCIDRStatusFieldWiping ShardedListAndWatch StaleControllerConsistencyDaemonSet
+  StaleControllerConsistencyHPA StaleControllerConsistencyJob StaleControllerConsistencyReplicaSet
+  StaleControllerConsistencyStatefulSet StatefulSetRecreateStrategy
+  StructuredAuthenticationConfigurationJWKSMetrics TaintTolerationComparisonOperators
+  TopologyAwareWorkloadScheduling UnlockWhileProcessingFIFO UserNamespacesHostNetworkSupport
+  VolumeBindMountOptions VolumeLimitScaling WatchListCompression WebhookRoundTripLoadBalancing
+  WorkloadAwarePreemption WorkloadWithJob`;
+const REMOVED_BY_37 = `APIServerTracing AllowServiceLBStatusOnNonLB
+  AnonymousAuthConfigurableEndpoints AnyVolumeDataSource AuthorizeNodeWithSelectors
+  AuthorizeWithSelectors BtreeWatchCache CSIMigrationPortworx ComponentSLIs
+  ConsistentListFromCache CronJobsScheduledAnnotation GangScheduling HonorPVReclaimPolicy
+  InPlacePodVerticalScalingAllocatedStatus InTreePluginPortworxUnregister JobBackoffLimitPerIndex
+  JobPodReplacementPolicy JobSuccessPolicy LoadBalancerIPMode LogarithmicScaleDown MemoryManager
+  OrderedNamespaceDeletion PodIndexLabel PodLifecycleSleepAction PodLifecycleSleepActionAllowZero
+  PreventStaticPodAPIReferences ProbeHostPodSecurityStandards RelaxedDNSSearchValidation
+  ResilientWatchCacheInitialization RetryGenerateName SchedulerQueueingHints
+  ServiceTrafficDistribution SidecarContainers SizeMemoryBackedVolumes StatefulSetAutoDeletePVC
+  StreamingCollectionEncodingToJSON StreamingCollectionEncodingToProtobuf
+  StrictCostEnforcementForVAP StrictCostEnforcementForWebhooks
+  StructuredAuthenticationConfiguration StructuredAuthorizationConfiguration TopologyAwareHints
+  UserNamespacesPodSecurityStandards WatchFromStorageWithoutResourceVersion
+  WorkloadAwarePreemption`;
+
+/** The gates of older releases are not known. */
+const RECORDED_MINOR = 34;
+
 export function parseFeatureGates(text: string): Record<string, boolean> | Error {
   const gates: [string, boolean][] = [];
   for (const pair of text.split(',').filter(Boolean)) {
@@ -83,13 +135,21 @@ export function parseFeatureGates(text: string): Record<string, boolean> | Error
   return Object.fromEntries(gates);
 }
 
-/** Returns the error of a 1.34 component, or ''. */
-export function validateFeatureGates(gates: Readonly<Record<string, boolean>>): string {
+/** Returns the error with which a program of this release exits, or ''. */
+export function validateFeatureGates(
+  gates: Readonly<Record<string, unknown>>,
+  minor: number,
+): string {
   const errors = Object.entries(gates).flatMap(([name, isOn]) => {
     const isIn = (names: string) => names.split(/\s+/).includes(name);
-    if (isIn(isOn ? LOCKED_OFF : LOCKED_ON))
-      return `cannot set feature gate ${name} to ${isOn}, feature is locked to ${!isOn}`;
-    return [UNLOCKED, LOCKED_ON, LOCKED_OFF].some(isIn) ? [] : `unrecognized feature gate: ${name}`;
+    const exists = isIn(ADDED_LATER)
+      ? minor > RECORDED_MINOR
+      : minor < RECORDED_MINOR || [UNLOCKED, LOCKED_ON, LOCKED_OFF].some(isIn);
+    if (!exists || (minor >= 37 && isIn(REMOVED_BY_37)))
+      return `unrecognized feature gate: ${name}`;
+    return minor >= RECORDED_MINOR && isIn(isOn ? LOCKED_OFF : LOCKED_ON)
+      ? `cannot set feature gate ${name} to ${isOn}, feature is locked to ${!isOn}`
+      : [];
   });
   return formatAggregate(errors);
 }

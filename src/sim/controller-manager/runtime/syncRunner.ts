@@ -16,7 +16,7 @@ import {
   sendRequestAfter,
 } from '../../kube/client/apiClient';
 import { startInformer } from '../../kube/client/informer';
-import { recordEvent } from '../../kube/client/recorder';
+import { recordEvent, toObjectReference } from '../../kube/client/recorder';
 import {
   addRateLimited,
   type BucketRate,
@@ -510,8 +510,23 @@ class SyncRun implements SyncContext {
     reason: string,
     message: string,
   ): void {
-    const { name, eventSource = name } = this.controller;
-    if (this.isLive) recordEvent(this.ctx, object, type, reason, message, eventSource);
+    if (!this.isLive) return;
+    const { ctx, controller, flags } = this;
+    const { name, eventSource = name, account = name, rules } = controller;
+    const { hosting } = ctx.state;
+    // A bootstrap role includes Events, so they fail with the controller's other requests.
+    const hasOwnAccount = hosting && !rules && flags['use-service-account-credentials'];
+    recordEvent(
+      ctx,
+      object,
+      type,
+      reason,
+      message,
+      eventSource,
+      hasOwnAccount ? { account } : undefined,
+    );
+    if (hosting && ctx.self.startsWith('cloud/'))
+      addNote(ctx, 'eventRecorded', { ...toObjectReference(object), type, reason, message });
   }
 
   note(reason: string, data: Readonly<Record<string, unknown>>, cause?: EventId): void {

@@ -6,6 +6,9 @@ import { type ProgramContext, reportOutput } from '../../node/program';
 import { toMemberId } from '../memberId';
 import type { MemberState } from '../types';
 
+/** storage/wal/wal.go, warnSyncDuration. */
+const SLOW_SYNC_MICROS = 1_000_000;
+
 /** `time` is in microseconds since 1970. */
 export function formatLogLine(
   level: 'info' | 'warn' | 'fatal' | 'panic',
@@ -16,7 +19,7 @@ export function formatLogLine(
   return JSON.stringify({ level, ts: formatMicroTime(time, 0), msg, ...fields });
 }
 
-/** Logs what one event has changed: the leader, readiness, or the process's life. */
+/** Logs what one event has changed: the leader, readiness, a slow write, an alarm or the process's life. */
 export function reportChanges(before: MemberState, after: MemberState, time: number): Effect[] {
   const { config, raft, store, exit } = after;
   const self = toMemberId(config.name);
@@ -40,6 +43,16 @@ export function reportChanges(before: MemberState, after: MemberState, time: num
       ),
     );
   }
+  const took = before.slowDisk ?? 0;
+  if (took > SLOW_SYNC_MICROS && before.sync !== null && after.sync?.doneAt !== before.sync.doneAt)
+    log.push(
+      formatLogLine('warn', time, 'slow fdatasync', {
+        took: `${took / 1e6}s`,
+        'expected-duration': '1s',
+      }),
+    );
+  if (store.alarms.length > before.store.alarms.length)
+    log.push(formatLogLine('warn', time, 'alarm raised', { alarm: 'NOSPACE' }));
   if (before.joining !== null && after.joining === null) {
     log.push(formatLogLine('info', time, 'ready to serve client requests'));
     for (const { scheme, host, port } of [...(config.listener?.clientUrls ?? [])].reverse()) {

@@ -89,7 +89,11 @@ function react(
   const { config, raft, joining, exit } = ctx.member;
   if (
     config.epoch !== undefined &&
-    (raft.lead !== state.raft.lead || joining !== state.joining || exit !== state.exit)
+    (raft.lead !== state.raft.lead ||
+      joining !== state.joining ||
+      exit !== state.exit ||
+      state.slowDisk !== null ||
+      ctx.member.store.alarms !== state.store.alarms)
   )
     ctx.effects.push(...reportChanges(state, ctx.member, config.epoch + event.at));
   return [ctx.member, ctx.effects];

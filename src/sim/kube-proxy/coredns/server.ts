@@ -1,6 +1,6 @@
 /** The CoreDNS processes of one node. Each answers from its own watches of the API server. */
 
-import { getWatchedType } from '../../control-plane/klog';
+import { getWatchedType, withServerAddress } from '../../control-plane/klog';
 import type { Component, Note } from '../../kernel/types';
 import type { ConnectedState } from '../../kube/client/apiClient';
 import {
@@ -100,7 +100,7 @@ function logFailure(ctx: DnsContext, { informer, error }: Note['data']): void {
   print(
     ctx,
     instance,
-    `[INFO] plugin/kubernetes: pkg/mod/k8s.io/client-go/tools/cache/reflector.go:251: failed to list ${type}: ${error}`,
+    `[INFO] plugin/kubernetes: pkg/mod/k8s.io/client-go/tools/cache/reflector.go:251: failed to list ${type}: ${withServerAddress(error)}`,
     '[ERROR] plugin/kubernetes: Unhandled Error',
   );
 }

@@ -164,12 +164,26 @@ export function handleClientEvent<S extends ConnectedState>(
       for (const result of settleRequests(ctx, body)) {
         if (result.what.type === 'LISTING') changes.push(...onListOrWatchResult(ctx, result));
         else results.push(result);
+        if (result.error !== '') noteFailure(ctx, result);
       }
       return { results, changes };
     }
     default:
       return null;
   }
+}
+
+/** Requests whose failure leaves no other record. */
+const LOGGED_PURPOSES = /^(LEASE_(FOUND|WRITTEN)|NODE_|STATUS_|EVENT_WRITTEN)/;
+
+/** Only a process on a machine has a log for it. A missing or changed object is part of its work. */
+function noteFailure<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  { what, request, code, error }: ApiResult,
+): void {
+  const { hosting, os } = ctx.state as { hosting?: object; os?: object };
+  if ((hosting ?? os) && code !== 404 && code !== 409 && LOGGED_PURPOSES.test(what.type))
+    addNote(ctx, 'requestFailed', { purpose: what.type, path: request.path, code, error });
 }
 
 interface RelistBody extends Body {

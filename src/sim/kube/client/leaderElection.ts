@@ -309,8 +309,8 @@ export function handleElectionResult<S extends CandidateState>(
       setObservedRecord(ctx, lease);
       writeLease(ctx, lease);
     } else {
-      // Only a process with a kubeconfig has a log for it.
-      if (ctx.state.connection.endpoint) addNote(ctx, 'leaseUnread', { error });
+      // Only a process on a machine has a log for it.
+      if ((ctx.state as { hosting?: object }).hosting) addNote(ctx, 'leaseUnread', { error });
       scheduleRetry(ctx);
     }
     return 'heard';

@@ -2,7 +2,7 @@ import { randomFraction } from '../../kernel/random';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Body, Micros } from '../../kernel/types';
 import type { AllFields } from '../../kernel/update';
-import { buildApiPath } from '../api';
+import { buildApiPath, type Credentials } from '../api';
 import { draftState, type StepContext } from '../processLifecycle';
 import { formatTimestamp } from '../time';
 import type { KubeEvent, KubeObject, ObjectReference } from '../types';
@@ -57,6 +57,8 @@ interface AggregateRecord {
 interface EventWrite {
   readonly event: KubeEvent;
   readonly isNew: boolean;
+  /** The default is the connection's. */
+  readonly credentials?: Credentials;
   /** Number of failed attempts. */
   readonly tries: number;
 }
@@ -101,6 +103,7 @@ export function recordEvent<S extends RecordingState>(
   reason: string,
   message: string,
   component = ctx.state.recorder.source.component,
+  credentials?: Credentials,
 ): void {
   const involvedObject = toObjectReference(subject);
   const { recorder, epoch } = ctx.state;
@@ -158,7 +161,12 @@ export function recordEvent<S extends RecordingState>(
     reportingComponent: component,
     reportingInstance: host,
   };
-  const eventWrite = { event, isNew: before === undefined, tries: 0 };
+  const eventWrite = {
+    event,
+    isNew: before === undefined,
+    tries: 0,
+    ...(credentials && { credentials }),
+  };
   const isFirst = getCurrentWrite(ctx, component) === undefined;
   draft.queue = [...draft.queue, eventWrite];
   if (isFirst) sendWrite(ctx, eventWrite);
@@ -178,17 +186,17 @@ export function handleRecorderResult<S extends RecordingState>(
   const { component } = what as EventWritePurpose;
   const current = getCurrentWrite(ctx, component);
   if (current === undefined) return true;
-  const { event, isNew, tries } = current;
+  const { isNew, tries } = current;
   // The Event expired on the server after its hour, so create it again.
   if (!isNew && code === 404) {
-    retryWrite(ctx, current, { event, isNew: true, tries });
+    retryWrite(ctx, current, { ...current, isNew: true });
     return true;
   }
   // Retry only if there was no response. Any response from a server is final.
   if (code === 0 && tries + 1 < MAX_ATTEMPTS) {
     const jitter = randomFraction(ctx.state.seed, `${ctx.self}/events`, ctx.state.connection.sent);
     const after = tries === 0 ? Math.round(RETRY_DELAY_MICROS * jitter) : RETRY_DELAY_MICROS;
-    retryWrite(ctx, current, { event, isNew, tries: tries + 1 }, after);
+    retryWrite(ctx, current, { ...current, tries: tries + 1 }, after);
     return true;
   }
   draftRecorder(ctx).queue = ctx.state.recorder.queue.filter((entry) => entry !== current);
@@ -218,14 +226,14 @@ function retryWrite<S extends RecordingState>(
 
 function sendWrite<S extends RecordingState>(
   ctx: StepContext<S>,
-  { event, isNew }: EventWrite,
+  { event, isNew, credentials }: EventWrite,
   after = 0,
 ): void {
   const { component = '' } = event.source;
   const purpose: EventWritePurpose = { type: 'EVENT_WRITTEN', component };
   const { namespace, name } = event.metadata;
   const { count, lastTimestamp, message } = event;
-  const request: RequestOptions = isNew
+  const write: RequestOptions = isNew
     ? { method: 'POST', path: buildApiPath(EVENT_RESOURCE, { namespace }), body: event }
     : {
         method: 'PATCH',
@@ -233,6 +241,7 @@ function sendWrite<S extends RecordingState>(
         headers: { 'content-type': 'application/strategic-merge-patch+json' },
         body: { count, lastTimestamp, message },
       };
+  const request = credentials ? { ...write, credentials } : write;
   if (after > 0) sendRequestAfter(ctx, after, request, purpose);
   else sendRequest(ctx, request, purpose);
 }

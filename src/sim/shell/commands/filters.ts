@@ -2,6 +2,7 @@
 
 import { fromByteString, toByteString } from '../../text/bytes';
 import { createAwk } from '../awk/awk';
+import { getSize } from '../files';
 import { createLoadedJq } from '../jq/load';
 import { CommandError, checkLength, getOwn, UnsimulatedError } from '../limits';
 import { BYTE_FILTERS } from './byteFilters';
@@ -105,7 +106,7 @@ function createWordCount(io: FilterIo): Filter {
       const counts: Readonly<Record<string, number>> = {
         l: text.split('\n').length - 1,
         w: text.match(/\S+/g)?.length ?? 0,
-        c: countBytes(text),
+        c: getSize({ kind: 'file', text }),
       };
       for (const [key, count] of Object.entries(counts)) addCount(memory, key, count);
       if (file !== null) rows.push([keys.map((key) => counts[key] ?? 0), ` ${file}`]);

@@ -75,7 +75,7 @@ function ps(context: Context): number {
   const args = context.args.map((arg, i) => (i === 0 ? arg.replace(/^(?=[a-z])/, '-') : arg));
   const { has, getAll } = parseOptions(
     { name: 'ps', args },
-    'e,A a x u f,F l w H,forest o,format= p,pid= C= no-headers',
+    'e,A a x u f,F l w H,forest o,format= p,pid= C= no-headers sort=',
   );
   const readList = (option: string) =>
     getAll(option)
@@ -89,6 +89,9 @@ function ps(context: Context): number {
     has('p') || has('C')
       ? listProcesses(context, true).filter(isChosen)
       : listProcesses(context, ['e', 'a', 'x'].some(has));
+  // The uses of CPU and memory are all equal.
+  if (readList('sort').some((key) => !/(cpu|mem|rss|^pid)$/.test(key)))
+    throw new UnsimulatedError(`ps --sort=${readList('sort')}`);
   const columns = getColumns(run.machine);
   const formatCell = (name: string, content?: ListedProcess | string) => {
     const column = getOwn(columns, name);

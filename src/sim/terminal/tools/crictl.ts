@@ -16,6 +16,7 @@ import { getOwn, UnsimulatedError } from '../../shell/limits';
 import { compilePattern } from '../../shell/patterns';
 import { formatYaml } from '../../text/yamlWriter';
 import { changeOwnNode, getHostMounts, listContainers, readOwnNode } from '../nodeState';
+import { isNotice } from '../notices';
 import { getRunTime, pauseFollowing, type Tool, type ToolIo } from '../tool';
 
 const SOCKET = '/run/containerd/containerd.sock';
@@ -174,7 +175,8 @@ function* printLogs(request: Request): Program {
     shown ??= dropped + lines.length - tail;
     for (const { stream, text, at } of lines.slice(Math.max(0, shown - dropped))) {
       const time = has('t') ? `${formatMicroTime(node.epoch, at)} ` : '';
-      (stream === 'stdout' ? io.out : io.err)(time + text);
+      // On standard error, a remark in the log would count as crictl's own refusal.
+      (stream === 'stdout' || isNotice(text) ? io.out : io.err)(time + text);
     }
     shown = dropped + lines.length;
     if (!has('f') || !listContainers(node).some((it) => it.id === id && isRunning(it, now))) return;

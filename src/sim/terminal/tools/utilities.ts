@@ -42,7 +42,7 @@ function* killByName(name: string, args: readonly string[], io: ToolIo): Program
     throw new UnsimulatedError(`${name} of anything but kubectl here`, getNodeHint(io.kube));
   const words = args.filter((arg) => !/^(-s|--signal|-?((SIG)?(TERM|KILL)|9|15))$/.test(arg));
   const { operands, has } = parseOptions({ name, args: words }, 'f');
-  if (operands.some((operand) => /^(kubelet|containerd)$|[^\w-]/.test(operand)))
+  if (operands.some((operand) => /^(kubelet|containerd|sshd)$|[^\w-]/.test(operand)))
     throw new UnsimulatedError(`${name} of a service or by a pattern`, 'use systemctl or crictl');
   const targets = listContainers(yield* readOwnNode(io)).filter((container) => {
     const { argv } = getMainProcess(container);

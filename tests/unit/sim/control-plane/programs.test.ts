@@ -79,7 +79,9 @@ describe('kube-apiserver', () => {
     expect(plane.cluster.request('GET', '/api', undefined, headers).headers).toMatchObject({
       'access-control-allow-origin': headers.origin,
     });
-    expect(plane.readLog(SERVER).match(/^Orrery: \S+/gm)).toEqual(['Orrery: --profiling']);
+    expect(
+      plane.readLog(SERVER).match(/(?<=^Orrery: kube-apiserver accepts ).*(?=, but)/gm),
+    ).toEqual(['--profiling']);
   });
 
   test('a bootstrap token authenticates', () => {
@@ -143,7 +145,7 @@ test("the scheduler's file names its profiles, and flags override its leader ele
   expect(plane.run('kubectl get lease -n kube-system mine -o yaml')).toMatch(
     /holderIdentity: cp-1_.*leaseDurationSeconds: 40/s,
   );
-  expect(plane.readLog(SCHEDULER)).toContain('Bound pod to node');
+  expect(plane.readLog(SCHEDULER)).toContain('Successfully bound pod to node');
 });
 
 test("the manager's grace period decides when a node is not ready", () => {

@@ -74,7 +74,7 @@ const RESTART_PROXY = 'ks delete pods -l k8s-app=kube-proxy; sleep 5';
 const lookUp = (name = 'kubernetes.default.svc.cluster.local') => `nslookup ${name} 10.96.0.10`;
 
 test.each([
-  ['ks get pods', 'coredns-59f9674cf8-'],
+  ['ks get pods', 'coredns-7fb85f8cfc-'],
   ['ks get cm', /coredns.*extension-apiserver-authentication.*kube-proxy/s],
   ['ks get pods -l app=none', /^No resources found in kube-system namespace.\n$/],
   ['ks get leases', 'a real API server also renews'],

@@ -26,7 +26,7 @@ export function openNodeShell(settings: object = {}) {
     return stdout + stderr;
   };
   sh('ssh cp-1');
-  sh(SHORTHANDS);
+  sh(SHORTHANDS.replaceAll('\n', '; '));
   return { cluster, sh };
 }
 

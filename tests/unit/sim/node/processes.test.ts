@@ -8,7 +8,7 @@ import { openNodeShell, START_WEB } from './nodeShell';
 
 const HEALTH_URLS = {
   etcd: 'http://127.0.0.1:2381/livez',
-  'kube-apiserver': 'https://127.0.0.1:6443/livez/ping',
+  'kube-apiserver': 'https://127.0.0.1:6443/version',
   'kube-controller-manager': 'https://127.0.0.1:10257/healthz',
   'kube-scheduler': 'https://127.0.0.1:10259/healthz',
   'cloud-controller-manager': 'https://127.0.0.1:10258/healthz',
