@@ -20,6 +20,13 @@ import { Exit, fail, type Startup, startProgram } from './startup';
 
 const component = 'kube-controller-manager';
 
+/** Flags that are checked, although they have no effect here. */
+const MAX_VALUES = {
+  'max-endpoints-per-slice': 1_000,
+  'mirroring-concurrent-service-endpoint-syncs': 50,
+  'mirroring-max-endpoints-per-subset': 1_000,
+};
+
 export const managerProgram: Program<ControllersState> = {
   start: (launch) => startProgram({ component, quietFlags: MANAGER_FLAGS, configure }, launch),
   probe: ({ path }) =>
@@ -36,6 +43,13 @@ function configure(startup: Startup<ControllersState>): Partial<ControllersState
   if (typeof values === 'string') fail(values);
   if (values['leader-elect'] && (getFlag('leader-elect-resource-lock') || 'leases') !== 'leases')
     fail('resourceLock value must be "leases"');
+  for (const [name, max] of Object.entries(MAX_VALUES)) {
+    const value = Number(flags[name] ?? 1);
+    if (value < 1 || value > max)
+      fail(
+        `${name} must not be ${value < 1 ? 'less than 1' : `more than ${max}`}, but got ${value}`,
+      );
+  }
   const provider = getFlag('cloud-provider');
   if (provider !== '' && provider !== 'external')
     fail(

@@ -57,13 +57,14 @@ function configure(startup: Startup<SchedulerState>): Partial<SchedulerState> {
 /** These flags override the file (options.go, ApplyLeaderElectionTo). */
 function readLeaderElection({ getFlag }: Startup, { leaderElection: file }: SchedulerFile) {
   const read = (name: string, written = '') => getFlag(`leader-elect-${name}`) || written;
-  const readTime = (name: string, written?: string) =>
-    orFail(parseGoDuration(read(name, written) || '0'));
+  // Zero means the default in the file, but not in a flag.
+  const readTime = (name: string, written: string | undefined, usual: number) =>
+    orFail(parseGoDuration(read(name, written) || '0')) || (read(name) ? 0 : usual);
+  const { duration, renewDeadline, retryPeriod } = DEFAULT_LEASE_TIMES;
   const times = {
-    duration: readTime('lease-duration', file.leaseDuration) || DEFAULT_LEASE_TIMES.duration,
-    renewDeadline:
-      readTime('renew-deadline', file.renewDeadline) || DEFAULT_LEASE_TIMES.renewDeadline,
-    retryPeriod: readTime('retry-period', file.retryPeriod) || DEFAULT_LEASE_TIMES.retryPeriod,
+    duration: readTime('lease-duration', file.leaseDuration, duration),
+    renewDeadline: readTime('renew-deadline', file.renewDeadline, renewDeadline),
+    retryPeriod: readTime('retry-period', file.retryPeriod, retryPeriod),
   };
   const leaderElect = orFail(
     parseBool(getFlag('leader-elect') || String(file.leaderElect ?? true)),

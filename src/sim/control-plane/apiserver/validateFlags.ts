@@ -1,6 +1,6 @@
 /** Checks of the flags that only a server on a machine has (pkg/controlplane/apiserver/options). */
 
-import { parseGoDuration, parseList } from '../../apiserver/flags';
+import { parseBool, parseGoDuration, parseList } from '../../apiserver/flags';
 import { parsePortRange } from '../flags/flagTypes';
 import { validatePort } from '../serving';
 import type { Startup } from '../startup';
@@ -12,6 +12,7 @@ export function validateHostFlags(startup: Startup): string[] {
   const chance = Number(flags['goaway-chance'] ?? 0);
   return [
     (chance < 0 || chance > 0.02) && '--goaway-chance can not be less than 0 or greater than 0.02',
+    ...validateRunOptions(flags),
     ...validateStorage(flags),
     validatePort(startup),
     ...validateAuthentication(flags),
@@ -28,6 +29,49 @@ export function validateHostFlags(startup: Startup): string[] {
 
 const hasFlag = (flags: Flags, pattern: RegExp) =>
   Object.keys(flags).some((name) => pattern.test(name));
+
+const NEGATIVE_VALUE_ERRORS = {
+  'livez-grace-period': '--% can not be a negative value',
+  'min-request-timeout': '--% can not be negative value',
+  'storage-initialization-timeout': '--% can not be negative value',
+  'shutdown-delay-duration': '--% can not be negative value',
+  'shutdown-watch-termination-grace-period': '%, if provided, can not be a negative value',
+};
+
+const FORWARD_OPTIONS = {
+  'emulation-forward-compatible': 'EmulationForwardCompatible',
+  'runtime-config-emulation-forward-compatible': 'RuntimeConfigEmulationForwardCompatible',
+};
+
+/** In the order in which their values must fall. */
+const LEADERSHIP_TIMES = { 'lease-duration': '15s', 'renew-deadline': '10s', 'retry-period': '2s' };
+
+function validateRunOptions(flags: Flags): (string | false)[] {
+  const isOn = (name: string) => parseBool(flags[name] ?? '') === true;
+  const times = Object.entries(LEADERSHIP_TIMES).map(([suffix, usual]) => {
+    const name = `coordinated-leadership-${suffix}`;
+    return { name, value: Number(parseGoDuration(flags[name] ?? usual)) };
+  });
+  return [
+    ...Object.entries(NEGATIVE_VALUE_ERRORS).map(
+      ([name, error]) => Number.parseFloat(flags[name] ?? '') < 0 && error.replace('%', name),
+    ),
+    ...Object.entries(FORWARD_OPTIONS).map(
+      ([name, field]) =>
+        isOn(name) &&
+        !flags['emulated-version'] &&
+        `ServerRunOptions.${field} cannot be set to true if the emulation version is the same as the binary version`,
+    ),
+    isOn('encryption-provider-config-automatic-reload') &&
+      !flags['encryption-provider-config'] &&
+      '--encryption-provider-config-automatic-reload must be set with --encryption-provider-config',
+    ...times.map(
+      ({ name, value }, i) =>
+        value <= (times[i + 1]?.value ?? -Infinity) &&
+        `--${name} must be greater than --${times[i + 1]?.name}`,
+    ),
+  ];
+}
 
 const MEDIA_TYPES = ['application/json', 'application/vnd.kubernetes.protobuf', 'application/yaml'];
 

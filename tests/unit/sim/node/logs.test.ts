@@ -8,6 +8,14 @@ const DEPLOY = 'kubectl create deploy web --image nginx; sleep 3';
 
 test.each([
   [
+    `flag kube-scheduler --leader-elect-lease-duration=0s; sleep 6; ${readLog('scheduler')}`,
+    'leaseDuration must be greater',
+  ],
+  [
+    `flag kube-apiserver --coordinated-leadership-renew-deadline=2h; sleep 6; ${readLog('apiserver')}`,
+    'lease-duration must be greater',
+  ],
+  [
     `${NO_PODS}; ${DEPLOY}; ${MANAGER_LOG}`,
     /^E.*"Unhandled Error" err="sync \\"default\/web-.*exceeded quota: q/m,
   ],
