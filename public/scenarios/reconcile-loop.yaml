@@ -11,7 +11,7 @@ metadata:
     { en: "What if a controller misses a change?", ko: "컨트롤러가 변경을 놓치면 어떻게 될까요?" }
   topic: controllers
   level: 2
-  minutes: 6
+  minutes: 5
 seed: 42
 until: 110s
 rate: 1
@@ -76,30 +76,21 @@ lesson:
         fields: [kind, metadata.name, spec.replicas, status.replicas, status.readyReplicas]
         mark: [" replicas:"]
   - id: informer
-    stop: 13s
+    from: { moment: scale }
+    stop: { moment: stored }
     show: [replicaset, reflector, cache]
     clauses:
-      - en: The controller does not poll. Its informer has a reflector, which lists the objects once and then watches them.
-        ko: 컨트롤러는 폴링하지 않아요. 인포머(informer)의 리플렉터(reflector)가 목록을 한 번 조회(list)한 뒤 변경만 워치(watch)해요.
-      - en: The informer keeps the objects in a local cache.
-        ko: 받은 오브젝트는 로컬 캐시(cache)에 보관해요.
+      - en: An informer keeps a cache. Its reflector lists the objects once, then watches them.
+        ko: 인포머(informer)의 리플렉터(reflector)는 목록을 한 번 조회한 뒤 워치(watch)해서 캐시를 채워요.
+      - en: "You scale `web` to three. Until the watch event arrives, the cache says two."
+        ko: "`web` 레플리카를 3개로 늘려도, 워치 이벤트가 오기 전까지 캐시에는 2개예요."
+        when: { moment: stored }
     real:
       - command: kubectl get replicasets --watch --output-watch-events
         title: { en: kubectl can list and watch too, ko: kubectl로 해 보는 조회와 워치 }
         columns: [EVENT, NAME, DESIRED, CURRENT]
+        at: 13s
         wait: 1200ms
-  - id: watch-event
-    from: { moment: scale }
-    stop: { moment: stored }
-    show: [replicaset, reflector]
-    clauses:
-      - en: "You scale `web` from two replicas to three."
-        ko: "`web` 레플리카셋의 레플리카를 2개에서 3개로 늘려요."
-      - en: The watch event has not arrived yet, so the cache still says two.
-        ko: 워치 이벤트가 아직 도착하지 않아서 캐시에는 여전히 2개로 적혀 있어요.
-        when: { moment: stored }
-    real:
-      - action: scale
   - id: key-queued
     stop: { moment: scale, plus: 150ms }
     show: [replicaset, fifo, cache, handler, queue]
@@ -112,6 +103,8 @@ lesson:
     notes:
       en: The slow worker is still busy with an earlier change, so the key waits. RealFIFO is the default since Kubernetes 1.33.
       ko: 느린 워커가 아직 이전 변경을 처리하고 있어서 키가 기다려요. RealFIFO는 쿠버네티스 1.33부터 기본값이에요.
+    real:
+      - action: scale
   - id: reconcile
     stop: { moment: short }
     show: [replicaset, worker]
