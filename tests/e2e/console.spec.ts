@@ -132,3 +132,13 @@ test('a shell in a container takes lines at its own prompt, and replays from the
   await expect(outputs(page).last()).toContainText('pod "box" deleted from default namespace');
   await expect(prompt).not.toHaveAttribute('data-prompt');
 });
+
+test('jq is fetched on demand, and a paste stops at what is not simulated', async ({ page }) => {
+  await open(page, '#/s/playground');
+  await type(page, 'echo "a << b" $((1<<2))');
+  await expect(outputs(page).last()).toHaveText('a << b 4');
+  await type(page, 'kubectl get ns default -o json | jq -r .kind');
+  await expect(outputs(page).last()).toHaveText('Namespace');
+  await type(page, 'helm list 2>/dev/null\necho after');
+  await expect(page.getByText('so the rest was not run').first()).toBeVisible();
+});
