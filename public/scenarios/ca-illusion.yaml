@@ -245,8 +245,8 @@ summary:
         notes:
           - after: partition
             text:
-              en: VoltDB stops the minority and continues on a side that has most of the nodes.
-              ko: VoltDB는 소수 그룹을 멈추고, 노드가 과반수인 그룹에서 계속 동작해요.
+              en: VoltDB stops the minority and continues on a side that has most of the remaining nodes. Start over, and choose Cut the network to make several cuts at the same time.
+              ko: VoltDB는 소수 그룹을 멈추고, 남은 노드의 과반수가 있는 그룹에서 계속 동작해요. 처음부터 다시 시작한 뒤 ‘네트워크 끊기’에서 여러 곳을 동시에 끊어 보세요.
     cause:
       en: No side has a majority, so every side stops to stay consistent. In a partition, this CA system is CP.
       ko: 과반수인 그룹이 없어서 일관성을 지키려고 모두 멈춰요. 분할되면 이 CA 시스템은 CP예요.
@@ -258,6 +258,11 @@ summary:
       - name: isolating a replica
         fails: down
         steps: [{ do: partition, groups: [[n1, n2], [n3]] }]
+      - name: one cut after the other
+        fails: down
+        steps:
+          - { do: partition, groups: [[n1], [n2, n3]] }
+          - { do: partition, groups: [[n1], [n2], [n3]] }
       - name: a partition that has ended
         fails: down
         steps:

@@ -211,6 +211,8 @@ export const DEFAULT_VIEW: View = {
 export interface PartitionDraft {
   /** The short names of the members to separate from the rest. */
   readonly group: readonly string[];
+  /** The sides of earlier cuts that take effect together with this one. */
+  readonly sides?: readonly (readonly string[])[];
   /** The last stroke separated no members. */
   readonly missed?: boolean;
   /** Cut only the messages that the group sends. */

@@ -2,131 +2,13 @@
  * English and Korean texts of the lab panel. Errors, protocol states and settings are not
  * translated. Numbers are passed with their units.
  */
-export interface LabPanelTexts {
-  readonly counts: string;
-  readonly lastSpan: (span: string) => string;
-  readonly columns: Readonly<
-    Record<'offered' | 'sent' | 'ok' | 'refused' | 'timedOut' | 'p50' | 'p99' | 'stale', string>
-  >;
-  readonly f: Readonly<Record<'write' | 'read' | 'add', string>>;
-  readonly resultsCaption: (title: string) => string;
-  readonly errorAfter: (ms: string, side: string) => string;
-  readonly noError: string;
-  readonly noErrorStale: string;
-  readonly verdict: {
-    readonly ok: (ok: string, offered: string) => string;
-    readonly allTimedOut: (count: string, sent: string) => string;
-    readonly allRefused: (count: string, sent: string) => string;
-    readonly refused: (count: string) => string;
-    readonly timedOut: (count: string) => string;
-    readonly open: (count: string) => string;
-    readonly stale: (count: string) => string;
-    readonly nothing: string;
-  };
-  readonly check: {
-    readonly yes: string;
-    readonly no: string;
-    readonly unknown: string;
-    readonly orderFound: (open: number) => string;
-    readonly proof: (read: string, gap: string, against: string) => string;
-    readonly noProof: string;
-    readonly undecided: string;
-    readonly until: (moment: string) => string;
-    readonly stale: (stale: string, reads: string) => string;
-    readonly inversion: (count: string) => string;
-    readonly phantom: (count: string) => string;
-    readonly readYourWrites: (count: string) => string;
-    readonly monotonicReads: (count: string) => string;
-    readonly staleFor: (max: string, p99: string) => string;
-    readonly versionsBehind: (max: string) => string;
-  };
-  readonly durability: (acknowledged: string, lost: string) => string;
-  readonly save: string;
-  readonly saveTitle: string;
-  /** Titles of the collapsible sections. */
-  readonly sections: Readonly<
-    Record<'note' | 'pbs' | 'check' | 'measured' | 'linearizability', string>
-  >;
-  readonly tradeOff: Readonly<
-    Record<'CP' | 'AP' | 'neither' | `P${'C' | 'A'}/E${'C' | 'L'}`, string>
-  >;
-  readonly replicasAgree: string;
-  readonly replicasDiffer: (values: number) => string;
-  readonly strip: {
-    readonly link: (a: string, b: string, cut: boolean) => string;
-    readonly leads: Readonly<Record<'raft' | 'primary' | 'timeline', string>>;
-    readonly noLeader: Readonly<Record<'raft' | 'primary' | 'timeline', string>>;
-    readonly majority: string;
-    readonly noMajority: string;
-    readonly joinPair: (first: string, second: string) => string;
-    readonly holdsData: string;
-    readonly noCopy: string;
-    readonly quorum: (have: number, need: number) => string;
-    readonly running: (running: number, all: number) => string;
-    readonly status: Readonly<Record<'running' | 'stopped' | 'paused', string>>;
-    readonly term: (term: number) => string;
-    readonly node: (fields: {
-      readonly name: string;
-      readonly side: string;
-      readonly state: string;
-      readonly term: string;
-      readonly values: string;
-    }) => string;
-    readonly neverWritten: string;
-  };
-  readonly clients: {
-    readonly caption: (title: string) => string;
-    readonly noAnswer: (label: string, called: string) => string;
-    readonly operation: (fields: {
-      readonly client: string;
-      readonly f: string;
-      readonly value: string;
-      readonly called: string;
-      readonly outcome: string;
-      readonly mark: string;
-    }) => string;
-    readonly took: (ms: string) => string;
-    readonly outcome: Readonly<Record<'ok' | 'fail' | 'info' | 'open', string>>;
-    readonly mark: Readonly<Record<'stale' | 'inversion' | 'phantom', string>>;
-    readonly columns: readonly [string, string, string, string, string, string];
-  };
-  readonly plane: PlaneTexts;
-  readonly letters: LetterTexts;
-}
+export type LabPanelTexts = typeof en;
+export type PlaneTexts = LabPanelTexts['plane'];
+export type LetterTexts = LabPanelTexts['letters'];
 
-export interface PlaneTexts {
-  readonly title: string;
-  readonly subtitle: string;
-  readonly latency: string;
-  readonly answered: string;
-  readonly fresh: string;
-  readonly stale: string;
-  readonly point: (title: string, x: string, y: string) => string;
-  readonly missing: {
-    readonly latency: (title: string) => string;
-    readonly answered: (title: string) => string;
-    readonly stale: (title: string) => string;
-  };
-  readonly columns: readonly [string, string, string, string];
-}
-
-export interface LetterTexts {
-  readonly not: (letter: string) => string;
-  readonly unknown: (letter: string) => string;
-  readonly name: (letter: string, state: 'yes' | 'no' | 'unknown') => string;
-  readonly violations: (count: string, reads: string) => string;
-  readonly noOrder: (reads: string) => string;
-  readonly unchecked: (reads: string) => string;
-  readonly share: (side: string, share: string, offered: string) => string;
-  readonly noLatency: string;
-  readonly noPartition: string;
-  readonly noHealthy: string;
-  readonly definitions: Readonly<Record<'C' | 'A' | 'P' | 'E' | 'L', string>>;
-}
-
-const en: LabPanelTexts = {
+const en = {
   counts: 'Counts and errors',
-  lastSpan: (span) => `last ${span}`,
+  lastSpan: (span: string) => `last ${span}`,
   columns: {
     offered: 'offered',
     sent: 'sent',
@@ -138,40 +20,42 @@ const en: LabPanelTexts = {
     stale: 'stale',
   },
   f: { write: 'write', read: 'read', add: 'add' },
-  resultsCaption: (title) => `What clients got, by side: ${title}`,
-  errorAfter: (ms, side) =>
+  resultsCaption: (title: string) => `What clients got, by side: ${title}`,
+  errorAfter: (ms: string, side: string) =>
     side === '' ? `after ${ms} (median)` : `on ${side}, after ${ms} (median)`,
   noError: 'no error',
   noErrorStale: 'no error; a side cannot know that it is behind',
   verdict: {
-    ok: (ok, offered) => `${ok} of ${offered} ok`,
-    allTimedOut: (count, sent) => `${count} of ${sent} timed out`,
-    allRefused: (count, sent) => `${count} of ${sent} rejected`,
-    refused: (count) => `${count} rejected`,
-    timedOut: (count) => `${count} timed out`,
-    open: (count) => `${count} still open`,
-    stale: (count) => `${count}\u00a0stale`,
+    ok: (ok: string, offered: string) => `${ok} of ${offered} ok`,
+    allTimedOut: (count: string, sent: string) => `${count} of ${sent} timed out`,
+    allRefused: (count: string, sent: string) => `${count} of ${sent} rejected`,
+    refused: (count: string) => `${count} rejected`,
+    timedOut: (count: string) => `${count} timed out`,
+    open: (count: string) => `${count} still open`,
+    stale: (count: string) => `${count}\u00a0stale`,
     nothing: 'no requests yet',
   },
   check: {
     yes: 'linearizable',
     no: 'not linearizable',
     unknown: 'not decided',
-    orderFound: (open) =>
+    orderFound: (open: number) =>
       `one valid order found${open === 0 ? '' : open === 1 ? ', one call still open' : `, ${open} calls still open`}`,
-    proof: (read, gap, against) => `${read} began ${gap} after ${against} had returned`,
+    proof: (read: string, gap: string, against: string) =>
+      `${read} began ${gap} after ${against} had returned`,
     noProof: 'no order fits, though no single read proves it',
     undecided: 'too many orders to try',
-    until: (moment) => `checked up to ${moment}`,
-    stale: (stale, reads) => `${stale} of ${reads} reads stale`,
-    inversion: (count) => `${count} read an older value than a read before`,
-    phantom: (count) => `${count} read a value that was never written`,
-    readYourWrites: (count) => `${count} missed their own write`,
-    monotonicReads: (count) => `${count} went back in time`,
-    staleFor: (max, p99) => `behind for up to ${max} (p99 ${p99})`,
-    versionsBehind: (max) => `up to ${max} versions behind`,
+    until: (moment: string) => `checked up to ${moment}`,
+    stale: (stale: string, reads: string) => `${stale} of ${reads} reads stale`,
+    inversion: (count: string) => `${count} read an older value than a read before`,
+    phantom: (count: string) => `${count} read a value that was never written`,
+    readYourWrites: (count: string) => `${count} missed their own write`,
+    monotonicReads: (count: string) => `${count} went back in time`,
+    staleFor: (max: string, p99: string) => `behind for up to ${max} (p99 ${p99})`,
+    versionsBehind: (max: string) => `up to ${max} versions behind`,
   },
-  durability: (acknowledged, lost) => `${lost} of ${acknowledged} acknowledged writes lost`,
+  durability: (acknowledged: string, lost: string) =>
+    `${lost} of ${acknowledged} acknowledged writes lost`,
   save: 'Save this history',
   saveTitle: 'What clients sent and received so far, as JSON for a checker',
   sections: {
@@ -192,30 +76,43 @@ const en: LabPanelTexts = {
       'trades consistency for availability during a partition, and for low latency otherwise',
   },
   replicasAgree: 'running replicas agree',
-  replicasDiffer: (values) => `running replicas hold ${values} values`,
+  replicasDiffer: (values: number) => `running replicas hold ${values} values`,
   strip: {
-    link: (a, b, cut) => `link ${a} to ${b}${cut ? ', cut' : ''}`,
+    link: (a: string, b: string, cut: boolean) => `link ${a} to ${b}${cut ? ', cut' : ''}`,
     leads: { raft: 'leader', primary: 'primary', timeline: 'master' },
     noLeader: { raft: 'no leader', primary: 'no primary', timeline: 'no master' },
     majority: 'majority',
     noMajority: 'no\u00a0majority',
-    joinPair: (first, second) => `${first}, ${second}`,
+    joinPair: (first: string, second: string) => `${first}, ${second}`,
     holdsData: 'holds the data',
     noCopy: 'no replica',
-    quorum: (have, need) => `${have}\u00a0up, ${need}\u00a0needed`,
-    running: (running, all) => `${running} of ${all} running`,
+    quorum: (have: number, need: number) => `${have}\u00a0up, ${need}\u00a0needed`,
+    running: (running: number, all: number) => `${running} of ${all} running`,
     status: { running: 'running', stopped: 'stopped', paused: 'paused' },
-    term: (term) => `term ${term}`,
-    node: ({ name, side, state, term, values }) =>
+    term: (term: number) => `term ${term}`,
+    node: ({
+      name,
+      side,
+      state,
+      term,
+      values,
+    }: Record<'name' | 'side' | 'state' | 'term' | 'values', string>) =>
       `node ${name}${side === '' ? '' : `, side ${side}`}, ${state}${term}, ${values}`,
     neverWritten: 'never written',
   },
   clients: {
-    caption: (title) => `What clients did, ${title}`,
-    noAnswer: (label, called) => `${label}, called ${called}, no answer`,
-    operation: ({ client, f, value, called, outcome, mark }) =>
+    caption: (title: string) => `What clients did, ${title}`,
+    noAnswer: (label: string, called: string) => `${label}, called ${called}, no answer`,
+    operation: ({
+      client,
+      f,
+      value,
+      called,
+      outcome,
+      mark,
+    }: Record<'client' | 'f' | 'value' | 'called' | 'outcome' | 'mark', string>) =>
       `${client} ${f} ${value}, called ${called}, ${outcome}${mark}`,
-    took: (ms) => `answered after ${ms}`,
+    took: (ms: string) => `answered after ${ms}`,
     outcome: {
       ok: 'ok',
       fail: 'rejected',
@@ -236,23 +133,24 @@ const en: LabPanelTexts = {
     answered: 'requests answered during a partition',
     fresh: 'share of reads not stale',
     stale: 'share of reads that are stale',
-    point: (title, x, y) => `${title}: ${x}, ${y}`,
+    point: (title: string, x: string, y: string) => `${title}: ${x}, ${y}`,
     missing: {
-      latency: (title) => `${title}: nothing was answered before a partition`,
-      answered: (title) => `${title}: no partition yet`,
-      stale: (title) => `${title}: no read yet`,
+      latency: (title: string) => `${title}: nothing was answered before a partition`,
+      answered: (title: string) => `${title}: no partition yet`,
+      stale: (title: string) => `${title}: no read yet`,
     },
     columns: ['store', 'latency', 'answered', 'stale'],
   },
   letters: {
-    not: (letter) => `not ${letter}`,
-    unknown: (letter) => `${letter}?`,
-    name: (letter, state) =>
+    not: (letter: string) => `not ${letter}`,
+    unknown: (letter: string) => `${letter}?`,
+    name: (letter: string, state: 'yes' | 'no' | 'unknown') =>
       ({ yes: letter, no: `not ${letter}`, unknown: `${letter} not decided` })[state],
-    violations: (count, reads) => `${count} violations in ${reads} reads`,
-    noOrder: (reads) => `no order fits ${reads} reads`,
-    unchecked: (reads) => `${reads} reads, not decided`,
-    share: (side, share, offered) => `${share} of ${offered}${side === '' ? '' : ` on ${side}`}`,
+    violations: (count: string, reads: string) => `${count} violations in ${reads} reads`,
+    noOrder: (reads: string) => `no order fits ${reads} reads`,
+    unchecked: (reads: string) => `${reads} reads, not decided`,
+    share: (side: string, share: string, offered: string) =>
+      `${share} of ${offered}${side === '' ? '' : ` on ${side}`}`,
     noLatency: 'nothing answered yet',
     noPartition: 'no partition yet',
     noHealthy: 'nothing measured before a partition yet',

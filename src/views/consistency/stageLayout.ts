@@ -30,14 +30,14 @@ export function layoutStage({
   const texts = STORE_FIGURE_TEXTS[lang];
   // The stage can be narrower for a moment, while the window is resized.
   const whole = area(0, 0, Math.max(240, size.width), size.height);
-  const { cells } = placeStores(lanes.length, whole, STORE_WIDTH, 17);
+  const { cells } = placeStores(lanes.length, whole, STORE_WIDTH, size.width > 860 ? 24 : 17);
   const stores = lanes.map((lane, i) => {
     const cell = cells[i] ?? whole;
     const fitting = Math.min(
       cell.width / STORE_WIDTH,
       cell.height / (variant === 'projector' ? 20 : 32),
     );
-    const fontSize = Math.round(
+    const fontSize = Math.floor(
       Math.max(cell.width > 600 && cell.height > 260 ? 14 : 12, Math.min(20, fitting)),
     );
     const cardFont = variant === 'projector' ? fontSize : Math.min(15, fontSize);
@@ -60,9 +60,9 @@ export function layoutStage({
     const readers = isWide && { readers: HEIGHTS.foot };
     // A small store leaves out the later of these. A lab's goals name the sides and the results.
     const optional = {
-      values: HEIGHTS.labels,
       ...(start === 0 && readers),
       headings: HEIGHTS.heading,
+      values: HEIGHTS.labels,
       ...(Object.keys(lane.clocks ?? {}).length > 0 && { remarks: HEIGHTS.labels }),
       ...(isWide && { cards: cardsHeight / fontSize }),
       ...readers,

@@ -19,6 +19,7 @@ import {
   type HostLayout,
   layoutDraft,
   splitIntoGroups,
+  splitSides,
 } from './cutGeometry';
 import { layoutStepDiscs } from './stepDiscs';
 import { texts as networkTexts } from './texts';
@@ -66,7 +67,7 @@ export function HostPicture({
       all,
       [...group, ...hidden],
       isOneWay || draft?.oneWay === true,
-      isAdded ? sides.map(({ members }) => members) : [],
+      draft?.sides ?? (isAdded ? sides.map(({ members }) => members) : []),
     );
     setDraft(actions === null && draft ? { ...draft, group: [], missed: true } : null);
     if (actions !== null) void orrery.session.act(actions);
@@ -80,7 +81,8 @@ export function HostPicture({
     (points, { altKey }) => cut(getSeparatedHosts(points, layout.rows), altKey, keepsCuts),
   );
   const group = stroke.length > 0 ? getSeparatedHosts(stroke, layout.rows) : (draft?.group ?? []);
-  const groups = splitIntoGroups(names, group);
+  const isSplit = splitIntoGroups(names, group) !== null;
+  const groups = draft?.sides ? splitSides(draft.sides, group) : splitIntoGroups(names, group);
 
   const root = useRef<HTMLDivElement>(null);
   const isCutting = draft !== null;
@@ -141,20 +143,30 @@ export function HostPicture({
             {groups === null ? hint : draft.oneWay ? texts.oneWayHint(group) : texts.sides(groups)}
             <span className="sr-only"> {groups === null && texts.canvasKeys}</span>
           </p>
-          <button
-            type="button"
-            className="btn"
-            hidden={orrery.labRules?.allowsAction('cut') === false}
-            aria-pressed={draft.oneWay === true}
-            title={texts.oneWayTitle}
-            onClick={() => setDraft({ ...draft, oneWay: !draft.oneWay })}
-          >
-            {texts.oneWay}
-          </button>
+          {orrery.labRules?.allowsAction('cut') === false ? (
+            <button
+              type="button"
+              className="btn"
+              disabled={!isSplit}
+              onClick={() => groups && setDraft({ group: [], sides: groups })}
+            >
+              {texts.anotherCut}
+            </button>
+          ) : (
+            <button
+              type="button"
+              className="btn"
+              aria-pressed={draft.oneWay === true}
+              title={texts.oneWayTitle}
+              onClick={() => setDraft({ ...draft, oneWay: !draft.oneWay })}
+            >
+              {texts.oneWay}
+            </button>
+          )}
           <button
             type="button"
             className="btn primary"
-            disabled={groups === null}
+            disabled={!isSplit}
             onClick={() => cut(group)}
           >
             {texts.cutGroup(group)}

@@ -84,6 +84,10 @@ export function splitIntoGroups(
   return inside[0] === members[0] ? [inside, outside] : [outside, inside];
 }
 
+export function splitSides(sides: readonly (readonly string[])[], separated: readonly string[]) {
+  return sides.flatMap((side) => splitIntoGroups(side, separated) ?? [side]);
+}
+
 /**
  * Returns the actions for a partition, the same for every tool; null if it separates no members. In
  * a one-way cut, the group's messages do not reach the others, but it still receives theirs.
@@ -96,7 +100,7 @@ export function createCutActions(
 ): readonly Action[] | null {
   const groups = splitIntoGroups(members, separated);
   if (groups === null) return null;
-  const finer = keptSides.flatMap((side) => splitIntoGroups(side, separated) ?? [side]);
+  const finer = splitSides(keptSides, separated);
   if (!isOneWay) return [{ do: 'partition', groups: finer.length > 0 ? finer : groups }];
   const [senders, others] = separated.includes(groups[0][0] ?? '')
     ? groups
@@ -109,11 +113,11 @@ export function createCutActions(
 /** The stroke, and at each host the letter of the side that it would be on. */
 export function layoutDraft(
   { rows, r }: HostLayout,
-  groups: ReturnType<typeof splitIntoGroups>,
+  groups: readonly (readonly string[])[] | null,
   stroke: readonly Point[],
 ): Mark[] {
   const letters = (groups ? rows.flat() : []).map(({ id, name, x, y }): Mark => {
-    const letter = groups?.[0].includes(name) ? 'A' : 'B';
+    const letter = 'ABCDEFGHI'.charAt(groups?.findIndex((names) => names.includes(name)) ?? 0);
     const tag = {
       id: `${id} draft`,
       text: letter,

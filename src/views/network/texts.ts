@@ -17,6 +17,7 @@ export interface NetworkTexts {
   readonly oneWay: string;
   readonly oneWayTitle: string;
   readonly oneWayHint: (group: readonly string[]) => string;
+  readonly anotherCut: string;
   readonly cancelCut: string;
   readonly preset: Readonly<Record<PresetName, string>>;
   readonly presetDescriptions: {
@@ -94,6 +95,7 @@ const en: NetworkTexts = {
   oneWayTitle:
     'Drops only what the group sends; it still receives messages. Holding Alt while drawing does the same.',
   oneWayHint: (group) => `messages from ${joinNames(group)} are dropped`,
+  anotherCut: 'Add a cut',
   cancelCut: 'Cancel',
   preset: {
     clean: 'Clean',
@@ -174,6 +176,7 @@ const ko: NetworkTexts = {
   oneWayTitle:
     '이 그룹이 보내는 메시지만 끊고, 받는 메시지는 그대로 둬요. Alt를 누르고 그어도 돼요.',
   oneWayHint: (group) => `${joinNames(group)}에서 보내는 메시지는 유실돼요`,
+  anotherCut: '더 나누기',
   cancelCut: '취소',
   preset: {
     clean: '정상',
