@@ -34,7 +34,7 @@ test('in an older revision, an action is edited as YAML', async ({ page }) => {
 
 test('selecting a component of the map offers what the task allows', async ({ page }) => {
   await open(page, '#/lab/cloud?r=dac028bb&lang=en');
-  await page.locator('#stage [data-entity="open/cloud-controller-manager"]').first().press('Enter');
+  await page.getByRole('button', { name: /^cloud-controller-manager\./ }).press('Enter');
   await expect(page.locator('.pointer-menu button')).toHaveText(['Restart', 'Details']);
   await page.keyboard.press('Enter');
   await expect(page.locator('[data-verdict="true"]')).toHaveText('Solved');

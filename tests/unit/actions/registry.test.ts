@@ -93,7 +93,7 @@ describe.each(definitions.map((verb) => [verb.name, verb] as const))(
       await player.load({ scenario: run, seed: 1, actions: done });
       const { at, event, failure } = await player.seek('end');
       // A console command extends the run.
-      const isTyped = ['kubectl', 'input', 'interrupt', 'etcdctl', 'quit'].includes(
+      const isTyped = ['kubectl', 'input', 'interrupt', 'etcdctl', 'send', 'quit'].includes(
         parseExample(verb).do,
       );
       expect({ at, failure }).toEqual({ at: isTyped ? 1_100_000 : 600_000, failure: null });

@@ -190,7 +190,7 @@ describe('the feed of other runs', () => {
     const history = runLesson('ca-illusion');
     const feed = readFeed(history);
     expect(feed.length).toBeLessThan(25);
-    expect(feed.join('\n')).toMatch(/^The store “.*” stopped confirming writes from c\d/m);
+    expect(feed.join('\n')).toMatch(/^The store “.*” stopped confirming writes at n\d/m);
     expect(readMilestones(history)).toContain('Writes fail');
   });
 });
