@@ -124,6 +124,8 @@ function describeStep(
     const isStore = stage === 'storage' || stage === 'reading';
     return [(isStore && texts.storageErrors[response?.reason ?? '']) || texts.rejected];
   }
+  if (stage === trace.stage && /^pods\/(log|exec|attach|portforward)$/.test(trace.resource))
+    return [texts.relayed];
   const version = getFact('resourceVersion');
   switch (stage) {
     case 'impersonation':

@@ -6,7 +6,7 @@ import type { SimEvent } from '../kernel/types';
 import { type ApiRequest, isReadMethod } from '../kube/api';
 import type { KubectlState } from '../kubectl/types';
 import { parseServerOptions } from './server/options';
-import { observeReplies } from './server/pipeline';
+import { observeReplies } from './server/replyListener';
 import {
   buildTrace,
   describeSender,

@@ -209,7 +209,11 @@ export function buildTrace(
     identity: inFlight?.identity,
     body: request.body,
     existing: verb === 'create' ? null : (inFlight?.existing ?? null),
-    mutations: inFlight?.mutations ?? [],
+    // A Service's addresses and ports are allocated after its last recorded mutation.
+    mutations: (inFlight?.mutations ?? []).map(({ by, object }) => ({
+      by,
+      object: (by === 'strategy' && inFlight?.kind?.allocated && inFlight.object) || object,
+    })),
     stage: stages[lastIndex] ?? null,
     rejectedBy:
       inFlight?.refusedBy === disruptionBudgetCheck.name ? '' : (inFlight?.refusedBy ?? ''),
@@ -341,6 +345,7 @@ function getStageFacts(
 }
 
 const STATUS_TEXTS: Readonly<Record<number, string>> = {
+  101: 'Switching Protocols',
   200: 'OK',
   201: 'Created',
   202: 'Accepted',

@@ -39,6 +39,9 @@ const REQUESTS = [
   ['get pod missing', 'reading', /stopped There is no such object/],
   [`patch pod a --type=json -p '[{"op":"remove","path":"/x"}]'`, 'handler', /stopped/],
   ['create pdb all --selector=app=web --min-available=2', 'admission', /No plugin objected/],
+  ['expose deployment web --port=80', 'storage', /clusterIP: [\d.]+ \[API server\]/],
+  ['logs a', 'routing', /kubelet/],
+  ['exec a -- ls', 'authorization', /^passed .*pods\/exec/],
   ['delete pod a', 'storage', /deletion was accepted/],
   ['drain -l kubernetes.io/os=linux --ignore-daemonsets', 'storage', /stopped .*disruption budget/],
 ] as const;

@@ -41,6 +41,7 @@ import { getRequestTimeout } from './options';
 import { validateRequest } from './optionValidation';
 import { servePodSubresource } from './podSubresources';
 import { buildPageReply, getRegistryKey, runReadStage } from './reading';
+import { reportReply } from './replyListener';
 import { getNextStage } from './requestChart';
 import { parseRequestInfo } from './requestInfo';
 import { getTimeoutParam } from './requestOptions';
@@ -239,19 +240,6 @@ function saveInFlight(ctx: ApiServerContext, inFlight: InFlightRequest): void {
   setInFlight(ctx, inFlight.request, inFlight);
 }
 
-type ReplyListener = (inFlight: InFlightRequest, outcome: Reply) => void;
-let listener: ReplyListener | null = null;
-
-/** Calls `listen` for each response sent during `play`. This affects no world or event. */
-export function observeReplies(listen: ReplyListener, play: () => void): void {
-  listener = listen;
-  try {
-    play();
-  } finally {
-    listener = null;
-  }
-}
-
 /** Sends the response and ends the request. */
 export function sendReply(ctx: ApiServerContext, inFlight: InFlightRequest, outcome: Reply): void {
   const { request, stage } = inFlight;
@@ -259,7 +247,7 @@ export function sendReply(ctx: ApiServerContext, inFlight: InFlightRequest, outc
   const warnings = reply.warning ? [...inFlight.warnings, reply.warning] : inFlight.warnings;
   const { code, body, headers } = convertReply(ctx, inFlight, reply);
   setInFlight(ctx, request, null);
-  listener?.(inFlight, outcome);
+  reportReply(inFlight, outcome);
   const { id, method, path } = request;
   const note = { request: id, method, path, code };
   addNote(

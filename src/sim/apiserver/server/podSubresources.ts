@@ -22,6 +22,7 @@ import { findControlPlanePod } from './controlPlanePods';
 import type { ApiServerContext } from './etcdClient';
 import { setInFlight } from './fairness';
 import { parseLogOptions, parseSessionOptions, selectContainer } from './podStreamOptions';
+import { reportReply } from './replyListener';
 import {
   badRequestStatus,
   createFailureStatus,
@@ -204,6 +205,7 @@ export function startStreaming(
   const { request } = inFlight;
   const { id, method, path, client } = request;
   const head: ApiResponse = { type: 'ApiResponse', id, code, body: null };
+  reportReply(inFlight, { code, body: '' });
   addNote(ctx, 'replied', { request: id, method, path, code });
   recordAuditEvent(ctx, inFlight, 'ResponseStarted', { code, body: '' });
   ctx.effects.push({ kind: 'send', to: client, body: head });

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { compareWithEmpty } from '../../../../src/sim/apiserver/managed-fields/createdFields';
 import { getShape } from '../../../../src/sim/apiserver/managed-fields/shapes';
 import { compareValues } from '../../../../src/sim/apiserver/managed-fields/structuredMerge';
-import { observeReplies } from '../../../../src/sim/apiserver/server/pipeline';
+import { observeReplies } from '../../../../src/sim/apiserver/server/replyListener';
 import type { ApiServerState, InFlightRequest } from '../../../../src/sim/apiserver/types';
 import { canonicalJson } from '../../../../src/sim/kernel/json';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
