@@ -35,6 +35,8 @@ interface Progress extends Disk {
   lines: OutputLine[];
   next?: NextCommand;
   isEndless?: boolean;
+  /** The user types into a container, and so has seen each notice before the next command. */
+  hasPrompted?: boolean;
   refusal?: string | undefined;
 }
 
@@ -63,7 +65,10 @@ export function resumeExecution(call: ToolCall, resumption: Resumption, around: 
   const resume = ({ at, result, files }: Resumption): IteratorResult<ProgramEffect, Reply> => {
     const machine = { ...around.machine, now: around.kube.epoch + at };
     Object.assign(progress, { machine, files, lines: [] });
-    return program.next(result);
+    const step = program.next(result);
+    if (!step.done && step.value.kind === 'receive' && step.value.terminal === 'lines')
+      progress.hasPrompted = true;
+    return step;
   };
   if (cached === undefined) call.history.forEach(resume);
   const step = resume(resumption);
@@ -88,7 +93,9 @@ function createIo(request: ToolCall['request'], disk: Progress, { job, kube }: S
   const { origin: host = '' } = request;
   const resolve = (path: string) => resolvePath(disk, cwd, path);
   const print = (stream: OutputLine['stream']) => (text: string) => {
-    const isOwn = stream === 'stderr' && !job.isLegacy && isNotice(text);
+    // With `exec -t`, a container has only one stream.
+    const isRelayed = program.argv?.includes('exec') === true && text.startsWith('Orrery: ');
+    const isOwn = (stream === 'stderr' || isRelayed) && !job.isLegacy && isNotice(text);
     if (isOwn) disk.refusal ??= findRefusal(text);
     if (text !== '') disk.lines.push({ stream, text, isNotice: isOwn });
   };
@@ -161,9 +168,9 @@ function* runProgram(request: ProgramRequest, io: ToolIo, progress: Progress): P
       : args.map((arg) => (arg.startsWith('--from-literal=') ? arg : toWellFormed(arg)));
   try {
     const code = yield* withDeletionWatches(runTool(name, words, io));
-    const { next, refusal } = progress;
+    const { next, refusal, hasPrompted } = progress;
     // A script in a container goes on after the notice, and so may end with 0.
-    const unsimulated = (code !== 0 || args.includes('exec')) && refusal;
+    const unsimulated = !hasPrompted && (code !== 0 || args.includes('exec')) && refusal;
     return { kind: 'exited', code, ...(next && { next }), ...(unsimulated && { unsimulated }) };
   } catch (error) {
     if (error instanceof UnsimulatedError) return { kind: 'unsimulated', reason: error.text };

@@ -1,9 +1,8 @@
 /** Commands that wait, or that start and signal other tasks. */
 
-import { CommandError, checkLength, UnsimulatedError } from '../limits';
-import { findTask, haveEnded, parseSignal, readInput, reap, sendSignal } from '../tasks';
+import { CommandError, UnsimulatedError } from '../limits';
+import { findTask, haveEnded, parseSignal, reap, sendSignal } from '../tasks';
 import type { Command, Context, Outcome } from './context';
-import { addCount, getCount, parseCount } from './filter';
 import { parseDuration, parseOptions } from './options';
 import { LIST_COMMANDS } from './processList';
 
@@ -69,36 +68,6 @@ function kill({ run, args }: Context): Outcome {
   return 0;
 }
 
-function xargs(context: Context): Outcome {
-  const { run, task, memory } = context;
-  const options = parseOptions(context, 'n= I= r', true);
-  if (memory.pid !== undefined && reap(run, Number(memory.pid)) !== 0) memory.status = 123;
-  if (memory.pid === undefined) {
-    const text = readInput(run, task, 'lines');
-    memory.input = `${memory.input ?? ''}${text ?? ''}`;
-    checkLength(memory.input.length);
-    if (text !== '') return { kind: 'input' };
-  }
-  const marker = options.get('I');
-  const input = `${memory.input}`;
-  run.charge(input.length / 4);
-  const items = input.match(marker === undefined ? /\S+/g : /\S.*/g) ?? [];
-  const size = marker === undefined ? parseCount(options.get('n') ?? '0') || items.length : 1;
-  const start = addCount(memory, 'used', size) - size;
-  const runsOnce = memory.pid === undefined && !options.has('r') && marker === undefined;
-  if (start >= items.length && !runsOnce) return getCount(memory, 'status');
-  const command = options.operands.length === 0 ? ['echo'] : options.operands;
-  const batch = items.slice(start, start + size);
-  if (marker !== undefined)
-    checkLength(command.join('').split(marker).length * (batch[0]?.length ?? 0));
-  memory.pid = context.spawn(
-    marker === undefined
-      ? [...command, ...batch]
-      : command.map((word) => word.split(marker).join(batch[0])),
-  );
-  return { kind: 'children', pids: [memory.pid] };
-}
-
 /** The terminal's user is root already, so the command runs as it is. */
 function sudo(context: Context): Outcome {
   const options = parseOptions(context, 'i,login s E,preserve-env H n u,user=', true);
@@ -116,5 +85,4 @@ export const PROCESS_COMMANDS: Readonly<Record<string, Command>> = {
   sudo,
   timeout,
   usleep: sleep,
-  xargs,
 };

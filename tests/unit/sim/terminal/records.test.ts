@@ -75,3 +75,11 @@ test('a legacy line goes on after what is not simulated', () => {
   cluster.runUntilTrue(() => getLast()?.line === command);
   expect([getLast()?.output.at(-1), getLast()?.unsimulated]).toEqual(['127', undefined]);
 });
+
+test.each(['', '-it'])('a notice from kubectl exec %s stops the line', (flags) => {
+  run('kubectl run web --image=nginx; kubectl wait pod web --for=condition=Ready');
+  const { stdout, stderr, exit } = run(
+    `kubectl exec ${flags} web -- sh -c 'apt-get update; true' &>/dev/null; echo after`,
+  );
+  expect([(stdout + stderr).trim(), exit]).toEqual(['Orrery: apt-get is not simulated', 125]);
+});
