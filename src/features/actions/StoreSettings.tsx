@@ -14,7 +14,7 @@ interface StoreSettingsProps {
   readonly onAct: (actions: readonly Action[]) => unknown;
 }
 
-const TEXTS = {
+export const TEXTS = {
   en: { apply: 'Apply', reads: 'Reads', tooLarge: 'R and W must not exceed N.' },
   ko: { apply: '적용', reads: '읽기', tooLarge: 'R과 W는 N보다 클 수 없어요.' },
 };

@@ -12,7 +12,7 @@ import { performActions } from './performActions';
 
 const CLICK_ACTIONS = ['crash', 'restart', 'set', 'relocate', 'send'];
 
-const TEXTS = {
+export const TEXTS = {
   en: {
     cut: 'Cut the network',
     heal: 'Heal',
