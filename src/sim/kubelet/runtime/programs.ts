@@ -1,6 +1,7 @@
 /** Starts and stops the programs that an image's record describes, and those that are unknown. */
 
 import type { Micros } from '../../kernel/types';
+import { getImageProgram } from '../../node/componentImages';
 import { isRunning } from '../containerd';
 import { inferPorts, isHung, SHUTDOWN_MICROS } from '../containerPrograms';
 import type { ProgramFailure, ProgramRecord } from '../images/types';
@@ -104,7 +105,9 @@ function runProgram(
     if ('exitCode' in prepared) return prepared;
     ({ server, isDaemon } = prepared);
   }
-  const taken = server.ports.find((port) => isPortTaken(run, port, at));
+  // An add-on binds its ports itself, from the machine's table of processes.
+  const isAddon = run.state.os && /^(kube-proxy|cloud-)/.test(getImageProgram(container.image));
+  const taken = isAddon ? undefined : server.ports.find((port) => isPortTaken(run, port, at));
   if (taken !== undefined) {
     const bindFailure = program.bindFailure ?? GO_BIND_FAILURE;
     return {

@@ -66,6 +66,10 @@ test("a Node that registers again lacks kubeadm's label and taint", () => {
   expect(sh(count)).toBe('2\n');
 });
 
+test('before 1.24, a control plane node is also a master', () => {
+  expect(openNodeShell('1.23.17').sh('kubectl get node cp-1')).toContain('control-plane,master');
+});
+
 const addCloudFlag = (flag: string) =>
   `ks patch ds cloud-controller-manager --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/command/-","value":"${flag}"}]'; sleep 30`;
 const CLOUD_LOG = 'ks logs ds/cloud-controller-manager';
@@ -77,6 +81,10 @@ test.each([
   ['ks get pods', 'coredns-7fb85f8cfc-'],
   ['ks get cm', /coredns.*extension-apiserver-authentication.*kube-proxy/s],
   ['ks get pods -l app=none', /^No resources found in kube-system namespace.\n$/],
+  [
+    'ks delete pod -l k8s-app=kube-proxy --force; sleep 5; curl -s node-a:10256/healthz',
+    '"healthy":true',
+  ],
   ['ks get leases', 'a real API server also renews'],
   ['kubectl cluster-info', 'CoreDNS is running at'],
   ['kubectl run k --image=bitnami/kubectl -- get secrets', '"kubectl" is not simulated'],

@@ -7,7 +7,7 @@ flag() { sed -i "/^    - $1$/a\    - $2" $M/$1.yaml; }
 config() { ks get configmap $1 -o yaml | sed "$2" | kubectl replace -f -; }`;
 
 /** Logs in to cp-1 of a new cluster. `sh` returns all that a line prints. */
-export function openNodeShell(settings: object = {}) {
+export function openNodeShell(kubeVersion = '1.37.0') {
   const cluster = new KubeCluster({
     cluster: {
       controlPlane: 1,
@@ -15,9 +15,8 @@ export function openNodeShell(settings: object = {}) {
       cloud: {},
       storage: 'local',
       clients: [{ name: 'you' }],
-      ...settings,
     },
-    kubeVersion: '1.37.0',
+    kubeVersion,
     ready: 8,
   });
   const { run } = openSession(cluster);
