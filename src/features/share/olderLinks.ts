@@ -58,7 +58,11 @@ export async function findLinkTarget(
     const note = { reason: 'archivedLesson', otherLink } as const;
     return { route: { kind: 'custom', document }, scenario, view, note };
   }
-  const revised = current && (await findRevisedTarget(id, view, current));
+  // A stored revision has no steps, so a link to a step opens the current lesson.
+  const isStepLink =
+    (view.stepId ?? view.number ?? view.step) !== undefined &&
+    (view.actions ?? view.t ?? view.k) === undefined;
+  const revised = current && !isStepLink ? await findRevisedTarget(id, view, current) : null;
   if (revised !== null) return revised;
   const target = await findStep(id, view, current, library, redirects);
   if (target === null || !hasAmbiguousStep(id, view)) return target;
