@@ -95,6 +95,7 @@ test('a wide table offers its other columns, and a clicker blanks the screen', a
   await field.press('Enter');
   await button(page, 'More columns →').click();
   await expect(page.locator('[data-output]')).not.toHaveJSProperty('scrollLeft', 0);
+  await expect(page.locator('.tty-pinned').first()).toBeInViewport();
   await chooseFromMenu(page, 'More', 'Present');
   await field.press('.');
   expect(await snapshot(page)).toMatchObject({ view: { isBlack: true } });

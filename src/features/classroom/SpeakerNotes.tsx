@@ -77,7 +77,7 @@ export function Notes() {
       )}
       {terms.map(({ name, definition }) => (
         <p key={name.en} className="term">
-          <b>{name[lang]}</b>: {definition[lang]}
+          <b>{name[lang]}</b> {definition[lang]}
         </p>
       ))}
       <PersonalNote key={`${id} ${step}`} name={getNoteKey(scenario, step)} />

@@ -1,4 +1,4 @@
-import { type CSSProperties, memo, type ReactNode, useEffect, useState } from 'react';
+import { type CSSProperties, Fragment, memo, type ReactNode, useEffect, useState } from 'react';
 import type { CommandSteps } from '../../explain/steps/types';
 import { suggestSpelling } from '../../explain/suggestSpelling';
 import { useCopy } from '../../hooks/useCopy';
@@ -14,6 +14,7 @@ import { consoleTexts } from './consoleTexts';
 import { FlagReference } from './FlagReference';
 
 const COMPONENT_HELP = /\bkube(let|-apiserver|-scheduler|-controller-manager) +(-h|--help)\b/;
+const MAX_PINNED = { rows: 100, chars: 18 };
 
 interface Props {
   readonly entry: TranscriptEntry;
@@ -86,7 +87,9 @@ export const TranscriptItem = memo(
           {chunks.map(({ text, isError }, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: output is only appended
             <span key={i} className={!isError ? undefined : getStderrClassName(text)}>
-              {isError ? text : linkObjectNames(text, line, names, pick)}
+              {isError
+                ? text
+                : pinFirstColumn(text, (part) => linkObjectNames(part, line, names, pick))}
             </span>
           ))}
           {entry.isInterrupted && '^C'}
@@ -101,7 +104,8 @@ export const TranscriptItem = memo(
           <EntrySteps
             event={entry.savedEvent ?? event}
             shown={shown}
-            isSecondary={rows > 2 && !hasChanged}
+            rows={rows}
+            hasChanged={hasChanged}
           />
         )}
       </div>
@@ -142,7 +146,7 @@ function Output({ moreLabel, children }: { moreLabel: string; children: ReactNod
           tabIndex={-1}
           onClick={() =>
             box.current?.scrollBy(
-              isAtEnd ? -box.current.scrollLeft : 0.8 * box.current.clientWidth,
+              isAtEnd ? -box.current.scrollLeft : 0.55 * box.current.clientWidth,
               0,
             )
           }
@@ -151,6 +155,27 @@ function Output({ moreLabel, children }: { moreLabel: string; children: ReactNod
         </button>
       )}
     </div>
+  );
+}
+
+/** Keeps a table's first column in view while the others scroll, if it leaves room for them. */
+function pinFirstColumn(text: string, render: (text: string) => ReactNode): ReactNode {
+  const header = /^[A-Z]+(?: [A-Z]+)* +(?= [A-Z]+\b)/.exec(text)?.[0] ?? '';
+  const rows = text.split(/(?<=\n)/);
+  const isTable = header !== '' && rows.every((row) => row[header.length] === ' ');
+  if (!isTable || rows.length > MAX_PINNED.rows) return render(text);
+  const width = 1 + Math.max(...rows.map((row) => row.slice(0, header.length).trimEnd().length));
+  if (width > MAX_PINNED.chars) return render(text);
+  return (
+    <span className="tty-table">
+      {rows.map((row, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the rows never move
+        <Fragment key={i}>
+          <span className="tty-pinned">{render(row.slice(0, width))}</span>
+          {render(row.slice(width))}
+        </Fragment>
+      ))}
+    </span>
   );
 }
 

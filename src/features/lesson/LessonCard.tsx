@@ -172,7 +172,7 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
         )}
         {term !== null && (
           <p>
-            {term.name[lang]}: {term.definition[lang]}
+            <b>{term.name[lang]}</b> {term.definition[lang]}
           </p>
         )}
         {canTry && isTeaching && (

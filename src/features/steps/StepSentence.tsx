@@ -48,7 +48,12 @@ function CurrentStep({ step }: { readonly step: Step }) {
         state={isCurrent ? 'current' : 'done'}
       />
       <span className="sr-only">
-        {stepsTexts[context.lang].position(position + 1, command?.steps.length ?? 0)}:{' '}
+        {stepsTexts[context.lang].position(
+          position + 1,
+          command?.steps.length ?? 0,
+          command?.isFinal ?? true,
+        )}
+        :{' '}
       </span>
       <p title={joinParts(sentence)}>
         <TextParts parts={sentence} />

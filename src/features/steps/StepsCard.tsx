@@ -59,7 +59,7 @@ export function StepsCard({ command, onFold }: Props) {
     <div className={`steps-card ${showsAll ? '' : 'is-brief'}`} aria-live="off">
       <header>
         <b aria-hidden="true">{texts.title}</b>
-        {isUnfolding && texts.position(index + 1, steps.length)}
+        {isUnfolding && texts.position(index + 1, steps.length, command.isFinal)}
         {!isUnfolding && (isWaiting || canSkipWait ? texts.waiting : texts.count(steps.length))}
       </header>
       <ol aria-label={texts.title} onKeyDown={moveFocus}>

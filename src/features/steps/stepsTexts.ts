@@ -3,7 +3,8 @@
 const en = {
   title: 'What this command does',
   count: (count: number) => (count === 1 ? '1 step' : `${count} steps`),
-  position: (step: number, count: number) => `Step ${step} of ${count}`,
+  position: (step: number, count: number, isFinal: boolean) =>
+    `Step ${step} of ${count}${isFinal ? '' : ' so far'}`,
   part: (part: number, count: number) => `${part} of ${count}`,
   waiting: 'Waiting',
   all: (count: number) => `All ${count} steps`,
@@ -20,7 +21,7 @@ const en = {
 const ko: typeof en = {
   title: '이 명령이 하는 일',
   count: (count) => `${count}단계`,
-  position: (step, count) => `${count}단계 중 ${step}단계`,
+  position: (step, count, isFinal) => `${isFinal ? '' : '지금까지 '}${count}단계 중 ${step}단계`,
   part: (part, count) => `${count}개 중 ${part}번째`,
   waiting: '대기 중',
   all: (count) => `${count}단계 모두 보기`,

@@ -127,10 +127,17 @@ function PaceControls() {
   );
 }
 
+/** Seconds, as in the lessons' sentences, and from ten minutes on `31:41.618`. */
+function formatClock(micros: number): string {
+  if (micros < 600e6) return formatTime(micros);
+  const seconds = (Math.floor(micros / 1_000) % 60_000) / 1_000;
+  return `${Math.floor(micros / 60e6)}:${seconds.toFixed(3).padStart(6, '0')}`;
+}
+
 /** Also says which breakpoint stopped playback, or that playback is slower than requested. */
 function Clock() {
   const { at, step } = useOrreryState(({ instant }) => instant);
-  const time = formatTime(at);
+  const time = formatClock(at);
   const remark = useOrreryState(({ marks, instant, playback, view, steps }) => {
     if (playback.state !== 'playing') return findBreakHitAt(marks, instant.at)?.label;
     if (playback.factor === 1 || view.rate === 'events' || at < (steps.present ?? 0)) return '';
