@@ -62,7 +62,7 @@ lesson:
   - id: deployment
     from: { moment: apply }
     stop: { moment: asked }
-    show: [kubectl, apiserver]
+    show: [outline, nodes, kubectl, apiserver]
     fly:
       - { type: ApiRequest, from: kubectl }
     clauses:
@@ -86,7 +86,7 @@ lesson:
           - spec.template.spec.containers.*.image
   - id: stored
     stop: { moment: stored }
-    show: [kubectl, apiserver, etcd]
+    show: [outline, nodes, kubectl, apiserver, etcd]
     fly:
       - { type: Request, from: apiserver }
     clauses:
@@ -97,7 +97,7 @@ lesson:
         when: { moment: stored }
   - id: who-creates-pod
     stop: { moment: told }
-    show: [kubectl, apiserver, etcd, place]
+    show: [outline, nodes, kubectl, apiserver, etcd, place]
     fly:
       - { type: Response, to: apiserver }
       - { type: ApiResponse, to: kubectl }
@@ -130,7 +130,7 @@ lesson:
     stop: { moment: pod-stored }
     answers: true
     component: controller-manager
-    show: [kubectl, apiserver, etcd, place, controllers]
+    show: [outline, nodes, kubectl, apiserver, etcd, place, controllers]
     fly:
       - { type: ApiWatch, to: controller-manager, first: 1 }
       - {
@@ -149,7 +149,7 @@ lesson:
   - id: scheduler-watches
     stop: { moment: seen }
     component: scheduler
-    show: [kubectl, apiserver, etcd, place, controllers, scheduler]
+    show: [outline, nodes, kubectl, apiserver, etcd, place, controllers, scheduler]
     fly:
       - { type: ApiWatch, to: scheduler }
     clauses:

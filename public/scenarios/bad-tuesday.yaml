@@ -121,8 +121,8 @@ lesson:
     clauses:
       - en: For high availability, the control plane runs in three availability zones.
         ko: 고가용성(high availability)을 위해 컨트롤 플레인을 가용성 영역(availability zone) 3곳에 뒀어요.
-      - en: "A StatefulSet runs `db-0`, and the Deployment `web` is updating its six replicas to `web:2`."
-        ko: "스테이트풀셋(StatefulSet)은 `db-0`을 실행하고, `web` 디플로이먼트는 레플리카 6개를 `web:2`로 업데이트해요."
+      - en: "A StatefulSet runs `db-0`, and the Deployment `web` has two extra pods while it updates six to `web:2`."
+        ko: "스테이트풀셋(StatefulSet)은 `db-0`을 실행하고, `web` 디플로이먼트는 파드 2개를 더 띄워 6개를 `web:2`로 바꿔요."
         when: 19900ms
   - id: zone-cut-off
     stop: { moment: cut, plus: 10ms }

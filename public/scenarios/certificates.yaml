@@ -57,7 +57,7 @@ lesson:
   - id: identity
     from: 12s
     stop: 12s
-    show: [machines, pods, files, workers]
+    show: [machines, pods, files, workers, certificates]
     clauses:
       - en: A server proves its identity with a serving certificate, and its caller with a client certificate.
         ko: 서버는 서버 인증서로, 요청을 보내는 컴포넌트는 클라이언트 인증서로 신원을 증명해요.
@@ -79,8 +79,8 @@ lesson:
   - id: expiry
     stop: 19s
     clauses:
-      - en: The workers run two pods of `web`. Now all those certificates expire together.
-        ko: 워커에서 `web` 파드 2개가 실행 중이에요. 이제 이 인증서들이 한꺼번에 만료돼요.
+      - en: The workers run two pods of `web`. In a second, all those certificates expire together.
+        ko: 워커에서 `web` 파드 2개가 실행 중이에요. 1초 뒤에 이 인증서들이 한꺼번에 만료돼요.
     notes:
       en: "If students are stuck, ask: does a running container need the API server?"
       ko: 학생들이 막히면 이렇게 물어보세요. 실행 중인 컨테이너에 API 서버가 필요한가요?
@@ -128,8 +128,8 @@ lesson:
     stop: 64s
     answers: true
     clauses:
-      - en: The scheduler read its kubeconfig when it started, and still holds the expired certificate.
-        ko: 스케줄러는 시작할 때 kubeconfig를 읽었기 때문에 아직 만료된 인증서를 갖고 있어요.
+      - en: The file is valid, but the scheduler read its kubeconfig when it started, and still holds the expired certificate.
+        ko: 파일은 유효하지만, 스케줄러는 시작할 때 kubeconfig를 읽었기 때문에 아직 만료된 인증서를 갖고 있어요.
     real:
       - { action: renew, keep: [scheduler] }
   - id: restart

@@ -90,8 +90,8 @@ lesson:
     clauses:
       - en: "kube-controller-manager runs controllers: loops that make the cluster match what you asked for."
         ko: kube-controller-manager는 클러스터를 요청한 상태로 맞추는 컨트롤러들을 실행해요.
-      - en: Here they create two pods. A pod holds the containers of one app instance.
-        ko: 여기서는 파드(Pod) 2개를 만들어요. 파드는 컨테이너를 실행하는 최소 단위예요.
+      - en: Here they create the first of two pods. A pod holds the containers of one app instance.
+        ko: 여기서는 파드(Pod) 2개 중 첫 번째를 만들어요. 파드는 컨테이너를 실행하는 최소 단위예요.
         when: { moment: created }
   - id: kube-scheduler
     stop: { moment: bound }
@@ -149,7 +149,7 @@ lesson:
         columns: [NAME, STATUS, CONTAINER-RUNTIME]
   - id: service
     from: { moment: expose }
-    stop: { moment: exposed }
+    stop: { moment: exposed, plus: 50ms }
     component: apiserver
     fly:
       - { type: ApiRequest, from: kubectl }
@@ -196,12 +196,13 @@ lesson:
         columns: [NAME, TYPE, EXTERNAL-IP]
   - id: kube-proxy
     stop: { moment: balanced, plus: 1s }
+    show: [outline, nodes, kubectl, apiserver, etcd, controllers, scheduler, cloud, proxy]
     component: node
     clauses:
       - en: On each node, kube-proxy maintains the network rules that send a Service’s traffic to its pods.
         ko: 각 노드의 kube-proxy는 서비스로 온 트래픽을 파드로 보내는 네트워크 규칙을 관리해요.
-      - en: The map has no box for it, but draws the requests that it routes.
-        ko: 지도에는 kube-proxy 상자가 없지만, 전달되는 요청은 그려져요.
+      - en: Here the Service `web` leads to both pods.
+        ko: 여기서는 `web` 서비스가 파드 2개로 연결돼요.
 summary:
   takeaway:
     en: The control plane stores the desired state and makes the decisions. Each worker node runs pods with a kubelet, a container runtime and kube-proxy.

@@ -184,8 +184,8 @@ lesson:
   - id: operators
     stop: { moment: collected, plus: 3100ms }
     clauses:
-      - en: A real custom controller runs in a pod, with its own ServiceAccount.
-        ko: 실제 커스텀 컨트롤러는 전용 서비스어카운트를 가진 파드로 실행돼요.
+      - en: Here the controller is built in. A real custom controller runs in a pod, with its own ServiceAccount.
+        ko: 여기서는 내장했지만, 실제 커스텀 컨트롤러는 전용 서비스어카운트를 가진 파드로 실행돼요.
       - en: One that manages an app through a CustomResourceDefinition (CRD) is called an operator.
         ko: 커스텀리소스데피니션(CRD)으로 앱을 관리하는 컨트롤러를 오퍼레이터(operator)라고 해요.
     real:

@@ -80,7 +80,7 @@ lesson:
   - id: snapshot-save
     from: { moment: save, plus: -1ms }
     stop: { moment: save, plus: 200ms }
-    show: [members, leader, disks]
+    show: [members, leader, disks, snapshot]
     clauses:
       - en: etcd stores every Kubernetes object, so a backup of etcd is a backup of the cluster’s state.
         ko: 쿠버네티스 오브젝트는 모두 etcd에 있으므로, etcd를 백업(backup)하면 클러스터 상태가 백업돼요.
@@ -107,7 +107,7 @@ lesson:
   - id: later-write
     from: { moment: write }
     stop: { moment: written, plus: 30ms }
-    show: [members, leader, disks, clients]
+    show: [members, leader, disks, snapshot, clients]
     fly: [{ type: Request }, { type: App, label: x=2, first: 2 }, { type: Response }]
     clauses:
       - en: After the backup, you write x=2.
@@ -117,7 +117,7 @@ lesson:
         when: { moment: written }
   - id: disks-lost
     stop: { moment: lose, plus: 100ms }
-    show: [members, leader, disks]
+    show: [members, leader, disks, snapshot]
     clauses:
       - en: A storage failure destroys the data of all three members.
         ko: 스토리지 장애로 멤버 3개의 데이터가 모두 사라져요.

@@ -150,8 +150,8 @@ lesson:
       - { type: App, from: e1, to: e3, label: x=1, first: 1 }
       - { type: Response, to: writer }
     clauses:
-      - en: e1 replicates x=1, an entry from an earlier term, to e3.
-        ko: e1이 이전 임기의 엔트리 x=1을 e3에 복제해요.
+      - en: e1 replicates x=1, an entry from an earlier term, to e3. Then that link fails too.
+        ko: e1이 이전 임기의 엔트리 x=1을 e3에 복제한 뒤 그 연결도 끊겨요.
       - en: Three of five members store it, so e1 commits it and the client receives “ok”.
         ko: 멤버 5개 중 3개가 저장했으니 e1이 커밋하고, 클라이언트는 “ok”를 받아요.
         when: { moment: told }

@@ -146,10 +146,10 @@ lesson:
     from: 166s
     stop: 166s
     clauses:
-      - en: With external etcd, the members run on three more machines, and each API server knows all of them.
-        ko: 외부 etcd(external etcd) 구성에서는 멤버가 별도 머신 3대에서 실행되고, 각 API 서버가 모든 멤버를 알아요.
-      - en: A lost control plane node then costs no member. The task that follows uses such a cluster.
-        ko: 컨트롤 플레인 노드를 잃어도 멤버는 줄지 않아요. 이어지는 과제에서 직접 확인해 보세요.
+      - en: cp-2 is still off, and so is its etcd member. That is the price of stacked etcd.
+        ko: cp-2가 아직 꺼져 있어서 그 위의 etcd 멤버도 멈춰 있어요. 이 구성의 단점이에요.
+      - en: External etcd avoids it with three more machines for the members. The task shows such a cluster.
+        ko: 외부 etcd(external etcd) 구성은 멤버를 별도 머신 3대에 둬서 이를 피해요. 이어지는 과제에서 직접 확인해 보세요.
 summary:
   takeaway:
     en: A control plane needs a quorum of etcd members and one instance of each other component. Three nodes with stacked etcd survive one loss. With external etcd, they survive two, as long as etcd keeps its quorum.

@@ -70,7 +70,7 @@ lesson:
     stop: { moment: ready }
     show: [members, leader, logs, distances]
     clauses:
-      - en: "Each etcd member keeps a log: a numbered list of writes, called entries."
+      - en: "Each etcd member keeps a log: an ordered list of writes, called entries."
         ko: etcd 멤버는 쓰기를 순서대로 로그(log)에 기록해요. 쓰기 하나가 엔트리(entry) 하나예요.
       - en: e1 is the leader. The follower e3 has a slower link than e2.
         ko: 리더는 e1이고, 팔로워 e3은 e2보다 네트워크가 느려요.

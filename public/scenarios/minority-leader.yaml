@@ -156,7 +156,7 @@ lesson:
         when: { moment: gave-up }
   - id: majority-elects
     stop: { moment: new-leader }
-    show: [members, majority, values]
+    show: [members, majority, values, ownTerms]
     fly:
       - { type: Heartbeat, from: e1, to: e3, first: 1 }
       - { type: Heartbeat, from: e1, to: e4, first: 1 }

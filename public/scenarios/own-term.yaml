@@ -148,13 +148,13 @@ lesson:
     clauses:
       - en: "x=1 is from term {old}, and the current term is {now}."
         ko: "x=1은 임기 {old}의 엔트리이고, 현재 임기는 {now:이에요/예요}."
-      - en: e5 could still be elected and overwrite x=1, so e1 does not commit it.
-        ko: 아직 e5가 뽑혀 x=1을 덮어쓸 수 있으므로 e1은 커밋하지 않아요.
+      - en: The link to e3 fails. e5 could still be elected and overwrite x=1, so e1 does not commit it.
+        ko: e3과의 연결이 끊겨요. 아직 e5가 뽑혀 x=1을 덮어쓸 수 있으므로 e1은 커밋하지 않아요.
         when: { moment: cut }
     real:
       - command: etcdctl --endpoints=e2:2379 endpoint status -w table
         title: { en: RAFT INDEX is the commit index, ko: RAFT INDEX가 커밋 인덱스 }
-        columns: [ENDPOINT, IS LEADER, RAFT TERM, RAFT INDEX]
+        columns: [ENDPOINT, IS LEADER, RAFT INDEX]
   - id: empty-entry
     stop: { moment: covered }
     from: { moment: covered, plus: -3ms }
@@ -180,7 +180,7 @@ lesson:
     real:
       - command: etcdctl --endpoints=e2:2379 endpoint status -w table
         title: { en: The commit index has advanced, ko: 올라간 커밋 인덱스 }
-        columns: [ENDPOINT, IS LEADER, RAFT TERM, RAFT INDEX]
+        columns: [ENDPOINT, IS LEADER, RAFT INDEX]
   - id: vote-rejected
     stop: { moment: denied }
     through: [{ moment: crash-c, plus: 1ms }]

@@ -123,11 +123,11 @@ lesson:
     answers: true
     show: [wanted, nodes, pods, controller]
     clauses:
-      - en: The ReplicaSet controller counts two pods instead of three.
-        ko: 레플리카셋 컨트롤러(controller)가 세어 보니 파드가 3개가 아니라 2개예요.
+      - en: The ReplicaSet controller found only two pods.
+        ko: 레플리카셋 컨트롤러(controller)가 세어 보니 파드가 2개뿐이었어요.
         when: { moment: counted }
-      - en: It creates a new pod to reconcile the current state with the desired state.
-        ko: 그래서 새 파드를 만들어요. 이렇게 현재 상태를 의도한 상태에 맞추는 일이 조정(reconcile)이에요.
+      - en: It creates a third to reconcile the current state with the desired state.
+        ko: 그래서 세 번째 파드를 만들어요. 이렇게 현재 상태를 의도한 상태에 맞추는 일이 조정(reconcile)이에요.
         when: { moment: made }
     real:
       - command: kubectl delete pod {pod} --wait=false
@@ -182,10 +182,10 @@ lesson:
     answers: true
     show: [wanted, nodes, pods, controller, labels, surplus]
     clauses:
-      - en: The ReplicaSet finds its pods with a label selector, so it counts four.
-        ko: 레플리카셋은 레이블 셀렉터(label selector)로 파드를 찾으므로 4개로 집계해요.
-      - en: "The controller deletes `mine`, the pod that is not running yet."
-        ko: "컨트롤러는 아직 실행되지 않은 `mine` 파드를 삭제해요."
+      - en: The ReplicaSet finds its pods with a label selector, so it counted four.
+        ko: 레플리카셋은 레이블 셀렉터(label selector)로 파드를 찾으므로 4개로 집계했어요.
+      - en: "The controller deletes `mine`, which was not running yet. Three pods remain."
+        ko: "컨트롤러는 아직 실행되지 않은 `mine` 파드를 삭제해요. 다시 3개가 돼요."
         when: { moment: gone }
     real:
       - object: replicaset/web

@@ -136,7 +136,7 @@ lesson:
   - id: revisions
     from: { moment: first }
     stop: { moment: blue }
-    show: [revisions]
+    show: [revisions, members]
     fly: [{ type: Request, from: writer }]
     clauses:
       - en: "A client writes the key `color` twice."

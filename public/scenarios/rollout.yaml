@@ -111,7 +111,7 @@ lesson:
   - id: update
     from: { moment: update }
     stop: { moment: accepted }
-    show: [pods]
+    show: [pods, sets]
     clauses:
       - en: "A Deployment runs four pods of `shop:1`."
         ko: "디플로이먼트가 `shop:1` 파드 4개를 실행하고 있어요."
@@ -146,7 +146,7 @@ lesson:
   - id: max-surge
     stop: { moment: full }
     answers: true
-    show: [pods, most, least]
+    show: [pods, most, least, sets]
     clauses:
       - en: "`maxSurge` limits the extra pods, and `maxUnavailable` limits the missing ones."
         ko: "`maxSurge`는 더 띄워도 되는 파드 수, `maxUnavailable`은 모자라도 되는 파드 수예요."
@@ -201,8 +201,8 @@ lesson:
       - en: "Next you deploy `shop:3`, which has a bug."
         ko: "이번에는 버그가 있는 `shop:3`을 배포해요."
         when: { moment: refused }
-      - en: Its pods never pass their health check, the readiness probe.
-        ko: 이 버전의 파드는 상태 검사인 준비성 프로브(readiness probe)에 계속 실패해요.
+      - en: Its pods will never pass their health check, the readiness probe.
+        ko: 이 버전의 파드는 상태 검사인 준비성 프로브(readiness probe)에 계속 실패할 거예요.
         when: { moment: refused }
     ask:
       kind: choice

@@ -65,7 +65,7 @@ lesson:
         ko: 2표는 절반일 뿐이라, 후보는 쿼럼(quorum)인 3표를 얻어야 해요.
   - id: two-candidates
     stop: { moment: both-heard }
-    show: [members, votes, rivals, timers]
+    show: [members, votes, rivals, timers, ownTerms]
     fly: [{ type: Vote, from: e1, to: e4 }, { type: Vote, from: e2, to: e3 }]
     clauses:
       - en: We make e1 and e2 time out at the same moment.
@@ -76,7 +76,7 @@ lesson:
         when: { moment: both-heard }
   - id: who-leads
     stop: { moment: tie }
-    show: [members, votes, rivals]
+    show: [members, votes, rivals, ownTerms]
     fly: [{ type: VoteResp, label: "yes" }]
     clauses:
       - en: Each follower votes for the candidate whose request arrives first.

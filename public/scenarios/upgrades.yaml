@@ -63,8 +63,8 @@ lesson:
     show: [machines, pods, workers, versions]
     component: cluster
     clauses:
-      - en: During an upgrade, old and new components run together. The version skew policy limits the gap.
-        ko: 업그레이드 중에는 이전 버전과 새 버전이 함께 실행돼요. 허용 범위는 버전 차이(skew) 정책이 정해요.
+      - en: All nodes run one version now. An upgrade mixes old and new, within the version skew policy.
+        ko: 지금은 버전이 같지만 업그레이드 중에는 두 버전이 섞여요. 허용 범위는 버전 차이(skew) 정책이 정해요.
       - en: API servers may differ by one minor version, so you cannot skip one.
         ko: API 서버끼리는 마이너 버전 하나까지만 달라도 되므로 건너뛸 수 없어요.
   - id: plan

@@ -84,7 +84,7 @@ lesson:
     from: { moment: accepted }
     stop: { moment: waited }
     wait: 2500ms
-    show: [owner, age]
+    show: [owner, age, chain]
     clauses:
       - en: You apply a Deployment with three replicas, and kubectl reports no error.
         ko: 레플리카 3개짜리 디플로이먼트를 적용했고, kubectl은 오류 없이 끝났어요.
@@ -97,7 +97,7 @@ lesson:
         mark: [0/3]
   - id: deployment-events
     stop: { moment: waited, plus: 5ms }
-    show: [owner, news]
+    show: [owner, news, chain]
     clauses:
       - en: "Start with `kubectl describe`, which lists an object’s events: reports of what happened to it."
         ko: "먼저 `kubectl describe`로 오브젝트에 일어난 일의 기록인 이벤트(event)를 확인해요."

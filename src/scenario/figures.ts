@@ -52,6 +52,7 @@ export const FIGURES = [
       'copies',
       'file',
       'disks',
+      'snapshot',
       'voters',
       'newcomer',
       'supposed',
@@ -83,7 +84,7 @@ export const FIGURES = [
   /** The control plane nodes with their files and static pods, and the workers. */
   defineFigure({
     name: 'machines',
-    layers: ['machines', 'pods', 'files', 'workers', 'pending', 'versions'],
+    layers: ['machines', 'pods', 'files', 'workers', 'pending', 'versions', 'certificates'],
     defaultLayers: ['machines', 'pods', 'files', 'workers'],
     choicesPlacement: 'below',
     fillsStage: true,
@@ -133,6 +134,7 @@ export const FIGURES = [
       'nodes',
       'cloud',
       'outline',
+      'proxy',
     ],
     defaultLayers: ['kubectl', 'apiserver', 'etcd', 'controllers', 'scheduler', 'nodes', 'cloud'],
     choicesPlacement: 'below',

@@ -60,7 +60,11 @@ const COMPONENTS: Readonly<Record<string, StepComponent>> = {
 };
 
 export function getComponent({ activity, entity, request }: Work): StepComponent {
-  return COMPONENTS[getEntityKind(request === undefined ? activity.actor : entity)] ?? 'client';
+  return getEntityComponent(request === undefined ? activity.actor : entity);
+}
+
+export function getEntityComponent(entity: string): StepComponent {
+  return COMPONENTS[getEntityKind(entity)] ?? 'client';
 }
 
 const REFUSALS: readonly ActivityKind[] = [

@@ -84,6 +84,7 @@ const cache = new WeakMap<ClientState, ClientView>();
 export function viewClient(id: string, state: ClientState): ClientView {
   const cached = cache.get(state);
   if (cached !== undefined) return cached;
+  const saved = state.files.at(-1);
   const view: ClientView = {
     kind: 'client',
     id,
@@ -99,6 +100,7 @@ export function viewClient(id: string, state: ClientState): ClientView {
     })),
     counts: state.counts,
     running: listRunning(state),
+    ...(saved && { snapshot: { file: saved.name, revision: saved.store.revision } }),
   };
   cache.set(state, view);
   return view;

@@ -255,6 +255,8 @@ export interface ClientView {
   readonly counts: { readonly ok: number; readonly failed: number; readonly unknown: number };
   /** Empty unless the client uses etcdctl. */
   readonly running: readonly RunningView[];
+  /** The latest file that `snapshot save` wrote. */
+  readonly snapshot?: { readonly file: string; readonly revision: number };
   /** True if the client is hidden in this scene. The data that it wrote is still drawn. */
   readonly isAside?: true;
 }

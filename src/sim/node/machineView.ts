@@ -6,7 +6,8 @@ import type { Entities } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
 import { formatReleaseVersion } from '../kube/release';
 import type { Pod } from '../kube/types';
-import { getFirstExpiry } from '../kubeadm/pki/catalog';
+import { getCertificatePath, getFirstExpiry } from '../kubeadm/pki/catalog';
+import { findCertificate } from '../kubeadm/pki/certificateFiles';
 import { DAY } from '../kubeadm/pki/certificates';
 import { findLatestContainer } from '../kubelet/containerd';
 import { isStaticPod } from '../kubelet/mirrorPod';
@@ -69,6 +70,14 @@ function buildPodView(state: KubeletState, pod: Pod): MachinePodView {
   };
 }
 
+const listCertificates = memoizeByIdentity((files: FileTree) =>
+  ['ca', 'apiserver', 'scheduler.conf', 'admin.conf'].flatMap((name) => {
+    const path = getCertificatePath(name);
+    const certificate = findCertificate(files[path]?.text ?? '');
+    return certificate ? { path, notAfter: certificate.notAfter } : [];
+  }),
+);
+
 function createMachineView(state: KubeletState): MachineView {
   const { name, role, address, units, staticPodPath } = getSystem({ state });
   const texts = Object.entries(listManifestFiles(getHostFiles(state), staticPodPath));
@@ -89,6 +98,10 @@ function createMachineView(state: KubeletState): MachineView {
         : { path, pod: pod.metadata.name, component: getPodComponent(pod), error: '' };
     }),
     parked: COMPONENT_NAMES.filter((it) => getParkedPath(it) in getHostFiles(state)),
+    certificates: listCertificates(getHostFiles(state)).map(({ path, notAfter }) => ({
+      path,
+      expiresAt: notAfter - state.epoch,
+    })),
     pods: listSystemPods(state).map((pod) => buildPodView(state, pod)),
   };
 }

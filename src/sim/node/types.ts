@@ -232,6 +232,8 @@ export interface MachineView extends MachineSpec {
   }[];
   /** The components whose manifest lies one folder up, where the Break menu moves it. */
   readonly parked?: readonly ComponentName[];
+  /** The CA, the serving certificate and two client certificates. Times are the run's. */
+  readonly certificates?: readonly { readonly path: string; readonly expiresAt: Micros }[];
   /** Static pods and the pods of components, as the machine knows them. */
   readonly pods: readonly MachinePodView[];
 }

@@ -67,6 +67,7 @@ function layoutOwners(input: SheetInput): Mark[] {
     ...rows.flatMap(({ owner, sheet, note }, i) => layoutOwner(ctx, owner, i, sheet, note)),
     ...(input.show.has('pods') ? layoutPods(ctx, pods, nodes) : layoutUnknowns(ctx, pods, nodes)),
     ...layoutQuota(ctx, quota),
+    ...layoutPrevious(ctx, rows[1]?.note),
     ...layoutRejection(ctx, links.at(-1) ?? pods),
   ].map((mark) => ({ timeSpan: LATE_SPAN, ...mark }));
 }
@@ -196,6 +197,15 @@ function layoutOwner(ctx: LayoutContext, owner: OwnerView, depth: number, sheet:
   // A sheet's outline cannot change its size gradually, so a sheet of another size is a new mark.
   const keyed = marks.map((mark) => ({ ...mark, key: `${mark.key} ${sheet.width}` }));
   return [...assignLayer(depth === 0 ? 'owner' : 'chain', keyed), ...event];
+}
+
+/** The ReplicaSet of the earlier image, under the current one. */
+function layoutPrevious({ view, labels, isNarrow }: LayoutContext, below?: Area): Mark[] {
+  if (!view.previous || !below || isNarrow) return [];
+  const { id, type, name, image, ready, wanted } = view.previous;
+  const item = { id, name, kind: `${type} · ${image} · ${ready}/${wanted}`, layer: 'images' };
+  const label = labels.owner(name, ready, wanted);
+  return [createStoredObjectMark({ ...item, label }, { ...below, width: 180, height: 44 })];
 }
 
 /** The places of pods and nodes, before the lesson reveals whether any exist. */

@@ -42,6 +42,8 @@ interface LayoutContext extends SheetInput, ReturnType<typeof readWorkloadViews>
 
 /** The first version has the workload's color. Later ones take these in turn. */
 const VERSION_TONES: readonly Tone[] = ['w2', 'w5', 'w4', 'w1'];
+/** A version with a longer image name is numbered instead. */
+const MAX_IMAGE_CHARS = 7;
 
 function layoutRollout(input: SheetInput): Mark[] {
   const views = readWorkloadViews(input.instant.objects);
@@ -59,7 +61,10 @@ function layoutRollout(input: SheetInput): Mark[] {
   const tones = [ownTone, ...VERSION_TONES.filter((tone) => tone !== ownTone)];
   const getVersion = (image: string) => {
     const index = Math.max(0, images.indexOf(image));
-    return { name: `v${index + 1}`, tone: tones[index % tones.length] ?? ownTone };
+    return {
+      name: image.length <= MAX_IMAGE_CHARS ? image : `v${index + 1}`,
+      tone: tones[index % tones.length] ?? ownTone,
+    };
   };
   // Terminating pods are neither counted nor drawn. Sorting by node keeps the wires apart.
   const rank = (pod: PodView) => (pod.isReady ? 0 : 2) + Number(pod.image === deployment?.image);
@@ -152,7 +157,13 @@ function layoutReplicaSets({ deployment, sets, side, labels, getVersion }: Layou
   const top = getPlace(0);
   return assignLayer('sets', [
     createStoredObjectMark(
-      { id, name, label, kind: 'Deployment', lines: [`replicas: ${wanted}`] },
+      {
+        id,
+        name: `${name} · ${deployment.image}`,
+        label,
+        kind: 'Deployment',
+        lines: [`replicas: ${wanted}`],
+      },
       top,
     ),
     ...sets

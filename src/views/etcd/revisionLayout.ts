@@ -131,6 +131,11 @@ function layoutStore(context: Context): Mark[] {
       ? []
       : [
           createLabelMark(
+            { id: 'key', text: view.writes.at(-1)?.puts[0] ?? '', style: 'right mono' },
+            { x: axis.x - fontSize, y: valuesY },
+            fontSize,
+          ),
+          createLabelMark(
             { id: 'axis name', text: texts.figure.revision, style: 'right quiet' },
             { x: axis.x - fontSize, y: axis.y + fontSize },
             fontSize,

@@ -31,7 +31,11 @@ export default function MachinesFigure(props: FigureProps) {
       <Drawing
         className="map-drawing"
         caption={machinesTexts[lang].caption}
-        {...placeOnStage(layoutMachines(model, map, canvas, { lang, layers: show }), scale, props)}
+        {...placeOnStage(
+          layoutMachines(model, map, canvas, { lang, layers: show, now: instant.at }),
+          scale,
+          props,
+        )}
         draw={drawMarks}
         onSelect={props.onSelect}
       />

@@ -17,6 +17,7 @@ import { pickSteps } from '../map/layoutSteps';
 import type { MapOptions } from '../map/mapContext';
 import type { MapModel } from '../map/mapModel';
 import { mapTexts } from '../map/mapTexts';
+import { layoutCertificates } from './layoutCertificates';
 import { layoutMachine, layoutSlot, type MachinesContext } from './layoutMachine';
 import { layoutMachineWires } from './layoutMachineWires';
 import { computeMachinesGeometry, type MachinesGeometry } from './machinesGeometry';
@@ -27,19 +28,25 @@ export function layoutMachines(
   machines: MachinesModel,
   model: MapModel,
   size: Size,
-  options: MapOptions,
+  options: MapOptions & { readonly now?: number },
 ) {
   const { lang, layers } = options;
   const showsVersions = layers?.has('versions') ?? hasVersionSkew(machines, model);
   const context = { ...options, ...machines, model, texts: mapTexts[lang], showsVersions };
   const geometry = computeMachinesGeometry(size, machines, layers);
+  const { marks: certificates, rest } = layoutCertificates(
+    context,
+    geometry.workers,
+    options.now ?? 0,
+  );
   const parts = [
     createClientMark({ id: model.kubectl.id, name: 'kubectl', label: 'kubectl' }, geometry.kubectl),
     layoutEndpoint(context, geometry.endpoint),
     ...(machines.machines.length > 0
       ? layoutPlane(context, geometry)
       : layoutManaged(context, geometry.plane)),
-    ...layoutWorkers(context, geometry),
+    ...layoutWorkers(context, { ...geometry, workers: rest }),
+    ...certificates,
   ];
   const wired = [
     ...parts,

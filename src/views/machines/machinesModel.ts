@@ -50,6 +50,7 @@ export interface ControlPlaneMachine {
   readonly folder: string;
   /** Null if a lab conceals them. */
   readonly files: MachineView['manifests'] | null;
+  readonly certificates: MachineView['certificates'];
   readonly slots: readonly ComponentSlot[];
   /** The user's pods, static or not. */
   readonly otherPods: readonly PodItem[];
@@ -146,6 +147,7 @@ function buildMachine(
   return {
     node,
     slots,
+    certificates: view.certificates,
     folder: view.staticPodPath && !isUnchecked('files') ? view.staticPodPath : DEFAULT_FOLDER,
     files: isUnchecked('files') ? null : view.manifests.toSorted((a, b) => getRank(a) - getRank(b)),
     otherPods: [...new Map([...node.pods, ...staticPods].map((pod) => [pod.id, pod])).values()],

@@ -12,6 +12,10 @@ const en = {
   managedNote:
     'A provider runs these components on machines of its own. They are not nodes of your cluster, so you cannot ssh to them.',
   externalEtcd: 'External etcd',
+  certificates: (node: string) => `Certificate files on ${node}`,
+  validFor: (seconds: number, days: number) =>
+    days > 1 ? `${days} days left` : `${seconds} s left`,
+  expired: 'expired',
   noNode: 'No node yet',
   sameMachine: 'Inside one machine',
   youAreHere: 'you are here',
@@ -72,6 +76,9 @@ const en = {
 const ko: typeof en = {
   caption: '클러스터의 머신과 각 머신에서 실행되는 파드',
   controlPlaneNodes: () => '컨트롤 플레인 노드',
+  certificates: (node) => `${node}의 인증서 파일`,
+  validFor: (seconds, days) => (days > 1 ? `${days}일 남음` : `${seconds}초 남음`),
+  expired: '만료됨',
   off: (count) => `${count}대 꺼짐`,
   loadBalancer: '로드밸런서',
   balancerJob: '연결마다 kube-apiserver 하나로 전달해요.',

@@ -4,6 +4,7 @@ import type { WordingContext } from '../../explain/activity/describeActivity';
 import { describeActor } from '../../explain/activity/describeActor';
 import { describeStep } from '../../explain/steps/describeStep';
 import type { Step, StepComponent } from '../../explain/steps/types';
+import { getEntityComponent } from '../../explain/steps/work';
 import type { RequestStage } from '../../sim/apiserver/types';
 import { parseComponentId } from '../../sim/node/topology';
 import { getPackedItem, type MatrixView } from '../../sim/scheduler/matrixView';
@@ -37,6 +38,7 @@ const SKIPPED_STAGES: Readonly<Record<string, readonly ApiStage[]>> = {
   sentStream: ['mutation', 'validation', 'admission', 'storage'],
   sentDelete: ['validation'],
 };
+const DIRECT_KINDS = /^(action|filesChanged|poweredOff|unit(Started|Stopped)|messagesDropped)$/;
 const MAX_RANKED_NODES = 6;
 
 /** `attempt` is the scheduler's search at the event that `findDecision` gives. */
@@ -66,6 +68,7 @@ export function buildSteps(
       ...((step.opens.panel === 'machines' || step.rows[0].actor.startsWith('client/')) && {
         isOffWire: true,
       }),
+      ...(DIRECT_KINDS.test(step.rows[0].kind) && { isDirect: true, isOffWire: true }),
       actor: actor.name.replace(/^The (.)/, (_, first: string) => first.toUpperCase()),
       predicate: text.predicate,
       caption: text.label,
@@ -84,7 +87,8 @@ export function buildSteps(
 }
 
 /** What a kubelet does to a component's pod is shown at that component. */
-function getPlace({ component, rows: [{ actor, values }] }: Step): MapPlace {
+function getPlace({ component, entities, rows: [{ kind, actor, values }] }: Step): MapPlace {
+  if (DIRECT_KINDS.test(kind)) return PLACES[getEntityComponent(entities[0] ?? '')];
   // etcdctl does not go through the API server.
   if (actor.startsWith('client/')) return 'etcd';
   const name = parseComponentId(String(values.process))?.component.replace('kube-', '');

@@ -110,7 +110,7 @@ function pad({ x, y, width, height }: Area): Area {
 
 /** Where a message's tag is, or null if the gap is too low. `route` ends at the API server. */
 function findDock(
-  { cards, routes, nodes, width: mapWidth }: MapLayout,
+  { cards, routes, nodes, kubectl, width: mapWidth }: MapLayout,
   route: readonly Point[],
   message: MessageItem,
   progress: number,
@@ -136,6 +136,8 @@ function findDock(
       direction,
     };
   }
-  const x = end.direction.x > 0 ? end.x - 12 : end.x - width / 2 + 8;
+  // A long command makes kubectl's box reach up into the gap.
+  const leftX = kubectl.height > apiserver.height ? kubectl.width + width / 2 + 22 : end.x - 12;
+  const x = end.direction.x > 0 ? leftX : end.x - width / 2 + 8;
   return { x: keepInside(x + direction.x * 20 * (progress - 0.5)), y, direction };
 }

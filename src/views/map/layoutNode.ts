@@ -29,7 +29,7 @@ export function layoutNode(context: MapContext, node: MapNode, bounds: Area): re
     ({ state, nodes }) => state === 'current' && nodes.includes(node.name),
   );
   const { x, y, width, height } = bounds;
-  const key = `${x} ${y} ${width} ${height} ${lang} ${canOpen} ${isActive} ${context.model.isBeforeStart}`;
+  const key = `${x} ${y} ${width} ${height} ${lang} ${canOpen} ${isActive} ${context.layers?.has('proxy')} ${context.model.isBeforeStart}`;
   const cached = markCache.get(node);
   if (cached?.key === key) return cached.marks;
   const kubelet = context.model.isBeforeStart ? 'running' : node.kubelet;
@@ -108,7 +108,8 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
     marks.push(createKitMark('label', target, 'muted', area(right - 19, y, 24, 24), { parts }));
     if (!isInHeader) right -= 20;
   }
-  const [tag] = tags;
+  const proxy: TagItem = { id: `${id} proxy`, text: 'kube-proxy', tone: 'kubelet', isSolid: true };
+  const tag = tags[0] ?? (context.layers?.has('proxy') ? proxy : undefined);
   const hasTagRow = content.height >= 48;
   const tagSpace = right - content.x - (hasTagRow || pods.length === 0 ? 0 : 40);
   if (
@@ -119,7 +120,7 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
     const width = Math.min(tagSpace, measureTag(tag).width);
     const y = hasTagRow ? bottom - 20 : content.y + 2;
     marks.push(createTagMark(tag, { x: right - width, y }, 12, width));
-    if (hasTagRow) content = { ...content, height: content.height - 23 };
+    if (hasTagRow) content = { ...content, height: content.height - 26 };
     right -= width + POD_GAP;
   } else if (hasTrouble && content.width >= 12) {
     const icon = { id: `${id} tag`, text: '', icon: 'warning', tone: 'fail' } as const;

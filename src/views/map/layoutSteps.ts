@@ -18,7 +18,7 @@ export function isUnfolding({ steps = [] }: Pick<MapContext, 'steps'>): boolean 
 }
 
 export function listSteps({ steps = [] }: MapContext, place: MapPlace): MapStep[] {
-  return steps.filter((step) => step.place === place);
+  return steps.filter((step) => step.place === place && !step.isDirect);
 }
 
 /** The last step at a place that is done or current. */
@@ -49,13 +49,36 @@ export function layoutSteps(
   drawn: readonly Mark[],
 ): Mark[] {
   const places = new Set(context.steps?.map(({ place }) => place));
-  return [...places].flatMap((place) => {
+  const onWires = [...places].flatMap((place) => {
     const steps = listSteps(context, place);
     if (place === 'nodes') return layoutNodeSteps(steps, geometry, drawn);
     if (place === 'kubectl')
       return stackDiscs(steps, getRoutePosition(geometry.routes.kubectl, 0.47));
     const isListed = drawn.some(({ key }) => steps.some(({ id }) => id === key));
     return layoutCardWire(context, geometry, place, isListed ? [] : steps);
+  });
+  return [...onWires, ...layoutDirectSteps(context, geometry, drawn)];
+}
+
+/** A fault is no request. Its disc is on the upper edge of what it strikes, not on a wire. */
+function layoutDirectSteps(
+  { steps = [] }: MapContext,
+  { cards, frame }: MapGeometry,
+  drawn: readonly Mark[],
+): Mark[] {
+  const direct = steps.filter(({ isDirect }) => isDirect);
+  return pickSteps(direct, 1).flatMap((step) => {
+    const { place, targets = [] } = step;
+    const [target] = targets.flatMap((id) => drawn.find(({ key }) => key === id) ?? []);
+    // A control plane node is not drawn by itself, and neither is the network.
+    const isServer = targets.some((id) => id.startsWith('apiserver/'));
+    const card = place === 'nodes' || place === 'kubectl' ? frame : cards[place];
+    const box = target ?? (isServer ? cards.apiserver : card);
+    if (!box) return [];
+    return createStepMark(step, {
+      x: box.x + box.width - (box.width > 90 ? 42 : 0),
+      y: Math.max(15, box.y - 4),
+    });
   });
 }
 

@@ -132,7 +132,11 @@ function arrangeWide(input: GeometryInput): MapGeometry {
   );
   const { apiserver, 'cloud-controller-manager': cloud } = cards;
   const [{ y }, { y: cloudY }] = [getCenter(apiserver), getCenter(cloud)];
-  const kubectlHeight = isRoomy ? Math.min(92, apiserver.height) : KUBECTL.height;
+  // A lesson has no terminal, so the box holds the whole command.
+  const commandHeight = isLesson
+    ? Math.min(108, apiserver.height + 40)
+    : Math.min(92, apiserver.height);
+  const kubectlHeight = isRoomy ? commandHeight : KUBECTL.height;
   const providerY = Math.min(cloud.y, Math.max(height - 112, y + kubectlHeight / 2 + 24));
   return {
     cards,

@@ -270,6 +270,8 @@ export interface MapStep extends StepItem {
   readonly isWork: boolean;
   /** It happens on a machine or in etcdctl, so nothing passes between its place and the API server. */
   readonly isOffWire?: boolean;
+  /** It is done to a machine, a process or the network, so its disc is on the first target drawn. */
+  readonly isDirect?: boolean;
   /** Who acts, and what it does. */
   readonly actor: string;
   readonly predicate: string;

@@ -83,7 +83,7 @@ const en = {
   checksPassed: 'every check passed',
   starting: ['Starting. It is filling its watch cache.', 'Starting'],
   notStarted: 'Not started yet.',
-  waitsForEtcd: (write: string) => `“${write}” passed every check and waits for etcd to commit it.`,
+  waitsForEtcd: (write: string) => `“${write}” passed every check and went to etcd.`,
   waitsAt: (write: string, stage: string) => `“${write}” waits at ${stage}.`,
   writes: (n: number) => `${count(n, 'write')} in progress`,
   serving: (watches: number, revision: number) =>
@@ -233,7 +233,7 @@ const ko: MapTexts = {
   checksPassed: '모든 검사 통과',
   starting: ['시작 중이에요. 워치 캐시를 채우고 있어요.', '시작 중'],
   notStarted: '아직 시작 전이에요.',
-  waitsForEtcd: (write) => `“${write}” 요청이 모든 검사를 통과하고 etcd의 커밋을 기다려요.`,
+  waitsForEtcd: (write) => `“${write}” 요청이 모든 검사를 통과해 etcd로 전달됐어요.`,
   waitsAt: (write, stage) => `“${write}” 요청이 ${stage} 단계에서 기다려요.`,
   writes: (n) => `쓰기 ${n}개 처리 중`,
   serving: (watches, revision) => `워치 ${watches}개에 변경을 알려요. 캐시 리비전: ${revision}.`,

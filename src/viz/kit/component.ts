@@ -212,7 +212,11 @@ export function createClientMark(
   const padding = (10 / BASE_FONT_SIZE) * fontSize;
   const lineHeight = 1.35 * fontSize;
   const textWidth = bounds.width - 1.5 * padding;
-  const command = client.command ? wrapText(client.command, fontSize, textWidth, 'mono') : [];
+  // A flag that is too long for one line breaks after its equals sign.
+  const text = client.command?.replace(/\S+/g, (word) =>
+    measureText(word, fontSize, 'mono') > textWidth ? word.replace('=', '= ') : word,
+  );
+  const command = text ? wrapText(text, fontSize, textWidth, 'mono') : [];
   const maxLines = Math.max(1, Math.floor((bounds.height - padding) / lineHeight));
   // What has no line of its own joins the last one, which then ends in an ellipsis.
   if (maxLines > 1 && command.length >= maxLines)

@@ -24,6 +24,8 @@ import { isPodActive } from '../runtime/pods';
 export interface OwnerChain {
   /** Each owner controls the next. If one controls several, the chain follows the newest. */
   readonly owners: readonly OwnerView[];
+  /** The second newest workload under the first owner, such as the ReplicaSet before a rollout. */
+  readonly previous?: OwnerView;
   /** The active pods under the first owner, oldest first. */
   readonly pods: readonly {
     readonly id: string;
@@ -188,7 +190,9 @@ export function buildOwnerChain(index: ObjectIndex, root: KubeObject): OwnerChai
     owner === undefined
       ? []
       : [owner, ...followNewest(getChildrenExceptRoot(owner).findLast(isWorkload))];
+  const previous = getChildrenExceptRoot(root).filter(isWorkload).at(-2);
   return {
+    ...(previous && { previous: buildOwnerView(previous, []) }),
     owners: followNewest(root).map((object) => buildOwnerView(object, index.getEvents(object))),
     pods: getDescendants(root)
       .filter((object): object is Pod => object.kind === 'Pod')

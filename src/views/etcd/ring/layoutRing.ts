@@ -1,8 +1,9 @@
 /** The Raft ring of a lesson, with the layers that a step shows. */
 
 import type { Area } from '../../../viz/geometry';
+import { createStoredObjectMark } from '../../../viz/kit/storedObject';
 import { assignLayer, type Mark } from '../../../viz/marks';
-import { findCrossing } from '../ringGeometry';
+import { centerArea, findCrossing } from '../ringGeometry';
 import { layoutClients } from './clients';
 import { layoutEntries } from './entries';
 import { layoutLease } from './lease';
@@ -10,7 +11,12 @@ import { findPartitionLine, layoutLinks, layoutSides } from './links';
 import { layoutMember } from './members';
 import { layoutMessages } from './messages';
 import { layoutMajority, layoutRules, layoutVoters, layoutVotes } from './quorum';
-import { createRingContext, getReservedAreas, type RingInput } from './ringContext';
+import {
+  createRingContext,
+  getReservedAreas,
+  type RingContext,
+  type RingInput,
+} from './ringContext';
 
 export function layoutRing(input: RingInput) {
   const context = createRingContext(input);
@@ -30,6 +36,9 @@ export function layoutRing(input: RingInput) {
   const ends = new Map<string, Area>(
     [...cylinders, ...clients.terminals].map((end) => [end.key, end]),
   );
+  // A timer's ring would cover the head of an arrow that ends at the cylinder.
+  if (show.has('timers'))
+    for (const member of members) ends.set(member.id, centerArea(member, 1.35 * size));
   const messages = layoutMessages(context, ends, (from, to) => findCrossing(from, to, line));
   const marks: Mark[] = [
     ...(show.has('voters') ? [] : layoutSides(members, world.network, 0.8 * size)),
@@ -43,7 +52,25 @@ export function layoutRing(input: RingInput) {
     ...assignLayer('votes', votes),
     ...assignLayer('clients', clients.terminals),
     ...clients.files,
+    ...(show.has('snapshot') ? layoutSnapshot(context) : []),
     ...messages.tags,
   ];
   return { marks, members, r: size / 2 };
+}
+
+/** The latest saved snapshot is in the middle, since it belongs to no member. */
+function layoutSnapshot({ world, center, fontSize }: RingContext): Mark[] {
+  const client = world.clients.find(({ snapshot }) => snapshot);
+  if (!client?.snapshot) return [];
+  const { file, revision } = client.snapshot;
+  const item = {
+    id: 'snapshot',
+    entity: client.id,
+    label: file,
+    kind: file,
+    name: `revision ${revision}`,
+  };
+  return [
+    createStoredObjectMark(item, centerArea(center, 10 * fontSize, 3.7 * fontSize), fontSize),
+  ];
 }

@@ -58,7 +58,7 @@ export function layoutMessages(
     const item = {
       ...describeFlight(flight, true),
       id: `${flight.id} arrived`,
-      tone: getTone(flight),
+      tone: flight.reject ? ('fail' as const) : getTone(flight),
     };
     return createArrowMark({ ...item, route: [start, to] }, fontSize);
   });

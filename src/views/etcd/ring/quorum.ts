@@ -29,9 +29,15 @@ export function layoutMajority(
   const total = members.filter(({ membership }) => membership === 'voter').length;
   const sides = world.network?.sides ?? [];
   if (sides.length < 2) {
-    return [texts.figure.quorum, texts.countOfTotal(getQuorumSize(total), total)].map((text, i) =>
+    const running = countActiveVoters(
+      members,
+      members.map(({ name }) => name),
+    );
+    const isLost = running < getQuorumSize(total);
+    const count = texts.countOfTotal(isLost ? running : getQuorumSize(total), total);
+    return [isLost ? texts.noQuorum : texts.figure.quorum, count].map((text, i) =>
       createCenteredTag(
-        { id: `quorum ${i}`, text, tone: 'etcd' },
+        { id: `quorum ${i}`, text, tone: isLost ? 'fail' : 'etcd' },
         { x: center.x, y: center.y + (i - 0.5) * 1.6 * fontSize },
         fontSize,
       ),

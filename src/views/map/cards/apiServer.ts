@@ -7,7 +7,7 @@ import { createStageMark, type StageItem } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createArrowMark, createLinkMark } from '../../../viz/kit/link';
 import { measureText } from '../../../viz/text';
-import { findReachedStep } from '../layoutSteps';
+import { findReachedStep, isUnfolding } from '../layoutSteps';
 import { getLayer, type MapContext, type Miniature } from '../mapContext';
 import { API_STAGES } from '../mapModel';
 
@@ -98,7 +98,8 @@ function fitTwoRows(names: readonly string[], bounds: Area): Area[] | null {
 function listStageStates(context: MapContext): StageItem['state'][] {
   const { request } = findReachedStep(context, 'kubectl') ?? {};
   const [write] = listWrites(context);
-  const activeIndex = write ? API_STAGES.indexOf(write.stage) : -1;
+  // Beside a step that is no request, another client's write would look like that step's.
+  const activeIndex = write && !isUnfolding(context) ? API_STAGES.indexOf(write.stage) : -1;
   return API_STAGES.map((stage, i) => {
     if (request === undefined)
       return i === activeIndex ? 'active' : i < activeIndex ? 'done' : 'ahead';

@@ -149,7 +149,6 @@ function layoutObjects(context: MapContext, bounds: Area): Mark[] {
         getSlot(i),
       ),
     );
-  if (isCompact) return marks.slice(0, 1);
   const podSheet =
     pod === null
       ? { kind: 'Pod', name: texts.noPodYet, state: 'missing' as const }
@@ -160,6 +159,11 @@ function layoutObjects(context: MapContext, bounds: Area): Mark[] {
           entity: pod.item.id,
           label: pod.item.label ?? '',
         };
+  // Until the scheduler is drawn, a new pod has no other place.
+  if (isCompact)
+    return pod && !layers?.has('scheduler')
+      ? [createStoredObjectMark({ id: 'stored pod', ...podSheet }, getSlot(0))]
+      : marks.slice(0, 1);
   return [
     ...marks,
     createStoredObjectMark({ id: 'stored pod', layer: 'place', ...podSheet }, getSlot(2)),

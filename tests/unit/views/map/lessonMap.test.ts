@@ -46,6 +46,9 @@ test('the tour names all five components first, and shows the provider only afte
     'node-b | kubelet',
   ]);
   expect(readTexts(layoutTourStep(3), 'kit-object')).toEqual(['Deployment | web']);
+  expect(readTexts(layoutTourStep(4), 'kit-object').join()).toMatch(/^Pod web/);
+  expect(readTexts(layoutTourStep(7), 'kit-client').join()).toContain('LoadBalancer');
+  expect(readTexts(layoutTourStep(9), ' proxy')).toEqual(['kube-proxy', 'kube-proxy']);
 });
 
 test('a request stays in the API server until it is answered', () => {
@@ -53,11 +56,13 @@ test('a request stays in the API server until it is answered', () => {
   expect(readTexts(layoutStepEnd(3), 'status apiserver')[0]).toMatch(/^Serving \d+ watches/);
 });
 
-test('the question of who creates the pod shows no controller and no ReplicaSet', () => {
-  expect(readTexts(layoutStepEnd(3), '').join()).not.toMatch(/controller|ReplicaSet/i);
+test('the question of who creates the pod shows no controller at work and no ReplicaSet', () => {
+  expect(readTexts(layoutStepEnd(3), '').join()).not.toMatch(
+    /controller(?!-manager)|ReplicaSet|desired/i,
+  );
 });
 
-test('stored objects appear in etcd, and the pod on its node only once the nodes are shown', () => {
+test('stored objects appear in etcd, and the pod on its node only once it is bound', () => {
   const readObjects = (step: number) => readTexts(layoutStepEnd(step), 'kit-object');
   expect(readObjects(2)).toEqual(['Deployment | web']);
   expect(readObjects(3)).toEqual(['Deployment | web', 'Pod | no pod yet']);
@@ -70,7 +75,7 @@ test('stored objects appear in etcd, and the pod on its node only once the nodes
     layoutStepEnd(step).marks.filter(
       ({ key, layer }) => key.startsWith('pod/') && layer === 'nodes',
     );
-  expect(listPodsOnNodes(6)).toEqual([]);
+  expect(listPodsOnNodes(5)).toEqual([]);
   expect(listPodsOnNodes(7).map(({ target }) => target?.label)).toEqual([
     expect.stringMatching(/Running$/),
   ]);

@@ -11,6 +11,7 @@ import { reviewAttemptAtEvent } from '../../../../src/sim/scheduler/review';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';
 import { buildSteps, findDecision } from '../../../../src/views/map/buildSteps';
 import { layoutMap } from '../../../../src/views/map/layoutMap';
+import { areasOverlap } from '../../../../src/viz/geometry';
 import { findClashes, LANGS, readTexts } from './mapChecks';
 
 const COMMANDS = {
@@ -22,7 +23,7 @@ const COMMANDS = {
   drain: 'drain node-a',
   stall: `run picky --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'`,
 };
-const NAMES = Object.keys(COMMANDS);
+const NAMES = [...Object.keys(COMMANDS), 'fault'];
 const STAGE = { width: 914, height: 598 };
 const SIZES = [
   STAGE,
@@ -37,13 +38,16 @@ const parsed = parseScenario(
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
     metadata: { name: 'steps', title: 'Steps' },
-    until: '150s',
+    until: '215s',
     cluster: { nodes: 3, cloud: {} },
-    timeline: Object.values(COMMANDS).map((command, i) => ({
-      at: `${15 + 20 * i}s`,
-      do: 'kubectl',
-      command: `kubectl ${command}`,
-    })),
+    timeline: [
+      ...Object.values(COMMANDS).map((command, i) => ({
+        at: `${15 + 20 * i}s`,
+        do: 'kubectl',
+        command: `kubectl ${command}`,
+      })),
+      { at: '155s', do: 'crash', target: 'node-b' },
+    ],
   }),
 );
 const scenario = 'scenario' in parsed ? parsed.scenario : expect.fail(JSON.stringify(parsed));
@@ -125,6 +129,15 @@ test('a rollout marks the pods of the earlier template, and only those', () => {
     );
   expect(Math.max(...countOld('roll'))).toBe(3);
   expect(Math.max(...countOld('create'), ...countOld('expose'))).toBe(0);
+});
+
+test('a fault has its disc on the node, which shows what each step says', () => {
+  const maps = drawSteps('fault');
+  const find = (i: number, id: string) =>
+    maps[i]?.marks.find(({ key }) => key === id) ?? expect.fail(id);
+  expect(areasOverlap(find(0, 'step/0'), find(0, 'kubelet/node-b'))).toBe(true);
+  expect(find(0, 'kubelet/node-b tag').texts?.[0]?.text).toBe('Powered off');
+  expect(find(2, 'kubelet/node-b tag').texts?.[0]?.text).toBe('NotReady');
 });
 
 test('the cloud controller that does a step is not shown as idle', () => {
