@@ -1,6 +1,6 @@
 /** Reads what happens on the machines of a kubeadm cluster. */
 
-import type { MachineNotes } from '../../sim/node/types';
+import type { MachineChangeBody, MachineNotes } from '../../sim/node/types';
 import { isSystemName } from '../podNames';
 import { MACHINE_TEXTS } from './machineTexts';
 import type { Activity, ActivityValues, NoteReader, ReaderContext } from './types';
@@ -9,6 +9,7 @@ import type { Activity, ActivityValues, NoteReader, ReaderContext } from './type
 const BOOT_MICROS = 5_000_000;
 /** Nor, within this time, is the first start of CoreDNS and the DaemonSets. */
 const ADDON_BOOT_MICROS = 40_000_000;
+const CRICTL_STOP_MICROS = 1_500_000;
 
 /** What programs write on their own account. */
 const CACHE_PATH = /\/\.kube\/cache|^\/var\/lib\/apt|\/random-seed$/;
@@ -109,6 +110,19 @@ function isNews({ kind, node, names, latest }: Activity, ctx: ReaderContext): bo
   return ctx.set(`${kind} ${node} ${names}`, { ...ctx.get('action') });
 }
 
+/** crictl talks to the runtime, past the kubelet. The container ends in a later event. */
+export function readMachineChange(ctx: ReaderContext): void {
+  const { to, at, body } = ctx.event;
+  if ((body as MachineChangeBody).changes.some(({ kind }) => /^(stop|remove)/.test(kind)))
+    ctx.set(`crictl ${to}`, { until: at + CRICTL_STOP_MICROS });
+}
+
+function isStoppedByUser({ kind }: Activity, ctx: ReaderContext): boolean {
+  return (
+    kind === 'containerStopped' && ctx.event.at <= Number(ctx.get(`crictl ${ctx.event.to}`)?.until)
+  );
+}
+
 /** The readers by note reason. */
 export const MACHINE_READERS: Readonly<Record<string, NoteReader>> = Object.fromEntries(
   Object.entries(ACTIVITIES).map(([reason, toActivity]): [string, NoteReader] => [
@@ -117,7 +131,12 @@ export const MACHINE_READERS: Readonly<Record<string, NoteReader>> = Object.from
       const node = String(data.node);
       // A note's reason decides the type of its data.
       const activity = toActivity(data as never, node);
-      if (activity && isNews({ ...activity, node }, ctx)) ctx.report({ ...activity, node });
+      if (activity && isNews({ ...activity, node }, ctx))
+        ctx.report({
+          ...activity,
+          node,
+          ...(isStoppedByUser(activity, ctx) && { actor: 'shell' }),
+        });
     },
   ]),
 );

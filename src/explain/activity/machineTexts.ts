@@ -62,8 +62,8 @@ export const MACHINE_TEXTS = {
     milestone: { en: '{names} starts', ko: '{names} 시작' },
   },
   unitStopped: {
-    en: 'stopped {names} on {nodes}. The containers there keep running.',
-    ko: '{nodes}에서 {names} 서비스를 중지했어요. 컨테이너는 계속 실행돼요.',
+    en: 'stopped {names} on {nodes}. That alone stops no container.',
+    ko: '{nodes}에서 {names} 서비스를 중지했어요. 이것만으로 컨테이너가 멈추지는 않아요.',
     milestone: { en: '{names} stops', ko: '{names} 중지' },
   },
   unitFailed: {

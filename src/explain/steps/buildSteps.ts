@@ -248,6 +248,8 @@ function toStep(draft: Draft, previous: Step | undefined, isLast: boolean): Step
       : { at, step: event + 1 };
   const shown = isLast || isFolded(first) ? last : roundEnd;
   const isPause = first.activity.kind.startsWith('waitFor');
+  // The number of ready endpoints falls and rises again, and the picture shows only one moment.
+  const soFar: Group = [first, ...group.slice(1).filter(({ event }) => event <= shown.event)];
   const collect = <T>(get: (work: Work) => T | readonly T[]) => [...new Set(all.flatMap(get))];
   return {
     kind,
@@ -262,7 +264,10 @@ function toStep(draft: Draft, previous: Step | undefined, isLast: boolean): Step
     to: last.at,
     ...(isPause ? toCursor(first.start.id, first.start.at) : toCursor(shown.event, shown.at)),
     events: collect(({ start, event }) => [start.id, event]).sort((a, b) => a - b),
-    rows: [summarize(group), ...draft.slice(1).map(summarize)],
+    rows: [
+      summarize(first.activity.kind === 'endpoints' ? soFar : group),
+      ...draft.slice(1).map(summarize),
+    ],
     parts: group
       .filter(({ event }) => !isPause && !isFolded(first) && event <= shown.event)
       .sort((a, b) => a.event - b.event)

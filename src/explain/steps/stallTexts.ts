@@ -25,6 +25,10 @@ export const STALL_TEXTS = {
     en: 'etcd has no quorum, with {running} of {total} members running. Writes and linearizable reads fail until a majority is back.',
     ko: 'etcd 멤버 {total}개 중 {running}개만 실행 중이라 쿼럼이 없어요. 과반수가 돌아와야 쓰기와 선형화 가능한 읽기를 처리해요.',
   },
+  noConnectedQuorum: {
+    en: 'etcd has no quorum: {running} of {total} members run, but the network separates them.',
+    ko: 'etcd 멤버 {total}개 중 {running}개가 실행 중이지만 네트워크가 끊겨 쿼럼이 없어요.',
+  },
   awaitsQuorum: {
     en: 'The write waits for a majority to store it. It has reached {acks} of {total} members.',
     ko: '과반수가 쓰기를 저장하기를 기다려요. 멤버 {total}개 중 {acks}개에 도착했어요.',

@@ -263,9 +263,15 @@ export class CommandTrace {
     if (!this.hasLaterFault) this.traffic.add(event);
     if (!scope.has(event.id)) return;
     for (const { reason, data } of event.notes)
-      if (reason === 'stored' && this.client === 'client')
+      if (
+        reason === 'stored' &&
+        (this.client === 'client' || this.storeRequests.isAbout(String(data.key)))
+      ) {
         scope.adoptRevision(Number(data.revision));
-      else if (reason === 'requestEnded') this.addWork(...readRoutedRequest(event, data));
+        if (this.client === 'kubectl') this.expect(event.at + 2 * TRAILING_MICROS);
+      } else if (reason === 'requestEnded') this.addWork(...readRoutedRequest(event, data));
+    // The kubelet finds a container that crictl has stopped when it next lists them.
+    if (event.body.type === 'MACHINE_CHANGE') this.expect(event.at + 2 * TRAILING_MICROS);
     // A process that was given new flags starts again by itself.
     if (
       event.kind === 'timer' &&

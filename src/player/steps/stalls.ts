@@ -10,6 +10,7 @@ import type { SimEvent } from '../../sim/kernel/types';
 import { isReady } from '../../sim/kube/conditions';
 import type { ProcessState } from '../../sim/kube/processLifecycle';
 import type { KubeObject, Pod } from '../../sim/kube/types';
+import { isCut } from '../../sim/network/state';
 import type { History } from '../history';
 import { getPhase } from './apiWork';
 import type { ObjectWrite, StorageLog } from './storageLog';
@@ -22,7 +23,7 @@ const OUTAGES: Readonly<Record<string, ActivityKind>> = {
   kubelet: 'noKubelet',
 };
 
-/** Counts the voters of the newest configuration, and those of them that run. */
+/** Counts the voters of the newest configuration, those that run, and the most that one reaches. */
 export function countMembers(world: ClusterWorld) {
   const members = listMembers(world);
   const voters =
@@ -30,7 +31,11 @@ export function countMembers(world: ClusterWorld) {
   const running = members.filter(
     ({ status, config }) => status === 'running' && voters.includes(config.name),
   );
-  return { running: running.length, total: voters.length };
+  const ids = running.map(({ config }) => `etcd/${config.name}`);
+  const reached = ids.map(
+    (a) => ids.filter((b) => !isCut(world.network, a, b) && !isCut(world.network, b, a)).length,
+  );
+  return { running: running.length, connected: Math.max(0, ...reached), total: voters.length };
 }
 
 /** Returns the stall if no instance of an entity's component runs. Each kubelet counts by itself. */
@@ -38,9 +43,12 @@ export function findOutage(world: ClusterWorld, entity: string): Activity | unde
   const component = getEntityKind(entity);
   if (component === 'etcd') {
     const values = countMembers(world);
-    return values.running * 2 > values.total
-      ? undefined
-      : { kind: 'noQuorum', actor: 'etcd', values };
+    if (values.connected * 2 > values.total) return undefined;
+    return {
+      kind: values.running * 2 > values.total ? 'noConnectedQuorum' : 'noQuorum',
+      actor: 'etcd',
+      values,
+    };
   }
   const kind = OUTAGES[component];
   const isRunning = (id: string) =>

@@ -27,7 +27,12 @@ interface StoreMessage {
   readonly id?: string;
   readonly context?: string;
   readonly response?: { readonly succeeded?: boolean };
-  readonly operation?: { readonly op: string; readonly key?: string; readonly value?: string };
+  readonly operation?: {
+    readonly op: string;
+    readonly key?: string;
+    readonly value?: string;
+    readonly kv?: { readonly key?: string };
+  };
   readonly entries?: readonly {
     readonly index: number;
     readonly data?: { readonly request?: string } | null;
@@ -49,6 +54,14 @@ export class StoreRequests {
 
   get isWaiting(): boolean {
     return this.open.some(isUnfinished);
+  }
+
+  /** Whether etcdctl has a request for a key under way. */
+  isAbout(key: string): boolean {
+    return this.open.some(
+      ({ event }) =>
+        event.from.startsWith('client/') && (event.body as StoreMessage).operation?.kv?.key === key,
+    );
   }
 
   /** Starts with the event that delivers a request. */

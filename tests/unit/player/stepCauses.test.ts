@@ -25,7 +25,7 @@ const removeManifest = (node: string, name: string) =>
   ssh(`${node} sudo rm /etc/kubernetes/manifests/${name}.yaml`);
 
 describe('workloads', () =>
-  checkSteps(SMALL_CLUSTER, [
+  checkSteps({ ...SMALL_CLUSTER, etcd: { members: 3 } }, [
     ['create deployment web --image=nginx', 4],
     ['label pods -l app=web app=x --overwrite', 4, /released Pod web.*created web/],
     ['set image deployment/web nginx=nginx:1.27', 6, /the old ReplicaSet from 1 to 0/],
@@ -37,11 +37,14 @@ describe('workloads', () =>
     ['delete lease -n kube-system kube-scheduler', 3, /kube-scheduler created its Lease again/],
     ['create pdb p --selector=app=web --min-available=3', 2],
     ['drain node-a --pod-selector=app=web --timeout=1s', 3, /checked the PodDisruptionBudget/],
+    [{ do: 'isolate', target: 'e1' }, 1],
+    [{ do: 'crash', target: 'e2' }, 1, /no quorum.*network separates/],
   ]));
 
 describe('a kubeadm cluster', () =>
   checkSteps({ controlPlane: { nodes: 3 }, nodes: 2 }, [
     [ssh('cp-1 sudo kubeadm certs check-expiration'), 2, /^kubeadm asked/],
+    [ssh(`cp-1 'crictl stop $(crictl ps -q --name kube-controller)'`), 2, /^The command stopped/],
     ['delete clusterrolebinding system:kube-scheduler', 1],
     ['run z --image=nginx', 3, /could not bind z.*forbidden.*keeps trying$/],
     [removeManifest('cp-2', 'etcd'), 3, /^(?!.*no quorum).*2 of 3 members running/],
