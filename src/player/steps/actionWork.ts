@@ -21,12 +21,11 @@ export function createActionWork(
   deliveries: readonly SimEvent[],
 ): Work {
   const receiver = deliveries[0]?.to ?? '';
-  const { target, groups }: Readonly<Record<string, unknown>> = { ...getAction(start) };
-  // The network receives a cut, which is shown at its smaller side.
-  const host = Array.isArray(groups)
-    ? groups.toSorted((a, b) => a.length - b.length)[0]?.[0]
-    : target;
-  const named = [...history.worldAt(start.id).entities.keys()].filter((id) => getName(id) === host);
+  const { target }: Readonly<Record<string, unknown>> = { ...getAction(start) };
+  // The network receives an isolation, which is shown at its target.
+  const named = [...history.worldAt(start.id).entities.keys()].filter(
+    (id) => getName(id) === target,
+  );
   const entity =
     named.find((id) => id.startsWith('kubelet/')) ??
     (receiver.startsWith('network') ? named[0] : undefined) ??
