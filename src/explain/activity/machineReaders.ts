@@ -1,6 +1,6 @@
 /** Reads what happens on the machines of a kubeadm cluster. */
 
-import type { MachineChangeBody, MachineNotes } from '../../sim/node/types';
+import type { MachineNotes } from '../../sim/node/types';
 import { isSystemName } from '../podNames';
 import { MACHINE_TEXTS } from './machineTexts';
 import type { Activity, ActivityValues, NoteReader, ReaderContext } from './types';
@@ -9,7 +9,6 @@ import type { Activity, ActivityValues, NoteReader, ReaderContext } from './type
 const BOOT_MICROS = 5_000_000;
 /** Nor, within this time, is the first start of CoreDNS and the DaemonSets. */
 const ADDON_BOOT_MICROS = 40_000_000;
-const CRICTL_STOP_MICROS = 1_500_000;
 
 /** What programs write on their own account. */
 const CACHE_PATH = /\/\.kube\/cache|^\/var\/lib\/apt|\/random-seed$/;
@@ -110,16 +109,12 @@ function isNews({ kind, node, names, latest }: Activity, ctx: ReaderContext): bo
   return ctx.set(`${kind} ${node} ${names}`, { ...ctx.get('action') });
 }
 
-/** crictl talks to the runtime, past the kubelet. The container ends in a later event. */
-export function readMachineChange(ctx: ReaderContext): void {
-  const { to, at, body } = ctx.event;
-  if ((body as MachineChangeBody).changes.some(({ kind }) => /^(stop|remove)/.test(kind)))
-    ctx.set(`crictl ${to}`, { until: at + CRICTL_STOP_MICROS });
-}
-
-function isStoppedByUser({ kind }: Activity, ctx: ReaderContext): boolean {
+/** crictl talks to the runtime, past the kubelet, so the container ends in the terminal's event. */
+function isStoppedByUser({ kind }: Activity, { event }: ReaderContext): boolean {
   return (
-    kind === 'containerStopped' && ctx.event.at <= Number(ctx.get(`crictl ${ctx.event.to}`)?.until)
+    kind === 'containerStopped' &&
+    event.to.startsWith('kubectl/') &&
+    event.notes.every(({ reason }) => reason !== 'manifestSeen')
   );
 }
 

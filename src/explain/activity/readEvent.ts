@@ -7,13 +7,12 @@ import type { ScriptBody } from '../../sim/kernel/script';
 import type { ApiRequest } from '../../sim/kube/api';
 import { ETCD_READERS, LAB_READERS } from './etcdReaders';
 import { KUBERNETES_READERS, readStoredObject, readWarningEvent } from './kubernetesReaders';
-import { MACHINE_READERS, readMachineChange } from './machineReaders';
+import { MACHINE_READERS } from './machineReaders';
 import type { ReaderContext } from './types';
 
 export function readEvent(ctx: ReaderContext): void {
   const { event, isKubernetes } = ctx;
   if (event.body.type === 'script') readAction(ctx);
-  else if (event.body.type === 'MACHINE_CHANGE') readMachineChange(ctx);
   else if (event.body.type === 'ApiRequest' && event.kind === 'message') {
     readWarningEvent(ctx);
     const { client, method, path } = event.body as ApiRequest;

@@ -270,8 +270,6 @@ export class CommandTrace {
         scope.adoptRevision(Number(data.revision));
         if (this.client === 'kubectl') this.expect(event.at + 2 * TRAILING_MICROS);
       } else if (reason === 'requestEnded') this.addWork(...readRoutedRequest(event, data));
-    // The kubelet finds a container that crictl has stopped when it next lists them.
-    if (event.body.type === 'MACHINE_CHANGE') this.expect(event.at + 2 * TRAILING_MICROS);
     // A process that was given new flags starts again by itself.
     if (
       event.kind === 'timer' &&
