@@ -189,14 +189,21 @@ summary:
     goals:
       - id: valid
         text:
-          en: The scheduler’s certificate is valid.
-          ko: 스케줄러의 인증서가 유효해요.
-        expect: [{ path: machines.cp-1.certificateDays, atLeast: 1 }]
+          en: The scheduler has a valid certificate of its own.
+          ko: 스케줄러가 유효한 자기 인증서를 가지고 있어요.
+        expect:
+          - { path: machines.cp-1.certificateDays, atLeast: 1 }
+          - path: machines.cp-1.files./etc/kubernetes/scheduler.conf
+            contains: system:kube-scheduler
         notes:
           - after: renew
             text:
               en: "`Unauthorized` is about the client’s certificate, which is in `scheduler.conf`."
               ko: "`Unauthorized` 오류는 클라이언트 인증서의 문제이고, 그 인증서는 `scheduler.conf` 안에 있어요."
+          - after: admin.conf
+            text:
+              en: "`admin.conf` is the administrator’s identity, not the scheduler’s."
+              ko: "`admin.conf` 파일에는 스케줄러가 아니라 관리자의 신원이 들어 있어요."
       - id: scheduled
         text:
           en: The scheduler has given `web` a node.
@@ -238,6 +245,11 @@ summary:
           - ssh cp-1 kubeadm certs renew scheduler.conf
           - kubectl delete pod web
           - kubectl run web --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-a"}}'
+      - name: the administrator's credentials
+        fails: valid
+        steps:
+          - ssh cp-1 cp /etc/kubernetes/admin.conf /etc/kubernetes/scheduler.conf
+          - ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
     alternatives:
       - name: moving the manifest away and back
         steps:

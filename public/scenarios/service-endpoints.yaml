@@ -263,11 +263,16 @@ summary:
           - { path: services.default/shop.ports.80.answers, equals: true }
           - path: objects.services.default/shop.spec.ports.*
             where: [{ path: port, equals: 80 }, { path: protocol, equals: TCP }]
+          - { path: objects.services.default/shop.spec.clusterIP, notEquals: None }
         notes:
           - when: [{ path: objects.services.default/shop.spec.ports.*.targetPort, equals: 80 }]
             text:
               en: Traffic goes to the endpoints’ `targetPort`, which defaults to the Service’s own port.
               ko: 트래픽은 엔드포인트의 `targetPort` 포트로 가고, 기본값은 서비스의 포트와 같아요.
+          - when: [{ path: objects.services.default/shop.spec.clusterIP, equals: None }]
+            text:
+              en: "A headless Service maps no ports: clients connect straight to the pods."
+              ko: 헤드리스 서비스는 포트를 바꿔 주지 않아요. 클라이언트가 파드에 직접 연결해요.
     cause:
       en: The selector decides which pods get the traffic, and `targetPort` on which port. A mistake in either gives no error.
       ko: 셀렉터는 트래픽을 받을 파드를, `targetPort` 필드는 포트를 정해요. 둘 다 틀려도 오류는 나지 않아요.
@@ -285,6 +290,10 @@ summary:
           - kubectl create deployment shop --image=nginx:1.27 --replicas=3
           - { wait: 10s }
           - kubectl expose deployment shop --port=80
+      - name: a headless Service
+        fails: answers
+        steps:
+          - kubectl expose deploy web --name=shop --port=80 --target-port=8080 --cluster-ip=None
     alternatives:
       - name: correcting the selector
         steps:
