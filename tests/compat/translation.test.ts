@@ -100,7 +100,7 @@ test('a cluster IP in an object is translated', async () => {
   const run = await migrateNames({ source, scenario: read(source), view: {} });
   expect(run.source).toEqual({
     ...create(getByPath(run.source, 'expect.0.equals')),
-    engine: Number(ENGINE),
+    engine: 15,
   });
 });
 

@@ -41,7 +41,7 @@ async function perform(page: Page, step: Step, press: Press): Promise<void> {
     await field.press('Enter');
   } else if (step.groups) {
     for (const [i, names] of step.groups.slice(0, -1).entries()) {
-      await pressButton(i === 0 ? 'Cut the network' : 'Add a cut');
+      await pressButton(i === 0 ? 'Cut the network' : 'Cut again');
       for (const name of names) await press(getMember(page, name));
     }
     await pressButton(/^Cut off/, '.net-tools');

@@ -95,7 +95,7 @@ const en: NetworkTexts = {
   oneWayTitle:
     'Drops only what the group sends; it still receives messages. Holding Alt while drawing does the same.',
   oneWayHint: (group) => `messages from ${joinNames(group)} are dropped`,
-  anotherCut: 'Add a cut',
+  anotherCut: 'Cut again',
   cancelCut: 'Cancel',
   preset: {
     clean: 'Clean',
