@@ -33,6 +33,10 @@ export const REASONS = {
     en: `the archive grows by more than ${max.megabytes} MB when unpacked, or has more than ${max.entries} files, ${max.depth} levels of archives or too large a table; add only the hand-ins`,
     ko: `압축을 풀면 늘어나는 크기 ${max.megabytes} MB, 파일 ${max.entries}개, 중첩 ${max.depth}단계 중 하나를 넘거나 표가 너무 커요. 제출물만 골라 추가하세요`,
   }),
+  otherArchive: {
+    en: 'only .zip archives are opened; unpack this one, and add its files in its place',
+    ko: '압축 파일은 .zip만 열 수 있어요. 직접 압축을 풀고, 이 파일 대신 안에 든 파일을 추가하세요',
+  },
   unreadableFile: { en: 'the file cannot be read', ko: '파일을 읽을 수 없어요' },
   otherLink: {
     en: 'this links to an assignment or a single lab; ask for the link that "Hand in" gives',
@@ -101,6 +105,10 @@ export const REASONS = {
   newerEngine: {
     en: 'the student had a newer version of Orrery, so it is not graded; grade with that version',
     ko: '학생이 더 새로운 버전의 Orrery를 써서 채점하지 않았어요. 그 버전으로 채점하세요',
+  },
+  unknownAction: {
+    en: 'it has an action that this version of Orrery cannot read, so it is not graded; grade with the version that the student had, or enter points',
+    ko: '이 버전의 Orrery가 읽을 수 없는 조작이 있어 채점하지 않았어요. 학생이 쓴 버전으로 채점하거나 점수를 직접 입력하세요',
   },
   dropped: (count: number) => ({
     en: `${count === 1 ? '1 action is' : `${count} actions are`} invalid or not allowed, and had no effect`,

@@ -25,6 +25,7 @@ const MEDIA_FILE =
   /\.(?:png|jpe?g|gif|webp|heic|bmp|tiff?|mp[34]|m4[av]|mov|avi|mkv|webm|wmv|wav)$/i;
 /** Files in which students send their hand-in, as opposed to slides or a recording. */
 const WORK_FILE = /\.(?:zip|docx|xlsx|[ct]sv|json)$/i;
+const OTHER_ARCHIVE = /\.(?:7z|rar|t?gz|bz2|xz|alz|egg)$/i;
 const MAX_CONTEXT_CHARS = 200;
 
 export interface CollectedFile {
@@ -173,7 +174,9 @@ async function readFile(
     return [
       reject(
         origin,
-        WORK_FILE.test(path) ? REASONS.largeFile : REASONS.largeAttachment,
+        WORK_FILE.test(path) || OTHER_ARCHIVE.test(path)
+          ? REASONS.largeFile
+          : REASONS.largeAttachment,
         'oversized',
       ),
     ];
@@ -185,6 +188,7 @@ async function readFile(
       size: bytes.length,
       readRange: async (start, end) => bytes.subarray(start, end),
     });
+  if (OTHER_ARCHIVE.test(file.path)) return [reject(origin, REASONS.otherArchive)];
   const { text } = decodeText(bytes);
   // An earlier result may be in the same folder.
   if (getFileKind(text) === 'grades' || text.startsWith('student,status,labs passed,')) return [];

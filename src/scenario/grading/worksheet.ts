@@ -26,6 +26,8 @@ export interface Participant {
   readonly names: Cells;
   /** The cells before the grade, such as the name, ID number, email address and group. */
   readonly details: Cells;
+  /** The cells that may name the group. There are several if no column's title is known. */
+  readonly groups: Cells;
   readonly isLocked: boolean;
   readonly cells: Cells;
 }
@@ -48,15 +50,20 @@ export function readWorksheet(table: readonly Cells[], source: string): Workshee
   const gradeColumn = titledMax < 0 ? maxColumn - 1 : findColumn(/^grade$/i);
   if (gradeColumn < 0) return null;
   const max = cleanName(body[0]?.[maxColumn] ?? '');
-  const nameColumn = findColumn(/^full name$/i);
+  const titledName = findColumn(/^full name$/i);
+  const nameColumn = titledName < 0 ? idColumn + 1 : titledName;
+  const groupColumn = findColumn(/^(?:group|그룹|모둠)$/i);
   const lockColumn = findColumn(/^grade can be changed$/i);
   const participants = body.map((cells): Participant => {
     const texts = cells.map(cleanName);
     const [, prefix = '', id = ''] = IDENTIFIER.exec(texts[idColumn] ?? '') ?? [];
     return {
       id,
-      names: [texts[nameColumn < 0 ? idColumn + 1 : nameColumn] ?? '', prefix],
+      names: [texts[nameColumn] ?? '', prefix],
       details: texts.slice(0, gradeColumn).map(toPlainId),
+      groups: texts.filter((_, i) =>
+        groupColumn < 0 ? i < gradeColumn && i !== nameColumn : i === groupColumn,
+      ),
       isLocked: texts[lockColumn] === 'No',
       cells,
     };
@@ -91,6 +98,17 @@ function toLetters(text: string): string {
   return text.toLowerCase().replace(/[^\p{L}\p{M}\p{N}]/gu, '');
 }
 
+/** Returns nobody if the name fits several groups, as `Team 112` fits `Team 1/12` and `Team 11/2`. */
+function findMembers(participants: readonly Participant[], group: string): Participant[] {
+  const similar = participants
+    .flatMap((member) => member.groups.map((text, column) => ({ member, text, column })))
+    .filter(({ text }) => toLetters(text) === toLetters(group));
+  const exact = similar.filter(({ text }) => text.replaceAll('_', ' ') === group);
+  const found = exact.length > 0 ? exact : similar;
+  const isOneGroup = new Set(found.map(({ text, column }) => `${column} ${text}`)).size === 1;
+  return isOneGroup ? found.map(({ member }) => member) : [];
+}
+
 /** Returns the one participant who fits, or the members of a group, or nobody. */
 export function findParticipants(
   { participants }: Worksheet,
@@ -107,7 +125,7 @@ export function findParticipants(
     const isNamed = ({ names }: Participant) => names.map(toLetters).includes(name);
     const numbered = participants.filter(({ id }) => id === sender.moodleId);
     if (name === '' || numbered.some(isNamed)) return numbered;
-    const members = findByDetail(name, toLetters).filter((it) => !isNamed(it));
+    const members = findMembers(participants, sender.name ?? '');
     if (members.length > 0) return members;
     // Some sites add the user name or the ID number to the folder's name.
     return numbered.filter(({ names: [own = ''] }) => own !== '' && name.includes(toLetters(own)));

@@ -89,6 +89,31 @@ test("the worksheet keeps its dates and comments, and a group's id grades no str
   expect(formatGradeBook('moodle', { ...table, worksheet: undefined })).not.toContain('Team 1');
 });
 
+test.each([
+  ['Team 1-12', ['Team 1-12', 'Team 11-2'], ['Ann']],
+  ['Team 112', ['Team 1/12', 'Team 11/2'], []],
+  ['2', ['2', '3'], ['Ann']],
+  ['Ann', ['Ann', 'Ann'], ['Ann', 'Bob']],
+])('the folder of group %s, among %j, grades %j', async (group, groups, graded) => {
+  const rows = ['Ann', 'Bob'].map(
+    (name, i) => `Participant ${i + 1},${name},${i + 1},Submitted,${groups[i]},,10.00,Yes,-,`,
+  );
+  const table = await gradeFiles(assignment, {
+    'Grades.csv': [HEADER.replace('Email address', 'ID number'), ...rows].join('\n'),
+    [`${folder(group, 9)}/a`]: solve('s1'),
+  });
+  const filled = toLines(formatGradeBook('moodle', table)).filter((line) => line.endsWith(FULL));
+  expect(filled.map((line) => line.split(',')[1])).toEqual(graded);
+});
+
+test('an archive that cannot be opened keeps its sender out', async () => {
+  const files = { 'a_1_1_draft.json': solve('s1', 1), 'a_1_2_final.7z': '7z' };
+  expect(chooseRows((await gradeFiles(assignment, files)).rows)).toMatchObject({
+    counted: [],
+    undecided: [{ reason: { en: expect.stringContaining('unpack') } }],
+  });
+});
+
 test('a worksheet in another language is read by the order of its columns', async () => {
   const link = await toLink(solve('s1', 1));
   const table = await gradeFiles(assignment, {
