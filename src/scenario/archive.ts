@@ -61,9 +61,9 @@ export function hasAmbiguousStep(id: string, view: LinkViewState): boolean {
   return mayBeOlder(view) && step >= 1 && step <= (ARCHIVED_STEP_COUNTS.get(id) ?? 0);
 }
 
-/** Engine 2 had neither `n` nor `s`. */
-function mayBeOlder({ engine, number, stepId }: LinkViewState): boolean {
-  return engine === undefined && number === undefined && stepId === undefined;
+/** Engine 2 had no `n`, `s` or `r`. */
+function mayBeOlder({ engine, number, stepId, revision }: LinkViewState): boolean {
+  return (engine ?? number ?? stepId ?? revision) === undefined;
 }
 
 /** A time or an event number wins over `step`. */

@@ -117,6 +117,11 @@ export function unpackActions(
   return { actions, findings };
 }
 
+/** Whether an entry has the form of an action, but a name or field that this version rejects. */
+export function isUnknownAction(packed: unknown): boolean {
+  return Array.isArray(packed) && !v.is(actionSchema, { do: packed[1], ...Object(packed[2]) });
+}
+
 function readAction(
   packed: unknown,
   previousAt: number,

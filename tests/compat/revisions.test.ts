@@ -6,8 +6,10 @@ import { migrateLink, readStoredRevisions } from '../../src/cli/olderInput';
 import { SCENARIO_TEXTS } from '../../src/cli/scenarioTexts';
 import { createAssignment, createHandIn } from '../../src/protocols/assignment/formats';
 import { parseLink } from '../../src/protocols/link/link';
+import { findArchivedLesson } from '../../src/scenario/archive';
 import { formatGradeBook } from '../../src/scenario/grading/gradeBook';
 import { listReasons } from '../../src/scenario/grading/grades';
+import { personalizeLab } from '../../src/scenario/grading/personalLab';
 import { readDocument } from '../../src/scenario/read';
 import { computeRevision } from '../../src/scenario/revisions';
 import { parseScenario } from '../../src/scenario/yaml';
@@ -93,6 +95,8 @@ test('a link or an assignment of an unknown revision is refused', async () => {
 
 test.each([
   [{ revision: '00000000' }, 'another version of this lab'],
+  [{ actions: [[3e6, 'reboot', {}]] }, 'cannot read'],
+  [{ actions: [[3e6, 'restart', { target: 'e1', gently: true }]] }, 'cannot read'],
   [{ engine: 9_999 }, 'a newer version of Orrery'],
 ])('work with %o stays out of the grade book, with its reason', async (change, reason) => {
   const assignment = createAssignment({ id: 'a', title: 'A', labs: [RESTART_LAB] });
@@ -107,4 +111,35 @@ test.each([
     expect.stringContaining(reason),
   ]);
   expect(formatGradeBook('classroom', table)).not.toContain('s1001');
+});
+
+test("a goal's note changes neither the revision nor a student's names", () => {
+  const { document } = parse(SCENARIO_TEXTS['no-endpoints']);
+  const noted = structuredClone(document);
+  noted.lab.goals[0].notes = [{ after: 'delete service shop', text: 'Keep the Service.' }];
+  const getNames = (lab: object) => Object(personalizeLab(lab, 1, true)).lab.variables;
+  expect(computeRevision(noted)).toBe(computeRevision(document));
+  expect(getNames(noted)).toEqual(getNames(document));
+});
+
+test.each([
+  ['choose-quorums', '005e9471'],
+  ['stuck-namespace', 'eb392c8a'],
+])('work of engine 13 on %s is graded, although its prose has changed', async (id, copy) => {
+  const assignment = {
+    ...createAssignment({ id: 'a', title: 'A', labs: [id] }),
+    version: 1,
+  } as const;
+  const solved = createSolvedHandIn(assignment, 's1', [await loadShippedLab(id, { engine: 13 })]);
+  const labs = solved.labs.map((work) => ({ ...work, engine: 13, copy }));
+  const { rows } = await gradeFiles(assignment, { a: createHandIn(assignment, 's1', labs) });
+  expect(rows[0]?.labs).toMatchObject([{ result: 'passed', notes: [] }]);
+});
+
+test('a link that names a revision is not taken for one of engine 2', async () => {
+  const { scenario } = parse(SCENARIO_TEXTS['first-election']);
+  const find = (view: object) =>
+    findArchivedLesson('first-election', view, null, async () => ({ scenario }));
+  expect(await find({ t: 1e6 })).not.toBeNull();
+  expect(await find({ t: 1e6, revision: '00000000' })).toBeNull();
 });

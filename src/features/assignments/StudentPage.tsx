@@ -274,11 +274,16 @@ function HandInSheet({ opened, student, onOpen }: HandInProps) {
   // Graded without the answers, so that typing does not start the replay again.
   const unanswered = useMemo(() => {
     const labs = opened.labs.map((lab) => {
-      const { actions, at, engine = 12 } = readWork(getWorkKey(toSource(lab, seed)), seed);
+      const {
+        actions,
+        at,
+        engine = 12,
+        revision,
+      } = readWork(getWorkKey(toSource(lab, seed)), seed);
       return {
         lab: lab.id,
         copy: hashLab(lab.document),
-        revision: lab.revision,
+        revision: revision ?? lab.revision,
         engine,
         at,
         actions: [...actions],

@@ -10,7 +10,7 @@ import { markPackedCommands } from '../migration/legacyShell';
 import { migrateNames } from '../migration/migrateNames';
 import { packActions } from '../packBranches';
 import { readDocument } from '../read';
-import { MAX_ACTIONS, unpackActions } from '../unpackBranches';
+import { isUnknownAction, MAX_ACTIONS, unpackActions } from '../unpackBranches';
 import { type AssignedLab, createUngraded, getStudentDocument, type LabGrade } from './grades';
 import { TICKET_GOAL } from './personalLab';
 import { REASONS } from './reasons';
@@ -19,6 +19,12 @@ const MINUTE_MICROS = 60_000_000;
 export const MAX_WORK_HOURS = 2;
 /** Time after the last action counts up to this. It covers the longest backoff and an eviction. */
 export const MAX_WAIT_MINUTES = 15;
+
+/** The revisions of labs whose prose was corrected after engine 13, by their `copy` of that time. */
+const REWORDED_COPIES: ReadonlyMap<string, string> = new Map([
+  ['005e9471', '99a4d2e5'], // choose-quorums
+  ['eb392c8a', 'f5fc8bdf'], // stuck-namespace
+]);
 
 export interface LabJob {
   readonly lab: AssignedLab;
@@ -37,7 +43,11 @@ export async function gradeLab(job: LabJob): Promise<LabGrade> {
   const mayBeSame =
     work.revision === undefined && (!lab.isShipped || isArchivedEngine(work.engine));
   const isProven = mayBeSame && grade.result === 'passed';
-  return isOtherCopy && !isProven ? createUngraded(lab, 'error', [REASONS.otherRevision]) : grade;
+  if (isOtherCopy && !isProven) return createUngraded(lab, 'error', [REASONS.otherRevision]);
+  const hasLostPoints = grade.result === 'not passed' || grade.result === 'not started';
+  return hasLostPoints && !isArchivedEngine(work.engine) && work.actions.some(isUnknownAction)
+    ? createUngraded(lab, 'error', [REASONS.unknownAction])
+    : grade;
 }
 
 /** Work that was done on engine 12 is graded by its archive, so it keeps its grade. */
@@ -50,7 +60,8 @@ async function gradeOnOwnEngine(job: LabJob): Promise<LabGrade> {
 }
 
 function isSameLab({ document, revision }: AssignedLab, work: LabJob['work']): boolean {
-  return work.revision === undefined ? work.copy === hashLab(document) : work.revision === revision;
+  if (work.revision !== undefined) return work.revision === revision;
+  return work.copy === hashLab(document) || REWORDED_COPIES.get(work.copy) === revision;
 }
 
 async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGrade> {

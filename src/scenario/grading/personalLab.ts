@@ -84,8 +84,10 @@ function withListedNodes(written: WrittenLab): WrittenLab {
 
 /** The variables that name something which the lab creates, and whose values it never spells out. */
 function findNameVariables(written: WrittenLab): string[] {
-  const { metadata: _metadata, ...document } = withoutSolution(written);
-  const setup = JSON.stringify(document, (key, value) =>
+  const { metadata: _metadata, lab, ...document } = withoutSolution(written);
+  // Notes are no part of a revision, so they must not decide a name.
+  const goals = lab.goals.map(({ notes: _notes, ...goal }) => goal);
+  const setup = JSON.stringify({ ...document, lab: { ...lab, goals } }, (key, value) =>
     /^(?:variables|task|text|hints|because|chapter|id)$/.test(key) ? undefined : value,
   );
   const words = new Set(setup.split(/[^\w-]+/));
