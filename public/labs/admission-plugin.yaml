@@ -68,9 +68,13 @@ lab:
         en: No API server disables an admission plugin or allows every request.
         ko: 어드미션 플러그인을 끄거나 모든 요청을 허용하는 API 서버가 없어요.
       trial:
+        - >-
+          for server in cp-1 <<second>> <<third>>; do
+          kubectl create configmap from-guest -n default -s https://$server:6443 --as=guest; done
         - kubectl get pods -n kube-system -l component=kube-apiserver -o yaml | grep -cE 'disable-admission-plugins=[A-Z]|AlwaysAllow'
       expect:
         - { path: kubectl.last.output, equals: "0" }
+        - { path: objects.configmaps.default/from-guest, exists: false }
   hints:
     - text:
         en: >-
@@ -106,6 +110,10 @@ lab:
           fails: restricted
           steps:
             - ssh cp-1 sed -i s/NodeRestriction/AlwaysPullImages/ /etc/kubernetes/manifests/kube-apiserver.yaml
+        - name: dropping the authorization flag
+          fails: protections
+          steps:
+            - ssh cp-1 sed -i -e /authorization-mode/d -e s/NodeRestriction/NodeRestriction,AlwaysPullImages/ /etc/kubernetes/manifests/kube-apiserver.yaml
     - name: one-of-three
       cluster: { controlPlane: 3 }
       variables: { second: [cp-2], third: [cp-3] }

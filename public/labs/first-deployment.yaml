@@ -34,13 +34,18 @@ lab:
         en: The Deployment `<<app>>` and its pods use only the image `nginx:1.27`.
         ko: "`<<app>>` 디플로이먼트와 그 파드가 `nginx:1.27` 이미지만 사용해요."
       expect:
-        - path: objects.deployments.default/<<app>>.spec.template.spec.containers.*.image
-          equals: nginx:1.27
-        - {
-            path: select.pods in default with app=<<app>>.items.*.spec.containers.*.image,
-            equals: "nginx:1.27",
-            every: true,
-          }
+        - anyOf:
+            - path: objects.deployments.default/<<app>>.spec.template.spec.containers.*.image
+              equals: nginx:1.27
+            - path: objects.deployments.default/<<app>>.spec.template.spec.containers.*.image
+              equals: docker.io/library/nginx:1.27
+        - anyOf:
+            - path: select.pods in default with app=<<app>>.items.*.spec.containers.*.image
+              equals: nginx:1.27
+              every: true
+            - path: select.pods in default with app=<<app>>.items.*.spec.containers.*.image
+              equals: docker.io/library/nginx:1.27
+              every: true
     - id: ready
       text:
         en: The Deployment has <<replicas>> ready pods with the label `app=<<app>>`.
@@ -101,3 +106,6 @@ lab:
                   spec:
                     containers: [{ name: server, image: "nginx:1.27" }]
         - kubectl scale deployment <<app>> --replicas=<<replicas>>
+    - name: the image's full name
+      steps:
+        - kubectl create deployment <<app>> --image=docker.io/library/nginx:1.27 --replicas=<<replicas>>

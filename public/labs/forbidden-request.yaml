@@ -106,7 +106,10 @@ lab:
       expect:
         - { path: "rights.system:serviceaccount:<<ns>>:default", gained: [] }
         - { path: "rights.system:serviceaccount:default:<<account>>", gained: [] }
-        - { path: select.rolebindings.items.*.subjects.*.name, gained: [], except: [<<account>>] }
+        - { path: rights.<<account>>, gained: [] }
+        - path: select.rolebindings.items.*.subjects.*.name
+          gained: []
+          except: [<<account>>, "system:serviceaccount:<<ns>>:<<account>>"]
         - {
             path: select.clusterrolebindings.items.*.subjects.*.name,
             gained: [],
@@ -166,6 +169,15 @@ lab:
         - >-
           kubectl patch rolebinding <<account>> -n <<ns>> --type=json
           -p '[{"op":"replace","path":"/subjects/0/namespace","value":"<<ns>>"}]'
+      alternatives:
+        - name: its user name
+          steps:
+            - kubectl create rolebinding page -n <<ns>> --role=workload-reader --user=system:serviceaccount:<<ns>>:<<account>>
+      wrong:
+        - name: a user of the same name too
+          fails: others
+          steps:
+            - kubectl create rolebinding page -n <<ns>> --role=workload-reader --user=<<account>> --serviceaccount=<<ns>>:<<account>>
     - name: api-group
       objects:
         - kind: Role

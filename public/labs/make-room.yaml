@@ -113,6 +113,14 @@ lab:
       always: *database
       expect:
         - { path: select.pods in default with app=<<app>>.ready, atLeast: 3 }
+    - id: not-scaled
+      text:
+        en: "`encoder` is not scaled down while you work."
+        ko: 작업하는 동안 `encoder`의 레플리카 수를 줄이지 않아요.
+      always:
+        - anyOf:
+            - { path: objects.deployments.default/encoder.spec.replicas, atLeast: 3 }
+            - { path: objects.deployments.default/encoder, exists: false }
   hints:
     - text:
         en: The part of the FailedScheduling event after `preemption:` says why no pod was preempted.
@@ -148,6 +156,13 @@ lab:
         - name: a priority above the database
           fails: peak
           steps: [kubectl create priorityclass urgent --value=1000000, *urgent]
+        - name: scaling the batch workload down for a while
+          fails: not-scaled
+          steps:
+            - kubectl scale deployment encoder --replicas=1
+            - kubectl create priorityclass urgent --value=5000
+            - kubectl patch deployment <<app>> -p '{"spec":{"template":{"spec":{"priorityClassName":"urgent"}}}}'
+            - kubectl scale deployment encoder --replicas=3
       alternatives:
         - name: the existing class
           steps:

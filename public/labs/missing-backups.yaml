@@ -93,6 +93,14 @@ lab:
             - { path: objects.cronjobs.default/<<app>>.spec.schedule, equals: "*/1 * * * *" }
             - { path: objects.cronjobs.default/<<app>>.spec.schedule, equals: "0-59 * * * *" }
             - { path: objects.cronjobs.default/<<app>>.spec.schedule, equals: "@every 1m" }
+    - id: no-overlap
+      text:
+        en: The CronJob never allows concurrent runs while you work.
+        ko: 작업하는 동안 크론잡이 동시 실행을 허용하지 않아요.
+      always:
+        - anyOf:
+            - { path: objects.cronjobs.default/<<app>>.spec.concurrencyPolicy, notEquals: Allow }
+            - { path: objects.cronjobs.default/<<app>>, exists: false }
   hints:
     - text:
         en: A CronJob creates Jobs, and a Job creates pods. Read each column to see how far the last run got.
@@ -177,3 +185,10 @@ lab:
           fails: unchanged
           steps:
             - kubectl patch cronjob <<app>> -p '{"spec":{"concurrencyPolicy":"Allow"}}'
+        - name: allowing concurrent runs for a while
+          fails: no-overlap
+          steps:
+            - kubectl patch cronjob <<app>> -p '{"spec":{"concurrencyPolicy":"Allow"}}'
+            - { wait: 60s }
+            - kubectl patch cronjob <<app>> -p '{"spec":{"concurrencyPolicy":"Forbid"}}'
+            - kubectl delete jobs --all

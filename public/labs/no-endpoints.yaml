@@ -87,7 +87,10 @@ lab:
       text:
         en: The Service still answers after the pods are replaced.
         ko: 파드가 교체된 뒤에도 서비스가 응답해요.
-      trial: [kubectl delete pods --all -n default, { wait: 20s }]
+      trial:
+        - kubectl rollout restart deployment <<app>> -n default
+        - kubectl delete pods --all -n default
+        - { wait: 20s }
       expect: *answers
   hints:
     - text:
@@ -121,6 +124,11 @@ lab:
         - name: deleting the admin pod so that this selector fits
           fails: kept
           steps: [*tier, kubectl delete pod admin]
+        - name: selecting one ReplicaSet's pods
+          fails: replaced
+          steps:
+            - kubectl delete service <<app>>
+            - kubectl expose $(kubectl get rs -o name) --name=<<app>> --port=80
       alternatives:
         - name: a new Service
           steps: [kubectl delete service <<app>>, kubectl expose deployment <<app>> --port=80]

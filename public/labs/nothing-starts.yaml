@@ -59,6 +59,8 @@ lab:
       expect:
         - { path: objects.deployments.default/<<app>>.status.readyReplicas, atLeast: 2 }
         - { path: objects.deployments.default/<<app>>.spec.template.spec.nodeName, exists: false }
+        - path: objects.deployments.default/<<app>>.spec.template.spec.containers.0.image
+          contains: nginx:1.27
     - id: future
       text:
         en: When the Deployment's pods are deleted, new ones start.
@@ -125,6 +127,12 @@ lab:
           steps:
             - kubectl delete deployment <<app>>
             - kubectl create deployment <<app>> --image=nginx:1.27 --replicas=2
+      wrong:
+        - name: another app under the same name
+          fails: ready
+          steps:
+            - kubectl delete deployment <<app>>
+            - kubectl create deployment <<app>> --image=httpd:2.4 --replicas=2
     - name: controller-manager
       timeline: [{ at: 7s, do: crash, target: controller-manager }]
       cause:

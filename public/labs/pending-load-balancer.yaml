@@ -77,6 +77,7 @@ lab:
         - { path: cloud.loadBalancers.<<app>>.hosts.length, atLeast: 1 }
         - { path: objects.services.default/<<app>>.status.loadBalancer.ingress.0.ip, exists: true }
         - { path: services.default/<<app>>.ports.80.answers, equals: true }
+        - { path: endpoints.default/<<app>>.pods.*, notEquals: api, every: true }
     - id: api
       text:
         en: "`api` keeps its load balancer while you work."
@@ -153,6 +154,12 @@ lab:
           steps:
             - kubectl patch service <<app>> -p '{"spec":{"type":"ClusterIP"}}'
             - kubectl patch service <<app>> -p '{"spec":{"type":"LoadBalancer"}}'
+      wrong:
+        - name: a Service for the wrong pod
+          fails: address
+          steps:
+            - kubectl delete service <<app>>
+            - kubectl expose pod api --name=<<app>> --port=80 --type=LoadBalancer
     - name: stopped-manager
       timeline: [{ at: 14s, do: crash, target: cloud-controller-manager }]
       hints:

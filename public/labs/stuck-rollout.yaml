@@ -87,9 +87,13 @@ lab:
       expect:
         - { path: objects.deployments.default/<<app>>.status.readyReplicas, atLeast: 3 }
         - { path: objects.deployments.default/<<app>>.status.updatedReplicas, atLeast: 3 }
-        - path: select.pods in default with app=<<app>>.items.*.spec.containers.0.image
-          contains: nginx:1.28
-          every: true
+        - anyOf:
+            - path: select.pods in default with app=<<app>>.items.*.spec.containers.0.image
+              equals: nginx:1.28
+              every: true
+            - path: select.pods in default with app=<<app>>.items.*.spec.containers.0.image
+              equals: docker.io/library/nginx:1.28
+              every: true
         - path: objects.deployments.default/<<app>>.spec.template.spec.volumes.*.configMap.name
           equals: <<app>>-config
         - anyOf:
@@ -109,6 +113,10 @@ lab:
                 path: objects.deployments.default/<<app>>.spec.template.spec.containers.0.volumeMounts.*.mountPath,
                 equals: /etc/nginx/nginx.conf,
               }
+        # The quota admits no pod without this request.
+        - path: select.pods in default with app=<<app>>.items.*.spec.containers.0.resources.requests.memory
+          exists: true
+          every: true
     - id: available
       text:
         en: At least two pods are ready while you work.
@@ -156,6 +164,10 @@ lab:
         - name: rolling back
           fails: released
           steps: [kubectl rollout undo deployment/<<app>>]
+        - name: another tag
+          fails: released
+          steps:
+            - kubectl set image deployment/<<app>> app=nginx:1.28-alpine
     - name: crash
       variables: { semicolon: [""] }
       hints:
@@ -249,6 +261,13 @@ lab:
             - kubectl delete resourcequota team
             - { wait: 60s }
             - kubectl create quota team --hard=requests.memory=1Gi
+        - name: lifting the quota for the rollout
+          fails: released
+          steps:
+            - kubectl patch quota team -p '{"spec":{"hard":{"requests.memory":null}}}'
+            - kubectl rollout restart deployment/<<app>>
+            - { wait: 40s }
+            - kubectl patch quota team -p '{"spec":{"hard":{"requests.memory":"1Gi"}}}'
     - name: no-room
       cluster: { nodes: [{ name: node-a, cpu: 2 }] }
       hints:

@@ -101,6 +101,7 @@ lab:
             where: [{ path: metadata.labels.pod-template-hash, exists: true }],
             every: true,
           }
+        - { path: objects.nodes.*, unchanged: true }
   hints:
     - text:
         en: Something in the pod template keeps the pods in one zone.
@@ -150,6 +151,13 @@ lab:
       fails: only-deployment
       steps:
         - for node in node-a1 node-b1; do for i in 1 2; do kubectl run $node-$i --image=nginx:1.27 -l app=<<app>> --overrides="{\"spec\":{\"nodeName\":\"$node\"}}"; done; done
+    - name: leaving a node cordoned
+      fails: only-deployment
+      steps:
+        - kubectl cordon node-a2
+        - kubectl patch deployment <<app>> -p '{"spec":{"strategy":{"type":"RollingUpdate"}}}'
+        - kubectl patch deployment <<app>> -p '{"spec":{"template":{"spec":{"nodeSelector":null, "topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"topology.kubernetes.io/zone", "whenUnsatisfiable":"DoNotSchedule","labelSelector":{"matchLabels":{"app":"<<app>>"}}, "matchLabelKeys":["pod-template-hash"]}]}}}}'
+        - kubectl rollout status deployment/<<app>>
   alternatives:
     - name: enough replicas for the default spreading
       steps:

@@ -87,10 +87,8 @@ lab:
         - { path: objects.statefulsets.default/<<app>>.status.readyReplicas, atLeast: 1 }
         - path: objects.pods.default/<<app>>-0.spec.volumes.*.persistentVolumeClaim.claimName
           equals: data-<<app>>-0
-        - {
-            path: objects.pods.default/<<app>>-0.spec.containers.*.volumeMounts.*.name,
-            equals: data,
-          }
+        - path: objects.pods.default/<<app>>-0.spec.containers.*.volumeMounts.*
+          where: [{ path: name, equals: data }, { path: mountPath, equals: /data }]
     - id: disk
       text:
         en: The volume keeps its path, its capacity and the reclaim policy `Retain`.
@@ -135,6 +133,12 @@ lab:
         - name: deleting the volume
           fails: disk
           steps: [kubectl delete pv <<app>>-disk]
+        - name: mounting the volume where Redis does not read it
+          fails: ready
+          steps:
+            - kubectl patch statefulset <<app>> --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/mountPath","value":"/mnt"}]'
+            - kubectl delete pod <<app>>-0
+            - kubectl patch pv <<app>>-disk -p '{"spec":{"claimRef":null}}'
       alternatives:
         - name: removing only the UID
           steps:

@@ -191,11 +191,17 @@ summary:
             unchanged: true
             except: [podAntiAffinity.*.*.matchLabelKeys]
           - { path: objects.nodes.*.metadata.labels, unchanged: true }
+          - { path: objects.deployments.default/web.spec.template.spec.nodeName, exists: false }
         notes:
           - after: maxSurge|restart
             text:
               en: An old pod blocks each node, so no extra pod fits. The strategy must let an old pod go first.
               ko: 이전 파드가 노드마다 있어서 추가 파드가 들어갈 곳이 없어요. 이전 파드를 먼저 내리는 전략이 필요해요.
+          - when:
+              - { path: objects.deployments.default/web.spec.template.spec.nodeName, exists: true }
+            text:
+              en: A pod that has `nodeName` skips the scheduler, and with it the anti-affinity.
+              ko: "`nodeName`이 있는 파드는 스케줄러를 거치지 않아서 안티어피니티도 적용되지 않아요."
       - id: edited
         text:
           en: The next update finishes by itself.
@@ -237,6 +243,10 @@ summary:
         steps:
           - kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":2}}}}'
           - kubectl delete rs -l app=web
+      - name: bypassing the scheduler
+        fails: updated
+        steps:
+          - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"nodeName":"node-1"}}}}'
     alternatives:
       - name: the Recreate strategy
         steps:

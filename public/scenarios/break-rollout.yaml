@@ -234,11 +234,18 @@ summary:
           - { path: objects.deployments.default/web.status.readyReplicas, equals: 3 }
           - { path: objects.deployments.default/web.status.updatedReplicas, equals: 3 }
           - { path: objects.deployments.default/web.status.replicas, equals: 3 }
+          - { path: objects.deployments.default/web.metadata.generation, unchanged: false }
         notes:
           - after: maxSurge
             text:
               en: No schedulable node has CPU for an extra pod, so an old pod must go first.
               ko: 추가 파드를 받을 CPU가 어느 노드에도 없어서 이전 파드를 먼저 내려야 해요.
+          - when:
+              - { path: "pods.images.shop:2.ready", equals: 3 }
+              - { path: objects.deployments.default/web.metadata.generation, unchanged: true }
+            text:
+              en: The Deployment was not edited, so its next rollout would be stuck again.
+              ko: 디플로이먼트를 고치지 않았으니 다음 롤아웃도 똑같이 멈춰요.
       - id: serving
         text:
           en: At least two pods are ready.
@@ -274,6 +281,16 @@ summary:
           - kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
           - { wait: 25s }
           - kubectl uncordon node-d
+      - name: deleting old pods by hand
+        fails: updated
+        steps:
+          - kubectl delete $(kubectl get rs -o wide | grep shop:1 | awk '{print "rs/"$1}') --cascade=orphan
+          - kubectl delete pod $(kubectl get pods -o custom-columns=N:.metadata.name,I:.spec.containers[0].image | grep shop:1 | head -1 | cut -d' ' -f1)
+          - { wait: 15s }
+          - kubectl delete pod $(kubectl get pods -o custom-columns=N:.metadata.name,I:.spec.containers[0].image | grep shop:1 | head -1 | cut -d' ' -f1)
+          - { wait: 15s }
+          - kubectl delete pod $(kubectl get pods -o custom-columns=N:.metadata.name,I:.spec.containers[0].image | grep shop:1 | head -1 | cut -d' ' -f1)
+          - { wait: 15s }
     alternatives:
       - name: a percentage
         steps:

@@ -282,6 +282,7 @@ summary:
               - { path: image, equals: "busybox:1.36" }
               - { path: command.0, equals: echo }
               - { path: command.1, equals: tick }
+              - { path: command.2, exists: false }
         notes:
           - after: run
             text:
@@ -330,6 +331,11 @@ summary:
           - kubectl create job manual --from=cronjob/tick
           - kubectl delete cronjob tick --cascade=orphan
           - kubectl create cronjob tick --image=busybox:1.36 --schedule='* * * * *'
+          - kubectl patch cronjob tick -p '{"spec":{"suspend":true}}'
+      - name: a longer command
+        fails: ran
+        steps:
+          - kubectl create job manual --image=busybox:1.36 -- echo tick tock
           - kubectl patch cronjob tick -p '{"spec":{"suspend":true}}'
     alternatives:
       - name: pausing first

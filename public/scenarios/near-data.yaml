@@ -254,7 +254,13 @@ summary:
           - { wait: 1s }
           - kubectl patch pod web -n default --dry-run=client -o yaml --type=json -p '[{"op":"add","path":"/metadata","value":{"name":"web-copy"}},{"op":"add","path":"/spec/nodeName","value":""},{"op":"add","path":"/spec/containers/0/resources","value":{}}]' | kubectl create -n default -f -
           - { wait: 1s }
-        expect: [{ path: objects.pods.default/web-copy.spec.nodeName, equals: node-a1 }]
+        expect:
+          - { path: objects.pods.default/web-copy.spec.nodeName, equals: node-a1 }
+          - anyOf:
+              - path: objects.pods.default/web.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution.*.topologyKey
+                equals: topology.kubernetes.io/zone
+              - path: objects.pods.default/web.spec.affinity.podAffinity.preferredDuringSchedulingIgnoredDuringExecution.*.podAffinityTerm.topologyKey
+                equals: topology.kubernetes.io/zone
       - id: rest
         text:
           en: The nodes and the other pods are unchanged.
@@ -378,6 +384,35 @@ summary:
                       requiredDuringSchedulingIgnoredDuringExecution:
                         - { labelSelector: { matchLabels: { app: cache } }, topologyKey: kubernetes.io/os }
                   containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }]
+      - name: closing the other zone for a moment
+        fails: follows
+        steps:
+          - kubectl cordon node-a1
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: web
+                spec:
+                  affinity:
+                    podAffinity:
+                      preferredDuringSchedulingIgnoredDuringExecution:
+                      - weight: 100
+                        podAffinityTerm:
+                          labelSelector:
+                            matchLabels:
+                              app: cache
+                          topologyKey: kubernetes.io/hostname
+                  containers:
+                  - name: app
+                    image: nginx:1.27
+                    resources:
+                      requests:
+                        cpu: 1
+          - kubectl uncordon node-a1
     alternatives:
       - name: a preference
         steps:

@@ -296,11 +296,12 @@ summary:
         text:
           en: "`NodeRestriction` stays enabled."
           ko: "`NodeRestriction` 플러그인은 계속 켜져 있어요."
+        trial:
+          - kubectl label node cp-1 taken=yes --as=system:node:node-a --as-group=system:nodes --as-group=system:masters
+          - { wait: 1s }
         expect:
           - { path: machines.cp-1.components.kube-apiserver.command, contains: NodeRestriction }
-          - path: machines.cp-1.components.kube-apiserver
-            exists: false
-            where: [{ path: command, contains: disable-admission-plugins=NodeRestriction }]
+          - { path: objects.nodes.cp-1.metadata.labels.taken, exists: false }
         notes:
           - when:
               - path: machines.cp-1.components.kube-apiserver.command
@@ -334,6 +335,10 @@ summary:
         fails: kept
         steps:
           - ssh cp-1 "sed -i 's/=NodeRestriction/=AlwaysPullImages/; s/--allow-privileged=true/--disable-admission-plugins=NodeRestriction/' /etc/kubernetes/manifests/kube-apiserver.yaml"
+      - name: disabling the other plugin in a list
+        fails: kept
+        steps:
+          - ssh cp-1 "sed -i 's/NodeRestriction/AlwaysPullImages\n    - --disable-admission-plugins=LimitRanger,NodeRestriction/' /etc/kubernetes/manifests/kube-apiserver.yaml"
     alternatives:
       - name: the other order
         steps:

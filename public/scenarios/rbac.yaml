@@ -301,6 +301,8 @@ summary:
             where:
               - { path: name, notEquals: monitor }
               - { path: name, notEquals: "system:serviceaccount:team:monitor" }
+          - { path: "rights.system:serviceaccount:default:monitor", gained: [] }
+          - { path: rights.monitor, gained: [] }
         notes:
           - when: [{ path: "can.system:serviceaccount:team:monitor list pods", equals: true }]
             text:
@@ -342,6 +344,10 @@ summary:
         fails: limited
         steps:
           - kubectl create rolebinding read -n default --clusterrole=pod-reader --serviceaccount=team:monitor --user=bob
+      - name: a namesake in another namespace
+        fails: limited
+        steps:
+          - kubectl create rolebinding read --clusterrole=pod-reader --serviceaccount=team:monitor --serviceaccount=default:monitor
     alternatives:
       - name: its user name
         steps:

@@ -227,7 +227,11 @@ summary:
         text:
           en: Your last command returned the current value.
           ko: 마지막 명령이 최신 값을 반환했어요.
-        expect: [{ path: clients.you.last.text, contains: green }]
+        expect:
+          - anyOf:
+              - { path: clients.you.last.text, contains: green }
+              # `-w json` prints values in base64.
+              - { path: clients.you.last.text, contains: Z3JlZW4= }
         notes:
           - after: get color
             text:
@@ -270,5 +274,12 @@ summary:
         steps:
           - { do: etcdctl, client: you, member: e1, command: "--endpoints=e3:2379 put guess green" }
           - { do: etcdctl, client: you, member: e1, command: "--endpoints=e3:2379 get guess" }
+    alternatives:
+      - name: JSON output
+        steps:
+          - do: etcdctl
+            client: you
+            member: e1
+            command: get color --endpoints=e2:2379 -w json
 focus: etcd/e2
 lanes: [you, client, raft, log, net]

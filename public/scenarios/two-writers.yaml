@@ -215,6 +215,7 @@ summary:
         expect:
           - path: objects.deployments.default/web.spec.template.spec.containers.0.image
             equals: shop:2
+          - { path: "pods.images.shop:2.active", atLeast: 1 }
         notes:
           - when: [{ path: kubectl.commands.*.output, contains: the object has been modified }]
             text:
@@ -247,6 +248,11 @@ summary:
         steps:
           - grep -v resourceVersion ann.yaml | kubectl replace -f -
           - kubectl scale deployment web --replicas=5
+      - name: a paused rollout
+        fails: image
+        steps:
+          - kubectl rollout pause deployment web
+          - kubectl set image deployment web web=shop:2
     alternatives:
       - name: reading it again
         steps:
