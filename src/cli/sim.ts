@@ -62,7 +62,7 @@ function createSimCommand() {
     .option('--solution', "play a lab's reference solution")
     .option(
       '--command <LINE...>',
-      'in a lab or with --steps, type these console lines, five seconds apart',
+      'in a lab, or with --steps or --link, type these console lines, five seconds apart',
     )
     .option('--prove', "check a lab's solution, wrong fixes and alternatives on seeds 1 to 5")
     .option('--hash', 'print the SHA-256 of the trace')
@@ -89,9 +89,10 @@ export async function runSimCommand(args: readonly string[], io: Io): Promise<nu
 
 async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<number> {
   const { solution, commands, prove } = options;
-  const needsLab = solution || prove || (commands.length > 0 && !options.stepsLang);
+  const prefersLab = solution || prove || (commands.length > 0 && !options.stepsLang);
+  const needsLab = prefersLab && (solution || !options.link);
   const source = await loadInput(options.source, options, io);
-  const loaded = needsLab ? selectTask(source, options) : source;
+  const loaded = prefersLab ? selectTask(source, options) : source;
   if ('errors' in loaded) {
     io.err(`${loaded.errors.join('\n')}\n`);
     return 2;

@@ -34,7 +34,7 @@ test.each([
       route: { kind: 'custom', document: empty },
       view: { engine, actions },
     });
-    const shared = await runScript('sim', [link, '--steps', '--command', command, '--link']);
+    const shared = await runScript('sim', [link, '--command', command, '--link']);
     expect(await listOutputs(shared.stdout.trim())).toEqual([output, NEW]);
   },
 );
