@@ -200,7 +200,9 @@ export function CommandLine({ tool, running }: Props) {
           <button
             type="button"
             className="tty-note link"
-            onClick={() => void openEditor(orrery).catch(() => undefined)}
+            onClick={() =>
+              void openEditor(orrery, consoleStore.getState().transcript).catch(() => undefined)
+            }
           >
             {labels.openEditor}
           </button>

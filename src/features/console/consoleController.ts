@@ -204,13 +204,18 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
     player.nextTime = Math.max(blockedUntil, getPresentTime(store.getState()));
   // A lab saves its commands itself.
   if (orrery.labRules === undefined) staleHash = window.location.hash;
-  await performAction(orrery, action);
-  await openEditor(orrery);
+  await openEditor(orrery, await performAction(orrery, action));
 }
 
-/** Opens the editor that a command waits for, if one does, and resolves once it has closed. */
-export async function openEditor(orrery: Orrery): Promise<void> {
-  const file = consoleStore.getState().transcript?.findLast(({ editor }) => editor)?.editor;
+/**
+ * Opens the editor that a command waits for, if one does, and resolves once it has closed. The
+ * transcript is an argument, because a late answer to an earlier query can replace the stored one.
+ */
+export async function openEditor(
+  orrery: Orrery,
+  transcript: ConsoleState['transcript'],
+): Promise<void> {
+  const file = transcript?.findLast(({ editor }) => editor)?.editor;
   if (file === undefined) return;
   let text = file.text;
   function onClose(saved: string | null): void {
@@ -222,10 +227,9 @@ export async function openEditor(orrery: Orrery): Promise<void> {
   changeView(orrery.store, { manifests: { kind: 'file', line, file, onClose } });
   await waitForEditor(orrery);
   if (consoleStore.getState().runKey !== runKey) return;
-  const before = consoleStore.getState().transcript;
-  await performAction(orrery, { do: 'input', edits: findTextEdits(file.text, text) });
+  const edits = findTextEdits(file.text, text);
   // kubectl edit opens a rejected object again.
-  if (consoleStore.getState().transcript !== before) await openEditor(orrery);
+  await openEditor(orrery, await performAction(orrery, { do: 'input', edits }));
 }
 
 /** One plain command on the workstation is an `etcdctl` action, as in the lessons' tasks. */
@@ -271,8 +275,8 @@ async function waitForEditor({ store, session }: Orrery): Promise<void> {
   await session.waitUntilSettled();
 }
 
-/** Resolves when the output is there. The steps take longer, and nothing here waits for them. */
-async function performAction(orrery: Orrery, action: Action): Promise<void> {
+/** Resolves with the transcript once it has the output. Nothing here waits for the steps. */
+async function performAction(orrery: Orrery, action: Action): Promise<ConsoleState['transcript']> {
   const player = getStepPlayer(orrery);
   const { at, end } = orrery.store.getState().instant;
   if (at >= end.at) player.nextTime ??= at;
@@ -280,20 +284,21 @@ async function performAction(orrery: Orrery, action: Action): Promise<void> {
   await orrery.session.act([action], at >= end.at);
   const output = player.output === earlier ? null : await player.output;
   if (output !== null) consoleStore.setState({ transcript: output.transcript });
+  return output?.transcript;
 }
 
 /** Ctrl+C. */
-export function interruptCommand(orrery: Orrery, { member }: TranscriptEntry): Promise<void> {
+export async function interruptCommand(orrery: Orrery, { member }: TranscriptEntry): Promise<void> {
   consoleStore.setState({ queuedLines: [] });
-  return performAction(
+  await performAction(
     orrery,
     member === '' ? { do: 'interrupt' } : { do: 'quit', client: VIEWER_CLIENT, signal: 'INT' },
   );
 }
 
 /** Ctrl+D at the prompt of a container. */
-export function endInput(orrery: Orrery): Promise<void> {
-  return performAction(orrery, { do: 'input', key: 'Ctrl+D' });
+export async function endInput(orrery: Orrery): Promise<void> {
+  await performAction(orrery, { do: 'input', key: 'Ctrl+D' });
 }
 
 /** Ctrl+L. Running commands stay visible. */
