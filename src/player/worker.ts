@@ -96,7 +96,13 @@ async function prefetchModules(): Promise<void> {
     // Prepare each module as for a run with a console and YAML request bodies, whose parsers load
     // on demand.
     ...COMPONENTS.map(async ({ loadModule }) =>
-      (await loadModule()).prepare?.(['application/yaml', 'etcdctl', 'explain', { do: 'kubectl' }]),
+      (await loadModule()).prepare?.([
+        'application/yaml',
+        'etcdctl',
+        'explain',
+        'jq',
+        { do: 'kubectl' },
+      ]),
     ),
     prefetchQueries(),
     import('./transcript'),
