@@ -63,7 +63,7 @@ test('a cluster is exported as a slide and as tables with one value per column',
   await page.keyboard.press('Escape');
   await share('#/s/score?mode=explore&t=30s&p=scheduler');
   expect((await downloadFile(page, /: SVG$/)).toString()).not.toMatch(/>Packing<|>go to/);
-  const [head = [], best = []] = (await downloadFile(page, /model.*CSV$/))
+  const [head = [], best = []] = (await downloadFile(page, /verdicts and scores: CSV$/))
     .toString()
     .split('\r\n')
     .map((line) => line.split(','));
@@ -180,7 +180,7 @@ test('the lesson preview follows the cursor and the text, and the draft runs as 
   await rewrite('say: Two: enough', 'say: Two go on.');
   await rewrite('equals: 1', 'if: { path: etcd.leaderCount, equals: 2 }');
   await expect(problems).toContainText(
-    'Line 19no option is right in this run: etcd.leaderCount is 1',
+    'Line 20no option is right in this run: etcd.leaderCount is 1',
   );
   await expect(page.locator('.cm-lint-marker-warning')).toHaveCount(1);
   await expect(page.locator('.bd-lesson .option')).toHaveCount(2);

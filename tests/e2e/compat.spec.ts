@@ -191,6 +191,9 @@ test('what engine 15 stored opens: homework and a talk', async ({ cold: page }) 
       .trim()
       .replace(/^[^#]*/, ''),
   );
+  // An assignment's link asks for the name again, because computers are shared.
+  await expect(page.getByLabel('Your name or student number')).toHaveValue('s2001');
+  await page.getByRole('button', { name: 'Continue' }).click();
   await expect(page.locator('[data-command]').first()).toContainText(/z6kv9|cp-1/);
   await open(page, '#/talk');
   await expect(page.locator('input[value="Week 9"]')).toBeVisible();
@@ -291,6 +294,11 @@ plainTest('a frame answers its host as recorded', async ({ page, baseURL }) => {
         const expected = JSON.parse(JSON.stringify(message).replace('SITE', baseURL ?? ''));
         // A link to a step has gained the step's id.
         if (expected.url) expected.url = expected.url.replace('?n=3&', '?n=3&s=minority-write&');
+        // A link to a moment has gained the lesson's revision.
+        if (expected.url?.includes('?t='))
+          expected.url = expect.stringMatching(
+            `^${expected.url.replace(/[.?]/g, '\\$&')}&r=[0-9a-f]{8}$`,
+          );
         // The height follows the layout, which is not a format.
         if (expected.type === 'height') expected.height = expect.any(Number);
         await expect
