@@ -100,3 +100,43 @@ test('a moment that is added while its command runs opens at the first step', as
   await page.locator('.talk-part-title', { hasText: command }).click();
   await page.locator('.step-sentence', { hasText: 'Step 1 of' }).waitFor();
 });
+
+test('the clicker plays each command of a demonstration, which a small projector can read', async ({
+  cold: page,
+}) => {
+  const commands = ['kubectl create deployment web --image=nginx --replicas=9', 'kubectl get pods'];
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await open(page, '#/s/playground?lang=en');
+  const [prompt, entries] = [page.locator('[data-console] textarea'), page.locator('.tty-entry')];
+  for (const command of commands) {
+    await prompt.fill(command);
+    await page.keyboard.press('Enter');
+  }
+  await page.locator('.header-more summary').click();
+  await page.getByRole('button', { name: 'Add to talk' }).click();
+  await page.getByRole('button', { name: 'Added. Open the talk' }).click();
+  await page.getByRole('button', { name: 'Present', exact: true }).click();
+  const sentence = page.locator('.step-sentence');
+  await expect(sentence).toContainText('Step 1 of');
+  await expect(entries).toHaveText([/deployment.apps\/web created/]);
+  const count = Number(/of (\d+)/.exec((await sentence.textContent()) ?? '')?.[1]);
+
+  // A command of the presenter's own is left behind with the next press after its steps.
+  await prompt.fill('kubectl get namespaces');
+  await page.keyboard.press('Enter');
+  await expect(entries.last()).toContainText('kube-system');
+  await page.keyboard.press('PageUp');
+  await expect(sentence).toContainText(`Step ${count} of`);
+  await expect(entries).toHaveCount(1);
+
+  await page.keyboard.press('PageDown');
+  await expect(entries.last()).toHaveAttribute('data-command', 'kubectl get pods');
+  await expect(sentence).toContainText('Step 1 of 3');
+  await expect(entries.last().locator('.tty-line')).toBeInViewport({ ratio: 1 });
+  // The header is the first of the eight rows.
+  const row = await entries.last().locator('[data-names^="pod/"]').nth(6).boundingBox();
+  expect((row?.y ?? Infinity) + (row?.height ?? 0)).toBeLessThan(
+    (await prompt.boundingBox())?.y ?? 0,
+  );
+});

@@ -19,6 +19,9 @@ import { CommandText, TranscriptItem } from './TranscriptItem';
 /** Time between transcript queries during playback. */
 const TRANSCRIPT_POLL_MS = 200;
 
+/** In pixels, above a command that is scrolled to the top. */
+const TOP_MARGIN = 4;
+
 export default function Terminal() {
   const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
   const runKey = useOrreryState(({ run }) => `${run?.input.scenario.id} ${run?.input.seed}`);
@@ -81,7 +84,7 @@ function Screen({ tool }: { tool: ConsoleTool | null }) {
   const lastScrollTop = useRef(0);
   const scrollToEnd = () => {
     if (!isPinnedToEnd.current || screen.current === null) return;
-    screen.current.scrollTo(0, screen.current.scrollHeight);
+    screen.current.scrollTo(0, findRestingTop(screen.current));
     lastScrollTop.current = screen.current.scrollTop;
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: the function uses only refs
@@ -90,11 +93,11 @@ function Screen({ tool }: { tool: ConsoleTool | null }) {
     for (const item of [screen.current, content.current]) if (item !== null) observer.observe(item);
     return () => observer.disconnect();
   }, []);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: entering a line scrolls back to the end
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new line scrolls back to the end
   useLayoutEffect(() => {
     isPinnedToEnd.current = true;
     scrollToEnd();
-  }, [history, actionCount]);
+  }, [history, actionCount, entries.at(-1)?.event]);
 
   function onClick({ target }: MouseEvent): void {
     const isInteractive =
@@ -163,6 +166,17 @@ function Screen({ tool }: { tool: ConsoleTool | null }) {
       </div>
     </div>
   );
+}
+
+/** A class needs the command and a table's header more than the last rows. */
+function findRestingTop(screen: HTMLElement): number {
+  const latest = screen.querySelector<HTMLElement>(
+    '.projector .tty-entry:last-child:not([data-running])',
+  );
+  const isTyping = screen.querySelector('textarea')?.value !== '';
+  if (latest === null || isTyping || screen.querySelector('.labs-prompt'))
+    return screen.scrollHeight;
+  return latest.offsetTop - TOP_MARGIN;
 }
 
 const SUGGESTED_COMMANDS = {

@@ -14,6 +14,9 @@ import { consoleTexts } from './consoleTexts';
 import { FlagReference } from './FlagReference';
 
 const COMPONENT_HELP = /\bkube(let|-apiserver|-scheduler|-controller-manager) +(-h|--help)\b/;
+/** A small projector's terminal grows for an entry that has more rows of this width. */
+const SHORT_ROWS = 4;
+const LINE_CHARS = 60;
 const MAX_PINNED = { rows: 100, chars: 18 };
 
 interface Props {
@@ -50,6 +53,11 @@ export const TranscriptItem = memo(
         className={`tty-entry ${entry.showsLogs ? 'tty-log' : ''}`}
         style={{ '--output-rows': rows } as CSSProperties}
         data-command={line}
+        data-long={
+          rows + Math.ceil(line.length / LINE_CHARS) > SHORT_ROWS ||
+          line.includes('\n') ||
+          undefined
+        }
         data-running={entry.isRunning || undefined}
       >
         <div

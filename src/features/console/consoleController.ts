@@ -89,6 +89,19 @@ export async function submitLines(orrery: Orrery, lines: readonly ConsoleLine[])
   consoleStore.setState({ isBusy: false });
 }
 
+/** Resolves when no line is queued or being entered. */
+export function waitForConsole(): Promise<void> {
+  return new Promise((resolve) => {
+    const check = () => {
+      if (consoleStore.getState().isBusy) return;
+      unsubscribe();
+      resolve();
+    };
+    const unsubscribe = consoleStore.subscribe(check);
+    check();
+  });
+}
+
 function dequeueLine(): ConsoleLine | undefined {
   const [line, ...waiting] = consoleStore.getState().queuedLines;
   if (line !== undefined) consoleStore.setState({ queuedLines: waiting, rejectedLine: null });

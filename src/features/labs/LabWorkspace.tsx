@@ -25,6 +25,7 @@ import { createLabRun, type LabRun } from './labRun';
 import type { Attempt, OpenedLab } from './openLab';
 import { type LabMode, TaskPane } from './TaskPane';
 import { type ChecklistState, useChecklist } from './useChecklist';
+import { useSlide } from './useSlide';
 
 const ManifestsDialog = lazyComponent(() => import('../manifests/ManifestsDialog'));
 const StageTools = lazyComponent(() => import('./StageTools'));
@@ -101,6 +102,7 @@ function RunningLab({ run, ...props }: LabWorkspaceProps & { readonly run: LabRu
     if (isBare && getStagePanel(store.getState())?.name !== 'machines')
       showMainPanel(store, 'cluster');
   }, [store, isBare]);
+  const slide = useSlide(opened.lab);
   const isSolved = checklistState.judgment?.passed === true;
   const prompt = useMemo(() => {
     const { lab } = opened;
@@ -151,6 +153,7 @@ function RunningLab({ run, ...props }: LabWorkspaceProps & { readonly run: LabRu
                 {renderExtra?.(checklistState)}
               </TaskPane>
             }
+            slide={slide}
             menus={<LabMenus opened={opened} onStartOver={run.startOver} />}
             tools={<StageTools lab={opened.lab} />}
             notices={

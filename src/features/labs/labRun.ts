@@ -119,14 +119,16 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       session.step({ at: lab.start });
   }
 
-  function rememberPace({ view: { pace } }: State, before: State): void {
+  function tellPage({ view: { pace, isBlack } }: State, before: State): void {
     if (pace !== before.view.pace) changeView(page.store, { pace });
+    if (isBlack && !before.view.isBlack) changeView(page.store, { isBlack });
   }
 
   function followPage({ view }: State, before?: State): void {
     if (view === before?.view) return;
     const { lang, theme, reducedMotion, letterKeys, pace, manifests } = view;
-    changeView(store, { lang, theme, reducedMotion, letterKeys, pace });
+    const { talk, presenting, isBlack } = view;
+    changeView(store, { lang, theme, reducedMotion, letterKeys, pace, talk, presenting, isBlack });
     // Dropped and pasted manifests arrive at the page.
     if (manifests === null) return;
     changeView(page.store, { manifests: null });
@@ -157,7 +159,7 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       const cleanups = [
         page.store.subscribe(followPage),
         store.subscribe(leaveSetup),
-        store.subscribe(rememberPace),
+        store.subscribe(tellPage),
       ];
       if (replayed === null)
         cleanups.push(store.subscribe(save), subscribeToStorage(followStorage));

@@ -23,6 +23,7 @@ import { getPresentTime, isCatchingUp, isStalled, type Steps } from '../../store
 import { changeView, getUserActions, type State, type Store } from '../../store/store';
 import {
   cutAtLongWait,
+  cutAtTime,
   FIRST_OUTPUT_MICROS,
   type Output,
   queryLatestSteps,
@@ -200,28 +201,38 @@ export class StepPlayer implements StepControls {
     this.playOrHold(Math.min(steps.length, command.steps.length - 1));
   }
 
-  /** Goes from a command's result to its first step. The result stays the present. */
-  async rewind(): Promise<void> {
+  /** Goes from a command's result to its first or last step. The result stays the present. */
+  async rewind(position: 'first' | 'last'): Promise<void> {
     const { store, session } = this;
     const { instant, branches } = store.getState();
     const whole = await session.query('steps', {});
     if (whole === null || store.getState().branches !== branches) return;
-    const command = cutAtLongWait(whole, instant.at);
+    const command = cutAtTime(cutAtLongWait(whole, instant.at), instant.at);
     const stops = listStops(command);
-    const first = stops.findLast(({ index }) => index === 0);
-    if (first === undefined || stops.some(({ at }) => at > instant.at)) return;
+    const stop = stops.findLast(({ index }) => index === 0 || position === 'last');
     this.latestRequestId += 1;
     this.isAsking = false;
     this.setPresent(instant.at);
-    session.look(first);
+    if (stop !== undefined) session.look(stop);
     this.show(command);
-    this.setStop(first);
+    this.setStop(stop);
   }
 
-  /** On a projector, the steps of a what-if or a talk wait for the clicker. */
+  /** Goes to the previous step without leaving the present. Returns false if there is none. */
+  stepBack(): boolean {
+    const { steps } = this.store.getState();
+    const stop = this.stops.findLast(({ index }) => index === steps.index - 1);
+    if (stop === undefined || steps.present === null) return this.step(-1);
+    this.session.look(stop);
+    this.setStop(stop);
+    return true;
+  }
+
+  /** On a projector, the steps of a what-if, a talk or a presented lab wait for the clicker. */
   private playOrHold(firstIndex: number): void {
-    const { view, place } = this.store.getState();
-    const hasClicker = place.page === 'stage' && (view.whatIf ?? view.talk) !== null;
+    const { view, place, run } = this.store.getState();
+    const presenting = run?.input.scenario.lab === undefined ? null : view.presenting;
+    const hasClicker = place.page === 'stage' && (view.whatIf ?? view.talk ?? presenting) !== null;
     const waits = hasClicker && view.theme === 'projector' && view.pace === 'steps';
     const stop = this.stops.findLast(({ index }) => index === firstIndex);
     if (waits && stop !== undefined && this.playsOn === null) {

@@ -1,6 +1,7 @@
 /** Asks the player what the latest action leads to. */
 
 import type { CommandSteps, Step } from '../../explain/steps/types';
+import { listStops } from '../../player/stepTiming';
 import type { TranscriptEntry } from '../../player/types';
 import { getConsoleTool } from '../../scenario/runEnd';
 import type { UserAction } from '../../scenario/types';
@@ -62,4 +63,11 @@ export function cutAtLongWait(command: CommandSteps, now: number): CommandSteps 
   const begun: Step = { ...wait, to: wait.at, rows: [wait.rows[0]] };
   const steps = [...command.steps.slice(0, index), begun];
   return { ...command, steps, settledAt: wait.at, isFinal: false };
+}
+
+/** Leaves out the steps that are not over at `now`, such as those that a later command sets off. */
+export function cutAtTime(command: CommandSteps, now: number): CommandSteps {
+  const late = listStops(command).find(({ at }) => at > now);
+  if (late === undefined) return command;
+  return { ...command, steps: command.steps.slice(0, late.index), settledAt: now };
 }

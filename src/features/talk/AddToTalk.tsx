@@ -1,26 +1,14 @@
 import { useState } from 'react';
-import { describeAction } from '../../actions/registry';
+import { describeActions } from '../../actions/registry';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import { MAX_TALK_PARTS } from '../../protocols/talk';
 import { TALK_PAGE } from '../../store/appLocation';
 import { getPresentTime } from '../../store/steps';
 import { getUserActions } from '../../store/store';
-import { consoleStore } from '../console/consoleController';
+import { waitForConsole } from '../console/consoleController';
 import { createMomentPart, usePendingMoment, useTalkDraft } from './talkDraft';
 import { useTalkTexts } from './talkTexts';
-
-function waitForConsole(): Promise<void> {
-  return new Promise((resolve) => {
-    const check = () => {
-      if (consoleStore.getState().isBusy) return;
-      unsubscribe();
-      resolve();
-    };
-    const unsubscribe = consoleStore.subscribe(check);
-    check();
-  });
-}
 
 /** A menu item that appends the moment on screen to the draft, and then leads to the draft. */
 export default function AddToTalk() {
@@ -45,9 +33,11 @@ export default function AddToTalk() {
     const link = await address.getMomentLink();
     const { run, view, instant } = store.getState();
     if (run === null || run.input.scenario.id !== id) throw new Error('The run was left');
-    const last = getUserActions(store.getState()).findLast(({ at }) => at > 0 && at <= instant.at);
-    const title = last
-      ? describeAction(last.action, view.lang).slice(0, 100)
+    const actions = getUserActions(store.getState()).flatMap(({ at, action }) =>
+      at > 0 && at <= instant.at ? action : [],
+    );
+    const title = actions[0]
+      ? describeActions(actions, view.lang).slice(0, 100)
       : `${run.input.scenario.title[view.lang]}, ${formatRunTime(instant.at)}`;
     append(await createMomentPart(link, title));
     setPending(false);

@@ -1,15 +1,12 @@
-import { useCallback, useEffect } from 'react';
+import { useCallback, useEffect, useRef } from 'react';
 import { type CommandFinder, useKeyboard } from '../../hooks/keymap';
 import { type Orrery, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getUserActions, type State } from '../../store/store';
 import { accessTabStorage } from '../classroom/tabStorage';
 import { switchToLesson } from '../playback/switchMode';
-import { isAtLongWait } from '../steps/stepQueries';
-import { getStepPlayer } from '../steps/useStepPlayer';
-import { moveInTalk } from './talkNavigation';
-
-/** One long wait is skipped for each action, since some never stop waiting. */
-const skippedWaits = new WeakMap<State['branches'], 'computing' | 'done'>();
+import { type Direction, labClickHandlers, playNextStep, showPreviousStep } from './clicks';
+import { findCommandIndex, showCommand } from './demonstration';
+import { getDemonstration, isOpeningPart, moveInTalk } from './talkNavigation';
 
 /** Whether the presenter has left a lesson step to try something in the workspace. */
 function isOnDetour(state: State): boolean {
@@ -19,35 +16,31 @@ function isOnDetour(state: State): boolean {
   return (view.whatIf ?? view.talk) !== null || (isPresenter && getUserActions(state).length > 0);
 }
 
-async function handleClick(orrery: Orrery, direction: 1 | -1): Promise<void> {
+async function handleClick(orrery: Orrery, direction: Direction): Promise<void> {
   const { store, session } = orrery;
   const { page } = store.getState().place;
   await session.waitForEdits();
   const state = store.getState();
-  if (state.place.page !== page) return;
-  const { command, index, present } = state.steps;
-  const steps = command?.steps ?? [];
-  const player = getStepPlayer(orrery);
-  const isOwn = state.view.role === 'own';
-  if (direction > 0) {
-    if (skippedWaits.get(state.branches) === 'computing') return;
-    const isAtWait = index >= steps.length - 1 && steps.at(-1)?.kind === 'wait';
-    const canSkip = isOwn && isAtWait && !skippedWaits.has(state.branches);
-    if (command !== null && canSkip && isAtLongWait(state, command)) {
-      skippedWaits.set(state.branches, 'computing');
-      // A crashed run shows its own error.
-      const finish = () => void skippedWaits.set(state.branches, 'done');
-      player.skipping = player.skipLongWait(command).then(finish, finish);
-      return;
-    }
-    const hasSteps = index < steps.length && state.instant.at < (present ?? state.instant.end.at);
-    if (hasSteps && session.playNextStep()) return;
-  } else if (isOwn && !isOnDetour(state) && index > 0 && player.step(-1)) return;
+  if (state.place.page !== page || isOpeningPart(state)) return;
+  if (await (labClickHandlers.get(store)?.(direction) ?? moveInRun(orrery, direction))) return;
   if (isOnDetour(state)) await switchToLesson(store, session);
   else moveInTalk(orrery, direction);
 }
 
-/** Outside a lesson, the clicker plays the rest of a command's steps and then goes on with the talk. */
+/** Goes to another step or command. Returns false if there is none. */
+async function moveInRun(orrery: Orrery, direction: Direction): Promise<boolean> {
+  const isDetour = isOnDetour(orrery.store.getState());
+  const demonstration = isDetour ? null : await getDemonstration(orrery);
+  const index =
+    demonstration && findCommandIndex(orrery.store.getState(), demonstration, direction);
+  if (direction > 0 ? playNextStep(orrery, index !== null) : !isDetour && showPreviousStep(orrery))
+    return true;
+  if (demonstration === null || index === null) return false;
+  await showCommand(orrery, demonstration, index, direction > 0 ? 'first' : 'last');
+  return true;
+}
+
+/** Outside a lesson, the clicker plays each command and its steps, and then goes on with the talk. */
 export default function Clicker() {
   const orrery = useOrrery();
   const { store } = orrery;
@@ -58,16 +51,27 @@ export default function Clicker() {
     accessTabStorage('talk', talk && JSON.stringify(talk));
     return () => void accessTabStorage('talk', null);
   }, [store, talk]);
-  const findDirection = useCallback<CommandFinder<1 | -1>>(
+  const findDirection = useCallback<CommandFinder<Direction>>(
     ({ key, ctrlKey }) => {
       const state = store.getState();
       const isInTalk = state.view.talk !== null && state.place.page !== 'lesson';
-      if (ctrlKey || state.view.isBlack || !(isInTalk || isOnDetour(state))) return null;
+      const isPresentedLab = state.view.presenting !== null && labClickHandlers.has(store);
+      if (ctrlKey || state.view.isBlack || !(isInTalk || isPresentedLab || isOnDetour(state)))
+        return null;
       return key === 'PageDown' ? 1 : key === 'PageUp' ? -1 : null;
     },
     [store],
   );
-  const onClick = useCallback((direction: 1 | -1) => void handleClick(orrery, direction), [orrery]);
+  // Each press starts where the one before it has ended. A crashed run shows its own error.
+  const presses = useRef(Promise.resolve());
+  const onClick = useCallback(
+    (direction: Direction) => {
+      presses.current = presses.current
+        .then(() => handleClick(orrery, direction))
+        .catch(() => undefined);
+    },
+    [orrery],
+  );
   useKeyboard(findDirection, onClick, true, 'first');
   // The clicker loads lazily, and this shows when its keys work.
   useEffect(() => {

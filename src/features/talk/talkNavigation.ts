@@ -2,12 +2,15 @@
 
 import { lazyImport } from '../../hooks/lazyModule';
 import type { Orrery } from '../../hooks/useOrrery';
-import type { Talk, TalkPart } from '../../protocols/talk';
+import { parseLink } from '../../protocols/link/link';
+import type { RunningTalk, Talk, TalkPart } from '../../protocols/talk';
 import { listStepIds, SUMMARY_STEP_ID } from '../../scenario/stepIds';
 import type { Scenario } from '../../scenario/types';
-import { getUserActions, type State } from '../../store/store';
+import type { State } from '../../store/store';
+import type { Demonstration } from './demonstration';
 
-const loadSteps = lazyImport(() => import('../steps/useStepPlayer'));
+const loadDemonstration = lazyImport(() => import('./demonstration'));
+let latestDemonstration: (Demonstration & { readonly target: string }) | null = null;
 /** Positions in a talk whose moment has not reached its first step yet. */
 const rewinding = new WeakSet<Talk>();
 
@@ -40,25 +43,47 @@ export function openPart(orrery: Orrery, talk: Talk, index: number, isAtEnd = fa
   const opened = orrery.address.open(getPartLink(part, isAtEnd), {
     view: { talk: running, whatIf: null },
   });
-  if (part.kind !== 'moment' || isAtEnd) return;
+  if (part.kind !== 'moment') return;
   rewinding.add(running);
   // A moment that cannot be rewound shows its result.
   const finish = () => rewinding.delete(running);
-  void opened.then(() => rewindMoment(orrery, running)).then(finish, finish);
+  void opened.then(() => rewindMoment(orrery, running, isAtEnd)).then(finish, finish);
 }
 
-async function rewindMoment(orrery: Orrery, talk: Talk): Promise<void> {
-  const { getStepPlayer } = await loadSteps();
+async function rewindMoment(orrery: Orrery, talk: RunningTalk, isAtEnd: boolean): Promise<void> {
+  const { showCommand } = await loadDemonstration();
   await orrery.session.waitUntilSettled();
-  const state = orrery.store.getState();
-  if (state.view.talk === talk && state.view.role === 'own' && getUserActions(state).length > 0)
-    await getStepPlayer(orrery).rewind();
+  if (orrery.store.getState().view.talk !== talk) return;
+  latestDemonstration = null;
+  const demonstration = await getDemonstration(orrery);
+  if (!isAtEnd && demonstration?.times[0] !== undefined)
+    await showCommand(orrery, demonstration, 0, 'first');
 }
 
-/** Does nothing at either end of the talk, or while a part loads, so that none is skipped. */
+/** The commands of the talk's part, if that is a moment. They outlast a branch of the presenter's. */
+export async function getDemonstration({ store }: Orrery): Promise<Demonstration | null> {
+  const { view, place } = store.getState();
+  const part = view.talk?.parts[view.talk.index];
+  if (part?.kind !== 'moment' || place.page !== 'stage') return null;
+  if (latestDemonstration?.target !== part.target) {
+    const { readDemonstration } = await loadDemonstration();
+    const { link } = await parseLink(part.target);
+    const demonstration = readDemonstration(store.getState(), link.view.t ?? 0);
+    latestDemonstration = { ...demonstration, target: part.target };
+  }
+  return latestDemonstration;
+}
+
+/** Whether a part is on its way to the screen. A press must not skip it. */
+export function isOpeningPart({ view, place, playback }: State): boolean {
+  const isLoading = 'route' in place && playback.state === 'loading';
+  return view.talk !== null && (isLoading || rewinding.has(view.talk));
+}
+
+/** Does nothing at either end of the talk, or while a part opens. */
 export function moveInTalk(orrery: Orrery, direction: 1 | -1): void {
-  const { view, place, playback } = orrery.store.getState();
-  if (view.talk === null || ('route' in place && playback.state === 'loading')) return;
-  if (rewinding.has(view.talk)) return;
-  openPart(orrery, view.talk, view.talk.index + direction, direction < 0);
+  const state = orrery.store.getState();
+  const { talk } = state.view;
+  if (talk !== null && !isOpeningPart(state))
+    openPart(orrery, talk, talk.index + direction, direction < 0);
 }

@@ -24,14 +24,21 @@ const STAGE_WIDTHS = { min: 480, run: 684, lab: 640 };
 
 export type DockPlace = 'side' | 'strip' | 'sheet' | 'below';
 
+/** Whether a presented task covers the picture. It does so only above a strip. */
+export interface Slide {
+  readonly isOpen: boolean;
+  readonly onChange: (isOpen: boolean) => void;
+}
+
 interface DockProps {
   readonly task: ReactNode;
+  readonly slide: Slide | undefined;
   readonly place: DockPlace;
   readonly isReady: boolean;
   readonly frameWidth: number;
 }
 
-export function Dock({ task, place, isReady, frameWidth }: DockProps) {
+export function Dock({ task, slide, place, isReady, frameWidth }: DockProps) {
   const { store, labRules } = useOrrery();
   const texts = useWorkspaceTexts();
   const id = useId();
@@ -69,6 +76,7 @@ export function Dock({ task, place, isReady, frameWidth }: DockProps) {
     [store],
   );
 
+  const hasSlide = slide !== undefined && place === 'strip' && !isFull;
   const kind = labRules === undefined ? 'run' : 'lab';
   const maxWidth = frameWidth - STAGE_WIDTHS.min;
   const wantedWidth = draggedWidth ?? Math.min(WIDTHS[kind], frameWidth - STAGE_WIDTHS[kind]);
@@ -100,6 +108,7 @@ export function Dock({ task, place, isReady, frameWidth }: DockProps) {
         id="dock"
         tabIndex={-1}
         data-tab={tab}
+        data-slide={hasSlide ? (slide.isOpen ? 'open' : 'closed') : undefined}
         data-folded={(isFolded && place === 'strip' && !isFull) || undefined}
         data-sheet={isSide || place === 'strip' ? undefined : isFull ? 'full' : 'low'}
         style={!isSide || isFull ? undefined : { width }}
@@ -108,6 +117,20 @@ export function Dock({ task, place, isReady, frameWidth }: DockProps) {
         <div className="workspace-tabs">
           <Tabs id={id} current={tab} />
           <MaximizeButton isFull={isFull} onChange={setFull} />
+          {hasSlide && (
+            <button
+              type="button"
+              className="quiet workspace-slide-switch"
+              aria-label={texts.showTask}
+              aria-pressed={slide.isOpen}
+              title={texts.showTask}
+              onClick={() => slide.onChange(!slide.isOpen)}
+            >
+              <svg className="line-icon" viewBox="0 0 16 16" aria-hidden="true">
+                <path d="M2 3h12M2 8h12M2 13h7" />
+              </svg>
+            </button>
+          )}
         </div>
         {/* The terminal stays mounted, so that it keeps a half-typed line. */}
         <div

@@ -14,7 +14,7 @@ import { getStagePanel, hasMap, listSwitchPanels, showMainPanel } from '../../st
 import { BatchNotice } from '../notices/BatchNotice';
 import StepSentence from '../steps/StepSentence';
 import Transport from '../timeline/Transport';
-import { Dock, type DockPlace } from './Dock';
+import { Dock, type DockPlace, type Slide } from './Dock';
 import { Picture } from './Picture';
 import { useWorkspaceTexts } from './texts';
 
@@ -43,6 +43,8 @@ const MIN_ONE_ROW_BAND_WIDTH = 1340;
 interface WorkspaceProps {
   /** Stays above the dock's tabs. */
   readonly task?: ReactNode;
+  /** Set while a lab is presented. */
+  readonly slide?: Slide | undefined;
   /** Replaces the Change and Break menus. */
   readonly menus?: ReactNode;
   /** Stays below the picture. */
@@ -60,7 +62,15 @@ interface WorkspaceProps {
 
 /** Fills a flex container, and is laid out by its own size. */
 export function Workspace(props: WorkspaceProps) {
-  const { task, menus = <ActionMenus />, notices, isBare = false, isNested, compact } = props;
+  const {
+    task,
+    slide,
+    menus = <ActionMenus />,
+    notices,
+    isBare = false,
+    isNested,
+    compact,
+  } = props;
   const translate = useTranslate();
   const { labRules } = useOrrery();
   const [ref, size] = useSize<HTMLDivElement>();
@@ -70,7 +80,8 @@ export function Workspace(props: WorkspaceProps) {
   const isReady = useOrreryState(
     ({ run, instant }) => run !== null && instant.at >= (labRules?.start ?? 0),
   );
-  const isProjectedMap = useOrreryState(hasMap) && variant === 'projector' && !labRules;
+  const isProjectedMap =
+    useOrreryState(hasMap) && variant === 'projector' && (!labRules || !!slide);
   const hasMachines = useOrreryState(({ run }) => !!run?.input.scenario.cluster.kube?.controlPlane);
   const hasMapSwitch = useOrreryState(
     (state) => hasMap(state) && listSwitchPanels(state).length > 1,
@@ -125,7 +136,9 @@ export function Workspace(props: WorkspaceProps) {
             </div>
           )}
         </div>
-        {!compact && <Dock task={task} place={dockPlace} isReady={isReady} frameWidth={width} />}
+        {!compact && (
+          <Dock task={task} slide={slide} place={dockPlace} isReady={isReady} frameWidth={width} />
+        )}
       </Main>
     </RenderSlotContext>
   );

@@ -34,6 +34,7 @@ const en = {
   dockWidth: 'Width of the dock',
   maximizeDock: 'Maximize the dock',
   showDock: 'Show the dock',
+  showTask: 'Show the text',
   panelFailed: 'This panel cannot be shown.',
   retry: 'Try again',
 };
@@ -70,6 +71,7 @@ const ko: typeof en = {
   dockWidth: '도구 창 너비',
   maximizeDock: '도구 창 최대화',
   showDock: '도구 창 열기',
+  showTask: '설명 보기',
   panelFailed: '이 패널을 표시하지 못했어요.',
   retry: '다시 시도',
 };

@@ -1,0 +1,21 @@
+import { useEffect, useState } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { Lab } from '../../scenario/labs/types';
+import type { Slide } from '../workspace/Dock';
+
+/** A presented task is read first, and gives way to the picture when a command runs. */
+export function useSlide(lab: Lab): Slide | undefined {
+  const { store } = useOrrery();
+  const isPresented = useOrreryState(({ view }) => (view.talk ?? view.presenting) !== null);
+  const [isOpen, setOpen] = useState(true);
+  useEffect(
+    () =>
+      store.subscribe(({ run }, before) => {
+        const added = run?.input.actions.slice(before.run?.input.actions.length ?? Infinity) ?? [];
+        if (added.some(({ action }) => String(action.do) !== 'openPart')) setOpen(false);
+      }),
+    [store],
+  );
+  // The steps to pick from need the room beside the picture.
+  return isPresented && !lab.isGuided ? { isOpen, onChange: setOpen } : undefined;
+}

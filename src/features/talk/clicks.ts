@@ -1,0 +1,50 @@
+/** What a press of the clicker does inside a command, and which page takes the press first. */
+
+import type { Orrery } from '../../hooks/useOrrery';
+import type { State, Store } from '../../store/store';
+import { isAtLongWait } from '../steps/stepQueries';
+import { getStepPlayer } from '../steps/useStepPlayer';
+
+export type Direction = 1 | -1;
+
+/**
+ * By the page's store, the handler of the lab on it, whose run the page cannot see. It returns false
+ * if the talk should go on to another part.
+ */
+export const labClickHandlers = new WeakMap<Store, (direction: Direction) => Promise<boolean>>();
+
+/** One long wait is skipped for each action, since some never stop waiting. */
+const skippedWaits = new WeakMap<State['branches'], 'computing' | 'done'>();
+
+/**
+ * Goes to the next step of the command on screen. Returns false if it has none left. A command that
+ * another one follows ends at its last step.
+ */
+export function playNextStep(orrery: Orrery, hasNextCommand: boolean): boolean {
+  const state = orrery.store.getState();
+  const { command, index, present } = state.steps;
+  const steps = command?.steps ?? [];
+  const isOwn = state.view.role === 'own';
+  const isAtLast = index >= steps.length - 1;
+  if (skippedWaits.get(state.branches) === 'computing') return true;
+  // The projector follows a speaker's cursor, and shows the output only at the command's result.
+  if (isAtLast && hasNextCommand && isOwn) return false;
+  const isAtWait = isAtLast && steps.at(-1)?.kind === 'wait';
+  const canSkip = isOwn && isAtWait && !skippedWaits.has(state.branches);
+  if (command !== null && canSkip && isAtLongWait(state, command)) {
+    skippedWaits.set(state.branches, 'computing');
+    // A crashed run shows its own error.
+    const finish = () => void skippedWaits.set(state.branches, 'done');
+    const player = getStepPlayer(orrery);
+    player.skipping = player.skipLongWait(command).then(finish, finish);
+    return true;
+  }
+  const hasSteps = index < steps.length && state.instant.at < (present ?? state.instant.end.at);
+  return hasSteps && orrery.session.playNextStep();
+}
+
+/** Returns false at a command's first step. */
+export function showPreviousStep(orrery: Orrery): boolean {
+  const { view, steps } = orrery.store.getState();
+  return view.role === 'own' && steps.index > 0 && getStepPlayer(orrery).stepBack();
+}

@@ -1,0 +1,62 @@
+/** Moves between the commands that a run already has, as if they were typed one by one. */
+
+import type { Orrery } from '../../hooks/useOrrery';
+import type { UserAction } from '../../scenario/types';
+import { getCurrentBranch } from '../../store/branches';
+import { getPresentTime } from '../../store/steps';
+import type { State } from '../../store/store';
+import { getStepPlayer } from '../steps/useStepPlayer';
+import type { Direction } from './clicks';
+
+export interface Demonstration {
+  /** The branch that holds the commands. */
+  readonly branch: string;
+  /** When each command starts, in ascending order. */
+  readonly times: readonly number[];
+  /** The last command's result. */
+  readonly end: number;
+}
+
+/** The current branch's commands up to `end`. Actions at time zero are settings of the cluster. */
+export function readDemonstration({ branches }: State, end: number): Demonstration {
+  const { name, actions } = getCurrentBranch(branches);
+  const times = actions.filter(startsCommand).map(({ at }) => at);
+  return { branch: name, times: [...new Set(times)].filter((at) => at > 0 && at <= end), end };
+}
+
+/** The input of a running command belongs to it, except for the file that an editor saves. */
+function startsCommand({ action }: UserAction): boolean {
+  if (action.do === 'input') return (action.edits?.length ?? 0) > 0;
+  return !['hangup', 'interrupt', 'quit'].includes(action.do);
+}
+
+/** Returns the index of the next or previous command, or null at either end. */
+export function findCommandIndex(
+  state: State,
+  { branch, times }: Demonstration,
+  direction: Direction,
+): number | null {
+  const current = getCurrentBranch(state.branches);
+  // What the presenter types between two commands starts a branch, which the clicker leaves again.
+  const isDetour = current.name !== branch;
+  const now = isDetour ? current.forkedAt - 1 : getPresentTime(state);
+  const shown = times.findLastIndex((at) => at <= now);
+  const index = isDetour && direction < 0 ? shown : shown + direction;
+  return index >= 0 && index < times.length ? index : null;
+}
+
+/** The terminal then ends with this command and its output. */
+export async function showCommand(
+  orrery: Orrery,
+  { branch, times, end }: Demonstration,
+  index: number,
+  position: 'first' | 'last',
+): Promise<void> {
+  const { store, session } = orrery;
+  if (store.getState().branches.current !== branch) await session.switchBranch(branch);
+  const [start = 0, next] = times.slice(index);
+  // This leaves a microsecond for a command of the presenter's own.
+  session.step({ at: Math.max(start, next === undefined ? end : next - 2) });
+  await session.waitUntilSettled();
+  await getStepPlayer(orrery).rewind(position);
+}
