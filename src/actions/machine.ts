@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import type { ActionContext, ActionValidationError } from '../sim/cluster/dispatch';
-import { getParkedPath, MANIFESTS_FOLDER } from '../sim/node/topology';
+import { CONTROL_PLANE_NAME, getParkedPath, MANIFESTS_FOLDER } from '../sim/node/topology';
 import type { MachineChange, MachineView } from '../sim/node/types';
 import type { KubeSpec } from '../sim/settings/spec';
 import { name } from '../sim/settings/valueSchemas';
@@ -36,8 +36,14 @@ function validateNode(node: string, kube: KubeSpec | null): ActionValidationErro
 }
 
 function sendToMachines<B extends { type: string }>(node: string, context: ActionContext, body: B) {
-  const pattern = new RegExp(`^kubelet/${node === ALL_CONTROL_PLANE ? 'cp-\\d' : node}$`);
-  return context.findEntities(pattern).map((to) => ({ to, body }));
+  const pattern = new RegExp(`^kubelet/${node === ALL_CONTROL_PLANE ? CONTROL_PLANE_NAME : node}$`);
+  // A worker may have such a name too, but no API server.
+  const isMeant = (id: string) =>
+    node !== ALL_CONTROL_PLANE || context.has(id.replace('kubelet/', 'apiserver/kube-apiserver-'));
+  return context
+    .findEntities(pattern)
+    .filter(isMeant)
+    .map((to) => ({ to, body }));
 }
 
 /** A spare machine whose kubelet has never run. */

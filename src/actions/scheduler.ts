@@ -1,6 +1,7 @@
 /** The `reconfigure` action of the scheduler. */
 
 import * as v from 'valibot';
+import { CONTROL_PLANE_NAME } from '../sim/node/topology';
 import {
   applyProfileChanges,
   getPluginNamesForPoint,
@@ -56,7 +57,7 @@ const reconfigureAction = defineAction('reconfigure', {
   },
   dispatch: ({ do: _, target, ...changes }, context) => {
     // On a kubeadm cluster, `scheduler` means that of every control plane node.
-    const pattern = new RegExp(`^scheduler/(${target}|kube-${target}-cp-\\d)$`);
+    const pattern = new RegExp(`^scheduler/(${target}|kube-${target}-${CONTROL_PLANE_NAME})$`);
     return context
       .findEntities(pattern)
       .map((to) => ({ to, body: { type: 'RECONFIGURE', ...changes } }));

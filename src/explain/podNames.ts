@@ -1,5 +1,7 @@
 /** The short names that pods have in sentences and pictures. */
 
+import { CONTROL_PLANE_NAME } from '../sim/node/topology';
+
 const MIN_SUFFIX_CHARS = 2;
 
 export interface PodName {
@@ -13,7 +15,10 @@ export interface PodName {
  */
 const GENERATED_NAME = /^(.+?)(?:-(?:[bcdf4-9]{7,10}|\d{8}))?-([bcdfghjklmnpqrstvwxz24-9]{5})$/;
 /** A StatefulSet's pod, or a static pod of a control plane node. */
-const ORDINAL_NAME = /^(.+?)-((?:cp-)?\d+)$/;
+const ORDINAL_NAME = new RegExp(`^(.+?)-(${CONTROL_PLANE_NAME}|\\d+)$`);
+const SYSTEM_NAME = new RegExp(
+  `^((coredns|kube-dns|kube-proxy|cloud-controller-manager)(-|$)|(etcd|kube-[a-z-]+)-${CONTROL_PLANE_NAME}$)`,
+);
 
 export function splitPodName(name: string): PodName {
   const [, workload = name, suffix = ''] =
@@ -51,9 +56,7 @@ export function shortenPodNames(names: readonly string[]): Map<string, PodName> 
 
 /** Whether kubeadm or the cloud provider installs an object of this name in kube-system. */
 export function isSystemName(name: string): boolean {
-  return /^((coredns|kube-dns|kube-proxy|cloud-controller-manager)(-|$)|(etcd|kube-[a-z-]+)-cp-\d$)/.test(
-    name,
-  );
+  return SYSTEM_NAME.test(name);
 }
 
 /** The same for an ID such as `pod/kube-system/etcd-cp-1`. */

@@ -7,6 +7,7 @@ import { getEntityKind } from '../sim/cluster/hosts';
 import type { ScriptBody } from '../sim/kernel/script';
 import type { SimEvent } from '../sim/kernel/types';
 import type { ApiRequest, ApiWatch } from '../sim/kube/api';
+import { isControlPlaneName } from '../sim/node/topology';
 import type { History } from './history';
 import { findApiRequest, getWriteIndex, walkCauses } from './writeIndex';
 
@@ -125,13 +126,12 @@ export class CauseFinder {
 
 /** A lost control plane node may take the leading controller manager with it. */
 const FAILOVER_SECONDS = 25;
-const isControlPlaneNode = (name: string) => /^cp-\d$/.test(name);
 
 /** Returns the action that an activity without a recorded cause is put down to. */
 export function findTrigger(history: History, { event, at, activity }: ActivityEntry) {
   const { actions = [], seconds = 0 } = CAUSE_RULES[activity.kind]?.trigger ?? {};
   // A node's silence began a grace period earlier.
-  const failover = isControlPlaneNode(activity.node ?? '') ? FAILOVER_SECONDS : 0;
+  const failover = isControlPlaneName(activity.node ?? '') ? FAILOVER_SECONDS : 0;
   const since = at - (seconds + failover + Number(activity.values?.seconds ?? 0)) * 1e6;
   const nodes = new Set(history.input.scenario.cluster.kube?.kubelets.map((k) => k.name));
   const candidates = history.activity.actions.flatMap((entry) => {
@@ -148,7 +148,7 @@ export function findTrigger(history: History, { event, at, activity }: ActivityE
   const component = subject.replace(/-\d+$/, '');
   const affectsOther = (word: string) =>
     word === 'pod' ||
-    (nodes.has(word) && (activity.node !== undefined || !isControlPlaneNode(word))) ||
+    (nodes.has(word) && (activity.node !== undefined || !isControlPlaneName(word))) ||
     (/scheduler|controller-manager/.test(word) && !word.startsWith(component));
   const general = candidates.findLast(({ words }) => !words.some(affectsOther));
   // The members of a store depend on each other, so any member's fault counts.

@@ -3,6 +3,7 @@
 import { listEntityIds, listHostNames } from '../sim/cluster/entityNames';
 import { asFields } from '../sim/kernel/json';
 import { MAX_WORKER_MACHINES } from '../sim/node/schema';
+import { getControlPlaneName } from '../sim/node/topology';
 import { validateSchedulers } from '../sim/scheduler/schema';
 import { kubernetesFields, kubeSettingsFields, toClusterSpec } from '../sim/settings/schema';
 import type { ClusterSpec } from '../sim/settings/spec';
@@ -149,8 +150,18 @@ function checkControlPlane(rawDocument: object, { cluster }: RawDocument): Findi
     findings.push(createFinding(['cluster', ...path], message, fix));
   const workers = nodes?.map(({ name }) => name) ?? [];
   const names = [...workers, ...controlPlane.spares];
+  const own = Array.from({ length: controlPlane.nodes }, (_, i) =>
+    getControlPlaneName(controlPlane.name, i + 1),
+  );
+  const { terminal } = controlPlane;
+  if (terminal !== undefined && ![...own, ...names].includes(terminal))
+    report(
+      ['controlPlane', 'terminal'],
+      `there is no machine "${terminal}"`,
+      `write a machine's name, such as ${own[0]}`,
+    );
   for (const [i, name] of names.entries())
-    if (/^(cp-\d|control-plane)$/.test(name) || names.indexOf(name) < i)
+    if (/^(cp-\d|control-plane)$/.test(name) || own.includes(name) || names.indexOf(name) < i)
       report(
         i < workers.length ? ['nodes', i, 'name'] : ['controlPlane', 'spares', i - workers.length],
         `the name ${name} is reserved or already in use`,

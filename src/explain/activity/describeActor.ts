@@ -3,6 +3,7 @@
 import { withParticle } from '../../i18n/korean';
 import type { Lang } from '../../i18n/text';
 import type { LaneSpec } from '../../sim/consistency/types';
+import { findControlPlaneName } from '../../sim/node/topology';
 import type { FeedRow } from './types';
 
 /** A component's color in the kit. Clients and everything outside Kubernetes are `ink`. */
@@ -141,7 +142,7 @@ export function describeActor(
     return create(pick([`The ${en} controller`, `${ko} 컨트롤러`]), tone);
   }
   const isOnlyInstance = instance === '' || component.endsWith(instance);
-  const host = /cp-\d$/.exec(instance)?.[0];
+  const host = findControlPlaneName(instance);
   // Which node's instance acts matters only in an election.
   const name =
     isOnlyInstance || (host && !activity?.startsWith('lease'))

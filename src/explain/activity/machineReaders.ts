@@ -1,5 +1,6 @@
 /** Reads what happens on the machines of a kubeadm cluster. */
 
+import { findControlPlaneName } from '../../sim/node/topology';
 import type { MachineNotes } from '../../sim/node/types';
 import { isSystemName } from '../podNames';
 import { MACHINE_TEXTS } from './machineTexts';
@@ -144,11 +145,12 @@ export function isMachineActivity({ kind }: Pick<Activity, 'kind'>): boolean {
 export function isSystemRoutine(activity: Activity, ctx: ReaderContext): boolean {
   const { kind, actor, names, values } = activity;
   if (isMachineActivity(activity)) return false;
-  if (kind === 'exited') return /cp-\d$/.test(actor);
+  if (kind === 'exited') return findControlPlaneName(actor) !== undefined;
   const name = String(names?.[0] ?? values?.name);
   if (!isSystemName(name)) return false;
   return (
-    /^cloud-|-cp-\d$/.test(name) ||
+    name.startsWith('cloud-') ||
+    findControlPlaneName(name) !== undefined ||
     (ctx.event.at < ADDON_BOOT_MICROS && ctx.get('system changed') === undefined)
   );
 }

@@ -1,5 +1,6 @@
 /** The terminal: commands and actions with their output and steps, and a prompt. */
 
+import { getFirstNode } from '../../sim/node/topology';
 import './terminal.css';
 import { type MouseEvent, useContext, useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
@@ -192,7 +193,7 @@ const SUGGESTED_COMMANDS = {
     'kubectl get pods -o wide',
     'kubectl get nodes',
     'kubectl get pods -n kube-system',
-    'ssh cp-1',
+    'ssh',
     'help',
   ],
   stores: ['etcdctl put y 1', 'etcdctl get x', 'etcdctl get x --consistency=s'],
@@ -209,16 +210,17 @@ function Suggestions({ tool }: { tool: ConsoleTool | null }) {
   const hasPods = useOrreryState(({ instant }) =>
     [...instant.objects.keys()].some((id) => id.startsWith('pod/default/')),
   );
-  const hasMachines = useOrreryState(({ run }) => !!run?.input.scenario.cluster.kube?.controlPlane);
+  const machines = useOrreryState(({ run }) => run?.input.scenario.cluster.kube?.controlPlane);
   const hasStores = useOrreryState(({ run }) => !!run?.input.scenario.cluster.lab);
   if (tool === null) return <p className="tty-empty">{labels.useMenus}</p>;
+  const other = machines?.machines.find(({ name }) => name !== machines.terminal);
+  const ssh = `ssh ${other?.name ?? getFirstNode(machines)}`;
   // Only the first command changes anything, which suits neither a lab nor a busy cluster.
-  const lines = SUGGESTED_COMMANDS[hasMachines ? 'kubeadm' : hasStores ? 'stores' : tool]
+  const lines = SUGGESTED_COMMANDS[machines ? 'kubeadm' : hasStores ? 'stores' : tool]
     .slice(hasPods || orrery.labRules ? 1 : 0)
-    .filter((line) =>
-      orrery.labRules ? line.startsWith(tool) : hasPods || !line.includes('wide'),
-    );
-  if (hasMachines && orrery.labRules) lines.splice(1, 0, 'ssh cp-1');
+    .filter((line) => (orrery.labRules ? line.startsWith(tool) : hasPods || !line.includes('wide')))
+    .map((line) => (line === 'ssh' ? ssh : line));
+  if (machines && orrery.labRules) lines.splice(1, 0, ssh);
   function run(line: string): void {
     void submitLines(orrery, splitCommands(line, 'kubectl') ?? []);
     // The button goes away. A touch screen would raise its keyboard over the steps.

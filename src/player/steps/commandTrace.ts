@@ -11,6 +11,7 @@ import { getEntityKind } from '../../sim/cluster/hosts';
 import type { RequestBody } from '../../sim/etcd/types';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
 import type { KubeObject } from '../../sim/kube/types';
+import { parseComponentId } from '../../sim/node/topology';
 import { findTrigger, getAction } from '../activityCauses';
 import type { History } from '../history';
 import {
@@ -500,7 +501,10 @@ export class CommandTrace {
       return;
     if (!isOwn && this.client === 'kubectl' && activity.actor.startsWith('etcd/')) return;
     // A new leader counts a node's grace period from the start.
-    if (kind === 'leaseAcquired' && /^controllers.*cp-\d$/.test(event.to))
+    if (
+      kind === 'leaseAcquired' &&
+      parseComponentId(event.to)?.component === 'kube-controller-manager'
+    )
       this.expect(event.at + NODE_LOSS_MICROS);
     // A CronJob never ends, so only its first run is told.
     if (

@@ -126,7 +126,7 @@ function createTicket({ cluster }: WrittenLab, code: string) {
   if (nodes === undefined && etcd === undefined) return null;
   const isKube = nodes !== undefined;
   // A lab may leave the workstation's kubeconfig broken.
-  const kubectl = controlPlane ? 'ssh cp-1 kubectl' : 'kubectl';
+  const kubectl = controlPlane ? `ssh ${controlPlane.name ?? 'cp-1'} kubectl` : 'kubectl';
   const line = isKube ? `${kubectl} create configmap ${name}` : `etcdctl put ${name} done`;
   const check = isKube
     ? { path: `objects.configmaps.default/${name}.metadata.name`, equals: name }

@@ -17,13 +17,7 @@ import {
   REJECTED_COMMAND_LABEL,
   resolveEndpoint,
 } from '../etcd/ctl/programs';
-import {
-  type CtlCall,
-  type CtlProblem,
-  isCtlProblem,
-  isLoopback,
-  problem,
-} from '../etcd/ctl/types';
+import { type CtlCall, type CtlProblem, isCtlProblem, problem } from '../etcd/ctl/types';
 import { toMemberId } from '../etcd/members';
 import { isSamePath } from '../etcd/paths';
 import { DEADLINE_EXCEEDED, NOT_FOR_LEARNER } from '../etcd/server/errors';
@@ -105,7 +99,7 @@ function startCall(
     'file' in call ? client.files.find(({ name }) => isSamePath(name, call.file)) : undefined;
   const shell = {
     endpoints,
-    ...(call.endpoints.some(isLoopback) && { localMember: member }),
+    localMember: member,
     release: call.release ?? client.release,
     file: file?.store ?? null,
   };

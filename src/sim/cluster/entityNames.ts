@@ -11,7 +11,7 @@ import { kubectlMetadata } from '../kubectl/metadata';
 import { kubeletMetadata } from '../kubelet/metadata';
 import { networkMetadata } from '../network/metadata';
 import { machineMetadata } from '../node/metadata';
-import { COMPONENT_NAMES } from '../node/topology';
+import { getProcessHost } from '../node/topology';
 import { schedulerMetadata } from '../scheduler/metadata';
 import type { ClusterSpec } from '../settings/spec';
 import { storageMetadata } from '../storage/metadata';
@@ -61,7 +61,7 @@ export function listProcessNames(cluster: ClusterSpec, actions: readonly AnyActi
 /** Short names of the hosts that processes run on. */
 export function listHostNames(cluster: ClusterSpec, actions: readonly AnyAction[]): string[] {
   const names = COMPONENT_METADATA.flatMap(({ hosts }) => hosts?.(cluster, actions) ?? []);
-  const isOnNode = (name: string) => COMPONENT_NAMES.some((it) => name.startsWith(`${it}-cp-`));
+  const isOnNode = (name: string) => getProcessHost(name) !== name;
   return [...new Set(names)].filter((name) => !(cluster.kube?.controlPlane && isOnNode(name)));
 }
 

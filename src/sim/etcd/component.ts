@@ -1,5 +1,6 @@
 import type { ClusterWorld, ComponentModule } from '../cluster/contract';
 import type { Component } from '../kernel/types';
+import { getControlPlaneNumber, isControlPlaneName } from '../node/topology';
 import { toLeaseHex } from './kv/formatRequest';
 import { findMostAdvancedMember, listMembers, parseMemberName, toMemberId } from './members';
 import { getAddedMembers } from './metadata';
@@ -75,7 +76,7 @@ function getEtcdOutcome(world: ClusterWorld, at: number): EtcdOutcome {
   );
   // Paths may name a stacked member as a managed one. Lists do not show it twice.
   for (const [name, value] of Object.entries(members)) {
-    const alias = name.replace(/^cp-/, 'e');
+    const alias = isControlPlaneName(name) ? `e${getControlPlaneNumber(name)}` : name;
     if (!(alias in members)) Object.defineProperty(members, alias, { value });
   }
   const leaders = Object.entries(members)

@@ -109,7 +109,7 @@ function routeAddress(
   if (ctx.host.os !== undefined)
     return ip === LOAD_BALANCER_ADDRESS &&
       port === API_SERVER_PORT &&
-      findHost(ctx.entities, 'cp-2')
+      ['cp-2', 'controlplane2'].some((name) => findHost(ctx.entities, name))
       ? { kind: 'apiserver' }
       : forwardTo(owner, ip);
   const check =

@@ -48,7 +48,9 @@ function getKubectlState(world: ClusterWorld): KubectlState {
 }
 
 export function createKubectlState(cluster: object, kube: KubeSpec, seed: number): KubectlState {
+  const node = kube.controlPlane?.terminal;
   return {
+    ...(node !== undefined && { location: { node, prompt: `root@${node}:~#` } }),
     ...createProcessState(kube.epoch, seed),
 
     connection: createConnection(

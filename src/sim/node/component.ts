@@ -11,7 +11,7 @@ import { asHostedProcess } from './hostedProcess';
 import { installMachine, installObjects } from './install';
 import { withMachine } from './machine';
 import { buildLoadBalancerView, buildMachineView, getMachineOutcome } from './machineView';
-import { getComponentId, LOAD_BALANCER_ADDRESS, parseComponentId } from './topology';
+import { getComponentId, getFirstNode, LOAD_BALANCER_ADDRESS, parseComponentId } from './topology';
 
 /** The machines have no entities of their own. They wrap the kubelets and the components. */
 export const machines: ComponentModule = {
@@ -31,7 +31,8 @@ export const machines: ComponentModule = {
     if (id.startsWith('kubelet/'))
       return { ...entity, state: installMachine(state as KubeletState, cluster) };
     if (!findHosted(id, cluster)) return entity;
-    const isFirstServer = id === getComponentId('kube-apiserver', 'cp-1');
+    const isFirstServer =
+      id === getComponentId('kube-apiserver', getFirstNode(cluster.kube?.controlPlane));
     return {
       ...entity,
       autoStart: false,

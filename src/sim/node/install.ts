@@ -17,7 +17,13 @@ import type { ClusterSpec, KubeSpec } from '../settings/spec';
 import type { FileTree } from '../shell/types';
 import { createSystemWorkloads, getReleaseImage } from './addons';
 import { listManifestFiles } from './manifestFiles';
-import { API_SERVER_PORT, LAST_MASTER_MINOR, MANIFESTS_FOLDER, MASTER_ROLE } from './topology';
+import {
+  API_SERVER_PORT,
+  getFirstNode,
+  LAST_MASTER_MINOR,
+  MANIFESTS_FOLDER,
+  MASTER_ROLE,
+} from './topology';
 import type { ControlPlaneSpec, MachineSpec, RunningSystem, Unit, UnitName } from './types';
 import { loadUnitFiles } from './unitFiles';
 
@@ -144,7 +150,10 @@ export function installObjects(
     ...createProxyConfig(`https://${kube.controlPlane?.endpoint}:${API_SERVER_PORT}`),
   ];
   const others = isFirst
-    ? [...createKubeadmObjects(describeCluster(cluster, 'cp-1')), ...createSystemWorkloads(kube)]
+    ? [
+        ...createKubeadmObjects(describeCluster(cluster, getFirstNode(kube.controlPlane))),
+        ...createSystemWorkloads(kube),
+      ]
     : [];
   return {
     ...state,

@@ -1,7 +1,13 @@
 /** Lets what was written for a managed control plane, such as `crash scheduler`, run on machines. */
 
 import type { AnyAction } from '../cluster/dispatch';
-import { getComponentId, getParkedPath, listControlPlaneNodes, MANIFESTS_FOLDER } from './topology';
+import {
+  getComponentId,
+  getFirstNode,
+  getParkedPath,
+  listControlPlaneNodes,
+  MANIFESTS_FOLDER,
+} from './topology';
 import type { ComponentName, ControlPlaneSpec } from './types';
 
 const COMPONENTS = new Map<unknown, ComponentName>([
@@ -73,7 +79,9 @@ export function resolveManagedNames(
   if (action.do === 'partition') {
     // A machine is on one side only, and its member decides which.
     const groups = action.groups as readonly (readonly string[])[];
-    const isPlaced = groups.flat().some((name) => !COMPONENTS.has(name) && toHost(name) === 'cp-1');
+    const isPlaced = groups
+      .flat()
+      .some((name) => !COMPONENTS.has(name) && toHost(name) === getFirstNode(spec));
     resolved.groups = groups
       .map((group) => group.filter((name) => !(isPlaced && COMPONENTS.has(name))).map(toHost))
       .filter((group) => group.length > 0);

@@ -5,7 +5,14 @@ import { nodes } from '../kubelet/schema';
 import type { SchedulerConfiguration } from '../scheduler/schedulerConfig';
 import type { KubeSpec } from '../settings/spec';
 import { name } from '../settings/valueSchemas';
-import { CONTROL_PLANE_ROLE, LOAD_BALANCER_ADDRESS, listControlPlaneNodes } from './topology';
+import {
+  CONTROL_PLANE_ROLE,
+  FIRST_NODE_NAMES,
+  getControlPlaneAddress,
+  getControlPlaneName,
+  LOAD_BALANCER_ADDRESS,
+  listControlPlaneNodes,
+} from './topology';
 import type { ComponentName, ControlPlaneSpec, MachineSpec } from './types';
 
 export const MAX_WORKER_MACHINES = 200;
@@ -16,6 +23,8 @@ const count = v.picklist([1, 3], COUNT_HELP);
 
 const settings = v.strictObject({
   nodes: v.optional(count, 1),
+  name: v.optional(v.picklist(FIRST_NODE_NAMES, `write ${FIRST_NODE_NAMES.join(' or ')}`), 'cp-1'),
+  terminal: v.optional(name),
   etcd: v.optional(v.picklist(['stacked', 'external'], 'write stacked or external'), 'stacked'),
   age: v.optional(v.pipe(v.string(AGE_HELP), v.regex(/^(\d{1,4}d|\d{1,8}s)$/, AGE_HELP)), '0d'),
   spares: v.optional(v.array(name, 'write a list of names, such as [node-d]'), []),
@@ -33,14 +42,10 @@ export function compileControlPlaneSpec(
   workers: readonly string[],
   members: readonly string[],
 ): ControlPlaneSpec {
-  const controlPlane = Array.from(
-    { length: raw.nodes },
-    (_, i): MachineSpec => ({
-      name: `cp-${i + 1}`,
-      role: 'control-plane',
-      address: `10.0.0.${11 + i}`,
-    }),
-  );
+  const controlPlane = Array.from({ length: raw.nodes }, (_, i): MachineSpec => {
+    const name = getControlPlaneName(raw.name, i + 1);
+    return { name, role: 'control-plane', address: getControlPlaneAddress(name) };
+  });
   const others = [...workers, ...raw.spares].map(
     (name, i): MachineSpec => ({
       name,
@@ -56,6 +61,7 @@ export function compileControlPlaneSpec(
         ? []
         : members.map((name, i) => ({ name, address: `10.0.0.${101 + i}` })),
     age: Number.parseInt(raw.age, 10) * (raw.age.endsWith('d') ? 86_400_000_000 : 1_000_000),
+    ...(raw.terminal !== undefined && { terminal: raw.terminal }),
   };
 }
 

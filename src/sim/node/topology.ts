@@ -12,6 +12,30 @@ export const MASTER_ROLE = 'node-role.kubernetes.io/master';
 export const LAST_MASTER_MINOR = 23;
 export const MANIFESTS_FOLDER = '/etc/kubernetes/manifests';
 
+/** The names that a scenario can give its first control plane node. */
+export const FIRST_NODE_NAMES = ['cp-1', 'controlplane'] as const;
+/** A pattern for those and the names of the others, such as `cp-2` or `controlplane2`. */
+export const CONTROL_PLANE_NAME = '(?:cp-\\d|controlplane\\d?)';
+const NAME_AT_END = new RegExp(`(?:^|[-/])(${CONTROL_PLANE_NAME})$`);
+
+/** Returns the control plane node that ends a name or ID, such as `cp-1` for `etcd-cp-1`. */
+export const findControlPlaneName = (text: string) => NAME_AT_END.exec(text)?.[1];
+export const isControlPlaneName = (name: string) => findControlPlaneName(name) === name;
+
+/** Counts from 1. */
+export const getControlPlaneNumber = (name: string) => Number(/\d$/.exec(name)?.[0] ?? 1);
+export const getControlPlaneAddress = (name: string) => `10.0.0.1${getControlPlaneNumber(name)}`;
+
+/** Names the control plane node with this number in the cluster that has the member `sibling`. */
+export function getControlPlaneName(sibling: string, number: number): string {
+  if (!sibling.startsWith('controlplane')) return `cp-${number}`;
+  return number === 1 ? 'controlplane' : `controlplane${number}`;
+}
+
+/** The machine on which the cluster was made. */
+export const getFirstNode = (spec: ControlPlaneSpec | undefined) =>
+  spec?.machines[0]?.name ?? FIRST_NODE_NAMES[0];
+
 export const getParkedPath = (component: ComponentName) => `/etc/kubernetes/${component}.yaml`;
 
 const ENTITY_KINDS: Readonly<Record<ComponentName, string>> = {
@@ -30,7 +54,7 @@ export function getComponentId(component: ComponentName, node: string): EntityId
 
 /** The inverse of `getComponentId`. Null for any other entity. */
 export function parseComponentId(id: EntityId): { component: ComponentName; node: string } | null {
-  const node = /cp-\d$/.exec(id)?.[0];
+  const node = findControlPlaneName(id);
   const component = node && COMPONENT_NAMES.find((name) => getComponentId(name, node) === id);
   return node && component ? { component, node } : null;
 }
@@ -66,5 +90,6 @@ export function resolveHost(spec: ControlPlaneSpec, from: string, host: string):
 
 /** Returns `cp-1` for `kube-scheduler-cp-1`. Any other process is a host of its own. */
 export function getProcessHost(name: string): string {
-  return name.replace(/.*-(?=cp-\d$)/, '');
+  const node = findControlPlaneName(name);
+  return node && COMPONENT_NAMES.some((it) => name === `${it}-${node}`) ? node : name;
 }

@@ -39,6 +39,8 @@ export interface ControlPlaneSpec {
   readonly externalEtcd: readonly Pick<MachineSpec, 'name' | 'address'>[];
   /** How long before time 0 kubeadm wrote the files and issued the certificates. */
   readonly age: Micros;
+  /** The machine on which the terminal starts. Absent for the workstation. */
+  readonly terminal?: string;
 }
 
 export type UnitName = 'kubelet' | 'containerd';

@@ -22,7 +22,7 @@ import { getLocation } from './hosts';
 import { getHosts, type KubectlContext, Line, saveSession } from './line';
 import { parseLine } from './parseLine';
 import type { LineCallback, ToolCall } from './types';
-import { addFiles, getTerminalState, resetSession } from './workstation';
+import { addFiles, createSession, getTerminalState, resetSession } from './workstation';
 
 type TypedLine = Omit<Extract<KubectlBody, { type: 'TYPE' }>, 'type'>;
 
@@ -35,17 +35,20 @@ function noteJq(ctx: KubectlContext, input: object): void {
 export function startLine(ctx: KubectlContext, typed: TypedLine): void {
   noteJq(ctx, typed);
   const hosts = getHosts(ctx);
-  if (typed.newShell) saveSession(ctx, resetSession(getTerminalState(ctx.state).session));
+  if (typed.newShell) saveSession(ctx, resetSession(ctx.state));
   let { session } = getTerminalState(ctx.state);
   const { host, aliases, functions } = session;
-  if (hosts.isOff(host) && typed.files === undefined) {
+  const first = session.outerLogins[0] ?? session;
+  if (hosts.isOff(typed.files === undefined ? host : first.host)) {
     refuse(ctx, typed.line, `Connection to ${host} closed by remote host.`, 255);
-    while (hosts.isOff(session.host)) session = logOut(session);
+    while (hosts.isOff(session.host))
+      session = session.outerLogins.length > 0 ? logOut(session) : createSession('');
     saveSession(ctx, session);
     return;
   }
-  const { cwd } = session.host === '' ? session : (session.outerLogins[0] ?? session);
-  if (typed.files) hosts.setFiles('', addFiles(hosts.getMachine(''), cwd, typed.files));
+  const { cwd } = host === first.host ? session : first;
+  if (typed.files)
+    hosts.setFiles(first.host, addFiles(hosts.getMachine(first.host), cwd, typed.files));
   let node: Node;
   try {
     node = parseLine(typed.line, Object.keys({ ...aliases, ...functions }));
@@ -60,12 +63,13 @@ export function startLine(ctx: KubectlContext, typed: TypedLine): void {
   line.save();
 }
 
-/** A line that brings its files, as from the manifest editor, runs on the workstation. */
+/** A line that brings its files, as from the manifest editor, runs on the first machine. */
 function addLine(ctx: KubectlContext, typed: TypedLine, node: Node): Line {
   const { line, stdin, files, member, legacyShell: isLegacy = false } = typed;
   const number = ctx.state.commands.length + 1;
   const { session: current } = getTerminalState(ctx.state);
-  const isDetached = files !== undefined && current.host !== '';
+  const isDetached =
+    files !== undefined && current.host !== (current.outerLogins[0] ?? current).host;
   const session = isDetached ? { ...current, ...current.outerLogins[0], outerLogins: [] } : current;
   const command: RunningCommand = {
     ...{ number, line, since: ctx.now, endedAt: null, output: [], failed: false, said: [] },

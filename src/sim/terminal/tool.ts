@@ -5,6 +5,7 @@ import type { CtlCall } from '../etcd/ctl/types';
 import type { Body, Entities, EntityId } from '../kernel/types';
 import type { Program } from '../kubectl/cli/program';
 import type { ConsoleIo } from '../kubectl/cli/runKubectl';
+import { getFirstNode } from '../node/topology';
 import type { ControlPlaneSpec } from '../node/types';
 import type { KubeSpec } from '../settings/spec';
 import { LimitError, UnsimulatedError } from '../shell/limits';
@@ -69,7 +70,7 @@ export const getRunTime = ({ now, kube }: ToolIo) => Math.round(now() * 1_000) -
 /** What to tell a user who asks another machine for a node's files or programs. */
 export function getNodeHint({ controlPlane }: KubeSpec): string {
   return controlPlane
-    ? 'the workstation is not a node, so run ssh cp-1 first'
+    ? `the workstation is not a node, so run ssh ${getFirstNode(controlPlane)} first`
     : "for a node's files and services, open the playground or set cluster.controlPlane";
 }
 

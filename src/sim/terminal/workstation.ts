@@ -1,4 +1,4 @@
-/** The administrator's own machine, on which the terminal starts. */
+/** The administrator's own machine, and where the terminal starts. */
 
 import { toKubeadmCluster } from '../kubeadm/init/fromScenario';
 import { createNodeFiles } from '../kubeadm/init/nodeFiles';
@@ -11,7 +11,12 @@ import type { Session } from '../shell/state';
 import type { FileEntry, FileTree, Machine } from '../shell/types';
 import type { TerminalState } from './types';
 
-export const NEW_SESSION: Session = { ...createLogin(''), outerLogins: [], status: 0 };
+export function createSession(host: string): Session {
+  return { ...createLogin(host), outerLogins: [], status: 0 };
+}
+
+const getStartHost = (cluster: object) =>
+  (cluster as ClusterSpec).kube?.controlPlane?.terminal ?? '';
 
 const initialStates = new WeakMap<object, TerminalState>();
 
@@ -19,7 +24,7 @@ const initialStates = new WeakMap<object, TerminalState>();
 export function getTerminalState({ terminal, cluster }: KubectlState): TerminalState {
   if (terminal !== undefined) return terminal;
   const state = initialStates.get(cluster) ?? {
-    session: NEW_SESSION,
+    session: createSession(getStartHost(cluster)),
     files: { '': { [DEFAULT_KUBECONFIG]: createKubeconfig(cluster as ClusterSpec) } },
   };
   initialStates.set(cluster, state);
@@ -51,8 +56,10 @@ export function addFiles(
   return { ...files, ...Object.fromEntries(added) };
 }
 
-/** Only the workstation's own variables stay, because a lab's timeline may set them for its trials. */
-export function resetSession(session: Session): Session {
+/** Only the first shell's own variables stay, because a lab's timeline may set them for its trials. */
+export function resetSession(state: KubectlState): Session {
+  const { session } = getTerminalState(state);
+  const fresh = createSession(getStartHost(state.cluster));
   const { variables } = session.outerLogins[0] ?? session;
-  return { ...NEW_SESSION, variables: { ...variables, ...NEW_SESSION.variables } };
+  return { ...fresh, variables: { ...variables, ...fresh.variables } };
 }

@@ -2,6 +2,7 @@
 
 import { least, range } from 'd3-array';
 import type { Size } from '../../scenario/panel';
+import { findControlPlaneName } from '../../sim/node/topology';
 import { getStepState, getStepTone, type Steps } from '../../store/steps';
 import { areasOverlap, containsArea } from '../../viz/geometry';
 import { createStepMark, STEP_RING_RADIUS } from '../../viz/kit/step';
@@ -11,7 +12,10 @@ import type { HostLayout } from './cutGeometry';
 import type { NetworkTexts } from './texts';
 
 /** A control plane node is drawn as its etcd member. */
-const toHostId = (id: string) => id.replace(/.*(?=cp-\d$)/, 'etcd/');
+function toHostId(id: string): string {
+  const node = findControlPlaneName(id);
+  return node === undefined ? id : `etcd/${node}`;
+}
 
 export function layoutStepDiscs(
   { marks, rows, r }: HostLayout,

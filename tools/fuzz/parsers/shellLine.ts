@@ -3,7 +3,7 @@ import { LimitError, ShellError } from '../../../src/sim/shell/limits';
 import { advanceProcess, startLineProcess } from '../../../src/sim/shell/process';
 import type { FileTree, Machine } from '../../../src/sim/shell/types';
 import { parseLine } from '../../../src/sim/terminal/parseLine';
-import { NEW_SESSION } from '../../../src/sim/terminal/workstation';
+import { createSession } from '../../../src/sim/terminal/workstation';
 
 /** Runs a line of the terminal without a cluster, until it ends or waits. */
 export function runLineAlone(line: string, files: FileTree, stdin = '') {
@@ -12,7 +12,7 @@ export function runLineAlone(line: string, files: FileTree, stdin = '') {
     ...{ user: { uid: 0, gid: 0 }, flavor: 'gnu', role: 'workstation', tools: SIMULATED_TOOLS },
   };
   try {
-    const process = startLineProcess(parseLine(line), NEW_SESSION, stdin);
+    const process = startLineProcess(parseLine(line), createSession(''), stdin);
     const hosts = { getMachine: () => machine, setFiles() {} };
     const { output, exitCode } = advanceProcess(process, machine, undefined, hosts);
     return { output: output.map(({ text }) => text).join(''), exitCode };

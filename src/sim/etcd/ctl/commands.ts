@@ -1,5 +1,6 @@
 /** Definitions of the supported etcdctl commands. */
 
+import { isControlPlaneName } from '../../node/topology';
 import { createRangeRequest } from '../mvcc/keys';
 import type { RangeRequest } from '../mvcc/types';
 import { AUTH_COMMANDS } from './authCommands';
@@ -278,7 +279,7 @@ const memberAdd: CtlCommand = {
       return problem(`URL scheme must be http, https, unix, or unixs: ${url}`, fix);
     if (isExact && !/:\d+\/?$/.test(url))
       return problem(`URL address does not have the form "host:port": ${url}`, fix);
-    if (parseMemberAddress(url) !== member)
+    if (parseMemberAddress(url, member) !== member)
       return problem(`the machine of ${member} is called ${member} here`, fix);
     return { does: 'request', kv: { op: 'memberAdd', member, isLearner: flags.learner === true } };
   },
@@ -427,7 +428,7 @@ const snapshotRestore: CtlCommand = {
     const [mismatchedName] =
       pairs.find(
         ([name = '', url = name]) =>
-          parseEndpointHost(url) !== name && !parseMemberAddress(url).startsWith('cp-'),
+          parseEndpointHost(url) !== name && !isControlPlaneName(parseMemberAddress(url, name)),
       ) ?? [];
     if (mismatchedName !== undefined)
       return problem(

@@ -97,7 +97,7 @@ export type CtlExit = {
 /** The environment in which a command runs. */
 export interface CtlEnvironment {
   readonly endpoints: readonly string[];
-  /** The member whose host the command runs on, if an endpoint is a loopback address. */
+  /** The member whose host the command runs on, or talks to by default. */
   readonly localMember?: string;
   readonly release: EtcdRelease;
   /** The snapshot file that the command names, as it was when the command started. */
@@ -108,7 +108,7 @@ export interface CtlEnvironment {
 export function resolveEndpoint({ localMember }: CtlEnvironment, endpoint: string): string {
   return localMember !== undefined && isLoopback(endpoint)
     ? localMember
-    : parseMemberAddress(endpoint);
+    : parseMemberAddress(endpoint, localMember ?? '');
 }
 
 type Program<T = CtlExit> = Generator<CtlStep, T, CtlStepResult>;

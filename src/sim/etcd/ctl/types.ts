@@ -1,5 +1,10 @@
 /** Types and argument parsers of etcdctl command lines. */
 
+import {
+  getControlPlaneAddress,
+  getControlPlaneName,
+  isControlPlaneName,
+} from '../../node/topology';
 import type { KvRequest, LocalRequest } from '../kv/types';
 import { toPrefixInterval } from '../mvcc/keys';
 import type { KeyInterval } from '../mvcc/types';
@@ -98,16 +103,19 @@ export function parseEndpointHost(address: string): string {
   return address.replace(/^https?:\/\//, '').replace(/:\d+\/?$/, '');
 }
 
-/** Like `parseEndpointHost`, and also for the IP addresses of a kubeadm cluster's members. */
-export function parseMemberAddress(address: string): string {
+/**
+ * Like `parseEndpointHost`, and also for the IP addresses of a kubeadm cluster's members. `sibling`
+ * is the name of any of them.
+ */
+export function parseMemberAddress(address: string, sibling: string): string {
   return parseEndpointHost(address)
-    .replace(/^10\.0\.0\.1([1-3])$/, 'cp-$1')
+    .replace(/^10\.0\.0\.1([1-3])$/, (_, number) => getControlPlaneName(sibling, Number(number)))
     .replace(/^10\.0\.0\.10([1-9])$/, 'e$1');
 }
 
 export function formatMemberUrl(name: string, port: number): string {
-  return /^cp-[1-3]$/.test(name)
-    ? `https://10.0.0.1${name.at(-1)}:${port}`
+  return isControlPlaneName(name)
+    ? `https://${getControlPlaneAddress(name)}:${port}`
     : `http://${name}:${port}`;
 }
 

@@ -4,6 +4,7 @@
  */
 
 import * as v from 'valibot';
+import { isControlPlaneName } from '../../node/topology';
 import { formatPlaceholder } from '../../shell/files';
 import type { FileTree } from '../../shell/types';
 
@@ -14,7 +15,7 @@ const sourceSchema = v.object({
   /** What `snapshot restore` was told. */
   restore: v.optional(
     v.object({
-      members: v.pipe(v.array(v.pipe(v.string(), v.regex(/^cp-\d$/))), v.nonEmpty()),
+      members: v.pipe(v.array(v.pipe(v.string(), v.check(isControlPlaneName))), v.nonEmpty()),
       token: v.string(),
       bump: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
     }),

@@ -3,6 +3,7 @@
 import { loadKeyPair, parseCertificates } from '../../kubeadm/pki/certificates';
 import { getTime, SECOND } from '../../kubeadm/tools/machine';
 import { type Program, sleep } from '../../kubectl/cli/program';
+import { getFirstNode } from '../../node/topology';
 import { getParent } from '../../shell/files';
 import { inspect, runEtcdCall, type Tool, type ToolIo } from '../../terminal/tool';
 import { CTL_COMMANDS } from '../ctl/commands';
@@ -84,7 +85,7 @@ function* runRemote(io: ToolIo, call: CtlCall, members: readonly Member[]): Prog
   const tls = loadClientTls(io, call);
   if (call.does === 'save') checkSavePath(io, call.file);
   const dials = (call.endpoints.length > 0 ? call.endpoints : ['127.0.0.1:2379']).map((url) => {
-    const host = isLoopback(url) ? io.node : parseMemberAddress(url);
+    const host = isLoopback(url) ? io.node : parseMemberAddress(url, getFirstNode(io.controlPlane));
     const { listener, name } = members.find((member) => member.name === host) ?? {
       listener: null,
       name: '',

@@ -3,6 +3,7 @@
 import { formatTimestamp } from '../../kube/time';
 import { getTime, listEntries, printLines, writeFiles } from '../../kubeadm/tools/machine';
 import type { Program } from '../../kubectl/cli/program';
+import { getFirstNode } from '../../node/topology';
 import { UnsimulatedError } from '../../shell/limits';
 import { callEntity, inspect, type ToolIo } from '../../terminal/tool';
 import { type PrintOptions, printSnapshotStatus } from '../ctl/printResponse';
@@ -57,7 +58,13 @@ export function* restoreSnapshotFile(
   const peers = readOtherPeers(flags, `default=${DEFAULT_PEER_URL}`);
   if (peers instanceof Error) throw new EtcdToolError(peers.message);
   const own = peers.length > 0 ? flags['initial-advertise-peer-urls'] : io.node;
-  const members = [...new Set([own ?? DEFAULT_PEER_URL, ...peers].map(parseMemberAddress))].sort();
+  const members = [
+    ...new Set(
+      [own ?? DEFAULT_PEER_URL, ...peers].map((url) =>
+        parseMemberAddress(url, getFirstNode(io.controlPlane)),
+      ),
+    ),
+  ].sort();
   const stranger = members.find((member) =>
     io.controlPlane?.machines.every(
       ({ name, role }) => name !== member || role !== 'control-plane',

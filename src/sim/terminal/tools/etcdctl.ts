@@ -6,6 +6,7 @@ import { getNamedMembers, parseCtlArgs } from '../../etcd/ctl/parseCtl';
 import { isCtlProblem } from '../../etcd/ctl/types';
 import { saveSnapshotFile } from '../../etcd/program/snapshotCommands';
 import { resolveManagedEndpoints } from '../../node/managedNames';
+import { getFirstNode } from '../../node/topology';
 import { UnsimulatedError } from '../../shell/limits';
 import { inspect, readEtcdClient, runEtcdCall, type Tool } from '../tool';
 
@@ -31,7 +32,7 @@ export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
       if (call.does === 'restore' && io.controlPlane?.externalEtcd.length === 0)
         return fail(
           'no member reads a directory of the workstation',
-          `run scp ${call.file} cp-1: and restore it after ssh cp-1`,
+          `run scp ${call.file} ${getFirstNode(io.controlPlane)}: and restore it after ssh ${getFirstNode(io.controlPlane)}`,
         );
       const member = io.member ?? members[0] ?? '';
       const unknown = yield* inspect((entities) =>

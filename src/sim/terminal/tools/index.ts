@@ -5,6 +5,7 @@ import type { Program } from '../../kubectl/cli/program';
 import { runKubectl } from '../../kubectl/cli/runKubectl';
 import { getImageTag } from '../../kubelet/images/catalog';
 import { getImageComponent } from '../../node/componentImages';
+import { getFirstNode } from '../../node/topology';
 import { SIMULATED_TOOLS } from '../../shell/execute';
 import { getOwn, UnsimulatedError } from '../../shell/limits';
 import { findClosestMatch } from '../../text/suggest';
@@ -89,7 +90,8 @@ function printHelp(_: readonly string[], { out, kube }: ToolIo): number {
       .join('');
   const others = `${SIMULATED_TOOLS.join(' ')} `.replace(/(.{1,72}) /g, '  $1\n');
   out(`Commands:\n${list(false)}`);
-  if (kube.controlPlane) out(`\nOn a node, after ssh cp-1:\n${list(true)}`);
+  if (kube.controlPlane)
+    out(`\nOn a node, after ssh ${getFirstNode(kube.controlPlane)}:\n${list(true)}`);
   out(`\nFiles, text and processes:\n${others}`);
   out('\nThe shell has pipes, redirection, variables, aliases, loops and here-documents.\n');
   return 0;

@@ -1,5 +1,6 @@
 /** etcd: its members and the tails of their logs. In a lesson, also the stored objects. */
 
+import { getControlPlaneNumber, isControlPlaneName } from '../../../sim/node/topology';
 import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLogEntryMark, createMemberMark, measureLogEntry } from '../../../viz/kit/member';
@@ -77,7 +78,10 @@ function layoutMembers(context: MapContext, bounds: Area): Mark[] {
     const title = status === 'paused' ? texts.states.paused : texts.roles[role];
     const detail = isCutOff ? texts.cutOff : texts.term(member.term);
     const label = `etcd ${name}: ${title}, ${detail}`;
-    const shortName = width >= 31 ? name : name.replace(/^cp-/, '');
+    const shortName =
+      isControlPlaneName(name) && width < 7 * name.length + 3
+        ? String(getControlPlaneNumber(name))
+        : name;
     const item = { id, name: width >= 24 ? shortName : '', role, label };
     const marks = [createMemberMark(item, area(x, y, width, height))];
     const addLine = (key: string, text: string, style: string, offset: number) =>
