@@ -173,6 +173,18 @@ function checkControlPlane(rawDocument: object, { cluster }: RawDocument): Findi
       `a cluster with control plane nodes has at most ${MAX_WORKER_MACHINES} other machines`,
       'use fewer nodes, or remove cluster.controlPlane',
     );
+  const needsCluster = {
+    cloud: cluster.cloud,
+    storage: cluster.storage,
+    'controlPlane.etcd': controlPlane.etcd === 'external',
+  };
+  for (const [field, value] of Object.entries(needsCluster))
+    if (controlPlane.empty && value)
+      report(
+        field.split('.'),
+        'empty machines have no cluster for this setting',
+        'remove it, or remove empty',
+      );
   if (![0, controlPlane.nodes].includes(controlPlane.zones.length))
     report(
       ['controlPlane', 'zones'],

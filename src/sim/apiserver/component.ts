@@ -5,6 +5,7 @@ import { toMemberId } from '../etcd/members';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Component } from '../kernel/types';
 import { createProcessState } from '../kube/processLifecycle';
+import { isUnusedOnSpare, listSpareIds } from '../node/topology';
 import { getApiServerIds, type KubeSpec } from '../settings/spec';
 import { loadAdmissionCel } from './cel';
 import { mayReadComponentLogs, withComponentLogs } from './component-logs/componentLogs';
@@ -23,10 +24,12 @@ export const apiserver: ComponentModule = {
   kinds: ['apiserver'],
   // Every entity that this module creates has an ApiServerState.
   createResolver: ({ kube }) => {
-    const server = withSharedCounts(
-      withWakeUps(apiServer, kube as KubeSpec),
-      getApiServerIds(kube as KubeSpec),
-    );
+    const server = withSharedCounts(withWakeUps(apiServer, kube as KubeSpec), [
+      ...new Set([
+        ...getApiServerIds(kube as KubeSpec),
+        ...listSpareIds(kube?.controlPlane, 'kube-apiserver'),
+      ]),
+    ]);
     const hosted = kube?.controlPlane ? hostServer(server, kube.controlPlane) : server;
     return () => hosted as unknown as Component;
   },
@@ -62,7 +65,7 @@ export const apiserver: ComponentModule = {
   *view({ world }) {
     yield* buildObjectViews(world);
     for (const [id, slot] of world.entities)
-      if (id.startsWith('apiserver/'))
+      if (id.startsWith('apiserver/') && !isUnusedOnSpare(slot.state))
         yield [id, buildApiServerView(id, slot.state as ApiServerState)];
   },
   outcome: ({ world }) => getObjectOutcome(world),

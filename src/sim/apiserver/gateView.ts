@@ -1,6 +1,7 @@
 /** Builds the view model of the figure that shows a request passing through the API server. */
 
 import type { ClusterWorld, QueryContext } from '../cluster/contract';
+import { listStates } from '../cluster/hosts';
 import { createRunIndex } from '../inspection/eventIndex';
 import type { Role, RoleBinding } from '../kube/rbac';
 import type { KubeObject, Pod } from '../kube/types';
@@ -53,7 +54,7 @@ interface RbacObject {
 }
 
 function listApiServers(world: ClusterWorld): ApiServerState[] {
-  return world.entities.valuesWithPrefix('apiserver/').map(({ state }) => state as ApiServerState);
+  return listStates(world, 'apiserver');
 }
 
 const getFlagRestarts = createRunIndex(

@@ -10,6 +10,7 @@ import {
 } from '../kube/storage';
 import type { KubeObject, Pod } from '../kube/types';
 import { NODE_TTL_ANNOTATION, type WakeUp } from '../kube/wakeUp';
+import { listSpareIds } from '../node/topology';
 import type { KubeSpec } from '../settings/spec';
 import { certificateRequestKind } from './kinds/certificateKind';
 import { podKind } from './kinds/podKind';
@@ -85,7 +86,10 @@ function getWakeUps({ key, object, before }: Change, cache: WatchCache, kube: Ku
   if (object === null) return [];
   const wake = (targets: readonly string[], details: Omit<WakeUp, 'type'>): Effect[] =>
     targets.map((to) => ({ kind: 'call', to, body: { type: 'WAKE_UP', ...details } }));
-  const managers = kube.controllers.names.map((name) => `controllers/${name}`);
+  const managers = [
+    ...kube.controllers.names.map((name) => `controllers/${name}`),
+    ...listSpareIds(kube.controlPlane, 'kube-controller-manager'),
+  ];
   for (const [prefix, topic] of TOPICS_BY_PREFIX)
     if (key.startsWith(prefix)) return wake(before === null ? managers : [], { topic });
   if (key.startsWith(NODE_PREFIX))

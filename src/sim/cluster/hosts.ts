@@ -4,7 +4,7 @@ import { getNewestStore, listMembers, parseMemberName, toMemberId } from '../etc
 import { getLatestVersion } from '../etcd/mvcc/keys';
 import type { EntityId } from '../kernel/types';
 import type { Zones } from '../network/types';
-import { parseComponentId } from '../node/topology';
+import { isUnusedOnSpare, parseComponentId } from '../node/topology';
 import type { ClusterWorld, ComponentModules, HostSet, RunContext } from './contract';
 import type { ActionContext } from './dispatch';
 
@@ -119,5 +119,8 @@ function getHostNames(ids: readonly EntityId[], modules: ComponentModules): stri
 
 /** Returns the states of all entities of a kind, such as `kubelet`. */
 export function listStates<S>({ entities }: Pick<ClusterWorld, 'entities'>, kind: string): S[] {
-  return entities.valuesWithPrefix(`${kind}/`).map(({ state }) => state as S);
+  return entities
+    .valuesWithPrefix(`${kind}/`)
+    .map(({ state }) => state as S)
+    .filter((state) => !isUnusedOnSpare(state));
 }

@@ -2,7 +2,7 @@
 
 import type { ApiEndpoint, Credentials } from '../kube/api';
 import { loadKeyPair, parseCertificates } from '../kubeadm/pki/certificates';
-import { getComponentId, listControlPlaneNodes, resolveHost } from '../node/topology';
+import { getComponentId, resolveHost } from '../node/topology';
 import type { ControlPlaneSpec } from '../node/types';
 import type { ClientConfig } from './kubeconfig';
 
@@ -45,8 +45,8 @@ export function connect(
     config.certificate === '' ? null : loadKeyPair(config.certificate, config.key);
   if (certificate instanceof Error) return certificate;
   const hosts = resolveHost(spec, from, url.host);
-  const servers = listControlPlaneNodes(spec)
-    .filter(({ name }) => hosts.includes(name))
+  const servers = spec.machines
+    .filter(({ name, role }) => role !== 'worker' && hosts.includes(name))
     .map(({ name }) => getComponentId('kube-apiserver', name));
   return {
     credentials: certificate ? { certificate } : config.token ? { token: config.token } : null,

@@ -3,6 +3,7 @@ import type { ComponentModule } from '../cluster/contract';
 import { describeManagerNote } from '../control-plane/clientLog';
 import { asConfiguredProcess } from '../control-plane/configuredProcess';
 import type { Component } from '../kernel/types';
+import { isUnusedOnSpare } from '../node/topology';
 import { createClientCertificate, type KubeSpec } from '../settings/spec';
 import { createCustomControllers, findRuleProblems } from './controllers/custom';
 import { CONTROLLERS, createControllerManager, getClusterControllers } from './manager';
@@ -55,7 +56,7 @@ export const controllers: ComponentModule = {
   *view({ world, runContext }) {
     const custom = runContext.cluster.kube?.controllers.custom;
     for (const [id, slot] of world.entities)
-      if (id.startsWith('controllers/'))
+      if (id.startsWith('controllers/') && !isUnusedOnSpare(slot.state))
         yield [id, buildControllersView(id, slot.state as ControllersState, custom)];
   },
 };

@@ -1,6 +1,6 @@
 import type { ClusterWorld, ComponentModule } from '../cluster/contract';
 import type { Component } from '../kernel/types';
-import { getControlPlaneNumber, isControlPlaneName } from '../node/topology';
+import { getControlPlaneNumber, isControlPlaneName, listSpares } from '../node/topology';
 import { toLeaseHex } from './kv/formatRequest';
 import { findMostAdvancedMember, listMembers, parseMemberName, toMemberId } from './members';
 import { getAddedMembers } from './metadata';
@@ -20,7 +20,12 @@ export const etcd: ComponentModule = {
   // The cast is safe: every entity that this module creates has a member state.
   createResolver: () => () => memberComponent as unknown as Component,
   bootstrap: createEtcdEntities,
-  getLateJoiners: (_cluster, actions) => [...new Set(getAddedMembers(actions))],
+  getLateJoiners: ({ kube }, actions) => [
+    ...new Set([
+      ...getAddedMembers(actions),
+      ...listSpares(kube?.controlPlane).map(({ name }) => name),
+    ]),
+  ],
   getHost: parseMemberName,
   getHosts(world) {
     const members = listVisibleMembers(world);
@@ -72,7 +77,12 @@ export interface EtcdOutcome {
 /** `at` is the current time in microseconds. */
 function getEtcdOutcome(world: ClusterWorld, at: number): EtcdOutcome {
   const members = Object.fromEntries(
-    listMembers(world).map((state) => [state.config.name, getMemberOutcome(state, at)]),
+    listMembers(world)
+      .filter(
+        ({ starts, disk, config }) =>
+          starts > 0 || disk.identity || !world.entities.get(`kubelet/${config.name}`),
+      )
+      .map((state) => [state.config.name, getMemberOutcome(state, at)]),
   );
   // Paths may name a stacked member as a managed one. Lists do not show it twice.
   for (const [name, value] of Object.entries(members)) {

@@ -12,7 +12,7 @@ const AGENT_IMAGE =
   /flannel|calico\/node|cilium\/cilium[:@]|weave-kube|kindnetd|kube-router|antrea-agent/;
 
 /** Without the host's network, an agent would wait for the plugin that it has yet to install. */
-function isNetworkAgent(pod: Pod): boolean {
+export function isNetworkAgent(pod: Pod): boolean {
   return (
     pod.spec.hostNetwork === true &&
     (getHostPaths(pod).some(({ path }) => /^\/etc\/cni(\/net\.d)?\/?$/.test(path)) ||
@@ -23,7 +23,7 @@ function isNetworkAgent(pod: Pod): boolean {
 /** Installs the plugin once an agent has finished its init containers and started another one. */
 export function detectNetworkAgent(ctx: KubeletContext): void {
   const { machine, workers } = ctx.state;
-  if (!machine.needsNetworkAgent) return;
+  if (!machine.needsNetworkAgent || ctx.state.os?.wasEmpty) return;
   const hasStarted = ({ metadata, spec }: Pod) =>
     getRuntimePod(ctx, metadata.uid)?.containers.some(({ name }) =>
       spec.containers.some((container) => container.name === name),

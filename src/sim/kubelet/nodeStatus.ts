@@ -217,7 +217,10 @@ const parsePodCidr = memoizeByText(parseIpv4Cidr);
  */
 export function getPodCidr(state: KubeletState): Ipv4Range | null {
   if (state.node.isNetworkPluginMissing || state.machine.needsNetworkAgent) return null;
-  return parsePodCidr(state.podRange || (getCachedNode(state)?.spec?.podCIDR ?? ''));
+  const range = state.podRange || (getCachedNode(state)?.spec?.podCIDR ?? '');
+  if (range !== '' || !state.os?.wasEmpty) return parsePodCidr(range);
+  // Like Calico, the modeled network has a pool of its own.
+  return parsePodCidr(`192.168.${state.reachableNodes.indexOf(state.spec.name)}.0/24`);
 }
 
 function recordInitialEvents(ctx: KubeletContext): void {

@@ -1,5 +1,5 @@
 import type { ApiServerState } from '../apiserver/types';
-import type { ComponentModule } from '../cluster/contract';
+import type { ComponentModule, ComponentModules } from '../cluster/contract';
 import { listStates } from '../cluster/hosts';
 import { failInvariant } from '../kernel/assert';
 import type { Component } from '../kernel/types';
@@ -11,13 +11,23 @@ import { asHostedProcess } from './hostedProcess';
 import { installMachine, installObjects } from './install';
 import { withMachine } from './machine';
 import { buildLoadBalancerView, buildMachineView, getMachineOutcome } from './machineView';
-import { getComponentId, getFirstNode, LOAD_BALANCER_ADDRESS, parseComponentId } from './topology';
+import { withControlPlane } from './schema';
+import {
+  COMPONENT_NAMES,
+  getComponentId,
+  getFirstNode,
+  LOAD_BALANCER_ADDRESS,
+  listSpares,
+  parseComponentId,
+  parseProgramId,
+} from './topology';
 
 /** The machines have no entities of their own. They wrap the kubelets and the components. */
 export const machines: ComponentModule = {
   kinds: ['machine'],
   createResolver: () => (id) => failInvariant(`there is an entity ${id}`),
-  bootstrap: () => [],
+  bootstrap: (cluster, seed, _, modules) =>
+    modules ? createSpareEntities(cluster, seed, modules) : [],
   wrapComponent(id, component, cluster) {
     if (id.startsWith('kubelet/'))
       return withMachine(component as Component<KubeletState>, cluster) as Component;
@@ -36,9 +46,10 @@ export const machines: ComponentModule = {
     return {
       ...entity,
       autoStart: false,
-      state: id.startsWith('apiserver/')
-        ? installObjects(state as ApiServerState, cluster, isFirstServer)
-        : state,
+      state:
+        id.startsWith('apiserver/') && !cluster.kube?.controlPlane?.isEmpty
+          ? installObjects(state as ApiServerState, cluster, isFirstServer)
+          : state,
     };
   },
   *view({ world, runContext }) {
@@ -70,7 +81,20 @@ export const machines: ComponentModule = {
   }),
 };
 
+/** The components' own modules make the entities, as they would for control plane nodes. */
+function createSpareEntities(cluster: ClusterSpec, seed: number, modules: ComponentModules) {
+  const { kube } = cluster;
+  const spares = listSpares(kube?.controlPlane);
+  if (!kube?.controlPlane || spares.length === 0) return [];
+  const onSpares = { ...cluster, kube: withControlPlane(kube, kube.controlPlane, spares) };
+  return ['apiserver', 'scheduler', 'controllers']
+    .flatMap((kind) => modules[kind]?.bootstrap(onSpares, seed, [], modules) ?? [])
+    .filter(({ id }) => spares.some(({ name }) => name === parseComponentId(id)?.node));
+}
+
 function findHosted(id: string, { kube }: ClusterSpec) {
-  const hosted = parseComponentId(id);
-  return kube?.kubelets.some(({ name }) => name === hosted?.node) ? hosted : null;
+  const hosted = parseProgramId(id);
+  const component = COMPONENT_NAMES.find((name) => name === hosted?.component);
+  const node = kube?.kubelets.find(({ name }) => name === hosted?.node)?.name;
+  return component && node ? { component, node } : null;
 }

@@ -8,6 +8,7 @@ import { createCoreDnsConfig, createProxyConfig } from '../kubeadm/init/addonCon
 import { createKubeadmObjects } from '../kubeadm/init/clusterObjects';
 import { toKubeadmCluster } from '../kubeadm/init/fromScenario';
 import { createNodeFiles } from '../kubeadm/init/nodeFiles';
+import { POD_NETWORK_IMAGE, POD_NETWORK_MANIFEST, POD_NETWORK_PATH } from '../kubeadm/podNetwork';
 import { getCoreDnsImage } from '../kubeadm/releases';
 import type { Manifest } from '../kubectl/types';
 import { createHostState } from '../kubelet/containerd';
@@ -17,6 +18,7 @@ import type { ClusterSpec, KubeSpec } from '../settings/spec';
 import type { FileTree } from '../shell/types';
 import { createSystemWorkloads, getReleaseImage } from './addons';
 import { listManifestFiles } from './manifestFiles';
+import { AGENT_FILES, CNI_FOLDER } from './networkConfig';
 import {
   API_SERVER_PORT,
   getFirstNode,
@@ -52,11 +54,12 @@ const SYSTEM_PROGRAMS = [
   ['cloud-controller-manager', [10_258], 20, 5, 20],
   ['kube-proxy', [10_249, 10_256], 26, 1, 15],
   ['coredns/coredns', [53, 9153], 22, 2, 15],
+  [POD_NETWORK_IMAGE, [], 30, 2, 15],
 ] as const;
 
 const SYSTEM_IMAGES = Object.fromEntries(
   SYSTEM_PROGRAMS.map(([name, ports, megabytes, milliCpu, mebibytes]): [string, ImageSpec] => [
-    `registry.k8s.io/${name}`,
+    name === POD_NETWORK_IMAGE ? name : `registry.k8s.io/${name}`,
     {
       bytes: megabytes * 1e6,
       missing: false,
@@ -96,7 +99,10 @@ function createSystem(machine: MachineSpec, files: FileTree, kube: KubeSpec): Ru
     loaded: loadUnitFiles(files, name),
   });
   const running = { state: 'active', pid: 600, argv: ['/usr/bin/containerd'] } as const;
-  const installed = { version: `${formatReleaseVersion(kube.release).slice(1)}-1.1`, isHeld: true };
+  const installed = {
+    version: `${formatReleaseVersion(kube.release).slice(1)}-1.1`,
+    isHeld: !kube.controlPlane?.isEmpty,
+  };
   return {
     ...machine,
     bootedAt: 0,
@@ -125,10 +131,10 @@ const recentFiles = new RecentMap<string, FileTree>(32);
 
 function getKubeadmFiles(cluster: ClusterSpec, machine: MachineSpec): FileTree {
   const described = describeCluster(cluster, machine.name);
-  const key = JSON.stringify([described, machine]);
+  const hasJoined = machine.role !== 'spare' && !cluster.kube?.controlPlane?.isEmpty;
+  const key = JSON.stringify([described, machine, hasJoined]);
   return (
-    recentFiles.get(key) ??
-    recentFiles.set(key, createNodeFiles(described, machine, machine.role !== 'spare'))
+    recentFiles.get(key) ?? recentFiles.set(key, createNodeFiles(described, machine, hasJoined))
   );
 }
 
@@ -163,10 +169,19 @@ export function installObjects(
 
 export function installMachine(state: KubeletState, cluster: ClusterSpec): KubeletState {
   const kube = cluster.kube as KubeSpec;
-  const { machines = [], age = 0 } = kube.controlPlane ?? {};
+  const { machines = [], age = 0, isEmpty } = kube.controlPlane ?? {};
   const machine = machines.find(({ name }) => name === state.spec.name) as MachineSpec;
   const { name, role } = machine;
-  const installed = { ...createSystemFiles(name, machines), ...getKubeadmFiles(cluster, machine) };
+  const installed: FileTree = {
+    ...createSystemFiles(name, machines),
+    ...getKubeadmFiles(cluster, machine),
+    ...(isEmpty && {
+      [CNI_FOLDER]: { kind: 'directory' },
+      [POD_NETWORK_PATH]: { kind: 'file', text: POD_NETWORK_MANIFEST },
+      ...(!state.spec.needsNetworkAgent && AGENT_FILES),
+    }),
+  };
+  const isControlPlane = role === 'control-plane' && !isEmpty;
   const modifiedAt = kube.epoch - age;
   const files = Object.fromEntries(
     Object.entries(installed).map(([path, entry]) => [path, { modifiedAt, ...entry }]),
@@ -176,13 +191,11 @@ export function installMachine(state: KubeletState, cluster: ClusterSpec): Kubel
     ...Object.values(listManifestFiles(files, MANIFESTS_FOLDER)).flatMap(
       (text) => /image: (\S+)/.exec(text)?.[1] ?? [],
     ),
-    ...(role === 'control-plane' ? [getCoreDnsImage(kube.release)] : []),
-    ...(role === 'control-plane' && kube.cloud
-      ? [getReleaseImage('cloud-controller-manager', kube)]
-      : []),
-    getReleaseImage('kube-proxy', kube),
+    ...(isControlPlane ? [getCoreDnsImage(kube.release)] : []),
+    ...(isControlPlane && kube.cloud ? [getReleaseImage('cloud-controller-manager', kube)] : []),
+    ...(isEmpty ? [] : [getReleaseImage('kube-proxy', kube)]),
   ];
-  const isMaster = role === 'control-plane' && kube.release.minor <= LAST_MASTER_MINOR;
+  const isMaster = isControlPlane && kube.release.minor <= LAST_MASTER_MINOR;
   const labels = { ...state.spec.labels, ...(isMaster && { [MASTER_ROLE]: '' }) };
   const spec = {
     ...state.spec,
@@ -190,11 +203,15 @@ export function installMachine(state: KubeletState, cluster: ClusterSpec): Kubel
     labels,
     images: { ...SYSTEM_IMAGES, ...state.spec.images },
   };
-  const host = createHostState({ ...spec, joinsLater: spec.joinsLater && role !== 'spare' });
+  const host = createHostState({
+    ...spec,
+    joinsLater: spec.joinsLater && role !== 'spare' && !isEmpty,
+  });
   return {
     ...state,
     spec,
     machine: { ...host, volumeData: { [HOST_STORE]: files } },
-    os: createSystem(machine, files, kube),
+    ...(isEmpty && { podRange: '' }),
+    os: { ...createSystem(machine, files, kube), ...(isEmpty && { wasEmpty: true }) },
   };
 }

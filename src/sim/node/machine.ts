@@ -31,6 +31,7 @@ import {
 import { editFile } from './fileEdits';
 import { logMissingNode, logNote, logSyncErrors } from './kubeletLog';
 import { replaceDeletedMirror, syncMirrorPods } from './mirrorPods';
+import { followNetworkConfig } from './networkConfig';
 import type { ProgramOutputBody } from './program';
 import { handleWatchEvents, listFolder, syncStaticPods, watchFolder } from './staticPods';
 import type { FileEdit, MachineChangeBody } from './types';
@@ -116,6 +117,7 @@ export function withMachine(
 }
 
 function followChanges(ctx: MachineContext, before: KubeletState): void {
+  followNetworkConfig(ctx, before);
   const getPodCache = ({ connection }: KubeletState) => connection.informers.get('pods');
   if (ctx.state.status === 'running') {
     if (ctx.state.node.isRegistered && !getSystem(ctx).wasMarked)

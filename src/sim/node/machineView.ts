@@ -43,7 +43,7 @@ function buildPodView(state: KubeletState, pod: Pod): MachinePodView {
   const worker = state.workers.get(uid);
   const container = findLatestContainer(state.machine.pods.get(uid) ?? null, first);
   const watched = containers.find(({ id }) => id === container?.id);
-  const component = role === 'control-plane' && watched?.entity !== '' ? getPodComponent(pod) : '';
+  const component = role !== 'worker' && watched?.entity !== '' ? getPodComponent(pod) : '';
   const getPhase = () => {
     if (state.machine.offSince !== null) return 'Unknown';
     if (worker?.isGone && watched?.isStopping) return 'Terminating';
@@ -81,11 +81,12 @@ const listCertificates = memoizeByIdentity((files: FileTree) =>
 function createMachineView(state: KubeletState): MachineView {
   const { name, role, address, units, staticPodPath } = getSystem({ state });
   const texts = Object.entries(listManifestFiles(getHostFiles(state), staticPodPath));
+  const pods = listSystemPods(state).map((pod) => buildPodView(state, pod));
   return {
     kind: 'machine',
     id: `machine/${name}`,
     name,
-    role,
+    role: role === 'spare' && pods.some(({ component }) => component) ? 'control-plane' : role,
     address,
     isOff: state.machine.offSince !== null,
     units: { kubelet: units.kubelet.state, containerd: units.containerd.state },
@@ -102,7 +103,7 @@ function createMachineView(state: KubeletState): MachineView {
       path,
       expiresAt: notAfter - state.epoch,
     })),
-    pods: listSystemPods(state).map((pod) => buildPodView(state, pod)),
+    pods,
   };
 }
 

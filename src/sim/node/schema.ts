@@ -25,6 +25,7 @@ const settings = v.strictObject({
   nodes: v.optional(count, 1),
   name: v.optional(v.picklist(FIRST_NODE_NAMES, `write ${FIRST_NODE_NAMES.join(' or ')}`), 'cp-1'),
   terminal: v.optional(name),
+  empty: v.optional(v.boolean('write true or false'), false),
   etcd: v.optional(v.picklist(['stacked', 'external'], 'write stacked or external'), 'stacked'),
   age: v.optional(v.pipe(v.string(AGE_HELP), v.regex(/^(\d{1,4}d|\d{1,8}s)$/, AGE_HELP)), '0d'),
   spares: v.optional(v.array(name, 'write a list of names, such as [node-d]'), []),
@@ -49,7 +50,7 @@ export function compileControlPlaneSpec(
   const others = [...workers, ...raw.spares].map(
     (name, i): MachineSpec => ({
       name,
-      role: i < workers.length ? 'worker' : 'spare',
+      role: i < workers.length && !raw.empty ? 'worker' : 'spare',
       address: `10.0.${Math.floor(i / 80)}.${21 + (i % 80)}`,
     }),
   );
@@ -61,28 +62,40 @@ export function compileControlPlaneSpec(
         ? []
         : members.map((name, i) => ({ name, address: `10.0.0.${101 + i}` })),
     age: Number.parseInt(raw.age, 10) * (raw.age.endsWith('d') ? 86_400_000_000 : 1_000_000),
+    ...(raw.empty && { isEmpty: true }),
     ...(raw.terminal !== undefined && { terminal: raw.terminal }),
   };
 }
 
-/** The machines that `cluster.nodes` does not list, as it would describe them. */
-export function listAddedNodes({ machines }: ControlPlaneSpec, zones: readonly string[] = []) {
-  return machines.flatMap(({ name, role }, i) => {
-    if (role === 'worker') return [];
+/** Adds the machines that `cluster.nodes` does not list, as it would describe them. */
+export function listAllNodes(
+  workers: v.InferOutput<typeof nodes>,
+  { machines, isEmpty }: ControlPlaneSpec,
+  zones: readonly string[] = [],
+) {
+  const added = machines.flatMap(({ name, role }, i) => {
+    if (workers.some((worker) => worker.name === name)) return [];
     if (role === 'spare') return v.parse(nodes, [{ name, later: true }]);
     const labels = {
       [CONTROL_PLANE_ROLE]: '',
       'node.kubernetes.io/exclude-from-external-load-balancers': '',
     };
-    const taints = [{ key: CONTROL_PLANE_ROLE, effect: 'NoSchedule' }];
-    return v.parse(nodes, [{ name, cpu: 2, memory: '4Gi', labels, taints, zone: zones[i] }]);
+    const marks = !isEmpty && {
+      labels,
+      taints: [{ key: CONTROL_PLANE_ROLE, effect: 'NoSchedule' }],
+    };
+    return v.parse(nodes, [{ name, cpu: 2, memory: '4Gi', ...marks, zone: zones[i] }]);
   });
+  return [...workers, ...added].map((node) => (isEmpty ? { ...node, later: true } : node));
 }
 
-/** Gives each control plane node one replica of each component. */
-export function withControlPlane(kube: KubeSpec, controlPlane: ControlPlaneSpec): KubeSpec {
+/** Gives each of the hosts one replica of each component. */
+export function withControlPlane(
+  kube: KubeSpec,
+  controlPlane: ControlPlaneSpec,
+  hosts = listControlPlaneNodes(controlPlane),
+): KubeSpec {
   const { apiserver, scheduler, controllers, cloud } = kube;
-  const hosts = listControlPlaneNodes(controlPlane);
   const getNames = (component: ComponentName) => hosts.map(({ name }) => `${component}-${name}`);
   const [primary = '', ...otherNames] = scheduler.names;
   const { [primary]: configuration, ...otherConfigurations } = scheduler.configurations;

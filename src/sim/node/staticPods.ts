@@ -123,7 +123,7 @@ function noteManifest(
   error = '',
 ): void {
   const { name, role } = getSystem(ctx);
-  const component = pod && role === 'control-plane' && getPodComponent(pod);
+  const component = pod && role !== 'worker' && getPodComponent(pod);
   const entity = component ? getComponentId(component, name) : '';
   noteMachine(ctx, 'manifestSeen', {
     change,

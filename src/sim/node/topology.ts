@@ -52,9 +52,14 @@ export function getComponentId(component: ComponentName, node: string): EntityId
   return component === 'etcd' ? `etcd/${node}` : `${ENTITY_KINDS[component]}/${component}-${node}`;
 }
 
-/** The inverse of `getComponentId`. Null for any other entity. */
+const KUBE_COMPONENT_ID = /^\w+\/kube-(?:apiserver|controller-manager|scheduler)-(.+)$/;
+
+/**
+ * The inverse of `getComponentId`. Null for any other entity, and for the member on a spare, whose
+ * ID is like that of a managed one.
+ */
 export function parseComponentId(id: EntityId): { component: ComponentName; node: string } | null {
-  const node = findControlPlaneName(id);
+  const node = KUBE_COMPONENT_ID.exec(id)?.[1] ?? findControlPlaneName(id);
   const component = node && COMPONENT_NAMES.find((name) => getComponentId(name, node) === id);
   return node && component ? { component, node } : null;
 }
@@ -64,13 +69,26 @@ export function parseProgramId(
   id: EntityId,
 ): { component: SystemProgramName; node: string } | null {
   const [kind, node = ''] = id.split('/');
-  return kind === 'kube-proxy' || kind === 'coredns'
+  return kind === 'kube-proxy' || kind === 'coredns' || kind === 'etcd'
     ? { component: kind, node }
     : parseComponentId(id);
 }
 
 export function listControlPlaneNodes({ machines }: ControlPlaneSpec): MachineSpec[] {
   return machines.filter(({ role }) => role === 'control-plane');
+}
+
+export const listSpares = (spec: ControlPlaneSpec | undefined): MachineSpec[] =>
+  spec?.machines.filter(({ role }) => role === 'spare') ?? [];
+
+/** A spare can become a control plane node, so it has an idle entity for each component. */
+export const listSpareIds = (spec: ControlPlaneSpec | undefined, component: ComponentName) =>
+  listSpares(spec).map(({ name }) => getComponentId(component, name));
+
+/** Views and queries leave out such an entity until it first starts. `state` is any entity's. */
+export function isUnusedOnSpare(state: unknown): boolean {
+  const { name = '', starts } = state as { readonly name?: string; readonly starts?: number };
+  return starts === 0 && KUBE_COMPONENT_ID.test(`any/${name}`) && !findControlPlaneName(name);
 }
 
 /**
@@ -90,6 +108,6 @@ export function resolveHost(spec: ControlPlaneSpec, from: string, host: string):
 
 /** Returns `cp-1` for `kube-scheduler-cp-1`. Any other process is a host of its own. */
 export function getProcessHost(name: string): string {
-  const node = findControlPlaneName(name);
+  const node = KUBE_COMPONENT_ID.exec(`any/${name}`)?.[1] ?? findControlPlaneName(name);
   return node && COMPONENT_NAMES.some((it) => name === `${it}-${node}`) ? node : name;
 }

@@ -39,6 +39,8 @@ export interface ControlPlaneSpec {
   readonly externalEtcd: readonly Pick<MachineSpec, 'name' | 'address'>[];
   /** How long before time 0 kubeadm wrote the files and issued the certificates. */
   readonly age: Micros;
+  /** No machine has kubeadm's files, and all but the control plane's are spares. */
+  readonly isEmpty?: true;
   /** The machine on which the terminal starts. Absent for the workstation. */
   readonly terminal?: string;
 }
@@ -126,6 +128,8 @@ export interface KubeletSettings {
 
 export interface RunningSystem extends OperatingSystem {
   readonly kubelet?: KubeletSettings;
+  /** It began without a cluster, so its pod network depends on the files in /etc/cni/net.d. */
+  readonly wasEmpty?: true;
   /** Its Node has been given the labels and taints of kubeadm and the scenario, which happens once. */
   readonly wasMarked?: true;
   /** Settings that a program has accepted and that have no effect, for the terminal to tell. */

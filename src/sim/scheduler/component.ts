@@ -8,7 +8,7 @@ import { createConnection } from '../kube/client/apiClient';
 import { createElection, isLeading } from '../kube/client/leaderElection';
 import { createRecorder } from '../kube/client/recorder';
 import { createProcessState } from '../kube/processLifecycle';
-import { parseComponentId } from '../node/topology';
+import { isUnusedOnSpare, parseComponentId } from '../node/topology';
 import {
   createClientCertificate,
   getApiServerIds,
@@ -80,6 +80,7 @@ export const scheduler: ComponentModule = {
   *view({ world, at, getEvent }) {
     for (const [id, slot] of world.entities) {
       if (!id.startsWith('scheduler/')) continue;
+      if (isUnusedOnSpare(slot.state)) continue;
       const view = buildSchedulerView(id, slot.state as SchedulerState);
       const bindings = listRecentBindings(id, world.step, at, getEvent);
       yield [id, bindings.length === 0 ? view : { ...view, boundAt: Object.fromEntries(bindings) }];

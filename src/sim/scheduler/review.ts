@@ -3,6 +3,7 @@ import { OrderedMap } from '../kernel/orderedMap';
 import { SortedMap } from '../kernel/sortedMap';
 import { getObjectKey } from '../kube/api';
 import type { KubeObject, Node, Pod } from '../kube/types';
+import { isUnusedOnSpare } from '../node/topology';
 import {
   createNodeFilter,
   findFeasibleNodes,
@@ -105,7 +106,8 @@ export function buildSnapshotFromObjects(objects: readonly KubeObject[]): Snapsh
 export function getSchedulerStates({ entities }: ClusterWorld): SchedulerState[] {
   const states: SchedulerState[] = [];
   for (const [id, { state }] of entities)
-    if (id.startsWith('scheduler/')) states.push(state as SchedulerState); // only schedulers have this ID prefix
+    if (id.startsWith('scheduler/') && !isUnusedOnSpare(state))
+      states.push(state as SchedulerState); // only schedulers have this ID prefix
   return states;
 }
 

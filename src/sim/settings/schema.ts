@@ -34,7 +34,7 @@ import { networkSchema } from '../network/schema';
 import {
   compileControlPlaneSpec,
   controlPlaneSchema,
-  listAddedNodes,
+  listAllNodes,
   withControlPlane,
 } from '../node/schema';
 import { listControlPlaneNodes } from '../node/topology';
@@ -127,9 +127,9 @@ export function toClusterSpec(
       raw.etcd.members,
     );
   const kubelets = compileKubeletSpecs(
-    controlPlane ? [...workers, ...listAddedNodes(controlPlane, raw.controlPlane?.zones)] : workers,
+    controlPlane ? listAllNodes(workers, controlPlane, raw.controlPlane?.zones) : workers,
     raw.images,
-    raw.networkPlugin === 'missing',
+    (raw.networkPlugin ?? (controlPlane?.isEmpty && 'missing')) === 'missing',
   );
   const zoneHosts = compileZones(kubelets, raw.zones);
   // Explicit link settings come last so that they override the zone defaults.

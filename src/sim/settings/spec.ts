@@ -10,6 +10,7 @@ import type { ClusterEnvironment, Version } from '../kube/release';
 import type { Manifest } from '../kubectl/types';
 import type { KubeletSpec } from '../kubelet/types';
 import type { NetworkSpec, Zones } from '../network/types';
+import { listSpareIds } from '../node/topology';
 import type { ControlPlaneSpec } from '../node/types';
 import type { SchedulerSpec } from '../scheduler/types';
 import type { StorageSpec } from '../storage/types';
@@ -52,8 +53,10 @@ export interface KubeSpec extends ClusterEnvironment {
 }
 
 /** Entity ids of the API servers. Every process reaches them through a load balancer. */
-export function getApiServerIds({ apiserver }: KubeSpec): readonly EntityId[] {
-  return apiserver.names.map((name) => `apiserver/${name}`);
+export function getApiServerIds({ apiserver, controlPlane }: KubeSpec): readonly EntityId[] {
+  // A cluster that has yet to be built may have its server on any machine.
+  const spares = controlPlane?.isEmpty ? listSpareIds(controlPlane, 'kube-apiserver') : [];
+  return [...new Set([...apiserver.names.map((name) => `apiserver/${name}`), ...spares])];
 }
 
 /** Index of the API server that a host tries first: the one on its own node, or in its zone. */

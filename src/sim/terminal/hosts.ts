@@ -25,6 +25,10 @@ const RUNTIME_PATHS = {
   pattern: /^\/(var\/log\/syslog|(etc|opt|run|var\/lib)\/(cni|containerd))(\/|$)/,
   hint: 'the network plugin, containerd and the journal have no files here; use crictl and journalctl',
 };
+const RUNTIME_PATHS_WITHOUT_CNI = {
+  pattern: /^\/(var\/log\/syslog|(etc|opt|run|var\/lib)\/containerd|(opt|run|var\/lib)\/cni)(\/|$)/,
+  hint: RUNTIME_PATHS.hint.replace('plugin', "plugin's programs"),
+};
 const MANAGED_NODE_FILES: FileTree = {
   '/etc/resolv.conf': { kind: 'file', text: `nameserver ${HOST_DNS_ADDRESS}\n` },
 };
@@ -125,7 +129,7 @@ export class TerminalHosts implements Hosts {
       ...(kubelet === null
         ? { unsimulatedPaths: { pattern: NODE_PATHS, hint: getNodeHint(kube) } }
         : {
-            unsimulatedPaths: RUNTIME_PATHS,
+            unsimulatedPaths: kubelet.os?.wasEmpty ? RUNTIME_PATHS_WITHOUT_CNI : RUNTIME_PATHS,
             address: kubelet.address,
             processes: listHostProcesses(kubelet, this.entities, now),
           }),

@@ -25,7 +25,11 @@ export function getTerminalState({ terminal, cluster }: KubectlState): TerminalS
   if (terminal !== undefined) return terminal;
   const state = initialStates.get(cluster) ?? {
     session: createSession(getStartHost(cluster)),
-    files: { '': { [DEFAULT_KUBECONFIG]: createKubeconfig(cluster as ClusterSpec) } },
+    files: {
+      '': (cluster as ClusterSpec).kube?.controlPlane?.isEmpty
+        ? {}
+        : { [DEFAULT_KUBECONFIG]: createKubeconfig(cluster as ClusterSpec) },
+    },
   };
   initialStates.set(cluster, state);
   return state;

@@ -179,6 +179,8 @@ function checkHandshake(step: Step): ApiRefused | ApiResponse | null {
   const { state, event, spec } = step;
   const { listener, certificate } = step.hosting;
   const { id, endpoint } = event.body as ApiRequest;
+  // A pod's client goes through the Service, whatever endpoint the user has given a new cluster.
+  if (endpoint === undefined && spec.isEmpty) return null;
   const host = endpoint?.host ?? spec.endpoint;
   if (
     !accepts(listener, host, endpoint?.port ?? API_SERVER_PORT) ||

@@ -37,6 +37,8 @@ export interface Membership {
   readonly removed: readonly string[];
   /** True if no member has been added or removed since the run began. */
   readonly isAsFounded: boolean;
+  /** The only member at the start of the log, if the cluster is not the scenario's own. */
+  readonly founder?: string;
 }
 export interface MemberRecord {
   readonly id: string;

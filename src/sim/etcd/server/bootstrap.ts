@@ -29,7 +29,7 @@ export function createEtcdEntities(
   const initialDisk = createDiskWithHistory(etcd, initialCluster);
   return names.map((name) => {
     const config = { ...createMemberConfig(etcd, name, seed, initialCluster), peers: names };
-    const starts = initialMembers.includes(name);
+    const starts = initialMembers.includes(name) && !cluster.kube?.controlPlane?.isEmpty;
     const disk = starts
       ? { ...initialDisk, identity: getMemberIdentity(initialCluster, name) }
       : createEmptyDisk(initialCluster);

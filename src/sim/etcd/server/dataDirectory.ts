@@ -58,12 +58,20 @@ export function createRestoredDisk(
   };
 }
 
+/** The empty directory of any member of a cluster that `founder` began alone. */
+export function createFounderDisk(founder: string, id: string): Disk {
+  return createEmptyDisk(markAllUnstarted({ ...createMembership([founder]), id, founder }));
+}
+
 /** A member that lists only itself asks no peer. Its flags give it the IDs that it had before. */
 function createLoneDisk({ member, event }: MemberContext): Disk {
   const { name, founders } = member.config;
-  const cluster = markAllUnstarted({ ...createMembership([name]), id: founders.id });
-  const identity = getMemberIdentity(cluster, name, `founded in ${event}`);
-  return { ...createEmptyDisk(cluster), identity };
+  const { id } = Object.hasOwn(founders.members, name) ? founders : createMembership([name]);
+  const disk = createFounderDisk(name, id);
+  return {
+    ...disk,
+    identity: getMemberIdentity(disk.backend.store.cluster, name, `founded in ${event}`),
+  };
 }
 
 function openDisk(ctx: MemberContext, data: DataSource, entities?: Entities): Disk | undefined {

@@ -23,7 +23,7 @@ import type {
   StampedMessage,
 } from '../types';
 import { startCompactor } from './compactor';
-import { createRestoredDisk, markAllUnstarted } from './dataDirectory';
+import { createFounderDisk, createRestoredDisk, markAllUnstarted } from './dataDirectory';
 import { CONNECTION_LOST, REMOVED } from './errors';
 import {
   emitServerNote,
@@ -32,7 +32,7 @@ import {
   sendMessage,
   startTicker,
 } from './memberContext';
-import { createEmptyDisk, mountDisk } from './memberDisk';
+import { createEmptyDisk, createMemberFromDisk, mountDisk } from './memberDisk';
 import {
   createConfChange,
   findMemberRecord,
@@ -332,8 +332,14 @@ function handleDiscoveredCluster(
   // A lagging peer still lists the previous owner of this name. With that identity, the member
   // would vote without that member's data.
   const isStale = member.clusterState === 'added' && findMemberRecord(membership, name)?.isStarted;
-  if (identity !== null && !isStale) adoptIdentity(ctx, identity);
-  else if (member.joining !== null)
+  if (identity !== null && !isStale) {
+    if (membership.founder !== undefined) {
+      const empty = createFounderDisk(membership.founder, membership.id);
+      const { disk, store, raft } = createMemberFromDisk(member.config, empty, member.starts);
+      Object.assign(member, { disk, store, raft });
+    }
+    adoptIdentity(ctx, identity);
+  } else if (member.joining !== null)
     member.joining = { ...member.joining, refusedBy: membership.id };
 }
 

@@ -78,6 +78,6 @@ export function createNodeFiles(
     ),
     ...(hasJoined &&
       createKubeletFiles(node.name, server, createAuthority(cluster, 'ca'), cluster.rotatedAt)),
-    ...(isControlPlane && createControlPlaneFiles(cluster, node)),
+    ...(hasJoined && isControlPlane && createControlPlaneFiles(cluster, node)),
   };
 }
