@@ -213,6 +213,13 @@ export function createEntry(disk: Disk, path: string, entry: FileEntry): void {
   touchParent(disk, path);
 }
 
+/** Like `mkdir -p`. */
+export function createFolders(disk: Disk, path: string, mode = 0o755): void {
+  if (getEntry(disk, path)?.kind === 'directory') return;
+  createFolders(disk, getParent(path), mode);
+  createEntry(disk, path, { kind: 'directory', mode });
+}
+
 function touchParent(disk: Disk, path: string): void {
   const parent = disk.files[getParent(path)];
   if (parent) putEntry(disk, getParent(path), { ...parent, modifiedAt: disk.machine.now });

@@ -48,6 +48,10 @@ export const getLimits = ({ role }: Machine) => (role === undefined ? LIMITS : T
 export const isLegacyWorkstation = ({ role, isLegacy }: Machine): boolean =>
   role === 'workstation' && isLegacy === true;
 
+/** A line of the terminal that is not marked with `legacyShell`. */
+export const isCurrentTerminal = ({ role, isLegacy }: Machine): boolean =>
+  role !== undefined && !isLegacy;
+
 /** Adds to the work done, and throws when there is too much. */
 export type Charge = (units: number) => void;
 

@@ -9,6 +9,8 @@ import {
   hasAccess,
   joinPath,
 } from './files';
+import { isCurrentTerminal, UnsimulatedError } from './limits';
+import { DEBIAN_TOOLS, HOST_TOOLS, NODE_TOOLS } from './toolSets';
 
 export type Executable =
   /** A tool is one of `Machine.tools`, whether simulated or not. */
@@ -18,6 +20,18 @@ export type Executable =
 
 export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const SYSTEM_PATH = /^(\/usr(\/local)?)?\/s?bin\/[^/]+$/;
+
+/** For `which` and `type`, which must not call a tool absent only because Orrery lacks it. */
+export function lookUpForUser(disk: Disk, cwd: string, name: string, searchPath?: string) {
+  const found = lookUp(disk, cwd, name, searchPath);
+  if (found.kind === 'unknown') throw new UnsimulatedError(`whether this image has ${found.name}`);
+  const { machine } = disk;
+  const installed = [DEBIAN_TOOLS, HOST_TOOLS, machine.role === 'node' ? NODE_TOOLS : []].flat();
+  const isLacking = found.kind === 'missing' && !machine.tools.includes(name);
+  if (isLacking && isCurrentTerminal(machine) && installed.includes(name))
+    throw new UnsimulatedError(name, 'a real machine has it');
+  return found;
+}
 
 export function lookUp(
   disk: Disk,

@@ -28,3 +28,9 @@ export const DEBIAN_TOOLS = split(
   `${COMMON} apt apt-cache apt-get bash dash dpkg getent ldd perl tput useradd
   chpasswd dpkg-query findmnt groupadd ldconfig lsblk lscpu numfmt stdbuf usermod whereis`,
 );
+
+/** What a Debian machine has besides the tools of the image. */
+export const HOST_TOOLS = split('free hostnamectl ip lsmod modprobe sysctl top uptime');
+
+/** What a node needs to run pods. */
+export const NODE_TOOLS = split('containerd ctr iptables runc');

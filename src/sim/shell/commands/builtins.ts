@@ -5,7 +5,7 @@ import { evaluateArithmetic, resolveName } from '../arithmetic';
 import { getMarkerName, listStoredNames } from '../arrays';
 import { FileError, readFile, requireEntry } from '../files';
 import { CommandError, getOwn, ShellError, UnsimulatedError } from '../limits';
-import { lookUp } from '../lookup';
+import { lookUpForUser } from '../lookup';
 import { logOut } from '../sessions';
 import {
   exitTask,
@@ -23,6 +23,7 @@ import {
   unwind,
 } from '../tasks';
 import type { Command, Context, Outcome } from './context';
+import { getopts } from './getopts';
 import { parseOptions } from './options';
 import { mapfile, read } from './read';
 
@@ -229,7 +230,6 @@ function describeNames(
 ): number {
   let status = 0;
   for (const name of names) {
-    const found = lookUp(run, task.cwd, name, task.variables.PATH);
     const isBuiltin = Object.hasOwn(BUILTINS, name) || BUILT_IN_TOOLS.includes(name);
     const kind = Object.hasOwn(task.functions, name)
       ? 'a function'
@@ -239,11 +239,13 @@ function describeNames(
     if (Object.hasOwn(task.aliases, name) && !isShort)
       out(`${name} is aliased to \`${task.aliases[name]}'\n`);
     else if (kind !== null) out(isShort ? `${name}\n` : `${name} is ${kind}\n`);
-    else if (found.kind === 'unknown') throw new UnsimulatedError(`whether this image has ${name}`);
-    else if ('path' in found) out(isShort ? `${found.path}\n` : `${name} is ${found.path}\n`);
     else {
-      if (!isShort) out(`${name}: not found\n`);
-      status = task.dialect === 'bash' ? 1 : 127;
+      const found = lookUpForUser(run, task.cwd, name, task.variables.PATH);
+      if ('path' in found) out(isShort ? `${found.path}\n` : `${name} is ${found.path}\n`);
+      else {
+        if (!isShort) out(`${name}: not found\n`);
+        status = task.dialect === 'bash' ? 1 : 127;
+      }
     }
   }
   return status;
@@ -283,9 +285,7 @@ const unsimulated: Command = ({ name }) => {
 
 export const BUILTINS: Readonly<Record<string, Command>> = {
   ...Object.fromEntries(
-    'bg fg getopts hash history jobs shopt times ulimit umask'
-      .split(' ')
-      .map((name) => [name, unsimulated]),
+    'bg fg history jobs shopt times ulimit umask'.split(' ').map((name) => [name, unsimulated]),
   ),
   ':': () => 0,
   alias,
@@ -307,6 +307,14 @@ export const BUILTINS: Readonly<Record<string, Command>> = {
   export: declare,
   local: declare,
   readonly: declare,
+  getopts,
+  // Paths are never remembered, so this only tests whether the commands exist.
+  hash(context) {
+    const { operands } = parseOptions(context, 'r');
+    const missing = operands.find((name) => describeNames({ ...context, out() {} }, [name], true));
+    if (missing !== undefined) throw new CommandError(`${missing}: not found`);
+    return 0;
+  },
   read,
   mapfile,
   readarray: mapfile,

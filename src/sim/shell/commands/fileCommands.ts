@@ -1,9 +1,9 @@
 /** Commands that create, copy and remove files. */
 
-import { parseTime } from '../../kube/time';
 import {
   checkMount,
   createEntry,
+  createFolders,
   FileError,
   findEntry,
   getBaseName,
@@ -12,6 +12,7 @@ import {
   getParent,
   joinPath,
   listDirectory,
+  NOT_FOUND,
   putEntry,
   readFile,
   removeEntry,
@@ -22,11 +23,13 @@ import { CommandError, UnsimulatedError } from '../limits';
 import type { Run } from '../state';
 import { readInput } from '../tasks';
 import type { FileEntry } from '../types';
+import { ARCHIVE_COMMANDS } from './archives';
 import { type Command, type Context, forEachFile, tryFile, type Wording } from './context';
-import { diff } from './diff';
+import { parseDate } from './dates';
+import { cmp, diff } from './diff';
 import { STATUS_COMMANDS } from './fileStatus';
 import { find } from './find';
-import { type Options, parseDuration, parseOptions } from './options';
+import { type Options, parseOptions } from './options';
 
 function removeTree(run: Run, path: string): void {
   if (requireEntry(run, path).kind === 'directory')
@@ -36,7 +39,7 @@ function removeTree(run: Run, path: string): void {
 
 function remove(context: Context): number {
   const { run } = context;
-  const options = parseOptions(context, 'r,R,recursive f,force');
+  const options = parseOptions(context, 'r,R,recursive f,force v,verbose');
   if (options.has('f') && options.operands.length === 0) return 0;
   return forEachFile(
     context,
@@ -58,7 +61,10 @@ function remove(context: Context): number {
         run.files[path] === undefined
       )
         throw new UnsimulatedError("removing the image's tools");
+      if (options.has('v') && entry?.kind === 'directory')
+        throw new UnsimulatedError('rm -v of a directory');
       removeTree(run, path);
+      if (options.has('v')) context.out(`removed '${file}'\n`);
     },
   );
 }
@@ -175,7 +181,51 @@ function applyMode(text: string, mode: number): number {
   }, mode);
 }
 
-/** `chmod` and `chown`. */
+function applyOwner(entry: FileEntry, owner: string): FileEntry {
+  const [uid = entry.uid ?? 0, gid = entry.gid ?? 0] = owner.split(':').map((id) => {
+    if (!/^(\d{0,10}|root)$/.test(id)) throw new UnsimulatedError('chown with a name');
+    return id === '' ? undefined : Number(id) || 0;
+  });
+  return { ...entry, uid, gid };
+}
+
+function install(context: Context): number {
+  const { run, task } = context;
+  const { has, get, operands } = parseOptions(context, 'd,directory D m,mode= o,owner= g,group=');
+  const mode = applyMode(get('m') ?? '755', 0);
+  const setStatus = (path: string) =>
+    putEntry(run, path, {
+      ...applyOwner(requireEntry(run, path), `${get('o') ?? ''}:${get('g') ?? ''}`),
+      mode,
+    });
+  if (has('d'))
+    return forEachFile(context, operands, ['%', "cannot create directory '%'"], (folder) => {
+      createFolders(run, context.resolve(folder));
+      setStatus(context.resolve(folder));
+    });
+  const target = operands.at(-1) ?? '';
+  const isInto = findEntry(run, task.cwd, target)?.kind === 'directory';
+  if (operands.length > 2 && !isInto)
+    throw new CommandError(`target '${target}' is not a directory`);
+  return forEachFile(
+    context,
+    operands.slice(0, -1),
+    ["can't stat '%'", "cannot stat '%'"],
+    (file) => {
+      const text = readFile(run, context.resolve(file));
+      const name = isInto ? joinPath(target, getBaseName(file)) : target;
+      const path = context.resolve(name, false);
+      if (has('D')) createFolders(run, getParent(path));
+      if (getEntry(run, getParent(path)) === undefined)
+        throw new CommandError(`cannot create regular file '${name}': ${NOT_FOUND}`);
+      if (getEntry(run, path) !== undefined) removeEntry(run, path);
+      createEntry(run, path, { kind: 'file', text });
+      setStatus(path);
+    },
+  );
+}
+
+/** `chmod`, `chown` and `chgrp`. */
 function changeEntries(
   context: Context,
   change: (entry: FileEntry, operand: string) => FileEntry,
@@ -220,14 +270,7 @@ function readTouchTime({ run, resolve }: Context, { get }: Options): number {
       ?.replace(/^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)/, '$1-$2-$3 $4:$5')
       .replace('.', ':');
   if (text === undefined) return now;
-  const [, count, unit = ''] = /^(\d{1,4}) (sec|min|hour|day)\w* ago$/.exec(text) ?? [];
-  const [, date, clock = '00:00', seconds = ':00'] =
-    /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d)(:\d\d)?Z?)?$/.exec(text) ?? [];
-  const time = count
-    ? now - parseDuration(count + unit[0], true)
-    : /^@\d{1,10}$/.test(text)
-      ? Number(text.slice(1)) * 1e6
-      : parseTime(`${date}T${clock}${seconds}Z`);
+  const time = parseDate(text, now);
   if (!(time >= 0)) throw new UnsimulatedError(`the date '${text}'`);
   return time;
 }
@@ -246,35 +289,47 @@ function touch(context: Context): number {
 }
 
 export const FILE_COMMANDS: Readonly<Record<string, Command>> = {
+  ...ARCHIVE_COMMANDS,
   ...STATUS_COMMANDS,
   rm: remove,
   cp: transfer,
   mv: transfer,
   ln: transfer,
+  cmp,
   diff,
   find,
   chmod: (context) =>
     changeEntries(context, (entry, mode) => ({ ...entry, mode: applyMode(mode, getMode(entry)) })),
-  chown: (context) =>
-    changeEntries(context, (entry, owner) => {
-      const [uid = entry.uid ?? 0, gid = entry.gid ?? 0] = owner.split(':').map((id) => {
-        if (!/^(\d{0,10}|root)$/.test(id)) throw new UnsimulatedError('chown with a name');
-        return id === '' ? undefined : Number(id) || 0;
-      });
-      return { ...entry, uid, gid };
-    }),
+  chown: (context) => changeEntries(context, applyOwner),
+  chgrp: (context) => changeEntries(context, (entry, group) => applyOwner(entry, `:${group}`)),
+  install,
+  truncate(context) {
+    const { get, operands } = parseOptions(context, 's,size=');
+    if (get('s') !== '0') throw new UnsimulatedError('truncate to a size other than 0');
+    return forEachFile(
+      context,
+      operands,
+      ["can't open '%'", "cannot open '%' for writing"],
+      (file) => writeFile(context.run, context.resolve(file), '', false),
+    );
+  },
+  realpath(context) {
+    const { has, operands } = parseOptions(context, 'e m');
+    return forEachFile(context, operands, ['%', '%'], (file) => {
+      const path = context.resolve(file);
+      if (!has('m')) requireEntry(context.run, has('e') ? path : getParent(path));
+      context.out(`${path}\n`);
+    });
+  },
   touch,
   mkdir(context) {
     const { run } = context;
     const options = parseOptions(context, 'p,parents m,mode=');
-    const create = (path: string) => {
-      if (options.has('p') && getEntry(run, path)?.kind === 'directory') return;
-      if (options.has('p')) create(getParent(path));
-      createEntry(run, path, {
-        kind: 'directory',
-        mode: applyMode(options.get('m') ?? '755', 0o777),
-      });
-    };
+    const mode = applyMode(options.get('m') ?? '755', 0o777);
+    const create = (path: string) =>
+      options.has('p')
+        ? createFolders(run, path, mode)
+        : createEntry(run, path, { kind: 'directory', mode });
     return forEachFile(
       context,
       options.operands,

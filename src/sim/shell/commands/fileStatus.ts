@@ -7,7 +7,7 @@ import { type Command, type Context, forEachFile, type Wording } from './context
 import { decodeEscapes, formatDate } from './format';
 import { type Options, parseOptions } from './options';
 
-function formatMode(entry: FileEntry): string {
+export function formatMode(entry: FileEntry): string {
   const mode = getMode(entry);
   const letters = [...'rwxrwxrwx'].map((letter, i) => (mode & (0o400 >> i) ? letter : '-'));
   if (mode & 0o2000) letters[5] = 's';

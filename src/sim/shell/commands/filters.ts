@@ -281,6 +281,17 @@ export const FILTERS: Readonly<Record<string, FilterFactory>> = {
   cat: createCat,
   cut: createCut,
   egrep: (io) => createGrep({ ...io, args: ['-E', ...io.args] }),
+  fold(io) {
+    const args = io.args.map((arg) => arg.replace(/^-(?=\d)/, '-w'));
+    const { get, operands } = parseOptions({ name: 'fold', args }, 'w,width=');
+    const width = parseCount(get('w') ?? '80');
+    if (width === 0) throw new CommandError("invalid number of columns: '0'");
+    const fold = (line: string) => {
+      if (line.includes('\t')) throw new UnsimulatedError('fold of a line with tabs');
+      return line.match(new RegExp(`.{1,${Math.min(width, 1e9)}}`, 'gs'))?.join('\n') ?? '';
+    };
+    return mapLines(io, operands, fold, false);
+  },
   grep: createGrep,
   head: createSlice,
   jq: createLoadedJq,

@@ -122,7 +122,8 @@ export function createGrep(io: FilterIo): Filter {
     },
     finish() {
       if (has('q') && memory.hasMatched) delete memory.failure;
-      if (printsCount && files.length === 0) io.out(`${getCount(memory, 'hits')}\n`);
+      const label = has('H') && !io.isLegacy ? '(standard input):' : '';
+      if (printsCount && files.length === 0) io.out(`${label}${getCount(memory, 'hits')}\n`);
       return Number(memory.hasMatched === undefined && !(isLegacyWorkstation && has('c')));
     },
   };

@@ -4,7 +4,7 @@ import { setElements } from '../arrays';
 import { checkLength, getLimits } from '../limits';
 import { getVariables, readInput, setVariable } from '../tasks';
 import type { Context, Outcome } from './context';
-import { chomp, splitLines } from './filter';
+import { chomp, parseCount, splitLines } from './filter';
 import { parseOptions } from './options';
 
 /** Returns null until standard input has ended. The command then waits for `input`. */
@@ -15,21 +15,34 @@ export function readWholeInput({ run, task, memory }: Context): string | null {
   return text === '' ? memory.input : null;
 }
 
+function unreadInput({ run: { state }, task: { fds } }: Context, text: string): void {
+  if (fds[0]?.kind === 'reader') state.pipes[fds[0].pipe] = text + (state.pipes[fds[0].pipe] ?? '');
+}
+
 export function read(context: Context): Outcome {
   const { run, task, frame, memory } = context;
-  const options = parseOptions(context, task.dialect === 'bash' ? 'r s p= a=' : 'r s p=');
+  const options = parseOptions(context, task.dialect === 'bash' ? 'r s p= a= d= n=' : 'r s p=');
   if (frame.wait === null && run.state.hasTty) context.err(options.get('p') ?? '');
   const input = readInput(run, task, 'line');
   if (input === null) return { kind: 'input' };
-  // A loop over lines ends with its input.
-  if (input !== '') run.state.iterations -= 1;
+  const delimiter = (options.get('d') ?? '\n').charAt(0) || '\0';
+  const limit = options.has('n') ? parseCount(options.get('n') ?? '') : Infinity;
   let line = `${memory.line ?? ''}${input}`;
   checkLength(line.length);
-  if (!options.has('r') && /(?<!\\)\\\n$/.test(line)) {
+  if (!options.has('r') && /(?<!\\)\\\n$/.test(line) && input !== '' && limit === Infinity) {
     memory.line = line.slice(0, -2);
     return { kind: 'input' };
   }
-  line = line.replace(/\n$/, '');
+  const found = line.slice(0, limit).indexOf(delimiter);
+  const isComplete = found >= 0 || line.length >= limit;
+  if (!isComplete && input !== '' && options.has('d')) {
+    memory.line = line;
+    return { kind: 'input' };
+  }
+  // A loop over lines ends with its input.
+  if (input !== '') run.state.iterations -= 1;
+  unreadInput(context, line.slice(found < 0 ? limit : found + 1));
+  line = line.slice(0, found < 0 ? limit : found);
   if (!options.has('r')) line = line.replace(/\\(.)/g, '$1');
   const isWhole = options.operands.length === 0 && !options.has('a');
   const separators = isWhole ? '' : (frame.env.IFS ?? task.variables.IFS ?? ' \t\n');
@@ -52,7 +65,7 @@ export function read(context: Context): Outcome {
   }
   if (array) setElements(getVariables(run, task), array, fields);
   else for (const [i, name] of names.entries()) setVariable(run, task, name, fields[i] ?? '');
-  return Number(!input.endsWith('\n'));
+  return Number(!isComplete);
 }
 
 export function mapfile(context: Context): Outcome {

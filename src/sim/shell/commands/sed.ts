@@ -1,7 +1,8 @@
-/** `sed` with the commands `s p d q a i c n N =`, blocks, and addresses by number, pattern and range. */
+/** `sed` with blocks, labels, the hold space, and addresses by number, pattern and range. */
 
 import { hasMatch } from '../../apiserver/cel/re2';
-import { type Charge, CommandError, checkLength, UnsimulatedError } from '../limits';
+import { FileError } from '../files';
+import { type Charge, CommandError, checkLength, LIMITS, UnsimulatedError } from '../limits';
 import {
   compilePattern,
   escapeRegexp,
@@ -9,6 +10,7 @@ import {
   translateRegexp,
   withoutDigitClass,
 } from '../patterns';
+import type { Memory } from '../state';
 import { addCount, chomp, type Filter, type FilterIo, splitLines } from './filter';
 import { decodeEscapes } from './format';
 import { parseOptions } from './options';
@@ -24,9 +26,9 @@ interface SedCommand {
   /** The end of the range is `+N`. */
   readonly isRelative: boolean;
   readonly substitution?: Substitution;
-  /** The lines of `a`, `i` and `c`. */
+  /** The lines of `a`, `i` and `c`, a label, the file of `r`, or both lists of `y` in a row. */
   readonly text?: string;
-  /** The index of the command after a block. */
+  /** The index of the command after a block, or of a jump's label. */
   end?: number;
 }
 
@@ -89,7 +91,8 @@ function parseProgram(
     const isNegated = take(/ *!? */y).includes('!');
     const letter = take(/./sy);
     if (letter === '') throw new CommandError('missing command');
-    if (!/[spdqaicnN={}]/.test(letter)) throw new UnsimulatedError(`the sed command '${letter}'`);
+    if (!/[spPdDqQaicnN={}hHgGxybtT:r]/.test(letter))
+      throw new UnsimulatedError(`the sed command '${letter}'`);
     const command: SedCommand = { from, to, isRelative: comma === ',+', isNegated, letter };
     if (letter === '}') {
       const block = blocks.pop();
@@ -103,6 +106,16 @@ function parseProgram(
       );
       if (text === '') throw new CommandError("expected \\ after `a', `c' or `i'");
       commands.push({ ...command, text: `${text}\n` });
+    } else if (/[btT:r]/.test(letter))
+      commands.push({ ...command, text: take(letter === 'r' ? /.*/y : /[^;\n}]*/y).trim() });
+    else if (letter === 'y') {
+      const delimiter = take(/./sy);
+      const [source = '', target = ''] = [0, 1].map(() =>
+        takeUntil(delimiter, delimiter).replaceAll('\\\\', '\\'),
+      );
+      if ([...source].length !== [...target].length)
+        throw new CommandError("strings for `y' command are different lengths");
+      commands.push({ ...command, text: source + target });
     } else if (letter !== 's') commands.push(command);
     if (letter === '{') blocks.push(command);
     if (letter !== 's') continue;
@@ -121,6 +134,13 @@ function parseProgram(
     });
   }
   if (blocks.length > 0) throw new CommandError("unmatched `{'");
+  for (const jump of commands.filter(({ letter }) => /[btT]/.test(letter))) {
+    charge(commands.length);
+    jump.end = jump.text
+      ? commands.findIndex(({ letter, text }) => letter === ':' && text === jump.text)
+      : commands.length;
+    if (jump.end < 0) throw new CommandError(`can't find label for jump to \`${jump.text}'`);
+  }
   return commands;
 }
 
@@ -148,6 +168,32 @@ function substitute(
     if (!flags.includes('g')) break;
   }
   return count < first ? null : result + line.slice(copied);
+}
+
+/** Returns the new pattern space. */
+function applyHoldCommand(letter: string, line: string, memory: Memory): string {
+  const held = `${memory.held ?? ''}`;
+  checkLength(held.length + line.length);
+  if (/[hHx]/.test(letter)) memory.held = letter === 'H' ? `${held}\n${line}` : line;
+  return letter === 'G' ? `${line}\n${held}` : /[gx]/.test(letter) ? held : line;
+}
+
+/** The first half of `chars` is replaced by the second. */
+function transliterate(line: string, chars: readonly string[], charge: Charge): string {
+  charge(line.length + chars.length);
+  const half = chars.length / 2;
+  const targets = new Map(chars.slice(0, half).map((char, i) => [char, chars[half + i]]));
+  return line.replace(/./gsu, (char) => targets.get(char) ?? char);
+}
+
+function readIfPresent(io: FilterIo, file: string): string {
+  if (file === '/dev/stdin') throw new UnsimulatedError("sed's r with standard input");
+  try {
+    return io.readFile(file);
+  } catch (error) {
+    if (error instanceof FileError) return '';
+    throw error;
+  }
 }
 
 const BACKUP_OPTION = /^(?:-i|--in-place=)([^/]+)$/;
@@ -228,18 +274,30 @@ function runCycle(
     return true;
   };
   read();
-  let next = 0;
-  for (const [index, command] of commands.entries()) {
-    charge(1);
-    if (index < next) continue;
-    const { letter, substitution, text = '' } = command;
+  let hasChanged = false;
+  for (let index = 0; index < commands.length; index += 1) {
+    charge(1 + line.length / 64);
+    const command = commands[index] as SedCommand;
+    const { letter, substitution, text = '', end = 0 } = command;
     if (selects(command, `range${index}`) === command.isNegated) {
-      next = command.end ?? 0;
+      if (letter === '{') index = end - 1;
       continue;
     }
     const changed = substitution === undefined ? null : substitute(line, substitution, charge);
     line = changed ?? line;
+    hasChanged ||= changed !== null;
     if (letter === 'p' || (changed !== null && substitution?.flags.includes('p'))) printLine();
+    if (letter === 'b' || letter === (hasChanged ? 't' : 'T')) index = end - 1;
+    if (letter === 't' || letter === 'T') hasChanged = false;
+    if (/[hHgGx]/.test(letter)) line = applyHoldCommand(letter, line, memory);
+    if (letter === 'y') line = transliterate(line, [...text], charge);
+    if (letter === 'r') appended += readIfPresent(io, text);
+    if (letter === 'P') out(`${line.split('\n', 1)[0]}\n`);
+    if (letter === 'D' && line.includes('\n')) {
+      flush(true);
+      [line, appended, index] = [line.slice(line.indexOf('\n') + 1), '', -1];
+      continue;
+    }
     if (letter === 'N') {
       if (unread.length === 0) break;
       const [first, pending] = [line, appended];
@@ -248,9 +306,11 @@ function runCycle(
     }
     if (letter === '=') out(`${number}\n`);
     if (letter === 'a') appended += text;
+    checkLength(appended.length, LIMITS.file);
     if (letter === 'i' || (letter === 'c' && !memory[`range${index}`])) out(text);
-    if (!/[cdnq]/.test(letter)) continue;
-    flush(letter === 'c' || letter === 'd');
+    if (letter === 'Q') return true;
+    if (!/[cdDnq]/.test(letter)) continue;
+    flush(/[cdD]/.test(letter));
     if (letter !== 'n' || unread.length === 0) return letter === 'q';
     read();
   }

@@ -1,13 +1,13 @@
 /** Commands that print their arguments or a fact about the container. */
 
 import { KERNEL_VERSION } from '../../kube/release';
-import { parseTime } from '../../kube/time';
-import { createEntry, findEntry, getBaseName, joinPath } from '../files';
-import { CommandError, getOwn, UnsimulatedError } from '../limits';
-import { lookUp } from '../lookup';
+import { createEntry, findEntry, getBaseName, joinPath, requireEntry } from '../files';
+import { CommandError, getOwn, isCurrentTerminal, UnsimulatedError } from '../limits';
+import { lookUpForUser } from '../lookup';
 import { drawRandom, getEnv, setVariable, writeShellError } from '../tasks';
 import type { Command, Context, Outcome } from './context';
-import { formatDate, formatEcho, formatPrintf, MONTHS } from './format';
+import { parseDate } from './dates';
+import { formatDate, formatEcho, formatPrintf } from './format';
 import { parseOptions } from './options';
 import { runExpr, runTest } from './test';
 
@@ -19,44 +19,32 @@ const printLine =
     return 0;
   };
 
-const UNIT_SECONDS: Readonly<Record<string, number>> = {
-  sec: 1,
-  min: 60,
-  hou: 3_600,
-  day: 86_400,
-  wee: 604_800,
-};
-
-/** Reads `@SECONDS`, `2 days ago`, ISO dates and OpenSSL's. Anything else is NaN. */
-function parseDate(text: string, now: number): number {
-  if (text === 'now') return now;
-  if (/^@\d{1,10}$/.test(text)) return Number(text.slice(1)) * 1e6;
-  const [, count, unit = '', ago] =
-    /^([-+]?\d{1,5}) ?(sec|second|min|minute|hour|day|week)s?( ago)?$/.exec(text) ?? [];
-  if (count)
-    return now + Number(count) * (UNIT_SECONDS[unit.slice(0, 3)] ?? 0) * (ago ? -1e6 : 1e6);
-  const [, name, day = '', clock, year] = /^(\w{3}) +(\d\d?) (\S+) (\d{4}) GMT$/.exec(text) ?? [];
-  const month = `${MONTHS.findIndex((full) => full.slice(0, 3) === name) + 1}`;
-  if (name) return parseTime(`${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}T${clock}Z`);
-  return parseTime(text.replace(/^[\d-]{10}$/, '$& 00:00:00').replace(/ ([\d:]{8})$/, 'T$1Z'));
-}
+const RFC_3339_FORMATS = { date: '%F', seconds: '%F %T%:z', ns: '%F %T.%N%:z' };
 
 function getDate(context: Context): string {
-  const { run, isGnu } = context;
+  const { run, task, frame, isGnu } = context;
   const isoPrecision = context.args
     .map((arg) => /^(?:-u?I|--iso-8601=?)(.*)$/.exec(arg)?.[1])
     .find((text) => text !== undefined);
   const args = context.args.filter((arg) => !/^(-u?I|--iso-8601)/.test(arg));
-  const options = parseOptions({ name: 'date', args }, 'u,utc R d,date=');
+  const options = parseOptions({ name: 'date', args }, 'u,utc R d,date= r,reference= rfc-3339=');
   const [operand] = options.operands;
   if (operand !== undefined && !operand.startsWith('+'))
     throw new CommandError(`invalid date '${operand}'`);
   const given = options.get('d');
-  const time = parseDate(given ?? 'now', run.machine.now);
+  const { TZ = '' } = getEnv(task, frame);
+  const isUtc =
+    /^(Etc\/)?(UTC|GMT|)0?$/.test(TZ) || context.args.some((arg) => /^-(u|-utc)/.test(arg));
+  if (!isUtc && isCurrentTerminal(run.machine))
+    throw new UnsimulatedError(`the time zone ${TZ}`, 'every clock shows UTC');
+  const file = options.get('r');
+  const time = file
+    ? (requireEntry(run, context.resolve(file)).modifiedAt ?? run.machine.startedAt)
+    : parseDate(given ?? 'now', run.machine.now);
   if (!(time >= 0)) throw new UnsimulatedError(`date -d '${given}'`);
   const iso =
     isoPrecision === undefined
-      ? undefined
+      ? getOwn(RFC_3339_FORMATS, options.get('rfc-3339') ?? '')
       : isoPrecision.startsWith('s')
         ? '%FT%T%:z'
         : isoPrecision.startsWith('m')
@@ -72,6 +60,9 @@ function getDate(context: Context): string {
 function getIdentity(context: Context): string {
   const { uid, gid, name, groups = [] } = context.run.machine.user;
   const options = parseOptions(context, 'u g G n');
+  const [other = name] = options.operands;
+  if (other !== name && other !== `${uid}` && !context.run.machine.isLegacy)
+    throw new UnsimulatedError(`the user ${other}`);
   const getName = (id: number) => (id === 0 ? 'root' : id === uid ? name : undefined);
   const allGroups = [...new Set([gid, ...groups])];
   const ids = options.has('u')
@@ -215,12 +206,8 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
     );
   }),
   which({ run, task, args, out }) {
-    const results = args.map((name) => lookUp(run, task.cwd, name, task.variables.PATH));
-    for (const found of results) {
-      if (found.kind === 'unknown')
-        throw new UnsimulatedError(`whether this image has ${found.name}`);
-      if ('path' in found) out(`${found.path}\n`);
-    }
+    const results = args.map((name) => lookUpForUser(run, task.cwd, name, task.variables.PATH));
+    for (const found of results) if ('path' in found) out(`${found.path}\n`);
     return Number(results.some((found) => !('path' in found)));
   },
 };

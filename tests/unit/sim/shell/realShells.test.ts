@@ -8,7 +8,7 @@ import { DEBIAN_TOOLS } from '../../../../src/sim/shell/toolSets';
 import recorded from './realShells.json';
 import { DEBIAN, runScript, type Setup } from './runScript';
 
-const SETUPS: readonly (readonly ['ash' | 'dash' | 'bash', Setup])[] = [
+const SETUPS: readonly (readonly ['ash' | 'dash' | 'bash' | 'terminal', Setup])[] = [
   ['ash', {}],
   ['dash', { machine: DEBIAN }],
   [
@@ -18,6 +18,7 @@ const SETUPS: readonly (readonly ['ash' | 'dash' | 'bash', Setup])[] = [
       shell: 'bash',
     },
   ],
+  ['terminal', { machine: { ...DEBIAN, role: 'workstation' }, shell: 'bash' }],
 ];
 
 describe.each(SETUPS)('%s', (dialect, setup) => {

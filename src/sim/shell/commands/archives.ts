@@ -1,0 +1,236 @@
+/**
+ * `tar` and `gzip`, in the terminal. In a container they would mostly get a download or the image's
+ * own files, and neither has real content.
+ */
+
+import { gunzipSync, gzipSync } from 'fflate';
+import { fromBytes, toBytes } from '../../text/bytes';
+import {
+  createEntry,
+  createFolders,
+  findEntry,
+  getEntry,
+  getParent,
+  getSize,
+  joinPath,
+  putEntry,
+  readFile,
+  removeEntry,
+  requireEntry,
+  walkTree,
+  writeFile,
+} from '../files';
+import { CommandError, checkLength, getLimits, UnsimulatedError } from '../limits';
+import { matchesGlob } from '../patterns';
+import type { FileEntry } from '../types';
+import { type Command, type Context, forEachFile, type Outcome, tryFile } from './context';
+import { formatMode } from './fileStatus';
+import { parseCount } from './filter';
+import { formatDate } from './format';
+import { type Options, parseOptions } from './options';
+import { readWholeInput } from './read';
+import { formatArchive, type Member, parseArchive } from './tarFormat';
+
+const GZIP_MAGIC = '\x1f\udc8b';
+
+function compress({ run }: Context, text: string): string {
+  run.charge(text.length);
+  return fromBytes(gzipSync(toBytes(text), { mtime: 0 }));
+}
+
+/** Returns null for a text that is not in gzip's format. */
+function decompress({ run }: Context, text: string): string | null {
+  const bytes = toBytes(text);
+  if (!text.startsWith(GZIP_MAGIC) || bytes.length < 18) return null;
+  const size = new DataView(bytes.buffer).getUint32(bytes.length - 4, true);
+  checkLength(size, getLimits(run.machine).input);
+  // The stated size may be false, so the input is charged too.
+  run.charge(size + bytes.length * 16);
+  try {
+    return fromBytes(gunzipSync(bytes));
+  } catch {
+    return null;
+  }
+}
+
+function gzip(context: Context): Outcome {
+  const { run, task, out } = context;
+  const { has, operands } = parseOptions(
+    context,
+    'd,decompress c,stdout k,keep f,force t,test n 1,9,fast,best',
+  );
+  const unpacks = has('d') || has('t');
+  const convert = (text: string, label: string) => {
+    const result = unpacks ? decompress(context, text) : compress(context, text);
+    if (result === null) throw new CommandError(`${label}: not in gzip format`);
+    return has('t') ? '' : result;
+  };
+  if (operands.every((operand) => operand === '-')) {
+    const input = readWholeInput(context);
+    if (input === null) return { kind: 'input' };
+    out(convert(input, 'stdin'));
+    return 0;
+  }
+  return forEachFile(context, operands, ['%', '%'], (file) => {
+    const path = context.resolve(file);
+    const text = convert(readFile(run, path), file);
+    if (has('c') || has('t')) return out(text);
+    const target = unpacks ? file.replace(/\.gz$/, '').replace(/\.tgz$/, '.tar') : `${file}.gz`;
+    if (target === file) throw new CommandError(`${file}: unknown suffix -- ignored`, 2);
+    if (findEntry(run, task.cwd, target) !== undefined && !has('f'))
+      throw new CommandError(`${target} already exists;\tnot overwritten`, 2);
+    putEntry(run, context.resolve(target), { ...requireEntry(run, path), text });
+    if (!has('k')) removeEntry(run, path);
+  });
+}
+
+const TAR_OPTIONS =
+  'c,create x,extract t,list f,file= C,directory= z,gzip v,verbose p,preserve-permissions O,to-stdout exclude= strip-components=';
+
+/** In `tar czf FILE`, the first word is options, whose values follow it in their order. */
+function expandOldStyle([first = '', ...rest]: readonly string[]): string[] {
+  if (first.startsWith('-')) return [first, ...rest];
+  const options = [...first].flatMap((letter) => [
+    `-${letter}`,
+    ...rest.splice(0, Number(/[fC]/.test(letter))),
+  ]);
+  return [...options, ...rest];
+}
+
+function tar(context: Context): Outcome {
+  const options = parseOptions({ name: 'tar', args: expandOldStyle(context.args) }, TAR_OPTIONS);
+  const { has, get, getAll } = options;
+  if (['c', 'x', 't'].filter(has).length !== 1)
+    throw new CommandError(
+      "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options",
+      2,
+    );
+  if (getAll('C').length > 1) throw new UnsimulatedError('tar with several -C');
+  const file = get('f') ?? '-';
+  if (file === '-' && !has('c') && readWholeInput(context) === null) return { kind: 'input' };
+  const folder = get('C') ?? '.';
+  openOrExit(context, folder, () => requireEntry(context.run, context.resolve(folder)));
+  const run = has('c') ? createArchive : readArchive;
+  if (run(context, options, file, context.resolve(folder))) return 0;
+  throw new CommandError('Exiting with failure status due to previous errors', 2);
+}
+
+function openOrExit(context: Context, file: string, open: () => void): void {
+  if (!tryFile(context, file, ['%', '%: Cannot open'], open))
+    throw new CommandError('Error is not recoverable: exiting now', 2);
+}
+
+/** A pattern may match any run of a name's parts. */
+function isExcluded({ run }: Context, { getAll }: Options, name: string): boolean {
+  return getAll('exclude').some((pattern) =>
+    [pattern, `*/${pattern}`, `${pattern}/*`, `*/${pattern}/*`].some((glob) =>
+      matchesGlob(glob, name, run.charge),
+    ),
+  );
+}
+
+/** Returns false if a file was missing. */
+function createArchive(context: Context, options: Options, file: string, cwd: string): boolean {
+  const { run, out, err } = context;
+  const { operands, has } = options;
+  if (operands.length === 0)
+    throw new CommandError(
+      "Cowardly refusing to create an empty archive\nTry 'tar --help' or 'tar --usage' for more information.",
+      2,
+    );
+  if (operands.some((name) => name.split('/').includes('..')))
+    throw new UnsimulatedError("'..' in a name for tar", 'use -C');
+  if (operands.some((name) => name.startsWith('/')))
+    err("tar: Removing leading `/' from member names\n");
+  const members: Member[] = [];
+  const status = forEachFile(context, operands, ['%', '%: Cannot stat'], (root) => {
+    for (const found of walkTree(run, cwd, root)) {
+      const entry = findEntry(run, cwd, found.name, false);
+      if (entry === undefined || isExcluded(context, options, found.name)) continue;
+      const name = entry.kind === 'directory' ? joinPath(found.name, '') : found.name;
+      run.charge(256 + (entry.text?.length ?? 0));
+      if (has('v')) (file === '-' ? err : out)(`${name}\n`);
+      members.push({
+        name: name.replace(/^\/+/, '') || './',
+        entry: { modifiedAt: run.machine.startedAt, ...entry },
+      });
+    }
+  });
+  const text = has('z') ? compress(context, formatArchive(members)) : formatArchive(members);
+  if (file === '-') out(text);
+  else openOrExit(context, file, () => writeFile(run, context.resolve(file), text, false));
+  return status === 0;
+}
+
+/** Lists or extracts. Returns false if a member was missing or could not be written. */
+function readArchive(context: Context, options: Options, file: string, cwd: string): boolean {
+  const { run, out, err } = context;
+  const { operands, has, get } = options;
+  let text = `${context.memory.input}`;
+  if (file !== '-')
+    openOrExit(context, file, () => {
+      text = readFile(run, context.resolve(file));
+    });
+  const unpacked = has('z') || text.startsWith(GZIP_MAGIC) ? decompress(context, text) : text;
+  if (unpacked === null) {
+    err('\ngzip: stdin: not in gzip format\ntar: Child returned status 1\n');
+    throw new CommandError('Error is not recoverable: exiting now', 2);
+  }
+  run.charge(unpacked.length);
+  const all = parseArchive(unpacked);
+  if (all === null) {
+    err('tar: This does not look like a tar archive\n');
+    return false;
+  }
+  const isIn = ({ name }: Member, root: string) => `${name}/`.startsWith(joinPath(root, ''));
+  const stripped = parseCount(get('strip-components') ?? '0');
+  let isComplete = true;
+  for (const member of all) {
+    if (operands.length > 0 && !operands.some((root) => isIn(member, root))) continue;
+    if (isExcluded(context, options, member.name)) continue;
+    const { name, entry } = member;
+    const parts = name.split('/').filter(Boolean).slice(stripped);
+    if (has('t')) out(`${has('v') ? formatDetails(member) : name}\n`);
+    else if (has('O')) out(entry.kind === 'file' ? (entry.text ?? '') : '');
+    else if (parts.length > 0) {
+      if (has('v')) out(`${name}\n`);
+      const path = context.resolve(joinPath(cwd, parts.join('/')), entry.kind === 'directory');
+      if (!tryFile(context, name, ['%', '%: Cannot open'], () => extract(context, path, entry)))
+        isComplete = false;
+    }
+  }
+  const missing = operands.filter((root) => !all.some((member) => isIn(member, root)));
+  for (const name of missing) err(`tar: ${name}: Not found in archive\n`);
+  return isComplete && missing.length === 0;
+}
+
+function extract({ run }: Context, path: string, entry: FileEntry): void {
+  createFolders(run, getParent(path));
+  const old = getEntry(run, path);
+  if (old?.kind !== 'directory' || entry.kind !== 'directory') {
+    if (old !== undefined) removeEntry(run, path);
+    createEntry(run, path, entry);
+  }
+  putEntry(run, path, entry);
+}
+
+function formatDetails({ name, entry }: Member): string {
+  const owner = [entry.uid, entry.gid].map((id) => id || 'root').join('/');
+  const size = `${entry.kind === 'file' ? getSize(entry) : 0}`.padStart(18 - owner.length);
+  const time = formatDate('%F %R', entry.modifiedAt ?? 0);
+  return `${formatMode(entry)} ${owner} ${size} ${time} ${name}${entry.kind === 'link' ? ` -> ${entry.text}` : ''}`;
+}
+
+const inTerminal =
+  (command: Command): Command =>
+  (context) => {
+    if (context.run.machine.role === undefined) throw new UnsimulatedError(context.name);
+    return command(context);
+  };
+
+export const ARCHIVE_COMMANDS: Readonly<Record<string, Command>> = {
+  tar: inTerminal(tar),
+  gzip: inTerminal(gzip),
+  gunzip: inTerminal((context) => context.replace(['gzip', '-d', ...context.args])),
+  zcat: inTerminal((context) => context.replace(['gzip', '-dc', ...context.args])),
+};
