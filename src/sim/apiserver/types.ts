@@ -138,7 +138,7 @@ export interface ObjectIdentity {
 
 export interface ProxiedStream {
   readonly inFlight: InFlightRequest;
-  readonly kind: 'log' | 'exec' | 'attach';
+  readonly kind: 'log' | 'exec' | 'attach' | 'portForward';
   /** The kubelet, or the component of the control plane whose log is read. */
   readonly peer: EntityId;
   /** The kubelet's address and port, and the URL of the request to it, as errors quote them. */

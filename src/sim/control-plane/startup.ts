@@ -172,7 +172,8 @@ function readCommandLine(component: KubeComponent, argv: readonly string[], rele
       `[${outside}, minCompatibilityVersion version 1.${oldest} is not between [1.${oldest}, 1.${emulated}]]`,
     );
   const { 'logging-format': format = 'text' } = flags;
-  if (format !== 'text' && format !== 'json')
-    fail(`format: Invalid value: ${JSON.stringify(format)}: Unsupported log format`);
-  return flags;
+  if (format === 'text' || format === 'json') return flags;
+  const problem = `format: Invalid value: ${JSON.stringify(format)}: Unsupported log format`;
+  if (component === 'kube-scheduler') throw new Exit(problem, 1);
+  return fail(problem);
 }

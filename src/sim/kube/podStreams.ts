@@ -57,6 +57,13 @@ export interface SessionOptions {
   readonly stdout: boolean;
   readonly stderr: boolean;
   readonly tty: boolean;
+  /** The kubelet admits the session and ends it at once; see `TUNNEL_HEADER`. */
+  readonly isDelegated?: true;
+}
+
+/** Only asks whether the kubelet would open a tunnel to the pod. */
+interface PortForwardOptions {
+  readonly kind: 'portForward';
 }
 
 /** The API server's request to a kubelet's own server. */
@@ -66,7 +73,7 @@ export interface KubeletRequest {
   readonly namespace: string;
   readonly pod: string;
   readonly container: string;
-  readonly options: LogOptions | SessionOptions;
+  readonly options: LogOptions | SessionOptions | PortForwardOptions;
 }
 
 export type KubeletResult =
@@ -74,7 +81,7 @@ export type KubeletResult =
   | { readonly kind: 'text'; readonly text: string }
   /** `ApiStream` messages follow. */
   | { readonly kind: 'stream' }
-  | { readonly kind: 'rejected'; readonly code: 400 | 401 | 404; readonly message: string }
+  | { readonly kind: 'rejected'; readonly code: 400 | 401 | 404 | 500; readonly message: string }
   /** The host is on, and its kubelet is stopped. */
   | { readonly kind: 'refused' }
   /** The host accepts the connection, and its kubelet is paused. */
@@ -97,6 +104,12 @@ export interface KubeletHangUp {
  */
 export const CONTROL_PLANE_HEADER = 'orrery-control-plane';
 
+/**
+ * An Orrery-only request header. The API server and the kubelet only admit the port forward or the
+ * session, which the terminal then plays itself.
+ */
+export const TUNNEL_HEADER = 'orrery-tunnel';
+
 /** True if the response is only the head of a watch or a stream. */
 export function isStreamStart({ code, body }: Pick<ApiResponse, 'code' | 'body'>): boolean {
   return body === null && (code === 200 || code === 101);
@@ -104,5 +117,6 @@ export function isStreamStart({ code, body }: Pick<ApiResponse, 'code' | 'body'>
 
 /** Formats the path that the kubelet serves (pkg/kubelet/server/server.go). */
 export function formatKubeletPath({ namespace, pod, container, options }: KubeletRequest): string {
+  if (options.kind === 'portForward') return `/portForward/${namespace}/${pod}`;
   return `/${options.kind === 'log' ? 'containerLogs' : options.kind}/${namespace}/${pod}/${container}`;
 }

@@ -16,7 +16,7 @@ import { setProcessTimer } from '../kube/processLifecycle';
 import type { ContainerStatus, PodStatus } from '../kube/types';
 import type { UnreachableBody } from '../network/types';
 import { findLatestContainer, isRunning } from './containerd';
-import { getRuntimePod, type KubeletContext } from './kubeletContext';
+import { getRuntimePod, isRuntimeDown, type KubeletContext } from './kubeletContext';
 import { attachToContainer, closeCommand, sendToCommand, startCommand } from './runtime/commands';
 import { readContainerLog } from './runtime/containerLogs';
 import type { CommandCall, CommandReport, LogLine } from './runtime/contract';
@@ -26,6 +26,9 @@ import type { KubeletState, KubeletStream, PodWorker } from './types';
 const LOG_POLL_INTERVAL_MICROS = 1_000_000;
 
 const BROKEN = { chunks: [], end: { error: 'unexpected EOF' } } as const;
+
+const RUNTIME_DOWN_ERROR =
+  'rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory"';
 
 const NO_REPORT: CommandReport = { output: [], exitCode: null, wantsInput: false };
 
@@ -103,6 +106,9 @@ function serveRequest(ctx: KubeletContext, request: KubeletRequest): void {
   if (worker === undefined)
     respond(ctx, request, { kind: 'rejected', code: 404, message: 'pod does not exist' });
   else if (options.kind === 'log') serveLog(ctx, request, options, worker);
+  else if (isRuntimeDown(ctx.state))
+    respond(ctx, request, { kind: 'rejected', code: 500, message: RUNTIME_DOWN_ERROR });
+  else if (options.kind === 'portForward') respond(ctx, request, { kind: 'text', text: '' });
   else serveSession(ctx, request, options, worker);
 }
 
@@ -125,7 +131,7 @@ function serveLog(
   const { uid } = pod.metadata;
   const containerId = instance.containerID.replace(/^.*:\/\//, '');
   const log = readContainerLog(ctx.state, uid, containerId, ctx.now);
-  if (log === null) {
+  if (log === null || isRuntimeDown(ctx.state)) {
     // The kubelet has already sent 200, so its error becomes the body.
     const text = `unable to retrieve container logs for ${instance.containerID}`;
     respond(ctx, request, { kind: 'text', text });
@@ -238,6 +244,9 @@ function serveSession(
     const fullName = `${pod.metadata.name}_${pod.metadata.namespace}`;
     const attachError = `container ${container} not found in pod ${fullName}`;
     reject(404, isAttach ? attachError : `container not found ("${container}")`);
+  } else if (options.isDelegated) {
+    respond(ctx, request, { kind: 'stream' });
+    send(ctx, { id, server: ctx.event.from }, { chunks: [], end: { exitCode: 0 } });
   } else {
     const spec = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find(
       ({ name }) => name === container,

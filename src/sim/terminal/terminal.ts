@@ -172,9 +172,7 @@ export function onLineResponse(ctx: KubectlContext, result: ApiResult): void {
 }
 
 function withModelWarnings({ request, code, body, error, warnings }: ApiResult, kube: KubeSpec) {
-  // `port-forward` has its own message.
-  if (body === null || (code === 404 && /\/pods\/[^/]+\/portforward\b/.test(request.path)))
-    return { code, body, error, warnings };
+  if (body === null) return { code, body, error, warnings };
   const response = { type: 'ApiResponse', id: request.id, code, body, warnings } as const;
   const annotated = addModelWarnings(request, response, kube);
   return {

@@ -13,7 +13,12 @@ import { listEndpoints } from '../kube-proxy/rules';
 import type { ConnectionRequest } from '../kube-proxy/types';
 import type { Program } from '../kubectl/cli/program';
 import type { ConsoleIo } from '../kubectl/cli/runKubectl';
-import { type Listener, readListeners, writeListeners } from '../kubectl/cli/tunnelCommands';
+import {
+  buildTunnelRequest,
+  type Listener,
+  readListeners,
+  writeListeners,
+} from '../kubectl/cli/tunnelCommands';
 import { requestApi } from '../kubectl/taskSteps';
 import type { RequestResult } from '../kubectl/types';
 import type { NetworkReply, NetworkRequest } from '../shell/types';
@@ -74,7 +79,9 @@ function* forwardToPod(
   io: ConsoleIo,
 ): Program<NetworkReply> {
   const { error, body } = yield* get(target.path);
-  const pod = error === '' ? (body as Pod) : undefined;
+  const tunnel = { ...buildTunnelRequest(target.path), timeout: request.timeout };
+  const isOpen = error === '' && (yield* requestApi(tunnel)).error === '';
+  const pod = isOpen ? (body as Pod) : undefined;
   const host = pod?.metadata.uid === target.uid ? pod.status.podIP : undefined;
   const reply = host && (yield* sendPacket('tunnel', { ...request, host, port: target.port }));
   if (reply && reply.kind !== 'refused' && !(reply.kind === 'unsimulated' && reply.reason === ''))

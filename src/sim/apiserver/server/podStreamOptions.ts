@@ -3,7 +3,7 @@
  * ValidatePodLogOptions; registry/core/pod/strategy.go, validateContainer).
  */
 
-import type { LogOptions, SessionOptions } from '../../kube/podStreams';
+import { type LogOptions, type SessionOptions, TUNNEL_HEADER } from '../../kube/podStreams';
 import { getQueryValues, parseBoolParam } from '../../kube/requestUrl';
 import { findTimeError, toRunMicros } from '../../kube/time';
 import type { Pod, Status, StatusCause } from '../../kube/types';
@@ -74,6 +74,7 @@ export function parseSessionOptions(
     stdout: isSet('stdout'),
     stderr: isSet('stderr'),
     tty: isSet('tty'),
+    ...(request.headers?.[TUNNEL_HEADER] !== undefined && { isDelegated: true }),
   };
 }
 

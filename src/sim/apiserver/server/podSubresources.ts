@@ -9,6 +9,7 @@ import {
   type KubeletRequest,
   type LogOptions,
   type SessionOptions,
+  TUNNEL_HEADER,
 } from '../../kube/podStreams';
 import { addNote, setProcessTimer, updateState } from '../../kube/processLifecycle';
 import { isFeatureEnabled } from '../../kube/release';
@@ -77,11 +78,13 @@ export function servePodSubresource(
     return subresource === 'log'
       ? { event: 'ANSWERED', reply: { code: 204, body: '' } }
       : rejectWith(badRequestStatus(`pod ${name} does not have a host assigned`));
-  if (subresource === 'portforward' || typeof container !== 'string') return null;
-  const { id } = inFlight.request;
+  const { id, headers } = inFlight.request;
+  const isTunnel = subresource === 'portforward';
+  if (isTunnel && headers?.[TUNNEL_HEADER] === undefined) return null;
   const request: KubeletRequest = {
-    type: 'KubeletRequest',
-    ...{ id, namespace, pod: name, container, options },
+    ...{ type: 'KubeletRequest', id, namespace, pod: name },
+    container: typeof container === 'string' ? container : '',
+    options: isTunnel ? { kind: 'portForward' } : options,
   };
   if (component === undefined) return dialKubelet(ctx, inFlight, pod.spec.nodeName, request);
   if (options.kind !== 'log') return rejectWith(COMPONENT_SESSION_STATUS);
@@ -105,7 +108,8 @@ function dialKubelet(
   const { id, options } = request;
   const address = getKubeletAddress(ctx, node);
   if (typeof address !== 'string') return rejectWith(address);
-  const rejection = options.kind === 'log' ? null : checkUpgrade(inFlight);
+  const isSession = options.kind === 'exec' || options.kind === 'attach';
+  const rejection = isSession ? checkUpgrade(inFlight) : null;
   if (rejection !== null) return rejectWith(rejection);
   const peer = `kubelet/${node}`;
   addStream(ctx, inFlight, request, { peer, address });
@@ -114,8 +118,7 @@ function dialKubelet(
   scheduleDialTimeout(ctx, id, DIAL_TIMEOUT_MICROS, `dial tcp ${address}: i/o timeout`);
   // The server accepts a WebSocket before it dials, and sends later errors on the stream
   // (apiserver pkg/util/proxy/streamtranslator.go).
-  if (options.kind === 'log') return { event: 'WAITS' };
-  startStreaming(ctx, inFlight, 101);
+  if (isSession) startStreaming(ctx, inFlight, 101);
   return { event: 'WAITS' };
 }
 
@@ -149,7 +152,7 @@ function addStream(
   { peer, address }: Pick<ProxiedStream, 'peer' | 'address'>,
 ): void {
   const { options } = request;
-  const query = options.kind === 'log' ? formatLogQuery(inFlight) : formatSessionQuery(options);
+  const query = 'command' in options ? formatSessionQuery(options) : formatLogQuery(inFlight);
   const stream: ProxiedStream = {
     inFlight,
     peer,

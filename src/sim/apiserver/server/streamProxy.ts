@@ -40,11 +40,11 @@ function onKubeletResponse(
       failDial(ctx, stream, `dial tcp ${stream.address}: connect: connection refused`);
       return;
     case 'text':
-      replyToLogRequest(ctx, stream, { code: 200, body: result.text });
+      replyAndClose(ctx, stream, { code: 200, body: result.text });
       return;
     case 'rejected':
       if (stream.kind === 'log')
-        replyToLogRequest(ctx, stream, toRejectionReply(stream, result.code, result.message));
+        replyAndClose(ctx, stream, toRejectionReply(stream, result.code, result.message));
       else failSession(ctx, stream, `unable to upgrade connection: ${result.message}`);
       return;
     case 'stream': {
@@ -80,7 +80,8 @@ function failDial(ctx: ApiServerContext, stream: ProxiedStream, error: string): 
   const { kind, url, peer, inFlight } = stream;
   if (error.endsWith('i/o timeout')) hangUp(ctx, peer, inFlight.request.id);
   if (kind === 'log')
-    replyToLogRequest(ctx, stream, toErrorReply(internalErrorStatus(`Get "${url}": ${error}`)));
+    replyAndClose(ctx, stream, toErrorReply(internalErrorStatus(`Get "${url}": ${error}`)));
+  else if (kind === 'portForward') failSession(ctx, stream, `error dialing backend: ${error}`);
   else failSession(ctx, stream, `error sending request: Post "${url}": ${error}`);
 }
 
@@ -89,12 +90,16 @@ function isAwaitingReply({ state }: ApiServerContext, { inFlight }: ProxiedStrea
   return state.inFlight.some(({ request }) => request === inFlight.request);
 }
 
-function replyToLogRequest(ctx: ApiServerContext, stream: ProxiedStream, reply: Reply): void {
+function replyAndClose(ctx: ApiServerContext, stream: ProxiedStream, reply: Reply): void {
   removeStream(ctx, stream);
   if (isAwaitingReply(ctx, stream)) sendReply(ctx, stream.inFlight, reply);
 }
 
 function failSession(ctx: ApiServerContext, stream: ProxiedStream, error: string): void {
+  if (stream.kind === 'portForward') {
+    replyAndClose(ctx, stream, toErrorReply(internalErrorStatus(error)));
+    return;
+  }
   const end = { error: `Internal error occurred: ${error}` };
   relayOutput(ctx, stream, { type: 'ApiStream', id: stream.inFlight.request.id, chunks: [], end });
 }
@@ -109,7 +114,7 @@ function removeStream(ctx: ApiServerContext, stream: ProxiedStream): void {
   updateState(ctx, { streams: (ctx.state.streams ?? []).filter((s) => s !== stream) });
   ctx.effects.push({ kind: 'cancel', key: `dial/${inFlight.request.id}` });
   const code = kind === 'log' ? 200 : 101;
-  if (isConnected || kind !== 'log')
+  if (isConnected || kind === 'exec' || kind === 'attach')
     recordAuditEvent(ctx, inFlight, 'ResponseComplete', { code, body: '' });
 }
 

@@ -11,7 +11,7 @@ import { parseSelectorOrError } from '../../kube/labelSelectors';
 import { canonicalizeQuantity, getQuantityError } from '../../kube/quantity';
 import type { KubeObject } from '../../kube/types';
 import { createRequestError } from '../errors';
-import { DATA_SOURCE_FLAGS, hashData, readDataPairs } from './dataSources';
+import { DATA_SOURCE_FLAGS, hashData, readDataPairs, readKeyPair } from './dataSources';
 import { fatal, type KubectlCommand, type Program, type Shell } from './program';
 import { fetchObjects, printResult, resolveTargets } from './resources';
 import {
@@ -411,6 +411,15 @@ const GENERATORS: readonly CreateGenerator[] = [
     errorLabel: 'secret',
     generate: (shell, name) =>
       buildSecret(shell.getString('type'), readDataPairs(shell, 'Secret', name)),
+  },
+  {
+    name: 'create secret tls',
+    description: 'Make a Secret of a certificate and its key',
+    usage: 'NAME --cert=FILE --key=FILE',
+    flags: { cert: 'text', key: 'text', 'append-hash': 'switch' },
+    kind: 'Secret',
+    errorLabel: 'secret',
+    generate: (shell) => buildSecret('kubernetes.io/tls', readKeyPair(shell)),
   },
   {
     name: 'create secret docker-registry',

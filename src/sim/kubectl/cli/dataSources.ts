@@ -1,6 +1,7 @@
 /** Reads the data of `kubectl create configmap` and `kubectl create secret` from flags and files. */
 
 import type { Fields } from '../../kernel/json';
+import { loadKeyPair } from '../../kubeadm/pki/certificates';
 import { hashContent } from './kustomize';
 import { fatal, type Shell } from './program';
 import { getListFlag, splitOnce } from './writeHelpers';
@@ -74,6 +75,26 @@ function readFilePairs(shell: Shell, arg: string): [string, string][] {
     file.split('/').at(-1) ?? '',
     readFileOrFail(shell, file),
   ]);
+}
+
+/** The data of `create secret tls`. */
+export function readKeyPair(shell: Shell): [string, string][] {
+  const paths = ['cert', 'key'].map((flag) => shell.getString(flag));
+  if (paths.includes('')) fatal('key and cert must be specified');
+  const [certificate = '', key = ''] = paths.map(
+    (path) =>
+      shell.read(path) ??
+      fatal(`Cannot read file ${path}, open ${path}: no such file or directory`),
+  );
+  const pair = loadKeyPair(certificate, key);
+  if (pair instanceof Error) {
+    if (!/malformed|failed to parse/.test(pair.message)) fatal(pair.message);
+    shell.err('Warning: Orrery: a key pair that was made elsewhere is stored without a check\n');
+  }
+  return [
+    ['tls.crt', certificate],
+    ['tls.key', key],
+  ];
 }
 
 /** The suffix of `--append-hash` (kubectl pkg/util/hash). */

@@ -57,7 +57,6 @@ export const UNMODELED_COMMANDS: Readonly<Record<string, string>> = {
   'config set': 'edit ~/.kube/config',
   'config unset': 'edit ~/.kube/config',
   'config rename-context': 'edit ~/.kube/config',
-  'create secret tls': 'try kubectl create secret generic --type=kubernetes.io/tls',
   'apply edit-last-applied': 'try kubectl apply',
   'apply set-last-applied': 'try kubectl apply',
   'cluster-info dump': 'try kubectl get all -A -o yaml',

@@ -2,7 +2,7 @@
 
 import { buildApiPath } from '../../kube/api';
 import { isConditionTrue } from '../../kube/conditions';
-import type { SessionOptions, StreamEnd } from '../../kube/podStreams';
+import { type SessionOptions, type StreamEnd, TUNNEL_HEADER } from '../../kube/podStreams';
 import { findContainer, isPodTerminal } from '../../kube/pods';
 import type { Container, KubeObject, Pod } from '../../kube/types';
 import type { TerminalMode } from '../../terminal/types';
@@ -24,7 +24,7 @@ import { getStreamId, StreamReader, sendInput } from './streamReader';
 import { watchUntil } from './watchUntil';
 import { failUsage, withFlagValidation } from './writeHelpers';
 
-type Session = Pick<SessionOptions, 'kind' | 'command' | 'stdin' | 'tty'>;
+type Session = Pick<SessionOptions, 'kind' | 'command' | 'stdin' | 'tty' | 'isDelegated'>;
 
 function* runExec(shell: Shell): Program {
   const [podArg, extraArg] = shell.args;
@@ -58,7 +58,14 @@ function* runExec(shell: Shell): Program {
 
 /** The API server and the kubelet admit the session, and the terminal runs etcd's tools itself. */
 function* execInEtcd(shell: Shell, pod: Pod, container: string, session: Session): Program {
-  yield { kind: 'hangUp', id: yield* openSession(shell, pod, container, session) };
+  if (shell.isLegacy)
+    yield { kind: 'hangUp', id: yield* openSession(shell, pod, container, session) };
+  else {
+    const reader = new StreamReader();
+    reader.open.add(yield* openSession(shell, pod, container, { ...session, isDelegated: true }));
+    const event = yield* reader.next();
+    if ('end' in event && event.end !== undefined && 'error' in event.end) fatal(event.end.error);
+  }
   const isInteractive = session.stdin && /^(\/bin\/)?sh$/.test(session.command.join(' '));
   const host = `${pod.spec.nodeName}/${pod.metadata.name}`;
   shell.continueWith?.({ host, argv: isInteractive ? [] : session.command });
@@ -150,7 +157,7 @@ function* openSession(
   shell: Shell,
   { metadata: { namespace, name } }: Pod,
   container: string,
-  { kind, command, stdin, tty }: Session,
+  { kind, command, stdin, tty, isDelegated }: Session,
 ): Program<string> {
   const query = [
     ...command.map((word) => `command=${encodeURIComponent(word)}`),
@@ -160,7 +167,10 @@ function* openSession(
     ),
   ].join('&');
   const path = `${buildApiPath(PODS, { namespace, name, sub: kind })}?${query}`;
-  const request = { path, headers: { upgrade: 'websocket' } };
+  const request = {
+    path,
+    headers: { upgrade: 'websocket', ...(isDelegated && { [TUNNEL_HEADER]: 'true' }) },
+  };
   let response = yield* sendRequest(shell, { ...request, method: 'GET' });
   if (response.code === 403) response = yield* sendRequest(shell, { ...request, method: 'POST' });
   return getStreamId(response) ?? fatal(createRequestError(response));

@@ -4,6 +4,8 @@
  */
 
 import { buildApiPath } from '../../kube/api';
+import type { RequestOptions } from '../../kube/client/apiClient';
+import { TUNNEL_HEADER } from '../../kube/podStreams';
 import type { Pod, Service } from '../../kube/types';
 import { createRequestError } from '../errors';
 import { PODS, resolvePod } from './podLookup';
@@ -98,6 +100,11 @@ function translatePort(text: string, pod: Pod, service: Service | null): [number
   return [port, typeof targetPort === 'number' ? targetPort : findNamedPort(pod, targetPort)];
 }
 
+/** Succeeds if the API server reaches the pod's kubelet, and the kubelet its runtime. */
+export function buildTunnelRequest(podPath: string): RequestOptions {
+  return { method: 'POST', path: `${podPath}/portforward`, headers: { [TUNNEL_HEADER]: 'true' } };
+}
+
 function* runPortForward(shell: Shell): Program {
   const [target = '', ...mappings] = shell.args;
   if (mappings.length === 0)
@@ -125,9 +132,9 @@ function* runPortForward(shell: Shell): Program {
   });
   if (pod.status.phase !== 'Running')
     fatal(`unable to forward port because pod is not running. Current status=${pod.status.phase}`);
-  const response = yield* sendRequest(shell, { method: 'POST', path: `${path}/portforward` });
-  // The server authorizes the request, and has no route for it.
-  if (response.code !== 404 && response.error !== '') fatal(createRequestError(response));
+  const response = yield* sendRequest(shell, buildTunnelRequest(path));
+  if (response.code === 500) fatal(`error upgrading connection: ${response.error}`);
+  if (response.error !== '') fatal(createRequestError(response));
   const ports = listeners.map((listener) => {
     const port = listen(shell, listener);
     for (const address of ['127.0.0.1', '[::1]'])

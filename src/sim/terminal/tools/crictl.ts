@@ -3,7 +3,8 @@
 import { hasMatch } from '../../apiserver/cel/re2';
 import { openStream, randomUint32 } from '../../kernel/random';
 import type { Micros } from '../../kernel/types';
-import { formatMicroTime } from '../../kube/time';
+import { formatMicroTime, parseTime } from '../../kube/time';
+import { parseGoTemplate } from '../../kubectl/cli/goTemplate';
 import type { Program } from '../../kubectl/cli/program';
 import { formatTable } from '../../kubectl/cli/resources';
 import { isRunning } from '../../kubelet/containerd';
@@ -11,9 +12,10 @@ import { readContainerLog } from '../../kubelet/runtime/containerLogs';
 import type { KubeletState, RuntimeContainer, RuntimePod } from '../../kubelet/types';
 import { getMainProcess } from '../../node/processTable';
 import { parseCount } from '../../shell/commands/filter';
-import { type Options, parseOptions } from '../../shell/commands/options';
+import { type Options, parseDuration, parseOptions } from '../../shell/commands/options';
 import { getOwn, UnsimulatedError } from '../../shell/limits';
 import { compilePattern } from '../../shell/patterns';
+import { TemplateError } from '../../text/templateRun';
 import { formatYaml } from '../../text/yamlWriter';
 import { changeOwnNode, getHostMounts, listContainers, readOwnNode } from '../nodeState';
 import { isNotice } from '../notices';
@@ -98,8 +100,7 @@ function printContainers(request: Request): void {
       request.getAll('label').every((label) => labels.includes(label))
     );
   });
-  const format = get('o') ?? 'table';
-  if (format === 'table') {
+  if ((get('o') ?? 'table') === 'table') {
     const rows = shown.map((container) => {
       const { id, image, startedAt, name, restarts, pod } = container;
       const cells = [id, deriveId(image), formatAge(now - startedAt), getState(container), name];
@@ -108,8 +109,6 @@ function printContainers(request: Request): void {
     printRows(request, 'CONTAINER,IMAGE,CREATED,STATE,NAME,ATTEMPT,POD ID,POD,NAMESPACE', rows);
     return;
   }
-  if (format !== 'json' && format !== 'yaml')
-    throw new FatalMessage(`unsupported output format "${format}"`);
   const containers = (has('l') ? shown.slice(0, 1) : shown).map((container) => ({
     createdAt: `${node.epoch + container.startedAt}000`,
     id: container.id,
@@ -119,13 +118,31 @@ function printContainers(request: Request): void {
     podSandboxId: getSandboxId(container.pod),
     state: `CONTAINER_${getState(container).toUpperCase()}`,
   }));
-  request.io.out(
-    format === 'yaml' ? formatYaml({ containers }) : `${JSON.stringify({ containers }, null, 2)}\n`,
-  );
+  printObject(request, { containers });
+}
+
+function printObject({ io, get }: Request, object: object): void {
+  const format = get('o') ?? 'json';
+  if (format === 'json') io.out(`${JSON.stringify(object, null, 2)}\n`);
+  else if (format === 'yaml') io.out(formatYaml(object));
+  else if (format === 'go-template') {
+    const render = parseGoTemplate(get('template') ?? '', true);
+    const text = render instanceof TemplateError ? render : render(object);
+    // The simulation has only some of the fields.
+    if (text instanceof TemplateError)
+      throw new UnsimulatedError(`this template (${text.text})`, '-o json shows the fields');
+    io.out(`${text}\n`);
+  } else if (format === 'table') throw new UnsimulatedError('crictl inspect -o table');
+  else throw new FatalMessage(`unsupported output format "${format}"`);
 }
 
 function printPods(request: Request): void {
+  const wanted = request.get('s')?.toLowerCase();
+  if (wanted && !/^(not)?ready$/.test(wanted))
+    throw new FatalMessage('--state should be ready or notready');
   const rows = listSandboxes(request.node)
+    .filter(({ isReady }) => !wanted || isReady === (wanted === 'ready'))
+    .filter(({ id }) => id.startsWith(request.get('id') ?? ''))
     .filter(
       (pod) => matches(request, 'name', pod.name) && matches(request, 'namespace', pod.namespace),
     )
@@ -159,6 +176,15 @@ function findById<T extends { id: string }>(items: readonly T[], kind: string, p
 const findContainer = ({ node, operands }: Request, prefix = operands[0]) =>
   findById(listContainers(node), 'container', prefix);
 
+function parseSince({ get, node, now }: Request): Micros {
+  const text = get('since') ?? '';
+  const time = /^(\d+[smh])+$/.test(text)
+    ? now - text.split(/(?<=[smh])/).reduce((sum, part) => sum + parseDuration(part, true), 0)
+    : parseTime(text) - node.epoch;
+  if (Number.isNaN(time)) throw new UnsimulatedError(`crictl logs --since ${text}`, 'write 5m');
+  return time;
+}
+
 function* printLogs(request: Request): Program {
   const { io, has, get } = request;
   const { pod, name, restarts } = findContainer(request);
@@ -167,6 +193,7 @@ function* printLogs(request: Request): Program {
   )?.id;
   if (id === undefined) throw new FatalMessage(`previous terminated container ${name} not found`);
   const tail = /^(-|$)/.test(get('tail') ?? '') ? Infinity : parseCount(get('tail') ?? '');
+  const since = has('since') ? parseSince(request) : -Infinity;
   let shown: number | undefined;
   for (let poll = 0; ; poll += 1) {
     const node = yield* readOwnNode(io);
@@ -174,6 +201,7 @@ function* printLogs(request: Request): Program {
     const { lines = [], dropped = 0 } = readContainerLog(node, pod.uid, id, now) ?? {};
     shown ??= dropped + lines.length - tail;
     for (const { stream, text, at } of lines.slice(Math.max(0, shown - dropped))) {
+      if (at < since) continue;
       const time = has('t') ? `${formatMicroTime(node.epoch, at)} ` : '';
       // On standard error, a remark in the log would count as crictl's own refusal.
       (stream === 'stdout' || isNotice(text) ? io.out : io.err)(time + text);
@@ -186,7 +214,7 @@ function* printLogs(request: Request): Program {
 
 /** Only the fields that the simulation has. */
 function printStatus(request: Request): void {
-  const { io, node, now } = request;
+  const { node, now } = request;
   const container = findContainer(request);
   const { id, name, restarts, image, startedAt, pod } = container;
   const end = isRunning(container, now) ? null : container.end;
@@ -211,7 +239,7 @@ function printStatus(request: Request): void {
     runtimeSpec: { process: { args: argv } },
     sandboxID: getSandboxId(pod),
   };
-  io.out(`${JSON.stringify({ info, status }, null, 2)}\n`);
+  printObject(request, { info, status });
 }
 
 const listIds = ({ operands }: Request) => (operands.length === 0 ? [''] : operands);
@@ -255,10 +283,10 @@ type Subcommand = readonly [
 
 const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   ps: [`${LIST_OPTIONS} a,all s,state= p,pod= id= label= o,output=`, printContainers],
-  pods: [LIST_OPTIONS, printPods],
+  pods: [`${LIST_OPTIONS} s,state= id=`, printPods],
   images: ['q,quiet no-trunc', printImages],
-  logs: ['f,follow p,previous t,timestamps tail=', printLogs],
-  inspect: ['', printStatus],
+  logs: ['f,follow p,previous t,timestamps tail= since=', printLogs],
+  inspect: ['o,output= template=', printStatus],
   version: [
     '',
     ({ io }) =>
@@ -290,7 +318,7 @@ export const CRICTL: Tool = {
       io.out(`crictl: ${known}\n`);
       return 0;
     }
-    const [spec = '', run] = getOwn(SUBCOMMANDS, name) ?? [];
+    const [spec = '', run] = getOwn(SUBCOMMANDS, name.replace(/^(img|image)$/, 'images')) ?? [];
     if (run === undefined) throw new UnsimulatedError(`crictl ${name}`, known);
     const options = parseOptions({ name: `crictl ${name}`, args }, spec, name === 'exec');
     const node = yield* readOwnNode(io);

@@ -50,6 +50,7 @@ function* killByName(name: string, args: readonly string[], io: ToolIo): Program
     const isNamed = (word: string) => (name === 'pkill' ? text.includes(word) : text === word);
     return isRunning(container, getRunTime(io)) && operands.some(isNamed);
   });
+  if (targets.length === 0 && name === 'pkill' && !io.isLegacy) return 1;
   if (targets.length === 0) throw new CommandError(`${operands.join(' ')}: no process found`);
   yield* changeOwnNode(
     io,

@@ -47,6 +47,10 @@ test.each([
     `flag kube-scheduler --feature-gates=SidecarContainers=true; sleep 6; ${readLog('scheduler')}`,
     'unrecognized feature gate',
   ],
+  [
+    `flag kube-scheduler --logging-format=yaml; sleep 6; ${readLog('scheduler')}`,
+    /^format: Invalid/m,
+  ],
   [`flag kube-scheduler --feature-gates=GenericWorkload=true; sleep 6`, 'accepts the feature gate'],
   [
     "echo 'featureGates: {A: true}' >> /var/lib/kubelet/config.yaml; systemctl restart kubelet; journalctl",

@@ -80,6 +80,28 @@ test.each([
     'systemctl stop kubelet; systemctl is-active kubelet containerd; echo $?',
     'inactive\nactive\n0',
   ],
+  ['crictl pods --state NotReady -q; crictl img | grep -c etcd', /^1\n$/],
+  ['crictl inspect -o yaml $(crictl ps -q --name etcd)', 'state: CONTAINER_RUNNING'],
+  [
+    `test "$(crictl inspect -o go-template --template '{{.info.pid}}' $(crictl ps -q --name etcd))" = $(pidof etcd); echo $?`,
+    /^0\n$/,
+  ],
+  ['sleep 9; crictl logs --since 5s $(crictl ps -q --name etcd)', /^$/],
+  ["journalctl -u 'kube*' --since yesterday --until now", 'Started kubelet'],
+  [
+    'rm /var/lib/kubelet/config.yaml; systemctl restart kubelet; journalctl -p warning -o cat',
+    /^kubelet.service: Failed with result 'exit-code'.\n$/,
+  ],
+  [
+    'systemctl stop kubelet; ks exec etcd-cp-1 -- etcdctl version',
+    /10250: connect: connection refused/,
+  ],
+  ['systemctl stop containerd; ks exec etcd-cp-1 -- etcdctl version', 'containerd.sock'],
+  ['pkill nothing; echo $?', /^1\n$/],
+  ['command -v df >/dev/null || echo missing', /^Orrery: df is not simulated/],
+  ['command -v helm || echo missing', /^missing\n$/],
+  ['id -u nobody', /^Orrery: the user nobody is not simulated/],
+  ['TZ=Asia/Seoul date', /^Orrery: the time zone/],
   ['systemctl is-active docker', /^inactive\n$/],
   ['systemctl disable kubelet 2>/dev/null; systemctl enable -q kubelet', /^$/],
   ['systemctl show -p ActiveState --value kubelet', /^active\n$/],
@@ -89,6 +111,29 @@ test.each([
   ['touch -d "2020-02-03 04:05" a; ls -l a', 'Feb  3  2020 a'],
 ])('%s', (line, expected) => {
   expect(openNodeShell().sh(line)).toMatch(expected);
+});
+
+test.each([
+  ['kubelet', /dial tcp 10.0.0.21:10250: connect: connection refused/],
+  ['containerd', /containerd.sock|unable to retrieve container logs/],
+])('without %s, a running pod has no logs, exec or port forward', (unit, error) => {
+  const { sh } = openNodeShell();
+  sh('exit');
+  sh(`${START_WEB}; kubectl port-forward web 8080:80`);
+  expect(sh('curl -sS localhost:8080')).toContain('Welcome to nginx');
+  sh(`ssh node-a systemctl stop ${unit}`);
+  expect(sh('curl -sS localhost:8080')).toContain('lost connection to pod');
+  for (const command of ['logs web', 'exec web -- ls', 'port-forward web 8080:80'])
+    expect(sh(`kubectl ${command}`), command).toMatch(error);
+  sh(`ssh node-a systemctl start ${unit}; sleep 5; kubectl port-forward web 8080:80`);
+  expect(sh('curl -sS localhost:8080')).toContain('Welcome to nginx');
+});
+
+test('a TLS Secret takes a certificate only with its own key', () => {
+  const { sh } = openNodeShell();
+  const create = 'kubectl create secret tls s --cert /etc/kubernetes/pki/ca.crt --key';
+  expect(sh(`${create} /etc/kubernetes/pki/apiserver.key`)).toContain('does not match public key');
+  expect(sh(`${create} /etc/kubernetes/pki/ca.key; kubectl get secret s`)).toMatch(/tls +2/);
 });
 
 test('a snapshot is as large as its database, and its hash', () => {
