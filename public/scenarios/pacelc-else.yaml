@@ -156,8 +156,8 @@ lesson:
       - { type: App, from: local/n1, to: local/n5, first: 1 }
       - { type: Request, from: local/c5, first: 1 }
     clauses:
-      - en: A quorum has logged a write, but only region 1 has applied it.
-        ko: 쿼럼이 쓰기를 로그에 저장했지만, 아직 리전 1만 값을 반영했어요.
+      - en: A quorum has logged a write, but only the leader's region has applied it.
+        ko: 쿼럼이 쓰기를 로그에 저장했지만, 아직 리더가 있는 리전만 값을 반영했어요.
         when: { moment: written }
       - en: A moment later, n5 receives a serializable read.
         ko: 그 직후 n5에 로컬 읽기 요청이 와요.
