@@ -9,7 +9,7 @@ import {
 import { restrictSession } from '../../../../src/features/labs/labSession';
 import { createSession } from '../../../../src/features/playback/session';
 import { InProcessPlayer } from '../../../../src/player/inProcessPlayer';
-import { formatLink } from '../../../../src/protocols/link/link';
+import { ENGINE, formatLink } from '../../../../src/protocols/link/link';
 import type { AllowedAction } from '../../../../src/scenario/labs/types';
 import { packActions } from '../../../../src/scenario/packBranches';
 import { INITIAL_BRANCHES } from '../../../../src/store/branches';
@@ -140,7 +140,7 @@ test("orrery sim checks a link to an attempt with the link's seed and time", asy
   const { lab: seeded } = readLabText(readFileSync('public/labs/first-deployment.yaml', 'utf8'), 2);
   const link = await formatLink({
     route: { kind: 'lab', id: 'first-deployment' },
-    view: { seed: 2, t: 41_000_000, actions: packActions(seeded.solution) },
+    view: { seed: 2, t: 41_000_000, engine: ENGINE, actions: packActions(seeded.solution) },
   });
   let output = '';
   const write = (chunk: string) => {

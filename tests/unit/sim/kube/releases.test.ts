@@ -130,7 +130,8 @@ describe('a cluster of 1.37', () => {
     const cluster = boot();
     const { stdout, stderr } = runConsoleCommand(cluster, 'kubectl version');
     expect(stdout).toContain('Server Version: v1.37.0');
-    expect(stderr).toContain('client (1.34) and server (1.37)');
+    expect(stdout).toContain('Client Version: v1.37.0');
+    expect(stderr).toBe('');
     const [node] = cluster.listStored<Node>('/registry/minions/');
     expect(node?.status.nodeInfo?.kubeletVersion).toBe('v1.37.0');
     expect(node?.status.declaredFeatures).toContain('RestartAllContainersOnContainerExits');
