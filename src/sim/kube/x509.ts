@@ -1,6 +1,12 @@
 /** Reads a PKCS #10 request (RFC 2986) and writes an X.509 certificate (RFC 5280), in DER and PEM. */
 
 import { sha256Hex } from '../kernel/sha256';
+import {
+  listAlternativeNames,
+  listValues,
+  parseRequest,
+  type SigningRequest,
+} from '../kubeadm/pki/requests';
 
 /** Bytes are strings with one character per byte, as `atob` returns them. */
 interface DerValue {
@@ -119,6 +125,8 @@ export interface X509Request {
   readonly names: Readonly<Record<'dns' | 'email' | 'uri' | 'ip', readonly string[]>>;
   /** The parts that a certificate copies. */
   readonly der: Readonly<Record<'subject' | 'publicKey' | 'names', string>>;
+  /** Set instead of `der` if the request was made inside the simulation. */
+  readonly simulated?: SigningRequest;
 }
 
 function formatAddress(content: string): string {
@@ -163,10 +171,38 @@ function readRequest(der: string): X509Request {
   };
 }
 
+function fromSimulated(simulated: SigningRequest): X509Request {
+  const read = (type: string) => listValues(simulated.subject, type);
+  const readNames = (type: string) => listAlternativeNames(simulated.extensions, type);
+  return {
+    subject: {
+      commonName: read('CN'),
+      serialNumber: read('serialNumber'),
+      country: read('C'),
+      locality: read('L'),
+      province: read('ST'),
+      streetAddress: read('street'),
+      organization: read('O'),
+      organizationalUnit: read('OU'),
+      postalCode: read('postalCode'),
+    },
+    names: {
+      email: readNames('email'),
+      dns: readNames('DNS'),
+      uri: readNames('URI'),
+      ip: readNames('IP Address'),
+    },
+    der: { subject: '', publicKey: '', names: '' },
+    simulated,
+  };
+}
+
 /** Returns the request in a `spec.request`, or the error. */
 export function parseX509Request(base64: string): X509Request | string {
   const [block] = readPemBlocks(base64);
   if (block?.type !== 'CERTIFICATE REQUEST') return 'PEM block type must be CERTIFICATE REQUEST';
+  const simulated = parseRequest(atob(base64));
+  if (simulated !== undefined) return fromSimulated(simulated);
   try {
     return readRequest(block.der);
   } catch (error) {
@@ -218,8 +254,8 @@ interface CertificateTerms {
 }
 
 /**
- * Returns a `status.certificate`: well-formed, with the request's subject, key and names. The
- * simulation has no CA, so a digest takes the place of the signature and nothing can verify it.
+ * Returns a `status.certificate` for a request with a real key: well-formed, with the request's
+ * subject, key and names. A digest takes the place of the signature, so nothing can verify it.
  */
 export function createUnsignedCertificate(
   request: X509Request,

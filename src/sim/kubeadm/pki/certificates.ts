@@ -10,10 +10,15 @@ import { formatTimestamp } from '../../kube/time';
 
 export const DAY = 86_400_000_000;
 
-const identifier = v.pipe(v.string(), v.regex(/^[0-9a-f]{16,40}$/));
+/** A key that does not have 2048 bits ends in its size, such as `-4096`. */
+export const identifier = v.pipe(v.string(), v.regex(/^[0-9a-f]{16,40}(-\d{3,5})?$/));
+/** A distinguished name in its order, such as `[['CN', 'jane'], ['O', 'dev']]`. */
+export const nameSchema = v.array(v.tuple([v.string(), v.string()]));
+/** By OpenSSL's name, each as OpenSSL prints it, after `critical,` if it is. */
+export const extensionsSchema = v.record(v.string(), v.string());
 const time = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const certificateSchema = v.object({
-  serial: identifier,
+  serial: v.pipe(v.string(), v.regex(/^[0-9a-f]{1,40}$/)),
   commonName: v.string(),
   organizations: v.array(v.string()),
   /** The subject alternative names: host names and IP addresses. */
@@ -26,9 +31,15 @@ const certificateSchema = v.object({
   /** The issuer's common name. */
   issuer: v.string(),
   issuerKeyId: identifier,
+  /** Absent from kubeadm's own, for which it follows from the other fields. */
+  details: v.optional(
+    v.object({ subject: nameSchema, issuer: nameSchema, extensions: extensionsSchema }),
+  ),
 });
 
 export type Certificate = Readonly<v.InferOutput<typeof certificateSchema>>;
+export type Name = v.InferOutput<typeof nameSchema>;
+export type Extensions = Readonly<v.InferOutput<typeof extensionsSchema>>;
 export type Usage = Certificate['usages'][number];
 export type Subject = Pick<Certificate, 'commonName'> &
   Partial<Pick<Certificate, 'organizations' | 'names' | 'usages'>>;
@@ -69,7 +80,7 @@ export function issueCertificate(
   };
 }
 
-function formatPem(type: string, content: unknown): string {
+export function formatPem(type: string, content: unknown): string {
   const ascii = JSON.stringify(content).replace(
     /[^ -~]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
@@ -78,7 +89,7 @@ function formatPem(type: string, content: unknown): string {
 }
 
 /** The content of a damaged block is undefined. */
-function readPem(text: string): { type: string; content: unknown }[] {
+export function readPem(text: string): { type: string; content: unknown }[] {
   const blocks = text.matchAll(/^-----BEGIN ([A-Z ]{1,40})-----([^-]*)-----END \1-----/gm);
   return Array.from(blocks, ([, type = '', body = '']) => {
     try {
@@ -147,6 +158,14 @@ function checkHost({ names }: Certificate, host: string): string | null {
     : `x509: certificate is not valid for any names, but wanted to match ${host}`;
 }
 
+/** A certificate without any extension may sign too, as X.509 version 1 knows no CA flag. */
+export function isIssuer(parent: Certificate, { issuer, issuerKeyId }: Certificate): boolean {
+  const maySign =
+    parent.isCa ||
+    (parent.details !== undefined && Object.keys(parent.details.extensions).length === 0);
+  return maySign && parent.keyId === issuerKeyId && parent.commonName === issuer;
+}
+
 /** Like `Certificate.Verify`. Returns the error, or null. */
 export function verifyCertificate(
   certificate: Certificate,
@@ -154,18 +173,27 @@ export function verifyCertificate(
   { now, usage, host }: { readonly now: number; readonly usage?: Usage; readonly host?: string },
 ): string | null {
   const root = roots.find(
-    ({ keyId, serial }) => keyId === certificate.issuerKeyId || serial === certificate.serial,
+    (other) =>
+      isIssuer(other, certificate) ||
+      (other.serial === certificate.serial && other.keyId === certificate.keyId),
   );
-  const { usages } = certificate;
+  const { usages, details } = certificate;
+  const allowsAny = usages.length === 0 && details?.extensions.extendedKeyUsage === undefined;
   return (
     checkValidity(certificate, now) ??
     (host === undefined ? null : checkHost(certificate, host)) ??
     (root ? checkValidity(root, now) : 'x509: certificate signed by unknown authority') ??
-    (usage === undefined || usages.length === 0 || usages.includes(usage)
+    (usage === undefined || allowsAny || usages.includes(usage)
       ? null
       : 'x509: certificate specifies an incompatible key usage')
   );
 }
 
 /** For example `7C:40:15`. */
-export const formatKeyId = (keyId: string) => keyId.toUpperCase().replace(/..(?!$)/g, '$&:');
+export const formatKeyId = (keyId: string) =>
+  keyId
+    .replace(/-.*/, '')
+    .toUpperCase()
+    .replace(/..(?!$)/g, '$&:');
+
+export const getKeyBits = (keyId: string) => Number(keyId.split('-')[1] ?? 2048);

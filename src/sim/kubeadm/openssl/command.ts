@@ -1,0 +1,114 @@
+/** What the commands of openssl share: options, and reading and writing files. */
+
+import type { Program } from '../../kubectl/cli/program';
+import { getParent } from '../../shell/files';
+import { UnsimulatedError } from '../../shell/limits';
+import type { ToolIo } from '../../terminal/tool';
+import { type Certificate, parseCertificates, parseKey } from '../pki/certificates';
+import { parseRequest, type SigningRequest } from '../pki/requests';
+
+/** Ends a command, which prints the message as it is. The library's error stack is left out. */
+export class OpensslError extends Error {}
+
+export function fail(message: string): never {
+  throw new OpensslError(message);
+}
+
+export interface Call {
+  readonly name: string;
+  readonly io: ToolIo;
+  /** In the order in which they were given. A switch has ''. */
+  readonly options: ReadonlyMap<string, string>;
+  /** Every value of `-addext`, the one option that may be repeated. */
+  readonly added: readonly string[];
+  readonly operands: readonly string[];
+}
+
+export interface OpensslCommand {
+  /** Separated by spaces. One that takes a value ends in `=`. */
+  readonly options: string;
+  readonly hasOperands?: boolean;
+  run(call: Call): number | Program<number>;
+}
+
+export function parseCall(name: string, command: OpensslCommand, args: string[], io: ToolIo): Call {
+  const known = command.options.split(' ');
+  const [options, added, operands] = [new Map<string, string>(), [] as string[], [] as string[]];
+  for (let word = args.shift(); word !== undefined; word = args.shift()) {
+    const [option = '', attached] = word.replace(/^--?/, '').split(/=(.*)/s);
+    if (!word.startsWith('-')) {
+      if (!command.hasOperands) fail(`${name}: Extra option: "${word}"; write -in FILE`);
+      operands.push(word);
+    } else if (known.includes(`${option}=`)) {
+      const value = attached ?? args.shift() ?? fail(`${name}: Option -${option} needs a value`);
+      options.set(option, value);
+      if (option === 'addext') added.push(value);
+    } else if (known.includes(option)) options.set(option, '');
+    else throw new UnsimulatedError(`openssl ${name} ${word}`);
+  }
+  return { name, io, options, added, operands };
+}
+
+export function toNumber({ name }: Call, text: string): number {
+  return /^-?\d{1,10}$/.test(text)
+    ? Number(text)
+    : fail(`${name}: Can't parse "${text}" as a number`);
+}
+
+export const formatOpenError = (path: string) =>
+  `Can't open "${path}" for reading, No such file or directory`;
+
+/** Without a path, reads standard input. */
+function readInput(io: ToolIo, path: string | undefined): string | undefined {
+  const text = path === undefined ? (io.read('-') ?? '') : io.read(path);
+  // DER, in base64, starts like this.
+  if (/-----BEGIN [A-Z ]+-----\s+M[A-I]/.test(text ?? ''))
+    throw new UnsimulatedError('reading a key or certificate that was made outside Orrery');
+  return text;
+}
+
+function formatLoadError(text: string | undefined, what: string, path = '<stdin>'): string {
+  return `Could not ${text === undefined ? 'open file or uri for loading' : 'read'} ${what} from ${path}`;
+}
+
+/** Returns the key's identifier. */
+export function loadKey(io: ToolIo, path: string | undefined, what = 'private key'): string {
+  const text = readInput(io, path);
+  return (
+    parseKey(text ?? '', what === 'public key' ? 'public' : 'private') ??
+    fail(formatLoadError(text, what, path))
+  );
+}
+
+export function loadCertificate(
+  io: ToolIo,
+  path: string | undefined,
+  what = 'certificate',
+): Certificate {
+  const text = readInput(io, path);
+  return (
+    parseCertificates(text ?? '')[0] ??
+    fail(`${formatLoadError(text, what, path)}\nUnable to load ${what}`)
+  );
+}
+
+export function loadRequest({ io, options }: Call, what: string): SigningRequest {
+  const path = options.get('in');
+  const text = readInput(io, path);
+  const cause = text === undefined ? `${formatOpenError(path ?? '')}\n` : '';
+  return parseRequest(text ?? '') ?? fail(`${cause}Unable to load ${what}`);
+}
+
+/** Without a path, writes to standard output. */
+export function writeOutput({ name, io }: Call, path: string | undefined, text: string): void {
+  if (path === undefined || path === '-' || path === '/dev/stdout') {
+    io.out(text);
+    return;
+  }
+  if (path === '/dev/null') return;
+  if (io.findEntry(getParent(io.resolve(path)))?.kind !== 'directory')
+    fail(`${name}: Can't open "${path}" for writing, No such file or directory`);
+  const isNewKey = io.findEntry(path) === undefined && text.includes('PRIVATE KEY');
+  if (isNewKey) io.putEntry(path, { kind: 'file', mode: 0o600 });
+  io.write(path, text);
+}

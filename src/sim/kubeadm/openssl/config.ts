@@ -1,0 +1,129 @@
+/** Names and extensions, as a command line or a configuration file gives them. */
+
+import { getOwn, UnsimulatedError } from '../../shell/limits';
+import type { ToolIo } from '../../terminal/tool';
+import { type Extensions, formatKeyId, type Name } from '../pki/certificates';
+import { PURPOSES } from '../pki/requests';
+import { fail, formatOpenError } from './command';
+
+type Entry = readonly [name: string, value: string];
+/** The entries by section. Those before the first heading are in `default`. */
+export type Config = ReadonlyMap<string, readonly Entry[]>;
+
+export function parseConfig(text: string): Config {
+  const sections = new Map<string, Entry[]>([['default', []]]);
+  let current = 'default';
+  for (const line of text.split('\n').map((raw) => raw.replace(/#.*/, '').trim())) {
+    const [name = '', value] = line.split(/=(.*)/s).map((part) => part.trim());
+    if (line.startsWith('[')) current = line.slice(1, -1).trim();
+    const entries = sections.get(current) ?? [];
+    if (value !== undefined) entries.push([name, value.replace(/^"(.*)"$/, '$1')]);
+    sections.set(current, entries);
+  }
+  return sections;
+}
+
+export const loadConfig = (io: ToolIo, path: string): Config =>
+  parseConfig(io.read(path) ?? fail(formatOpenError(path)));
+
+export const getSetting = (config: Config, section: string, name: string) =>
+  config.get(section)?.findLast(([other]) => other === name)?.[1];
+
+const ATTRIBUTES: Readonly<Record<string, string>> = {
+  commonName: 'CN',
+  organizationName: 'O',
+  organizationalUnitName: 'OU',
+  countryName: 'C',
+  stateOrProvinceName: 'ST',
+  localityName: 'L',
+  streetAddress: 'street',
+  domainComponent: 'DC',
+  userId: 'UID',
+  emailAddress: 'emailAddress',
+  serialNumber: 'serialNumber',
+  postalCode: 'postalCode',
+};
+
+export function toAttributes(io: ToolIo, entries: readonly Entry[]): Name {
+  return entries.flatMap(([written, value]): Name => {
+    // A configuration file numbers a repeated attribute, as in `0.O`.
+    const given = written.replace(/^\d+\./, '');
+    const type = getOwn(ATTRIBUTES, given) ?? Object.values(ATTRIBUTES).find((it) => it === given);
+    if (type === undefined)
+      io.err(`req warning: Skipping unknown subject name attribute "${given}"\n`);
+    else if (value === '')
+      io.err(`req warning: No value provided for subject name attribute "${given}", skipped\n`);
+    else if (type === 'C' ? value.length !== 2 : type === 'CN' && value.length > 64)
+      fail(`req: Error adding subject name attribute "/${given}=${value}"`);
+    else return [[type, value]];
+    return [];
+  });
+}
+
+/** Parses `/CN=jane/O=dev`. */
+export function parseSubject(io: ToolIo, text: string): Name {
+  if (!text.startsWith('/'))
+    fail(
+      `req: subject name is expected to be in the format /type0=value0/type1=value1/type2=... where characters may be escaped by \\. This name is not in that format: '${text}'`,
+    );
+  const entries = (text.match(/(\\.|[^/+\\])+/gs) ?? []).map((part): Entry => {
+    const [type = '', value] = part.split(/=(.*)/s);
+    if (value === undefined)
+      fail(`req: Missing '=' after RDN type string '${type}' in subject name string`);
+    return [type, value.replace(/\\(.)/gs, '$1')];
+  });
+  return toAttributes(io, entries);
+}
+
+const USAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  keyUsage: {
+    digitalSignature: 'Digital Signature',
+    nonRepudiation: 'Non Repudiation',
+    keyEncipherment: 'Key Encipherment',
+    dataEncipherment: 'Data Encipherment',
+    keyAgreement: 'Key Agreement',
+    keyCertSign: 'Certificate Sign',
+    cRLSign: 'CRL Sign',
+  },
+  extendedKeyUsage: {
+    ...PURPOSES,
+    codeSigning: 'Code Signing',
+    emailProtection: 'E-mail Protection',
+  },
+};
+
+/** The identifiers of a certificate's own key and of its issuer's. */
+export type KeyIds = Readonly<Record<'subjectKeyIdentifier' | 'authorityKeyIdentifier', string>>;
+
+/** Returns one item of an extension's list as OpenSSL prints it, or undefined if it is invalid. */
+function formatItem(extension: string, item: string): string | undefined {
+  const [type = '', value = ''] = item.split(/:(.*)/s).map((part) => part.trim());
+  if (extension === 'basicConstraints')
+    return /^(CA|pathlen)$/.test(type) ? `${type}:${value.toUpperCase()}` : undefined;
+  if (extension !== 'subjectAltName') return getOwn(USAGES[extension] ?? {}, item);
+  const kind = type.replace(/\.\d+$/, '');
+  if (kind === 'IP')
+    return /^(\d+(\.\d+){3}|[\da-f:]*:[\da-f:]*)$/i.test(value) ? `IP Address:${value}` : undefined;
+  return /^(DNS|email|URI)$/.test(kind) && value !== '' ? `${kind}:${value}` : undefined;
+}
+
+export function readExtensions(config: Config, section: string, keys: KeyIds): Extensions {
+  const reject = () => fail(`Error checking extension section ${section}`);
+  const entries = (config.get(section) ?? reject()).map(([name, text]) => {
+    const keyId = getOwn(keys, name);
+    if (keyId !== undefined) return [name, formatKeyId(keyId)];
+    if (!/^(basicConstraints|subjectAltName|keyUsage|extendedKeyUsage)$/.test(name))
+      throw new UnsimulatedError(`the extension ${name}`);
+    const items = text.split(',').map((item) => item.trim());
+    const values = items
+      .filter((item) => item !== 'critical')
+      .flatMap((item) =>
+        item.startsWith('@')
+          ? (config.get(item.slice(1)) ?? reject()).map((it) => it.join(':'))
+          : item,
+      )
+      .map((item) => formatItem(name, item) ?? reject());
+    return [name, `${items.includes('critical') ? 'critical,' : ''}${values.join(', ')}`];
+  });
+  return Object.fromEntries(entries);
+}

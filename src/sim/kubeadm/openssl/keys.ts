@@ -1,0 +1,140 @@
+/** `genrsa`, `genpkey`, `rsa` and `pkey`, and `dgst`, with which a key's hash is taken. */
+
+import { sha256Hex } from '../../kernel/sha256';
+import type { Program } from '../../kubectl/cli/program';
+import type { KubectlState } from '../../kubectl/types';
+import { UnsimulatedError } from '../../shell/limits';
+import { inspect } from '../../terminal/tool';
+import { deriveHex, formatPem, formatPublicKey, getKeyBits } from '../pki/certificates';
+import { getTime } from '../tools/machine';
+import { type Call, fail, loadKey, type OpensslCommand, toNumber, writeOutput } from './command';
+
+const NOTICE = 'Orrery: keys here are stand-ins without cryptography, so they protect nothing.';
+/** The search for primes takes about this long. It also tells two keys apart. */
+const GENERATION_MICROS = 100_000;
+/** Stands for the DER encoding of a public key. */
+const DER_PREFIX = 'DER of the key ';
+
+export const NO_BYTES = '(Orrery does not simulate the bytes of keys and signatures)';
+
+export const formatModulus = (keyId: string) =>
+  `Modulus=${deriveHex(`modulus ${keyId}`, getKeyBits(keyId) / 4).toUpperCase()}`;
+
+function formatKey({ options }: Call, keyId: string): string {
+  return formatPem(options.has('traditional') ? 'RSA PRIVATE KEY' : 'PRIVATE KEY', keyId);
+}
+
+/** Writes a new key, and returns its identifier. */
+export function* createKey(call: Call, path: string | undefined, size = '2048'): Program<string> {
+  const { io } = call;
+  const bits = toNumber(call, size);
+  if (bits < 512 || bits > 16_384) fail('Error setting RSA length');
+  yield { kind: 'pause', after: GENERATION_MICROS };
+  const digits = deriveHex(`openssl ${io.node} ${path} ${getTime(io)}`, 40);
+  const keyId = bits === 2048 ? digits : `${digits}-${bits}`;
+  writeOutput(call, path, formatKey(call, keyId));
+  const isKnown = yield* inspect((entities) =>
+    (entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.commands.some(
+      ({ output }) => output.includes(NOTICE),
+    ),
+  );
+  if (!isKnown) io.err(`${NOTICE}\n`);
+  return keyId;
+}
+
+const genrsa: OpensslCommand = {
+  options: 'out= traditional F4 f4',
+  hasOperands: true,
+  *run(call) {
+    yield* createKey(call, call.options.get('out'), call.operands[0]);
+    return 0;
+  },
+};
+
+const genpkey: OpensslCommand = {
+  options: 'out= algorithm= pkeyopt= quiet',
+  *run(call) {
+    const { options } = call;
+    if (options.get('algorithm')?.toUpperCase() !== 'RSA')
+      throw new UnsimulatedError('a key that is not RSA', 'write -algorithm RSA');
+    yield* createKey(
+      call,
+      options.get('out'),
+      options.get('pkeyopt')?.replace('rsa_keygen_bits:', ''),
+    );
+    return 0;
+  },
+};
+
+const convertKey: OpensslCommand = {
+  options: 'in= out= pubin pubout outform= noout text check modulus traditional',
+  run(call) {
+    const { name, io, options } = call;
+    const isPublic = options.has('pubin');
+    const keyId = loadKey(io, options.get('in'), isPublic ? 'public key' : 'private key');
+    const size = `${getKeyBits(keyId)} bit`;
+    const title = isPublic ? `Public-Key: (${size})` : `Private-Key: (${size}, 2 primes)`;
+    const lines = [
+      options.has('text') && `${title}\n${NO_BYTES}\n`,
+      options.has('modulus') && `${formatModulus(keyId)}\n`,
+      options.has('check') && (name === 'rsa' ? 'RSA key ok\n' : 'Key is valid\n'),
+    ];
+    if (!options.has('noout')) {
+      if (name === 'rsa') io.err('writing RSA key\n');
+      const isDer = options.get('outform')?.toLowerCase() === 'der';
+      if (isPublic || options.has('pubout'))
+        lines.push(isDer ? DER_PREFIX + keyId : formatPublicKey(keyId));
+      else if (isDer) throw new UnsimulatedError('a private key in DER');
+      else lines.push(formatKey(call, keyId));
+    }
+    writeOutput(call, options.get('out'), lines.filter(Boolean).join(''));
+    return 0;
+  },
+};
+
+const digest: OpensslCommand = {
+  options: 'sha256 hex',
+  hasOperands: true,
+  run({ io, operands }) {
+    for (const path of operands.length > 0 ? operands : ['-']) {
+      const text =
+        io.read(path) ?? (path === '-' ? '' : fail(`${path}: No such file or directory`));
+      // A public key's hash is the one that `kubeadm join` asks for.
+      const hash = text.startsWith(DER_PREFIX)
+        ? deriveHex(`pin ${text.slice(DER_PREFIX.length)}`, 64)
+        : sha256Hex(text);
+      io.out(`SHA2-256(${path === '-' ? 'stdin' : path})= ${hash}\n`);
+    }
+    return 0;
+  },
+};
+
+const rand: OpensslCommand = {
+  options: 'hex base64 out=',
+  hasOperands: true,
+  *run(call) {
+    const { io, options, operands } = call;
+    const count = toNumber(call, operands[0] ?? '');
+    if (count < 1 || count > 4_096 || !(options.has('hex') || options.has('base64')))
+      throw new UnsimulatedError(
+        'this openssl rand',
+        'ask for 1 to 4096 bytes, with -hex or -base64',
+      );
+    yield { kind: 'pause', after: 1_000 };
+    const hex = deriveHex(`rand ${io.node} ${getTime(io)}`, 2 * count);
+    const bytes = hex.replace(/../g, (pair) => String.fromCharCode(Number.parseInt(pair, 16)));
+    const text = options.has('hex') ? `${hex}\n` : btoa(bytes).replace(/.{1,64}/g, '$&\n');
+    writeOutput(call, options.get('out'), text);
+    return 0;
+  },
+};
+
+export const KEY_COMMANDS = {
+  genrsa,
+  genpkey,
+  rsa: convertKey,
+  pkey: convertKey,
+  dgst: digest,
+  sha256: digest,
+  rand,
+};

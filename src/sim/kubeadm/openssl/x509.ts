@@ -1,0 +1,202 @@
+/** `x509`, which reads certificates and signs requests, and `verify`. */
+
+import { getOwn, UnsimulatedError } from '../../shell/limits';
+import {
+  type Certificate,
+  DAY,
+  deriveHex,
+  type Extensions,
+  formatCertificate,
+  formatKeyId,
+  formatPublicKey,
+  isIssuer,
+  parseCertificates,
+} from '../pki/certificates';
+import { getDetails, type SigningRequest, signRequest } from '../pki/requests';
+import { getTime, SECOND } from '../tools/machine';
+import {
+  type Call,
+  fail,
+  loadCertificate,
+  loadKey,
+  loadRequest,
+  type OpensslCommand,
+  OpensslError,
+  toNumber,
+  writeOutput,
+} from './command';
+import { getSetting, type KeyIds, loadConfig, readExtensions } from './config';
+import { formatModulus } from './keys';
+import { formatCertificateText, formatExtensions, formatName, formatTime } from './print';
+
+type Printer = (certificate: Certificate, call: Call) => string;
+
+const startdate: Printer = ({ notBefore }) => `notBefore=${formatTime(notBefore)}`;
+const enddate: Printer = ({ notAfter }) => `notAfter=${formatTime(notAfter)}`;
+
+const PRINTERS: Readonly<Record<string, Printer>> = {
+  text: formatCertificateText,
+  subject: (certificate) => `subject=${formatName(getDetails(certificate).subject)}`,
+  issuer: (certificate) => `issuer=${formatName(getDetails(certificate).issuer)}`,
+  startdate,
+  enddate,
+  dates: (certificate, call) => `${startdate(certificate, call)}\n${enddate(certificate, call)}`,
+  serial: ({ serial }) => `serial=${serial.toUpperCase()}`,
+  pubkey: ({ keyId }) => formatPublicKey(keyId).trimEnd(),
+  modulus: ({ keyId }) => formatModulus(keyId),
+  fingerprint(certificate, { options }) {
+    const [name, length] = options.has('sha256') ? ['sha256', 64] : ['SHA1', 40];
+    return `${name} Fingerprint=${formatKeyId(deriveHex(JSON.stringify(certificate), length))}`;
+  },
+  ext(certificate, { io, options }) {
+    const wanted = options.get('ext')?.split(',') ?? [];
+    const entries = Object.entries(getDetails(certificate).extensions);
+    const lines = formatExtensions(
+      Object.fromEntries(entries.filter(([name]) => wanted.includes(name))),
+    );
+    if (lines.length === 0) io.err('No extensions in certificate\n');
+    return lines.join('\n');
+  },
+};
+
+/** Prints what the options ask for, in their order, and then the certificate. */
+export function writeCertificate(call: Call, certificate: Certificate): void {
+  const { options } = call;
+  const lines = [...options.keys()].flatMap(
+    (name) => getOwn(PRINTERS, name)?.(certificate, call) || [],
+  );
+  const pem = options.has('noout') || options.has('checkend') ? '' : formatCertificate(certificate);
+  writeOutput(call, options.get('out'), lines.map((line) => `${line}\n`).join('') + pem);
+}
+
+/** Returns the CA of `-CA` and `-CAkey`, or null without them. */
+export function loadAuthority({ io, options }: Call): Certificate | null {
+  const path = options.get('CA');
+  if (path === undefined) return null;
+  const authority = loadCertificate(io, path, 'CA certificate');
+  return loadKey(io, options.get('CAkey') ?? path, 'CA private key') === authority.keyId
+    ? authority
+    : fail('CA certificate and CA private key do not match');
+}
+
+export const getKeyIds = (
+  { keyId }: Pick<SigningRequest, 'keyId'>,
+  authority: Certificate | null,
+): KeyIds => ({
+  subjectKeyIdentifier: keyId,
+  authorityKeyIdentifier: authority?.keyId ?? keyId,
+});
+
+const MAX_DAYS = 36_600;
+
+export function sign(
+  call: Call,
+  request: SigningRequest,
+  authority: Certificate | null,
+  given: Extensions,
+): Certificate {
+  const { io, options } = call;
+  const days = toNumber(call, options.get('days') ?? '30');
+  if (days < -1) fail(`${call.name}: -days parameter arg must be >= -1`);
+  if (days > MAX_DAYS) throw new UnsimulatedError('a certificate for more than 100 years');
+  const written = options.get('set_serial');
+  if (written !== undefined && !/^(\d{1,40}|0x[\da-f]{1,40})$/i.test(written))
+    fail(`${call.name}: Can't parse "${written}" as a number`);
+  const digits = written && BigInt(written).toString(16);
+  const notBefore = getTime(io);
+  // A certificate that has extensions also gets the identifiers of its keys.
+  const identifiers = Object.keys(given).length > 0 && {
+    subjectKeyIdentifier: formatKeyId(request.keyId),
+    ...(authority && { authorityKeyIdentifier: formatKeyId(authority.keyId) }),
+  };
+  return signRequest(request, authority, {
+    notBefore,
+    notAfter: notBefore + days * DAY,
+    extensions: { ...given, ...identifiers },
+    serial: digits?.padStart(digits.length + (digits.length % 2), '0'),
+  });
+}
+
+function signInput(call: Call): Certificate {
+  const { io, options } = call;
+  const path = options.get('extfile');
+  const config = path === undefined ? null : loadConfig(io, path);
+  const request = loadRequest(call, 'certificate request input');
+  io.err(`Certificate request self-signature ok\nsubject=${formatName(request.subject)}\n`);
+  // The file is opened before the CA is read, so a failure leaves it empty.
+  writeOutput(call, options.get('out'), '');
+  const authority = loadAuthority(call);
+  const ownKey = options.get('signkey') ?? options.get('key');
+  if (authority === null && ownKey === undefined)
+    fail('We need a private key to sign with, use -key or -CAkey or -CA with private key');
+  const signed = authority === null ? { ...request, keyId: loadKey(io, ownKey) } : request;
+  const section =
+    options.get('extensions') ?? (config && getSetting(config, 'default', 'extensions'));
+  const certificate = sign(call, signed, authority, {
+    ...(options.get('copy_extensions')?.startsWith('copy') && request.extensions),
+    ...(config && readExtensions(config, section ?? 'default', getKeyIds(signed, authority))),
+  });
+  const serialFile = options.get('CAserial') ?? options.get('CA')?.replace(/(\.[^./]*)?$/, '.srl');
+  if (options.has('CAcreateserial') && serialFile !== undefined)
+    writeOutput(call, serialFile, `${certificate.serial.toUpperCase()}\n`);
+  return certificate;
+}
+
+const x509: OpensslCommand = {
+  options: `${Object.keys(PRINTERS).join(' ').replace(/ext$/, 'ext=')} in= out= noout checkend= req CA= CAkey= CAcreateserial CAserial= set_serial= signkey= key= days= extfile= extensions= copy_extensions= sha256 sha512`,
+  run(call) {
+    const { io, options } = call;
+    const seconds = toNumber(call, options.get('checkend') ?? '0');
+    const certificate = options.has('req')
+      ? signInput(call)
+      : loadCertificate(io, options.get('in'));
+    if (!options.has('req') && ['CA', 'signkey', 'key'].some((name) => options.has(name)))
+      throw new UnsimulatedError('signing a certificate again', 'sign a request, with -req');
+    writeCertificate(call, certificate);
+    if (!options.has('checkend')) return 0;
+    const expires = certificate.notAfter < getTime(io) + seconds * SECOND;
+    io.out(`Certificate will ${expires ? '' : 'not '}expire\n`);
+    return Number(expires);
+  },
+};
+
+/** Returns what `verify` says about a certificate that it rejects, or ''. */
+function findProblem(certificate: Certificate, roots: readonly Certificate[], now: number): string {
+  const blame = (culprit: Certificate, code: number, text: string) =>
+    `${formatName(getDetails(culprit).subject)}\nerror ${code} at ${Number(culprit !== certificate)} depth lookup: ${text}`;
+  const root = roots.find((other) => isIssuer(other, certificate));
+  if (root === undefined)
+    return certificate.keyId === certificate.issuerKeyId
+      ? blame(certificate, 18, 'self-signed certificate')
+      : blame(certificate, 20, 'unable to get local issuer certificate');
+  const expired = [certificate, root].find(({ notAfter }) => notAfter <= now);
+  return expired ? blame(expired, 10, 'certificate has expired') : '';
+}
+
+const verify: OpensslCommand = {
+  options: 'CAfile= verbose',
+  hasOperands: true,
+  run({ io, options, operands }) {
+    const file = options.get('CAfile');
+    const roots = parseCertificates((file && io.read(file)) ?? '');
+    if (file !== undefined && roots.length === 0) fail(`Error loading file ${file}`);
+    let code = 0;
+    for (const path of operands.length > 0 ? operands : [undefined])
+      try {
+        const problem = findProblem(
+          loadCertificate(io, path, 'certificate file'),
+          roots,
+          getTime(io),
+        );
+        if (problem !== '') fail(`${problem}\nerror ${path ?? 'stdin'}: verification failed`);
+        io.out(`${path ?? 'stdin'}: OK\n`);
+      } catch (error) {
+        if (!(error instanceof OpensslError)) throw error;
+        io.err(`${error.message}\n`);
+        code = 2;
+      }
+    return code;
+  },
+};
+
+export const CERTIFICATE_COMMANDS = { x509, verify };

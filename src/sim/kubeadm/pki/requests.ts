@@ -1,0 +1,111 @@
+/** Certificate requests as PEM files, and the certificates that a CA makes of them. */
+
+import * as v from 'valibot';
+import {
+  type Certificate,
+  deriveHex,
+  type Extensions,
+  extensionsSchema,
+  formatKeyId,
+  formatPem,
+  identifier,
+  isIpAddress,
+  type Name,
+  nameSchema,
+  readPem,
+  type Subject,
+} from './certificates';
+
+const requestSchema = v.object({
+  subject: nameSchema,
+  keyId: identifier,
+  extensions: extensionsSchema,
+});
+export type SigningRequest = Readonly<v.InferOutput<typeof requestSchema>>;
+
+export const PURPOSES = {
+  serverAuth: 'TLS Web Server Authentication',
+  clientAuth: 'TLS Web Client Authentication',
+} as const;
+
+export const listValues = (name: Name, type: string) =>
+  name.flatMap(([other, value]) => (other === type ? [value] : []));
+
+/** `type` is `DNS`, `IP Address`, `email` or `URI`. */
+export function listAlternativeNames({ subjectAltName = '' }: Extensions, type: string): string[] {
+  const names = subjectAltName.replace(/^critical,/, '').split(', ');
+  return names.flatMap((name) => (name.startsWith(`${type}:`) ? name.slice(type.length + 1) : []));
+}
+
+/** Go writes the organizations first. */
+export function toName({ commonName, organizations = [] }: Subject): Name {
+  return [...organizations.map((name): Name[number] => ['O', name]), ['CN', commonName]];
+}
+
+function toAlternativeNames({ names = [] }: Subject): Extensions {
+  const format = (name: string) =>
+    isIpAddress(name) ? `IP Address:${name.replace(/^::/, '0:'.repeat(7))}` : `DNS:${name}`;
+  return names.length === 0 ? {} : { subjectAltName: names.map(format).join(', ') };
+}
+
+export const formatSigningRequest = (request: SigningRequest) =>
+  formatPem('CERTIFICATE REQUEST', request);
+
+/** The request of a Go program, such as the kubelet. */
+export function formatRequest(subject: Subject, keyId: string): string {
+  const extensions = toAlternativeNames(subject);
+  return formatSigningRequest({ subject: toName(subject), keyId, extensions });
+}
+
+export function parseRequest(text: string): SigningRequest | undefined {
+  const content = readPem(text).find(({ type }) => type === 'CERTIFICATE REQUEST')?.content;
+  return v.is(requestSchema, content) ? content : undefined;
+}
+
+export function getDetails(certificate: Certificate): NonNullable<Certificate['details']> {
+  const { details, isCa, usages, keyId, issuer, issuerKeyId } = certificate;
+  if (details !== undefined) return details;
+  const extensions = {
+    keyUsage: `critical,Digital Signature, Key Encipherment${isCa ? ', Certificate Sign' : ''}`,
+    ...(usages.length > 0 && { extendedKeyUsage: usages.map((it) => PURPOSES[it]).join(', ') }),
+    basicConstraints: isCa ? 'critical,CA:TRUE' : 'critical,CA:FALSE',
+    [isCa ? 'subjectKeyIdentifier' : 'authorityKeyIdentifier']: formatKeyId(
+      isCa ? keyId : issuerKeyId,
+    ),
+    ...toAlternativeNames(certificate),
+  };
+  return { subject: toName(certificate), issuer: [['CN', issuer]], extensions };
+}
+
+export interface SigningTerms extends Pick<Certificate, 'notBefore' | 'notAfter'> {
+  /** The signer chooses them. It may ignore those of the request. */
+  readonly extensions: Extensions;
+  readonly serial?: string | undefined;
+}
+
+/** Without `authority`, the certificate is self-signed. */
+export function signRequest(
+  { subject, keyId }: SigningRequest,
+  authority: Certificate | null,
+  { notBefore, notAfter, extensions, serial }: SigningTerms,
+): Certificate {
+  const issuer = authority === null ? subject : getDetails(authority).subject;
+  const { basicConstraints = '', extendedKeyUsage = '' } = extensions;
+  const toSeconds = (time: number) => Math.max(0, time - (time % 1_000_000));
+  return {
+    serial: serial ?? `4${deriveHex(JSON.stringify([subject, keyId, notBefore, notAfter]), 31)}`,
+    commonName: listValues(subject, 'CN').at(-1) ?? '',
+    organizations: listValues(subject, 'O'),
+    names: ['DNS', 'IP Address'].flatMap((type) => listAlternativeNames(extensions, type)),
+    usages: (['serverAuth', 'clientAuth'] as const).filter((usage) =>
+      extendedKeyUsage.includes(PURPOSES[usage]),
+    ),
+    isCa: basicConstraints.includes('CA:TRUE'),
+    notBefore: toSeconds(notBefore),
+    notAfter: toSeconds(notAfter),
+    keyId,
+    issuer: listValues(issuer, 'CN').at(-1) ?? '',
+    issuerKeyId: authority?.keyId ?? keyId,
+    details: { subject, issuer, extensions },
+  };
+}
