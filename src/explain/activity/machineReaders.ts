@@ -14,6 +14,9 @@ const ADDON_BOOT_MICROS = 40_000_000;
 /** What programs write on their own account. */
 const CACHE_PATH = /\/\.kube\/cache|^\/var\/lib\/apt|\/random-seed$/;
 
+/** It would fill the line. */
+const KLOG_HEADER = /^[IWEF]\d{4} [^\]]*\] /;
+
 type MachineKind = keyof typeof MACHINE_TEXTS;
 type ContainerNote = MachineNotes['containerReady'];
 
@@ -63,8 +66,7 @@ const ACTIVITIES: {
   containerStopped: (note) => aboutContainer('containerStopped', note),
   containerExited: (note) => ({
     ...aboutContainer('containerExited', note, {
-      // klog's header would fill the line.
-      message: note.lastLine.replace(/^[IWEF]\d{4} [^\]]*\] /, '') || `exit code ${note.exitCode}`,
+      message: note.lastLine.replace(KLOG_HEADER, '') || `exit code ${note.exitCode}`,
     }),
     values: { container: note.container },
   }),
@@ -74,10 +76,27 @@ const ACTIVITIES: {
       message: 'CrashLoopBackOff',
     }),
   unitChanged: ({ unit, state, error }) => ({
-    kind: UNIT_KINDS[state],
+    kind:
+      error === '' && state === 'activating'
+        ? 'unitStopped'
+        : error
+          ? 'unitFailed'
+          : UNIT_KINDS[state],
     actor: 'systemd',
     names: [unit],
     latest: { message: error },
+  }),
+  processStarted: ({ program, entity }) => ({
+    kind: 'processStarted',
+    actor: 'shell',
+    names: [program],
+    latest: { process: entity },
+  }),
+  processEnded: ({ program, entity, lastLine }) => ({
+    kind: lastLine === '' ? 'processStopped' : 'processFailed',
+    actor: 'shell',
+    names: [program],
+    latest: { process: entity, message: lastLine.replace(KLOG_HEADER, '') },
   }),
   powerChanged: ({ isOn }, node) =>
     isOn ? null : { kind: 'poweredOff', actor: `machine/${node}` },

@@ -3,7 +3,7 @@
 import type { ApiConnection } from '../kube/client/apiClient';
 import type { ControlPlaneSpec } from '../node/types';
 import { connect } from './connect';
-import { type ClientConfig, EMPTY_CONFIG_ERROR, loadKubeconfig } from './kubeconfig';
+import { type ClientConfig, EMPTY_CONFIG, EMPTY_CONFIG_ERROR, loadKubeconfig } from './kubeconfig';
 import { listen, readAuthorities, readServingCertificate } from './serving';
 import { fail, orFail, type Startup } from './startup';
 import type { Hosting } from './types';
@@ -13,16 +13,30 @@ export function logSelfSignedCertificate({ getFlag, log }: Startup): void {
     log('I serving.go:386] Generated self-signed cert in-memory');
 }
 
-function readKubeconfig({ getFlag, readFile, log }: Startup, path: string): ClientConfig {
-  if (path === '') {
-    log(
-      'W client_config.go:667] Neither --kubeconfig nor --master was specified.  Using the inClusterConfig.  This might not work.',
-      'W client_config.go:672] error creating inClusterConfig, falling back to default config: unable to load in-cluster configuration, KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT must be defined',
-    );
-    fail(EMPTY_CONFIG_ERROR);
+const TOKEN_PATH = '/var/run/secrets/kubernetes.io/serviceaccount/token';
+
+/** Returns null for the in-cluster configuration (client-go, BuildConfigFromFlags). */
+function readKubeconfig({ getFlag, readFile, log }: Startup, path: string): ClientConfig | null {
+  const server = getFlag('master');
+  if (path !== '') {
+    const config = orFail(loadKubeconfig(path, readFile));
+    return { ...config, server: server || config.server };
   }
-  const config = orFail(loadKubeconfig(path, readFile));
-  return { ...config, server: getFlag('master') || config.server };
+  if (server !== '') return { ...EMPTY_CONFIG, server };
+  log(
+    'W client_config.go:667] Neither --kubeconfig nor --master was specified.  Using the inClusterConfig.  This might not work.',
+  );
+  if (typeof readFile(TOKEN_PATH) === 'string') return null;
+  log(
+    'W client_config.go:672] error creating inClusterConfig, falling back to default config: unable to load in-cluster configuration, KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT must be defined',
+  );
+  return fail(EMPTY_CONFIG_ERROR);
+}
+
+/** A token of kube-system never expires here, which stands for the kubelet's renewals. */
+function connectInCluster({ account, readFile }: Startup): Partial<ApiConnection> {
+  const credentials = account ? { account } : { token: orFail(readFile(TOKEN_PATH)) };
+  return { endpoint: undefined, credentials };
 }
 
 /** Reads the kubeconfig, opens the port, and reads the files with which the port checks its callers. */
@@ -52,7 +66,8 @@ export function setUpClient(
     'unable to create request header authentication config: ',
   );
   checkDelegation('authorization');
-  return { connection: { ...state.connection, ...orFail(open(config)) }, hosting };
+  const access = config ? orFail(open(config)) : connectInCluster(startup);
+  return { connection: { ...state.connection, ...access }, hosting };
 }
 
 export const formatCampaignLine = (lease: string) =>

@@ -9,7 +9,7 @@ import { formatReleaseVersion } from '../kube/release';
 import type { Program } from '../node/program';
 import { formatCampaignLine, logSelfSignedCertificate, setUpClient } from './clientStartup';
 import { managerProgram } from './managerProgram';
-import { formatServingLine, listen } from './serving';
+import { listen, listServingLines } from './serving';
 import { Exit, fail, type Startup, startProgram } from './startup';
 
 const component = 'cloud-controller-manager';
@@ -55,7 +55,7 @@ function configure(startup: Startup<ControllersState>): Partial<ControllersState
   const lease = getFlag('leader-elect-resource-name') || component;
   log(
     `I controllermanager.go:160] Version: ${formatReleaseVersion(release)}`,
-    formatServingLine(hosting.listener),
+    ...listServingLines(hosting.listener),
   );
   if (values['leader-elect']) log(formatCampaignLine(lease));
   return {

@@ -15,6 +15,12 @@ export interface ClientConfig {
   readonly namespace: string;
 }
 
+/** What a client has if it is given only a server. */
+export const EMPTY_CONFIG: ClientConfig = {
+  ...{ server: '', serverName: '', authority: '', isInsecure: false },
+  ...{ certificate: '', key: '', token: '', namespace: '' },
+};
+
 /** Returns a file's text, or an Error such as `open PATH: no such file or directory`. */
 export type ReadFile = (path: string) => string | Error;
 

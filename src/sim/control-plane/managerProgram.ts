@@ -1,4 +1,4 @@
-/** kube-controller-manager in a static pod. */
+/** kube-controller-manager's start and its probes. */
 
 import { MANAGER_FLAGS } from '../controller-manager/flagNames';
 import {
@@ -15,7 +15,7 @@ import { listStoredObjects } from '../kube-proxy/serviceCache';
 import { parseCertificates } from '../kubeadm/pki/certificates';
 import type { Program } from '../node/program';
 import { formatCampaignLine, logSelfSignedCertificate, setUpClient } from './clientStartup';
-import { formatServingLine, NO_CERTIFICATES, readKeyPair, readPrivateKey } from './serving';
+import { listServingLines, NO_CERTIFICATES, readKeyPair, readPrivateKey } from './serving';
 import { Exit, fail, type Startup, startProgram } from './startup';
 
 const component = 'kube-controller-manager';
@@ -60,7 +60,7 @@ function configure(startup: Startup<ControllersState>): Partial<ControllersState
   const lease = getFlag('leader-elect-resource-name') || component;
   log(
     `I controllermanager.go:191] "Starting" version="${formatReleaseVersion(release)}"`,
-    formatServingLine(hosting.listener),
+    ...listServingLines(hosting.listener),
   );
   if (values['leader-elect']) log(formatCampaignLine(lease));
   const withRanges = parseManagerFlags(flags, release, custom);

@@ -25,7 +25,8 @@ type ElectionField =
   | 'renewDeadline'
   | 'retryPeriod'
   | 'resourceLock'
-  | 'resourceName';
+  | 'resourceName'
+  | 'resourceNamespace';
 
 export interface SchedulerFile extends Omit<SchedulerConfiguration, 'leaderElection'> {
   readonly percentageOfNodesToScore?: number;

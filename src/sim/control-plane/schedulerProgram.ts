@@ -1,4 +1,4 @@
-/** kube-scheduler in a static pod. */
+/** kube-scheduler's start and its probes. */
 
 import { parseBool, parseGoDuration } from '../apiserver/flags';
 import { validateLeaseTimes } from '../controller-manager/managerFlags';
@@ -11,7 +11,7 @@ import { DEFAULT_CONFIGURATION, getSchedulerName } from '../scheduler/schedulerC
 import type { SchedulerState } from '../scheduler/types';
 import { formatCampaignLine, logSelfSignedCertificate, setUpClient } from './clientStartup';
 import { parseSchedulerFile, type SchedulerFile } from './schedulerFile';
-import { formatServingLine } from './serving';
+import { listServingLines } from './serving';
 import { fail, failOn, orFail, type Startup, startProgram } from './startup';
 
 const component = 'kube-scheduler';
@@ -40,9 +40,11 @@ function configure(startup: Startup<SchedulerState>): Partial<SchedulerState> {
   const { times, ...leaderElection } = readLeaderElection(startup, file);
   for (const field of ['extenders', 'parallelism', 'delayCacheUntilActive'])
     if (field in file) startup.ignore(`the field ${field}`);
+  if ((file.leaderElection.resourceNamespace ?? 'kube-system') !== 'kube-system')
+    startup.ignore('the field resourceNamespace');
   log(
     `I server.go:175] "Starting Kubernetes Scheduler" version="${formatReleaseVersion(release)}"`,
-    formatServingLine(client.hosting.listener),
+    ...listServingLines(client.hosting.listener),
   );
   if (leaderElection.leaderElect) log(formatCampaignLine(leaderElection.resourceName));
   const { profiles, podInitialBackoffSeconds, podMaxBackoffSeconds } = file;

@@ -21,6 +21,9 @@ export function validatePort({ flags }: Startup): string {
 
 export function listen(startup: Startup, defaultPort: number): Hosting {
   const { getFlag, flags, machine, takenSockets } = startup;
+  // Only the API server needs its port.
+  if (getFlag('secure-port') === '0')
+    return { listener: { address: ANY_ADDRESS, port: 0 }, verbosity: Number(getFlag('v')) };
   failOn(validatePort(startup));
   const port = Number(getFlag('secure-port') || defaultPort);
   const address = getFlag('bind-address').replace(/^::$/, '') || ANY_ADDRESS;
@@ -40,8 +43,12 @@ export function listen(startup: Startup, defaultPort: number): Hosting {
 const CIPHER_SUITE =
   /^TLS_((ECDHE_ECDSA|ECDHE_RSA|RSA)_WITH_)?(AES_(128|256)_(CBC|GCM)|CHACHA20_POLY1305|3DES_EDE_CBC|RC4_128)(_SHA(256|384)?)?$/;
 
-export const formatServingLine = ({ address, port }: Socket) =>
-  `I secure_serving.go:211] Serving securely on ${address === ANY_ADDRESS ? '[::]' : address}:${port}`;
+export const listServingLines = ({ address, port }: Socket): string[] =>
+  port === 0
+    ? []
+    : [
+        `I secure_serving.go:211] Serving securely on ${address === ANY_ADDRESS ? '[::]' : address}:${port}`,
+      ];
 
 /** Null unless both flags are set. */
 export function readKeyPair(

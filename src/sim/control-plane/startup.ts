@@ -2,7 +2,6 @@
 
 import { formatGoStringList } from '../apiserver/auth/authentication';
 import { hasLegacyFlag } from '../apiserver/commandLine';
-import { parseBool } from '../apiserver/flags';
 import { formatReleaseVersion, parseVersion, type Release, toKnownVersion } from '../kube/release';
 import { FEATURE_GATES, RELEASE_CHANGES } from '../kube/releaseChanges';
 import { getDefaultFlags } from '../kubeadm/init/manifests';
@@ -14,6 +13,7 @@ import { parseFeatureGates, validateFeatureGates } from './flags/featureGates';
 import { type Arguments, parseArguments } from './flags/parseArguments';
 import { stampLine } from './klog';
 import type { ReadFile } from './kubeconfig';
+import { answerInquiry } from './usage';
 
 export type KubeComponent = Exclude<SystemProgramName, 'etcd' | 'coredns'>;
 
@@ -23,6 +23,7 @@ export interface Startup<State = unknown> extends ProgramLaunch<State> {
   readonly readFile: ReadFile;
   /** Returns a flag's text, or ''. A flag that is never asked for is reported as not simulated. */
   getFlag(name: string): string;
+  write(files: FileTree): void;
   log(...lines: string[]): void;
   /** Reports settings whose effect is not simulated. */
   ignore(...settings: string[]): void;
@@ -57,10 +58,9 @@ export function orFail<T>(result: T | Error, prefix = ''): T {
   return result instanceof Error ? fail(prefix + result.message) : result;
 }
 
-/** The images work in `/`. */
-export function toAbsolutePath(name: string): string {
+export function toAbsolutePath(name: string, cwd = '/'): string {
   const parts: string[] = [];
-  for (const part of name.split('/'))
+  for (const part of (name.startsWith('/') ? name : `${cwd}/${name}`).split('/'))
     if (part === '..') parts.pop();
     else if (part !== '' && part !== '.') parts.push(part);
   return `/${parts.join('/')}`;
@@ -69,8 +69,8 @@ export function toAbsolutePath(name: string): string {
 const MAX_LINKS = 40;
 
 /** Like Go's os.ReadFile. */
-export function readMountedFile(files: FileTree, name: string): string | Error {
-  let path = toAbsolutePath(name);
+export function readMountedFile(files: FileTree, name: string, cwd = '/'): string | Error {
+  let path = toAbsolutePath(name, cwd);
   for (let links = 0; files[path]?.kind === 'link' && links < MAX_LINKS; links += 1) {
     const target = files[path]?.text ?? '';
     path = toAbsolutePath(target.startsWith('/') ? target : `${path}/../${target}`);
@@ -102,6 +102,7 @@ export function startProgram<State>(
   const log: string[] = [];
   const ignored: string[] = [];
   const sockets: Socket[] = [];
+  const files = {};
   const used = new Set([...quietFlags, 'feature-gates']);
   try {
     const cluster = (launch.cluster.kube as KubeSpec).release;
@@ -115,7 +116,8 @@ export function startProgram<State>(
       ...launch,
       flags,
       release,
-      readFile: (path) => readMountedFile(launch.files, path),
+      readFile: (path) => readMountedFile(launch.files, path, launch.cwd),
+      write: (written) => Object.assign(files, written),
       getFlag: (name) => {
         used.add(name);
         return flags[name] ?? '';
@@ -139,7 +141,13 @@ export function startProgram<State>(
           : `the feature gate ${name}`,
       ),
     );
-    return { log, ignored, sockets, settings: { ...settings, release } };
+    return {
+      log,
+      ignored,
+      sockets,
+      ...(Object.keys(files).length > 0 && { files }),
+      settings: { ...settings, release },
+    };
   } catch (error) {
     if (!(error instanceof Exit)) throw error;
     const last = stampLine(error.message, date + EXIT_DELAY_MICROS);
@@ -153,15 +161,13 @@ function readCommandLine(component: KubeComponent, argv: readonly string[], rele
   );
   if (parsed instanceof Error) throw new Exit(`Error: ${parsed.message}`, 1);
   const { flags, operands } = parsed;
-  if (parseBool(flags.help ?? '') === true)
-    throw new Exit(`Orrery: the help text of ${component} is not simulated`, 0);
+  const answer = answerInquiry(component, argv.slice(1), formatReleaseVersion(release));
+  if (answer) throw new Exit(answer.join('\n'), 0);
   if (operands.some(Boolean))
     throw new Exit(
       `Error: "${component}" does not take any arguments, got ${formatGoStringList(operands)}`,
       1,
     );
-  if (parseBool(flags.version ?? '') === true)
-    throw new Exit(`Kubernetes ${formatReleaseVersion(release)}`, 0);
   const emulated =
     parseVersion(flags['emulated-version']?.replace(/^kube=/, '') ?? '')?.minor ?? release.minor;
   const oldest = release.minor - 3;

@@ -25,6 +25,7 @@ import {
 import { isWatch } from '../kube/requestUrl';
 import type { KubeList, Node } from '../kube/types';
 import type { NetworkResult } from '../kube-proxy/types';
+import type { DaemonOutputBody } from '../node/types';
 import type { LineCallback } from '../terminal/types';
 import { cordonNode, drainNode } from './drain';
 import { formatErrors } from './errors';
@@ -80,6 +81,7 @@ function handleEvent(ctx: KubectlContext): void {
     | CommandCallback
     | LineCallback
     | CallOutput
+    | DaemonOutputBody
     | NetworkResult<LineCallback>
     | ApiClientMessage
     | ApiStream
@@ -131,6 +133,9 @@ function handleEvent(ctx: KubectlContext): void {
       return;
     case 'ApiStream':
       onStreamOutput(ctx, body);
+      return;
+    case 'DAEMON_OUTPUT':
+      consoleModule?.onDaemonOutput(ctx, body);
       return;
     case 'FOR_LINE':
       consoleModule?.wakeLine(ctx, body);

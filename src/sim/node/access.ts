@@ -3,6 +3,7 @@
 import type { Effect, Entities } from '../kernel/types';
 import type { KubeletState } from '../kubelet/types';
 import type { FileEntry, FileTree } from '../shell/types';
+import type { ProgramOutput } from './program';
 import type { FileChanges, MachineChange, MachineChangeBody, MachineState } from './types';
 
 /** Its `machine` has the pods, containers and images. Null on a managed cluster. */
@@ -42,4 +43,26 @@ export function applyFileChanges(files: FileTree, changes: FileChanges): FileTre
     if (entry === null) delete next[path];
     else next[path] = entry;
   return next;
+}
+
+const MAX_APPENDED_CHARS = 200_000;
+
+/** What a program's output does to its files. */
+export function toFileChanges(
+  before: FileTree,
+  { files, append }: ProgramOutput,
+  modifiedAt: number,
+): FileChanges {
+  const changes: Record<string, FileEntry | null> = {};
+  for (const [path, entry] of Object.entries(files ?? {}))
+    changes[path] = entry && { modifiedAt, ...entry };
+  for (const [path, added] of Object.entries(append ?? {})) {
+    const all = (before[path]?.text ?? '') + added;
+    const text =
+      all.length > MAX_APPENDED_CHARS
+        ? all.slice(all.indexOf('\n', all.length - MAX_APPENDED_CHARS / 2) + 1)
+        : all;
+    changes[path] = { ...(before[path] ?? { mode: 0o600 }), kind: 'file', text, modifiedAt };
+  }
+  return changes;
 }

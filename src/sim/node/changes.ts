@@ -11,6 +11,7 @@ import { scheduleRelist } from '../kubelet/podWorker';
 import { changePod } from '../kubelet/runtime/commands';
 import { limitEnd } from '../kubelet/runtime/podRun';
 import type { RuntimeContainer } from '../kubelet/types';
+import type { Signal } from '../shell/types';
 import {
   callEntity,
   getSystem,
@@ -20,8 +21,10 @@ import {
   updateSystem,
   writeHostFiles,
 } from './context';
+import { findDaemon, signalDaemon, startDaemon } from './daemons';
+import { getMainProcess } from './processTable';
 import type { MachineChange } from './types';
-import { controlUnit, dropUnits, reloadUnits, UNIT_NAMES } from './units';
+import { controlUnit, dropUnits, listUnits, reloadUnits } from './units';
 
 /** Assumed time from a reboot until systemd starts the units. */
 const REBOOT_MICROS: Micros = 15_000_000;
@@ -34,6 +37,8 @@ export function applyChange(ctx: MachineContext, change: MachineChange): void {
     noteMachine(ctx, 'filesChanged', { paths });
   } else if (ctx.state.machine.offSince !== null) return;
   else if (change.kind === 'unit') controlUnit(ctx, change.unit, change.verb);
+  else if (change.kind === 'spawn') startDaemon(ctx, change.launch);
+  else if (change.kind === 'signal') signalProcess(ctx, change.pid, change.signal);
   else if (change.kind === 'daemonReload') reloadUnits(ctx);
   else if (change.kind === 'packages')
     updateSystem(ctx, { packages: { ...getSystem(ctx).packages, ...change.packages } });
@@ -49,6 +54,15 @@ export function applyChange(ctx: MachineContext, change: MachineChange): void {
     powerOff(ctx);
     if (change.kind === 'reboot') setProcessTimer(ctx, 'boot', REBOOT_MICROS, { type: 'START' });
   }
+}
+
+/** Any signal that ends a container's process ends it at once. */
+function signalProcess(ctx: MachineContext, pid: number, signal: Signal): void {
+  const isTarget = (container: RuntimeContainer) => getMainProcess(container).pid === pid;
+  if (findDaemon(ctx, pid)) signalDaemon(ctx, pid, signal);
+  else if (/^(TERM|INT|QUIT|KILL)$/.test(signal))
+    for (const { uid, containers } of ctx.state.machine.pods.values())
+      if (containers.some(isTarget)) endContainers(ctx, uid, isTarget, false);
 }
 
 /** `crictl stop` waits for no grace period by default. */
@@ -96,6 +110,8 @@ export function powerOn(ctx: MachineContext): void {
     const body: PowerChanged = { type: 'POWER', machine: spec.name, isOn: true };
     if (isInCloud) callEntity(ctx, PROVIDER_ID, body);
   }
-  for (const name of UNIT_NAMES)
-    if (!wasOff || getSystem(ctx).units[name].isEnabled) controlUnit(ctx, name, 'start');
+  for (const name of listUnits(ctx)) {
+    const isWanted = !wasOff && (name === 'kubelet' || name === 'containerd');
+    if (isWanted || getSystem(ctx).units[name]?.isEnabled) controlUnit(ctx, name, 'start');
+  }
 }

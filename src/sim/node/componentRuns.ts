@@ -24,18 +24,17 @@ import { EMPTY_LOG } from '../kubelet/runtime/storedLog';
 import { getMounts } from '../kubelet/runtime/volumeMounts';
 import type { KubeletState } from '../kubelet/types';
 import { copyContainer, copyInstance } from '../kubelet/updates';
-import type { FileEntry, FileTree } from '../shell/types';
-import { applyFileChanges } from './access';
-import { getImageProgram } from './componentImages';
+import { applyFileChanges, toFileChanges } from './access';
+import { getImageComponent, getImageProgram } from './componentImages';
 import { askProcess, findAcceptor, getProgramContext } from './connections';
 import { callEntity, getSystem, type MachineContext, reportIgnored, updateSystem } from './context';
-import { getNetwork, listHostProcesses } from './processTable';
+import { applyDaemonOutput } from './daemons';
+import { getTemplateEntity } from './entities';
+import { getNetwork, listTakenSockets } from './processTable';
 import type { ProgramLaunch, ProgramOutput } from './program';
-import { findProgram } from './programs';
+import { findProgram, PROGRAMS } from './programs';
 import { parseComponentId } from './topology';
 import type { Socket, WatchedContainer } from './types';
-
-const MAX_APPENDED_CHARS = 200_000;
 
 export function findWatchedContainer({ machine }: KubeletState, { uid, id }: WatchedContainer) {
   return machine.pods.get(uid)?.containers.find((container) => container.id === id);
@@ -68,9 +67,9 @@ function describeLaunch(
     ...getProgramContext(ctx, entity, id),
     argv: expandArguments(run, container, [...executable, ...args]),
     tag: getImageTag(container.image),
-    takenSockets: listHostProcesses(ctx.state, ctx.entities, ctx.now).flatMap((process) =>
-      process.network === network ? process.sockets : [],
-    ),
+    cwd: '/',
+    env: {},
+    takenSockets: listTakenSockets(ctx, network),
     account: (metadata.namespace === 'kube-system' && spec.serviceAccountName) || '',
     files: readFiles(run, container, mounts),
     mounts: mounts.map(({ path, directory, target, isReadOnly }) => ({
@@ -92,6 +91,18 @@ export function startComponent(ctx: MachineContext, watched: WatchedContainer): 
   if (parseComponentId(entity) && getRuntimePod(ctx, uid)?.sandbox?.address !== ctx.state.address)
     applyOutput(ctx, watched, { ignored: ['a pod without hostNetwork'] });
   if ('settings' in start) callEntity(ctx, entity, { type: 'START', settings: start.settings });
+}
+
+/** A static pod whose component is running already may still fail, above all for its port. */
+export function startWithoutEntity(ctx: MachineContext, watched: WatchedContainer): void {
+  const component = getImageComponent(findWatchedContainer(ctx.state, watched)?.image ?? '');
+  const entity = component && getTemplateEntity(ctx, component);
+  const launch = entity && describeLaunch(ctx, { ...watched, entity });
+  if (component === '' || !launch) return;
+  const start = PROGRAMS[component].start(launch);
+  if ('settings' in start) return;
+  changePod(ctx, watched.uid, (pod) => updateInstance(pod, watched.id, { log: EMPTY_LOG }), true);
+  applyOutput(ctx, watched, { sockets: [], ...start });
 }
 
 /** Called after the kubelet has rewritten a pod's volumes. */
@@ -119,21 +130,6 @@ function setPorts(run: PodRun, id: string, sockets: readonly Socket[]): void {
   });
 }
 
-function withOutputFiles(before: FileTree, { files, append }: ProgramOutput, modifiedAt: number) {
-  const changes: Record<string, FileEntry | null> = {};
-  for (const [path, entry] of Object.entries(files ?? {}))
-    changes[path] = entry && { modifiedAt, ...entry };
-  for (const [path, added] of Object.entries(append ?? {})) {
-    const all = (before[path]?.text ?? '') + added;
-    const text =
-      all.length > MAX_APPENDED_CHARS
-        ? all.slice(all.indexOf('\n', all.length - MAX_APPENDED_CHARS / 2) + 1)
-        : all;
-    changes[path] = { mode: 0o600, ...before[path], kind: 'file', text, modifiedAt };
-  }
-  return applyFileChanges(before, changes);
-}
-
 /** Only the earliest exit counts, and none once the container is being stopped. */
 export function applyOutput(ctx: MachineContext, watched: WatchedContainer, output: ProgramOutput) {
   const { id, uid, isStopping } = watched;
@@ -152,7 +148,7 @@ export function applyOutput(ctx: MachineContext, watched: WatchedContainer, outp
     if (output.files || output.append) {
       const { changedAt } = run.contents;
       const before = readFiles(run, container);
-      const after = withOutputFiles(before, output, ctx.state.epoch + now);
+      const after = applyFileChanges(before, toFileChanges(before, output, ctx.state.epoch + now));
       writeFiles(run, container, { before, after, at: now });
       // A component's own files do not decide its probes.
       updateContents(run, { changedAt });
@@ -176,13 +172,15 @@ export function scheduleFaultLog(ctx: MachineContext): void {
 }
 
 export function logFaults(ctx: MachineContext): void {
-  for (const watched of getSystem(ctx).containers) {
-    const program = findProgram(watched.entity);
-    if (!program || watched.hasEnded) continue;
-    const context = getProgramContext(ctx, watched.entity, watched.id);
+  const { containers, daemons } = getSystem(ctx);
+  for (const runner of [...containers, ...daemons]) {
+    const program = findProgram(runner.entity);
+    if (!program || runner.hasEnded) continue;
+    const context = getProgramContext(ctx, runner.entity, 'id' in runner ? runner.id : '');
     const log = context.state.status === 'running' && program.describeFaults?.(context);
     if (!log || log.length === 0) continue;
-    applyOutput(ctx, watched, { log });
+    if ('id' in runner) applyOutput(ctx, runner, { log });
+    else applyDaemonOutput(ctx, runner, { log });
     scheduleFaultLog(ctx);
   }
 }

@@ -80,9 +80,9 @@ export function askProcess(
   if (!request.isTls && socket.isTls)
     return [400, 'Client sent an HTTP request to an HTTPS server.\n'];
   if (owner.kind === 'system') return [{ error: 'malformed HTTP response' }];
-  if (owner.kind === 'unit') return askKubelet(machine.state, request);
+  if (entity.startsWith('kubelet/')) return askKubelet(machine.state, request);
   const program = findProgram(entity);
-  const context = getProgramContext(machine, entity, owner.id);
+  const context = getProgramContext(machine, entity, 'id' in owner ? owner.id : '');
   return [program?.probe(request, context) ?? 200, program?.getBody?.(request, context)];
 }
 

@@ -10,27 +10,25 @@ import { isContainerReady } from '../kubelet/prober';
 import { readContainerLog } from '../kubelet/runtime/containerLogs';
 import type { RuntimeContainer, RuntimePod } from '../kubelet/types';
 import { getImageProgram } from './componentImages';
-import { applyOutput, findWatchedContainer, startComponent, updateWatch } from './componentRuns';
+import {
+  applyOutput,
+  findWatchedContainer,
+  startComponent,
+  startWithoutEntity,
+  updateWatch,
+} from './componentRuns';
 import { callEntity, getSystem, type MachineContext, noteMachine, updateSystem } from './context';
-import { getComponentId } from './topology';
+import { findFreeEntity, findRunner, recordStarter } from './entities';
 import type { WatchedContainer } from './types';
 
-/** A node has one entity for each component. A second container of that image is not simulated. */
+/** An ordinary pod may bring an etcd or an API server of its own, which is not the machine's. */
 function findEntity(ctx: MachineContext, pod: Pod, { image }: RuntimeContainer): string {
-  const { name } = getSystem(ctx);
   const component = getImageProgram(image);
-  if (component === 'kube-proxy' || component === 'coredns') return `${component}/${name}`;
-  if (component === '' || !(isStaticPod(pod) || component === 'cloud-controller-manager'))
-    return '';
-  const id = getComponentId(component, name);
-  return findRunner(ctx, id) || ctx.entities.get(id) === undefined ? '' : id;
-}
-
-/** The container whose program an entity runs now. */
-function findRunner(ctx: MachineContext, id: string): WatchedContainer | undefined {
-  return getSystem(ctx).containers.findLast(
-    ({ entity, hasEnded, isStopping }) => entity === id && !hasEnded && !isStopping,
-  );
+  if (component === 'kube-proxy' || component === 'coredns')
+    return `${component}/${getSystem(ctx).name}`;
+  const isServer = component === 'etcd' || component === 'kube-apiserver';
+  if (component === '' || (isServer && !isStaticPod(pod) && !pod.spec.hostNetwork)) return '';
+  return findFreeEntity(ctx, component, !isStaticPod(pod));
 }
 
 function toNoted({ pod, file, entity, container }: WatchedContainer) {
@@ -51,19 +49,27 @@ function beginWatch(ctx: MachineContext, { uid }: RuntimePod, container: Runtime
   const { pod } = instance.snapshot;
   if (containers.some((watched) => watched.id === id)) return;
   const entity = findEntity(ctx, pod, container);
-  if (entity === '' && !isStaticPod(pod)) return;
+  if (
+    entity === '' &&
+    !isStaticPod(pod) &&
+    !(pod.spec.hostNetwork && getImageProgram(container.image))
+  )
+    return;
   const key = getObjectKey(pod);
   const file = staticPods[key]?.file ?? '';
   const watched: WatchedContainer = { id, uid, pod: key, file, entity, container: name };
   updateSystem(ctx, { containers: [...containers, watched] });
   noteMachine(ctx, 'containerStarted', { ...toNoted(watched), restarts });
-  if (entity !== '' && container.end?.reason !== 'StartError') startComponent(ctx, watched);
+  recordStarter(ctx, entity, watched);
+  if (container.end?.reason !== 'StartError')
+    (entity === '' ? startWithoutEntity : startComponent)(ctx, watched);
   followContainer(ctx, getSystem(ctx).containers.at(-1) ?? watched);
 }
 
 function signal<B extends { type: string }>(ctx: MachineContext, to: WatchedContainer, body: B) {
   // A pod that was deleted by force may end after its successor has started.
-  const isReplaced = (findRunner(ctx, to.entity)?.id ?? to.id) !== to.id;
+  const runner = findRunner(ctx, to.entity) ?? to;
+  const isReplaced = !('id' in runner) || runner.id !== to.id;
   if (to.entity.startsWith(DNS_ID_PREFIX)) callEntity(ctx, to.entity, { ...body, instance: to.id });
   else if (to.entity !== '' && !isReplaced) callEntity(ctx, to.entity, body);
 }

@@ -9,8 +9,8 @@ import { HOST_STORE } from '../kubelet/runtime/volumeMounts';
 import type { KubeletState } from '../kubelet/types';
 import { copyHost, copyKubelet } from '../kubelet/updates';
 import type { ClusterSpec } from '../settings/spec';
-import { applyFileChanges, getHostFiles } from './access';
-import type { FileChanges, MachineNotes, RunningSystem, UnitName } from './types';
+import { applyFileChanges, getHostFiles, toFileChanges } from './access';
+import type { Daemon, DaemonOutputBody, FileChanges, MachineNotes, RunningSystem } from './types';
 
 export interface MachineContext extends KubeletContext {
   readonly cluster: ClusterSpec;
@@ -63,7 +63,7 @@ export function writeHostFiles(ctx: KubeletContext, changes: FileChanges): void 
 
 export function writeJournal(
   ctx: KubeletContext,
-  unit: UnitName,
+  unit: string,
   lines: readonly string[],
   source = 'systemd[1]',
 ): void {
@@ -84,14 +84,50 @@ export function logKubelet(
   );
 }
 
-export function printKubeletLine(ctx: KubeletContext, line: string): void {
-  const { pid } = getSystem(ctx).units.kubelet;
-  writeJournal(
-    ctx,
-    'kubelet',
-    [stampLine(line, ctx.state.epoch + ctx.now, pid)],
-    `kubelet[${pid}]`,
-  );
+export function printKubeletLine(
+  ctx: KubeletContext,
+  line: string,
+  daemon = getSystem(ctx).daemons.findLast(({ entity }) => entity === ctx.self),
+): void {
+  if (daemon) printDaemonLines(ctx, daemon, [stampLine(line, ctx.state.epoch + ctx.now)]);
+}
+
+/** A program does not know its process ID, and writes 1 into klog's header. */
+const KLOG_PID = /(?<=^[IWEF]\d{4} \S+ ) {6}1/;
+
+/** Writes to the journal, or to wherever the shell has directed the stream. */
+export function printDaemonLines(
+  ctx: KubeletContext,
+  daemon: Daemon,
+  written: readonly string[],
+  stream: 'stdout' | 'stderr' = 'stderr',
+): void {
+  const { owner, program, pid } = daemon;
+  if (written.length === 0) return;
+  const lines = written.map((line) => line.replace(KLOG_PID, `${pid}`.padStart(7)));
+  if (owner.kind === 'unit') {
+    writeJournal(ctx, owner.unit, lines, `${program.slice(0, 15)}[${pid}]`);
+    return;
+  }
+  const [target, text] = [owner[stream], `${lines.join('\n')}\n`];
+  const files = getHostFiles(ctx.state);
+  if (target === 'pipe') reportToShell(ctx, daemon, { piped: [{ stream, text }] });
+  else if (target === 'stdout' || target === 'stderr')
+    reportToShell(ctx, daemon, { shown: [{ stream: target, text }] });
+  else if (target !== 'null' && files[target.path]?.kind === 'file') {
+    const append = { [target.path]: text };
+    writeHostFiles(ctx, toFileChanges(files, { append }, ctx.state.epoch + ctx.now));
+  }
+}
+
+export function reportToShell(
+  ctx: KubeletContext,
+  { owner, pid }: Daemon,
+  news: Omit<DaemonOutputBody, 'type' | 'number' | 'pid'>,
+): void {
+  if (owner.kind !== 'shell') return;
+  const body: DaemonOutputBody = { type: 'DAEMON_OUTPUT', number: owner.line, pid, ...news };
+  callEntity(ctx, 'kubectl/kubectl', body);
 }
 
 const MAX_NOTICES = 10;

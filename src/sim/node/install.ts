@@ -21,13 +21,14 @@ import { listManifestFiles } from './manifestFiles';
 import { AGENT_FILES, CNI_FOLDER } from './networkConfig';
 import {
   API_SERVER_PORT,
+  COMPONENT_NAMES,
   getFirstNode,
   LAST_MASTER_MINOR,
   MANIFESTS_FOLDER,
   MASTER_ROLE,
 } from './topology';
-import type { ControlPlaneSpec, MachineSpec, RunningSystem, Unit, UnitName } from './types';
-import { loadUnitFiles } from './unitFiles';
+import type { ControlPlaneSpec, Daemon, MachineSpec, RunningSystem, Unit, UnitName } from './types';
+import { createUnit, loadUnitFiles } from './unitFiles';
 
 const CONTAINERD_UNIT = `[Unit]
 Description=containerd container runtime
@@ -88,17 +89,16 @@ function createSystemFiles(name: string, machines: readonly MachineSpec[]): File
 }
 
 function createSystem(machine: MachineSpec, files: FileTree, kube: KubeSpec): RunningSystem {
-  const createUnit = (name: UnitName): Unit => ({
-    state: 'inactive',
-    since: 0,
+  const installUnit = (name: UnitName): Unit => ({
+    ...createUnit(loadUnitFiles(files, name)),
     isEnabled: true,
-    pid: 0,
-    argv: [],
-    exitCode: null,
-    restarts: 0,
-    loaded: loadUnitFiles(files, name),
   });
-  const running = { state: 'active', pid: 600, argv: ['/usr/bin/containerd'] } as const;
+  const process = { pid: 600, argv: ['/usr/bin/containerd'] };
+  const containerd: Daemon = {
+    ...{ program: 'containerd', cwd: '/', env: {}, entity: '', startedAt: 0, sockets: [] },
+    ...process,
+    owner: { kind: 'unit', unit: 'containerd' },
+  };
   const installed = {
     version: `${formatReleaseVersion(kube.release).slice(1)}-1.1`,
     isHeld: !kube.controlPlane?.isEmpty,
@@ -107,9 +107,17 @@ function createSystem(machine: MachineSpec, files: FileTree, kube: KubeSpec): Ru
     ...machine,
     bootedAt: 0,
     units: {
-      kubelet: createUnit('kubelet'),
-      containerd: { ...createUnit('containerd'), ...running },
+      kubelet: installUnit('kubelet'),
+      containerd: { ...installUnit('containerd'), ...process, state: 'active' },
     },
+    daemons: [containerd],
+    starters: {},
+    usualComponents: COMPONENT_NAMES.filter(
+      (name) =>
+        machine.role === 'control-plane' &&
+        (name !== 'etcd' || kube.controlPlane?.externalEtcd.length === 0) &&
+        (name !== 'cloud-controller-manager' || kube.cloud !== undefined),
+    ),
     journal: [],
     packages: { kubeadm: installed, kubelet: installed, kubectl: installed },
     staticPodPath: '',

@@ -5,12 +5,11 @@ import { connect } from '../control-plane/connect';
 import { parseFeatureGates, validateFeatureGates } from '../control-plane/flags/featureGates';
 import { parseArguments } from '../control-plane/flags/parseArguments';
 import { loadKubeconfig, type ReadFile } from '../control-plane/kubeconfig';
+import { readMountedFile, toAbsolutePath } from '../control-plane/startup';
 import { memoizeByText } from '../kernel/memoize';
 import type { Version } from '../kube/release';
 import { parseVersion } from '../kube/release';
 import { KUBELET_CONFIG } from '../kubeadm/init/kubeletFiles';
-import { isDirectory, readTextFile } from '../kubelet/runtime/fileSystem';
-import { normalizePath } from '../kubelet/runtime/volumeMounts';
 import { copyKubelet } from '../kubelet/updates';
 import { formatYamlError, readYaml } from '../text/yamlReader';
 import { getHostFiles } from './access';
@@ -22,7 +21,7 @@ import {
   writeJournal,
 } from './context';
 import { readKubeletSettings, type SettingFields } from './kubeletSettings';
-import type { ControlPlaneSpec } from './types';
+import type { ControlPlaneSpec, Daemon } from './types';
 
 interface KubeletConfiguration extends SettingFields {
   readonly apiVersion?: string;
@@ -59,6 +58,13 @@ const MODELED_FLAGS = `config kubeconfig bootstrap-kubeconfig pod-manifest-path 
   container-runtime-endpoint client-ca-file anonymous-auth authorization-mode cluster-dns
   cluster-domain healthz-bind-address healthz-port read-only-port node-labels
   register-with-taints`.split(/\s+/);
+/** Without a file, the kubelet has the lax defaults of its flags (options.go, applyLegacyDefaults). */
+const LEGACY_DEFAULTS: KubeletConfiguration = {
+  authentication: { anonymous: { enabled: true } },
+  authorization: { mode: 'AlwaysAllow' },
+  readOnlyPort: 10_255,
+  others: {},
+};
 const CONTAINERD_SOCKET = '/run/containerd/containerd.sock';
 
 const decodeConfiguration = memoizeByText((text): KubeletConfiguration | Error => {
@@ -92,22 +98,15 @@ function loadConfiguration(path: string, readFile: ReadFile): KubeletConfigurati
 }
 
 /** Returns why the kubelet exits (cmd/kubelet/app/server.go), or null once its settings apply. */
-export function configureKubelet(ctx: MachineContext, args: readonly string[]): string | null {
-  const files = getHostFiles(ctx.state);
-  const readFile: ReadFile = (path) =>
-    readTextFile(files, normalizePath(path)) ??
-    new Error(
-      isDirectory(files, normalizePath(path))
-        ? `read ${path}: is a directory`
-        : `open ${path}: no such file or directory`,
-    );
-  const parsed = parseArguments('kubelet', args);
+export function configureKubelet(ctx: MachineContext, { argv, cwd, owner }: Daemon): string | null {
+  const readFile: ReadFile = (path) => readMountedFile(getHostFiles(ctx.state), path, cwd);
+  const parsed = parseArguments('kubelet', argv.slice(1));
   if (parsed instanceof Error) return `failed to parse kubelet flag: ${parsed.message}`;
   const { flags, operands } = parsed;
   if (operands.length > 0) return `unknown command ${operands[0]}`;
   const config: KubeletConfiguration | Error = flags.config
     ? loadConfiguration(flags.config, readFile)
-    : { others: {} };
+    : LEGACY_DEFAULTS;
   if (config instanceof Error)
     return `failed to load kubelet config file, path: ${flags.config}, error: failed to load Kubelet config file ${flags.config}, error ${config.message}`;
   const gates = {
@@ -128,7 +127,8 @@ export function configureKubelet(ctx: MachineContext, args: readonly string[]): 
     checkRuntime(ctx, flags['container-runtime-endpoint'] ?? config.containerRuntimeEndpoint);
   if (error !== null) return `failed to run Kubelet: ${error}`;
   updateSystem(ctx, { kubelet });
-  applySettings(ctx, flags, config);
+  const notice = applySettings(ctx, flags, config, cwd);
+  if (notice !== '' && owner.kind === 'unit') writeJournal(ctx, owner.unit, [notice], 'Orrery');
   return null;
 }
 
@@ -163,11 +163,17 @@ function checkRuntime(ctx: MachineContext, configured: string | undefined): stri
     : `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${socket}: connect: no such file or directory"`;
 }
 
-function getInstalledVersion(ctx: MachineContext): Version {
+export function getInstalledVersion(ctx: MachineContext): Version {
   return parseVersion(getSystem(ctx).packages.kubelet?.version ?? '') ?? ctx.state.release;
 }
 
-function applySettings(ctx: MachineContext, flags: Flags, config: KubeletConfiguration): void {
+/** Returns the notice about settings without effect, or ''. */
+function applySettings(
+  ctx: MachineContext,
+  flags: Flags,
+  config: KubeletConfiguration,
+  cwd: string,
+): string {
   const { spec, release } = ctx.state;
   const maxPods = Number(flags['max-pods'] ?? config.maxPods);
   const { capacity } = ctx.cluster.kube?.kubelets.find(({ name }) => name === spec.name) ?? spec;
@@ -177,13 +183,12 @@ function applySettings(ctx: MachineContext, flags: Flags, config: KubeletConfigu
     spec: { ...spec, capacity: maxPods > 0 ? { ...capacity, pods: `${maxPods}` } : capacity },
     release: isSameRelease ? release : { ...release, ...version },
   });
-  const staticPodPath = normalizePath(flags['pod-manifest-path'] ?? config.staticPodPath ?? '');
-  updateSystem(ctx, { staticPodPath });
+  const folder = flags['pod-manifest-path'] ?? config.staticPodPath ?? '';
+  updateSystem(ctx, { staticPodPath: folder && toAbsolutePath(folder, cwd) });
   const { others: defaults } = decodeConfiguration(KUBELET_CONFIG) as KubeletConfiguration;
   const ignored = [
     ...Object.keys(flags).flatMap((flag) => (MODELED_FLAGS.includes(flag) ? [] : `--${flag}`)),
     ...Object.keys(config.others).filter((field) => config.others[field] !== defaults[field]),
   ];
-  const notice = reportIgnored(ctx, 'the kubelet', ignored);
-  if (notice !== '') writeJournal(ctx, 'kubelet', [notice], 'Orrery');
+  return reportIgnored(ctx, 'the kubelet', ignored);
 }

@@ -28,6 +28,8 @@ import {
   updateSystem,
   writeJournal,
 } from './context';
+import { applyDaemonOutput, followDaemons, signalDaemon } from './daemons';
+import { findRunner } from './entities';
 import { editFile } from './fileEdits';
 import { logMissingNode, logNote, logSyncErrors } from './kubeletLog';
 import { replaceDeletedMirror, syncMirrorPods } from './mirrorPods';
@@ -35,12 +37,19 @@ import { followNetworkConfig } from './networkConfig';
 import type { ProgramOutputBody } from './program';
 import { handleWatchEvents, listFolder, syncStaticPods, watchFolder } from './staticPods';
 import type { FileEdit, MachineChangeBody } from './types';
-import { controlUnit, restartFailedUnit } from './units';
+import { controlUnit, listUnits, restartUnit, scheduleRestart, superviseUnits } from './units';
 
 function applyFileEdit(ctx: MachineContext, edit: FileEdit): void {
   const files = editFile(getHostFiles(ctx.state), edit, ctx.state.epoch + ctx.now);
   if (files instanceof Error) writeJournal(ctx, 'kubelet', [files.message], 'Orrery');
   else applyChange(ctx, { kind: 'files', files });
+}
+
+function stopKubelet(ctx: MachineContext): void {
+  const runner = findRunner(ctx, ctx.self);
+  if (runner && 'owner' in runner && runner.owner.kind === 'shell')
+    signalDaemon(ctx, runner.pid, 'TERM');
+  else controlUnit(ctx, 'kubelet', 'stop');
 }
 
 const whileRunning = (handle: (ctx: MachineContext) => void) => (ctx: MachineContext) => {
@@ -51,7 +60,7 @@ const whileRunning = (handle: (ctx: MachineContext) => void) => (ctx: MachineCon
 const HANDLERS: Readonly<Record<string, (ctx: MachineContext, body: never) => void>> = {
   START: powerOn,
   STOP: (ctx, { signal }: { signal: string }) =>
-    signal === 'TERM' ? controlUnit(ctx, 'kubelet', 'stop') : powerOff(ctx),
+    signal === 'TERM' ? stopKubelet(ctx) : powerOff(ctx),
   RESUME(ctx) {
     passToKubelet(ctx, ctx.event.body);
     if (ctx.state.status !== 'running') return;
@@ -62,7 +71,8 @@ const HANDLERS: Readonly<Record<string, (ctx: MachineContext, body: never) => vo
     for (const change of changes) applyChange(ctx, change);
   },
   EDIT_FILE: applyFileEdit,
-  UNIT_RESTART: restartFailedUnit,
+  UNIT_RESTART: restartUnit,
+  DAEMON_END: followDaemons,
   MANIFEST_WATCH: whileRunning(handleWatchEvents),
   MANIFEST_LISTING: whileRunning(listFolder),
   MIRROR: (ctx) => updateSystem(ctx, { mirrorRequests: [] }),
@@ -85,6 +95,8 @@ const HANDLERS: Readonly<Record<string, (ctx: MachineContext, body: never) => vo
   },
   PROBE: (ctx, body: ProbeTimerBody) => passToKubelet(ctx, answerProbe(ctx, body)),
   PROGRAM_OUTPUT(ctx, output: ProgramOutputBody) {
+    const runner = findRunner(ctx, ctx.event.from);
+    if (runner && 'pid' in runner) return applyDaemonOutput(ctx, runner, output);
     const watched = getSystem(ctx).containers.findLast(({ entity, id }) =>
       output.instance ? id === output.instance : entity === ctx.event.from,
     );
@@ -117,6 +129,7 @@ export function withMachine(
 }
 
 function followChanges(ctx: MachineContext, before: KubeletState): void {
+  if (ctx.state.os !== before.os) superviseUnits(ctx);
   followNetworkConfig(ctx, before);
   const getPodCache = ({ connection }: KubeletState) => connection.informers.get('pods');
   if (ctx.state.status === 'running') {
@@ -144,6 +157,8 @@ function followChanges(ctx: MachineContext, before: KubeletState): void {
     if (effect.kind === 'cancelAll') {
       forgetContainerTimers(ctx);
       scheduleFaultLog(ctx);
+      followDaemons(ctx);
+      for (const unit of listUnits(ctx)) scheduleRestart(ctx, unit);
     } else if (effect.kind === 'note') logNote(ctx, effect);
   }
   const { machine, workers, os } = ctx.state;

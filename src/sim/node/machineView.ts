@@ -16,6 +16,8 @@ import type { KubeletState } from '../kubelet/types';
 import type { FileTree } from '../shell/types';
 import { getHostFiles } from './access';
 import { getSystem } from './context';
+import { findRunner } from './entities';
+import { listExtraSchedulers } from './extraSchedulers';
 import { listManifestFiles, readManifest } from './manifestFiles';
 import { getPodComponent } from './staticPods';
 import {
@@ -25,7 +27,14 @@ import {
   getParkedPath,
   listControlPlaneNodes,
 } from './topology';
-import type { ControlPlaneSpec, LoadBalancerView, MachinePodView, MachineView } from './types';
+import type {
+  ComponentName,
+  ControlPlaneSpec,
+  LoadBalancerView,
+  MachineComponentView,
+  MachinePodView,
+  MachineView,
+} from './types';
 
 function listSystemPods({ machine, workers }: KubeletState): Pod[] {
   const pods = new Map([...workers].map(([uid, { pod }]) => [uid, pod]));
@@ -78,6 +87,31 @@ const listCertificates = memoizeByIdentity((files: FileTree) =>
   }),
 );
 
+function listComponentViews(state: KubeletState): MachineComponentView[] {
+  const { name, starters, usualComponents } = getSystem({ state });
+  const toRow = (component: ComponentName | 'kubelet', entity: string): MachineComponentView => {
+    const [runner, startedBy = ''] = [findRunner({ state }, entity), starters[entity]] as const;
+    const sockets = runner?.sockets ?? [];
+    return {
+      component,
+      entity,
+      state: runner ? 'running' : startedBy === '' ? 'never' : 'stopped',
+      startedBy,
+      port:
+        (component === 'kubelet' ? sockets.find(({ isTls }) => isTls) : sockets[0])?.port ?? null,
+    };
+  };
+  return [
+    ...COMPONENT_NAMES.map((component) => toRow(component, getComponentId(component, name))).filter(
+      (row) => row.state !== 'never' || usualComponents.some((other) => other === row.component),
+    ),
+    ...listExtraSchedulers(name)
+      .map((entity) => toRow('kube-scheduler', entity))
+      .filter((row) => row.state === 'running'),
+    toRow('kubelet', `kubelet/${name}`),
+  ];
+}
+
 function createMachineView(state: KubeletState): MachineView {
   const { name, role, address, units, staticPodPath } = getSystem({ state });
   const texts = Object.entries(listManifestFiles(getHostFiles(state), staticPodPath));
@@ -104,6 +138,7 @@ function createMachineView(state: KubeletState): MachineView {
       expiresAt: notAfter - state.epoch,
     })),
     pods,
+    components: listComponentViews(state),
   };
 }
 
@@ -131,14 +166,23 @@ export function buildLoadBalancerView(
 }
 
 export const getMachineOutcome = memoizeByIdentity((state: KubeletState) => {
-  const { units, packages } = getSystem({ state });
-  const { pods, kubeletVersion } = buildMachineView(state);
+  const { units, packages, daemons } = getSystem({ state });
+  const { pods, kubeletVersion, components: rows } = buildMachineView(state);
   const specs = listSystemPods(state).map(({ spec }) => spec.containers[0]);
-  const components = COMPONENT_NAMES.map((name) => {
+  const components = [...COMPONENT_NAMES, 'kubelet'].map((name) => {
+    const { startedBy = '', entity } = rows.find(({ component }) => component === name) ?? {};
+    const daemon = daemons.find((other) => other.entity === entity && !other.hasEnded);
+    if (daemon) {
+      const running = { isRunning: true, phase: 'Running', isReady: true, restarts: 0, image: '' };
+      return [name, { ...running, command: daemon.argv.join(' '), startedBy }];
+    }
     const i = pods.findIndex(({ component }) => component === name);
     const { phase = '', isReady = false, restarts = 0, image = '' } = pods[i] ?? {};
     const command = [specs[i]?.command ?? [], specs[i]?.args ?? []].flat().join(' ');
-    return [name, { isRunning: phase === 'Running', phase, isReady, restarts, image, command }];
+    return [
+      name,
+      { isRunning: phase === 'Running', phase, isReady, restarts, image, command, startedBy },
+    ];
   });
   const expiry = getFirstExpiry(getHostFiles(state));
   return {

@@ -10,6 +10,8 @@ export const MACHINE_NOTES: readonly (keyof MachineNotes)[] = [
   'containerExited',
   'containerBackOff',
   'unitChanged',
+  'processStarted',
+  'processEnded',
   'powerChanged',
 ];
 

@@ -14,7 +14,7 @@ import { getContainerSpec } from '../kubelet/runtime/podRun';
 import type { KubeletState, RuntimeContainer, RuntimePod } from '../kubelet/types';
 import { ANY_ADDRESS } from './sockets';
 import { parseComponentId } from './topology';
-import type { Socket, Unit, UnitName, WatchedContainer } from './types';
+import type { Daemon, Socket, WatchedContainer } from './types';
 
 export interface HostProcess {
   readonly pid: number;
@@ -23,7 +23,7 @@ export interface HostProcess {
   /** What started it, and so what stops it. */
   readonly owner:
     | { readonly kind: 'system' }
-    | { readonly kind: 'unit'; readonly unit: UnitName }
+    | Daemon['owner']
     | { readonly kind: 'container'; readonly id: string };
   /** The entity that runs its program; '' if that is no system program. */
   readonly entity: EntityId;
@@ -45,7 +45,7 @@ export function listHostProcesses(
   entities: Entities,
   now: Micros,
 ): HostProcess[] {
-  const { os, machine, status } = state;
+  const { os, machine } = state;
   if (os === undefined || machine.offSince !== null) return [];
   const common = { entity: '', isFrozen: false, network: os.address };
   const system = SYSTEM_PROCESSES.map(
@@ -56,17 +56,14 @@ export function listHostProcesses(
       owner: { kind: 'system' },
     }),
   );
-  const units = (Object.entries(os.units) as [UnitName, Unit][])
-    .filter(([, unit]) => unit.state === 'active')
+  const isPaused = (entity: EntityId) =>
+    (entities.get(entity)?.state as ProcessState | undefined)?.status === 'paused';
+  const daemons = os.daemons
+    .filter(({ hasEnded }) => !hasEnded)
     .map(
-      ([unit, { pid, argv, since }]): HostProcess => ({
-        ...common,
-        pid,
-        argv,
-        startedAt: since,
-        owner: { kind: 'unit', unit },
-        isFrozen: unit === 'kubelet' && status === 'paused',
-        sockets: (unit === 'kubelet' && os.kubelet?.sockets) || [],
+      ({ pid, argv, startedAt, owner, entity, sockets }): HostProcess => ({
+        ...{ ...common, pid, argv, startedAt, owner, entity, sockets },
+        isFrozen: isPaused(entity),
       }),
     );
   const containers = [...machine.pods.values()].flatMap((pod) =>
@@ -76,13 +73,12 @@ export function listHostProcesses(
         const { id, startedAt, program } = container;
         const watched = os.containers.find((other) => other.id === id);
         const entity = watched?.entity ?? '';
-        const process = entities.get(entity)?.state as ProcessState | undefined;
         return {
           ...getMainProcess(container),
           startedAt,
           owner: { kind: 'container', id },
           entity,
-          isFrozen: process?.status === 'paused' || isHung(program, now - startedAt),
+          isFrozen: isPaused(entity) || isHung(program, now - startedAt),
           network: getNetwork(state, pod, entity),
           sockets: watched?.entity
             ? listProgramSockets(watched, entities)
@@ -90,7 +86,16 @@ export function listHostProcesses(
         };
       }),
   );
-  return [...system, ...units, ...containers].sort((a, b) => a.pid - b.pid);
+  return [...system, ...daemons, ...containers].sort((a, b) => a.pid - b.pid);
+}
+
+export function listTakenSockets(
+  { state, entities, now }: { state: KubeletState; entities: Entities; now: Micros },
+  network: string,
+): Socket[] {
+  return listHostProcesses(state, entities, now).flatMap((process) =>
+    process.network === network ? process.sockets : [],
+  );
 }
 
 /** A component always uses the machine's network. */

@@ -1,6 +1,6 @@
 /**
- * What a machine needs from a component to run it in a container. The machine starts and stops the
- * component's entity with the container, and ends the container when the entity stops by itself.
+ * What a machine needs from a component to run it, in a container or not. The machine starts and stops
+ * the component's entity with the process, and ends the process when the entity stops by itself.
  */
 
 import type { Effect, Entities, EntityId, Micros } from '../kernel/types';
@@ -26,13 +26,16 @@ export interface ProgramContext<State> {
 export interface ProgramLaunch<State> extends ProgramContext<State> {
   /** With the executable first. */
   readonly argv: readonly string[];
-  /** The image's tag, such as `v1.34.3` or `3.6.5-0`. */
+  readonly cwd: string;
+  /** Empty in a container. */
+  readonly env: Readonly<Record<string, string>>;
+  /** The image's tag or the installed release, such as `v1.34.3` or `3.6.5-0`. */
   readonly tag: string;
   /** What other processes have bound in its network. */
   readonly takenSockets: readonly Socket[];
   /** The ServiceAccount of kube-system whose token it has, or ''. */
   readonly account: string;
-  /** What the container sees: its mounts, at their paths in the container. */
+  /** What the process sees. In a container, those are its mounts. */
   readonly files: FileTree;
   /** Outer mounts first. `hostPath` is null for any other kind of volume. */
   readonly mounts: readonly {

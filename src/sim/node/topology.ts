@@ -1,6 +1,7 @@
 /** The names and addresses of a kubeadm cluster's machines and components. */
 
 import type { EntityId } from '../kernel/types';
+import { getExtraSchedulerNode } from './extraSchedulers';
 import { isLoopback } from './sockets';
 import type { ComponentName, ControlPlaneSpec, MachineSpec, SystemProgramName } from './types';
 
@@ -64,11 +65,13 @@ export function parseComponentId(id: EntityId): { component: ComponentName; node
   return node && component ? { component, node } : null;
 }
 
-/** Like `parseComponentId`, but also for the add-ons, which any node can run. */
+/** Like `parseComponentId`, but also for the add-ons and extra schedulers, which any node can run. */
 export function parseProgramId(
   id: EntityId,
 ): { component: SystemProgramName; node: string } | null {
   const [kind, node = ''] = id.split('/');
+  const host = getExtraSchedulerNode(id);
+  if (host !== undefined) return { component: 'kube-scheduler', node: host };
   return kind === 'kube-proxy' || kind === 'coredns' || kind === 'etcd'
     ? { component: kind, node }
     : parseComponentId(id);
@@ -85,9 +88,17 @@ export const listSpares = (spec: ControlPlaneSpec | undefined): MachineSpec[] =>
 export const listSpareIds = (spec: ControlPlaneSpec | undefined, component: ComponentName) =>
   listSpares(spec).map(({ name }) => getComponentId(component, name));
 
-/** Views and queries leave out such an entity until it first starts. `state` is any entity's. */
+/**
+ * Views and queries leave out such an entity until it first starts, and an extra scheduler while no
+ * process uses it. `state` is any entity's.
+ */
 export function isUnusedOnSpare(state: unknown): boolean {
-  const { name = '', starts } = state as { readonly name?: string; readonly starts?: number };
+  const {
+    name = '',
+    starts,
+    status,
+  } = state as { name?: string; starts?: number; status?: string };
+  if (getExtraSchedulerNode(name) !== undefined) return status === 'stopped';
   return starts === 0 && KUBE_COMPONENT_ID.test(`any/${name}`) && !findControlPlaneName(name);
 }
 
@@ -109,5 +120,7 @@ export function resolveHost(spec: ControlPlaneSpec, from: string, host: string):
 /** Returns `cp-1` for `kube-scheduler-cp-1`. Any other process is a host of its own. */
 export function getProcessHost(name: string): string {
   const node = KUBE_COMPONENT_ID.exec(`any/${name}`)?.[1] ?? findControlPlaneName(name);
-  return node && COMPONENT_NAMES.some((it) => name === `${it}-${node}`) ? node : name;
+  return node && COMPONENT_NAMES.some((it) => name === `${it}-${node}`)
+    ? node
+    : (getExtraSchedulerNode(name) ?? name);
 }

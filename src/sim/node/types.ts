@@ -2,7 +2,7 @@
 
 import type { EntityId, Micros } from '../kernel/types';
 import type { Pod, Taint } from '../kube/types';
-import type { FileEntry, FileTree } from '../shell/types';
+import type { FileEntry, FileTree, OutputLine, OutputTarget, Signal } from '../shell/types';
 
 export type ComponentName =
   | 'etcd'
@@ -45,6 +45,7 @@ export interface ControlPlaneSpec {
   readonly terminal?: string;
 }
 
+/** The units that every machine has. */
 export type UnitName = 'kubelet' | 'containerd';
 
 export interface Unit {
@@ -62,13 +63,73 @@ export interface Unit {
   readonly exitCode: number | null;
   /** Automatic restarts since it was last started on request. */
   readonly restarts: number;
+  /** The times of the latest of those starts. */
+  readonly recentStarts?: readonly Micros[];
   /** The unit file and then its drop-ins, by path, as of the last `daemon-reload`. */
   readonly loaded: Readonly<Record<string, string>>;
 }
 
+export type DaemonName = Exclude<ComponentName, 'cloud-controller-manager'> | UnitName;
+
+/** A program outside of any container, as a shell or systemd starts it. */
+export interface DaemonLaunch {
+  readonly program: DaemonName;
+  readonly pid: number;
+  readonly argv: readonly string[];
+  readonly cwd: string;
+  readonly env: Readonly<Record<string, string>>;
+  readonly owner:
+    | { readonly kind: 'unit'; readonly unit: string }
+    | {
+        readonly kind: 'shell';
+        /** The number of the terminal's line. */
+        readonly line: number;
+        readonly stdout: OutputTarget;
+        readonly stderr: OutputTarget;
+        readonly ignoresHangup: boolean;
+      };
+}
+
+export interface DaemonExit {
+  readonly at: Micros;
+  readonly code: number;
+  /** What it prints as it ends. */
+  readonly log: readonly string[];
+  /** Why it fails. */
+  readonly error?: string;
+  /** The signal of which it dies. */
+  readonly signal?: Signal;
+  /** The notice with which the simulation has refused to run it. */
+  readonly unsimulated?: string;
+}
+
+export interface Daemon extends DaemonLaunch {
+  /** '' for containerd, and for a program that fails as it starts. */
+  readonly entity: EntityId;
+  readonly startedAt: Micros;
+  readonly sockets: readonly Socket[];
+  /** It may lie ahead. */
+  readonly exit?: DaemonExit;
+  readonly hasEnded?: true;
+}
+
+/** What a machine tells the terminal about a daemon that one of its lines has started. */
+export interface DaemonOutputBody {
+  readonly type: 'DAEMON_OUTPUT';
+  readonly number: number;
+  readonly pid: number;
+  /** Text for the screen, and text that goes through the pipes of the line. */
+  readonly shown?: readonly OutputLine[];
+  readonly piped?: readonly OutputLine[];
+  readonly exitCode?: number;
+  readonly unsimulated?: string;
+}
+
+export type Starter = 'shell' | 'systemd' | 'staticPod' | 'pod';
+
 export interface JournalEntry {
   readonly at: Micros;
-  readonly unit: UnitName;
+  readonly unit: string;
   /** Such as `systemd[1]` or `kubelet[812]`. */
   readonly source: string;
   readonly text: string;
@@ -83,7 +144,10 @@ export interface InstalledPackage {
 /** The part of a machine that outlives its kubelet, apart from files and containers. */
 export interface OperatingSystem extends MachineSpec {
   readonly bootedAt: Micros;
-  readonly units: Readonly<Record<UnitName, Unit>>;
+  /** By name, without `.service`. */
+  readonly units: Readonly<Record<UnitName, Unit>> & Readonly<Record<string, Unit>>;
+  /** Those that run, and the latest that have ended. */
+  readonly daemons: readonly Daemon[];
   /** The newest entries, oldest first. */
   readonly journal: readonly JournalEntry[];
   /** `kubeadm`, `kubelet` and `kubectl`. A kubelet runs the release installed when it started. */
@@ -142,6 +206,10 @@ export interface RunningSystem extends OperatingSystem {
   /** UIDs of the pods whose mirror is being created or deleted. */
   readonly mirrorRequests: readonly string[];
   readonly containers: readonly WatchedContainer[];
+  /** The components that belong on the machine, whether or not they have run. */
+  readonly usualComponents: readonly ComponentName[];
+  /** What has last started each entity. */
+  readonly starters: Readonly<Record<EntityId, Starter>>;
 }
 
 /** A machine as a tool sees it. Times are the run's, except in `files`. */
@@ -168,7 +236,9 @@ export type UnitVerb = 'start' | 'stop' | 'restart' | 'enable' | 'disable';
 
 export type MachineChange =
   | { readonly kind: 'files'; readonly files: FileChanges }
-  | { readonly kind: 'unit'; readonly unit: UnitName; readonly verb: UnitVerb }
+  | { readonly kind: 'unit'; readonly unit: string; readonly verb: UnitVerb }
+  | { readonly kind: 'spawn'; readonly launch: DaemonLaunch }
+  | { readonly kind: 'signal'; readonly pid: number; readonly signal: Signal }
   | { readonly kind: 'daemonReload' }
   | { readonly kind: 'packages'; readonly packages: OperatingSystem['packages'] }
   /** Removing what still runs kills it first. `id` is a full container ID. */
@@ -192,6 +262,12 @@ interface NotedContainer extends NotedPod {
   readonly container: string;
 }
 
+interface NotedProcess {
+  readonly program: DaemonName;
+  readonly entity: EntityId;
+  readonly pid: number;
+}
+
 /**
  * The data of a machine's notes, by reason. Each also has `node`. Only the containers of static pods
  * and of components get notes.
@@ -212,10 +288,13 @@ export interface MachineNotes {
   };
   readonly containerBackOff: NotedContainer & { readonly seconds: number };
   readonly unitChanged: {
-    readonly unit: UnitName;
+    readonly unit: string;
     readonly state: Unit['state'];
     readonly error: string;
   };
+  /** Only for what a shell starts. */
+  readonly processStarted: NotedProcess;
+  readonly processEnded: NotedProcess & { readonly exitCode: number; readonly lastLine: string };
   readonly powerChanged: { readonly isOn: boolean };
 }
 
@@ -242,6 +321,18 @@ export interface MachineView extends MachineSpec {
   readonly certificates?: readonly { readonly path: string; readonly expiresAt: Micros }[];
   /** Static pods and the pods of components, as the machine knows them. */
   readonly pods: readonly MachinePodView[];
+  /** The kubelet, the components that belong on the machine, and any other that has run there. */
+  readonly components: readonly MachineComponentView[];
+}
+
+export interface MachineComponentView {
+  readonly component: ComponentName | 'kubelet';
+  readonly entity: EntityId;
+  readonly state: 'never' | 'running' | 'stopped';
+  /** Of the latest start; '' if there was none. */
+  readonly startedBy: Starter | '';
+  /** Its main port, while it listens. */
+  readonly port: number | null;
 }
 
 export interface MachinePodView {

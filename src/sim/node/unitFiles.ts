@@ -1,15 +1,42 @@
 /** Reads systemd's unit files (systemd.unit(5), systemd.service(5), systemd.exec(5)). */
 
 import { isSameJson } from '../kernel/json';
+import type { Micros } from '../kernel/types';
 import { readTextFile } from '../kubelet/runtime/fileSystem';
 import type { FileTree } from '../shell/types';
-import type { MachineState, Unit, UnitName } from './types';
+import type { MachineState, Unit } from './types';
 
 /** A file in a later folder hides one of the same name in an earlier folder. */
-const UNIT_FOLDERS = ['/usr/lib/systemd/system', '/etc/systemd/system'];
+const UNIT_FOLDERS = ['/lib/systemd/system', '/usr/lib/systemd/system', '/etc/systemd/system'];
+
+/** A unit that has never run. */
+export function createUnit(loaded: Unit['loaded'] = {}): Unit {
+  const history = { since: 0, pid: 0, argv: [], exitCode: null, restarts: 0 };
+  return { ...history, state: 'inactive', isEnabled: false, loaded };
+}
+
+/** The units are kept in a plain object, so a name that every object has is no unit's. */
+export function listUnitNames(files: FileTree): string[] {
+  const names = Object.keys(files).flatMap((path) => {
+    const [, folder = '', name = ''] = /^(.*)\/([\w.:-]+)\.service$/.exec(path) ?? [];
+    return UNIT_FOLDERS.includes(folder) && !(name in {}) ? name : [];
+  });
+  return [...new Set(names)].sort();
+}
+
+const EXIT_NAMES: Readonly<Record<number, string>> = {
+  0: '/SUCCESS',
+  1: '/FAILURE',
+  2: '/INVALIDARGUMENT',
+  200: '/CHDIR',
+  203: '/EXEC',
+  255: '/EXCEPTION',
+};
+
+export const formatExitStatus = (code: number) => `${code}${EXIT_NAMES[code] ?? ''}`;
 
 /** Returns the unit file and its drop-ins in the order in which they apply; none without the first. */
-export function loadUnitFiles(files: FileTree, unit: UnitName): Unit['loaded'] {
+export function loadUnitFiles(files: FileTree, unit: string): Unit['loaded'] {
   const candidates = UNIT_FOLDERS.map((folder) => `${folder}/${unit}.service`);
   const main = candidates.findLast((path) => path in files);
   if (main === undefined) return {};
@@ -22,8 +49,8 @@ export function loadUnitFiles(files: FileTree, unit: UnitName): Unit['loaded'] {
   return Object.fromEntries(paths.map((path) => [path, readTextFile(files, path) ?? '']));
 }
 
-export function needsDaemonReload({ files, units }: MachineState, unit: UnitName): boolean {
-  return !isSameJson(loadUnitFiles(files, unit), units[unit].loaded);
+export function needsDaemonReload({ files, units }: MachineState, unit: string): boolean {
+  return !isSameJson(loadUnitFiles(files, unit), units[unit]?.loaded);
 }
 
 function splitWords(text: string): string[] {
@@ -45,23 +72,47 @@ function readAssignments(lines: readonly string[]): [string, string][] {
   });
 }
 
-/** The values of a `[Service]` setting. An empty assignment drops the earlier ones. */
-function readSetting(loaded: Unit['loaded'], name: string): string[] {
+/** The values of a setting. An empty assignment drops the earlier ones. */
+function readSetting(loaded: Unit['loaded'], name: string, within = '[Service]'): string[] {
   const lines = Object.values(loaded).flatMap((text) => {
     let section = '';
     return splitLines(text).filter((line) => {
       if (line.startsWith('[')) section = line;
-      return section === '[Service]';
+      return section === within;
     });
   });
   const values = readAssignments(lines).flatMap(([key, value]) => (key === name ? value : []));
   return values.slice(values.lastIndexOf('') + 1);
 }
 
+export const readDescription = ({ loaded }: Unit, name = 'Description'): string =>
+  readSetting(loaded, name, '[Unit]').at(-1) ?? '';
+
+/** Without a target that wants it, a unit cannot be enabled. */
+export const isInstallable = ({ loaded }: Unit): boolean =>
+  ['WantedBy', 'RequiredBy'].some((name) => readSetting(loaded, name, '[Install]').length > 0);
+
+const isPolicy = (text: string) =>
+  /^(no|always|on-(success|failure|abnormal|watchdog|abort))$/.test(text);
+
+/** systemd's default is also the least delay here, which keeps a crash loop's events bounded. */
+const RESTART_DELAY_MICROS: Micros = 100_000;
+const MICROS_PER_UNIT: Readonly<Record<string, Micros>> = { ms: 1e3, m: 6e7, min: 6e7 };
+
+export function readRestartPolicy(loaded: Unit['loaded']) {
+  const [, count = 0, unit = ''] =
+    /^(\d{1,5}) ?([a-z]*)$/.exec(readSetting(loaded, 'RestartSec').at(-1) ?? '') ?? [];
+  return {
+    when: readSetting(loaded, 'Restart').findLast(isPolicy) ?? 'no',
+    delay: Math.max(RESTART_DELAY_MICROS, Number(count) * (MICROS_PER_UNIT[unit] ?? 1e6)),
+    hasStartLimit: !/^StartLimitInterval(Sec)?=0$/m.test(Object.values(loaded).join('\n')),
+  };
+}
+
 export interface Service {
   readonly argv: readonly string[];
-  /** Null if a failed start is final. */
-  readonly restartSeconds: number | null;
+  readonly cwd: string;
+  readonly env: Readonly<Record<string, string>>;
   readonly warnings: readonly string[];
 }
 
@@ -87,13 +138,9 @@ export function readService(loaded: Unit['loaded'], files: FileTree): Service | 
       ? splitWords(env.get(word.slice(1)) ?? '')
       : word.replace(/\$\{(\w+)\}/g, (_, key) => env.get(key) ?? ''),
   );
-  const policies = readSetting(loaded, 'Restart');
-  const isPolicy = (text: string) =>
-    /^(no|always|on-(success|failure|abnormal|watchdog|abort))$/.test(text);
-  const warnings = policies
+  const warnings = readSetting(loaded, 'Restart')
     .filter((text) => !isPolicy(text))
     .map((text) => `Failed to parse service restart specifier, ignoring: ${text}`);
-  const restarts = /^(always|on-failure)$/.test(policies.findLast(isPolicy) ?? '');
-  const seconds = Number(/^(\d{1,5})s?$/.exec(readSetting(loaded, 'RestartSec').at(-1) ?? '')?.[1]);
-  return { argv, warnings, restartSeconds: restarts ? seconds || 1 : null };
+  const cwd = readSetting(loaded, 'WorkingDirectory').at(-1)?.replace(/^~$/, '/root') ?? '/';
+  return { argv, warnings, cwd: cwd.replace(/(?<=.)\/$/, ''), env: Object.fromEntries(env) };
 }

@@ -1,45 +1,54 @@
-/** systemd's part: it starts and stops the kubelet and containerd, and restarts what fails. */
+/** systemd's part: it starts and stops services, and restarts those that end. */
 
 import { setProcessTimer } from '../kube/processLifecycle';
-import { formatReleaseVersion } from '../kube/release';
 import { scheduleNodeStatusUpdate } from '../kubelet/nodeStatus';
 import { resumePodWorkers } from '../kubelet/podWorker';
+import { isDirectory } from '../kubelet/runtime/fileSystem';
+import { SIMULATED_TOOLS } from '../shell/execute';
+import { getBaseName } from '../shell/files';
+import { SIGNALS } from '../shell/tasks';
 import { getHostFiles } from './access';
 import {
   getSystem,
   logKubelet,
   type MachineContext,
   noteMachine,
-  passToKubelet,
   updateSystem,
   writeJournal,
 } from './context';
-import { configureKubelet } from './kubeletConfig';
-import { adoptStaticPods } from './staticPods';
-import type { Unit, UnitName, UnitVerb } from './types';
-import { loadUnitFiles, readService } from './unitFiles';
+import { findDaemonName } from './daemonNames';
+import { findDaemon, signalDaemon, startDaemon } from './daemons';
+import type { DaemonExit, Unit, UnitVerb } from './types';
+import {
+  createUnit,
+  formatExitStatus,
+  listUnitNames,
+  loadUnitFiles,
+  readDescription,
+  readRestartPolicy,
+  readService,
+  type Service,
+} from './unitFiles';
 
-/** In the order in which they start. */
-export const UNIT_NAMES: readonly UnitName[] = ['containerd', 'kubelet'];
-
-const DESCRIPTIONS: Readonly<Record<UnitName, string>> = {
-  kubelet: 'kubelet.service - kubelet: The Kubernetes Node Agent',
-  containerd: 'containerd.service - containerd container runtime',
-};
-/** systemd's EXIT_EXEC. */
-const EXEC_FAILURE = 203;
+/** DefaultStartLimitBurst and DefaultStartLimitIntervalSec. */
+const START_LIMIT = { count: 5, micros: 10_000_000 };
 
 export interface UnitRestartBody {
   readonly type: 'UNIT_RESTART';
-  readonly unit: UnitName;
+  readonly unit: string;
 }
 
-function updateUnit(ctx: MachineContext, name: UnitName, change: Partial<Unit>): void {
+const getUnit = (ctx: MachineContext, name: string) => getSystem(ctx).units[name] as Unit;
+
+function updateUnit(ctx: MachineContext, name: string, change: Partial<Unit>): void {
   const { units } = getSystem(ctx);
-  updateSystem(ctx, { units: { ...units, [name]: { ...units[name], ...change } } });
+  updateSystem(ctx, { units: { ...units, [name]: { ...getUnit(ctx, name), ...change } } });
 }
 
-function enterState(ctx: MachineContext, unit: UnitName, state: Unit['state'], error = ''): void {
+const getTitle = (ctx: MachineContext, name: string) =>
+  [`${name}.service`, readDescription(getUnit(ctx, name))].filter(Boolean).join(' - ');
+
+function enterState(ctx: MachineContext, unit: string, state: Unit['state'], error = ''): void {
   updateUnit(ctx, unit, { state, since: ctx.now, hasFailed: state === 'inactive' && error !== '' });
   noteMachine(ctx, 'unitChanged', { unit, state, error });
   if (unit !== 'containerd' || ctx.state.status === 'stopped') return;
@@ -52,103 +61,167 @@ function enterState(ctx: MachineContext, unit: UnitName, state: Unit['state'], e
 }
 
 export function reloadUnits(ctx: MachineContext): void {
-  for (const name of UNIT_NAMES)
-    updateUnit(ctx, name, { loaded: loadUnitFiles(getHostFiles(ctx.state), name) });
+  const files = getHostFiles(ctx.state);
+  const { units } = getSystem(ctx);
+  for (const name of new Set([...Object.keys(units), ...listUnitNames(files)]))
+    updateUnit(ctx, name, { ...(units[name] ?? createUnit()), loaded: loadUnitFiles(files, name) });
 }
 
-export function controlUnit(ctx: MachineContext, name: UnitName, verb: UnitVerb): void {
+export function controlUnit(ctx: MachineContext, name: string, verb: UnitVerb): void {
+  // systemd reads a unit that it does not know yet without being told to.
+  if (Object.keys(getSystem(ctx).units[name]?.loaded ?? {}).length === 0) {
+    const loaded = loadUnitFiles(getHostFiles(ctx.state), name);
+    updateUnit(ctx, name, { ...(getSystem(ctx).units[name] ?? createUnit()), loaded });
+  }
   if (verb === 'enable' || verb === 'disable') {
     updateUnit(ctx, name, { isEnabled: verb === 'enable' });
     reloadUnits(ctx);
     return;
   }
   if (verb !== 'start') stopUnit(ctx, name);
-  if (verb !== 'stop' && getSystem(ctx).units[name].state !== 'active') startUnit(ctx, name, 0);
+  if (verb === 'stop' || getUnit(ctx, name).state === 'active') return;
+  updateUnit(ctx, name, { recentStarts: [] });
+  startUnit(ctx, name, 0);
 }
 
-function stopUnit(ctx: MachineContext, name: UnitName): void {
-  const { state } = getSystem(ctx).units[name];
+function stopUnit(ctx: MachineContext, name: string): void {
+  const { state, pid } = getUnit(ctx, name);
   if (state === 'inactive') return;
   if (state === 'active') {
-    if (name === 'kubelet') passToKubelet(ctx, { type: 'STOP', signal: 'TERM' });
+    signalDaemon(ctx, pid, 'TERM');
     updateUnit(ctx, name, { exitCode: 0 });
     writeJournal(ctx, name, [
-      `Stopping ${DESCRIPTIONS[name]}...`,
+      `Stopping ${getTitle(ctx, name)}...`,
       `${name}.service: Deactivated successfully.`,
     ]);
   }
-  writeJournal(ctx, name, [`Stopped ${DESCRIPTIONS[name]}.`]);
+  writeJournal(ctx, name, [`Stopped ${getTitle(ctx, name)}.`]);
   enterState(ctx, name, 'inactive');
 }
 
 /** A machine that loses power logs nothing. */
 export function dropUnits(ctx: MachineContext): void {
-  for (const name of UNIT_NAMES) updateUnit(ctx, name, { state: 'inactive', since: ctx.now });
+  for (const name of Object.keys(getSystem(ctx).units))
+    updateUnit(ctx, name, { state: 'inactive', since: ctx.now });
+  for (const { pid } of getSystem(ctx).daemons) signalDaemon(ctx, pid, 'KILL');
 }
 
-export function restartFailedUnit(ctx: MachineContext, { unit }: UnitRestartBody): void {
-  const { state, restarts } = getSystem(ctx).units[unit];
+/** containerd comes first, because the kubelet needs it. */
+export function listUnits(ctx: MachineContext): string[] {
+  return [...new Set(['containerd', ...Object.keys(getSystem(ctx).units)])];
+}
+
+export function restartUnit(ctx: MachineContext, { unit }: UnitRestartBody): void {
+  const { state, restarts, recentStarts = [], loaded } = getUnit(ctx, unit);
   if (state !== 'activating') return;
-  writeJournal(ctx, unit, [
-    `${unit}.service: Scheduled restart job, restart counter is at ${restarts + 1}.`,
-  ]);
-  startUnit(ctx, unit, restarts + 1);
+  const log = (...lines: string[]) =>
+    writeJournal(
+      ctx,
+      unit,
+      lines.map((line) => `${unit}.service: ${line}`),
+    );
+  log(`Scheduled restart job, restart counter is at ${restarts + 1}.`);
+  const isTooSoon =
+    ctx.now - (recentStarts.at(-START_LIMIT.count) ?? -Infinity) < START_LIMIT.micros;
+  if (isTooSoon && readRestartPolicy(loaded).hasStartLimit) {
+    const error = 'Start request repeated too quickly.';
+    log(error, "Failed with result 'exit-code'.");
+    enterState(ctx, unit, 'inactive', error);
+  } else startUnit(ctx, unit, restarts + 1);
 }
 
-function startUnit(ctx: MachineContext, name: UnitName, restarts: number): void {
-  const { units } = getSystem(ctx);
-  const service = readService(units[name].loaded, getHostFiles(ctx.state));
+function startUnit(ctx: MachineContext, name: string, restarts: number): void {
+  const { loaded, recentStarts = [] } = getUnit(ctx, name);
+  const service = readService(loaded, getHostFiles(ctx.state));
   if (service instanceof Error) {
     writeJournal(ctx, name, [`${name}.service: ${service.message}`]);
     enterState(ctx, name, 'inactive', service.message);
     return;
   }
-  const { argv, warnings, restartSeconds } = service;
-  const pid = Math.max(600, units.kubelet.pid, units.containerd.pid) + 37;
-  updateUnit(ctx, name, { pid, argv, restarts, exitCode: null });
-  writeJournal(ctx, name, [...warnings, `Started ${DESCRIPTIONS[name]}.`]);
-  const failure = execute(ctx, name);
-  if (failure === null) {
-    enterState(ctx, name, 'active');
-    if (name === 'kubelet') runKubelet(ctx);
-    return;
-  }
-  const { exitCode, error } = failure;
-  updateUnit(ctx, name, { exitCode });
-  writeJournal(ctx, name, [
-    `${name}.service: Main process exited, code=exited, status=${exitCode}/${exitCode === EXEC_FAILURE ? 'EXEC' : 'FAILURE'}`,
-    `${name}.service: Failed with result 'exit-code'.`,
-  ]);
-  enterState(ctx, name, restartSeconds === null ? 'inactive' : 'activating', error);
-  const body: UnitRestartBody = { type: 'UNIT_RESTART', unit: name };
-  if (restartSeconds !== null) setProcessTimer(ctx, `unit/${name}`, restartSeconds * 1e6, body);
+  const { argv, warnings } = service;
+  const pid = Math.max(600, ...Object.values(getSystem(ctx).units).map((unit) => unit.pid)) + 37;
+  const starts = [...recentStarts, ctx.now].slice(-START_LIMIT.count);
+  updateUnit(ctx, name, { pid, argv, restarts, exitCode: null, recentStarts: starts });
+  writeJournal(ctx, name, [...warnings, `Started ${getTitle(ctx, name)}.`]);
+  const exit = execute(ctx, name, service);
+  if (exit) handleExit(ctx, name, exit);
 }
 
-/** Returns how the unit's process fails, or null if it has started. */
-function execute(ctx: MachineContext, name: UnitName) {
-  const { pid, argv } = getSystem(ctx).units[name];
-  const [path = '', ...args] = argv;
-  const link = getHostFiles(ctx.state)[path];
-  const target = link?.kind === 'link' ? link.text : path;
-  if (![name, `/bin/${name}`, `/usr/bin/${name}`].includes(target ?? '')) {
-    const error = `Failed at step EXEC spawning ${path}: No such file or directory`;
-    const lines = [`Unable to locate executable '${path}': No such file or directory`, error];
-    const logged = lines.map((line) => `${name}.service: ${line}`);
-    writeJournal(ctx, name, logged, `(${name})[${pid}]`);
-    return { exitCode: EXEC_FAILURE, error };
+/** Returns how the unit's process has ended, if it has at once. */
+function execute(ctx: MachineContext, unit: string, { argv, cwd, env }: Service) {
+  const { pid } = getUnit(ctx, unit);
+  const files = getHostFiles(ctx.state);
+  const [path = ''] = argv;
+  const program = findDaemonName(files[path]?.kind === 'link' ? (files[path].text ?? '') : path);
+  const fail = (code: number, ...lines: string[]) => {
+    const logged = lines.map((line) => `${unit}.service: ${line}`);
+    writeJournal(ctx, unit, logged, `(${getBaseName(path)})[${pid}]`);
+    return { code, error: lines.at(-1) ?? '' };
+  };
+  const missing = 'No such file or directory';
+  if (cwd !== '/' && !isDirectory(files, cwd))
+    return fail(200, `Changing to the requested working directory failed: ${missing}`);
+  if (
+    program === undefined &&
+    (files[path]?.kind === 'file' || SIMULATED_TOOLS.includes(getBaseName(path)))
+  ) {
+    const unsimulated = `Orrery: a service that runs ${path} is not simulated; name a Kubernetes program or etcd in ExecStart`;
+    writeJournal(ctx, unit, [unsimulated], 'Orrery');
+    return { code: 125, error: unsimulated, unsimulated };
   }
-  const error = name === 'kubelet' ? configureKubelet(ctx, args) : null;
-  if (error === null) return null;
-  logKubelet(ctx, 'run.go:72', 'command failed', { err: error });
-  return { exitCode: 1, error };
+  if (program === undefined)
+    return fail(
+      203,
+      `Unable to locate executable '${path}': ${missing}`,
+      `Failed at step EXEC spawning ${path}: ${missing}`,
+    );
+  const launch = { program, pid, argv, cwd, env, owner: { kind: 'unit', unit } } as const;
+  startDaemon(ctx, launch, () => enterState(ctx, unit, 'active'));
+  const daemon = findDaemon(ctx, pid);
+  return daemon?.hasEnded ? daemon.exit : undefined;
 }
 
-function runKubelet(ctx: MachineContext): void {
-  const kubeletVersion = formatReleaseVersion(ctx.state.release);
-  const { staticPodPath: path } = getSystem(ctx);
-  logKubelet(ctx, 'server.go:529', 'Kubelet version', { kubeletVersion });
-  if (path !== '') logKubelet(ctx, 'kubelet.go:376', 'Adding static pod path', { path });
-  logKubelet(ctx, 'server.go:1262', 'Started kubelet');
-  passToKubelet(ctx, { type: 'START' });
-  adoptStaticPods(ctx);
+/** Notices the services whose process has ended. */
+export function superviseUnits(ctx: MachineContext): void {
+  for (const [name, { state, pid }] of Object.entries(getSystem(ctx).units)) {
+    const daemon = state === 'active' ? findDaemon(ctx, pid) : undefined;
+    if (daemon?.hasEnded && daemon.exit) handleExit(ctx, name, daemon.exit);
+  }
+}
+
+/** systemd.service(5): an end by HUP, INT or TERM is a clean one. */
+function handleExit(ctx: MachineContext, name: string, exit: Omit<DaemonExit, 'at' | 'log'>): void {
+  const { code, signal, unsimulated } = exit;
+  const isKilled = signal === 'KILL';
+  const isClean = code === 0 || (signal !== undefined && !isKilled);
+  const status = isKilled
+    ? `killed, status=${SIGNALS.KILL}/KILL`
+    : `exited, status=${formatExitStatus(code)}`;
+  const lines = isClean
+    ? ['Deactivated successfully.']
+    : [
+        `Main process exited, code=${status}`,
+        `Failed with result '${isKilled ? 'signal' : 'exit-code'}'.`,
+      ];
+  updateUnit(ctx, name, { exitCode: isClean ? 0 : code });
+  writeJournal(
+    ctx,
+    name,
+    lines.map((line) => `${name}.service: ${line}`),
+  );
+  const { when } = readRestartPolicy(getUnit(ctx, name).loaded);
+  const wanted = isClean
+    ? ['on-success']
+    : ['on-failure', ...(isKilled ? ['on-abnormal', 'on-abort'] : [])];
+  const restarts = !unsimulated && ['always', ...wanted].includes(when);
+  enterState(ctx, name, restarts ? 'activating' : 'inactive', isClean ? '' : exit.error || status);
+  scheduleRestart(ctx, name);
+}
+
+export function scheduleRestart(ctx: MachineContext, unit: string): void {
+  const { state, since, loaded } = getUnit(ctx, unit);
+  if (state !== 'activating') return;
+  const body: UnitRestartBody = { type: 'UNIT_RESTART', unit };
+  const delay = Math.max(0, since + readRestartPolicy(loaded).delay - ctx.now);
+  setProcessTimer(ctx, `unit/${unit}`, delay, body);
 }

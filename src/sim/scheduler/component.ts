@@ -8,7 +8,8 @@ import { createConnection } from '../kube/client/apiClient';
 import { createElection, isLeading } from '../kube/client/leaderElection';
 import { createRecorder } from '../kube/client/recorder';
 import { createProcessState } from '../kube/processLifecycle';
-import { isUnusedOnSpare, parseComponentId } from '../node/topology';
+import { getExtraSchedulerNode, listAllExtraSchedulers } from '../node/extraSchedulers';
+import { isUnusedOnSpare, parseProgramId } from '../node/topology';
 import {
   createClientCertificate,
   getApiServerIds,
@@ -20,11 +21,7 @@ import { rankNodes } from './framework/ranking';
 import { schedulerProcess } from './framework/scheduler';
 import { EMPTY_QUEUE } from './framework/schedulingQueue';
 import { compileExpression, loadCel } from './plugins/expression';
-import {
-  getSchedulerName,
-  getScoringStrategy,
-  type SchedulerConfiguration,
-} from './schedulerConfig';
+import { DEFAULT_CONFIGURATION, getSchedulerName, getScoringStrategy } from './schedulerConfig';
 import type {
   NodeScore,
   PluginScore,
@@ -41,13 +38,16 @@ export const scheduler: ComponentModule = {
   createResolver:
     ({ kube }) =>
     (id) =>
-      (kube?.controlPlane && parseComponentId(id)
+      (kube?.controlPlane && parseProgramId(id)
         ? asConfiguredProcess(schedulerProcess, describeSchedulerNote)
         : schedulerProcess) as unknown as Component,
   bootstrap: ({ kube }, seed) =>
-    (kube?.scheduler.names ?? []).map((name) => ({
-      id: `scheduler/${name}`,
-      state: createInitialState(name, kube as KubeSpec, seed), // names exist only when kube is defined
+    [
+      ...(kube?.scheduler.names ?? []).map((name) => `scheduler/${name}`),
+      ...listAllExtraSchedulers(kube?.controlPlane),
+    ].map((id) => ({
+      id,
+      state: createInitialState(id.slice(id.indexOf('/') + 1), kube as KubeSpec, seed), // names exist only when kube is defined
       autoStart: true,
     })),
   // The settings and the action both use the key `expression`, and a --config file may.
@@ -61,7 +61,7 @@ export const scheduler: ComponentModule = {
     ),
     ...timeline.flatMap(({ expression }, i) => validateExpression(expression, ['timeline', i])),
   ],
-  getHost: (id) => id.slice(id.indexOf('/') + 1),
+  getHost: (id) => getExtraSchedulerNode(id) ?? id.slice(id.indexOf('/') + 1),
   outcomeSourceKind: 'scheduler',
   outcome: ({ world }) => ({
     get scores() {
@@ -129,7 +129,7 @@ function validateExpression(source: unknown, path: RefusedInput['path']): Refuse
 }
 
 function createInitialState(name: string, kube: KubeSpec, seed: number): SchedulerState {
-  const configuration = kube.scheduler.configurations[name] as SchedulerConfiguration; // every name has a configuration
+  const configuration = kube.scheduler.configurations[name] ?? DEFAULT_CONFIGURATION;
   return {
     ...createProcessState(kube.epoch, seed),
     name,

@@ -3,6 +3,7 @@
 import { BUILT_IN_TOOLS, BUILTINS, LONG_OPTIONS } from './commands/builtins';
 import { type Command, type Context, createContext, type Outcome } from './commands/context';
 import { FILE_COMMANDS } from './commands/fileCommands';
+import { startDaemon } from './commands/jobs';
 import { NETWORK_COMMANDS } from './commands/network';
 import { PROCESS_COMMANDS } from './commands/processCommands';
 import { STREAM_COMMANDS } from './commands/streams';
@@ -42,8 +43,8 @@ const TOOLS: Readonly<Record<string, Command>> = {
 export const SIMULATED_TOOLS = Object.keys(TOOLS).sort();
 
 const MISSING_BUILTINS: Readonly<Record<Task['dialect'], readonly string[]>> = {
-  ash: ['declare', 'mapfile', 'readarray', 'shopt'],
-  dash: ['declare', 'history', 'let', 'mapfile', 'readarray', 'shopt', 'source'],
+  ash: ['declare', 'disown', 'mapfile', 'readarray', 'shopt'],
+  dash: ['declare', 'disown', 'history', 'let', 'mapfile', 'readarray', 'shopt', 'source'],
   bash: [],
 };
 
@@ -106,6 +107,7 @@ function dispatch(context: Context): Outcome {
   if (typeof memory.shell === 'number') return reap(run, memory.shell);
   const [reply] = frame.replies;
   if (reply?.kind === 'exited') return finishProgram(context, reply);
+  if (memory.isDaemon) return 0;
   if (reply?.kind === 'unsimulated' && memory.isProgram)
     return reportUnsimulated(run, reply.reason, reply.reason, 127);
   if (memory.stdin !== undefined) return startProgram(context, isLastCommand(task));
@@ -128,7 +130,10 @@ function dispatch(context: Context): Outcome {
       writeShellError(run, task, `${command}: Permission denied`);
       return 126;
     case 'program':
-      return startProgram(context, isLastCommand(task));
+      if (!run.machine.daemons?.includes(found.name))
+        return startProgram(context, isLastCommand(task));
+      memory.isDaemon = 1;
+      return startDaemon(context, isLastCommand(task));
     case 'script':
       return runScript(context, found.path, found.text);
     default: {
@@ -257,6 +262,7 @@ function runShell(context: Context): Outcome {
     exported: [...new Set([...Object.keys(env), 'PWD'])],
     functions: {},
     aliases: {},
+    jobs: [],
     traps: {},
     options: options.replace(/[^aefuxP]/g, ''),
     status: 0,

@@ -258,6 +258,9 @@ function advance(run: Run, task: Task, frame: NodeFrame): void {
       const child = fork(run, task, { 0: NULL_DEVICE }, true);
       pushNode(child, node.body, false);
       task.lastJob = child.pid;
+      const number = (task.jobs.at(-1)?.number ?? 0) + 1;
+      const job = { number, pid: child.pid, shell: task.pid, text: node.text };
+      task.jobs = [...task.jobs, job].slice(-LIMITS.tasks);
       end(0);
       break;
     }

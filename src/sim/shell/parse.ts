@@ -161,7 +161,14 @@ function convert(node: BashNode, outer: Source): Node {
   switch (node.type) {
     case 'Statement':
       return node.background
-        ? { kind: 'background', body: child(node.command) }
+        ? {
+            kind: 'background',
+            body: child(node.command),
+            text: source.text
+              .slice(node.pos, node.end)
+              .replace(/\s*&$/, '')
+              .replace(/\s*\\\n\s*/g, ' '),
+          }
         : child(node.command);
     case 'CompoundList':
       return { kind: 'list', items: node.commands.map(child) };

@@ -24,6 +24,7 @@ import {
   restoreOpenFiles,
   SIGNALS,
   sendSignal,
+  signalGroup,
   unwind,
   write,
   writeShellError,
@@ -49,6 +50,8 @@ export function startProcess(
     pid,
     parent: 0,
     isBackground: false,
+    isJob: false,
+    jobs: [],
     shellPid: pid,
     argv,
     dialect: 'ash',
@@ -92,10 +95,15 @@ export function startProcess(
   };
 }
 
-const TERMINAL_PID = 30_000;
+export const TERMINAL_PID = 30_000;
 
 /** Starts a line of the terminal. Advance it with the workstation as its machine, and `hosts`. */
-export function startLineProcess(node: Node, session: Session, stdin = ''): ShellProcess {
+export function startLineProcess(
+  node: Node,
+  session: Session,
+  stdin = '',
+  nextPid = TERMINAL_PID + 1,
+): ShellProcess {
   const process = startProcess(['-bash'], {}, { pid: TERMINAL_PID });
   const tasks = process.tasks.map(
     (task): Task => ({
@@ -106,7 +114,7 @@ export function startLineProcess(node: Node, session: Session, stdin = ''): Shel
       frames: [{ kind: 'node', node, isTested: false, phase: 0 }],
     }),
   );
-  return { ...process, tasks, pipes: { 0: stdin } };
+  return { ...process, tasks, nextPid, pipes: { 0: stdin } };
 }
 
 export function advanceProcess(
@@ -138,6 +146,7 @@ export function advanceProcess(
     requests: [],
     unsimulated: [],
     signalsToMain: [],
+    hostRequests: [],
     started: [],
   };
   let isBusy = false;
@@ -207,6 +216,7 @@ export function advanceProcess(
     stoppedAt: run.stop?.notice ?? null,
     started: run.started,
     signalsToMain: run.signalsToMain,
+    hostRequests: run.hostRequests,
   };
 }
 
@@ -282,7 +292,8 @@ function handleEvent(run: Run, main: Task, event: ShellEvent): void {
         frame.wait = { kind: 'turn' };
       }
     }
-  } else if (event.signal === 'INT' && state.hasTty) {
+  } else if (event.kind === 'kill') signalGroup(run, event.pid, event.signal);
+  else if (event.signal === 'INT' && state.hasTty) {
     const shell = state.tasks.findLast(isInteractive);
     for (const task of state.tasks.filter(
       (other) => !other.isBackground && other.pid > (shell?.pid ?? 0),

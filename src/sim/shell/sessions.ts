@@ -16,12 +16,14 @@ export function createLogin(host: string): Login {
     functions: {},
     aliases: {},
     options: 'U',
+    jobs: [],
+    lastJob: null,
   };
 }
 
 function getLogin(task: Login): Login {
-  const { host, name, cwd, variables, exported, functions, aliases, options } = task;
-  return { host, name, cwd, variables, exported, functions, aliases, options };
+  const { host, name, cwd, variables, exported, functions, aliases, options, jobs, lastJob } = task;
+  return { host, name, cwd, variables, exported, functions, aliases, options, jobs, lastJob };
 }
 
 export function getSession(task: Task): Session {

@@ -7,6 +7,7 @@ import type { Disk } from './files';
 import type { Dialect, Node } from './syntax';
 import type {
   FileEntry,
+  HostRequest,
   Hosts,
   NetworkReply,
   NetworkRequest,
@@ -101,6 +102,14 @@ export type Frame =
   /** Reads commands from standard input. */
   | { readonly kind: 'prompt'; text: string; hasPrompted: boolean };
 
+export interface Job {
+  readonly number: number;
+  readonly pid: number;
+  /** The task that has started it. A subshell lists its parent's jobs, but cannot wait for them. */
+  readonly shell: number;
+  readonly text: string;
+}
+
 /** What a shell keeps between commands. */
 export interface Login {
   /** A key of `Hosts`; '' in a container. */
@@ -114,6 +123,9 @@ export interface Login {
   aliases: Env;
   /** Letters of `set`, `P` for `pipefail`, and `U` for a `-u` that only legacy lines have. */
   options: string;
+  jobs: readonly Job[];
+  /** `$!`. */
+  lastJob: number | null;
 }
 
 export interface Session extends Login {
@@ -129,6 +141,8 @@ export interface Task extends Session {
   readonly pid: number;
   readonly parent: number;
   readonly isBackground: boolean;
+  /** `&` has started this very task. */
+  readonly isJob: boolean;
   /** `$$`. */
   shellPid: number;
   /** For `ps`. */
@@ -140,7 +154,6 @@ export interface Task extends Session {
   frames: Frame[];
   traps: Env;
   fds: Descriptors;
-  lastJob: number | null;
   signals: readonly Signal[];
   exitCode: number | null;
 }
@@ -178,6 +191,7 @@ export interface Run extends Disk {
   readonly requests: ShellRequest[];
   readonly unsimulated: string[];
   readonly signalsToMain: Signal[];
+  readonly hostRequests: HostRequest[];
   readonly started: StartedCommand[];
   /** Ends a line of the terminal after the current step. */
   stop?: { readonly notice: string; readonly code: number };

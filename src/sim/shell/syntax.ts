@@ -70,7 +70,8 @@ export type Node =
       readonly items: readonly Node[];
       readonly operators: readonly ('&&' | '||')[];
     }
-  | { readonly kind: 'not' | 'background' | 'subshell'; readonly body: Node }
+  | { readonly kind: 'not' | 'subshell'; readonly body: Node }
+  | { readonly kind: 'background'; readonly body: Node; readonly text: string }
   | { readonly kind: 'if'; readonly condition: Node; readonly body: Node; readonly otherwise: Node }
   | { readonly kind: 'while'; readonly condition: Node; readonly body: Node; readonly update: Node }
   | {

@@ -304,6 +304,7 @@ export function fork(run: Run, parent: Task, fds: Descriptors = {}, isBackground
     pid: state.nextPid++,
     parent: parent.pid,
     isBackground: isBackground || parent.isBackground,
+    isJob: isBackground,
     frames: [],
     traps: Object.fromEntries(Object.entries(parent.traps).filter(([, action]) => action === '')),
     signals: [],
@@ -368,6 +369,14 @@ export function sendSignal(run: Run, task: Task, signal: Signal): void {
     task,
     128 + SIGNALS[signal],
   );
+}
+
+/** Signals a task and all that it has started. */
+export function signalGroup(run: Run, pid: number, signal: Signal): void {
+  const group = new Set([pid]);
+  for (const task of run.state.tasks) if (group.has(task.parent)) group.add(task.pid);
+  for (const task of run.state.tasks.filter((other) => group.has(other.pid)))
+    sendSignal(run, task, signal);
 }
 
 export function parseSignal(text: string): Signal | undefined {

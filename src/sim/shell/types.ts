@@ -33,6 +33,30 @@ export interface ListedProcess {
   readonly isFrozen?: boolean;
 }
 
+export interface ListedJob extends ListedProcess {
+  /** Null while it runs. */
+  readonly exitCode: number | null;
+}
+
+/** Where a daemon's stream leads. Only what goes to a pipe passes through the shell. */
+export type OutputTarget = 'stdout' | 'stderr' | 'null' | 'pipe' | { readonly path: string };
+
+/** What the terminal's shell asks of a machine, about a process that is none of its tasks. */
+export type HostRequest = { readonly host: string; readonly pid: number } & (
+  | { readonly kind: 'signal'; readonly signal: Signal }
+  | {
+      readonly kind: 'spawn';
+      /** The `reply` with this ID tells of its end. Null if no task waits for it. */
+      readonly id: number | null;
+      readonly argv: readonly string[];
+      readonly cwd: string;
+      readonly env: Readonly<Record<string, string>>;
+      readonly stdout: OutputTarget;
+      readonly stderr: OutputTarget;
+      readonly ignoresHangup: boolean;
+    }
+);
+
 /** The container as a process sees it. */
 export interface Machine {
   readonly files: FileTree;
@@ -60,6 +84,10 @@ export interface Machine {
   readonly mainCommand?: readonly string[];
   /** Other processes that `ps` shows. */
   readonly processes?: readonly ListedProcess[];
+  /** Those of `programs` that the machine runs itself: a `spawn` request. */
+  readonly daemons?: readonly string[];
+  /** What shells have started here, outside of this process. */
+  readonly jobs?: readonly ListedJob[];
   /** Set on the machines of the terminal, which have higher limits. */
   readonly role?: 'workstation' | 'node';
   /** The running line is marked with `legacyShell`. docs/terminal.md lists what that changes. */
@@ -204,7 +232,9 @@ export type ShellEvent =
   | { readonly kind: 'input'; readonly text: string }
   | { readonly kind: 'endOfInput' }
   /** With a terminal, INT is Ctrl+C: it ends the foreground command of an interactive shell. */
-  | { readonly kind: 'signal'; readonly signal: Signal };
+  | { readonly kind: 'signal'; readonly signal: Signal }
+  /** Another line of the terminal signals a job, with all its tasks. */
+  | { readonly kind: 'kill'; readonly pid: number; readonly signal: Signal };
 
 export interface OutputLine {
   readonly stream: 'stdout' | 'stderr';
@@ -251,4 +281,5 @@ export interface ShellStep<Process> {
   readonly started: readonly StartedCommand[];
   /** Signals that `kill` sent to PID 1 from another process. */
   readonly signalsToMain: readonly Signal[];
+  readonly hostRequests: readonly HostRequest[];
 }

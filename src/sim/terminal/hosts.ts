@@ -7,6 +7,7 @@ import type { Effect, Entities, Micros } from '../kernel/types';
 import { HOST_DNS_ADDRESS } from '../kube-proxy/resolverConfig';
 import type { ShellLocation } from '../kubectl/types';
 import { changeMachine, diffFiles, getHostFiles, readKubelet, readMachine } from '../node/access';
+import { SHELL_DAEMONS } from '../node/daemonNames';
 import { listHostProcesses } from '../node/processTable';
 import type { KubeSpec } from '../settings/spec';
 import { SIMULATED_TOOLS } from '../shell/execute';
@@ -115,6 +116,8 @@ export class TerminalHosts implements Hosts {
     const kubelet = readKubelet(this.entities, node ?? '');
     const names = TOOLS.filter(({ needsNode }) => kubelet || !needsNode).map(({ name }) => name);
     const isContainer = host.includes('/');
+    const daemons = kubelet === null || isContainer ? [] : SHELL_DAEMONS;
+    names.push(...daemons);
     return {
       files: this.getFiles(host),
       mounts: kubelet === null || isContainer ? {} : LOG_MOUNTS,
@@ -125,6 +128,7 @@ export class TerminalHosts implements Hosts {
       flavor: 'gnu',
       role: node === null ? 'workstation' : 'node',
       tools: isContainer ? ['sh'] : [...SIMULATED_TOOLS, ...names],
+      daemons,
       programs: names.map((name) => `/usr/bin/${name}`),
       ...(kubelet === null
         ? { unsimulatedPaths: { pattern: NODE_PATHS, hint: getNodeHint(kube) } }

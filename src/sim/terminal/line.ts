@@ -11,10 +11,12 @@ import type {
   RunningCommand,
 } from '../kubectl/types';
 import type { KubeSpec } from '../settings/spec';
+import { collectEndedJobs } from '../shell/commands/jobs';
 import { advanceProcess } from '../shell/process';
 import { getSession } from '../shell/sessions';
 import type { Session, Task } from '../shell/state';
-import type { Hosts, ShellEvent, ShellRequest } from '../shell/types';
+import type { HostRequest, Hosts, Machine, ShellEvent, ShellRequest } from '../shell/types';
+import { listJobs, START_MICROS, shortenLog, toEffect } from './daemons';
 import { closeCall, type LineContext, performEffect, takeQueued, toResult } from './effects';
 import { resumeExecution } from './execution';
 import { getLocation, TerminalHosts } from './hosts';
@@ -52,11 +54,28 @@ export function saveSession(ctx: KubectlContext, session: Session): void {
   ctx.state = { ...ctx.state, terminal, location: getLocation(session) };
 }
 
+const toLines = (chunks: readonly OutputChunk[]) =>
+  chunks
+    .map(({ text }) => text)
+    .join('')
+    .replace(/\n$/, '')
+    .split('\n');
+
+/** A daemon's log appears under the line that has started it, also after that has ended. */
+export function appendLog(ctx: KubectlContext, number: number, chunks: readonly OutputChunk[]) {
+  const command = ctx.state.commands[number - 1];
+  if (command === undefined || chunks.length === 0) return;
+  const said = shortenLog([...(command.said ?? []), ...chunks]);
+  const commands = ctx.state.commands.with(number - 1, { ...command, said, output: toLines(said) });
+  ctx.state = { ...ctx.state, commands };
+}
+
 export class Line implements LineContext {
   readonly hosts: TerminalHosts;
   /** Work that is due in this event. A loop, because a line may run thousands of tools at once. */
   private readonly queue: (() => void)[] = [];
   private readonly printed: OutputChunk[] = [];
+  private readonly hostRequests: HostRequest[] = [];
   private exit: number | null = null;
 
   constructor(
@@ -90,15 +109,21 @@ export class Line implements LineContext {
     this.exit ??= exit;
   }
 
+  private getMachine(host: string): Machine {
+    const { state, entities } = this.ctx;
+    return {
+      ...this.hosts.getMachine(host),
+      isLegacy: this.job.isLegacy,
+      hasJq: state.hasJq === true,
+      jobs: listJobs(state, entities as Entities, host, this.command.number),
+    };
+  }
+
   advanceShell(event?: ShellEvent): void {
     if (this.exit !== null) return;
     const { ctx, job } = this;
     const hosts: Hosts = {
-      getMachine: (host) => ({
-        ...this.hosts.getMachine(host),
-        isLegacy: job.isLegacy,
-        hasJq: ctx.state.hasJq === true,
-      }),
+      getMachine: (host) => this.getMachine(host),
       setFiles: (host, files) => this.hosts.setFiles(host, files),
     };
     const step = advanceProcess(job.process, hosts.getMachine(''), event, hosts);
@@ -108,8 +133,13 @@ export class Line implements LineContext {
     const showed = addShownParts(this.command.showed ?? [], step.started);
     if (showed.length > 0) this.record({ showed });
     if (step.stoppedAt !== null) this.record({ unsimulated: step.stoppedAt });
+    for (const request of step.hostRequests) this.askHost(request);
+    this.stopDaemons(({ id }) => step.canceled.includes(id));
+    const isStaying = this.job.staysUntil > ctx.now;
     const hasOnlyJobs = step.exitCode === null && process.tasks[0]?.frames.length === 0;
-    if (watchesFiles || hasOnlyJobs) this.record({ isStreaming: true });
+    if (isStaying)
+      this.job = { ...this.job, wakeAt: Math.min(wakeAt ?? Infinity, this.job.staysUntil) };
+    if (watchesFiles || (hasOnlyJobs && !isStaying)) this.record({ isStreaming: true });
     for (const { stream, text } of step.output)
       this.printed.push({ text: toWellFormed(text), isError: stream === 'stderr' });
     for (const call of job.calls.filter(({ request }) => step.canceled.includes(request.id))) {
@@ -117,7 +147,41 @@ export class Line implements LineContext {
       this.job = { ...this.job, retiredSlots: [...this.job.retiredSlots, call.slot] };
     }
     for (const request of step.requests) this.startCall(request);
-    if (step.exitCode !== null) this.end(step.exitCode);
+    if (step.exitCode !== null && !isStaying) this.end(step.exitCode);
+  }
+
+  private askHost(request: HostRequest): void {
+    const { job, ctx } = this;
+    this.hostRequests.push(request);
+    const isInquiry =
+      request.kind === 'spawn' && request.argv.some((arg) => /^--?(h|help|version)\b/.test(arg));
+    if (!isInquiry) this.record({ hasChanged: true, hasTriedChange: true });
+    if (request.kind !== 'spawn') return;
+    const { id, host, pid } = request;
+    if (id === null) this.job = { ...job, staysUntil: ctx.now + START_MICROS };
+    else this.job = { ...job, daemons: [...job.daemons, { id, host, pid }] };
+    if (id !== null && !isInquiry) this.record({ isStreaming: true });
+  }
+
+  private stopDaemons(isTarget: (daemon: ShellJob['daemons'][number]) => boolean): void {
+    const { daemons } = this.job;
+    for (const { host, pid } of daemons.filter(isTarget))
+      this.hostRequests.push({ kind: 'signal', host, pid, signal: 'TERM' });
+    this.job = { ...this.job, daemons: daemons.filter((daemon) => !isTarget(daemon)) };
+  }
+
+  /** Tells of the jobs that have ended, as Bash does before its prompt. */
+  private reportJobs(): void {
+    const { process, isDetached } = this.job;
+    const [main, ...others] = process.tasks;
+    if (main === undefined || main.jobs.length === 0 || isDetached || !this.isLatest) return;
+    const { lines, jobs } = collectEndedJobs(main.jobs, this.getMachine(main.host));
+    this.printed.push(...lines.map((text) => ({ text, isError: true })));
+    this.job = { ...this.job, process: { ...process, tasks: [{ ...main, jobs }, ...others] } };
+  }
+
+  private get isLatest(): boolean {
+    return this.ctx.state.commands.findLast(({ said }) => said)?.number === this.command.number;
   }
 
   resume(call: ToolCall, result: RequestResult): void {
@@ -135,7 +199,14 @@ export class Line implements LineContext {
     const writes = this.hosts.flush();
     if (writes.length > 0) this.record({ hasChanged: true, hasTriedChange: true });
     ctx.effects.push(...writes);
-    if (this.exit !== null) this.printNotices();
+    if (this.exit !== null) {
+      this.stopDaemons(() => true);
+      this.printNotices();
+      this.reportJobs();
+    }
+    ctx.effects.push(
+      ...this.hostRequests.map((request) => toEffect(request, this.command.number, ctx)),
+    );
     this.appendOutput();
     this.updateSession();
     const { job, exit } = this;
@@ -236,12 +307,10 @@ export class Line implements LineContext {
   /** A line that runs beside later ones is like a second terminal, with a session of its own. */
   private updateSession(): void {
     const { ctx, job, exit } = this;
-    const isLatest =
-      ctx.state.commands.findLast(({ said }) => said)?.number === this.command.number;
     const own = getSession(job.process.tasks[0] as Task);
     const { session } = getTerminalState(ctx.state);
     if (job.isDetached) saveSession(ctx, session);
-    else if (isLatest) saveSession(ctx, { ...own, status: exit ?? 0 });
+    else if (this.isLatest) saveSession(ctx, { ...own, status: exit ?? 0 });
     else {
       // A scenario's `X=$(kubectl ...)` may end after its next line has started.
       const variables = { ...(own.host === session.host && own.variables), ...session.variables };
@@ -254,12 +323,6 @@ export class Line implements LineContext {
     const cleared = this.printed.findLastIndex(({ text }) => text === CLEAR_SCREEN);
     const chunks = this.printed.slice(cleared + 1);
     if (this.printed.length === 0) return;
-    const toLines = (list: readonly OutputChunk[]) =>
-      list
-        .map(({ text }) => text)
-        .join('')
-        .replace(/\n$/, '')
-        .split('\n');
     const isError = chunks.some((chunk) => chunk.isError && !chunk.text.startsWith('Warning: '));
     for (const line of toLines(chunks).slice(0, MAX_TRACED_LINES))
       addNote(ctx, 'printed', { number: command.number, line, isError });

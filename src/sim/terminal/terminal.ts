@@ -2,6 +2,7 @@
 
 import type { CallOutput } from '../client/types';
 import { hasWritten } from '../etcd/ctl/commandText';
+import type { Entities } from '../kernel/types';
 import type { ApiResponse, ApiWatch } from '../kube/api';
 import { type ApiResult, removePendingRequests } from '../kube/client/apiClient';
 import { type ApiStream, isStreamStart, type StreamInput } from '../kube/podStreams';
@@ -11,15 +12,17 @@ import type { Status } from '../kube/types';
 import type { NetworkResult } from '../kube-proxy/types';
 import { addModelWarnings } from '../kubectl/cli/modelWarnings';
 import type { KubectlBody, RunningCommand } from '../kubectl/types';
+import type { DaemonOutputBody } from '../node/types';
 import type { KubeSpec } from '../settings/spec';
 import { LimitError, ShellError } from '../shell/limits';
 import { startLineProcess } from '../shell/process';
 import { logOut } from '../shell/sessions';
 import type { Node } from '../shell/syntax';
 import { applyTextEdits, type TextEdit } from '../text/textEdits';
+import { findFreePid } from './daemons';
 import { isWriteRequest, toResult } from './effects';
 import { getLocation } from './hosts';
-import { getHosts, type KubectlContext, Line, saveSession } from './line';
+import { appendLog, getHosts, type KubectlContext, Line, saveSession } from './line';
 import { parseLine } from './parseLine';
 import type { LineCallback, ToolCall } from './types';
 import { addFiles, createSession, getTerminalState, resetSession } from './workstation';
@@ -79,8 +82,19 @@ function addLine(ctx: KubectlContext, typed: TypedLine, node: Node): Line {
   ctx.state = { ...ctx.state, commands: [...ctx.state.commands, command] };
   addNote(ctx, 'typed', { number, command: line });
   return new Line(ctx, command, {
-    ...{ process: startLineProcess(node, session, stdin), stdin, member, isDetached, isLegacy },
-    ...{ calls: [], retiredSlots: [], typeahead: [] },
+    ...{
+      process: startLineProcess(
+        node,
+        session,
+        stdin,
+        findFreePid(ctx.state, ctx.entities as Entities),
+      ),
+      stdin,
+      member,
+      isDetached,
+      isLegacy,
+    },
+    ...{ calls: [], retiredSlots: [], typeahead: [], daemons: [], staysUntil: 0 },
     ...{ wakeAt: null, timerAt: null, watchesFiles: false },
   });
 }
@@ -113,12 +127,33 @@ function withCall(
 }
 
 /** Called when a pause ends or a wait for watch events times out. */
-export function wakeLine(ctx: KubectlContext, { number }: LineCallback): void {
+export function wakeLine(ctx: KubectlContext, { number, kill }: LineCallback): void {
   withLine(ctx, number, (line) => {
+    if (kill) line.advanceShell({ kind: 'kill', ...kill });
     const isDue = (time: number | null) => time !== null && time <= ctx.now;
     for (const call of line.job.calls)
       if (isDue(call.wakeAt)) line.resume(call, toResult('silence'));
     if (isDue(line.job.wakeAt) || line.job.watchesFiles) line.advanceShell();
+  });
+}
+
+export function onDaemonOutput(ctx: KubectlContext, news: DaemonOutputBody): void {
+  const { number, pid, shown = [], piped, exitCode: code, unsimulated } = news;
+  const chunks = shown.map(({ stream, text }) => ({ text, isError: stream === 'stderr' }));
+  if (unsimulated) chunks.push({ text: `${unsimulated}\n`, isError: true });
+  appendLog(ctx, number, chunks);
+  const { daemons = [] } = ctx.state.commands[number - 1]?.job ?? {};
+  const { id } = daemons.find((daemon) => daemon.pid === pid) ?? {};
+  if (id === undefined || (piped === undefined && code === undefined)) {
+    if (unsimulated) withLine(ctx, number, (line) => line.record({ unsimulated }));
+    return;
+  }
+  withLine(ctx, number, (line) => {
+    if (piped) line.advanceShell({ kind: 'output', id, lines: piped, isEndless: true });
+    if (code === undefined) return;
+    line.job = { ...line.job, daemons: daemons.filter((daemon) => daemon.pid !== pid) };
+    const reply = { kind: 'exited', code, ...(unsimulated && { unsimulated }) } as const;
+    line.advanceShell({ kind: 'reply', id, reply });
   });
 }
 
@@ -262,10 +297,19 @@ export function closeEditor(ctx: KubectlContext, edits: readonly TextEdit[]): vo
   });
 }
 
-/** Ctrl+C. A session with a terminal passes it to the command that runs in the container. */
+/**
+ * Ctrl+C. A session with a terminal passes it to the command that runs in the container. A daemon
+ * in the foreground is like one in another terminal: it is reached only when nothing else runs.
+ */
 export function interruptLines(ctx: KubectlContext): void {
   const latest = ctx.state.commands.findLast(({ job }) => job);
   if (latest?.job?.calls.some(({ awaits }) => awaits === 'signals'))
     typeInput(ctx, { kind: 'interrupt' });
-  else for (const { number } of ctx.state.commands) withLine(ctx, number, (line) => line.end(130));
+  else {
+    const running = ctx.state.commands.filter(({ job }) => job);
+    const plain = running.filter(({ job }) => job?.daemons.length === 0);
+    const inFront = running.filter(({ job }) => job?.process.tasks[0]?.frames.length !== 0);
+    for (const { number } of plain.length > 0 ? plain : inFront.slice(-1))
+      withLine(ctx, number, (line) => line.end(130));
+  }
 }

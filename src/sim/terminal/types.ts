@@ -5,7 +5,7 @@ import type { WatchedChange } from '../kube/api';
 import type { ApiResult } from '../kube/client/apiClient';
 import type { ApiStream, StreamInput } from '../kube/podStreams';
 import type { ProcessState, Session } from '../shell/state';
-import type { FileTree, ShellRequest } from '../shell/types';
+import type { FileTree, ShellRequest, Signal } from '../shell/types';
 
 export interface TerminalState {
   readonly session: Session;
@@ -34,6 +34,10 @@ export interface ShellJob {
   readonly timerAt: Micros | null;
   /** `tail -f` waits for a file to grow. */
   readonly watchesFiles: boolean;
+  /** The daemons that its tasks wait for, and that end with it. `id` is the shell's request. */
+  readonly daemons: readonly { readonly id: number; readonly host: string; readonly pid: number }[];
+  /** It does not end before this time. */
+  readonly staysUntil: Micros;
 }
 
 /** What a tool got when it started or resumed. */
@@ -73,4 +77,6 @@ export interface LineCallback extends Body {
   readonly number: number;
   /** The default is 0. */
   readonly slot?: number;
+  /** Another line signals one of its jobs. */
+  readonly kill?: { readonly pid: number; readonly signal: Signal };
 }

@@ -1,16 +1,20 @@
 /** Reads kube-apiserver's flags and files, in the order in which the real program fails on them. */
 
-import { parseBool, parseGoDuration, parseList } from '../../apiserver/flags';
+import { hasAlwaysAllow, parseBool, parseGoDuration, parseList } from '../../apiserver/flags';
 import { createServerOptions, parseServerFlags } from '../../apiserver/server/options';
 import { parseEncryptionConfig } from '../../apiserver/storage/encryptionConfig';
 import type { ApiServerState, ServerOptions } from '../../apiserver/types';
+import { formatIpv4, parseIpv4Cidr } from '../../kube/addresses';
 import { formatReleaseVersion } from '../../kube/release';
+import { toFile, toKeyPairFiles } from '../../kubeadm/pki/certificateFiles';
 import {
   type Certificate,
+  formatCertificate,
   issueCertificate,
   parseCertificates,
   parseKey,
 } from '../../kubeadm/pki/certificates';
+import { ANY_ADDRESS } from '../../node/sockets';
 import { API_SERVER_PORT, resolveHost } from '../../node/topology';
 import type { ControlPlaneSpec } from '../../node/types';
 import { decodeDocument } from '../configFile';
@@ -24,7 +28,7 @@ import {
   readPrivateKey,
   readServingCertificate,
 } from '../serving';
-import { Exit, fail, failOn, orFail, type Startup } from '../startup';
+import { Exit, fail, failOn, orFail, type Startup, toAbsolutePath } from '../startup';
 import type { ServerHosting } from '../types';
 import { readAdmissionFiles } from './admissionFiles';
 import { setUpAudit } from './auditFiles';
@@ -35,6 +39,10 @@ export const STORAGE_FAILURE =
 
 export function configureServer(startup: Startup<ApiServerState>): Partial<ApiServerState> {
   const { flags, getFlag, readFile, log, machine, release, state } = startup;
+  if (!flags['service-cluster-ip-range'])
+    log(
+      'W options.go:369] No CIDR for service cluster IPs specified. Default value which was 10.0.0.0/24 is deprecated and will be removed in future releases. Please specify it using --service-cluster-ip-range on kube-apiserver.',
+    );
   if (!flags['external-hostname'])
     log(
       `I options.go:263] external host was not specified, using ${flags['advertise-address'] || machine.address}`,
@@ -49,6 +57,10 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
       .map((mode) => (mode.includes(',') ? `"${mode}"` : mode))
       .join(),
   };
+  if (hasAlwaysAllow(line) && parseBool(flags['anonymous-auth'] ?? '') !== false)
+    log(
+      'W authentication.go:815] AnonymousAuth is not allowed with the AlwaysAllow authorizer. Resetting AnonymousAuth to false. You should use a different authorizer',
+    );
   const values = parseServerFlags(line, validateHostFlags(startup));
   if (typeof values === 'string') fail(values);
   log(`I server.go:150] Version: ${formatReleaseVersion(release)}`);
@@ -103,16 +115,31 @@ function readRuntimeConfig({ getFlag, ignore }: Startup): Pick<ServerOptions, 'r
 }
 
 /** Without the flags, the server takes the certificate in --cert-dir, or signs one itself. */
-function findDefaultCertificate({ getFlag, readFile, machine, epoch, now }: Startup) {
-  const text = readFile(`${getFlag('cert-dir')}/apiserver.crt`);
-  const subject = {
-    commonName: machine.address,
-    names: [machine.address, '127.0.0.1', 'localhost'],
-  };
-  return (
-    parseCertificates(text instanceof Error ? '' : text)[0] ??
-    issueCertificate(subject, null, epoch + now)
-  );
+function findDefaultCertificate(startup: Startup): Certificate {
+  const { getFlag, flags, readFile, write, log, machine, epoch, now, cwd } = startup;
+  const base = `${getFlag('cert-dir') || '/var/run/kubernetes'}/apiserver`;
+  const text = readFile(`${base}.crt`);
+  const [existing] = parseCertificates(text instanceof Error ? '' : text);
+  if (existing) return existing;
+  // client-go util/cert, GenerateSelfSignedCertKey: the file also has a CA that is made for it.
+  const [address, time] = [flags['advertise-address'] || machine.address, epoch + now];
+  const stamp = Math.floor(time / 1_000_000);
+  const range = parseIpv4Cidr(flags['service-cluster-ip-range']?.split(',')[0] ?? '10.0.0.0/24');
+  const names = [
+    ...['kubernetes.default.svc', 'kubernetes.default', 'kubernetes'],
+    ...[address, ...(range ? [formatIpv4(range.first + 1)] : [])],
+    (flags['bind-address'] ?? ANY_ADDRESS).replace(ANY_ADDRESS, 'localhost'),
+  ];
+  const authority = issueCertificate({ commonName: `${address}-ca@${stamp}` }, null, time);
+  const subject = { commonName: `${address}@${stamp}`, names, usages: ['serverAuth' as const] };
+  const certificate = issueCertificate(subject, authority, time);
+  const path = toAbsolutePath(base, cwd);
+  write({
+    ...toKeyPairFiles(path, certificate),
+    [`${path}.crt`]: toFile([certificate, authority].map(formatCertificate).join(''), 0o644),
+  });
+  log(`I serving.go:380] Generated self-signed cert (${base}.crt, ${base}.key)`);
+  return certificate;
 }
 
 /** Leaves out the modes that are not simulated, so that they allow nothing. */

@@ -16,7 +16,7 @@ import type { ControlPlaneSpec } from '../../node/types';
 import { asConfiguredProcess, type RecordedNote } from '../configuredProcess';
 import { formatDialError } from '../connect';
 import { formatUnhandled, stampLine } from '../klog';
-import { formatServingLine } from '../serving';
+import { listServingLines } from '../serving';
 import { toAbsolutePath } from '../startup';
 import type { ServerHosting } from '../types';
 import { STORAGE_FAILURE } from './configure';
@@ -52,7 +52,7 @@ export function hostServer(
     if (!isNewlyServing && next.cache.unreadable.length <= state.cache.unreadable.length)
       return reaction;
     const lines = [
-      ...(isNewlyServing ? [formatServingLine(hosting.listener)] : []),
+      ...(isNewlyServing ? listServingLines(hosting.listener) : []),
       ...describeCacheFailures(next).map((text) => `E cacher.go:482] ${text}`),
     ];
     return [next, [...effects, ...print(step, lines)]];

@@ -1,4 +1,4 @@
-/** kube-apiserver in a static pod. */
+/** kube-apiserver's start and its probes. */
 
 import { ANONYMOUS_USER } from '../../apiserver/auth/authentication';
 import { isGranted, runAuthorizers } from '../../apiserver/auth/authorization';

@@ -23,7 +23,11 @@ export function validateHostFlags(startup: Startup): string[] {
       'admission-control and enable-admission-plugins/disable-admission-plugins flags are mutually exclusive',
     ...validateServiceRanges(flags),
     !(flags['service-account-signing-key-file'] && flags['service-account-issuer']) &&
-      '--service-account-signing-key-file, --service-account-issuer, and --api-audiences should be specified together',
+      (flags['service-account-signing-key-file'] ||
+      flags['service-account-issuer'] ||
+      flags['api-audiences']
+        ? '--service-account-signing-key-file, --service-account-issuer, and --api-audiences should be specified together'
+        : '--service-account-signing-key-file and --service-account-issuer are required flags'),
   ].flatMap((error) => error || []);
 }
 

@@ -1,6 +1,8 @@
-/** etcd as the program of a static pod (server/etcdmain). */
+/** etcd as a program of a machine (server/etcdmain). */
 
+import { FLAG_TABLES } from '../../control-plane/flags/flagTables';
 import { parseArguments } from '../../control-plane/flags/parseArguments';
+import { answerInquiry } from '../../control-plane/usage';
 import type { Program, ProgramLaunch, ProgramStart } from '../../node/program';
 import { formatEtcdVersion } from '../release';
 import type { MemberSettings, MemberState } from '../types';
@@ -26,7 +28,7 @@ function exitWithUsage(message: string): ProgramStart<MemberSettings> {
 function run(flags: EtcdFlags, launch: ProgramLaunch<MemberState>): ProgramStart<MemberSettings> {
   const { settings, peerError } = readSettings(flags, launch);
   const { name, release, peers } = settings.config;
-  const [time, directory] = [launch.epoch + launch.now, getDataDirectory(flags)];
+  const [time, directory] = [launch.epoch + launch.now, getDataDirectory(flags, launch.cwd)];
   const log = [
     formatLogLine('info', time, 'starting an etcd server', {
       'etcd-version': formatEtcdVersion(release),
@@ -46,11 +48,23 @@ function run(flags: EtcdFlags, launch: ProgramLaunch<MemberState>): ProgramStart
   return { settings, log, files, ignored, sockets };
 }
 
+/** `ETCD_DATA_DIR` stands for `--data-dir`. */
+function listEnvironmentFlags(env: ProgramLaunch<MemberState>['env']): string[] {
+  return Object.entries(env).flatMap(([key, value]) => {
+    const name =
+      /^ETCD_(?!VERSION$)(\w+)$/.exec(key)?.[1]?.toLowerCase().replaceAll('_', '-') ?? '';
+    return FLAG_TABLES.etcd.has(name) ? `--${name}=${value}` : [];
+  });
+}
+
 const isReady = ({ joining, raft }: MemberState) => joining === null && raft.lead !== null;
 
 export const etcdProgram: Program<MemberState, MemberSettings> = {
   start(launch) {
-    const parsed = parseArguments('etcd', launch.argv.slice(1));
+    const args = launch.argv.slice(1);
+    const answer = answerInquiry('etcd', args, launch.tag);
+    if (answer) return { exit: { code: 0, log: answer } };
+    const parsed = parseArguments('etcd', [...listEnvironmentFlags(launch.env), ...args]);
     if (parsed instanceof Error) return exitWithUsage(parsed.message);
     const { flags, operands } = parsed;
     const state = flags['initial-cluster-state'] ?? 'new';

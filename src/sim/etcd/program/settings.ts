@@ -1,5 +1,6 @@
 /** Turns etcd's flags and files into a member's settings (server/embed/config.go, etcd.go). */
 
+import { toAbsolutePath } from '../../control-plane/startup';
 import { isSameJson } from '../../kernel/json';
 import { parseGoDurationNanos } from '../../kube/goDuration';
 import {
@@ -12,7 +13,6 @@ import {
 import type { ProgramLaunch } from '../../node/program';
 import { isTaken } from '../../node/sockets';
 import { isRaftBatched } from '../batchMode';
-import { cleanPath } from '../paths';
 import { parseEtcdVersion, toEtcdRelease } from '../release';
 import { createMemberConfig } from '../server/bootstrap';
 import { findStore } from '../server/dataDirectory';
@@ -38,8 +38,8 @@ export const LISTENER_FAILED = 'listener failed';
 const isOn = (text: string | undefined, fallback = false) =>
   text === undefined ? fallback : /^[1tT]/.test(text);
 
-export const getDataDirectory = (flags: EtcdFlags) =>
-  cleanPath(`/${flags['data-dir'] || `${flags.name ?? 'default'}.etcd`}`);
+export const getDataDirectory = (flags: EtcdFlags, cwd: string) =>
+  toAbsolutePath(flags['data-dir'] || `${flags.name ?? 'default'}.etcd`, cwd);
 
 function readTiming(flags: EtcdFlags, spec: EtcdSpec): Partial<EtcdSpec> {
   if (!flags['heartbeat-interval'] && !flags['election-timeout']) return {};
@@ -119,14 +119,14 @@ function loadTls(
   prefix: '' | 'peer-',
   urls: Listener['clientUrls'],
   flags: EtcdFlags,
-  { files }: Launch,
+  { files, cwd }: Launch,
 ): TlsFiles {
   const url = urls.find(({ scheme }) => scheme === 'https');
   if (url === undefined) return { certificate: null, roots: null };
   // The client listener reads its files only after the member has started.
   const stage = prefix === '' ? LISTENER_FAILED : undefined;
   const read = (path: string) => {
-    const text = files[cleanPath(`/${path}`)]?.text;
+    const text = files[toAbsolutePath(path, cwd)]?.text;
     if (text === undefined) throw new StartError(`open ${path}: no such file or directory`, stage);
     return text;
   };
@@ -208,7 +208,7 @@ export function readSettings(flags: EtcdFlags, launch: Launch) {
   const { name, seed, founders, peers } = launch.state.config;
   const spec = readSpec(flags, launch);
   const { listener, peerError } = listen(flags, launch);
-  const data = readData(getDataDirectory(flags), launch);
+  const data = readData(getDataDirectory(flags, launch.cwd), launch);
   const clusterState = flags['initial-cluster-state'] === 'existing' ? 'existing' : 'new';
   // A member that has data ignores the flags for a new cluster.
   const others = readOtherPeers(flags);

@@ -109,6 +109,8 @@ function getContexts(shell: Shell, config: Config): string {
   return formatTable(shell.getBool('no-headers') ? rows : [heading, ...rows]);
 }
 
+const SKIP_VERIFY = 'insecure-skip-tls-verify';
+
 /** Copies the flags that are given into an entry, and saves the file. */
 function setEntry(shell: Shell, config: Config, section: Section, name: string, flags: string[]) {
   if (name === '') fatal(`you must specify a non-empty ${section} name`);
@@ -116,8 +118,15 @@ function setEntry(shell: Shell, config: Config, section: Section, name: string, 
   for (const flag of flags.filter(shell.hasFlag)) {
     const value = shell.getString(flag);
     for (const key of [flag, `${flag}-data`]) fields.delete(key);
-    if (value === '') continue;
-    if (!/^(client|certificate)-/.test(flag)) fields.set(flag, value);
+    if (value === '' || (flag === SKIP_VERIFY && value === 'false')) continue;
+    // A cluster either names its CA or verifies nothing.
+    if (flag === 'certificate-authority') fields.delete(SKIP_VERIFY);
+    if (flag === SKIP_VERIFY) {
+      if (shell.hasFlag('certificate-authority'))
+        fatal('you cannot specify a certificate authority and insecure mode at the same time');
+      for (const key of ['certificate-authority', 'certificate-authority-data']) fields.delete(key);
+      fields.set(flag, true);
+    } else if (!/^(client|certificate)-/.test(flag)) fields.set(flag, value);
     else if (!shell.getBool('embed-certs')) fields.set(flag, shell.resolve?.(value) ?? value);
     else {
       const pem =
@@ -198,7 +207,7 @@ export const CONFIG_COMMANDS: readonly KubectlCommand[] = [
     'set-cluster NAME [--server=URL] [--certificate-authority=FILE]',
     'Add or change a cluster',
     (shell, config, name) => {
-      setEntry(shell, config, 'cluster', name, ['server', 'certificate-authority']);
+      setEntry(shell, config, 'cluster', name, ['server', 'certificate-authority', SKIP_VERIFY]);
       return `Cluster "${name}" set.\n`;
     },
     { 'certificate-authority': 'text', 'embed-certs': 'switch' },

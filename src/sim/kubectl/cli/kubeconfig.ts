@@ -3,6 +3,7 @@
 import { connect } from '../../control-plane/connect';
 import {
   type ClientConfig,
+  EMPTY_CONFIG,
   EMPTY_CONFIG_ERROR,
   loadKubeconfig,
 } from '../../control-plane/kubeconfig';
@@ -53,13 +54,39 @@ export function readClientConfig(source: Source): ClientConfig | Error {
     (file) => read(file) ?? new Error(`open ${file}: no such file or directory`),
     getString('context') || undefined,
   );
-  if (!(config instanceof Error)) return { ...config, server: getString('server', config.server) };
+  if (!(config instanceof Error)) return applyFlags(config, source);
   const isAbsent = read(path) === undefined && getString('kubeconfig') === '';
-  return isAbsent || config.message === EMPTY_CONFIG_ERROR
+  if (!isAbsent && config.message !== EMPTY_CONFIG_ERROR) return config;
+  return getString('server') === ''
     ? new Error(
         'The connection to the server localhost:8080 was refused - did you specify the right host or port?',
       )
-    : config;
+    : applyFlags(EMPTY_CONFIG, source);
+}
+
+const FILE_FLAGS = {
+  authority: 'certificate-authority',
+  certificate: 'client-certificate',
+  key: 'client-key',
+} as const;
+
+/** Either flag about the server's certificate replaces what the file says about it. */
+function applyFlags(config: ClientConfig, { getString, read }: Source): ClientConfig | Error {
+  const isInsecure = getString('insecure-skip-tls-verify') === 'true';
+  const result = { ...config, server: getString('server', config.server) };
+  if (isInsecure || getString(FILE_FLAGS.authority) !== '')
+    Object.assign(result, { isInsecure, authority: '' });
+  for (const [field, flag] of Object.entries(FILE_FLAGS)) {
+    const path = getString(flag);
+    if (path === '') continue;
+    const pem = read(path);
+    if (pem === undefined)
+      return new Error(
+        `unable to read ${flag.replace('t-certificate', 't-cert')} ${path} due to open ${path}: no such file or directory`,
+      );
+    Object.assign(result, { [field]: pem });
+  }
+  return result;
 }
 
 export function getAccess(

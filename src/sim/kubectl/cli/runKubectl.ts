@@ -49,6 +49,10 @@ export const GLOBAL_FLAGS: FlagSpecs = {
   kubeconfig: 'text',
   context: 'text',
   'server,s': 'text',
+  'certificate-authority': 'text',
+  'client-certificate': 'text',
+  'client-key': 'text',
+  'insecure-skip-tls-verify': 'switch',
   'request-timeout': 'text',
   'v,v': 'text',
   'help,h': 'switch',
@@ -57,7 +61,7 @@ const UNMODELED_GLOBAL_FLAGS = [
   'cluster',
   'user',
   'as-uid',
-  ...'cache-dir certificate-authority client-certificate client-key disable-compression insecure-skip-tls-verify kuberc log-flush-frequency match-server-version password profile profile-output tls-server-name username vmodule warnings-as-errors'.split(
+  ...'cache-dir disable-compression kuberc log-flush-frequency match-server-version password profile profile-output tls-server-name username vmodule warnings-as-errors'.split(
     ' ',
   ),
 ];
@@ -188,7 +192,7 @@ function findPositionalIndexes(words: readonly string[]): number[] {
 }
 
 const LEADING_VALUE_FLAG =
-  /^(-n|--namespace|--as|--as-group|--token|--context|--kubeconfig|--request-timeout|--?v|--server|-s|-f|--filename|-k|--kustomize)$/;
+  /^(-n|--namespace|--as|--as-group|--token|--context|--kubeconfig|--request-timeout|--?v|--server|--certificate-authority|--client-certificate|--client-key|-s|-f|--filename|-k|--kustomize)$/;
 
 /** Returns the command with the longest matching name, and the remaining words. */
 export function findCommand(

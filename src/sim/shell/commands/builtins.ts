@@ -10,20 +10,18 @@ import { logOut } from '../sessions';
 import {
   exitTask,
   exportVariable,
-  findTask,
   getEnv,
   getVariables,
-  haveEnded,
   parseSignal,
   pushFrame,
   pushScript,
-  reap,
   setVariable,
   unsetVariable,
   unwind,
 } from '../tasks';
 import type { Command, Context, Outcome } from './context';
 import { getopts } from './getopts';
+import { JOB_BUILTINS } from './jobs';
 import { parseOptions } from './options';
 import { mapfile, read } from './read';
 
@@ -210,18 +208,6 @@ function changeDirectory(context: Context): Outcome {
   return 0;
 }
 
-function wait({ run, task, args }: Context): Outcome {
-  if (args.some((arg) => !/^\d+$/.test(arg))) throw new UnsimulatedError(`wait ${args.join(' ')}`);
-  const jobs = run.state.tasks.filter(({ parent }) => parent === task.pid).map(({ pid }) => pid);
-  const pids =
-    args.length === 0
-      ? jobs
-      : args.map(Number).filter((pid) => findTask(run, pid)?.parent === task.pid);
-  if (!haveEnded(run, pids)) return { kind: 'children', pids };
-  const last = pids.map((pid) => reap(run, pid)).at(-1) ?? 127;
-  return args.length === 0 ? 0 : last;
-}
-
 /** `type` and `command -v`. */
 function describeNames(
   { run, task, out }: Context,
@@ -285,7 +271,7 @@ const unsimulated: Command = ({ name }) => {
 
 export const BUILTINS: Readonly<Record<string, Command>> = {
   ...Object.fromEntries(
-    'bg fg history jobs shopt times ulimit umask'.split(' ').map((name) => [name, unsimulated]),
+    'bg fg history shopt times ulimit umask'.split(' ').map((name) => [name, unsimulated]),
   ),
   ':': () => 0,
   alias,
@@ -320,7 +306,7 @@ export const BUILTINS: Readonly<Record<string, Command>> = {
   readarray: mapfile,
   set,
   trap,
-  wait,
+  ...JOB_BUILTINS,
   type: (context) => describeNames(context, parseOptions(context, '').operands, false),
   command(context) {
     const options = parseOptions(context, 'v V p', true);

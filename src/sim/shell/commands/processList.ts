@@ -17,7 +17,7 @@ const getName = ({ argv }: ListedProcess) => getBaseName(argv[0] ?? '').slice(0,
 
 /** PID 1 and the tasks of this process, with or without the machine's other processes. */
 function listProcesses({ run, task, frame }: Context, includesOthers: boolean): ListedProcess[] {
-  const { mainCommand, processes = [] } = run.machine;
+  const { mainCommand, processes = [], jobs = [] } = run.machine;
   const getRows = (other: Task): ListedProcess[] => {
     const top = other.frames.at(-1);
     const own = { pid: other.pid, argv: other.argv };
@@ -34,7 +34,9 @@ function listProcesses({ run, task, frame }: Context, includesOthers: boolean): 
     .filter(({ exitCode, host }) => exitCode === null && host === task.host)
     .flatMap(getRows);
   if (rows[0]?.pid !== 1 && mainCommand !== undefined) rows.unshift({ pid: 1, argv: mainCommand });
-  return [...rows, ...(includesOthers ? processes : [])].sort((a, b) => a.pid - b.pid);
+  const running = jobs.filter(({ exitCode }) => exitCode === null);
+  const all = [...rows, ...running, ...(includesOthers ? processes : [])];
+  return [...new Map(all.map((row) => [row.pid, row])).values()].sort((a, b) => a.pid - b.pid);
 }
 
 /** A negative width aligns to the left. */

@@ -5,6 +5,7 @@ import type { Program } from '../../kubectl/cli/program';
 import { runKubectl } from '../../kubectl/cli/runKubectl';
 import { getImageTag } from '../../kubelet/images/catalog';
 import { getImageComponent } from '../../node/componentImages';
+import { SHELL_DAEMONS } from '../../node/daemonNames';
 import { getFirstNode } from '../../node/topology';
 import { SIMULATED_TOOLS } from '../../shell/execute';
 import { getOwn, UnsimulatedError } from '../../shell/limits';
@@ -15,6 +16,7 @@ import { CRICTL } from './crictl';
 import { EDITORS } from './editors';
 import { WORKSTATION_ETCD_TOOLS } from './etcdctl';
 import { JOURNALCTL } from './journalctl';
+import { KILL_TOOLS } from './kill';
 import { runMinikube } from './minikube';
 import { SOCKET_TOOLS } from './sockets';
 import { SSH_TOOLS } from './ssh';
@@ -34,6 +36,7 @@ export const TOOLS: readonly Tool[] = [
   ...SSH_TOOLS,
   ...EDITORS,
   ...UTILITIES,
+  ...KILL_TOOLS,
   {
     name: 'minikube',
     description: 'Follow a tutorial that was written for minikube',
@@ -74,7 +77,8 @@ export function* runTool(name: string, args: readonly string[], io: ToolIo): Pro
   const named = TOOLS.filter((tool) => tool.name === name);
   const tool = named.find(({ needsNode }) => isOnNode || !needsNode);
   if (tool !== undefined) return yield* tool.run(args, io);
-  if (named.length > 0) throw new UnsimulatedError(`${name} on this machine`, getNodeHint(io.kube));
+  if (named.length > 0 || SHELL_DAEMONS.some((other) => other === name))
+    throw new UnsimulatedError(`${name} on this machine`, getNodeHint(io.kube));
   const names = TOOLS.map((other) => other.name);
   const closest = name.length > 4 && name.length < 20 ? findClosestMatch(name, names, 2) : null;
   throw new UnsimulatedError(
@@ -92,6 +96,7 @@ function printHelp(_: readonly string[], { out, kube }: ToolIo): number {
   out(`Commands:\n${list(false)}`);
   if (kube.controlPlane)
     out(`\nOn a node, after ssh ${getFirstNode(kube.controlPlane)}:\n${list(true)}`);
+  if (kube.controlPlane) out(`  ${SHELL_DAEMONS.join(', ')}: see --help\n`);
   out(`\nFiles, text and processes:\n${others}`);
   out('\nThe shell has pipes, redirection, variables, aliases, loops and here-documents.\n');
   return 0;

@@ -1,4 +1,4 @@
-/** `journalctl`, for the two units of a node. */
+/** `journalctl`, for the units of a node. */
 
 import { hasMatch } from '../../apiserver/cel/re2';
 import type { Micros } from '../../kernel/types';

@@ -1,11 +1,21 @@
-/** `systemctl` for the kubelet and containerd, and the commands that are short for it. */
+/** `systemctl` for the services of a node, and the commands that are short for it. */
 
 import type { Micros } from '../../kernel/types';
 import type { Program } from '../../kubectl/cli/program';
 import { formatTable } from '../../kubectl/cli/resources';
+import { SIGKILL_EXIT_CODE } from '../../kubelet/containerd';
 import { readMachine } from '../../node/access';
-import type { MachineState, Unit, UnitName, UnitVerb } from '../../node/types';
-import { loadUnitFiles, needsDaemonReload, readService } from '../../node/unitFiles';
+import type { MachineState, Unit, UnitVerb } from '../../node/types';
+import {
+  createUnit,
+  formatExitStatus,
+  isInstallable,
+  listUnitNames,
+  loadUnitFiles,
+  needsDaemonReload,
+  readDescription,
+  readService,
+} from '../../node/unitFiles';
 import { parseCount } from '../../shell/commands/filter';
 import { formatDate } from '../../shell/commands/format';
 import { type Options, parseOptions } from '../../shell/commands/options';
@@ -15,7 +25,7 @@ import { changeOwnNode } from '../nodeState';
 import { getRunTime, inspect, type Tool, type ToolIo } from '../tool';
 import { formatJournalEntry } from './journalctl';
 
-const UNITS: readonly UnitName[] = ['containerd', 'kubelet'];
+const UNITS = ['containerd', 'kubelet'];
 const CHANGES: readonly UnitVerb[] = ['start', 'stop', 'restart', 'enable', 'disable'];
 const UNIT_VERBS = ['status', 'cat', 'is-active', 'is-enabled', 'is-failed', 'show', ...CHANGES];
 const MACHINE_CHANGES = new Map([
@@ -34,10 +44,6 @@ const SUBSTATES = {
 const getActiveState = ({ state, hasFailed }: Unit): keyof typeof SUBSTATES =>
   hasFailed ? 'failed' : state;
 
-function readSetting({ loaded }: Unit, name: 'Description' | 'Documentation'): string {
-  return new RegExp(`^${name}=(.*)`, 'm').exec(Object.values(loaded).join('\n'))?.[1] ?? '';
-}
-
 /** systemd, format_timestamp_relative. */
 function formatAge(age: Micros): string {
   const [seconds, minutes] = [Math.floor(age / 1e6), Math.floor(age / 6e7)];
@@ -46,27 +52,30 @@ function formatAge(age: Micros): string {
   return seconds >= 1 ? `${seconds}s` : `${Math.floor(age / 1e3)}ms`;
 }
 
-function formatStatus(machine: MachineState, name: UnitName, count: number, io: ToolIo): string {
-  const unit = machine.units[name];
+function formatStatus(machine: MachineState, name: string, count: number, io: ToolIo): string {
+  const unit = machine.units[name] as Unit;
   const state = getActiveState(unit);
   const { since, pid, argv, exitCode, isEnabled } = unit;
   const [file, ...dropIns] = Object.keys(unit.loaded);
   const field = (label: string, text: string) => `${label.padStart(11)}: ${text}`;
   const branch = (text: string) => `${' '.repeat(13)}└─${text}`;
-  const meaning = { 0: '/SUCCESS', 1: '/FAILURE', 203: '/EXEC' }[exitCode ?? 0] ?? '';
-  const exit = `(code=exited, status=${exitCode}${meaning})`;
+  const exit =
+    exitCode === SIGKILL_EXIT_CODE
+      ? '(code=killed, signal=KILL)'
+      : `(code=exited, status=${formatExitStatus(exitCode ?? 0)})`;
+  const [description, docs] = [readDescription(unit), readDescription(unit, 'Documentation')];
   const time = `${formatDate('%a %F %T UTC', io.kube.epoch + since)}; ${formatAge(getRunTime(io) - since)} ago`;
   const result = state === 'activating' || state === 'failed' ? ' (Result: exit-code)' : '';
   const lines = [
-    `${state === 'inactive' ? '○' : '●'} ${name}.service - ${readSetting(unit, 'Description')}`,
+    `${state === 'inactive' ? '○' : '●'} ${name}.service${description && ` - ${description}`}`,
     field('Loaded', `loaded (${file}; ${isEnabled ? 'enabled' : 'disabled'}; preset: enabled)`),
     ...dropIns.flatMap((path) => [field('Drop-In', getParent(path)), branch(getBaseName(path))]),
     field('Active', `${state} (${SUBSTATES[state]})${result} since ${time}`),
-    field('Docs', readSetting(unit, 'Documentation')),
+    ...(docs === '' ? [] : [field('Docs', docs)]),
   ];
   if (state === 'active')
     lines.push(
-      field('Main PID', `${pid} (${name})`),
+      field('Main PID', `${pid} (${getBaseName(argv[0] ?? '').slice(0, 15)})`),
       field('CGroup', `/system.slice/${name}.service`),
       branch(`${pid} ${argv.join(' ')}`),
     );
@@ -80,14 +89,14 @@ function formatStatus(machine: MachineState, name: UnitName, count: number, io: 
   return `${lines.join('\n')}\n${log && `\n${log}`}`;
 }
 
-function formatProperties(name: UnitName, unit: Unit, { getAll, has }: Options): string {
+function formatProperties(name: string, unit: Unit, { getAll, has }: Options): string {
   const [state, [file = '', ...dropIns]] = [getActiveState(unit), Object.keys(unit.loaded)];
   const properties = {
     MainPID: state === 'active' ? unit.pid : 0,
     NRestarts: unit.restarts,
     ExecMainStatus: unit.exitCode ?? 0,
     Id: `${name}.service`,
-    Description: readSetting(unit, 'Description'),
+    Description: readDescription(unit),
     LoadState: 'loaded',
     ActiveState: state,
     SubState: SUBSTATES[state],
@@ -117,39 +126,47 @@ function formatUnits(
     throw new UnsimulatedError(`systemctl ${verb} with a pattern or another type than service`);
   const wanted = has('failed') ? 'failed' : get('state');
   const isFiles = verb === 'list-unit-files';
-  const rows = UNITS.map((name) => {
-    const [unit, state] = [units[name], getActiveState(units[name])];
-    return isFiles
-      ? [`${name}.service`, unit.isEnabled ? 'enabled' : 'disabled', 'enabled']
-      : [`${name}.service`, 'loaded', state, SUBSTATES[state], readSetting(unit, 'Description')];
-  }).filter((row) =>
-    wanted ? row.slice(1, -1).includes(wanted) : has('a') || !row.includes('inactive'),
-  );
+  const rows = Object.entries(units)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, unit]) => {
+      const state = getActiveState(unit);
+      return isFiles
+        ? [`${name}.service`, unit.isEnabled ? 'enabled' : 'disabled', 'enabled']
+        : [`${name}.service`, 'loaded', state, SUBSTATES[state], readDescription(unit)];
+    })
+    .filter((row) =>
+      wanted ? row.slice(1, -1).includes(wanted) : has('a') || !row.includes('inactive'),
+    );
   const heading = isFiles ? 'UNIT FILE,STATE,PRESET' : 'UNIT,LOAD,ACTIVE,SUB,DESCRIPTION';
   return formatTable([heading.split(','), ...rows], 1, 0);
 }
 
 function readOwnMachine(io: ToolIo): Program<MachineState> {
   const files = io.getFileTree();
-  return inspect((entities) => ({
-    ...(readMachine(entities, io.node ?? '') as MachineState),
-    files,
-  }));
+  return inspect((entities) => {
+    const machine = readMachine(entities, io.node ?? '') as MachineState;
+    // systemd reads a unit that it does not know yet without being told to.
+    const added = listUnitNames(files)
+      .filter((name) => Object.keys(machine.units[name]?.loaded ?? {}).length === 0)
+      .map((name) => [name, createUnit(loadUnitFiles(files, name))]);
+    return { ...machine, units: { ...machine.units, ...Object.fromEntries(added) }, files };
+  });
 }
 
 function* runOnUnit(verb: string, typed: string, options: Options, io: ToolIo): Program<number> {
   const machine = yield* readOwnMachine(io);
   const service = typed.replace(/(\.service)?$/, '.service');
-  const name = UNITS.find((unit) => `${unit}.service` === service);
+  const [name, unit] =
+    Object.entries(machine.units).find(([key]) => `${key}.service` === service) ?? [];
   const change = CHANGES.find((other) => other === verb);
-  const [file] = name ? Object.keys(machine.units[name].loaded) : [];
+  const [file] = Object.keys(unit?.loaded ?? {});
   const answer = (text: string, code: number) => {
     if (!options.has('q')) io.out(text);
     return code;
   };
   if (/^(sshd?|systemd-.*|cron|dbus)\.service$/.test(service))
     throw new UnsimulatedError(service, 'the services are kubelet and containerd');
-  if (name === undefined || file === undefined) {
+  if (name === undefined || unit === undefined || file === undefined) {
     if (verb.startsWith('is-'))
       return answer(verb === 'is-enabled' ? 'not-found\n' : 'inactive\n', 4);
     io.err(
@@ -158,15 +175,23 @@ function* runOnUnit(verb: string, typed: string, options: Options, io: ToolIo): 
         : `Unit ${service} could not be found.\n`,
     );
     if (name === undefined)
-      io.err('Orrery: the services are kubelet and containerd; for static pods, use crictl\n');
+      io.err(
+        `Orrery: the services are ${listUnitNames(machine.files).join(', ')}; for static pods, use crictl\n`,
+      );
     return change ? 5 : 4;
   }
-  const { isEnabled, loaded } = machine.units[name];
-  const state = getActiveState(machine.units[name]);
-  if (verb === 'show') return answer(formatProperties(name, machine.units[name], options), 0);
+  const { isEnabled, loaded } = unit;
+  const state = getActiveState(unit);
+  if (verb === 'show') return answer(formatProperties(name, unit, options), 0);
   if (verb === 'is-failed') return answer(`${state}\n`, Number(state !== 'failed'));
   if (verb === 'is-active') return answer(`${state}\n`, state === 'active' ? 0 : 3);
   if (verb === 'is-enabled') return isEnabled ? answer('enabled\n', 0) : answer('disabled\n', 1);
+  if (change === 'enable' && !isInstallable(unit)) {
+    io.err(
+      'The unit files have no installation config (WantedBy=, RequiredBy=, UpheldBy=,\nAlso=, or Alias= settings in the [Install] section, and DefaultInstance= for\ntemplate units). This means they are not meant to be enabled or disabled using systemctl.\n',
+    );
+    return options.has('now') ? yield* runOnUnit('start', name, options, io) : 0;
+  }
   if (change === 'enable' || change === 'disable') {
     const link = `/etc/systemd/system/multi-user.target.wants/${service}`;
     if (isEnabled !== (change === 'enable') && !options.has('q'))
@@ -235,7 +260,7 @@ const defineShorthand = (name: string, toArgs: (args: readonly string[]) => stri
 export const SYSTEMD_TOOLS: readonly Tool[] = [
   {
     name: 'systemctl',
-    description: 'Start, stop and inspect the kubelet and containerd',
+    description: 'Start, stop and inspect services, such as the kubelet',
     needsNode: true,
     subcommands: [
       'daemon-reload',

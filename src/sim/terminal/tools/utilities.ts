@@ -1,15 +1,9 @@
 /** Small tools that only the terminal has. */
 
-import type { Program } from '../../kubectl/cli/program';
-import { readListeners, writeListeners } from '../../kubectl/cli/tunnelCommands';
-import { isRunning } from '../../kubelet/containerd';
-import { getMainProcess } from '../../node/processTable';
 import { parseDuration, parseOptions } from '../../shell/commands/options';
-import { getBaseName } from '../../shell/files';
 import { CommandError, UnsimulatedError } from '../../shell/limits';
 import { sendFromNode } from '../network';
-import { changeOwnNode, listContainers, readOwnNode } from '../nodeState';
-import { CLEAR_SCREEN, getNodeHint, getRunTime, runAtOnce, type Tool, type ToolIo } from '../tool';
+import { CLEAR_SCREEN, runAtOnce, type Tool, type ToolIo } from '../tool';
 
 export const RULES_HINT = 'try ssh NODE iptables-save, or kubectl get endpointslices';
 
@@ -31,38 +25,8 @@ function watch(args: readonly string[], io: ToolIo): number {
   return 0;
 }
 
-/** `pkill` and `killall` end the processes of containers, `kubectl proxy` and `port-forward`. */
-function* killByName(name: string, args: readonly string[], io: ToolIo): Program<number> {
-  if (args.some((arg) => /kubectl|port-forward|^proxy/.test(arg))) {
-    if (readListeners(io).length === 0) return 1;
-    writeListeners(io, []);
-    return 0;
-  }
-  if (io.node === null || !io.kube.controlPlane)
-    throw new UnsimulatedError(`${name} of anything but kubectl here`, getNodeHint(io.kube));
-  const words = args.filter((arg) => !/^(-s|--signal|-?((SIG)?(TERM|KILL)|9|15))$/.test(arg));
-  const { operands, has } = parseOptions({ name, args: words }, 'f');
-  if (operands.some((operand) => /^(kubelet|containerd|sshd)$|[^\w-]/.test(operand)))
-    throw new UnsimulatedError(`${name} of a service or by a pattern`, 'use systemctl or crictl');
-  const targets = listContainers(yield* readOwnNode(io)).filter((container) => {
-    const { argv } = getMainProcess(container);
-    const text = has('f') ? argv.join(' ') : getBaseName(argv[0] ?? '');
-    const isNamed = (word: string) => (name === 'pkill' ? text.includes(word) : text === word);
-    return isRunning(container, getRunTime(io)) && operands.some(isNamed);
-  });
-  if (targets.length === 0 && name === 'pkill' && !io.isLegacy) return 1;
-  if (targets.length === 0) throw new CommandError(`${operands.join(' ')}: no process found`);
-  yield* changeOwnNode(
-    io,
-    targets.map(({ id }) => ({ kind: 'stopContainer', id })),
-  );
-  return 0;
-}
-
 export const UTILITIES: readonly Tool[] = [
   { name: 'watch', description: 'Repeat a command until Ctrl+C', run: runAtOnce(watch) },
-  { name: 'pkill', description: '', run: (args, io) => killByName('pkill', args, io) },
-  { name: 'killall', description: '', run: (args, io) => killByName('killall', args, io) },
   {
     name: 'clear',
     description: '',
@@ -70,18 +34,6 @@ export const UTILITIES: readonly Tool[] = [
       io.out(CLEAR_SCREEN);
       return 0;
     }),
-  },
-  {
-    name: 'kubelet',
-    description: '',
-    needsNode: true,
-    *run(args, io) {
-      if (args.join(' ') !== '--version')
-        throw new UnsimulatedError('a kubelet outside its unit', 'use systemctl');
-      const { os } = yield* readOwnNode(io);
-      io.out(`Kubernetes v${os?.packages.kubelet?.version.split('-')[0]}\n`);
-      return 0;
-    },
   },
   {
     name: 'su',

@@ -1,0 +1,64 @@
+/** What a program prints for `--version` and `--help`. */
+
+import { parseBool } from '../apiserver/flags';
+import { FLAG_TABLES, type ProgramName } from './flags/flagTables';
+import { parseArguments } from './flags/parseArguments';
+
+/** The flags of a first start, with their defaults. */
+const EXPLAINED: Readonly<Record<string, string>> = {
+  'advertise-client-urls': 'The URLs that the member announces to clients.',
+  'authorization-mode': 'The authorizers, in order. (default AlwaysAllow)',
+  'bind-address': 'The address to listen on. (default 0.0.0.0)',
+  'cert-dir': 'Where it keeps the certificate that it signs itself.',
+  'client-ca-file': 'The CA whose client certificates log in.',
+  config: 'The configuration file.',
+  'data-dir': 'The folder of its data. (default NAME.etcd)',
+  'etcd-servers': 'The URLs of etcd, with commas between them. Required.',
+  kubeconfig: 'The file that names the API server and the credentials.',
+  'leader-elect': 'Work only while holding a Lease. (default true)',
+  'listen-client-urls': 'Where it serves clients. (default http://localhost:2379)',
+  'listen-peer-urls': 'Where it serves other members. (default http://localhost:2380)',
+  'pod-manifest-path': 'The folder of the static pods.',
+  'secure-port': 'The port for HTTPS.',
+  'service-account-issuer': 'The issuer named in ServiceAccount tokens. Required.',
+  'service-account-key-file': 'The key that verifies ServiceAccount tokens. Required.',
+  'service-account-signing-key-file': 'The key that signs ServiceAccount tokens. Required.',
+  'service-cluster-ip-range': 'The addresses of Services.',
+  'token-auth-file': 'A file with lines of the form token,user,uid,"groups".',
+};
+
+function formatHelp(program: ProgramName): string[] {
+  const flags = [...FLAG_TABLES[program]].sort(([a], [b]) => (a < b ? -1 : 1));
+  return [
+    'Usage:',
+    `  ${program} [flags]`,
+    '',
+    'Flags:',
+    ...flags.map(([name]) => `      ${`--${name} `.padEnd(36)}${EXPLAINED[name] ?? ''}`.trimEnd()),
+    '',
+    `The flags are those of the real ${program}. Orrery explains only a few, in its own words.`,
+  ];
+}
+
+/** Returns null if the arguments ask for neither. `version` is such as `v1.34.3`, or `3.6.5-0` for etcd. */
+export function answerInquiry(
+  program: ProgramName,
+  args: readonly string[],
+  version: string,
+): string[] | null {
+  if (program === 'etcd' && /^--?h(elp)?$/.test(args[0] ?? '')) return formatHelp(program);
+  const parsed = parseArguments(program, args);
+  if (parsed instanceof Error) return null;
+  const isOn = (name: string) => parseBool(parsed.flags[name] ?? '') === true;
+  if (isOn('help')) return formatHelp(program);
+  if (parsed.operands.some(Boolean) || !(isOn('version') || parsed.flags.version === 'raw'))
+    return null;
+  if (program === 'etcd')
+    return [`etcd Version: ${version.replace(/^v|-.*/g, '')}`, 'Go OS/Arch: linux/amd64'];
+  const minor = version.split('.')[1];
+  return isOn('version')
+    ? [`Kubernetes ${version}`]
+    : [
+        `version.Info{Major:"1", Minor:"${minor}", GitVersion:"${version}", Platform:"linux/amd64"}`,
+      ];
+}

@@ -1,0 +1,215 @@
+/** The programs that a machine runs outside of containers, for a shell or for systemd. */
+
+import { formatStructured } from '../control-plane/klog';
+import { answerInquiry } from '../control-plane/usage';
+import { formatEtcdVersion, getEtcdRelease } from '../etcd/release';
+import { setProcessTimer } from '../kube/processLifecycle';
+import { formatReleaseVersion } from '../kube/release';
+import type { KubeSpec } from '../settings/spec';
+import { SIGNALS } from '../shell/tasks';
+import type { Signal } from '../shell/types';
+import { getHostFiles, toFileChanges } from './access';
+import { getProgramContext } from './connections';
+import {
+  callEntity,
+  getSystem,
+  logKubelet,
+  type MachineContext,
+  noteMachine,
+  passToKubelet,
+  printDaemonLines,
+  printKubeletLine,
+  reportIgnored,
+  reportToShell,
+  updateSystem,
+  writeHostFiles,
+} from './context';
+import { findFreeEntity, getTemplateEntity, recordStarter } from './entities';
+import { configureKubelet, getInstalledVersion } from './kubeletConfig';
+import { listTakenSockets } from './processTable';
+import type { ProgramOutput } from './program';
+import { PROGRAMS } from './programs';
+import { isTaken } from './sockets';
+import { adoptStaticPods } from './staticPods';
+import type { ComponentName, Daemon, DaemonExit, DaemonLaunch, DaemonName } from './types';
+
+/** A shell asks how its jobs have ended, so the latest records stay. */
+const MAX_ENDED_DAEMONS = 20;
+const UNSIMULATED_EXIT_CODE = 125;
+/** These shut down in order after TERM or INT, and exit with 0. The others die of the signal. */
+const GRACEFUL: readonly DaemonName[] = [
+  'kube-apiserver',
+  'kube-scheduler',
+  'kubelet',
+  'containerd',
+];
+
+export function findDaemon(ctx: MachineContext, pid: number): Daemon | undefined {
+  return getSystem(ctx).daemons.findLast((daemon) => daemon.pid === pid);
+}
+
+function updateDaemon(ctx: MachineContext, pid: number, change: Partial<Daemon>): void {
+  const daemons = getSystem(ctx).daemons.map((daemon) =>
+    daemon.pid === pid ? { ...daemon, ...change } : daemon,
+  );
+  updateSystem(ctx, { daemons });
+}
+
+function getVersion(ctx: MachineContext, program: DaemonName): string {
+  if (program === 'etcd') return formatEtcdVersion(getEtcdRelease(ctx.cluster.etcd));
+  const { release } = ctx.cluster.kube as KubeSpec;
+  return formatReleaseVersion(
+    program === 'kubelet' ? { ...release, ...getInstalledVersion(ctx) } : release,
+  );
+}
+
+/** `onStarted` is called before the program's first work, unless it ends at once. */
+export function startDaemon(ctx: MachineContext, launch: DaemonLaunch, onStarted?: () => void) {
+  const { program, pid, argv, owner } = launch;
+  const daemon: Daemon = { ...launch, entity: '', startedAt: ctx.now, sockets: [] };
+  const others = getSystem(ctx).daemons.filter((other) => other.pid !== pid);
+  const forgotten = others.filter(({ hasEnded }) => hasEnded).slice(0, -MAX_ENDED_DAEMONS);
+  updateSystem(ctx, { daemons: [...others.filter((it) => !forgotten.includes(it)), daemon] });
+  const answer =
+    program !== 'containerd' && answerInquiry(program, argv.slice(1), getVersion(ctx, program));
+  if (answer) {
+    printDaemonLines(ctx, daemon, answer, 'stdout');
+    updateDaemon(ctx, pid, { hasEnded: true, exit: { at: ctx.now, code: 0, log: [] } });
+    reportToShell(ctx, daemon, { exitCode: 0 });
+    return;
+  }
+  if (program === 'kubelet') startKubelet(ctx, daemon, onStarted);
+  else {
+    onStarted?.();
+    if (program !== 'containerd') startComponent(ctx, daemon, program);
+  }
+  const { entity = '', exit } = findDaemon(ctx, pid) ?? {};
+  if (owner.kind === 'shell' && exit === undefined)
+    noteMachine(ctx, 'processStarted', { program, entity, pid });
+}
+
+function startComponent(
+  ctx: MachineContext,
+  daemon: Daemon,
+  component: ComponentName & DaemonName,
+): void {
+  const { pid, argv, cwd, env } = daemon;
+  const entity = findFreeEntity(ctx, component);
+  const start = PROGRAMS[component].start({
+    ...getProgramContext(ctx, entity || getTemplateEntity(ctx, component), `${pid}`),
+    ...{ argv, cwd, env, account: '', mounts: [] },
+    tag: getVersion(ctx, component),
+    takenSockets: listTakenSockets(ctx, ctx.state.address),
+    files: getHostFiles(ctx.state),
+  });
+  if (!('settings' in start)) {
+    recordStarter(ctx, entity, daemon);
+    applyDaemonOutput(ctx, daemon, start);
+  } else if (entity === '') refuse(ctx, daemon, `another ${component} on this machine`);
+  else {
+    recordStarter(ctx, entity, daemon);
+    updateDaemon(ctx, pid, { entity });
+    applyDaemonOutput(ctx, daemon, start);
+    callEntity(ctx, entity, { type: 'START', settings: start.settings });
+  }
+}
+
+function refuse(ctx: MachineContext, daemon: Daemon, what: string): void {
+  const unsimulated = `Orrery: ${what} is not simulated`;
+  const log = daemon.owner.kind === 'unit' ? [unsimulated] : [];
+  endDaemon(ctx, daemon, { code: UNSIMULATED_EXIT_CODE, log, unsimulated });
+}
+
+function startKubelet(ctx: MachineContext, daemon: Daemon, onStarted?: () => void): void {
+  const isSecond = ctx.state.status !== 'stopped';
+  // A second kubelet must not change the settings of the one that runs.
+  const own = isSecond ? { ...ctx, effects: [] } : ctx;
+  if (!isSecond) {
+    updateDaemon(ctx, daemon.pid, { entity: ctx.self });
+    recordStarter(ctx, ctx.self, daemon);
+  }
+  const taken = listTakenSockets(ctx, ctx.state.address);
+  const err = configureKubelet(own, daemon);
+  const { sockets = [] } = getSystem(own).kubelet ?? {};
+  const clash = sockets.find((socket) => socket.isTls && isTaken(socket, taken));
+  const fail = (place: string, message: string, error: string) => {
+    printKubeletLine(ctx, formatStructured(`E ${place}`, message, { err: error }), daemon);
+    endDaemon(ctx, daemon, { code: 1, log: [], error });
+  };
+  if (err !== null) fail('run.go:72', 'command failed', err);
+  else if (clash)
+    fail(
+      'server.go:202',
+      'Failed to listen and serve',
+      `listen tcp ${clash.address}:${clash.port}: bind: address already in use`,
+    );
+  else if (isSecond) refuse(ctx, daemon, 'another kubelet on this machine');
+  else {
+    updateDaemon(ctx, daemon.pid, { sockets });
+    onStarted?.();
+    const kubeletVersion = formatReleaseVersion(ctx.state.release);
+    const { staticPodPath: path } = getSystem(ctx);
+    logKubelet(ctx, 'server.go:529', 'Kubelet version', { kubeletVersion });
+    if (path !== '') logKubelet(ctx, 'kubelet.go:376', 'Adding static pod path', { path });
+    logKubelet(ctx, 'server.go:1262', 'Started kubelet');
+    passToKubelet(ctx, { type: 'START' });
+    adoptStaticPods(ctx);
+  }
+}
+
+/** Only the earliest exit counts. */
+export function applyDaemonOutput(ctx: MachineContext, daemon: Daemon, output: ProgramOutput) {
+  const { pid, program } = daemon;
+  const { sockets, ignored = [], log = [], exit } = output;
+  if (sockets) updateDaemon(ctx, pid, { sockets });
+  const notice = reportIgnored(ctx, program, ignored);
+  const isLogged = notice !== '' && daemon.owner.kind === 'unit';
+  printDaemonLines(ctx, daemon, isLogged ? [`Orrery: ${notice}`, ...log] : log);
+  if (output.files || output.append)
+    writeHostFiles(ctx, toFileChanges(getHostFiles(ctx.state), output, ctx.state.epoch + ctx.now));
+  const at = ctx.now + (exit?.after ?? 0);
+  if (exit === undefined || at >= (daemon.exit?.at ?? Infinity)) return;
+  const error = (exit.log?.join('\n') || log.at(-1)) ?? '';
+  updateDaemon(ctx, pid, { exit: { at, code: exit.code, log: exit.log ?? [], error } });
+  followDaemons(ctx);
+}
+
+/** Ends the daemons whose time has come, and sets the timers of those that are about to end. */
+export function followDaemons(ctx: MachineContext): void {
+  for (const daemon of getSystem(ctx).daemons) {
+    const { pid, exit, hasEnded } = daemon;
+    if (exit === undefined || hasEnded) continue;
+    if (exit.at <= ctx.now) endDaemon(ctx, daemon, exit);
+    else setProcessTimer(ctx, `daemon/${pid}`, exit.at - ctx.now, { type: 'DAEMON_END' });
+  }
+}
+
+function endDaemon(ctx: MachineContext, { pid }: Daemon, exit: Omit<DaemonExit, 'at'>): void {
+  const daemon = findDaemon(ctx, pid) as Daemon;
+  const { program, entity, owner } = daemon;
+  const { code: exitCode, error = '', unsimulated, signal } = exit;
+  // The kubelet's KILL is the loss of its machine's power.
+  if (entity === ctx.self) {
+    if (ctx.state.status !== 'stopped') passToKubelet(ctx, { type: 'STOP', signal: 'TERM' });
+  } else if (entity !== '')
+    callEntity(ctx, entity, {
+      type: 'STOP',
+      signal: exitCode === 0 || signal === 'TERM' || signal === 'INT' ? 'TERM' : 'KILL',
+    });
+  printDaemonLines(ctx, daemon, exit.log);
+  updateDaemon(ctx, pid, { hasEnded: true, exit: { ...exit, at: ctx.now } });
+  reportToShell(ctx, daemon, { exitCode, ...(unsimulated && { unsimulated }) });
+  if (owner.kind === 'shell' && !unsimulated && ctx.state.machine.offSince === null)
+    noteMachine(ctx, 'processEnded', { program, entity, pid, exitCode, lastLine: error });
+}
+
+/** Go programs ignore the two user signals, and exit with 2 after QUIT. */
+export function signalDaemon(ctx: MachineContext, pid: number, signal: Signal): void {
+  const daemon = findDaemon(ctx, pid);
+  if (daemon === undefined || daemon.hasEnded || signal.startsWith('USR')) return;
+  if (signal === 'HUP' && daemon.owner.kind === 'shell' && daemon.owner.ignoresHangup) return;
+  if (signal === 'QUIT') endDaemon(ctx, daemon, { code: 2, log: ['SIGQUIT: quit'] });
+  else if (GRACEFUL.includes(daemon.program) && (signal === 'TERM' || signal === 'INT'))
+    endDaemon(ctx, daemon, { code: 0, log: [] });
+  else endDaemon(ctx, daemon, { code: 128 + SIGNALS[signal], log: [], signal });
+}

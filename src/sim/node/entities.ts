@@ -1,0 +1,60 @@
+/** Lends the entities of a machine to the processes that start there, whatever has started them. */
+
+import type { EntityId } from '../kernel/types';
+import type { KubeletState } from '../kubelet/types';
+import { getSystem, type MachineContext, updateSystem } from './context';
+import { listExtraSchedulers } from './extraSchedulers';
+import { getComponentId } from './topology';
+import type { ComponentName, Daemon, Starter, WatchedContainer } from './types';
+
+/** The process whose program an entity runs now. */
+export function findRunner(
+  machine: { readonly state: KubeletState },
+  id: EntityId,
+): WatchedContainer | Daemon | undefined {
+  const { containers, daemons } = getSystem(machine);
+  return (
+    daemons.find(({ entity, hasEnded }) => entity === id && !hasEnded) ??
+    containers.findLast(
+      ({ entity, hasEnded, isStopping }) => entity === id && !hasEnded && !isStopping,
+    )
+  );
+}
+
+/** Returns '' if all are in use. A scheduler in an ordinary pod leaves the machine's own entity free. */
+export function findFreeEntity(ctx: MachineContext, component: ComponentName, isInPod = false) {
+  const { name } = getSystem(ctx);
+  const own = getComponentId(component, name);
+  const candidates =
+    component === 'kube-scheduler'
+      ? [...(isInPod ? [] : [own]), ...listExtraSchedulers(name)]
+      : [own];
+  return candidates.find((id) => ctx.entities.get(id) && !findRunner(ctx, id)) ?? '';
+}
+
+/** A program without an entity can still fail as it starts. It reads the state of another of its kind. */
+export function getTemplateEntity(ctx: MachineContext, component: ComponentName): EntityId {
+  const own = getComponentId(component, getSystem(ctx).name);
+  const prefix = own.slice(0, own.indexOf('/') + 1);
+  return ctx.entities.get(own)
+    ? own
+    : ([...ctx.entities.keys()].find((id) => id.startsWith(prefix)) ?? '');
+}
+
+export function recordStarter(
+  ctx: MachineContext,
+  id: EntityId,
+  runner: Daemon | WatchedContainer,
+) {
+  const { starters } = getSystem(ctx);
+  const starter: Starter =
+    'owner' in runner
+      ? runner.owner.kind === 'unit'
+        ? 'systemd'
+        : 'shell'
+      : runner.file === ''
+        ? 'pod'
+        : 'staticPod';
+  if (id !== '' && starters[id] !== starter)
+    updateSystem(ctx, { starters: { ...starters, [id]: starter } });
+}

@@ -1,0 +1,21 @@
+/** Entities exist from time 0, so each machine has idle ones for the schedulers that a user may add. */
+
+import type { EntityId } from '../kernel/types';
+import type { ControlPlaneSpec } from './types';
+
+/** Three are enough for a rolling update of two replicas on one node. */
+const NUMBERS = [2, 3, 4];
+const MAX_MACHINES = 20;
+
+export const listExtraSchedulers = (node: string): EntityId[] =>
+  NUMBERS.map((number) => `scheduler/scheduler-${number}@${node}`);
+
+export function listAllExtraSchedulers(spec: ControlPlaneSpec | undefined): EntityId[] {
+  return (spec?.machines ?? [])
+    .slice(0, MAX_MACHINES)
+    .flatMap(({ name }) => listExtraSchedulers(name));
+}
+
+/** Takes an ID or a name. Undefined for any other entity. */
+export const getExtraSchedulerNode = (id: string): string | undefined =>
+  /scheduler-\d@(.+)$/.exec(id)?.[1];
