@@ -7,7 +7,12 @@ import { findContainer } from '../kube/pods';
 import { hasChange, isFeatureEnabled } from '../kube/release';
 import type { Container, Pod } from '../kube/types';
 import { isUnpublishedImage } from '../node/componentImages';
-import { findLatestContainer, withContainer, withContainerFault } from './containerd';
+import {
+  findLatestContainer,
+  hasImageChanged,
+  withContainer,
+  withContainerFault,
+} from './containerd';
 import { createProgram } from './containerPrograms';
 import { schedulePressureChecks } from './evictionManager';
 import {
@@ -91,19 +96,22 @@ export function beginContainerStart(
 function applyCrashLoopBackoff(
   ctx: KubeletContext,
   pod: Pod,
-  { name }: Container,
+  container: Container,
   since: Micros,
 ): boolean {
+  const { name } = container;
   const { metadata } = pod;
   const { backoffs, release } = ctx.state;
   // A container that a probe stopped in this sync still counts as running, so the backoff uses the
   // exit before it.
-  const lastExit = getRuntimePod(ctx, metadata.uid)?.containers.findLast(
+  const exited = getRuntimePod(ctx, metadata.uid)?.containers.findLast(
     (candidate) => candidate.name === name && candidate.end !== null && candidate.end.at <= since,
-  )?.end;
+  );
+  const lastExit = exited?.end;
   if (!lastExit) return false;
   const key = `${metadata.uid}/${name}`;
-  const backoff = backoffs.get(key);
+  // The real key includes the image.
+  const backoff = hasImageChanged(exited, container) ? undefined : backoffs.get(key);
   if (backoff === undefined || !isBackingOff(backoff, lastExit.at, ctx.now)) {
     const isFast = isFeatureEnabled(release, 'ReduceDefaultCrashLoopBackOffDecay');
     const times = isFast ? FAST_CRASH_BACKOFF : CRASH_BACKOFF;

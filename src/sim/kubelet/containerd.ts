@@ -8,7 +8,7 @@ import { openStream, randomUint32 } from '../kernel/random';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Micros } from '../kernel/types';
 import { formatIpv4, type Ipv4Range } from '../kube/addresses';
-import type { Pod } from '../kube/types';
+import type { Container, Pod } from '../kube/types';
 import { withFault } from './containerPrograms';
 import { DEFAULT_IMAGE_BYTES, findImageSpec, normalizeImageReference } from './imageRegistry';
 import type {
@@ -48,6 +48,11 @@ export function createHostState({
 
 export function isRunning({ end }: RuntimeContainer, now: Micros): boolean {
   return end === null || end.at > now;
+}
+
+/** The image is all that can change in a container's definition (kuberuntime_manager.go, containerChanged). */
+export function hasImageChanged(instance: RuntimeContainer, { image = '' }: Container): boolean {
+  return instance.image !== normalizeImageReference(image);
 }
 
 /** Returns the latest container with this name, or null if there has been none. */

@@ -1,7 +1,7 @@
 import type { Micros } from '../kernel/types';
 import { isSidecar } from '../kube/pods';
 import type { Container, Pod } from '../kube/types';
-import { findLatestContainer, isRunning } from './containerd';
+import { findLatestContainer, hasImageChanged, isRunning } from './containerd';
 import { shouldRestartContainer } from './podStatus';
 import type { RuntimeContainer, RuntimePod } from './types';
 
@@ -19,6 +19,7 @@ export interface PodActionInput {
   readonly runtime: RuntimePod | null;
   /** Containers already attempted in this sync. Each is attempted once per sync. */
   readonly attempted: readonly string[];
+  readonly syncStartedAt: Micros;
   readonly now: Micros;
   /** IDs of the containers that restart to get their new resources. */
   readonly resizeRestarts?: readonly string[] | undefined;
@@ -42,6 +43,7 @@ export function getNextPodAction(input: PodActionInput): PodAction | null {
       if (!isContainerFinished(input, container)) return { do: 'start', container };
       continue;
     }
+    if (hasImageChanged(last, container)) return getChangeStopAction(container);
     if (input.resizeRestarts?.includes(last.id)) return getResizeStopAction(container);
     const probe = input.getFailedProbe(last);
     if (probe === null) continue;
@@ -58,9 +60,16 @@ function isContainerFinished(input: PodActionInput, container: Container): boole
   const { pod, runtime, now, resizeRestarts } = input;
   const last = findLatestContainer(runtime, container.name);
   if (last === null || last.end === null || isRunning(last, now)) return false;
+  // A container that this sync has stopped for its new image starts again under any policy.
+  if (last.end.at >= input.syncStartedAt && hasImageChanged(last, container)) return false;
   return (
     !resizeRestarts?.includes(last.id) && !shouldRestartContainer(pod, container, last.end.exitCode)
   );
+}
+
+function getChangeStopAction({ name }: Container): PodAction {
+  const why = `Container ${name} definition changed, will be restarted`;
+  return { do: 'stop', container: name, why };
 }
 
 function getResizeStopAction({ name }: Container): PodAction {
@@ -111,6 +120,7 @@ function getNextInitAction(input: PodActionInput, runtime: RuntimePod): PodActio
       if (!isInitialized) return 'wait';
       continue;
     }
+    if (hasImageChanged(last, container)) return getChangeStopAction(container);
     if (input.resizeRestarts?.includes(last.id)) return getResizeStopAction(container);
     const probe = input.getFailedProbe(last);
     if (probe !== null)

@@ -328,6 +328,7 @@ function runPodActions(ctx: KubeletContext, uid: string): void {
       pod: worker.pod,
       runtime: getRuntimePod(ctx, uid),
       attempted: worker.activePodSync.attemptedContainers,
+      syncStartedAt: worker.activePodSync.since,
       now: ctx.now,
       resizeRestarts: worker.resize?.inProgress?.restarts,
       isStarted: (container) => isContainerStarted(worker, container),
