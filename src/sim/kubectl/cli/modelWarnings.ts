@@ -35,6 +35,8 @@ export function addModelWarnings(
     !info.query.fieldSelector
   )
     return withWarnings(response, IDENTITY_LEASES_HINT);
+  if (code === 200 && kube?.controlPlane && info.verb === 'list' && info.resource === 'csinodes')
+    return withWarnings(response, CSI_NODES_HINT);
   if (code >= 300 || !['create', 'update', 'patch'].includes(info.verb)) return response;
   const unmodeledFields = findUnmodeledFields(body as KubeObject, kube); // The response to a write is the object.
   const texts = unmodeledFields.map(({ message, fix }) => `${message}; ${fix}`);
@@ -62,6 +64,9 @@ function formatLogsHint(kube: KubeSpec | null): string {
 
 const IDENTITY_LEASES_HINT =
   'a real API server also renews a Lease of its own, apiserver-…; it elects nobody, and is left out here';
+
+const CSI_NODES_HINT =
+  'a real kubelet creates a CSINode even without a storage driver; those are left out here';
 
 const LOAD_HINT =
   'No program really runs, so requests cause no load; set it with kubectl annotate pods -l KEY=VALUE --overwrite orrery/load=600m, or in their template: the ready pods with that annotation share so much CPU';

@@ -86,6 +86,7 @@ test.each([
     '"healthy":true',
   ],
   ['ks get leases', 'a real API server also renews'],
+  ['kubectl get csinodes', 'a real kubelet creates a CSINode'],
   ['kubectl cluster-info', 'CoreDNS is running at'],
   ['kubectl run k --image=bitnami/kubectl -- get secrets', '"kubectl" is not simulated'],
   [
