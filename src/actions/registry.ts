@@ -14,6 +14,7 @@ import type {
   TypedAction,
 } from './definition';
 import { etcdActions, FIRED_EVENT_LABELS } from './etcd';
+import { openPartAction } from './guide';
 import { kubectlActions } from './kubectl';
 import { nodeActions } from './kubectlNodes';
 import { rolloutActions } from './kubectlRollout';
@@ -43,6 +44,7 @@ export const ACTIONS = [
   ...apiserverActions,
   ...cloudActions,
   ...releaseActions,
+  openPartAction,
 ] as const;
 
 /** An action with its arguments, e.g. { do: 'partition', groups: [['e1','e2'],['e3']] }. */

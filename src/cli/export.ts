@@ -19,6 +19,7 @@ function createExportCommand() {
   return createCommand(NAME, {
     examples: [
       ['orrery export site', 'Write the site to ./site'],
+      ['orrery export site --guides course/', 'Publish your guides with it'],
       ['orrery export site --site https://example.org/orrery/', 'Give link previews a picture'],
     ],
     footer:
@@ -26,12 +27,13 @@ function createExportCommand() {
   })
     .description('Copy the static site to a folder that any web host can serve.')
     .argument('<DIR>', 'the folder; it is created if needed')
+    .option('--guides <PATH>', 'also publish this guide, or this folder or zip of guides')
     .option('--site <URL>', "the site's public address (default: $ORRERY_SITE)");
 }
 
-export function runExportCommand(args: readonly string[], io: Io): number {
+export function runExportCommand(args: readonly string[], io: Io): number | Promise<number> {
   return reportErrors(NAME, io, () => {
-    const { values, positionals } = parseCommandLine<{ site?: string }>(
+    const { values, positionals } = parseCommandLine<{ site?: string; guides?: string }>(
       createExportCommand(),
       args,
       io,
@@ -44,15 +46,28 @@ export function runExportCommand(args: readonly string[], io: Io): number {
       throw new UsageError(`--site ${site}: write a URL such as https://example.org/orrery/`);
     const siteDir = findSiteDir();
     if (siteDir === null) throw new RefusalError(NO_SITE_MESSAGE);
-    const count = exportSite(siteDir, folder, siteUrl);
-    io.out(`Exported ${count} files to ${resolve(folder)}\n`);
-    return 0;
+    const write = (added?: ReadonlyMap<string, string>) => {
+      const count = exportSite(siteDir, folder, siteUrl, added);
+      io.out(`Exported ${count} files to ${resolve(folder)}\n`);
+      return 0;
+    };
+    const { guides } = values;
+    if (guides === undefined) return write();
+    return import('./courseSite').then(async ({ buildCourseFiles }) =>
+      write(await buildCourseFiles(guides, io)),
+    );
   });
 }
 
 /** Returns the number of files. If a file is in the way, it throws before it writes anything. */
-export function exportSite(siteDir: string, folder: string, siteUrl: string | null): number {
+export function exportSite(
+  siteDir: string,
+  folder: string,
+  siteUrl: string | null,
+  added: ReadonlyMap<string, string> = new Map(),
+): number {
   const files = new Map(listFiles(siteDir).map((path) => [path, readPage(siteDir, path, siteUrl)]));
+  for (const [path, text] of added) files.set(path, Buffer.from(text));
   const ownFiles = findOwnFiles(folder);
   const conflicts = new Set(
     [...files.keys()].flatMap((path) => (ownFiles.has(path) ? [] : findObstacle(folder, path))),

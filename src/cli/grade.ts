@@ -24,7 +24,7 @@ import { collectFiles, FILE_LIMIT } from './grade/collectFiles';
 import { createGradingThread } from './grade/threadWorker';
 import { type Io, readTextInput } from './io';
 import { readStoredRevisions } from './olderInput';
-import { LABS_DIR, listBundledIds } from './packageFiles';
+import { LABS_DIR, listBundledIds, listShippedGuides } from './packageFiles';
 import { checkWritable } from './paths';
 import { createProgress, formatRoughDuration } from './progress';
 import { LOCAL_SITE } from './startOptions';
@@ -190,8 +190,11 @@ async function loadAssignment(source: string, io: Io) {
 }
 
 export async function loadShippedLab(id: string, origin: Origin = {}): Promise<object | null> {
-  if (!listBundledIds(LABS_DIR).includes(id)) return null;
-  const parsed = parseScenario(readFileSync(new URL(`${id}.yaml`, LABS_DIR), 'utf8'));
+  const isGuide = listShippedGuides().includes(id);
+  if (!isGuide && !listBundledIds(LABS_DIR).includes(id)) return null;
+  const parsed = isGuide
+    ? { document: (await import('./shippedGuides')).readShippedGuide(id) }
+    : parseScenario(readFileSync(new URL(`${id}.yaml`, LABS_DIR), 'utf8'));
   if (!('document' in parsed)) return null;
   const current = toStoredRevision(Object(parsed.document));
   const found = await findRevision(current, origin, async () => readStoredRevisions(id));

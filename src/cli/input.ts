@@ -1,10 +1,11 @@
 /** Loads the scenario for a CLI command from a file, standard input, a link or a bundled id. */
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import type { Route } from '../protocols/link/link';
 import { parseLink } from '../protocols/link/link';
 import { containsLink } from '../protocols/link/repair';
 import type { Finding } from '../scenario/findings';
+import { formatGuideProblem, looksLikeGuide } from '../scenario/guides/types';
 import { withSeed } from '../scenario/labs/seeds';
 import { migrateNames } from '../scenario/migration/migrateNames';
 import { packActions } from '../scenario/packBranches';
@@ -19,7 +20,13 @@ import { processIo, readTextInput } from './io';
 import { getScenarioLimit } from './limits';
 import type { LinkFingerprint } from './linkProof';
 import { listLimitNotes, migrateDocument, migrateLink, NAMES_NOTE } from './olderInput';
-import { EXAMPLES_DIR, LABS_DIR, listBundledIds, SCENARIOS_DIR } from './packageFiles';
+import {
+  EXAMPLES_DIR,
+  LABS_DIR,
+  listBundledIds,
+  listShippedGuides,
+  SCENARIOS_DIR,
+} from './packageFiles';
 
 type LoadedInput =
   | {
@@ -54,8 +61,34 @@ export async function loadInput(
   const isFile = source === '-' || existsSync(source);
   if (!isFile && (source.includes('#/') || containsLink(source)))
     return applyLabSeed(await loadFromLink(source, overrides), overrides.seed);
-  const loaded = isFile ? await loadFromFile(source, overrides, io) : loadById(source, overrides);
-  return applyLabSeed(loaded, overrides.seed);
+  const load = !isFile ? loadById : isGuidePath(source) ? loadFromGuide : loadFromFile;
+  return applyLabSeed(await load(source, overrides, io), overrides.seed);
+}
+
+export function isGuidePath(path: string): boolean {
+  const stats = path !== '-' && existsSync(path) && statSync(path);
+  return stats && (stats.isDirectory() || looksLikeGuide([path.replaceAll('\\', '/')]));
+}
+
+async function loadFromGuide(path: string, overrides: Overrides, io: Io): Promise<LoadedInput> {
+  const { guides, problems } = await (await import('./course')).loadCourse(path);
+  const [guide] = guides;
+  if (guide === undefined) return { errors: problems.map(formatGuideProblem) };
+  if (guides.length + problems.length > 1)
+    return {
+      errors: [`${path} has several guides; name one, such as ${guide.path}, or add --solution`],
+    };
+  for (const warning of guide.warnings) io.err(`${formatGuideProblem(warning)}\n`);
+  return loadGuideDocument(guide.document, guide.path, overrides);
+}
+
+function loadGuideDocument(document: object, name: string, overrides: Overrides): LoadedInput {
+  const formatFinding = ({ path, message, fix }: Finding) =>
+    `${name}: ${formatPath(path)}: ${message}; ${fix}`;
+  const result = readDocument(document);
+  if ('findings' in result) return { errors: result.findings.map(formatFinding) };
+  const input = createRunInput(result.scenario, overrides, []);
+  return { input, route: { kind: 'custom', document }, document, text: null, formatFinding };
 }
 
 /** A lab's seed also chooses its variant and names, so it becomes part of the document. */
@@ -107,9 +140,11 @@ async function loadFromFile(source: string, overrides: Overrides, io: Io): Promi
   return { ...loaded, input, route, document, text: null, notes: [note, ...notes] };
 }
 
-function loadById(id: string, overrides: Overrides): LoadedInput {
+async function loadById(id: string, overrides: Overrides): Promise<LoadedInput> {
+  if (listShippedGuides().includes(id))
+    return loadGuideDocument((await import('./shippedGuides')).readShippedGuide(id), id, overrides);
   const folders = [SCENARIOS_DIR, EXAMPLES_DIR, LABS_DIR];
-  const knownIds = folders.flatMap((folder) => listBundledIds(folder));
+  const knownIds = [...folders.flatMap((folder) => listBundledIds(folder)), ...listShippedGuides()];
   const folder = folders.find((candidate) => listBundledIds(candidate).includes(id));
   if (folder === undefined)
     return {
@@ -140,7 +175,7 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
   const { link, problems } = await parseLink(source);
   if (problems.length > 0)
     return { errors: problems.map(({ part, message }) => `link, ${part}: ${message}`) };
-  const current = loadRouteScenario(link.route);
+  const current = await loadRouteScenario(link.route);
   if ('errors' in current) return current;
   const migration = await migrateLink(link, current);
   if (migration !== null && 'errors' in migration) return migration;
@@ -203,14 +238,15 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
   };
 }
 
-function loadRouteScenario(
-  route: Awaited<ReturnType<typeof parseLink>>['link']['route'],
-):
+async function loadRouteScenario(
+  route: Route,
+): Promise<
   | { readonly scenario: Scenario; readonly document: object; readonly text: string | null }
-  | { readonly errors: readonly string[] } {
+  | { readonly errors: readonly string[] }
+> {
   if (route.kind === 'scenario' || route.kind === 'lab') {
     const overrides = { seed: null, until: null };
-    const found = loadById(route.id, overrides);
+    const found = await loadById(route.id, overrides);
     const loaded = route.kind === 'lab' ? selectTask(found, overrides) : found;
     if ('errors' in loaded) return loaded;
     const { input, text } = loaded;

@@ -36,7 +36,7 @@ export async function reportLab(
     const lines = [
       formatHeading(input, lab),
       '',
-      lab.task.en.trim(),
+      lab.parts ? scenario.title.en : lab.task.en.trim(),
       '',
       ...transcript,
       '',
@@ -115,9 +115,12 @@ async function formatTranscript(
 function formatChecklist(lab: Lab, { goals, refused, failure }: Checklist): string[] {
   const marks = { met: '✓', unmet: '✕', unchecked: '?' };
   return [
-    ...goals.flatMap(({ id, status, checks, brokenAt, note }, i) => [
+    ...goals.flatMap(({ id, status, checks, brokenAt, note, output = [], unsimulated }, i) => [
       `  ${marks[status]} ${id}: ${lab.goals[i]?.text.en.trim()}${brokenAt === undefined ? '' : ` (broken at ${formatTime(brokenAt)})`}`,
       ...checks.flatMap((check) => (check.ok ? [] : `  ${formatExpectation(check)}`)),
+      ...(unsimulated ? [unsimulated] : status === 'met' ? [] : output).map(
+        (line) => `    ${line}`,
+      ),
       ...(note ? [`    ${note.en.trim()}`] : []),
     ]),
     ...refused.map(

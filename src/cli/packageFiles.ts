@@ -13,6 +13,7 @@ export const PACKAGE_DIR = resolve(fileURLToPath(PACKAGE_URL));
 export const SCENARIOS_DIR = new URL('public/scenarios/', PACKAGE_URL);
 export const EXAMPLES_DIR = new URL('public/examples/', PACKAGE_URL);
 export const LABS_DIR = new URL('public/labs/', PACKAGE_URL);
+export const GUIDES_DIR = new URL('public/guides/', PACKAGE_URL);
 export const ARCHIVE_DIR = new URL('public/archive/', PACKAGE_URL);
 
 /** False in a checkout. */
@@ -37,4 +38,13 @@ export function listBundledIds(folder = SCENARIOS_DIR): string[] {
     .filter((file) => file.endsWith('.yaml'))
     .map((file) => file.slice(0, -'.yaml'.length))
     .sort();
+}
+
+/** Each shipped guide is a folder. */
+export function listShippedGuides(): string[] {
+  return existsSync(GUIDES_DIR)
+    ? readdirSync(GUIDES_DIR)
+        .filter((name) => !name.includes('.'))
+        .sort()
+    : [];
 }

@@ -13,7 +13,7 @@ import { findUnmodeledSettings } from '../sim/settings/unmodeled';
 import { parseDuration } from '../sim/settings/valueSchemas';
 import { createCommand, parseCommandLine, parseIntegerOption, reportErrors } from './commandLine';
 import { UsageError } from './errors';
-import { applyLabSeed, loadInput, selectTask } from './input';
+import { applyLabSeed, isGuidePath, loadInput, selectTask } from './input';
 import type { Io } from './io';
 import { reportLab, reportProofs } from './labReport';
 import { checkWritable, checkWritableFolder } from './paths';
@@ -40,13 +40,14 @@ function createSimCommand() {
       ['orrery sim my.yaml --seed 7 --until 60s --json', 'Run your own file and print JSON'],
       ["orrery sim '#/s/minority-leader?seed=7'", 'Replay a link'],
       ['orrery sim first-deployment --solution', "Check a lab's reference solution"],
+      ['orrery sim handout.md --solution', 'Run every block of a guide, or of a folder of guides'],
     ],
     footer: 'Exit codes: 0 all expectations hold, 1 one fails or the run stops, 2 invalid input.',
   })
     .description('Run a scenario without a browser, and check its expectations.')
     .argument(
       '<SCENARIO>',
-      'a YAML file, the id of a shipped scenario, a link, or - for standard input',
+      'a YAML file, a guide, the id of a shipped scenario, a link, or - for standard input',
     )
     .option('--seed <N>', `the random seed, from 0 to ${MAX_SEED}`)
     .option('--until <TIME>', 'the simulated time at which the run ends, such as 60s')
@@ -59,7 +60,7 @@ function createSimCommand() {
     .option('--lesson <LANG>', 'print the lesson step by step, in en or ko')
     .option('--steps', 'print what each command and action does, step by step')
     .option('--lang <LANG>', 'the language of --steps, en or ko (default: en)')
-    .option('--solution', "play a lab's reference solution")
+    .option('--solution', "play a lab's reference solution, or every block of a guide")
     .option(
       '--command <LINE...>',
       'in a lab, or with --steps or --link, type these console lines, five seconds apart',
@@ -91,6 +92,15 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
   const { solution, commands, prove } = options;
   const prefersLab = solution || prove || (commands.length > 0 && !options.stepsLang);
   const needsLab = prefersLab && (solution || !options.link);
+  // These options are about the run itself, which is an ordinary one.
+  const isAboutRun =
+    options.hash ||
+    options.stepsLang !== null ||
+    options.trace !== null ||
+    options.historiesDir !== null;
+  const rehearses = prove || (solution && !isAboutRun && !options.link && commands.length === 0);
+  if (rehearses && isGuidePath(options.source))
+    return (await import('./guideReport')).reportCourse(options.source, options, io);
   const source = await loadInput(options.source, options, io);
   const loaded = prefersLab ? selectTask(source, options) : source;
   if ('errors' in loaded) {
@@ -103,7 +113,18 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
     throw new UsageError(
       `--solution, --command and --prove need a lab, and ${loaded.input.scenario.id} has no "lab" section${commands.length > 0 ? '; to type commands in any cluster, add --steps' : ''}`,
     );
-  const input = withCommands(loaded.input, lab, options);
+  const { scenario, seed } = loaded.input;
+  if (rehearses && lab?.parts)
+    return (await import('./guideReport')).reportGuide(scenario, seed, options.json, io);
+  const played =
+    solution &&
+    lab?.parts &&
+    (await import('../scenario/guides/rehearse')).rehearseGuide(scenario, seed);
+  const input = withCommands(
+    loaded.input,
+    played ? { ...lab, solution: (await played).actions } : lab,
+    options,
+  );
   for (const warning of findScenarioWarnings(input.scenario)) io.err(`${formatFinding(warning)}\n`);
   for (const gap of findUnmodeledSettings(input.scenario))
     io.err(`${formatFinding({ ...gap, atKey: false })}\n`);
@@ -121,12 +142,6 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
     });
     return reportProofs(inputs, options.json, io);
   }
-  // These options are about the run itself, which is an ordinary one.
-  const isAboutRun =
-    options.hash ||
-    options.stepsLang !== null ||
-    options.trace !== null ||
-    options.historiesDir !== null;
   if (lab !== undefined && !isAboutRun) {
     for (const note of notes) io.err(`note: ${note}\n`);
     noteUnusedOptions(options, ['--events', '--lesson'], "on a lab's check", io);

@@ -25,31 +25,37 @@ function createStartCommand() {
   const command = createCommand(NAME, {
     examples: [
       ['orrery --open', 'Open the lessons in your browser'],
+      ['orrery start course/ --open', 'Open your own guides'],
       ['orrery --class', 'Present to a class that follows on their phones'],
     ],
     footer: 'Exit codes: 1 the address or port cannot be used, 2 invalid call.',
   });
   return addStartOptions(command)
     .description('Serve the site and print its address.')
-    .usage(START_USAGE);
+    .argument('[PATH]', 'a guide, or a folder or zip of guides; it is read again at each reload')
+    .usage(`[PATH] ${START_USAGE}`);
 }
 
 /** Returns once the server listens, which keeps the process alive. */
 export async function runStartCommand(args: readonly string[], io: Io): Promise<number> {
-  return reportErrors(NAME, io, () =>
-    start(parseCommandLine<StartValues>(createStartCommand(), args, io).values, io),
-  );
+  return reportErrors(NAME, io, () => {
+    const { values, positionals } = parseCommandLine<StartValues>(createStartCommand(), args, io);
+    return start(values, positionals[0], io);
+  });
 }
 
 /** With `--class` it serves the whole network and runs a broker on the same port. */
-async function start(values: StartValues, io: Io): Promise<number> {
+async function start(values: StartValues, path: string | undefined, io: Io): Promise<number> {
   const { class: isClass = false, host: hostValue = isClass || 'localhost' } = values;
   const host = hostValue === true || hostValue === '' ? undefined : hostValue;
   const firstPort = parseIntegerOption('--port', values.port, 0, MAX_PORT) ?? DEFAULT_SITE_PORT;
   const siteDir = findSiteDir();
   if (siteDir === null) throw new RefusalError(NO_SITE_MESSAGE);
   const classConfig = { broker: BROKER_PATH, page: '', secret: generateSecret() };
-  const serveSite = createSiteListener(siteDir);
+  const site = createSiteListener(siteDir);
+  const course =
+    path === undefined ? null : await (await import('./courseSite')).serveCourse(path, site, io);
+  const serveSite = course?.listener ?? site;
   const server = createServer((request, response) => {
     if (!isClass || request.url?.split('?')[0] !== '/class.json')
       return serveSite(request, response);
@@ -76,7 +82,8 @@ async function start(values: StartValues, io: Io): Promise<number> {
   if (localUrl !== undefined) io.out(`  Local:    ${localUrl}\n`);
   for (const url of network) io.out(`  Network:  ${url}\n`);
   const ownUrl = localUrl ?? classConfig.page;
-  if (values.open) openBrowser(ownUrl, io);
+  if (course) io.out(`  Guides:   ${ownUrl}${course.fragment}\n`);
+  if (values.open) openBrowser(ownUrl + (course?.fragment ?? ''), io);
   if (!isClass) return 0;
   const joinUrl = `${classConfig.page}?follow=${BROKER_PATH}&room=${getRoomId(classConfig.secret)}`;
   io.out(

@@ -43,6 +43,7 @@ type PlayerQueryName =
   | 'objectLife'
   | 'steps'
   | 'labChecklist'
+  | 'guideReport'
   | 'answer'
   | 'chain'
   | 'chart'
@@ -141,6 +142,14 @@ const playerQueryHandlers: {
     (await import('./activityCauses')).explainActivity(history, row),
   objectLife: async ({ history }, request) =>
     (await import('./objectLife')).buildObjectLife(history, request),
+  guideReport: async ({ history: { input } }) =>
+    input.scenario.lab?.parts === undefined
+      ? null
+      : (await import('../scenario/guides/rehearse')).rehearseGuide(
+          input.scenario,
+          input.seed,
+          nextTask,
+        ),
   labChecklist: async (context, { judge, at }) =>
     (await import('./labChecklist')).getLabChecklist(context, judge, at),
   steps: async (context, request) =>

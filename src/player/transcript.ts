@@ -2,6 +2,7 @@
  * Builds the console's transcript from the trace. The world stores nothing just for the console.
  */
 
+import { isSetupLine } from '../scenario/labs/parts';
 import { type ClientBody, type ClientState, VIEWER_CLIENT } from '../sim/client/types';
 import { ETCDUTL_ADVICE } from '../sim/etcd/ctl/commands';
 import { hasWritten, RESTART_REMARK, withProgramName } from '../sim/etcd/ctl/commandText';
@@ -129,7 +130,8 @@ function getKubectlEntries(history: History, step: number): TranscriptEntry[] {
       savedEvents.set([...startEvents.keys()].at(-1), event.id);
   }
   const { commands = [], location, terminal } = (state as KubectlState | undefined) ?? {};
-  return commands.map((command): TranscriptEntry => {
+  const visible = commands.filter(({ line }) => !isSetupLine(line));
+  return visible.map((command): TranscriptEntry => {
     const { number, line, since, endedAt, output, failed, said, exit, hasChanged } = command;
     const event = startEvents.get(number);
     const savedEvent = savedEvents.get(number);
@@ -145,9 +147,9 @@ function getKubectlEntries(history: History, step: number): TranscriptEntry[] {
       ...(prompt !== undefined && { prompt }),
       ...(command.editor && { editor: command.editor, prompt: '' }),
       ...(command.location && { shellPrompt: command.location.prompt }),
-      ...(location && command === commands.at(-1) && { nextPrompt: location.prompt }),
+      ...(location && command === visible.at(-1) && { nextPrompt: location.prompt }),
       ...(terminal &&
-        command === commands.at(-1) && { sessionNames: listSessionNames(terminal.session) }),
+        command === visible.at(-1) && { sessionNames: listSessionNames(terminal.session) }),
       ...(command.isStreaming && { isStreaming: true }),
       ...(command.unsimulated !== undefined && { isUnsimulated: true }),
       ...(command.showed?.some(({ part }) => part === 'logs') && { showsLogs: true }),

@@ -4,6 +4,7 @@ import type { FeedRow, Milestones } from '../explain/activity/types';
 import type { ObjectLife } from '../explain/follow/types';
 import type { CommandSteps, StepsRequest } from '../explain/steps/types';
 import type { Finding } from '../scenario/findings';
+import type { GuideReport } from '../scenario/guides/types';
 import type { Checklist } from '../scenario/labs/types';
 import type { ExpectationResult } from '../scenario/outcome';
 import type { RunInput, UserAction } from '../scenario/types';
@@ -383,6 +384,8 @@ export interface Queries extends ComponentQueries {
     request: { readonly judge: boolean; readonly at?: number };
     response: Checklist | null;
   };
+  /** The result of playing every block of the guide; null outside a guide. */
+  guideReport: { request: Record<string, never>; response: GuideReport | null };
   /** What a command or action does, including what lies after the cursor; null if there is none. */
   steps: { request: StepsRequest; response: CommandSteps | null };
   /** Up to `count` milestones of the computed part of the run. Nothing after `until` counts. */

@@ -1,7 +1,6 @@
 /** Compiles a scenario into a simulation system and its initial world. */
 
 import type { Action } from '../actions/registry';
-import { dispatchAction } from '../actions/registry';
 import { createClusterSystem, createInitialWorld } from '../sim/cluster/cluster';
 import type {
   ClusterRun,
@@ -11,6 +10,7 @@ import type {
   ComponentModules,
 } from '../sim/cluster/contract';
 import { compileCondition } from './conditions';
+import { createDispatch } from './labs/parts';
 import { getRunCluster } from './runCluster';
 import type { RunInput, UserAction } from './types';
 
@@ -27,7 +27,7 @@ export function compileRun(
   const { scenario, seed, actions } = input;
   const cluster = getRunCluster(scenario, actions);
   const script = buildScript(input, modules);
-  const system = createClusterSystem(script, cluster, modules, dispatchAction);
+  const system = createClusterSystem(script, cluster, modules, createDispatch(scenario.lab));
   const allActions = [...scenario.timeline, ...actions].map(({ action }) => action);
   const world = start ?? createInitialWorld(system, cluster, modules, seed, allActions);
   const knownActions = input.now === undefined ? allActions : null;

@@ -36,13 +36,14 @@ const LAB_PROSE = [
   'chapter',
   'order',
   'lessons',
+  'pictures',
 ];
-const ENTRY_PROSE = ['text', 'because', 'notes', 'label'];
+const ENTRY_PROSE = ['text', 'because', 'notes', 'label', 'source'];
 
 /** `document` must be valid. A lab's seed must not have been replaced. */
 export function computeRevision(document: object): string {
   const { lab, branches, cluster, ...run } = omit(document, [...LESSON_FIELDS, ...VIEW_FIELDS]);
-  const { goals, variants, ...rules } = omit(lab, LAB_PROSE);
+  const { goals, variants, parts: guideParts, ...rules } = omit(lab, LAB_PROSE);
   const parts = [
     run,
     // Clients and stores have captions.
@@ -53,6 +54,10 @@ export function computeRevision(document: object): string {
     omitFromEach(branches, ENTRY_PROSE),
     omitFromEach(goals, ENTRY_PROSE),
     omitFromEach(variants, LAB_PROSE),
+    ...(Array.isArray(guideParts) ? guideParts : []).map(({ setup, foreground }) => [
+      setup?.text,
+      foreground?.text,
+    ]),
   ];
   return sha256Hex(JSON.stringify(parts)).slice(0, 8);
 }

@@ -3,9 +3,12 @@
 import type { ConsoleTool } from '../../player/types';
 import { isEtcdCommandLine, withProgramName } from '../../sim/etcd/ctl/commandText';
 import { getPlainName } from '../../sim/shell/aliases';
-import { LimitError } from '../../sim/shell/limits';
-import { type ParsedScript, parseScript } from '../../sim/shell/parse';
-import type { Node } from '../../sim/shell/syntax';
+import {
+  getOnlyItem,
+  takeCommand,
+  trimAfterBackslash,
+  tryParse,
+} from '../../sim/shell/takeCommand';
 import { removePrompt, removeRootPrompts } from '../../sim/text/commandLine';
 
 export interface ConsoleLine {
@@ -56,65 +59,6 @@ export function splitCommands(text: string, defaultTool: ConsoleTool): ConsoleLi
   return lines;
 }
 
-/** Removes from `rows` those that continue `first`. Returns null if they do not complete it. */
-function takeCommand(first: string, rows: string[]): Omit<ConsoleLine, 'tool'> | null {
-  let text = first;
-  for (let script = tryParse(text); script?.isIncomplete; script = tryParse(text)) {
-    const [document] = script.openDocuments;
-    if (document === undefined || script.isContinued) {
-      const next = rows.shift();
-      if (next === undefined) return null;
-      text = script.isContinued ? text.slice(0, -1) + trimAfterBackslash(next) : `${text}\n${next}`;
-      continue;
-    }
-    const { delimiter, operator, pos } = document;
-    if (delimiter === undefined) break;
-    // A page may have indented the delimiter along with the rest.
-    const length = rows.findIndex((row) => row.trim() === delimiter.value);
-    if (length < 0) return null;
-    const stdin = [...rows.splice(0, length + 1).slice(0, -1), ''].join('\n');
-    const source = `${text}\n${stdin}${delimiter.value}`;
-    const isLiteral = operator === '<<' && (delimiter.quoted || !/[$`]|\\[\\\n]/.test(stdin));
-    // An action's input may be much longer than its command.
-    if (
-      isLiteral &&
-      script.openDocuments.length === 1 &&
-      !text.includes('\n') &&
-      startsWithDocument(script.node)
-    )
-      return {
-        command: (text.slice(0, pos).trimEnd() + text.slice(delimiter.end)).trim(),
-        stdin,
-        source,
-      };
-    text = source;
-  }
-  return { command: text.trim(), source: text.trim() };
-}
-
-/** Null for a text beyond the shell's limits, which is refused when it runs. */
-function tryParse(text: string): ParsedScript | null {
-  try {
-    return parseScript(text, 'bash');
-  } catch (error) {
-    if (error instanceof LimitError) return null;
-    throw error;
-  }
-}
-
-const getOnlyItem = (node: Node | undefined): Node | undefined =>
-  node?.kind === 'list' && node.items.length === 1 ? node.items[0] : undefined;
-
-/** Whether the script is one command or pipeline, whose input is a here-document. */
-function startsWithDocument(script: Node): boolean {
-  const only = getOnlyItem(script);
-  const first = only?.kind === 'pipeline' ? only.items[0] : only;
-  return (
-    first?.kind === 'simple' &&
-    first.redirects.some(({ fd, operator }) => fd === 0 && operator === '<<')
-  );
-}
-
 /** Whether an etcdctl line is more than one command whose words need no expansion. */
 export function hasShellSyntax({ command }: ConsoleLine): boolean {
   const [first = ''] = command.split('\n');
@@ -135,11 +79,6 @@ export function toShellLine(line: ConsoleLine): ConsoleLine {
   return command === undefined || stdin === undefined || command.includes('<<')
     ? { ...line, tool: 'kubectl', command: source }
     : { ...line, tool: 'kubectl', command, stdin };
-}
-
-/** A line copied from a web page often has spaces after the backslash that continues it. */
-function trimAfterBackslash(row: string): string {
-  return row.replace(/ \\[ \t]+$/, ' \\');
 }
 
 /**

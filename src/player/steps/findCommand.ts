@@ -7,8 +7,11 @@ import type { History } from '../history';
 
 /** Requests of one program that are no further apart are one command. */
 export const REQUEST_GAP_MICROS = 500_000;
-/** These belong to a command that is already running, except the input that saves a file. */
-const FOLLOW_UP = /^(hangup|input|interrupt)$/;
+/**
+ * These belong to a command that is already running, except the input that saves a file. The setup
+ * of a guide's part is not the student's command.
+ */
+const FOLLOW_UP = /^(hangup|input|interrupt|openPart)$/;
 
 /** `orrery serve` records the client's name only with some of its requests. */
 export function getClientName(request: object): string | undefined {

@@ -95,9 +95,13 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
   const { passed, goals, failure, at: judgedAt } = await checker.judge({ actions, at });
   const isPartlyMet = !passed && goals.some(({ status }) => status === 'met');
   const untouched = isPartlyMet ? (await checker.judge({ actions: [] })).goals : [];
+  const undecided = goals.flatMap(({ id, unsimulated }) =>
+    unsimulated === undefined ? [] : REASONS.unsimulatedCheck(id, unsimulated),
+  );
+  notes.push(...undecided);
   return {
     lab: assigned.id,
-    result: failure !== null ? 'error' : passed ? 'passed' : 'not passed',
+    result: failure !== null || undecided.length > 0 ? 'error' : passed ? 'passed' : 'not passed',
     goals: goals.map(({ id, kind, status }, i) => ({
       id,
       kind,

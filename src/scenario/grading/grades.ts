@@ -96,6 +96,13 @@ export async function loadAssignedLabs(
         },
       };
     }
+    if (read.scenario.lab.goals.length === 0)
+      return {
+        problem: {
+          en: `its guide "${id}" has no check; add a block that starts with \`\`\`bash check`,
+          ko: `‘${id}’ 가이드에 검사가 없어요. \`\`\`bash check 블록을 추가하세요`,
+        },
+      };
     const withoutCode = (text: string) => text.replaceAll(`-${getStudentCode(1)}`, '');
     const goals = read.scenario.lab.goals.map(({ id, kind, text }) => ({
       id,

@@ -126,6 +126,10 @@ export const REASONS = {
     en: `the replay was stopped after ${seconds} s`,
     ko: `재생이 ${seconds}초를 넘어 중단했어요`,
   }),
+  unsimulatedCheck: (goal: string, notice: string) => ({
+    en: `the check ${goal} can neither pass nor fail, so enter points (${notice})`,
+    ko: `${goal} 검사의 통과 여부를 판단할 수 없으니 점수를 직접 입력하세요(${notice})`,
+  }),
   failure: (message: string) => ({
     en: `the replay failed: ${message}`,
     ko: `재생에 실패했어요: ${message}`,

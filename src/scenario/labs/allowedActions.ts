@@ -25,6 +25,7 @@ const API_ACTIONS: readonly ActionName[] = [
   'expose',
   'request',
   'hangup',
+  'openPart',
 ];
 
 export function isActionAllowed({ allow }: Pick<Lab, 'allow'>, action: Action): boolean {

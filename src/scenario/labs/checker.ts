@@ -4,14 +4,15 @@ import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/clust
 import { loadComponents } from '../../sim/cluster/registry';
 import { assert } from '../../sim/kernel/assert';
 import type { Micros } from '../../sim/kernel/types';
-import type { KubectlState } from '../../sim/kubectl/types';
 import { getOutcome } from '../outcome';
 import type { RunInput } from '../types';
 import { splitActions } from './allowedActions';
 import { comparesWithStart } from './changes';
 import { evaluateChecks, listAlternatives } from './goalChecks';
 import { findAttempt, findNote } from './notes';
-import { LabReplayer, type ReplayState } from './replay';
+import { findSetupProblem, listLeavingTimes } from './parts';
+import { LabReplayer, listCommands, type ReplayState } from './replay';
+import { runShellCheck } from './shellCheck';
 import type { Checklist, Goal, GoalResult, Lab, LabWork, TimedAction } from './types';
 
 /**
@@ -30,7 +31,9 @@ function getJudgingTime(
 /** Checks any number of attempts at one lab with one seed, and shares what they have in common. */
 export class LabChecker {
   private readonly lab: Lab;
-  private readonly replayer: LabReplayer;
+  readonly replayer: LabReplayer;
+  /** The results of goals at the times when the student left their parts. */
+  private readonly earlierResults = new Map<string, GoalResult>();
 
   constructor(
     private readonly input: Pick<RunInput, 'scenario' | 'seed'>,
@@ -53,14 +56,14 @@ export class LabChecker {
       await loadComponents(this.input.scenario.cluster, accepted);
       const state = await this.replayer.replay(accepted, at);
       requireSimulated(state.world, 0, this.lab.start);
-      const attempt = findAttempt(this.lab, accepted, listCommands(state.world));
+      const attempt = this.findAttempt(accepted, state);
       const line = attempt?.line;
-      const goals = this.readGoals(state, line);
+      const goals = await this.readGoals(accepted, state, line, true);
       for (const [i, goal] of this.lab.goals.entries()) {
         if (stopsAtUnmet && goals.some(({ status }) => status === 'unmet')) break;
         if (goal.trial) goals[i] = await this.playTrial(goal, accepted, state, line);
       }
-      const passed = goals.every(({ status }) => status === 'met');
+      const passed = goals.length > 0 && goals.every(({ status }) => status === 'met');
       return { goals, passed, ...(attempt && { attemptedAt: attempt.at }) };
     });
   }
@@ -83,10 +86,15 @@ export class LabChecker {
         known === undefined || needsReplay
           ? await this.replayer.replay(accepted, at)
           : { ...known, at, violations: {}, start: await this.findStart(accepted, at) };
-      const attempt = findAttempt(this.lab, accepted, listCommands(state.world));
-      const goals = this.readGoals(state);
+      const attempt = this.findAttempt(accepted, state);
+      const goals = await this.readGoals(accepted, state, undefined, false);
       return { goals, passed: false, ...(attempt && { attemptedAt: attempt.at }) };
     });
+  }
+
+  private findAttempt(actions: readonly TimedAction[], { world }: ReplayState) {
+    const work = actions.filter(({ action }) => action.do !== 'openPart');
+    return findAttempt(this.lab, work, listCommands(world));
   }
 
   /** Replays the setup only if a goal compares with it. */
@@ -129,15 +137,78 @@ export class LabChecker {
     const watch = { goals: goal.always.length > 0 ? [goal] : [], from };
     const end = await this.replayer.advance(start, actions, from + goal.trial.duration, watch);
     requireSimulated(end.world, from, end.at);
-    const result = this.readGoal(goal, end, attempt);
+    const result = await this.checkGoal(goal, actions, end, attempt);
     const connectionError = result.status === 'unmet' && findConnectionError(end.world, from);
     return connectionError ? { ...result, connectionError } : result;
   }
 
-  private readGoals(state: ReplayState, attempt?: string): GoalResult[] {
-    return this.lab.goals.map((goal) =>
-      goal.kind === 'trial' ? toUnchecked(goal) : this.readGoal(goal, state, attempt),
+  /** A judgment also reads the goals of parts that have not been opened and need no setup. */
+  private async readGoals(
+    actions: readonly TimedAction[],
+    state: ReplayState,
+    attempt: string | undefined,
+    isJudgment: boolean,
+  ): Promise<GoalResult[]> {
+    const { lab } = this;
+    const furthest = Math.max(
+      1,
+      ...actions.map(({ action }) => (action.do === 'openPart' ? action.part : 1)),
     );
+    const results: GoalResult[] = [];
+    for (const goal of lab.goals) {
+      const { kind, part = 1 } = goal;
+      const problem = findSetupProblem(lab, part, actions, listCommands(state.world));
+      if (kind === 'trial' || problem !== null || (part > furthest && !isJudgment))
+        results.push({ ...toUnchecked(goal), ...problem });
+      else
+        results.push(
+          (await this.findEarlierPass(goal, actions)) ??
+            (await this.checkGoal(goal, actions, state, attempt)),
+        );
+    }
+    return results;
+  }
+
+  /** A later part may undo a goal, so it also counts if it held when the student left its part. */
+  private async findEarlierPass(
+    goal: Goal,
+    actions: readonly TimedAction[],
+  ): Promise<GoalResult | undefined> {
+    if (goal.part === undefined || goal.kind !== 'state') return undefined;
+    for (const at of listLeavingTimes(actions, goal.part)) {
+      const earlier = actions.filter((action) => action.at < at);
+      const key = JSON.stringify([goal.id, at, earlier]);
+      const result =
+        this.earlierResults.get(key) ??
+        (await this.checkGoal(goal, earlier, await this.replayer.replay(earlier, at - 1)));
+      this.earlierResults.set(key, result);
+      if (result.status === 'met') return result;
+    }
+    return undefined;
+  }
+
+  /** Reads the goal's paths, and then runs its shell check. */
+  private async checkGoal(
+    goal: Goal,
+    actions: readonly TimedAction[],
+    state: ReplayState,
+    attempt?: string,
+  ): Promise<GoalResult> {
+    const result = this.readGoal(goal, state, attempt);
+    if (goal.check === undefined || result.status !== 'met') return result;
+    const checked = await runShellCheck(this.replayer, goal.check, actions, state);
+    const hasNote = checked.status === 'unmet' && attempt !== undefined && goal.notes;
+    const outcome = hasNote && this.getOutcome(state);
+    return {
+      ...result,
+      ...checked,
+      ...(outcome && findNote(goal, attempt, outcome, state.start ?? outcome)),
+    };
+  }
+
+  private getOutcome({ world, cuts, at }: ReplayState): object {
+    const { cluster } = this.input.scenario;
+    return getOutcome(world, { cluster, modules: this.modules, cuts }, at);
   }
 
   /** Without the line of an attempt, the result has no note. */
@@ -147,9 +218,7 @@ export class LabChecker {
       .flatMap(listAlternatives)
       .some(({ path }) => path.startsWith('kubectl.last.'));
     if (readsOutput && listCommands(state.world).at(-1)?.unsimulated) return toUnchecked(goal);
-    const { cluster } = this.input.scenario;
-    const runContext = { cluster, modules: this.modules, cuts: state.cuts };
-    const outcome = getOutcome(state.world, runContext, state.at);
+    const outcome = this.getOutcome(state);
     const { start = outcome } = state;
     const violation = state.violations[id];
     const checks = violation?.checks ?? evaluateChecks([...always, ...expect], outcome, start);
@@ -166,10 +235,6 @@ export class LabChecker {
       ...(attempt !== undefined && findNote(goal, attempt, outcome, start)),
     };
   }
-}
-
-function listCommands({ entities }: ClusterWorld): KubectlState['commands'] {
-  return (entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.commands ?? [];
 }
 
 /** If a line of the lab's own could not be simulated, no verdict would mean anything. */

@@ -17,6 +17,9 @@ import type { AllowedAction, Goal, GoalCheck, GoalNote, Lab, TimedAction } from 
 /** The time from one step to the next, unless a `wait` follows it. */
 export const STEP_MICROS = 5_000_000;
 
+const MAX_GOALS = 10;
+const NO_TEXT = { en: '', ko: '' };
+
 type Steps = NonNullable<RawLab['solution']>;
 
 interface Context {
@@ -47,7 +50,20 @@ export function readLab(
     if (goalIds.indexOf(id) < i)
       report(['lab', 'goals', i, 'id'], `two goals have the id ${id}`, 'rename one of them');
   });
-  if (goals.every(({ kind }) => kind === 'constraint'))
+  goals.forEach(({ part = 0 }, i) => {
+    if (part > (raw.parts?.length ?? 0))
+      report(['lab', 'goals', i, 'part'], `there is no part ${part}`, 'remove "part"');
+  });
+  const isGuide = raw.parts !== undefined;
+  if (isGuide && scenario.cluster.kube === null)
+    report(['lab', 'parts'], 'a guide needs a Kubernetes cluster', 'add "nodes" under cluster');
+  if (!isGuide && raw.task === undefined)
+    report(['lab'], 'the task is missing', 'add "task" with a text');
+  if (!isGuide && goals.length > MAX_GOALS)
+    report(['lab', 'goals'], `there are ${goals.length} goals`, `use at most ${MAX_GOALS}`);
+  if (goals.length === 0) {
+    if (!isGuide) report(['lab', 'goals'], 'the list is empty', 'add at least one goal');
+  } else if (goals.every(({ kind }) => kind === 'constraint'))
     report(['lab', 'goals'], 'doing nothing can meet every goal', 'add a goal with expect');
   if (raw.start > scenario.until)
     report(
@@ -58,10 +74,11 @@ export function readLab(
   if (scenario.lesson.length > 0 || scenario.branches.length > 0)
     report(['lab'], 'a lab cannot have a lesson or branches', 'move them to another file');
   const cause = own.part.cause ?? raw.cause;
-  if (cause === undefined && !raw.assigned)
+  const needsSolution = !raw.assigned && !isGuide;
+  if (cause === undefined && needsSolution)
     report(own.path, 'the cause is missing', 'add "cause" with a text');
   const solver = own.part.solution === undefined ? common : own;
-  if (solver.part.solution === undefined && !raw.assigned)
+  if (solver.part.solution === undefined && needsSolution)
     report(own.path, 'the solution is missing', 'add "solution" with a list of console lines');
   const lab: Lab = {
     chapter: raw.chapter ?? '',
@@ -70,15 +87,17 @@ export function readLab(
     variant: variant?.name ?? '',
     start: raw.start,
     settle: raw.settle,
-    task: raw.task,
+    task: raw.task ?? NO_TEXT,
     files: raw.files,
     goals,
+    ...(raw.parts && { parts: raw.parts }),
+    ...(raw.pictures && { pictures: raw.pictures }),
     allow,
     ...(raw.assigned && { assigned: raw.assigned }),
     ...(raw.guided && { isGuided: true }),
     ...(raw.draft !== undefined && { draft: raw.draft }),
     hints: parts.flatMap(({ part }) => part.hints),
-    cause: cause ?? { en: '', ko: '' },
+    cause: cause ?? NO_TEXT,
     solution: readWork(solver.part.solution ?? [], [...solver.path, 'solution']),
     wrong: parts.flatMap(({ part, path }) =>
       part.wrong.map(({ name, steps, fails }, i) => {
@@ -104,10 +123,17 @@ export function readLab(
 function readGoal(raw: RawLab['goals'][number], path: DocumentPath, context: Context): Goal {
   const trial =
     raw.trial === undefined ? null : readSteps(raw.trial, 0, [...path, 'trial'], context, null);
+  if (raw.check !== undefined && context.scenario.cluster.kube === null)
+    context.findings.push(
+      createFinding([...path, 'check'], 'a check needs a Kubernetes cluster', 'use "expect"'),
+    );
   return {
     id: raw.id,
     text: raw.text,
     ...(raw.because && { because: raw.because }),
+    ...(raw.check !== undefined && { check: raw.check }),
+    ...(raw.part !== undefined && { part: raw.part }),
+    ...(raw.source && { source: raw.source }),
     kind: trial !== null ? 'trial' : raw.always.length > 0 ? 'constraint' : 'state',
     // The schema and the type differ only in `undefined` versus absent.
     expect: raw.expect as GoalCheck[],

@@ -2,8 +2,10 @@
 
 import { getLateJoinersKey } from '../../sim/cluster/cluster';
 import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/cluster/contract';
+import { loadComponents } from '../../sim/cluster/registry';
 import { runUntil } from '../../sim/kernel/run';
 import type { Micros } from '../../sim/kernel/types';
+import type { KubectlState } from '../../sim/kubectl/types';
 import { compileRun } from '../compile';
 import { getOutcome } from '../outcome';
 import { mayChangePartition, updatePartitions } from '../partitions';
@@ -15,6 +17,8 @@ import type { Goal, TimedAction } from './types';
 const MAX_EVENTS = 1_000_000;
 const EVENTS_PER_SLICE = 1_000;
 const MAX_CHECKPOINTS = 100;
+const FIRST_POLL_MICROS = 50_000;
+const MAX_POLL_MICROS = 2_000_000;
 
 /** The state after all events up to and including `at`. */
 export interface ReplayState {
@@ -112,6 +116,25 @@ export class LabReplayer {
     }
   }
 
+  /**
+   * Continues from `state` until `isDone`, but not beyond `deadline`. It looks at growing intervals,
+   * because most commands end at once. Nothing is kept, and no constraint is watched.
+   */
+  async advanceUntil(
+    state: ReplayState,
+    actions: readonly TimedAction[],
+    deadline: Micros,
+    isDone: (commands: KubectlState['commands']) => boolean,
+  ): Promise<ReplayState> {
+    await loadComponents(this.input.scenario.cluster, actions.slice(-1));
+    let current = state;
+    for (let step = FIRST_POLL_MICROS; ; step = Math.min(2 * step, MAX_POLL_MICROS)) {
+      const at = Math.min(deadline, current.at + step);
+      current = await this.advance(current, actions, at, { goals: [], from: 0 });
+      if (at === deadline || isDone(listCommands(current.world))) return current;
+    }
+  }
+
   private thinOut(): Checkpoint[] {
     return this.checkpoints.filter((_, i) => i % 2 === 0);
   }
@@ -122,4 +145,8 @@ export class LabReplayer {
     const initialWorldKey = getLateJoinersKey(cluster, this.modules, all);
     return (at) => initialWorldKey + JSON.stringify(actions.filter((action) => action.at <= at));
   }
+}
+
+export function listCommands({ entities }: ClusterWorld): KubectlState['commands'] {
+  return (entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.commands ?? [];
 }

@@ -98,6 +98,41 @@ const note = v.pipe(
   v.check(({ after, when }) => Boolean(after) || when.length > 0, 'add after or when'),
 );
 
+export const GUIDE_LIMITS = { parts: 300, goals: 100, textChars: 200_000, scriptChars: 100_000 };
+
+const source = v.exactOptional(v.strictObject({ file: v.string(), line: integer(1, 10_000_000) }));
+const scriptText = v.pipe(
+  v.string('write a shell command'),
+  v.regex(/\S/, 'write a shell command'),
+  v.maxLength(GUIDE_LIMITS.scriptChars, 'write at most 100,000 characters'),
+);
+const script = v.exactOptional(v.strictObject({ text: scriptText, source }));
+const markdown = v.pipe(
+  v.string('write Markdown'),
+  v.maxLength(GUIDE_LIMITS.textChars, 'write at most 200,000 characters, or add a heading'),
+);
+
+const part = v.strictObject({
+  title: bilingual,
+  text: v.pipe(
+    v.union([markdown, v.strictObject({ en: markdown, ko: markdown })]),
+    v.transform((text) => (typeof text === 'string' ? { en: text, ko: text } : text)),
+  ),
+  /** The pieces of `text` that an assignment leaves out. */
+  solutions: v.exactOptional(v.pipe(v.array(v.string()), v.maxLength(1_000))),
+  setup: script,
+  foreground: script,
+  source,
+});
+
+const picture = v.strictObject({
+  path: v.string(),
+  url: v.pipe(
+    v.string(),
+    v.regex(/^data:image\/[a-z+]+;base64,[A-Za-z\d+/=]*$/, 'write a data: URL of a picture'),
+  ),
+});
+
 const goal = v.pipe(
   v.strictObject({
     id: name,
@@ -106,11 +141,18 @@ const goal = v.pipe(
     notes: v.optional(v.pipe(v.array(note), v.maxLength(10))),
     expect: checks,
     always: checks,
+    check: v.optional(scriptText),
     trial: v.optional(steps),
+    part: v.optional(integer(1, GUIDE_LIMITS.parts)),
+    source,
   }),
-  v.check(({ expect, always }) => expect.length + always.length > 0, 'add expect or always'),
   v.check(
-    ({ expect, always, trial }) => trial !== undefined || expect.length * always.length === 0,
+    ({ expect, always, check }) => expect.length + always.length > 0 || check !== undefined,
+    'add expect, always or check',
+  ),
+  v.check(
+    ({ expect, always, check, trial }) =>
+      trial !== undefined || always.length === 0 || (expect.length === 0 && check === undefined),
     'write expect and always as two goals',
   ),
 );
@@ -170,9 +212,13 @@ export const labSchema = v.strictObject({
   lessons: v.optional(v.array(v.string()), []),
   start: v.optional(v.pipe(duration, v.maxValue(1_800e6, 'write at most 30m')), '30s'),
   settle: v.optional(shortDuration, '30s'),
-  task: bilingual,
+  task: v.optional(bilingual),
   files: v.optional(v.record(v.string(), v.string('write the text of the file')), {}),
-  goals: v.pipe(v.array(goal), v.minLength(1, 'add at least one goal'), v.maxLength(10)),
+  goals: v.pipe(v.array(goal), v.maxLength(GUIDE_LIMITS.goals, 'use at most 100 checks')),
+  parts: v.optional(
+    v.pipe(v.array(part), v.minLength(1), v.maxLength(GUIDE_LIMITS.parts, 'use at most 300 parts')),
+  ),
+  pictures: v.optional(v.array(picture)),
   allow: v.optional(v.array(anyMap), []),
   assigned: v.optional(v.record(v.string(), anyMap, 'write a map such as {}')),
   guided: flag,

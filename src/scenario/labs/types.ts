@@ -23,6 +23,9 @@ export interface Lab {
   /** Files that the editor offers, by name. They reach the cluster in a `kubectl` action's `files`. */
   readonly files: Readonly<Record<string, string>>;
   readonly goals: readonly Goal[];
+  /** Only a guide has parts. It needs no task, goal, cause or solution. */
+  readonly parts?: readonly LabPart[];
+  readonly pictures?: readonly Picture[];
   /** The actions that a student may use in addition to kubectl. */
   readonly allow: readonly AllowedAction[];
   /** Each attempt is judged at once, and the steps of `solution` and `wrong` can be picked. */
@@ -36,6 +39,34 @@ export interface Lab {
   readonly solution: readonly TimedAction[];
   readonly wrong: readonly (Proof & { readonly fails: string })[];
   readonly alternatives: readonly Proof[];
+}
+
+/** A place in the files that a guide was read from. */
+export interface Source {
+  readonly file: string;
+  readonly line: number;
+}
+
+export interface Script {
+  readonly text: string;
+  readonly source?: Source;
+}
+
+export interface LabPart {
+  readonly title: LocalizedText;
+  /** Markdown. Its first line is at `source`. */
+  readonly text: LocalizedText;
+  /** Runs unseen, in a shell of its own, when the part is first opened. */
+  readonly setup?: Script;
+  /** Runs in the student's terminal at that time. */
+  readonly foreground?: Script;
+  readonly source?: Source;
+}
+
+export interface Picture {
+  readonly path: string;
+  /** A `data:` URL. */
+  readonly url: string;
 }
 
 export interface TimedAction {
@@ -67,6 +98,11 @@ export interface Goal {
   /** Shown when an attempt has missed the goal. */
   readonly because?: LocalizedText;
   readonly notes?: readonly GoalNote[];
+  /** A shell script that must exit with 0 when `expect` is read. */
+  readonly check?: string;
+  /** The number of the guide's part, from 1. */
+  readonly part?: number;
+  readonly source?: Source;
   /** A trial has `trial`, a constraint has only `always`, and a state goal has only `expect`. */
   readonly kind: 'state' | 'constraint' | 'trial';
   /** Must hold when the work is judged, or at the end of the trial. */
@@ -146,7 +182,10 @@ export interface CheckResult {
 export interface GoalResult {
   readonly id: string;
   readonly kind: Goal['kind'];
-  /** `unchecked` is a trial that has not been played, or any goal of a run that failed. */
+  /**
+   * `unchecked` is a trial that has not been played, a goal of a part that has not been opened, one
+   * with `unsimulated`, or any goal of a run that failed.
+   */
   readonly status: 'met' | 'unmet' | 'unchecked';
   /** For a broken `always`, the values at `brokenAt`. */
   readonly checks: readonly CheckResult[];
@@ -154,6 +193,12 @@ export interface GoalResult {
   readonly brokenAt?: Micros;
   /** What kubectl printed, if a trial failed without reaching the cluster. */
   readonly connectionError?: string;
+  /** The last lines that the goal's `check` printed. */
+  readonly output?: readonly string[];
+  /** Absent if the check did not end in time. */
+  readonly exitCode?: number;
+  /** The notice at which the check, or the setup that it depends on, stopped. */
+  readonly unsimulated?: string;
   /** The note whose mistake was made. */
   readonly note?: LocalizedText;
   /** No further command can meet the goal. */

@@ -54,7 +54,10 @@ export function expandLab(written: Fields, variation: Variation, choice: Choice)
   const writtenLab = written.lab as Fields; // `variationSchema` has checked the casts in this file
   const variants = ((writtenLab.variants ?? []) as Fields[]).filter((_, i) => i === choice.variant);
   const findings: Finding[] = [];
-  const base = substitute({ ...written, lab: { ...writtenLab, variants } }, [], values, findings);
+  const chosen = { ...written, lab: { ...writtenLab, variants } };
+  // In a guide's Markdown and scripts, `<<word>>` is ordinary text.
+  const isLiteral = writtenLab.parts !== undefined && values.size === 0;
+  const base = isLiteral ? chosen : substitute(chosen, [], values, findings);
   const variant = ((base as Fields).lab as { variants: Fields[] }).variants[0] ?? {};
   const { document, findInVariant } = mergeVariant(base as Fields, variant);
   const variantPath = ['lab', 'variants', choice.variant];

@@ -1,5 +1,7 @@
 /** Removes from a lab's document what would give its solution away. */
 
+import type { LocalizedText } from '../../i18n/text';
+
 type Fields = Readonly<Record<string, unknown>>;
 export type WrittenStep = string | Fields;
 
@@ -15,7 +17,13 @@ export interface WrittenLab extends Fields {
     readonly goals: readonly Fields[];
     readonly allow?: readonly Fields[];
     readonly variants?: readonly WrittenPart[];
+    readonly parts?: readonly WrittenGuidePart[];
   };
+}
+
+interface WrittenGuidePart extends Fields {
+  readonly text: string | LocalizedText;
+  readonly solutions?: readonly string[];
 }
 
 const REVEALING = ['cause', 'solution', 'alternatives', 'wrong', 'guided', 'lessons'];
@@ -28,7 +36,17 @@ export function withoutSolution<T extends object>(document: T): T {
   // A variant is usually named after its fault.
   const variants = lab.variants?.map((part, i) => ({ ...strip(part), name: `variant-${i + 1}` }));
   const assigned = lab.assigned ?? listFreeFields(lab);
-  return { ...document, lab: { ...strip(lab), ...(variants && { variants }), assigned } };
+  const parts = lab.parts && { parts: lab.parts.map(removeSolutionTexts) };
+  return { ...document, lab: { ...strip(lab), ...(variants && { variants }), ...parts, assigned } };
+}
+
+function removeSolutionTexts({ solutions = [], text, ...part }: WrittenGuidePart): Fields {
+  const cut = (markdown: string) =>
+    solutions.reduce((rest, piece) => rest.replaceAll(piece, ''), markdown);
+  return {
+    ...part,
+    text: typeof text === 'string' ? cut(text) : { en: cut(text.en), ko: cut(text.ko) },
+  };
 }
 
 /** The forms of allowed actions offer the fields that solutions use, so these stay, emptied. */

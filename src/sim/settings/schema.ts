@@ -74,6 +74,11 @@ const featureGatesSchema = v.record(
   v.boolean('write true or false'),
 );
 
+const urlsSchema = v.record(
+  v.pipe(v.string(), v.regex(/^https?:\/\/\S+$/, 'write a URL that starts with https://')),
+  v.string('write the text of the file'),
+);
+
 /** Settings that apply only to clusters with nodes. */
 export const kubeSettingsFields = {
   controlPlane: v.optional(controlPlaneSchema),
@@ -83,6 +88,7 @@ export const kubeSettingsFields = {
   networkPlugin: v.optional(choiceSchema(['installed', 'missing'])),
   zones: v.optional(zones),
   metrics: v.optional(v.boolean('write true or false')),
+  urls: v.optional(urlsSchema),
   apiserver: v.optional(apiserverSchema, {}),
   scheduler: v.optional(scheduler, {}),
   controllers: v.optional(controllers, {}),
@@ -158,6 +164,7 @@ export function toClusterSpec(
     ...(zoneHosts && { zones: zoneHosts }),
     ...(raw.storage && { storage: raw.storage }),
     ...(raw.metrics && { hasMetrics: true }),
+    ...(raw.urls && { urls: raw.urls }),
   };
   return {
     etcd: toEtcdSpec({ ...raw.etcd, members }, kubeFields),

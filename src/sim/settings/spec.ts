@@ -48,6 +48,8 @@ export interface KubeSpec extends ClusterEnvironment {
   readonly zones?: Zones;
   /** Pod resource usage is served, as by metrics-server. */
   readonly hasMetrics?: true;
+  /** What the terminal gets when it downloads one of these URLs. */
+  readonly urls?: Readonly<Record<string, string>>;
   /** Manifests that are applied as soon as the API server is serving. */
   readonly objects: readonly Manifest[];
 }

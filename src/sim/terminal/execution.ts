@@ -122,6 +122,7 @@ function createIo(request: ToolCall['request'], disk: Progress, { job, kube }: S
     resolve,
     read(name) {
       if (name === '-' || name === '/dev/stdin') return stdin;
+      if (/^https?:\/\//.test(name)) return kube.urls?.[name];
       if (name.startsWith('/dev/fd/')) return substituted[name];
       const entry = findEntry(disk, cwd, name);
       return entry?.kind === 'file' ? (entry.text ?? '') : undefined;

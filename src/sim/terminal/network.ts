@@ -13,6 +13,7 @@ import { findAcceptor, isWorkload, rejectCertificate, replyToClient } from '../n
 import { API_SERVER_PORT, resolveHost } from '../node/topology';
 import type { ControlPlaneSpec } from '../node/types';
 import type { NetworkReply, NetworkRequest } from '../shell/types';
+import { answerDownload } from './downloads';
 import { readClusterSpec } from './nodeState';
 import { getRunTime, inspect, type ToolIo } from './tool';
 import { answerWorkstationRequest, refuseApiRequest, toReply } from './workstationNetwork';
@@ -20,7 +21,9 @@ import { answerWorkstationRequest, refuseApiRequest, toReply } from './workstati
 type Connection = Exclude<NetworkRequest, { kind: 'resolve' }>;
 
 export function* answerRequest(request: NetworkRequest, io: ToolIo): Program<NetworkReply> {
-  const { controlPlane } = io.kube;
+  const { controlPlane, urls } = io.kube;
+  const download = urls && answerDownload(request, urls);
+  if (download) return download;
   if (request.kind === 'resolve') {
     const machine = controlPlane?.machines.find(({ name }) => name === request.name);
     if (machine) return { kind: 'addresses', name: machine.name, addresses: [machine.address] };

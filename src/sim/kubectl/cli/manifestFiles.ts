@@ -16,7 +16,7 @@ export function normalizePath(path: string): string {
 }
 
 export function expandFilePath(shell: Shell, path: string): string[] {
-  if (/^https?:/.test(path))
+  if (/^https?:/.test(path) && shell.read(path) === undefined)
     failNotModeled('fetching a file: no request leaves this page', 'download it, and drop it here');
   if (path === '-' || shell.read(path) !== undefined) return [path];
   const folder = path.replace(/^\.(\/|$)/, '').replace(/([^/])$/, '$1/');

@@ -1,0 +1,15 @@
+/** Turning a guide's page. `scenario/labs/parts.ts` runs the setup, which only the guide knows. */
+
+import * as v from 'valibot';
+import { integer } from '../sim/settings/valueSchemas';
+import { defineAction } from './definition';
+
+export const openPartAction = defineAction('openPart', {
+  requires: 'kubernetes',
+  description:
+    "Turns to the `part` of a guide with this number. With `setup`, it also runs that part's setup. It does nothing outside a guide.",
+  example: { part: 2, setup: true },
+  fields: { part: integer(1, 1_000), setup: v.optional(v.boolean('write true or false')) },
+  dispatch: () => [],
+  phrases: { en: ({ part }) => `open part ${part}`, ko: ({ part }) => `${part}단계 열기` },
+});

@@ -1,0 +1,88 @@
+/** What `orrery sim GUIDE --solution` prints: every command with its output, and then what went wrong. */
+
+import { rehearseGuide } from '../scenario/guides/rehearse';
+import { formatGuideProblem, type GuideReport, type ReportEntry } from '../scenario/guides/types';
+import { readDocument } from '../scenario/read';
+import type { Scenario } from '../scenario/types';
+import { loadCourse } from './course';
+import type { Io } from './io';
+
+const MARKS = { ok: '✓', failed: '✕', unsimulated: '?', skipped: '-' };
+const STATUS_WORDS = {
+  ok: 'note',
+  failed: 'failed',
+  unsimulated: 'not simulated',
+  skipped: 'skipped',
+};
+
+/** Plays each guide at `path`. With `json`, it prints one line for each. Returns the exit code. */
+export async function reportCourse(
+  path: string,
+  { seed, json }: { readonly seed: number | null; readonly json: boolean },
+  io: Io,
+): Promise<number> {
+  const { guides, problems, toDiskPath } = await loadCourse(path);
+  const failed = [];
+  for (const { document, warnings, path: guidePath } of guides) {
+    for (const warning of warnings) io.err(`${formatGuideProblem(warning)}\n`);
+    // The reader returns only valid documents.
+    const { scenario } = readDocument(document) as { readonly scenario: Scenario };
+    const code = await reportGuide(scenario, seed ?? scenario.seed, json, io, toDiskPath);
+    if (code !== 0) failed.push(guidePath);
+  }
+  if (guides.length > 1 && !json) {
+    const lines = failed.map((name) => `  ✕ ${name}\n`).join('');
+    io.out(
+      `\n${guides.length - failed.length} of ${guides.length} guides run to the end\n${lines}`,
+    );
+  }
+  for (const problem of problems) io.err(`${formatGuideProblem(problem)}\n`);
+  return problems.length > 0 ? 2 : Number(failed.length > 0);
+}
+
+export async function reportGuide(
+  scenario: Scenario,
+  seed: number,
+  json: boolean,
+  io: Io,
+  toDiskPath = (file: string) => file,
+): Promise<number> {
+  const report = await rehearseGuide(scenario, seed);
+  const { ok } = report;
+  const entries = report.entries.map((entry) => ({ ...entry, file: toDiskPath(entry.file) }));
+  const text = json
+    ? JSON.stringify({ scenario: scenario.id, seed, ok, entries })
+    : formatReport(scenario, seed, { ...report, entries }).join('\n');
+  // A guide's text must not move the cursor or retitle the window.
+  io.out(`${text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd')}\n`);
+  return ok ? 0 : 1;
+}
+
+function formatReport({ id, lab }: Scenario, seed: number, { entries }: GuideReport): string[] {
+  const transcript = (lab?.parts ?? []).flatMap(({ title }, i) => [
+    '',
+    `## ${i + 1}. ${title.en}`,
+    ...entries.filter(({ part }) => part === i + 1).flatMap(formatEntry),
+  ]);
+  const remarks = entries
+    .filter(({ remark }) => remark !== undefined)
+    .map(({ file, line, kind, text, status, remark }) => {
+      const subject = kind === 'setup' ? 'the setup' : text.split('\n', 1).join('').slice(0, 100);
+      return `${file}:${line}: ${STATUS_WORDS[status]}: ${subject}\n    ${remark}`;
+    });
+  const count = (test: (entry: ReportEntry) => boolean) => entries.filter(test).length;
+  const totals = [
+    `commands: ${count(({ kind }) => kind === 'command')}`,
+    `checks: ${count(({ kind }) => kind === 'check')}`,
+    ...(['failed', 'unsimulated', 'skipped'] as const).map(
+      (status) => `${STATUS_WORDS[status]}: ${count((entry) => entry.status === status)}`,
+    ),
+  ];
+  return [`${id} · seed ${seed}`, ...transcript, '', ...remarks, totals.join(', ')];
+}
+
+function formatEntry({ kind, text, status, output }: ReportEntry): string[] {
+  if (kind === 'command') return [`$ ${text}`, ...output];
+  const shown = status === 'ok' ? [] : output.map((line) => `    ${line}`);
+  return [`${MARKS[status]} ${kind === 'setup' ? 'setup' : text}`, ...shown];
+}

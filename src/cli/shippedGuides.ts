@@ -1,0 +1,22 @@
+/** Reads the guides in `public/guides` with the reader that users' guides go through. */
+
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { readGuides } from '../scenario/guides/readGuides';
+import { formatGuideProblem } from '../scenario/guides/types';
+import { listFolder, readClusters } from './course';
+import { GUIDES_DIR } from './packageFiles';
+
+/** Returns the guide's document. Throws if it has a problem or a warning. */
+export function readShippedGuide(id: string): object {
+  const root = fileURLToPath(GUIDES_DIR);
+  const files = listFolder(root, id).map(({ path }) => ({
+    path,
+    bytes: readFileSync(root + path),
+  }));
+  const { guides, problems } = readGuides(files, readClusters());
+  const all = [...problems, ...guides.flatMap(({ warnings }) => warnings)];
+  const [guide] = guides;
+  if (guide?.id === id && all.length === 0) return guide.document;
+  throw new Error(all.map(formatGuideProblem).join('\n') || `${id} must hold one guide`);
+}

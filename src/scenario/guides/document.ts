@@ -1,0 +1,194 @@
+/** Turns a guide into an ordinary scenario document, whose lab has parts. */
+
+import { isJsonObject } from '../../sim/kernel/json';
+import { parseDuration } from '../../sim/settings/valueSchemas';
+import { formatSuggestion } from '../../sim/text/suggest';
+import type { Finding } from '../findings';
+import { quoteForShell } from '../labs/parts';
+import type { Source } from '../labs/types';
+import { formatPath, readDocument } from '../read';
+import { API_VERSION } from '../schema';
+import { listDownloads } from './downloads';
+import type { Draft, MachineFile } from './draft';
+import type { Folder } from './folder';
+import { GuideError } from './types';
+
+type Fields = Readonly<Record<string, unknown>>;
+/** The documents of the shipped starting clusters, by id. */
+export type Clusters = Readonly<Record<string, object>>;
+
+const DEFAULT_CLUSTER = 'two-nodes';
+const ONE_NODE = 'one-node';
+/** The engine with which guides began. */
+const ENGINE = 16;
+/** When the nodes are ready, and the first part's setup starts. */
+const READY_SECONDS = 15;
+/** The time that the setup gets before the student begins, in addition to its sleeps. */
+const SETUP_SECONDS = 30;
+const MAX_SLEEP_SECONDS = 240;
+/** What a link may unpack to, less room for a student's work. */
+const MAX_DOCUMENT_CHARS = 4_000_000;
+
+const SCENARIO_KEYS = ['kubeVersion', 'etcdVersion', 'featureGates', 'seed', 'objects'];
+/** Other programs use these keys too, so they count only in a guide that lists its `lessons`. */
+const METADATA_KEYS = ['topic', 'level', 'minutes'];
+const LAB_KEYS = ['chapter', 'order', 'lessons'];
+
+/** `korean` is the same guide in Korean, with as many parts and checks. */
+export function buildDocument(
+  id: string,
+  draft: Draft,
+  korean: Draft | undefined,
+  folder: Folder,
+  clusters: Clusters,
+): object {
+  const { settings, parts } = draft;
+  const both = (en: string, ko = en) => (en === ko ? en : { en, ko });
+  const getSummary = (it: Draft | undefined) => {
+    const summary = it?.settings.summary ?? it?.settings.description;
+    return typeof summary === 'string' && summary !== '' ? summary.slice(0, 2_000) : undefined;
+  };
+  const summary = getSummary(draft);
+  const base = chooseCluster(draft, clusters);
+  const isListed = Array.isArray(settings.lessons);
+  const start = getStartSeconds(draft);
+  const urls = listDownloads(draft, folder);
+  const [first] = parts;
+  const document = {
+    apiVersion: API_VERSION,
+    kind: 'Scenario',
+    engine: ENGINE,
+    metadata: {
+      name: id,
+      title: both(shorten(draft.title), korean && shorten(korean.title)),
+      ...(summary && { summary: both(summary, getSummary(korean)) }),
+      topic: 'controllers',
+      ...(isListed && pick(settings, METADATA_KEYS)),
+    },
+    until: `${start + 60}s`,
+    ...pick(base, [...SCENARIO_KEYS, 'panels']),
+    ...pick(settings, SCENARIO_KEYS),
+    cluster: { ...Object(base.cluster), ...(Object.keys(urls).length > 0 && { urls }) },
+    timeline: [
+      ...(Array.isArray(base.timeline) ? base.timeline : []),
+      ...listFileEntries(draft),
+      ...((first?.setup ?? first?.foreground)
+        ? [{ at: `${READY_SECONDS}s`, do: 'openPart', part: 1, setup: true }]
+        : []),
+    ],
+    lab: {
+      ...(isListed && pick(settings, LAB_KEYS)),
+      start: `${start}s`,
+      parts: parts.map(({ title, text, source, setup, foreground, ...part }, i) => {
+        const twin = korean?.parts[i];
+        const solutions = [...new Set([...part.solutions, ...(twin?.solutions ?? [])])];
+        return {
+          title: both(shorten(title), twin && shorten(twin.title)),
+          text: both(text, twin?.text),
+          ...(solutions.length > 0 && { solutions }),
+          ...(setup && { setup }),
+          ...(foreground && { foreground }),
+          source,
+        };
+      }),
+      goals: parts.flatMap(({ checks }, i) =>
+        checks.map(({ label, text, source }, j) => ({
+          id: `check-${i + 1}-${j + 1}`,
+          text: both(shorten(label), korean?.parts[i]?.checks[j]?.label),
+          // The label is prose, which must not change the revision.
+          check: text.replace(/^#(?!!).*/, ''),
+          part: i + 1,
+          source,
+        })),
+      ),
+      allow: [...new Set(parts.flatMap(({ actionNames }) => actionNames))].map((name) => ({
+        do: name,
+      })),
+      ...(folder.pictures.length > 0 && { pictures: folder.pictures }),
+    },
+  };
+  const result = readDocument(document);
+  const [finding] = 'findings' in result ? result.findings : [];
+  if (finding) throw toGuideError(finding, draft);
+  if (JSON.stringify(document).length > MAX_DOCUMENT_CHARS)
+    throw new GuideError(
+      { file: draft.path, line: 1 },
+      'the guide and its files have more than 4 MB',
+      'move the files that it does not need, or split it',
+    );
+  return document;
+}
+
+const shorten = (text: string) => text.slice(0, 300);
+
+function pick(fields: Fields, keys: readonly string[]): Fields {
+  return Object.fromEntries(Object.entries(fields).filter(([key]) => keys.includes(key)));
+}
+
+function chooseCluster({ settings, locate }: Draft, clusters: Clusters): Fields {
+  const cluster = settings.cluster ?? DEFAULT_CLUSTER;
+  if (isJsonObject(cluster)) return { cluster };
+  const name = String(cluster);
+  const known = new Map(Object.entries(clusters));
+  const base: Fields | undefined = Object(known.get(name === ONE_NODE ? DEFAULT_CLUSTER : name));
+  if (base?.cluster === undefined) {
+    const fix = formatSuggestion(name, [ONE_NODE, ...known.keys()]);
+    throw new GuideError(locate('cluster'), `there is no cluster "${name}"`, fix);
+  }
+  if (name !== ONE_NODE) return base;
+  const command = 'kubectl taint nodes --all node-role.kubernetes.io/control-plane-';
+  const timeline = [{ at: `${READY_SECONDS - 3}s`, do: 'kubectl', command }];
+  return { ...base, cluster: { ...Object(base.cluster), nodes: [] }, timeline };
+}
+
+function getStartSeconds({ settings, parts, locate }: Draft): number {
+  if (settings.start !== undefined) {
+    const seconds = Math.ceil(Number(parseDuration(String(settings.start))) / 1e6);
+    if (seconds > READY_SECONDS && seconds <= 1_800) return seconds;
+    throw new GuideError(locate('start'), 'start is not valid', 'write a time from 16s to 30m');
+  }
+  const scripts = [parts[0]?.setup?.text, parts[0]?.foreground?.text].join('\n');
+  if (scripts.trim() === '') return READY_SECONDS;
+  const slept = [...scripts.matchAll(/\bsleep +(\d+)/g)].reduce((sum, [, n]) => sum + Number(n), 0);
+  return READY_SECONDS + SETUP_SECONDS + Math.min(slept, MAX_SLEEP_SECONDS);
+}
+
+/** A copy of a folder loses the files' modes, so every script with `#!` is executable. */
+function listFileEntries({ files, parts }: Draft): Fields[] {
+  const written = parts.flatMap((part) => Object.entries(part.files));
+  // Of several blocks for one file, the student starts with the first.
+  const all: MachineFile[] = [
+    ...files,
+    ...written.reverse().map(([path, text]) => ({ path, text })),
+  ];
+  const modes = all.flatMap(({ path, text, node, mode = text.startsWith('#!') ? '+x' : '+w' }) => {
+    const line = `chmod ${quoteForShell(mode)} ${quoteForShell(path)}`;
+    if (mode === '+w') return [];
+    return node === undefined ? line : `ssh ${node} ${quoteForShell(line)}`;
+  });
+  const own = all.filter(({ node }) => node === undefined).map(({ path, text }) => [path, text]);
+  return [
+    ...all.flatMap(({ node, path, text }) =>
+      node ? { at: '1s', do: 'editFile', node, path, text } : [],
+    ),
+    {
+      ...{ at: '2s', do: 'kubectl', files: Object.fromEntries(own) },
+      ...(modes.length > 0 ? { command: 'bash', stdin: modes.join('\n') } : { command: ':' }),
+    },
+  ];
+}
+
+function toGuideError({ path, message, fix }: Finding, draft: Draft): GuideError {
+  const [section, key, index] = path;
+  const sources: Readonly<Record<string, readonly (Source | undefined)[]>> = {
+    parts: draft.parts.map(({ source }) => source),
+    goals: draft.parts.flatMap(({ checks }) => checks.map(({ source }) => source)),
+  };
+  const list = section === 'lab' ? sources[String(key)] : undefined;
+  if (list !== undefined) {
+    const source = list.at(typeof index === 'number' ? index : -1) ?? draft.locate('');
+    return new GuideError(source, message, fix);
+  }
+  const own = section === 'lab' || section === 'metadata' ? path.slice(1) : path;
+  return new GuideError(draft.locate(String(own[0])), `${formatPath(own)}: ${message}`, fix);
+}

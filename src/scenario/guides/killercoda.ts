@@ -1,0 +1,197 @@
+/** Reads a Killercoda or Katacoda scenario: `index.json`, and the texts, scripts and assets that it names. */
+
+import picomatch from 'picomatch/posix.js';
+import * as v from 'valibot';
+import { createLineIndex } from '../../sim/text/yamlReader';
+import { quoteForShell } from '../labs/parts';
+import type { Script, Source } from '../labs/types';
+import { type Draft, type DraftPart, HOME, type MachineFile, readPart } from './draft';
+import type { Folder } from './folder';
+import { readOutline } from './outline';
+import { getBaseName, getFolder, joinInside } from './paths';
+import { GuideError } from './types';
+
+const text = v.nullish(v.string());
+/** `courseData` and `code` are Katacoda's names for `background` and `foreground`. */
+const stepSchema = v.object({
+  ...{ title: text, text, verify: text },
+  ...{ background: text, courseData: text, foreground: text, code: text },
+});
+const assetSchema = v.object({
+  file: v.pipe(v.string(), v.maxLength(200)),
+  target: text,
+  chmod: v.nullish(v.union([v.string(), v.number()])),
+});
+const indexSchema = v.object({
+  title: text,
+  description: text,
+  details: v.nullish(
+    v.object({
+      intro: v.nullish(stepSchema),
+      steps: v.nullish(v.array(stepSchema), []),
+      finish: v.nullish(stepSchema),
+      assets: v.nullish(v.record(v.string(), v.array(assetSchema)), {}),
+    }),
+    {},
+  ),
+  backend: v.nullish(v.object({ imageid: text })),
+});
+
+type Index = v.InferOutput<typeof indexSchema>;
+
+interface Context {
+  readonly folder: Folder;
+  readonly base: string;
+  /** Returns the line of `index.json` that has this key or value. */
+  readonly locate: (word: string) => Source;
+}
+
+export function readKillercoda(path: string, folder: Folder): Draft {
+  const json = folder.read(path);
+  const locate = (word: string) => ({
+    file: path,
+    line: createLineIndex(json)(Math.max(0, json.indexOf(`"${word}"`))).line,
+  });
+  const result = v.safeParse(indexSchema, parseJson(path, json));
+  if (!result.success) {
+    const [issue] = result.issues;
+    const key = issue.path?.findLast((item) => typeof item.key === 'string')?.key;
+    const message = `${v.getDotPath(issue) ?? 'the file'} is not what Killercoda expects`;
+    throw new GuideError(
+      locate(String(key)),
+      message,
+      `write a value of the type ${issue.expected}`,
+    );
+  }
+  const { description, details, backend } = result.output;
+  const context = { folder, base: getFolder(path), locate };
+  const title = result.output.title || getBaseName(context.base.slice(0, -1)) || 'Guide';
+  const steps = [details.intro, ...details.steps, details.finish].filter((step) => step != null);
+  const image = backend?.imageid ?? '';
+  if (!/kubernetes/.test(image))
+    folder.warn(
+      locate('imageid'),
+      `the image ${image || 'that is used by default'} is not simulated`,
+      'the guide gets a Kubernetes cluster of two nodes instead',
+    );
+  return {
+    path,
+    title,
+    settings: {
+      summary: description || undefined,
+      cluster: /1node/.test(image) ? 'one-node' : 'two-nodes',
+    },
+    locate,
+    parts: (steps.length > 0 ? steps : [{}]).map((step) => readStep(step, title, context)),
+    files: listAssets(details.assets, context),
+  };
+}
+
+export function parseJson(file: string, json: string): unknown {
+  try {
+    return JSON.parse(json);
+  } catch (error) {
+    // Engines word this differently, and only some give a position.
+    const offset = /position (\d+)/.exec(String(error))?.[1] ?? json.search(/,\s*[\]}]/);
+    const { line } = createLineIndex(json)(Math.max(0, Number(offset)));
+    throw new GuideError({ file, line }, 'this is not valid JSON', 'check the commas and quotes');
+  }
+}
+
+function readStep(
+  step: v.InferOutput<typeof stepSchema>,
+  guideTitle: string,
+  { folder, base, locate }: Context,
+): DraftPart {
+  const find = (name: string | null | undefined) => {
+    if (!name) return undefined;
+    const path = folder.find(base, name.replace(/^\//, ''), locate(name));
+    if (path === undefined)
+      folder.warn(locate(name), `there is no file ${name}`, 'add it, or correct the name');
+    return path;
+  };
+  const readScript = (name: string | null | undefined): Script | undefined => {
+    const file = find(name);
+    const script = file === undefined ? '' : folder.read(file);
+    return file && /^\s*[^\s#]/m.test(script)
+      ? { text: script, source: { file, line: 1 } }
+      : undefined;
+  };
+  const path = find(step.text) ?? locate('').file;
+  const markdown = path === locate('').file ? '' : folder.read(path);
+  const lines = markdown.split('\n');
+  const outline = readOutline(markdown);
+  const title = step.title || outline.headings[0]?.text || guideTitle;
+  const part = readPart(
+    { path, lines, outline, base },
+    title,
+    { from: 0, to: lines.length },
+    folder,
+  );
+  const verify = readScript(step.verify);
+  const setup = readScript(step.background ?? step.courseData);
+  const foreground = readScript(step.foreground ?? step.code);
+  return {
+    ...part,
+    checks: [...part.checks, ...(verify ? [{ ...verify, label: title }] : [])],
+    ...(setup && { setup }),
+    ...(foreground && { foreground: { ...foreground, text: toTypedLine(foreground.text) } }),
+  };
+}
+
+/** The script's aliases and folder stay in the terminal, unless it would end or change the shell. */
+function toTypedLine(script: string): string {
+  const needsOwnShell = /(^|[;&|{]|then|else)\s*(exit\b|set +-)/m.test(script);
+  return `${needsOwnShell ? 'bash -c' : 'eval'} ${quoteForShell(script.trim())}`;
+}
+
+/** A pattern with a wildcard keeps each file's folders. A plain name keeps only the file's name. */
+function listAssets(assets: Index['details']['assets'], context: Context): MachineFile[] {
+  const { folder, base, locate } = context;
+  const names = folder.list(`${base}assets/`);
+  return Object.entries(assets).flatMap(([host, entries]) =>
+    entries.flatMap(({ file, target, chmod }) => {
+      const pattern = joinInside('', file);
+      if (!pattern)
+        throw new GuideError(locate(file), `${file} is outside the folder assets`, 'move it there');
+      // Matching takes exponential time in the number of wildcards.
+      if (pattern.split(/\*+/).length > 6)
+        throw new GuideError(locate(file), `${file} has too many wildcards`, 'use at most five');
+      const isGlob = /[*?[{]/.test(pattern);
+      const isMatch = picomatch(pattern === '*' ? '**' : pattern, { noextglob: true });
+      const matches = names.filter((name) => isMatch(name) || name.startsWith(`${pattern}/`));
+      if (matches.length === 0)
+        folder.warn(
+          locate(file),
+          `no file in assets matches ${file}`,
+          'add it, or correct the name',
+        );
+      const written = (target || '~').replace(/^~(?=\/|$)/, HOME);
+      const directory = written.startsWith('/') ? written : `${HOME}/${written}`;
+      return matches.flatMap((name) => {
+        const text = folder.readIfText(`${base}assets/${name}`);
+        if (text === null) {
+          if (!isGlob)
+            folder.warn(
+              locate(file),
+              `${name} is left out`,
+              'machines hold only text of up to 1 MB',
+            );
+          return [];
+        }
+        const path = joinInside('', `.${directory}/${name === pattern ? getBaseName(name) : name}`);
+        if (path === null)
+          throw new GuideError(
+            locate(target ?? ''),
+            `${target} is not a folder`,
+            'write an absolute path',
+          );
+        return {
+          ...{ path: `/${path}`, text },
+          ...(chmod != null && { mode: String(chmod) }),
+          ...(/^(host02|node01)$/.test(host) && { node: 'node01' }),
+        };
+      });
+    }),
+  );
+}

@@ -1,0 +1,102 @@
+/** Finds what the reader needs of a Markdown text: headings, code, solutions and pictures. */
+
+import { Parser } from 'htmlparser2';
+import type { Env, Token } from 'markdown-it';
+import { getSnippet, SNIPPET_TOKEN, type Snippet, tokenize } from './tokens';
+
+/** Lines count from 0, and `to` is the first line after it. */
+export interface LineRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface Heading extends LineRange {
+  readonly level: number;
+  readonly text: string;
+}
+
+export interface Outline {
+  /** Without those in a list, a quotation or `<details>`, and those that start a solution. */
+  readonly headings: readonly Heading[];
+  readonly blocks: readonly (Snippet & LineRange)[];
+  readonly solutions: readonly LineRange[];
+  readonly pictures: readonly { readonly address: string; readonly line: number }[];
+  /** The targets of reference links, by their label in capitals. */
+  readonly references: Readonly<Record<string, { readonly href: string }>>;
+}
+
+const SOLUTION_WORD = /\b(solutions?|answers?)\b|^\W*show\W*$|정답|풀이|해답|답안|솔루션/i;
+const SOLUTION_HEADING =
+  /^[^\p{L}]*((sample |model )?(solutions?|answers?)|정답|풀이|해답|(모범 ?)?답안)[^\p{L}]*$/iu;
+
+export function readOutline(markdown: string): Outline {
+  const env: Env = {};
+  const tokens = tokenize(markdown, env);
+  const lineCount = markdown.split('\n').length;
+  const inlines = tokens.flatMap(({ children }) => children ?? []);
+  const folds = listFolds(inlines);
+  const headings = tokens.flatMap((token, i): Heading[] => {
+    const range = getRange(token);
+    if (token.type !== 'heading_open' || token.level > 0) return [];
+    if (folds.some(({ from, to }) => from < range.from && range.from < to)) return [];
+    return [{ ...range, level: Number(token.tag[1]), text: toPlainText(tokens[i + 1]) }];
+  });
+  const blocks = tokens
+    .filter(({ type }) => type === SNIPPET_TOKEN)
+    .map((token) => ({ ...getSnippet(token), ...getRange(token) }));
+  // A file that is called "Solution" as a whole is a guide like any other.
+  const sections = headings.flatMap(({ from, level, text }, i) => {
+    if (i === 0 || !SOLUTION_HEADING.test(text)) return [];
+    const next = headings.find((other) => other.from > from && other.level <= level);
+    return { from, to: next?.from ?? lineCount };
+  });
+  return {
+    headings: headings.filter(
+      ({ from }) => !sections.some((it) => it.from <= from && from < it.to),
+    ),
+    blocks,
+    solutions: [
+      ...sections,
+      ...folds.filter(({ summary }) => SOLUTION_WORD.test(summary)),
+      ...blocks.filter(({ words }) => words.includes('solution')),
+    ],
+    pictures: inlines.flatMap(listPictures),
+    references: env.references ?? {},
+  };
+}
+
+function getRange({ map }: Token): LineRange {
+  return { from: map?.[0] ?? 0, to: map?.[1] ?? 0 };
+}
+
+function toPlainText(inline: Token | undefined): string {
+  const isText = ({ type }: Token) => type === 'text' || type === 'code_inline';
+  const pieces = (inline?.children ?? []).map((child) => (isText(child) ? child.content : ''));
+  return pieces.join('').trim();
+}
+
+/** The `<details>` elements that are closed. */
+function listFolds(inlines: readonly Token[]): (LineRange & { readonly summary: string })[] {
+  const folds = [];
+  const open: { from: number; summary: string }[] = [];
+  let isInSummary = false;
+  for (const token of inlines) {
+    const innermost = open.at(-1);
+    const tag = token.type === 'html_inline' && /^<(\/?\w+)/.exec(token.content.toLowerCase())?.[1];
+    if (tag === 'details') open.push({ from: getRange(token).from, summary: '' });
+    else if (tag === 'summary' || tag === '/summary') isInSummary = tag === 'summary';
+    else if (innermost && tag === '/details') {
+      folds.push({ ...innermost, to: getRange(token).to });
+      open.pop();
+    } else if (innermost && isInSummary && token.type === 'text')
+      innermost.summary += token.content;
+  }
+  return folds;
+}
+
+function listPictures(token: Token): Outline['pictures'][number][] {
+  const addresses = token.type === 'image' ? [String(token.attrGet('src') ?? '')] : [];
+  if (token.type === 'html_inline' && /^<img\b/i.test(token.content))
+    new Parser({ onopentag: (_tag, { src = '' }) => addresses.push(src) }).end(token.content);
+  return addresses.map((address) => ({ address, line: getRange(token).from }));
+}

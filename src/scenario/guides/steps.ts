@@ -1,0 +1,143 @@
+/** Finds the commands in a piece of code, among prompts, comments and sample output. */
+
+import * as v from 'valibot';
+import type { Action } from '../../actions/registry';
+import { takeCommand, trimAfterBackslash } from '../../sim/shell/takeCommand';
+import { removeComments } from '../../sim/text/commandLine';
+import { readYaml } from '../../sim/text/yamlReader';
+import { toFindings } from '../findings';
+import { waitSchema } from '../labs/schema';
+import { actionSchema } from '../schema';
+import type { Snippet } from './tokens';
+import type { GuideStep } from './types';
+
+const SHELL_LANGUAGE =
+  /^(bash|sh|shell|zsh|ksh|shell-?script|shell-?session|sh-session|bash-session|console|terminal|command)$/;
+const NO_LANGUAGE = /^(|plain|plaintext|cmd|powershell)$/;
+
+/** `$`, `%`, `root@host:~#`, `[me@host ~]$`, `controlplane $`, `/ #` and `PS C:\>`. */
+const PROMPT =
+  /^\s*(?:[$%❯➜]|\[[\w.-]+@[^\]]{1,80}\][$#]|[\w.-]+[@:][\w.:~/-]{1,80} ?[$#%]|(?:controlplane|master|node\d*|~|\/[\w/]*) ?[$#]|PS [A-Z]:[^>]{0,80}>)(?:\s+|$)/;
+const ROOT_PROMPT = /^\s*[#>]\s+/;
+
+/** It includes programs that are not simulated, so that the report names them. */
+const PROGRAMS =
+  `k kubectl kubeadm kubelet etcd etcdctl etcdutl crictl ctr systemctl journalctl ssh scp
+  sudo exit export unset alias source cd ls pwd cat echo printf cp mv rm mkdir touch chmod chown ln
+  grep sed awk jq yq head tail less tee diff find base64 openssl curl wget nslookup dig ping watch
+  sleep ps vi vim nano apt apt-get apt-mark yum dnf brew tar git make bash sh helm kustomize docker
+  podman minikube kind k3d gcloud aws az eksctl terraform vagrant for while until`.split(/\s+/);
+
+/** A table's header, a key of YAML or JSON, a sentence, or kubectl's answer to a change. */
+const OUTPUT =
+  /^(?:[A-Z][\w-]*(?:[\s,.!]|$)|[\w./-]+:(?:\s|$)|[-+|"<…=*]|\.\.\.|[[{]\s*$|\[[^\s[]|\{\s*"|\d+[\s.:/-]|[^\0-\x7f]|(?:yes|no)$|[\w.]+(?:\/\S+| "\S+") [a-z]+ed\b)/;
+const TABLE_ROW = /^\S+ {2,}[^\s#-]\S* {2,}[^\s#]/;
+const PLACEHOLDER = /(?<!<)<\p{L}(?:[\p{L}\p{N} _./-]{0,60}[\p{L}\p{N}])?>/u;
+const QUOTED = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/gs;
+
+export function listSteps(snippet: Snippet): GuideStep[] {
+  const { language, words } = snippet;
+  if (words.includes('action')) {
+    const result = readActions(snippet);
+    return 'steps' in result ? result.steps : [];
+  }
+  if (words.some((word) => /^(norun|no-run|noexec|output|file=.*)$/.test(word))) return [];
+  const isMarked = words.some((word) => /^(exec|execute|run)$/.test(word));
+  if (!isMarked && !SHELL_LANGUAGE.test(language) && !NO_LANGUAGE.test(language)) return [];
+  return splitCommands(snippet, isMarked || SHELL_LANGUAGE.test(language));
+}
+
+/** The text of a check or a setup. One that is written with prompts loses them and its output. */
+export function toScript(snippet: Snippet): string {
+  if (!/^\s*\$ /.test(snippet.text.replace(/^(\s*#.*\n)+/, ''))) return snippet.text;
+  return splitCommands(snippet, true)
+    .map((step) => ('command' in step ? step.command : ''))
+    .join('\n');
+}
+
+function startsWithProgram(row: string): boolean {
+  const [word = ''] = row.trim().split(/\s/, 1);
+  return (
+    (PROGRAMS.includes(word) || /^([A-Z_][A-Z\d_]*=|\.\/\S+\.sh$)/.test(word)) &&
+    !TABLE_ROW.test(row)
+  );
+}
+
+/** After a prompt, only rows with a prompt are commands. Without prompts, their look decides. */
+function splitCommands({ text, line }: Snippet, isShell: boolean): GuideStep[] {
+  const rows = text.replaceAll('\u00a0', ' ').split('\n');
+  const count = rows.length;
+  const isRootCommand = (row: string) =>
+    ROOT_PROMPT.test(row) && startsWithProgram(row.replace(ROOT_PROMPT, ''));
+  const hasRootPrompts =
+    !rows.some(
+      (row, i) => PROMPT.test(row) || (startsWithProgram(row) && !rows[i - 1]?.endsWith('\\')),
+    ) && rows.some(isRootCommand);
+  const steps: GuideStep[] = [];
+  let mode: 'commands' | 'output' | 'prompts' = isShell && !hasRootPrompts ? 'commands' : 'output';
+  for (let row = rows.shift(); row !== undefined; row = rows.shift()) {
+    const [prompt] = (hasRootPrompts && isRootCommand(row) ? ROOT_PROMPT : PROMPT).exec(row) ?? [];
+    const first = trimAfterBackslash(row.slice(prompt?.length)).trimStart();
+    if (first === '' || first.startsWith('#')) continue;
+    if (prompt !== undefined) mode = 'prompts';
+    else if (mode === 'prompts') continue;
+    else if (mode === 'output' && !isShell && steps.length === 0 && !startsWithProgram(row)) {
+      // Without a language, a manifest's `command:` lines must not make it a script.
+      if (!rows.some((other) => PROMPT.test(other))) break;
+      mode = 'prompts';
+    } else if (mode === 'output')
+      mode = /^\S/.test(row) && startsWithProgram(row) ? 'commands' : mode;
+    else if (OUTPUT.test(first) || (TABLE_ROW.test(first) && !/\s-/.test(first))) mode = 'output';
+    if (prompt === undefined && mode !== 'commands') continue;
+    const stepLine = line + count - rows.length;
+    if (prompt !== undefined) removeContinuationPrompts(first, rows);
+    const command = takeSource(first, rows);
+    const [head = ''] = command.split(/(?<=<<.*)\n/, 1);
+    const hasPlaceholder = PLACEHOLDER.test(removeComments(head).replace(QUOTED, ''));
+    steps.push({ line: stepLine, command, ...(hasPlaceholder && { hasPlaceholder }) });
+  }
+  return steps;
+}
+
+/** A command that never ends is its first row, of which the shell then says what is wrong. */
+function takeSource(first: string, rows: string[]): string {
+  const rest = [...rows];
+  const taken = takeCommand(first, rest);
+  if (taken === null) return first.includes('<<') ? [first, ...rows.splice(0)].join('\n') : first;
+  rows.splice(0, rows.length - rest.length);
+  return taken.source;
+}
+
+/** Bash shows `> ` before each further row of a command. */
+function removeContinuationPrompts(first: string, rows: string[]): void {
+  if (first.endsWith('\\') && !/^> {2}|^> -/.test(rows[0] ?? '') && !rows[1]?.startsWith('>'))
+    return;
+  for (let i = 0; /^>( |$)/.test(rows[i] ?? ''); i += 1) rows[i] = rows[i]?.slice(2) ?? '';
+}
+
+/** Reads a block of actions: one step of a lab, or a list of them. */
+export function readActions({
+  text,
+  line,
+}: Snippet): { readonly steps: GuideStep[] } | { readonly message: string; readonly fix: string } {
+  const example = 'write an action such as {do: crash, target: node01}';
+  const parsed = readYaml(text);
+  if ('error' in parsed) return { message: parsed.error.message, fix: example };
+  const starts = text.split('\n').flatMap((row, i) => (row.startsWith('- ') ? i : []));
+  const steps: GuideStep[] = [];
+  for (const [i, item] of [parsed.value].flat().entries()) {
+    const at = { line: line + 1 + (starts[i] ?? 0) };
+    if (typeof item === 'string') {
+      steps.push({ ...at, command: item });
+      continue;
+    }
+    const schema = 'wait' in Object(item) && !('do' in Object(item)) ? waitSchema : actionSchema;
+    const result = v.safeParse(schema, item);
+    if (!result.success)
+      return toFindings(schema, result.issues)[0] ?? { message: '', fix: example };
+    // The schema is built from the definitions.
+    const step = result.output as unknown as Action | { readonly wait: number };
+    steps.push({ ...at, ...('do' in step ? { action: step } : step) });
+  }
+  return { steps };
+}

@@ -1,0 +1,119 @@
+/** Parses Markdown as people write it: CommonMark, tables, some HTML, and Killercoda's marks. */
+
+import { Parser } from 'htmlparser2';
+import MarkdownIt, { type Env, type StateBlock, type Token } from 'markdown-it';
+
+/** Code as it is written. Lines count from 0. */
+export interface Snippet {
+  readonly text: string;
+  readonly language: string;
+  /** What follows the language, and what is between `{{` and `}}` after the code. */
+  readonly words: readonly string[];
+  readonly isInline: boolean;
+  /** The line of `text`. */
+  readonly line: number;
+}
+
+export const SNIPPET_TOKEN = 'snippet';
+
+const FENCE_WITH_MARK = /^([\s>]*(?:`{3,}|~{3,})) *\{\{([\w ]*)\}\}\s*$/;
+const INLINE_MARK = /^ ?\{\{((?:exec|execute|copy|open)\b[\w ]*|)\}\}/;
+const RAW_START = /^<(!--|(?:pre|script|style)(?=[\s>]))/i;
+
+export const markdownIt = new MarkdownIt({ html: true, linkify: true });
+markdownIt.linkify.set({ fuzzyLink: false, fuzzyEmail: false });
+// An HTML block would swallow a fence that follows `<details>` without an empty line.
+markdownIt.block.ruler.at('html_block', readRawBlock, { alt: ['paragraph', 'blockquote'] });
+// `markdown.ts` decides which addresses are kept.
+markdownIt.validateLink = () => true;
+
+/** Returns the block tokens. Each piece of code that may be run is a `snippet` with its `meta`. */
+export function tokenize(markdown: string, env: Env = {}, firstLine = 0): Token[] {
+  const marks = new Map<number, string>();
+  const lines = markdown.split('\n').map((line, i) => {
+    const [, fence, mark = ''] = (line.includes('{{') && FENCE_WITH_MARK.exec(line)) || [];
+    if (fence !== undefined) marks.set(i, mark || 'norun');
+    return fence ?? line;
+  });
+  return markdownIt.parse(lines.join('\n'), env).flatMap((token) => {
+    const [from = 0, to = 0] = token.map ?? [];
+    const line = firstLine + from;
+    // People indent what is inside `<details>` or a list further than CommonMark allows.
+    const isIndented =
+      token.type === 'code_block' &&
+      /^\s*(```|~~~|<\/?(details|summary|p|t[rdh])\b)/.test(token.content);
+    if (isIndented) {
+      const indent = token.content.search(/\S/);
+      const rows = token.content.split('\n').map((row, i) => {
+        const mark = marks.has(from + i) ? `{{${marks.get(from + i)}}}` : '';
+        return row.slice(Math.min(indent, Math.max(0, row.search(/\S/)))) + mark;
+      });
+      return tokenize(rows.join('\n'), env, line);
+    }
+    if (token.map) token.map = [line, firstLine + to];
+    if (token.type === 'inline') markInlineCode(token, line);
+    if (token.type !== 'fence' && token.type !== 'code_block') return token;
+    const info = `${token.info} ${marks.get(from) ?? ''} ${marks.get(to - 1) ?? ''}`;
+    const [language = '', ...words] = splitInfo(info, token.info.trim() === '');
+    const text = token.content.replace(/\n$/, '');
+    const textLine = token.type === 'fence' ? line + 1 : line;
+    return toSnippet(token, { text, language, words, isInline: false, line: textLine });
+  });
+}
+
+export const getSnippet = (token: Token): Snippet => token.meta as unknown as Snippet;
+
+function toSnippet(token: Token, snippet: Snippet): Token {
+  return Object.assign(token, { type: SNIPPET_TOKEN, meta: snippet });
+}
+
+/** Also reads `{.bash}`, `bash,check` and `file="a b.yaml"`. */
+function splitInfo(info: string, hasNoLanguage: boolean): string[] {
+  const words = (info.match(/(?:[^\s,{}"]|"[^"]*")+/g) ?? []).map((word) =>
+    word.includes('=') ? word.replaceAll('"', '') : word.toLowerCase().replace(/^\./, ''),
+  );
+  return hasNoLanguage || /^(check|setup|solution)$/.test(words[0] ?? '') ? ['', ...words] : words;
+}
+
+/** Gives each child its line, and turns `` `ls`{{exec}} `` into a snippet. */
+function markInlineCode({ children }: Token, firstLine: number): void {
+  let line = firstLine;
+  children?.forEach((child, i) => {
+    child.map = [line, line + 1];
+    if (child.type.endsWith('break')) line += 1;
+    if (child.type === 'html_inline') line += child.content.split('\n').length - 1;
+    const next = children[i + 1];
+    if (child.type !== 'code_inline' || next?.type !== 'text') return;
+    const [mark, words = ''] = INLINE_MARK.exec(next.content) ?? [];
+    next.content = next.content.slice(mark?.length);
+    if (!words.startsWith('exec')) return;
+    const text = child.content;
+    toSnippet(child, { text, language: '', words: words.split(' '), isInline: true, line });
+  });
+}
+
+/** Drops comments, scripts and styles, and reads `<pre>` as code. */
+function readRawBlock(state: StateBlock, start: number, end: number, isSilent: boolean): boolean {
+  const getLine = (i: number) => state.getLines(i, i + 1, state.blkIndent, false);
+  const [, opener] = RAW_START.exec(getLine(start).trimStart()) ?? [];
+  if (opener === undefined) return false;
+  const closer = opener === '!--' ? '-->' : `</${opener.toLowerCase()}>`;
+  const position = state.src.indexOf(closer, state.bMarks[start]);
+  if (position < 0) return false;
+  let last = start;
+  while (last < end && (state.eMarks[last] ?? 0) < position) last += 1;
+  const rest = state.src.slice(position + closer.length, state.eMarks[last]);
+  if (last >= end || (last === start && rest.trim() !== '')) return false;
+  if (isSilent) return true;
+  state.line = last + 1;
+  if (opener.toLowerCase() !== 'pre') return true;
+  const token = state.push('code_block', 'code', 0);
+  token.map = [start, last + 1];
+  new Parser({
+    ontext(text) {
+      token.content += text;
+    },
+  }).end(state.getLines(start, last + 1, state.blkIndent, false));
+  token.content = token.content.replace(/^\s*\n/, '');
+  return true;
+}

@@ -1,0 +1,122 @@
+/** What the reader of guides takes and gives. Importing this file loads no parser. */
+
+import type { Action } from '../../actions/registry';
+import type { LocalizedText } from '../../i18n/text';
+import type { Micros } from '../../sim/kernel/types';
+import type { Source, TimedAction } from '../labs/types';
+
+export interface GuideFile {
+  /** Relative, with `/` between folders and without `..`. */
+  readonly path: string;
+  /** Null if the file is too large to be read. */
+  readonly bytes: Uint8Array | null;
+}
+
+export interface GuideProblem extends Source {
+  readonly message: string;
+  readonly fix: string;
+}
+
+export interface Guide {
+  readonly id: string;
+  /** Of its Markdown file or `index.json`. */
+  readonly path: string;
+  readonly title: LocalizedText;
+  /** A valid scenario document whose lab has parts. */
+  readonly document: object;
+  readonly warnings: readonly GuideProblem[];
+}
+
+export interface Course {
+  readonly title: string;
+  readonly guides: readonly Guide[];
+  /** Why the other guides did not open. */
+  readonly problems: readonly GuideProblem[];
+}
+
+/** Text, or one of the few elements that can neither run a script nor load anything. */
+export type GuideNode = string | GuideElement | CodeBlock;
+
+export interface GuideElement {
+  readonly kind: 'element';
+  readonly tag: string;
+  readonly attributes: {
+    /** `http:`, `https:` or `mailto:`. */
+    readonly href?: string;
+    /** A `data:` URL. */
+    readonly src?: string;
+    readonly alt?: string;
+    readonly title?: string;
+    readonly start?: number;
+    readonly open?: boolean;
+    readonly colSpan?: number;
+    readonly rowSpan?: number;
+  };
+  readonly children: readonly GuideNode[];
+}
+
+/** Lines count from 1, at the start of the text that was parsed. */
+export interface CodeBlock {
+  readonly kind: 'code';
+  readonly text: string;
+  readonly language: string;
+  readonly isInline: boolean;
+  readonly line: number;
+  /** The file of the home folder that has this text. */
+  readonly file?: string;
+  /** Empty if the block has no Run button. */
+  readonly steps: readonly GuideStep[];
+  /** Ctrl+C comes first. */
+  readonly interrupts: boolean;
+  /** The block shows an error on purpose. */
+  readonly mustFail: boolean;
+  readonly isSolution: boolean;
+}
+
+export type GuideStep = { readonly line: number } & (
+  | {
+      readonly command: string;
+      /** The student has to replace a word such as `<pod-name>` first. */
+      readonly hasPlaceholder?: true;
+    }
+  | { readonly action: Action }
+  | { readonly wait: Micros }
+);
+
+export interface ReportEntry extends Source {
+  readonly part: number;
+  readonly kind: 'setup' | 'command' | 'check';
+  readonly text: string;
+  /** `skipped` is a command that needs a person, such as one that opens an editor. */
+  readonly status: 'ok' | 'failed' | 'unsimulated' | 'skipped';
+  readonly output: readonly string[];
+  /** In English: what went wrong, or what the author should know. */
+  readonly remark?: string;
+}
+
+export interface GuideReport {
+  /** Nothing failed, and everything was simulated. */
+  readonly ok: boolean;
+  readonly entries: readonly ReportEntry[];
+  /** What was played, as a student's work. */
+  readonly actions: readonly TimedAction[];
+}
+
+export const MARKDOWN_PATH = /\.(md|markdown)$/i;
+
+export function looksLikeGuide(paths: readonly string[]): boolean {
+  return paths.some((path) => MARKDOWN_PATH.test(path) || /(\.zip|(^|\/)index\.json)$/i.test(path));
+}
+
+export function formatGuideProblem({ file, line, message, fix }: GuideProblem): string {
+  return `${file}:${line}: ${message}; ${fix}`;
+}
+
+/** Ends the reading of one guide. */
+export class GuideError extends Error {
+  readonly problem: GuideProblem;
+  constructor({ file, line }: Source, message: string, fix: string) {
+    super(message);
+    this.problem = { file, line, message, fix };
+  }
+}

@@ -1,0 +1,85 @@
+/** The parts of a guide in a run: which one is open, and what opening one does. */
+
+import { type Action, dispatchAction } from '../../actions/registry';
+import type { Dispatch } from '../../sim/cluster/dispatch';
+import type { Micros } from '../../sim/kernel/types';
+import type { KubectlCommand } from '../../sim/kubectl/types';
+import type { Lab, LabPart, TimedAction } from './types';
+
+/** Starts the line of a part's setup. The transcript leaves it out, because it shows the fault. */
+const SETUP_PREFIX = ': setup; ';
+/** The checks of a part are run again for at most this many of the times that it was left. */
+const MAX_LEAVING_TIMES = 8;
+
+export function getOpenPart(actions: readonly TimedAction[]): number {
+  return actions.reduce((open, { action }) => (action.do === 'openPart' ? action.part : open), 1);
+}
+
+/** Returns the action that turns the page, or null if the run does not depend on the open part. */
+export function turnToPart(lab: Lab, actions: readonly TimedAction[], part: number): Action | null {
+  if (lab.goals.length === 0 && !lab.parts?.slice(1).some(hasSetup)) return null;
+  return { do: 'openPart', part, ...(needsSetup(lab, part, actions) && { setup: true }) };
+}
+
+const hasSetup = (part?: LabPart) => (part?.setup ?? part?.foreground) !== undefined;
+
+/** The first part's setup is in the timeline. */
+function needsSetup({ parts }: Lab, part: number, actions: readonly TimedAction[]): boolean {
+  return (
+    part > 1 &&
+    hasSetup(parts?.[part - 1]) &&
+    !actions.some(({ action }) => action.do === 'openPart' && action.part === part && action.setup)
+  );
+}
+
+/** Returns the times at which the student turned from this part to another. */
+export function listLeavingTimes(actions: readonly TimedAction[], part: number): Micros[] {
+  const turns = actions.filter(({ action }) => action.do === 'openPart');
+  const times = turns.flatMap(({ at }, i) =>
+    getOpenPart(turns.slice(Math.max(0, i - 1), i)) === part ? at : [],
+  );
+  return times.length > MAX_LEAVING_TIMES
+    ? times.toSpliced(1, times.length - MAX_LEAVING_TIMES)
+    : times;
+}
+
+/**
+ * Returns null if the part's goals can be read: its setup has ended, and no setup up to it has
+ * stopped at something that is not simulated. A repair of a fault that never was must not pass.
+ */
+export function findSetupProblem(
+  lab: Lab,
+  part: number,
+  actions: readonly TimedAction[],
+  commands: readonly KubectlCommand[],
+): { readonly unsimulated?: string } | null {
+  if (needsSetup(lab, part, actions)) return {};
+  const lines = (lab.parts ?? []).slice(0, part).flatMap(listSetupActions);
+  const setups = commands.filter(({ line }) => lines.some(({ command }) => command === line));
+  const unsimulated = setups.find((command) => command.unsimulated)?.unsimulated;
+  if (unsimulated !== undefined) return { unsimulated };
+  const isCutShort = ({ exit, line }: KubectlCommand) => isSetupLine(line) && exit === 130;
+  return setups.some(isCutShort) ? {} : null;
+}
+
+export const quoteForShell = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
+
+export const isSetupLine = (line: string): boolean => line.startsWith(SETUP_PREFIX);
+
+/** With `files`, a line runs on the terminal's first machine, wherever the student has gone. */
+export function listSetupActions({ setup, foreground }: LabPart) {
+  const hidden = setup && `${SETUP_PREFIX}(cd; \\bash -c ${quoteForShell(setup.text)})`;
+  return [
+    ...(hidden ? [{ do: 'kubectl', command: hidden, files: {} } as const] : []),
+    ...(foreground ? [{ do: 'kubectl', command: foreground.text } as const] : []),
+  ];
+}
+
+export function createDispatch(lab: Lab | undefined): Dispatch {
+  return (action, context) => {
+    const isSetup = action.do === 'openPart' && action.setup === true;
+    const part = isSetup ? lab?.parts?.[Number(action.part) - 1] : undefined;
+    if (part === undefined) return dispatchAction(action, context);
+    return listSetupActions(part).flatMap((line) => dispatchAction(line, context));
+  };
+}

@@ -1,0 +1,37 @@
+import { readClusters } from '../../../../src/cli/course';
+import { readGuides } from '../../../../src/scenario/guides/readGuides';
+import { type Course, formatGuideProblem } from '../../../../src/scenario/guides/types';
+import type { Lab } from '../../../../src/scenario/labs/types';
+import { readDocument } from '../../../../src/scenario/read';
+import type { Scenario } from '../../../../src/scenario/types';
+
+type Texts = Readonly<Record<string, string | Uint8Array>>;
+
+const CLUSTERS = readClusters();
+
+/** `~~~` stands for three backticks, which a template literal cannot hold. */
+export const withFences = (text: string): string => text.replaceAll('~~~', '```');
+
+export function readTexts(texts: Texts): Course {
+  const files = Object.entries(texts).map(([path, text]) => ({
+    path,
+    bytes: typeof text === 'string' ? new TextEncoder().encode(withFences(text)) : text,
+  }));
+  return readGuides(files, CLUSTERS);
+}
+
+export function toScenario(document: object): Scenario & { readonly lab: Lab } {
+  const result = readDocument(document);
+  if ('findings' in result) throw new Error(JSON.stringify(result.findings));
+  const { scenario } = result;
+  if (scenario.lab === undefined) throw new Error('not a lab');
+  return { ...scenario, lab: scenario.lab };
+}
+
+export function readOnlyGuide(texts: Texts | string) {
+  const { guides, problems } = readTexts(typeof texts === 'string' ? { 'lab.md': texts } : texts);
+  const [guide] = guides;
+  if (guide === undefined) throw new Error(problems.map(formatGuideProblem).join('\n'));
+  const scenario = toScenario(guide.document);
+  return { ...guide, scenario, lab: scenario.lab, parts: scenario.lab.parts ?? [] };
+}
