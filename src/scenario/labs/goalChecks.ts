@@ -14,11 +14,12 @@ export function evaluateChecks(
   checks: readonly GoalCheck[],
   outcome: object,
   start = outcome,
+  checkValue: (check: ValueCheck, outcome: object) => CheckResult = checkExpectation,
 ): CheckResult[] {
   return checks.flatMap((check) => {
     const results = listAlternatives(check).map((each): CheckResult => {
       if (comparesWithStart(each)) return checkAgainstStart(each, outcome, start);
-      return each.where ? checkItems(each, outcome) : checkExpectation(each, outcome);
+      return each.where ? checkItems(each, outcome) : checkValue(each, outcome);
     });
     const failed = results.find(({ isDeadEnd }) => !isDeadEnd) ?? results[0];
     return results.find(({ ok }) => ok) ?? (failed ? markMissingObject(failed, outcome) : []);
@@ -35,7 +36,8 @@ function checkItems(check: ValueCheck, outcome: object): CheckResult {
   const items = getAllByPath(outcome, path).filter((item) => item !== undefined);
   if (items.length === 0) return checkExpectation({ path, exists: count !== 0 }, outcome);
   const failures = items
-    .map((item) => evaluateChecks(where, Object(item)).filter(({ ok }) => !ok))
+    .map((item) => evaluateChecks(where, Object(item), undefined, checkField))
+    .map((results) => results.filter(({ ok }) => !ok))
     .filter((failed) => failed.length > 0)
     .sort((a, b) => a.length - b.length);
   const matches = items.length - failures.length;
@@ -44,6 +46,13 @@ function checkItems(check: ValueCheck, outcome: object): CheckResult {
     return { ...closest, path: `${path}.${closest.path}` };
   const expected = `matches: ${count ?? 'at least 1'}`;
   return { ok: matches === (count ?? matches), path, expected, actual: matches };
+}
+
+/** An unknown first key is a misspelling in the outcome, but in an item it is an optional field. */
+function checkField(check: ValueCheck, item: object): CheckResult {
+  const result = checkExpectation(check, item);
+  const isAbsent = getAllByPath(item, check.path).every((value) => value === undefined);
+  return check.exists === false ? { ...result, ok: isAbsent } : result;
 }
 
 /** Tells a missing object from a missing field. */

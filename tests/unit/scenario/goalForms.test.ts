@@ -59,6 +59,7 @@ test.each([
     LOOK,
     'In the pods, `image` is `nginx`.',
   ],
+  [`${PODS}.spec, every: true, where: [{ path: affinity, exists: false }]`, LOOK, null],
   [`${PODS}, where: [${REDIS}], exists: false`, LOOK, 'The number of such `pods` is 1.'],
 ])('{ %s } after %s finds %s', async (check, line, found) => {
   const failed = (await judge(`expect: [{ ${check} }]`, line))?.checks.find(({ ok }) => !ok);
