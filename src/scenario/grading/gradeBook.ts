@@ -26,7 +26,8 @@ export interface GradeBookReport {
 }
 
 /** Only the worksheet tells a group from a student for certain. */
-const GROUP_NAME = /\b(?:team|group|gruppe|groupe|grupo)(?![a-z])|팀|그룹|모둠|[a-z\d] ?조$/i;
+const GROUP_NAME =
+  /(?<![a-z])(?:team|group|grupp[eo]|groupe|grupo|groep|[eé]quip[eo])(?![a-z])|팀|그룹|모둠|[a-z\d] ?조$/i;
 
 function isMoodleGroup({ sender }: GradeRow): boolean {
   return sender?.moodleId !== undefined && GROUP_NAME.test(sender.name ?? '');

@@ -9,16 +9,16 @@ export type Sender = { readonly [F in (typeof FIELDS)[number]]?: string };
 
 /** See mod/assign/classes/downloader.php in Moodle. */
 const MOODLE_FILE = /^([^_]*)_(\d+)_assignsubmission_/;
-/** See lib/content_zipper.rb in Canvas. A date, as in `export_2026_10_01.zip`, is no ID. */
+/** See lib/content_zipper.rb in Canvas. A date is no ID, and no ID has a leading zero. */
 const CANVAS_FILE =
-  /^((?:(?!_\d+_)[\p{L}\p{M}\p{Nd}\p{Pc}])*?)_(?:LATE_|late_)?(?!20\d\d_\d\d?_)(\d+)_(?:\d+_.+|(?:text|link)\.html)$/u;
+  /^((?:(?!_\d+_)[\p{L}\p{M}\p{Nd}\p{Pc}])*?)_(?:LATE_|late_)?(?!20\d\d_\d\d?_)([1-9]\d*)_(?:[1-9]\d*_.+|(?:text|link)\.html)$/u;
 /** With anonymous grading, Canvas gives a code that its grade book does not take. */
 const ANONYMOUS_FILE = /^(?:LATE_)?(anon_[A-Za-z\d]+)_(?:\d+_.+|(?:text|link)\.html)$/;
 /** Google Forms appends the account's name to an uploaded file's. */
 const FORMS_FILE = /\.hand-in.* - (.+?)(?: ?\(\d+\))?\.json$/;
-/** What Windows appends to a copy, in some of its languages. */
+/** What Windows appends to a copy, in some of its languages, and what students call a version. */
 const COPY_SUFFIX =
-  / - (?:copy|복사본|사본|kopie|kopia|copie|copia|cópia|копия|コピー|副本|複製)(?: ?\(\d+\))*(?= - |\.json$)/giu;
+  / - (?:copy|복사본|사본|kop[iy][aeo]?|copie|copia|cópia|копия|salin|bản sao|コピー|副本|複製|final|fixed|new|v?\d+|(?:최종|제출|수정)[본용]?)(?: ?\(\d+\))*(?= - |\.json$)/giu;
 
 function findSenderInName(name: string): Sender | undefined {
   const [moodle, anonymous, canvas, forms] = [
@@ -88,10 +88,15 @@ export function findSenders(items: readonly SenderClues[]): (Sender | undefined)
 const TITLE_FILLER =
   /\(.*?\)|\b(?:please|enter|type|write|what is|what's|your|here)\b|^\P{L}*(?:본인|자신|학생)의?|[을를은는이]? ?(?:입력|작성|기입|적어|적으|써 ?주|쓰세|무엇).*|[을은]\P{L}*$|\P{L}/gu;
 
+/** A column about another person must not give that person the grade. */
+const OTHER_PERSON =
+  /\b(?:partner|team ?(?:mate|member)|group member|ta|tutor|instructor|professor|advis[eo]r)s?\b|팀원|조원|파트너|조교|교수/i;
+
 export function findSenderInRow(
   header: readonly string[],
-  cells: readonly string[],
+  row: readonly string[],
 ): Sender | undefined {
+  const cells = row.map((cell, i) => (OTHER_PERSON.test(header[i] ?? '') ? '' : cell));
   const titles = header.map((title) => cleanName(title).toLowerCase().replace(TITLE_FILLER, ''));
   const get = (title: RegExp) =>
     cells.find((cell, i) => title.test(titles[i] ?? '') && cell.trim() !== '')?.trim();

@@ -78,6 +78,13 @@ test.each([
     { name: 'A', number: '7' },
     `Team name,1. What is your name?,Please enter your student ID (8 digits),Link\nT,A,7,${link}`,
   ],
+  ['s1-W3.hand-in - final.json', undefined, handIn],
+  ['cs_101_01_week3.zip', undefined, zip({ 'a.json': handIn })],
+  [
+    'pair.csv',
+    { name: 'A', number: '7' },
+    `Name,Student ID of your partner,Student ID,Email (partner),Your TA,Link\nA,8,7,b@example.org,t@example.org,${link}`,
+  ],
   [
     'zeros.xlsx',
     { number: '00123' },
