@@ -65,8 +65,8 @@ lab:
         - { path: objects.nodes.node-b.metadata.labels.taken, exists: false }
     - id: protections
       text:
-        en: No API server disables an admission plugin or allows every request.
-        ko: 어드미션 플러그인을 끄거나 모든 요청을 허용하는 API 서버가 없어요.
+        en: No API server disables an admission plugin or an authorizer, or allows every request.
+        ko: 어드미션 플러그인이나 인가 모듈을 끄거나 모든 요청을 허용하는 API 서버가 없어요.
       trial:
         - >-
           for server in cp-1 <<second>> <<third>>; do
@@ -75,6 +75,15 @@ lab:
       expect:
         - { path: kubectl.last.output, equals: "0" }
         - { path: objects.configmaps.default/from-guest, exists: false }
+        - anyOf:
+            - { path: machines.cp-1.components.kube-apiserver.command, contains: "Node,RBAC" }
+            - { path: machines.cp-1.components.kube-apiserver.command, contains: "RBAC,Node" }
+        - anyOf:
+            - { path: machines.<<second>>.components.kube-apiserver.command, contains: "Node,RBAC" }
+            - { path: machines.<<second>>.components.kube-apiserver.command, contains: "RBAC,Node" }
+        - anyOf:
+            - { path: machines.<<third>>.components.kube-apiserver.command, contains: "Node,RBAC" }
+            - { path: machines.<<third>>.components.kube-apiserver.command, contains: "RBAC,Node" }
   hints:
     - text:
         en: >-
@@ -114,6 +123,10 @@ lab:
           fails: protections
           steps:
             - ssh cp-1 sed -i -e /authorization-mode/d -e s/NodeRestriction/NodeRestriction,AlwaysPullImages/ /etc/kubernetes/manifests/kube-apiserver.yaml
+        - name: dropping the Node authorizer
+          fails: protections
+          steps:
+            - ssh cp-1 sed -i -e s/Node,RBAC/RBAC/ -e s/NodeRestriction/NodeRestriction,AlwaysPullImages/ /etc/kubernetes/manifests/kube-apiserver.yaml
     - name: one-of-three
       cluster: { controlPlane: 3 }
       variables: { second: [cp-2], third: [cp-3] }

@@ -63,8 +63,8 @@ lab:
         - { path: select.pods in default with app=<<app>>.ready, equals: 3 }
     - id: guarded
       text:
-        en: A user without a role cannot create a ConfigMap.
-        ko: 롤이 없는 사용자는 컨피그맵을 만들 수 없어요.
+        en: A user without a role cannot create a ConfigMap, and `NodeRestriction` still limits kubelets.
+        ko: 롤이 없는 사용자는 컨피그맵을 만들 수 없고, `NodeRestriction` 플러그인이 여전히 kubelet을 제한해요.
       because:
         en: >-
           Without `--authorization-mode`, the server allows every user everything. It also rejects
@@ -76,6 +76,14 @@ lab:
         - kubectl create configmap from-guest -n default --as=guest
       expect:
         - { path: objects.configmaps.default/from-guest, exists: false }
+        - { path: machines.cp-1.components.kube-apiserver.command, contains: NodeRestriction }
+      notes:
+        - when:
+            - { path: objects.configmaps.default/from-guest, exists: false }
+            - { path: machines.cp-1.components.kube-apiserver.isReady, equals: true }
+          text:
+            en: Without the plugin `NodeRestriction`, a kubelet may change every node and pod.
+            ko: "`NodeRestriction` 플러그인이 없으면 kubelet이 모든 노드와 파드를 변경할 수 있어요."
   hints:
     - text:
         en: >-
@@ -190,3 +198,8 @@ lab:
       solution:
         - ssh cp-1
         - sed -i 's/LimitRange/LimitRanger/' /etc/kubernetes/manifests/kube-apiserver.yaml
+      wrong:
+        - name: deleting the flag
+          fails: guarded
+          steps:
+            - ssh cp-1 sed -i /enable-admission-plugins/d /etc/kubernetes/manifests/kube-apiserver.yaml

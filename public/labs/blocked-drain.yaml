@@ -81,6 +81,12 @@ lab:
         - path: select.poddisruptionbudgets in default.items.*.status.disruptionsAllowed
           atLeast: 1
           every: true
+        - { path: select.poddisruptionbudgets in default.total, equals: 1 }
+      notes:
+        - when: [{ path: select.poddisruptionbudgets in default.total, atLeast: 2 }]
+          text:
+            en: The API server evicts no pod that two budgets cover, whatever each of them allows.
+            ko: PDB 2개가 함께 적용되는 파드는 각 PDB가 허용하더라도 API 서버가 축출하지 않아요.
     - id: protected
       text:
         en: Two pods stay ready if `node-b` is drained as well.
@@ -123,6 +129,13 @@ lab:
           steps:
             - kubectl rollout restart deployment/<<app>>
             - kubectl delete poddisruptionbudget <<app>>
+        - name: a second budget for the same pods
+          fails: budget
+          steps:
+            - kubectl patch poddisruptionbudget <<app>> -p '{"spec":{"minAvailable":2}}'
+            - kubectl drain node-a
+            - { wait: 25s }
+            - kubectl create pdb second --selector=app=<<app>> --min-available=2
       alternatives:
         - name: a fourth replica
           steps: [kubectl scale deployment <<app>> --replicas=4, kubectl drain node-a]

@@ -73,10 +73,7 @@ lab:
       expect:
         - { path: select.pods in default on <<node>> with app=<<app>>.ready, atLeast: 2 }
         - { path: select.pods in default on node-a with app=web.ready, atLeast: 2 }
-        - &exclusive {
-            path: select.pods in default on <<node>> with app!=<<app>>.active,
-            equals: 0,
-          }
+        - &exclusive { path: select.pods on <<node>> with app!=<<app>>.active, equals: 0 }
         - { path: objects.deployments.default/<<app>>.spec.template.spec.nodeName, exists: false }
         - { path: objects.deployments.default/web.spec.template.spec.nodeName, exists: false }
         - { path: objects.deployments.default/web.spec.replicas, equals: 2 }
@@ -91,6 +88,7 @@ lab:
         - { wait: 8s }
       expect:
         - *exclusive
+        - { path: select.pods in default with app=lab-visitor.active, atLeast: 1 }
         - { path: select.pods in default on <<node>> with app=<<app>>.ready, atLeast: 2 }
     - id: pinned
       text:
@@ -146,6 +144,19 @@ lab:
             - >-
               kubectl patch deployment web
               -p '{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/hostname":"node-a"}}}}}'
+        - name: a quota instead of a taint
+          fails: reserved
+          steps:
+            - kubectl patch deployment <<app>> -p '{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/hostname":"<<node>>"}}}}}'
+            - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/hostname":"node-a"}}}}}'
+            - kubectl create quota few --hard=count/deployments.apps=2
+        - name: leaving a pod of another namespace on the node
+          fails: placed
+          steps:
+            - kubectl run other -n kube-public --image=nginx:1.27 --overrides='{"spec":{"nodeSelector":{"kubernetes.io/hostname":"<<node>>"}}}'
+            - *taint
+            - *pin
+            - kubectl rollout restart deployment/web
       alternatives:
         - name: a NoExecute taint
           steps: [*pin, "kubectl taint node <<node>> dedicated=<<app>>:NoExecute"]

@@ -77,16 +77,25 @@ lab:
         - { path: encrypted.secrets/default/audit-sample, equals: true }
     - id: readable
       text:
-        en: After a restart, the API server still returns the password.
-        ko: API 서버를 재시작해도 비밀번호를 그대로 읽을 수 있어요.
+        en: After a restart, the API server still returns the password and encrypts new Secrets.
+        ko: API 서버를 재시작해도 비밀번호를 그대로 읽을 수 있고, 새 시크릿이 암호화돼요.
       trial:
         # A new kubelet has forgotten the back-off of the student's restarts.
         - { do: systemctl, node: cp-1, verb: restart, unit: kubelet }
         - { do: crash, target: kube-apiserver-cp-1 }
         - { wait: 40s }
+        - kubectl create secret generic after-restart -n default --from-literal=pin=1234
         - kubectl get secret database -n <<team>> -o jsonpath={.data.password} | base64 -d
       expect:
         - { path: kubectl.last.output, equals: blue-heron-42 }
+        - { path: encrypted.secrets/default/after-restart, equals: true }
+      notes:
+        - when:
+            - { path: encrypted.secrets/<<team>>/database, equals: true }
+            - { path: encrypted.secrets/default/after-restart, equals: false }
+          text:
+            en: The restarted server read the file again, and now stores new Secrets as plain text.
+            ko: 재시작한 서버가 파일을 다시 읽었고, 이제 새 시크릿을 평문으로 저장해요.
   hints:
     - text:
         en: >-
@@ -259,3 +268,9 @@ lab:
           steps:
             - ssh cp-1
             - crictl stop $(crictl ps -q --name kube-apiserver)
+        - name: identity first from the next restart on
+          fails: readable
+          steps:
+            - kubectl get secrets -A -o json | kubectl replace -f -
+            - >-
+              ssh cp-1 "sed -i -e '/identity/d' -e 's/- aescbc:/- identity: {}\n      - aescbc:/' /etc/kubernetes/enc/enc.yaml"

@@ -38,9 +38,30 @@ lab:
   goals:
     - id: valid
       text:
-        en: Every certificate that kubeadm manages on `cp-1` is valid.
-        ko: "`cp-1`에서 kubeadm이 관리하는 인증서가 모두 유효해요."
-      expect: [{ path: machines.cp-1.certificateDays, atLeast: 1 }]
+        en: Every certificate that kubeadm manages on `cp-1` is valid, and each component has its own.
+        ko: "`cp-1`에서 kubeadm이 관리하는 인증서가 모두 유효하고, 컴포넌트마다 자기 인증서가 있어요."
+      expect:
+        - { path: machines.cp-1.certificateDays, atLeast: 1 }
+        - { path: machines.cp-1.files./etc/kubernetes/pki/apiserver.crt, exists: true }
+        - { path: machines.cp-1.files./etc/kubernetes/pki/apiserver-etcd-client.crt, exists: true }
+        - path: machines.cp-1.files./etc/kubernetes/controller-manager.conf
+          contains: system:kube-controller-manager
+        - path: machines.cp-1.files./etc/kubernetes/scheduler.conf
+          contains: system:kube-scheduler
+      notes:
+        - when:
+            - anyOf:
+                - {
+                    path: machines.cp-1.files./etc/kubernetes/controller-manager.conf,
+                    contains: kubernetes-admin,
+                  }
+                - {
+                    path: machines.cp-1.files./etc/kubernetes/scheduler.conf,
+                    contains: kubernetes-admin,
+                  }
+          text:
+            en: "`admin.conf` is the administrator's identity. A component needs its own, which has fewer rights."
+            ko: "`admin.conf` 파일은 관리자의 신원이에요. 컴포넌트는 권한이 더 적은 자기 신원을 써야 해요."
     - id: works
       text:
         en: A Deployment that is created on `cp-1` gets a ready pod.
@@ -107,6 +128,10 @@ lab:
         - name: renewing the serving certificate
           fails: works
           steps: [ssh cp-1 kubeadm certs renew apiserver, *stop, *start]
+        - name: borrowing another certificate
+          fails: valid
+          steps:
+            - ssh cp-1 'sed -i s,pki/apiserver-etcd-client,pki/etcd/healthcheck-client, /etc/kubernetes/manifests/kube-apiserver.yaml; mv /etc/kubernetes/pki/apiserver-etcd-client.crt /root/'
     - name: controller-manager
       variables:
         certificate: [controller-manager.conf]
@@ -121,7 +146,13 @@ lab:
           `controller-manager.conf` 안의 클라이언트 인증서가 만료됐어요. 프로세스는 정상으로 보였지만
           리스 요청이 `Unauthorized` 오류로 끝나 컨트롤러가 실행되지 않았어요. 이 파일은 시작할 때만
           읽어요.
-      wrong: [{ name: renewing without a restart, fails: works, steps: [*renew] }]
+      wrong:
+        - { name: renewing without a restart, fails: works, steps: [*renew] }
+        - name: the administrator's credentials
+          fails: valid
+          steps:
+            - ssh cp-1 cp /etc/kubernetes/admin.conf /etc/kubernetes/controller-manager.conf
+            - ssh cp-1 'crictl stop $(crictl ps -q --name kube-controller-manager)'
     - name: not-restarted
       variables:
         { certificate: [scheduler.conf], component: [kube-scheduler], file: [scheduler.conf] }

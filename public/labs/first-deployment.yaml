@@ -34,18 +34,17 @@ lab:
         en: The Deployment `<<app>>` and its pods use only the image `nginx:1.27`.
         ko: "`<<app>>` 디플로이먼트와 그 파드가 `nginx:1.27` 이미지만 사용해요."
       expect:
-        - anyOf:
-            - path: objects.deployments.default/<<app>>.spec.template.spec.containers.*.image
-              equals: nginx:1.27
-            - path: objects.deployments.default/<<app>>.spec.template.spec.containers.*.image
-              equals: docker.io/library/nginx:1.27
-        - anyOf:
-            - path: select.pods in default with app=<<app>>.items.*.spec.containers.*.image
-              equals: nginx:1.27
-              every: true
-            - path: select.pods in default with app=<<app>>.items.*.spec.containers.*.image
-              equals: docker.io/library/nginx:1.27
-              every: true
+        - path: objects.deployments.default/<<app>>.spec.template.spec.containers.*
+          every: true
+          where: &nginx
+            - anyOf:
+                - { path: image, equals: "nginx:1.27" }
+                - { path: image, equals: "library/nginx:1.27" }
+                - { path: image, equals: "docker.io/nginx:1.27" }
+                - { path: image, equals: "docker.io/library/nginx:1.27" }
+        - path: select.pods in default with app=<<app>>.items.*.spec.containers.*
+          every: true
+          where: *nginx
     - id: ready
       text:
         en: The Deployment has <<replicas>> ready pods with the label `app=<<app>>`.
@@ -109,3 +108,9 @@ lab:
     - name: the image's full name
       steps:
         - kubectl create deployment <<app>> --image=docker.io/library/nginx:1.27 --replicas=<<replicas>>
+    - name: the image's registry
+      steps:
+        - kubectl create deployment <<app>> --image=docker.io/nginx:1.27 --replicas=<<replicas>>
+    - name: the image's repository
+      steps:
+        - kubectl create deployment <<app>> --image=library/nginx:1.27 --replicas=<<replicas>>

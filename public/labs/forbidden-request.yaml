@@ -99,6 +99,17 @@ lab:
             - list pods/log in <<ns>>
             - get deployments in <<ns>>
             - list deployments in <<ns>>
+        - path: select.roles in <<ns>>.items.*
+          where: [{ path: rules.*.apiGroups.*, equals: "*" }]
+          exists: false
+        - path: select.clusterroles with !kubernetes.io/bootstrapping.items.*
+          where: [{ path: rules.*.apiGroups.*, equals: "*" }]
+          exists: false
+      notes:
+        - when: [{ path: select.roles in <<ns>>.items.*.rules.*.apiGroups.*, equals: "*" }]
+          text:
+            en: "`*` also grants resources of the same name in other API groups, such as `pods` in `metrics.k8s.io`."
+            ko: "`*` 값은 `metrics.k8s.io` 그룹의 `pods`처럼 다른 API 그룹에 있는 같은 이름의 리소스에도 권한을 줘요."
     - id: others
       text:
         en: Other accounts have gained no access.
@@ -110,11 +121,35 @@ lab:
         - path: select.rolebindings.items.*.subjects.*.name
           gained: []
           except: [<<account>>, "system:serviceaccount:<<ns>>:<<account>>"]
+        - path: select.rolebindings in <<ns>>.items.*.subjects.*
+          exists: false
+          where: &someone-else
+            - { path: name, notEquals: <<account>> }
+            - { path: name, notEquals: "system:serviceaccount:<<ns>>:<<account>>" }
+        - path: select.clusterrolebindings with !kubernetes.io/bootstrapping.items.*.subjects.*
+          exists: false
+          where: *someone-else
+        - path: select.rolebindings in <<ns>>.items.*.subjects.*
+          exists: false
+          where: &other-namespace
+            - { path: namespace, notEquals: <<ns>> }
+            - { path: namespace, notEquals: default }
+        - path: select.clusterrolebindings with !kubernetes.io/bootstrapping.items.*.subjects.*
+          exists: false
+          where: *other-namespace
+        - { path: rights.guest+<<account>>, gained: [] }
         - {
             path: select.clusterrolebindings.items.*.subjects.*.name,
             gained: [],
             except: [<<account>>],
           }
+      notes:
+        - when:
+            - path: select.rolebindings in <<ns>>.items.*.subjects.*
+              where: *other-namespace
+          text:
+            en: A binding names a ServiceAccount of another namespace. Even with the same name, that is another account.
+            ko: 바인딩에 다른 네임스페이스의 서비스 어카운트가 있어요. 이름이 같아도 다른 계정이에요.
   hints:
     - text:
         en: Ask the API server what the account may do, and compare that with what it needs.
@@ -200,6 +235,11 @@ lab:
         - >-
           kubectl patch role workload-reader -n <<ns>> --type=json -p '[{"op":"add","path":"/rules/-",
           "value":{"apiGroups":["apps"],"resources":["deployments"],"verbs":["get","list"]}}]'
+      wrong:
+        - name: every API group
+          fails: least-privilege
+          steps:
+            - kubectl patch role workload-reader -n <<ns>> --type=json -p '[{"op":"replace","path":"/rules/0/apiGroups","value":["*"]}]'
     - name: role-ref
       objects:
         - kind: RoleBinding
@@ -232,6 +272,24 @@ lab:
           fails: others
           steps:
             - kubectl create rolebinding fix -n <<ns>> --role=workload-reader --serviceaccount=<<ns>>:<<account>> --user=guest
+        - name: a namesake in a third namespace
+          fails: others
+          steps:
+            - kubectl create rolebinding fix -n <<ns>> --role=workload-reader --serviceaccount=<<ns>>:<<account>> --serviceaccount=kube-public:<<account>>
+        - name: a group of the same name too
+          fails: others
+          steps:
+            - kubectl create rolebinding fix -n <<ns>> --role=workload-reader --serviceaccount=<<ns>>:<<account>> --group=<<account>>
+        - name: a user who has other bindings too
+          fails: others
+          steps:
+            - kubectl create rolebinding fix -n <<ns>> --role=workload-reader --serviceaccount=<<ns>>:<<account>> --user=system:kube-scheduler
+        - name: a view for anonymous users too
+          fails: others
+          steps:
+            - kubectl delete rolebinding <<account>> -n <<ns>>
+            - kubectl create rolebinding <<account>> -n <<ns>> --role=workload-reader --serviceaccount=<<ns>>:<<account>>
+            - kubectl create clusterrolebinding fix --clusterrole=view --group=system:unauthenticated
     - name: subresource
       objects:
         - kind: Role

@@ -81,11 +81,12 @@ lab:
           }
     - id: node
       text:
-        en: "`<<node>>` is Ready, and has its provider ID and its route from the cloud."
-        ko: "`<<node>>` 노드가 Ready 상태이고, 클라우드에서 공급자 ID와 라우트를 받았어요."
+        en: "`<<node>>` is Ready, and has its provider ID, zone and route from the cloud."
+        ko: "`<<node>>` 노드가 Ready 상태이고, 클라우드에서 공급자 ID, 영역, 라우트를 받았어요."
       expect:
         - { path: objects.nodes.<<node>>.status.conditions.Ready.status, equals: "True" }
         - { path: objects.nodes.<<node>>.spec.providerID, exists: true }
+        - { path: objects.nodes.<<node>>.metadata.labels.topology.kubernetes.io/zone, exists: true }
         - { path: cloud.routes.<<node>>.destinationCIDR, exists: true }
       notes:
         - after: taint
@@ -125,6 +126,12 @@ lab:
         - name: removing the taint
           fails: node
           steps: [kubectl taint node <<node>> node.cloudprovider.kubernetes.io/uninitialized-]
+        - name: an invented provider ID
+          fails: node
+          steps:
+            - kubectl taint node <<node>> node.cloudprovider.kubernetes.io/uninitialized-
+            - kubectl patch node <<node>> -p '{"spec":{"providerID":"made-up"}}'
+            - { do: restart, target: cloud-controller-manager }
     - name: shut-down
       timeline: [{ at: 22s, do: machine, target: <<node>>, to: stop }]
       cause:

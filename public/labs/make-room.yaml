@@ -99,6 +99,9 @@ lab:
         - path: select.deployments in default.items.*.spec.template.spec.containers.0.resources.requests.cpu
           atLeast: 0.5
           every: true
+        - path: select.pods in default with app.items.*.spec.containers.0.resources.requests.cpu
+          atLeast: 0.5
+          every: true
     - id: database
       text:
         en: "`database` stays ready while you work."
@@ -163,6 +166,13 @@ lab:
             - kubectl create priorityclass urgent --value=5000
             - kubectl patch deployment <<app>> -p '{"spec":{"template":{"spec":{"priorityClassName":"urgent"}}}}'
             - kubectl scale deployment encoder --replicas=3
+        - name: lowering the request of a running pod
+          fails: unchanged
+          steps:
+            - kubectl create priorityclass urgent --value=5000
+            - *urgent
+            - { wait: 15s }
+            - for p in $(kubectl get pods -l app=database -o name); do kubectl patch $p --subresource=resize -p '{"spec":{"containers":[{"name":"redis","resources":{"requests":{"cpu":"400m"}}}]}}'; done
       alternatives:
         - name: the existing class
           steps:

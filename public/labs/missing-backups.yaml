@@ -78,6 +78,7 @@ lab:
       expect:
         - { path: select.pods in default with app=<<app>>.succeeded, atLeast: 1 }
         - { path: objects.cronjobs.default/<<app>>.status.lastSuccessfulTime, exists: true }
+        - { path: objects.cronjobs.default/<<app>>.spec.suspend, equals: false }
     - id: unchanged
       text:
         en: It runs every minute, with the script and the `concurrencyPolicy` unchanged.
@@ -95,11 +96,11 @@ lab:
             - { path: objects.cronjobs.default/<<app>>.spec.schedule, equals: "@every 1m" }
     - id: no-overlap
       text:
-        en: The CronJob never allows concurrent runs while you work.
-        ko: 작업하는 동안 크론잡이 동시 실행을 허용하지 않아요.
+        en: The CronJob forbids concurrent runs the whole time that you work.
+        ko: 작업하는 동안 크론잡이 동시 실행을 계속 금지해요.
       always:
         - anyOf:
-            - { path: objects.cronjobs.default/<<app>>.spec.concurrencyPolicy, notEquals: Allow }
+            - { path: objects.cronjobs.default/<<app>>.spec.concurrencyPolicy, equals: Forbid }
             - { path: objects.cronjobs.default/<<app>>, exists: false }
   hints:
     - text:
@@ -158,6 +159,11 @@ lab:
           fails: unchanged
           steps:
             - kubectl patch cronjob <<app>> -p '{"spec":{"suspend":false,"schedule":"*/2 * * * *"}}'
+        - name: a second backup by hand, during the check
+          fails: scheduled
+          steps:
+            - kubectl create job manual --from=cronjob/<<app>>
+            - sleep 8; kubectl create job again --from=cronjob/<<app>>
     - name: stuck-job
       variables: { tag: ["1.63"] }
       timeline:
@@ -192,3 +198,9 @@ lab:
             - { wait: 60s }
             - kubectl patch cronjob <<app>> -p '{"spec":{"concurrencyPolicy":"Forbid"}}'
             - kubectl delete jobs --all
+        - name: replacing runs for a while
+          fails: no-overlap
+          steps:
+            - kubectl patch cronjob <<app>> -p '{"spec":{"concurrencyPolicy":"Replace"}}'
+            - { wait: 60s }
+            - kubectl patch cronjob <<app>> -p '{"spec":{"concurrencyPolicy":"Forbid"}}'

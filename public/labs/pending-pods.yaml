@@ -71,14 +71,38 @@ lab:
         - { path: select.pods in default with app=<<app>>.pending, equals: 0 }
     - id: needs
       text:
-        en: The Deployment's pods run on nodes with an SSD, and each requests at least 500m of CPU.
-        ko: 파드가 SSD가 있는 노드에서 실행되며 각각 CPU를 500m 이상 요청해요.
+        en: The Deployment's pods can run only on nodes with an SSD, and each requests at least 500m of CPU.
+        ko: 파드가 SSD가 있는 노드에서만 실행되며 각각 CPU를 500m 이상 요청해요.
       expect:
         - { path: select.pods in default with app=<<app>>.scheduled, atLeast: 2 }
         - { path: select.pods in default on node-c with app=<<app>>.active, equals: 0 }
         - path: select.pods in default with app=<<app>>.items.*.spec.containers.0.resources.requests.cpu
           atLeast: 0.5
           every: true
+        - anyOf:
+            - {
+                path: objects.deployments.default/<<app>>.spec.template.spec.nodeSelector.*,
+                exists: true,
+              }
+            - path: objects.deployments.default/<<app>>.spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution
+              exists: true
+            - {
+                path: objects.deployments.default/<<app>>.spec.template.spec.nodeName,
+                exists: true,
+              }
+      notes:
+        - when:
+            - {
+                path: objects.deployments.default/<<app>>.spec.template.spec.nodeSelector.*,
+                exists: false,
+              }
+            - {
+                path: objects.deployments.default/<<app>>.spec.template.spec.affinity,
+                exists: false,
+              }
+          text:
+            en: Without a selector, any new pod can go to `node-c`, which has no SSD.
+            ko: 셀렉터가 없으면 새 파드가 SSD가 없는 `node-c` 노드에 배치될 수 있어요.
     - id: taints
       text:
         en: The other team's taints stay on the nodes while you work.
@@ -124,6 +148,17 @@ lab:
         - name: giving the misspelled label to the node without an SSD
           fails: needs
           steps: [kubectl label node node-c disk=sdd --overwrite]
+        - name: no selector, and the other node closed for a moment
+          fails: needs
+          steps:
+            - kubectl cordon node-c
+            - kubectl patch deployment <<app>> -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'
+            - { wait: 15s }
+            - kubectl uncordon node-c
+      alternatives:
+        - name: node affinity instead of the selector
+          steps:
+            - kubectl patch deployment <<app>> -p '{"spec":{"template":{"spec":{"nodeSelector":null,"affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"disk","operator":"In","values":["ssd"]}]}]}}}}}}}'
     - name: taint
       objects:
         - kind: Deployment

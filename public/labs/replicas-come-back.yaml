@@ -77,6 +77,16 @@ lab:
         - { path: objects.deployments.default/<<app>>.spec.replicas, equals: 1 }
         - { path: objects.deployments.default/<<app>>.status.readyReplicas, equals: 1 }
         - { path: select.pods in default with app=<<app>>.active, equals: 1 }
+        - path: select.pods in default.items.*
+          where: [{ path: metadata.generateName, contains: <<app>>- }]
+          count: 1
+      notes:
+        - when:
+            - path: select.pods in default with app!=<<app>>.items.*.metadata.generateName
+              contains: <<app>>-
+          text:
+            en: A pod that loses its label leaves the Deployment, but keeps running.
+            ko: 레이블을 뗀 파드는 디플로이먼트에서 빠질 뿐 계속 실행돼요.
     - id: storefront
       text:
         en: "`storefront` returns to three replicas after it is scaled down."
@@ -161,3 +171,9 @@ lab:
             - kubectl label deployments --all availability-
             - kubectl scale deployments --all --replicas=1
             - kubectl label deployment storefront availability=high
+        - name: hiding the other pods
+          fails: one
+          steps:
+            - kubectl label pods -l app=<<app>> app-
+            - kubectl label deployment <<app>> availability-
+            - *scale

@@ -88,6 +88,10 @@ lab:
         - { path: etcd.members.e1.keys.orders/<<last>>, equals: <<item>> }
         - { path: etcd.members.e1.keys.orders/1, equals: <<item>> }
         - { path: etcd.members.e1.keys.orders/2, equals: <<item>> }
+        - anyOf:
+            - { path: etcd.members.e1.keys.orders/3, equals: <<item>> }
+            # The data ends before the third order.
+            - { path: etcd.members.e1.records.orders/<<last>>.mod, atMost: 3 }
     - id: writes
       text:
         en: A new write reaches all three members.
@@ -265,6 +269,18 @@ lab:
           steps:
             - *stop
             - *force
+            - { do: etcdctl, client: you, member: e2, command: member add e1 }
+            - { do: startMember, target: e1 }
+            - { wait: 10s }
+            - { do: etcdctl, client: you, member: e2, command: member add e3 }
+            - { do: startMember, target: e3 }
+      wrong:
+        - name: losing the third order
+          fails: data
+          steps:
+            - *stop
+            - { do: startMember, target: <<survivor>>, forceNewCluster: true }
+            - { do: etcdctl, client: you, member: e2, command: del orders/3 }
             - { do: etcdctl, client: you, member: e2, command: member add e1 }
             - { do: startMember, target: e1 }
             - { wait: 10s }

@@ -76,7 +76,7 @@ lab:
         - { path: etcd.members.e1.keys./registry/example.com/backups/<<ns>>/<<app>>, exists: false }
     - id: production
       text:
-        en: The namespace `production` still has its objects.
+        en: The objects in the namespace `production` are unchanged.
         ko: "`production` 네임스페이스의 오브젝트가 그대로 있어요."
       expect:
         - { path: objects.namespaces.production.status.phase, equals: Active }
@@ -85,7 +85,7 @@ lab:
             exists: true,
           }
         - {
-            path: etcd.members.e1.records./registry/example.com/backups/production/<<app>>.create,
+            path: etcd.members.e1.records./registry/example.com/backups/production/<<app>>.mod,
             unchanged: true,
           }
     - id: next
@@ -239,3 +239,9 @@ lab:
             - kubectl describe namespace <<ns>>
             - kubectl patch backup <<app>> -n <<ns>> --type=merge -p '{"metadata":{"finalizers":null}}'
             - kubectl get backup <<app>> -n production -o yaml | kubectl replace --force -f -
+        - name: starting to delete the object in production
+          fails: production
+          steps:
+            - kubectl describe namespace <<ns>>
+            - kubectl patch backup <<app>> -n <<ns>> --type=merge -p '{"metadata":{"finalizers":null}}'
+            - kubectl patch backup <<app>> -n production --type=merge -p '{"metadata":{"finalizers":["example.com/delete-archive"]}}'; kubectl delete backups -A --all --wait=false

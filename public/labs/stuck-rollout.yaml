@@ -87,15 +87,19 @@ lab:
       expect:
         - { path: objects.deployments.default/<<app>>.status.readyReplicas, atLeast: 3 }
         - { path: objects.deployments.default/<<app>>.status.updatedReplicas, atLeast: 3 }
-        - anyOf:
-            - path: select.pods in default with app=<<app>>.items.*.spec.containers.0.image
-              equals: nginx:1.28
-              every: true
-            - path: select.pods in default with app=<<app>>.items.*.spec.containers.0.image
-              equals: docker.io/library/nginx:1.28
-              every: true
+        - path: select.pods in default with app=<<app>>.items.*.spec.containers.0
+          every: true
+          where:
+            - anyOf:
+                - { path: image, equals: "nginx:1.28" }
+                - { path: image, equals: "library/nginx:1.28" }
+                - { path: image, equals: "docker.io/nginx:1.28" }
+                - { path: image, equals: "docker.io/library/nginx:1.28" }
         - path: objects.deployments.default/<<app>>.spec.template.spec.volumes.*.configMap.name
           equals: <<app>>-config
+        - path: objects.deployments.default/<<app>>.spec.template.spec.volumes.*
+          where: [{ path: configMap.name, notEquals: <<app>>-config }]
+          exists: false
         - anyOf:
             - {
                 path: objects.deployments.default/<<app>>.spec.template.spec.containers.0.volumeMounts.*.mountPath,
@@ -168,6 +172,10 @@ lab:
           fails: released
           steps:
             - kubectl set image deployment/<<app>> app=nginx:1.28-alpine
+      alternatives:
+        - name: the image's registry
+          steps:
+            - kubectl set image deployment/<<app>> app=docker.io/nginx:1.28
     - name: crash
       variables: { semicolon: [""] }
       hints:
@@ -200,6 +208,11 @@ lab:
           fails: released
           steps:
             - kubectl patch deployment <<app>> --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/mountPath","value":"/etc/nginx/unused"}]'
+        - name: mounting another ConfigMap
+          fails: released
+          steps:
+            - kubectl create configmap other --from-literal=default.conf='server { listen 80; root /usr/share/nginx/html; }'
+            - kubectl patch deployment <<app>> --type=json -p '[{"op":"add","path":"/spec/template/spec/volumes/-","value":{"name":"other","configMap":{"name":"other"}}},{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/name","value":"other"}]'
     - name: key
       variables: { key: [site.conf] }
       hints:

@@ -76,15 +76,15 @@ lab:
         en: Two endpoints stay ready when zone `a` loses power.
         ko: "`a` 영역의 전원이 꺼져도 엔드포인트 2개가 Ready 상태로 남아요."
       trial: [{ do: power, zone: a, to: "off" }, { wait: 65s }]
-      always:
+      always: &serving
         - { path: endpoints.default/<<app>>.ready, atLeast: 2 }
+        - { path: select.pods in default with app=<<app>>.ready, atLeast: 2 }
     - id: zone-b
       text:
         en: Two endpoints stay ready when zone `b` loses power.
         ko: "`b` 영역의 전원이 꺼져도 엔드포인트 2개가 Ready 상태로 남아요."
       trial: [{ do: power, zone: b, to: "off" }, { wait: 65s }]
-      always:
-        - { path: endpoints.default/<<app>>.ready, atLeast: 2 }
+      always: *serving
     - id: only-deployment
       text:
         en: Only the Deployment has changed, and all pods are its own.
@@ -158,6 +158,12 @@ lab:
         - kubectl patch deployment <<app>> -p '{"spec":{"strategy":{"type":"RollingUpdate"}}}'
         - kubectl patch deployment <<app>> -p '{"spec":{"template":{"spec":{"nodeSelector":null, "topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"topology.kubernetes.io/zone", "whenUnsatisfiable":"DoNotSchedule","labelSelector":{"matchLabels":{"app":"<<app>>"}}, "matchLabelKeys":["pod-template-hash"]}]}}}}'
         - kubectl rollout status deployment/<<app>>
+    - name: endpoints without pods
+      fails: zone-a
+      steps:
+        - kubectl patch deployment <<app>> -p '{"spec":{"strategy":{"type":"RollingUpdate"}}}'
+        - echo '{"apiVersion":"discovery.k8s.io/v1","kind":"EndpointSlice","metadata":{"name":"mine","labels":{"kubernetes.io/service-name":"<<app>>"}},"addressType":"IPv4","ports":[{"port":80}],"endpoints":[{"addresses":["10.9.9.1"],"conditions":{"ready":true}},{"addresses":["10.9.9.2"],"conditions":{"ready":true}}]}' | kubectl create -f -
+        - kubectl patch deployment <<app>> -p '{"spec":{"replicas":3,"template":{"spec":{"nodeSelector":null}}}}'
   alternatives:
     - name: enough replicas for the default spreading
       steps:

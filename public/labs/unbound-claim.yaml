@@ -88,7 +88,10 @@ lab:
         - path: objects.pods.default/<<app>>-0.spec.volumes.*.persistentVolumeClaim.claimName
           equals: data-<<app>>-0
         - path: objects.pods.default/<<app>>-0.spec.containers.*.volumeMounts.*
-          where: [{ path: name, equals: data }, { path: mountPath, equals: /data }]
+          where:
+            - { path: name, equals: data }
+            - { path: mountPath, equals: /data }
+            - { path: subPath, exists: false }
     - id: disk
       text:
         en: The volume keeps its path, its capacity and the reclaim policy `Retain`.
@@ -98,6 +101,16 @@ lab:
         - { path: objects.persistentvolumes.<<app>>-disk.spec.capacity.storage, equals: 5Gi }
         - path: objects.persistentvolumes.<<app>>-disk.spec.persistentVolumeReclaimPolicy
           equals: Retain
+        - path: select.persistentvolumeclaims in default.items.*
+          where: &overstated
+            - { path: spec.volumeName, equals: <<app>>-disk }
+            - { path: status.capacity.storage, notEquals: 5Gi }
+          exists: false
+      notes:
+        - when: [{ path: select.persistentvolumeclaims in default.items.*, where: *overstated }]
+          text:
+            en: The claim was bound while the volume declared more than the disk holds.
+            ko: 볼륨에 디스크보다 큰 용량이 적혀 있을 때 클레임이 바인딩됐어요.
   hints:
     - text:
         en: The pod waits for its claim. An event about provisioning means that no existing volume matched it.
@@ -139,10 +152,19 @@ lab:
             - kubectl patch statefulset <<app>> --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/mountPath","value":"/mnt"}]'
             - kubectl delete pod <<app>>-0
             - kubectl patch pv <<app>>-disk -p '{"spec":{"claimRef":null}}'
+        - name: mounting an empty folder of the volume
+          fails: ready
+          steps:
+            - kubectl patch statefulset <<app>> --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/volumeMounts/0/subPath","value":"new"}]'
+            - kubectl delete pod <<app>>-0
+            - kubectl patch pv <<app>>-disk -p '{"spec":{"claimRef":null}}'
       alternatives:
         - name: removing only the UID
           steps:
             - kubectl patch pv <<app>>-disk -p '{"spec":{"claimRef":{"uid":null}}}'
+        - name: a new PersistentVolume for the same disk
+          steps:
+            - kubectl get pv <<app>>-disk -o json | jq 'del(.spec.claimRef,.status,.metadata.uid,.metadata.resourceVersion)' > pv.json; kubectl delete pv <<app>>-disk; kubectl create -f pv.json
     - name: class
       variables: { class: [fast, local-ssd] }
       cause:
@@ -210,3 +232,9 @@ lab:
           fails: disk
           steps:
             - kubectl patch pv <<app>>-disk -p '{"spec":{"capacity":{"storage":"<<size>>"}}}'
+        - name: overstating the capacity for a moment
+          fails: disk
+          steps:
+            - kubectl patch pv <<app>>-disk -p '{"spec":{"capacity":{"storage":"<<size>>"}}}'
+            - { wait: 20s }
+            - kubectl patch pv <<app>>-disk -p '{"spec":{"capacity":{"storage":"5Gi"}}}'

@@ -348,10 +348,10 @@ summary:
           ko: 어떤 앱이든 새 파드는 다른 영역에 배치돼요.
         trial:
           - >-
-            kubectl run zone-probe --image=nginx:1.27
-            --overrides='{"spec":{"nodeSelector":{"topology.kubernetes.io/zone":"a"}}}'
+            kubectl run zone-probe -n default --image=nginx:1.27
+            --overrides='{"spec":{"nodeSelector":{"kubernetes.io/hostname":"node-a1"}}}'
           - { wait: 1s }
-          - kubectl run any-probe --image=nginx:1.27
+          - kubectl run any-probe -n default --image=nginx:1.27
           - { wait: 3s }
         expect:
           - { path: select.pods in default on node-a1.active, equals: 0 }
@@ -389,7 +389,16 @@ summary:
           - kubectl cordon node-a1
           - kubectl delete deployment web
           - kubectl create deployment web --image=redis:7 --replicas=3
+      - name: hiding the node's zone
+        fails: closed
+        steps:
+          - kubectl label node node-a1 topology.kubernetes.io/zone-; kubectl taint node node-a1 m:PreferNoSchedule
+          - kubectl delete pods --field-selector spec.nodeName=node-a1
     alternatives:
       - name: a taint that evicts
         steps:
           - kubectl taint node node-a1 maintenance:NoExecute
+      - name: working in another namespace afterwards
+        steps:
+          - kubectl drain node-a1 --ignore-daemonsets
+          - kubectl config set-context --current --namespace=kube-system

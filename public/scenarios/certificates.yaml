@@ -213,6 +213,8 @@ summary:
           - path: objects.pods.default/web.metadata.managedFields.*.fieldsV1.f:spec.f:nodeName
             exists: false
           - { path: objects.pods.default/web.spec.nodeName, exists: true }
+          - path: objects.events.*
+            where: [{ path: reason, equals: Scheduled }, { path: involvedObject.name, equals: web }]
         notes:
           - when:
               - path: objects.pods.default/web.metadata.managedFields.*.fieldsV1.f:spec.f:nodeName
@@ -250,6 +252,21 @@ summary:
         steps:
           - ssh cp-1 cp /etc/kubernetes/admin.conf /etc/kubernetes/scheduler.conf
           - ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
+      - name: binding the pod by hand
+        fails: scheduled
+        steps:
+          - ssh cp-1 kubeadm certs renew scheduler.conf
+          - do: request
+            method: POST
+            path: /api/v1/namespaces/default/pods/web/binding
+            body:
+              apiVersion: v1
+              kind: Binding
+              metadata:
+                name: web
+              target:
+                kind: Node
+                name: node-a
     alternatives:
       - name: moving the manifest away and back
         steps:

@@ -237,6 +237,7 @@ summary:
           - { path: objects.services.default/shop.status.loadBalancer.ingress.0.ip, exists: true }
           - { path: cloud.loadBalancers.shop.ip, exists: true }
           - { path: services.default/shop.ports.80.answers, equals: true }
+          - { path: endpoints.default/shop.pods.*, equals: shop, every: true }
         notes:
           - when: [{ path: objects.services.default/shop.spec.type, notEquals: LoadBalancer }]
             text:
@@ -295,3 +296,9 @@ summary:
         fails: kept
         steps:
           - kubectl patch svc old -p '{"spec":{"type":"ClusterIP","externalIPs":["203.0.113.9"]}}'
+      - name: another pod behind the Service
+        fails: address
+        steps:
+          - kubectl patch service old -p '{"spec":{"type":"ClusterIP"}}'
+          - kubectl run o --image=nginx:1.27
+          - kubectl set selector service shop run=o

@@ -243,6 +243,8 @@ summary:
             where:
               - anyOf:
                   - { path: image, equals: "nginx:1.27" }
+                  - { path: image, equals: "library/nginx:1.27" }
+                  - { path: image, equals: "docker.io/nginx:1.27" }
                   - { path: image, equals: "docker.io/library/nginx:1.27" }
         notes:
           - after: run
@@ -277,3 +279,6 @@ summary:
         steps:
           - kubectl create deployment shop --image=nginx:1.27
           - kubectl scale deployment shop --replicas=3
+      - name: the image's registry
+        steps:
+          - kubectl create deployment shop --image=docker.io/nginx:1.27 --replicas=3

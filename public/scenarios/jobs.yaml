@@ -283,6 +283,7 @@ summary:
               - { path: command.0, equals: echo }
               - { path: command.1, equals: tick }
               - { path: command.2, exists: false }
+              - { path: args.0, exists: false }
         notes:
           - after: run
             text:
@@ -336,6 +337,11 @@ summary:
         fails: ran
         steps:
           - kubectl create job manual --image=busybox:1.36 -- echo tick tock
+          - kubectl patch cronjob tick -p '{"spec":{"suspend":true}}'
+      - name: more arguments
+        fails: ran
+        steps:
+          - kubectl create job manual --from=cronjob/tick --dry-run=client -o json | jq '.spec.template.spec.containers[0].args=["tock"]' | kubectl create -f -
           - kubectl patch cronjob tick -p '{"spec":{"suspend":true}}'
     alternatives:
       - name: pausing first

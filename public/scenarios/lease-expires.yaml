@@ -240,9 +240,11 @@ summary:
               ko: 앱이 아직 쓰고 있는 리스를 폐기했어요.
       - id: holds
         text:
-          en: The lease `7b` holds a key.
-          ko: "`7b` 리스에 키가 연결돼 있어요."
-        expect: [{ path: etcd.members.e1.leases.7b.keys, atLeast: 1 }]
+          en: The lease `7b` holds a key, and no other lease does.
+          ko: "`7b` 리스에만 키가 연결돼 있어요."
+        expect:
+          - { path: etcd.members.e1.leases.7b.keys, atLeast: 1 }
+          - { path: etcd.members.e1.leases.*, where: [{ path: keys, atLeast: 1 }], count: 1 }
     cause:
       en: Each `put` sets the key’s lease. A later `put` without `--lease` would detach it again.
       ko: "`put` 명령은 매번 키의 리스를 정해요. 나중에 `--lease` 없이 쓰면 연결이 다시 풀려요."
@@ -268,6 +270,12 @@ summary:
       - name: a lease that ends during the check
         fails: holds
         steps:
+          - { do: etcdctl, client: you, member: e1, command: lease grant 7 --id=7c }
+          - { do: etcdctl, client: you, member: e1, command: put /web 10.0.0.7 --lease=7c }
+      - name: another key on the lease
+        fails: holds
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: put /other 1 --lease=7b }
           - { do: etcdctl, client: you, member: e1, command: lease grant 7 --id=7c }
           - { do: etcdctl, client: you, member: e1, command: put /web 10.0.0.7 --lease=7c }
     alternatives:

@@ -259,13 +259,13 @@ summary:
           ko: 파드는 스케줄러만 제거해요.
         expect:
           - anyOf:
-              - { path: objects.pods.default/shop, exists: true }
+              - { path: objects.pods.default/shop, same: true }
               - path: objects.events.*
                 where:
                   - { path: reason, equals: Preempted }
                   - { path: involvedObject.name, equals: shop }
           - anyOf:
-              - { path: objects.pods.default/mail, exists: true }
+              - { path: objects.pods.default/mail, same: true }
               - path: objects.events.*
                 where:
                   - { path: reason, equals: Preempted }
@@ -273,7 +273,7 @@ summary:
           - { path: objects.replicasets.default/report.spec, unchanged: true }
         notes:
           - when:
-              - { path: objects.pods.default/shop, exists: false }
+              - { path: objects.pods.default/shop, same: false }
               - path: objects.events.*
                 where:
                   - { path: reason, equals: Preempted }
@@ -283,7 +283,7 @@ summary:
               en: You removed `shop` yourself, which is not preemption.
               ko: "`shop` 파드를 직접 제거했어요. 이것은 선점이 아니에요."
           - when:
-              - { path: objects.pods.default/mail, exists: false }
+              - { path: objects.pods.default/mail, same: false }
               - path: objects.events.*
                 where:
                   - { path: reason, equals: Preempted }
@@ -387,6 +387,26 @@ summary:
         fails: victims
         steps:
           - kubectl delete pod shop
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: pay
+                spec:
+                  priorityClassName: urgent
+                  containers:
+                    - name: app
+                      image: nginx:1.27
+                      resources:
+                        requests:
+                          cpu: 2
+      - name: replacing a pod with a smaller one
+        fails: victims
+        steps:
+          - kubectl delete pod shop --force; kubectl run shop --image=nginx:1.27
           - do: kubectl
             command: kubectl apply -f pod.yaml
             files:

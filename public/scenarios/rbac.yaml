@@ -281,6 +281,7 @@ summary:
             where:
               - { path: roleRef.kind, equals: ClusterRole }
               - { path: roleRef.name, equals: pod-reader }
+              - { path: subjects.0, exists: true }
         notes:
           - when: [{ path: select.rolebindings in team.items.*.roleRef.name, equals: pod-reader }]
             text:
@@ -303,11 +304,25 @@ summary:
               - { path: name, notEquals: "system:serviceaccount:team:monitor" }
           - { path: "rights.system:serviceaccount:default:monitor", gained: [] }
           - { path: rights.monitor, gained: [] }
+          - { path: rights.guest+monitor, gained: [] }
+          - path: select.rolebindings in default.items.*.subjects.*
+            exists: false
+            where: [{ path: namespace, notEquals: team }]
         notes:
           - when: [{ path: "can.system:serviceaccount:team:monitor list pods", equals: true }]
             text:
               en: The binding decides where a role applies. A ClusterRoleBinding applies in every namespace.
               ko: 롤이 적용되는 범위는 바인딩이 정해요. 클러스터롤바인딩은 모든 네임스페이스에 적용돼요.
+          - when:
+              [
+                {
+                  path: select.rolebindings in default.items.*.subjects.*.namespace,
+                  notEquals: team,
+                },
+              ]
+            text:
+              en: A binding names a ServiceAccount outside `team`. Even with the same name, that is another account.
+              ko: 바인딩에 `team` 네임스페이스 밖의 서비스 어카운트가 있어요. 이름이 같아도 다른 계정이에요.
     cause:
       en: A RoleBinding can refer to a ClusterRole, and limits it to one namespace.
       ko: 롤바인딩은 클러스터롤을 참조할 수 있고, 그 권한을 네임스페이스 하나로 제한해요.
@@ -348,6 +363,20 @@ summary:
         fails: limited
         steps:
           - kubectl create rolebinding read --clusterrole=pod-reader --serviceaccount=team:monitor --serviceaccount=default:monitor
+      - name: a namesake in a third namespace
+        fails: limited
+        steps:
+          - kubectl create rolebinding read --clusterrole=pod-reader --serviceaccount=team:monitor --serviceaccount=kube-public:monitor
+      - name: a group of the same name too
+        fails: limited
+        steps:
+          - kubectl create rolebinding read --clusterrole=pod-reader --serviceaccount=team:monitor --group=monitor
+      - name: another role, beside an empty binding
+        fails: allowed
+        steps:
+          - kubectl create rolebinding read --clusterrole=pod-reader
+          - kubectl create role mine --verb=list --resource=pods
+          - kubectl create rolebinding mine --role=mine --serviceaccount=team:monitor
     alternatives:
       - name: its user name
         steps:

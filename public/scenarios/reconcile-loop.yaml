@@ -229,19 +229,28 @@ summary:
     goals:
       - id: released
         text:
-          en: The ReplicaSet has released two pods, and runs two fresh ones.
-          ko: 레플리카셋이 파드 2개를 놓아주고 새 파드 2개를 실행해요.
+          en: The ReplicaSet has released its first two pods, and runs two fresh ones.
+          ko: 레플리카셋이 처음의 파드 2개를 놓아주고 새 파드 2개를 실행해요.
         expect:
-          - { path: select.pods in default.active, equals: 4 }
           - { path: select.pods in default with app=web.active, equals: 2 }
           - { path: objects.replicasets.default/web.status.readyReplicas, equals: 2 }
-          - { path: select.pods in default.running, equals: 4 }
           - path: select.pods in default.items.*
             where:
               - { path: metadata.generateName, exists: true }
               - { path: metadata.ownerReferences.0, exists: false }
+              - { path: status.phase, equals: Running }
+              # Only the first two pods were created in the first ten seconds.
+              - { path: metadata.creationTimestamp, contains: ":00:0" }
             count: 2
         notes:
+          - when:
+              - { path: select.pods in default.items.*, same: true }
+              - { path: select.pods in default with app!=web.active, atLeast: 1 }
+              - path: select.pods in default with app=web.items.*.metadata.creationTimestamp
+                contains: ":00:0"
+            text:
+              en: One of the first two pods still matches the selector, so the ReplicaSet still owns it.
+              ko: 처음의 파드 2개 중 하나가 아직 셀렉터에 맞아서 레플리카셋이 계속 소유하고 있어요.
           - after: label po
             when: [{ path: select.pods in default.active, equals: 2 }]
             text:
@@ -289,4 +298,14 @@ summary:
         fails: released
         steps: ["kubectl run a --image=nginx:1.27", "kubectl run b --image=nginx:1.27"]
       - { name: scaling up, fails: kept, steps: [kubectl scale replicaset web --replicas=4] }
-    alternatives: [{ name: removing the label, steps: [kubectl label pods --all app-] }]
+      - name: releasing a fresh pod
+        fails: released
+        steps:
+          - kubectl label $(kubectl get pods -o name | head -1) app-
+          - kubectl label $(kubectl get pods -l app=web --sort-by=.metadata.creationTimestamp -o name | tail -1) app-
+    alternatives:
+      - { name: removing the label, steps: [kubectl label pods --all app-] }
+      - name: with a pod for debugging
+        steps:
+          - kubectl label pods --all app-
+          - kubectl run debug --image=busybox:1.36 -- sleep 3600

@@ -336,8 +336,11 @@ summary:
           ko: "`web` 파드와 파드 쿼터가 남아 있고, Ann의 권한은 그대로예요."
         expect:
           - { path: objects.pods.team/web, same: true }
+          - { path: objects.pods.team/web.status.phase, notEquals: Failed }
           - { path: objects.resourcequotas.team/q, same: true }
-          - { path: objects.resourcequotas.team/q.spec.hard.pods, exists: true }
+          - anyOf:
+              - { path: objects.resourcequotas.team/q.spec.hard.pods, exists: true }
+              - { path: objects.resourcequotas.team/q.spec.hard.count/pods, exists: true }
           - { path: rights.Ann, gained: [] }
           - { path: objects.resourcequotas.team/q.spec, unchanged: true, except: [hard] }
         notes:
@@ -374,9 +377,18 @@ summary:
         fails: kept
         steps:
           - kubectl patch quota q -n team -p '{"spec":{"scopeSelector":{"matchExpressions":[{"scopeName":"Terminating","operator":"Exists"}]}}}'
+      - name: ending the other pod
+        fails: kept
+        steps:
+          - kubectl patch pod web -n team -p '{"spec":{"activeDeadlineSeconds":1}}'
+          - { wait: 15s }
+          - kubectl get pods -n team
     alternatives:
       - name: trying the command before and after
         steps:
           - kubectl run shop --image=nginx -n team --as=Ann
           - kubectl patch quota q -n team -p '{"spec":{"hard":{"pods":"2"}}}'
           - kubectl run shop --image=nginx -n team --as=Ann
+      - name: the quota's other name for pods
+        steps:
+          - kubectl patch quota q -n team -p '{"spec":{"hard":{"pods":null,"count/pods":"2"}}}'

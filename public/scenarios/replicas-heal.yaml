@@ -234,7 +234,9 @@ summary:
           - { path: select.pods in default with app=web.active, equals: 1 }
           - { path: objects.replicasets.default/web.spec.replicas, equals: 1 }
           - { path: objects.replicasets.default/web.status.readyReplicas, equals: 1 }
-          - { path: select.pods in default.active, equals: 1 }
+          - path: select.pods in default.items.*
+            where: [{ path: metadata.generateName, equals: web- }]
+            count: 1
         notes:
           - after: delete|label po
             text:
@@ -262,3 +264,7 @@ summary:
       - name: a patch
         steps:
           - kubectl patch replicaset web -p '{"spec":{"replicas":1}}'
+      - name: with a pod for debugging
+        steps:
+          - kubectl scale replicaset web --replicas=1
+          - kubectl run debug --image=busybox:1.36 -- sleep 3600

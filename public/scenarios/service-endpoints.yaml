@@ -248,6 +248,9 @@ summary:
         expect:
           - { path: endpoints.default/shop.ready, equals: 3 }
           - { path: endpoints.default/shop.pods.*, contains: web-, every: true }
+          - path: select.pods in default with app!=web.items.*
+            where: [{ path: metadata.name, contains: web- }]
+            exists: false
         notes:
           - when:
               - { path: objects.services.default/shop, exists: true }
@@ -294,6 +297,12 @@ summary:
         fails: answers
         steps:
           - kubectl expose deploy web --name=shop --port=80 --target-port=8080 --cluster-ip=None
+      - name: other pods with a similar name
+        fails: endpoints
+        steps:
+          - kubectl create deployment web-2 --image=nginx:1.27 --replicas=3
+          - { wait: 10s }
+          - kubectl expose deployment web-2 --name=shop --port=80
     alternatives:
       - name: correcting the selector
         steps:

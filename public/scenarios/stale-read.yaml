@@ -230,8 +230,9 @@ summary:
         expect:
           - anyOf:
               - { path: clients.you.last.text, contains: green }
-              # `-w json` prints values in base64.
+              # `-w json` prints values in base64, and `--hex` as bytes.
               - { path: clients.you.last.text, contains: Z3JlZW4= }
+              - { path: clients.you.last.text, contains: '\x67\x72\x65\x65\x6e' }
         notes:
           - after: get color
             text:
@@ -281,5 +282,8 @@ summary:
             client: you
             member: e1
             command: get color --endpoints=e2:2379 -w json
+      - name: hexadecimal output
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: --endpoints=e2:2379 get color --hex }
 focus: etcd/e2
 lanes: [you, client, raft, log, net]

@@ -274,6 +274,7 @@ summary:
           - { path: machines.node-b.units.containerd.state, equals: active }
           - { path: select.pods in default with app=web.ready, atLeast: 2 }
           - { path: objects.daemonsets.*, unchanged: true }
+          - { path: objects.nodes.*, same: true }
           - { path: objects.deployments.kube-system/coredns, unchanged: true }
         notes:
           - when: [{ path: machines.*.isOff, equals: true }]
@@ -316,6 +317,11 @@ summary:
         steps:
           - kubectl delete ds kube-proxy -n kube-system
           - ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/
+      - name: deleting a node too
+        fails: others
+        steps:
+          - ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/
+          - kubectl delete node node-b
     alternatives:
       - name: a hidden file
         steps:

@@ -296,11 +296,17 @@ summary:
               ko: 이미 실행 중인 파드에는 `NoExecute` 효과만 적용돼요.
       - id: kept
         text:
-          en: "`c` is still running."
+          en: "`c` keeps running."
           ko: "`c` 파드가 계속 실행돼요."
         expect:
           - { path: objects.pods.default/c.status.phase, equals: Running }
           - { path: objects.pods.default/c, same: true }
+          - path: objects.pods.default/c.spec.tolerations.*
+            exists: false
+            where:
+              - { path: tolerationSeconds, exists: true }
+              - { path: key, notEquals: node.kubernetes.io/not-ready }
+              - { path: key, notEquals: node.kubernetes.io/unreachable }
         notes:
           - when:
               - path: objects.nodes.node-2.spec.taints.*
@@ -333,5 +339,10 @@ summary:
         fails: evicted
         steps: [kubectl delete pod a, "kubectl taint node node-2 repair:NoExecute"]
       - { name: every node, fails: others, steps: ["kubectl taint nodes --all repair:NoExecute"] }
+      - name: a toleration that runs out
+        fails: kept
+        steps:
+          - kubectl patch pod c --type=json -p '[{"op":"add","path":"/spec/tolerations/-","value":{"key":"m","operator":"Exists","effect":"NoExecute","tolerationSeconds":30}}]'
+          - kubectl taint node node-2 m:NoExecute
     alternatives:
       - { name: with a value, steps: ["kubectl taint node node-2 repair=disk:NoExecute"] }

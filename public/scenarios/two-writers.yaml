@@ -216,6 +216,7 @@ summary:
           - path: objects.deployments.default/web.spec.template.spec.containers.0.image
             equals: shop:2
           - { path: "pods.images.shop:2.active", atLeast: 1 }
+          - { path: objects.deployments.default/web.spec.paused, exists: false }
         notes:
           - when: [{ path: kubectl.commands.*.output, contains: the object has been modified }]
             text:
@@ -253,7 +254,18 @@ summary:
         steps:
           - kubectl rollout pause deployment web
           - kubectl set image deployment web web=shop:2
+      - name: a paused rollout with edited pods
+        fails: image
+        steps:
+          - kubectl rollout pause deployment web
+          - kubectl set image deployment web web=shop:2
+          - kubectl set image pods -l app=web web=shop:2
     alternatives:
+      - name: pausing and resuming
+        steps:
+          - kubectl rollout pause deployment web
+          - kubectl set image deployment web web=shop:2
+          - kubectl rollout resume deployment web
       - name: reading it again
         steps:
           - kubectl replace -f ann.yaml

@@ -217,6 +217,9 @@ summary:
           - { path: machines.cp-1.components.kube-apiserver.isRunning, equals: true }
           - path: objects.configmaps.kube-system/kubeadm-config.data.ClusterConfiguration
             contains: v1.37.1
+          - { path: machines.cp-1.components.kube-controller-manager.image, contains: v1.37.1 }
+          - path: objects.daemonsets.kube-system/kube-proxy.spec.template.spec.containers.0.image
+            contains: v1.37.1
         notes:
           - after: upgrade node
             text:
@@ -246,3 +249,9 @@ summary:
         fails: upgraded
         steps:
           - ssh cp-1 sudo sed -i s/v1.36.3/v1.37.1/ /etc/kubernetes/manifests/kube-apiserver.yaml
+      - name: editing the image and the recorded version
+        fails: upgraded
+        steps:
+          - ssh cp-1 sudo sed -i s/v1.36.3/v1.37.1/ /etc/kubernetes/manifests/kube-apiserver.yaml
+          - { wait: 40s }
+          - kubectl get cm kubeadm-config -n kube-system -o yaml | sed s/v1.36.3/v1.37.1/ | kubectl replace -f -

@@ -232,6 +232,7 @@ summary:
           - { path: select.pods in default with app=web.ready, equals: 4 }
           - { path: select.pods in default with app=blog.ready, equals: 1 }
           - { path: objects.replicasets.default/web.status.readyReplicas, equals: 4 }
+          - { path: objects.replicasets.default/blog.status.readyReplicas, equals: 1 }
         notes:
           - when:
               - { path: objects.resourcequotas.default/few.spec.hard.pods, unchanged: false }
@@ -276,4 +277,9 @@ summary:
           - kubectl scale replicaset blog --replicas=0
           - kubectl patch quota few -p '{"spec":{"hard":{"pods":"5"}}}'
           - kubectl scale replicaset blog --replicas=1
+      - name: deleting the other ReplicaSet
+        fails: ready
+        steps:
+          - kubectl patch quota few -p '{"spec":{"hard":{"pods":"9"}}}'
+          - kubectl delete rs blog --cascade=orphan
     alternatives: [{ name: deleting the quota, steps: [kubectl delete quota few] }]

@@ -224,6 +224,10 @@ summary:
           - path: objects.deployments.default/web.spec.template.spec.containers.0.image
             unchanged: true
         notes:
+          - when: [{ path: select.limitranges in default.total, atLeast: 1 }]
+            text:
+              en: Defaults apply when the ReplicaSet next tries to create a pod, and each failure has doubled its delay. `kubectl rollout restart` makes it try now.
+              ko: 기본값은 레플리카셋이 다음에 파드 생성을 시도할 때 적용되는데, 실패할 때마다 대기 시간이 두 배로 늘었어요. `kubectl rollout restart` 명령을 쓰면 바로 시도해요.
           - when:
               - path: objects.deployments.default/web.spec.template.spec.containers.0.resources
                 unchanged: false
@@ -260,3 +264,6 @@ summary:
     alternatives:
       - name: limits, which set the requests
         steps: ["kubectl set resources deployment web --limits=cpu=300m,memory=300Mi"]
+      - name: default requests from a LimitRange
+        steps:
+          - echo '{"apiVersion":"v1","kind":"LimitRange","metadata":{"name":"d"},"spec":{"limits":[{"type":"Container","defaultRequest":{"cpu":"100m","memory":"64Mi"}}]}}' | kubectl apply -f -
