@@ -139,6 +139,7 @@ function createMachineView(state: KubeletState): MachineView {
     })),
     pods,
     components: listComponentViews(state),
+    ...(getSystem({ state }).wasEmpty && { wasEmpty: true }),
   };
 }
 

@@ -323,6 +323,8 @@ export interface MachineView extends MachineSpec {
   readonly pods: readonly MachinePodView[];
   /** The kubelet, the components that belong on the machine, and any other that has run there. */
   readonly components: readonly MachineComponentView[];
+  /** The machine began without a cluster. */
+  readonly wasEmpty?: true;
 }
 
 export interface MachineComponentView {

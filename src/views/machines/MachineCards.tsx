@@ -33,6 +33,27 @@ export function ContainerCard({ id }: { readonly id: string }) {
   if (useHidesCauses())
     return <ConcealedCard name={title} line={`ssh ${node} sudo crictl ps -a`} />;
   const pod = machine?.isOff ? undefined : findMachinePod(machine?.pods ?? [], name);
+  const row = machine?.components.find(({ component }) => component === name);
+  if (!pod && row?.state === 'never' && machine?.wasEmpty)
+    return (
+      <article className="machine-card" data-entity={id}>
+        <CardHead glyph={null} name={title} sentence={texts.notStarted} />
+        <CommandButton line={`${name} --help`} />
+      </article>
+    );
+  if (row?.state === 'running' && (row.startedBy === 'shell' || row.startedBy === 'systemd'))
+    return (
+      <article className="machine-card" data-entity={id}>
+        <CardHead glyph={null} name={title} sentence={texts.outsidePod[row.startedBy]} />
+        <Fields
+          isWide
+          rows={[
+            { name: texts.fields.process, value: name, targetId: row.entity },
+            ...(row.port === null ? [] : [{ name: texts.fields.port, value: String(row.port) }]),
+          ]}
+        />
+      </article>
+    );
   const uid =
     kubelet?.kind === 'kubelet' && kubelet.pods.findLast((other) => other.id === pod?.id)?.uid;
   const { fields } = texts;

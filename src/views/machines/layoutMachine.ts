@@ -95,7 +95,7 @@ function layoutHeader(
   const nameEnd = 18 + measureText(name, 13, 'strong');
   const room = bounds.width - nameEnd - (bounds.width < 170 ? 16 : 28);
   const tagWidth = tag ? measureTag(tag).width : 0;
-  const hasKubelet = tagWidth + 58 <= room;
+  const hasKubelet = tagWidth + 58 <= room && kubelet !== 'notStarted';
   const isDown = kubelet !== 'running' && !context.model.isBeforeStart;
   const box = createNodeMark(
     {
@@ -149,7 +149,7 @@ function layoutFolder(
 /** Most important first. */
 function listFacts(
   { lang, showsVersions }: MachinesContext,
-  { pod, state, role }: ComponentSlot,
+  { pod, state, role, startedBy }: ComponentSlot,
 ): string[] {
   const texts = machinesTexts[lang];
   const isUnready = state === 'notReady';
@@ -159,6 +159,7 @@ function listFacts(
     showsVersions && pod?.image.replace(/.*:/, ''),
     pod?.restarts && texts.restarts(pod.restarts),
     pod?.file === '' && 'DaemonSet',
+    startedBy && texts.starters[startedBy],
   ].flatMap((fact) => fact || []);
 }
 
@@ -183,7 +184,7 @@ export function layoutSlot(
   const [name] = fitMarkText(names, [isRoomy ? 13 : 12], room - (offset || width < 150 ? 0 : 56), {
     x,
     y: height / 2 - offset,
-    className: isMissing ? 'strong quiet' : 'strong tone',
+    className: isMissing || role === 'notStarted' ? 'strong quiet' : 'strong tone',
   });
   const indent = offset > 0 || !name ? 0 : measureText(name.text, name.size, 'strong') + 7;
   const details = facts.map((_, i) => facts.slice(0, facts.length - i).join(' · '));

@@ -27,6 +27,7 @@ export type ComponentRole =
   | 'paused'
   | 'cutOff'
   | 'starting'
+  | 'notStarted'
   | 'noFile'
   | 'stopped'
   | 'unchecked';
@@ -43,6 +44,8 @@ export interface ComponentSlot {
   readonly state: PodState | null;
   readonly role: ComponentRole;
   readonly pod?: MachinePodView;
+  /** Set if it runs outside of a pod. */
+  readonly startedBy?: 'shell' | 'systemd';
 }
 
 export interface ControlPlaneMachine {
@@ -118,10 +121,17 @@ function buildMachine(
     if (isUnchecked(component)) return { ...slot, state: null, role: 'unchecked' };
     const pod = findMachinePod(pods, component);
     const instance = map[COMPONENT_TONES[component]].instances.find((other) => other.id === id);
+    const { state, startedBy } = view.components.find(({ entity }) => entity === id) ?? {};
+    if (instance && state === 'running' && (startedBy === 'shell' || startedBy === 'systemd'))
+      return { ...slot, startedBy, state: 'ready', role: getRole(component, instance, map) };
+    if (!pod && state === 'never' && view.wasEmpty)
+      return { ...slot, state: null, role: 'notStarted' };
     if (pod && instance)
       return { ...slot, pod, state: getState(pod), role: getRole(component, instance, map) };
     const lacksFile =
       component !== 'cloud-controller-manager' &&
+      startedBy !== 'shell' &&
+      startedBy !== 'systemd' &&
       !isUnchecked('files') &&
       view.manifests.every((file) => file.component !== component && file.error === '');
     const isBeforeStart = map.isBeforeStart || map[COMPONENT_TONES[component]].isBeforeStart;

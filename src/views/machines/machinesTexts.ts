@@ -23,6 +23,7 @@ const en = {
   restarts: (count: number) => `restarts ${count}`,
   unlisted: 'run ls to see',
   notReady: 'not ready',
+  starters: { shell: 'from the shell', systemd: 'systemd' },
   roles: {
     serving: 'serving',
     working: 'working',
@@ -34,6 +35,7 @@ const en = {
     paused: 'paused',
     cutOff: 'cut off',
     starting: 'starting',
+    notStarted: 'not started',
     noFile: 'no file',
     stopped: 'not running',
     unchecked: 'run crictl ps to see',
@@ -51,6 +53,12 @@ const en = {
   },
   staticPod: 'The kubelet runs this pod from a file, even without an API server.',
   daemonPod: 'A DaemonSet runs this pod on each control plane node. It has no file.',
+  notStarted:
+    'Nobody has started this program here yet. A shell, a systemd unit or a static pod can run it.',
+  outsidePod: {
+    shell: 'This process was started from the shell. Nothing starts it again if it ends.',
+    systemd: 'systemd runs this process from a unit file. It is in no pod.',
+  },
   noPod: 'This machine does not run such a pod now.',
   manifest:
     'The kubelet runs a static pod from this file, and replaces the pod when the file changes.',
@@ -66,6 +74,7 @@ const en = {
     folder: 'Folder',
     process: 'Process',
     address: 'Address',
+    port: 'Port',
     files: 'Files',
   },
   log: 'Last log lines',
@@ -95,6 +104,7 @@ const ko: typeof en = {
   restarts: (count) => `재시작 ${count}회`,
   unlisted: 'ls로 확인',
   notReady: '준비 안 됨',
+  starters: { shell: '셸에서 시작', systemd: 'systemd' },
   roles: {
     serving: '요청 처리',
     working: '동작 중',
@@ -106,6 +116,7 @@ const ko: typeof en = {
     paused: '일시 정지',
     cutOff: '연결 끊김',
     starting: '시작 중',
+    notStarted: '시작 전',
     noFile: '파일 없음',
     stopped: '실행 안 됨',
     unchecked: 'crictl ps로 확인',
@@ -124,6 +135,12 @@ const ko: typeof en = {
   },
   staticPod: 'kubelet이 파일을 읽어 실행하는 파드예요. API 서버가 없어도 실행돼요.',
   daemonPod: '데몬셋이 컨트롤 플레인 노드마다 실행하는 파드예요. 파일은 없어요.',
+  notStarted:
+    '이 머신에서 아직 시작한 적이 없는 프로그램이에요. 셸, systemd 유닛, 스태틱 파드로 실행할 수 있어요.',
+  outsidePod: {
+    shell: '셸에서 시작한 프로세스예요. 종료되면 아무도 다시 시작하지 않아요.',
+    systemd: 'systemd가 유닛 파일을 읽어 실행하는 프로세스예요. 파드에 속하지 않아요.',
+  },
   noPod: '지금 이 머신에는 이 파드가 없어요.',
   manifest: 'kubelet이 이 파일로 스태틱 파드를 실행하고, 파일이 바뀌면 파드를 교체해요.',
   invalidManifest: 'kubelet이 이 파일을 파드로 읽지 못해요.',
@@ -138,6 +155,7 @@ const ko: typeof en = {
     folder: '폴더',
     process: '프로세스',
     address: '주소',
+    port: '포트',
     files: '파일',
   },
   log: '마지막 로그',

@@ -16,6 +16,7 @@ import type { MemberRole } from '../../viz/kit/member';
 import { buildMessages, findWire, type NameLookup, parseWrite } from './buildMessages';
 import { buildNodes, indexPods, type PodIndex } from './buildNodes';
 import { buildServices } from './buildServices';
+import { findComponentStarts } from './componentStarts';
 import type {
   ApiStage,
   MapApiServer,
@@ -49,14 +50,16 @@ export function buildMapModel(
   commandsFrom = 0,
 ): MapModel {
   const listAll = groupByKind(objects.values());
-  const list = listAll('machine')[0]
-    ? groupByKind([...objects.values()].filter(isWorthDrawing))
-    : listAll;
+  const { wasEmpty, neverStarted, unneeded, withStart } = findComponentStarts(listAll('machine'));
+  const isDrawn = (view: ViewObject) =>
+    isWorthDrawing(view) && !('id' in view && unneeded.has(view.id));
+  const list = listAll('machine')[0] ? groupByKind([...objects.values()].filter(isDrawn)) : listAll;
   const planeNames = list('machine').flatMap(({ role, name }) =>
     role === 'control-plane' ? name : [],
   );
   const spares = list('machine').filter(
-    ({ role, name }) => role === 'spare' && !list('node').some((node) => node.name === name),
+    ({ role, name }) =>
+      role === 'spare' && !wasEmpty && !list('node').some((node) => node.name === name),
   );
   const getAnyLink = createLinkLookup(list('network')[0], list('apiserver'));
   const leader = findLeader(list('member'));
@@ -84,6 +87,7 @@ export function buildMapModel(
         kubelets: list('kubelet').filter(accepts),
         nodeViews: list('node').filter(accepts),
         systemPods,
+        neverStarted,
         pods,
         getLink,
       },
@@ -97,11 +101,11 @@ export function buildMapModel(
       link: getLink('kubectl'),
     },
     'controller-manager': {
-      ...buildManager(list('controllers'), getLink),
+      ...withStart(buildManager(list('controllers'), getLink)),
       workload: topLevel.find(({ wanted, ready }) => wanted !== ready) ?? topLevel[0] ?? null,
     },
-    scheduler: buildScheduler(list('scheduler'), pods, getLink),
-    apiserver: buildApiServer(list, names, (name) => getLink(name, liveMembers)),
+    scheduler: withStart(buildScheduler(list('scheduler'), pods, getLink)),
+    apiserver: withStart(buildApiServer(list, names, (name) => getLink(name, liveMembers))),
     'cloud-controller-manager': {
       ...buildManager(list('cloud'), getLink),
       ...(planeNames.length > 0 && {
@@ -110,7 +114,7 @@ export function buildMapModel(
       }),
       provider: buildProvider(list('provider')[0], getLink('cloud', list('cloud'))),
     },
-    etcd: buildEtcd(list, workloads, pods, getLink),
+    etcd: withStart(buildEtcd(list, workloads, pods, getLink, neverStarted)),
     nodes: buildNodesWhere(
       (node) =>
         isInPlane(node)
@@ -125,6 +129,7 @@ export function buildMapModel(
     messages: buildMessages([...list('flight'), ...pastMessages], names),
     podCount: pods.views.length,
     isBeforeStart:
+      !wasEmpty &&
       list('member').every(({ status, term }) => status === 'stopped' && term <= 1) &&
       list('kubelet').every(({ status }) => status === 'stopped') &&
       list('node').length === 0,
@@ -343,9 +348,13 @@ function buildEtcd(
   workloads: readonly MapWorkload[],
   pods: PodIndex,
   getLink: GetLink,
+  neverStarted: ReadonlySet<string>,
 ): MapEtcd {
   const members = list('member')
-    .filter(({ membership, status }) => membership !== 'none' || status !== 'stopped')
+    .filter(
+      ({ id, membership, status }) =>
+        membership !== 'none' || status !== 'stopped' || neverStarted.has(id),
+    )
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   const leader = findLeader(members);
   const instances = members.map((member) => ({

@@ -52,6 +52,8 @@ interface NodeSources {
   readonly nodeViews: readonly NodeView[];
   readonly pods: PodIndex;
   readonly systemPods: readonly PodView[];
+  /** The IDs of the kubelets that have never run. */
+  readonly neverStarted: ReadonlySet<string>;
   readonly getLink: (name: string) => MapLink;
 }
 
@@ -60,7 +62,7 @@ const nameOrder = new Intl.Collator('en', { numeric: true });
 const milliCpuCache = new WeakMap<NodeView, number>();
 
 export function buildNodes(
-  { kubelets, nodeViews, pods, systemPods, getLink }: NodeSources,
+  { kubelets, nodeViews, pods, systemPods, neverStarted, getLink }: NodeSources,
   previous: readonly MapNode[] = [],
 ): readonly MapNode[] {
   const viewsByName = new Map(nodeViews.map((view) => [view.name, view]));
@@ -74,7 +76,12 @@ export function buildNodes(
       name,
       zone: kubelet?.zone || view?.zone || '',
       condition: view === undefined ? 'unregistered' : view.isReady ? 'ready' : 'notReady',
-      kubelet: kubelet === undefined || kubelet.isOff ? 'off' : kubelet.status,
+      kubelet:
+        kubelet === undefined || kubelet.isOff
+          ? 'off'
+          : neverStarted.has(kubelet.id)
+            ? 'notStarted'
+            : kubelet.status,
       isCordoned: view?.isCordoned ?? false,
       taint: view?.taints[0] ?? '',
       milliCpu: view === undefined ? 0 : getMilliCpu(view),

@@ -13,6 +13,7 @@ import { controllerManagerMiniature } from './cards/controllerManager';
 import { etcdMiniature } from './cards/etcd';
 import { schedulerMiniature } from './cards/scheduler';
 import { layoutInstances } from './layoutInstances';
+import { layoutOutline } from './layoutOutline';
 import { emphasize, findReachedStep, listSteps } from './layoutSteps';
 import { type CardStatus, getLayer, type MapContext, type Miniature } from './mapContext';
 import type { MapComponent, MapProcess } from './mapModel';
@@ -74,7 +75,8 @@ export function layoutCard(context: MapContext, component: MapComponent, bounds:
 
 function computeMarks(context: MapContext, component: MapComponent, bounds: Area): readonly Mark[] {
   const { model, texts, layers, freeFooterBelow = 0 } = context;
-  const { active } = model[component];
+  const { active, isOutline, origin } = model[component];
+  if (isOutline) return layoutOutline(context, component, bounds, measureCard(bounds));
   if (active !== null && context.concealed?.includes(component))
     return layoutCardOutline(context, component, bounds, active.id);
   const name = MAP_PART_NAMES[component];
@@ -85,7 +87,10 @@ function computeMarks(context: MapContext, component: MapComponent, bounds: Area
   const [left, width] = [bounds.x + padding, bounds.width - 2 * padding];
   const height = bounds.height - (bounds.width < freeFooterBelow ? FOOTER_HEIGHT : 0);
   const minHeight = MIN_SUBTITLED_HEIGHT[component === 'apiserver' ? component : 'other'];
-  const job = [texts.jobs[component], texts.shortJobs[component]].find(
+  const subtitles = origin
+    ? [texts.startedBy(origin.startedBy, origin.port), texts.startedBy(origin.startedBy, null)]
+    : [texts.jobs[component], texts.shortJobs[component]];
+  const job = subtitles.find(
     (text) => height >= minHeight + (layers ? 26 : 0) && measureText(text, 12) <= width + 2,
   );
   const headerHeight = job ? 44 : 30;

@@ -38,11 +38,10 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
   const nodesArea = { ...side, height: side.height - (servicesHeight && servicesHeight + 6) };
   const servicesArea = area(side.x, size.height - servicesHeight, side.width, servicesHeight);
   const nodes = layoutNodes(context, { ...geometry, nodes: nodesArea });
-  const hosts = model.controlPlaneNodes?.map(({ name }) => name).join(', ');
   const title = {
     id: 'control plane',
     title: texts.controlPlane,
-    note: notes?.controlPlane ?? (hosts ? texts.runsOn(hosts) : ''),
+    note: notes?.controlPlane ?? describeControlPlane(context),
   };
   const cardMarks = MAP_COMPONENTS.filter(
     (component) => component !== 'cloud-controller-manager' || hasCloud || !layers,
@@ -72,6 +71,19 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
     stepMarks,
     arrivals: nodes.marks.filter(({ key }) => traveling.includes(key)),
   };
+}
+
+/** Where the control plane runs or, while it is being built, how much of it does. */
+function describeControlPlane({ model, texts }: MapContext): string {
+  const parts = MAP_COMPONENTS.map((name) => model[name]).filter(({ active }) => active !== null);
+  if (parts.some(({ isOutline }) => isOutline)) {
+    const running = parts.filter(({ active }) => active?.status === 'running');
+    return texts.runningComponents(running.length, parts.length);
+  }
+  const names = (model.controlPlaneNodes ?? [])
+    .map(({ name }) => name)
+    .filter((host) => parts.some(({ instances }) => instances.some(({ name }) => name === host)));
+  return names.length > 0 ? texts.runsOn(names.join(', ')) : '';
 }
 
 /** In a lesson, kubectl's last line is under it, or the line's last word if that is all that fits. */

@@ -5,6 +5,7 @@ import { createIcon } from '../../viz/kit/icons';
 import { createHalo, createKitMark } from '../../viz/kit/kitMark';
 import { createLabelMark } from '../../viz/kit/label';
 import { createNodeMark, getNodeContentArea, type NodeItem } from '../../viz/kit/node';
+import { createNoteMark } from '../../viz/kit/note';
 import { buildRect } from '../../viz/kit/paths';
 import { createPodMark, measurePod, type PodItem } from '../../viz/kit/pod';
 import { createTagMark, measureTag, type TagItem } from '../../viz/kit/tag';
@@ -41,6 +42,8 @@ export function layoutNode(context: MapContext, node: MapNode, bounds: Area): re
 /** Most important first. */
 export function listNodeTags(node: MapNode, texts: MapTexts): TagItem[] {
   const { kubelet, condition } = node;
+  if (kubelet === 'notStarted' && condition === 'unregistered')
+    return [{ id: `${node.id} tag`, text: texts.kubeletIs.notStarted, tone: 'muted' }];
   const facts: (Omit<TagItem, 'id'> | false)[] = [
     condition === 'notReady' && { text: 'NotReady', tone: 'fail', icon: 'cross' },
     kubelet !== 'running' && { text: texts.kubeletIs[kubelet], tone: 'fail', isSolid: false },
@@ -57,6 +60,12 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
   const { texts, canOpen } = context;
   const { id, name, pods, milliCpu, systemMilliCpu = 0 } = node;
   const tags = listNodeTags(node, texts);
+  if (node.kubelet === 'notStarted' && node.condition === 'unregistered' && pods.length === 0) {
+    const text = texts.kubeletIs.notStarted;
+    const item = { id, name, label: `${name}: ${text}`, isOutline: true };
+    const note = { id: `${id} empty`, paragraphs: [[text, 'quiet']] } as const;
+    return [createNodeMark(item, bounds), createNoteMark(note, getNodeContentArea(item, bounds))];
+  }
   const requested = pods.reduce((sum, pod) => sum + pod.milliCpu, systemMilliCpu);
   const formatCpu = (milli: number) => Math.round(milli / 10) / 100;
   const cpuText = `${formatCpu(requested)}/${formatCpu(milliCpu)} CPU`;

@@ -136,7 +136,7 @@ function computeLayout(context: MapContext, geometry: NodesGeometry): NodesLayou
     const label = texts.link(name, 'kube-apiserver', isCut);
     const state = isCut
       ? 'cut'
-      : members.every(({ kubelet }) => kubelet === 'off')
+      : members.every(({ kubelet }) => kubelet === 'off' || kubelet === 'notStarted')
         ? 'unused'
         : 'healthy';
     wires.push(

@@ -59,6 +59,10 @@ export interface MapProcess {
   readonly active: MapInstance | null;
   /** Its DaemonSet has yet to start its first pod. That is no failure. */
   readonly isBeforeStart?: boolean;
+  /** Nobody has started it yet, on machines that began without a cluster. */
+  readonly isOutline?: boolean;
+  /** Set if it runs outside of a pod. */
+  readonly origin?: { readonly startedBy: 'shell' | 'systemd'; readonly port: number | null };
   readonly link: MapLink;
 }
 
@@ -187,7 +191,7 @@ export interface MapNode {
   /** What the API server reports. `unregistered`: it has no Node object. */
   readonly condition: 'ready' | 'notReady' | 'unregistered';
   /** What is really so. `off`: the whole host is down. */
-  readonly kubelet: 'running' | 'stopped' | 'paused' | 'off';
+  readonly kubelet: 'running' | 'stopped' | 'paused' | 'off' | 'notStarted';
   /** The kubelet's version, in a picture that is about versions. */
   readonly version?: string;
   readonly isCordoned: boolean;

@@ -15,8 +15,11 @@ export interface ComponentItem extends KitItem {
   readonly subtitle?: string;
   /** What it is doing: at the bottom of a card, or beside the name of a bar. */
   readonly status?: string;
-  /** `absent`: the run has no such component. `open`: it shows its whole inside. */
-  readonly state?: 'running' | 'down' | 'absent' | 'open';
+  /**
+   * `absent`: the run has no such component. `outline`: it has never been started. `open`: it shows
+   * its whole inside.
+   */
+  readonly state?: 'running' | 'down' | 'absent' | 'outline' | 'open';
   /** Shows the icon that says that a click opens the component. */
   readonly canOpen?: boolean;
   /** It does the current step: its header is solid, and it has a halo. */
@@ -42,6 +45,7 @@ export function createComponentMark(
   const unit = fontSize / BASE_FONT_SIZE;
   const isBar = height < (component.isCompact ? MIN_COMPACT_HEIGHT : MIN_CARD_HEIGHT) * unit;
   const isOpen = state === 'open' || (state === 'running' && component.isActive && !isBar);
+  const isHollow = state === 'absent' || state === 'outline';
   const [radius, left] = [RADIUS * unit, (component.isCompact ? 8 : PADDING) * unit];
   const headerHeight = isBar ? height : getHeaderHeight(component) * unit;
   const headerWidth = width - 2 * left - (canOpen || state === 'down' ? 20 * unit : 0);
@@ -53,7 +57,7 @@ export function createComponentMark(
   const nameY = isBar ? height / 2 : 15 * unit;
 
   const parts: MarkPart[] = component.isActive ? createHalo(bounds, radius) : [];
-  if (!isBar && state !== 'absent')
+  if (!isBar && !isHollow)
     parts.push({
       path: buildHeader(width, headerHeight, radius, 0.65 * unit),
       fill: isOpen ? 'tone' : 'wash',
@@ -97,8 +101,8 @@ export function createComponentMark(
         radius,
         stroke: state === 'down' ? 'fail' : 'tone',
         strokeWidth: 1.3 * unit,
-        ...(state !== 'absent' && { fill: isBar ? 'wash' : 'card' }),
-        ...((state === 'absent' || state === 'down') && { dash: '5 4' }),
+        ...(!isHollow && { fill: isBar ? 'wash' : 'card' }),
+        ...((isHollow || state === 'down') && { dash: '5 4' }),
       },
       parts,
       texts: texts.filter(({ text }) => text !== '' && text !== '…'),

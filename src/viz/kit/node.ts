@@ -10,6 +10,8 @@ export interface NodeItem extends KitItem {
   readonly name: string;
   /** The Node's Ready condition is not True. */
   readonly isNotReady?: boolean;
+  /** A machine whose kubelet has never run, so that it is no node yet. */
+  readonly isOutline?: boolean;
   /** A taint or a cordon keeps new pods out. Add a tag that says which. */
   readonly isClosed?: boolean;
   /** Omit it in a picture that is not about the kubelet. */
@@ -63,6 +65,11 @@ export function createNodeMark(node: NodeItem, bounds: Area, fontSize = BASE_FON
       { path: buildRect(stripe), fill: 'card', stroke: 'ink', strokeWidth: 1 },
       { path: buildStripes(stripe), fill: 'ink' },
     );
+  if (node.isOutline)
+    return createKitMark('node', node, 'muted', bounds, {
+      body: { radius: 2, stroke: 'tone', strokeWidth: 1.3 * unit, dash: '5 4' },
+      texts: header.texts,
+    });
   return createKitMark('node', node, 'kubelet', bounds, {
     body: {
       radius: 2,

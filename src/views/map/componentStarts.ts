@@ -1,0 +1,39 @@
+/** Which components have been started, and by what, on machines where a cluster is being built. */
+
+import type { MachineComponentView, MachineView } from '../../sim/node/types';
+import type { MapProcess } from './mapModel';
+
+export interface ComponentStarts {
+  /** The machines began without a cluster. */
+  readonly wasEmpty: boolean;
+  /** The entities that have never run there. */
+  readonly neverStarted: ReadonlySet<string>;
+  /** Those of them whose component runs on another machine, so that they are not missed. */
+  readonly unneeded: ReadonlySet<string>;
+  /** Adds to a component whether it has ever run, and what started it if that was no pod. */
+  readonly withStart: <Process extends MapProcess>(process: Process) => Process;
+}
+
+export function findComponentStarts(machines: readonly MachineView[]): ComponentStarts {
+  const wasEmpty = machines.some((machine) => machine.wasEmpty);
+  const rows = machines.flatMap(({ components }) => components);
+  const neverRun = wasEmpty ? rows.filter(({ state }) => state === 'never') : [];
+  const neverStarted = new Set(neverRun.map(({ entity }) => entity));
+  const hasRunElsewhere = ({ component }: MachineComponentView) =>
+    component !== 'kubelet' &&
+    rows.some((other) => other.component === component && other.state !== 'never');
+  return {
+    wasEmpty,
+    neverStarted,
+    unneeded: new Set(neverRun.filter(hasRunElsewhere).map(({ entity }) => entity)),
+    withStart(process) {
+      const row = rows.find(({ entity }) => entity === process.active?.id);
+      if (row === undefined) return process;
+      if (neverStarted.has(row.entity)) return { ...process, isOutline: true };
+      const { state, startedBy, port } = row;
+      return state === 'running' && (startedBy === 'shell' || startedBy === 'systemd')
+        ? { ...process, origin: { startedBy, port } }
+        : process;
+    },
+  };
+}

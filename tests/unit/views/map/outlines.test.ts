@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest';
+import { observeWorld } from '../../../../src/sim/inspection/observer';
+import { layoutMachines } from '../../../../src/views/machines/layoutMachines';
+import { buildMachinesModel } from '../../../../src/views/machines/machinesModel';
+import { buildMapModel } from '../../../../src/views/map/buildMapModel';
+import { layoutMap } from '../../../../src/views/map/layoutMap';
+import { type Command, runCommands } from '../../../support/stepRuns';
+import { findClashes, LANGS, readTexts } from './mapChecks';
+
+const STAGE = { width: 914, height: 598 };
+const SIZES = [STAGE, { width: 660, height: 594 }, { width: 370, height: 430 }];
+const FLAGS = '--server https://localhost:6443 --token secret --insecure-skip-tls-verify';
+
+/** Ten seconds apart, from the tenth second on. */
+const history = runCommands(
+  {
+    controlPlane: { name: 'controlplane', terminal: 'controlplane', empty: true },
+    nodes: [{ name: 'node01' }],
+  },
+  [
+    'etcd &',
+    'openssl genrsa -out sa.key; echo secret,admin,1 > tokens.csv',
+    'kube-apiserver --etcd-servers=http://127.0.0.1:2379 --token-auth-file=tokens.csv --service-account-key-file=sa.key --service-account-signing-key-file=sa.key --service-account-issuer=https://a &',
+    `kubectl ${FLAGS} create deployment web --image=nginx`,
+    'pkill etcd',
+  ].map((command): Command => [{ do: 'kubectl', command }, 10]),
+);
+
+function draw(seconds: number, size = STAGE, lang: 'en' | 'ko' = 'en') {
+  const at = seconds * 1e6;
+  const world = history.worldAt(history.stepAt(at));
+  const objects = observeWorld(world, at, (id) => history.event(id), history.runContext);
+  const model = buildMapModel(objects);
+  return {
+    map: layoutMap(model, size, { lang }),
+    machines: layoutMachines(buildMachinesModel(objects, model), model, size, { lang }),
+  };
+}
+
+test('empty machines show outlines, and no failure', () => {
+  const { map, machines } = draw(9);
+  expect(readTexts(map, 'kit-component').filter((text) => text.endsWith('not started'))).toEqual([
+    'kube-controller-manager | not started',
+    'kube-scheduler | not started',
+    'kube-apiserver | not started',
+    'etcd | not started',
+  ]);
+  expect(readTexts(map, 'control plane')).toEqual(['Control plane | 0 of 4 components running']);
+  expect(readTexts(map, 'kubelet/node01')).toEqual(['node01', 'kubelet not started']);
+  expect(readTexts(machines, 'kit-pod')).toEqual(
+    Array(4).fill(expect.stringMatching(/not started$/)),
+  );
+});
+
+test('an outline fills when its program starts, and the next one names the work that waits', () => {
+  const { map, machines } = draw(49);
+  expect(readTexts(map, 'card apiserver')).toEqual([
+    'kube-apiserver | Started from the shell · port 6443',
+  ]);
+  expect(readTexts(map, 'status controller-manager')[0]?.replaceAll(' | ', ' ')).toBe(
+    'Deployment web waits for this component.',
+  );
+  expect(readTexts(map, 'control plane')).toEqual(['Control plane | 2 of 4 components running']);
+  expect(readTexts(machines, 'apiserver/')).toContain('kube-apiserver | serving · from the shell');
+});
+
+test('a component that has run and ended is stopped, not an outline', () => {
+  const { map, machines } = draw(59);
+  expect(readTexts(map, 'status etcd')).toEqual(['Stopped. Nothing can be stored.']);
+  expect(readTexts(machines, 'etcd/')).toContain('etcd | not running');
+});
+
+test.each(LANGS)('no text touches another, in %s', (lang) => {
+  const drawings = [9, 49, 59].flatMap((at) =>
+    SIZES.flatMap((size) => Object.values(draw(at, size, lang))),
+  );
+  expect(drawings.flatMap(findClashes)).toEqual([]);
+});
