@@ -55,7 +55,11 @@ export function getActionEntries(history: History, step: number): TranscriptEntr
       | Action
       | undefined;
     if (event.id >= step) break;
-    if (action === undefined || action.do === 'hangup' || !own.has(`${event.at} ${action.do}`))
+    if (
+      action === undefined ||
+      /^(hangup|openPart)$/.test(action.do) ||
+      !own.has(`${event.at} ${action.do}`)
+    )
       continue;
     const continued = previous && continuesCommand(previous, event) ? entries.pop() : undefined;
     const entry = continued ?? { ...EMPTY_ENTRY, event: event.id, since: event.at };

@@ -52,6 +52,7 @@ type PlayerQueryName =
   | 'divergence'
   | 'lessonWarnings'
   | 'commandEnd'
+  | 'runsSetup'
   | 'explain'
   | 'fingerprint'
   | 'missedActions'
@@ -195,6 +196,7 @@ const playerQueryHandlers: {
     (await import('./scenarioChecks')).needsBarePackets(history.input.scenario),
   commandEnd: async (context, request) =>
     (await import('./transcript')).findCommandEnd(context, request),
+  runsSetup: async (context) => (await import('./transcript')).runsSetup(context),
   transcript: async (context, request) =>
     (await import('./transcript')).buildTranscript(context, request),
   checksumMismatch: ({ history }, { checksums }) => findChecksumMismatch(history, checksums),

@@ -92,6 +92,13 @@ export async function findCommandEnd(
   }
 }
 
+export function runsSetup({ world }: PlayerQueryContext): boolean {
+  const state = world.entities.get('kubectl/kubectl')?.state as KubectlState | undefined;
+  return (
+    state?.commands.some(({ line, endedAt }) => endedAt === null && isSetupLine(line)) ?? false
+  );
+}
+
 /** The events at which a command starts, prints or ends, in the computed part of a run. */
 interface ConsoleEventIndex {
   readonly events: Readonly<Record<ConsoleTool, SimEvent[]>>;
@@ -152,6 +159,7 @@ function getKubectlEntries(history: History, step: number): TranscriptEntry[] {
         command === visible.at(-1) && { sessionNames: listSessionNames(terminal.session) }),
       ...(command.isStreaming && { isStreaming: true }),
       ...(command.unsimulated !== undefined && { isUnsimulated: true }),
+      ...(endedAt !== null && (exit ?? 0) !== 0 && { hasFailed: true }),
       ...(command.showed?.some(({ part }) => part === 'logs') && { showsLogs: true }),
       ...(savedEvent !== undefined && { savedEvent }),
       event: event?.id ?? 0,

@@ -333,6 +333,8 @@ export interface TranscriptEntry {
   readonly isStreaming?: true;
   /** It was stopped at something that is not simulated. */
   readonly isUnsimulated?: true;
+  /** It has ended with an exit code other than 0. */
+  readonly hasFailed?: true;
   readonly showsLogs?: true;
   /** What an action that has no command line does, in words. */
   readonly phrase?: { readonly en: string; readonly ko: string };
@@ -358,6 +360,8 @@ export interface Queries extends ComponentQueries {
     request: { readonly tool: ConsoleTool; readonly within: number };
     response: number | null;
   };
+  /** Whether the hidden setup of a guide's part is still running at the cursor. */
+  runsSetup: { request: Record<string, never>; response: boolean };
   /** Completions for the last word of a console line. */
   completions: {
     request: { readonly tool: ConsoleTool; readonly before: string; readonly at?: number };

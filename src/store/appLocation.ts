@@ -31,7 +31,10 @@ export const TALK_PAGE = {
   title: { en: 'Build a talk', ko: '강의 만들기' },
 } as const;
 
-export const LABS_PAGE = { link: '#/labs', title: { en: 'Labs', ko: '실습' } } as const;
+export const LABS_PAGE = {
+  link: '#/labs',
+  title: { en: 'Labs and guides', ko: '실습·가이드' },
+} as const;
 
 /** A shipped lab, or a scenario document with a `lab` section. */
 export type LabSource =

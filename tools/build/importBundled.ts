@@ -3,6 +3,7 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 
 /** Inside node_modules, so that the bundle can resolve its dependencies. */
@@ -21,6 +22,16 @@ export async function importBundled<Module>(entry: string): Promise<Module> {
     configFile: false,
     logLevel: 'error',
     publicDir: false,
+    plugins: [
+      {
+        // This module finds the package's folders from its own place.
+        name: 'package-url',
+        transform: (code, id) =>
+          id.endsWith('src/cli/packageFiles.ts')
+            ? code.replaceAll('import.meta.url', JSON.stringify(pathToFileURL(id)))
+            : null,
+      },
+    ],
     build: {
       ssr: entry,
       outDir,

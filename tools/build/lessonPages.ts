@@ -14,6 +14,7 @@ import { CARD, renderLessonPage } from './lessonArticle';
 import { createCardRenderer, type FlattenedSvg } from './lessonCard';
 import { getLessonFacts } from './lessonFacts';
 
+export { readShippedGuide } from '../../src/cli/shippedGuides';
 export { toCatalogEntry } from '../../src/features/home/catalogEntry';
 export { computeRevision } from '../../src/scenario/revisions';
 export { getHeadStart, parseScenarioCached } from './drawFigure';

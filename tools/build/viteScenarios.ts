@@ -11,10 +11,11 @@ type LessonPagesModule = typeof import('./lessonPages');
 /**
  * Compiles scenario files at build time: `import scenario from './x.yaml'`. The page then needs
  * neither the YAML library nor the schemas for bundled scenarios, and an invalid one fails the
- * build. `./x.yaml?entry` gives the catalog entry, `./x.yaml?digest` a lesson's digest,
+ * build. `./x.yaml?entry` gives the catalog entry, `./x.yaml?summary` its summary,
+ * `./x.yaml?digest` a lesson's digest,
  * `./x.yaml?passages` its text for search,
  * `./x.yaml?map` the home page's map (which imports each drawing on demand, as
- * `./x.yaml?map-0-en`), and `./x.yaml?text` the source. For a lab, `./x.yaml?lab` gives its entry in
+ * `./x.yaml?map-0-en`), and `./x.yaml?text` the source. For a lab or a guide's `README.md`, `?lab` gives its entry in
  * the list and `./x.yaml?document` the document before a seed is applied. In a build,
  * `headStart` is the URL of the
  * precomputed start of the run, and each scenario gets a static page under `s/` (docs/links.md).
@@ -28,7 +29,8 @@ export function scenariosPlugin(): Plugin {
     enforce: 'pre',
     async load(id) {
       const [file = '', query = ''] = id.split('?');
-      if (!file.endsWith('.yaml')) return null;
+      const guideId = /public\/guides\/([^/]+)\/README\.md$/.exec(file)?.[1];
+      if (!file.endsWith('.yaml') && guideId === undefined) return null;
       this.addWatchFile(file);
       const text = readFileSync(file, 'utf8');
       lessonPages ??= importBundled<LessonPagesModule>('tools/build/lessonPages.ts');
@@ -40,8 +42,11 @@ export function scenariosPlugin(): Plugin {
         renderHomeMap,
         getHeadStart,
         computeRevision,
+        readShippedGuide,
       } = await lessonPages;
-      const parsed = parseScenarioCached(text);
+      // JSON is YAML too.
+      const yaml = guideId === undefined ? text : JSON.stringify(readShippedGuide(guideId));
+      const parsed = parseScenarioCached(yaml);
       if ('scenario' in parsed) {
         const { scenario } = parsed;
         if (/public\/(?:scenarios|examples)\//.test(file))
@@ -58,6 +63,7 @@ export function scenariosPlugin(): Plugin {
           lab: () => ({ ...toLabEntry(scenario), revision }),
           digest: () => buildDigest(scenario),
           passages: () => buildSearchPage(scenario),
+          summary: () => scenario.description,
           entry: () => toCatalogEntry(scenario),
         };
         const exported = (await exportsByQuery[query]?.()) ?? { ...scenario, revision };
@@ -100,7 +106,17 @@ function toLabEntry({
 }: Scenario): Omit<LabEntry, 'revision'> {
   if (lab === undefined) throw new Error(`${id} has no "lab" section`);
   const { chapter, order, lessons } = lab;
-  return { id, title, summary: description, level, minutes, chapter, order, lessons };
+  return {
+    id,
+    title,
+    summary: description,
+    level,
+    minutes,
+    chapter,
+    order,
+    lessons,
+    ...(lab.parts && { isGuide: true }),
+  };
 }
 
 /** The module of one drawing for a query such as `map-0-en`, or of the list of drawings for `map`. */

@@ -15,13 +15,19 @@ import {
   MAX_QUESTION_CHARS,
 } from '../../protocols/assignment/formats';
 import { encodePayload } from '../../protocols/link/link';
+import { formatGuideProblem } from '../../scenario/guides/types';
 import { withoutSolution } from '../../scenario/labs/withoutSolution';
+import { readDocument } from '../../scenario/read';
 import { createSizeProblem } from '../../scenario/sizeProblem';
 import { parseScenario } from '../../scenario/yaml';
-import { LABS_PAGE } from '../../store/appLocation';
+import { LABS_PAGE, type LabSource } from '../../store/appLocation';
+import { findGuides } from '../guides/findGuides';
+import { useGuideTexts } from '../guides/guideTexts';
+import { handedGuide } from '../guides/homework';
 import { LabsBar } from '../labs/LabsBar';
 import { COURSE_LABS, LAB_CHAPTERS } from '../labs/labCourse';
 import { useLabTexts } from '../labs/labTexts';
+import { GUIDE_ENTRIES, loadCurrentRevision } from '../labs/shippedLabs';
 import { readIncomingFile } from '../share/incomingFile';
 import { useAssignmentTexts } from './assignmentTexts';
 import { FileButton, focusOnMount, useDroppedInput } from './inputs';
@@ -32,6 +38,10 @@ interface PickedLab {
   readonly entry: string | LabDocument;
   readonly title: LocalizedText;
   readonly minutes: number;
+}
+
+function isShippedGuide(entry: PickedLab['entry']): boolean {
+  return GUIDE_ENTRIES.some(({ id }) => id === getLabId(entry));
 }
 
 export function NewAssignmentPage() {
@@ -53,6 +63,7 @@ export function NewAssignmentPage() {
 
 function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment) => void }) {
   const [texts, labTexts] = [useAssignmentTexts(), useLabTexts()];
+  const guideTexts = useGuideTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const [title, setTitle] = useState('');
   const [question, setQuestion] = useState('');
@@ -65,24 +76,53 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
       ...(isOn ? [lab] : []),
     ]);
 
-  async function addFiles(files: readonly File[]): Promise<void> {
-    const found: string[] = [];
-    for (const file of files) {
+  /** Adds a valid lab or guide. Returns why it cannot be graded, if so. */
+  function addDocument(document: object, name?: string): string[] {
+    const read = readDocument(document);
+    if (!('scenario' in read) || read.scenario.lab === undefined) return [texts.notLab(name ?? '')];
+    const { title, minutes, lab } = read.scenario;
+    if (lab.goals.length === 0) return [guideTexts.needsCheck(name ?? title[lang])];
+    // A valid scenario has a name.
+    toggle({ entry: withoutSolution(document as LabDocument), title, minutes }, true);
+    return [];
+  }
+
+  /** A guide goes into the assignment as a document, because its solutions are in its text. */
+  async function addGuide(source: LabSource): Promise<void> {
+    const document =
+      source.kind === 'lab'
+        ? (await loadCurrentRevision(source.id).catch(() => null))?.document
+        : source.document;
+    setProblems(document ? addDocument(document) : [labTexts.unfetched]);
+  }
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a guide is handed over before the page opens
+  useEffect(() => {
+    const source = handedGuide.getState();
+    handedGuide.setState(null, true);
+    if (source !== null) void addGuide(source);
+  }, []);
+
+  async function addFiles(
+    files: readonly File[],
+    entries: readonly (File | FileSystemEntry)[] = files,
+  ): Promise<void> {
+    const guides = await findGuides({ name: '', text: '', files: entries });
+    const found = [
+      ...(guides?.course.problems.map(formatGuideProblem) ?? []),
+      ...(guides?.course.guides.flatMap(({ document, path }) => addDocument(document, path)) ?? []),
+    ];
+    for (const file of guides === null ? files : []) {
       const { text, largeFile } = await readIncomingFile(file);
       const parsed = largeFile ? { problems: [createSizeProblem(file.size)] } : parseScenario(text);
       if ('problems' in parsed)
         for (const { line, column, message, fix } of parsed.problems.slice(0, 3))
           found.push(`${file.name}:${line}:${column}: ${message}; ${fix}`);
-      else if (parsed.scenario.lab === undefined) found.push(texts.notLab(file.name));
-      else {
-        const { title, minutes } = parsed.scenario;
-        // A valid scenario has a name.
-        toggle({ entry: withoutSolution(parsed.document as LabDocument), title, minutes }, true);
-      }
+      else found.push(...addDocument(parsed.document, file.name));
     }
     setProblems(found);
   }
-  useDroppedInput(({ files }) => void addFiles(files));
+  const onFailed = () => setProblems([guideTexts.unfetched]);
+  useDroppedInput(({ files, entries }) => void addFiles(files, entries).catch(onFailed));
 
   function create(event: FormEvent): void {
     event.preventDefault();
@@ -105,7 +145,11 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
         <input
           type="checkbox"
           checked={position >= 0}
-          onChange={({ target }) => toggle(lab, target.checked)}
+          onChange={({ target }) =>
+            target.checked && isShippedGuide(lab.entry)
+              ? void addGuide({ kind: 'lab', id: getLabId(lab.entry) })
+              : toggle(lab, target.checked)
+          }
         />
         <span>
           {lab.title[lang]} <small>{labTexts.minutes(lab.minutes)}</small>
@@ -147,13 +191,28 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
               )}
             </fieldset>
           ))}
+          {GUIDE_ENTRIES.length > 0 && (
+            <fieldset>
+              <legend>{guideTexts.guides}</legend>
+              {GUIDE_ENTRIES.map((guide) =>
+                renderChoice(
+                  picked.find(({ entry }) => getLabId(entry) === guide.id) ?? {
+                    ...guide,
+                    entry: guide.id,
+                  },
+                ),
+              )}
+            </fieldset>
+          )}
           <fieldset>
             <legend>{texts.ownLabs}</legend>
-            {picked.filter(({ entry }) => typeof entry !== 'string').map(renderChoice)}
+            {picked
+              .filter(({ entry }) => typeof entry !== 'string' && !isShippedGuide(entry))
+              .map(renderChoice)}
             <FileButton
               label={texts.addFiles}
               multiple
-              onChosen={(files) => void addFiles(files)}
+              onChosen={(files) => void addFiles(files).catch(onFailed)}
             />
           </fieldset>
         </div>

@@ -21,7 +21,7 @@ import { LabWorkspace } from '../labs/LabWorkspace';
 import { readValue, useStorageVersion, writeValue } from '../labs/labStorage';
 import { useLabTexts } from '../labs/labTexts';
 import { getWorkKey } from '../labs/openLab';
-import { StatusMark } from '../labs/StatusMark';
+import { STATUS_MARKS, StatusMark } from '../labs/StatusMark';
 import { readWork } from '../labs/savedWork';
 import { useAssignmentTexts } from './assignmentTexts';
 import { RESULT_MARKS } from './GradeTableRow';
@@ -170,8 +170,6 @@ function Student({ opened }: { readonly opened: OpenedAssignment }) {
     </Frame>
   );
 }
-
-const STATUS_MARKS = { new: 'empty', started: 'half', solved: 'done' } as const;
 
 function isReload(): boolean {
   const [entry] = performance.getEntriesByType('navigation');

@@ -10,7 +10,7 @@ import { getExtensionMicros } from '../../scenario/runEnd';
 import { VIEWER_CLIENT } from '../../sim/client/types';
 import { findEtcdLane } from '../../sim/consistency/types';
 import { runsEtcdctl } from '../../sim/etcd/ctl/commandText';
-import { findTextEdits } from '../../sim/text/textEdits';
+import { applyTextEdits, findTextEdits } from '../../sim/text/textEdits';
 import { tryOpenKubectlEdit } from '../../store/kubectlEdit';
 import { isPlaying } from '../../store/playback';
 import { canExtendRun } from '../../store/runExtension';
@@ -245,6 +245,39 @@ export async function openEditor(
   await openEditor(orrery, await performAction(orrery, { do: 'input', edits }));
 }
 
+/** Later lines wait until an edit has been saved. */
+let savingEdit: Promise<unknown> = Promise.resolve();
+
+/**
+ * Runs `kubectl edit` and saves the text that the page's editor has made of `opened`. Only the changed
+ * lines are recorded, which keeps a link short, and lets a guide repeat the edit at another time.
+ */
+export function saveKubectlEdit(orrery: Orrery, command: string, opened: string, saved: string) {
+  const edits = findTextEdits(opened, saved);
+  // kubectl merges the draft of an older version itself, and a list has another text.
+  const isPlain =
+    opened !== '' &&
+    !/^kind: List$/m.test(opened) &&
+    edits.every(({ remove }) => !remove.includes('resourceVersion:'));
+  async function save(): Promise<unknown> {
+    if (!isPlain) return orrery.session.act([{ do: 'kubectl', command, stdin: saved }]);
+    const output = await performAction(orrery, { do: 'kubectl', command });
+    await orrery.session.waitUntilSettled();
+    // A slow server opens the editor after the first output.
+    const transcript = output?.at(-1)?.editor ? output : await queryTranscript(orrery);
+    const file = transcript.findLast(({ editor }) => editor)?.editor;
+    if (file === undefined) return;
+    const fits = typeof applyTextEdits(file.text, edits) === 'string';
+    return performAction(orrery, {
+      do: 'input',
+      edits: fits ? edits : findTextEdits(file.text, saved),
+    });
+  }
+  // A crashed run shows its own error.
+  savingEdit = save().catch(() => undefined);
+  return savingEdit;
+}
+
 /** One plain command on the workstation is an `etcdctl` action, as in the lessons' tasks. */
 async function needsShell(orrery: Orrery, line: ConsoleLine): Promise<boolean> {
   const kube = orrery.store.getState().run?.input.scenario.cluster.kube;
@@ -285,11 +318,15 @@ async function waitForEditor({ store, session }: Orrery): Promise<void> {
       resolve();
     });
   });
+  await savingEdit;
   await session.waitUntilSettled();
 }
 
 /** Resolves with the transcript once it has the output. Nothing here waits for the steps. */
-async function performAction(orrery: Orrery, action: Action): Promise<ConsoleState['transcript']> {
+export async function performAction(
+  orrery: Orrery,
+  action: Action,
+): Promise<ConsoleState['transcript']> {
   const player = getStepPlayer(orrery);
   const { at, end } = orrery.store.getState().instant;
   if (at >= end.at) player.nextTime ??= at;

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { Menu } from '../../components/Menu';
+import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import {
   BUILDER_PAGE,
@@ -12,6 +13,8 @@ import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
 import { OfflineStatus } from './HomeBar';
 import { useHomeTranslate } from './texts';
+
+const ExampleList = lazyComponent(() => import('./ExampleList'));
 
 interface Props {
   readonly examples: readonly CatalogEntry[];
@@ -46,15 +49,7 @@ export function Shortcuts({ examples, isIndexOpen, onIndex }: Props) {
           isOpen={isOpen}
           onOpen={setOpen}
         >
-          <ul className="home-examples">
-            {examples.map(({ id, title, summary }) => (
-              <li key={id}>
-                <a href={`#/s/${id}`}>
-                  {title[lang]} <small>{summary?.[lang]}</small>
-                </a>
-              </li>
-            ))}
-          </ul>
+          <ExampleList examples={examples} />
         </Menu>
         {[TALK_PAGE, BUILDER_PAGE, NEW_LESSON_PAGE].map(({ link, title }) => (
           <a key={link} href={link}>

@@ -7,6 +7,7 @@ import type { Goal, GoalResult, Lab } from '../../scenario/labs/types';
 import { LabText } from './LabText';
 import { useLabTexts } from './labTexts';
 import { findMistake, MistakeNote } from './MistakeNote';
+import { ShellCheck } from './ShellCheck';
 import { type MarkKind, StatusMark } from './StatusMark';
 import { type ChecklistState, withLastTrials } from './useChecklist';
 
@@ -64,24 +65,27 @@ export function scrollIntoTask(element: HTMLElement | null): void {
   pane.scrollTop = Math.min(top, Math.max(pane.scrollTop, bottom - pane.clientHeight));
 }
 
-function GoalRow({
+export function GoalRow({
   goal,
   result,
   mistake,
-  isOld,
+  isOld = false,
+  showsScript = false,
 }: {
   readonly goal: Goal;
   readonly result: GoalResult | undefined;
-  readonly mistake: GoalResult | undefined;
-  readonly isOld: boolean;
+  readonly mistake?: GoalResult | undefined;
+  readonly isOld?: boolean;
+  /** A lab's shell check could give the cause away. */
+  readonly showsScript?: boolean;
 }) {
   const texts = useLabTexts();
   const { status = 'unchecked', brokenAt, connectionError, checks = [] } = result ?? {};
   const hasFailed = status === 'unmet' && (goal.kind !== 'state' || result?.isDeadEnd === true);
   const marks: Record<typeof status, MarkKind> = {
     met: 'done',
-    unmet: hasFailed ? 'failed' : 'empty',
-    unchecked: goal.kind === 'trial' ? 'untested' : 'empty',
+    unmet: hasFailed ? 'failed' : goal.part === undefined ? 'empty' : 'untested',
+    unchecked: goal.kind === 'trial' || goal.part !== undefined ? 'untested' : 'empty',
   };
   const notes = {
     state: '',
@@ -95,7 +99,11 @@ function GoalRow({
       <StatusMark kind={marks[status]} />
       <div>
         <span className="sr-only">{texts.goalStatus[status]}: </span>
-        <LabText text={goal.text} />
+        {goal.check === undefined ? (
+          <LabText text={goal.text} />
+        ) : (
+          <ShellCheck {...{ goal, result, showsScript }} />
+        )}
         {notes[goal.kind] !== '' && (
           <small className={hasFailed ? 'failed' : ''}>{notes[goal.kind]}</small>
         )}

@@ -3,16 +3,15 @@ import { useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { LabEntry } from '../../scenario/labs/types';
+import { GuideList } from '../guides/GuideList';
 import { LabsBar } from './LabsBar';
 import { COURSE_LABS, LAB_CHAPTERS } from './labCourse';
 import { useLabTexts } from './labTexts';
 import { getLabStatus, type LabStatus } from './labWork';
-import { StatusMark } from './StatusMark';
+import { STATUS_MARKS, StatusMark } from './StatusMark';
 import { useAllWork } from './savedWork';
 
 const ProgressDialog = lazyComponent(() => import('../progress/ProgressDialog'));
-
-const STATUS_MARKS = { new: 'empty', started: 'half', solved: 'done' } as const;
 
 /** The shipped labs by chapter, with the student's progress. */
 export function LabList() {
@@ -44,6 +43,7 @@ export function LabList() {
             </a>
           )}
         </div>
+        <GuideList />
         <ol className="labs-chapters">
           {LAB_CHAPTERS.map(({ chapter, number, labs }) => (
             <li key={chapter.slug} className={`tone-${chapter.component ?? 'ink'}`}>

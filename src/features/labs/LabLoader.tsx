@@ -1,6 +1,9 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { formatPath } from '../../scenario/read';
 import { LABS_PAGE, type LabSource } from '../../store/appLocation';
+import { CourseError, isUnlinked } from '../guides/courses';
+import { GuideProblems } from '../guides/GuideProblems';
+import { useGuideTexts } from '../guides/guideTexts';
 import { subscribeToStorage } from './labStorage';
 import { useLabTexts } from './labTexts';
 import { needsReopening, type OpenedLab, type OpenLabResult, openLab } from './openLab';
@@ -8,7 +11,7 @@ import { needsReopening, type OpenedLab, type OpenLabResult, openLab } from './o
 export type LabLoad =
   | OpenLabResult
   | { readonly status: 'loading' }
-  | { readonly status: 'unfetched'; readonly retry: () => void };
+  | { readonly status: 'unfetched'; readonly retry: () => void; readonly error: unknown };
 
 const LOADING: LabLoad = { status: 'loading' };
 
@@ -24,7 +27,9 @@ export function useLab(source: LabSource, seed: number | undefined): LabLoad {
     }
     function open(chosenSeed: number | undefined): void {
       const retry = () => open(chosenSeed);
-      void openLab(source, chosenSeed).then(show, () => show({ status: 'unfetched', retry }));
+      void openLab(source, chosenSeed).then(show, (error) =>
+        show({ status: 'unfetched', retry, error }),
+      );
     }
     open(seed);
     const unsubscribe = subscribeToStorage(() => {
@@ -48,16 +53,29 @@ interface Props {
 
 /** Renders its children once the lab is open, and until then says why it is not. */
 export function LabLoader({ source, load, children }: Props) {
-  const texts = useLabTexts();
+  const [texts, guideTexts] = [useLabTexts(), useGuideTexts()];
   if (load.status === 'opened') return children(load.opened);
   if (load.status === 'loading') return <main id="stage" tabIndex={-1} data-busy="true" />;
   return (
     <main id="stage" tabIndex={-1} className="labs-sheet">
       <div role="alert" className="labs-problem">
-        {load.status === 'missing' && <h1>{texts.missing('id' in source ? source.id : '')}</h1>}
+        {load.status === 'missing' && (
+          <h1>
+            {isUnlinked(source)
+              ? guideTexts.openAgain
+              : texts.missing('id' in source ? source.id : '')}
+          </h1>
+        )}
         {load.status === 'unfetched' && (
           <>
-            <h1>{texts.unfetched}</h1>
+            {load.error instanceof CourseError ? (
+              <>
+                <h1>{texts.invalid}</h1>
+                <GuideProblems title={guideTexts.notOpened} problems={load.error.problems} />
+              </>
+            ) : (
+              <h1>{texts.unfetched}</h1>
+            )}
             <button type="button" className="btn" onClick={load.retry}>
               {texts.retry}
             </button>

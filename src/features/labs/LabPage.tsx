@@ -1,6 +1,9 @@
-import { useMemo } from 'react';
-import { useOrreryState } from '../../hooks/useOrrery';
+import { useMemo, useState } from 'react';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { type AppLocation, LABS_PAGE } from '../../store/appLocation';
+import { isUnlinked } from '../guides/courses';
+import { ignoreClick, useLabClicks } from '../talk/clicks';
 import { CopyAttemptLink } from './AttemptLink';
 import { LabLoader, useLab } from './LabLoader';
 import { LabsBar } from './LabsBar';
@@ -8,6 +11,14 @@ import { LabWorkspace } from './LabWorkspace';
 import { LAB_CHAPTERS } from './labCourse';
 import { useLabTexts } from './labTexts';
 import { getTaskLesson, readAttempt } from './openLab';
+
+const GuideMenu = lazyComponent(async () => ({
+  default: (await import('../guides/GuideTools')).GuideMenu,
+}));
+const OwnGuideNotice = lazyComponent(async () => ({
+  default: (await import('../guides/GuideTools')).OwnGuideNotice,
+}));
+const ReportDialog = lazyComponent(() => import('../guides/ReportDialog'));
 
 export type LabPlace = Extract<AppLocation, { readonly page: 'lab' }>;
 
@@ -30,6 +41,12 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
   const isPresented = useOrreryState(({ view }) => (view.talk ?? view.presenting) !== null);
   const { source } = place;
   const { load, replayed } = useLinkedLab(place);
+  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
+  useLabClicks(useOrrery().store, load.status === 'loading' ? ignoreClick : null);
+  const guide =
+    load.status === 'opened' && load.opened.lab.parts !== undefined ? load.opened : null;
+  const [tested, setTested] = useState<typeof guide>(null);
+  const guideProps = guide && { opened: guide, onTest: () => setTested(guide) };
   const isShown = ({ id }: { readonly id: string }) => source.kind === 'lab' && id === source.id;
   const own = LAB_CHAPTERS.find(({ labs }) => labs.some(isShown));
   const lesson = load.status === 'opened' ? getTaskLesson(load.opened) : null;
@@ -44,7 +61,11 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
         }
         title={title}
         heading={load.status === 'opened' ? title : undefined}
-        share={load.status === 'opened' && <CopyAttemptLink opened={load.opened} />}
+        share={
+          load.status === 'opened' &&
+          !isUnlinked(source) && <CopyAttemptLink opened={load.opened} />
+        }
+        more={guideProps && <GuideMenu {...guideProps} />}
       >
         {own !== undefined && !isPresented && (
           <span className="wide-only">
@@ -53,8 +74,19 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
           </span>
         )}
       </LabsBar>
+      {guideProps && !isPresented && <OwnGuideNotice {...guideProps} />}
+      {tested !== null && tested === guide && (
+        <ReportDialog opened={tested} onClose={() => setTested(null)} />
+      )}
       <LabLoader source={source} load={load}>
-        {(opened) => <LabWorkspace opened={opened} replayed={replayed} hasTitle={false} />}
+        {(opened) => (
+          <LabWorkspace
+            opened={opened}
+            replayed={replayed}
+            mode={guide && isInTalk ? 'talk' : 'practice'}
+            hasTitle={false}
+          />
+        )}
       </LabLoader>
     </div>
   );

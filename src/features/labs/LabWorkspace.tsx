@@ -9,6 +9,7 @@ import {
   useCallback,
   useEffect,
   useMemo,
+  useRef,
   useState,
 } from 'react';
 import { type Command, type CommandFinder, findCommand, useKeyboard } from '../../hooks/keymap';
@@ -16,8 +17,16 @@ import { lazyComponent } from '../../hooks/lazyModule';
 import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { HidesCausesContext } from '../../hooks/viewProps';
 import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
+import type { Store } from '../../store/store';
 import { PromptContext } from '../console/promptContext';
 import { runCommand } from '../playback/keyboardCommands';
+import {
+  type ClickHandler,
+  ignoreClick,
+  playNextStep,
+  showPreviousStep,
+  useLabClicks,
+} from '../talk/clicks';
 import { Workspace } from '../workspace/Workspace';
 import { LabMenus } from './LabMenus';
 import { LabNotices, ReplayNotice } from './LabNotices';
@@ -28,6 +37,7 @@ import { type ChecklistState, useChecklist } from './useChecklist';
 import { useSlide } from './useSlide';
 
 const ManifestsDialog = lazyComponent(() => import('../manifests/ManifestsDialog'));
+const GuidePane = lazyComponent(() => import('../guides/GuidePane'));
 const StageTools = lazyComponent(() => import('./StageTools'));
 const TaskPrompt = lazyComponent(() => import('./TaskPrompt'));
 
@@ -38,7 +48,7 @@ export interface LabWorkspaceProps {
   readonly replayed?: Attempt | null;
   /**
    * `exam` has no hints, solution or links. `assignment` has hints, but no solution or links.
-   * `preview` has everything, and saves nothing.
+   * `preview` has everything, and saves nothing. Nor does `talk`, in which a guide starts afresh.
    */
   readonly mode?: LabMode;
   /** False if the page's header names the lab. */
@@ -48,12 +58,13 @@ export interface LabWorkspaceProps {
 }
 
 const NO_WORK = { actions: [] };
+const savesWork = (mode?: LabMode) => mode !== 'preview' && mode !== 'talk';
 
 export function LabWorkspace(props: LabWorkspaceProps) {
   const { opened, replayed = null, mode } = props;
   const page = useOrrery();
   const run = useMemo(
-    () => createLabRun(page, opened, replayed ?? (mode === 'preview' ? NO_WORK : null)),
+    () => createLabRun(page, opened, replayed ?? (savesWork(mode) ? null : NO_WORK)),
     [page, opened, replayed, mode],
   );
   const [started, setStarted] = useState<LabRun | null>(null);
@@ -64,7 +75,7 @@ export function LabWorkspace(props: LabWorkspaceProps) {
   return (
     started === run && (
       <OrreryContext value={run.orrery}>
-        <RunningLab {...props} run={run} />
+        <RunningLab {...props} run={run} page={page.store} />
       </OrreryContext>
     )
   );
@@ -90,22 +101,43 @@ const findLabCommand: CommandFinder<Command> = (keystroke, allowsCharacters) => 
   return command !== null && LAB_COMMANDS.includes(command) ? command : null;
 };
 
-function RunningLab({ run, ...props }: LabWorkspaceProps & { readonly run: LabRun }) {
+interface RunningLabProps extends LabWorkspaceProps {
+  readonly run: LabRun;
+  readonly page: Store;
+}
+
+function RunningLab({ run, page, ...props }: RunningLabProps) {
   const { opened, replayed = null, mode = 'practice', hasTitle = true, renderExtra } = props;
-  const { store, session } = useOrrery();
+  const orrery = useOrrery();
+  const { store, session } = orrery;
+  const isGuide = opened.lab.parts !== undefined;
+  const isSaved = replayed === null && savesWork(mode);
   const checklistState = useChecklist(opened.lab);
   const [isRevealed, setRevealed] = useState(false);
   const manifests = useOrreryState(({ view }) => view.manifests);
+  const teaches = opened.lab.isGuided || (isGuide && opened.lab.assigned === undefined);
   // An open component explains its decisions, which would solve the lab.
-  const isBare = useOrreryState(hasMap) && !isRevealed && replayed === null && !opened.lab.isGuided;
+  const isBare = useOrreryState(hasMap) && !isRevealed && replayed === null && !teaches;
   useEffect(() => {
     if (isBare && getStagePanel(store.getState())?.name !== 'machines')
       showMainPanel(store, 'cluster');
   }, [store, isBare]);
   const slide = useSlide(opened.lab);
+  const guideClicker = useRef<ClickHandler>(null);
+  const onClick = useCallback<ClickHandler>(
+    async (direction) => {
+      if (isGuide) return (guideClicker.current ?? ignoreClick)(direction);
+      await orrery.session.waitForEdits();
+      return direction > 0 ? playNextStep(orrery, false) : showPreviousStep(orrery);
+    },
+    [orrery, isGuide],
+  );
+  useLabClicks(page, onClick);
   const isSolved = checklistState.judgment?.passed === true;
   const prompt = useMemo(() => {
     const { lab } = opened;
+    // A guide's own commands take the place of the terminal's examples.
+    if (lab.parts !== undefined) return false;
     return lab.isGuided || lab.draft !== undefined ? (
       <TaskPrompt lab={lab} isSolved={isSolved} />
     ) : null;
@@ -143,21 +175,31 @@ function RunningLab({ run, ...props }: LabWorkspaceProps & { readonly run: LabRu
         <HidesCausesContext value={isBare}>
           <Workspace
             task={
-              <TaskPane
-                {...{ opened, mode, hasTitle }}
-                isSaved={replayed === null && mode !== 'preview'}
-                state={checklistState}
-                onReveal={setRevealed}
-                onStartOver={run.startOver}
-              >
-                {renderExtra?.(checklistState)}
-              </TaskPane>
+              isGuide ? (
+                <GuidePane
+                  {...{ opened, isSaved, slide }}
+                  hasLinks={mode === 'practice' && !hasTitle}
+                  state={checklistState}
+                  clicker={guideClicker}
+                >
+                  {renderExtra?.(checklistState)}
+                </GuidePane>
+              ) : (
+                <TaskPane
+                  {...{ opened, mode, hasTitle, isSaved }}
+                  state={checklistState}
+                  onReveal={setRevealed}
+                  onStartOver={run.startOver}
+                >
+                  {renderExtra?.(checklistState)}
+                </TaskPane>
+              )
             }
             slide={slide}
             menus={<LabMenus opened={opened} onStartOver={run.startOver} />}
             tools={<StageTools lab={opened.lab} />}
             notices={
-              <LabNotices opened={opened} replayed={replayed} isPreview={mode === 'preview'} />
+              <LabNotices opened={opened} replayed={replayed} isPreview={!savesWork(mode)} />
             }
             isBare={isBare}
             isNested={mode === 'preview'}

@@ -14,11 +14,12 @@ interface Props {
   /** For a page that has no heading below the header. */
   readonly heading?: string | undefined;
   readonly share?: ReactNode;
+  readonly more?: ReactNode;
   readonly children?: ReactNode;
 }
 
 /** The header of every lab page, and the notices below it. */
-export function LabsBar({ back, title, heading, share, children }: Props) {
+export function LabsBar({ back, title, heading, share, more, children }: Props) {
   const { store } = useOrrery();
   useEffect(() => {
     // The app resets the title whenever its store changes.
@@ -31,7 +32,12 @@ export function LabsBar({ back, title, heading, share, children }: Props) {
   }, [store, title]);
   return (
     <>
-      <Header title={heading} back={back && { href: back.link, text: back.text }} share={share}>
+      <Header
+        title={heading}
+        back={back && { href: back.link, text: back.text }}
+        share={share}
+        more={more}
+      >
         <div className="labs-bar-middle">{children}</div>
       </Header>
       <Notice />

@@ -1,5 +1,7 @@
 export type MarkKind = 'empty' | 'half' | 'done' | 'failed' | 'untested';
 
+export const STATUS_MARKS = { new: 'empty', started: 'half', solved: 'done' } as const;
+
 /** Shows a status by shape as well as color. The caller supplies its text. */
 export function StatusMark({ kind }: { readonly kind: MarkKind }) {
   return (

@@ -18,7 +18,7 @@ import { buildLabLink, findUnusedSeed, type OpenedLab } from './openLab';
 import { readWork, updateWork } from './savedWork';
 import { type ChecklistState, countMetGoals, withLastTrials } from './useChecklist';
 
-export type LabMode = 'practice' | 'exam' | 'assignment' | 'preview';
+export type LabMode = 'practice' | 'exam' | 'assignment' | 'preview' | 'talk';
 
 /** On a phone, a longer task would push its goals out of view. */
 const MAX_UNFOLDED_CHARS = 120;

@@ -141,9 +141,10 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       const explicit = { lang: false, theme: false, rate: false };
       const route = { kind: 'custom', document: null } as const;
       // An open component would point at the cause.
-      const panels = scenario.cluster.kube !== null && {
-        panels: [scenario.cluster.kube.controlPlane ? 'machines' : 'cluster'] as const,
-      };
+      const panels = scenario.cluster.kube !== null &&
+        lab.parts === undefined && {
+          panels: [scenario.cluster.kube.controlPlane ? 'machines' : 'cluster'] as const,
+        };
       store.setState({
         place: { page: 'stage', route, explicit, ...panels, notice: null },
         // The console takes the focus only if it opens by itself.
@@ -151,7 +152,7 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
           ...DEFAULT_VIEW,
           rate: scenario.rate,
           free: true,
-          dock: replayed || lab.isGuided || lab.draft ? 'terminal' : null,
+          dock: replayed || lab.isGuided || lab.draft || lab.parts ? 'terminal' : null,
         },
       });
       resetConsoleForRun('');

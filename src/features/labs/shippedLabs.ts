@@ -1,4 +1,4 @@
-/** The files in public/labs, validated at build time. Each document is fetched when it is opened. */
+/** The labs and guides in public, validated at build time. A document is fetched when it is opened. */
 
 import { lazyImport } from '../../hooks/lazyModule';
 import type { LabEntry } from '../../scenario/labs/types';
@@ -8,6 +8,7 @@ import {
   type StoredRevision,
   toStoredRevision,
 } from '../../scenario/revisions';
+import { loadCourseGuide } from '../guides/courses';
 import { bundledScenarios } from '../home/bundledScenarios';
 
 /** Sorted by `order`. A list groups them by chapter. */
@@ -19,13 +20,27 @@ export const LAB_ENTRIES: readonly LabEntry[] = Object.values(
   }),
 ).sort((a, b) => a.order - b.order);
 
+export const GUIDE_ENTRIES: readonly LabEntry[] = Object.values(
+  import.meta.glob<LabEntry>('../../../public/guides/*/README.md', {
+    query: '?lab',
+    import: 'default',
+    eager: true,
+  }),
+).sort((a, b) => a.order - b.order);
+
 const documentLoaders = new Map(
   Object.entries(
-    import.meta.glob<object>('../../../public/labs/*.yaml', {
-      query: '?document',
-      import: 'default',
-    }),
-  ).map(([path, load]) => [path.replace(/.*\/|\.yaml$/g, ''), lazyImport(load)]),
+    import.meta.glob<object>(
+      ['../../../public/labs/*.yaml', '../../../public/guides/*/README.md'],
+      {
+        query: '?document',
+        import: 'default',
+      },
+    ),
+  ).map(([path, load]) => [
+    path.replace(/.*public\/\w+\/|\.yaml$|\/README\.md$/g, ''),
+    lazyImport(load),
+  ]),
 );
 
 const loadArchive = lazyImport(() => import('../home/storedRevisions'));
@@ -34,7 +49,8 @@ const loadArchive = lazyImport(() => import('../home/storedRevisions'));
 export async function loadCurrentRevision(id: string): Promise<StoredRevision | null> {
   const document =
     (await documentLoaders.get(id)?.()) ??
-    (await bundledScenarios.read(id))?.summary?.task?.document;
+    (await bundledScenarios.read(id))?.summary?.task?.document ??
+    (await loadCourseGuide(id));
   return document === undefined ? null : toStoredRevision(document);
 }
 

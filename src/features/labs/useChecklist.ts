@@ -68,6 +68,7 @@ export function useChecklist(lab: Lab): ChecklistState {
   const isJudged = last?.actions === actions && !isOutdated;
   const isJudging = judgedActions === actions;
   const looksComplete =
+    lab.goals.length > 0 &&
     preview !== null &&
     preview.at >= (actions.at(-1)?.at ?? Number.POSITIVE_INFINITY) &&
     preview.goals.every(({ kind, status }) => kind === 'trial' || status === 'met');

@@ -12,7 +12,7 @@ export function useSlide(lab: Lab): Slide | undefined {
     () =>
       store.subscribe(({ run }, before) => {
         const added = run?.input.actions.slice(before.run?.input.actions.length ?? Infinity) ?? [];
-        if (added.some(({ action }) => String(action.do) !== 'openPart')) setOpen(false);
+        if (added.some(({ action }) => action.do !== 'openPart')) setOpen(false);
       }),
     [store],
   );

@@ -12,6 +12,7 @@ import { canExtendRun } from '../../store/runExtension';
 import { changeView } from '../../store/store';
 import type { IncomingInput } from '../../store/view';
 import { actionTexts } from '../actions/texts';
+import { saveKubectlEdit } from '../console/consoleController';
 import {
   createApplyAction,
   MAX_MANIFEST_CHARS,
@@ -242,6 +243,7 @@ export function KubectlEditEditor({ line, onDone }: { line: string; onDone: () =
       onChange={setDrafts}
       onDone={onDone}
       line={line}
+      opened={liveObject.text}
       original={isCompared && liveObject.text !== '' ? liveObject.text : undefined}
       note=""
     >
@@ -269,6 +271,8 @@ interface ManifestEditorProps {
   readonly onChange: (drafts: readonly ManifestDraft[]) => void;
   readonly onDone: () => void;
   readonly line?: string;
+  /** The object that `line` edits, as the cluster has it. */
+  readonly opened?: string;
   readonly original?: string | undefined;
   readonly note: string;
   /** Additional toolbar buttons. */
@@ -280,11 +284,13 @@ function ManifestEditor({
   onChange,
   onDone,
   line,
+  opened = '',
   original,
   note,
   children,
 }: ManifestEditorProps) {
-  const { session } = useOrrery();
+  const orrery = useOrrery();
+  const { session } = orrery;
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = manifestTexts[lang];
   const obstacle = useOrreryState(getActionObstacle);
@@ -336,10 +342,6 @@ function ManifestEditor({
   async function send(): Promise<void> {
     if (!canSend) return;
     const { docs, accepted } = report;
-    const action =
-      line === undefined
-        ? createApplyAction(drafts, docs, new Set(accepted.keys()))
-        : ({ do: 'kubectl', command: line, stdin: draft.text } as const);
     // Accepted manifests are now in the run; only rejected ones still count as edits.
     if (report.noResponseReason === null)
       savedDrafts.set(
@@ -349,7 +351,10 @@ function ManifestEditor({
           isEdited: fileDraft.isEdited && errors.some(({ file }) => file === fileDraft.name),
         })),
       );
-    const applied = session.act([action]);
+    const applied =
+      line === undefined
+        ? session.act([createApplyAction(drafts, docs, new Set(accepted.keys()))])
+        : saveKubectlEdit(orrery, line, opened, draft.text);
     onDone();
     await applied;
   }

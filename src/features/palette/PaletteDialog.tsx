@@ -14,8 +14,10 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { CatalogEntry } from '../../store/services/library';
 import { changeView, select } from '../../store/store';
 import { getSecondLang } from '../../store/view';
+import { withSummaries } from '../home/exampleSummaries';
 import { useDigests } from '../home/useDigests';
 import { COURSE_LABS } from '../labs/labCourse';
+import { GUIDE_ENTRIES } from '../labs/shippedLabs';
 import { useAnswerSearch, withAnswers } from './answers/answerEntries';
 import { buildPaletteEntries, filterPaletteEntries, getExampleQueries } from './paletteEntries';
 import type { PaletteContext, PaletteEntry, PaletteGroup } from './paletteEntry';
@@ -82,7 +84,11 @@ function PaletteSearch({ onClose, onPick }: Props) {
   const catalog = useCatalog();
   const { lessons } = useDigests();
   const entries = useMemo(
-    () => buildPaletteEntries(state, catalog, lessons, COURSE_LABS),
+    () =>
+      buildPaletteEntries(state, withSummaries(catalog), lessons, [
+        ...GUIDE_ENTRIES,
+        ...COURSE_LABS,
+      ]),
     [state, catalog, lessons],
   );
   const findAnswers = useAnswerSearch();

@@ -6,6 +6,7 @@ import { LABS_PAGE, TALK_PAGE } from '../../store/appLocation';
 import type { CatalogEntry, LessonDigest } from '../../store/services/library';
 import { buildHomeChapters } from '../home/homeChapters';
 import { reviewTexts } from '../review/reviewTexts';
+import { formatLabTitle } from './answers/passages';
 import type { PaletteEntry } from './paletteEntry';
 
 /** Until the digests have loaded, a lesson is found by its title and the glossary's terms. */
@@ -71,7 +72,11 @@ export function getReviewEntries(catalog: readonly CatalogEntry[]): PaletteEntry
 
 const LAB_PAGES = [
   { ...TALK_PAGE, keywords: 'lecture teach slides 수업 발표' },
-  { ...LABS_PAGE, keywords: 'hands-on exercises tasks troubleshooting 랩 과제 연습 문제 해결' },
+  {
+    ...LABS_PAGE,
+    keywords:
+      'hands-on exercises tasks troubleshooting guides tutorials markdown killercoda 가이드 튜토리얼 랩 과제 연습 문제 해결',
+  },
   {
     link: '#/exam',
     title: { en: 'Exam practice', ko: '모의시험' },
@@ -95,9 +100,9 @@ const LAB_PAGES = [
 ];
 
 export function getLabEntries(entries: readonly LabEntry[]): PaletteEntry[] {
-  const labs = entries.map(({ id, title, summary }) => ({
+  const labs = entries.map(({ id, title, summary, isGuide }) => ({
     link: `#/lab/${id}`,
-    title: { en: `Lab: ${title.en}`, ko: `실습: ${title.ko}` },
+    title: formatLabTitle(title, isGuide),
     detail: summary,
     keywords: id,
   }));

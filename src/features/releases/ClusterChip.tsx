@@ -1,7 +1,7 @@
 /** The chip beside a run's title, which names the cluster and changes it. */
 
 import { useState } from 'react';
-import { Dropdown, MenuButton } from '../../components/Dropdown';
+import { Dropdown, MenuButton, MenuGroup } from '../../components/Dropdown';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { getRunCluster } from '../../scenario/runCluster';
@@ -19,6 +19,9 @@ export function ClusterChip() {
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const actions = useOrreryState(({ branches }) => getCurrentBranch(branches).actions);
   const isLive = useOrreryState(({ run }) => run?.input.now !== undefined);
+  const shippedId = useOrreryState(
+    ({ place }) => 'route' in place && place.route.kind === 'scenario' && place.route.id,
+  );
   if (scenario === undefined) return null;
   const cluster = getRunCluster(scenario, actions);
   const releases = listRunReleases(cluster);
@@ -37,6 +40,19 @@ export function ClusterChip() {
       >
         {!release && <LabSettings />}
         {release && !isLive && <ClusterSettingsForm cluster={cluster} />}
+        {cluster.kube && !isLive && (
+          <MenuGroup title={texts.startOn}>
+            {Object.entries(texts.starts).map(([id, name]) => (
+              <MenuButton
+                key={id}
+                aria-pressed={id === shippedId}
+                onClick={() => id === shippedId || location.assign(`#/s/${id}`)}
+              >
+                {name}
+              </MenuButton>
+            ))}
+          </MenuGroup>
+        )}
         {release && (
           <div className="menu-list">
             <MenuButton aria-haspopup="dialog" onClick={() => setComparing(true)}>

@@ -6,13 +6,18 @@ import type { Lang } from '../../i18n/text';
 import { getFileKind } from '../../protocols/assignment/findInText';
 import { encodePayload, formatLink, parseLink } from '../../protocols/link/link';
 import { containsLink, repairLink } from '../../protocols/link/repair';
+import { MARKDOWN_PATH } from '../../scenario/guides/types';
 import { createSizeProblem } from '../../scenario/sizeProblem';
 import type { Problem } from '../../scenario/types';
 import { parseScenario } from '../../scenario/yaml';
 import { BUILDER_PAGE, PENDING_PAGE } from '../../store/appLocation';
 import { changeView, type Store } from '../../store/store';
 import type { IncomingInput } from '../../store/view';
+import { FileButton } from '../assignments/inputs';
+import { mayHoldGuides } from '../guides/findGuides';
+import { GuideOpener } from '../guides/GuideOpener';
 import { isManifestText, SCENARIO_PATTERN } from '../manifests/documents';
+import { canPickFolder } from '../manifests/folderPicker';
 import ProgressDialog from '../progress/ProgressDialog';
 import { isProgressText } from '../progress/progressFile';
 import { readIncomingFile } from './incomingFile';
@@ -23,9 +28,13 @@ import { readIncomingFile } from './incomingFile';
 export default function OpenDialog({ incoming }: { readonly incoming: IncomingInput }) {
   const { store } = useOrrery();
   const labels = openDialogTexts[useOrreryState(({ view }) => view.lang)];
-  const isHandledElsewhere = findOtherHandler(store, incoming) !== null;
-  useEffect(() => findOtherHandler(store, incoming)?.(store, incoming), [store, incoming]);
-  if (isHandledElsewhere) return null;
+  const [noGuide, setNoGuide] = useState<IncomingInput | null>(null);
+  // The manifest editor takes whatever is dropped on it.
+  const mayBeGuide =
+    noGuide !== incoming && store.getState().view.manifests === null && mayHoldGuides(incoming);
+  const handler = mayBeGuide ? null : findOtherHandler(store, incoming);
+  useEffect(() => handler?.(store, incoming), [handler, store, incoming]);
+  if (handler !== null) return null;
   if (isProgressText(incoming.text))
     return (
       <ProgressDialog incoming={incoming} onClose={() => changeView(store, { incoming: null })} />
@@ -45,10 +54,40 @@ export default function OpenDialog({ incoming }: { readonly incoming: IncomingIn
             </button>
           </header>
           <p className="hint-text">{labels.about}</p>
-          <OpenForm incoming={incoming} onOpened={close} />
+          {mayBeGuide ? (
+            <GuideOpener
+              incoming={incoming}
+              takesManifests={isOnKube(store) || store.getState().place.page === 'build'}
+              onOther={() => setNoGuide(incoming)}
+            >
+              <OpenForm
+                incoming={isOneText(incoming) ? incoming : NO_INPUT}
+                opensAtOnce={false}
+                onOpened={close}
+              />
+            </GuideOpener>
+          ) : (
+            <OpenForm incoming={incoming} opensAtOnce onOpened={close} />
+          )}
         </>
       )}
     </Modal>
+  );
+}
+
+const NO_INPUT: IncomingInput = { name: '', text: '' };
+
+/** Whether the input is one Markdown text, which can be corrected in the dialog. */
+function isOneText({ name, files = [], largeFile }: IncomingInput): boolean {
+  return files.length <= 1 && largeFile === undefined && (name === '' || MARKDOWN_PATH.test(name));
+}
+
+function isOnKube(store: Store): boolean {
+  const { run, place } = store.getState();
+  return (
+    (run?.input.scenario.cluster.kube != null && ['stage', 'lesson'].includes(place.page)) ||
+    ['lab', 'exam'].includes(place.page) ||
+    (place.page === 'assignment' && place.address.kind === 'assignment')
   );
 }
 
@@ -62,18 +101,14 @@ function findOtherHandler(store: Store, { name, text, files = [], largeFile }: I
   if (['assignment', 'hand-in'].includes(getFileKind(text) ?? '')) return null;
   if (largeFile !== undefined && files.length <= 1)
     return MANIFEST_PATTERN.test(text) && !SCENARIO_PATTERN.test(text) ? openInPendingTool : null;
-  const { run, place, view } = store.getState();
-  const isOnKube =
-    (run?.input.scenario.cluster.kube != null && ['stage', 'lesson'].includes(place.page)) ||
-    ['lab', 'exam'].includes(place.page) ||
-    (place.page === 'assignment' && place.address.kind === 'assignment');
+  const { view } = store.getState();
   const isManifest =
     files.length > 1 || (name !== '' && text === '') || MANIFEST_PATTERN.test(text);
   const isDump =
     isPendingToolInput(text) &&
     /allocatable|nodes are available/.test(text) &&
     view.manifests === null;
-  if (isOnKube && isManifest && !isDump && !SCENARIO_PATTERN.test(text))
+  if (isOnKube(store) && isManifest && !isDump && !SCENARIO_PATTERN.test(text))
     return openInManifestEditor;
   if (isPendingToolInput(text)) return openInPendingTool;
   const isFolder =
@@ -107,7 +142,13 @@ function openInPendingTool(store: Store, input: IncomingInput): void {
 
 type Problems = Extract<OpenResult, { problems: unknown }>['problems'];
 
-function OpenForm({ incoming, onOpened }: { incoming: IncomingInput; onOpened: () => void }) {
+interface OpenFormProps {
+  readonly incoming: IncomingInput;
+  readonly opensAtOnce: boolean;
+  readonly onOpened: () => void;
+}
+
+function OpenForm({ incoming, opensAtOnce, onOpened }: OpenFormProps) {
   const { store } = useOrrery();
   const labels = openDialogTexts[useOrreryState(({ view }) => view.lang)];
   const [{ name, text }, setIncoming] = useState(incoming);
@@ -115,7 +156,8 @@ function OpenForm({ incoming, onOpened }: { incoming: IncomingInput; onOpened: (
   const field = useRef<HTMLTextAreaElement>(null);
 
   async function open(input: IncomingInput): Promise<void> {
-    if (isProgressText(input.text)) return changeView(store, { incoming: input });
+    const isNewGuide = input !== incoming && mayHoldGuides(input);
+    if (isNewGuide || isProgressText(input.text)) return changeView(store, { incoming: input });
     const handler = findOtherHandler(store, input);
     if (handler !== null) return handler(store, input);
     if (input.largeFile !== undefined) {
@@ -134,10 +176,16 @@ function OpenForm({ incoming, onOpened }: { incoming: IncomingInput; onOpened: (
     window.location.hash = result.fragment;
   }
 
+  function openFiles(files: File[]): void {
+    const [first] = files;
+    if (first !== undefined)
+      void readIncomingFile(first).then((input) => open({ ...input, files }));
+  }
+
   // Dropped or pasted input opens without further confirmation.
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a newly received file opens automatically
   useEffect(() => {
-    if (incoming.text !== '') void open(incoming);
+    if (opensAtOnce && incoming.text !== '') void open(incoming);
   }, [incoming]);
 
   function selectPosition(line: number, column: number): void {
@@ -204,19 +252,10 @@ function OpenForm({ incoming, onOpened }: { incoming: IncomingInput; onOpened: (
             {labels.fixInEditor}
           </button>
         )}
-        <label className="btn file-button">
-          {labels.choose}
-          <input
-            type="file"
-            accept=".yaml,.yml,.json,.txt"
-            onChange={({ currentTarget }) => {
-              const file = currentTarget.files?.[0];
-              if (file !== undefined) void readIncomingFile(file).then(open);
-              // Reset the input so that the same file can be chosen again.
-              currentTarget.value = '';
-            }}
-          />
-        </label>
+        <FileButton label={labels.choose} multiple onChosen={openFiles} />
+        {canPickFolder() && (
+          <FileButton label={labels.chooseFolder} isFolder onChosen={openFiles} />
+        )}
       </p>
     </form>
   );
@@ -226,6 +265,7 @@ interface OpenDialogTexts {
   readonly title: string;
   readonly about: string;
   readonly choose: string;
+  readonly chooseFolder: string;
   readonly text: string;
   readonly open: string;
   readonly fixInEditor: string;
@@ -236,10 +276,11 @@ interface OpenDialogTexts {
 }
 
 const en: OpenDialogTexts = {
-  title: 'Open a scenario',
+  title: 'Open a scenario or guide',
   about:
-    'Choose a file, drop one anywhere on the page, or paste a document or a link. It stays on this computer.',
+    'Choose, drop or paste a scenario, a link, a Markdown handout, or a folder or zip with handouts or Killercoda scenarios. It stays on this computer.',
   choose: 'Choose a file…',
+  chooseFolder: 'Choose a folder…',
   text: 'Document or link',
   open: 'Open',
   fixInEditor: 'Fix it in the editor',
@@ -250,10 +291,11 @@ const en: OpenDialogTexts = {
 };
 
 const ko: OpenDialogTexts = {
-  title: '시나리오 열기',
+  title: '시나리오·가이드 열기',
   about:
-    '파일을 고르거나, 페이지 아무 데나 끌어다 놓거나, 문서나 링크를 붙여 넣으세요. 이 컴퓨터 밖으로 나가지 않아요.',
+    '시나리오, 링크, 마크다운 교재, 또는 교재나 Killercoda 시나리오가 든 폴더나 zip을 고르거나 끌어다 놓거나 붙여 넣으세요. 이 컴퓨터 밖으로 나가지 않아요.',
   choose: '파일 고르기…',
+  chooseFolder: '폴더 고르기…',
   text: '문서 또는 링크',
   open: '열기',
   fixInEditor: '편집기에서 고치기',

@@ -2,8 +2,10 @@ import { type FormEvent, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { parseLink } from '../../protocols/link/link';
 import { MAX_TALK_PARTS, type TalkPart } from '../../protocols/talk';
+import { useGuideTexts } from '../guides/guideTexts';
 import { getChapterLessons, LESSON_PATH } from '../home/lessonPath';
 import { COURSE_LABS } from '../labs/labCourse';
+import { GUIDE_ENTRIES } from '../labs/shippedLabs';
 import { createLessonPart, createMomentPart, useCatalog, usePendingMoment } from './talkDraft';
 import { useTalkTexts } from './talkTexts';
 
@@ -15,6 +17,7 @@ interface Props {
 /** The course's lessons and labs, by chapter. */
 export function PartPicker({ parts, onAdd }: Props) {
   const texts = useTalkTexts();
+  const guideTexts = useGuideTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const { lessons, getTitle } = useCatalog();
   const [isPending, setPending] = usePendingMoment();
@@ -25,9 +28,9 @@ export function PartPicker({ parts, onAdd }: Props) {
       ...getChapterLessons(chapter)
         .flatMap(({ id }) => lessons.filter((entry) => entry.id === id))
         .map((entry) => createLessonPart(entry)),
-      ...COURSE_LABS.filter((lab) => lab.chapter === chapter.slug).map(
-        ({ id, minutes }): TalkPart => ({ kind: 'lab', target: id, minutes }),
-      ),
+      ...[...GUIDE_ENTRIES, ...COURSE_LABS]
+        .filter((lab) => lab.chapter === chapter.slug)
+        .map(({ id, minutes }): TalkPart => ({ kind: 'lab', target: id, minutes })),
     ].filter((part) =>
       `${name} ${getTitle(part)} ${part.target}`
         .toLowerCase()
@@ -66,7 +69,8 @@ export function PartPicker({ parts, onAdd }: Props) {
                 </b>
                 <span>{getTitle(part)}</span>
                 <small>
-                  {part.kind === 'lab' && `${texts.lab} · `}
+                  {part.kind === 'lab' &&
+                    `${GUIDE_ENTRIES.some(({ id }) => id === part.target) ? guideTexts.guide : texts.lab} · `}
                   {texts.minutes(part.minutes)}
                 </small>
               </button>

@@ -1,5 +1,6 @@
 /** What a press of the clicker does inside a command, and which page takes the press first. */
 
+import { useEffect } from 'react';
 import type { Orrery } from '../../hooks/useOrrery';
 import type { State, Store } from '../../store/store';
 import { isAtLongWait } from '../steps/stepQueries';
@@ -7,11 +8,22 @@ import { getStepPlayer } from '../steps/useStepPlayer';
 
 export type Direction = 1 | -1;
 
-/**
- * By the page's store, the handler of the lab on it, whose run the page cannot see. It returns false
- * if the talk should go on to another part.
- */
-export const labClickHandlers = new WeakMap<Store, (direction: Direction) => Promise<boolean>>();
+/** Returns false if the talk should go on to another part. */
+export type ClickHandler = (direction: Direction) => Promise<boolean>;
+
+/** By the page's store, the handler of the lab on it, whose run the page cannot see. */
+export const labClickHandlers = new WeakMap<Store, ClickHandler>();
+
+/** Keeps a talk at a lab that is still loading. */
+export const ignoreClick: ClickHandler = async () => true;
+
+export function useLabClicks(page: Store, handler: ClickHandler | null): void {
+  useEffect(() => {
+    if (handler === null) return;
+    labClickHandlers.set(page, handler);
+    return () => void (labClickHandlers.get(page) === handler && labClickHandlers.delete(page));
+  }, [page, handler]);
+}
 
 /** One long wait is skipped for each action, since some never stop waiting. */
 const skippedWaits = new WeakMap<State['branches'], 'computing' | 'done'>();

@@ -53,8 +53,10 @@ export function listCommandSteps(history: History, from = 0, to = Infinity): Com
     });
 }
 
-function isLab({ input }: History): boolean {
-  return input.scenario.lab !== undefined;
+/** A guide teaches, so it hides nothing unless it is homework. */
+function isLab({ input: { scenario } }: History): boolean {
+  const { lab } = scenario;
+  return lab !== undefined && (lab.parts === undefined || lab.assigned !== undefined);
 }
 
 /** A lab's own actions are the fault that the student has to find. */

@@ -232,4 +232,5 @@ export interface LabEntry extends Pick<Lab, 'chapter' | 'order' | 'lessons'> {
   readonly level: 1 | 2 | 3;
   readonly minutes: number;
   readonly revision: string;
+  readonly isGuide?: true;
 }

@@ -22,7 +22,7 @@ export interface Library {
 
 /** What the home page needs to know of every scenario before anything is opened. */
 export interface CatalogEntry extends Pick<Scenario, 'id' | 'title' | 'minutes'> {
-  /** An example's `metadata.summary`. A lesson's is in its digest. */
+  /** An example's `metadata.summary`, which `withSummaries` adds. A lesson's is in its digest. */
   readonly summary?: Scenario['description'];
   /** An example cluster, which has no lesson and is not on the path. */
   readonly isExample?: boolean;

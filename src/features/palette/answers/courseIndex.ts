@@ -4,11 +4,14 @@ import { createAnswerSearch } from './answerSearch';
 import { GLOSSARY_PAGES, type SearchPage } from './passages';
 import { TABLE_PAGES } from './tablePages';
 
-const pages = import.meta.glob<SearchPage>('../../../../public/{scenarios,labs}/*.yaml', {
-  query: '?passages',
-  import: 'default',
-  eager: true,
-});
+const pages = import.meta.glob<SearchPage>(
+  ['../../../../public/{scenarios,labs}/*.yaml', '../../../../public/guides/*/README.md'],
+  {
+    query: '?passages',
+    import: 'default',
+    eager: true,
+  },
+);
 
 export const findAnswers = createAnswerSearch([
   ...GLOSSARY_PAGES,

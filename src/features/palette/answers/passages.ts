@@ -30,3 +30,9 @@ export const GLOSSARY_PAGES: readonly SearchPage[] = GLOSSARY.map(
     passages: [{ ...definition, subject: [name.en, name.ko, ...aliases].join(' ') }],
   }),
 );
+
+export function formatLabTitle({ en, ko }: LocalizedText, isGuide = false): LocalizedText {
+  return isGuide
+    ? { en: `Guide: ${en}`, ko: `가이드: ${ko}` }
+    : { en: `Lab: ${en}`, ko: `실습: ${ko}` };
+}

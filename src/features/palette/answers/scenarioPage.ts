@@ -4,7 +4,7 @@ import { findMatchingVariant } from '../../../player/narration';
 import { SUMMARY_STEP_ID } from '../../../scenario/stepIds';
 import type { Scenario } from '../../../scenario/types';
 import { fillFacts, type RunValues } from '../../home/lessonDigest';
-import type { Passage, SearchPage } from './passages';
+import { formatLabTitle, type Passage, type SearchPage } from './passages';
 
 export function toLessonPage(scenario: Scenario, run: RunValues): SearchPage {
   const { id, title, description, question, lesson, summary } = scenario;
@@ -38,10 +38,17 @@ export function toLabPage(
   { id, title, description, lab }: Scenario,
   errorsByLab: Readonly<Record<string, readonly string[]>>,
 ): SearchPage {
-  const texts = lab === undefined ? [] : [lab.task, ...lab.goals.map(({ text }) => text)];
+  const texts =
+    lab === undefined
+      ? []
+      : [
+          lab.task,
+          ...lab.goals.map(({ text }) => text),
+          ...(lab.parts ?? []).map((part) => part.title),
+        ];
   return {
     kind: 'lab',
-    title: { en: `Lab: ${title.en}`, ko: `실습: ${title.ko}` },
+    title: formatLabTitle(title, lab?.parts !== undefined),
     link: `#/lab/${id}`,
     errors: errorsByLab[id] ?? [],
     passages: [{ ...description, keywords: texts.map(({ en, ko }) => `${en} ${ko}`).join(' ') }],

@@ -1,0 +1,89 @@
+/** The guides at the top of the labs' list. */
+
+import { useMemo } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { changeView } from '../../store/store';
+import { useLabTexts } from '../labs/labTexts';
+import { getLabStatus } from '../labs/labWork';
+import { STATUS_MARKS, StatusMark } from '../labs/StatusMark';
+import { useAllWork } from '../labs/savedWork';
+import { GuideProblems } from './GuideProblems';
+import { type ListedGuide, useGuideLists } from './guideLists';
+import { useGuideTexts } from './guideTexts';
+
+export function GuideList() {
+  const { store } = useOrrery();
+  const texts = useGuideTexts();
+  const lists = useGuideLists();
+  const courses = lists.filter(({ kind }) => kind !== 'shipped');
+  const shipped = lists.find(({ kind }) => kind === 'shipped')?.guides ?? [];
+  return (
+    <ul className="labs-chapters labs-guides">
+      {courses.map(({ kind, title, guides, problems }) => (
+        <li key={kind} className="tone-ink">
+          <header>
+            <h2>{title || texts.course}</h2>
+          </header>
+          <ul>
+            {guides.map((guide) => (
+              <GuideRow key={guide.id} guide={guide} />
+            ))}
+          </ul>
+          {problems.length > 0 && <GuideProblems title={texts.notOpened} problems={problems} />}
+        </li>
+      ))}
+      <li className="tone-ink">
+        <header>
+          <h2>{texts.guides}</h2>
+          <span>{texts.guidesAre}</span>
+        </header>
+        <ul>
+          {shipped.map((guide) => (
+            <GuideRow key={guide.id} guide={guide} />
+          ))}
+          <li>
+            <button
+              type="button"
+              aria-haspopup="dialog"
+              onClick={() => changeView(store, { incoming: { name: '', text: '' } })}
+            >
+              <svg className="labs-mark" viewBox="0 0 20 20" aria-hidden="true">
+                <path d="M10 3v14M3 10h14" />
+              </svg>
+              <b>{texts.openOwn}</b> <small>{texts.openOwnIs}</small>
+            </button>
+          </li>
+        </ul>
+      </li>
+    </ul>
+  );
+}
+
+function GuideRow({ guide }: { readonly guide: ListedGuide }) {
+  const texts = useLabTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const { id, title, summary, link, open } = guide;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a dropped guide's key is a hash of its whole text
+  const key = useMemo(guide.getKey, [title]);
+  const status = getLabStatus(useAllWork(), key);
+  const content = (
+    <>
+      <StatusMark kind={STATUS_MARKS[status]} />
+      <b>{title[lang]}</b>{' '}
+      <small>
+        {[summary?.[lang], status !== 'new' && texts.status[status]].filter(Boolean).join(' · ')}
+      </small>
+    </>
+  );
+  return (
+    <li data-guide={id} data-status={status}>
+      {link === undefined ? (
+        <button type="button" onClick={open}>
+          {content}
+        </button>
+      ) : (
+        <a href={link}>{content}</a>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,81 @@
+/** In the Open dialog: opens the guides among the user's files, or says why it cannot. */
+
+import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
+import { useOrrery } from '../../hooks/useOrrery';
+import type { Course } from '../../scenario/guides/types';
+import { LABS_PAGE } from '../../store/appLocation';
+import { changeView } from '../../store/store';
+import type { IncomingInput } from '../../store/view';
+import { openOwnGuide, ownCourse } from './courses';
+import { type FoundGuides, findGuides } from './findGuides';
+import { GuideProblems } from './GuideProblems';
+import { useGuideTexts } from './guideTexts';
+
+interface Props {
+  readonly incoming: IncomingInput;
+  /** Whether the page has a cluster to which manifests could be applied. */
+  readonly takesManifests: boolean;
+  /** Called if the input is not meant as a guide. */
+  readonly onOther: () => void;
+  /** Shown below the problems, for another try. */
+  readonly children: ReactNode;
+}
+
+export function GuideOpener({ incoming, takesManifests, onOther, children }: Props) {
+  const { store } = useOrrery();
+  const texts = useGuideTexts();
+  const [found, setFound] = useState<FoundGuides | 'reading' | 'unfetched'>('reading');
+  async function open(course: Course): Promise<void> {
+    const [first, second] = course.guides;
+    ownCourse.setState(course, true);
+    if (first !== undefined && second === undefined && course.problems.length === 0)
+      await openOwnGuide(first);
+    else location.hash = LABS_PAGE.link;
+    changeView(store, { incoming: null, manifests: null });
+  }
+  const onRead = useEffectEvent((result: FoundGuides | null) => {
+    if (result === null) onOther();
+    else if (result.course.guides.length === 0 || (result.hasManifests && takesManifests))
+      setFound(result);
+    else void open(result.course);
+  });
+  useEffect(() => {
+    let isCurrent = true;
+    setFound('reading');
+    findGuides(incoming).then(
+      (result) => isCurrent && onRead(result),
+      () => isCurrent && setFound('unfetched'),
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [incoming]);
+
+  if (found === 'reading') return <p role="status">{texts.reading}</p>;
+  if (found === 'unfetched') return <p role="alert">{texts.unfetched}</p>;
+  const { course, hasManifests } = found;
+  const manifestsButton = hasManifests && (
+    <button type="button" className="btn" onClick={onOther}>
+      {texts.asManifests}
+    </button>
+  );
+  if (course.guides.length === 0)
+    return (
+      <>
+        <GuideProblems title={texts.cannotOpen} problems={course.problems} />
+        {manifestsButton}
+        {children}
+      </>
+    );
+  return (
+    <>
+      <p role="alert">{texts.whichUse}</p>
+      <p className="buttons">
+        <button type="button" className="btn primary" onClick={() => void open(course)}>
+          {texts.asGuide}
+        </button>
+        {manifestsButton}
+      </p>
+    </>
+  );
+}

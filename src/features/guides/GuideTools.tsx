@@ -1,0 +1,97 @@
+/** What an instructor does with an open guide: test it, present it, and set it as homework. */
+
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { MenuButton, MenuGroup } from '../../components/Dropdown';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { MAX_TALK_PARTS, type TalkPart } from '../../protocols/talk';
+import { TALK_PAGE } from '../../store/appLocation';
+import { togglePresenting } from '../../store/view';
+import type { OpenedLab } from '../labs/openLab';
+import { createMomentPart, useTalkDraft } from '../talk/talkDraft';
+import { useTalkTexts } from '../talk/talkTexts';
+import { ViewButton } from '../workspace/Header';
+import { useWorkspaceTexts } from '../workspace/texts';
+import { isUnlinked, ownCourse } from './courses';
+import { useGuideTexts } from './guideTexts';
+import { setAsHomework } from './homework';
+
+const PART_MINUTES = 3;
+
+interface Props {
+  readonly opened: OpenedLab;
+  readonly onTest: () => void;
+}
+
+/** The guide's entries in the More menu. */
+export function GuideMenu({ opened, onTest }: Props) {
+  const [texts, workspaceTexts] = [useGuideTexts(), useWorkspaceTexts()];
+  const view = useOrreryState((state) => state.view);
+  return (
+    <MenuGroup title={texts.thisGuide}>
+      <MenuButton aria-haspopup="dialog" onClick={onTest}>
+        {texts.test}
+      </MenuButton>
+      <ViewButton changes={togglePresenting(view)}>
+        {view.presenting === null ? workspaceTexts.present : workspaceTexts.stopPresenting}
+      </ViewButton>
+      {!isUnlinked(opened.source) && <AddGuideToTalk opened={opened} />}
+      <MenuButton onClick={() => setAsHomework(opened)}>{texts.homework}</MenuButton>
+    </MenuGroup>
+  );
+}
+
+function AddGuideToTalk({ opened: { source, scenario, lab } }: Pick<Props, 'opened'>) {
+  const { store } = useOrrery();
+  const texts = useTalkTexts();
+  const [talk, , append] = useTalkDraft();
+  const [status, setStatus] = useState<'addToTalk' | 'added' | 'addFailed'>('addToTalk');
+  async function add(): Promise<void> {
+    const title = scenario.title[store.getState().view.lang].slice(0, 100);
+    const part: TalkPart =
+      source.kind === 'lab'
+        ? { kind: 'lab', target: source.id, title, minutes: 0 }
+        : await createMomentPart({ route: source, view: {} }, title);
+    append({ ...part, minutes: Math.min(90, PART_MINUTES * (lab.parts?.length ?? 1)) });
+    setStatus('added');
+  }
+  return (
+    <button
+      type="button"
+      aria-live="polite"
+      disabled={status !== 'added' && talk.parts.length >= MAX_TALK_PARTS}
+      onClick={() =>
+        status === 'added'
+          ? location.assign(TALK_PAGE.link)
+          : add().catch(() => setStatus('addFailed'))
+      }
+    >
+      {texts[status]}
+    </button>
+  );
+}
+
+/** Tells whoever has dropped the guide what to do before class. */
+export function OwnGuideNotice({ opened, onTest }: Props) {
+  const texts = useGuideTexts();
+  const guide = useStore(ownCourse)?.guides.find(({ id }) => id === opened.scenario.id);
+  const [dismissed, setDismissed] = useState<unknown>(null);
+  if (guide === undefined || guide === dismissed) return null;
+  return (
+    <p className="guide-notice">
+      {isUnlinked(opened.source) ? `${texts.opened} ${texts.tooLarge}` : texts.opened}
+      <button type="button" className="link" aria-haspopup="dialog" onClick={onTest}>
+        {texts.test}
+        {guide.warnings.length > 0 && ` (${texts.warnings(guide.warnings.length)})`}
+      </button>
+      <button
+        type="button"
+        className="quiet"
+        aria-label={texts.close}
+        onClick={() => setDismissed(guide)}
+      >
+        <span aria-hidden="true">✕</span>
+      </button>
+    </p>
+  );
+}

@@ -1,0 +1,19 @@
+import { LABS_PAGE } from '../../store/appLocation';
+import { useGuideLists } from './guideLists';
+import { useGuideTexts } from './guideTexts';
+
+/** Leads from a guide's last part to the next guide of its course, or else to the list. */
+export function NextGuide({ id }: { readonly id: string }) {
+  const texts = useGuideTexts();
+  const own = useGuideLists().find(({ guides }) => guides.some((guide) => guide.id === id));
+  const next = own?.guides[own.guides.findIndex((guide) => guide.id === id) + 1];
+  return next === undefined ? (
+    <a className="btn" href={LABS_PAGE.link}>
+      {texts.finish}
+    </a>
+  ) : (
+    <button type="button" className="btn" onClick={next.open}>
+      {texts.nextGuide}
+    </button>
+  );
+}

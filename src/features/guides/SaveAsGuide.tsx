@@ -1,0 +1,62 @@
+import { useState } from 'react';
+import { saveFile } from '../../components/saveFile';
+import { type Orrery, useOrrery } from '../../hooks/useOrrery';
+import { renameOldKeys } from '../../scenario/oldKeys';
+import { getRunCluster } from '../../scenario/runCluster';
+import { waitForConsole } from '../console/consoleController';
+import { listRunReleases } from '../releases/runReleases';
+import { useWorkspaceTexts } from '../workspace/texts';
+import { writeGuide } from './writeGuide';
+
+/** The keys of a scenario that a guide's front matter has too. */
+const CLUSTER_KEYS = ['cluster', 'objects', 'featureGates', 'etcdVersion'];
+/** A guide cannot start earlier or later. */
+const START_SECONDS = { min: 16, max: 1_800 };
+
+/** A menu item that downloads the current branch's commands and faults as Markdown. */
+export default function SaveAsGuide() {
+  const orrery = useOrrery();
+  const texts = useWorkspaceTexts();
+  const [status, setStatus] = useState<'saveGuide' | 'guideSaved' | 'guideNotSaved'>('saveGuide');
+  const save = async () => saveFile('guide.md', await recordGuide(orrery), 'text/markdown');
+  return (
+    <button
+      type="button"
+      aria-live="polite"
+      onClick={() =>
+        save().then(
+          () => setStatus('guideSaved'),
+          () => setStatus('guideNotSaved'),
+        )
+      }
+    >
+      {texts[status]}
+    </button>
+  );
+}
+
+async function recordGuide({ store, session }: Orrery): Promise<string> {
+  await waitForConsole();
+  await session.waitUntilSettled();
+  await session.waitUntilComputed();
+  const { run, place, view, instant } = store.getState();
+  if (run === null || !('route' in place)) throw new Error('there is no run');
+  const { scenario, seed } = run.input;
+  // Actions at time zero choose the release.
+  const actions = run.input.actions.filter(({ at }) => at > 0);
+  const [release] = listRunReleases(getRunCluster(scenario, run.input.actions));
+  const written =
+    place.route.kind === 'scenario'
+      ? { cluster: place.route.id }
+      : renameOldKeys(Object(place.route.document));
+  const start = Math.min(Math.floor((actions[0]?.at ?? 0) / 1e6), START_SECONDS.max);
+  const settings = {
+    ...Object.fromEntries(Object.entries(written).filter(([key]) => CLUSTER_KEYS.includes(key))),
+    kubeVersion: release?.version,
+    // Generated names, which commands may use, depend on the seed.
+    seed,
+    ...(scenario.timeline.length > 0 && start >= START_SECONDS.min && { start: `${start}s` }),
+  };
+  const transcript = await session.query('transcript', { at: instant.end.at });
+  return writeGuide({ title: scenario.title[view.lang], settings, actions, transcript }, view.lang);
+}

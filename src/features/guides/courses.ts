@@ -1,0 +1,72 @@
+/** The guides that are not shipped: those of the site's course, and those that the user has opened. */
+
+import { createStore } from 'zustand/vanilla';
+import type { LocalizedText } from '../../i18n/text';
+import { formatLink } from '../../protocols/link/link';
+import type { Course, Guide, GuideProblem } from '../../scenario/guides/types';
+import type { LabSource } from '../../store/appLocation';
+
+/** What `orrery start PATH` and `orrery export --guides` add to the site as `course/index.json`. */
+export interface SiteCourse {
+  readonly title: string;
+  readonly guides: readonly {
+    readonly id: string;
+    readonly title: LocalizedText;
+    readonly summary?: LocalizedText;
+  }[];
+  readonly problems?: readonly GuideProblem[];
+}
+
+/** The server could not read the course's files. */
+export class CourseError extends Error {
+  constructor(readonly problems: readonly GuideProblem[]) {
+    super('the course has errors');
+  }
+}
+
+/** The files that were dropped or chosen last. They last as long as the tab. */
+export const ownCourse = createStore<Course | null>()(() => null);
+
+/** Starts the id of a guide that is too large for a link. */
+const UNLINKED_PREFIX = 'dropped-';
+/** Firefox refuses a URL of a million characters, and the student's work needs room too. */
+const MAX_LINK_CHARS = 500_000;
+
+/** The last answers, for when the network drops. The server is asked first, as files may change. */
+const fetched = new Map<string, unknown>();
+
+export async function openOwnGuide({ id, document }: Guide): Promise<void> {
+  const link = await formatLink({ route: { kind: 'custom', document }, view: {} });
+  location.hash = link.length > MAX_LINK_CHARS ? `#/lab/${UNLINKED_PREFIX}${id}` : link;
+}
+
+/** Returns undefined if neither course has the guide. Rejects if it cannot be fetched or read. */
+export async function loadCourseGuide(id: string): Promise<object | undefined> {
+  const own = ownCourse.getState()?.guides.find((guide) => UNLINKED_PREFIX + guide.id === id);
+  if (own !== undefined) return own.document;
+  const course = await loadSiteCourse();
+  if (course?.guides.some((guide) => guide.id === id)) return Object(await fetchJson(id));
+  if (course?.problems?.length) throw new CourseError(course.problems);
+  return undefined;
+}
+
+/** Every site has the list, which is usually empty. The classroom file has no site. */
+export async function loadSiteCourse(): Promise<SiteCourse | null> {
+  if (!globalThis.location?.protocol.startsWith('http')) return null;
+  const course = Object(await fetchJson('index'));
+  return Array.isArray(course.guides) ? course : null;
+}
+
+async function fetchJson(name: string): Promise<unknown> {
+  const response = await fetch(`course/${name}.json`, { cache: 'no-cache' }).catch(() => null);
+  if (response?.status === 422) throw new CourseError((await response.json()).problems);
+  // A host may leave the folder out, and may then answer with a page.
+  if (response?.ok || response?.status === 404)
+    fetched.set(name, await response.json().catch(() => null));
+  if (!fetched.has(name)) throw new Error(`course/${name}.json cannot be fetched`);
+  return fetched.get(name);
+}
+
+export function isUnlinked(source: LabSource): boolean {
+  return source.kind === 'lab' && source.id.startsWith(UNLINKED_PREFIX);
+}

@@ -1,0 +1,65 @@
+/** All guides that can be opened, by where they come from. */
+
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import type { LocalizedText } from '../../i18n/text';
+import type { GuideProblem } from '../../scenario/guides/types';
+import { getWorkKey } from '../labs/openLab';
+import { GUIDE_ENTRIES } from '../labs/shippedLabs';
+import { CourseError, loadSiteCourse, openOwnGuide, ownCourse, type SiteCourse } from './courses';
+
+export interface ListedGuide {
+  readonly id: string;
+  readonly title: LocalizedText;
+  readonly summary?: LocalizedText;
+  readonly minutes?: number;
+  /** Absent for a dropped guide, whose link takes time to build. */
+  readonly link?: string;
+  /** Names the guide in saved work. */
+  getKey(): string;
+  open(): void;
+}
+
+interface GuideList {
+  readonly kind: 'own' | 'site' | 'shipped';
+  readonly title: string;
+  readonly guides: readonly ListedGuide[];
+  readonly problems: readonly GuideProblem[];
+}
+
+export function useGuideLists(): readonly GuideList[] {
+  const own = useStore(ownCourse);
+  const [site, setSite] = useState<SiteCourse | null>(null);
+  useEffect(() => {
+    // Without a network, the other lists still work.
+    void loadSiteCourse().then(setSite, (error) => {
+      if (error instanceof CourseError)
+        setSite({ title: '', guides: [], problems: error.problems });
+    });
+  }, []);
+  const ownGuides = (own?.guides ?? []).map((guide) => ({
+    ...guide,
+    getKey: () => getWorkKey({ kind: 'custom', document: guide.document }),
+    open: () => void openOwnGuide(guide),
+  }));
+  const toList = (
+    kind: GuideList['kind'],
+    course: typeof own | typeof site,
+    guides: ListedGuide[],
+  ) => ({
+    kind,
+    guides,
+    title: course?.title ?? '',
+    problems: course?.problems ?? [],
+  });
+  return [
+    toList('own', own, ownGuides),
+    toList('site', site, site?.guides.map(toLinkedGuide) ?? []),
+    toList('shipped', null, GUIDE_ENTRIES.map(toLinkedGuide)),
+  ].filter(({ guides, problems }) => guides.length + problems.length > 0);
+}
+
+function toLinkedGuide(entry: SiteCourse['guides'][number]): ListedGuide {
+  const link = `#/lab/${entry.id}`;
+  return { ...entry, link, getKey: () => entry.id, open: () => location.assign(link) };
+}

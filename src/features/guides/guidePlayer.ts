@@ -1,0 +1,204 @@
+/** Runs a guide's blocks and turns its pages, for the buttons and for a clicker. */
+
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Orrery } from '../../hooks/useOrrery';
+import type { CodeBlock, GuideStep } from '../../scenario/guides/types';
+import { getOpenPart, turnToPart } from '../../scenario/labs/parts';
+import type { Lab } from '../../scenario/labs/types';
+import type { UserAction } from '../../scenario/types';
+import { getPresentTime } from '../../store/steps';
+import { changeView } from '../../store/store';
+import { splitCommands } from '../console/commandLines';
+import {
+  advanceTime,
+  consoleStore,
+  interruptCommand,
+  performAction,
+  submitLines,
+  waitForConsole,
+} from '../console/consoleController';
+import { getStepPlayer } from '../steps/useStepPlayer';
+import { playNextStep, showPreviousStep } from '../talk/clicks';
+
+/** Lets the cluster react to a setup or to the last command. */
+const PAUSE_SECONDS = 5;
+/** A part's setup is waited for in these steps. One that takes longer goes on in the background. */
+const SETUP_WAIT_SECONDS = [1, 4, 5, 10, 20, 30, 60, 60, 140];
+
+interface Position {
+  /** From 1. */
+  readonly part: number;
+  /** The number of the part's steps that lie behind, counted over all its blocks. */
+  readonly done: number;
+}
+
+export class GuidePlayer {
+  readonly position: StoreApi<Position>;
+  /** Blocks and turns happen in the order of their clicks. */
+  private queue: Promise<void> = Promise.resolve();
+  /** Where the guide was, and how many actions there were, before each press of the clicker. */
+  private readonly presses: (Position & { readonly actionCount: number })[] = [];
+  private isStopped = false;
+
+  constructor(
+    private readonly orrery: Orrery,
+    private readonly lab: Lab,
+    part: number,
+  ) {
+    this.position = createStore(() => ({ part, done: 0 }));
+  }
+
+  private get actions(): readonly UserAction[] {
+    return this.orrery.store.getState().run?.input.actions ?? [];
+  }
+
+  /** Follows undo, redo and other tabs. Returns a function that stops the player. */
+  start(): () => void {
+    this.isStopped = false;
+    const follow = (before?: readonly UserAction[]) => {
+      if (this.actions === before) return;
+      const isRecorded = turnToPart(this.lab, [], 1) !== null;
+      const { part } = this.position.getState();
+      const open = isRecorded ? getOpenPart(this.actions) : part;
+      const isReopened = before === undefined || getOpenPart(before) !== open;
+      if ((open !== part && isReopened) || (this.actions.length === 0 && before?.length))
+        this.position.setState({ part: open, done: 0 });
+    };
+    follow();
+    const unsubscribe = this.orrery.store.subscribe((_, { run }) => follow(run?.input.actions));
+    return () => {
+      this.isStopped = true;
+      unsubscribe();
+    };
+  }
+
+  /** The text changes at once, and the run records the turn after the commands before it. */
+  turnTo(part: number): Promise<void> {
+    this.position.setState({ part, done: 0 });
+    return this.enqueue(async () => {
+      // Later clicks have their own turn. Only a setup must not be passed over.
+      const action = turnToPart(this.lab, this.actions, part);
+      if (action?.do !== 'openPart' || getOpenPart(this.actions) === part) return;
+      await this.leaveThePast(() => true);
+      const wanted = this.position.getState();
+      await performAction(this.orrery, action);
+      await this.orrery.session.waitForEdits();
+      if (wanted.part !== part) this.position.setState(wanted);
+      getStepPlayer(this.orrery).skip();
+      if (action.setup) await this.waitForSetup();
+    });
+  }
+
+  private async waitForSetup(): Promise<void> {
+    for (const seconds of SETUP_WAIT_SECONDS) {
+      await advanceTime(this.orrery, seconds);
+      if (!(await this.orrery.session.query('runsSetup', {}))) break;
+    }
+    await advanceTime(this.orrery, PAUSE_SECONDS);
+  }
+
+  /** `blocks` are those of the open part. */
+  runBlock(blocks: readonly CodeBlock[], block: CodeBlock): Promise<void> {
+    const before = blocks.slice(0, blocks.indexOf(block) + 1);
+    this.position.setState({ done: before.flatMap(({ steps }) => steps).length });
+    return this.enqueue(() => this.runSteps(block, 0, block.steps.length));
+  }
+
+  /**
+   * Plays the next step of the command on screen, or else the next command, or else opens the next
+   * part. `reveal` scrolls toward a block or the text's end, and returns false once that is in view.
+   */
+  async forward(
+    blocks: readonly CodeBlock[],
+    reveal: (block: CodeBlock | undefined) => boolean,
+  ): Promise<boolean> {
+    await this.waitUntilIdle();
+    const { part, done } = this.position.getState();
+    const next = blocks.flatMap((block) => block.steps.map((_, i) => ({ block, i })))[done];
+    const hasMore = next !== undefined || part < (this.lab.parts?.length ?? 0);
+    if (playNextStep(this.orrery, hasMore) || reveal(next?.block)) return true;
+    if (!hasMore) return false;
+    this.presses.push({ part, done, actionCount: this.actions.length });
+    if (next === undefined) await this.turnTo(part + 1);
+    else {
+      this.position.setState({ done: done + 1 });
+      await this.enqueue(() => this.runSteps(next.block, next.i, next.i + 1));
+    }
+    return true;
+  }
+
+  /** Shows the previous step, or else takes the last press back. Returns false at the start. */
+  async backward(): Promise<boolean> {
+    await this.waitUntilIdle();
+    const { part, done } = this.position.getState();
+    if (done > 0 && showPreviousStep(this.orrery)) return true;
+    const press = this.presses.pop();
+    if (press === undefined) {
+      if (part > 1) await this.turnTo(part - 1);
+      return part > 1;
+    }
+    const { session } = this.orrery;
+    for (let left = this.actions.length - press.actionCount; left > 0; left -= 1)
+      await session.undo();
+    await session.waitUntilSettled();
+    this.position.setState({ part: press.part, done: press.done });
+    if (press.done > 0) await getStepPlayer(this.orrery).rewind('last');
+    return true;
+  }
+
+  private async waitUntilIdle(): Promise<void> {
+    await this.queue;
+    await this.orrery.session.waitUntilSettled();
+  }
+
+  private enqueue(work: () => Promise<void>): Promise<void> {
+    const run = async () => {
+      await waitForConsole();
+      await this.orrery.session.waitUntilSettled();
+      if (!this.isStopped) await work();
+    };
+    // A crashed run shows its own error.
+    this.queue = this.queue.then(run).catch(() => undefined);
+    return this.queue;
+  }
+
+  /** An action in the past would replace the later ones. This returns to the last if one matters. */
+  private async leaveThePast(matters: (later: UserAction) => boolean): Promise<void> {
+    const { store, session } = this.orrery;
+    const later = this.actions.filter(({ at }) => at > getPresentTime(store.getState()));
+    if (!later.some(matters)) return;
+    session.step({ at: later.at(-1)?.at ?? 0 });
+    await advanceTime(this.orrery, PAUSE_SECONDS);
+  }
+
+  /** Each command waits for the one before it to settle, as if it were typed. */
+  private async runSteps({ steps, interrupts }: CodeBlock, from: number, to: number) {
+    const { orrery } = this;
+    changeView(orrery.store, { dock: 'terminal', maximized: false });
+    await this.leaveThePast(({ action }) => action.do === 'openPart');
+    const running = consoleStore.getState().transcript?.findLast(({ isRunning }) => isRunning);
+    if (interrupts && from === 0 && running) await interruptCommand(orrery, running);
+    for (const [i, step] of [...steps.entries()].slice(from, to)) {
+      if (this.isStopped) return;
+      if ('hasPlaceholder' in step) {
+        const rest = steps.slice(i, to).flatMap((it) => ('command' in it ? it.command : []));
+        return changeView(orrery.store, { consoleLine: rest.join('\n') });
+      }
+      await this.runStep(step, steps[i + 1]);
+      await orrery.session.waitForEdits();
+      if ('command' in step && consoleStore.getState().rejectedLine !== null) return;
+    }
+  }
+
+  private async runStep(step: GuideStep, next: GuideStep | undefined): Promise<unknown> {
+    if ('wait' in step) return advanceTime(this.orrery, step.wait / 1e6);
+    if ('action' in step) return performAction(this.orrery, step.action);
+    const { command } = step;
+    // The next step saves the file, so the editor need not open.
+    if (next !== undefined && 'action' in next && 'edits' in next.action)
+      return performAction(this.orrery, { do: 'kubectl', command });
+    const asWritten = { tool: 'kubectl', command, source: command } as const;
+    await submitLines(this.orrery, splitCommands(command, 'kubectl') ?? [asWritten]);
+    await waitForConsole();
+  }
+}

@@ -1,0 +1,32 @@
+/** Reads the guides in files that were dropped or chosen. */
+
+import type { CollectedFile } from '../../scenario/grading/submissions';
+import { collectGuideFiles } from '../../scenario/guides/files';
+import { listCodeBlocks, parseGuideText } from '../../scenario/guides/markdown';
+import { readGuides } from '../../scenario/guides/readGuides';
+import type { Course, Guide } from '../../scenario/guides/types';
+import { readDocument } from '../../scenario/read';
+
+const clusterFiles = Object.entries(
+  import.meta.glob<object>('../../../public/examples/*.yaml', {
+    query: '?document',
+    import: 'default',
+    eager: true,
+  }),
+);
+const CLUSTERS = Object.fromEntries(
+  clusterFiles.map(([path, document]) => [path.replace(/.*\/|\.yaml$/g, ''), document]),
+);
+
+export async function readOwnCourse(sources: readonly CollectedFile[]): Promise<Course> {
+  const { files, problems } = await collectGuideFiles(sources);
+  return problems.length > 0 ? { title: '', guides: [], problems } : readGuides(files, CLUSTERS);
+}
+
+/** False for a README that only describes the manifests beside it. */
+export function hasCommands({ document }: Guide): boolean {
+  const read = readDocument(document);
+  const { parts = [], goals = [] } = ('scenario' in read && read.scenario.lab) || {};
+  const blocks = parts.flatMap(({ text }) => listCodeBlocks(parseGuideText(text.en)));
+  return goals.length > 0 || blocks.some(({ steps }) => steps.length > 0);
+}

@@ -1,0 +1,162 @@
+/** Turns a session into the Markdown of a guide, in which each change starts a part. */
+
+import { serializeActionFields } from '../../actions/definition';
+import { type Action, describeAction, getActionDefinition } from '../../actions/registry';
+import type { Lang } from '../../i18n/text';
+import type { TranscriptEntry } from '../../player/types';
+import type { UserAction } from '../../scenario/types';
+import { withProgramName } from '../../sim/etcd/ctl/commandText';
+import { formatYaml } from '../../sim/text/yamlWriter';
+import { guideTexts } from './guideTexts';
+
+/** A shorter time between two commands is typing, or the first one settling. */
+const MIN_WAIT_SECONDS = 10;
+const MAX_OUTPUT_ROWS = 20;
+const MAX_TITLE_CHARS = 60;
+/** The menus' actions for which the transcript has the equivalent command. */
+const KUBECTL_ACTIONS =
+  /^(scale|delete|cordon|uncordon|drain|label|taint|setImage|rollBack|expose)$/;
+const FOLLOW_UPS = /^(input|interrupt|quit)$/;
+
+export interface Recording {
+  readonly title: string;
+  /** The front matter, which chooses the cluster. */
+  readonly settings: Readonly<Record<string, unknown>>;
+  readonly actions: readonly UserAction[];
+  readonly transcript: readonly TranscriptEntry[];
+}
+
+/** An action with what was typed into it, such as the edits that `vi` saves. */
+interface Command extends UserAction {
+  readonly followUps: UserAction[];
+}
+
+export function writeGuide(
+  { title, settings, actions, transcript }: Recording,
+  lang: Lang,
+): string {
+  const pieces = [
+    `---\n${formatYaml({ ...settings })}---`,
+    `# ${title}`,
+    `<!-- ${guideTexts[lang].savedComment} -->`,
+  ];
+  const files = new Map<string, string>();
+  let previous: Command | undefined;
+  for (const command of groupCommands(actions)) {
+    const { at, action } = command;
+    const entry = transcript.find(({ since }) => since === at);
+    const seconds = Math.round((at - ((previous?.followUps.at(-1) ?? previous)?.at ?? at)) / 1e6);
+    const hasSlept = previous?.action.do === 'kubectl' && /\bsleep /.test(previous.action.command);
+    if (seconds >= MIN_WAIT_SECONDS && !hasSlept)
+      pieces.push(formatActions([{ wait: `${seconds}s` }]));
+    if (previous === undefined || (at !== previous.at && entry?.hasChanged !== false))
+      pieces.push(`## ${formatTitle(action, lang)}`);
+    pieces.push(...formatCommand(command, entry, files), ...formatOutput(entry));
+    previous = command;
+  }
+  return `${pieces.join('\n\n')}\n`;
+}
+
+function groupCommands(actions: readonly UserAction[]): Command[] {
+  const commands: Command[] = [];
+  for (const item of actions) {
+    const last = commands.at(-1);
+    if (last !== undefined && FOLLOW_UPS.test(item.action.do)) last.followUps.push(item);
+    else commands.push({ ...item, followUps: [] });
+  }
+  return commands;
+}
+
+function formatTitle(action: Action, lang: Lang): string {
+  if (action.do !== 'kubectl')
+    return describeAction(action, lang).replace(/^./, (it) => it.toUpperCase());
+  const [words = ''] = action.command.split(/\n| --|[|;&<>`]/);
+  return `\`${words.trim().slice(0, MAX_TITLE_CHARS)}\``;
+}
+
+/** `files` has those that the guide has written so far. */
+function formatCommand(
+  { action, followUps }: Command,
+  entry: TranscriptEntry | undefined,
+  files: Map<string, string>,
+): string[] {
+  const sent = Object.entries(action.do === 'kubectl' ? (action.files ?? {}) : {});
+  const added = sent.filter(([name, text]) => files.get(name) !== text);
+  // A block can give a file only its first text.
+  const areNew = added.every(([name]) => !files.has(name) && /^[\w./-]+$/.test(name));
+  for (const [name, text] of added) files.set(name, text);
+  const line = areNew ? toShellLine(action, entry) : null;
+  const blocks = areNew ? added.map(([name, text]) => fence(`yaml file=${name}`, text)) : [];
+  if (line !== null && followUps.length === 0)
+    return [...blocks, fence(entry?.hasFailed ? 'bash fails' : 'bash', line)];
+  const rest = followUps.map((followUp) => toFields(followUp.action));
+  return [...blocks, formatActions([line ?? toFields(action), ...rest])];
+}
+
+/** Null for what no command does, such as a power failure. */
+function toShellLine(action: Action, entry: TranscriptEntry | undefined): string | null {
+  if (action.do === 'etcdctl')
+    return action.command.includes('\n') ? null : withProgramName(action.command);
+  if (KUBECTL_ACTIONS.test(action.do))
+    return entry?.line.startsWith('kubectl ') ? entry.line : null;
+  if (action.do === 'apply' && !action.serverSide)
+    return withInput(
+      'kubectl apply -f -',
+      action.objects.map((it) => formatYaml(it)).join('---\n'),
+    );
+  if (action.do !== 'kubectl' || action.member !== undefined) return null;
+  return action.stdin === undefined ? action.command : withInput(action.command, action.stdin);
+}
+
+function withInput(command: string, input: string): string {
+  let end = 'EOF';
+  while (input.includes(end)) end += '_';
+  const head = /[|;&#\n]/.test(command) ? `{ ${command}\n}` : command;
+  return `${head} <<'${end}'\n${input.replace(/\n?$/, '\n')}${end}`;
+}
+
+function toFields(action: Action): object {
+  return { do: action.do, ...serializeActionFields(getActionDefinition(action), action) };
+}
+
+function formatActions(steps: readonly (string | object)[]): string {
+  return fence('yaml action', steps.map((step) => `- ${formatInline(step)}`).join('\n'));
+}
+
+/** YAML on one line, as in `{do: crash, target: node01}`. */
+function formatInline(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatInline).join(', ')}]`;
+  if (typeof value === 'object' && value !== null) {
+    const fields = Object.entries(value).map((field) => field.map(formatInline).join(': '));
+    return `{${fields.join(', ')}}`;
+  }
+  const isPlain =
+    typeof value === 'string' &&
+    /^(?!(true|false|null|yes|no|on|off|y|n)$)([a-z][\w./-]*|\d+s)$/i.test(value);
+  return isPlain ? value : JSON.stringify(value);
+}
+
+/** What a change prints says little, so only other commands get their output as a sample. */
+function formatOutput(entry: TranscriptEntry | undefined): string[] {
+  const output =
+    entry?.chunks
+      .map(({ text }) => text)
+      .join('')
+      .trimEnd() ?? '';
+  const rows = output.split('\n');
+  if (output === '' || entry?.hasChanged) return [];
+  return [
+    fence(
+      'text',
+      [...rows.slice(0, MAX_OUTPUT_ROWS), ...(rows[MAX_OUTPUT_ROWS] === undefined ? [] : '…')].join(
+        '\n',
+      ),
+    ),
+  ];
+}
+
+function fence(info: string, text: string): string {
+  let mark = '```';
+  while (text.includes(mark)) mark += '`';
+  return `${mark}${info}\n${text.replace(/\n$/, '')}\n${mark}`;
+}

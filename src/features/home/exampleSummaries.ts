@@ -1,0 +1,17 @@
+/** The examples' summaries, generated at build time. The home page's first load does without them. */
+
+import type { LocalizedText } from '../../i18n/text';
+import type { CatalogEntry } from '../../store/services/library';
+
+const summaries = import.meta.glob<LocalizedText>('../../../public/examples/*.yaml', {
+  query: '?summary',
+  import: 'default',
+  eager: true,
+});
+
+export function withSummaries(entries: readonly CatalogEntry[]): CatalogEntry[] {
+  return entries.map((entry) => {
+    const summary = summaries[`../../../public/examples/${entry.id}.yaml`];
+    return { ...entry, ...(summary && { summary }) };
+  });
+}

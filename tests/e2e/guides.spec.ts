@@ -1,0 +1,181 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { strToU8, zipSync } from 'fflate';
+import { expect, expectAccessible, open, test } from './support/test';
+import { chooseFromMenu } from './support/workspace';
+
+const fence = (info: string, text: string) => `\`\`\`${info}\n${text}\n\`\`\``;
+
+const HANDOUT = `# Who creates the pods?
+
+## Ask for a Deployment
+
+The API server only **stores** what you ask for. List the nodes with \`kubectl get nodes\`{{exec}}.
+
+${fence('console', '$ kubectl create deployment web \\\n    --image=nginx --replicas=2\ndeployment.apps/web created')}
+
+${fence('bash check', '# Deployment `web` exists\nkubectl get deployment web')}
+
+## Repair it
+
+${fence('bash setup', 'sleep 20; kubectl scale deployment web --replicas=0')}
+
+| Object | Made by |
+|---|---|
+| Pod | the ReplicaSet controller |
+
+![A dot](dot.svg)
+
+<details><summary>Solution</summary>
+
+${fence('bash', 'kubectl scale deployment web --replicas=3')}
+
+</details>
+
+${fence('bash check', '# It has a ready pod\n[ "$(kubectl get deploy web -o jsonpath={.status.readyReplicas})" ]')}
+
+## Look around
+
+${fence('bash', 'kubectl get pods -A')}
+
+${fence('bash', 'kubectl get nothing')}
+`;
+const DOT = '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><circle r="9"/></svg>';
+
+async function choose(page: Page, files: Readonly<Record<string, string | Uint8Array>>) {
+  await open(page, '#/labs?lang=en');
+  await page.getByRole('button', { name: /^Open your own/ }).click();
+  await page.getByLabel('Choose a file…').setInputFiles(
+    Object.entries(files).map(([name, data]) => ({
+      name,
+      mimeType: '',
+      buffer: Buffer.from(data),
+    })),
+  );
+}
+
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+
+test('a handout runs in parts, keeps its work, is tested and becomes homework', async ({
+  reloading: page,
+}) => {
+  await choose(page, { 'week3.md': HANDOUT, 'dot.svg': DOT });
+  const [pane, goal] = [page.locator('.guide'), page.locator('[data-goal]')];
+  await expect(pane).toContainText('Part 1 of 3');
+  await expect(goal).toHaveAttribute('data-status', 'unmet');
+  await goal.locator('summary').click();
+  await expect(goal).toContainText('deployments.apps "web" not found');
+  await pane.getByRole('button', { name: 'Run: kubectl get nodes' }).click();
+  await press(page, 'Run');
+  await expect(page.locator('.tty-entry')).toHaveText([/node01/, /deployment.apps\/web created/]);
+  await expect(goal).toHaveAttribute('data-status', 'met');
+  await page.locator('.header-more summary').click();
+  await page.getByRole('button', { name: 'Test every command' }).first().click();
+  await expect(page.getByRole('dialog').locator('li')).toHaveText([/week3.md:50.*Failed/]);
+  await expectAccessible(page);
+  await page.keyboard.press('Escape');
+
+  await press(page, 'Next');
+  await expect(pane.getByRole('img', { name: 'A dot' })).toBeVisible();
+  await expect(goal).toHaveAttribute('data-status', 'unmet');
+  await expectAccessible(page);
+  await page.reload();
+  await expect(pane).toContainText('Part 2 of 3');
+  await pane.getByText('Solution').click();
+  await press(page, 'Run');
+  await expect(goal).toHaveAttribute('data-status', 'met');
+  await press(page, 'Next');
+  await expect(pane).toContainText('Every check has passed.');
+
+  await chooseFromMenu(page, 'More', 'Set as homework');
+  await expect(page.getByRole('checkbox', { name: /^Who creates/ })).toBeChecked();
+  await page.locator('form button[type=submit]').click();
+  await page.goto(`/${await page.locator('a[href^="#/assignment/"]').getAttribute('href')}`);
+  await page.getByRole('textbox').fill('s1');
+  await page.keyboard.press('Enter');
+  await press(page, 'Run');
+  await press(page, 'Next');
+  await expect(pane).toContainText('Part 2 of 3');
+  await expect(pane).not.toContainText('Solution');
+  await expect(goal).toHaveAttribute('data-status', 'unmet');
+  await press(page, 'Hand in');
+  await expect(page.locator('.labs-results')).toContainText('1 of 2');
+});
+
+test('in a talk, the clicker turns the parts and plays each command', async ({ cold: page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await choose(page, { 'week3.md': HANDOUT });
+  await chooseFromMenu(page, 'More', 'Add to talk', 'Added');
+  await press(page, 'Present');
+  const [title, entries] = [page.locator('.guide h2'), page.locator('.tty-entry')];
+  await expect(title).toHaveText('Ask for a Deployment');
+  await expect(page.locator('[data-console]')).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(entries).toHaveText([/node01/]);
+  await expect(title).toBeHidden();
+  for (let i = 0; i < 3; i += 1) await page.keyboard.press('PageDown');
+  await expect(entries).toHaveCount(2);
+  await expect(page.locator('.step-sentence')).toContainText('Step 1 of');
+  await page.keyboard.press('PageUp');
+  await expect(entries).toHaveCount(1);
+  await expect(page.locator('.step-sentence')).toContainText('Step 3 of 3');
+  for (let i = 0; i < 40; i += 1) await page.keyboard.press('PageDown');
+  await expect(entries).toHaveCount(5);
+});
+
+test('a zip opens as a course, whose texts load nothing and whose errors have a place', async ({
+  page,
+}) => {
+  // The fixture fails the test on a request to another origin. This route keeps it from being sent.
+  const other = 'http://127.0.0.1:9';
+  await page.route(`${other}/**`, (route) => route.abort());
+  const html = `# HTML
+<script>document.title = 'ran'</script><img src="${other}/a.png" onerror="document.title = 'ran'">
+<iframe src="${other}/"></iframe><style>@import '${other}/a.css';</style>
+
+[link](javascript:void(document.title='ran')) ![remote](${other}/b.png) ![local](a.svg)`;
+  const svg = `<svg xmlns="http://www.w3.org/2000/svg"><script>top.document.title = 'ran'</script><image href="${other}/c.png"/></svg>`;
+  const files = {
+    'html.md': html,
+    'a.svg': svg,
+    'broken.md': '---\ncluster: tow-nodes\n---\nText',
+  };
+  const entries = Object.entries(files).map(([name, text]) => [`term/${name}`, strToU8(text)]);
+  await choose(page, { 'term.zip': zipSync(Object.fromEntries(entries)) });
+  await expect(page.getByRole('alert')).toContainText('term/broken.md:2 there is no cluster');
+  await expectAccessible(page);
+  await page.locator('[data-guide="html"] button').click();
+  await expect(page.locator('.guide img')).toHaveAttribute('src', /^data:/);
+  await expect(page.locator('.guide :is(script, iframe, style, [href^=java])')).toHaveCount(0);
+  expect(await page.title()).toBe('HTML · Orrery');
+  await page.unrouteAll();
+});
+
+test('a session with an edit and a fault is saved as a guide that runs', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, '#/s/two-nodes?lang=en');
+  async function enter(line: string): Promise<void> {
+    await page.locator('[data-console] textarea').fill(line);
+    await page.keyboard.press('Enter');
+  }
+  await enter('kubectl create deployment web --image=nginx');
+  await enter('kubectl get nothing');
+  await enter('kubectl edit deployment web');
+  await page.locator('.cm-line', { hasText: 'revisionHistoryLimit' }).click();
+  await page.keyboard.press('End');
+  await page.keyboard.type('5');
+  await page.keyboard.press('Control+Enter');
+  await expect(page.locator('.tty-entry').last()).toContainText('deployment.apps/web edited');
+  await chooseFromMenu(page, 'Break', /node01/);
+  await enter('kubectl get nodes');
+  const download = page.waitForEvent('download');
+  await chooseFromMenu(page, 'More', 'Save as guide');
+  const markdown = readFileSync(await (await download).path(), 'utf8');
+  expect(markdown).toContain(fence('bash fails', 'kubectl get nothing'));
+  // The edit is one line, and not the whole object.
+  expect(markdown).not.toContain('resourceVersion');
+
+  await choose(page, { 'guide.md': markdown });
+  await press(page, 'Test every command');
+  await expect(page.getByRole('dialog').getByRole('status')).toHaveAttribute('data-ok', 'true');
+});
