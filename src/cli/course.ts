@@ -42,10 +42,11 @@ export async function loadCourse(
   );
   const course =
     problems.length > 0 ? { title: '', guides: [], problems } : readGuides(files, readClusters());
-  const toDiskPath = (file: string) =>
-    /\.zip$/i.test(real) && file !== basename(real)
-      ? `${path}/${file}`
-      : relative(resolve(), join(root, file)) || '.';
+  const toDiskPath = (file: string) => {
+    if (/\.zip$/i.test(real) && file !== basename(real)) return `${path}/${file}`;
+    const short = relative(resolve(), join(root, file)) || '.';
+    return short.startsWith('..') ? join(root, file) : short;
+  };
   const locate = (problem: GuideProblem) => ({
     ...problem,
     file: toDiskPath(problem.file || basename(top)),

@@ -10,7 +10,7 @@ import type {
   ComponentModules,
 } from '../sim/cluster/contract';
 import { compileCondition } from './conditions';
-import { createDispatch } from './labs/parts';
+import { createDispatch, listHiddenActions } from './labs/parts';
 import { getRunCluster } from './runCluster';
 import type { RunInput, UserAction } from './types';
 
@@ -28,7 +28,10 @@ export function compileRun(
   const cluster = getRunCluster(scenario, actions);
   const script = buildScript(input, modules);
   const system = createClusterSystem(script, cluster, modules, createDispatch(scenario.lab));
-  const allActions = [...scenario.timeline, ...actions].map(({ action }) => action);
+  const allActions = [
+    ...[...scenario.timeline, ...actions].map(({ action }) => action),
+    ...listHiddenActions(scenario.lab),
+  ];
   const world = start ?? createInitialWorld(system, cluster, modules, seed, allActions);
   const knownActions = input.now === undefined ? allActions : null;
   return [...new Set(Object.values(modules))].reduce<ClusterRun>(

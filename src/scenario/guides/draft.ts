@@ -66,6 +66,10 @@ export function readPart(
   const toScripts = (word: string) =>
     listMarked(word).map((block) => {
       const text = toScript(block);
+      // It would hide the rest of the guide.
+      const hasFence = block.to > block.line + block.text.split('\n').length;
+      if (/^```[a-z]/m.test(text) || (!hasFence && /^##+ /m.test(text)))
+        throw new GuideError(at(block.from), 'the block is not closed', 'end it with ```');
       if (!/^\s*[^\s#]/m.test(text))
         throw new GuideError(at(block.from), `the ${word} has no command`, 'add one, or remove it');
       return { text, source: at(block.line), label: getCheckLabel(block.text) };

@@ -2,6 +2,7 @@
 
 import { Parser } from 'htmlparser2';
 import type { Picture } from '../labs/types';
+import { addSaveSteps } from './manifests';
 import { resolveReference } from './paths';
 import { listSteps } from './steps';
 import { getSnippet, markdownIt, SNIPPET_TOKEN, type Snippet, tokenize } from './tokens';
@@ -48,6 +49,7 @@ interface Context {
 export function parseGuideText(markdown: string, context: Context = { file: '' }): GuideNode[] {
   const snippets: Snippet[] = [];
   const html = markdownIt.renderer.render(tokenize(markdown), markdownIt.options, { snippets });
+  const blocks = addSaveSteps(snippets.map(toCodeBlock), snippets).reverse();
   const root: GuideNode[] = [];
   /** The children of each open element. One that is not kept shares those of its parent. */
   const open = [root];
@@ -55,8 +57,8 @@ export function parseGuideText(markdown: string, context: Context = { file: '' }
   new Parser({
     onopentag(tag, attributes) {
       const siblings = open.at(-1) ?? root;
-      const snippet = tag === SNIPPET_TAG ? snippets.shift() : undefined;
-      if (snippet) siblings.push(toCodeBlock(snippet));
+      const block = tag === SNIPPET_TAG ? blocks.pop() : undefined;
+      if (block) siblings.push(block);
       const children: GuideNode[] = [];
       const isKept = KEPT_TAGS.has(tag) && open.length < MAX_DEPTH;
       const element = isKept ? toElement(tag, attributes, children, context) : null;

@@ -25,6 +25,8 @@ const RETRY_MICROS = [15 * SECOND, 60 * SECOND];
 const MAY_PASS_LATER =
   /not ?found|refused|not ready|waiting to start|not running|does not have a host|unable to|timed? ?out|no matching|not available|unavailable|being (deleted|terminated)|no such|^$/i;
 
+const ANSWERS_NO = 'it answers no, and exits with 1';
+
 type Outcome = Pick<ReportEntry, 'status' | 'output' | 'remark'>;
 
 /** `scenario` must be a guide. `pause` is awaited often, so that the thread can do other work. */
@@ -139,7 +141,7 @@ class Rehearsal {
     const played = this.entries.slice(first);
     const last = played.at(-1);
     if (!mustFail || last === undefined) return;
-    const hasFailed = played.some(({ status }) => status !== 'ok');
+    const hasFailed = played.some(({ status, remark }) => status !== 'ok' || remark === ANSWERS_NO);
     const expected = played.map(
       ({ remark: _, ...entry }): ReportEntry => ({ ...entry, status: 'ok' }),
     );
@@ -303,9 +305,12 @@ function readsLines({ job }: RunningCommand): boolean {
 }
 
 function toOutcome(command: RunningCommand | undefined): Outcome {
-  const { output = [], exit, unsimulated } = command ?? {};
+  const { line = '', output = [], exit, unsimulated } = command ?? {};
   if (unsimulated !== undefined) return { status: 'unsimulated', output, remark: unsimulated };
-  if (exit === 0) return { status: 'ok', output };
+  const remark = output.find((text) => text.startsWith('Warning: Orrery: '));
+  if (exit === 0) return { status: 'ok', output, ...(remark && { remark }) };
+  if (/\bauth can-i\b/.test(line) && /^no\b/.test(output.at(-1) ?? ''))
+    return { status: 'ok', output, remark: ANSWERS_NO };
   return { status: 'failed', output, remark: `it exits with ${exit}` };
 }
 

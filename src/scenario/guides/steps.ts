@@ -30,9 +30,11 @@ const PROGRAMS =
 
 /** A table's header, a key of YAML or JSON, a sentence, or kubectl's answer to a change. */
 const OUTPUT =
-  /^(?:[A-Z][\w-]*(?:[\s,.!]|$)|[\w./-]+:(?:\s|$)|[-+|"<…=*]|\.\.\.|[[{]\s*$|\[[^\s[]|\{\s*"|\d+[\s.:/-]|[^\0-\x7f]|(?:yes|no)$|[\w.]+(?:\/\S+| "\S+") [a-z]+ed\b)/;
+  /^(?:[A-Z][\w-]*(?:[\s,.!]|$)|[\w./-]+:(?:\s|$)|[-+|"<…=*]|\.\.\.|[[{]\s*$|\[[^\s[]|\{\s*"|\d+[\s.:/-]|[^\0-\x7f]|(?:yes|no)$|[\w.]+(?:\/\S+| "\S+") (?:successfully|[a-z]+ed)\b)/;
+const SHORT_COMMAND =
+  /^(clear|date|df|env|free|history|hostname|hostnamectl|id|lsmod|mount|popd|printenv|reboot|top|tree|uname|uptime|wait|whoami)\b/;
 const TABLE_ROW = /^\S+ {2,}[^\s#-]\S* {2,}[^\s#]/;
-const PLACEHOLDER = /(?<!<)<\p{L}(?:[\p{L}\p{N} _./-]{0,60}[\p{L}\p{N}])?>/u;
+const PLACEHOLDER = /(?<!<)<\p{L}(?:[\p{L}\p{N} _./-]{0,60}[\p{L}\p{N}])?>|\*{3}/u;
 const QUOTED = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/gs;
 
 export function listSteps(snippet: Snippet): GuideStep[] {
@@ -44,13 +46,16 @@ export function listSteps(snippet: Snippet): GuideStep[] {
   if (words.some((word) => /^(norun|no-run|noexec|output|file=.*)$/.test(word))) return [];
   const isMarked = words.some((word) => /^(exec|execute|run)$/.test(word));
   if (!isMarked && !SHELL_LANGUAGE.test(language) && !NO_LANGUAGE.test(language)) return [];
-  return splitCommands(snippet, isMarked || SHELL_LANGUAGE.test(language));
+  return splitCommands(
+    snippet,
+    isMarked ? 'marked' : SHELL_LANGUAGE.test(language) ? 'shell' : 'unknown',
+  );
 }
 
 /** The text of a check or a setup. One that is written with prompts loses them and its output. */
 export function toScript(snippet: Snippet): string {
   if (!/^\s*\$ /.test(snippet.text.replace(/^(\s*#.*\n)+/, ''))) return snippet.text;
-  return splitCommands(snippet, true)
+  return splitCommands(snippet, 'marked')
     .map((step) => ('command' in step ? step.command : ''))
     .join('\n');
 }
@@ -63,40 +68,61 @@ function startsWithProgram(row: string): boolean {
   );
 }
 
-/** After a prompt, only rows with a prompt are commands. Without prompts, their look decides. */
-function splitCommands({ text, line }: Snippet, isShell: boolean): GuideStep[] {
+/** After a command, a lone word that is no program is what the command printed. */
+function looksLikeOutput(row: string, followsCommand: boolean): boolean {
+  if (startsWithProgram(row)) return false;
+  const isWord = followsCommand && /^\w[\w.:-]*$/.test(row.trimEnd()) && !SHORT_COMMAND.test(row);
+  return isWord || OUTPUT.test(row) || (/^[\w.-]+ {3,}[^\s#-]/.test(row) && !/\s-/.test(row));
+}
+
+/**
+ * After a prompt, only rows with a prompt are commands. Without prompts, their look decides, unless
+ * the author has marked the block as one to run.
+ */
+function splitCommands({ text, line }: Snippet, kind: 'marked' | 'shell' | 'unknown'): GuideStep[] {
   const rows = text.replaceAll('\u00a0', ' ').split('\n');
   const count = rows.length;
   const isRootCommand = (row: string) =>
     ROOT_PROMPT.test(row) && startsWithProgram(row.replace(ROOT_PROMPT, ''));
-  const hasRootPrompts =
-    !rows.some(
-      (row, i) => PROMPT.test(row) || (startsWithProgram(row) && !rows[i - 1]?.endsWith('\\')),
-    ) && rows.some(isRootCommand);
+  const isCommand = (row: string, i: number) =>
+    PROMPT.test(row) || (startsWithProgram(row) && !rows[i - 1]?.endsWith('\\'));
+  const hasRootPrompts = kind !== 'marked' && !rows.some(isCommand) && rows.some(isRootCommand);
+  const opening = rows.find((row) => !/^\s*(#|$)/.test(row)) ?? '';
+  // Without a language, the `command:` rows of a manifest must not make it a script.
+  const needsPrompts = hasRootPrompts || (kind === 'unknown' && !startsWithProgram(opening));
   const steps: GuideStep[] = [];
-  let mode: 'commands' | 'output' | 'prompts' = isShell && !hasRootPrompts ? 'commands' : 'output';
+  let mode: 'commands' | 'output' | 'prompts' = needsPrompts ? 'prompts' : 'commands';
+  let followsCommand = false;
   for (let row = rows.shift(); row !== undefined; row = rows.shift()) {
     const [prompt] = (hasRootPrompts && isRootCommand(row) ? ROOT_PROMPT : PROMPT).exec(row) ?? [];
     const first = trimAfterBackslash(row.slice(prompt?.length)).trimStart();
-    if (first === '' || first.startsWith('#')) continue;
+    const isBlank = first === '' || first.startsWith('#');
+    followsCommand &&= !isBlank;
+    if (isBlank) continue;
     if (prompt !== undefined) mode = 'prompts';
-    else if (mode === 'prompts') continue;
-    else if (mode === 'output' && !isShell && steps.length === 0 && !startsWithProgram(row)) {
-      // Without a language, a manifest's `command:` lines must not make it a script.
-      if (!rows.some((other) => PROMPT.test(other))) break;
-      mode = 'prompts';
-    } else if (mode === 'output')
-      mode = /^\S/.test(row) && startsWithProgram(row) ? 'commands' : mode;
-    else if (OUTPUT.test(first) || (TABLE_ROW.test(first) && !/\s-/.test(first))) mode = 'output';
+    else if (mode === 'output' && /^\S/.test(row) && startsWithProgram(row)) mode = 'commands';
+    else if (mode === 'commands' && kind !== 'marked' && looksLikeOutput(first, followsCommand))
+      mode = 'output';
     if (prompt === undefined && mode !== 'commands') continue;
     const stepLine = line + count - rows.length;
     if (prompt !== undefined) removeContinuationPrompts(first, rows);
     const command = takeSource(first, rows);
-    const [head = ''] = command.split(/(?<=<<.*)\n/, 1);
-    const hasPlaceholder = PLACEHOLDER.test(removeComments(head).replace(QUOTED, ''));
-    steps.push({ line: stepLine, command, ...(hasPlaceholder && { hasPlaceholder }) });
+    steps.push({
+      line: stepLine,
+      command,
+      ...(hasPlaceholder(command) && { hasPlaceholder: true }),
+    });
+    followsCommand = true;
   }
   return steps;
+}
+
+/** Quoted text, such as `"<h1>"`, counts only if it is nothing but several words in brackets. */
+function hasPlaceholder(command: string): boolean {
+  const rows = command.split('\n');
+  const head = rows.slice(0, rows.findIndex((row) => row.includes('<<')) + 1 || rows.length);
+  const unquote = (text: string) => (/^.<\w+(-\w+)+>.$/.test(text) ? text.slice(1, -1) : '');
+  return PLACEHOLDER.test(removeComments(head.join('\n')).replace(QUOTED, unquote));
 }
 
 /** A command that never ends is its first row, of which the shell then says what is wrong. */

@@ -12,6 +12,8 @@ export interface Snippet {
   readonly isInline: boolean;
   /** The line of `text`. */
   readonly line: number;
+  /** The Markdown of the paragraph or heading before a block. */
+  readonly lead?: string;
 }
 
 export const SNIPPET_TOKEN = 'snippet';
@@ -35,6 +37,7 @@ export function tokenize(markdown: string, env: Env = {}, firstLine = 0): Token[
     if (fence !== undefined) marks.set(i, mark || 'norun');
     return fence ?? line;
   });
+  let lead = '';
   return markdownIt.parse(lines.join('\n'), env).flatMap((token) => {
     const [from = 0, to = 0] = token.map ?? [];
     const line = firstLine + from;
@@ -52,12 +55,16 @@ export function tokenize(markdown: string, env: Env = {}, firstLine = 0): Token[
     }
     if (token.map) token.map = [line, firstLine + to];
     if (token.type === 'inline') markInlineCode(token, line);
+    if (token.type === 'inline' && /\w/.test(token.content.replace(/<[^<>]*>/g, '')))
+      lead = token.content;
     if (token.type !== 'fence' && token.type !== 'code_block') return token;
     const info = `${token.info} ${marks.get(from) ?? ''} ${marks.get(to - 1) ?? ''}`;
     const [language = '', ...words] = splitInfo(info, token.info.trim() === '');
     const text = token.content.replace(/\n$/, '');
     const textLine = token.type === 'fence' ? line + 1 : line;
-    return toSnippet(token, { text, language, words, isInline: false, line: textLine });
+    const snippet = { text, language, words, isInline: false, line: textLine, lead };
+    lead = '';
+    return toSnippet(token, snippet);
   });
 }
 

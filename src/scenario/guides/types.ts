@@ -62,7 +62,7 @@ export interface CodeBlock {
   readonly language: string;
   readonly isInline: boolean;
   readonly line: number;
-  /** The file of the home folder that has this text. */
+  /** The file that has this text from the start, or that the block's one step writes. */
   readonly file?: string;
   /** Empty if the block has no Run button. */
   readonly steps: readonly GuideStep[];

@@ -83,3 +83,8 @@ export function createDispatch(lab: Lab | undefined): Dispatch {
     return listSetupActions(part).flatMap((line) => dispatchAction(line, context));
   };
 }
+
+/** What a guide's first world must be ready for, such as etcdctl, although no action names it. */
+export function listHiddenActions(lab: Lab | undefined): Action[] {
+  return (lab?.parts ?? []).flatMap(listSetupActions);
+}

@@ -127,7 +127,11 @@ export class LabReplayer {
     isDone: (commands: KubectlState['commands']) => boolean,
   ): Promise<ReplayState> {
     await loadComponents(this.input.scenario.cluster, actions.slice(-1));
-    let current = state;
+    // The last action may need a process that has to exist from the start.
+    const getKey = (list: readonly TimedAction[]) => this.createKeyGetter(list)(-1);
+    const isNew = (actions.at(-1)?.at ?? 0) > state.at;
+    const needsReplay = isNew && getKey(actions) !== getKey(actions.slice(0, -1));
+    let current = needsReplay ? await this.replay(actions, state.at) : state;
     for (let step = FIRST_POLL_MICROS; ; step = Math.min(2 * step, MAX_POLL_MICROS)) {
       const at = Math.min(deadline, current.at + step);
       current = await this.advance(current, actions, at, { goals: [], from: 0 });
