@@ -18,9 +18,19 @@ export function createProgram(container: Container, imageSpec: ImageSpec | null)
     ...(imageSpec?.hangs !== undefined && { hangs: imageSpec.hangs }),
     sigtermExitDelay: null,
     ports: inferPorts(container),
-    uses: imageSpec?.uses ?? { milliCpu: 0, bytes: 0, grows: 0 },
+    uses: imageSpec?.uses ?? { milliCpu: 0, bytes: getStressBytes(container), grows: 0 },
     asks: imageSpec?.asks ?? null,
   };
+}
+
+/** Courses show OOMKilled with stress(1), each of whose `--vm` workers takes `--vm-bytes`. */
+function getStressBytes({ image = '', command = [], args = [] }: Container): number {
+  const line = [...command, ...args].join(' ');
+  if (!/(^|[ /])stress(:|$| )/.test(command.length > 0 ? line : image)) return 0;
+  const [, workers = 0] = /(?:--vm|-m)[ =](\d+)/.exec(line) ?? [];
+  const [, size = 256, unit = 'm'] = /--vm-bytes[ =](\d+)([kmg]?)/i.exec(line) ?? [];
+  const power = unit === '' ? 0 : 1 + 'kmg'.indexOf(unit.toLowerCase());
+  return Number(workers) * Number(size) * 1024 ** power;
 }
 
 /** Severity of injected faults. A scenario's `images` table can set other values. */
