@@ -40,10 +40,14 @@ export function CommandLine({ tool, running }: Props) {
   const isRunPlaying = useOrreryState(({ playback }) => isPlaying(playback));
   const prefilledLine = useOrreryState(({ view }) => view.consoleLine);
   const isBusy = useStore(consoleStore, (state) => state.isBusy);
-  const shellPrompt = useStore(
+  const firstNode = useOrreryState(
+    ({ run }) => run?.input.scenario.cluster.kube?.controlPlane?.terminal,
+  );
+  const latestPrompt = useStore(
     consoleStore,
     ({ transcript }) => transcript?.findLast(({ nextPrompt }) => nextPrompt)?.nextPrompt,
   );
+  const shellPrompt = latestPrompt ?? (firstNode && `root@${firstNode}:~#`);
   const field = useRef<HTMLTextAreaElement>(null);
   const [text, setText] = useState('');
   const [completions, setCompletions] = useState<readonly string[]>([]);

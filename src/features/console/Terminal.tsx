@@ -196,6 +196,7 @@ const SUGGESTED_COMMANDS = {
     'ssh',
     'help',
   ],
+  empty: ['etcd &', 'kubeadm init', 'kubectl get nodes', 'ss -tlnp', 'help'],
   stores: ['etcdctl put y 1', 'etcdctl get x', 'etcdctl get x --consistency=s'],
   etcdctl: [
     'etcdctl put color green',
@@ -216,7 +217,8 @@ function Suggestions({ tool }: { tool: ConsoleTool | null }) {
   const other = machines?.machines.find(({ name }) => name !== machines.terminal);
   const ssh = `ssh ${other?.name ?? getFirstNode(machines)}`;
   // Only the first command changes anything, which suits neither a lab nor a busy cluster.
-  const lines = SUGGESTED_COMMANDS[machines ? 'kubeadm' : hasStores ? 'stores' : tool]
+  const onMachines = machines?.isEmpty ? 'empty' : 'kubeadm';
+  const lines = SUGGESTED_COMMANDS[machines ? onMachines : hasStores ? 'stores' : tool]
     .slice(hasPods || orrery.labRules ? 1 : 0)
     .filter((line) => (orrery.labRules ? line.startsWith(tool) : hasPods || !line.includes('wide')))
     .map((line) => (line === 'ssh' ? ssh : line));

@@ -175,9 +175,12 @@ function computeLayout(context: MapContext, geometry: NodesGeometry): NodesLayou
     y += bounds.height + ZONE.gap;
   }
   const tone = step?.isWork ? step.tone : undefined;
+  const isUnused = nodes.length > 0 && nodes.every(({ kubelet }) => kubelet === 'notStarted');
+  const state = isUnused ? 'unused' : 'healthy';
+  const trunk = junctions.sort((a, b) => a.x - b.x || a.y - b.y);
   wires.push(
-    createLinkMark({ id: 'nodes trunk', route: junctions.sort((a, b) => a.x - b.x || a.y - b.y) }),
-    createLinkMark({ id: 'nodes wire', route, portTone: 'apiserver', tone }),
+    createLinkMark({ id: 'nodes trunk', route: trunk, state }),
+    createLinkMark({ id: 'nodes wire', route, portTone: 'apiserver', tone, state }),
   );
   return {
     marks: [...marks, ...(routes ? wires : [])].map((mark) =>
