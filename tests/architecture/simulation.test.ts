@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { toNodeArguments } from '../../tools/test/programs';
 import { files, modules } from './projectFiles';
 
 const DETERMINISTIC_FOLDERS = ['sim', 'actions', 'explain', 'scenario', 'search'];
@@ -61,8 +62,8 @@ function lintForRestrictedGlobals(sources: readonly (readonly [string, string])[
     writeFileSync(join(root, path), `export const a = ${expression};\n`);
   }
   const { stdout } = spawnSync(
-    resolve('node_modules/.bin/biome'),
-    ['lint', '--reporter=json', '--max-diagnostics=none', 'src'],
+    process.execPath,
+    toNodeArguments('biome', ['lint', '--reporter=json', '--max-diagnostics=none', 'src']),
     { cwd: root, encoding: 'utf8' },
   );
   rmSync(root, { recursive: true });

@@ -10,6 +10,7 @@ const SUITES = new Map<string, () => Promise<void>>([
   ['quick', runQuickSuite],
   ['e2e', runBrowserSuite],
   ['all', runAllSuites],
+  ['full', runFullSuites],
 ]);
 
 const [suiteName = '', ...playwrightArgs] = process.argv.slice(2);
@@ -34,6 +35,12 @@ async function runAllSuites(): Promise<void> {
   await runNodeTests(checks);
   await runPackageTests(build);
   await runBrowserTests(build);
+}
+
+/** The variable is set here, because npm scripts on Windows cannot begin with `NAME=1`. */
+function runFullSuites(): Promise<void> {
+  process.env.ORRERY_FULL = '1';
+  return runAllSuites();
 }
 
 async function runStaticChecks(): Promise<void> {

@@ -2,11 +2,12 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { delimiter, join, relative, resolve } from 'node:path';
+import { join, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
 import type { JsonTestResults } from 'vitest/reporters';
 import { findChromium } from './chromium';
+import { type Program, toNodeArguments } from './programs';
 import type { Section, TestCounts } from './report';
 import { V8_FLAGS } from './v8Flags';
 
@@ -14,15 +15,12 @@ import { V8_FLAGS } from './v8Flags';
 export type Environment = Readonly<Record<string, string>>;
 
 interface Command {
-  readonly program: string;
+  readonly program: Program;
   readonly args: readonly string[];
   readonly env?: Environment;
 }
 
-const BIN_DIR = resolve('node_modules/.bin');
 const RESULTS_DIR = 'node_modules/.cache/orrery';
-/** Programs written in JavaScript, which are started with `V8_FLAGS`. */
-const NODE_PROGRAMS = ['knip', 'vite', 'vitest', 'playwright'];
 const ONE_PASSED: TestCounts = { passed: 1, failed: 0 };
 const ONE_FAILED: TestCounts = { passed: 0, failed: 1 };
 
@@ -31,7 +29,7 @@ const runningChildren = new Set<ChildProcess>();
 /** Runs a command that counts as one test, and returns whether it succeeded. */
 export async function runCheck(
   section: Section,
-  program: string,
+  program: Program,
   ...args: string[]
 ): Promise<boolean> {
   const succeeded = await runCommand(section, { program, args });
@@ -66,7 +64,7 @@ export async function runPlaywright(section: Section, args: readonly string[]): 
     return;
   }
   const resultsFile = join(RESULTS_DIR, 'playwright.json');
-  const command = {
+  const command: Command = {
     program: 'playwright',
     args: ['test', '--reporter=list,json', ...args],
     env: { PLAYWRIGHT_JSON_OUTPUT_NAME: resultsFile },
@@ -137,20 +135,10 @@ async function runTests<Results>(
 
 /** Runs a command, prints its output to the section, and returns whether it succeeded. */
 function runCommand(section: Section, { program, args, env }: Command): Promise<boolean> {
-  const isNodeProgram = NODE_PROGRAMS.includes(program);
-  const child = spawn(
-    isNodeProgram ? process.execPath : program,
-    isNodeProgram ? [...V8_FLAGS, join(BIN_DIR, program), ...args] : args,
-    {
-      stdio: ['ignore', 'pipe', 'pipe'],
-      env: {
-        ...process.env,
-        PATH: [BIN_DIR, process.env.PATH].join(delimiter),
-        ...(process.stdout.isTTY && { FORCE_COLOR: '1' }),
-        ...env,
-      },
-    },
-  );
+  const child = spawn(process.execPath, [...V8_FLAGS, ...toNodeArguments(program, args)], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+    env: { ...process.env, ...(process.stdout.isTTY && { FORCE_COLOR: '1' }), ...env },
+  });
   runningChildren.add(child);
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', section.print);

@@ -1,0 +1,22 @@
+/** Starts the project's tools through Node, because `node_modules/.bin` needs a shell on Windows. */
+
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+
+const PACKAGES = {
+  biome: '@biomejs/biome',
+  knip: 'knip',
+  playwright: '@playwright/test',
+  tsc: 'typescript',
+  vite: 'vite',
+  vitest: 'vitest',
+} as const;
+
+export type Program = keyof typeof PACKAGES | 'node';
+
+export function toNodeArguments(program: Program, args: readonly string[]): string[] {
+  if (program === 'node') return [...args];
+  const folder = resolve('node_modules', PACKAGES[program]);
+  const { bin } = JSON.parse(readFileSync(resolve(folder, 'package.json'), 'utf8'));
+  return [resolve(folder, bin[program]), ...args];
+}
