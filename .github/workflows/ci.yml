@@ -11,7 +11,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
@@ -26,6 +26,26 @@ jobs:
       # The tests fetch the versions of kubectl and helm that they need from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
+
+  # The README's test command. The slower tests need Bash and programs built for Linux.
+  other-systems:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    env:
+      # With CI set, a missing kubectl would be a failure instead of a skipped test.
+      CI: ""
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: npm test
 
   audit:
     runs-on: ubuntu-latest

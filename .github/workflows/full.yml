@@ -23,3 +23,17 @@ jobs:
       - run: npm ci
       - run: npm run test:full
       - run: npm run conformance
+
+  other-browsers:
+    runs-on: ubuntu-latest
+    # Debian has Firefox ESR and WebKitGTK's driver as plain packages.
+    container: node:24-bookworm
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - run: apt-get update && apt-get install -y --no-install-recommends firefox-esr webkit2gtk-driver xvfb xauth
+      - run: npm ci
+      - run: npm run build
+      - run: npx --no-install playwright test otherBrowsers --workers=1
+        env:
+          ORRERY_FULL: "1"

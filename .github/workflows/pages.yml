@@ -1,10 +1,11 @@
-# Publishes the site. First set Settings > Pages > Source to "GitHub Actions".
+# Publishes each commit of main that has passed CI. First set Settings > Pages > Source to "GitHub Actions".
 name: Pages
 
 on:
-  push:
+  workflow_run:
+    workflows: [CI]
+    types: [completed]
     branches: [main]
-  workflow_dispatch:
 
 permissions:
   contents: read
@@ -14,6 +15,8 @@ concurrency:
 
 jobs:
   build:
+    # A pull request from a fork's own main branch matches the filter above too.
+    if: github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push'
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:
@@ -21,6 +24,8 @@ jobs:
       pages: read
     steps:
       - uses: actions/checkout@v6
+        with:
+          ref: ${{ github.event.workflow_run.head_sha }}
       - uses: actions/setup-node@v6
         with:
           node-version: 22

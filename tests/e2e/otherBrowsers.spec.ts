@@ -9,6 +9,7 @@ const hashes: Record<string, Record<string, string>> = JSON.parse(
 );
 const expect = baseExpect.configure({ timeout: 60_000 });
 const ESCAPE = '\uE00C';
+const ENTER = '\uE006';
 
 interface Box {
   readonly x: number;
@@ -79,11 +80,14 @@ class Tab {
     return point;
   }
 
-  press(value: string): Promise<void> {
-    return this.perform('key', [
-      { type: 'keyDown', value },
-      { type: 'keyUp', value },
-    ]);
+  press(keys: string): Promise<void> {
+    return this.perform(
+      'key',
+      [...keys].flatMap((value) => [
+        { type: 'keyDown', value },
+        { type: 'keyUp', value },
+      ]),
+    );
   }
 
   async saveScreenshot(name: string): Promise<void> {
@@ -112,7 +116,7 @@ test.afterEach(async () => {
 });
 
 for (const engine of process.env.ORRERY_FULL === '1' ? ENGINES.filter(isInstalled) : [])
-  test(`${engine.name} shows home, a lesson, Explore and Share`, async ({ baseURL }) => {
+  test(`${engine.name} shows home, a lesson, Share and the terminal`, async ({ baseURL }) => {
     test.setTimeout(600_000);
     const driver = await engine.start();
     runningDriver = driver;
@@ -120,6 +124,7 @@ for (const engine of process.env.ORRERY_FULL === '1' ? ENGINES.filter(isInstalle
     try {
       await tab.resize(1440, 900);
       await walkThroughPages(tab);
+      await typeCommands(tab);
       await checkScaledPages(tab);
       await test.step('S opens the speaker view', async () => {
         await tab.open('#/s/minority-leader?lang=en');
@@ -170,6 +175,33 @@ async function walkThroughPages(tab: Tab): Promise<void> {
     await tab.click('.bd-bar button', 'Copy link');
     await tab.find('.bd-bar button', 'Copied');
     await tab.saveScreenshot('builder');
+  });
+}
+
+async function typeCommands(tab: Tab): Promise<void> {
+  async function enter(line: string): Promise<void> {
+    await tab.find('[data-console="ready"]');
+    await tab.click('[aria-label="Command line"]');
+    await tab.press(line + ENTER);
+  }
+
+  await test.step('a command unfolds into steps', async () => {
+    await tab.open('#/s/two-nodes?lang=en');
+    await enter('kubectl create deployment web --image=nginx');
+    await tab.find('.tty-entry', 'deployment.apps/web created');
+    await tab.find('.steps-card', 'ReplicaSet');
+    await tab.saveScreenshot('command');
+  });
+
+  await test.step('vi saves a file', async () => {
+    await enter('vi note.txt');
+    await expect
+      .poll(() => tab.evaluate('document.activeElement.shadowRoot?.activeElement?.className'))
+      .toContain('cm-content');
+    await tab.press(`ihello${ESCAPE}:wq${ENTER}`);
+    await enter('tr a-z A-Z < note.txt');
+    await tab.find('.tty-entry', 'HELLO');
+    await tab.saveScreenshot('vi');
   });
 }
 

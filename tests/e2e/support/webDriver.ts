@@ -46,6 +46,17 @@ export const ENGINES: readonly Engine[] = [
 const CAPABILITIES = { timeouts: { script: 180_000 } };
 const START_TIMEOUT = { timeout: 60_000 };
 
+const FIREFOX_PREFERENCES = {
+  // With port 0, Firefox picks a free port and writes it to the profile.
+  'marionette.port': 0,
+  // Firefox's own services stay off the network: no name is resolved, and the site needs none.
+  'network.dns.disabled': true,
+  'network.captive-portal-service.enabled': false,
+  'network.connectivity-service.enabled': false,
+  'datareporting.policy.dataSubmissionEnabled': false,
+  'dom.push.connection.enabled': false,
+};
+
 export function findMissingPackages({ packages }: Engine): string[] {
   const folders = (process.env.PATH ?? '').split(delimiter);
   return Object.entries(packages)
@@ -93,8 +104,10 @@ class Processes {
 function startFirefox(): Promise<Driver> {
   const processes = new Processes();
   const { home } = processes;
-  // With port 0, Firefox picks a free port and writes it to the profile.
-  writeFileSync(join(home, 'user.js'), 'user_pref("marionette.port", 0);\n');
+  const preferences = Object.entries(FIREFOX_PREFERENCES).map(
+    ([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`,
+  );
+  writeFileSync(join(home, 'user.js'), preferences.join(''));
   processes.start('firefox-esr', ['--headless', '--marionette', '--no-remote', '--profile', home], {
     MOZ_HEADLESS_WIDTH: '2560',
     MOZ_HEADLESS_HEIGHT: '1440',
