@@ -22,7 +22,7 @@ export function enterCallerFolder(script: string): void {
 /** Returns the command that runs a scenario file when it is typed in the current folder. */
 export function formatSimCommand(file: string): string {
   if (isInstalled())
-    return `${process.env.npm_command === 'exec' ? 'npx ' : ''}orrery sim ${quoteShellWord(file)}`;
+    return `${process.env.npm_command === 'exec' ? 'npx --no-install ' : ''}orrery sim ${quoteShellWord(file)}`;
   const prefix = isCheckout(findPackageDir(process.cwd()))
     ? ''
     : ` --prefix ${quoteShellWord(PACKAGE_DIR)}`;

@@ -10,7 +10,7 @@ export function listCodeBlocks(file: string, language: string): string[] {
 
 /** A line with its continuation lines and its here-document. */
 const COMMAND_PATTERN = /^.*<<-? *'?(\w+)'?.*\n[\s\S]*?^\1$|^(?:.*\\\n)*.+$/gm;
-const ORRERY_PATTERN = /(?:^|[|&] *)(?:\w+=\S+ +)*(?:npx +)?orrery(?: |$)/m;
+const ORRERY_PATTERN = /(?:^|[|&] *)(?:\w+=\S+ +)*(?:npx +--no-install +)?orrery(?: |$)/m;
 /** Commands that prepare an input file for a later line. */
 const SETUP_PATTERN = /^(?:cat|cp|echo|mkdir|printf) /;
 

@@ -63,7 +63,7 @@ describe('the site', () => {
   let url = '';
   const readUrl = async ({ ready }: RunningCommand) => /http:\S+/.exec(await ready)?.[0] ?? '';
   beforeAll(async () => {
-    server = startCommand('npx orrery --port 0');
+    server = startCommand('npx --no-install orrery --port 0');
     url = await readUrl(server);
   }, 120_000);
   afterAll(() => server.stop(), 60_000);
