@@ -16,10 +16,13 @@ export type EventRef = number;
 export type Role = 'follower' | 'precandidate' | 'candidate' | 'leader';
 
 export interface Entry {
+  /** The term of the leader that appended the entry. */
   readonly term: Term;
+  /** Its position in the log, from 1. Two logs with the same index and term agree up to there. */
   readonly index: Index;
   /** `null` = empty entry (a new leader's, or a refused configuration change). */
   readonly data: unknown;
+  /** Set if the entry changes the membership. */
   readonly change?: ConfChange;
   /** Bytes that count against maxSizePerMsg. */
   readonly size: number;
@@ -27,7 +30,9 @@ export interface Entry {
 
 /** One proposed membership change (ConfChange, ConfChangeV2). */
 export interface ConfChange {
+  /** 1 changes one member. 2 may change several, through a joint configuration. */
   readonly version: 1 | 2;
+  /** `auto` uses a joint configuration only if it must. `explicit` stays in it until told to leave. */
   readonly transition: 'auto' | 'implicit' | 'explicit';
   /** Empty = leave the joint configuration. */
   readonly changes: readonly SingleChange[];
@@ -35,22 +40,32 @@ export interface ConfChange {
   readonly context?: unknown;
 }
 export interface SingleChange {
+  /** Makes the member a voter or a learner, removes it, or changes only what the host keeps of it. */
   readonly type: 'voter' | 'learner' | 'remove' | 'update';
+  /** The member that changes. */
   readonly id: MemberId;
 }
 
 /** Sorted id lists (see `compareIds`). `outgoing` is the second majority of a joint configuration. */
 export interface Configuration {
+  /** The members whose majority elects a leader and commits an entry. */
   readonly voters: readonly MemberId[];
+  /** The earlier voters, whose majority is needed too. Empty unless the configuration is joint. */
   readonly outgoing: readonly MemberId[];
+  /** Members that receive the log, but neither vote nor count toward a majority. */
   readonly learners: readonly MemberId[];
+  /** Outgoing voters that become learners when the joint configuration ends. */
   readonly learnersNext: readonly MemberId[];
+  /** Whether the leader ends the joint configuration by itself once it is applied. */
   readonly autoLeave: boolean;
 }
 
 export interface Snapshot {
+  /** The index of the last entry that the snapshot replaces. */
   readonly index: Index;
+  /** The term of that entry. */
   readonly term: Term;
+  /** The membership as of that entry. */
   readonly config: Configuration;
   /** The host's state at that index (opaque to Raft). */
   readonly data: unknown;
@@ -83,16 +98,27 @@ export type MessageType =
 
 /** A Raft message. Absent fields are zero, false or empty. Field meaning as in raftpb.Message. */
 export interface Message {
+  /** The library's `Msg` type. `App` is the paper's AppendEntries, and `Vote` its RequestVote. */
   readonly type: MessageType;
+  /** The sender. */
   readonly from: MemberId;
+  /** The receiver. */
   readonly to: MemberId;
+  /** The sender's term. A pre-vote carries the term that it would campaign in. */
   readonly term?: Term;
+  /** App: the entry before `entries`. Vote: the candidate's last. AppResp: the one answered for. */
   readonly index?: Index;
+  /** The term of the entry at `index`; in a rejection, of the one at `rejectHint`. */
   readonly logTerm?: Term;
+  /** The leader's commit index. A heartbeat caps it at what the follower is known to have. */
   readonly commit?: Index;
+  /** The entries to append, or those that are proposed. */
   readonly entries?: readonly Entry[];
+  /** The vote is refused, or the follower's log does not match at `index`. */
   readonly reject?: boolean;
+  /** In a rejected append, the highest index at which the two logs may still match. */
   readonly rejectHint?: Index;
+  /** What a `Snap` carries to a follower that needs entries which are compacted away. */
   readonly snapshot?: Snapshot;
   /** On a Vote that a leadership transfer caused (CampaignTransfer). */
   readonly transfer?: boolean;
@@ -100,14 +126,24 @@ export interface Message {
   readonly context?: string;
 }
 
+/** What the leader knows of one peer. */
 export interface Progress {
+  /**
+   * `probe`: one append at a time, to find where the logs match. `replicate`: appends stream.
+   * `snapshot`: nothing is sent until a snapshot has arrived.
+   */
   readonly state: 'probe' | 'replicate' | 'snapshot';
+  /** The paper's `matchIndex`: the peer's log is known to equal the leader's up to here. */
   readonly match: Index;
+  /** The paper's `nextIndex`: the first entry of the next append. Always above `match`. */
   readonly next: Index;
   /** MsgAppFlowPaused: a probe is out, or the in-flight window is full. */
   readonly paused: boolean;
+  /** The index of the snapshot on its way; 0 if there is none. */
   readonly pendingSnapshot: Index;
+  /** The peer has answered since the last quorum check. */
   readonly recentActive: boolean;
+  /** The peer does not count toward a majority. */
   readonly learner: boolean;
   /** Highest commit index sent to the peer. It decides whether another empty append is needed. */
   readonly sentCommit: Index;
@@ -118,21 +154,32 @@ export interface Progress {
 }
 
 export interface Vote {
+  /** False for a refusal. */
   readonly granted: boolean;
+  /** The event that delivered the answer. */
   readonly event: EventRef;
 }
 
 export interface RaftOptions {
+  /** Ticks without a leader's message before a follower may campaign. */
   readonly electionTick: number;
+  /** Ticks between a leader's heartbeats. Less than `electionTick`. */
   readonly heartbeatTick: number;
+  /** A member first asks whether it could win, so that it raises no term in vain. */
   readonly preVote: boolean;
+  /** A leader steps down after an election timeout without hearing from a majority. */
   readonly checkQuorum: boolean;
+  /** A leader steps down once it is removed or made a learner. */
   readonly stepDownOnRemoval: boolean;
+  /** A follower drops a proposal instead of passing it to the leader. */
   readonly disableProposalForwarding: boolean;
+  /** `safe` confirms a read with a round of heartbeats. `lease` trusts the leader's clock. */
   readonly readOnly: 'safe' | 'lease';
+  /** The most appends that a peer may have unanswered. */
   readonly maxInflight: number;
   /** Bytes; Infinity = unlimited; 0 = one entry per append. */
   readonly maxSizePerMsg: number;
+  /** How each election timeout is chosen. */
   readonly timeout: TimeoutRule;
   /** Rules that lessons and tests may switch off. All are true in a real system. */
   readonly rules: SafetyRules;
@@ -160,39 +207,58 @@ export type TimeoutRule =
 
 /** A read that waits for its heartbeat round (readOnly queue). */
 export interface PendingRead {
+  /** Identifies the read in heartbeats and their responses. */
   readonly context: string;
+  /** The commit index when the read arrived. It is served once that is applied. */
   readonly index: Index;
   /** The requesting node; this node's own ID for a local client. */
   readonly from: MemberId;
+  /** The members that have confirmed the leader since. A majority releases the read. */
   readonly acks: readonly { readonly id: MemberId; readonly event: EventRef }[];
 }
 
 export interface RaftState {
+  /** This member. */
   readonly id: MemberId;
+  /** The settings, which may change while it runs. */
   readonly options: RaftOptions;
   /** Changes only through the role statechart. */
   readonly role: Role;
+  /** The paper's `currentTerm`: the highest term seen. It never decreases. */
   readonly term: Term;
+  /** The paper's `votedFor`: the candidate that got this member's vote in `term`. */
   readonly vote: MemberId | null;
+  /** The leader of `term`, if this member knows it. */
   readonly lead: MemberId | null;
+  /** The member to which the leadership is being handed. Proposals are dropped meanwhile. */
   readonly transferee: MemberId | null;
+  /** The snapshot and the entries after it, on disk or not. */
   readonly log: RaftLog;
   /** Last index that a Ready has handed to the disk. */
   readonly offered: Index;
   /** The hard state of the last Ready. */
   readonly saved: HardState;
+  /** The paper's `commitIndex`: the highest entry known to be committed. */
   readonly commit: Index;
+  /** The paper's `lastApplied`: the highest entry that the host has applied. At most `commit`. */
   readonly applied: Index;
+  /** The membership as of the last applied change. */
   readonly config: Configuration;
+  /** What a leader knows of each member's log, its own included. */
   readonly progress: Readonly<Record<MemberId, Progress>>;
+  /** The answers to this member's current campaign. */
   readonly votes: Readonly<Record<MemberId, Vote>>;
-  /** Ticks since the election timer was reset, and since the last heartbeat was due. */
+  /** Ticks since the election timer was reset. */
   readonly electionElapsed: number;
+  /** Ticks since the last heartbeat was due. */
   readonly heartbeatElapsed: number;
+  /** The value of `electionElapsed` at which this member campaigns. Drawn again on each reset. */
   readonly randomizedTimeout: number;
   /** Number of random timeouts drawn so far; the random number counter. */
   readonly draws: number;
+  /** No membership change is accepted until this index is applied. */
   readonly pendingConfIndex: Index;
+  /** Reads that wait for a majority's confirmation, oldest first. */
   readonly reads: readonly PendingRead[];
   /** ReadIndex requests that wait for the leader's first commit of its term. */
   readonly waitingReads: readonly Message[];
@@ -209,6 +275,7 @@ export interface PendingReady {
    * after the disk write.
    */
   readonly afterAppend: readonly Message[];
+  /** Confirmed reads, each of which may be served once its index is applied. */
   readonly readStates: readonly {
     readonly context: string;
     readonly index: Index;
@@ -219,8 +286,11 @@ export interface PendingReady {
 }
 
 export interface HardState {
+  /** The current term. It must be on disk before the member answers in it. */
   readonly term: Term;
+  /** The vote in that term. It must be on disk before it is sent. */
   readonly vote: MemberId | null;
+  /** The commit index. It may lag on disk, because the leader sends it again. */
   readonly commit: Index;
 }
 
@@ -253,9 +323,9 @@ export type RaftInput =
    * follow as `message` inputs.
    */
   | { readonly type: 'stored'; readonly index: Index; readonly term: Term }
-  /** The host has applied everything up to `to`; configuration changes in it take effect now. */
   /**
-   * `rejected` lists the configuration changes that the host found invalid; they have no effect.
+   * The host has applied everything up to `to`; configuration changes in it take effect now.
+   * `rejected` lists those that the host found invalid; they have no effect.
    */
   | { readonly type: 'applied'; readonly to: Index; readonly rejected?: readonly Index[] }
   | { readonly type: 'compact'; readonly index: Index; readonly data: unknown }
