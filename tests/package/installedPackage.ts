@@ -36,13 +36,13 @@ const env: NodeJS.ProcessEnv = {
   npm_config_update_notifier: 'false',
 };
 
-/** Reuses the site in `dist`. Returns the paths in the tarball. */
-export function installPackage(): string[] {
+/** Reuses the site in `dist`. Returns the paths in the tarball, and its size in bytes. */
+export function installPackage(): { paths: string[]; size: number } {
   if (!existsSync('dist/index.html')) throw new Error('run "npm run build" before these tests');
   const npm = (cwd: string, ...args: string[]) =>
     execFileSync('npm', args, { cwd, env, encoding: 'utf8' });
   npm('.', 'run', 'build:package');
-  const [{ filename, files }] = JSON.parse(
+  const [{ filename, files, size }] = JSON.parse(
     npm('.', 'pack', '--ignore-scripts', '--silent', '--json', '--pack-destination', projectDir),
   );
   writeFileSync(join(projectDir, 'package.json'), '{ "private": true, "type": "module" }');
@@ -50,7 +50,7 @@ export function installPackage(): string[] {
   // The docs' examples name files of the repository.
   for (const folder of ['docs', 'public', 'tests'])
     symlinkSync(resolve(folder), join(projectDir, folder));
-  return files.map(({ path }: { path: string }) => path);
+  return { paths: files.map(({ path }: { path: string }) => path), size };
 }
 
 export function addToPath(folder: string): void {

@@ -17,6 +17,7 @@ import {
 
 const packageDir = join(projectDir, 'node_modules/orrery');
 let packedFiles: string[] = [];
+let packedBytes = 0;
 
 function writeProjectFile(path: string, text: string): void {
   mkdirSync(dirname(join(projectDir, path)), { recursive: true });
@@ -24,7 +25,7 @@ function writeProjectFile(path: string, text: string): void {
 }
 
 beforeAll(() => {
-  packedFiles = installPackage();
+  ({ paths: packedFiles, size: packedBytes } = installPackage());
 }, 300_000);
 afterAll(() => rmSync(projectDir, { recursive: true }));
 
@@ -35,6 +36,14 @@ test('the package installs alone, without sources, and with the licenses of what
   const licenses = readFileSync(join(packageDir, 'lib/LICENSES.txt'), 'utf8');
   for (const name of ['commander', 'aedes', 'yaml', 'xstate', '@bufbuild/protobuf', 'Kubernetes'])
     expect(licenses).toContain(`\n${name} `);
+});
+
+test('it has the size that the README gives, and one copy of the frozen engine', async () => {
+  const [, megabytes] = /The package is (\d+) MB/.exec(readFileSync('README.md', 'utf8')) ?? [];
+  expect(Math.abs(packedBytes / 1e6 - Number(megabytes))).toBeLessThan(1);
+  expect(packedFiles.filter((path) => /engine12-/.test(path))).toHaveLength(1);
+  const older = 'tests/compat/recorded/engine-12/saved-with-names.yaml';
+  expect(await runCommand(`orrery sim ${older}`)).toMatchObject({ status: 0 });
 });
 
 test('it runs a lesson with the same trace as the sources', async () => {

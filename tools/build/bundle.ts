@@ -39,6 +39,7 @@ export async function bundle(dir: string, options: BuildOptions): Promise<string
 export function bundleCommand(
   dir: string,
   moreEntries: Readonly<Record<string, string>> = {},
+  morePlugins: readonly Plugin[] = [],
 ): Promise<string[]> {
   return bundle(dir, {
     platform: 'node',
@@ -51,6 +52,6 @@ export function bundleCommand(
     },
     // Optional native add-ons of `ws`.
     external: ['bufferutil', 'utf-8-validate'],
-    plugins: [inlineData],
+    plugins: [inlineData, ...morePlugins],
   });
 }
