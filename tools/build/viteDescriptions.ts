@@ -1,5 +1,5 @@
 import type { Plugin } from 'vite';
-import { API_DESCRIPTIONS } from '../../src/cli/apiDescriptions.ts';
+import { API_DESCRIPTIONS } from './descriptions/apiDescriptions.ts';
 
 /** Gives the page the API's descriptions as data, since their module reads files in Node. */
 export function descriptionsPlugin(): Plugin {
@@ -7,7 +7,7 @@ export function descriptionsPlugin(): Plugin {
     name: 'api-descriptions',
     enforce: 'pre',
     load: {
-      filter: { id: /src\/cli\/apiDescriptions\.ts$/ },
+      filter: { id: /descriptions\/apiDescriptions\.ts$/ },
       handler: () => `export const API_DESCRIPTIONS = ${JSON.stringify(API_DESCRIPTIONS)};`,
     },
   };

@@ -12,8 +12,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import * as client from '@kubernetes/client-node';
-import { listClientModelNames } from '../../src/cli/clientModels.ts';
 import { KIND_VERSIONS } from '../../src/sim/apiserver/kinds/index.ts';
+import { listClientModelNames } from '../build/descriptions/clientModels.ts';
 
 const OUTPUT_FILE = 'src/sim/apiserver/fields.json';
 

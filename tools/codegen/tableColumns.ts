@@ -7,11 +7,11 @@
  * It starts a real API server, as the differential test does.
  */
 import { writeFileSync } from 'node:fs';
-import { API_DESCRIPTIONS } from '../../src/cli/apiDescriptions.ts';
 import type { ColumnFacts } from '../../src/cli/serve/columnDescriptions.ts';
 import { KINDS } from '../../src/sim/apiserver/kinds/index.ts';
 import type { Table } from '../../src/sim/apiserver/server/table.ts';
 import { buildApiPath } from '../../src/sim/kube/api.ts';
+import { API_DESCRIPTIONS } from '../build/descriptions/apiDescriptions.ts';
 import { startControlPlane } from '../differential/kubernetes/controlPlane.ts';
 import { Programs } from '../differential/programs.ts';
 

@@ -7,7 +7,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { transformWithOxc } from 'vite';
 
-const SOURCE_URL = new URL('../../src/', import.meta.url).href;
+/** The second folder supplies the simulation's import `#api-descriptions`. */
+const SOURCE_URLS = ['../../src/', '../build/descriptions/'].map(
+  (folder) => new URL(folder, import.meta.url).href,
+);
 
 /** Completes the relative imports of source files, which have no extension. */
 export function resolve(specifier, context, nextResolve) {
@@ -35,5 +38,5 @@ export async function load(url, context, nextLoad) {
 }
 
 function isSourceFile(url = '') {
-  return url.startsWith(SOURCE_URL) && url.endsWith('.ts');
+  return SOURCE_URLS.some((folder) => url.startsWith(folder)) && url.endsWith('.ts');
 }
