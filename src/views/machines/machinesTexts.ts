@@ -54,7 +54,7 @@ const en = {
   staticPod: 'The kubelet runs this pod from a file, even without an API server.',
   daemonPod: 'A DaemonSet runs this pod on each control plane node. It has no file.',
   notStarted:
-    'Nobody has started this program here yet. A shell, a systemd unit or a static pod can run it.',
+    'This program has not been started here yet. A shell, a systemd unit or a static pod can run it.',
   outsidePod: {
     shell: 'This process was started from the shell. Nothing starts it again if it ends.',
     systemd: 'systemd runs this process from a unit file. It is in no pod.',
