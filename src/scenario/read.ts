@@ -11,6 +11,7 @@ import { variationSchema } from './labs/schema';
 import { isLabDocument } from './labs/seeds';
 import { type Choice, chooseBySeed, expandLab, listCoveringChoices } from './labs/variation';
 import { markScenarioCommands } from './migration/legacyShell';
+import { keepRaftBatching } from './migration/raftBatching';
 import { normalizeScenario } from './normalize';
 import { withOlderDefaults } from './olderDocuments';
 import { findKeyConflicts, renameOldKeys, toWrittenFinding } from './oldKeys';
@@ -31,8 +32,9 @@ export function readDocument(value: unknown): ReadResult {
   if (conflicts.length > 0) return { findings: conflicts };
   const current = withOlderDefaults(renameOldKeys(value));
   const result = isLabDocument(current) ? validateLabDocument(current) : validateDocument(current);
+  const { engine } = Object(value);
   return 'scenario' in result
-    ? { scenario: markScenarioCommands(result.scenario, Object(value).engine) }
+    ? { scenario: keepRaftBatching(markScenarioCommands(result.scenario, engine), engine) }
     : { findings: result.findings.map((finding) => toWrittenFinding(finding, value)) };
 }
 

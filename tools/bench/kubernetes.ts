@@ -82,11 +82,7 @@ async function measureOnce(scenario: Scenario) {
  * Starts a Deployment and then changes its image. It records no history, because nothing seeks
  * back.
  */
-export async function benchRollout(
-  nodes: number,
-  pods: number,
-  settings: object = {},
-): Promise<BenchResults> {
+export async function benchRollout(nodes: number, pods: number): Promise<BenchResults> {
   const isRolledOut = (image: string) => (event: SimEvent) =>
     event.body.type === 'ApiWatch' &&
     (event.body as ApiWatch).events.some(({ type, object }) => {
@@ -105,7 +101,7 @@ export async function benchRollout(
   const scenario = createScenario(nodes, pods, {
     until: '1h',
     timeline,
-    cluster: { nodes, ...settings },
+    cluster: { nodes },
   });
   const run = compileRun(
     { scenario, seed: 42, actions: [] },
@@ -137,14 +133,13 @@ export async function benchRollout(
 
 /**
  * Compares the cost per event of a rollout with that of one with ten times the nodes and pods. The
- * small one runs ten times, so that both collect about as much garbage. Neither batches its Raft
- * messages, because batching removes the cheapest events from one side only.
+ * small one runs ten times, so that both collect about as much garbage.
  */
 export async function benchScale(nodes: number, pods: number): Promise<BenchResults> {
   const measure = async (factor: number, runs: number) => {
     let total = 0;
     for (let i = 0; i < runs; i += 1) {
-      const results = await benchRollout(nodes * factor, pods * factor, { etcd: { batch: false } });
+      const results = await benchRollout(nodes * factor, pods * factor);
       total += Number(results['rollout: µs per event']);
     }
     return total / runs;

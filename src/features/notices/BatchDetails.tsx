@@ -1,4 +1,4 @@
-/** Explains the coarser mode of large clusters. */
+/** Explains the coarser mode of `cluster.etcd.batch`. */
 
 import './notices.css';
 import { useState } from 'react';
@@ -8,12 +8,12 @@ export const texts = {
   en: {
     dismiss: 'Hide',
     title: 'Raft runs in batches in this cluster',
-    text: "To simulate faster, etcd's leader collects its messages for up to 20 ms, so requests take longer than in a real cluster. For exact timing, set cluster.etcd.batch: false in the scenario.",
+    text: "To need fewer events, etcd's leader collects its messages for up to 20 ms, so requests take longer than in a real cluster. For exact timing, set cluster.etcd.batch: false in the scenario.",
   },
   ko: {
     dismiss: '숨기기',
     title: '이 클러스터에서는 Raft 메시지를 묶어서 처리해요',
-    text: '시뮬레이션 속도를 높이려고 etcd 리더가 메시지를 최대 20ms 동안 모아서 보내요. 그래서 요청이 실제 클러스터보다 오래 걸려요. 정확한 시간을 보려면 시나리오에 cluster.etcd.batch: false를 설정하세요.',
+    text: '이벤트 수를 줄이려고 etcd 리더가 메시지를 최대 20ms 동안 모아서 보내요. 그래서 요청이 실제 클러스터보다 오래 걸려요. 정확한 시간을 보려면 시나리오에 cluster.etcd.batch: false를 설정하세요.',
   },
 } as const;
 

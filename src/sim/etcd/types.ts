@@ -469,7 +469,7 @@ export type MutableMember = {
 };
 
 export interface EtcdSpec {
-  /** Whether Raft's messages are batched. If absent, the number of nodes decides. */
+  /** Whether Raft's messages are batched; see `server/batching.ts`. */
   readonly batch?: boolean;
   readonly preset: 'etcd-3.6' | 'etcd-3.5' | 'etcd-3.4' | 'paper';
   /** The release that the document selects; absent if it selects none. */

@@ -163,8 +163,7 @@ describe('a run', () => {
     { timeout: 900_000 },
     async () => {
       const rollout = readFileSync('tests/unit/cli/limits/rollout-100-nodes.yaml', 'utf8');
-      const unbatched = rollout.replace('nodes: 100', 'nodes: 100, etcd: { batch: false }');
-      const { status, stderr } = await run(['-'], unbatched);
+      const { status, stderr } = await run(['-'], rollout);
       expect([status, stderr]).toEqual([0, expect.stringContaining("the page's memory limit")]);
     },
   );

@@ -12,7 +12,6 @@ import {
 } from '../../kubeadm/pki/certificates';
 import type { ProgramLaunch } from '../../node/program';
 import { isTaken } from '../../node/sockets';
-import { isRaftBatched } from '../batchMode';
 import { parseEtcdVersion, toEtcdRelease } from '../release';
 import { createMemberConfig } from '../server/bootstrap';
 import { findStore } from '../server/dataDirectory';
@@ -83,7 +82,7 @@ function readSpec(flags: EtcdFlags, { cluster, tag }: Launch): EtcdSpec {
     ...spec,
     ...(version && { release: toEtcdRelease(version) }),
     ...readTiming(flags, spec),
-    batch: isRaftBatched(cluster),
+    batch: cluster.etcd.batch ?? false,
     autoCompaction: readAutoCompaction(flags, spec),
     quota: getPositive('quota-backend-bytes') ?? spec.quota,
     snapshotCount: getPositive('snapshot-count') ?? spec.snapshotCount,

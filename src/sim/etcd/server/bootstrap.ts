@@ -3,7 +3,6 @@
 import type { InitialEntity } from '../../cluster/contract';
 import { AppendList } from '../../kernel/appendList';
 import type { ClusterSpec } from '../../settings/spec';
-import { isRaftBatched } from '../batchMode';
 import { applyCommand } from '../kv/apply';
 import type { KvLimits, Membership } from '../kv/types';
 import { toMemberId } from '../members';
@@ -22,7 +21,7 @@ export function createEtcdEntities(
   seed: number,
   lateMembers: readonly string[],
 ): InitialEntity[] {
-  const etcd = { ...cluster.etcd, batch: isRaftBatched(cluster) };
+  const etcd = { ...cluster.etcd, batch: cluster.etcd.batch ?? false };
   const initialMembers = [...etcd.members, ...etcd.learners];
   const names = [...new Set([...initialMembers, ...lateMembers])];
   const initialCluster = createMembership(etcd.members, etcd.learners);

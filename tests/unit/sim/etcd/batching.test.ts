@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { compileRun } from '../../../../src/scenario/compile';
 import { readDocument } from '../../../../src/scenario/read';
 import { loadComponents } from '../../../../src/sim/cluster/registry';
-import { isRaftBatched } from '../../../../src/sim/etcd/batchMode';
 import { listMembers } from '../../../../src/sim/etcd/members';
 import type { Message } from '../../../../src/sim/etcd/raft/types';
 import { runUntil } from '../../../../src/sim/kernel/run';
@@ -47,12 +46,17 @@ async function runWrites(batch: boolean, faults: object[] = [], seed = 1) {
 }
 
 test.each([
-  [{ nodes: 99 }, false],
-  [{ nodes: 100 }, true],
-  [{ nodes: 100, etcd: { batch: false } }, false],
-  [{ etcd: { batch: true } }, true],
-])('the cluster %j is batched: %s', (cluster, expected) => {
-  expect(isRaftBatched(readScenario(cluster).cluster)).toBe(expected);
+  [16, { nodes: 100 }, false],
+  [16, { etcd: { batch: true } }, true],
+  [13, { nodes: 100 }, true],
+  [15, { nodes: 99 }, false],
+  [15, { nodes: 100 }, true],
+  [15, { nodes: 100, etcd: { batch: false } }, false],
+])('in a document of engine %i, the cluster %j is batched: %s', (engine, cluster, expected) => {
+  const metadata = { name: 'a', title: 'A' };
+  const read = readDocument({ apiVersion: 'orrery/v1', kind: 'Scenario', engine, metadata, cluster });
+  if (!('scenario' in read)) expect.fail(JSON.stringify(read));
+  expect(read.scenario.cluster.etcd.batch === true).toBe(expected);
 });
 
 test('batches store the same writes with far fewer appends', async () => {
