@@ -70,6 +70,18 @@ lab:
         - { path: etcd.leaderCount, equals: 1 }
         - { path: etcd.voters, equals: <<members>> }
         - { path: etcd.members.*.serving, equals: true, every: true }
+        # A member of the old cluster still serves, but finds no leader.
+        - { path: etcd.members.*.lead, notEquals: "", every: true }
+      notes:
+        - when:
+            - { path: etcd.leaderCount, equals: 1 }
+            - {
+                path: etcd.members.*,
+                where: [{ path: serving, equals: true }, { path: lead, equals: "" }],
+              }
+          text:
+            en: A member runs without a leader. If it still has its old data directory, it belongs to the old cluster.
+            ko: 리더 없이 실행 중인 멤버가 있어요. 이전 데이터 디렉터리를 그대로 쓴다면 그 멤버는 이전 클러스터에 속해요.
     - id: works
       text:
         en: "`<<app>>` can be scaled to three ready pods."
@@ -179,8 +191,8 @@ lab:
           클러스터가 2개 생겨요.
       solution:
         - *stop
-        - for n in <<nodes>>; do scp cp-1:/backup/<<newer>>.db $n:/root/snapshot.db; done
-        - >-
+        - &copy for n in <<nodes>>; do scp cp-1:/backup/<<newer>>.db $n:/root/snapshot.db; done
+        - &restore-all >-
           for i in 1 2 3; do ssh cp-$i etcdutl snapshot restore /root/snapshot.db
           --data-dir /var/lib/etcd-restored --name cp-$i
           --initial-advertise-peer-urls https://10.0.0.1$i:2380 --initial-cluster
@@ -194,3 +206,12 @@ lab:
           steps:
             - *restore
             - ssh cp-1 sed -i s,/var/lib/etcd,/var/lib/etcd-restored, /etc/kubernetes/manifests/etcd.yaml
+        - name: leaving one member on its old data
+          fails: cluster
+          steps:
+            - for n in cp-2 cp-3; do ssh $n 'mv /etc/kubernetes/manifests/*.yaml /root/'; done
+            - *copy
+            - *restore-all
+            - *point
+            - *start
+            - *kubelets

@@ -1,0 +1,102 @@
+# By Kubernetes or etcd lab, the mutants of its solutions that pass, and why each may.
+dedicated-node:
+  "step 1: dedicated=carts:NoSchedule → NoExecute": That effect keeps new pods away too.
+  "step 1: dedicated=ranking:NoSchedule → NoExecute": That effect keeps new pods away too.
+encrypt-secrets:
+  "step 2: readOnly: true → false": The mount may be writable.
+etcd-out-of-space:
+  "step 1: dropped": The step only looks.
+  "step 1: member: e1 → 2": Any member takes the request.
+  "step 2: member: e1 → 2": Any member takes the request.
+  "step 3: member: e1 → 2": Any member takes the request.
+  "step 4: member: e1 → 2": Any member takes the request.
+expired-certificates:
+  "step 2: /etc/kubernetes/manifests/kube-apiserver.yaml → etc/kubernetes/manifests/kube-apiserver.yamlx": The failing API server restarts by itself.
+  "step 2: dropped": The failing API server restarts by itself.
+first-deployment:
+  "step 2: dropped": The step only looks.
+  "step 2: status deployment/shop → deployment/shopx": The step only looks.
+forbidden-request:
+  "step 1: -n media → mediax": The step only looks.
+  "step 1: -n shop → shopx": The step only looks.
+  "step 1: -o yaml → yamlx": The step only looks.
+  "step 1: dropped": The step only looks.
+  "step 1: role workload-reader → workload-readerx": The step only looks.
+  "step 2: rolebinding dashboard → dashboardx": The binding may have any name.
+make-room:
+  "step 1: --value=5000 → 10000": Any priority above encoder's and up to database's will do.
+  "step 1: --value=5000 → 2500": Any priority above encoder's and up to database's will do.
+missing-backups:
+  'step 1: "BUCKET":"nightly-archive → nightly-archivex': The task names no bucket.
+near-the-cache:
+  'step 1: "weight":100 → 50': Any weight favors the zone.
+pending-load-balancer:
+  "step 2: dropped": The step only hastens the next retry.
+  "step 2: example.com/retry=1 → 0": The step only hastens the next retry.
+  "step 2: example.com/retry=1 → 2": The step only hastens the next retry.
+  "step 2: forum example.com/retry → example.com/retryx": The step only hastens the next retry.
+  "step 2: service forum → forumx": The step only hastens the next retry.
+pending-pods:
+  "step 1: -l app → appx": The step only looks.
+  "step 1: app=catalog → catalogx": The step only looks.
+  "step 1: app=orders → ordersx": The step only looks.
+  "step 1: app=search → searchx": The step only looks.
+  "step 1: dropped": The step only looks.
+  'step 2: "operator":"Exists → Equal': The taint has no value.
+  "step 2: --requests=cpu=500 → 1000": A larger request fits too.
+pods-not-created:
+  "step 1: -n team-blue → team-bluex": The step only looks.
+  "step 1: -n team-red → team-redx": The step only looks.
+  "step 1: dropped": The step only looks.
+  "step 2: --limits=memory=512 → 256": This much memory is enough, and allowed.
+  "step 2: memory=128 → 256": This much memory is enough, and allowed.
+replace-etcd-member:
+  "step 1: member: e1 → 2": Any member takes the request.
+  "step 1: member: e2 → 1": Any member takes the request.
+  "step 2: --peer-urls=http://e2:2380 → 4760": The simulation does not check a peer URL's port. Real etcd would not join.
+  "step 2: member: e1 → 2": Any member takes the request.
+  "step 2: member: e2 → 1": Any member takes the request.
+restore-control-plane:
+  "step 3: cp-2 → cp-2x": The member that was not restored gets the data from the other two.
+  "step 5: cp-1 → 0": The kubelets catch up without a restart.
+  "step 5: cp-1 → 2": The kubelets catch up without a restart.
+  "step 5: dropped": The kubelets catch up without a restart.
+  "step 6: dropped": The kubelets catch up without a restart.
+restore-etcd:
+  "step 1: dropped": This fault is repaired from a backup, not from this snapshot.
+  "step 1: member: e1 → 2": This fault is repaired from a backup, not from this snapshot.
+  "step 2: member: e1 → 2": The member that was not restored gets the data from the other two.
+  "step 3: dropped": The member that was not restored gets the data from the other two.
+  "step 3: e1=http → httpx": The member that was not restored gets the data from the other two.
+  "step 3: member: e2 → 3": The member that was not restored gets the data from the other two.
+  "step 4: dropped": The member that was not restored gets the data from the other two.
+  "step 4: e1=http → httpx": The member that was not restored gets the data from the other two.
+  "step 4: member: e3 → 4": The member that was not restored gets the data from the other two.
+  "step 5: dropped": Starting a member with another directory stops it first.
+stopped-kubelet:
+  "step 2: dropped": systemd restarts the failing kubelet by itself.
+  "step 3: dropped": systemd restarts the failing kubelet by itself.
+stuck-namespace:
+  "step 1: dropped": The step only looks.
+  "step 1: namespace sandbox → sandboxx": The step only looks.
+stuck-rollout:
+  "step 1:  listen → listenx": The simulated nginx ignores unknown directives. The real one would exit.
+  "step 1: --requests=memory=64 → 128": Any request within the quota will do.
+  "step 1: --requests=memory=64 → 32": Any request within the quota will do.
+  "step 2: dropped": The crashing container reads the ConfigMap at its next start.
+  "step 2: restart deployment/portal → deployment/portalx": The crashing container reads the ConfigMap at its next start.
+survive-a-zone:
+  'step 2: "app":"tickets → ticketsx': Each zone still gets two pods.
+  'step 2: "matchLabelKeys":["pod-template-hash → pod-template-hashx': Each zone still gets two pods.
+  'step 2: "maxSkew":1 → 2': Each zone still gets two pods.
+  'step 2: "whenUnsatisfiable":"DoNotSchedule → ScheduleAnyway': Each zone still gets two pods.
+  "step 3: dropped": The step only looks.
+  "step 3: status deployment/tickets → deployment/ticketsx": The step only looks.
+unbound-claim:
+  "step 3: claim.yaml: storage: 5 → 4": A smaller claim binds too.
+  "step 4: --replicas=1 → 2": The first pod gets the volume all the same.
+upgrade-cluster:
+  "step 1: --replicas=2 → 3": Three replicas will do too.
+  "step 1: dropped": The old budget selects no pod.
+  "step 2: poddisruptionbudget keep-one → keep-onex": The budget may have any name.
+  "step 5: dropped": On a worker, the step only refreshes the kubelet's configuration.
