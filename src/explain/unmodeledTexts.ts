@@ -92,10 +92,6 @@ const ko: GapTranslations = {
     '파드나 파드 템플릿에 붙이세요',
   ],
   invalidLoad: (cpu) => [`"${cpu}" 값은 CPU 양이 아니라서 부하가 없어요`, '600m처럼 적으세요'],
-  tokenSecret: () => [
-    '토큰 컨트롤러는 아직 모델에 없어서 이 Secret에 토큰이 채워지지 않아요',
-    '대신 kubectl create token을 쓰세요',
-  ],
   topologyHints: () => [
     '영역의 비중에 따른 힌트는 모델에 없어서 엔드포인트에 힌트가 붙지 않아요',
     'spec.trafficDistribution을 쓰면 힌트가 붙어요',
@@ -121,8 +117,8 @@ const ko: GapTranslations = {
     '실제 볼륨은 비워진 뒤 다시 Available이 돼요',
   ],
   unsignedCertificate: () => [
-    '클러스터에 CA가 없어서 발급된 인증서에는 요청의 주체와 키만 있고 실제 서명은 없어요. 로그인에는 쓸 수 없어요',
-    '--as NAME --as-group GROUP 플래그로 그 사용자처럼 요청하세요',
+    '실제 키로 만든 요청인데 Orrery에는 암호 연산이 없어서 인증서에 실제 서명이 들어가지 않아요. 로그인에는 쓸 수 없어요',
+    '이 터미널의 openssl로 키와 요청을 만드세요',
   ],
   conversionWebhook: () => [
     '변환 웹훅은 모델에 없어서 오브젝트의 apiVersion만 바뀌어요',

@@ -7,6 +7,7 @@ import type { KvRequest, LocalRequest } from '../etcd/kv/types';
 import type { AppendList } from '../kernel/appendList';
 import type { SortedMap } from '../kernel/sortedMap';
 import type { EntityId, Micros } from '../kernel/types';
+import type { LegacyClaims, TokenClaims } from '../kube/accountTokens';
 import type { Addon, ApiRequest } from '../kube/api';
 import type { ScrapeResponse } from '../kube/autoscalers';
 import type { ProcessState } from '../kube/processLifecycle';
@@ -370,6 +371,8 @@ export interface AuthenticationResult {
   /** Why the token was rejected. It is logged by the server and never sent to the client. */
   readonly error: string;
   readonly audiences?: readonly string[];
+  /** Those of a ServiceAccount's token whose signature is valid. */
+  readonly claims?: TokenClaims | LegacyClaims;
 }
 
 /** The action that authorizers are asked about (authorization/authorizer, Attributes). */

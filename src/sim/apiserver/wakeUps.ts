@@ -1,6 +1,7 @@
 /** Sends the wake-ups (see `WakeUp`) that the changes in a server's watch cache call for. */
 
 import type { Component, Effect } from '../kernel/types';
+import { TOKEN_SECRET_TYPE } from '../kube/accountTokens';
 import { getObjectKey } from '../kube/api';
 import {
   getPodClaims,
@@ -49,6 +50,7 @@ function listUnder(
 }
 
 const NODE_PREFIX = '/registry/minions/';
+const SECRET_PREFIX = '/registry/secrets/';
 /** The kinds whose controllers start with their first object, by key prefix. */
 const TOPICS_BY_PREFIX = new Map<string, WakeUp['topic']>([
   [certificateRequestKind.prefix, 'certificates'],
@@ -56,7 +58,7 @@ const TOPICS_BY_PREFIX = new Map<string, WakeUp['topic']>([
   ['/registry/validatingadmissionpolicies/', 'policies'],
   [serviceCidrKind.prefix, 'serviceCidrs'],
 ]);
-const WAKING_PREFIXES = [...TOPICS_BY_PREFIX.keys(), claimKind.prefix, NODE_PREFIX];
+const WAKING_PREFIXES = [...TOPICS_BY_PREFIX.keys(), claimKind.prefix, NODE_PREFIX, SECRET_PREFIX];
 
 /** In a cache that has just been filled, every object counts as new. */
 function listChanges(
@@ -92,6 +94,10 @@ function getWakeUps({ key, object, before }: Change, cache: WatchCache, kube: Ku
   ];
   for (const [prefix, topic] of TOPICS_BY_PREFIX)
     if (key.startsWith(prefix)) return wake(before === null ? managers : [], { topic });
+  if (key.startsWith(SECRET_PREFIX))
+    return wake(before === null && Object(object).type === TOKEN_SECRET_TYPE ? managers : [], {
+      topic: 'tokenSecrets',
+    });
   if (key.startsWith(NODE_PREFIX))
     return wake(lacksTtl(object) && !(before && lacksTtl(before)) ? managers : [], {
       topic: 'nodeTtl',

@@ -1,5 +1,6 @@
 /** kube-controller-manager's start and its probes. */
 
+import { parseGoDuration } from '../apiserver/flags';
 import { MANAGER_FLAGS } from '../controller-manager/flagNames';
 import {
   isControllerEnabled,
@@ -8,11 +9,17 @@ import {
 } from '../controller-manager/managerFlags';
 import type { ControllersState } from '../controller-manager/types';
 import { parseIpv4Cidr } from '../kube/addresses';
+import { SIGNERS } from '../kube/certificates';
 import { createElection } from '../kube/client/leaderElection';
+import type { ManagerKeys } from '../kube/managedKeys';
 import { formatReleaseVersion } from '../kube/release';
 import type { Node } from '../kube/types';
 import { listStoredObjects } from '../kube-proxy/serviceCache';
-import { parseCertificates } from '../kubeadm/pki/certificates';
+import {
+  type Certificate,
+  formatCertificate,
+  parseCertificates,
+} from '../kubeadm/pki/certificates';
 import type { Program } from '../node/program';
 import { formatCampaignLine, logSelfSignedCertificate, setUpClient } from './clientStartup';
 import { listServingLines, NO_CERTIFICATES, readKeyPair, readPrivateKey } from './serving';
@@ -25,6 +32,12 @@ const MAX_VALUES = {
   'max-endpoints-per-slice': 1_000,
   'mirroring-concurrent-service-endpoint-syncs': 50,
   'mirroring-max-endpoints-per-subset': 1_000,
+};
+
+const SIGNER_FLAGS = {
+  [SIGNERS.client]: 'kube-apiserver-client',
+  [SIGNERS.kubeletClient]: 'kubelet-client',
+  [SIGNERS.kubeletServing]: 'kubelet-serving',
 };
 
 export const managerProgram: Program<ControllersState> = {
@@ -69,15 +82,39 @@ function configure(startup: Startup<ControllersState>): Partial<ControllersState
   // Without a CA to sign with, the controller is skipped (app/certificates.go).
   if (!Object.keys(flags).some((name) => /^cluster-signing-.*key-file$/.test(name)))
     line.controllers = `-csrsigning,${values.controllers}`;
+  if (getFlag('service-account-private-key-file') === '')
+    line.controllers = `-serviceaccount-token,${line.controllers ?? values.controllers}`;
   return {
     connection,
     line,
     election: createElection(machine.name, lease),
     hosting: {
       ...hosting,
+      keys: readKeys(startup, connection.endpoint?.authorities ?? []),
       controllerError:
         findFileError(startup, values) || rangeError || findOccupiedError(startup, withRanges),
     },
+  };
+}
+
+/** A file that cannot be read is reported by `findFileError`. Without --root-ca-file, pods get the CA of the kubeconfig. */
+function readKeys(startup: Startup, authorities: readonly Certificate[]): ManagerKeys {
+  const { getFlag, readFile } = startup;
+  const read = (prefix: string) =>
+    readKeyPair(startup, `${prefix}-cert-file`, `${prefix}-key-file`);
+  const signers = Object.entries(SIGNER_FLAGS).flatMap(([signer, infix]) => {
+    const authority = read(`cluster-signing-${infix}`) ?? read('cluster-signing');
+    return authority === null || authority instanceof Error ? [] : [[signer, authority]];
+  });
+  const duration = parseGoDuration(getFlag('cluster-signing-duration') || '8760h');
+  const root = readFile(getFlag('root-ca-file'));
+  return {
+    signers: Object.fromEntries(signers),
+    maxDuration: duration instanceof Error ? 0 : duration,
+    tokenKey: String(readPrivateKey(startup, getFlag('service-account-private-key-file'))),
+    rootCa: (root instanceof Error ? authorities : parseCertificates(root))
+      .map(formatCertificate)
+      .join(''),
   };
 }
 

@@ -2,6 +2,7 @@
 
 import type { FlagChanges } from '../apiserver/commandLine';
 import type { EntityId } from '../kernel/types';
+import type { ManagerKeys } from '../kube/managedKeys';
 import type { Certificate } from '../kubeadm/pki/certificates';
 import type { Socket } from '../node/types';
 
@@ -14,6 +15,8 @@ export interface Hosting {
 export interface ManagerHosting extends Hosting {
   /** Controllers read their files only once the manager leads, so this error ends only a leader. */
   readonly controllerError: string;
+  /** Absent = those of a managed cluster. */
+  readonly keys?: ManagerKeys;
   /** What the action `flags` has changed on a manager that has no manifest to edit. */
   readonly flagChanges?: FlagChanges | undefined;
 }
@@ -27,6 +30,8 @@ export interface ServerHosting extends Hosting {
   readonly clientAuthorities: readonly Certificate[];
   /** A key of --service-account-key-file belongs to the signing key. */
   readonly verifiesOwnTokens: boolean;
+  /** The keys of --service-account-key-file. */
+  readonly tokenKeys: readonly string[];
   readonly etcd: {
     /** The entries of --etcd-servers. No member may be at that address. */
     readonly servers: readonly { readonly url: string; readonly member: EntityId }[];

@@ -42,6 +42,7 @@ import {
   volumeProtectionController,
 } from './controllers/storageProtection';
 import { taintEvictionController } from './controllers/taintEviction';
+import { tokenController } from './controllers/tokenSecrets';
 import { ttlAfterFinishedController } from './controllers/ttlAfterFinished';
 import { volumeExpander } from './controllers/volumeExpander';
 import { isControllerEnabled, parseManagerFlags } from './managerFlags';
@@ -84,6 +85,7 @@ export const CONTROLLERS: readonly Controller[] = [
   csrSigningController,
   csrApprovingController,
   csrCleanerController,
+  tokenController,
   ttlController,
   policyStatusController,
   serviceCidrController,

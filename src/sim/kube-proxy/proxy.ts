@@ -4,15 +4,20 @@
  */
 
 import { formatWatchFailure, stampLine } from '../control-plane/klog';
-import type { Body, Component } from '../kernel/types';
+import type { Body, Component, EntityId } from '../kernel/types';
+import type { ApiEndpoint } from '../kube/api';
 import { type ApiResult, resetConnection, sendRequest } from '../kube/client/apiClient';
 import { handleClientEvent, hasSynced, startInformer, stopInformer } from '../kube/client/informer';
+import { isManagedAuthority } from '../kube/managedKeys';
 import { addNote, setProcessTimer } from '../kube/processLifecycle';
+import { parseCertificates } from '../kubeadm/pki/certificates';
 import { isFirstBoot } from '../kubelet/kubeletContext';
 import type { KubeletState } from '../kubelet/types';
 import { reportOutput } from '../node/program';
 import { isLoopback } from '../node/sockets';
+import { API_SERVER_PORT } from '../node/topology';
 import type { NetworkReply } from '../shell/types';
+import { getServerName, toApiCall, toCredentials, toDirectReply } from './apiCalls';
 import { askNameServers } from './coredns/resolve';
 import { resolveName } from './dns';
 import { findHost, isPoweredOn } from './hostLookup';
@@ -48,8 +53,6 @@ import {
 const CLIENT_DELAY_MICROS = 20_000;
 /** Linux gives up on a connection after six retransmissions (tcp_syn_retries). */
 const MAX_TIMEOUT_MICROS = 127_000_000;
-/** The paths that system:public-info-viewer opens to clients without credentials. */
-const PUBLIC_API_PATH = /^\/(healthz|livez|readyz|version\/?)(\?|$)/;
 
 interface StartTimer extends Omit<SendRequestBody, 'type'> {
   readonly type: 'START_REQUEST';
@@ -169,8 +172,9 @@ function acceptRequest(ctx: ProxyContext, body: SendRequestBody): void {
     id: `${ctx.host.spec.name}#${sentCount}`,
   };
   ctx.state = { ...ctx.state, sentCount };
+  const { delay = 0 } = (body.request.kind === 'http' && body.request.client) || {};
   if (body.source.kind === 'load') startRequest(ctx, timer);
-  else setProcessTimer(ctx, `request/${timer.id}`, CLIENT_DELAY_MICROS, timer);
+  else setProcessTimer(ctx, `request/${timer.id}`, CLIENT_DELAY_MICROS + delay, timer);
 }
 
 function startRequest(ctx: ProxyContext, { id, source, request, callback }: StartTimer): void {
@@ -217,7 +221,7 @@ function startRequest(ctx: ProxyContext, { id, source, request, callback }: Star
   const timeout = Math.ceil(Math.min(request.timeout || MAX_TIMEOUT_MICROS, MAX_TIMEOUT_MICROS));
   const timer: TimeoutTimer = { type: 'REQUEST_TIMEOUT', id };
   setProcessTimer(ctx, `request/${id}`, timeout, timer);
-  if (route.kind === 'apiserver') callApiServer(ctx, id, request, timeout);
+  if (route.kind === 'apiserver') callApiServer(ctx, id, request, timeout, route.server);
   if (route.kind !== 'forward') return;
   const { ip, port } = route.destination;
   const body: PodRequest = {
@@ -230,38 +234,57 @@ function startRequest(ctx: ProxyContext, { id, source, request, callback }: Star
   ctx.effects.push({ kind: 'send', to: `kubelet/${route.destination.node}`, body });
 }
 
-/** Any other request only tests the connection, because a pod's credentials are not simulated. */
+/** `server` is the one that the client has dialed, if it has not dialed an address that they share. */
 function callApiServer(
   ctx: ProxyContext,
   id: string,
   request: ConnectionRequest,
   timeout: number,
+  server?: EntityId,
 ): void {
-  const isPublic = request.kind === 'http' && PUBLIC_API_PATH.test(request.path);
-  const path = isPublic ? request.path : '/livez';
   const purpose: ApiCallPurpose = { type: 'FOR_REQUEST', id, request };
-  sendRequest(ctx, { method: 'GET', path, credentials: null, timeout, retries: 0 }, purpose);
+  if (request.kind === 'connect' || !request.isTls || request.client === undefined) {
+    sendRequest(
+      ctx,
+      { method: 'GET', path: '/livez', credentials: null, timeout, retries: 0 },
+      purpose,
+    );
+    return;
+  }
+  const { client, host, userAgent } = request;
+  const call = toApiCall({ ...request, timeout });
+  const serverName = getServerName(request);
+  if ('kind' in call) finishRequest(ctx, id, call, 'notSimulated');
+  else if (!ctx.host.os && !client.isInsecure && !isManagedAuthority(client.authority)) {
+    const error =
+      'tls: failed to verify certificate: x509: certificate signed by unknown authority';
+    finishRequest(ctx, id, toDirectReply(request, { code: 0, body: null, error }));
+  } else {
+    const endpoint: ApiEndpoint = {
+      ...{ host, port: API_SERVER_PORT, isTls: true, dialError: '', serverName },
+      servers:
+        server === undefined
+          ? (ctx.state.connection.endpoint ?? ctx.state.connection).servers
+          : [server],
+      authorities: client.isInsecure ? null : parseCertificates(client.authority),
+    };
+    const agent = userAgent.replace(/\/.*/, '');
+    sendRequest(ctx, { ...call, agent, endpoint, credentials: toCredentials(client) }, purpose);
+  }
 }
 
 function onApiResult(ctx: ProxyContext, result: ApiResult): void {
   const { id, request } = result.what as ApiCallPurpose;
-  if (result.code !== 0) finishRequest(ctx, id, toApiServerReply(request, result));
-  else if (result.error.endsWith('connection refused')) finishRequest(ctx, id, { kind: 'refused' });
+  if (result.code === 0 && !/connection refused$|x509/.test(result.error)) return;
+  finishRequest(ctx, id, toApiServerReply(request, result));
 }
 
-function toApiServerReply(request: ConnectionRequest, { code, body }: ApiResult): NetworkReply {
+function toApiServerReply(request: ConnectionRequest, result: ApiResult): NetworkReply {
+  if (result.code === 0 && !result.error.includes('x509')) return { kind: 'refused' };
   if (request.kind === 'connect') return { kind: 'connected' };
   // net/http, Server.serve.
-  const plainTextError = 'Client sent an HTTP request to an HTTPS server.\n';
-  if (!request.isTls) return { kind: 'response', status: 400, body: plainTextError };
-  if (!PUBLIC_API_PATH.test(request.path))
-    return {
-      kind: 'unsimulated',
-      reason:
-        "the API server accepted the connection, but a pod's API requests are not simulated. Try: kubectl auth can-i --list --as system:serviceaccount:NAMESPACE:NAME",
-    };
-  const text = typeof body === 'string' ? body : JSON.stringify(body, null, 2);
-  return { kind: 'response', status: code, body: text };
+  const body = 'Client sent an HTTP request to an HTTPS server.\n';
+  return request.isTls ? toDirectReply(request, result) : { kind: 'response', status: 400, body };
 }
 
 function timeOut(ctx: ProxyContext, id: string): void {

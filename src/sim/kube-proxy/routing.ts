@@ -1,11 +1,11 @@
 /** Decides where a connection goes from one node, or why it goes nowhere. */
 
 import { randomFraction } from '../kernel/random';
-import type { Entities } from '../kernel/types';
+import type { Entities, EntityId } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
-import type { StepContext } from '../kube/processLifecycle';
+import type { ProcessState, StepContext } from '../kube/processLifecycle';
 import { type KubeletState, ZONE_LABEL } from '../kubelet/types';
-import { API_SERVER_PORT, LOAD_BALANCER_ADDRESS } from '../node/topology';
+import { API_SERVER_PORT, getComponentId, LOAD_BALANCER_ADDRESS } from '../node/topology';
 import type { NetworkReply } from '../shell/types';
 import { getServiceDomain, isIpAddress, lookUpName, rejectInternet } from './dns';
 import { findAddress, findHost, isPoweredOn, isPrivateAddress } from './hostLookup';
@@ -39,7 +39,7 @@ export interface ProxyContext extends StepContext<ProxyState> {
 
 type RouteOutcome =
   | { readonly kind: 'forward'; readonly destination: Destination }
-  | { readonly kind: 'apiserver' }
+  | { readonly kind: 'apiserver'; readonly server?: EntityId }
   /** The client learns the result at once. */
   | { readonly kind: 'reply'; readonly reply: NetworkReply; readonly reason: RequestReason }
   /** The packets vanish, and the client waits for its timeout. */
@@ -79,7 +79,19 @@ export function routeRequest(
     }
     ip = pickRandom(ctx, reply.addresses);
   }
-  const outcome = routeAddress(ctx, source, ip, port);
+  let outcome = routeAddress(ctx, source, ip, port);
+  if (
+    outcome.kind === 'forward' &&
+    request.kind === 'http' &&
+    request.isTls &&
+    port === API_SERVER_PORT
+  ) {
+    const server = getComponentId('kube-apiserver', outcome.destination.node);
+    const isRunning =
+      (ctx.entities.get(server)?.state as ProcessState | undefined)?.status === 'running';
+    if (isRunning && findHost(ctx.entities, outcome.destination.node)?.address === ip)
+      outcome = { kind: 'apiserver', server };
+  }
   return { ...outcome, service: key || (outcome.service ?? ''), address: `${ip}:${port}` };
 }
 

@@ -13,7 +13,8 @@ export interface WakeUp extends Body {
     | 'expansion'
     | 'nodeTtl'
     | 'policies'
-    | 'serviceCidrs';
+    | 'serviceCidrs'
+    | 'tokenSecrets';
   /** For a kubelet, the key of the claim whose file system must grow. */
   readonly claim?: string;
 }

@@ -15,7 +15,7 @@ export const kubectl: ComponentModule = {
   kinds: ['kubectl'],
   prepare: async (settings) => {
     const text = JSON.stringify(settings);
-    if (!/"do":"(kubectl|input)"/.test(text)) return;
+    if (!/"do":"(kubectl|input)"|(bitnami\w*|alpine|rancher|k8s\.io)\/kubectl\b/.test(text)) return;
     await Promise.all([
       loadConsole({ needsJq: text.includes('jq') }),
       text.includes('explain') && loadApiDescriptions(),

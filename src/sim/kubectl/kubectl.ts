@@ -26,6 +26,7 @@ import { isWatch } from '../kube/requestUrl';
 import type { KubeList, Node } from '../kube/types';
 import type { NetworkResult } from '../kube-proxy/types';
 import type { DaemonOutputBody } from '../node/types';
+import { provideKubectl } from '../shell/commands/kubectl';
 import type { LineCallback } from '../terminal/types';
 import { cordonNode, drainNode } from './drain';
 import { formatErrors } from './errors';
@@ -72,6 +73,7 @@ let consoleModule: typeof import('../terminal/terminal') | undefined;
 
 export async function loadConsole({ needsJq = true } = {}): Promise<void> {
   consoleModule ??= await import('../terminal/terminal');
+  provideKubectl(consoleModule.podKubectl);
   if (needsJq) await consoleModule.loadJq();
 }
 

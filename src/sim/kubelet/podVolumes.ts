@@ -32,10 +32,11 @@ import {
   setRuntimePod,
   updatePodWorker,
 } from './kubeletContext';
+import { ROOT_CA_CONFIG_MAP, readPodAccount } from './runtime/accountVolume';
 import { changePod } from './runtime/commands';
 import { updateContents } from './runtime/podRun';
 import type { PodSnapshot, VolumeLocation } from './runtime/types';
-import { HOST_STORE, ROOT_CA_CONFIG_MAP } from './runtime/volumeMounts';
+import { HOST_STORE } from './runtime/volumeMounts';
 import { copyRuntimePod } from './updates';
 
 /** A pod's periodic sync rewrites its ConfigMap and Secret volumes (--sync-frequency). */
@@ -267,17 +268,20 @@ function locateVolume({ metadata, spec }: PersistentVolume): VolumeLocation {
 }
 
 export function takePodSnapshot(ctx: KubeletContext, pod: Pod): PodSnapshot {
-  const before = getRuntimePod(ctx, pod.metadata.uid)?.contents?.snapshot.configs;
+  const before = getRuntimePod(ctx, pod.metadata.uid)?.contents?.snapshot;
   const configs = getPodReferences(pod).flatMap((reference) => {
     const key = `${reference.kind}/${reference.name}`;
     const cached = getInformer(ctx, pod, reference)?.objects.get(
       `${pod.metadata.namespace}/${reference.name}`,
     );
     // A volume keeps its files if a source that it requires is deleted.
-    const config = cached ?? (reference.optional ? undefined : before?.[key]);
+    const config = cached ?? (reference.optional ? undefined : before?.configs[key]);
     return config === undefined ? [] : [[key, config]];
   });
-  return { pod, configs: Object.fromEntries(configs) };
+  const account =
+    before?.account ??
+    (ctx.entities && pod.spec.volumes && readPodAccount(ctx.entities, pod, ctx.now));
+  return { pod, account, configs: Object.fromEntries(configs) };
 }
 
 /** Called with each new sandbox. An `emptyDir` keeps its files until the pod is removed. */

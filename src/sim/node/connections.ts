@@ -7,6 +7,7 @@ import type { MemberState } from '../etcd/types';
 import type { EntityId } from '../kernel/types';
 import type { KubeletRequest, KubeletResponse } from '../kube/podStreams';
 import type { ProcessState } from '../kube/processLifecycle';
+import { rejectCertificate } from '../kube-proxy/apiCalls';
 import type { ConnectionRequest, PodRequest, PodResponse } from '../kube-proxy/types';
 import { loadKeyPair, parseCertificates, verifyCertificate } from '../kubeadm/pki/certificates';
 import { listReceivers } from '../kubelet/podNetwork';
@@ -179,16 +180,6 @@ function shakeHandsWithEtcd(
   return error.includes('x509')
     ? rejectCertificate(error, host)
     : failTransfer(56, `OpenSSL SSL_read: tlsv13 alert ${error.replace(/.*tls: /, '')}`);
-}
-
-/** Puts one of Go's x509 errors into OpenSSL's words. */
-export function rejectCertificate(error: string, host: string): NetworkReply {
-  const certificateProblem = error.includes('expired')
-    ? 'certificate has expired'
-    : error.includes('unknown authority')
-      ? 'unable to get local issuer certificate'
-      : `no alternative certificate subject name matches target hostname '${host}'`;
-  return { kind: 'refused', certificateProblem };
 }
 
 /** Handles a connection that has come over the network. */

@@ -7,6 +7,7 @@ import { MANAGER_FLAGS, targetsManager } from '../controller-manager/flagNames';
 import { parseQuantityNanos } from '../kube/quantity';
 import { FEATURE_GATES } from '../kube/releaseChanges';
 import type { KubeObject } from '../kube/types';
+import { parseX509Request } from '../kube/x509';
 import { checkHostPath, type HostPathSource } from '../kubelet/hostFiles';
 import { getImageBaseName, getImageNameError } from '../kubelet/imageRegistry';
 import { findImageRecord, getPullError } from '../kubelet/images/catalog';
@@ -55,7 +56,6 @@ type GapCode =
   | 'customMetric'
   | 'misplacedLoad'
   | 'invalidLoad'
-  | 'tokenSecret'
   | 'topologyHints'
   | 'aggregatedApi'
   | 'volumeDataSource'
@@ -202,15 +202,6 @@ const UNMODELED_RULES: readonly UnmodeledRule[] = [
     ],
   },
   {
-    code: 'tokenSecret',
-    fieldPattern: /^Secret\.type$/,
-    unless: (type) => type !== 'kubernetes.io/service-account-token',
-    describe: () => [
-      'The token controller is not modeled, so this Secret gets no token',
-      'use kubectl create token',
-    ],
-  },
-  {
     code: 'topologyHints',
     fieldPattern:
       /^Service\.metadata\.annotations\.service\.kubernetes\.io\/topology-(mode|aware-hints)$/,
@@ -270,10 +261,11 @@ const UNMODELED_RULES: readonly UnmodeledRule[] = [
   {
     code: 'unsignedCertificate',
     fieldPattern: /^CertificateSigningRequest\.status\.conditions\.\d+\.type$/,
-    unless: (type) => type !== 'Approved',
+    unless: (type, _, csr) =>
+      type !== 'Approved' || Object(parseX509Request(String(Object(csr).spec?.request))).simulated,
     describe: () => [
-      'The cluster has no CA, so a certificate that it issues has the subject and key of the request but no real signature, and cannot be used to log in',
-      'act as its user with --as NAME --as-group GROUP',
+      'This request has a real key and Orrery has no cryptography, so its certificate gets no real signature and cannot be used to log in',
+      'make the key and the request with the openssl of this terminal',
     ],
   },
   {

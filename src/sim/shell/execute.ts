@@ -4,6 +4,7 @@ import { BUILT_IN_TOOLS, BUILTINS, LONG_OPTIONS } from './commands/builtins';
 import { type Command, type Context, createContext, type Outcome } from './commands/context';
 import { FILE_COMMANDS } from './commands/fileCommands';
 import { startDaemon } from './commands/jobs';
+import { kubectl } from './commands/kubectl';
 import { NETWORK_COMMANDS } from './commands/network';
 import { PROCESS_COMMANDS } from './commands/processCommands';
 import { STREAM_COMMANDS } from './commands/streams';
@@ -33,6 +34,7 @@ const TOOLS: Readonly<Record<string, Command>> = {
   ...PROCESS_COMMANDS,
   ...STREAM_COMMANDS,
   ...SYSTEM_COMMANDS,
+  kubectl,
   xargs,
   sh: runShell,
   ash: runShell,
@@ -40,7 +42,9 @@ const TOOLS: Readonly<Record<string, Command>> = {
   dash: runShell,
 };
 
-export const SIMULATED_TOOLS = Object.keys(TOOLS).sort();
+export const SIMULATED_TOOLS = Object.keys(TOOLS)
+  .filter((name) => name !== 'kubectl')
+  .sort();
 
 const MISSING_BUILTINS: Readonly<Record<Task['dialect'], readonly string[]>> = {
   ash: ['declare', 'disown', 'mapfile', 'readarray', 'shopt'],

@@ -117,6 +117,20 @@ export interface StartOptions {
   readonly assumesSuccess?: boolean;
 }
 
+/** Certificates and keys are PEM text; '' = none. */
+export interface HttpClient
+  extends Readonly<Record<'authority' | 'certificate' | 'key' | 'token', string>> {
+  readonly isInsecure: boolean;
+  /** By lowercase name. */
+  readonly headers: Readonly<Record<string, string>>;
+  /** Text, or kubectl's JSON. */
+  readonly body?: unknown;
+  /** The API server's response is to be kubectl's own result, as JSON. */
+  readonly isKubectl?: boolean;
+  /** How long the client waits before it sends, in microseconds. */
+  readonly delay?: number;
+}
+
 /** Timeouts are in microseconds. `host` is an IP address that a `resolve` returned, or a literal. */
 export type NetworkRequest =
   | { readonly kind: 'resolve'; readonly name: string; readonly server?: string }
@@ -137,12 +151,8 @@ export type NetworkRequest =
       readonly hostHeader: string;
       readonly userAgent: string;
       readonly isTls: boolean;
-      /** In the terminal: curl's TLS options, as PEM text, and its bearer token. */
-      readonly client?: Readonly<Record<'authority' | 'certificate' | 'key' | 'token', string>> & {
-        readonly isInsecure: boolean;
-        /** By lowercase name. */
-        readonly headers: Readonly<Record<string, string>>;
-      };
+      /** Absent for a request without TLS, headers or a body. */
+      readonly client?: HttpClient;
     };
 
 export type NetworkReply =

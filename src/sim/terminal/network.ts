@@ -3,20 +3,21 @@
 import { connect } from '../control-plane/connect';
 import type { MemberState } from '../etcd/types';
 import type { Entities } from '../kernel/types';
+import { getServerName, toApiCall, toDirectReply } from '../kube-proxy/apiCalls';
 import { HOST_DNS_ADDRESS } from '../kube-proxy/resolverConfig';
 import type { SendRequestBody } from '../kube-proxy/types';
 import type { Program } from '../kubectl/cli/program';
 import { readListeners } from '../kubectl/cli/tunnelCommands';
 import { requestApi } from '../kubectl/taskSteps';
 import { readKubelet } from '../node/access';
-import { findAcceptor, isWorkload, rejectCertificate, replyToClient } from '../node/connections';
+import { findAcceptor, isWorkload, replyToClient } from '../node/connections';
 import { API_SERVER_PORT, resolveHost } from '../node/topology';
 import type { ControlPlaneSpec } from '../node/types';
 import type { NetworkReply, NetworkRequest } from '../shell/types';
 import { answerDownload } from './downloads';
 import { readClusterSpec } from './nodeState';
 import { getRunTime, inspect, type ToolIo } from './tool';
-import { answerWorkstationRequest, refuseApiRequest, toReply } from './workstationNetwork';
+import { answerWorkstationRequest } from './workstationNetwork';
 
 type Connection = Exclude<NetworkRequest, { kind: 'resolve' }>;
 
@@ -111,31 +112,18 @@ function* callApiServer(
   spec: ControlPlaneSpec,
   io: ToolIo,
 ): Program<NetworkReply> {
-  const { client, hostHeader, host, port, path, timeout } = request;
-  if (client === undefined)
-    return { kind: 'unsimulated', reason: 'TLS is not simulated for wget; use curl' };
-  const refusal = refuseApiRequest(request, 'with curl');
-  if (refusal !== null) return refusal;
+  const { client, host, port } = request;
+  const call = toApiCall(request);
+  if ('kind' in call) return call;
+  if (client === undefined) return { kind: 'refused' };
   const config = {
     ...client,
     authority: client.isInsecure ? '' : client.authority,
     server: `${host}:${port}`,
-    serverName: hostHeader.replace(/:\d*$/, ''),
+    serverName: getServerName(request),
     namespace: '',
   };
   const access = connect(config, spec, io.node ?? '');
   if (access instanceof Error) return { kind: 'refused', certificateProblem: access.message };
-  const method = request.method === 'DELETE' ? 'DELETE' : 'GET';
-  const result = yield* requestApi({
-    method,
-    path,
-    timeout,
-    headers: client.headers,
-    retries: 0,
-    ...access,
-  });
-  if (result.code !== 0) return toReply(result);
-  if (!result.error.includes('x509'))
-    return { kind: /timeout|deadline/i.test(result.error) ? 'timeout' : 'refused' };
-  return rejectCertificate(result.error, config.serverName);
+  return toDirectReply(request, yield* requestApi({ ...call, ...access }));
 }

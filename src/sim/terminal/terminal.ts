@@ -30,6 +30,7 @@ import { addFiles, createSession, getTerminalState, resetSession } from './works
 type TypedLine = Omit<Extract<KubectlBody, { type: 'TYPE' }>, 'type'>;
 
 export { loadJq } from '../shell/jq/load';
+export { podKubectl } from './podKubectl';
 
 function noteJq(ctx: KubectlContext, input: object): void {
   if (JSON.stringify(input).includes('jq')) ctx.state = { ...ctx.state, hasJq: true };

@@ -3,10 +3,10 @@
  * `kubectl proxy` and `kubectl port-forward`. Nothing leaves the simulation.
  */
 
-import { toGoJson } from '../apiserver/server/encoding';
 import { buildApiPath } from '../kube/api';
 import { type EndpointSlice, SERVICE_NAME_LABEL } from '../kube/endpoints';
 import type { KubeList, Pod, Service } from '../kube/types';
+import { type HttpRequest, toApiCall, toReply } from '../kube-proxy/apiCalls';
 import { isPublicName, rejectInternet } from '../kube-proxy/dns';
 import { isPrivateAddress } from '../kube-proxy/hostLookup';
 import { listEndpoints } from '../kube-proxy/rules';
@@ -22,8 +22,6 @@ import {
 import { requestApi } from '../kubectl/taskSteps';
 import type { RequestResult } from '../kubectl/types';
 import type { NetworkReply, NetworkRequest } from '../shell/types';
-
-type HttpRequest = Extract<NetworkRequest, { readonly kind: 'http' }>;
 
 const FROM_A_POD = 'kubectl run tmp -it --rm --restart=Never --image=busybox -- wget -qO-';
 const PROXY_PATH = /^\/api\/v1\/namespaces\/([^/]+)\/(pods|services)\/([^/]+)\/proxy(\/.*|\?.*)?$/;
@@ -99,50 +97,15 @@ function* forwardToPod(
 }
 
 function* callApiProxy(request: HttpRequest): Program<NetworkReply> {
-  const { method, path, isTls } = request;
+  const { path, isTls } = request;
   if (isTls) return notSimulated('kubectl proxy serves plain HTTP; write http://');
   const [, namespace = '', resource, target = '', rest = ''] = PROXY_PATH.exec(path) ?? [];
   if (resource !== undefined) {
     const podPath = rest.startsWith('/') ? rest : `/${rest}`;
     return yield* proxyToPod({ ...request, path: podPath }, { namespace, resource, target });
   }
-  return (
-    refuseApiRequest(request, 'through kubectl proxy') ??
-    toReply(yield* requestApi({ method: method === 'DELETE' ? method : 'GET', path }))
-  );
-}
-
-/** Returns null for a request to the API server that a network client can make. */
-export function refuseApiRequest({ method, path }: HttpRequest, how: string): NetworkReply | null {
-  if (method !== 'GET' && method !== 'DELETE')
-    return notSimulated(`${method} ${how} is not simulated; try kubectl apply or kubectl patch`);
-  if (/[?&]watch=(true|1)|\/watch\/|\/pods\/[^/]+\/(log|exec|attach|portforward)\b/.test(path))
-    return notSimulated(`streams ${how} are not simulated; try kubectl get --watch, logs or exec`);
-  return null;
-}
-
-/** The API server indents JSON for curl and wget. */
-export function toReply({
-  code,
-  body,
-  error,
-  headers,
-}: Omit<RequestResult, 'warnings'>): NetworkReply {
-  if (code === 0) return { kind: 'response', status: 500, body: `${error}\n` };
-  const fields = Object.entries(headers ?? {}).map(([name, value]) => [
-    name.replace(/\b[a-z]/g, (letter) => letter.toUpperCase()),
-    value,
-  ]);
-  const isText = typeof body === 'string';
-  return {
-    kind: 'response',
-    status: code,
-    body: isText ? body : JSON.stringify(toGoJson(body), null, 2),
-    headers: {
-      'Content-Type': isText ? 'text/plain; charset=utf-8' : 'application/json',
-      ...Object.fromEntries(fields),
-    },
-  };
+  const call = toApiCall(request);
+  return 'kind' in call ? call : toReply(yield* requestApi(call));
 }
 
 function createFailure(code: 400 | 503, message: string): NetworkReply {

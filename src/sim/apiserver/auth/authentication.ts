@@ -3,13 +3,20 @@
  * (pkg/kubeapiserver/authenticator/config.go).
  */
 
-import { canonicalJson } from '../../kernel/json';
 import { memoizeByText } from '../../kernel/memoize';
-import { sha256Hex } from '../../kernel/sha256';
+import {
+  getAccountUserName,
+  isAccountToken,
+  isLegacyToken,
+  type LegacyClaims,
+  TOKEN_ISSUER,
+  type TokenClaims,
+  verifyToken,
+} from '../../kube/accountTokens';
 import type { ApiRequest } from '../../kube/api';
+import { MANAGED_KEYS } from '../../kube/managedKeys';
 import { addNote } from '../../kube/processLifecycle';
 import { parseTime } from '../../kube/time';
-import { encodeBase64Url } from '../server/continueToken';
 import type { ApiServerContext } from '../server/etcdClient';
 import { createFailureStatus, toErrorReply } from '../server/status';
 import { updateRequest } from '../server/updates';
@@ -59,7 +66,8 @@ export function identify(
     credentials.certificate.commonName !== '' &&
     hosting?.clientAuthorities.length !== 0
   ) {
-    const error = hosting && verifyClientCertificate(ctx, credentials.certificate);
+    const isChecked = hosting || 'serial' in credentials.certificate;
+    const error = isChecked && verifyClientCertificate(ctx, credentials.certificate);
     if (error) return { by: 'certificate', user: null, error };
     const { commonName: name, organizations: groups } = credentials.certificate;
     const cached = certificateCache.get(credentials);
@@ -97,15 +105,10 @@ export function addAuthenticatedGroup(user: UserInfo): UserInfo {
 
 export function createServiceAccountUser(namespace: string, name: string): UserInfo {
   return {
-    name: `system:serviceaccount:${namespace}:${name}`,
+    name: getAccountUserName(namespace, name),
     groups: ['system:serviceaccounts', `system:serviceaccounts:${namespace}`],
   };
 }
-
-/**
- * The value of --service-account-issuer. Without --api-audiences it is also the server's audience.
- */
-export const TOKEN_ISSUER = 'https://kubernetes.default.svc';
 
 const INVALID_TOKEN_ERROR = 'invalid bearer token';
 const SIGNATURE_ERROR = 'go-jose/go-jose: error in cryptographic primitive';
@@ -127,69 +130,67 @@ export function authenticateToken(
   }
   const bootstrapUser = findBootstrapUser(ctx, token);
   if (bootstrapUser !== null) return authenticatedAs('token file', bootstrapUser);
-  const [, payload = '', signature] = token.split('.');
-  if (!token.startsWith(`${JWT_HEADER}.`))
-    return { by: 'token file', user: null, error: INVALID_TOKEN_ERROR };
-  if (signature !== signPayload(ctx, payload) || ctx.state.hosting?.verifiesOwnTokens === false)
-    return rejectAccount(SIGNATURE_ERROR);
-  // The signature is valid, so `createServiceAccountToken` wrote this payload.
-  const claims = JSON.parse(atob(payload.replaceAll('-', '+').replaceAll('_', '/'))) as TokenClaims;
+  if (!isAccountToken(token)) return { by: 'token file', user: null, error: INVALID_TOKEN_ERROR };
+  const { hosting, seed } = ctx.state;
+  // The run's seed stands for the key with which all servers sign.
+  const claims = verifyToken(token, [
+    ...(hosting?.verifiesOwnTokens === false ? [] : [seed]),
+    ...(hosting?.tokenKeys ?? [MANAGED_KEYS.tokenKey]),
+  ]);
+  if (claims === null) return rejectAccount(SIGNATURE_ERROR);
+  return { ...checkClaims(ctx, token, claims, targetAudiences), claims };
+}
+
+function checkClaims(
+  ctx: ApiServerContext,
+  token: string,
+  claims: TokenClaims | LegacyClaims,
+  targetAudiences: readonly string[],
+): AuthenticationResult {
+  if (isLegacyToken(claims))
+    return targetAudiences.includes(TOKEN_ISSUER)
+      ? checkLegacyClaims(ctx, token, claims)
+      : rejectAccount(formatAudienceError([TOKEN_ISSUER], targetAudiences));
   const audiences = claims.aud.filter((candidate) => targetAudiences.includes(candidate));
   if (audiences.length === 0)
-    return rejectAccount(
-      `token audiences ${formatGoStringList(claims.aud)} is invalid for the target audiences ${formatGoStringList(targetAudiences)}`,
-    );
+    return rejectAccount(formatAudienceError(claims.aud, targetAudiences));
   const claimsError = validateClaims(ctx, claims);
   return claimsError === ''
     ? { ...authenticatedAs('service account', getUserFromClaims(claims)), audiences }
     : rejectAccount(claimsError);
 }
 
+const formatAudienceError = (own: readonly string[], targets: readonly string[]) =>
+  `token audiences ${formatGoStringList(own)} is invalid for the target audiences ${formatGoStringList(targets)}`;
+
+/** A token from a Secret is valid for as long as the Secret holds it (pkg/serviceaccount/legacy.go). */
+function checkLegacyClaims(
+  { state }: ApiServerContext,
+  token: string,
+  claims: LegacyClaims,
+): AuthenticationResult {
+  const namespace = claims['kubernetes.io/serviceaccount/namespace'];
+  const name = claims['kubernetes.io/serviceaccount/service-account.name'];
+  const uid = claims['kubernetes.io/serviceaccount/service-account.uid'];
+  const { objects } = state.cache;
+  const secret = objects.get(
+    `/registry/secrets/${namespace}/${claims['kubernetes.io/serviceaccount/secret.name']}`,
+  );
+  if (secret === undefined || secret.metadata.deletionTimestamp !== undefined)
+    return rejectAccount('Token has been invalidated');
+  if (Object(secret).data?.token !== btoa(token))
+    return rejectAccount("Token does not match server's copy");
+  const account = objects.get(`/registry/serviceaccounts/${namespace}/${name}`)?.metadata;
+  if (account === undefined) return rejectAccount(`serviceaccounts "${name}" not found`);
+  if (account.uid !== uid)
+    return rejectAccount(`ServiceAccount UID (${account.uid}) does not match claim (${uid})`);
+  const user = { ...createServiceAccountUser(namespace, name), uid };
+  return { ...authenticatedAs('service account', user), audiences: [TOKEN_ISSUER] };
+}
+
 /** Formats a list as Go's %q does: `["a" "b"]`. */
 export function formatGoStringList(texts: readonly string[]): string {
   return `[${texts.map((text) => JSON.stringify(text)).join(' ')}]`;
-}
-
-/**
- * The claims of a service account token (pkg/serviceaccount/claims.go). Times are seconds since
- * 1970.
- */
-export interface TokenClaims {
-  readonly aud: readonly string[];
-  readonly exp: number;
-  readonly iat: number;
-  readonly iss: string;
-  readonly jti: string;
-  readonly nbf: number;
-  readonly sub: string;
-  readonly 'kubernetes.io': {
-    readonly namespace: string;
-    readonly serviceaccount: BoundObjectRef;
-    readonly pod?: BoundObjectRef;
-    readonly secret?: BoundObjectRef;
-    readonly node?: BoundObjectRef;
-  };
-}
-interface BoundObjectRef {
-  readonly name: string;
-  readonly uid?: string | undefined;
-}
-
-const JWT_HEADER = encodeJwtSegment({ alg: 'RS256' });
-
-/** Creates a JWT. It is not stored, because any server can verify it from its content. */
-export function createServiceAccountToken(ctx: ApiServerContext, claims: TokenClaims): string {
-  const payload = encodeJwtSegment(claims);
-  return `${JWT_HEADER}.${payload}.${signPayload(ctx, payload)}`;
-}
-
-function encodeJwtSegment(value: object): string {
-  return encodeBase64Url(canonicalJson(value));
-}
-
-/** The run's seed serves as the signing key that all servers share. */
-function signPayload({ state }: ApiServerContext, payload: string): string {
-  return sha256Hex(`${state.seed}.${payload}`);
 }
 
 /** Tolerance for clock skew, as in go-jose's JWT validation. */

@@ -1,6 +1,7 @@
 /** Verifies a client's certificate against --client-ca-file (authentication/request/x509). */
 
 import type { Credentials } from '../../kube/api';
+import { MANAGED_AUTHORITY } from '../../kube/managedKeys';
 import { formatKeyId, verifyCertificate } from '../../kubeadm/pki/certificates';
 import type { ApiServerContext } from '../server/etcdClient';
 
@@ -9,22 +10,24 @@ export const CLUSTER_CA = 'kubernetes';
 
 type ClientCertificate = Extract<Credentials, { certificate: unknown }>['certificate'];
 
-/** Returns the error that the server logs, or ''. A managed server accepts every certificate. */
+/** Returns the error that the server logs, or ''. */
 export function verifyClientCertificate(
   { state, now }: ApiServerContext,
   certificate: ClientCertificate,
 ): string {
-  const roots = state.hosting?.clientAuthorities;
-  if (roots === undefined) return '';
+  const roots = state.hosting?.clientAuthorities ?? [MANAGED_AUTHORITY];
   if (!('serial' in certificate))
     return roots.some(({ commonName }) => commonName === CLUSTER_CA)
       ? ''
       : 'x509: certificate signed by unknown authority';
+  const { serial, issuerKeyId, details } = certificate;
+  const issuer =
+    details && !details.extensions.authorityKeyIdentifier ? '' : formatKeyId(issuerKeyId);
   const error = verifyCertificate(certificate, roots, {
     now: state.epoch + now,
     usage: 'clientAuth',
   });
   return error === null
     ? ''
-    : `[${error}, verifying certificate SN=${BigInt(`0x${certificate.serial}`)}, SKID=, AKID=${formatKeyId(certificate.issuerKeyId)} failed: ${error}]`;
+    : `[${error}, verifying certificate SN=${BigInt(`0x${serial}`)}, SKID=, AKID=${issuer} failed: ${error}]`;
 }

@@ -3,6 +3,7 @@
  * (pkg/registry/auth*).
  */
 
+import { signToken, TOKEN_ISSUER, type TokenClaims } from '../../kube/accountTokens';
 import { generateUid } from '../../kube/generatedNames';
 import { checkLabelValue, checkQualifiedName } from '../../kube/nameRules';
 import { formatTimestamp } from '../../kube/time';
@@ -44,13 +45,7 @@ import type {
   StageResult,
   UserInfo,
 } from '../types';
-import {
-  authenticateToken,
-  createServiceAccountToken,
-  createServiceAccountUser,
-  TOKEN_ISSUER,
-  type TokenClaims,
-} from './authentication';
+import { authenticateToken, createServiceAccountUser } from './authentication';
 import { getDecisionReason, isGranted, runAuthorizers } from './authorization';
 import { getNodeNameFromUser } from './nodeAuthorizer';
 import { EMPTY_ATTRIBUTES, getUserRules } from './rbacAuthorizer';
@@ -394,7 +389,7 @@ function issueToken(ctx: ApiServerContext, inFlight: InFlightRequest): StageResu
     },
     spec: { audiences: claims.aud, expirationSeconds, boundObjectRef },
     status: {
-      token: createServiceAccountToken(ctx, claims),
+      token: signToken(ctx.state.seed, claims),
       expirationTimestamp: formatTimestamp(0, claims.exp * 1_000_000),
     },
   });

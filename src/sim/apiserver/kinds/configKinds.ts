@@ -4,6 +4,7 @@
  */
 
 import { isSameJson } from '../../kernel/json';
+import { ACCOUNT_NAME_ANNOTATION } from '../../kube/accountTokens';
 import type { ConfigMap, KubeObject, Labels } from '../../kube/types';
 import { AGE_COLUMN, column, NAME_COLUMN } from './columns';
 import {
@@ -102,7 +103,6 @@ export const secretKind = defineTypedKind<Secret>({
 });
 
 const TLS_SECRET_TYPE = 'kubernetes.io/tls';
-const ACCOUNT_NAME_ANNOTATION = 'kubernetes.io/service-account.name';
 
 function validateSecretType({ type, data = {}, metadata }: Secret): FieldErrors {
   const requireKeys = (...keys: string[]) =>

@@ -71,7 +71,7 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
   const encryption = readEncryptionConfig(startup);
   const clientAuthorities = orFail(readAuthorities(startup, 'client-ca-file'));
   orFail(readAuthorities(startup, 'requestheader-client-ca-file'));
-  const verifiesOwnTokens = readVerificationKeys(startup).includes(signingKey);
+  const tokenKeys = readVerificationKeys(startup);
   const tokens = values['token-auth-file'] ? orFail(readFile(values['token-auth-file'])) : null;
   if (tokens !== null) failOn(checkCsv(tokens));
   const host = { address: machine.address, flags: line, tokens, audit: setUpAudit(startup) };
@@ -94,7 +94,8 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
       kubeletCertificate,
       authenticationInfo: readAuthenticationInfo(startup),
       clientAuthorities,
-      verifiesOwnTokens,
+      verifiesOwnTokens: tokenKeys.includes(signingKey),
+      tokenKeys,
       etcd,
     },
     etcd: { ...state.etcd, endpoints: etcd.servers.map(({ member }) => member), at: 0 },

@@ -95,9 +95,6 @@ const ROOT_CA_CONFIG_MAP = 'kube-root-ca.crt';
 const DESCRIPTION_ANNOTATION = 'kubernetes.io/description';
 const ROOT_CA_DESCRIPTION =
   'Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.';
-const ROOT_CA_DATA = {
-  'ca.crt': 'The authority of a simulated cluster has no certificate to show.\n',
-};
 
 /**
  * Publishes to every namespace the CA certificate that pods use to verify the API server
@@ -116,7 +113,8 @@ export const rootCaPublisher = defineController<null>({
         ctx.enqueue(metadata.namespace ?? '');
     },
   },
-  *sync({ caches, key: namespace }) {
+  *sync({ caches, key: namespace, keys }) {
+    const data = { 'ca.crt': keys.rootCa };
     const existing = getCached(caches, 'configmaps', `${namespace}/${ROOT_CA_CONFIG_MAP}`);
     const annotations = {
       ...existing?.metadata.annotations,
@@ -130,19 +128,19 @@ export const rootCaPublisher = defineController<null>({
           apiVersion: 'v1',
           kind: 'ConfigMap',
           metadata: { name: ROOT_CA_CONFIG_MAP, annotations },
-          data: ROOT_CA_DATA,
+          data,
         },
       });
       if (response.code !== 404 && !isNamespaceTerminatingError(response.body))
         yield* unwrapResponse(response);
     } else if (
-      !isSameJson(existing.data, ROOT_CA_DATA) ||
+      !isSameJson(existing.data, data) ||
       !existing.metadata.annotations?.[DESCRIPTION_ANNOTATION]
     ) {
       const repaired = {
         ...existing,
         metadata: { ...existing.metadata, annotations },
-        data: ROOT_CA_DATA,
+        data,
       };
       yield* unwrapResponse(yield* callApi(buildUpdateRequest('configmaps', repaired)));
     }

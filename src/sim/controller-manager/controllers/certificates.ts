@@ -12,6 +12,13 @@ import {
 import { formatTimestamp } from '../../kube/time';
 import { createUnsignedCertificate, parseX509Request, type X509Request } from '../../kube/x509';
 import {
+  type Certificate,
+  type Extensions,
+  formatCertificate,
+  formatKeyId,
+} from '../../kubeadm/pki/certificates';
+import { PURPOSES, type SigningRequest, signRequest } from '../../kubeadm/pki/requests';
+import {
   type Controller,
   callApi,
   defineController,
@@ -25,8 +32,6 @@ import { setupReconcile } from '../runtime/reconcileMachine';
 
 const SECOND = 1_000_000;
 const HOUR = 3_600 * SECOND;
-/** The default of --cluster-signing-duration. */
-const MAX_DURATION_MICROS = 8_760 * HOUR;
 /** A certificate is valid from before it is signed, to allow for clock skew. */
 const BACKDATE_MICROS = 300 * SECOND;
 /** The end of a certificate this long or longer is backdated too. */
@@ -131,28 +136,69 @@ export const signingMachine = setupReconcile<SigningSync>().createMachine({
         hasCsrCondition(csr, 'Failed'),
     }),
     awaitsApproval: ({ csr }) => ({ answer: !hasCsrCondition(csr, 'Approved') }),
-    hasOtherSigner: ({ csr: { spec } }) => ({
-      answer: !Object.values(SIGNERS).includes(spec.signerName),
+    hasOtherSigner: ({ ctx, csr: { spec } }) => ({
+      answer: !Object.hasOwn(ctx.keys.signers, spec.signerName),
       signer: spec.signerName,
     }),
     isRefused: ({ refusal }) => ({ answer: refusal !== '', refusal }),
   },
 });
 
+const USAGE_NAMES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  keyUsage: { 'digital signature': 'Digital Signature', 'key encipherment': 'Key Encipherment' },
+  extendedKeyUsage: { 'client auth': PURPOSES.clientAuth, 'server auth': PURPOSES.serverAuth },
+};
+
+/** Of the request's own extensions, only its names are kept. */
+function getExtensions(
+  usages: readonly string[],
+  { extensions }: SigningRequest,
+  authority: Certificate,
+): Extensions {
+  const list = (extension: string) =>
+    usages.flatMap((it) => USAGE_NAMES[extension]?.[it] ?? []).join(', ');
+  return {
+    ...(list('keyUsage') && { keyUsage: `critical,${list('keyUsage')}` }),
+    extendedKeyUsage: list('extendedKeyUsage'),
+    basicConstraints: 'critical,CA:FALSE',
+    authorityKeyIdentifier: formatKeyId(authority.keyId),
+    ...(extensions.subjectAltName && { subjectAltName: extensions.subjectAltName }),
+  };
+}
+
 /** The validity follows authority/policies.go. */
 function* issueCertificate({ ctx, csr }: SigningSync): SyncTask {
-  const { usages = [], expirationSeconds = Number.POSITIVE_INFINITY } = csr.spec;
-  const duration = Math.min(expirationSeconds * SECOND, MAX_DURATION_MICROS);
-  const start = ctx.now - BACKDATE_MICROS;
-  const certificate = createUnsignedCertificate(yield* readRequest(csr), {
-    serialSeed: csr.metadata.uid,
-    usages,
-    notBefore: formatTimestamp(ctx.epoch, start),
-    notAfter: formatTimestamp(
-      ctx.epoch,
-      (duration < SHORT_DURATION_MICROS ? ctx.now : start) + duration,
-    ),
-  });
+  const { signerName, usages = [], expirationSeconds = Number.POSITIVE_INFINITY } = csr.spec;
+  const authority = ctx.keys.signers[signerName] as Certificate; // `hasOtherSigner` has checked it.
+  const now = ctx.epoch + ctx.now;
+  if (now >= authority.notAfter)
+    yield* failSync(
+      `error auto signing csr: the signer has expired: NotAfter=${formatTimestamp(authority.notAfter, 0)}`,
+    );
+  const duration = Math.min(expirationSeconds * SECOND, ctx.keys.maxDuration);
+  const notBefore = now - BACKDATE_MICROS;
+  const notAfter = Math.min(
+    (duration < SHORT_DURATION_MICROS ? now : notBefore) + duration,
+    authority.notAfter,
+  );
+  const request = yield* readRequest(csr);
+  const { simulated } = request;
+  const certificate = simulated
+    ? btoa(
+        formatCertificate(
+          signRequest(simulated, authority, {
+            notBefore,
+            notAfter,
+            extensions: getExtensions(usages, simulated, authority),
+          }),
+        ),
+      )
+    : createUnsignedCertificate(request, {
+        serialSeed: csr.metadata.uid,
+        usages,
+        notBefore: formatTimestamp(notBefore, 0),
+        notAfter: formatTimestamp(notAfter, 0),
+      });
   yield* updateRequest({ ...csr, status: { ...csr.status, certificate } }, 'status');
 }
 

@@ -7,6 +7,7 @@ import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
 import type { ApiResult, InformerOptions, RequestOptions } from '../../kube/client/apiClient';
 import type { InformerChange } from '../../kube/client/informer';
 import type { RateLimiter } from '../../kube/client/workqueue';
+import type { ManagerKeys } from '../../kube/managedKeys';
 import type { ClusterEnvironment } from '../../kube/release';
 import type { KubeObject, ObjectReference, Status } from '../../kube/types';
 import type { WakeUp } from '../../kube/wakeUp';
@@ -19,7 +20,7 @@ import type { ReconcileRecorder } from './reconcileRecord';
 export interface Controller<M = unknown> {
   /** Name in `--controllers` and in its Events, such as `deployment-controller`. */
   readonly name: string;
-  /** Its service account in kube-system, if that differs from `name`. */
+  /** Its service account in kube-system, if that differs from `name`. '' = it uses the manager's identity. */
   readonly account?: string;
   /**
    * RBAC rules for a controller that Kubernetes does not have, written as in `bootstrapPolicy.json`. The API server
@@ -91,6 +92,7 @@ export interface ControllerContext<M = unknown> extends ClusterEnvironment {
 /** What a sync can read and do. Caches and memory are snapshots from the start of the sync. */
 export interface SyncContext<M = unknown> extends ControllerContext<M> {
   readonly key: string;
+  readonly keys: ManagerKeys;
   /** Set only in the replay that records a reconcile's path (see `recordReconciles`). */
   readonly recorder: ReconcileRecorder | null;
   /** The caches as of the latest response, for a sync that reads them again. */

@@ -26,6 +26,7 @@ import {
   reserveToken,
   takeKey,
 } from '../../kube/client/workqueue';
+import { MANAGED_KEYS, type ManagerKeys } from '../../kube/managedKeys';
 import { addNote, setProcessTimer } from '../../kube/processLifecycle';
 import type { ClusterEnvironment } from '../../kube/release';
 import type { KubeObject, ObjectReference } from '../../kube/types';
@@ -445,9 +446,10 @@ class SyncRun implements SyncContext {
     const { ctx, requestTag: what } = this;
     const { name, account = name } = this.controller;
     const rate = getClientRateLimit(this.controller, this.flags);
-    const request = this.flags['use-service-account-credentials']
-      ? extend(original, { credentials: { account } })
-      : original;
+    const request =
+      account !== '' && this.flags['use-service-account-credentials']
+        ? extend(original, { credentials: { account } })
+        : original;
     const [wait, throttle] =
       rate === null ? [0, 0] : reserveToken(getControllerState(ctx, name).throttle, rate, ctx.now);
     setControllerState(ctx, name, { throttle });
@@ -457,6 +459,9 @@ class SyncRun implements SyncContext {
 
   get key(): string {
     return this.syncing.key;
+  }
+  get keys(): ManagerKeys {
+    return this.ctx.state.hosting?.keys ?? MANAGED_KEYS;
   }
   get event(): EventId {
     return this.ctx.event.id;

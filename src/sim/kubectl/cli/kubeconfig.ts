@@ -8,13 +8,13 @@ import {
   loadKubeconfig,
 } from '../../control-plane/kubeconfig';
 import type { RequestOptions } from '../../kube/client/apiClient';
+import { MANAGED_PEM } from '../../kube/managedKeys';
+import { loadKeyPair } from '../../kubeadm/pki/certificates';
 import { failNotModeled, fatal, type Shell } from './program';
 
 export const DEFAULT_KUBECONFIG = '/root/.kube/config';
 
 const MANAGED_SERVER = 'https://apiserver:6443';
-/** A managed cluster has no certificate files, so this text stands for the administrator's. */
-const MANAGED_PEM = 'Held by the provider of this simulated cluster';
 
 export const MANAGED_KUBECONFIG = `apiVersion: v1
 clusters:
@@ -36,7 +36,7 @@ users:
     client-key-data: ${btoa(MANAGED_PEM)}
 `;
 
-type Source = Pick<Shell, 'getString' | 'read' | 'env' | 'kube' | 'node'>;
+type Source = Pick<Shell, 'getString' | 'read' | 'env' | 'kube' | 'node' | 'setConfig'>;
 
 export function getKubeconfigPath({ getString, env }: Source): string {
   const [listed, second] = (env?.KUBECONFIG ?? '').split(':').filter(Boolean);
@@ -91,9 +91,13 @@ function applyFlags(config: ClientConfig, { getString, read }: Source): ClientCo
 
 export function getAccess(
   config: ClientConfig | Error,
-  { kube, node }: Source,
+  { kube, node, setConfig }: Source,
 ): Pick<RequestOptions, 'credentials' | 'endpoint'> {
   if (config instanceof Error) return fatal(config.message);
+  if (setConfig !== undefined) {
+    setConfig(config);
+    return {};
+  }
   if (kube?.controlPlane) {
     const access = connect(config, kube.controlPlane, node ?? '');
     return access instanceof Error ? fatal(access.message) : access;
@@ -102,7 +106,7 @@ export function getAccess(
   if (server !== MANAGED_SERVER)
     failNotModeled(`the server ${server}`, `this cluster is at ${MANAGED_SERVER}`);
   if (certificate === MANAGED_PEM) return {};
-  if (certificate !== '')
-    failNotModeled('other client certificates on a managed cluster', 'try --as or --token');
-  return { credentials: token === '' ? null : { token } };
+  if (certificate === '') return { credentials: token === '' ? null : { token } };
+  const pair = loadKeyPair(certificate, config.key);
+  return pair instanceof Error ? fatal(pair.message) : { credentials: { certificate: pair } };
 }

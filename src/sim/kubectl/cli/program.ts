@@ -1,5 +1,6 @@
 /** Types and helpers shared by all console commands. */
 
+import type { ClientConfig } from '../../control-plane/kubeconfig';
 import type { CtlCall } from '../../etcd/ctl/types';
 import type { Body, Entities, EntityId, Micros } from '../../kernel/types';
 import type { WatchedChange } from '../../kube/api';
@@ -121,6 +122,8 @@ export interface Shell {
   continueWith?(next: NextCommand): void;
   /** Says that the command goes on until it is interrupted, or until its pipe closes. */
   markEndless?(): void;
+  /** In a pod, whose own network carries the requests: gets the server and the user before each. */
+  setConfig?(config: ClientConfig): void;
   /** The line is marked with `legacyShell`. */
   readonly isLegacy?: boolean;
 }

@@ -38,6 +38,7 @@ export type ConsoleIo = Pick<
   | 'resolve'
   | 'continueWith'
   | 'markEndless'
+  | 'setConfig'
   | 'isLegacy'
 >;
 
@@ -146,7 +147,10 @@ function* runWithClient(
     asGroups: [...getStrings('as-group')],
   };
   const addIdentity = (request: RequestOptions) =>
-    withIdentity({ ...request, ...(shell.kube && getAccess(config, shell)) }, identity);
+    withIdentity(
+      { ...request, ...((shell.kube || shell.setConfig) && getAccess(config, shell)) },
+      identity,
+    );
   const send = createTransport(shell, 'server' in config ? config.server : '');
   for (let step = program.next(); !step.done; ) {
     const effect = step.value;

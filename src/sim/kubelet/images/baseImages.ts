@@ -40,6 +40,8 @@ const BUSYBOX: Omit<ImageRecord, 'repositories'> = {
   programs: { httpd: BUSYBOX_HTTPD },
 };
 
+const KUBECTL = { entrypoint: ['kubectl'], command: ['--help'], tools: ['kubectl', 'curl'] };
+
 export const BASE_IMAGES: readonly ImageRecord[] = [
   {
     ...BUSYBOX,
@@ -117,6 +119,19 @@ export const BASE_IMAGES: readonly ImageRecord[] = [
     script: { path: '/entrypoint.sh', acceptsFlags: true },
     command: ['curl'],
     tools: ['curl'],
+  },
+  {
+    ...KUBECTL,
+    repositories: ['bitnami/kubectl', 'bitnamilegacy/kubectl'],
+    base: 'debian',
+    user: '1001',
+  },
+  { ...KUBECTL, repositories: ['alpine/kubectl'], base: 'alpine' },
+  {
+    ...KUBECTL,
+    repositories: ['registry.k8s.io/kubectl', 'rancher/kubectl'],
+    base: 'scratch',
+    tools: ['kubectl'],
   },
   {
     repositories: ['nicolaka/netshoot'],

@@ -12,10 +12,19 @@ export type Variables = Readonly<Record<string, string>>;
 /** A pod with its ConfigMaps and Secrets at one instant. Files and variables are derived from it. */
 export interface PodSnapshot {
   readonly pod: Pod;
+  readonly account?: PodAccount | undefined;
   /** By kind and name, such as `secret/db`. */
   readonly configs: Readonly<
     Record<string, { readonly data?: Variables; readonly binaryData?: Variables }>
   >;
+}
+
+/** What a pod's tokens and its copy of the cluster's CA are made of. */
+export interface PodAccount {
+  /** The UID of its ServiceAccount. */
+  readonly uid: string | undefined;
+  readonly rootCa: string;
+  readonly since: Micros;
 }
 
 /** Where a volume's files are kept: a key of `HostState.volumeData`, and a directory in it. */

@@ -4,6 +4,12 @@ import type { ConfigMapReference, ResourceFieldReference } from '../../kube/type
 import type { FileEntry, FileTree } from '../../shell/types';
 import type { RuntimeContainer } from '../types';
 import {
+  createPodToken,
+  isRotated,
+  ROOT_CA_CONFIG_MAP,
+  type TokenProjection,
+} from './accountVolume';
+import {
   expandReferences,
   getDeclaredVariables,
   readConfig,
@@ -15,7 +21,6 @@ import type { PodSnapshot, VolumeLocation } from './types';
 
 /** The key of `HostState.volumeData` for the host's own file system. */
 export const HOST_STORE = 'host';
-export const ROOT_CA_CONFIG_MAP = 'kube-root-ca.crt';
 
 interface ProjectedItem {
   readonly key?: string;
@@ -33,7 +38,7 @@ interface ProjectionSource {
   readonly configMap?: Projection;
   readonly secret?: Projection;
   readonly downwardAPI?: Projection;
-  readonly serviceAccountToken?: { readonly path: string };
+  readonly serviceAccountToken?: TokenProjection;
 }
 interface Volume extends ProjectionSource {
   readonly name?: string;
@@ -125,7 +130,8 @@ function getProjectedFiles(run: PodRun, snapshot: PodSnapshot, volume: Volume): 
           { kind: 'file', text, mode, ...(gid !== undefined && { gid, mode: mode | 0o440 }) },
         ]),
     );
-  byVolume.set(volume, files);
+  if (!projected?.sources?.some(({ serviceAccountToken: token }) => token && isRotated(token)))
+    byVolume.set(volume, files);
   return files;
 }
 
@@ -135,7 +141,7 @@ function projectSource(
   { configMap, secret, downwardAPI, serviceAccountToken }: ProjectionSource,
 ): (ProjectedItem & { readonly text: string })[] {
   if (serviceAccountToken)
-    return [{ ...serviceAccountToken, text: 'Orrery: the token of a pod is not simulated.' }];
+    return [{ ...serviceAccountToken, text: createPodToken(run, snapshot, serviceAccountToken) }];
   if (downwardAPI)
     return (downwardAPI.items ?? []).map((item) => ({
       ...item,
@@ -146,7 +152,7 @@ function projectSource(
   const { name, secretName, items = [] } = secret ?? configMap ?? {};
   const entries =
     configMap?.name === ROOT_CA_CONFIG_MAP
-      ? { 'ca.crt': 'The authority of a simulated cluster has no certificate to show.\n' }
+      ? { 'ca.crt': snapshot.account?.rootCa ?? '' }
       : readConfig(snapshot, secret ? 'secret' : 'configmap', secretName ?? name, true);
   if (items.length === 0) return Object.entries(entries).map(([path, text]) => ({ path, text }));
   return items.flatMap((item) => {

@@ -1,10 +1,12 @@
 /** `curl`, and the `wget` of BusyBox and of GNU. */
 
-import { FileError, findEntry, readFile, writeFile } from '../files';
+import { FileError, findEntry, writeFile } from '../files';
 import { CommandError, getOwn, UnsimulatedError } from '../limits';
+import type { HttpClient } from '../types';
 import type { Context } from './context';
 import { countBytes } from './filters';
 import { decodeEscapes, formatDate } from './format';
+import { CURL_BODY_OPTIONS, readCurlClient, readWgetClient, verifiesServers } from './httpOptions';
 import { type Options, parseDuration, parseOptions } from './options';
 import {
   CONNECT_TIMEOUT,
@@ -51,32 +53,17 @@ const getWgetFile = (options: Options, url: Url) =>
   options.get('O') ?? (options.has('P') ? `${options.get('P')}/` : '') + getFileName(url);
 
 const CURL_OPTIONS =
-  's,silent S,show-error f,fail L,location k,insecure I,head i,include v,verbose O o,output= m,max-time= connect-timeout= X,request= H,header= d,data,data-raw,data-binary= w,write-out= A,user-agent= u,user= cacert= E,cert= key= url= 4 g N no-progress-meter';
+  's,silent S,show-error f,fail L,location k,insecure I,head i,include v,verbose O o,output= m,max-time= connect-timeout= X,request= H,header= d,data= data-raw= data-binary= json= oauth2-bearer= w,write-out= A,user-agent= u,user= cacert= E,cert= key= url= 4 g N no-progress-meter';
 
-function readClientOptions({ run, resolve }: Context, options: Options) {
-  const read = (option: string) => {
-    const file = options.get(option);
-    if (file === undefined) return '';
-    if (run.files[resolve(file)] === undefined)
-      throw new CommandError(`The file '${file}' does not exist`, 2);
-    return readFile(run, resolve(file));
-  };
-  const fields = options
-    .getAll('H')
-    .join('\n')
-    .matchAll(/^([\w-]+): *(.*)/gm);
-  const { authorization = '', ...headers } = Object.fromEntries(
-    [...fields].map(([, name = '', value = '']) => [name.toLowerCase(), value]),
-  );
-  return {
-    headers,
-    isInsecure: options.has('k'),
-    authority: read('cacert'),
-    certificate: read('E'),
-    key: read('key') || read('E'),
-    token: /^bearer +(\S+)/i.exec(authorization)?.[1] ?? '',
-  };
-}
+/** A plain GET carries no options. */
+const withClient = (url: Url, client: HttpClient) =>
+  (url.isTls || Object.keys(client.headers).length > 0) && { client };
+
+const CERTIFICATE_ADVICE = `More details here: https://curl.se/docs/sslcerts.html
+
+curl failed to verify the legitimacy of the server and therefore could not
+establish a secure connection to it. To learn more about this situation and
+how to fix it, please visit the webpage mentioned above.`;
 
 /** The messages and exit codes are those of curl 8. The progress meter is left out. */
 export function* curl(context: Context): Exchange<number> {
@@ -112,7 +99,12 @@ export function* curl(context: Context): Exchange<number> {
   if (address === undefined) return end(6, `Could not resolve host: ${url.host}`);
   trace('*', [`  Trying ${address}:${url.port}...`]);
   const method =
-    options.get('X') ?? (options.has('I') ? 'HEAD' : options.has('d') ? 'POST' : 'GET');
+    options.get('X') ??
+    (options.has('I')
+      ? 'HEAD'
+      : CURL_BODY_OPTIONS.some((name) => options.has(name))
+        ? 'POST'
+        : 'GET');
   const timeout = readTimeout(options, 'm', 'connect-timeout');
   const agent = options.get('A') ?? 'curl/8.14.1';
   const authority =
@@ -120,12 +112,14 @@ export function* curl(context: Context): Exchange<number> {
       .getAll('H')
       .map((header) => /^host: *(\S+)/i.exec(header)?.[1])
       .find(Boolean) ?? url.authority;
+  const client = readCurlClient(context, options);
+  if (!('headers' in client)) return end(...client);
   const reply = yield {
     ...createHttpRequest({ ...url, authority }, address, method, timeout, agent),
-    ...(context.run.hosts && url.isTls && { client: readClientOptions(context, options) }),
+    ...withClient(url, client),
   };
   if (reply.kind === 'refused' && reply.certificateProblem)
-    return end(60, `SSL certificate problem: ${reply.certificateProblem}`);
+    return end(60, `SSL certificate problem: ${reply.certificateProblem}\n${CERTIFICATE_ADVICE}`);
   if (reply.kind === 'refused' && reply.failure)
     return end(reply.failure.code, reply.failure.message);
   const millis = Math.round(elapsed / 1_000);
@@ -160,11 +154,16 @@ export function* curl(context: Context): Exchange<number> {
 }
 
 const WGET_OPTIONS =
-  'q,quiet O,output-document= T,timeout= t,tries= S,server-response spider,s P= U,user-agent= header= post-data= no-check-certificate no-verbose c 4';
+  'q,quiet O,output-document= T,timeout= t,tries= S,server-response spider,s P= U,user-agent= header= post-data= no-check-certificate ca-certificate= certificate= private-key= no-verbose c 4';
 
 function parseWgetOptions(context: Context): Options {
   const args = context.args.map((arg) => (arg === '-nv' ? '--no-verbose' : arg));
-  return parseOptions({ name: 'wget', args }, WGET_OPTIONS);
+  const options = parseOptions({ name: 'wget', args }, WGET_OPTIONS);
+  const foreign = ['ca-certificate', 'certificate', 'private-key'].find((name) =>
+    options.has(name),
+  );
+  if (foreign && !context.isGnu) throw new CommandError(`unrecognized option: ${foreign}`);
+  return options;
 }
 
 /**
@@ -201,13 +200,11 @@ export function* wget(context: Context): Exchange<number> {
       : options.has('spider') && context.isGnu
         ? 'HEAD'
         : 'GET';
-    return createHttpRequest(
-      url,
-      address,
-      method,
-      readTimeout(options, 'T'),
-      options.get('U') ?? agent,
-    );
+    const timeout = readTimeout(options, 'T');
+    return {
+      ...createHttpRequest(url, address, method, timeout, options.get('U') ?? agent),
+      ...withClient(url, readWgetClient(context, options)),
+    };
   };
   return yield* (context.isGnu ? gnuWget : busyboxWget)(context, {
     options,
@@ -236,6 +233,17 @@ function* busyboxWget(
   if (address === undefined) throw new CommandError(`bad address '${url.authority}'`);
   note(`Connecting to ${url.authority} (${address}:${url.port})\n`);
   const reply = yield send(address, 'Wget');
+  if (
+    url.isTls &&
+    reply.kind === 'response' &&
+    !verifiesServers(context) &&
+    !options.has('no-check-certificate')
+  )
+    context.err('wget: note: TLS certificate validation not implemented\n');
+  if (reply.kind === 'refused' && reply.certificateProblem) {
+    context.err('ssl_client: SSL_connect\n');
+    throw new CommandError('error getting response: Connection reset by peer');
+  }
   if (reply.kind === 'timeout' && readTimeout(options, 'T') < CONNECT_TIMEOUT)
     throw new CommandError('download timed out');
   if (reply.kind !== 'response')
@@ -292,6 +300,10 @@ function* gnuWget(
     `Connecting to ${address === url.host ? address : `${url.host} (${url.host})|${address}|`}:${url.port}... `,
   );
   const reply = yield send(address, 'Wget/1.21.3');
+  if (reply.kind === 'refused' && reply.certificateProblem) {
+    note(`connected.\nERROR: The certificate of '${url.host}' is not trusted.\n`);
+    return 5;
+  }
   if (reply.kind !== 'response') {
     note(`failed: Connection ${reply.kind === 'timeout' ? 'timed out' : 'refused'}.\n`);
     return 4;
@@ -304,6 +316,10 @@ function* gnuWget(
         .map((line) => `  ${line}\n`)
         .join(''),
     );
+  if (reply.status === 401) {
+    note('\nUsername/Password Authentication Failed.\n');
+    return 6;
+  }
   if (reply.status >= 400) {
     note(`${time} ERROR ${formatStatus(reply.status).replace(' ', ': ')}.\n\n`);
     return 8;

@@ -98,7 +98,7 @@ export function createHttpRequest(
   method: string,
   timeout: number,
   userAgent: string,
-): NetworkRequest {
+): NetworkRequest & { readonly kind: 'http' } {
   const { port, path, isTls, authority } = url;
   return {
     kind: 'http',
@@ -125,6 +125,7 @@ const REASONS: Readonly<Record<number, string>> = {
   404: 'Not Found',
   405: 'Method Not Allowed',
   409: 'Conflict',
+  415: 'Unsupported Media Type',
   422: 'Unprocessable Entity',
   429: 'Too Many Requests',
   500: 'Internal Server Error',

@@ -1,0 +1,115 @@
+/** Fills the Secrets that ask for a ServiceAccount's token (pkg/controller/serviceaccount/tokens_controller.go). */
+
+import { isSameJson } from '../../kernel/json';
+import {
+  ACCOUNT_NAME_ANNOTATION,
+  ACCOUNT_UID_ANNOTATION,
+  getAccountUserName,
+  LEGACY_ISSUER,
+  signToken,
+  TOKEN_SECRET_TYPE,
+} from '../../kube/accountTokens';
+import { buildApiPath, getObjectKey } from '../../kube/api';
+import type { InformerChange } from '../../kube/client/informer';
+import type { KubeObject } from '../../kube/types';
+import { getCached, RESOURCES } from '../runtime/caches';
+import {
+  type ControllerContext,
+  callApi,
+  defineController,
+  type SyncTask,
+  unwrapResponse,
+} from '../runtime/controller';
+
+interface TokenSecret extends KubeObject {
+  readonly data?: Readonly<Record<string, string>>;
+}
+
+const SECRETS = { apiVersion: 'v1', resource: 'secrets' };
+const INFORMER = 'tokens/secrets';
+
+const getSecrets = ({ caches }: ControllerContext<null>) => caches.informers.get(INFORMER)?.objects;
+
+/** Without the annotation for the UID, any account of that name will do. */
+function isOwner(account: KubeObject | null, { metadata }: TokenSecret): account is KubeObject {
+  const uid = metadata.annotations?.[ACCOUNT_UID_ANNOTATION];
+  return account !== null && (!uid || uid === account.metadata.uid);
+}
+
+/** The cache may not have an account yet that was created just before its Secret. */
+function* findAccount(
+  ctx: ControllerContext<null>,
+  secret: TokenSecret,
+): SyncTask<KubeObject | null> {
+  const { namespace, annotations } = secret.metadata;
+  const name = annotations?.[ACCOUNT_NAME_ANNOTATION] ?? '';
+  const cached = getCached(ctx.caches, 'serviceaccounts', `${namespace}/${name}`);
+  if (isOwner(cached, secret)) return cached;
+  const path = buildApiPath(RESOURCES.serviceaccounts, {
+    namespace,
+    name: encodeURIComponent(name),
+  });
+  const response = yield* callApi({ method: 'GET', path });
+  const account = response.code === 404 ? null : yield* unwrapResponse<KubeObject>(response);
+  return isOwner(account, secret) ? account : null;
+}
+
+export const tokenController = defineController<null>({
+  name: 'serviceaccount-token-controller',
+  // It starts before the others, whose accounts once needed its tokens.
+  account: '',
+  wakesOn: 'tokenSecrets',
+  workers: 5,
+  retries: 10,
+  memory: null,
+  privateInformers: {
+    [INFORMER]: {
+      ...SECRETS,
+      query: `fieldSelector=${encodeURIComponent(`type=${TOKEN_SECRET_TYPE}`)}`,
+    },
+  },
+  onPrivateChange: ({ informer, type, object }, ctx) => {
+    if (informer === INFORMER && type !== 'deleted') ctx.enqueue(getObjectKey(object));
+  },
+  eventHandlers: {
+    serviceaccounts: ({ type, object: { metadata } }: InformerChange, ctx) => {
+      if (type !== 'deleted') return;
+      for (const secret of getSecrets(ctx)?.values() ?? [])
+        if (secret.metadata.namespace === metadata.namespace) ctx.enqueue(getObjectKey(secret));
+    },
+  },
+  *sync(ctx) {
+    const secret = getSecrets(ctx)?.get(ctx.key) as TokenSecret | undefined;
+    if (secret === undefined) return;
+    const { namespace = '', name, uid, annotations } = secret.metadata;
+    const path = buildApiPath(SECRETS, { namespace, name });
+    const account = yield* findAccount(ctx, secret);
+    if (account === null) {
+      const response = yield* callApi({ method: 'DELETE', path, body: { preconditions: { uid } } });
+      if (response.code !== 404 && response.code !== 409) yield* unwrapResponse(response);
+      return;
+    }
+    const { rootCa, tokenKey } = ctx.keys;
+    const token = signToken(tokenKey, {
+      iss: LEGACY_ISSUER,
+      sub: getAccountUserName(namespace, account.metadata.name),
+      'kubernetes.io/serviceaccount/namespace': namespace,
+      'kubernetes.io/serviceaccount/secret.name': name,
+      'kubernetes.io/serviceaccount/service-account.name': account.metadata.name,
+      'kubernetes.io/serviceaccount/service-account.uid': account.metadata.uid,
+    });
+    const data = {
+      ...secret.data,
+      ...(rootCa !== '' && { 'ca.crt': btoa(rootCa) }),
+      namespace: secret.data?.namespace || btoa(namespace),
+      token: secret.data?.token || btoa(token),
+    };
+    if (isSameJson(data, secret.data)) return;
+    const metadata = {
+      ...secret.metadata,
+      annotations: { ...annotations, [ACCOUNT_UID_ANNOTATION]: account.metadata.uid },
+    };
+    const response = yield* callApi({ method: 'PUT', path, body: { ...secret, metadata, data } });
+    if (response.code !== 404) yield* unwrapResponse(response);
+  },
+});

@@ -1,0 +1,95 @@
+/** Turns a request of curl, wget or a pod's kubectl into one to the API server, and its result back. */
+
+import { toGoJson } from '../apiserver/server/encoding';
+import { type Credentials, METHODS } from '../kube/api';
+import type { ApiResult, RequestOptions } from '../kube/client/apiClient';
+import { loadKeyPair } from '../kubeadm/pki/certificates';
+import type { HttpClient, NetworkReply, NetworkRequest } from '../shell/types';
+
+export type HttpRequest = Extract<NetworkRequest, { readonly kind: 'http' }>;
+type Result = Pick<ApiResult, 'code' | 'body' | 'error'> & {
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+};
+
+const STREAM_PATH =
+  /[?&](watch|follow)=(true|1)|\/watch\/|\/pods\/[^/]+\/(log|exec|attach|portforward)\b/;
+
+/** Returns a reply instead if the request is not simulated. */
+export function toApiCall({
+  method: given,
+  path,
+  timeout,
+  client,
+}: HttpRequest): RequestOptions | NetworkReply {
+  const method = METHODS.find((known) => known === given);
+  if (method === undefined)
+    return { kind: 'unsimulated', reason: `the method ${given} is not simulated` };
+  if (STREAM_PATH.test(path))
+    return {
+      kind: 'unsimulated',
+      reason:
+        "streams from the API server are not simulated here; try the terminal's kubectl get --watch, logs or exec",
+    };
+  return {
+    method,
+    path,
+    timeout,
+    retries: 0,
+    ...(client && { headers: client.headers, body: client.body }),
+  };
+}
+
+/** The server looks at a certificate before a token. The client has checked its key pair. */
+export function toCredentials({ certificate, key, token }: HttpClient): Credentials {
+  const pair = loadKeyPair(certificate, key);
+  if (!(pair instanceof Error)) return { certificate: pair };
+  return token === '' ? null : { token };
+}
+
+/** Puts one of Go's x509 errors into OpenSSL's words. */
+export function rejectCertificate(error: string, host: string): NetworkReply {
+  const certificateProblem = error.includes('expired')
+    ? 'certificate has expired'
+    : error.includes('unknown authority')
+      ? 'unable to get local issuer certificate'
+      : `no alternative certificate subject name matches target hostname '${host}'`;
+  return { kind: 'refused', certificateProblem };
+}
+
+export const getServerName = ({ hostHeader }: HttpRequest) => hostHeader.replace(/:\d*$/, '');
+
+/** Like `toReply`, for a client that has dialed the server itself. */
+export function toDirectReply(
+  request: HttpRequest,
+  result: Result & Partial<Pick<ApiResult, 'warnings'>>,
+): NetworkReply {
+  const { code, body, error, warnings = [] } = result;
+  if (request.client?.isKubectl)
+    return {
+      kind: 'response',
+      status: code,
+      body: JSON.stringify({ code, body, error, warnings }),
+    };
+  if (code !== 0) return toReply(result);
+  if (error.includes('x509')) return rejectCertificate(error, getServerName(request));
+  return { kind: /timeout|deadline/i.test(error) ? 'timeout' : 'refused' };
+}
+
+/** The API server indents JSON for curl and wget. */
+export function toReply({ code, body, error, headers }: Result): NetworkReply {
+  if (code === 0) return { kind: 'response', status: 500, body: `${error}\n` };
+  const fields = Object.entries(headers ?? {}).map(([name, value]) => [
+    name.replace(/\b[a-z]/g, (letter) => letter.toUpperCase()),
+    value,
+  ]);
+  const isText = typeof body === 'string';
+  return {
+    kind: 'response',
+    status: code,
+    body: isText ? body : JSON.stringify(toGoJson(body), null, 2),
+    headers: {
+      'Content-Type': isText ? 'text/plain; charset=utf-8' : 'application/json',
+      ...Object.fromEntries(fields),
+    },
+  };
+}

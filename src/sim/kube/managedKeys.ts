@@ -1,0 +1,38 @@
+/** The keys with which the controller manager signs, and those of a managed cluster's provider. */
+
+import type { Micros } from '../kernel/types';
+import { type Certificate, DAY, issueCertificate } from '../kubeadm/pki/certificates';
+import { SIGNERS } from './certificates';
+
+export interface ManagerKeys {
+  /** The CA of each signer that has one, by the signer's name. */
+  readonly signers: Readonly<Record<string, Certificate>>;
+  /** The value of --cluster-signing-duration. */
+  readonly maxDuration: Micros;
+  /** The key of --service-account-private-key-file. */
+  readonly tokenKey: string;
+  /** The PEM text with which pods verify the API server. */
+  readonly rootCa: string;
+}
+
+/** A managed cluster has no files, so these texts stand for its certificates. */
+export const MANAGED_PEM = 'Held by the provider of this simulated cluster';
+const MANAGED_ROOT_CA = 'The authority of a simulated cluster has no certificate to show.\n';
+
+export const isManagedAuthority = (text: string) =>
+  [MANAGED_PEM, MANAGED_ROOT_CA.trim()].includes(text.trim());
+
+export const MANAGED_AUTHORITY = issueCertificate(
+  { commonName: 'kubernetes' },
+  null,
+  0,
+  'provider',
+  100_000 * DAY,
+);
+
+export const MANAGED_KEYS: ManagerKeys = {
+  signers: Object.fromEntries(Object.values(SIGNERS).map((name) => [name, MANAGED_AUTHORITY])),
+  maxDuration: 365 * DAY,
+  tokenKey: 'provider',
+  rootCa: MANAGED_ROOT_CA,
+};

@@ -1,0 +1,83 @@
+/**
+ * The token and the CA certificate in a pod's volumes. The real kubelet asks the API server for
+ * them. Here they follow from what etcd holds when the pod starts, so that they cost no events.
+ */
+
+import { decodeStoredObject, holdsValidObject } from '../../apiserver/server/etcdClient';
+import { getNewestStore, listMembers } from '../../etcd/members';
+import { getLatestVersion } from '../../etcd/mvcc/keys';
+import type { Entities, Micros } from '../../kernel/types';
+import { getAccountUserName, signToken, TOKEN_ISSUER } from '../../kube/accountTokens';
+import { MANAGED_KEYS } from '../../kube/managedKeys';
+import type { KubeObject, Pod } from '../../kube/types';
+import { deriveHex } from '../../kubeadm/pki/certificates';
+import type { PodRun } from './podRun';
+import type { PodAccount, PodSnapshot } from './types';
+
+export const ROOT_CA_CONFIG_MAP = 'kube-root-ca.crt';
+
+export interface TokenProjection {
+  readonly path: string;
+  readonly audience?: string;
+  readonly expirationSeconds?: number;
+}
+
+/** The server extends a token of the default volume's lifetime to a year (--service-account-extend-token-expiration). */
+const EXTENDED_LIFETIME = { asked: 3_607, given: 365 * 86_400 };
+
+export function readPodAccount(
+  entities: Entities,
+  { metadata, spec }: Pod,
+  now: Micros,
+): PodAccount {
+  const store = getNewestStore(listMembers({ entities }));
+  const read = (resource: string, name = 'default') => {
+    const kv =
+      store && getLatestVersion(store, `/registry/${resource}/${metadata.namespace}/${name}`);
+    return kv && holdsValidObject(kv) ? decodeStoredObject(kv) : undefined;
+  };
+  const published = read('configmaps', ROOT_CA_CONFIG_MAP) as
+    | (KubeObject & { data?: Record<string, string> })
+    | undefined;
+  return {
+    uid: read('serviceaccounts', spec.serviceAccountName)?.metadata.uid,
+    rootCa: published?.data?.['ca.crt'] ?? MANAGED_KEYS.rootCa,
+    since: now,
+  };
+}
+
+/** Whether the token is replaced during the pod's life. */
+export const isRotated = ({ expirationSeconds }: TokenProjection) =>
+  expirationSeconds !== EXTENDED_LIFETIME.asked;
+
+/** The kubelet replaces a token after 80 % of its lifetime. */
+export function createPodToken(
+  { state, now }: PodRun,
+  { pod, account }: PodSnapshot,
+  projection: TokenProjection,
+): string {
+  const { name, uid, namespace = '' } = pod.metadata;
+  const { serviceAccountName = 'default' } = pod.spec;
+  const { audience, expirationSeconds = 3_600 } = projection;
+  const lifetime = isRotated(projection) ? expirationSeconds : EXTENDED_LIFETIME.given;
+  const age = (now - (account?.since ?? 0)) % (lifetime * 800_000);
+  const iat = Math.floor((state.epoch + now - age) / 1_000_000);
+  return signToken(state.seed, {
+    aud: [audience || TOKEN_ISSUER],
+    exp: iat + lifetime,
+    iat,
+    iss: TOKEN_ISSUER,
+    jti: deriveHex(`${uid} ${projection.path} ${iat}`, 32).replace(
+      /(.{8})(.{4})(.{4})(.{4})/,
+      '$1-$2-$3-$4-',
+    ),
+    'kubernetes.io': {
+      namespace,
+      node: { name: state.spec.name },
+      pod: { name, uid },
+      serviceaccount: { name: serviceAccountName, uid: account?.uid ?? '' },
+    },
+    nbf: iat,
+    sub: getAccountUserName(namespace, serviceAccountName),
+  });
+}

@@ -1,0 +1,94 @@
+/** What curl and wget send besides the URL: headers, a body, and their certificates. */
+
+import { loadKeyPair, parseCertificates } from '../../kubeadm/pki/certificates';
+import { findEntry, readFile } from '../files';
+import { CommandError, UnsimulatedError } from '../limits';
+import { getEnv } from '../tasks';
+import type { HttpClient } from '../types';
+import type { Context } from './context';
+import type { Options } from './options';
+
+/** Returns '' without a path, and undefined if there is no such file. */
+export function readOptionFile(
+  { run, task, resolve }: Context,
+  path: string | undefined,
+): string | undefined {
+  if (path === undefined) return '';
+  return findEntry(run, task.cwd, path)?.kind === 'file' ? readFile(run, resolve(path)) : undefined;
+}
+
+function readHeaders(lines: readonly string[], body: string | undefined) {
+  const fields = [...lines.join('\n').matchAll(/^([\w-]+): *(.*)/gm)];
+  const { authorization = '', ...headers }: Record<string, string> = {
+    ...(body !== undefined && { 'content-type': 'application/x-www-form-urlencoded' }),
+    ...Object.fromEntries(fields.map(([, name = '', value = '']) => [name.toLowerCase(), value])),
+  };
+  const token = /^bearer +(\S+)/i.exec(authorization)?.[1] ?? '';
+  return { headers, token, ...(body !== undefined && { body }) };
+}
+
+export const CURL_BODY_OPTIONS = ['d', 'data-binary', 'data-raw', 'json'];
+
+function readCurlBody(context: Context, options: Options): string | undefined {
+  const parts = CURL_BODY_OPTIONS.flatMap((option) =>
+    options.getAll(option).map((value) => {
+      if (option === 'data-raw' || !value.startsWith('@')) return value;
+      if (value === '@-') throw new UnsimulatedError('a body from standard input', 'write @FILE');
+      const text = readOptionFile(context, value.slice(1));
+      if (text === undefined) throw new CommandError(`Failed to open ${value.slice(1)}`, 26);
+      return option === 'd' ? text.replace(/[\r\n]/g, '') : text;
+    }),
+  );
+  return parts.length === 0 ? undefined : parts.join('&');
+}
+
+/** Returns curl's exit code and message if it cannot use one of its files. */
+export function readCurlClient(
+  context: Context,
+  options: Options,
+): HttpClient | readonly [number, string] {
+  const [caPath, path] = [
+    options.get('cacert') ?? getEnv(context.task, context.frame).CURL_CA_BUNDLE,
+    options.get('E'),
+  ];
+  const keyPath = path && (options.get('key') ?? path);
+  const [authority, certificate = '', key = ''] = [caPath, path, keyPath].map((file) =>
+    readOptionFile(context, file),
+  );
+  if (authority === undefined) return [77, `error setting certificate file: ${caPath}`];
+  if (path !== undefined && parseCertificates(certificate).length === 0)
+    return [
+      58,
+      `could not load PEM client certificate from ${path}, (no key found, wrong passphrase, or wrong file format?)`,
+    ];
+  if (path !== undefined && loadKeyPair(certificate, key) instanceof Error)
+    return [58, `unable to set private key file: '${keyPath}' type PEM`];
+  const headers = [
+    ...(options.has('json') ? ['Content-Type: application/json'] : []),
+    ...options.getAll('oauth2-bearer').map((token) => `Authorization: Bearer ${token}`),
+    ...options.getAll('H'),
+  ];
+  return {
+    ...readHeaders(headers, readCurlBody(context, options)),
+    isInsecure: options.has('k'),
+    authority,
+    certificate,
+    key,
+  };
+}
+
+/** BusyBox's own TLS verifies nothing. Alpine adds a helper that does. */
+export const verifiesServers = ({ isGnu, run }: Context) => isGnu || '/etc/os-release' in run.files;
+
+export function readWgetClient(context: Context, options: Options): HttpClient {
+  const read = (option: string) => readOptionFile(context, options.get(option)) ?? '';
+  return {
+    ...readHeaders(options.getAll('header'), options.get('post-data')),
+    isInsecure: options.has('no-check-certificate') || !verifiesServers(context),
+    authority:
+      read('ca-certificate') ||
+      (readOptionFile(context, getEnv(context.task, context.frame).SSL_CERT_FILE) ?? ''),
+    certificate: read('certificate'),
+    key: read('private-key') || read('certificate'),
+  };
+}
