@@ -276,6 +276,8 @@ export function queryPipeline(moment: QueryContext, query: PipelineQuery) {
 
 /** The last write of kubectl's latest command, which may go on to read or wait, or else its last read. */
 function findCommandArrival(moment: QueryContext): RequestArrival | undefined {
+  const relayed = findPodArrival(moment);
+  if (relayed !== undefined) return relayed;
   const write = findLastArrival(
     moment,
     (request) => isFromKubectl(request) && !isReadMethod(request.method),
@@ -289,6 +291,19 @@ function findCommandArrival(moment: QueryContext): RequestArrival | undefined {
 }
 
 const KUBECTL_ID = 'kubectl/kubectl';
+
+/** The last request that a program in a pod made while the latest command ran something in a pod. */
+function findPodArrival(moment: QueryContext): RequestArrival | undefined {
+  const kubectl = moment.world.entities.get(KUBECTL_ID)?.state as KubectlState | undefined;
+  const command = kubectl?.commands.at(-1);
+  if (command === undefined || !/ (exec|run) /.test(command.line)) return undefined;
+  const arrival = findLastArrival(
+    moment,
+    ({ client, agent }) => client.startsWith('kube-proxy/') && agent !== 'kube-proxy',
+  );
+  const at = arrival?.event.at ?? -1;
+  return at >= command.since && at <= (command.endedAt ?? at) ? arrival : undefined;
+}
 
 interface SentRequest {
   readonly event: number;

@@ -5,6 +5,7 @@
 import { isSameJson } from '../kernel/json';
 import type { ApiRequest } from '../kube/api';
 import type { KubeObject, Pod, Status } from '../kube/types';
+import type { ClientCertificate } from './auth/clientCertificates';
 import { getBoundRole, iterateBindings } from './auth/rbacAuthorizer';
 import { disruptionBudgetCheck } from './server/eviction';
 import { getNextStage } from './server/requestChart';
@@ -34,6 +35,7 @@ export interface RequestTrace extends Pick<ApiRequest, 'id' | 'method' | 'path'>
   readonly certificate: string;
   readonly origin: string;
   readonly user: string;
+  readonly clientCertificate: ClientCertificate | null;
   /** The user to impersonate; '' = none. */
   readonly impersonatedUser: string;
   /** True if the request was sent from kubectl. */
@@ -112,12 +114,12 @@ function describePodDetail(body: unknown): string {
 }
 
 function getPresentedCredentials({ credentials }: ApiRequest) {
+  const clientCertificate =
+    credentials !== null && 'certificate' in credentials ? credentials.certificate : null;
   return {
     token: credentials !== null && 'token' in credentials ? credentials.token : '',
-    certificate:
-      credentials !== null && 'certificate' in credentials
-        ? credentials.certificate.commonName
-        : '',
+    certificate: clientCertificate?.commonName ?? '',
+    clientCertificate,
   };
 }
 

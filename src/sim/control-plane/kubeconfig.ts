@@ -75,6 +75,8 @@ export function loadKubeconfig(
   path: string,
   readFile: ReadFile,
   contextName?: string,
+  /** kubectl's --cluster and --user. */
+  chosen: Readonly<Partial<Record<'cluster' | 'user', string>>> = {},
 ): ClientConfig | Error {
   const text = readFile(path);
   if (text instanceof Error && text.message.endsWith('no such file or directory'))
@@ -84,7 +86,12 @@ export function loadKubeconfig(
     return new Error(`error loading config file "${path}": ${config.message}`);
 
   const current = contextName ?? config['current-context'] ?? '';
-  const context = config.contexts?.find(({ name }) => name === current)?.context;
+  const named = config.contexts?.find(({ name }) => name === current)?.context;
+  const context: Section | undefined = named && { ...named, ...chosen };
+  if (chosen.user !== undefined && !config.users?.some(({ name }) => name === chosen.user))
+    return new Error(`auth info "${chosen.user}" does not exist`);
+  if (chosen.cluster !== undefined && !config.clusters?.some(({ name }) => name === chosen.cluster))
+    return new Error(`cluster "${chosen.cluster}" does not exist`);
   if (context === undefined && contextName !== undefined)
     return new Error(`context "${contextName}" does not exist`);
   if (context === undefined && current !== '')

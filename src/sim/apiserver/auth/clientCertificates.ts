@@ -8,7 +8,7 @@ import type { ApiServerContext } from '../server/etcdClient';
 /** The common name of the CA that a client without a kubeconfig trusts, and has its certificate from. */
 export const CLUSTER_CA = 'kubernetes';
 
-type ClientCertificate = Extract<Credentials, { certificate: unknown }>['certificate'];
+export type ClientCertificate = Extract<Credentials, { certificate: unknown }>['certificate'];
 
 /** Returns the error that the server logs, or ''. */
 export function verifyClientCertificate(

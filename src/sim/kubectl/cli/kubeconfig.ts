@@ -53,6 +53,9 @@ export function readClientConfig(source: Source): ClientConfig | Error {
     path,
     (file) => read(file) ?? new Error(`open ${file}: no such file or directory`),
     getString('context') || undefined,
+    Object.fromEntries(
+      ['cluster', 'user'].filter((flag) => getString(flag)).map((flag) => [flag, getString(flag)]),
+    ),
   );
   if (!(config instanceof Error)) return applyFlags(config, source);
   const isAbsent = read(path) === undefined && getString('kubeconfig') === '';

@@ -49,6 +49,8 @@ export const GLOBAL_FLAGS: FlagSpecs = {
   token: 'text',
   kubeconfig: 'text',
   context: 'text',
+  cluster: 'text',
+  user: 'text',
   'server,s': 'text',
   'certificate-authority': 'text',
   'client-certificate': 'text',
@@ -59,8 +61,6 @@ export const GLOBAL_FLAGS: FlagSpecs = {
   'help,h': 'switch',
 };
 const UNMODELED_GLOBAL_FLAGS = [
-  'cluster',
-  'user',
   'as-uid',
   ...'cache-dir disable-compression kuberc log-flush-frequency match-server-version password profile profile-output tls-server-name username vmodule warnings-as-errors'.split(
     ' ',
@@ -84,7 +84,10 @@ export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<nu
     const [command, parsedFlags] = [match.command, parseFlags(match.command, match.words)];
     const getString = (flag: string, fallback = '') =>
       parsedFlags.values.get(flag)?.at(-1) ?? fallback;
-    const config = readClientConfig({ ...io, getString });
+    // For `create rolebinding`, --user names a subject.
+    const getGlobal = (flag: string, fallback = '') =>
+      flag === 'user' && flag in command.flags ? fallback : getString(flag, fallback);
+    const config = readClientConfig({ ...io, getString: getGlobal });
     const shell: Shell = {
       ...io,
       args: parsedFlags.args,
@@ -196,7 +199,7 @@ function findPositionalIndexes(words: readonly string[]): number[] {
 }
 
 const LEADING_VALUE_FLAG =
-  /^(-n|--namespace|--as|--as-group|--token|--context|--kubeconfig|--request-timeout|--?v|--server|--certificate-authority|--client-certificate|--client-key|-s|-f|--filename|-k|--kustomize)$/;
+  /^(-n|--namespace|--as|--as-group|--token|--context|--user|--cluster|--kubeconfig|--request-timeout|--?v|--server|--certificate-authority|--client-certificate|--client-key|-s|-f|--filename|-k|--kustomize)$/;
 
 /** Returns the command with the longest matching name, and the remaining words. */
 export function findCommand(

@@ -1,6 +1,7 @@
 /** What the request's picture lists beside the stages: one stage's evidence, and a lesson's context. */
 
 import { findingTexts } from '../../../explain/request/findingTexts';
+import { describeIdentity } from '../../../explain/request/identityLines';
 import { listObjectLines, listVersions } from '../../../explain/request/objectLines';
 import { listMutatingPlugins, type StageFinding } from '../../../explain/request/stageFindings';
 import type { Lang } from '../../../i18n/text';
@@ -52,6 +53,25 @@ export function describeEvidence(
   const label = texts.stages[stage];
   const hasObject =
     OBJECT_STAGES.includes(stage) && outcome !== 'ahead' && trace.mutations.length > 0;
+  const identity =
+    stage === 'authentication' && outcome !== 'ahead'
+      ? describeIdentity(trace, options.lang)
+      : null;
+  if (identity !== null) {
+    if (isStopped)
+      rows.push(
+        toError(trace.identity?.error.replace(/^\[|, verifying certificate .*|\]$/g, '') ?? ''),
+      );
+    for (const { text, tag, why } of identity.lines)
+      rows.push({ ...toCode(text), tag, label: `${why} ${text}`, isCode: true });
+    return {
+      ...item,
+      label,
+      rows,
+      tag: identity.heading,
+      title: isStopped ? words.whyRejected : identity.title,
+    };
+  }
   if (isStopped)
     rows.push(
       ...(stage === 'validation' && facts.length > 0 ? facts : [response?.message ?? '']).map(

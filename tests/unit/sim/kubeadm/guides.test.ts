@@ -1,5 +1,5 @@
 /**
- * Follows three pages of kubernetes.io in the playground, with the commands for Debian. `follow` runs
+ * Follows pages of kubernetes.io in the playground, with the commands for Debian. `follow` runs
  * a command of the page with its placeholders filled in, and `ok` does what the page says in prose.
  */
 
@@ -147,4 +147,52 @@ test('Operating etcd clusters: backup and restore', async () => {
     removed.map((line) => [line, expect.stringContaining('etcdutl')]),
   );
   expect(getResult()).toEqual({ commands: 10, failed });
+});
+
+test('Issue a Certificate for a Kubernetes API Client Using A CertificateSigningRequest', async () => {
+  const { ok, follow, getResult } = await openGuide();
+  await follow(
+    'openssl genrsa -out myuser.key 3072',
+    'openssl req -new -key myuser.key -out myuser.csr -subj "/CN=myuser"',
+    'cat myuser.csr | base64 | tr -d "\\n"',
+  );
+  await follow(
+    `cat <<EOF | kubectl apply -f -
+apiVersion: certificates.k8s.io/v1
+kind: CertificateSigningRequest
+metadata: { name: myuser }
+spec:
+  request: ${await ok('base64 -w0 myuser.csr')}
+  signerName: kubernetes.io/kube-apiserver-client
+  expirationSeconds: 86400
+  usages: [client auth]
+EOF`,
+    'kubectl get csr',
+    'kubectl certificate approve myuser',
+    'kubectl get csr/myuser -o yaml',
+    "kubectl get csr myuser -o jsonpath='{.status.certificate}'| base64 -d > myuser.crt",
+    'kubectl config set-credentials myuser --client-key=myuser.key --client-certificate=myuser.crt --embed-certs=true',
+    'kubectl config set-context myuser --cluster=kubernetes --user=myuser',
+    'kubectl --context myuser auth whoami',
+    'kubectl create role developer --verb=create --verb=get --verb=list --verb=update --verb=delete --resource=pods',
+    'kubectl create rolebinding developer-binding-myuser --role=developer --user=myuser',
+  );
+  expect(await ok('kubectl --context myuser auth whoami')).toMatch(/Username +myuser/);
+  await ok('kubectl --context myuser get pods && ! kubectl --context myuser get secrets');
+  expect(getResult()).toEqual({ commands: 13, failed: {} });
+});
+
+test('Accessing the Kubernetes API from a Pod', async () => {
+  const { ok } = await openGuide();
+  await ok('kubectl run web --image=nginx && kubectl wait pod/web --for=condition=Ready');
+  const commands = [
+    'APISERVER=https://kubernetes.default.svc',
+    'SERVICEACCOUNT=/var/run/secrets/kubernetes.io/serviceaccount',
+    'NAMESPACE=$(cat $SERVICEACCOUNT/namespace)',
+    'TOKEN=$(cat $SERVICEACCOUNT/token)',
+    'CACERT=$SERVICEACCOUNT/ca.crt',
+    'curl --cacert $CACERT --header "Authorization: Bearer $TOKEN" -X GET $APISERVER/api',
+  ];
+  const output = await ok(`kubectl exec web -- bash -ec '${commands.join('\n')}'`);
+  expect(JSON.parse(output)).toMatchObject({ kind: 'APIVersions', versions: ['v1'] });
 });

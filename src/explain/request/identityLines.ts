@@ -1,0 +1,121 @@
+/** What a request's certificate or token says, and what the API server made of each part. */
+
+import type { Lang } from '../../i18n/text';
+import type { RequestTrace } from '../../sim/apiserver/traceBuilder';
+import { isLegacyToken, type LegacyClaims, type TokenClaims } from '../../sim/kube/accountTokens';
+import { formatTimestamp } from '../../sim/kube/time';
+
+type Meaning = keyof typeof en.meanings;
+
+const en = {
+  heading: 'read as',
+  titles: {
+    certificate: 'The client certificate',
+    'token file': 'The bearer token',
+    'service account': 'The ServiceAccount’s token',
+    nothing: 'No credentials',
+  },
+  /** A short tag, and what a click on the line says. */
+  meanings: {
+    user: ['user', 'The API server takes this as the user’s name. No User object exists.'],
+    group: ['group', 'The user is in this group. Bindings can name it.'],
+    issuer: ['signer', 'The signer must be a CA in the API server’s --client-ca-file.'],
+    expiry: ['expiry', 'After this time, the API server answers 401.'],
+    bound: ['must exist', 'The token stops working when this object is deleted.'],
+    added: ['added', 'The API server adds this group itself.'],
+    listed: [
+      'listed',
+      'The API server looks the token up in --token-auth-file, or among the bootstrap tokens.',
+    ],
+    anonymous: ['user', 'A request without credentials runs as this user.'],
+  },
+};
+
+const ko: typeof en = {
+  heading: '의미',
+  titles: {
+    certificate: '클라이언트 인증서',
+    'token file': '베어러 토큰',
+    'service account': '서비스어카운트 토큰',
+    nothing: '자격 증명 없음',
+  },
+  meanings: {
+    user: ['사용자', 'API 서버는 이 값을 사용자 이름으로 써요. User 오브젝트는 없어요.'],
+    group: ['그룹', '사용자가 속한 그룹이에요. 바인딩에 적을 수 있어요.'],
+    issuer: ['서명자', '서명자는 API 서버의 --client-ca-file에 있는 CA여야 해요.'],
+    expiry: ['만료', '이 시각이 지나면 API 서버가 401로 응답해요.'],
+    bound: ['있어야 함', '이 오브젝트를 삭제하면 토큰을 쓸 수 없어요.'],
+    added: ['추가됨', 'API 서버가 직접 추가하는 그룹이에요.'],
+    listed: ['등록됨', 'API 서버는 --token-auth-file이나 부트스트랩 토큰에서 이 토큰을 찾아요.'],
+    anonymous: ['사용자', '자격 증명이 없는 요청은 이 사용자로 처리해요.'],
+  },
+};
+
+type Line = readonly [text: string, meaning: Meaning];
+
+function listCertificateLines(certificate: NonNullable<RequestTrace['clientCertificate']>): Line[] {
+  const lines: Line[] = [
+    [`CN = ${certificate.commonName}`, 'user'],
+    ...certificate.organizations.map((name): Line => [`O = ${name}`, 'group']),
+  ];
+  if (!('issuer' in certificate)) return lines;
+  return [
+    ...lines,
+    [`Issuer: CN = ${certificate.issuer}`, 'issuer'],
+    [`Not After: ${formatTimestamp(certificate.notAfter, 0)}`, 'expiry'],
+  ];
+}
+
+function listClaimLines(claims: TokenClaims | LegacyClaims): Line[] {
+  const user: Line = [`sub: ${claims.sub}`, 'user'];
+  if (isLegacyToken(claims))
+    return [
+      user,
+      [`ServiceAccount ${claims['kubernetes.io/serviceaccount/service-account.name']}`, 'bound'],
+      [`Secret ${claims['kubernetes.io/serviceaccount/secret.name']}`, 'bound'],
+    ];
+  const { serviceaccount, pod, secret, node } = claims['kubernetes.io'];
+  const objects = {
+    ServiceAccount: serviceaccount,
+    Pod: pod,
+    Secret: secret,
+    Node: pod ? undefined : node,
+  };
+  return [
+    user,
+    ...Object.entries(objects).flatMap(([kind, object]): Line[] =>
+      object ? [[`${kind} ${object.name}`, 'bound']] : [],
+    ),
+    [`exp: ${formatTimestamp(claims.exp * 1_000_000, 0)}`, 'expiry'],
+  ];
+}
+
+function listLines({ identity, clientCertificate, token }: RequestTrace): Line[] {
+  const { by, claims, user } = identity ?? {};
+  const isCertificate = by === 'certificate' && clientCertificate !== null;
+  const isAdded = (group: string) =>
+    isCertificate
+      ? !clientCertificate.organizations.includes(group)
+      : by !== 'token file' || group === 'system:authenticated';
+  const groups = (user?.groups ?? []).flatMap((group): Line[] =>
+    isAdded(group) ? [[group, 'added']] : isCertificate ? [] : [[group, 'group']],
+  );
+  if (isCertificate) return [...listCertificateLines(clientCertificate), ...groups];
+  if (claims !== undefined) return [...listClaimLines(claims), ...groups];
+  if (!user) return [];
+  const listed: Line[] =
+    by === 'token file' ? [[token.replace(/(?<=^.{24}).+/, '…'), 'listed']] : [];
+  return [...listed, [user.name, by === 'nothing' ? 'anonymous' : 'user'], ...groups];
+}
+
+/** Null if the request has not been authenticated, or has nothing that the server could read. */
+export function describeIdentity(trace: RequestTrace, lang: Lang) {
+  const texts = lang === 'ko' ? ko : en;
+  const lines = listLines(trace).map(([text, meaning]) => {
+    const [tag = '', why = ''] = texts.meanings[meaning];
+    return { text, tag, why };
+  });
+  return trace.identity && lines.length > 0
+    ? { title: texts.titles[trace.identity.by], heading: texts.heading, lines }
+    : null;
+}
