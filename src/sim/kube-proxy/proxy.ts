@@ -256,8 +256,7 @@ function callApiServer(
   const serverName = getServerName(request);
   if ('kind' in call) finishRequest(ctx, id, call, 'notSimulated');
   else if (!ctx.host.os && !client.isInsecure && !isManagedAuthority(client.authority)) {
-    const error =
-      'tls: failed to verify certificate: x509: certificate signed by unknown authority';
+    const error = `Get "${request.path}": tls: failed to verify certificate: x509: certificate signed by unknown authority`;
     finishRequest(ctx, id, toDirectReply(request, { code: 0, body: null, error }));
   } else {
     const endpoint: ApiEndpoint = {

@@ -103,21 +103,21 @@ import {
  * but its host keeps running unless the host itself lost power.
  */
 export const kubeletProcess: Component<KubeletState> = {
-  react(state, event) {
+  react(state, event, entities) {
     const { type } = event.body;
     if (type === 'PodCall') return [state, handleApiServerCall(state, event)];
     if (type === 'PodRequest') return handlePodRequest(state, event);
     if (type === 'KubeletRequest' && state.status !== 'running')
       return [state, refuseKubeletRequest(state, event)];
-    return baseProcess.react(applyExternalChange(state, event.body), event);
+    return baseProcess.react(applyExternalChange(state, event.body), event, entities);
   },
 };
 
 /** Wraps a kubelet on a cloud host, so that the provider learns of every power change. */
 export function withCloudPowerReports(kubelet: Component<KubeletState>): Component<KubeletState> {
   return {
-    react(state, event) {
-      const [next, effects] = kubelet.react(state, event);
+    react(state, event, entities) {
+      const [next, effects] = kubelet.react(state, event, entities);
       const isOn = event.body.type === 'START';
       if (!isOn && (event.body as { readonly signal?: string }).signal !== 'KILL')
         return [next, effects];

@@ -33,6 +33,7 @@ export function passToKubelet<B extends Body>(ctx: MachineContext, body: B): voi
   const [state, effects] = ctx.kubelet.react(
     ctx.state,
     body === event.body ? event : { ...event, body },
+    ctx.entities,
   );
   ctx.state = state;
   ctx.effects.push(...effects);

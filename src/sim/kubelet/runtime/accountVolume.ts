@@ -8,7 +8,6 @@ import { getNewestStore, listMembers } from '../../etcd/members';
 import { getLatestVersion } from '../../etcd/mvcc/keys';
 import type { Entities, Micros } from '../../kernel/types';
 import { getAccountUserName, signToken, TOKEN_ISSUER } from '../../kube/accountTokens';
-import { MANAGED_KEYS } from '../../kube/managedKeys';
 import type { KubeObject, Pod } from '../../kube/types';
 import { deriveHex } from '../../kubeadm/pki/certificates';
 import type { PodRun } from './podRun';
@@ -41,7 +40,7 @@ export function readPodAccount(
     | undefined;
   return {
     uid: read('serviceaccounts', spec.serviceAccountName)?.metadata.uid,
-    rootCa: published?.data?.['ca.crt'] ?? MANAGED_KEYS.rootCa,
+    rootCa: published?.data?.['ca.crt'] ?? '',
     since: now,
   };
 }
