@@ -59,6 +59,7 @@ const CONTROLLERS: Readonly<Record<string, readonly [en: string, ko: string]>> =
   'cloud-node-lifecycle': ['cloud node lifecycle', '클라우드 노드 라이프사이클'],
   'service-lb': ['service', '서비스'],
   service: ['service', '서비스'],
+  'serviceaccount-token': ['token', '토큰'],
   'certificatesigningrequest-signing': ['certificate signing', '인증서 서명'],
   'certificatesigningrequest-approving': ['certificate approval', '인증서 승인'],
   'node-route': ['route', '라우트'],

@@ -1,8 +1,8 @@
 /** ServiceAccount tokens: JWTs whose signature is a hash of the key and the payload. */
 
+import { encodeBase64Url } from '../apiserver/server/continueToken';
 import { canonicalJson } from '../kernel/json';
 import { sha256Hex } from '../kernel/sha256';
-import { toByteString } from '../text/bytes';
 
 /** The value of --service-account-issuer. Without --api-audiences it is also the server's audience. */
 export const TOKEN_ISSUER = 'https://kubernetes.default.svc';
@@ -51,10 +51,7 @@ export const isLegacyToken = (claims: TokenClaims | LegacyClaims): claims is Leg
 export const getAccountUserName = (namespace: string, name: string) =>
   `system:serviceaccount:${namespace}:${name}`;
 
-function encodeSegment(value: object): string {
-  const base64 = btoa(toByteString(canonicalJson(value)));
-  return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-}
+const encodeSegment = (value: object) => encodeBase64Url(canonicalJson(value));
 
 const HEADER = encodeSegment({ alg: 'RS256' });
 

@@ -93,13 +93,15 @@ describe('npm run sim', () => {
     expect(stderr).toContain('have no effect: --profiling, --audit-log-mode;');
   });
 
-  test('rejects a misspelled flag, and warns about a Secret that gets no token', async () => {
+  test('rejects a misspelled flag, and a token Secret that names no account', async () => {
     expect((await runWithFlags('--anonymus-auth')).stderr).toContain(
       'did you mean "anonymous-auth"?',
     );
     const type = 'kubernetes.io/service-account-token';
     const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 's' }, type };
-    expect((await runWithFlags({}, [secret])).stderr).toContain('gets no token');
+    expect((await runWithFlags({}, [secret])).stderr).toContain(
+      'service-account.name]: Required value',
+    );
   });
 
   test('says why pods end Pending', async () => {

@@ -83,7 +83,8 @@ describe('control plane components', () => {
     remove('/apis/apps/v1/namespaces/default/deployments/web');
     cluster.runFor(3);
     expect([...getDenials(booted), ...getDenials(cluster), ...pods()]).toEqual([]);
-    for (const { name, account = name, rules } of CONTROLLERS)
+    // The token controller acts as the manager itself.
+    for (const { name, account = name, rules } of CONTROLLERS.filter((it) => it.account !== ''))
       expect(
         get(`${RBAC}/clusterrolebindings/system:${rules ? '' : 'controller:'}${account}`),
       ).toBe('200');

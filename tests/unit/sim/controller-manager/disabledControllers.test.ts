@@ -141,6 +141,17 @@ const CONTROLLER_CASES: Readonly<Record<string, ControllerCase>> = {
     objects: [namespace],
     has: ['configmaps/web/kube-root-ca.crt'],
   },
+  'serviceaccount-token': {
+    objects: [
+      object(
+        'v1',
+        'Secret',
+        { annotations: { 'kubernetes.io/service-account.name': 'default' } },
+        { type: 'kubernetes.io/service-account-token' },
+      ),
+    ],
+    has: ['secrets/', 'data.token'],
+  },
   'clusterrole-aggregation': {
     objects: [
       role('few', { rules: [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }] }),

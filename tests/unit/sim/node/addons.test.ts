@@ -88,7 +88,7 @@ test.each([
   ['ks get leases', 'a real API server also renews'],
   ['kubectl get csinodes', 'a real kubelet creates a CSINode'],
   ['kubectl cluster-info', 'CoreDNS is running at'],
-  ['kubectl run k --image=bitnami/kubectl -- get secrets', '"kubectl" is not simulated'],
+  ['kubectl run k --image=alpine/helm -- list', '"helm" is not simulated'],
   [
     'ks set resources deploy/coredns --limits=memory=8Mi --requests=memory=8Mi',
     /^[^\n]*updated\n$/,
