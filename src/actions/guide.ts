@@ -11,5 +11,5 @@ export const openPartAction = defineAction('openPart', {
   example: { part: 2, setup: true },
   fields: { part: integer(1, 1_000), setup: v.optional(v.boolean('write true or false')) },
   dispatch: () => [],
-  phrases: { en: ({ part }) => `open part ${part}`, ko: ({ part }) => `${part}단계 열기` },
+  phrases: { en: ({ part }) => `open part ${part}`, ko: ({ part }) => `파트 ${part} 열기` },
 });

@@ -11,6 +11,7 @@ import { API_VERSION } from '../schema';
 import { listDownloads } from './downloads';
 import type { Draft, MachineFile } from './draft';
 import type { Folder } from './folder';
+import { inferReleases } from './releases';
 import { GuideError } from './types';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -67,6 +68,7 @@ export function buildDocument(
     },
     until: `${start + 60}s`,
     ...pick(base, [...SCENARIO_KEYS, 'panels']),
+    ...(base.cluster !== settings.cluster && inferReleases(draft, folder)),
     ...pick(settings, SCENARIO_KEYS),
     cluster: { ...Object(base.cluster), ...(Object.keys(urls).length > 0 && { urls }) },
     timeline: [

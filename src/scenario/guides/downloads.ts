@@ -1,7 +1,7 @@
 /** Decides which URLs the simulated machines get one of the guide's files for. */
 
 import { isJsonObject } from '../../sim/kernel/json';
-import { type Draft, HOME } from './draft';
+import { type Draft, HOME, joinTexts } from './draft';
 import type { Folder } from './folder';
 import { getFolder, joinInside } from './paths';
 import { GuideError } from './types';
@@ -45,13 +45,9 @@ function listMappedUrls(
  * A course often downloads its own files from GitHub. A file's name alone could be another
  * project's, so its folder must match as well.
  */
-function listOwnUrls({ parts }: Draft, folder: Folder): [string, string][] {
-  const texts = parts.flatMap(({ text, setup, foreground, checks }) => [
-    ...[text, setup?.text, foreground?.text],
-    ...checks.map((check) => check.text),
-  ]);
+function listOwnUrls(draft: Draft, folder: Folder): [string, string][] {
   const paths = folder.list('');
-  return [...texts.join('\n').matchAll(REPOSITORY_URL)].flatMap(([url, inner = '']) => {
+  return [...joinTexts(draft).matchAll(REPOSITORY_URL)].flatMap(([url, inner = '']) => {
     const isTail = (whole: string, tail: string) =>
       tail.includes('/') && `/${whole}`.endsWith(`/${tail}`);
     const matches = paths.filter((path) => isTail(path, inner) || isTail(inner, path));

@@ -129,3 +129,13 @@ function getCheckLabel(script: string): string {
   const comment = /^#+\s*(\S.*)/.exec(first)?.[1];
   return (comment ?? `\`${first.replaceAll('`', "'")}\``).slice(0, 300);
 }
+
+/** All of a guide's Markdown and scripts. */
+export function joinTexts({ parts }: Draft): string {
+  return parts
+    .flatMap(({ text, setup, foreground, checks }) => [
+      text,
+      ...[setup, foreground, ...checks].map((script) => script?.text),
+    ])
+    .join('\n');
+}

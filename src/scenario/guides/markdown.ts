@@ -4,7 +4,7 @@ import { Parser } from 'htmlparser2';
 import type { Picture } from '../labs/types';
 import { addSaveSteps } from './manifests';
 import { resolveReference } from './paths';
-import { listSteps } from './steps';
+import { isMarked, listSteps } from './steps';
 import { getSnippet, markdownIt, SNIPPET_TOKEN, type Snippet, tokenize } from './tokens';
 import type { CodeBlock, GuideElement, GuideNode } from './types';
 
@@ -49,7 +49,9 @@ interface Context {
 export function parseGuideText(markdown: string, context: Context = { file: '' }): GuideNode[] {
   const snippets: Snippet[] = [];
   const html = markdownIt.renderer.render(tokenize(markdown), markdownIt.options, { snippets });
-  const blocks = addSaveSteps(snippets.map(toCodeBlock), snippets).reverse();
+  const hasMarks = snippets.some(isMarked);
+  const written = snippets.map((snippet) => toCodeBlock(snippet, hasMarks));
+  const blocks = addSaveSteps(written, snippets).reverse();
   const root: GuideNode[] = [];
   /** The children of each open element. One that is not kept shares those of its parent. */
   const open = [root];
@@ -84,12 +86,12 @@ export function listCodeBlocks(nodes: readonly GuideNode[]): CodeBlock[] {
   });
 }
 
-function toCodeBlock(snippet: Snippet): CodeBlock {
+function toCodeBlock(snippet: Snippet, hasMarks: boolean): CodeBlock {
   const { text, language, words, isInline, line } = snippet;
   const file = words.find((word) => word.startsWith('file='))?.slice('file='.length);
   return {
     kind: 'code',
-    ...{ text, language, isInline, line: line + 1, steps: listSteps(snippet) },
+    ...{ text, language, isInline, line: line + 1, steps: listSteps(snippet, hasMarks) },
     ...(file && { file }),
     interrupts: words.includes('interrupt'),
     mustFail: words.includes('fails'),

@@ -87,7 +87,10 @@ function listGuidePaths(files: Files): string[] {
     NOT_A_GUIDE.test(path) ||
     (FOLDER_INDEX.test(getBaseName(path)) && indexes.some((it) => it.startsWith(getFolder(path))));
   const guides = [...indexes, ...markdown.filter((path) => !isAboutFolder(path))];
-  return guides.length > 0 ? guides : markdown;
+  if (guides.length > 0) return guides;
+  return markdown.length > 0
+    ? markdown
+    : paths.filter((path) => getBaseName(path) === 'index.json');
 }
 
 /** Orders by each folder's `structure.json`, and otherwise by name, with 2 before 10. */

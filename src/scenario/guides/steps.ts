@@ -17,7 +17,7 @@ const NO_LANGUAGE = /^(|plain|plaintext|cmd|powershell)$/;
 
 /** `$`, `%`, `root@host:~#`, `[me@host ~]$`, `controlplane $`, `/ #` and `PS C:\>`. */
 const PROMPT =
-  /^\s*(?:[$%❯➜]|\[[\w.-]+@[^\]]{1,80}\][$#]|[\w.-]+[@:][\w.:~/-]{1,80} ?[$#%]|(?:controlplane|master|node\d*|~|\/[\w/]*) ?[$#]|PS [A-Z]:[^>]{0,80}>)(?:\s+|$)/;
+  /^\s*(?:[$%❯➜]|\[[\w.-]+@[^\]]{1,80}\][$#]|[\w.-]+[@:][\w.:~/-]{1,80} ?[$#%]|(?:controlplane|master|node\d*|~|\/[\w/]*) ?#|(?!echo |grep )[\w.~/-]{1,40} ?\$|PS [A-Z]:[^>]{0,80}>)(?:\s+|$)/;
 const ROOT_PROMPT = /^\s*[#>]\s+/;
 
 /** It includes programs that are not simulated, so that the report names them. */
@@ -30,26 +30,28 @@ const PROGRAMS =
 
 /** A table's header, a key of YAML or JSON, a sentence, or kubectl's answer to a change. */
 const OUTPUT =
-  /^(?:[A-Z][\w-]*(?:[\s,.!]|$)|[\w./-]+:(?:\s|$)|[-+|"<…=*]|\.\.\.|[[{]\s*$|\[[^\s[]|\{\s*"|\d+[\s.:/-]|[^\0-\x7f]|(?:yes|no)$|[\w.]+(?:\/\S+| "\S+") (?:successfully|[a-z]+ed)\b)/;
+  /^(?:[A-Z][\w-]*(?:[\s,.!]|$)|[\w./-]+:(?:\s|$)|[-+|"<…=*]|\.\.\.|[[{]\s*$|\[[^\s[]|\{\s*"|\d|[^\0-\x7f]|(?:yes|no)$|[\w.]+(?:\/\S+| "\S+") (?:successfully|[a-z]+ed)\b)/;
 const SHORT_COMMAND =
   /^(clear|date|df|env|free|history|hostname|hostnamectl|id|lsmod|mount|popd|printenv|reboot|top|tree|uname|uptime|wait|whoami)\b/;
 const TABLE_ROW = /^\S+ {2,}[^\s#-]\S* {2,}[^\s#]/;
 const PLACEHOLDER = /(?<!<)<\p{L}(?:[\p{L}\p{N} _./-]{0,60}[\p{L}\p{N}])?>|\*{3}/u;
 const QUOTED = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/gs;
 
-export function listSteps(snippet: Snippet): GuideStep[] {
+export const isMarked = ({ words }: Snippet): boolean =>
+  words.some((word) => /^(exec|execute|run)$/.test(word));
+
+/** In a text that marks its commands, a block that starts with a prompt only shows a session. */
+export function listSteps(snippet: Snippet, hasMarks: boolean): GuideStep[] {
   const { language, words } = snippet;
   if (words.includes('action')) {
     const result = readActions(snippet);
     return 'steps' in result ? result.steps : [];
   }
   if (words.some((word) => /^(norun|no-run|noexec|output|file=.*)$/.test(word))) return [];
-  const isMarked = words.some((word) => /^(exec|execute|run)$/.test(word));
-  if (!isMarked && !SHELL_LANGUAGE.test(language) && !NO_LANGUAGE.test(language)) return [];
-  return splitCommands(
-    snippet,
-    isMarked ? 'marked' : SHELL_LANGUAGE.test(language) ? 'shell' : 'unknown',
-  );
+  if (isMarked(snippet)) return splitCommands(snippet, 'marked');
+  if (hasMarks && PROMPT.test(snippet.text)) return [];
+  if (SHELL_LANGUAGE.test(language)) return splitCommands(snippet, 'shell');
+  return NO_LANGUAGE.test(language) ? splitCommands(snippet, 'unknown') : [];
 }
 
 /** The text of a check or a setup. One that is written with prompts loses them and its output. */

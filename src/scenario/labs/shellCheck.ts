@@ -26,7 +26,9 @@ export async function runShellCheck(
   );
   const { exit, unsimulated, output: lines = [] } = find(listCommands(end.world)) ?? {};
   const output = lines.slice(-MAX_OUTPUT_LINES);
-  if (unsimulated !== undefined) return { status: 'unchecked', output, unsimulated };
+  // A program that is not simulated answers every request with such a sentence.
+  const notice = unsimulated ?? lines.find((line) => /^Orrery: .* is not simulated/.test(line));
+  if (notice !== undefined) return { status: 'unchecked', output, unsimulated: notice };
   if (exit === undefined)
     return { status: 'unmet', output: [...output, 'Orrery: the check did not end in 2 minutes'] };
   return { status: exit === 0 ? 'met' : 'unmet', output, exitCode: exit };

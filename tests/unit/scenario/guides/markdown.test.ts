@@ -82,6 +82,7 @@ test.each([
   ],
   ['indented details', '<details>\n\n    ~~~\n    foo\n    ~~~{{exec}}\n\n</details>', ['foo']],
   ['a comment', '<!--\n\n~~~sh\nls\n~~~\n-->', []],
+  ['a sample beside marks', '~~~sh\nubuntu $ ls\n~~~\n`pwd`{{exec}}', ['pwd']],
   ['pre', '<pre>\nls &amp;&amp; pwd\n</pre>', ['ls && pwd']],
   [
     "Killercoda's marks",

@@ -207,3 +207,11 @@ test('a zip archive is unpacked without system files and large ones, and cannot 
   ]);
   expect((await collect(encode('PK'))).problems).toMatchObject([{ file: 'a.zip' }]);
 });
+
+test('a guide for older releases gets them, unless its front matter decides', () => {
+  const text = '`kubeadm upgrade apply v1.32.0` `etcdctl \\\n --cacert=a snapshot restore b`';
+  expect(readOnlyGuide(text).document).toMatchObject({ kubeVersion: '1.31.0', etcdVersion: '3.5' });
+  const { document, warnings } = readOnlyGuide(`---\nkubeVersion: 1.30.0\n---\n${text}`);
+  expect(document).toMatchObject({ kubeVersion: '1.30.0' });
+  expect(warnings).toHaveLength(1);
+});

@@ -1,0 +1,33 @@
+/** Chooses older releases for a guide whose commands cannot work with the newest. */
+
+import { NEWEST_VERSION, OLDEST_MINOR } from '../../sim/kube/release';
+import { type Draft, joinTexts } from './draft';
+import type { Folder } from './folder';
+
+const UPGRADE = /\bkubeadm(?: upgrade apply (?:-\S+ ){0,3}v?|='?)1\.(\d+)\.(\d+)/;
+/** etcd 3.6 has these two only in etcdutl. */
+const OLD_ETCDCTL = /\betcdctl\b(?:[^\n`]|(?<=\\)\n){0,400}? snapshot (?:restore|status)\b/;
+
+/** Returns fields of a scenario. It chooses nothing that the front matter sets. */
+export function inferReleases(draft: Draft, folder: Folder): Readonly<Record<string, string>> {
+  const text = joinTexts(draft);
+  const choose = (key: string, value: string, reason: string) => {
+    if (key in draft.settings) return {};
+    const source = { file: draft.path, line: 1 };
+    folder.warn(
+      source,
+      `${reason}, so it runs with ${key} ${value}`,
+      'front matter can set another',
+    );
+    return { [key]: value };
+  };
+  const [, minor = 0, patch] = UPGRADE.exec(text)?.map(Number) ?? [];
+  const from = patch === 0 ? minor - 1 : minor;
+  const isKnown = from >= OLDEST_MINOR && minor <= NEWEST_VERSION.minor;
+  return {
+    ...(isKnown &&
+      choose('kubeVersion', `1.${from}.0`, `the guide upgrades to 1.${minor}.${patch}`)),
+    ...(OLD_ETCDCTL.test(text) &&
+      choose('etcdVersion', '3.5', 'the guide reads a snapshot with etcdctl')),
+  };
+}
