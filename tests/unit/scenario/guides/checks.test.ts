@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Action } from '../../../../src/actions/registry';
 import { createAssignment } from '../../../../src/protocols/assignment/formats';
@@ -134,4 +135,16 @@ ${block('kubectl get pod missing', 'fails')}${block('true', 'fails')}${check('ku
   expect(await (await createLabChecker(scenario)).judge({ actions })).toMatchObject({
     passed: true,
   });
+});
+
+test.each(['write-a-guide.md', 'write-a-guide.ko.md'])('the example of %s runs', async (name) => {
+  const examples = readFileSync(`docs/${name}`, 'utf8').matchAll(/^````markdown\n(.*?)^````$/gms);
+  const { scenario, parts } = readOnlyGuide([...examples].map(([, text]) => text).join('\n'));
+  const { entries } = await rehearseGuide(scenario);
+  expect(parts).toHaveLength(2);
+  expect(entries.map(({ kind, remark }) => remark ?? kind)).toEqual([
+    'command',
+    'command',
+    'check',
+  ]);
 });
