@@ -259,12 +259,12 @@ export const KUBERNETES_TEXTS = {
     milestone: { en: '{nodes} initialized', ko: '{nodes} 초기화' },
   },
   machineMissing: {
-    en: 'found no machine for {nodes} in the cloud, so it deleted the Node.',
+    en: 'found no machine for {nodes} in the cloud, so it deleted the [Node|Nodes].',
     ko: '클라우드에 머신이 없어서 {nodes:을/를} 삭제했어요.',
     milestone: { en: '{nodes} deleted', ko: '{nodes} 삭제' },
   },
   machineShutDown: {
-    en: 'found the machine of {nodes} shut down, and tainted the Node.',
+    en: 'found the [machine|machines] of {nodes} shut down, and tainted the [Node|Nodes].',
     ko: '머신이 꺼져 있어서 {nodes}에 테인트를 붙였어요.',
     milestone: { en: '{nodes} shut down', ko: '{nodes} 꺼짐' },
   },

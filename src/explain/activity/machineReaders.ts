@@ -52,7 +52,11 @@ const ACTIVITIES: {
   readonly [R in keyof MachineNotes]: (note: MachineNotes[R], node: string) => Activity | null;
 } = {
   filesChanged({ paths }) {
-    const names = paths.filter((path) => !CACHE_PATH.test(path)).map(getBaseName);
+    // A folder changes with the files in it.
+    const isParent = (path: string) => paths.some((other) => other.startsWith(`${path}/`));
+    const names = paths
+      .filter((path) => !CACHE_PATH.test(path) && !isParent(path))
+      .map(getBaseName);
     return names.length === 0 ? null : { kind: 'filesChanged', actor: 'shell', names };
   },
   manifestSeen: ({ change, file, error, pod, entity }) => ({

@@ -23,6 +23,7 @@ const IRREGULAR_VERBS: ReadonlyMap<string, string> = new Map([
   ['make', 'made'],
   ['send', 'sent'],
   ['stop', 'stopped'],
+  ['drop', 'dropped'],
   ['write', 'wrote'],
 ]);
 

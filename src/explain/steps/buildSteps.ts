@@ -16,6 +16,8 @@ const MIN_WAIT_MICROS = 4_000_000;
 const MIN_OUTAGE_MICROS = 1_000_000;
 /** A step is shown when its first round of work has paused for this long. */
 const ROUND_GAP_MICROS = 500_000;
+/** Warnings that begin alike differ only in the name of the pod or the container. */
+const WARNING_PREFIX_CHARS = 16;
 
 /** What a long pause before an activity is spent on. */
 const WAITS: Readonly<Partial<Record<ActivityKind, ActivityKind>>> = {
@@ -67,7 +69,7 @@ export function buildSteps(all: readonly Work[], options: StepOptions): Step[] {
   if (all.every(({ activity }) => activity.kind === 'commandFailed')) return [];
   const sorted = selectWork(all).sort((a, b) => a.start.id - b.start.id);
   const work = addWaits(
-    putOpenWaitLast(foldRounds(sorted)),
+    putOpenWaitLast(markLateWork(foldRounds(sorted))),
     options,
     all.find(({ activity }) => activity.kind === 'evictionPlanned'),
   );
@@ -86,7 +88,7 @@ function isJoint({ activity: { kind, actor } }: Work): boolean {
 }
 
 function getGroupKey(work: Work): string {
-  const { kind, values = {} } = work.activity;
+  const { kind, values = {}, latest } = work.activity;
   if (isJoint(work)) return `${kind} ${values.name} ${values.term}`;
   const isWait = kind.startsWith('waitFor');
   return [
@@ -98,6 +100,9 @@ function getGroupKey(work: Work): string {
     values.code,
     values.taint,
     values.finalizer,
+    values.reason,
+    kind === 'podWarning' && String(latest?.message).slice(0, WARNING_PREFIX_CHARS),
+    work.isLate,
     isWait && work.event,
   ].join();
 }
@@ -110,6 +115,18 @@ function groupWork(all: readonly Work[]): Group[] {
     else group.push(work);
   }
   return [...groups.values()];
+}
+
+function markLateWork(all: readonly Work[]): readonly Work[] {
+  const stuckSince = new Map<string, number>();
+  return all.map((work) => {
+    const { kind, names } = work.activity;
+    if (/^(unschedulable|podWarning)$/.test(kind) && !stuckSince.has(`${names}`))
+      stuckSince.set(`${names}`, work.at);
+    const wait = work.at - (stuckSince.get(`${names}`) ?? work.at);
+    const isLate = wait > MIN_WAIT_MICROS && /^(bound|started|podsReady)$/.test(kind);
+    return isLate ? { ...work, isLate } : work;
+  });
 }
 
 /** An eviction that is still planned is what the command ends up waiting for. */
@@ -212,7 +229,7 @@ function getJoinCost(earlier: Work, later: Work, distance: number): number {
     distance === 1
   )
     return 15;
-  if ([earlier, later].some(isFolded)) return 500 * distance;
+  if ([earlier, later].some(isFolded) || earlier.isLate !== later.isLate) return 500 * distance;
   const getStore = ({ entity }: Work) => /^lab\/[^/]+/.exec(entity)?.[0];
   if (getComponent(earlier) !== getComponent(later) || getStore(earlier) !== getStore(later))
     return 1_000 * distance;

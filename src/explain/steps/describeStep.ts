@@ -12,7 +12,7 @@ import { type ActorTone, describeActor } from '../activity/describeActor';
 import { toPresentTense } from '../activity/tenses';
 import { ACTIVITY_TEXTS } from '../activity/texts';
 import type { FeedRow } from '../activity/types';
-import { LINE_TEXTS, SCALING_TEXTS, SENTENCE_TEXTS } from './lineTexts';
+import { LINE_TEXTS, NEEDLESS_EVICTION_TEXT, SCALING_TEXTS, SENTENCE_TEXTS } from './lineTexts';
 import { STALL_TEXTS, WAIT_TEXTS } from './stallTexts';
 import type { Step } from './types';
 
@@ -46,6 +46,8 @@ const WAITING = { en: 'Waiting', ko: '대기' };
 
 const plain = (text: string): TextPart => ({ text, isCode: false });
 const isWholeSentence = ({ kind }: FeedRow) => kind in STALL_TEXTS || kind in WAIT_TEXTS;
+const isNeedlessEviction = ({ kind, values }: FeedRow) =>
+  kind === 'evictionCanceled' && values.reason === 'deleted';
 
 export function describeStep(
   step: Step,
@@ -106,13 +108,17 @@ function getSentenceTemplate(row: FeedRow, lang: Lang): string {
   const isSum =
     kind.startsWith('replicas') &&
     names.length > Math.abs(Number(values.wants) - Number(values.has));
-  if (isSum || kind === 'scaled') return `${getLineTemplate(row, lang)}.`;
+  if (isSum || kind === 'scaled' || isNeedlessEviction(row))
+    return `${getLineTemplate(row, lang)}.`;
   if (count === 1 && Number(values.tied) > 1) return TIE[lang];
   // The scheduler does not score the only node that fits.
   return ((values.feasible !== 1 && SENTENCE_TEXTS[kind]) || ACTIVITY_TEXTS[kind])[lang];
 }
 
-function getLineTemplate({ kind, values: { version } }: FeedRow, lang: Lang): string {
+function getLineTemplate(row: FeedRow, lang: Lang): string {
+  const { kind } = row;
+  const { version } = row.values;
+  if (isNeedlessEviction(row)) return NEEDLESS_EVICTION_TEXT[lang];
   if (kind === 'scaled')
     return SCALING_TEXTS[version === 'old' || version === 'new' ? version : 'any'][lang];
   return LINE_TEXTS[kind]?.[lang] ?? ACTIVITY_TEXTS[kind][lang].replace(/\.( .*)?$/, '');

@@ -1,4 +1,4 @@
-/** Tells the first round of a rolling update or a failing Job in full, and all later rounds as one step. */
+/** Tells the first round of a rollout, a StatefulSet or a failing Job in full, and the rest as one step. */
 
 import type { Activity } from '../activity/types';
 import { getStepKind, type Work } from './work';
@@ -10,11 +10,12 @@ const isReadiness = ({ activity }: Work) => activity.kind === 'podsReady';
 const isScaling = ({ activity }: Work) => activity.kind === 'scaled';
 
 export const isFolded = ({ activity }: Work) =>
-  /^(rolloutContinued|jobRetried)$/.test(activity.kind);
+  /^(rolloutContinued|ordinalsContinued|jobRetried)$/.test(activity.kind);
 
 /** `all` is in order. */
 export function foldRounds(all: readonly Work[]): readonly Work[] {
-  return [...foldRetries(joinScalings(foldRollout(markVersions(all)))), ...findStuckRollout(all)];
+  const rounds = foldOrdinals(foldRollout(markVersions(all)));
+  return [...foldRetries(joinScalings(rounds)), ...findStuckRollout(all)];
 }
 
 /** A Deployment that moves pods between ReplicaSets shrinks the old ones and grows the new one. */
@@ -35,6 +36,25 @@ function markVersions(all: readonly Work[]): readonly Work[] {
     const latest = { version: isShrinking(work) ? 'old' : 'new' };
     return { ...work, activity: { ...work.activity, latest } };
   });
+}
+
+/** Told together, pods that a StatefulSet creates one after the other would seem to start at once. */
+function foldOrdinals(all: readonly Work[]): readonly Work[] {
+  const [first, ...later] = all.filter(({ activity }) => activity.kind === 'statefulPodCreated');
+  const ready = all.findIndex(
+    (work) => isReadiness(work) && `${work.activity.names}` === `${first?.activity.names}`,
+  );
+  const isInOrder = (work: Work) =>
+    all.indexOf(work) > ready && work.activity.values?.name === first?.activity.values?.name;
+  if (!first || ready < 0 || later.length === 0 || !later.every(isInOrder)) return all;
+  const { actor, controller = '' } = first.activity;
+  const values = { created: later.length };
+  const activity: Activity = { kind: 'ordinalsContinued', actor, controller, values };
+  return all.map((work, i) =>
+    i > ready && getStepKind(work) === 'work' && !work.request && work.activity.kind !== 'endpoints'
+      ? { ...work, activity }
+      : work,
+  );
 }
 
 function foldRetries(all: readonly Work[]): readonly Work[] {

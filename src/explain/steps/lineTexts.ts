@@ -32,8 +32,8 @@ export const LINE_TEXTS: Readonly<Partial<Record<ActivityKind, ActivityText>>> =
     label: { en: 'Bind {podCount}[ to {nodes}|]', ko: '{podCount} [→ {nodes}|바인딩]' },
   },
   namespaceEmptying: {
-    en: 'deleted everything in namespace {name}',
-    ko: '{name} 네임스페이스의 모든 오브젝트를 삭제했어요',
+    en: 'began to empty namespace {name}',
+    ko: '{name} 네임스페이스를 비우기 시작했어요',
   },
   warning: { en: 'reported a problem: {message}', ko: '문제를 보고했어요: {message}' },
   reclaimed: { en: 'deleted the volume and its data', ko: '볼륨과 데이터를 삭제했어요' },
@@ -77,6 +77,12 @@ export const SCALING_TEXTS = {
     en: 'scaled a ReplicaSet of {name} from {from} to {to}',
     ko: '{name}의 레플리카셋을 {from}개에서 {to}개로 조정했어요',
   },
+};
+
+/** The pod was not spared: something else has deleted it first. */
+export const NEEDLESS_EVICTION_TEXT = {
+  en: 'dropped its plan to evict {podCount}, which [was|were] already deleted',
+  ko: '{pods:이/가} 이미 삭제돼서 축출 계획을 취소했어요',
 };
 
 /** Sentences that say more in a step than in the feed. */

@@ -49,6 +49,7 @@ export function selectWork(all: readonly Work[]): Work[] {
   const explained = collectNames(/^(unschedulable|podWarning)$/);
   const newReplicaSets = collectNames(/^replicaSetCreated$/);
   const collected = collectNames(/^(podsCollected|evicted)$/);
+  const planned = collectNames(/^evictionPlanned$/);
   const preemptors = collect(
     ({ activity }) => activity.kind === 'preempted',
     ({ activity }) => String(activity.values?.pod),
@@ -85,6 +86,9 @@ export function selectWork(all: readonly Work[]): Work[] {
     if (kind === 'noKubelet') return !isNodeLost;
     if (kind === 'nothingStored') return !busy.has('etcd');
     if (kind === 'scaled') return !newReplicaSets.has(String(values?.replicaSet));
+    // One pass of the node lifecycle controller finds one node lost and another one back.
+    if (kind === 'evictionCanceled' && isNodeLost && !planned.has(names[0] ?? ''))
+      return all.some(({ activity }) => activity.kind === 'evictionsStopped');
     if (/^eviction(Planned|Canceled)$/.test(kind)) return !collected.has(names[0] ?? '');
     if (kind === 'podsReady' || kind === 'podsNotReady') return !ended.has(names[0] ?? '');
     return !(/^awaits(Scheduler|Start|Readiness)$/.test(kind) && explained.has(names[0] ?? ''));

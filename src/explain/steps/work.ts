@@ -25,6 +25,8 @@ export interface Work extends ActivityEntry {
   readonly request?: string;
   /** The work had been rejected, and is tried again after a backoff. */
   readonly isRetry?: boolean;
+  /** The pod was stuck while others went ahead, so its work has steps of its own. */
+  readonly isLate?: boolean;
   readonly reconcile?: Reconcile | undefined;
   readonly change?: {
     readonly before: KubeObject | null;

@@ -160,6 +160,11 @@ export const WORK_TEXTS = {
     ko: '미러 파드를 다시 만들었어요. 스태틱 파드는 파일로 실행되므로 멈추지 않았어요.',
     label: { en: 'Mirror pod', ko: '미러 파드' },
   },
+  ownServiceCreated: {
+    en: 'created {objects} again. Pods reach the API through this Service.',
+    ko: '{objects:을/를} 다시 만들었어요. 파드는 이 서비스를 거쳐 API에 접근해요.',
+    label: { en: 'Create {objects}', ko: '{objects} 생성' },
+  },
   replicaSetCreated: {
     en: 'created [a ReplicaSet|{count} ReplicaSets]. A ReplicaSet keeps the pods of one version running.',
     ko: '레플리카셋[을| {count}개를] 만들었어요. 레플리카셋은 한 버전의 파드 개수를 유지해요.',
@@ -195,6 +200,11 @@ export const WORK_TEXTS = {
     ko: '이 과정을 반복해 파드 {created}개를 더 만들고 {deleted}개를 더 삭제했어요. 매번 새 파드가 Ready 상태가 되기를 기다려요.',
     label: { en: 'Next rounds', ko: '교체 반복' },
   },
+  ordinalsContinued: {
+    en: 'created {created} more, in order. Each pod waits until the one before it is Ready.',
+    ko: '파드 {created}개를 순서대로 더 만들었어요. 앞 파드가 Ready 상태가 돼야 다음 파드를 만들어요.',
+    label: { en: 'Next pods', ko: '다음 파드' },
+  },
   jobRetried: {
     en: 'retried with new pods, {created} in all. The backoff doubles after each failure.',
     ko: '새 파드로 모두 {created}번 다시 시도했어요. 실패할 때마다 백오프가 2배로 늘어요.',
@@ -214,6 +224,11 @@ export const WORK_TEXTS = {
     en: 'chose [{nodes} for {pods}|a node for each pod].',
     ko: '{pods:을/를} {nodes}에 배치했어요.',
     label: { en: 'Bind {podCount}', ko: '{podCount} 바인딩' },
+  },
+  initStarted: {
+    en: 'started the init containers of {pods}. They run before the app containers.',
+    ko: '{pods}의 초기화 컨테이너를 시작했어요. 초기화 컨테이너는 앱 컨테이너보다 먼저 실행돼요.',
+    label: { en: 'Init containers', ko: '초기화 컨테이너' },
   },
   podsRemoved: {
     en: 'removed {pods}. No container is running, so the Pod [object|objects] can go.',

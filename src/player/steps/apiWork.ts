@@ -1,7 +1,7 @@
 /** Reads what the API server did with the user's requests, and what components wrote through it. */
 
 import type { ActivityKind } from '../../explain/activity/texts';
-import type { ActivityValues } from '../../explain/activity/types';
+import type { Activity, ActivityValues } from '../../explain/activity/types';
 import { createWork, type Work } from '../../explain/steps/work';
 import type { RequestBody } from '../../sim/etcd/types';
 import { isSameJson } from '../../sim/kernel/json';
@@ -283,6 +283,33 @@ function getWriteKind({ call, object, before, isRemoval }: ObjectWrite): Activit
   )
     return 'podsNotReady';
   return call.info.subresource === 'status' ? 'statusUpdated' : 'objectsUpdated';
+}
+
+/** The API server creates its own Service with a loopback request, which is not a message. */
+export function readOwnService(event: SimEvent): Work[] {
+  const isCreated = event.notes.some(
+    ({ reason, data }) =>
+      reason === 'replied' &&
+      data.code === 201 &&
+      String(data.request).startsWith('apiserver') &&
+      String(data.path).endsWith('/default/services'),
+  );
+  const about = { names: ['kubernetes'], values: { objectKind: 'Service' } };
+  return isCreated
+    ? [createWork(event, { kind: 'ownServiceCreated', actor: 'apiserver', ...about })]
+    : [];
+}
+
+/** Adds what only the stored pod shows. `pod` is null if it is gone. */
+export function refinePodActivity(activity: Activity, pod: KubeObject | null): Activity {
+  if (activity.kind === 'evictionCanceled' && (pod === null || pod.metadata.deletionTimestamp))
+    return { ...activity, values: { reason: 'deleted' } };
+  if (activity.kind !== 'started' || !(pod as Pod | null)?.spec.initContainers?.length)
+    return activity;
+  const isInitialized = (pod as Pod).status.conditions?.some(
+    ({ type, status }) => type === 'Initialized' && status === 'True',
+  );
+  return isInitialized ? activity : { ...activity, kind: 'initStarted' };
 }
 
 export function getPhase(object: object): unknown {

@@ -43,6 +43,8 @@ export class CommandScope {
   private readonly podChanges = new Map<string, boolean>();
   /** Whether the latest work on a pod followed from the command. */
   private readonly podWork = new Map<string, boolean>();
+  /** Events that follow from the command only for its own pods, such as those of a backlog. */
+  private readonly podEvents = new Set<number>();
 
   constructor(world: ClusterWorld) {
     this.storage = new StorageLog(world);
@@ -100,14 +102,28 @@ export class CommandScope {
     if (this.followsFromCommand(event)) this.events.add(event.id);
     const writes = this.storage.readWrites(event);
     for (const write of writes) this.addWrite(write);
-    if (/^(scheduler|kubelet)\//.test(event.to))
-      for (const { reason, data } of event.notes)
-        if (/^(podWorker|scheduled|unschedulable|preempted)$/.test(reason)) {
-          const pod = String(data.pod);
-          this.set(event.id, this.podChanges.get(pod) ?? this.has(event.id));
-          this.podWork.set(pod, this.has(event.id));
-        }
+    if (/^(scheduler|kubelet)\//.test(event.to)) this.addPodWork(event);
     return writes;
+  }
+
+  /** A scheduler or a kubelet goes from one pod to the next, which may be another command's. */
+  private addPodWork(event: SimEvent): void {
+    const { id, notes } = event;
+    const isInherited = this.isForOwnPods(event);
+    const isCaused = this.has(id);
+    if (isInherited || !isCaused) this.podEvents.add(id);
+    for (const { reason, data } of notes) {
+      if (!/^(podWorker|scheduled|unschedulable|preempted)$/.test(reason)) continue;
+      const pod = String(data.pod);
+      const follows = isCaused && (!isInherited || this.podWork.get(pod) === true);
+      this.set(id, this.podChanges.get(pod) ?? follows);
+      this.podWork.set(pod, this.has(id));
+    }
+  }
+
+  private isForOwnPods({ causes }: SimEvent): boolean {
+    const own = causes.filter((cause) => this.has(cause));
+    return own.length > 0 && own.every((cause) => this.podEvents.has(cause));
   }
 
   private followsFromCommand(event: SimEvent): boolean {
@@ -166,7 +182,7 @@ export class CommandScope {
     if (info.resource === 'pods' && (sender === 'kubelet' || info.subresource === 'binding'))
       return sender === 'kubectl'
         ? isCaused
-        : (this.ownsPod(`${info.namespace}/${name}`) ?? isCaused);
+        : (this.ownsPod(`${info.namespace}/${name}`) ?? (isCaused && !this.isForOwnPods(event)));
     if (sender === 'controllers' && event.at <= (this.polled.get(`${info.resource}/${name}`) ?? 0))
       return true;
     const backlog = this.backlogs.get(sender);

@@ -20,7 +20,7 @@ import {
   readRoutedRequest,
   TrafficEffects,
 } from './actionWork';
-import { getPhase, readWrite, UserRequests } from './apiWork';
+import { getPhase, readOwnService, readWrite, refinePodActivity, UserRequests } from './apiWork';
 import { CommandScope } from './commandScope';
 import { continuesCommand, REQUEST_GAP_MICROS } from './findCommand';
 import { LeaseEffects } from './leaseWork';
@@ -258,6 +258,7 @@ export class CommandTrace {
     this.userRequests.add(event, writes);
     for (const write of writes) this.addWrite(event, write);
     this.addWork(...scope.obstacles.readReplies(event));
+    if (scope.polled.has('services/kubernetes')) this.addWork(...readOwnService(event));
     const { entries } = history.activity;
     for (; entries[this.nextEntry]?.event === event.id; this.nextEntry += 1)
       this.readEntry(event, entries[this.nextEntry] as ActivityEntry, writes);
@@ -310,11 +311,11 @@ export class CommandTrace {
     }
     if (this.history.activity.entries[this.nextEntry]?.event !== event.id || event.to !== '')
       return;
-    this.hasLaterFault ||= [...FAULTS, ...REPAIRS].includes(getAction(event).do);
-    if (FAULTS.includes(getAction(event).do)) {
-      this.laterChangeAt = event.at;
+    if ([...FAULTS, ...REPAIRS].includes(getAction(event).do)) {
+      this.hasLaterFault = true;
       if (event.at > this.start.at) this.machines.supersede(event);
     }
+    if (FAULTS.includes(getAction(event).do)) this.laterChangeAt = event.at;
     if (!continuesCommand(this.lastRequest, event)) return;
     this.scope.set(event.id, true);
     if (this.userRequests.isReadOnly)
@@ -409,10 +410,12 @@ export class CommandTrace {
 
   /** Whether a component's timer leads back to the command, although the trouble is another's. */
   private isOtherTrouble({ at, activity: { kind, node, values } }: ActivityEntry): boolean {
-    if (kind === 'tainted' && String(values?.taint).startsWith('unreachable'))
-      return ![...this.work.values()].some(
-        ({ activity }) => activity.kind === 'nodeSilent' && activity.node === node,
-      );
+    if (kind === 'tainted') {
+      const earlier = [...this.work.values()].filter(({ activity }) => activity.node === node);
+      return String(values?.taint).startsWith('unreachable')
+        ? earlier.every(({ activity }) => activity.kind !== 'nodeSilent')
+        : this.hasLaterFault && earlier.length === 0;
+    }
     return (
       kind === 'warning' &&
       this.unfinished.size === 0 &&
@@ -463,6 +466,9 @@ export class CommandTrace {
       scope.has(event.id) ||
         (this.isClientRunning && this.machines.isActive && event.to === this.deliveries[0]?.to),
     );
+    // A process that another command has started does that command's work.
+    if (isOwn === false && /^(containerStarted|leaseAcquired)$/.test(kind))
+      scope.set(event.id, false);
     if (isOwn === false) return;
     if (isMachineActivity(activity)) {
       this.addWork(createMachineWork(event, activity));
@@ -526,8 +532,9 @@ export class CommandTrace {
       typeof pod === 'string' && names.includes(pod.split('/')[1] ?? '') ? `pod/${pod}` : [],
     );
     const decision = history.event(activity.decision ?? -1);
+    const [pod] = objects.map((id) => scope.storage.getObject(id.replace('pod', '/registry/pods')));
     this.addWork(
-      createWork(event, activity, {
+      createWork(event, pod === undefined ? activity : refinePodActivity(activity, pod), {
         start: (decision && decision.id > this.start.id ? decision : write?.call.event) ?? event,
         entity:
           write?.call.event.from ?? (event.body.type === 'ApiRequest' ? event.from : event.to),

@@ -120,13 +120,17 @@ export class MachineEffects {
     const isMemberLost =
       (last === member && last.activity.kind === 'containerStopped') ||
       (last.activity.kind === 'poweredOff' && world.entities.get(`etcd/${last.activity.node}`));
+    const before = history.worldAt(changes[0]?.event ?? event.id);
+    // A machine that is turned off is not to blame for what was down already.
+    const isAffected = (kind: string) =>
+      (kind === 'etcd' && isMemberLost) ||
+      own.some((activity) =>
+        activity.kind === 'poweredOff'
+          ? findOutage(before, kind) === undefined
+          : String(activity.latest?.process).startsWith(kind),
+      );
     const outage = ['etcd', 'apiserver', 'scheduler', 'controllers']
-      .filter((kind) =>
-        all.some(
-          ({ activity }) =>
-            activity.kind === 'poweredOff' || String(activity.latest?.process).startsWith(kind),
-        ),
-      )
+      .filter(isAffected)
       .map((kind) => findOutage(world, kind))
       .find(Boolean);
     const result =

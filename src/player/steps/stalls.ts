@@ -126,6 +126,8 @@ export function findPolledObject(
 ): string | undefined {
   const { name, namespace } = object.metadata;
   if (object.kind === 'PersistentVolume' && !isRemoval) return `persistentvolumes/${name}`;
+  if (isRemoval && `${object.kind}/${namespace}/${name}` === 'Service/default/kubernetes')
+    return `services/${name}`;
   const key = `namespaces/${namespace}`;
   return isRemoval && storage.getObject(`/registry/${key}`)?.metadata.deletionTimestamp
     ? key

@@ -55,3 +55,88 @@ describe('a kubeadm cluster', () =>
     ['create configmap a', 12, /could not connect.*No kube-apiserver is running$/],
     [ssh('cp-1 sudo kubeadm certs renew all'), 12, /could not connect.*finished without/],
   ]));
+
+const applyObject = (kind: string, name: string, spec: object, apiVersion = 'v1') => ({
+  do: 'apply',
+  objects: [{ apiVersion, kind, metadata: { name }, spec }],
+});
+const container = { name: 'app', image: 'nginx' };
+const halfNode = [{ ...container, resources: { requests: { cpu: 3 } } }];
+
+describe('work that happens in order', () =>
+  checkSteps(SMALL_CLUSTER, [
+    [
+      applyObject(
+        'StatefulSet',
+        'db',
+        {
+          replicas: 3,
+          selector: { matchLabels: { app: 'db' } },
+          template: { metadata: { labels: { app: 'db' } }, spec: { containers: halfNode } },
+        },
+        'apps/v1',
+      ),
+      12,
+      /created db-0;.*Ready;.*2 more, in order;.*no node for db-2/,
+    ],
+    [
+      applyObject('Pod', 'init', {
+        initContainers: [{ name: 'wait', image: 'busybox', command: ['sleep', '5'] }],
+        containers: [container],
+      }),
+      12,
+      /started the init containers.*started the containers.*Ready$/,
+    ],
+    [
+      applyObject('Pod', 'live', {
+        containers: [{ ...container, livenessProbe: { httpGet: { port: 81 }, periodSeconds: 2 } }],
+      }),
+      25,
+      /Liveness probe failed.*told live to stop.*Back-off/,
+    ],
+    ['delete service kubernetes', 12, /kube-apiserver.* created Service kubernetes again/],
+  ]));
+
+describe('a pod that is stuck while the others start', () =>
+  checkSteps(SMALL_CLUSTER, [
+    [applyObject('Pod', 'big', { containers: halfNode }), 4],
+    [
+      applyObject(
+        'ReplicaSet',
+        'web',
+        {
+          replicas: 2,
+          selector: { matchLabels: { app: 'web' } },
+          template: { metadata: { labels: { app: 'web' } }, spec: { containers: halfNode } },
+        },
+        'apps/v1',
+      ),
+      8,
+      /found no node.*the pod Ready.*chose node-. for web.*Ready$/,
+    ],
+    ['delete pod big', 6],
+  ]));
+
+describe('one fault after another', () => {
+  const move = (from: string, to: string) => ssh(`cp-1 sudo mv ${from}.yaml ${to}`);
+  const MANIFESTS = '/etc/kubernetes/manifests';
+  checkSteps({ controlPlane: { nodes: 1 }, nodes: 3 }, [
+    ['create deployment web --image=nginx --replicas=2', 4],
+    [move(`${MANIFESTS}/kube-scheduler`, '/root'), 3, /changed kube-scheduler.yaml on cp-1/],
+    ['run other --image=nginx', 1],
+    [move(`${MANIFESTS}/kube-controller-manager`, '/root'), 3, /manager is running$/],
+    ['scale deployment web --replicas=3', 1, /chose node-. for web.*The pod is Ready$/],
+    [{ do: 'crash', target: 'node-c' }, 1, /^(?!.*No scheduler)/],
+    [{ do: 'restart', target: 'node-c' }, 3],
+    [move('/root/kube-controller-manager', MANIFESTS), 22],
+    [move('/root/kube-scheduler', MANIFESTS), 22, /a node for each pod/],
+    [ssh('node-a sudo systemctl stop kubelet'), 60, /web[^;]*already deleted;.*canceled.*other$/],
+    ['delete pods -l app=web --field-selector spec.nodeName=node-a --wait=false', 5, /The pod is/],
+    [ssh('node-a sudo systemctl start kubelet'), 5],
+  ]);
+  checkSteps({ controlPlane: { nodes: 3 }, nodes: 2 }, [
+    [{ do: 'isolate', target: 'cp-1' }, 2],
+    [{ do: 'crash', target: 'cp-2' }, 4, /^(?!.*(election|Lease)).*no quorum/],
+    [{ do: 'heal' }, 6, /won the election/],
+  ]);
+});
