@@ -175,8 +175,8 @@ lesson:
       - en: "The pod `db` names the claim, and the kubelet mounts its volume."
         ko: "`db` 파드에 클레임 이름을 적으면 kubelet이 그 볼륨을 마운트해요."
         when: { moment: running }
-      - en: "`ReadWriteOnce` lets one node mount a volume. `ReadWriteMany` would allow many nodes."
-        ko: "`ReadWriteOnce` 볼륨은 노드 1개에만, `ReadWriteMany` 볼륨은 여러 노드에 마운트할 수 있어요."
+      - en: "`ReadWriteOnce` (RWO) lets one node mount a volume. `ReadWriteMany` would allow many nodes."
+        ko: "`ReadWriteOnce`(RWO) 볼륨은 노드 1개에만, `ReadWriteMany` 볼륨은 여러 노드에 마운트할 수 있어요."
         when: { moment: running }
     real:
       - object: pod/db

@@ -185,8 +185,8 @@ lesson:
     answers: true
     facts: { free: { path: machines.node-1.cpu.free, at: { moment: created } } }
     clauses:
-      - en: "The request fits into the {free} CPUs that were not yet requested."
-        ko: "아직 예약되지 않은 CPU가 {free}개 있어서 파드가 배치돼요."
+      - en: "The request of `small` fits into the {free} CPUs that were not yet requested."
+        ko: "아직 예약되지 않은 CPU가 {free}개 있어서 `small` 파드가 배치돼요."
         when: { moment: bound }
       - en: The scheduler ignores limits, so their sum can exceed the node. The node is then overcommitted.
         ko: 스케줄러는 limit을 보지 않으므로 limit의 합은 노드 용량을 넘을 수 있어요. 이것이 오버커밋(overcommit)이에요.

@@ -163,7 +163,7 @@ lesson:
         mark: [claimName]
   - id: network-identity
     stop: 60s
-    show: [pods]
+    show: [pods, specs]
     clauses:
       - en: The hostname is stable too, although the pod's IP address can change.
         ko: 파드의 IP 주소는 바뀔 수 있지만 호스트네임은 그대로예요.

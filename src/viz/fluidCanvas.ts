@@ -40,16 +40,16 @@ export function getFluidSize(input: { readonly isNarrow: boolean; readonly canva
 }
 
 /** The inside of a component is taller than other figures, and takes all the space that it gets. */
-export function fitInsideCanvas(bounds: Size): Size & { readonly scale: number } {
+export function fitInsideCanvas(bounds: Size, minHeight = 330): Size & { readonly scale: number } {
   const available = bounds.height - (bounds.width < MIN_WIDE_INSIDE ? 4 : 16);
   const fitting = Math.min(1.5, bounds.width / 660, available / 390);
   const wanted = Math.max(1, fitting, Math.min(1.25, bounds.width / 600));
-  const scale = Math.max(0.25, Math.min(wanted, bounds.width / 320, available / 330));
+  const scale = Math.max(0.25, Math.min(wanted, bounds.width / 320, available / minHeight));
   return {
     scale,
     width: Math.max(316, Math.min(900, Math.floor(bounds.width / scale) - 4)),
     height: Math.max(
-      330,
+      minHeight,
       Math.min(bounds.width < MIN_WIDE_INSIDE ? 560 : 480, Math.floor(available / scale)),
     ),
   };

@@ -172,6 +172,7 @@ export const CONSENSUS_TERMS: readonly GlossaryEntry[] = [
     lesson: 'log-replication',
     topic: 'etcd',
     aliases: ['committed', 'commits'],
+    otherMeanings: /two-phase|2단계 커밋/i,
   },
   {
     name: { en: 'linearizable read', ko: '선형화 가능한 읽기' },

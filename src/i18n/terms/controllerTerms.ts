@@ -268,6 +268,7 @@ export const CONTROLLER_TERMS: readonly GlossaryEntry[] = [
     },
     lesson: 'deployments',
     aliases: ['garbage collection', '가비지 수집', '가비지 컬렉터'],
+    otherMeanings: /pod garbage collector|파드 가비지/i,
   },
   {
     name: { en: 'event', ko: '이벤트' },

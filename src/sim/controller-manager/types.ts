@@ -131,6 +131,8 @@ export interface ControllersView {
   readonly status: 'running' | 'stopped' | 'paused';
   readonly isLeading: boolean;
   readonly controllers: readonly ControllerView[];
+  /** The controllers that the scenario defines, whether or not they run. */
+  readonly customNames?: readonly string[];
   /** Size and staleness of each informer cache. */
   readonly caches: readonly {
     readonly name: string;

@@ -67,7 +67,7 @@ export interface DiskItem extends DiskDiagnosis {
    * unreachable. For a volume: `fresh` if it was just provisioned to replace another.
    */
   readonly news?: 'off' | 'silent' | 'fresh';
-  /** A claim's requested size, or a volume's capacity and reclaim policy. */
+  /** A pod's address, a claim's size and access modes, or a volume's capacity and reclaim policy. */
   readonly spec?: string;
   /** Whole seconds since creation, and since deletion. */
   readonly age: number;
@@ -235,7 +235,7 @@ function buildRow(context: RowContext): DiskRow {
   const toItemWithHolds = (object: KubeObject, diagnosis: DiskDiagnosis): DiskItem => ({
     ...toDiskItem(run, object, diagnosis),
     holds: (object.metadata.finalizers ?? []).map((item) => describeHold(context, object, item)),
-    ...(object === claim && { spec: String(claim.spec.resources?.requests?.storage ?? '') }),
+    ...(object === claim && { spec: formatClaimSpec(claim) }),
     ...(object === volume && {
       spec: `${volume.spec.capacity?.storage} ${volume.spec.persistentVolumeReclaimPolicy}`,
     }),
@@ -269,6 +269,7 @@ function buildRow(context: RowContext): DiskRow {
     pods: pods.map((pod) => ({
       ...toDiskItem(run, pod, diagnosePod(context, pod)),
       isReady: isReady(pod),
+      ...(pod.status.podIP && { spec: `IP ${pod.status.podIP}` }),
     })),
     claims,
     volumes: (volume ? [toItemWithHolds(volume, diagnoseVolume(run, volume))] : []).map((item) =>
@@ -578,6 +579,14 @@ function getStoppedControllerName({ leader }: RunSnapshot, controller: string): 
 function getStoppedSidecarName({ queryContext: { world } }: RunSnapshot, sidecar: string): string {
   const { status = 'running' } = Object(world.entities.get(`storage/${sidecar}`)?.state);
   return status === 'running' ? '' : sidecar;
+}
+
+/** For example `2Gi RWO`, as in kubectl's table. */
+function formatClaimSpec({ spec }: Claim): string {
+  const modes = (spec.accessModes ?? []).map((mode) =>
+    mode.replace('Many', 'X').replace(/[a-z]/g, ''),
+  );
+  return `${spec.resources?.requests?.storage ?? ''} ${modes.join()}`.trim();
 }
 
 function getNodeName({ spec }: Pod): string {

@@ -3,6 +3,9 @@
 import type { CloudItemState } from '../../sim/cloud-controller-manager/queries';
 import type { CloudCallName } from '../../sim/cloud-controller-manager/types';
 
+/** A short name such as `a` needs the word before it, and `zone-a` does not. */
+const formatZone = (word: string, zone: string) => (/zone/i.test(zone) ? zone : `${word} ${zone}`);
+
 /** A label in the figure, with the explanation shown when it is clicked. */
 function labelWithHint(text: string, explanation: string) {
   return [text, explanation] as const;
@@ -142,8 +145,8 @@ const en = {
   states: {
     ready: (name, zone) => [
       `${name} is ready, so the controller does not ask whether its machine exists. Its zone came from the provider.`,
-      `Ready, zone ${zone}`,
-      `zone ${zone}`,
+      `Ready, ${formatZone('zone', zone)}`,
+      formatZone('zone', zone),
     ],
     uninitialized: (name) => [
       `${name} has the taint uninitialized: ordinary pods are not scheduled there until the provider identifies its machine.`,
@@ -163,9 +166,9 @@ const en = {
     ],
     running: (name, zone, id) => [
       `${name} runs in zone ${zone}. Its providerID is ${id}.`,
-      `running, zone ${zone}`,
-      `runs, zone ${zone}`,
-      `zone ${zone}`,
+      `running, ${formatZone('zone', zone)}`,
+      `runs, ${formatZone('zone', zone)}`,
+      formatZone('zone', zone),
     ],
     unseen: (name) => [
       `${name} runs, but the account is not shown it.`,
@@ -215,7 +218,7 @@ const en = {
       `${name} is in zone ${zone} and is attached to ${machine}.`,
       `on ${machine}`,
     ],
-    free: (name, zone) => [`${name} is in zone ${zone}, on no machine.`, `zone ${zone}`],
+    free: (name, zone) => [`${name} is in zone ${zone}, on no machine.`, formatZone('zone', zone)],
     noVolume: () => ['The provider has created no disk for this claim.', 'none yet'],
   } satisfies StateTexts as StateTexts,
   numbers: {
@@ -364,8 +367,8 @@ const ko: CloudTexts = {
   states: {
     ready: (name, zone) => [
       `${name}: 준비된 노드라서 머신이 있는지 묻지 않아요. 영역은 공급자가 알려 줬어요.`,
-      `Ready, 영역 ${zone}`,
-      `영역 ${zone}`,
+      `Ready, ${formatZone('영역', zone)}`,
+      formatZone('영역', zone),
     ],
     uninitialized: (name) => [
       `${name}: uninitialized 테인트가 있어요. 어느 머신인지 공급자가 알려 줄 때까지 보통 파드는 오지 않아요.`,
@@ -382,8 +385,8 @@ const ko: CloudTexts = {
     deleted: (_, event) => [`${event}. kubelet은 다시 시작해야 새로 등록해요.`, '지워짐'],
     running: (name, zone, id) => [
       `${name}: 영역 ${zone}에서 실행 중이에요. providerID: ${id}`,
-      `실행 중, 영역 ${zone}`,
-      `영역 ${zone}`,
+      `실행 중, ${formatZone('영역', zone)}`,
+      formatZone('영역', zone),
     ],
     unseen: (name) => [
       `${name}: 실행되고 있지만 이 계정에는 안 보여요.`,
@@ -425,7 +428,7 @@ const ko: CloudTexts = {
     ],
     free: (name, zone) => [
       `${name}: 영역 ${zone}에 있고 어느 머신에도 연결되지 않았어요.`,
-      `영역 ${zone}`,
+      formatZone('영역', zone),
     ],
     noVolume: () => ['공급자가 이 클레임의 디스크를 만들지 않았어요.', '아직 없음'],
   },

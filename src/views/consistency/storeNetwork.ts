@@ -142,6 +142,12 @@ export function layoutNode(node: PlacedNode, store: StoreContext): Mark[] {
       style: 'middle strong',
       text: getValue(node, isOutsider, store),
     },
+    {
+      id: `${id} gateway`,
+      layer: 'values',
+      style: 'middle quiet',
+      text: isOutsider && node.role === 'gateway' ? store.figureTexts.noData : '',
+    },
     { id: `${id} remark`, layer: 'clocks', style: remarkStyle, text: getRemark(node, store) },
   ].filter(({ text }) => text !== '');
   return [

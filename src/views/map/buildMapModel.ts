@@ -219,6 +219,11 @@ function buildManager(views: readonly Omit<ControllersView, 'kind'>[], getLink: 
   const process = buildProcess(views, getLink);
   const active = views.find(({ id }) => id === process.active?.id);
   const all = active?.controllers ?? [];
+  if (all.length === 0) {
+    const custom = views[0]?.customNames ?? [];
+    const idle = custom.map((name): MapController => ({ name, isCustom: true, keyCount: 0 }));
+    return { ...process, controllers: idle };
+  }
   const controllers =
     controllerCache.get(all) ??
     all.map(

@@ -110,6 +110,7 @@ function layoutPodSequence(
         ? layoutItem(pod, 'pods', getSlot(i), canvas)
         : layoutPlaceholder('pods', claims, getSlot(i), canvas),
     ),
+    ...(pod?.spec && canvas.show.has('specs') ? layoutIdentity(pod, getSlot(i)) : []),
   ]);
   if (set === null) return pods;
   const sheet = {
@@ -123,6 +124,21 @@ function layoutPodSequence(
     createStoredObjectMark({ ...sheet, name: set.name, lines: [`READY ${set.status}`] }, bounds),
     ...pods,
   ];
+}
+
+/** A StatefulSet gives each pod its name as the hostname. */
+function layoutIdentity({ id, name, spec = '' }: DiskItem, slot: Area): Mark[] {
+  return [`hostname ${name}`, spec].map((text, i) =>
+    createLabelMark(
+      {
+        id: `${id} identity ${i}`,
+        layer: 'specs',
+        text,
+        style: i > 0 ? 'middle quiet' : 'middle strong',
+      },
+      { x: slot.x + slot.width / 2, y: slot.y + slot.height + 14 + 17 * i },
+    ),
+  );
 }
 
 /** Lays out a row's items, the links between them, and the finalizers at the ends of the links. */

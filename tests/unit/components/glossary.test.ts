@@ -48,6 +48,12 @@ describe('the glossary', () => {
       'filter',
     ]);
     expect(findTermsInText('One term must match.', 'en', 'scheduler')).toEqual([]);
+    expect(findTermsInText('The pod garbage collector runs.', 'en', 'controllers')).toEqual([
+      'pod',
+    ]);
+    expect(findTermsInText('In two-phase commit, all commit.', 'en', 'etcd')).not.toContain(
+      'commit',
+    );
     expect(findTermsInText('In the long term, in terms of cost.', 'en', 'etcd')).toEqual([]);
     expect(findTermsInText('A new term begins.', 'en', 'etcd')).toEqual(['term']);
     expect(findTermsInText('An event handler runs.', 'en', 'controllers')).toEqual([]);

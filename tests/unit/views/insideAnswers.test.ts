@@ -81,7 +81,7 @@ test('a controller says what holds it up, and afterward why it acted late', () =
   expect(getLoop(44).delay?.obstacles.map(({ cause }) => cause)).toEqual(['stopped', 'noLeader']);
   const backoff = { cause: 'backoff', error: expect.stringContaining('exceeded quota') };
   expect(getLoop(48).obstacle).toEqual(backoff);
-  expect(getLoop(59, 'replicaset-controller').delay?.obstacles).toEqual([backoff]);
+  expect(getLoop(59).delay?.obstacles).toEqual([backoff]);
   expect(getLoop(59, 'deployment-controller').delay).toBeNull();
 });
 

@@ -513,6 +513,7 @@ export function buildControllersView(
       delayed: queue.delayed,
       workers: workers.map(({ stage, syncing }) => ({ stage, key: syncing?.key ?? '' })),
     })),
+    ...(custom.length > 0 && { customNames: custom.map((rule) => rule.name) }),
     caches: [...connection.informers].map(([name, { objects, version, lastReceivedAt }]) => ({
       name,
       objects: objects.size,

@@ -10,7 +10,7 @@ import { isControllerEnabled } from '../managerFlags';
 import type { Controller } from '../runtime/controller';
 import type { ControllersState } from '../types';
 import { isPartitioned } from './laneViews';
-import { findLeader, getEndIndex } from './reconcilePath';
+import { findLastKey, findLeader, getEndIndex } from './reconcilePath';
 import {
   belongsToKey,
   listWatchedObjects,
@@ -84,7 +84,12 @@ export function findObstacle(
   return isStale ? { cause: 'stale' } : null;
 }
 
-function readEnd(history: RunHistory, id: EventId, { name }: Controller, key: string) {
+function readEnd(
+  history: RunHistory,
+  id: EventId,
+  { name }: Pick<Controller, 'name'>,
+  key: string,
+) {
   const event = history.event(id);
   const note = event?.notes.find(
     ({ reason, data }) => reason === 'synced' && data.controller === name && data.key === key,
@@ -97,6 +102,24 @@ function readEnd(history: RunHistory, id: EventId, { name }: Controller, key: st
       error: String(note.data.error ?? ''),
     }
   );
+}
+
+const RECENT_FAILURE = { micros: 120_000_000, reconciles: 20 };
+
+/** Returns the controller that last failed at one of the user's keys, if that was recent. */
+export function findRecoveredController(moment: QueryContext): string | undefined {
+  const { history, step, at } = moment;
+  const failures = [...getEndIndex(history)].flatMap(([name, keys]) => {
+    const key = findLastKey(moment, name);
+    const ids = keys.get(key)?.filter((id) => id < step) ?? [];
+    return ids.slice(-RECENT_FAILURE.reconciles).flatMap((id) => {
+      const end = readEnd(history, id, { name }, key);
+      // A conflict is routine, and is retried within milliseconds.
+      const hasFailed = end?.error && !end.error.includes('the object has been modified');
+      return hasFailed && at - end.startedAt < RECENT_FAILURE.micros ? { id, name } : [];
+    });
+  });
+  return failures.sort((a, b) => b.id - a.id)[0]?.name;
 }
 
 /** A healthy controller reacts within milliseconds. */

@@ -12,7 +12,13 @@ import { getClusterControllers } from '../manager';
 import { getCached, listControlledBy } from '../runtime/caches';
 import { isPodActive } from '../runtime/pods';
 import type { ActiveSync, ControllerState } from '../types';
-import { type Delay, findDelay, findObstacle, type Obstacle } from './loopDelays';
+import {
+  type Delay,
+  findDelay,
+  findObstacle,
+  findRecoveredController,
+  type Obstacle,
+} from './loopDelays';
 import { buildReconcilePath, findLastKey, findLeader, isUserKey } from './reconcilePath';
 import {
   belongsToKey,
@@ -99,6 +105,7 @@ export function buildLoopView(
     [...(leader?.controllers ?? [])].find(([, { queue }]) =>
       listFailedKeys(queue).some(isUserKey),
     )?.[0] ||
+    (explainsDelay && findRecoveredController(moment)) ||
     getPath(request).chart;
   const controller = controllers.find(({ name }) => name === chart);
   if (controller === undefined) return null;
@@ -112,6 +119,9 @@ export function buildLoopView(
     key: request.key || busy.find(isUserKey) || findLastKey(moment, chart),
   });
   const { key } = path;
+  // The picture has space for one key. Of those that are delayed, the chosen one matters.
+  const getRank = (item: QueuedKey) => (item.dueAt === null ? 0 : item.key === key ? 1 : 2);
+  queue.sort((a, b) => getRank(a) - getRank(b));
   const watches = listWatches(controller, state && leader);
   const informers = watches.flatMap(({ informer }) => informer ?? []);
   const all = listWatchedObjects(world, watches, key);

@@ -14,10 +14,13 @@ import type { LoopView } from '../../../sim/controller-manager/view-models/loopV
 import { showMainPanel } from '../../../store/panelSelectors';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
-import { fitInsideCanvas } from '../../../viz/fluidCanvas';
+import { fitInsideCanvas, MIN_WIDE_INSIDE } from '../../../viz/fluidCanvas';
 import { highlightMarks } from '../../../viz/marks';
 import { ChartChoice, useRequest } from '../../charts/PathPanel';
 import { layoutLoop } from './loopLayout';
+
+/** With less space than this, the picture scrolls. */
+const MIN_HEIGHT = { wide: 260, narrow: 334 };
 
 export default function LoopPanel({ instant, side, size }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
@@ -34,7 +37,8 @@ export default function LoopPanel({ instant, side, size }: PanelProps) {
   // Only a delayed key counts down, so other pictures need no layout for each frame.
   const now = view?.queue[0]?.dueAt ? instant.at : 0;
   const drawing = useMemo(() => {
-    const canvas = fitInsideCanvas({ width, height: Math.max(350, height) });
+    const minHeight = MIN_HEIGHT[width < MIN_WIDE_INSIDE + 8 ? 'narrow' : 'wide'];
+    const canvas = fitInsideCanvas({ width, height: Math.max(minHeight + 16, height) }, minHeight);
     const marks = view ? layoutLoop({ ...canvas, view, lang, now, canOpen: true }) : [];
     return { ...canvas, marks: highlightMarks(marks, selection) };
   }, [view, lang, now, width, height, selection]);

@@ -89,7 +89,7 @@ export function layoutLoop(input: LoopLayoutInput): Mark[] {
 /** The wide loop has three columns. The narrow one goes down on the left and up on the right. */
 function getAreas({ width, height }: Size) {
   const isNarrow = width < MIN_WIDE_INSIDE;
-  const spare = Math.min(1, (height - 330) / 100);
+  const spare = Math.max(-0.2, Math.min(1, (height - 330) / 100));
   const server = area(0, 0, width, 55 + 20 * spare);
   const top = server.height + (isNarrow ? 24 : 32) + 22 * spare;
   const frame = area(0, top, width, height - top);

@@ -32,6 +32,7 @@ const STEP_HEIGHT = { min: 30, max: 52 };
  */
 function pickControllers(all: readonly MapController[], count: number, kind = ''): MapController[] {
   const custom = all.flatMap(({ name, isCustom }) => (isCustom ? name : []));
+  const isRunning = all.length > custom.length;
   const shown: MapController[] = [
     ...new Set([
       ...custom,
@@ -40,7 +41,7 @@ function pickControllers(all: readonly MapController[], count: number, kind = ''
     ]),
   ]
     .flatMap(
-      (name) => all.find((item) => item.name === name) ?? (all.length ? [] : { name, keyCount: 0 }),
+      (name) => all.find((item) => item.name === name) ?? (isRunning ? [] : { name, keyCount: 0 }),
     )
     .slice(0, count);
   for (const controller of all) {

@@ -130,9 +130,10 @@ function listTerms(ctx: PlacementContext, node: PlacementNode): ScoreTerm[] {
       const entry = findScore(ctx, node, layer);
       if (entry === undefined) return [];
       const { score, weight } = entry;
+      const factor = show.has('sums') ? ` ×${weight}` : ` (${labels.weight(weight)})`;
       return createTerm(
         layer,
-        getScoreName(entry, ctx.lang) + (show.has('weights') && weight !== 1 ? ` ×${weight}` : ''),
+        getScoreName(entry, ctx.lang) + (show.has('weights') && weight !== 1 ? factor : ''),
         score * (show.has('sums') ? weight : 1),
         `${SCORE_PLUGINS[layer]}: ${labels.scoreHints[layer]} ${labels.weightHint(weight)}`,
       );

@@ -115,6 +115,14 @@ test('three replicas are less available than a single node', () => {
   });
 });
 
+test('the other machines of a single server say that they hold no data', () => {
+  const { findMarks } = layoutStepEnd('ca-illusion', 1, 'single');
+  expect(findMarks('.* gateway').map(({ texts }) => texts?.[0]?.text)).toEqual([
+    'no data',
+    'no data',
+  ]);
+});
+
 test('the three members that formed the majority get a check mark', () => {
   expect(layoutStepEnd('far-follower', 3, 'etcd').values).toEqual(['✓', '✓', '✓', '', '']);
   expect(layoutStepEnd('far-follower', 5, 'etcd').values).toEqual(['✓', '✓', '', '✓', '']);

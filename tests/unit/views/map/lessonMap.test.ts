@@ -32,6 +32,11 @@ function prepareLesson(id: string): Layout {
 
 const layoutStepEnd = prepareLesson('apply-journey');
 const layoutTourStep = prepareLesson('cluster-components');
+const layoutCustomStep = prepareLesson('custom-controller');
+
+test('a stopped manager still lists the lesson’s own controller', () => {
+  expect(readTexts(layoutCustomStep(4), '').join()).toMatch(/Expose.*Deployment/);
+});
 
 test('the tour names all five components first, and shows the provider only after its question', () => {
   expect(readTexts(layoutTourStep(1), 'card ')).toHaveLength(5);

@@ -98,6 +98,14 @@ describe('statically provisioned volumes', () => {
     pod('c', 'unknown'),
   ]);
 
+  test('a claim shows its access mode, and a pod its address', () => {
+    const { claims, pods } = findRow(rowsAt(12), 'used');
+    expect([claims[0]?.spec, pods[0]?.spec]).toEqual([
+      '1Gi RWO',
+      expect.stringMatching(/^IP 10\./),
+    ]);
+  });
+
   test('each pending claim has its own reason', () => {
     const rows = rowsAt(12);
     expect(
