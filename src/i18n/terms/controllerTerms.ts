@@ -277,7 +277,8 @@ export const CONTROLLER_TERMS: readonly GlossaryEntry[] = [
       ko: '컴포넌트가 한 일이나 실패한 이유의 기록이에요. kubectl describe로 볼 수 있어요.',
     },
     lesson: 'zero-of-three',
-    otherMeanings: /event handler|(?:watch|receives \w+) event|이벤트 핸들러|(?:워치|삭제) 이벤트/i,
+    otherMeanings:
+      /event handler|(?:watch|receives \w+|on each) event|이벤트 핸들러|(?:워치|삭제) 이벤트/i,
     topic: 'controllers',
   },
   {

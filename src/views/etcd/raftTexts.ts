@@ -1,5 +1,14 @@
 /** English and Korean texts of the Raft views. etcd and Raft identifiers are not translated. */
 
+/** A sentence may mention several rules, so a tag says which one is switched. */
+const RULE_NAMES: Readonly<Record<string, { en: string; ko: string }>> = {
+  ownTermCommit: { en: 'commit rule', ko: '커밋 규칙' },
+  oneVotePerTerm: { en: 'vote rule', ko: '투표 규칙' },
+  persistBeforeAnswer: { en: 'disk rule', ko: '디스크 규칙' },
+  preVote: { en: 'pre-vote', ko: '사전 투표' },
+  checkQuorum: { en: 'CheckQuorum', ko: 'CheckQuorum' },
+};
+
 const en = {
   ring: 'Raft',
   logs: 'Logs',
@@ -114,8 +123,7 @@ const en = {
     renew: 'renew',
     lease: 'lease',
     empty: 'empty',
-    rule: (rule: string, isOn: boolean) =>
-      `${rule === 'preVote' ? 'pre-vote' : 'rule'} ${isOn ? 'on' : 'off'}`,
+    rule: (rule: string, isOn: boolean) => `${RULE_NAMES[rule]?.en ?? rule} ${isOn ? 'on' : 'off'}`,
     tableCaption: 'What each member knows',
     tableColumns: ['member', 'role', 'term', 'last index', 'commit index'],
   },
@@ -228,7 +236,7 @@ const ko: RaftTexts = {
     renew: '갱신',
     lease: '리스',
     empty: '빈 엔트리',
-    rule: (rule, isOn) => `${rule === 'preVote' ? '사전 투표' : '규칙'} ${isOn ? '켜짐' : '꺼짐'}`,
+    rule: (rule, isOn) => `${RULE_NAMES[rule]?.ko ?? rule} ${isOn ? '켜짐' : '꺼짐'}`,
     tableCaption: '멤버마다 아는 것',
     tableColumns: ['멤버', '역할', '임기', '마지막 인덱스', '커밋 인덱스'],
   },

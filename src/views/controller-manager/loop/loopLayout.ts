@@ -90,7 +90,7 @@ export function layoutLoop(input: LoopLayoutInput): Mark[] {
 function getAreas({ width, height }: Size) {
   const isNarrow = width < MIN_WIDE_INSIDE;
   const spare = Math.max(-0.2, Math.min(1, (height - 330) / 100));
-  const server = area(0, 0, width, 55 + 20 * spare);
+  const server = area(0, 0, width, 55 + 20 * Math.max(0, spare));
   const top = server.height + (isNarrow ? 24 : 32) + 22 * spare;
   const frame = area(0, top, width, height - top);
   const margin = isNarrow ? 3 : 7;

@@ -11,9 +11,11 @@ import { findReachedStep, isUnfolding } from '../layoutSteps';
 import { getLayer, type MapContext, type Miniature } from '../mapContext';
 import { API_STAGES } from '../mapModel';
 
-/** A write from a hidden layer would give a lesson's answer away. */
+/** A write from a hidden layer would give a lesson's answer away. Status writes come last. */
 function listWrites({ model, layers }: MapContext) {
-  return model.apiserver.writes.filter(({ sender }) => layers?.has(getLayer(sender)) ?? true);
+  return model.apiserver.writes
+    .filter(({ sender }) => layers?.has(getLayer(sender)) ?? true)
+    .sort((a, b) => Number(a.verb === 'status') - Number(b.verb === 'status'));
 }
 
 export const apiServerMiniature: Miniature = {

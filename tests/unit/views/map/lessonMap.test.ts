@@ -61,6 +61,10 @@ test('a request stays in the API server until it is answered', () => {
   expect(readTexts(layoutStepEnd(3), 'status apiserver')[0]).toMatch(/^Serving \d+ watches/);
 });
 
+test('the API server names the write that a step is about, not a status beside it', () => {
+  expect(readTexts(layoutStepEnd(4), 'status apiserver')[0]).toContain('“Create Pod”');
+});
+
 test('the question of who creates the pod shows no controller at work and no ReplicaSet', () => {
   expect(readTexts(layoutStepEnd(3), '').join()).not.toMatch(
     /controller(?!-manager)|ReplicaSet|desired/i,

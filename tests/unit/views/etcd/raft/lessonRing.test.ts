@@ -150,8 +150,8 @@ describe("a member's entry", () => {
       ...getTexts(id, step, /^ownTermCommit/),
       getEntries(id, step)[2],
     ];
-    expect(read('figure-8', 5)).toEqual(['rule off', 'x=1 term 2']);
-    expect(read('own-term', 4)).toEqual(['rule on', '(x=1 term 2)']);
+    expect(read('figure-8', 5)).toEqual(['commit rule off', 'x=1 term 2']);
+    expect(read('own-term', 4)).toEqual(['commit rule on', '(x=1 term 2)']);
   });
 
   test("is committed with the rule once three members have the leader's own entry", () => {
