@@ -117,15 +117,19 @@ function groupWork(all: readonly Work[]): Group[] {
   return [...groups.values()];
 }
 
+const isStuck = ({ activity }: Work) => /^(unschedulable|podWarning)$/.test(activity.kind);
+
+/** If a pod is stuck, the steps of the others must not speak for all. */
 function markLateWork(all: readonly Work[]): readonly Work[] {
   const stuckSince = new Map<string, number>();
+  const hasStuck = all.some(isStuck);
   return all.map((work) => {
     const { kind, names } = work.activity;
-    if (/^(unschedulable|podWarning)$/.test(kind) && !stuckSince.has(`${names}`))
-      stuckSince.set(`${names}`, work.at);
-    const wait = work.at - (stuckSince.get(`${names}`) ?? work.at);
-    const isLate = wait > MIN_WAIT_MICROS && /^(bound|started|podsReady)$/.test(kind);
-    return isLate ? { ...work, isLate } : work;
+    if (isStuck(work) && !stuckSince.has(`${names}`)) stuckSince.set(`${names}`, work.at);
+    if (!hasStuck || !/^(bound|started|podsReady)$/.test(kind)) return work;
+    const isLate = work.at - (stuckSince.get(`${names}`) ?? work.at) > MIN_WAIT_MICROS;
+    const latest = { ...work.activity.latest, isPartial: 1 };
+    return { ...work, ...(isLate && { isLate }), activity: { ...work.activity, latest } };
   });
 }
 

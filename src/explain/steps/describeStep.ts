@@ -12,7 +12,13 @@ import { type ActorTone, describeActor } from '../activity/describeActor';
 import { toPresentTense } from '../activity/tenses';
 import { ACTIVITY_TEXTS } from '../activity/texts';
 import type { FeedRow } from '../activity/types';
-import { LINE_TEXTS, NEEDLESS_EVICTION_TEXT, SCALING_TEXTS, SENTENCE_TEXTS } from './lineTexts';
+import {
+  LINE_TEXTS,
+  NEEDLESS_EVICTION_TEXT,
+  PARTIAL_TEXTS,
+  SCALING_TEXTS,
+  SENTENCE_TEXTS,
+} from './lineTexts';
 import { STALL_TEXTS, WAIT_TEXTS } from './stallTexts';
 import type { Step } from './types';
 
@@ -46,6 +52,7 @@ const WAITING = { en: 'Waiting', ko: '대기' };
 
 const plain = (text: string): TextPart => ({ text, isCode: false });
 const isWholeSentence = ({ kind }: FeedRow) => kind in STALL_TEXTS || kind in WAIT_TEXTS;
+const isPartial = ({ values, names }: FeedRow) => values.isPartial === 1 && names.length > 1;
 const isNeedlessEviction = ({ kind, values }: FeedRow) =>
   kind === 'evictionCanceled' && values.reason === 'deleted';
 
@@ -75,7 +82,7 @@ export function describeStep(
   const label = template
     ? joinParts(fillTemplate(template, row, actor, context))
     : formatMilestone(row, context);
-  const isResult = first.kind === 'podsReady' && step.rows.length === 1;
+  const isResult = first.kind === 'podsReady' && step.rows.length === 1 && !isPartial(first);
   return {
     line: isResult ? fillTemplate(PODS_READY[lang], first, actor, context) : line,
     sentence,
@@ -121,7 +128,8 @@ function getLineTemplate(row: FeedRow, lang: Lang): string {
   if (isNeedlessEviction(row)) return NEEDLESS_EVICTION_TEXT[lang];
   if (kind === 'scaled')
     return SCALING_TEXTS[version === 'old' || version === 'new' ? version : 'any'][lang];
-  return LINE_TEXTS[kind]?.[lang] ?? ACTIVITY_TEXTS[kind][lang].replace(/\.( .*)?$/, '');
+  const text = (isPartial(row) && PARTIAL_TEXTS[kind]) || LINE_TEXTS[kind];
+  return text?.[lang] ?? ACTIVITY_TEXTS[kind][lang].replace(/\.( .*)?$/, '');
 }
 
 /** Joins the rows as clauses, and names each actor once. */

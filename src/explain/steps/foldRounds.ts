@@ -1,4 +1,4 @@
-/** Tells the first round of a rollout, a StatefulSet or a failing Job in full, and the rest as one step. */
+/** Tells the first round of a rollout, a StatefulSet or a Job in full, and the rest as one step. */
 
 import type { Activity } from '../activity/types';
 import { getStepKind, type Work } from './work';
@@ -9,12 +9,11 @@ const isDeletion = ({ activity }: Work) => /^(replicas|pods)Deleted$/.test(activ
 const isReadiness = ({ activity }: Work) => activity.kind === 'podsReady';
 const isScaling = ({ activity }: Work) => activity.kind === 'scaled';
 
-export const isFolded = ({ activity }: Work) =>
-  /^(rolloutContinued|ordinalsContinued|jobRetried)$/.test(activity.kind);
+export const isFolded = ({ activity }: Work) => /^(\w+Continued|jobRetried)$/.test(activity.kind);
 
 /** `all` is in order. */
 export function foldRounds(all: readonly Work[]): readonly Work[] {
-  const rounds = foldOrdinals(foldRollout(markVersions(all)));
+  const rounds = foldSequence(foldRollout(markVersions(all)));
   return [...foldRetries(joinScalings(rounds)), ...findStuckRollout(all)];
 }
 
@@ -38,23 +37,34 @@ function markVersions(all: readonly Work[]): readonly Work[] {
   });
 }
 
-/** Told together, pods that a StatefulSet creates one after the other would seem to start at once. */
-function foldOrdinals(all: readonly Work[]): readonly Work[] {
-  const [first, ...later] = all.filter(({ activity }) => activity.kind === 'statefulPodCreated');
-  const ready = all.findIndex(
-    (work) => isReadiness(work) && `${work.activity.names}` === `${first?.activity.names}`,
+/** Work that a controller does pod by pod, what each pod waits for, and the step for the rest. */
+const SEQUENCES = [
+  ['statefulPodCreated', 'podsReady', 'ordinalsContinued'],
+  ['jobPodsCreated', 'podsSucceeded', 'completionsContinued'],
+  ['podsDeleted', 'podsRemoved', 'deletionsContinued'],
+] as const;
+
+/** Told together, pods that a controller handles one after the other would seem simultaneous. */
+function foldSequence(all: readonly Work[]): readonly Work[] {
+  const changes = all.filter(
+    (work) => isCreation(work) || isDeletion(work) || work.activity.kind === 'jobPodsCreated',
   );
-  const isInOrder = (work: Work) =>
-    all.indexOf(work) > ready && work.activity.values?.name === first?.activity.values?.name;
-  if (!first || ready < 0 || later.length === 0 || !later.every(isInOrder)) return all;
+  const [first] = changes;
+  const [kind, awaited, folded] = SEQUENCES.find(([own]) => own === first?.activity.kind) ?? [];
+  const isAlike = ({ activity }: Work) =>
+    activity.kind === kind && activity.values?.name === first?.activity.values?.name;
+  if (!first || !folded || !changes.every(isAlike)) return all;
+  const cut = all.findIndex(({ activity }) => activity.kind === awaited);
+  const count = changes.filter((work) => all.indexOf(work) > cut).length;
+  if (cut < 0 || count === 0 || all.some(({ activity }) => activity.kind === 'podsFailed'))
+    return all;
   const { actor, controller = '' } = first.activity;
-  const values = { created: later.length };
-  const activity: Activity = { kind: 'ordinalsContinued', actor, controller, values };
-  return all.map((work, i) =>
-    i > ready && getStepKind(work) === 'work' && !work.request && work.activity.kind !== 'endpoints'
-      ? { ...work, activity }
-      : work,
-  );
+  const activity: Activity = { kind: folded, actor, controller, values: { more: count } };
+  const isRepeat = (work: Work) =>
+    getStepKind(work) === 'work' &&
+    !work.request &&
+    !/^(endpoints|jobCompleted|jobFailed|jobExpired)$/.test(work.activity.kind);
+  return all.map((work, i) => (i > cut && isRepeat(work) ? { ...work, activity } : work));
 }
 
 function foldRetries(all: readonly Work[]): readonly Work[] {

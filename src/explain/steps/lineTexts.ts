@@ -79,6 +79,12 @@ export const SCALING_TEXTS = {
   },
 };
 
+/** For work on only some of a command's pods. */
+export const PARTIAL_TEXTS: typeof LINE_TEXTS = {
+  bound: { en: 'chose nodes for {podCount}', ko: '{podCount}의 노드를 선택했어요' },
+  started: { en: 'started the containers of {podCount}', ko: '{podCount}의 컨테이너를 시작했어요' },
+};
+
 /** The pod was not spared: something else has deleted it first. */
 export const NEEDLESS_EVICTION_TEXT = {
   en: 'dropped its plan to evict {podCount}, which [was|were] already deleted',

@@ -201,8 +201,18 @@ export const WORK_TEXTS = {
     label: { en: 'Next rounds', ko: '교체 반복' },
   },
   ordinalsContinued: {
-    en: 'created {created} more, in order. Each pod waits until the one before it is Ready.',
-    ko: '파드 {created}개를 순서대로 더 만들었어요. 앞 파드가 Ready 상태가 돼야 다음 파드를 만들어요.',
+    en: 'created {more} more, in order. Each pod waits until the one before it is Ready.',
+    ko: '파드 {more}개를 순서대로 더 만들었어요. 앞 파드가 Ready 상태가 돼야 다음 파드를 만들어요.',
+    label: { en: 'Next pods', ko: '다음 파드' },
+  },
+  completionsContinued: {
+    en: 'created {more} more as earlier pods succeeded. The Job’s parallelism limits how many run at once.',
+    ko: '앞선 파드가 성공할 때마다 새로 만들어 {more}개를 더 실행했어요. 동시에 실행하는 수는 잡의 parallelism으로 정해요.',
+    label: { en: 'Next pods', ko: '다음 파드' },
+  },
+  deletionsContinued: {
+    en: 'deleted {more} more, in order. Each pod waits until the one before it is gone.',
+    ko: '파드 {more}개를 순서대로 더 삭제했어요. 앞 파드가 없어져야 다음 파드를 삭제해요.',
     label: { en: 'Next pods', ko: '다음 파드' },
   },
   jobRetried: {

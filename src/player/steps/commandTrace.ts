@@ -409,7 +409,13 @@ export class CommandTrace {
   }
 
   /** Whether a component's timer leads back to the command, although the trouble is another's. */
-  private isOtherTrouble({ at, activity: { kind, node, values } }: ActivityEntry): boolean {
+  private isOtherTrouble({ at, activity: { kind, node, names, values } }: ActivityEntry): boolean {
+    if (kind === 'podsReady' && this.hasLaterFault && at - this.start.at > RETRY_MICROS)
+      return ![...this.work.values()].some(({ activity }) =>
+        activity.kind === 'nodesBack'
+          ? activity.node === node
+          : activity.kind === 'started' && `${activity.names}` === `${names}`,
+      );
     if (kind === 'tainted') {
       const earlier = [...this.work.values()].filter(({ activity }) => activity.node === node);
       return String(values?.taint).startsWith('unreachable')

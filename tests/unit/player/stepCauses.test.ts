@@ -94,6 +94,29 @@ describe('work that happens in order', () =>
       25,
       /Liveness probe failed.*told live to stop.*Back-off/,
     ],
+    ['scale statefulset db --replicas=2', 2],
+    ['scale statefulset db --replicas=0', 6, /deleted db-1;.*removed db-1;.*1 more, in order$/],
+    [
+      applyObject(
+        'Job',
+        'three',
+        {
+          completions: 3,
+          template: {
+            spec: {
+              restartPolicy: 'Never',
+              containers: [{ name: 'app', image: 'busybox', command: ['sleep', '1'] }],
+            },
+          },
+        },
+        'batch/v1',
+      ),
+      18,
+      /created three-.*Succeeded;.*2 more as earlier pods succeeded;.*Complete$/,
+    ],
+    ['create deployment big --image=nginx --replicas=0', 1],
+    ['set resources deployment big --requests=cpu=3', 1],
+    ['scale deployment big --replicas=3', 4, /chose nodes for 2 pods.*no node.*2 pods Ready$/],
     ['delete service kubernetes', 12, /kube-apiserver.* created Service kubernetes again/],
   ]));
 
@@ -138,5 +161,17 @@ describe('one fault after another', () => {
     [{ do: 'isolate', target: 'cp-1' }, 2],
     [{ do: 'crash', target: 'cp-2' }, 4, /^(?!.*(election|Lease)).*no quorum/],
     [{ do: 'heal' }, 6, /won the election/],
+  ]);
+});
+
+describe('one repair after another', () => {
+  const zones = ['a', 'b', 'c'];
+  const nodes = zones.map((zone) => ({ name: `node-${zone}`, zone }));
+  checkSteps({ controlPlane: { nodes: 3, zones }, nodes }, [
+    ['create deployment web --image=nginx --replicas=3', 4],
+    [{ do: 'cutZones', zones: ['c'] }, 15],
+    [{ do: 'crash', target: 'cp-2' }, 15],
+    [{ do: 'restart', target: 'cp-2' }, 40, /^(?!.*pods? (is|are) Ready).*won the election/],
+    [{ do: 'heal' }, 20],
   ]);
 });
