@@ -206,7 +206,7 @@ export const WORK_TEXTS = {
     label: { en: 'Next pods', ko: '다음 파드' },
   },
   completionsContinued: {
-    en: 'created {more} more as earlier pods succeeded. The Job’s parallelism limits how many run at once.',
+    en: 'created {more} more as earlier pods succeeded. The Job’s parallelism limits how many run at the same time.',
     ko: '앞선 파드가 성공할 때마다 새로 만들어 {more}개를 더 실행했어요. 동시에 실행하는 수는 잡의 parallelism으로 정해요.',
     label: { en: 'Next pods', ko: '다음 파드' },
   },

@@ -1,3 +1,4 @@
+import { formatAccessModes } from '../apiserver/kinds/storageKinds';
 import type { QueryContext } from '../cluster/contract';
 import {
   getObjectId,
@@ -235,7 +236,9 @@ function buildRow(context: RowContext): DiskRow {
   const toItemWithHolds = (object: KubeObject, diagnosis: DiskDiagnosis): DiskItem => ({
     ...toDiskItem(run, object, diagnosis),
     holds: (object.metadata.finalizers ?? []).map((item) => describeHold(context, object, item)),
-    ...(object === claim && { spec: formatClaimSpec(claim) }),
+    ...(object === claim && {
+      spec: `${claim.spec.resources?.requests?.storage ?? ''} ${formatAccessModes(claim.spec.accessModes)}`,
+    }),
     ...(object === volume && {
       spec: `${volume.spec.capacity?.storage} ${volume.spec.persistentVolumeReclaimPolicy}`,
     }),
@@ -579,14 +582,6 @@ function getStoppedControllerName({ leader }: RunSnapshot, controller: string): 
 function getStoppedSidecarName({ queryContext: { world } }: RunSnapshot, sidecar: string): string {
   const { status = 'running' } = Object(world.entities.get(`storage/${sidecar}`)?.state);
   return status === 'running' ? '' : sidecar;
-}
-
-/** For example `2Gi RWO`, as in kubectl's table. */
-function formatClaimSpec({ spec }: Claim): string {
-  const modes = (spec.accessModes ?? []).map((mode) =>
-    mode.replace('Many', 'X').replace(/[a-z]/g, ''),
-  );
-  return `${spec.resources?.requests?.storage ?? ''} ${modes.join()}`.trim();
 }
 
 function getNodeName({ spec }: Pod): string {

@@ -133,6 +133,7 @@ function layoutIdentity({ id, name, spec = '' }: DiskItem, slot: Area): Mark[] {
       {
         id: `${id} identity ${i}`,
         layer: 'specs',
+        label: `${name}: ${text}`,
         text,
         style: i > 0 ? 'middle quiet' : 'middle strong',
       },

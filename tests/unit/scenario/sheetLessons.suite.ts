@@ -167,7 +167,8 @@ test.each(KUBE_SEEDS)('one-binary shows the gap only after the guess, seed %i', 
 });
 
 test('stateful reveals no answer early, and has the old disk under each new pod but the last', () => {
-  const [, , first = '', gap, back = '', , held, asked, kept] = getStepTexts('stateful', 42);
+  const [, , first = '', gap, back = '', named, held, asked, kept] = getStepTexts('stateful', 42);
+  expect(named).toMatch(/hostname db-1 IP 10\./);
   const findDisks = (picture: string) => picture.match(/pvc-\w{4}…/g) ?? [];
   expect(new Set(findDisks(first)).size).toBe(3);
   expect(kept).toMatch(/no pod Bound data-db-2 Bound \S+$/);
