@@ -20,7 +20,7 @@ import { ChartChoice, useRequest } from '../../charts/PathPanel';
 import { layoutLoop } from './loopLayout';
 
 /** With less space than this, the picture scrolls. */
-const MIN_HEIGHT = { wide: 260, narrow: 334 };
+const MIN_HEIGHT = { wide: 280, narrow: 334 };
 
 export default function LoopPanel({ instant, side, size }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
