@@ -46,7 +46,9 @@ export async function buildTranscript(
   if (tool !== undefined) return getEntriesUntil(history, step, tool).slice(-MAX_ENTRIES);
   const commands = [...getKubectlEntries(history, step), ...getEtcdctlEntries(history, step)];
   const commandTimes = new Set(commands.map(({ since }) => since));
-  const ownTimes = new Set(history.input.actions.map((action) => action.at));
+  // The script that a guide's part runs in the terminal is not the user's command.
+  const own = history.input.actions.filter(({ action }) => action.do !== 'openPart');
+  const ownTimes = new Set(own.map((action) => action.at));
   // An action that kubectl carries out is already listed as its command.
   const actions = getActionEntries(history, step).filter(({ since }) => !commandTimes.has(since));
   return [...commands, ...actions]

@@ -30,7 +30,6 @@ import { Sentence } from '../lesson/Sentence';
 import { useLessonKeys } from '../lesson/useLessonKeys';
 import { browserClock } from '../playback/drawingLoop';
 import { switchToLesson } from '../playback/switchMode';
-import { useStepPlayer } from '../steps/useStepPlayer';
 import { sumMinutes } from '../talk/talkDraft';
 import { useClassTexts } from './classTexts';
 import { buildPageUrl, type Room } from './room';
@@ -279,7 +278,6 @@ function NextStepPreview({ nextLesson }: { readonly nextLesson: string | null })
 
 /** In Explore the presenter works directly in the iframe. */
 function ExploreControls() {
-  useStepPlayer();
   const labels = useClassTexts();
   const { store, session } = useOrrery();
   const lessonLabels = lessonTexts[useOrreryState(({ view }) => view.lang)];

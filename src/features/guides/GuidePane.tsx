@@ -38,6 +38,8 @@ interface Props {
   readonly isSaved: boolean;
   /** Whether the last part leads on to other pages. */
   readonly hasLinks: boolean;
+  /** False if the page's header names the guide. */
+  readonly hasTitle: boolean;
   readonly state: ChecklistState;
   readonly slide: Slide | undefined;
   readonly clicker: RefObject<ClickHandler | null>;
@@ -47,7 +49,7 @@ interface Props {
 const NONE: readonly number[] = [];
 
 export default function GuidePane(props: Props) {
-  const { opened, isSaved, hasLinks, state, slide, clicker, children } = props;
+  const { opened, isSaved, hasLinks, hasTitle, state, slide, clicker, children } = props;
   const { key, seed, lab } = opened;
   const { parts = [], pictures } = lab;
   const orrery = useOrrery();
@@ -101,23 +103,31 @@ export default function GuidePane(props: Props) {
     },
     [orrery, player, blocks, number],
   );
-  useImperativeHandle(clicker, () => (direction) => {
-    const find = (block?: CodeBlock) =>
-      block ? `[data-block="${blocks.indexOf(block)}"]` : '.guide-end';
-    return direction < 0
-      ? player.backward()
-      : player.forward(blocks, (block) => scrollToward(root.current?.querySelector(find(block))));
-  });
-
   const { checklist } = state;
   const goals = [...lab.goals.entries()].filter(
     ([, goal]) => (goal.part ?? parts.length) === number,
   );
   const metCount = goals.filter(([i]) => checklist?.goals[i]?.status === 'met').length;
+  function reveal(block: CodeBlock | undefined): boolean {
+    const isCovered =
+      root.current !== null && getComputedStyle(root.current).visibility === 'hidden';
+    const selector = block ? `[data-block="${blocks.indexOf(block)}"]` : '.guide-end';
+    if (!isCovered) return scrollToward(root.current?.querySelector(selector));
+    // After a part's last command, the class sees its checks.
+    if (block !== undefined || goals.length === 0) return false;
+    scrollIntoTask(root.current?.querySelector('.labs-goals') ?? null);
+    slide?.onChange(true);
+    return true;
+  }
+  useImperativeHandle(
+    clicker,
+    () => (direction) => (direction < 0 ? player.backward() : player.forward(blocks, reveal)),
+  );
   const turnTo = (other: number) => void player.turnTo(other);
   return (
     <section ref={root} className="labs-task guide" data-part={number} aria-label={texts.guide}>
       <header aria-live="polite">
+        {hasTitle && <h1>{opened.scenario.title[lang]}</h1>}
         {parts.length > 1 && (
           <div className="guide-position">
             <span aria-hidden="true">{texts.position(number, parts.length)}</span>
@@ -245,7 +255,7 @@ function Verdict(props: TurnProps & { checklist: Checklist | null; isLast: boole
 /** Scrolls a page toward an element, so that a class reads the text before it. False if it is in view. */
 function scrollToward(element: Element | null | undefined): boolean {
   const pane = element?.closest('.workspace-task');
-  if (!element || !pane || getComputedStyle(pane).visibility === 'hidden') return false;
+  if (!element || !pane) return false;
   for (const fold of pane.querySelectorAll('details')) fold.open ||= fold.contains(element);
   const edge = pane.querySelector('.labs-buttons')?.getBoundingClientRect().top ?? 0;
   const [below, before] = [element.getBoundingClientRect().bottom - edge, pane.scrollTop];

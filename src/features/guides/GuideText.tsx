@@ -86,6 +86,8 @@ function Block({ block, index, hasRun, onRun }: CodeProps) {
   const text = steps.every((step) => 'command' in step) ? block.text.trimEnd() : phrases.join('\n');
   const isTable = TABLE_ROW.test(text);
   const needsWords = steps[0] !== undefined && 'hasPlaceholder' in steps[0];
+  const verb = file === undefined ? (hasRun ? texts.runAgain : texts.run) : texts.save;
+  const label = needsWords ? texts.fillIn : verb;
   const isOutput = steps.length === 0 && /^(|text|txt|output|console)$/.test(language);
   const box = (
     <div className="guide-block" data-block={index} data-output={isOutput || undefined}>
@@ -101,7 +103,7 @@ function Block({ block, index, hasRun, onRun }: CodeProps) {
           title={needsWords ? texts.fillInIs : undefined}
           onClick={(event) => onRun(block, event)}
         >
-          {needsWords ? texts.fillIn : hasRun ? texts.runAgain : texts.run}
+          {label}
         </button>
       )}
       {steps.length === 0 && !isOutput && (

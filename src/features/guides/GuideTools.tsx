@@ -3,6 +3,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { MenuButton, MenuGroup } from '../../components/Dropdown';
+import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { MAX_TALK_PARTS, type TalkPart } from '../../protocols/talk';
 import { TALK_PAGE } from '../../store/appLocation';
@@ -32,12 +33,33 @@ export function GuideMenu({ opened, onTest }: Props) {
       <MenuButton aria-haspopup="dialog" onClick={onTest}>
         {texts.test}
       </MenuButton>
+      {!isUnlinked(opened.source) && <CopyGuideLink opened={opened} className="" />}
       <ViewButton changes={togglePresenting(view)}>
         {view.presenting === null ? workspaceTexts.present : workspaceTexts.stopPresenting}
       </ViewButton>
       {!isUnlinked(opened.source) && <AddGuideToTalk opened={opened} />}
       <MenuButton onClick={() => setAsHomework(opened)}>{texts.homework}</MenuButton>
     </MenuGroup>
+  );
+}
+
+/** Unlike the header's link, this one has none of the user's commands. */
+function CopyGuideLink({
+  opened: { source },
+  className,
+}: Pick<Props, 'opened'> & { className: string }) {
+  const { address } = useOrrery();
+  const texts = useGuideTexts();
+  const [status, copy] = useCopy();
+  return (
+    <button
+      type="button"
+      className={className}
+      aria-live="polite"
+      onClick={() => copy(address.toUrl({ route: source, view: {} }))}
+    >
+      {texts.copyLink[status]}
+    </button>
   );
 }
 
@@ -84,6 +106,7 @@ export function OwnGuideNotice({ opened, onTest }: Props) {
         {texts.test}
         {guide.warnings.length > 0 && ` (${texts.warnings(guide.warnings.length)})`}
       </button>
+      {!isUnlinked(opened.source) && <CopyGuideLink opened={opened} className="link" />}
       <button
         type="button"
         className="quiet"

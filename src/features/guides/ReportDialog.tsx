@@ -109,7 +109,11 @@ function Report({ report: { ok, entries } }: { readonly report: GuideReport }) {
                   <code>
                     {file}:{line}
                   </code>{' '}
-                  <b>{[texts.kinds[kind], texts.status[status]].filter(Boolean).join(' · ')}</b>{' '}
+                  <b>
+                    {[kind !== 'command' && texts.kinds[kind], texts.status[status]]
+                      .filter(Boolean)
+                      .join(' · ')}
+                  </b>{' '}
                   <span lang="en">{remark}</span>
                   <pre>
                     <b>{kind === 'command' ? `$ ${text}` : text}</b>

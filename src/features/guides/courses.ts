@@ -32,9 +32,6 @@ const UNLINKED_PREFIX = 'dropped-';
 /** Firefox refuses a URL of a million characters, and the student's work needs room too. */
 const MAX_LINK_CHARS = 500_000;
 
-/** The last answers, for when the network drops. The server is asked first, as files may change. */
-const fetched = new Map<string, unknown>();
-
 export async function openOwnGuide({ id, document }: Guide): Promise<void> {
   const link = await formatLink({ route: { kind: 'custom', document }, view: {} });
   location.hash = link.length > MAX_LINK_CHARS ? `#/lab/${UNLINKED_PREFIX}${id}` : link;
@@ -57,14 +54,14 @@ export async function loadSiteCourse(): Promise<SiteCourse | null> {
   return Array.isArray(course.guides) ? course : null;
 }
 
+/** The server is asked first, because files may change. Without a network, the browser's copy does. */
 async function fetchJson(name: string): Promise<unknown> {
-  const response = await fetch(`course/${name}.json`, { cache: 'no-cache' }).catch(() => null);
-  if (response?.status === 422) throw new CourseError((await response.json()).problems);
+  const request = (cache: RequestCache) => fetch(`course/${name}.json`, { cache });
+  const response = await request('no-cache').catch(() => request('force-cache'));
+  if (response.status === 422) throw new CourseError((await response.json()).problems);
+  if (!response.ok && response.status !== 404) throw new Error(response.statusText);
   // A host may leave the folder out, and may then answer with a page.
-  if (response?.ok || response?.status === 404)
-    fetched.set(name, await response.json().catch(() => null));
-  if (!fetched.has(name)) throw new Error(`course/${name}.json cannot be fetched`);
-  return fetched.get(name);
+  return response.json().catch(() => null);
 }
 
 export function isUnlinked(source: LabSource): boolean {

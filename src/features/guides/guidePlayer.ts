@@ -38,6 +38,8 @@ export class GuidePlayer {
   private queue: Promise<void> = Promise.resolve();
   /** Where the guide was, and how many actions there were, before each press of the clicker. */
   private readonly presses: (Position & { readonly actionCount: number })[] = [];
+  /** While a turn waits, the text is ahead of the run. */
+  private pendingTurns = 0;
   private isStopped = false;
 
   constructor(
@@ -56,12 +58,11 @@ export class GuidePlayer {
   start(): () => void {
     this.isStopped = false;
     const follow = (before?: readonly UserAction[]) => {
-      if (this.actions === before) return;
-      const isRecorded = turnToPart(this.lab, [], 1) !== null;
+      const { run } = this.orrery.store.getState();
+      if (run === null || this.actions === before || this.pendingTurns > 0) return;
       const { part } = this.position.getState();
-      const open = isRecorded ? getOpenPart(this.actions) : part;
-      const isReopened = before === undefined || getOpenPart(before) !== open;
-      if ((open !== part && isReopened) || (this.actions.length === 0 && before?.length))
+      const open = turnToPart(this.lab, [], 1) === null ? part : getOpenPart(this.actions);
+      if (open !== part || (this.actions.length === 0 && before?.length))
         this.position.setState({ part: open, done: 0 });
     };
     follow();
@@ -73,20 +74,21 @@ export class GuidePlayer {
   }
 
   /** The text changes at once, and the run records the turn after the commands before it. */
-  turnTo(part: number): Promise<void> {
+  async turnTo(part: number): Promise<void> {
     this.position.setState({ part, done: 0 });
-    return this.enqueue(async () => {
-      // Later clicks have their own turn. Only a setup must not be passed over.
-      const action = turnToPart(this.lab, this.actions, part);
-      if (action?.do !== 'openPart' || getOpenPart(this.actions) === part) return;
-      await this.leaveThePast(() => true);
-      const wanted = this.position.getState();
-      await performAction(this.orrery, action);
-      await this.orrery.session.waitForEdits();
-      if (wanted.part !== part) this.position.setState(wanted);
-      getStepPlayer(this.orrery).skip();
-      if (action.setup) await this.waitForSetup();
-    });
+    this.pendingTurns += 1;
+    await this.enqueue(() => this.recordTurn(part));
+    this.pendingTurns -= 1;
+  }
+
+  private async recordTurn(part: number): Promise<void> {
+    const action = turnToPart(this.lab, this.actions, part);
+    if (action?.do !== 'openPart' || getOpenPart(this.actions) === part) return;
+    await this.leaveThePast(() => true);
+    await performAction(this.orrery, action);
+    await this.orrery.session.waitForEdits();
+    getStepPlayer(this.orrery).skip();
+    if (action.setup) await this.waitForSetup();
   }
 
   private async waitForSetup(): Promise<void> {

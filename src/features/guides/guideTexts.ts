@@ -10,13 +10,14 @@ const en = {
   next: 'Next',
   run: 'Run',
   runAgain: 'Run again',
+  save: 'Save file',
   fillIn: 'Fill in',
   fillInIs: 'Puts the command in the terminal, where you replace the words in angle brackets.',
   copy: { idle: 'Copy', copied: 'Copied', failed: 'Not copied' },
   solution: 'Solution',
   wait: (seconds: number) => `wait ${seconds} s`,
   checks: 'Checks',
-  checkCount: (met: number, count: number) => `${met} of ${count} checks`,
+  checkCount: (met: number, count: number) => `${met} of ${count} passed`,
   allPassed: 'Every check has passed.',
   stillOpen: 'Checks that have not passed yet:',
   nextGuide: 'Next guide',
@@ -25,6 +26,11 @@ const en = {
   thisGuide: 'This guide',
   test: 'Test every command',
   homework: 'Set as homework',
+  copyLink: {
+    idle: 'Copy link to the guide',
+    copied: 'Copied',
+    failed: 'Not copied. Use the address bar',
+  },
   opened: 'Your guide is open. Its files have not left this computer.',
   tooLarge: 'It is too large for a link. To share it, publish it with orrery export.',
   openAgain: 'This guide is too large for a link. Drop its files again, and your work continues.',
@@ -38,7 +44,7 @@ const en = {
   skipped: (count: number) => `Left to the student: ${count}.`,
   showAll: 'Show every command',
   status: { ok: 'Ran', failed: 'Failed', unsimulated: 'Not simulated', skipped: 'Skipped' },
-  kinds: { setup: 'Setup', check: 'Check', command: '' },
+  kinds: { setup: 'Setup', check: 'Check' },
 
   guides: 'Guides',
   guidesAre: 'A text with commands to run, beside a cluster that shows what they do.',
@@ -60,12 +66,13 @@ const en = {
 
 const ko: typeof en = {
   guide: '가이드',
-  position: (part, count) => `${count}단계 중 ${part}단계`,
-  goToPart: '다른 단계로 이동',
+  position: (part, count) => `파트 ${part}/${count}`,
+  goToPart: '다른 파트로 이동',
   back: '이전',
   next: '다음',
   run: '실행',
   runAgain: '다시 실행',
+  save: '파일 저장',
   fillIn: '채워 넣기',
   fillInIs: '명령을 터미널에 넣어요. 꺾쇠괄호 안의 말을 바꾼 뒤 실행하세요.',
   copy: { idle: '복사', copied: '복사됨', failed: '복사 실패' },
@@ -81,6 +88,11 @@ const ko: typeof en = {
   thisGuide: '이 가이드',
   test: '모든 명령 테스트',
   homework: '과제로 내기',
+  copyLink: {
+    idle: '가이드 링크 복사',
+    copied: '복사됨',
+    failed: '복사 실패. 주소창에서 복사하세요',
+  },
   opened: '가이드를 열었어요. 파일은 이 컴퓨터 밖으로 나가지 않아요.',
   tooLarge: '링크에 담기에는 너무 커요. 공유하려면 orrery export 명령으로 게시하세요.',
   openAgain: '링크에 담기에는 너무 큰 가이드예요. 파일을 다시 끌어다 놓으면 이어서 할 수 있어요.',
@@ -94,7 +106,7 @@ const ko: typeof en = {
   skipped: (count) => `학생이 직접 해야 하는 명령은 ${count}개예요.`,
   showAll: '모든 명령 보기',
   status: { ok: '실행됨', failed: '실패', unsimulated: '시뮬레이션하지 않음', skipped: '건너뜀' },
-  kinds: { setup: '준비', check: '검사', command: '' },
+  kinds: { setup: '준비', check: '검사' },
 
   guides: '가이드',
   guidesAre: '설명을 읽고 명령을 실행하면, 옆의 클러스터가 무슨 일이 일어나는지 보여 줘요.',
@@ -111,7 +123,7 @@ const ko: typeof en = {
   needsCheck: (file) =>
     `${file} 가이드에는 검사가 없어서 채점할 수 없어요. \`\`\`bash check로 시작하는 블록을 추가하고, 과제를 마쳤을 때 성공하는 명령을 적어 주세요.`,
 
-  savedComment: '블록 사이에 설명을 적으세요. ## 제목마다 새 단계가 시작돼요.',
+  savedComment: '블록 사이에 설명을 적으세요. ## 제목마다 새 파트가 시작돼요.',
 };
 
 export const guideTexts = { en, ko };

@@ -177,7 +177,7 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
             task={
               isGuide ? (
                 <GuidePane
-                  {...{ opened, isSaved, slide }}
+                  {...{ opened, isSaved, hasTitle, slide }}
                   hasLinks={mode === 'practice' && !hasTitle}
                   state={checklistState}
                   clicker={guideClicker}

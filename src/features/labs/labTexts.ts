@@ -6,7 +6,7 @@ const plural = (count: number, noun: string) => `${count} ${noun}${count === 1 ?
 
 const en = {
   labs: 'Labs',
-  listTitle: 'Fix a broken cluster',
+  listTitle: 'Build, break and fix a cluster',
   listAbout:
     'Each lab gives you a cluster, a terminal and goals that are checked as you work. Any correct fix passes, and every mistake can be undone.',
   solvedCount: (solved: number, total: number) => `${solved} of ${total} solved`,
@@ -115,7 +115,7 @@ const en = {
 
 const ko: typeof en = {
   labs: '실습',
-  listTitle: '고장 난 클러스터 고치기',
+  listTitle: '클러스터 만들고, 고장 내고, 고치기',
   listAbout:
     '실습마다 클러스터와 터미널, 작업하는 동안 확인되는 목표가 있어요. 올바르게 고치면 어떤 방법이든 통과하고, 실수는 언제든 취소할 수 있어요.',
   solvedCount: (solved, total) => `${total}개 중 ${solved}개 해결`,

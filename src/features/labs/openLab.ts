@@ -154,7 +154,7 @@ async function migrateAttempt(
 
 /** The id of the shipped lesson whose task this is, or null. */
 export function getTaskLesson({ source, lab }: OpenedLab): string | null {
-  return source.kind === 'lab' && lab.chapter === '' ? source.id : null;
+  return source.kind === 'lab' && lab.chapter === '' && !lab.parts ? source.id : null;
 }
 
 /** Identifies a lab in saved work. */

@@ -19,12 +19,23 @@ function isOnDetour(state: State): boolean {
 async function handleClick(orrery: Orrery, direction: Direction): Promise<void> {
   const { store, session } = orrery;
   const { page } = store.getState().place;
+  if (!isOnDetour(store.getState()) && passToProjector(store.getState(), direction)) return;
   await session.waitForEdits();
   const state = store.getState();
   if (state.place.page !== page || isOpeningPart(state)) return;
   if (await (labClickHandlers.get(store)?.(direction) ?? moveInRun(orrery, direction))) return;
   if (isOnDetour(state)) await switchToLesson(store, session);
   else moveInTalk(orrery, direction);
+}
+
+/** The speaker view has neither a lab's run nor a command's output, so the projector takes the press. */
+function passToProjector({ view }: State, direction: Direction): boolean {
+  const projector: Window | null = window.opener;
+  if (view.role !== 'speaker' || !projector || projector.closed) return false;
+  projector.dispatchEvent(
+    new KeyboardEvent('keydown', { key: direction > 0 ? 'PageDown' : 'PageUp' }),
+  );
+  return true;
 }
 
 /** Goes to another step or command. Returns false if there is none. */

@@ -39,8 +39,7 @@ export function playNextStep(orrery: Orrery, hasNextCommand: boolean): boolean {
   const isOwn = state.view.role === 'own';
   const isAtLast = index >= steps.length - 1;
   if (skippedWaits.get(state.branches) === 'computing') return true;
-  // The projector follows a speaker's cursor, and shows the output only at the command's result.
-  if (isAtLast && hasNextCommand && isOwn) return false;
+  if (isAtLast && hasNextCommand) return false;
   const isAtWait = isAtLast && steps.at(-1)?.kind === 'wait';
   const canSkip = isOwn && isAtWait && !skippedWaits.has(state.branches);
   if (command !== null && canSkip && isAtLongWait(state, command)) {
