@@ -133,6 +133,8 @@ export interface PlayerQueryContext extends QueryContext {
   readonly getPresetBranch: BranchLookup;
   /** Returns the run for a list of actions. */
   readonly branch: (actions: readonly UserAction[]) => History;
+  /** Whether a run with other actions has been opened since the query began. */
+  readonly isAbandoned?: () => boolean;
 }
 
 /** Returns the run of a preset branch by letter; null means the active branch. */

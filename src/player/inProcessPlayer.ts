@@ -5,6 +5,7 @@ import type { ClusterWorld } from '../sim/cluster/contract';
 import { loadComponents } from '../sim/cluster/registry';
 import { observeWorld } from '../sim/inspection/observer';
 import type { ViewObject } from '../sim/inspection/viewObject';
+import { isSameJson } from '../sim/kernel/json';
 import { ActiveRun, BreakpointScanner, type RunPosition } from './activeRun';
 import { BranchCache, type PlayerQueryContext } from './branchCache';
 import type { EventPacer } from './eventPacer';
@@ -95,6 +96,8 @@ export class InProcessPlayer implements Player {
   /** Counts the cursor's moves to another page, so that work for the previous one stops. */
   private detailCount = 0;
   private pendingTarget: PendingTarget | null = null;
+  /** While a run has no frame but its start, the caller may show a stored picture instead. */
+  private needsFullFrame = false;
 
   constructor(private readonly bounds?: RunLimits) {}
 
@@ -166,7 +169,7 @@ export class InProcessPlayer implements Player {
     const run = await this.startRun(input, options);
     this.listener = listener;
     const since = performance.now();
-    const wait = isBranch ? MAX_BRANCH_WAIT_MS : MAX_OPEN_WAIT_MS;
+    const wait = isBranch && !options.isReplay ? MAX_BRANCH_WAIT_MS : MAX_OPEN_WAIT_MS;
     const timeout = options.waitForTarget ? Number.POSITIVE_INFINITY : wait;
     let target = run.resolveTarget(options.at, this.cursor);
     const from = run.history.computedUntil;
@@ -185,12 +188,17 @@ export class InProcessPlayer implements Player {
     const frame = this.buildFrame(target ?? run.resolveTarget('start', this.cursor), true);
     const { view } = run;
     if (target === null) this.pendingTarget = { to: options.at, since, timelines: view.timelines };
+    this.needsFullFrame = target === null;
     if (!run.isComplete) void this.computeInBackground(run, listener);
     return { frame, run: view, isTargetPending: target === null };
   }
 
   async seek(to: CursorMove, within = Number.POSITIVE_INFINITY): Promise<Frame> {
     const run = this.requireRun();
+    if (to === 'computed') {
+      const target = run.resolveTarget(this.pendingTarget?.to ?? 'here', this.cursor);
+      return this.buildFrame(target ?? run.furthestPosition, false);
+    }
     this.pendingTarget = null;
     if (typeof to === 'object' && 'screenMillis' in to) return this.advancePaced(run, to);
     this.pacer = null;
@@ -385,7 +393,9 @@ export class InProcessPlayer implements Player {
     // When a run is opened, the caller gets this view in the result instead.
     if (hasOtherDetail && !isComplete) this.listener?.onProgress(run.view);
     if (hasOtherDetail) void this.loadTimelineDetail(run);
-    const before = isComplete ? new Map<string, ViewObject>() : this.visibleObjects;
+    const isFullState = isComplete || this.needsFullFrame;
+    this.needsFullFrame = false;
+    const before = isFullState ? new Map<string, ViewObject>() : this.visibleObjects;
     const objects = observeWorld(this.world, at, (id) => history.event(id), history.runContext);
     move(objects);
     this.visibleObjects = objects;
@@ -395,7 +405,7 @@ export class InProcessPlayer implements Player {
       step,
       end: { at: history.endAt, step: history.length },
       changed: diffViews(before, this.visibleObjects),
-      isFullState: isComplete,
+      isFullState,
       event: event === undefined ? null : toEventView(event),
       failure,
     };
@@ -411,6 +421,8 @@ export class InProcessPlayer implements Player {
       step: this.cursor.step,
       getPresetBranch: run.getPresetBranch,
       branch: (actions) => run.branch(actions),
+      isAbandoned: () =>
+        run !== this.run && !isSameJson(this.run?.history.input.actions, history.input.actions),
     };
   }
 

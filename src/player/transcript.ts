@@ -2,7 +2,7 @@
  * Builds the console's transcript from the trace. The world stores nothing just for the console.
  */
 
-import { isSetupLine } from '../scenario/labs/parts';
+import { isSetupLine } from '../scenario/labs/setupLine';
 import { type ClientBody, type ClientState, VIEWER_CLIENT } from '../sim/client/types';
 import { ETCDUTL_ADVICE } from '../sim/etcd/ctl/commands';
 import { hasWritten, RESTART_REMARK, withProgramName } from '../sim/etcd/ctl/commandText';
@@ -70,7 +70,7 @@ export function getEntriesUntil(
  * in this run.
  */
 export async function findCommandEnd(
-  { history, step }: PlayerQueryContext,
+  { history, step, isAbandoned }: PlayerQueryContext,
   { tool, within }: QueryRequest<'commandEnd'>,
 ): Promise<number | null> {
   const command = getEntriesUntil(history, step, tool).findLast(({ source }) => source === '');
@@ -89,7 +89,7 @@ export async function findCommandEnd(
       if (laterEntry?.isRunning === false || laterEntry?.prompt !== undefined) return at;
     }
     scanned = toolEvents.length;
-    if (history.isComplete || history.computedUntil > limit) return null;
+    if (history.isComplete || history.computedUntil > limit || isAbandoned?.()) return null;
     history.extend(50);
   }
 }

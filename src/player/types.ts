@@ -75,7 +75,8 @@ export interface PacedAdvance {
   readonly screenMillis: number;
   readonly until: number;
 }
-export type CursorMove = SeekTarget | PacedAdvance;
+/** `computed` goes as far towards the target at which the run was opened as is known by now. */
+export type CursorMove = SeekTarget | PacedAdvance | 'computed';
 
 /** Values of the lesson's named facts, e.g. `{ wait: { kind: 'duration', micros: 1088000 } }`. */
 export type FactValue =
@@ -127,6 +128,8 @@ export interface OpenOptions {
   readonly breaks: readonly BreakSpec[];
   /** Resolve only once the target is reached, however long that takes. */
   readonly waitForTarget?: true;
+  /** The actions come from a link or saved work, so the run is shown while it catches up. */
+  readonly isReplay?: true;
 }
 
 /** A run's first frame, and what is known of the run at that point. */

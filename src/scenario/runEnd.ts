@@ -2,6 +2,9 @@
 
 import type { Scenario, UserAction } from './types';
 
+/** A command that takes longer first shows the output of this much time. */
+export const FIRST_OUTPUT_MICROS = 500_000;
+
 /** Returns the tool of a console line, its input or its Ctrl+C; null for any other action. */
 export function getConsoleTool(userAction: UserAction | undefined): 'kubectl' | 'etcdctl' | null {
   const name = userAction?.action.do ?? '';
@@ -29,13 +32,19 @@ export function getRunEnd(
   extendedUntil = 0,
 ): number {
   let end = scenario.until;
-  for (const userAction of actions) {
+  for (const [i, userAction] of actions.entries()) {
     const { at, action } = userAction;
     const lastsUntil = at + (action.do === 'send' ? action.timeout : 0);
     if (lastsUntil < end && getConsoleTool(userAction) === null) continue;
     let slept = 0;
     const line = action.do === 'input' ? action.text : 'command' in action ? action.command : '';
     for (const [, seconds] of (line ?? '').matchAll(/sleep +(\d+)/g)) slept += Number(seconds);
+    // Ctrl+C on a line that is still being computed also spares the time that it would have slept.
+    if (
+      actions[i + 1]?.action.do === 'interrupt' &&
+      actions[i + 1]?.at === at + FIRST_OUTPUT_MICROS + 1
+    )
+      slept = 0;
     end = Math.max(end, at + Math.min(slept, 3_600) * 1e6 + getExtensionMicros(scenario));
   }
   return Math.max(end, extendedUntil);

@@ -1,5 +1,7 @@
 /** The playback state machine, as a pure reducer. */
 
+import type { SeekTarget } from '../player/types';
+
 export type Playback =
   | { readonly state: 'loading' }
   | { readonly state: 'paused' }
@@ -7,9 +9,15 @@ export type Playback =
   | { readonly state: 'playing'; readonly until: number | null; readonly factor: number }
   /**
    * A seek is in progress. `resume` is the state to return to; `ahead` is the time up to which the
-   * run must first be computed.
+   * run must first be computed. `replayTo` is set while a run that was opened with actions, such
+   * as those of a link, is on its way to its moment.
    */
-  | { readonly state: 'seeking'; readonly resume: ResumeState; readonly ahead?: number }
+  | {
+      readonly state: 'seeking';
+      readonly resume: ResumeState;
+      readonly ahead?: number;
+      readonly replayTo?: SeekTarget | undefined;
+    }
   | { readonly state: 'atEnd' }
   | { readonly state: 'broken'; readonly message: string; readonly cause: string };
 
@@ -22,7 +30,11 @@ export type PlaybackEvent =
   | { readonly type: 'LOADED' }
   | { readonly type: 'PLAY'; readonly until: number | null }
   | { readonly type: 'PAUSE' }
-  | { readonly type: 'SEEK'; readonly ahead?: number | null }
+  | {
+      readonly type: 'SEEK';
+      readonly ahead?: number | null;
+      readonly replayTo?: SeekTarget | undefined;
+    }
   /** The user canceled a seek that was waiting. */
   | { readonly type: 'CANCEL' }
   /** The seek's frame has arrived. */
@@ -59,7 +71,7 @@ export function reducePlayback(current: Playback, event: PlaybackEvent): Playbac
       return {
         state: 'seeking',
         resume: getResumeState(current),
-        ...(event.ahead != null && { ahead: event.ahead }),
+        ...(event.ahead != null && { ahead: event.ahead, replayTo: event.replayTo }),
       };
     case 'CANCEL':
       return current.state === 'seeking' ? current.resume : current;
@@ -84,6 +96,10 @@ function getResumeState(current: Playback): ResumeState {
   if (current.state === 'playing') return { ...current, until: null };
   if (current.state === 'seeking') return current.resume;
   return PAUSED;
+}
+
+export function isReplaying(playback: Playback): boolean {
+  return playback.state === 'seeking' && playback.replayTo !== undefined;
 }
 
 export function isPlaying(playback: Playback): boolean {

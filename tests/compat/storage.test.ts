@@ -1,8 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { formatProgressFile, parseProgressFile } from '../../src/features/progress/progressFile';
+import { readLastSession } from '../../src/features/share/lastSession';
+import { resolveLink } from '../../src/features/share/resolveLink';
+import { parseLink } from '../../src/protocols/link/link';
 import { readProgress, writeProgress } from '../../src/store/lessonProgress';
 import { readPreferences, writePreferences } from '../../src/store/preferences';
+import { createTestLibrary } from '../support/testApp';
 import { readRecorded } from './recorded';
 
 const recorded = readRecorded<{ localStorage: Record<string, string>; keys: string[] }>(
@@ -27,6 +31,17 @@ test('preferences and progress are read, and written back in the same form', () 
     expect(JSON.parse(written[key] ?? 'null')).toMatchObject(
       JSON.parse(recorded.localStorage[key] ?? ''),
     );
+});
+
+test('a playground’s last session is offered with all its commands', async () => {
+  vi.stubGlobal('localStorage', createStorage(readRecorded('last-session-v1.json'))());
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const { link = '', commands } = readLastSession('playground') ?? {};
+  const library = createTestLibrary('playground');
+  const { openOptions } = await resolveLink(await parseLink(link), link, library);
+  expect(commands).toBe(5);
+  expect(openOptions?.input.actions).toHaveLength(5);
+  expect(openOptions?.input.actions[2]?.action).toMatchObject({ command: 'sleep 1500' });
 });
 
 test('the source still has every storage key and key prefix', () => {

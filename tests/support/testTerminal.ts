@@ -48,6 +48,7 @@ export async function openTerminal(view: Partial<View> = {}) {
   openCount += 1;
   resetConsoleForRun(String(openCount));
   return {
+    orrery,
     store,
     session,
     player,

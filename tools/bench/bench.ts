@@ -60,6 +60,8 @@ const BENCHMARKS: Readonly<
   class: async (options) => (await import('./class')).benchClass(options),
   open: async (options) => (await import('./open')).benchOpen(options),
   console: async ({ dist }) => (await import('./response')).benchConsole(dist),
+  reload: async ({ dist, runs, names: [pods = '60', seconds = '1800'] }) =>
+    (await import('./reload')).benchReload(Number(pods), Number(seconds), runs, dist),
   'far-seek': async ({ dist }) => (await import('./response')).benchFarSeek(dist),
   compare: ({ names: [commit = '', ...benchmarks], runs, io }) =>
     benchCompare({

@@ -7,7 +7,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { ConsoleTool, TranscriptEntry } from '../../player/types';
 import { isPlayground } from '../../scenario/runEnd';
 import { isEtcdCommandLine } from '../../sim/etcd/ctl/commandText';
-import { isPlaying } from '../../store/playback';
+import { isPlaying, isReplaying } from '../../store/playback';
 import { getPresentTime } from '../../store/steps';
 import { changeView, getUserActions } from '../../store/store';
 import { formatTime } from '../../viz/axis';
@@ -18,11 +18,13 @@ import {
   consoleStore,
   DEFAULT_WAIT_SECONDS,
   endInput,
-  interruptCommand,
+  interrupt,
   openEditor,
   submitLines,
 } from './consoleController';
 import { consoleTexts } from './consoleTexts';
+import { useShellPrompt } from './useShellPrompt';
+import { WorkProgress } from './WorkProgress';
 
 interface Props {
   readonly tool: ConsoleTool;
@@ -38,16 +40,11 @@ export function CommandLine({ tool, running }: Props) {
   const { store, session } = orrery;
   const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
   const isRunPlaying = useOrreryState(({ playback }) => isPlaying(playback));
+  const isReplay = useOrreryState(({ playback }) => isReplaying(playback));
   const prefilledLine = useOrreryState(({ view }) => view.consoleLine);
   const isBusy = useStore(consoleStore, (state) => state.isBusy);
-  const firstNode = useOrreryState(
-    ({ run }) => run?.input.scenario.cluster.kube?.controlPlane?.terminal,
-  );
-  const latestPrompt = useStore(
-    consoleStore,
-    ({ transcript }) => transcript?.findLast(({ nextPrompt }) => nextPrompt)?.nextPrompt,
-  );
-  const shellPrompt = latestPrompt ?? (firstNode && `root@${firstNode}:~#`);
+  const isComputing = useStore(consoleStore, (state) => state.isComputing);
+  const shellPrompt = useShellPrompt();
   const field = useRef<HTMLTextAreaElement>(null);
   const [text, setText] = useState('');
   const [completions, setCompletions] = useState<readonly string[]>([]);
@@ -58,8 +55,7 @@ export function CommandLine({ tool, running }: Props) {
   const isAtEditor = running?.editor !== undefined;
   const isRunning = running !== undefined && !isAtEditor;
   const prompt = isAtEditor ? undefined : running?.prompt;
-  const onInterrupt = () =>
-    running && void interruptCommand(orrery, running).catch(() => undefined);
+  const onInterrupt = () => void interrupt(orrery).catch(() => undefined);
   const isAtPrompt = prompt !== undefined;
   const endSession = () => void endInput(orrery).catch(() => undefined);
 
@@ -120,7 +116,7 @@ export function CommandLine({ tool, running }: Props) {
     const lines = splitCommands(text, tool);
     if (lines === null) return false;
     if (text !== '') void submitLines(orrery, lines);
-    else if (!isBusy) void advanceTime(orrery, DEFAULT_WAIT_SECONDS);
+    else if (!isBusy && !isReplay) void advanceTime(orrery, DEFAULT_WAIT_SECONDS);
     historyPosition.current.back = 0;
     setLine('');
     return true;
@@ -155,7 +151,7 @@ export function CommandLine({ tool, running }: Props) {
     else if (ctrlKey && letter === 'l') clearTranscript();
     else if (ctrlKey && letter === 'u') setLine(text.slice(from), 0);
     else if (ctrlKey && letter === 'c' && from === to) {
-      if (isRunning && !isAtPrompt && text === '') onInterrupt();
+      if (text === '') onInterrupt();
       setLine('');
     } else return false;
     return true;
@@ -176,6 +172,7 @@ export function CommandLine({ tool, running }: Props) {
         data-prompt={prompt ?? (shellPrompt && `${shellPrompt} `)}
       >
         <StartTimeNote />
+        <WorkProgress onStop={onInterrupt} />
         <textarea
           ref={field}
           className="mono"
@@ -183,7 +180,7 @@ export function CommandLine({ tool, running }: Props) {
           value={text}
           aria-label={labels.inputLabel}
           aria-description={isAtPrompt ? `${prompt} ${labels.sessionHint}` : shellPrompt}
-          placeholder={isBusy ? '' : hint}
+          placeholder={isBusy ? '' : isReplay ? labels.replayHint : hint}
           spellCheck={false}
           autoCapitalize="off"
           autoComplete="off"
@@ -211,7 +208,7 @@ export function CommandLine({ tool, running }: Props) {
             {labels.openEditor}
           </button>
         )}
-        {isRunning && !isBusy && (
+        {isRunning && !isBusy && !isComputing && (
           <button
             type="button"
             className="tty-note link"
@@ -254,7 +251,7 @@ function StartTimeNote() {
       view,
     } = state;
     const labels = consoleTexts[view.lang];
-    if (isPlaying(playback) || playback.state === 'loading') return '';
+    if (isPlaying(playback) || isReplaying(playback) || playback.state === 'loading') return '';
     if (present !== null)
       return command && at > command.at && at < present
         ? labels.runsLater(formatTime(present))

@@ -8,12 +8,15 @@ import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { ConsoleTool } from '../../player/types';
 import { findEtcdLane } from '../../sim/consistency/types';
+import { isReplaying } from '../../store/playback';
 import { isCatchingUp } from '../../store/steps';
 import { changeView } from '../../store/store';
 import { CommandLine } from './CommandLine';
 import { splitCommands } from './commandLines';
-import { consoleStore, resetConsoleForRun, submitLines } from './consoleController';
+import { consoleStore, findRunning, resetConsoleForRun, submitLines } from './consoleController';
 import { consoleTexts } from './consoleTexts';
+import { LastSessionOffer } from './LastSessionOffer';
+import { PendingLines } from './PendingLines';
 import { PromptContext } from './promptContext';
 import { CommandText, TranscriptItem } from './TranscriptItem';
 
@@ -63,15 +66,20 @@ function TranscriptUpdater({ isBusy }: { isBusy: boolean }) {
     key.current,
     isPolled ? TRANSCRIPT_POLL_MS : 0,
   );
-  useLayoutEffect(() => consoleStore.setState({ transcript }), [transcript]);
+  useLayoutEffect(
+    () => consoleStore.setState({ transcript, ...(transcript && { storedTranscript: undefined }) }),
+    [transcript],
+  );
   return null;
 }
 
 /** `tool` runs the lines that name no program. A consistency lab without etcd has none. */
 function Screen({ tool }: { tool: ConsoleTool | null }) {
   const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
-  const { transcript, clearedEventIds, rejectedLine, queuedLines, history, isBusy } =
-    useStore(consoleStore);
+  const state = useStore(consoleStore);
+  const { clearedEventIds, rejectedLine, history, isBusy } = state;
+  const transcript = state.storedTranscript ?? state.transcript;
+  const isReplay = useOrreryState(({ playback }) => isReplaying(playback));
   const command = useOrreryState(({ steps }) => steps.command);
   const actionCount = useOrreryState(({ run }) => run?.input.actions.length);
   const entries = transcript?.filter(({ event }) => !clearedEventIds.includes(event)) ?? [];
@@ -125,7 +133,7 @@ function Screen({ tool }: { tool: ConsoleTool | null }) {
         lastScrollTop.current = scrollTop;
       }}
     >
-      <TranscriptUpdater isBusy={isBusy} />
+      <TranscriptUpdater isBusy={isBusy && !isReplay} />
       <div ref={content}>
         <div role="log" aria-label={tool ?? labels.console}>
           {entries.map((entry, i) => (
@@ -150,19 +158,13 @@ function Screen({ tool }: { tool: ConsoleTool | null }) {
             </div>
           )}
         </div>
+        <PendingLines transcript={transcript} />
         {taskPrompt ??
-          (!hasOwnEntry && !isBusy && rejectedLine === null && <Suggestions tool={tool} />)}
-        {queuedLines.map(({ command }, i) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the same line can be queued twice
-          <div key={i} className="tty-line">
-            <code lang="en">{command}</code>
-          </div>
-        ))}
+          (!hasOwnEntry && !isBusy && !isReplay && rejectedLine === null && (
+            <Suggestions tool={tool} />
+          ))}
         {tool !== null && (
-          <CommandLine
-            tool={tool}
-            running={entries.findLast(({ isRunning, source }) => isRunning && source === '')}
-          />
+          <CommandLine tool={tool} running={isReplay ? undefined : findRunning(entries)} />
         )}
       </div>
     </div>
@@ -230,6 +232,7 @@ function Suggestions({ tool }: { tool: ConsoleTool | null }) {
   }
   return (
     <div className="tty-empty">
+      <LastSessionOffer />
       <p>{labels.examplesHint}</p>
       {lines.map((line) => (
         <button key={line} type="button" onClick={() => run(line)}>

@@ -12,10 +12,11 @@ import { findEtcdLane } from '../../sim/consistency/types';
 import { runsEtcdctl } from '../../sim/etcd/ctl/commandText';
 import { applyTextEdits, findTextEdits } from '../../sim/text/textEdits';
 import { tryOpenKubectlEdit } from '../../store/kubectlEdit';
-import { isPlaying } from '../../store/playback';
+import { isPlaying, isReplaying } from '../../store/playback';
 import { canExtendRun } from '../../store/runExtension';
 import { getPresentTime, isCatchingUp } from '../../store/steps';
 import { changeView } from '../../store/store';
+import { isAtMoment } from '../playback/isAtMoment';
 import { getStepPlayer } from '../steps/useStepPlayer';
 import { type ConsoleLine, hasShellSyntax, toShellLine } from './commandLines';
 import { consoleTexts } from './consoleTexts';
@@ -33,7 +34,7 @@ interface RejectedLine {
 
 /** Console state that is not part of the run. */
 interface ConsoleState {
-  /** Identifies the run that the next four fields belong to. */
+  /** Identifies the run that the fields of `PER_RUN_DEFAULTS` belong to. */
   readonly runKey: string;
   /** Undefined until the player has answered. */
   readonly transcript: readonly TranscriptEntry[] | undefined;
@@ -43,7 +44,13 @@ interface ConsoleState {
   readonly rejectedLine: RejectedLine | null;
   /** Lines that were entered but have not started. */
   readonly queuedLines: readonly ConsoleLine[];
+  /** The line that has left the queue, until the transcript has it. */
+  readonly enteredLine: ConsoleLine | null;
+  /** After a reload, what the terminal showed before, until the player has answered. */
+  readonly storedTranscript: readonly TranscriptEntry[] | undefined;
   readonly isBusy: boolean;
+  /** The consequences of a line are still being computed, which the next line has to wait for. */
+  readonly isComputing: boolean;
   /** Oldest first. */
   readonly history: readonly string[];
 }
@@ -54,11 +61,14 @@ const PER_RUN_DEFAULTS = {
   clearedEventIds: [],
   rejectedLine: null,
   queuedLines: [],
+  enteredLine: null,
 } as const;
 export const consoleStore = createStore<ConsoleState>()(() => ({
   ...PER_RUN_DEFAULTS,
   runKey: '',
+  storedTranscript: undefined,
   isBusy: false,
+  isComputing: false,
   history: [],
 }));
 
@@ -86,7 +96,38 @@ export async function submitLines(orrery: Orrery, lines: readonly ConsoleLine[])
   for (let line = dequeueLine(); line !== undefined; line = dequeueLine())
     // Queries fail if the run is closed or crashes meanwhile; a crashed run shows its own error.
     await executeLine(orrery, line).catch(() => consoleStore.setState({ queuedLines: [] }));
-  consoleStore.setState({ isBusy: false });
+  consoleStore.setState({ isBusy: false, enteredLine: null });
+}
+
+/** Ends the wait of the entered line. Null if no line waits. */
+let stopLine: (() => void) | null = null;
+
+/** Rejects at Ctrl+C, which leaves the entered line in the transcript as one that was not run. */
+function waitUnlessStopped<T>(work: Promise<T>): Promise<T> {
+  return new Promise<T>((resolve, reject) => {
+    stopLine = () => {
+      const line = consoleStore.getState().enteredLine?.command.slice(0, 500) ?? '';
+      consoleStore.setState({ rejectedLine: { line, message: '^C', fix: '' }, enteredLine: null });
+      reject(new Error('interrupted'));
+    };
+    work.then(resolve, reject);
+  }).finally(() => {
+    stopLine = null;
+  });
+}
+
+/** Waits for the work before a line. Returns false if a replay was left before its last command. */
+async function waitForTurn(orrery: Orrery): Promise<boolean> {
+  const { store, session } = orrery;
+  const { playback } = store.getState();
+  if (isReplaying(playback)) await session.waitUntilSettled();
+  await getStepPlayer(orrery).skipping;
+  await session.waitForEdits();
+  if (!isPlaying(store.getState().playback)) await session.waitUntilSettled();
+  const { run, instant } = store.getState();
+  if (playback.state !== 'seeking' || playback.replayTo === undefined) return true;
+  const lastAt = Math.min(playback.ahead ?? 0, run?.input.actions.at(-1)?.at ?? 0);
+  return instant.at >= lastAt || isAtMoment({ run, instant }, playback.replayTo);
 }
 
 /** Resolves when no line is queued or being entered. */
@@ -104,17 +145,15 @@ export function waitForConsole(): Promise<void> {
 
 function dequeueLine(): ConsoleLine | undefined {
   const [line, ...waiting] = consoleStore.getState().queuedLines;
-  if (line !== undefined) consoleStore.setState({ queuedLines: waiting, rejectedLine: null });
+  if (line !== undefined)
+    consoleStore.setState({ queuedLines: waiting, enteredLine: line, rejectedLine: null });
   return line;
 }
 
 async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   const { store, session } = orrery;
   const { tool, command, stdin } = line;
-  await getStepPlayer(orrery).skipping;
-  await session.waitForEdits();
-  // A link or a lab's saved work may still be on its way to its moment.
-  if (!isPlaying(store.getState().playback)) await session.waitUntilSettled();
+  const isInTurn = await waitUnlessStopped(waitForTurn(orrery));
   const { run, view, playback } = store.getState();
   if (run === null) return;
   const labels = consoleTexts[view.lang];
@@ -124,6 +163,7 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
       rejectedLine: { line: command.slice(0, 500), message, fix },
       queuedLines: [],
     });
+  if (!isInTurn) return refuse(labels.replayStopped, labels.replayStoppedFix);
   if (command === 'clear') return clearTranscript();
   const [, sleepSeconds] = /^sleep +(\d{1,4})$/.exec(command) ?? [];
   if (tool === 'etcdctl' && sleepSeconds !== undefined)
@@ -140,7 +180,7 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
     await session.act([request]);
     return session.waitUntilSettled();
   }
-  if (tool === 'etcdctl' && (await needsShell(orrery, line)))
+  if (tool === 'etcdctl' && (await waitUnlessStopped(needsShell(orrery, line))))
     return executeLine(orrery, toShellLine(line));
   if (
     (tool === 'etcdctl' || runsEtcdctl(command)) &&
@@ -158,7 +198,7 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   const member = consoleStore.getState().member ?? knownNames.members[0] ?? 'leader';
   const shown = consoleStore.getState().transcript;
   const isUpToDate = isCatchingUp(store.getState()) && shown?.every(({ isRunning }) => !isRunning);
-  const transcript = (isUpToDate && shown) || (await queryTranscript(orrery));
+  const transcript = (isUpToDate && shown) || (await waitUnlessStopped(queryTranscript(orrery)));
   const last = transcript.findLast(
     (entry) => tool === 'kubectl' && entry.source === '' && entry.member === '',
   );
@@ -167,7 +207,9 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   // Wait as a terminal does, or `rollout status` would report the success of a later command.
   const blockedUntil =
     last !== undefined && isBlocking(last)
-      ? await session.query('commandEnd', { tool, within: Number.MAX_SAFE_INTEGER })
+      ? await waitUnlessStopped(
+          session.query('commandEnd', { tool, within: Number.MAX_SAFE_INTEGER }),
+        )
       : undefined;
   if (blockedUntil === null)
     return refuse(labels.commandStillRunning(last?.line ?? ''), labels.stillRunningFix);
@@ -217,7 +259,9 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
     player.nextTime = Math.max(blockedUntil, getPresentTime(store.getState()));
   // A lab saves its commands itself.
   if (orrery.labRules === undefined) staleHash = window.location.hash;
-  await openEditor(orrery, await performAction(orrery, action));
+  const output = await performAction(orrery, action);
+  consoleStore.setState({ enteredLine: null });
+  await openEditor(orrery, output);
 }
 
 /**
@@ -322,6 +366,8 @@ async function waitForEditor({ store, session }: Orrery): Promise<void> {
   await session.waitUntilSettled();
 }
 
+let latestAction: Promise<unknown> = Promise.resolve();
+
 /** Resolves with the transcript once it has the output. Nothing here waits for the steps. */
 export async function performAction(
   orrery: Orrery,
@@ -331,15 +377,46 @@ export async function performAction(
   const { at, end } = orrery.store.getState().instant;
   if (at >= end.at) player.nextTime ??= at;
   const earlier = player.output;
-  await orrery.session.act([action], at >= end.at);
-  const output = player.output === earlier ? null : await player.output;
-  if (output !== null) consoleStore.setState({ transcript: output.transcript });
-  return output?.transcript;
+  const performed = orrery.session.act([action], at >= end.at).then(async () => {
+    const output = player.output === earlier ? null : await player.output;
+    if (output !== null) consoleStore.setState({ transcript: output.transcript });
+    return output?.transcript;
+  });
+  latestAction = performed;
+  consoleStore.setState({ isComputing: true });
+  const finish = () => latestAction === performed && consoleStore.setState({ isComputing: false });
+  orrery.session.waitForEdits().then(finish, finish);
+  return performed;
 }
 
-/** Ctrl+C. */
-export async function interruptCommand(orrery: Orrery, { member }: TranscriptEntry): Promise<void> {
+/** Returns the latest of the user's commands that is still running. */
+export function findRunning(transcript: ConsoleState['transcript']): TranscriptEntry | undefined {
+  return transcript?.findLast(({ isRunning, source }) => isRunning && source === '');
+}
+
+/**
+ * Ctrl+C. It drops the lines that wait, and stops the running command or a wait for the clock. A
+ * replay is stopped only if no line waits for it.
+ */
+export async function interrupt(orrery: Orrery): Promise<void> {
+  const { playback } = orrery.store.getState();
+  const hasWaitingLine = stopLine !== null;
+  stopLine?.();
   consoleStore.setState({ queuedLines: [] });
+  if (isReplaying(playback) && hasWaitingLine) return;
+  if (playback.state === 'seeking' && playback.ahead !== undefined) {
+    orrery.session.cancelSeek();
+    if (isReplaying(playback)) return;
+  }
+  // A line that has just been sent is not in the transcript yet.
+  await latestAction.catch(() => undefined);
+  const running = findRunning(consoleStore.getState().transcript);
+  if (running === undefined || running.prompt !== undefined) return;
+  await interruptCommand(orrery, running);
+}
+
+export async function interruptCommand(orrery: Orrery, { member }: TranscriptEntry): Promise<void> {
+  getStepPlayer(orrery).stopWaiting();
   await performAction(
     orrery,
     member === '' ? { do: 'interrupt' } : { do: 'quit', client: VIEWER_CLIENT, signal: 'INT' },

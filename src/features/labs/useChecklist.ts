@@ -5,6 +5,7 @@ import { useIsPaused, useLatestQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Checklist, Lab } from '../../scenario/labs/types';
 import type { UserAction } from '../../scenario/types';
+import { isReplaying } from '../../store/playback';
 import { getPresentTime, isCatchingUp } from '../../store/steps';
 
 /** Time between queries during playback. */
@@ -36,7 +37,10 @@ export function useChecklist(lab: Lab): ChecklistState {
   const isPaused = useIsPaused() || settledAt !== null;
   const isReady = useOrreryState(
     ({ run, playback, instant }) =>
-      run !== null && playback.state !== 'loading' && instant.at >= lab.start,
+      run !== null &&
+      playback.state !== 'loading' &&
+      !isReplaying(playback) &&
+      instant.at >= lab.start,
   );
   const step = useOrreryState(({ instant }) => settledAt ?? instant.step);
   // A query is lost if the worker is replaced.

@@ -9,6 +9,8 @@ export interface SeekQueue {
   readonly busy: boolean;
   /** Call when more of the run has been computed, to retry a waiting seek. */
   resume(): void;
+  /** Shows how far the run has got, unless the waiting seek can go ahead. */
+  preview(): void;
   /** Clears the queue. */
   cancel(): void;
   /** Resolves when the queue is empty and no seek is in progress. */
@@ -77,6 +79,10 @@ export function createSeekQueue({ seek, isComputed, onFrame, onError }: SeekQueu
       return isSeeking || queue.length > 0;
     },
     resume: start,
+    preview() {
+      if (!isSeeking) queue.unshift('computed');
+      start();
+    },
     cancel() {
       queue = [];
       notifyIfIdle();

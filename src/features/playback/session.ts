@@ -12,7 +12,7 @@ import {
 import { clearAnswers } from '../../store/guesses';
 import { applyFrame, applyGrowth, EMPTY_INSTANT } from '../../store/instant';
 import { EMPTY_TIMELINE } from '../../store/loadedRun';
-import { isPlaying, reducePlayback } from '../../store/playback';
+import { isPlaying, isReplaying, reducePlayback } from '../../store/playback';
 import { canExtendRun, MAX_EXTENDED_MICROS, withRunEnd } from '../../store/runExtension';
 import type {
   Branching,
@@ -57,6 +57,10 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
   /** The initial target, if it had not been computed when the run was opened. */
   let deferredTarget: SeekTarget | null = null;
   let latestTarget: SeekTarget | null = null;
+  /** Resolves when a stored picture has given way to the run's own. */
+  let storedPicture: Promise<void> | undefined;
+  /** Whether the run crashed on its way to that target. */
+  let wasReplaying = false;
   let stepControls: StepControls | null = null;
   const getStepControls = () => stepControls;
   const playbackLoop = createPlaybackLoop({
@@ -70,15 +74,17 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
   const { play, syncLoop } = playbackLoop;
 
   function onError(error: unknown): void {
+    wasReplaying = isReplaying(store.getState().playback);
     dispatchPlayback(store, { type: 'BROKE', ...describeError(error) });
     syncLoop();
   }
 
-  function seek(target: SeekTarget, keepsPresent = false): void {
+  function seek(target: SeekTarget, keepsPresent = false, replayTo?: SeekTarget): void {
     if (seekQueue === null || store.getState().playback.state === 'broken') return;
     dispatchPlayback(store, {
       type: 'SEEK',
       ahead: getTimeToCompute(store.getState(), target, getSeekLimit(target)),
+      replayTo,
     });
     // The terminal has shown the present, so an action before it must start a branch.
     playbackLoop.startAt(
@@ -139,6 +145,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
           branch: forest.current,
           otherBranches: Object.fromEntries(others.map(({ name, actions }) => [name, actions])),
           breaks: store.getState().marks.breakpoints,
+          ...(moment === lastOptions?.moment && input.actions.length > 0 && { isReplay: true }),
         },
         {
           onProgress: (grownRun) => {
@@ -180,7 +187,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
         instant,
         playback: reducePlayback(state.playback, { type: 'LOADED' }),
       }));
-      if (isTargetPending) seek(moment, true);
+      if (isTargetPending) seek(moment, true, input.actions.length > 0 ? moment : undefined);
       return true;
     } catch (error) {
       if (requestId === latestRequestId) onError(error);
@@ -281,7 +288,11 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       const input = run?.input ?? lastOptions.input;
       // The run may have crashed before reaching its initial target.
       const pendingTarget =
-        run === null ? lastOptions.moment : instant.at === 0 ? deferredTarget : null;
+        run === null
+          ? lastOptions.moment
+          : instant.at === 0 || wasReplaying
+            ? deferredTarget
+            : null;
       await open({
         ...lastOptions,
         input,
@@ -323,6 +334,14 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       seekQueue?.cancel();
       dispatchPlayback(store, { type: 'CANCEL' });
     },
+    preview(picture) {
+      if (picture === undefined) return seekQueue?.preview();
+      storedPicture = openPromise.then(async () => {
+        await seekQueue?.waitUntilSettled();
+        storedPicture = undefined;
+      });
+      store.setState(({ instant }) => ({ instant: { ...instant, ...picture } }));
+    },
     follow(newActions, now) {
       store.setState(({ run, branches }) => {
         if (run === null) return {};
@@ -351,7 +370,8 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     scrubEnd() {
       playbackLoop.scrub(false);
     },
-    query: (name, request) => player.query(name, request),
+    query: (name, request) =>
+      storedPicture?.then(() => player.query(name, request)) ?? player.query(name, request),
     async waitUntilSettled() {
       await openPromise;
       await branching.waitForEdits();

@@ -10,7 +10,7 @@ import { listStepIds } from '../../scenario/stepIds';
 import type { BranchSet } from '../../store/branches';
 import { getScenarioBranches } from '../../store/branches';
 import { getListedPanels } from '../../store/panelSelectors';
-import { reducePlayback } from '../../store/playback';
+import { isReplaying, reducePlayback } from '../../store/playback';
 import { formatSelection } from '../../store/selection';
 import { findRootWorkload } from '../../store/selectors';
 import type { AddressBar, OpenExtras } from '../../store/services/addressBar';
@@ -21,7 +21,6 @@ import { DIALOGS_CLOSED } from '../../store/view';
 import { getStepLabels } from '../lesson/trackSegments';
 import type { LiveRun } from './liveRun';
 import { formatPanelNames, type LinkResolution, resolveLink, withVersionNote } from './resolveLink';
-import { verifyLink } from './verifyLink';
 
 /** The subset of `window` that is used. */
 interface BrowserWindow {
@@ -42,6 +41,7 @@ const WRITE_DEBOUNCE_MS = 400;
 /** Packing imports every action definition, which home and lessons do not need. */
 const loadPacking = lazyImport(() => import('../../scenario/packBranches'));
 const loadMigrations = lazyImport(() => import('../../scenario/olderDocuments'));
+const loadVerification = lazyImport(() => import('./verifyLink'));
 // Registered for prefetching, so that short links open after the network drops.
 lazyImport(() => import('../../protocols/link/commandCoder'));
 
@@ -143,11 +143,15 @@ export function createAddressBar({
     } else await session.open(openOptions);
     if (!isCurrent()) return;
     if (liveRun !== null) followLiveRun(liveRun);
+    // Only a fingerprint or an event's number can differ from the run.
+    if (!openOptions || !(openOptions.expectedFingerprint || 'step' in Object(openOptions.moment)))
+      return;
     // Verification fails if the run is closed first, which needs no message.
-    if (openOptions !== null)
-      await verifyLink({ store, session, isCurrent }, openOptions, rest.linkedAt).catch(
-        () => undefined,
-      );
+    await loadVerification()
+      .then(({ verifyLink }) =>
+        verifyLink({ store, session, isCurrent }, openOptions, rest.linkedAt),
+      )
+      .catch(() => undefined);
   }
 
   /** Plays a live run as it progresses, until the user pauses. */
@@ -268,7 +272,7 @@ export function createAddressBar({
       else browserWindow.location.hash = hash;
     },
     async getMomentLink() {
-      session.pause();
+      if (!isReplaying(store.getState().playback)) session.pause();
       // Wait for pending changes to the run.
       await waitUntilLoaded(store);
       await session.waitUntilSettled();

@@ -1,4 +1,5 @@
 import { formatLink } from '../../protocols/link/link';
+import { isReplaying } from '../../store/playback';
 import type { AddressBar } from '../../store/services/addressBar';
 import type { State, Store } from '../../store/store';
 import { buildLink } from './addressBar';
@@ -43,7 +44,9 @@ export function savePositionOnLeave(store: Store, address: AddressBar): void {
         .replace(/([?&]t=)[^&]*/, `$1${(store.getState().instant.at / 1e6).toFixed(6)}s`);
       const lastPosition: LastPosition = { hash: window.location.hash, to };
       // While steps play, the URL has their result and not the instant on screen.
-      const isInUrl = address.isUpToDate() && store.getState().playback.state !== 'playing';
+      const { playback } = store.getState();
+      const isInUrl =
+        isReplaying(playback) || (address.isUpToDate() && playback.state !== 'playing');
       try {
         if (type === 'pageshow' || to === '' || isInUrl)
           sessionStorage.removeItem(LAST_POSITION_KEY);

@@ -5,7 +5,8 @@ import type { SeekTarget } from '../../player/types';
 import { ENGINE } from '../../protocols/link/link';
 import type { LinkAdjustment, LinkNoticeData } from '../../store/appLocation';
 import type { OpenRunOptions, Session } from '../../store/services/session';
-import type { State, Store } from '../../store/store';
+import type { Store } from '../../store/store';
+import { isAtMoment } from '../playback/isAtMoment';
 
 interface VerifyDeps {
   readonly store: Store;
@@ -78,14 +79,4 @@ export async function verifyLink(
       }
     : { kind: 'adjusted', adjustments: [...adjustments, moved] };
   store.setState({ place: { ...place, notice } });
-}
-
-/** A run that has become shorter stops at its end. */
-function isAtMoment({ instant, run }: State, moment: SeekTarget): boolean {
-  if (typeof moment !== 'object') return false;
-  const lastStep = run?.isComplete ? instant.end.step : Number.POSITIVE_INFINITY;
-  return (
-    ('at' in moment && moment.at === instant.at) ||
-    ('step' in moment && Math.min(moment.step ?? -1, lastStep) === instant.step)
-  );
 }

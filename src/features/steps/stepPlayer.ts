@@ -12,7 +12,7 @@ import {
   type StepStop,
 } from '../../player/stepTiming';
 import type { CursorMove } from '../../player/types';
-import { getConsoleTool } from '../../scenario/runEnd';
+import { FIRST_OUTPUT_MICROS, getConsoleTool } from '../../scenario/runEnd';
 import type { UserAction } from '../../scenario/types';
 import type { AnyAction } from '../../sim/cluster/dispatch';
 import { getVisibleTimes } from '../../store/loadedRun';
@@ -24,7 +24,6 @@ import { changeView, getUserActions, type State, type Store } from '../../store/
 import {
   cutAtLongWait,
   cutAtTime,
-  FIRST_OUTPUT_MICROS,
   type Output,
   queryLatestSteps,
   queryOutput,
@@ -57,6 +56,8 @@ export class StepPlayer implements StepControls {
   nextTime: number | null = null;
   /** The first output of the latest action. */
   output: Promise<Output | null> = Promise.resolve(null);
+  /** Gives up computing when the latest command ends, so that the next action need not wait. */
+  stopWaiting: () => void = () => {};
   private outputAction: UserAction | undefined;
 
   constructor(
@@ -125,7 +126,13 @@ export class StepPlayer implements StepControls {
       let { end } = (await this.output) ?? { end: at };
       reach(Math.max(at, end ?? at + FIRST_OUTPUT_MICROS));
       if (end === null && tool !== null) {
-        end = await session.query('commandEnd', { tool, within: Number.MAX_SAFE_INTEGER });
+        const found = await new Promise<number | null | 'stopped'>((resolve, reject) => {
+          this.stopWaiting = () => resolve('stopped');
+          const within = Number.MAX_SAFE_INTEGER;
+          session.query('commandEnd', { tool, within }).then(resolve, reject);
+        });
+        if (found === 'stopped') return;
+        end = found;
         if (end !== null) reach(Math.max(at, end));
       }
       const command = await queryLatestSteps(store, session, (until, stepsSoFar) => {

@@ -3,14 +3,12 @@
 import type { CommandSteps, Step } from '../../explain/steps/types';
 import { listStops } from '../../player/stepTiming';
 import type { TranscriptEntry } from '../../player/types';
-import { getConsoleTool } from '../../scenario/runEnd';
+import { FIRST_OUTPUT_MICROS, getConsoleTool } from '../../scenario/runEnd';
 import type { UserAction } from '../../scenario/types';
 import { canExtendRun } from '../../store/runExtension';
 import type { Session } from '../../store/services/session';
 import type { State, Store } from '../../store/store';
 
-/** A command that takes longer first shows the output of this much time. */
-export const FIRST_OUTPUT_MICROS = 500_000;
 /** A shorter wait passes by itself, such as the one until a silent node is NotReady. */
 const LONG_WAIT_MICROS = 90e6;
 

@@ -7,6 +7,7 @@ import { useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import type { RunFailure } from '../../player/types';
+import { isReplaying } from '../../store/playback';
 import { runNoticeTexts } from './runNoticeTexts';
 
 /** A limit ended the run. The part that was computed can still be explored. */
@@ -55,10 +56,12 @@ function ComputingNotice({ until }: { until: number }) {
   const { session } = useOrrery();
   const labels = runNoticeTexts[useOrreryState(({ view }) => view.lang)];
   const computedUntil = useOrreryState(({ run }) => run?.computedUntil ?? 0);
-  const shownAt = useOrreryState(({ instant }) => instant.at);
+  const isNear = useOrreryState(
+    ({ instant, playback }) => until - (isReplaying(playback) ? 0 : instant.at) <= NEAR_MICROS,
+  );
   const text = labels.computing(formatRunTime(until));
   return (
-    <div className="notice run-progress" data-near={until - shownAt <= NEAR_MICROS} role="status">
+    <div className="notice run-progress" data-near={isNear} role="status">
       <span>{text}</span>
       <progress value={Math.min(1, computedUntil / until)} aria-label={text} />
       <button type="button" className="link" onClick={() => session.cancelSeek()}>

@@ -1,5 +1,6 @@
 /** The page of a Kubernetes, Raft or CAP run. */
 
+import { useEffect } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
@@ -11,6 +12,7 @@ import { Notice } from '../notices/Notice';
 import { goToPreviousPage, isSearchResult } from '../playback/lessonSteps';
 import { switchToLesson } from '../playback/switchMode';
 import { ClusterChip } from '../releases/ClusterChip';
+import { saveLastSessions } from '../share/lastSession';
 import { Header } from './Header';
 import { RunMenu } from './RunMenu';
 import { Workspace } from './Workspace';
@@ -19,6 +21,8 @@ const ScenarioWarnings = lazyComponent(() => import('../notices/ScenarioWarnings
 const Challenge = lazyComponent(() => import('../lesson/Challenge'));
 
 export default function RunPage() {
+  const { store } = useOrrery();
+  useEffect(() => saveLastSessions(store), [store]);
   const lang = useOrreryState(({ view }) => view.lang);
   const title = useOrreryState(({ run }) => run?.input.scenario.title);
   const otherLang = useOrreryState(({ view }) => getSecondLang(view, title));

@@ -3,7 +3,7 @@
 import '../../styles/actions.css';
 import '../notices/notices.css';
 import './workspace.css';
-import type { ReactNode } from 'react';
+import { type ReactNode, useLayoutEffect } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { chooseVariant, getWindowSize } from '../../hooks/pageLayout';
 import { RenderSlotContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -12,6 +12,7 @@ import { useTranslate } from '../../hooks/useTexts';
 import type { LayoutVariant } from '../../scenario/panel';
 import { getStagePanel, hasMap, listSwitchPanels, showMainPanel } from '../../store/panelSelectors';
 import { BatchNotice } from '../notices/BatchNotice';
+import { showReplays } from '../playback/replay';
 import StepSentence from '../steps/StepSentence';
 import Transport from '../timeline/Transport';
 import { Dock, type DockPlace, type Slide } from './Dock';
@@ -72,7 +73,8 @@ export function Workspace(props: WorkspaceProps) {
     compact,
   } = props;
   const translate = useTranslate();
-  const { labRules } = useOrrery();
+  const { store, session, labRules } = useOrrery();
+  useLayoutEffect(() => showReplays({ store, session }), [store, session]);
   const [ref, size] = useSize<HTMLDivElement>();
   const { width, height } = size ?? getWindowSize();
   const variant = useOrreryState(({ view }) => chooseVariant(width, view.theme));

@@ -4,10 +4,9 @@ import { type Action, dispatchAction } from '../../actions/registry';
 import type { Dispatch } from '../../sim/cluster/dispatch';
 import type { Micros } from '../../sim/kernel/types';
 import type { KubectlCommand } from '../../sim/kubectl/types';
+import { isSetupLine, SETUP_PREFIX } from './setupLine';
 import type { Lab, LabPart, TimedAction } from './types';
 
-/** Starts the line of a part's setup. The transcript leaves it out, because it shows the fault. */
-const SETUP_PREFIX = ': setup; ';
 /** The checks of a part are run again for at most this many of the times that it was left. */
 const MAX_LEAVING_TIMES = 8;
 
@@ -63,8 +62,6 @@ export function findSetupProblem(
 }
 
 export const quoteForShell = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
-
-export const isSetupLine = (line: string): boolean => line.startsWith(SETUP_PREFIX);
 
 /** With `files`, a line runs on the terminal's first machine, wherever the student has gone. */
 export function listSetupActions({ setup, foreground }: LabPart) {

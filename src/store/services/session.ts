@@ -7,6 +7,7 @@ import type { BreakSpec, CursorMove, Player, ProofClaim, SeekTarget } from '../.
 import type { RunInput, UserAction } from '../../scenario/types';
 import type { AnyAction } from '../../sim/cluster/dispatch';
 import type { BranchSet } from '../branches';
+import type { Instant } from '../instant';
 import type { Selection } from '../selection';
 import type { Bookmark } from '../timelineMarks';
 
@@ -32,6 +33,11 @@ export interface Session extends LessonSteps, Branching {
   setStepControls(controls: StepControls | null): void;
   /** Cancels a seek that is waiting for the run to be computed. */
   cancelSeek(): void;
+  /**
+   * While a run replays, shows the furthest moment that is known, or else a stored picture of its
+   * target. Queries then wait for the target, because their answers would not fit the picture.
+   */
+  preview(picture?: Pick<Instant, 'at' | 'objects'>): void;
   scrubStart(): void;
   scrubEnd(): void;
   /** Updates a live run with the actions performed since the last call and its current time. */

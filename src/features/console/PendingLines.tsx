@@ -1,0 +1,68 @@
+/** The lines that have no output yet: those that a replay has not reached, and those just entered. */
+
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { TranscriptEntry } from '../../player/types';
+import { isSetupLine } from '../../scenario/labs/setupLine';
+import type { UserAction } from '../../scenario/types';
+import { withProgramName } from '../../sim/etcd/ctl/commandText';
+import { isReplaying } from '../../store/playback';
+import { consoleStore } from './consoleController';
+import { CommandText } from './TranscriptItem';
+import { useShellPrompt } from './useShellPrompt';
+
+/** As many as the transcript holds. */
+const MAX_REPLAYED_LINES = 200;
+
+type Transcript = readonly TranscriptEntry[] | undefined;
+
+export function PendingLines({ transcript }: { readonly transcript: Transcript }) {
+  const isReplay = useOrreryState(({ playback }) => isReplaying(playback));
+  // A line that makes the run start over is among the replayed ones.
+  const enteredLine = useStore(consoleStore, (state) =>
+    isReplay && state.isComputing ? null : state.enteredLine,
+  );
+  const queuedLines = useStore(consoleStore, (state) => state.queuedLines);
+  const replayed = useReplayedLines(transcript);
+  const entered = [enteredLine ?? [], queuedLines].flat().map(({ command }) => command);
+  const lastEntry = transcript?.at(-1);
+  const shellPrompt = useShellPrompt();
+  const prompt = lastEntry?.prompt || (shellPrompt && `${shellPrompt} `);
+  return [...replayed, ...entered].map((line, i) => (
+    <div
+      // biome-ignore lint/suspicious/noArrayIndexKey: the same line can be there twice
+      key={i}
+      className="tty-line tty-pending"
+      data-replayed={i < replayed.length || undefined}
+      // A line may change the prompt of those after it.
+      data-prompt={i === 0 ? prompt : undefined}
+    >
+      <CommandText line={line} />
+    </div>
+  ));
+}
+
+function useReplayedLines(transcript: Transcript): readonly string[] {
+  const actions = useOrreryState(({ run }) => run?.input.actions);
+  const until = useOrreryState(({ playback }) =>
+    playback.state === 'seeking' && isReplaying(playback) ? playback.ahead : undefined,
+  );
+  // The list stays after the replay, until the transcript has caught up.
+  const [last, setLast] = useState({ until, transcript, actions });
+  if (until !== undefined && (last.until !== until || last.transcript !== transcript))
+    setLast({ until, transcript, actions });
+  const isStale = last.transcript === transcript && last.actions === actions;
+  const to = until ?? (isStale ? last.until : undefined);
+  if (to === undefined || actions === undefined) return [];
+  const from = transcript?.at(-1)?.since ?? -1;
+  return actions
+    .filter(({ at }) => at > from && at <= to)
+    .flatMap(listLines)
+    .slice(-MAX_REPLAYED_LINES);
+}
+
+function listLines({ action }: UserAction): string[] {
+  if (action.do === 'etcdctl') return [withProgramName(action.command)];
+  return action.do === 'kubectl' && !isSetupLine(action.command) ? [action.command] : [];
+}

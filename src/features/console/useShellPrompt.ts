@@ -1,0 +1,16 @@
+import { useStore } from 'zustand';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { consoleStore } from './consoleController';
+
+/** Returns the shell's prompt for the next line, unless that is `$`. */
+export function useShellPrompt(): string | undefined {
+  const firstNode = useOrreryState(
+    ({ run }) => run?.input.scenario.cluster.kube?.controlPlane?.terminal,
+  );
+  const latestPrompt = useStore(
+    consoleStore,
+    ({ transcript, storedTranscript }) =>
+      (storedTranscript ?? transcript)?.findLast(({ nextPrompt }) => nextPrompt)?.nextPrompt,
+  );
+  return latestPrompt ?? (firstNode && `root@${firstNode}:~#`);
+}

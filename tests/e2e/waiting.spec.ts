@@ -1,0 +1,69 @@
+import type { Page } from '@playwright/test';
+import { expect, open, snapshot, test } from './support/test';
+
+const PLAYGROUND = '#/s/playground?lang=en';
+const CREATE = 'kubectl create deployment web --image=nginx';
+const SLOW = { timeout: 60_000 };
+
+async function enter(page: Page, line: string): Promise<void> {
+  await page.locator('[data-console] textarea').fill(line);
+  await page.keyboard.press('Enter');
+}
+
+/** From now on, workers get the page's calls only when the returned function is called. */
+async function holdWorker(page: Page): Promise<() => Promise<unknown>> {
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    const held: (() => void)[] = [];
+    Worker.prototype.postMessage = function (message) {
+      if (message.call === 'ping') postMessage.call(this, message);
+      else held.push(() => postMessage.call(this, message));
+    };
+    const release = () => {
+      Worker.prototype.postMessage = postMessage;
+      for (const send of held) send();
+    };
+    addEventListener('release', release, { once: true });
+  });
+  return () => page.evaluate(() => dispatchEvent(new Event('release')));
+}
+
+test('a line shows while the worker is silent, and Ctrl+C stops it', async ({ page }) => {
+  await open(page, PLAYGROUND);
+  const release = await holdWorker(page);
+  await enter(page, 'sleep 3000');
+  await expect(page.locator('.tty-pending')).toHaveText('sleep 3000');
+  await expect(page.locator('.tty-progress progress')).toBeVisible();
+  await page.keyboard.press('Control+c');
+  await release();
+  await expect(page.locator('.tty-entry')).toContainText('^C', SLOW);
+  await expect(page.locator('.tty-pending, .tty-progress')).toHaveCount(0, SLOW);
+  expect((await snapshot(page)).end.at).toBeLessThan(3_000e6);
+});
+
+test('work survives a reload and a closed tab', async ({ reloading: page }) => {
+  test.slow();
+  await open(page, PLAYGROUND);
+  await enter(page, CREATE);
+  await enter(page, 'sleep 400');
+  await expect(page).toHaveURL(/[?&]t=4\d\d/, SLOW);
+  // No frame of the terminal may lack the earlier output.
+  await page.addInitScript(() => {
+    const check = () => {
+      const text = document.querySelector('[data-console] [role=log]')?.textContent;
+      if (text?.includes('web created') === false) sessionStorage.setItem('gap', text);
+      requestAnimationFrame(check);
+    };
+    check();
+  });
+  await page.reload();
+  await enter(page, 'kubectl get deployment web');
+  await expect(page.locator('[data-command]').last()).toContainText('1/1', SLOW);
+  expect(await page.evaluate(() => sessionStorage.getItem('gap'))).toBeNull();
+
+  const tab = await page.context().newPage();
+  await open(tab, PLAYGROUND);
+  await tab.getByRole('link', { name: /Continue your last session 3 commands/ }).click();
+  await expect(tab.locator('[data-command]').last()).toContainText('1/1', SLOW);
+  await tab.close();
+});
