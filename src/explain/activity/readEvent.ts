@@ -6,6 +6,7 @@ import { getEntityKind } from '../../sim/cluster/hosts';
 import type { ScriptBody } from '../../sim/kernel/script';
 import type { ApiRequest } from '../../sim/kube/api';
 import { ETCD_READERS, LAB_READERS } from './etcdReaders';
+import { KUBEADM_READERS } from './kubeadmReaders';
 import { KUBERNETES_READERS, readStoredObject, readWarningEvent } from './kubernetesReaders';
 import { MACHINE_READERS } from './machineReaders';
 import type { ReaderContext } from './types';
@@ -29,7 +30,8 @@ export function readEvent(ctx: ReaderContext): void {
         : KUBERNETES_READERS;
   for (const { reason, data, about } of event.notes)
     if (reason === 'stored' && isKubernetes) readStoredObject(data, ctx);
-    else (readers[reason] ?? MACHINE_READERS[reason])?.(data, ctx, about);
+    else
+      (readers[reason] ?? MACHINE_READERS[reason] ?? KUBEADM_READERS[reason])?.(data, ctx, about);
 }
 
 function readAction(ctx: ReaderContext): void {

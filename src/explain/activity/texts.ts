@@ -11,6 +11,7 @@ import type { LocalizedText } from '../../i18n/text';
 import { STALL_TEXTS, WAIT_TEXTS } from '../steps/stallTexts';
 import { WORK_TEXTS } from '../steps/workTexts';
 import { ETCD_TEXTS } from './etcdTexts';
+import { KUBEADM_TEXTS } from './kubeadmTexts';
 import { KUBERNETES_TEXTS } from './kubernetesTexts';
 import { MACHINE_TEXTS } from './machineTexts';
 
@@ -24,6 +25,7 @@ export interface ActivityText extends LocalizedText {
 const TEXTS = {
   ...KUBERNETES_TEXTS,
   ...MACHINE_TEXTS,
+  ...KUBEADM_TEXTS,
   ...ETCD_TEXTS,
   ...WORK_TEXTS,
   ...STALL_TEXTS,

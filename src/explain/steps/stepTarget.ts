@@ -1,5 +1,6 @@
 /** Chooses what a click on a step opens. */
 
+import { isKubeadmActivity } from '../activity/kubeadmReaders';
 import { MACHINE_TEXTS } from '../activity/machineTexts';
 import { diffObjects } from '../follow/diffObjects';
 import type { StepComponent, StepTarget } from './types';
@@ -30,7 +31,7 @@ export function getStepTarget(work: Work): StepTarget {
   const object = change?.isRemoval ? undefined : objects.find((id) => id.startsWith('pod/'));
   const isEntity = entity.includes('/');
   const panel =
-    activity.kind in MACHINE_TEXTS
+    activity.kind in MACHINE_TEXTS || isKubeadmActivity(activity)
       ? 'machines'
       : entity.startsWith('cloud/')
         ? 'cloud'

@@ -84,6 +84,7 @@ const REFUSALS: readonly ActivityKind[] = [
   'bindingRejected',
   'memberDown',
   'containerExited',
+  'kubeadmBlocked',
 ];
 const STALLS: readonly ActivityKind[] = [
   'unschedulable',

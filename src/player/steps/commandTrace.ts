@@ -1,6 +1,7 @@
 /** Reads the events after a command once, and collects the work that follows from it. */
 
 import { CAUSE_RULES, FAULTS, REPAIRS } from '../../explain/activity/causeRules';
+import { isKubeadmActivity } from '../../explain/activity/kubeadmReaders';
 import { isMachineActivity } from '../../explain/activity/machineReaders';
 import type { ActivityEntry } from '../../explain/activity/types';
 import { isSystemName } from '../../explain/podNames';
@@ -23,6 +24,7 @@ import {
 import { getPhase, readOwnService, readWrite, refinePodActivity, UserRequests } from './apiWork';
 import { CommandScope } from './commandScope';
 import { continuesCommand, REQUEST_GAP_MICROS } from './findCommand';
+import { summarizeKubeadm } from './kubeadmWork';
 import { LeaseEffects } from './leaseWork';
 import { createMachineWork, MachineEffects } from './machineWork';
 import { findRejections } from './obstacles';
@@ -179,7 +181,11 @@ export class CommandTrace {
   /** Returns the work so far, followed by what it waits for. */
   listWork(): Work[] {
     const work = this.listAllWork();
-    return this.machines.isActive ? this.machines.summarize(this.history, work) : work;
+    const others = work.filter(({ activity }) => !isKubeadmActivity(activity));
+    return (
+      summarizeKubeadm(work) ??
+      (this.machines.isActive ? this.machines.summarize(this.history, others) : others)
+    );
   }
 
   private listAllWork(): Work[] {
@@ -294,10 +300,12 @@ export class CommandTrace {
   }
 
   private endsLine({ to, notes }: SimEvent): boolean {
-    const [delivery] = this.deliveries;
-    if (to !== delivery?.to) return false;
-    const line = delivery.notes.find(({ data }) => 'number' in data)?.data.number;
-    return notes.some(({ reason, data }) => reason === 'ended' && data.number === line);
+    if (to !== this.deliveries[0]?.to) return false;
+    return notes.some(({ reason, data }) => reason === 'ended' && data.number === this.lineNumber);
+  }
+
+  private get lineNumber(): unknown {
+    return this.deliveries[0]?.notes.find(({ data }) => 'number' in data)?.data.number;
   }
 
   private readAction(event: SimEvent): void {
@@ -452,6 +460,11 @@ export class CommandTrace {
     const { activity } = entry;
     const { kind, names = [], values } = activity;
     if (REPLACED_KINDS.test(kind)) return;
+    if (isKubeadmActivity(activity)) {
+      if (activity.latest?.number === this.lineNumber)
+        this.addWork(createMachineWork(event, activity));
+      return;
+    }
     if (this.isOtherTrouble(entry)) {
       scope.set(event.id, false);
       return;

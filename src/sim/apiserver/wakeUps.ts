@@ -54,6 +54,7 @@ const SECRET_PREFIX = '/registry/secrets/';
 /** The kinds whose controllers start with their first object, by key prefix. */
 const TOPICS_BY_PREFIX = new Map<string, WakeUp['topic']>([
   [certificateRequestKind.prefix, 'certificates'],
+  ['/registry/secrets/kube-system/bootstrap-token-', 'bootstrapTokens'],
   [volumeAttributesClassKind.prefix, 'attributesClasses'],
   ['/registry/validatingadmissionpolicies/', 'policies'],
   [serviceCidrKind.prefix, 'serviceCidrs'],

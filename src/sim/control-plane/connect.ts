@@ -27,6 +27,19 @@ export function formatDialError(host: string, port: number, isKnownHost: boolean
     : `dial tcp: lookup ${host}: no such host`;
 }
 
+/** Returns the address that the text of /etc/hosts gives a name other than a machine's, or the name. */
+export function resolveName(
+  spec: ControlPlaneSpec,
+  hostsFile: string | undefined,
+  name: string,
+): string {
+  if (resolveHost(spec, '', name).length > 0) return name;
+  const lines = (hostsFile ?? '')
+    .split('\n')
+    .map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
+  return lines.find((words) => words.includes(name, 1))?.[0] ?? name;
+}
+
 /** `from` is the client's machine. An Error is one that client-go reports before any request. */
 export function connect(
   config: ClientConfig,
@@ -44,7 +57,8 @@ export function connect(
   const certificate =
     config.certificate === '' ? null : loadKeyPair(config.certificate, config.key);
   if (certificate instanceof Error) return certificate;
-  const hosts = resolveHost(spec, from, url.host);
+  const host = resolveName(spec, config.hostsFile, url.host);
+  const hosts = resolveHost(spec, from, host);
   const servers = spec.machines
     .filter(({ name, role }) => role !== 'worker' && hosts.includes(name))
     .map(({ name }) => getComponentId('kube-apiserver', name));
@@ -52,8 +66,9 @@ export function connect(
     credentials: certificate ? { certificate } : config.token ? { token: config.token } : null,
     endpoint: {
       ...url,
+      host,
       servers,
-      dialError: servers.length > 0 ? '' : formatDialError(url.host, url.port, hosts.length > 0),
+      dialError: servers.length > 0 ? '' : formatDialError(host, url.port, hosts.length > 0),
       serverName: config.serverName || url.host,
       authorities: config.isInsecure ? null : authorities,
     },

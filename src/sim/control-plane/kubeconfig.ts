@@ -13,6 +13,8 @@ export interface ClientConfig {
   readonly key: string;
   readonly token: string;
   readonly namespace: string;
+  /** The text of the client's /etc/hosts. */
+  readonly hostsFile?: string;
 }
 
 /** What a client has if it is given only a server. */
@@ -130,6 +132,7 @@ export function loadKubeconfig(
     context.cluster,
   );
   if (errors.length > 0) return new Error(`invalid configuration: ${formatAggregate(errors)}`);
+  const hostsFile = readFile('/etc/hosts');
   return {
     server: cluster.server ?? '',
     serverName: cluster['tls-server-name'] ?? '',
@@ -139,5 +142,6 @@ export function loadKubeconfig(
     key,
     token: user.token ?? '',
     namespace: context.namespace ?? '',
+    ...(typeof hostsFile === 'string' && { hostsFile }),
   };
 }

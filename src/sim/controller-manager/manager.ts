@@ -7,6 +7,7 @@ import {
   serviceAccountController,
 } from './controllers/accounts';
 import { attributesClassProtectionController } from './controllers/attributesClassProtection';
+import { bootstrapSigner, tokenCleaner } from './controllers/bootstrapTokens';
 import {
   csrApprovingController,
   csrCleanerController,
@@ -90,6 +91,8 @@ export const CONTROLLERS: readonly Controller[] = [
   policyStatusController,
   serviceCidrController,
   attributesClassProtectionController,
+  bootstrapSigner,
+  tokenCleaner,
 ];
 
 /**

@@ -227,6 +227,8 @@ const CONTROLLER_ALIASES = new Map(
     tokencleaner: 'token-cleaner',
   }),
 );
+/** `*` does not stand for these. */
+export const DISABLED_BY_DEFAULT = ['bootstrap-signer-controller', 'token-cleaner-controller'];
 /** Controllers that have no alias. */
 const UNALIASED_CONTROLLERS = [
   'device-taint-eviction',
@@ -250,6 +252,11 @@ export function toCanonicalControllerName(entry: string): string | null {
 }
 
 const stripMinus = (entry: string) => entry.replace(/^-/, '');
+
+/** Whether --controllers turns the controller on or off by name. */
+export function isControllerNamed(name: string, { controllers }: ManagerFlags): boolean {
+  return controllers.some((entry) => toCanonicalControllerName(stripMinus(entry)) === name);
+}
 
 function validateControllerNames(
   { controllers }: ManagerFlags,
@@ -278,5 +285,6 @@ export function isControllerEnabled(
       entry !== '*' &&
       (toCanonicalControllerName(stripMinus(entry)) ?? stripMinus(entry)) === canonicalName,
   );
-  return match === undefined ? controllers.includes('*') : !match.startsWith('-');
+  if (match !== undefined) return !match.startsWith('-');
+  return controllers.includes('*') && !DISABLED_BY_DEFAULT.includes(name);
 }

@@ -377,8 +377,8 @@ export type MemberBody =
   | { readonly type: 'LEADERLESS' }
   /** Timer of the auto-compaction. */
   | { readonly type: 'COMPACTOR' }
-  /** Empties the data directory. */
-  | { readonly type: 'WIPE' }
+  /** Empties the data directory. `keepsCopies`: files that were copied from it stay usable. */
+  | { readonly type: 'WIPE'; readonly keepsCopies?: true }
   | {
       readonly type: 'START';
       readonly clusterState?: ClusterState;

@@ -101,8 +101,9 @@ function followContainer(ctx: ProxyContext): boolean {
   const { boot, isFrozen, connection } = ctx.state;
   const { boots } = ctx.host.machine;
   // The rules are in the kernel's memory.
-  if (isFrozen && boot !== 0 && boot !== boots)
+  if (type === 'FLUSH' || (isFrozen && boot !== 0 && boot !== boots))
     ctx.state = { ...ctx.state, initialCache: EMPTY_CACHE };
+  if (type === 'FLUSH') return true;
   if (type === 'START' || type === 'RESUME') {
     ctx.state = { ...ctx.state, ...settings, isFrozen: false };
     if (boot === 0 && isFirstBoot({ state: ctx.host, now: ctx.now })) print(ctx, SYNCED_LINES);

@@ -76,7 +76,8 @@ function listIgnoredFields(text: string): string[] {
   const [own, usual] = [text, PROXY_CONFIG].map((yaml) => Object(readYaml(yaml)).value ?? {});
   return Object.keys(own).filter(
     (key) =>
-      !/^(mode|clientConnection|\w+BindAddress)$/.test(key) && !isSameJson(own[key], usual[key]),
+      !/^(mode|clientConnection|clusterCIDR|\w+BindAddress)$/.test(key) &&
+      !isSameJson(own[key], usual[key]),
   );
 }
 

@@ -9,6 +9,7 @@ export interface WakeUp extends Body {
   readonly type: 'WAKE_UP';
   readonly topic:
     | 'attributesClasses'
+    | 'bootstrapTokens'
     | 'certificates'
     | 'expansion'
     | 'nodeTtl'

@@ -1,6 +1,7 @@
 /** The simulated kubectl process: handles its messages and drives each command's tasks. */
 
 import type { CallOutput } from '../client/types';
+import type { ResponseBody } from '../etcd/types';
 import { assert } from '../kernel/assert';
 import type { Body } from '../kernel/types';
 import type { ApiClientMessage } from '../kube/api';
@@ -84,6 +85,7 @@ function handleEvent(ctx: KubectlContext): void {
     | LineCallback
     | CallOutput
     | DaemonOutputBody
+    | ResponseBody
     | NetworkResult<LineCallback>
     | ApiClientMessage
     | ApiStream
@@ -125,6 +127,9 @@ function handleEvent(ctx: KubectlContext): void {
       return;
     case 'CallOutput':
       consoleModule?.onEtcdOutput(ctx, body);
+      return;
+    case 'Response':
+      consoleModule?.onEtcdResponse(ctx, body);
       return;
     case 'INTERRUPT':
       consoleModule?.interruptLines(ctx);

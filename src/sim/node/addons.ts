@@ -43,12 +43,16 @@ const DNS_PORTS = [
 const tolerate = (key: string) => ({ key, operator: 'Exists', effect: 'NoSchedule' });
 
 /**
- * `kubeadm init` schedules CoreDNS before any worker joins. Here all nodes join at once, so rules
- * have that result. With several control plane nodes, they also keep the replicas apart.
+ * `kubeadm init` schedules CoreDNS before any worker joins. In a cluster that was made before the
+ * run all nodes join at once, so rules have that result, and keep the replicas apart if they can.
  */
-function placeCoreDns({ apiserver }: KubeSpec, matchLabels: object) {
+function placeCoreDns({ apiserver, controlPlane }: KubeSpec, matchLabels: object) {
   const preference = { matchExpressions: [{ key: CONTROL_PLANE_ROLE, operator: 'Exists' }] };
   const term = { labelSelector: { matchLabels }, topologyKey: 'kubernetes.io/hostname' };
+  const apart = {
+    preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: term }],
+  };
+  if (controlPlane?.isEmpty) return { affinity: { podAntiAffinity: apart } };
   return apiserver.names.length === 1
     ? {
         affinity: {
@@ -63,7 +67,7 @@ function placeCoreDns({ apiserver }: KubeSpec, matchLabels: object) {
       };
 }
 
-export function createCoreDns(kube: KubeSpec): Manifest[] {
+export function createCoreDns(kube: KubeSpec, clusterIP = CLUSTER_DNS_ADDRESS): Manifest[] {
   const labels = { 'k8s-app': 'kube-dns' };
   const container = {
     name: 'coredns',
@@ -80,7 +84,7 @@ export function createCoreDns(kube: KubeSpec): Manifest[] {
     tolerations: [{ key: 'CriticalAddonsOnly', operator: 'Exists' }, tolerate(CONTROL_PLANE_ROLE)],
     ...placeCoreDns(kube, labels),
   };
-  const service = { clusterIP: CLUSTER_DNS_ADDRESS, selector: labels, ports: DNS_PORTS };
+  const service = { clusterIP, selector: labels, ports: DNS_PORTS };
   return [
     ...createWorkload('Deployment', 'coredns', 'kube-dns', podSpec, {
       replicas: 2,

@@ -12,6 +12,7 @@ import { changePod } from '../kubelet/runtime/commands';
 import { limitEnd } from '../kubelet/runtime/podRun';
 import type { RuntimeContainer } from '../kubelet/types';
 import type { Signal } from '../shell/types';
+import { getHostFiles } from './access';
 import {
   callEntity,
   getSystem,
@@ -22,6 +23,7 @@ import {
   writeHostFiles,
 } from './context';
 import { findDaemon, signalDaemon, startDaemon } from './daemons';
+import { bootKernel } from './kernelFiles';
 import { getMainProcess } from './processTable';
 import type { MachineChange } from './types';
 import { controlUnit, dropUnits, listUnits, reloadUnits } from './units';
@@ -42,7 +44,10 @@ export function applyChange(ctx: MachineContext, change: MachineChange): void {
   else if (change.kind === 'daemonReload') reloadUnits(ctx);
   else if (change.kind === 'packages')
     updateSystem(ctx, { packages: { ...getSystem(ctx).packages, ...change.packages } });
-  else if ('uid' in change) {
+  else if (change.kind === 'image') {
+    const { machine } = ctx.state;
+    setHostState(ctx, { ...machine, images: machine.images.with(change.image, change.bytes) });
+  } else if ('uid' in change) {
     endContainers(ctx, change.uid, () => true, change.kind === 'removePod');
     setHostState(ctx, withoutSandbox(ctx.state.machine, change.uid));
   } else if ('id' in change) {
@@ -104,6 +109,7 @@ export function powerOn(ctx: MachineContext): void {
   const wasOff = machine.offSince !== null;
   if (wasOff) {
     recoverHost(ctx);
+    writeHostFiles(ctx, bootKernel(getHostFiles(ctx.state)));
     updateSystem(ctx, { bootedAt: ctx.now });
     reloadUnits(ctx);
     noteMachine(ctx, 'powerChanged', { isOn: true });

@@ -5,8 +5,9 @@ import { RecentMap } from '../kernel/recentMap';
 import type { Addon } from '../kube/api';
 import { formatReleaseVersion } from '../kube/release';
 import { createCoreDnsConfig, createProxyConfig } from '../kubeadm/init/addonConfig';
-import { createKubeadmObjects } from '../kubeadm/init/clusterObjects';
+import { BOOTSTRAP_RIGHTS, createKubeadmObjects } from '../kubeadm/init/clusterObjects';
 import { toKubeadmCluster } from '../kubeadm/init/fromScenario';
+import { createPackageFiles } from '../kubeadm/init/kubeletFiles';
 import { createNodeFiles } from '../kubeadm/init/nodeFiles';
 import { POD_NETWORK_IMAGE, POD_NETWORK_MANIFEST, POD_NETWORK_PATH } from '../kubeadm/podNetwork';
 import { getCoreDnsImage } from '../kubeadm/releases';
@@ -17,6 +18,7 @@ import type { ImageSpec, KubeletState } from '../kubelet/types';
 import type { ClusterSpec, KubeSpec } from '../settings/spec';
 import type { FileTree } from '../shell/types';
 import { createSystemWorkloads, getReleaseImage } from './addons';
+import { PREPARED_KERNEL_FILES } from './kernelFiles';
 import { listManifestFiles } from './manifestFiles';
 import { AGENT_FILES, CNI_FOLDER } from './networkConfig';
 import {
@@ -44,7 +46,7 @@ RestartSec=5
 WantedBy=multi-user.target
 `;
 const FOLDERS =
-  '/etc/systemd/system /etc/ssl/certs /mnt /opt /srv /usr/local/bin /var/lib/kubelet /var/log /var/tmp';
+  '/etc/apt/keyrings /etc/systemd/system /etc/ssl/certs /mnt /opt /srv /usr/local/bin /var/lib/kubelet /var/log /var/tmp';
 
 /** Ports, and assumed figures for an idle cluster: the image's MB, millicores and MiB in use. */
 const SYSTEM_PROGRAMS = [
@@ -79,6 +81,7 @@ function createSystemFiles(name: string, machines: readonly MachineSpec[]): File
   const texts = {
     '/etc/hostname': `${name}\n`,
     '/etc/hosts': hosts.map((host) => `${host.address}\t${host.name}\n`).join(''),
+    '/etc/passwd': 'root:x:0:0:root:/root:/bin/bash\n',
     '/etc/os-release': 'PRETTY_NAME="Debian GNU/Linux 13 (trixie)"\nID=debian\nVERSION_ID="13"\n',
     '/usr/lib/systemd/system/containerd.service': CONTAINERD_UNIT,
   };
@@ -138,12 +141,10 @@ function describeCluster(cluster: ClusterSpec, node: string) {
 const recentFiles = new RecentMap<string, FileTree>(32);
 
 function getKubeadmFiles(cluster: ClusterSpec, machine: MachineSpec): FileTree {
+  if (machine.role === 'spare' || cluster.kube?.controlPlane?.isEmpty) return {};
   const described = describeCluster(cluster, machine.name);
-  const hasJoined = machine.role !== 'spare' && !cluster.kube?.controlPlane?.isEmpty;
-  const key = JSON.stringify([described, machine, hasJoined]);
-  return (
-    recentFiles.get(key) ?? recentFiles.set(key, createNodeFiles(described, machine, hasJoined))
-  );
+  const key = JSON.stringify([described, machine]);
+  return recentFiles.get(key) ?? recentFiles.set(key, createNodeFiles(described, machine));
 }
 
 /** Gives a server what `kubeadm init` creates. Only the first one sends requests for that. */
@@ -160,6 +161,7 @@ export function installObjects(
       isComplete,
     }));
   const configs = [
+    ...BOOTSTRAP_RIGHTS,
     ...createCoreDnsConfig(),
     ...createProxyConfig(`https://${kube.controlPlane?.endpoint}:${API_SERVER_PORT}`),
   ];
@@ -182,6 +184,8 @@ export function installMachine(state: KubeletState, cluster: ClusterSpec): Kubel
   const { name, role } = machine;
   const installed: FileTree = {
     ...createSystemFiles(name, machines),
+    ...PREPARED_KERNEL_FILES,
+    ...createPackageFiles(kube.release),
     ...getKubeadmFiles(cluster, machine),
     ...(isEmpty && {
       [CNI_FOLDER]: { kind: 'directory' },

@@ -240,6 +240,8 @@ export type MachineChange =
   | { readonly kind: 'spawn'; readonly launch: DaemonLaunch }
   | { readonly kind: 'signal'; readonly pid: number; readonly signal: Signal }
   | { readonly kind: 'daemonReload' }
+  /** An image has been pulled. */
+  | { readonly kind: 'image'; readonly image: string; readonly bytes: number }
   | { readonly kind: 'packages'; readonly packages: OperatingSystem['packages'] }
   /** Removing what still runs kills it first. `id` is a full container ID. */
   | { readonly kind: 'stopContainer' | 'removeContainer'; readonly id: string }

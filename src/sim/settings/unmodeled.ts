@@ -8,6 +8,7 @@ import { parseQuantityNanos } from '../kube/quantity';
 import { FEATURE_GATES } from '../kube/releaseChanges';
 import type { KubeObject } from '../kube/types';
 import { parseX509Request } from '../kube/x509';
+import { POD_NETWORK_IMAGE } from '../kubeadm/podNetwork';
 import { checkHostPath, type HostPathSource } from '../kubelet/hostFiles';
 import { getImageBaseName, getImageNameError } from '../kubelet/imageRegistry';
 import { findImageRecord, getPullError } from '../kubelet/images/catalog';
@@ -375,6 +376,7 @@ function isImageModeled(image: string, kube: KubeSpec | null): boolean {
 
 /** A kubeadm cluster runs these programs in any pod, and the other components only in static ones. */
 function isSystemImage(image: string, kube: KubeSpec | null): boolean {
+  if (image.startsWith(`${POD_NETWORK_IMAGE}:`)) return true;
   return Boolean(kube?.controlPlane) && /^(coredns|kube-proxy|cloud-)/.test(getImageProgram(image));
 }
 

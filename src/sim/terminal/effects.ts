@@ -3,9 +3,10 @@
 import { type ClientBody, VIEWER_CLIENT } from '../client/types';
 import { hasWritten } from '../etcd/ctl/commandText';
 import { formatCtlCall } from '../etcd/ctl/programs';
+import type { RequestBody } from '../etcd/types';
 import type { Entities } from '../kernel/types';
 import { cancelRequest, sendRequest, sendStreamInput } from '../kube/client/apiClient';
-import type { StepContext } from '../kube/processLifecycle';
+import { addNote, type StepContext } from '../kube/processLifecycle';
 import { type SendRequestBody, TRAFFIC_ID } from '../kube-proxy/types';
 import type { ProgramEffect } from '../kubectl/cli/program';
 import type { KubectlCommand, KubectlState, RequestResult, RunningCommand } from '../kubectl/types';
@@ -98,6 +99,10 @@ export function performEffect(line: LineContext, call: ToolCall, effect: Program
     case 'inspect':
       line.resume(call, toResult(effect.read(ctx.entities as Entities)));
       break;
+    case 'note':
+      addNote(ctx, effect.reason, { ...effect.data, number: line.command.number });
+      line.resume(call, toResult(null));
+      break;
     case 'call':
       line.record({ hasChanged: true, hasTriedChange: true });
       ctx.effects.push(...line.hosts.flush(), effect);
@@ -112,6 +117,19 @@ export function performEffect(line: LineContext, call: ToolCall, effect: Program
       if (hasWritten(etcdLabel, 'OK')) line.record({ hasTriedChange: true });
       if (ENDLESS_ETCD_CALL.test(etcdLabel)) line.record({ isStreaming: true });
       line.updateCall(call, { awaits: 'etcd', etcdLabel });
+      break;
+    }
+    case 'etcdRequest': {
+      const { to, kv, within } = effect;
+      const id = `line/${line.command.number}/${slot}/${ctx.now}`;
+      const body: RequestBody = {
+        type: 'Request',
+        id,
+        client: ctx.self,
+        operation: { op: 'kv', kv },
+      };
+      ctx.effects.push({ kind: 'send', to, body });
+      line.updateCall(call, { wakeAt: after(within), etcdRequest: id });
       break;
     }
     case 'edit':

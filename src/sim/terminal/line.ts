@@ -185,7 +185,7 @@ export class Line implements LineContext {
   }
 
   resume(call: ToolCall, result: RequestResult): void {
-    this.updateCall(call, { awaits: 'result', wakeAt: null });
+    this.updateCall(call, { awaits: 'result', wakeAt: null, etcdRequest: '' });
     this.queue.push(() => this.runCall(call.slot, result));
   }
 

@@ -22,8 +22,8 @@ import { answerWorkstationRequest } from './workstationNetwork';
 type Connection = Exclude<NetworkRequest, { kind: 'resolve' }>;
 
 export function* answerRequest(request: NetworkRequest, io: ToolIo): Program<NetworkReply> {
-  const { controlPlane, urls } = io.kube;
-  const download = urls && answerDownload(request, urls);
+  const { controlPlane } = io.kube;
+  const download = answerDownload(request, io);
   if (download) return download;
   if (request.kind === 'resolve') {
     const machine = controlPlane?.machines.find(({ name }) => name === request.name);

@@ -2,6 +2,7 @@
 
 import type { CallOutput } from '../client/types';
 import { hasWritten } from '../etcd/ctl/commandText';
+import type { ResponseBody } from '../etcd/types';
 import type { Entities } from '../kernel/types';
 import type { ApiResponse, ApiWatch } from '../kube/api';
 import { type ApiResult, removePendingRequests } from '../kube/client/apiClient';
@@ -175,6 +176,13 @@ export function onEtcdOutput(ctx: KubectlContext, { token, lines, result }: Call
       line.record({ hasChanged: true });
     if (result !== undefined) line.resume(call, toResult(result));
     line.advanceShell({ kind: 'output', id: call.request.id, lines, isEndless: !result });
+  });
+}
+
+export function onEtcdResponse(ctx: KubectlContext, response: ResponseBody): void {
+  const [, number = 0, slot = 0] = response.id.split('/').map(Number);
+  withCall(ctx, { type: 'FOR_LINE', number, slot }, (line, call) => {
+    if (response.id === call.etcdRequest) line.resume(call, toResult(response));
   });
 }
 

@@ -59,6 +59,8 @@ export interface ToolCall {
   readonly history: readonly Resumption[];
   /** A terminal mode means the events of `streams`. */
   readonly awaits: 'result' | 'changes' | 'editor' | 'etcd' | TerminalMode;
+  /** The ID of the request to a member whose answer it waits for. */
+  readonly etcdRequest?: string;
   readonly wakeAt: Micros | null;
   /** The request ID of its watch; '' if there is none. */
   readonly watch: string;

@@ -20,7 +20,7 @@ import type { Lease, Pod } from '../../kube/types';
 import type { KubectlState } from '../../kubectl/types';
 import { isCut } from '../../network/state';
 import { getClusterControllers } from '../manager';
-import { isControllerEnabled } from '../managerFlags';
+import { DISABLED_BY_DEFAULT, isControllerEnabled, isControllerNamed } from '../managerFlags';
 import type { ControllersState } from '../types';
 import type { OwnerChain } from './ownerChain';
 
@@ -69,6 +69,11 @@ export function buildLanesView(moment: QueryContext): LanesView {
   const definitions = getClusterControllers(moment.history.runContext);
   const names = definitions
     .filter(({ requiredFlag }) => !requiredFlag || states.some(({ flags }) => flags[requiredFlag]))
+    .filter(
+      ({ name }) =>
+        !DISABLED_BY_DEFAULT.includes(name) ||
+        states.some(({ flags }) => isControllerNamed(name, flags)),
+    )
     .map(({ name }) => name);
   const replicas = states.map((state): ManagerReplicaView => {
     const { name, status, election, controllers } = state;

@@ -24,11 +24,11 @@ export const getClientUrl = (name: string) => formatMemberUrl(name, 2379);
 export function toMemberList(members: MemberRecords) {
   return Object.entries(members)
     .sort(([, a], [, b]) => (a.id < b.id ? -1 : 1))
-    .map(([name, { id, isStarted, isLearner }]) => ({
+    .map(([name, { id, isStarted, isLearner, address }]) => ({
       id,
       name: isStarted ? name : '',
-      peer: getPeerUrl(name),
-      client: isStarted ? getClientUrl(name) : '',
+      peer: address ? `https://${address}:2380` : getPeerUrl(name),
+      client: isStarted ? (address ? `https://${address}:2379` : getClientUrl(name)) : '',
       isLearner,
     }));
 }

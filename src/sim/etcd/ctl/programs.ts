@@ -4,6 +4,7 @@
  * from the start, so its state stays plain data.
  */
 
+import { isControlPlaneName } from '../../node/topology';
 import { createPutRequest } from '../kv/apply';
 import { formatKvRequest, toLeaseHex } from '../kv/formatRequest';
 import type { KvRequest, KvStore, LocalRequest } from '../kv/types';
@@ -391,7 +392,11 @@ function* listMemberEndpoints(context: ProgramContext): Program<string[]> {
   );
   if (!ok) fail(`failed to fetch endpoints from etcd cluster member list: ${error}`);
   const members = Object.entries(response?.op === 'members' ? response.members : {});
-  return members.filter(([, { isStarted }]) => isStarted).map(([name]) => getClientUrl(name));
+  return members
+    .filter(([, { isStarted }]) => isStarted)
+    .map(([name, { address }]) =>
+      address && !isControlPlaneName(name) ? `https://${name}:2379` : getClientUrl(name),
+    );
 }
 
 function* runOnEndpoints(

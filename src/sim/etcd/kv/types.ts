@@ -45,11 +45,18 @@ export interface MemberRecord {
   /** True if the member has ever joined. It may not be running now. */
   readonly isStarted: boolean;
   readonly isLearner: boolean;
+  /** That of its machine, if kubeadm has added it. */
+  readonly address?: string;
 }
 
 /** `member` is an ID or a name. */
 export type MemberRequest =
-  | { readonly op: 'memberAdd'; readonly member: string; readonly isLearner: boolean }
+  | {
+      readonly op: 'memberAdd';
+      readonly member: string;
+      readonly isLearner: boolean;
+      readonly address?: string;
+    }
   | { readonly op: 'memberRemove' | 'memberPromote'; readonly member: string };
 
 export interface Lease {

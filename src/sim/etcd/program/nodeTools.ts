@@ -3,7 +3,7 @@
 import { loadKeyPair, parseCertificates } from '../../kubeadm/pki/certificates';
 import { getTime, SECOND } from '../../kubeadm/tools/machine';
 import { type Program, sleep } from '../../kubectl/cli/program';
-import { getFirstNode } from '../../node/topology';
+import { getFirstNode, listSpares } from '../../node/topology';
 import { getParent } from '../../shell/files';
 import { inspect, runEtcdCall, type Tool, type ToolIo } from '../../terminal/tool';
 import { CTL_COMMANDS } from '../ctl/commands';
@@ -85,14 +85,20 @@ function* runRemote(io: ToolIo, call: CtlCall, members: readonly Member[]): Prog
   const tls = loadClientTls(io, call);
   if (call.does === 'save') checkSavePath(io, call.file);
   const dials = (call.endpoints.length > 0 ? call.endpoints : ['127.0.0.1:2379']).map((url) => {
-    const host = isLoopback(url) ? io.node : parseMemberAddress(url, getFirstNode(io.controlPlane));
+    const spare = listSpares(io.controlPlane).find(
+      ({ address }) => address === parseAddress(url).host,
+    );
+    const host = isLoopback(url)
+      ? io.node
+      : (spare?.name ?? parseMemberAddress(url, getFirstNode(io.controlPlane)));
     const { listener, name } = members.find((member) => member.name === host) ?? {
       listener: null,
       name: '',
     };
     const error =
       listener === undefined ? '' : checkEtcdHandshake(listener, { ...tls, url }, getTime(io));
-    return { url, name, error };
+    // etcdctl knows a member on a spare only by its name.
+    return { url: spare && !error ? url.replace(spare.address, name) : url, name, error };
   });
   const open = dials.filter(({ error }) => error === '');
   const needsAll = 'isCluster' in call && !call.isCluster;

@@ -377,8 +377,13 @@ function adoptIdentity(ctx: MemberContext, identity: MemberIdentity): void {
 }
 
 /** Erases the data directory and stops the process. */
-export function wipeDataDir(ctx: MemberContext): void {
+export function wipeDataDir(ctx: MemberContext, body?: { readonly keepsCopies?: true }): void {
   stopProcess(ctx);
+  if (body?.keepsCopies) {
+    const { member } = ctx;
+    member.archive = { ...member.archive, [member.starts]: member.disk };
+    member.starts += 1;
+  }
   ctx.member.restored = null;
   mountDisk(ctx, createEmptyDisk(ctx.member.config.founders));
   emitServerNote(ctx, 'wiped', {});

@@ -196,6 +196,7 @@ interface ChangeContext {
   /** Member ID; '' for a new member. */
   readonly id: string;
   readonly isPromote: boolean;
+  readonly address?: string;
 }
 
 export function createConfChange(
@@ -211,6 +212,7 @@ export function createConfChange(
     request,
     id,
     isPromote: memberRequest.op === 'memberPromote',
+    ...(isNew && memberRequest.address && { address: memberRequest.address }),
   };
   const added = isNew && memberRequest.isLearner ? 'learner' : 'voter';
   const type = memberRequest.op === 'memberRemove' ? 'remove' : added;
@@ -294,7 +296,13 @@ export function applyConfChange(ctx: MemberContext, change: ConfChange, index: n
   }
   const { [name]: existing, ...others } = cluster.members;
   const id = context.id || deriveId(`${cluster.id} ${name} ${index}`);
-  const record = { id, isStarted: existing?.isStarted ?? false, isLearner: type === 'learner' };
+  const record = {
+    ...(context.address && { address: context.address }),
+    ...existing,
+    id,
+    isStarted: existing?.isStarted ?? false,
+    isLearner: type === 'learner',
+  };
   const changed =
     type === 'remove'
       ? { members: others, removed: [...cluster.removed, id] }

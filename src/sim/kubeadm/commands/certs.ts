@@ -3,7 +3,6 @@
 import type { Program } from '../../kubectl/cli/program';
 import { formatTable } from '../../kubectl/cli/resources';
 import { formatDate } from '../../shell/commands/format';
-import { UnsimulatedError } from '../../shell/limits';
 import {
   AUTHORITIES,
   getBasePath,
@@ -25,6 +24,7 @@ import {
   announceConfiguration,
   type Command,
   type Context,
+  drawHex,
   fail,
   formatRemainingTime,
   KubeadmError,
@@ -155,54 +155,13 @@ const renew: Command = {
   },
 };
 
-const KEY_PAIRS = MANAGED_CERTIFICATES.filter(({ name }) => !isKubeconfig(name));
-
-/** Unlike a renewal, this takes the names from the flags (phases/certs/certs.go). */
-function generateCertificate(ctx: Context, { name, authority, getSubject }: ManagedCertificate) {
-  const { io, options, machine, topology } = ctx;
-  const label = name.replace(/^etcd-/, 'etcd/');
-  if (readCertificate(ctx, name) && readKey(ctx, name)) {
-    ctx.print(`[certs] Using existing ${label} certificate and key on disk`);
-    return;
-  }
-  const issuer = readCertificate(ctx, authority);
-  if (!issuer || parseKey(readKey(ctx, authority) ?? '') !== issuer.keyId)
-    fail(`error execution phase certs/${name}: couldn't load CA certificate and key ${authority}`);
-  const address = options.get('apiserver-advertise-address') || machine.address;
-  const endpoint = options.get('control-plane-endpoint')?.replace(/:\d+$/, '') || address;
-  const subject = getSubject({ ...machine, address }, endpoint);
-  const extra = name === 'apiserver' ? options.getAll('apiserver-cert-extra-sans').join() : '';
-  const names = [...new Set([...(subject.names ?? []), ...extra.split(',').filter(Boolean)])];
-  const certificate = issueCertificate(
-    { ...subject, names },
-    issuer,
-    getTime(io),
-    machine.name + name,
-  );
-  writeFiles(io, toKeyPairFiles(locate(ctx, name), certificate));
-  ctx.print(`[certs] Generating "${label}" certificate and key`);
-  if (name === 'apiserver' && !names.includes(topology.endpoint))
-    io.err(
-      `Orrery: clients use ${topology.endpoint}, which this certificate lacks; remove it, and add --control-plane-endpoint ${topology.endpoint}\n`,
-    );
-}
-
-const generate: Command = {
-  name: 'init phase certs',
-  description: 'Issue a certificate whose files are missing',
-  operand: ['all', ...KEY_PAIRS.map(({ name }) => name)].join('|'),
-  flags:
-    'cert-dir= apiserver-advertise-address= apiserver-cert-extra-sans= control-plane-endpoint=',
+const certificateKey: Command = {
+  name: 'certs certificate-key',
+  description: 'Print a key for init --upload-certs',
+  flags: '',
   run(ctx): undefined {
-    const [wanted = ''] = ctx.options.operands;
-    const chosen = KEY_PAIRS.filter(({ name }) => wanted === 'all' || wanted === name);
-    if (chosen.length === 0)
-      throw new UnsimulatedError(
-        `kubeadm init phase certs ${wanted}`,
-        `name one of ${generate.operand}`,
-      );
-    for (const managed of chosen) generateCertificate(ctx, managed);
+    ctx.print(drawHex(ctx, 64));
   },
 };
 
-export const CERTS_COMMANDS = [checkExpiration, renew, generate];
+export const CERTS_COMMANDS = [checkExpiration, renew, certificateKey];

@@ -2,15 +2,24 @@
 
 import { connect } from '../../control-plane/connect';
 import { type ClientConfig, loadKubeconfig } from '../../control-plane/kubeconfig';
-import type { Method } from '../../kube/api';
-import type { Version } from '../../kube/release';
+import { buildApiPath, type Method } from '../../kube/api';
+import { formatReleaseVersion, type Version } from '../../kube/release';
+import type { KubeObject } from '../../kube/types';
 import { type Program, sleep } from '../../kubectl/cli/program';
-import type { RequestResult } from '../../kubectl/types';
+import type { Manifest, RequestResult } from '../../kubectl/types';
 import type { ControlPlaneSpec, MachineSpec } from '../../node/types';
 import type { Options } from '../../shell/commands/options';
 import type { ToolIo } from '../../terminal/tool';
+import { formatYamlError, readYaml } from '../../text/yamlReader';
+import { decodeClusterConfiguration } from '../init/clusterConfiguration';
+import { getManifestPath } from '../init/manifests';
 import { KUBERNETES_DIR } from '../pki/certificateFiles';
+import { deriveHex } from '../pki/certificates';
+import { KUBEADM_NOTE, type KubeadmStep } from '../steps';
 import { getTime, SECOND } from '../tools/machine';
+import { fail, type NodeAddress } from '../types';
+
+export { fail, KubeadmError } from '../types';
 
 export interface Context {
   readonly io: ToolIo;
@@ -25,17 +34,15 @@ export interface Context {
 export interface Command {
   readonly name: string;
   readonly description: string;
-  /** The one argument that it takes, if any. */
+  /** The arguments that it takes, one word for each. */
   readonly operand?: string;
   /** As for `parseOptions`. */
   readonly flags: string;
+  /** All other flags of the real command. Without the list, any other may exist. */
+  readonly unsimulatedFlags?: string;
+  /** More text for `--help`. */
+  readonly details?: string;
   run(ctx: Context): Program | undefined;
-}
-
-export class KubeadmError extends Error {}
-
-export function fail(message: string): never {
-  throw new KubeadmError(message);
 }
 
 export function isEnabled({ options }: Context, flag: string, fallback = false): boolean {
@@ -46,23 +53,53 @@ export function isEnabled({ options }: Context, flag: string, fallback = false):
   );
 }
 
-/** Fails unless `--ignore-preflight-errors` names every check that has an error. */
+/** The values of a flag that can be repeated and takes lists. */
+export const getList = ({ options }: Pick<Context, 'options'>, flag: string) =>
+  options.getAll(flag).flatMap((text) => text.split(',').filter(Boolean));
+
+/** Fails unless `ignored` names every check that has an error. */
 export function reportPreflight(
   ctx: Context,
   errors: Readonly<Record<string, string | false>>,
+  ignored: readonly string[] = getList(ctx, 'ignore-preflight-errors'),
 ): void {
-  const ignored = ctx.options.getAll('ignore-preflight-errors').join().toLowerCase().split(',');
+  const isIgnored = (name: string) =>
+    ignored.some((other) => ['all', name.toLowerCase()].includes(other.toLowerCase()));
   let fatal = '';
   for (const [name, error] of Object.entries(errors)) {
     if (error === false) continue;
-    if (ignored.includes('all') || ignored.includes(name.toLowerCase()))
-      ctx.io.err(`\t[WARNING ${name}]: ${error}\n`);
+    if (isIgnored(name)) ctx.io.err(`\t[WARNING ${name}]: ${error}\n`);
     else fatal += `\t[ERROR ${name}]: ${error}\n`;
   }
-  if (fatal !== '')
-    fail(
-      `error execution phase preflight: [preflight] Some fatal errors occurred:\n${fatal}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\``,
-    );
+  if (fatal === '') return;
+  ctx.io.err(
+    `[preflight] Some fatal errors occurred:\n${fatal}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\`\n`,
+  );
+  fail('error execution phase preflight: preflight checks failed');
+}
+
+/** Tells the steps of the command that this much has been done. */
+export function* reportStep({ machine }: Context, step: KubeadmStep, ...names: string[]): Program {
+  yield { kind: 'note', reason: KUBEADM_NOTE, data: { step, node: machine.name, names } };
+}
+
+const SEED_PATH = '/var/lib/systemd/random-seed';
+
+/** The digits do not depend on the time, so that a saved `join` line survives changes in timing. */
+export function drawHex({ io }: Pick<Context, 'io'>, length: number): string {
+  const seed = deriveHex(`${io.node} ${io.read(SEED_PATH) ?? ''}`, 32);
+  io.write(SEED_PATH, seed);
+  return deriveHex(seed, length);
+}
+
+export const readFile = ({ io }: Pick<Context, 'io'>, path: string) =>
+  io.read(path) ?? new Error(`open ${path}: no such file or directory`);
+
+/** This machine, with the port that `init` or `join` has given its API server. */
+export function readOwnEndpoint({ io, machine }: Context): NodeAddress {
+  const manifest = io.read(getManifestPath('kube-apiserver')) ?? '';
+  const port = /advertise-address\.endpoint: \S+:(\d+)/.exec(manifest)?.[1];
+  return { ...machine, ...(port && { port: Number(port) }) };
 }
 
 export interface Client {
@@ -84,26 +121,29 @@ export function createClient({ topology, machine }: Context, config: ClientConfi
   };
 }
 
-export function loadClient(ctx: Context, fallback = `${KUBERNETES_DIR}/admin.conf`): Client {
-  const config = loadKubeconfig(
-    ctx.options.get('kubeconfig') ?? fallback,
-    (path) => ctx.io.read(path) ?? new Error(`open ${path}: no such file or directory`),
-  );
+export function loadOwnClient(ctx: Context, path: string): Client {
+  const config = loadKubeconfig(path, (file) => readFile(ctx, file));
   return config instanceof Error
     ? fail(`failed to load admin kubeconfig: ${config.message.replace(/^stat /, 'open ')}`)
     : createClient(ctx, config);
 }
 
-/** Checks once a second, and returns false if `seconds` pass first. */
+/** `--kubeconfig` overrides `fallback`. */
+export function loadClient(ctx: Context, fallback = `${KUBERNETES_DIR}/admin.conf`): Client {
+  return loadOwnClient(ctx, ctx.options.get('kubeconfig') ?? fallback);
+}
+
+/** Checks every `interval` seconds, and returns false if `seconds` pass first. */
 export function* poll(
   { io }: Context,
   seconds: number,
   check: () => Program<boolean>,
+  interval = 1,
 ): Program<boolean> {
   const deadline = getTime(io) + seconds * SECOND;
   while (!(yield* check())) {
     if (getTime(io) >= deadline) return false;
-    yield* sleep(SECOND);
+    yield* sleep(interval * SECOND);
   }
   return true;
 }
@@ -122,6 +162,24 @@ export function* request<T>(
   }
 }
 
+/** apiclient.CreateOrUpdate. A Corefile and the number of replicas are the administrator's. */
+export function* createOrUpdate(client: Client, objects: readonly Manifest[]): Program {
+  for (const object of objects) {
+    const { apiVersion, kind, metadata } = object as unknown as KubeObject;
+    const resource = { apiVersion, resource: `${kind}s`.toLowerCase() };
+    const [context, path] = [`unable to create ${kind}`, buildApiPath(resource, metadata)];
+    const { code, body } = yield* client.send('GET', path);
+    if (code !== 200) {
+      const list = buildApiPath(resource, { namespace: metadata.namespace });
+      yield* request(client, context, 'POST', list, object);
+    } else if (kind !== 'ConfigMap' || metadata.name !== 'coredns') {
+      const { replicas } = (body as { spec?: { replicas?: number } }).spec ?? {};
+      const kept = replicas === undefined ? {} : { spec: { ...Object(object.spec), replicas } };
+      yield* request(client, context, 'PUT', path, { ...object, ...kept });
+    }
+  }
+}
+
 export const SYSTEM_PATH = '/api/v1/namespaces/kube-system';
 
 export interface WithData {
@@ -133,6 +191,33 @@ export function announceConfiguration({ print }: Context, phase: string): void {
     `[${phase}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`,
     `[${phase}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.`,
   );
+}
+
+export const CONFIG_PATH = `${SYSTEM_PATH}/configmaps/kubeadm-config`;
+
+/** `context` begins an error. */
+export function* fetchConfiguration(ctx: Context, client: Client, phase: string, context: string) {
+  announceConfiguration(ctx, phase);
+  const failure = `${context}: failed to get config map`;
+  const { data } = yield* request<WithData>(client, failure, 'GET', CONFIG_PATH);
+  const text = data?.ClusterConfiguration ?? '';
+  const yaml = readYaml(text);
+  const config =
+    'error' in yaml
+      ? new Error(formatYamlError(yaml.error, text))
+      : decodeClusterConfiguration(yaml.value, ctx.version);
+  if (config instanceof Error)
+    fail(`${context}: failed to decode cluster configuration data: ${config.message}`);
+  const unsupported = checkVersion(ctx, config.version);
+  if (unsupported !== '') fail(`${context}: ${unsupported}`);
+  return { config, text };
+}
+
+/** Returns why this kubeadm refuses a release of the control plane, or ''. */
+export function checkVersion({ version }: Context, wanted: Version): string {
+  return wanted.minor < version.minor - 1
+    ? `this version of kubeadm only supports deploying clusters with the control plane version >= 1.${version.minor - 1}.0. Current version: ${formatReleaseVersion(wanted)}`
+    : '';
 }
 
 export function* fetchKubeletConfig(client: Client): Program<string> {

@@ -1,164 +1,323 @@
-/** `kubeadm join` and `kubeadm reset`, for a worker. */
+/** `kubeadm join` (cmd/kubeadm/app/cmd/phases/join). */
 
-import type { ClientConfig } from '../../control-plane/kubeconfig';
+import * as v from 'valibot';
+import { formatAggregate } from '../../control-plane/configFile';
+import { isReady } from '../../kube/conditions';
+import type { Node } from '../../kube/types';
 import type { Program } from '../../kubectl/cli/program';
-import { readKubelet, readMachine } from '../../node/access';
-import { UnsimulatedError } from '../../shell/limits';
-import { inspect } from '../../terminal/tool';
-import { createKubeletFiles, KUBELET_CONFIG_PATH } from '../init/kubeletFiles';
-import { findCertificate, KUBERNETES_DIR, PKI_DIR, toFile } from '../pki/certificateFiles';
-import { formatCertificate } from '../pki/certificates';
-import { changeOwnMachine, confirm, getTime, writeFiles } from '../tools/machine';
+import { getLocalServer } from '../init/clusterConfiguration';
+import { FILE_PHASES, isOnlyForInit } from '../init/filePhases';
+import { createKubeletCredentials, KUBELET_CONF } from '../init/kubeletFiles';
+import { formatKubeconfig, KUBERNETES_DIR, PKI_DIR, toFile } from '../pki/certificateFiles';
+import { type Certificate, formatCertificate, parseCertificates } from '../pki/certificates';
+import { writeFiles } from '../tools/machine';
+import type { ClusterConfiguration } from '../types';
 import {
-  announceConfiguration,
-  type Command,
+  type Client,
   type Context,
-  createClient,
   fail,
+  fetchConfiguration,
   fetchKubeletConfig,
+  getList,
   isEnabled,
-  loadClient,
-  poll,
+  loadOwnClient,
   reportPreflight,
-  request,
-  SYSTEM_PATH,
-  type WithData,
+  reportStep,
 } from './command';
-import { getPin, parseToken } from './token';
+import {
+  commonFields,
+  decodeDocument,
+  endpointSchema,
+  optionalText,
+  readConfigFile,
+  textList,
+} from './configFile';
+import { type Discovery, discover } from './discovery';
+import { checkEtcd, joinEtcd } from './etcdMembers';
+import {
+  fetchOwnNode,
+  getNodePath,
+  markControlPlane,
+  requestNodeCertificate,
+  restartKubelet,
+  waitForControlPlane,
+  waitForKubelet,
+  writeKubeletSettings,
+} from './nodePhases';
+import { checkControlPlaneNode, checkFilesAbsent, checkNode, pullImages } from './preflight';
+import { type NodeContext, readNodeSettings, requireOwnName, runFilePhase } from './settings';
+import { checkCertificateKey, downloadCertificates, listSharedFiles } from './sharedCertificates';
+import { parseToken } from './token';
+import { defineWorkflow, type Phase } from './workflow';
 
-const KUBELET_CONF = `${KUBERNETES_DIR}/kubelet.conf`;
-const UNVERIFIED =
-  "error execution phase preflight: couldn't validate the identity of the API Server";
-
-function* checkMachine(ctx: Context): Program {
-  ctx.print('[preflight] Running pre-flight checks');
-  const units = yield* inspect((entities) => readMachine(entities, ctx.machine.name)?.units);
-  const checkFile = (path: string) => ({
-    [`FileAvailable-${path.replaceAll('/', '-')}`]:
-      ctx.io.read(path) !== undefined && `${path} already exists`,
-  });
-  reportPreflight(ctx, {
-    CRI: units?.containerd.state !== 'active' && 'container runtime is not running',
-    ...checkFile(KUBELET_CONF),
-    'Port-10250': units?.kubelet.state === 'active' && 'Port 10250 is in use',
-    ...checkFile(`${PKI_DIR}/ca.crt`),
-  });
-}
-
-/** Fetches the CA without trusting the server, and compares it with the pins. */
-function* discover(ctx: Context, address: string, token: string, pins: readonly string[]) {
-  const anonymous: ClientConfig = {
-    ...{ serverName: '', authority: '', certificate: '', key: '', token: '', namespace: '' },
-    server: `https://${address}`,
-    isInsecure: true,
-  };
-  const { data } = yield* request<WithData>(
-    createClient(ctx, anonymous),
-    `${UNVERIFIED}: failed to request the cluster-info ConfigMap`,
-    'GET',
-    '/api/v1/namespaces/kube-public/configmaps/cluster-info',
+const FLAGS =
+  `apiserver-advertise-address= apiserver-bind-port= certificate-key= config= control-plane
+  cri-socket= discovery-token= discovery-token-ca-cert-hash= discovery-token-unsafe-skip-ca-verification
+  ignore-preflight-errors= node-name= skip-phases= tls-bootstrap-token= token=`.replace(
+    /\s+/g,
+    ' ',
   );
-  const kubeconfig = data?.kubeconfig ?? '';
-  const invalid = `${UNVERIFIED}: cluster CA found in cluster-info ConfigMap is invalid`;
-  const authority = findCertificate(kubeconfig, 'certificate-authority-data') ?? fail(invalid);
-  if (pins.length > 0 && !pins.includes(getPin(authority)))
-    fail(`${invalid}: none of the public keys "${getPin(authority)}" are pinned`);
-  const client = createClient(ctx, {
-    ...anonymous,
-    server: /server: (\S+)/.exec(kubeconfig)?.[1] ?? anonymous.server,
-    isInsecure: false,
-    authority: formatCertificate(authority),
-    token,
-  });
-  return { authority, client };
+
+export const BOOTSTRAP_CONF = `${KUBERNETES_DIR}/bootstrap-kubelet.conf`;
+const ADMIN_CONF = `${KUBERNETES_DIR}/admin.conf`;
+
+const tokenDiscovery = v.object({
+  token: optionalText,
+  apiServerEndpoint: optionalText,
+  caCertHashes: textList,
+  unsafeSkipCAVerification: v.nullish(v.boolean(), false),
+});
+
+export const joinSchema = v.object({
+  ...commonFields,
+  discovery: v.nullish(
+    v.object({ bootstrapToken: v.nullish(tokenDiscovery, {}), tlsBootstrapToken: optionalText }),
+    {},
+  ),
+  controlPlane: v.nullish(
+    v.object({ localAPIEndpoint: endpointSchema, certificateKey: optionalText }),
+  ),
+});
+
+interface Cluster {
+  readonly authority: Certificate;
+  /** Logs in with the token, or as the administrator if the machine has only `admin.conf`. */
+  readonly client: Client;
+  readonly config: ClusterConfiguration;
 }
 
-const join: Command = {
-  name: 'join',
-  description: 'Make this machine a worker of the cluster',
-  operand: 'ADDRESS:PORT',
-  flags:
-    'token,discovery-token= discovery-token-ca-cert-hash= discovery-token-unsafe-skip-ca-verification ignore-preflight-errors=',
-  *run(ctx) {
-    const { io, options, machine, print } = ctx;
-    const [[address], token] = [options.operands, options.get('token')];
-    if (address === undefined || token === undefined)
-      fail('discovery: Invalid value: "": bootstrapToken or file must be set');
-    const { id } = parseToken(token);
-    const pins = options.getAll('discovery-token-ca-cert-hash').flatMap((text) => text.split(','));
-    if (pins.length === 0 && !isEnabled(ctx, 'discovery-token-unsafe-skip-ca-verification'))
-      fail(
-        'discovery.bootstrapToken.caCertHashes: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue',
-      );
-    yield* checkMachine(ctx);
-    const { authority, client } = yield* discover(ctx, address, token, pins);
-    const { code, error } = yield* client.send('GET', `${SYSTEM_PATH}/configmaps/kubeadm-config`);
-    if (code === 401)
-      fail(
-        `${UNVERIFIED}: could not find a JWS signature in the cluster-info ConfigMap for token ID "${id}"`,
-      );
-    announceConfiguration(ctx, 'preflight');
-    if (error !== '') fail(`unable to fetch the kubeadm-config ConfigMap: ${error}`);
-    const kubeletConfig = yield* fetchKubeletConfig(client);
-    writeFiles(io, {
-      ...createKubeletFiles(machine.name, client.config.server, authority, getTime(io)),
-      [KUBELET_CONFIG_PATH]: toFile(kubeletConfig, 0o644),
-    });
-    print(
-      `[kubelet-start] Writing kubelet configuration to file "${KUBELET_CONFIG_PATH}"`,
-      '[kubelet-start] Writing kubelet environment file with flags to file "/var/lib/kubelet/kubeadm-flags.env"',
-      '[kubelet-start] Starting the kubelet',
-      '[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap',
-    );
-    yield* changeOwnMachine(
-      io,
-      { kind: 'daemonReload' },
-      { kind: 'unit', unit: 'kubelet', verb: 'restart' },
-    );
-    const kubelet = loadClient(ctx, KUBELET_CONF);
-    const isRegistered = yield* poll(ctx, 240, function* () {
-      return (yield* kubelet.send('GET', `/api/v1/nodes/${machine.name}`)).error === '';
-    });
-    if (!isRegistered) fail('[kubelet-check] The kubelet is not healthy after 4m0s');
-    print(
-      '\nThis node has joined the cluster:',
-      '* Certificate signing request was sent to apiserver and a response was received.',
-      '* The Kubelet was informed of the new secure connection details.',
-      "\nRun 'kubectl get nodes' on the control-plane to see this node join the cluster.",
-    );
-  },
-};
+interface JoinContext extends NodeContext {
+  /** Null for a single phase that was given no token. */
+  readonly discovery: Discovery | null;
+  readonly isControlPlane: boolean;
+  readonly certificateKey: string;
+  /** The first phase that needs it stores it here. */
+  cluster?: Cluster;
+}
 
-const reset: Command = {
-  name: 'reset',
-  description: 'Undo join on this worker',
-  flags: 'force,f',
-  *run(ctx) {
-    const { io, machine, print } = ctx;
-    if (machine.role === 'control-plane')
-      throw new UnsimulatedError('kubeadm reset on a control plane node');
-    if (
-      !isEnabled(ctx, 'force') &&
-      !confirm(io, '[reset] Are you sure you want to proceed? [y/N]:')
+function readDiscovery(
+  ctx: Context,
+  fields: v.InferOutput<typeof joinSchema>['discovery'],
+): Discovery {
+  const { get, operands } = ctx.options;
+  const { bootstrapToken: file } = fields;
+  const endpoint = operands[0] ?? file.apiServerEndpoint;
+  const token = get('discovery-token') || get('token') || file.token;
+  const pins = [...getList(ctx, 'discovery-token-ca-cert-hash'), ...file.caCertHashes];
+  const field = 'discovery.bootstrapToken';
+  if (token === '') fail('discovery: Invalid value: "": bootstrapToken or file must be set');
+  parseToken(token);
+  if (endpoint === '') fail(`${field}: Required value: APIServerEndpoint is not set`);
+  if (!/^[^:]+:\d+$/.test(endpoint))
+    fail(
+      `${field}.apiServerEndpoint: Invalid value: "${endpoint}": address ${endpoint}: ${endpoint.split(':').length > 2 ? 'too many colons' : 'missing port'} in address`,
+    );
+  const isUnsafe = isEnabled(ctx, 'discovery-token-unsafe-skip-ca-verification');
+  if (pins.length === 0 && !isUnsafe && !file.unsafeSkipCAVerification)
+    fail(
+      `${field}.caCertHashes: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue`,
+    );
+  const bootstrapToken =
+    get('tls-bootstrap-token') || get('token') || fields.tlsBootstrapToken || token;
+  return { endpoint, token, pins, bootstrapToken };
+}
+
+function prepare(ctx: Context, isWhole: boolean): JoinContext {
+  const { options, io } = ctx;
+  const { JoinConfiguration: document } = readConfigFile(ctx, FLAGS);
+  if (options.get('config') && !document)
+    fail(`no JoinConfiguration found in config file "${options.get('config')}"`);
+  const fields = decodeDocument(joinSchema, document);
+  const { controlPlane, discovery } = fields;
+  const hasToken = options.has('token') || options.has('discovery-token') || document !== undefined;
+  const usesAdminConf = !isWhole && !hasToken && io.read(ADMIN_CONF) !== undefined;
+  const isControlPlane = isEnabled(ctx, 'control-plane') || Boolean(controlPlane) || usesAdminConf;
+  const certificateKey = options.get('certificate-key') ?? controlPlane?.certificateKey ?? '';
+  checkCertificateKey(certificateKey);
+  if (certificateKey !== '' && !isControlPlane)
+    io.err(
+      'W [preflight] WARNING: --control-plane is also required when passing control-plane related flags such as [certificate-key, apiserver-advertise-address, apiserver-bind-port]\n',
+    );
+  const endpoint = controlPlane?.localAPIEndpoint ?? { advertiseAddress: '', bindPort: 0 };
+  return {
+    ...requireOwnName(readNodeSettings(ctx, fields, endpoint)),
+    discovery: usesAdminConf ? null : readDiscovery(ctx, discovery),
+    isControlPlane,
+    certificateKey,
+  };
+}
+
+function* getCluster(ctx: JoinContext): Program<Cluster> {
+  if (ctx.cluster) return ctx.cluster;
+  const { client, authority } = ctx.discovery
+    ? yield* discover(ctx, ctx.discovery)
+    : readAdminConf(ctx);
+  const context = 'unable to fetch the kubeadm-config ConfigMap';
+  const { config } = yield* fetchConfiguration(ctx, client, 'preflight', context);
+  ctx.cluster = { authority, client, config };
+  return ctx.cluster;
+}
+
+function readAdminConf(ctx: Context) {
+  const client = loadOwnClient(ctx, ADMIN_CONF);
+  const [authority] = parseCertificates(client.config.authority);
+  return { client, authority: authority ?? fail(`${ADMIN_CONF} has no certificate authority`) };
+}
+
+function requireSharedSettings({ io, certificateKey }: JoinContext, config: ClusterConfiguration) {
+  const missing = listSharedFiles(config)
+    .map((file) => `${config.certificatesDir}/${file}`)
+    .filter(
+      (path) => certificateKey === '' && io.read(path) === undefined && !path.endsWith('ca.key'),
     )
-      fail('error execution phase preflight: aborted reset operation');
-    print('[reset] Stopping the kubelet service');
-    const uids = yield* inspect((entities) =>
-      [...(readKubelet(entities, machine.name)?.machine.pods.values() ?? [])].map(({ uid }) => uid),
-    );
-    yield* changeOwnMachine(
-      io,
-      { kind: 'unit', unit: 'kubelet', verb: 'stop' },
-      ...uids.map((uid) => ({ kind: 'removePod', uid }) as const),
-    );
-    const directories = [`${KUBERNETES_DIR}/manifests`, '/var/lib/kubelet', PKI_DIR];
-    for (const path of [...directories, KUBELET_CONF]) io.putEntry(path, null);
-    for (const path of directories) io.putEntry(path, { kind: 'directory' });
-    print(
-      `[reset] Deleting contents of directories: [${directories.join(' ')}]`,
-      `[reset] Deleting files: [${KUBELET_CONF}]`,
-    );
-  },
-};
+    .map((path) => `failure loading ${path}: open ${path}: no such file or directory`);
+  const error = config.controlPlaneEndpoint
+    ? formatAggregate(missing)
+    : "unable to add a new control plane instance to a cluster that doesn't have a stable controlPlaneEndpoint address";
+  if (error !== '')
+    fail(`
+One or more conditions for hosting a new control plane instance is not satisfied.
 
-export const JOIN_COMMANDS = [join, reset];
+${error}
+
+Please ensure that:
+* The cluster has a stable controlPlaneEndpoint address.
+* The certificates that must be shared among control plane instances are provided.
+`);
+}
+
+function* runPreflight(ctx: JoinContext): Program {
+  const { print, isControlPlane, ignoredChecks } = ctx;
+  print('[preflight] Running pre-flight checks');
+  const checks = {
+    ...checkFilesAbsent(ctx, [KUBELET_CONF, BOOTSTRAP_CONF]),
+    ...(yield* checkNode(ctx)),
+    ...checkFilesAbsent(ctx, isControlPlane ? [] : [`${PKI_DIR}/ca.crt`]),
+  };
+  reportPreflight(ctx, checks, ignoredChecks);
+  yield* reportStep(ctx, 'checked');
+  const { config } = yield* getCluster(ctx);
+  if (!isControlPlane) return;
+  requireSharedSettings(ctx, config);
+  print('[preflight] Running pre-flight checks before initializing the new control plane instance');
+  reportPreflight(ctx, yield* checkControlPlaneNode(ctx, config), ignoredChecks);
+  yield* pullImages(ctx, config);
+}
+
+function* startKubelet(ctx: JoinContext): Program {
+  const { io, node, taints, isControlPlane } = ctx;
+  const { authority, client } = yield* getCluster(ctx);
+  const { error, body } = yield* client.send('GET', getNodePath(ctx));
+  if (error === '' && isReady(body as Node))
+    fail(
+      `a Node with name "${node.name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
+    );
+  const { server, token } = client.config;
+  const kubeconfig = formatKubeconfig(server, authority, 'tls-bootstrap-token-user', [
+    `token: ${token}`,
+  ]);
+  writeFiles(io, {
+    [BOOTSTRAP_CONF]: toFile(kubeconfig),
+    [`${PKI_DIR}/ca.crt`]: toFile(formatCertificate(authority), 0o644),
+  });
+  const marks = (isControlPlane ? [] : (taints ?? [])).map(
+    ({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`,
+  );
+  const kubeletArgs = {
+    ...(marks.length > 0 && { 'register-with-taints': marks.join() }),
+    ...ctx.kubeletArgs,
+  };
+  yield* writeKubeletSettings({ ...ctx, kubeletArgs }, yield* fetchKubeletConfig(client));
+  ctx.print('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap');
+  const keyPair = yield* requestNodeCertificate(ctx, client, ctx.timeouts.tlsBootstrap);
+  if (keyPair instanceof Error)
+    fail('failed while waiting for TLS bootstrap: context deadline exceeded');
+  const own = isControlPlane ? getLocalServer(node) : server;
+  writeFiles(io, createKubeletCredentials(node.name, own, authority, keyPair));
+  io.putEntry(BOOTSTRAP_CONF, null);
+  yield* reportStep(ctx, 'bootstrapped');
+  yield* reportStep(ctx, 'kubelet');
+  yield* restartKubelet(ctx);
+  yield* waitForKubelet(ctx);
+  if (!isControlPlane) yield* fetchOwnNode(ctx, client);
+}
+
+/** A phase that a worker skips. */
+function forControlPlane(
+  name: string,
+  run: (ctx: JoinContext, cluster: Cluster) => Program | undefined,
+): Phase<JoinContext> {
+  return {
+    name,
+    *run(ctx) {
+      if (ctx.isControlPlane) yield* run(ctx, yield* getCluster(ctx)) ?? [];
+    },
+  };
+}
+
+/** Runs the parts of a phase of `init` that another control plane node needs too. It makes no CA. */
+const writeControlPlaneFiles = (parent: string) =>
+  forControlPlane(`control-plane-prepare/${parent}`, function* (ctx, { config }) {
+    for (const phase of FILE_PHASES)
+      if (phase.name.startsWith(parent) && !isOnlyForInit(phase) && !phase.name.endsWith('ca'))
+        yield* runFilePhase(ctx, config, phase);
+  });
+
+const loadAdmin = (ctx: Context) => loadOwnClient(ctx, ADMIN_CONF);
+
+const PHASES: readonly Phase<JoinContext>[] = [
+  { name: 'preflight', run: runPreflight },
+  forControlPlane('control-plane-prepare/download-certs', (ctx, { client, config }) =>
+    ctx.certificateKey ? downloadCertificates(ctx, client, config, ctx.certificateKey) : undefined,
+  ),
+  ...['certs', 'kubeconfig', 'control-plane'].map(writeControlPlaneFiles),
+  forControlPlane('check-etcd', (ctx, { config }) => checkEtcd(ctx, loadAdmin(ctx), config)),
+  { name: 'kubelet-start', run: startKubelet },
+  forControlPlane('control-plane-join/etcd', (ctx, { config }) =>
+    joinEtcd(ctx, loadAdmin(ctx), config),
+  ),
+  forControlPlane('control-plane-join/mark-control-plane', (ctx) =>
+    markControlPlane(ctx, loadAdmin(ctx)),
+  ),
+  forControlPlane('wait-control-plane', waitForControlPlane),
+];
+
+function printSuccess({ isControlPlane, cluster, print }: JoinContext): undefined {
+  const informed = '* The Kubelet was informed of the new secure connection details.';
+  if (!isControlPlane) {
+    print(`
+This node has joined the cluster:
+* Certificate signing request was sent to apiserver and a response was received.
+${informed}
+
+Run 'kubectl get nodes' on the control-plane to see this node join the cluster.`);
+    return;
+  }
+  print(`
+This node has joined the cluster and a new control plane instance was created:
+
+* Certificate signing request was sent to apiserver and approval was received.
+${informed}
+* Control plane label and taint were applied to the new node.
+* The Kubernetes control plane instances scaled up.
+${cluster?.config.externalEtcd ? '' : '* A new etcd member was added to the local/stacked etcd cluster.'}
+
+To start administering your cluster from this node, you need to run the following as a regular user:
+
+\tmkdir -p $HOME/.kube
+\tsudo cp -i ${ADMIN_CONF} $HOME/.kube/config
+\tsudo chown $(id -u):$(id -g) $HOME/.kube/config
+
+Run 'kubectl get nodes' to see this node join the cluster.`);
+}
+
+export const JOIN_COMMANDS = defineWorkflow({
+  name: 'join',
+  description: 'Make this machine a worker, or with --control-plane a control plane node',
+  operand: 'ADDRESS:PORT',
+  flags: FLAGS,
+  unsimulatedFlags: 'discovery-file dry-run patches',
+  phases: PHASES,
+  prepare,
+  finish: printSuccess,
+});

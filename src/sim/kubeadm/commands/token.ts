@@ -1,5 +1,7 @@
 /** `kubeadm token`. A bootstrap token is a Secret in kube-system. */
 
+import type { ClientConfig } from '../../control-plane/kubeconfig';
+import { TOKEN_SECRET_TYPE } from '../../kube/bootstrapTokens';
 import { parseGoDurationNanos } from '../../kube/goDuration';
 import { formatTimestamp, isTime, parseTime } from '../../kube/time';
 import { formatTable } from '../../kubectl/cli/resources';
@@ -10,8 +12,10 @@ import { getTime } from '../tools/machine';
 import {
   type Command,
   type Context,
+  drawHex,
   fail,
   formatRemainingTime,
+  getList,
   isEnabled,
   loadClient,
   request,
@@ -19,8 +23,7 @@ import {
   type WithData,
 } from './command';
 
-const SECRETS_PATH = `${SYSTEM_PATH}/secrets`;
-const SECRET_TYPE = 'bootstrap.kubernetes.io/token';
+export const SECRETS_PATH = `${SYSTEM_PATH}/secrets`;
 const USAGES = ['authentication', 'signing'];
 
 export function parseToken(token: string): { id: string; secret: string } {
@@ -35,13 +38,69 @@ export function parseToken(token: string): { id: string; secret: string } {
 /** The value of `--discovery-token-ca-cert-hash`. */
 export const getPin = ({ keyId }: Certificate) => `sha256:${deriveHex(`pin ${keyId}`, 64)}`;
 
-const SEED_PATH = '/var/lib/systemd/random-seed';
+export const generateToken = (ctx: Context) => drawHex(ctx, 22).replace(/.{6}/, '$&.');
 
-/** A token does not depend on the time, so that a saved `join` line survives changes in timing. */
-function generateToken({ io }: Context): string {
-  const seed = deriveHex(`${io.node} ${io.read(SEED_PATH) ?? ''}`, 32);
-  io.write(SEED_PATH, seed);
-  return deriveHex(seed, 22).replace(/.{6}/, '$&.');
+export interface TokenSettings {
+  /** '' for a random one. */
+  readonly token: string;
+  /** A Go duration. 0 is forever. */
+  readonly ttl: string;
+  readonly description: string;
+  readonly usages: readonly string[];
+  readonly groups: readonly string[];
+}
+
+export const DEFAULT_TOKEN: TokenSettings = {
+  token: '',
+  ttl: '24h',
+  description: '',
+  usages: USAGES,
+  groups: [BOOTSTRAP_GROUP],
+};
+
+export function createTokenSecret({ io }: Context, settings: TokenSettings) {
+  const { token, ttl, description, usages, groups } = settings;
+  const { id, secret } = parseToken(token);
+  const nanos = parseDuration(ttl, 'ttl');
+  return {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: `bootstrap-token-${id}`, namespace: 'kube-system' },
+    type: TOKEN_SECRET_TYPE,
+    stringData: {
+      ...(groups.length > 0 && { 'auth-extra-groups': groups.join() }),
+      ...(description && { description }),
+      ...(nanos > 0 && { expiration: formatTimestamp(getTime(io), Math.round(nanos / 1000)) }),
+      'token-id': id,
+      'token-secret': secret,
+      ...Object.fromEntries(usages.map((usage) => [`usage-bootstrap-${usage}`, 'true'])),
+    },
+  };
+}
+
+/** In nanoseconds. */
+export function parseDuration(text: string, flag: string): number {
+  const nanos = parseGoDurationNanos(text);
+  return nanos instanceof Error
+    ? fail(`invalid argument "${text}" for "--${flag}" flag: ${nanos.message}`)
+    : nanos;
+}
+
+/** The line is broken after `separator`. With a key, even an empty one, it joins the control plane. */
+export function formatJoinCommand(
+  { server, authority }: Pick<ClientConfig, 'server' | 'authority'>,
+  token: string,
+  certificateKey: string | undefined,
+  separator = ' ',
+): string {
+  const key = certificateKey ? `--certificate-key ${certificateKey}` : '';
+  return (
+    [
+      `kubeadm join ${server.replace('https://', '')} --token ${token}`,
+      `--discovery-token-ca-cert-hash ${parseCertificates(authority).map(getPin)}`,
+      ...(certificateKey === undefined ? [] : [`--control-plane ${key}`]),
+    ].join(separator) + (certificateKey === undefined ? ' ' : '')
+  );
 }
 
 const loadUserClient = (ctx: Context) =>
@@ -54,36 +113,30 @@ const create: Command = {
   name: 'token create',
   description: 'Create a token with which a node can join',
   operand: '[TOKEN]',
-  flags: 'kubeconfig= print-join-command ttl= description=',
+  flags: 'kubeconfig= print-join-command certificate-key= ttl= description= usages= groups=',
   *run(ctx) {
-    const { options, io } = ctx;
-    const ttl = parseGoDurationNanos(options.get('ttl') ?? '24h');
-    if (ttl instanceof Error)
-      fail(`invalid argument "${options.get('ttl')}" for "--ttl" flag: ${ttl.message}`);
+    const { options } = ctx;
+    const { ttl, usages, groups } = DEFAULT_TOKEN;
     const client = loadUserClient(ctx);
     const token = options.operands[0] ?? generateToken(ctx);
-    const { id, secret } = parseToken(token);
-    const { code, error } = yield* client.send('POST', SECRETS_PATH, {
-      apiVersion: 'v1',
-      kind: 'Secret',
-      metadata: { name: `bootstrap-token-${id}` },
-      type: SECRET_TYPE,
-      stringData: {
-        'auth-extra-groups': BOOTSTRAP_GROUP,
-        ...(options.has('description') && { description: options.get('description') }),
-        ...(ttl > 0 && { expiration: formatTimestamp(getTime(io), Math.round(ttl / 1000)) }),
-        'token-id': id,
-        'token-secret': secret,
-        ...Object.fromEntries(USAGES.map((usage) => [`usage-bootstrap-${usage}`, 'true'])),
-      },
+    const secret = createTokenSecret(ctx, {
+      token,
+      ttl: options.get('ttl') ?? ttl,
+      description: options.get('description') ?? '',
+      usages: options.has('usages') ? getList(ctx, 'usages') : usages,
+      groups: options.has('groups') ? getList(ctx, 'groups') : groups,
     });
-    if (code === 409) fail(`a token with id "${id}" already exists`);
+    const { code, error } = yield* client.send('POST', SECRETS_PATH, secret);
+    if (code === 409) fail(`a token with id "${parseToken(token).id}" already exists`);
     if (error !== '')
-      fail(`failed to create or update bootstrap token with name bootstrap-token-${id}: ${error}`);
-    const { server, authority } = client.config;
-    const pins = parseCertificates(authority).map(getPin);
-    const line = `kubeadm join ${server.replace('https://', '')} --token ${token} --discovery-token-ca-cert-hash ${pins} `;
-    ctx.print(isEnabled(ctx, 'print-join-command') ? line : token);
+      fail(
+        `failed to create or update bootstrap token with name ${secret.metadata.name}: ${error}`,
+      );
+    const key = options.get('certificate-key') || undefined;
+    if (isEnabled(ctx, 'print-join-command'))
+      ctx.print(formatJoinCommand(client.config, token, key));
+    else if (key) fail('cannot use --certificate-key without --print-join-command');
+    else ctx.print(token);
   },
 };
 
@@ -96,7 +149,7 @@ const list: Command = {
       loadUserClient(ctx),
       'failed to list bootstrap tokens',
       'GET',
-      `${SECRETS_PATH}?fieldSelector=${encodeURIComponent(`type=${SECRET_TYPE}`)}`,
+      `${SECRETS_PATH}?fieldSelector=${encodeURIComponent(`type=${TOKEN_SECRET_TYPE}`)}`,
     );
     const rows = items.map(({ data }) => {
       const get = (key: string) => decodeBase64(data?.[key] ?? '');

@@ -2,7 +2,7 @@
 
 import type { Manifest } from '../../kubectl/types';
 import { formatYaml } from '../../text/yamlWriter';
-import { POD_SUBNET } from './manifests';
+import { POD_SUBNET } from './clusterConfiguration';
 
 const COREFILE = `.:53 {
     errors
@@ -65,7 +65,7 @@ function bindRole(name: string, role: string, account: string): Manifest {
   };
 }
 
-export function createCoreDnsConfig(): Manifest[] {
+export function createCoreDnsConfig(domain = 'cluster.local'): Manifest[] {
   const [name, verbs] = ['system:coredns', ['list', 'watch']];
   const rules = [
     { apiGroups: [''], resources: ['endpoints', 'services', 'pods', 'namespaces'], verbs },
@@ -76,7 +76,7 @@ export function createCoreDnsConfig(): Manifest[] {
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: { name: 'coredns', namespace },
-      data: { Corefile: COREFILE },
+      data: { Corefile: COREFILE.replaceAll('cluster.local', () => domain) },
     },
     { apiVersion: `${apiGroup}/v1`, kind: 'ClusterRole', metadata: { name }, rules },
     bindRole(name, name, 'coredns'),
@@ -84,7 +84,7 @@ export function createCoreDnsConfig(): Manifest[] {
 }
 
 /** `server` is the URL of the API server. */
-export function createProxyConfig(server: string): Manifest[] {
+export function createProxyConfig(server: string, configuration = PROXY_CONFIG): Manifest[] {
   const name = 'default';
   const kubeconfig = formatYaml({
     apiVersion: 'v1',
@@ -99,7 +99,7 @@ export function createProxyConfig(server: string): Manifest[] {
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: { name: 'kube-proxy', namespace, labels: { app: 'kube-proxy' } },
-      data: { 'config.conf': PROXY_CONFIG, 'kubeconfig.conf': kubeconfig },
+      data: { 'config.conf': configuration, 'kubeconfig.conf': kubeconfig },
     },
     bindRole('kubeadm:node-proxier', 'system:node-proxier', 'kube-proxy'),
   ];

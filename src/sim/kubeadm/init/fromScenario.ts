@@ -1,13 +1,14 @@
 /** Describes a scenario's cluster to kubeadm, so that its settings end up in the files. */
 
 import { getDefaultSnapshotCount, getEtcdRelease } from '../../etcd/release';
-import { listControlPlaneNodes } from '../../node/topology';
+import { API_SERVER_PORT, listControlPlaneNodes } from '../../node/topology';
 import type { ControlPlaneSpec } from '../../node/types';
 import type { ClusterSpec, KubeSpec } from '../../settings/spec';
 import { getParent } from '../../shell/files';
 import { formatYaml } from '../../text/yamlWriter';
 import { toFile } from '../pki/certificateFiles';
 import type { HostPathMount, KubeadmCluster } from '../types';
+import { DEFAULT_CONFIGURATION, POD_SUBNET } from './clusterConfiguration';
 import { getDefaultFlags } from './manifests';
 
 /** `removable` are the flags that a scenario has unless it takes them away. */
@@ -62,12 +63,15 @@ export function toKubeadmCluster(
   const logPath = flags['audit-log-path'];
   const externalEtcd = controlPlane.externalEtcd.map(({ address }) => `https://${address}:2379`);
   return {
+    ...DEFAULT_CONFIGURATION,
     version: kube.release,
+    podSubnet: POD_SUBNET,
     ...(etcd.release && { etcdVersion: etcd.release }),
     ...(externalEtcd.length > 0 && { externalEtcd }),
     createdAt: kube.epoch - controlPlane.age,
     rotatedAt: kube.epoch,
-    endpoint: controlPlane.endpoint,
+    controlPlaneEndpoint:
+      controlPlaneNodes.length > 1 ? `${controlPlane.endpoint}:${API_SERVER_PORT}` : '',
     controlPlaneNodes,
     extraArgs: {
       ...(etcd.snapshotCount !== getDefaultSnapshotCount(getEtcdRelease(etcd)) && {

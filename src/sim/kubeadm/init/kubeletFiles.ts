@@ -1,20 +1,12 @@
 /** The kubelet's files: those of its Debian package, and those that kubeadm writes. */
 
+import type { Version } from '../../kube/release';
 import type { FileTree } from '../../shell/types';
-import {
-  formatKubeconfig,
-  KUBERNETES_DIR,
-  PKI_DIR,
-  toFile,
-  toKeyPairFiles,
-} from '../pki/certificateFiles';
-import {
-  type Certificate,
-  formatCertificate,
-  formatPrivateKey,
-  issueCertificate,
-} from '../pki/certificates';
+import { formatKubeconfig, KUBERNETES_DIR, toFile, toKeyPairFiles } from '../pki/certificateFiles';
+import { type Certificate, issueCertificate, type Subject } from '../pki/certificates';
 
+export const KUBELET_CONF = `${KUBERNETES_DIR}/kubelet.conf`;
+export const KUBELET_FLAGS_PATH = '/var/lib/kubelet/kubeadm-flags.env';
 export const KUBELET_CONFIG_PATH = '/var/lib/kubelet/config.yaml';
 const CLIENT_CERTIFICATE_PATH = '/var/lib/kubelet/pki/kubelet-client-current.pem';
 
@@ -87,36 +79,37 @@ WantedBy=multi-user.target
 const DROP_IN = `[Service]
 Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf"
 Environment="KUBELET_CONFIG_ARGS=--config=${KUBELET_CONFIG_PATH}"
-EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env
+EnvironmentFile=-${KUBELET_FLAGS_PATH}
 EnvironmentFile=-/etc/default/kubelet
 ExecStart=
 ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
 `;
 
-export const KUBELET_PACKAGE_FILES: FileTree = {
+/** What a machine has once the three packages of pkgs.k8s.io are installed. */
+export const createPackageFiles = ({ minor }: Version): FileTree => ({
   [`${KUBERNETES_DIR}/manifests`]: { kind: 'directory' },
+  '/etc/apt/sources.list.d/kubernetes.list': toFile(
+    `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.${minor}/deb/ /\n`,
+    0o644,
+  ),
   '/etc/default/kubelet': toFile('KUBELET_EXTRA_ARGS=\n', 0o644),
   '/usr/lib/systemd/system/kubelet.service': toFile(UNIT, 0o644),
   '/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf': toFile(DROP_IN, 0o644),
-};
+});
 
-/** What a node gains by joining a cluster. */
-export function createKubeletFiles(
+export const getNodeSubject = (nodeName: string): Subject => ({
+  commonName: `system:node:${nodeName}`,
+  organizations: ['system:nodes'],
+  usages: ['clientAuth'],
+});
+
+/** What the phase `kubelet-start` leaves. `flags` have no dashes. */
+export function createKubeletSettings(
   nodeName: string,
-  server: string,
-  authority: Certificate,
+  configuration: string,
+  flags: Readonly<Record<string, string>>,
   now: number,
 ): FileTree {
-  const commonName = `system:node:${nodeName}`;
-  const certificate = issueCertificate(
-    { commonName, organizations: ['system:nodes'], usages: ['clientAuth'] },
-    authority,
-    now,
-  );
-  const kubeconfig = formatKubeconfig(server, authority, commonName, [
-    `client-certificate: ${CLIENT_CERTIFICATE_PATH}`,
-    `client-key: ${CLIENT_CERTIFICATE_PATH}`,
-  ]);
   // The kubelet signs its serving certificate with a CA of its own (client-go util/cert).
   const stamp = Math.floor(now / 1_000_000);
   const ownAuthority = issueCertificate({ commonName: `${nodeName}-ca@${stamp}` }, null, now);
@@ -125,14 +118,24 @@ export function createKubeletFiles(
     ownAuthority,
     now,
   );
+  const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
   return {
     ...toKeyPairFiles('/var/lib/kubelet/pki/kubelet', serving),
-    [`${KUBERNETES_DIR}/kubelet.conf`]: toFile(kubeconfig),
-    [`${PKI_DIR}/ca.crt`]: toFile(formatCertificate(authority), 0o644),
-    [KUBELET_CONFIG_PATH]: toFile(KUBELET_CONFIG, 0o644),
-    '/var/lib/kubelet/kubeadm-flags.env': toFile('KUBELET_KUBEADM_ARGS=""\n', 0o644),
-    [CLIENT_CERTIFICATE_PATH]: toFile(
-      formatCertificate(certificate) + formatPrivateKey(certificate.keyId),
-    ),
+    [KUBELET_CONFIG_PATH]: toFile(configuration, 0o644),
+    [KUBELET_FLAGS_PATH]: toFile(`KUBELET_KUBEADM_ARGS="${args.sort().join(' ')}"\n`, 0o644),
   };
+}
+
+/** What the TLS bootstrap leaves. `keyPair` is the PEM text of the certificate and its key. */
+export function createKubeletCredentials(
+  nodeName: string,
+  server: string,
+  authority: Certificate,
+  keyPair: string,
+): FileTree {
+  const kubeconfig = formatKubeconfig(server, authority, getNodeSubject(nodeName).commonName, [
+    `client-certificate: ${CLIENT_CERTIFICATE_PATH}`,
+    `client-key: ${CLIENT_CERTIFICATE_PATH}`,
+  ]);
+  return { [KUBELET_CONF]: toFile(kubeconfig), [CLIENT_CERTIFICATE_PATH]: toFile(keyPair) };
 }

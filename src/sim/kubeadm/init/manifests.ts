@@ -3,9 +3,11 @@
 import { getKubeadmEtcdVersion, parseEtcdVersion, toEtcdRelease } from '../../etcd/release';
 import { compareStrings } from '../../kernel/lists';
 import { formatReleaseVersion, type Version } from '../../kube/release';
+import { API_SERVER_PORT } from '../../node/topology';
 import { formatYaml, UNFOLDED_STYLE } from '../../text/yamlWriter';
 import { KUBERNETES_DIR, PKI_DIR } from '../pki/certificateFiles';
-import type { ComponentName, HostPathMount, ManifestSettings, NodeAddress } from '../types';
+import type { ClusterConfiguration, ComponentName, HostPathMount, NodeAddress } from '../types';
+import { DEFAULT_CONFIGURATION, IMAGE_REPOSITORY, POD_SUBNET } from './clusterConfiguration';
 
 /** In the order in which an upgrade replaces them. */
 const COMPONENT_NAMES: readonly ComponentName[] = [
@@ -14,10 +16,8 @@ const COMPONENT_NAMES: readonly ComponentName[] = [
   'kube-controller-manager',
   'kube-scheduler',
 ];
-export const POD_SUBNET = '10.244.0.0/16';
-export const SERVICE_SUBNET = '10.96.0.0/12';
 
-export const listComponents = ({ externalEtcd }: Pick<ManifestSettings, 'externalEtcd'>) =>
+export const listComponents = ({ externalEtcd }: Pick<ClusterConfiguration, 'externalEtcd'>) =>
   COMPONENT_NAMES.filter((name) => name !== 'etcd' || externalEtcd === undefined);
 
 export const getManifestPath = (name: ComponentName) => `${KUBERNETES_DIR}/manifests/${name}.yaml`;
@@ -67,14 +67,16 @@ function describeClient(file: string) {
   };
 }
 
-function describeEtcd(settings: ManifestSettings, node: NodeAddress, version: string): Template {
-  const { name, address } = node;
-  const { etcdDataDir = '/var/lib/etcd' } = settings;
-  // A member lists those that had joined before it.
-  const count = settings.controlPlaneNodes.findIndex((other) => other.name === name) + 1;
-  const peers = settings.controlPlaneNodes.slice(0, count);
+export const ETCD_URLS_ANNOTATION = 'kubeadm.kubernetes.io/etcd.advertise-client-urls';
+
+function describeEtcd(
+  config: ClusterConfiguration,
+  { name, address }: NodeAddress,
+  peers: readonly NodeAddress[],
+): Template {
+  const [{ etcdDataDir }, version] = [config, getEtcdVersion(config)];
   return {
-    annotations: { 'kubeadm.kubernetes.io/etcd.advertise-client-urls': `https://${address}:2379` },
+    annotations: { [ETCD_URLS_ANNOTATION]: `https://${address}:2379` },
     flags: {
       'advertise-client-urls': `https://${address}:2379`,
       'cert-file': `${PKI_DIR}/etcd/server.crt`,
@@ -82,7 +84,7 @@ function describeEtcd(settings: ManifestSettings, node: NodeAddress, version: st
       'data-dir': etcdDataDir,
       'initial-advertise-peer-urls': `https://${address}:2380`,
       'initial-cluster': peers.map((peer) => `${peer.name}=https://${peer.address}:2380`).join(),
-      ...(count > 1 && { 'initial-cluster-state': 'existing' }),
+      ...(peers.length > 1 && { 'initial-cluster-state': 'existing' }),
       'key-file': `${PKI_DIR}/etcd/server.key`,
       'listen-client-urls': `https://127.0.0.1:2379,https://${address}:2379`,
       'listen-metrics-urls': 'http://127.0.0.1:2381',
@@ -111,10 +113,13 @@ function describeEtcd(settings: ManifestSettings, node: NodeAddress, version: st
   };
 }
 
-function describeApiServer(address: string, externalEtcd?: readonly string[]): Template {
+function describeApiServer(
+  { externalEtcd, dnsDomain, serviceSubnet }: Omit<ClusterConfiguration, 'version'>,
+  { address, port = API_SERVER_PORT }: NodeAddress,
+): Template {
   return {
     annotations: {
-      'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint': `${address}:6443`,
+      'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint': `${address}:${port}`,
     },
     flags: {
       'advertise-address': address,
@@ -137,37 +142,39 @@ function describeApiServer(address: string, externalEtcd?: readonly string[]): T
       'requestheader-extra-headers-prefix': 'X-Remote-Extra-',
       'requestheader-group-headers': 'X-Remote-Group',
       'requestheader-username-headers': 'X-Remote-User',
-      'secure-port': '6443',
-      'service-account-issuer': 'https://kubernetes.default.svc.cluster.local',
+      'secure-port': `${port}`,
+      'service-account-issuer': `https://kubernetes.default.svc.${dnsDomain}`,
       'service-account-key-file': `${PKI_DIR}/sa.pub`,
       'service-account-signing-key-file': `${PKI_DIR}/sa.key`,
-      'service-cluster-ip-range': SERVICE_SUBNET,
+      'service-cluster-ip-range': serviceSubnet,
       'tls-cert-file': `${PKI_DIR}/apiserver.crt`,
       'tls-private-key-file': `${PKI_DIR}/apiserver.key`,
     },
     mounts: CERTIFICATE_MOUNTS,
     requests: { cpu: '250m' },
-    port: 6443,
+    port,
     probes: { live: '/livez', ready: '/readyz', start: '/livez' },
   };
 }
 
-function describeControllerManager(): Template {
+function describeControllerManager(config: Omit<ClusterConfiguration, 'version'>): Template {
   const { flags, mounts } = describeClient('controller-manager.conf');
   return {
     flags: {
       ...flags,
-      'allocate-node-cidrs': 'true',
+      ...(config.podSubnet && {
+        'allocate-node-cidrs': 'true',
+        'cluster-cidr': config.podSubnet,
+        'service-cluster-ip-range': config.serviceSubnet,
+      }),
       'client-ca-file': `${PKI_DIR}/ca.crt`,
-      'cluster-cidr': POD_SUBNET,
-      'cluster-name': 'kubernetes',
+      'cluster-name': config.clusterName,
       'cluster-signing-cert-file': `${PKI_DIR}/ca.crt`,
       'cluster-signing-key-file': `${PKI_DIR}/ca.key`,
       controllers: '*,bootstrapsigner,tokencleaner',
       'requestheader-client-ca-file': `${PKI_DIR}/front-proxy-ca.crt`,
       'root-ca-file': `${PKI_DIR}/ca.crt`,
       'service-account-private-key-file': `${PKI_DIR}/sa.key`,
-      'service-cluster-ip-range': SERVICE_SUBNET,
       'use-service-account-credentials': 'true',
     },
     mounts: [
@@ -191,20 +198,33 @@ function describeScheduler(): Template {
 }
 
 export function getDefaultFlags(name: 'kube-apiserver' | 'kube-controller-manager') {
-  return (name === 'kube-apiserver' ? describeApiServer('') : describeControllerManager()).flags;
+  const config = { ...DEFAULT_CONFIGURATION, podSubnet: POD_SUBNET };
+  return name === 'kube-apiserver'
+    ? describeApiServer(config, { name: '', address: '' }).flags
+    : describeControllerManager(config).flags;
 }
 
+const getEtcdVersion = ({ etcdVersion, version }: ClusterConfiguration) =>
+  etcdVersion ?? getBundledEtcdVersion(version);
+
+export function getImage(name: ComponentName | 'kube-proxy', config: ClusterConfiguration): string {
+  const tag =
+    name === 'etcd' ? `${getEtcdVersion(config)}-0` : formatReleaseVersion(config.version);
+  return `${IMAGE_REPOSITORY}/${name}:${tag}`;
+}
+
+/** `members` are those of etcd that had joined before the node, and the node itself. */
 export function formatManifest(
   name: ComponentName,
-  settings: ManifestSettings,
+  settings: ClusterConfiguration,
   node: NodeAddress,
+  members: readonly NodeAddress[],
 ): string {
   const isEtcd = name === 'etcd';
-  const etcdVersion = settings.etcdVersion ?? getBundledEtcdVersion(settings.version);
   const template = {
-    etcd: () => describeEtcd(settings, node, etcdVersion),
-    'kube-apiserver': () => describeApiServer(node.address, settings.externalEtcd),
-    'kube-controller-manager': describeControllerManager,
+    etcd: () => describeEtcd(settings, node, members),
+    'kube-apiserver': () => describeApiServer(settings, node),
+    'kube-controller-manager': () => describeControllerManager(settings),
     'kube-scheduler': describeScheduler,
   }[name]();
   const flags = Object.entries({ ...template.flags, ...settings.extraArgs?.[name] }).filter(
@@ -231,7 +251,7 @@ export function formatManifest(
       name,
       ...flags.sort(([a], [b]) => compareStrings(a, b)).map(([key, value]) => `--${key}=${value}`),
     ],
-    image: `registry.k8s.io/${name}:${isEtcd ? `${etcdVersion}-0` : formatReleaseVersion(settings.version)}`,
+    image: getImage(name, settings),
     imagePullPolicy: 'IfNotPresent',
     livenessProbe: toProbe(template.probes.live, 8, 10),
     name,
@@ -267,5 +287,5 @@ export function formatManifest(
     },
     status: {},
   };
-  return formatYaml(pod, UNFOLDED_STYLE);
+  return formatYaml(pod, UNFOLDED_STYLE).replaceAll(PKI_DIR, () => settings.certificatesDir);
 }

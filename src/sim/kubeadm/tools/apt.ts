@@ -29,6 +29,12 @@ interface Context {
 
 class AptError extends Error {}
 
+/** Installed on every machine, in one release. */
+const BASE_PACKAGES =
+  'apt-transport-https ca-certificates containerd cri-tools curl gpg jq kubernetes-cni openssl wget'.split(
+    ' ',
+  );
+
 const LISTS_DIR = '/var/lib/apt/lists';
 const getUrl = (minor: number | string) => `https://pkgs.k8s.io/core:/stable:/v1.${minor}/deb`;
 const getListPath = (minor: number) =>
@@ -108,6 +114,10 @@ function install(ctx: Context, keptBack: readonly string[] = []): void {
   printLines(io, 'Reading package lists... Done', 'Building dependency tree... Done');
   const changes = ctx.names.flatMap((argument) => {
     const [name = '', pattern = '*'] = argument.split('=');
+    if (BASE_PACKAGES.includes(name)) {
+      printLines(io, `${name} is already the newest version.`);
+      return [];
+    }
     const old = getInstalled(ctx, name);
     const version = listKnown(ctx, name).find((known) => matches(pattern, known));
     if (version === undefined)

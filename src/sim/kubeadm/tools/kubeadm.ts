@@ -3,14 +3,16 @@
 import { formatReleaseVersion, parseVersion } from '../../kube/release';
 import type { Program } from '../../kubectl/cli/program';
 import { formatTable } from '../../kubectl/cli/resources';
-import { parseOptions } from '../../shell/commands/options';
+import { type Options, parseOptions } from '../../shell/commands/options';
 import { CommandError, UnsimulatedError } from '../../shell/limits';
 import type { Tool, ToolIo } from '../../terminal/tool';
 import { formatYaml } from '../../text/yamlWriter';
 import { CERTS_COMMANDS } from '../commands/certs';
 import { type Command, fail, KubeadmError } from '../commands/command';
+import { CONFIG_COMMANDS } from '../commands/config';
+import { INIT_COMMANDS } from '../commands/init';
 import { JOIN_COMMANDS } from '../commands/join';
-import { PHASE_COMMANDS } from '../commands/phases';
+import { RESET_COMMANDS } from '../commands/reset';
 import { TOKEN_COMMANDS } from '../commands/token';
 import { applyCommand, nodeCommand } from '../upgrade/apply';
 import { planCommand } from '../upgrade/plan';
@@ -38,40 +40,57 @@ const versionCommand: Command = {
 };
 
 const COMMANDS = [
-  ...CERTS_COMMANDS,
-  ...PHASE_COMMANDS,
-  ...TOKEN_COMMANDS,
+  ...INIT_COMMANDS,
   ...JOIN_COMMANDS,
+  ...RESET_COMMANDS,
+  ...CERTS_COMMANDS,
+  ...CONFIG_COMMANDS,
+  ...TOKEN_COMMANDS,
   planCommand,
   applyCommand,
   nodeCommand,
   versionCommand,
 ];
 const UNSIMULATED =
-  /^(init(?! phase (certs|addon|upload-config|mark-control-plane) )( phase [\w-]+)?|config|kubeconfig|completion|alpha|upgrade diff|certs (certificate-key|generate-csr)|(join|reset|upgrade \w+) phase)\b/;
+  /^(completion|alpha|config (migrate|print upgrade-defaults)|upgrade (diff|\w+ phase)|certs generate-csr)\b/;
 
-function formatUsage({ name, description, operand = '', flags }: Command): string {
+function formatUsage({ name, description, operand = '', flags, details = '' }: Command): string {
   const names = flags
     .split(' ')
     .filter(Boolean)
     .map((flag) => `  --${flag.replace(/,[\w-]+/, '')}\n`);
-  return `${description}\n\nUsage:\n  kubeadm ${name} ${operand}\n\nFlags:\n${names.join('')}  --help\n`;
+  return `${description}\n${details}\nUsage:\n  kubeadm ${name} ${operand}\n\nFlags:\n${names.join('')}  --help\n`;
 }
 
+/** Lists the commands that begin with `words`. */
 function listCommands(words: readonly string[]): string {
-  const family = COMMANDS.filter(({ name }) => name.startsWith(`${words[0]} `));
-  const unknown = words[family.length > 0 ? 1 : 0];
-  if (unknown !== undefined)
-    fail(`unknown command "${unknown}" for "kubeadm${family.length > 0 ? ` ${words[0]}` : ''}"`);
-  const rows = (family.length > 0 ? family : COMMANDS).map(({ name, description }) => [
-    `  ${name}`,
-    description,
-  ]);
+  const select = (count: number) =>
+    COMMANDS.filter(({ name }) =>
+      words.slice(0, count).every((word, i) => name.split(' ')[i] === word),
+    );
+  const at = words.findIndex((_, i) => select(i + 1).length === 0);
+  if (at >= 0)
+    fail(`unknown command "${words[at]}" for "${['kubeadm', ...words.slice(0, at)].join(' ')}"`);
+  const rows = select(words.length).map(({ name, description }) => [`  ${name}`, description]);
   return `Available Commands:\n${formatTable(rows)}`;
 }
 
+function parseFlags({ name, flags, unsimulatedFlags }: Command, args: readonly string[]): Options {
+  const real = `${flags} ${unsimulatedFlags} v rootfs vmodule`.split(/[\s,=]+/);
+  const unknown = args
+    .map((word) => /^--([^=]+)/.exec(word)?.[1])
+    .find((flag) => flag !== undefined && !real.includes(flag));
+  if (unknown !== undefined && unsimulatedFlags !== undefined) fail(`unknown flag: --${unknown}`);
+  // The log level changes nothing here.
+  const words = args.map((word) => word.replace(/^--v\b/, '-v').replace(/^(-\w)=/, '$1'));
+  const parsed = parseOptions({ name: `kubeadm ${name}`, args: words }, `${flags} v=`);
+  return { ...parsed, operands: parsed.operands.slice(name.split(' ').length) };
+}
+
 function* runCommand(args: readonly string[], io: ToolIo): Program {
-  const words = args.filter((word) => !word.startsWith('-') && word !== 'help');
+  const words = args.filter(
+    (word, i) => !word.startsWith('-') && word !== 'help' && !/^--?v$/.test(args[i - 1] ?? ''),
+  );
   const line = `${words.join(' ')} `;
   const unsimulated = UNSIMULATED.exec(line)?.[0];
   if (unsimulated !== undefined) throw new UnsimulatedError(`kubeadm ${unsimulated}`);
@@ -80,15 +99,9 @@ function* runCommand(args: readonly string[], io: ToolIo): Program {
     io.out(command ? formatUsage(command) : listCommands(words));
     return;
   }
-  const name = `kubeadm ${command.name}`;
-  // The log level changes nothing here.
-  const parsed = parseOptions(
-    { name, args: args.map((word) => word.replace(/^--v\b/, '-v').replace(/^(-\w)=/, '$1')) },
-    `${command.flags} v=`,
-  );
-  const options = { ...parsed, operands: parsed.operands.slice(command.name.split(' ').length) };
-  const extra = options.operands[command.operand ? 1 : 0];
-  if (extra !== undefined) fail(`unknown command "${extra}" for "${name}"`);
+  const options = parseFlags(command, args);
+  const extra = options.operands[command.operand?.split(' ').length ?? 0];
+  if (extra !== undefined) fail(`unknown command "${extra}" for "kubeadm ${command.name}"`);
   const version = parseVersion((yield* readPackages(io)).kubeadm?.version ?? '');
   const topology = io.controlPlane;
   const machine = topology?.machines.find((candidate) => candidate.name === io.node);
@@ -100,7 +113,7 @@ function* runCommand(args: readonly string[], io: ToolIo): Program {
 
 export const kubeadm: Tool = {
   name: 'kubeadm',
-  description: 'Renew certificates, join a node, upgrade the cluster',
+  description: 'Create, join, upgrade or reset a cluster; renew certificates',
   needsNode: true,
   subcommands: [...COMMANDS.map(({ name }) => name), 'certs renew all'],
   *run(args, io) {

@@ -10,6 +10,7 @@ import {
 } from '../../node/topology';
 import {
   type Client,
+  CONFIG_PATH,
   type Command,
   type Context,
   fail,
@@ -25,11 +26,10 @@ import { KUBERNETES_DIR, toFile } from '../pki/certificateFiles';
 import { compareVersions, getCoreDnsImage, listPatchReleases } from '../releases';
 import { confirm, writeFiles } from '../tools/machine';
 import {
-  CONFIG_PATH,
   COREDNS_PATH,
   checkHealth,
   fetchClusterVersion,
-  fetchConfiguration,
+  fetchUpgradeConfiguration,
   listStaticPods,
   parseTarget,
 } from './clusterState';
@@ -125,7 +125,7 @@ export const applyCommand: Command = {
     );
     const release = formatReleaseVersion(target);
     const client = loadClient(ctx);
-    const { config, text } = yield* fetchConfiguration(ctx, client, 'upgrade');
+    const { config, text } = yield* fetchUpgradeConfiguration(ctx, client, 'upgrade');
     print('[upgrade/preflight] Running preflight checks');
     const kubelets = (yield* checkHealth(ctx, client, config)).flatMap(
       ({ tag }) => parseVersion(tag) ?? [],
@@ -169,7 +169,7 @@ export const nodeCommand: Command = {
   *run(ctx) {
     const isControlPlane = ctx.io.read(getManifestPath('kube-apiserver')) !== undefined;
     const client = loadClient(ctx, isControlPlane ? undefined : `${KUBERNETES_DIR}/kubelet.conf`);
-    const { config } = yield* fetchConfiguration(ctx, client, 'upgrade');
+    const { config } = yield* fetchUpgradeConfiguration(ctx, client, 'upgrade');
     ctx.print(
       '[upgrade/preflight] Running pre-flight checks',
       isControlPlane

@@ -6,20 +6,18 @@ import type { Node, Pod } from '../../kube/types';
 import type { Program } from '../../kubectl/cli/program';
 import { CONTROL_PLANE_ROLE } from '../../node/topology';
 import {
-  announceConfiguration,
   type Client,
   type Context,
   fail,
+  fetchConfiguration,
   reportPreflight,
   request,
   SYSTEM_PATH,
-  type WithData,
 } from '../commands/command';
-import { type ClusterConfiguration, parseClusterConfiguration } from '../init/clusterConfiguration';
 import { getManifestPath, listComponents } from '../init/manifests';
 import { getImageTag } from '../releases';
+import type { ClusterConfiguration } from '../types';
 
-export const CONFIG_PATH = `${SYSTEM_PATH}/configmaps/kubeadm-config`;
 export const COREDNS_PATH = '/apis/apps/v1/namespaces/kube-system/deployments/coredns';
 
 export function parseTarget(text: string): Version {
@@ -31,21 +29,8 @@ export function parseTarget(text: string): Version {
   );
 }
 
-export function* fetchConfiguration(ctx: Context, client: Client, phase: string) {
-  announceConfiguration(ctx, phase);
-  const context = `[${phase}] FATAL: failed to get config map`;
-  const { data } = yield* request<WithData>(client, context, 'GET', CONFIG_PATH);
-  const text = data?.ClusterConfiguration ?? '';
-  const config = parseClusterConfiguration(text);
-  if (config instanceof Error)
-    fail(`[${phase}] FATAL: failed to decode cluster configuration data: ${config.message}`);
-  const oldest = ctx.version.minor - 1;
-  if (config.version.minor < oldest)
-    fail(
-      `[${phase}] FATAL: this version of kubeadm only supports deploying clusters with the control plane version >= 1.${oldest}.0. Current version: ${formatReleaseVersion(config.version)}`,
-    );
-  return { config, text };
-}
+export const fetchUpgradeConfiguration = (ctx: Context, client: Client, phase: string) =>
+  fetchConfiguration(ctx, client, phase, `[${phase}] FATAL`);
 
 /** A component on one node, with its release as the cluster reports it. */
 export interface Instance {

@@ -10,7 +10,7 @@ import {
   COREDNS_PATH,
   checkHealth,
   fetchClusterVersion,
-  fetchConfiguration,
+  fetchUpgradeConfiguration,
   type Instance,
   listStaticPods,
   parseTarget,
@@ -68,7 +68,7 @@ export const planCommand: Command = {
     const [wanted] = ctx.options.operands.map(parseTarget);
     const client = loadClient(ctx);
     print('[preflight] Running pre-flight checks.');
-    const { config } = yield* fetchConfiguration(ctx, client, 'upgrade/config');
+    const { config } = yield* fetchUpgradeConfiguration(ctx, client, 'upgrade/config');
     const kubelets = yield* checkHealth(ctx, client, config);
     print('[upgrade] Fetching available versions to upgrade to');
     const cluster = yield* fetchClusterVersion(ctx, client);

@@ -5,7 +5,7 @@ import type { MemberState } from '../../etcd/types';
 import { isReady } from '../../kube/conditions';
 import type { Pod } from '../../kube/types';
 import type { Program } from '../../kubectl/cli/program';
-import { getComponentId, listControlPlaneNodes } from '../../node/topology';
+import { getComponentId } from '../../node/topology';
 import { formatDate } from '../../shell/commands/format';
 import type { FileEntry } from '../../shell/types';
 import { inspect } from '../../terminal/tool';
@@ -19,10 +19,10 @@ import {
   isEnabled,
   KubeadmError,
   poll,
+  readOwnEndpoint,
   request,
   SYSTEM_PATH,
 } from '../commands/command';
-import type { ClusterConfiguration } from '../init/clusterConfiguration';
 import {
   formatManifest,
   getBundledEtcdVersion,
@@ -33,7 +33,7 @@ import { MANAGED_CERTIFICATES } from '../pki/catalog';
 import { KUBERNETES_DIR, toFile } from '../pki/certificateFiles';
 import { compareVersions } from '../releases';
 import { getTime, listEntries, writeFiles } from '../tools/machine';
-import type { ComponentName } from '../types';
+import type { ClusterConfiguration, ComponentName } from '../types';
 
 const TIMEOUT_SECONDS = 300;
 const PHASE = '[upgrade/staticpods]';
@@ -120,7 +120,12 @@ export function* upgradeStaticPods(
   config: ClusterConfiguration,
 ): Program {
   const { io, print, machine, topology } = ctx;
-  const settings = { ...config, controlPlaneNodes: listControlPlaneNodes(topology) };
+  const node = readOwnEndpoint(ctx);
+  // A member that has data ignores the list, so it stays as it is.
+  const listed = /--initial-cluster=(\S+)/.exec(io.read(getManifestPath('etcd')) ?? '')?.[1] ?? '';
+  const members = listed
+    .split(',')
+    .flatMap((pair) => topology.machines.find(({ name }) => pair.startsWith(`${name}=`)) ?? []);
   const backups = getBackupPath(ctx, 'backup-manifests');
   const replaced: Record<string, FileEntry> = {};
   try {
@@ -129,7 +134,12 @@ export function* upgradeStaticPods(
       print(`${PHASE} Preparing for "${name}" upgrade`);
       const [path, backup] = [getManifestPath(name), `${backups}/${name}.yaml`];
       const old = io.read(path) ?? fail(`open ${path}: no such file or directory`);
-      const manifest = formatManifest(name, settings, machine);
+      const manifest = formatManifest(
+        name,
+        config,
+        node,
+        members.includes(machine) ? members : [node],
+      );
       const isEqual = formatYaml(readYaml(old)) === formatYaml(readYaml(manifest));
       if (isEqual && !(name === 'etcd' && renewsCertificates(ctx))) {
         print(`${PHASE} Current and new manifests of ${name} are equal, skipping upgrade`);

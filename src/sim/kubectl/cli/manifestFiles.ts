@@ -1,6 +1,7 @@
 /** Finds and parses the console's manifest files. */
 
 import { isJsonObject } from '../../kernel/json';
+import { describeSubstitute, POD_NETWORK_MANIFEST } from '../../kubeadm/podNetwork';
 import { cleanDocument, findCurlyQuotes, formatCurlyQuotes } from '../../text/cleanup';
 import { createLineIndex, formatYamlError, readYamlDocuments } from '../../text/yamlReader';
 import type { Manifest } from '../types';
@@ -16,6 +17,7 @@ export function normalizePath(path: string): string {
 }
 
 export function expandFilePath(shell: Shell, path: string): string[] {
+  if (describeSubstitute(path) !== undefined) return [path];
   if (/^https?:/.test(path) && shell.read(path) === undefined)
     failNotModeled('fetching a file: no request leaves this page', 'download it, and drop it here');
   if (path === '-' || shell.read(path) !== undefined) return [path];
@@ -28,6 +30,14 @@ export function expandFilePath(shell: Shell, path: string): string[] {
   return folderFiles.filter(
     (name) => shell.getBool('recursive') || !name.slice(folder.length).includes('/'),
   );
+}
+
+/** Reads a path that `expandFilePath` has returned. */
+export function readManifestText(shell: Shell, path: string): string {
+  const [text, substitute] = [shell.read(path), describeSubstitute(path)];
+  if (text !== undefined || substitute === undefined) return text ?? '';
+  shell.err(`Warning: Orrery: ${substitute}\n`);
+  return POD_NETWORK_MANIFEST;
 }
 
 export function parseYamlDocuments(shell: Shell, file: string, raw: string): Manifest[] {

@@ -2,6 +2,7 @@
 
 import type { ClientConfig } from '../../control-plane/kubeconfig';
 import type { CtlCall } from '../../etcd/ctl/types';
+import type { LocalRequest } from '../../etcd/kv/types';
 import type { Body, Entities, EntityId, Micros } from '../../kernel/types';
 import type { WatchedChange } from '../../kube/api';
 import type { RequestOptions } from '../../kube/client/apiClient';
@@ -33,8 +34,17 @@ export type ProgramEffect =
 type MachineEffect =
   | { readonly kind: 'inspect'; readonly read: (entities: Entities) => unknown }
   | { readonly kind: 'call'; readonly to: EntityId; readonly body: Body }
+  /** Adds a note to the trace, with the number of the line. */
+  | { readonly kind: 'note'; readonly reason: string; readonly data: object }
   | { readonly kind: 'edit'; readonly editor: EditorRequest }
-  | { readonly kind: 'etcd'; readonly call: CtlCall; readonly member: string };
+  | { readonly kind: 'etcd'; readonly call: CtlCall; readonly member: string }
+  /** The result's body is the member's `ResponseBody`, or `silence` after `within`. */
+  | {
+      readonly kind: 'etcdRequest';
+      readonly to: EntityId;
+      readonly kv: LocalRequest;
+      readonly within: Micros;
+    };
 
 /** A connection from the console's machine or a node. The result's body is the `NetworkReply`. */
 interface NetworkEffect extends Pick<SendRequestBody, 'source' | 'request'> {

@@ -17,7 +17,7 @@ import { formatObjectName } from '../taskSteps';
 import type { Manifest, RequestResult } from '../types';
 import { tryDiscovery } from './discoveryCache';
 import { buildKustomization } from './kustomize';
-import { expandFilePath, parseYamlDocuments } from './manifestFiles';
+import { expandFilePath, parseYamlDocuments, readManifestText } from './manifestFiles';
 import { createPrinter } from './objectPrinters';
 import {
   createTaskTerminal,
@@ -271,7 +271,7 @@ function readManifests(shell: Shell): { readonly file: string; readonly manifest
     .flatMap((path) => expandFilePath(shell, path))
     .flatMap((path) => {
       const file = path === '-' ? 'STDIN' : path;
-      return parseYamlDocuments(shell, file, shell.read(path) ?? '').map((manifest) => ({
+      return parseYamlDocuments(shell, file, readManifestText(shell, path)).map((manifest) => ({
         file,
         manifest,
       }));

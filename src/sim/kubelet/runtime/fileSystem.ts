@@ -47,13 +47,17 @@ function buildManagedFiles(run: PodRun, container: RuntimeContainer): FileTree {
   const aliases = hostAliases.map(({ ip, hostnames = [] }) => `${[ip, ...hostnames].join('\t')}\n`);
   const aliasText =
     aliases.length > 0 ? `\n# Entries added by HostAliases.\n${aliases.join('')}` : '';
+  const hostsOfNode =
+    run.state.os && pod.spec.hostNetwork && run.volumeData?.host?.['/etc/hosts']?.text;
   const workingDirectory = normalizePath(getWorkingDirectory(run, container));
   return {
     ...(workingDirectory !== '' && { [workingDirectory]: { kind: 'directory' } }),
     '/etc/hostname': { kind: 'file', text: `${hostname}\n` },
     '/etc/hosts': {
       kind: 'file',
-      text: `# Kubernetes-managed hosts file.\n${LOOPBACK_HOSTS}${address}\t${fullName}${hostname}\n${aliasText}`,
+      text: hostsOfNode
+        ? `# Kubernetes-managed hosts file (host network).\n${hostsOfNode}${aliasText}`
+        : `# Kubernetes-managed hosts file.\n${LOOPBACK_HOSTS}${address}\t${fullName}${hostname}\n${aliasText}`,
     },
     '/etc/resolv.conf': {
       kind: 'file',

@@ -48,6 +48,16 @@ const ephemeral = {
 const role = (name: string, rest: object) =>
   object('rbac.authorization.k8s.io/v1', 'ClusterRole', { name, labels: { part: name } }, rest);
 const { template } = webDeployment(1).spec;
+const bootstrapToken = (fields: object) =>
+  object(
+    'v1',
+    'Secret',
+    { name: 'bootstrap-token-abcdef', namespace: 'kube-system' },
+    {
+      type: 'bootstrap.kubernetes.io/token',
+      stringData: { 'token-id': 'abcdef', 'token-secret': '0123456789abcdef', ...fields },
+    },
+  );
 
 interface ControllerCase {
   readonly objects: readonly object[];
@@ -280,6 +290,22 @@ const CONTROLLER_CASES: Readonly<Record<string, ControllerCase>> = {
       'validatingadmissionpolicies/',
       'status.typeChecking.expressionWarnings.0.fieldRef=spec.validations[0].expression',
     ],
+  },
+  'bootstrap-signer': {
+    objects: [
+      bootstrapToken({ 'usage-bootstrap-signing': 'true' }),
+      object(
+        'v1',
+        'ConfigMap',
+        { name: 'cluster-info', namespace: 'kube-public' },
+        { data: { kubeconfig: 'a' } },
+      ),
+    ],
+    has: ['configmaps/kube-public/cluster-info', 'data.jws-kubeconfig-abcdef'],
+  },
+  'token-cleaner': {
+    objects: [bootstrapToken({ expiration: '2020-01-01T00:00:00Z' })],
+    lacks: 'secrets/kube-system/bootstrap-token-',
   },
   'volumeattributesclass-protection': {
     objects: [

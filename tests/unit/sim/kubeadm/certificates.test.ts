@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { DEFAULT_CONFIGURATION } from '../../../../src/sim/kubeadm/init/clusterConfiguration';
 import { createNodeFiles } from '../../../../src/sim/kubeadm/init/nodeFiles';
 import { findCertificate } from '../../../../src/sim/kubeadm/pki/certificateFiles';
 import {
@@ -21,10 +22,11 @@ test('the files are those that kubeadm 1.34.3 wrote', () => {
   const node = { name: 'cp-1', address: '10.0.0.11' };
   const files = createNodeFiles(
     {
+      ...DEFAULT_CONFIGURATION,
       version: { minor: 34, patch: 3 },
       createdAt: now,
       rotatedAt: now,
-      endpoint: node.address,
+      podSubnet: '10.244.0.0/16',
       controlPlaneNodes: [node],
     },
     node,
@@ -99,7 +101,7 @@ test('certs prints what the real kubeadm printed, and openssl sees the renewal',
     'Detected external ca',
   );
   expect(await fails('kubeadm certs renew foo')).toContain('unknown command "foo"');
-  expect(await fails('kubeadm init')).toMatch(/not simulate/);
+  expect(await fails('kubeadm certs generate-csr')).toMatch(/not simulate/);
 });
 
 test('a worker joins with a valid token and the hash of the CA, also after a reset', async () => {

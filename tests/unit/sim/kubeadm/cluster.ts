@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { runScenario } from '../../../../src/api/runScenario';
 import { parseScenario } from '../../../../src/api/scenarios';
@@ -6,7 +7,7 @@ export const PKI = '/etc/kubernetes/pki';
 export const MANIFESTS = '/etc/kubernetes/manifests';
 export const TLS = `--cacert=${PKI}/etcd/ca.crt --cert=${PKI}/etcd/server.crt --key=${PKI}/etcd/server.key`;
 
-/** Boots a scenario, and logs in to cp-1. */
+/** Boots a scenario, and logs in to cp-1 unless the terminal starts on a machine. */
 export async function openScenario(text: string) {
   const run = await runScenario(await parseScenario(text), { until: 8 });
   const type = async (line: string) => {
@@ -18,7 +19,7 @@ export async function openScenario(text: string) {
     expect(exitCode === 0, `${line}\n${output}`).toBe(succeeds);
     return output;
   };
-  await check(true)('ssh cp-1');
+  if (!text.includes('terminal:')) await check(true)('ssh cp-1');
   return { run, type, ok: check(true), fails: check(false) };
 }
 
@@ -29,4 +30,12 @@ metadata: { name: a, title: A }
 kubeVersion: ${version}
 cluster: { controlPlane: ${controlPlane}, nodes: 1, apiserver: ${apiserver} }
 start: "2026-12-27T18:18:00Z"`);
+}
+
+export function openEmptyMachines({ nodes = 1, version = '1.37.0' } = {}) {
+  return openScenario(
+    readFileSync('public/examples/empty-machines.yaml', 'utf8')
+      .replace('empty: true', `empty: true, nodes: ${nodes}`)
+      .replace(/kubeVersion: .*/, `kubeVersion: ${version}`),
+  );
 }

@@ -1,0 +1,26 @@
+/** Reads the progress of `kubeadm init`, `join` and `reset`. */
+
+import { KUBEADM_NOTE, type KubeadmNote } from '../../sim/kubeadm/steps';
+import { KUBEADM_TEXTS } from './kubeadmTexts';
+import type { Activity, NoteReader } from './types';
+
+export const isKubeadmActivity = ({ kind }: Pick<Activity, 'kind'>) => kind in KUBEADM_TEXTS;
+
+const capitalize = <S extends string>(text: S) =>
+  (text.charAt(0).toUpperCase() + text.slice(1)) as Capitalize<S>;
+
+export const KUBEADM_READERS: Readonly<Record<string, NoteReader>> = {
+  [KUBEADM_NOTE](data, ctx) {
+    const { step, node, names, number } = data as unknown as KubeadmNote;
+    const [first = ''] = names;
+    ctx.report({
+      kind: `kubeadm${capitalize(step)}`,
+      actor: 'kubectl/kubeadm',
+      node,
+      names: (step === 'blocked' ? [] : names).map((name) =>
+        name.replace(/^.*\/(pki|manifests|kubernetes)\//, ''),
+      ),
+      latest: { number, message: first, ...(first.startsWith('/') && { file: first }) },
+    });
+  },
+};

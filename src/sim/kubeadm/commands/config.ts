@@ -1,0 +1,210 @@
+/** `kubeadm config` and `kubeadm kubeconfig user`. */
+
+import { formatYaml } from '../../text/yamlWriter';
+import {
+  DEFAULT_CONFIGURATION,
+  formatClusterConfiguration,
+  getSharedServer,
+  KUBEADM_API_VERSION,
+} from '../init/clusterConfiguration';
+import { BOOTSTRAP_GROUP } from '../init/clusterObjects';
+import { loadAuthority, renameCluster } from '../init/filePhases';
+import { embedKeyPair, formatKubeconfig, PKI_DIR } from '../pki/certificateFiles';
+import { issueCertificate } from '../pki/certificates';
+import { getTime } from '../tools/machine';
+import {
+  type Command,
+  type Context,
+  drawHex,
+  fail,
+  fetchConfiguration,
+  getList,
+  loadClient,
+  readOwnEndpoint,
+} from './command';
+import { decodeDocument, readConfigFile } from './configFile';
+import { formatKubeletConfig, formatProxyConfig, readInitSettings } from './init';
+import { joinSchema } from './join';
+import { formatSeconds } from './nodePhases';
+import { checkRuntime, listImages, pullImage } from './preflight';
+import { CRI_SOCKET, DEFAULT_TIMEOUTS, toFileContext } from './settings';
+import { parseDuration } from './token';
+
+const EXAMPLE_TOKEN = 'abcdef.0123456789abcdef';
+
+function formatDefaults(kind: string, fields: object): string {
+  const timeouts = Object.entries(DEFAULT_TIMEOUTS).map(([name, seconds]) => [
+    name,
+    formatSeconds(seconds),
+  ]);
+  return formatYaml({
+    apiVersion: KUBEADM_API_VERSION,
+    kind,
+    ...fields,
+    timeouts: Object.fromEntries(timeouts),
+  });
+}
+
+const describeNode = (name: string) => ({
+  criSocket: CRI_SOCKET,
+  imagePullPolicy: 'IfNotPresent',
+  imagePullSerial: true,
+  name,
+  taints: null,
+});
+
+function listInitDefaults(ctx: Context): string[] {
+  const config = { ...DEFAULT_CONFIGURATION, version: { ...ctx.version, patch: 0 } };
+  const formatters = new Map([
+    ['KubeletConfiguration', formatKubeletConfig],
+    ['KubeProxyConfiguration', formatProxyConfig],
+  ]);
+  const components = getList(ctx, 'component-configs').map(
+    (kind) =>
+      formatters.get(kind)?.({ config, file: {} }) ??
+      fail(`--component-configs needs to contain some of [${[...formatters.keys()].join(' ')}]`),
+  );
+  const token = {
+    groups: [BOOTSTRAP_GROUP],
+    token: EXAMPLE_TOKEN,
+    ttl: '24h0m0s',
+    usages: ['signing', 'authentication'],
+  };
+  return [
+    formatDefaults('InitConfiguration', {
+      bootstrapTokens: [token],
+      localAPIEndpoint: { advertiseAddress: '1.2.3.4', bindPort: 6443 },
+      nodeRegistration: describeNode('node'),
+    }),
+    formatClusterConfiguration(config, {
+      dns: {},
+      encryptionAlgorithm: 'RSA-2048',
+      kubernetesVersion: `1.${ctx.version.minor}.0`,
+      proxy: {},
+    }),
+    ...components,
+  ];
+}
+
+const DEFAULTS: Readonly<Record<string, (ctx: Context) => string[]>> = {
+  init: listInitDefaults,
+  join: ({ machine }) => [
+    formatDefaults('JoinConfiguration', {
+      caCertPath: `${PKI_DIR}/ca.crt`,
+      discovery: {
+        bootstrapToken: {
+          apiServerEndpoint: 'kube-apiserver:6443',
+          token: EXAMPLE_TOKEN,
+          unsafeSkipCAVerification: true,
+        },
+        tlsBootstrapToken: EXAMPLE_TOKEN,
+      },
+      nodeRegistration: describeNode(machine.name),
+    }),
+  ],
+  reset: () => [
+    formatDefaults('ResetConfiguration', { certificatesDir: PKI_DIR, criSocket: CRI_SOCKET }),
+  ],
+};
+
+const printCommands = Object.entries(DEFAULTS).map(
+  ([name, list]): Command => ({
+    name: `config print ${name}-defaults`,
+    description: `Print the default configuration of ${name}`,
+    flags: name === 'init' ? 'component-configs=' : '',
+    run(ctx): undefined {
+      ctx.io.out(
+        list(ctx)
+          .map((text) => `${text.trimEnd()}\n`)
+          .join('---\n'),
+      );
+    },
+  }),
+);
+
+const validate: Command = {
+  name: 'config validate',
+  description: 'Check a configuration file',
+  flags: 'config=',
+  run(ctx): undefined {
+    if (!ctx.options.get('config')) fail('the --config flag is mandatory');
+    // Here an unknown field is an error.
+    const err = (text: string) =>
+      text.includes('strict decoding') ? fail(text.slice(2).trimEnd()) : ctx.io.err(text);
+    const file = readConfigFile({ ...ctx, io: { ...ctx.io, err } }, '');
+    if (file.JoinConfiguration) decodeDocument(joinSchema, file.JoinConfiguration);
+    else readInitSettings({ ...ctx, io: { ...ctx.io, err() {} } }, '');
+    ctx.print('ok');
+  },
+};
+
+const IMAGE_FLAGS = 'config= image-repository= kubernetes-version= cri-socket=';
+
+const listImagesCommand: Command = {
+  name: 'config images list',
+  description: 'List the images of a control plane node',
+  flags: IMAGE_FLAGS,
+  run(ctx): undefined {
+    ctx.print(...listImages(readInitSettings(ctx, IMAGE_FLAGS).config));
+  },
+};
+
+const pullImagesCommand: Command = {
+  name: 'config images pull',
+  description: 'Pull those images',
+  flags: IMAGE_FLAGS,
+  *run(ctx) {
+    const { config, criSocket } = readInitSettings(ctx, IMAGE_FLAGS);
+    for (const image of listImages(config)) {
+      const error = (yield* checkRuntime(ctx, criSocket)) || (yield* pullImage(ctx, image));
+      if (error) fail(error);
+      ctx.print(`[config/images] Pulled ${image}`);
+    }
+  },
+};
+
+const user: Command = {
+  name: 'kubeconfig user',
+  description: "Print a kubeconfig with a new certificate from the cluster's CA",
+  flags: 'client-name= config= org= token= validity-period=',
+  unsimulatedFlags: '',
+  *run(ctx) {
+    const { options, io } = ctx;
+    const commonName = options.get('client-name') || fail('required flag(s) "client-name" not set');
+    const settings = readInitSettings(ctx, '');
+    // The output is the kubeconfig and nothing else.
+    const quiet = { ...ctx, print() {} };
+    const context = 'unable to fetch the kubeadm-config ConfigMap';
+    const { config } = options.get('config')
+      ? settings
+      : yield* fetchConfiguration(quiet, loadClient(ctx), 'kubeconfig', context);
+    const authority = loadAuthority(
+      toFileContext(settings, config),
+      'ca',
+      "couldn't create a kubeconfig; the CA files couldn't be loaded",
+    );
+    const lifetime = parseDuration(options.get('validity-period') ?? '8760h', 'validity-period');
+    const certificate = issueCertificate(
+      { commonName, organizations: getList(ctx, 'org'), usages: ['clientAuth'] },
+      authority,
+      getTime(io),
+      drawHex(ctx, 8),
+      Math.max(0, Math.round(lifetime / 1_000)),
+    );
+    const token = options.get('token');
+    const credentials = token ? [`token: ${JSON.stringify(token)}`] : embedKeyPair(certificate);
+    const server = getSharedServer(
+      config,
+      options.get('config') ? settings.node : readOwnEndpoint(ctx),
+    );
+    io.out(renameCluster(formatKubeconfig(server, authority, commonName, credentials), config));
+  },
+};
+
+export const CONFIG_COMMANDS = [
+  ...printCommands,
+  validate,
+  listImagesCommand,
+  pullImagesCommand,
+  user,
+];

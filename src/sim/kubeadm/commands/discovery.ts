@@ -1,0 +1,89 @@
+/** How a new node comes to trust a cluster of which it knows a token (app/discovery/token). */
+
+import type { ClientConfig } from '../../control-plane/kubeconfig';
+import { SIGNATURE_PREFIX, signClusterInfo } from '../../kube/bootstrapTokens';
+import type { Program } from '../../kubectl/cli/program';
+import { findCertificate } from '../pki/certificateFiles';
+import { type Certificate, formatCertificate } from '../pki/certificates';
+import {
+  type Client,
+  createClient,
+  fail,
+  poll,
+  reportStep,
+  request,
+  type WithData,
+} from './command';
+import { formatSeconds } from './nodePhases';
+import type { NodeContext } from './settings';
+import { getPin, parseToken } from './token';
+
+export interface Discovery {
+  /** `HOST:PORT`. */
+  readonly endpoint: string;
+  readonly token: string;
+  /** The hashes of which the CA must have one. Empty if any CA will do. */
+  readonly pins: readonly string[];
+  /** The token with which the node then logs in. */
+  readonly bootstrapToken: string;
+}
+
+const INFO_PATH = '/api/v1/namespaces/kube-public/configmaps/cluster-info';
+const UNVERIFIED = "couldn't validate the identity of the API Server";
+const RETRY_SECONDS = 5;
+
+/** Asks until the ConfigMap has a signature for the token, which only the bootstrap signer adds. */
+function* fetchSignedInfo(ctx: NodeContext, client: Client, token: string): Program<string> {
+  const { id, secret } = parseToken(token);
+  let data: WithData['data'];
+  let reason = '';
+  const check = function* () {
+    const { error, body } = yield* client.send('GET', INFO_PATH);
+    data = error === '' ? (body as WithData).data : undefined;
+    reason = error
+      ? `failed to request the cluster-info ConfigMap: ${error}`
+      : `could not find a JWS signature in the cluster-info ConfigMap for token ID "${id}"`;
+    return data?.[SIGNATURE_PREFIX + id] !== undefined;
+  };
+  const seconds = ctx.timeouts.discovery;
+  if (!(yield* poll(ctx, Math.min(seconds, RETRY_SECONDS), check))) {
+    yield* reportStep(ctx, 'blocked', reason);
+    ctx.io.err(
+      `Orrery: kubeadm tries again for ${formatSeconds(seconds)}, unless you press Ctrl+C. So far: ${reason}\n`,
+    );
+    if (!(yield* poll(ctx, seconds - RETRY_SECONDS, check, RETRY_SECONDS)))
+      fail(`${UNVERIFIED}: ${reason}`);
+  }
+  const kubeconfig = data?.kubeconfig ?? '';
+  if (data?.[SIGNATURE_PREFIX + id] !== signClusterInfo(kubeconfig, id, secret))
+    fail(
+      `${UNVERIFIED}: failed to verify JWS signature of received cluster info object, can't trust this API Server`,
+    );
+  return kubeconfig;
+}
+
+/** Fetches the CA without trusting the server. The token vouches for it, and the pins again. */
+export function* discover(
+  ctx: NodeContext,
+  { endpoint, token, pins, bootstrapToken }: Discovery,
+): Program<{ authority: Certificate; client: Client }> {
+  const anonymous: ClientConfig = {
+    ...{ serverName: '', authority: '', certificate: '', key: '', token: '', namespace: '' },
+    server: `https://${endpoint}`,
+    isInsecure: true,
+    hostsFile: ctx.io.read('/etc/hosts') ?? '',
+  };
+  const kubeconfig = yield* fetchSignedInfo(ctx, createClient(ctx, anonymous), token);
+  const invalid = `${UNVERIFIED}: cluster CA found in cluster-info ConfigMap is invalid`;
+  const authority = findCertificate(kubeconfig, 'certificate-authority-data') ?? fail(invalid);
+  const secure = { ...anonymous, isInsecure: false, authority: formatCertificate(authority) };
+  if (pins.length > 0) {
+    if (!pins.some((pin) => pin.toLowerCase() === getPin(authority)))
+      fail(`${invalid}: none of the public keys "${getPin(authority)}" are pinned`);
+    const context = `${UNVERIFIED}: failed to request the cluster-info ConfigMap`;
+    yield* request(createClient(ctx, secure), context, 'GET', INFO_PATH);
+  }
+  yield* reportStep(ctx, 'discovered');
+  const server = /server: (\S+)/.exec(kubeconfig)?.[1] ?? anonymous.server;
+  return { authority, client: createClient(ctx, { ...secure, server, token: bootstrapToken }) };
+}

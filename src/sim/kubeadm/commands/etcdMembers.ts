@@ -1,0 +1,151 @@
+/** Adds this node's member to the stacked etcd, and removes it (phases/etcd/local.go, util/etcd). */
+
+import type { LocalRequest, Membership } from '../../etcd/kv/types';
+import { toMemberId } from '../../etcd/memberId';
+import { checkEtcdHandshake, parseAddress } from '../../etcd/program/listener';
+import type { MemberState, ResponseBody } from '../../etcd/types';
+import type { Pod } from '../../kube/types';
+import type { Program } from '../../kubectl/cli/program';
+import { inspect } from '../../terminal/tool';
+import { writeManifest } from '../init/filePhases';
+import { ETCD_URLS_ANNOTATION } from '../init/manifests';
+import { loadKeyPair, parseCertificates } from '../pki/certificates';
+import { getTime, SECOND } from '../tools/machine';
+import type { ClusterConfiguration } from '../types';
+import { type Client, type Context, fail, poll, reportStep, request, SYSTEM_PATH } from './command';
+import { type NodeContext, toFileContext } from './settings';
+
+type Members = Membership['members'];
+
+interface EtcdClient {
+  readonly urls: readonly string[];
+  /** Asks the members in turn, until one answers. */
+  send(kv: LocalRequest, urls?: readonly string[]): Program<Members | Error>;
+}
+
+const DEADLINE = 'context deadline exceeded';
+const REQUEST_TIMEOUT_MICROS = 2 * SECOND;
+
+/** The members' addresses come from the annotations of their mirror pods. */
+function* openEtcd(
+  ctx: Context,
+  client: Client,
+  config: ClusterConfiguration,
+): Program<EtcdClient> {
+  const { io, topology } = ctx;
+  const path = `${SYSTEM_PATH}/pods?labelSelector=${encodeURIComponent('component=etcd,tier=control-plane')}`;
+  const context = 'could not retrieve the list of etcd endpoints';
+  const { items } = yield* request<{ items: Pod[] }>(client, context, 'GET', path);
+  const all = items.flatMap(({ metadata }) => metadata.annotations?.[ETCD_URLS_ANNOTATION] ?? []);
+  if (all.length === 0) fail(`${context}: no etcd pods were found`);
+  const read = (name: string) => io.read(`${config.certificatesDir}/etcd/${name}`) ?? '';
+  const certificate = loadKeyPair(read('healthcheck-client.crt'), read('healthcheck-client.key'));
+  if (certificate instanceof Error) fail(`error creating etcd client: ${certificate.message}`);
+  const roots = parseCertificates(read('ca.crt'));
+  function* send(kv: LocalRequest, urls: readonly string[] = all): Program<Members | Error> {
+    for (const url of urls) {
+      const machine = topology.machines.find(({ address }) => address === parseAddress(url).host);
+      const to = toMemberId(machine?.name ?? '');
+      const isAdmitted = yield* inspect((entities) => {
+        const member = entities.get(to)?.state as MemberState | undefined;
+        const listener = (member?.status !== 'stopped' && member?.config.listener) || null;
+        const tls = { url, roots, certificate: certificate instanceof Error ? null : certificate };
+        return checkEtcdHandshake(listener, tls, getTime(io)) === '';
+      });
+      if (!isAdmitted) continue;
+      const { body } = yield { kind: 'etcdRequest', to, kv, within: REQUEST_TIMEOUT_MICROS };
+      if (body === 'silence') continue;
+      const { error, response } = body as ResponseBody;
+      if (error.includes('not supported for learner')) continue;
+      if (error !== '') return new Error(error);
+      return response?.op === 'members' ? response.members : {};
+    }
+    return new Error(DEADLINE);
+  }
+  return { urls: all, send };
+}
+
+/** Sends a request again until it succeeds or `seconds` have passed. */
+function* retry(ctx: Context, etcd: EtcdClient, kv: LocalRequest, seconds: number) {
+  let result = new Error(DEADLINE) as Members | Error;
+  yield* poll(ctx, seconds, function* () {
+    result = yield* etcd.send(kv);
+    return !(result instanceof Error);
+  });
+  return result;
+}
+
+const LIST: LocalRequest = { op: 'members', isLinearizable: true };
+
+export function* checkEtcd(
+  ctx: NodeContext,
+  client: Client,
+  config: ClusterConfiguration,
+): Program {
+  if (config.externalEtcd) return ctx.print('[check-etcd] Skipping etcd check in external mode');
+  ctx.print('[check-etcd] Checking that the etcd cluster is healthy');
+  const etcd = yield* openEtcd(ctx, client, config);
+  const members = yield* retry(ctx, etcd, LIST, ctx.timeouts.etcdAPICall);
+  if (members instanceof Error) fail(`error syncing endpoints with etcd: ${members.message}`);
+  for (const { name, address } of ctx.topology.machines) {
+    if (!members[name]?.isStarted) continue;
+    const url = `https://${address}:2379`;
+    const isUp = yield* poll(ctx, ctx.timeouts.etcdAPICall, function* () {
+      return !((yield* etcd.send(LIST, [url])) instanceof Error);
+    });
+    if (!isUp)
+      fail(
+        `etcd cluster is not healthy: failed to dial endpoint ${url} with maintenance client: ${DEADLINE}`,
+      );
+  }
+}
+
+/** The member joins as a learner, which has no vote, so a failed start cannot cost the quorum. */
+export function* joinEtcd(ctx: NodeContext, client: Client, config: ClusterConfiguration): Program {
+  const { node, topology, timeouts, print } = ctx;
+  if (config.externalEtcd) return;
+  const etcd = yield* openEtcd(ctx, client, config);
+  function* insist(kv: LocalRequest): Program<Members> {
+    const result = yield* retry(ctx, etcd, kv, timeouts.etcdAPICall);
+    return result instanceof Error
+      ? fail(`error creating local etcd static pod manifest file: ${result.message}`)
+      : result;
+  }
+  let members = yield* insist(LIST);
+  if (!Object.hasOwn(members, node.name))
+    members = yield* insist({
+      op: 'memberAdd',
+      member: node.name,
+      isLearner: true,
+      address: node.address,
+    });
+  print(
+    '[etcd] Announced new etcd member joining to the existing etcd cluster',
+    '[etcd] Creating static Pod manifest for "etcd"',
+  );
+  const others = topology.machines.filter(
+    ({ name }) => name !== node.name && Object.hasOwn(members, name),
+  );
+  writeManifest({ ...toFileContext(ctx, config), members: [...others, node] }, 'etcd');
+  if (members[node.name]?.isLearner) yield* insist({ op: 'memberPromote', member: node.name });
+  print('[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s');
+  const isUp = yield* poll(ctx, 40, function* () {
+    return !((yield* etcd.send(LIST, [`https://${node.address}:2379`])) instanceof Error);
+  });
+  if (!isUp) fail('timeout waiting for etcd cluster to be available');
+  yield* reportStep(ctx, 'promoted');
+}
+
+/** Assumed. The real one keeps trying for two minutes. */
+const REMOVAL_SECONDS = 20;
+
+export function* leaveEtcd(ctx: Context, client: Client, config: ClusterConfiguration): Program {
+  const { name } = ctx.machine;
+  const etcd = yield* openEtcd(ctx, client, config);
+  const members = yield* retry(ctx, etcd, LIST, REMOVAL_SECONDS);
+  if (members instanceof Error) fail(members.message);
+  if (!Object.hasOwn(members, name) || Object.keys(members).length === 1) return;
+  const result = yield* retry(ctx, etcd, { op: 'memberRemove', member: name }, REMOVAL_SECONDS);
+  if (result instanceof Error) fail(result.message);
+  yield* reportStep(ctx, 'left');
+}

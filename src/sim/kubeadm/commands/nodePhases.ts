@@ -1,0 +1,239 @@
+/** What `init` and `join` both do to a node: start its kubelet, wait for it, and mark it. */
+
+import { buildApiPath } from '../../kube/api';
+import {
+  type CertificateSigningRequest,
+  CSR_RESOURCE,
+  formatCsrStatus,
+  SIGNERS,
+} from '../../kube/certificates';
+import type { Node } from '../../kube/types';
+import type { Program } from '../../kubectl/cli/program';
+import { readKubelet } from '../../node/access';
+import { askProcess, findAcceptor } from '../../node/connections';
+import { CONTROL_PLANE_ROLE, LAST_MASTER_MINOR, MASTER_ROLE } from '../../node/topology';
+import { readClusterSpec } from '../../terminal/nodeState';
+import { getRunTime, inspect } from '../../terminal/tool';
+import {
+  createKubeletSettings,
+  getNodeSubject,
+  KUBELET_CONFIG_PATH,
+  KUBELET_FLAGS_PATH,
+} from '../init/kubeletFiles';
+import { formatPrivateKey } from '../pki/certificates';
+import { formatRequest } from '../pki/requests';
+import { changeOwnMachine, getTime, SECOND, writeFiles } from '../tools/machine';
+import { type Client, type Context, drawHex, fail, poll, reportStep, request } from './command';
+import type { NodeContext } from './settings';
+
+/** As Go prints a duration of less than an hour. */
+export function formatSeconds(seconds: number): string {
+  const rest = Number((seconds % 60).toFixed(3));
+  return seconds < 60 ? `${rest}s` : `${Math.floor(seconds / 60)}m${rest}s`;
+}
+
+export function* writeKubeletSettings(ctx: NodeContext, configuration: string): Program {
+  const { io, node, kubeletArgs } = ctx;
+  yield* changeOwnMachine(io, { kind: 'unit', unit: 'kubelet', verb: 'stop' });
+  writeFiles(io, createKubeletSettings(node.name, configuration, kubeletArgs, getTime(io)));
+  ctx.print(
+    `[kubelet-start] Writing kubelet environment file with flags to file "${KUBELET_FLAGS_PATH}"`,
+    `[kubelet-start] Writing kubelet configuration to file "${KUBELET_CONFIG_PATH}"`,
+    '[kubelet-start] Starting the kubelet',
+  );
+}
+
+export function restartKubelet({ io }: Context): Program {
+  return changeOwnMachine(
+    io,
+    { kind: 'daemonReload' },
+    { kind: 'unit', unit: 'kubelet', verb: 'restart' },
+  );
+}
+
+/** Returns why a process of this machine does not answer a URL with 200, or ''. */
+function checkHealth({ io, machine }: Context, url: string): Program<string> {
+  const [, scheme, host = '', port, path = ''] = /^(\w+):\/\/(.*):(\d+)(.*)/.exec(url) ?? [];
+  const probe = { host, port: Number(port), path, isTls: scheme === 'https' };
+  return inspect((entities) => {
+    const state = readKubelet(entities, machine.name);
+    const snapshot = state && {
+      state,
+      entities,
+      cluster: readClusterSpec(entities),
+      now: getRunTime(io),
+    };
+    const acceptor = snapshot && findAcceptor(snapshot, probe);
+    if (!snapshot || !acceptor)
+      return `Get "${url}": dial tcp ${host}:${port}: connect: connection refused`;
+    const [answer] = askProcess(snapshot, acceptor, probe);
+    if (answer === 200) return '';
+    return typeof answer === 'number'
+      ? `status: ${answer}`
+      : `Get "${url}": context deadline exceeded`;
+  });
+}
+
+/** Checks the URLs together. Returns the last error of each one that never became healthy. */
+function* waitUntilHealthy(
+  ctx: Context,
+  urls: Readonly<Record<string, string>>,
+  seconds: number,
+  phase: string,
+): Program<string[]> {
+  const start = getTime(ctx.io);
+  const getElapsed = () => formatSeconds((getTime(ctx.io) - start) / SECOND);
+  const errors = new Map(Object.keys(urls).map((name) => [name, '']));
+  const check = function* () {
+    for (const name of [...errors.keys()]) {
+      const error = yield* checkHealth(ctx, urls[name] ?? '');
+      errors.set(name, `${name} check failed at ${urls[name]}: ${error}`);
+      if (error === '' && errors.delete(name))
+        ctx.print(`[${phase}] ${name} is healthy after ${getElapsed()}`);
+    }
+    return errors.size === 0;
+  };
+  yield* poll(ctx, seconds, check);
+  for (const name of errors.keys())
+    ctx.print(`[${phase}] ${name} is not healthy after ${getElapsed()}`);
+  return [...errors.values()];
+}
+
+export function* waitForKubelet(ctx: NodeContext): Program {
+  const { io, print, timeouts } = ctx;
+  const port = /^healthzPort: (\d+)/m.exec(io.read(KUBELET_CONFIG_PATH) ?? '')?.[1] ?? '10248';
+  if (port === '0') {
+    print('[kubelet-check] Skipping the kubelet health check because the healthz port is set to 0');
+    return;
+  }
+  const [url, seconds] = [`http://127.0.0.1:${port}/healthz`, timeouts.kubeletHealthCheck];
+  print(
+    `[kubelet-check] Waiting for a healthy kubelet at ${url}. This can take up to ${formatSeconds(seconds)}`,
+  );
+  const [error] = yield* waitUntilHealthy(ctx, { 'The kubelet': url }, seconds, 'kubelet-check');
+  if (error === undefined) return;
+  print(
+    '\nUnfortunately, an error has occurred, likely caused by:',
+    '\t- The kubelet is not running',
+    '\t- The kubelet is unhealthy due to a misconfiguration of the node in some way (required cgroups disabled)',
+    '\nIf you are on a systemd-powered system, you can try to troubleshoot the error with the following commands:',
+    "\t- 'systemctl status kubelet'\n\t- 'journalctl -xeu kubelet'\n",
+  );
+  fail(`failed while waiting for the kubelet to start: ${error}`);
+}
+
+export function* waitForControlPlane(ctx: NodeContext): Program {
+  const { node, print, timeouts, criSocket } = ctx;
+  const seconds = timeouts.controlPlaneComponentHealthCheck;
+  const urls = {
+    'kube-apiserver': `https://${node.address}:${node.port}/livez`,
+    'kube-controller-manager': 'https://127.0.0.1:10257/healthz',
+    'kube-scheduler': 'https://127.0.0.1:10259/livez',
+  };
+  print(
+    `[control-plane-check] Waiting for healthy control plane components. This can take up to ${formatSeconds(seconds)}`,
+    ...Object.entries(urls).map(
+      ([name, url]) => `[control-plane-check] Checking ${name} at ${url}`,
+    ),
+  );
+  const errors = yield* waitUntilHealthy(ctx, urls, seconds, 'control-plane-check');
+  if (errors.length === 0) return;
+  print(
+    '\nA control plane component may have crashed or exited when started by the container runtime.',
+    'To troubleshoot, list all containers using your preferred container runtimes CLI.',
+    'Here is one example how you may list all running Kubernetes containers by using crictl:',
+    `\t- 'crictl --runtime-endpoint ${criSocket} ps -a | grep kube | grep -v pause'`,
+    '\tOnce you have found the failing container, you can inspect its logs with:',
+    `\t- 'crictl --runtime-endpoint ${criSocket} logs CONTAINERID'\n`,
+  );
+  fail(`failed while waiting for the control plane to start: [${errors.join(', ')}]`);
+}
+
+export const getNodePath = ({ node }: NodeContext) => `/api/v1/nodes/${node.name}`;
+
+/** Waits until the kubelet has registered its Node. */
+export function* fetchOwnNode(ctx: NodeContext, client: Client): Program<Node> {
+  yield* poll(ctx, ctx.timeouts.kubernetesAPICall, function* () {
+    return (yield* client.send('GET', getNodePath(ctx))).error === '';
+  });
+  return yield* request<Node>(
+    client,
+    `failed to get node ${ctx.node.name}`,
+    'GET',
+    getNodePath(ctx),
+  );
+}
+
+export function* markControlPlane(ctx: NodeContext, client: Client): Program {
+  const keys = [
+    ...(ctx.version.minor <= LAST_MASTER_MINOR ? [MASTER_ROLE] : []),
+    CONTROL_PLANE_ROLE,
+    'node.kubernetes.io/exclude-from-external-load-balancers',
+  ];
+  const taints = ctx.taints ?? [{ key: CONTROL_PLANE_ROLE, effect: 'NoSchedule' }];
+  const marking = `[mark-control-plane] Marking the node ${ctx.node.name} as control-plane by adding the`;
+  ctx.print(`${marking} labels: [${keys.join(' ')}]`);
+  if (taints.length > 0)
+    ctx.print(
+      `${marking} taints [${taints.map(({ key, effect }) => `${key}:${effect}`).join(' ')}]`,
+    );
+  const { spec } = yield* fetchOwnNode(ctx, client);
+  const others = (spec?.taints ?? []).filter((old) => taints.every(({ key }) => key !== old.key));
+  yield* request(client, `error patching node "${ctx.node.name}"`, 'PATCH', getNodePath(ctx), {
+    metadata: { labels: Object.fromEntries(keys.map((key) => [key, ''])) },
+    spec: { taints: [...taints, ...others] },
+  });
+  yield* reportStep(ctx, 'marked');
+}
+
+/** Assumed time that the two controllers need for a request. */
+const CSR_POLL_SECONDS = 0.5;
+/** Enough for a new controller manager to win its Lease first. */
+export const USUAL_CSR_SECONDS = 20;
+
+/**
+ * Does the kubelet's part of the TLS bootstrap. Returns the PEM text of a new key and its
+ * certificate, or why there is none after `seconds`.
+ */
+export function* requestNodeCertificate(
+  ctx: NodeContext,
+  client: Client,
+  seconds: number,
+): Program<string | Error> {
+  const keyId = drawHex(ctx, 40);
+  const spec = {
+    request: btoa(formatRequest(getNodeSubject(ctx.node.name), keyId)),
+    signerName: SIGNERS.kubeletClient,
+    usages: ['digital signature', 'client auth'],
+  };
+  const { apiVersion } = CSR_RESOURCE;
+  const body = {
+    apiVersion,
+    kind: 'CertificateSigningRequest',
+    metadata: { generateName: 'csr-' },
+    spec,
+  };
+  let csr: CertificateSigningRequest | undefined;
+  let reason = '';
+  const check = function* () {
+    const name = csr?.metadata.name;
+    const { error, ...response } = yield* name === undefined
+      ? client.send('POST', buildApiPath(CSR_RESOURCE), body)
+      : client.send('GET', buildApiPath(CSR_RESOURCE, { name }));
+    if (error === '') csr = response.body as CertificateSigningRequest;
+    reason =
+      error ||
+      `the request ${csr?.metadata.name} is ${csr && formatCsrStatus(csr)} and has no certificate`;
+    return Boolean(csr?.status?.certificate);
+  };
+  const patience = Math.min(seconds, USUAL_CSR_SECONDS);
+  if (!(yield* poll(ctx, patience, check, CSR_POLL_SECONDS))) {
+    if (seconds <= patience) return new Error(reason);
+    yield* reportStep(ctx, 'blocked', reason);
+    ctx.io.err(
+      `Orrery: kubeadm waits for ${formatSeconds(seconds)}, unless you press Ctrl+C. So far: ${reason}\n`,
+    );
+    if (!(yield* poll(ctx, seconds - patience, check, 2))) return new Error(reason);
+  }
+  return atob(csr?.status?.certificate ?? '') + formatPrivateKey(keyId);
+}

@@ -1,0 +1,147 @@
+/** The checks of a machine before `init` and `join`, and the pull of the images (app/preflight). */
+
+import { toMilliValue } from '../../kube/quantity';
+import { formatReleaseVersion, parseVersion } from '../../kube/release';
+import { type Program, sleep } from '../../kubectl/cli/program';
+import { DEFAULT_IMAGE_BYTES, findImageSpec, getPullDuration } from '../../kubelet/imageRegistry';
+import { isUnpublishedImage } from '../../node/componentImages';
+import { IP_FORWARD_PATH } from '../../node/kernelFiles';
+import { readOwnNode, readProcesses } from '../../terminal/nodeState';
+import { getImage, getManifestPath, listComponents } from '../init/manifests';
+import { getCoreDnsImage, listPatchReleases } from '../releases';
+import { changeOwnMachine, listEntries } from '../tools/machine';
+import type { ClusterConfiguration } from '../types';
+import { type Context, reportPreflight } from './command';
+import type { NodeContext } from './settings';
+
+type Checks = Record<string, string | false>;
+
+const toCheckName = (check: string, path: string) => `${check}-${path.replaceAll('/', '-')}`;
+
+export function checkFilesAbsent({ io }: Context, paths: readonly string[]): Checks {
+  return Object.fromEntries(
+    paths.map((path) => [
+      toCheckName('FileAvailable', path),
+      io.findEntry(path) !== undefined && `${path} already exists`,
+    ]),
+  );
+}
+
+function* checkPortsFree({ io, machine }: Context, ports: readonly number[]): Program<Checks> {
+  const taken = (yield* readProcesses(io))
+    .filter(({ network }) => network === machine.address)
+    .flatMap(({ sockets }) => sockets.map(({ port }) => port));
+  return Object.fromEntries(
+    ports.map((port) => [`Port-${port}`, taken.includes(port) && `Port ${port} is in use`]),
+  );
+}
+
+/** Returns why the container runtime does not answer, or false. */
+export function* checkRuntime({ io }: Context, socket: string): Program<string | false> {
+  const { os } = yield* readOwnNode(io);
+  const path = socket.replace('unix://', '');
+  const isUp =
+    /^(\/var)?\/run\/containerd\/containerd\.sock$/.test(path) &&
+    os?.units.containerd?.state === 'active';
+  return (
+    !isUp &&
+    `could not connect to the container runtime: failed to create new CRI runtime service: validate service connection: validate CRI v1 runtime API for endpoint "unix://${path}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${path}: connect: no such file or directory"`
+  );
+}
+
+/** What every node needs. `config` is known only to `init`. */
+export function* checkNode(ctx: NodeContext, config?: ClusterConfiguration): Program<Checks> {
+  const { io, version } = ctx;
+  const { os } = yield* readOwnNode(io);
+  const kubelet = parseVersion(os?.packages.kubelet?.version ?? '') ?? version;
+  if (os?.units.kubelet?.isEnabled === false)
+    io.err(
+      "\t[WARNING Service-Kubelet]: kubelet service is not enabled, please run 'systemctl enable kubelet.service'\n",
+    );
+  return {
+    CRI: yield* checkRuntime(ctx, ctx.criSocket),
+    [toCheckName('FileContent', IP_FORWARD_PATH)]:
+      io.read(IP_FORWARD_PATH)?.trim() !== '1' && `${IP_FORWARD_PATH} contents are not set to 1`,
+    KubeletVersion:
+      config !== undefined &&
+      kubelet.minor > config.version.minor &&
+      `the kubelet version is higher than the control plane version. This is not a supported version skew and may lead to a malfunctional cluster. Kubelet version: "${formatReleaseVersion(kubelet).slice(1)}" Control plane version: "${formatReleaseVersion(config.version).slice(1)}"`,
+    ...(yield* checkPortsFree(ctx, [10_250])),
+  };
+}
+
+const MIN_CPUS = 2;
+const MIN_MEGABYTES = 1_700;
+
+/** What a control plane node needs besides. */
+export function* checkControlPlaneNode(
+  ctx: NodeContext,
+  config: ClusterConfiguration,
+): Program<Checks> {
+  const { io, node, version } = ctx;
+  const { capacity } = (yield* readOwnNode(io)).spec;
+  const cpus = Math.ceil(toMilliValue(capacity.cpu) / 1_000);
+  const megabytes = Math.floor(toMilliValue(capacity.memory) / 1_000 / 2 ** 20);
+  if (config.version.minor > version.minor)
+    io.err(
+      `\t[WARNING KubernetesVersion]: Kubernetes version is greater than kubeadm version. Please consider to upgrade kubeadm. Kubernetes version: ${formatReleaseVersion(config.version).slice(1)}. Kubeadm version: 1.${version.minor}.x\n`,
+    );
+  const { etcdDataDir, externalEtcd } = config;
+  return {
+    NumCPU:
+      cpus < MIN_CPUS &&
+      `the number of available CPUs ${cpus} is less than the required ${MIN_CPUS}`,
+    Mem:
+      megabytes < MIN_MEGABYTES &&
+      `the system RAM (${megabytes} MB) is less than the minimum ${MIN_MEGABYTES} MB`,
+    ...(yield* checkPortsFree(ctx, [node.port, 10_259, 10_257])),
+    ...checkFilesAbsent(
+      ctx,
+      [...listComponents({ externalEtcd: [] }), 'etcd' as const].map(getManifestPath),
+    ),
+    ...(!externalEtcd && {
+      ...(yield* checkPortsFree(ctx, [2379, 2380])),
+      [toCheckName('DirAvailable', etcdDataDir)]:
+        listEntries(io, etcdDataDir).length > 0 && `${etcdDataDir} is not empty`,
+    }),
+  };
+}
+
+export function listImages(config: ClusterConfiguration): string[] {
+  return [
+    ...[...listComponents({ externalEtcd: [] }), 'kube-proxy' as const].map((name) =>
+      getImage(name, config),
+    ),
+    getCoreDnsImage(config.version),
+    'registry.k8s.io/pause:3.10.1',
+    ...(config.externalEtcd ? [] : [getImage('etcd', config)]),
+  ];
+}
+
+/** Returns the error, or false once the machine has the image. */
+export function* pullImage({ io, version }: Context, image: string): Program<string | false> {
+  const { machine, spec } = yield* readOwnNode(io);
+  if (machine.images.get(image) !== undefined) return false;
+  const release = image.includes('/kube-') && parseVersion(image.replace(/.*:/, ''));
+  const known = release ? [version, ...listPatchReleases(release.minor)] : [];
+  if (
+    isUnpublishedImage(image) ||
+    (release &&
+      !known.some(({ minor, patch }) => minor === release.minor && patch === release.patch))
+  )
+    return `failed to pull image ${image}: ${image}: not found`;
+  const bytes = findImageSpec(spec.images, image)?.bytes ?? DEFAULT_IMAGE_BYTES;
+  yield* sleep(getPullDuration(bytes));
+  yield* changeOwnMachine(io, { kind: 'image', image, bytes });
+  return false;
+}
+
+export function* pullImages(ctx: NodeContext, config: ClusterConfiguration): Program {
+  ctx.print(
+    '[preflight] Pulling images required for setting up a Kubernetes cluster',
+    '[preflight] This might take a minute or two, depending on the speed of your internet connection',
+    "[preflight] You can also perform this action beforehand using 'kubeadm config images pull'",
+  );
+  for (const image of ctx.pullsImages ? listImages(config) : [])
+    reportPreflight(ctx, { ImagePull: yield* pullImage(ctx, image) }, ctx.ignoredChecks);
+}

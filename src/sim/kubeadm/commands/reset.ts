@@ -1,0 +1,145 @@
+/** `kubeadm reset` (cmd/kubeadm/app/cmd/phases/reset). */
+
+import { toMemberId } from '../../etcd/memberId';
+import type { Program } from '../../kubectl/cli/program';
+import { MANIFESTS_FOLDER } from '../../node/topology';
+import { readOwnNode } from '../../terminal/nodeState';
+import { callEntity, inspect } from '../../terminal/tool';
+import { getManifestPath } from '../init/manifests';
+import { KUBERNETES_DIR, PKI_DIR } from '../pki/certificateFiles';
+import { changeOwnMachine, confirm } from '../tools/machine';
+import type { ClusterConfiguration } from '../types';
+import {
+  type Client,
+  type Context,
+  fail,
+  fetchConfiguration,
+  getList,
+  isEnabled,
+  KubeadmError,
+  loadClient,
+  reportStep,
+} from './command';
+import { leaveEtcd } from './etcdMembers';
+import { checkRuntime } from './preflight';
+import { CRI_SOCKET } from './settings';
+import { defineWorkflow } from './workflow';
+
+const KUBECONFIGS = 'admin super-admin kubelet bootstrap-kubelet controller-manager scheduler'
+  .split(' ')
+  .map((name) => `${KUBERNETES_DIR}/${name}.conf`);
+
+/** A reset goes on after any failure. Returns undefined after the warning. */
+function* attempt<T>(ctx: Context, warn: (error: string) => string, step: () => Program<T>) {
+  try {
+    return yield* step();
+  } catch (error) {
+    if (!(error instanceof KubeadmError)) throw error;
+    ctx.io.err(`W [reset] ${warn(error.message)}\n`);
+    return undefined;
+  }
+}
+
+function emptyDirectory({ io }: Context, path: string): void {
+  const entry = io.findEntry(path);
+  if (entry?.kind !== 'directory') return;
+  io.putEntry(path, null);
+  io.putEntry(path, entry);
+}
+
+function* readCluster(ctx: Context): Program<{ client: Client; config: ClusterConfiguration }> {
+  const client = loadClient(ctx);
+  const context = 'Unable to fetch the kubeadm-config ConfigMap from cluster';
+  return { client, config: (yield* fetchConfiguration(ctx, client, 'reset', context)).config };
+}
+
+function* removeEtcdMember(ctx: Context): Program {
+  const { io, print } = ctx;
+  const manifest = io.read(getManifestPath('etcd'));
+  if (manifest === undefined) return;
+  const cluster = yield* attempt(ctx, String, () => readCluster(ctx));
+  if (cluster)
+    yield* attempt(
+      ctx,
+      (error) =>
+        `Failed to remove etcd member: ${error}, please manually remove this etcd member using etcdctl`,
+      () => leaveEtcd(ctx, cluster.client, cluster.config),
+    );
+  else io.err('W [reset] No kubeadm config, using etcd pod spec to get data directory\n');
+  const directory =
+    cluster?.config.etcdDataDir ?? /path: (\S+)\s+type: \S+\s+name: etcd-data/.exec(manifest)?.[1];
+  if (directory === undefined) return;
+  emptyDirectory(ctx, directory);
+  print(`[reset] Deleted contents of the etcd data directory: ${directory}`);
+}
+
+/** The member's entity holds the data, which files only name. Copies of them still start it. */
+function* forgetEtcdData({ machine }: Context): Program {
+  const id = toMemberId(machine.name);
+  const hasRun = yield* inspect((entities) => Object(entities.get(id)?.state).starts > 0);
+  const wipe = { type: 'WIPE', keepsCopies: true } as const;
+  if (hasRun) yield* callEntity(id, wipe);
+}
+
+function* cleanUpNode(ctx: Context): Program {
+  const { io, print, options } = ctx;
+  print(
+    '[reset] Stopping the kubelet service',
+    '[reset] Unmounting mounted directories in "/var/lib/kubelet"',
+  );
+  yield* changeOwnMachine(io, { kind: 'unit', unit: 'kubelet', verb: 'stop' });
+  const runtimeError = yield* checkRuntime(ctx, options.get('cri-socket') || CRI_SOCKET);
+  if (runtimeError) io.err(`W [reset] Failed to remove containers: ${runtimeError}\n`);
+  else {
+    const pods = [...(yield* readOwnNode(io)).machine.pods.values()];
+    yield* changeOwnMachine(io, ...pods.map(({ uid }) => ({ kind: 'removePod', uid }) as const));
+    yield* forgetEtcdData(ctx);
+  }
+  const directories = [
+    MANIFESTS_FOLDER,
+    '/var/lib/kubelet',
+    io.resolve(options.get('cert-dir') || PKI_DIR),
+    ...(isEnabled(ctx, 'cleanup-tmp-dir') ? [`${KUBERNETES_DIR}/tmp`] : []),
+  ];
+  for (const path of directories) emptyDirectory(ctx, path);
+  for (const path of KUBECONFIGS) io.putEntry(path, null);
+  print(
+    `[reset] Deleting contents of directories: [${directories.join(' ')}]`,
+    `[reset] Deleting files: [${KUBECONFIGS.join(' ')}]`,
+  );
+  yield* reportStep(ctx, 'cleaned');
+}
+
+function askForConsent(ctx: Context): undefined {
+  if (!isEnabled(ctx, 'force')) {
+    ctx.io.err(
+      "W [reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.\n",
+    );
+    if (!confirm(ctx.io, '[reset] Are you sure you want to proceed? [y/N]:'))
+      fail('aborted reset operation');
+  }
+  ctx.print('[preflight] Running pre-flight checks');
+}
+
+export const RESET_COMMANDS = defineWorkflow<Context>({
+  name: 'reset',
+  description: 'Undo init or join on this machine',
+  flags:
+    'cert-dir= cleanup-tmp-dir cri-socket= force,f ignore-preflight-errors= kubeconfig= skip-phases=',
+  unsimulatedFlags: 'config dry-run',
+  phases: [
+    { name: 'preflight', run: askForConsent },
+    { name: 'remove-etcd-member', run: removeEtcdMember },
+    { name: 'cleanup-node', run: cleanUpNode },
+  ],
+  prepare: (ctx) => ({ ...ctx, skippedPhases: getList(ctx, 'skip-phases') }),
+  finish({ print }): undefined {
+    print(`
+The reset process does not perform cleanup of CNI plugin configuration,
+network filtering rules and kubeconfig files.
+
+For information on how to perform this cleanup manually, please see:
+    https://k8s.io/docs/reference/setup-tools/kubeadm/kubeadm-reset/
+`);
+  },
+});

@@ -1,0 +1,123 @@
+/** The keys that all control plane nodes share, on their way through a Secret (phases/copycerts). */
+
+import type { KubeObject } from '../../kube/types';
+import type { Program } from '../../kubectl/cli/program';
+import { createCertificatesSecret } from '../init/clusterObjects';
+import { toFile } from '../pki/certificateFiles';
+import { deriveHex } from '../pki/certificates';
+import { writeFiles } from '../tools/machine';
+import type { ClusterConfiguration } from '../types';
+import {
+  type Client,
+  type Context,
+  createOrUpdate,
+  fail,
+  readFile,
+  reportStep,
+  request,
+  type WithData,
+} from './command';
+import { createTokenSecret, generateToken, SECRETS_PATH } from './token';
+
+const LOCATION = 'Secret "kubeadm-certs" in the "kube-system" Namespace';
+
+/** Relative to the certificates' folder. */
+export function listSharedFiles({ externalEtcd }: ClusterConfiguration): string[] {
+  const etcd = externalEtcd
+    ? ['etcd/ca.crt', 'apiserver-etcd-client.crt', 'apiserver-etcd-client.key']
+    : ['etcd/ca.crt', 'etcd/ca.key'];
+  return [
+    'ca.crt',
+    'ca.key',
+    'sa.key',
+    'sa.pub',
+    'front-proxy-ca.crt',
+    'front-proxy-ca.key',
+    ...etcd,
+  ];
+}
+
+export function checkCertificateKey(key: string): void {
+  const invalid = `certificateKey: Invalid value: "${key}":`;
+  if (!/^([\da-f]{2})*$/i.test(key))
+    fail(`${invalid} certificate key decoding error: encoding/hex: invalid byte`);
+  if (key !== '' && key.length !== 64)
+    fail(
+      `${invalid} invalid certificate key size ${key.length / 2}, the key must be an AES key of size 32`,
+    );
+}
+
+/** Stands for AES-GCM, and is its own inverse. It hides the text from a look, and no more. */
+function scramble(bytes: string, key: string): string {
+  const pad = deriveHex(key.toLowerCase(), 2 * bytes.length);
+  return bytes.replace(/./gs, (byte, i: number) =>
+    String.fromCharCode(
+      (byte.charCodeAt(0) & 255) ^ Number.parseInt(pad.slice(2 * i, 2 * i + 2), 16),
+    ),
+  );
+}
+
+/** Precedes each text, so that a wrong key shows. */
+const MARK = 'kubeadm ';
+
+export function* uploadCertificates(
+  ctx: Context,
+  client: Client,
+  config: ClusterConfiguration,
+  key: string,
+): Program {
+  ctx.print(`[upload-certs] Storing the certificates in ${LOCATION}`);
+  const token = createTokenSecret(ctx, {
+    token: generateToken(ctx),
+    ttl: '2h',
+    description: 'Proxy for managing TTL for the kubeadm-certs secret',
+    usages: [],
+    groups: [],
+  });
+  const context = 'error uploading certs: error creating token';
+  const { name, uid } = (yield* request<KubeObject>(client, context, 'POST', SECRETS_PATH, token))
+    .metadata;
+  const data = listSharedFiles(config).map((file) => {
+    const text = readFile(ctx, `${config.certificatesDir}/${file}`);
+    return [file.replace('/', '-'), text instanceof Error ? '' : btoa(scramble(MARK + text, key))];
+  });
+  const owner = {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    name,
+    uid,
+    controller: true,
+    blockOwnerDeletion: true,
+  };
+  yield* createOrUpdate(client, createCertificatesSecret(Object.fromEntries(data), owner));
+  yield* reportStep(ctx, 'uploaded');
+}
+
+export function* downloadCertificates(
+  ctx: Context,
+  client: Client,
+  config: ClusterConfiguration,
+  key: string,
+): Program {
+  ctx.print(`[download-certs] Downloading the certificates in ${LOCATION}`);
+  const { code, error, body } = yield* client.send('GET', `${SECRETS_PATH}/kubeadm-certs`);
+  const context = 'error downloading certs: error downloading the secret';
+  if (code === 404)
+    fail(
+      `${context}: Secret "kubeadm-certs" was not found in the "kube-system" Namespace. This Secret might have expired. Please, run \`kubeadm init phase upload-certs --upload-certs\` on a control plane to generate a new one`,
+    );
+  if (error !== '') fail(`${context}: ${error}`);
+  const files = listSharedFiles(config).flatMap((file) => {
+    const text = scramble(atob((body as WithData).data?.[file.replace('/', '-')] ?? ''), key);
+    if (text === '') return [];
+    if (!text.startsWith(MARK))
+      fail(
+        'error downloading certs: error decoding secret data with provided key: cipher: message authentication failed',
+      );
+    const entry = toFile(text.slice(MARK.length), file.endsWith('.crt') ? 0o644 : 0o600);
+    return [[`${config.certificatesDir}/${file}`, entry] as const];
+  });
+  ctx.print(`[download-certs] Saving the certificates to the folder: "${config.certificatesDir}"`);
+  writeFiles(ctx.io, Object.fromEntries(files));
+  yield* reportStep(ctx, 'downloaded');
+}

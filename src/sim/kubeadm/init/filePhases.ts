@@ -1,0 +1,248 @@
+/**
+ * The phases that only write files: certificates, kubeconfigs and manifests. `kubeadm init` and
+ * `join` run them on a machine, and so does a cluster that was made before the run.
+ */
+
+import type { FileTree } from '../../shell/types';
+import { AUTHORITIES, type AuthorityName, getBasePath, MANAGED_CERTIFICATES } from '../pki/catalog';
+import {
+  embedKeyPair,
+  findCertificate,
+  formatKubeconfig,
+  KUBERNETES_DIR,
+  toFile,
+  toKeyPairFiles,
+} from '../pki/certificateFiles';
+import {
+  type Certificate,
+  deriveHex,
+  formatPrivateKey,
+  formatPublicKey,
+  isIpAddress,
+  issueCertificate,
+  parseKey,
+  type Subject,
+} from '../pki/certificates';
+import { type ClusterConfiguration, type ComponentName, fail, type NodeAddress } from '../types';
+import { getLocalServer, getServiceAddress, getSharedServer } from './clusterConfiguration';
+import { getNodeSubject } from './kubeletFiles';
+import { formatManifest, getManifestPath } from './manifests';
+
+export interface FileContext {
+  readonly config: ClusterConfiguration;
+  readonly node: NodeAddress;
+  /** The members that etcd's manifest lists, including this node. */
+  readonly members: readonly NodeAddress[];
+  readonly kubeconfigDir: string;
+  /** In microseconds since 1970. */
+  getTime(): number;
+  /** Without it, the keys of the CAs follow from the time. */
+  readonly createKey?: () => string;
+  read(path: string): string | undefined;
+  write(files: FileTree): void;
+  print(...lines: string[]): void;
+}
+
+export interface FilePhase {
+  /** Such as `certs/ca`. A phase with parts has an entry of its own, which runs only with all. */
+  readonly name: string;
+  run(ctx: FileContext): undefined;
+}
+
+const toLabel = (name: string) => name.replace(/^etcd-/, 'etcd/');
+const locate = ({ config }: FileContext, name: string) => getBasePath(name, config.certificatesDir);
+const readCertificate = (ctx: FileContext, name: string) =>
+  findCertificate(ctx.read(`${locate(ctx, name)}.crt`) ?? '');
+
+/** pkiutil.TryLoadCertAndKeyFromDisk. `context` begins the error. */
+export function loadAuthority(ctx: FileContext, name: AuthorityName, context: string): Certificate {
+  const base = locate(ctx, name);
+  const failOn = (what: string, path: string) =>
+    fail(
+      `${context}: ${what} file ${path}: ${ctx.read(path) === undefined ? `open ${path}: no such file or directory` : 'data does not contain a valid PEM block'}`,
+    );
+  const authority =
+    readCertificate(ctx, name) ??
+    failOn("failed to load certificate: couldn't load the certificate", `${base}.crt`);
+  const key =
+    parseKey(ctx.read(`${base}.key`) ?? '') ??
+    failOn("failed to load key: couldn't load the private key", `${base}.key`);
+  if (key !== authority.keyId)
+    fail(`${context}: x509: provided PrivateKey doesn't match parent's PublicKey`);
+  return authority;
+}
+
+export function createAuthority(name: AuthorityName, now: number): Certificate {
+  const commonName = AUTHORITIES[name];
+  return issueCertificate({ commonName, names: [commonName] }, null, now);
+}
+
+function ensureAuthority(ctx: FileContext, name: AuthorityName): void {
+  const [base, label] = [locate(ctx, name), toLabel(name)];
+  if (readCertificate(ctx, name)) {
+    const keyless = ctx.read(`${base}.key`) === undefined ? ' keyless' : '';
+    ctx.print(`[certs] Using existing ${label}${keyless} certificate authority`);
+    return;
+  }
+  const keyId = ctx.createKey?.();
+  const authority = createAuthority(name, ctx.getTime());
+  ctx.print(`[certs] Generating "${label}" certificate and key`);
+  ctx.write(toKeyPairFiles(base, keyId ? { ...authority, keyId, issuerKeyId: keyId } : authority));
+}
+
+function describeCertificate({ config, node }: FileContext, name: string) {
+  const managed = MANAGED_CERTIFICATES.find((candidate) => candidate.name === name);
+  const host = config.controlPlaneEndpoint.replace(/:\d+$/, '') || node.address;
+  const subject: Subject = managed?.getSubject(node, host) ?? getNodeSubject(node.name);
+  const authority = managed?.authority ?? 'ca';
+  if (name !== 'apiserver') return { subject, authority };
+  const names = (subject.names ?? []).map((usual) =>
+    usual === '10.96.0.1'
+      ? getServiceAddress(config, 1)
+      : usual.replace(/(?<=\.svc\.)cluster\.local$/, () => config.dnsDomain),
+  );
+  return {
+    subject: { ...subject, names: [...new Set([...names, ...config.certSans])] },
+    authority,
+  };
+}
+
+function ensureCertificate(ctx: FileContext, name: string): void {
+  const [base, label] = [locate(ctx, name), toLabel(name)];
+  const { subject, authority } = describeCertificate(ctx, name);
+  const context = `couldn't load CA certificate ${authority}`;
+  const existing = readCertificate(ctx, name);
+  if (existing && ctx.read(`${base}.key`) !== undefined) {
+    const issuer = readCertificate(ctx, authority) ?? loadAuthority(ctx, authority, context);
+    if (existing.issuerKeyId !== issuer.keyId)
+      fail(
+        `[certs] certificate ${label} not signed by CA certificate ${toLabel(authority)}: x509: certificate signed by unknown authority`,
+      );
+    ctx.print(`[certs] Using existing ${label} certificate and key on disk`);
+    return;
+  }
+  const issuer = loadAuthority(ctx, authority, context);
+  const certificate = issueCertificate(subject, issuer, ctx.getTime(), ctx.node.name + name);
+  ctx.print(`[certs] Generating "${label}" certificate and key`);
+  ctx.write(toKeyPairFiles(base, certificate));
+  const { names } = certificate;
+  const hosts = names.filter((host) => !isIpAddress(host)).sort();
+  if (names.length > 0)
+    ctx.print(
+      `[certs] ${label} serving cert is signed for DNS names [${hosts.join(' ')}] and IPs [${names.filter(isIpAddress).join(' ')}]`,
+    );
+}
+
+function ensureSigningKey(ctx: FileContext): void {
+  const base = locate(ctx, 'sa');
+  if (ctx.read(`${base}.key`) !== undefined) {
+    ctx.print('[certs] Using the existing "sa" key');
+    return;
+  }
+  const key = ctx.createKey?.() ?? deriveHex(`sa ${ctx.getTime()}`, 40);
+  ctx.print('[certs] Generating "sa" key and public key');
+  ctx.write({
+    [`${base}.key`]: toFile(formatPrivateKey(key)),
+    [`${base}.pub`]: toFile(formatPublicKey(key)),
+  });
+}
+
+export function ensureKeyPair(ctx: FileContext, name: string): undefined {
+  const isAuthority = name in AUTHORITIES;
+  if (ctx.config.externalEtcd && name.includes('etcd'))
+    ctx.print(
+      `[certs] External etcd mode: Skipping ${toLabel(name)} certificate ${isAuthority ? 'authority ' : ''}generation`,
+    );
+  else if (name === 'sa') ensureSigningKey(ctx);
+  else if (isAuthority) ensureAuthority(ctx, name as AuthorityName);
+  else ensureCertificate(ctx, name);
+}
+
+/** The administrators use the shared endpoint, and a node's own programs its API server. */
+export function ensureKubeconfig(ctx: FileContext, name: string): undefined {
+  const { config, node } = ctx;
+  const [file, path] = [`${name}.conf`, `${ctx.kubeconfigDir}/${name}.conf`];
+  const context = "couldn't create a kubeconfig; the CA files couldn't be loaded";
+  const existing = ctx.read(path);
+  if (existing !== undefined) {
+    const authority = readCertificate(ctx, 'ca') ?? loadAuthority(ctx, 'ca', context);
+    if (findCertificate(existing, 'certificate-authority-data')?.keyId !== authority.keyId)
+      fail(
+        `a kubeconfig file "${path}" exists but does not contain a trusted CA in its current context's cluster. Total CA certificates found: 1`,
+      );
+    ctx.print(`[kubeconfig] Using existing kubeconfig file: "${path}"`);
+    return;
+  }
+  const authority = loadAuthority(ctx, 'ca', context);
+  const { subject } = describeCertificate(ctx, file);
+  const certificate = issueCertificate(subject, authority, ctx.getTime(), node.name + file);
+  const server = name.endsWith('admin') ? getSharedServer(config, node) : getLocalServer(node);
+  const text = formatKubeconfig(server, authority, subject.commonName, embedKeyPair(certificate));
+  ctx.print(`[kubeconfig] Writing "${file}" kubeconfig file`);
+  ctx.write({ [path]: toFile(renameCluster(text, config)) });
+}
+
+/** Gives the cluster and the context of a kubeconfig the configured name. */
+export const renameCluster = (kubeconfig: string, { clusterName }: ClusterConfiguration) =>
+  kubeconfig.replace(/(?<=^ {2}name: |cluster: |@)kubernetes$/gm, () => clusterName);
+
+export function writeManifest({ config, node, members, write }: FileContext, name: ComponentName) {
+  if (name === 'etcd') write({ [config.etcdDataDir]: { kind: 'directory', mode: 0o700 } });
+  write({ [getManifestPath(name)]: toFile(formatManifest(name, config, node, members)) });
+}
+
+const KEY_PAIRS = `ca apiserver apiserver-kubelet-client front-proxy-ca front-proxy-client etcd-ca
+  etcd-server etcd-peer etcd-healthcheck-client apiserver-etcd-client sa`.split(/\s+/);
+
+/** A phase that announces itself, and its parts. */
+function definePhase(
+  name: string,
+  getTitle: (ctx: FileContext) => string,
+  parts: readonly string[],
+  runPart: (ctx: FileContext, part: string) => undefined,
+): FilePhase[] {
+  return [
+    { name, run: (ctx) => void ctx.print(`[${name}] ${getTitle(ctx)}`) },
+    ...parts.map(
+      (part): FilePhase => ({ name: `${name}/${part}`, run: (ctx) => runPart(ctx, part) }),
+    ),
+  ];
+}
+
+/** In the order of `kubeadm init`. */
+export const FILE_PHASES: readonly FilePhase[] = [
+  ...definePhase(
+    'certs',
+    ({ config }) => `Using certificateDir folder "${config.certificatesDir}"`,
+    KEY_PAIRS,
+    ensureKeyPair,
+  ),
+  ...definePhase(
+    'kubeconfig',
+    ({ kubeconfigDir }) => `Using kubeconfig folder "${kubeconfigDir}"`,
+    ['admin', 'super-admin', 'kubelet', 'controller-manager', 'scheduler'],
+    ensureKubeconfig,
+  ),
+  {
+    name: 'etcd/local',
+    run(ctx): undefined {
+      if (ctx.config.externalEtcd) return;
+      ctx.print(
+        `[etcd] Creating static Pod manifest for local etcd in "${KUBERNETES_DIR}/manifests"`,
+      );
+      writeManifest(ctx, 'etcd');
+    },
+  },
+  ...definePhase(
+    'control-plane',
+    () => `Using manifest folder "${KUBERNETES_DIR}/manifests"`,
+    ['apiserver', 'controller-manager', 'scheduler'],
+    (ctx, part): undefined => {
+      ctx.print(`[control-plane] Creating static Pod manifest for "kube-${part}"`);
+      writeManifest(ctx, `kube-${part}` as ComponentName);
+    },
+  ),
+];
+
+/** What only the first control plane node has. The kubelet of any other asks for its certificate. */
+export const isOnlyForInit = ({ name }: FilePhase) => /\/(super-admin|kubelet)$/.test(name);

@@ -1,0 +1,31 @@
+/** The notes with which `init`, `join` and `reset` say how far they have come. */
+
+export type KubeadmStep =
+  | 'checked'
+  | 'discovered'
+  | 'downloaded'
+  | 'certs'
+  | 'kubeconfig'
+  | 'manifests'
+  | 'bootstrapped'
+  | 'kubelet'
+  | 'configured'
+  | 'uploaded'
+  | 'promoted'
+  | 'marked'
+  | 'token'
+  | 'addons'
+  | 'blocked'
+  | 'left'
+  | 'cleaned';
+
+export const KUBEADM_NOTE = 'kubeadmStep';
+
+export interface KubeadmNote {
+  readonly step: KubeadmStep;
+  readonly node: string;
+  /** The paths of the files that it has written, the add-on's name, or the error. */
+  readonly names: readonly string[];
+  /** The number of the terminal's line. */
+  readonly number: number;
+}

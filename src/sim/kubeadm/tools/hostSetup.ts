@@ -1,0 +1,215 @@
+/** The tools with which guides prepare and inspect a machine. No machine has a swap device. */
+
+import { toMilliValue } from '../../kube/quantity';
+import { PROXY_ID_PREFIX, type ProxyState } from '../../kube-proxy/types';
+import { decodeBase64 } from '../../kubelet/runtime/environment';
+import { getPodMemoryBytes } from '../../kubelet/usage';
+import {
+  BRIDGE_PARAMETERS,
+  getParameterPath,
+  IP_FORWARD_PATH,
+  listLoadedModules,
+  listSettings,
+  listSysctlFiles,
+  MODULE_SIZES,
+  withModules,
+} from '../../node/kernelFiles';
+import { parseOptions } from '../../shell/commands/options';
+import { CommandError, UnsimulatedError } from '../../shell/limits';
+import { readOwnNode } from '../../terminal/nodeState';
+import {
+  callEntity,
+  getRunTime,
+  inspect,
+  runAtOnce,
+  type Tool,
+  type ToolIo,
+} from '../../terminal/tool';
+import { RULES_HINT } from '../../terminal/tools/utilities';
+import { listEntries, printLines } from './machine';
+
+const controlSwap = (name: string) => (args: readonly string[]) => {
+  const { operands, has } = parseOptions({ name, args }, 'a,all v,verbose s,summary show');
+  if (operands.length > 0) throw new UnsimulatedError('a swap device', 'this machine has no swap');
+  if (name === 'swapoff' && !has('a')) throw new CommandError('bad usage', 16);
+  return 0;
+};
+
+function modprobe(args: readonly string[], io: ToolIo): number {
+  const { operands, has } = parseOptions(
+    { name: 'modprobe', args },
+    'a,all r,remove v,verbose q,quiet',
+  );
+  if (operands.length === 0) throw new CommandError('ERROR: missing parameters. See -h.');
+  const names = (has('a') || has('r') ? operands : operands.slice(0, 1)).map((name) =>
+    name.replaceAll('-', '_'),
+  );
+  const unknown = names.find((name) => !MODULE_SIZES.has(name));
+  if (unknown !== undefined)
+    throw new UnsimulatedError(
+      `the module ${unknown}`,
+      `there are ${[...MODULE_SIZES.keys()].join(', ')}`,
+    );
+  if (has('r') && names.includes('overlay'))
+    throw new CommandError('FATAL: Module overlay is in use.');
+  const loaded = listLoadedModules(io.getFileTree());
+  const wanted = has('r') ? loaded.filter((name) => !names.includes(name)) : [...loaded, ...names];
+  for (const [path, entry] of Object.entries(withModules(io.getFileTree(), [...new Set(wanted)])))
+    io.putEntry(path, entry);
+  if (has('r')) io.err('Orrery: the network does not depend on modules here\n');
+  return 0;
+}
+
+function lsmod(_: readonly string[], io: ToolIo): number {
+  const rows = listLoadedModules(io.getFileTree()).map(
+    (name) => `${name.padEnd(19)} ${`${MODULE_SIZES.get(name)}`.padStart(8)}  0`,
+  );
+  printLines(io, 'Module                  Size  Used by', ...rows.reverse());
+  return 0;
+}
+
+function sysctl(args: readonly string[], io: ToolIo): number {
+  const { operands, has } = parseOptions(
+    { name: 'sysctl', args },
+    'a,all w,write p,load system n,values q,quiet',
+  );
+  let code = 0;
+  const handle = (setting: string) => {
+    const [name = '', value] = setting.replaceAll('/', '.').split(/\s*=\s*/);
+    const path = getParameterPath(name);
+    const old = io.read(path);
+    if (old === undefined) {
+      if (!BRIDGE_PARAMETERS.includes(name))
+        throw new UnsimulatedError(`the kernel parameter ${name}`);
+      io.err(`sysctl: cannot stat ${path}: No such file or directory\n`);
+      code = 1;
+    } else if (value !== undefined && !/^\d+$/.test(value)) {
+      io.err(`sysctl: setting key "${name}": Invalid argument\n`);
+      code = 1;
+    } else {
+      if (value !== undefined) io.write(path, `${value}\n`);
+      if (path === IP_FORWARD_PATH && value === '0')
+        io.err("Orrery: only kubeadm's preflight check reads this; packets are still forwarded\n");
+      if (!has('q')) printLines(io, `${has('n') ? '' : `${name} = `}${value ?? old.trim()}`);
+    }
+  };
+  const load = (path: string) => {
+    const text = io.read(path);
+    if (text === undefined)
+      throw new CommandError(`cannot open "${path}": No such file or directory`);
+    listSettings(text).forEach(handle);
+  };
+  if (has('system')) {
+    const paths = listSysctlFiles(io.getFileTree());
+    if (!has('q')) printLines(io, ...paths.map((path) => `* Applying ${path} ...`));
+    paths.forEach(load);
+  } else if (has('p')) (operands.length > 0 ? operands : ['/etc/sysctl.conf']).forEach(load);
+  else if (has('a')) {
+    const files = listEntries(io, '/proc/sys').filter(([, { kind }]) => kind === 'file');
+    for (const path of files.map(([path]) => path).sort()) handle(path.slice('/proc/sys/'.length));
+  } else if (operands.length === 0) throw new CommandError('no variables specified');
+  else operands.forEach(handle);
+  return code;
+}
+
+/** Assumed for the kernel, systemd and containerd. */
+const SYSTEM_BYTES = 300 * 2 ** 20;
+
+function formatHuman(bytes: number): string {
+  if (bytes === 0) return '0B';
+  const [size, unit] = bytes < 2 ** 30 ? [bytes / 2 ** 20, 'Mi'] : [bytes / 2 ** 30, 'Gi'];
+  return `${size < 10 ? size.toFixed(1) : Math.floor(size)}${unit}`;
+}
+
+const free: Tool['run'] = function* (args, io) {
+  const { has } = parseOptions({ name: 'free', args }, 'h,human b,bytes k,kibi m,mebi g,gibi');
+  const { spec, machine } = yield* readOwnNode(io);
+  const total = toMilliValue(spec.capacity.memory) / 1_000;
+  const pods = [...machine.pods.values()].map((pod) =>
+    getPodMemoryBytes(machine, pod, getRunTime(io)),
+  );
+  const used = Math.min(
+    total,
+    pods.reduce((sum, bytes) => sum + bytes, SYSTEM_BYTES),
+  );
+  const unit = 2 ** (has('g') ? 30 : has('m') ? 20 : has('b') ? 0 : 10);
+  const format = (bytes: number) => (has('h') ? formatHuman(bytes) : `${Math.floor(bytes / unit)}`);
+  const toRow = (title: string, cells: readonly string[]) =>
+    title.padEnd(8) + cells.map((cell) => cell.padStart(12)).join('');
+  printLines(
+    io,
+    toRow('', ['total', 'used', 'free', 'shared', 'buff/cache', 'available']),
+    toRow('Mem:', [total, used, total - used, 0, 0, total - used].map(format)),
+    toRow('Swap:', [0, 0, 0].map(format)),
+  );
+  return 0;
+};
+
+/** Shows the machine's own interface. Those of pods are not simulated. */
+function ip(args: readonly string[], io: ToolIo): number {
+  const address = io.controlPlane?.machines.find(({ name }) => name === io.node)?.address;
+  const line = args.filter((word) => word !== '-4').join(' ');
+  const routes = [
+    `default via 10.0.0.1 dev eth0 src ${address}`,
+    `10.0.0.0/16 dev eth0 proto kernel scope link src ${address}`,
+  ];
+  const links = [
+    '1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 state UNKNOWN\n    inet 127.0.0.1/8 scope host lo',
+    `2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 state UP\n    inet ${address}/16 scope global eth0`,
+  ];
+  if (/^r(oute?)?( (show|list))?( default)?$/.test(line))
+    printLines(io, ...routes.slice(0, line.endsWith('default') ? 1 : 2));
+  else if (/^a(ddr(ess)?)?( s(how)?(( dev)? eth0)?)?$/.test(line))
+    printLines(io, ...links.slice(line.endsWith('eth0') ? 1 : 0));
+  else throw new UnsimulatedError(`ip ${line}`.trim(), 'there are ip address and ip route');
+  return 0;
+}
+
+/** Only the clean-up after `kubeadm reset`. kube-proxy's rules are in the table nat. */
+const iptables: Tool['run'] = function* (args, io) {
+  if (!/^(-t (filter|nat|mangle|raw) )?-[FX]$/.test(args.join(' ')))
+    throw new UnsimulatedError(`iptables ${args.join(' ')}`.trim(), RULES_HINT);
+  if (args.join(' ') !== '-t nat -F') return 0;
+  const id = `${PROXY_ID_PREFIX}${io.node}`;
+  if (
+    !(yield* inspect((entities) => (entities.get(id)?.state as ProxyState | undefined)?.isFrozen))
+  )
+    throw new UnsimulatedError('flushing the rules of a running kube-proxy', RULES_HINT);
+  yield* callEntity(id, { type: 'FLUSH' });
+  return 0;
+};
+
+/** kube-proxy never uses IPVS here, so the tables are empty. */
+function ipvsadm(args: readonly string[]): number {
+  if (/^(-C|--clear)$/.test(args.join(' '))) return 0;
+  throw new UnsimulatedError(`ipvsadm ${args.join(' ')}`.trim(), RULES_HINT);
+}
+
+/** Only what a repository's key needs. */
+function gpg(args: readonly string[], io: ToolIo): number {
+  const { has, get, operands } = parseOptions({ name: 'gpg', args }, 'dearmor o,output= yes batch');
+  if (!has('dearmor')) throw new UnsimulatedError('gpg without --dearmor');
+  const body = /BLOCK-----\s+([\w+/=\s]+)-----END/.exec(io.read(operands[0] ?? '-') ?? '')?.[1];
+  if (body === undefined) throw new CommandError('no valid OpenPGP data found.', 2);
+  const [path, key] = [get('o'), decodeBase64(body.replace(/\s/g, ''))];
+  if (path === undefined) io.out(key);
+  else io.write(path, key);
+  return 0;
+}
+
+export const HOST_SETUP_TOOLS: readonly Tool[] = [
+  { name: 'sysctl', description: "Read or set the kernel's parameters", run: runAtOnce(sysctl) },
+  {
+    name: 'modprobe',
+    description: 'Load a kernel module; lsmod lists them',
+    run: runAtOnce(modprobe),
+  },
+  { name: 'iptables', description: '', run: iptables },
+  { name: 'ipvsadm', description: '', run: runAtOnce(ipvsadm) },
+  { name: 'gpg', description: '', run: runAtOnce(gpg) },
+  { name: 'lsmod', description: '', run: runAtOnce(lsmod) },
+  { name: 'free', description: 'Show the memory and the swap', run: free },
+  { name: 'swapoff', description: '', run: runAtOnce(controlSwap('swapoff')) },
+  { name: 'swapon', description: '', run: runAtOnce(controlSwap('swapon')) },
+  { name: 'ip', description: 'Show the address and the routes', run: runAtOnce(ip) },
+].map((tool) => ({ ...tool, needsNode: true }));

@@ -1,0 +1,100 @@
+/** The kernel's modules, parameters and swap, which are files under /proc (proc(5), sysctl.d(5)). */
+
+import type { FileEntry, FileTree } from '../shell/types';
+import type { FileChanges } from './types';
+
+export const IP_FORWARD_PATH = '/proc/sys/net/ipv4/ip_forward';
+export const MODULES_PATH = '/proc/modules';
+
+/** The modules that can be loaded, with assumed sizes in bytes. */
+export const MODULE_SIZES: ReadonlyMap<string, number> = new Map(
+  Object.entries({
+    overlay: 217_088,
+    br_netfilter: 36_864,
+    nf_conntrack: 204_800,
+    vxlan: 155_648,
+    ip_vs: 221_184,
+    ip_vs_rr: 12_288,
+    ip_vs_wrr: 12_288,
+    ip_vs_sh: 12_288,
+  }),
+);
+
+const PARAMETERS = {
+  'fs.inotify.max_user_instances': '128',
+  'fs.inotify.max_user_watches': '30000',
+  'net.ipv4.ip_forward': '0',
+  'net.ipv6.conf.all.forwarding': '0',
+  'vm.max_map_count': '1048576',
+  'vm.overcommit_memory': '0',
+  'vm.swappiness': '60',
+};
+/** These exist only while br_netfilter is loaded. */
+export const BRIDGE_PARAMETERS = ['iptables', 'ip6tables'].map(
+  (name) => `net.bridge.bridge-nf-call-${name}`,
+);
+
+const toFile = (text: string): FileEntry => ({ kind: 'file', text });
+
+export const getParameterPath = (name: string) => `/proc/sys/${name.replaceAll('.', '/')}`;
+
+/** The `.conf` files of a folder, in the order in which they apply. */
+export const listConfigFiles = (files: FileTree, folder: string) =>
+  Object.keys(files)
+    .filter((path) => path.startsWith(`${folder}/`) && path.endsWith('.conf'))
+    .sort();
+
+export const listSysctlFiles = (files: FileTree) => [
+  ...listConfigFiles(files, '/etc/sysctl.d'),
+  ...('/etc/sysctl.conf' in files ? ['/etc/sysctl.conf'] : []),
+];
+
+/** The lines that are neither empty nor comments. */
+export const listSettings = (text = '') =>
+  text.split('\n').flatMap((line) => (/^\s*([#;]|$)/.test(line) ? [] : line.trim()));
+
+export const listLoadedModules = (files: FileTree) =>
+  listSettings(files[MODULES_PATH]?.text).map((line) => line.replace(/ .*/, ''));
+
+/** The files of a kernel that has exactly these modules. */
+export function withModules(files: FileTree, names: readonly string[]): FileChanges {
+  const lines = names.map(
+    (name) => `${name} ${MODULE_SIZES.get(name)} 0 - Live 0x0000000000000000\n`,
+  );
+  const bridge = BRIDGE_PARAMETERS.map(getParameterPath).map((path) => [
+    path,
+    names.includes('br_netfilter') ? (files[path] ?? toFile('1\n')) : null,
+  ]);
+  return { [MODULES_PATH]: toFile(lines.join('')), ...Object.fromEntries(bridge) };
+}
+
+/** What a boot makes of /etc/modules-load.d and /etc/sysctl.d. */
+export function bootKernel(files: FileTree): FileChanges {
+  const read = (paths: readonly string[]) =>
+    paths.flatMap((path) => listSettings(files[path]?.text));
+  // containerd's unit loads overlay by itself.
+  const wanted = new Set(['overlay', ...read(listConfigFiles(files, '/etc/modules-load.d'))]);
+  const changes: Record<string, FileEntry | null> = {
+    '/proc/swaps': toFile('Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n'),
+    ...withModules(
+      {},
+      [...wanted].filter((name) => MODULE_SIZES.has(name)),
+    ),
+  };
+  for (const [name, value] of Object.entries(PARAMETERS))
+    changes[getParameterPath(name)] = toFile(`${value}\n`);
+  for (const setting of read(listSysctlFiles(files))) {
+    const [name = '', value] = setting.split(/\s*=\s*/);
+    if (changes[getParameterPath(name)]) changes[getParameterPath(name)] = toFile(`${value}\n`);
+  }
+  return changes;
+}
+
+const PREPARATION: FileTree = {
+  '/etc/fstab': toFile('/dev/sda1\t/\text4\tdefaults\t0\t1\n'),
+  '/etc/modules-load.d/k8s.conf': toFile('overlay\nbr_netfilter\n'),
+  '/etc/sysctl.d/k8s.conf': toFile('net.ipv4.ip_forward = 1\n'),
+};
+
+/** A machine that was prepared for kubeadm, and then booted. */
+export const PREPARED_KERNEL_FILES = { ...PREPARATION, ...bootKernel(PREPARATION) } as FileTree;
