@@ -61,7 +61,7 @@ function toSiteId(id: string): string {
   return id === 'index' || shipped.includes(id) ? `${id}-guide` : id;
 }
 
-function toSiteFiles({ title, guides }: Course): Map<string, string> {
+function toSiteFiles({ title, guides, problems }: Course): Map<string, string> {
   const toText = (text: unknown) => (typeof text === 'string' ? { en: text, ko: text } : text);
   const entries = guides.map(({ id, title, document }) => ({
     id: toSiteId(id),
@@ -69,7 +69,10 @@ function toSiteFiles({ title, guides }: Course): Map<string, string> {
     summary: toText(Object(document).metadata.summary ?? ''),
   }));
   return new Map([
-    ['course/index.json', JSON.stringify({ title, guides: entries })],
+    [
+      'course/index.json',
+      JSON.stringify({ title, guides: entries, ...(problems[0] && { problems }) }),
+    ],
     ...guides.map(({ id, document }) => {
       const metadata = { ...Object(document).metadata, name: toSiteId(id) };
       return [`course/${metadata.name}.json`, JSON.stringify({ ...document, metadata })] as const;

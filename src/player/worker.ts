@@ -117,6 +117,7 @@ async function prefetchModules(): Promise<void> {
     import('./objectLife'),
     import('./steps/commandSteps'),
     import('./labChecklist'),
+    import('../scenario/guides/rehearse'),
     import('../scenario/grading/gradeLab'),
     import('../sim/inspection/statecharts'),
     import('../sim/kubectl/cli/editorQueries'),

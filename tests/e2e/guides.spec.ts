@@ -159,6 +159,10 @@ test('a session with an edit and a fault is saved as a guide that runs', async (
     await page.keyboard.press('Enter');
   }
   await enter('kubectl create deployment web --image=nginx');
+  await enter('kubectl get pods');
+  // A generated name must be the same in the guide.
+  const listed = await page.locator('[data-output]', { hasText: 'Running' }).textContent();
+  await enter(`kubectl delete pod ${/web-\S+/.exec(listed ?? '')}`);
   await enter('kubectl get nothing');
   await enter('kubectl edit deployment web');
   await page.locator('.cm-line', { hasText: 'revisionHistoryLimit' }).click();
