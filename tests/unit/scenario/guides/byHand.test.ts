@@ -1,0 +1,99 @@
+import { expect, test } from 'vitest';
+import { parseScenario, runScenario } from '../../../../src';
+import { loadInput } from '../../../../src/cli/input';
+import { readShippedGuide } from '../../../../src/cli/shippedGuides';
+import { compileRun } from '../../../../src/scenario/compile';
+import { listCodeBlocks, parseGuideText } from '../../../../src/scenario/guides/markdown';
+import { createLabChecker } from '../../../../src/scenario/labs/checker';
+import { turnToPart } from '../../../../src/scenario/labs/parts';
+import type { TimedAction } from '../../../../src/scenario/labs/types';
+import { loadComponents } from '../../../../src/sim/cluster/registry';
+import { runUntil } from '../../../../src/sim/kernel/run';
+import { toScenario } from './support';
+
+const HAND = 'control-plane-by-hand';
+const STEP_MICROS = 8_000_000;
+
+function listCommands(id: string, parts: number): string[] {
+  return (toScenario(readShippedGuide(id)).lab.parts ?? [])
+    .slice(0, parts)
+    .flatMap(({ text }) => listCodeBlocks(parseGuideText(text.en)))
+    .flatMap(({ steps, mustFail }) => (mustFail ? [] : steps))
+    .flatMap((step) => ('command' in step ? step.command : []));
+}
+
+const START_SCHEDULER = 'kube-scheduler --kubeconfig .kube/config &';
+const READY_NODE = `echo '{"apiVersion":"v1","kind":"Node","metadata":{"name":"node01"},"status":{"conditions":[{"type":"Ready","status":"True"}]}}' | kubectl create -f -`;
+const PIN_PODS = `kubectl patch deployment web -p '{"spec":{"template":{"spec":{"nodeName":"node01"}}}}'`;
+
+test.each([
+  [HAND, 5, 'a Node without a kubelet', READY_NODE],
+  [HAND, 6, 'the scheduler', START_SCHEDULER],
+  [HAND, 6, 'a node name in the template', PIN_PODS],
+  [
+    HAND,
+    6,
+    'a pod of its own',
+    `kubectl run web --image=nginx -l app=web --overrides='{"spec":{"nodeName":"node01"}}'`,
+  ],
+  [
+    HAND,
+    7,
+    'a node name in the template',
+    `${PIN_PODS}; kubectl scale deployment web --replicas=3`,
+  ],
+  [HAND, 8, 'a restart of the scheduler alone', `pkill kube-scheduler; ${START_SCHEDULER}`],
+  [
+    'second-scheduler',
+    3,
+    'cluster-admin',
+    'kubectl create clusterrolebinding a --clusterrole=cluster-admin --serviceaccount=kube-system:packer',
+  ],
+  ['second-scheduler', 4, 'a cordoned node', 'kubectl cordon node02'],
+  ['second-scheduler', 4, 'a configuration that was not read', 'kubectl apply -f packing.yaml'],
+])(
+  '%s, part %i, is not passed with %s',
+  async (id, part, _, shortcut) => {
+    const scenario = toScenario(readShippedGuide(id));
+    const { lab } = scenario;
+    const lines = [...listCommands(id, part - 1), shortcut, 'true'];
+    const actions: TimedAction[] = [];
+    const add = (action: TimedAction['action'] | null) =>
+      action && actions.push({ at: lab.start + actions.length * STEP_MICROS, action });
+    add(turnToPart(lab, [], part));
+    for (const command of lines) add({ do: 'kubectl', command });
+    const { goals } = await (await createLabChecker(scenario)).judge({ actions });
+    const statuses = lab.goals.map((goal, i) => [goal.part ?? 0, goals[i]?.status] as const);
+    expect(statuses).toContainEqual([part, 'unmet']);
+    expect(statuses).toContainEqual([part - 2, 'met']);
+  },
+  60_000,
+);
+
+test('a control plane that was built by hand rewinds, and replays from its link', async () => {
+  const cluster =
+    '{ controlPlane: { name: controlplane, terminal: controlplane, empty: true }, nodes: [{ name: node01 }] }';
+  const run = await runScenario(
+    await parseScenario(
+      `apiVersion: orrery/v1\nkind: Scenario\nmetadata: { name: a, title: A }\nengine: 16\nuntil: 10s\ncluster: ${cluster}\n`,
+    ),
+  );
+  await run.kubectl(`echo '{"type":"bridge"}' > bridge.conf`);
+  for (const line of listCommands(HAND, 7)) await run.kubectl(line);
+  const etcd = 'machines.controlplane.components.etcd.startedBy';
+  expect([run.getValue(etcd, { at: 9 }), run.getValue(etcd), run.getValue('pods.ready')]).toEqual([
+    '',
+    'shell',
+    3,
+  ]);
+  const loaded = await loadInput(await run.createLink(), { seed: null, until: null });
+  if ('errors' in loaded) throw new Error(loaded.errors.join('\n'));
+  const { input } = loaded;
+  const { system, world } = compileRun(input, await loadComponents(input.scenario.cluster, input));
+  const { step, entities } = runUntil(system, world, { at: Math.round(run.now * 1e6) });
+  expect(step).toBe(run.getValue('events.total'));
+  expect(entities.get('scheduler/kube-scheduler-controlplane')).toHaveProperty(
+    'state.status',
+    'running',
+  );
+});
