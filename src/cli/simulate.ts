@@ -1,5 +1,6 @@
 /** Runs a scenario to its end and prints the report for `orrery sim`. */
 
+import { isUnusedOnSpare } from '../sim/node/topology';
 import { createHash } from 'node:crypto';
 import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { describeCommands } from '../api/describeCommands';
@@ -203,7 +204,7 @@ function formatFailure({ failure, limitReport }: History): string | null {
 /** Lists the Kubernetes processes that are not running at the end. */
 function listDownProcesses({ lastWorld }: History) {
   return [...lastWorld.entities].flatMap(([id, { state }]) => {
-    if (!/^(apiserver|scheduler|controllers|kubelet)\//.test(id)) return [];
+    if (!/^(apiserver|scheduler|controllers|kubelet)\//.test(id) || isUnusedOnSpare(state)) return [];
     // All of these have a status; only an API server can fail to start.
     const { status, failure } = state as Partial<ApiServerState>;
     const process = id.replace('kubelet/', 'the kubelet of ').replace(/.*\//, '');

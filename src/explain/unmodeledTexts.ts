@@ -47,10 +47,6 @@ const ko: GapTranslations = {
       : `이 ${kind} 오브젝트는 저장되지만 아무 효과가 없어요`,
     INERT_KIND_FIXES_KO[kind as InertKind], // the gap matches only these kinds
   ],
-  unservedKind: () => [
-    'bindings 리소스는 시뮬레이션하지 않아서 이 Binding은 거부돼요',
-    '파드에 spec.nodeName을 적으세요',
-  ],
   unknownProgram: (program) => [
     `"${program}" 프로그램은 시뮬레이션하지 않아서 계속 실행되는 것으로, Job이나 초기화 컨테이너에서는 성공하는 것으로 가정해요`,
     "실제로는 실패할 수 있어요. 실패하게 하려면 sh -c 'exit 1'을 쓰세요",

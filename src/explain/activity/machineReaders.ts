@@ -17,6 +17,12 @@ const CACHE_PATH = /\/\.kube\/cache|^\/var\/lib\/apt|\/random-seed$/;
 /** It would fill the line. */
 const KLOG_HEADER = /^[IWEF]\d{4} [^\]]*\] /;
 
+/** The error of a structured line, or else the line. */
+function getReason(line: string): string {
+  const quoted = /(?: err=|"error":)"(.*)"}?$/.exec(line)?.[1];
+  return quoted?.replaceAll('\\"', '"') ?? line.replace(KLOG_HEADER, '');
+}
+
 type MachineKind = keyof typeof MACHINE_TEXTS;
 type ContainerNote = MachineNotes['containerReady'];
 
@@ -91,16 +97,16 @@ const ACTIVITIES: {
     latest: { message: error },
   }),
   processStarted: ({ program, entity }) => ({
-    kind: 'processStarted',
+    kind: 'daemonStarted',
     actor: 'shell',
     names: [program],
     latest: { process: entity },
   }),
-  processEnded: ({ program, entity, lastLine }) => ({
-    kind: lastLine === '' ? 'processStopped' : 'processFailed',
+  processEnded: ({ program, entity, pid, lastLine }) => ({
+    kind: lastLine === '' ? 'daemonStopped' : 'daemonFailed',
     actor: 'shell',
     names: [program],
-    latest: { process: entity, message: lastLine.replace(KLOG_HEADER, '') },
+    latest: { process: entity || `process/${pid}`, message: getReason(lastLine) },
   }),
   powerChanged: ({ isOn }, node) =>
     isOn ? null : { kind: 'poweredOff', actor: `machine/${node}` },

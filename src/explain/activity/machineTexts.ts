@@ -71,17 +71,17 @@ export const MACHINE_TEXTS = {
     ko: '{nodes}에서 {names} 서비스를 시작하지 못했어요: {message}',
     milestone: { en: '{names} fails', ko: '{names} 실패' },
   },
-  processStarted: {
+  daemonStarted: {
     en: 'started {names} on {nodes}. Nothing restarts a process that a shell has started.',
     ko: '{nodes}에서 {names} 프로세스를 시작했어요. 셸이 시작한 프로세스는 아무도 다시 시작해 주지 않아요.',
     milestone: { en: '{names} starts', ko: '{names} 시작' },
   },
-  processStopped: {
+  daemonStopped: {
     en: 'stopped {names} on {nodes}.',
     ko: '{nodes}에서 {names} 프로세스를 중지했어요.',
     milestone: { en: '{names} stops', ko: '{names} 중지' },
   },
-  processFailed: {
+  daemonFailed: {
     en: 'saw {names} on {nodes} exit: {message}',
     ko: '{nodes}에서 {names} 프로세스의 종료를 감지했어요: {message}',
     milestone: { en: '{names} exits', ko: '{names} 종료' },

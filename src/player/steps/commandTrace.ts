@@ -299,6 +299,15 @@ export class CommandTrace {
     }
   }
 
+  /** A program in the foreground runs beside later lines, whose work is not its own. */
+  private mayBeOwnLine({ id, to, body }: SimEvent): boolean {
+    const [delivery] = this.deliveries;
+    if (to !== delivery?.to) return false;
+    if (body.type === 'TYPE') return id === delivery.id;
+    const line = delivery.notes.find(({ data }) => 'number' in data)?.data.number;
+    return body.type !== 'FOR_LINE' || ('number' in body && body.number === line);
+  }
+
   private endsLine({ to, notes }: SimEvent): boolean {
     if (to !== this.deliveries[0]?.to) return false;
     return notes.some(({ reason, data }) => reason === 'ended' && data.number === this.lineNumber);
@@ -483,7 +492,7 @@ export class CommandTrace {
       event,
       activity,
       scope.has(event.id) ||
-        (this.isClientRunning && this.machines.isActive && event.to === this.deliveries[0]?.to),
+        (this.isClientRunning && this.machines.isActive && this.mayBeOwnLine(event)),
     );
     // A process that another command has started does that command's work.
     if (isOwn === false && /^(containerStarted|leaseAcquired)$/.test(kind))
@@ -491,7 +500,9 @@ export class CommandTrace {
     if (isOwn === false) return;
     if (isMachineActivity(activity)) {
       this.addWork(createMachineWork(event, activity));
-      const isNodeLost = /^(unitStopped|unitFailed|poweredOff)$/.test(kind);
+      const isNodeLost =
+        /^(unitStopped|unitFailed|poweredOff)$/.test(kind) ||
+        (kind === 'daemonStopped' && names[0] === 'kubelet');
       const wait = kind === 'filesChanged' ? RETRY_MICROS : STALL_MICROS;
       this.expect(this.lastWorkAt + (isNodeLost ? NODE_LOSS_MICROS : wait));
       return;

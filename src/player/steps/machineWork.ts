@@ -16,7 +16,7 @@ import type { History } from '../history';
 import { countMembers, findOutage } from './stalls';
 
 const isStop = ({ activity }: Work) =>
-  /^(poweredOff|container(Stopped|Exited|BackOff))$/.test(activity.kind);
+  /^(poweredOff|container(Stopped|Exited|BackOff)|daemon(Stopped|Failed))$/.test(activity.kind);
 
 export class MachineEffects {
   /** Whether the command has changed any machine. */
@@ -43,7 +43,7 @@ export class MachineEffects {
     if (isAboutSystemObject(activity)) return false;
     const { kind, actor, node = '' } = activity;
     if (/^(nodeSilent|nodesBack|nodesReady)$/.test(kind))
-      return this.hasChanged(/^(unit|power)$/, node);
+      return this.hasChanged(/^(unit|power|kubelet\/.*)$/, node);
     if (kind === 'leaderElected') return !this.isSuperseded && this.hasChanged(/^(etcd\/|power$)/);
     if (kind === 'leaseAcquired')
       return (
@@ -61,7 +61,8 @@ export class MachineEffects {
       this.supersede(event);
       return false;
     }
-    if (!isRequested && !this.changed.has(node)) return false;
+    const isFailedStart = kind === 'daemonFailed' && isCaused;
+    if (!isRequested && !isFailedStart && !this.changed.has(node)) return false;
     const subjects = this.changed.get(node) ?? new Set();
     const subject = String(latest?.process ?? (kind === 'poweredOff' ? 'power' : 'unit'));
     // A process that had become ready, or the leader, did not fail because of how it was started.
@@ -77,7 +78,8 @@ export class MachineEffects {
     // The other components depend on the API server and the etcd member of their node.
     if (!isOwn)
       return (
-        kind === 'containerExited' &&
+        /^(containerExited|daemonFailed)$/.test(kind) &&
+        !subject.startsWith('process/') &&
         !this.isSuperseded &&
         this.hasChanged(/^(etcd|apiserver)\//, node)
       );
@@ -101,9 +103,13 @@ export class MachineEffects {
     const staticPods = own.map(({ latest }) => String(latest?.process).split('/').at(-1));
     // A menu's action already says that it changes a file or stops a node.
     const isAction = all[0]?.activity.kind === 'action';
+    // The file that a line changes as it starts a program is its log.
+    const isLog = ({ event, activity }: Work) =>
+      activity.kind === 'filesChanged' &&
+      all.some((other) => other.event === event && other.activity.kind === 'daemonStarted');
     const work = foldReplacements(all).filter((item) =>
       isMachineActivity(item.activity)
-        ? !(isAction && /^(filesChanged|poweredOff)$/.test(item.activity.kind))
+        ? !(isAction && /^(filesChanged|poweredOff)$/.test(item.activity.kind)) && !isLog(item)
         : !isEcho(item) && !staticPods.includes(item.activity.names?.[0]),
     );
     // Whatever else exits after an etcd member, the quorum was decided when the member stopped.
@@ -118,7 +124,7 @@ export class MachineEffects {
     if (!event || !isStop(last)) return work;
     const world = history.worldAt(event.id + 1);
     const isMemberLost =
-      (last === member && last.activity.kind === 'containerStopped') ||
+      (last === member && /^(container|daemon)Stopped$/.test(last.activity.kind)) ||
       (last.activity.kind === 'poweredOff' && world.entities.get(`etcd/${last.activity.node}`));
     const before = history.worldAt(changes[0]?.event ?? event.id);
     // A machine that is turned off is not to blame for what was down already.
@@ -183,6 +189,10 @@ function isEcho(work: Work): boolean {
 export function createMachineWork(event: SimEvent, activity: Activity): Work {
   const { node, latest } = activity;
   const process = String(latest?.process ?? '');
+  if (activity.kind.startsWith('daemon')) {
+    const entity = process.startsWith('process/') ? `machine/${node}` : process;
+    return createWork(event, activity, { entity, selection: entity });
+  }
   const name = parseComponentId(process)?.component ?? process.split('/').at(-1);
   const entity = `kubelet/${node}`;
   const selection = latest?.file

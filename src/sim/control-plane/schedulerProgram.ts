@@ -26,7 +26,7 @@ export const schedulerProgram: Program<SchedulerState> = {
 };
 
 function configure(startup: Startup<SchedulerState>): Partial<SchedulerState> {
-  const { getFlag, readFile, log, cluster, state, machine, release } = startup;
+  const { getFlag, readFile, log, cluster, state, hostname, release } = startup;
   logSelfSignedCertificate(startup);
   const path = getFlag('config');
   // With a file, --kubeconfig is ignored. Without one, the scenario's settings are the defaults.
@@ -51,7 +51,7 @@ function configure(startup: Startup<SchedulerState>): Partial<SchedulerState> {
   return {
     ...client,
     file: { profiles, podInitialBackoffSeconds, podMaxBackoffSeconds, leaderElection },
-    election: createElection(machine.name, leaderElection.resourceName, times),
+    election: createElection(hostname, leaderElection.resourceName, times),
     recorder: createRecorder({ component: getSchedulerName(profiles[0] ?? {}) }),
   };
 }

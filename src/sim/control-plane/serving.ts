@@ -20,10 +20,11 @@ export function validatePort({ flags }: Startup): string {
 }
 
 export function listen(startup: Startup, defaultPort: number): Hosting {
-  const { getFlag, flags, machine, takenSockets } = startup;
+  const { getFlag, flags, machine, takenSockets, hostname } = startup;
+  const verbosity = Number(getFlag('v'));
   // Only the API server needs its port.
   if (getFlag('secure-port') === '0')
-    return { listener: { address: ANY_ADDRESS, port: 0 }, verbosity: Number(getFlag('v')) };
+    return { hostname, listener: { address: ANY_ADDRESS, port: 0 }, verbosity };
   failOn(validatePort(startup));
   const port = Number(getFlag('secure-port') || defaultPort);
   const address = getFlag('bind-address').replace(/^::$/, '') || ANY_ADDRESS;
@@ -37,7 +38,7 @@ export function listen(startup: Startup, defaultPort: number): Hosting {
   if (!/^(VersionTLS1[0-3])?$/.test(version)) fail(`unknown tls version "${version}"`);
   const listener = { address, port, isTls: true };
   startup.bind(listener);
-  return { listener, verbosity: Number(getFlag('v')) };
+  return { hostname, listener, verbosity };
 }
 
 const CIPHER_SUITE =

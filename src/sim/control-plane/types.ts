@@ -7,6 +7,7 @@ import type { Certificate } from '../kubeadm/pki/certificates';
 import type { Socket } from '../node/types';
 
 export interface Hosting {
+  readonly hostname: string;
   readonly listener: Socket;
   /** The value of --v. */
   readonly verbosity: number;

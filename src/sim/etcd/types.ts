@@ -11,6 +11,7 @@ import type {
   Lessor,
   LocalRequest,
   LocalResponse,
+  MemberRecord,
   MemberRequest,
   Membership,
   Watcher,
@@ -77,6 +78,7 @@ export interface MemberSettings {
   readonly force: boolean;
   /** Without data, it founds a cluster of its own. */
   readonly isAlone: boolean;
+  readonly announced?: MemberRecord['announced'];
 }
 
 /** --auto-compaction-mode and its retention: microseconds for `periodic`, otherwise revisions. */

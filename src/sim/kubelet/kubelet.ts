@@ -167,6 +167,7 @@ const baseProcess = createProcess<KubeletState>({
     recoverHost(ctx);
     ctx.state = { ...ctx.state, startedAt: ctx.now };
     const query = `fieldSelector=metadata.name%3D${spec.name}`;
+    if (ctx.state.os?.kubelet?.isStandalone) return;
     startInformer(ctx, 'nodes', { apiVersion: 'v1', resource: 'nodes', query });
     startNode(ctx);
     watchLoads(ctx);

@@ -76,6 +76,7 @@ export function recordKubeletEvent(
   container = '',
 ): void {
   if (isFirstBoot(ctx, 'spec' in object ? object : undefined)) return;
+  if (ctx.state.os?.kubelet?.isStandalone) return;
   const isInit =
     'spec' in object && object.spec.initContainers?.some(({ name }) => name === container) === true;
   const fieldPath = `spec.${isInit ? 'initContainers' : 'containers'}{${container}}`;

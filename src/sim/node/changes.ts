@@ -1,6 +1,8 @@
 /** Applies what tools and actions do to a machine. */
 
 import { type PowerChanged, PROVIDER_ID } from '../cloud-controller-manager/types';
+import { parseDataFile, WAL_FILE } from '../etcd/program/dataFiles';
+import type { MemberState } from '../etcd/types';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Micros } from '../kernel/types';
 import { setProcessTimer } from '../kube/processLifecycle';
@@ -14,6 +16,7 @@ import type { RuntimeContainer } from '../kubelet/types';
 import type { Signal } from '../shell/types';
 import { getHostFiles } from './access';
 import {
+  addNotice,
   callEntity,
   getSystem,
   type MachineContext,
@@ -25,7 +28,7 @@ import {
 import { findDaemon, signalDaemon, startDaemon } from './daemons';
 import { bootKernel } from './kernelFiles';
 import { getMainProcess } from './processTable';
-import type { MachineChange } from './types';
+import type { FileChanges, MachineChange } from './types';
 import { controlUnit, dropUnits, listUnits, reloadUnits } from './units';
 
 /** Assumed time from a reboot until systemd starts the units. */
@@ -35,6 +38,7 @@ export function applyChange(ctx: MachineContext, change: MachineChange): void {
   if (change.kind === 'files') {
     const paths = Object.keys(change.files);
     if (paths.length === 0) return;
+    reportLostData(ctx, change.files);
     writeHostFiles(ctx, change.files);
     noteMachine(ctx, 'filesChanged', { paths });
   } else if (ctx.state.machine.offSince !== null) return;
@@ -59,6 +63,19 @@ export function applyChange(ctx: MachineContext, change: MachineChange): void {
     powerOff(ctx);
     if (change.kind === 'reboot') setProcessTimer(ctx, 'boot', REBOOT_MICROS, { type: 'START' });
   }
+}
+
+/** A real member exits when it next purges its log, within 30 s. Moving the folder is no loss. */
+function reportLostData(ctx: MachineContext, changes: FileChanges): void {
+  const logs = Object.keys(changes).filter((path) => path.endsWith(WAL_FILE));
+  const member = ctx.entities.get(`etcd/${ctx.state.spec.name}`)?.state as MemberState | undefined;
+  if (member?.status !== 'running' || logs.some((path) => changes[path] !== null)) return;
+  const files = getHostFiles(ctx.state);
+  if (logs.some((path) => parseDataFile(files[path]?.text ?? '')?.key === member.starts))
+    addNotice(
+      ctx,
+      'etcd keeps running without its data directory until it is restarted; a real one exits within 30 s',
+    );
 }
 
 /** Any signal that ends a container's process ends it at once. */

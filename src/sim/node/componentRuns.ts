@@ -67,6 +67,7 @@ function describeLaunch(
     ...getProgramContext(ctx, entity, id),
     argv: expandArguments(run, container, [...executable, ...args]),
     tag: getImageTag(container.image),
+    hostname: spec.hostNetwork ? ctx.state.spec.name : metadata.name,
     cwd: '/',
     env: {},
     takenSockets: listTakenSockets(ctx, network),

@@ -133,6 +133,12 @@ export function reportToShell(
 
 const MAX_NOTICES = 10;
 
+/** The terminal prints it at the end of its next line. */
+export function addNotice(ctx: KubeletContext, text: string): void {
+  const others = getSystem(ctx).notices.filter((notice) => notice.text !== text);
+  updateSystem(ctx, { notices: [...others, { at: ctx.now, text }].slice(-MAX_NOTICES) });
+}
+
 /**
  * Leaves a notice for the terminal about settings that have no effect. Returns its text, or ''. The
  * settings of the first boot are the scenario's, whose author has been warned.
@@ -144,8 +150,6 @@ export function reportIgnored(
 ): string {
   if (settings.length === 0) return '';
   const text = `${program} accepts ${settings.join(', ')}, but the effect is not simulated`;
-  const others = getSystem(ctx).notices.filter((notice) => notice.text !== text);
-  if (!isFirstBoot(ctx))
-    updateSystem(ctx, { notices: [...others, { at: ctx.now, text }].slice(-MAX_NOTICES) });
+  if (!isFirstBoot(ctx)) addNotice(ctx, text);
   return text;
 }

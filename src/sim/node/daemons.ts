@@ -98,6 +98,7 @@ function startComponent(
   const start = PROGRAMS[component].start({
     ...getProgramContext(ctx, entity || getTemplateEntity(ctx, component), `${pid}`),
     ...{ argv, cwd, env, account: '', mounts: [] },
+    hostname: ctx.state.spec.name,
     tag: getVersion(ctx, component),
     takenSockets: listTakenSockets(ctx, ctx.state.address),
     files: getHostFiles(ctx.state),
@@ -150,6 +151,8 @@ function startKubelet(ctx: MachineContext, daemon: Daemon, onStarted?: () => voi
     const kubeletVersion = formatReleaseVersion(ctx.state.release);
     const { staticPodPath: path } = getSystem(ctx);
     logKubelet(ctx, 'server.go:529', 'Kubelet version', { kubeletVersion });
+    if (getSystem(ctx).kubelet?.isStandalone)
+      logKubelet(ctx, 'server.go:650', 'Standalone mode, no API client');
     if (path !== '') logKubelet(ctx, 'kubelet.go:376', 'Adding static pod path', { path });
     logKubelet(ctx, 'server.go:1262', 'Started kubelet');
     passToKubelet(ctx, { type: 'START' });

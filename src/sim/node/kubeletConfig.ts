@@ -51,6 +51,7 @@ const SHAPE = {
   authentication: {
     $: 'KubeletAuthentication',
     anonymous: { $: 'KubeletAnonymousAuthentication', enabled: 'bool' },
+    webhook: { $: 'KubeletWebhookAuthentication', enabled: 'bool' },
     x509: { $: 'KubeletX509Authentication', clientCAFile: 'string' },
   },
 } satisfies Shape;
@@ -60,7 +61,7 @@ const MODELED_FLAGS = `config kubeconfig bootstrap-kubeconfig pod-manifest-path 
   register-with-taints`.split(/\s+/);
 /** Without a file, the kubelet has the lax defaults of its flags (options.go, applyLegacyDefaults). */
 const LEGACY_DEFAULTS: KubeletConfiguration = {
-  authentication: { anonymous: { enabled: true } },
+  authentication: { anonymous: { enabled: true }, webhook: { enabled: false } },
   authorization: { mode: 'AlwaysAllow' },
   readOnlyPort: 10_255,
   others: {},
@@ -136,7 +137,7 @@ type Flags = Readonly<Record<string, string>>;
 
 function connectKubelet(ctx: MachineContext, flags: Flags, readFile: ReadFile): string | null {
   const { kubeconfig, 'bootstrap-kubeconfig': bootstrapPath } = flags;
-  if (!kubeconfig) return 'no client provided, cannot use webhook authentication';
+  if (!kubeconfig) return null;
   const client = loadKubeconfig(kubeconfig, readFile);
   if (client instanceof Error) {
     if (!bootstrapPath) return `invalid kubeconfig: ${client.message}`;

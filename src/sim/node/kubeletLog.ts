@@ -82,3 +82,13 @@ export function logMissingNode(ctx: MachineContext): void {
       err: `error getting node "${name}": nodes "${name}" not found`,
     });
 }
+
+export function logRegistration(ctx: MachineContext): void {
+  const { spec, machine } = ctx.state;
+  if (isFirstBoot(ctx)) return;
+  logKubelet(ctx, 'kubelet_node_status.go:78', 'Successfully registered node', { node: spec.name });
+  if (machine.needsNetworkAgent)
+    logKubelet(ctx, 'kubelet.go:3011', 'Container runtime network not ready', {
+      err: 'NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized',
+    });
+}

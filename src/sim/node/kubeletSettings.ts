@@ -9,6 +9,7 @@ import type { KubeletSettings } from './types';
 export interface SettingFields {
   readonly authentication?: {
     readonly anonymous?: { readonly enabled?: boolean };
+    readonly webhook?: { readonly enabled?: boolean };
     readonly x509?: { readonly clientCAFile?: string };
   };
   readonly authorization?: { readonly mode?: string };
@@ -39,6 +40,15 @@ export function readKubeletSettings(
     return new Error(`failed to run Kubelet: unknown authorization mode ${mode}`);
   const isAnonymous =
     parseBool(flags['anonymous-auth'] ?? `${file.authentication?.anonymous?.enabled}`) === true;
+  const isStandalone = !flags.kubeconfig;
+  const webhook =
+    flags['authentication-token-webhook'] ?? `${file.authentication?.webhook?.enabled}`;
+  const needsClient =
+    parseBool(webhook) !== false ? 'authentication' : mode === 'Webhook' && 'authorization';
+  if (isStandalone && needsClient)
+    return new Error(
+      `failed to run Kubelet: no client provided, cannot use webhook ${needsClient}`,
+    );
   const healthPort = Number(flags['healthz-port'] ?? file.healthzPort ?? 10_248);
   const sockets = [
     {
@@ -49,6 +59,7 @@ export function readKubeletSettings(
     { address: ANY_ADDRESS, port: Number(flags['read-only-port'] ?? file.readOnlyPort ?? 0) },
   ];
   return {
+    isStandalone,
     sockets: sockets.filter(({ port }) => port > 0),
     healthPort,
     clientAuthority,

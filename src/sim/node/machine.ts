@@ -31,7 +31,7 @@ import {
 import { applyDaemonOutput, followDaemons, signalDaemon } from './daemons';
 import { findRunner } from './entities';
 import { editFile } from './fileEdits';
-import { logMissingNode, logNote, logSyncErrors } from './kubeletLog';
+import { logMissingNode, logNote, logRegistration, logSyncErrors } from './kubeletLog';
 import { replaceDeletedMirror, syncMirrorPods } from './mirrorPods';
 import { followNetworkConfig } from './networkConfig';
 import type { ProgramOutputBody } from './program';
@@ -133,6 +133,7 @@ function followChanges(ctx: MachineContext, before: KubeletState): void {
   followNetworkConfig(ctx, before);
   const getPodCache = ({ connection }: KubeletState) => connection.informers.get('pods');
   if (ctx.state.status === 'running') {
+    if (ctx.state.node.isRegistered && !before.node.isRegistered) logRegistration(ctx);
     if (ctx.state.node.isRegistered && !getSystem(ctx).wasMarked)
       updateSystem(ctx, { wasMarked: true });
     // A kube-proxy that has not begun to watch would miss the outage.

@@ -26,6 +26,8 @@ export interface ProgramContext<State> {
 export interface ProgramLaunch<State> extends ProgramContext<State> {
   /** With the executable first. */
   readonly argv: readonly string[];
+  /** The machine's name, or that of a pod with its own network. */
+  readonly hostname: string;
   readonly cwd: string;
   /** Empty in a container. */
   readonly env: Readonly<Record<string, string>>;

@@ -178,6 +178,8 @@ export interface WatchedContainer extends NotedContainer {
 
 /** What the kubelet read at its latest start. */
 export interface KubeletSettings {
+  /** It has no kubeconfig, and runs only static pods. */
+  readonly isStandalone: boolean;
   readonly sockets: readonly Socket[];
   readonly healthPort: number;
   /** The PEM text of the CA whose clients its server accepts. */

@@ -46,7 +46,6 @@ interface UnmodeledRule {
 
 type GapCode =
   | 'idleKind'
-  | 'unservedKind'
   | 'idleFeature'
   | 'restartAll'
   | ContainerAssumption
@@ -137,14 +136,6 @@ function createAssumptionRule(code: ContainerAssumption, describe: GapText): Unm
 const UNMODELED_RULES: readonly UnmodeledRule[] = [
   ...createInertKindRules(),
   ...RELEASE_FIELD_RULES,
-  {
-    code: 'unservedKind',
-    fieldPattern: /^Binding\.kind$/,
-    describe: () => [
-      'The resource "bindings" is not modeled, so this Binding is rejected',
-      'set spec.nodeName in the pod',
-    ],
-  },
   {
     code: 'webhookService',
     fieldPattern: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.service\.name$/,
@@ -377,7 +368,10 @@ function isImageModeled(image: string, kube: KubeSpec | null): boolean {
 /** A kubeadm cluster runs these programs in any pod, and the other components only in static ones. */
 function isSystemImage(image: string, kube: KubeSpec | null): boolean {
   if (image.startsWith(`${POD_NETWORK_IMAGE}:`)) return true;
-  return Boolean(kube?.controlPlane) && /^(coredns|kube-proxy|cloud-)/.test(getImageProgram(image));
+  return (
+    Boolean(kube?.controlPlane) &&
+    /^(coredns|kube-(proxy|scheduler)|cloud-)/.test(getImageProgram(image))
+  );
 }
 
 /** Whether some node can mount every volume of `spec` that has this path. */

@@ -31,6 +31,9 @@ export type KubectlContext = StepContext<KubectlState>;
 /** Number of lines of an event's output that are recorded in the trace. The terminal shows all. */
 const MAX_TRACED_LINES = 3;
 
+/** What a line prints to standard error although nothing has failed, such as a job's number. */
+const REMARK = /^(Warning: |nohup: ignoring|\[\d+\])/;
+
 /** Lines that resume in the same event see each other's writes. */
 const hostsByEvent = new WeakMap<KubectlContext, TerminalHosts>();
 
@@ -323,7 +326,7 @@ export class Line implements LineContext {
     const cleared = this.printed.findLastIndex(({ text }) => text === CLEAR_SCREEN);
     const chunks = this.printed.slice(cleared + 1);
     if (this.printed.length === 0) return;
-    const isError = chunks.some((chunk) => chunk.isError && !chunk.text.startsWith('Warning: '));
+    const isError = chunks.some((chunk) => chunk.isError && !REMARK.test(chunk.text));
     for (const line of toLines(chunks).slice(0, MAX_TRACED_LINES))
       addNote(ctx, 'printed', { number: command.number, line, isError });
     const said = [...((cleared < 0 && command.said) || []), ...chunks];

@@ -76,10 +76,7 @@ export const STORED_ONLY_KINDS: readonly Kind[] = [
   resourceSliceKind,
 ];
 
-/**
- * Kinds without storage. Discovery lists Binding although it is not served, because only then does a
- * real kubectl send the request that gets Orrery's explanation.
- */
+/** Kinds that discovery lists, and that have no storage of their own. */
 export const UNSERVED_KINDS: readonly Kind[] = [
   defineKind({
     apiVersion: 'v1',

@@ -420,7 +420,19 @@ export function expireRequests(ctx: ApiServerContext): void {
 
 const CREATE_ONLY_SUBRESOURCES = new Set(['binding', 'eviction', 'token']);
 
-function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+/** The resource `bindings` shares the storage of `pods/binding`, and takes the pod's name from the body. */
+function routeBinding(inFlight: InFlightRequest): InFlightRequest {
+  const { info, request } = inFlight;
+  if (info.resource !== 'bindings' || info.group + info.name !== '' || info.verb !== 'create')
+    return inFlight;
+  const name = String(Object(request.body).metadata?.name ?? '');
+  return updateRequest(inFlight, {
+    info: { ...info, resource: 'pods', subresource: 'binding', name },
+  });
+}
+
+function runRoutingStage(ctx: ApiServerContext, received: InFlightRequest): StageResult {
+  const inFlight = routeBinding(received);
   const { info } = inFlight;
   if (!info.isResource)
     return (
@@ -436,6 +448,8 @@ function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): Stag
   const { subresource, verb, namespace, name } = info;
   if (apiVersion === 'v1' && info.resource === 'componentstatuses')
     return serveComponentStatuses(ctx, inFlight);
+  if (apiVersion === 'v1' && info.resource === 'bindings' && name === '')
+    return rejectWith(METHOD_NOT_ALLOWED_STATUS);
   if (kind !== null && !isApiEnabled(ctx, kind)) return rejectWith(NOT_SERVED_STATUS);
   // Pods are namespaced, and nodes are not.
   const isInScope =
@@ -458,6 +472,8 @@ function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): Stag
     );
   }
   const isCollection = name === '';
+  if (isCollection && subresource === 'binding')
+    return rejectWith(badRequestStatus('Name parameter required.'));
   if (kind.isQuestion && (!isCollection || verb !== 'create'))
     return rejectWith(isCollection ? METHOD_NOT_ALLOWED_STATUS : NOT_SERVED_STATUS);
   // The handler of custom resources has no routes, so it misses the name later.

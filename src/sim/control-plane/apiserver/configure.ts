@@ -1,5 +1,6 @@
 /** Reads kube-apiserver's flags and files, in the order in which the real program fails on them. */
 
+import { TOKEN_ISSUER } from '../../apiserver/auth/authentication';
 import { hasAlwaysAllow, parseBool, parseGoDuration, parseList } from '../../apiserver/flags';
 import { createServerOptions, parseServerFlags } from '../../apiserver/server/options';
 import { parseEncryptionConfig } from '../../apiserver/storage/encryptionConfig';
@@ -47,12 +48,15 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
     log(
       `I options.go:263] external host was not specified, using ${flags['advertise-address'] || machine.address}`,
     );
+  if (flags['service-account-issuer'] === TOKEN_ISSUER) getFlag('service-account-issuer');
   const keyPath = getFlag('service-account-signing-key-file');
   const signingKey =
     keyPath &&
     orFail(readPrivateKey(startup, keyPath), 'failed to parse service-account-issuer-key-file: ');
+  const { 'audit-log-path': auditPath = '' } = flags;
   const line = {
     ...flags,
+    ...(/^[^/-]/.test(auditPath) && { 'audit-log-path': toAbsolutePath(auditPath, startup.cwd) }),
     'authorization-mode': readAuthorizationModes(startup)
       .map((mode) => (mode.includes(',') ? `"${mode}"` : mode))
       .join(),

@@ -24,13 +24,15 @@ export const getClientUrl = (name: string) => formatMemberUrl(name, 2379);
 export function toMemberList(members: MemberRecords) {
   return Object.entries(members)
     .sort(([, a], [, b]) => (a.id < b.id ? -1 : 1))
-    .map(([name, { id, isStarted, isLearner, address }]) => ({
-      id,
-      name: isStarted ? name : '',
-      peer: address ? `https://${address}:2380` : getPeerUrl(name),
-      client: isStarted ? (address ? `https://${address}:2379` : getClientUrl(name)) : '',
-      isLearner,
-    }));
+    .map(([name, { id, isStarted, isLearner, address, announced }]) => {
+      const own = announced ?? {
+        name,
+        peer: address ? `https://${address}:2380` : getPeerUrl(name),
+        client: address ? `https://${address}:2379` : getClientUrl(name),
+      };
+      return { id, name: isStarted ? own.name : '', peer: own.peer, client: isStarted ? own.client : '',
+      isLearner };
+    });
 }
 
 /** IDs have 64 bits, more than a number can hold. */

@@ -47,6 +47,8 @@ export interface MemberRecord {
   readonly isLearner: boolean;
   /** That of its machine, if kubeadm has added it. */
   readonly address?: string;
+  /** What the flags of a founder say. Any other member's URLs follow from its name. */
+  readonly announced?: Readonly<Record<'name' | 'peer' | 'client', string>> | undefined;
 }
 
 /** `member` is an ID or a name. */

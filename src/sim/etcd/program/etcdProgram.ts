@@ -37,7 +37,7 @@ function run(flags: EtcdFlags, launch: ProgramLaunch<MemberState>): ProgramStart
       'data-dir': directory,
     }),
   ];
-  if (peerError !== null && peers.length > 1)
+  if (peerError !== null && peers.length > 1 && !settings.isAlone)
     log.push(formatLogLine('warn', time, 'prober detected unhealthy status', { error: peerError }));
   const files = createDataDirectory(directory, { member: name, key: launch.state.starts + 1 });
   const ignored = Object.keys(flags).flatMap((flag) =>

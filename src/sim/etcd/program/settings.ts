@@ -31,6 +31,8 @@ export class StartError extends Error {
   }
 }
 
+const DEFAULT_CLIENT_URL = 'http://localhost:2379';
+
 export const BAD_FLAGS = 'failed to verify flags';
 export const LISTENER_FAILED = 'listener failed';
 
@@ -103,8 +105,9 @@ function bindUrls(
       throw new StartError(`expected IP in URL for binding (${url})`, BAD_FLAGS);
     if (!/^(localhost$|0\.0\.0\.0$|127\.|::)/.test(host) && host !== machine.address)
       throw new StartError(`listen tcp ${host}:${port}: bind: cannot assign requested address`);
-    if (usedPorts.includes(port) || isTaken(toSocket(address), takenSockets))
-      throw new StartError(`listen tcp ${host}:${port}: bind: address already in use`);
+    const socket = toSocket(address);
+    if (usedPorts.includes(port) || isTaken(socket, takenSockets))
+      throw new StartError(`listen tcp ${socket.address}:${port}: bind: address already in use`);
     return address;
   });
 }
@@ -152,15 +155,15 @@ function loadTls(
 /** `peerError` says why the member cannot talk to its peers, or is null. */
 function listen(flags: EtcdFlags, launch: Launch) {
   const host = launch.machine.address;
-  const peerUrls = bindUrls(flags['listen-peer-urls'] ?? DEFAULT_PEER_URL, launch);
-  const peerPorts = peerUrls.map(({ port }) => port);
   const clientText = flags['listen-client-urls'];
-  const clientUrls = bindUrls(clientText ?? 'http://localhost:2379', launch, peerPorts);
   if (clientText && !flags['advertise-client-urls'])
     throw new StartError(
       '--advertise-client-urls is required when --listen-client-urls is set explicitly',
       BAD_FLAGS,
     );
+  const peerUrls = bindUrls(flags['listen-peer-urls'] ?? DEFAULT_PEER_URL, launch);
+  const peerPorts = peerUrls.map(({ port }) => port);
+  const clientUrls = bindUrls(clientText ?? DEFAULT_CLIENT_URL, launch, peerPorts);
   const peer = loadTls('peer-', peerUrls, flags, launch);
   const { certificate, roots } = loadTls('', clientUrls, flags, launch);
   const now = launch.epoch + launch.now;
@@ -222,6 +225,11 @@ export function readSettings(flags: EtcdFlags, launch: Launch) {
     data,
     clusterState,
     force: isOn(flags['force-new-cluster']),
+    announced: {
+      name: flags.name ?? 'default',
+      peer: flags['initial-advertise-peer-urls'] ?? DEFAULT_PEER_URL,
+      client: flags['advertise-client-urls'] ?? DEFAULT_CLIENT_URL,
+    },
     isAlone: clusterState === 'new' && Array.isArray(others) && others.length === 0,
   };
   return { settings, peerError };

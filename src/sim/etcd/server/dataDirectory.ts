@@ -2,7 +2,7 @@
 
 import type { Entities } from '../../kernel/types';
 import { compactStore } from '../kv/apply';
-import type { KvStore, Membership } from '../kv/types';
+import type { KvStore, MemberRecord, Membership } from '../kv/types';
 import { toMemberId } from '../memberId';
 import type { DataSource } from '../program/dataFiles';
 import type { Disk, MemberContext, MemberSettings, MemberState, RestoreBody } from '../types';
@@ -59,15 +59,24 @@ export function createRestoredDisk(
 }
 
 /** The empty directory of any member of a cluster that `founder` began alone. */
-export function createFounderDisk(founder: string, id: string): Disk {
-  return createEmptyDisk(markAllUnstarted({ ...createMembership([founder]), id, founder }));
+export function createFounderDisk(
+  founder: string,
+  id: string,
+  announced?: MemberRecord['announced'],
+): Disk {
+  const cluster = createMembership([founder]);
+  const members = { [founder]: { ...(cluster.members[founder] as MemberRecord), announced } };
+  return createEmptyDisk(markAllUnstarted({ ...cluster, members, id, founder }));
 }
 
 /** A member that lists only itself asks no peer. Its flags give it the IDs that it had before. */
-function createLoneDisk({ member, event }: MemberContext): Disk {
+function createLoneDisk(
+  { member, event }: MemberContext,
+  announced: MemberRecord['announced'],
+): Disk {
   const { name, founders } = member.config;
   const { id } = Object.hasOwn(founders.members, name) ? founders : createMembership([name]);
-  const disk = createFounderDisk(name, id);
+  const disk = createFounderDisk(name, id, announced);
   return {
     ...disk,
     identity: getMemberIdentity(disk.backend.store.cluster, name, `founded in ${event}`),
@@ -87,7 +96,7 @@ function openDisk(ctx: MemberContext, data: DataSource, entities?: Entities): Di
 /** Gives a stopped member the flags and the data directory of its next start. */
 export function applySettings(
   ctx: MemberContext,
-  { config, data, isAlone }: MemberSettings,
+  { config, data, isAlone, announced }: MemberSettings,
   entities?: Entities,
 ): void {
   const { member } = ctx;
@@ -95,5 +104,5 @@ export function applySettings(
   member.archive = { ...member.archive, [member.starts]: member.disk };
   const disk = data && openDisk(ctx, data, entities);
   if (disk?.identity) mountDisk(ctx, disk);
-  else mountDisk(ctx, isAlone ? createLoneDisk(ctx) : createEmptyDisk(config.founders));
+  else mountDisk(ctx, isAlone ? createLoneDisk(ctx, announced) : createEmptyDisk(config.founders));
 }

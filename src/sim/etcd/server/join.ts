@@ -27,7 +27,10 @@ export function advanceJoin(ctx: MemberContext): void {
   ctx.member.joining = null;
   if (!isBootstrapped) {
     ctx.effects.push({ kind: 'cancel', key: 'join' });
-    emitServerNote(ctx, 'joined', { applied: raft.applied });
+    // A member that has founded a cluster of its own joins nobody.
+    const { founder, members } = ctx.member.store.cluster;
+    if (founder === undefined || Object.keys(members).length > 1)
+      emitServerNote(ctx, 'joined', { applied: raft.applied });
   }
   // A client that has given up was never admitted, so its request is dropped.
   for (const request of joining.heldRequests)

@@ -184,6 +184,8 @@ function* applyObject(
         response = created;
       }
       hasWritten = response.error === '';
+      if (hasWritten && object.kind === 'Binding')
+        fatal('object does not implement the Object interfaces');
     }
     if (
       response.error === '' &&
@@ -245,8 +247,11 @@ function* createFiles(shell: Shell): Program {
   const reader = deferFailures(shell);
   for (const { kind, object, file } of yield* readFileObjects('create', reader)) {
     const response = yield* createObject(shell, kind, object, 'kubectl-create');
-    if (response.error === '') print(kind, response.body, 'created');
-    else shell.fail(createRequestError(response, `error when creating "${file}"`));
+    if (response.error !== '')
+      shell.fail(createRequestError(response, `error when creating "${file}"`));
+    // The server answers a Binding with a Status, which has no name.
+    else if (Object(response.body).kind === 'Status') shell.out('status/<unknown> created\n');
+    else print(kind, response.body, 'created');
   }
   reader.reportFailures();
 }

@@ -88,7 +88,6 @@ const UNSERVED_RESOURCES: readonly (readonly [pattern: RegExp, reason: string])[
     "in the page's console, curl works after kubectl port-forward or kubectl proxy",
   ],
   [/^\/v1\/nodes\/proxy(\/.*)?$/, 'no program really runs in a container'],
-  [/^\/v1\/bindings\/$/, 'set spec.nodeName in the pod, or post to its binding subresource'],
 ];
 const UPSTREAM_PATHS =
   /^\/(\.well-known\/openid-configuration$|openid\/v1\/jwks$|metrics\/slis$|debug\/(api_priority_and_fairness|pprof|flags)\b)/;

@@ -76,7 +76,7 @@ export function changePod<T>(
   const { outbox } = run.contents;
   if (outbox.length > 0) updateContents(run, { outbox: [] });
   ctx.state = closePodRun(run);
-  if (needsInformer)
+  if (needsInformer && !ctx.state.os?.kubelet?.isStandalone)
     startInformer(ctx, SERVICES_INFORMER, { apiVersion: 'v1', resource: 'services', query: '' });
   const timer = { type: 'PROCESSES', uid };
   if (dueAt !== null) setProcessTimer(ctx, `processes/${uid}`, dueAt - ctx.now, timer);

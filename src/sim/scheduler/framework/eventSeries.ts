@@ -52,7 +52,8 @@ export function recordPodEvent(
   schedulerName = getSchedulerName(pod.spec),
 ): void {
   const { now, state } = ctx;
-  const { recentEventSeries: seriesByKey, epoch, name: host } = state;
+  const { recentEventSeries: seriesByKey, epoch } = state;
+  const host = state.hosting?.hostname ?? state.name;
   const { name, namespace = 'default', uid, resourceVersion } = pod.metadata;
   const key = [type, action, reason, namespace, name, uid, resourceVersion].join('/');
   const before = seriesByKey.get(key);

@@ -68,9 +68,6 @@ test('only what a real server has is said to be not modeled', () => {
   expect(run('patch pod a --subresource ephemeralcontainers -p {}')).toContain(
     'Orrery: ephemeral containers are stored, but no kubelet starts them',
   );
-  expect(applyManifest('v1', 'Binding')).toContain(
-    'Orrery: the resource "bindings" is not modeled',
-  );
   for (const line of ['get pod a --subresource typo', 'get --raw /apis/storage.k8s.io/v1/typos'])
     expect(run(line)).toBe(
       'Error from server (NotFound): the server could not find the requested resource\n',

@@ -31,3 +31,20 @@ export function openNodeShell(kubeVersion = '1.37.0') {
 
 export const START_WEB = 'kubectl run web --image=nginx --port=80 --expose; sleep 6';
 export const FETCH_WEB = 'kubectl exec web -- curl -sS -m 2 web.default';
+
+/** The terminal on `controlplane`, where nothing runs yet. */
+export function openEmptyMachines(kubeVersion = '1.37.0') {
+  const controlPlane = { name: 'controlplane', terminal: 'controlplane', empty: true };
+  const session = openSession(
+    new KubeCluster({
+      cluster: { controlPlane, nodes: [{ name: 'node01' }], clients: [{ name: 'you' }] },
+      kubeVersion,
+      ready: 8,
+    }),
+  );
+  const sh = (line: string) => {
+    const { stdout, stderr } = session.run(line, 400);
+    return stdout + stderr;
+  };
+  return { ...session, sh };
+}

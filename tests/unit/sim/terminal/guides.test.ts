@@ -127,3 +127,58 @@ resources:
   rewriteAll();
   expect(readStored('secret1')).toContain('mydata');
 });
+
+test('Configure Multiple Schedulers', () => {
+  const { type, edit } = openSession();
+  const save = (file: string, ...objects: object[]) =>
+    type(`cat > ${file} <<'END'\n---\n${objects.map((it) => JSON.stringify(it)).join('\n---\n')}\nEND`);
+  const metadata = { name: 'second', namespace: 'kube-system' };
+  const grant = (kind: string, role: string) => ({
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: `${kind}Binding`,
+    metadata: { ...metadata, name: `second-${role}` },
+    subjects: [{ kind: 'ServiceAccount', ...metadata }],
+    roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind, name: role },
+  });
+  const config = JSON.stringify({
+    apiVersion: 'kubescheduler.config.k8s.io/v1',
+    kind: 'KubeSchedulerConfiguration',
+    profiles: [{ schedulerName: 'second' }],
+    leaderElection: { leaderElect: true, resourceNamespace: 'kube-system', resourceName: 'second' },
+  });
+  const probe = { httpGet: { path: '/healthz', port: 10_259, scheme: 'HTTPS' } };
+  const container = {
+    name: 'scheduler',
+    image: 'registry.k8s.io/kube-scheduler:v1.34.3',
+    command: ['/usr/local/bin/kube-scheduler', '--config=/etc/second/config'],
+    livenessProbe: probe,
+    readinessProbe: probe,
+    volumeMounts: [{ name: 'config', mountPath: '/etc/second' }],
+  };
+  const labels = { component: 'scheduler' };
+  const volumes = [{ name: 'config', configMap: { name: 'second' } }];
+  const template = { metadata: { labels }, spec: { serviceAccountName: 'second', containers: [container], volumes } };
+  save(
+    'second.yaml',
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
+    grant('ClusterRole', 'system:kube-scheduler'),
+    grant('ClusterRole', 'system:volume-scheduler'),
+    grant('Role', 'extension-apiserver-authentication-reader'),
+    { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { config } },
+    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { selector: { matchLabels: labels }, template } },
+  );
+  expect(type('kubectl create -f second.yaml')).not.toContain('Warning');
+  expect(type('sleep 20; kubectl get pods --namespace=kube-system')).toMatch(/second-\S+ +1\/1 +Running/);
+  for (const [i, schedulerName] of [undefined, 'default-scheduler', 'second'].entries()) {
+    const spec = { schedulerName, containers: [{ name: 'pause', image: 'registry.k8s.io/pause:3.8' }] };
+    save(`pod${i}.yaml`, { apiVersion: 'v1', kind: 'Pod', metadata: { name: `pod${i}` }, spec });
+    type(`kubectl create -f pod${i}.yaml`);
+  }
+  // The role allows only the default scheduler's Lease.
+  expect(type('sleep 10; kubectl get pods')).toMatch(/pod1 .*Running.*\npod2 .*Pending/);
+  edit('kubectl edit clusterrole system:kube-scheduler', (text) =>
+    text.replace(/^( +- )kube-scheduler$/gm, '$&\n$1second'),
+  );
+  expect(type('sleep 30; kubectl get pods').match(/Running/g)).toHaveLength(3);
+  expect(type('kubectl get events -o wide')).toMatch(/Scheduled +pod\/pod2 +second, second-second-/);
+});
