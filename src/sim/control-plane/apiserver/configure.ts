@@ -1,10 +1,10 @@
 /** Reads kube-apiserver's flags and files, in the order in which the real program fails on them. */
 
-import { TOKEN_ISSUER } from '../../apiserver/auth/authentication';
 import { hasAlwaysAllow, parseBool, parseGoDuration, parseList } from '../../apiserver/flags';
 import { createServerOptions, parseServerFlags } from '../../apiserver/server/options';
 import { parseEncryptionConfig } from '../../apiserver/storage/encryptionConfig';
 import type { ApiServerState, ServerOptions } from '../../apiserver/types';
+import { TOKEN_ISSUER } from '../../kube/accountTokens';
 import { formatIpv4, parseIpv4Cidr } from '../../kube/addresses';
 import { formatReleaseVersion } from '../../kube/release';
 import { toFile, toKeyPairFiles } from '../../kubeadm/pki/certificateFiles';
