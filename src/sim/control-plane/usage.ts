@@ -1,8 +1,14 @@
 /** What a program prints for `--version` and `--help`. */
 
+import { ADMISSION_PLUGINS } from '../apiserver/admission/plugins';
 import { parseBool } from '../apiserver/flags';
 import { FLAG_TABLES, type ProgramName } from './flags/flagTables';
 import { parseArguments } from './flags/parseArguments';
+
+const listPlugins = (areOptional: boolean) =>
+  ADMISSION_PLUGINS.flatMap(({ name, isOptional = false }) =>
+    isOptional === areOptional ? name : [],
+  ).join(', ');
 
 /** The flags of a first start, with their defaults. */
 const EXPLAINED: Readonly<Record<string, string>> = {
@@ -13,6 +19,7 @@ const EXPLAINED: Readonly<Record<string, string>> = {
   'client-ca-file': 'The CA whose client certificates log in.',
   config: 'The configuration file.',
   'data-dir': 'The folder of its data. (default NAME.etcd)',
+  'enable-admission-plugins': `Admission plugins to add to the default ones: ${listPlugins(false)}. The others are ${listPlugins(true)}.`,
   'etcd-servers': 'The URLs of etcd, with commas between them. Required.',
   kubeconfig: 'The file that names the API server and the credentials.',
   'leader-elect': 'Work only while holding a Lease. (default true)',

@@ -5,7 +5,7 @@ import { decodeDocument, formatAggregate } from '../control-plane/configFile';
 import { connect } from '../control-plane/connect';
 import { validateFeatureGates } from '../control-plane/flags/featureGates';
 import { loadKubeconfig } from '../control-plane/kubeconfig';
-import { failOn, orFail, type Startup, startProgram } from '../control-plane/startup';
+import { fail, failOn, orFail, type Startup, startProgram } from '../control-plane/startup';
 import { isSameJson } from '../kernel/json';
 import { memoizeByText } from '../kernel/memoize';
 import { parseIpv4Cidr } from '../kube/addresses';
@@ -146,9 +146,9 @@ function validate({
   );
 }
 
-/** The kubeconfig decides the server. The credentials are those of the pod's ServiceAccount. */
+/** The kubeconfig decides the server. In a pod, the credentials are those of its ServiceAccount. */
 function openConnection(
-  { state, account, readFile, cluster, machine }: Startup<ProxyState>,
+  { state, account, mounts, readFile, cluster, machine }: Startup<ProxyState>,
   path: string,
 ): ApiConnection {
   const connection = {
@@ -156,9 +156,16 @@ function openConnection(
     endpoint: undefined,
     credentials: { account: account || 'default' },
   };
-  if (path === '') return connection;
+  const isInPod = mounts.length > 0 || account !== '';
+  if (path === '')
+    return isInPod
+      ? connection
+      : fail(
+          'unable to load in-cluster configuration, KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT must be defined',
+        );
   const spec = cluster.kube?.controlPlane as ControlPlaneSpec; // only a cluster with machines starts programs
   const config = orFail(loadKubeconfig(path, readFile));
+  if (!isInPod) return { ...connection, ...orFail(connect(config, spec, machine.name)) };
   if (config.server === `https://${spec.endpoint}:${API_SERVER_PORT}`) return connection;
   const { endpoint } = orFail(
     connect({ ...config, authority: '', isInsecure: true }, spec, machine.name),

@@ -9,6 +9,7 @@ export const SHELL_DAEMONS: readonly DaemonName[] = [
   'kube-controller-manager',
   'kube-scheduler',
   'kubelet',
+  'kube-proxy',
 ];
 
 /** Takes the path or the bare name in a unit. Guides put the control plane into /usr/local/bin. */

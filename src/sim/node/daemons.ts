@@ -31,7 +31,7 @@ import type { ProgramOutput } from './program';
 import { PROGRAMS } from './programs';
 import { isTaken } from './sockets';
 import { adoptStaticPods } from './staticPods';
-import type { ComponentName, Daemon, DaemonExit, DaemonLaunch, DaemonName } from './types';
+import type { Daemon, DaemonExit, DaemonLaunch, DaemonName, UnitName } from './types';
 
 /** A shell asks how its jobs have ended, so the latest records stay. */
 const MAX_ENDED_DAEMONS = 20;
@@ -91,7 +91,7 @@ export function startDaemon(ctx: MachineContext, launch: DaemonLaunch, onStarted
 function startComponent(
   ctx: MachineContext,
   daemon: Daemon,
-  component: ComponentName & DaemonName,
+  component: Exclude<DaemonName, UnitName>,
 ): void {
   const { pid, argv, cwd, env } = daemon;
   const entity = findFreeEntity(ctx, component);

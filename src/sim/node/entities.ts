@@ -7,6 +7,11 @@ import { listExtraSchedulers } from './extraSchedulers';
 import { getComponentId } from './topology';
 import type { ComponentName, Daemon, Starter, WatchedContainer } from './types';
 
+type Lendable = ComponentName | 'kube-proxy';
+
+const getOwnEntity = (program: Lendable, node: string): EntityId =>
+  program === 'kube-proxy' ? `${program}/${node}` : getComponentId(program, node);
+
 /** The process whose program an entity runs now. */
 export function findRunner(
   machine: { readonly state: KubeletState },
@@ -22,9 +27,9 @@ export function findRunner(
 }
 
 /** Returns '' if all are in use. A scheduler in an ordinary pod leaves the machine's own entity free. */
-export function findFreeEntity(ctx: MachineContext, component: ComponentName, isInPod = false) {
+export function findFreeEntity(ctx: MachineContext, component: Lendable, isInPod = false) {
   const { name } = getSystem(ctx);
-  const own = getComponentId(component, name);
+  const own = getOwnEntity(component, name);
   const candidates =
     component === 'kube-scheduler'
       ? [...(isInPod ? [] : [own]), ...listExtraSchedulers(name)]
@@ -33,8 +38,8 @@ export function findFreeEntity(ctx: MachineContext, component: ComponentName, is
 }
 
 /** A program without an entity can still fail as it starts. It reads the state of another of its kind. */
-export function getTemplateEntity(ctx: MachineContext, component: ComponentName): EntityId {
-  const own = getComponentId(component, getSystem(ctx).name);
+export function getTemplateEntity(ctx: MachineContext, component: Lendable): EntityId {
+  const own = getOwnEntity(component, getSystem(ctx).name);
   const prefix = own.slice(0, own.indexOf('/') + 1);
   return ctx.entities.get(own)
     ? own

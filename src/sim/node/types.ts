@@ -69,7 +69,10 @@ export interface Unit {
   readonly loaded: Readonly<Record<string, string>>;
 }
 
-export type DaemonName = Exclude<ComponentName, 'cloud-controller-manager'> | UnitName;
+export type DaemonName =
+  | Exclude<ComponentName, 'cloud-controller-manager'>
+  | 'kube-proxy'
+  | UnitName;
 
 /** A program outside of any container, as a shell or systemd starts it. */
 export interface DaemonLaunch {

@@ -4,7 +4,7 @@ import { FLAG_TABLES } from '../../control-plane/flags/flagTables';
 import { parseArguments } from '../../control-plane/flags/parseArguments';
 import { answerInquiry } from '../../control-plane/usage';
 import type { Program, ProgramLaunch, ProgramStart } from '../../node/program';
-import { formatEtcdVersion } from '../release';
+import { formatEtcdVersion, formatStorageVersion } from '../release';
 import type { MemberSettings, MemberState } from '../types';
 import { createDataDirectory } from './dataFiles';
 import type { EtcdFlags } from './initialCluster';
@@ -93,6 +93,12 @@ export const etcdProgram: Program<MemberState, MemberSettings> = {
     return isReady(state) ? 200 : 503;
   },
   getBody({ path }, { state }) {
+    const { release } = state.config;
+    if (path === '/version')
+      return JSON.stringify({
+        etcdserver: formatEtcdVersion(release),
+        etcdcluster: formatStorageVersion(release),
+      });
     if (!/^\/health(\?|$)/.test(path)) return undefined;
     const isHealthy = isReady(state) || path.includes('serializable=true');
     return JSON.stringify({ health: `${isHealthy}`, reason: isHealthy ? '' : 'RAFT NO LEADER' });

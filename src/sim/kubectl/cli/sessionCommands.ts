@@ -1,10 +1,13 @@
 /** `exec` and `attach`, and the part of `run` that attaches (kubectl pkg/cmd/exec, attach, run). */
 
+import { answerInquiry } from '../../control-plane/usage';
 import { buildApiPath } from '../../kube/api';
 import { isConditionTrue } from '../../kube/conditions';
 import { type SessionOptions, type StreamEnd, TUNNEL_HEADER } from '../../kube/podStreams';
 import { findContainer, isPodTerminal } from '../../kube/pods';
 import type { Container, KubeObject, Pod } from '../../kube/types';
+import { getImageTag } from '../../kubelet/images/catalog';
+import { getImageComponent } from '../../node/componentImages';
 import type { TerminalMode } from '../../terminal/types';
 import { createRequestError, type KubectlError } from '../errors';
 import type { StreamEvent } from '../types';
@@ -49,6 +52,19 @@ function* runExec(shell: Shell): Program {
     pod.metadata.namespace === 'kube-system'
   )
     return yield* execInEtcd(shell, pod, container, { kind: 'exec', command, stdin, tty });
+  const { image = '' } = findContainer(pod, container) ?? {};
+  const component = shell.kube?.controlPlane ? getImageComponent(image) : '';
+  const answer =
+    component !== '' &&
+    command[0]?.endsWith(component) &&
+    answerInquiry(component, command.slice(1), getImageTag(image));
+  if (answer) {
+    yield {
+      kind: 'hangUp',
+      id: yield* openSession(shell, pod, container, { kind: 'exec', command, stdin, tty }),
+    };
+    return shell.out(`${answer.join('\n')}\n`);
+  }
   const end = yield* runSession(shell, pod, container, { kind: 'exec', command, stdin, tty });
   if ('error' in end) return fatal(end.error);
   if (end.exitCode === 0) return;
