@@ -1,6 +1,5 @@
 /** Runs a scenario to its end and prints the report for `orrery sim`. */
 
-import { isUnusedOnSpare } from '../sim/node/topology';
 import { createHash } from 'node:crypto';
 import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { describeCommands } from '../api/describeCommands';
@@ -26,6 +25,7 @@ import { getNewestStore, listMembers, parseMemberName } from '../sim/etcd/member
 import { createTraceSerializer } from '../sim/kernel/json';
 import type { SimEvent } from '../sim/kernel/types';
 import type { Pod } from '../sim/kube/types';
+import { isUnusedOnSpare } from '../sim/node/topology';
 import { getTypographyRemarks, removePrompt } from '../sim/text/commandLine';
 import { completeRun } from './completeRun';
 import { formatEtcdctlCommands } from './etcdctlReport';
@@ -204,7 +204,8 @@ function formatFailure({ failure, limitReport }: History): string | null {
 /** Lists the Kubernetes processes that are not running at the end. */
 function listDownProcesses({ lastWorld }: History) {
   return [...lastWorld.entities].flatMap(([id, { state }]) => {
-    if (!/^(apiserver|scheduler|controllers|kubelet)\//.test(id) || isUnusedOnSpare(state)) return [];
+    if (!/^(apiserver|scheduler|controllers|kubelet)\//.test(id) || isUnusedOnSpare(state))
+      return [];
     // All of these have a status; only an API server can fail to start.
     const { status, failure } = state as Partial<ApiServerState>;
     const process = id.replace('kubelet/', 'the kubelet of ').replace(/.*\//, '');

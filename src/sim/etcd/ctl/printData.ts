@@ -30,8 +30,13 @@ export function toMemberList(members: MemberRecords) {
         peer: address ? `https://${address}:2380` : getPeerUrl(name),
         client: address ? `https://${address}:2379` : getClientUrl(name),
       };
-      return { id, name: isStarted ? own.name : '', peer: own.peer, client: isStarted ? own.client : '',
-      isLearner };
+      return {
+        id,
+        name: isStarted ? own.name : '',
+        peer: own.peer,
+        client: isStarted ? own.client : '',
+        isLearner,
+      };
     });
 }
 

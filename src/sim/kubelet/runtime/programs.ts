@@ -105,9 +105,9 @@ function runProgram(
     if ('exitCode' in prepared) return prepared;
     ({ server, isDaemon } = prepared);
   }
-  // An add-on binds its ports itself, from the machine's table of processes.
-  const isAddon = run.state.os && /^(kube-proxy|cloud-)/.test(getImageProgram(container.image));
-  const taken = isAddon ? undefined : server.ports.find((port) => isPortTaken(run, port, at));
+  // A system program binds its ports itself, from the machine's table of processes.
+  const isOwn = run.state.os && /^(etcd|kube-|cloud-)/.test(getImageProgram(container.image));
+  const taken = isOwn ? undefined : server.ports.find((port) => isPortTaken(run, port, at));
   if (taken !== undefined) {
     const bindFailure = program.bindFailure ?? GO_BIND_FAILURE;
     return {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { readKubelet } from '../../../../src/sim/node/access';
 import { buildMachineView } from '../../../../src/sim/node/machineView';
 import type { KubeCluster } from '../../../support/kubeCluster';
-import { openEmptyMachines, openNodeShell } from './nodeShell';
+import { openEmptyMachines, openNodeShell, START_WEB } from './nodeShell';
 
 function listComponents({ world }: KubeCluster, node = 'controlplane'): string[] {
   const kubelet = readKubelet(world.entities, node);
@@ -154,6 +154,34 @@ describe('on a kubeadm cluster', () => {
     );
     sh('kill %1; sleep 45');
     expect(listComponents(cluster, 'cp-1')).toContain('kube-scheduler running staticPod 10259');
+  });
+
+  test('a second scheduler in a static pod needs a port of its own', () => {
+    const { sh } = openNodeShell();
+    const copy = (script: string) =>
+      sh(
+        `sed 's/name: kube-scheduler$/name: mine/; ${script}' $M/kube-scheduler.yaml > $M/mine.yaml; sleep 30; ks get pod mine-cp-1`,
+      );
+    expect(copy('')).toContain('0/1');
+    expect(copy('s/10259/10282/; s/--leader-elect=true/--secure-port=10282/')).toMatch(
+      /1\/1 +Running/,
+    );
+  });
+
+  test('kube-proxy from the shell writes the rules that its DaemonSet no longer does', () => {
+    const { sh } = openNodeShell();
+    sh(`ks delete ds kube-proxy; sleep 5; ${START_WEB}`);
+    const fetch = 'curl -sS -m 2 $(kubectl get service web -o jsonpath={.spec.clusterIP})';
+    expect(sh(fetch)).toContain('timed out');
+    sh('kube-proxy --kubeconfig .kube/config &');
+    expect(sh(fetch)).toContain('Welcome to nginx');
+  });
+
+  test("a component's pod answers --help", () => {
+    const { sh } = openNodeShell();
+    expect(
+      sh('ks exec kube-apiserver-cp-1 -- kube-apiserver -h | grep enable-admission'),
+    ).toContain('LimitRanger');
   });
 
   test('systemd restarts a kubelet that is killed, and one from the shell can take its place', () => {

@@ -131,7 +131,9 @@ resources:
 test('Configure Multiple Schedulers', () => {
   const { type, edit } = openSession();
   const save = (file: string, ...objects: object[]) =>
-    type(`cat > ${file} <<'END'\n---\n${objects.map((it) => JSON.stringify(it)).join('\n---\n')}\nEND`);
+    type(
+      `cat > ${file} <<'END'\n---\n${objects.map((it) => JSON.stringify(it)).join('\n---\n')}\nEND`,
+    );
   const metadata = { name: 'second', namespace: 'kube-system' };
   const grant = (kind: string, role: string) => ({
     apiVersion: 'rbac.authorization.k8s.io/v1',
@@ -157,7 +159,10 @@ test('Configure Multiple Schedulers', () => {
   };
   const labels = { component: 'scheduler' };
   const volumes = [{ name: 'config', configMap: { name: 'second' } }];
-  const template = { metadata: { labels }, spec: { serviceAccountName: 'second', containers: [container], volumes } };
+  const template = {
+    metadata: { labels },
+    spec: { serviceAccountName: 'second', containers: [container], volumes },
+  };
   save(
     'second.yaml',
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
@@ -165,12 +170,22 @@ test('Configure Multiple Schedulers', () => {
     grant('ClusterRole', 'system:volume-scheduler'),
     grant('Role', 'extension-apiserver-authentication-reader'),
     { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { config } },
-    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { selector: { matchLabels: labels }, template } },
+    {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata,
+      spec: { selector: { matchLabels: labels }, template },
+    },
   );
   expect(type('kubectl create -f second.yaml')).not.toContain('Warning');
-  expect(type('sleep 20; kubectl get pods --namespace=kube-system')).toMatch(/second-\S+ +1\/1 +Running/);
+  expect(type('sleep 20; kubectl get pods --namespace=kube-system')).toMatch(
+    /second-\S+ +1\/1 +Running/,
+  );
   for (const [i, schedulerName] of [undefined, 'default-scheduler', 'second'].entries()) {
-    const spec = { schedulerName, containers: [{ name: 'pause', image: 'registry.k8s.io/pause:3.8' }] };
+    const spec = {
+      schedulerName,
+      containers: [{ name: 'pause', image: 'registry.k8s.io/pause:3.8' }],
+    };
     save(`pod${i}.yaml`, { apiVersion: 'v1', kind: 'Pod', metadata: { name: `pod${i}` }, spec });
     type(`kubectl create -f pod${i}.yaml`);
   }
@@ -180,5 +195,7 @@ test('Configure Multiple Schedulers', () => {
     text.replace(/^( +- )kube-scheduler$/gm, '$&\n$1second'),
   );
   expect(type('sleep 30; kubectl get pods').match(/Running/g)).toHaveLength(3);
-  expect(type('kubectl get events -o wide')).toMatch(/Scheduled +pod\/pod2 +second, second-second-/);
+  expect(type('kubectl get events -o wide')).toMatch(
+    /Scheduled +pod\/pod2 +second, second-second-/,
+  );
 });
