@@ -121,7 +121,8 @@ export function buildDocument(
   return document;
 }
 
-const shorten = (text: string) => text.slice(0, 300);
+const shorten = (text: string) => text.replace(/[\s\p{Cc}]+/gu, ' ').trim().slice(0, 300) || '…';
+const toText = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
 
 function pick(fields: Fields, keys: readonly string[]): Fields {
   return Object.fromEntries(Object.entries(fields).filter(([key]) => keys.includes(key)));
@@ -130,7 +131,7 @@ function pick(fields: Fields, keys: readonly string[]): Fields {
 function chooseCluster({ settings, locate }: Draft, clusters: Clusters): Fields {
   const cluster = settings.cluster ?? DEFAULT_CLUSTER;
   if (isJsonObject(cluster)) return { cluster };
-  const name = String(cluster);
+  const name = toText(cluster);
   const known = new Map(Object.entries(clusters));
   const base: Fields | undefined = Object(known.get(name === ONE_NODE ? DEFAULT_CLUSTER : name));
   if (base?.cluster === undefined) {
@@ -145,7 +146,7 @@ function chooseCluster({ settings, locate }: Draft, clusters: Clusters): Fields 
 
 function getStartSeconds({ settings, parts, locate }: Draft): number {
   if (settings.start !== undefined) {
-    const seconds = Math.ceil(Number(parseDuration(String(settings.start))) / 1e6);
+    const seconds = Math.ceil(Number(parseDuration(toText(settings.start))) / 1e6);
     if (seconds > READY_SECONDS && seconds <= 1_800) return seconds;
     throw new GuideError(locate('start'), 'start is not valid', 'write a time from 16s to 30m');
   }

@@ -3,13 +3,12 @@
 import { createLineIndex, readYaml } from '../../sim/text/yamlReader';
 import { type Draft, HOME, type MachineFile, readPart } from './draft';
 import type { Folder } from './folder';
-import { type Heading, readOutline } from './outline';
+import { type Heading, MAX_HEADINGS, readOutline } from './outline';
 import { getBaseName, getFolder } from './paths';
 import { GuideError, MARKDOWN_PATH } from './types';
 
 /** Beyond this, the home folder gets only the files that the guide names. */
 const MAX_UNNAMED = { files: 100, chars: 100_000 };
-const MAX_HEADINGS = 3_000;
 
 export function readHandout(path: string, folder: Folder): Draft {
   const { lines, settings, locate } = splitFrontMatter(path, folder.read(path));
@@ -26,7 +25,7 @@ export function readHandout(path: string, folder: Folder): Draft {
     );
   const { titleHeading, starts } = choosePartHeadings(outline.headings);
   const fileName = getBaseName(path).replace(MARKDOWN_PATH, '');
-  const title = String(settings.title ?? '') || titleHeading?.text || fileName;
+  const title = (typeof settings.title === 'object' ? '' : String(settings.title ?? '')) || titleHeading?.text || fileName;
   if (titleHeading) lines.fill('', titleHeading.from, titleHeading.to);
   const file = { path, lines, outline };
   const getEnd = (i: number) => starts[i]?.from ?? lines.length;

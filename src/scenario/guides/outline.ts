@@ -25,6 +25,7 @@ export interface Outline {
   readonly references: Readonly<Record<string, { readonly href: string }>>;
 }
 
+export const MAX_HEADINGS = 3_000;
 const SOLUTION_WORD = /\b(solutions?|answers?)\b|^\W*show\W*$|정답|풀이|해답|답안|솔루션/i;
 const SOLUTION_HEADING =
   /^[^\p{L}]*((sample |model )?(solutions?|answers?)|정답|풀이|해답|(모범 ?)?답안)[^\p{L}]*$/iu;
@@ -46,7 +47,7 @@ export function readOutline(markdown: string): Outline {
     .map((token) => ({ ...getSnippet(token), ...getRange(token) }));
   // A file that is called "Solution" as a whole is a guide like any other.
   const sections = headings.flatMap(({ from, level, text }, i) => {
-    if (i === 0 || !SOLUTION_HEADING.test(text)) return [];
+    if (i === 0 || i > MAX_HEADINGS || !SOLUTION_HEADING.test(text)) return [];
     const next = headings.find((other) => other.from > from && other.level <= level);
     return { from, to: next?.from ?? lineCount };
   });

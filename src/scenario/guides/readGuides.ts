@@ -74,8 +74,8 @@ function listGuidePaths(files: Files): string[] {
   const folder = new Folder(files);
   const indexes = paths.filter(
     (path) =>
-      getBaseName(path) === 'index.json' &&
-      /"(details|backend)"/.test(folder.readIfText(path) ?? '"details"'),
+      getBaseName(path).toLowerCase() === 'index.json' &&
+      /"(details|backend)"|^\s*$/.test(folder.readIfText(path) ?? ''),
   );
   const markdown = paths.filter(
     (path) =>

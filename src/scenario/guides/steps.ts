@@ -18,6 +18,7 @@ const NO_LANGUAGE = /^(|plain|plaintext|cmd|powershell)$/;
 /** `$`, `%`, `root@host:~#`, `[me@host ~]$`, `controlplane $`, `/ #` and `PS C:\>`. */
 const PROMPT =
   /^\s*(?:[$%❯➜]|\[[\w.-]+@[^\]]{1,80}\][$#]|[\w.-]+[@:][\w.:~/-]{1,80} ?[$#%]|(?:controlplane|master|node\d*|~|\/[\w/]*) ?#|(?!echo |grep )[\w.~/-]{1,40} ?\$|PS [A-Z]:[^>]{0,80}>)(?:\s+|$)/;
+const MAX_ROWS = 1_000;
 const ROOT_PROMPT = /^\s*[#>]\s+/;
 
 /** It includes programs that are not simulated, so that the report names them. */
@@ -84,6 +85,8 @@ function looksLikeOutput(row: string, followsCommand: boolean): boolean {
 function splitCommands({ text, line }: Snippet, kind: 'marked' | 'shell' | 'unknown'): GuideStep[] {
   const rows = text.replaceAll('\u00a0', ' ').split('\n');
   const count = rows.length;
+  // Finding where each command ends takes quadratic time.
+  if (count > MAX_ROWS) return kind === 'unknown' ? [] : [{ line: line + 1, command: text }];
   const isRootCommand = (row: string) =>
     ROOT_PROMPT.test(row) && startsWithProgram(row.replace(ROOT_PROMPT, ''));
   const isCommand = (row: string, i: number) =>
@@ -127,13 +130,12 @@ function hasPlaceholder(command: string): boolean {
   return PLACEHOLDER.test(removeComments(head.join('\n')).replace(QUOTED, unquote));
 }
 
-/** A command that never ends is its first row, of which the shell then says what is wrong. */
+/** A command that never ends takes the rest of the block, and the shell says what it lacks. */
 function takeSource(first: string, rows: string[]): string {
   const rest = [...rows];
-  const taken = takeCommand(first, rest);
-  if (taken === null) return first.includes('<<') ? [first, ...rows.splice(0)].join('\n') : first;
-  rows.splice(0, rows.length - rest.length);
-  return taken.source;
+  const source = takeCommand(first, rest)?.source;
+  const taken = rows.splice(0, source === undefined ? rows.length : rows.length - rest.length);
+  return source ?? [first, ...taken].join('\n');
 }
 
 /** Bash shows `> ` before each further row of a command. */

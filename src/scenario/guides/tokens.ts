@@ -21,6 +21,9 @@ export const SNIPPET_TOKEN = 'snippet';
 const FENCE_WITH_MARK = /^([\s>]*(?:`{3,}|~{3,})) *\{\{([\w ]*)\}\}\s*$/;
 const INLINE_MARK = /^ ?\{\{((?:exec|execute|copy|open)\b[\w ]*|)\}\}/;
 const RAW_START = /^<(!--|(?:pre|script|style)(?=[\s>]))/i;
+/** The search for the end of each of these may read the whole text. With more, HTML is text. */
+const OPEN_ENDED_HTML = /<(?:[!?]|pre|script|style|details)/gi;
+const MAX_OPEN_ENDED = 1_000;
 
 export const markdownIt = new MarkdownIt({ html: true, linkify: true });
 markdownIt.linkify.set({ fuzzyLink: false, fuzzyEmail: false });
@@ -37,6 +40,7 @@ export function tokenize(markdown: string, env: Env = {}, firstLine = 0): Token[
     if (fence !== undefined) marks.set(i, mark || 'norun');
     return fence ?? line;
   });
+  markdownIt.set({ html: (markdown.match(OPEN_ENDED_HTML)?.length ?? 0) <= MAX_OPEN_ENDED });
   let lead = '';
   return markdownIt.parse(lines.join('\n'), env).flatMap((token) => {
     const [from = 0, to = 0] = token.map ?? [];
@@ -103,7 +107,7 @@ function markInlineCode({ children }: Token, firstLine: number): void {
 function readRawBlock(state: StateBlock, start: number, end: number, isSilent: boolean): boolean {
   const getLine = (i: number) => state.getLines(i, i + 1, state.blkIndent, false);
   const [, opener] = RAW_START.exec(getLine(start).trimStart()) ?? [];
-  if (opener === undefined) return false;
+  if (opener === undefined || !markdownIt.options.html) return false;
   const closer = opener === '!--' ? '-->' : `</${opener.toLowerCase()}>`;
   const position = state.src.indexOf(closer, state.bMarks[start]);
   if (position < 0) return false;

@@ -178,6 +178,7 @@ test.each([
   ['~~~yaml action\n{do: crush}\n~~~', /^lab.md:2: .*crush/],
   ['~~~sh check\nls\n~~~\n'.repeat(101), /^lab.md:302: .*at most 100 checks/],
   [`# a\n## b\n## c\n${'a '.repeat(101_000)}`, /^lab.md:4: .*add a heading/],
+  ['---\ncluster: [{toString: 1}]\ntitle: {toString: 1}\n---\na', /^lab.md:2: there is no cluster/],
   [' \n', /^lab.md:1: the guide is empty/],
 ])('a broken guide is refused with its place: %#', (text, message) => {
   expect(readTexts({ 'lab.md': text }).problems.map(formatGuideProblem).join()).toMatch(message);
