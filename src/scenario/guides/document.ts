@@ -121,7 +121,11 @@ export function buildDocument(
   return document;
 }
 
-const shorten = (text: string) => text.replace(/[\s\p{Cc}]+/gu, ' ').trim().slice(0, 300) || '…';
+const shorten = (text: string) =>
+  text
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .trim()
+    .slice(0, 300) || '…';
 const toText = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
 
 function pick(fields: Fields, keys: readonly string[]): Fields {

@@ -25,7 +25,10 @@ export function readHandout(path: string, folder: Folder): Draft {
     );
   const { titleHeading, starts } = choosePartHeadings(outline.headings);
   const fileName = getBaseName(path).replace(MARKDOWN_PATH, '');
-  const title = (typeof settings.title === 'object' ? '' : String(settings.title ?? '')) || titleHeading?.text || fileName;
+  const title =
+    (typeof settings.title === 'object' ? '' : String(settings.title ?? '')) ||
+    titleHeading?.text ||
+    fileName;
   if (titleHeading) lines.fill('', titleHeading.from, titleHeading.to);
   const file = { path, lines, outline };
   const getEnd = (i: number) => starts[i]?.from ?? lines.length;

@@ -135,12 +135,14 @@ function* runPortForward(shell: Shell): Program {
   const response = yield* sendRequest(shell, buildTunnelRequest(path));
   if (response.code === 500) fatal(`error upgrading connection: ${response.error}`);
   if (response.error !== '') fatal(createRequestError(response));
+  const isPublic = shell.getString('address').includes('0.0.0.0');
   const ports = listeners.map((listener) => {
     const port = listen(shell, listener);
-    for (const address of ['127.0.0.1', '[::1]'])
+    for (const address of isPublic ? ['0.0.0.0'] : ['127.0.0.1', '[::1]'])
       shell.out(`Forwarding from ${address}:${port} -> ${listener.pod.port}\n`);
     return port;
   });
+  if (isPublic) shell.err('Warning: Orrery: only localhost reaches a forwarded port\n');
   printBackgroundNote(shell, `localhost:${ports[0]}`);
 }
 
@@ -150,8 +152,8 @@ export const TUNNEL_COMMANDS: readonly KubectlCommand[] = [
     impliedKind: 'pod',
     description: 'Let curl in this console reach a port of one pod',
     usage: 'POD|TYPE/NAME [LOCAL:]REMOTE',
-    flags: {},
-    unmodeledFlags: ['address', 'pod-running-timeout'],
+    flags: { address: 'text' },
+    unmodeledFlags: ['pod-running-timeout'],
     run: runPortForward,
   },
   {

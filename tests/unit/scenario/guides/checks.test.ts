@@ -67,6 +67,13 @@ test.each([
   expect(await judge(OPEN, ...steps)).not.toContain('met');
 });
 
+test("a setup may forward a port to every address, as Killercoda's do", async () => {
+  const setup = `kubectl run a --image=nginx; kubectl wait --for=condition=Ready pod a
+kubectl port-forward --address 0.0.0.0 pod/a 8080:80`;
+  const judge = await createJudge(block(setup, 'setup') + check('curl -f localhost:8080'));
+  expect(await judge()).toEqual(['met']);
+});
+
 test('a YAML lab can check with etcdctl, which no action names', async () => {
   const line = 'ssh cp-1 etcdctl version';
   const scenario = toScenario({
