@@ -30,10 +30,8 @@ interface Context {
 class AptError extends Error {}
 
 /** Installed on every machine, in one release. */
-const BASE_PACKAGES =
-  'apt-transport-https ca-certificates containerd cri-tools curl gpg jq kubernetes-cni openssl wget'.split(
-    ' ',
-  );
+const BASE_PACKAGES = `apt-transport-https bash-completion ca-certificates containerd cri-tools curl
+  etcd-client gnupg gpg gzip jq kubernetes-cni nano openssl tar vim wget`.split(/\s+/);
 
 const LISTS_DIR = '/var/lib/apt/lists';
 const getUrl = (minor: number | string) => `https://pkgs.k8s.io/core:/stable:/v1.${minor}/deb`;

@@ -103,7 +103,7 @@ test('a host is prepared with the usual lines, and a boot reads the files again'
   const { run, ok, fails } = await openEmptyMachines();
   const key = '/etc/apt/keyrings/kubernetes-apt-keyring.gpg';
   await ok(`set -e; sudo swapoff -a; sudo sed -i '/ swap / s/^/#/' /etc/fstab
-    sudo apt-get update; sudo apt-get install -y apt-transport-https ca-certificates curl gpg
+    sudo apt-get update; sudo apt-get install -y apt-transport-https ca-certificates curl gpg vim
     curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.37/deb/Release.key | sudo gpg --dearmor -o ${key}
     sudo apt-get install -y kubelet kubeadm kubectl; sudo apt-mark hold kubelet kubeadm kubectl
     sudo systemctl enable --now kubelet; test -s ${key}; set +e`);
