@@ -66,13 +66,13 @@ export function layoutPath(view: ChartPathView, options: PathOptions) {
   };
 }
 
-/** For example `Reconcile 3 · 5.012 s · failed`. */
+/** For example `Reconcile 3 · began at 5.012 s · failed`. */
 export function describePass({ chart, pass }: ChartPathView, lang: Lang): string {
   const texts = pathTexts[lang];
   if (pass === null) return texts.noPass;
   const name = texts.passes[getPassKind(chart)](pass.number);
   const status = pass.status === 'done' ? [] : [texts.statuses[pass.status]];
-  return [name, formatRunTime(pass.startedAt), ...status].join(' · ');
+  return [name, texts.startedAt(formatRunTime(pass.startedAt)), ...status].join(' · ');
 }
 
 export function getChartName(chart: string, lang: Lang): string {

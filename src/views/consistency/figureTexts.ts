@@ -72,7 +72,7 @@ const ko: StoreFigureTexts = {
   gaveUp: (time) => `${time} 뒤 타임아웃`,
   refused: '거부됨',
   old: '오래된 값',
-  missed: (value, newest) => [`${value},`, `최신 값은 ${newest}`],
+  missed: (value, newest) => [`${value},`, `${newest} 쓰기를 놓침`],
   timestamp: (time) => `타임스탬프 ${time}`,
   stale: (old, all) => `읽기 ${all}번 중 ${old}번이 오래된 값`,
   someStale: '(일부\u00a0오래된\u00a0값)',

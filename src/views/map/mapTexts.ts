@@ -72,7 +72,7 @@ const en = {
   replicas: (name: string, wanted: number, ready: number) =>
     `${name}: ${count(wanted, 'pod')} desired, ${ready} ready.`,
   otherControllers: 'The others keep watching.',
-  noWorkloads: 'No workloads yet.',
+  noWorkloads: 'No workloads.',
 
   queue: 'Queue',
   waiting: (n: number) => (n === 0 ? 'empty' : `${n} waiting`),
@@ -241,7 +241,7 @@ const ko: MapTexts = {
   workQueues: '컨트롤러마다 작업 큐가 있어요.',
   replicas: (name, wanted, ready) => `${name}: 파드 ${wanted}개 중 ${ready}개 준비됨.`,
   otherControllers: '다른 컨트롤러는 지켜보고 있어요.',
-  noWorkloads: '아직 워크로드가 없어요.',
+  noWorkloads: '워크로드가 없어요.',
 
   queue: '큐',
   waiting: (n) => (n === 0 ? '비어 있음' : `${n}개 대기`),

@@ -54,6 +54,8 @@ const METRICS = {
 const CRAMPED = { textX: 32, padding: 6 };
 const CELL_SIZE = 8;
 const SUFFIX_GAP = 4;
+/** No generated suffix has one character, or the digit 1. */
+const ORDINAL = /^1?\d$/;
 
 export function measurePod(
   pod: PodItem,
@@ -102,14 +104,17 @@ export function createPodMark(pod: PodItem, at: Point, options: PodOptions = {})
   const nameY = status === '' ? radius : 15 * unit;
   const nameSize = metrics.name * unit;
   const nameWidth = textWidth - measureSuffix(pod, metrics.suffix) * unit;
-  const name = truncateEnd(pod.workload, nameSize, nameWidth, 'strong');
+  const workload = truncateEnd(pod.workload, nameSize, nameWidth, 'strong');
+  // `db-0` is spelled as sentences and kubectl spell it.
+  const isWhole = workload !== '' && workload === pod.workload && ORDINAL.test(pod.suffix);
+  const [name, suffix] = isWhole ? [`${workload}-${pod.suffix}`, ''] : [workload, pod.suffix];
   const suffixX = textX + measureText(name, nameSize, 'strong') + SUFFIX_GAP * unit;
   return createKitMark('pod', pod, pod.tone, bounds, {
     body,
     parts: [...parts, ...createStateIcon(Math.min(radius, 21 * unit), metrics.icon * unit)],
     texts: [
       markText(name, textX, nameY, nameSize, state === 'succeeded' ? 'strong quiet' : 'strong'),
-      markText(pod.suffix, suffixX, nameY, metrics.suffix * unit, 'mono quiet'),
+      markText(suffix, suffixX, nameY, metrics.suffix * unit, 'mono quiet'),
       markText(
         truncateEnd(status, fontSize, statusWidth),
         textX,

@@ -173,15 +173,15 @@ test('stateful reveals no answer early, and has the old disk under each new pod 
   expect(new Set(findDisks(first)).size).toBe(3);
   expect(kept).toMatch(/no pod Bound data-db-2 Bound \S+$/);
   expect(gap).toContain('no pod Bound data-db-1');
-  expect(asked).toContain('db 2 Running');
+  expect(asked).toContain('db-2 Running');
   expect(held).toMatch(/Terminating data-db-1 .* 30 s .*pvc-protection .*now: db-1/);
   const [grown = '', lost = ''] = getButtons('stateful').map(({ after = 0 }, i) =>
     runChallenge('stateful', i)(after / 1e6),
   );
   expect([back, grown].map(findDisks)).toEqual([first, first].map(findDisks));
   expect(findDisks(lost).map((item) => first.includes(item))).toEqual([true, false, true]);
-  expect(grown).toContain('db 2 Running');
-  expect(lost).toContain('db 1 Running');
+  expect(grown).toContain('db-2 Running');
+  expect(lost).toContain('db-1 Running');
   expect([back, grown, lost].map((item) => item.split('new, empty').length - 1)).toEqual([0, 0, 1]);
 });
 
@@ -198,9 +198,9 @@ test.each(KUBE_SEEDS)(
     expect(noticed).toMatch(/50 s NotReady/);
     expect(tainted).toMatch(/unreachable:NoExecute .* 300 s node-3$/);
     expect(replaced).toMatch(/replaced after (5 min 5|6 min).* Terminating new pod on node-[13]/);
-    expect(again).toMatch(/db 0 .* 300 s Terminating a new pod\? node-3$/);
+    expect(again).toMatch(/db-0 .* 300 s Terminating a new pod\? node-3$/);
     expect(stuck).toMatch(/the name is taken node-3$/);
-    expect(freed).toMatch(/NotReady ✕ .* gone new pod on node-[13] db 0/);
+    expect(freed).toMatch(/NotReady ✕ .* gone new pod on node-[13] db-0/);
   },
 );
 
@@ -234,7 +234,7 @@ test.each(KUBE_SEEDS)(
       seed,
     );
     expect(made).toMatch(/team Active ServiceAccount default/);
-    expect(ready).toMatch(/selector: app=web Pods web 1 ready web 2 ready db app=db not selected/);
+    expect(ready).toMatch(/selector: app=web Pods web-1 ready web-2 ready db app=db not selected/);
     expect(ready).toMatch(/EndpointSlice 2 of 2 ready ([\d.]+ ready ){2}/);
     expect(asked).toBe('Namespace team Terminating 40 s since it was deleted');
     expect(silent).toMatch(/(nothing left.*){4} metrics.k8s.io no response 40/);

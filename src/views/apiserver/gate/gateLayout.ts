@@ -43,6 +43,7 @@ export interface GateLayoutInput extends Size {
 }
 
 const [BAR_HEIGHT, FLAG_PITCH, GAP] = [24, 40, 6];
+const MANIFEST_PATH = '/etc/kubernetes/manifests/kube-apiserver.yaml';
 const tone = 'apiserver';
 
 export function layoutGate(input: GateLayoutInput): Size & { readonly marks: Mark[] } {
@@ -55,11 +56,12 @@ export function layoutGate(input: GateLayoutInput): Size & { readonly marks: Mar
       area(8, 38, width - 16, 284),
       isNarrow ? 1 : 2,
     );
-    return {
-      width,
-      height: 330,
-      marks: [createServer(input, gate, area(0, 0, width, 330)), ...flags],
-    };
+    const source = [
+      createLabelMark({ id: 'source', text: texts.manifest, style: 'quiet' }, { x: 0, y: 344 }),
+      createLabelMark({ id: 'manifest', text: MANIFEST_PATH, style: 'mono' }, { x: 0, y: 361 }),
+    ];
+    const server = createServer(input, gate, area(0, 0, width, 330));
+    return { width, height: 370, marks: [server, ...flags, ...assignLayer('switches', source)] };
   }
   const steps = listStageFindings(trace, lang, input.showsAllStages).map(
     (step, i): StageFinding =>

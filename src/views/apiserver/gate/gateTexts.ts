@@ -126,6 +126,7 @@ const en = {
   fileDescription:
     'Each line gives a token to a user. The API server reads the file when it starts.',
   unset: 'not set',
+  manifest: 'With kubeadm, the flags come from this file:',
   quota: (used: number, hard: string) => `quota: ${used} of ${hard} pods`,
   storedNames: (names: string) => `stored: ${names}`,
   outcomes: {
@@ -239,6 +240,7 @@ const ko: typeof en = {
   fileDescription:
     '한 줄에 토큰 하나와 그 사용자가 적혀 있어요. API 서버는 시작할 때 이 파일을 읽어요.',
   unset: '설정 안 함',
+  manifest: 'kubeadm 클러스터에서 플래그를 적는 파일:',
   quota: (used, hard) => `쿼터: ${hard}개 중 ${used}개`,
   storedNames: (names) => `저장됨: ${names}`,
   outcomes: {

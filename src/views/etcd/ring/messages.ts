@@ -11,6 +11,7 @@ import {
 } from '../../../viz/geometry';
 import { createIcon } from '../../../viz/kit/icons';
 import { createKitMark } from '../../../viz/kit/kitMark';
+import { createLabelMark } from '../../../viz/kit/label';
 import { createArrowMark } from '../../../viz/kit/link';
 import { createMessageMark, type MessageItem } from '../../../viz/kit/message';
 import { buildArrowHead } from '../../../viz/kit/paths';
@@ -86,6 +87,11 @@ export function layoutMessages(
         !labeled.some((other) => areasOverlap(other, tag));
       if (isFree) labeled.push(tag);
       else marks = layoutFlight(context, placed, '', hasTrail);
+    }
+    // A lesson speaks of this request, so its cross says what was lost.
+    if (tag && text === 'ReadIndex' && placed.flight.dropped !== null && !show.has('details')) {
+      const at = { x: tag.x + 2 * fontSize, y: tag.y };
+      trails.push(createLabelMark({ id: `${tag.key} name`, text, style: 'no' }, at, fontSize));
     }
     trails.push(...marks.slice(0, -1));
     tags.push(...marks.slice(-1));
@@ -275,7 +281,7 @@ function getLessonLabel({ show, texts: { figure } }: RingContext, flight: Flight
     case 'PreVote':
       return show.has('preVote') ? figure.preVoteRequest : '';
     case 'ReadIndex':
-      return figure.newest;
+      return type;
     case 'AppResp':
       if (show.has('logs') || show.has('entries')) return reject ? '' : figure.saved;
       return show.has('ownTerms') ? figure.term(term) : '';
