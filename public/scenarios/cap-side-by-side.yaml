@@ -179,7 +179,7 @@ lesson:
         ko: 쓰기가 멈추면 복제본이 결국 같아진다는 Cassandra의 보장이 최종 일관성(eventual consistency)이에요.
   - id: which-additions-remain
     stop: { moment: alike, plus: 1us }
-    show: [names, letters, list]
+    show: [names, list]
     clauses:
       - en: Clients also keep a list as the value of one key. During the partition, Cassandra accepted new items on both sides.
         ko: 클라이언트는 키 하나의 값으로 목록도 저장해요. 분할 중에 Cassandra는 양쪽에서 새 항목을 받았어요.
@@ -212,7 +212,7 @@ lesson:
   - id: additions-lost
     stop: 39s
     answers: true
-    show: [names, letters, list, lost]
+    show: [names, list, lost]
     facts:
       lost: { path: lab.always.lost, at: 39s }
       all: { path: lab.always.acknowledged, at: 39s }

@@ -75,6 +75,8 @@ lesson:
         ko: 이 클러스터는 몇 초 뒤면 만든 지 1년이 돼요.
     real:
       - command: ssh cp-1 kubeadm certs check-expiration | sed -n 4,9p
+        # The command takes a moment and rounds down, so it starts before the step's stop.
+        at: 12500ms
         columns: [CERTIFICATE, RESIDUAL TIME, CERTIFICATE AUTHORITY]
   - id: expiry
     stop: 19s

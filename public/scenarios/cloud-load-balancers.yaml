@@ -163,6 +163,8 @@ lesson:
       - object: service/shop
         fields: [spec.ports.*.nodePort, status.loadBalancer]
         mark: [nodePort, "ip:"]
+      - command: kubectl get pod shop -o wide
+        columns: [NAME, NODE]
   - id: csi-driver
     from: { moment: claim }
     stop: { moment: bound }

@@ -130,7 +130,7 @@ lesson:
             en: kube-apiserver stores and serves objects. It runs no containers.
             ko: kube-apiserver는 오브젝트를 저장하고 제공할 뿐, 컨테이너를 실행하지 않아요.
   - id: kubelet
-    stop: { moment: running }
+    stop: { moment: running, plus: 200ms }
     answers: true
     component: node
     fly:
@@ -149,7 +149,7 @@ lesson:
         columns: [NAME, STATUS, CONTAINER-RUNTIME]
   - id: service
     from: { moment: expose }
-    stop: { moment: exposed, plus: 50ms }
+    stop: { moment: exposed }
     component: apiserver
     fly:
       - { type: ApiRequest, from: kubectl }

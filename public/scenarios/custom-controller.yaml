@@ -75,8 +75,8 @@ lesson:
     stop: 11s
     show: [kubectl, apiserver, etcd, controllers, nodes]
     clauses:
-      - en: A custom controller watches one kind of object and applies the same rule to each one.
-        ko: 커스텀 컨트롤러(custom controller)는 한 종류의 오브젝트를 워치하면서 정해진 규칙을 유지해요.
+      - en: A custom controller applies one rule to each object of a kind. Orrery runs it inside kube-controller-manager.
+        ko: 커스텀 컨트롤러(custom controller)는 오브젝트마다 규칙을 적용해요. Orrery에서는 kube-controller-manager 안에서 실행돼요.
       - en: "The rule here is: every Deployment with the label `expose` has a Service."
         ko: "여기서는 ‘`expose` 레이블이 있는 디플로이먼트에는 서비스가 있어야 한다’가 규칙이에요."
     real:

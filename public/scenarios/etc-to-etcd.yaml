@@ -228,8 +228,8 @@ lesson:
       - { type: Request, from: web }
       - { type: App, label: /registry/pods/default/pay=Running }
     clauses:
-      - en: "Kubernetes stores each object under a key in `/registry`. There, only kube-apiserver makes such a write."
-        ko: "쿠버네티스는 오브젝트마다 `/registry` 아래에 키를 하나씩 써요. 실제로는 kube-apiserver만 이런 쓰기를 보내요."
+      - en: "Kubernetes stores each object under a key in `/registry`. Our client imitates kube-apiserver, the only real writer."
+        ko: "쿠버네티스는 오브젝트마다 `/registry` 아래에 키를 하나씩 써요. 실제로는 kube-apiserver만 보내는 쓰기를 클라이언트가 흉내 내요."
       - en: A snapshot of etcd is a backup of every object.
         ko: etcd 스냅샷(snapshot)을 저장하면 모든 오브젝트가 백업돼요.
         when: { moment: pod-three }

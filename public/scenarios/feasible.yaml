@@ -112,7 +112,7 @@ lesson:
     real:
       - object: pod/checkout
         title: { en: What the pod requires, ko: 파드의 요구 조건 }
-        fields: [spec.nodeSelector, "spec.containers.*.resources"]
+        fields: [spec.nodeSelector, "spec.containers.*.resources", spec.affinity]
   - id: filtering
     stop: { moment: chosen }
     show: [nodes, waiting, needs, asked]

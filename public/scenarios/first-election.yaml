@@ -112,7 +112,7 @@ lesson:
             ko: 후보는 자기가 받은 표만 알아요. 그래서 절반을 넘겨야 해요.
   - id: majority
     stop: { moment: elected }
-    show: [members, votes]
+    show: [members, votes, leader]
     fly: [{ type: VoteResp }]
     lasts: 2500ms
     facts: { id: { memberOf: elected } }

@@ -97,7 +97,7 @@ lesson:
           en: Attach a key to the app’s lease, whose ID is 7b
           ko: 앱의 리스(ID 7b)에 키 연결
       - command: etcdctl lease timetolive 7b --keys
-        title: { en: See the remaining time and the keys, ko: 남은 시간과 연결된 키 확인 }
+        title: { en: "The keys, and the time left, rounded down", ko: 연결된 키와 남은 시간(내림) }
   - id: keep-alive
     stop: { moment: renewed-again, plus: 1ms }
     show: [members, copies, leader, clients, leases]

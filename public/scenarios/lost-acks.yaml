@@ -72,7 +72,7 @@ lesson:
         ko: Redis에서는 프라이머리를 마스터라고 부르고, Sentinel 프로세스가 감시해요.
   - id: primary
     stop: { moment: agreed, plus: 1ms }
-    show: [first, second, names, writers, times]
+    show: [first, second, names, writers, times, copies]
     fly:
       - { type: Request, from: open/c1, first: 1 }
       - { type: Request, from: majority/c1, first: 1 }

@@ -94,7 +94,7 @@ figure: ring
 lesson:
   - id: one-leader
     stop: { moment: ready }
-    show: [members, majority]
+    show: [members, leader, majority]
     clauses:
       - en: e1 is the leader of five etcd members.
         ko: e1은 etcd 멤버 5개의 리더예요.
@@ -113,7 +113,7 @@ lesson:
         when: { moment: cut }
   - id: minority-write
     stop: { moment: write-1, plus: 1ms }
-    show: [members, majority, clients]
+    show: [members, leader, majority, clients]
     fly: [{ type: Request, from: writer }]
     clauses:
       - en: Cut off from the majority, e1 still acts as the leader. A client sends it x=1.
@@ -145,7 +145,7 @@ lesson:
   - id: write-times-out
     stop: { moment: gave-up, plus: 2ms }
     answers: true
-    show: [members, majority, clients, values]
+    show: [members, leader, majority, clients, values]
     fly: [{ type: Request, from: writer }, { type: App, from: e1, label: x=1, first: 4 }]
     clauses:
       - en: The client receives no response and times out.
@@ -195,7 +195,7 @@ lesson:
   - id: majority-write
     stop: { moment: told-2 }
     from: { moment: write-2, plus: -1ms }
-    show: [members, majority, clients, values]
+    show: [members, leader, majority, clients, values]
     fly:
       - { type: Request, from: writer-2 }
       - { type: App, label: x=2, first: 2 }
@@ -227,7 +227,7 @@ lesson:
   - id: entry-erased
     stop: { moment: struck, plus: 40ms }
     answers: true
-    show: [members, values, clients]
+    show: [members, leader, values, clients]
     from: { moment: heal, plus: -1ms }
     fly: [{ type: App, label: x=2, to: e1, first: 1 }, { type: App, label: x=2, to: e2, first: 1 }]
     facts: { id: { path: etcd.members.e1.lead, at: { moment: struck } } }

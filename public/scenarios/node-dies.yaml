@@ -85,6 +85,7 @@ lesson:
         when: 39s
     real:
       - command: kubectl get leases -n kube-node-lease
+        columns: [NAME, HOLDER]
       - object: lease/node-2
         namespace: kube-node-lease
         fields: [spec.holderIdentity, spec.renewTime]

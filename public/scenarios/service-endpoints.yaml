@@ -155,7 +155,7 @@ lesson:
         when: { moment: unready }
     real:
       - object: pod
-        selector: app=web
+        selector: hangs=true
         fields: [spec.containers.*.readinessProbe]
         mark: ["failureThreshold:"]
       - command: kubectl get pods -l app=web

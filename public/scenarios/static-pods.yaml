@@ -145,6 +145,7 @@ lesson:
     real:
       - action: deleted
       - command: kubectl get pods -n kube-system -l tier=control-plane
+        title: { en: "The mirror pods: one is new", ko: "미러 파드: 1개만 새로 생김" }
         columns: [NAME, RESTARTS, AGE]
         mark: [kube-scheduler]
   - id: move-the-file

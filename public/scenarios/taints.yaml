@@ -229,8 +229,8 @@ lesson:
       - en: "To tolerate `gpu=a100:NoSchedule`, write `key: gpu`, `value: a100` and `effect: NoSchedule`."
         ko: "`gpu=a100:NoSchedule` 테인트를 허용하려면 `key: gpu`, `value: a100`, `effect: NoSchedule`을 적어요."
     real:
-      - command: kubectl taint node node-1 gpu=a100:NoSchedule
-        title: { en: A taint with a value, ko: 값이 있는 테인트 }
+      - command: kubectl taint node node-1 gpu=a100:NoSchedule --dry-run=client
+        title: { en: "A taint with a value, as a dry run", ko: 값이 있는 테인트(적용하지 않음) }
       - command: >-
           kubectl run train --image=nginx --dry-run=client -o yaml
           --overrides='{"spec": {"tolerations": [{"key": "gpu", "operator": "Equal", "value": "a100", "effect": "NoSchedule"}]}}'

@@ -182,8 +182,8 @@ lesson:
       - en: kube-apiserver is back, and a retry creates the ninth pod.
         ko: kube-apiserver가 복구되자 재시도가 성공해 9번째 파드가 생겨요.
         when: { moment: ninth }
-      - en: "The success resets the backoff, and the work queue is empty again."
-        ko: "성공하면 백오프가 초기화돼요. 작업 큐는 다시 비었어요."
+      - en: "The success resets the backoff. The last reconcile needs no request, and the work queue is empty."
+        ko: "성공하면 백오프가 초기화돼요. 마지막 조정은 보낼 요청이 없고, 작업 큐는 비었어요."
         when: 39500ms
     real:
       - command: kubectl get replicasets
