@@ -114,7 +114,7 @@ export function createClient({ topology, machine }: Context, config: ClientConfi
     config,
     *send(method, path, body) {
       const headers =
-        method === 'PATCH' ? { 'Content-Type': 'application/strategic-merge-patch+json' } : {};
+        method === 'PATCH' ? { 'content-type': 'application/strategic-merge-patch+json' } : {};
       const request = { method, path, body, headers, timeout: 10 * SECOND, ...access };
       return yield { kind: 'request', request };
     },

@@ -66,6 +66,10 @@ test('each component behaves as its own release, and only configured flags survi
   expect(command).toContain('--leader-elect-retry-period=3s');
   expect(command).not.toContain('--profiling');
   expect(await ok('kubectl version')).toContain('Server Version: v1.37.1');
+  const addons = await ok('kubectl get -n kube-system deploy/coredns ds/kube-proxy -o yaml');
+  expect(addons).toContain('- /etc/coredns/Corefile');
+  expect(addons).toContain('- --config=/var/lib/kube-proxy/config.conf');
+  expect(addons).toContain('kube-proxy:v1.37.1');
   await ok('apt-mark unhold kubelet && apt-get install -y kubelet && sleep 11');
   expect(await ok('kubectl get node cp-1')).toContain('v1.36.3');
   expect(await ok('systemctl restart kubelet && sleep 3 && kubectl get node cp-1')).toContain(
