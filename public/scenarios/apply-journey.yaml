@@ -179,7 +179,7 @@ lesson:
         fields: [spec.nodeName, status.phase]
         mark: ["nodeName:"]
   - id: kubelet-starts
-    stop: { moment: started }
+    stop: { moment: ready, plus: 100ms }
     component: node
     show: [kubectl, apiserver, etcd, place, controllers, scheduler, nodes]
     facts: { node: { field: node, of: given } }
@@ -198,15 +198,15 @@ lesson:
         at: { moment: ready, plus: 500ms }
         keep: [Normal]
   - id: through-api-server
-    stop: { moment: ready, plus: 100ms }
+    stop: { moment: ready, plus: 200ms }
     component: apiserver
     clauses:
       - en: The controllers, the scheduler and the kubelet never called each other.
         ko: 컨트롤러, 스케줄러, kubelet은 서로를 한 번도 호출하지 않았어요.
-        when: { moment: ready }
+        when: { moment: ready, plus: 200ms }
       - en: "This is the declarative model: you store the desired state, and each component watches it and acts."
         ko: 의도한 상태만 저장하면 각 컴포넌트가 워치하다가 맡은 일을 해요. 이것이 선언형(declarative) 모델이에요.
-        when: { moment: ready }
+        when: { moment: ready, plus: 200ms }
     real:
       - command: kubectl get deployments,replicasets,pods -o name
         title: { en: "One manifest, three objects", ko: 매니페스트 1개에서 생긴 오브젝트 3개 }

@@ -118,7 +118,7 @@ lesson:
       question:
         en: Which kind of read returns a value at n2?
         ko: n2에서는 어느 읽기가 값을 돌려줄까요?
-      reveal: 13s
+      reveal: 12850ms
       options:
         - text: { en: Both, ko: 둘 다 }
           if: { path: lab.strong.B.read.ok, atLeast: 1 }
@@ -135,7 +135,8 @@ lesson:
             en: Any replica can serve a default read.
             ko: 기본 읽기는 어느 복제본이든 처리할 수 있어요.
   - id: two-kinds-of-read
-    stop: 13s
+    # Before the next write of n3's client, which is not drawn.
+    stop: 12850ms
     answers: true
     show: [first, second, names, values, readers, writers, answers]
     clauses:
@@ -143,7 +144,7 @@ lesson:
         ko: 기본값인 최종 일관성 읽기(eventually consistent read)는 오래된 값을 돌려줘요.
       - en: A strongly consistent read needs the leader and fails, as in a CP system.
         ko: 강한 일관성 읽기(strongly consistent read)는 리더가 필요해서 CP 시스템처럼 실패해요.
-        when: 13s
+        when: 12850ms
     real:
       - { store: dynamodb, clients: [c2], title: { en: Default read, ko: 기본 읽기 } }
       - store: strong
@@ -151,7 +152,7 @@ lesson:
         clients: [c2]
         mark: [Error]
   - id: couchdb-and-hbase
-    stop: 13001ms
+    stop: 12851ms
     show: [third, fourth, names, values, readers, writers, answers, letters]
     clauses:
       - en: CouchDB answers the same reader with a stale value, so it is AP.

@@ -149,7 +149,7 @@ lesson:
         columns: [NAME, STATUS, CONTAINER-RUNTIME]
   - id: service
     from: { moment: expose }
-    stop: { moment: exposed }
+    stop: { moment: exposed, plus: 200ms }
     component: apiserver
     fly:
       - { type: ApiRequest, from: kubectl }

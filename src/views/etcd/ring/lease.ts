@@ -23,7 +23,7 @@ export function layoutLease(context: RingContext, obstacles: readonly Area[]): M
   const [expiry] = lease?.expiries ?? [];
   const ttlMicros = (lease?.ttl ?? 0) * 1e6;
   const remainingMicros = expiry === undefined ? ttlMicros : Math.max(0, expiry.endsAt - now);
-  const seconds = `${Math.ceil(remainingMicros / 1e6)} s`;
+  const seconds = `${Math.ceil(remainingMicros / 1e5) / 10} s`;
   const radius = 2.5 * fontSize;
   const middle = { x: radius, y: radius };
   const elapsedDegrees = 360 * Math.max(0, 1 - remainingMicros / Math.max(1, ttlMicros));
