@@ -12,13 +12,20 @@ export interface Found {
   readonly isObjectMissing: boolean;
 }
 
+/** A list item that a check found, and the field that decided it. */
+export interface Match {
+  readonly name: string;
+  readonly field: string;
+  readonly value: unknown;
+}
+
 /** The function also gets the groups of the pattern. */
 export type PathRule = readonly [
   RegExp,
   (found: Found, ...groups: (string | undefined)[]) => LocalizedText,
 ];
 
-const MAX_VALUE_CHARS = 80;
+export const MAX_VALUE_CHARS = 80;
 
 export function formatCount(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;

@@ -1,7 +1,14 @@
 /** Sentences for the paths of a Kubernetes cluster. The first rule that matches is used. */
 
 import type { LocalizedText } from '../../i18n/text';
-import { describeValue, type Found, formatCount, formatValue, type PathRule } from './found';
+import {
+  describeValue,
+  type Found,
+  formatCount,
+  formatValue,
+  type Match,
+  type PathRule,
+} from './found';
 
 /** The English verb for one pod and for several, and the Korean modifier. */
 const POD_STATES: Readonly<Record<string, readonly [string, string, string]>> = {
@@ -66,6 +73,11 @@ function describeObject(
     return { en: `${object} is ${value}.`, ko: `${object} 오브젝트는 ${value} 상태예요.` };
   if (field === 'metadata.deletionTimestamp' && value !== undefined)
     return { en: `${object} is being deleted.`, ko: `${object} 오브젝트는 삭제 중이에요.` };
+  if (field === 'metadata.creationTimestamp' && value !== undefined)
+    return {
+      en: `${object} was created at ${value}.`,
+      ko: `${object} 오브젝트는 ${value}에 만들어졌어요.`,
+    };
   if (field.startsWith('spec.taints') && value === undefined)
     return { en: `\`${name}\` has no such taint.`, ko: `\`${name}\` 노드에 그런 테인트가 없어요.` };
   if (field.endsWith('f:nodeName') && value !== undefined)
@@ -89,15 +101,73 @@ function describeObject(
   return describeValue({ en: `${shown} of ${object}`, ko: `${object}의 ${shown}` }, value);
 }
 
+function describeSubject(name: string): LocalizedText {
+  return {
+    en: `A binding also gives access to \`${name}\`.`,
+    ko: `바인딩이 \`${name}\` 주체에도 권한을 줘요.`,
+  };
+}
+
+/** Names the items of the list at `path` that must not be there, or whose number is wrong. */
+export function describeMatches(
+  path: string,
+  matches: readonly Match[],
+  isRuledOut: boolean,
+): LocalizedText {
+  const selected = /^select\.(\w+).*\.items\.\*$/.exec(path)?.[1];
+  const list = selected ?? path.split('.').findLast((key) => key !== '*');
+  const [first] = matches;
+  if (isRuledOut && first?.name) {
+    const { name, field, value } = first;
+    if (list === 'subjects') return describeSubject(name);
+    const found = { value, count: Number(value), wanted: 0, isObjectMissing: false };
+    if (selected && field !== 'metadata.name') return describeObject(found, list, name, field);
+    const [, resource, owner] = new RegExp(`${OBJECT}\\.`).exec(path) ?? [];
+    const object = formatObject(resource, owner);
+    if (resource)
+      return {
+        en: `${object} has \`${name}\` among its \`${list}\`.`,
+        ko: `${object}의 \`${list}\`에 \`${name}\` 항목이 있어요.`,
+      };
+  }
+  const names = matches.flatMap(({ name }) => name || []);
+  const end = names.length > 0 ? `: ${formatValue(names)}.` : '.';
+  return isRuledOut
+    ? {
+        en: `The goal rules out ${matches.length} of the ${list}${end}`,
+        ko: `목표에 어긋나는 \`${list}\` 항목이 ${matches.length}개 있어요${end}`,
+      }
+    : {
+        en: `The goal counts ${matches.length} of the ${list}${end}`,
+        ko: `목표에서 세는 \`${list}\` 항목이 ${matches.length}개예요${end}`,
+      };
+}
+
 /** `what` is the path of what differs from the start, or an item of the list at `path`. */
 export function describeChange(path: string, kind: string, what: string): LocalizedText {
+  if (kind === 'gained' && path.endsWith('.subjects.*.name')) return describeSubject(what);
   if (kind === 'gained' || kind === 'missing') {
-    const owner = `\`${path.replace(/^rights\.(system:serviceaccount:[^:]+:)?/, '')}\``;
+    const owner = `\`${path.replace(/^rights\.(system:serviceaccount:|.+\+)?/, '')}\``;
     const noun = path.startsWith('rights.') ? '권한이' : '항목이';
     return kind === 'gained'
       ? { en: `${owner} has gained \`${what}\`.`, ko: `${owner}에 \`${what}\` ${noun} 생겼어요.` }
       : { en: `${owner} lacks \`${what}\`.`, ko: `${owner}에 \`${what}\` ${noun} 없어요.` };
   }
+  const [isInEtcd, key] =
+    /^etcd\.members\.[^.]+\.(?:revision$|(?:keys|records)\.(.+?)(?:\.mod)?$)/.exec(what) ?? [];
+  if (isInEtcd && kind === 'changed')
+    return key
+      ? { en: `The key \`${key}\` has changed.`, ko: `\`${key}\` 키가 바뀌었어요.` }
+      : { en: 'A key was written or deleted.', ko: '쓰거나 삭제한 키가 있어요.' };
+  const [, several, shared] =
+    /^(?:objects|select)\.(\w+)[^.]*\.(?:items\.)?\*\.(.+)$/.exec(
+      what.replace(/\.\d+(?=\.|$)/g, ''),
+    ) ?? [];
+  if (several && kind === 'changed')
+    return {
+      en: `In the ${several}, ${formatField(shared)} has changed.`,
+      ko: `\`${several}\`의 ${formatField(shared)} 값이 바뀌었어요.`,
+    };
   const [, resource, name, field] =
     /^objects\.([^.]+)\.(?:[^./]+\/)?(.+?)(?:\.((?:metadata|spec|status|data|rules|subjects|roleRef|value)\b.*))?$/.exec(
       what,
@@ -128,6 +198,13 @@ export const KUBERNETES_RULES: readonly PathRule[] = [
     ({ value }, resource) => ({
       en: `There are ${value ? '' : 'no '}such ${resource}.`,
       ko: `해당하는 \`${resource}\` 오브젝트가 ${value ? '있어요' : '없어요'}.`,
+    }),
+  ],
+  [
+    /^kubectl\.last\.output$/,
+    ({ value }) => ({
+      en: `The last command printed ${value ? formatValue(value) : 'nothing'}.`,
+      ko: `마지막 명령의 출력이 ${value ? `${formatValue(value)} 내용이에요` : '없어요'}.`,
     }),
   ],
   [new RegExp(`${OBJECT}(?:\\.(.+))?$`), describeObject],

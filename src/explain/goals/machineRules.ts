@@ -1,6 +1,6 @@
 /** Sentences for the paths of a node's machine. */
 
-import { describeValue, formatCount, formatValue, type PathRule } from './found';
+import { describeValue, formatCount, formatValue, MAX_VALUE_CHARS, type PathRule } from './found';
 
 export const MACHINE_RULES: readonly PathRule[] = [
   [
@@ -57,15 +57,20 @@ export const MACHINE_RULES: readonly PathRule[] = [
   ],
   [
     /^machines\.([^.]+)\.files\.(.+)$/,
-    ({ value }, node, file) =>
-      value === undefined
+    ({ value }, node, file) => {
+      if (value === undefined)
+        return {
+          en: `\`${node}\` has no file \`${file}\`.`,
+          ko: `\`${node}\` 노드에 \`${file}\` 파일이 없어요.`,
+        };
+      const name = { en: `\`${file}\` on \`${node}\``, ko: `\`${node}\` 노드의 \`${file}\` 파일` };
+      // The beginning of a long file says nothing about what is wrong with it.
+      return String(value).length > MAX_VALUE_CHARS
         ? {
-            en: `\`${node}\` has no file \`${file}\`.`,
-            ko: `\`${node}\` 노드에 \`${file}\` 파일이 없어요.`,
+            en: `${name.en} does not have the content that this needs.`,
+            ko: `${name.ko}에 필요한 내용이 없어요.`,
           }
-        : describeValue(
-            { en: `\`${file}\` on \`${node}\``, ko: `\`${node}\` 노드의 \`${file}\` 파일` },
-            value,
-          ),
+        : describeValue(name, value);
+    },
   ],
 ];

@@ -51,6 +51,13 @@ export const STORE_RULES: readonly PathRule[] = [
     }),
   ],
   [
+    /^etcd\.learners$/,
+    ({ count }) => ({
+      en: `The cluster has ${formatCount(count, 'learner')}.`,
+      ko: `러너는 ${count}개예요.`,
+    }),
+  ],
+  [
     /^etcd\.members\.([^.]+)\.(?:keys\.(.+)|records\.(.+)\.mod)$/,
     ({ value }, member, valueKey, recordKey) => {
       const key = `\`${valueKey ?? recordKey}\``;
@@ -67,6 +74,16 @@ export const STORE_RULES: readonly PathRule[] = [
         value,
       );
     },
+  ],
+  [
+    /^etcd\.members\.\*\.(serving|lead)$/,
+    (_found, field) =>
+      field === 'lead'
+        ? { en: 'A member knows no leader.', ko: '리더를 모르는 멤버가 있어요.' }
+        : {
+            en: 'A member does not accept clients.',
+            ko: '클라이언트 요청을 받지 않는 멤버가 있어요.',
+          },
   ],
   [
     /^etcd\.members\.([^.]+)\.lead$/,
@@ -97,6 +114,16 @@ export const STORE_RULES: readonly PathRule[] = [
         : {
             en: `The history starts at revision ${count}.`,
             ko: `이력이 리비전 ${count}부터 남아 있어요.`,
+          },
+  ],
+  [
+    /^encrypted\.[^/]+\/(?:.+\/)?(.+)$/,
+    ({ value }, name) =>
+      value === undefined
+        ? { en: `etcd does not hold \`${name}\`.`, ko: `etcd에 \`${name}\` 오브젝트가 없어요.` }
+        : {
+            en: `etcd holds \`${name}\` ${value ? 'encrypted' : 'as plain text'}.`,
+            ko: `\`${name}\` 오브젝트가 etcd에 ${value ? '암호화되어' : '평문으로'} 저장돼 있어요.`,
           },
   ],
   [

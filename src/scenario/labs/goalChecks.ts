@@ -2,7 +2,13 @@
 
 import type { ClusterWorld, RunContext } from '../../sim/cluster/contract';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
-import { checkExpectation, createPathReader, getAllByPath, getByPath } from '../outcome';
+import {
+  checkExpectation,
+  createPathReader,
+  getAllByPath,
+  getByPath,
+  toDottedPath,
+} from '../outcome';
 import { checkAgainstStart, comparesWithStart } from './changes';
 import type { CheckResult, GoalCheck, ValueCheck } from './types';
 
@@ -14,7 +20,7 @@ export function evaluateChecks(
   checks: readonly GoalCheck[],
   outcome: object,
   start = outcome,
-  checkValue: (check: ValueCheck, outcome: object) => CheckResult = checkExpectation,
+  checkValue: (check: ValueCheck, outcome: object) => CheckResult = checkValueSince(outcome),
 ): CheckResult[] {
   return checks.flatMap((check) => {
     const results = listAlternatives(check).map((each): CheckResult => {
@@ -26,6 +32,19 @@ export function evaluateChecks(
   });
 }
 
+/** `previous` is the outcome before the latest event. */
+function checkValueSince(previous: object) {
+  return (check: ValueCheck, outcome: object): CheckResult => {
+    if (!check.steady) return checkExpectation(check, outcome);
+    const { path } = check;
+    const [before, now] = [previous, outcome].map((it) => JSON.stringify(getAllByPath(it, path)));
+    const result = checkExpectation({ path, exists: true }, outcome);
+    if (!result.ok || before === now) return { ...result, expected: 'is steady' };
+    const change = { kind: 'changed', what: path } as const;
+    return { ok: false, path, expected: 'is steady', actual: 'changed', change };
+  };
+}
+
 export function listAlternatives(check: GoalCheck): readonly ValueCheck[] {
   return 'anyOf' in check ? check.anyOf : [check];
 }
@@ -35,17 +54,29 @@ function checkItems(check: ValueCheck, outcome: object): CheckResult {
   const { path, where = [], every, exists, count = exists === false ? 0 : undefined } = check;
   const items = getAllByPath(outcome, path).filter((item) => item !== undefined);
   if (items.length === 0) return checkExpectation({ path, exists: count !== 0 }, outcome);
-  const failures = items
-    .map((item) => evaluateChecks(where, Object(item), undefined, checkField))
+  const checked = items.map((item) => evaluateChecks(where, Object(item), undefined, checkField));
+  const failures = checked
     .map((results) => results.filter(({ ok }) => !ok))
     .filter((failed) => failed.length > 0)
     .sort((a, b) => a.length - b.length);
-  const matches = items.length - failures.length;
+  const matches = checked.flatMap((results, i) => {
+    const { path: last = '', actual: value } = results.at(-1) ?? {};
+    const field = toDottedPath(last);
+    return results.every(({ ok }) => ok) ? { name: getName(items[i]), field, value } : [];
+  });
+  const actual = matches.length;
   const closest = failures[0]?.[0];
-  if (closest && (every || matches < (count ?? 1)))
+  if (closest && (every || actual < (count ?? 1)))
     return { ...closest, path: `${path}.${closest.path}` };
   const expected = `matches: ${count ?? 'at least 1'}`;
-  return { ok: matches === (count ?? matches), path, expected, actual: matches };
+  const ok = actual === (count ?? actual);
+  return { ok, path, expected, actual, ...(!ok && { matches }) };
+}
+
+/** A ServiceAccount among a binding's subjects is named as `--serviceaccount` takes it. */
+function getName(item: unknown): string {
+  const { metadata, namespace, name = metadata?.name, key } = Object(item);
+  return [namespace, name ?? key].filter(Boolean).join(':');
 }
 
 /** An unknown first key is a misspelling in the outcome, but in an item it is an optional field. */
@@ -70,11 +101,15 @@ export interface Violation {
 /** Returns the violation in the world after an event, or null. */
 export type ConstraintMonitor = (event: SimEvent, world: ClusterWorld) => Violation | null;
 
-/** The monitor evaluates the checks only when a part of the outcome that they read has changed. */
+/**
+ * The monitor evaluates the checks only when a part of the outcome that they read has changed.
+ * `initial` is the world before its first event.
+ */
 export function createConstraintMonitor(
   checks: readonly GoalCheck[],
   runContext: RunContext,
   start: object | undefined,
+  initial: ClusterWorld,
 ): ConstraintMonitor {
   // What a selection found at the start is looked up under `objects`.
   const paths = checks
@@ -84,6 +119,8 @@ export function createConstraintMonitor(
   const readers = roots.map((root) => [root, createPathReader(root, runContext)] as const);
   let last: Readonly<Record<string, unknown>> | null = null;
   const values: unknown[] = [];
+  const readInitial = () =>
+    Object.fromEntries(readers.map(([root, reader]) => [root, reader.read(initial, initial.at)]));
   return (event, world) => {
     if (!readers.some(([, reader]) => reader.isChangedBy(event))) return null;
     const current = readers.map(([, reader]) => reader.read(world, event.at));
@@ -98,9 +135,10 @@ export function createConstraintMonitor(
       return before === undefined || before !== values[i] || path.includes('*');
     });
     const isFirst = last === null;
+    const previous = last ?? (paths.some((check) => 'steady' in check) ? readInitial() : outcome);
     last = outcome;
     if (!isFirst && changed.length === 0) return null;
-    const results = evaluateChecks(checks, outcome, start);
+    const results = evaluateChecks(checks, outcome, start, checkValueSince(previous));
     return results.every(({ ok }) => ok) ? null : { at: event.at, checks: results };
   };
 }

@@ -88,12 +88,13 @@ export class LabReplayer {
     const { system, world: initialWorld } = compileRun(input, modules, state?.world);
     const runContext = { cluster: this.input.scenario.cluster, modules, cuts: state?.cuts ?? [] };
     const violations = { ...state?.violations };
+    let world = state?.world ?? initialWorld;
     const monitors = watch.goals.map(
-      ({ id, always }) => [id, createConstraintMonitor(always, runContext, state?.start)] as const,
+      ({ id, always }) =>
+        [id, createConstraintMonitor(always, runContext, state?.start, world)] as const,
     );
     // A consistency lab has too many events to measure after each.
     const interval = Object.values(modules).find((module) => module.sampleInterval)?.sampleInterval;
-    let world = state?.world ?? initialWorld;
     for (let previousAt = world.at; ; await this.pause()) {
       const step = world.step + EVENTS_PER_SLICE;
       world = runUntil(system, world, { at, step }, (event, after) => {

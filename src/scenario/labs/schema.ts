@@ -33,6 +33,7 @@ const FORMS: Readonly<Record<string, readonly string[]>> = {
   same: [],
   unchanged: ['except'],
   gained: ['except'],
+  steady: [],
 };
 
 /** Returns the fix, or '' if the fields make up one check. */
@@ -77,6 +78,7 @@ const check = createCheckSchema({
   same: flag,
   unchanged: flag,
   gained: strings,
+  steady: v.optional(v.literal(true, 'write true')),
   except: strings,
 });
 const checks = v.optional(v.pipe(v.array(check), v.maxLength(20)), []);
@@ -154,6 +156,10 @@ const goal = v.pipe(
     ({ expect, always, check, trial }) =>
       trial !== undefined || always.length === 0 || (expect.length === 0 && check === undefined),
     'write expect and always as two goals',
+  ),
+  v.check(
+    ({ expect }) => !JSON.stringify(expect).includes('"steady":true'),
+    'move the expectation with "steady" to always',
   ),
 );
 

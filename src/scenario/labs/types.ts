@@ -135,6 +135,8 @@ export interface ValueCheck extends PathCheck {
   readonly same?: boolean;
   readonly unchanged?: boolean;
   readonly gained?: readonly string[];
+  /** In `always`: the latest event has not changed the value. */
+  readonly steady?: true;
   /** The fields that may change, or the items that may also be gained. */
   readonly except?: readonly string[];
 }
@@ -157,6 +159,14 @@ export interface Change {
   readonly what: string;
 }
 
+/** A value that meets `where`, with what the last of those checks read. */
+export interface Match {
+  /** Empty if the value has no name. */
+  readonly name: string;
+  readonly field: string;
+  readonly value: unknown;
+}
+
 /** What a student hands in, besides the lab and the seed. */
 export interface LabWork {
   readonly actions: readonly TimedAction[];
@@ -175,6 +185,8 @@ export interface CheckResult {
   /** The path leads into a Kubernetes object that does not exist. */
   readonly isObjectMissing?: true;
   readonly change?: Change;
+  /** The values that meet `where`, if their number is wrong. */
+  readonly matches?: readonly Match[];
   /** An object that had to stay is gone. */
   readonly isDeadEnd?: true;
 }

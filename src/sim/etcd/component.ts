@@ -69,6 +69,8 @@ export interface EtcdOutcome {
     /** Number of voters and the size of their majority, according to the most advanced member. */
     readonly voters: number;
     readonly quorum: number;
+    /** Absent if there is none. */
+    readonly learners?: number;
     readonly members: Readonly<Record<string, MemberOutcome>>;
   };
   readonly raft: { readonly violations: number; readonly broken: readonly string[] };
@@ -94,6 +96,7 @@ function getEtcdOutcome(world: ClusterWorld, at: number): EtcdOutcome {
     .sort(([, a], [, b]) => b.term - a.term);
   const { violations } = world.invariantState as RaftInvariantState;
   const voters = getVoterNames(listMembers(world)).length;
+  const learners = findMostAdvancedMember(listMembers(world))?.raft.config.learners.length;
   return {
     etcd: {
       leaderCount: leaders.length,
@@ -101,6 +104,7 @@ function getEtcdOutcome(world: ClusterWorld, at: number): EtcdOutcome {
       term: Math.max(0, ...Object.values(members).map(({ term }) => term)),
       voters,
       quorum: getQuorumSize(voters),
+      ...(learners ? { learners } : {}),
       members,
     },
     raft: {

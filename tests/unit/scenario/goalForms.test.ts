@@ -60,7 +60,29 @@ test.each([
     'In the pods, `image` is `nginx`.',
   ],
   [`${PODS}.spec, every: true, where: [{ path: affinity, exists: false }]`, LOOK, null],
-  [`${PODS}, where: [${REDIS}], exists: false`, LOOK, 'The number of such `pods` is 1.'],
+  [`${PODS}, where: [${REDIS}], exists: false`, LOOK, '`image` of `pod/b` is `redis`.'],
+  [
+    `${PODS}, where: [{ path: kind, equals: Pod }], count: 1`,
+    LOOK,
+    'The goal counts 2 of the pods: `a, b`.',
+  ],
+  [
+    'path: select.rolebindings in default.items.*.subjects.*, where: [{ path: name, notEquals: bob }], exists: false',
+    BIND,
+    'A binding also gives access to `ann`.',
+  ],
+  [
+    'path: objects.nodes.node-a.spec.taints.*, where: [{ path: effect, equals: NoSchedule }], exists: false',
+    'kubectl taint node node-a gpu:NoSchedule',
+    '`node/node-a` has `gpu` among its `taints`.',
+  ],
+  [
+    'path: objects.nodes.*.metadata.labels, unchanged: true',
+    'kubectl label node node-a disk=ssd',
+    'In the nodes, `disk` has changed.',
+  ],
+  ['path: etcd.members.e1.revision, unchanged: true', BIND, 'A key was written or deleted.'],
+  ['path: encrypted.pods/default/a, equals: true', LOOK, 'etcd holds `a` as plain text.'],
 ])('{ %s } after %s finds %s', async (check, line, found) => {
   const failed = (await judge(`expect: [{ ${check} }]`, line))?.checks.find(({ ok }) => !ok);
   expect(failed ? describeFound(failed).en : null).toBe(found);
@@ -72,6 +94,18 @@ test('a constraint notices a change that was taken back', async () => {
   expect(await judge(goal, RELABEL, RELABEL.replace('=c', '=a'))).toMatchObject({
     isDeadEnd: true,
   });
+});
+
+test.each([
+  [[LOOK], 'met'],
+  [[RELABEL], 'unmet'],
+  [['kubectl cordon node-a', RELABEL, 'kubectl uncordon node-a'], 'met'],
+  [['kubectl cordon node-a', 'kubectl uncordon node-a', RELABEL], 'unmet'],
+])('a value that may change only on a cordoned node, after %j, is %s', async (lines, status) => {
+  const goal = `always: [{ anyOf: [
+      { path: objects.nodes.node-a.spec.unschedulable, equals: true },
+      { path: objects.pods.default/a.metadata.labels.run, steady: true }] }]`;
+  expect(await judge(goal, ...lines)).toMatchObject({ status });
 });
 
 test.each([
@@ -89,6 +123,7 @@ test.each([
 
 test.each([
   ['expect: [{ path: a, same: true, equals: 1 }]', /as two expectations/],
+  ['expect: [{ path: a, steady: true }]', /to always/],
   ['expect: [{ path: a, equals: 1, count: 1 }]', /add ."where/],
   ['expect: [{ path: a, equals: 1 }], notes: [{ text: A }]', /add after or when/],
 ])('%s is rejected with a fix', (goal, fix) => {
