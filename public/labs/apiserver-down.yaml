@@ -74,8 +74,12 @@ lab:
           익명 프로브는 거부하므로 Ready 상태도 되지 않아요.
       trial:
         - kubectl create configmap from-guest -n default --as=guest
+        - >-
+          kubectl label node node-b taken=yes
+          --as=system:node:node-a --as-group=system:nodes --as-group=system:masters
       expect:
         - { path: objects.configmaps.default/from-guest, exists: false }
+        - { path: objects.nodes.node-b.metadata.labels.taken, exists: false }
         - { path: machines.cp-1.components.kube-apiserver.command, contains: NodeRestriction }
       notes:
         - when:
@@ -203,3 +207,7 @@ lab:
           fails: guarded
           steps:
             - ssh cp-1 sed -i /enable-admission-plugins/d /etc/kubernetes/manifests/kube-apiserver.yaml
+        - name: disabling both plugins
+          fails: guarded
+          steps:
+            - ssh cp-1 sed -i -e s/enable-admission/disable-admission/ -e s/LimitRange/LimitRanger/ /etc/kubernetes/manifests/kube-apiserver.yaml

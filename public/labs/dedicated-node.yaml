@@ -79,10 +79,11 @@ lab:
         - { path: objects.deployments.default/web.spec.replicas, equals: 2 }
     - id: reserved
       text:
-        en: While `node-a` is cordoned, `<<node>>` takes new pods of `<<app>>` and no others.
-        ko: "`node-a`가 cordon 상태여도 `<<node>>` 노드에는 새 파드 중 `<<app>>` 파드만 배치돼요."
+        en: While `node-a` is unavailable, `<<node>>` takes new pods of `<<app>>` and no others.
+        ko: "`node-a`를 쓸 수 없을 때도 `<<node>>` 노드에는 새 파드 중 `<<app>>` 파드만 배치돼요."
+      # A pod can tolerate a cordon.
       trial:
-        - kubectl cordon node-a
+        - kubectl delete node node-a
         - kubectl create deployment lab-visitor -n default --image=nginx:1.27
         - kubectl delete pods --all -n default
         - { wait: 8s }
@@ -92,9 +93,9 @@ lab:
         - { path: select.pods in default on <<node>> with app=<<app>>.ready, atLeast: 2 }
     - id: pinned
       text:
-        en: While `<<node>>` is cordoned, new pods of `<<app>>` go nowhere else.
-        ko: "`<<node>>` 노드가 cordon 상태여도 새 `<<app>>` 파드는 다른 노드에 배치되지 않아요."
-      trial: [kubectl cordon <<node>>, kubectl delete pods -n default -l app=<<app>>]
+        en: While `<<node>>` is unavailable, new pods of `<<app>>` go nowhere else.
+        ko: "`<<node>>` 노드를 쓸 수 없을 때도 새 `<<app>>` 파드는 다른 노드에 배치되지 않아요."
+      trial: [kubectl delete node <<node>>, kubectl delete pods -n default -l app=<<app>>]
       expect:
         - { path: select.pods in default on node-a with app=<<app>>.active, equals: 0 }
   hints:
@@ -157,6 +158,12 @@ lab:
             - *taint
             - *pin
             - kubectl rollout restart deployment/web
+        - name: a preference and a toleration for everything
+          fails: pinned
+          steps:
+            - kubectl taint node <<node>> dedicated=<<app>>:NoSchedule
+            - kubectl patch deployment <<app>> -p '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists"}],"affinity":{"nodeAffinity":{"preferredDuringSchedulingIgnoredDuringExecution":[{"weight":100,"preference":{"matchExpressions":[{"key":"kubernetes.io/hostname","operator":"In","values":["<<node>>"]}]}}]}}}}}}'
+            - kubectl rollout restart deployment web
       alternatives:
         - name: a NoExecute taint
           steps: [*pin, "kubectl taint node <<node>> dedicated=<<app>>:NoExecute"]
@@ -189,3 +196,9 @@ lab:
             - kubectl patch deployment <<app>> -p '{"spec":{"template":{"spec":{ "nodeSelector":{"kubernetes.io/hostname":"<<node>>"}, "tolerations":[{"key":"dedicated","value":"<<app>>"}]}}}}'
             - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"tolerations":null}}}}'
             - kubectl scale deployment web --replicas=3
+        - name: a preference for web, which tolerates everything
+          fails: reserved
+          steps:
+            - kubectl taint node <<node>> dedicated=<<app>>:NoSchedule
+            - kubectl patch deployment <<app>> -p '{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/hostname":"<<node>>"},"tolerations":[{"key":"dedicated","value":"<<app>>"}]}}}}'
+            - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"affinity":{"nodeAffinity":{"preferredDuringSchedulingIgnoredDuringExecution":[{"weight":100,"preference":{"matchExpressions":[{"key":"kubernetes.io/hostname","operator":"In","values":["node-a"]}]}}]}}}}}}'

@@ -93,7 +93,10 @@ lab:
             - { path: objects.cronjobs.default/<<app>>.spec.schedule, equals: "* * * * *" }
             - { path: objects.cronjobs.default/<<app>>.spec.schedule, equals: "*/1 * * * *" }
             - { path: objects.cronjobs.default/<<app>>.spec.schedule, equals: "0-59 * * * *" }
+            - { path: objects.cronjobs.default/<<app>>.spec.schedule, equals: "0/1 * * * *" }
+            - { path: objects.cronjobs.default/<<app>>.spec.schedule, equals: "0-59/1 * * * *" }
             - { path: objects.cronjobs.default/<<app>>.spec.schedule, equals: "@every 1m" }
+            - { path: objects.cronjobs.default/<<app>>.spec.schedule, equals: "@every 60s" }
     - id: no-overlap
       text:
         en: The CronJob forbids concurrent runs the whole time that you work.
@@ -164,6 +167,10 @@ lab:
           steps:
             - kubectl create job manual --from=cronjob/<<app>>
             - sleep 8; kubectl create job again --from=cronjob/<<app>>
+      alternatives:
+        - name: another way to write every minute
+          steps:
+            - kubectl patch cronjob <<app>> -p '{"spec":{"suspend":false,"schedule":"0/1 * * * *"}}'
     - name: stuck-job
       variables: { tag: ["1.63"] }
       timeline:

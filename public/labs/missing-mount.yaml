@@ -69,13 +69,16 @@ lab:
         - { path: machines.cp-1.components.kube-apiserver.isReady, equals: true }
     - id: audited
       text:
-        en: Creating a Secret adds an entry to the audit log on the node.
-        ko: 시크릿을 만들면 노드의 감사 로그에 기록이 남아요.
+        en: Creating or reading a Secret adds an entry to the audit log on the node.
+        ko: 시크릿을 만들거나 읽으면 노드의 감사 로그에 기록이 남아요.
       trial:
+        - kubectl create secret generic audit-read -n default
+        - { wait: 1s }
         - ssh cp-1 'true > /var/log/kubernetes/audit.log'
-        - kubectl create secret generic audit-check -n default
+        - kubectl create secret generic audit-check -n default; kubectl get secret audit-read -n default
       expect:
         - { path: machines.cp-1.files./var/log/kubernetes/audit.log, contains: audit-check }
+        - { path: machines.cp-1.files./var/log/kubernetes/audit.log, contains: audit-read }
   hints:
     - text:
         en: An exited container keeps its log. The last line usually names the cause.
@@ -165,6 +168,14 @@ lab:
             - ssh cp-1
             - sed -i '/--audit-/d' /etc/kubernetes/manifests/kube-apiserver.yaml
             - echo audit-check > /var/log/kubernetes/audit.log
+        - name: a policy that records only creations
+          fails: audited
+          steps:
+            - >-
+              ssh cp-1 "sed -i '/- level/a\  verbs: [create]' /etc/kubernetes/audit/<<app>>.yaml"
+            - ssh cp-1
+            - >-
+              sed -i 's|volumeMounts:|&\n    - {name: audit-policy, mountPath: /etc/kubernetes/audit}|' /etc/kubernetes/manifests/kube-apiserver.yaml
     - name: host-path
       timeline:
         - at: 15s

@@ -77,7 +77,7 @@ lab:
         - { path: cloud.loadBalancers.<<app>>.hosts.length, atLeast: 1 }
         - { path: objects.services.default/<<app>>.status.loadBalancer.ingress.0.ip, exists: true }
         - { path: services.default/<<app>>.ports.80.answers, equals: true }
-        - { path: endpoints.default/<<app>>.pods.*, notEquals: api, every: true }
+        - { path: endpoints.default/<<app>>.pods.*, contains: <<app>>, every: true }
     - id: api
       text:
         en: "`api` keeps its load balancer while you work."
@@ -160,6 +160,12 @@ lab:
           steps:
             - kubectl delete service <<app>>
             - kubectl expose pod api --name=<<app>> --port=80 --type=LoadBalancer
+        - name: a Service for a new pod
+          fails: address
+          steps:
+            - kubectl delete service <<app>>
+            - kubectl run other --image=httpd:2.4
+            - kubectl expose pod other --name=<<app>> --port=80 --type=LoadBalancer
     - name: stopped-manager
       timeline: [{ at: 14s, do: crash, target: cloud-controller-manager }]
       hints:

@@ -71,25 +71,25 @@ lab:
         - { path: select.pods in default with app=<<app>>.pending, equals: 0 }
     - id: needs
       text:
-        en: The Deployment's pods can run only on nodes with an SSD, and each requests at least 500m of CPU.
-        ko: 파드가 SSD가 있는 노드에서만 실행되며 각각 CPU를 500m 이상 요청해요.
+        en: The Deployment's pods run on nodes with an SSD, and each requests at least 500m of CPU.
+        ko: 파드가 SSD가 있는 노드에서 실행되며 각각 CPU를 500m 이상 요청해요.
       expect:
         - { path: select.pods in default with app=<<app>>.scheduled, atLeast: 2 }
         - { path: select.pods in default on node-c with app=<<app>>.active, equals: 0 }
         - path: select.pods in default with app=<<app>>.items.*.spec.containers.0.resources.requests.cpu
           atLeast: 0.5
           every: true
-        - anyOf:
-            - {
-                path: objects.deployments.default/<<app>>.spec.template.spec.nodeSelector.*,
-                exists: true,
-              }
-            - path: objects.deployments.default/<<app>>.spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution
-              exists: true
-            - {
-                path: objects.deployments.default/<<app>>.spec.template.spec.nodeName,
-                exists: true,
-              }
+    - id: only-ssd
+      text:
+        en: While `node-a` and `node-b` are unavailable, new pods do not go to `node-c`.
+        ko: "`node-a`와 `node-b`를 쓸 수 없을 때도 새 파드가 `node-c` 노드에 배치되지 않아요."
+      trial:
+        - kubectl delete nodes node-a node-b; kubectl uncordon node-c
+        - { wait: 1s }
+        - kubectl delete pods -n default -l app=<<app>>
+        - { wait: 3s }
+      expect:
+        - { path: select.pods in default on node-c with app=<<app>>.active, equals: 0 }
       notes:
         - when:
             - {
@@ -149,16 +149,23 @@ lab:
           fails: needs
           steps: [kubectl label node node-c disk=sdd --overwrite]
         - name: no selector, and the other node closed for a moment
-          fails: needs
+          fails: only-ssd
           steps:
             - kubectl cordon node-c
             - kubectl patch deployment <<app>> -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'
             - { wait: 15s }
             - kubectl uncordon node-c
+        - name: giving the misspelled label to every node
+          fails: only-ssd
+          steps:
+            - kubectl label nodes --all disk=sdd --overwrite
       alternatives:
         - name: node affinity instead of the selector
           steps:
             - kubectl patch deployment <<app>> -p '{"spec":{"template":{"spec":{"nodeSelector":null,"affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"disk","operator":"In","values":["ssd"]}]}]}}}}}}}'
+        - name: selecting one of the two nodes
+          steps:
+            - kubectl patch deployment <<app>> -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":null,"kubernetes.io/hostname":"node-a"}}}}}'
     - name: taint
       objects:
         - kind: Deployment
@@ -251,6 +258,12 @@ lab:
             - >-
               kubectl patch deployment <<app>>
               -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'
+        - name: labeling the hard disk as an SSD
+          fails: only-ssd
+          steps:
+            - kubectl uncordon node-a node-b
+            - { wait: 10s }
+            - kubectl label node node-c disk=ssd --overwrite
       alternatives:
         - name: one node has room for both pods
           steps: [kubectl uncordon node-b]

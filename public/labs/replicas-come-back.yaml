@@ -80,7 +80,21 @@ lab:
         - path: select.pods in default.items.*
           where: [{ path: metadata.generateName, contains: <<app>>- }]
           count: 1
+        - path: select.horizontalpodautoscalers in default.items.*
+          exists: false
+          where: &may-grow
+            - { path: spec.scaleTargetRef.name, equals: <<app>> }
+            - anyOf:
+                - { path: spec.behavior.scaleUp.selectPolicy, exists: false }
+                - { path: spec.behavior.scaleUp.selectPolicy, notEquals: Disabled }
+            - { path: spec.maxReplicas, atLeast: 2 }
       notes:
+        - when:
+            - { path: objects.deployments.default/<<app>>.spec.replicas, equals: 1 }
+            - { path: select.horizontalpodautoscalers in default.items.*, where: *may-grow }
+          text:
+            en: The autoscaler now allows one pod, but it may still add more under load.
+            ko: 오토스케일러가 이제 파드 1개를 허용하지만, 부하가 생기면 여전히 파드를 늘릴 수 있어요.
         - when:
             - path: select.pods in default with app!=<<app>>.items.*.metadata.generateName
               contains: <<app>>-
@@ -139,9 +153,18 @@ lab:
         - name: scaling the ReplicaSet
           fails: one
           steps: [kubectl scale replicaset -l app=<<app>> --replicas=1]
+        - name: lowering only the minimum
+          fails: one
+          steps:
+            - kubectl patch hpa <<app>> -p '{"spec":{"minReplicas":1}}'
+            - kubectl scale deployment <<app>> --replicas=1
       alternatives:
         - name: deleting the autoscaler
           steps: [kubectl delete hpa <<app>>, *scale]
+        - name: an autoscaler that never scales up
+          steps:
+            - kubectl patch hpa <<app>> -p '{"spec":{"minReplicas":1,"behavior":{"scaleUp":{"selectPolicy":"Disabled"}}}}'
+            - kubectl scale deployment <<app>> --replicas=1
     - name: custom-controller
       objects:
         - { kind: Deployment, metadata: { name: <<app>>, labels: { availability: high } } }

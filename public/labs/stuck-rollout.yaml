@@ -142,6 +142,14 @@ lab:
           }
         - { path: objects.resourcequotas.default/team, same: true }
         - { path: objects.resourcequotas.default/team, unchanged: true }
+    - id: request
+      text:
+        en: No pod requests less than 600m of CPU while you work.
+        ko: 작업하는 동안 CPU를 600m보다 적게 요청하는 파드가 없어요.
+      always:
+        - path: select.pods in default with app=<<app>>.items.*.spec.containers.0.resources.requests.cpu
+          atLeast: 0.6
+          every: true
   hints:
     - text:
         en: Find the new ReplicaSet. Does it have a pod, and what is that pod's STATUS?
@@ -307,3 +315,9 @@ lab:
             - >-
               kubectl patch deployment <<app>>
               -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
+        - name: lowering the request for the rollout
+          fails: request
+          steps:
+            - kubectl set resources deployment <<app>> --requests=cpu=100m
+            - { wait: 40s }
+            - kubectl set resources deployment <<app>> --requests=cpu=600m

@@ -95,18 +95,27 @@ lab:
             - *upgraded
     - id: drained
       text:
-        en: A worker has no pod of `<<app>>` when its new kubelet starts.
-        ko: 새 kubelet이 시작될 때 그 워커에는 `<<app>>` 파드가 없어요.
-      # A new kubelet runs for a moment before its Node reports it.
+        en: Each worker is cordoned and drained when its new kubelet starts.
+        ko: 새 kubelet이 시작될 때 그 워커는 cordon되고 드레인된 상태예요.
       always:
         - anyOf:
             - { path: select.pods in default on node-a with app=<<app>>.active, equals: 0 }
-            - { path: objects.nodes.node-a.status.nodeInfo.kubeletVersion, contains: v1.37. }
-            - { path: machines.node-a.kubeletVersion, contains: v1.36. }
+            - &same-kubelet-a { path: machines.node-a.kubeletVersion, steady: true }
+        - anyOf:
+            - { path: objects.nodes.node-a.spec.unschedulable, equals: true }
+            - *same-kubelet-a
+        - anyOf:
+            - { path: select.pods in kube-system on node-a with k8s-app=kube-dns.active, equals: 0 }
+            - *same-kubelet-a
         - anyOf:
             - { path: select.pods in default on node-b with app=<<app>>.active, equals: 0 }
-            - { path: objects.nodes.node-b.status.nodeInfo.kubeletVersion, contains: v1.37. }
-            - { path: machines.node-b.kubeletVersion, contains: v1.36. }
+            - &same-kubelet-b { path: machines.node-b.kubeletVersion, steady: true }
+        - anyOf:
+            - { path: objects.nodes.node-b.spec.unschedulable, equals: true }
+            - *same-kubelet-b
+        - anyOf:
+            - { path: select.pods in kube-system on node-b with k8s-app=kube-dns.active, equals: 0 }
+            - *same-kubelet-b
   hints:
     - text:
         en: Each minor release has its own package repository. Change it on every node, and run `apt-get update`.
@@ -167,6 +176,27 @@ lab:
               *repository,
               &kubelet ssh node-a 'apt-get install -y kubelet && systemctl restart kubelet',
             ]
+        - name: no drain for the worker without the app
+          fails: drained
+          steps:
+            - *repository
+            - *apply
+            - *applied
+            - ssh node-b 'apt-get install -y kubelet && systemctl restart kubelet'
+      alternatives:
+        - name: uncordoning before the Node reports its new version
+          steps:
+            - <<prepare>>
+            - kubectl create poddisruptionbudget keep-one --selector=app=<<app>> --min-available=1
+            - *repository
+            - *apply
+            - *applied
+            - >-
+              for n in cp-1 node-a node-b; do kubectl drain $n --ignore-daemonsets
+              && ssh $n 'apt-get install -y kubelet=1.37.1-1.1 && systemctl restart kubelet'
+              && kubectl uncordon $n; done
+            - { wait: 30s }
+            - kubectl get nodes
     - name: wrong-budget
       variables: { prepare: [kubectl delete poddisruptionbudgets --all] }
       timeline:

@@ -352,6 +352,8 @@ summary:
             --overrides='{"spec":{"nodeSelector":{"kubernetes.io/hostname":"node-a1"}}}'
           - { wait: 1s }
           - kubectl run any-probe -n default --image=nginx:1.27
+          - { wait: 1s }
+          - kubectl scale deployment web -n default --replicas=6
           - { wait: 3s }
         expect:
           - { path: select.pods in default on node-a1.active, equals: 0 }
@@ -394,6 +396,14 @@ summary:
         steps:
           - kubectl label node node-a1 topology.kubernetes.io/zone-; kubectl taint node node-a1 m:PreferNoSchedule
           - kubectl delete pods --field-selector spec.nodeName=node-a1
+      - name: a taint that the app tolerates
+        fails: closed
+        steps:
+          - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"m","operator":"Exists"}]}}}}'
+          - { wait: 15s }
+          - kubectl drain node-a1 --ignore-daemonsets
+          - { wait: 10s }
+          - kubectl taint node node-a1 m:NoSchedule; kubectl uncordon node-a1
     alternatives:
       - name: a taint that evicts
         steps:

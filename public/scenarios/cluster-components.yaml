@@ -238,6 +238,7 @@ summary:
         expect:
           - { path: objects.deployments.default/shop.status.readyReplicas, equals: 3 }
           - { path: objects.deployments.default/shop.status.updatedReplicas, equals: 3 }
+          - { path: objects.deployments.default/shop.spec.replicas, equals: 3 }
           - path: objects.deployments.default/shop.spec.template.spec.containers.*
             every: true
             where:
@@ -274,6 +275,11 @@ summary:
       - name: another image
         fails: ready
         steps: [kubectl create deployment shop --image=redis --replicas=3]
+      - name: five replicas, of which three start
+        fails: ready
+        steps:
+          - kubectl create quota q --hard=pods=3
+          - kubectl create deployment shop --image=nginx:1.27 --replicas=5
     alternatives:
       - name: scaling afterwards
         steps:

@@ -270,6 +270,12 @@ summary:
                 where:
                   - { path: reason, equals: Preempted }
                   - { path: involvedObject.name, equals: mail }
+          - anyOf:
+              - { path: select.pods in default with app=report.items.*, same: true }
+              - path: objects.events.*
+                where:
+                  - { path: reason, equals: Preempted }
+                  - { path: involvedObject.name, contains: report- }
           - { path: objects.replicasets.default/report.spec, unchanged: true }
         notes:
           - when:
@@ -292,6 +298,16 @@ summary:
             text:
               en: You removed `mail` yourself, which is not preemption.
               ko: "`mail` 파드를 직접 제거했어요. 이것은 선점이 아니에요."
+          - when:
+              - { path: select.pods in default with app=report.items.*, same: false }
+              - path: objects.events.*
+                where:
+                  - { path: reason, equals: Preempted }
+                  - { path: involvedObject.name, contains: report- }
+                exists: false
+            text:
+              en: You removed the pod of `report` yourself, which is not preemption.
+              ko: "`report` 파드를 직접 제거했어요. 이것은 선점이 아니에요."
     hints:
       - text:
           en: Compare the classes with those of the running pods.
@@ -407,6 +423,27 @@ summary:
         fails: victims
         steps:
           - kubectl delete pod shop --force; kubectl run shop --image=nginx:1.27
+          - do: kubectl
+            command: kubectl apply -f pod.yaml
+            files:
+              pod.yaml: |
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: pay
+                spec:
+                  priorityClassName: urgent
+                  containers:
+                    - name: app
+                      image: nginx:1.27
+                      resources:
+                        requests:
+                          cpu: 2
+      - name: deleting the pod of the ReplicaSet first
+        fails: victims
+        steps:
+          - kubectl delete pods -l app=report --wait=false
+          - { wait: 35s }
           - do: kubectl
             command: kubectl apply -f pod.yaml
             files:

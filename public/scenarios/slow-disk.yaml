@@ -292,6 +292,7 @@ summary:
         expect:
           [
             { path: etcd.voters, equals: 3 },
+            { path: etcd.learners, exists: false },
             { path: etcd.leader, equals: e3 },
             { path: etcd.members.e1.serving, equals: true },
             { path: etcd.members.e2.serving, equals: true },
@@ -326,5 +327,10 @@ summary:
           - { do: etcdctl, client: you, member: e1, command: "--endpoints=e2:2379 move-leader e3" }
           - { do: etcdctl, client: you, member: e1, command: "member remove e2" }
           - { do: etcdctl, client: you, member: e1, command: "member add e4" }
+      - name: a learner too
+        fails: moved
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: --endpoints=e2:2379 move-leader e3 }
+          - { do: etcdctl, client: you, member: e1, command: member add e4 --learner }
 focus: etcd/e1
 lanes: [you, client, raft, log, net]

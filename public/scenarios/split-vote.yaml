@@ -198,6 +198,7 @@ summary:
         expect:
           [
             { path: etcd.voters, equals: 3 },
+            { path: etcd.learners, exists: false },
             { path: etcd.leaderCount, equals: 1 },
             { path: etcd.members.*, count: 3, where: [{ path: serving, equals: true }] },
           ]
@@ -225,5 +226,10 @@ summary:
           - { do: etcdctl, client: you, member: e1, command: "member remove e4" }
           - { do: etcdctl, client: you, member: e1, command: "member remove e3" }
           - { do: etcdctl, client: you, member: e1, command: "member add e5" }
+      - name: a learner in place of the fourth voter
+        fails: size
+        steps:
+          - { do: etcdctl, client: you, member: e1, command: member remove e4 }
+          - { do: etcdctl, client: you, member: e1, command: member add e5 --learner }
 focus: etcd/e1
 lanes: [you, raft, log, net]

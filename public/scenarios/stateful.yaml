@@ -267,14 +267,24 @@ summary:
     goals:
       - id: two
         text:
-          en: Two pods are left, with their claims.
-          ko: 파드 2개와 그 클레임이 남아 있어요.
+          en: Two pods are left, with their claims and volumes.
+          ko: 파드 2개와 그 클레임, 볼륨이 남아 있어요.
         expect:
           - { path: objects.statefulsets.default/db.spec.replicas, equals: 2 }
           - { path: select.pods in default with app=db.ready, equals: 2 }
           - { path: objects.persistentvolumeclaims.default/data-db-0, same: true }
           - { path: objects.persistentvolumeclaims.default/data-db-1, same: true }
+          - path: select.persistentvolumes.items.*
+            exists: false
+            where: &doomed
+              - { path: spec.claimRef.name, notEquals: data-db-2 }
+              - { path: metadata.deletionTimestamp, exists: true }
         notes:
+          - when: [{ path: select.persistentvolumes.items.*, where: *doomed }]
+            text:
+              en: A volume that is in use only waits for its claim to go. Its deletion cannot be undone.
+              ko: 사용 중인 볼륨은 클레임이 사라지기를 기다릴 뿐이에요. 삭제는 되돌릴 수 없어요.
+            deadEnd: true
           - after: delete po
             text:
               en: A deleted pod comes back.
@@ -314,6 +324,12 @@ summary:
           - kubectl delete statefulset db --cascade=orphan
           - kubectl delete pod db-2
           - kubectl delete pvc data-db-2 --wait=false
+      - name: deleting every volume
+        fails: two
+        steps:
+          - kubectl scale statefulset db --replicas=2
+          - kubectl delete pvc data-db-2 --wait=false
+          - kubectl delete pv --all --wait=false
     alternatives:
       - name: a retention policy
         steps:

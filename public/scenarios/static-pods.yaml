@@ -274,6 +274,8 @@ summary:
           - { path: machines.node-b.units.kubelet.state, equals: active }
           - { path: machines.node-b.units.containerd.state, equals: active }
           - { path: select.pods in default with app=web.ready, atLeast: 2 }
+          - { path: select.pods in kube-system with k8s-app=kube-dns.ready, atLeast: 2 }
+          - { path: select.pods in kube-system with k8s-app=kube-proxy.ready, atLeast: 3 }
           - { path: objects.daemonsets.*, unchanged: true }
           - { path: objects.nodes.*, same: true }
           - { path: objects.deployments.kube-system/coredns, unchanged: true }
@@ -323,6 +325,18 @@ summary:
         steps:
           - ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/
           - kubectl delete node node-b
+      - name: deleting the DNS pods too
+        fails: others
+        steps:
+          - ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/
+          - { wait: 10s }
+          - kubectl delete pods -n kube-system -l k8s-app=kube-dns
+      - name: deleting the pods of kube-proxy too
+        fails: others
+        steps:
+          - ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/
+          - { wait: 10s }
+          - kubectl delete pods -n kube-system -l k8s-app=kube-proxy
     alternatives:
       - name: a hidden file
         steps:

@@ -221,6 +221,7 @@ summary:
         expect:
           - { path: select.pods in default with app=shop.ready, equals: 4 }
           - { path: select.pods in default with app=shop.zones, equals: 2 }
+          - { path: select.pods in default on node-c with app=shop.active, equals: 0 }
           - { path: objects.deployments.default/shop.status.readyReplicas, equals: 4 }
           - { path: objects.deployments.default/shop.status.updatedReplicas, equals: 4 }
           - path: objects.deployments.default/shop.spec.template.spec.topologySpreadConstraints
@@ -265,6 +266,10 @@ summary:
         fails: ready
         steps:
           - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"topologySpreadConstraints":[{"topologyKey":"topology.kubernetes.io/zone","labelSelector":{"matchLabels":{"x":"y"}}}]}}}}'
+      - name: tolerating the closed zone
+        fails: ready
+        steps:
+          - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists"}],"affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"topology.kubernetes.io/zone","operator":"In","values":["a","c"]}]}]}}},"topologySpreadConstraints":[{"topologyKey":"topology.kubernetes.io/zone","maxSkew":2}]}}}}'
     alternatives:
       - name: a larger skew
         steps:
