@@ -31,19 +31,15 @@ import { findRejections } from './obstacles';
 import { countMembers, findPolledObject, findUnfinishedWork, listStalls } from './stalls';
 import { isUserCall, type ObjectWrite } from './storageLog';
 import { getStore, StoreRequests } from './storeWork';
-
-const SECOND = 1_000_000;
-/** Work and status writes that need no timer of their own follow within this time. */
-const TRAILING_MICROS = 1.5 * SECOND;
-/** Covers an election, and a kubelet's next attempt to start a container. */
-const RETRY_MICROS = 12 * SECOND;
-/** Covers a Lease's expiry, and a pod's default grace period. */
-const STALL_MICROS = 35 * SECOND;
-/** Kubernetes takes up to a minute to notice a lost node. */
-const NODE_LOSS_MICROS = 70 * SECOND;
-/** The longest wait that is followed. A volume is detached by force after six minutes. */
-const WAIT_MICROS = 400 * SECOND;
-const MAX_EVENTS = 100_000;
+import {
+  MAX_EVENTS,
+  NODE_LOSS_MICROS,
+  RETRY_MICROS,
+  SECOND,
+  STALL_MICROS,
+  TRAILING_MICROS,
+  WAIT_MICROS,
+} from './traceLimits';
 
 /** The feed's summaries of replication and of refusals, which steps tell request by request. */
 const REPLACED_KINDS = /^(action|command|appended|entriesCommitted|committed|serving)$/;
