@@ -1,8 +1,8 @@
 /** ServiceAccount tokens: JWTs whose signature is a hash of the key and the payload. */
 
-import { encodeBase64Url } from '../apiserver/server/continueToken';
 import { canonicalJson } from '../kernel/json';
 import { sha256Hex } from '../kernel/sha256';
+import { encodeBase64Url } from '../text/bytes';
 
 /** The value of --service-account-issuer. Without --api-audiences it is also the server's audience. */
 export const TOKEN_ISSUER = 'https://kubernetes.default.svc';

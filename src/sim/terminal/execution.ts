@@ -189,7 +189,7 @@ function* runProgram(request: ProgramRequest, io: ToolIo, progress: Progress): P
 }
 
 /** Implements the `deletion` effect of kubectl's tasks with a watch. */
-function* withDeletionWatches(program: Program<number>): Program<number> {
+export function* withDeletionWatches(program: Program<number>): Program<number> {
   let step = program.next();
   while (!step.done) {
     const effect = step.value;

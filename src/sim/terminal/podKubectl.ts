@@ -1,10 +1,12 @@
 /** kubectl in a pod. Its requests travel the pod network, as curl's do. */
 
-import type { ClientConfig } from '../control-plane/kubeconfig';
+import { type ClientConfig, EMPTY_CONFIG } from '../control-plane/kubeconfig';
+import type { WatchedChange } from '../kube/api';
 import type { RequestOptions } from '../kube/client/apiClient';
-import type { KubeList } from '../kube/types';
+import type { KubeList, KubeObject } from '../kube/types';
 import { DEFAULT_KUBECONFIG } from '../kubectl/cli/kubeconfig';
-import { type ConsoleIo, runKubectl } from '../kubectl/cli/runKubectl';
+import type { ProgramEffect } from '../kubectl/cli/program';
+import { type ConsoleIo, findCommand, runKubectl } from '../kubectl/cli/runKubectl';
 import type { RequestResult } from '../kubectl/types';
 import type { Context } from '../shell/commands/context';
 import { readOptionFile } from '../shell/commands/httpOptions';
@@ -20,11 +22,13 @@ import { writeFile } from '../shell/files';
 import { UnsimulatedError } from '../shell/limits';
 import { getEnv } from '../shell/tasks';
 import { toResult } from './effects';
+import { withDeletionWatches } from './execution';
 
 const ACCOUNT_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
 /** client-go's limit for a dial. */
 const TIMEOUT_MICROS = 30_000_000;
-const DELETION_POLL_MICROS = 1_000_000;
+const POLL_MICROS = 1_000_000;
+const MAX_WAIT_MICROS = 120_000_000;
 
 /** Without a kubeconfig, client-go uses the pod's variables and its mounted token (rest.InClusterConfig). */
 function formatInClusterConfig(context: Context, env: ConsoleIo['env']): string | undefined {
@@ -79,58 +83,110 @@ function* send(
   return failure(` ${address}:${url.port}: ${cause}`);
 }
 
-/** Lists again and again, where the real one watches. */
-function* awaitDeletion(
-  context: Context,
-  config: ClientConfig,
-  watch: RequestOptions,
-): Exchange<RequestResult> {
-  const [path, query = ''] = watch.path.split('?');
-  const selector = query.split('&').find((part) => part.startsWith('fieldSelector='));
-  for (let delay = 0; ; delay = DELETION_POLL_MICROS) {
-    const result = yield* send(context, config, { ...watch, path: `${path}?${selector}` }, delay);
-    if (result.error !== '' || (result.body as KubeList).items.length === 0) return result;
-  }
+/** Stands for a watch by listing once a second. `objects` are those of the latest list. */
+interface Poll {
+  readonly request: RequestOptions;
+  objects: readonly KubeObject[];
 }
 
-function* run(context: Context): Exchange<number> {
-  const { run: shell, task, frame, resolve } = context;
+function openPoll(request: RequestOptions, latest: unknown): Poll {
+  const [path, query = ''] = request.path.split('?');
+  const selectors = query.split('&').filter((part) => /^(field|label)Selector=/.test(part));
+  const objects = (latest as Partial<KubeList> | null)?.items ?? [];
+  return { request: { ...request, path: `${path}?${selectors.join('&')}` }, objects };
+}
+
+function listChanges(poll: Poll, { items }: KubeList): WatchedChange[] {
+  const find = (list: readonly KubeObject[], { metadata }: KubeObject) =>
+    list.find((other) => other.metadata.uid === metadata.uid);
+  const before = poll.objects;
+  poll.objects = items;
+  return [
+    ...before.flatMap((object): WatchedChange[] =>
+      find(items, object) ? [] : [{ type: 'DELETED', object }],
+    ),
+    ...items.flatMap((object): WatchedChange[] => {
+      const version = find(before, object)?.metadata.resourceVersion;
+      return version === object.metadata.resourceVersion
+        ? []
+        : [{ type: version ? 'MODIFIED' : 'ADDED', object }];
+    }),
+  ];
+}
+
+function createIo(context: Context): Omit<ConsoleIo, 'now'> {
+  const { run: shell, task, frame, resolve, args, memory, out, err } = context;
   const env = getEnv(task, frame);
-  let config: ClientConfig | undefined;
-  const program = runKubectl(context.args, {
-    env,
-    resolve,
-    now: () => shell.machine.now / 1_000,
-    out: context.out,
-    err: context.err,
+  return {
+    ...{ env, resolve, out, err },
     files: () => [],
     read(path) {
-      if (path === '-')
-        throw new UnsimulatedError('standard input of kubectl in a pod', 'name a file');
-      const text = readOptionFile(context, path);
+      if (path === '-') return String(memory.input ?? '');
+      const isDefault = path === DEFAULT_KUBECONFIG && args[0] !== 'config';
       return (
-        text ?? (path === DEFAULT_KUBECONFIG ? formatInClusterConfig(context, env) : undefined)
+        readOptionFile(context, path) ??
+        (isDefault ? formatInClusterConfig(context, env) : undefined)
       );
     },
     write: (path, text) => writeFile(shell, resolve(path), text ?? '', false),
+    markEndless() {
+      throw new UnsimulatedError('kubectl --watch or --follow in a pod');
+    },
+  };
+}
+
+function* run(context: Context): Exchange<number> {
+  if (/^(proxy|port-forward)$/.test(findCommand(context.args)?.command.name ?? ''))
+    throw new UnsimulatedError('kubectl proxy or port-forward in a pod');
+  // Each turn runs the command from its start, so its clock counts only its own waits.
+  const clock = { waited: 0, due: 0 };
+  let config = EMPTY_CONFIG;
+  let poll: Poll | undefined;
+  let latest: unknown = null;
+  const program = runKubectl(context.args, {
+    ...createIo(context),
+    now: () => (Number(context.memory.startedAt) + clock.waited) / 1_000,
     setConfig(chosen) {
       config = chosen;
     },
   });
-  let [step, delay] = [program.next(), 0];
-  while (!step.done) {
-    const effect = step.value;
-    if (effect.kind === 'pause' && !effect.isEndless) {
-      delay += effect.after;
-      step = program.next(toResult('silence'));
-    } else if (config && effect.kind === 'deletion')
-      step = program.next(yield* awaitDeletion(context, config, effect.request));
-    else if (config && effect.kind === 'request') {
-      step = program.next(yield* send(context, config, effect.request, delay));
-      delay = 0;
-    } else throw new UnsimulatedError('a kubectl in a pod that watches or streams');
+  const wait = (time: number) =>
+    Object.assign(clock, { waited: clock.waited + time, due: clock.due + time });
+  function* ask(request: RequestOptions): Exchange<RequestResult> {
+    const result = yield* send(context, config, request, clock.due);
+    clock.due = 0;
+    latest = result.body;
+    return result;
   }
+  function* awaitChanges(
+    open: Poll,
+    within: number | null,
+  ): Exchange<readonly WatchedChange[] | string> {
+    for (let left = within ?? Infinity; left > 0; left -= POLL_MICROS) {
+      if (clock.waited > MAX_WAIT_MICROS)
+        throw new UnsimulatedError('a kubectl in a pod that waits for more than two minutes');
+      wait(POLL_MICROS);
+      const { error, body } = yield* ask(open.request);
+      const changes = error === '' ? listChanges(open, body as KubeList) : 'closed';
+      if (changes.length > 0) return changes;
+    }
+    return 'silence';
+  }
+  function* perform(effect: ProgramEffect): Exchange<RequestResult> {
+    if (effect.kind === 'request') return yield* ask(effect.request);
+    if (effect.kind === 'changes' && poll)
+      return toResult(yield* awaitChanges(poll, effect.within));
+    if (effect.kind === 'pause') wait(effect.after);
+    else if (effect.kind === 'open') poll = openPoll(effect.request, latest);
+    else throw new UnsimulatedError('this kubectl command in a pod');
+    return toResult('silence');
+  }
+  const whole = withDeletionWatches(program);
+  let step = whole.next();
+  while (!step.done) step = whole.next(yield* perform(step.value));
   return step.value;
 }
 
-export const podKubectl = defineNetworkTool(run);
+export const podKubectl = defineNetworkTool(run, {
+  readsInput: (args) => args.some((arg) => /^(-|-f-|-\S+=-)$/.test(arg)),
+});

@@ -35,3 +35,12 @@ export function toBytes(text: string): Uint8Array {
 export function fromBytes(bytes: Uint8Array): string {
   return fromByteString(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
 }
+
+/** Escapes what is not ASCII, such as the name of an RBAC object, because `btoa` takes only bytes. */
+export function encodeBase64Url(json: string): string {
+  const ascii = json.replace(
+    /[^ -~]/g,
+    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+  return btoa(ascii).replace(/=+$/, '').replaceAll('+', '-').replaceAll('/', '_');
+}

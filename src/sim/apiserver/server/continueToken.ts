@@ -1,5 +1,6 @@
 /** The token with which a list asks for its next page (apiserver storage/continue.go). */
 
+import { encodeBase64Url } from '../../text/bytes';
 import { parseBody } from './bodyText';
 import { getGoJsonTypeName } from './decoding';
 
@@ -54,13 +55,4 @@ function findTypeError(token: NonNullable<unknown>): string {
     return `${shown} into Go struct field continueToken.${name} of type ${type}`;
   }
   return '';
-}
-
-/** Escapes what is not ASCII, such as the name of an RBAC object, because `btoa` takes only bytes. */
-export function encodeBase64Url(json: string): string {
-  const ascii = json.replace(
-    /[^ -~]/g,
-    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
-  return btoa(ascii).replace(/=+$/, '').replaceAll('+', '-').replaceAll('/', '_');
 }

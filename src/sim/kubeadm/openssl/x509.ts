@@ -25,7 +25,7 @@ import {
   toNumber,
   writeOutput,
 } from './command';
-import { getSetting, type KeyIds, loadConfig, readExtensions } from './config';
+import { getSetting, type KeyIds, loadConfig, parseSubject, readExtensions } from './config';
 import { formatModulus } from './keys';
 import { formatCertificateText, formatExtensions, formatName, formatTime } from './print';
 
@@ -117,12 +117,28 @@ export function sign(
   });
 }
 
+/** With `-new`, the options stand for the request. */
+function readRequest(call: Call): SigningRequest {
+  const { io, options } = call;
+  if (options.has('new')) {
+    const subject =
+      options.get('subj') ?? fail('The -new option requires a subject to be set using -subj');
+    return {
+      subject: parseSubject(io, subject),
+      keyId: loadKey(io, options.get('key') ?? options.get('signkey')),
+      extensions: {},
+    };
+  }
+  const request = loadRequest(call, 'certificate request input');
+  io.err(`Certificate request self-signature ok\nsubject=${formatName(request.subject)}\n`);
+  return request;
+}
+
 function signInput(call: Call): Certificate {
   const { io, options } = call;
   const path = options.get('extfile');
   const config = path === undefined ? null : loadConfig(io, path);
-  const request = loadRequest(call, 'certificate request input');
-  io.err(`Certificate request self-signature ok\nsubject=${formatName(request.subject)}\n`);
+  const request = readRequest(call);
   // The file is opened before the CA is read, so a failure leaves it empty.
   writeOutput(call, options.get('out'), '');
   const authority = loadAuthority(call);
@@ -143,14 +159,15 @@ function signInput(call: Call): Certificate {
 }
 
 const x509: OpensslCommand = {
-  options: `${Object.keys(PRINTERS).join(' ').replace(/ext$/, 'ext=')} in= out= noout checkend= req CA= CAkey= CAcreateserial CAserial= set_serial= signkey= key= days= extfile= extensions= copy_extensions= sha256 sha512`,
+  options: `${Object.keys(PRINTERS).join(' ').replace(/ext$/, 'ext=')} in= out= noout checkend= req new subj= CA= CAkey= CAcreateserial CAserial= set_serial= signkey= key= days= extfile= extensions= copy_extensions= sha256 sha512`,
   run(call) {
     const { io, options } = call;
     const seconds = toNumber(call, options.get('checkend') ?? '0');
-    const certificate = options.has('req')
-      ? signInput(call)
-      : loadCertificate(io, options.get('in'));
-    if (!options.has('req') && ['CA', 'signkey', 'key'].some((name) => options.has(name)))
+    const isSigning = options.has('req') || options.has('new');
+    if (options.has('subj') && !options.has('new'))
+      throw new UnsimulatedError('openssl x509 -subj without -new');
+    const certificate = isSigning ? signInput(call) : loadCertificate(io, options.get('in'));
+    if (!isSigning && ['CA', 'signkey', 'key'].some((name) => options.has(name)))
       throw new UnsimulatedError('signing a certificate again', 'sign a request, with -req');
     writeCertificate(call, certificate);
     if (!options.has('checkend')) return 0;

@@ -13,7 +13,8 @@ const KNOWN_PATHS = /^\/(tmp|dev)\/|^\/(usr\/)?bin\/(ba|da|a)?sh$/;
 /** Where an image from the catalog has files that its record does not list. */
 const SYSTEM_PATHS = /^\/(usr|etc|var|opt|lib|run|s?bin)\/|^\/[^/]+\.sh$/;
 /** Tools of the base images that often run until they are stopped. */
-const LASTING_TOOLS = /^(nc|top|watch|crond|syslogd|dd|ping|perl|\/dev\/(zero|u?random))( |$)/;
+const LASTING_TOOLS =
+  /^(kubectl proxy|nc|top|watch|crond|syslogd|dd|ping|perl|\/dev\/(zero|u?random))( |$)/;
 const NOT_FOUND = /No such file|not found|can't (cd|open)|cannot open/;
 
 /**

@@ -2,7 +2,7 @@
 
 import { loadKeyPair, parseCertificates } from '../../kubeadm/pki/certificates';
 import { findEntry, readFile } from '../files';
-import { CommandError, UnsimulatedError } from '../limits';
+import { CommandError } from '../limits';
 import { getEnv } from '../tasks';
 import type { HttpClient } from '../types';
 import type { Context } from './context';
@@ -33,8 +33,10 @@ function readCurlBody(context: Context, options: Options): string | undefined {
   const parts = CURL_BODY_OPTIONS.flatMap((option) =>
     options.getAll(option).map((value) => {
       if (option === 'data-raw' || !value.startsWith('@')) return value;
-      if (value === '@-') throw new UnsimulatedError('a body from standard input', 'write @FILE');
-      const text = readOptionFile(context, value.slice(1));
+      const text =
+        value === '@-'
+          ? String(context.memory.input ?? '')
+          : readOptionFile(context, value.slice(1));
       if (text === undefined) throw new CommandError(`Failed to open ${value.slice(1)}`, 26);
       return option === 'd' ? text.replace(/[\r\n]/g, '') : text;
     }),

@@ -156,10 +156,13 @@ function* ping(context: Context): Exchange<number> {
 }
 
 export const NETWORK_COMMANDS: Readonly<Record<string, Command>> = {
-  curl: defineNetworkTool(curl, saveAssumedDownload),
+  curl: defineNetworkTool(curl, {
+    onAssumed: saveAssumedDownload,
+    readsInput: (args) => args.some((arg) => /^(-d)?@-$/.test(arg)),
+  }),
   getent: defineNetworkTool(getent),
   nc: defineNetworkTool(netcat),
   nslookup: defineNetworkTool(nslookup),
   ping: defineNetworkTool(ping),
-  wget: defineNetworkTool(wget, saveAssumedDownload),
+  wget: defineNetworkTool(wget, { onAssumed: saveAssumedDownload }),
 };

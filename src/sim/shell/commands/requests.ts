@@ -1,23 +1,35 @@
 /** What the network tools share: waiting for replies, names and URLs. */
 
-import { UnsimulatedError } from '../limits';
-import { reportUnsimulated, sendRequest } from '../tasks';
+import { checkLength, UnsimulatedError } from '../limits';
+import { readInput, reportUnsimulated, sendRequest } from '../tasks';
 import type { NetworkReply, NetworkRequest } from '../types';
 import type { Command, Context } from './context';
 
 export type Exchange<Result> = Generator<NetworkRequest, Result, NetworkReply>;
 
+interface ToolHooks {
+  /** Runs if a request is not simulated and the command is assumed to succeed. */
+  onAssumed?(context: Context, reason: string): void;
+  /** Whether all of standard input is needed first. The tool finds it in `memory.input`. */
+  readsInput?(args: readonly string[]): boolean;
+}
+
 /**
  * Makes a command of a generator. A generator is not plain data, so each turn runs it from the
- * start with the replies so far, and drops the text that earlier turns have printed. `onAssumed`
- * runs if a request is not simulated and the command is assumed to succeed.
+ * start with the replies so far, and drops the text that earlier turns have printed.
  */
 export function defineNetworkTool(
   tool: (context: Context) => Exchange<number>,
-  onAssumed?: (context: Context, reason: string) => void,
+  { onAssumed, readsInput }: ToolHooks = {},
 ): Command {
   return (context) => {
     const { run, frame, memory } = context;
+    if (memory.startedAt === undefined && readsInput?.(context.args)) {
+      const text = readInput(run, context.task, 'lines');
+      memory.input = `${memory.input ?? ''}${text ?? ''}`;
+      checkLength(memory.input.length);
+      if (text !== '') return { kind: 'input' };
+    }
     memory.startedAt ??= run.machine.now;
     let isLive = frame.replies.length === 0;
     const exchange = tool({

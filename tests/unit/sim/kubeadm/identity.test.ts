@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { describeIdentity } from '../../../../src/explain/request/identityLines';
+import type { RequestTrace } from '../../../../src/sim/apiserver/traceBuilder';
 import { bootCluster, openSession } from '../terminal/session';
 import { MANIFESTS, PKI } from './cluster';
 
@@ -128,6 +130,29 @@ test('curl logs in with a certificate, and fails as the real one does', () => {
   );
 });
 
+test('the authentication stage says what the server read', () => {
+  const trace = {
+    identity: {
+      by: 'certificate',
+      user: { name: 'jane', groups: ['dev', 'system:authenticated'] },
+      error: '',
+    },
+    clientCertificate: {
+      commonName: 'jane',
+      organizations: ['dev'],
+      issuer: 'kubernetes',
+      notAfter: 0,
+    },
+  } as unknown as RequestTrace;
+  expect(describeIdentity(trace, 'en')?.lines.map(({ text, tag }) => `${tag}: ${text}`)).toEqual([
+    'user: CN = jane',
+    'group: O = dev',
+    'signer: Issuer: CN = kubernetes',
+    'expiry: Not After: 1970-01-01T00:00:00Z',
+    'added: system:authenticated',
+  ]);
+});
+
 test('a token Secret is filled, and its token lasts as long as the Secret and the account', () => {
   const { type, fail } = open();
   const create = (name: string, account: string) =>
@@ -201,6 +226,12 @@ describe.each([undefined, { nodes: 1 }])('a pod (%j)', (cluster) => {
         `${AS_BOT} --command -- sh -c 'kubectl delete pod a && kubectl get pods -o name'`,
       ),
     ).toMatch(/^pod "a" deleted.*\npod\/b\nSucceeded$/);
+    const script =
+      'kubectl create deploy w --image=nginx --dry-run=client -o yaml | kubectl apply -f - && kubectl rollout status deploy/w';
+    expect(runPod('d', `${AS_BOT} --command -- sh -c '${script}'`)).toMatch(
+      /successfully rolled out\nSucceeded$/,
+    );
+    expect(runPod('e', '-- proxy')).toMatch(/not simulated.*Running$/s);
     expect(
       runPod('c', `--overrides='{"spec":{"automountServiceAccountToken":false}}' -- get pods`),
     ).toContain('localhost:8080 was refused');
