@@ -26,7 +26,7 @@ import { CommandScope } from './commandScope';
 import { continuesCommand, REQUEST_GAP_MICROS } from './findCommand';
 import { summarizeKubeadm } from './kubeadmWork';
 import { LeaseEffects } from './leaseWork';
-import { createMachineWork, MachineEffects } from './machineWork';
+import { createMachineWork, MachineEffects, mayBeOfLine } from './machineWork';
 import { findRejections } from './obstacles';
 import { countMembers, findPolledObject, findUnfinishedWork, listStalls } from './stalls';
 import { isUserCall, type ObjectWrite } from './storageLog';
@@ -295,15 +295,6 @@ export class CommandTrace {
     }
   }
 
-  /** A program in the foreground runs beside later lines, whose work is not its own. */
-  private mayBeOwnLine({ id, to, body }: SimEvent): boolean {
-    const [delivery] = this.deliveries;
-    if (to !== delivery?.to) return false;
-    if (body.type === 'TYPE') return id === delivery.id;
-    const line = delivery.notes.find(({ data }) => 'number' in data)?.data.number;
-    return body.type !== 'FOR_LINE' || ('number' in body && body.number === line);
-  }
-
   private endsLine({ to, notes }: SimEvent): boolean {
     if (to !== this.deliveries[0]?.to) return false;
     return notes.some(({ reason, data }) => reason === 'ended' && data.number === this.lineNumber);
@@ -488,7 +479,7 @@ export class CommandTrace {
       event,
       activity,
       scope.has(event.id) ||
-        (this.isClientRunning && this.machines.isActive && this.mayBeOwnLine(event)),
+        (this.isClientRunning && this.machines.isActive && mayBeOfLine(event, this.deliveries[0])),
     );
     // A process that another command has started does that command's work.
     if (isOwn === false && /^(containerStarted|leaseAcquired)$/.test(kind))

@@ -147,6 +147,14 @@ export class MachineEffects {
   }
 }
 
+/** A program in the foreground runs beside later lines, whose work is not its own. */
+export function mayBeOfLine({ id, to, body }: SimEvent, delivery: SimEvent | undefined): boolean {
+  if (to !== delivery?.to) return false;
+  if (body.type === 'TYPE') return id === delivery.id;
+  const line = delivery.notes.find(({ data }) => 'number' in data)?.data.number;
+  return body.type !== 'FOR_LINE' || ('number' in body && body.number === line);
+}
+
 /** An upgrade replaces one component after another, and each that comes up is one step. */
 function foldReplacements(all: readonly Work[]): readonly Work[] {
   const find = (kind: ActivityKind, { activity: { latest } }: Work) =>
