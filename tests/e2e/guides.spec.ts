@@ -12,7 +12,7 @@ const HANDOUT = `# Who creates the pods?
 
 The API server only **stores** what you ask for. List the nodes with \`kubectl get nodes\`{{exec}}.
 
-${fence('console', '$ kubectl create deployment web \\\n    --image=nginx --replicas=2\ndeployment.apps/web created')}
+${fence('bash', 'kubectl create deployment web \\\n    --image=nginx --replicas=2\ndeployment.apps/web created')}
 
 ${fence('bash check', '# Deployment `web` exists\nkubectl get deployment web')}
 
