@@ -105,6 +105,7 @@ test('a handout runs in parts, keeps its work, is tested and becomes homework', 
 test('in a talk, the clicker turns the parts and plays each command', async ({ cold: page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await choose(page, { 'week3.md': HANDOUT });
+  await page.locator('.guide').waitFor();
   await chooseFromMenu(page, 'More', 'Add to talk', 'Added');
   await press(page, 'Present');
   const [title, entries] = [page.locator('.guide h2'), page.locator('.tty-entry')];
