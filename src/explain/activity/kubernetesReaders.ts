@@ -223,6 +223,11 @@ export const KUBERNETES_READERS: Readonly<Record<string, NoteReader>> = {
   printed(data, ctx) {
     const message = String(data.line);
     if (data.isError !== true || message.startsWith('Warning')) return;
+    // Programs such as openssl report their success on standard error.
+    const end = ctx.event.notes.find(
+      (note) => note.reason === 'ended' && note.data.number === data.number,
+    );
+    if (end?.data.exit === 0) return;
     if (ctx.set('kubectl error', { number: Number(data.number) }))
       report(ctx, data, 'commandFailed', { values: { message }, ...ctx.get('program') });
   },

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { type Command, runCommands } from '../../support/stepRuns';
+
+test('a line that succeeds has not failed, whatever it writes to standard error', () => {
+  const lines = ['echo done >&2', 'cat missing'];
+  const history = runCommands(
+    { nodes: 1 },
+    lines.map((command): Command => [{ do: 'kubectl', command }, 2]),
+  );
+  history.activity.scan(history);
+  const failures = history.activity.entries.filter(
+    (entry) => entry.activity.kind === 'commandFailed',
+  );
+  expect(failures.map((entry) => entry.activity.values?.message)).toEqual([
+    'cat: missing: No such file or directory',
+  ]);
+});
