@@ -54,7 +54,13 @@ test.each([
   [15, { nodes: 100, etcd: { batch: false } }, false],
 ])('in a document of engine %i, the cluster %j is batched: %s', (engine, cluster, expected) => {
   const metadata = { name: 'a', title: 'A' };
-  const read = readDocument({ apiVersion: 'orrery/v1', kind: 'Scenario', engine, metadata, cluster });
+  const read = readDocument({
+    apiVersion: 'orrery/v1',
+    kind: 'Scenario',
+    engine,
+    metadata,
+    cluster,
+  });
   if (!('scenario' in read)) expect.fail(JSON.stringify(read));
   expect(read.scenario.cluster.etcd.batch === true).toBe(expected);
 });
