@@ -12,6 +12,7 @@ import {
   useRef,
   useState,
 } from 'react';
+import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { listCodeBlocks, parseGuideText } from '../../scenario/guides/markdown';
@@ -116,7 +117,8 @@ export default function GuidePane(props: Props) {
     // After a part's last command, the class sees its checks.
     if (block !== undefined || goals.length === 0) return false;
     scrollIntoTask(root.current?.querySelector('.labs-goals') ?? null);
-    slide?.onChange(true);
+    // A press that is already waiting must find the text open.
+    flushSync(() => slide?.onChange(true));
     return true;
   }
   useImperativeHandle(
