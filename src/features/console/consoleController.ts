@@ -325,6 +325,7 @@ export function saveKubectlEdit(orrery: Orrery, command: string, opened: string,
 /** One plain command on the workstation is an `etcdctl` action, as in the lessons' tasks. */
 async function needsShell(orrery: Orrery, line: ConsoleLine): Promise<boolean> {
   const kube = orrery.store.getState().run?.input.scenario.cluster.kube;
+  if (kube?.controlPlane?.terminal !== undefined) return true;
   if (hasShellSyntax(line) || (kube?.controlPlane && /\bsnapshot\b/.test(line.command)))
     return true;
   const last = (await queryTranscript(orrery)).findLast(({ sessionNames }) => sessionNames);
