@@ -29,6 +29,14 @@ const KUBECONFIGS = 'admin super-admin kubelet bootstrap-kubelet controller-mana
   .split(' ')
   .map((name) => `${KUBERNETES_DIR}/${name}.conf`);
 
+interface ResetContext extends Context {
+  /**
+   * Directories that cleanup-node empties once the containers are gone, so that no warning says that
+   * etcd runs on without its data. Null if that phase does not follow.
+   */
+  readonly lateDirectories: string[] | null;
+}
+
 /** A reset goes on after any failure. Returns undefined after the warning. */
 function* attempt<T>(ctx: Context, warn: (error: string) => string, step: () => Program<T>) {
   try {
@@ -53,7 +61,7 @@ function* readCluster(ctx: Context): Program<{ client: Client; config: ClusterCo
   return { client, config: (yield* fetchConfiguration(ctx, client, 'reset', context)).config };
 }
 
-function* removeEtcdMember(ctx: Context): Program {
+function* removeEtcdMember(ctx: ResetContext): Program {
   const { io, print } = ctx;
   const manifest = io.read(getManifestPath('etcd'));
   if (manifest === undefined) return;
@@ -69,7 +77,8 @@ function* removeEtcdMember(ctx: Context): Program {
   const directory =
     cluster?.config.etcdDataDir ?? /path: (\S+)\s+type: \S+\s+name: etcd-data/.exec(manifest)?.[1];
   if (directory === undefined) return;
-  emptyDirectory(ctx, directory);
+  if (ctx.lateDirectories) ctx.lateDirectories.push(directory);
+  else emptyDirectory(ctx, directory);
   print(`[reset] Deleted contents of the etcd data directory: ${directory}`);
 }
 
@@ -81,7 +90,7 @@ function* forgetEtcdData({ machine }: Context): Program {
   if (hasRun) yield* callEntity(id, wipe);
 }
 
-function* cleanUpNode(ctx: Context): Program {
+function* cleanUpNode(ctx: ResetContext): Program {
   const { io, print, options } = ctx;
   print(
     '[reset] Stopping the kubelet service',
@@ -101,7 +110,7 @@ function* cleanUpNode(ctx: Context): Program {
     io.resolve(options.get('cert-dir') || PKI_DIR),
     ...(isEnabled(ctx, 'cleanup-tmp-dir') ? [`${KUBERNETES_DIR}/tmp`] : []),
   ];
-  for (const path of directories) emptyDirectory(ctx, path);
+  for (const path of [...(ctx.lateDirectories ?? []), ...directories]) emptyDirectory(ctx, path);
   for (const path of KUBECONFIGS) io.putEntry(path, null);
   print(
     `[reset] Deleting contents of directories: [${directories.join(' ')}]`,
@@ -121,7 +130,7 @@ function askForConsent(ctx: Context): undefined {
   ctx.print('[preflight] Running pre-flight checks');
 }
 
-export const RESET_COMMANDS = defineWorkflow<Context>({
+export const RESET_COMMANDS = defineWorkflow<ResetContext>({
   name: 'reset',
   description: 'Undo init or join on this machine',
   flags:
@@ -132,7 +141,11 @@ export const RESET_COMMANDS = defineWorkflow<Context>({
     { name: 'remove-etcd-member', run: removeEtcdMember },
     { name: 'cleanup-node', run: cleanUpNode },
   ],
-  prepare: (ctx) => ({ ...ctx, skippedPhases: getList(ctx, 'skip-phases') }),
+  prepare(ctx, isWhole) {
+    const skippedPhases = getList(ctx, 'skip-phases');
+    const cleansUp = isWhole && !skippedPhases.includes('cleanup-node');
+    return { ...ctx, skippedPhases, lateDirectories: cleansUp ? [] : null };
+  },
   finish({ print }): undefined {
     print(`
 The reset process does not perform cleanup of CNI plugin configuration,

@@ -211,7 +211,8 @@ test('a built cluster is upgraded, and built again after a reset', async () => {
   await ok('kubeadm kubeconfig user --client-name jane --org dev > jane.conf');
   expect(await ok('kubectl --kubeconfig jane.conf auth whoami')).toMatch(/jane.*dev/s);
   expect(await fails('kubeadm init')).toContain('/var/lib/etcd is not empty');
-  await ok('cp /etc/kubernetes/admin.conf old.conf; kubeadm reset -f; ssh node01 kubeadm reset -f');
+  await ok('cp /etc/kubernetes/admin.conf old.conf');
+  expect(await ok('kubeadm reset -f; ssh node01 kubeadm reset -f')).not.toContain('keeps running');
   expect(run.getValue('pods.total')).toBe(0);
   await ok('kubeadm init --apiserver-bind-port 7443');
   expect(await fails('kubectl --kubeconfig old.conf get nodes')).toContain('unknown authority');
