@@ -65,12 +65,15 @@ function formatStatus(machine: MachineState, name: string, count: number, io: To
       : `(code=exited, status=${formatExitStatus(exitCode ?? 0)})`;
   const [description, docs] = [readDescription(unit), readDescription(unit, 'Documentation')];
   const time = `${formatDate('%a %F %T UTC', io.kube.epoch + since)}; ${formatAge(getRunTime(io) - since)} ago`;
-  const result = state === 'activating' || state === 'failed' ? ' (Result: exit-code)' : '';
+  const cause = exitCode === SIGKILL_EXIT_CODE ? 'signal' : 'exit-code';
+  const result = state === 'activating' || state === 'failed' ? ` (Result: ${cause})` : '';
+  const substate = state === 'failed' ? '' : ` (${SUBSTATES[state]})`;
+  const mark = { active: '●', activating: '●', inactive: '○', failed: '×' }[state];
   const lines = [
-    `${state === 'inactive' ? '○' : '●'} ${name}.service${description && ` - ${description}`}`,
+    `${mark} ${name}.service${description && ` - ${description}`}`,
     field('Loaded', `loaded (${file}; ${isEnabled ? 'enabled' : 'disabled'}; preset: enabled)`),
     ...dropIns.flatMap((path) => [field('Drop-In', getParent(path)), branch(getBaseName(path))]),
-    field('Active', `${state} (${SUBSTATES[state]})${result} since ${time}`),
+    field('Active', `${state}${substate}${result} since ${time}`),
     ...(docs === '' ? [] : [field('Docs', docs)]),
   ];
   if (state === 'active')

@@ -138,6 +138,14 @@ describe("a unit of the user's", () => {
       new RegExp(`^failed\n[^]*${line}`),
     );
   });
+
+  test('that was killed has failed by a signal', () => {
+    const { sh } = openEmptyMachines();
+    sh(`${writeUnit('ExecStart=/usr/bin/etcd')}; systemctl start db; sleep 3; pkill -9 etcd`);
+    expect(sh('sleep 1; systemctl status db')).toMatch(
+      /^× db.service.*Active: failed \(Result: signal\) since/s,
+    );
+  });
 });
 
 describe('on a kubeadm cluster', () => {
