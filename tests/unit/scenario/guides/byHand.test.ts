@@ -44,6 +44,12 @@ test.each([
   ],
   [HAND, 8, 'a restart of the scheduler alone', `pkill kube-scheduler; ${START_SCHEDULER}`],
   [
+    HAND,
+    8,
+    'an etcd that never stopped',
+    `pkill kube-scheduler; pkill kube-controller; sleep 2; ${START_SCHEDULER} kube-controller-manager --kubeconfig .kube/config & sleep 40`,
+  ],
+  [
     'second-scheduler',
     3,
     'cluster-admin',
