@@ -228,10 +228,15 @@ export const KUBERNETES_READERS: Readonly<Record<string, NoteReader>> = {
       (note) => note.reason === 'ended' && note.data.number === data.number,
     );
     if (end?.data.exit === 0) return;
+    const [, reason] = ETCD_RETRY_PATTERN.exec(message) ?? [];
+    const values: ActivityValues = reason ? { message: reason, server: 'etcd' } : { message };
     if (ctx.set('kubectl error', { number: Number(data.number) }))
-      report(ctx, data, 'commandFailed', { values: { message }, ...ctx.get('program') });
+      report(ctx, data, 'commandFailed', { values, ...ctx.get('program') });
   },
 };
+
+/** etcdctl first logs a line of JSON, which ends with the reason. */
+const ETCD_RETRY_PATTERN = /"target":"etcd-endpoints:.*desc = [\\"]*(.*?)[\\"]*}$/;
 
 /** `change` lists additions and removals: `−not-ready:NoExecute +unreachable:NoExecute`. */
 function readTaintChange(data: NoteData, ctx: ReaderContext): void {

@@ -21,6 +21,10 @@ export const STALL_TEXTS = {
     en: 'No kubelet is running on {nodes}. Nothing there starts pods or sends heartbeats.',
     ko: '{nodes}의 kubelet이 멈춰 있어요. 파드를 시작하지도 하트비트를 보내지도 못해요.',
   },
+  noEtcd: {
+    en: 'No etcd is running. Nothing can be stored until it starts.',
+    ko: '실행 중인 etcd가 없어요. etcd가 시작되어야 저장할 수 있어요.',
+  },
   noQuorum: {
     en: 'etcd has no quorum, with {running} of {total} members running. Writes and linearizable reads fail until a majority is back.',
     ko: 'etcd 멤버 {total}개 중 {running}개만 실행 중이라 쿼럼이 없어요. 과반수가 돌아와야 쓰기와 선형화 가능한 읽기를 처리해요.',

@@ -35,6 +35,11 @@ export const WORK_TEXTS = {
     ko: 'kube-apiserver에 {objects} 축출을 요청했어요. 축출은 PodDisruptionBudget을 지켜야 해요.',
     label: { en: 'Evict {objects}', ko: '{objects} 축출' },
   },
+  sentBinding: {
+    en: 'sent kube-apiserver a Binding, which names the node for a pod. A scheduler sends the same request.',
+    ko: '파드의 노드를 정하는 바인딩을 kube-apiserver에 보냈어요. 스케줄러도 같은 요청을 보내요.',
+    label: { en: 'Binding', ko: '바인딩' },
+  },
   sentRead: {
     en: 'asked kube-apiserver for {objects}.',
     ko: 'kube-apiserver에 {objects} 조회를 요청했어요.',

@@ -219,9 +219,10 @@ const countEvictionTaints = (object: KubeObject) =>
   getNodeSpec(object)?.taints?.filter(({ effect }) => effect === 'NoExecute').length ?? 0;
 
 function getRequestKind(exchange: Exchange): ActivityKind {
-  const { verb, subresource } = exchange.call.info;
+  const { verb, resource, subresource } = exchange.call.info;
   if (/^(log|exec|attach|portforward)$/.test(subresource)) return 'sentStream';
   if (subresource === 'eviction') return 'sentEviction';
+  if (subresource === 'binding' || resource === 'bindings') return 'sentBinding';
   if (isRead(exchange)) return 'sentRead';
   if (verb.startsWith('delete')) return 'sentDelete';
   const { before, object } = exchange.write ?? {};

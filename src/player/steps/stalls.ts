@@ -44,6 +44,7 @@ export function findOutage(world: ClusterWorld, entity: string): Activity | unde
   if (component === 'etcd') {
     const values = countMembers(world);
     if (values.connected * 2 > values.total) return undefined;
+    if (values.total <= 1) return { kind: 'noEtcd', actor: 'etcd' };
     return {
       kind: values.running * 2 > values.total ? 'noConnectedQuorum' : 'noQuorum',
       actor: 'etcd',
@@ -189,7 +190,8 @@ export function listStalls(
   );
   if ((!hasFailed && !open.isUnanswered) || open.hasSucceeded || has('awaitsQuorum')) return stalls;
   const before = history.worldAt(start.id);
-  const outage =
-    (open.client === 'kubectl' && findOutage(before, 'apiserver')) || findOutage(before, 'etcd');
+  const needsApiServer =
+    open.client === 'kubectl' && !work.some(({ activity }) => activity.values?.server === 'etcd');
+  const outage = (needsApiServer && findOutage(before, 'apiserver')) || findOutage(before, 'etcd');
   return outage ? [createWork(last, outage, { entity: outage.actor })] : stalls;
 }

@@ -56,6 +56,23 @@ describe('a kubeadm cluster', () =>
     [ssh('cp-1 sudo kubeadm certs renew all'), 12, /could not connect.*finished without/],
   ]));
 
+const type = (command: string) => ({ do: 'kubectl', command });
+
+describe('machines without a cluster', () =>
+  checkSteps({ controlPlane: { terminal: 'cp-1', empty: true }, nodes: 1 }, [
+    [type('etcdctl put a b'), 8, /^[^{]*connection refused; No etcd is running$/],
+    [type('etcd &'), 5],
+    [type('etcdctl --endpoints 127.0.0.1:1 get a'), 8, /^(?!.*is running)/],
+  ]));
+
+const BINDING = '{apiVersion: v1, kind: Binding, metadata: {name: a}, target: {name: node-a}}';
+
+describe('a pod that is bound by hand', () =>
+  checkSteps(SMALL_CLUSTER, [
+    [`run a --image=nginx --overrides='{"spec":{"schedulerName":"none"}}'`, 2],
+    [type(`echo '${BINDING}' | kubectl create -f -`), 5, /sent kube-apiserver a Binding.*Ready$/],
+  ]));
+
 const applyObject = (kind: string, name: string, spec: object, apiVersion = 'v1') => ({
   do: 'apply',
   objects: [{ apiVersion, kind, metadata: { name }, spec }],
