@@ -183,6 +183,17 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
           />
         </label>
         <div className="assignment-choices">
+          <fieldset>
+            <legend>{texts.ownLabs}</legend>
+            {picked
+              .filter(({ entry }) => typeof entry !== 'string' && !isShippedGuide(entry))
+              .map(renderChoice)}
+            <FileButton
+              label={texts.addFiles}
+              multiple
+              onChosen={(files) => void addFiles(files).catch(onFailed)}
+            />
+          </fieldset>
           {LAB_CHAPTERS.map(({ chapter }) => (
             <fieldset key={chapter.slug}>
               <legend>{chapter.name[lang]}</legend>
@@ -204,17 +215,6 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
               )}
             </fieldset>
           )}
-          <fieldset>
-            <legend>{texts.ownLabs}</legend>
-            {picked
-              .filter(({ entry }) => typeof entry !== 'string' && !isShippedGuide(entry))
-              .map(renderChoice)}
-            <FileButton
-              label={texts.addFiles}
-              multiple
-              onChosen={(files) => void addFiles(files).catch(onFailed)}
-            />
-          </fieldset>
         </div>
         {problems.map((problem) => (
           <p key={problem} role="alert">

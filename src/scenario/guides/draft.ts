@@ -3,6 +3,7 @@
 import type { ActionName } from '../../actions/registry';
 import type { Script, Source } from '../labs/types';
 import type { Folder } from './folder';
+import { warnOfBlock } from './mistakes';
 import type { LineRange, Outline } from './outline';
 import { joinInside } from './paths';
 import { readActions, toScript } from './steps';
@@ -62,6 +63,7 @@ export function readPart(
   const isInside = (line: number) => range.from <= line && line < range.to;
   const at = (line: number): Source => ({ file: path, line: line + 1 });
   const blocks = outline.blocks.filter(({ from }) => isInside(from));
+  for (const block of blocks) warnOfBlock(block, lines[block.from] ?? '', path, folder);
   const listMarked = (word: string) => blocks.filter(({ words }) => words.includes(word));
   const toScripts = (word: string) =>
     listMarked(word).map((block) => {

@@ -3,7 +3,7 @@
 import { decodeText, formatEncodingGuess } from '../../sim/text/decode';
 import type { Picture, Source } from '../labs/types';
 import { FILE_LIMITS } from './files';
-import { joinInside, resolveReference } from './paths';
+import { getBaseName, joinInside, resolveReference } from './paths';
 import { GuideError, type GuideProblem } from './types';
 
 const PICTURE_TYPES: Readonly<Record<string, string>> = {
@@ -72,12 +72,21 @@ export class Folder {
     return text === null || text.includes('\0') ? null : text;
   }
 
+  /** Windows and macOS ignore a path's case, and files that are dropped singly lose their folders. */
+  private findLoosely(path: string): string | undefined {
+    const paths = [...this.files.keys()];
+    const find = (name: string) => paths.find((it) => it.toLowerCase() === name.toLowerCase());
+    return paths.some((it) => it.includes('/')) ? find(path) : find(getBaseName(path));
+  }
+
   /** `base` is a second folder to look in. */
   addPicture(address: string, source: Source, base = ''): void {
     if (/^(data:|https?:|\/\/)/i.test(address)) return;
     const path = resolveReference(source.file, address);
     if (this.pictures.some((picture) => picture.path === path)) return;
-    const found = [path, resolveReference(base, address)].find((it) => it && this.files.has(it));
+    const found =
+      [path, resolveReference(base, address)].find((it) => it && this.files.has(it)) ??
+      this.findLoosely(path ?? '');
     const bytes = this.files.get(found ?? '');
     const type =
       PICTURE_TYPES[/\.(png|jpe?g|gif|webp|svg)$/i.exec(found ?? '')?.[1]?.toLowerCase() ?? ''];

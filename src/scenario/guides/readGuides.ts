@@ -6,6 +6,7 @@ import type { Draft } from './draft';
 import { Folder } from './folder';
 import { readHandout } from './handout';
 import { parseJson, readKillercoda } from './killercoda';
+import { warnOfCheck } from './mistakes';
 import { getBaseName, getFolder, joinInside } from './paths';
 import {
   type Course,
@@ -53,6 +54,7 @@ export function readGuides(list: readonly GuideFile[], clusters: Clusters): Cour
 function readGuide(id: string, path: string, files: Files, clusters: Clusters): Guide {
   const folder = new Folder(files);
   const draft = (MARKDOWN_PATH.test(path) ? readHandout : readKillercoda)(path, folder);
+  for (const check of draft.parts.flatMap(({ checks }) => checks)) warnOfCheck(check, folder);
   const twinPath = [...files.keys()].find(
     (other) => other !== path && other.replace(KOREAN_SUFFIX, '') === path,
   );

@@ -26,6 +26,9 @@ const RETRY_MICROS = [15 * SECOND, 60 * SECOND];
 const MAY_PASS_LATER =
   /not ?found|refused|not ready|waiting to start|not running|does not have a host|unable to|timed? ?out|no matching|not available|unavailable|being (deleted|terminated)|no such|^$/i;
 
+/** What a word processor makes of a flag's hyphen and of quotes. */
+const TYPESET_CHARACTER = /(?<=\s)[–—](?=[a-z])|[“”‘’]/i;
+
 const ANSWERS_NO = 'it answers no, and exits with 1';
 
 type Outcome = Pick<ReportEntry, 'status' | 'output' | 'remark'>;
@@ -312,7 +315,9 @@ function toOutcome(command: RunningCommand | undefined): Outcome {
   if (exit === 0) return { status: 'ok', output, ...(remark && { remark }) };
   if (/\bauth can-i\b/.test(line) && /^no\b/.test(output.at(-1) ?? ''))
     return { status: 'ok', output, remark: ANSWERS_NO };
-  return { status: 'failed', output, remark: `it exits with ${exit}` };
+  const typeset = TYPESET_CHARACTER.exec(line)?.[0];
+  const hint = typeset ? `, perhaps because of ${typeset}, which a shell reads as a letter` : '';
+  return { status: 'failed', output, remark: `it exits with ${exit}${hint}` };
 }
 
 function toCheckOutcome({

@@ -31,6 +31,14 @@ markdownIt.linkify.set({ fuzzyLink: false, fuzzyEmail: false });
 markdownIt.block.ruler.at('html_block', readRawBlock, { alt: ['paragraph', 'blockquote'] });
 // `markdown.ts` decides which addresses are kept.
 markdownIt.validateLink = () => true;
+// CommonMark wants a space after `)**`, where Korean attaches a particle: `**파드(Pod)**를`.
+markdownIt.inline.State = class extends markdownIt.inline.State {
+  override scanDelims(start: number, canSplitWord: boolean) {
+    const run = super.scanDelims(start, canSplitWord);
+    const around = this.src.charAt(start - 1) + this.src.charAt(start + run.length);
+    return /^[)\]`"'”’.?!%][가-힣]$/.test(around) ? { ...run, can_close: true } : run;
+  }
+};
 
 /** Returns the block tokens. Each piece of code that may be run is a `snippet` with its `meta`. */
 export function tokenize(markdown: string, env: Env = {}, firstLine = 0): Token[] {
