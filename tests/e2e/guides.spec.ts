@@ -114,6 +114,10 @@ test('in a talk, the clicker turns the parts and plays each command', async ({ c
   await page.keyboard.press('PageDown');
   await expect(entries).toHaveText([/node01/]);
   await expect(title).toBeHidden();
+  await page.keyboard.press('.');
+  await expect(page.locator('.blackout')).toBeVisible();
+  await page.keyboard.press('.');
+  await expect(page.locator('.blackout')).toHaveCount(0);
   for (let i = 0; i < 3; i += 1) await page.keyboard.press('PageDown');
   await expect(entries).toHaveCount(2);
   await expect(page.locator('.step-sentence')).toContainText('Step 1 of');

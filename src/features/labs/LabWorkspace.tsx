@@ -94,6 +94,7 @@ const LAB_COMMANDS: readonly Command[] = [
   'console',
   'inspector',
   'table',
+  'black',
 ];
 
 const findLabCommand: CommandFinder<Command> = (keystroke, allowsCharacters) => {
@@ -146,7 +147,11 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
     ({ playback }) => playback.state === 'loading' || playback.state === 'seeking',
   );
   const handleCommand = useCallback(
-    (command: Command) => runCommand(command, { store, session }),
+    (command: Command) => {
+      // A student's stray full stop must not black out the screen.
+      if (command !== 'black' || store.getState().view.presenting !== null)
+        runCommand(command, { store, session });
+    },
     [store, session],
   );
   useKeyboard(
