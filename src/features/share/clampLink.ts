@@ -84,13 +84,17 @@ async function entityMayExist(
   { cluster, timeline }: Scenario,
   { list }: BranchSet,
 ): Promise<boolean> {
-  const { listEntityIds, getStaticEntityKinds } = await import('../../sim/cluster/entityNames');
+  const { listEntityIds, listIdleEntityIds, getStaticEntityKinds } = await import(
+    '../../sim/cluster/entityNames'
+  );
   const [kind = '', name = ''] = focus.split('/');
   const allActions = [...timeline, ...list.flatMap(({ actions }) => actions)].map(
     ({ action }) => action,
   );
   return (
     !getStaticEntityKinds().includes(kind) ||
-    listEntityIds(cluster, allActions).includes(`${kind}/${name}`)
+    [...listEntityIds(cluster, allActions), ...listIdleEntityIds(cluster)].includes(
+      `${kind}/${name}`,
+    )
   );
 }

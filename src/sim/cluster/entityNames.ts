@@ -10,8 +10,9 @@ import { proxyMetadata } from '../kube-proxy/metadata';
 import { kubectlMetadata } from '../kubectl/metadata';
 import { kubeletMetadata } from '../kubelet/metadata';
 import { networkMetadata } from '../network/metadata';
+import { listAllExtraSchedulers } from '../node/extraSchedulers';
 import { machineMetadata } from '../node/metadata';
-import { getProcessHost } from '../node/topology';
+import { COMPONENT_NAMES, getProcessHost, listSpareIds } from '../node/topology';
 import { schedulerMetadata } from '../scheduler/metadata';
 import type { ClusterSpec } from '../settings/spec';
 import { storageMetadata } from '../storage/metadata';
@@ -50,6 +51,18 @@ export function listEntityIds(cluster: ClusterSpec, actions: readonly AnyAction[
       getNames(cluster, actions).map((name) => `${kind}/${name}`),
     ),
   );
+}
+
+/** Entities that wait for a program which a user may start. A link can select one; a document cannot. */
+export function listIdleEntityIds({ kube }: ClusterSpec): string[] {
+  const spec = kube?.controlPlane;
+  const components = COMPONENT_NAMES.filter(
+    (name) => name !== 'cloud-controller-manager' && !(name === 'etcd' && spec?.externalEtcd[0]),
+  );
+  return [
+    ...listAllExtraSchedulers(spec),
+    ...components.flatMap((component) => listSpareIds(spec, component)),
+  ];
 }
 
 /** Short names of everything that can be stopped and started. */

@@ -5,6 +5,7 @@ import {
   getStaticEntityKinds,
   listEntityIds,
   listEventTypes,
+  listIdleEntityIds,
 } from '../../../src/sim/cluster/entityNames';
 import { getEntityKind } from '../../../src/sim/cluster/hosts';
 import { getBranchLetters, getCachedRun, SHIPPED } from './shipped';
@@ -25,7 +26,9 @@ describe('the declarations of components', () => {
       const there = [...run.worldAt(0).entities.keys()].filter((id) =>
         getStaticEntityKinds().includes(getEntityKind(id)),
       );
-      expect(there.sort()).toEqual(listEntityIds(scenario.cluster, done).sort());
+      const { cluster } = scenario;
+      const declared = [...listEntityIds(cluster, done), ...listIdleEntityIds(cluster)];
+      expect(there.sort()).toEqual(declared.sort());
     }
   });
 
