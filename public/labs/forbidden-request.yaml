@@ -88,7 +88,7 @@ lab:
     - id: least-privilege
       text:
         en: The ServiceAccount has gained no other access.
-        ko: 서비스 어카운트가 그 밖의 권한은 얻지 않았어요.
+        ko: 서비스어카운트가 그 밖의 권한은 얻지 않았어요.
       expect:
         - path: rights.system:serviceaccount:<<ns>>:<<account>>
           gained: []
@@ -149,7 +149,7 @@ lab:
               where: *other-namespace
           text:
             en: A binding names a ServiceAccount of another namespace. Even with the same name, that is another account.
-            ko: 바인딩에 다른 네임스페이스의 서비스 어카운트가 있어요. 이름이 같아도 다른 계정이에요.
+            ko: 바인딩에 다른 네임스페이스의 서비스어카운트가 있어요. 이름이 같아도 다른 계정이에요.
   hints:
     - text:
         en: Ask the API server what the account may do, and compare that with what it needs.

@@ -322,7 +322,7 @@ summary:
               ]
             text:
               en: A binding names a ServiceAccount outside `team`. Even with the same name, that is another account.
-              ko: 바인딩에 `team` 네임스페이스 밖의 서비스 어카운트가 있어요. 이름이 같아도 다른 계정이에요.
+              ko: 바인딩에 `team` 네임스페이스 밖의 서비스어카운트가 있어요. 이름이 같아도 다른 계정이에요.
     cause:
       en: A RoleBinding can refer to a ClusterRole, and limits it to one namespace.
       ko: 롤바인딩은 클러스터롤을 참조할 수 있고, 그 권한을 네임스페이스 하나로 제한해요.

@@ -116,7 +116,7 @@ function createStepLayout(id: string, number: number) {
 
 test.each([
   ['requests-limits', 4, ['Requested: 3.88 of 4 CPU (dark: used)', 'limit: 8 CPU', 'db', 'shop']],
-  ['near-data', 4, ['4\u00a0ms', '1\u00a0ms', 'web', '2', 'cache']],
+  ['near-data', 4, ['4\u00a0ms', '1\u00a0ms', 'web-2', 'cache']],
   ['near-data', 5, ['Off', 'No response']],
   ['zone-spread', 6, ['Zone d', '0 pods', '✓ Fits']],
   ['custom-scheduler', 5, ['paker', 'batch', 'Events: <none>']],
