@@ -84,10 +84,13 @@ describe('control plane components', () => {
     cluster.runFor(3);
     expect([...getDenials(booted), ...getDenials(cluster), ...pods()]).toEqual([]);
     // The token controller acts as the manager itself.
-    for (const { name, account = name, rules } of CONTROLLERS.filter((it) => it.account !== ''))
-      expect(
-        get(`${RBAC}/clusterrolebindings/system:${rules ? '' : 'controller:'}${account}`),
-      ).toBe('200');
+    for (const { name, account = name, rules } of CONTROLLERS.filter((it) => it.account !== '')) {
+      // The controllers of bootstrap tokens have Roles, not ClusterRoles.
+      const bindings = /^(bootstrap-signer|token-cleaner)$/.test(account)
+        ? 'namespaces/kube-system/rolebindings'
+        : 'clusterrolebindings';
+      expect(get(`${RBAC}/${bindings}/system:${rules ? '' : 'controller:'}${account}`)).toBe('200');
+    }
   });
 
   test.each([
