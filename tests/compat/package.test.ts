@@ -13,7 +13,7 @@ const OPTIONS = {
   serve: '--port --rate --seed --control-plane --kubeconfig',
   find: '--scenario --off --actions --kinds --vary --fixed --until --keep-seed --budget --seed --first --shard --workers --json --out --base',
   grade: '--out --gradebook --json --base --workers --timeout',
-  export: '--site',
+  export: '--guides --site',
   statechart: '',
 };
 

@@ -28,7 +28,7 @@ const READY_SECONDS = 15;
 const SETUP_SECONDS = 30;
 const MAX_SLEEP_SECONDS = 240;
 /** What a link may unpack to, less room for a student's work. */
-const MAX_DOCUMENT_CHARS = 4_000_000;
+export const MAX_DOCUMENT_CHARS = 4_000_000;
 
 const SCENARIO_KEYS = ['kubeVersion', 'etcdVersion', 'featureGates', 'seed', 'objects'];
 /** Other programs use these keys too, so they count only in a guide that lists its `lessons`. */

@@ -15,7 +15,7 @@ const PICTURE_TYPES: Readonly<Record<string, string>> = {
   svg: 'svg+xml',
 };
 /** With the rest of a guide, its pictures then fit the 5 MB that a link may unpack to. */
-const MAX_PICTURE_BYTES = 2_000_000;
+export const MAX_PICTURE_BYTES = 2_000_000;
 const TOO_LARGE = `has more than ${FILE_LIMITS.fileMegabytes} MB`;
 
 export class Folder {

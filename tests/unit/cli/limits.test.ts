@@ -12,6 +12,10 @@ import { MAX_MANIFEST_CHARS } from '../../../src/features/manifests/documents';
 import { createHeadlessLimits, DEFAULT_RUN_LIMITS } from '../../../src/player/runLimits';
 import { MAX_PAYLOAD_BYTES } from '../../../src/protocols/link/link';
 import { MAX_MEMBERS } from '../../../src/scenario/checkDocument';
+import { MAX_DOCUMENT_CHARS } from '../../../src/scenario/guides/document';
+import { FILE_LIMITS } from '../../../src/scenario/guides/files';
+import { MAX_PICTURE_BYTES } from '../../../src/scenario/guides/folder';
+import { GUIDE_LIMITS } from '../../../src/scenario/labs/schema';
 import { MAX_DEPTH, MAX_VALUES } from '../../../src/scenario/read';
 import { MAX_RUN_MICROS, MAX_TIMELINE_ENTRIES } from '../../../src/scenario/schema';
 import { MAX_ACTIONS } from '../../../src/scenario/unpackBranches';
@@ -64,6 +68,12 @@ test('the numbers in docs/limits.md are those of the code', () => {
     Nodes: inputLimits.MAX_NODES,
     'Replicas in a `scale` action': inputLimits.MAX_SCALE_REPLICAS,
     'Run length (`until`)': MAX_RUN_MICROS / 3_600_000_000,
+    'An opened folder or zip': FILE_LIMITS.count,
+    'One file': FILE_LIMITS.fileMegabytes,
+    'A guide with its files': MAX_DOCUMENT_CHARS / 1_000_000,
+    'Its pictures': MAX_PICTURE_BYTES / 1_000_000,
+    'Parts; checks': GUIDE_LIMITS.parts,
+    'One part; one script': GUIDE_LIMITS.textChars,
     'Events in a run': DEFAULT_RUN_LIMITS.eventsPerRun,
     'Events at one instant': DEFAULT_RUN_LIMITS.eventsPerInstant,
     'Timers of one process': DEFAULT_RUN_LIMITS.timersPerEntity,
@@ -122,10 +132,10 @@ test('a text of several megabytes has all its line ends converted', () => {
   expect(normalizeLineEnds('a: b\r\r\n'.repeat(400_000)) === 'a: b\n'.repeat(400_000)).toBe(true);
 });
 
-test('a folder in place of a file is refused', async () => {
+test('a folder without a guide is refused', async () => {
   expect(await run([folder])).toMatchObject({
     status: 2,
-    stderr: `${folder} is a folder; name a file\n`,
+    stderr: expect.stringContaining('there is no guide; open a Markdown file'),
   });
 });
 

@@ -124,7 +124,13 @@ describe('--controllers', () => {
     expect(getEnabledControllers('podgc,-podgc,-endpoint,endpoints-controller')).toEqual([
       'pod-garbage-collector-controller',
     ]);
-    expect(getEnabledControllers('*,-deployment')).toHaveLength(CONTROLLERS.length - 1);
+    // `*` leaves out the two that are off by default.
+    const enabled = getEnabledControllers('*,-deployment');
+    expect(names.filter((name) => !enabled.includes(name)).sort()).toEqual([
+      'bootstrap-signer-controller',
+      'deployment-controller',
+      'token-cleaner-controller',
+    ]);
     expect(getEnabledControllers('-deployment')).toEqual([]);
   });
 
