@@ -56,6 +56,9 @@ export function buildSteps(
       isFuture: state === 'ahead',
       ...(state === 'current' && { part }),
     });
+    // What etcd does for etcdctl does not pass the API server either.
+    const sender = steps.findLast((other, j) => j <= i && other.component !== 'etcd');
+    const isForEtcdctl = sender?.rows[0].actor.startsWith('client/') === true;
     const actor = describeActor(step.rows[0], wording.lang, []);
     return {
       id: `step/${i}`,
@@ -65,7 +68,7 @@ export function buildSteps(
       state,
       place: getPlace(step),
       isWork: step.kind === 'work',
-      ...((step.opens.panel === 'machines' || step.rows[0].actor.startsWith('client/')) && {
+      ...((step.opens.panel === 'machines' || isForEtcdctl) && {
         isOffWire: true,
       }),
       ...(DIRECT_KINDS.test(step.rows[0].kind) && { isDirect: true, isOffWire: true }),

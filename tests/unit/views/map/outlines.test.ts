@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
+import { listCommandSteps } from '../../../../src/player/steps/commandSteps';
 import { observeWorld } from '../../../../src/sim/inspection/observer';
 import { layoutMachines } from '../../../../src/views/machines/layoutMachines';
 import { buildMachinesModel } from '../../../../src/views/machines/machinesModel';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';
+import { buildSteps } from '../../../../src/views/map/buildSteps';
 import { layoutMap } from '../../../../src/views/map/layoutMap';
 import { type Command, runCommands } from '../../../support/stepRuns';
 import { findClashes, LANGS, readTexts } from './mapChecks';
@@ -22,7 +24,7 @@ const history = runCommands(
     'openssl genrsa -out sa.key; echo secret,admin,1 > tokens.csv',
     'kube-apiserver --etcd-servers=http://127.0.0.1:2379 --token-auth-file=tokens.csv --service-account-key-file=sa.key --service-account-signing-key-file=sa.key --service-account-issuer=https://a &',
     `kubectl ${FLAGS} create deployment web --image=nginx`,
-    'pkill etcd',
+    'etcdctl put a b; sleep 1; pkill etcd',
   ].map((command): Command => [{ do: 'kubectl', command }, 10]),
 );
 
@@ -68,6 +70,19 @@ test('a component that has run and ended is stopped, not an outline', () => {
   const { map, machines } = draw(59);
   expect(readTexts(map, 'status etcd')).toEqual(['Stopped. Nothing can be stored.']);
   expect(readTexts(machines, 'etcd/')).toContain('etcd | not running');
+});
+
+test("etcdctl's write is not drawn on the wire from the API server", () => {
+  const listWorkAtEtcd = (at: number) => {
+    const command = listCommandSteps(history).findLast((other) => other.at <= at) ?? null;
+    const steps = buildSteps(
+      { command, index: 9, part: 0 },
+      { lang: 'en', lanes: [], podNames: new Map() },
+    );
+    return steps.filter(({ place }) => place === 'etcd').map(({ isOffWire = false }) => isOffWire);
+  };
+  expect(listWorkAtEtcd(41e6)).toEqual([false]);
+  expect(new Set(listWorkAtEtcd(51e6))).toEqual(new Set([true]));
 });
 
 test.each(LANGS)('no text touches another, in %s', (lang) => {
