@@ -93,7 +93,7 @@ function AddGuideToTalk({ opened: { source, scenario, lab } }: Pick<Props, 'open
   );
 }
 
-/** Tells whoever has dropped the guide what to do before class. */
+/** Tells the guide's author what to do before class. */
 export function OwnGuideNotice({ opened, onTest }: Props) {
   const texts = useGuideTexts();
   const guide = useStore(ownCourse)?.guides.find(({ id }) => id === opened.scenario.id);

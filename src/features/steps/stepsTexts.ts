@@ -7,7 +7,7 @@ const en = {
     `Step ${step} of ${count}${isFinal ? '' : ' so far'}`,
   part: (part: number, count: number) => `${part} of ${count}`,
   waiting: 'Waiting',
-  all: (count: number) => `All ${count} steps`,
+  all: (count: number) => (count === 1 ? 'All steps' : `All ${count} steps`),
   currentOnly: 'Current step',
   replay: 'Replay',
   diagram: 'Sequence diagram',

@@ -1,4 +1,4 @@
-/** Turns a part's Markdown into a tree that is safe to show, whoever wrote it. */
+/** Turns a part's Markdown into a tree that is safe to show, even if its author is not trusted. */
 
 import { Parser } from 'htmlparser2';
 import type { Picture } from '../labs/types';

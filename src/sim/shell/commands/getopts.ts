@@ -4,7 +4,7 @@ import { CommandError } from '../limits';
 import { setVariable, write } from '../tasks';
 import type { Context } from './context';
 
-/** Holds `OPTIND:OFFSET` within a word such as `-ab`. A script that sets OPTIND thus starts anew. */
+/** Holds `OPTIND:OFFSET` within a word such as `-ab`. A script that sets OPTIND thus starts again. */
 const POSITION = '_GETOPTS';
 
 export function getopts({ run, task, args: [spec, name, ...given] }: Context): number {
