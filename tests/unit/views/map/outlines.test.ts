@@ -24,7 +24,9 @@ const history = runCommands(
     'openssl genrsa -out sa.key; echo secret,admin,1 > tokens.csv',
     'kube-apiserver --etcd-servers=http://127.0.0.1:2379 --token-auth-file=tokens.csv --service-account-key-file=sa.key --service-account-signing-key-file=sa.key --service-account-issuer=https://a &',
     `kubectl ${FLAGS} create deployment web --image=nginx`,
-    'etcdctl put a b; sleep 1; pkill etcd',
+    'pkill etcd',
+    'etcd &',
+    'etcdctl put a b',
   ].map((command): Command => [{ do: 'kubectl', command }, 10]),
 );
 
@@ -82,7 +84,7 @@ test("etcdctl's write is not drawn on the wire from the API server", () => {
     return steps.filter(({ place }) => place === 'etcd').map(({ isOffWire = false }) => isOffWire);
   };
   expect(listWorkAtEtcd(41e6)).toEqual([false]);
-  expect(new Set(listWorkAtEtcd(51e6))).toEqual(new Set([true]));
+  expect(new Set(listWorkAtEtcd(71e6))).toEqual(new Set([true]));
 });
 
 test.each(LANGS)('no text touches another, in %s', (lang) => {
