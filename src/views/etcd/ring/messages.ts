@@ -90,8 +90,12 @@ export function layoutMessages(
     }
     // A lesson speaks of this request, so its cross says what was lost.
     if (tag && text === 'ReadIndex' && placed.flight.dropped !== null && !show.has('details')) {
-      const at = { x: tag.x + 2 * fontSize, y: tag.y };
-      trails.push(createLabelMark({ id: `${tag.key} name`, text, style: 'no' }, at, fontSize));
+      const item = { id: `${tag.key} name`, text, style: 'no' };
+      const name = [0, 2, -2]
+        .map((rows) => ({ x: tag.x + 2 * fontSize, y: tag.y + rows * fontSize }))
+        .map((at) => createLabelMark(item, at, fontSize))
+        .find((mark) => ![...ends.values()].some((end) => areasOverlap(end, mark)));
+      if (name) trails.push(name);
     }
     trails.push(...marks.slice(0, -1));
     tags.push(...marks.slice(-1));
