@@ -49,7 +49,7 @@ test('the scheduler board explains a decision, by pointer and by keyboard', asyn
     await expectAccessible(page);
     await button('go to 5.').click();
     await button('Queue').click();
-    await expect(page.locator('[data-queue=unschedulable]')).toContainText('checkout2');
+    await expect(page.locator('[data-queue=unschedulable]')).toContainText('checkout-2');
   });
 
   await test.step('it closes to the cluster map, and follows the selection', async () => {

@@ -46,8 +46,7 @@ test('a cluster is exported as a slide and as tables with one value per column',
   expect(svg).toMatch(/ width="1280" height="720"/);
   for (const word of ['StatefulSet', 'StatefulSets · 60.000\u00a0s'])
     expect(svg).toContain(`>${word}<`);
-  // The label of pod db-0 is two adjacent texts: its owner and its suffix.
-  expect(svg).toMatch(/>db<\/text><text [^>]*>0</);
+  expect(svg).toContain('>db-0<');
   expect((await downloadFile(page, /^Pods.*CSV$/)).toString()).toMatch(
     /^\uFEFFnamespace,pod,node,phase,.*memory requested.*\r\ndefault,db-0,node-c,Running,true,0,0,/,
   );
