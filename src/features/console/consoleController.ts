@@ -380,7 +380,8 @@ export async function performAction(
   const earlier = player.output;
   const performed = orrery.session.act([action], at >= end.at).then(async () => {
     const output = player.output === earlier ? null : await player.output;
-    if (output !== null) consoleStore.setState({ transcript: output.transcript });
+    if (output !== null)
+      consoleStore.setState({ transcript: output.transcript, storedTranscript: undefined });
     return output?.transcript;
   });
   latestAction = performed;

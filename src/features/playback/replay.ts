@@ -16,7 +16,10 @@ export function showReplays({ store, session }: Pick<Orrery, 'store' | 'session'
     if (!isReplaying(playback)) {
       const wasStored = shown === 'stored';
       shown = null;
-      if (playback.state === 'loading') forgetTranscript();
+      if (playback.state === 'loading') {
+        // A line that has waited for the replay brings its own transcript.
+        if (!consoleStore.getState().isBusy) forgetTranscript();
+      }
       // A stopped replay must not leave a picture of a moment that it has not reached.
       else if (wasStored && instant.step === 0) session.preview();
     } else if (shown === null) {
