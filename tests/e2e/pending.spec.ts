@@ -144,7 +144,7 @@ test('a dump opened on the home page becomes a run after confirmation, and is st
   await press(page, 'I have a file');
   const buffer = Buffer.from(JSON.stringify(createLargeDump(1, true)));
   await page
-    .locator('input[type="file"]')
+    .locator('input[type="file"]:not([webkitdirectory])')
     .setInputFiles({ name: 'small.json', mimeType: 'application/json', buffer });
   await press(page, 'Try it in the workspace');
   await press(page, 'Open the run');
