@@ -67,3 +67,10 @@ function listAnchors(text: string): string[] {
       .replaceAll(' ', '-'),
   );
 }
+
+test("no documented command can fetch the registry's unrelated package orrery", () => {
+  const fetching = documents.filter(({ text }) =>
+    /\b(npx|npm (i|install|exec)) +orrery\b/.test(text),
+  );
+  expect(fetching.map(({ file }) => file)).toEqual([]);
+});
