@@ -1,0 +1,169 @@
+/** The control for a value that is dragged while a picture answers. */
+
+import './dial.css';
+import { type CSSProperties, useEffect, useId, useRef, useState } from 'react';
+
+/** A value of a dial, or a mark at one of its values. */
+export interface DialStop<T> {
+  readonly value: T;
+  readonly text: string;
+}
+
+interface DialProps<T> {
+  readonly label: string;
+  /** In order. Values are compared with `===`. */
+  readonly stops: readonly DialStop<T>[];
+  readonly value: T;
+  /** Replaces the stop's text if the real value lies between `value` and the next stop. */
+  readonly valueText?: string;
+  /** Called for each stop that the thumb reaches. */
+  readonly onChange?: (value: T) => void;
+  /**
+   * Called once, when the thumb is let go at another value than it started from. Until the result
+   * settles, the thumb stays there and the dial is pending.
+   */
+  readonly onRelease?: (value: T) => unknown;
+  /** Where the outcome flips. An empty list keeps the room for a mark that is being computed. */
+  readonly marks?: readonly DialStop<T>[];
+  /** Whether the picture does not show the result of `value` yet. */
+  readonly isPending?: boolean;
+  readonly isDisabled?: boolean;
+  /** The input's `name`. */
+  readonly name?: string;
+}
+
+/** Keys and screen readers have no release, so a pause of this length stands for it. */
+const REST_MS = 400;
+/** Keys that move the thumb, and must not also move the run or turn a lesson's page. */
+const THUMB_KEYS = /^(Arrow|Home$|End$)/;
+
+export function Dial<T extends string | number>(props: DialProps<T>) {
+  const { label, stops, value, valueText, marks, isPending = false, isDisabled, name } = props;
+  const id = useId();
+  const { held, grab, move, release } = useHeldValue(props);
+  const findIndex = (wanted: T) => stops.findIndex((stop) => stop.value === wanted);
+  const toPosition = (index: number) =>
+    ({ '--at': index / Math.max(1, stops.length - 1) }) as CSSProperties;
+  const index = Math.max(0, findIndex(held ?? value));
+  const text = (held === null ? valueText : undefined) ?? stops[index]?.text ?? '';
+  const isBusy = isPending || held !== null;
+  const placedMarks = marks?.filter((mark) => findIndex(mark.value) >= 0);
+  const markHere = placedMarks?.find((mark) => mark.value === stops[index]?.value);
+  // The widest text sets the width, so that the track keeps its length under the pointer.
+  const widestText = stops.reduce((a, { text: b }) => (b.length > a.length ? b : a), '');
+  return (
+    <div className="dial" data-dial={name} data-pending={isBusy}>
+      <label htmlFor={id}>{label}</label>
+      <div className="dial-track" style={toPosition(index)}>
+        {placedMarks?.map((mark) => (
+          <i key={mark.value} style={toPosition(findIndex(mark.value))} />
+        ))}
+        <input
+          id={id}
+          name={name}
+          type="range"
+          max={stops.length - 1}
+          value={index}
+          disabled={isDisabled || stops.length < 2}
+          aria-valuetext={markHere ? `${text}, ${markHere.text}` : text}
+          aria-describedby={placedMarks?.length ? `${id}-marks` : undefined}
+          onPointerDown={grab}
+          onBlur={release}
+          onKeyDown={(event) => THUMB_KEYS.test(event.key) && event.stopPropagation()}
+          onChange={({ target }) => {
+            const stop = stops[Number(target.value)];
+            if (stop !== undefined) move(stop.value);
+          }}
+        />
+      </div>
+      <b className="dial-value" aria-hidden="true" data-widest={widestText}>
+        <span>{text}</span>
+      </b>
+      {placedMarks && (
+        <div className="dial-marks" id={`${id}-marks`}>
+          {placedMarks.map((mark) => (
+            <button
+              key={mark.value}
+              type="button"
+              style={toPosition(findIndex(mark.value))}
+              disabled={isDisabled}
+              aria-label={`${mark.text}: ${stops[findIndex(mark.value)]?.text}`}
+              onClick={() => {
+                move(mark.value);
+                release();
+              }}
+            >
+              {mark.text}
+            </button>
+          ))}
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** Follows one gesture. `held` is the thumb's value until `onRelease` has dealt with it. */
+function useHeldValue<T>(props: DialProps<T>) {
+  const [held, setHeld] = useState<T | null>(null);
+  const latest = useRef(props);
+  useEffect(() => {
+    latest.current = props;
+  });
+  const gesture = useRef<{ readonly from: T; readonly to: T } | null>(null);
+  const pointer = useRef<AbortController | null>(null);
+  const restTimer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const releaseCount = useRef(0);
+  useEffect(
+    () => () => {
+      clearTimeout(restTimer.current);
+      pointer.current?.abort();
+    },
+    [],
+  );
+
+  async function release(): Promise<void> {
+    clearTimeout(restTimer.current);
+    const ended = gesture.current;
+    if (ended === null) return;
+    gesture.current = null;
+    const count = ++releaseCount.current;
+    const { onRelease, valueText, stops } = latest.current;
+    // A value between two stops differs from both.
+    const isBetweenStops = valueText !== undefined && stops.every(({ text }) => text !== valueText);
+    try {
+      if (ended.to !== ended.from || isBetweenStops) await onRelease?.(ended.to);
+    } finally {
+      if (gesture.current === null && count === releaseCount.current) setHeld(null);
+    }
+  }
+
+  function move(to: T): void {
+    props.onChange?.(to);
+    if (props.onRelease === undefined) return;
+    gesture.current = { from: gesture.current?.from ?? held ?? props.value, to };
+    setHeld(to);
+    clearTimeout(restTimer.current);
+    if (pointer.current === null) restTimer.current = setTimeout(release, REST_MS);
+  }
+
+  function grab(): void {
+    clearTimeout(restTimer.current);
+    pointer.current?.abort();
+    pointer.current = new AbortController();
+    const letGo = ({ type }: Event) => {
+      pointer.current?.abort();
+      pointer.current = null;
+      // The browser cancels a touch that turns out to scroll the page, which must change nothing.
+      if (type === 'pointercancel' && gesture.current !== null) {
+        latest.current.onChange?.(gesture.current.from);
+        gesture.current = null;
+        setHeld(null);
+      }
+      void release();
+    };
+    for (const type of ['pointerup', 'pointercancel'])
+      window.addEventListener(type, letGo, { signal: pointer.current.signal });
+  }
+
+  return { held, grab, move, release };
+}
