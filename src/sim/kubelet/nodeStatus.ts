@@ -1,7 +1,6 @@
 /**
- * Maintains the Node object: the kubelet registers it, reports status changes, and renews a Lease
- * as its heartbeat (pkg/kubelet/kubelet_node_status.go; component-helpers
- * apimachinery/lease/controller.go).
+ * Maintains the Node object: the kubelet registers it and reports status changes
+ * (pkg/kubelet/kubelet_node_status.go).
  */
 
 import { PROVIDER_NODE_LABELS, UNINITIALIZED_TAINT } from '../cloud-controller-manager/types';
@@ -18,19 +17,15 @@ import { getDeclaredFeatures } from '../kube/declaredFeatures';
 import { canKubeletSetLabel } from '../kube/labelSelectors';
 import { setProcessTimer } from '../kube/processLifecycle';
 import { formatReleaseVersion, KERNEL_VERSION } from '../kube/release';
-import { formatMicroTime, formatTimestamp } from '../kube/time';
-import type { Lease, Node, NodeCondition } from '../kube/types';
+import { formatTimestamp } from '../kube/time';
+import type { Node, NodeCondition } from '../kube/types';
 import { getImageDigest } from './imageRegistry';
 import { isRuntimeDown, type KubeletContext, recordKubeletEvent } from './kubeletContext';
+import { handleLeaseResponse, renewLease } from './nodeLease';
 import type { KubeletState, NodeStatusState } from './types';
 import { copyKubelet, copyNodeState } from './updates';
 
 const NODES = { apiVersion: 'v1', resource: 'nodes' };
-const LEASES = { apiVersion: 'coordination.k8s.io/v1', resource: 'leases' };
-const LEASE_NAMESPACE = 'kube-node-lease';
-/** nodeLeaseDurationSeconds. The Lease is renewed four times per duration. */
-const LEASE_SECONDS = 40;
-const LEASE_RENEW_INTERVAL_MICROS: Micros = 10 * SECOND;
 /** nodeStatusUpdateFrequency: how often the kubelet checks for a status change. */
 const STATUS_UPDATE_PERIOD_MICROS: Micros = 10 * SECOND;
 /** nodeStatusReportFrequency: how often it reports even without a change. */
@@ -102,20 +97,8 @@ export function handleNodeResponse(ctx: KubeletContext, response: ApiResult): bo
       if (error !== '')
         setProcessTimer(ctx, 'nodeStatus', STATUS_UPDATE_PERIOD_MICROS, { type: 'NODE_STATUS' });
       return true;
-    case 'LEASE_FOUND':
-      if (error === '') writeLease(ctx, body as Lease);
-      else if (code === 404) writeLease(ctx, null);
-      else
-        setProcessTimer(ctx, 'lease', getRetryDelay(Number.POSITIVE_INFINITY), { type: 'LEASE' });
-      return true;
-    case 'NODE_LEASE_WRITTEN':
-      updateNodeState(ctx, { lease: error === '' ? (body as Lease) : null });
-      // The Lease may have been changed by another client, so fetch it and retry.
-      if (error !== '') fetchLease(ctx);
-      else scheduleLeaseRenewal(ctx);
-      return true;
     default:
-      return false;
+      return handleLeaseResponse(ctx, response);
   }
 }
 
@@ -395,55 +378,4 @@ function patchNodeStatus(ctx: KubeletContext): void {
     body: { status: { ...status, ...removedFields } },
   } as const;
   sendRequest(ctx, request, { type: 'NODE_REPORTED' });
-}
-
-/** Updates the last written Lease, or fetches it first if there is none. */
-function renewLease(ctx: KubeletContext): void {
-  const { lease } = ctx.state.node;
-  if (lease === null) fetchLease(ctx);
-  else writeLease(ctx, lease);
-}
-
-function getLeasePath({ state }: KubeletContext): string {
-  return buildApiPath(LEASES, { namespace: LEASE_NAMESPACE, name: state.spec.name });
-}
-
-function fetchLease(ctx: KubeletContext): void {
-  sendRequest(ctx, { method: 'GET', path: getLeasePath(ctx) }, { type: 'LEASE_FOUND' });
-}
-
-function scheduleLeaseRenewal(ctx: KubeletContext): void {
-  const { state, now, self } = ctx;
-  const jitter = randomFraction(state.seed, `${self}/lease`, now);
-  setProcessTimer(ctx, 'lease', Math.round(LEASE_RENEW_INTERVAL_MICROS * (1 + 0.04 * jitter)), {
-    type: 'LEASE',
-  });
-}
-
-/** Updates the `existing` Lease, or creates one if that is null. */
-function writeLease(ctx: KubeletContext, existing: Lease | null): void {
-  const { state, now } = ctx;
-  const { name } = state.spec;
-  const renewTime = formatMicroTime(state.epoch, now);
-  const what = { type: 'NODE_LEASE_WRITTEN' };
-  if (existing !== null) {
-    const body = { ...existing, spec: { ...existing.spec, renewTime } };
-    sendRequest(ctx, { method: 'PUT', path: getLeasePath(ctx), body }, what);
-    return;
-  }
-  const node = getCachedNode(state);
-  if (node === null) {
-    // The Node owns the Lease, so it must exist first.
-    scheduleLeaseRenewal(ctx);
-    return;
-  }
-  const owner = { apiVersion: 'v1', kind: 'Node', name, uid: node.metadata.uid };
-  const body = {
-    apiVersion: LEASES.apiVersion,
-    kind: 'Lease',
-    metadata: { name, namespace: LEASE_NAMESPACE, ownerReferences: [owner] },
-    spec: { holderIdentity: name, leaseDurationSeconds: LEASE_SECONDS, renewTime },
-  };
-  const path = buildApiPath(LEASES, { namespace: LEASE_NAMESPACE });
-  sendRequest(ctx, { method: 'POST', path, body }, what);
 }

@@ -292,7 +292,7 @@ export interface NodeStatusState {
   readonly isRegistered: boolean;
   /** Consecutive failed registration attempts. */
   readonly failures: number;
-  /** The Lease as last written, or null if it must be fetched. */
+  /** The Lease as last written or read, or null if there is none. */
   readonly lease: Lease | null;
   readonly reportedAt: Micros | null;
   /** Jitter added to the next report time, so that nodes do not all report at once. */
