@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 16
+engine: 18
 metadata:
   name: static-pods
   title:

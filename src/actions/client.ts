@@ -5,6 +5,7 @@ import { type ClientBody, type ClientView, VIEWER_CLIENT } from '../sim/client/t
 import type { ActionContext } from '../sim/cluster/dispatch';
 import { withProgramName } from '../sim/etcd/ctl/commandText';
 import type { Operation } from '../sim/etcd/types';
+import { engineFields } from './commandEngine';
 import {
   type AvailableAction,
   buildEntityActions,
@@ -94,7 +95,7 @@ const etcdctl = defineAction('etcdctl', {
       v.maxLength(16_384),
     ),
     timeout: clientTimeoutSchema,
-    legacyShell: v.optional(v.boolean('write true or false')),
+    ...engineFields,
   },
   members: ({ member }) => [member],
   clients: ({ client }) => [client],

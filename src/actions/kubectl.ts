@@ -17,6 +17,7 @@ import type {
 } from '../sim/kubectl/types';
 import { MAX_SCALE_REPLICAS } from '../sim/settings/inputLimits';
 import { integer } from '../sim/settings/valueSchemas';
+import { engineFields, getCommandEngine } from './commandEngine';
 import {
   type ActionScene,
   type AvailableAction,
@@ -513,7 +514,7 @@ const fileTextSchema = v.pipe(v.string('write a string'), v.maxLength(4_000_000)
 const consoleLine = defineAction('kubectl', {
   requires: 'kubernetes',
   description:
-    "Runs a line in the terminal. `files` maps paths to contents, which later commands can also read; `stdin` is the input of `-f -`; `member` is where the workstation's etcdctl connects; `newShell` first leaves any node and forgets aliases and functions; `legacyShell` marks a line that was saved before engine 16, and keeps the shell's behavior of that time.",
+    "Runs a line in the terminal. `files` maps paths to contents, which later commands can also read; `stdin` is the input of `-f -`; `member` is where the workstation's etcdctl connects; `newShell` first leaves any node and forgets aliases and functions; `engine` is the engine with which the line was saved, whose behavior it keeps; `legacyShell: true` means `engine: 15`.",
   example: { command: 'kubectl get pods -o wide' },
   fields: {
     command: v.pipe(v.string('write a line such as kubectl get pods'), v.maxLength(16_384)),
@@ -521,18 +522,20 @@ const consoleLine = defineAction('kubectl', {
     stdin: v.optional(fileTextSchema),
     newShell: v.optional(v.boolean('write true or false')),
     member: v.optional(v.pipe(v.string('write the name of an etcd member'), v.maxLength(63))),
-    legacyShell: v.optional(v.boolean('write true or false')),
+    ...engineFields,
   },
-  dispatch: ({ command, files, stdin, member, newShell, legacyShell }, context) =>
-    sendToKubectl({
+  dispatch: ({ command, files, stdin, member, newShell, ...saved }, context) => {
+    const engine = getCommandEngine(saved);
+    return sendToKubectl({
       type: 'TYPE',
       line: command,
       files,
       stdin,
       ...(newShell && { newShell }),
-      ...(legacyShell && { legacyShell }),
+      ...(engine && { engine }),
       ...(member && { member: context.resolveName(member) }),
-    }),
+    });
+  },
   phrases: { en: ({ command }) => command, ko: ({ command }) => `${command} 입력` },
 });
 

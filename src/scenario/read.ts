@@ -10,7 +10,7 @@ import { readLab } from './labs/readLab';
 import { variationSchema } from './labs/schema';
 import { isLabDocument } from './labs/seeds';
 import { type Choice, chooseBySeed, expandLab, listCoveringChoices } from './labs/variation';
-import { markScenarioCommands } from './migration/legacyShell';
+import { markScenarioCommands } from './migration/commandEngines';
 import { keepRaftBatching } from './migration/raftBatching';
 import { normalizeScenario } from './normalize';
 import { withOlderDefaults } from './olderDocuments';

@@ -1,14 +1,15 @@
 /** Writes a scenario file that includes the viewer's actions. */
 
 import { Document, isMap, isSeq } from 'yaml';
+import { FIRST_COMMAND_ENGINE, getCommandEngine } from '../actions/commandEngine';
 import { serializeActionFields } from '../actions/definition';
 import { getActionDefinition } from '../actions/registry';
-import { hasLegacyShell, LAST_LEGACY_SHELL_ENGINE } from '../protocols/link/engines';
+import { ENGINE } from '../protocols/link/link';
 import { serializeDuration } from '../sim/settings/valueSchemas';
 import type { YamlDocument } from '../sim/text/yamlReader';
 import { formatYaml } from '../sim/text/yamlWriter';
+import { isOlderEngine, isShellAction } from './migration/commandEngines';
 import { getUntranslatedParts, mayNameDrawnValue } from './migration/drawnValues';
-import { isShellAction } from './migration/legacyShell';
 import { renameOldKeys } from './oldKeys';
 import type { UserAction } from './types';
 import { parseScenarioFile } from './yaml';
@@ -46,7 +47,7 @@ export function serializeWithActions(
     mayNameDrawnValue(actions) &&
     !mayNameDrawnValue(getUntranslatedParts(document.toJSON()))
   )
-    document.set('engine', LAST_LEGACY_SHELL_ENGINE);
+    document.set('engine', FIRST_COMMAND_ENGINE);
   if (actions.length > 0) {
     // Expectations for the unmodified run may not hold for this one.
     document.delete('expect');
@@ -91,14 +92,14 @@ function sortKeys(source: object): Record<string, unknown> {
 }
 
 function createTimelineNode(document: Document, { at, action }: UserAction) {
-  const isInOlderDocument = hasLegacyShell(Number(document.get('engine') ?? 0));
+  const isInOlderDocument = isOlderEngine(Number(document.get('engine') ?? 0));
   const entry = {
     at: serializeDuration(at),
     do: action.do,
     ...serializeActionFields(getActionDefinition(action), action),
     ...(isInOlderDocument &&
       isShellAction(action.do) && {
-        legacyShell: 'legacyShell' in action && action.legacyShell === true,
+        engine: getCommandEngine(action) ?? Number(ENGINE),
       }),
   };
   const node = document.createNode(entry, { keepUndefined: false, aliasDuplicateObjects: false });

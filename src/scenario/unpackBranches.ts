@@ -5,7 +5,7 @@ import type { Action } from '../actions/registry';
 import { ENGINE } from '../protocols/link/link';
 import { checkAction, getKnownNames } from './checkTimeline';
 import { type Finding, toFindings } from './findings';
-import { markPackedCommands } from './migration/legacyShell';
+import { markPackedCommands } from './migration/commandEngines';
 import { getRunEnd } from './runEnd';
 import { actionSchema } from './schema';
 import type { Scenario, UserAction } from './types';

@@ -6,7 +6,7 @@ import { ENGINE, formatLink, isArchivedEngine } from '../../protocols/link/link'
 import { splitActions } from '../labs/allowedActions';
 import { createLabChecker } from '../labs/checker';
 import { formatCommand } from '../labs/formatCommand';
-import { markPackedCommands } from '../migration/legacyShell';
+import { markPackedCommands } from '../migration/commandEngines';
 import { migrateNames } from '../migration/migrateNames';
 import { packActions } from '../packBranches';
 import { readDocument } from '../read';

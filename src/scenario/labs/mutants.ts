@@ -6,7 +6,7 @@ import type { Lab, TimedAction } from './types';
 
 const MAX_MUTANTS = 16;
 /** The fields of an action that a student does not choose. */
-const FIXED_FIELDS = ['do', 'line', 'client', 'timeout', 'legacyShell'];
+const FIXED_FIELDS = ['do', 'line', 'client', 'timeout', 'engine', 'legacyShell'];
 
 interface Mutant {
   /** Such as `step 1: --replicas=3 → 4`. */

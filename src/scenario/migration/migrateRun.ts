@@ -4,7 +4,7 @@
  */
 
 import { openRun } from '#engine-12';
-import { LAST_LEGACY_SHELL_ENGINE } from '../../protocols/link/engines';
+import { FIRST_COMMAND_ENGINE } from '../../actions/commandEngine';
 import { isArchivedEngine, type LinkViewState } from '../../protocols/link/link';
 import { listRegistryEntries } from '../../sim/apiserver/objectViews';
 import { decodeStoredObject } from '../../sim/apiserver/server/etcdClient';
@@ -19,6 +19,7 @@ import { packActions } from '../packBranches';
 import { readDocument } from '../read';
 import type { UserAction } from '../types';
 import { BRANCH_NAMES, getBranchActions, unpackActions, unpackBranches } from '../unpackBranches';
+import { markActions } from './commandEngines';
 import {
   getUntranslatedParts,
   lacksTime,
@@ -27,7 +28,6 @@ import {
   type SavedRun,
   TOKEN_PATTERN,
 } from './drawnValues';
-import { markActions } from './legacyShell';
 import { findCounterpart, pairValues } from './pairValues';
 
 const MAX_EVENTS = 1_000_000;
@@ -117,14 +117,16 @@ async function translateDocument(run: SavedRun): Promise<object | null> {
     JSON.stringify({ branches, ...parts }).replace(counted, (value) => (mayBeNew ? '' : value));
   return serialize(translated) === serialize(references)
     ? null
-    : { ...document, ...translated, engine: LAST_LEGACY_SHELL_ENGINE };
+    : { ...document, ...translated, engine: FIRST_COMMAND_ENGINE };
 }
 
 function openOldRun({ source, scenario, view }: SavedRun, actions: readonly UserAction[]) {
   // The archive does not know the mark that a document's commands get.
-  const packed = JSON.stringify(packActions(actions), (key, value) =>
-    key === 'legacyShell' ? undefined : value,
-  );
+  const unmarked = actions.map(({ at, action }) => ({
+    at,
+    action: { ...action, engine: undefined, legacyShell: undefined },
+  }));
+  const packed = JSON.stringify(packActions(unmarked));
   return openRun({ source, seed: view.seed ?? scenario.seed, actions: JSON.parse(packed) });
 }
 
@@ -133,7 +135,11 @@ async function translate<T>(run: SavedRun, actions: readonly UserAction[], value
   const old = mayNameDrawnValue(value) ? await openOldRun(run, actions) : null;
   if (old === null) return value;
   const { scenario, view } = run;
-  const input = { scenario, seed: view.seed ?? scenario.seed, actions: markActions(actions) };
+  const input = {
+    scenario,
+    seed: view.seed ?? scenario.seed,
+    actions: markActions(actions, FIRST_COMMAND_ENGINE),
+  };
   const modules = await loadComponents(scenario.cluster, input);
   let { system, world } = compileRun(input, modules);
   const current = {

@@ -69,7 +69,7 @@ export type KubectlBody =
       readonly files?: Readonly<Record<string, string>> | undefined;
       readonly stdin?: string | undefined;
       readonly newShell?: true;
-      readonly legacyShell?: true;
+      readonly engine?: number;
       readonly member?: string | undefined;
     }
   | { readonly type: 'INTERRUPT' }

@@ -1,11 +1,11 @@
 /** A container's file system: paths, links, permissions and read-only mounts. */
 
+import { hasCorrection } from '../kernel/corrections';
 import { toByteString } from '../text/bytes';
 import {
   type Charge,
   checkLength,
   getLimits,
-  isLegacyWorkstation,
   LIMITS,
   LimitError,
   UnsimulatedError,
@@ -201,7 +201,7 @@ export function putEntry(disk: Disk, path: string, entry: FileEntry): void {
 }
 
 export function createEntry(disk: Disk, path: string, entry: FileEntry): void {
-  const createsFolders = isLegacyWorkstation(disk.machine) && entry.kind === 'file';
+  const createsFolders = !hasCorrection(disk.machine, 'missingFolders') && entry.kind === 'file';
   const parent = createsFolders ? DIRECTORY : requireEntry(disk, getParent(path));
   const old = getEntry(disk, path);
   // An installed tool has no entry that could be removed first.

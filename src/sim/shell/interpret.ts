@@ -1,6 +1,7 @@
 /** Runs the nodes of the syntax tree, one small step at a time. */
 
 import { findGroups } from '../apiserver/cel/re2';
+import { hasCorrection } from '../kernel/corrections';
 import { quoteForShell } from '../text/commandLine';
 import { expandAlias } from './aliases';
 import { evaluateArithmetic, resolveName } from './arithmetic';
@@ -16,17 +17,16 @@ import {
   type Scope,
 } from './expand';
 import { expandGlob, FileError, NOT_FOUND, readFile, resolvePath } from './files';
-import { expandTypedWords, keepOverwrittenInput } from './legacyLines';
 import {
   checkLength,
   getLimits,
   getOwn,
-  isLegacyWorkstation,
   LIMITS,
   LimitError,
   ShellError,
   UnsimulatedError,
 } from './limits';
+import { expandTypedWords, keepOverwrittenInput } from './olderWords';
 import { compilePattern, escapeRegexp, matchesGlob, translateRegexp } from './patterns';
 import type { Descriptor, NodeFrame, Run, Task } from './state';
 import type { Node, Redirect, SimpleCommand } from './syntax';
@@ -102,7 +102,7 @@ function collectOutput(
 }
 
 const getOptions = ({ machine }: Run, { options }: Task): string =>
-  options.replace('U', machine.isLegacy ? 'u' : '');
+  options.replace('U', hasCorrection(machine, 'unsetVariables') ? '' : 'u');
 
 function getParameter(run: Run, task: Task, name: string): string | undefined {
   if (/^\d+$/.test(name)) return name === '0' ? task.name : task.args[Number(name) - 1];
@@ -118,7 +118,7 @@ function getParameter(run: Run, task: Task, name: string): string | undefined {
   if (name === 'RANDOM') return `${drawRandom(run)}`;
   if (task.dialect !== 'bash') return undefined;
   if (name === 'SECONDS') return `${Math.floor((machine.now - machine.startedAt) / 1e6)}`;
-  if (machine.isLegacy) return undefined;
+  if (!hasCorrection(machine, 'bashVariables')) return undefined;
   if (name === 'UID' || name === 'EUID') return `${machine.user.uid}`;
   if (name === 'IFS') return ' \t\n';
   if (name === 'LINENO') return `${task.line}`;
@@ -331,7 +331,9 @@ function isTestTrue(
   const right = expandText(second, scope);
   const read = (operand: string) => {
     if (!isNumeric) return operand;
-    return task.dialect === 'bash' && /^[a-z_]\w*$/i.test(operand) && !run.machine.isLegacy
+    return task.dialect === 'bash' &&
+      /^[a-z_]\w*$/i.test(operand) &&
+      hasCorrection(run.machine, 'bashVariables')
       ? `${evaluateArithmetic(operand, scope)}`
       : operand || '0';
   };
@@ -346,11 +348,11 @@ function startCommand(
   scope: Scope,
 ): void {
   task.line = task.source === 'terminal' ? task.line : node.line;
-  const isLegacy = isLegacyWorkstation(run.machine);
-  const fields = isLegacy ? expandTypedWords(node, scope) : expandFields(node.words, scope);
+  const isAsInBash = hasCorrection(run.machine, 'bashWords');
+  const fields = isAsInBash ? expandFields(node.words, scope) : expandTypedWords(node, scope);
   const targets = node.redirects.map(({ target }) => expandText(target, scope));
   const overwritten = targets.find((_, i) => node.redirects[i]?.operator === '>');
-  const argv = isLegacy ? keepOverwrittenInput(run, task, fields, overwritten) : fields;
+  const argv = isAsInBash ? fields : keepOverwrittenInput(run, task, fields, overwritten);
   const before = task.variables;
   const env = Object.fromEntries(
     node.assignments.map(({ name, value }) => {

@@ -1,5 +1,6 @@
 /** The bounds on a script's work and memory, and the errors that end a command early. */
 
+import { hasCorrection } from '../kernel/corrections';
 import type { Machine } from './types';
 
 /** Work is counted in units of about one step of a pattern, or this many characters. */
@@ -45,12 +46,9 @@ const TERMINAL_LIMITS: typeof LIMITS = {
 
 export const getLimits = ({ role }: Machine) => (role === undefined ? LIMITS : TERMINAL_LIMITS);
 
-export const isLegacyWorkstation = ({ role, isLegacy }: Machine): boolean =>
-  role === 'workstation' && isLegacy === true;
-
-/** A line of the terminal that is not marked with `legacyShell`. */
-export const isCurrentTerminal = ({ role, isLegacy }: Machine): boolean =>
-  role !== undefined && !isLegacy;
+/** Only the terminal says that something is not simulated; a container's shell goes on. */
+export const reportsUnsimulated = (machine: Machine): boolean =>
+  machine.role !== undefined && hasCorrection(machine, 'reportUnsimulated');
 
 /** Adds to the work done, and throws when there is too much. */
 export type Charge = (units: number) => void;

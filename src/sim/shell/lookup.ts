@@ -9,7 +9,7 @@ import {
   hasAccess,
   joinPath,
 } from './files';
-import { isCurrentTerminal, UnsimulatedError } from './limits';
+import { reportsUnsimulated, UnsimulatedError } from './limits';
 import { DEBIAN_TOOLS, HOST_TOOLS, NODE_TOOLS } from './toolSets';
 
 export type Executable =
@@ -32,7 +32,7 @@ export function lookUpForUser(disk: Disk, cwd: string, name: string, searchPath?
   const { machine } = disk;
   const installed = [DEBIAN_TOOLS, HOST_TOOLS, machine.role === 'node' ? NODE_TOOLS : []].flat();
   const isLacking = found.kind === 'missing' && !machine.tools.includes(name);
-  if (isLacking && isCurrentTerminal(machine) && installed.includes(name))
+  if (isLacking && reportsUnsimulated(machine) && installed.includes(name))
     throw new UnsimulatedError(name, 'a real machine has it');
   return found;
 }

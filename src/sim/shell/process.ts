@@ -1,5 +1,6 @@
 /** The shell's entry point: starts a process, and runs its tasks until they all wait. */
 
+import { hasCorrection } from '../kernel/corrections';
 import { stepCommand } from './execute';
 import { finish, stepNode } from './interpret';
 import { CommandError, getLimits, LimitError, ShellError, UnsimulatedError } from './limits';
@@ -339,16 +340,17 @@ function stepSafely(run: Run, task: Task): boolean {
         writeShellError(run, task, error.message);
         finish(run, task, frame, error.status);
       } else if (error instanceof ShellError) {
-        const isLegacy = run.machine.isLegacy === true && task.source === 'terminal';
+        const endsLine =
+          !hasCorrection(run.machine, 'unsetVariables') && task.source === 'terminal';
         writeShellError(
           run,
           task,
-          isLegacy ? error.message.replace(/: unbound variable$/, UNSET_HINT) : error.message,
+          endsLine ? error.message.replace(/: unbound variable$/, UNSET_HINT) : error.message,
         );
-        task.status = task.dialect === 'bash' && !isLegacy && !isSyntaxError(error.message) ? 1 : 2;
+        task.status = task.dialect === 'bash' && !endsLine && !isSyntaxError(error.message) ? 1 : 2;
         if (isInteractive(task)) unwind(run, task, 1);
-        // A mistake in a pipe or in `$(...)` ends all of a legacy line.
-        else exitTask(run, (isLegacy && run.state.tasks[0]) || task, task.status);
+        // A mistake in a pipe or in `$(...)` ends all of such a line.
+        else exitTask(run, (endsLine && run.state.tasks[0]) || task, task.status);
       } else throw error;
     }
   } catch (error) {

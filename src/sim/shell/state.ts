@@ -121,7 +121,7 @@ export interface Login {
   exported: readonly string[];
   functions: Readonly<Record<string, Node>>;
   aliases: Env;
-  /** Letters of `set`, `P` for `pipefail`, and `U` for a `-u` that only legacy lines have. */
+  /** Letters of `set`, `P` for `pipefail`, and `U` for a `-u` that only lines without `unsetVariables` have. */
   options: string;
   jobs: readonly Job[];
   /** `$!`. */

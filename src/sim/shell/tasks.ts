@@ -1,5 +1,6 @@
 /** What a kernel does for tasks: variables, descriptors, pipes, forks, signals and exits. */
 
+import { hasCorrection } from '../kernel/corrections';
 import { omitKey } from '../kernel/update';
 import { listStoredNames, type Variables } from './arrays';
 import { getEntry, putEntry, writeFile } from './files';
@@ -256,9 +257,10 @@ export function reportUnsimulated(
   return run.state.assumesSuccess ? 0 : code;
 }
 
-const canStop = ({ hosts, machine }: Run): boolean => hosts !== undefined && !machine.isLegacy;
+const canStop = ({ hosts, machine }: Run): boolean =>
+  hosts !== undefined && hasCorrection(machine, 'stopAtUnsimulated');
 
-/** What follows would act on a result that never was. A container's script and a legacy line go on. */
+/** What follows would act on a result that never was. A container's script goes on. */
 export function stopLine(run: Run, notice: string, code: number): void {
   if (canStop(run)) run.stop ??= { notice, code };
 }

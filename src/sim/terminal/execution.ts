@@ -1,5 +1,6 @@
 /** Runs the generator of a call from one effect to the next. */
 
+import { hasCorrection } from '../kernel/corrections';
 import {
   nextWatchEvents,
   type Program,
@@ -95,7 +96,10 @@ function createIo(request: ToolCall['request'], disk: Progress, { job, kube }: S
   const print = (stream: OutputLine['stream']) => (text: string) => {
     // With `exec -t`, a container has only one stream.
     const isRelayed = program.argv?.includes('exec') === true && text.startsWith('Orrery: ');
-    const isOwn = (stream === 'stderr' || isRelayed) && !job.isLegacy && isNotice(text);
+    const isOwn =
+      (stream === 'stderr' || isRelayed) &&
+      hasCorrection(job, 'stopAtUnsimulated') &&
+      isNotice(text);
     if (isOwn) disk.refusal ??= findRefusal(text);
     if (text !== '') disk.lines.push({ stream, text, isNotice: isOwn });
   };
@@ -146,7 +150,7 @@ function createIo(request: ToolCall['request'], disk: Progress, { job, kube }: S
     findEntry: (name) => findEntry(disk, cwd, name),
     getFileTree: () => disk.files,
     putEntry: put,
-    isLegacy: job.isLegacy,
+    engine: job.engine,
     markEndless() {
       disk.isEndless = true;
     },

@@ -116,7 +116,7 @@ export class Line implements LineContext {
     const { state, entities } = this.ctx;
     return {
       ...this.hosts.getMachine(host),
-      isLegacy: this.job.isLegacy,
+      engine: this.job.engine,
       hasJq: state.hasJq === true,
       jobs: listJobs(state, entities as Entities, host, this.command.number),
     };

@@ -70,7 +70,7 @@ export function startLine(ctx: KubectlContext, typed: TypedLine): void {
 
 /** A line that brings its files, as from the manifest editor, runs on the first machine. */
 function addLine(ctx: KubectlContext, typed: TypedLine, node: Node): Line {
-  const { line, stdin, files, member, legacyShell: isLegacy = false } = typed;
+  const { line, stdin, files, member, engine } = typed;
   const number = ctx.state.commands.length + 1;
   const { session: current } = getTerminalState(ctx.state);
   const isDetached =
@@ -94,7 +94,7 @@ function addLine(ctx: KubectlContext, typed: TypedLine, node: Node): Line {
       stdin,
       member,
       isDetached,
-      isLegacy,
+      engine,
     },
     ...{ calls: [], retiredSlots: [], typeahead: [], daemons: [], staysUntil: 0 },
     ...{ wakeAt: null, timerAt: null, watchesFiles: false },

@@ -3,6 +3,7 @@
  * `version` and `cluster-info`.
  */
 
+import { hasCorrection } from '../../kernel/corrections';
 import { compareStrings } from '../../kernel/lists';
 import type { DiscoveryList } from '../../kube/api';
 import { formatReleaseVersion } from '../../kube/release';
@@ -205,9 +206,10 @@ function* runApiResources(shell: Shell): Program {
 const CLIENT_VERSION = { major: '1', minor: '34', gitVersion: 'v1.34.5' };
 
 /** A node has its package's version, and the workstation the cluster's. The commands are the same. */
-function* getClientVersion({ node, release, isLegacy }: Shell): Program<typeof CLIENT_VERSION> {
+function* getClientVersion(shell: Shell): Program<typeof CLIENT_VERSION> {
+  const { node, release } = shell;
   const own =
-    release && !isLegacy
+    release && hasCorrection(shell, 'kubectlVersion')
       ? { major: '1', minor: `${release.minor}`, gitVersion: formatReleaseVersion(release) }
       : CLIENT_VERSION;
   if (!node) return own;
@@ -221,7 +223,8 @@ function* getClientVersion({ node, release, isLegacy }: Shell): Program<typeof C
 
 function* runVersion(shell: Shell): Program {
   const client = yield* getClientVersion(shell);
-  const kustomizeVersion = Number(client.minor) >= 36 && !shell.isLegacy ? 'v5.8.1' : 'v5.7.1';
+  const kustomizeVersion =
+    Number(client.minor) >= 36 && hasCorrection(shell, 'kubectlVersion') ? 'v5.8.1' : 'v5.7.1';
   const format = shell.getString('output');
   if (shell.args.length > 0) fatal(`extra arguments: [${shell.args.join(' ')}]`);
   if (!['', 'yaml', 'json'].includes(format)) fatal("--output must be 'yaml' or 'json'");

@@ -146,8 +146,8 @@ export interface Shell extends ParsedCommandLine {
   markEndless?(): void;
   /** In a pod, whose own network carries the requests: gets the server and the user before each. */
   setConfig?(config: ClientConfig): void;
-  /** The line is marked with `legacyShell`. */
-  readonly isLegacy?: boolean;
+  /** The earlier engine with which the line was saved; see `hasCorrection`. */
+  readonly engine?: number | undefined;
 }
 
 export function getFormats({ formats }: Shell): Formats {

@@ -38,7 +38,7 @@ export type ConsoleIo = Pick<
   | 'continueWith'
   | 'markEndless'
   | 'setConfig'
-  | 'isLegacy'
+  | 'engine'
 >;
 
 /** All commands of the real kubectl, in the order in which it suggests them. */

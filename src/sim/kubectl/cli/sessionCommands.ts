@@ -1,6 +1,7 @@
 /** `exec` and `attach`, and the part of `run` that attaches (kubectl pkg/cmd/exec, attach, run). */
 
 import { answerInquiry } from '../../control-plane/usage';
+import { hasCorrection } from '../../kernel/corrections';
 import { buildApiPath } from '../../kube/api';
 import { isConditionTrue } from '../../kube/conditions';
 import { type SessionOptions, type StreamEnd, TUNNEL_HEADER } from '../../kube/podStreams';
@@ -74,7 +75,7 @@ function* runExec(shell: Shell): Program {
 
 /** The API server and the kubelet admit the session, and the terminal runs etcd's tools itself. */
 function* execInEtcd(shell: Shell, pod: Pod, container: string, session: Session): Program {
-  if (shell.isLegacy)
+  if (!hasCorrection(shell, 'execReachesEtcd'))
     yield { kind: 'hangUp', id: yield* openSession(shell, pod, container, session) };
   else {
     const reader = new StreamReader();

@@ -2,6 +2,7 @@
 
 import { parseGoDuration } from '../../apiserver/flags';
 import { stampLine } from '../../control-plane/klog';
+import { hasCorrection } from '../../kernel/corrections';
 import { isJsonObject } from '../../kernel/json';
 import { omitKey } from '../../kernel/update';
 import { formatStatus } from '../../shell/commands/requests';
@@ -37,7 +38,9 @@ export function createTransport(
     log(`loader.go:402] Config loaded from file:  ${getKubeconfigPath(shell)}`);
 
   return function* send(effect) {
-    let request = shell.isLegacy ? effect.request : withoutOldVersion(effect.request);
+    let request = hasCorrection(shell, 'createClearsVersion')
+      ? withoutOldVersion(effect.request)
+      : effect.request;
     // An upgraded connection has no time limit.
     if (timeout > 0 && !/\/(exec|attach)\?/.test(request.path)) {
       const path = request.path.replace(/\?timeout=\w+$/, '');

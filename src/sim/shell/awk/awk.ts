@@ -1,5 +1,6 @@
 /** The `awk` command. Between two parts of a stream, its variables are kept as JSON. */
 
+import { hasCorrection } from '../../kernel/corrections';
 import { type Filter, type FilterIo, getCount } from '../commands/filter';
 import { decodeEscapes } from '../commands/format';
 import { parseOptions } from '../commands/options';
@@ -13,7 +14,11 @@ const ASSIGNMENT = /^([a-z_]\w*)=(.*)$/is;
 
 export function createAwk(io: FilterIo): Filter {
   const { memory } = io;
-  const { get, getAll, has, operands } = parseOptions(io, 'F= v= f=', !io.isLegacy);
+  const { get, getAll, has, operands } = parseOptions(
+    io,
+    'F= v= f=',
+    hasCorrection(io, 'awkOptions'),
+  );
   const [source, ...rest] = has('f')
     ? [getAll('f').map(io.readFile).join('\n'), ...operands]
     : operands;

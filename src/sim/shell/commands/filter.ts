@@ -1,15 +1,13 @@
 /** A text filter: a command that turns files or its input into output. */
 
+import type { CommandOrigin } from '../../kernel/corrections';
 import { type Charge, CommandError } from '../limits';
 import type { Env, Memory } from '../state';
 
-export interface FilterIo {
+export interface FilterIo extends CommandOrigin {
   readonly name: string;
   readonly args: readonly string[];
   readonly flavor: 'busybox' | 'gnu';
-  /** See `Machine.isLegacy`. */
-  readonly isLegacy: boolean;
-  readonly isLegacyWorkstation: boolean;
   readonly hasJq: boolean;
   /** Standard input is redirected from a file. */
   readonly readsFile: boolean;

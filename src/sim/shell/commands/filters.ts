@@ -1,5 +1,6 @@
 /** The text filters that need no patterns, and the table of all filters. */
 
+import { hasCorrection } from '../../kernel/corrections';
 import { fromByteString, toByteString } from '../../text/bytes';
 import { createAwk } from '../awk/awk';
 import { getSize } from '../files';
@@ -35,7 +36,7 @@ function createCat(io: FilterIo): Filter {
       io,
       options.operands,
       (line) => `${`${addCount(io.memory, 'line')}`.padStart(6)}\t${line}`,
-      io.isLegacy,
+      !hasCorrection(io, 'gnuOutput'),
     );
   return {
     files: options.operands,
@@ -227,7 +228,7 @@ function createTranslate(io: FilterIo): Filter {
 
 function createBase64(io: FilterIo): Filter {
   const options = parseOptions(io, 'd,decode w,wrap=');
-  const width = parseCount(options.get('w') ?? (io.isLegacyWorkstation ? '0' : '76'));
+  const width = parseCount(options.get('w') ?? (hasCorrection(io, 'base64Wraps') ? '76' : '0'));
   return mapText(io, options.operands, (text) => {
     io.charge(text.length);
     if (!options.has('d')) {
@@ -237,7 +238,7 @@ function createBase64(io: FilterIo): Filter {
       return options.has('w') ? encoded : `${encoded}\n`;
     }
     // What comes before an error is still printed.
-    const isLenient = io.isLegacy || io.flavor === 'busybox';
+    const isLenient = !hasCorrection(io, 'base64Spaces') || io.flavor === 'busybox';
     const compact = text.replace(isLenient ? /\s/g : /\n/g, '');
     const [valid = ''] = /^[a-z\d+/=]*/i.exec(compact) ?? [];
     const pieces = valid

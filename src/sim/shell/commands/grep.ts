@@ -1,4 +1,5 @@
 import { hasMatch } from '../../apiserver/cel/re2';
+import { hasCorrection } from '../../kernel/corrections';
 import { getBaseName } from '../files';
 import { CommandError, UnsimulatedError } from '../limits';
 import {
@@ -25,7 +26,9 @@ const SPEC =
   'i,ignore-case v,invert-match c,count q,quiet,silent n,line-number o,only-matching w,word-regexp x l,files-with-matches h H s a,text I r,R,recursive E,extended-regexp P,perl-regexp F,fixed-strings e,regexp= f,file= m,max-count= A,after-context= B,before-context= C,context= color,colour line-buffered include=';
 
 export function createGrep(io: FilterIo): Filter {
-  const { memory, charge, isLegacyWorkstation } = io;
+  const { memory, charge } = io;
+  const isAsOnNodes = hasCorrection(io, 'grepAsOnNodes');
+  const isPosix = hasCorrection(io, 'posixPatterns');
   const { has, get, getAll, operands } = parseOptions(io, SPEC);
   const [patterns, named] =
     has('e') || has('f')
@@ -50,25 +53,25 @@ export function createGrep(io: FilterIo): Filter {
   const files = included.length === 0 && found.length > 0 ? ['/dev/null'] : included;
   if (patterns.length === 0 && !has('f')) throw new CommandError('no pattern was given', 2);
   const sources = patterns
-    .flatMap((text) => (io.isLegacy ? text : text.split('\n')))
+    .flatMap((text) => (isPosix ? text.split('\n') : text))
     .map((pattern) =>
       has('F')
         ? escapeRegexp(pattern)
-        : has('P') || (has('E') && isLegacyWorkstation)
+        : has('P') || (has('E') && !isAsOnNodes)
           ? pattern
-          : translateRegexp(io.isLegacy ? pattern : withoutDigitClass(pattern), has('E')),
+          : translateRegexp(isPosix ? withoutDigitClass(pattern) : pattern, has('E')),
     );
   const joined = sources.length === 0 ? '[^\\s\\S]' : sources.join('|');
   const marked = has('P') ? markShownPart(joined) : null;
   const source = marked ?? joined;
-  const bounded = has('x') ? `^(?:${source})$` : has('w') ? toWord(source, io.isLegacy) : source;
+  const bounded = has('x') ? `^(?:${source})$` : has('w') ? toWord(source, isPosix) : source;
   const steps = compilePattern(has('i') ? `(?i)${bounded}` : bounded, charge, marked !== null);
   const [after = 0, before = 0] = ['A', 'B'].map((key) => parseCount(get(key) ?? get('C') ?? '0'));
   const max = has('m') ? parseCount(get('m') ?? '') : Infinity;
   const printsCount = has('c') && !has('q') && !has('l');
   const showsNames = has('H') || ((files.length > 1 || files[0] !== named[0]) && !has('h'));
   const listParts = (line: string) =>
-    [...listMatches(steps, line, charge, !has('P') && !io.isLegacy)]
+    [...listMatches(steps, line, charge, !has('P') && isPosix)]
       .map(([from, to, start = from, end = to]) => line.slice(start, end))
       .filter(Boolean);
   return {
@@ -86,7 +89,7 @@ export function createGrep(io: FilterIo): Filter {
         const shown = getCount(memory, 'shown');
         const isApart = shown > 0 ? number > shown + 1 : memory.hasShown === 1;
         memory.hasShown = 1;
-        if (after + before > 0 && isApart && !isLegacyWorkstation) output.push('--\n');
+        if (after + before > 0 && isApart && isAsOnNodes) output.push('--\n');
         const prefix = (name && name + mark) + (has('n') ? number + mark : '');
         for (const part of has('o') ? listParts(line) : [line]) output.push(`${prefix}${part}\n`);
         memory.shown = number;
@@ -97,7 +100,7 @@ export function createGrep(io: FilterIo): Filter {
         // kubectl pads its columns with spaces.
         const isHit =
           getCount(memory, 'hits') < max &&
-          hasMatch(steps, isLegacyWorkstation ? line.trimEnd() : line, charge) !== has('v');
+          hasMatch(steps, isAsOnNodes ? line : line.trimEnd(), charge) !== has('v');
         if (isHit) {
           addCount(memory, 'hits');
           memory.hasMatched = 1;
@@ -122,9 +125,9 @@ export function createGrep(io: FilterIo): Filter {
     },
     finish() {
       if (has('q') && memory.hasMatched) delete memory.failure;
-      const label = has('H') && !io.isLegacy ? '(standard input):' : '';
+      const label = has('H') && hasCorrection(io, 'gnuOutput') ? '(standard input):' : '';
       if (printsCount && files.length === 0) io.out(`${label}${getCount(memory, 'hits')}\n`);
-      return Number(memory.hasMatched === undefined && !(isLegacyWorkstation && has('c')));
+      return Number(memory.hasMatched === undefined && (isAsOnNodes || !has('c')));
     },
   };
 }
@@ -148,6 +151,6 @@ function markShownPart(pattern: string): string | null {
 }
 
 /** `-w`: no letter may stand next to the match, which need not begin or end with one itself. */
-function toWord(source: string, isLegacy: boolean): string {
-  return isLegacy ? `\\b(?:${source})\\b` : `${WORD_EDGES.start}(?:${source})${WORD_EDGES.end}`;
+function toWord(source: string, isPosix: boolean): string {
+  return isPosix ? `${WORD_EDGES.start}(?:${source})${WORD_EDGES.end}` : `\\b(?:${source})\\b`;
 }

@@ -1,6 +1,7 @@
 /** `sed` with blocks, labels, the hold space, and addresses by number, pattern and range. */
 
 import { hasMatch } from '../../apiserver/cel/re2';
+import { hasCorrection } from '../../kernel/corrections';
 import { FileError } from '../files';
 import { type Charge, CommandError, checkLength, LIMITS, UnsimulatedError } from '../limits';
 import {
@@ -39,11 +40,9 @@ interface Substitution {
   readonly isLongest: boolean;
 }
 
-function parseProgram(
-  program: string,
-  isExtended: boolean,
-  { charge, isLegacy }: FilterIo,
-): SedCommand[] {
+function parseProgram(program: string, isExtended: boolean, io: FilterIo): SedCommand[] {
+  const { charge } = io;
+  const isPosix = hasCorrection(io, 'posixPatterns');
   let at = 0;
   const take = (pattern: RegExp) => {
     pattern.lastIndex = at;
@@ -71,7 +70,7 @@ function parseProgram(
       escapeRegexp(delimiter) === delimiter ? delimiter : `[${delimiter}]`,
     );
     // An empty pattern repeats the one before it.
-    previous = isLegacy ? text : withoutDigitClass(text) || previous;
+    previous = isPosix ? withoutDigitClass(text) || previous : text;
     return translateRegexp(previous, isExtended);
   };
   const takeAddress = (): Address | undefined => {
@@ -122,7 +121,10 @@ function parseProgram(
     const delimiter = take(/./sy);
     const source = takePattern(delimiter || '/');
     const replacement = takeUntil(delimiter, `\\${delimiter}`);
-    if (!isLegacy && (source === '' || /(?<!\\)\\[ULul]/.test(replacement)))
+    if (
+      hasCorrection(io, 'reportUnsimulated') &&
+      (source === '' || /(?<!\\)\\[ULul]/.test(replacement))
+    )
       throw new UnsimulatedError(source ? 'a change of case in sed' : 'an empty pattern in sed');
     const flags = take(/[gpiI\d]*/y);
     const pattern = compilePattern(/i/i.test(flags) ? `(?i)${source}` : source, charge, true);
@@ -130,7 +132,7 @@ function parseProgram(
       throw new CommandError('bad option in substitution expression');
     commands.push({
       ...command,
-      substitution: { pattern, replacement, flags, isLongest: !isLegacy && source.includes('|') },
+      substitution: { pattern, replacement, flags, isLongest: isPosix && source.includes('|') },
     });
   }
   if (blocks.length > 0) throw new CommandError("unmatched `{'");
@@ -242,7 +244,8 @@ function runCycle(
     owed = '';
   };
   const printLine = () => {
-    const isUnended = !whole.endsWith('\n') && !io.isLegacy && io.flavor === 'gnu';
+    const isUnended =
+      !whole.endsWith('\n') && hasCorrection(io, 'gnuOutput') && io.flavor === 'gnu';
     out(isUnended ? line : `${line}\n`);
     if (isUnended) owed = '\n';
   };

@@ -1,5 +1,6 @@
 /** `sort` in the C locale. */
 
+import { hasCorrection } from '../../kernel/corrections';
 import { CommandError, UnsimulatedError } from '../limits';
 import { chomp, type Filter, type FilterIo, joinLines, mapText, splitLines } from './filter';
 import { parseOptions } from './options';
@@ -18,7 +19,8 @@ export function createSort(io: FilterIo): Filter {
     if (from === undefined) throw new UnsimulatedError(`sort -k ${key}`);
     // A key with letters of its own takes none of the options.
     const own = key.replace(/[\d,]/g, '');
-    const letters = own && !io.isLegacy ? own : own + [...'bfghnrV'].filter(has).join('');
+    const letters =
+      own && hasCorrection(io, 'sortKeys') ? own : own + [...'bfghnrV'].filter(has).join('');
     const orders = [...'ghnV'].filter((letter) => letters.includes(letter)).join('');
     if (orders.length > 1) throw new CommandError(`options '-${orders}' are incompatible`, 2);
     return { from: Number(from) - 1, to: to === undefined ? undefined : Number(to), letters };
@@ -40,8 +42,9 @@ export function createSort(io: FilterIo): Filter {
         order || compareRanks(a.ranks[i], b.ranks[i]) * (letters.includes('r') ? -1 : 1),
       0,
     );
-  const isReversed = io.isLegacy ? keys[0]?.letters.includes('r') : has('r');
-  const tieBreak = has('s') || (has('u') && !io.isLegacy) ? 0 : isReversed ? -1 : 1;
+  const isReversed = hasCorrection(io, 'sortKeys') ? has('r') : keys[0]?.letters.includes('r');
+  const tieBreak =
+    has('s') || (has('u') && hasCorrection(io, 'sortKeys')) ? 0 : isReversed ? -1 : 1;
   const file = get('o');
   const out = file === undefined ? io.out : (text: string) => io.writeFile(file, text, false);
   return mapText({ ...io, out }, operands, (text) => {

@@ -2,13 +2,7 @@
 
 import { fromByteString } from '../../text/bytes';
 import { findEntry, getEntry, readFile, walkTree, writeFile } from '../files';
-import {
-  CommandError,
-  checkLength,
-  getLimits,
-  isLegacyWorkstation,
-  UnsimulatedError,
-} from '../limits';
+import { CommandError, checkLength, getLimits, UnsimulatedError } from '../limits';
 import { drawRandom, getEnv, openFile, readInput } from '../tasks';
 import { type Command, type Context, type Outcome, tryFile, type Wording } from './context';
 import { addCount, type Filter, type FilterFactory, getCount } from './filter';
@@ -48,8 +42,8 @@ function runFilter(context: Context, create: FilterFactory): Outcome {
     memory,
     flavor: run.machine.flavor,
     charge: run.charge,
-    isLegacyWorkstation: isLegacyWorkstation(run.machine),
-    isLegacy: run.machine.isLegacy === true,
+    engine: run.machine.engine,
+    role: run.machine.role,
     hasJq: run.machine.hasJq === true,
     readsFile: 'isFile' in (task.fds[0] ?? {}),
     now: run.machine.now,

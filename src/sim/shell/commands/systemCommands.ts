@@ -1,8 +1,9 @@
 /** Commands that print their arguments or a fact about the container. */
 
+import { hasCorrection } from '../../kernel/corrections';
 import { KERNEL_VERSION } from '../../kube/release';
 import { createEntry, findEntry, getBaseName, joinPath, requireEntry } from '../files';
-import { CommandError, getOwn, isCurrentTerminal, UnsimulatedError } from '../limits';
+import { CommandError, getOwn, reportsUnsimulated, UnsimulatedError } from '../limits';
 import { lookUpForUser } from '../lookup';
 import { drawRandom, getEnv, setVariable, writeShellError } from '../tasks';
 import type { Command, Context, Outcome } from './context';
@@ -35,7 +36,7 @@ function getDate(context: Context): string {
   const { TZ = '' } = getEnv(task, frame);
   const isUtc =
     /^(Etc\/)?(UTC|GMT|)0?$/.test(TZ) || context.args.some((arg) => /^-(u|-utc)/.test(arg));
-  if (!isUtc && isCurrentTerminal(run.machine))
+  if (!isUtc && reportsUnsimulated(run.machine))
     throw new UnsimulatedError(`the time zone ${TZ}`, 'every clock shows UTC');
   const file = options.get('r');
   const time = file
@@ -61,7 +62,11 @@ function getIdentity(context: Context): string {
   const { uid, gid, name, groups = [] } = context.run.machine.user;
   const options = parseOptions(context, 'u g G n');
   const [other = name] = options.operands;
-  if (other !== name && other !== `${uid}` && !context.run.machine.isLegacy)
+  if (
+    other !== name &&
+    other !== `${uid}` &&
+    hasCorrection(context.run.machine, 'reportUnsimulated')
+  )
     throw new UnsimulatedError(`the user ${other}`);
   const getName = (id: number) => (id === 0 ? 'root' : id === uid ? name : undefined);
   const allGroups = [...new Set([gid, ...groups])];

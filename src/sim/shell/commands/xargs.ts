@@ -1,3 +1,4 @@
+import { hasCorrection } from '../../kernel/corrections';
 import { CommandError, checkLength } from '../limits';
 import { reap } from '../tasks';
 import type { Context, Outcome } from './context';
@@ -19,7 +20,7 @@ export function xargs(context: Context): Outcome {
   const input = `${memory.input}`;
   checkLength(input.length);
   run.charge(input.length / 4);
-  const lines = splitInput(input, options, run.machine.isLegacy === true);
+  const lines = splitInput(input, options, hasCorrection(run.machine, 'xargsQuotes'));
   const items = options.has('L') ? lines : lines.flat();
   const size =
     marker === undefined
@@ -40,8 +41,8 @@ export function xargs(context: Context): Outcome {
   return { kind: 'children', pids: [memory.pid] };
 }
 
-/** Returns the arguments on each line. In a legacy line, quotes are ordinary characters. */
-function splitInput(input: string, { has, get }: Options, isLegacy: boolean): string[][] {
+/** Returns the arguments on each line. */
+function splitInput(input: string, { has, get }: Options, readsQuotes: boolean): string[][] {
   if (has('0') || has('d')) {
     const items = input.split(decodeEscapes(get('d') ?? '\0'));
     return (items.at(-1) === '' ? items.slice(0, -1) : items).map((item) => [item]);
@@ -51,8 +52,8 @@ function splitInput(input: string, { has, get }: Options, isLegacy: boolean): st
   return lines.map((line) => {
     const words = has('I')
       ? [line]
-      : (line.match(isLegacy ? /\S+/g : /(?:\\.|"[^"]*"|'[^']*'|\S)+/g) ?? []);
-    return isLegacy ? words : words.map(unquote);
+      : (line.match(readsQuotes ? /(?:\\.|"[^"]*"|'[^']*'|\S)+/g : /\S+/g) ?? []);
+    return readsQuotes ? words.map(unquote) : words;
   });
 }
 

@@ -1,5 +1,6 @@
 /** `pkill` and `killall`. They let `pgrep` or `pidof` find the processes, and `kill` signal them. */
 
+import { hasCorrection } from '../../kernel/corrections';
 import { readListeners, writeListeners } from '../../kubectl/cli/tunnelCommands';
 import { CommandError, UnsimulatedError } from '../../shell/limits';
 import { parseSignal } from '../../shell/tasks';
@@ -29,8 +30,8 @@ function killByName(name: keyof typeof SCRIPTS, args: readonly string[], io: Too
   const other = rest.find((word) => (name === 'pkill' ? /^-([A-Z\d]|[acdl]$)/ : /^-/).test(word));
   if (other !== undefined) throw new UnsimulatedError(`${name} ${other}`);
   if (rest.length === 0) throw new CommandError('no matching criteria specified', 2);
-  // An older line could name more than the 15 characters that the kernel keeps.
-  const patterns = io.isLegacy && name === 'pkill' ? rest.map((word) => word.slice(0, 15)) : rest;
+  const cutsNames = name === 'pkill' && !hasCorrection(io, 'pkillNames');
+  const patterns = cutsNames ? rest.map((word) => word.slice(0, 15)) : rest;
   io.continueWith({ argv: ['bash', '-c', SCRIPTS[name], given?.slice(1) ?? 'TERM', ...patterns] });
   return 0;
 }

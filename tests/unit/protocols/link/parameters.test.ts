@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { hasLegacyShell } from '../../../../src/protocols/link/engines';
 import {
   ENGINE,
   formatLink,
@@ -68,13 +67,8 @@ test.each<[string, string, LinkViewState, number]>([
   ['the current one for a typed time', 'playground', { t: 4_100_000 }, Number(ENGINE)],
 ])("a link's engine is %s", (_, id, view, engine) => expect(getLinkEngine(id, view)).toBe(engine));
 
-test('engine 12 is the last in the archive, and 15 the last with the old shell', () => {
+test('engine 12 is the last in the archive', () => {
   expect([undefined, '12', '13'].map((engine) => isArchivedEngine(engine))).toEqual([
-    true,
-    true,
-    false,
-  ]);
-  expect([undefined, '15', '16'].map((engine) => hasLegacyShell(engine))).toEqual([
     true,
     true,
     false,

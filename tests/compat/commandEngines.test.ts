@@ -1,7 +1,9 @@
 /** Older commands keep the shell of their time, also beside new ones in one link or file. */
 
 import { expect, test } from 'vitest';
-import { formatLink } from '../../src/protocols/link/link';
+import { parse } from 'yaml';
+import { ENGINE, formatLink, parseLink } from '../../src/protocols/link/link';
+import { readDocument } from '../../src/scenario/read';
 import { serializeWithActions } from '../../src/scenario/savedFile';
 import { runScript } from './commandLine';
 
@@ -55,3 +57,43 @@ test.each([
     expect(await listOutputs('-', text)).toEqual([output, NEW]);
   },
 );
+
+test.each([
+  ['12', {}, 15],
+  ['17', {}, 17],
+  ['17', { legacyShell: true }, 15],
+  [ENGINE, { engine: 17 }, 17],
+  [ENGINE, {}, undefined],
+])('in a link of engine %s, a command with %o is shared with engine %s', async (e, own, engine) => {
+  const actions = [[5e6, 'kubectl', { command, ...own }]];
+  const route = { kind: 'custom', document: empty } as const;
+  const link = await formatLink({ route, view: { engine: e, actions } });
+  const shared = (await runScript('sim', [link, '--command', 'true', '--link'])).stdout.trim();
+  const { view } = Object(await parseLink(shared.slice(shared.indexOf('#')))).link;
+  expect(view.engine).toBe(ENGINE);
+  expect(view.actions.map(([, , fields]: unknown[]) => fields)).toEqual([
+    { command, engine },
+    { command: 'true' },
+  ]);
+});
+
+test('a saved file keeps the engine of each command', () => {
+  const actions = [
+    { at: 8e6, action: { do: 'kubectl', command, engine: 16 } },
+    { at: 9e6, action: { do: 'kubectl', command } },
+  ] as const;
+  const timeline = [
+    { at: '5s', do: 'kubectl', command },
+    { at: '6s', do: 'kubectl', command, legacyShell: false },
+  ];
+  const listEngines = (engine: number) => {
+    const text = serializeWithActions(
+      { ...empty, engine, timeline },
+      { seed: 1, actions, comment: '' },
+    );
+    const { scenario } = Object(readDocument(parse(text)));
+    return scenario.timeline.map(({ action }: { action: { engine?: number } }) => action.engine);
+  };
+  expect(listEngines(15)).toEqual([15, 17, 16, undefined]);
+  expect(listEngines(17)).toEqual([17, 17, 16, undefined]);
+});

@@ -1,4 +1,4 @@
-/** Where a line with `legacyShell` differs from Bash on the workstation, as it did when it was saved. */
+/** How a command gets its words without the correction `bashWords`. */
 
 import { getPlainName } from './aliases';
 import { expandFields, type Scope } from './expand';

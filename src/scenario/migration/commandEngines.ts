@@ -1,0 +1,66 @@
+/**
+ * Gives the commands of older links and documents their `engine` as they are read. It stays with
+ * the command, so one run can hold commands of several engines.
+ */
+
+import { FIRST_COMMAND_ENGINE } from '../../actions/commandEngine';
+import { ENGINE } from '../../protocols/link/link';
+import type { Scenario } from '../types';
+
+/** This engine wrote `legacyShell: false` on the commands that it added to an older document. */
+const LEGACY_SHELL_WRITER = 17;
+
+export function isShellAction(name: unknown): boolean {
+  return name === 'kubectl' || name === 'etcdctl';
+}
+
+/** Whatever names no engine is older than the current one. */
+export function isOlderEngine(engine: string | number = 0): boolean {
+  return Number(engine) < Number(ENGINE);
+}
+
+/** `packed` has the form of a link's `a` parameter, and may be damaged. */
+export function markPackedCommands<T>(packed: T, engine: string | number = 0): T {
+  if (!isOlderEngine(engine)) return packed;
+  const markEntry = (entry: unknown): unknown =>
+    Array.isArray(entry) && entry.length === 3 && isShellAction(entry[1])
+      ? entry.with(2, mark(Object(entry[2]), Number(engine)))
+      : entry;
+  const markList = (list: unknown): unknown => (Array.isArray(list) ? list.map(markEntry) : list);
+  const markBranch = (branch: unknown): unknown =>
+    Array.isArray(branch) ? branch.map(markList) : branch;
+  const branches: unknown = Object(packed).b;
+  // The value keeps its shape.
+  return (Array.isArray(branches) ? { b: branches.map(markBranch) } : markList(packed)) as T;
+}
+
+/** `engine` is that of the scenario's document. A lesson's task is marked when it is read. */
+export function markScenarioCommands(scenario: Scenario, engine = 0): Scenario {
+  if (!isOlderEngine(engine)) return scenario;
+  const { timeline, branches, summary, lab } = scenario;
+  const parts = { timeline, branches, summary, ...(lab && { lab }) };
+  return { ...scenario, ...markActions(parts, engine) };
+}
+
+/** Marks the actions anywhere in plain data, which keeps its shape. */
+export function markActions<T>(value: T, engine: number): T {
+  if (typeof value !== 'object' || value === null || 'apiVersion' in value) return value;
+  if (Array.isArray(value)) return value.map((item) => markActions(item, engine)) as T;
+  if ('do' in value)
+    return isShellAction(value.do) && 'command' in value
+      ? (mark({ ...value }, engine) as T)
+      : value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, inner]) => [key, markActions(inner, engine)]),
+  ) as T;
+}
+
+/** A command's own `engine` or `legacyShell` comes before the engine of what holds it. */
+function mark(command: Readonly<Record<string, unknown>>, savedWith: number): object {
+  const { legacyShell, engine: own, ...fields } = command;
+  // The schema reports an invalid value.
+  if (legacyShell !== undefined && typeof legacyShell !== 'boolean') return command;
+  const earliest = legacyShell === false ? LEGACY_SHELL_WRITER : FIRST_COMMAND_ENGINE;
+  const engine = own ?? (legacyShell ? FIRST_COMMAND_ENGINE : Math.max(earliest, savedWith));
+  return engine === Number(ENGINE) ? fields : { ...fields, engine };
+}

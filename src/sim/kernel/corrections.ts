@@ -1,0 +1,55 @@
+/**
+ * The corrections of the terminal and its tools that saved commands do not get, because they may
+ * rely on the earlier behavior. Add a row only if a saved solution needs it, and ask for it with
+ * `hasCorrection`. See docs/compatibility.md.
+ */
+
+interface Correction {
+  /** The first engine with the corrected behavior. */
+  readonly engine: number;
+  /** What the commands of earlier engines may rely on. */
+  readonly reason: string;
+  /** The nodes always had the corrected behavior. */
+  readonly isWorkstationOnly?: true;
+}
+
+// biome-ignore format: a table
+const CORRECTIONS = {
+  unsetVariables: { engine: 16, reason: 'A variable that is not set was an error, and any mistake in an expansion ended the whole line.' },
+  bashVariables: { engine: 16, reason: 'UID, IFS and their like were not set, and [[ did not evaluate names.' },
+  stopAtUnsimulated: { engine: 16, reason: 'A line went on after something that is not simulated.' },
+  reportUnsimulated: { engine: 16, reason: 'A time zone, another user or a case change in sed was ignored, and an unsimulated program was not found.' },
+  bashWords: { engine: 16, isWorkstationOnly: true, reason: 'kubectl, curl, echo and printf got braces unexpanded, and `sed … FILE > FILE` read the old text.' },
+  missingFolders: { engine: 16, isWorkstationOnly: true, reason: 'Writing a file created its folders.' },
+  base64Wraps: { engine: 16, isWorkstationOnly: true, reason: 'base64 printed one line.' },
+  base64Spaces: { engine: 16, reason: 'base64 -d skipped spaces.' },
+  grepAsOnNodes: { engine: 16, isWorkstationOnly: true, reason: 'grep ignored trailing spaces, printed no --, succeeded with -c, and took Perl patterns with -E.' },
+  posixPatterns: { engine: 16, reason: 'grep and sed knew \\d, took the first of several alternatives, and treated words, lines and empty patterns as JavaScript does.' },
+  gnuOutput: { engine: 16, reason: 'sed and cat -n ended the last line, and grep -Hc did not name the standard input.' },
+  sortKeys: { engine: 16, reason: 'Every key of sort took the global options, and -u compared whole lines.' },
+  awkOptions: { engine: 16, reason: 'awk took options after its program.' },
+  xargsQuotes: { engine: 16, reason: 'xargs treated quotes as ordinary characters.' },
+  pkillNames: { engine: 16, reason: 'pkill matched a name that is longer than the 15 characters that the kernel keeps.' },
+  kubectlVersion: { engine: 16, reason: "The workstation's kubectl was 1.34, whatever the cluster ran." },
+  createClearsVersion: { engine: 16, reason: 'kubectl create sent the resourceVersion of a saved object.' },
+  execReachesEtcd: { engine: 16, reason: "kubectl exec in etcd's pod did not wait for the container's answer." },
+} as const satisfies Readonly<Record<string, Correction>>;
+
+/** Whatever runs on behalf of a command: its machine, or the `io` of a filter or tool. */
+export interface CommandOrigin {
+  /** The earlier engine with which the command was saved. Absent for a command of this one. */
+  readonly engine?: number | undefined;
+  /** The kind of machine. Absent in a container, and where no correction depends on it. */
+  readonly role?: 'workstation' | 'node' | undefined;
+}
+
+export function hasCorrection(
+  { engine, role }: CommandOrigin,
+  name: keyof typeof CORRECTIONS,
+): boolean {
+  if (engine === undefined) return true;
+  const correction: Correction = CORRECTIONS[name];
+  return (
+    engine >= correction.engine || (correction.isWorkstationOnly ? role !== 'workstation' : false)
+  );
+}
