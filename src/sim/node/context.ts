@@ -149,7 +149,7 @@ export function reportIgnored(
   settings: readonly string[],
 ): string {
   if (settings.length === 0) return '';
-  const text = `${program} accepts ${settings.join(', ')}, but the effect is not simulated`;
+  const text = `${program} runs with ${settings.join(', ')}, but the effect is not simulated and the value is not fully checked`;
   if (!isFirstBoot(ctx)) addNotice(ctx, text);
   return text;
 }

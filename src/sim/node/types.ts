@@ -203,7 +203,7 @@ export interface RunningSystem extends OperatingSystem {
   readonly wasEmpty?: true;
   /** Its Node has been given the labels and taints of kubeadm and the scenario, which happens once. */
   readonly wasMarked?: true;
-  /** Settings that a program has accepted and that have no effect, for the terminal to tell. */
+  /** Settings that have no effect, for the terminal to tell. */
   readonly notices: readonly { readonly at: Micros; readonly text: string }[];
   readonly staticPodPath: string;
   /** The texts that the kubelet last read in that folder, by path. */

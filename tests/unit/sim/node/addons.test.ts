@@ -128,7 +128,7 @@ test.each([
     `config coredns s,/etc/resolv.conf,127.0.0.1,; ${RESTART_DNS}; ks logs deploy/coredns`,
     'plugin/loop',
   ],
-  [`config coredns s/errors/whoami/; ${RESTART_DNS}`, 'coredns accepts the plugin whoami'],
+  [`config coredns s/errors/whoami/; ${RESTART_DNS}`, 'coredns runs with the plugin whoami'],
   [
     `kubectl delete clusterrole system:coredns; ${RESTART_DNS}; ks get deploy; ks logs deploy/coredns`,
     /0\/2.*forbidden/s,

@@ -51,7 +51,10 @@ test.each([
     `flag kube-scheduler --logging-format=yaml; sleep 6; ${readLog('scheduler')}`,
     /^format: Invalid/m,
   ],
-  [`flag kube-scheduler --feature-gates=GenericWorkload=true; sleep 6`, 'accepts the feature gate'],
+  [
+    `flag kube-scheduler --feature-gates=GenericWorkload=true; sleep 6`,
+    'runs with the feature gate',
+  ],
   [
     "echo 'featureGates: {A: true}' >> /var/lib/kubelet/config.yaml; systemctl restart kubelet; journalctl",
     'unrecognized feature gate: A',

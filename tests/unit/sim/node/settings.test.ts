@@ -5,9 +5,12 @@ const editKubelet = (script: string) =>
   `ssh node-a "sed -i '${script}' /var/lib/kubelet/config.yaml; systemctl restart kubelet"; sleep 2`;
 
 test.each([
-  ['flag kube-scheduler --profiling=false; sleep 5', 'kube-scheduler accepts --profiling, but'],
-  ['sed -i s/cluster-name=kubernetes/cluster-name=a/ $M/*; sleep 5', 'accepts --cluster-name, but'],
-  [editKubelet('s/Driver: systemd/Driver: cgroupfs/'), 'the kubelet accepts cgroupDriver, but'],
+  ['flag kube-scheduler --profiling=false; sleep 5', 'kube-scheduler runs with --profiling, but'],
+  [
+    'sed -i s/cluster-name=kubernetes/cluster-name=a/ $M/*; sleep 5',
+    'runs with --cluster-name, but',
+  ],
+  [editKubelet('s/Driver: systemd/Driver: cgroupfs/'), 'the kubelet runs with cgroupDriver, but'],
   [
     `${editKubelet('s/10.96.0.10/10.96.0.99/')}; ${START_WEB}; kubectl exec web -- cat /etc/resolv.conf; ${FETCH_WEB}`,
     /nameserver 10.96.0.99.*Could not resolve/s,
