@@ -33,6 +33,8 @@ const CORRECTIONS = {
   kubectlVersion: { engine: 16, reason: "The workstation's kubectl was 1.34, whatever the cluster ran." },
   createClearsVersion: { engine: 16, reason: 'kubectl create sent the resourceVersion of a saved object.' },
   execReachesEtcd: { engine: 16, reason: "kubectl exec in etcd's pod did not wait for the container's answer." },
+  programFiles: { engine: 18, reason: 'An installed program could not be moved, disabled or reinstalled, and systemd could not run a copy of it.' },
+  systemdJobs: { engine: 18, reason: 'Restarting a bad unit stopped it, a missing EnvironmentFile was not retried, only systemctl could enable a unit, and it could not mask one.' },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 /** Whatever runs on behalf of a command: its machine, or the `io` of a filter or tool. */

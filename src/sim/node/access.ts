@@ -26,8 +26,12 @@ export function readMachine(entities: Entities, name: string): MachineState | nu
 }
 
 /** The changes apply in order within the current event, after the caller has returned. */
-export function changeMachine(name: string, changes: readonly MachineChange[]): Effect {
-  const body: MachineChangeBody = { type: 'MACHINE_CHANGE', changes };
+export function changeMachine(
+  name: string,
+  changes: readonly MachineChange[],
+  engine?: number,
+): Effect & { readonly kind: 'call' } {
+  const body: MachineChangeBody = { type: 'MACHINE_CHANGE', changes, ...(engine && { engine }) };
   return { kind: 'call', to: `kubelet/${name}`, body };
 }
 

@@ -30,7 +30,14 @@ import { bootKernel } from './kernelFiles';
 import { getMainProcess } from './processTable';
 import { ROUTES_PATH } from './routes';
 import type { FileChanges, MachineChange } from './types';
-import { controlUnit, dropUnits, listUnits, reloadUnits, startUnits } from './units';
+import {
+  controlUnit,
+  dropUnits,
+  followUnitLinks,
+  listUnits,
+  reloadUnits,
+  startUnits,
+} from './units';
 
 /** Assumed time from a reboot until systemd starts the units. */
 const REBOOT_MICROS: Micros = 15_000_000;
@@ -41,6 +48,7 @@ export function applyChange(ctx: MachineContext, change: MachineChange): void {
     if (paths.length === 0) return;
     reportLostData(ctx, change.files);
     writeHostFiles(ctx, change.files);
+    followUnitLinks(ctx);
     noteMachine(ctx, 'filesChanged', { paths });
   } else if (ctx.state.machine.offSince !== null) return;
   else if (change.kind === 'unit') controlUnit(ctx, change.unit, change.verb);

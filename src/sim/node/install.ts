@@ -27,6 +27,7 @@ import { createSystemWorkloads, getReleaseImage } from './addons';
 import { AGENT_FILES, CNI_FOLDER } from './cniFiles';
 import { PREPARED_KERNEL_FILES } from './kernelFiles';
 import { listManifestFiles } from './manifestFiles';
+import { createProgramFiles } from './programFiles';
 import { createSystemFiles } from './systemFiles';
 import {
   API_SERVER_PORT,
@@ -38,6 +39,7 @@ import {
 } from './topology';
 import type { ControlPlaneSpec, Daemon, MachineSpec, RunningSystem, Unit, UnitName } from './types';
 import { createUnit, loadUnitFiles } from './unitFiles';
+import { INSTALLED_LINKS } from './unitLinks';
 
 /** Ports, and assumed figures for an idle cluster: the image's MB, millicores and MiB in use. */
 const SYSTEM_PROGRAMS = [
@@ -171,6 +173,8 @@ export function installMachine(state: KubeletState, cluster: ClusterSpec): Kubel
     ...createSystemFiles(name, machines),
     ...PREPARED_KERNEL_FILES,
     ...createPackageFiles(kube.release),
+    ...createProgramFiles(),
+    ...INSTALLED_LINKS,
     ...getKubeadmFiles(cluster, machine),
     ...(isForPractice && getPracticeFiles(cluster, machine)),
     ...(isEmpty && {

@@ -21,6 +21,7 @@ import {
 import { acceptConnection, authenticateServer } from './connections';
 import { forgetContainerTimers, superviseContainers } from './containers';
 import {
+  addNotice,
   callEntity,
   getSystem,
   type MachineContext,
@@ -38,11 +39,15 @@ import type { ProgramOutputBody } from './program';
 import { handleWatchEvents, listFolder, syncStaticPods, watchFolder } from './staticPods';
 import type { FileEdit, MachineChangeBody } from './types';
 import { controlUnit, listUnits, restartUnit, scheduleRestart, superviseUnits } from './units';
+import { describeUnreadFiles } from './unreadFiles';
 
 function applyFileEdit(ctx: MachineContext, edit: FileEdit): void {
   const files = editFile(getHostFiles(ctx.state), edit, ctx.state.epoch + ctx.now);
   if (files instanceof Error) writeJournal(ctx, 'kubelet', [files.message], 'Orrery');
-  else applyChange(ctx, { kind: 'files', files });
+  else {
+    for (const text of describeUnreadFiles(getHostFiles(ctx.state), files)) addNotice(ctx, text);
+    applyChange(ctx, { kind: 'files', files });
+  }
 }
 
 function stopKubelet(ctx: MachineContext): void {
@@ -67,7 +72,9 @@ const HANDLERS: Readonly<Record<string, (ctx: MachineContext, body: never) => vo
     updateSystem(ctx, { mirrorRequests: [] });
     listFolder(ctx);
   },
-  MACHINE_CHANGE(ctx, { changes }: MachineChangeBody) {
+  MACHINE_CHANGE(ctx, { changes, engine }: MachineChangeBody) {
+    if (ctx.event.from.startsWith('kubectl/') && engine !== getSystem(ctx).engine)
+      updateSystem(ctx, { engine });
     for (const change of changes) applyChange(ctx, change);
   },
   EDIT_FILE: applyFileEdit,

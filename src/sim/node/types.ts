@@ -55,8 +55,10 @@ export interface Unit {
   readonly state: 'active' | 'inactive' | 'activating';
   /** It is inactive because its process has failed and is not restarted. */
   readonly hasFailed?: boolean;
+  /** Why it has last failed. `resources` means that systemd could not prepare its process. */
+  readonly result?: 'exit-code' | 'signal' | 'resources';
   readonly since: Micros;
-  /** It starts when the machine boots. */
+  /** It starts when the machine boots. This follows the links of `unitLinks.ts`. */
   readonly isEnabled: boolean;
   /** The process ID and command line of the latest start. */
   readonly pid: number;
@@ -198,6 +200,8 @@ export interface KubeletSettings {
 }
 
 export interface RunningSystem extends OperatingSystem {
+  /** The `engine` of the terminal's latest change, by which the machine goes on behaving. */
+  readonly engine?: number | undefined;
   readonly kubelet?: KubeletSettings;
   /** It began without a cluster, so its pod network depends on the files in /etc/cni/net.d. */
   readonly wasEmpty?: true;
@@ -258,6 +262,8 @@ export type MachineChange =
 export interface MachineChangeBody {
   readonly type: 'MACHINE_CHANGE';
   readonly changes: readonly MachineChange[];
+  /** The earlier engine with which the terminal's line was saved. */
+  readonly engine?: number;
 }
 
 /** The pod of a note. `file` is '' unless it is static, and `entity` unless it runs a component. */

@@ -22,12 +22,18 @@ export function listDependencies(
     .map((name) => name.slice(0, -'.service'.length));
 }
 
-/** Returns a service that this one requires, directly or not, and that does not exist. */
-export function findMissingUnit(name: string, load: LoadUnit): string | undefined {
+/** Returns this service and those that it requires, directly or not. */
+export function listRequiredUnits(name: string, load: LoadUnit): string[] {
   const required = new Set([name]);
   for (const unit of required)
     for (const other of listDependencies(load(unit), 'Requires')) required.add(other);
-  return [...required].find((unit) => unit !== name && Object.keys(load(unit)).length === 0);
+  return [...required];
+}
+
+/** Returns a service that this one requires, directly or not, and that does not exist. */
+export function findMissingUnit(name: string, load: LoadUnit): string | undefined {
+  const others = listRequiredUnits(name, load).slice(1);
+  return others.find((unit) => Object.keys(load(unit)).length === 0);
 }
 
 /** `After=` only orders the services that start anyway. `Requires=` and `Wants=` add to them. */

@@ -59,7 +59,7 @@ function splitWords(text: string): string[] {
 }
 
 /** A comment is dropped even between continued lines, and an escaped backslash continues none. */
-function splitLines(text: string): string[] {
+export function splitLines(text: string): string[] {
   return text
     .replace(/^[ \t]*[#;].*\r?\n?/gm, '')
     .replace(/\\(\\|\r?\n)/g, (pair, second) => (second === '\\' ? pair : ' '))
@@ -94,7 +94,7 @@ export function listSettings(loaded: Unit['loaded']): Setting[] {
 }
 
 /** The values of a setting. An empty assignment drops the earlier ones. */
-function readSetting(loaded: Unit['loaded'], name: string, within = '[Service]'): string[] {
+export function readSetting(loaded: Unit['loaded'], name: string, within = '[Service]'): string[] {
   const values = listSettings(loaded).flatMap(({ section, key, value }) =>
     section === within && key === name ? value : [],
   );
@@ -103,10 +103,6 @@ function readSetting(loaded: Unit['loaded'], name: string, within = '[Service]')
 
 export const readDescription = ({ loaded }: Unit, name = 'Description'): string =>
   readSetting(loaded, name, '[Unit]').at(-1) ?? '';
-
-/** Without a target that wants it, a unit cannot be enabled. */
-export const isInstallable = ({ loaded }: Unit): boolean =>
-  ['WantedBy', 'RequiredBy'].some((name) => readSetting(loaded, name, '[Install]').length > 0);
 
 const isPolicy = (text: string) =>
   /^(no|always|on-(success|failure|abnormal|watchdog|abort))$/.test(text);
@@ -143,7 +139,9 @@ export function readRestartPolicy(loaded: Unit['loaded']) {
   };
 }
 
-export const MISSING_ENVIRONMENT = 'Failed to load environment files: No such file or directory';
+const MISSING_ENVIRONMENT = 'Failed to load environment files: No such file or directory';
+
+const isAbsolute = (path: string) => /^-?\//.test(path);
 
 export interface Service {
   readonly argv: readonly string[];
@@ -152,7 +150,7 @@ export interface Service {
   readonly warnings: readonly string[];
 }
 
-/** Environment files are read at each start, so they need no `daemon-reload`. */
+/** Environment files are read at each start, so they need no `daemon-reload`. Only they can fail. */
 export function readService(
   loaded: Unit['loaded'],
   { files, name: host }: Pick<MachineState, 'files' | 'name'>,
@@ -162,15 +160,9 @@ export function readService(
     readSetting(loaded, name).map((text) =>
       text.replace(/%[Hl%]/g, (specifier) => (specifier === '%%' ? '%' : host)),
     );
-  const [command, second] = read('ExecStart');
-  if (command === undefined)
-    return new Error('Service has no ExecStart=, ExecStop=, or SuccessAction=. Refusing.');
-  if (second !== undefined)
-    return new Error(
-      'Service has more than one ExecStart= setting, which is only allowed for Type=oneshot services. Refusing.',
-    );
+  const [command = ''] = read('ExecStart');
   const env = new Map(readAssignments(read('Environment').flatMap(splitWords)));
-  for (const path of read('EnvironmentFile')) {
+  for (const path of read('EnvironmentFile').filter(isAbsolute)) {
     const text = readTextFile(files, path.replace(/^-/, ''));
     if (text === null && !path.startsWith('-')) return new Error(MISSING_ENVIRONMENT);
     for (const [key, value] of readAssignments(splitLines(text ?? '')))
@@ -181,9 +173,14 @@ export function readService(
       ? splitWords(env.get(word.slice(1)) ?? '')
       : word.replace(/\$\{(\w+)\}/g, (_, key) => env.get(key) ?? ''),
   );
-  const warnings = readSetting(loaded, 'Restart')
-    .filter((text) => !isPolicy(text))
-    .map((text) => `Failed to parse service restart specifier, ignoring: ${text}`);
+  const warnings = [
+    ...readSetting(loaded, 'Restart')
+      .filter((text) => !isPolicy(text))
+      .map((text) => `Failed to parse service restart specifier, ignoring: ${text}`),
+    ...read('EnvironmentFile')
+      .filter((path) => !isAbsolute(path))
+      .map((path) => `EnvironmentFile= path is not absolute, ignoring: ${path}`),
+  ];
   const cwd = read('WorkingDirectory').at(-1)?.replace(/^~$/, '/root') ?? '/';
   return { argv, warnings, cwd: cwd.replace(/(?<=.)\/$/, ''), env: Object.fromEntries(env) };
 }

@@ -1,11 +1,13 @@
 /** systemd's part: it starts and stops services, and restarts those that end. */
 
+import { hasCorrection } from '../kernel/corrections';
 import { setProcessTimer } from '../kube/processLifecycle';
 import { isDirectory } from '../kubelet/runtime/fileSystem';
 import { SIMULATED_TOOLS } from '../shell/execute';
 import { getBaseName } from '../shell/files';
 import { SIGNALS } from '../shell/tasks';
-import { getHostFiles } from './access';
+import type { FileTree } from '../shell/types';
+import { getHostFiles, toFileChanges } from './access';
 import { followRuntime } from './containerRuntime';
 import {
   addNotice,
@@ -13,10 +15,11 @@ import {
   type MachineContext,
   noteMachine,
   updateSystem,
+  writeHostFiles,
   writeJournal,
 } from './context';
-import { findDaemonName } from './daemonNames';
 import { findDaemon, signalDaemon, startDaemon } from './daemons';
+import { createProgramFiles, findProgramFile, SHELL_DAEMONS } from './programFiles';
 import type { DaemonExit, Unit, UnitVerb } from './types';
 import { listDependencies, listStartOrder } from './unitDependencies';
 import {
@@ -30,9 +33,19 @@ import {
   type Service,
 } from './unitFiles';
 import { listIgnoredSettings } from './unitGaps';
+import { createUnitLinks, listUnitLinks } from './unitLinks';
+import { findJobError, findLoadError } from './unitLoading';
 
 /** DefaultStartLimitBurst and DefaultStartLimitIntervalSec. */
 const START_LIMIT = { count: 5, micros: 10_000_000 };
+
+/** By how a run has ended, the values of `Restart=` that start another (service_shall_restart). */
+const RESTART_POLICIES = {
+  success: ['always', 'on-success'],
+  'exit-code': ['always', 'on-failure'],
+  resources: ['always', 'on-failure', 'on-abnormal'],
+  signal: ['always', 'on-failure', 'on-abnormal', 'on-abort'],
+};
 
 export interface UnitRestartBody {
   readonly type: 'UNIT_RESTART';
@@ -49,6 +62,17 @@ function updateUnit(ctx: MachineContext, name: string, change: Partial<Unit>): v
 const getTitle = (ctx: MachineContext, name: string) =>
   [`${name}.service`, readDescription(getUnit(ctx, name))].filter(Boolean).join(' - ');
 
+function logUnit(ctx: MachineContext, name: string, ...lines: string[]): void {
+  writeJournal(
+    ctx,
+    name,
+    lines.map((line) => `${name}.service: ${line}`),
+  );
+}
+
+const findRefusal = (ctx: MachineContext, name: string) =>
+  findJobError(name, (other) => loadUnit(ctx, other));
+
 function enterState(ctx: MachineContext, unit: string, state: Unit['state'], error = ''): void {
   updateUnit(ctx, unit, { state, since: ctx.now, hasFailed: state === 'inactive' && error !== '' });
   noteMachine(ctx, 'unitChanged', { unit, state, error });
@@ -59,7 +83,33 @@ export function reloadUnits(ctx: MachineContext): void {
   const files = getHostFiles(ctx.state);
   const { units } = getSystem(ctx);
   for (const name of new Set([...Object.keys(units), ...listUnitNames(files)]))
-    updateUnit(ctx, name, { ...(units[name] ?? createUnit()), loaded: loadUnitFiles(files, name) });
+    storeUnitFiles(ctx, name, loadUnitFiles(files, name));
+  followUnitLinks(ctx);
+}
+
+function storeUnitFiles(ctx: MachineContext, name: string, loaded: Unit['loaded']): void {
+  updateUnit(ctx, name, { ...(getSystem(ctx).units[name] ?? createUnit()), loaded });
+  const { detail } = findLoadError(name, loaded) ?? {};
+  if (detail !== undefined) logUnit(ctx, name, detail);
+}
+
+/** Called when files have changed, since a link can be made or removed without systemctl. */
+export function followUnitLinks(ctx: MachineContext): void {
+  if (!hasCorrection(getSystem(ctx), 'systemdJobs')) return;
+  for (const [name, unit] of Object.entries(getSystem(ctx).units)) {
+    const isEnabled = listUnitLinks(getHostFiles(ctx.state), name).length > 0;
+    if (isEnabled !== unit.isEnabled) updateUnit(ctx, name, { isEnabled });
+  }
+}
+
+function setEnabled(ctx: MachineContext, name: string, isEnabled: boolean): void {
+  const links = listUnitLinks(getHostFiles(ctx.state), name);
+  const changes = isEnabled
+    ? { files: createUnitLinks(name, loadUnitFiles(getHostFiles(ctx.state), name)) }
+    : { files: Object.fromEntries(links.map((path) => [path, null])) };
+  writeHostFiles(ctx, toFileChanges({}, changes, ctx.state.epoch + ctx.now));
+  updateUnit(ctx, name, { isEnabled });
+  reloadUnits(ctx);
 }
 
 /** systemd reads a unit that it does not know yet without being told to. */
@@ -68,7 +118,7 @@ function loadUnit(ctx: MachineContext, name: string): Unit['loaded'] {
   const unit = getSystem(ctx).units[name] ?? createUnit();
   if (Object.keys(unit.loaded).length > 0) return unit.loaded;
   const loaded = loadUnitFiles(getHostFiles(ctx.state), name);
-  if (Object.keys(loaded).length > 0) updateUnit(ctx, name, { ...unit, loaded });
+  if (Object.keys(loaded).length > 0) storeUnitFiles(ctx, name, loaded);
   return loaded;
 }
 
@@ -76,10 +126,12 @@ export function controlUnit(ctx: MachineContext, name: string, verb: UnitVerb): 
   loadUnit(ctx, name);
   if (!Object.hasOwn(getSystem(ctx).units, name)) updateUnit(ctx, name, createUnit());
   if (verb === 'enable' || verb === 'disable') {
-    updateUnit(ctx, name, { isEnabled: verb === 'enable' });
-    reloadUnits(ctx);
+    setEnabled(ctx, name, verb === 'enable');
     return;
   }
+  // A refused job leaves a running process alone.
+  if (verb !== 'stop' && findRefusal(ctx, name) && hasCorrection(getSystem(ctx), 'systemdJobs'))
+    return;
   const dependents = verb === 'start' ? [] : stopDependents(ctx, name);
   if (verb !== 'start') stopUnit(ctx, name);
   if (verb !== 'stop') startUnits(ctx, [name, ...dependents]);
@@ -89,7 +141,7 @@ export function controlUnit(ctx: MachineContext, name: string, verb: UnitVerb): 
 export function startUnits(ctx: MachineContext, names: readonly string[]): void {
   for (const name of listStartOrder(names, (other) => loadUnit(ctx, other))) {
     const { state, loaded } = getUnit(ctx, name);
-    if (state === 'active') continue;
+    if (state === 'active' || findRefusal(ctx, name)) continue;
     const ignored = listIgnoredSettings(loaded);
     if (ignored.length > 0) {
       const notice = `these lines of ${name}.service have no effect in this simulation: ${ignored.join(', ')}`;
@@ -141,21 +193,23 @@ export function listUnits(ctx: MachineContext): string[] {
 }
 
 export function restartUnit(ctx: MachineContext, { unit }: UnitRestartBody): void {
-  const { state, restarts, recentStarts = [], loaded } = getUnit(ctx, unit);
+  const { state, restarts, recentStarts = [], loaded, result = 'exit-code' } = getUnit(ctx, unit);
   if (state !== 'activating') return;
-  const log = (...lines: string[]) =>
-    writeJournal(
-      ctx,
-      unit,
-      lines.map((line) => `${unit}.service: ${line}`),
-    );
-  log(`Scheduled restart job, restart counter is at ${restarts + 1}.`);
+  const giveUp = (error: string, cause: typeof result) => {
+    logUnit(ctx, unit, error, `Failed with result '${cause}'.`);
+    updateUnit(ctx, unit, { result: cause });
+    enterState(ctx, unit, 'inactive', error);
+  };
+  const refusal = findRefusal(ctx, unit);
+  if (refusal) {
+    giveUp(`Failed to schedule restart job: ${refusal.reason}`, 'resources');
+    return;
+  }
+  logUnit(ctx, unit, `Scheduled restart job, restart counter is at ${restarts + 1}.`);
   const isTooSoon =
     ctx.now - (recentStarts.at(-START_LIMIT.count) ?? -Infinity) < START_LIMIT.micros;
   if (isTooSoon && readRestartPolicy(loaded).hasStartLimit) {
-    const error = 'Start request repeated too quickly.';
-    log(error, "Failed with result 'exit-code'.");
-    enterState(ctx, unit, 'inactive', error);
+    giveUp('Start request repeated too quickly.', result);
     return;
   }
   // Only these are started again, since the unit itself may have failed at once.
@@ -170,15 +224,20 @@ function startUnit(ctx: MachineContext, name: string, restarts: number): void {
     files: getHostFiles(ctx.state),
     name: ctx.state.spec.name,
   });
+  const starts = [...recentStarts, ctx.now].slice(-START_LIMIT.count);
+  updateUnit(ctx, name, { restarts, exitCode: null, recentStarts: starts });
   if (service instanceof Error) {
-    writeJournal(ctx, name, [`${name}.service: ${service.message}`]);
-    enterState(ctx, name, 'inactive', service.message);
+    const spawnError = "Failed to spawn 'start' task: No such file or directory";
+    logUnit(ctx, name, service.message, spawnError, "Failed with result 'resources'.");
+    writeJournal(ctx, name, [`Failed to start ${getTitle(ctx, name)}.`]);
+    updateUnit(ctx, name, { result: 'resources' });
+    const isRetried = hasCorrection(getSystem(ctx), 'systemdJobs');
+    endRun(ctx, name, isRetried ? RESTART_POLICIES.resources : [], service.message);
     return;
   }
   const { argv, warnings } = service;
   const pid = Math.max(600, ...Object.values(getSystem(ctx).units).map((unit) => unit.pid)) + 37;
-  const starts = [...recentStarts, ctx.now].slice(-START_LIMIT.count);
-  updateUnit(ctx, name, { pid, argv, restarts, exitCode: null, recentStarts: starts });
+  updateUnit(ctx, name, { pid, argv });
   writeJournal(ctx, name, [...warnings, `Started ${getTitle(ctx, name)}.`]);
   const exit = execute(ctx, name, service);
   if (exit) handleExit(ctx, name, exit);
@@ -189,7 +248,8 @@ function execute(ctx: MachineContext, unit: string, { argv, cwd, env }: Service)
   const { pid } = getUnit(ctx, unit);
   const files = getHostFiles(ctx.state);
   const [path = ''] = argv;
-  const program = findDaemonName(files[path]?.kind === 'link' ? (files[path].text ?? '') : path);
+  const found = findProgramFile(getProgramFiles(ctx), path);
+  const program = SHELL_DAEMONS.find((name) => found.kind === 'program' && found.name === name);
   const fail = (code: number, ...lines: string[]) => {
     const logged = lines.map((line) => `${unit}.service: ${line}`);
     writeJournal(ctx, unit, logged, `(${getBaseName(path)})[${pid}]`);
@@ -198,24 +258,38 @@ function execute(ctx: MachineContext, unit: string, { argv, cwd, env }: Service)
   const missing = 'No such file or directory';
   if (cwd !== '/' && !isDirectory(files, cwd))
     return fail(200, `Changing to the requested working directory failed: ${missing}`);
-  if (
-    program === undefined &&
-    (files[path]?.kind === 'file' || SIMULATED_TOOLS.includes(getBaseName(path)))
-  ) {
+  if (found.kind === 'unreadable')
+    return fail(
+      203,
+      `Failed to execute ${path}: Exec format error`,
+      `Failed at step EXEC spawning ${path}: Exec format error`,
+    );
+  const isTool = SIMULATED_TOOLS.includes(getBaseName(path));
+  if (found.kind === 'denied' || (found.kind === 'missing' && !isTool)) {
+    const cause = found.kind === 'denied' ? 'Permission denied' : missing;
+    return fail(
+      203,
+      `Unable to locate executable '${path}': ${cause}`,
+      `Failed at step EXEC spawning ${path}: ${cause}`,
+    );
+  }
+  if (program === undefined) {
     const unsimulated = `Orrery: a service that runs ${path} is not simulated; name a Kubernetes program or etcd in ExecStart`;
     writeJournal(ctx, unit, [unsimulated], 'Orrery');
     return { code: 125, error: unsimulated, unsimulated };
   }
-  if (program === undefined)
-    return fail(
-      203,
-      `Unable to locate executable '${path}': ${missing}`,
-      `Failed at step EXEC spawning ${path}: ${missing}`,
-    );
   const launch = { program, pid, argv, cwd, env, owner: { kind: 'unit', unit } } as const;
   startDaemon(ctx, launch, () => enterState(ctx, unit, 'active'));
   const daemon = findDaemon(ctx, pid);
   return daemon?.hasEnded ? daemon.exit : undefined;
+}
+
+/** Older commands could link to the installed programs, but neither move nor copy them. */
+function getProgramFiles(ctx: MachineContext): FileTree {
+  const files = getHostFiles(ctx.state);
+  if (hasCorrection(getSystem(ctx), 'programFiles')) return files;
+  const links = Object.entries(files).filter(([, { kind }]) => kind === 'link');
+  return { ...Object.fromEntries(links), ...createProgramFiles() };
 }
 
 /** Notices the services whose process has ended. */
@@ -234,24 +308,20 @@ function handleExit(ctx: MachineContext, name: string, exit: Omit<DaemonExit, 'a
   const status = isKilled
     ? `killed, status=${SIGNALS.KILL}/KILL`
     : `exited, status=${formatExitStatus(code)}`;
+  const result = isKilled ? 'signal' : 'exit-code';
   const lines = isClean
     ? ['Deactivated successfully.']
-    : [
-        `Main process exited, code=${status}`,
-        `Failed with result '${isKilled ? 'signal' : 'exit-code'}'.`,
-      ];
-  updateUnit(ctx, name, { exitCode: isClean ? 0 : code });
-  writeJournal(
-    ctx,
-    name,
-    lines.map((line) => `${name}.service: ${line}`),
-  );
+    : [`Main process exited, code=${status}`, `Failed with result '${result}'.`];
+  updateUnit(ctx, name, { exitCode: isClean ? 0 : code, result });
+  logUnit(ctx, name, ...lines);
+  const policies = unsimulated ? [] : RESTART_POLICIES[isClean ? 'success' : result];
+  endRun(ctx, name, policies, isClean ? '' : exit.error || status);
+}
+
+/** `policies` are the values of `Restart=` with which the unit is started again. */
+function endRun(ctx: MachineContext, name: string, policies: readonly string[], error: string) {
   const { when } = readRestartPolicy(getUnit(ctx, name).loaded);
-  const wanted = isClean
-    ? ['on-success']
-    : ['on-failure', ...(isKilled ? ['on-abnormal', 'on-abort'] : [])];
-  const restarts = !unsimulated && ['always', ...wanted].includes(when);
-  enterState(ctx, name, restarts ? 'activating' : 'inactive', isClean ? '' : exit.error || status);
+  enterState(ctx, name, policies.includes(when) ? 'activating' : 'inactive', error);
   scheduleRestart(ctx, name);
 }
 

@@ -12,7 +12,7 @@ import { SYSTEM_COMMANDS } from './commands/systemCommands';
 import { xargs } from './commands/xargs';
 import { FileError, getBaseName, getEntry, NOT_FOUND, readFile, resolvePath } from './files';
 import { CommandError, getOwn, UnsimulatedError } from './limits';
-import { lookUp } from './lookup';
+import { isProgramGone, lookUp } from './lookup';
 import { finishProgram, startProgram } from './programs';
 import { logIn, readsKeyboard } from './sessions';
 import type { CommandFrame, Run, Task, Wait } from './state';
@@ -127,13 +127,15 @@ function dispatch(context: Context): Outcome {
   switch (found.kind) {
     case 'missing':
       // The terminal says what to use instead.
-      if (run.hosts && !command.includes('/')) return startProgram(context, false);
+      if (run.hosts && !command.includes('/') && !isProgramGone(run, command))
+        return startProgram(context, false);
       reportMissing(context, command);
       return 127;
     case 'denied':
       writeShellError(run, task, `${command}: Permission denied`);
       return 126;
     case 'program':
+      if (found.name !== getBaseName(command)) frame.argv = [found.name, ...context.args];
       if (!run.machine.daemons?.includes(found.name))
         return startProgram(context, isLastCommand(task));
       memory.isDaemon = 1;

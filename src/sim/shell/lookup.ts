@@ -1,5 +1,6 @@
 /** Finds what a command name stands for in an image. */
 
+import { hasCorrection } from '../kernel/corrections';
 import {
   ACCESS,
   type Disk,
@@ -21,9 +22,23 @@ export type Executable =
 export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const SYSTEM_PATH = /^(\/usr(\/local)?)?\/s?bin\/[^/]+$/;
 
-/** The text of a downloaded program. Under any other name, the file runs as this script. */
+/** The text of a file that stands for a program, whatever the file is called. */
 export const formatProgramCopy = (name: string): string =>
   `#!/bin/sh\n# Orrery: this file stands for the installed program.\nexec /usr/bin/${name} "$@"\n`;
+
+/** Returns the name of the program that a file's text stands for. */
+export function parseProgramCopy(text: string): string | undefined {
+  const name = /^exec \/usr\/bin\/([\w-]+) /m.exec(text)?.[1];
+  return name !== undefined && text === formatProgramCopy(name) ? name : undefined;
+}
+
+/** Whether one of `Machine.programFiles` has been moved, removed or made non-executable. */
+export function isProgramGone({ machine, files }: Disk, name: string): boolean {
+  if (!machine.programFiles?.includes(name) || !hasCorrection(machine, 'programFiles'))
+    return false;
+  const entry = files[`/usr/bin/${name}`];
+  return entry?.kind !== 'file' || !hasAccess(machine, entry, ACCESS.execute);
+}
 
 /** For `which` and `type`, which must not call a tool absent only because Orrery lacks it. */
 export function lookUpForUser(disk: Disk, cwd: string, name: string, searchPath?: string) {
@@ -56,8 +71,9 @@ export function lookUp(
       (getBaseName(other) === name &&
         (!isPath || SYSTEM_PATH.test(command) || command.startsWith('./'))),
   );
+  const isGone = isProgramGone(disk, name);
   const asProgram: Executable | undefined =
-    program === undefined
+    program === undefined || isGone
       ? undefined
       : { kind: 'program', name, path: program.includes('/') ? program : `/usr/local/bin/${name}` };
   for (const path of candidates) {
@@ -65,11 +81,13 @@ export function lookUp(
     if (entry?.kind === 'directory' && isPath) return { kind: 'denied' };
     if (entry?.text === undefined || (asProgram !== undefined && entry.modifiedAt === undefined))
       continue;
-    if (hasAccess(machine, entry, ACCESS.execute))
-      return entry.text === formatProgramCopy(name)
-        ? { kind: 'program', name, path }
-        : { kind: 'script', path, text: entry.text };
-    if (isPath) return { kind: 'denied' };
+    if (hasAccess(machine, entry, ACCESS.execute)) {
+      const copied = parseProgramCopy(entry.text);
+      return copied === undefined
+        ? { kind: 'script', path, text: entry.text }
+        : { kind: 'program', name: copied, path };
+    }
+    if (isPath || (isGone && path === `/usr/bin/${name}`)) return { kind: 'denied' };
   }
   if (asProgram !== undefined) return asProgram;
   if (machine.tools.includes(name) && candidates.some((path) => SYSTEM_PATH.test(path)))

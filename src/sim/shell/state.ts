@@ -69,7 +69,8 @@ export interface NodeFrame {
 
 export interface CommandFrame {
   readonly kind: 'command';
-  readonly argv: readonly string[];
+  /** A renamed copy of a program gets the program's own name as it starts. */
+  argv: readonly string[];
   /** The assignments before the command. */
   readonly env: Env;
   /** `env -i`: the exported variables are left out. */

@@ -84,6 +84,8 @@ export interface Machine {
   readonly mainCommand?: readonly string[];
   /** Other processes that `ps` shows. */
   readonly processes?: readonly ListedProcess[];
+  /** Those of `programs` that are files in /usr/bin, and run only while they are there. */
+  readonly programFiles?: readonly string[];
   /** Those of `programs` that the machine runs itself: a `spawn` request. */
   readonly daemons?: readonly string[];
   /** What shells have started here, outside of this process. */

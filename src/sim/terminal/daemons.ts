@@ -55,15 +55,15 @@ export function toEffect(
   request: HostRequest,
   line: number,
   { state, entities, self }: { state: KubectlState; entities?: Entities | undefined; self: string },
+  engine: number | undefined,
 ): Effect {
   if (request.kind === 'spawn') {
     const { host, pid, argv, cwd, env, stdout, stderr, ignoresHangup } = request;
     // The shell spawns only what `Machine.daemons` lists.
     const program = getBaseName(argv[0] ?? '') as DaemonName;
     const owner = { kind: 'shell', line, stdout, stderr, ignoresHangup } as const;
-    return changeMachine(host, [
-      { kind: 'spawn', launch: { program, pid, argv, cwd, env, owner } },
-    ]);
+    const launch = { program, pid, argv, cwd, env, owner };
+    return changeMachine(host, [{ kind: 'spawn', launch }], engine);
   }
   const { host, pid, signal } = request;
   const daemons = readKubelet(entities as Entities, host)?.os?.daemons ?? [];
@@ -71,7 +71,7 @@ export function toEffect(
     ({ number, job }) => number !== line && job?.process.tasks.some((task) => task.pid === pid),
   );
   if (other === undefined || daemons.some((daemon) => daemon.pid === pid))
-    return changeMachine(host, [{ kind: 'signal', pid, signal }]);
+    return changeMachine(host, [{ kind: 'signal', pid, signal }], engine);
   const body: LineCallback = { type: 'FOR_LINE', number: other.number, kill: { pid, signal } };
   return { kind: 'call', to: self, body };
 }

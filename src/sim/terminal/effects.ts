@@ -4,19 +4,18 @@ import { type ClientBody, VIEWER_CLIENT } from '../client/types';
 import { hasWritten } from '../etcd/ctl/commandText';
 import { formatCtlCall } from '../etcd/ctl/programs';
 import type { RequestBody } from '../etcd/types';
-import type { Entities } from '../kernel/types';
+import type { Effect, Entities } from '../kernel/types';
 import { cancelRequest, sendRequest, sendStreamInput } from '../kube/client/apiClient';
 import { addNote, type EventContext } from '../kube/processLifecycle';
 import { type SendRequestBody, TRAFFIC_ID } from '../kube-proxy/types';
 import type { ProgramEffect } from '../kubectl/cli/program';
 import type { KubectlCommand, KubectlState, RequestResult, RunningCommand } from '../kubectl/types';
 import type { ClusterSpec } from '../settings/spec';
-import type { TerminalHosts } from './hosts';
 import type { LineCallback, ShellJob, ToolCall } from './types';
 
 export interface LineContext {
   readonly ctx: EventContext<KubectlState>;
-  readonly hosts: TerminalHosts;
+  flushFiles(): Effect[];
   command: RunningCommand;
   job: ShellJob;
   record(facts: Partial<KubectlCommand>): void;
@@ -105,7 +104,7 @@ export function performEffect(line: LineContext, call: ToolCall, effect: Program
       break;
     case 'call':
       line.record({ hasChanged: true, hasTriedChange: true });
-      ctx.effects.push(...line.hosts.flush(), effect);
+      ctx.effects.push(...line.flushFiles(), effect);
       // Only the next event sees the entity's new state.
       line.updateCall(call, { wakeAt: after(1) });
       break;

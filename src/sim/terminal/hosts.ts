@@ -3,13 +3,14 @@
  * `NODE/POD` for the container of an etcd pod.
  */
 
-import type { Effect, Entities, Micros } from '../kernel/types';
+import type { Entities, Micros } from '../kernel/types';
 import { HOST_DNS_ADDRESS } from '../kube-proxy/resolverConfig';
 import type { ShellLocation } from '../kubectl/types';
-import { changeMachine, diffFiles, getHostFiles, readKubelet, readMachine } from '../node/access';
-import { SHELL_DAEMONS } from '../node/daemonNames';
+import { diffFiles, getHostFiles, readKubelet, readMachine } from '../node/access';
 import { listHostProcesses } from '../node/processTable';
+import { INSTALLED_PROGRAMS, SHELL_DAEMONS } from '../node/programFiles';
 import { COMMON_FILES } from '../node/systemFiles';
+import type { FileChanges } from '../node/types';
 import type { KubeSpec } from '../settings/spec';
 import { SIMULATED_TOOLS } from '../shell/execute';
 import { HOME } from '../shell/sessions';
@@ -99,12 +100,12 @@ export class TerminalHosts implements Hosts {
       this.setFiles(node, graft(this.getFiles(node), hostPath, files, path));
   }
 
-  /** Returns the effects that hand the writes so far to their nodes. */
-  flush(): Effect[] {
+  /** Returns what has been written on each node since the last call. */
+  flush(): { node: string; before: FileTree; files: FileChanges }[] {
     return [...this.written].flatMap(([node, { flushed, current }]) => {
       this.written.set(node, { flushed: current, current });
       const files = diffFiles(flushed, current);
-      return Object.keys(files).length === 0 ? [] : changeMachine(node, [{ kind: 'files', files }]);
+      return Object.keys(files).length === 0 ? [] : { node, before: flushed, files };
     });
   }
 
@@ -120,6 +121,8 @@ export class TerminalHosts implements Hosts {
     const isContainer = host.includes('/');
     const daemons = kubelet === null || isContainer ? [] : SHELL_DAEMONS;
     names.push(...daemons);
+    const programFiles = kubelet === null || isContainer ? [] : INSTALLED_PROGRAMS;
+    const builtIn = names.filter((name) => !programFiles.includes(name));
     return {
       files: this.getFiles(host),
       mounts: kubelet === null || isContainer ? {} : LOG_MOUNTS,
@@ -129,8 +132,9 @@ export class TerminalHosts implements Hosts {
       user: { uid: 0, gid: 0, name: 'root' },
       flavor: 'gnu',
       role: node === null ? 'workstation' : 'node',
-      tools: isContainer ? ['sh'] : [...SIMULATED_TOOLS, ...names],
+      tools: isContainer ? ['sh'] : [...SIMULATED_TOOLS, ...builtIn],
       daemons,
+      programFiles,
       programs: names.map((name) => `/usr/bin/${name}`),
       ...(kubelet === null
         ? { unsimulatedPaths: { pattern: NODE_PATHS, hint: getNodeHint(kube) } }

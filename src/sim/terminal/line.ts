@@ -1,6 +1,6 @@
 /** A running line during one event: its shell process, and the calls that the shell waits for. */
 
-import type { Entities } from '../kernel/types';
+import type { Effect, Entities } from '../kernel/types';
 import { addNote, type EventContext, setProcessTimer } from '../kube/processLifecycle';
 import { toWellFormed } from '../kubectl/cli/program';
 import type {
@@ -10,6 +10,8 @@ import type {
   RequestResult,
   RunningCommand,
 } from '../kubectl/types';
+import { changeMachine } from '../node/access';
+import { describeUnreadFiles } from '../node/unreadFiles';
 import type { KubeSpec } from '../settings/spec';
 import { collectEndedJobs } from '../shell/commands/jobs';
 import { advanceProcess } from '../shell/process';
@@ -199,7 +201,7 @@ export class Line implements LineContext {
       while (this.exit === null && queue.length > 0) queue.shift()?.();
       for (const call of this.job.calls) takeQueued(this, call);
     } while (this.exit === null && queue.length > 0);
-    const writes = this.hosts.flush();
+    const writes = this.flushFiles();
     if (writes.length > 0) this.record({ hasChanged: true, hasTriedChange: true });
     ctx.effects.push(...writes);
     if (this.exit !== null) {
@@ -208,7 +210,9 @@ export class Line implements LineContext {
       this.reportJobs();
     }
     ctx.effects.push(
-      ...this.hostRequests.map((request) => toEffect(request, this.command.number, ctx)),
+      ...this.hostRequests.map((request) =>
+        toEffect(request, this.command.number, ctx, this.job.engine),
+      ),
     );
     this.appendOutput();
     this.updateSession();
@@ -227,6 +231,15 @@ export class Line implements LineContext {
       saved = { ...command, editor: undefined, exit, failed: exit !== 0, endedAt: ctx.now };
     }
     ctx.state = { ...ctx.state, commands: ctx.state.commands.with(number - 1, saved) };
+  }
+
+  /** Returns the effects that hand the writes so far to their nodes, and tells of those in vain. */
+  flushFiles(): Effect[] {
+    return this.hosts.flush().map(({ node, before, files }) => {
+      for (const text of describeUnreadFiles(before, files))
+        this.printError(`Warning: Orrery: ${text}`);
+      return changeMachine(node, [{ kind: 'files', files }], this.job.engine);
+    });
   }
 
   /** A program reads a setting some time after the edit, so the next line that ends tells of it. */

@@ -8,9 +8,9 @@ import { listHosts } from '../kube-proxy/hostLookup';
 import type { Program } from '../kubectl/cli/program';
 import type { KubectlState } from '../kubectl/types';
 import type { KubeletState, RuntimeContainer } from '../kubelet/types';
-import { getHostFiles, readKubelet } from '../node/access';
+import { changeMachine, getHostFiles, readKubelet } from '../node/access';
 import { type HostProcess, listHostProcesses } from '../node/processTable';
-import type { MachineChange, MachineChangeBody } from '../node/types';
+import type { MachineChange } from '../node/types';
 import type { ClusterSpec } from '../settings/spec';
 import type { FileTree } from '../shell/types';
 import { callEntity, getRunTime, inspect, type ToolIo } from './tool';
@@ -20,9 +20,9 @@ export function readOwnNode({ node }: ToolIo): Program<KubeletState> {
   return inspect((entities) => readKubelet(entities, node ?? '') as KubeletState);
 }
 
-export function changeOwnNode({ node }: ToolIo, changes: readonly MachineChange[]): Program {
-  const body: MachineChangeBody = { type: 'MACHINE_CHANGE', changes };
-  return callEntity(`kubelet/${node}`, body);
+export function changeOwnNode(io: ToolIo, changes: readonly MachineChange[]): Program {
+  const { to, body } = changeMachine(io.node ?? '', changes, io.engine);
+  return callEntity(to, body);
 }
 
 /** Newest first. */

@@ -1,5 +1,6 @@
 /** The checks of a machine before `init` and `join`, and the pull of the images (app/preflight). */
 
+import { hasCorrection } from '../../kernel/corrections';
 import { toMilliValue } from '../../kube/quantity';
 import { formatReleaseVersion, parseVersion } from '../../kube/release';
 import { type Program, sleep } from '../../kubectl/cli/program';
@@ -7,6 +8,7 @@ import { DEFAULT_IMAGE_BYTES, findImageSpec, getPullDuration } from '../../kubel
 import { isRuntimeDown } from '../../kubelet/kubeletContext';
 import { isUnpublishedImage } from '../../node/componentImages';
 import { IP_FORWARD_PATH } from '../../node/kernelFiles';
+import { findProgramFile } from '../../node/programFiles';
 import { readOwnNode, readProcesses } from '../../terminal/nodeState';
 import { getImage, getManifestPath, listComponents } from '../init/manifests';
 import { getCoreDnsImage, listPatchReleases } from '../releases';
@@ -53,6 +55,9 @@ export function* checkNode(ctx: NodeContext, config?: ClusterConfiguration): Pro
   const { io, version } = ctx;
   const { os } = yield* readOwnNode(io);
   const kubelet = parseVersion(os?.packages.kubelet?.version ?? '') ?? version;
+  const isKubeletGone =
+    hasCorrection(io, 'programFiles') &&
+    findProgramFile(io.getFileTree(), 'kubelet').kind !== 'program';
   if (os?.units.kubelet?.isEnabled === false)
     io.err(
       "\t[WARNING Service-Kubelet]: kubelet service is not enabled, please run 'systemctl enable kubelet.service'\n",
@@ -63,6 +68,9 @@ export function* checkNode(ctx: NodeContext, config?: ClusterConfiguration): Pro
       config !== undefined &&
       kubelet.minor > config.version.minor &&
       `the kubelet version is higher than the control plane version. This is not a supported version skew and may lead to a malfunctional cluster. Kubelet version: "${formatReleaseVersion(kubelet).slice(1)}" Control plane version: "${formatReleaseVersion(config.version).slice(1)}"`,
+    ...(isKubeletGone && {
+      KubeletVersion: `couldn't get kubelet version: cannot execute 'kubelet --version': executable file not found in $PATH`,
+    }),
     ...(yield* checkPortsFree(ctx, [10_250])),
     [toCheckName('FileContent', IP_FORWARD_PATH)]:
       io.read(IP_FORWARD_PATH)?.trim() !== '1' && `${IP_FORWARD_PATH} contents are not set to 1`,

@@ -85,6 +85,12 @@ ExecStart=
 ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
 `;
 
+/** By package, the unit files that each installation writes again. */
+export const PACKAGE_UNITS: Readonly<Record<string, FileTree>> = {
+  kubelet: { '/usr/lib/systemd/system/kubelet.service': toFile(UNIT, 0o644) },
+  kubeadm: { '/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf': toFile(DROP_IN, 0o644) },
+};
+
 /** What a machine has once the three packages of pkgs.k8s.io are installed. */
 export const createPackageFiles = ({ minor }: Version): FileTree => ({
   [`${KUBERNETES_DIR}/manifests`]: { kind: 'directory' },
@@ -93,8 +99,8 @@ export const createPackageFiles = ({ minor }: Version): FileTree => ({
     0o644,
   ),
   '/etc/default/kubelet': toFile('KUBELET_EXTRA_ARGS=\n', 0o644),
-  '/usr/lib/systemd/system/kubelet.service': toFile(UNIT, 0o644),
-  '/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf': toFile(DROP_IN, 0o644),
+  ...PACKAGE_UNITS.kubelet,
+  ...PACKAGE_UNITS.kubeadm,
 });
 
 export const getNodeSubject = (nodeName: string): Subject => ({

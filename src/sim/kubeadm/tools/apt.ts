@@ -1,12 +1,15 @@
 /** apt and dpkg, for the three packages of pkgs.k8s.io. Each minor release has its own repository. */
 
+import { hasCorrection } from '../../kernel/corrections';
 import type { Program } from '../../kubectl/cli/program';
 import { formatTable } from '../../kubectl/cli/resources';
+import { createProgramFiles } from '../../node/programFiles';
 import type { InstalledPackage } from '../../node/types';
 import { type Options, parseOptions } from '../../shell/commands/options';
 import { getOwn, UnsimulatedError } from '../../shell/limits';
 import { compileGlob } from '../../shell/patterns';
 import type { Tool, ToolIo } from '../../terminal/tool';
+import { PACKAGE_UNITS } from '../init/kubeletFiles';
 import { createPackageList, getPackageListPath, listPackageVersions } from '../releases';
 import {
   changeOwnMachine,
@@ -32,6 +35,14 @@ class AptError extends Error {}
 const BASE_PACKAGES = `apt-transport-https bash-completion ca-certificates containerd containerd.io
   cri-tools curl etcd-client gnupg gnupg2 gpg gzip iproute2 jq kubernetes-cni lsb-release nano
   openssl tar vim wget`.split(/\s+/);
+
+/** The programs that `install --reinstall` brings back. */
+const BASE_PROGRAMS: Readonly<Record<string, readonly string[]>> = {
+  containerd: ['containerd'],
+  'containerd.io': ['containerd'],
+  'cri-tools': ['crictl'],
+  'etcd-client': ['etcdctl', 'etcdutl'],
+};
 
 /** Guides install containerd from here. */
 const DOCKER_REPOSITORY = /^https:\/\/download\.docker\.com\/linux\/(debian|ubuntu)\/?$/;
@@ -107,9 +118,16 @@ function update({ io }: Context): void {
 
 function install(ctx: Context, keptBack: readonly string[] = []): void {
   const { io, options, packages } = ctx;
+  if (options.has('reinstall') && !hasCorrection(io, 'programFiles'))
+    throw new UnsimulatedError('apt --reinstall');
   printLines(io, 'Reading package lists... Done', 'Building dependency tree... Done');
   const changes = ctx.names.flatMap((argument) => {
     const [name = '', pattern = '*'] = argument.split('=');
+    if (BASE_PACKAGES.includes(name) && options.has('reinstall')) {
+      printLines(io, `Setting up ${name} ...`);
+      writeFiles(io, createProgramFiles(getOwn(BASE_PROGRAMS, name) ?? []));
+      return [];
+    }
     if (BASE_PACKAGES.includes(name)) {
       printLines(io, `${name} is already the newest version.`);
       return [];
@@ -118,15 +136,15 @@ function install(ctx: Context, keptBack: readonly string[] = []): void {
     const version = listKnown(ctx, name).find((known) => matches(pattern, known));
     if (version === undefined)
       throw new AptError(`Version '${pattern}' for '${name}' was not found`);
-    if (version !== old.version) return { name, old, version };
+    if (version !== old.version || options.has('reinstall')) return { name, old, version };
     printLines(io, `${name} is already the newest version (${version}).`);
     return [];
   });
   const select = (test: (change: (typeof changes)[number]) => boolean) =>
     changes.filter(test).map(({ name }) => name);
-  const held = select(({ old }) => old.isHeld);
+  const held = select(({ old, version }) => old.isHeld && version !== old.version);
   const newer = select(({ old, version }) => getRank(version) > getRank(old.version));
-  const older = select(({ name }) => !newer.includes(name));
+  const older = select(({ old, version }) => getRank(version) < getRank(old.version));
   for (const [title, names] of Object.entries({
     'packages have been kept back': keptBack,
     'held packages will be changed': held,
@@ -154,7 +172,9 @@ function install(ctx: Context, keptBack: readonly string[] = []): void {
       `Unpacking ${name} (${version}) over (${old.version}) ...`,
       `Setting up ${name} (${version}) ...`,
     );
-    packages[name] = { version, isHeld: false };
+    packages[name] = { version, isHeld: old.isHeld && version === old.version };
+    writeFiles(io, createProgramFiles([name]));
+    if (hasCorrection(io, 'programFiles')) writeFiles(io, getOwn(PACKAGE_UNITS, name) ?? {});
   }
 }
 
@@ -243,7 +263,7 @@ function listStatus(ctx: Context): void {
 }
 
 const FLAGS =
-  'y,yes,assume-yes q,quiet no-install-recommends print-architecture a,all-versions l,list installed upgradable only-upgrade allow-downgrades allow-change-held-packages';
+  'y,yes,assume-yes q,quiet no-install-recommends print-architecture a,all-versions l,list installed upgradable only-upgrade reinstall allow-downgrades allow-change-held-packages';
 
 function defineTool(
   name: string,

@@ -1,8 +1,8 @@
 /** What the tools of a node share. */
 
 import type { Program } from '../../kubectl/cli/program';
-import { readMachine } from '../../node/access';
-import type { MachineChange, MachineChangeBody, OperatingSystem } from '../../node/types';
+import { changeMachine, readMachine } from '../../node/access';
+import type { MachineChange, OperatingSystem } from '../../node/types';
 import type { FileTree } from '../../shell/types';
 import { callEntity, inspect, type ToolIo } from '../../terminal/tool';
 
@@ -10,9 +10,9 @@ export function readPackages({ node }: ToolIo): Program<OperatingSystem['package
   return inspect((entities) => readMachine(entities, node ?? '')?.packages ?? {});
 }
 
-export function changeOwnMachine({ node }: ToolIo, ...changes: MachineChange[]): Program {
-  const body: MachineChangeBody = { type: 'MACHINE_CHANGE', changes };
-  return callEntity(`kubelet/${node}`, body);
+export function changeOwnMachine(io: ToolIo, ...changes: MachineChange[]): Program {
+  const { to, body } = changeMachine(io.node ?? '', changes, io.engine);
+  return callEntity(to, body);
 }
 
 /** In microseconds since 1970. */

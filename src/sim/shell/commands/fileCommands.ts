@@ -1,5 +1,6 @@
 /** Commands that create, copy and remove files. */
 
+import { hasCorrection } from '../../kernel/corrections';
 import {
   checkMount,
   createEntry,
@@ -31,6 +32,16 @@ import { STATUS_COMMANDS } from './fileStatus';
 import { find } from './find';
 import { type Options, parseOptions } from './options';
 
+/** Whether a path is a tool that has no file of its own, or a folder of such tools. */
+function isBuiltIn(run: Run, path: string): boolean {
+  return (
+    /^(\/|(\/usr)?\/bin(\/.*)?)$/.test(path) &&
+    run.files[path]?.text === undefined &&
+    getEntry(run, path) !== undefined &&
+    (run.files[path] === undefined || run.machine.tools.includes(getBaseName(path)))
+  );
+}
+
 function removeTree(run: Run, path: string): void {
   if (requireEntry(run, path).kind === 'directory')
     for (const name of listDirectory(run, path)) removeTree(run, joinPath(path, name));
@@ -55,12 +66,7 @@ function remove(context: Context): number {
           : new CommandError(`'${file}' is a directory`);
       if (/(^|\/)\.\.?\/?$/.test(file))
         throw new CommandError(`refusing to remove '.' or '..' directory: skipping '${file}'`);
-      if (
-        entry !== undefined &&
-        /^(\/|(\/usr)?\/bin(\/.*)?)$/.test(path) &&
-        run.files[path] === undefined
-      )
-        throw new UnsimulatedError("removing the image's tools");
+      if (isBuiltIn(run, path)) throw new UnsimulatedError("removing the image's tools");
       if (options.has('v') && entry?.kind === 'directory')
         throw new UnsimulatedError('rm -v of a directory');
       removeTree(run, path);
@@ -134,6 +140,8 @@ function transfer(context: Context): number {
     const from = context.resolve(source, name === 'cp' && (!isRecursive || options.has('L')));
     if (requireEntry(run, from).kind === 'directory' && name === 'cp' && !isRecursive)
       throw new CommandError(`${isGnu ? '-r not specified; ' : ''}omitting directory '${source}'`);
+    if (name === 'mv' && isBuiltIn(run, from) && hasCorrection(run.machine, 'programFiles'))
+      throw new UnsimulatedError("moving the image's tools");
     if (options.has('i') && findEntry(run, task.cwd, destination) !== undefined) {
       const answer = readInput(run, task, 'line') || 'y (answered by Orrery)\n';
       context.err(`${name}: overwrite '${destination}'? ${answer}`);
@@ -237,6 +245,9 @@ function changeEntries(
     checkMount(run, path);
     const { uid } = run.machine.user;
     const changed = change(entry, operand);
+    const isDisabled = (getMode(changed) & 0o111) === 0 && isBuiltIn(run, path);
+    if (isDisabled && hasCorrection(run.machine, 'programFiles'))
+      throw new UnsimulatedError("making the image's tools non-executable");
     if (uid !== 0 && (uid !== entry.uid || uid !== changed.uid))
       throw new FileError('Operation not permitted');
     if (entry.kind !== 'link') putEntry(run, path, changed);

@@ -5,7 +5,7 @@ import type { Program } from '../../kubectl/cli/program';
 import { runKubectl } from '../../kubectl/cli/runKubectl';
 import { getImageTag } from '../../kubelet/images/catalog';
 import { getImageComponent } from '../../node/componentImages';
-import { SHELL_DAEMONS } from '../../node/daemonNames';
+import { SHELL_DAEMONS } from '../../node/programFiles';
 import { getFirstNode } from '../../node/topology';
 import { SIMULATED_TOOLS } from '../../shell/execute';
 import { getOwn, UnsimulatedError } from '../../shell/limits';

@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest';
 import { findMissingUnit, listStartOrder } from '../../../../src/sim/node/unitDependencies';
 import {
   createUnit,
-  isInstallable,
   listUnitNames,
   loadUnitFiles,
   parseTimeSpan,
@@ -12,6 +11,8 @@ import {
   readRestartPolicy,
   readService,
 } from '../../../../src/sim/node/unitFiles';
+import { createUnitLinks } from '../../../../src/sim/node/unitLinks';
+import { findLoadError } from '../../../../src/sim/node/unitLoading';
 import { toFiles } from './files';
 
 const [ETC, USR] = ['/etc/systemd/system/a.service', '/usr/lib/systemd/system/a.service'];
@@ -106,16 +107,8 @@ describe('the command line', () => {
     expect(start(`[Service]\n${lines}`)).toBe(expected);
   });
 
-  test('a drop-in adds a second ExecStart= unless it resets the first', () => {
-    expect(start('[Service]\nExecStart=x', '[Service]\nExecStart=y')).toContain('more than one');
-  });
-
   test('a drop-in needs its own section header', () => {
     expect(start('[Service]\nExecStart=x', 'ExecStart=\nExecStart=y')).toBe('x');
-  });
-
-  test('ExecStart= counts only under [Service]', () => {
-    expect(start('[Unit]\nExecStart=x')).toContain('has no ExecStart=');
   });
 
   test.each([
@@ -164,9 +157,32 @@ test.each([
   expect(parseTimeSpan(text)).toBe(seconds * 1e6);
 });
 
+// The texts are those of `systemd-analyze verify` 252.
+test.each([
+  [['ExecStart=x', 'ExecStart=y'], 'more than one'],
+  [['ExecStart=x ; y'], 'more than one'],
+  [['[Unit]\nExecStart=x'], 'has no ExecStart='],
+  [['ExecStart=bin/true'], 'Neither a valid executable name nor an absolute path: bin/true'],
+  [['ExecStart=/bin/'], 'Executable path specifies a directory: /bin/'],
+  [['ExecStart=/bin/true "a'], 'Unbalanced quoting'],
+  [['ExecStart=x\nWorkingDirectory=a'], 'WorkingDirectory= path is not absolute: a'],
+  [['ExecStart=x\nType=oneshot\nRestart=always'], "isn't allowed for Type=oneshot"],
+  [['ExecStart=x\nType=dbus'], 'no D-Bus service name'],
+  [['ExecStart=x\n[Install'], "Invalid section header '[Install'"],
+  [['ExecStart=x', 'ExecStart=\nExecStart=-/bin/y "it\'s" \\"'], 'loaded'],
+  [['ExecStart=x\nExecStart=y\nType=oneshot'], 'loaded'],
+])('the unit files %j give: %s', (texts, detail) => {
+  const loaded = Object.fromEntries(texts.map((text, i) => [i, `[Service]\n${text}`]));
+  expect(findLoadError('a', loaded)?.detail ?? 'loaded').toContain(detail);
+});
+
 test('a unit can be enabled if [Install] names a target', () => {
   const texts = ['[Install]\nWantedBy=t', '[Install]\nRequiredBy=t', '[Unit]\nWantedBy=t'];
-  expect(texts.map((a) => isInstallable(createUnit({ a })))).toEqual([true, true, false]);
+  expect(texts.map((a) => Object.keys(createUnitLinks('a', { a })))).toEqual([
+    ['/etc/systemd/system/t.wants/a.service'],
+    ['/etc/systemd/system/t.requires/a.service'],
+    [],
+  ]);
 });
 
 test("a drop-in's description replaces the unit's", () => {

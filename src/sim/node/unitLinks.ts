@@ -1,0 +1,41 @@
+/** `systemctl enable` is a link in the `.wants` folder of a target (systemd.unit(5)). */
+
+import type { FileTree } from '../shell/types';
+import type { Unit } from './types';
+import { readSetting } from './unitFiles';
+
+export const ADMIN_UNIT_FOLDER = '/etc/systemd/system';
+
+/** Returns the links that a unit's `[Install]` section asks for. Without any, it cannot be enabled. */
+export function createUnitLinks(name: string, loaded: Unit['loaded']): FileTree {
+  const [file = ''] = Object.keys(loaded);
+  const paths = Object.entries({ WantedBy: 'wants', RequiredBy: 'requires' }).flatMap(
+    ([key, suffix]) =>
+      readSetting(loaded, key, '[Install]')
+        .flatMap((targets) => targets.split(/\s+/))
+        .filter((target) => /^[\w:.@-]+$/.test(target))
+        .map((target) => `${ADMIN_UNIT_FOLDER}/${target}.${suffix}/${name}.service`),
+  );
+  return Object.fromEntries(paths.map((path) => [path, { kind: 'link', text: file }]));
+}
+
+const UNIT_LINK = new RegExp(`^${ADMIN_UNIT_FOLDER}/[^/]+\\.(?:wants|requires)/([^/]+)\\.service$`);
+
+export function listUnitLinks(files: FileTree, name: string): string[] {
+  return Object.keys(files).filter(
+    (path) => files[path]?.kind === 'link' && UNIT_LINK.exec(path)?.[1] === name,
+  );
+}
+
+const BOOT_FOLDER = `${ADMIN_UNIT_FOLDER}/multi-user.target.wants`;
+
+/** The packages enable their units. */
+export const INSTALLED_LINKS: FileTree = {
+  [BOOT_FOLDER]: { kind: 'directory' },
+  ...Object.fromEntries(
+    ['containerd', 'kubelet'].map((name) => [
+      `${BOOT_FOLDER}/${name}.service`,
+      { kind: 'link', text: `/usr/lib/systemd/system/${name}.service` },
+    ]),
+  ),
+};

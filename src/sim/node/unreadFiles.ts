@@ -1,0 +1,57 @@
+/** The files that configure a real machine and that nothing reads here, so that the user is told. */
+
+import type { FileTree } from '../shell/types';
+import { IP_FORWARD_PATH, listSettings } from './kernelFiles';
+import type { FileChanges } from './types';
+
+interface UnreadFiles {
+  readonly paths: RegExp;
+  /** What holds here instead. */
+  readonly reason: string;
+  /** The part of a text that nothing reads. Without it, every change counts. */
+  readonly getUnreadPart?: (text: string) => string;
+}
+
+const listMounts = (text: string) =>
+  listSettings(text)
+    .filter((line) => !/\sswap\s/.test(line))
+    .join();
+
+// biome-ignore format: a table
+const UNREAD_FILES: readonly UnreadFiles[] = [
+  { paths: /^\/(etc\/(crontab$|anacrontab$|cron\.\w+\/)|var\/spool\/cron\/)/, reason: 'cron is not simulated; use a CronJob' },
+  { paths: /^\/(etc|(usr\/)?lib)\/systemd\/system\/(.*\.(timer|socket|path|mount|automount|swap|slice|target)(\.d\/.*)?|[^/]*@\.service|service\.d\/.*)$/, reason: 'only plain services are simulated' },
+  { paths: /^\/(run|usr\/local\/lib)\/systemd\/system\//, reason: 'units are read from /etc/systemd/system and /usr/lib/systemd/system' },
+  { paths: /^\/etc\/systemd\/[\w-]+\.conf(\.d\/.*)?$/, reason: "systemd's own settings are not simulated" },
+  { paths: /^\/etc\/(network|netplan|NetworkManager|systemd\/network|dhcp)\//, reason: "a machine's address is fixed; change routes with ip route" },
+  { paths: /^\/etc\/(nsswitch|host|gai)\.conf$/, reason: 'names are looked up in /etc/hosts and then in DNS' },
+  { paths: /^\/etc\/(nftables\.conf$|hosts\.(allow|deny)$|(iptables|ufw|firewalld)\/)/, reason: 'firewalls are not simulated' },
+  { paths: /^\/etc\/(haproxy|keepalived|nginx)\//, reason: 'no load balancer or web server runs on a machine' },
+  { paths: /^\/(etc\/ssh\/|root\/\.ssh\/(config|authorized_keys)$)/, reason: 'ssh reaches every machine that is on, without keys' },
+  { paths: /^\/etc\/(passwd$|group$|g?shadow$|sudoers|(pam\.d|security)\/)/, reason: 'everything runs as root, without limits' },
+  { paths: /^\/(etc\/(environment$|profile$|profile\.d\/|bash\.bashrc$)|root\/\.(bashrc|profile|bash_profile|bash_aliases)$)/, reason: 'a new shell reads no startup file; run it with source' },
+  { paths: /^\/etc\/(localtime$|timezone$|chrony|ntp)/, reason: 'all machines share one clock, in UTC' },
+  { paths: /^\/(etc\/(ssl\/certs\/|ca-certificates)|usr\/(local\/)?share\/ca-certificates\/)/, reason: 'a program trusts only the CA that its own settings name' },
+  { paths: /^\/etc\/(docker|crio|containers|containerd\/(certs|conf)\.d)\//, reason: 'the runtime is containerd, and its registries are not simulated' },
+  { paths: /^\/etc\/apt\/(apt\.conf|preferences|sources\.list\.d\/.*\.sources$)/, reason: 'apt reads only its .list files' },
+  { paths: /^\/(boot\/|etc\/(default\/grub|modprobe\.d\/|modules$|rc\.local$|init\.d\/|udev\/))/, reason: 'a boot reads only the units, /etc/modules-load.d and /etc/sysctl.d' },
+  { paths: /^\/etc\/(selinux|apparmor(\.d)?)\/|^\/var\/lib\/kubelet\/seccomp\//, reason: 'security profiles are not simulated' },
+  { paths: /^\/etc\/(logrotate|rsyslog|audit\/)/, reason: 'logs are neither rotated nor forwarded' },
+  { paths: /^\/etc\/(machine-id|os-release)$/, reason: "a Node's system information is fixed" },
+  { paths: /^\/etc\/fstab$/, reason: 'only its swap lines count, and nothing is mounted', getUnreadPart: listMounts },
+  { paths: new RegExp(`^(?!${IP_FORWARD_PATH}$|/proc/sys/kernel/hostname$)/(proc/sys|sys)/`), reason: 'the kernel is not simulated', getUnreadPart: (text) => text.trim() },
+];
+
+/** Returns a notice for each kind of unread file among the changes. */
+export function describeUnreadFiles(before: FileTree, changes: FileChanges): string[] {
+  return UNREAD_FILES.flatMap(({ paths, reason, getUnreadPart = (text) => text }) => {
+    const changed = Object.keys(changes).find((path) => {
+      const [old, next] = [before[path], changes[path]];
+      if (!paths.test(path) || (next ?? old)?.kind === 'directory') return false;
+      // Loading or removing a module brings or takes its parameters.
+      if (path.startsWith('/proc/sys/net/bridge/') && !(old && next)) return false;
+      return getUnreadPart(old?.text ?? '') !== getUnreadPart(next?.text ?? '');
+    });
+    return changed === undefined ? [] : `the change of ${changed} has no effect here: ${reason}`;
+  });
+}

@@ -1,0 +1,164 @@
+/** What `systemctl status`, `show` and the lists print. */
+
+import type { Micros } from '../../kernel/types';
+import { formatTable } from '../../kubectl/cli/resources';
+import { SIGKILL_EXIT_CODE } from '../../kubelet/containerd';
+import type { MachineState, Unit } from '../../node/types';
+import { formatExitStatus, loadUnitFiles, readDescription } from '../../node/unitFiles';
+import { createUnitLinks, listUnitLinks } from '../../node/unitLinks';
+import { findLoadError } from '../../node/unitLoading';
+import { formatDate } from '../../shell/commands/format';
+import type { Options } from '../../shell/commands/options';
+import { getBaseName, getParent } from '../../shell/files';
+import { UnsimulatedError } from '../../shell/limits';
+import type { FileTree } from '../../shell/types';
+import { getRunTime, type ToolIo } from '../tool';
+import { formatJournalEntry } from './journalctl';
+
+const SUBSTATES = {
+  active: 'running',
+  inactive: 'dead',
+  activating: 'auto-restart',
+  failed: 'failed',
+};
+
+export const getActiveState = ({ state, hasFailed }: Unit): keyof typeof SUBSTATES =>
+  hasFailed ? 'failed' : state;
+
+/** Unlike the load state, this follows the disk without a `daemon-reload`. */
+export function getFileState(files: FileTree, name: string) {
+  const loaded = loadUnitFiles(files, name);
+  const { state } = findLoadError(name, loaded) ?? {};
+  if (state === 'not-found' || state === 'masked') return state;
+  if (listUnitLinks(files, name).length > 0) return 'enabled';
+  return Object.keys(createUnitLinks(name, loaded)).length > 0 ? 'disabled' : 'static';
+}
+
+const getLoadState = (name: string, { loaded }: Unit) =>
+  findLoadError(name, loaded)?.state ?? 'loaded';
+
+/** systemd, format_timestamp_relative. */
+function formatAge(age: Micros): string {
+  const [seconds, minutes] = [Math.floor(age / 1e6), Math.floor(age / 6e7)];
+  if (minutes >= 60) return `${Math.floor(minutes / 60)}h ${minutes % 60}min`;
+  if (minutes >= 1) return minutes >= 5 ? `${minutes}min` : `${minutes}min ${seconds % 60}s`;
+  return seconds >= 1 ? `${seconds}s` : `${Math.floor(age / 1e3)}ms`;
+}
+
+export function formatStatus(
+  machine: MachineState,
+  name: string,
+  count: number,
+  io: ToolIo,
+): string {
+  const unit = machine.units[name] as Unit;
+  const state = getActiveState(unit);
+  const { since, pid, argv, exitCode, result: cause = 'exit-code' } = unit;
+  const [file, ...dropIns] = Object.keys(unit.loaded);
+  const field = (label: string, text: string) => `${label.padStart(11)}: ${text}`;
+  const branch = (text: string) => `${' '.repeat(13)}└─${text}`;
+  const exit =
+    exitCode === SIGKILL_EXIT_CODE
+      ? '(code=killed, signal=KILL)'
+      : `(code=exited, status=${formatExitStatus(exitCode ?? 0)})`;
+  const [description, docs] = [readDescription(unit), readDescription(unit, 'Documentation')];
+  const time = `${formatDate('%a %F %T UTC', io.kube.epoch + since)}; ${formatAge(getRunTime(io) - since)} ago`;
+  const [error, fileState] = [findLoadError(name, unit.loaded), getFileState(machine.files, name)];
+  const preset = fileState === 'static' ? '' : '; preset: enabled';
+  const result = state === 'activating' || state === 'failed' ? ` (Result: ${cause})` : '';
+  const substate = state === 'failed' ? '' : ` (${SUBSTATES[state]})`;
+  const mark = { active: '●', activating: '●', inactive: '○', failed: '×' }[state];
+  const lines = [
+    `${mark} ${name}.service${description && ` - ${description}`}`,
+    field(
+      'Loaded',
+      error
+        ? `${error.state} (Reason: ${error.reason})`
+        : `loaded (${file}; ${fileState}${preset})`,
+    ),
+    ...dropIns.flatMap((path) => [field('Drop-In', getParent(path)), branch(getBaseName(path))]),
+    field('Active', `${state}${substate}${result} since ${time}`),
+    ...(docs === '' ? [] : [field('Docs', docs)]),
+  ];
+  if (state === 'active')
+    lines.push(
+      field('Main PID', `${pid} (${getBaseName(argv[0] ?? '').slice(0, 15)})`),
+      field('CGroup', `/system.slice/${name}.service`),
+      branch(`${pid} ${argv.join(' ')}`),
+    );
+  else if (exitCode !== null)
+    lines.push(
+      field('Process', `${pid} ExecStart=${argv.join(' ')} ${exit}`),
+      field('Main PID', `${pid} ${exit}`),
+    );
+  const entries = machine.journal.filter((entry) => entry.unit === name && count > 0).slice(-count);
+  const log = entries.map((entry) => formatJournalEntry(entry, io)).join('');
+  return `${lines.join('\n')}\n${log && `\n${log}`}`;
+}
+
+export function formatProperties(
+  name: string,
+  unit: Unit,
+  files: FileTree,
+  { getAll, has }: Options,
+): string {
+  const [state, [file = '', ...dropIns]] = [getActiveState(unit), Object.keys(unit.loaded)];
+  const properties = {
+    MainPID: state === 'active' ? unit.pid : 0,
+    Result:
+      state === 'failed' || (state === 'activating' && unit.exitCode !== 0)
+        ? unit.result
+        : 'success',
+    NRestarts: unit.restarts,
+    ExecMainStatus: unit.exitCode ?? 0,
+    Id: `${name}.service`,
+    Description: readDescription(unit),
+    LoadState: getLoadState(name, unit),
+    ActiveState: state,
+    SubState: SUBSTATES[state],
+    FragmentPath: file,
+    DropInPaths: dropIns.join(' '),
+    UnitFileState: getFileState(files, name),
+  };
+  const wanted = getAll('p').join().split(',');
+  if (!wanted.every((key) => Object.hasOwn(properties, key)))
+    throw new UnsimulatedError(
+      `systemctl show ${has('p') ? `-p ${wanted}` : 'without -p'}`,
+      `there is -p ${Object.keys(properties)}`,
+    );
+  return Object.entries(properties)
+    .flatMap(([key, value]) =>
+      wanted.includes(key) ? `${has('value') ? '' : `${key}=`}${value}\n` : [],
+    )
+    .join('');
+}
+
+export function formatUnits(
+  verb: string,
+  { units, files }: MachineState,
+  { has, get, operands }: Options,
+): string {
+  if ((get('t') ?? 'service') !== 'service' || operands.length > 1)
+    throw new UnsimulatedError(`systemctl ${verb} with a pattern or another type than service`);
+  const wanted = has('failed') ? 'failed' : get('state');
+  const isFiles = verb === 'list-unit-files';
+  const rows = Object.entries(units)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, unit]) => {
+      const state = getActiveState(unit);
+      return isFiles
+        ? [`${name}.service`, getFileState(files, name), 'enabled']
+        : [
+            `${name}.service`,
+            getLoadState(name, unit),
+            state,
+            SUBSTATES[state],
+            readDescription(unit),
+          ];
+    })
+    .filter((row) =>
+      wanted ? row.slice(1, -1).includes(wanted) : has('a') || !row.includes('inactive'),
+    );
+  const heading = isFiles ? 'UNIT FILE,STATE,PRESET' : 'UNIT,LOAD,ACTIVE,SUB,DESCRIPTION';
+  return formatTable([heading.split(','), ...rows], 1, 0);
+}
