@@ -1,11 +1,21 @@
 /** Runs a goal's shell check on a copy of the run. */
 
+import { getCommandEngine } from '../../actions/commandEngine';
 import { quoteForShell } from '../../sim/text/commandLine';
 import { type LabReplayer, listCommands, type ReplayState } from './replay';
 import type { GoalResult, TimedAction } from './types';
 
 const TIMEOUT_MICROS = 120_000_000;
 const MAX_OUTPUT_LINES = 20;
+/** Shell checks never ran without this engine's corrections. */
+const FIRST_CHECK_ENGINE = 17;
+
+/** Older work is checked with the tools of its time, because a check may rely on them too. */
+function findCheckEngine(actions: readonly TimedAction[]): number | undefined {
+  const last = actions.findLast(({ action }) => action.do === 'kubectl')?.action;
+  const engine = last && getCommandEngine(last);
+  return engine && Math.max(engine, FIRST_CHECK_ENGINE);
+}
 
 /** `actions` have led to `state`. The new shell has none of the student's aliases and variables. */
 export async function runShellCheck(
@@ -15,7 +25,9 @@ export async function runShellCheck(
   state: ReplayState,
 ): Promise<Pick<GoalResult, 'status' | 'output' | 'exitCode' | 'unsimulated'>> {
   const command = `bash -c ${quoteForShell(script)}`;
-  const typed = { at: state.at + 1, action: { do: 'kubectl', command, newShell: true } } as const;
+  const engine = findCheckEngine(actions);
+  const action = { do: 'kubectl', command, newShell: true, ...(engine && { engine }) } as const;
+  const typed = { at: state.at + 1, action };
   const find = (commands: ReturnType<typeof listCommands>) =>
     commands.findLast(({ line, since }) => line === command && since >= typed.at);
   const end = await replayer.advanceUntil(

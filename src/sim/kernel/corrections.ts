@@ -30,6 +30,8 @@ const CORRECTIONS = {
   awkOptions: { engine: 16, reason: 'awk took options after its program.' },
   xargsQuotes: { engine: 16, reason: 'xargs treated quotes as ordinary characters.' },
   pkillNames: { engine: 16, reason: 'pkill matched a name that is longer than the 15 characters that the kernel keeps.' },
+  certsPhase: { engine: 16, reason: 'kubeadm init phase certs issued a key pair of which one file was left, and took each of its flags for every certificate.' },
+  joinChecksNode: { engine: 16, reason: 'kubeadm join took over a Node that was still Ready, as it is just after a reset.' },
   kubectlVersion: { engine: 16, reason: "The workstation's kubectl was 1.34, whatever the cluster ran." },
   createClearsVersion: { engine: 16, reason: 'kubectl create sent the resourceVersion of a saved object.' },
   execReachesEtcd: { engine: 16, reason: "kubectl exec in etcd's pod did not wait for the container's answer." },

@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { formatAggregate } from '../../control-plane/configFile';
+import { hasCorrection } from '../../kernel/corrections';
 import { isReady } from '../../kube/conditions';
 import type { Node } from '../../kube/types';
 import type { Program } from '../../kubectl/cli/program';
@@ -270,7 +271,7 @@ function* startKubelet(ctx: JoinContext): Program {
   });
   const { code, error, body } = yield* client.send('GET', getNodePath(ctx));
   if (error !== '' && code !== 404) fail(`cannot get Node "${node.name}": ${error}`);
-  if (error === '' && isReady(body as Node))
+  if (error === '' && isReady(body as Node) && hasCorrection(io, 'joinChecksNode'))
     fail(
       `a Node with name "${node.name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
     );

@@ -1,5 +1,6 @@
 /** The `kubeadm` command: finds a subcommand, and prints help and errors. */
 
+import { hasCorrection } from '../../kernel/corrections';
 import { formatReleaseVersion, parseVersion } from '../../kube/release';
 import type { Program } from '../../kubectl/cli/program';
 import { formatTable } from '../../kubectl/cli/resources';
@@ -12,6 +13,7 @@ import { type Command, fail, KubeadmError } from '../commands/command';
 import { CONFIG_COMMANDS } from '../commands/config';
 import { INIT_COMMANDS } from '../commands/init';
 import { JOIN_COMMANDS } from '../commands/join';
+import { olderCertsPhase } from '../commands/olderCerts';
 import { RESET_COMMANDS } from '../commands/reset';
 import { TOKEN_COMMANDS } from '../commands/token';
 import { applyCommand, nodeCommand } from '../upgrade/apply';
@@ -94,7 +96,8 @@ function* runCommand(args: readonly string[], io: ToolIo): Program {
   const line = `${words.join(' ')} `;
   const unsimulated = UNSIMULATED.exec(line)?.[0];
   if (unsimulated !== undefined) throw new UnsimulatedError(`kubeadm ${unsimulated}`);
-  const command = COMMANDS.find(({ name }) => line.startsWith(`${name} `));
+  const commands = hasCorrection(io, 'certsPhase') ? COMMANDS : [olderCertsPhase, ...COMMANDS];
+  const command = commands.find(({ name }) => line.startsWith(`${name} `));
   if (command === undefined || args.some((word) => /^(-h|--help|help)$/.test(word))) {
     io.out(command ? formatUsage(command) : listCommands(words));
     return;

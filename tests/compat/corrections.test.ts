@@ -1,0 +1,29 @@
+/** A saved command keeps the behavior that it relied on, and a new one gets the real behavior. */
+
+import { expect, test } from 'vitest';
+import { parseScenario, runScenario } from '../../src';
+
+const PKI = '/etc/kubernetes/pki';
+const CERTS = 'kubeadm init phase certs';
+const JOIN = 'ssh node-a $(ssh cp-1 kubeadm token create --print-join-command)';
+const LINES = [
+  `ssh cp-1 'rm ${PKI}/front-proxy-client.crt; ${CERTS} front-proxy-client'`,
+  `ssh cp-1 'rm ${PKI}/etcd/peer.key; ${CERTS} etcd-peer; test -f ${PKI}/etcd/peer.key'`,
+  `ssh cp-1 ${CERTS} etcd-server --apiserver-advertise-address 10.0.0.11`,
+  `ssh node-a kubeadm reset -f; ${JOIN}`,
+];
+
+test.each([
+  [15, false],
+  [16, true],
+])('kubeadm in commands of engine %i is strict: %s', async (engine, failed) => {
+  const document = {
+    ...{ apiVersion: 'orrery/v1', kind: 'Scenario', engine, until: '35s' },
+    metadata: { name: 'a', title: 'A' },
+    cluster: { controlPlane: 1, nodes: [{ name: 'node-a' }] },
+    timeline: LINES.map((command, i) => ({ at: `${20 + i}s`, do: 'kubectl', command })),
+  };
+  const run = await runScenario(await parseScenario(JSON.stringify(document)));
+  expect(run.getValue('kubectl.commands')).toMatchObject(LINES.map(() => ({ failed })));
+  expect(run.getValue('kubectl.last.output')).toContain(failed ? 'already exists' : 'has joined');
+});
