@@ -1,6 +1,6 @@
 /** An assignment as a student sees it: entering a name, the labs, and handing in. */
 
-import { type ReactNode, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import {
   cleanName,
@@ -13,6 +13,7 @@ import {
   toHandIn,
 } from '../../protocols/assignment/formats';
 import { type AssignedLab, countGoalsMet, getStudentDocument } from '../../scenario/grading/grades';
+import { toSeenResult } from '../../scenario/grading/olderWork';
 import { LABS_PAGE, type LabSource } from '../../store/appLocation';
 import { STUDENT_KEY_PREFIX } from '../labs/assignedSeeds';
 import { LabLoader, useLab } from '../labs/LabLoader';
@@ -255,6 +256,9 @@ interface HandInProps {
   readonly onOpen: (index: number) => void;
 }
 
+/** A hand-in holds the result of its check, but a slow check must not keep anyone from handing in. */
+const MAX_CHECK_WAIT_MS = 10_000;
+
 /** Grades the hand-in as the instructor will, so that the result is no surprise. */
 function HandInSheet({ opened, student, onOpen }: HandInProps) {
   const texts = useAssignmentTexts();
@@ -289,21 +293,27 @@ function HandInSheet({ opened, student, onOpen }: HandInProps) {
     });
     return createHandIn(opened.assignment, student, labs);
   }, [opened, student, seed]);
-  const handIn = useMemo(() => {
-    const labs = unanswered.labs.map((work, i) =>
-      answers[i] ? { ...work, answer: answers[i] } : work,
-    );
-    return createHandIn(opened.assignment, student, labs);
-  }, [opened, student, unanswered, answers]);
   const submissions = useMemo(
     () => [{ source: '', context: '', handIn: unanswered }],
     [unanswered],
   );
+  const grades = useGrades(opened, submissions).rows?.[0]?.labs;
+  const handIn = useMemo(() => {
+    const labs = unanswered.labs.map((work, i) => {
+      const seen = toSeenResult(grades?.[i]);
+      return { ...work, ...(seen && { seen }), ...(answers[i] && { answer: answers[i] }) };
+    });
+    return createHandIn(opened.assignment, student, labs);
+  }, [opened, student, unanswered, answers, grades]);
+  const [hasWaited, setHasWaited] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setHasWaited(true), MAX_CHECK_WAIT_MS);
+    return () => clearTimeout(timer);
+  }, []);
   const isTooLarge = useMemo(() => 'damage' in toHandIn(handIn), [handIn]);
   const blankTitles = opened.labs.flatMap(({ title }, i) =>
     answers[i]?.trim() ? [] : title[lang],
   );
-  const grades = useGrades(opened, submissions).rows?.[0]?.labs;
   return (
     <main id="stage" tabIndex={-1} className="labs-sheet assignment-sheet">
       <h1 tabIndex={-1} ref={focusOnMount}>
@@ -330,7 +340,11 @@ function HandInSheet({ opened, student, onOpen }: HandInProps) {
         </p>
       )}
       {isTooLarge && <p role="alert">{texts.tooLarge}</p>}
-      <LinkAndFile value={handIn} name={`${student} ${opened.assignment.title}`} />
+      {grades !== undefined || hasWaited ? (
+        <LinkAndFile value={handIn} name={`${student} ${opened.assignment.title}`} />
+      ) : (
+        <p role="status">{texts.checking}</p>
+      )}
       <ol className="labs-results" aria-live="polite" data-busy={grades === undefined}>
         {opened.labs.map((lab, i) => {
           const grade = grades?.[i];

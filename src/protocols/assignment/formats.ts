@@ -64,6 +64,16 @@ const handInSchema = v.object({
         at: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
         /** In the form of a link's `a` parameter. */
         actions: v.array(v.unknown()),
+        /** The result that the student saw. It earns nothing, and only shows that a grade has fallen. */
+        seen: v.optional(
+          v.object({
+            engine: v.pipe(v.number(), v.safeInteger()),
+            /** The ids of the goals that were met. */
+            met: v.array(v.string()),
+            /** The positions of the actions whose lines failed. */
+            failed: v.array(v.pipe(v.number(), v.safeInteger())),
+          }),
+        ),
         answer: v.optional(v.pipe(v.string(), v.maxLength(MAX_ANSWER_CHARS))),
       }),
     ),

@@ -6,12 +6,14 @@ import { ENGINE, formatLink, isArchivedEngine } from '../../protocols/link/link'
 import { splitActions } from '../labs/allowedActions';
 import { createLabChecker } from '../labs/checker';
 import { formatCommand } from '../labs/formatCommand';
+import { listCommands } from '../labs/replay';
 import { markPackedCommands } from '../migration/commandEngines';
 import { migrateNames } from '../migration/migrateNames';
 import { packActions } from '../packBranches';
 import { readDocument } from '../read';
 import { isUnknownAction, MAX_ACTIONS, unpackActions } from '../unpackBranches';
 import { type AssignedLab, createUngraded, getStudentDocument, type LabGrade } from './grades';
+import { findLoweredGrade, listTypedLines } from './olderWork';
 import { TICKET_GOAL } from './personalLab';
 import { REASONS } from './reasons';
 
@@ -89,15 +91,28 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
     ...(droppedCount > 0 ? [REASONS.dropped(droppedCount)] : []),
     ...(isSameLab(assigned, work) ? [] : [REASONS.otherCopy]),
   ];
-  if (actions.length === 0) return createUngraded(assigned, 'not started', notes);
+  if (actions.length === 0) {
+    const lowered = findLoweredGrade(work, [], []);
+    return lowered === null ? createUngraded(assigned, 'not started', notes) : fail(lowered);
+  }
   const checker = await createLabChecker(scenario);
   const at = Math.min(work.at, lastAt + MAX_WAIT_MINUTES * MINUTE_MICROS);
   const { passed, goals, failure, at: judgedAt } = await checker.judge({ actions, at });
+  const lines =
+    failure === null
+      ? listTypedLines(
+          actions,
+          listCommands((await checker.replayer.replay(actions, judgedAt)).world),
+        )
+      : [];
+  const failedCommands = lines.flatMap(({ index, command }) => (command.failed ? index : []));
   const isPartlyMet = !passed && goals.some(({ status }) => status === 'met');
   const untouched = isPartlyMet ? (await checker.judge({ actions: [] })).goals : [];
   const undecided = goals.flatMap(({ id, unsimulated }) =>
     unsimulated === undefined ? [] : REASONS.unsimulatedCheck(id, unsimulated),
   );
+  const lowered = passed || failure !== null ? null : findLoweredGrade(work, goals, lines);
+  if (lowered !== null) undecided.push(lowered);
   notes.push(...undecided);
   return {
     lab: assigned.id,
@@ -124,5 +139,6 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
       },
     }),
     notes: failure === null ? notes : [REASONS.failure(failure), ...notes],
+    ...(failedCommands.length > 0 && { failedCommands }),
   };
 }

@@ -43,6 +43,8 @@ export interface LabGrade {
   readonly fragment: string | null;
   readonly notes: readonly LocalizedText[];
   readonly answer?: string;
+  /** The positions of the commands that failed. Absent if none did. */
+  readonly failedCommands?: readonly number[];
 }
 
 export interface GradeRow {

@@ -71,7 +71,9 @@ export function matchByName(submissions: readonly Submission[]): Map<Submission,
         : hasRivals
           ? [REASONS.fitsNoSender]
           : [];
-    const versions = groupBy(group, ({ handIn }) => JSON.stringify(handIn.labs));
+    const versions = groupBy(group, ({ handIn }) =>
+      JSON.stringify(handIn.labs.map(({ seen: _, ...work }) => work)),
+    );
     for (const copies of versions) {
       const counted = new Set(
         groupBy(copies, (item) => (hasRivals && !owner ? getSenderKey(item) : '')).map(

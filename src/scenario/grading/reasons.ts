@@ -110,6 +110,18 @@ export const REASONS = {
     en: 'it has an action that this version of Orrery cannot read, so it is not graded; grade with the version that the student had, or enter points',
     ko: '이 버전의 Orrery가 읽을 수 없는 조작이 있어 채점하지 않았어요. 학생이 쓴 버전으로 채점하거나 점수를 직접 입력하세요',
   },
+  brokenLine: (line: string, error: string) => ({
+    en: `the line "${line}" worked in the student's version of Orrery, and now fails (${error}), so it is not graded; grade with that version, or enter points`,
+    ko: `학생이 쓴 버전의 Orrery에서는 되던 명령이 지금은 실패해서 채점하지 않았어요. 그 버전으로 채점하거나 점수를 직접 입력하세요. 명령: ‘${line}’(${error})`,
+  }),
+  doubtfulLine: (line: string, error: string) => ({
+    en: `the line "${line}" fails (${error}), but may have worked in the earlier version of Orrery in which it was typed, so it is not graded; grade with that version, or enter points`,
+    ko: `이전 버전의 Orrery에서는 됐을 수도 있는 명령이 실패해서 채점하지 않았어요. 그 버전으로 채점하거나 점수를 직접 입력하세요. 명령: ‘${line}’(${error})`,
+  }),
+  lostGoal: (goal: string) => ({
+    en: `the goal ${goal} was met in the student's version of Orrery, and now is not, so it is not graded; grade with that version, or enter points`,
+    ko: `학생이 쓴 버전의 Orrery에서는 달성한 목표(${goal})가 지금은 달성되지 않아 채점하지 않았어요. 그 버전으로 채점하거나 점수를 직접 입력하세요`,
+  }),
   dropped: (count: number) => ({
     en: `${count === 1 ? '1 action is' : `${count} actions are`} invalid or not allowed, and had no effect`,
     ko: `잘못됐거나 허용되지 않은 조작 ${count}개는 반영하지 않았어요`,

@@ -1,0 +1,120 @@
+/**
+ * The last guard for work of an earlier engine: if it may have lost points because Orrery has
+ * changed, the instructor decides. See docs/compatibility.md.
+ */
+
+import type { LocalizedText } from '../../i18n/text';
+import type { HandIn } from '../../protocols/assignment/formats';
+import { ENGINE } from '../../protocols/link/link';
+import type { KubectlCommand } from '../../sim/kubectl/types';
+import type { GoalResult, TimedAction } from '../labs/types';
+import { isOlderEngine } from '../migration/commandEngines';
+import type { LabGrade } from './grades';
+import { REASONS } from './reasons';
+
+interface TypedLine {
+  /** The position of its action in the work. */
+  readonly index: number;
+  readonly command: KubectlCommand;
+}
+
+/** Students choose what they type, and a reason has to fit in a table. */
+const MAX_QUOTED_CHARS = 200;
+
+/** How every engine has answered the usual mistakes. A tool that becomes stricter says otherwise. */
+const FAMILIAR_ERRORS = [
+  // The API server, or the way to it.
+  /^(Error from server|The \w+ ".*" is invalid|The request is invalid|The connection to the server|Unable to connect)/,
+  /^error: (failed to create|unable to drain|error when|You must be logged in|timed out|\S+ ".*" (is invalid|not found|could not be patched))/,
+  // A command's words, and the files that they name.
+  /^(error: )?(unknown (command|flag|shorthand flag)|required flag|flag needs an argument|invalid argument|subcommand is required)/i,
+  /^error: (the server doesn't have|the path|error (parsing|validating)|no objects passed|exactly one|at least one|you must|must specify|there is no need|resource\(s\) were provided|unable to find container|resource mapping not found)/i,
+  /^error: .*(already has a value|--overwrite is false|not found$|is required$)/,
+  /^(Edit cancelled|A copy of your changes)/,
+  // The shell, its file commands, ssh and systemctl.
+  /^(?!error)\S+: .*(not found|No such file or directory|(Is|Not) a directory|File exists|syntax error|missing .*operand|is not set|unbound variable|no process found)/i,
+  /^(ssh: |curl: |wget: |Connection to |(Failed to \w+ \S+ )?Unit \S+ (not found|could not be found))/,
+  // A release that apt does not have, or that kubeadm does not upgrade to.
+  /^(E: |(error: )?(error execution phase preflight: )?\[upgrade\S*\] FATAL)/,
+  // etcd's answers, and Orrery's own notices.
+  /^Error: (etcdserver|context deadline exceeded|unknown)/,
+  /^Orrery: /,
+];
+
+/** Such a line changes nothing, unless its output goes somewhere. */
+const LOOKING_LINE =
+  /^(kubectl (-n \S+ )?(get|describe|logs|explain|top|auth|wait|rollout (status|history))|systemctl status|crictl (ps|pods|logs|inspect)|journalctl|cat|grep|ls)\b[^;&|>\n]*$/;
+
+export function listTypedLines(
+  actions: readonly TimedAction[],
+  commands: readonly KubectlCommand[],
+): TypedLine[] {
+  const byStart = new Map(commands.map((it) => [`${it.since} ${it.line}`, it]));
+  return actions.flatMap(({ at, action }, index) => {
+    const command = action.do === 'kubectl' && byStart.get(`${at} ${action.command}`);
+    return command ? { index, command } : [];
+  });
+}
+
+/** What a hand-in keeps of the grade that its student saw. Undefined if the work has no grade. */
+export function toSeenResult(grade: LabGrade | undefined): HandIn['labs'][number]['seen'] {
+  if (grade?.result !== 'passed' && grade?.result !== 'not passed') return undefined;
+  return {
+    engine: Number(ENGINE),
+    met: grade.goals.flatMap(({ id, met }) => (met ? id : [])),
+    failed: [...(grade.failedCommands ?? [])],
+  };
+}
+
+/** Returns why work that is not passed must be set aside, or null if its grade stands. */
+export function findLoweredGrade(
+  { engine, seen }: HandIn['labs'][number],
+  goals: readonly GoalResult[],
+  lines: readonly TypedLine[],
+): LocalizedText | null {
+  if (!isOlderEngine(seen?.engine ?? engine)) return null;
+  const failed = lines.filter(({ command }) => command.failed);
+  if (seen === undefined) {
+    const suspect = failed.find((line) => mayHaveWorked(line, lines));
+    return suspect ? REASONS.doubtfulLine(...quote(suspect)) : null;
+  }
+  const lost = seen.met.find((id) => goals.find((goal) => goal.id === id)?.status !== 'met');
+  if (lost === undefined) return null;
+  const broken = failed.find(({ index }) => !seen.failed.includes(index));
+  return broken ? REASONS.brokenLine(...quote(broken)) : REASONS.lostGoal(lost);
+}
+
+/** Hand-ins up to engine 17 hold no results, so this is a judgment from the line and its error. */
+function mayHaveWorked({ index, command }: TypedLine, lines: readonly TypedLine[]): boolean {
+  const errors = listErrors(command);
+  if (errors.length === 0 || LOOKING_LINE.test(getOwnText(command))) return false;
+  if (errors.some((error) => FAMILIAR_ERRORS.some((pattern) => pattern.test(error)))) return false;
+  // A student who has tried again has seen the error.
+  const getStart = (it: KubectlCommand) => getOwnText(it).split(/\s+/, 3).join(' ');
+  return !lines.some(
+    (later) =>
+      later.index > index && !later.command.failed && getStart(later.command) === getStart(command),
+  );
+}
+
+/** The line without what only says where and as whom it runs. */
+function getOwnText({ line }: KubectlCommand): string {
+  return line.replace(/^\s*(ssh \S+ +)?(sudo +)?/, '').replace(/^k /, 'kubectl ');
+}
+
+/** A notice that accompanies a tool's own error does not explain the failure. */
+function listErrors({ said = [], unsimulated }: KubectlCommand): string[] {
+  const errors = said
+    .flatMap(({ text, isError }) => (isError ? text.split('\n') : []))
+    .filter((text) => text.trim() !== '' && !/^(Warning:|W\d* )/.test(text));
+  const own = errors.filter((text) => !text.startsWith('Orrery: '));
+  return own.length > 0 && unsimulated === undefined ? own : errors;
+}
+
+function quote({ command }: TypedLine): [line: string, error: string] {
+  const shorten = (text: string) => {
+    const row = text.trim().replace(/\s+/g, ' ');
+    return row.length > MAX_QUOTED_CHARS ? `${row.slice(0, MAX_QUOTED_CHARS)}…` : row;
+  };
+  return [shorten(command.line), shorten(listErrors(command)[0] ?? `exit ${command.exit}`)];
+}

@@ -1,0 +1,126 @@
+/** Work of an earlier engine is set aside if it may have lost points to a change in Orrery. */
+
+import { expect, test } from 'vitest';
+import {
+  createAssignment,
+  createHandIn,
+  type HandIn,
+  hashLab,
+} from '../../src/protocols/assignment/formats';
+import { ENGINE } from '../../src/protocols/link/link';
+import { listKnownPoints } from '../../src/scenario/grading/chooseRows';
+import { listReasons } from '../../src/scenario/grading/grades';
+import { toSeenResult } from '../../src/scenario/grading/olderWork';
+import { gradeFiles } from '../support/grading';
+
+type Work = Partial<HandIn['labs'][number]>;
+
+const exists = (id: string) => ({
+  id,
+  text: id,
+  expect: [{ path: `objects.configmaps.default/${id}`, exists: true }],
+});
+const LAB = {
+  apiVersion: 'orrery/v1',
+  kind: 'Scenario',
+  engine: 17,
+  metadata: { name: 'maps', title: 'Maps' },
+  cluster: { nodes: 1, etcd: { members: 1 } },
+  lab: {
+    start: '3s',
+    settle: '1s',
+    task: 'Create the ConfigMaps a and b.',
+    cause: 'None.',
+    goals: [exists('a'), exists('b')],
+    solution: ['kubectl create configmap a', 'kubectl create configmap b'],
+  },
+};
+const assignment = createAssignment({ id: 'a', title: 'A', labs: [LAB] });
+
+const [A, B] = LAB.lab.solution as [string, string];
+/** Stands for a tool that has become stricter. */
+const REFUSED = "sh -c 'echo error: this is now refused >&2; exit 1'";
+
+function handIn(lines: readonly string[], work: Work): HandIn {
+  const actions = lines.map((command, i) => [i === 0 ? 3e6 : 2e5, 'kubectl', { command }]);
+  const own = { lab: 'maps', copy: hashLab(LAB), at: 0, engine: 17, actions, ...work };
+  return createHandIn(assignment, 's1', [own]);
+}
+
+async function grade(lines: readonly string[], work: Work = {}) {
+  const [row = expect.fail()] = (await gradeFiles(assignment, { a: handIn(lines, work) })).rows;
+  return { points: listKnownPoints(row)[0], reason: listReasons(row, 'en').join(), ...row.labs[0] };
+}
+
+test.each([15, 17])('a new error sets work of engine %i aside, with its line', async (engine) => {
+  const { points, reason, fragment } = await grade([A, REFUSED], { engine });
+  expect(points).toBeNull();
+  expect(reason).toContain(`the line "${REFUSED}" fails (error: this is now refused)`);
+  expect(fragment).not.toBeNull();
+});
+
+test.each([
+  ['the work passes', [A, REFUSED, B], {}, 10],
+  ['the work is of this engine', [A, REFUSED], { engine: Number(ENGINE) }, 5],
+  ['the student has tried again', [A, REFUSED, "sh -c 'echo ok'"], {}, 5],
+  ['the line only looks', [A, 'kubectl get pods -o sideways'], {}, 5],
+  ['it failed then too', [A, REFUSED], { seen: { engine: 17, met: ['a'], failed: [1] } }, 5],
+  ['no goal is lost', [A, REFUSED], { seen: { engine: 17, met: ['a'], failed: [] } }, 5],
+])('a failing line changes nothing if %s', async (_, lines, work, points) => {
+  expect(await grade(lines, work)).toMatchObject({ points, reason: '' });
+});
+
+test('the usual mistakes do not set older work aside', async () => {
+  const mistakes = [
+    'kubctl create configmap b',
+    'kubectl craete configmap b',
+    'kubectl create configmap',
+    'kubectl create configmap B_',
+    'kubectl create configmap b --form-literal a=b',
+    'kubectl create configmap b -n nowhere',
+    'kubectl create deployment web',
+    'kubectl delete pod nothing',
+    'kubectl delete pods',
+    'kubectl delete thing x',
+    'kubectl apply -f missing.yaml',
+    'kubectl apply',
+    'kubectl scale deployment web --replicas=2',
+    'kubectl scale deployment web',
+    'kubectl label configmap a x',
+    'kubectl taint node x',
+    'kubectl patch configmap a',
+    'kubectl set image deployment web',
+    'mv here there',
+    'cd nowhere',
+    'echo "open',
+    'ssh nobody',
+    'helm list',
+    'echo a | grep b',
+  ];
+  const { failedCommands, ...rest } = await grade([A, ...mistakes]);
+  expect(rest).toMatchObject({ points: 5, reason: '' });
+  expect(failedCommands).toHaveLength(mistakes.length);
+});
+
+test('with the result that the student saw, any line that has stopped working is named', async () => {
+  const seen = { engine: 17, met: ['a', 'b'], failed: [0] };
+  const lines = ['cat nothing', A, `${B} -n nowhere`];
+  expect(await grade(lines, { seen })).toMatchObject({
+    points: null,
+    reason: expect.stringContaining(`"${B} -n nowhere" worked in the student's version`),
+  });
+  expect(await grade([A], { seen })).toMatchObject({
+    points: null,
+    reason: expect.stringContaining('the goal b was met'),
+  });
+});
+
+test('a hand-in records what its student saw, and is the same hand-in without that', async () => {
+  const lines = ['cat nothing', A];
+  const [row] = (await gradeFiles(assignment, { a: handIn(lines, {}) })).rows;
+  const seen = toSeenResult(row?.labs[0]);
+  expect(seen).toEqual({ engine: Number(ENGINE), met: ['a'], failed: [0] });
+  const files = { a: handIn(lines, {}), b: handIn(lines, { seen }) };
+  const { rows } = await gradeFiles(assignment, files);
+  expect(rows.map(({ status }) => status)).toEqual(['graded', 'duplicate']);
+});
