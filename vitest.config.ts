@@ -42,6 +42,7 @@ const ISOLATED_TEST_FILES = findTestFiles(/\bvi\.(?:mock|doMock|resetModules)\(/
  */
 const SLOW_TEST_FILES = [
   'tests/compat/allLabs.test.ts',
+  'tests/compat/rightAnswers.test.ts',
   'tests/unit/scenario/shipped.test.ts',
   'tests/conformance/vectors.test.ts',
   'tests/unit/cli/kubectl.test.ts',
@@ -65,6 +66,7 @@ const SLOW_TEST_FILES = [
 /** Slow files that `npm test` (ORRERY_QUICK=1) leaves to CI, to stay short. */
 const CI_ONLY_FILES = [
   'tests/compat/engine15.test.ts',
+  'tests/compat/engine17.test.ts',
   'tests/unit/cli/cli.test.ts',
   'tests/unit/cli/kubectl.test.ts',
   'tests/unit/cli/manualExamples.test.ts',

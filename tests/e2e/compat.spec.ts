@@ -1,5 +1,6 @@
 /** The recordings of tests/compat that need a browser; see its README. */
 
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type Page, test as plainTest } from '@playwright/test';
@@ -170,11 +171,14 @@ test('the page grades a hand-in of engine 12', async ({ page }) => {
   await expect(page.locator('tbody tr')).toHaveText(/^s1001.*2\/2Passed.*20 points/s);
 });
 
-const links15 =
-  readRecorded<{ name: string; link: string; shows?: Fields }[]>('engine-15/links.json');
+const timedLinks = [15, 17].flatMap((engine) =>
+  readRecorded<{ name: string; link: string; shows?: Fields }[]>(`engine-${engine}/links.json`)
+    .filter(({ shows }) => shows?.micros !== undefined)
+    .map((saved) => ({ ...saved, engine })),
+);
 
-for (const { name, link, shows } of links15.filter((it) => it.shows?.micros !== undefined))
-  test(`a link of engine 15 opens at its time: ${name}`, async ({ page }) => {
+for (const { engine, name, link, shows } of timedLinks)
+  test(`a link of engine ${engine} opens at its time: ${name}`, async ({ page }) => {
     await open(page, link.slice(link.indexOf('#')));
     await expect
       .poll(() => readSnapshot(page))
@@ -197,6 +201,50 @@ test('what engine 15 stored opens: homework and a talk', async ({ cold: page }) 
   await expect(page.locator('[data-command]').first()).toContainText(/z6kv9|cp-1/);
   await open(page, '#/talk');
   await expect(page.locator('input[value="Week 9"]')).toBeVisible();
+});
+
+test('what engine 17 stored opens: sessions, guides, homework and a talk', async ({
+  cold: page,
+}) => {
+  await page.addInitScript((stored) => {
+    if (localStorage.length === 0) Object.assign(localStorage, stored);
+  }, readRecorded<{ localStorage: Fields }>('engine-17/storage.json').localStorage);
+  const commands = page.locator('[data-command]');
+  for (const [cluster, count] of Object.entries({ 'empty-machines': 6, 'two-nodes': 7 })) {
+    await open(page, `#/s/${cluster}`);
+    await page.getByRole('link', { name: new RegExp(`last session.*${count} commands`) }).click();
+    await expect(commands).toHaveCount(count);
+  }
+  await expect(commands.nth(5)).toContainText('1+2+3');
+
+  const links = readRecorded<{ name: string; link: string }[]>('engine-17/links.json');
+  const ownGuide = links.find(({ name }) => name === 'a Markdown guide')?.link ?? '';
+  for (const [link, line] of [
+    ['#/lab/new-user', 'openssl genrsa'],
+    [ownGuide, 'kubectl create deployment bakery'],
+  ] as const) {
+    await open(page, link);
+    await expect(commands.first()).toContainText(line);
+    await expect(page.locator('.guide')).toContainText('Part 2 of');
+  }
+
+  const assignment = readRecordedText('engine-17/assignment/link.txt').trim();
+  await open(page, assignment.slice(assignment.indexOf('#')));
+  await expect(page.getByLabel('Your name or student number')).toHaveValue('s3001');
+  await page.getByRole('button', { name: 'Continue' }).click();
+  await page.getByRole('button', { name: 'Hand in', exact: true }).click();
+  const results = page.locator('.labs-results li > span');
+  await expect(results).toHaveText(['Passed', 'Passed', /^Not passed/]);
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download file' }).click();
+  const { labs } = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
+  expect(labs[0]).toMatchObject({
+    engine: 17,
+    seen: { met: ['check-1-1', 'check-2-1', 'check-3-1'] },
+  });
+
+  await open(page, '#/talk');
+  await expect(page.locator('input[value="Week 11"]')).toBeVisible();
 });
 
 test('saved work stays on its revision until the student leaves it', async ({ cold: page }) => {

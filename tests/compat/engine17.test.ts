@@ -1,0 +1,145 @@
+/** What users kept from engine 17: guides, work on starting clusters, hand-ins and a talk. */
+
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { expect, onTestFinished, test } from 'vitest';
+import { loadScenario, parseScenario, runScenario } from '../../src';
+import { parseProgressFile } from '../../src/features/progress/progressFile';
+import { decodePayload } from '../../src/protocols/link/link';
+import { runScript } from './commandLine';
+import { listKeyPaths, RECORDED_DIR, readRecorded, readRecordedText } from './recorded';
+
+type Fields = Record<string, unknown>;
+type Command = { line: string; output: string; failed: boolean };
+type Entry = { part: number; line: number; kind: string; text: string; status: string };
+type Lab = { lab: string; result: string; commands: string[]; points: number; answer?: string };
+type RecordedLink = { name: string; link: string; isGuide?: boolean; outputsOf?: string[] };
+
+const DIR = `${RECORDED_DIR}/engine-17`;
+const expected = readRecorded<Record<string, { kept?: string[] }>>('engine-17/expected.json');
+const GENERATED =
+  /(-[bcdfghj-np-tv-z2-9]{8,10})?-[bcdfghj-np-tv-z2-9]{5}\b|\b\w{6}\.\w{16}\b|\b[0-9a-f]{64}\b/g;
+
+const mask = (text = '') => text.replace(GENERATED, '-*');
+const getFirstRow = (text: string) => mask(text.split('\n')[0]);
+const listKeys = (json: string) => listKeyPaths(json).map((path) => path.replaceAll('[].', ''));
+
+/** `kept` may grow. Everything else must be as it was recorded. */
+function expectRecorded(name: string, { kept = [], ...found }: Fields): void {
+  const { kept: keptBefore = [], ...recorded } = expected[name] ?? expect.fail(name);
+  expect(kept).toEqual(expect.arrayContaining(keptBefore));
+  expect(found).toEqual(recorded);
+}
+
+async function replayLink({ link, outputsOf = [] }: Omit<RecordedLink, 'name'>): Promise<Fields> {
+  const { stdout } = await runScript('sim', [link.replace(/&[hw]=[^&]*/g, ''), '--json']);
+  const { scenario, seed, failure, outcome, checklist } = JSON.parse(stdout);
+  if (checklist) {
+    const goals = checklist.goals.map(({ id, status }: Fields) => `${id} ${status}`);
+    return { scenario, seed, goals, kept: listKeys(stdout) };
+  }
+  const commands: Command[] = outcome.kubectl.commands;
+  return {
+    ...{ scenario, seed, failure, pods: outcome.pods.active },
+    machines: Object.keys(outcome.machines).sort(),
+    outputs: commands
+      .filter(({ line }) => outputsOf.some((part) => line.includes(part)))
+      .map(({ output }) => mask(output)),
+    kept: commands.flatMap(({ line, failed }, i) => (failed ? [] : `${i}: ${getFirstRow(line)}`)),
+  };
+}
+
+async function playGuide(source: string): Promise<Fields> {
+  const { exit, stdout } = await runScript('sim', [source, '--solution', '--json']);
+  const { scenario, ok, entries } = JSON.parse(stdout);
+  const format = ({ part, line, kind, text, status }: Entry) =>
+    `${part} ${kind === 'command' ? `line ${line}: ${getFirstRow(text)}` : kind} ${status}`;
+  return { exit, scenario, ok, entries: entries.map(format), kept: listKeys(stdout) };
+}
+
+test.each(readRecorded<RecordedLink[]>('engine-17/links.json'))('a link: $name', async (saved) => {
+  const found = await (saved.isGuide ? playGuide(saved.link) : replayLink(saved));
+  expectRecorded(`link: ${saved.name}`, found);
+});
+
+test.each([
+  ['Markdown', 'handout'],
+  ['Killercoda', 'killercoda'],
+])('a %s guide runs as it did', async (name, folder) => {
+  expectRecorded(`guide: ${name}`, await playGuide(`${DIR}/guides/${folder}`));
+});
+
+test("the playground's last session keeps its commands", async () => {
+  const { localStorage } = readRecorded<{ localStorage: Fields }>('engine-17/storage.json');
+  const { link } = JSON.parse(String(localStorage['orrery.session/playground']));
+  const found = await replayLink({ link, outputsOf: ['echo'] });
+  expectRecorded('stored: orrery.session/playground', found);
+});
+
+test('hand-ins on guides keep their grades', async () => {
+  const assignment = readRecordedText('engine-17/assignment/link.txt').trim();
+  const args = [assignment, `${DIR}/assignment/hand-ins`, '--json'];
+  const { exit, stdout } = await runScript('grade', args);
+  const found: Fields = { exit, kept: listKeys(stdout) };
+  for (const row of JSON.parse(stdout).rows) {
+    const { student, status, seed, labsPassed, goalsMet, points, reasons, labs } = row;
+    found[student] = {
+      ...{ status, seed, labsPassed, goalsMet, points, isFlagged: reasons.length > 0 },
+      labs: labs.map((it: Lab) => [
+        ...[it.lab, it.result, it.commands.length],
+        ...[it.points, it.answer ?? null],
+      ]),
+    };
+  }
+  expectRecorded('grades: a guide as homework', found);
+});
+
+test("Moodle's worksheet is filled in", async () => {
+  const folder = mkdtempSync(`${tmpdir()}/orrery-`);
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const files = ['week-11.assignment.json', 'hand-ins/s3002.json', 'worksheet.csv'];
+  const { exit } = await runScript('grade', [
+    ...files.map((name) => `${DIR}/assignment/${name}`),
+    ...['--out', `${folder}/sheet.csv`, '--gradebook', 'moodle'],
+  ]);
+  const rows = readFileSync(`${folder}/sheet.moodle.csv`, 'utf8')
+    .trim()
+    .split(/\r?\n/)
+    .map((row) => row.replaceAll('"', '').split(',').slice(0, 5).join());
+  expectRecorded("grades: Moodle's worksheet", { exit, rows });
+});
+
+test('a talk keeps its parts', async () => {
+  const payload = readRecordedText('engine-17/talk.txt').trim().split('#/talk/')[1] ?? '';
+  const parts = [];
+  for (const { kind, target } of Object(await decodePayload(payload, 'talk')).value.parts)
+    parts.push([kind, (await runScript('sim', [target, '--link'])).exit]);
+  expectRecorded('talk', { parts });
+});
+
+const calls = readRecorded<(string | string[])[]>('engine-17/cli.json')
+  .map((call) => (typeof call === 'string' ? call.split(' ') : call))
+  .map((words) => ({ line: words.join(' '), words }));
+
+test.each(calls)('orrery $line', async ({ line, words }) => {
+  const [script = '', ...args] = words.map((word) => word.replace('{here}', DIR));
+  const { exit, stdout } = await runScript(script, args);
+  const parameters = [...new URLSearchParams(stdout.split('?')[1]).keys()];
+  const kept = args.includes('--json') ? listKeys(stdout) : parameters;
+  expectRecorded(`orrery ${line}`, { exit, kept });
+});
+
+test('a progress file keeps its work', () => {
+  const text = readRecordedText('engine-17/progress.json');
+  expect(parseProgressFile(text)).toMatchObject({ labs: JSON.parse(text).labs });
+});
+
+test('the API opens a starting cluster, and reads legacyShell', async () => {
+  const run = await runScenario(await loadScenario('two-nodes'), { until: '12s' });
+  await run.kubectl('kubectl create deployment web --image=nginx:1.27');
+  const image = 'objects.deployments.default/web.spec.template.spec.containers[0].image';
+  expect(run.getValue(image)).toBe('nginx:1.27');
+  expect(await run.createLink()).toMatch(/#\/s\/two-nodes\?.*\br=\w+/);
+  const shells = await runScenario(await parseScenario(readRecordedText('engine-17/shells.yaml')));
+  expect((await shells.kubectl('cat new old')).stdout).toBe('1 2 3\n{1..3}\n');
+});
