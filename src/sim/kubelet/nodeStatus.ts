@@ -79,7 +79,7 @@ export function handleNodeTimer(ctx: KubeletContext, type: string): boolean {
 }
 
 export function handleNodeResponse(ctx: KubeletContext, response: ApiResult): boolean {
-  const { what, code, error, body } = response;
+  const { what, code, error } = response;
   const { node } = ctx.state;
   switch (what.type) {
     case 'NODE_REGISTERED':
