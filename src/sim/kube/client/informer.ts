@@ -59,7 +59,8 @@ export const reflectorChart = createChart<unknown, ReflectorEvent>(
 
 /**
  * client-go's backoff between failed attempts: 0.8 s, doubling up to 30 s, with jitter of up to
- * 100%.
+ * 100% (tools/cache/reflector.go). There it starts over after two minutes without a failure, and
+ * here as soon as a watch starts.
  */
 const BACKOFF_MICROS = { initial: 800_000, max: 30_000_000 };
 
@@ -278,8 +279,12 @@ function onListOrWatchResult<S extends ConnectedState>(
     else onInformerFailure(ctx, name, result.error);
     return [];
   }
-  // A watch has started. Its events arrive separately.
-  if (isWatching) return [];
+  if (isWatching) {
+    // A watch has started, and its events arrive separately. A list alone does not end the backoff,
+    // or a client that may list but not watch would list every second.
+    if (informer.failures > 0) setInformer(ctx, name, { failures: 0 });
+    return [];
+  }
   const objectList = result.body as KubeList;
   const objects = SortedMap.of(
     objectList.items.map((object) => [getObjectKey(object), object] as const),
@@ -290,7 +295,6 @@ function onListOrWatchResult<S extends ConnectedState>(
     version: objectList.metadata.resourceVersion,
     lastReceivedAt: ctx.now,
     hasSynced: true,
-    failures: 0,
   });
   transitionReflector(ctx, name, 'LISTED');
   startWatch(ctx, name);
