@@ -6,6 +6,7 @@
 import { getCached, listCached } from '../controller-manager/runtime/caches';
 import {
   callApi,
+  callApiWithBackoff,
   defineController,
   failSync,
   PERIODIC_KEY,
@@ -123,8 +124,11 @@ function getLabelsToReconcile({ metadata: { labels = {} } }: Node): Labels | nul
   return mismatched.length > 0 ? Object.fromEntries(mismatched) : null;
 }
 
-/** UpdateNodeSpecBackoff. */
+/** UpdateNodeSpecBackoff, which waits 50 to 100 ms. */
 const MAX_UPDATE_ATTEMPTS = 20;
+const UPDATE_PAUSE_MICROS = 75_000;
+/** updateTaintBackoff waits 100 to 200 ms. */
+const TAINT_PAUSE_MICROS = 150_000;
 
 function* getInstanceMetadata(sync: CloudNodeSync): SyncTask {
   const { name, providerID } = getInstanceRef(sync.node);
@@ -143,8 +147,10 @@ function* initializeNode({ ctx, machine }: CloudNodeSync): SyncTask {
   for (let tries = 1; ; tries += 1) {
     const node =
       getCached(ctx.latestCaches, 'nodes', name) ?? (yield* failSync(`node "${name}" not found`));
-    const updateResponse = yield* callApi(
+    const updateResponse = yield* callApiWithBackoff(
       buildUpdateRequest('nodes', withProviderMetadata(node, machine)),
+      tries - 1,
+      UPDATE_PAUSE_MICROS,
     );
     if (updateResponse.error === '') break;
     if (updateResponse.code !== 409 || tries === MAX_UPDATE_ATTEMPTS)
@@ -347,7 +353,8 @@ function* deleteNode(sync: MonitorSync): SyncTask {
  */
 function* setShutdownTaint(node: Node, isOff: boolean): SyncTask {
   for (let tries = 0; tries < 5 && hasTaint(node, SHUTDOWN_TAINT) !== isOff; tries += 1) {
-    const { error, body } = yield* callApi(buildGetRequest('nodes', getObjectKey(node)));
+    const read = buildGetRequest('nodes', getObjectKey(node));
+    const { error, body } = yield* callApiWithBackoff(read, tries, TAINT_PAUSE_MICROS);
     if (error !== '') return;
     const { metadata, spec } = body as Node;
     const others = spec?.taints?.filter(({ key }) => key !== SHUTDOWN_TAINT.key) ?? [];

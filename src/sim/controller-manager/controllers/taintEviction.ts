@@ -8,7 +8,7 @@ import { toleratesTaint } from '../../scheduler/framework/taints';
 import { getCached } from '../runtime/caches';
 import {
   type ControllerContext,
-  callApi,
+  callApiWithBackoff,
   defineController,
   type SyncContext,
   type SyncTask,
@@ -133,11 +133,15 @@ function endScheduledEviction(ctx: SyncContext<ScheduledEvictions>, action: stri
   );
 }
 
+/** The sleep between attempts (tainteviction/taint_eviction.go, deletePodHandler). */
+const DELETE_PAUSE_MICROS = 10_000;
+
 function* evictPod(ctx: SyncContext<ScheduledEvictions>, { spec }: Pod): SyncTask {
   ctx.note('evicted', { pod: ctx.key, node: spec.nodeName });
   endScheduledEviction(ctx, 'Marking for deletion');
   for (let tries = 0; tries < MAX_DELETE_TRIES; tries += 1) {
-    const { error, body } = yield* callApi(buildGetRequest('pods', ctx.key));
+    const read = buildGetRequest('pods', ctx.key);
+    const { error, body } = yield* callApiWithBackoff(read, tries, DELETE_PAUSE_MICROS);
     if (error !== '') continue;
     const pod = body as Pod;
     const message = 'Taint manager: deleting due to NoExecute taint';

@@ -115,7 +115,7 @@ export interface SyncContext<M = unknown> extends ControllerContext<M> {
 /** A sync or a part of one, written as a generator of effects. */
 export type SyncTask<T = void> = Generator<SyncEffect, T, unknown>;
 export type SyncEffect =
-  | { readonly type: 'ask'; readonly request: RequestOptions }
+  | { readonly type: 'ask'; readonly request: RequestOptions; readonly after?: Micros }
   | {
       readonly type: 'party';
       readonly to: EntityId;
@@ -129,6 +129,19 @@ export type SyncEffect =
 export function* callApi(request: RequestOptions): SyncTask<ApiResult> {
   // The runner resumes the generator with the response.
   return (yield { type: 'ask', request }) as ApiResult;
+}
+
+/**
+ * Sends a request of a loop that retries within one sync, after `failures` failed attempts. A real
+ * loop waits for `pause` before every retry (client-go util/retry). Here the first retry is
+ * immediate, because one conflict is part of ordinary work and should not slow a lesson down.
+ */
+export function* callApiWithBackoff(
+  request: RequestOptions,
+  failures: number,
+  pause: Micros,
+): SyncTask<ApiResult> {
+  return (yield { type: 'ask', request, after: failures > 1 ? pause : 0 }) as ApiResult;
 }
 
 /**

@@ -399,7 +399,7 @@ class SyncRun implements SyncContext {
       this.waiting.set(this.requestCount, branch);
       if (effect.type === 'ask') this.recorder?.addCall(effect.request.method, effect.request.path);
       else this.recorder?.addCall(effect.question.call ?? effect.question.type, effect.to);
-      if (this.isLive && effect.type === 'ask') this.send(effect.request);
+      if (this.isLive && effect.type === 'ask') this.send(effect.request, effect.after);
       if (this.isLive && effect.type === 'party') this.sendExternal(effect);
       this.requestCount += 1;
     } else if (effect.type === 'fail') this.outcome = effect;
@@ -442,7 +442,7 @@ class SyncRun implements SyncContext {
     setProcessTimer(ctx, getTimeoutTimerKey(ticket), timeout, timeoutReply);
   }
 
-  private send(original: RequestOptions): void {
+  private send(original: RequestOptions, pause: Micros = 0): void {
     const { ctx, requestTag: what } = this;
     const { name, account = name } = this.controller;
     const rate = getClientRateLimit(this.controller, this.flags);
@@ -453,7 +453,8 @@ class SyncRun implements SyncContext {
     const [wait, throttle] =
       rate === null ? [0, 0] : reserveToken(getControllerState(ctx, name).throttle, rate, ctx.now);
     setControllerState(ctx, name, { throttle });
-    if (wait > 0) sendRequestAfter(ctx, wait, request, what);
+    const delay = Math.max(wait, pause);
+    if (delay > 0) sendRequestAfter(ctx, delay, request, what);
     else sendRequest(ctx, request, what);
   }
 

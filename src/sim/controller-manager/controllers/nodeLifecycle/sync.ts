@@ -12,6 +12,7 @@ import { getCached, listCached } from '../../runtime/caches';
 import {
   type ControllerContext,
   callApi,
+  callApiWithBackoff,
   failSync,
   PERIODIC_KEY,
   runConcurrently,
@@ -179,6 +180,9 @@ export function getManagedTaints(
     .sort();
 }
 
+/** UpdateTaintBackoff waits 100 to 200 ms. */
+const TAINT_PAUSE_MICROS = 150_000;
+
 /**
  * Sets the node's managed taints of one effect to the desired ones. Returns the updated node, or
  * null on failure. Taints are written as a whole list, so a conflict forces a new read, for at most
@@ -218,7 +222,8 @@ function* reconcileTaints(
   );
   if (response.error === '') return response.body as Node;
   if (response.code !== 409 || tries === 5) return null;
-  const { error, body } = yield* callApi(buildGetRequest('nodes', name));
+  const read = buildGetRequest('nodes', name);
+  const { error, body } = yield* callApiWithBackoff(read, tries, TAINT_PAUSE_MICROS);
   return error === ''
     ? yield* reconcileTaints(ctx, body as Node, effect, getDesired, tries + 1)
     : null;

@@ -32,6 +32,7 @@ import { getCached, listCachedInNamespace } from '../../runtime/caches';
 import {
   type ControllerContext,
   callApi,
+  callApiWithBackoff,
   defineController,
   type SyncContext,
   type SyncTask,
@@ -238,6 +239,7 @@ function* reconcileAutoscaler(state: AutoscalerSync, path: string, scale: Scale)
 
 /** client-go util/retry, DefaultRetry. */
 const MAX_SCALE_TRIES = 5;
+const SCALE_PAUSE_MICROS = 10_000;
 
 function* rescale(
   state: AutoscalerSync,
@@ -254,7 +256,7 @@ function* rescale(
     callApi({ method: 'PUT', path, body: { ...(latest as Scale), spec: { replicas: desired } } });
   let response = yield* put(scale);
   for (let tries = 1; response.code === 409 && tries < MAX_SCALE_TRIES; tries += 1) {
-    response = yield* callApi({ method: 'GET', path });
+    response = yield* callApiWithBackoff({ method: 'GET', path }, tries, SCALE_PAUSE_MICROS);
     if (response.error === '') response = yield* put(response.body);
   }
   if (response.error !== '') {
