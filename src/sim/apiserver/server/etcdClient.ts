@@ -157,6 +157,17 @@ function failOver(ctx: ApiServerContext, after: number): void {
   setProcessTimer(ctx, 'connect', after, { type: 'CONNECT' });
 }
 
+/**
+ * After a failed list, the cacher starts over a second later (storage/cacher/cacher.go,
+ * startCaching).
+ */
+export function restartCaching(ctx: ApiServerContext, member: string): void {
+  closeStream(ctx, member, ctx.state.cache.stream);
+  failOver(ctx, CACHER_RESTART_MICROS);
+}
+
+const CACHER_RESTART_MICROS = 1_000_000;
+
 /** gRPC waits one second before it retries the same addresses (backoff, BaseDelay). */
 const REDIAL_DELAY_MICROS = 1_000_000;
 /** gRPC's limit for one connection attempt (minConnectTimeout). */

@@ -5,7 +5,7 @@ import { INITIAL_BUDGET_STATUS, withDisruptionsAllowed } from '../../kube/budget
 import { isConditionTrue } from '../../kube/conditions';
 import { selectorMatches } from '../../kube/labelSelectors';
 import { formatTimestamp } from '../../kube/time';
-import type { KubeList, Pod, PodDisruptionBudget, Status } from '../../kube/types';
+import type { KubeList, KubeObject, Pod, PodDisruptionBudget, Status } from '../../kube/types';
 import {
   type AdmissionAttributes,
   type AdmissionDecision,
@@ -17,13 +17,15 @@ import { createFailureStatus, forbiddenStatus, internalErrorStatus } from './sta
 
 /** MaxDisruptedPodSize. */
 const MAX_DISRUPTED_PODS = 2000;
+/** EvictionsRetry. */
+const CONFLICT_RETRY = { steps: 20, pauseMicros: 500_000 };
 
 /**
  * An eviction reads the pod's budget and decrements it before deleting, so that only one of two
  * concurrent evictions gets the last disruption (registry/core/pod/storage/eviction.go). This is
  * not a plugin that a flag could name, but it runs after the plugins through the same interface.
  */
-export const disruptionBudgetCheck: AdmissionPlugin = {
+export const disruptionBudgetCheck: AdmissionPlugin<KubeObject | null, number> = {
   name: 'PodDisruptionBudget',
   handles: ['CREATE pods/eviction'],
   validate: checkAndDecrementBudget,
@@ -34,7 +36,8 @@ function checkAndDecrementBudget({
   inFlight,
   response,
   isDryRun,
-}: AdmissionAttributes): AdmissionDecision {
+  memo: conflicts = 0,
+}: AdmissionAttributes<KubeObject | null, number>): AdmissionDecision<number> {
   // An earlier attempt that reached etcd has already decremented the budget.
   if (inFlight.writeConflictCount > 0) return ALLOWED;
   const pod = inFlight.existing as Pod; // the mutation stage has loaded it
@@ -42,8 +45,13 @@ function checkAndDecrementBudget({
   const { phase = '' } = pod.status;
   if (deletionTimestamp !== undefined || ['Pending', 'Succeeded', 'Failed'].includes(phase))
     return ALLOWED;
-  if (response === undefined || response.code === 409)
-    return { waits: { method: 'GET', path: buildApiPath(budgetKind, { namespace }) } };
+  const listBudgets = { method: 'GET', path: buildApiPath(budgetKind, { namespace }) } as const;
+  if (response === undefined) return { waits: listBudgets, memo: conflicts };
+  if (response.code === 409 && conflicts + 1 < CONFLICT_RETRY.steps) {
+    // As in the controllers, the first retry is immediate.
+    const waits = conflicts === 0 ? listBudgets : { after: CONFLICT_RETRY.pauseMicros };
+    return { waits, memo: conflicts + 1 };
+  }
   if (response.code >= 400) return { refused: response.body as Status };
   const { items } = response.body as Partial<KubeList<PodDisruptionBudget>>;
   // The response is not a list, so it is the updated budget.
@@ -72,6 +80,7 @@ function checkAndDecrementBudget({
         time,
       ),
     },
+    memo: conflicts,
   };
 }
 

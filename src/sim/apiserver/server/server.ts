@@ -34,6 +34,7 @@ import {
   findUnresponsiveMember,
   onEtcdConnected,
   onEtcdMemberLost,
+  restartCaching,
 } from './etcdClient';
 import {
   dequeueNextRequest,
@@ -331,7 +332,7 @@ function handleEtcdResponse(ctx: ApiServerContext, etcdResponse: ResponseBody): 
   // Background calls are retried on their own schedule, except for the cache fill and the Event
   // lease, which requests wait for.
   if (response === undefined) {
-    if (call.what === 'fill') fillCache(ctx);
+    if (call.what === 'fill') restartCaching(ctx, call.to);
     if (call.what === 'lease') failWritesAwaitingLease(ctx, etcdResponse.error);
     return;
   }
