@@ -15,6 +15,7 @@ import {
   type Program,
   type Shell,
   sendRequest,
+  sleep,
 } from './program';
 import {
   buildTargetPath,
@@ -187,6 +188,8 @@ function* waitForDeletion(
       if (events === 'closed' || events.some(({ type }) => type === 'ERROR')) break;
       if (events.some(({ type }) => type === 'DELETED')) return true;
     }
+    // A reflector waits about a second before it lists again.
+    yield* sleep(1_000_000);
   }
 }
 
