@@ -253,6 +253,10 @@ export class KubeCluster {
     (this.run as { world: object }).world = { ...this.run.world, entities: altered };
   }
 
+  getComponent(id: string): Component {
+    return this.run.system.components(id) as Component;
+  }
+
   /** Makes a stand-in component handle an entity's events. */
   replaceComponent(id: string, standIn: Component): void {
     const { system } = this.run;
