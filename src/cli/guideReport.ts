@@ -83,6 +83,7 @@ function formatReport({ id, lab }: Scenario, seed: number, { entries }: GuideRep
 
 function formatEntry({ kind, text, status, output }: ReportEntry): string[] {
   if (kind === 'command') return [`$ ${text}`, ...output];
+  if (kind === 'block') return [`${MARKS[status]} a block without a command`];
   const shown = status === 'ok' ? [] : output.map((line) => `    ${line}`);
   return [`${MARKS[status]} ${kind === 'setup' ? 'setup' : text}`, ...shown];
 }

@@ -78,8 +78,9 @@ export default function ReportDialog({ opened, onClose }: Props) {
 function Report({ report: { ok, entries } }: { readonly report: GuideReport }) {
   const texts = useGuideTexts();
   const [showsAll, setShowsAll] = useState(false);
+  const played = entries.filter(({ kind }) => kind !== 'block');
   const count = (...statuses: string[]) =>
-    entries.filter((it) => statuses.includes(it.status)).length;
+    played.filter((it) => statuses.includes(it.status)).length;
   return (
     <>
       <p role="status" data-ok={ok}>
@@ -87,7 +88,7 @@ function Report({ report: { ok, entries } }: { readonly report: GuideReport }) {
         <b>
           {ok
             ? texts.allRan(count('ok'))
-            : texts.someFailed(count('failed', 'unsimulated'), entries.length)}{' '}
+            : texts.someFailed(count('failed', 'unsimulated'), played.length)}{' '}
           {count('skipped') > 0 && texts.skipped(count('skipped'))}
         </b>
       </p>

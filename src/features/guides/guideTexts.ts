@@ -44,7 +44,7 @@ const en = {
   skipped: (count: number) => `Left to the student: ${count}.`,
   showAll: 'Show every command',
   status: { ok: 'Ran', failed: 'Failed', unsimulated: 'Not simulated', skipped: 'Skipped' },
-  kinds: { setup: 'Setup', check: 'Check' },
+  kinds: { setup: 'Setup', check: 'Check', block: 'Block' },
 
   guides: 'Guides',
   guidesAre: 'A text with commands to run, beside a cluster that shows what they do.',
@@ -106,7 +106,7 @@ const ko: typeof en = {
   skipped: (count) => `학생이 직접 해야 하는 명령은 ${count}개예요.`,
   showAll: '모든 명령 보기',
   status: { ok: '실행됨', failed: '실패', unsimulated: '시뮬레이션하지 않음', skipped: '건너뜀' },
-  kinds: { setup: '준비', check: '검사' },
+  kinds: { setup: '준비', check: '검사', block: '코드 블록' },
 
   guides: '가이드',
   guidesAre: '설명을 읽고 명령을 실행하면, 옆의 클러스터가 무슨 일이 일어나는지 보여 줘요.',

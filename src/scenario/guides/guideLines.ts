@@ -41,16 +41,30 @@ const QUOTED = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/gs;
 export const isMarked = ({ words }: Snippet): boolean =>
   words.some((word) => /^(exec|execute|run)$/.test(word));
 
-/** In a text that marks its commands, a block that starts with a prompt only shows a session. */
+const isOnlyShown = ({ words }: Snippet): boolean =>
+  words.some((word) => /^(norun|no-run|noexec|output|file=.*)$/.test(word));
+
+/** Whether a reader would expect a Run button: its language, a mark or a prompt says so. */
+export function isShellBlock(snippet: Snippet): boolean {
+  const { language, text, isInline } = snippet;
+  if (isInline || isOnlyShown(snippet) || text.trim() === '') return false;
+  const hasPrompt = NO_LANGUAGE.test(language) && PROMPT.test(text);
+  return SHELL_LANGUAGE.test(language) || isMarked(snippet) || hasPrompt;
+}
+
+/**
+ * In a text that marks its commands, a block that starts with a machine's prompt, such as
+ * `controlplane $`, only shows a session.
+ */
 export function listGuideLines(snippet: Snippet, hasMarks: boolean): GuideLine[] {
   const { language, words } = snippet;
   if (words.includes('action')) {
     const result = readActions(snippet);
     return 'guideLines' in result ? result.guideLines : [];
   }
-  if (words.some((word) => /^(norun|no-run|noexec|output|file=.*)$/.test(word))) return [];
+  if (isOnlyShown(snippet)) return [];
   if (isMarked(snippet)) return splitCommands(snippet, 'marked');
-  if (hasMarks && PROMPT.test(snippet.text)) return [];
+  if (hasMarks && PROMPT.test(snippet.text) && !/^\s*\$\s/.test(snippet.text)) return [];
   if (SHELL_LANGUAGE.test(language)) return splitCommands(snippet, 'shell');
   return NO_LANGUAGE.test(language) ? splitCommands(snippet, 'unknown') : [];
 }
@@ -71,6 +85,15 @@ function startsWithProgram(row: string): boolean {
   );
 }
 
+const isBlankRow = (row: string): boolean => /^\s*(#|$)/.test(row);
+
+/** A lone `{` opens JSON or a group of commands. Returns the row that decides: the first inside. */
+function skipOpeningBrace(row: string, following: readonly string[]): string {
+  if (row.trim() !== '{') return row;
+  const inner = following.find((next) => !isBlankRow(next))?.trim();
+  return inner === undefined || /^(}|\/\/|')/.test(inner) ? row : inner;
+}
+
 /** After a command, a lone word that is no program is what the command printed. */
 function looksLikeOutput(row: string, followsCommand: boolean): boolean {
   if (startsWithProgram(row)) return false;
@@ -89,10 +112,15 @@ function splitCommands({ text, line }: Snippet, kind: 'marked' | 'shell' | 'unkn
   if (count > MAX_ROWS) return kind === 'unknown' ? [] : [{ line: line + 1, command: text }];
   const isRootCommand = (row: string) =>
     ROOT_PROMPT.test(row) && startsWithProgram(row.replace(ROOT_PROMPT, ''));
+  const opensGroup = (row: string, i: number) =>
+    row.trim() === '{' && !looksLikeOutput(skipOpeningBrace(row, rows.slice(i + 1)), false);
   const isCommand = (row: string, i: number) =>
-    PROMPT.test(row) || (startsWithProgram(row) && !rows[i - 1]?.endsWith('\\'));
+    PROMPT.test(row) ||
+    opensGroup(row, i) ||
+    (startsWithProgram(row) && !rows[i - 1]?.endsWith('\\'));
   const hasRootPrompts = kind !== 'marked' && !rows.some(isCommand) && rows.some(isRootCommand);
-  const opening = rows.find((row) => !/^\s*(#|$)/.test(row)) ?? '';
+  const start = rows.findIndex((row) => !isBlankRow(row));
+  const opening = skipOpeningBrace(rows[start] ?? '', rows.slice(start + 1));
   // Without a language, the `command:` rows of a manifest must not make it a script.
   const needsPrompts = hasRootPrompts || (kind === 'unknown' && !startsWithProgram(opening));
   const guideLines: GuideLine[] = [];
@@ -104,9 +132,10 @@ function splitCommands({ text, line }: Snippet, kind: 'marked' | 'shell' | 'unkn
     const isBlank = first === '' || first.startsWith('#');
     followsCommand &&= !isBlank;
     if (isBlank) continue;
+    const telling = skipOpeningBrace(first, rows);
     if (prompt !== undefined) mode = 'prompts';
-    else if (mode === 'output' && /^\S/.test(row) && startsWithProgram(row)) mode = 'commands';
-    else if (mode === 'commands' && kind !== 'marked' && looksLikeOutput(first, followsCommand))
+    else if (mode === 'output' && /^\S/.test(row) && startsWithProgram(telling)) mode = 'commands';
+    else if (mode === 'commands' && kind !== 'marked' && looksLikeOutput(telling, followsCommand))
       mode = 'output';
     if (prompt === undefined && mode !== 'commands') continue;
     const firstLine = line + count - rows.length;

@@ -2,7 +2,7 @@
 
 import { Parser } from 'htmlparser2';
 import type { Picture } from '../labs/types';
-import { isMarked, listGuideLines } from './guideLines';
+import { isMarked, isShellBlock, listGuideLines } from './guideLines';
 import { addSaveLines } from './manifests';
 import { resolveReference } from './paths';
 import { getSnippet, markdownIt, SNIPPET_TOKEN, type Snippet, tokenize } from './tokens';
@@ -93,6 +93,7 @@ function toCodeBlock(snippet: Snippet, hasMarks: boolean): CodeBlock {
     kind: 'code',
     ...{ text, language, isInline, line: line + 1, guideLines: listGuideLines(snippet, hasMarks) },
     ...(file && { file }),
+    isShell: isShellBlock(snippet),
     interrupts: words.includes('interrupt'),
     mustFail: words.includes('fails'),
     isSolution: words.includes('solution'),

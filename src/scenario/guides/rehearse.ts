@@ -6,6 +6,7 @@ import { SECOND } from '../../sim/kernel/time';
 import type { Micros } from '../../sim/kernel/types';
 import type { RunningCommand } from '../../sim/kubectl/types';
 import { takeCommand } from '../../sim/shell/takeCommand';
+import { MAX_ACTIONS } from '../actionLimit';
 import { checkAction, getKnownNames } from '../checkTimeline';
 import { LabChecker } from '../labs/checker';
 import { listSetupActions, turnToPart } from '../labs/parts';
@@ -30,6 +31,9 @@ const MAY_PASS_LATER =
 const TYPESET_CHARACTER = /(?<=\s)[–—](?=[a-z])|[“”‘’]/i;
 
 const ANSWERS_NO = 'it answers no, and exits with 1';
+
+const NO_COMMAND =
+  'no command was found in this block; start each command with "$ ", or mark the block with "norun"';
 
 type Outcome = Pick<ReportEntry, 'status' | 'output' | 'remark'>;
 
@@ -132,7 +136,16 @@ class Rehearsal {
   }
 
   /** `origin` is the line before the part's text. */
-  private async playBlock({ guideLines, mustFail, interrupts }: CodeBlock, origin: Source) {
+  private async playBlock(block: CodeBlock, origin: Source) {
+    const { guideLines, mustFail, interrupts } = block;
+    if (block.isShell && guideLines.length === 0) {
+      const source = { file: origin.file, line: origin.line + block.line };
+      this.report('block', block.text, source, {
+        status: 'skipped',
+        output: [],
+        remark: NO_COMMAND,
+      });
+    }
     const first = this.entries.length;
     if (interrupts) await this.interrupt();
     for (const guideLine of guideLines) {
@@ -293,6 +306,8 @@ class Rehearsal {
 
   /** Links keep times in milliseconds. */
   private async perform(action: Action): Promise<void> {
+    if (this.actions.length >= MAX_ACTIONS)
+      throw new Error(`a student's work holds at most ${MAX_ACTIONS} actions; split the guide`);
     const at = (Math.floor(this.state.at / 1_000) + 1) * 1_000;
     this.actions = [...this.actions, { at, action }];
     await this.wait(at - this.state.at);

@@ -66,6 +66,8 @@ export interface CodeBlock {
   readonly file?: string;
   /** Empty if the block has no Run button. */
   readonly guideLines: readonly GuideLine[];
+  /** The block looks like shell input. If it has no lines all the same, the report lists it. */
+  readonly isShell: boolean;
   /** Ctrl+C comes first. */
   readonly interrupts: boolean;
   /** The block shows an error on purpose. */
@@ -85,7 +87,8 @@ export type GuideLine = { readonly line: number } & (
 
 export interface ReportEntry extends Source {
   readonly part: number;
-  readonly kind: 'setup' | 'command' | 'check';
+  /** `block` is a shell block in which no command was found. */
+  readonly kind: 'setup' | 'command' | 'check' | 'block';
   readonly text: string;
   /** `skipped` is a command that needs a person, such as one that opens an editor. */
   readonly status: 'ok' | 'failed' | 'unsimulated' | 'skipped';

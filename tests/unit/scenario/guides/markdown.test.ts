@@ -83,6 +83,11 @@ test.each([
   ['indented details', '<details>\n\n    ~~~\n    foo\n    ~~~{{exec}}\n\n</details>', ['foo']],
   ['a comment', '<!--\n\n~~~sh\nls\n~~~\n-->', []],
   ['a sample beside marks', '~~~sh\nubuntu $ ls\n~~~\n`pwd`{{exec}}', ['pwd']],
+  ['a $ block beside marks', '~~~sh\n$ ls\na\n~~~\n`pwd`{{exec}}', ['ls', 'pwd']],
+  ['a group', '~~~bash\n{\n  # make it\n  swapoff -a\n}\n~~~', ['{\n  # make it\n  swapoff -a\n}']],
+  ['a group without a language', '~~~\n{\n  mkdir a\n}\n~~~', ['{\n  mkdir a\n}']],
+  ['a group after output', '~~~sh\nls\nNAME\n{\n  pwd\n}\n~~~', ['ls', '{\n  pwd\n}']],
+  ['JSON after a command', '~~~sh\ncat a\n{\n  "a": 1\n}\n~~~\n~~~sh\n{\n}\n~~~', ['cat a']],
   ['pre', '<pre>\nls &amp;&amp; pwd\n</pre>', ['ls && pwd']],
   [
     "Killercoda's marks",

@@ -67,3 +67,16 @@ test("the report names a word processor's dash in a command that fails", async (
     undefined,
   ]);
 }, 30_000);
+
+test('the report lists each shell block without a command, unless it is marked', async () => {
+  const { scenario } = readOnlyGuide(
+    '~~~sh\nNAME\n~~~\n~~~sh norun\nls\n~~~\n~~~\nNAME\n~~~\n~~~\nnode01 $ ls\n~~~\n`pwd`{{exec}}',
+  );
+  const { ok, entries } = await rehearseGuide(scenario);
+  expect(entries.map(({ line, kind, status }) => `${line} ${kind} ${status}`)).toEqual([
+    '2 block skipped',
+    '11 block skipped',
+    '13 command ok',
+  ]);
+  expect(ok).toBe(true);
+}, 30_000);
