@@ -1,5 +1,12 @@
 import { compileCondition } from '../scenario/conditions';
-import { createPathReader, getByPath, type PathReader } from '../scenario/outcome';
+import {
+  createPathReader,
+  getAllByPath,
+  getByPath,
+  matchesComparison,
+  type PathReader,
+  toNumber,
+} from '../scenario/outcome';
 import { assert } from '../sim/kernel/assert';
 import type { Micros } from '../sim/kernel/types';
 import type { Criterion } from './grammar';
@@ -79,6 +86,7 @@ function createComparisonProbe(
   expected: string | number | boolean,
 ): Probe<never> {
   const readers = new WeakMap<object, PathReader>();
+  let last: { readonly outcome: object; readonly values: readonly unknown[] } | null = null;
   return eraseProbeType<PathProbeMemory>((before, event, world, runContext) => {
     const reader = readers.get(runContext) ?? createPathReader(path, runContext);
     readers.set(runContext, reader);
@@ -87,29 +95,53 @@ function createComparisonProbe(
       Math.floor(event.at / LANE_SAMPLE_INTERVAL_MICROS) ===
       Math.floor((before.memory?.at ?? -1) / LANE_SAMPLE_INTERVAL_MICROS);
     if (runContext.cluster.lab !== null && isFresh) return before;
-    const value = reader.read(world, event.at);
-    const hasValue = value !== undefined && typeof value !== 'object';
+    const outcome = reader.readOutcome(world, event.at);
+    if (last?.outcome !== outcome)
+      last = { outcome, values: getAllByPath(outcome, path).filter(isSingleValue) };
+    const { values } = last;
+    const hasValue = values.length > 0;
     const memory = { at: event.at, hasBeenSeen: hasValue || before.memory?.hasBeenSeen === true };
     if (!hasValue) return { score: 0, memory };
-    const difference = Number(value === '' ? Number.NaN : value) - Number(expected);
-    const isSame = String(value) === String(expected);
-    const holds = {
-      '>=': difference >= 0,
-      '<=': difference <= 0,
-      '>': difference > 0,
-      '<': difference < 0,
-      '=': isSame,
-      '!=': !isSame,
-      '~': String(value).includes(String(expected)),
-    }[sign];
-    const valueText = String(value).slice(0, 200);
-    const score = holds ? 1 : Number.isNaN(difference) ? 0 : 1 / (2 + Math.abs(difference));
+    // With `*` in the path, one value is enough, so the closest counts.
+    const scores = values.map((value) => scoreValue(value, sign, expected));
+    const score = Math.max(...scores);
+    const valueText = String(values[scores.indexOf(score)]).slice(0, 200);
     return {
       score,
       description: { en: `${path} is ${valueText}`, ko: `${path} = ${valueText}` },
       memory,
     };
   });
+}
+
+function isSingleValue(value: unknown): boolean {
+  return value !== undefined && typeof value !== 'object';
+}
+
+/** 1 if the comparison holds. Otherwise at most 0.5, and more the closer a number is. */
+function scoreValue(value: unknown, sign: string, expected: string | number | boolean): number {
+  if (matchesOperator(value, sign, expected)) return 1;
+  const difference = (value === '' ? Number.NaN : toNumber(value)) - Number(expected);
+  return Number.isNaN(difference) ? 0 : 1 / (2 + Math.abs(difference));
+}
+
+/** Puts each operator in terms of the comparisons of an expectation. */
+function matchesOperator(
+  value: unknown,
+  sign: string,
+  expected: string | number | boolean,
+): boolean {
+  if (sign === '~') return matchesComparison(value, { contains: String(expected) });
+  if (sign === '=' || sign === '!=') {
+    // A sentence has no types, so `= 3` also finds a label whose value is "3".
+    const isEqual = matchesComparison(String(value), { equals: String(expected) });
+    return isEqual === (sign === '=');
+  }
+  const isAtLeast = matchesComparison(value, { atLeast: Number(expected) });
+  const isAtMost = matchesComparison(value, { atMost: Number(expected) });
+  if (sign === '>') return isAtLeast && !isAtMost;
+  if (sign === '<') return isAtMost && !isAtLeast;
+  return sign === '>=' ? isAtLeast : isAtMost;
 }
 
 /** Probes have different memory types; each only receives its own. */

@@ -2,7 +2,7 @@
 
 import { toCurrentEventType } from '../protocols/aliases';
 import { renameOldKeys } from '../scenario/oldKeys';
-import { getByPath } from '../scenario/outcome';
+import { getAllByPath, getByPath } from '../scenario/outcome';
 import { formatPath, readDocument } from '../scenario/read';
 import { FAULT_KINDS, FIND_LIMITS } from '../scenario/schema';
 import type { FindSpec, Scenario } from '../scenario/types';
@@ -284,7 +284,7 @@ export function checkPath(path: string, outcome: object): void {
       ],
       suggestName(root, Object.keys(outcome)),
     );
-  const value = getByPath(outcome, path);
+  const [value] = getAllByPath(outcome, path);
   if (typeof value === 'object' && value !== null) {
     const next = Object.keys(value).slice(0, 12).join(', ');
     throw createFindError(

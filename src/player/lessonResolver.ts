@@ -4,7 +4,7 @@
  */
 
 import { compileCondition, getMessageField } from '../scenario/conditions';
-import { createPathReader, getByPath, getOutcome, matchesComparison } from '../scenario/outcome';
+import { createPathReader, getByPath, getOutcome, matchesCheck } from '../scenario/outcome';
 import type {
   FactSpec,
   LessonQuestion,
@@ -368,25 +368,22 @@ export function evaluateRunTest(
     return first != null && (second == null || first.eventCount < second.eventCount);
   }
   if ('fact' in test) return matchesFactTest(context.facts[test.fact], test);
-  return matchesComparison(getTestedValue(history, branchOf, test, context.reveal), test);
+  const outcome = getTestedOutcome(history, branchOf, test, context.reveal);
+  return outcome !== null && matchesCheck(test, outcome);
 }
 
 export type PathTest = Extract<RunTest, { readonly path: string }>;
 
-/** Undefined if the test's moment never occurred or its path does not exist. */
-function getTestedValue(
+/** Null if the test's moment never occurred. */
+function getTestedOutcome(
   history: History,
   branchOf: BranchLookup,
   test: PathTest,
   reveal: RevealPosition,
-): unknown {
+): object | null {
   const run = branchOf(test.branch) ?? history;
   const moment = resolveTestMoment(run, test.at, run === history ? reveal : null, reveal.at);
-  if (moment === null) return undefined;
-  return getByPath(
-    getOutcome(run.worldAt(moment.eventCount), run.runContext, moment.at),
-    test.path,
-  );
+  return moment && getOutcome(run.worldAt(moment.eventCount), run.runContext, moment.at);
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { DocumentPath } from '../scenario/findings';
-import { getByPath, getOutcome } from '../scenario/outcome';
+import { getAllByPath, getByPath, getOutcome } from '../scenario/outcome';
 import type { LessonStep, MomentRef, RunTest, Scenario } from '../scenario/types';
 import { formatSuggestion } from '../sim/text/suggest';
 import type { BranchLookup } from './branchCache';
@@ -104,7 +104,7 @@ function checkQuestion(history: History, branchOf: BranchLookup, index: number):
       const moment = resolveTestMoment(run, at, run === history ? reveal : null, reveal.at);
       const outcome =
         moment && getOutcome(run.worldAt(moment.eventCount), run.runContext, moment.at);
-      const value = getByPath(outcome, path);
+      const value = getAllByPath(outcome, path).find((each) => each !== undefined);
       if (value !== undefined) {
         testedValues.push(`${path} is ${JSON.stringify(value)}`);
         return [];

@@ -13,7 +13,7 @@ export const comparisons = {
   contains: v.optional(v.string()),
 };
 
-/** Expectations and goals have more comparisons than conditions do. */
+/** Expectations, goals and conditions have more comparisons than a question's options do. */
 export const expectationFields = {
   path,
   ...comparisons,

@@ -6,7 +6,8 @@ import { getQuorumSize } from '../sim/etcd/raft/commit';
 import { observeWorld } from '../sim/inspection/observer';
 import type { SimEvent } from '../sim/kernel/types';
 import type { ApiRequest } from '../sim/kube/api';
-import { createPathReader, getByPath, matchesComparison } from './outcome';
+import type { PathCheck } from './labs/types';
+import { createPathReader, getByPath, matchesCheck } from './outcome';
 
 /** Compiles conditions to predicates over the latest event and the world after it. */
 type ConditionPredicate = (event: SimEvent, world: ClusterWorld) => boolean;
@@ -42,12 +43,19 @@ function compileKind(condition: Condition, runContext: RunContext): ConditionPre
   if (event !== undefined) return (current) => matchesEvent(current, event);
   if (object !== undefined)
     return (current, world) => matchesObject(current, world, object, runContext);
-  if (path !== undefined) {
-    const reader = createPathReader(path, runContext);
-    return (current, world) =>
-      reader.isChangedBy(current) && matchesComparison(reader.read(world, current.at), condition);
-  }
+  if (path !== undefined) return compilePathCondition({ ...condition, path }, runContext);
   return (_event, world) => action !== undefined && world.script.fired[action] !== undefined;
+}
+
+function compilePathCondition(check: PathCheck, runContext: RunContext): ConditionPredicate {
+  const reader = createPathReader(check.path, runContext);
+  let last: { readonly outcome: object; readonly holds: boolean } | null = null;
+  return (event, world) => {
+    if (!reader.isChangedBy(event)) return false;
+    const outcome = reader.readOutcome(world, event.at);
+    if (last?.outcome !== outcome) last = { outcome, holds: matchesCheck(check, outcome) };
+    return last.holds;
+  };
 }
 
 function hasLeader(world: ClusterWorld, expected: NonNullable<Condition['leader']>): boolean {
@@ -152,6 +160,5 @@ function matchesObject(
   // Only an event at the entity can have changed it; START counts as one.
   if (event.to !== expected.entity && event.to !== '') return false;
   const objects = observeWorld(world, event.at, () => undefined, runContext);
-  const value = getByPath(objects.get(expected.entity), expected.path);
-  return matchesComparison(value, expected);
+  return matchesCheck(expected, objects.get(expected.entity) ?? {});
 }

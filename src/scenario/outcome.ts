@@ -57,6 +57,8 @@ function getUniqueModules({ modules }: RunContext): readonly ComponentModule[] {
 export interface PathReader {
   /** Undefined if the path does not currently exist. */
   read(world: ClusterWorld, at: number): unknown;
+  /** The part of the outcome that the path leads into. It may stay the same object for many events. */
+  readOutcome(world: ClusterWorld, at: number): object;
   /** Whether an event can have changed the value. */
   isChangedBy(event: Pick<SimEvent, 'to'>): boolean;
 }
@@ -66,15 +68,19 @@ export function createPathReader(path: string, runContext: RunContext): PathRead
   /** Null means that the whole outcome must be built. */
   let owner: ComponentModule | null | undefined = path === 'events.total' ? null : undefined;
   let last: { readonly outcome: object; readonly value: unknown } | null = null;
+  function readOutcome(world: ClusterWorld, at: number): object {
+    const context = { world, at, getEvent: getNoEvent, runContext };
+    if (owner === undefined)
+      owner =
+        getUniqueModules(runContext).findLast((componentModule) =>
+          Object.hasOwn(componentModule.outcome?.(context) ?? {}, first),
+        ) ?? null;
+    return owner?.outcome?.(context) ?? getOutcome(world, runContext, at);
+  }
   return {
+    readOutcome,
     read: (world, at) => {
-      const context = { world, at, getEvent: getNoEvent, runContext };
-      if (owner === undefined)
-        owner =
-          getUniqueModules(runContext).findLast((componentModule) =>
-            Object.hasOwn(componentModule.outcome?.(context) ?? {}, first),
-          ) ?? null;
-      const outcome = owner?.outcome?.(context) ?? getOutcome(world, runContext, at);
+      const outcome = readOutcome(world, at);
       // A component may return the same outcome object for many events.
       if (last?.outcome !== outcome) last = { outcome, value: getByPath(outcome, path) };
       return last.value;
@@ -98,7 +104,7 @@ export interface ExpectationResult {
 
 /** `outcome` is an `Outcome`, or the part of one that the path leads into. */
 export function checkExpectation(check: PathCheck, outcome: object | null): ExpectationResult {
-  const { path, equals, notEquals, atLeast, atMost, contains, exists, every } = check;
+  const { path, equals, notEquals, atLeast, atMost, contains, exists } = check;
   const expected = [
     exists === undefined ? '' : exists ? 'exists' : 'does not exist',
     equals === undefined ? '' : `equals ${JSON.stringify(equals)}`,
@@ -107,15 +113,8 @@ export function checkExpectation(check: PathCheck, outcome: object | null): Expe
     atMost === undefined ? '' : `at most ${atMost}`,
     contains === undefined ? '' : `contains ${JSON.stringify(contains)}`,
   ].filter((part) => part !== '');
-  const values = getAllByPath(outcome, path);
-  const found = values.filter((value) => value !== undefined);
-  const matches = (value: unknown) =>
-    !equalsExpected(value, notEquals) && matchesComparison(value, check);
-  const holds =
-    exists === false
-      ? found.length === 0 && hasKnownStart(outcome, path)
-      : found.length > 0 && (every ? values.every(matches) : values.some(matches));
-  const ok = outcome !== null && holds;
+  const found = getAllByPath(outcome, path).filter((value) => value !== undefined);
+  const ok = outcome !== null && matchesCheck(check, outcome);
   // A whole object would bury the result.
   const shown = found.map((value) => (exists !== undefined && isObject(value) ? 'present' : value));
   const actual = outcome === null ? 'the moment never came' : shown.length > 1 ? shown : shown[0];
@@ -129,8 +128,19 @@ export function checkExpectation(check: PathCheck, outcome: object | null): Expe
   };
 }
 
+/** Decides expectations, goals, conditions and the options of a question. */
+export function matchesCheck(check: PathCheck, outcome: object): boolean {
+  const values = getAllByPath(outcome, check.path);
+  const isFound = values.some((value) => value !== undefined);
+  if (check.exists === false) return !isFound && hasKnownStart(outcome, check.path);
+  const matches = (value: unknown) => matchesComparison(value, check);
+  return isFound && (check.every ? values.every(matches) : values.some(matches));
+}
+
 /** Follows a path in which `*` stands for every element of a list or every value of a map. */
 export function getAllByPath(value: unknown, path: string): unknown[] {
+  // Conditions read a path after every event.
+  if (!path.includes('*')) return [getByPath(value, path)];
   const [, head, tail] = /^(?:(.*?)\.)??\*(?:\.(.*))?$/.exec(path.replaceAll('[*]', '.*')) ?? [
     path,
     null,
@@ -192,24 +202,20 @@ function getField(value: object, key: string): unknown {
   return value.find((item) => item?.name === key || item?.type === key);
 }
 
-interface Comparison {
-  readonly equals?: unknown;
-  readonly atLeast?: number;
-  readonly atMost?: number;
-  readonly contains?: string;
-}
+type Comparison = Omit<PathCheck, 'path' | 'exists' | 'every'>;
 
 /** Every comparison that is given must hold. */
 export function matchesComparison(value: unknown, comparison: Comparison): boolean {
   if (value === undefined) return false;
   if (comparison.equals !== undefined && !equalsExpected(value, comparison.equals)) return false;
+  if (equalsExpected(value, comparison.notEquals)) return false;
   if (comparison.atLeast !== undefined && !(toNumber(value) >= comparison.atLeast)) return false;
   if (comparison.atMost !== undefined && !(toNumber(value) <= comparison.atMost)) return false;
   return comparison.contains === undefined || String(value).includes(comparison.contains);
 }
 
 /** A quantity such as `500m` or `1Gi` compares by its value. */
-function toNumber(value: unknown): number {
+export function toNumber(value: unknown): number {
   const number = Number(value);
   if (!Number.isNaN(number) || typeof value !== 'string') return number;
   return Number(parseQuantityNanos(value) ?? Number.NaN) / 1e9;

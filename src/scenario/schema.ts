@@ -97,8 +97,8 @@ const condition = v.pipe(
     commit: v.optional(commit),
     event: v.optional(event),
     object: v.optional(object),
+    ...expectationFields,
     path: v.optional(path),
-    ...comparisons,
     action: v.optional(name),
     orAt: v.optional(duration),
     after: optionalName,
@@ -109,7 +109,7 @@ const condition = v.pipe(
   ),
   v.check(
     (input) => (input.path !== undefined) === hasComparison(input),
-    'write a path together with a comparison: equals, atLeast, atMost or contains',
+    'write a path together with a comparison: equals, atLeast, atMost or contains, or notEquals or exists',
   ),
 );
 

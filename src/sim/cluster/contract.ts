@@ -172,6 +172,9 @@ export interface Condition {
   readonly atLeast?: number;
   readonly atMost?: number;
   readonly contains?: string;
+  readonly notEquals?: unknown;
+  readonly exists?: boolean;
+  readonly every?: boolean;
   /** Deadline in microseconds: from this time on, the condition is true regardless of events. */
   readonly orAt?: number;
   /** Only events after this named action or moment count; '' means from the start. */
