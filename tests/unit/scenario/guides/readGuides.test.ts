@@ -105,6 +105,16 @@ test("files, pictures and the course's own downloads come from the folder", () =
   expect(guide.warnings).toMatchObject([{ line: 1, message: expect.stringContaining('up.png') }]);
 });
 
+test.each([
+  ['pod.yaml', 'deploy/pod.yaml'],
+  ['deploy/pod.yaml', 'pod.yaml'],
+  ['deploy/pod.yaml', 'other/pod.yaml'],
+])('the file %s is not taken for %s on GitHub, which only has its name', (file, inner) => {
+  const url = `https://raw.githubusercontent.com/other/project/main/${inner}`;
+  const { scenario } = readOnlyGuide({ 'lab.md': `Apply ${url}`, [file]: 'a' });
+  expect(scenario.cluster.kube?.urls ?? {}).toEqual({});
+});
+
 const INDEX = {
   title: 'Scenario',
   backend: { imageid: 'kubernetes-kubeadm-2nodes' },

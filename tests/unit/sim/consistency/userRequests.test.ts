@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { parseStoreCommand } from '../../../../src/features/console/lineActions';
 import { createLabChecker } from '../../../../src/scenario/labs/checker';
 import { STORE_PRESETS } from '../../../../src/sim/consistency/presets';
+import type { UserClientState } from '../../../../src/sim/consistency/runtime/userClient';
+import { createHistory } from '../../../support/components';
 import { readLabText, toLabText } from '../../../support/labs';
 
 const CUT = { do: 'partition', groups: [['n1'], ['n2', 'n3']] };
@@ -75,4 +77,18 @@ test.each([
 ])('on a store with a workload, %s gives %j', (line, result) => {
   const { lab } = createConsistency('etcd-linearizable', [CUT], 'read.ok', '{}').cluster;
   expect([parseStoreCommand(line, lab ?? expect.fail())]).toMatchObject([result]);
+});
+
+test('a write that times out has an unknown outcome, because it may still take effect', () => {
+  const steps = [CUT, { ...write('writeConcern: {w: "majority"}'), timeout: '200ms' }];
+  const scenario = createConsistency('mongodb-5', steps, 'write.failed');
+  const input = { scenario: { ...scenario, until: 3e6 }, seed: 1, actions: scenario.lab.solution };
+  const history = createHistory(input);
+  history.complete();
+  const client = history.lastWorld.entities.get('lab/store/u1')?.state as
+    | UserClientState
+    | undefined;
+  expect(client?.requests).toMatchObject([
+    { outcome: 'info', error: expect.stringMatching(/deadline/) },
+  ]);
 });

@@ -123,7 +123,8 @@ test('a host is prepared with the usual lines, and a boot reads the files again'
 });
 
 test('a join needs the signature of its token, and then an approved and signed request', async () => {
-  const { ok, fails } = await build();
+  const { ok, fails } = await build('--token-ttl 2h');
+  expect(await ok('kubeadm token list')).toMatch(/\s1h\s.*kubeadm init/);
   const without = (name: string) =>
     ok(
       `sed -i 's/--controllers=.*/--controllers=*,${name}/' ${MANAGER}; ssh node01 kubeadm reset -f; sleep 25`,

@@ -73,6 +73,12 @@ test('each provider fault is shown where it occurs, and no response before it ar
     { at: '39s', do: 'isolate', target: 'cloud' },
   ]);
   expect(at(6).words).toMatch(/load balancers: 0 of 0 shop <pending> none yet .* quota exceeded/);
+  const listFailures = (seconds: number) =>
+    at(seconds)
+      .marks.flatMap(({ key, texts = [] }) => (key.includes('answer call') ? texts : []))
+      .flatMap(({ text, className }) => (className.split(' ').includes('no') ? text : []));
+  expect(listFailures(6)).toEqual([expect.stringContaining('quota exceeded')]);
+  expect(listFailures(17)).toEqual([]);
   expect(at(6).rows[2]).toEqual(['load balancers', '1', '0', '1', '1']);
   expect(at(11).words).toMatch(/shop <pending> none yet EnsureLoadBalancer no response for 0 s/);
   expect(at(17).words).toMatch(/shop 203.0.113.10 203.0.113.10 to 2 nodes/);

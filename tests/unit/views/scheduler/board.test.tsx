@@ -1,8 +1,10 @@
 import fc from 'fast-check';
 import { act, type ReactNode } from 'react';
+import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { formatResourceAmount } from '../../../../src/explain/refusalTexts';
+import { type Orrery, OrreryContext } from '../../../../src/hooks/useOrrery';
 import { InProcessPlayer } from '../../../../src/player/inProcessPlayer';
 import { readDocument } from '../../../../src/scenario/read';
 import { sumBy } from '../../../../src/sim/kernel/lists';
@@ -24,12 +26,14 @@ import {
 import { applyProfileChanges } from '../../../../src/sim/scheduler/profileConfig';
 import { buildSnapshotFromObjects, reviewScheduling } from '../../../../src/sim/scheduler/review';
 import type { SchedulingReview } from '../../../../src/sim/scheduler/types';
+import { createOrreryStore } from '../../../../src/store/store';
 import {
   FailedMessage,
   useMessageHighlight,
 } from '../../../../src/views/scheduler/board/FailedMessage';
 import { describeCell, Matrix } from '../../../../src/views/scheduler/board/Matrix';
 import { QueueStrip } from '../../../../src/views/scheduler/board/QueueStrip';
+import { DecisionTab } from '../../../../src/views/scheduler/decision/DecisionTab';
 import { type Decision, listLanes } from '../../../../src/views/scheduler/decision/describeAttempt';
 import { layoutDecision } from '../../../../src/views/scheduler/decision/layoutDecision';
 import { listPodRequirements } from '../../../../src/views/scheduler/decision/podRequirements';
@@ -258,6 +262,47 @@ describe('in a run', () => {
     expect(await read(6, pod)).toMatch(/0 of \d nodes fit.*stays Pending.*needs 1500m, 800m free/);
     expect(await read(8, pod)).toMatch(/Bound to node-a3.*tolerates maintenance/);
     expect(await read(8, 'default/mailer')).toMatch(/named typo(?!.*(Fits|nodes fit))/);
+  });
+
+  test("the picture keeps an attempt until the next one's results arrive", async () => {
+    const { boardAt, player } = await run;
+    const boards = [await boardAt(6, pod), await boardAt(8, pod)];
+    const replies: (() => void)[] = [];
+    const query: Orrery['session']['query'] = async (name, request) => {
+      await new Promise<void>((resolve) => replies.push(resolve));
+      return player.query(name, request);
+    };
+    const orrery = { store: createOrreryStore(), session: { query } } as Orrery;
+    const box = document.createElement('div');
+    const root = createRoot(box);
+    onTestFinished(() => root.unmount());
+    const show = (board = expect.fail('no board') as (typeof boards)[number]) =>
+      flushSync(() =>
+        root.render(
+          <OrreryContext value={orrery}>
+            <DecisionTab
+              {...{ board, attempt: board.attempts.at(-1), lang: 'en', variant: 'study' }}
+              {...{ side: 'own', isHalf: false, differingIds: new Set<string>() }}
+              instant={{ objects: new Map(), at: 8e6 }}
+              size={{ width: 900, height: 600 }}
+            />
+          </OrreryContext>,
+        ),
+      );
+    const isBusy = () => box.firstElementChild?.getAttribute('data-busy');
+    const reply = () =>
+      vi.waitFor(() => {
+        replies.shift()?.();
+        expect(isBusy()).toBe('false');
+      }, 10_000);
+    show(boards[0]);
+    await reply();
+    const failed = box.textContent;
+    expect(failed).toContain('FailedScheduling');
+    show(boards[1]);
+    expect([isBusy(), box.textContent]).toEqual(['true', failed]);
+    await reply();
+    expect(box.textContent).not.toContain('FailedScheduling');
   });
 
   test('a backoff counts down, and a new pod of the same name inherits no attempts', async () => {
