@@ -2,6 +2,7 @@
 
 import '../components/dialog.css';
 import { type MouseEvent, type ReactNode, useCallback } from 'react';
+import { useStore } from 'zustand';
 import { Modal } from '../components/Modal';
 import { runCommand } from '../features/playback/keyboardCommands';
 import { reloadAtCurrentMoment } from '../features/share/restoreAfterReload';
@@ -16,6 +17,7 @@ import {
 import { lazyComponent, ReloadContext } from '../hooks/lazyModule';
 import { type Orrery, OrreryContext, useOrrery, useOrreryState } from '../hooks/useOrrery';
 import { useTranslate } from '../hooks/useTexts';
+import { unstoredKeysStore } from '../store/browserStorage';
 import { changeView } from '../store/store';
 import { DIALOGS_CLOSED } from '../store/view';
 import { CrashBoundary } from './shell/CrashBoundary';
@@ -81,6 +83,7 @@ const OfflineDialog = lazyComponent(() => import('../features/offline/OfflineDia
 const FindDialog = lazyComponent(() => import('../features/find/FindDialog'), {
   Frame: DialogErrorFrame,
 });
+const StorageNotice = lazyComponent(() => import('../features/notices/StorageNotice'));
 const PresentationMode = lazyComponent(() => import('./shell/PresentationMode'));
 
 const SKELETON = <div className="skeleton" />;
@@ -195,8 +198,10 @@ function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
     ({ view }) => (view.talk ?? view.whatIf ?? view.presenting ?? view.classroom) !== null,
   );
   const findOpen = useOrreryState(({ view }) => view.findOpen);
+  const hasUnstoredKeys = useStore(unstoredKeysStore, (keys) => Object.keys(keys).length > 0);
   return (
     <>
+      {hasUnstoredKeys && <StorageNotice />}
       {keysOpen && <KeysDialog />}
       {paletteOpen && <PaletteDialog onCommand={onCommand} />}
       {incoming !== null && <OpenDialog incoming={incoming} />}

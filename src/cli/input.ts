@@ -4,6 +4,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import type { Route } from '../protocols/link/link';
 import { parseLink } from '../protocols/link/link';
 import { containsLink } from '../protocols/link/repair';
+import { isBeyondActionLimit } from '../scenario/actionLimit';
 import type { Finding } from '../scenario/findings';
 import { formatGuideProblem, looksLikeGuide } from '../scenario/guides/types';
 import { withSeed } from '../scenario/labs/seeds';
@@ -200,7 +201,7 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
   );
   const linkUntil =
     link.view.until === undefined ? null : Math.max(link.view.until, scenario.until);
-  if (findings.length > 0) return { errors: findings.map(formatLinkFinding) };
+  if (!findings.every(isBeyondActionLimit)) return { errors: findings.map(formatLinkFinding) };
   const { k: eventCount, t: at, fingerprint, engine = null, checksums = '' } = link.view;
   const oldBranches = unpackBranches(link.view.actions, saved.scenario, Number.MAX_SAFE_INTEGER);
   const actions = packActions(getBranchActions(scenario, oldBranches.branches, link.view.branch));
@@ -225,6 +226,7 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
     notes: [
       ...(migration === null ? [] : [migration.note]),
       ...(isRenamed ? [NAMES_NOTE] : []),
+      ...findings.map(({ message }) => message),
       ...listLimitNotes(saved),
       ...(fingerprint === undefined || (hasMoment && isSameRun)
         ? []

@@ -1,6 +1,7 @@
 import { MAX_SEED } from '../api/arguments';
 import { DEFAULT_RUN_LIMITS } from '../player/runLimits';
 import { ENGINE, formatLink, type Route } from '../protocols/link/link';
+import { MAX_ACTIONS } from '../scenario/actionLimit';
 import { LINE_INTERVAL_MICROS } from '../scenario/labs/readLab';
 import { MAX_VARIANTS } from '../scenario/labs/schema';
 import type { Lab } from '../scenario/labs/types';
@@ -166,7 +167,7 @@ function noteUnusedOptions(
 function withCommands(
   input: RunInput,
   lab: Lab | undefined,
-  { solution, commands }: ReturnType<typeof readOptions>,
+  { solution, commands, link }: ReturnType<typeof readOptions>,
 ): RunInput {
   if (commands.length > 0 && input.scenario.cluster.kube === null)
     throw new UsageError(
@@ -175,6 +176,9 @@ function withCommands(
   if (solution && lab?.assigned)
     throw new UsageError('--solution: this lab is from an assignment, and has no solution');
   const earlier = solution && lab ? lab.solution : input.actions;
+  const count = earlier.length + commands.length;
+  if (link && count > MAX_ACTIONS)
+    throw new UsageError(`--link: the run has ${count} actions; a link holds ${MAX_ACTIONS}`);
   const from = earlier.at(-1)?.at ?? (lab?.start ?? CLUSTER_READY_MICROS) - LINE_INTERVAL_MICROS;
   const typed = commands.map((command, i) => ({
     at: from + (i + 1) * LINE_INTERVAL_MICROS,

@@ -5,13 +5,12 @@
 import { useSyncExternalStore } from 'react';
 import { create } from 'zustand';
 import { useOrreryState } from '../hooks/useOrrery';
+import { clearUnstored, storeItem } from '../store/browserStorage';
 import { saveFile } from './saveFile';
 
-const useMemoryFallback = create<{
-  readonly texts: ReadonlyMap<string, string>;
-  /** The keys of texts that have not been downloaded either. */
-  readonly unsaved: readonly string[];
-}>(() => ({ texts: new Map(), unsaved: [] }));
+const useMemoryFallback = create<{ readonly texts: ReadonlyMap<string, string> }>(() => ({
+  texts: new Map(),
+}));
 
 function subscribe(onChange: () => void): () => void {
   const unsubscribe = useMemoryFallback.subscribe(onChange);
@@ -40,19 +39,21 @@ export function useStoredText(
       return defaultText;
     }
   }
-  function write(text: string): void {
+  function remove(): void {
     try {
-      if (text === defaultText) window[area].removeItem(key);
-      else window[area].setItem(key, text);
+      window[area].removeItem(key);
     } catch {
-      // A failure is detected by reading the value back below.
+      // Blocked storage has nothing to remove.
     }
-    const isStored = readStored() === text;
-    useMemoryFallback.setState(({ texts, unsaved }) => ({
+    clearUnstored(key);
+  }
+  function write(text: string): void {
+    if (text === defaultText) remove();
+    const isStored = text === defaultText || storeItem(() => window[area], key, text, 'work');
+    useMemoryFallback.setState(({ texts }) => ({
       texts: isStored
         ? new Map([...texts].filter(([otherKey]) => otherKey !== key))
         : new Map(texts).set(key, text),
-      unsaved: [...unsaved.filter((otherKey) => otherKey !== key), ...(isStored ? [] : [key])],
     }));
   }
   const read = () => useMemoryFallback.getState().texts.get(key) ?? readStored();
@@ -60,7 +61,7 @@ export function useStoredText(
 }
 
 /**
- * Warns that texts with keys starting with `prefix` are not stored, and offers them as one file.
+ * Offers the unstored texts whose keys start with `prefix` as one file.
  */
 export function NotStoredWarning({
   prefix,
@@ -79,12 +80,10 @@ export function NotStoredWarning({
       ([key, text]) => `# ${key.slice(prefix.length).trim()}\n${text}\n`,
     );
     saveFile(file, parts.join('\n'), 'text/plain');
-    useMemoryFallback.setState(({ unsaved }) => ({
-      unsaved: unsaved.filter((key) => !key.startsWith(prefix)),
-    }));
+    for (const [key] of unstoredTexts) clearUnstored(key);
   }
   return (
-    <p className="not-saved" role="alert">
+    <p className="not-saved">
       {labels.refused}{' '}
       <button type="button" className="link" onClick={download}>
         {labels.download}
@@ -93,18 +92,13 @@ export function NotStoredWarning({
   );
 }
 
-globalThis.window?.addEventListener('beforeunload', (event) => {
-  if (useMemoryFallback.getState().unsaved.length > 0) event.preventDefault();
-});
-
 export const storedTextLabels = {
   en: {
-    refused: 'This browser’s storage is full or blocked. Your text is lost when this page closes.',
+    refused: 'Your text is not saved.',
     download: 'Download it',
   },
   ko: {
-    refused:
-      '브라우저 저장 공간이 가득 찼거나 막혀 있어요. 쓴 내용은 이 페이지를 닫을 때까지만 남아요.',
+    refused: '쓴 내용이 저장되지 않았어요.',
     download: '파일로 내려받기',
   },
 } as const;

@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import type { Action } from '../actions/registry';
 import { ENGINE } from '../protocols/link/link';
+import { MAX_ACTIONS } from './actionLimit';
 import { checkAction, getKnownNames } from './checkTimeline';
 import { type Finding, toFindings } from './findings';
 import { markPackedCommands } from './migration/commandEngines';
@@ -82,21 +83,19 @@ function readBranch(packed: unknown, scenario: Scenario) {
   return { branch, findings };
 }
 
-export const MAX_ACTIONS = 2_000;
-
-/** Reads a link's actions. Invalid ones are reported and valid ones kept. */
+/** Reads a link's first `MAX_ACTIONS` actions. Invalid ones are reported and valid ones kept. */
 export function unpackActions(
   value: unknown,
   scenario: Scenario,
 ): { readonly actions: readonly UserAction[]; readonly findings: readonly Finding[] } {
   if (value === undefined) return { actions: [], findings: [] };
-  if (!Array.isArray(value) || value.length > MAX_ACTIONS) {
+  if (!Array.isArray(value)) {
     return {
       actions: [],
       findings: [
         {
           path: ['a'],
-          message: 'the actions are not a list of at most 2,000 entries',
+          message: 'the actions are not a list',
           fix: 'copy the link again',
           atKey: false,
         },
@@ -106,7 +105,7 @@ export function unpackActions(
   const actions: UserAction[] = [];
   const findings: Finding[] = [];
   let at = 0;
-  value.forEach((packed: unknown, i) => {
+  value.slice(0, MAX_ACTIONS).forEach((packed: unknown, i) => {
     const result = readAction(packed, at, scenario, actions, i);
     if ('findings' in result) findings.push(...result.findings);
     else {
@@ -114,6 +113,13 @@ export function unpackActions(
       actions.push(result);
     }
   });
+  if (value.length > MAX_ACTIONS)
+    findings.push({
+      path: ['a', MAX_ACTIONS],
+      message: `only the first ${MAX_ACTIONS} of ${value.length} actions are opened`,
+      fix: 'start a new run for the rest',
+      atKey: false,
+    });
   return { actions, findings };
 }
 

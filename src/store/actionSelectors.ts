@@ -1,5 +1,6 @@
 /** Selectors for whether the user can act on the run at the current instant. */
 
+import { MAX_ACTIONS } from '../scenario/actionLimit';
 import { canExtendRun } from './runExtension';
 import type { State } from './store';
 import type { DockTab } from './view';
@@ -26,4 +27,10 @@ export function getActionObstacle(state: State): ActionObstacle {
   if (run === null || playback.state === 'loading') return 'none';
   if (playback.state === 'broken') return 'broken';
   return instant.at >= instant.end.at && !canExtendRun(state) ? 'end' : 'none';
+}
+
+/** How many actions can follow this many. A live run's actions are not kept in a link. */
+export function countFreeActions({ place }: State, used: number): number {
+  const isLive = 'route' in place && place.route.kind === 'live';
+  return isLive ? Number.POSITIVE_INFINITY : MAX_ACTIONS - used;
 }

@@ -175,7 +175,7 @@ export interface FingerprintMismatch {
 }
 
 export interface LinkNoticeProblem {
-  readonly kind: 'truncated' | 'tampered' | 'oversized' | 'newer' | 'invalid';
+  readonly kind: 'truncated' | 'tampered' | 'oversized' | 'newer' | 'invalid' | 'actionLimit';
   /** The link parameter. */
   readonly part: string;
   /** The parser's message, in English. */

@@ -3,7 +3,7 @@
  * available.
  */
 
-import type { KeyValueStorage } from './preferences';
+import { type KeyValueStorage, storeItem } from './browserStorage';
 
 export interface LessonVisit {
   readonly lesson: string;
@@ -95,11 +95,7 @@ export function writeProgress(
     merged.delete(visit.lesson);
     merged.set(visit.lesson, { ...visit, isFinished });
   }
-  try {
-    getStorage().setItem(STORAGE_KEY, JSON.stringify([...merged.values()]));
-  } catch {
-    // If storage is full or denied, progress lasts until the page is closed.
-  }
+  storeItem(getStorage, STORAGE_KEY, JSON.stringify([...merged.values()]), 'setting');
 }
 
 function isVisit(raw: unknown): raw is LessonVisit {

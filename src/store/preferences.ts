@@ -2,6 +2,7 @@
 
 import type { Lang } from '../i18n/text';
 import type { Theme } from '../protocols/theme';
+import { type KeyValueStorage, storeItem } from './browserStorage';
 import type { Pace } from './commandSteps';
 import type { View } from './view';
 
@@ -15,12 +16,6 @@ export interface Preferences {
   readonly letterKeys: boolean;
   readonly lanesOpen: boolean;
   readonly pace: Pace;
-}
-
-/** The subset of `Storage` that is used, so that tests need no browser. */
-export interface KeyValueStorage {
-  getItem(key: string): string | null;
-  setItem(key: string, value: string): void;
 }
 
 const STORAGE_KEY = 'orrery.preferences';
@@ -47,14 +42,8 @@ export function writePreferences(
   getStorage: () => KeyValueStorage,
   changes: Partial<Preferences>,
 ): void {
-  try {
-    getStorage().setItem(
-      STORAGE_KEY,
-      JSON.stringify({ ...readPreferences(getStorage), ...changes }),
-    );
-  } catch {
-    // If storage is full or denied, the setting lasts until the page is closed.
-  }
+  const preferences = { ...readPreferences(getStorage), ...changes };
+  storeItem(getStorage, STORAGE_KEY, JSON.stringify(preferences), 'setting');
 }
 
 /** Returns the changes between two views that should be saved, or null. */

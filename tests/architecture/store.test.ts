@@ -55,3 +55,15 @@ test('the README names every file that creates a small store', () => {
     .filter((file) => !file.startsWith('src/store/') && !readme.includes(file.slice('src'.length)));
   expect(unlisted).toEqual([]);
 });
+
+test('browser storage is written only through storeItem, which reports a refusal', () => {
+  const writers = [...modules].filter(([, source]) => source.includes('.setItem('));
+  expect(writers.map(([file]) => file).sort()).toEqual([
+    // A cache.
+    'src/features/playback/lastPicture.ts',
+    // These two write while the page closes, when nothing can be shown.
+    'src/features/share/restoreAfterReload.ts',
+    'src/features/share/savePositionOnLeave.ts',
+    'src/store/browserStorage.ts',
+  ]);
+});

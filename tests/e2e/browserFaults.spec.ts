@@ -85,11 +85,12 @@ for (const fault of isFull ? (['full', 'denied'] as const) : (['denied'] as cons
 
     await open(page, '#/s/minority-leader?step=2&e=8&lang=en');
     await go(page, '#/');
-    await expect(page.locator('.home-shortcuts')).toContainText('last until this page is closed');
+    await expect(page.getByRole('alert')).toContainText('last until this page is closed');
     await go(page, '#/build');
     await editor(page).press('ControlOrMeta+a');
     await page.keyboard.insertText('# mine');
-    await expect(page.getByRole('alert')).toHaveText(/^Not saved: my-cluster/);
+    await expect(page.locator('.bd-alerts')).toHaveText(/^Not saved: my-cluster/);
+    await expect(page.locator('.storage-notice')).toContainText('work is lost');
     await go(page, '#/');
     await expect(page.locator('.home-shortcuts')).toBeVisible();
     expect(await warnsOnUnload(page)).toBe(true);

@@ -5,6 +5,7 @@ import type { Queries, SeekTarget } from '../../player/types';
 import { addOldFields, OLD_STATECHART_FIELDS } from '../../protocols/aliases';
 import type { CausalChainView } from '../../sim/cluster/contract';
 import { getDockTab } from '../../store/actionSelectors';
+import { forgetUnstoredKeys } from '../../store/browserStorage';
 import { getStagePanel } from '../../store/panelSelectors';
 import { type Preferences, writePreferences } from '../../store/preferences';
 import { formatSelection } from '../../store/selection';
@@ -82,6 +83,7 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
       session.close();
       window.localStorage.clear();
       window.sessionStorage.clear();
+      forgetUnstoredKeys();
       if (preferences !== undefined) writePreferences(() => window.localStorage, preferences);
       window.scrollTo(0, 0);
       startOver();

@@ -12,6 +12,7 @@ import {
   MAX_NAME_CHARS,
   toHandIn,
 } from '../../protocols/assignment/formats';
+import { MAX_ACTIONS } from '../../scenario/actionLimit';
 import { type AssignedLab, countGoalsMet, getStudentDocument } from '../../scenario/grading/grades';
 import { toSeenResult } from '../../scenario/grading/olderWork';
 import { LABS_PAGE, type LabSource } from '../../store/appLocation';
@@ -26,6 +27,7 @@ import { STATUS_MARKS, StatusMark } from '../labs/StatusMark';
 import { readWork } from '../labs/savedWork';
 import { useAssignmentTexts } from './assignmentTexts';
 import { RESULT_MARKS } from './GradeTableRow';
+import { HandInButton } from './HandInButton';
 import { focusOnMount } from './inputs';
 import { LinkAndFile } from './LinkAndFile';
 import { type OpenedAssignment, useAssignment } from './openAssignment';
@@ -150,11 +152,7 @@ function Student({ opened }: { readonly opened: OpenedAssignment }) {
       >
         {student}
       </button>
-      {step === 'work' && (
-        <button type="button" className="btn primary" onClick={() => setStep('handIn')}>
-          {texts.handIn}
-        </button>
-      )}
+      {step === 'work' && <HandInButton key={current} onReady={() => setStep('handIn')} />}
     </>
   );
   return (
@@ -288,7 +286,8 @@ function HandInSheet({ opened, student, onOpen }: HandInProps) {
         revision: revision ?? lab.revision,
         engine,
         at,
-        actions: [...actions],
+        // The lab has opened with as many.
+        actions: actions.slice(0, MAX_ACTIONS),
       };
     });
     return createHandIn(opened.assignment, student, labs);

@@ -50,6 +50,7 @@ const en = {
   continue: 'Continue',
   changeName: 'Change the name',
   handIn: 'Hand in',
+  waitingForCommand: 'Waiting…',
   handInTitle: (title: string) => `Hand in: ${title}`,
   handInAbout:
     'Nothing has been sent. Give your instructor this link or the file; either one holds all your labs. If you change your work, hand it in again.',
@@ -171,6 +172,7 @@ const ko: typeof en = {
   continue: '이어서 하기',
   changeName: '이름 바꾸기',
   handIn: '제출하기',
+  waitingForCommand: '기다리는 중…',
   handInTitle: (title) => `제출: ${title}`,
   handInAbout:
     '아직 아무것도 전송되지 않았어요. 이 링크나 파일을 강사에게 제출하세요. 어느 쪽이든 모든 실습이 들어 있어요. 더 작업했다면 새로 만들어 제출하세요.',

@@ -61,8 +61,7 @@ const en = {
   restore: 'Restore',
   saved: 'Saved in this browser',
   notYetSaved: 'Saved with the first change',
-  unsaved: (names: string) =>
-    `Not saved: ${names}. This browser’s storage is full or blocked. Download the file before you leave.`,
+  unsaved: (names: string) => `Not saved: ${names}. Download the file before you leave.`,
   unreadable: (name: string) =>
     `${name} was not opened: a scenario must be a text file of at most 2 MB.`,
   download: 'Download',
@@ -169,8 +168,7 @@ const ko: typeof en = {
   restore: '되살리기',
   saved: '이 브라우저에 저장했어요',
   notYetSaved: '고치면 바로 저장해요',
-  unsaved: (names) =>
-    `저장하지 못했어요: ${names}. 브라우저 저장 공간이 가득 찼거나 막혀 있어요. 나가기 전에 파일로 내려받으세요.`,
+  unsaved: (names) => `저장하지 못했어요: ${names}. 나가기 전에 파일로 내려받으세요.`,
   unreadable: (name) => `${name} 파일은 열지 못했어요. 시나리오는 2 MB 이하의 텍스트예요.`,
   download: '내려받기',
   copyLink: '링크 복사',

@@ -7,6 +7,7 @@
 import { create } from 'zustand';
 import type { RunInput } from '../../scenario/types';
 import { cleanAndKeepNamespaces } from '../../sim/text/hereDocuments';
+import { clearUnstored, markUnstored, storeItem } from '../../store/browserStorage';
 import type { Store } from '../../store/store';
 import { isManifestText, readManifestFiles } from '../manifests/documents';
 import { getValueAtPath, parseDraft } from './draftText';
@@ -98,8 +99,8 @@ export function openDraft(name: string): void {
     currentDraft: { name, text },
     draftKey: draftKey + Number(name !== currentDraft.name),
   }));
-  tryStorage(() => sessionStorage.setItem(LAST_DRAFT_KEY, name));
-  tryStorage(() => localStorage.setItem(LAST_DRAFT_KEY, name));
+  storeItem(() => sessionStorage, LAST_DRAFT_KEY, name, 'setting');
+  storeItem(() => localStorage, LAST_DRAFT_KEY, name, 'setting');
 }
 
 export function createBlankDraft(blank: string): void {
@@ -131,14 +132,14 @@ export function saveDraftCopy({ name, text }: Draft): void {
 }
 
 export function saveDraft({ name, text }: Draft): void {
-  const isSaved =
-    tryStorage(() => {
-      const storedText = localStorage.getItem(DRAFT_KEY_PREFIX + name);
-      if (storedText !== null && storedText !== text && storedText !== lastSeenTexts.get(name))
-        saveConflictCopy(name, storedText);
-      localStorage.setItem(DRAFT_KEY_PREFIX + name, text);
-      lastSeenTexts.set(name, text);
-    }) !== null;
+  const key = DRAFT_KEY_PREFIX + name;
+  const storedText = tryStorage(() => localStorage.getItem(key));
+  const hasConflict =
+    storedText !== null && storedText !== text && storedText !== lastSeenTexts.get(name);
+  const mayOverwrite = !hasConflict || saveConflictCopy(name, storedText);
+  const isSaved = mayOverwrite && storeItem(() => localStorage, key, text, 'work');
+  if (isSaved) lastSeenTexts.set(name, text);
+  else markUnstored(key, 'work');
   setState(({ textsByName, unsavedNames }) => ({
     textsByName: new Map(textsByName).set(name, text),
     unsavedNames: [
@@ -149,13 +150,17 @@ export function saveDraft({ name, text }: Draft): void {
   openDraft(name);
 }
 
-/** Saves what another tab wrote in the meantime as a separate draft. Throws if storage is full. */
-function saveConflictCopy(name: string, text: string): void {
+/** Saves what another tab wrote in the meantime as a separate draft. Returns false if it cannot. */
+function saveConflictCopy(name: string, text: string): boolean {
   reloadDrafts();
-  const copyName = findFreeName(name);
-  localStorage.setItem(DRAFT_KEY_PREFIX + copyName, text);
+  const copyKey = DRAFT_KEY_PREFIX + findFreeName(name);
+  const isSaved = storeItem(() => localStorage, copyKey, text, 'work');
+  // Without its copy, the other tab's text stays where it is, and is not at risk.
+  clearUnstored(copyKey);
+  if (!isSaved) return false;
   lastSeenTexts.set(name, text);
   reloadDrafts();
+  return true;
 }
 
 /** Appends manifest files, with their comments, to the open draft. Its run applies them first. */
@@ -221,6 +226,7 @@ export function restoreDeletedDraft(): void {
 
 function removeFromStorage(name: string): void {
   tryStorage(() => localStorage.removeItem(DRAFT_KEY_PREFIX + name));
+  clearUnstored(DRAFT_KEY_PREFIX + name);
   setState(({ textsByName, unsavedNames }) => ({
     textsByName: new Map([...textsByName].filter(([otherName]) => otherName !== name)),
     unsavedNames: unsavedNames.filter((otherName) => otherName !== name),
@@ -233,8 +239,3 @@ function findFreeName(requestedName: string): string {
   for (let suffix = 2; textsByName.has(name); suffix += 1) name = `${requestedName}-${suffix}`;
   return name;
 }
-
-// Registered globally, so that it also warns while the draft's run is open instead of the builder.
-globalThis.window?.addEventListener('beforeunload', (event) => {
-  if (getState().unsavedNames.length > 0) event.preventDefault();
-});

@@ -1,9 +1,10 @@
 /** Per-tab storage for class state, with an in-memory fallback. */
 
+import { storeItem } from '../../store/browserStorage';
 import { CLASS_KEY_PREFIX } from './windowRole';
 
 /** Values that the browser refused to store. */
-const memoryFallback = new Map<string, string | null>();
+const memoryFallback = new Map<string, string>();
 
 /**
  * Reads a value, or writes it if one is given; null deletes it. Values survive a reload. If storage
@@ -11,13 +12,16 @@ const memoryFallback = new Map<string, string | null>();
  */
 export function accessTabStorage(name: string, value?: string | null): string | null {
   const key = CLASS_KEY_PREFIX + name;
-  try {
-    if (value === undefined && !memoryFallback.has(name)) return sessionStorage.getItem(key);
-    if (value === null) sessionStorage.removeItem(key);
-    else if (value !== undefined) sessionStorage.setItem(key, value);
-    if (value !== undefined) memoryFallback.delete(name);
-  } catch {
-    if (value !== undefined) memoryFallback.set(name, value);
+  if (typeof value === 'string') {
+    if (storeItem(() => sessionStorage, key, value, 'setting')) memoryFallback.delete(name);
+    else memoryFallback.set(name, value);
+    return value;
   }
-  return value ?? memoryFallback.get(name) ?? null;
+  if (value === null) memoryFallback.delete(name);
+  try {
+    if (value === null) sessionStorage.removeItem(key);
+    return memoryFallback.get(name) ?? sessionStorage.getItem(key);
+  } catch {
+    return null;
+  }
 }

@@ -1,6 +1,11 @@
 import { useMemo } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { getSessionCluster, hasOwnBranch, readLastSession } from '../share/lastSession';
+import {
+  getSessionCluster,
+  hasOwnBranch,
+  readLastSession,
+  type SavedSession,
+} from '../share/lastSession';
 import { consoleTexts } from './consoleTexts';
 
 /** Leads from an untouched playground to the work that was last done in it, in any tab. */
@@ -12,13 +17,28 @@ export function LastSessionOffer() {
   const saved = useMemo(() => (cluster === null ? null : readLastSession(cluster)), [cluster]);
   if (saved === null) return null;
   const labels = consoleTexts[lang];
-  const date = new Date(saved.savedAt).toLocaleString(lang, {
-    dateStyle: 'medium',
-    timeStyle: 'short',
-  });
+  function summarize({ commands, savedAt }: SavedSession): string {
+    const date = new Date(savedAt).toLocaleString(lang, {
+      dateStyle: 'medium',
+      timeStyle: 'short',
+    });
+    return labels.sessionSummary(commands, date);
+  }
   return (
-    <a className="tty-continue" href={saved.link}>
-      <b>{labels.continueSession}</b> {labels.sessionSummary(saved.commands, date)}
-    </a>
+    <>
+      <a className="tty-continue" href={saved.link}>
+        <b>{labels.continueSession}</b> {summarize(saved)}
+      </a>
+      {saved.earlier.length > 0 && (
+        <details className="tty-earlier">
+          <summary>{labels.earlierSessions(saved.earlier.length)}</summary>
+          {saved.earlier.map((session) => (
+            <a key={session.link} className="tty-continue" href={session.link}>
+              {summarize(session)}
+            </a>
+          ))}
+        </details>
+      )}
+    </>
   );
 }

@@ -10,12 +10,14 @@ import { VIEWER_CLIENT } from '../../sim/client/types';
 import { findEtcdLane } from '../../sim/consistency/types';
 import { runsEtcdctl } from '../../sim/etcd/ctl/commandText';
 import { applyTextEdits, findTextEdits } from '../../sim/text/textEdits';
+import { countFreeActions } from '../../store/actionSelectors';
 import { getPresentTime, isCatchingUp } from '../../store/commandSteps';
 import { tryOpenKubectlEdit } from '../../store/kubectlEdit';
 import { isPlaying, isReplaying } from '../../store/playback';
 import { canExtendRun } from '../../store/runExtension';
 import { changeView } from '../../store/store';
 import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
+import { actionLimitTexts } from '../notices/ActionLimitNotice';
 import { isAtMoment } from '../playback/isAtMoment';
 import { type ConsoleLine, hasShellSyntax, toShellLine } from './commandLines';
 import { consoleTexts } from './consoleTexts';
@@ -151,6 +153,14 @@ function dequeueLine(): ConsoleLine | undefined {
   return line;
 }
 
+/** Acting in the past drops the later actions, which makes room. */
+function isAtActionLimit({ store }: Orrery, needed = 1): boolean {
+  const state = store.getState();
+  const present = getPresentTime(state);
+  const kept = state.run?.input.actions.filter(({ at }) => at <= present) ?? [];
+  return countFreeActions(state, kept.length) < needed;
+}
+
 async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   const { store, session } = orrery;
   const { tool, command, stdin } = line;
@@ -172,6 +182,8 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   if (tool === 'etcdctl' && sleepSeconds !== undefined)
     return advanceTime(orrery, Number(sleepSeconds));
   if (playback.state === 'broken') return refuse(labels.runFailed, labels.runFailedFix);
+  if (isAtActionLimit(orrery))
+    return refuse(actionLimitTexts[view.lang].reached, actionLimitTexts[view.lang].fix);
   if (lineActions === null) return refuse(lazyTexts[view.lang].loadFailed, labels.notLoadedFix);
   const { lab } = run.input.scenario.cluster;
   if (lab !== null) {
@@ -228,7 +240,9 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   const hasEditorVariable = transcript.some(({ sessionNames }) =>
     sessionNames?.some((name) => name.endsWith('EDITOR')),
   );
-  if (!isInput && !hasEditorVariable && stdin === undefined && tryOpenKubectlEdit(store, command))
+  const mayOpenEditor = !isInput && !hasEditorVariable && stdin === undefined;
+  // The edit is saved as two actions: the command, and its input.
+  if (mayOpenEditor && !isAtActionLimit(orrery, 2) && tryOpenKubectlEdit(store, command))
     return waitForEditor(orrery);
 
   // Lines that were pasted together follow each other at once, as in a script.
@@ -255,7 +269,8 @@ export async function openEditor(
   transcript: ConsoleState['transcript'],
 ): Promise<void> {
   const file = transcript?.findLast(({ editor }) => editor)?.editor;
-  if (file === undefined) return;
+  // Saving is an action too, so at the limit the edit would be lost.
+  if (file === undefined || isAtActionLimit(orrery)) return;
   let text = file.text;
   function onClose(saved: string | null): void {
     // Both Vim and nano end the last line.
@@ -319,7 +334,7 @@ async function needsShell(orrery: Orrery, line: ConsoleLine): Promise<boolean> {
 }
 
 /** A watch or a followed log runs beside later lines, as in a second terminal. */
-function isBlocking({ isRunning, prompt, isStreaming }: TranscriptEntry): boolean {
+export function isBlocking({ isRunning, prompt, isStreaming }: TranscriptEntry): boolean {
   return isRunning && prompt === undefined && !isStreaming;
 }
 

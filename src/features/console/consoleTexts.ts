@@ -22,6 +22,7 @@ const en = {
   continueSession: 'Continue your last session',
   sessionSummary: (count: number, date: string) =>
     `${count} ${count === 1 ? 'command' : 'commands'} · ${date}`,
+  earlierSessions: (count: number) => `Earlier sessions (${count})`,
   noShell: 'These stores have no command line.',
   useMenus: 'Act on the picture, or use its menus. The steps appear here.',
   onlyGetAndPut: 'Only get and put of one key at one endpoint are simulated here.',
@@ -74,6 +75,7 @@ const ko: typeof en = {
   replayStoppedFix: '타임라인의 끝으로 가거나, ↑와 Enter로 이 줄을 여기서 실행하세요.',
   continueSession: '지난 작업 이어서 하기',
   sessionSummary: (count, date) => `명령 ${count}개 · ${date}`,
+  earlierSessions: (count) => `이전 작업 ${count}개`,
   noShell: '이 저장소에는 명령줄이 없어요.',
   onlyGetAndPut: '여기서는 엔드포인트 하나에서 키 하나를 get, put하는 것만 시뮬레이션해요.',
   onlyGetAndPutFix: '예: etcdctl --endpoints=n1:2379 get x --consistency=s',

@@ -7,7 +7,7 @@ import { getOpenPart, turnToPart } from '../../scenario/labs/parts';
 import type { Lab } from '../../scenario/labs/types';
 import type { UserAction } from '../../scenario/types';
 import { getPresentTime } from '../../store/commandSteps';
-import { changeView } from '../../store/store';
+import { changeView, type Store } from '../../store/store';
 import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 import { splitCommands } from '../console/commandLines';
 import {
@@ -32,6 +32,13 @@ interface Position {
   readonly part: number;
   /** The number of the part's lines that lie behind, counted over all its blocks. */
   readonly done: number;
+}
+
+const queues = new WeakMap<Store, Promise<void>>();
+
+/** Resolves when the blocks and turns that were clicked in this store's guide have run. */
+export async function waitForGuide(store: Store): Promise<void> {
+  await queues.get(store);
 }
 
 export class GuidePlayer {
@@ -163,6 +170,7 @@ export class GuidePlayer {
     };
     // A crashed run shows its own error.
     this.queue = this.queue.then(run).catch(() => undefined);
+    queues.set(this.orrery.store, this.queue);
     return this.queue;
   }
 

@@ -28,7 +28,6 @@ export function Shortcuts({ examples, isIndexOpen, onIndex }: Props) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const [isOpen, setOpen] = useState(false);
-  const hasProgress = useOrreryState(({ lessonProgress }) => lessonProgress.length > 0);
   return (
     <footer className="home-shortcuts">
       <Entry link={LABS_PAGE.link} title={LABS_PAGE.title[lang]} text={translate('jump.labsAre')} />
@@ -68,11 +67,6 @@ export function Shortcuts({ examples, isIndexOpen, onIndex }: Props) {
         </button>
       </div>
       <OfflineStatus opensDialog />
-      {hasProgress && !canStore() && (
-        <p className="hint-text" role="status">
-          {translate('home.notKept')}
-        </p>
-      )}
     </footer>
   );
 }
@@ -86,15 +80,4 @@ function Entry({ link, title, text }: Readonly<Record<'link' | 'title' | 'text',
       <span>{text}</span>
     </a>
   );
-}
-
-/** Tests whether storage has about as much space as the progress of all lessons needs. */
-function canStore(): boolean {
-  try {
-    localStorage.setItem('orrery.room', ' '.repeat(4_000));
-    localStorage.removeItem('orrery.room');
-    return true;
-  } catch {
-    return false;
-  }
 }

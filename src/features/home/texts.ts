@@ -17,8 +17,6 @@ const en = {
   'home.loading': 'Reading the lessons',
   'home.failed': 'The list of lessons could not be read.',
   'home.retry': 'Try again',
-  'home.notKept':
-    'Storage is full or denied: progress and settings last until this page is closed.',
   'home.start': 'Start',
   'home.first': 'First lesson: {{title}}',
   'home.next': 'Next for you: {{title}}',
@@ -56,8 +54,6 @@ const en = {
 } as const;
 
 const ko: Readonly<Record<keyof typeof en, string>> = {
-  'home.notKept':
-    '브라우저 저장 공간이 가득 찼거나 막혀 있어요. 진도와 설정은 이 페이지를 닫을 때까지만 남아요.',
   'home.title': '쿠버네티스 컨트롤 플레인 들여다보기',
   'home.subtitle':
     '브라우저에서 동작하는 시뮬레이션과 짧은 레슨 {{count}}개예요. 컴포넌트를 열고, 고장 내고, 되감아 보세요.',

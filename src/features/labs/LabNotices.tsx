@@ -2,9 +2,10 @@ import { useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { packActions } from '../../scenario/packBranches';
 import { getPresentTime } from '../../store/commandSteps';
+import { actionLimitTexts } from '../notices/ActionLimitNotice';
 import { versionTexts } from '../notices/VersionNotice';
 import { getWork, LabAnchor } from './AttemptLink';
-import { hasUnstoredValues, useStorageVersion, writeValue } from './labStorage';
+import { writeValue } from './labStorage';
 import { useLabTexts } from './labTexts';
 import { type Attempt, buildLabLink, type OpenedLab, readSavedAttempt } from './openLab';
 import { readWork, updateWork } from './savedWork';
@@ -15,21 +16,18 @@ const RESPONSE_MICROS = 500_000;
 interface Props {
   readonly opened: OpenedLab;
   readonly replayed: Attempt | null;
-  readonly isPreview: boolean;
 }
 
-/** Says that work is incomplete or not stored, or that the student has rewound. */
-export function LabNotices({ opened, replayed, isPreview }: Props) {
+/** Says that work is incomplete, or that the student has rewound. */
+export function LabNotices({ opened, replayed }: Props) {
   const texts = useLabTexts();
-  useStorageVersion();
-  const [{ droppedCount }] = useState(() => replayed ?? readSavedAttempt(opened));
+  const lang = useOrreryState(({ view }) => view.lang);
+  const [{ droppedCount, isCut }] = useState(() => replayed ?? readSavedAttempt(opened));
   return (
     <>
       <RevisionNotice opened={opened} />
       {droppedCount > 0 && <p role="status">{texts.dropped(droppedCount)}</p>}
-      {replayed === null && !isPreview && hasUnstoredValues() && (
-        <p role="alert">{texts.notStored}</p>
-      )}
+      {isCut && <p role="status">{actionLimitTexts[lang].cut}</p>}
       <RewoundNotice start={opened.lab.start} />
     </>
   );

@@ -203,9 +203,7 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
             slide={slide}
             menus={<LabMenus opened={opened} onStartOver={run.startOver} />}
             tools={<StageTools lab={opened.lab} />}
-            notices={
-              <LabNotices opened={opened} replayed={replayed} isPreview={!savesWork(mode)} />
-            }
+            notices={<LabNotices opened={opened} replayed={replayed} />}
             isBare={isBare}
             isNested={mode === 'preview'}
           />

@@ -27,7 +27,7 @@ import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
 import { restrictSession } from './labSession';
 import { readValue, subscribeToStorage, writeValue } from './labStorage';
-import { needsReopening, type OpenedLab, readSavedAttempt } from './openLab';
+import { needsReopening, type OpenedLab, readSavedAttempt, rememberWorkKey } from './openLab';
 import { readWork, updateWork } from './savedWork';
 
 export interface LabRun {
@@ -67,6 +67,7 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
     drafts,
   };
   let latestRequestId = 0;
+  let isKeyRemembered = false;
   /** The packed actions, as JSON, that this tab has last read or written. Null while opening. */
   let syncedActions: string | null = null;
 
@@ -105,6 +106,13 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
     const packed = packActions(actions);
     syncedActions = JSON.stringify(packed);
     updateWork(key, seed, { actions: packed, at, revision: opened.revision });
+    if (actions.length > 0) rememberKey();
+  }
+
+  /** Only once, because it hashes the whole document. */
+  function rememberKey(): void {
+    if (!isKeyRemembered) rememberWorkKey(opened);
+    isKeyRemembered = true;
   }
 
   /** Another tab, or an import, may have changed the work. */
@@ -161,6 +169,7 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       if (replayed === null)
         cleanups.push(store.subscribe(save), subscribeToStorage(followStorage));
       const work = replayed ?? readSavedAttempt(opened);
+      if (replayed === null && work.actions.length > 0) rememberKey();
       const lines = work.actions.flatMap(({ action }) =>
         action.do === 'kubectl' ? action.command : [],
       );

@@ -5,6 +5,7 @@
  */
 
 import { useSyncExternalStore } from 'react';
+import { markUnstored, storeItem } from '../../store/browserStorage';
 
 const PREFIX = 'orrery.labs ';
 
@@ -52,12 +53,8 @@ export function readValue(key: string): unknown {
 
 export function writeValue(key: string, value: unknown): void {
   const json = JSON.stringify(value);
-  try {
-    getStorage().setItem(PREFIX + key, json);
-    unstored.delete(key);
-  } catch {
-    unstored.set(key, json);
-  }
+  if (!isEmbedded() && storeItem(getStorage, PREFIX + key, json, 'work')) unstored.delete(key);
+  else unstored.set(key, json);
   writeHistoryEntry();
   notify();
 }
@@ -76,11 +73,6 @@ export function listKeys(): string[] {
   return [...keys];
 }
 
-/** Whether something that should be stored will be lost with the tab. */
-export function hasUnstoredValues(): boolean {
-  return unstored.size > 0 && !isEmbedded();
-}
-
 /** Calls the listener after a write, in this tab or another. Returns an unsubscribe function. */
 export function subscribeToStorage(listener: () => void): () => void {
   listeners.add(listener);
@@ -95,6 +87,5 @@ export function useStorageVersion(): number {
 // A page in the back/forward cache misses storage events from other tabs.
 for (const type of ['storage', 'pageshow']) globalThis.window?.addEventListener(type, notify);
 globalThis.window?.addEventListener('hashchange', writeHistoryEntry);
-globalThis.window?.addEventListener('beforeunload', (event) => {
-  if (hasUnstoredValues()) event.preventDefault();
-});
+// What a reload has brought back from the history entry is still not stored.
+for (const key of unstored.keys()) if (!isEmbedded()) markUnstored(PREFIX + key, 'work');

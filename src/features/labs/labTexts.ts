@@ -102,8 +102,6 @@ const en = {
   copied: 'Copied',
   copyFailed: 'The link could not be copied. Select it here:',
   longLink: 'This link is long, and some chat apps cut it off.',
-  notStored:
-    'This browser’s storage is full or blocked, so your work is lost when this tab closes. Copy the link to keep it.',
   replaying: 'You are watching an attempt from a link. Your own work is not changed.',
   replay: 'Play from the start',
   ownWork: 'Go to my own work',
@@ -208,8 +206,6 @@ const ko: typeof en = {
   copied: '복사했어요',
   copyFailed: '링크를 복사하지 못했어요. 여기에서 선택해 주세요.',
   longLink: '링크가 길어서 일부 메신저에서는 잘릴 수 있어요.',
-  notStored:
-    '브라우저 저장 공간이 가득 찼거나 막혀 있어서 이 탭을 닫으면 작업이 사라져요. 링크를 복사해 보관해 주세요.',
   replaying: '링크에 담긴 풀이를 보고 있어요. 내 작업은 바뀌지 않아요.',
   replay: '처음부터 재생',
   ownWork: '내 작업으로 이동',

@@ -2,6 +2,7 @@
 
 import { migrateInWorker } from '../../player/workerJobs';
 import { ENGINE, getLinkEngine, isArchivedEngine, type Link } from '../../protocols/link/link';
+import { isBeyondActionLimit } from '../../scenario/actionLimit';
 import type { Finding } from '../../scenario/findings';
 import { splitActions } from '../../scenario/labs/allowedActions';
 import { withSeed } from '../../scenario/labs/seeds';
@@ -12,10 +13,10 @@ import { packActions } from '../../scenario/packBranches';
 import { readDocument } from '../../scenario/read';
 import type { Scenario, UserAction } from '../../scenario/types';
 import { unpackActions } from '../../scenario/unpackBranches';
-import { randomUint32 } from '../../sim/kernel/random';
 import type { LabSource, VersionNote } from '../../store/appLocation';
 import { MAX_EXTENDED_MICROS } from '../../store/runExtension';
 import { findLatestWork, type SavedWork } from './labWork';
+import { findOwnWorkKey, rememberOwnDocument } from './ownWorkKeys';
 import { readAllWork, readWork } from './savedWork';
 import { loadCurrentRevision, loadRevision } from './shippedLabs';
 
@@ -162,15 +163,20 @@ export function getWorkKey(source: LabSource): string {
   if (source.kind === 'lab') return source.id;
   const { lab, metadata } = Object(source.document);
   // Homework has a seed of its own, and has to outlast a correction of the lab's text.
-  return lab?.assigned
-    ? `~assigned/${metadata?.name}`
-    : `~${randomUint32(0, JSON.stringify(source.document), 0)}`;
+  return lab?.assigned ? `~assigned/${metadata?.name}` : findOwnWorkKey(source.document);
+}
+
+/** Lets a corrected copy of a lab from a file find the work on it. */
+export function rememberWorkKey({ source, key, lab }: OpenedLab): void {
+  if (source.kind !== 'lab' && !lab.assigned) rememberOwnDocument(source.document, key);
 }
 
 export interface Attempt extends LabWork {
   readonly actions: readonly UserAction[];
   /** The number of actions that were left out, because they are damaged or not allowed. */
   readonly droppedCount: number;
+  /** Whether actions beyond the limit were left out. */
+  readonly isCut?: boolean;
 }
 
 /** `packed` has the form of a link's `a` parameter. */
@@ -178,11 +184,13 @@ export function readAttempt({ scenario, lab }: OpenedLab, packed: unknown, at?: 
   // A student may let the cluster run for any time between two actions.
   const unpacked = unpackActions(packed, { ...scenario, until: MAX_EXTENDED_MICROS });
   const { accepted, refused } = splitActions(lab, unpacked.actions);
-  const damaged = new Set(unpacked.findings.map(({ path }) => path[1]));
+  const damage = unpacked.findings.filter((finding) => !isBeyondActionLimit(finding));
+  const damaged = new Set(damage.map(({ path }) => path[1]));
   return {
     actions: accepted,
     ...(at !== undefined && { at: Math.min(at, MAX_EXTENDED_MICROS) }),
     droppedCount: damaged.size + refused.length,
+    isCut: unpacked.findings.some(isBeyondActionLimit),
   };
 }
 

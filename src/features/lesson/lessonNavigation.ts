@@ -4,6 +4,7 @@ import type { Guess } from '../../protocols/guess';
 import type { AnyAction } from '../../sim/cluster/dispatch';
 import { turnToLessonStep } from '../../store/actions/navigation';
 import { adoptGuesses, recordGuess, skipPassedQuestions } from '../../store/actions/questions';
+import { storeItem } from '../../store/browserStorage';
 import type { Guesses } from '../../store/guesses';
 import { clearAnswers, parseGuesses } from '../../store/guesses';
 import { parseSelection } from '../../store/selection';
@@ -152,14 +153,8 @@ export function persistGuesses(store: Store): () => void {
     if (guesses === before.guesses || Object.keys(guesses).length === 0) return;
     // Correct answers are not stored; they are queried from the run each time.
     const withoutAnswers = clearAnswers(guesses);
-    try {
-      window.sessionStorage.setItem(
-        GUESSES_KEY,
-        JSON.stringify({ name: runKey, guesses: withoutAnswers }),
-      );
-    } catch {
-      // Without storage, the questions are asked again after a reload.
-    }
+    const json = JSON.stringify({ name: runKey, guesses: withoutAnswers });
+    storeItem(() => window.sessionStorage, GUESSES_KEY, json, 'setting');
   });
 }
 

@@ -9,6 +9,7 @@ import { useTranslate } from '../../hooks/useTexts';
 import type { Lang } from '../../i18n/text';
 import { formatRunTime } from '../../player/narration';
 import type { FingerprintMismatch, LinkAdjustment, LinkNoticeData } from '../../store/appLocation';
+import { actionLimitTexts } from './ActionLimitNotice';
 import { VersionNotice } from './VersionNotice';
 
 export default function LinkNotice({ notice }: { notice: LinkNoticeData }) {
@@ -46,6 +47,7 @@ function DismissButton() {
 function BrokenLinkNotice({ notice }: { notice: Extract<LinkNoticeData, { kind: 'broken' }> }) {
   const translate = useTranslate();
   const isOpened = useOrreryState(({ place }) => place.page === 'stage' || place.page === 'lab');
+  const lang = useOrreryState(({ view }) => view.lang);
   const [copyStatus, copy] = useCopy();
   return (
     <section className="notice" role="status">
@@ -55,10 +57,16 @@ function BrokenLinkNotice({ notice }: { notice: Extract<LinkNoticeData, { kind: 
       <ul>
         {notice.problems.map((problem) => (
           <li key={`${problem.part} ${problem.detail}`}>
-            {translate(`broken.problem.${problem.kind}`, { part: problem.part })}{' '}
-            <span lang="en" className="hint-text">
-              {problem.detail}
-            </span>
+            {problem.kind === 'actionLimit' ? (
+              actionLimitTexts[lang].cut
+            ) : (
+              <>
+                {translate(`broken.problem.${problem.kind}`, { part: problem.part })}{' '}
+                <span lang="en" className="hint-text">
+                  {problem.detail}
+                </span>
+              </>
+            )}
           </li>
         ))}
       </ul>

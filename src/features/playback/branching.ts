@@ -7,7 +7,7 @@ import type { Action } from '../../actions/registry';
 import type { Player } from '../../player/types';
 import type { UserAction } from '../../scenario/types';
 import type { AnyAction } from '../../sim/cluster/dispatch';
-import { getActionObstacle } from '../../store/actionSelectors';
+import { countFreeActions, getActionObstacle } from '../../store/actionSelectors';
 import {
   closeComparison,
   commitBranchEdit,
@@ -162,6 +162,11 @@ export function createBranching({
     return { view, divergence };
   }
 
+  /** A link would lose the actions beyond the limit. `ActionLimitNotice` is on screen by then. */
+  function exceedsActionLimit(branches: Branches): boolean {
+    return countFreeActions(store.getState(), getCurrentBranch(branches).actions.length) < 0;
+  }
+
   async function perform(actions: readonly AnyAction[], continuesBranch: boolean): Promise<void> {
     await waitForTarget();
     const { playback } = store.getState();
@@ -185,6 +190,7 @@ export function createBranching({
       cursor: after === null ? toCursor(instant) : { at: after },
       seenUntil: continuesBranch || isCatchingUp(store.getState()) ? 0 : getSeenUntil(),
     });
+    if (exceedsActionLimit(next)) return;
     skipQuestion(store);
     await showBranch(next, { at }, controls && at);
     // After a fork, pause so that the user can get oriented.
@@ -210,7 +216,8 @@ export function createBranching({
         const { branches, instant, run } = store.getState();
         if (run === null) return;
         const cursor = { at: instant.at };
-        await showBranch(addActionsAtStart(branches, actions, cursor), cursor);
+        const next = addActionsAtStart(branches, actions, cursor);
+        if (!exceedsActionLimit(next)) await showBranch(next, cursor);
       }),
     setRunEnd: (until) => enqueue(() => reopenWithEnd(until)),
     undo: () => enqueue(() => applyChange(undoBranchEdit(store.getState().branches, getCursor()))),

@@ -1,6 +1,10 @@
-/** Keeps the link to the latest work in each playground, so that a closed tab does not lose it. */
+/** Keeps links to the last few sessions in each playground, so that a closed tab loses nothing. */
 
 import { formatLink } from '../../protocols/link/link';
+import { isJsonObject } from '../../sim/kernel/json';
+import { randomUint32 } from '../../sim/kernel/random';
+import type { Branch } from '../../store/branches';
+import { markUnstored, storeItem } from '../../store/browserStorage';
 import { getPresentTime } from '../../store/commandSteps';
 import { getUserActions, type State, type Store } from '../../store/store';
 import { buildLink } from './addressBar';
@@ -9,13 +13,23 @@ const KEY_PREFIX = 'orrery.session/';
 const CLUSTERS = ['playground', 'two-nodes', 'empty-machines'];
 /** A longer link would take the room that labs need for their work. */
 const MAX_LINK_CHARS = 500_000;
+const MAX_SESSIONS = 5;
+/** For all links of one cluster. Two of the longest fit. */
+const MAX_CLUSTER_CHARS = 2 * MAX_LINK_CHARS;
 
-interface LastSession {
+export interface SavedSession {
   /** With its `#`. */
   readonly link: string;
   readonly commands: number;
   /** Milliseconds since 1970. */
   readonly savedAt: number;
+  /** A hash of its actions, by which a tab finds the session that it continues. */
+  readonly actionsHash?: number;
+}
+
+interface LastSession extends SavedSession {
+  /** Newest first. */
+  readonly earlier: readonly SavedSession[];
 }
 
 /** Returns the id of the open playground, or null if this page keeps no session. */
@@ -29,29 +43,68 @@ export function hasOwnBranch({ branches }: State): boolean {
   return branches.list.some(({ actions }) => actions.length > 0);
 }
 
-/** Returns null if there is none, or if it is damaged. */
+/** Returns null if there is none. Damaged sessions are left out. */
 export function readLastSession(cluster: string): LastSession | null {
+  const [last, ...earlier] = readSessions(cluster);
+  return last === undefined ? null : { ...last, earlier };
+}
+
+function readSessions(cluster: string): SavedSession[] {
   try {
-    const { link, commands, savedAt } = JSON.parse(
-      localStorage.getItem(KEY_PREFIX + cluster) ?? '',
-    );
-    const isWhole = link.startsWith('#/') && [commands, savedAt].every(Number.isSafeInteger);
-    return isWhole ? { link, commands, savedAt } : null;
+    const { earlier, ...last } = JSON.parse(localStorage.getItem(KEY_PREFIX + cluster) ?? '');
+    return [last, ...(Array.isArray(earlier) ? earlier : [])].filter(isSession);
   } catch {
-    return null;
+    return [];
   }
 }
 
+function isSession(value: unknown): value is SavedSession {
+  const { link, commands, savedAt } = Object(value);
+  const hasLink = typeof link === 'string' && link.startsWith('#/');
+  return hasLink && [commands, savedAt].every(Number.isSafeInteger);
+}
+
+/** Puts the session first, in the place of the one that it continues. Returns false if it cannot. */
+function writeSession(cluster: string, session: SavedSession, continuedHash: number): boolean {
+  const key = KEY_PREFIX + cluster;
+  if (session.link.length > MAX_LINK_CHARS) {
+    markUnstored(key, 'work');
+    return false;
+  }
+  const earlier: SavedSession[] = [];
+  let chars = session.link.length;
+  for (const other of readSessions(cluster)) {
+    if (other.actionsHash === continuedHash || other.actionsHash === session.actionsHash) continue;
+    chars += other.link.length;
+    if (chars <= MAX_CLUSTER_CHARS && earlier.length < MAX_SESSIONS - 1) earlier.push(other);
+  }
+  const last: LastSession = { ...session, earlier };
+  return storeItem(() => localStorage, key, JSON.stringify(last), 'work');
+}
+
+function hashActions(branches: readonly Branch[]): number {
+  // An action that is read from a link may list its fields in another order.
+  const sortFields = (_: string, value: unknown): unknown =>
+    isJsonObject(value)
+      ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : value;
+  const actions = branches.map((branch) => branch.actions);
+  return randomUint32(0, JSON.stringify(actions, sortFields), 0);
+}
+
 /**
- * Saves after each change, and when the present has moved on. A link that is only viewed replaces
- * nothing. Returns a function that stops saving.
+ * Saves after each change, and when the present has moved on. A link that is only viewed is not
+ * saved. Returns a function that stops saving.
  */
 export function saveLastSessions(store: Store): () => void {
   let saved: { readonly branches: State['branches']; readonly at: number } | null = null;
+  /** The open run's branches as it was opened, or as it was last stored. */
+  let visit = { branches: store.getState().branches.list };
   return store.subscribe((state) => {
     const { branches, playback, steps, instant } = state;
     const cluster = getSessionCluster(state);
     const hasEdited = branches.past.length + branches.future.length > 0;
+    if (!hasEdited) visit = { branches: branches.list };
     if (cluster === null || !hasEdited || !hasOwnBranch(state)) return;
     // While another run loads, the store has its place but still the earlier actions.
     if (playback.state === 'loading') return;
@@ -59,17 +112,20 @@ export function saveLastSessions(store: Store): () => void {
     if (saved?.branches === branches && at <= saved.at) return;
     const current = { branches, at };
     saved = current;
+    // Another run may have opened by the time that the link is ready.
+    const ownVisit = visit;
     const atPresent = { ...state, instant: { ...instant, at: getPresentTime(state), event: null } };
     buildLink(atPresent)
       .then(formatLink)
       .then((link) => {
-        if (saved !== current || link.length > MAX_LINK_CHARS) return;
+        if (saved !== current) return;
         const commands = getUserActions(state).filter(({ action }) => isCommand(action.do)).length;
-        const session: LastSession = { link, commands, savedAt: Date.now() };
-        localStorage.setItem(KEY_PREFIX + cluster, JSON.stringify(session));
+        const actionsHash = hashActions(branches.list);
+        const session = { link, commands, savedAt: Date.now(), actionsHash };
+        if (writeSession(cluster, session, hashActions(ownVisit.branches)))
+          ownVisit.branches = branches.list;
       })
-      // If storage is full or denied, the address bar still has the work.
-      .catch(() => undefined);
+      .catch(() => markUnstored(KEY_PREFIX + cluster, 'work'));
   });
 }
 

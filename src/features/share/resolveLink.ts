@@ -7,6 +7,7 @@ import { lazyImport } from '../../hooks/lazyModule';
 import { LAST_UNREVISED_ENGINE } from '../../protocols/link/engines';
 import type { LinkProblem, LinkViewState, ParsedLink } from '../../protocols/link/link';
 import { getLinkEngine, isArchivedEngine, isEngine2 } from '../../protocols/link/link';
+import { isBeyondActionLimit } from '../../scenario/actionLimit';
 import type { Finding } from '../../scenario/findings';
 import { isLabDocument } from '../../scenario/labs/seeds';
 import { findPanel, PANELS, type PanelName } from '../../scenario/panels';
@@ -429,8 +430,8 @@ function createBrokenNotice(
 }
 
 function toInvalidProblems(part: string, findings: readonly Finding[]): LinkNoticeProblem[] {
-  return findings.map(({ message, fix }) => ({
-    kind: 'invalid',
+  return findings.map(({ path, message, fix }) => ({
+    kind: isBeyondActionLimit({ path }) ? 'actionLimit' : 'invalid',
     part,
     detail: `${message}; ${fix}`,
   }));

@@ -12,6 +12,7 @@ import { useTranslate } from '../../hooks/useTexts';
 import type { LayoutVariant } from '../../scenario/panel';
 import { getStagePanel, hasMap, listSwitchPanels, showMainPanel } from '../../store/panelSelectors';
 import StepSentence from '../command-steps/StepSentence';
+import { ActionLimitNotice } from '../notices/ActionLimitNotice';
 import { BatchNotice } from '../notices/BatchNotice';
 import { showReplays } from '../playback/replay';
 import Transport from '../timeline/Transport';
@@ -172,6 +173,7 @@ function StageNotices({ children }: { readonly children: ReactNode }) {
   return (
     <div className="notices">
       {children}
+      <ActionLimitNotice />
       <BatchNotice />
       {hasFailed && <RunFailure />}
       {hasRunNotice && <RunNotices />}

@@ -3,6 +3,7 @@
 import type { LocalizedText } from '../../i18n/text';
 import { type HandIn, hashLab } from '../../protocols/assignment/formats';
 import { ENGINE, formatLink, isArchivedEngine } from '../../protocols/link/link';
+import { MAX_ACTIONS } from '../actionLimit';
 import { splitActions } from '../labs/allowedActions';
 import { createLabChecker } from '../labs/checker';
 import { formatCommand } from '../labs/formatCommand';
@@ -11,7 +12,7 @@ import { markPackedCommands } from '../migration/commandEngines';
 import { migrateNames } from '../migration/migrateNames';
 import { packActions } from '../packBranches';
 import { readDocument } from '../read';
-import { isUnknownAction, MAX_ACTIONS, unpackActions } from '../unpackBranches';
+import { isUnknownAction, unpackActions } from '../unpackBranches';
 import { type AssignedLab, createUngraded, getStudentDocument, type LabGrade } from './grades';
 import { findLoweredGrade, listTypedLines } from './olderWork';
 import { TICKET_GOAL } from './personalLab';

@@ -16,6 +16,7 @@ async function loadPage() {
   return {
     ...(await import('../../../../src/features/labs/savedWork')),
     ...(await import('../../../../src/features/labs/labStorage')),
+    ...(await import('../../../../src/store/browserStorage')),
   };
 }
 
@@ -64,10 +65,10 @@ describe('saved work', () => {
     isFull = true;
     (await loadPage()).updateWork('a', 1, { hints: 2 });
     const page = await loadPage();
-    expect([page.readWork('a', 1).hints, page.hasUnstoredValues()]).toEqual([2, true]);
+    expect([page.readWork('a', 1).hints, page.hasUnstoredWork()]).toEqual([2, true]);
     isFull = false;
     page.updateWork('a', 1, { isSolved: true });
-    expect(page.hasUnstoredValues()).toBe(false);
+    expect(page.hasUnstoredWork()).toBe(false);
     expect((await loadPage()).readWork('a', 1)).toMatchObject({ hints: 2, isSolved: true });
   });
 
@@ -75,7 +76,7 @@ describe('saved work', () => {
     vi.stubGlobal('location', { search: '?mode=embed' });
     const page = await loadPage();
     page.updateWork('a', 1, { hints: 1 });
-    expect([stored.size, page.readWork('a', 1).hints, page.hasUnstoredValues()]).toEqual([
+    expect([stored.size, page.readWork('a', 1).hints, page.hasUnstoredWork()]).toEqual([
       0,
       1,
       false,

@@ -1,0 +1,55 @@
+/** Leads from a lab to the hand-in, once the student's last command is part of the saved work. */
+
+import { useEffect, useEffectEvent, useState } from 'react';
+import { type Orrery, useOrrery } from '../../hooks/useOrrery';
+import { getPresentTime } from '../../store/commandSteps';
+import { advanceTime, isBlocking, waitForConsole } from '../console/consoleController';
+import { waitForGuide } from '../guides/guidePlayer';
+import { getLabServices } from '../labs/labRun';
+import { useAssignmentTexts } from './assignmentTexts';
+
+/** A command that takes longer, in simulated time, is handed in while it runs. */
+const MAX_COMMAND_MICROS = 600_000_000;
+
+export function HandInButton({ onReady }: { readonly onReady: () => void }) {
+  const page = useOrrery();
+  const texts = useAssignmentTexts();
+  const [isWaiting, setWaiting] = useState(false);
+  const leave = useEffectEvent(onReady);
+  useEffect(() => {
+    if (!isWaiting) return;
+    let isCurrent = true;
+    void finishCommands({ ...page, ...getLabServices(page) })
+      // A crashed run has nothing more to wait for.
+      .catch(() => undefined)
+      .then(() => isCurrent && leave());
+    return () => {
+      isCurrent = false;
+    };
+  }, [page, isWaiting]);
+  return (
+    <button
+      type="button"
+      className="btn primary"
+      aria-busy={isWaiting}
+      onClick={() => setWaiting(true)}
+    >
+      {isWaiting ? texts.waitingForCommand : texts.handIn}
+    </button>
+  );
+}
+
+async function finishCommands(orrery: Orrery): Promise<void> {
+  const { store, session } = orrery;
+  await waitForGuide(store);
+  await waitForConsole();
+  await session.waitForEdits();
+  const { run } = store.getState();
+  if (run === null || run.input.actions.length === 0) return;
+  const present = getPresentTime(store.getState());
+  const transcript = await session.query('transcript', { tool: 'kubectl', at: present });
+  const last = transcript.findLast(({ source }) => source === '');
+  if (last === undefined || !isBlocking(last)) return;
+  const end = await session.query('commandEnd', { tool: 'kubectl', within: MAX_COMMAND_MICROS });
+  if (end !== null && end > present) await advanceTime(orrery, Math.ceil((end - present) / 1e6));
+}

@@ -1,0 +1,144 @@
+/** The ways in which work could be lost, and what the page does about each. */
+
+import type { Page } from '@playwright/test';
+import { createAssignment } from '../../src/protocols/assignment/formats';
+import { ENGINE, formatLink } from '../../src/protocols/link/link';
+import { encodePayload } from '../../src/protocols/link/payload';
+import { expect, expectAccessible, open, test } from './support/test';
+
+const CLUSTER = '#/s/two-nodes?lang=en';
+const SLOW = { timeout: 30_000 };
+
+const getCommands = (page: Page) => page.locator('[data-command]');
+
+async function type(page: Page, line: string): Promise<void> {
+  await page.locator('[data-console] textarea').fill(line);
+  await page.keyboard.press('Enter');
+}
+
+async function enter(page: Page, line: string): Promise<void> {
+  await type(page, line);
+  await expect(getCommands(page).last()).toHaveAttribute('data-command', line, SLOW);
+}
+
+/** The number of commands in each stored session, newest first. */
+function readSessions(page: Page): Promise<number[]> {
+  return page.evaluate(() => {
+    const last = JSON.parse(localStorage.getItem('orrery.session/two-nodes') ?? '{}');
+    return [last, ...(last.earlier ?? [])].map(({ commands }) => commands);
+  });
+}
+
+function warnsOnUnload(page: Page): Promise<boolean> {
+  return page.evaluate(() => {
+    return !window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
+  });
+}
+
+async function openGuide(page: Page, name: string, text: string): Promise<void> {
+  await open(page, '#/labs?lang=en');
+  await page.getByRole('button', { name: /^Open your own/ }).click();
+  await page
+    .getByLabel('Choose a file…')
+    .setInputFiles({ name, mimeType: '', buffer: Buffer.from(text) });
+  await page.locator('.guide').waitFor();
+}
+
+/** Actions that cost the simulation nothing. */
+const listIdleActions = (count: number, from: number) =>
+  Array.from({ length: count }, (_, i) => [i === 0 ? from : 1, 'interrupt', {}]);
+
+test('a second tab replaces no session, and a continued one stays one session', async ({
+  reloading: page,
+}) => {
+  await open(page, CLUSTER);
+  for (const line of ['echo one', 'echo two']) await enter(page, line);
+  await expect.poll(() => readSessions(page)).toEqual([2]);
+  const tab = await page.context().newPage();
+  await open(tab, CLUSTER);
+  await enter(tab, 'ls');
+  await expect.poll(() => readSessions(tab)).toEqual([1, 2]);
+  await tab.close();
+
+  await open(page, '#/');
+  await open(page, CLUSTER);
+  await page.getByText('Earlier sessions (1)').click();
+  await expectAccessible(page);
+  await page.getByRole('link', { name: /^2 commands/ }).click();
+  await expect(getCommands(page)).toHaveCount(2, SLOW);
+  await enter(page, 'echo three');
+  await expect.poll(() => readSessions(page)).toEqual([3, 1]);
+});
+
+test('a playground says that storage is full, until there is room again', async ({ page }) => {
+  await open(page, CLUSTER);
+  await page.evaluate(() => {
+    for (let size = 2 ** 22, text = ''; size >= 1; size /= 2)
+      try {
+        localStorage.setItem('filler', text + 'x'.repeat(size));
+        text += 'x'.repeat(size);
+      } catch {
+        // Too large; retry with half the size.
+      }
+  });
+  await enter(page, 'echo one');
+  const notice = page.locator('.storage-notice');
+  await expect(notice).toContainText(/storage is full.*work is lost when this tab closes/);
+  await expect(page).toHaveURL(/&a=/);
+  expect(await warnsOnUnload(page)).toBe(true);
+  await expectAccessible(page);
+  await page.evaluate(() => localStorage.removeItem('filler'));
+  await enter(page, 'echo two');
+  await expect(notice).toHaveCount(0);
+  await expect.poll(() => readSessions(page)).toEqual([2]);
+  await expect.poll(() => warnsOnUnload(page)).toBe(false);
+});
+
+test('a link opens with its first 2,000 actions, and the prompt takes no more', async ({
+  page,
+}) => {
+  const first = [20e6, 'kubectl', { command: 'echo kept' }];
+  const link = await formatLink({
+    route: { kind: 'scenario', id: 'two-nodes' },
+    view: { lang: 'en', t: 23e6, engine: ENGINE, actions: [first, ...listIdleActions(2_000, 1e6)] },
+  });
+  await open(page, link);
+  await expect(page.getByText('The first 2,000 are open.')).toBeVisible(SLOW);
+  await expect(page.locator('[data-notice="action-limit"]')).toContainText('reached its limit');
+  await type(page, 'echo more');
+  await expect(page.locator('[data-console]')).toContainText('limit of 2,000 actions', SLOW);
+  await expect(page.locator('[data-command="echo more"]')).toHaveCount(0);
+});
+
+test('work on a guide outlasts a corrected typo, but not another check', async ({ page }) => {
+  const write = (word: string, check = 'true') =>
+    `# Pods\n\n## One\n\n${word} a pod.\n\n\`\`\`bash check\n${check}\n\`\`\`\n\n## Two\n\nDone.\n`;
+  await openGuide(page, 'week.md', write('Craete'));
+  await enter(page, 'echo mine');
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await expect(page.locator('.guide')).toContainText('Part 2 of 2');
+  await openGuide(page, 'week.md', write('Create'));
+  await expect(page.locator('.guide')).toContainText('Part 2 of 2');
+  await expect(page.locator('[data-command="echo mine"]')).toBeVisible(SLOW);
+  await openGuide(page, 'week.md', write('Create', 'false'));
+  await expect(page.locator('.guide')).toContainText('Part 1 of 2');
+});
+
+test('Hand in waits for the lines that are still to run', async ({ page }) => {
+  const labs = ['first-deployment'];
+  const assignment = createAssignment({ id: '0123456789ab', title: 'Week 1', labs });
+  await open(page, `#/assignment/${await encodePayload(assignment)}?lang=en`);
+  await page.getByLabel('Your name or student number').fill('s1');
+  await page.keyboard.press('Enter');
+  const task = (await page.locator('.labs-prose').textContent()) ?? '';
+  const [, app, replicas] = /named ([\w-]+) that runs (\d)/.exec(task) ?? [];
+  const create = `kubectl create deployment ${app} --image=nginx:1.27 --replicas=${replicas}`;
+  await page.locator('[data-console] textarea').fill(`echo 1\necho 2\nsleep 90; ${create}`);
+  // In one task, so that no line can have run before the click.
+  await page.evaluate(() => {
+    const enterKey = new KeyboardEvent('keydown', { key: 'Enter', bubbles: true });
+    document.querySelector('[data-console] textarea')?.dispatchEvent(enterKey);
+    [...document.querySelectorAll('button')].find((it) => it.textContent === 'Hand in')?.click();
+  });
+  await expect(page.locator('.labs-results li > span')).toHaveText(['Passed'], SLOW);
+});
