@@ -51,5 +51,8 @@ async function finishCommands(orrery: Orrery): Promise<void> {
   const last = transcript.findLast(({ source }) => source === '');
   if (last === undefined || !isBlocking(last)) return;
   const end = await session.query('commandEnd', { tool: 'kubectl', within: MAX_COMMAND_MICROS });
-  if (end !== null && end > present) await advanceTime(orrery, Math.ceil((end - present) / 1e6));
+  if (end === null) return;
+  // The checker lets the cluster settle after a command's start, which is too early for a long one.
+  const settledAt = end + (run.input.scenario.lab?.settle ?? 0);
+  await advanceTime(orrery, Math.ceil(Math.max(0, settledAt - present) / 1e6));
 }
