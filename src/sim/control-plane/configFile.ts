@@ -1,8 +1,12 @@
 /** Decodes a configuration file into a Go struct, with the errors of apimachinery's serializer. */
 
+import { parseGoDurationNanos } from '../kube/goDuration';
 import { formatYamlError, readYaml } from '../text/yamlReader';
 
-/** A Go type by name, a slice, or a struct whose name is under `$`. `any` is not checked. */
+/**
+ * A Go type by name, a slice, or a struct whose name is under `$`, by default in the package `v1`.
+ * `duration` is metav1.Duration, and `any` is not checked.
+ */
 export type Shape = string | readonly [Shape] | { readonly [field: string]: Shape };
 
 /** Joins errors as apimachinery's Aggregate does. */
@@ -14,8 +18,24 @@ export function formatAggregate(errors: readonly string[]): string {
 const isSlice = (shape: Shape): shape is readonly [Shape] => Array.isArray(shape);
 
 function getGoType(shape: Shape): string {
-  if (typeof shape === 'string') return shape;
-  return isSlice(shape) ? `[]${getGoType(shape[0])}` : `v1.${shape.$}`;
+  if (typeof shape === 'string') return shape === 'duration' ? 'string' : shape;
+  if (isSlice(shape)) return `[]${getGoType(shape[0])}`;
+  return `${shape.$}`.includes('.') ? `${shape.$}` : `v1.${shape.$}`;
+}
+
+/** The lowest value of each integer type, and the first that is too high. */
+const INTEGER_RANGES: Readonly<Record<string, readonly [number, number]>> = {
+  int32: [-(2 ** 31), 2 ** 31],
+  int64: [-(2 ** 63), 2 ** 63],
+  'v1.VerbosityLevel': [0, 2 ** 32],
+};
+
+/** Returns how Go names a value that the type cannot hold, or ''. */
+function describeMismatch(value: unknown, shape: Shape): string {
+  if (getJsonType(value) !== getExpectedJsonType(shape)) return getJsonType(value);
+  const range = typeof shape === 'string' ? INTEGER_RANGES[shape] : undefined;
+  if (range === undefined || typeof value !== 'number') return '';
+  return Number.isInteger(value) && value >= range[0] && value < range[1] ? '' : `number ${value}`;
 }
 
 function getJsonType(value: unknown): string {
@@ -25,7 +45,7 @@ function getJsonType(value: unknown): string {
 
 function getExpectedJsonType(shape: Shape): string {
   if (typeof shape !== 'string') return getJsonType(shape);
-  if (/^(int|float)/.test(shape)) return 'number';
+  if (/^(int|float)/.test(shape) || shape in INTEGER_RANGES) return 'number';
   if (shape.startsWith('map[')) return 'object';
   return shape === 'bool' ? 'bool' : 'string';
 }
@@ -46,10 +66,17 @@ export function decodeFields<T>(
 ): T | Error {
   const decode = (value: unknown, shape: Shape, owner: Shape, path: string): unknown => {
     if (shape === 'any') return value;
-    if (getJsonType(value) !== getExpectedJsonType(shape))
+    const mismatch = describeMismatch(value, shape);
+    if (mismatch !== '')
       throw new Error(
-        `json: cannot unmarshal ${getJsonType(value)} into Go struct field ${owner}${path.replace(/\[\d+\]/g, '')} of type ${getGoType(shape)}`,
+        `json: cannot unmarshal ${mismatch} into Go struct field ${`${owner}`.replace(/.*\./, '')}${path.replace(/\[\d+\]/g, '')} of type ${getGoType(shape)}`,
       );
+    const duration = shape === 'duration' && parseGoDurationNanos(value as string);
+    if (duration instanceof Error) throw duration;
+    const itemType = typeof shape === 'string' && /^map\[string\](\w+)$/.exec(shape)?.[1];
+    if (itemType)
+      for (const item of Object.values(value as object))
+        if (item !== null) decode(item, itemType, owner, path);
     if (typeof shape === 'string')
       return shape === '[]uint8' ? decodeBytes(value as string) : value;
     if (isSlice(shape))

@@ -32,10 +32,9 @@ export function listen(startup: Startup, defaultPort: number): Hosting {
   if (![ANY_ADDRESS, '::1', machine.address].includes(address) && !isLoopback(address))
     fail(`${prefix}cannot assign requested address`);
   if (isTaken({ address, port }, takenSockets)) fail(`${prefix}address already in use`);
-  for (const suite of parseList(flags['tls-cipher-suites'] ?? ''))
-    if (!CIPHER_SUITE.test(suite)) fail(`Cipher suite ${suite} not supported or doesn't exist`);
-  const { 'tls-min-version': version = '' } = flags;
-  if (!/^(VersionTLS1[0-3])?$/.test(version)) fail(`unknown tls version "${version}"`);
+  const suites = parseList(flags['tls-cipher-suites'] ?? '');
+  const tlsError = findTlsError(suites, flags['tls-min-version'] ?? '');
+  if (tlsError !== null) fail(tlsError);
   const listener = { address, port, isTls: true };
   startup.bind(listener);
   return { hostname, listener, verbosity };
@@ -43,6 +42,12 @@ export function listen(startup: Startup, defaultPort: number): Hosting {
 
 const CIPHER_SUITE =
   /^TLS_((ECDHE_ECDSA|ECDHE_RSA|RSA)_WITH_)?(AES_(128|256)_(CBC|GCM)|CHACHA20_POLY1305|3DES_EDE_CBC|RC4_128)(_SHA(256|384)?)?$/;
+
+export function findTlsError(suites: readonly string[], minVersion: string): string | null {
+  const unknown = suites.find((suite) => !CIPHER_SUITE.test(suite));
+  if (unknown !== undefined) return `Cipher suite ${unknown} not supported or doesn't exist`;
+  return /^(VersionTLS1[0-3])?$/.test(minVersion) ? null : `unknown tls version "${minVersion}"`;
+}
 
 export const listServingLines = ({ address, port }: Socket): string[] =>
   port === 0

@@ -37,6 +37,9 @@ const CORRECTIONS = {
   execReachesEtcd: { engine: 16, reason: "kubectl exec in etcd's pod did not wait for the container's answer." },
   programFiles: { engine: 18, reason: 'An installed program could not be moved, disabled or reinstalled, and systemd could not run a copy of it.' },
   systemdJobs: { engine: 18, reason: 'Restarting a bad unit stopped it, a missing EnvironmentFile was not retried, only systemctl could enable a unit, and it could not mask one.' },
+  kubeletSettings: { engine: 18, reason: "The kubelet started with invalid values, and nothing read the host name, swap, containerd's disabled plugins or --cloud-provider." },
+  kubeletAuthorizes: { engine: 18, reason: 'The kubelet served every caller that it had authenticated.' },
+  addonsNeedMachines: { engine: 18, reason: 'Flannel needed no pod range, and metrics-server trusted every kubelet.' },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 /** Whatever runs on behalf of a command: its machine, or the `io` of a filter or tool. */

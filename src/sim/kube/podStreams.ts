@@ -81,9 +81,15 @@ export type KubeletResult =
   | { readonly kind: 'text'; readonly text: string }
   /** `ApiStream` messages follow. */
   | { readonly kind: 'stream' }
-  | { readonly kind: 'rejected'; readonly code: 400 | 401 | 404 | 500; readonly message: string }
+  | {
+      readonly kind: 'rejected';
+      readonly code: 400 | 401 | 403 | 404 | 500;
+      readonly message: string;
+    }
   /** The host is on, and its kubelet is stopped. */
   | { readonly kind: 'refused' }
+  /** The kubelet waits for its serving certificate, and ends the handshake. */
+  | { readonly kind: 'noCertificate' }
   /** The host accepts the connection, and its kubelet is paused. */
   | { readonly kind: 'stalled' };
 

@@ -42,6 +42,12 @@ spec:
           type: DirectoryOrCreate
 `;
 
+/** The argument makes the agent take its subnet from the Node, as Flannel's does. */
+const FLANNEL_MANIFEST = POD_NETWORK_MANIFEST.replace(', or else from 192.168.0.0/16', '').replace(
+  '        volumeMounts:',
+  '        args:\n        - --kube-subnet-mgr\n$&',
+);
+
 const METRICS_SERVER_MANIFEST = `# A modeled metrics-server. While its pod answers, the API server serves what nodes and pods use.
 apiVersion: apps/v1
 kind: Deployment
@@ -62,12 +68,18 @@ spec:
       containers:
       - name: metrics-server
         image: ${METRICS_SERVER_IMAGE}:v1
-        # Guides add to this list. The arguments have no effect.
+        # It checks the kubelets' certificates, unless you add --kubelet-insecure-tls. No other
+        # argument has an effect.
         args:
         - --secure-port=10250
         ports:
         - name: https
           containerPort: 10250
+        readinessProbe:
+          httpGet:
+            path: /readyz
+            port: https
+            scheme: HTTPS
 ---
 apiVersion: v1
 kind: Service
@@ -118,12 +130,14 @@ export function findModeledAddon(url: string): StandIn | undefined {
   if (METRICS_SERVER_URL.test(url))
     return {
       text: METRICS_SERVER_MANIFEST,
-      notice: `${describeStandIn('a modeled metrics-server', url)}. With kubeadm, the real one also needs --kubelet-insecure-tls`,
+      notice: describeStandIn('a modeled metrics-server', url),
     };
   if (!POD_NETWORK_URL.test(url)) return undefined;
-  const flannel = url.includes('flannel')
-    ? '. The real Flannel also needs kubeadm init --pod-network-cidr=10.244.0.0/16'
-    : '';
-  const notice = describeStandIn('a modeled pod network', url) + flannel;
-  return { text: POD_NETWORK_MANIFEST, notice };
+  const notice = describeStandIn('a modeled pod network', url);
+  return url.includes('flannel')
+    ? {
+        text: FLANNEL_MANIFEST,
+        notice: `${notice}. It takes any pod range, and the real Flannel only 10.244.0.0/16`,
+      }
+    : { text: POD_NETWORK_MANIFEST, notice };
 }

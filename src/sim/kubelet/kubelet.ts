@@ -11,6 +11,7 @@ import { formatTimestamp } from '../kube/time';
 import type { Pod } from '../kube/types';
 import type { WakeUp } from '../kube/wakeUp';
 import type { NetworkResult } from '../kube-proxy/types';
+import { handleReviewResponse, holdStreamMessage } from './accessReviews';
 import { handleVolumeResponse, registerCsiDriver, unmountDisks } from './claimedVolumes';
 import { bootHost, killContainers, withPodFault } from './containerd';
 import {
@@ -23,6 +24,7 @@ import {
 } from './evictionManager';
 import type { KubeletContext } from './kubeletContext';
 import {
+  getNodeName,
   getPodWorker,
   getRuntimePod,
   recordKubeletEvent,
@@ -161,12 +163,13 @@ const baseProcess = createProcess<KubeletState>({
     statusInFlightPod: '',
     pullsUntil: 0,
     ...(state.streams && { streams: [] }),
+    ...(state.heldMessages && { heldMessages: [] }),
   }),
   start: (ctx) => {
-    const { machine, spec } = ctx.state;
+    const { machine } = ctx.state;
     recoverHost(ctx);
     ctx.state = { ...ctx.state, startedAt: ctx.now };
-    const query = `fieldSelector=metadata.name%3D${spec.name}`;
+    const query = `fieldSelector=metadata.name%3D${getNodeName(ctx.state)}`;
     if (ctx.state.os?.kubelet?.isStandalone) return;
     startInformer(ctx, 'nodes', { apiVersion: 'v1', resource: 'nodes', query });
     startNode(ctx);
@@ -216,6 +219,7 @@ function handleEvent(ctx: KubeletContext): void {
     !handleNodeTimer(ctx, body.type) &&
     !handleRuntimeEvent(ctx) &&
     !handlePeerEvent(ctx) &&
+    !holdStreamMessage(ctx) &&
     !handleServerEvent(ctx)
   )
     handleApiMessage(ctx);
@@ -254,6 +258,7 @@ function handleApiMessage(ctx: KubeletContext): void {
       !handleNodeResponse(ctx, response) &&
       !handleVolumeResponse(ctx, response) &&
       !handleResizeResponse(ctx, response) &&
+      !handleReviewResponse(ctx, response) &&
       !handleMirrorResponse(ctx, response)
     )
       handleRecorderResult(ctx, response);
@@ -268,7 +273,7 @@ function handleApiMessage(ctx: KubeletContext): void {
   }
   // A kubelet accepts no pods until it has fetched its Node.
   if (hasSynced(ctx, 'nodes') && ctx.state.connection.informers.get('pods') === undefined) {
-    const query = `fieldSelector=spec.nodeName%3D${ctx.state.spec.name}`;
+    const query = `fieldSelector=spec.nodeName%3D${getNodeName(ctx.state)}`;
     startInformer(ctx, 'pods', { apiVersion: 'v1', resource: 'pods', query });
   }
 }

@@ -49,7 +49,13 @@ export function isFirstBoot(
   return pod === undefined || pod.spec.priorityClassName?.startsWith('system-') === true;
 }
 
+/** The name under which the kubelet registers. `spec.name` is its machine's name in the scenario. */
+export function getNodeName({ os, spec }: KubeletState): string {
+  return os?.kubelet?.nodeName ?? spec.name;
+}
+
 export function isRuntimeDown({ os }: KubeletState): boolean {
+  if (os?.isCriDisabled) return true;
   if (os === undefined || os.units.containerd.state === 'active') return false;
   return !os.daemons.some(({ program, hasEnded }) => program === 'containerd' && !hasEnded);
 }

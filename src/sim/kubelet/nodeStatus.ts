@@ -20,7 +20,12 @@ import { formatReleaseVersion, KERNEL_VERSION } from '../kube/release';
 import { formatTimestamp } from '../kube/time';
 import type { Node, NodeCondition } from '../kube/types';
 import { getImageDigest } from './imageRegistry';
-import { isRuntimeDown, type KubeletContext, recordKubeletEvent } from './kubeletContext';
+import {
+  getNodeName,
+  isRuntimeDown,
+  type KubeletContext,
+  recordKubeletEvent,
+} from './kubeletContext';
 import { handleLeaseResponse, renewLease } from './nodeLease';
 import type { KubeletState, NodeStatusState } from './types';
 import { copyKubelet, copyNodeState } from './updates';
@@ -53,7 +58,7 @@ export function startNode(ctx: KubeletContext): void {
 
 /** Events about a node use its name as the UID. */
 export function getNodeReference({ state }: KubeletContext) {
-  const { name } = state.spec;
+  const name = getNodeName(state);
   return { kind: 'Node', name, uid: name };
 }
 
@@ -110,15 +115,20 @@ const ADMIN_CREDENTIALS = {
   certificate: { commonName: 'kubernetes-super-admin', organizations: ['system:masters'] },
 };
 
+/** `--cloud-provider=external`. A managed cluster's kubelets have it if there is a cloud. */
+function hasCloudProvider({ os, isInCloud }: KubeletState): boolean {
+  return os?.kubelet?.hasCloudProvider ?? isInCloud === true;
+}
+
 function registerNode(ctx: KubeletContext): void {
   const { spec, isInCloud, os } = ctx.state;
-  const { name } = spec;
+  const name = getNodeName(ctx.state);
   // kubeadm and the administrator mark a Node once. A later one has only what the kubelet gives it.
   const marks = os?.wasMarked ? { labels: {}, taints: [] } : spec;
   const taints = [
     ...marks.taints,
     ...(os?.kubelet?.taints ?? []),
-    ...(isInCloud ? [UNINITIALIZED_TAINT] : []),
+    ...(hasCloudProvider(ctx.state) ? [UNINITIALIZED_TAINT] : []),
   ];
   const cloudOwnedLabels: readonly string[] = isInCloud
     ? Object.values(PROVIDER_NODE_LABELS).flat()
@@ -142,7 +152,10 @@ function registerNode(ctx: KubeletContext): void {
       },
       annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
     },
-    spec: taints.length === 0 ? {} : { taints },
+    spec: {
+      ...(taints.length > 0 && { taints }),
+      ...(os?.kubelet?.providerId && { providerID: os.kubelet.providerId }),
+    },
     status: buildNodeStatus(ctx, null),
   };
   // A kubelet may not give itself a role label, so such a Node is created with the credentials of
@@ -209,7 +222,7 @@ function recordInitialEvents(ctx: KubeletContext): void {
 }
 
 function recordStatusEvent(ctx: KubeletContext, reason: string): void {
-  const message = `Node ${ctx.state.spec.name} status is now: ${reason}`;
+  const message = `Node ${getNodeName(ctx.state)} status is now: ${reason}`;
   recordKubeletEvent(ctx, getNodeReference(ctx), 'Normal', reason, message);
 }
 
@@ -247,10 +260,10 @@ function buildNodeStatus({ state, now }: KubeletContext, before: Node | null): N
     capacity: spec.capacity,
     allocatable: spec.capacity,
     conditions: [...others, ...kubeletConditions],
-    ...(!state.isInCloud && {
+    ...(!hasCloudProvider(state) && {
       addresses: [
         { type: 'InternalIP', address },
-        { type: 'Hostname', address: spec.name },
+        { type: 'Hostname', address: getNodeName(state) },
       ],
     }),
     daemonEndpoints: { kubeletEndpoint: { Port: 10_250 } },
@@ -281,7 +294,7 @@ function generateUuid(stream: string, n: number): string {
 }
 
 function getCachedNode(state: KubeletState): Node | null {
-  return getCached<Node>(state, 'nodes', state.spec.name);
+  return getCached<Node>(state, 'nodes', getNodeName(state));
 }
 
 /** Schedules the next status write, after the Node or its desired status has changed. */
@@ -347,7 +360,7 @@ function patchNodeStatus(ctx: KubeletContext): void {
   const { bootID = '' } = node.status?.nodeInfo ?? {};
   const { bootID: currentBootId = '' } = status.nodeInfo ?? {};
   if (bootID !== '' && bootID !== currentBootId) {
-    const message = `Node ${state.spec.name} has been rebooted, boot id: ${currentBootId}`;
+    const message = `Node ${getNodeName(state)} has been rebooted, boot id: ${currentBootId}`;
     recordKubeletEvent(ctx, getNodeReference(ctx), 'Warning', 'Rebooted', message);
   }
   for (const { type, status: conditionStatus, reason = '' } of status.conditions ?? [])
@@ -365,7 +378,7 @@ function patchNodeStatus(ctx: KubeletContext): void {
     reportedAt: now,
     reportDelay: hasChanged ? Math.round(jitter * STATUS_REPORT_PERIOD_MICROS) : 0,
   });
-  const path = buildApiPath(NODES, { name: state.spec.name, sub: 'status' });
+  const path = buildApiPath(NODES, { name: getNodeName(state), sub: 'status' });
   const headers = { 'content-type': 'application/strategic-merge-patch+json' };
   const removedFields = {
     ...(node.status?.images && !status.images && { images: null }),

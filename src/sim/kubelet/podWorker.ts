@@ -247,13 +247,19 @@ export function handleContainerChange(ctx: KubeletContext, uid: string, hasNewEn
 function finishSandboxCreation(ctx: KubeletContext, pod: Pod): boolean {
   const range = ctx.state.os && pod.spec.hostNetwork ? null : getPodCidr(ctx.state);
   if (range === null && !pod.spec.hostNetwork) return false;
-  const host = withSandbox(ctx.state.machine, pod, range ?? ctx.state.address, ctx.now);
+  const pluginError = range !== null && ctx.state.os?.pluginError;
+  const host = pluginError
+    ? null
+    : withSandbox(ctx.state.machine, pod, range ?? ctx.state.address, ctx.now);
   if (host !== null) {
     setHostState(ctx, host);
     createPodContents(ctx, pod);
   } else if (range !== null) {
     const id = pod.metadata.uid.replaceAll('-', '').repeat(2);
-    const message = `Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "${id}": plugin type="ptp" failed (add): failed to allocate for range 0: no IP addresses available in range set: ${formatIpv4(range.first + 1)}-${formatIpv4(range.first + range.size - 2)}`;
+    const error =
+      pluginError ||
+      `plugin type="ptp" failed (add): failed to allocate for range 0: no IP addresses available in range set: ${formatIpv4(range.first + 1)}-${formatIpv4(range.first + range.size - 2)}`;
+    const message = `Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "${id}": ${error}`;
     recordKubeletEvent(ctx, pod, 'Warning', 'FailedCreatePodSandBox', message);
   }
   return host !== null;

@@ -244,6 +244,8 @@ export interface KubeletState extends ProcessState {
   readonly resizingClaims?: readonly string[];
   /** --cloud-provider=external: the cloud controller sets the node's zone and addresses. */
   readonly isInCloud?: true;
+  /** What has arrived on streams whose caller is not yet authorized. */
+  readonly heldMessages?: readonly { readonly type: string; readonly id: string }[];
   /** Nodes that have a host. Only these can be reached. */
   readonly reachableNodes: readonly string[];
   readonly connection: ApiConnection;

@@ -21,6 +21,7 @@ export const copyKubelet = defineUpdate<KubeletState>((state) => ({
   os: state.os,
   staticPod: state.staticPod,
   streams: state.streams,
+  heldMessages: state.heldMessages,
   spec: state.spec,
   release: state.release,
   address: state.address,

@@ -1,15 +1,13 @@
 /** What a connection to a port of a machine gets, whether a probe, a pod or the terminal opens it. */
 
 import { createFailureStatus } from '../apiserver/server/status';
-import type { ApiServerState } from '../apiserver/types';
 import { checkTls } from '../etcd/program/listener';
 import type { MemberState } from '../etcd/types';
 import type { EntityId } from '../kernel/types';
-import type { KubeletRequest, KubeletResponse } from '../kube/podStreams';
 import type { ProcessState } from '../kube/processLifecycle';
 import { rejectCertificate } from '../kube-proxy/apiCalls';
 import type { ConnectionRequest, PodRequest, PodResponse } from '../kube-proxy/types';
-import { loadKeyPair, parseCertificates, verifyCertificate } from '../kubeadm/pki/certificates';
+import { loadKeyPair, parseCertificates } from '../kubeadm/pki/certificates';
 import { listReceivers } from '../kubelet/podNetwork';
 import type { KubeletState } from '../kubelet/types';
 import { getBaseName } from '../shell/files';
@@ -98,7 +96,10 @@ function askKubelet(
   if (port === healthPort) return [/^\/healthz\b/.test(path) ? 200 : 404];
   if (isTls && anonymousStatus === 401) return [401, 'Unauthorized'];
   if (isTls && anonymousStatus === 403)
-    return [403, 'Forbidden (user=system:anonymous, verb=get, resource=nodes, subresource=proxy)'];
+    return [
+      403,
+      'Forbidden (user=system:anonymous, verb=get, resource=nodes, subresource(s)=[proxy])',
+    ];
   if (!/^\/pods\/?$/.test(path)) return [path === '/' ? 404 : 200];
   const items = [...workers.values()].map(({ pod: { metadata, spec }, status }) => ({
     metadata,
@@ -208,26 +209,4 @@ export function acceptConnection(ctx: MachineContext, body: PodRequest): void {
     : { kind: 'refused' };
   const response: PodResponse = { ...call, type: 'PodResponse', reply };
   if (reply.kind !== 'timeout') ctx.effects.push({ kind: 'send', to: event.from, body: response });
-}
-
-/** The kubelet serves logs and exec only to an API server that it has authenticated. */
-export function authenticateServer(ctx: MachineContext, request: KubeletRequest): void {
-  const { state, entities, event, now } = ctx;
-  const { clientAuthority = '', anonymousStatus } = getSystem(ctx).kubelet ?? {};
-  const certificate = (entities.get(event.from)?.state as ApiServerState | undefined)?.hosting
-    ?.kubeletCertificate;
-  const isAdmitted =
-    certificate && clientAuthority !== ''
-      ? verifyCertificate(certificate, parseCertificates(clientAuthority), {
-          now: state.epoch + now,
-          usage: 'clientAuth',
-        }) === null
-      : anonymousStatus === 200;
-  if (isAdmitted || state.status !== 'running') {
-    passToKubelet(ctx, request);
-    return;
-  }
-  const result = { kind: 'rejected', code: 401, message: 'Unauthorized' } as const;
-  const body: KubeletResponse = { type: 'KubeletResponse', id: request.id, result };
-  ctx.effects.push({ kind: 'send', to: event.from, body });
 }

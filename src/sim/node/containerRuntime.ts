@@ -1,5 +1,6 @@
 /** containerd as a process, which systemd or a shell starts. Containers outlive it. */
 
+import { hasCorrection } from '../kernel/corrections';
 import { formatMicroTime } from '../kube/time';
 import { isRuntimeDown } from '../kubelet/kubeletContext';
 import { scheduleNodeStatusUpdate } from '../kubelet/nodeStatus';
@@ -11,6 +12,7 @@ import {
   type MachineContext,
   printDaemonLines,
   reportIgnored,
+  updateSystem,
 } from './context';
 import { listSettings } from './kernelFiles';
 import {
@@ -32,10 +34,19 @@ export function answerContainerd(ctx: MachineContext, args: readonly string[]): 
   return (own || DEFAULT_CONTAINERD_CONFIG).trimEnd().split('\n');
 }
 
+const DISABLED_PLUGINS = /^\s*disabled_plugins\s*=\s*\[([^\]]*)\]/m;
+const CRI_PLUGIN = /["'](io\.containerd\.grpc\.v1\.)?cri["'],?/;
+
+const listOtherSettings = (text: string): string =>
+  listSettings(text.replace(DISABLED_PLUGINS, '')).join();
+
 /** A second process waits for the lock on the first one's database (plugins/metadata/plugin.go). */
 export function startContainerd(ctx: MachineContext, daemon: Daemon): void {
-  const { text } = getHostFiles(ctx.state)[CONTAINERD_CONFIG_PATH] ?? {};
-  const isChanged = listSettings(text).join() !== listSettings(CONTAINERD_CONFIG).join();
+  const { text = '' } = getHostFiles(ctx.state)[CONTAINERD_CONFIG_PATH] ?? {};
+  const disabled = DISABLED_PLUGINS.exec(text)?.[1] ?? '';
+  const isChanged =
+    disabled.replace(CRI_PLUGIN, '').trim() !== '' ||
+    !['', listOtherSettings(CONTAINERD_CONFIG)].includes(listOtherSettings(text));
   reportIgnored(ctx, 'containerd', [
     ...daemon.argv.slice(1).filter((arg) => arg.startsWith('-')),
     ...(isChanged ? [`a change of ${CONTAINERD_CONFIG_PATH}`] : []),
@@ -43,6 +54,9 @@ export function startContainerd(ctx: MachineContext, daemon: Daemon): void {
   const isSecond = getSystem(ctx).daemons.some(
     ({ program, pid, hasEnded }) => program === 'containerd' && pid !== daemon.pid && !hasEnded,
   );
+  const isCriDisabled =
+    CRI_PLUGIN.test(disabled) && hasCorrection(getSystem(ctx), 'kubeletSettings');
+  if (!isSecond) updateSystem(ctx, { isCriDisabled });
   const time = `time="${formatMicroTime(ctx.state.epoch, ctx.now)}"`;
   printDaemonLines(ctx, daemon, [
     `${time} level=info msg="starting containerd" version=v2.1.4`,

@@ -1,9 +1,11 @@
 /** A machine's context for handling one event, and helpers that its modules share. */
 
 import { formatStructured, stampLine } from '../control-plane/klog';
+import { hasCorrection } from '../kernel/corrections';
 import type { Body, Component, Entities } from '../kernel/types';
 import { addNote } from '../kube/processLifecycle';
 import { DNS_ID_PREFIX } from '../kube-proxy/types';
+import type { KubectlState } from '../kubectl/types';
 import { isFirstBoot, type KubeletContext, setHostState } from '../kubelet/kubeletContext';
 import { HOST_STORE } from '../kubelet/runtime/volumeMounts';
 import type { KubeletState } from '../kubelet/types';
@@ -26,6 +28,15 @@ export const getSystem = ({ state }: Pick<KubeletContext, 'state'>) => state.os 
 
 export function updateSystem(ctx: KubeletContext, change: Partial<RunningSystem>): void {
   ctx.state = copyKubelet(ctx.state, { os: { ...getSystem(ctx), ...change } });
+}
+
+/** For what a command causes through the API server. A change of the machine leaves `os.engine`. */
+export function hasLatestLineCorrection(
+  { entities }: Pick<MachineContext, 'entities'>,
+  name: Parameters<typeof hasCorrection>[1],
+): boolean {
+  const terminal = entities.get('kubectl/kubectl')?.state as KubectlState | undefined;
+  return hasCorrection({ engine: terminal?.commands.at(-1)?.engine }, name);
 }
 
 export function passToKubelet<B extends Body>(ctx: MachineContext, body: B): void {

@@ -26,7 +26,7 @@ import {
   writeHostFiles,
 } from './context';
 import { findFreeEntity, findRunner, getTemplateEntity, recordStarter } from './entities';
-import { configureKubelet, getInstalledVersion } from './kubeletConfig';
+import { configureKubelet, getInstalledVersion, PANIC } from './kubeletConfig';
 import { listTakenSockets } from './processTable';
 import type { ProgramOutput } from './program';
 import { PROGRAMS } from './programs';
@@ -150,7 +150,8 @@ function startKubelet(ctx: MachineContext, daemon: Daemon, onStarted?: () => voi
     printKubeletLine(ctx, formatStructured(`E ${place}`, message, { err: error }), daemon);
     endDaemon(ctx, daemon, { code: 1, log: [], error });
   };
-  if (err !== null) fail('run.go:72', 'command failed', err);
+  if (err?.startsWith(PANIC)) endDaemon(ctx, daemon, { code: 2, log: [err], error: err });
+  else if (err !== null) fail('run.go:72', 'command failed', err);
   else if (clash)
     fail(
       'server.go:202',

@@ -7,7 +7,7 @@ import { formatReleaseVersion } from '../kube/release';
 import { createCoreDnsConfig, createProxyConfig } from '../kubeadm/init/addonConfig';
 import { BOOTSTRAP_RIGHTS, createKubeadmObjects } from '../kubeadm/init/clusterObjects';
 import { toKubeadmCluster } from '../kubeadm/init/fromScenario';
-import { createPackageFiles } from '../kubeadm/init/kubeletFiles';
+import { CLOUD_IMAGE_FILES, createPackageFiles } from '../kubeadm/init/kubeletFiles';
 import { createNodeFiles, ROOT_KUBECONFIG } from '../kubeadm/init/nodeFiles';
 import {
   METRICS_SERVER_IMAGE,
@@ -170,11 +170,12 @@ export function installMachine(state: KubeletState, cluster: ClusterSpec): Kubel
   const machine = machines.find(({ name }) => name === state.spec.name) as MachineSpec;
   const { name, role } = machine;
   const installed: FileTree = {
-    ...createSystemFiles(name, machines),
     ...PREPARED_KERNEL_FILES,
+    ...createSystemFiles(name, machines),
     ...createPackageFiles(kube.release),
     ...createProgramFiles(),
     ...INSTALLED_LINKS,
+    ...(kube.cloud && CLOUD_IMAGE_FILES),
     ...getKubeadmFiles(cluster, machine),
     ...(isForPractice && getPracticeFiles(cluster, machine)),
     ...(isEmpty && {

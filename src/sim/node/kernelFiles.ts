@@ -1,10 +1,16 @@
-/** The kernel's modules, parameters and swap, which are files under /proc (proc(5), sysctl.d(5)). */
+/** The kernel's modules, parameters, host name and swap, which are files under /proc (proc(5), sysctl.d(5)). */
 
+import { HOST_NAME_PATH } from '../shell/hostName';
 import type { FileEntry, FileTree } from '../shell/types';
 import type { FileChanges } from './types';
 
 export const IP_FORWARD_PATH = '/proc/sys/net/ipv4/ip_forward';
 export const MODULES_PATH = '/proc/modules';
+export const STATIC_HOST_NAME_PATH = '/etc/hostname';
+const SWAPS_PATH = '/proc/swaps';
+
+/** Assumed for every swap area. */
+export const SWAP_BYTES = 2 * 2 ** 30;
 
 /** The modules that can be loaded, with assumed sizes in bytes. */
 export const MODULE_SIZES: ReadonlyMap<string, number> = new Map(
@@ -56,6 +62,34 @@ export const listSettings = (text = '') =>
 export const listLoadedModules = (files: FileTree) =>
   listSettings(files[MODULES_PATH]?.text).map((line) => line.replace(/ .*/, ''));
 
+export const readHostName = (files: FileTree): string => files[HOST_NAME_PATH]?.text?.trim() ?? '';
+
+const listColumns = (text?: string): string[][] =>
+  listSettings(text).map((line) => line.split(/\s+/));
+
+/** The swap areas that are on. */
+export function listSwaps(files: FileTree): string[] {
+  return listColumns(files[SWAPS_PATH]?.text)
+    .slice(1)
+    .map(([name = '']) => name);
+}
+
+/** Those that a boot or `swapon -a` turns on. An area that /etc/fstab names is taken to exist. */
+export function listFstabSwaps(files: FileTree): string[] {
+  return listColumns(files['/etc/fstab']?.text).flatMap(([name = '', , type, options = '']) =>
+    type === 'swap' && !options.split(',').includes('noauto') ? name : [],
+  );
+}
+
+export function withSwaps(names: readonly string[]): FileTree {
+  const rows = [...new Set(names)].map(
+    (name) => `${name.padEnd(39)} file\t\t${SWAP_BYTES / 1_024}\t\t0\t\t-2\n`,
+  );
+  return {
+    [SWAPS_PATH]: toFile(`Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n${rows.join('')}`),
+  };
+}
+
 /** The files of a kernel that has exactly these modules. */
 export function withModules(files: FileTree, names: readonly string[]): FileChanges {
   const lines = names.map(
@@ -68,14 +102,15 @@ export function withModules(files: FileTree, names: readonly string[]): FileChan
   return { [MODULES_PATH]: toFile(lines.join('')), ...Object.fromEntries(bridge) };
 }
 
-/** What a boot makes of /etc/modules-load.d and /etc/sysctl.d. */
+/** What a boot makes of /etc/hostname, /etc/fstab, /etc/modules-load.d and /etc/sysctl.d. */
 export function bootKernel(files: FileTree): FileChanges {
   const read = (paths: readonly string[]) =>
     paths.flatMap((path) => listSettings(files[path]?.text));
   // containerd's unit loads overlay by itself.
   const wanted = new Set(['overlay', ...read(listConfigFiles(files, '/etc/modules-load.d'))]);
   const changes: Record<string, FileEntry | null> = {
-    '/proc/swaps': toFile('Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n'),
+    [HOST_NAME_PATH]: toFile(`${read([STATIC_HOST_NAME_PATH])[0] ?? 'localhost'}\n`),
+    ...withSwaps(listFstabSwaps(files)),
     ...withModules(
       {},
       [...wanted].filter((name) => MODULE_SIZES.has(name)),

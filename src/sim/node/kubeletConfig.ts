@@ -1,141 +1,173 @@
 /** What the kubelet reads as it starts: flags, its configuration file and its kubeconfig. */
 
-import { decodeFields, type Shape } from '../control-plane/configFile';
 import { connect } from '../control-plane/connect';
 import { parseFeatureGates, validateFeatureGates } from '../control-plane/flags/featureGates';
 import { parseArguments } from '../control-plane/flags/parseArguments';
+import { formatStructured } from '../control-plane/klog';
 import { loadKubeconfig, type ReadFile } from '../control-plane/kubeconfig';
 import { readMountedFile, toAbsolutePath } from '../control-plane/startup';
-import { memoizeByText } from '../kernel/memoize';
+import { hasCorrection } from '../kernel/corrections';
+import { isSameJson } from '../kernel/json';
+import { createRecorder } from '../kube/client/recorder';
 import type { Version } from '../kube/release';
 import { parseVersion } from '../kube/release';
 import { KUBELET_CONFIG } from '../kubeadm/init/kubeletFiles';
-import { isRuntimeDown } from '../kubelet/kubeletContext';
 import { copyKubelet } from '../kubelet/updates';
-import { formatYamlError, readYaml } from '../text/yamlReader';
 import { getHostFiles } from './access';
 import {
+  addNotice,
   getSystem,
   type MachineContext,
+  printKubeletLine,
   reportIgnored,
   updateSystem,
   writeJournal,
 } from './context';
+import { listSwaps, readHostName } from './kernelFiles';
+import {
+  decodeKubeletFile,
+  type Fields,
+  type Flags,
+  type KubeletFile,
+  resolveFields,
+} from './kubeletFields';
 import { readKubeletSettings, type SettingFields } from './kubeletSettings';
-import type { ControlPlaneSpec, Daemon } from './types';
+import { validateKubelet } from './kubeletValidation';
+import { CONTAINERD_SOCKET, checkRuntimeEndpoint } from './runtimeEndpoint';
+import { readServingCertificate } from './servingCertificate';
+import type { ControlPlaneSpec, Daemon, KubeletSettings } from './types';
 
-interface KubeletConfiguration extends SettingFields {
-  readonly apiVersion?: string;
-  readonly kind?: string;
+interface KubeletConfiguration extends SettingFields, Fields {
   readonly staticPodPath?: string;
   readonly containerRuntimeEndpoint?: string;
   readonly maxPods?: number;
-
-  /** The other top-level fields, as JSON. */
-  readonly others: Readonly<Record<string, string>>;
+  readonly tlsCertFile?: string;
+  readonly featureGates?: Readonly<Record<string, boolean>>;
 }
 
-const SHAPE = {
-  $: 'KubeletConfiguration',
-  apiVersion: 'string',
-  kind: 'string',
-  staticPodPath: 'string',
-  containerRuntimeEndpoint: 'string',
-  maxPods: 'int32',
-  clusterDNS: ['string'],
-  clusterDomain: 'string',
-  healthzBindAddress: 'string',
-  healthzPort: 'int32',
-  readOnlyPort: 'int32',
-  registerWithTaints: [{ $: 'Taint', key: 'string', value: 'string', effect: 'string' }],
-  authorization: { $: 'KubeletAuthorization', mode: 'string' },
-  authentication: {
-    $: 'KubeletAuthentication',
-    anonymous: { $: 'KubeletAnonymousAuthentication', enabled: 'bool' },
-    webhook: { $: 'KubeletWebhookAuthentication', enabled: 'bool' },
-    x509: { $: 'KubeletX509Authentication', clientCAFile: 'string' },
-  },
-} satisfies Shape;
 const MODELED_FLAGS = `config kubeconfig bootstrap-kubeconfig pod-manifest-path max-pods
   container-runtime-endpoint client-ca-file anonymous-auth authorization-mode cluster-dns
   cluster-domain healthz-bind-address healthz-port read-only-port node-labels
-  register-with-taints`.split(/\s+/);
-/** Without a file, the kubelet has the lax defaults of its flags (options.go, applyLegacyDefaults). */
-const LEGACY_DEFAULTS: KubeletConfiguration = {
-  authentication: { anonymous: { enabled: true }, webhook: { enabled: false } },
-  authorization: { mode: 'AlwaysAllow' },
-  readOnlyPort: 10_255,
-  others: {},
-};
-const CONTAINERD_SOCKET = '/run/containerd/containerd.sock';
+  register-with-taints hostname-override cloud-provider provider-id fail-swap-on
+  rotate-server-certificates tls-cert-file tls-private-key-file`.split(/\s+/);
+const MODELED_FIELDS = `staticPodPath containerRuntimeEndpoint maxPods clusterDNS clusterDomain
+  healthzBindAddress healthzPort readOnlyPort registerWithTaints authorization.mode
+  authentication.anonymous.enabled authentication.webhook.enabled authentication.x509.clientCAFile
+  providerID failSwapOn serverTLSBootstrap tlsCertFile tlsPrivateKeyFile`.split(/\s+/);
 
-const decodeConfiguration = memoizeByText((text): KubeletConfiguration | Error => {
-  const yaml = readYaml(text);
-  if ('error' in yaml) return new Error(formatYamlError(yaml.error, text));
-  const config = decodeFields<KubeletConfiguration>(yaml.value ?? {}, SHAPE);
-  if (config instanceof Error) return config;
-  const { apiVersion, kind } = config;
-  if (!kind || !apiVersion)
-    return new Error(
-      `Object '${kind ? 'apiVersion' : 'Kind'}' is missing in '${text.slice(0, 2_000)}'`,
-    );
-  if (kind !== 'KubeletConfiguration' || apiVersion !== 'kubelet.config.k8s.io/v1beta1')
-    return new Error(
-      `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/kubelet/apis/config/scheme/scheme.go:33"`,
-    );
-  const others = Object.entries(yaml.value as object)
-    .filter(([key]) => !Object.hasOwn(SHAPE, key))
-    .map(([key, value]) => [key, JSON.stringify(value)]);
-  return { ...config, others: Object.fromEntries(others) };
-});
+/** Without a file, the kubelet has the lax defaults of its flags (options.go, applyLegacyDefaults). */
+const LEGACY_DEFAULTS: KubeletFile = {
+  fields: {
+    authentication: { anonymous: { enabled: true }, webhook: { enabled: false } },
+    authorization: { mode: 'AlwaysAllow' },
+    readOnlyPort: 10_255,
+  },
+  unknownFields: [],
+};
+/** Built-in cloud providers were removed in this minor release. */
+const EXTERNAL_ONLY_MINOR = 31;
+
+/** An error with this prefix is no line of klog, and ends the process with 2. */
+export const PANIC = 'panic: ';
 
 /** pkg/kubelet/kubeletconfig/configfiles. */
-function loadConfiguration(path: string, readFile: ReadFile): KubeletConfiguration | Error {
+function loadFile(path: string, readFile: ReadFile, isStrict: boolean): KubeletFile | Error {
   const text = readFile(path);
   if (text instanceof Error)
     return new Error(`failed to read kubelet config file "${path}", error: ${text.message}`);
   if (text === '') return new Error(`kubelet config file "${path}" was empty`);
-  const config = decodeConfiguration(text);
-  return config instanceof Error ? new Error(`failed to decode: ${config.message}`) : config;
+  const file = decodeKubeletFile(text);
+  const error = file instanceof Error ? file.message : isStrict && file.typeError;
+  return error ? new Error(`failed to decode: ${error}`) : file;
 }
 
 /** Returns why the kubelet exits (cmd/kubelet/app/server.go), or null once its settings apply. */
-export function configureKubelet(ctx: MachineContext, { argv, cwd, owner }: Daemon): string | null {
-  const readFile: ReadFile = (path) => readMountedFile(getHostFiles(ctx.state), path, cwd);
+export function configureKubelet(ctx: MachineContext, daemon: Daemon): string | null {
+  const { argv, cwd, owner } = daemon;
+  const files = getHostFiles(ctx.state);
+  const readFile: ReadFile = (path) => readMountedFile(files, path, cwd);
+  const isStrict = hasCorrection(getSystem(ctx), 'kubeletSettings');
   const parsed = parseArguments('kubelet', argv.slice(1));
   if (parsed instanceof Error) return `failed to parse kubelet flag: ${parsed.message}`;
   const { flags, operands } = parsed;
   if (operands.length > 0) return `unknown command ${operands[0]}`;
-  const config: KubeletConfiguration | Error = flags.config
-    ? loadConfiguration(flags.config, readFile)
-    : LEGACY_DEFAULTS;
-  if (config instanceof Error)
-    return `failed to load kubelet config file, path: ${flags.config}, error: failed to load Kubelet config file ${flags.config}, error ${config.message}`;
-  const gates = {
-    ...JSON.parse(config.others.featureGates ?? '{}'),
-    ...parseFeatureGates(flags['feature-gates'] ?? ''),
-  };
-  const gateError = validateFeatureGates(gates, getInstalledVersion(ctx).minor);
-  if (gateError !== '')
-    return `failed to set feature gates from initial flags-based config: ${gateError}`;
+  const file = flags.config ? loadFile(flags.config, readFile, isStrict) : LEGACY_DEFAULTS;
+  if (file instanceof Error)
+    return `failed to load kubelet config file, path: ${flags.config}, error: failed to load Kubelet config file ${flags.config}, error ${file.message}`;
+  reportUnknownFields(ctx, daemon, file.unknownFields);
+  const config = file.fields as KubeletConfiguration;
+  const fields = resolveFields(config, flags);
+  const invalid = checkSettings(ctx, flags, fields, isStrict);
+  if (invalid !== null) return invalid;
   const authorityPath =
     flags['client-ca-file'] ?? resolveField(config.authentication?.x509?.clientCAFile, flags, cwd);
   const authority = authorityPath && readFile(authorityPath);
   if (authority instanceof Error)
     return `failed to construct kubelet dependencies: unable to load client CA file ${authorityPath}: ${authority.message}`;
-  const kubelet = readKubeletSettings(flags, config, authority ?? '');
-  if (kubelet instanceof Error) return kubelet.message;
+  const read = readKubeletSettings(flags, config, authority ?? '', readHostName(files));
+  if (read instanceof Error) return read.message;
+  const certificatePath = flags['tls-cert-file'] ?? resolveField(config.tlsCertFile, flags, cwd);
+  const serving = readServingCertificate(readFile, certificatePath, fields.serverTLSBootstrap);
+  const endpoint = flags['container-runtime-endpoint'] ?? config.containerRuntimeEndpoint;
   const error =
     connectKubelet(ctx, flags, readFile) ??
-    checkRuntime(ctx, flags['container-runtime-endpoint'] ?? config.containerRuntimeEndpoint);
+    checkRuntimeEndpoint(ctx.state, endpoint || `unix://${CONTAINERD_SOCKET}`) ??
+    (isStrict ? checkMachine(ctx, flags, fields) : null);
   if (error !== null) return `failed to run Kubelet: ${error}`;
+  const kubelet = isStrict ? { ...read, ...serving } : toOlderSettings(ctx, read);
   updateSystem(ctx, { kubelet });
-  const notice = applySettings(ctx, flags, config, cwd);
+  applySettings(ctx, flags, config, cwd);
+  const notice = reportIgnored(ctx, 'the kubelet', listIgnored(flags, config));
   if (notice !== '' && owner.kind === 'unit') writeJournal(ctx, owner.unit, [notice], 'Orrery');
   return null;
 }
 
-type Flags = Readonly<Record<string, string>>;
+/** For a kubelet that a saved command has started, the scenario decides the name and the cloud. */
+function toOlderSettings({ state }: MachineContext, read: KubeletSettings): KubeletSettings {
+  return { ...read, nodeName: state.spec.name, hasCloudProvider: state.isInCloud === true };
+}
+
+function reportUnknownFields(ctx: MachineContext, daemon: Daemon, paths: readonly string[]): void {
+  if (paths.length === 0) return;
+  const err = `strict decoding error: ${paths.map((path) => `unknown field "${path}"`).join(', ')}`;
+  const message = 'Using lenient decoding as strict decoding failed';
+  printKubeletLine(ctx, formatStructured('I codec.go:102', message, { err }), daemon);
+  addNotice(ctx, `the kubelet ignores ${paths.join(', ')}: its file has no such field in 1.34`);
+}
+
+function checkSettings(
+  ctx: MachineContext,
+  flags: Flags,
+  fields: Fields,
+  isStrict: boolean,
+): string | null {
+  const { minor } = getInstalledVersion(ctx);
+  const fileGates: Fields = Object(fields.featureGates);
+  const flagGates = parseFeatureGates(flags['feature-gates'] ?? '');
+  const flagError = validateFeatureGates({ ...flagGates }, minor);
+  if (flagError !== '')
+    return `failed to set feature gates from initial flags-based config: ${flagError}`;
+  const fileError = validateFeatureGates(fileGates, minor);
+  if (fileError !== '')
+    return `${PANIC}failed to merge global and in-flight KubeletConfiguration while setting defaults, error: ${fileError}`;
+  if (!isStrict) return null;
+  if (/^(0+[a-z]*$|-)/.test(flags['log-flush-frequency'] ?? ''))
+    return `${PANIC}non-positive interval for NewTicker`;
+  return validateKubelet({ fields, flags, gates: { ...fileGates, ...flagGates }, minor });
+}
+
+/** What the kubelet checks once the runtime has answered. */
+function checkMachine(ctx: MachineContext, flags: Flags, fields: Fields): string | null {
+  if (fields.failSwapOn && listSwaps(getHostFiles(ctx.state)).length > 0)
+    return 'running with swap on is not supported, please disable swap or set --fail-swap-on flag to false';
+  return hasBuiltInProvider(flags) && getInstalledVersion(ctx).minor >= EXTERNAL_ONLY_MINOR
+    ? `failed to create kubelet: cloud provider "${flags['cloud-provider']}" was specified, but built-in cloud providers are disabled. Please set --cloud-provider=external and migrate to an external cloud provider`
+    : null;
+}
+
+function hasBuiltInProvider(flags: Flags): boolean {
+  return !/^(external)?$/.test(flags['cloud-provider'] ?? '');
+}
 
 /** A relative path in the configuration file starts at that file's folder. */
 function resolveField(path: string | undefined, flags: Flags, cwd: string): string | undefined {
@@ -160,42 +192,49 @@ function connectKubelet(ctx: MachineContext, flags: Flags, readFile: ReadFile): 
   return null;
 }
 
-function checkRuntime(ctx: MachineContext, configured: string | undefined): string | null {
-  const endpoint = configured || `unix://${CONTAINERD_SOCKET}`;
-  const socket = endpoint.replace('unix://', '');
-  const isListening =
-    socket.replace(/^\/var/, '') === CONTAINERD_SOCKET && !isRuntimeDown(ctx.state);
-  return isListening
-    ? null
-    : `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${socket}: connect: no such file or directory"`;
-}
-
 export function getInstalledVersion(ctx: MachineContext): Version {
   return parseVersion(getSystem(ctx).packages.kubelet?.version ?? '') ?? ctx.state.release;
 }
 
-/** Returns the notice about settings without effect, or ''. */
 function applySettings(
   ctx: MachineContext,
   flags: Flags,
   config: KubeletConfiguration,
   cwd: string,
-): string {
-  const { spec, release } = ctx.state;
+): void {
+  const { spec, release, recorder } = ctx.state;
   const maxPods = Number(flags['max-pods'] ?? config.maxPods);
   const { capacity } = ctx.cluster.kube?.kubelets.find(({ name }) => name === spec.name) ?? spec;
   const version = getInstalledVersion(ctx);
   const isSameRelease = version.minor === release.minor && version.patch === release.patch;
+  const host = getSystem(ctx).kubelet?.nodeName ?? spec.name;
   ctx.state = copyKubelet(ctx.state, {
     spec: { ...spec, capacity: maxPods > 0 ? { ...capacity, pods: `${maxPods}` } : capacity },
     release: isSameRelease ? release : { ...release, ...version },
+    recorder: createRecorder({ ...recorder.source, host }),
   });
   const folder = flags['pod-manifest-path'] ?? resolveField(config.staticPodPath, flags, cwd) ?? '';
   updateSystem(ctx, { staticPodPath: folder && toAbsolutePath(folder, cwd) });
-  const { others: defaults } = decodeConfiguration(KUBELET_CONFIG) as KubeletConfiguration;
-  const ignored = [
-    ...Object.keys(flags).flatMap((flag) => (MODELED_FLAGS.includes(flag) ? [] : `--${flag}`)),
-    ...Object.keys(config.others).filter((field) => config.others[field] !== defaults[field]),
+}
+
+/** The paths of the fields that differ. Only the server's settings are named below the top. */
+function listChangedFields(fields: Fields, usual: Fields, prefix = ''): string[] {
+  return Object.entries(fields).flatMap(([key, value]) => {
+    const path = prefix + key;
+    if (isSameJson(value, usual[key])) return [];
+    return path.startsWith('auth') && typeof value === 'object'
+      ? listChangedFields(Object(value), Object(usual[key]), `${path}.`)
+      : path;
+  });
+}
+
+/** The settings without effect, apart from those that kubeadm writes. */
+function listIgnored(flags: Flags, config: Fields): string[] {
+  const { fields: usual } = decodeKubeletFile(KUBELET_CONFIG) as KubeletFile;
+  const isModeled = (flag: string) =>
+    MODELED_FLAGS.includes(flag) && !(flag === 'cloud-provider' && hasBuiltInProvider(flags));
+  return [
+    ...Object.keys(flags).flatMap((flag) => (isModeled(flag) ? [] : `--${flag}`)),
+    ...listChangedFields(config, usual).filter((path) => !MODELED_FIELDS.includes(path)),
   ];
-  return reportIgnored(ctx, 'the kubelet', ignored);
 }

@@ -3,9 +3,9 @@
 import { formatEventFailure, formatStructured } from '../control-plane/klog';
 import type { Effect } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
-import { isFirstBoot } from '../kubelet/kubeletContext';
+import { getNodeName, isFirstBoot } from '../kubelet/kubeletContext';
 import type { KubeletState } from '../kubelet/types';
-import { logKubelet, type MachineContext, printKubeletLine } from './context';
+import { addNotice, logKubelet, type MachineContext, printKubeletLine } from './context';
 
 /** The place and the message for a failed request, by its purpose. */
 const REQUEST_FAILURES: Readonly<Record<string, readonly [head: string, message: string]>> = {
@@ -70,12 +70,8 @@ export function logSyncErrors(ctx: MachineContext, before: KubeletState): void {
 
 /** A kubelet registers only as it starts, so without its Node every heartbeat fails. */
 export function logMissingNode(ctx: MachineContext): void {
-  const {
-    status,
-    node,
-    connection,
-    spec: { name },
-  } = ctx.state;
+  const { status, node, connection } = ctx.state;
+  const name = getNodeName(ctx.state);
   const nodes = connection.informers.get('nodes');
   if (status === 'running' && node.isRegistered && nodes?.hasSynced && !nodes.objects.has(name))
     logKubelet(ctx, 'kubelet_node_status.go:486', 'Error updating node status, will retry', {
@@ -86,7 +82,13 @@ export function logMissingNode(ctx: MachineContext): void {
 export function logRegistration(ctx: MachineContext): void {
   const { spec, machine } = ctx.state;
   if (isFirstBoot(ctx)) return;
-  logKubelet(ctx, 'kubelet_node_status.go:78', 'Successfully registered node', { node: spec.name });
+  const node = getNodeName(ctx.state);
+  logKubelet(ctx, 'kubelet_node_status.go:78', 'Successfully registered node', { node });
+  if (node !== spec.name)
+    addNotice(
+      ctx,
+      `the Node ${node} runs pods on ${spec.name}, but volumes, metrics, Services and the pictures are simulated only for a Node with its machine's name`,
+    );
   if (machine.needsNetworkAgent)
     logKubelet(ctx, 'kubelet.go:3011', 'Container runtime network not ready', {
       err: 'NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized',

@@ -1,7 +1,6 @@
-/** The kubelet's ports, DNS settings and marks. A flag overrides the field of the same meaning. */
+/** The kubelet's name, ports, DNS settings and marks. A flag overrides the field of the same meaning. */
 
 import { isIPv4, parseBool } from '../apiserver/flags';
-import { canKubeletSetLabel } from '../kube/labelSelectors';
 import type { Taint } from '../kube/types';
 import { ANY_ADDRESS, LOOPBACK } from './sockets';
 import type { KubeletSettings } from './types';
@@ -17,6 +16,7 @@ export interface SettingFields {
   readonly clusterDomain?: string;
   readonly healthzBindAddress?: string;
   readonly healthzPort?: number;
+  readonly providerID?: string;
   readonly readOnlyPort?: number;
   readonly registerWithTaints?: KubeletSettings['taints'];
 }
@@ -25,17 +25,13 @@ export function readKubeletSettings(
   flags: Readonly<Record<string, string>>,
   file: SettingFields,
   clientAuthority: string,
+  hostName: string,
 ): KubeletSettings | Error {
   const readList = (flag: string) => flags[flag]?.split(',').filter(Boolean);
-  const labels = Object.fromEntries(
-    (readList('node-labels') ?? []).map((pair) => `${pair}=`.split('=', 2)),
-  );
-  const reserved = Object.keys(labels).filter((key) => !canKubeletSetLabel(key));
-  if (reserved.length > 0)
-    return new Error(
-      `failed to validate kubelet flags: unknown 'kubernetes.io' or 'k8s.io' labels specified with --node-labels: [${reserved.sort().join(' ')}]`,
-    );
-  const mode = flags['authorization-mode'] ?? file.authorization?.mode ?? 'Webhook';
+  const nodeName = (flags['hostname-override'] || hostName).trim().toLowerCase();
+  if (nodeName === '') return new Error('failed to run Kubelet: empty hostname is invalid');
+  const mode = flags['authorization-mode'] ?? (file.authorization?.mode || 'Webhook');
+  if (mode === '') return new Error('failed to run Kubelet: no authorization mode specified');
   if (mode !== 'Webhook' && mode !== 'AlwaysAllow')
     return new Error(`failed to run Kubelet: unknown authorization mode ${mode}`);
   const isAnonymous =
@@ -59,6 +55,10 @@ export function readKubeletSettings(
     { address: ANY_ADDRESS, port: Number(flags['read-only-port'] ?? file.readOnlyPort ?? 0) },
   ];
   return {
+    nodeName,
+    hasCloudProvider: flags['cloud-provider'] === 'external',
+    providerId: flags['provider-id'] ?? file.providerID ?? '',
+    asksAuthorizer: mode === 'Webhook',
     isStandalone,
     sockets: sockets.filter(({ port }) => port > 0),
     healthPort,
@@ -68,12 +68,16 @@ export function readKubeletSettings(
       servers: (readList('cluster-dns') ?? file.clusterDNS ?? []).filter(isIPv4),
       domain: flags['cluster-domain'] ?? file.clusterDomain ?? '',
     },
-    labels,
+    labels: readNodeLabels(flags),
     taints: readList('register-with-taints')?.map(toTaint) ?? file.registerWithTaints ?? [],
   };
 }
 
-/** The API server checks the effect. */
+export function readNodeLabels(flags: Readonly<Record<string, string>>): Record<string, string> {
+  const pairs = flags['node-labels']?.split(',').filter(Boolean) ?? [];
+  return Object.fromEntries(pairs.map((pair) => `${pair}=`.split('=', 2)));
+}
+
 function toTaint(text: string): Taint {
   const [, key, value, effect] = /^([^=:]*)=?(.*):(.*)$/s.exec(text) ?? [];
   return { key, ...(value && { value }), effect } as Taint;

@@ -9,6 +9,7 @@ import type { KubeletState } from '../kubelet/types';
 import { copyKubelet } from '../kubelet/updates';
 import type { ClusterSpec } from '../settings/spec';
 import { getHostFiles } from './access';
+import { answerScraperProbe, followAddonStarts, isScrapeRefused } from './addonStarts';
 import { applyChange, powerOff, powerOn } from './changes';
 import {
   answerProbe,
@@ -18,7 +19,7 @@ import {
   renewProbes,
   scheduleFaultLog,
 } from './componentRuns';
-import { acceptConnection, authenticateServer } from './connections';
+import { acceptConnection } from './connections';
 import { forgetContainerTimers, superviseContainers } from './containers';
 import {
   addNotice,
@@ -32,10 +33,12 @@ import {
 import { applyDaemonOutput, followDaemons, signalDaemon } from './daemons';
 import { findRunner } from './entities';
 import { editFile } from './fileEdits';
+import { admitKubeletRequest } from './kubeletAuth';
 import { logMissingNode, logNote, logRegistration, logSyncErrors } from './kubeletLog';
 import { replaceDeletedMirror, syncMirrorPods } from './mirrorPods';
 import { followNetworkConfig } from './networkConfig';
 import type { ProgramOutputBody } from './program';
+import { followServingRequest } from './servingCertificate';
 import { handleWatchEvents, listFolder, syncStaticPods, watchFolder } from './staticPods';
 import type { FileEdit, MachineChangeBody } from './types';
 import { controlUnit, listUnits, restartUnit, scheduleRestart, superviseUnits } from './units';
@@ -95,12 +98,16 @@ const HANDLERS: Readonly<Record<string, (ctx: MachineContext, body: never) => vo
     logMissingNode(ctx);
   },
   PodRequest: acceptConnection,
-  KubeletRequest: authenticateServer,
+  KubeletRequest: admitKubeletRequest,
+  Scrape(ctx) {
+    if (!isScrapeRefused(ctx)) passToKubelet(ctx, ctx.event.body);
+  },
   REFRESH_VOLUMES(ctx, body: RefreshVolumesBody) {
     passToKubelet(ctx, body);
     reloadPrograms(ctx, body.uid);
   },
-  PROBE: (ctx, body: ProbeTimerBody) => passToKubelet(ctx, answerProbe(ctx, body)),
+  PROBE: (ctx, body: ProbeTimerBody) =>
+    passToKubelet(ctx, answerScraperProbe(ctx, answerProbe(ctx, body))),
   PROGRAM_OUTPUT(ctx, output: ProgramOutputBody) {
     const runner = findRunner(ctx, ctx.event.from);
     if (runner && 'pid' in runner) return applyDaemonOutput(ctx, runner, output);
@@ -138,11 +145,13 @@ export function withMachine(
 function followChanges(ctx: MachineContext, before: KubeletState): void {
   if (ctx.state.os !== before.os) superviseUnits(ctx);
   followNetworkConfig(ctx, before);
+  if (ctx.state.machine.pods !== before.machine.pods) followAddonStarts(ctx, before);
   const getPodCache = ({ connection }: KubeletState) => connection.informers.get('pods');
   if (ctx.state.status === 'running') {
     if (ctx.state.node.isRegistered && !before.node.isRegistered) logRegistration(ctx);
     if (ctx.state.node.isRegistered && !getSystem(ctx).wasMarked)
       updateSystem(ctx, { wasMarked: true });
+    followServingRequest(ctx);
     // A kube-proxy that has not begun to watch would miss the outage.
     if (
       getPodCache(ctx.state)?.failures === 1 &&

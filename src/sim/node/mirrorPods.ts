@@ -6,7 +6,7 @@ import { getCached, listCached } from '../kube/client/informer';
 import { isConditionTrue } from '../kube/conditions';
 import { isMirrorPod } from '../kube/pods';
 import type { Node, Pod } from '../kube/types';
-import { updatePodWorker } from '../kubelet/kubeletContext';
+import { getNodeName, updatePodWorker } from '../kubelet/kubeletContext';
 import {
   buildMirrorCreation,
   buildMirrorDeletion,
@@ -39,7 +39,7 @@ export function syncMirrorPods(ctx: MachineContext, before: KubeletState): void 
     updatePodWorker(ctx, uid, { version: worker.version + 1 });
     enqueueStatus(ctx, uid);
   }
-  const node = getCached<Node>(state, 'nodes', state.spec.name);
+  const node = getCached<Node>(state, 'nodes', getNodeName(state));
   for (const { pod, isGone } of state.workers.values())
     if (node && !isGone && isStaticPod(pod) && !getCached(state, 'pods', getObjectKey(pod)))
       requests.set(pod.metadata.uid, buildMirrorCreation(pod, node));
@@ -55,7 +55,7 @@ export function syncMirrorPods(ctx: MachineContext, before: KubeletState): void 
 /** Replaces a deleted mirror that a stale watch still shows, as after a restore of etcd. */
 export function replaceDeletedMirror(ctx: MachineContext, { uid }: { readonly uid: string }): void {
   const { state } = ctx;
-  const node = state.status === 'running' && getCached<Node>(state, 'nodes', state.spec.name);
+  const node = state.status === 'running' && getCached<Node>(state, 'nodes', getNodeName(state));
   for (const [key, { pod }] of Object.entries(getSystem(ctx).staticPods))
     if (node && getCached(state, 'pods', key)?.metadata.uid === uid)
       sendRequest(ctx, buildMirrorCreation(pod, node), { type: 'MIRROR' });

@@ -10,6 +10,7 @@ import { setProcessTimer } from '../kube/processLifecycle';
 import { formatMicroTime } from '../kube/time';
 import type { Pod } from '../kube/types';
 import { admitPod, markPodRemoved } from '../kubelet/kubelet';
+import { getNodeName } from '../kubelet/kubeletContext';
 import { isStaticPod } from '../kubelet/mirrorPod';
 import { createPodWorker } from '../kubelet/podWorker';
 import { isDirectory } from '../kubelet/runtime/fileSystem';
@@ -72,7 +73,7 @@ function readListing(node: string, texts: RunningSystem['seenManifests']) {
 
 export function listFolder(ctx: MachineContext): void {
   const texts = readFolder(ctx);
-  const { pods, errors } = readListing(ctx.state.spec.name, texts);
+  const { pods, errors } = readListing(getNodeName(ctx.state), texts);
   const { staticPodPath: path } = getSystem(ctx);
   if (path !== '' && !(path in texts) && !isDirectory(getHostFiles(ctx.state), path))
     logKubelet(ctx, 'file.go:104', 'Unable to read config path', {
@@ -95,7 +96,7 @@ function setStaticPods(
   staticPods: StaticPods,
   seenManifests: RunningSystem['seenManifests'],
 ): void {
-  const { name, staticPods: before } = getSystem(ctx);
+  const { staticPods: before } = getSystem(ctx);
   for (const key of listChangedKeys(before, staticPods)) {
     const { file, pod } = (staticPods[key] ?? before[key]) as StaticPodSource;
     const change = key in staticPods ? (key in before ? 'changed' : 'added') : 'removed';
@@ -103,7 +104,7 @@ function setStaticPods(
   }
   updateSystem(ctx, { staticPods, seenManifests });
   syncStaticPods(ctx);
-  const { pods, errors } = readListing(name, seenManifests);
+  const { pods, errors } = readListing(getNodeName(ctx.state), seenManifests);
   if (errors.length + listChangedKeys(staticPods, pods).length === 0) return;
   const delay = LISTING_PERIOD_MICROS - ((ctx.now - ctx.state.startedAt) % LISTING_PERIOD_MICROS);
   setProcessTimer(ctx, 'manifestListing', delay, { type: 'MANIFEST_LISTING' });
@@ -136,7 +137,7 @@ function noteManifest(
 
 /** A kubelet that starts takes over the static pods that still run, and stops those without a file. */
 export function adoptStaticPods(ctx: MachineContext): void {
-  const { pods } = readListing(ctx.state.spec.name, readFolder(ctx));
+  const { pods } = readListing(getNodeName(ctx.state), readFolder(ctx));
   for (const { uid, contents } of ctx.state.machine.pods.values()) {
     const pod = contents?.snapshot.pod;
     if (!pod || !isStaticPod(pod) || pods[getObjectKey(pod)]?.pod.metadata.uid === uid) continue;

@@ -1,5 +1,6 @@
 /** What Debian and containerd put on every machine. */
 
+import { HOST_NAME_PATH } from '../shell/hostName';
 import type { FileTree } from '../shell/types';
 
 export const DEBIAN = {
@@ -75,6 +76,7 @@ export function createSystemFiles(
     ...COMMON_FILES,
     ...toFiles({
       '/etc/hostname': `${name}\n`,
+      [HOST_NAME_PATH]: `${name}\n`,
       '/etc/hosts': hosts.map((host) => `${host.address}\t${host.name}\n`).join(''),
       [CONTAINERD_CONFIG_PATH]: CONTAINERD_CONFIG,
       '/usr/lib/systemd/system/containerd.service': CONTAINERD_UNIT,

@@ -2,6 +2,7 @@
 
 import type { EntityId, Micros } from '../kernel/types';
 import type { Pod, Taint } from '../kube/types';
+import type { Certificate } from '../kubeadm/pki/certificates';
 import type { FileEntry, FileTree, OutputLine, OutputTarget, Signal } from '../shell/types';
 
 export type ComponentName =
@@ -185,6 +186,16 @@ export interface WatchedContainer extends NotedContainer {
 
 /** What the kubelet read at its latest start. */
 export interface KubeletSettings {
+  /** The host name, or what overrides it. */
+  readonly nodeName: string;
+  /** It has `--cloud-provider=external`. */
+  readonly hasCloudProvider: boolean;
+  readonly providerId: string;
+  /** Its authorization mode is Webhook. */
+  readonly asksAuthorizer: boolean;
+  readonly servingCertificate?: Certificate;
+  /** Its server accepts no connection until its request for a certificate is approved. */
+  readonly awaitsCertificate?: boolean;
   /** It has no kubeconfig, and runs only static pods. */
   readonly isStandalone: boolean;
   readonly sockets: readonly Socket[];
@@ -203,6 +214,12 @@ export interface RunningSystem extends OperatingSystem {
   /** The `engine` of the terminal's latest change, by which the machine goes on behaving. */
   readonly engine?: number | undefined;
   readonly kubelet?: KubeletSettings;
+  /** containerd has started without the API that Kubernetes uses. */
+  readonly isCriDisabled?: boolean;
+  /** Why the network plugin, although it is configured, sets up no pod. */
+  readonly pluginError?: string;
+  /** The containers of metrics-server that check the kubelets' certificates. */
+  readonly verifyingScrapers?: readonly { readonly uid: string; readonly name: string }[];
   /** It began without a cluster, so its pod network depends on the files in /etc/cni/net.d. */
   readonly wasEmpty?: true;
   /** Its Node has been given the labels and taints of kubeadm and the scenario, which happens once. */

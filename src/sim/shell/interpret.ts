@@ -17,6 +17,7 @@ import {
   type Scope,
 } from './expand';
 import { expandGlob, FileError, NOT_FOUND, readFile, resolvePath } from './files';
+import { HOST_NAME_PATH } from './hostName';
 import {
   checkLength,
   getLimits,
@@ -114,7 +115,7 @@ function getParameter(run: Run, task: Task, name: string): string | undefined {
   const value = getOwn(task.variables, name);
   if (value !== undefined || task.dialect === 'dash') return value;
   const { machine } = run;
-  if (name === 'HOSTNAME') return machine.hostname;
+  if (name === 'HOSTNAME') return machine.files[HOST_NAME_PATH]?.text?.trim() ?? machine.hostname;
   if (name === 'RANDOM') return `${drawRandom(run)}`;
   if (task.dialect !== 'bash') return undefined;
   if (name === 'SECONDS') return `${Math.floor((machine.now - machine.startedAt) / 1e6)}`;

@@ -80,6 +80,7 @@ function addLine(ctx: KubectlContext, typed: TypedLine, node: Node): Line {
     ...{ number, line, since: ctx.now, endedAt: null, output: [], failed: false, said: [] },
     ...{ order: { verb: 'shell' }, task: 0, responses: [], printed: [], errors: [] },
     location: getLocation(session),
+    ...(engine !== undefined && { engine }),
   };
   ctx.state = { ...ctx.state, commands: [...ctx.state.commands, command] };
   addNote(ctx, 'typed', { number, command: line });

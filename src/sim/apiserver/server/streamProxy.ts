@@ -39,6 +39,9 @@ function onKubeletResponse(
     case 'refused':
       failDial(ctx, stream, `dial tcp ${stream.address}: connect: connection refused`);
       return;
+    case 'noCertificate':
+      failDial(ctx, stream, 'remote error: tls: internal error');
+      return;
     case 'text':
       replyAndClose(ctx, stream, { code: 200, body: result.text });
       return;
@@ -59,12 +62,17 @@ function onKubeletResponse(
   }
 }
 
-/** registry/generic/rest/response_checker.go keeps the kubelet's text only for a 400. */
+/** registry/generic/rest/response_checker.go drops the kubelet's text for a 401 and a 404. */
 function toRejectionReply({ inFlight }: ProxiedStream, code: number, message: string): Reply {
   if (code === 401) {
     const text = `the server has asked for the client to provide credentials ( pods/log ${inFlight.info.name})`;
     return toErrorReply(createFailureStatus(401, 'Unauthorized', text));
   }
+  if (code === 403) {
+    const text = `${message} ( pods/log ${inFlight.info.name})`;
+    return toErrorReply(createFailureStatus(403, 'Forbidden', text));
+  }
+  if (code === 500) return toErrorReply(internalErrorStatus(message));
   const notFound = `the server could not find the requested resource ( pods/log ${inFlight.info.name})`;
   return toErrorReply(
     code === 400

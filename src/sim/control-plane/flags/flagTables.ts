@@ -191,9 +191,9 @@ const KUBELET: FlagGroup = {
     image-gc-high-threshold image-gc-low-threshold kube-api-burst kube-api-qps max-pods
     maximum-dead-containers maximum-dead-containers-per-container node-status-max-images
     oom-score-adj pods-per-core port read-only-port registry-burst registry-qps`,
-  list: `cpu-manager-policy-options eviction-hard eviction-minimum-reclaim eviction-soft
-    eviction-soft-grace-period kube-reserved manifest-url-header node-labels qos-reserved
-    system-reserved topology-manager-policy-options`,
+  list: 'manifest-url-header node-labels',
+  pairs: `cpu-manager-policy-options eviction-minimum-reclaim eviction-soft-grace-period
+    kube-reserved qos-reserved system-reserved topology-manager-policy-options`,
   string: `authorization-mode boot-id-file bootstrap-kubeconfig cgroup-driver cgroup-root
     cloud-provider cluster-domain config config-dir container-hints container-log-max-size
     container-runtime-endpoint containerd containerd-namespace cpu-manager-policy
@@ -206,6 +206,7 @@ const KUBELET: FlagGroup = {
     storage-driver-password storage-driver-table storage-driver-user system-cgroups
     system-reserved-cgroup topology-manager-policy topology-manager-scope volume-plugin-dir`,
   taints: 'register-with-taints',
+  thresholds: 'eviction-hard eviction-soft',
 };
 
 const ETCD: FlagGroup = {

@@ -8,6 +8,7 @@ import {
   parseInt32,
   parseInteger,
 } from '../../apiserver/flags';
+import { checkLabelValue, checkQualifiedName } from '../../kube/nameRules';
 import { getQuantityError } from '../../kube/quantity';
 
 /** Returns the error message, or '' for a valid value. */
@@ -63,6 +64,20 @@ function checkBoolPair(pair: string): string {
   return checkBool(value) && `invalid value of ${key}: ${value}, err: ${checkBool(value)}`;
 }
 
+/** pkg/util/taints. */
+function checkTaint(text: string): string {
+  const invalid = `invalid taint spec: ${text}`;
+  const [pair = '', effect, ...moreEffects] = text.split(':');
+  if (moreEffects.length > 0) return invalid;
+  if (effect !== undefined && !/^(NoSchedule|PreferNoSchedule|NoExecute)$/.test(effect))
+    return `invalid taint effect: ${effect}, unsupported taint effect`;
+  const [key = '', value = '', ...moreValues] = effect === undefined ? [pair] : pair.split('=');
+  if (moreValues.length > 0) return invalid;
+  const errors = [checkLabelValue(value), checkQualifiedName(key)].find(({ length }) => length > 0);
+  if (errors) return `${invalid}, ${errors.join('; ')}`;
+  return effect === undefined ? invalid : '';
+}
+
 /** etcd's client/pkg/types/urls.go. */
 function checkUrl(url: string): string {
   if (/^[\d.]+:/.test(url))
@@ -99,10 +114,21 @@ export const FLAG_CHECKS = {
   vmodule: forEachItem((item) =>
     /^[^=]+=\d+$/.test(item) ? '' : `${quote(item)} does not have the pattern=N format`,
   ),
-  taints: forEachItem((item) => (/^[^:]+:\w+$/.test(item) ? '' : `invalid taint spec: ${item}`)),
+  pairs: forEachItem((item) => (item.includes('=') ? '' : 'malformed pair, expect string=string')),
+  thresholds: forEachItem((item) =>
+    item.includes('<') ? '' : 'malformed pair, expect string<string',
+  ),
+  taints: forEachItem(checkTaint),
   urls: forEachItem(checkUrl),
 } satisfies Record<string, Check>;
 export type FlagType = keyof typeof FLAG_CHECKS;
 
 /** A repeated flag of these types adds to its list. Of any other, the last value wins. */
-export const LIST_TYPES: readonly FlagType[] = ['list', 'csv', 'boolMap', 'stringMap'];
+export const LIST_TYPES: readonly FlagType[] = [
+  'list',
+  'csv',
+  'boolMap',
+  'stringMap',
+  'pairs',
+  'thresholds',
+];

@@ -12,6 +12,8 @@ export interface Arguments {
 }
 
 const quote = JSON.stringify;
+/** The kubelet takes these over from Go's own flag package, which gives no reason. */
+const CADVISOR_FLAG = /^(application-metrics|enable-load|log-cadvisor|storage-driver)|housekeeping/;
 
 /**
  * `args` follow the program's name. An Error has the parser's message, without the program's prefix.
@@ -49,7 +51,7 @@ export function parseArguments(
       return new Error(
         isGoFlag
           ? formatGoFlagError(name, type, value, error)
-          : `invalid argument ${quote(value)} for "${name === 'v' ? '-v, ' : ''}--${name}" flag: ${error}`,
+          : `invalid argument ${quote(value)} for "${name === 'v' ? '-v, ' : ''}--${name}" flag: ${CADVISOR_FLAG.test(name) ? 'parse error' : error}`,
       );
     const earlier = LIST_TYPES.includes(type) ? flags[name] : '';
     flags[name] = [earlier, value].filter(Boolean).join(',');

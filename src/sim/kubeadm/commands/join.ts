@@ -180,8 +180,11 @@ function prepare(ctx: Context, selected: readonly string[] | null): JoinContext 
       'W [preflight] WARNING: --control-plane is also required when passing control-plane related flags such as [certificate-key, apiserver-advertise-address, apiserver-bind-port]\n',
     );
   const endpoint = controlPlane?.localAPIEndpoint ?? { advertiseAddress: '', bindPort: 0 };
+  const settings = readNodeSettings(ctx, fields, endpoint);
+  // A worker first learns whether its name is taken.
+  if (isControlPlane) requireOwnName(settings);
   return {
-    ...requireOwnName(readNodeSettings(ctx, fields, endpoint)),
+    ...settings,
     discovery: usesAdminConf ? null : readDiscovery(ctx, discovery),
     isControlPlane,
     certificateKey,
@@ -260,6 +263,9 @@ function* startKubelet(ctx: JoinContext): Program {
   const { io, node, taints, isControlPlane } = ctx;
   const { authority, client } = yield* getCluster(ctx);
   const { server, token } = client.config;
+  const { code, error, body } = yield* client.send('GET', getNodePath(ctx));
+  const isTaken = error === '' && isReady(body as Node);
+  if (!isTaken || !hasCorrection(io, 'joinChecksNode')) requireOwnName(ctx);
   const kubeconfig = formatKubeconfig(server, authority, 'tls-bootstrap-token-user', [
     `token: ${token}`,
   ]);
@@ -269,9 +275,8 @@ function* startKubelet(ctx: JoinContext): Program {
       [`${PKI_DIR}/ca.crt`]: toFile(formatCertificate(authority), 0o644),
     }),
   });
-  const { code, error, body } = yield* client.send('GET', getNodePath(ctx));
   if (error !== '' && code !== 404) fail(`cannot get Node "${node.name}": ${error}`);
-  if (error === '' && isReady(body as Node) && hasCorrection(io, 'joinChecksNode'))
+  if (isTaken && hasCorrection(io, 'joinChecksNode'))
     fail(
       `a Node with name "${node.name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
     );

@@ -5,10 +5,10 @@ import { toMilliValue } from '../../kube/quantity';
 import { formatReleaseVersion, parseVersion } from '../../kube/release';
 import { type Program, sleep } from '../../kubectl/cli/program';
 import { DEFAULT_IMAGE_BYTES, findImageSpec, getPullDuration } from '../../kubelet/imageRegistry';
-import { isRuntimeDown } from '../../kubelet/kubeletContext';
 import { isUnpublishedImage } from '../../node/componentImages';
-import { IP_FORWARD_PATH } from '../../node/kernelFiles';
+import { IP_FORWARD_PATH, listSwaps } from '../../node/kernelFiles';
 import { findProgramFile } from '../../node/programFiles';
+import { checkRuntimeEndpoint } from '../../node/runtimeEndpoint';
 import { readOwnNode, readProcesses } from '../../terminal/nodeState';
 import { getImage, getManifestPath, listComponents } from '../init/manifests';
 import { getCoreDnsImage, listPatchReleases } from '../releases';
@@ -41,12 +41,10 @@ function* checkPortsFree({ io, machine }: Context, ports: readonly number[]): Pr
 
 /** Returns why the container runtime does not answer, or false. */
 export function* checkRuntime({ io }: Context, socket: string): Program<string | false> {
-  const node = yield* readOwnNode(io);
-  const path = socket.replace('unix://', '');
-  const isUp = /^(\/var)?\/run\/containerd\/containerd\.sock$/.test(path) && !isRuntimeDown(node);
+  const error = checkRuntimeEndpoint(yield* readOwnNode(io), socket);
   return (
-    !isUp &&
-    `could not connect to the container runtime: failed to create new CRI runtime service: validate service connection: validate CRI v1 runtime API for endpoint "unix://${path}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${path}: connect: no such file or directory"`
+    error !== null &&
+    `could not connect to the container runtime: failed to create new CRI runtime service: ${error}`
   );
 }
 
@@ -61,6 +59,10 @@ export function* checkNode(ctx: NodeContext, config?: ClusterConfiguration): Pro
   if (os?.units.kubelet?.isEnabled === false)
     io.err(
       "\t[WARNING Service-Kubelet]: kubelet service is not enabled, please run 'systemctl enable kubelet.service'\n",
+    );
+  if (listSwaps(io.getFileTree()).length > 0)
+    io.err(
+      '\t[WARNING Swap]: swap is supported for cgroup v2 only. The kubelet must be properly configured to use swap. Please refer to https://kubernetes.io/docs/concepts/architecture/nodes/#swap-memory, or disable swap on the node\n',
     );
   return {
     CRI: yield* checkRuntime(ctx, ctx.criSocket),

@@ -2,10 +2,12 @@
 
 import type * as v from 'valibot';
 import { isIPv4 } from '../../apiserver/flags';
+import { hasCorrection } from '../../kernel/corrections';
 import { SECOND } from '../../kernel/time';
 import { checkDnsSubdomain } from '../../kube/nameRules';
 import type { Taint } from '../../kube/types';
 import type { Program } from '../../kubectl/cli/program';
+import { readHostName } from '../../node/kernelFiles';
 import { API_SERVER_PORT } from '../../node/topology';
 import { UnsimulatedError } from '../../shell/limits';
 import { decodeClusterConfiguration } from '../init/clusterConfiguration';
@@ -71,8 +73,11 @@ export function readNodeSettings(
   { nodeRegistration, skipPhases, timeouts }: CommonFields,
   { advertiseAddress, bindPort }: v.InferOutput<typeof endpointSchema>,
 ): NodeContext {
-  const { options, machine } = ctx;
-  const name = (options.get('node-name') || nodeRegistration.name || machine.name).toLowerCase();
+  const { options, machine, io } = ctx;
+  const hostName = hasCorrection(io, 'kubeletSettings')
+    ? readHostName(io.getFileTree())
+    : machine.name;
+  const name = (options.get('node-name') || nodeRegistration.name || hostName).toLowerCase();
   const portText = options.get('apiserver-bind-port') ?? `${bindPort}`;
   if (!/^-?\d+$/.test(portText))
     fail(
@@ -107,7 +112,10 @@ export function readNodeSettings(
     node: { name, address: readAddress(ctx, advertiseAddress), port },
     criSocket: socket.includes('://') ? socket : `unix://${socket}`,
     taints: nodeRegistration.taints as Taint[] | null,
-    kubeletArgs: nodeRegistration.kubeletExtraArgs,
+    kubeletArgs: {
+      ...(name !== hostName && { 'hostname-override': name }),
+      ...nodeRegistration.kubeletExtraArgs,
+    },
     pullsImages: nodeRegistration.imagePullPolicy !== 'Never',
     ignoredChecks: [
       ...getList(ctx, 'ignore-preflight-errors'),
@@ -118,13 +126,13 @@ export function readNodeSettings(
   };
 }
 
-/** A kubelet here always has its machine's name. */
+/** Volumes, Services and the pictures find a machine by the name of its Node. */
 export function requireOwnName<C extends NodeContext>(ctx: C): C {
   const { node, machine } = ctx;
   if (node.name === machine.name) return ctx;
   throw new UnsimulatedError(
     `a Node named ${node.name} on ${machine.name}`,
-    `name it ${machine.name}`,
+    `add --node-name ${machine.name}, or run hostnamectl set-hostname ${machine.name}`,
   );
 }
 

@@ -103,6 +103,11 @@ export const createPackageFiles = ({ minor }: Version): FileTree => ({
   ...PACKAGE_UNITS.kubeadm,
 });
 
+/** What a cloud's machine image has besides, so that the flag outlives `kubeadm reset`. */
+export const CLOUD_IMAGE_FILES: FileTree = {
+  '/etc/default/kubelet': toFile('KUBELET_EXTRA_ARGS=--cloud-provider=external\n', 0o644),
+};
+
 export const getNodeSubject = (nodeName: string): Subject => ({
   commonName: `system:node:${nodeName}`,
   organizations: ['system:nodes'],

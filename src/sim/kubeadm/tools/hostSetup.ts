@@ -1,4 +1,4 @@
-/** The tools with which guides prepare and inspect a machine. No machine has a swap device. */
+/** The tools with which guides prepare and inspect a machine. */
 
 import { toMilliValue } from '../../kube/quantity';
 import { PROXY_ID_PREFIX, type ProxyState } from '../../kube-proxy/types';
@@ -10,12 +10,15 @@ import {
   IP_FORWARD_PATH,
   listLoadedModules,
   listSettings,
+  listSwaps,
   listSysctlFiles,
   MODULE_SIZES,
+  SWAP_BYTES,
   withModules,
 } from '../../node/kernelFiles';
 import { DEBIAN } from '../../node/systemFiles';
 import { parseOptions } from '../../shell/commands/options';
+import { HOST_NAME_PATH } from '../../shell/hostName';
 import { CommandError, UnsimulatedError } from '../../shell/limits';
 import { readOwnNode } from '../../terminal/nodeState';
 import {
@@ -27,15 +30,10 @@ import {
   type ToolIo,
 } from '../../terminal/tool';
 import { RULES_HINT } from '../../terminal/tools/utilities';
+import { hostnamectl } from './hostnamectl';
 import { ip } from './ip';
 import { listEntries, printLines } from './machine';
-
-const controlSwap = (name: string) => (args: readonly string[]) => {
-  const { operands, has } = parseOptions({ name, args }, 'a,all v,verbose s,summary show');
-  if (operands.length > 0) throw new UnsimulatedError('a swap device', 'this machine has no swap');
-  if (name === 'swapoff' && !has('a')) throw new CommandError('bad usage', 16);
-  return 0;
-};
+import { swapoff, swapon } from './swap';
 
 function modprobe(args: readonly string[], io: ToolIo): number {
   const { operands, has } = parseOptions(
@@ -85,7 +83,7 @@ function sysctl(args: readonly string[], io: ToolIo): number {
         throw new UnsimulatedError(`the kernel parameter ${name}`);
       io.err(`sysctl: cannot stat ${path}: No such file or directory\n`);
       code = 1;
-    } else if (value !== undefined && !/^\d+$/.test(value)) {
+    } else if (value !== undefined && path !== HOST_NAME_PATH && !/^\d+$/.test(value)) {
       io.err(`sysctl: setting key "${name}": Invalid argument\n`);
       code = 1;
     } else {
@@ -134,6 +132,7 @@ const free: Tool['run'] = function* (args, io) {
     total,
     pods.reduce((sum, bytes) => sum + bytes, SYSTEM_BYTES),
   );
+  const swap = listSwaps(io.getFileTree()).length * SWAP_BYTES;
   const unit = 2 ** (has('g') ? 30 : has('m') ? 20 : has('b') ? 0 : 10);
   const format = (bytes: number) => (has('h') ? formatHuman(bytes) : `${Math.floor(bytes / unit)}`);
   const toRow = (title: string, cells: readonly string[]) =>
@@ -142,7 +141,7 @@ const free: Tool['run'] = function* (args, io) {
     io,
     toRow('', ['total', 'used', 'free', 'shared', 'buff/cache', 'available']),
     toRow('Mem:', [total, used, total - used, 0, 0, total - used].map(format)),
-    toRow('Swap:', [0, 0, 0].map(format)),
+    toRow('Swap:', [swap, 0, swap].map(format)),
   );
   return 0;
 };
@@ -208,7 +207,12 @@ export const HOST_SETUP_TOOLS: readonly Tool[] = [
   { name: 'lsb_release', description: '', run: runAtOnce(lsbRelease) },
   { name: 'lsmod', description: '', run: runAtOnce(lsmod) },
   { name: 'free', description: 'Show the memory and the swap', run: free },
-  { name: 'swapoff', description: '', run: runAtOnce(controlSwap('swapoff')) },
-  { name: 'swapon', description: '', run: runAtOnce(controlSwap('swapon')) },
+  { name: 'swapoff', description: '', run: runAtOnce(swapoff) },
+  {
+    name: 'swapon',
+    description: 'Show or turn on swap; swapoff turns it off',
+    run: runAtOnce(swapon),
+  },
+  { name: 'hostnamectl', description: 'Show or set the host name', run: runAtOnce(hostnamectl) },
   { name: 'ip', description: 'Show the address, and show or change routes', run: runAtOnce(ip) },
 ].map((tool) => ({ ...tool, needsNode: true }));

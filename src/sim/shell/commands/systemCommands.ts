@@ -2,7 +2,8 @@
 
 import { hasCorrection } from '../../kernel/corrections';
 import { KERNEL_VERSION } from '../../kube/release';
-import { createEntry, findEntry, getBaseName, joinPath, requireEntry } from '../files';
+import { createEntry, findEntry, getBaseName, joinPath, requireEntry, writeFile } from '../files';
+import { HOST_NAME_PATH, isHostName } from '../hostName';
 import { CommandError, getOwn, reportsUnsimulated, UnsimulatedError } from '../limits';
 import { lookUpForUser } from '../lookup';
 import { drawRandom, getEnv, setVariable, writeShellError } from '../tasks';
@@ -19,6 +20,36 @@ const printLine =
     context.out(`${getText(context)}\n`);
     return 0;
   };
+
+const getHostName = ({ run }: Context): string =>
+  run.files[HOST_NAME_PATH]?.text?.trim() ?? run.machine.hostname;
+
+const printHostName = printLine((context) => {
+  const { machine, files } = context.run;
+  const hostname = getHostName(context);
+  const options = parseOptions(context, 'i,I f,fqdn s d');
+  if (options.operands.length > 0) throw new CommandError('sethostname: Operation not permitted');
+  if (options.has('i')) return machine.address ?? '127.0.0.1';
+  const names = files['/etc/hosts']?.text?.split(/\s+/) ?? [];
+  const full = names.find((name) => name.startsWith(`${hostname}.`)) ?? hostname;
+  return options.has('f')
+    ? full
+    : options.has('d')
+      ? full.slice(hostname.length + 1)
+      : options.has('s')
+        ? hostname.replace(/\..*/, '')
+        : hostname;
+});
+
+/** The name lasts until the machine reboots. A container lacks the capability. */
+function setHostName({ run, args: [name = ''] }: Context): number {
+  const isAllowed = run.machine.role === 'node' && HOST_NAME_PATH in run.files;
+  if (!isAllowed || !hasCorrection(run.machine, 'kubeletSettings'))
+    throw new CommandError('sethostname: Operation not permitted');
+  if (!isHostName(name)) throw new CommandError('the specified hostname is invalid');
+  writeFile(run, HOST_NAME_PATH, `${name}\n`, false);
+  return 0;
+}
 
 const RFC_3339_FORMATS = { date: '%F', seconds: '%F %T%:z', ns: '%F %T.%N%:z' };
 
@@ -160,19 +191,8 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
     for (const value of values) if (value !== undefined) context.out(`${value}\n`);
     return Number(values.includes(undefined));
   },
-  hostname: printLine((context) => {
-    const { machine, files } = context.run;
-    const options = parseOptions(context, 'i,I f,fqdn s d');
-    if (options.operands.length > 0) throw new CommandError('sethostname: Operation not permitted');
-    if (options.has('i')) return machine.address ?? '127.0.0.1';
-    const names = files['/etc/hosts']?.text?.split(/\s+/) ?? [];
-    const full = names.find((name) => name.startsWith(`${machine.hostname}.`)) ?? machine.hostname;
-    return options.has('f')
-      ? full
-      : options.has('d')
-        ? full.slice(machine.hostname.length + 1)
-        : machine.hostname;
-  }),
+  hostname: (context) =>
+    /^[^-]/.test(context.args[0] ?? '') ? setHostName(context) : printHostName(context),
   whoami: printLine(({ run, isGnu }) => {
     const { uid, name = uid === 0 ? 'root' : undefined } = run.machine.user;
     if (name === undefined)
@@ -183,7 +203,7 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
     const options = parseOptions(context, 'a s n r m o');
     const fields = {
       s: 'Linux',
-      n: context.run.machine.hostname,
+      n: getHostName(context),
       r: KERNEL_VERSION,
       m: 'x86_64',
       o: 'GNU/Linux',

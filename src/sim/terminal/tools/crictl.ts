@@ -8,10 +8,10 @@ import { parseGoTemplate } from '../../kubectl/cli/goTemplate';
 import type { Program } from '../../kubectl/cli/program';
 import { formatTable } from '../../kubectl/cli/resources';
 import { isRunning } from '../../kubelet/containerd';
-import { isRuntimeDown } from '../../kubelet/kubeletContext';
 import { readContainerLog } from '../../kubelet/runtime/containerLogs';
 import type { KubeletState, RuntimeContainer, RuntimePod } from '../../kubelet/types';
 import { getMainProcess } from '../../node/processTable';
+import { checkRuntimeEndpoint } from '../../node/runtimeEndpoint';
 import { CRICTL_CONFIG_PATH } from '../../node/systemFiles';
 import { parseCount } from '../../shell/commands/filter';
 import { type Options, parseDuration, parseOptions } from '../../shell/commands/options';
@@ -330,10 +330,8 @@ export const CRICTL: Tool = {
     const endpoint = globals.get('r') ?? io.env.CONTAINER_RUNTIME_ENDPOINT ?? configured?.[1];
     const socket = endpoint?.replace('unix://', '') ?? SOCKET;
     try {
-      if (isRuntimeDown(node) || socket.replace(/^\/var/, '') !== SOCKET)
-        throw new FatalMessage(
-          `validate service connection: validate CRI v1 runtime API for endpoint "unix://${socket}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${socket}: connect: no such file or directory"`,
-        );
+      const failure = checkRuntimeEndpoint(node, `unix://${socket}`);
+      if (failure !== null) throw new FatalMessage(failure);
       const program = run({ ...options, io, node, now: getRunTime(io) });
       if (program) yield* program;
       return 0;

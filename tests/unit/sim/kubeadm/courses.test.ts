@@ -120,12 +120,18 @@ test('two-nodes is ready for an upgrade, and downloads yield the installed progr
   expect(await fails('wget https://github.com/a/b/pod.yaml')).toContain('not simulated');
 });
 
-test('the modeled metrics-server serves metrics only while its pod runs', async () => {
+test('the modeled metrics-server serves metrics only while its pod runs and trusts the kubelets', async () => {
   const { ok, fails } = await openTwoNodes();
   const url =
     'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml';
   await fails('kubectl top nodes');
   expect(await ok(`kubectl apply -f ${url}; sleep 40`)).toContain('a modeled metrics-server');
+  await fails('kubectl top nodes');
+  const path = '/spec/template/spec/containers/0/args/-';
+  const patch = JSON.stringify([{ op: 'add', path, value: '--kubelet-insecure-tls' }]);
+  await ok(
+    `kubectl -n kube-system patch deploy metrics-server --type json -p '${patch}'; sleep 40`,
+  );
   expect(await ok('kubectl top nodes')).toMatch(/node01 +\d+m/);
   await ok('kubectl -n kube-system scale deployment metrics-server --replicas 0; sleep 10');
   await fails('kubectl top nodes');

@@ -8,10 +8,11 @@ type Flags = Record<string, string>;
 const ANONYMOUS = { authentication: { anonymous: { enabled: true } } };
 const NO_WEBHOOK = { authentication: { webhook: { enabled: false } } };
 const read = (flags: Flags, file: SettingFields) =>
-  readKubeletSettings({ kubeconfig: '/k', ...flags }, file, '');
+  readKubeletSettings({ kubeconfig: '/k', ...flags }, file, '', 'Node-A');
 
 test.each<[string, Flags, SettingFields, object]>([
   ['a file refuses anonymous requests by default', {}, {}, { anonymousStatus: 401 }],
+  ['the host name is lowercased', {}, {}, { nodeName: 'node-a' }],
   ['an anonymous request is still authorized', {}, ANONYMOUS, { anonymousStatus: 403 }],
   [
     '--anonymous-auth overrides the file',
@@ -71,12 +72,6 @@ test.each<[string, Flags, SettingFields, object]>([
 });
 
 test.each<[string, Flags, SettingFields, string]>([
-  [
-    'a node cannot give itself a role',
-    { 'node-labels': 'node-role.kubernetes.io/worker=' },
-    {},
-    "unknown 'kubernetes.io' or 'k8s.io' labels",
-  ],
   [
     'RBAC is no mode of the kubelet',
     { 'authorization-mode': 'RBAC' },

@@ -1,0 +1,98 @@
+/**
+ * In the authorization mode Webhook, the kubelet asks the API server whether a caller may use
+ * `nodes/proxy` (pkg/kubelet/server/auth.go). Unlike the real one, it caches no answer.
+ */
+
+import { SECOND } from '../kernel/time';
+import type { Body, EntityId } from '../kernel/types';
+import { buildApiPath } from '../kube/api';
+import { type ApiResult, sendRequest } from '../kube/client/apiClient';
+import type { KubeletRequest, KubeletResponse, KubeletResult } from '../kube/podStreams';
+import { getNodeName, type KubeletContext } from './kubeletContext';
+import { handleServerEvent } from './kubeletServer';
+import { copyKubelet } from './updates';
+
+export interface Caller {
+  readonly user: string;
+  readonly groups: readonly string[];
+}
+
+interface ReviewPurpose extends Body {
+  readonly type: 'ACCESS_REVIEWED';
+  readonly request: KubeletRequest;
+  readonly server: EntityId;
+  readonly user: string;
+}
+
+const REVIEWS = { apiVersion: 'authorization.k8s.io/v1', resource: 'subjectaccessreviews' };
+/** Assumed: the real client gives up after five attempts. */
+const REVIEW_TIMEOUT_MICROS = 10 * SECOND;
+
+/** The API server reads logs with GET, and opens the other streams with POST. */
+const getVerb = ({ options }: KubeletRequest) => (options.kind === 'log' ? 'get' : 'create');
+
+export function reviewAccess(ctx: KubeletContext, request: KubeletRequest, caller: Caller): void {
+  const resourceAttributes = {
+    verb: getVerb(request),
+    version: 'v1',
+    resource: 'nodes',
+    subresource: 'proxy',
+    name: getNodeName(ctx.state),
+  };
+  const { apiVersion } = REVIEWS;
+  const body = { apiVersion, kind: 'SubjectAccessReview', spec: { ...caller, resourceAttributes } };
+  const purpose: ReviewPurpose = {
+    type: 'ACCESS_REVIEWED',
+    request,
+    server: ctx.event.from,
+    user: caller.user,
+  };
+  const path = buildApiPath(REVIEWS);
+  sendRequest(ctx, { method: 'POST', path, body, timeout: REVIEW_TIMEOUT_MICROS }, purpose);
+}
+
+/** Keeps what a client sends on a stream that is still under review. Returns whether it has. */
+export function holdStreamMessage(ctx: KubeletContext): boolean {
+  const { connection, heldMessages = [] } = ctx.state;
+  const body = ctx.event.body as Body & { readonly id: string };
+  if (body.type !== 'ApiStreamInput' && body.type !== 'KubeletHangUp') return false;
+  const isUnderReview = connection.calls.some(
+    ({ what }) => what.type === 'ACCESS_REVIEWED' && (what as ReviewPurpose).request.id === body.id,
+  );
+  if (isUnderReview) ctx.state = copyKubelet(ctx.state, { heldMessages: [...heldMessages, body] });
+  return isUnderReview;
+}
+
+export function handleReviewResponse(ctx: KubeletContext, response: ApiResult): boolean {
+  if (response.what.type !== 'ACCESS_REVIEWED') return false;
+  const { request, server, user } = response.what as ReviewPurpose;
+  const { heldMessages = [] } = ctx.state;
+  const held = heldMessages.filter(({ id }) => id === request.id);
+  if (held.length > 0)
+    ctx.state = copyKubelet(ctx.state, {
+      heldMessages: heldMessages.filter((message) => !held.includes(message)),
+    });
+  const result = findRejection(response, `user=${user}, verb=${getVerb(request)}, resource=nodes`);
+  if (result !== null) {
+    const body: KubeletResponse = { type: 'KubeletResponse', id: request.id, result };
+    ctx.effects.push({ kind: 'send', to: server, body });
+    return true;
+  }
+  // The server that has asked may be another than the one that has answered the review.
+  for (const body of [request, ...held]) {
+    const own = { ...ctx, event: { ...ctx.event, from: server, body } };
+    handleServerEvent(own);
+    ctx.state = own.state;
+  }
+  return true;
+}
+
+function findRejection({ error, body }: ApiResult, subject: string): KubeletResult | null {
+  const kind = 'rejected';
+  if (error !== '')
+    return { kind, code: 500, message: `Authorization error (${subject}, subresource=proxy)` };
+  const { status } = body as { readonly status: { readonly allowed: boolean } };
+  return status.allowed
+    ? null
+    : { kind, code: 403, message: `Forbidden (${subject}, subresource(s)=[proxy])` };
+}

@@ -1,0 +1,125 @@
+/** What Flannel and metrics-server need from the machines, and how they fail without it. */
+
+import type { ApiServerState } from '../apiserver/types';
+import { formatStructured, stampLine } from '../control-plane/klog';
+import { getCached } from '../kube/client/informer';
+import type { Node } from '../kube/types';
+import { listHosts } from '../kube-proxy/hostLookup';
+import { parseCertificates, verifyCertificate } from '../kubeadm/pki/certificates';
+import { findLatestContainer, isRunning } from '../kubelet/containerd';
+import { getNodeName, getRuntimePod } from '../kubelet/kubeletContext';
+import { isNetworkAgent } from '../kubelet/networkAgent';
+import { isContainerReady, type ProbeTimerBody } from '../kubelet/prober';
+import { changePod } from '../kubelet/runtime/commands';
+import { appendLog, getContainerSpec, settleEnd, toOutput } from '../kubelet/runtime/podRun';
+import type { KubeletState, RuntimeContainer } from '../kubelet/types';
+import { getSystem, hasLatestLineCorrection, type MachineContext, updateSystem } from './context';
+
+const METRICS_SERVER_IMAGE = /(^|\/)metrics-server(-amd64)?([:@]|$)/;
+const NO_SUBNET_ERROR =
+  'plugin type="flannel" failed (add): loadFlannelSubnetEnv failed: open /run/flannel/subnet.env: no such file or directory';
+
+function hasFlag(container: RuntimeContainer, flag: string): boolean {
+  const { command = [], args = [] } = getContainerSpec(container);
+  return [...command, ...args].some((arg) => arg === flag || arg === `${flag}=true`);
+}
+
+export function followAddonStarts(ctx: MachineContext, before: KubeletState): void {
+  for (const { uid, containers } of ctx.state.machine.pods.values())
+    for (const container of containers) {
+      if (container.startedAt !== ctx.now) continue;
+      if (before.machine.pods.get(uid)?.containers.some(({ id }) => id === container.id)) continue;
+      if (METRICS_SERVER_IMAGE.test(container.image)) startMetricsServer(ctx, uid, container);
+      else if (isNetworkAgent(container.instance.snapshot.pod)) startAgent(ctx, uid, container);
+    }
+}
+
+function printLines(ctx: MachineContext, uid: string, id: string, lines: readonly string[]): void {
+  const stamped = lines.map((line) => stampLine(line, ctx.state.epoch + ctx.now));
+  changePod(ctx, uid, (run) => appendLog(run, id, ctx.now, toOutput('stderr', stamped)), true);
+}
+
+/** Flannel takes its subnet from the Node. Its CNI configuration is in place before it fails. */
+function startAgent(ctx: MachineContext, uid: string, container: RuntimeContainer): void {
+  const name = getNodeName(ctx.state);
+  const hasFailed =
+    hasFlag(container, '--kube-subnet-mgr') &&
+    !getCached<Node>(ctx.state, 'nodes', name)?.spec?.podCIDR &&
+    hasLatestLineCorrection(ctx, 'addonsNeedMachines');
+  const { wasEmpty } = getSystem(ctx);
+  updateSystem(ctx, { pluginError: hasFailed && wasEmpty ? NO_SUBNET_ERROR : '' });
+  if (!hasFailed) return;
+  printLines(ctx, uid, container.id, [
+    `E main.go:359] Error registering network: failed to acquire lease: node "${name}" pod cidr not assigned`,
+  ]);
+  changePod(ctx, uid, (run) =>
+    settleEnd(run, container.id, { exit: { at: ctx.now, exitCode: 1 } }),
+  );
+}
+
+function startMetricsServer(ctx: MachineContext, uid: string, container: RuntimeContainer): void {
+  if (
+    hasFlag(container, '--kubelet-insecure-tls') ||
+    !hasLatestLineCorrection(ctx, 'addonsNeedMachines')
+  )
+    return;
+  const { id, name } = container;
+  const { verifyingScrapers = [] } = getSystem(ctx);
+  const others = verifyingScrapers.filter((it) => it.uid !== uid && getRuntimePod(ctx, it.uid));
+  updateSystem(ctx, { verifyingScrapers: [...others, { uid, name }] });
+  tryScrapes(ctx, uid, id);
+}
+
+/** Returns why a client that trusts the cluster's CA does not accept this kubelet, or null. */
+function verifyKubelet({ now }: MachineContext, state: KubeletState): string | null {
+  const { servingCertificate, awaitsCertificate, clientAuthority = '' } = state.os?.kubelet ?? {};
+  if (awaitsCertificate) return 'remote error: tls: internal error';
+  const { address: host, epoch } = state;
+  // A kubelet without the file signs a certificate for its name alone.
+  const error = servingCertificate
+    ? verifyCertificate(servingCertificate, parseCertificates(clientAuthority), {
+        now: epoch + now,
+        usage: 'serverAuth',
+        host,
+      })
+    : `x509: cannot validate certificate for ${host} because it doesn't contain any IP SANs`;
+  return error && `tls: failed to verify certificate: ${error}`;
+}
+
+/** Logs the kubelets that metrics-server cannot scrape, and returns whether it can scrape any. */
+function tryScrapes(ctx: MachineContext, uid: string, id: string): boolean {
+  const kubelets = listHosts(ctx.entities).filter(({ node }) => node.isRegistered);
+  const failures = kubelets.flatMap((state) => {
+    const error = verifyKubelet(ctx, state);
+    const err = `Get "https://${state.address}:10250/metrics/resource": ${error}`;
+    const values = { err, node: getNodeName(state) };
+    return error ? formatStructured('E scraper.go:149', 'Failed to scrape node', values) : [];
+  });
+  printLines(ctx, uid, id, failures);
+  return failures.length < kubelets.length;
+}
+
+/** metrics-server is ready once it has metrics. */
+export function answerScraperProbe(ctx: MachineContext, body: ProbeTimerBody): ProbeTimerBody {
+  const { uid, container: name, probe } = body;
+  const isScraper = getSystem(ctx).verifyingScrapers?.some(
+    (scraper) => scraper.uid === uid && scraper.name === name,
+  );
+  const container = isScraper && findLatestContainer(getRuntimePod(ctx, uid), name);
+  if (probe !== 'readiness' || !container || tryScrapes(ctx, uid, container.id)) return body;
+  return { ...body, failure: 'HTTP probe failed with statuscode: 500' };
+}
+
+/** The API server scrapes in the add-on's place, so the kubelet leaves out what the add-on would. */
+export function isScrapeRefused(ctx: MachineContext): boolean {
+  const server = ctx.entities.get(ctx.event.from)?.state as ApiServerState | undefined;
+  if (!server?.hasMetricsAddon || verifyKubelet(ctx, ctx.state) === null) return false;
+  return listHosts(ctx.entities).some(({ os, machine, workers }) =>
+    os?.verifyingScrapers?.some(({ uid, name }) => {
+      const container = findLatestContainer(machine.pods.get(uid) ?? null, name);
+      const worker = workers.get(uid);
+      if (!container || !worker) return false;
+      return isRunning(container, ctx.now) && isContainerReady(worker, container);
+    }),
+  );
+}

@@ -1,0 +1,45 @@
+/** Whom the kubelet serves logs, exec and port-forward (pkg/kubelet/server, InstallAuthFilter). */
+
+import type { ApiServerState } from '../apiserver/types';
+import type { KubeletRequest, KubeletResponse, KubeletResult } from '../kube/podStreams';
+import { parseCertificates, verifyCertificate } from '../kubeadm/pki/certificates';
+import { type Caller, reviewAccess } from '../kubelet/accessReviews';
+import { getSystem, hasLatestLineCorrection, type MachineContext, passToKubelet } from './context';
+import type { KubeletSettings } from './types';
+
+const ANONYMOUS: Caller = { user: 'system:anonymous', groups: ['system:unauthenticated'] };
+
+export function admitKubeletRequest(ctx: MachineContext, request: KubeletRequest): void {
+  const { kubelet } = getSystem(ctx);
+  if (ctx.state.status !== 'running' || kubelet === undefined) {
+    passToKubelet(ctx, request);
+    return;
+  }
+  const respond = (result: KubeletResult) => {
+    const body: KubeletResponse = { type: 'KubeletResponse', id: request.id, result };
+    ctx.effects.push({ kind: 'send', to: ctx.event.from, body });
+  };
+  const caller = authenticate(ctx, kubelet);
+  if (kubelet.awaitsCertificate) respond({ kind: 'noCertificate' });
+  else if (caller === null) respond({ kind: 'rejected', code: 401, message: 'Unauthorized' });
+  else if (kubelet.asksAuthorizer && hasLatestLineCorrection(ctx, 'kubeletAuthorizes'))
+    reviewAccess(ctx, request, caller);
+  else passToKubelet(ctx, request);
+}
+
+/** A certificate that fails is refused, even if anonymous requests are not. */
+function authenticate(
+  { state, entities, event, now }: MachineContext,
+  { clientAuthority, anonymousStatus }: KubeletSettings,
+): Caller | null {
+  const server = entities.get(event.from)?.state as ApiServerState | undefined;
+  const certificate = server?.hosting?.kubeletCertificate;
+  if (!certificate || clientAuthority === '') return anonymousStatus === 401 ? null : ANONYMOUS;
+  const error = verifyCertificate(certificate, parseCertificates(clientAuthority), {
+    now: state.epoch + now,
+    usage: 'clientAuth',
+  });
+  if (error !== null) return null;
+  const groups = [...certificate.organizations, 'system:authenticated'];
+  return { user: certificate.commonName, groups };
+}

@@ -1,0 +1,20 @@
+/** What the kubelet, kubeadm and crictl get when they connect to the container runtime. */
+
+import { isRuntimeDown } from '../kubelet/kubeletContext';
+import type { KubeletState } from '../kubelet/types';
+
+export const CONTAINERD_SOCKET = '/run/containerd/containerd.sock';
+
+/** Returns cri-client's error, or null. `/var/run` is a link to `/run`. */
+export function checkRuntimeEndpoint(state: KubeletState, endpoint: string): string | null {
+  const socket = endpoint.replace('unix://', '');
+  const isContainerd = socket.replace(/^\/var/, '') === CONTAINERD_SOCKET;
+  if (isContainerd && !isRuntimeDown(state)) return null;
+  const isListening =
+    isContainerd &&
+    state.os?.daemons.some(({ program, hasEnded }) => program === 'containerd' && !hasEnded);
+  const status = isListening
+    ? 'Unimplemented desc = unknown service runtime.v1.RuntimeService'
+    : `Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${socket}: connect: no such file or directory"`;
+  return `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": rpc error: code = ${status}`;
+}

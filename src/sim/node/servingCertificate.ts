@@ -1,0 +1,62 @@
+/**
+ * The certificate of the kubelet's server. It is self-signed, unless `serverTLSBootstrap` makes the
+ * kubelet request one that an administrator approves (pkg/kubelet/certificate/kubelet.go).
+ */
+
+import type { ReadFile } from '../control-plane/kubeconfig';
+import { buildApiPath } from '../kube/api';
+import { type CertificateSigningRequest, CSR_RESOURCE, SIGNERS } from '../kube/certificates';
+import { sendRequest } from '../kube/client/apiClient';
+import { getCached, startInformer } from '../kube/client/informer';
+import { getNodeSubject } from '../kubeadm/init/kubeletFiles';
+import { toFile } from '../kubeadm/pki/certificateFiles';
+import { deriveHex, formatPrivateKey, parseCertificates } from '../kubeadm/pki/certificates';
+import { formatRequest } from '../kubeadm/pki/requests';
+import { getSystem, type MachineContext, updateSystem, writeHostFiles } from './context';
+import type { KubeletSettings } from './types';
+
+const SELF_SIGNED_PATH = '/var/lib/kubelet/pki/kubelet.crt';
+const ISSUED_PATH = '/var/lib/kubelet/pki/kubelet-server-current.pem';
+const INFORMER = 'servingRequest';
+
+export function readServingCertificate(
+  readFile: ReadFile,
+  configuredPath: string | undefined,
+  isBootstrapped: unknown,
+): Pick<KubeletSettings, 'servingCertificate' | 'awaitsCertificate'> {
+  const isRequested = !configuredPath && isBootstrapped === true;
+  const text = readFile(configuredPath || (isRequested ? ISSUED_PATH : SELF_SIGNED_PATH));
+  const [servingCertificate] = text instanceof Error ? [] : parseCertificates(text);
+  return servingCertificate ? { servingCertificate } : { awaitsCertificate: isRequested };
+}
+
+/** Sends one request for each start of the kubelet, and takes the certificate when it is issued. */
+export function followServingRequest(ctx: MachineContext): void {
+  const { kubelet } = getSystem(ctx);
+  const { node, connection, address, starts, epoch } = ctx.state;
+  if (!kubelet?.awaitsCertificate || !node.isRegistered) return;
+  const keyId = deriveHex(`${ctx.self} serving ${starts}`, 40);
+  const name = `csr-${keyId.slice(0, 5)}`;
+  if (connection.informers.get(INFORMER) === undefined) {
+    const { nodeName } = kubelet;
+    const subject = { ...getNodeSubject(nodeName), names: [nodeName, address] };
+    const spec = {
+      request: btoa(formatRequest(subject, keyId)),
+      signerName: SIGNERS.kubeletServing,
+      usages: ['digital signature', 'server auth'],
+    };
+    const { apiVersion } = CSR_RESOURCE;
+    const body = { apiVersion, kind: 'CertificateSigningRequest', metadata: { name }, spec };
+    const path = buildApiPath(CSR_RESOURCE);
+    sendRequest(ctx, { method: 'POST', path, body }, { type: 'SERVING_REQUESTED' });
+    const query = `fieldSelector=metadata.name%3D${name}`;
+    startInformer(ctx, INFORMER, { ...CSR_RESOURCE, query });
+  }
+  const request = getCached<CertificateSigningRequest>(ctx.state, INFORMER, name);
+  const issued = atob(request?.status?.certificate ?? '');
+  const [servingCertificate] = parseCertificates(issued);
+  if (servingCertificate === undefined) return;
+  const file = { ...toFile(issued + formatPrivateKey(keyId)), modifiedAt: epoch + ctx.now };
+  writeHostFiles(ctx, { [ISSUED_PATH]: file });
+  updateSystem(ctx, { kubelet: { ...kubelet, servingCertificate, awaitsCertificate: false } });
+}
