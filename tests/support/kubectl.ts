@@ -76,10 +76,15 @@ export const findApiServer = createServerFinder('kube-apiserver');
 export const findScheduler = createServerFinder('kube-scheduler');
 export const findControllerManager = createServerFinder('kube-controller-manager');
 
-function createServerFinder(name: string): () => ClientLocation {
+export const findKubelet = createServerFinder('kubelet', 'kubernetes-node');
+
+function createServerFinder(
+  name: string,
+  condaPackage = 'kubernetes-server',
+): () => ClientLocation {
   return createFinder({
     name,
-    package: 'kubernetes-server',
+    package: condaPackage,
     version: '1.34',
     versionArgs: ['--version'],
     versionPattern: /^Kubernetes v1\.34\./,

@@ -18,6 +18,7 @@ const TARGETS: Readonly<Record<string, () => Promise<Target<unknown, unknown>>>>
   'crd-objects': async () => loadHttpTarget((await import('./crd/generate')).generateObjects),
   shell: async () => (await import('./shell')).shellTarget,
   flags: async () => (await import('./flags')).flagsTarget,
+  'kubelet-flags': async () => (await import('./flags')).kubeletFlagsTarget,
   kubectl: async () => (await import('./kubectl')).kubectlTarget,
 };
 

@@ -48,7 +48,7 @@ export class Programs {
     // An empty environment keeps proxies, kubeconfigs and ETCD_* settings away from the server.
     const child = spawn(path, args, {
       cwd: this.folder,
-      env: { HOME: this.folder, TZ: 'UTC' },
+      env: { HOME: this.folder, TMPDIR: this.folder, TZ: 'UTC' },
       stdio: ['ignore', output, output],
     });
     closeSync(output);

@@ -1,14 +1,20 @@
-/** Picks one flag of a control plane program, and a valid or mistaken value. */
+/** Picks one flag of a component or one field of the kubelet's file, and a valid or mistaken value. */
 
 import { FLAG_TABLES } from '../../../src/sim/control-plane/flags/flagTables';
 import type { FlagType } from '../../../src/sim/control-plane/flags/flagTypes';
+import { SIMPLE_FIELDS } from '../../../src/sim/node/kubeletFields';
 import type { Random } from '../random';
 
-const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
+const COMPONENTS = [
+  'kube-apiserver',
+  'kube-controller-manager',
+  'kube-scheduler',
+  'kubelet',
+] as const;
 
 export interface FlagStep {
   readonly component: (typeof COMPONENTS)[number];
-  /** It is added at the end of the command line. */
+  /** It is added at the end of the command line, or without `--` to the kubelet's file. */
   readonly argument: string;
 }
 
@@ -39,8 +45,63 @@ const VALUES_BY_NAME: Readonly<Record<string, string>> = {
   v: '0 2 high',
 };
 
+const KUBELET_VALUES_BY_FLAG: Readonly<Record<string, string>> = {
+  'authorization-mode': 'AlwaysAllow Webhook RBAC',
+  'enforce-node-allocatable': 'pods pod none pods,none kube-reserved',
+  'eviction-hard': 'memory.available<500Mi memory.available=500Mi',
+  'hairpin-mode': 'hairpin-veth veth',
+  'kube-reserved': 'cpu=100m 100m',
+  'node-labels': 'disk=ssd disk=fast! node-role.kubernetes.io/worker= -a=b',
+  'register-with-taints': 'gpu=true:NoSchedule gpu:NoExecute gpu=true:NoSched gpu=true gpu',
+  'reserved-cpus': '0 0-1 1-0 all',
+  'topology-manager-policy': 'best-effort besteffort',
+};
+
+const FIELD_VALUES_BY_TYPE: Readonly<Record<string, string>> = {
+  bool: 'true false yes "true" maybe 1',
+  int32: '0 1 5 50 100 -1 -5 1.5 99999 "5" many',
+  int64: '0 1000 -1 -5 1.5 many',
+  float64: '0 0.5 1 2 half',
+  duration: '0s 500ms 1s 30s 5m 2h -5s 30 1d',
+  string: 'other "" 5 [a]',
+  '[]string': '[] [pods] [other] other [5]',
+  'map[string]string': '{} 500Mi [a] {"memory.available":"500Mi"} {"cpu":1}',
+  'map[string]bool': '{"ImageVolume":true} {"Nothing":true} {"ImageVolume":1} ImageVolume',
+};
+
+const NESTED_FIELD_VALUES: Readonly<Record<string, string>> = {
+  crashLoopBackOff: '{} {"maxContainerRestartPeriod":"10s"} 10s',
+  logging: '{"verbosity":2} {"verbosity":-1} {"format":"yaml"} {"level":2} text',
+  memorySwap: '{"swapBehavior":"LimitedSwap"} {"swapBehavior":"UnlimitedSwap"} NoSwap',
+  registerWithTaints: '[{"key":"a","effect":"NoSchedule"}] [{"key":"a","effect":"No"}] [a]',
+};
+
+/** These name a place, which a scratch kubelet must not be sent to, or depend on the real host. */
+const UNTESTED_KUBELET_SETTING =
+  /address|Endpoint|URL|Dir$|File$|Path$|resolvConf|cgroupV1|OOMKill|^(apiVersion|kind|help)$/i;
+
+export function generateKubeletStep(random: Random): FlagStep {
+  const isFlag = random.chance(0.4);
+  const isNamed = random.chance(isFlag ? 0.3 : 0.15);
+  const flags = [...FLAG_TABLES.kubelet].map(([name, type]) => [
+    name,
+    isNamed ? (KUBELET_VALUES_BY_FLAG[name] ?? VALUES_BY_NAME[name]) : VALUES_BY_TYPE[type],
+  ]);
+  const fields = isNamed
+    ? Object.entries(NESTED_FIELD_VALUES)
+    : SIMPLE_FIELDS.map(({ field, type }) => [field, FIELD_VALUES_BY_TYPE[type]]);
+  const [name = '', values = ''] = random.pick(
+    (isFlag ? flags : fields).filter(
+      ([key = '', all]) => all && !UNTESTED_KUBELET_SETTING.test(key),
+    ),
+  );
+  const [typed, value] = [`${name}${random.chance(0.05) ? 'x' : ''}`, random.word(values)];
+  return { component: 'kubelet', argument: isFlag ? `--${typed}=${value}` : `${typed}: ${value}` };
+}
+
 export function generateFlagStep(random: Random): FlagStep {
   const component = random.pick(COMPONENTS);
+  if (component === 'kubelet') return generateKubeletStep(random);
   const isNamed = random.chance(0.3);
   const choices = [...FLAG_TABLES[component]].flatMap(([name, type]) => {
     const values = isNamed ? VALUES_BY_NAME[name] : VALUES_BY_TYPE[type];

@@ -12,16 +12,10 @@ import {
 import { buildKubeconfig, formatFlags, startControlPlane } from '../kubernetes/controlPlane';
 import { findFreePorts, type Programs, requireProgram } from '../programs';
 import type { Target } from '../target';
-import { type FlagStep, generateFlagStep } from './generate';
+import { type FlagStep, generateFlagStep, generateKubeletStep } from './generate';
+import { prepareKubelets } from './kubelet';
+import { type Outcome, RUNNING, toOutcome } from './outcome';
 
-interface Outcome {
-  /** Null if the program keeps running. */
-  readonly exitCode: number | null;
-  /** The line that says why it has exited. */
-  readonly line: string;
-}
-
-const RUNNING: Outcome = { exitCode: null, line: '' };
 /** A program counts as running if it is still there this long after it has opened its port. */
 const GRACE_MS = 500;
 const FINDERS = {
@@ -29,12 +23,6 @@ const FINDERS = {
   'kube-controller-manager': findControllerManager,
   'kube-scheduler': findScheduler,
 };
-
-function toOutcome(exitCode: number, log: string): Outcome {
-  const lines = log.trimEnd().split('\n');
-  const line = lines.find((text) => /^(panic: |Error: |F\d{4} )|"command failed"/.test(text));
-  return { exitCode, line: line ?? lines.at(-1) ?? '' };
-}
 
 async function prepareReal(programs: Programs): Promise<(step: FlagStep) => Promise<Outcome>> {
   const plane = await startControlPlane(programs);
@@ -58,7 +46,9 @@ async function prepareReal(programs: Programs): Promise<(step: FlagStep) => Prom
     },
     'kube-scheduler': client,
   };
-  return async ({ component, argument }) => {
+  return async (step) => {
+    const { argument } = step;
+    const component = step.component as keyof typeof FINDERS;
     const [port = 0] = await findFreePorts(1);
     const args = [...formatFlags({ ...flags[component], 'secure-port': port }), argument];
     const child = programs.start(requireProgram(FINDERS[component]()), args);
@@ -97,11 +87,13 @@ async function playInOrrery({ component, argument }: FlagStep): Promise<Outcome>
 export const flagsTarget: Target<FlagStep, Outcome> = {
   generate: (random) => [generateFlagStep(random)],
   async start(programs) {
-    const playReal = await prepareReal(programs);
-    const play = async (step: FlagStep) => ({
-      real: await playReal(step),
-      orrery: await playInOrrery(step),
-    });
+    const playKubelet = await prepareKubelets(programs);
+    let playReal: Awaited<ReturnType<typeof prepareReal>> | undefined;
+    const play = async (step: FlagStep) => {
+      if (step.component === 'kubelet') return playKubelet(step);
+      playReal ??= await prepareReal(programs);
+      return { real: await playReal(step), orrery: await playInOrrery(step) };
+    };
     return async () => ({ play, close: async () => {} });
   },
   // klog starts a line with the time and the process ID.
@@ -122,4 +114,9 @@ export const flagsTarget: Target<FlagStep, Outcome> = {
       afterSeconds: null,
       lastLines: exitCode === null ? [] : [line],
     })),
+};
+
+export const kubeletFlagsTarget: Target<FlagStep, Outcome> = {
+  ...flagsTarget,
+  generate: (random) => [generateKubeletStep(random)],
 };
