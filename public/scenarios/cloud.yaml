@@ -106,8 +106,14 @@ lesson:
       - en: "So the node starts with the `uninitialized` taint, which keeps ordinary pods away."
         ko: "그래서 노드에 `uninitialized` 테인트(taint)가 붙어 일반 파드는 아직 스케줄링되지 않아요."
         when: { moment: joined }
+      - en: A node that registers without the flag gets no taint, and is never initialized.
+        ko: 이 플래그 없이 등록된 노드는 테인트가 없어서 초기화되지 않아요.
+        when: { moment: joined }
     real:
       - { object: node/node-2, fields: [spec.taints], mark: [uninitialized] }
+    notes:
+      en: "Adding the flag later does not help, because a kubelet sets the taint only when it creates the Node. Delete the Node, and restart the kubelet. To show this in the playground, empty `/etc/default/kubelet` on node-d before it joins."
+      ko: "kubelet은 노드를 만들 때만 테인트를 붙이므로 플래그를 나중에 추가해도 소용없어요. 노드를 삭제하고 kubelet을 재시작해야 해요. 플레이그라운드에서 node-d를 조인하기 전에 `/etc/default/kubelet` 파일을 비우면 이 상황을 보여 줄 수 있어요."
   - id: node-controller
     stop: { moment: known, plus: 50ms }
     fly:
@@ -270,8 +276,8 @@ summary:
           ko: 테인트의 키를 보면 노드가 무엇을 기다리는지 알 수 있어요.
         command: kubectl describe node node-2
     cause:
-      en: cloud-controller-manager looked the machine up, set the ID, the zone and the addresses, and removed the taint.
-      ko: cloud-controller-manager가 머신을 조회해 ID, 영역, 주소를 채우고 테인트를 제거했어요.
+      en: cloud-controller-manager looked the machine up, set the ID, the zone and the addresses, and removed the taint. The kubelet had set that taint because `/etc/default/kubelet` gives it `--cloud-provider=external`.
+      ko: cloud-controller-manager가 머신을 조회해 ID, 영역, 주소를 채우고 테인트를 제거했어요. 이 테인트는 `/etc/default/kubelet`에 적힌 `--cloud-provider=external` 플래그 때문에 kubelet이 붙인 것이에요.
     solution: [kubectl rollout restart daemonset cloud-controller-manager -n kube-system]
     wrong:
       - name: removing the taint
