@@ -20,6 +20,7 @@ import { nodeActions } from './kubectlNodes';
 import { rolloutActions } from './kubectlRollout';
 import { kubeletActions } from './kubelet';
 import { machineActions } from './machine';
+import { moveAction } from './move';
 import { networkActions } from './network';
 import { defineFireAction, processActions } from './processActions';
 import { releaseActions } from './release';
@@ -45,6 +46,7 @@ export const ACTIONS = [
   ...cloudActions,
   ...releaseActions,
   openPartAction,
+  moveAction,
 ] as const;
 
 /** An action with its arguments, e.g. { do: 'partition', groups: [['e1','e2'],['e3']] }. */

@@ -12,6 +12,7 @@ import { getOutcome } from '../scenario/outcome';
 import type { RunInput } from '../scenario/types';
 import { formatEtcdctlCommands } from './etcdctlReport';
 import type { Io } from './io';
+import { formatMoves } from './levelReport';
 import { formatExpectation, formatKubernetesLines } from './simulate';
 
 /** Judges the input's actions, and returns the exit code. */
@@ -29,9 +30,11 @@ export async function reportLab(
     const { variant } = lab;
     io.out(`${JSON.stringify({ scenario: scenario.id, seed, variant, checklist })}\n`);
   } else {
-    const transcript = await formatTranscript(input, checklist, (finding) =>
-      io.err(`${formatFinding(finding)}\n`),
-    );
+    const transcript = lab.takeover
+      ? await formatMoves(input, checker)
+      : await formatTranscript(input, checklist, (finding) =>
+          io.err(`${formatFinding(finding)}\n`),
+        );
     const conclusion = `${checklist.passed ? 'passed' : 'not passed'} at ${formatTime(checklist.at)}`;
     const lines = [
       formatHeading(input, lab),
@@ -72,7 +75,10 @@ export async function reportProofs(
     for (const { name, problem, actions, checklist } of results) {
       lines.push(problem === null ? `  ✓ ${name}` : `  ✕ ${name}; but ${problem}`);
       if (problem === null) continue;
-      const transcript = await formatTranscript({ ...input, actions }, checklist, () => {});
+      const attempt = { ...input, actions };
+      const transcript = await (lab.takeover
+        ? formatMoves(attempt, checker)
+        : formatTranscript(attempt, checklist, () => {}));
       lines.push(...[...transcript, ...formatChecklist(lab, checklist)].map((line) => `  ${line}`));
     }
     if (mutated) {

@@ -5,6 +5,7 @@ import { MAX_ACTIONS } from '../scenario/actionLimit';
 import { LINE_INTERVAL_MICROS } from '../scenario/labs/readLab';
 import { MAX_VARIANTS } from '../scenario/labs/schema';
 import type { Lab } from '../scenario/labs/types';
+import { toMoveActions } from '../scenario/levels/moves';
 import { packActions } from '../scenario/packBranches';
 import { computeRevision } from '../scenario/revisions';
 import { MAX_RUN_MICROS } from '../scenario/schema';
@@ -169,7 +170,7 @@ function withCommands(
   lab: Lab | undefined,
   { solution, commands, link }: ReturnType<typeof readOptions>,
 ): RunInput {
-  if (commands.length > 0 && input.scenario.cluster.kube === null)
+  if (commands.length > 0 && input.scenario.cluster.kube === null && !lab?.takeover)
     throw new UsageError(
       `--command runs kubectl lines, and this ${lab ? 'lab' : 'scenario'} has no Kubernetes cluster`,
     );
@@ -179,6 +180,7 @@ function withCommands(
   const count = earlier.length + commands.length;
   if (link && count > MAX_ACTIONS)
     throw new UsageError(`--link: the run has ${count} actions; a link holds ${MAX_ACTIONS}`);
+  if (lab?.takeover) return { ...input, actions: [...earlier, ...toMoveActions(lab, commands)] };
   const from = earlier.at(-1)?.at ?? (lab?.start ?? CLUSTER_READY_MICROS) - LINE_INTERVAL_MICROS;
   const typed = commands.map((command, i) => ({
     at: from + (i + 1) * LINE_INTERVAL_MICROS,

@@ -43,6 +43,7 @@ type PlayerQueryName =
   | 'objectLife'
   | 'steps'
   | 'labChecklist'
+  | 'level'
   | 'guideReport'
   | 'answer'
   | 'chain'
@@ -154,6 +155,7 @@ const playerQueryHandlers: {
         ),
   labChecklist: async (context, { judge, at }) =>
     (await import('./labChecklist')).getLabChecklist(context, judge, at),
+  level: async ({ history }, request) => (await import('./levelPlay')).queryLevel(history, request),
   steps: async (context, request) =>
     (await import('./command-steps/commandSteps')).querySteps(context, request),
   answer: ({ history, getPresetBranch }, { lessonStep }) =>

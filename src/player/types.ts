@@ -6,8 +6,10 @@ import type { ObjectLife } from '../explain/follow/types';
 import type { Finding } from '../scenario/findings';
 import type { GuideReport } from '../scenario/guides/types';
 import type { Checklist } from '../scenario/labs/types';
+import type { LevelRequest } from '../scenario/levels/playLevel';
+import type { LevelPlay } from '../scenario/levels/types';
 import type { ExpectationResult } from '../scenario/outcome';
-import type { RunInput, UserAction } from '../scenario/types';
+import type { RunInput, Scenario, UserAction } from '../scenario/types';
 import type {
   CausalChainView,
   ChartView,
@@ -391,6 +393,8 @@ export interface Queries extends ComponentQueries {
     request: { readonly judge: boolean; readonly at?: number };
     response: Checklist | null;
   };
+  /** A play of the open level, or of `scenario`, which is that level with a dial turned. */
+  level: { request: LevelRequest & { readonly scenario?: Scenario }; response: LevelPlay };
   /** The result of playing every block of the guide; null outside a guide. */
   guideReport: { request: Record<string, never>; response: GuideReport | null };
   /** What a command or action does, including what lies after the cursor; null if there is none. */

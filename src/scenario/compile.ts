@@ -11,6 +11,7 @@ import type {
 } from '../sim/cluster/contract';
 import { compileCondition } from './conditions';
 import { createDispatch, listHiddenActions } from './labs/parts';
+import { listMoves } from './levels/moves';
 import { getRunCluster } from './runCluster';
 import type { RunInput, UserAction } from './types';
 
@@ -45,7 +46,11 @@ export function compileRun(
  * been in its input from the start.
  */
 export function withExtraAction(system: ClusterSystem, { at, action }: UserAction): ClusterSystem {
-  const { timed } = system.script;
+  const { timed, takeover } = system.script;
+  if (action.do === 'move' && takeover !== undefined) {
+    const moves = [...takeover.moves, action.choice];
+    return { ...system, script: { ...system.script, takeover: { ...takeover, moves } } };
+  }
   const index = timed.findLastIndex((entry) => (entry.at ?? 0) <= at) + 1;
   const entry = { name: '', at, when: null, plus: 0, body: toActionBody(action) };
   return { ...system, script: { ...system.script, timed: timed.toSpliced(index, 0, entry) } };
@@ -54,14 +59,17 @@ export function withExtraAction(system: ClusterSystem, { at, action }: UserActio
 /** Builds the script: timed entries in order, then conditional entries and moments. */
 function buildScript({ scenario, actions }: RunInput, modules: ComponentModules): ClusterScript {
   const runContext = { cluster: scenario.cluster, modules, cuts: [] };
+  const level = scenario.lab?.takeover;
+  const scripted = level ? actions.filter(({ action }) => action.do !== 'move') : actions;
   const timed = [
     ...scenario.timeline.flatMap(({ at, name, action }) =>
       at === null ? [] : [{ at, name, action }],
     ),
-    ...actions.map(({ at, action }) => ({ at, name: '', action })),
+    ...scripted.map(({ at, action }) => ({ at, name: '', action })),
   ].map((entry, order) => ({ ...entry, order }));
   timed.sort((a, b) => a.at - b.at || a.order - b.order);
   return {
+    ...(level && { takeover: { ...level, moves: listMoves(actions) } }),
     timed: timed.map(({ at, name, action }) => ({
       name,
       at,

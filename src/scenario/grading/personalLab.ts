@@ -37,7 +37,9 @@ export function personalizeLab(document: object, seed: number, isShipped: boolea
     list.filter((_, i) => i === randomUint32(seed, `assignment/${key}`, 0) % list.length);
   const nodes = listNames(Object(written.cluster).nodes).filter((name) => /^node-\w+$/.test(name));
   const names = findNameVariables(written);
-  const ticket = isShipped && needsTicket(written, names, nodes) && createTicket(written, code);
+  // A level has no terminal in which to make a ticket.
+  const mayHaveTicket = isShipped && lab.takeover === undefined;
+  const ticket = mayHaveTicket && needsTicket(written, names, nodes) && createTicket(written, code);
   const narrow = (part: WrittenPart) => ({
     ...part,
     variables: Object.fromEntries(

@@ -28,7 +28,9 @@ const API_ACTIONS: readonly ActionName[] = [
   'openPart',
 ];
 
-export function isActionAllowed({ allow }: Pick<Lab, 'allow'>, action: Action): boolean {
+export function isActionAllowed(lab: Pick<Lab, 'allow' | 'takeover'>, action: Action): boolean {
+  const { allow, takeover } = lab;
+  if (takeover !== undefined) return action.do === 'move';
   if (action.do === 'kubectl' && runsEtcdctl(action.command))
     return allow.some(
       (allowed) => allowed.do === 'etcdctl' && Object.keys(allowed.choices).length === 0,
@@ -56,6 +58,7 @@ export function splitActions(
   for (const { at, action } of actions.toSorted((a, b) => a.at - b.at))
     if (at < lab.start) refused.push({ at, action, reason: 'beforeStart' });
     else if (!isActionAllowed(lab, action)) refused.push({ at, action, reason: 'notAllowed' });
-    else accepted.push({ at, action });
+    // A move waits for its decision, so its time does not count.
+    else accepted.push({ at: action.do === 'move' ? lab.start : at, action });
   return { accepted, refused };
 }

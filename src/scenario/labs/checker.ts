@@ -4,6 +4,8 @@ import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/clust
 import { loadComponents } from '../../sim/cluster/registry';
 import { assert } from '../../sim/kernel/assert';
 import type { Micros } from '../../sim/kernel/types';
+import { type LevelProgress, LevelReplayer } from '../levels/levelReplayer';
+import { listMoves } from '../levels/moves';
 import { getOutcome } from '../outcome';
 import type { RunInput } from '../types';
 import { splitActions } from './allowedActions';
@@ -28,10 +30,15 @@ function getJudgingTime(
   return Math.max(last + lab.settle, handedInAt);
 }
 
+type Verdict = Pick<Checklist, 'goals' | 'passed' | 'attemptedAt' | 'waitsFor'> &
+  Partial<Pick<Checklist, 'at'>>;
+
 /** Checks any number of attempts at one lab with one seed, and shares what they have in common. */
 export class LabChecker {
   private readonly lab: Lab;
   readonly replayer: LabReplayer;
+  /** Null unless the lab is a level. */
+  readonly levelReplayer: LevelReplayer | null;
   /** The results of goals at the times when the student left their parts. */
   private readonly earlierResults = new Map<string, GoalResult>();
 
@@ -46,26 +53,62 @@ export class LabChecker {
     const goals = this.lab.goals.filter(({ kind }) => kind === 'constraint');
     const watch = { goals, from: this.lab.start };
     this.replayer = new LabReplayer({ scenario, seed }, modules, watch, pause);
+    const { takeover } = this.lab;
+    this.levelReplayer = takeover ? new LevelReplayer(this.lab, takeover, this.replayer) : null;
   }
 
   /** The final result: lets the cluster settle, reads the goals and plays the trials. */
   async judge(work: LabWork, { stopsAtUnmet = false } = {}): Promise<Checklist> {
     const { accepted, refused } = splitActions(this.lab, work.actions);
+    if (this.levelReplayer !== null)
+      return this.judgeLevel(this.levelReplayer.play(listMoves(accepted)), accepted, refused);
     const at = getJudgingTime(this.lab, [...this.input.scenario.timeline, ...accepted], work.at);
     return this.report({ at, refused }, async () => {
       await loadComponents(this.input.scenario.cluster, accepted);
       const state = await this.replayer.replay(accepted, at, { stopsAtViolation: stopsAtUnmet });
-      requireSimulated(state.world, 0, this.lab.start);
-      const attempt = this.findAttempt(accepted, state);
-      const line = attempt?.line;
-      const goals = await this.readGoals(accepted, state, line, true);
-      for (const [i, goal] of this.lab.goals.entries()) {
-        if (stopsAtUnmet && goals.some(({ status }) => status === 'unmet')) break;
-        if (goal.trial) goals[i] = await this.playTrial(goal, accepted, state, line);
-      }
-      const passed = goals.length > 0 && goals.every(({ status }) => status === 'met');
-      return { goals, passed, ...(attempt && { attemptedAt: attempt.at }) };
+      return this.judgeState(accepted, state, stopsAtUnmet);
     });
+  }
+
+  /** The result of a level that the component plays by itself. */
+  judgeComponent(): Promise<Checklist> {
+    assert(this.levelReplayer !== null, `${this.input.scenario.id} is a level`);
+    return this.judgeLevel(this.levelReplayer.playComponent(), [], []);
+  }
+
+  private judgeLevel(
+    playing: Promise<LevelProgress>,
+    moves: readonly TimedAction[],
+    refused: Checklist['refused'],
+  ): Promise<Checklist> {
+    return this.report({ at: this.lab.takeover?.end ?? 0, refused }, async () => {
+      const { state, turns, next } = await playing;
+      if (next === null && turns.length === 0)
+        throw new Error('the component never has to decide; check lab.takeover');
+      const made = moves.slice(0, turns.length);
+      if (next === null) return this.judgeState(made, state, false);
+      const goals = await this.readGoals(made, state, this.findAttempt(made, state)?.line, false);
+      const waitsFor = { subject: next.subject, options: next.options };
+      return { at: state.at, goals: withholdUnearned(goals), passed: false, waitsFor };
+    });
+  }
+
+  /** Reads the goals in a settled cluster, and plays the trials. */
+  private async judgeState(
+    accepted: readonly TimedAction[],
+    state: ReplayState,
+    stopsAtUnmet: boolean,
+  ): Promise<Verdict> {
+    requireSimulated(state.world, 0, this.lab.start);
+    const attempt = this.findAttempt(accepted, state);
+    const line = attempt?.line;
+    const goals = await this.readGoals(accepted, state, line, true);
+    for (const [i, goal] of this.lab.goals.entries()) {
+      if (stopsAtUnmet && goals.some(({ status }) => status === 'unmet')) break;
+      if (goal.trial) goals[i] = await this.playTrial(goal, accepted, state, line);
+    }
+    const passed = goals.length > 0 && goals.every(({ status }) => status === 'met');
+    return { goals, passed, ...(attempt && { attemptedAt: attempt.at }) };
   }
 
   /**
@@ -77,6 +120,7 @@ export class LabChecker {
     at: Micros,
     known?: { readonly world: ClusterWorld; readonly cuts: RunContext['cuts'] },
   ): Promise<Checklist> {
+    if (this.levelReplayer !== null) return this.judge({ actions });
     const done = actions.filter((action) => action.at <= at);
     const { accepted, refused } = splitActions(this.lab, done);
     const needsReplay =
@@ -111,7 +155,7 @@ export class LabChecker {
   /** Turns a run that fails or exceeds its limit into a result. */
   private async report(
     known: Pick<Checklist, 'at' | 'refused'>,
-    check: () => Promise<Pick<Checklist, 'goals' | 'passed' | 'attemptedAt'>>,
+    check: () => Promise<Verdict>,
   ): Promise<Checklist> {
     try {
       return { ...known, ...(await check()), failure: null };
@@ -133,7 +177,7 @@ export class LabChecker {
     const trialActions = goal.trial.actions.map(({ at, action }) => ({ at: from + at, action }));
     const actions = [...accepted, ...trialActions];
     // This is `judged` again, unless the trial adds a process, which must exist from the start.
-    const start = await this.replayer.replay(actions, judged.at);
+    const start = this.levelReplayer ? judged : await this.replayer.replay(actions, judged.at);
     const watch = { goals: goal.always.length > 0 ? [goal] : [], from };
     const end = await this.replayer.advance(start, actions, from + goal.trial.duration, watch);
     requireSimulated(end.world, from, end.at);
@@ -251,7 +295,15 @@ function findConnectionError(world: ClusterWorld, from: Micros): string | undefi
     );
 }
 
-function toUnchecked({ id, kind }: Goal): GoalResult {
+/** A level that is left unfinished has not kept its constraints, and cannot earn every point. */
+function withholdUnearned(goals: readonly GoalResult[]): GoalResult[] {
+  const isComplete = goals.every(({ kind, status }) => kind === 'constraint' || status === 'met');
+  return goals.map((goal) =>
+    goal.status === 'met' && (goal.kind === 'constraint' || isComplete) ? toUnchecked(goal) : goal,
+  );
+}
+
+function toUnchecked({ id, kind }: Pick<Goal, 'id' | 'kind'>): GoalResult {
   return { id, kind, status: 'unchecked', checks: [] };
 }
 

@@ -22,7 +22,7 @@ export async function proveLab(
 ): Promise<ProofResult[]> {
   const mustPass = ({ passed }: Checklist) => (passed ? null : 'it does not meet every goal');
   const mustFail = ({ passed, goals }: Checklist) => {
-    const broken = goals.find(({ kind, status }) => kind === 'constraint' && status !== 'met');
+    const broken = goals.find(({ kind, status }) => kind === 'constraint' && status === 'unmet');
     if (broken !== undefined) return `it breaks the constraint ${broken.id}`;
     return passed ? 'it meets every goal' : null;
   };

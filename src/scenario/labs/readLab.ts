@@ -8,6 +8,8 @@ import { serializeDuration } from '../../sim/settings/valueSchemas';
 import { formatSuggestion } from '../../sim/text/suggest';
 import { checkAction, getKnownNames } from '../checkTimeline';
 import { createFinding, type DocumentPath, type Finding, toFindings } from '../findings';
+import { toMoveActions } from '../levels/moves';
+import { readLevel } from '../levels/readLevel';
 import { actionSchema } from '../schema';
 import type { Scenario } from '../types';
 import { isActionAllowed } from './allowedActions';
@@ -43,7 +45,9 @@ export function readLab(
   // Root on a control plane node has etcd's certificates.
   if (scenario.cluster.kube?.controlPlane) allow.push({ do: 'etcdctl', choices: {} });
   const readWork = (lines: LabLines, path: DocumentPath) =>
-    readLabLines(lines, raw.start, path, context, allow).actions;
+    raw.takeover === undefined
+      ? readLabLines(lines, raw.start, path, context, allow).actions
+      : toMoveActions(raw, readMoves(lines, path, context));
   const goals = raw.goals.map((goal, i) => readGoal(goal, ['lab', 'goals', i], context));
   const goalIds = goals.map(({ id }) => id);
   goalIds.forEach((id, i) => {
@@ -92,6 +96,7 @@ export function readLab(
     goals,
     ...(raw.parts && { parts: raw.parts }),
     ...(raw.pictures && { pictures: raw.pictures }),
+    ...(raw.takeover && { takeover: readLevel(raw.takeover, raw, scenario, context.findings) }),
     allow,
     ...(raw.assigned && { assigned: raw.assigned }),
     ...(raw.guided && { isGuided: true }),
@@ -141,6 +146,16 @@ function readGoal(raw: RawLab['goals'][number], path: DocumentPath, context: Con
     ...(raw.notes && { notes: raw.notes as GoalNote[] }),
     trial: trial && { actions: trial.actions, duration: trial.end },
   };
+}
+
+/** In a level, each line is a move. */
+function readMoves(lines: LabLines, path: DocumentPath, { findings }: Context): string[] {
+  return lines.flatMap((line, i) => {
+    if (typeof line === 'string') return line;
+    const fix = 'write the option that is chosen, such as node-a';
+    findings.push(createFinding([...path, i], 'a level has only moves', fix));
+    return [];
+  });
 }
 
 /** `allow` is null for a trial, which may use any action. */

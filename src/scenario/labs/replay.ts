@@ -4,7 +4,7 @@ import { getLateJoinersKey } from '../../sim/cluster/cluster';
 import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/cluster/contract';
 import { loadComponents } from '../../sim/cluster/registry';
 import { runUntil } from '../../sim/kernel/run';
-import type { Micros } from '../../sim/kernel/types';
+import type { Micros, SimEvent } from '../../sim/kernel/types';
 import type { KubectlState } from '../../sim/kubectl/types';
 import { compileRun } from '../compile';
 import { getOutcome } from '../outcome';
@@ -31,6 +31,12 @@ export interface ReplayState {
   readonly violations: Readonly<Record<string, Violation>>;
   /** The outcome just before the work starts; undefined until then. */
   readonly start: object | undefined;
+}
+
+/** An event, and the world after it. */
+export interface RunStep {
+  readonly event: SimEvent;
+  readonly world: ClusterWorld;
 }
 
 interface Checkpoint extends ReplayState {
@@ -85,12 +91,16 @@ export class LabReplayer {
     return state as ReplayState; // the last stop has set it
   }
 
-  /** Continues from `state`, which the same actions led to, or from the beginning. */
+  /**
+   * Continues from `state`, which the same actions led to, or from the beginning. If `acceptStep`
+   * returns false, the result is the state just before that event.
+   */
   async advance(
     state: ReplayState | undefined,
     actions: readonly TimedAction[],
     at: Micros,
-    watch: Watch,
+    watch = this.watch,
+    acceptStep?: (step: RunStep) => boolean,
   ): Promise<ReplayState> {
     const { modules } = this;
     const input = { ...this.input, actions };
@@ -104,9 +114,16 @@ export class LabReplayer {
     );
     // A consistency cluster has too many events to measure after each.
     const interval = Object.values(modules).find((module) => module.sampleInterval)?.sampleInterval;
+    let refused: SimEvent | undefined;
+    const isRefused = () => refused !== undefined;
     for (let previousAt = world.at; ; await this.pause()) {
       const eventCount = world.eventCount + EVENTS_PER_SLICE;
-      world = runUntil(system, world, { at, eventCount }, (event, after) => {
+      runUntil(system, world, { at, eventCount, when: isRefused }, (event, after) => {
+        if (acceptStep?.({ event, world: after }) === false) {
+          refused = event;
+          return;
+        }
+        world = after;
         if (mayChangePartition(event))
           runContext.cuts = updatePartitions(runContext.cuts, after, runContext);
         const isSampled =
@@ -120,7 +137,7 @@ export class LabReplayer {
       });
       if (world.eventCount < eventCount) {
         const start = at === this.watch.from - 1 ? getOutcome(world, runContext, at) : state?.start;
-        return { at, world, cuts: runContext.cuts, violations, start };
+        return { at: refused?.at ?? at, world, cuts: runContext.cuts, violations, start };
       }
       if (world.eventCount > MAX_EVENTS)
         throw new Error('the replay needs more than 1,000,000 events');

@@ -9,6 +9,7 @@ import {
   positiveDuration,
 } from '../../sim/settings/valueSchemas';
 import { expectationFields, hasComparison, MISSING_COMPARISON_FIX } from '../comparisonSchema';
+import { takeoverSchema } from '../levels/schema';
 
 /** Seeds 1 to 5 cover every variant. */
 export const MAX_VARIANTS = 5;
@@ -227,6 +228,7 @@ export const labSchema = v.strictObject({
     v.pipe(v.array(part), v.minLength(1), v.maxLength(GUIDE_LIMITS.parts, 'use at most 300 parts')),
   ),
   pictures: v.optional(v.array(picture)),
+  takeover: v.optional(takeoverSchema),
   allow: v.optional(v.array(anyMap), []),
   assigned: v.optional(v.record(v.string(), anyMap, 'write a map such as {}')),
   guided: flag,

@@ -3,6 +3,7 @@
 import type { Action, ActionName } from '../../actions/registry';
 import type { LocalizedText } from '../../i18n/text';
 import type { Micros } from '../../sim/kernel/types';
+import type { Level, Role } from '../levels/level';
 
 /** The `lab` section after the seed has chosen the variant and the variables. */
 export interface Lab {
@@ -26,6 +27,8 @@ export interface Lab {
   /** Only a guide has parts. It needs no task, goal, cause or solution. */
   readonly parts?: readonly LabPart[];
   readonly pictures?: readonly Picture[];
+  /** Only a level has this. The student's actions are then moves, and nothing else. */
+  readonly takeover?: Level;
   /** The actions that a student may use in addition to kubectl. */
   readonly allow: readonly AllowedAction[];
   /** Each attempt is judged at once, and the lines of `solution` and `wrong` can be picked. */
@@ -232,6 +235,8 @@ export interface Checklist {
   readonly attemptedAt?: Micros;
   /** Actions that were left out of the replay, so that they had no effect on the goals. */
   readonly refused: readonly RefusedAction[];
+  /** In a level, the decision that no move has answered. The goals were read just before it. */
+  readonly waitsFor?: { readonly subject: string; readonly options: readonly string[] };
   /** Why the replay could not be completed, in English, or null. */
   readonly failure: string | null;
 }
@@ -245,4 +250,6 @@ export interface LabEntry extends Pick<Lab, 'chapter' | 'order' | 'lessons'> {
   readonly minutes: number;
   readonly revision: string;
   readonly isGuide?: true;
+  /** Set for a level. */
+  readonly role?: Role;
 }

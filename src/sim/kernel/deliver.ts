@@ -13,8 +13,10 @@ import {
 import { Heap } from './heap';
 import { keepIf, NONE } from './lists';
 import { findDueEntry, fireConditionalEntries, recordFiring, type ScriptBody } from './script';
+import { coversEvent, reactUnderTakeover } from './takeover';
 import type {
   Body,
+  Component,
   CurrentEvent,
   EntityId,
   EventId,
@@ -167,7 +169,7 @@ function runEntity<N>(
   const position = draft.entities.locate(event.to);
   if (position === undefined) failInvariant(`there is an entity ${event.to}`);
   const slot = draft.entities.at(position);
-  const reaction = system.components(event.to).react(slot.state, event, draft.entities);
+  const reaction = react(system, draft, slot.state, event);
   const state = reaction[0];
   let effects = reaction[1];
   if (cause !== undefined) {
@@ -198,6 +200,24 @@ function runEntity<N>(
     notes.push(...result.notes);
   }
   return { causes, notes: notes.length === 0 ? NONE : notes.slice() };
+}
+
+function react<N>(
+  system: System<N>,
+  draft: WorldDraft<N>,
+  state: unknown,
+  event: CurrentEvent,
+): ReturnType<Component['react']> {
+  const component = system.components(event.to);
+  const { takeover } = system.script;
+  if (takeover === undefined || !coversEvent(takeover, event))
+    return component.react(state, event, draft.entities);
+  const earlierTurns = draft.script.turns ?? NONE;
+  const [reaction, turns] = reactUnderTakeover(takeover, event, earlierTurns, () =>
+    component.react(state, event, draft.entities),
+  );
+  if (turns !== earlierTurns) draft.script = { ...draft.script, turns };
+  return reaction;
 }
 
 /** An event can complete the majority that its own note names, but it is never its own cause. */

@@ -182,6 +182,8 @@ export interface Script<N = unknown> {
   /** Entries with a time, in ascending order. */
   readonly timed: readonly ScriptEntry<N>[];
   readonly conditional: readonly ScriptEntry<N>[];
+  /** Set if a student makes some of a component's decisions; see takeover.ts. */
+  readonly takeover?: Takeover;
 }
 export interface ScriptFiring {
   readonly event: EventId;
@@ -193,6 +195,48 @@ export interface ScriptState {
   /** Indexes of the conditional entries that have not fired. */
   readonly waiting: readonly number[];
   readonly fired: Readonly<Record<string, ScriptFiring>>;
+  /** The decisions of a takeover so far; absent before the first. */
+  readonly turns?: readonly Turn[];
+}
+
+/** What a component has to decide. Everything in it is plain data. */
+export interface Question<Known = unknown, Reason = unknown> {
+  /** What the decision is about, such as a pod's key or a candidate's name. */
+  readonly subject: string;
+  /** Every move that the component could make, whether or not its rules allow it. */
+  readonly options: readonly string[];
+  /** What the component knows at this moment, and nothing else. */
+  readonly known: Known;
+  /** The values that led the component's rules to their choice. */
+  readonly reason: Reason;
+  /** A later question with the same identity is not asked again, and gets the same answer. */
+  readonly identity?: string;
+}
+
+/** A decision that the student made, or was asked to make. */
+export interface Turn<Known = unknown, Reason = unknown> extends Question<Known, Reason> {
+  /** Names the decision within its component, such as `vote`. */
+  readonly kind: string;
+  readonly entity: EntityId;
+  readonly event: EventId;
+  readonly at: Micros;
+  /** What the component's rules chose. */
+  readonly ownChoice: string;
+  /** The student's move. If it is null, the run has gone on with `ownChoice`. */
+  readonly move: string | null;
+}
+
+export interface Takeover {
+  readonly entities: readonly EntityId[];
+  /** The kinds of decision that the student makes. The component keeps the others. */
+  readonly kinds: readonly string[];
+  /** If there are any, only a subject that starts with one of these is the student's. */
+  readonly subjects: readonly string[];
+  /** The time in which the student decides, including both ends. */
+  readonly from: Micros;
+  readonly until: Micros;
+  /** The first move answers the first question, and so on. */
+  readonly moves: readonly string[];
 }
 
 /** An immutable value that holds everything that determines what happens next. */

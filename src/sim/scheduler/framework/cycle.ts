@@ -15,6 +15,7 @@ import { createSnapshot } from './nodeCache';
 import { getProfileForPod } from './profile';
 import { type SchedulerContext, updateSchedulerState } from './schedulerContext';
 import { handleSchedulingFailure, preemptVictims } from './schedulingFailure';
+import { decideAttempt } from './takenOver';
 import { copyCycle, copyQueuedPod } from './updates';
 
 /**
@@ -88,16 +89,14 @@ export function advanceCycle(ctx: SchedulerContext): void {
   if (cycle.chart.value === 'Filter') {
     const feasibleText = `${feasible.length}/${snapshot.order.length} nodes are feasible`;
     if (transitionCycle(ctx, cycle, {}, feasibleText) === 'PreBind')
-      handleScheduled(ctx, cycle, { ...attempt, tied: feasible, node: feasible[0] ?? '' });
+      finishCycle(ctx, cycle, { ...attempt, tied: feasible, node: feasible[0] ?? '' });
     return;
   }
   if (cycle.chart.value === 'PostFilter') {
     const { messageParts, ...postFilter } = runPostFilter(profile, pod, snapshot, filterResult);
     const message = joinMessageParts(messageParts);
-    const { preemption } = postFilter;
-    const phase = transitionCycle(ctx, cycle, { preemption }, message);
-    handleUnschedulable(ctx, cycle, { ...attempt, ...postFilter, message });
-    if (phase === 'Preempt' && preemption !== null) preemptVictims(ctx, pod, preemption);
+    transitionCycle(ctx, cycle, { preemption: postFilter.preemption }, message);
+    finishCycle(ctx, cycle, { ...attempt, ...postFilter, message });
     return;
   }
   const {
@@ -108,12 +107,23 @@ export function advanceCycle(ctx: SchedulerContext): void {
   const node = selectHost(ctx, tied);
   const because = message || `${node} has the highest total`;
   if (transitionCycle(ctx, cycle, { error: message, node }, because) === 'PreBind') {
-    handleScheduled(ctx, cycle, Object.assign(attempt, { columns, tied, node }));
+    finishCycle(ctx, cycle, Object.assign(attempt, { columns, tied, node }));
     return;
   }
   addNote(ctx, 'unschedulable', { pod: getObjectKey(pod), message });
   const failure = { reason: 'SchedulerError', message, refusedBy: [], events: [] } as const;
   handleSchedulingFailure(ctx, queued, { ...failure, attempt: { ...attempt, message } });
+}
+
+/** Binds the pod, or else records why it found no node and preempts its victims. */
+function finishCycle(ctx: SchedulerContext, cycle: SchedulingCycle, own: SchedulingAttempt): void {
+  const attempt = decideAttempt(cycle, own);
+  if (attempt.node !== '') {
+    handleScheduled(ctx, cycle, attempt);
+    return;
+  }
+  handleUnschedulable(ctx, cycle, attempt);
+  if (attempt.preemption !== null) preemptVictims(ctx, cycle.queued.pod, attempt.preemption);
 }
 
 function createAttempt(

@@ -1,0 +1,34 @@
+/** What `orrery sim` prints for the moves of a level. */
+
+import type { LabChecker } from '../scenario/labs/checker';
+import { listMoves } from '../scenario/levels/moves';
+import { playLevel } from '../scenario/levels/playLevel';
+import type { RunInput } from '../scenario/types';
+import { loadComponents } from '../sim/cluster/registry';
+
+/** Lists each move with what it sent, and then the decision that still waits for one. */
+export async function formatMoves(
+  { scenario, actions }: RunInput,
+  checker: LabChecker,
+): Promise<string[]> {
+  const moves = listMoves(actions);
+  const modules = await loadComponents(scenario.cluster, scenario);
+  // The checklist says why a run has failed.
+  const play = await playLevel({ scenario, modules, checker }, { moves }).catch(() => null);
+  if (play === null) return [];
+  const { turns, next } = play;
+  const lines = turns.flatMap(({ kind, subject, choice, ownChoice, requests }, i) => [
+    `${i + 1}. ${kind} ${subject}: ${choice}${choice === ownChoice ? '' : ` (the component: ${ownChoice})`}`,
+    ...requests.map((request) => `     ${request}`),
+  ]);
+  const unused = moves[turns.length];
+  if (unused !== undefined)
+    lines.push(
+      `! move ${turns.length + 1}, "${unused}", ${next ? 'is not an option' : 'comes after the end'}`,
+    );
+  if (next !== null)
+    lines.push(
+      `waiting for ${next.kind} ${next.subject}; the options are ${next.options.join(', ')}`,
+    );
+  return lines;
+}

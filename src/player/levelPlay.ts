@@ -1,0 +1,28 @@
+/** Answers the `level` query. It does not depend on the cursor or on the open branch. */
+
+import { LabChecker } from '../scenario/labs/checker';
+import { type LevelRun, playLevel } from '../scenario/levels/playLevel';
+import type { LevelPlay } from '../scenario/levels/types';
+import { RecentMap } from '../sim/kernel/recentMap';
+import type { History } from './history';
+import { nextTask } from './nextTask';
+import type { Queries } from './types';
+
+/** The level itself, and every position of its dials. */
+const runs = new RecentMap<string, LevelRun>(30);
+
+export function queryLevel(
+  { input, modules }: History,
+  { scenario = input.scenario, ...request }: Queries['level']['request'],
+): Promise<LevelPlay> {
+  const { seed } = input;
+  const key = `${seed} ${JSON.stringify(scenario)}`;
+  const run =
+    runs.get(key) ??
+    runs.set(key, {
+      scenario,
+      modules,
+      checker: new LabChecker({ scenario, seed }, modules, nextTask),
+    });
+  return playLevel(run, request);
+}

@@ -1,0 +1,104 @@
+/** Runs a level up to the first decision that has no move, or to its end. */
+
+import type { Micros, Turn } from '../../sim/kernel/types';
+import type { LabReplayer, ReplayState, RunStep } from '../labs/replay';
+import type { Lab, TimedAction } from '../labs/types';
+import type { Level } from './level';
+import { toMoveActions } from './moves';
+
+/** Enough for a student who tries and undoes many moves. */
+const MAX_CACHED_PLAYS = 200;
+
+export interface LevelProgress {
+  /** The state at the end of the level, or just before the event of `next`. */
+  readonly state: ReplayState;
+  /** The state when the level starts. */
+  readonly first: ReplayState;
+  /** Every event from `first` to `state`. */
+  readonly steps: readonly RunStep[];
+  /** The decisions that were made. One event can hold some of them and also `next`. */
+  readonly turns: readonly Turn[];
+  /** The decision that the clock waits for, or null. */
+  readonly next: Turn | null;
+}
+
+/** Plays that begin with the same moves share that part, so a move costs only what follows it. */
+export class LevelReplayer {
+  private readonly plays = new Map<string, Promise<LevelProgress>>();
+
+  constructor(
+    private readonly lab: Lab,
+    private readonly level: Level,
+    private readonly replayer: LabReplayer,
+  ) {}
+
+  /** Moves beyond the level's end, or after an impossible one, are left unused. */
+  play(moves: readonly string[]): Promise<LevelProgress> {
+    return this.remember(JSON.stringify(moves), async () => {
+      if (moves.length === 0) return this.advance(await this.begin(), moves, true);
+      const before = await this.play(moves.slice(0, -1));
+      const isWaiting = before.next !== null && before.turns.length === moves.length - 1;
+      return isWaiting ? this.advance(before, moves, true) : before;
+    });
+  }
+
+  /** The whole level as the component plays it. */
+  playComponent(): Promise<LevelProgress> {
+    return this.remember('component', async () => this.advance(await this.begin(), [], false));
+  }
+
+  /** Goes on after the level's end, with `actions` at times that count from there. */
+  async playOn(
+    { state }: LevelProgress,
+    moves: readonly string[],
+    actions: readonly TimedAction[],
+    duration: Micros,
+  ): Promise<readonly RunStep[]> {
+    const from = state.at + 1;
+    const later = actions.map(({ at, action }) => ({ at: from + at, action }));
+    const all = [...toMoveActions(this.lab, moves), ...later];
+    const steps: RunStep[] = [];
+    await this.replayer.advance(state, all, from + duration, { goals: [], from }, (step) => {
+      steps.push(step);
+      return true;
+    });
+    return steps;
+  }
+
+  private remember(key: string, compute: () => Promise<LevelProgress>): Promise<LevelProgress> {
+    const progress = this.plays.get(key) ?? compute();
+    // A map keeps the order of insertion, so its first key is the least recently used.
+    this.plays.delete(key);
+    this.plays.set(key, progress);
+    const [oldest] = this.plays.keys();
+    if (this.plays.size > MAX_CACHED_PLAYS && oldest !== undefined) this.plays.delete(oldest);
+    return progress;
+  }
+
+  private async begin(): Promise<LevelProgress> {
+    const first = await this.replayer.replay([], this.lab.start - 1);
+    return { state: first, first, steps: [], turns: [], next: null };
+  }
+
+  private async advance(
+    before: LevelProgress,
+    moves: readonly string[],
+    waitsForStudent: boolean,
+  ): Promise<LevelProgress> {
+    const steps = [...before.steps];
+    let turns: readonly Turn[] = before.turns;
+    let next: Turn | null = null;
+    const acceptStep = (step: RunStep): boolean => {
+      const all = step.world.script.turns ?? [];
+      const open = waitsForStudent ? all.findIndex(({ move }) => move === null) : -1;
+      turns = open < 0 ? all : all.slice(0, open);
+      next = all[open] ?? null;
+      if (next === null) steps.push(step);
+      return next === null;
+    };
+    const { replayer, lab, level } = this;
+    const actions = toMoveActions(lab, moves);
+    const state = await replayer.advance(before.state, actions, level.end, undefined, acceptStep);
+    return { state, first: before.first, steps, turns, next };
+  }
+}

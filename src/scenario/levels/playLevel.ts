@@ -1,0 +1,124 @@
+/** Turns a play of a level into what the page shows: the moves, the next decision and the reveal. */
+
+import type { ComponentModules } from '../../sim/cluster/contract';
+import { assert } from '../../sim/kernel/assert';
+import type { Micros, SimEvent, Turn } from '../../sim/kernel/types';
+import type { LabChecker } from '../labs/checker';
+import type { RunStep } from '../labs/replay';
+import type { Checklist, Lab, TimedAction } from '../labs/types';
+import type { Scenario } from '../types';
+import type { LevelProgress } from './levelReplayer';
+import { toMoveActions } from './moves';
+import { loadRoleObserver } from './roles';
+import type { Frame, LevelPlay, PlayedTurn, RoleObserver } from './types';
+
+const AFTER_HARM_MICROS = 1_500_000;
+
+export interface LevelRequest {
+  /** The student's moves, or null to let the component play. */
+  readonly moves: readonly string[] | null;
+  /** What happens after the level, in place of a goal's trial. Times count from the level's end. */
+  readonly aftermath?: { readonly actions: readonly TimedAction[]; readonly duration: Micros };
+}
+
+export interface LevelRun {
+  readonly scenario: Scenario;
+  readonly modules: ComponentModules;
+  readonly checker: LabChecker;
+}
+
+export async function playLevel(run: LevelRun, request: LevelRequest): Promise<LevelPlay> {
+  const { scenario, checker } = run;
+  const { lab } = scenario;
+  const replayer = checker.levelReplayer;
+  assert(lab?.takeover !== undefined && replayer !== null, `${scenario.id} is a level`);
+  const { moves } = request;
+  const progress = await (moves === null ? replayer.playComponent() : replayer.play(moves));
+  const checklist = await (moves === null
+    ? checker.judgeComponent()
+    : checker.judge({ actions: toMoveActions(lab, moves) }));
+  const status = getStatus(progress, checklist);
+  const observer = await loadRoleObserver(lab.takeover.role);
+
+  // The reveal goes on with a trial, because that is where a level with trials is won or lost.
+  const trial = progress.next === null ? findTellingTrial(lab, checklist) : undefined;
+  const aftermath = request.aftermath ?? trial?.trial;
+  const laterSteps =
+    aftermath && progress.next === null
+      ? await replayer.playOn(progress, moves ?? [], aftermath.actions, aftermath.duration)
+      : [];
+  const label = request.aftermath ? '' : (trial?.id ?? '');
+  const end = progress.next === null ? Number.POSITIVE_INFINITY : findRevealEnd(checklist);
+  const forPage = <T extends Turn>(turn: T): T => ({
+    ...turn,
+    ...observer.toPageData?.(turn, scenario),
+  });
+  return {
+    status,
+    turns: describeTurns(progress, observer).map(forPage),
+    next: status === 'waiting' && progress.next !== null ? forPage(progress.next) : null,
+    frames: buildFrames(run, progress, observer, laterSteps, label).filter(({ at }) => at <= end),
+    checklist,
+  };
+}
+
+function getStatus({ next }: LevelProgress, checklist: Checklist): LevelPlay['status'] {
+  if (checklist.passed) return 'solved';
+  const isDeadEnd = checklist.failure !== null || checklist.goals.some((goal) => goal.isDeadEnd);
+  return next === null || isDeadEnd ? 'lost' : 'waiting';
+}
+
+/** A level that is lost early shows the harm, but not the start of the next decision. */
+function findRevealEnd({ goals }: Checklist): Micros {
+  return Math.min(...goals.flatMap(({ brokenAt }) => brokenAt ?? [])) + AFTER_HARM_MICROS;
+}
+
+/** Returns the first trial that fails, or else the first one. */
+function findTellingTrial({ goals }: Lab, checklist: Checklist): Lab['goals'][number] | undefined {
+  const trials = goals.filter(({ trial }) => trial !== null);
+  const hasFailed = (id: string) =>
+    checklist.goals.some((result) => result.id === id && result.status === 'unmet');
+  return trials.find(({ id }) => hasFailed(id)) ?? trials[0];
+}
+
+function describeTurns({ turns, steps }: LevelProgress, observer: RoleObserver): PlayedTurn[] {
+  const events = steps.map(({ event }) => event);
+  return turns.map((turn) => {
+    const later = events.filter(({ id }) => id >= turn.event);
+    const choice = turn.move ?? turn.ownChoice;
+    return { ...turn, choice, requests: observer.listRequests(turn, later) };
+  });
+}
+
+/** Plays share their first steps, whose pictures are read only once. */
+const pictures = new WeakMap<RunStep, { readonly picture: unknown; readonly json: string }>();
+
+/** Returns a frame for each change of the picture. */
+function buildFrames(
+  { scenario, modules }: LevelRun,
+  { first, state, steps }: LevelProgress,
+  observer: RoleObserver,
+  trialSteps: readonly RunStep[],
+  trial: string,
+): Frame[] {
+  const runContext = { cluster: scenario.cluster, modules, cuts: state.cuts };
+  const events: SimEvent[] = [];
+  const observe = (world: RunStep['world']) => {
+    const picture = observer.observe(world, { scenario, runContext, events });
+    return { picture, json: JSON.stringify(picture) };
+  };
+  let shown = observe(first.world);
+  const frames: Frame[] = [{ picture: shown.picture, at: first.at, moveCount: 0 }];
+  for (const [i, step] of [...steps, ...trialSteps].entries()) {
+    events.push(step.event);
+    if (observer.mayChangePicture?.(step.event) === false) continue;
+    const seen = pictures.get(step) ?? observe(step.world);
+    pictures.set(step, seen);
+    if (seen.json === shown.json) continue;
+    shown = seen;
+    const moveCount = step.world.script.turns?.length ?? 0;
+    const frame = { picture: seen.picture, at: step.event.at, moveCount };
+    frames.push(i < steps.length ? frame : { ...frame, trial });
+  }
+  return frames;
+}

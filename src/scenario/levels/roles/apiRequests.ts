@@ -1,0 +1,31 @@
+/** Finds the API requests that a move caused, with the server's answers. */
+
+import type { SimEvent, Turn } from '../../../sim/kernel/types';
+import type { ApiRequest, ApiResponse } from '../../../sim/kube/api';
+
+/**
+ * Returns the first request of the turn's process that `matches`, as in
+ * `POST …/pods/web/binding 201`. The code is left out while the answer is on its way.
+ */
+export function findApiRequest(
+  { entity }: Turn,
+  later: readonly SimEvent[],
+  matches: (request: ApiRequest) => boolean,
+): string[] {
+  const request = later
+    .filter(({ from, body }) => from === entity && body.type === 'ApiRequest')
+    .map(({ body }) => body as ApiRequest)
+    .find(matches);
+  if (request === undefined) return [];
+  const response = later
+    .filter(({ body }) => body.type === 'ApiResponse')
+    .map(({ body }) => body as ApiResponse)
+    .find(({ id }) => id === request.id);
+  return [[request.method, shortenPath(request.path), response?.code ?? []].flat().join(' ')];
+}
+
+/** Leaves out the group, the version, the namespace and the query. */
+function shortenPath(path: string): string {
+  const prefix = /^\/(?:api\/v1|apis\/[^/]+\/[^/]+)(?:\/namespaces\/[^/]+(?=\/))?/;
+  return path.replace(prefix, '…').replace(/\?.*/, '');
+}

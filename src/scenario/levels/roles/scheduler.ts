@@ -1,0 +1,214 @@
+/** Reads the nodes and pods for the levels in which the student is kube-scheduler. */
+
+import { buildPodView, type PodView } from '../../../sim/apiserver/objectViews';
+import type { ClusterWorld } from '../../../sim/cluster/contract';
+import { sumBy } from '../../../sim/kernel/lists';
+import type { Turn } from '../../../sim/kernel/types';
+import { isConditionTrue } from '../../../sim/kube/conditions';
+import { matchesRequirements, toRequirements } from '../../../sim/kube/labelSelectors';
+import type { Node, Pod, PodDisruptionBudget } from '../../../sim/kube/types';
+import type { KubeletView } from '../../../sim/kubelet/types';
+import { getNodeAllocatable, getPodRequests } from '../../../sim/scheduler/framework/podRequests';
+import { rankNodes } from '../../../sim/scheduler/framework/ranking';
+import type { SchedulerKnowledge } from '../../../sim/scheduler/framework/takenOver';
+import { LEAVE_PENDING } from '../../../sim/scheduler/moves';
+import type { PreemptionTieBreaker, SchedulingAttempt } from '../../../sim/scheduler/types';
+import { getOutcome } from '../../outcome';
+import type { Scenario } from '../../types';
+import type { ObserverContext, RoleObserver } from '../types';
+import { findApiRequest } from './apiRequests';
+
+export interface PlacementPicture {
+  /** Sorted by name. */
+  readonly nodes: readonly PictureNode[];
+  /** Oldest first. */
+  readonly pods: readonly PicturePod[];
+}
+
+export interface PictureNode {
+  readonly name: string;
+  readonly zone: string;
+  readonly milliCpu: number;
+  readonly taints: readonly string[];
+  readonly isReady: boolean;
+  /** The scheduler knows neither of these. `usedPercent` is absent unless the level configures images. */
+  readonly isOff?: boolean;
+  readonly usedPercent?: number;
+}
+
+export interface PicturePod
+  extends Pick<PodView, 'name' | 'node' | 'phase' | 'printedStatus' | 'isReady' | 'isEnding'> {
+  /** The request, which a rejected pod also keeps. */
+  readonly milliCpu: number;
+  readonly priority: number;
+  /** The keys of the taints that the pod tolerates, apart from the built-in ones. */
+  readonly tolerates: readonly string[];
+  /** Evicting the pod would break a PodDisruptionBudget. */
+  readonly isProtected: boolean;
+  /** The scheduler's message, while the pod is unschedulable. */
+  readonly message: string;
+}
+
+/** What the board shows at a decision. */
+export interface SchedulerBoard extends PlacementPicture {
+  readonly pod: PicturePod;
+  readonly victims: readonly string[];
+  /** Pods that the level has announced. The real scheduler cannot see them. */
+  readonly upcoming: readonly Pick<PicturePod, 'name' | 'milliCpu'>[];
+}
+
+export interface SchedulerReason {
+  readonly refusals: readonly { readonly node: string; readonly reason: string }[];
+  /** The feasible nodes, best first. Empty if there was at most one. */
+  readonly scores: readonly {
+    readonly node: string;
+    readonly total: number;
+    /** Each plugin's score, times its weight. */
+    readonly plugins: Readonly<Record<string, number>>;
+  }[];
+  readonly preemption: {
+    readonly node: string;
+    readonly victims: readonly string[];
+    readonly decidedBy: PreemptionTieBreaker | null;
+  } | null;
+}
+
+const ZONE_LABEL = 'topology.kubernetes.io/zone';
+/** A timeline entry with this name is not announced to the student. */
+const SURPRISE = 'surprise';
+/** Usage is rounded to this, so that small changes make no frames. */
+const PERCENT_STEP = 5;
+
+export const schedulerRoleObserver: RoleObserver<PlacementPicture> = {
+  observe,
+  mayChangePicture: ({ to, kind }) => to.startsWith('etcd/') || kind === 'action',
+  toPageData(turn, scenario) {
+    const { known, reason } = turn as Turn<SchedulerKnowledge, SchedulingAttempt>;
+    return { known: toBoard(known, listUpcomingPods(scenario, turn)), reason: toReason(reason) };
+  },
+  listRequests(turn, later) {
+    const choice = turn.move ?? turn.ownChoice;
+    const name = turn.kind === 'preempt' ? choice : turn.subject.split('/')[1];
+    if (choice === LEAVE_PENDING) return [];
+    return findApiRequest(turn, later, ({ method, path }) =>
+      turn.kind === 'preempt'
+        ? method === 'DELETE' && path.endsWith(`/pods/${name}`)
+        : path.endsWith(`/pods/${name}/binding`),
+    );
+  },
+};
+
+function observe(world: ClusterWorld, { runContext, scenario }: ObserverContext): PlacementPicture {
+  const { objects = {} } = getOutcome(world, runContext);
+  // Each resource holds objects of its own kind.
+  const nodes = Object.values(objects.nodes ?? {}) as Node[];
+  const pods = Object.values(objects.pods ?? {}) as Pod[];
+  const budgets = Object.values(objects.poddisruptionbudgets ?? {}) as PodDisruptionBudget[];
+  const viewContext = { world, at: world.at, getEvent: () => undefined, runContext };
+  const kubelets = new Map(runContext.modules.kubelet?.view(viewContext));
+  const showsUsage = scenario.cluster.kube?.kubelets.some(
+    ({ images }) => Object.keys(images).length > 0,
+  );
+  return {
+    nodes: nodes.map((node): PictureNode => {
+      const shown = toPictureNode(node);
+      const kubelet = kubelets.get(`kubelet/${shown.name}`) as KubeletView | undefined;
+      const share = sumBy(kubelet?.pods ?? [], ({ cpu }) => cpu.used) / shown.milliCpu;
+      const usedPercent = Math.round((100 * share) / PERCENT_STEP) * PERCENT_STEP;
+      return { ...shown, isOff: kubelet?.isOff === true, ...(showsUsage && { usedPercent }) };
+    }),
+    pods: toPicturePods(pods, budgets),
+  };
+}
+
+function toBoard(
+  { pod, nodes, budgets, victims }: SchedulerKnowledge,
+  upcoming: SchedulerBoard['upcoming'],
+): SchedulerBoard {
+  // A pod that is only assumed on its node does not name it yet.
+  const placed = nodes.flatMap(({ node, pods }) =>
+    pods.map((it) => ({ ...it, spec: { ...it.spec, nodeName: node.metadata.name } })),
+  );
+  return {
+    nodes: nodes.map(({ node }) => toPictureNode(node)),
+    pods: toPicturePods(placed, budgets),
+    pod: toPicturePod(pod, budgets),
+    victims,
+    upcoming,
+  };
+}
+
+function listUpcomingPods({ timeline }: Scenario, turn: Turn): SchedulerBoard['upcoming'] {
+  return timeline
+    .filter(({ at, name }) => at !== null && at > turn.at && name !== SURPRISE)
+    .flatMap(({ action }): readonly unknown[] => (action.do === 'apply' ? action.objects : []))
+    .filter((object): object is Pod => Object(object).kind === 'Pod')
+    .map((pod) => ({ name: pod.metadata.name, milliCpu: getMilliCpu(pod) }));
+}
+
+function toPictureNode(node: Node): PictureNode {
+  const { metadata, spec, status } = node;
+  return {
+    name: metadata.name,
+    zone: metadata.labels?.[ZONE_LABEL] ?? '',
+    milliCpu: getNodeAllocatable(node).cpu ?? 0,
+    taints: (spec?.taints ?? [])
+      .filter(({ key }) => !isBuiltInTaint(key))
+      .map(({ key, effect }) => `${key}:${effect}`),
+    isReady: isConditionTrue(status?.conditions, 'Ready'),
+  };
+}
+
+function toPicturePods(
+  pods: readonly Pod[],
+  budgets: readonly PodDisruptionBudget[],
+): PicturePod[] {
+  const getAge = ({ metadata }: Pod) => `${metadata.creationTimestamp} ${metadata.name}`;
+  return pods
+    .filter(({ metadata }) => metadata.namespace === 'default')
+    .sort((a, b) => (getAge(a) < getAge(b) ? -1 : 1))
+    .map((pod) => toPicturePod(pod, budgets));
+}
+
+function toPicturePod(pod: Pod, budgets: readonly PodDisruptionBudget[]): PicturePod {
+  const { name, node, phase, printedStatus, isReady, isEnding, labels } = buildPodView(pod);
+  const scheduled = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
+  return {
+    ...{ name, node, phase, printedStatus, isReady, isEnding },
+    milliCpu: getMilliCpu(pod),
+    priority: pod.spec.priority ?? 0,
+    tolerates: (pod.spec.tolerations ?? []).flatMap(({ key = '' }) =>
+      isBuiltInTaint(key) ? [] : key,
+    ),
+    isProtected: budgets.some(
+      ({ spec, status }) =>
+        !status?.disruptionsAllowed &&
+        matchesRequirements(toRequirements(spec.selector ?? {}), labels),
+    ),
+    message: scheduled?.status === 'False' ? (scheduled.message ?? '') : '',
+  };
+}
+
+function getMilliCpu(pod: Pod): number {
+  return getPodRequests(pod).requests.cpu ?? 0;
+}
+
+function isBuiltInTaint(key: string): boolean {
+  return key.startsWith('node.kubernetes.io/');
+}
+
+function toReason({ refusals, feasible, columns, preemption }: SchedulingAttempt): SchedulerReason {
+  return {
+    refusals: refusals.map(({ node, reasons }) => ({ node, reason: reasons.join(', ') })),
+    scores: rankNodes(feasible, columns).map(({ node, total, plugins }) => ({
+      node,
+      total,
+      plugins: Object.fromEntries(plugins.map((it) => [it.plugin, it.score * it.weight])),
+    })),
+    preemption: preemption && {
+      node: preemption.node,
+      victims: preemption.victims.map(({ metadata }) => metadata.name),
+      decidedBy: preemption.decidedBy,
+    },
+  };
+}

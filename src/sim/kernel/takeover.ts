@@ -1,0 +1,76 @@
+/**
+ * Lets a student make one component's decisions. A component calls `decide` where its rules have
+ * chosen, and goes on with the answer. Without a takeover, the answer is its own choice.
+ *
+ * A move is no event and takes no time. A student who repeats the component's choices therefore
+ * gets exactly the component's trace.
+ */
+
+import type { CurrentEvent, Question, Takeover, Turn } from './types';
+
+/** The reaction that is in progress under a takeover. */
+interface Reaction {
+  readonly takeover: Takeover;
+  readonly event: CurrentEvent;
+  turns: readonly Turn[];
+}
+
+/**
+ * Set only while one reaction runs. Decisions lie deep in the components' rules, and a parameter
+ * would bring the takeover into every function on the way there.
+ */
+let reaction: Reaction | null = null;
+
+/** Returns the move to make. `ask` is called only if a student may have to answer. */
+export function decide<Option extends string>(
+  kind: string,
+  ownChoice: Option,
+  ask: () => Omit<Question, 'options'> & { readonly options: readonly Option[] },
+): Option {
+  if (reaction === null || !isTakenOver(kind)) return ownChoice;
+  const { takeover, event, turns } = reaction;
+  const question = ask();
+  const { subject, identity, options } = question;
+  const { subjects, moves } = takeover;
+  if (subjects.length > 0 && !subjects.some((start) => subject.startsWith(start))) return ownChoice;
+  const findOption = (move: string | null | undefined) => options.find((option) => option === move);
+
+  const earlier = identity === undefined ? undefined : turns.find((it) => it.identity === identity);
+  if (earlier !== undefined) return findOption(earlier.move) ?? ownChoice;
+
+  // After a missing or impossible move, the later ones would answer other questions than were meant.
+  const isStudentPlaying = turns.at(-1)?.move !== null;
+  const move = (isStudentPlaying && findOption(moves[turns.length])) || null;
+  const place = { entity: event.to, event: event.id, at: event.at };
+  reaction.turns = [...turns, { ...question, ...place, kind, ownChoice, move }];
+  return move ?? ownChoice;
+}
+
+/** Whether `decide` may answer this kind of decision with something other than the own choice. */
+export function isTakenOver(kind: string): boolean {
+  return reaction?.takeover.kinds.includes(kind) === true;
+}
+
+export function coversEvent(
+  { entities, from, until }: Takeover,
+  { to, at }: CurrentEvent,
+): boolean {
+  return at >= from && at <= until && entities.includes(to);
+}
+
+/** Runs an entity's reaction to `event`. Returns its result, and `turns` with the new ones added. */
+export function reactUnderTakeover<Result>(
+  takeover: Takeover,
+  event: CurrentEvent,
+  turns: readonly Turn[],
+  react: () => Result,
+): readonly [Result, readonly Turn[]] {
+  const current: Reaction = { takeover, event, turns };
+  reaction = current;
+  try {
+    const result = react();
+    return [result, current.turns];
+  } finally {
+    reaction = null;
+  }
+}

@@ -1,0 +1,97 @@
+/** The scheduler's two decisions that a student can take over: where a pod goes, and who makes room. */
+
+import { decide, isTakenOver } from '../../kernel/takeover';
+import { getObjectKey } from '../../kube/api';
+import type { Node, Pod, PodDisruptionBudget } from '../../kube/types';
+import { LEAVE_PENDING } from '../moves';
+import type { NodeInfo, Preemption, SchedulingAttempt, SchedulingCycle, Snapshot } from '../types';
+import { withoutPod } from './nodeCache';
+import { getPodRequests } from './podRequests';
+
+/** The scheduler's snapshot, as plain data. */
+export interface SchedulerKnowledge {
+  readonly pod: Pod;
+  readonly nodes: readonly { readonly node: Node; readonly pods: readonly Pod[] }[];
+  readonly budgets: readonly PodDisruptionBudget[];
+  /** The names of the victims that are already chosen. */
+  readonly victims: readonly string[];
+}
+
+/** Returns the attempt as it ends: the scheduler's own, unless a student decides otherwise. */
+export function decideAttempt(cycle: SchedulingCycle, own: SchedulingAttempt): SchedulingAttempt {
+  if (own.preemption !== null) {
+    if (!isTakenOver('preempt')) return own;
+    const preemption = decideVictims(cycle, own, own.preemption);
+    return { ...own, preemption, nominated: preemption.node };
+  }
+  // A pod that waits for its victims to terminate has nothing to decide yet.
+  if (own.node === '' && own.nominated !== '') return own;
+  const ownChoice = own.node || LEAVE_PENDING;
+  const choice = decide('schedule', ownChoice, () => ({
+    subject: getObjectKey(cycle.queued.pod),
+    options: [...cycle.snapshot.order.toSorted(), LEAVE_PENDING],
+    known: getKnowledge(cycle, []),
+    reason: own,
+  }));
+  if (choice === ownChoice) return own;
+  if (choice !== LEAVE_PENDING) return { ...own, node: choice, tied: [choice], message: '' };
+  // Without a refusal, the pod is tried again after its backoff.
+  return { ...own, node: '', refusals: [], message: 'the scheduler chose no node' };
+}
+
+/** Asks for one victim after another, until some node has room for the pod. */
+function decideVictims(
+  cycle: SchedulingCycle,
+  attempt: SchedulingAttempt,
+  own: Preemption,
+): Preemption {
+  const { snapshot, queued } = cycle;
+  const running = listNodes(snapshot).flatMap(({ pods }) => pods);
+  const victims: Pod[] = [];
+  for (;;) {
+    const candidates = running.filter((pod) => !victims.includes(pod));
+    const ownVictim = own.victims.find((pod) => !victims.includes(pod));
+    if (ownVictim === undefined) return { ...own, victims };
+    const name = decide('preempt', ownVictim.metadata.name, () => ({
+      subject: getObjectKey(queued.pod),
+      options: candidates.map(({ metadata }) => metadata.name),
+      known: getKnowledge(cycle, victims),
+      reason: attempt,
+    }));
+    victims.push(candidates.find(({ metadata }) => metadata.name === name) ?? ownVictim);
+    const isOwnSoFar = victims.every((pod, i) => pod === own.victims[i]);
+    // The scheduler's own victims may have to go for more than their requests.
+    if (isOwnSoFar) continue;
+    const freed = listNodes(snapshot).find(
+      (info) =>
+        victims.some((pod) => info.pods.includes(pod)) && hasRoom(info, victims, queued.pod),
+    );
+    if (freed !== undefined) return { ...own, node: freed.name, victims };
+  }
+}
+
+function hasRoom(info: NodeInfo, victims: readonly Pod[], pod: Pod): boolean {
+  const { allocatable, requested } = victims
+    .filter((victim) => info.pods.includes(victim))
+    .reduce(withoutPod, info);
+  return Object.entries(getPodRequests(pod).requests).every(
+    ([resource, amount]) => (requested[resource] ?? 0) + amount <= (allocatable[resource] ?? 0),
+  );
+}
+
+function listNodes({ nodes }: Snapshot): NodeInfo[] {
+  return [...nodes.values()];
+}
+
+function getKnowledge(
+  { queued, snapshot }: SchedulingCycle,
+  victims: readonly Pod[],
+): SchedulerKnowledge {
+  return {
+    pod: queued.pod,
+    nodes: listNodes(snapshot).flatMap(({ node, pods }) => (node === null ? [] : { node, pods })),
+    // This cache holds only budgets.
+    budgets: [...snapshot.objects.poddisruptionbudgets.values()] as PodDisruptionBudget[],
+    victims: victims.map(({ metadata }) => metadata.name),
+  };
+}
