@@ -9,10 +9,15 @@ export function LabText({ text }: { readonly text: LocalizedText }) {
     .split(/\n\s*\n/)
     .map((paragraph) => (
       <p key={paragraph}>
-        {paragraph.split(/`([^`]+)`/).map((part, i) =>
-          // biome-ignore lint/suspicious/noArrayIndexKey: the parts are never reordered
-          i % 2 === 1 ? <code key={i}>{part}</code> : part,
-        )}
+        <CodeText text={paragraph} />
       </p>
     ));
+}
+
+/** Renders one line whose code is in backticks. */
+export function CodeText({ text }: { readonly text: string }) {
+  return text.split(/`([^`]+)`/).map((part, i) =>
+    // biome-ignore lint/suspicious/noArrayIndexKey: the parts are never reordered
+    i % 2 === 1 ? <code key={i}>{part}</code> : part,
+  );
 }

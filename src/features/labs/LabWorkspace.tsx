@@ -3,15 +3,7 @@
 import '../../viz/kit/kit.css';
 import './labs.css';
 import './task.css';
-import {
-  type KeyboardEvent,
-  type ReactNode,
-  useCallback,
-  useEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type KeyboardEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { type Command, type CommandFinder, findCommand, useKeyboard } from '../../hooks/keymap';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -30,50 +22,36 @@ import {
 import { Workspace } from '../workspace/Workspace';
 import { LabMenus } from './LabMenus';
 import { LabNotices, ReplayNotice } from './LabNotices';
-import { createLabRun, type LabRun } from './labRun';
-import type { Attempt, OpenedLab } from './openLab';
-import { type LabMode, TaskPane } from './TaskPane';
-import { type ChecklistState, useChecklist } from './useChecklist';
+import type { LabRun } from './labRun';
+import { TaskPane } from './TaskPane';
+import { useChecklist } from './useChecklist';
+import { savesWork, useLabRun } from './useLabRun';
 import { useSlide } from './useSlide';
+import type { LabWorkspaceProps } from './workspaceProps';
 
 const ManifestsDialog = lazyComponent(() => import('../manifests/ManifestsDialog'));
 const GuidePane = lazyComponent(() => import('../guides/GuidePane'));
+const LevelWorkspace = lazyComponent(() => import('../levels/LevelWorkspace'));
 const StageTools = lazyComponent(() => import('./StageTools'));
 const TaskPrompt = lazyComponent(() => import('./TaskPrompt'));
 
-export interface LabWorkspaceProps {
-  /** Another object starts another run. */
-  readonly opened: OpenedLab;
-  /** An attempt to replay. Without one, the student's own work is opened and saved. */
-  readonly replayed?: Attempt | null;
-  /**
-   * `exam` has no hints, solution or links. `assignment` has hints, but no solution or links.
-   * `preview` has everything, and saves nothing. Nor does `talk`, in which a guide starts afresh.
-   */
-  readonly mode?: LabMode;
-  /** False if the page's header names the lab. */
-  readonly hasTitle?: boolean;
-  /** Rendered below the task's text, where `useOrrery` gives the lab's own store and session. */
-  readonly renderExtra?: (state: ChecklistState) => ReactNode;
-}
-
 const NO_WORK = { actions: [] };
-const savesWork = (mode?: LabMode) => mode !== 'preview' && mode !== 'talk';
 
 export function LabWorkspace(props: LabWorkspaceProps) {
+  const level = props.opened.lab.takeover;
+  return level === undefined ? (
+    <TerminalLab {...props} />
+  ) : (
+    <LevelWorkspace {...props} level={level} />
+  );
+}
+
+function TerminalLab(props: LabWorkspaceProps) {
   const { opened, replayed = null, mode } = props;
   const page = useOrrery();
-  const run = useMemo(
-    () => createLabRun(page, opened, replayed ?? (savesWork(mode) ? null : NO_WORK)),
-    [page, opened, replayed, mode],
-  );
-  const [started, setStarted] = useState<LabRun | null>(null);
-  useEffect(() => {
-    setStarted(run);
-    return run.start();
-  }, [run]);
+  const run = useLabRun(opened, replayed ?? (savesWork(mode) ? null : NO_WORK));
   return (
-    started === run && (
+    run !== null && (
       <OrreryContext value={run.orrery}>
         <RunningLab {...props} run={run} page={page.store} />
       </OrreryContext>

@@ -1,24 +1,19 @@
 /** Above the dock's tabs: the task, the goals, the hints and, at the end, the solution. */
 
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { Hint } from '../../scenario/labs/types';
 import type { CatalogEntry } from '../../store/services/library';
-import { changeView } from '../../store/store';
 import { FlagReference } from '../console/FlagReference';
 import { LabAnchor } from './AttemptLink';
-import { listAssignedSeeds } from './assignedSeeds';
-import { Words } from './CommandList';
 import { Debrief } from './Debrief';
 import { Goals, scrollIntoTask } from './Goals';
+import { Hints } from './Hints';
 import { LabText } from './LabText';
 import { useLabTexts } from './labTexts';
-import { createWork, type SavedWork } from './labWork';
 import { buildLabLink, findUnusedSeed, type OpenedLab } from './openLab';
-import { readWork, updateWork } from './savedWork';
 import { type ChecklistState, countMetGoals, withLastTrials } from './useChecklist';
-
-export type LabMode = 'practice' | 'exam' | 'assignment' | 'preview' | 'talk';
+import { useLabProgress } from './useLabProgress';
+import type { LabMode } from './useLabRun';
 
 /** On a phone, a longer task would push its goals out of view. */
 const MAX_UNFOLDED_CHARS = 120;
@@ -38,22 +33,15 @@ interface Props {
 
 export function TaskPane(props: Props) {
   const { opened, mode, hasTitle, isSaved, state, onReveal, onStartOver, children } = props;
-  const { key, seed, scenario, lab } = opened;
+  const { scenario, lab } = opened;
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const [work, setWork] = useState(() => (isSaved ? readWork : createWork)(key, seed));
+  const { work, isAssigned, record } = useLabProgress(opened, isSaved);
   const [debrief, setDebrief] = useState<'solved' | 'requested' | null>(null);
   const hasMachines = scenario.cluster.kube?.controlPlane !== undefined;
   // A task on a machine ends with how to get there.
   const [isFolded, setFolded] = useState(
     !lab.isGuided && !hasMachines && lab.task.en.length > MAX_UNFOLDED_CHARS,
-  );
-  function record(changes: Partial<SavedWork>): void {
-    setWork((before) => ({ ...before, ...changes }));
-    if (isSaved) updateWork(key, seed, changes);
-  }
-  const [isAssigned] = useState(
-    () => lab.assigned !== undefined || listAssignedSeeds().includes(seed),
   );
   const hasSolution = !isAssigned && (mode === 'practice' || mode === 'preview');
   const passed = state.judgment?.passed === true;
@@ -154,43 +142,6 @@ export function TaskPane(props: Props) {
         />
       )}
     </section>
-  );
-}
-
-interface HintsProps {
-  readonly hints: readonly Hint[];
-  readonly count: number;
-}
-
-function Hints({ hints, count }: HintsProps) {
-  const { store } = useOrrery();
-  const texts = useLabTexts();
-  const list = useRef<HTMLOListElement>(null);
-  const initialCount = useRef(count);
-  // The focus reads a new hint aloud and scrolls to it, and the last one removes the button.
-  useEffect(() => {
-    if (count > initialCount.current)
-      list.current?.querySelector<HTMLElement>('li:last-child')?.focus();
-  }, [count]);
-  return (
-    <ol ref={list} className="labs-hints" aria-label={texts.hints}>
-      {hints.slice(0, count).map(({ text, command }) => (
-        <li key={text.en} tabIndex={-1}>
-          <LabText text={text} />
-          {command !== null && (
-            <button
-              type="button"
-              className="mono"
-              lang="en"
-              title={texts.fillIn}
-              onClick={() => changeView(store, { dock: 'terminal', consoleLine: command })}
-            >
-              <Words line={command} />
-            </button>
-          )}
-        </li>
-      ))}
-    </ol>
   );
 }
 

@@ -36,6 +36,8 @@ export interface LabRun {
   start(): () => void;
   /** Removes all actions. Undo brings them back. */
   startOver(): Promise<void>;
+  /** Saves these actions in place of the current ones, and opens them. */
+  replaceActions(actions: readonly UserAction[]): Promise<void>;
 }
 
 /** One store and session per page, so that every lab uses the same worker. */
@@ -181,6 +183,10 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
         consoleStore.setState({ queuedLines: [] });
         session.close();
       };
+    },
+    async replaceActions(actions) {
+      if (replayed === null) write(actions, lab.start);
+      await open({ actions });
     },
     async startOver() {
       consoleStore.setState({ queuedLines: [], rejectedLine: null, clearedEventIds: [] });

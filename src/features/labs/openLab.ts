@@ -29,6 +29,8 @@ export interface OpenedLab {
   readonly revision: string | undefined;
   /** The student's work when the lab was opened, if that chose the revision. */
   readonly pinningWork: SavedWork | null;
+  /** The lab as written, before the seed's choices. */
+  readonly document: object;
   readonly scenario: Scenario;
   readonly lab: Lab;
   /** The lab before its generated names were translated. */
@@ -68,6 +70,7 @@ export async function openLab(source: LabSource, seed?: number): Promise<OpenLab
     seed: scenario.seed,
     revision,
     pinningWork,
+    document,
     scenario: run?.scenario ?? scenario,
     lab: run?.scenario.lab ?? scenario.lab,
     written,

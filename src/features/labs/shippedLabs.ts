@@ -11,14 +11,17 @@ import {
 import { loadCourseGuide } from '../guides/courses';
 import { bundledScenarios } from '../home/bundledScenarios';
 
-/** Sorted by `order`. A list groups them by chapter. */
-export const LAB_ENTRIES: readonly LabEntry[] = Object.values(
+const ENTRIES: readonly LabEntry[] = Object.values(
   import.meta.glob<LabEntry>('../../../public/labs/*.yaml', {
     query: '?lab',
     import: 'default',
     eager: true,
   }),
 ).sort((a, b) => a.order - b.order);
+
+/** Sorted by `order`. A list groups the labs by chapter, and the levels by role. */
+export const LAB_ENTRIES: readonly LabEntry[] = ENTRIES.filter(({ role }) => role === undefined);
+export const LEVEL_ENTRIES: readonly LabEntry[] = ENTRIES.filter(({ role }) => role !== undefined);
 
 export const GUIDE_ENTRIES: readonly LabEntry[] = Object.values(
   import.meta.glob<LabEntry>('../../../public/guides/*/README.md', {

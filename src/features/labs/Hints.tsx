@@ -1,0 +1,45 @@
+import { useEffect, useRef } from 'react';
+import { useOrrery } from '../../hooks/useOrrery';
+import type { Hint } from '../../scenario/labs/types';
+import { changeView } from '../../store/store';
+import { Words } from './CommandList';
+import { LabText } from './LabText';
+import { useLabTexts } from './labTexts';
+
+interface HintsProps {
+  readonly hints: readonly Hint[];
+  readonly count: number;
+}
+
+/** The hints that the student has asked for. */
+export function Hints({ hints, count }: HintsProps) {
+  const { store } = useOrrery();
+  const texts = useLabTexts();
+  const list = useRef<HTMLOListElement>(null);
+  const initialCount = useRef(count);
+  // The focus reads a new hint aloud and scrolls to it, and the last one removes the button.
+  useEffect(() => {
+    if (count > initialCount.current)
+      list.current?.querySelector<HTMLElement>('li:last-child')?.focus();
+  }, [count]);
+  return (
+    <ol ref={list} className="labs-hints" aria-label={texts.hints}>
+      {hints.slice(0, count).map(({ text, command }) => (
+        <li key={text.en} tabIndex={-1}>
+          <LabText text={text} />
+          {command !== null && (
+            <button
+              type="button"
+              className="mono"
+              lang="en"
+              title={texts.fillIn}
+              onClick={() => changeView(store, { dock: 'terminal', consoleLine: command })}
+            >
+              <Words line={command} />
+            </button>
+          )}
+        </li>
+      ))}
+    </ol>
+  );
+}

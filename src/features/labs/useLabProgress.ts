@@ -1,0 +1,26 @@
+import { useState } from 'react';
+import { listAssignedSeeds } from './assignedSeeds';
+import { createWork, type SavedWork } from './labWork';
+import type { OpenedLab } from './openLab';
+import { readWork, updateWork } from './savedWork';
+
+export interface LabProgress {
+  /** The hints that are shown, and whether the student has solved the lab or given up. */
+  readonly work: SavedWork;
+  /** The lab with this seed is homework, so its solution stays hidden. */
+  readonly isAssigned: boolean;
+  record(changes: Partial<SavedWork>): void;
+}
+
+/** Without `isSaved`, the progress starts empty and lasts only while the lab is open. */
+export function useLabProgress({ key, seed, lab }: OpenedLab, isSaved: boolean): LabProgress {
+  const [work, setWork] = useState(() => (isSaved ? readWork : createWork)(key, seed));
+  const [isAssigned] = useState(
+    () => lab.assigned !== undefined || listAssignedSeeds().includes(seed),
+  );
+  function record(changes: Partial<SavedWork>): void {
+    setWork((before) => ({ ...before, ...changes }));
+    if (isSaved) updateWork(key, seed, changes);
+  }
+  return { work, isAssigned, record };
+}

@@ -1,0 +1,23 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useOrrery } from '../../hooks/useOrrery';
+import type { LabWork } from '../../scenario/labs/types';
+import { createLabRun, type LabRun } from './labRun';
+import type { OpenedLab } from './openLab';
+
+export type LabMode = 'practice' | 'exam' | 'assignment' | 'preview' | 'talk';
+
+export function savesWork(mode: LabMode | undefined): boolean {
+  return mode !== 'preview' && mode !== 'talk';
+}
+
+/** Starts a run with `work`, or with the student's saved work if that is null. Null until then. */
+export function useLabRun(opened: OpenedLab, work: LabWork | null): LabRun | null {
+  const page = useOrrery();
+  const run = useMemo(() => createLabRun(page, opened, work), [page, opened, work]);
+  const [started, setStarted] = useState<LabRun | null>(null);
+  useEffect(() => {
+    setStarted(run);
+    return run.start();
+  }, [run]);
+  return started === run ? run : null;
+}

@@ -1,0 +1,123 @@
+/** The student's result beside that of the real component, which has played the same level. */
+
+import { type ReactNode, useMemo, useRef } from 'react';
+import type { LevelRequest } from '../../scenario/levels/playLevel';
+import type { Frame, LevelPlay } from '../../scenario/levels/types';
+import type { Price } from '../../views/levels/roleView';
+import { FramePicture } from './FramePicture';
+import { LevelDials } from './LevelDials';
+import { useLevel } from './levelContext';
+import { useLevelTexts } from './levelTexts';
+import { StageHeader } from './StageHeader';
+import { useDials } from './useDials';
+import { useLevelQuery } from './useLevelQuery';
+
+interface Props {
+  readonly play: LevelPlay;
+  /** Something that happens to both sides after the level. */
+  readonly experiment: Price['experiment'] | null;
+  readonly controls: ReactNode;
+}
+
+export function Comparison({ play, experiment, controls }: Props) {
+  const { realName } = useLevel();
+  const texts = useLevelTexts();
+  const dials = useDials();
+  const moves = useMemo(() => play.turns.map(({ choice }) => choice), [play]);
+  const aftermath = dials.isTurned ? null : experiment;
+  const studentsLater = useAftermath(moves, aftermath);
+  const componentsLater = useAftermath(null, aftermath);
+  // While a dial's result is computed, the last one stays, and is marked as outdated.
+  const lastKnown = useRef(dials.play);
+  lastKnown.current = dials.play ?? lastKnown.current;
+  const components = componentsLater ?? lastKnown.current;
+  const differs = play.turns.findIndex(({ choice, ownChoice }) => choice !== ownChoice);
+  const differingMove = differs < 0 || dials.isTurned ? null : differs;
+
+  // The goals say nothing about what happens after the level.
+  const hasResult = !aftermath;
+
+  function getSentence(): string {
+    if (dials.play === undefined) return texts.computing;
+    if (aftermath && componentsLater) return aftermath.result;
+    const isSolved = dials.play.status === 'solved';
+    const { better, both, worse, neither, alone, turned } = texts.verdicts;
+    if (dials.isTurned) return turned(realName, isSolved);
+    if (play.status === 'solved') return (isSolved ? both : better)(realName);
+    return (isSolved ? worse : play.status === 'lost' ? neither : alone)(realName);
+  }
+
+  return (
+    <>
+      <StageHeader sentence={getSentence()} />
+      <div className="level-sides">
+        <Side
+          name={texts.you}
+          play={studentsLater ?? play}
+          isStudents
+          {...{ differingMove, hasResult }}
+        />
+        <Side
+          name={realName}
+          play={components}
+          isStudents={false}
+          isOutdated={dials.play === undefined}
+          {...{ differingMove, hasResult }}
+        />
+      </div>
+      <LevelDials dials={dials} />
+      <div className="level-controls">{controls}</div>
+    </>
+  );
+}
+
+function useAftermath(
+  moves: LevelRequest['moves'],
+  aftermath: Props['experiment'],
+): LevelPlay | undefined {
+  const request = useMemo(() => (aftermath ? { moves, aftermath } : null), [moves, aftermath]);
+  const answer = useLevelQuery(request);
+  return answer?.request === request ? answer.play : undefined;
+}
+
+interface SideProps {
+  readonly name: string;
+  readonly play: LevelPlay | undefined;
+  readonly isStudents: boolean;
+  readonly isOutdated?: boolean;
+  readonly hasResult: boolean;
+  readonly differingMove: number | null;
+}
+
+function Side(props: SideProps) {
+  const { name, play, isStudents, isOutdated = false, hasResult, differingMove } = props;
+  const { view, context } = useLevel();
+  const texts = useLevelTexts();
+  // A play has at least one frame.
+  const frame = play?.frames.at(-1) as Frame;
+  const signs = { solved: '✓', lost: '✕', waiting: '' };
+  return (
+    <section
+      className="level-side"
+      data-side={isStudents ? 'student' : 'component'}
+      aria-label={name}
+      aria-busy={isOutdated}
+    >
+      <header>
+        <h2>{name}</h2>
+        {play === undefined || isOutdated ? (
+          <span>{texts.computing}</span>
+        ) : (
+          <span data-status={play.status} hidden={!hasResult}>
+            <span className="sr-only">{texts.status[play.status]}: </span>
+            <span aria-hidden="true">{signs[play.status]} </span>
+            {play.status === 'waiting' ? texts.soFar : view.summarize(frame.picture, context)}
+          </span>
+        )}
+      </header>
+      {play !== undefined && (
+        <FramePicture {...{ play, frame, isStudents, differingMove }} caption={name} />
+      )}
+    </section>
+  );
+}

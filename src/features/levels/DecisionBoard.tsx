@@ -1,0 +1,66 @@
+/** The stage while the clock waits: what the component knows, and the moves that it can make. */
+
+import { useCallback, useMemo } from 'react';
+import type { LevelPlay } from '../../scenario/levels/types';
+import type { Turn } from '../../sim/kernel/types';
+import { LevelDrawing } from '../../views/levels/LevelDrawing';
+import { type LevelCanvas, toOption } from '../../views/levels/roleView';
+import { CodeText } from '../labs/LabText';
+import { useLevel } from './levelContext';
+import { useLevelTexts } from './levelTexts';
+
+/** Which options a board draws does not depend on its size. */
+const ANY_CANVAS: LevelCanvas = { width: 640, height: 400, isNarrow: false };
+
+interface Props {
+  readonly play: LevelPlay;
+  readonly turn: Turn;
+  readonly chosen: string | null;
+  readonly onMove: (option: string) => void;
+}
+
+export function DecisionBoard({ play, turn, chosen, onMove }: Props) {
+  const { view, context } = useLevel();
+  const texts = useLevelTexts();
+  const input = useMemo(
+    () => ({ ...context, turn, earlier: play.turns, picture: play.frames.at(-1)?.picture }),
+    [context, turn, play],
+  );
+  const layout = useCallback(
+    (canvas: LevelCanvas) => view.layoutBoard({ ...input, chosen, canvas }),
+    [view, input, chosen],
+  );
+  const drawnOptions = useMemo(() => {
+    const { marks } = view.layoutBoard({ ...input, chosen: null, canvas: ANY_CANVAS });
+    return new Set(marks.map(({ target }) => toOption(target?.entity)));
+  }, [view, input]);
+  const buttons = turn.options.filter((option) => !drawnOptions.has(option));
+  const hasOnlyButtons = buttons.length === turn.options.length;
+  return (
+    <>
+      <LevelDrawing caption={texts.board} layout={layout} onMove={onMove} />
+      <fieldset className="level-options" data-large={hasOnlyButtons} aria-label={texts.options}>
+        {buttons.map((option, i) => (
+          <button
+            // biome-ignore lint/suspicious/noArrayIndexKey: the button in this place keeps the focus for the next decision
+            key={i}
+            type="button"
+            className="btn"
+            data-move={option}
+            data-chosen={option === chosen || undefined}
+            onClick={() => onMove(option)}
+          >
+            {hasOnlyButtons && i < 9 && (
+              <span className="level-key" aria-hidden="true">
+                {i + 1}
+              </span>
+            )}
+            <span>
+              <CodeText text={view.describeOption(turn, option, context)} />
+            </span>
+          </button>
+        ))}
+      </fieldset>
+    </>
+  );
+}

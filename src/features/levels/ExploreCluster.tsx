@@ -1,0 +1,43 @@
+/** A finished level in the ordinary workspace, with its timeline, terminal and cards. */
+
+import { useMemo } from 'react';
+import { OrreryContext } from '../../hooks/useOrrery';
+import type { LabWork } from '../../scenario/labs/types';
+import type { OpenedLab } from '../labs/openLab';
+import { useLabRun } from '../labs/useLabRun';
+import { Workspace } from '../workspace/Workspace';
+import { useLevelTexts } from './levelTexts';
+
+interface Props {
+  readonly opened: OpenedLab;
+  readonly work: LabWork;
+  readonly onClose: () => void;
+}
+
+export default function ExploreCluster({ opened, work, onClose }: Props) {
+  const texts = useLevelTexts();
+  // The scenario keeps the takeover, so the moves count. The rules lose it, so commands are allowed.
+  const withoutRules = useMemo(() => {
+    const { takeover: _takeover, ...lab } = opened.lab;
+    return { ...opened, lab: { ...lab, allow: [{ do: 'etcdctl', choices: {} } as const] } };
+  }, [opened]);
+  const run = useLabRun(withoutRules, work);
+  if (run === null) return null;
+  const task = (
+    <section className="labs-task">
+      <p>{texts.exploring}</p>
+      <div className="labs-buttons">
+        <button type="button" className="btn primary" onClick={onClose}>
+          {texts.backToLevel}
+        </button>
+      </div>
+    </section>
+  );
+  return (
+    <OrreryContext value={run.orrery}>
+      <div className="labs-workspace" data-lab={opened.scenario.id}>
+        <Workspace task={task} menus={null} />
+      </div>
+    </OrreryContext>
+  );
+}

@@ -1,0 +1,106 @@
+/** What a finished level teaches: the first move that differed, the price of winning, and the rule. */
+
+import { useEffect, useMemo, useState } from 'react';
+import { useOrrery } from '../../hooks/useOrrery';
+import type { LevelPlay } from '../../scenario/levels/types';
+import type { CatalogEntry } from '../../store/services/library';
+import type { Price } from '../../views/levels/roleView';
+import { StepDisc } from '../../viz/StepDisc';
+import { CodeText, LabText } from '../labs/LabText';
+import { useLevel } from './levelContext';
+import { useLevelTexts } from './levelTexts';
+import { useLevelQuery } from './useLevelQuery';
+
+const COMPONENT_PLAYS = { moves: null };
+
+interface Props {
+  readonly play: LevelPlay;
+  readonly hasLinks: boolean;
+  readonly experiment: Price['experiment'] | null;
+  readonly onExperiment: (experiment: Price['experiment'] | null) => void;
+}
+
+export function Findings({ play, hasLinks, experiment, onExperiment }: Props) {
+  const { opened, view, context, realName } = useLevel();
+  const texts = useLevelTexts();
+  const index = play.turns.findIndex(({ choice, ownChoice }) => choice !== ownChoice);
+  const differing = play.turns[index];
+  const price = usePrice(play);
+  const { cause } = opened.lab;
+  return (
+    <>
+      {play.turns.length > 0 && (
+        <section className="level-section" data-finding="difference">
+          {differing === undefined ? (
+            <p>{texts.noDifference(realName)}</p>
+          ) : (
+            <>
+              <h2>{texts.firstDifference}</h2>
+              <div className="level-difference">
+                <StepDisc number={index + 1} tone={view.getTone(context.scenario)} state="done" />
+                <p>
+                  <CodeText text={view.explainDifference(differing, context)} />
+                </p>
+              </div>
+            </>
+          )}
+        </section>
+      )}
+      {price !== null && (
+        <section className="level-section" data-finding="price">
+          <h2>{texts.price}</h2>
+          <p>
+            <CodeText text={price.text} />
+          </p>
+          {price.experiment && (
+            <button
+              type="button"
+              className="btn"
+              onClick={() => onExperiment(experiment ? null : price.experiment)}
+            >
+              {experiment ? texts.endExperiment : price.experiment.label}
+            </button>
+          )}
+        </section>
+      )}
+      {cause.en !== '' && (
+        <section className="level-section" data-finding="rule">
+          <h2>{texts.rule}</h2>
+          <LabText text={cause} />
+          {hasLinks && <LessonLink id={opened.lab.lessons[0]} />}
+        </section>
+      )}
+    </>
+  );
+}
+
+/** Null unless the student has solved a level that the component loses. */
+function usePrice(play: LevelPlay): Price | null {
+  const { view, context } = useLevel();
+  const components = useLevelQuery(play.status === 'solved' ? COMPONENT_PLAYS : null)?.play;
+  return useMemo(() => {
+    if (play.status !== 'solved' || components?.status !== 'lost') return null;
+    const [yours, theirs] = [play, components].map(
+      ({ frames }) => frames.findLast(({ trial }) => trial === undefined)?.picture,
+    );
+    return view.findPrice?.(yours, theirs, context) ?? null;
+  }, [view, context, play, components]);
+}
+
+function LessonLink({ id }: { readonly id: string | undefined }) {
+  const { library } = useOrrery();
+  const { lang } = useLevel().context;
+  const texts = useLevelTexts();
+  const [catalog, setCatalog] = useState<readonly CatalogEntry[]>([]);
+  // Without the catalog there is no link, and the level still works.
+  useEffect(() => void library.list().then(setCatalog, () => undefined), [library]);
+  const lesson = catalog.find((entry) => entry.id === id);
+  if (lesson === undefined) return null;
+  return (
+    <p>
+      <a className="link" href={`#/s/${lesson.id}`}>
+        {texts.lesson(lesson.title[lang])}
+      </a>
+    </p>
+  );
+}

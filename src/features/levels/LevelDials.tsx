@@ -1,0 +1,41 @@
+import { Dial } from '../../components/Dial';
+import type { LevelDial } from '../../scenario/levels/level';
+import { useLevel } from './levelContext';
+import { useLevelTexts } from './levelTexts';
+import type { Dials } from './useDials';
+
+/** The dials under the comparison, with a mark wherever the component's result flips. */
+export function LevelDials({ dials }: { readonly dials: Dials }) {
+  const { level, context, realName } = useLevel();
+  const texts = useLevelTexts();
+
+  function findFlips(dial: LevelDial) {
+    const results = dials.listResults(dial);
+    // Names such as those of strategies have no order in which something could flip.
+    if (dial.values.length < 3) return [];
+    return dial.values.flatMap((value, i) => {
+      if (results[i] !== true) return [];
+      if (results[i + 1] === false) return { value, text: texts.solvedUpTo };
+      return results[i - 1] === false ? { value, text: texts.solvedFrom } : [];
+    });
+  }
+
+  if (level.dials.length === 0) return null;
+  return (
+    <section className="level-dials" aria-label={texts.turnDial(realName)}>
+      <b>{texts.turnDial(realName)}</b>
+      {level.dials.map((dial) => (
+        <Dial
+          key={dial.variable}
+          name={dial.variable}
+          label={dial.label[context.lang]}
+          stops={dial.values.map((value) => ({ value, text: `${value} ${dial.unit}`.trim() }))}
+          value={dials.values[dial.variable] ?? dial.value}
+          onChange={(value) => dials.turn(dial.variable, value)}
+          marks={findFlips(dial)}
+          isPending={dials.play === undefined}
+        />
+      ))}
+    </section>
+  );
+}

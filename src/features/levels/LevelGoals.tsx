@@ -1,0 +1,42 @@
+import type { LevelPlay } from '../../scenario/levels/types';
+import { LabText } from '../labs/LabText';
+import { useLabTexts } from '../labs/labTexts';
+import { type MarkKind, StatusMark } from '../labs/StatusMark';
+import { useLevel } from './levelContext';
+
+/** The goals, and under the first one that is lost, why. */
+export function LevelGoals({ play }: { readonly play: LevelPlay | null }) {
+  const { lab } = useLevel().opened;
+  const texts = useLabTexts();
+  const results = play?.checklist.goals ?? [];
+  const isOver = play !== null && play.checklist.waitsFor === undefined;
+  const failed = results.filter(
+    ({ status, isDeadEnd }) => status === 'unmet' && (isOver || isDeadEnd),
+  );
+  const mistake = failed.find(({ isDeadEnd }) => isDeadEnd) ?? failed[0];
+  return (
+    <ul className="level-goals" aria-label={texts.goals}>
+      {lab.goals.map((goal, i) => {
+        const result = results[i];
+        const isFailed = result !== undefined && failed.includes(result);
+        const kind: MarkKind = result?.status === 'met' ? 'done' : isFailed ? 'failed' : 'untested';
+        const status = ({ done: 'met', failed: 'unmet', untested: 'unchecked' } as const)[kind];
+        const reason = result === mistake && (result?.note ?? goal.because);
+        return (
+          <li key={goal.id} data-goal={goal.id} data-status={status}>
+            <StatusMark kind={kind} />
+            <div>
+              <span className="sr-only">{texts.goalStatus[status]}: </span>
+              <LabText text={goal.text} />
+              {mistake && reason && (
+                <div className="labs-reason" role="alert">
+                  <LabText text={reason} />
+                </div>
+              )}
+            </div>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

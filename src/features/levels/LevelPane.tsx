@@ -1,0 +1,59 @@
+/** Beside the stage: the task, the goals, the moves or the findings, and the buttons. */
+
+import type { ReactNode } from 'react';
+import type { LevelPlay } from '../../scenario/levels/types';
+import { Hints } from '../labs/Hints';
+import { LabText } from '../labs/LabText';
+import { useLabTexts } from '../labs/labTexts';
+import { LevelGoals } from './LevelGoals';
+import { useLevel } from './levelContext';
+import { listLevelsBeside } from './levelCourse';
+import { useLevelTexts } from './levelTexts';
+
+interface Props {
+  readonly play: LevelPlay | null;
+  readonly hasTitle: boolean;
+  readonly hintCount: number;
+  readonly buttons: ReactNode;
+  readonly children: ReactNode;
+}
+
+export function LevelPane({ play, hasTitle, hintCount, buttons, children }: Props) {
+  const { opened, context } = useLevel();
+  const { scenario, lab } = opened;
+  const [texts, labTexts] = [useLevelTexts(), useLabTexts()];
+  const levels = listLevelsBeside(scenario.id);
+  const index = levels.findIndex(({ id }) => id === scenario.id);
+  const status = play?.status ?? 'waiting';
+  const Heading = hasTitle ? 'h1' : 'h2';
+  return (
+    <aside className="level-pane" aria-label={labTexts.task}>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
+      <div className="level-pane-text" tabIndex={0}>
+        <header>
+          <p className="level-position">
+            {index >= 0 && <span>{texts.position(index + 1, levels.length)}</span>}
+            <b role="status" data-status={status}>
+              {status !== 'waiting' && texts.status[status]}
+            </b>
+          </p>
+          <Heading>{scenario.title[context.lang]}</Heading>
+        </header>
+        {status !== 'solved' && (
+          <div className="level-task">
+            <LabText text={lab.task} />
+          </div>
+        )}
+        <LevelGoals play={play} />
+        {play?.checklist.failure != null && (
+          <p role="alert">
+            {labTexts.checkFailed} <code lang="en">{play.checklist.failure}</code>
+          </p>
+        )}
+        {status !== 'solved' && <Hints hints={lab.hints} count={hintCount} />}
+        {children}
+      </div>
+      <footer className="level-buttons">{buttons}</footer>
+    </aside>
+  );
+}

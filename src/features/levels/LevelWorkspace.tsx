@@ -1,0 +1,87 @@
+/** Everything that a student works with in a level. */
+
+import '../labs/labs.css';
+import '../labs/task.css';
+import './levels.css';
+import { useEffect, useMemo, useState } from 'react';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { OrreryContext, useOrreryState } from '../../hooks/useOrrery';
+import type { LabWork } from '../../scenario/labs/types';
+import type { Level } from '../../scenario/levels/level';
+import { toMoveActions } from '../../scenario/levels/moves';
+import { ROLE_LOADERS } from '../../views/levels/roleLoaders';
+import type { RoleView } from '../../views/levels/roleView';
+import { savesWork, useLabRun } from '../labs/useLabRun';
+import type { LabWorkspaceProps } from '../labs/workspaceProps';
+import { LevelContext } from './levelContext';
+import { RunningLevel, type RunningLevelProps } from './RunningLevel';
+
+const ExploreCluster = lazyComponent(() => import('./ExploreCluster'));
+
+const NO_WORK: LabWork = { actions: [] };
+
+type Props = LabWorkspaceProps & { readonly level: Level };
+
+export default function LevelWorkspace(props: Props) {
+  const { opened, level, replayed = null, mode } = props;
+  const lang = useOrreryState(({ view }) => view.lang);
+  const view = useRoleView(level);
+  const isSaved = replayed === null && savesWork(mode);
+  // Work that is not saved has to outlast the visit to the cluster.
+  const [visit, setVisit] = useState<{ opened: object; work: LabWork; isOpen: boolean }>();
+  const ownVisit = visit?.opened === opened ? visit : undefined;
+  const openLevel = useMemo(() => {
+    const context = { lang, scenario: opened.scenario };
+    return view && { opened, level, view, context, realName: view.getRealName(context) };
+  }, [opened, level, view, lang]);
+
+  if (ownVisit?.isOpen) {
+    const close = () => setVisit({ ...ownVisit, isOpen: false });
+    return <ExploreCluster opened={opened} work={ownVisit.work} onClose={close} />;
+  }
+  return (
+    <LevelContext value={openLevel}>
+      <LevelRun
+        {...props}
+        key={`${opened.key} ${opened.seed}`}
+        work={isSaved ? null : (ownVisit?.work ?? replayed ?? NO_WORK)}
+        isSaved={isSaved}
+        isReady={openLevel !== null}
+        onExplore={(moves) =>
+          setVisit({ opened, work: { actions: toMoveActions(opened.lab, moves) }, isOpen: true })
+        }
+      />
+    </LevelContext>
+  );
+}
+
+interface LevelRunProps extends Omit<RunningLevelProps, 'run'> {
+  /** Null continues the student's saved work. */
+  readonly work: LabWork | null;
+  /** The run starts before the role's pictures have loaded. */
+  readonly isReady: boolean;
+}
+
+function LevelRun({ work, isReady, ...props }: LevelRunProps) {
+  const run = useLabRun(props.opened, work);
+  if (run === null || !isReady) return <div className="labs-workspace" data-busy="true" />;
+  return (
+    <OrreryContext value={run.orrery}>
+      <RunningLevel {...props} run={run} />
+    </OrreryContext>
+  );
+}
+
+/** A failed load is thrown, so that the page offers to try again. */
+function useRoleView({ role }: Level): RoleView | null {
+  const [loaded, setLoaded] = useState<{ role: string; view?: RoleView; error?: unknown }>();
+  useEffect(() => {
+    ROLE_LOADERS[role]?.().then(
+      (view) => setLoaded({ role, view }),
+      (error: unknown) => setLoaded({ role, error }),
+    );
+  }, [role]);
+  if (loaded?.role !== role) return null;
+  if (loaded.view === undefined) throw loaded.error;
+  return loaded.view;
+}

@@ -1,0 +1,52 @@
+/** The stage after the last move: the whole picture plays what the student has caused. */
+
+import { type ReactNode, useEffect } from 'react';
+import type { LevelPlay } from '../../scenario/levels/types';
+import { FramePicture } from './FramePicture';
+import { useLevel } from './levelContext';
+import { useLevelTexts } from './levelTexts';
+import { StageHeader } from './StageHeader';
+import { useFilm } from './useFilm';
+
+/** How long the last frame stays before `onEnd`. */
+const REST_MS = 1_800;
+
+interface Props {
+  readonly play: LevelPlay;
+  readonly controls: ReactNode;
+  readonly onEnd: (() => void) | null;
+  readonly onReplay: () => void;
+}
+
+export function Reveal({ play, controls, onEnd, onReplay }: Props) {
+  const { view, context } = useLevel();
+  const texts = useLevelTexts();
+  const { frames, turns } = play;
+  const afterLastMove = frames.findIndex(({ moveCount }) => moveCount >= turns.length);
+  const first = afterLastMove < 0 ? frames.length - 1 : afterLastMove;
+  const { frame, isOver, replay } = useFilm(frames, view.revealsFromStart ? 0 : first);
+  useEffect(() => {
+    if (!isOver || onEnd === null) return;
+    const timer = setTimeout(onEnd, REST_MS);
+    return () => clearTimeout(timer);
+  }, [isOver, onEnd]);
+  return (
+    <>
+      <StageHeader sentence={view.describePicture(frame.picture, context)} isQuiet={!isOver} />
+      <FramePicture {...{ play, frame }} caption={texts.reveal} isStudents differingMove={null} />
+      <div className="level-controls" data-film={isOver ? 'over' : 'playing'}>
+        {controls}
+        <button
+          type="button"
+          className="btn"
+          onClick={() => {
+            onReplay();
+            replay();
+          }}
+        >
+          {texts.replay}
+        </button>
+      </div>
+    </>
+  );
+}

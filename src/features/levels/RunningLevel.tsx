@@ -1,0 +1,242 @@
+/** A level from its first decision to the comparison with the real component. */
+
+import { useCallback, useEffect, useMemo, useState } from 'react';
+import {
+  type CommandFinder,
+  findCommand,
+  findLessonCommand,
+  useKeyboard,
+} from '../../hooks/keymap';
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { LevelPlay } from '../../scenario/levels/types';
+import type { Price } from '../../views/levels/roleView';
+import { LabAnchor } from '../labs/AttemptLink';
+import { LabNotices } from '../labs/LabNotices';
+import type { LabRun } from '../labs/labRun';
+import { buildLabLink, findUnusedSeed } from '../labs/openLab';
+import { useLabProgress } from '../labs/useLabProgress';
+import type { LabWorkspaceProps } from '../labs/workspaceProps';
+import { Comparison } from './Comparison';
+import { DecisionBoard } from './DecisionBoard';
+import { Findings } from './Findings';
+import { LevelPane } from './LevelPane';
+import { useLevel } from './levelContext';
+import { findNextLevel } from './levelCourse';
+import { useLevelTexts } from './levelTexts';
+import { MoveList } from './MoveList';
+import { Reveal } from './Reveal';
+import { StageHeader } from './StageHeader';
+import { type Moves, useMoves } from './useMoves';
+
+export interface RunningLevelProps extends LabWorkspaceProps {
+  readonly run: LabRun;
+  readonly isSaved: boolean;
+  /** Opens the cluster with these moves in the ordinary workspace. */
+  readonly onExplore: (moves: readonly string[]) => void;
+}
+
+/** What the student has chosen to look at. It holds only until the next move or undo. */
+interface Look {
+  readonly play: LevelPlay | null;
+  /** Null until the student chooses: a solved level then goes on to the comparison by itself. */
+  readonly stage: 'own' | 'comparison' | null;
+  readonly experiment: Price['experiment'] | null;
+}
+
+export function RunningLevel(props: RunningLevelProps) {
+  const { run, isSaved, mode = 'practice', replayed = null, hasTitle = true } = props;
+  const { opened, view, context, realName } = useLevel();
+  const { lab } = opened;
+  const texts = useLevelTexts();
+  const moves = useMoves(lab, run);
+  const { play } = moves;
+  const { work, record, isAssigned } = useLabProgress(opened, isSaved);
+  const [chosenLook, setLook] = useState<Look | null>(null);
+  const look = chosenLook?.play === play ? chosenLook : { play, stage: null, experiment: null };
+  const showStage = (stage: Look['stage']) => setLook({ play, stage, experiment: null });
+  const showComparison = useCallback(
+    () => setLook({ play, stage: 'comparison', experiment: null }),
+    [play],
+  );
+  const isSolved = play?.status === 'solved';
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only solving triggers the effect
+  useEffect(() => {
+    if (isSolved && !work.isSolved) record({ isSolved: true });
+  }, [isSolved]);
+  useLevelKeys(moves, look.stage !== 'comparison');
+
+  // The real component's moves would solve homework and exams.
+  const mayGiveUp = !isAssigned && mode !== 'assignment' && mode !== 'exam';
+  const isComparing = look.stage === 'comparison';
+  const hasLinks = mode === 'practice';
+  const next = findNextLevel(opened.scenario.id);
+  const Main = mode === 'preview' ? 'div' : 'main';
+
+  function giveUp(): void {
+    if (!work.isSolved) record({ hasGivenUp: true });
+    showComparison();
+  }
+
+  const controls = play !== null && (
+    <>
+      {(isSolved || isComparing) && play.status !== 'waiting' && (
+        <fieldset className="level-switch" aria-label={texts.views}>
+          <button type="button" aria-pressed={!isComparing} onClick={() => showStage('own')}>
+            {texts.reveal}
+          </button>
+          <button type="button" aria-pressed={isComparing} onClick={showComparison}>
+            {texts.sideBySide}
+          </button>
+        </fieldset>
+      )}
+      {play.status !== 'waiting' && (isSolved || mayGiveUp) && (
+        <button
+          type="button"
+          className="btn"
+          onClick={() => props.onExplore(play.turns.map(({ choice }) => choice))}
+        >
+          {texts.explore}
+        </button>
+      )}
+    </>
+  );
+
+  function renderStage() {
+    if (play === null) return <StageHeader sentence={texts.computing} />;
+    if (isComparing) return <Comparison {...{ play, controls }} experiment={look.experiment} />;
+    if (play.next === null)
+      return (
+        <Reveal
+          {...{ play, controls }}
+          onEnd={isSolved && look.stage === null ? showComparison : null}
+          onReplay={() => showStage('own')}
+        />
+      );
+    return (
+      <>
+        <StageHeader sentence={view.describeTurn(play.next, context)} />
+        <DecisionBoard play={play} turn={play.next} chosen={moves.chosen} onMove={moves.move} />
+      </>
+    );
+  }
+
+  const undoButton = (
+    <button
+      key="undo"
+      type="button"
+      className={play?.status === 'lost' ? 'btn primary' : 'btn'}
+      aria-disabled={!moves.canUndo}
+      onClick={moves.canUndo ? moves.undo : undefined}
+    >
+      {texts.undo}
+    </button>
+  );
+  const buttons = isSolved ? (
+    <>
+      {undoButton}
+      {hasLinks && replayed === null ? (
+        <LabAnchor
+          className="btn"
+          link={buildLabLink({ source: opened.source, seed: findUnusedSeed(opened) })}
+        >
+          {texts.tryAgain}
+        </LabAnchor>
+      ) : (
+        <button type="button" className="btn" onClick={moves.startOver}>
+          {texts.tryAgain}
+        </button>
+      )}
+      {hasLinks && (
+        <a className="btn primary" href={next ? `#/lab/${next.id}` : '#/labs'}>
+          {next ? texts.nextLevel : texts.allLevels}
+        </a>
+      )}
+    </>
+  ) : (
+    <>
+      {undoButton}
+      {play?.status === 'lost' && play.turns.length > 1 && (
+        <button type="button" className="btn" onClick={moves.startOver}>
+          {texts.tryAgain}
+        </button>
+      )}
+      {mode !== 'exam' && work.hints < lab.hints.length && (
+        <button type="button" className="btn" onClick={() => record({ hints: work.hints + 1 })}>
+          {texts.hint}
+        </button>
+      )}
+      {mayGiveUp && (
+        <button
+          type="button"
+          className="btn"
+          onClick={isComparing ? () => showStage('own') : giveUp}
+        >
+          {isComparing ? texts.backToMove : texts.letTry(realName)}
+        </button>
+      )}
+    </>
+  );
+
+  return (
+    <div
+      className="labs-workspace"
+      data-lab={opened.scenario.id}
+      data-seed={opened.seed}
+      data-busy={moves.isPending}
+    >
+      <LabNotices opened={opened} replayed={replayed} isPreview={!isSaved} />
+      {moves.unusedCount > 0 && <p role="status">{texts.unusedMoves(moves.unusedCount)}</p>}
+      <Main className={`level tone-${view.getTone(opened.scenario)}`} data-status={play?.status}>
+        <div className="level-stage" tabIndex={-1} {...(Main === 'main' && { id: 'stage' })}>
+          {renderStage()}
+        </div>
+        <LevelPane {...{ play, hasTitle, buttons }} hintCount={mode === 'exam' ? 0 : work.hints}>
+          {play !== null && (isSolved || isComparing) ? (
+            <Findings
+              {...{ play, hasLinks }}
+              experiment={look.experiment}
+              onExperiment={(experiment) => setLook({ play, stage: 'comparison', experiment })}
+            />
+          ) : (
+            <MoveList turns={play?.turns ?? []} />
+          )}
+          {props.renderExtra && <Extra moves={moves} render={props.renderExtra} />}
+        </LevelPane>
+      </Main>
+    </div>
+  );
+}
+
+/** A digit is the position of an option. */
+const findLevelCommand: CommandFinder<'undo' | number> = (keystroke, allowsCharacters) => {
+  if (findCommand(keystroke, allowsCharacters) === 'undo') return 'undo';
+  const digit = /^answer(\d)$/.exec(findLessonCommand(keystroke, allowsCharacters) ?? '')?.[1];
+  return digit === undefined ? null : Number(digit) - 1;
+};
+
+function useLevelKeys({ play, canUndo, undo, move }: Moves, isBoardShown: boolean): void {
+  const allowsCharacters = useOrreryState(({ view }) => view.letterKeys);
+  function run(command: 'undo' | number): void {
+    const option = command === 'undo' ? undefined : play?.next?.options[command];
+    if (command === 'undo' && canUndo) undo();
+    else if (option !== undefined && isBoardShown) move(option);
+  }
+  useKeyboard(findLevelCommand, run, allowsCharacters);
+}
+
+interface ExtraProps {
+  readonly moves: Moves;
+  readonly render: NonNullable<LabWorkspaceProps['renderExtra']>;
+}
+
+/** Gives an embedding page the same checklist as any other lab does. */
+function Extra({ moves: { play, isPending }, render }: ExtraProps) {
+  const actions = useOrreryState(({ run }) => run?.input.actions);
+  const state = useMemo(() => {
+    const checklist = play?.checklist ?? null;
+    const judgment = play?.status === 'waiting' ? null : checklist;
+    const unused = { lastFailure: null, judge() {} };
+    return { ...unused, checklist, judgment, actions: actions ?? [], isJudging: isPending };
+  }, [play, isPending, actions]);
+  return render(state);
+}

@@ -1,0 +1,18 @@
+import { CodeText } from '../labs/LabText';
+
+interface Props {
+  readonly sentence: string;
+  /** A screen reader is told only the sentence at which a film ends. */
+  readonly isQuiet?: boolean;
+}
+
+/** The one sentence above a level's picture. */
+export function StageHeader({ sentence, isQuiet = false }: Props) {
+  return (
+    <p className="level-sentence" role="status" aria-busy={isQuiet}>
+      <span>
+        <CodeText text={sentence} />
+      </span>
+    </p>
+  );
+}

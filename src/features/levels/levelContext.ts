@@ -1,0 +1,22 @@
+import { createContext, useContext } from 'react';
+import type { Level } from '../../scenario/levels/level';
+import type { RoleContext, RoleView } from '../../views/levels/roleView';
+import type { OpenedLab } from '../labs/openLab';
+
+/** The open level, and the pictures and texts of its role. */
+export interface OpenLevel {
+  readonly opened: OpenedLab;
+  readonly level: Level;
+  readonly view: RoleView;
+  readonly context: RoleContext;
+  /** The name of the real component. */
+  readonly realName: string;
+}
+
+export const LevelContext = createContext<OpenLevel | null>(null);
+
+export function useLevel(): OpenLevel {
+  const level = useContext(LevelContext);
+  if (level === null) throw new Error('LevelContext is provided by LevelWorkspace');
+  return level;
+}

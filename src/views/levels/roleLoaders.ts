@@ -1,0 +1,9 @@
+/** Loads a role's pictures and texts with its first level. */
+
+import { lazyImport } from '../../hooks/lazyModule';
+import type { Role } from '../../scenario/levels/level';
+import type { RoleView } from './roleView';
+
+export const ROLE_LOADERS: Readonly<Partial<Record<Role, () => Promise<RoleView>>>> = {
+  scheduler: lazyImport(async () => (await import('./scheduler/schedulerView')).schedulerView),
+};

@@ -1,0 +1,161 @@
+/** Draws each node as a column that its pods fill from the bottom, by their CPU requests. */
+
+import type { PictureNode } from '../../../scenario/levels/roles/scheduler';
+import { sumBy } from '../../../sim/kernel/lists';
+import { type Area, area } from '../../../viz/geometry';
+import { createFrameMark } from '../../../viz/kit/component';
+import { createNodeMark } from '../../../viz/kit/node';
+import { pathData } from '../../../viz/kit/paths';
+import { createTagMark, type TagItem } from '../../../viz/kit/tag';
+import { fitMarkText, type Mark } from '../../../viz/marks';
+import { measureText } from '../../../viz/text';
+import { createPodBlockMark, type PodBlock } from './podBlock';
+import type { SchedulerLevelTexts } from './schedulerTexts';
+
+const GAP = 8;
+const NAME_HEIGHT = 30;
+const TAG_HEIGHT = 24;
+const ZONE_TITLE_HEIGHT = 26;
+const ZONE_PADDING = 5;
+const INSET = 4;
+/** The width of the stripe that the kit draws on a tainted node. */
+const STRIPE_WIDTH = 8;
+/** In a narrower column, the free CPU gets a line under the node's name. */
+const MIN_WIDTH_FOR_FREE = 112;
+
+export interface NodeColumn {
+  readonly node: PictureNode;
+  readonly pods: readonly PodBlock[];
+  /** Set if selecting the node is a move. */
+  readonly move?: { readonly entity: string; readonly label: string };
+}
+
+/** The size of a pod that requests one CPU. */
+export interface ColumnScale {
+  readonly podWidth: number;
+  readonly cpuHeight: number;
+}
+
+export function layoutNodeColumns(
+  columns: readonly NodeColumn[],
+  bounds: Area,
+  texts: SchedulerLevelTexts,
+): ColumnScale & { readonly marks: Mark[] } {
+  const { zoneFrames, areas } = placeColumns(columns, bounds, texts);
+  const { width = 0, height = 0 } = areas[0] ?? {};
+  const tagCount = Math.max(...columns.map(({ node }) => listTags(node, texts).length));
+  const hasFreeLine = width < MIN_WIDTH_FOR_FREE;
+  const headerHeight = NAME_HEIGHT + (hasFreeLine ? 12 : 0) + tagCount * TAG_HEIGHT;
+  const maxCpus = Math.max(...columns.map(({ node }) => node.milliCpu)) / 1_000;
+  const cpuHeight = (height - headerHeight - INSET) / maxCpus;
+  const placed = columns.map((column, i) => ({ column, bounds: areas[i] ?? bounds }));
+  const nodes = placed.flatMap((it) => layoutNode(it.column, it.bounds, cpuHeight, texts));
+  // Pods come last, so that one that travels passes over every node.
+  const pods = placed.flatMap((it) => stackPods(it.column, it.bounds, cpuHeight));
+  return { marks: [...zoneFrames, ...nodes, ...pods], podWidth: width - 2 * INSET, cpuHeight };
+}
+
+function placeColumns(columns: readonly NodeColumn[], bounds: Area, texts: SchedulerLevelTexts) {
+  const zones = [...new Set(columns.map(({ node }) => node.zone))];
+  const hasZones = zones.length > 1;
+  const padding = hasZones ? ZONE_PADDING : 0;
+  const top = bounds.y + (hasZones ? ZONE_TITLE_HEIGHT : 0);
+  const height = bounds.y + bounds.height - padding - top;
+  const gap = hasZones ? GAP / 2 : GAP;
+  const gaps = (columns.length - 1) * gap + 2 * padding * zones.length;
+  const width = (bounds.width - gaps) / columns.length;
+  const areas: Area[] = [];
+  const zoneFrames: Mark[] = [];
+  let x = bounds.x;
+  for (const zone of zones) {
+    const left = x;
+    x += padding;
+    for (const [i, { node }] of columns.entries()) {
+      if (node.zone !== zone) continue;
+      areas[i] = area(x, top, width, height);
+      x += width + gap;
+    }
+    x += padding;
+    if (!hasZones) continue;
+    const frame = { id: `zone/${zone}`, title: texts.zone(zone), label: texts.zoneIs(zone) };
+    const frameArea = area(left, bounds.y, x - gap - left, bounds.height);
+    zoneFrames.push(createFrameMark({ ...frame, kind: 'zone' }, frameArea));
+  }
+  return { zoneFrames, areas };
+}
+
+function listTags(node: PictureNode, texts: SchedulerLevelTexts): TagItem[] {
+  const { name, taints, usedPercent } = node;
+  const tags = taints.map(
+    (text): TagItem => ({ id: `${name}/${text}`, text, label: texts.taintIs(name, text) }),
+  );
+  if (usedPercent === undefined) return tags;
+  const label = texts.busyIs(name, usedPercent);
+  return [...tags, { id: `${name}/usage`, text: texts.busy(usedPercent), label, tone: 'muted' }];
+}
+
+function layoutNode(
+  { node, pods, move }: NodeColumn,
+  bounds: Area,
+  cpuHeight: number,
+  texts: SchedulerLevelTexts,
+): Mark[] {
+  const { name } = node;
+  const { width, height } = bounds;
+  const cpus = node.milliCpu / 1_000;
+  const requested = sumBy(pods, ({ milliCpu }) => milliCpu) / 1_000;
+  const isClosed = node.taints.length > 0;
+  const left = isClosed ? STRIPE_WIDTH : 0;
+  const description = texts.nodeIs(name, cpus, requested);
+  const mark = createNodeMark(
+    {
+      id: `node/${name}`,
+      name,
+      isClosed,
+      isNotReady: node.isOff === true || !node.isReady,
+      label: move ? `${move.label} ${description}` : description,
+      ...(move && { entity: move.entity }),
+    },
+    bounds,
+  );
+  const cpuLines = Array.from({ length: Math.floor(cpus) }, (_, i) => {
+    const y = height - INSET - (i + 1) * cpuHeight;
+    return pathData`M${left + INSET} ${y}H${width - INSET}`;
+  });
+  const hasFreeLine = width < MIN_WIDTH_FOR_FREE;
+  const status = node.isOff ? texts.off : texts.free(cpus - requested);
+  const color = node.isOff || requested > cpus ? 'no' : 'quiet';
+  const statusText = hasFreeLine
+    ? fitMarkText([status], [11], width, { x: left + 10, y: 31, className: color })
+    : fitMarkText([status], [12, 11], width - left - 22 - measureText(name, 13, 'strong'), {
+        x: width - 8,
+        y: 16,
+        className: `right ${color}`,
+      });
+  const tagTop = bounds.y + NAME_HEIGHT + (hasFreeLine ? 10 : -2);
+  const tagWidth = width - left - 2 * INSET;
+  return [
+    {
+      ...mark,
+      parts: [...(mark.parts ?? []), { path: cpuLines.join(''), stroke: 'rule', dash: '4 3' }],
+      texts: [...(mark.texts ?? []), ...statusText],
+    },
+    ...listTags(node, texts).map((tag, i) => {
+      const at = { x: bounds.x + left + INSET, y: tagTop + i * TAG_HEIGHT };
+      return createTagMark(tag, at, hasFreeLine ? 10 : 12, tagWidth);
+    }),
+  ];
+}
+
+function stackPods({ node, pods }: NodeColumn, bounds: Area, cpuHeight: number): Mark[] {
+  const left = INSET + (node.taints.length > 0 ? STRIPE_WIDTH : 0);
+  let bottom = bounds.y + bounds.height - INSET;
+  return pods.map((pod) => {
+    const height = (pod.milliCpu / 1_000) * cpuHeight;
+    bottom -= height;
+    // Until its kubelet rejects it, a pod that does not fit lies over the others.
+    const top = Math.max(bottom, bounds.y + NAME_HEIGHT);
+    const block = area(bounds.x + left, top + 1.5, bounds.width - left - INSET, height - 3);
+    return createPodBlockMark(pod, block);
+  });
+}

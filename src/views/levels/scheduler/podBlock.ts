@@ -1,0 +1,92 @@
+/** A pod whose height is its CPU request. It has the kit's colors, outlines and state icons. */
+
+import { splitPodName } from '../../../explain/podNames';
+import type { PicturePod } from '../../../scenario/levels/roles/scheduler';
+import type { Area } from '../../../viz/geometry';
+import { getPodState, getWorkloadTone } from '../../../viz/kit/describePods';
+import { createIcon } from '../../../viz/kit/icons';
+import { createKitMark } from '../../../viz/kit/kitMark';
+import { buildHatch } from '../../../viz/kit/paths';
+import { createPodShape, POD_STATE_ICONS, type PodState } from '../../../viz/kit/pod';
+import { fitMarkText, type Mark, type MarkText, markText } from '../../../viz/marks';
+import { measureText, truncateEnd } from '../../../viz/text';
+import { formatCpu } from '../../scheduler/placement/placementTexts';
+import type { SchedulerLevelTexts } from './schedulerTexts';
+
+const MAX_RADIUS = 12;
+const LINE_HEIGHT = 15;
+const TEXT_X = 22;
+const PADDING = 8;
+
+export interface PodBlock {
+  readonly name: string;
+  readonly milliCpu: number;
+  readonly state: PodState;
+  readonly label: string;
+  /** Lines under the name, the most important first. Those that do not fit are left out. */
+  readonly notes: readonly string[];
+  readonly entity?: string;
+}
+
+export function toPodBlock(pod: PicturePod, texts: SchedulerLevelTexts): PodBlock {
+  const { name, milliCpu, priority, tolerates, isProtected, printedStatus, message } = pod;
+  const notes = [
+    ...(priority === 0 ? [] : [texts.priority(priority)]),
+    ...tolerates.map(texts.tolerates),
+  ];
+  const label = [
+    texts.podIs(name, formatCpu(milliCpu), printedStatus),
+    ...notes.map((note) => `(${note})`),
+    isProtected ? texts.budgetIs : '',
+    message,
+  ];
+  return {
+    name,
+    milliCpu,
+    state: getPodState(pod),
+    label: label.filter(Boolean).join(' '),
+    notes: isProtected ? [...notes, texts.budget] : notes,
+  };
+}
+
+export function getPodKey(name: string): string {
+  return `pod/${name}`;
+}
+
+export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
+  const { name, state, label, entity } = pod;
+  const { width, height } = bounds;
+  const radius = Math.min(MAX_RADIUS, height / 2);
+  const isFailing = state === 'failing';
+  const cpu = formatCpu(pod.milliCpu);
+  const textWidth = width - TEXT_X - PADDING / 2;
+  const isCpuBesideName = measureText(`${name}  ${cpu}`, 12, 'strong') <= textWidth - PADDING / 2;
+  const maxNotes = Math.max(0, Math.floor(height / LINE_HEIGHT) - 1);
+  // The block's height already shows its request, so in a tight place the other notes come first.
+  const notes = [...pod.notes, ...(isCpuBesideName ? [] : [cpu])].slice(0, maxNotes);
+  const top = (height - notes.length * LINE_HEIGHT) / 2;
+  const texts: MarkText[] = [
+    markText(truncateEnd(name, 12, textWidth, 'strong'), TEXT_X, top, 12, 'strong'),
+    ...(isCpuBesideName ? [markText(cpu, width - PADDING, top, 12, 'right quiet')] : []),
+    ...notes.flatMap((note, i) => {
+      const fitsUnderName = measureText(note, 11) <= textWidth;
+      const x = fitsUnderName ? TEXT_X : PADDING;
+      const placement = { x, y: top + (i + 1) * LINE_HEIGHT, className: 'quiet' };
+      return fitMarkText([note], [11, 10], width - x - 2, placement);
+    }),
+  ];
+  const hatch = {
+    path: buildHatch(width, height, radius, 7),
+    stroke: 'tint',
+    strokeWidth: 1.6,
+  } as const;
+  const item = { id: getPodKey(name), label, ...(entity !== undefined && { entity }) };
+  return createKitMark('pod', item, getWorkloadTone(splitPodName(name).workload), bounds, {
+    body: { ...createPodShape(state, bounds, 1).body, radius },
+    parts: [
+      ...(state === 'terminating' ? [hatch] : []),
+      ...createIcon(POD_STATE_ICONS[state], { x: 12, y: top }, 5, isFailing ? 'fail' : 'tone'),
+    ],
+    texts,
+  });
+}

@@ -1,0 +1,145 @@
+/** The texts of the levels in which the student is kube-scheduler. */
+
+import type { PreemptionTieBreaker } from '../../../sim/scheduler/types';
+
+type TieBreakerTexts = Readonly<Record<PreemptionTieBreaker | 'only', string>>;
+
+const en = {
+  you: 'You: kube-scheduler',
+  youAre: 'The scheduling queue. You place its first pod, and see the nodes as the scheduler does.',
+  place: (pod: string) => `Drag \`${pod}\` to a node, or select the node.`,
+  makeRoom: (pod: string) => `\`${pod}\` fits nowhere. Select a pod to evict.`,
+  makeMoreRoom: (pod: string) => `\`${pod}\` still fits nowhere. Select another pod to evict.`,
+  leavePending: 'Leave it Pending',
+  evict: (pod: string) => `Evict \`${pod}\``,
+  leftPending: (pod: string) => `\`${pod}\` stays Pending`,
+  next: 'next',
+  later: 'arrives later',
+  announced: (pod: string) => `${pod} arrives later. The real scheduler cannot know that.`,
+  free: (cpus: number) => (cpus < 0 ? `${-cpus} over` : `${cpus} free`),
+  busy: (percent: number) => `${percent} % busy`,
+  busyIs: (node: string, percent: number) =>
+    `kubectl top says that ${node} uses ${percent} % of its CPU. The scheduler does not read this.`,
+  zone: (name: string) => `zone ${name}`,
+  zoneIs: (name: string) => `The nodes of zone ${name} share their power, and fail together.`,
+  off: 'power off',
+  priority: (value: number) => `priority ${value}`,
+  tolerates: (key: string) => `tolerates ${key}`,
+  budget: 'has a budget',
+  budgetIs: 'Its PodDisruptionBudget allows no eviction now.',
+  victim: 'evicted',
+  taintIs: (node: string, taint: string) => `${node} has the taint ${taint}.`,
+  nodeIs: (node: string, cpus: number, requested: number) =>
+    `${node} has ${cpus} CPU, of which its pods request ${requested}.`,
+  bindTo: (pod: string, node: string) => `Bind ${pod} to ${node}.`,
+  podIs: (pod: string, cpu: string, status: string) => `${pod} requests ${cpu}. Status: ${status}.`,
+  nothingPending: 'No pod is waiting.',
+  rejectedBy: (node: string, status: string) => `${status} on ${node}`,
+  differsHere: 'This is the first move that differs.',
+
+  running: (count: number, total: number) => `${count} of ${total} run`,
+  rejected: (pod: string, node: string, status: string) =>
+    `The kubelet of \`${node}\` rejected \`${pod}\`: \`${status}\`.`,
+  lostPower: (nodes: string, count: number) =>
+    `The power is off on ${nodes}. Pods that still run: ${count}.`,
+  terminating: (pod: string) => `\`${pod}\` is evicted.`,
+  pending: (pod: string) => `\`${pod}\` is Pending.`,
+  starting: (pod: string, node: string) => `The kubelet of \`${node}\` starts \`${pod}\`.`,
+  allRun: (count: number) => `${count} pods run, and none is waiting.`,
+
+  youBound: (pod: string, node: string) => `You bound \`${pod}\` to \`${node}\`.`,
+  youLeft: (pod: string) => `You left \`${pod}\` Pending.`,
+  youEvicted: (pod: string) => `You evicted \`${pod}\`.`,
+  chose: (node: string) => `kube-scheduler chose \`${node}\`.`,
+  choseNone: 'kube-scheduler left it Pending, because its filters rejected every node.',
+  filteredOut: (node: string, reason: string) => `A filter rejected \`${node}\`: \`${reason}\`.`,
+  outscored: (best: number, other: number, plugin: string) =>
+    `That node scored ${best} against ${other}, mostly because of \`${plugin}\`.`,
+  tied: (score: number) => `Both nodes scored ${score}, and it broke the tie at random.`,
+  passedFilters: 'That node passed every filter.',
+  choseVictims: (victims: string, node: string) =>
+    `kube-scheduler evicted ${victims} on \`${node}\`.`,
+  tieBreakers: {
+    only: 'Only there does evicting pods of lower priority make room.',
+    violations: 'That breaks fewer budgets than on the next best node.',
+    highestPriority: 'Its most important victim has the lowest priority.',
+    prioritySum: 'Its victims have the lowest sum of priorities.',
+    victims: 'That takes the fewest victims.',
+    startTime: 'Its victims started most recently.',
+    first: 'The nodes were equal, so it took the first.',
+  } satisfies TieBreakerTexts,
+  price: (node: string, workload: string, yours: number, theirs: number) =>
+    `If \`${node}\` fails, you lose ${yours} \`${workload}\` pods. kube-scheduler loses ${theirs}.`,
+  stopNode: (node: string) => `Stop ${node} on both sides`,
+};
+
+const ko: typeof en = {
+  you: '나: kube-scheduler',
+  youAre: '스케줄링 큐예요. 맨 앞의 파드를 직접 배치해요. 노드는 스케줄러가 아는 만큼만 보여요.',
+  place: (pod) => `\`${pod}\` 파드를 노드로 끌어 놓거나 노드를 선택하세요.`,
+  makeRoom: (pod) => `\`${pod}\` 파드가 들어갈 노드가 없어요. 축출할 파드를 선택하세요.`,
+  makeMoreRoom: (pod) => `아직 \`${pod}\` 파드의 자리가 없어요. 축출할 파드를 하나 더 선택하세요.`,
+  leavePending: 'Pending으로 두기',
+  evict: (pod) => `\`${pod}\` 축출`,
+  leftPending: (pod) => `\`${pod}\` Pending 유지`,
+  next: '다음 차례',
+  later: '도착 예정',
+  announced: (pod) => `${pod} 파드는 나중에 도착해요. 실제 스케줄러는 이를 미리 알 수 없어요.`,
+  free: (cpus) => (cpus < 0 ? `${-cpus} 초과` : `여유 ${cpus}`),
+  busy: (percent) => `사용률 ${percent}%`,
+  busyIs: (node, percent) =>
+    `kubectl top으로 본 ${node} 노드의 CPU 사용률은 ${percent}%예요. 스케줄러는 이 값을 읽지 않아요.`,
+  zone: (name) => `${name} 영역`,
+  zoneIs: (name) => `${name} 영역의 노드는 전원을 함께 써서 장애도 함께 겪어요.`,
+  off: '전원 꺼짐',
+  priority: (value) => `우선순위 ${value}`,
+  tolerates: (key) => `${key} 톨러레이션`,
+  budget: 'PDB 보호',
+  budgetIs: '이 파드의 PodDisruptionBudget은 지금 축출을 허용하지 않아요.',
+  victim: '축출 대상',
+  taintIs: (node, taint) => `${node} 노드에는 ${taint} 테인트가 있어요.`,
+  nodeIs: (node, cpus, requested) =>
+    `${node} 노드의 CPU ${cpus}개 중 ${requested}개를 파드가 요청했어요.`,
+  bindTo: (pod, node) => `${pod} 파드를 ${node} 노드에 바인딩해요.`,
+  podIs: (pod, cpu, status) => `${pod} 파드의 request는 ${cpu}, 상태는 ${status} 상태예요.`,
+  nothingPending: '대기 중인 파드가 없어요.',
+  rejectedBy: (node, status) => `${node}에서 ${status}`,
+  differsHere: '처음으로 달라진 선택이에요.',
+
+  running: (count, total) => `${total}개 중 ${count}개 실행`,
+  rejected: (pod, node, status) =>
+    `\`${node}\` 노드의 kubelet이 \`${pod}\` 파드를 거부했어요: \`${status}\`.`,
+  lostPower: (nodes, count) => `${nodes} 노드의 전원이 꺼졌어요. 남은 파드는 ${count}개예요.`,
+  terminating: (pod) => `\`${pod}\` 파드가 축출돼요.`,
+  pending: (pod) => `\`${pod}\` 파드는 Pending 상태예요.`,
+  starting: (pod, node) => `\`${node}\` 노드의 kubelet이 \`${pod}\` 파드를 시작해요.`,
+  allRun: (count) => `파드 ${count}개가 실행 중이고 대기 중인 파드는 없어요.`,
+
+  youBound: (pod, node) => `나는 \`${pod}\` 파드를 \`${node}\` 노드에 바인딩했어요.`,
+  youLeft: (pod) => `나는 \`${pod}\` 파드를 Pending으로 뒀어요.`,
+  youEvicted: (pod) => `나는 \`${pod}\` 파드를 축출했어요.`,
+  chose: (node) => `kube-scheduler는 \`${node}\` 노드를 골랐어요.`,
+  choseNone: 'kube-scheduler는 필터를 통과한 노드가 없어서 파드를 Pending으로 뒀어요.',
+  filteredOut: (node, reason) => `\`${node}\` 노드는 필터에서 탈락했어요: \`${reason}\`.`,
+  outscored: (best, other, plugin) =>
+    `점수가 ${best} 대 ${other}점이었고, \`${plugin}\` 플러그인의 차이가 가장 컸어요.`,
+  tied: (score) => `두 노드 모두 ${score}점이어서 무작위로 정했어요.`,
+  passedFilters: '그 노드는 모든 필터를 통과했어요.',
+  choseVictims: (victims, node) =>
+    `kube-scheduler는 \`${node}\` 노드에서 ${victims} 파드를 축출했어요.`,
+  tieBreakers: {
+    only: '우선순위가 더 낮은 파드를 축출해서 자리가 나는 노드는 그곳뿐이에요.',
+    violations: '차선의 노드보다 PodDisruptionBudget을 덜 어겨요.',
+    highestPriority: '가장 중요한 축출 대상의 우선순위가 가장 낮아요.',
+    prioritySum: '축출 대상의 우선순위 합이 가장 낮아요.',
+    victims: '축출할 파드가 가장 적어요.',
+    startTime: '축출 대상이 가장 최근에 시작됐어요.',
+    first: '노드의 조건이 같아서 첫 번째 노드를 골랐어요.',
+  },
+  price: (node, workload, yours, theirs) =>
+    `\`${node}\` 노드에 장애가 나면 나는 \`${workload}\` 파드를 ${yours}개 잃고, kube-scheduler는 ${theirs}개 잃어요.`,
+  stopNode: (node) => `양쪽에서 ${node} 중지`,
+};
+
+export const schedulerLevelTexts = { en, ko };
+export type SchedulerLevelTexts = typeof en;

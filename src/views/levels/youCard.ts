@@ -1,0 +1,32 @@
+/** The card that holds what the student's component knows. Every role's board has one. */
+
+import type { Lang } from '../../i18n/text';
+import type { Area } from '../../viz/geometry';
+import { createComponentMark } from '../../viz/kit/component';
+import { createLabelMark } from '../../viz/kit/label';
+import type { Mark, Tone } from '../../viz/marks';
+import { measureText } from '../../viz/text';
+
+/** The content of the card starts this far below its top. */
+export const YOU_CARD_HEADER = 30;
+
+const CLOCK_WAITS = { en: 'The clock waits for you', ko: '고를 때까지 시간이 멈춰요' };
+
+interface YouCard {
+  /** Such as `You: kube-scheduler`. */
+  readonly title: string;
+  /** What a click on the card says. */
+  readonly label: string;
+  readonly tone: Tone;
+  readonly lang: Lang;
+}
+
+export function layoutYouCard({ title, label, tone, lang }: YouCard, bounds: Area): Mark[] {
+  const card = createComponentMark({ id: 'you', label, name: title, tone, state: 'open' }, bounds);
+  const clock = createLabelMark(
+    { id: 'you/clock', text: CLOCK_WAITS[lang], style: 'right inverse' },
+    { x: bounds.x + bounds.width - 14, y: bounds.y + YOU_CARD_HEADER / 2 },
+  );
+  const titleEnd = bounds.x + 24 + measureText(title, 15, 'strong');
+  return clock.x > titleEnd ? [card, clock] : [card];
+}
