@@ -8,10 +8,13 @@ import { readDocument } from '../../src/scenario/read';
 import type { Scenario } from '../../src/scenario/types';
 import { parseScenarioOnce } from './parsedScenarios';
 
-export const SHIPPED_LABS = readdirSync('public/labs').map((file) => ({
+const LAB_FILES = readdirSync('public/labs').map((file) => ({
   id: file.replace('.yaml', ''),
   text: readFileSync(`public/labs/${file}`, 'utf8'),
 }));
+
+export const SHIPPED_LABS = LAB_FILES.filter(({ id }) => !id.startsWith('be-'));
+export const SHIPPED_LEVELS = LAB_FILES.filter(({ id }) => id.startsWith('be-'));
 
 /** The template in the guide. */
 export const LAB_TEMPLATE =

@@ -1,0 +1,49 @@
+import { createLabChecker } from '../../src/scenario/labs/checker';
+import { toMoveActions } from '../../src/scenario/levels/moves';
+import { playLevel } from '../../src/scenario/levels/playLevel';
+import { loadComponents } from '../../src/sim/cluster/registry';
+import { readLabText, SHIPPED_LEVELS } from './labs';
+
+const opened = new Map<string, ReturnType<typeof openLevelText>>();
+
+export async function openLevelText(text: string, seed = 1) {
+  const scenario = readLabText(text, seed);
+  const modules = await loadComponents(scenario.cluster, scenario);
+  const checker = await createLabChecker(scenario);
+  const { levelReplayer: replayer } = checker;
+  if (replayer === null) throw new Error('the lab is not a level');
+  const run = { scenario, modules, checker };
+  return {
+    ...run,
+    lab: scenario.lab,
+    replayer,
+    /** Null lets the component play. */
+    play: (moves: readonly string[] | null) => playLevel(run, { moves }),
+    judge: (moves: readonly string[]) =>
+      checker.judge({ actions: toMoveActions(scenario.lab, moves) }, { stopsAtUnmet: true }),
+  };
+}
+
+/** The tests of one level share its runs. Only the latest level is kept. */
+export function openLevel(id: string, seed = 1) {
+  if (![...opened.keys()].some((key) => key.startsWith(`${id} `))) opened.clear();
+  const text = SHIPPED_LEVELS.find((level) => level.id === id)?.text ?? '';
+  const level = opened.get(`${id} ${seed}`) ?? openLevelText(text, seed);
+  opened.set(`${id} ${seed}`, level);
+  return level;
+}
+
+/** Plays until the level is solved or lost. */
+export async function playWith(
+  level: Awaited<ReturnType<typeof openLevelText>>,
+  choose: (options: readonly string[], index: number) => string,
+) {
+  const moves: string[] = [];
+  for (;;) {
+    const { passed, waitsFor, goals, failure } = await level.judge(moves);
+    if (failure !== null) throw new Error(`after ${moves.join(', ')}: ${failure}`);
+    if (waitsFor === undefined || goals.some(({ isDeadEnd }) => isDeadEnd))
+      return { passed, moves };
+    moves.push(choose(waitsFor.options, moves.length));
+  }
+}
