@@ -104,12 +104,13 @@ lab:
       cause:
         en: >-
           The API server's serving certificate, `apiserver.crt`, had not been renewed. The server kept
-          running, but every client that verifies the certificate rejected the connection. After
-          renewing, restart the server, as kubeadm asks, so that it loads the new file.
+          running, but every client that verifies the certificate rejected the connection. It reloads
+          this file by itself. kubeadm still asks for a restart, because no component rereads its kubeconfig.
         ko: >-
           API 서버의 서버 인증서인 `apiserver.crt` 파일이 갱신에서 빠졌어요. 서버는 계속 실행됐지만
-          인증서를 검증하는 클라이언트가 모두 연결을 거부했어요. 갱신한 뒤에는 kubeadm의 안내대로 서버를
-          재시작해서 새 파일을 읽게 해요.
+          인증서를 검증하는 클라이언트가 모두 연결을 거부했어요. 서버는 이 파일을 스스로 다시 읽어요. 그래도
+          kubeadm이 재시작을 안내하는 이유는 컴포넌트가 kubeconfig를 다시 읽지 않기 때문이에요.
+      alternatives: [{ name: renewing without a restart, steps: [*renew] }]
       wrong: [{ name: a restart without renewing, fails: valid, steps: [*stop, *start] }]
     - name: etcd-client
       variables:

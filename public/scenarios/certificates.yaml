@@ -132,6 +132,8 @@ lesson:
     clauses:
       - en: The file is valid, but the scheduler read its kubeconfig when it started, and still holds the expired certificate.
         ko: 파일은 유효하지만, 스케줄러는 시작할 때 kubeconfig를 읽었기 때문에 아직 만료된 인증서를 갖고 있어요.
+      - en: The API server and etcd reload their own certificate files.
+        ko: API 서버와 etcd는 자기 인증서 파일을 스스로 다시 읽어요.
     real:
       - { action: renew, keep: [scheduler] }
   - id: restart

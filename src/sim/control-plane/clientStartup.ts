@@ -67,7 +67,10 @@ export function setUpClient(
   );
   checkDelegation('authorization');
   const access = config ? orFail(open(config)) : connectInCluster(startup);
-  return { connection: { ...state.connection, ...access }, hosting };
+  return {
+    connection: { ...state.connection, ...access },
+    hosting: { ...hosting, ...(config?.keyPairPaths && { keyPairPaths: config.keyPairPaths }) },
+  };
 }
 
 export const formatCampaignLine = (lease: string) =>

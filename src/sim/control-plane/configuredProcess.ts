@@ -1,4 +1,4 @@
-/** Wraps a component that runs in a static pod: it takes its settings at each start, and it logs. */
+/** Wraps a component that runs in a static pod: it takes its settings from its program, and it logs. */
 
 import { formatNoteLine, isLoggedNote } from '../apiserver/component-logs/logLines';
 import type { Component, Note } from '../kernel/types';
@@ -24,6 +24,7 @@ export function asConfiguredProcess<S extends HostedState>(
       const edit = entities && editManifest(before, event, entities);
       if (edit) return [before, [edit]];
       const { type, settings } = event.body as { type: string; settings?: Partial<S> };
+      if (type === 'RELOAD') return [{ ...before, ...settings }, []];
       const configured = type === 'START' && settings ? { ...before, ...settings } : before;
       const result = process.react(configured, event, entities);
       const [state, effects] = result;

@@ -13,6 +13,8 @@ export interface ClientConfig {
   readonly key: string;
   readonly token: string;
   readonly namespace: string;
+  /** Where `certificate` and `key` are from, unless the kubeconfig embeds them. */
+  readonly keyPairPaths?: readonly [certificate: string, key: string];
   /** The text of the client's /etc/hosts. */
   readonly hostsFile?: string;
 }
@@ -105,6 +107,8 @@ export function loadKubeconfig(
   const user = config.users?.find(({ name }) => name === context.user)?.user ?? {};
 
   const errors: string[] = [];
+  const toAbsolute = (file: string) =>
+    file.startsWith('/') ? file : path.replace(/[^/]*$/, '') + file;
   const readPem = (section: Section, field: string, label: string, owner = '') => {
     const { [field]: file, [`${field}-data`]: data = '' } = section;
     if (!file) return data;
@@ -112,7 +116,7 @@ export function loadKubeconfig(
       errors.push(
         `${label}-data and ${label} are both specified for ${owner}. ${label}-data will override.`,
       );
-    const absolute = file.startsWith('/') ? file : path.replace(/[^/]*$/, '') + file;
+    const absolute = toAbsolute(file);
     const pem = readFile(absolute);
     if (typeof pem === 'string') return pem;
     errors.push(`unable to read ${label} ${absolute} for ${owner} due to ${pem.message}`);
@@ -133,7 +137,10 @@ export function loadKubeconfig(
   );
   if (errors.length > 0) return new Error(`invalid configuration: ${formatAggregate(errors)}`);
   const hostsFile = readFile('/etc/hosts');
+  const { 'client-certificate': certificatePath, 'client-key': keyPath } = user;
   return {
+    ...(certificatePath &&
+      keyPath && { keyPairPaths: [toAbsolute(certificatePath), toAbsolute(keyPath)] as const }),
     server: cluster.server ?? '',
     serverName: cluster['tls-server-name'] ?? '',
     authority,

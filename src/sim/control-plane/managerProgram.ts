@@ -22,6 +22,7 @@ import {
 } from '../kubeadm/pki/certificates';
 import type { Program } from '../node/program';
 import { formatCampaignLine, logSelfSignedCertificate, setUpClient } from './clientStartup';
+import { reloadClientCertificate, reloadProgram } from './reload';
 import { listServingLines, NO_CERTIFICATES, readKeyPair, readPrivateKey } from './serving';
 import { Exit, fail, type Startup, startProgram } from './startup';
 
@@ -42,6 +43,7 @@ const SIGNER_FLAGS = {
 
 export const managerProgram: Program<ControllersState> = {
   start: (launch) => startProgram({ component, quietFlags: MANAGER_FLAGS, configure }, launch),
+  reload: (launch) => reloadProgram(component, launch, reloadManager),
   probe: ({ path }) =>
     /^\/healthz\b/.test(path) ? 200 : /^\/(livez|readyz)$/.test(path) ? 404 : 403,
 };
@@ -94,6 +96,17 @@ function configure(startup: Startup<ControllersState>): Partial<ControllersState
       controllerError:
         findFileError(startup, values) || rangeError || findOccupiedError(startup, withRanges),
     },
+  };
+}
+
+/** The signers watch their CA's files (signer/ca_provider.go). The token key and the root CA stay. */
+function reloadManager(startup: Startup<ControllersState>): Partial<ControllersState> {
+  const { hosting } = startup.state;
+  if (hosting?.keys === undefined) return {};
+  const signers = { ...hosting.keys.signers, ...readKeys(startup, []).signers };
+  return {
+    ...reloadClientCertificate(startup),
+    hosting: { ...hosting, keys: { ...hosting.keys, signers } },
   };
 }
 

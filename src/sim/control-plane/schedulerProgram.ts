@@ -10,6 +10,7 @@ import type { Program } from '../node/program';
 import { DEFAULT_CONFIGURATION, getSchedulerName } from '../scheduler/schedulerConfig';
 import type { SchedulerState } from '../scheduler/types';
 import { formatCampaignLine, logSelfSignedCertificate, setUpClient } from './clientStartup';
+import { reloadClientCertificate, reloadProgram } from './reload';
 import { parseSchedulerFile, type SchedulerFile } from './schedulerFile';
 import { listServingLines } from './serving';
 import { fail, failOn, orFail, type Startup, startProgram } from './startup';
@@ -18,6 +19,7 @@ const component = 'kube-scheduler';
 
 export const schedulerProgram: Program<SchedulerState> = {
   start: (launch) => startProgram({ component, quietFlags: ['kubeconfig'], configure }, launch),
+  reload: (launch) => reloadProgram(component, launch, reloadClientCertificate),
   probe(request, { state }) {
     const [, check] = /^\/(healthz|livez|readyz)\b/.exec(request.path) ?? [];
     const code = check === 'readyz' && !hasSynced(state) ? 500 : 200;

@@ -9,6 +9,7 @@ import {
 } from '../kubeadm/pki/certificates';
 import { ANY_ADDRESS, isLoopback, isTaken } from '../node/sockets';
 import type { Socket } from '../node/types';
+import type { ReadFile } from './kubeconfig';
 import { fail, failOn, orFail, type Startup } from './startup';
 import type { Hosting } from './types';
 
@@ -64,6 +65,14 @@ export function readKeyPair(
 ): Certificate | Error | null {
   const [certificatePath, keyPath] = [getFlag(certificateFlag), getFlag(keyFlag)];
   if (certificatePath === '' || keyPath === '') return null;
+  return readKeyPairFiles(readFile, certificatePath, keyPath);
+}
+
+export function readKeyPairFiles(
+  readFile: ReadFile,
+  certificatePath: string,
+  keyPath: string,
+): Certificate | Error {
   const [certificate, key] = [readFile(certificatePath), readFile(keyPath)];
   if (certificate instanceof Error) return certificate;
   return key instanceof Error ? key : loadKeyPair(certificate, key);

@@ -11,6 +11,8 @@ export interface Hosting {
   readonly listener: Socket;
   /** The value of --v. */
   readonly verbosity: number;
+  /** The files of its client certificate and key, if its kubeconfig does not embed them. */
+  readonly keyPairPaths?: readonly [certificate: string, key: string] | undefined;
 }
 
 export interface ManagerHosting extends Hosting {
@@ -26,6 +28,8 @@ export interface ServerHosting extends Hosting {
   readonly certificate: Certificate;
   /** What it shows to kubelets. */
   readonly kubeletCertificate: Certificate | null;
+  /** What it shows to extension API servers. */
+  readonly proxyCertificate: Certificate | null;
   /** The data of the ConfigMap extension-apiserver-authentication. */
   readonly authenticationInfo: Readonly<Record<string, string>>;
   readonly clientAuthorities: readonly Certificate[];

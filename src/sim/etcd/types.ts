@@ -388,6 +388,8 @@ export type MemberBody =
       readonly dataDir?: string;
       readonly settings?: MemberSettings;
     }
+  /** The files of its certificates have changed. */
+  | { readonly type: 'RELOAD'; readonly settings: Pick<MemberSettings, 'config'> }
   /** A snapshot has been saved to a file. */
   | { readonly type: 'KEEP_SNAPSHOT'; readonly key: string; readonly store: KvStore }
   | { readonly type: 'STOP'; readonly signal: 'KILL' | 'TERM' }

@@ -40,6 +40,8 @@ const CORRECTIONS = {
   kubeletSettings: { engine: 18, reason: "The kubelet started with invalid values, and nothing read the host name, swap, containerd's disabled plugins or --cloud-provider." },
   kubeletAuthorizes: { engine: 18, reason: 'The kubelet served every caller that it had authenticated.' },
   addonsNeedMachines: { engine: 18, reason: 'Flannel needed no pod range, and metrics-server trusted every kubelet.' },
+  certificateReload: { engine: 18, reason: 'A running program never read a certificate again, so a renewal without a restart failed.' },
+  kubeadmHealthCheck: { engine: 18, reason: 'kubeadm init checked the API server without credentials.' },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 /** Whatever runs on behalf of a command: its machine, or the `io` of a filter or tool. */

@@ -1,9 +1,10 @@
 /** Runs a component's program in a container: its start, its output and its probes. */
 
+import { describeMissingFlags } from '../control-plane/flags/missingFlags';
 import { type ProcessState, setProcessTimer } from '../kube/processLifecycle';
 import { isRunning } from '../kubelet/containerd';
 import { getImageTag } from '../kubelet/images/catalog';
-import { getRuntimePod } from '../kubelet/kubeletContext';
+import { getRuntimePod, isFirstBoot } from '../kubelet/kubeletContext';
 import { formatProbeFailure, resolveContainerPort } from '../kubelet/probeHandlers';
 import type { ProbeTimerBody } from '../kubelet/prober';
 import { changePod } from '../kubelet/runtime/commands';
@@ -27,7 +28,14 @@ import { copyContainer, copyInstance } from '../kubelet/updates';
 import { applyFileChanges, toFileChanges } from './access';
 import { getImageComponent, getImageProgram } from './componentImages';
 import { askProcess, findAcceptor, getProgramContext } from './connections';
-import { callEntity, getSystem, type MachineContext, reportIgnored, updateSystem } from './context';
+import {
+  addNotice,
+  callEntity,
+  getSystem,
+  type MachineContext,
+  reportIgnored,
+  updateSystem,
+} from './context';
 import { applyDaemonOutput } from './daemons';
 import { getTemplateEntity } from './entities';
 import { getNetwork, listTakenSockets } from './processTable';
@@ -85,13 +93,31 @@ export function startComponent(ctx: MachineContext, watched: WatchedContainer): 
   const { id, uid, entity } = watched;
   const launch = describeLaunch(ctx, watched);
   const start = launch && findProgram(entity)?.start(launch);
-  if (!start) return;
+  if (!launch || !start) return;
   // The runtime has logged that it does not know the program.
   changePod(ctx, uid, (pod) => updateInstance(pod, id, { log: EMPTY_LOG }), true);
   applyOutput(ctx, watched, { sockets: [], ...start });
   if (parseComponentId(entity) && getRuntimePod(ctx, uid)?.sandbox?.address !== ctx.state.address)
     applyOutput(ctx, watched, { ignored: ['a pod without hostNetwork'] });
-  if ('settings' in start) callEntity(ctx, entity, { type: 'START', settings: start.settings });
+  if (!('settings' in start)) return;
+  reportMissingFlags(ctx, watched, launch);
+  callEntity(ctx, entity, { type: 'START', settings: start.settings });
+}
+
+/** Only a static pod with kubeadm's label is expected to have kubeadm's flags. */
+function reportMissingFlags(
+  ctx: MachineContext,
+  watched: WatchedContainer,
+  launch: ProgramLaunch<ProcessState>,
+): void {
+  const { image = '', instance } = findWatchedContainer(ctx.state, watched) ?? {};
+  const isFromKubeadm =
+    watched.file !== '' && instance?.snapshot.pod.metadata.labels?.tier === 'control-plane';
+  if (!isFromKubeadm || isFirstBoot(ctx)) return;
+  for (const notice of describeMissingFlags(getImageComponent(image), launch)) {
+    addNotice(ctx, notice);
+    applyOutput(ctx, watched, { log: [`Orrery: ${notice}`] });
+  }
 }
 
 /** A static pod whose component is running already may still fail, above all for its port. */
@@ -108,14 +134,17 @@ export function startWithoutEntity(ctx: MachineContext, watched: WatchedContaine
 
 /** Called after the kubelet has rewritten a pod's volumes. */
 export function reloadPrograms(ctx: MachineContext, uid: string): void {
-  for (const watched of getSystem(ctx).containers) {
-    const launch = watched.uid === uid && !watched.hasEnded && describeLaunch(ctx, watched);
-    const output = launch && findProgram(watched.entity)?.reload?.(launch);
-    if (!output) continue;
-    applyOutput(ctx, watched, output);
-    if ('settings' in output)
-      callEntity(ctx, watched.entity, { type: 'RELOAD', settings: output.settings });
-  }
+  for (const watched of getSystem(ctx).containers)
+    if (watched.uid === uid) reloadContainer(ctx, watched);
+}
+
+export function reloadContainer(ctx: MachineContext, watched: WatchedContainer): void {
+  const launch = !watched.hasEnded && describeLaunch(ctx, watched);
+  const output = launch && findProgram(watched.entity)?.reload?.(launch);
+  if (!output) return;
+  applyOutput(ctx, watched, output);
+  if ('settings' in output)
+    callEntity(ctx, watched.entity, { type: 'RELOAD', settings: output.settings });
 }
 
 /** Replaces the ports that the runtime has assumed for the image. */

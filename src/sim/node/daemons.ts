@@ -3,7 +3,8 @@
 import { formatStructured } from '../control-plane/klog';
 import { answerInquiry } from '../control-plane/usage';
 import { formatEtcdVersion, getEtcdRelease } from '../etcd/release';
-import { setProcessTimer } from '../kube/processLifecycle';
+import type { EntityId } from '../kernel/types';
+import { type ProcessState, setProcessTimer } from '../kube/processLifecycle';
 import { formatReleaseVersion } from '../kube/release';
 import type { KubeSpec } from '../settings/spec';
 import { SIGNALS } from '../shell/tasks';
@@ -28,8 +29,8 @@ import {
 import { findFreeEntity, findRunner, getTemplateEntity, recordStarter } from './entities';
 import { configureKubelet, getInstalledVersion, PANIC } from './kubeletConfig';
 import { listTakenSockets } from './processTable';
-import type { ProgramOutput } from './program';
-import { PROGRAMS } from './programs';
+import type { ProgramLaunch, ProgramOutput } from './program';
+import { findProgram, PROGRAMS } from './programs';
 import { isTaken } from './sockets';
 import { adoptStaticPods } from './staticPods';
 import type { Daemon, DaemonExit, DaemonLaunch, DaemonName, UnitName } from './types';
@@ -94,21 +95,36 @@ export function startDaemon(ctx: MachineContext, launch: DaemonLaunch, onStarted
     noteMachine(ctx, 'processStarted', { program, entity, pid });
 }
 
+function describeLaunch(
+  ctx: MachineContext,
+  { program, pid, argv, cwd, env }: Daemon,
+  entity: EntityId,
+): ProgramLaunch<ProcessState> {
+  return {
+    ...getProgramContext(ctx, entity, `${pid}`),
+    ...{ argv, cwd, env, account: '', mounts: [] },
+    hostname: ctx.state.spec.name,
+    tag: getVersion(ctx, program),
+    takenSockets: listTakenSockets(ctx, ctx.state.address),
+    files: getHostFiles(ctx.state),
+  };
+}
+
+export function reloadDaemon(ctx: MachineContext, daemon: Daemon): void {
+  const { entity } = daemon;
+  const output = findProgram(entity)?.reload?.(describeLaunch(ctx, daemon, entity));
+  if (output?.settings) callEntity(ctx, entity, { type: 'RELOAD', settings: output.settings });
+}
+
 function startComponent(
   ctx: MachineContext,
   daemon: Daemon,
   component: Exclude<DaemonName, UnitName>,
 ): void {
-  const { pid, argv, cwd, env } = daemon;
+  const { pid } = daemon;
   const entity = findFreeEntity(ctx, component);
-  const start = PROGRAMS[component].start({
-    ...getProgramContext(ctx, entity || getTemplateEntity(ctx, component), `${pid}`),
-    ...{ argv, cwd, env, account: '', mounts: [] },
-    hostname: ctx.state.spec.name,
-    tag: getVersion(ctx, component),
-    takenSockets: listTakenSockets(ctx, ctx.state.address),
-    files: getHostFiles(ctx.state),
-  });
+  const launch = describeLaunch(ctx, daemon, entity || getTemplateEntity(ctx, component));
+  const start = PROGRAMS[component].start(launch);
   if (!('settings' in start)) {
     recordStarter(ctx, entity, daemon);
     applyDaemonOutput(ctx, daemon, start);

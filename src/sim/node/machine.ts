@@ -10,6 +10,7 @@ import { copyKubelet } from '../kubelet/updates';
 import type { ClusterSpec } from '../settings/spec';
 import { getHostFiles } from './access';
 import { answerScraperProbe, followAddonStarts, isScrapeRefused } from './addonStarts';
+import { followCertificates } from './certificateWatch';
 import { applyChange, powerOff, powerOn } from './changes';
 import {
   answerProbe,
@@ -146,6 +147,8 @@ function followChanges(ctx: MachineContext, before: KubeletState): void {
   if (ctx.state.os !== before.os) superviseUnits(ctx);
   followNetworkConfig(ctx, before);
   if (ctx.state.machine.pods !== before.machine.pods) followAddonStarts(ctx, before);
+  if (getHostFiles(ctx.state) !== getHostFiles(before))
+    followCertificates(ctx, getHostFiles(before));
   const getPodCache = ({ connection }: KubeletState) => connection.informers.get('pods');
   if (ctx.state.status === 'running') {
     if (ctx.state.node.isRegistered && !before.node.isRegistered) logRegistration(ctx);

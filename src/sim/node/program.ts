@@ -84,8 +84,11 @@ export type ProbeAnswer = number | 'refused' | 'timeout' | { readonly error: str
 
 export interface Program<State = unknown, Settings = unknown> {
   start(launch: ProgramLaunch<State>): ProgramStart<Settings>;
-  /** Called when its mounted files have changed. The entity gets `{ type: 'RELOAD', settings }`. */
-  reload?(launch: ProgramLaunch<State>): ProgramStart<Settings>;
+  /**
+   * Called when its volumes or the machine's certificates have changed. The entity gets
+   * `{ type: 'RELOAD', settings }`.
+   */
+  reload?(launch: ProgramLaunch<State>): ProgramStart<Partial<Settings>>;
   /** Answers an HTTP request that has reached one of its sockets. */
   probe(request: ProbeRequest, context: ProgramContext<State>): ProbeAnswer;
   /** The body of that answer, unless it is a Kubernetes component's usual one. */

@@ -25,6 +25,7 @@ import { updateRequest } from '../server/updates';
 import type { AuthenticationResult, InFlightRequest, StageResult, UserInfo } from '../types';
 import { findBootstrapUser } from './bootstrapTokens';
 import { verifyClientCertificate } from './clientCertificates';
+import { authenticateProxy } from './frontProxy';
 
 export const AUTHENTICATED_GROUP = 'system:authenticated';
 export const UNAUTHENTICATED_GROUP = 'system:unauthenticated';
@@ -62,6 +63,14 @@ export function identify(
     return hosting?.verifiesOwnTokens === false
       ? rejectAccount(SIGNATURE_ERROR)
       : identifyAccount(credentials.account);
+  if (hosting && headers && credentials !== null && 'certificate' in credentials) {
+    const { certificate } = credentials;
+    const time = ctx.state.epoch + ctx.now;
+    const user =
+      'serial' in certificate &&
+      authenticateProxy(hosting.authenticationInfo, certificate, headers, time);
+    if (user) return authenticatedAs('certificate', user);
+  }
   if (
     credentials !== null &&
     'certificate' in credentials &&

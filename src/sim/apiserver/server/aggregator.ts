@@ -11,6 +11,7 @@ import { SERVICE_NAME_LABEL } from '../../kube/endpoints';
 import { setProcessTimer } from '../../kube/processLifecycle';
 import { formatTimestamp } from '../../kube/time';
 import type { Condition, KubeObject } from '../../kube/types';
+import { findProxyRejection } from '../auth/frontProxy';
 import { crdKind } from '../kinds/crdKind';
 import type { ApiService, ServiceReference } from '../kinds/matchRules';
 import {
@@ -32,6 +33,7 @@ import { findConfiguration, listConfiguration } from './configuration';
 import type { ApiServerContext } from './etcdClient';
 import { createLoopbackRequest, type LoopbackRequest } from './loopback';
 import { followMetricsAddon, serveMetrics } from './metrics';
+import { createFailureStatus, toErrorReply } from './status';
 import { listCachedByPrefix } from './watchCache';
 
 const { prefix: API_SERVICE_PREFIX } = apiServiceKind;
@@ -100,6 +102,20 @@ function isAvailable(apiService: ApiService): boolean {
   return getAvailableCondition(apiService)?.status === 'True';
 }
 
+const UNAVAILABLE_REPLY: Reply = { code: 503, body: 'service unavailable\n' };
+
+/** A backend that does not trust this server may still count as available, thanks to another one. */
+function rejectProxiedRequest(ctx: ApiServerContext, path: string): Reply | null {
+  const code = findProxyRejection(ctx);
+  if (code === null) return null;
+  const anonymous = `forbidden: User "system:anonymous" cannot get path "${path}"`;
+  return toErrorReply(
+    code === 401
+      ? createFailureStatus(code, 'Unauthorized', 'Unauthorized')
+      : createFailureStatus(code, 'Forbidden', anonymous),
+  );
+}
+
 /**
  * Wraps the server's own routing (handler_proxy.go, handler_apis.go). The simulated backend pods
  * serve no resources, except for metrics.
@@ -121,12 +137,16 @@ export function withAggregation(
       return {
         event: 'ANSWERED',
         reply: isAvailable(apiService)
-          ? (serveMetrics(ctx, inFlight.info) ?? reply)
-          : { code: 503, body: 'service unavailable\n' },
+          ? (rejectProxiedRequest(ctx, path) ?? serveMetrics(ctx, inFlight.info) ?? reply)
+          : UNAVAILABLE_REPLY,
       };
     }
     const metricsReply = serveMetrics(ctx, inFlight.info);
-    if (metricsReply !== null) return { event: 'ANSWERED', reply: metricsReply };
+    if (metricsReply !== null)
+      return {
+        event: 'ANSWERED',
+        reply: findProxyRejection(ctx) ? UNAVAILABLE_REPLY : metricsReply,
+      };
     const result = route(ctx, inFlight);
     if (result.event !== 'ANSWERED' || !/^\/apis(\/[^/]*)?\/?$/.test(path)) return result;
     const metricsServices = ctx.state.metrics
@@ -192,6 +212,12 @@ type AvailabilityCheck = Omit<CallEnded, 'type'> & {
  * backoff after a failure.
  */
 const [RESYNC_MICROS, PROBE_TIMEOUT_MICROS, BASE_BACKOFF_MICROS] = [30_000_000, 5_000_000, 5_000];
+
+/**
+ * A server that its backend rejects and one that it admits overwrite each other's condition for as
+ * long as both run. This delay of the rejection bounds their writes.
+ */
+const REJECTION_DELAY_MICROS = 4_000_000;
 
 function scheduleCheck(ctx: ApiServerContext, waiter: string, after = 0, index = 0): void {
   const check: AvailabilityCheck = { type: 'CHECK_API', waiter, index, error: '' };
@@ -313,11 +339,11 @@ function probeAvailability(
   const serviceLabel = `service/${reference.name} in "${reference.namespace}"`;
   const unavailable = (reason: string, message: string) =>
     ({ type: 'Available', status: 'False', reason, message }) as const;
-  const discoveryFailure = (host: string, error: string) => {
+  const discoveryFailure = (host: string, error: string, status: number | null = null) => {
     const url = `https://${host}/apis/${spec.group}/${spec.version}`;
     return unavailable(
       'FailedDiscoveryCheck',
-      `failing or missing response from ${url}: Get "${url}": ${error}`,
+      `failing or missing response from ${url}: ${error ? `Get "${url}": ${error}` : `bad status from ${url}: ${status}`}`,
     );
   };
   const [first] = addresses;
@@ -342,6 +368,7 @@ function probeAvailability(
       `endpointslices for ${serviceLabel} have no addresses with port name "${portName}"`,
     );
   const { type, waiter, index, error } = pendingCheck;
+  const rejection = findProxyRejection(ctx);
   if (type === 'CHECK_API') {
     const callEnded = { type: 'PROBE_OVER', waiter, index } as const;
     const { delay } = getScriptedBehavior(service);
@@ -349,14 +376,14 @@ function probeAvailability(
       name: waiter,
       over: callEnded,
       until: ctx.now + PROBE_TIMEOUT_MICROS,
-      delay,
+      delay: rejection && delay !== null ? Math.max(delay, REJECTION_DELAY_MICROS) : delay,
     });
     return null;
   }
-  if (error === '') {
+  if (error === '' && rejection === null) {
     scheduleCheck(ctx, waiter, RESYNC_MICROS);
     return { type: 'Available', status: 'True', reason: 'Passed', message: 'all checks passed' };
   }
   scheduleCheck(ctx, waiter, Math.min(BASE_BACKOFF_MICROS * 2 ** index, RESYNC_MICROS), index + 1);
-  return discoveryFailure(`${first.ip}:${first.port}`, error);
+  return discoveryFailure(`${first.ip}:${first.port}`, error, rejection);
 }

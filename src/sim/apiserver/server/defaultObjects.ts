@@ -13,6 +13,7 @@ import { hasChange } from '../../kube/release';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject } from '../../kube/types';
 import { BOOTSTRAP_POLICY, createAddOnPolicy, reconcileRbacObject } from '../auth/bootstrapRoles';
+import { AUTHENTICATION_CONFIG_MAP, addAuthenticationInfo } from '../auth/frontProxy';
 import { KINDS } from '../kinds';
 import { flowSchemaKind } from '../kinds/flowKinds';
 import {
@@ -57,7 +58,10 @@ function listDefaultObjectSets({
         isComplete ? (object as DesiredObject) : [],
       ),
     },
-    { objects: hosting ? [createAuthenticationConfigMap(hosting)] : [] },
+    {
+      objects: hosting ? [createAuthenticationConfigMap(hosting)] : [],
+      reconcile: addAuthenticationInfo,
+    },
     { objects: FLOW_OBJECTS, reconcile: reconcileFlowObject },
     { objects: isServing ? [] : createBuiltInApiServices(epoch) },
     {
@@ -82,8 +86,7 @@ function createTokenTrackingConfigMap(now: string) {
 
 /** For extension API servers (pkg/controlplane/controller/clusterauthenticationtrust). */
 function createAuthenticationConfigMap({ authenticationInfo: data }: ServerHosting) {
-  const metadata = { name: 'extension-apiserver-authentication', namespace: 'kube-system' };
-  return { kind: 'ConfigMap', metadata, data };
+  return { kind: 'ConfigMap', metadata: AUTHENTICATION_CONFIG_MAP, data };
 }
 
 /** The default of etcd's --max-txn-ops. */

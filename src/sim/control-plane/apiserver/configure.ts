@@ -92,7 +92,9 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
   const admission = readAdmissionFiles(startup);
   log(`I instance.go:239] Using reconciler: ${values['endpoint-reconciler-type']}`);
   const etcd = readEtcdClient(startup);
-  orFail(readKeyPair(startup, 'proxy-client-cert-file', 'proxy-client-key-file'));
+  const proxyCertificate = orFail(
+    readKeyPair(startup, 'proxy-client-cert-file', 'proxy-client-key-file'),
+  );
   return {
     machine: host,
     options: { ...options, ...readTuning(startup), ...encryption, ...runtimeConfig, ...admission },
@@ -100,6 +102,7 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
       ...port,
       certificate,
       kubeletCertificate,
+      proxyCertificate,
       authenticationInfo: readAuthenticationInfo(startup),
       clientAuthorities,
       verifiesOwnTokens: tokenKeys.includes(signingKey),
@@ -142,10 +145,14 @@ function readRuntimeConfig({ getFlag, ignore }: Startup): Pick<ServerOptions, 'r
   return entries.length === 0 ? {} : { runtimeConfig: Object.fromEntries(entries) };
 }
 
+/** Without `.crt` or `.key`. */
+export const getDefaultCertificatePath = ({ getFlag }: Startup) =>
+  `${getFlag('cert-dir') || '/var/run/kubernetes'}/apiserver`;
+
 /** Without the flags, the server takes the certificate in --cert-dir, or signs one itself. */
 function findDefaultCertificate(startup: Startup): Certificate {
-  const { getFlag, flags, readFile, write, log, machine, epoch, now, cwd } = startup;
-  const base = `${getFlag('cert-dir') || '/var/run/kubernetes'}/apiserver`;
+  const { flags, readFile, write, log, machine, epoch, now, cwd } = startup;
+  const base = getDefaultCertificatePath(startup);
   const text = readFile(`${base}.crt`);
   const key = readFile(`${base}.key`);
   if (typeof text === 'string' && typeof key === 'string') return orFail(loadKeyPair(text, key));
@@ -240,8 +247,12 @@ function readKubeletCertificate(startup: Startup): Certificate | null {
 }
 
 function readAuthenticationInfo({ flags, readFile }: Startup): Record<string, string> {
+  // Without their CA, the other flags of the front proxy count for nothing.
+  const isPublished = (name: string) =>
+    name === 'client-ca-file' ||
+    (name.startsWith('requestheader-') && Boolean(flags['requestheader-client-ca-file']));
   const entries = Object.entries(flags).filter(
-    ([name, value]) => value !== '' && /^(client-ca-file|requestheader-)/.test(name),
+    ([name, value]) => value !== '' && isPublished(name),
   );
   return Object.fromEntries(
     entries.map(([name, value]) => [

@@ -8,14 +8,23 @@ import { canReadEtcd, getProbeStatus } from '../../apiserver/server/health';
 import type { ApiServerState } from '../../apiserver/types';
 import { formatLogLine } from '../../etcd/program/log';
 import type { Program } from '../../node/program';
+import { reloadProgram } from '../reload';
 import { startProgram } from '../startup';
 import { configureServer } from './configure';
+import { reloadServer } from './reloadServer';
 
-const quietFlags = [...FLAG_NAMES, 'service-node-port-range'];
+const quietFlags = [
+  ...FLAG_NAMES,
+  'service-node-port-range',
+  ...['allowed-names', 'username-headers', 'group-headers', 'extra-headers-prefix'].map(
+    (name) => `requestheader-${name}`,
+  ),
+];
 
 export const serverProgram: Program<ApiServerState> = {
   start: (launch) =>
     startProgram({ component: 'kube-apiserver', quietFlags, configure: configureServer }, launch),
+  reload: (launch) => reloadProgram('kube-apiserver', launch, reloadServer),
   probe(request, { state, entities }) {
     if (!state.isServing)
       return state.etcd.failures > 0 ? { error: 'net/http: TLS handshake timeout' } : 500;

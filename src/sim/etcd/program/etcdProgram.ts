@@ -3,6 +3,7 @@
 import { FLAG_TABLES } from '../../control-plane/flags/flagTables';
 import { parseArguments } from '../../control-plane/flags/parseArguments';
 import { answerInquiry } from '../../control-plane/usage';
+import { isSameJson } from '../../kernel/json';
 import type { Program, ProgramLaunch, ProgramStart } from '../../node/program';
 import { formatEtcdVersion, formatStorageVersion } from '../release';
 import type { MemberSettings, MemberState } from '../types';
@@ -11,7 +12,14 @@ import { createDataDirectory } from './dataFiles';
 import type { EtcdFlags } from './initialCluster';
 import { toSocket } from './listener';
 import { describeFaults, formatLogLine } from './log';
-import { BAD_FLAGS, getDataDirectory, LISTENER_FAILED, readSettings, StartError } from './settings';
+import {
+  BAD_FLAGS,
+  getDataDirectory,
+  LISTENER_FAILED,
+  readSettings,
+  reloadListener,
+  StartError,
+} from './settings';
 
 /** The flags that have an effect. */
 const EXPECTED_FLAGS =
@@ -103,6 +111,13 @@ export const etcdProgram: Program<MemberState, MemberSettings> = {
       });
       return { exit: { code: 1, after, log: [line] } };
     }
+  },
+  reload(launch) {
+    const { config } = launch.state;
+    const listener = config.listener && reloadListener(config.listener, launch);
+    return !listener || isSameJson(listener, config.listener)
+      ? {}
+      : { settings: { config: { ...config, listener } } };
   },
   probe(request, { state }) {
     if (state.config.listener?.peerUrls.some(({ port }) => port === request.port))

@@ -12,6 +12,8 @@ export interface Address {
 
 export interface PortTls {
   readonly certificate: Certificate | null;
+  /** etcd reads these two files again for each connection, but never its CA. */
+  readonly keyPairPaths?: readonly [certificate: string, key: string];
   /** Null if clients need no certificate. */
   readonly clientRoots: readonly Certificate[] | null;
 }

@@ -1,6 +1,7 @@
 /** Turns etcd's flags and files into a member's settings (server/embed/config.go, etcd.go). */
 
-import { toAbsolutePath } from '../../control-plane/startup';
+import { readKeyPairFiles } from '../../control-plane/serving';
+import { readMountedFile, toAbsolutePath } from '../../control-plane/startup';
 import { isSameJson } from '../../kernel/json';
 import { parseGoDurationNanos } from '../../kube/goDuration';
 import {
@@ -148,13 +149,34 @@ function loadTls(
     );
   const certificate = loadKeyPair(read(cert), read(key));
   if (certificate instanceof Error) throw new StartError(certificate.message, stage);
-  if (ca) return { certificate, clientRoots: parseCertificates(read(ca)) };
-  return { certificate, clientRoots: isOn(flags[`${prefix}client-cert-auth`]) ? [] : null };
+  const own = { certificate, keyPairPaths: [cert, key] as const };
+  if (ca) return { ...own, clientRoots: parseCertificates(read(ca)) };
+  return { ...own, clientRoots: isOn(flags[`${prefix}client-cert-auth`]) ? [] : null };
+}
+
+/** Returns why the member cannot talk to its peers, or null. */
+function findPeerError(peer: PortTls, urls: Listener['peerUrls'], launch: Launch): string | null {
+  const [host, now] = [launch.machine.address, launch.epoch + launch.now];
+  return peer.certificate && findListeningUrl(urls, { host, port: 2380 })
+    ? verifyCertificate(peer.certificate, peer.clientRoots ?? [], { now, host })
+    : `dial tcp ${host}:2380: connect: connection refused`;
+}
+
+/** Returns a running member's listener with the certificates that its files have now. */
+export function reloadListener(listener: Listener, launch: Launch): Listener {
+  const reload = ({ keyPairPaths }: PortTls) => {
+    const readFile = (path: string) => readMountedFile(launch.files, path, launch.cwd);
+    const loaded = keyPairPaths && readKeyPairFiles(readFile, ...keyPairPaths);
+    return loaded === undefined || loaded instanceof Error ? null : loaded;
+  };
+  const peerTls = { ...listener.peerTls, certificate: reload(listener.peerTls) };
+  // The streams to its peers stay open, so a bad certificate cuts off no member that has them.
+  const isCutOff = listener.isCutOff && findPeerError(peerTls, listener.peerUrls, launch) !== null;
+  return { ...listener, certificate: reload(listener), peerTls, isCutOff };
 }
 
 /** `peerError` says why the member cannot talk to its peers, or is null. */
 function listen(flags: EtcdFlags, launch: Launch, release: EtcdRelease) {
-  const host = launch.machine.address;
   const clientText = flags['listen-client-urls'];
   if (clientText && !flags['advertise-client-urls'])
     throw new StartError(
@@ -166,11 +188,7 @@ function listen(flags: EtcdFlags, launch: Launch, release: EtcdRelease) {
   const clientUrls = bindUrls(clientText ?? DEFAULT_CLIENT_URL, launch, peerPorts);
   const peer = loadTls('peer-', peerUrls, flags, launch);
   const client = loadTls('', clientUrls, flags, launch);
-  const now = launch.epoch + launch.now;
-  const peerError =
-    peer.certificate && findListeningUrl(peerUrls, { host, port: 2380 })
-      ? verifyCertificate(peer.certificate, peer.clientRoots ?? [], { now, host })
-      : `dial tcp ${host}:2380: connect: connection refused`;
+  const peerError = findPeerError(peer, peerUrls, launch);
   const listener: Listener = {
     clientUrls,
     peerUrls,

@@ -62,6 +62,7 @@ const HOST_EVENT_TYPES = new Set<MemberBody['type']>([
   'WIPE',
   'RESTORE',
   'KEEP_SNAPSHOT',
+  'RELOAD',
   'CLOSED',
 ]);
 
@@ -136,6 +137,9 @@ const HANDLERS: Handlers = {
   WIPE: wipeDataDir,
   RESTORE: restoreFromSnapshot,
   KEEP_SNAPSHOT: (ctx, { key, store }) => keepSnapshot(ctx, key, store),
+  RELOAD: (ctx, { settings }) => {
+    ctx.member.config = settings.config;
+  },
   TICK: handleTick,
   DISK: finishSync,
   ADVANCE: advanceInitialTicks,

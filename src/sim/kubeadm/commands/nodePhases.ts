@@ -1,5 +1,6 @@
 /** What `init` and `join` both do to a node: start its kubelet, wait for it, and mark it. */
 
+import { hasCorrection } from '../../kernel/corrections';
 import { SECOND } from '../../kernel/time';
 import { buildApiPath } from '../../kube/api';
 import {
@@ -12,6 +13,7 @@ import type { Node } from '../../kube/types';
 import type { Program } from '../../kubectl/cli/program';
 import { readKubelet } from '../../node/access';
 import { askProcess, findAcceptor } from '../../node/connections';
+import { ANY_ADDRESS } from '../../node/sockets';
 import { CONTROL_PLANE_ROLE, LAST_MASTER_MINOR, MASTER_ROLE } from '../../node/topology';
 import { readClusterSpec } from '../../terminal/nodeState';
 import { getRunTime, inspect } from '../../terminal/tool';
@@ -22,12 +24,22 @@ import {
   KUBELET_FLAGS_PATH,
 } from '../init/kubeletFiles';
 import { getManifestPath } from '../init/manifests';
-import { toFile } from '../pki/certificateFiles';
+import { KUBERNETES_DIR, toFile } from '../pki/certificateFiles';
 import { formatPrivateKey } from '../pki/certificates';
 import { formatRequest } from '../pki/requests';
 import { changeOwnMachine, getTime, writeFiles } from '../tools/machine';
 import type { ComponentName } from '../types';
-import { type Client, type Context, drawHex, fail, poll, reportStep, request } from './command';
+import {
+  type Client,
+  type Context,
+  createClient,
+  drawHex,
+  fail,
+  loadOwnClient,
+  poll,
+  reportStep,
+  request,
+} from './command';
 import type { NodeContext } from './settings';
 
 /** As Go prints a duration of less than an hour. */
@@ -99,6 +111,18 @@ function checkHealth({ io, machine }: Context, url: string): Program<string> {
   });
 }
 
+/** The API server may refuse anonymous requests, so it is asked with admin.conf (apiclient/wait.go). */
+function* checkApiServer(ctx: Context, url: string): Program<string> {
+  const portError = yield* checkHealth(ctx, url);
+  const isServing = /^(|status: 40[13])$/.test(portError);
+  if (!isServing || !hasCorrection(ctx.io, 'kubeadmHealthCheck')) return portError;
+  const { config } = loadOwnClient(ctx, `${KUBERNETES_DIR}/admin.conf`);
+  const server = url
+    .replace(/\/livez$/, '')
+    .replace(`//${ANY_ADDRESS}`, `//${ctx.machine.address}`);
+  return (yield* createClient(ctx, { ...config, server }).send('GET', '/livez')).error;
+}
+
 /** Checks the URLs together. Returns the last error of each one that never became healthy. */
 function* waitUntilHealthy(
   ctx: Context,
@@ -111,7 +135,8 @@ function* waitUntilHealthy(
   const errors = new Map(Object.keys(urls).map((name) => [name, '']));
   const check = function* () {
     for (const name of [...errors.keys()]) {
-      const error = yield* checkHealth(ctx, urls[name] ?? '');
+      const checkUrl = name === 'kube-apiserver' ? checkApiServer : checkHealth;
+      const error = yield* checkUrl(ctx, urls[name] ?? '');
       errors.set(name, `${name} check failed at ${urls[name]}: ${error}`);
       if (error === '' && errors.delete(name))
         ctx.print(`[${phase}] ${name} is healthy after ${getElapsed()}`);

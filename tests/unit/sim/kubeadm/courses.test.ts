@@ -120,6 +120,26 @@ test('two-nodes is ready for an upgrade, and downloads yield the installed progr
   expect(await fails('wget https://github.com/a/b/pod.yaml')).toContain('not simulated');
 });
 
+test("metrics-server rejects an API server without the front proxy's certificate", async () => {
+  const { ok, fails } = await openTwoNodes();
+  const url =
+    'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml';
+  const patch =
+    '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--kubelet-insecure-tls"}]';
+  const getMessage = () =>
+    ok('sleep 20; kubectl get apiservice v1beta1.metrics.k8s.io -o jsonpath={..message}');
+  await ok(
+    `kubectl apply -f ${url}; kubectl -n kube-system patch deployment metrics-server --type json -p '${patch}'`,
+  );
+  await ok(
+    'cd /etc/kubernetes; sed -i /--proxy-client-/s/front-proxy-client/apiserver-kubelet-client/ manifests/kube-apiserver.yaml',
+  );
+  expect(await getMessage()).toMatch(/bad status from \S+ 401$/);
+  await ok('sed -i /--proxy-client-/d manifests/kube-apiserver.yaml');
+  expect(await getMessage()).toMatch(/bad status from \S+ 403$/);
+  await fails('kubectl top nodes');
+});
+
 test('the modeled metrics-server serves metrics only while its pod runs and trusts the kubelets', async () => {
   const { ok, fails } = await openTwoNodes();
   const url =

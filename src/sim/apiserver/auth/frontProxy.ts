@@ -1,0 +1,103 @@
+/**
+ * The front proxy: a client whose certificate allows it to name the user in headers
+ * (authentication/request/headerrequest). The server is such a client of extension API servers.
+ */
+
+import { memoizeByIdentity } from '../../kernel/memoize';
+import type { Micros } from '../../kernel/types';
+import type { KubeObject } from '../../kube/types';
+import {
+  type Certificate,
+  formatCertificate,
+  parseCertificates,
+  verifyCertificate,
+} from '../../kubeadm/pki/certificates';
+import { type ApiServerContext, REGISTRY_PREFIX } from '../server/etcdClient';
+import type { UserInfo } from '../types';
+
+/** By flag, the text of a CA file or a JSON list. This is also the data of the ConfigMap. */
+type AuthenticationInfo = Readonly<Record<string, string>>;
+
+export const AUTHENTICATION_CONFIG_MAP = {
+  name: 'extension-apiserver-authentication',
+  namespace: 'kube-system',
+};
+
+/** A user may have edited the ConfigMap. */
+function parseNames(text = '[]'): string[] {
+  try {
+    return [JSON.parse(text)].flat().filter((name) => typeof name === 'string');
+  } catch {
+    return [];
+  }
+}
+
+const parseSettings = memoizeByIdentity((info: AuthenticationInfo) => {
+  const readHeaders = (flag: string) =>
+    parseNames(info[`requestheader-${flag}`]).map((name) => name.toLowerCase());
+  return {
+    authorities: parseCertificates(info['requestheader-client-ca-file'] ?? ''),
+    allowedNames: parseNames(info['requestheader-allowed-names']),
+    userHeaders: readHeaders('username-headers'),
+    groupHeaders: readHeaders('group-headers'),
+    extraPrefixes: readHeaders('extra-headers-prefix'),
+  };
+});
+
+/** Returns the user whom the headers name, or null if the client may not name one or does not. */
+export function authenticateProxy(
+  info: AuthenticationInfo,
+  certificate: Certificate,
+  headers: Readonly<Record<string, string>>,
+  now: Micros,
+): UserInfo | null {
+  const { authorities, allowedNames, userHeaders, groupHeaders, extraPrefixes } =
+    parseSettings(info);
+  const sent = Object.entries(headers);
+  const readValues = (names: readonly string[]) =>
+    sent.flatMap(([header, value]) => (names.includes(header) && value !== '' ? value : []));
+  const [name] = readValues(userHeaders);
+  if (name === undefined) return null;
+  const isAllowed = allowedNames.length === 0 || allowedNames.includes(certificate.commonName);
+  if (!isAllowed || verifyCertificate(certificate, authorities, { now, usage: 'clientAuth' }))
+    return null;
+  const extra = sent.flatMap(([header, value]) => {
+    const prefix = extraPrefixes.find((start) => header.startsWith(start));
+    return prefix === undefined ? [] : [[header.slice(prefix.length), [value]]];
+  });
+  const groups = readValues(groupHeaders);
+  return { name, groups, ...(extra.length > 0 && { extra: Object.fromEntries(extra) }) };
+}
+
+/**
+ * Returns the status with which an extension API server rejects this server's requests, or null. It
+ * takes its settings from the ConfigMap, and treats a client without a certificate as anonymous.
+ */
+export function findProxyRejection({ state, now }: ApiServerContext): 401 | 403 | null {
+  const { hosting, cache, epoch } = state;
+  if (hosting === undefined) return null;
+  if (hosting.proxyCertificate === null) return 403;
+  const { namespace, name } = AUTHENTICATION_CONFIG_MAP;
+  const stored = cache.objects.get(`${REGISTRY_PREFIX}configmaps/${namespace}/${name}`);
+  const info = (stored && getData(stored)) ?? hosting.authenticationInfo;
+  const headers = { 'x-remote-user': 'system:kube-aggregator' };
+  return authenticateProxy(info, hosting.proxyCertificate, headers, epoch + now) ? null : 401;
+}
+
+const getData = (configMap: object) => (configMap as { readonly data?: AuthenticationInfo }).data;
+
+/** Several servers share the ConfigMap, so each only adds to it (clusterauthenticationtrust). */
+export function addAuthenticationInfo(existing: KubeObject, desired: object): KubeObject {
+  const stored = getData(existing) ?? {};
+  const changes = Object.entries(getData(desired) ?? {}).flatMap(([key, text]) => {
+    if (text === stored[key]) return [];
+    const isBundle = key.endsWith('-file');
+    const parse = (value = '') =>
+      isBundle ? parseCertificates(value).map(formatCertificate) : parseNames(value);
+    const old = parse(stored[key]);
+    const all = [...old, ...parse(text).filter((item) => !old.includes(item))];
+    return all.length === old.length ? [] : [[key, isBundle ? all.join('') : JSON.stringify(all)]];
+  });
+  const data = { ...stored, ...Object.fromEntries(changes) };
+  return changes.length === 0 ? existing : ({ ...existing, data } as KubeObject);
+}

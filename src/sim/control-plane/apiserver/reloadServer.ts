@@ -1,0 +1,40 @@
+/**
+ * The files that a running kube-apiserver reads again. It watches its serving certificate, the two
+ * client CAs and the front proxy's certificate (pkg/server/dynamiccertificates). Its clients for
+ * kubelets and etcd read their certificate for each connection.
+ */
+
+import type { ApiServerState } from '../../apiserver/types';
+import { orKeep } from '../reload';
+import { readAuthorities, readKeyPair, readKeyPairFiles } from '../serving';
+import type { Startup } from '../startup';
+import { getDefaultCertificatePath } from './configure';
+
+export function reloadServer(startup: Startup<ApiServerState>): Partial<ApiServerState> {
+  const { state, readFile, getFlag } = startup;
+  const { hosting } = state;
+  if (hosting === undefined) return {};
+  const base = getDefaultCertificatePath(startup);
+  const serving =
+    readKeyPair(startup, 'tls-cert-file', 'tls-private-key-file') ??
+    readKeyPairFiles(readFile, `${base}.crt`, `${base}.key`);
+  const forKubelets = readKeyPair(startup, 'kubelet-client-certificate', 'kubelet-client-key');
+  const forExtensions = readKeyPair(startup, 'proxy-client-cert-file', 'proxy-client-key-file');
+  const forEtcd = readKeyPair(startup, 'etcd-certfile', 'etcd-keyfile');
+  const bundles = (['client-ca-file', 'requestheader-client-ca-file'] as const)
+    .filter((flag) => getFlag(flag) !== '' && !(readAuthorities(startup, flag) instanceof Error))
+    .map((flag) => [flag, readFile(getFlag(flag))]);
+  const clientAuthorities = readAuthorities(startup, 'client-ca-file');
+  return {
+    hosting: {
+      ...hosting,
+      certificate: orKeep(serving, hosting.certificate),
+      kubeletCertificate: orKeep(forKubelets, hosting.kubeletCertificate),
+      proxyCertificate: orKeep(forExtensions, hosting.proxyCertificate),
+      clientAuthorities: orKeep(clientAuthorities, hosting.clientAuthorities),
+      authenticationInfo: { ...hosting.authenticationInfo, ...Object.fromEntries(bundles) },
+      // etcd's client keeps no copy.
+      etcd: { ...hosting.etcd, certificate: orKeep(forEtcd, null) },
+    },
+  };
+}

@@ -1,0 +1,46 @@
+/**
+ * kubeadm's flags whose removal changes a real program but not the simulation, so that the user is
+ * told. docs/removed-flags.md lists what the removal of each flag does.
+ */
+
+import type { ProgramLaunch } from '../../node/program';
+import type { ComponentName } from '../../node/types';
+
+const DELEGATION_FLAGS = {
+  'authentication-kubeconfig': 'can no longer check the tokens of those who call its own port',
+  'authorization-kubeconfig': 'can no longer authorize a request for its /metrics',
+};
+
+const CORRUPTION_CHECK = "no longer compares its data with its peers' as it starts";
+const PROGRESS_INTERVAL = 'tells an idle watch of its progress every 10 min instead of every 5 s';
+
+/** By flag, what a real program does without it. */
+function getConsequences(component: ComponentName | '', tag: string): Record<string, string> {
+  if (component === 'kube-scheduler') return DELEGATION_FLAGS;
+  if (component === 'kube-controller-manager')
+    return {
+      ...DELEGATION_FLAGS,
+      'requestheader-client-ca-file':
+        'asks the API server for that CA as it starts, and exits if it gets no answer',
+    };
+  if (component !== 'etcd') return {};
+  return /^v?3\.[0-5]\./.test(tag)
+    ? {
+        'experimental-initial-corrupt-check': CORRUPTION_CHECK,
+        'experimental-watch-progress-notify-interval': PROGRESS_INTERVAL,
+      }
+    : { 'feature-gates': CORRUPTION_CHECK, 'watch-progress-notify-interval': PROGRESS_INTERVAL };
+}
+
+export function describeMissingFlags(
+  component: ComponentName | '',
+  { argv, tag }: Pick<ProgramLaunch<unknown>, 'argv' | 'tag'>,
+): string[] {
+  const given = argv.map((word) => /^--?([\w-]+)/.exec(word)?.[1]);
+  return Object.entries(getConsequences(component, tag))
+    .filter(([flag]) => !given.includes(flag))
+    .map(
+      ([flag, consequence]) =>
+        `${component} runs without --${flag}, but the effect is not simulated: a real one ${consequence}`,
+    );
+}

@@ -1,0 +1,25 @@
+/** Tells the running components that a certificate or a key has changed. Each knows what it reloads. */
+
+import { hasCorrection } from '../kernel/corrections';
+import type { FileEntry, FileTree } from '../shell/types';
+import { diffFiles, getHostFiles } from './access';
+import { reloadContainer } from './componentRuns';
+import { getSystem, type MachineContext } from './context';
+import { reloadDaemon } from './daemons';
+import { parseComponentId } from './topology';
+
+const mayBePem = (entry: FileEntry | null | undefined) =>
+  entry?.kind === 'link' || entry?.text?.includes('-----BEGIN ') === true;
+
+export function followCertificates(ctx: MachineContext, before: FileTree): void {
+  const changes = Object.entries(diffFiles(before, getHostFiles(ctx.state)));
+  const hasChanged = changes.some(([path, entry]) => mayBePem(entry) || mayBePem(before[path]));
+  if (!hasChanged || !hasCorrection(getSystem(ctx), 'certificateReload')) return;
+  const { containers, daemons } = getSystem(ctx);
+  for (const watched of containers)
+    if (parseComponentId(watched.entity) && !watched.isStopping) reloadContainer(ctx, watched);
+  // The entity of one that has just started does not have its settings yet.
+  for (const daemon of daemons)
+    if (parseComponentId(daemon.entity) && !daemon.hasEnded && daemon.startedAt < ctx.now)
+      reloadDaemon(ctx, daemon);
+}
