@@ -48,8 +48,8 @@ const CORRECTIONS = {
 export interface CommandOrigin {
   /** The earlier engine with which the command was saved. Absent for a command of this one. */
   readonly engine?: number | undefined;
-  /** The kind of machine. Absent in a container, and where no correction depends on it. */
-  readonly role?: 'workstation' | 'node' | undefined;
+  /** The kind of machine, such as `workstation`. Absent in a container, and where no correction depends on it. */
+  readonly role?: string | undefined;
 }
 
 export function hasCorrection(

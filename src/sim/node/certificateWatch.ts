@@ -1,10 +1,12 @@
 /** Tells the running components that a certificate or a key has changed. Each knows what it reloads. */
 
 import { hasCorrection } from '../kernel/corrections';
+import { parseCertificates } from '../kubeadm/pki/certificates';
+import { readTextFile } from '../kubelet/runtime/fileSystem';
 import type { FileEntry, FileTree } from '../shell/types';
 import { diffFiles, getHostFiles } from './access';
 import { reloadContainer } from './componentRuns';
-import { getSystem, type MachineContext } from './context';
+import { getSystem, type MachineContext, updateSystem } from './context';
 import { reloadDaemon } from './daemons';
 import { parseComponentId } from './topology';
 
@@ -15,6 +17,7 @@ export function followCertificates(ctx: MachineContext, before: FileTree): void 
   const changes = Object.entries(diffFiles(before, getHostFiles(ctx.state)));
   const hasChanged = changes.some(([path, entry]) => mayBePem(entry) || mayBePem(before[path]));
   if (!hasChanged || !hasCorrection(getSystem(ctx), 'certificateReload')) return;
+  reloadKubelet(ctx);
   const { containers, daemons } = getSystem(ctx);
   for (const watched of containers)
     if (parseComponentId(watched.entity) && !watched.isStopping) reloadContainer(ctx, watched);
@@ -22,4 +25,24 @@ export function followCertificates(ctx: MachineContext, before: FileTree): void 
   for (const daemon of daemons)
     if (parseComponentId(daemon.entity) && !daemon.hasEnded && daemon.startedAt < ctx.now)
       reloadDaemon(ctx, daemon);
+}
+
+/** The first release in which the gate ReloadKubeletServerCertificateFile is on by default. */
+const SERVING_RELOAD_MINOR = 31;
+
+/** The kubelet's own client certificate changes only by rotation. */
+function reloadKubelet(ctx: MachineContext): void {
+  const { kubelet } = getSystem(ctx);
+  if (kubelet?.watchedPaths === undefined) return;
+  const read = (path: string) => readTextFile(getHostFiles(ctx.state), path) ?? '';
+  const authority = read(kubelet.watchedPaths.authority);
+  const [servingCertificate] = parseCertificates(read(kubelet.watchedPaths.certificate));
+  const reloadsServing = ctx.state.release.minor >= SERVING_RELOAD_MINOR;
+  updateSystem(ctx, {
+    kubelet: {
+      ...kubelet,
+      ...(parseCertificates(authority).length > 0 && { clientAuthority: authority }),
+      ...(reloadsServing && servingCertificate && { servingCertificate }),
+    },
+  });
 }

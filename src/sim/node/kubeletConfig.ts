@@ -34,7 +34,7 @@ import {
 import { readKubeletSettings, type SettingFields } from './kubeletSettings';
 import { validateKubelet } from './kubeletValidation';
 import { CONTAINERD_SOCKET, checkRuntimeEndpoint } from './runtimeEndpoint';
-import { readServingCertificate } from './servingCertificate';
+import { readServingCertificate, SELF_SIGNED_PATH } from './servingCertificate';
 import type { ControlPlaneSpec, Daemon, KubeletSettings } from './types';
 
 interface KubeletConfiguration extends SettingFields, Fields {
@@ -115,7 +115,12 @@ export function configureKubelet(ctx: MachineContext, daemon: Daemon): string | 
     (isStrict ? checkMachine(ctx, flags, fields) : null);
   if (error !== null) return `failed to run Kubelet: ${error}`;
   const kubelet = isStrict ? { ...read, ...serving } : toOlderSettings(ctx, read);
-  updateSystem(ctx, { kubelet });
+  const servingPath = certificatePath || (fields.serverTLSBootstrap ? '' : SELF_SIGNED_PATH);
+  const watchedPaths = {
+    authority: authorityPath ? toAbsolutePath(authorityPath, cwd) : '',
+    certificate: servingPath && toAbsolutePath(servingPath, cwd),
+  };
+  updateSystem(ctx, { kubelet: { ...kubelet, watchedPaths } });
   applySettings(ctx, flags, config, cwd);
   const notice = reportIgnored(ctx, 'the kubelet', listIgnored(flags, config));
   if (notice !== '' && owner.kind === 'unit') writeJournal(ctx, owner.unit, [notice], 'Orrery');

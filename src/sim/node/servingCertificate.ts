@@ -15,7 +15,7 @@ import { formatRequest } from '../kubeadm/pki/requests';
 import { getSystem, type MachineContext, updateSystem, writeHostFiles } from './context';
 import type { KubeletSettings } from './types';
 
-const SELF_SIGNED_PATH = '/var/lib/kubelet/pki/kubelet.crt';
+export const SELF_SIGNED_PATH = '/var/lib/kubelet/pki/kubelet.crt';
 const ISSUED_PATH = '/var/lib/kubelet/pki/kubelet-server-current.pem';
 const INFORMER = 'servingRequest';
 

@@ -202,6 +202,8 @@ export interface KubeletSettings {
   readonly healthPort: number;
   /** The PEM text of the CA whose clients its server accepts. */
   readonly clientAuthority: string;
+  /** The files of that CA and of its serving certificate, which it watches. '' for none. */
+  readonly watchedPaths?: { readonly authority: string; readonly certificate: string };
   /** What its server answers to a caller without credentials. */
   readonly anonymousStatus: 200 | 401 | 403;
   readonly dns: { readonly servers: readonly string[]; readonly domain: string };

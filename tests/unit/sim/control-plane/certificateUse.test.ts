@@ -93,6 +93,14 @@ describe('a running program', () => {
       'OK',
     ],
     [
+      "follows the kubelet's clientCAFile",
+      [
+        `${NEW_CA}; scp new.crt node-a:${PKI}/ca.crt; kubectl run a --image nginx; sleep 5`,
+        'kubectl logs a',
+      ],
+      /provide credentials/,
+    ],
+    [
       'does not read a kubeconfig again',
       'echo "-----BEGIN " > ../scheduler.conf; kubectl run a --image nginx > /dev/null; sleep 2; kubectl get pod a -o jsonpath={.spec.nodeName}',
       'node-a',
