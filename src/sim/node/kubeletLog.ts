@@ -87,7 +87,7 @@ export function logRegistration(ctx: MachineContext): void {
   if (node !== spec.name)
     addNotice(
       ctx,
-      `the Node ${node} runs pods on ${spec.name}, but volumes, metrics, Services and the pictures are simulated only for a Node with its machine's name`,
+      `the Node ${node} runs pods on ${spec.name}, but its logs, volumes, metrics, Services and pictures are simulated only for a Node with its machine's name`,
     );
   if (machine.needsNetworkAgent)
     logKubelet(ctx, 'kubelet.go:3011', 'Container runtime network not ready', {

@@ -50,8 +50,9 @@ WantedBy=multi-user.target
 `;
 
 const FOLDERS =
-  `/etc/apt/keyrings /etc/systemd/system /etc/ssl/certs /mnt /opt /root /srv /usr/local/bin
-  /usr/share/keyrings /var/lib/kubelet /var/log /var/tmp`.split(/\s+/);
+  `/etc/apt/keyrings /etc/containerd /etc/modules-load.d /etc/sysctl.d /etc/systemd/system
+  /etc/ssl/certs /mnt /opt /root /srv /usr/local/bin /usr/share/keyrings /var/lib/kubelet /var/log
+  /var/tmp`.split(/\s+/);
 
 const toFiles = (texts: Readonly<Record<string, string>>): FileTree =>
   Object.fromEntries(Object.entries(texts).map(([path, text]) => [path, { kind: 'file', text }]));
