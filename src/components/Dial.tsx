@@ -23,6 +23,8 @@ interface DialProps<T> {
    * settles, the thumb stays there and the dial is pending.
    */
   readonly onRelease?: (value: T) => unknown;
+  /** Whether a pause during a drag also counts as a release, so that the picture follows it. */
+  readonly releasesOnPause?: boolean;
   /** Where the outcome flips. An empty list keeps the room for a mark that is being computed. */
   readonly marks?: readonly DialStop<T>[];
   /** Whether the picture does not show the result of `value` yet. */
@@ -33,7 +35,7 @@ interface DialProps<T> {
 }
 
 /** Keys and screen readers have no release, so a pause of this length stands for it. */
-const REST_MS = 400;
+const REST_MS = 300;
 /** Keys that move the thumb, and must not also move the run or turn a lesson's page. */
 const THUMB_KEYS = /^(Arrow|Home$|End$)/;
 
@@ -143,7 +145,8 @@ function useHeldValue<T>(props: DialProps<T>) {
     gesture.current = { from: gesture.current?.from ?? held ?? props.value, to };
     setHeld(to);
     clearTimeout(restTimer.current);
-    if (pointer.current === null) restTimer.current = setTimeout(release, REST_MS);
+    if (pointer.current === null || props.releasesOnPause)
+      restTimer.current = setTimeout(release, REST_MS);
   }
 
   function grab(): void {

@@ -114,8 +114,18 @@ export function useLatestQuery<Q extends QueryName>(
   key: string,
   minIntervalMs: number,
 ): Queries[Q]['response'] | undefined {
+  return useLatestAnswer(name, request, key, minIntervalMs).response;
+}
+
+/** `isStale` means that the response belongs to an earlier key. */
+function useLatestAnswer<Q extends QueryName>(
+  name: Q,
+  request: Queries[Q]['request'],
+  key: string,
+  minIntervalMs: number,
+): { readonly response: Queries[Q]['response'] | undefined; readonly isStale: boolean } {
   const { session } = useOrrery();
-  const [answer, setAnswer] = useState<Queries[Q]['response']>();
+  const [answer, setAnswer] = useState<{ response: Queries[Q]['response']; key: string }>();
   const latest = useRef({ ask: request, key, minIntervalMs });
   latest.current = { ask: request, key, minIntervalMs };
   const status = useRef<{ isBusy: boolean; answeredKey: string | null; sentAt: number }>({
@@ -148,7 +158,7 @@ export function useLatestQuery<Q extends QueryName>(
         .query(name, sentRequest)
         .then(
           (response) => {
-            if (!isUnmounted.current) setAnswer(() => response);
+            if (!isUnmounted.current) setAnswer({ response, key: sentKey });
           },
           // A crashed run shows its own error.
           () => undefined,
@@ -160,7 +170,7 @@ export function useLatestQuery<Q extends QueryName>(
     }
     scheduleQuery();
   }, [session, name, key]);
-  return answer;
+  return { response: answer?.response, isStale: answer?.key !== key };
 }
 
 /** Time between a panel's queries during playback. */
@@ -182,6 +192,16 @@ export function usePanelQuery<Q extends QueryName>(
   side: BranchSide,
   isPast = false,
 ) {
+  return usePanelAnswer(name, request, side, isPast).response;
+}
+
+/** Like `usePanelQuery`, and also says whether the response is still that of an earlier request. */
+export function usePanelAnswer<Q extends QueryName>(
+  name: Q,
+  request: Queries[Q]['request'] & object,
+  side: BranchSide,
+  isPast: boolean,
+) {
   const other = useOtherBranch(side);
   const at = useOrreryState(({ comparedBranch }) =>
     other === undefined ? 0 : (comparedBranch?.at ?? 0),
@@ -191,7 +211,7 @@ export function usePanelQuery<Q extends QueryName>(
   );
   const key = JSON.stringify([useBranchKey(), other?.name, other?.actions.length, moment, request]);
   const otherBranchParams = other && { beside: { actions: other.actions, at } };
-  return useLatestQuery(
+  return useLatestAnswer(
     name,
     { ...request, ...otherBranchParams },
     key,

@@ -94,15 +94,15 @@ test('the round-trip slider moves the measured point of etcd, and undo restores 
   await slider.focus();
   // One change: with slow key presses each stop would be an action with its own undo.
   await slider.fill(String(Number(await slider.inputValue()) + 4));
-  await expect(page.locator('[data-knob="distance"] b')).toHaveText('20 ms');
-  await expect(page.locator('[data-knob="distance"]')).toHaveAttribute('data-busy', 'false');
+  await expect(page.locator('[data-dial="distance"] b')).toHaveText('20 ms');
+  await expect(page.locator('[data-dial="distance"]')).toHaveAttribute('data-pending', 'false');
   // The new run streams in, so its start is ready before the displayed moment is.
   await page.evaluate(() => window.orrery?.settled());
   const after = await getLane(page, 'etcd');
   expect(after.point.latency ?? 0).toBeGreaterThan(4 * (before.point.latency ?? Number.NaN));
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+z');
-  await expect(page.locator('[data-knob="distance"] b')).toHaveText('1 ms');
+  await expect(page.locator('[data-dial="distance"] b')).toHaveText('1 ms');
   await page.evaluate(() => window.orrery?.settled());
   expect((await getLane(page, 'etcd')).point.latency).toBe(before.point.latency);
 });
@@ -110,7 +110,7 @@ test('the round-trip slider moves the measured point of etcd, and undo restores 
 /** Distant hosts and few requests, so the run is quick to recompute. */
 const SCENARIO_ELSE = 'pacelc-else';
 /** Its stops are lease, leader-local, serializable and linearizable. */
-const READS = '[data-knob="reads majority"] input';
+const READS = '[data-dial="reads majority"] input';
 
 test('the request rate and the read mode can be changed, and the link keeps both', async ({
   reloading: page,
@@ -121,7 +121,10 @@ test('the request rate and the read mode can be changed, and the link keeps both
   const p50 = ({ rows }: LaneView) => rows.find(({ f }) => f === 'read')?.p50 ?? Number.NaN;
   await chooseFromMenu(page, 'Cluster settings');
   await page.locator(READS).fill('2');
-  await expect(page.locator('[data-knob="reads majority"]')).toHaveAttribute('data-busy', 'false');
+  await expect(page.locator('[data-dial="reads majority"]')).toHaveAttribute(
+    'data-pending',
+    'false',
+  );
   await expect(page.locator('.cap-stores [data-entity="lab/majority"]')).toHaveText(
     'Linearizable reads → serializable',
   );
@@ -130,8 +133,8 @@ test('the request rate and the read mode can be changed, and the link keeps both
   const withReads = hashNow();
   await page.getByRole('slider', { name: 'Time between requests' }).focus();
   await page.keyboard.press('ArrowLeft');
-  await expect(page.locator('[data-knob="clients"] b')).toHaveText('100 ms');
-  await expect(page.locator('[data-knob="clients"]')).toHaveAttribute('data-busy', 'false');
+  await expect(page.locator('[data-dial="clients"] b')).toHaveText('100 ms');
+  await expect(page.locator('[data-dial="clients"]')).toHaveAttribute('data-pending', 'false');
   const after = await getLane(page, 'majority');
   expect(p50(after)).toBeLessThan(p50(before) / 2);
   expect(offered(after) / offered(before)).toBeGreaterThan(1.9);
@@ -153,8 +156,8 @@ test('settings that apply from the start of the run are undone one by one', asyn
   const getProtocol = async () => (await getLane(page, 'majority')).protocol;
   for (const stop of ['2', '0']) {
     await page.locator(READS).fill(stop);
-    await expect(page.locator('[data-knob="reads majority"]')).toHaveAttribute(
-      'data-busy',
+    await expect(page.locator('[data-dial="reads majority"]')).toHaveAttribute(
+      'data-pending',
       'false',
     );
   }

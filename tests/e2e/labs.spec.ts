@@ -1,6 +1,7 @@
 /** A lab's page, links to attempts, exam practice and the builder's preview. */
 
 import type { Page } from '@playwright/test';
+import { turnDial } from './support/dial';
 import { expect, expectAccessible, open, test } from './support/test';
 import { chooseFromMenu, openTab } from './support/workspace';
 
@@ -102,15 +103,16 @@ test('a lab shows none of its setup commands, and only the actions that it allow
   await expectAccessible(page);
 });
 
-test("a store's form follows its current settings", async ({ page }) => {
+test("a store's dial acts when it is released, and follows its current settings", async ({
+  page,
+}) => {
   await open(page, '#/lab/latency-budget');
-  const mode = page.getByRole('combobox', { name: 'Reads' });
-  await expect(mode).toHaveValue('linearizable');
-  await mode.selectOption('primary');
-  await page.locator('.store-settings button:enabled').click();
+  const mode = page.getByRole('slider', { name: 'Reads' });
+  await expect(mode).toHaveAttribute('aria-valuetext', 'linearizable');
+  await turnDial(mode, 'primary');
   await expect(page.locator('.cap-stores').getByText(/→ primary/)).toBeVisible();
   await page.locator('[data-undo]').click();
-  await expect(mode).toHaveValue('linearizable');
+  await expect(mode).toHaveAttribute('aria-valuetext', 'linearizable');
 });
 
 test('a member that exits shows its last log message', async ({ page }) => {

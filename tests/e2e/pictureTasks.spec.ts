@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { parse } from 'yaml';
+import { turnDial } from './support/dial';
 import { expect, open, test } from './support/test';
 
 const IS_FULL = process.env.ORRERY_FULL === '1';
@@ -46,9 +47,11 @@ async function perform(page: Page, step: Step, press: Press): Promise<void> {
     }
     await pressButton(/^Cut off/, '.net-tools');
   } else if (step.do === 'quorums') {
-    await page.locator('select[name="R"]').selectOption(String(step.r));
-    await page.locator('select[name="W"]').selectOption(String(step.w));
-    await pressButton('Apply');
+    for (const [name, size] of [
+      ['R', step.r],
+      ['W', step.w],
+    ])
+      await turnDial(page.getByRole('slider', { name, exact: true }), String(size));
   } else {
     await press(getMember(page, step.target ?? step.node));
     await pressButton(step.option ?? MENU_ITEMS[step.do ?? ''] ?? '', '.pointer-menu');

@@ -144,7 +144,7 @@ export function ContextMenu({ opensOnClick = false, onAct }: ContextMenuProps) {
       ))}
       {!labRules && lane?.kind === 'lane' && (
         <li>
-          <StoreSettings lane={lane} onAct={act} />
+          <StoreSettings lane={lane} onAct={onAct ?? session.act} />
         </li>
       )}
       {labRules && (

@@ -2,89 +2,110 @@
 
 import './storeSettings.css';
 import { range } from 'd3-array';
-import { useState } from 'react';
+import { useRef } from 'react';
 import type { Action } from '../../actions/registry';
-import { useAllowsAction, useOrreryState } from '../../hooks/useOrrery';
+import { Dial } from '../../components/Dial';
+import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { LaneView } from '../../sim/consistency/laneView';
 import { getRequestOptions } from '../../sim/consistency/requestOptions';
 import { getReadModes } from '../../sim/consistency/types';
+import { findOverlapMarks } from '../../views/consistency/overlapMarks';
+import { clampQuorum, type Quorum } from '../../views/consistency/pbsEstimate';
 
 interface StoreSettingsProps {
   readonly lane: LaneView;
   readonly onAct: (actions: readonly Action[]) => unknown;
 }
 
-export const TEXTS = {
-  en: { apply: 'Apply', reads: 'Reads', tooLarge: 'R and W must not exceed N.' },
-  ko: { apply: '적용', reads: '읽기', tooLarge: 'R과 W는 N보다 클 수 없어요.' },
-};
+export const TEXTS = { en: { reads: 'Reads' }, ko: { reads: '읽기' } };
 
-/** When the settings change, as after an undo, the form shows them again. */
-export function StoreSettings(props: StoreSettingsProps) {
-  return <SettingsForm key={JSON.stringify(props.lane.protocol)} {...props} />;
-}
-
-function SettingsForm({ lane: view, onAct }: StoreSettingsProps) {
+/** Releasing a dial records its action. Only the values that a lab allows are offered. */
+export function StoreSettings({ lane: view, onAct }: StoreSettingsProps) {
   const lang = useOrreryState((state) => state.view.lang);
   const { name: lane, protocol, nodes, order } = view;
   const initial = useOrreryState(({ run }) => run?.input.scenario.cluster.lab?.lanes[order]);
   const allows: (action: Action) => boolean = useAllowsAction();
-  const [chosen, setChosen] = useState<Readonly<Record<string, string>>>({});
-  const texts = TEXTS[lang];
-  const fields: { name: string; value: string | number; options: (string | number)[] }[] = [];
-  const actions: Action[] = [];
-  let isTooLarge = false;
-  if (protocol.kind === 'leaderless' && initial?.protocol.kind === 'leaderless') {
-    const n = Number(chosen.N ?? protocol.n);
-    const [r, w] = [Number(chosen.R ?? protocol.r), Number(chosen.W ?? protocol.w)];
-    const sizes = range(1, initial.protocol.n + 1);
-    const quorums = { do: 'quorums', lane, r, w } as const;
-    const pairs = sizes.flatMap((r) => sizes.map((w) => ({ ...quorums, r, w }))).filter(allows);
-    fields.push(
-      { name: 'N', value: n, options: sizes.filter((n) => allows({ do: 'replicas', lane, n })) },
-      { name: 'R', value: r, options: pairs.map((pair) => pair.r) },
-      { name: 'W', value: w, options: pairs.map((pair) => pair.w) },
-    );
-    if (n !== protocol.n) actions.push({ do: 'replicas', lane, n });
-    if (r !== protocol.r || w !== protocol.w) actions.push(quorums);
-    isTooLarge = Math.max(r, w) > n;
-  } else if ('reads' in protocol) {
-    const modes = getReadModes(protocol.kind).filter((mode) => allows({ do: 'reads', lane, mode }));
-    const mode = modes.find((other) => other === chosen[texts.reads]) ?? protocol.reads;
-    fields.push({ name: texts.reads, value: mode, options: modes });
-    if (mode !== protocol.reads) actions.push({ do: 'reads', lane, mode });
+  const { labRules } = useOrrery();
+  // One action sets both R and W, so it must not undo a change that the view does not show yet.
+  const requested = useRef<Quorum | null>(null);
+
+  function listQuorumDials(current: Quorum, maxReplicas: number) {
+    const listActions = (from: Quorum, { n, r, w }: Quorum): Action[] => [
+      ...(n === from.n ? [] : [{ do: 'replicas', lane, n } as const]),
+      ...(r === from.r && w === from.w ? [] : [{ do: 'quorums', lane, r, w } as const]),
+    ];
+    /** If the lab does not allow the other quorum to stay, that one moves too. */
+    const turn = (from: Quorum, name: keyof Quorum, size: number) =>
+      [{}, ...(name === 'n' ? [] : range(1, from.n + 1).map((other) => ({ r: other, w: other })))]
+        .map((other) => clampQuorum({ ...from, ...other, [name]: size }))
+        .find((to) => listActions(from, to).every(allows));
+    async function apply(name: keyof Quorum, size: number): Promise<void> {
+      const from = requested.current ?? current;
+      const to = turn(from, name, size) ?? from;
+      const actions = listActions(from, to);
+      if (actions.length === 0) return;
+      requested.current = to;
+      try {
+        await onAct(actions);
+      } finally {
+        if (requested.current === to) requested.current = null;
+      }
+    }
+    return (['n', 'r', 'w'] as const).flatMap((name) => {
+      const sizes = range(1, (name === 'n' ? maxReplicas : current.n) + 1);
+      const quorums = sizes.flatMap((size) => turn(current, name, size) ?? []);
+      if (quorums.length < 2) return [];
+      const marks = findOverlapMarks(quorums, lang).map(({ value, text }) => ({
+        value: quorums[value]?.[name] ?? 0,
+        text,
+      }));
+      return (
+        <Dial
+          key={name}
+          name={name.toUpperCase()}
+          label={name.toUpperCase()}
+          stops={quorums.map((quorum) => ({ value: quorum[name], text: String(quorum[name]) }))}
+          value={current[name]}
+          // In a lab, a mark would give the answer away.
+          {...(labRules === undefined && { marks })}
+          onRelease={(size) => apply(name, size)}
+        />
+      );
+    });
   }
-  const offered = fields.filter(({ options }) => options.length > 0);
-  if (offered.length === 0) return null;
-  const productNames = Object.entries(getRequestOptions(view, 'read', nodes.length));
+
+  function listReadDials() {
+    if (!('reads' in protocol)) return [];
+    const productNames = Object.entries(getRequestOptions(view, 'read', nodes.length));
+    const stops = getReadModes(protocol.kind)
+      .toReversed()
+      .filter((mode) => mode === protocol.reads || allows({ do: 'reads', lane, mode }))
+      .map((mode) => ({
+        value: mode,
+        text: productNames.find(([, { reads }]) => reads === mode)?.[0] ?? mode,
+      }));
+    if (stops.length < 2) return [];
+    return [
+      <Dial
+        key="reads"
+        name="reads"
+        label={TEXTS[lang].reads}
+        stops={stops}
+        value={protocol.reads}
+        onRelease={(mode) => onAct([{ do: 'reads', lane, mode }])}
+      />,
+    ];
+  }
+
+  const dials =
+    protocol.kind === 'leaderless' && initial?.protocol.kind === 'leaderless'
+      ? listQuorumDials(protocol, initial.protocol.n)
+      : listReadDials();
+  if (dials.length === 0) return null;
   return (
     <fieldset className="store-settings" data-lane={lane} aria-label={initial?.title[lang]}>
       <b>{initial?.title[lang]}</b>
-      {offered.map(({ name, value, options }) => (
-        <label key={name}>
-          {name}
-          <select
-            name={name}
-            value={value}
-            onChange={({ target }) => setChosen({ ...chosen, [name]: target.value })}
-          >
-            {[...new Set([...options, value])].map((option) => (
-              <option key={option} value={option}>
-                {productNames.find(([, { reads }]) => reads === option)?.[0] ?? option}
-              </option>
-            ))}
-          </select>
-        </label>
-      ))}
-      <button
-        type="button"
-        className="btn"
-        disabled={actions.length === 0 || isTooLarge || !actions.every(allows)}
-        onClick={() => onAct(actions)}
-      >
-        {texts.apply}
-      </button>
-      {isTooLarge && <span role="alert">{texts.tooLarge}</span>}
+      {dials}
     </fieldset>
   );
 }

@@ -1,14 +1,15 @@
-/** Sliders for the settings of a consistency cluster. Each applies from the start of the run. */
+/** Dials for the settings of a consistency cluster. Each applies from the start of the run. */
 
 import './consistencySettings.css';
-import { useEffect, useState } from 'react';
 import type { Action } from '../../actions/registry';
+import { Dial, type DialStop } from '../../components/Dial';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import type { LaneView } from '../../sim/consistency/laneView';
 import { getReadModes } from '../../sim/consistency/types';
 import { getTypicalLatency } from '../../sim/network/latency';
 import { readConsistencyObjects } from './laneSummary';
+import { findOverlapMarks } from './overlapMarks';
 
 interface Stop {
   readonly text: string;
@@ -22,12 +23,11 @@ interface Setting {
   /** The run's value, which may lie between two stops, and the stop at or below it. */
   readonly text: string;
   readonly index: number;
+  readonly marks?: readonly DialStop<number>[];
 }
 
 const ROUND_TRIPS_MS = [1, 2, 5, 10, 20, 40, 80, 160];
 const REQUEST_INTERVALS_MS = [20, 50, 100, 200, 500, 1_000];
-/** The run is recomputed once a slider has rested for this long. */
-const DEBOUNCE_MS = 200;
 
 /** The brief form, under the picture, has the round trip and the last store's setting. */
 export default function ConsistencySettings({ isBrief = false }: { readonly isBrief?: boolean }) {
@@ -57,7 +57,7 @@ export default function ConsistencySettings({ isBrief = false }: { readonly isBr
   return (
     <div className="lab-settings" title={texts.wholeRun}>
       {[roundTrip, ...others.slice(isBrief ? -1 : 0)].map((setting) => (
-        <Slider key={setting.name} {...setting} />
+        <SettingDial key={setting.name} {...setting} />
       ))}
     </div>
   );
@@ -91,6 +91,10 @@ function findStoreSetting({ name: lane, title, protocol }: LaneView, lang: Lang)
       })),
       text: levels.find(([, count]) => count === r && count === w)?.[0] ?? `R=${r} W=${w}`,
       index: levels.findLastIndex(([, count]) => count <= Math.min(r, w)),
+      marks: findOverlapMarks(
+        levels.map(([, count]) => ({ n, r: count, w: count })),
+        lang,
+      ),
     };
   }
   if (!('reads' in protocol)) return null;
@@ -104,39 +108,19 @@ function findStoreSetting({ name: lane, title, protocol }: LaneView, lang: Lang)
   };
 }
 
-function Slider({ name, label, stops, text, index }: Setting) {
+function SettingDial({ name, label, stops, text, index, marks }: Setting) {
   const { session } = useOrrery();
-  // The chosen stop, until the run has been recomputed.
-  const [pending, setPending] = useState<Stop>();
-  useEffect(() => {
-    if (pending === undefined) return;
-    const timer = setTimeout(async () => {
-      await session.actAtStart([pending.action]);
-      setPending((newest) => (newest === pending ? undefined : newest));
-    }, DEBOUNCE_MS);
-    return () => clearTimeout(timer);
-  }, [session, pending]);
-  const labeled = stops.filter((_, i) => i === 0 || i === stops.length - 1 || stops.length === 3);
   return (
-    <div className="lab-setting" data-knob={name} data-busy={pending !== undefined}>
-      <span>{label}</span>
-      <input
-        type="range"
-        max={stops.length - 1}
-        value={pending ? stops.findIndex((stop) => stop.text === pending.text) : Math.max(0, index)}
-        aria-label={label}
-        aria-valuetext={pending?.text ?? text}
-        // Arrow keys move the slider, not the cursor of the run.
-        onKeyDown={(event) => event.key.startsWith('Arrow') && event.stopPropagation()}
-        onChange={({ target }) => setPending(stops[Number(target.value)])}
-      />
-      <b>{pending?.text ?? text}</b>
-      <p aria-hidden="true">
-        {labeled.map((stop) => (
-          <span key={stop.text}>{stop.text}</span>
-        ))}
-      </p>
-    </div>
+    <Dial
+      name={name}
+      label={label}
+      stops={stops.map((stop, i) => ({ value: i, text: stop.text }))}
+      value={Math.max(0, index)}
+      valueText={text}
+      {...(marks && { marks })}
+      releasesOnPause
+      onRelease={(i) => session.actAtStart(stops.slice(i, i + 1).map(({ action }) => action))}
+    />
   );
 }
 

@@ -2,11 +2,13 @@
 
 import './pbs.css';
 import type { ReactNode } from 'react';
-import { useEffect, useId, useMemo, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
+import { Dial } from '../../components/Dial';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import type { Lang } from './consistencyTexts';
 import { formatPercent } from './laneSummary';
+import { findOverlapMarks } from './overlapMarks';
 import type {
   CurveInput,
   EstimateQuorum,
@@ -41,25 +43,32 @@ export default function PbsExplorer({ estimate, measured, lang, scale, width }: 
   const texts = pbsTexts[lang];
   const [quorum, setQuorum] = useState<Quorum>({ n: 3, r: 1, w: 1 });
   const [legs, setLegs] = useState<LegName>('disk');
-  const { answer, failed } = useEstimate(estimate, quorum, legs);
+  const { answer, failed, isStale } = useEstimate(estimate, quorum, legs);
   const { n, r, w } = quorum;
   const hasOverlap = quorumsOverlap(quorum);
   const sum = `R + W = ${r + w} ${hasOverlap ? '>' : '≤'} N = ${n}`;
   const updateQuorum = (change: Partial<Quorum>) =>
     setQuorum((old) => clampQuorum({ ...old, ...change }));
   return (
-    <div className="pbs">
+    <div className="pbs" data-stale={isStale}>
       <div className="pbs-knobs">
         <p className="hint-text">{texts.intro}</p>
-        {(['n', 'r', 'w'] as const).map((name) => (
-          <Slider
-            key={name}
-            label={texts.slider[name]}
-            value={quorum[name]}
-            max={name === 'n' ? MAX_REPLICAS : n}
-            onChange={(value) => updateQuorum({ [name]: value })}
-          />
-        ))}
+        {(['n', 'r', 'w'] as const).map((name) => {
+          const quorums = Array.from({ length: name === 'n' ? MAX_REPLICAS : n }, (_, i) =>
+            clampQuorum({ ...quorum, [name]: i + 1 }),
+          );
+          return (
+            <Dial
+              key={name}
+              label={texts.dial[name]}
+              stops={quorums.map((_, i) => ({ value: i, text: String(i + 1) }))}
+              value={quorum[name] - 1}
+              marks={findOverlapMarks(quorums, lang)}
+              isPending={isStale && !failed}
+              onChange={(i) => updateQuorum({ [name]: i + 1 })}
+            />
+          );
+        })}
         <label className="pbs-field">
           <span>{texts.latencyModel}</span>
           <select value={legs} onChange={({ target }) => setLegs(parseLegName(target.value))}>
@@ -185,36 +194,6 @@ function Chart({
   );
 }
 
-function Slider({
-  label,
-  value,
-  max,
-  onChange,
-}: {
-  label: string;
-  value: number;
-  max: number;
-  onChange: (value: number) => void;
-}) {
-  const id = useId();
-  return (
-    <div className="pbs-field">
-      <label htmlFor={id}>{label}</label>
-      <output htmlFor={id}>{value}</output>
-      <input
-        id={id}
-        type="range"
-        min={1}
-        max={max}
-        step={1}
-        value={value}
-        disabled={max === 1}
-        onChange={({ target }) => onChange(Number(target.value))}
-      />
-    </div>
-  );
-}
-
 function getLegNames(legs: typeof LEG_PRESETS): readonly LegName[] {
   // `Object.keys` types the keys of a constant as plain strings.
   return Object.keys(legs) as LegName[];
@@ -276,7 +255,13 @@ function useEstimate(
   estimate: EstimateQuorum,
   { n, r, w }: Quorum,
   legs: LegName,
-): { readonly answer: EstimateWithTimes | null; readonly failed: boolean } {
+): {
+  readonly answer: EstimateWithTimes | null;
+  readonly failed: boolean;
+  readonly isStale: boolean;
+} {
+  const [answeredKey, setAnsweredKey] = useState('');
+  const key = [n, r, w, legs].join();
   const [answer, setAnswer] = useState<EstimateWithTimes | null>(null);
   const [failed, setFailed] = useState(false);
   useEffect(() => {
@@ -286,6 +271,7 @@ function useEstimate(
       (result) => {
         if (!isCurrent) return;
         setFailed(false);
+        setAnsweredKey(key);
         setAnswer({ ...result, waits: query.waits, latencies: query.latencies });
       },
       () => {
@@ -295,8 +281,8 @@ function useEstimate(
     return () => {
       isCurrent = false;
     };
-  }, [estimate, n, r, w, legs]);
-  return { answer, failed };
+  }, [estimate, n, r, w, legs, key]);
+  return { answer, failed, isStale: answeredKey !== key };
 }
 
 interface EstimateWithTimes extends QuorumEstimate {
@@ -307,7 +293,7 @@ interface EstimateWithTimes extends QuorumEstimate {
 /** Texts of the quorum explorer. N, R and W are not translated. */
 interface PbsTexts {
   readonly intro: string;
-  readonly slider: Readonly<Record<'n' | 'r' | 'w', string>>;
+  readonly dial: Readonly<Record<'n' | 'r' | 'w', string>>;
   readonly latencyModel: string;
   readonly latencyPresets: Readonly<Record<LegName, string>>;
   readonly overlap: (sum: string) => string;
@@ -327,7 +313,7 @@ interface PbsTexts {
 
 const en: PbsTexts = {
   intro: 'One write and one read, simulated many times. Nothing is repaired and nothing fails.',
-  slider: { n: 'N, replicas', r: 'R, answers a read waits for', w: 'W, acks a write waits for' },
+  dial: { n: 'N, replicas', r: 'R, answers a read waits for', w: 'W, acks a write waits for' },
   latencyModel: 'How long messages take',
   latencyPresets: {
     ssd: 'LinkedIn, solid state',
@@ -352,7 +338,7 @@ const en: PbsTexts = {
 
 const ko: PbsTexts = {
   intro: '쓰기 한 번과 읽기 한 번을 여러 번 돌려요. 복구도 고장도 없어요.',
-  slider: {
+  dial: {
     n: 'N, 복제본 수',
     r: 'R, 읽기가 기다리는 응답',
     w: 'W, 쓰기가 기다리는 확인',

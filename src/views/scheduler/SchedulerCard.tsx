@@ -52,11 +52,7 @@ export default function SchedulerCard({ id }: { id: string }) {
               key={getSchedulerName(profile)}
               title={labels.scores(getSchedulerName(profile))}
             >
-              <ScoringForm
-                key={JSON.stringify(profile)}
-                target={scheduler.name}
-                profile={profile}
-              />
+              <ScoringForm target={scheduler.name} profile={profile} />
             </LazyDetails>
           ))}
           <CurrentWork scheduler={scheduler} />

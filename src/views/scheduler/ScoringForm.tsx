@@ -1,6 +1,7 @@
 /** Form that edits a scheduler profile's scoring. */
 
 import { type FormEvent, type ReactNode, useEffect, useId, useState } from 'react';
+import { Dial } from '../../components/Dial';
 import { NotStoredWarning, useStoredText } from '../../components/storedText';
 import { lazyImport } from '../../hooks/lazyModule';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -33,6 +34,7 @@ export const EXAMPLE_EXPRESSIONS = {
   fullest: 'min(100, 100 * node.requested.cpu / max(1, node.allocatable.cpu))',
 };
 
+const WEIGHTS = [1, 2, 3, 4, 5, 6, 8, 10, 20, 50, MAX_PLUGIN_WEIGHT];
 const DRAFT_KEY_PREFIX = 'orrery.rule ';
 
 interface FormProps {
@@ -43,14 +45,25 @@ interface FormProps {
 }
 
 /** Shows how a profile scores, and submits the changes as a `reconfigure` action. */
-export function ScoringForm({ target, profile, preview }: FormProps) {
+export function ScoringForm(props: FormProps) {
+  const { profile } = props;
+  // A new weight keeps the form, so that its dial keeps the focus.
+  const key = [
+    getSchedulerName(profile),
+    getScoringStrategy(profile).type,
+    getScoreExpression(profile),
+  ];
+  return <ProfileForm key={key.join()} {...props} />;
+}
+
+function ProfileForm({ target, profile, preview }: FormProps) {
   const labels = scoringTexts[useOrreryState(({ view }) => view.lang)];
   const obstacle = useOrreryState(getActionObstacle);
-  const { session } = useOrrery();
+  const { session, labRules } = useOrrery();
   const allowsAction = useAllowsAction();
   const { type = 'LeastAllocated', requestedToCapacityRatio: shape } = getScoringStrategy(profile);
   const savedExpression = getScoreExpression(profile) ?? '';
-  const [weightInputs, setWeightInputs] = useState<Readonly<Record<string, string>>>({});
+  const [draftWeights, setDraftWeights] = useState<Readonly<Record<string, number>>>({});
   const [strategy, setStrategy] = useState(type);
   const scenario = useOrreryState(({ run }) => run?.input.scenario.id);
   // The draft is stored outside the form, so it survives a tab switch or a reload.
@@ -65,7 +78,7 @@ export function ScoringForm({ target, profile, preview }: FormProps) {
   weights.delete('VolumeBinding');
   if (expression !== '') weights.set(EXPRESSION_PLUGIN, weights.get(EXPRESSION_PLUGIN) ?? 1);
   const changedWeights = [...weights]
-    .map(([name, weight]) => [name, Number(weightInputs[name] ?? weight)] as const)
+    .map(([name, weight]) => [name, draftWeights[name] ?? weight] as const)
     .filter(([name, weight]) => weight !== weights.get(name));
   const changes = {
     ...(changedWeights.length > 0 && { weights: Object.fromEntries(changedWeights) }),
@@ -74,17 +87,23 @@ export function ScoringForm({ target, profile, preview }: FormProps) {
     ...(expression !== savedExpression && { expression: expression || '0' }),
   };
 
-  const isValid =
-    validation === 'sound' &&
-    changedWeights.every(
-      ([, weight]) => Number.isInteger(weight) && weight >= 1 && weight <= MAX_PLUGIN_WEIGHT,
-    );
+  // Beside a preview, a weight is only tried out. Elsewhere, and in a lab, letting go applies it.
+  const appliesOnRelease =
+    (preview === undefined || labRules !== undefined) &&
+    allowsAction('reconfigure') &&
+    obstacle === 'none' &&
+    expression === savedExpression;
+
+  async function reconfigure(applied: typeof changes): Promise<void> {
+    await session.act([
+      { do: 'reconfigure', target, profile: getSchedulerName(profile), ...applied },
+    ]);
+    setDraftWeights({});
+  }
 
   function onSubmit(event: FormEvent): void {
     event.preventDefault();
-    void session.act([
-      { do: 'reconfigure', target, profile: getSchedulerName(profile), ...changes },
-    ]);
+    void reconfigure(changes);
   }
 
   return (
@@ -93,18 +112,19 @@ export function ScoringForm({ target, profile, preview }: FormProps) {
         <ExpressionField source={expression} validation={validation} onChange={setExpression} />
         <NotStoredWarning prefix={DRAFT_KEY_PREFIX} file="rules.txt" />
         {[...weights].map(([name, weight]) => (
-          <label key={name}>
-            <span lang="en">{name}</span>×
-            <input
-              type="number"
-              className="mono"
-              required
-              min={1}
-              max={MAX_PLUGIN_WEIGHT}
-              value={weightInputs[name] ?? weight}
-              onChange={(event) => setWeightInputs({ ...weightInputs, [name]: event.target.value })}
-            />
-          </label>
+          <Dial
+            key={name}
+            name={name}
+            label={name}
+            stops={[...new Set([...WEIGHTS, weight])]
+              .sort((a, b) => a - b)
+              .map((value) => ({ value, text: `× ${value}` }))}
+            value={draftWeights[name] ?? weight}
+            onChange={(value) => setDraftWeights({ ...draftWeights, [name]: value })}
+            {...(appliesOnRelease && {
+              onRelease: (value: number) => reconfigure({ weights: { [name]: value } }),
+            })}
+          />
         ))}
         <label>
           <span>{labels.strategy}</span>
@@ -137,7 +157,7 @@ export function ScoringForm({ target, profile, preview }: FormProps) {
           </>
         )}
       </form>
-      {preview?.(isValid ? applyProfileChanges(profile, changes) : null)}
+      {preview?.(validation === 'sound' ? applyProfileChanges(profile, changes) : null)}
     </>
   );
 }

@@ -2,7 +2,7 @@
 
 import { memo, useCallback, useMemo, useState, useSyncExternalStore } from 'react';
 import { getWindowSize, subscribeToResize } from '../../../hooks/pageLayout';
-import { usePanelQuery } from '../../../hooks/queryHooks';
+import { useIsPaused, usePanelAnswer, usePanelQuery } from '../../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { getPageScale } from '../../../hooks/useSize';
 import type { BranchSide } from '../../../hooks/viewProps';
@@ -116,7 +116,6 @@ export const ScoringTab = memo(function ScoringTab({
     form && (
       <div className="board-scoring">
         <ScoringForm
-          key={serializedForm}
           {...form}
           preview={(draft) => draft && <TrialPreview {...tabProps} profile={draft} />}
         />
@@ -127,13 +126,20 @@ export const ScoringTab = memo(function ScoringTab({
 
 function TrialPreview({ side, lang, ...request }: TabProps & { readonly profile: ProfileConfig }) {
   const labels = boardTexts[lang];
-  const matrix = usePanelQuery('schedulingTrial', request, side, request.event !== undefined);
+  // During playback every answer is a few events old, and dimming it would flicker.
+  const isPaused = useIsPaused();
+  const { response: matrix, isStale } = usePanelAnswer(
+    'schedulingTrial',
+    request,
+    side,
+    request.event !== undefined,
+  );
   const highlight = useMessageHighlight(
     useMemo(() => unpackMessageParts(matrix?.messageParts ?? []), [matrix]),
   );
   if (!matrix?.order.length) return <EmptyResult result={matrix} lang={lang} />;
   return (
-    <div className="board-trial">
+    <div className="board-trial" aria-busy={isStale && isPaused}>
       <p className="board-outcome" role="status">
         <b>{labels.previewResult(labels.choice(matrix.tied))}</b>
       </p>

@@ -83,15 +83,21 @@ describe('the explorer', () => {
     expect(host.textContent).toContain('R + W = 2 ≤ N = 3: a read can miss the newest write');
     expect(host.querySelectorAll('.pbs-chart .kit-curve')).toHaveLength(3);
     expect(host.querySelector('.pbs-chart .kit-hatch')).toBeNull();
+    const marks = [...host.querySelectorAll('.dial-marks button')];
+    expect(marks.map((mark) => mark.getAttribute('aria-label'))).toEqual([
+      'overlap up to here: 1',
+      'overlap from here: 3',
+      'overlap from here: 3',
+    ]);
     for (const index of [1, 2])
       await act(async () => {
         const slider = host.querySelectorAll<HTMLInputElement>('input[type=range]')[index];
         if (slider === undefined) throw new Error('there are three sliders');
         // React tracks the element's own value setter, so the prototype's setter is needed to
-        // trigger a change.
+        // trigger a change. A dial's value is the index of its stop.
         Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set?.call(
           slider,
-          '2',
+          '1',
         );
         slider.dispatchEvent(new Event('input', { bubbles: true }));
       });
