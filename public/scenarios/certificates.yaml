@@ -178,6 +178,29 @@ summary:
     correction:
       en: Only `kubeadm certs renew` and `kubeadm upgrade` do. Expiry hits the cluster that was left alone for a year.
       ko: "`kubeadm certs renew` 또는 `kubeadm upgrade` 명령을 실행해야 갱신돼요. 1년 동안 손대지 않은 클러스터에서 만료가 일어나요."
+  dial:
+    question:
+      en: How old can a cluster get if nobody renews its certificates?
+      ko: 인증서를 갱신하지 않으면 클러스터는 얼마나 오래 동작할까요?
+    controls:
+      - name: age
+        label: { en: Age of the cluster, ko: 클러스터를 만든 뒤 지난 시간 }
+        values: [30d, 180d, 300d, 364d, 366d, 400d]
+        start: 300d
+    cluster: { controlPlane: { nodes: 1, age: "${age}" }, nodes: 1 }
+    timeline: [{ at: 3s, do: kubectl, command: kubectl get nodes --request-timeout=1s }]
+    until: 4500ms
+    facts:
+      days: { path: machines.cp-1.certificateDays, at: 4s }
+    outcomes:
+      - if: { path: kubectl.last.output, contains: cp-1 }
+        text:
+          en: "`kubectl get nodes` works. Full days until the certificates expire: {days}."
+          ko: "`kubectl get nodes` 명령이 동작해요. 인증서 만료까지 {days}일 남았어요."
+        upTo: { en: works up to here, ko: 여기까지 동작해요 }
+      - text:
+          en: The certificates have expired, so `kubectl get nodes` fails.
+          ko: 인증서가 만료돼서 `kubectl get nodes` 명령이 실패해요.
   task:
     text:
       en: The scheduler on `cp-1` logs `Unauthorized`, and the pod `web` is Pending. Get it scheduled.

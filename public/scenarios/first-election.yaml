@@ -194,6 +194,41 @@ summary:
     correction:
       en: It is a majority of all voting members, including those that have failed.
       ko: 고장 난 멤버까지 포함한 전체 투표 멤버의 과반수예요.
+  dial:
+    question:
+      en: How slow can the network be for this election timeout?
+      ko: 이 선거 타임아웃으로는 얼마나 느린 네트워크까지 견딜까요?
+    controls:
+      - name: latency
+        label: { en: One-way latency, ko: 단방향 지연 시간 }
+        values: [10ms, 50ms, 100ms, 200ms, 400ms, 800ms, 1200ms]
+        start: 100ms
+      - name: timeout
+        label: { en: Election timeout, ko: 선거 타임아웃 }
+        values: [500ms, 750ms, 1000ms, 1500ms, 2000ms, 3000ms]
+        start: 500ms
+    cluster:
+      etcd:
+        { members: 5, preVote: false, initialElectionTickAdvance: false, election: "${timeout}" }
+      network: { latency: "${latency}" }
+    until: 15s
+    show: [members, leader, terms, timers]
+    facts:
+      term: { path: etcd.term, at: 15s }
+    outcomes:
+      - if: { all: [{ path: etcd.leaderCount, equals: 1 }, { fact: term, equals: 1 }] }
+        text:
+          en: The first election succeeds, and its winner still leads after 15 seconds.
+          ko: 첫 선거가 성공하고, 그 리더가 15초 뒤에도 그대로예요.
+        upTo: { en: stable up to here, ko: 여기까지 안정 }
+        from: { en: stable from here, ko: 여기부터 안정 }
+      - if: { path: etcd.leaderCount, atLeast: 1 }
+        text:
+          en: There is a leader after 15 seconds, but repeated elections have raised the term to {term}.
+          ko: 15초 뒤에 리더는 있지만, 선거를 되풀이해서 임기가 {term}까지 올랐어요.
+      - text:
+          en: Timeouts expire before the answers arrive. After 15 seconds, term {term} has no leader.
+          ko: 응답이 오기 전에 타임아웃이 끝나요. 15초 뒤 임기 {term}에도 리더가 없어요.
   task:
     text:
       en: e1 leads five members. Partition the network so that another member is elected.

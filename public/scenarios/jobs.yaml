@@ -263,6 +263,40 @@ summary:
     correction:
       en: A run can be skipped or, rarely, start twice. Make the work idempotent.
       ko: 실행을 건너뛰기도 하고, 드물게는 두 번 실행하기도 해요. 작업은 여러 번 실행해도 결과가 같도록 만드세요.
+  dial:
+    question:
+      en: This backup fails three times before it works. Which `backoffLimit` is enough?
+      ko: 이 백업은 3번 실패한 뒤에 성공해요. `backoffLimit`은 얼마면 충분할까요?
+    controls: [{ name: limit, label: backoffLimit, values: [0, 1, 2, 3, 4, 5, 6], start: 0 }]
+    cluster:
+      etcd: { members: 1, heartbeat: 1s, election: 10s }
+      controllers: { flags: { leader-elect: "false" } }
+      scheduler: { leaderElection: { leaderElect: false } }
+    objects: []
+    timeline:
+      - at: 12s
+        do: apply
+        objects:
+          - apiVersion: batch/v1
+            kind: Job
+            metadata: { name: backup }
+            spec:
+              backoffLimit: "${limit}"
+              template:
+                spec: { restartPolicy: Never, containers: [{ name: backup, image: "backup:1" }] }
+    until: 125s
+    show: [tries, limit]
+    facts:
+      tries: { path: pods.labels.job-name=backup.total, at: 125s }
+    outcomes:
+      - if: { path: objects.jobs.default/backup.status.succeeded, equals: 1 }
+        text:
+          en: The Job completes on try {tries}.
+          ko: 잡이 {tries}번째 시도에서 완료돼요.
+        from: { en: completes from here, ko: 여기부터 완료돼요 }
+      - text:
+          en: The Job gives up after try {tries}, with `BackoffLimitExceeded`.
+          ko: 잡이 {tries}번째 시도 뒤에 `BackoffLimitExceeded`로 실패해요.
   task:
     text:
       en: Run the CronJob `tick` once now, as a Job named `manual`. Then pause its schedule without deleting it.

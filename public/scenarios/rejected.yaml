@@ -308,6 +308,51 @@ summary:
     correction:
       en: Reads (get, list and watch) skip admission. They still need authentication and authorization.
       ko: 읽기 요청(get, list, watch)은 어드미션을 거치지 않아요. 인증과 인가는 똑같이 거쳐요.
+  dial:
+    question:
+      en: The namespace has two pods. Which quota lets Ann create a third?
+      ko: 네임스페이스에 파드가 2개 있어요. 쿼터가 얼마여야 Ann이 하나 더 만들 수 있을까요?
+    controls:
+      - {
+          name: pods,
+          label: { en: Quota of pods, ko: 파드 쿼터 },
+          values: [0, 1, 2, 3, 4, 5],
+          start: 1,
+        }
+    timeline:
+      - at: 4s
+        do: apply
+        objects:
+          - apiVersion: v1
+            kind: ResourceQuota
+            metadata: { name: q, namespace: team }
+            spec: { hard: { pods: "2" } }
+      - { at: 5s, do: kubectl, command: kubectl run web -n team --image=nginx }
+      - { at: 6s, do: kubectl, command: kubectl run mail -n team --image=nginx }
+      - at: 9s
+        do: kubectl
+        command: >-
+          kubectl patch quota q -n team -p '{"spec":{"hard":{"pods":"${pods}"}}}'
+      - at: 10s
+        name: ann
+        do: request
+        by: { token: ann-4f2 }
+        method: POST
+        path: /api/v1/namespaces/team/pods
+        body:
+          metadata: { name: shop }
+          spec: { containers: [{ name: app, image: nginx }] }
+    until: 10500ms
+    show: [stations, request, rights, quota]
+    outcomes:
+      - if: { path: objects.pods.team/shop.kind, equals: Pod }
+        text:
+          en: The pod is within the quota, so the API server stores it.
+          ko: 파드가 쿼터 안에 들어서 API 서버가 저장해요.
+        from: { en: admitted from here, ko: 여기부터 허용돼요 }
+      - text:
+          en: Admission rejects the new pod with 403. The two existing pods are not affected.
+          ko: 어드미션이 새 파드를 403으로 거부해요. 이미 있는 파드 2개는 그대로예요.
   task:
     text:
       en: "`kubectl run shop --image=nginx -n team --as=Ann` is rejected with 403. Find the stage that rejects it, and fix that. Keep the pod `web` and the quota."

@@ -258,6 +258,38 @@ summary:
     correction:
       en: It only adds up requests. If you set only a limit, the request defaults to that limit.
       ko: request만 합산해요. 다만 limit만 적으면 request도 같은 값으로 설정돼요.
+  dial:
+    question:
+      en: How much CPU can `report` request and still fit?
+      ko: "`report` 파드는 CPU를 얼마까지 요청해도 노드에 들어갈까요?"
+    controls:
+      - name: cpu
+        label: { en: report requests, ko: report의 request }
+        values: [50m, 80m, 100m, 120m, 130m, 250m, 500m, 1000m]
+        start: 50m
+    timeline:
+      - at: 6s
+        do: apply
+        objects:
+          - apiVersion: v1
+            kind: Pod
+            metadata: { name: report }
+            spec:
+              containers:
+                - { name: report, image: "report:1", resources: { requests: { cpu: "${cpu}" } } }
+    until: 8s
+    show: [nodes, waiting, verdicts, use, pods, seats]
+    facts:
+      free: { path: machines.node-1.cpu.free, at: 5900ms }
+    outcomes:
+      - if: { path: objects.pods.default/report.spec.nodeName, equals: node-1 }
+        text:
+          en: The request fits in the {free} CPU that no pod has requested, so the pod is scheduled.
+          ko: 아직 요청되지 않은 CPU {free}개 안에 request가 들어가서 파드가 스케줄링돼요.
+        upTo: { en: fits up to here, ko: 여기까지 들어가요 }
+      - text:
+          en: Only {free} CPU is not yet requested, so the pod stays `Pending` on an almost idle node.
+          ko: 요청되지 않은 CPU가 {free}개뿐이라, 노드가 한가해도 파드는 `Pending`에 머물러요.
   task:
     text:
       en: The pod of the Deployment `small` is Pending, although the node is almost idle. It needs 100m of CPU. Get it running beside the other three pods.

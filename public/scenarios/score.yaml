@@ -248,6 +248,50 @@ summary:
       en: Free resources are one score among several. Images, affinity, taints and spreading also count.
       ko: 여유 리소스는 여러 점수 중 하나예요. 이미지, 어피니티, 테인트, 파드 분배도 점수에 반영돼요.
   note: ""
+  dial:
+    question:
+      en: At which weight does the emptier node win?
+      ko: 가중치가 얼마일 때 더 빈 노드가 이길까요?
+    controls:
+      - name: weight
+        label: { en: NodeResourcesFit weight, ko: NodeResourcesFit 가중치 }
+        values: [1, 2, 3, 4, 5]
+        start: 1
+    cluster: { scheduler: { leaderElection: { leaderElect: false } } }
+    timeline:
+      - { at: 5s, do: reconfigure, weights: { NodeResourcesFit: "${weight}" } }
+      - at: 8s
+        do: apply
+        objects:
+          - apiVersion: v1
+            kind: Pod
+            metadata: { name: model }
+            spec:
+              containers:
+                - name: app
+                  image: example.com/model:1
+                  resources: { requests: { cpu: 500m, memory: 1Gi } }
+    moments:
+      scored: { when: { event: { type: scheduled } } }
+      bound: { when: { event: { type: bound } } }
+    until: 9s
+    stop: bound
+    facts:
+      one: { path: scores.default/model.node-1.deciding, at: scored }
+      two: { path: scores.default/model.node-2.deciding, at: scored }
+    outcomes:
+      - if: { all: [{ fact: one, equals: 124 }, { fact: two, equals: 124 }] }
+        text:
+          en: Both nodes score {one}, so the scheduler picks one of them at random.
+          ko: 두 노드 모두 {one}점이라 스케줄러가 하나를 무작위로 골라요.
+      - if: { path: objects.pods.default/model.spec.nodeName, equals: node-1 }
+        text:
+          en: The emptier node-1 wins, {one} to {two}.
+          ko: 더 빈 node-1이 {one} 대 {two:으로/로} 이겨요.
+        from: { en: node-1 wins from here, ko: 여기부터 node-1이 이겨요 }
+      - text:
+          en: The fuller node-2 has the image and wins, {two} to {one}.
+          ko: 더 찼지만 이미지가 있는 node-2가 {two} 대 {one:으로/로} 이겨요.
   task:
     text:
       en: "`node-2` is busy, but wins because it already has the image of `model`. Change the scheduler’s weights so that the emptier `node-1` wins. They are in `/etc/kubernetes/scheduler-config.yaml` on `cp-1` (`ssh cp-1`), and the scheduler reads them when it starts."

@@ -213,6 +213,41 @@ summary:
     correction:
       en: The quorums overlap only if both are taken from the same N replicas.
       ko: 두 쿼럼을 같은 복제본 N개에서 고를 때만 서로 겹쳐요.
+  dial:
+    question:
+      en: With strict quorums and slow links, which N, R and W avoid stale reads?
+      ko: 쿼럼은 엄격하고 링크는 느려요. N, R, W가 얼마여야 오래된 값을 읽지 않을까요?
+    controls:
+      - { name: n, label: N, values: [1, 2, 3, 4], start: 3 }
+      - { name: r, label: R, values: [1, 2, 3, 4], start: 1, atMost: n }
+      - { name: w, label: W, values: [1, 2, 3, 4], start: 1, atMost: n }
+    cluster:
+      lab:
+        nodes: 4
+        near: { pareto: { min: 1ms, max: 2ms, weight: 0.4, scale: 40ms, shape: 4 } }
+        fifo: false
+        lanes:
+          - name: strict
+            preset: riak-lww
+            set: { sloppy: false, n: "${n}", r: "${r}", w: "${w}" }
+            title: { en: "Riak, strict quorum", ko: "Riak, 엄격한 쿼럼" }
+        workload:
+          { every: 50ms, reads: 0, readers: [n1, n2, n3], start: 100ms, stop: 4s, adds: none }
+    until: 4500ms
+    show: [names, owners, values, writers, readers, stale]
+    facts:
+      stale: { path: lab.strict.verdict.stale, at: 4500ms }
+      reads: { path: lab.strict.verdict.reads, at: 4500ms }
+    outcomes:
+      - if: { fact: stale, above: 0 }
+        text:
+          en: "{stale} of {reads} reads miss an acknowledged write, which is possible if R + W ≤ N."
+          ko: 읽기 {reads}번 중 {stale}번이 이미 확인된 쓰기를 놓쳐요. R + W ≤ N이면 생길 수 있는 일이에요.
+      - text:
+          en: None of {reads} reads misses an acknowledged write. R + W > N guarantees that.
+          ko: 읽기 {reads}번 모두 확인된 쓰기를 놓치지 않아요. R + W > N이면 항상 그래요.
+        from: { en: fresh from here, ko: 여기부터 최신 }
+        upTo: { en: fresh up to here, ko: 여기까지 최신 }
   task:
     text:
       en: This Riak has three replicas and no fallback nodes. Choose R and W so that the isolated n3 accepts writes, and no read is stale. Reads may fail.

@@ -50,6 +50,7 @@ type PlayerQueryName =
   | 'chart'
   | 'completions'
   | 'checksumMismatch'
+  | 'dial'
   | 'divergence'
   | 'lessonWarnings'
   | 'commandEnd'
@@ -274,6 +275,8 @@ const playerQueryHandlers: {
   whatIf: async (...args) => (await import('./whatIf')).computeWhatIf(...args),
   realCluster: async ({ history, getPresetBranch }, { lessonStep }) =>
     (await import('./realCluster')).computeRealBlocks(history, getPresetBranch, lessonStep),
+  dial: async ({ history }, { setting }) =>
+    (await import('./dialRun')).runDial(history.input, setting),
   summaryWhatIf: async (...args) => (await import('./whatIf')).computeSummaryWhatIf(...args),
 };
 

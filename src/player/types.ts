@@ -482,6 +482,8 @@ export interface Queries extends ComponentQueries {
     request: { readonly actionIndex: number };
     response: Queries['whatIf']['response'] & { readonly attempt: AttemptResult };
   };
+  /** Runs the lesson's dial. `setting` has the index of each control's value. */
+  dial: { request: { readonly setting: readonly number[] }; response: DialResult };
   /** The "In a real cluster" blocks of a zero-based lesson step. */
   realCluster: { request: { readonly lessonStep: number }; response: readonly RealBlock[] };
   /** The extra view objects that a figure draws at the cursor, by key. */
@@ -593,3 +595,12 @@ export interface ProofResult {
   readonly found: string;
   readonly ok: boolean;
 }
+
+/** A run of a lesson's dial: the index of its outcome and its picture, or why there is none. */
+export type DialResult =
+  | {
+      readonly outcome: number;
+      readonly facts: Readonly<Record<string, FactValue>>;
+      readonly scene: LessonScene;
+    }
+  | { readonly problem: string };

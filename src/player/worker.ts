@@ -109,6 +109,7 @@ async function prefetchModules(): Promise<void> {
     import('./scenarioChecks'),
     import('./findWorker'),
     import('./whatIf'),
+    import('./dialRun'),
     import('./lessonMaterial'),
     import('./realCluster'),
     import('./activityCauses'),

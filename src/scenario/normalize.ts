@@ -43,7 +43,7 @@ export function normalizeScenario(raw: RawDocument): Scenario {
         title === undefined ? [] : [[`client/${name}`, title]],
       ),
     ),
-    // `readDocument` completes the task.
+    // `readDocument` completes the task and the dial.
     summary: raw.summary as Scenario['summary'],
     panels:
       raw.panels ??

@@ -4,6 +4,15 @@ import * as v from 'valibot';
 import { checkConsistency } from './checkConsistency';
 import { checkScenario } from './checkDocument';
 import { checkKube, explainUnknownComponent } from './checkKube';
+import {
+  buildDialDocument,
+  checkDialControls,
+  fillDialDocument,
+  getStartSetting,
+  type LessonDial,
+  listDialSweeps,
+  toWrittenDialPath,
+} from './dials';
 import { createFinding, type DocumentPath, type Finding, toFindings } from './findings';
 import { buildTaskDocument } from './labs/lessonTask';
 import { readLab } from './labs/readLab';
@@ -70,7 +79,7 @@ function validateLabDocument(value: Readonly<Record<string, unknown>>): ReadResu
 }
 
 /** Applies the schema and all checks to a document that has the current key names. */
-function validateDocument(value: unknown): ReadResult {
+function validateDocument(value: unknown, findWarnings = findScenarioWarnings): ReadResult {
   const parsed = v.safeParse(documentSchema, value);
   if (!parsed.success)
     return { findings: toFindings(documentSchema, parsed.issues).map(explainUnknownComponent) };
@@ -84,8 +93,15 @@ function validateDocument(value: unknown): ReadResult {
   const scenario = normalizeScenario(parsed.output);
   const findings = checkScenario(scenario);
   // An author who must edit the document anyway also gets its warnings.
-  if (findings.length > 0) return { findings: [...findings, ...findScenarioWarnings(scenario)] };
-  if (parsed.output.lab === undefined) return withTask(scenario, value as object, parsed.output);
+  if (findings.length > 0) return { findings: [...findings, ...findWarnings(scenario)] };
+  if (parsed.output.lab === undefined) {
+    const result = withDial(scenario, value as object, parsed.output);
+    return 'findings' in result
+      ? result
+      : withTask(result.scenario, value as object, parsed.output);
+  }
+  if (parsed.output.summary?.dial !== undefined)
+    return { findings: [createFinding(['summary', 'dial'], 'a lab has no dial', 'remove it')] };
   if (parsed.output.summary?.task !== undefined)
     return {
       findings: [createFinding(['summary', 'task'], 'a lab has its own task', 'remove this one')],
@@ -94,6 +110,44 @@ function validateDocument(value: unknown): ReadResult {
   if ('findings' in task) return task;
   // A lab opens where the work starts.
   return { scenario: { ...scenario, poster: { at: task.lab.start }, lab: task.lab } };
+}
+
+/** Validates the lesson's dial, if it has one, at each value of each control. */
+function withDial(scenario: Scenario, written: object, parsed: RawDocument): ReadResult {
+  if (parsed.summary?.dial === undefined || scenario.summary === null) return { scenario };
+  if (scenario.figure === null || scenario.lesson.length === 0) {
+    const message = 'a dial needs a lesson with a figure';
+    return { findings: [createFinding(['summary', 'dial'], message, 'add "figure" and a step')] };
+  }
+  const { question, controls, outcomes, show } = parsed.summary.dial;
+  const dial: LessonDial = {
+    question,
+    controls,
+    outcomes,
+    ...(show && { show }),
+    document: buildDialDocument({ ...written }, scenario.lesson.at(-1)?.scene?.show ?? []),
+  };
+  const findings = checkDialControls(dial);
+  if (outcomes.at(-1)?.if !== undefined) {
+    const path = ['summary', 'dial', 'outcomes', outcomes.length - 1, 'if'];
+    findings.push(createFinding(path, 'the last outcome must always hold', 'remove this "if"'));
+  }
+  if (findings.length > 0) return { findings };
+  for (const setting of listDialSweeps(dial, getStartSetting(dial)).flat()) {
+    // Warnings would be about the generated step, which the author did not write.
+    const result = validateDocument(fillDialDocument(dial, setting), () => []);
+    if ('scenario' in result) continue;
+    const chosen = controls.map(({ name, values }, i) => `${name}: ${values[setting[i] ?? 0]}`);
+    return {
+      findings: result.findings.map((item) => ({
+        ...item,
+        path: toWrittenDialPath(item.path),
+        message:
+          item.path[0] === 'lesson' ? item.message : `${item.message} (with ${chosen.join(', ')})`,
+      })),
+    };
+  }
+  return { scenario: { ...scenario, summary: { ...scenario.summary, dial } } };
 }
 
 /** Validates the lesson's task, if it has one, and replaces it with its lab's document. */

@@ -426,6 +426,47 @@ const reference = v.strictObject({
   ),
 });
 
+const dialValue = v.union([v.string(), v.number()], 'write a number, or a string such as 500ms');
+/** These parts of a dial may hold placeholders, so they are validated once those are filled in. */
+const templates = v.optional(v.array(v.unknown()));
+
+const dial = v.strictObject({
+  question: bilingual,
+  controls: v.pipe(
+    v.array(
+      v.strictObject({
+        name,
+        label: bilingual,
+        values: v.pipe(
+          v.array(dialValue),
+          v.minLength(2, 'add at least two values'),
+          v.maxLength(12, 'use at most 12 values'),
+        ),
+        start: dialValue,
+        atMost: v.optional(name),
+      }),
+    ),
+    v.minLength(1, 'add a control'),
+    v.maxLength(3, 'use at most three controls'),
+  ),
+  cluster: v.optional(v.record(v.string(), v.unknown())),
+  objects: templates,
+  timeline: templates,
+  moments: v.optional(v.record(name, moment)),
+  until: positiveDuration,
+  stop: v.optional(momentRef),
+  show: v.optional(v.array(v.string())),
+  facts: v.optional(v.record(name, fact)),
+  outcomes: optionList(
+    v.strictObject({
+      if: v.optional(test),
+      text: bilingual,
+      upTo: v.optional(bilingual),
+      from: v.optional(bilingual),
+    }),
+  ),
+});
+
 const lessonSummary = v.strictObject({
   takeaway: bilingual,
   terms: v.optional(v.pipe(v.array(bilingual), v.maxLength(8, 'use at most eight terms'))),
@@ -433,6 +474,7 @@ const lessonSummary = v.strictObject({
   misconception: v.optional(v.strictObject({ claim: bilingual, correction: bilingual })),
   note: v.optional(noteCode, ''),
   card: v.optional(bilingual),
+  dial: v.optional(dial),
   task: v.optional(taskSchema),
   challenge: v.optional(bilingual),
   because: v.optional(v.nullable(bilingual), null),

@@ -7,6 +7,7 @@ import type { LIVE_ACTION_TYPE } from '../protocols/aliases';
 import type { Condition, EventPattern } from '../sim/cluster/contract';
 import type { Micros } from '../sim/kernel/types';
 import type { ClusterSpec } from '../sim/settings/spec';
+import type { LessonDial } from './dials';
 import type { FigureName } from './figures';
 import type { Lab, PathCheck } from './labs/types';
 import type { PanelName } from './panels';
@@ -218,6 +219,7 @@ export interface LessonSummary {
   readonly note: string;
   /** A further remark, shown as "Good to know". */
   readonly card?: LocalizedText;
+  readonly dial?: LessonDial;
   /** The task under "Try it yourself". `document` is the lab that checks it. */
   readonly task?: { readonly text: LocalizedText; readonly document: object };
   /** The question that `actions` answer, in a lesson without a `task`. It may refer to facts. */

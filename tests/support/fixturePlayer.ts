@@ -164,6 +164,7 @@ export class FixturePlayer implements Player {
       waits: [],
       whatIf: null as never,
       summaryWhatIf: null as never,
+      dial: null as never,
       realCluster: [],
       lessonWarnings: [],
       needsBarePackets: false,

@@ -3,26 +3,23 @@
 import './whatIf.css';
 import { useEffect, useMemo, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { useSize } from '../../hooks/useSize';
 import { renderNarration } from '../../player/narration';
 import type { Queries } from '../../player/types';
 import { isAttempt } from '../../scenario/attempts';
 import type { LessonSummary } from '../../scenario/types';
 import { browserClock } from '../playback/drawingLoop';
+import { AttemptFigure } from './AttemptFigure';
 import { LessonBar } from './LessonBar';
-import { LessonFigure } from './LessonFigure';
 import {
   LessonContext,
   type LessonContextValue,
   useLessonContext,
   useLessonPlaybackState,
 } from './lessonContext';
-import { layoutAttemptBounds } from './lessonLayout';
 import { createLessonPlayback } from './lessonPlayback';
 import { lessonTexts } from './lessonTexts';
 import { InlineNarration } from './Sentence';
 import { summaryTexts } from './summaryTexts';
-import { useEscapeKey, useLessonKeys } from './useLessonKeys';
 import { whatIfTexts } from './whatIfTexts';
 
 /** Null while it is being computed. */
@@ -100,7 +97,10 @@ export default function Attempt({ summary, index, hasNextLesson }: Props) {
     <LessonContext value={context}>
       {!containerRef && <LessonBar />}
       <AttemptNarration summary={summary} index={index} run={run} showsLesson={showsLesson} />
-      <AttemptFigure layers={summary.actions[index]?.show} />
+      <AttemptFigure
+        layers={summary.actions[index]?.show}
+        onEscape={context.lessonNavigation.back}
+      />
       <AttemptControls
         summary={summary}
         index={index}
@@ -139,38 +139,6 @@ function AttemptNarration(props: ViewProps & { readonly run: AttemptRun }) {
     </div>
   );
 }
-
-function AttemptFigure({ layers }: { readonly layers: readonly string[] | undefined }) {
-  const { containerRef } = useOrrery();
-  const { lessonNavigation } = useLessonContext();
-  const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
-  const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
-  const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? '');
-  const [stage, size] = useSize<HTMLElement>();
-  const bounds = useMemo(
-    () => size && layoutAttemptBounds(size, figure, isProjector),
-    [size, figure, isProjector],
-  );
-  useLessonKeys();
-  useEscapeKey(lessonNavigation.back);
-  useEffect(() => stage.current?.focus({ preventScroll: true }), [stage]);
-  return (
-    <main
-      ref={stage}
-      className="lesson-figure"
-      id={containerRef ? undefined : 'stage'}
-      role={containerRef && 'group'}
-      tabIndex={-1}
-      aria-label={labels.picture}
-    >
-      {size !== null && bounds !== null && (
-        <LessonFigure size={size} bounds={bounds} layers={layers} whatIfLayers={NO_LAYERS} />
-      )}
-    </main>
-  );
-}
-
-const NO_LAYERS: readonly string[] = [];
 
 function AttemptControls(
   props: ViewProps & {

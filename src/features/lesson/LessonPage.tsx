@@ -53,6 +53,7 @@ const QuestionMarker = lazyComponent(() => import('./QuestionMarker'));
 // Loaded on first use.
 const RealCluster = lazyComponent(() => import('./RealCluster'));
 const Attempt = lazyComponent(() => import('./Attempt'));
+const LessonDial = lazyComponent(() => import('./LessonDial'));
 const LessonSummary = lazyComponent(() => import('./LessonSummary'));
 /** Holds the summary's place while it loads, so that the figure does not jump. */
 const EMPTY_SUMMARY = <div className="lesson-summary lesson-side" aria-busy="true" />;
@@ -142,6 +143,8 @@ function LessonFrame({ next }: FrameProps) {
   const isScaledDown = scale > 0 && scale < 1;
   const whatIf = useLessonPlaybackState((playback) => playback.whatIf ?? null);
   const summary = useOrreryState(({ run }) => run?.input.scenario.summary);
+  const isDialOpen = useLessonPlaybackState((playback) => playback.isDialOpen === true);
+  const dial = isDialOpen ? summary?.dial : undefined;
   const component = useStepComponent();
 
   /**
@@ -170,7 +173,8 @@ function LessonFrame({ next }: FrameProps) {
       data-component={component ?? undefined}
       onClick={moveFocusAfterClick}
     >
-      {whatIf === null && <LessonStep next={next} />}
+      {whatIf === null && !dial && <LessonStep next={next} />}
+      {dial && <LessonDial dial={dial} hasNextLesson={next !== null} />}
       {typeof whatIf === 'string' && <WhatIf member={whatIf} />}
       {typeof whatIf === 'number' && summary && (
         <Attempt key={whatIf} summary={summary} index={whatIf} hasNextLesson={next !== null} />

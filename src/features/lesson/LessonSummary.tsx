@@ -42,6 +42,17 @@ export default function LessonSummary({
   const hasAnswers = task !== undefined || actions.some(({ expect }) => expect !== undefined);
   return (
     <div className="lesson-summary lesson-side" lang={lang}>
+      {summary.dial !== undefined && (
+        <section>
+          <button
+            type="button"
+            className="btn summary-dial"
+            onClick={() => lessonPlayback.playbackStore.setState({ isDialOpen: true })}
+          >
+            <b>{labels.openDial}</b> {summary.dial.question[lang].replaceAll('`', '')}
+          </button>
+        </section>
+      )}
       {chapter !== null && (
         <section className="next-lesson">
           <h2>{reviewTexts[lang].reviewChapter}</h2>

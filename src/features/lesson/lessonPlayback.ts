@@ -21,6 +21,8 @@ export interface LessonPlaybackState {
    * The what-if shown in place of the step: the member to stop, or the index of a challenge button.
    */
   readonly whatIf?: string | number | null;
+  /** Whether the summary's dial is shown in its place. Undefined until it is first opened. */
+  readonly isDialOpen?: boolean | undefined;
 }
 
 export interface LessonPlayback {
@@ -127,6 +129,7 @@ export function createLessonPlayback({
       sceneFrame: shot,
       state,
       whatIf: null,
+      isDialOpen: undefined,
     });
     if (!isOver) loop.start();
     applySyncTarget();

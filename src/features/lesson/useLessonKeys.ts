@@ -6,6 +6,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { changeView, type Store } from '../../store/store';
 import { getOtherLang } from '../../store/view';
 import { useLessonContext } from './lessonContext';
+import type { LessonPlaybackState } from './lessonPlayback';
 
 /** Without `stage`, the keys that answer or expand something do nothing. */
 export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
@@ -16,6 +17,8 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
     (command: LessonCommand) => {
       switch (command) {
         case 'next':
+          if (stage && shouldOpenDial(store, lessonPlayback.playbackStore.getState()))
+            return lessonPlayback.playbackStore.setState({ isDialOpen: true });
           return shouldOpenFind(store)
             ? changeView(store, { findOpen: 'lesson' })
             : lessonNavigation.next();
@@ -52,6 +55,14 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
     [lessonNavigation, lessonPlayback, store, stage],
   );
   useKeyboard(findLessonCommand, handleCommand, letterKeys);
+}
+
+/** When presenting, Next opens the summary's dial once, because a clicker has no other key. */
+function shouldOpenDial(store: Store, { step, isDialOpen }: LessonPlaybackState): boolean {
+  const { run, view } = store.getState();
+  if (!view.presenting || view.talk || run === null || isDialOpen !== undefined) return false;
+  const { lesson, summary } = run.input.scenario;
+  return summary?.dial !== undefined && step >= lesson.length;
 }
 
 /**

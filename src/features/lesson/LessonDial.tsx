@@ -1,0 +1,157 @@
+/** A lesson's dial: the figure shows a real run for each value that the student drags to. */
+
+import './lessonDial.css';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { Dial } from '../../components/Dial';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { renderNarration } from '../../player/narration';
+import { ScenePlayback } from '../../player/sceneTiming';
+import type { DialResult } from '../../player/types';
+import {
+  type LessonDial as DialSpec,
+  findDialMarks,
+  getStartSetting,
+  listDialSweeps,
+  turnDial,
+} from '../../scenario/dials';
+import { browserClock } from '../playback/drawingLoop';
+import { AttemptFigure } from './AttemptFigure';
+import { LessonBar } from './LessonBar';
+import { LessonContext, type LessonContextValue, useLessonContext } from './lessonContext';
+import { createLessonPlayback } from './lessonPlayback';
+import { lessonTexts } from './lessonTexts';
+import { InlineNarration } from './Sentence';
+import { summaryTexts } from './summaryTexts';
+import { useDialResults } from './useDialResults';
+
+interface Props {
+  readonly dial: DialSpec;
+  readonly hasNextLesson: boolean;
+}
+
+/** The dial's runs are only queried. The lesson's own run and its branches do not change. */
+export default function LessonDial({ dial, hasNextLesson }: Props) {
+  const { store, containerRef } = useOrrery();
+  const outer = useLessonContext();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const isPresenting = useOrreryState(({ view }) => view.presenting !== null);
+  const [setting, setSetting] = useState(() => getStartSetting(dial));
+  const getResult = useDialResults(dial, setting);
+  const result = getResult(setting);
+  const playback = useResultPlayback(result);
+  const sweeps = listDialSweeps(dial, setting);
+  const panel = useRef<HTMLFieldSetElement>(null);
+  useEffect(() => panel.current?.querySelector('input')?.focus({ preventScroll: true }), []);
+
+  function close(): void {
+    outer.lessonPlayback.playbackStore.setState({ isDialOpen: false });
+    requestAnimationFrame(() => document.getElementById('stage')?.focus({ preventScroll: true }));
+  }
+  function leave(): void {
+    close();
+    if (!containerRef) outer.lessonNavigation.next();
+  }
+  /** A clicker has only Next and Back, so they turn the first control, and leave at its ends. */
+  function turnOr(by: number, atEnd: () => void): void {
+    const turned = isPresenting ? sweeps[0]?.[(setting[0] ?? 0) + by] : undefined;
+    if (turned === undefined) atEnd();
+    else setSetting(turned);
+  }
+  const context: LessonContextValue = {
+    lessonPlayback: playback,
+    lessonNavigation: {
+      ...outer.lessonNavigation,
+      next: () => turnOr(1, leave),
+      back: () => turnOr(-1, close),
+    },
+  };
+  const labels = { ...lessonTexts[lang], ...summaryTexts[lang] };
+  const isInTalk = store.getState().view.talk !== null;
+  const nextLabel = hasNextLesson ? labels.nextLesson : isInTalk ? labels.next : labels.lessons;
+  const isCurrent = result !== undefined && 'scene' in result;
+  return (
+    <LessonContext value={context}>
+      {!containerRef && <LessonBar />}
+      <div className="step-text dial-text" id="narration" lang={lang}>
+        <p>
+          <b>
+            <InlineNarration
+              segments={renderNarration(dial.question[lang], {}, lang)}
+              lang={lang}
+            />
+          </b>
+          <span role="status" aria-busy={result === undefined}>
+            <DialAnswer dial={dial} result={result} />
+          </span>
+        </p>
+      </div>
+      <AttemptFigure layers={dial.show} isStale={!isCurrent} onEscape={close} />
+      <footer className="control dial-controls" lang={lang}>
+        <fieldset ref={panel} aria-label={labels.dialHint}>
+          {dial.controls.map(({ name, label, values }, control) => {
+            const outcomes = (sweeps[control] ?? [])
+              .map(getResult)
+              .map((other) => (other && 'outcome' in other ? other.outcome : undefined));
+            return (
+              <Dial
+                key={name}
+                name={name}
+                label={label[lang]}
+                stops={values.map((value, index) => ({ value: index, text: String(value) }))}
+                value={setting[control] ?? 0}
+                marks={findDialMarks(dial.outcomes, outcomes).map(({ index, text }) => ({
+                  value: index,
+                  text: text[lang],
+                }))}
+                isPending={result === undefined}
+                onChange={(index) => setSetting(turnDial(dial, setting, control, index))}
+              />
+            );
+          })}
+        </fieldset>
+        <div className="steps">
+          <button type="button" className="btn" onClick={close}>
+            {labels.backToSummary}
+          </button>
+          {!containerRef && (
+            <button type="button" className="btn next primary" onClick={leave}>
+              {nextLabel}
+            </button>
+          )}
+        </div>
+      </footer>
+    </LessonContext>
+  );
+}
+
+function DialAnswer({ dial, result }: Pick<Props, 'dial'> & { result: DialResult | undefined }) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  if (result === undefined) return lessonTexts[lang].computing;
+  if ('problem' in result) return `${summaryTexts[lang].dialFailed} ${result.problem}`;
+  const text = dial.outcomes[result.outcome]?.text[lang] ?? '';
+  return <InlineNarration segments={renderNarration(text, result.facts, lang)} lang={lang} />;
+}
+
+/**
+ * Returns a playback that stands at the latest picture. It changes in the same render as the result,
+ * so that the picture never lags behind the sentence.
+ */
+function useResultPlayback(result: DialResult | undefined) {
+  const { store } = useOrrery();
+  const current = result && 'scene' in result ? result.scene : null;
+  const [scene, setScene] = useState(current);
+  if (current !== null && current !== scene) setScene(current);
+  return useMemo(() => {
+    const playback = createLessonPlayback({
+      store,
+      fetchScene: async () => scene,
+      clock: browserClock,
+    });
+    playback.playbackStore.setState({
+      step: store.getState().run?.input.scenario.lesson.length ?? 0,
+      sceneFrame: scene && new ScenePlayback(scene, 0).getFrame(Number.POSITIVE_INFINITY),
+      state: 'over',
+    });
+    return playback;
+  }, [store, scene]);
+}

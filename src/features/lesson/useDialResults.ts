@@ -1,0 +1,36 @@
+import { useEffect, useRef, useState } from 'react';
+import { useOrrery } from '../../hooks/useOrrery';
+import type { DialResult } from '../../player/types';
+import { type DialSetting, type LessonDial, listDialSweeps } from '../../scenario/dials';
+
+/**
+ * Computes the current setting, and then the others that one control reaches, nearest first. They
+ * place the marks, and are ready when the thumb arrives. Only one run is requested at a time, so a
+ * fast drag leaves no queue behind. A result is only ever found under its own setting.
+ */
+export function useDialResults(
+  dial: LessonDial,
+  setting: DialSetting,
+): (setting: DialSetting) => DialResult | undefined {
+  const { session } = useOrrery();
+  const [results, setResults] = useState<ReadonlyMap<string, DialResult>>(new Map());
+  const isRunning = useRef(false);
+  useEffect(() => {
+    const getDistance = (other: DialSetting) =>
+      other.reduce((sum, index, i) => sum + Math.abs(index - (setting[i] ?? 0)), 0);
+    const next = listDialSweeps(dial, setting)
+      .flat()
+      .sort((a, b) => getDistance(a) - getDistance(b))
+      .find((other) => !results.has(other.join()));
+    if (next === undefined || isRunning.current) return;
+    isRunning.current = true;
+    void session
+      .query('dial', { setting: next })
+      .catch((error: unknown) => ({ problem: error instanceof Error ? error.message : '' }))
+      .then((result) => {
+        isRunning.current = false;
+        setResults((known) => new Map(known).set(next.join(), result));
+      });
+  }, [session, dial, setting, results]);
+  return (wanted) => results.get(wanted.join());
+}

@@ -1,0 +1,78 @@
+/** Runs a lesson's dial at one setting. */
+
+import { type DialSetting, fillDialDocument } from '../scenario/dials';
+import { readDocument } from '../scenario/read';
+import { isReleaseAction } from '../scenario/runCluster';
+import type { RunInput, Scenario } from '../scenario/types';
+import { getLateJoinersKey } from '../sim/cluster/cluster';
+import { loadComponents, loadQueryHandlersForCluster } from '../sim/cluster/registry';
+import { isSameJson } from '../sim/kernel/json';
+import type { Micros } from '../sim/kernel/types';
+import { History } from './history';
+import { resolveAnswer, resolveMoment } from './lessonResolver';
+import { nextTask } from './nextTask';
+import { buildScenePoints } from './scene';
+import type { DialResult } from './types';
+
+/** The worker answers other messages after this many events. */
+const SLICE_EVENTS = 2_000;
+
+/** The latest run of each lesson's dial, whose past the next setting may share. */
+const latestRuns = new WeakMap<RunInput, History>();
+
+/** `lesson` is the input of the lesson's own run, which gives the seed and does not change. */
+export async function runDial(lesson: RunInput, setting: DialSetting): Promise<DialResult> {
+  const dial = lesson.scenario.summary?.dial;
+  if (dial === undefined) throw new Error('the lesson has no dial');
+  const read = readDocument(fillDialDocument(dial, setting));
+  // Each control was validated alone, so a combination of them may still be invalid.
+  if ('findings' in read) return { problem: read.findings[0]?.message ?? '' };
+  const { scenario } = read;
+  const input = { scenario, seed: lesson.seed, actions: [] };
+  const [modules, components] = await Promise.all([
+    loadComponents(scenario.cluster, input),
+    loadQueryHandlersForCluster(scenario.cluster),
+  ]);
+  const previous = latestRuns.get(lesson);
+  const forkTime = previous ? findForkTime(previous, scenario) : 0;
+  const run =
+    previous && forkTime > 1 ? previous.fork(input, forkTime) : new History(input, modules);
+  for (run.extend(SLICE_EVENTS); !run.isComplete; run.extend(SLICE_EVENTS)) await nextTask();
+  if (run.failure !== null) return { problem: run.failure.message };
+  latestRuns.set(lesson, run);
+  const answer = resolveAnswer(run, () => null, scenario.lesson, 0);
+  if (answer?.kind !== 'choice') return { problem: 'no outcome holds' };
+  const stop = scenario.lesson[0]?.stop;
+  const shown = (stop && resolveMoment(run, stop)) ?? { at: run.endAt, eventCount: run.length };
+  return {
+    outcome: answer.option,
+    facts: answer.facts,
+    scene: {
+      points: buildScenePoints(run, [shown], components),
+      messages: [],
+      clausePoints: [],
+      clauseTimes: [],
+      longestIdleMicros: null,
+      minDuration: null,
+    },
+  };
+}
+
+/** Returns the time before which `next` runs exactly as `run` did, or 0. */
+function findForkTime(run: History, next: Scenario): Micros {
+  const { scenario } = run.input;
+  const describeStart = ({ cluster, moments, until, timeline }: Scenario) => {
+    const actions = timeline.map(({ action }) => action);
+    return [
+      cluster,
+      moments,
+      until,
+      timeline.map(({ action, ...timing }) => timing),
+      actions.filter(isReleaseAction),
+      getLateJoinersKey(cluster, run.modules, actions),
+    ];
+  };
+  if (JSON.stringify(describeStart(scenario)) !== JSON.stringify(describeStart(next))) return 0;
+  const changed = next.timeline.filter((entry, i) => !isSameJson(entry, scenario.timeline[i]));
+  return Math.min(next.until, ...changed.map(({ at }) => at ?? 0));
+}

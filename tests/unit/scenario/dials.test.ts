@@ -1,0 +1,122 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { getChapterLessons, LESSON_PATH } from '../../../src/features/home/lessonPath';
+import { runDial } from '../../../src/player/dialRun';
+import { renderNarration } from '../../../src/player/narration';
+import {
+  findDialMarks,
+  getStartSetting,
+  listDialSweeps,
+  turnDial,
+} from '../../../src/scenario/dials';
+import { parseScenario } from '../../../src/scenario/yaml';
+import { sample } from '../../support/sample';
+import { findAvoidedWords, findParticleErrors } from './lessonRules';
+
+const EXAMPLE = readFileSync('tests/unit/scenario/fixtures/v1-dial.yaml', 'utf8');
+const readLesson = (id: string) => readFileSync(`public/scenarios/${id}.yaml`, 'utf8');
+
+function load(text: string) {
+  const parsed = parseScenario(text);
+  if ('problems' in parsed) throw new Error(JSON.stringify(parsed.problems));
+  const { scenario } = parsed;
+  const dial = scenario.summary?.dial;
+  if (dial === undefined) throw new Error('there is no dial');
+  return { dial, input: { scenario, seed: scenario.seed, actions: [] } };
+}
+
+describe('a dial', () => {
+  test('stops a control at its limit, and lowers it with the limit', () => {
+    const { dial } = load(EXAMPLE);
+    expect(turnDial(dial, [0, 0], 1, 2)).toEqual([0, 1]);
+    expect(turnDial(dial, [1, 2], 0, 0)).toEqual([0, 1]);
+    expect(listDialSweeps(dial, [0, 0])[1]).toHaveLength(2);
+  });
+
+  test('marks a flip only between two known outcomes', () => {
+    const { outcomes } = load(EXAMPLE).dial;
+    const mark = (...byValue: (number | undefined)[]) =>
+      findDialMarks(outcomes, byValue).map(({ index, text }) => `${index} ${text.en}`);
+    expect(mark(0, 0, 1)).toEqual(['1 in time up to here']);
+    expect(mark(1, 0, 0)).toEqual(['1 in time from here']);
+    expect(mark(0, undefined, 1)).toEqual([]);
+  });
+
+  test('gives the same result from a shared past as from the start', async () => {
+    const { input } = load(EXAMPLE);
+    expect(await runDial(input, [1, 0])).toMatchObject({ outcome: 0 });
+    const forked = await runDial(input, [1, 2]);
+    expect(forked).toMatchObject({ outcome: 1 });
+    expect(forked).toEqual(await runDial({ ...input }, [1, 2]));
+  });
+
+  test.each([
+    ['start: 200', 'start: 300', 'controls[0].start', 'not one of the values'],
+    [/"\$\{delay\}ms"/, '1ms', 'controls[1].name', 'changes nothing'],
+    ['atMost: limit', 'atMost: other', 'controls[1].atMost', 'no earlier control'],
+    ['[10, 80, 200]', '[10, 200, 80]', 'controls[1].atMost', 'only numbers'],
+    ['[10, 80, 200]', '[-5, 10]', 'timeline[0].latency', 'delay: -5'],
+    ['{term}.', '{turn}.', 'outcomes[0]', 'undefined fact'],
+    ['until: 6s', 'until: 6s\n    stop: never', 'stop', 'never'],
+    ['until: 6s', 'until: 6s\n    show: [pods]', 'show[0]', 'no layer pods'],
+    [
+      '- text: The write times out.',
+      '- { text: No., if: { moment: x } }',
+      'outcomes[1].if',
+      'always',
+    ],
+  ])('reports %s written as %s', (right, wrong, path, message) => {
+    expect(parseScenario(EXAMPLE.replace(right, wrong))).toMatchObject({
+      problems: [{ path: `summary.dial.${path}`, message: expect.stringContaining(message) }],
+    });
+  });
+});
+
+describe('the shipped dials', () => {
+  const byChapter = LESSON_PATH.map((chapter) =>
+    getChapterLessons(chapter)
+      .map(({ id }) => id)
+      .filter((id) => /^ {2}dial:/m.test(readLesson(id))),
+  );
+  /** The marks of each control while the others are at their start. */
+  const MARKS: Readonly<Record<string, readonly string[]>> = {
+    rollout: ['surge 2'],
+    'requests-limits': ['cpu 120m'],
+    score: ['weight 3'],
+    jobs: ['limit 3'],
+    'node-dies': ['seconds 40'],
+    rejected: ['pods 3'],
+    'first-election': ['latency 200ms'],
+    certificates: ['age 364d'],
+    'sloppy-quorum': ['n 1', 'r 3', 'w 3'],
+  };
+
+  test('are in every chapter', () => {
+    expect(byChapter.filter((ids) => ids.length === 0)).toEqual([]);
+  });
+
+  test.each(sample(byChapter.flat()))(
+    '%s flips where its rule says',
+    async (id) => {
+      const { dial, input } = load(readLesson(id));
+      const marks: string[] = [];
+      for (const [i, sweep] of listDialSweeps(dial, getStartSetting(dial)).entries()) {
+        const outcomes: number[] = [];
+        for (const setting of sweep) {
+          const result = await runDial(input, setting);
+          if ('problem' in result) throw new Error(result.problem);
+          const { en = '', ko = '' } = dial.outcomes[result.outcome]?.text ?? {};
+          const segments = renderNarration(`${en} ${ko}`, result.facts, 'en');
+          expect(segments.filter(({ kind }) => kind === 'missing')).toEqual([]);
+          expect([...findAvoidedWords(`${en} ${ko}`), ...findParticleErrors(ko)]).toEqual([]);
+          outcomes.push(result.outcome);
+        }
+        const { name, values = [] } = dial.controls[i] ?? {};
+        for (const { index } of findDialMarks(dial.outcomes, outcomes))
+          marks.push(`${name} ${values[index]}`);
+      }
+      expect(marks).toEqual(MARKS[id]);
+    },
+    60_000,
+  );
+});
