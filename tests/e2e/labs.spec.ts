@@ -108,11 +108,11 @@ test("a store's dial acts when it is released, and follows its current settings"
 }) => {
   await open(page, '#/lab/latency-budget');
   const mode = page.getByRole('slider', { name: 'Reads' });
-  await expect(mode).toHaveAttribute('aria-valuetext', 'linearizable');
+  await expect(mode).toHaveAttribute('aria-valuetext', 'readConcern: linearizable');
   await turnDial(mode, 'primary');
   await expect(page.locator('.cap-stores').getByText(/→ primary/)).toBeVisible();
   await page.locator('[data-undo]').click();
-  await expect(mode).toHaveAttribute('aria-valuetext', 'linearizable');
+  await expect(mode).toHaveAttribute('aria-valuetext', 'readConcern: linearizable');
 });
 
 test('a member that exits shows its last log message', async ({ page }) => {
