@@ -30,8 +30,8 @@ export function withWakeUps(
   const mayWake = (key: string) =>
     WAKING_PREFIXES.some((prefix) => key.startsWith(prefix)) && !kubeletKeys.has(key);
   return {
-    react(state, event, entities) {
-      const result = server.react(state, event, entities);
+    react(state, event, entities, network) {
+      const result = server.react(state, event, entities, network);
       const [next, effects] = result;
       if (next.cache.objects === state.cache.objects) return result;
       const calls: Effect[] = [];

@@ -100,6 +100,7 @@ function startCall(
   const shell = {
     endpoints,
     localMember: member,
+    ...(call.endpointMembers && { endpointMembers: call.endpointMembers }),
     release: call.release ?? client.release,
     file: file?.store ?? null,
   };
@@ -399,6 +400,7 @@ function dispatchRequest(ctx: ClientContext, id: string, failed = ''): void {
   const to =
     pending.at === undefined ? command.to : toMemberId(resolveEndpoint(command.shell, pending.at));
   updateRequest(ctx, found, { isAwaitingConnection: to === '' });
+  if (command.call.unreachableMembers?.some((name) => toMemberId(name) === to)) return;
   if (to !== '') {
     sendRequest(ctx, to, id, toOperation(pending), command.deadline);
     return;

@@ -1,7 +1,6 @@
 /** The start of the scheduler and the controller manager, which are clients of the API server. */
 
 import type { ApiConnection } from '../kube/client/apiClient';
-import type { ControlPlaneSpec } from '../node/types';
 import { connect } from './connect';
 import { type ClientConfig, EMPTY_CONFIG, EMPTY_CONFIG_ERROR, loadKubeconfig } from './kubeconfig';
 import { listen, readAuthorities, readServingCertificate } from './serving';
@@ -45,10 +44,8 @@ export function setUpClient(
   kubeconfigPath: string,
   defaultPort: number,
 ): { connection: ApiConnection; hosting: Hosting } {
-  const { cluster, machine, getFlag, readFile, state } = startup;
-  // Only a cluster with machines starts programs.
-  const open = (config: ClientConfig) =>
-    connect(config, cluster.kube?.controlPlane as ControlPlaneSpec, machine.name);
+  const { machine, getFlag, readFile, state } = startup;
+  const open = (config: ClientConfig) => connect(config, startup, machine.name);
   const checkDelegation = (kind: 'authentication' | 'authorization') => {
     const path = getFlag(`${kind}-kubeconfig`);
     if (path === '') return;

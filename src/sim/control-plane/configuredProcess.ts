@@ -20,13 +20,13 @@ export function asConfiguredProcess<S extends HostedState>(
   toOutput: (note: RecordedNote, state: S) => ProgramOutput | null,
 ): Component<S> {
   return {
-    react(before, event, entities) {
+    react(before, event, entities, network) {
       const edit = entities && editManifest(before, event, entities);
       if (edit) return [before, [edit]];
       const { type, settings } = event.body as { type: string; settings?: Partial<S> };
       if (type === 'RELOAD') return [{ ...before, ...settings }, []];
       const configured = type === 'START' && settings ? { ...before, ...settings } : before;
-      const result = process.react(configured, event, entities);
+      const result = process.react(configured, event, entities, network);
       const [state, effects] = result;
       const outputs: ProgramOutput[] = [];
       for (const effect of effects) {

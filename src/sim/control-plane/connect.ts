@@ -1,9 +1,10 @@
 /** Turns what a kubeconfig says into the credentials and the endpoint of an API client. */
 
-import type { ApiEndpoint, Credentials } from '../kube/api';
+import { dial } from '../dial/dial';
+import { locateServers } from '../dial/endpoints';
+import type { DialWorld } from '../dial/types';
+import type { ApiEndpoint, Credentials, ServerAddress } from '../kube/api';
 import { loadKeyPair, parseCertificates } from '../kubeadm/pki/certificates';
-import { getComponentId, resolveHost } from '../node/topology';
-import type { ControlPlaneSpec } from '../node/types';
 import type { ClientConfig } from './kubeconfig';
 
 export interface ClientAccess {
@@ -19,33 +20,35 @@ export function parseServerUrl(url: string): Pick<ApiEndpoint, 'host' | 'port' |
   return host === undefined ? null : { host, port: Number(port ?? (isTls ? 443 : 80)), isTls };
 }
 
-/** Returns Go's error for an address at which no server of the wanted kind can listen. */
-export function formatDialError(host: string, port: number, isKnownHost: boolean): string {
-  if (isKnownHost) return `dial tcp ${host}:${port}: connect: connection refused`;
-  return /^[\d.]+$/.test(host)
-    ? `dial tcp ${host}:${port}: connect: no route to host`
-    : `dial tcp: lookup ${host}: no such host`;
-}
-
-/** Returns the address that the text of /etc/hosts gives a name other than a machine's, or the name. */
-export function resolveName(
-  spec: ControlPlaneSpec,
-  hostsFile: string | undefined,
-  name: string,
-): string {
-  if (resolveHost(spec, '', name).length > 0) return name;
-  const lines = (hostsFile ?? '')
-    .split('\n')
-    .map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
-  return lines.find((words) => words.includes(name, 1))?.[0] ?? name;
-}
-
-/** `from` is the client's machine. An Error is one that client-go reports before any request. */
+/** For a component, which finds its servers as it starts. `from` is its machine. */
 export function connect(
   config: ClientConfig,
-  spec: ControlPlaneSpec,
+  world: Pick<DialWorld, 'entities' | 'now'>,
   from: string,
 ): ClientAccess | Error {
+  const access = createAccess(config);
+  if (access instanceof Error) return access;
+  return { ...access, endpoint: locateFrom(access.endpoint, world, from, config.hostsFile) };
+}
+
+/** Leaves the cuts out, because they come and go, and the component's messages meet them anyway. */
+export function locateFrom(
+  server: ServerAddress,
+  { entities, now }: Pick<DialWorld, 'entities' | 'now'>,
+  host: string,
+  hostsFile: string | undefined,
+): ApiEndpoint {
+  return locateServers(
+    server,
+    dial({ entities, now }, { host, hostsFile }, server.host, server.port),
+  );
+}
+
+/**
+ * The endpoint has no servers yet: the terminal dials for each request. An Error is one that
+ * client-go reports before any request.
+ */
+export function createAccess(config: ClientConfig): ClientAccess | Error {
   const url = parseServerUrl(config.server);
   if (url === null)
     return new Error(`host must be a URL or a host:port pair: ${JSON.stringify(config.server)}`);
@@ -57,19 +60,14 @@ export function connect(
   const certificate =
     config.certificate === '' ? null : loadKeyPair(config.certificate, config.key);
   if (certificate instanceof Error) return certificate;
-  const host = resolveName(spec, config.hostsFile, url.host);
-  const hosts = resolveHost(spec, from, host);
-  const servers = spec.machines
-    .filter(({ name, role }) => role !== 'worker' && hosts.includes(name))
-    .map(({ name }) => getComponentId('kube-apiserver', name));
   const token = config.token === '' ? null : { token: config.token };
   return {
     credentials: certificate ? { certificate, ...token } : token,
     endpoint: {
       ...url,
-      host,
-      servers,
-      dialError: servers.length > 0 ? '' : formatDialError(host, url.port, hosts.length > 0),
+      address: '',
+      targetPort: url.port,
+      servers: [],
       serverName: config.serverName || url.host,
       authorities: config.isInsecure ? null : authorities,
     },

@@ -30,6 +30,10 @@ export interface ServerHosting extends Hosting {
   readonly kubeletCertificate: Certificate | null;
   /** What it shows to extension API servers. */
   readonly proxyCertificate: Certificate | null;
+  /** The entries of --kubelet-preferred-address-types. */
+  readonly kubeletAddressTypes: readonly string[];
+  /** The text of /etc/hosts at its start. A pod has a copy of its machine's. */
+  readonly hostsFile: string;
   /** The data of the ConfigMap extension-apiserver-authentication. */
   readonly authenticationInfo: Readonly<Record<string, string>>;
   readonly clientAuthorities: readonly Certificate[];

@@ -42,6 +42,7 @@ const CORRECTIONS = {
   addonsNeedMachines: { engine: 18, reason: 'Flannel needed no pod range, and metrics-server trusted every kubelet.' },
   certificateReload: { engine: 18, reason: 'A running program never read a certificate again, so a renewal without a restart failed.' },
   kubeadmHealthCheck: { engine: 18, reason: 'kubeadm init checked the API server without credentials.' },
+  nodeNetwork: { engine: 18, reason: "On a node, ssh, kubectl, kubeadm and etcdctl passed through cuts, and knew every machine's name whatever /etc/hosts said." },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 /** Whatever runs on behalf of a command: its machine, or the `io` of a filter or tool. */

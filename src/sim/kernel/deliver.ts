@@ -211,10 +211,10 @@ function react<N>(
   const component = system.components(event.to);
   const { takeover } = system.script;
   if (takeover === undefined || !coversEvent(takeover, event))
-    return component.react(state, event, draft.entities);
+    return component.react(state, event, draft.entities, draft.network);
   const earlierTurns = draft.script.turns ?? NONE;
   const [reaction, turns] = reactUnderTakeover(takeover, event, earlierTurns, () =>
-    component.react(state, event, draft.entities),
+    component.react(state, event, draft.entities, draft.network),
   );
   if (turns !== earlierTurns) draft.script = { ...draft.script, turns };
   return reaction;

@@ -88,9 +88,15 @@ export type Effect =
 export interface Component<S = unknown> {
   /**
    * Returns the next state and the effects. Never mutates `state`. The kernel also passes all
-   * entities, for the components that model the physical network and must know its hosts.
+   * entities and the network's state, for the components that open connections. A wrapper passes
+   * both on.
    */
-  react(state: S, event: CurrentEvent, entities?: Entities): readonly [S, readonly Effect[]];
+  react(
+    state: S,
+    event: CurrentEvent,
+    entities?: Entities,
+    network?: unknown,
+  ): readonly [S, readonly Effect[]];
 }
 export type Entities = FixedKeyMap<EntitySlot>;
 /** An event while it is being handled, before its notes are known. */

@@ -29,13 +29,13 @@ export function isPublicName(name: string): boolean {
   return PUBLIC_NAME.test(name);
 }
 
-export function rejectInternet(host: string): NetworkReply {
+export function rejectInternet(host: string): NetworkReply & { readonly kind: 'unsimulated' } {
   const reason = `${host} is outside the cluster, and the internet is not simulated`;
   return { kind: 'unsimulated', reason };
 }
 
-/** An address gets its reverse record. */
-export function resolveName(
+/** A managed cluster has no CoreDNS pods, so a node answers from its own cache. */
+export function lookUpWithoutCoreDns(
   cache: ServiceCache,
   config: ResolverConfig,
   text: string,
@@ -114,7 +114,7 @@ function listEndpointRecords(cache: ServiceCache, service: Service) {
   return [...new Map(records.map((record) => [record.ip, record])).values()];
 }
 
-export function getServiceDomain({ metadata }: Service): string {
+function getServiceDomain({ metadata }: Service): string {
   return `${metadata.name}.${metadata.namespace}${SERVICE_SUFFIX}`;
 }
 

@@ -4,7 +4,13 @@
  */
 
 import { formatWatchFailure, stampLine } from '../control-plane/klog';
-import type { Body, Component, EntityId } from '../kernel/types';
+import { locateServers } from '../dial/endpoints';
+import { getSymptom, type Symptom } from '../dial/errors';
+import { lookUpDns } from '../dial/names';
+import { getDialWorld } from '../dial/origin';
+import { findCut } from '../dial/path';
+import type { Connection } from '../dial/types';
+import type { Body, Component } from '../kernel/types';
 import type { ApiEndpoint } from '../kube/api';
 import { type ApiResult, resetConnection, sendRequest } from '../kube/client/apiClient';
 import { handleClientEvent, hasSynced, startInformer, stopInformer } from '../kube/client/informer';
@@ -15,14 +21,11 @@ import { isFirstBoot } from '../kubelet/kubeletContext';
 import type { KubeletState } from '../kubelet/types';
 import { reportOutput } from '../node/program';
 import { isLoopback } from '../node/sockets';
-import { API_SERVER_PORT } from '../node/topology';
 import type { NetworkReply } from '../shell/types';
 import { getServerName, toApiCall, toCredentials, toDirectReply } from './apiCalls';
-import { askNameServers } from './coredns/resolve';
-import { resolveName } from './dns';
 import { findHost, isPoweredOn } from './hostLookup';
 import { formatIptablesSave } from './iptablesSave';
-import { getClientAddress, type ProxyContext, routeRequest } from './routing';
+import { getClientAddress, type ProxyContext, routeRequest, toOrigin } from './routing';
 import {
   EMPTY_CACHE,
   getNodeCache,
@@ -32,6 +35,7 @@ import {
 } from './serviceCache';
 import { type RecordBody, sendResult } from './traffic';
 import {
+  type ConnectionFailure,
   type ConnectionRequest,
   type OpenRequest,
   type PodRequest,
@@ -64,18 +68,25 @@ interface TimeoutTimer {
   readonly id: string;
 }
 
+/** Asks the node of a node port to pass a request on to the endpoint's node. */
+interface RelayBody {
+  readonly type: 'RELAY';
+  readonly node: string;
+  readonly request: PodRequest;
+}
+
 interface ApiCallPurpose extends Body {
   readonly id: string;
   readonly request: ConnectionRequest;
 }
 
 export const proxyComponent: Component<ProxyState> = {
-  react: (state, event, entities) => {
+  react: (state, event, entities, network) => {
     // Only the kernel calls this component, and every proxy has a host.
     const world = entities as NonNullable<typeof entities>;
     const host = findHost(world, event.to.slice(PROXY_ID_PREFIX.length)) as KubeletState;
     const base = { now: event.at, event, self: event.to, state, effects: [] };
-    const ctx: ProxyContext = { ...base, entities: world, host };
+    const ctx: ProxyContext = { ...base, entities: world, network, host };
     handleEvent(ctx);
     if (host.os !== undefined) writeLog(ctx, state);
     return [ctx.state, ctx.effects];
@@ -84,13 +95,26 @@ export const proxyComponent: Component<ProxyState> = {
 
 function handleEvent(ctx: ProxyContext): void {
   const { host } = ctx;
-  const body = ctx.event.body as SendRequestBody | PodResponse | StartTimer | TimeoutTimer;
+  const body = ctx.event.body as
+    | SendRequestBody
+    | PodResponse
+    | StartTimer
+    | TimeoutTimer
+    | RelayBody;
   if (followContainer(ctx)) return;
   if (isPoweredOn(host) && !ctx.state.isFrozen && ctx.state.boot !== host.machine.boots) start(ctx);
   if (body.type === 'SEND_REQUEST') acceptRequest(ctx, body);
   else if (body.type === 'START_REQUEST') startRequest(ctx, body);
   else if (body.type === 'REQUEST_TIMEOUT') timeOut(ctx, body.id);
   else if (!isPoweredOn(host)) return;
+  else if (body.type === 'RELAY')
+    ctx.effects.push({ kind: 'send', to: `kubelet/${body.node}`, body: body.request });
+  else if (
+    body.type === 'PodResponse' &&
+    body.relayedFor !== undefined &&
+    body.relayedFor !== ctx.self
+  )
+    ctx.effects.push({ kind: 'send', to: body.relayedFor, body });
   else if (body.type === 'PodResponse') finishRequest(ctx, body.id, body.reply);
   else for (const result of handleClientEvent(ctx)?.results ?? []) onApiResult(ctx, result);
 }
@@ -187,22 +211,21 @@ function startRequest(ctx: ProxyContext, { id, source, request, callback }: Star
   }
   if (request.kind === 'resolve') {
     if (!('resolver' in source) || callback === undefined) return;
-    const reply = ctx.host.os
-      ? askNameServers(ctx, source.resolver, request.name, getClientAddress(ctx, source))
-      : resolveName(getNodeCache(ctx.state), source.resolver, request.name);
+    const reply = lookUpDns(getDialWorld(ctx), toOrigin(ctx, source), request.name);
     if (source.kind === 'pod')
       addNote(ctx, 'resolved', { pod: source.pod, name: request.name, reply });
     ctx.effects.push(sendResult(callback, reply));
     return;
   }
   const route = routeRequest(ctx, source, request);
+  const { connection } = route;
   const record: RequestRecord = {
     id,
     source: source.kind,
     client: source.kind === 'pod' ? source.pod : '',
     node: ctx.host.spec.name,
-    service: route.service,
-    address: route.address,
+    service: source.kind === 'load' ? source.service : connection.service,
+    address: `${connection.address || request.host}:${connection.port}`,
     destination: route.kind === 'forward' ? route.destination : null,
     sentAt: ctx.now,
     event: ctx.event.id,
@@ -210,19 +233,19 @@ function startRequest(ctx: ProxyContext, { id, source, request, callback }: Star
   };
   const open: OpenRequest = {
     record,
-    timeoutReason: route.kind === 'drop' ? route.reason : 'noResponse',
+    failure: connection.failure,
     ...(callback && { callback }),
   };
   ctx.state = { ...ctx.state, openRequests: { ...ctx.state.openRequests, [id]: open } };
   if (route.kind === 'reply') {
-    finishRequest(ctx, id, route.reply, route.reason);
+    finishRequest(ctx, id, route.reply);
     return;
   }
   report(ctx, record);
   const timeout = Math.ceil(Math.min(request.timeout || MAX_TIMEOUT_MICROS, MAX_TIMEOUT_MICROS));
   const timer: TimeoutTimer = { type: 'REQUEST_TIMEOUT', id };
   setProcessTimer(ctx, `request/${id}`, timeout, timer);
-  if (route.kind === 'apiserver') callApiServer(ctx, id, request, timeout, route.server);
+  if (route.kind === 'apiserver') callApiServer(ctx, id, request, timeout, connection);
   if (route.kind !== 'forward') return;
   const { ip, port } = route.destination;
   const body: PodRequest = {
@@ -230,42 +253,55 @@ function startRequest(ctx: ProxyContext, { id, source, request, callback }: Star
     id,
     clientAddress: getClientAddress(ctx, source),
     request: { ...request, host: ip, port },
-    ...(ctx.host.os && route.service === '' && isLoopback(request.host) && { isLoopback: true }),
+    ...(ctx.host.os && record.service === '' && isLoopback(request.host) && { isLoopback: true }),
   };
-  ctx.effects.push({ kind: 'send', to: `kubelet/${route.destination.node}`, body });
+  const { node } = route.destination;
+  // The detour through the node of a node port is simulated only if it matters.
+  const needsRelay =
+    connection.entry !== '' && findCut(getDialWorld(ctx), record.node, node) !== null;
+  const relay: RelayBody = { type: 'RELAY', node, request: { ...body, relayedFor: ctx.self } };
+  ctx.effects.push(
+    needsRelay
+      ? { kind: 'call', to: PROXY_ID_PREFIX + connection.entry, body: relay }
+      : { kind: 'send', to: `kubelet/${node}`, body },
+  );
 }
 
-/** `server` is the one that the client has dialed, if it has not dialed an address that they share. */
 function callApiServer(
   ctx: ProxyContext,
   id: string,
   request: ConnectionRequest,
   timeout: number,
-  server?: EntityId,
+  connection: Connection,
 ): void {
   const purpose: ApiCallPurpose = { type: 'FOR_REQUEST', id, request };
+  const server = {
+    host: request.host,
+    port: connection.port,
+    isTls: true,
+    serverName: '',
+    authorities: null,
+  };
+  const located = locateServers(server, connection);
   if (request.kind === 'connect' || !request.isTls || request.client === undefined) {
     sendRequest(
       ctx,
-      { method: 'GET', path: '/livez', credentials: null, timeout, retries: 0 },
+      { method: 'GET', path: '/livez', credentials: null, endpoint: located, timeout, retries: 0 },
       purpose,
     );
     return;
   }
-  const { client, host, userAgent } = request;
+  const { client, userAgent } = request;
   const call = toApiCall({ ...request, timeout });
   const serverName = getServerName(request);
-  if ('kind' in call) finishRequest(ctx, id, call, 'notSimulated');
+  if ('kind' in call) finishRequest(ctx, id, call);
   else if (!ctx.host.os && !client.isInsecure && !isManagedAuthority(client.authority)) {
     const error = `Get "${request.path}": tls: failed to verify certificate: x509: certificate signed by unknown authority`;
     finishRequest(ctx, id, toDirectReply(request, { code: 0, body: null, error }));
   } else {
     const endpoint: ApiEndpoint = {
-      ...{ host, port: API_SERVER_PORT, isTls: true, dialError: '', serverName },
-      servers:
-        server === undefined
-          ? (ctx.state.connection.endpoint ?? ctx.state.connection).servers
-          : [server],
+      ...located,
+      serverName,
       authorities: client.isInsecure ? null : parseCertificates(client.authority),
     };
     const agent = userAgent.replace(/\/.*/, '');
@@ -290,32 +326,58 @@ function toApiServerReply(request: ConnectionRequest, result: ApiResult): Networ
 function timeOut(ctx: ProxyContext, id: string): void {
   const open = ctx.state.openRequests[id];
   if (open === undefined) return;
-  const { destination } = open.record;
-  const isOff = destination !== null && !isPoweredOn(findHost(ctx.entities, destination.node));
-  finishRequest(ctx, id, { kind: 'timeout' }, isOff ? 'hostOff' : open.timeoutReason);
+  const node = open.record.destination?.node;
+  const wentOff = node !== undefined && !isPoweredOn(findHost(ctx.entities, node));
+  finishRequest(
+    ctx,
+    id,
+    { kind: 'timeout' },
+    wentOff ? { reason: 'hostOff', machine: node } : null,
+  );
 }
+
+function getReason(reply: NetworkReply, failure: ConnectionFailure | null): RequestReason {
+  if (failure !== null) return failure.reason;
+  if (reply.kind === 'timeout') return 'noResponse';
+  if (reply.kind === 'refused') return 'notListening';
+  if (reply.kind === 'unsimulated') return 'notSimulated';
+  return reply.kind === 'response' && reply.status >= 500 ? 'serverError' : 'answered';
+}
+
+/** What `dial` has foreseen counts only if it has come true: a cut may have healed since. */
+function confirmFailure({ failure }: OpenRequest, reply: NetworkReply): ConnectionFailure | null {
+  const symptom = getSymptom({ failure });
+  return symptom !== null && REPLY_KINDS[symptom] === reply.kind ? failure : null;
+}
+
+const REPLY_KINDS: Readonly<Record<Symptom, NetworkReply['kind']>> = {
+  unknownName: 'nxdomain',
+  dnsTimeout: 'timeout',
+  timeout: 'timeout',
+  refused: 'refused',
+  notSimulated: 'unsimulated',
+};
 
 function finishRequest(
   ctx: ProxyContext,
   id: string,
   reply: NetworkReply,
-  knownReason?: RequestReason,
+  laterFailure: ConnectionFailure | null = null,
 ): void {
   const { [id]: open, ...openRequests } = ctx.state.openRequests;
   if (open === undefined) return;
   ctx.state = { ...ctx.state, openRequests };
   ctx.effects.push({ kind: 'cancel', key: `request/${id}` });
   const status = reply.kind === 'response' ? reply.status : 0;
-  const reason =
-    knownReason ??
-    (reply.kind === 'refused' ? 'notListening' : status >= 500 ? 'serverError' : 'answered');
+  const failure = laterFailure ?? confirmFailure(open, reply);
+  const reason = getReason(reply, failure);
   const outcome: RequestResult['outcome'] =
     reply.kind === 'refused' || reply.kind === 'timeout'
       ? reply.kind
       : reason === 'answered'
         ? 'served'
         : 'error';
-  const result = { outcome, reason, status, at: ctx.now };
+  const result = { outcome, reason, ...(failure && { failure }), status, at: ctx.now };
   const record = { ...open.record, event: ctx.event.id, result };
   report(ctx, record);
   if (open.callback) ctx.effects.push(sendResult(open.callback, reply));

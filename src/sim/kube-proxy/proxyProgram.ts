@@ -148,7 +148,7 @@ function validate({
 
 /** The kubeconfig decides the server. In a pod, the credentials are those of its ServiceAccount. */
 function openConnection(
-  { state, account, mounts, readFile, cluster, machine }: Startup<ProxyState>,
+  { state, account, mounts, readFile, cluster, machine, entities, now }: Startup<ProxyState>,
   path: string,
 ): ApiConnection {
   const connection = {
@@ -165,10 +165,11 @@ function openConnection(
         );
   const spec = cluster.kube?.controlPlane as ControlPlaneSpec; // only a cluster with machines starts programs
   const config = orFail(loadKubeconfig(path, readFile));
-  if (!isInPod) return { ...connection, ...orFail(connect(config, spec, machine.name)) };
+  if (!isInPod)
+    return { ...connection, ...orFail(connect(config, { entities, now }, machine.name)) };
   if (config.server === `https://${spec.endpoint}:${API_SERVER_PORT}`) return connection;
   const { endpoint } = orFail(
-    connect({ ...config, authority: '', isInsecure: true }, spec, machine.name),
+    connect({ ...config, authority: '', isInsecure: true }, { entities, now }, machine.name),
   );
   return { ...connection, endpoint };
 }

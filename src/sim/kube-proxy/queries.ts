@@ -3,9 +3,15 @@
 import type { QueryHandlers } from '../cluster/contract';
 import { createExplanation, type Explanation, getShortName } from '../inspection/explanation';
 import { findRequest } from './observer';
-import type { RequestReason } from './types';
+import type { ConnectionFailure, RequestReason } from './types';
 
 export type RequestSentence = `request/${RequestReason | 'open'}`;
+
+/** The hosts that a sentence about the failure names. */
+function describeFailure(failure: ConnectionFailure | undefined): Record<string, string> {
+  if (failure?.reason === 'cut') return { from: failure.from, to: failure.to };
+  return failure?.reason === 'notForwarding' ? { machine: failure.machine } : {};
+}
 
 export const queryHandlers = {
   kinds: ['kube-proxy', 'traffic', 'coredns'],
@@ -21,8 +27,9 @@ export const queryHandlers = {
       service: getShortName(service),
       target: destination ? getShortName(destination.pod) || destination.ip : '',
       targetNode: destination?.node ?? '',
-      port: destination?.port ?? 0,
+      port: destination?.port ?? Number(address.split(':').at(-1)),
       status: result?.status ?? 0,
+      ...describeFailure(result?.failure),
     });
   },
 } satisfies QueryHandlers;

@@ -9,6 +9,8 @@ export const CLUSTER_DOMAIN = 'cluster.local';
 export const CLUSTER_DNS_ADDRESS = '10.96.0.10';
 /** The resolver of the hosts, which knows no cluster names. */
 export const HOST_DNS_ADDRESS = '10.0.0.2';
+/** The address of the console's machine, as pods see it. */
+export const OUTSIDE_ADDRESS = '10.0.0.1';
 
 interface DnsFields {
   readonly dnsPolicy?: string;
@@ -49,4 +51,15 @@ export function formatResolvConf({ nameservers, searches, ndots }: ResolverConfi
     ...(ndots === 1 ? [] : [`options ndots:${ndots}`]),
     '',
   ].join('\n');
+}
+
+/** Reads a machine's /etc/resolv.conf. Without one, the machine asks the hosts' resolver. */
+export function parseResolvConf(text = ''): ResolverConfig {
+  const lines = text.split('\n').map((line) => line.trim().split(/\s+/));
+  const nameservers = lines.flatMap(([key, address]) => (key === 'nameserver' && address) || []);
+  return {
+    nameservers: nameservers.length > 0 ? nameservers : [HOST_DNS_ADDRESS],
+    searches: lines.findLast(([key]) => key === 'search')?.slice(1) ?? [],
+    ndots: Number(/^options.*\bndots:(\d+)/m.exec(text)?.[1] ?? 1),
+  };
 }

@@ -1,37 +1,23 @@
-/** Decides where a connection goes from one node, or why it goes nowhere. */
+/** Dials for a node's clients, and decides which message carries the request. */
 
+import { dial } from '../dial/dial';
+import { getSymptom } from '../dial/errors';
+import { MANAGED_NODE_PORTS } from '../dial/listeners';
+import { getDialWorld } from '../dial/origin';
+import type { Connection, Origin } from '../dial/types';
 import { randomFraction } from '../kernel/random';
-import type { Entities, EntityId } from '../kernel/types';
+import type { Entities } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
-import type { EventContext, ProcessState } from '../kube/processLifecycle';
-import { type KubeletState, ZONE_LABEL } from '../kubelet/types';
-import { isRouted } from '../node/routes';
-import { API_SERVER_PORT, getComponentId, LOAD_BALANCER_ADDRESS } from '../node/topology';
+import type { EventContext } from '../kube/processLifecycle';
+import type { Service } from '../kube/types';
+import type { KubeletState } from '../kubelet/types';
+import { API_SERVER_PORT } from '../node/topology';
 import type { NetworkReply } from '../shell/types';
-import { getServiceDomain, isIpAddress, lookUpName, rejectInternet } from './dns';
-import { findAddress, findHost, isPoweredOn, isPrivateAddress } from './hostLookup';
-import { CLUSTER_DNS_ADDRESS } from './resolverConfig';
-import {
-  admitsSource,
-  answerHealthCheck,
-  filterByHints,
-  filterUsable,
-  listEndpoints,
-  listTcpPorts,
-  matchService,
-  type ServiceEndpoint,
-  type ServiceMatch,
-} from './rules';
-import { findService, getNodeCache, readRules } from './serviceCache';
-import {
-  type ConnectionRequest,
-  type Destination,
-  PROXY_ID_PREFIX,
-  type ProxyState,
-  type RequestReason,
-  type RequestSource,
-  type ServiceCache,
-} from './types';
+import { findHost, isPoweredOn } from './hostLookup';
+import { CLUSTER_DNS_ADDRESS, CLUSTER_DOMAIN, OUTSIDE_ADDRESS } from './resolverConfig';
+import { answerHealthCheck, listTcpPorts, type ServiceEndpoint, type ServiceMatch } from './rules';
+import { findService, getNodeCache } from './serviceCache';
+import type { ConnectionRequest, Destination, ProxyState, RequestSource } from './types';
 
 export interface ProxyContext extends EventContext<ProxyState> {
   readonly entities: Entities;
@@ -40,25 +26,41 @@ export interface ProxyContext extends EventContext<ProxyState> {
 
 type RouteOutcome =
   | { readonly kind: 'forward'; readonly destination: Destination }
-  | { readonly kind: 'apiserver'; readonly server?: EntityId }
+  | { readonly kind: 'apiserver' }
   /** The client learns the result at once. */
-  | { readonly kind: 'reply'; readonly reply: NetworkReply; readonly reason: RequestReason }
+  | { readonly kind: 'reply'; readonly reply: NetworkReply }
   /** The packets vanish, and the client waits for its timeout. */
-  | { readonly kind: 'drop'; readonly reason: RequestReason };
+  | { readonly kind: 'drop' };
 
-export type Route = RouteOutcome & { readonly service: string; readonly address: string };
+export type Route = RouteOutcome & { readonly connection: Connection };
 
-/** The address of the console's machine, as pods see it. */
-export const OUTSIDE_ADDRESS = '10.0.0.1';
 /** v1.DefaultClientIPServiceAffinitySeconds. */
 const DEFAULT_AFFINITY_SECONDS = 10_800;
 const MAX_AFFINITIES = 256;
-/** The ports of the kubelet, of kube-proxy and of sshd. */
-const SYSTEM_PORTS = [22, 10248, 10249, 10250, 10256];
+const DROP = { kind: 'drop' } as const;
 
 export function getClientAddress({ host }: ProxyContext, source: RequestSource): string {
   if (source.kind === 'pod') return source.address;
   return source.kind === 'load' || source.kind === 'node' ? host.address : OUTSIDE_ADDRESS;
+}
+
+/** A steady load's clients have the name servers that the node gives its pods. */
+export function toOrigin(ctx: ProxyContext, source: RequestSource): Origin {
+  const loadResolver = { nameservers: getPodDns(ctx).servers, searches: [], ndots: 1 };
+  return {
+    host: ctx.host.spec.name,
+    address: getClientAddress(ctx, source),
+    isOutside: source.kind === 'outside',
+    resolver: 'resolver' in source ? source.resolver : loadResolver,
+    rules: getNodeCache(ctx.state),
+    pick: (items) => pickRandom(ctx, items),
+    pickEndpoint: (match, endpoints) => pickEndpoint(ctx, source, match, endpoints),
+    logQuery: (effects) => ctx.effects.push(...effects),
+  };
+}
+
+function getPodDns({ host }: ProxyContext) {
+  return host.os?.kubelet?.dns ?? { servers: [CLUSTER_DNS_ADDRESS], domain: CLUSTER_DOMAIN };
 }
 
 export function routeRequest(
@@ -66,156 +68,86 @@ export function routeRequest(
   source: RequestSource,
   request: ConnectionRequest,
 ): Route {
-  const cache = getNodeCache(ctx.state);
-  const key = source.kind === 'load' ? source.service : '';
-  const service = findService(cache, key);
+  const isLoad = source.kind === 'load';
+  const service = isLoad ? findService(getNodeCache(ctx.state), source.service) : undefined;
   const port = request.port || (service && listTcpPorts(service)[0]?.port) || 80;
-  let ip = request.host;
-  if (!isIpAddress(ip)) {
-    // Only a load leaves its name to be resolved here.
-    const reply = lookUpName(cache, service ? getServiceDomain(service) : ip);
-    if (reply.kind !== 'addresses') {
-      const reason = reply.kind === 'nxdomain' ? 'noSuchName' : 'notSimulated';
-      return { kind: 'reply', reply, reason, service: key, address: `${ip}:${port}` };
-    }
-    ip = pickRandom(ctx, reply.addresses);
+  // Every other client has resolved its name already.
+  const host = isLoad ? getLoadHost(ctx, request.host, service) : request.host;
+  const connection = dial(getDialWorld(ctx), toOrigin(ctx, source), host, port);
+  if (!isPoweredOn(ctx.host)) {
+    const failure = { reason: 'hostOff', machine: ctx.host.spec.name } as const;
+    return { ...DROP, connection: { ...connection, failure } };
   }
-  let outcome = routeAddress(ctx, source, ip, port);
-  if (
-    outcome.kind === 'forward' &&
-    request.kind === 'http' &&
-    request.isTls &&
-    port === API_SERVER_PORT
-  ) {
-    const server = getComponentId('kube-apiserver', outcome.destination.node);
-    const isRunning =
-      (ctx.entities.get(server)?.state as ProcessState | undefined)?.status === 'running';
-    if (isRunning && findHost(ctx.entities, outcome.destination.node)?.address === ip)
-      outcome = { kind: 'apiserver', server };
-  }
-  return { ...outcome, service: key || (outcome.service ?? ''), address: `${ip}:${port}` };
+  const reply = ctx.host.os ? null : answerForManagedNode(ctx, connection, request);
+  if (reply === null) return { ...chooseMessage(ctx, connection, request), connection };
+  const failure = reply.kind === 'refused' ? connection.failure : null;
+  return { kind: 'reply', reply, connection: { ...connection, failure } };
 }
 
-function routeAddress(
+/** In a cluster that was built without cluster DNS, the clients know the Service's address. */
+function getLoadHost(ctx: ProxyContext, name: string, service: Service | undefined): string {
+  const { servers, domain } = getPodDns(ctx);
+  const { clusterIP = 'None' } = service?.spec ?? {};
+  return servers.length === 0 && clusterIP !== 'None'
+    ? clusterIP
+    : `${name}.svc.${domain || CLUSTER_DOMAIN}.`;
+}
+
+function chooseMessage(
   ctx: ProxyContext,
-  source: RequestSource,
-  dialedIp: string,
-  port: number,
-): RouteOutcome & { readonly service?: string } {
-  if (!isPoweredOn(ctx.host)) return { kind: 'drop', reason: 'hostOff' };
-  const isLoopback = dialedIp.startsWith('127.') || dialedIp === '0.0.0.0';
-  const ip = isLoopback ? getClientAddress(ctx, source) : dialedIp;
-  const owner = findAddress(ctx.entities, ip, port, ctx.host);
-  const isNodeAddress = owner?.pod === '';
-  const entry = (isNodeAddress && findHost(ctx.entities, owner.node)) || ctx.host;
-  const match = matchService(getEntryRules(ctx, entry), { ip, port, isNodeAddress });
-  if (match !== null) {
-    const isBalanced = match.service.status?.loadBalancer?.ingress?.some((item) => item.ip === ip);
-    if (isBalanced && !admitsSource(match.service, getClientAddress(ctx, source)))
-      return { kind: 'drop', reason: 'noResponse', service: getObjectKey(match.service) };
-    const outcome: RouteOutcome = isPoweredOn(entry)
-      ? routeToService(ctx, source, match, entry)
-      : { kind: 'drop', reason: 'hostOff' };
-    return { ...outcome, service: getObjectKey(match.service) };
-  }
-  // A machine answers for its own ports.
-  if (ctx.host.os !== undefined)
-    return ip === LOAD_BALANCER_ADDRESS &&
-      port === API_SERVER_PORT &&
-      ['cp-2', 'controlplane2'].some((name) => findHost(ctx.entities, name))
-      ? { kind: 'apiserver' }
-      : checkRoute(ctx, ctx.host, getClientAddress(ctx, source), forwardTo(owner, ip));
-  const check =
-    isNodeAddress &&
-    isPoweredOn(entry) &&
-    answerHealthCheck(getNodeCache(ctx.state), entry.spec.name, port);
-  if (check)
-    return {
-      kind: 'reply',
-      reply: check,
-      reason: check.status === 200 ? 'answered' : 'serverError',
-    };
-  if (ip === CLUSTER_DNS_ADDRESS && port === 53)
-    return { kind: 'reply', reply: { kind: 'connected' }, reason: 'answered' };
-  if (isNodeAddress && SYSTEM_PORTS.includes(port)) {
-    const reason = `port ${port} of a node belongs to a system program, whose answers are not simulated`;
-    return { kind: 'reply', reply: { kind: 'unsimulated', reason }, reason: 'notSimulated' };
-  }
-  return forwardTo(owner, ip);
-}
-
-/** A node port follows the rules of its own node, whose kube-proxy pod may not run. */
-function getEntryRules({ host, state, entities }: ProxyContext, entry: KubeletState): ServiceCache {
-  if (entry === host || entry.os === undefined) return getNodeCache(state);
-  return readRules(entities.get(PROXY_ID_PREFIX + entry.spec.name)?.state as ProxyState, entities);
-}
-
-function forwardTo(destination: Destination | null, ip: string): RouteOutcome {
-  if (destination !== null) return { kind: 'forward', destination };
-  return isPrivateAddress(ip)
-    ? { kind: 'drop', reason: 'noSuchAddress' }
-    : { kind: 'reply', reply: rejectInternet(ip), reason: 'notSimulated' };
-}
-
-/** Whether packets pass in both directions between a client on `from` and the destination. */
-export function canReach(
-  entities: Entities,
-  from: KubeletState,
-  client: string,
-  { node, ip }: Destination,
-): boolean {
-  return isRouted(from, client, findHost(entities, node) ?? from, ip);
-}
-
-function checkRoute(
-  { entities }: ProxyContext,
-  from: KubeletState,
-  client: string,
-  outcome: RouteOutcome,
+  connection: Connection,
+  request: ConnectionRequest,
 ): RouteOutcome {
-  return outcome.kind !== 'forward' || canReach(entities, from, client, outcome.destination)
-    ? outcome
-    : { kind: 'drop', reason: 'noRoute' };
+  const { failure, destination, servers, entity } = connection;
+  if (failure?.reason === 'notSimulated')
+    return { kind: 'reply', reply: { kind: 'unsimulated', reason: failure.text } };
+  if (failure?.reason === 'noSuchName') return { kind: 'reply', reply: { kind: 'nxdomain' } };
+  const isRefused = getSymptom(connection) === 'refused';
+  // Such a message is sent, so that it is seen to end at the cut.
+  const endsAtCut =
+    failure?.reason === 'cut' &&
+    failure.from === ctx.host.spec.name &&
+    failure.to === destination?.node;
+  const isShared = servers.length > 0 && (connection.isBalanced || connection.service !== '');
+  if (isShared) return failure === null || isRefused || endsAtCut ? { kind: 'apiserver' } : DROP;
+  if (destination === null) return isRefused ? { kind: 'reply', reply: { kind: 'refused' } } : DROP;
+  const isForApiServer =
+    entity.startsWith('apiserver/') ||
+    (endsAtCut && servers.length > 0 && destination.port === API_SERVER_PORT);
+  if (isForApiServer && request.kind === 'http' && request.isTls) return { kind: 'apiserver' };
+  const isSent = failure === null || isRefused || endsAtCut || failure.reason === 'hostOff';
+  if (findHost(ctx.entities, destination.node) !== undefined)
+    return isSent ? { kind: 'forward', destination } : DROP;
+  return failure === null || isRefused
+    ? { kind: 'reply', reply: answerForExternalEtcd(connection, request) }
+    : DROP;
 }
 
-/** `entry` is the node at which the connection meets the Service's rules. */
-function routeToService(
-  ctx: ProxyContext,
-  source: RequestSource,
-  match: ServiceMatch,
-  entry: KubeletState,
-): RouteOutcome {
-  const { service, port, isExternal } = match;
-  if (port === undefined) return { kind: 'drop', reason: 'noSuchPort' };
-  if (getObjectKey(service) === 'default/kubernetes') return { kind: 'apiserver' };
-  const all = listEndpoints(getEntryRules(ctx, entry), service, port);
-  const usable = filterUsable(all);
-  if (usable.length === 0)
-    return { kind: 'reply', reply: { kind: 'refused' }, reason: 'noEndpoints' };
-  const { name, labels } = entry.spec;
-  // The external policy does not apply to a client on the same node.
-  const isLocal = isExternal
-    ? service.spec.externalTrafficPolicy === 'Local' &&
-      (source.kind === 'outside' || entry !== ctx.host)
-    : service.spec.internalTrafficPolicy === 'Local';
-  const candidates = isLocal
-    ? filterUsable(all.filter(({ node }) => node === name))
-    : filterByHints(usable, name, labels[ZONE_LABEL] ?? '');
-  if (candidates.length === 0) return { kind: 'drop', reason: 'noLocalEndpoints' };
-  const { ip, node, pod, port: targetPort } = pickEndpoint(ctx, source, match, candidates);
-  const outcome = forwardTo(
-    findHost(ctx.entities, node) === undefined
-      ? findAddress(ctx.entities, ip, targetPort)
-      : { ip, port: targetPort, node, pod },
-    ip,
-  );
-  // kube-proxy masquerades what comes in by a node port.
-  return checkRoute(
-    ctx,
-    entry,
-    isExternal ? entry.address : getClientAddress(ctx, source),
-    outcome,
-  );
+export function answerForExternalEtcd(
+  { failure }: Connection,
+  { kind }: ConnectionRequest,
+): NetworkReply {
+  if (failure !== null) return { kind: 'refused' };
+  const reason = 'HTTP to an external etcd member is not simulated; use etcdctl';
+  return kind === 'connect' ? { kind: 'connected' } : { kind: 'unsimulated', reason };
+}
+
+/** A managed cluster has no processes for cluster DNS, kube-proxy and sshd. */
+function answerForManagedNode(
+  { state }: ProxyContext,
+  connection: Connection,
+  request: ConnectionRequest,
+): NetworkReply | null {
+  const { address, port, service, destination, failure } = connection;
+  if (service !== '') return null;
+  if (address === CLUSTER_DNS_ADDRESS && port === 53) return { kind: 'connected' };
+  if (destination?.pod !== '' || getSymptom(connection) === 'timeout') return null;
+  const check = answerHealthCheck(getNodeCache(state), destination.node, port);
+  if (check) return check;
+  if (!MANAGED_NODE_PORTS.includes(port)) return null;
+  if (failure !== null) return { kind: 'refused' };
+  const reason = `port ${port} of a node belongs to a system program, whose answers are not simulated`;
+  return request.kind === 'connect' ? { kind: 'connected' } : { kind: 'unsimulated', reason };
 }
 
 function pickEndpoint(
@@ -239,6 +171,6 @@ function pickEndpoint(
 }
 
 /** `items` is not empty. */
-export function pickRandom<T>({ state, self, event }: ProxyContext, items: readonly T[]): T {
+function pickRandom<T>({ state, self, event }: ProxyContext, items: readonly T[]): T {
   return items[Math.floor(randomFraction(state.seed, self, event.id) * items.length)] as T;
 }

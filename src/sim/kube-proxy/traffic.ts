@@ -5,7 +5,7 @@ import type { Component, Effect, Entities } from '../kernel/types';
 import type { KubeletState } from '../kubelet/types';
 import type { NetworkReply } from '../shell/types';
 import { findAddress, findHost, isPoweredOn, listHosts } from './hostLookup';
-import { OUTSIDE_ADDRESS } from './routing';
+import { OUTSIDE_ADDRESS } from './resolverConfig';
 import { admitsSource, filterUsable, listEndpoints, listTcpPorts } from './rules';
 import { findService, readStoredServices } from './serviceCache';
 import {

@@ -85,12 +85,15 @@ export interface PodRequest extends Partial<PeerCall> {
   readonly clientAddress: string;
   /** The client dialed a loopback address. */
   readonly isLoopback?: true;
+  /** The client's kube-proxy, if the node of a node port has passed the request on. */
+  readonly relayedFor?: EntityId;
   readonly request: ConnectionRequest;
 }
 
 export interface PodResponse extends Partial<PeerCall> {
   readonly type: 'PodResponse';
   readonly id: string;
+  readonly relayedFor?: EntityId;
   readonly reply: NetworkReply;
 }
 
@@ -102,20 +105,26 @@ export interface Destination {
   readonly pod: string;
 }
 
+/** Why a connection does not open. A null host is the workstation, and `service` is a key. */
+export type ConnectionFailure =
+  /** `code` is what the name server has answered in place of NXDOMAIN. */
+  | { readonly reason: 'noSuchName'; readonly name: string; readonly code?: 'SERVFAIL' | 'REFUSED' }
+  /** `cause` says why the first of the client's name servers does not answer. */
+  | { readonly reason: 'noNameServer'; readonly name: string; readonly cause: ConnectionFailure }
+  | { readonly reason: 'noSuchAddress' | 'noBackends'; readonly address: string }
+  | {
+      readonly reason: 'noEndpoints' | 'noLocalEndpoints' | 'noSuchPort' | 'notAdmitted';
+      readonly service: string;
+    }
+  | { readonly reason: 'hostOff' | 'notForwarding'; readonly machine: string }
+  | { readonly reason: 'noRoute'; readonly from: string | null; readonly to: string }
+  /** The direction that is cut, which may be that of the reply. */
+  | { readonly reason: 'cut'; readonly from: string; readonly to: string }
+  | { readonly reason: 'notListening'; readonly machine: string | null; readonly port: number }
+  | { readonly reason: 'notSimulated'; readonly text: string };
+
 /** Why a request ended as it did. */
-export type RequestReason =
-  | 'answered'
-  | 'serverError'
-  | 'noEndpoints'
-  | 'noLocalEndpoints'
-  | 'noSuchPort'
-  | 'noSuchName'
-  | 'noSuchAddress'
-  | 'noRoute'
-  | 'notListening'
-  | 'hostOff'
-  | 'noResponse'
-  | 'notSimulated';
+export type RequestReason = 'answered' | 'serverError' | 'noResponse' | ConnectionFailure['reason'];
 
 export interface RequestRecord {
   readonly id: string;
@@ -138,6 +147,8 @@ export interface RequestRecord {
 export interface RequestResult {
   readonly outcome: 'served' | 'refused' | 'timeout' | 'error';
   readonly reason: RequestReason;
+  /** Present if the connection did not open. */
+  readonly failure?: ConnectionFailure;
   /** The HTTP status, or 0 if there is none. */
   readonly status: number;
   readonly at: Micros;
@@ -145,8 +156,8 @@ export interface RequestResult {
 
 export interface OpenRequest extends Pick<SendRequestBody, 'callback'> {
   readonly record: RequestRecord;
-  /** The reason to give if no reply arrives. */
-  readonly timeoutReason: RequestReason;
+  /** What stood in its way when it was sent. */
+  readonly failure: ConnectionFailure | null;
 }
 
 export interface ProxyState extends ProcessState {

@@ -27,17 +27,25 @@ export type Credentials =
   | null;
 
 /** The server that a kubeconfig names, and how the client verifies it. */
-export interface ApiEndpoint {
+export interface ServerAddress {
   readonly host: string;
   readonly port: number;
   readonly isTls: boolean;
-  /** The API servers at that host: several behind a load balancer. */
-  readonly servers: readonly EntityId[];
-  /** What every dial fails with if there are none. */
-  readonly dialError: string;
   readonly serverName: string;
   /** Null = the server's certificate is not verified. */
   readonly authorities: readonly Certificate[] | null;
+}
+
+/** A server's address, and where `dial` has found that it leads. */
+export interface ApiEndpoint extends ServerAddress {
+  /** The IP address of `host`; '' if it has none. */
+  readonly address: string;
+  /** The port after a Service has replaced it. */
+  readonly targetPort: number;
+  /** The API servers at that address: several behind a load balancer. */
+  readonly servers: readonly EntityId[];
+  /** If there are none: how every dial fails, and after how many microseconds. */
+  readonly dialFailure?: { readonly error: string; readonly after: number };
 }
 
 export interface ApiRequest {

@@ -37,6 +37,8 @@ export interface EventContext<S> {
   state: S;
   /** The other entities, for what a process learns on its own host without a message. */
   readonly entities?: Entities | undefined;
+  /** The network's state, for `getDialWorld`. */
+  readonly network?: unknown;
   readonly effects: Effect[];
   /** See `ProcessHandlers.update`. */
   update?(state: S, change: Partial<S>): S;
@@ -97,13 +99,14 @@ export function createProcess<S extends ProcessState>(handlers: ProcessHandlers<
     else ctx.state = { ...ctx.state, inbox: [...ctx.state.inbox, ctx.event] };
   };
   return {
-    react(state, event, entities) {
+    react(state, event, entities, network) {
       const ctx: EventContext<S> = {
         now: event.at,
         event,
         self: event.to,
         state,
         entities,
+        network,
         effects: [],
         update,
       };

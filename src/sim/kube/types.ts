@@ -143,6 +143,7 @@ export interface Node extends KubeObject {
     readonly allocatable?: ResourceList;
     readonly conditions?: readonly NodeCondition[];
     readonly addresses?: readonly { readonly type: string; readonly address: string }[];
+    readonly daemonEndpoints?: { readonly kubeletEndpoint?: { readonly Port?: number } };
     readonly nodeInfo?: Readonly<Record<string, string>>;
     readonly images?: readonly { readonly names: readonly string[]; readonly sizeBytes: number }[];
     /** The controller manager writes `volumesAttached`, and the kubelet writes `volumesInUse`. */

@@ -57,8 +57,8 @@ export const fleetComponent: Component<FleetState> = {
 /** Wraps a kubelet so that the fleet runs its routine timers. */
 export function withBatchedTimers<S>(kubelet: Component<S>): Component<S> {
   return {
-    react(state, event, entities) {
-      const [next, effects] = kubelet.react(state, event, entities);
+    react(state, event, entities, network) {
+      const [next, effects] = kubelet.react(state, event, entities, network);
       return [next, effects.flatMap(delegateToFleet)];
     },
   };

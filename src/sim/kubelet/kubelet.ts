@@ -118,8 +118,8 @@ export const kubeletProcess: Component<KubeletState> = {
 /** Wraps a kubelet on a cloud host, so that the provider learns of every power change. */
 export function withCloudPowerReports(kubelet: Component<KubeletState>): Component<KubeletState> {
   return {
-    react(state, event, entities) {
-      const [next, effects] = kubelet.react(state, event, entities);
+    react(state, event, entities, network) {
+      const [next, effects] = kubelet.react(state, event, entities, network);
       const isOn = event.body.type === 'START';
       if (!isOn && (event.body as { readonly signal?: string }).signal !== 'KILL')
         return [next, effects];

@@ -256,6 +256,7 @@ function buildNodeStatus({ state, now }: KubeletContext, before: Node | null): N
     .map(([name, sizeBytes]) => ({ names: [getImageDigest(name), name], sizeBytes }));
   const disks = Object.values(state.disks ?? {}).flatMap(({ names }) => names);
   const declaredFeatures = getDeclaredFeatures(release);
+  const serverSocket = state.os?.kubelet?.sockets.find(({ isTls }) => isTls);
   return {
     capacity: spec.capacity,
     allocatable: spec.capacity,
@@ -266,7 +267,7 @@ function buildNodeStatus({ state, now }: KubeletContext, before: Node | null): N
         { type: 'Hostname', address: getNodeName(state) },
       ],
     }),
-    daemonEndpoints: { kubeletEndpoint: { Port: 10_250 } },
+    daemonEndpoints: { kubeletEndpoint: { Port: serverSocket?.port ?? 10_250 } },
     nodeInfo: {
       machineID: generateUuid(`${spec.name}/machine`, 0).replaceAll('-', ''),
       systemUUID: generateUuid(`${spec.name}/system`, 0),

@@ -44,7 +44,11 @@ export function formatProbeFailure(
   answer: ProbeAnswer,
 ): string | null {
   const refused = `dial tcp ${host}:${port}: connect: connection refused`;
-  if (path === '') return answer === 'refused' ? refused : null;
+  if (path === '') {
+    if (typeof answer === 'object') return answer.error;
+    if (answer === 'timeout') return `dial tcp ${host}:${port}: i/o timeout`;
+    return answer === 'refused' ? refused : null;
+  }
   if (typeof answer === 'number')
     return answer >= 400 ? `HTTP probe failed with statuscode: ${answer}` : null;
   const get = `Get "${isTls ? 'https' : 'http'}://${host}:${port}${path}"`;

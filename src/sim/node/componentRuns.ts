@@ -1,7 +1,12 @@
 /** Runs a component's program in a container: its start, its output and its probes. */
 
 import { describeMissingFlags } from '../control-plane/flags/missingFlags';
+import { dial } from '../dial/dial';
+import { formatDialError, isSilent } from '../dial/errors';
+import { getDialWorld } from '../dial/origin';
+import type { EntitySlot } from '../kernel/types';
 import { type ProcessState, setProcessTimer } from '../kube/processLifecycle';
+import { findHost } from '../kube-proxy/hostLookup';
 import { isRunning } from '../kubelet/containerd';
 import { getImageTag } from '../kubelet/images/catalog';
 import { getRuntimePod, isFirstBoot } from '../kubelet/kubeletContext';
@@ -27,7 +32,7 @@ import type { KubeletState } from '../kubelet/types';
 import { copyContainer, copyInstance } from '../kubelet/updates';
 import { applyFileChanges, toFileChanges } from './access';
 import { getImageComponent, getImageProgram } from './componentImages';
-import { askProcess, findAcceptor, getProgramContext } from './connections';
+import { askProcess, getProgramContext } from './connections';
 import {
   addNotice,
   callEntity,
@@ -38,9 +43,10 @@ import {
 } from './context';
 import { applyDaemonOutput } from './daemons';
 import { getTemplateEntity } from './entities';
-import { getNetwork, listTakenSockets } from './processTable';
-import type { ProgramLaunch, ProgramOutput } from './program';
+import { findAcceptor, getNetwork, listTakenSockets } from './processTable';
+import type { ProbeAnswer, ProbeRequest, ProgramLaunch, ProgramOutput } from './program';
 import { findProgram, PROGRAMS } from './programs';
+import { isLoopback } from './sockets';
 import { parseComponentId } from './topology';
 import type { Socket, WatchedContainer } from './types';
 
@@ -234,7 +240,26 @@ export function answerProbe(ctx: MachineContext, body: ProbeTimerBody): ProbeTim
     path: httpGet ? (httpGet.path ?? '/') : '',
     isTls: handler.scheme === 'HTTPS',
   };
-  const acceptor = findAcceptor(ctx, request);
-  const answer = acceptor ? askProcess(ctx, acceptor, request)[0] : 'refused';
-  return { ...body, failure: formatProbeFailure(request, answer) };
+  return { ...body, failure: formatProbeFailure(request, sendProbe(ctx, request)) };
+}
+
+function sendProbe(ctx: MachineContext, request: ProbeRequest): ProbeAnswer {
+  const { host, port } = request;
+  // The machine's own entity is changing in this event.
+  const self = { ...(ctx.entities.get(ctx.self) as EntitySlot), state: ctx.state };
+  const world = { ...getDialWorld(ctx), entities: ctx.entities.with(ctx.self, self) };
+  const connection = dial(world, { host: ctx.state.spec.name }, host, port);
+  const { address, destination } = connection;
+  if (isSilent(connection)) return 'timeout';
+  if (connection.failure !== null || destination === null)
+    return { error: formatDialError(host, connection) };
+  const state = findHost(world.entities, destination.node);
+  const target = {
+    ...request,
+    host: isLoopback(address) ? address : destination.ip,
+    port: destination.port,
+  };
+  const machine = state && { ...ctx, state };
+  const acceptor = machine && findAcceptor(machine, target);
+  return machine && acceptor ? askProcess(machine, acceptor, target)[0] : 'refused';
 }

@@ -13,34 +13,13 @@ import type { KubeletState } from '../kubelet/types';
 import { getBaseName } from '../shell/files';
 import type { NetworkReply } from '../shell/types';
 import { getSystem, type MachineContext, passToKubelet } from './context';
-import { type HostProcess, listHostProcesses } from './processTable';
+import { type Acceptor, findAcceptor, type HostProcess } from './processTable';
 import type { ProbeAnswer, ProbeRequest, ProgramContext } from './program';
 import { findProgram } from './programs';
-import { ANY_ADDRESS, accepts, isLoopback, LOOPBACK } from './sockets';
-import type { Socket } from './types';
+import { LOOPBACK } from './sockets';
 
 /** A machine at one instant. */
 export type MachineSnapshot = Pick<MachineContext, 'state' | 'cluster' | 'entities' | 'now'>;
-
-export interface Acceptor {
-  readonly process: HostProcess;
-  readonly socket: Socket;
-}
-
-/** `host` is a loopback address, the machine's, or that of one of its pods. */
-export function findAcceptor(
-  { state, entities, now }: MachineSnapshot,
-  { host: dialed, port }: Pick<ProbeRequest, 'host' | 'port'>,
-): Acceptor | null {
-  // Linux takes a connection to 0.0.0.0 as one to the loopback address.
-  const host = dialed === ANY_ADDRESS ? LOOPBACK : dialed;
-  const network = isLoopback(host) || host === state.spec.name ? state.address : host;
-  for (const process of listHostProcesses(state, entities, now)) {
-    const socket = process.sockets.find((candidate) => accepts(candidate, host, port));
-    if (socket !== undefined && process.network === network) return { process, socket };
-  }
-  return null;
-}
 
 /** The container runtime answers for these. */
 export function isWorkload({ process }: Acceptor): boolean {

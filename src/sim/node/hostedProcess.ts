@@ -14,13 +14,13 @@ export function asHostedProcess(
   const machine = `kubelet/${node}`;
   const program = PROGRAMS[component];
   return {
-    react(state, event, entities) {
+    react(state, event, entities, network) {
       const { body, from, to: self } = event;
       if (body.type === 'START' && from !== machine) return [state, []];
       const reaction =
         body.type === 'START' && state.status !== 'stopped'
           ? restart(process, state, event, entities)
-          : process.react(state, event, entities);
+          : process.react(state, event, entities, network);
       const [next, effects] = reaction;
       if (next.status === 'stopped') {
         const hasEnded = state.status !== 'stopped' || body.type === 'START';

@@ -171,7 +171,7 @@ export function installMachine(state: KubeletState, cluster: ClusterSpec): Kubel
   const { name, role } = machine;
   const installed: FileTree = {
     ...PREPARED_KERNEL_FILES,
-    ...createSystemFiles(name, machines),
+    ...createSystemFiles(name, [...machines, ...(kube.controlPlane?.externalEtcd ?? [])]),
     ...createPackageFiles(kube.release),
     ...createProgramFiles(),
     ...INSTALLED_LINKS,

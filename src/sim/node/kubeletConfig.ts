@@ -35,7 +35,7 @@ import { readKubeletSettings, type SettingFields } from './kubeletSettings';
 import { validateKubelet } from './kubeletValidation';
 import { CONTAINERD_SOCKET, checkRuntimeEndpoint } from './runtimeEndpoint';
 import { readServingCertificate, SELF_SIGNED_PATH } from './servingCertificate';
-import type { ControlPlaneSpec, Daemon, KubeletSettings } from './types';
+import type { Daemon, KubeletSettings } from './types';
 
 interface KubeletConfiguration extends SettingFields, Fields {
   readonly staticPodPath?: string;
@@ -47,11 +47,11 @@ interface KubeletConfiguration extends SettingFields, Fields {
 
 const MODELED_FLAGS = `config kubeconfig bootstrap-kubeconfig pod-manifest-path max-pods
   container-runtime-endpoint client-ca-file anonymous-auth authorization-mode cluster-dns
-  cluster-domain healthz-bind-address healthz-port read-only-port node-labels
+  cluster-domain address port healthz-bind-address healthz-port read-only-port node-labels
   register-with-taints hostname-override cloud-provider provider-id fail-swap-on
   rotate-server-certificates tls-cert-file tls-private-key-file`.split(/\s+/);
 const MODELED_FIELDS = `staticPodPath containerRuntimeEndpoint maxPods clusterDNS clusterDomain
-  healthzBindAddress healthzPort readOnlyPort registerWithTaints authorization.mode
+  address port healthzBindAddress healthzPort readOnlyPort registerWithTaints authorization.mode
   authentication.anonymous.enabled authentication.webhook.enabled authentication.x509.clientCAFile
   providerID failSwapOn serverTLSBootstrap tlsCertFile tlsPrivateKeyFile`.split(/\s+/);
 
@@ -191,7 +191,7 @@ function connectKubelet(ctx: MachineContext, flags: Flags, readFile: ReadFile): 
       : 'Orrery: TLS bootstrapping is simulated only as part of kubeadm join';
   }
   const { connection, spec } = ctx.state;
-  const access = connect(client, ctx.cluster.kube?.controlPlane as ControlPlaneSpec, spec.name);
+  const access = connect(client, ctx, spec.name);
   if (access instanceof Error) return `failed to initialize kubelet client: ${access.message}`;
   ctx.state = copyKubelet(ctx.state, { connection: { ...connection, ...access } });
   return null;

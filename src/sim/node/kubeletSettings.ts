@@ -14,6 +14,8 @@ export interface SettingFields {
   readonly authorization?: { readonly mode?: string };
   readonly clusterDNS?: readonly string[];
   readonly clusterDomain?: string;
+  readonly address?: string;
+  readonly port?: number;
   readonly healthzBindAddress?: string;
   readonly healthzPort?: number;
   readonly providerID?: string;
@@ -46,13 +48,15 @@ export function readKubeletSettings(
       `failed to run Kubelet: no client provided, cannot use webhook ${needsClient}`,
     );
   const healthPort = Number(flags['healthz-port'] ?? file.healthzPort ?? 10_248);
+  const address = flags.address ?? file.address ?? ANY_ADDRESS;
+  const serverPort = Number(flags.port ?? file.port ?? 10_250);
   const sockets = [
     {
       address: flags['healthz-bind-address'] ?? file.healthzBindAddress ?? LOOPBACK,
       port: healthPort,
     },
-    { address: ANY_ADDRESS, port: 10_250, isTls: true },
-    { address: ANY_ADDRESS, port: Number(flags['read-only-port'] ?? file.readOnlyPort ?? 0) },
+    { address, port: serverPort, isTls: true },
+    { address, port: Number(flags['read-only-port'] ?? file.readOnlyPort ?? 0) },
   ];
   return {
     nodeName,

@@ -39,6 +39,7 @@ import { logMissingNode, logNote, logRegistration, logSyncErrors } from './kubel
 import { replaceDeletedMirror, syncMirrorPods } from './mirrorPods';
 import { followNetworkConfig } from './networkConfig';
 import type { ProgramOutputBody } from './program';
+import { followServerName } from './serverName';
 import { followServingRequest } from './servingCertificate';
 import { handleWatchEvents, listFolder, syncStaticPods, watchFolder } from './staticPods';
 import type { FileEdit, MachineChangeBody } from './types';
@@ -124,7 +125,7 @@ export function withMachine(
   cluster: ClusterSpec,
 ): Component<KubeletState> {
   return {
-    react(state, event, entities) {
+    react(state, event, entities, network) {
       const ctx: MachineContext = {
         now: event.at,
         event,
@@ -134,6 +135,7 @@ export function withMachine(
         update: copyKubelet,
         cluster,
         entities: entities as Entities,
+        network,
         kubelet,
       };
       (HANDLERS[event.body.type] ?? passToKubelet)(ctx, event.body as never);
@@ -151,6 +153,7 @@ function followChanges(ctx: MachineContext, before: KubeletState): void {
     followCertificates(ctx, getHostFiles(before));
   const getPodCache = ({ connection }: KubeletState) => connection.informers.get('pods');
   if (ctx.state.status === 'running') {
+    followServerName(ctx);
     if (ctx.state.node.isRegistered && !before.node.isRegistered) logRegistration(ctx);
     if (ctx.state.node.isRegistered && !getSystem(ctx).wasMarked)
       updateSystem(ctx, { wasMarked: true });

@@ -12,7 +12,7 @@ import { isHung } from '../kubelet/containerPrograms';
 import { getImageBaseName } from '../kubelet/imageRegistry';
 import { getContainerSpec } from '../kubelet/runtime/podRun';
 import type { KubeletState, RuntimeContainer, RuntimePod } from '../kubelet/types';
-import { ANY_ADDRESS } from './sockets';
+import { ANY_ADDRESS, accepts, isLoopback, LOOPBACK } from './sockets';
 import { parseComponentId } from './topology';
 import type { Daemon, Socket, WatchedContainer } from './types';
 
@@ -87,6 +87,26 @@ export function listHostProcesses(
       }),
   );
   return [...system, ...daemons, ...containers].sort((a, b) => a.pid - b.pid);
+}
+
+export interface Acceptor {
+  readonly process: HostProcess;
+  readonly socket: Socket;
+}
+
+/** `host` is a loopback address, the machine's, or that of one of its pods. */
+export function findAcceptor(
+  { state, entities, now }: { state: KubeletState; entities: Entities; now: Micros },
+  { host: dialed, port }: { host: string; port: number },
+): Acceptor | null {
+  // Linux takes a connection to 0.0.0.0 as one to the loopback address.
+  const host = dialed === ANY_ADDRESS ? LOOPBACK : dialed;
+  const network = isLoopback(host) || host === state.spec.name ? state.address : host;
+  for (const process of listHostProcesses(state, entities, now)) {
+    const socket = process.sockets.find((candidate) => accepts(candidate, host, port));
+    if (socket !== undefined && process.network === network) return { process, socket };
+  }
+  return null;
 }
 
 export function listTakenSockets(

@@ -2,7 +2,6 @@
 
 import type { EntityId } from '../kernel/types';
 import { getExtraSchedulerNode } from './extraSchedulers';
-import { isLoopback } from './sockets';
 import type { ComponentName, ControlPlaneSpec, MachineSpec, SystemProgramName } from './types';
 
 export const LOAD_BALANCER_ADDRESS = '10.0.0.10';
@@ -100,21 +99,6 @@ export function isUnusedOnSpare(state: unknown): boolean {
   } = state as { name?: string; starts?: number; status?: string };
   if (getExtraSchedulerNode(name) !== undefined) return status === 'stopped';
   return starts === 0 && KUBE_COMPONENT_ID.test(`any/${name}`) && !findControlPlaneName(name);
-}
-
-/**
- * Returns the names of the hosts behind a host name or address, as seen from the machine `from`: all
- * control plane nodes for the load balancer, and none if nothing has the address.
- */
-export function resolveHost(spec: ControlPlaneSpec, from: string, host: string): string[] {
-  if (isLoopback(host)) return [from];
-  const hosts =
-    host === spec.endpoint
-      ? listControlPlaneNodes(spec)
-      : [...spec.machines, ...spec.externalEtcd].filter(
-          ({ name, address }) => name === host || address === host,
-        );
-  return hosts.map(({ name }) => name);
 }
 
 /** Returns `cp-1` for `kube-scheduler-cp-1`. Any other process is a host of its own. */

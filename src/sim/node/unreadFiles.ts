@@ -27,7 +27,7 @@ const UNREAD_FILES: readonly UnreadFiles[] = [
   { paths: /^\/etc\/(nsswitch|host|gai)\.conf$/, reason: 'names are looked up in /etc/hosts and then in DNS' },
   { paths: /^\/etc\/(nftables\.conf$|hosts\.(allow|deny)$|(iptables|ufw|firewalld)\/)/, reason: 'firewalls are not simulated' },
   { paths: /^\/etc\/(haproxy|keepalived|nginx)\//, reason: 'no load balancer or web server runs on a machine' },
-  { paths: /^\/(etc\/ssh\/|root\/\.ssh\/(config|authorized_keys)$)/, reason: 'ssh reaches every machine that is on, without keys' },
+  { paths: /^\/(etc\/ssh\/|root\/\.ssh\/(config|authorized_keys)$)/, reason: 'sshd admits every client, without keys' },
   { paths: /^\/etc\/(passwd$|group$|g?shadow$|sudoers|(pam\.d|security)\/)/, reason: 'everything runs as root, without limits' },
   { paths: /^\/(etc\/(environment$|profile$|profile\.d\/|bash\.bashrc$)|root\/\.(bashrc|profile|bash_profile|bash_aliases)$)/, reason: 'a new shell reads no startup file; run it with source' },
   { paths: /^\/etc\/(localtime$|timezone$|chrony|ntp)/, reason: 'all machines share one clock, in UTC' },

@@ -11,10 +11,13 @@ import { type SendRequestBody, TRAFFIC_ID } from '../kube-proxy/types';
 import type { ProgramEffect } from '../kubectl/cli/program';
 import type { KubectlCommand, KubectlState, RequestResult, RunningCommand } from '../kubectl/types';
 import type { ClusterSpec } from '../settings/spec';
+import type { TerminalHosts } from './hosts';
+import { dialForCall, locateRequest } from './lineConnections';
 import type { LineCallback, ShellJob, ToolCall } from './types';
 
 export interface LineContext {
   readonly ctx: EventContext<KubectlState>;
+  readonly hosts: TerminalHosts;
   flushFiles(): Effect[];
   command: RunningCommand;
   job: ShellJob;
@@ -66,16 +69,29 @@ export function performEffect(line: LineContext, call: ToolCall, effect: Program
       line.updateCall(call, { wakeAt: after(effect.after) });
       break;
     case 'request':
-      if (isWriteRequest(effect.request)) line.record({ hasTriedChange: true });
-      sendRequest(ctx, { agent: getAgent(call), ...effect.request }, token);
-      break;
     case 'open':
     case 'deletion': {
-      closeWatch(line, call);
-      const watch = sendRequest(ctx, { agent: getAgent(call), ...effect.request }, token);
-      line.updateCall(call, { watch, isWatchOpen: false, unreadChanges: [] });
+      const kind = effect.kind === 'request' ? 'request' : 'open';
+      if (kind === 'open') closeWatch(line, call);
+      else if (isWriteRequest(effect.request)) line.record({ hasTriedChange: true });
+      const since = call.dialing?.since ?? ctx.now;
+      const located = locateRequest(line, call, effect.request, ctx.now - since);
+      if (typeof located === 'number') {
+        line.updateCall(call, {
+          wakeAt: after(located),
+          dialing: { kind, request: effect.request, since },
+        });
+        break;
+      }
+      if (call.dialing) line.updateCall(call, { wakeAt: null, dialing: undefined });
+      const id = sendRequest(ctx, { agent: getAgent(call), ...located }, token);
+      if (kind === 'open')
+        line.updateCall(call, { watch: id, isWatchOpen: false, unreadChanges: [] });
       break;
     }
+    case 'dial':
+      line.resume(call, toResult(dialForCall(line, call, effect)));
+      break;
     case 'changes':
       line.updateCall(call, { awaits: 'changes', wakeAt: after(effect.within) });
       break;

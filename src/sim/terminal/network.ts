@@ -1,121 +1,113 @@
 /** Answers curl, wget, nc and nslookup on the terminal's machines. */
 
 import type { ApiServerState } from '../apiserver/types';
-import { connect } from '../control-plane/connect';
-import type { MemberState } from '../etcd/types';
-import type { Entities } from '../kernel/types';
-import { getServerName, toApiCall, toDirectReply } from '../kube-proxy/apiCalls';
-import { HOST_DNS_ADDRESS } from '../kube-proxy/resolverConfig';
-import type { SendRequestBody } from '../kube-proxy/types';
+import { createAccess } from '../control-plane/connect';
+import { getSymptom } from '../dial/errors';
+import { resolveLocally } from '../dial/hostsFile';
+import { formatMachineHosts } from '../dial/origin';
+import type { Connection } from '../dial/types';
+import { hasCorrection } from '../kernel/corrections';
+import { getServerName, type HttpRequest, toApiCall, toDirectReply } from '../kube-proxy/apiCalls';
+import { parseResolvConf } from '../kube-proxy/resolverConfig';
+import { answerForExternalEtcd } from '../kube-proxy/routing';
+import type { ConnectionRequest, ResolverConfig, SendRequestBody } from '../kube-proxy/types';
 import type { Program } from '../kubectl/cli/program';
 import { readListeners } from '../kubectl/cli/tunnelCommands';
 import { requestApi } from '../kubectl/taskSteps';
 import { readKubelet } from '../node/access';
-import { findAcceptor, isWorkload, replyToClient } from '../node/connections';
-import { listBackends } from '../node/loadBalancer';
-import { API_SERVER_PORT, resolveHost } from '../node/topology';
-import type { ControlPlaneSpec } from '../node/types';
+import { isWorkload, replyToClient } from '../node/connections';
+import { findAcceptor } from '../node/processTable';
+import { ANY_ADDRESS, isLoopback } from '../node/sockets';
 import type { NetworkReply, NetworkRequest } from '../shell/types';
+import { dialFromTerminal } from './dialing';
 import { answerDownload } from './downloads';
 import { readClusterSpec } from './nodeState';
 import { getRunTime, inspect, type ToolIo } from './tool';
 import { answerWorkstationRequest } from './workstationNetwork';
 
-type Connection = Exclude<NetworkRequest, { kind: 'resolve' }>;
-
 export function* answerRequest(request: NetworkRequest, io: ToolIo): Program<NetworkReply> {
-  const { controlPlane } = io.kube;
   const download = answerDownload(request, io);
   if (download) return download;
-  if (request.kind === 'resolve') {
-    const machine = controlPlane?.machines.find(({ name }) => name === request.name);
-    if (machine) return { kind: 'addresses', name: machine.name, addresses: [machine.address] };
-  } else if (controlPlane && !hasListener(request, io)) {
-    const reply = yield* callMachine(request, controlPlane, io);
-    if (reply !== null) return reply;
-  }
-  if (io.node === null || (request.kind !== 'resolve' && hasListener(request, io)))
-    return yield* answerWorkstationRequest(request, io);
-  if (request.kind === 'resolve') return yield* sendFromNode(io.node, request, request.server);
+  if (request.kind === 'resolve') return yield* lookUp(request, io);
+  if (hasListener(request, io)) return yield* answerWorkstationRequest(request, io);
+  const direct = yield* callMachine(request, io);
+  if (direct !== null) return direct;
+  if (io.node === null) return yield* answerWorkstationRequest(request, io);
   const reply = yield* sendFromNode(io.node, request);
   // In `kube-apiserver & curl …`, the server has started while the request was on its way.
-  if (reply.kind !== 'unsimulated' || !controlPlane) return reply;
-  return (yield* callMachine(request, controlPlane, io)) ?? reply;
+  return (reply.kind === 'unsimulated' && (yield* callMachine(request, io))) || reply;
 }
 
-const hasListener = ({ host, port }: Connection, io: ToolIo) =>
+/** The shell has found nothing in /etc/hosts. */
+function* lookUp(request: NetworkRequest & { kind: 'resolve' }, io: ToolIo): Program<NetworkReply> {
+  const { name, server } = request;
+  // Only the machines of a kubeadm cluster have a file that names the others.
+  if (io.node === null || !io.controlPlane || !hasCorrection(io, 'nodeNetwork')) {
+    const address = yield* inspect((entities) =>
+      resolveLocally(formatMachineHosts(entities), name),
+    );
+    if (address !== undefined && address !== name)
+      return { kind: 'addresses', name, addresses: [address] };
+  }
+  if (io.node === null) return yield* answerWorkstationRequest(request, io);
+  const resolver = parseResolvConf(server ? `nameserver ${server}` : io.read('/etc/resolv.conf'));
+  return yield* sendFromNode(io.node, request, resolver);
+}
+
+const hasListener = ({ host, port }: ConnectionRequest, io: ToolIo) =>
   host.startsWith('127.') && readListeners(io).some((listener) => listener.port === port);
 
 /** A node's own resolver is not the cluster's. */
 export function* sendFromNode(
   node: string,
   request: SendRequestBody['request'],
-  server = HOST_DNS_ADDRESS,
+  resolver: ResolverConfig = parseResolvConf(),
 ): Program<NetworkReply> {
-  const resolver = { nameservers: [server], searches: [], ndots: 1 };
   // The terminal resolves this effect only with a reply.
   return (yield { kind: 'network', source: { kind: 'node', node, resolver }, request })
     .body as NetworkReply;
 }
 
-/** Returns null if the connection must travel the network, which also knows Services and workloads. */
-function* callMachine(
-  request: Connection,
-  spec: ControlPlaneSpec,
+/** Returns null if messages must carry the request, as for a Service, a workload or a cut. */
+function* callMachine(request: ConnectionRequest, io: ToolIo): Program<NetworkReply | null> {
+  if (!io.controlPlane) return null;
+  const connection = yield* dialFromTerminal(request.host, request.port);
+  const isExternal = io.controlPlane.externalEtcd.some(
+    ({ name }) => name === connection.destination?.node,
+  );
+  if (connection.service !== '') return null;
+  const isForApiServer = request.kind === 'http' && request.isTls && connection.servers.length > 0;
+  if (getSymptom(connection) === 'timeout') return null;
+  if (isExternal) return answerForExternalEtcd(connection, request);
+  if (connection.failure !== null) return connection.isBalanced ? { kind: 'refused' } : null;
+  if (isForApiServer && connection.entity.startsWith('apiserver/'))
+    return yield* callApiServer(request as HttpRequest, connection);
+  const isAtHand =
+    connection.isBalanced || io.node === null || io.node === connection.destination?.node;
+  return isAtHand ? yield* askProcess(request, connection, io) : null;
+}
+
+/** Returns null for a workload. */
+function* askProcess(
+  request: ConnectionRequest,
+  { address, port, destination }: Connection,
   io: ToolIo,
 ): Program<NetworkReply | null> {
-  const names = resolveHost(spec, io.node ?? '', request.host);
-  const isBalanced = names.length > 1;
-  if (isBalanced && request.port !== API_SERVER_PORT) return { kind: 'refused' };
-  const ask = (entities: Entities, name: string): NetworkReply | 'apiserver' | null => {
-    const state = readKubelet(entities, name);
-    if (state === null) return askExternalMember(entities, name, request);
+  const reply = yield* inspect((entities) => {
+    const state = readKubelet(entities, destination?.node ?? '');
+    if (state === null || destination?.pod !== '') return null;
     const machine = { state, entities, cluster: readClusterSpec(entities), now: getRunTime(io) };
-    const acceptor = findAcceptor(machine, isBalanced ? { ...request, host: name } : request);
-    if (acceptor === null || isWorkload(acceptor)) return null;
-    if (
-      acceptor.process.entity.startsWith('apiserver/') &&
-      request.kind === 'http' &&
-      request.isTls
-    )
-      return 'apiserver';
-    return isBalanced || (io.node ?? name) === name
-      ? replyToClient(machine, acceptor, request)
-      : null;
-  };
-  const reply = yield* inspect((entities) =>
-    (isBalanced ? listBackends(spec, entities) : names)
-      .map((name) => ask(entities, name))
-      .find(Boolean),
-  );
-  if (!reply) return isBalanced ? { kind: 'refused' } : null;
-  if (reply === 'apiserver')
-    return yield* callApiServer(request as Connection & { kind: 'http' }, spec, io);
-  if (reply.kind === 'timeout') yield { kind: 'pause', after: request.timeout };
+    const isLocal = isLoopback(address) || address === ANY_ADDRESS;
+    const acceptor = findAcceptor(machine, { host: isLocal ? address : state.address, port });
+    return acceptor === null || isWorkload(acceptor)
+      ? null
+      : replyToClient(machine, acceptor, request);
+  });
+  if (reply?.kind === 'timeout') yield { kind: 'pause', after: request.timeout };
   return reply;
 }
 
-function askExternalMember(
-  entities: Entities,
-  name: string,
-  { kind, port }: Connection,
-): NetworkReply | null {
-  const member = entities.get(`etcd/${name}`)?.state as MemberState | undefined;
-  if (member === undefined) return null;
-  if (member.status === 'stopped' || ![2379, 2380].includes(port)) return { kind: 'refused' };
-  return kind === 'connect'
-    ? { kind: 'connected' }
-    : {
-        kind: 'unsimulated',
-        reason: 'HTTP to an external etcd member is not simulated; use etcdctl',
-      };
-}
-
-function* callApiServer(
-  request: Connection & { kind: 'http' },
-  spec: ControlPlaneSpec,
-  io: ToolIo,
-): Program<NetworkReply> {
+function* callApiServer(request: HttpRequest, { entity: id }: Connection): Program<NetworkReply> {
   const { client, host, port } = request;
   const call = toApiCall(request);
   if ('kind' in call) return call;
@@ -127,12 +119,11 @@ function* callApiServer(
     serverName: getServerName(request),
     namespace: '',
   };
-  const access = connect(config, spec, io.node ?? '');
+  const access = createAccess(config);
   if (access instanceof Error) return { kind: 'refused', certificateProblem: access.message };
   const reply = toDirectReply(request, yield* requestApi({ ...call, ...access }));
   if (reply.kind !== 'refused' || !reply.certificateProblem?.includes('local issuer')) return reply;
   // A server that has made its own certificate also sends the CA that it made for it.
-  const [id = ''] = access.endpoint.servers;
   const issuer = yield* inspect(
     (entities) =>
       (entities.get(id)?.state as ApiServerState | undefined)?.hosting?.certificate.issuer ?? '',

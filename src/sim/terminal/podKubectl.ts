@@ -15,8 +15,8 @@ import {
   defineNetworkTool,
   type Exchange,
   getAddress,
+  getAddressInfo,
   parseUrl,
-  resolveHost,
 } from '../shell/commands/requests';
 import { writeFile } from '../shell/files';
 import { UnsimulatedError } from '../shell/limits';
@@ -60,8 +60,12 @@ function* send(
     error: `Get "${config.server}${path}": dial tcp${why}`,
   });
   const url = parseUrl(config.server);
-  const address = url && getAddress(yield* resolveHost(context, url.host));
-  if (!url || !address) return failure(`: lookup ${url?.host}: no such host`);
+  const found = url && (yield* getAddressInfo(context, url.host));
+  const address = found && getAddress(found);
+  if (!url || !address)
+    return failure(
+      `: lookup ${url?.host}: ${found?.kind === 'timeout' ? 'i/o timeout' : 'no such host'}`,
+    );
   const { authority, certificate, key, isInsecure } = config;
   const token = (credentials && 'token' in credentials && credentials.token) || config.token;
   const reply = yield {

@@ -5,7 +5,7 @@ import { hasWritten } from '../etcd/ctl/commandText';
 import type { ResponseBody } from '../etcd/types';
 import type { Entities } from '../kernel/types';
 import type { ApiResponse, ApiWatch } from '../kube/api';
-import { type ApiResult, removePendingRequests } from '../kube/client/apiClient';
+import { type ApiResult, cancelRequest, removePendingRequests } from '../kube/client/apiClient';
 import { type ApiStream, isStreamStart, type StreamInput } from '../kube/podStreams';
 import { addNote } from '../kube/processLifecycle';
 import { isWatch } from '../kube/requestUrl';
@@ -21,9 +21,10 @@ import { logOut } from '../shell/sessions';
 import type { Node } from '../shell/syntax';
 import { applyTextEdits, type TextEdit } from '../text/textEdits';
 import { findFreePid } from './daemons';
-import { isWriteRequest, toResult } from './effects';
+import { isWriteRequest, performEffect, toResult } from './effects';
 import { getLocation } from './hosts';
 import { appendLog, getHosts, type KubectlContext, Line, saveSession } from './line';
+import { hasCrossedCut } from './lineConnections';
 import { parseLine } from './parseLine';
 import type { LineCallback, ToolCall } from './types';
 import { addFiles, createSession, getTerminalState, resetSession } from './workstation';
@@ -134,8 +135,9 @@ export function wakeLine(ctx: KubectlContext, { number, kill }: LineCallback): v
   withLine(ctx, number, (line) => {
     if (kill) line.advanceShell({ kind: 'kill', ...kill });
     const isDue = (time: number | null) => time !== null && time <= ctx.now;
-    for (const call of line.job.calls)
-      if (isDue(call.wakeAt)) line.resume(call, toResult('silence'));
+    for (const call of line.job.calls.filter(({ wakeAt }) => isDue(wakeAt)))
+      if (call.dialing) performEffect(line, call, call.dialing);
+      else line.resume(call, toResult('silence'));
     if (isDue(line.job.wakeAt) || line.job.watchesFiles) line.advanceShell();
   });
 }
@@ -243,8 +245,12 @@ export function onLineWatchEvents(
   const batches = [...(events.length > 0 ? [events] : []), ...(ends ? ['closed' as const] : [])];
   if (batches.length > 0)
     withCall(ctx, callback, (line, call) => {
-      if (call.watch === id)
-        line.updateCall(call, { unreadChanges: [...call.unreadChanges, ...batches] });
+      if (call.watch !== id) return;
+      const isLost = hasCrossedCut(line, call);
+      if (isLost) cancelRequest(ctx, id);
+      line.updateCall(call, {
+        unreadChanges: [...call.unreadChanges, ...(isLost ? ['closed' as const] : batches)],
+      });
     });
 }
 
@@ -260,7 +266,12 @@ export function onLineStreamOutput(
   message: ApiStream,
   callback: LineCallback,
 ): void {
-  withCall(ctx, callback, (line, call) => queueOutput(line, call, message));
+  withCall(ctx, callback, (line, call) => {
+    const isLost = hasCrossedCut(line, call);
+    if (isLost) cancelRequest(ctx, message.id);
+    const end = { error: 'http2: client connection lost' };
+    queueOutput(line, call, isLost ? { ...message, chunks: [], end } : message);
+  });
 }
 
 /**

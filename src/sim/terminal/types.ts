@@ -2,7 +2,7 @@
 
 import type { Body, Micros } from '../kernel/types';
 import type { WatchedChange } from '../kube/api';
-import type { ApiResult } from '../kube/client/apiClient';
+import type { ApiResult, RequestOptions } from '../kube/client/apiClient';
 import type { ApiStream, StreamInput } from '../kube/podStreams';
 import type { ProcessState, Session } from '../shell/state';
 import type { FileTree, ShellRequest, Signal } from '../shell/types';
@@ -62,6 +62,14 @@ export interface ToolCall {
   /** The ID of the request to a member whose answer it waits for. */
   readonly etcdRequest?: string;
   readonly wakeAt: Micros | null;
+  /** The request whose server has not answered since that time. It is tried again at `wakeAt`. */
+  readonly dialing?:
+    | {
+        readonly kind: 'request' | 'open';
+        readonly request: RequestOptions;
+        readonly since: Micros;
+      }
+    | undefined;
   /** The request ID of its watch; '' if there is none. */
   readonly watch: string;
   readonly isWatchOpen: boolean;

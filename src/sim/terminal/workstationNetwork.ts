@@ -3,6 +3,9 @@
  * `kubectl proxy` and `kubectl port-forward`. Nothing leaves the simulation.
  */
 
+import { getServerHost } from '../dial/apiServers';
+import type { Connection } from '../dial/types';
+import type { EntitySlot } from '../kernel/types';
 import { buildApiPath } from '../kube/api';
 import { type EndpointSlice, SERVICE_NAME_LABEL } from '../kube/endpoints';
 import type { KubeList, Pod, Service } from '../kube/types';
@@ -20,8 +23,9 @@ import {
   writeListeners,
 } from '../kubectl/cli/tunnelCommands';
 import { requestApi } from '../kubectl/taskSteps';
-import type { RequestResult } from '../kubectl/types';
+import type { KubectlState, RequestResult } from '../kubectl/types';
 import type { NetworkReply, NetworkRequest } from '../shell/types';
+import { inspect } from './tool';
 
 const FROM_A_POD = 'kubectl run tmp -it --rm --restart=Never --image=busybox -- wget -qO-';
 const PROXY_PATH = /^\/api\/v1\/namespaces\/([^/]+)\/(pods|services)\/([^/]+)\/proxy(\/.*|\?.*)?$/;
@@ -130,13 +134,32 @@ function* proxyToPod(
   if ('kind' in location) return location;
   const timeout = Math.min(request.timeout, PROXY_TIMEOUT_MICROS);
   const isTls = parts.length === 3 && parts[0] === 'https';
-  const reply = yield* sendPacket('tunnel', { ...request, ...location, isTls, timeout });
+  const isCut = yield* isCutFromServer(location);
+  if (isCut) yield { kind: 'pause', after: timeout };
+  const reply: NetworkReply = isCut
+    ? { kind: 'timeout' }
+    : yield* sendPacket('tunnel', { ...request, ...location, isTls, timeout });
   if (reply.kind === 'response' || (reply.kind === 'unsimulated' && reply.reason !== ''))
     return reply;
   if (reply.kind === 'timeout' && timeout < PROXY_TIMEOUT_MICROS) return reply;
   const cause = reply.kind === 'refused' ? 'connect: connection refused' : 'i/o timeout';
   const address = `${location.host}:${location.port}`;
   return createFailure(503, `error trying to reach service: dial tcp ${address}: ${cause}`);
+}
+
+/** The API server that has just answered kubectl opens the connection to the pod. */
+function* isCutFromServer(target: {
+  readonly host: string;
+  readonly port: number;
+}): Program<boolean> {
+  const server = yield* inspect((entities) => {
+    const { servers, at } = (
+      entities.get('kubectl/kubectl') as EntitySlot & { state: KubectlState }
+    ).state.connection;
+    return servers[at % servers.length] ?? '';
+  });
+  const { body } = yield { kind: 'dial', ...target, from: getServerHost(server) };
+  return (body as Connection).failure?.reason === 'cut';
 }
 
 type Location = { readonly host: string; readonly port: number } | NetworkReply;

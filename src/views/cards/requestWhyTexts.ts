@@ -35,6 +35,16 @@ const en: Sentences = {
     v.service === '' || v.target === ''
       ? `The host behind ${v.address} is off, so the client waits in vain.`
       : `${routeEn(v)} But ${v.targetNode} is off. Its pods stay endpoints until the control plane marks them not ready.`,
+  'request/noNameServer': (v) =>
+    `No name server answered, so the client has no address for ${v.address}. Check that CoreDNS has a ready pod that ${v.node} can reach.`,
+  'request/cut': (v) =>
+    `The link from ${v.from} to ${v.to} is cut. A connection to ${v.address} needs it, so the client waits in vain.`,
+  'request/notForwarding': (v) =>
+    `IP forwarding is off on ${v.machine}, so no packet passes between its pods and other hosts. Set net.ipv4.ip_forward to 1.`,
+  'request/notAdmitted': (v) =>
+    `The client’s address is not in the loadBalancerSourceRanges of Service ${v.service}. The packets are dropped.`,
+  'request/noBackends': (v) =>
+    `No API server runs behind the load balancer at ${v.address}, so it rejects the connection.`,
   'request/noResponse': (v) =>
     `${routeEn(v)} No response came in time: the network is cut, the program hangs, or the pod is gone.`,
   'request/notSimulated': (v) => `What is behind ${v.address} is not simulated.`,
@@ -69,6 +79,16 @@ const ko: Sentences = {
     v.service === '' || v.target === ''
       ? `${v.address} 주소의 호스트가 꺼져 있어서 클라이언트는 응답을 받지 못해요.`
       : `${routeKo(v)} 그런데 ${v.targetNode} 노드가 꺼져 있어요. 그 노드의 파드는 컨트롤 플레인이 준비되지 않았다고 표시할 때까지 엔드포인트로 남아요.`,
+  'request/noNameServer': (v) =>
+    `응답하는 네임서버가 없어서 클라이언트가 ${v.address} 이름을 주소로 바꾸지 못했어요. ${v.node} 노드에서 접속할 수 있는 CoreDNS 파드가 준비되어 있는지 확인해 보세요.`,
+  'request/cut': (v) =>
+    `${v.from} → ${v.to} 방향의 네트워크가 끊겨 있어요. ${v.address} 주소에 접속하려면 이 경로가 필요해서 클라이언트는 응답을 받지 못해요.`,
+  'request/notForwarding': (v) =>
+    `${v.machine} 노드의 IP 포워딩이 꺼져 있어서 이 노드의 파드와 다른 호스트 사이에 패킷이 오가지 못해요. net.ipv4.ip_forward 값을 1로 설정해 보세요.`,
+  'request/notAdmitted': (v) =>
+    `클라이언트 주소가 ${v.service} 서비스의 loadBalancerSourceRanges에 없어서 패킷이 버려져요.`,
+  'request/noBackends': (v) =>
+    `${v.address} 로드밸런서 뒤에 실행 중인 API 서버가 없어서 연결이 거부돼요.`,
   'request/noResponse': (v) =>
     `${routeKo(v)} 제시간에 응답이 오지 않았어요. 네트워크가 끊겼거나, 프로그램이 멈췄거나, 파드가 사라졌어요.`,
   'request/notSimulated': (v) => `${v.address} 주소 너머는 시뮬레이션하지 않아요.`,

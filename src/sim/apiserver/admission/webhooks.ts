@@ -2,6 +2,7 @@
  * The mutating and validating admission webhook plugins (apiserver pkg/admission/plugin/webhook).
  */
 
+import { formatDialError, isSilent } from '../../dial/errors';
 import { isSameJson } from '../../kernel/json';
 import { randomUint32 } from '../../kernel/random';
 import type { KubeObject, Status } from '../../kube/types';
@@ -12,12 +13,12 @@ import {
   type BackendAddress,
   type CallEnded,
   callPods,
-  formatUnknownHostError,
   getScriptedBehavior,
   resolveBackend,
   scheduleCallEnd,
 } from '../server/backends';
 import { listConfiguration } from '../server/configuration';
+import { dialFromServer } from '../server/dialing';
 import { createFailureStatus, forbiddenStatus } from '../server/status';
 import { evaluateMatchConditions, matchesRules, matchesSelectors } from './matching';
 import {
@@ -78,7 +79,7 @@ function callWebhook(
   const conduct = getScriptedBehavior(backend?.service);
   const over = { type: 'WEBHOOK_OVER', waiter: getWaiterId(attributes), index } as const;
   const addresses = isValidCaBundle(hook.clientConfig.caBundle)
-    ? resolveAddresses(hook, backend)
+    ? resolveAddresses(ctx, hook, backend)
     : INVALID_CA_BUNDLE_ERROR;
   if (typeof addresses === 'string') scheduleCallEnd(ctx, 0, { ...over, error: addresses });
   else {
@@ -108,13 +109,25 @@ function isValidCaBundle(caBundle = ''): boolean {
   }
 }
 
+/** An address that does not answer has no node, so that the call waits for its deadline. */
+function resolveUrl(
+  ctx: AdmissionAttributes['ctx'],
+  url: string,
+): readonly BackendAddress[] | string {
+  const { hostname, port } = splitUrl(url);
+  const connection = dialFromServer(ctx, hostname, Number(port || 443));
+  if (isSilent(connection)) return [{ ip: connection.address, port: connection.port, node: '' }];
+  if (connection.failure !== null) return formatDialError(hostname, connection);
+  return 'Orrery: a webhook is simulated only behind a Service; use clientConfig.service';
+}
+
 /** A string result explains why there are no addresses (ResolveEndpoint). */
 function resolveAddresses(
+  ctx: AdmissionAttributes['ctx'],
   { clientConfig }: ConfiguredWebhook,
   backend: ReturnType<typeof resolveBackend> | undefined,
 ): readonly BackendAddress[] | string {
-  if (backend === undefined)
-    return formatUnknownHostError(splitUrl(clientConfig.url ?? '').hostname);
+  if (backend === undefined) return resolveUrl(ctx, clientConfig.url ?? '');
   const { name, port } = clientConfig.service ?? {};
   const { service, portName, addresses } = backend;
   if (service === undefined) return `service "${name}" not found`;

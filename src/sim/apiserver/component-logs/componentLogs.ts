@@ -105,14 +105,14 @@ function buildPod({ component, host, pod: name }: ComponentHost, epoch: Micros):
 
 function withLog(component: Component, epoch: Micros): Component {
   return {
-    react(state, event, entities) {
+    react(state, event, entities, network) {
       const before = state as LoggedState; // every component of the control plane has a status
       const log = before.componentLog ?? EMPTY_LOG;
       if (event.body.type === 'KubeletRequest' || event.body.type === 'KubeletHangUp') {
         const [componentLog, effects] = serveLog(log, before.status, event, epoch);
         return [{ ...before, componentLog }, effects];
       }
-      const [next, effects] = component.react(state, event, entities);
+      const [next, effects] = component.react(state, event, entities, network);
       const after = next as LoggedState;
       const isStart = event.body.type === 'START' && before.status === 'stopped';
       const isStop = before.status !== 'stopped' && after.status === 'stopped';

@@ -10,6 +10,7 @@ import { setProcessTimer } from '../../kube/processLifecycle';
 import type { Service } from '../../kube/types';
 import { parseGoDuration } from '../flags';
 import type { ServiceReference } from '../kinds/matchRules';
+import { dialFromServer, isBlocked } from './dialing';
 import { type ApiServerContext, REGISTRY_PREFIX } from './etcdClient';
 import { listCachedByPrefix } from './watchCache';
 
@@ -73,7 +74,7 @@ export function getScriptedBehavior(service: Service | undefined) {
   };
 }
 
-/** The simulation has no DNS, so every host name fails. */
+/** The API server's name server knows no name that is simulated. */
 export function formatUnknownHostError(host: string): string {
   return `dial tcp: lookup ${host}: no such host`;
 }
@@ -115,7 +116,11 @@ export function callPods(
     const refusal =
       addresses.length > 1 ? '' : `dial tcp ${ip}:${port}: connect: connection refused`;
     const body: BackendCall = { ...call, type: 'PodCall', ip, port, over, refusal };
-    if (ctx.state.nodes.includes(node))
+    const connection = dialFromServer(ctx, ip, port);
+    const { failure } = connection;
+    // The pod's host answers for an address whose pod is gone.
+    const isSent = failure?.reason === 'noSuchAddress' || !isBlocked(ctx, connection);
+    if (isSent && ctx.state.nodes.includes(node))
       ctx.effects.push({ kind: 'send', to: `kubelet/${node}`, body });
   }
 }

@@ -76,10 +76,10 @@ export function withSharedCounts(
 ): Component<ApiServerState> {
   if (serverIds.length === 1) return server;
   return {
-    react(state, event, entities) {
+    react(state, event, entities, network) {
       if (event.body.type === 'CREATE_COUNTS')
         return [{ ...state, createCounts: (event.body as CountsChanged).createCounts }, []];
-      const result = server.react(state, event, entities);
+      const result = server.react(state, event, entities, network);
       const [next, effects] = result;
       if (next.createCounts === state.createCounts) return result;
       const body: CountsChanged = { type: 'CREATE_COUNTS', createCounts: next.createCounts };

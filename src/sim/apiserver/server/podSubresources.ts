@@ -3,6 +3,10 @@
  * (registry/core/pod/rest; strategy.go, LogLocation and streamLocation).
  */
 
+import { FAILED_DIAL_MICROS } from '../../dial/endpoints';
+import { formatDialError, GO_DIAL_TIMEOUT_MICROS, isSilent } from '../../dial/errors';
+import type { Connection } from '../../dial/types';
+import type { EntityId } from '../../kernel/types';
 import type { ApiResponse } from '../../kube/api';
 import {
   formatKubeletPath,
@@ -11,7 +15,12 @@ import {
   type SessionOptions,
   TUNNEL_HEADER,
 } from '../../kube/podStreams';
-import { addNote, setProcessTimer, updateState } from '../../kube/processLifecycle';
+import {
+  addNote,
+  type ProcessState,
+  setProcessTimer,
+  updateState,
+} from '../../kube/processLifecycle';
 import { isFeatureEnabled } from '../../kube/release';
 import type { Node, Pod, Status } from '../../kube/types';
 import { checkCreatePermission } from '../auth/authorization';
@@ -20,6 +29,7 @@ import { nodeKind } from '../kinds/nodeKind';
 import type { InFlightRequest, ProxiedStream, StageResult } from '../types';
 import { recordAuditEvent } from './audit';
 import { findControlPlanePod } from './controlPlanePods';
+import { dialFromServer, isBlocked } from './dialing';
 import type { ApiServerContext } from './etcdClient';
 import { setInFlight } from './fairness';
 import { parseLogOptions, parseSessionOptions, selectContainer } from './podStreamOptions';
@@ -34,8 +44,8 @@ import {
 } from './status';
 
 const KUBELET_PORT = 10250;
-/** The dial timeout of the kubelet client's transport (client-go transport/cache.go). */
-const DIAL_TIMEOUT_MICROS = 30_000_000;
+/** A managed control plane has kubeadm's --kubelet-preferred-address-types. */
+const MANAGED_ADDRESS_TYPES = ['InternalIP', 'ExternalIP', 'Hostname'];
 
 /** The timer that ends an attempt to reach a kubelet. */
 export interface DialTimeout {
@@ -106,16 +116,26 @@ function dialKubelet(
   request: KubeletRequest,
 ): StageResult {
   const { id, options } = request;
-  const address = getKubeletAddress(ctx, node);
-  if (typeof address !== 'string') return rejectWith(address);
+  const target = getKubeletAddress(ctx, node);
+  if (!('host' in target)) return rejectWith(target);
   const isSession = options.kind === 'exec' || options.kind === 'attach';
   const rejection = isSession ? checkUpgrade(inFlight) : null;
   if (rejection !== null) return rejectWith(rejection);
-  const peer = `kubelet/${node}`;
-  addStream(ctx, inFlight, request, { peer, address });
-  // A Node object can exist for a host that does not.
-  if (ctx.state.nodes.includes(node)) ctx.effects.push({ kind: 'send', to: peer, body: request });
-  scheduleDialTimeout(ctx, id, DIAL_TIMEOUT_MICROS, `dial tcp ${address}: i/o timeout`);
+  const { host, port } = target;
+  const connection = dialFromServer(ctx, host, port);
+  const peer = `kubelet/${connection.destination?.node ?? ''}`;
+  addStream(ctx, inFlight, request, { peer, address: `${host}:${port}` });
+  const error = findImmediateError(ctx, host, connection, peer);
+  const hasHost = ctx.state.nodes.includes(connection.destination?.node ?? '');
+  if (error === null && hasHost && !isBlocked(ctx, connection))
+    ctx.effects.push({ kind: 'send', to: peer, body: request });
+  const timeout = `dial tcp ${connection.address}:${port}: i/o timeout`;
+  scheduleDialTimeout(
+    ctx,
+    id,
+    error === null ? GO_DIAL_TIMEOUT_MICROS : FAILED_DIAL_MICROS,
+    error ?? timeout,
+  );
   // The server accepts a WebSocket before it dials, and sends later errors on the stream
   // (apiserver pkg/util/proxy/streamtranslator.go).
   if (isSession) startStreaming(ctx, inFlight, 101);
@@ -132,15 +152,31 @@ function checkUpgrade({ request }: InFlightRequest): Status | null {
       );
 }
 
-/** kubeadm sets --kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname. */
-function getKubeletAddress({ state }: ApiServerContext, name: string): string | Status {
+/** Returns null if the kubelet answers or the dial times out. A stopped kubelet's host refuses by itself. */
+function findImmediateError(
+  { entities }: ApiServerContext,
+  host: string,
+  connection: Connection,
+  peer: EntityId,
+): string | null {
+  if (isSilent(connection) || connection.entity === peer) return null;
+  if (connection.failure === null) return 'tls: first record does not look like a TLS handshake';
+  const kubelet = entities?.get(peer)?.state as ProcessState | undefined;
+  return kubelet?.status === 'stopped' ? null : formatDialError(host, connection);
+}
+
+/** pkg/kubelet/client, NodeConnectionInfoGetter. */
+function getKubeletAddress(
+  { state }: ApiServerContext,
+  name: string,
+): { readonly host: string; readonly port: number } | Status {
   const node = state.cache.objects.get(nodeKind.prefix + name) as Node | undefined;
   if (node === undefined) return notFoundStatus(nodeKind, name);
   const addresses = node.status?.addresses ?? [];
-  const [preferred] = ['InternalIP', 'ExternalIP', 'Hostname'].flatMap((wanted) =>
-    addresses.filter(({ type }) => type === wanted),
-  );
-  if (preferred !== undefined) return `${preferred.address}:${KUBELET_PORT}`;
+  const types = state.hosting?.kubeletAddressTypes ?? MANAGED_ADDRESS_TYPES;
+  const [preferred] = types.flatMap((wanted) => addresses.filter(({ type }) => type === wanted));
+  const port = node.status?.daemonEndpoints?.kubeletEndpoint?.Port || KUBELET_PORT;
+  if (preferred !== undefined) return { host: preferred.address, port };
   const known = addresses.map(({ type, address }) => `{${type} ${address}}`).join(' ');
   return internalErrorStatus(`no preferred addresses found; known addresses: [${known}]`);
 }

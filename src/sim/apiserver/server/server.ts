@@ -93,12 +93,12 @@ const MAINTENANCE_INTERVAL_MICROS = 60_000_000;
  * etcd.
  */
 export const apiServer: Component<ApiServerState> = {
-  react(state, event, entities) {
+  react(state, event, entities, network) {
     const body = event.body as ConfigEdit;
     // Files can be edited whether or not the process is running.
     if (body.type === 'TOKENS')
       return [{ ...state, machine: { ...state.machine, tokens: body.file } }, []];
-    if (body.type !== 'FLAGS') return apiServerProcess.react(state, event, entities);
+    if (body.type !== 'FLAGS') return apiServerProcess.react(state, event, entities, network);
     const machine = {
       ...state.machine,
       flags: applyFlagChanges(state.machine.flags, body.set),

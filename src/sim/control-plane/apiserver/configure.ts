@@ -4,6 +4,9 @@ import { hasAlwaysAllow, parseBool, parseGoDuration, parseList } from '../../api
 import { createServerOptions, parseServerFlags } from '../../apiserver/server/options';
 import { parseEncryptionConfig } from '../../apiserver/storage/encryptionConfig';
 import type { ApiServerState, ServerOptions } from '../../apiserver/types';
+import { dial } from '../../dial/dial';
+import { HOSTS_PATH } from '../../dial/hostsFile';
+import { parseAddress } from '../../etcd/program/listener';
 import { TOKEN_ISSUER } from '../../kube/accountTokens';
 import { formatIpv4, parseIpv4Cidr } from '../../kube/addresses';
 import { formatReleaseVersion } from '../../kube/release';
@@ -19,10 +22,8 @@ import {
   parseKey,
 } from '../../kubeadm/pki/certificates';
 import { ANY_ADDRESS } from '../../node/sockets';
-import { API_SERVER_PORT, resolveHost } from '../../node/topology';
-import type { ControlPlaneSpec } from '../../node/types';
+import { API_SERVER_PORT } from '../../node/topology';
 import { decodeDocument } from '../configFile';
-import { parseServerUrl } from '../connect';
 import { checkCsv, FLAG_CHECKS } from '../flags/flagTypes';
 import { loadKubeconfig } from '../kubeconfig';
 import {
@@ -103,6 +104,10 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
       certificate,
       kubeletCertificate,
       proxyCertificate,
+      kubeletAddressTypes: parseList(
+        startup.getFlag('kubelet-preferred-address-types') || DEFAULT_ADDRESS_TYPES,
+      ),
+      hostsFile: readHostsFile(startup),
       authenticationInfo: readAuthenticationInfo(startup),
       clientAuthorities,
       verifiesOwnTokens: tokenKeys.includes(signingKey),
@@ -305,7 +310,7 @@ function checkUnsimulatedFiles({ flags, readFile }: Startup): void {
 }
 
 function readEtcdClient(startup: Startup): ServerHosting['etcd'] {
-  const { getFlag, readFile, cluster, machine } = startup;
+  const { getFlag, readFile } = startup;
   const orExit = <T>(result: T | Error): T => {
     if (result instanceof Error) throw new Exit(STORAGE_FAILURE + result.message, 255);
     return result;
@@ -319,16 +324,28 @@ function readEtcdClient(startup: Startup): ServerHosting['etcd'] {
         `KeyFile and CertFile must both be present[key: ${keyPath}, cert: ${certificatePath}]`,
       ),
     );
-  const spec = cluster.kube?.controlPlane as ControlPlaneSpec; // only a cluster with machines starts programs
   return {
     certificate: orExit(readKeyPair(startup, 'etcd-certfile', 'etcd-keyfile')),
     authorities: caPath ? parseCertificates(orExit(readFile(caPath))) : [],
-    servers: parseList(getFlag('etcd-servers')).map((url) => ({
-      url,
-      // The load balancer, which stands for several hosts, forwards nothing to etcd.
-      member: `etcd/${resolveHost(spec, machine.name, parseServerUrl(url)?.host ?? '').join()}`,
-    })),
+    servers: parseList(getFlag('etcd-servers')).map((url) => locateEtcd(startup, url)),
   };
+}
+
+/** The default of --kubelet-preferred-address-types, which kubeadm overrides. */
+const DEFAULT_ADDRESS_TYPES = 'Hostname,InternalDNS,InternalIP,ExternalDNS,ExternalIP';
+
+function readHostsFile({ readFile }: Startup): string {
+  const text = readFile(HOSTS_PATH);
+  return text instanceof Error ? '' : text;
+}
+
+function locateEtcd(startup: Startup, url: string) {
+  const { entities, now, machine } = startup;
+  const { host, port } = parseAddress(url);
+  const origin = { host: machine.name, hostsFile: readHostsFile(startup) };
+  const { destination, isBalanced } = dial({ entities, now }, origin, host, port);
+  // The load balancer forwards nothing to etcd.
+  return { url, member: `etcd/${(!isBalanced && destination?.node) || ''}` };
 }
 
 function readTuning({ flags, getFlag }: Startup): Partial<ServerOptions> {

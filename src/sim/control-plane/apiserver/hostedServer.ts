@@ -1,13 +1,16 @@
 /** The connections of a server on a machine: TLS with its clients and with etcd, and its log. */
 
 import { CLUSTER_CA } from '../../apiserver/auth/clientCertificates';
-import { canReadEtcd } from '../../apiserver/server/health';
 import { describeCacheFailures } from '../../apiserver/storage/failures';
 import type { ApiServerState } from '../../apiserver/types';
+import { getServerHost, passesHealthCheck } from '../../dial/apiServers';
+import { dial } from '../../dial/dial';
+import { formatDialError, isSilent } from '../../dial/errors';
 import { checkEtcdHandshake, parseAddress } from '../../etcd/program/listener';
 import type { MemberState } from '../../etcd/types';
 import type { Body, Component, CurrentEvent, Effect, Entities } from '../../kernel/types';
 import type { ApiRefused, ApiRequest, ApiResponse } from '../../kube/api';
+import { findHost, isPoweredOn } from '../../kube-proxy/hostLookup';
 import { verifyCertificate } from '../../kubeadm/pki/certificates';
 import { listBackends } from '../../node/loadBalancer';
 import { type ProgramOutput, reportOutput } from '../../node/program';
@@ -15,7 +18,6 @@ import { accepts } from '../../node/sockets';
 import { API_SERVER_PORT, getComponentId } from '../../node/topology';
 import type { ControlPlaneSpec } from '../../node/types';
 import { asConfiguredProcess, type RecordedNote } from '../configuredProcess';
-import { formatDialError } from '../connect';
 import { formatUnhandled, stampLine } from '../klog';
 import { listServingLines } from '../serving';
 import { toAbsolutePath } from '../startup';
@@ -36,17 +38,19 @@ interface Step {
   readonly hosting: ServerHosting;
   readonly event: CurrentEvent;
   readonly entities: Entities;
+  readonly network: unknown;
 }
 
 export function hostServer(
   server: Component<ApiServerState>,
   spec: ControlPlaneSpec,
 ): Component<ApiServerState> {
-  const react: typeof server.react = (state, event, entities) => {
+  const react: typeof server.react = (state, event, entities, network) => {
+    if (entities !== undefined && isDialToDeadHost(event, entities)) return [state, []];
     const { hosting } = state;
     if (hosting === undefined || entities === undefined)
-      return server.react(state, event, entities);
-    const step = { server, spec, state, hosting, event, entities };
+      return server.react(state, event, entities, network);
+    const step = { server, spec, state, hosting, event, entities, network };
     const reaction = handleEvent(step);
     const [next, effects] = reaction;
     const isNewlyServing = next.isServing && !state.isServing;
@@ -59,6 +63,15 @@ export function hostServer(
     return [next, [...effects, ...print(step, lines)]];
   };
   return asConfiguredProcess({ react }, describeNote);
+}
+
+/** A machine that is off answers nothing. For a load balancer's client, the refusal stands for its health check. */
+function isDialToDeadHost({ body, to }: CurrentEvent, entities: Entities): boolean {
+  return (
+    body.type === 'ApiDial' &&
+    'isDirect' in body &&
+    !isPoweredOn(findHost(entities, getServerHost(to)))
+  );
 }
 
 function describeNote(
@@ -108,11 +121,11 @@ function print({ state, event }: Step, lines: readonly string[], rest?: ProgramO
 
 /** Lets the server handle the event, or another body in its place. */
 function forward(
-  { server, state, event, entities }: Step,
+  { server, state, event, entities, network }: Step,
   more: readonly Effect[] = [],
   body?: Body,
 ): Reaction {
-  const reaction = server.react(state, body ? { ...event, body } : event, entities);
+  const reaction = server.react(state, body ? { ...event, body } : event, entities, network);
   return more.length === 0 ? reaction : [reaction[0], [...reaction[1], ...more]];
 }
 
@@ -166,7 +179,7 @@ function abandonHandshake(step: Step): Reaction {
 
 /** The load balancer skips a server that fails its health check, as long as another one passes. */
 function isSkippedByBalancer({ state, spec, entities }: Step): boolean {
-  const isHealthy = (server: ApiServerState) => server.isServing && canReadEtcd(server, entities);
+  const isHealthy = (server: ApiServerState) => passesHealthCheck(server, entities);
   return (
     !isHealthy(state) &&
     listBackends(spec, entities).some((name) =>
@@ -182,9 +195,9 @@ function checkHandshake(step: Step): ApiRefused | ApiResponse | null {
   const { id, endpoint } = event.body as ApiRequest;
   // A pod's client goes through the Service, whatever endpoint the user has given a new cluster.
   if (endpoint === undefined && spec.isEmpty) return null;
-  const host = endpoint?.host ?? spec.endpoint;
+  const host = endpoint?.address ?? spec.endpoint;
   if (
-    !accepts(listener, host, endpoint?.port ?? API_SERVER_PORT) ||
+    !accepts(listener, host, endpoint?.targetPort ?? API_SERVER_PORT) ||
     (host === spec.endpoint && isSkippedByBalancer(step))
   )
     return { type: 'ApiRefused', id };
@@ -217,17 +230,18 @@ function dialEtcd(step: Step): Reaction {
   return forward(step, print(step, [line]), unreachable);
 }
 
-const EXTERNAL_ETCD_PORT = 2379;
-
+/** The cuts are left to the messages, which then wait as a real connection does. */
 function findEtcdError({ state, event, hosting, entities }: Step, url: string, id: string): string {
-  const member = entities.get(id)?.state as MemberState | undefined;
   const { host, port } = parseAddress(url);
-  const listener = member?.status === 'stopped' ? null : member?.config.listener;
-  const { authorities: roots, certificate } = hosting.etcd;
-  if (listener !== undefined)
-    return checkEtcdHandshake(listener, { url, roots, certificate }, state.epoch + event.at);
+  const origin = { host: getServerHost(event.to), hostsFile: hosting.hostsFile };
+  const connection = dial({ entities, now: event.at }, origin, host, port);
+  const member = entities.get(id)?.state as MemberState | undefined;
+  if (member === undefined || isSilent(connection))
+    return `transport: Error while dialing: ${formatDialError(host, connection)}`;
+  const listener = member.status === 'stopped' ? null : member.config.listener;
   // An external member has no files, so it checks no certificate.
-  return member !== undefined && port === EXTERNAL_ETCD_PORT
-    ? ''
-    : `transport: Error while dialing: ${formatDialError(host, port, id !== 'etcd/')}`;
+  if (listener === undefined && connection.failure === null) return '';
+  const { authorities: roots, certificate } = hosting.etcd;
+  const client = { url, address: connection.address, roots, certificate };
+  return checkEtcdHandshake(listener ?? null, client, state.epoch + event.at);
 }

@@ -100,13 +100,19 @@ export interface CtlEnvironment {
   readonly endpoints: readonly string[];
   /** The member whose host the command runs on, or talks to by default. */
   readonly localMember?: string;
+  readonly endpointMembers?: CtlCall['endpointMembers'] | undefined;
   readonly release: EtcdRelease;
   /** The snapshot file that the command names, as it was when the command started. */
   readonly file: KvStore | null;
 }
 
 /** Returns the member that listens at an endpoint. */
-export function resolveEndpoint({ localMember }: CtlEnvironment, endpoint: string): string {
+export function resolveEndpoint(
+  { localMember, endpointMembers = {} }: CtlEnvironment,
+  endpoint: string,
+): string {
+  const dialed = Object.hasOwn(endpointMembers, endpoint) && endpointMembers[endpoint];
+  if (dialed) return dialed;
   return localMember !== undefined && isLoopback(endpoint)
     ? localMember
     : parseMemberAddress(endpoint, localMember ?? '');

@@ -85,6 +85,10 @@ export interface CtlGlobals {
   readonly user: CtlUser | null;
   /** Endpoints as typed; empty means the member that the command runs on. */
   readonly endpoints: readonly string[];
+  /** On a node: the member to which each endpoint leads from there. */
+  readonly endpointMembers?: Readonly<Record<string, string>>;
+  /** On a node: the members that it could not reach when the command started. */
+  readonly unreachableMembers?: readonly string[];
   readonly format: OutputFormat;
   /** --command-timeout in microseconds; null = not given. */
   readonly timeout: number | null;

@@ -48,6 +48,8 @@ export function findListeningUrl(
 
 export interface EtcdClientTls {
   readonly url: string;
+  /** The IP address of the URL's host. */
+  readonly address?: string;
   readonly roots: readonly Certificate[];
   readonly certificate: Certificate | null;
   readonly skipsVerification?: boolean;
@@ -62,7 +64,8 @@ export function checkEtcdHandshake(
   client: EtcdClientTls,
   now: number,
 ): string {
-  const { host, port } = parseAddress(client.url);
+  const { host: named, port } = parseAddress(client.url);
+  const host = client.address ?? named;
   const [forClients, forPeers, forMetrics] = (
     ['clientUrls', 'peerUrls', 'metricsUrls'] as const
   ).map((key) => findListeningUrl(listener?.[key] ?? [], { host, port }));

@@ -1,16 +1,18 @@
 /** etcdctl and etcdutl on a node, where certificates and snapshots are files. */
 
+import { formatDialError, isSilent } from '../../dial/errors';
 import { SECOND } from '../../kernel/time';
 import { loadKeyPair, parseCertificates } from '../../kubeadm/pki/certificates';
 import { getTime } from '../../kubeadm/tools/machine';
 import { type Program, sleep } from '../../kubectl/cli/program';
-import { getFirstNode, listSpares } from '../../node/topology';
+import { LOOPBACK } from '../../node/sockets';
 import { getParent } from '../../shell/files';
+import { dialFromTerminal } from '../../terminal/dialing';
 import { inspect, runEtcdCall, type Tool, type ToolIo } from '../../terminal/tool';
 import { CTL_COMMANDS } from '../ctl/commands';
 import { GLOBAL_FLAGS } from '../ctl/globalFlags';
 import { parseCtlArgs } from '../ctl/parseCtl';
-import { type CtlCall, isCtlProblem, isLoopback, parseMemberAddress } from '../ctl/types';
+import { type CtlCall, isCtlProblem, isLoopback } from '../ctl/types';
 import { listMembers } from '../members';
 import { type EtcdRelease, hasEtcdChange } from '../release';
 import { checkEtcdHandshake, type Listener, parseAddress } from './listener';
@@ -24,10 +26,13 @@ import {
 
 interface Member {
   readonly name: string;
+  readonly address: string;
   readonly release: EtcdRelease;
   /** Null while it is stopped; undefined for an external member, whose TLS is not simulated. */
   readonly listener: Listener | null | undefined;
 }
+
+const CLIENT_PORT = 2379;
 
 const isFileCommand = (name: string) => /^snapshot (status|restore)/.test(name);
 
@@ -81,26 +86,54 @@ function checkSavePath(io: ToolIo, path: string): void {
     );
 }
 
+interface EndpointDial {
+  readonly url: string;
+  /** The member at the endpoint; '' if there is none. */
+  readonly name: string;
+  /** What gRPC reports; '' if the member admits the client. */
+  readonly error: string;
+}
+
+function* dialEndpoint(
+  io: ToolIo,
+  url: string,
+  tls: ReturnType<typeof loadClientTls>,
+  members: readonly Member[],
+): Program<EndpointDial> {
+  const parsed = parseAddress(url);
+  const host = parsed.host === '::1' ? LOOPBACK : parsed.host;
+  // An external member is also known by its bare name.
+  const isBareName = members.some(({ name, listener }) => name === url && listener === undefined);
+  const connection = yield* dialFromTerminal(host, isBareName ? CLIENT_PORT : parsed.port);
+  const member = members.find(({ name }) => name === connection.destination?.node);
+  const isExternal = member !== undefined && member.listener === undefined;
+  if (member === undefined || isSilent(connection) || (isExternal && connection.failure !== null))
+    return {
+      url,
+      name: '',
+      error: `transport: Error while dialing: ${formatDialError(host, connection)}`,
+    };
+  const client = { ...tls, url, address: connection.address };
+  const error =
+    member.listener === undefined ? '' : checkEtcdHandshake(member.listener, client, getTime(io));
+  return { url, name: member.name, error };
+}
+
+/** `--cluster` finds more endpoints later, in the list of members. */
+function* listUnreachable(members: readonly Member[]): Program<string[]> {
+  const names: string[] = [];
+  for (const { name, address } of members)
+    if (isSilent(yield* dialFromTerminal(address, CLIENT_PORT))) names.push(name);
+  return names;
+}
+
 /** Runs the command against those of its endpoints that admit the client. */
 function* runRemote(io: ToolIo, call: CtlCall, members: readonly Member[]): Program<number> {
   const tls = loadClientTls(io, call);
   if (call.does === 'save') checkSavePath(io, call.file);
-  const dials = (call.endpoints.length > 0 ? call.endpoints : ['127.0.0.1:2379']).map((url) => {
-    const spare = listSpares(io.controlPlane).find(
-      ({ address }) => address === parseAddress(url).host,
-    );
-    const host = isLoopback(url)
-      ? io.node
-      : (spare?.name ?? parseMemberAddress(url, getFirstNode(io.controlPlane)));
-    const { listener, name } = members.find((member) => member.name === host) ?? {
-      listener: null,
-      name: '',
-    };
-    const error =
-      listener === undefined ? '' : checkEtcdHandshake(listener, { ...tls, url }, getTime(io));
-    // etcdctl knows a member on a spare only by its name.
-    return { url: spare && !error ? url.replace(spare.address, name) : url, name, error };
-  });
+  const dials: EndpointDial[] = [];
+  for (const url of call.endpoints.length > 0 ? call.endpoints : ['127.0.0.1:2379'])
+    dials.push(yield* dialEndpoint(io, url, tls, members));
   const open = dials.filter(({ error }) => error === '');
   const needsAll = 'isCluster' in call && !call.isCluster;
   const failed = needsAll || open.length === 0 ? dials.filter(({ error }) => error !== '') : [];
@@ -123,7 +156,12 @@ function* runRemote(io: ToolIo, call: CtlCall, members: readonly Member[]): Prog
   const { usesTls: _, ...checked } = call;
   const local = open.find(({ url }) => isLoopback(url)) ?? first;
   const { code, snapshot } = yield* runEtcdCall(
-    { ...checked, endpoints: open.map(({ url }) => url) },
+    {
+      ...checked,
+      endpoints: open.map(({ url }) => url),
+      endpointMembers: Object.fromEntries(open.map(({ url, name }) => [url, name])),
+      unreachableMembers: yield* listUnreachable(members),
+    },
     local.name,
   );
   if (snapshot && call.does === 'save')
@@ -133,10 +171,13 @@ function* runRemote(io: ToolIo, call: CtlCall, members: readonly Member[]): Prog
 }
 
 function* run(program: string, args: readonly string[], io: ToolIo): Program<number> {
+  const { machines = [], externalEtcd = [] } = io.controlPlane ?? {};
+  const hosts = [...machines, ...externalEtcd];
   const members = yield* inspect((entities) =>
     listMembers({ entities }).map(
       ({ config: { name, release, listener }, status }): Member => ({
         name,
+        address: hosts.find((host) => host.name === name)?.address ?? name,
         release,
         listener: status === 'stopped' ? null : listener,
       }),

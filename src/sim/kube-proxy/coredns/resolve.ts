@@ -1,5 +1,10 @@
 /** A lookup on a kubeadm cluster: through the node's rules to a CoreDNS pod, and through its plugins. */
 
+import { getAddress, getRules, pick } from '../../dial/origin';
+import { findObstacle } from '../../dial/path';
+import { locateEndpoint } from '../../dial/services';
+import type { DialWorld, Origin } from '../../dial/types';
+import { getObjectKey } from '../../kube/api';
 import { isServing } from '../../kubelet/podNetwork';
 import { getImageProgram } from '../../node/componentImages';
 import { reportOutput } from '../../node/program';
@@ -7,34 +12,42 @@ import type { NetworkReply } from '../../shell/types';
 import { isIpAddress, lookUpAddress, lookUpName, lookUpOutside, searchName } from '../dns';
 import { findAddress, findHost, isPrivateAddress } from '../hostLookup';
 import { CLUSTER_DOMAIN, HOST_DNS_ADDRESS } from '../resolverConfig';
-import { canReach, type ProxyContext, pickRandom } from '../routing';
 import { filterUsable, listEndpoints } from '../rules';
-import { getNodeCache } from '../serviceCache';
-import { type Destination, DNS_ID_PREFIX, type ResolverConfig, type ServiceCache } from '../types';
+import {
+  type ConnectionFailure,
+  type Destination,
+  DNS_ID_PREFIX,
+  type ResolverConfig,
+  type ServiceCache,
+} from '../types';
 import { findDirective, isInZone, normalizeZone, readRewrite, type Zone } from './corefile';
 import { type DnsState, readRecords } from './server';
 
 const DNS_PORT = 53;
 const SERVFAIL: NetworkReply = { kind: 'nxdomain', code: 'SERVFAIL' };
 
-/** The first name server that can be reached answers. `client` is the asking address. */
+/** The first name server that can be reached answers. */
 export function askNameServers(
-  ctx: ProxyContext,
+  world: DialWorld,
+  origin: Origin,
   config: ResolverConfig,
   text: string,
-  client: string,
-): NetworkReply {
+): NetworkReply | ConnectionFailure {
+  let cause: ConnectionFailure | undefined;
   for (const address of config.nameservers) {
     if (isOutsideResolver(address)) return lookUpOutside(normalizeZone(text));
-    const servers = listServers(ctx, address).filter((server) =>
-      canReach(ctx.entities, ctx.host, client, server),
-    );
-    if (servers.length === 0) continue;
-    const server = pickRandom(ctx, servers);
-    const lookUp = (name: string) => askServer(ctx, server, name, client);
+    const servers = findServers(world, origin, address);
+    if ('reason' in servers) {
+      cause ??= servers;
+      continue;
+    }
+    const server = pick(origin, servers);
+    const lookUp = (name: string) => askServer(world, origin, server, name);
     return isIpAddress(text) ? lookUp(text) : searchName(config, text, lookUp);
   }
-  return { kind: 'timeout' };
+  // Without any name server, a resolver asks its own host.
+  cause ??= { reason: 'notListening', machine: origin.host, port: DNS_PORT };
+  return { reason: 'noNameServer', name: text, cause };
 }
 
 function isOutsideResolver(address: string): boolean {
@@ -44,31 +57,46 @@ function isOutsideResolver(address: string): boolean {
   );
 }
 
-/** The pods that a query to an address may reach, and that would answer. */
-function listServers({ state, entities, now }: ProxyContext, address: string): Destination[] {
-  const rules = getNodeCache(state);
+/** Returns the pods that would answer a query to an address, or why there are none. */
+function findServers(
+  world: DialWorld,
+  origin: Origin,
+  address: string,
+): Destination[] | ConnectionFailure {
+  const { entities, now } = world;
+  const rules = getRules(world, origin);
   const service = rules.services.find(({ spec }) => spec.clusterIP === address);
   const port = service?.spec.ports?.find(
     (item) => item.port === DNS_PORT && item.protocol === 'UDP',
   );
   const targets: Destination[] =
     service && port
-      ? filterUsable(listEndpoints(rules, service, port))
+      ? filterUsable(listEndpoints(rules, service, port)).map((endpoint) =>
+          locateEndpoint(world, endpoint),
+        )
       : [findAddress(entities, address, DNS_PORT) ?? []].flat();
-  return targets.filter((target) => {
+  const failures = targets.map((target): ConnectionFailure | null => {
     const host = findHost(entities, target.node);
-    return host !== undefined && isServing(host, target.ip, target.port, now);
+    const answers = host !== undefined && isServing(host, target.ip, target.port, now);
+    const refusal = { reason: 'notListening', machine: target.node, port: target.port } as const;
+    return findObstacle(world, origin, target) ?? (answers ? null : refusal);
   });
+  const servers = targets.filter((_, i) => failures[i] === null);
+  if (servers.length > 0) return servers;
+  if (service === undefined) return failures[0] ?? { reason: 'noSuchAddress', address };
+  return (
+    failures[0] ?? { reason: port ? 'noEndpoints' : 'noSuchPort', service: getObjectKey(service) }
+  );
 }
 
 function askServer(
-  ctx: ProxyContext,
+  world: DialWorld,
+  origin: Origin,
   { node, ip, port }: Destination,
   name: string,
-  client: string,
 ): NetworkReply {
-  const state = ctx.entities.get(DNS_ID_PREFIX + node)?.state as DnsState;
-  const pods = [...(findHost(ctx.entities, node)?.machine.pods.values() ?? [])];
+  const state = world.entities.get(DNS_ID_PREFIX + node)?.state as DnsState;
+  const pods = [...(findHost(world.entities, node)?.machine.pods.values() ?? [])];
   const containers = pods.flatMap((pod) => (pod.sandbox?.address === ip ? pod.containers : []));
   if (!containers.some(({ image }) => getImageProgram(image) === 'coredns'))
     return {
@@ -85,8 +113,9 @@ function askServer(
   const reply = runPlugins(zone, readRecords(state, instance), name);
   if (findDirective(zone.plugins, 'log')) {
     const code = reply.kind === 'nxdomain' ? (reply.code ?? 'NXDOMAIN') : 'NOERROR';
-    ctx.effects.push(
-      ...reportOutput(DNS_ID_PREFIX + node, {
+    const client = getAddress(world, origin);
+    origin.logQuery?.(
+      reportOutput(DNS_ID_PREFIX + node, {
         instance,
         log: [`[INFO] ${client} - "A IN ${name}. udp" ${code}`],
       }),

@@ -203,8 +203,10 @@ export function sendRequest<S extends ConnectedState>(
   draft.sent = sent + 1;
   draft.calls = calls.toSpliced(calls.length, 0, pending);
   if (to === '') {
-    const failure = { type: 'API_TIMEOUT', id, why: endpoint?.dialError };
-    setProcessTimer(ctx, `timeout/${id}`, FAILED_DIAL_MICROS, failure);
+    const { error, after = 0 } = endpoint?.dialFailure ?? {};
+    const endsEarlier = timeout !== undefined && timeout < after;
+    const failure = { type: 'API_TIMEOUT', id, ...(!endsEarlier && { why: error }) };
+    setProcessTimer(ctx, `timeout/${id}`, endsEarlier ? timeout : after, failure);
     return id;
   }
   transmit(ctx, pending, calls);
@@ -232,8 +234,6 @@ function transmit<S extends ConnectedState>(
  */
 const DIAL_BACKOFF_MICROS = { initial: 1_000_000, max: 16_000_000 };
 
-const FAILED_DIAL_MICROS = 1_000;
-
 interface DialBody extends Body {
   readonly type: 'API_DIAL';
   readonly to: EntityId;
@@ -241,7 +241,12 @@ interface DialBody extends Body {
 }
 
 function dial<S extends ConnectedState>(ctx: EventContext<S>, to: EntityId, wait: Micros): void {
-  ctx.effects.push({ kind: 'send', to, body: { type: 'ApiDial' } });
+  const { connection } = ctx.state;
+  const { endpoint } = connection.calls.findLast((call) => call.to === to)?.request ?? {};
+  // No load balancer answers in place of a machine that is off.
+  const isDirect = parseComponentId(to) !== null && (endpoint ?? connection).servers.length === 1;
+  const dialBody = { type: 'ApiDial', ...(isDirect && { isDirect }) };
+  ctx.effects.push({ kind: 'send', to, body: dialBody });
   const body: DialBody = { type: 'API_DIAL', to, wait };
   setProcessTimer(ctx, `dial/${to}`, wait, body);
 }
@@ -483,7 +488,10 @@ function findFailedRequests<S extends ConnectedState>(
       return {
         calls: calls.filter(({ to }) => to === peer),
         isLost: true,
-        error: formatError('http2: client connection lost'),
+        error: (call: PendingRequest) =>
+          formatError(call.isWaiting ? 'dial tcp: i/o timeout' : 'http2: client connection lost')(
+            call,
+          ),
       };
     case 'API_DIAL':
       return {

@@ -8,7 +8,10 @@ export function formatRequestError({ method, path, endpoint }: ApiRequest, why: 
   const verb = method.charAt(0) + method.slice(1).toLowerCase();
   if (endpoint === undefined) return `${verb} "${path}": ${why}`;
   const address = `${endpoint.host}:${endpoint.port}`;
-  const cause = why.replace(/^dial tcp(?=: (connect|i\/o))/, `dial tcp ${address}`);
+  const cause = why.replace(
+    /^dial tcp(?=: (connect|i\/o))/,
+    `dial tcp ${endpoint.address}:${endpoint.port}`,
+  );
   return `${verb} "${endpoint.isTls ? 'https' : 'http'}://${address}${path}": ${cause}`;
 }
 

@@ -1,6 +1,6 @@
 /** What kubeadm's subcommands share: their context, their errors and an API client. */
 
-import { connect } from '../../control-plane/connect';
+import { createAccess } from '../../control-plane/connect';
 import { type ClientConfig, loadKubeconfig } from '../../control-plane/kubeconfig';
 import { SECOND } from '../../kernel/time';
 import { buildApiPath, type Method } from '../../kube/api';
@@ -108,8 +108,8 @@ export interface Client {
   send(method: Method, path: string, body?: unknown): Program<RequestResult>;
 }
 
-export function createClient({ topology, machine }: Context, config: ClientConfig): Client {
-  const access = connect(config, topology, machine.name);
+export function createClient(config: ClientConfig): Client {
+  const access = createAccess(config);
   if (access instanceof Error) fail(`failed to create API client: ${access.message}`);
   return {
     config,
@@ -126,7 +126,7 @@ export function loadOwnClient(ctx: Context, path: string): Client {
   const config = loadKubeconfig(path, (file) => readFile(ctx, file));
   return config instanceof Error
     ? fail(`failed to load admin kubeconfig: ${config.message.replace(/^stat /, 'open ')}`)
-    : createClient(ctx, config);
+    : createClient(config);
 }
 
 /** `--kubeconfig` overrides `fallback`. */

@@ -74,9 +74,8 @@ export function* discover(
     ...{ serverName: '', authority: '', certificate: '', key: '', token: '', namespace: '' },
     server: `https://${endpoint}`,
     isInsecure: true,
-    hostsFile: ctx.io.read('/etc/hosts') ?? '',
   };
-  const kubeconfig = yield* fetchSignedInfo(ctx, createClient(ctx, anonymous), token);
+  const kubeconfig = yield* fetchSignedInfo(ctx, createClient(anonymous), token);
   const invalid = `${UNVERIFIED}: cluster CA found in cluster-info ConfigMap is invalid`;
   const authority = findCertificate(kubeconfig, 'certificate-authority-data') ?? fail(invalid);
   const secure = { ...anonymous, isInsecure: false, authority: formatCertificate(authority) };
@@ -84,9 +83,9 @@ export function* discover(
     if (!pins.some((pin) => pin.toLowerCase() === getPin(authority)))
       fail(`${invalid}: none of the public keys "${getPin(authority)}" are pinned`);
     const context = `${UNVERIFIED}: failed to request the cluster-info ConfigMap`;
-    yield* request(createClient(ctx, secure), context, 'GET', INFO_PATH);
+    yield* request(createClient(secure), context, 'GET', INFO_PATH);
   }
   yield* reportStep(ctx, 'discovered');
   const server = /server: (\S+)/.exec(kubeconfig)?.[1] ?? anonymous.server;
-  return { authority, client: createClient(ctx, { ...secure, server, token: bootstrapToken }) };
+  return { authority, client: createClient({ ...secure, server, token: bootstrapToken }) };
 }

@@ -1,12 +1,12 @@
 /** `kubeadm init` (cmd/kubeadm/app/cmd/phases/init). */
 
 import * as v from 'valibot';
-import { resolveName } from '../../control-plane/connect';
 import { listMembers } from '../../etcd/members';
 import { formatReleaseVersion } from '../../kube/release';
 import type { Program } from '../../kubectl/cli/program';
 import { createCoreDns, createKubeProxy } from '../../node/addons';
-import { MANIFESTS_FOLDER, resolveHost } from '../../node/topology';
+import { API_SERVER_PORT, getComponentId, MANIFESTS_FOLDER } from '../../node/topology';
+import { dialFromTerminal } from '../../terminal/dialing';
 import { inspect } from '../../terminal/tool';
 import { readYaml } from '../../text/yamlReader';
 import { formatYaml } from '../../text/yamlWriter';
@@ -358,8 +358,8 @@ function warnOfMissingEndpoint({ io, config, topology, machine }: InitContext): 
 /** Tells early what would fail minutes later, or what the pictures cannot show. */
 function* warnOfSurroundings({ io, config, topology, machine }: InitContext): Program {
   const host = config.controlPlaneEndpoint.replace(/:\d+$/, '');
-  const address = resolveName(topology, io.read('/etc/hosts'), host);
-  if (host !== '' && !resolveHost(topology, machine.name, address).includes(machine.name))
+  const server = getComponentId('kube-apiserver', machine.name);
+  if (host !== '' && !(yield* dialFromTerminal(host, API_SERVER_PORT)).servers.includes(server))
     io.err(
       `Orrery: ${host} does not lead to ${machine.name}; use ${machine.role === 'spare' ? machine.address : topology.endpoint}, or a name for that in /etc/hosts\n`,
     );

@@ -12,7 +12,8 @@ import {
 import type { Node } from '../../kube/types';
 import type { Program } from '../../kubectl/cli/program';
 import { readKubelet } from '../../node/access';
-import { askProcess, findAcceptor } from '../../node/connections';
+import { askProcess } from '../../node/connections';
+import { findAcceptor } from '../../node/processTable';
 import { ANY_ADDRESS } from '../../node/sockets';
 import { CONTROL_PLANE_ROLE, LAST_MASTER_MINOR, MASTER_ROLE } from '../../node/topology';
 import { readClusterSpec } from '../../terminal/nodeState';
@@ -120,7 +121,7 @@ function* checkApiServer(ctx: Context, url: string): Program<string> {
   const server = url
     .replace(/\/livez$/, '')
     .replace(`//${ANY_ADDRESS}`, `//${ctx.machine.address}`);
-  return (yield* createClient(ctx, { ...config, server }).send('GET', '/livez')).error;
+  return (yield* createClient({ ...config, server }).send('GET', '/livez')).error;
 }
 
 /** Checks the URLs together. Returns the last error of each one that never became healthy. */

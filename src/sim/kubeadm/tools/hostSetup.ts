@@ -7,7 +7,6 @@ import { getPodMemoryBytes } from '../../kubelet/usage';
 import {
   BRIDGE_PARAMETERS,
   getParameterPath,
-  IP_FORWARD_PATH,
   listLoadedModules,
   listSettings,
   listSwaps,
@@ -88,8 +87,6 @@ function sysctl(args: readonly string[], io: ToolIo): number {
       code = 1;
     } else {
       if (value !== undefined) io.write(path, `${value}\n`);
-      if (path === IP_FORWARD_PATH && value === '0')
-        io.err("Orrery: only kubeadm's preflight check reads this; packets are still forwarded\n");
       if (!has('q')) printLines(io, `${has('n') ? '' : `${name} = `}${value ?? old.trim()}`);
     }
   };

@@ -1,6 +1,6 @@
 /** Finds kubectl's kubeconfig, and turns it into the server and the credentials of its requests. */
 
-import { connect } from '../../control-plane/connect';
+import { createAccess } from '../../control-plane/connect';
 import {
   type ClientConfig,
   EMPTY_CONFIG,
@@ -36,7 +36,7 @@ users:
     client-key-data: ${btoa(MANAGED_PEM)}
 `;
 
-type Source = Pick<Shell, 'getString' | 'read' | 'env' | 'kube' | 'node' | 'setConfig'>;
+type Source = Pick<Shell, 'getString' | 'read' | 'env' | 'kube' | 'setConfig'>;
 
 export function getKubeconfigPath({ getString, env }: Source): string {
   const [listed, second] = (env?.KUBECONFIG ?? '').split(':').filter(Boolean);
@@ -94,7 +94,7 @@ function applyFlags(config: ClientConfig, { getString, read }: Source): ClientCo
 
 export function getAccess(
   config: ClientConfig | Error,
-  { kube, node, setConfig }: Source,
+  { kube, setConfig }: Source,
 ): Pick<RequestOptions, 'credentials' | 'endpoint'> {
   if (config instanceof Error) return fatal(config.message);
   if (setConfig !== undefined) {
@@ -102,7 +102,7 @@ export function getAccess(
     return {};
   }
   if (kube?.controlPlane) {
-    const access = connect(config, kube.controlPlane, node ?? '');
+    const access = createAccess(config);
     return access instanceof Error ? fatal(access.message) : access;
   }
   const { server, certificate, token } = config;

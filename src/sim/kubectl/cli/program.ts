@@ -33,6 +33,8 @@ export type ProgramEffect =
 /** What a tool asks of the simulation directly; see `terminal/tool.ts`. */
 type MachineEffect =
   | { readonly kind: 'inspect'; readonly read: (entities: Entities) => unknown }
+  /** The result's body is the `Connection`. `from` replaces the tool's own host. */
+  | { readonly kind: 'dial'; readonly host: string; readonly port: number; readonly from?: string }
   | { readonly kind: 'call'; readonly to: EntityId; readonly body: Body }
   /** Adds a note to the trace, with the number of the line. */
   | { readonly kind: 'note'; readonly reason: string; readonly data: object }

@@ -12,11 +12,12 @@ import {
   CONNECT_TIMEOUT,
   createHttpRequest,
   type Exchange,
+  formatResolverError,
   formatStatus,
   getAddress,
+  getAddressInfo,
   listHeaders,
   parseUrl,
-  resolveHost,
   type Url,
 } from './requests';
 
@@ -95,7 +96,7 @@ export function* curl(context: Context): Exchange<number> {
   };
   const url = parseUrl(text);
   if (url === null) return end(3, 'URL rejected: Malformed input to a URL function');
-  const address = getAddress(yield* resolveHost(context, url.host));
+  const address = getAddress(yield* getAddressInfo(context, url.host));
   if (address === undefined) return end(6, `Could not resolve host: ${url.host}`);
   trace('*', [`  Trying ${address}:${url.port}...`]);
   const method =
@@ -233,7 +234,7 @@ function* busyboxWget(
   context: Context,
   { options, url, file, note, send }: Download,
 ): Exchange<number> {
-  const address = getAddress(yield* resolveHost(context, url.host));
+  const address = getAddress(yield* getAddressInfo(context, url.host));
   if (address === undefined) throw new CommandError(`bad address '${url.authority}'`);
   note(`Connecting to ${url.authority} (${address}:${url.port})\n`);
   const reply = yield send(address, 'Wget');
@@ -290,10 +291,9 @@ function* gnuWget(
 ): Exchange<number> {
   const time = formatDate('%F %T', context.run.machine.now);
   note(`--${time}--  http${url.isTls ? 's' : ''}://${url.authority}${url.path}\n`);
-  const found = yield* resolveHost(context, url.host);
+  const found = yield* getAddressInfo(context, url.host);
   const address = getAddress(found);
-  const reason =
-    found.kind === 'timeout' ? 'Temporary failure in name resolution' : 'Name or service not known';
+  const reason = formatResolverError(found);
   if (address !== url.host)
     note(`Resolving ${url.host} (${url.host})... ${address ?? `failed: ${reason}.`}\n`);
   if (address === undefined) {

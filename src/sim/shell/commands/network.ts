@@ -1,5 +1,6 @@
 /** The tools that look up names and test ports, and the table of all network tools. */
 
+import { isAddress } from '../../dial/hostsFile';
 import { CLUSTER_DNS_ADDRESS } from '../../kube-proxy/resolverConfig';
 import { CommandError, UnsimulatedError } from '../limits';
 import type { NetworkReply } from '../types';
@@ -10,10 +11,10 @@ import {
   CONNECT_TIMEOUT,
   defineNetworkTool,
   type Exchange,
+  formatResolverError,
   getAddress,
-  isAddress,
+  getAddressInfo,
   readConfig,
-  resolveHost,
 } from './requests';
 
 const getResolverSetting = (context: Context, key: string) =>
@@ -69,7 +70,7 @@ function* nslookup(context: Context): Exchange<number> {
     }
     return status;
   }
-  const reply = yield* resolveHost(context, name);
+  const reply = yield* getAddressInfo(context, name);
   out(
     `Server:    ${server}\nAddress 1: ${server}${reply.kind === 'timeout' ? '' : ' kube-dns.kube-system.svc.cluster.local'}\n\n`,
   );
@@ -108,7 +109,7 @@ function* getent(context: Context): Exchange<number> {
   const [database, name] = context.args;
   if (database !== 'hosts' || name === undefined)
     throw new UnsimulatedError(`getent ${database ?? ''}`);
-  const reply = yield* resolveHost(context, name);
+  const reply = yield* getAddressInfo(context, name);
   if (reply.kind !== 'addresses') return 2;
   for (const address of reply.addresses)
     context.out(`${address.padEnd(15)} ${reply.name.replace(/\.$/, '')}\n`);
@@ -121,11 +122,12 @@ function* netcat(context: Context): Exchange<number> {
   const [name, port = ''] = options.operands;
   if (!options.has('z')) throw new UnsimulatedError('nc without -z');
   if (name === undefined || !/^\d{1,5}$/.test(port)) throw new CommandError(`bad port '${port}'`);
-  const host = getAddress(yield* resolveHost(context, name));
+  const found = yield* getAddressInfo(context, name);
+  const host = getAddress(found);
   if (host === undefined)
     throw new CommandError(
       context.isGnu
-        ? `getaddrinfo for host "${name}" port ${port}: Name or service not known`
+        ? `getaddrinfo for host "${name}" port ${port}: ${formatResolverError(found)}`
         : `bad address '${name}'`,
     );
   const timeout = Math.min(
@@ -148,9 +150,10 @@ function* netcat(context: Context): Exchange<number> {
 /** The name is resolved, so a wrong one fails as it really does. */
 function* ping(context: Context): Exchange<number> {
   const [name = ''] = parseOptions(context, 'c= w= W= i= q 4').operands;
-  if (getAddress(yield* resolveHost(context, name)) === undefined)
+  const found = yield* getAddressInfo(context, name);
+  if (getAddress(found) === undefined)
     throw context.isGnu
-      ? new CommandError(`${name}: Name or service not known`, 2)
+      ? new CommandError(`${name}: ${formatResolverError(found)}`, 2)
       : new CommandError(`bad address '${name}'`);
   throw new UnsimulatedError('ping', 'test a port with nc -z or curl');
 }

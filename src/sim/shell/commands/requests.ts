@@ -1,6 +1,6 @@
 /** What the network tools share: waiting for replies, names and URLs. */
 
-import { formatIpv4 } from '../../kube/addresses';
+import { HOSTS_PATH, resolveLocally } from '../../dial/hostsFile';
 import { checkLength, UnsimulatedError } from '../limits';
 import { readInput, reportUnsimulated, sendRequest } from '../tasks';
 import type { NetworkReply, NetworkRequest } from '../types';
@@ -55,34 +55,22 @@ export function defineNetworkTool(
 /** Linux gives up a connection after six retries of the SYN (`tcp_syn_retries`). */
 export const CONNECT_TIMEOUT = 127_000_000;
 
-export const isAddress = (host: string) => /^\d{1,3}(\.\d{1,3}){3}$/.test(host);
-
 export const readConfig = ({ run }: Context, path: string): string[][] =>
   (run.files[path]?.text ?? '')
     .slice(0, 8_192)
     .split('\n')
     .map((line) => line.trim().split(/\s+/));
 
-/** inet_aton(3): the last number fills the bytes that are left, so `1.1` is 1.0.0.1. */
-function expandAddress(name: string): string | undefined {
-  if (!/^(0|[1-9]\d{0,9})(\.(0|[1-9]\d{0,7})){0,2}$/.test(name)) return undefined;
-  const bytes = name.split('.').map(Number);
-  const last = bytes.pop() ?? 0;
-  if (bytes.some((byte) => byte > 255) || last >= 256 ** (4 - bytes.length)) return undefined;
-  return formatIpv4(bytes.reduce((sum, byte, i) => sum + byte * 256 ** (3 - i), last));
-}
-
 /** Like `getaddrinfo`: `/etc/hosts`, and then DNS. */
-export function* resolveHost(context: Context, name: string): Exchange<NetworkReply> {
-  const listed = readConfig(context, '/etc/hosts').find(
-    ([address = '', ...names]) => isAddress(address) && names.includes(name),
-  );
-  const address = isAddress(name)
-    ? name
-    : (expandAddress(name) ?? listed?.[0] ?? (name === 'localhost' ? '127.0.0.1' : undefined));
+export function* getAddressInfo({ run }: Context, name: string): Exchange<NetworkReply> {
+  const address = resolveLocally(run.files[HOSTS_PATH]?.text ?? '', name);
   if (address !== undefined) return { kind: 'addresses', name, addresses: [address] };
   return name === '' ? { kind: 'nxdomain' } : yield { kind: 'resolve', name };
 }
+
+/** glibc's words for a lookup without an address (gai_strerror). */
+export const formatResolverError = ({ kind }: Pick<NetworkReply, 'kind'>) =>
+  kind === 'timeout' ? 'Temporary failure in name resolution' : 'Name or service not known';
 
 export const getAddress = (reply: NetworkReply) =>
   reply.kind === 'addresses' ? reply.addresses[0] : undefined;

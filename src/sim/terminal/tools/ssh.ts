@@ -1,53 +1,88 @@
 /** `ssh` and `scp`. Every machine trusts every other, and the user is always root. */
 
+import { getSymptom } from '../../dial/errors';
+import { hasCorrection } from '../../kernel/corrections';
+import { SECOND } from '../../kernel/time';
+import type { Micros } from '../../kernel/types';
+import { listHosts } from '../../kube-proxy/hostLookup';
 import type { Program } from '../../kubectl/cli/program';
-import type { KubeletState } from '../../kubelet/types';
 import { parseOptions } from '../../shell/commands/options';
+import { CONNECT_TIMEOUT, formatResolverError } from '../../shell/commands/requests';
 import { getBaseName } from '../../shell/files';
-import { CommandError } from '../../shell/limits';
+import { CommandError, UnsimulatedError } from '../../shell/limits';
+import { openConnection } from '../dialing';
 import { inspect, runAtOnce, type Tool, type ToolIo } from '../tool';
 
 const SSH_OPTIONS = 'A q t T n i= l= o=';
 
 const quote = (text: string) => `'${text.replaceAll("'", "'\\''")}'`;
 
+const SSH_PORT = 22;
+
 function* runSsh(args: readonly string[], io: ToolIo): Program<number> {
   const parse = (words: readonly string[]) =>
-    parseOptions({ name: 'ssh', args: words }, SSH_OPTIONS, true).operands;
-  const [destination, ...rest] = parse(args);
-  const command = parse(rest).join(' ');
-  const nodes = yield* inspect((entities) =>
-    [...entities]
-      .filter(([id]) => id.startsWith('kubelet/'))
-      .map(([, { state }]) => state as KubeletState)
-      .map(({ spec, address, machine }) => ({
-        name: spec.name,
-        address,
-        isOn: machine.offSince === null,
-      })),
-  );
-  const names = nodes.slice(0, 12).map(({ name }) => name);
-  const hint = `Orrery: ${names.length === 0 ? 'there are no nodes' : `try ${names.join(', ')}`}`;
-  if (destination === undefined) throw new CommandError(`usage: ssh NODE [COMMAND]\n${hint}`, 255);
+    parseOptions({ name: 'ssh', args: words }, SSH_OPTIONS, true);
+  const before = parse(args);
+  const [destination, ...rest] = before.operands;
+  const after = parse(rest);
+  const command = after.operands.join(' ');
+  if (destination === undefined)
+    throw new CommandError(`usage: ssh NODE [COMMAND]\n${yield* suggestNodes()}`, 255);
   const host = destination.replace(/^.*@/, '');
-  const node = nodes.find(({ name, address }) => name === host || address === host);
-  if (node === undefined) {
+  // Saved commands did not wait for a machine that is off.
+  const timeout = hasCorrection(io, 'nodeNetwork')
+    ? readTimeout([...before.getAll('o'), ...after.getAll('o')])
+    : 0;
+  const connection = yield* openConnection(host, SSH_PORT, timeout);
+  const symptom = getSymptom(connection);
+  if (connection.address === '') {
+    const reason = formatResolverError({ kind: symptom === 'dnsTimeout' ? 'timeout' : 'nxdomain' });
     const remark = io.kube.controlPlane ? '' : '. A managed control plane has no node to log in to';
     throw new CommandError(
-      `Could not resolve hostname ${host}: Name or service not known\n${hint}${remark}`,
+      `Could not resolve hostname ${host}: ${reason}\n${yield* suggestNodes()}${remark}`,
       255,
     );
   }
-  if (!node.isOn) throw new CommandError(`connect to host ${host} port 22: No route to host`, 255);
-  io.continueWith({ host: node.name, argv: command === '' ? [] : ['bash', '-c', command] });
+  if (symptom === 'refused' || symptom === 'timeout') {
+    const reason = symptom === 'refused' ? 'Connection refused' : 'Connection timed out';
+    throw new CommandError(`connect to host ${host} port ${SSH_PORT}: ${reason}`, 255);
+  }
+  if (connection.destination?.pod !== '' || connection.service !== '')
+    throw new UnsimulatedError('ssh to anything but a node');
+  io.continueWith({
+    host: connection.destination.node,
+    argv: command === '' ? [] : ['bash', '-c', command],
+  });
   return 0;
+}
+
+/** The first `ConnectTimeout` wins (ssh_config(5)). */
+function readTimeout(settings: readonly string[]): Micros {
+  const [seconds] = settings.flatMap(
+    (text) => /^ConnectTimeout[= ](\d+)s?$/i.exec(text)?.[1] ?? [],
+  );
+  return Math.min(Number(seconds) * SECOND || Infinity, CONNECT_TIMEOUT);
+}
+
+function* suggestNodes(): Program<string> {
+  const names = yield* inspect((entities) =>
+    listHosts(entities)
+      .slice(0, 12)
+      .map(({ spec }) => spec.name),
+  );
+  return `Orrery: ${names.length === 0 ? 'there are no nodes' : `try ${names.join(', ')}`}`;
 }
 
 /** Copies through a pipe between two shells. */
 function runScp(args: readonly string[], io: ToolIo): number {
-  const places = parseOptions({ name: 'scp', args }, 'p q i= o=').operands.map((operand) => {
+  const options = parseOptions({ name: 'scp', args }, 'p q i= o=');
+  const settings = options
+    .getAll('o')
+    .map((setting) => `-o ${quote(setting)} `)
+    .join('');
+  const places = options.operands.map((operand) => {
     const [, host, path = operand] = /^([^/:]+):(?:~\/?)?(.*)$/s.exec(operand) ?? [];
-    const start = host === undefined ? 'bash -c' : `ssh ${quote(host)}`;
+    const start = host === undefined ? 'bash -c' : `ssh ${settings}${quote(host)}`;
     return { path: path || '.', run: (script: string) => `${start} ${quote(script)}` };
   });
   const target = places.pop();

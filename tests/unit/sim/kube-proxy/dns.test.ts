@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../../src/sim/kube/types';
-import { resolveName } from '../../../../src/sim/kube-proxy/dns';
+import { lookUpWithoutCoreDns } from '../../../../src/sim/kube-proxy/dns';
 import {
   buildResolverConfig,
   formatResolvConf,
@@ -41,7 +41,11 @@ function createConfig(spec: object = {}) {
 }
 
 function resolve(name: string, spec?: object): string {
-  const reply = resolveName(cache, createConfig({ dnsPolicy: 'ClusterFirst', ...spec }), name);
+  const reply = lookUpWithoutCoreDns(
+    cache,
+    createConfig({ dnsPolicy: 'ClusterFirst', ...spec }),
+    name,
+  );
   return reply.kind === 'addresses' ? reply.addresses.join() : reply.kind;
 }
 
@@ -74,7 +78,7 @@ describe('cluster DNS', () => {
   });
 
   it('finds the name of an address', () => {
-    expect(resolveName(cache, createConfig(), '10.244.1.2')).toMatchObject({
+    expect(lookUpWithoutCoreDns(cache, createConfig(), '10.244.1.2')).toMatchObject({
       name: 'db-0.db.shop.svc.cluster.local',
     });
   });

@@ -1,0 +1,23 @@
+/** How the API server opens a connection: to a kubelet, a webhook or an extension server. */
+
+import { getServerHost } from '../../dial/apiServers';
+import { dial } from '../../dial/dial';
+import { getSymptom } from '../../dial/errors';
+import { getDialWorld } from '../../dial/origin';
+import type { Connection } from '../../dial/types';
+import type { ApiServerContext } from './etcdClient';
+
+export function dialFromServer(ctx: ApiServerContext, host: string, port: number): Connection {
+  const origin = { host: getServerHost(ctx.self), hostsFile: ctx.state.hosting?.hostsFile };
+  return dial(getDialWorld(ctx), origin, host, port);
+}
+
+/**
+ * Whether a request must not be sent, because it would arrive although the connection cannot open.
+ * One that ends at a cut or at a machine that is off is sent, so that it is seen to end there.
+ */
+export function isBlocked({ self }: ApiServerContext, connection: Connection): boolean {
+  const { failure } = connection;
+  if (failure?.reason === 'cut') return failure.from !== getServerHost(self);
+  return getSymptom(connection) === 'timeout' && failure?.reason !== 'hostOff';
+}

@@ -1,0 +1,108 @@
+/** The two addresses that the API servers share: the load balancer, and the Service `kubernetes`. */
+
+import { canReadEtcd } from '../apiserver/server/health';
+import type { ApiServerState } from '../apiserver/types';
+import type { Entities, EntityId } from '../kernel/types';
+import { findHost } from '../kube-proxy/hostLookup';
+import type { ConnectionFailure } from '../kube-proxy/types';
+import { withJoinedServers } from '../node/loadBalancer';
+import { accepts } from '../node/sockets';
+import {
+  API_SERVER_PORT,
+  getComponentId,
+  LOAD_BALANCER_ADDRESS,
+  listControlPlaneNodes,
+  parseComponentId,
+} from '../node/topology';
+import type { ControlPlaneSpec } from '../node/types';
+import { getApiServerIds } from '../settings/spec';
+import { findProxy, readKubeSpec } from './origin';
+import { findCut, findObstacle } from './path';
+import type { Connection, DialWorld, Origin } from './types';
+
+type Choice = Partial<Connection>;
+
+export const getServerHost = (id: EntityId): string =>
+  parseComponentId(id)?.node ?? id.slice(id.indexOf('/') + 1);
+
+const readServer = (entities: Entities, id: EntityId) => entities.get(id)?.state as ApiServerState;
+
+/** The load balancer skips a server that fails this check, as long as another one passes. */
+export function passesHealthCheck(server: ApiServerState, entities: Entities): boolean {
+  return server.isServing && canReadEtcd(server, entities);
+}
+
+/** The load balancer has no links of its own: a client reaches it if it reaches a server's host. */
+export function dialBalancer(
+  world: DialWorld,
+  origin: Origin,
+  spec: ControlPlaneSpec,
+  port: number,
+): Choice {
+  const { entities } = world;
+  const configured = listControlPlaneNodes(spec).map(({ name }) =>
+    getComponentId('kube-apiserver', name),
+  );
+  const all = withJoinedServers(configured, entities);
+  const cuts = all.map((id) => findCut(world, origin.host, getServerHost(id)));
+  if (port !== API_SERVER_PORT) {
+    const refusal = { reason: 'notListening', machine: LOAD_BALANCER_ADDRESS, port } as const;
+    return { failure: (cuts.every(Boolean) && cuts[0]) || refusal };
+  }
+  const listening = all.filter((id) => {
+    const { status, hosting } = readServer(entities, id);
+    return (
+      status !== 'stopped' && hosting && accepts(hosting.listener, LOAD_BALANCER_ADDRESS, port)
+    );
+  });
+  const healthy = listening.filter((id) => passesHealthCheck(readServer(entities, id), entities));
+  const backends = healthy.length > 0 ? healthy : listening;
+  if (backends.length > 0) return chooseServer(world, origin, backends, configured);
+  const refusal = { reason: 'noBackends', address: LOAD_BALANCER_ADDRESS } as const;
+  return { servers: configured, failure: (cuts.every(Boolean) && cuts[0]) || refusal };
+}
+
+/** The Service leads to the servers that the node's kube-proxy uses, which a spare may have founded. */
+export function dialKubernetesService(world: DialWorld, origin: Origin): Choice {
+  const own = findProxy(world, origin)?.connection.endpoint?.servers ?? [];
+  const kube = readKubeSpec(world.entities);
+  const configured = own.length > 0 || kube === undefined ? own : getApiServerIds(kube);
+  const all = withJoinedServers(configured, world.entities);
+  const running = all.filter((id) => readServer(world.entities, id).status !== 'stopped');
+  return chooseServer(world, origin, running.length > 0 ? running : all, configured);
+}
+
+/** Takes the first candidate that accepts, or else one whose host at least refuses. */
+function chooseServer(
+  world: DialWorld,
+  origin: Origin,
+  candidates: readonly EntityId[],
+  configured: readonly EntityId[],
+): Choice {
+  const attempts = candidates.map((id) => {
+    const node = getServerHost(id);
+    const ip = findHost(world.entities, node)?.address ?? '';
+    const destination = { ip, port: API_SERVER_PORT, node, pod: '' };
+    const refusal: ConnectionFailure | null =
+      readServer(world.entities, id).status === 'stopped'
+        ? { reason: 'notListening', machine: node, port: API_SERVER_PORT }
+        : null;
+    return { id, destination, failure: findObstacle(world, origin, destination) ?? refusal };
+  });
+  const chosen =
+    attempts.find(({ failure }) => failure === null) ??
+    attempts.find(({ failure }) => failure?.reason === 'notListening') ??
+    attempts[0];
+  if (chosen === undefined)
+    return { failure: { reason: 'noEndpoints', service: 'default/kubernetes' } };
+  const { id, destination, failure } = chosen;
+  const isPartlyCut = [...configured, ...candidates].some((other) =>
+    findCut(world, origin.host, getServerHost(other)),
+  );
+  return {
+    servers: isPartlyCut ? [id] : configured,
+    destination,
+    entity: failure ? '' : id,
+    failure,
+  };
+}

@@ -1,0 +1,26 @@
+/** Points an API client at the servers that a connection leads to. */
+
+import type { ApiEndpoint, ServerAddress } from '../kube/api';
+import { formatDialError, GO_DIAL_TIMEOUT_MICROS, isSilent } from './errors';
+import type { Connection } from './types';
+
+/** A refusal or an unknown name takes one round trip. */
+export const FAILED_DIAL_MICROS = 1_000;
+
+export function locateServers(server: ServerAddress, connection: Connection): ApiEndpoint {
+  const { host, port, isTls, serverName, authorities } = server;
+  const { address, service, destination, entity } = connection;
+  // A Service of the user's may lead to an API server too.
+  const servers =
+    connection.servers.length === 0 && entity.startsWith('apiserver/')
+      ? [entity]
+      : connection.servers;
+  const after = isSilent(connection) ? GO_DIAL_TIMEOUT_MICROS : FAILED_DIAL_MICROS;
+  return {
+    ...{ host, port, isTls, serverName, authorities, address, servers },
+    targetPort: service !== '' && destination !== null ? destination.port : port,
+    ...(servers.length === 0 && {
+      dialFailure: { error: formatDialError(host, connection), after },
+    }),
+  };
+}

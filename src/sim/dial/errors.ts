@@ -1,0 +1,63 @@
+/** What a client notices of a failed connection. */
+
+import type { Micros } from '../kernel/types';
+import type { ConnectionFailure } from '../kube-proxy/types';
+import type { Connection } from './types';
+
+/** All that a real client can tell apart. */
+export type Symptom = 'unknownName' | 'dnsTimeout' | 'refused' | 'timeout' | 'notSimulated';
+
+const SYMPTOMS: Readonly<Record<ConnectionFailure['reason'], Symptom>> = {
+  noSuchName: 'unknownName',
+  noNameServer: 'dnsTimeout',
+  notListening: 'refused',
+  noBackends: 'refused',
+  noEndpoints: 'refused',
+  noLocalEndpoints: 'timeout',
+  noSuchPort: 'timeout',
+  notAdmitted: 'timeout',
+  noSuchAddress: 'timeout',
+  hostOff: 'timeout',
+  noRoute: 'timeout',
+  notForwarding: 'timeout',
+  cut: 'timeout',
+  notSimulated: 'notSimulated',
+};
+
+/** Null if the connection opens. */
+export function getSymptom({ failure }: Pick<Connection, 'failure'>): Symptom | null {
+  return failure && SYMPTOMS[failure.reason];
+}
+
+/** The dial timeout of client-go's transport. */
+export const GO_DIAL_TIMEOUT_MICROS = 30_000_000;
+
+/** Linux sends the first packet again after 1, 2, 4 … s (RFC 6298). */
+export function getRedialDelay(waited: Micros, timeout: Micros): Micros {
+  return Math.min(waited + 1_000_000, timeout - waited);
+}
+
+/**
+ * Go's error for a dial of `host`. A connection without a failure has reached another program than
+ * the wanted one, and counts as refused.
+ */
+export function formatDialError(
+  host: string,
+  { address, port, failure }: Pick<Connection, 'address' | 'port' | 'failure'>,
+): string {
+  // The internet is not simulated, so its names do not exist and its addresses do not answer.
+  if (address === '') return `dial tcp: lookup ${host}: ${formatLookupError(failure)}`;
+  const isRefused = (getSymptom({ failure }) ?? 'refused') === 'refused';
+  return `dial tcp ${address}:${port}: ${isRefused ? 'connect: connection refused' : 'i/o timeout'}`;
+}
+
+function formatLookupError(failure: ConnectionFailure | null): string {
+  if (failure?.reason === 'noNameServer') return 'i/o timeout';
+  return failure?.reason === 'noSuchName' && failure.code ? 'server misbehaving' : 'no such host';
+}
+
+/** Whether a Go client waits for its timeout. */
+export function isSilent(connection: Pick<Connection, 'address' | 'failure'>): boolean {
+  const symptom = getSymptom(connection);
+  return connection.address !== '' && (symptom === 'timeout' || symptom === 'notSimulated');
+}

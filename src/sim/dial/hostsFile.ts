@@ -1,0 +1,34 @@
+/** The part of name resolution that needs no name server (getaddrinfo(3), hosts(5)). */
+
+import { formatIpv4 } from '../kube/addresses';
+
+export const HOSTS_PATH = '/etc/hosts';
+
+/** Bounds the work of one lookup. */
+const MAX_HOSTS_CHARS = 32_768;
+
+export const isAddress = (host: string): boolean => /^\d{1,3}(\.\d{1,3}){3}$/.test(host);
+
+/** Returns undefined for a name that only DNS can know. The first line with the name wins. */
+export function resolveLocally(hostsFile: string, name: string): string | undefined {
+  if (isAddress(name)) return name;
+  const wanted = name.toLowerCase();
+  const entries = hostsFile
+    .slice(0, MAX_HOSTS_CHARS)
+    .toLowerCase()
+    .split('\n')
+    .map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
+  const listed = entries.find(
+    ([address = '', ...names]) => isAddress(address) && names.includes(wanted),
+  );
+  return expandAddress(name) ?? listed?.[0] ?? (wanted === 'localhost' ? '127.0.0.1' : undefined);
+}
+
+/** inet_aton(3): the last number fills the bytes that are left, so `1.1` is 1.0.0.1. */
+function expandAddress(name: string): string | undefined {
+  if (!/^(0|[1-9]\d{0,9})(\.(0|[1-9]\d{0,7})){0,2}$/.test(name)) return undefined;
+  const bytes = name.split('.').map(Number);
+  const last = bytes.pop() ?? 0;
+  if (bytes.some((byte) => byte > 255) || last >= 256 ** (4 - bytes.length)) return undefined;
+  return formatIpv4(bytes.reduce((sum, byte, i) => sum + byte * 256 ** (3 - i), last));
+}

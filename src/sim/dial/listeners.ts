@@ -1,0 +1,51 @@
+/** Finds the process that accepts a connection once its packets have arrived. */
+
+import type { MemberState } from '../etcd/types';
+import type { EntityId } from '../kernel/types';
+import { findHost } from '../kube-proxy/hostLookup';
+import type { ConnectionFailure, Destination } from '../kube-proxy/types';
+import { isListening, listReceivers } from '../kubelet/podNetwork';
+import type { KubeletState } from '../kubelet/types';
+import { findAcceptor } from '../node/processTable';
+import { LOOPBACK } from '../node/sockets';
+import type { DialWorld } from './types';
+
+const KUBELET_PORTS = [10_248, 10_250];
+/** The ports of sshd, of the kubelet and of kube-proxy on a node whose processes are not simulated. */
+export const MANAGED_NODE_PORTS = [22, ...KUBELET_PORTS, 10_249, 10_256];
+const EXTERNAL_ETCD_PORTS = [2379, 2380];
+
+/** Returns the process's entity, or '' if it has none. */
+export function findListener(
+  world: DialWorld,
+  { ip, port, node }: Destination,
+  isLoopback: boolean,
+): EntityId | ConnectionFailure {
+  const { entities, now } = world;
+  const refusal = { reason: 'notListening', machine: node, port } as const;
+  const machine = findHost(entities, node);
+  if (machine === undefined) {
+    const id = `etcd/${node}`;
+    const { status = 'stopped' } = (entities.get(id)?.state ?? {}) as Partial<MemberState>;
+    return status !== 'stopped' && EXTERNAL_ETCD_PORTS.includes(port) ? id : refusal;
+  }
+  const isForMachine = ip === machine.address;
+  if (machine.os !== undefined) {
+    const host = isForMachine && isLoopback ? LOOPBACK : ip;
+    const acceptor = findAcceptor({ state: machine, entities, now }, { host, port });
+    if (acceptor !== null) return acceptor.process.entity;
+  } else if (isForMachine && MANAGED_NODE_PORTS.includes(port)) {
+    if (!KUBELET_PORTS.includes(port)) return '';
+    return machine.status === 'stopped' ? refusal : `kubelet/${node}`;
+  }
+  const receivers = listPodReceivers(machine, ip, port);
+  if (receivers.some((receiver) => isListening(receiver.pod, now, receiver.port))) return '';
+  return isForMachine || receivers.length > 0 ? refusal : { reason: 'noSuchAddress', address: ip };
+}
+
+/** Where the process table exists, it alone knows the ports of pods on the host's network. */
+function listPodReceivers(machine: KubeletState, ip: string, port: number) {
+  return listReceivers(machine, ip, port).filter(
+    ({ pod }) => machine.os === undefined || pod.sandbox?.address !== machine.address,
+  );
+}

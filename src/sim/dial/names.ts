@@ -1,0 +1,51 @@
+/** Turns a name into an address: by /etc/hosts, and then by DNS. */
+
+import { askNameServers } from '../kube-proxy/coredns/resolve';
+import { lookUpWithoutCoreDns } from '../kube-proxy/dns';
+import type { ConnectionFailure } from '../kube-proxy/types';
+import type { NetworkReply } from '../shell/types';
+import { isAddress, resolveLocally } from './hostsFile';
+import { findMachine, getHostsFile, getResolver, getRules, pick } from './origin';
+import type { DialWorld, Origin } from './types';
+
+export function resolveName(
+  world: DialWorld,
+  origin: Origin,
+  name: string,
+): string | ConnectionFailure {
+  if (isAddress(name)) return name;
+  // No entry of /etc/hosts ends with a dot.
+  const known = name.endsWith('.') ? undefined : resolveLocally(getHostsFile(world, origin), name);
+  if (known !== undefined) return known;
+  const answer = queryDns(world, origin, name);
+  if (!('kind' in answer)) return answer;
+  if (answer.kind === 'addresses') return pick(origin, answer.addresses);
+  if (answer.kind === 'timeout') {
+    // A CoreDNS container runs, but has not opened its port.
+    const cause = { reason: 'notListening', machine: null, port: 53 } as const;
+    return { reason: 'noNameServer', name, cause };
+  }
+  if (answer.kind === 'unsimulated') return { reason: 'notSimulated', text: answer.reason };
+  return {
+    reason: 'noSuchName',
+    name,
+    ...(answer.kind === 'nxdomain' && answer.code && { code: answer.code }),
+  };
+}
+
+/** Asks only DNS, as nslookup does. An address gets its reverse record. */
+export function lookUpDns(world: DialWorld, origin: Origin, name: string): NetworkReply {
+  const answer = queryDns(world, origin, name);
+  return 'kind' in answer ? answer : { kind: 'timeout' };
+}
+
+function queryDns(
+  world: DialWorld,
+  origin: Origin,
+  name: string,
+): NetworkReply | ConnectionFailure {
+  const resolver = getResolver(world, origin);
+  return findMachine(world, origin)?.os
+    ? askNameServers(world, origin, resolver, name)
+    : lookUpWithoutCoreDns(getRules(world, origin), resolver, name);
+}

@@ -1,0 +1,59 @@
+/** Which endpoint of a Service gets a connection. */
+
+import { getObjectKey } from '../kube/api';
+import { findAddress, findHost } from '../kube-proxy/hostLookup';
+import {
+  admitsSource,
+  filterByHints,
+  filterUsable,
+  listEndpoints,
+  type ServiceMatch,
+} from '../kube-proxy/rules';
+import type { ConnectionFailure, Destination } from '../kube-proxy/types';
+import { getNodeName } from '../kubelet/kubeletContext';
+import { ZONE_LABEL } from '../kubelet/types';
+import { findMachine, getAddress, getRules, pick } from './origin';
+import type { DialWorld, Origin } from './types';
+
+/** `entry` is where the connection meets the Service's rules: the client, or the node of a node port. */
+export function chooseEndpoint(
+  world: DialWorld,
+  client: Origin,
+  entry: Origin,
+  match: ServiceMatch,
+  dialedIp: string,
+): Destination | ConnectionFailure {
+  const { service, port, isExternal } = match;
+  const key = getObjectKey(service);
+  const isCloudBalancer = service.status?.loadBalancer?.ingress?.some(({ ip }) => ip === dialedIp);
+  if (isCloudBalancer && !admitsSource(service, getAddress(world, client)))
+    return { reason: 'notAdmitted', service: key };
+  if (port === undefined) return { reason: 'noSuchPort', service: key };
+  const all = listEndpoints(getRules(world, entry), service, port);
+  const usable = filterUsable(all);
+  if (usable.length === 0) return { reason: 'noEndpoints', service: key };
+  // The external policy does not apply to a client on the same node.
+  const isLocal = isExternal
+    ? service.spec.externalTrafficPolicy === 'Local' && (client.isOutside || entry !== client)
+    : service.spec.internalTrafficPolicy === 'Local';
+  const machine = findMachine(world, entry);
+  const nodeName = machine === undefined ? '' : getNodeName(machine);
+  const zone = machine?.spec.labels[ZONE_LABEL] ?? '';
+  const candidates = isLocal
+    ? filterUsable(all.filter(({ node }) => node === nodeName))
+    : filterByHints(usable, nodeName, zone);
+  if (candidates.length === 0) return { reason: 'noLocalEndpoints', service: key };
+  return locateEndpoint(
+    world,
+    client.pickEndpoint?.(match, candidates) ?? pick(client, candidates),
+  );
+}
+
+/** An endpoint names a Node, if anything, and a Node need not have its machine's name. */
+export function locateEndpoint(
+  { entities }: DialWorld,
+  { ip, port, node, pod }: Destination,
+): Destination {
+  if (findHost(entities, node) !== undefined) return { ip, port, node, pod };
+  return findAddress(entities, ip, port) ?? { ip, port, node: '', pod: '' };
+}

@@ -1,0 +1,19 @@
+/** Lets the kubelet follow a change of its machine's /etc/hosts. */
+
+import { locateFrom } from '../control-plane/connect';
+import { HOSTS_PATH, isAddress, resolveLocally } from '../dial/hostsFile';
+import { copyKubelet } from '../kubelet/updates';
+import { getHostFiles } from './access';
+import type { MachineContext } from './context';
+
+/** Go resolves a name for each new connection, so an open one keeps its address. */
+export function followServerName(ctx: MachineContext): void {
+  const { connection, spec } = ctx.state;
+  const { endpoint, connectedServers } = connection;
+  if (endpoint === undefined || isAddress(endpoint.host)) return;
+  if (connectedServers.some((server) => endpoint.servers.includes(server))) return;
+  const hostsFile = getHostFiles(ctx.state)[HOSTS_PATH]?.text ?? '';
+  if ((resolveLocally(hostsFile, endpoint.host) ?? '') === endpoint.address) return;
+  const located = locateFrom(endpoint, ctx, spec.name, hostsFile);
+  ctx.state = copyKubelet(ctx.state, { connection: { ...connection, endpoint: located } });
+}

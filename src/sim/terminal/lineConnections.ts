@@ -1,0 +1,88 @@
+/**
+ * The terminal's messages all leave from the workstation's entity. These checks make those of a tool
+ * on a node meet that node's names, rules and cuts.
+ */
+
+import { getServerHost } from '../dial/apiServers';
+import { dial } from '../dial/dial';
+import { FAILED_DIAL_MICROS, locateServers } from '../dial/endpoints';
+import { formatDialError, GO_DIAL_TIMEOUT_MICROS, getRedialDelay, isSilent } from '../dial/errors';
+import { HOSTS_PATH } from '../dial/hostsFile';
+import { formatMachineHosts, getDialWorld } from '../dial/origin';
+import { findCut } from '../dial/path';
+import type { Connection, DialWorld } from '../dial/types';
+import { hasCorrection } from '../kernel/corrections';
+import type { Micros } from '../kernel/types';
+import type { RequestOptions } from '../kube/client/apiClient';
+import type { EventContext } from '../kube/processLifecycle';
+import type { KubectlState } from '../kubectl/types';
+import { API_SERVER_PORT } from '../node/topology';
+import type { KubeSpec } from '../settings/spec';
+import type { TerminalHosts } from './hosts';
+import { getNodeName } from './tool';
+import type { ShellJob, ToolCall } from './types';
+
+interface LineState {
+  readonly ctx: EventContext<KubectlState>;
+  readonly hosts: TerminalHosts;
+  readonly job: ShellJob;
+}
+
+const getNode = ({ request }: ToolCall) => getNodeName(request.origin ?? '');
+
+function getWorld({ ctx, job }: LineState): DialWorld {
+  const world = getDialWorld(ctx);
+  return hasCorrection(job, 'nodeNetwork') ? world : { ...world, network: undefined };
+}
+
+export function dialForCall(
+  line: LineState,
+  call: ToolCall,
+  { host, port, from }: { readonly host: string; readonly port: number; readonly from?: string },
+): Connection {
+  const world = getWorld(line);
+  if (from !== undefined) return dial(world, { host: from }, host, port);
+  const node = getNode(call);
+  // The line may have written the file in this very event.
+  const own = line.hosts.getFiles(node ?? '')[HOSTS_PATH]?.text ?? '';
+  const hostsFile = hasCorrection(line.job, 'nodeNetwork')
+    ? own
+    : formatMachineHosts(world.entities) + own;
+  return dial(world, { host: node, hostsFile }, host, port);
+}
+
+/** Returns the request with its servers, or the time to wait before the next attempt. */
+export function locateRequest(
+  line: LineState,
+  call: ToolCall,
+  request: RequestOptions,
+  waited: Micros,
+): RequestOptions | Micros {
+  const server = request.endpoint ?? getUsualServer(line, call);
+  if (server === null) return request;
+  const connection = dialForCall(line, call, server);
+  const endpoint = locateServers(server, connection);
+  if (!isSilent(connection)) return request.endpoint ? { ...request, endpoint } : request;
+  const timeout = Math.min(request.timeout ?? Infinity, GO_DIAL_TIMEOUT_MICROS);
+  if (waited < timeout) return getRedialDelay(waited, timeout);
+  const error =
+    timeout < GO_DIAL_TIMEOUT_MICROS
+      ? 'context deadline exceeded'
+      : formatDialError(server.host, connection);
+  return {
+    ...request,
+    endpoint: { ...endpoint, servers: [], dialFailure: { error, after: FAILED_DIAL_MICROS } },
+  };
+}
+
+/** Where a request without a kubeconfig goes, such as that of `kubectl proxy`. Null if no cut can matter. */
+function getUsualServer({ ctx }: LineState, call: ToolCall) {
+  const host = (ctx.state.spec as KubeSpec).controlPlane?.endpoint;
+  if (host === undefined || getNode(call) === null) return null;
+  return { host, port: API_SERVER_PORT, isTls: true, serverName: host, authorities: null };
+}
+
+/** Whether the API server's message of this event would have had to cross a cut. */
+export function hasCrossedCut(line: LineState, call: ToolCall): boolean {
+  return findCut(getWorld(line), getNode(call), getServerHost(line.ctx.event.from)) !== null;
+}
