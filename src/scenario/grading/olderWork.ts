@@ -35,7 +35,7 @@ const FAMILIAR_ERRORS = [
   /^(?!error)\S+: .*(not found|No such file or directory|(Is|Not) a directory|File exists|syntax error|missing .*operand|is not set|unbound variable|no process found)/i,
   /^(ssh: |curl: |wget: |Connection to |(Failed to \w+ \S+ )?Unit \S+ (not found|could not be found))/,
   // A release that apt does not have, or that kubeadm does not upgrade to.
-  /^(E: |(error: )?(error execution phase preflight: )?\[upgrade\S*\] FATAL)/,
+  /^E: |^error: .*(the version argument is invalid|\[upgrade\S*\] FATAL|missing one or more required)/,
   // etcd's answers, and Orrery's own notices.
   /^Error: (etcdserver|context deadline exceeded|unknown)/,
   /^Orrery: /,
