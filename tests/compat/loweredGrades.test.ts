@@ -124,3 +124,11 @@ test('a hand-in records what its student saw, and is the same hand-in without th
   const { rows } = await gradeFiles(assignment, files);
   expect(rows.map(({ status }) => status)).toEqual(['graded', 'duplicate']);
 });
+
+test('a shell check of work with commands of engine 15 still runs in Bash', async () => {
+  const goals = [{ id: 'a', text: 'A', check: 'test "$(echo {1..2})" = "1 2"' }];
+  const lab = { ...LAB, lab: { ...LAB.lab, goals } };
+  const own = createAssignment({ id: 'a', title: 'A', labs: [lab] });
+  const { rows } = await gradeFiles(own, { a: handIn([A], { engine: 15, copy: hashLab(lab) }) });
+  expect(rows[0]?.labs[0]?.result).toBe('passed');
+});
