@@ -3,7 +3,12 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { type Orrery, useOrrery } from '../../hooks/useOrrery';
 import { getPresentTime } from '../../store/commandSteps';
-import { advanceTime, isBlocking, waitForConsole } from '../console/consoleController';
+import {
+  advanceTime,
+  consoleStore,
+  isBlocking,
+  waitForConsole,
+} from '../console/consoleController';
 import { waitForGuide } from '../guides/guidePlayer';
 import { getLabServices } from '../labs/labRun';
 import { useAssignmentTexts } from './assignmentTexts';
@@ -41,6 +46,7 @@ export function HandInButton({ onReady }: { readonly onReady: () => void }) {
 
 async function finishCommands(orrery: Orrery): Promise<void> {
   const { store, session } = orrery;
+  const { isBusy, isComputing } = consoleStore.getState();
   await waitForGuide(store);
   await waitForConsole();
   await session.waitForEdits();
@@ -49,10 +55,13 @@ async function finishCommands(orrery: Orrery): Promise<void> {
   const present = getPresentTime(store.getState());
   const transcript = await session.query('transcript', { tool: 'kubectl', at: present });
   const last = transcript.findLast(({ source }) => source === '');
-  if (last === undefined || !isBlocking(last)) return;
-  const end = await session.query('commandEnd', { tool: 'kubectl', within: MAX_COMMAND_MICROS });
+  const isRunning = last !== undefined && isBlocking(last);
+  if (!isRunning && !isBusy && !isComputing) return;
+  const end = isRunning
+    ? await session.query('commandEnd', { tool: 'kubectl', within: MAX_COMMAND_MICROS })
+    : present;
   if (end === null) return;
-  // The checker lets the cluster settle after a command's start, which is too early for a long one.
+  // The checker lets the cluster settle from a command's start, which is too early for a long one.
   const settledAt = end + (run.input.scenario.lab?.settle ?? 0);
   await advanceTime(orrery, Math.ceil(Math.max(0, settledAt - present) / 1e6));
 }
