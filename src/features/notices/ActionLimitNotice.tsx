@@ -26,14 +26,14 @@ export const actionLimitTexts = {
   en: {
     near: (free: number) => `A run holds ${LIMIT} commands and other actions. Remaining: ${free}.`,
     reached: `This run has reached its limit of ${LIMIT} actions.`,
-    fix: 'To continue, undo some or start a new run.',
+    fix: 'To continue, rewind or start a new run.',
     cut: `This work had more than ${LIMIT} actions. The first ${LIMIT} are open.`,
   },
   ko: {
     near: (free: number) =>
       `한 실행에는 명령과 동작을 ${LIMIT}개까지 담을 수 있어요. ${free}개 남았어요.`,
     reached: `이 실행의 동작이 한도인 ${LIMIT}개에 도달했어요.`,
-    fix: '계속하려면 일부를 실행 취소하거나 새로 시작하세요.',
+    fix: '계속하려면 이전 시점으로 되감거나 새로 시작하세요.',
     cut: `작업의 동작이 ${LIMIT}개보다 많아서 처음 ${LIMIT}개만 열었어요.`,
   },
 } as const;
