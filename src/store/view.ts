@@ -118,6 +118,20 @@ export interface View {
   readonly whatIf: readonly AnyAction[] | null;
   /** The projector shows the class's votes. */
   readonly votesOpen: boolean;
+  /** Set while a level is shown to a class. */
+  readonly levelPoll: LevelPoll | null;
+  /** On a phone that follows a class, the option that the student has voted for. */
+  readonly levelVote: { readonly poll: string; readonly option: number } | null;
+}
+
+/** A level's next move as a question for the class. The page cannot see the level's own run. */
+export interface LevelPoll {
+  /** Names the level, the seed and the moves so far; '' if no decision waits. */
+  readonly id: string;
+  /** The fragment of a link to the level with those moves. */
+  readonly link: string;
+  readonly question: string;
+  readonly options: readonly string[];
 }
 
 export const DIALOGS_CLOSED = {
@@ -204,6 +218,8 @@ export const DEFAULT_VIEW: View = {
   talk: null,
   whatIf: null,
   votesOpen: false,
+  levelPoll: null,
+  levelVote: null,
   searchedIn: '',
 };
 

@@ -17,6 +17,7 @@ import {
 import { encodePayload } from '../../protocols/link/link';
 import { formatGuideProblem } from '../../scenario/guides/types';
 import { withoutSolution } from '../../scenario/labs/withoutSolution';
+import { ROLES } from '../../scenario/levels/level';
 import { readDocument } from '../../scenario/read';
 import { createSizeProblem } from '../../scenario/sizeProblem';
 import { parseScenario } from '../../scenario/yaml';
@@ -28,6 +29,7 @@ import { LabsBar } from '../labs/LabsBar';
 import { COURSE_LABS, LAB_CHAPTERS } from '../labs/labCourse';
 import { useLabTexts } from '../labs/labTexts';
 import { GUIDE_ENTRIES, loadCurrentRevision } from '../labs/shippedLabs';
+import { COURSE_LEVELS, ROLE_TITLES } from '../levels/levelCourse';
 import { readIncomingFile } from '../share/incomingFile';
 import { useAssignmentTexts } from './assignmentTexts';
 import { FileButton, focusOnMount, useDroppedInput } from './inputs';
@@ -126,7 +128,9 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
 
   function create(event: FormEvent): void {
     event.preventDefault();
-    const shipped = COURSE_LABS.filter(({ id }) => picked.some(({ entry }) => entry === id));
+    const shipped = [...COURSE_LABS, ...COURSE_LEVELS].filter(({ id }) =>
+      picked.some(({ entry }) => entry === id),
+    );
     const assignment = createAssignment({
       id: bytesToHex(randomBytes(6)),
       title: cleanName(title) || texts.assignment,
@@ -199,6 +203,14 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
               <legend>{chapter.name[lang]}</legend>
               {COURSE_LABS.filter((lab) => lab.chapter === chapter.slug).map((lab) =>
                 renderChoice({ ...lab, entry: lab.id }),
+              )}
+            </fieldset>
+          ))}
+          {ROLES.map((role) => (
+            <fieldset key={role}>
+              <legend>{ROLE_TITLES[role][lang]}</legend>
+              {COURSE_LEVELS.filter((level) => level.role === role).map((level) =>
+                renderChoice({ ...level, entry: level.id }),
               )}
             </fieldset>
           ))}

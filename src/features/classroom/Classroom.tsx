@@ -110,7 +110,8 @@ function Attendance({ room }: { readonly room: Room }) {
         {labels.unreadableMessage}
       </p>
     );
-  if (connection === null || (connection === 'connected' && !isLesson)) return null;
+  if (connection === null || (connection === 'connected' && !isLesson && pollId === ''))
+    return null;
   const votes = Object.values(tally.polls[pollId] ?? {}).reduce((sum, count) => sum + count, 0);
   const count =
     pollId === '' ? labels.followerCount(tally.present) : labels.answered(votes, tally.present);
@@ -142,8 +143,10 @@ function Follower({ room }: { readonly room: Room }) {
     accessTabStorage('allowed', String(broker));
     room.follow(broker);
   }, [broker, isAllowed, room]);
-  const hasVoted = useOrreryState(
-    ({ place, guesses }) => place.page === 'lesson' && guesses[place.step]?.state === 'guessed',
+  const hasVoted = useOrreryState(({ place, guesses, view: { levelVote, levelPoll } }) =>
+    place.page === 'lesson'
+      ? guesses[place.step]?.state === 'guessed'
+      : levelVote !== null && levelVote.poll === levelPoll?.id,
   );
   const leave = () => location.assign(`${buildPageUrl({})}${location.hash}`);
   // A class URL always bypasses the cache, so reloading gets the newest version.

@@ -33,7 +33,8 @@ import { switchToLesson } from '../playback/switchMode';
 import { sumMinutes } from '../talk/talkDraft';
 import { useClassTexts } from './classTexts';
 import { buildPageUrl, type Room } from './room';
-import { formatMinutesSeconds, Notes, useNow, Votes } from './SpeakerNotes';
+import { formatMinutesSeconds, Notes, useNow } from './SpeakerNotes';
+import { Votes } from './SpeakerVotes';
 import { accessTabStorage } from './tabStorage';
 
 /**

@@ -39,18 +39,18 @@ export default function VoteChart({ room }: { readonly room: Room }) {
   const close = useCallback(() => changeView(store, { votesOpen: false }), [store]);
   useEscapeKey(close);
   const candidates = useSyncExternalStore(observePage, readCandidates);
-  if (ask === null) return null;
-  // The rows come from the lesson, so no text from a phone reaches the projector.
+  const levelPoll = useOrreryState(({ view }) => view.levelPoll);
+  // The rows come from the lesson or the level, so no text from a phone reaches the projector.
+  const title = ask?.question[lang] ?? levelPoll?.question;
+  if (title === undefined) return null;
+  const options =
+    ask?.kind === 'choice' ? ask.options.map(({ text }) => text[lang]) : levelPoll?.options;
   const rows: { guess: Guess; text: string }[] =
-    ask.kind === 'choice'
-      ? ask.options.map(({ text }, option) => ({
-          guess: { kind: 'choice', option },
-          text: text[lang],
-        }))
-      : candidates.split(',').map((entity) => ({
-          guess: { kind: 'entity', entity },
-          text: entity.replace(/.*\//, ''),
-        }));
+    options?.map((text, option) => ({ guess: { kind: 'choice', option }, text })) ??
+    candidates.split(',').map((entity) => ({
+      guess: { kind: 'entity', entity },
+      text: entity.replace(/.*\//, ''),
+    }));
   const count = createVoteCounter(question, hands[question] ?? {}, projector?.tally ?? tally);
   const getTotal = (round: number) => rows.reduce((sum, { guess }) => sum + count(round, guess), 0);
   const rounds = voteRound === 2 || getTotal(2) > 0 ? [1, 2] : [1];
@@ -59,7 +59,7 @@ export default function VoteChart({ room }: { readonly room: Room }) {
   );
   return (
     <section className="vote-chart" aria-label={labels.votes}>
-      <h2>{renderText(ask.question[lang])}</h2>
+      <h2>{renderText(title)}</h2>
       <table>
         <thead>
           <tr>

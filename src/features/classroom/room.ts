@@ -5,6 +5,7 @@ import { lazyImport } from '../../hooks/lazyModule';
 import { getWindowSize } from '../../hooks/pageLayout';
 import type { Orrery } from '../../hooks/useOrrery';
 import type { FollowState, PresenterState, Tally } from '../../protocols/classroom/classProtocol';
+import type { Guess } from '../../protocols/guess';
 import { clearGuess } from '../../store/actions/questions';
 import type { AppLocation } from '../../store/appLocation';
 import { changeView } from '../../store/store';
@@ -295,8 +296,11 @@ export function createRoom(orrery: Orrery) {
     };
     for (const type of ['keydown', 'pointerdown', 'click', 'hashchange'])
       addEventListener(type, onTouch, true);
-    store.subscribe(({ guesses, place, playback }, before) => {
+    store.subscribe(({ guesses, place, playback, view }, before) => {
       if (receivedState === null || roomStore.getState().isDetached) return;
+      const { levelVote } = view;
+      if (levelVote !== before.view.levelVote && levelVote?.poll === receivedState.poll.slice(2))
+        vote(receivedState.poll, { kind: 'choice', option: levelVote.option });
       const step = Number(receivedState.poll.split('/')[1]);
       const ownGuess = guesses[step];
       if (
@@ -304,11 +308,7 @@ export function createRoom(orrery: Orrery) {
         ownGuess !== before.guesses[step] &&
         !receivedState.passed.includes(step)
       )
-        postToWorker({
-          type: 'vote',
-          poll: receivedState.poll,
-          choice: JSON.stringify(ownGuess.guess),
-        });
+        vote(receivedState.poll, ownGuess.guess);
       // A student who changes step or seeks is not pulled back.
       const hasMoved =
         getPosition(place) !== getPosition(before.place) ||
@@ -318,10 +318,15 @@ export function createRoom(orrery: Orrery) {
     });
   }
 
+  function vote(poll: string, guess: Guess): void {
+    postToWorker({ type: 'vote', poll, choice: JSON.stringify(guess) });
+  }
+
   /** The second round of voting starts without the first round's guess. */
   function clearFirstRoundGuess({ poll }: PresenterState): void {
     if (!poll.startsWith('2') || receivedState?.poll !== `1${poll.slice(1)}`) return;
     clearGuess(store, Number(poll.split('/')[1]));
+    changeView(store, { levelVote: null });
   }
 
   function setDetached(isDetached: boolean): void {

@@ -35,6 +35,7 @@ export const SYNCED_VIEW_KEYS = [
   'pace',
   'votesOpen',
   'talk',
+  'levelPoll',
 ] as const;
 
 function pickSyncedView(view: View): Partial<View> {
@@ -67,9 +68,10 @@ function getPlaybackPosition({ store }: Orrery): Pick<PresenterState, 'isPlaying
 
 /**
  * Returns `round/step/seed/lesson` for this step's question or the question that it answers; '' if
- * there is none.
+ * there is none. A level has its moves in place of the step.
  */
-export function getPollId({ place, run }: State, round: number): string {
+export function getPollId({ place, run, view }: State, round: number): string {
+  if (place.page === 'lab') return view.levelPoll?.id ? `${round}/${view.levelPoll.id}` : '';
   if (place.page !== 'lesson' || run === null) return '';
   const { id, lesson } = run.input.scenario;
   const step = [place.step, place.step - 1].find(
@@ -83,7 +85,8 @@ function getStateKey(orrery: Orrery): string | null {
   const state = orrery.store.getState();
   const { place, run, playback, guesses, view } = state;
   if (place.page === 'opening') return null;
-  if (place.page === 'lab' && view.talk !== null) return `${view.talk.index} ${view.isBlack}`;
+  if (place.page === 'lab' && view.talk !== null)
+    return JSON.stringify([view.talk.index, view.isBlack, view.votesOpen, view.levelPoll]);
   if (!('route' in place)) return NO_RUN_LINK;
   if (run === null || playback.state === 'loading') return null;
   const playbackPosition = getPlaybackPosition(orrery);
@@ -124,8 +127,10 @@ async function buildSharedState(
     route.kind === 'scenario' ||
     route.kind === 'custom' ||
     (route.kind === 'lab' && view.talk !== null);
+  const levelLink = place.page === 'lab' ? view.levelPoll?.link : undefined;
+  const link = levelLink ?? formatLink({ route, view: { ...moment, ...focusParams } });
   return {
-    link: isRun ? await formatLink({ route, view: { ...moment, ...focusParams } }) : NO_RUN_LINK,
+    link: isRun ? await link : NO_RUN_LINK,
     cue,
     ...playbackPosition,
     until: playback.state === 'playing' ? playback.until : null,

@@ -51,6 +51,13 @@ export const savedClassSchema = v.object({
   secret: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
 });
 
+const levelPollSchema = v.object({
+  id: v.string(),
+  link: v.string(),
+  question: v.string(),
+  options: v.array(v.string()),
+});
+
 const messageSchema = v.variant('type', [
   v.object({ type: v.picklist(['hello', 'gone', 'class']) }),
   v.object({ type: v.literal('hands'), question: v.string(), hands: handsSchema }),
@@ -79,6 +86,7 @@ const messageSchema = v.variant('type', [
         ...v.entriesFromList(SYNCED_VIEW_KEYS, v.exactOptional(v.boolean())),
         dock: v.exactOptional(v.nullable(v.picklist(DOCK_TABS))),
         talk: v.exactOptional(v.nullable(v.custom(isRunningTalk))),
+        levelPoll: v.exactOptional(v.nullable(levelPollSchema)),
         pace: v.exactOptional(v.picklist(['steps', 'real'])),
       }),
     }),

@@ -4,6 +4,7 @@ import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { LabEntry } from '../../scenario/labs/types';
 import { GuideList } from '../guides/GuideList';
+import { LevelList } from '../levels/LevelList';
 import { LabsBar } from './LabsBar';
 import { COURSE_LABS, LAB_CHAPTERS } from './labCourse';
 import { useLabTexts } from './labTexts';
@@ -43,6 +44,7 @@ export function LabList() {
             </a>
           )}
         </div>
+        <LevelList />
         <GuideList />
         <ol className="labs-chapters">
           {LAB_CHAPTERS.map(({ chapter, number, labs }) => (

@@ -3,6 +3,7 @@ import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { type AppLocation, LABS_PAGE } from '../../store/appLocation';
 import { isUnlinked } from '../guides/courses';
+import { ROLE_TITLES } from '../levels/levelCourse';
 import { ignoreClick, useLabClicks } from '../talk/clicks';
 import { CopyAttemptLink } from './AttemptLink';
 import { LabLoader, useLab } from './LabLoader';
@@ -42,9 +43,13 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
   const { source } = place;
   const { load, replayed } = useLinkedLab(place);
   const isInTalk = useOrreryState(({ view }) => view.talk !== null);
+  const isFollower = useOrreryState(({ view }) => view.role === 'follower');
   useLabClicks(useOrrery().store, load.status === 'loading' ? ignoreClick : null);
   const guide =
     load.status === 'opened' && load.opened.lab.parts !== undefined ? load.opened : null;
+  const level = load.status === 'opened' ? load.opened.lab.takeover : undefined;
+  // A class plays a level together, so nobody's saved moves may open in its place.
+  const isForClass = level ? isInTalk || isFollower : guide !== null && isInTalk;
   const [tested, setTested] = useState<typeof guide>(null);
   const guideProps = guide && { opened: guide, onTest: () => setTested(guide) };
   const isShown = ({ id }: { readonly id: string }) => source.kind === 'lab' && id === source.id;
@@ -67,6 +72,9 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
         }
         more={guideProps && <GuideMenu {...guideProps} />}
       >
+        {level !== undefined && !isPresented && (
+          <span className="wide-only">{ROLE_TITLES[level.role][lang]}</span>
+        )}
         {own !== undefined && !isPresented && (
           <span className="wide-only">
             {own.chapter.name[lang]} ·{' '}
@@ -83,7 +91,7 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
           <LabWorkspace
             opened={opened}
             replayed={replayed}
-            mode={guide && isInTalk ? 'talk' : 'practice'}
+            mode={isForClass ? 'talk' : 'practice'}
             hasTitle={false}
           />
         )}

@@ -36,8 +36,9 @@ export interface LabRun {
   start(): () => void;
   /** Removes all actions. Undo brings them back. */
   startOver(): Promise<void>;
-  /** Saves these actions in place of the current ones, and opens them. */
-  replaceActions(actions: readonly UserAction[]): Promise<void>;
+  /** Stores these actions in place of the current ones, unless the run is a replay. */
+  saveActions(actions: readonly UserAction[]): void;
+  openActions(actions: readonly UserAction[]): Promise<void>;
 }
 
 /** One store and session per page, so that every lab uses the same worker. */
@@ -184,8 +185,10 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
         session.close();
       };
     },
-    async replaceActions(actions) {
+    saveActions(actions) {
       if (replayed === null) write(actions, lab.start);
+    },
+    async openActions(actions) {
       await open({ actions });
     },
     async startOver() {

@@ -79,8 +79,9 @@ function shouldOpenFind(store: Store): boolean {
 /** Votes can be shown at a question, once phones or the speaker view count them. */
 export function toggleVotes(store: Store): void {
   const { place, run, view } = store.getState();
-  if (place.page === 'lesson' && run?.input.scenario.lesson[place.step]?.ask && view.classroom)
-    changeView(store, { votesOpen: !view.votesOpen });
+  const hasQuestion =
+    place.page === 'lesson' ? run?.input.scenario.lesson[place.step]?.ask : view.levelPoll?.id;
+  if (hasQuestion && view.classroom) changeView(store, { votesOpen: !view.votesOpen });
 }
 
 const OPTION_SELECTOR = '[data-option]:enabled';

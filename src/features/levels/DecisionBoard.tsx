@@ -34,19 +34,19 @@ export function DecisionBoard({ play, turn, chosen, onMove }: Props) {
     const { marks } = view.layoutBoard({ ...input, chosen: null, canvas: ANY_CANVAS });
     return new Set(marks.map(({ target }) => toOption(target?.entity)));
   }, [view, input]);
-  const buttons = turn.options.filter((option) => !drawnOptions.has(option));
-  const hasOnlyButtons = buttons.length === turn.options.length;
+  const hasOnlyButtons = turn.options.every((option) => !drawnOptions.has(option));
   return (
     <>
       <LevelDrawing caption={texts.board} layout={layout} onMove={onMove} />
       <fieldset className="level-options" data-large={hasOnlyButtons} aria-label={texts.options}>
-        {buttons.map((option, i) => (
+        {turn.options.map((option, i) => (
           <button
             // biome-ignore lint/suspicious/noArrayIndexKey: the button in this place keeps the focus for the next decision
             key={i}
             type="button"
             className="btn"
             data-move={option}
+            data-drawn={drawnOptions.has(option) || undefined}
             data-chosen={option === chosen || undefined}
             onClick={() => onMove(option)}
           >

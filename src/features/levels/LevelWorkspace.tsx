@@ -5,7 +5,7 @@ import '../labs/task.css';
 import './levels.css';
 import { useEffect, useMemo, useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
-import { OrreryContext, useOrreryState } from '../../hooks/useOrrery';
+import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { LabWork } from '../../scenario/labs/types';
 import type { Level } from '../../scenario/levels/level';
 import { toMoveActions } from '../../scenario/levels/moves';
@@ -55,7 +55,7 @@ export default function LevelWorkspace(props: Props) {
   );
 }
 
-interface LevelRunProps extends Omit<RunningLevelProps, 'run'> {
+interface LevelRunProps extends Omit<RunningLevelProps, 'run' | 'page'> {
   /** Null continues the student's saved work. */
   readonly work: LabWork | null;
   /** The run starts before the role's pictures have loaded. */
@@ -63,11 +63,12 @@ interface LevelRunProps extends Omit<RunningLevelProps, 'run'> {
 }
 
 function LevelRun({ work, isReady, ...props }: LevelRunProps) {
+  const page = useOrrery();
   const run = useLabRun(props.opened, work);
   if (run === null || !isReady) return <div className="labs-workspace" data-busy="true" />;
   return (
     <OrreryContext value={run.orrery}>
-      <RunningLevel {...props} run={run} />
+      <RunningLevel {...props} run={run} page={page.store} />
     </OrreryContext>
   );
 }

@@ -1,14 +1,9 @@
 /** A level from its first decision to the comparison with the real component. */
 
-import { useCallback, useEffect, useMemo, useState } from 'react';
-import {
-  type CommandFinder,
-  findCommand,
-  findLessonCommand,
-  useKeyboard,
-} from '../../hooks/keymap';
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { LevelPlay } from '../../scenario/levels/types';
+import type { Store } from '../../store/store';
 import type { Price } from '../../views/levels/roleView';
 import { LabAnchor } from '../labs/AttemptLink';
 import { LabNotices } from '../labs/LabNotices';
@@ -26,10 +21,14 @@ import { useLevelTexts } from './levelTexts';
 import { MoveList } from './MoveList';
 import { Reveal } from './Reveal';
 import { StageHeader } from './StageHeader';
+import { useClassVote } from './useClassVote';
+import { useLevelKeys } from './useLevelKeys';
 import { type Moves, useMoves } from './useMoves';
 
 export interface RunningLevelProps extends LabWorkspaceProps {
   readonly run: LabRun;
+  /** The store of the page around the level. */
+  readonly page: Store;
   readonly isSaved: boolean;
   /** Opens the cluster with these moves in the ordinary workspace. */
   readonly onExplore: (moves: readonly string[]) => void;
@@ -48,7 +47,7 @@ export function RunningLevel(props: RunningLevelProps) {
   const { opened, view, context, realName } = useLevel();
   const { lab } = opened;
   const texts = useLevelTexts();
-  const moves = useMoves(lab, run);
+  const { moves, showVotes } = useClassVote(props.page, useMoves(lab, run), mode === 'talk');
   const { play } = moves;
   const { work, record, isAssigned } = useLabProgress(opened, isSaved);
   const [chosenLook, setLook] = useState<Look | null>(null);
@@ -63,7 +62,15 @@ export function RunningLevel(props: RunningLevelProps) {
   useEffect(() => {
     if (isSolved && !work.isSolved) record({ isSolved: true });
   }, [isSolved]);
-  useLevelKeys(moves, look.stage !== 'comparison');
+  useLevelKeys(moves, look.stage !== 'comparison', showVotes);
+
+  const stage = useRef<HTMLDivElement>(null);
+  // A move or an undo can remove the element that had the focus.
+  useEffect(() => {
+    const hasMoved = play !== null && (play.turns.length > 0 || chosenLook !== null);
+    if (hasMoved && document.activeElement === document.body)
+      stage.current?.focus({ preventScroll: true });
+  }, [play, chosenLook]);
 
   // The real component's moves would solve homework and exams.
   const mayGiveUp = !isAssigned && mode !== 'assignment' && mode !== 'exam';
@@ -165,6 +172,11 @@ export function RunningLevel(props: RunningLevelProps) {
           {texts.hint}
         </button>
       )}
+      {showVotes !== null && (
+        <button type="button" className="btn" onClick={showVotes}>
+          {texts.showVotes}
+        </button>
+      )}
       {mayGiveUp && (
         <button
           type="button"
@@ -184,10 +196,19 @@ export function RunningLevel(props: RunningLevelProps) {
       data-seed={opened.seed}
       data-busy={moves.isPending}
     >
-      <LabNotices opened={opened} replayed={replayed} isPreview={!isSaved} />
+      <LabNotices opened={opened} replayed={replayed} />
       {moves.unusedCount > 0 && <p role="status">{texts.unusedMoves(moves.unusedCount)}</p>}
-      <Main className={`level tone-${view.getTone(opened.scenario)}`} data-status={play?.status}>
-        <div className="level-stage" tabIndex={-1} {...(Main === 'main' && { id: 'stage' })}>
+      <Main
+        className={`level tone-${view.getTone(opened.scenario)}`}
+        data-status={play?.status}
+        data-moves={play?.turns.length}
+      >
+        <div
+          ref={stage}
+          className="level-stage"
+          tabIndex={-1}
+          {...(Main === 'main' && { id: 'stage' })}
+        >
           {renderStage()}
         </div>
         <LevelPane {...{ play, hasTitle, buttons }} hintCount={mode === 'exam' ? 0 : work.hints}>
@@ -205,23 +226,6 @@ export function RunningLevel(props: RunningLevelProps) {
       </Main>
     </div>
   );
-}
-
-/** A digit is the position of an option. */
-const findLevelCommand: CommandFinder<'undo' | number> = (keystroke, allowsCharacters) => {
-  if (findCommand(keystroke, allowsCharacters) === 'undo') return 'undo';
-  const digit = /^answer(\d)$/.exec(findLessonCommand(keystroke, allowsCharacters) ?? '')?.[1];
-  return digit === undefined ? null : Number(digit) - 1;
-};
-
-function useLevelKeys({ play, canUndo, undo, move }: Moves, isBoardShown: boolean): void {
-  const allowsCharacters = useOrreryState(({ view }) => view.letterKeys);
-  function run(command: 'undo' | number): void {
-    const option = command === 'undo' ? undefined : play?.next?.options[command];
-    if (command === 'undo' && canUndo) undo();
-    else if (option !== undefined && isBoardShown) move(option);
-  }
-  useKeyboard(findLevelCommand, run, allowsCharacters);
 }
 
 interface ExtraProps {

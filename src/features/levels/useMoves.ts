@@ -27,9 +27,10 @@ export function useMoves(lab: Lab, run: LabRun): Moves {
   const stored = actions && JSON.stringify(listMoves(actions));
   // The moves are kept here too, because the store has them only once the worker has opened them.
   const [json, setJson] = useState(stored);
-  const unstoredCount = useRef(0);
+  /** The student's latest moves, until the store has them. Meanwhile the store is outdated. */
+  const unopened = useRef<readonly string[] | null>(null);
   useEffect(() => {
-    if (unstoredCount.current === 0) setJson(stored);
+    if (unopened.current === null) setJson(stored);
   }, [stored]);
   const request = useMemo(
     () => (json === undefined ? null : { moves: JSON.parse(json) as readonly string[] }),
@@ -41,12 +42,19 @@ export function useMoves(lab: Lab, run: LabRun): Moves {
   const made = play?.turns.map(({ choice }) => choice) ?? [];
   const asked = request?.moves ?? [];
 
-  function replace(moves: readonly string[]): void {
-    setJson(JSON.stringify(moves));
-    unstoredCount.current += 1;
-    void run.replaceActions(toMoveActions(lab, moves)).finally(() => {
-      unstoredCount.current -= 1;
+  // Opening computes the whole run again, so it waits until the student has the answer.
+  useEffect(() => {
+    const moves = unopened.current;
+    if (answer === null || isPending || moves === null) return;
+    void run.openActions(toMoveActions(lab, moves)).then(() => {
+      if (unopened.current === moves) unopened.current = null;
     });
+  }, [run, lab, answer, isPending]);
+
+  function replace(moves: readonly string[]): void {
+    unopened.current = moves;
+    setJson(JSON.stringify(moves));
+    run.saveActions(toMoveActions(lab, moves));
   }
 
   const latest = isPending ? asked : made;

@@ -18,6 +18,7 @@ import { withSummaries } from '../home/exampleSummaries';
 import { useDigests } from '../home/useDigests';
 import { COURSE_LABS } from '../labs/labCourse';
 import { GUIDE_ENTRIES } from '../labs/shippedLabs';
+import { COURSE_LEVELS } from '../levels/levelCourse';
 import { useAnswerSearch, withAnswers } from './answers/answerEntries';
 import { buildPaletteEntries, filterPaletteEntries, getExampleQueries } from './paletteEntries';
 import type { PaletteContext, PaletteEntry, PaletteGroup } from './paletteEntry';
@@ -88,6 +89,7 @@ function PaletteSearch({ onClose, onPick }: Props) {
       buildPaletteEntries(state, withSummaries(catalog), lessons, [
         ...GUIDE_ENTRIES,
         ...COURSE_LABS,
+        ...COURSE_LEVELS,
       ]),
     [state, catalog, lessons],
   );

@@ -6,6 +6,7 @@ import { useGuideTexts } from '../guides/guideTexts';
 import { getChapterLessons, LESSON_PATH } from '../home/lessonPath';
 import { COURSE_LABS } from '../labs/labCourse';
 import { GUIDE_ENTRIES } from '../labs/shippedLabs';
+import { COURSE_LEVELS, ROLE_TITLES } from '../levels/levelCourse';
 import { createLessonPart, createMomentPart, useCatalog, usePendingMoment } from './talkDraft';
 import { useTalkTexts } from './talkTexts';
 
@@ -28,7 +29,7 @@ export function PartPicker({ parts, onAdd }: Props) {
       ...getChapterLessons(chapter)
         .flatMap(({ id }) => lessons.filter((entry) => entry.id === id))
         .map((entry) => createLessonPart(entry)),
-      ...[...GUIDE_ENTRIES, ...COURSE_LABS]
+      ...[...COURSE_LEVELS, ...GUIDE_ENTRIES, ...COURSE_LABS]
         .filter((lab) => lab.chapter === chapter.slug)
         .map(({ id, minutes }): TalkPart => ({ kind: 'lab', target: id, minutes })),
     ].filter((part) =>
@@ -38,6 +39,11 @@ export function PartPicker({ parts, onAdd }: Props) {
     );
     return { name, availableParts };
   }).filter(({ availableParts }) => availableParts.length > 0);
+  function getLabKind(target: string): string {
+    const role = COURSE_LEVELS.find(({ id }) => id === target)?.role;
+    if (role !== undefined) return ROLE_TITLES[role][lang];
+    return GUIDE_ENTRIES.some(({ id }) => id === target) ? guideTexts.guide : texts.lab;
+  }
   if (parts.length >= MAX_TALK_PARTS) return <p role="status">{texts.full}</p>;
   return (
     <section className="talk-picker" aria-label={texts.course}>
@@ -69,8 +75,7 @@ export function PartPicker({ parts, onAdd }: Props) {
                 </b>
                 <span>{getTitle(part)}</span>
                 <small>
-                  {part.kind === 'lab' &&
-                    `${GUIDE_ENTRIES.some(({ id }) => id === part.target) ? guideTexts.guide : texts.lab} · `}
+                  {part.kind === 'lab' && `${getLabKind(part.target)} · `}
                   {texts.minutes(part.minutes)}
                 </small>
               </button>

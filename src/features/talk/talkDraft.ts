@@ -14,6 +14,7 @@ import {
 import type { CatalogEntry } from '../../store/services/library';
 import { COURSE_LABS } from '../labs/labCourse';
 import { GUIDE_ENTRIES } from '../labs/shippedLabs';
+import { COURSE_LEVELS } from '../levels/levelCourse';
 import { buildSharedLink } from '../share/sharedLink';
 
 export const DRAFT_KEY = 'orrery.talk';
@@ -72,8 +73,9 @@ export function useCatalog() {
   useEffect(() => void library.list().then(setLessons, () => undefined), [library]);
   const getTitle = ({ kind, target, title }: TalkPart) =>
     title ??
-    (kind === 'lab' ? [...COURSE_LABS, ...GUIDE_ENTRIES] : lessons).find(({ id }) => id === target)
-      ?.title[lang] ??
+    (kind === 'lab' ? [...COURSE_LABS, ...COURSE_LEVELS, ...GUIDE_ENTRIES] : lessons).find(
+      ({ id }) => id === target,
+    )?.title[lang] ??
     target;
   return { lessons, getTitle };
 }

@@ -37,6 +37,7 @@ export function showLinkedPage(store: Store, { place, view, extraView, loadsRun 
       actionMenu: null,
       whatIf: null,
       votesOpen: false,
+      levelPoll: null,
       ...DIALOGS_CLOSED,
       ...extraView,
     },

@@ -27,7 +27,7 @@ const TRIES: Readonly<Record<string, string>> = {
 
 async function readOutputs(id: string, text: string, seed: number): Promise<string[]> {
   const { lab, cluster } = readLabText(text, seed);
-  if (cluster.lab) return [];
+  if (cluster.lab || lab.takeover) return [];
   const run = await runScenario(await parseScenario(text), { seed, until: lab.start / 1e6 });
   if (cluster.kube === null) {
     await run.act({ do: 'etcdctl', client: 'you', member: 'e1', command: 'put x 1' });

@@ -1,0 +1,256 @@
+/** The speaker view's answer options with their vote counts. */
+
+import { type ReactNode, type RefObject, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { isHandledByElement } from '../../hooks/keymap';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { findMatchingVariant, renderNarration } from '../../player/narration';
+import type { QuestionAnswer } from '../../player/types';
+import type { Guess } from '../../protocols/guess';
+import { isCorrectGuess } from '../../store/guesses';
+import { CodeText } from '../labs/LabText';
+import { useStepFacts } from '../lesson/lessonContext';
+import { InlineNarration } from '../lesson/Sentence';
+import { type FigureQuestion, getFigureQuestion } from '../lesson/trackSegments';
+import { toggleVotes } from '../lesson/useLessonKeys';
+import { useClassTexts } from './classTexts';
+import type { Room } from './room';
+import { formatMinutesSeconds, useNow } from './SpeakerNotes';
+import { getPollId } from './stateSync';
+import { accessTabStorage } from './tabStorage';
+import { createVoteCounter, type HandCounts } from './voteCounts';
+import { handsSchema, readTabJson } from './windowMessages';
+
+interface VotesProps {
+  readonly room: Room;
+  /** The iframe that mirrors the projector. */
+  readonly frame: RefObject<HTMLIFrameElement | null>;
+}
+
+/** Shows the votes on this step's question, or on the question that this step answers. */
+export function Votes(props: VotesProps) {
+  const firstPollId = useOrreryState((state) => getPollId(state, 1));
+  const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
+  const index = Number(firstPollId.split('/')[1]);
+  const ask = getFigureQuestion(lesson?.[index]);
+  const levelPoll = useOrreryState(({ view }) => view.levelPoll);
+  const question = firstPollId.slice(2);
+  if (ask) return <LessonPoll key={question} {...{ question, index, ask }} {...props} />;
+  if (question === '' || levelPoll === null) return null;
+  // A level has no single right move: the consequences show.
+  const rows = levelPoll.options.map(
+    (text, option): VoteRow => ({
+      guess: { kind: 'choice', option },
+      content: <CodeText text={text} />,
+      isCorrect: false,
+    }),
+  );
+  return <Poll key={question} room={props.room} {...{ question, rows }} isOpen />;
+}
+
+interface VoteRow {
+  readonly guess: Guess;
+  readonly content: ReactNode;
+  readonly isCorrect: boolean;
+}
+
+/** Time for peer discussion between the two votes. */
+const DISCUSSION_MS = 90_000;
+
+function LessonPoll(props: VotesProps & { question: string; index: number; ask: FigureQuestion }) {
+  const { room, frame, question, index, ask } = props;
+  const labels = useClassTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const answer = useAnswer(index);
+  const facts = { ...useStepFacts(index), ...useStepFacts(index + 1), ...answer?.facts };
+  // In a lesson with scenes, the next step gives the explanation.
+  const nextNarration = useOrreryState(({ run }) => run?.input.scenario.lesson[index + 1]?.say);
+  const explanations = ask.explain.length > 0 ? ask.explain : (nextNarration ?? []);
+  const candidates = useCandidates(frame, question, ask.kind === 'entity');
+  const isOpen = useOrreryState(({ place }) => place.page === 'lesson' && place.step === index);
+  const answers =
+    ask.kind === 'choice'
+      ? ask.options.map(({ text, because }, option) => ({
+          guess: { kind: 'choice', option } as Guess,
+          text: text[lang],
+          because,
+        }))
+      : candidates.map((entity) => {
+          const text = entity.slice(entity.lastIndexOf('/') + 1);
+          const because = ask.others[text] ?? ask.because;
+          return { guess: { kind: 'entity', entity } as Guess, text, because };
+        });
+  const renderText = (text: string) => (
+    <InlineNarration segments={renderNarration(text, facts, lang)} lang={lang} />
+  );
+  const rows = answers.map(({ guess, text, because }): VoteRow => {
+    const isCorrect = answer !== null && isCorrectGuess(guess, answer);
+    const explanation = (isCorrect ? findMatchingVariant(explanations, facts)?.text : because)?.[
+      lang
+    ];
+    const content = (
+      <>
+        {renderText(text)}
+        {isCorrect && (
+          <b role="img" aria-label={labels.right}>
+            ✓
+          </b>
+        )}
+        {explanation !== undefined && answer !== null && <small>{renderText(explanation)}</small>}
+      </>
+    );
+    return { guess, content, isCorrect };
+  });
+  return <Poll {...{ room, question, rows, isOpen }} />;
+}
+
+interface PollProps {
+  readonly room: Room;
+  /** The poll's id without its round. */
+  readonly question: string;
+  readonly rows: readonly VoteRow[];
+  /** The projector still shows the question. */
+  readonly isOpen: boolean;
+}
+
+function Poll({ room, question, rows, isOpen }: PollProps) {
+  const labels = useClassTexts();
+  const { voteRound, projector } = useStore(room.state);
+  const [hands, setHands] = useState<HandCounts>(
+    () => readTabJson(handsSchema, `hands ${question}`) ?? {},
+  );
+  const [discussionStartedAt, setDiscussionStartedAt] = useState<number | null>(null);
+  const now = useNow();
+
+  const countVotes = createVoteCounter(question, hands, projector?.tally);
+  const { store } = useOrrery();
+  const votesOpen = useOrreryState(({ view }) => view.votesOpen);
+  useEffect(() => {
+    if (votesOpen) room.shareHands(question, hands);
+  }, [room, question, hands, votesOpen]);
+  const countAllVotes = (pollRound: number) =>
+    rows.reduce((sum, { guess }) => sum + countVotes(pollRound, guess), 0);
+  const getVoteShare = (pollRound: number, guess: Guess) =>
+    countVotes(pollRound, guess) / Math.max(1, countAllVotes(pollRound));
+
+  function addHands(guess: Guess | undefined, delta: number): void {
+    if (guess === undefined) return;
+    const name = `${voteRound} ${JSON.stringify(guess)}`;
+    const next = { ...hands, [name]: Math.max(0, (hands[name] ?? 0) + delta) };
+    accessTabStorage(`hands ${question}`, JSON.stringify(next));
+    setHands(next);
+  }
+  useEffect(() => {
+    function onKey(event: KeyboardEvent): void {
+      const digit = /^(?:Digit|Numpad)(\d)$/.exec(event.code)?.[1];
+      const target = event.target instanceof Element ? event.target : null;
+      if (
+        digit === undefined ||
+        event.ctrlKey ||
+        event.metaKey ||
+        isHandledByElement(target, event)
+      )
+        return;
+      addHands(rows[Number(digit) - 1]?.guess, event.shiftKey ? -1 : 1);
+    }
+    addEventListener('keydown', onKey, true);
+    return () => removeEventListener('keydown', onKey, true);
+  });
+
+  const phase = discussionStartedAt !== null ? 'talk' : voteRound === 1 ? 'first' : 'second';
+  const correctRow = rows.find(({ isCorrect }) => isCorrect);
+  const correctShare =
+    correctRow === undefined || countAllVotes(1) < 5 ? null : getVoteShare(1, correctRow.guess);
+  return (
+    <section className="speaker-votes" aria-label={labels.votes}>
+      <div className="phases">
+        {(['first', 'talk', 'second'] as const).map((phaseName) => (
+          <button
+            key={phaseName}
+            type="button"
+            aria-pressed={phaseName === phase}
+            onClick={() => {
+              setDiscussionStartedAt(phaseName === 'talk' ? Date.now() : null);
+              room.setRound(phaseName === 'second' ? 2 : 1);
+            }}
+          >
+            {labels.phases[phaseName]}
+            {phaseName === 'talk' &&
+              discussionStartedAt !== null &&
+              ` ${formatMinutesSeconds(discussionStartedAt + DISCUSSION_MS - Math.max(now, discussionStartedAt))}`}
+          </button>
+        ))}
+        <span>{voteRound === 2 && labels.before}</span>
+        <span>{labels.now}</span>
+      </div>
+      {rows.map(({ guess, content, isCorrect }, i) => (
+        <button
+          key={JSON.stringify(guess)}
+          type="button"
+          className="vote"
+          data-right={isCorrect}
+          onClick={({ shiftKey }) => addHands(guess, shiftKey ? -1 : 1)}
+        >
+          <kbd>{i + 1}</kbd>
+          <span className="words">{content}</span>
+          <span className="before">{voteRound === 2 && countVotes(1, guess)}</span>
+          <span className="now">{countVotes(voteRound, guess)}</span>
+          <span className="share">
+            <i style={{ width: `${100 * getVoteShare(voteRound, guess)}%` }} />
+            {voteRound === 2 && countAllVotes(1) > 0 && (
+              <u style={{ left: `${100 * getVoteShare(1, guess)}%` }} />
+            )}
+          </span>
+        </button>
+      ))}
+      <p>
+        {isOpen && (
+          <button type="button" className="link" onClick={() => toggleVotes(store)}>
+            {votesOpen ? labels.hideVotes : labels.showVotes}
+          </button>
+        )}{' '}
+        {labels.voteCountHint(countAllVotes(voteRound), Math.min(9, rows.length))}{' '}
+        {/* Discussion helps most when 35 to 70% are correct (Crouch and Mazur, Peer Instruction: ten years, 2001). */}
+        {isOpen && voteRound === 1 && correctShare !== null && (
+          <b>
+            {labels.advice[correctShare < 0.35 ? 'explain' : correctShare > 0.7 ? 'goOn' : 'talk']}
+          </b>
+        )}
+      </p>
+    </section>
+  );
+}
+
+/**
+ * Queries the correct answer right away, unlike the projector window, which waits for the reveal.
+ */
+function useAnswer(step: number): QuestionAnswer | null {
+  const { session } = useOrrery();
+  const [answer, setAnswer] = useState<QuestionAnswer | null>(null);
+  // The query fails if the run has been closed.
+  useEffect(
+    () => void session.query('answer', { lessonStep: step }).then(setAnswer, () => null),
+    [session, step],
+  );
+  return answer;
+}
+
+/**
+ * The entities that can be picked, in the projector's numbering. They are remembered after its
+ * figure moves on.
+ */
+function useCandidates(frame: VotesProps['frame'], question: string, isEnabled: boolean): string[] {
+  const [ids, setIds] = useState(accessTabStorage(`things ${question}`) ?? '');
+  useEffect(() => {
+    if (!isEnabled) return;
+    const timer = setInterval(() => {
+      const elements = [
+        ...(frame.current?.contentDocument?.querySelectorAll('[data-candidate]') ?? []),
+      ];
+      const candidateIds = elements.map((element) => element.getAttribute('data-candidate')).join();
+      if (candidateIds !== '') setIds(accessTabStorage(`things ${question}`, candidateIds) ?? '');
+    }, 200);
+    return () => clearInterval(timer);
+  }, [frame, question, isEnabled]);
+  return ids.split(',').filter(Boolean);
+}

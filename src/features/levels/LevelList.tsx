@@ -1,0 +1,59 @@
+/** The levels at the top of the labs' list, by role. */
+
+import './levelList.css';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { ROLES, type Role } from '../../scenario/levels/level';
+import type { Tone } from '../../viz/marks';
+import { useLabTexts } from '../labs/labTexts';
+import { getLabStatus } from '../labs/labWork';
+import { STATUS_MARKS, StatusMark } from '../labs/StatusMark';
+import { useAllWork } from '../labs/savedWork';
+import { COURSE_LEVELS, ROLE_TITLES } from './levelCourse';
+import { useLevelTexts } from './levelTexts';
+
+const ROLE_TONES: Readonly<Record<Role, Tone>> = {
+  scheduler: 'scheduler',
+  controller: 'controller-manager',
+  member: 'etcd',
+  replica: 'etcd',
+  apiserver: 'apiserver',
+};
+
+export function LevelList() {
+  const [texts, labTexts] = [useLevelTexts(), useLabTexts()];
+  const lang = useOrreryState(({ view }) => view.lang);
+  const allWork = useAllWork();
+  return (
+    <section className="level-list" aria-labelledby="level-list-title">
+      <header>
+        <h2 id="level-list-title">{texts.listTitle}</h2>
+        <span>{texts.listAbout}</span>
+      </header>
+      <ul>
+        {ROLES.map((role) => (
+          <li key={role} className={`tone-${ROLE_TONES[role]}`}>
+            <h3>{ROLE_TITLES[role][lang]}</h3>
+            <ol>
+              {COURSE_LEVELS.filter((level) => level.role === role).map(
+                ({ id, title, summary }) => {
+                  const status = getLabStatus(allWork, id);
+                  return (
+                    <li key={id} data-level={id} data-status={status}>
+                      <a href={`#/lab/${id}`} title={summary[lang]}>
+                        <StatusMark kind={STATUS_MARKS[status]} />
+                        {title[lang]}
+                        {status !== 'new' && (
+                          <span className="sr-only">, {labTexts.status[status]}</span>
+                        )}
+                      </a>
+                    </li>
+                  );
+                },
+              )}
+            </ol>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
