@@ -60,6 +60,7 @@ const BENCHMARKS: Readonly<
   dump: async (options) => (await import('./dump')).benchDump(options),
   class: async (options) => (await import('./class')).benchClass(options),
   open: async (options) => (await import('./open')).benchOpen(options),
+  levels: async ({ dist }) => (await import('./levels')).benchLevels(dist),
   console: async ({ dist }) => (await import('./response')).benchConsole(dist),
   reload: async ({ dist, runs, names: [pods = '60', seconds = '1800'] }) =>
     (await import('./reload')).benchReload(Number(pods), Number(seconds), runs, dist),

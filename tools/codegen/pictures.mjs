@@ -21,6 +21,7 @@ const PICTURES = {
   'lesson.ko': { width: 1024, height: 640, prepare: showQuestion, lang: 'ko' },
   guide: { width: 1280, height: 720, prepare: showHandout },
   'guide.ko': { width: 1280, height: 720, prepare: showHandout, lang: 'ko' },
+  level: { width: 1366, height: 768, prepare: showComparison },
   'by-hand': { width: 1366, height: 768, prepare: showMissingControllers },
   'by-hand.ko': { width: 1366, height: 768, prepare: showMissingControllers, lang: 'ko' },
 };
@@ -102,6 +103,16 @@ async function showMissingControllers(page, site, lang) {
       await page.waitForTimeout(3_000);
     }
   }
+}
+
+async function showComparison(page, site) {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(`${site}#/lab/be-scheduler-packing`);
+  for (const [count, key] of [...'11123'].entries()) {
+    await page.waitForSelector(`[data-busy=false] [data-moves="${count}"]`);
+    await page.keyboard.press(key);
+  }
+  await page.getByText('solved up to here').waitFor();
 }
 
 const executablePath = findChromium();

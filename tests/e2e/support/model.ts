@@ -8,5 +8,6 @@ export { resolveFindJob } from '../../../src/find/request';
 export { createResultLink } from '../../../src/find/results';
 export { createHistory } from '../../../src/player/history';
 export { formatLink } from '../../../src/protocols/link/link';
+export { listMoves } from '../../../src/scenario/levels/moves';
 export { readDocument } from '../../../src/scenario/read';
 export { parseScenario } from '../../../src/scenario/yaml';
