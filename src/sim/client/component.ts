@@ -1,11 +1,10 @@
 import type { ComponentModule } from '../cluster/contract';
-import { getEtcdRelease } from '../etcd/release';
-import type { EtcdSpec } from '../etcd/types';
 import type { Component } from '../kernel/types';
 import { client as clientComponent, loadEtcdctl } from './client';
-import { getActionClients } from './metadata';
+import { createClientState, createIdleClientSpec } from './clientState';
+import { getActionClients, mayRunEtcdToolsInPod } from './metadata';
 import { getClientOutcome, viewClient } from './observer';
-import type { ClientSpec, ClientState } from './types';
+import type { ClientState } from './types';
 
 export { terminal } from './terminalComponent';
 
@@ -13,7 +12,8 @@ export { terminal } from './terminalComponent';
 export const client: ComponentModule = {
   kinds: ['client'],
   prepare: async (source) => {
-    if (/"etcdctl"|"do":"kubectl"/.test(JSON.stringify(source))) await loadEtcdctl();
+    const text = JSON.stringify(source);
+    if (/"etcdctl"|"do":"kubectl"/.test(text) || mayRunEtcdToolsInPod(text)) await loadEtcdctl();
   },
   // The cast is safe: every entity that this module creates has a client state.
   createResolver: () => () => clientComponent as unknown as Component,
@@ -45,36 +45,3 @@ export const client: ComponentModule = {
     return { clients };
   },
 };
-
-/** Returns the spec of a client that generates no load. */
-function createIdleClientSpec(name: string): ClientSpec {
-  return {
-    name,
-    member: 'leader',
-    loop: 'none',
-    every: 0,
-    start: 0,
-    stop: null,
-    op: 'put',
-    key: 'x',
-    consistency: 'linearizable',
-    timeout: null,
-  };
-}
-
-function createClientState(spec: ClientSpec, etcd: EtcdSpec): ClientState {
-  return {
-    spec,
-    release: getEtcdRelease(etcd),
-    commands: [],
-    files: [],
-    members: etcd.members,
-    sent: 0,
-    loopRequestCount: 0,
-    waiting: [],
-    watches: [],
-    keepAlives: [],
-    done: [],
-    counts: { ok: 0, failed: 0, unknown: 0 },
-  };
-}

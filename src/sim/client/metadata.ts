@@ -38,3 +38,8 @@ export function getActionClients(actions: readonly AnyAction[]): string[] {
 function mayRunEtcdctl(action: { readonly do: string }): boolean {
   return /^(kubectl|input)$/.test(action.do) && /etcd[cu]tl/.test(JSON.stringify(action));
 }
+
+/** `settings` is the JSON of a scenario and its actions. */
+export function mayRunEtcdToolsInPod(settings: string): boolean {
+  return /etcd[cu]tl/.test(settings) && settings.includes('controlPlane');
+}

@@ -1,3 +1,4 @@
+import { mayRunEtcdToolsInPod } from '../client/metadata';
 import type { ClusterWorld, ComponentModule } from '../cluster/contract';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Component } from '../kernel/types';
@@ -15,7 +16,10 @@ export const kubectl: ComponentModule = {
   kinds: ['kubectl'],
   prepare: async (settings) => {
     const text = JSON.stringify(settings);
-    if (!/"do":"(kubectl|input)"|(bitnami\w*|alpine|rancher|k8s\.io)\/kubectl\b/.test(text)) return;
+    const hasKubectl = /"do":"(kubectl|input)"|(bitnami\w*|alpine|rancher|k8s\.io)\/kubectl\b/.test(
+      text,
+    );
+    if (!hasKubectl && !mayRunEtcdToolsInPod(text)) return;
     await Promise.all([
       loadConsole({ needsJq: text.includes('jq') }),
       text.includes('explain') && loadApiDescriptions(),

@@ -26,6 +26,7 @@ import {
 import { isWatch } from '../kube/requestUrl';
 import type { KubeList, Node } from '../kube/types';
 import type { NetworkResult } from '../kube-proxy/types';
+import { providePodTools } from '../node/podTools';
 import type { DaemonOutputBody } from '../node/types';
 import { provideKubectl } from '../shell/commands/kubectl';
 import type { LineCallback } from '../terminal/types';
@@ -73,6 +74,7 @@ let consoleModule: typeof import('../terminal/terminal') | undefined;
 export async function loadConsole({ needsJq = true } = {}): Promise<void> {
   consoleModule ??= await import('../terminal/terminal');
   provideKubectl(consoleModule.podKubectl);
+  providePodTools(consoleModule.handlePodEtcdTools);
   if (needsJq) await consoleModule.loadJq();
 }
 

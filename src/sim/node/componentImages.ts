@@ -16,6 +16,8 @@ export const getImageComponent = memoizeByText((image): ComponentName | '' => {
 /** etcd's image also has its clients. */
 export const isEtcdClient = (path = ''): boolean => /(^|\/)etcd[cu]tl$/.test(path);
 
+export const isShell = (path = ''): boolean => /^(\/bin\/)?(ba)?sh$/.test(path);
+
 const COREDNS_IMAGE =
   /^((registry\.k8s\.io|k8s\.gcr\.io)\/(coredns\/)?|(docker\.io\/)?coredns\/)coredns([:@]|$)/;
 

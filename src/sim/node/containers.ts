@@ -10,7 +10,7 @@ import { isStaticPod } from '../kubelet/mirrorPod';
 import { isContainerReady } from '../kubelet/prober';
 import { readContainerLog } from '../kubelet/runtime/containerLogs';
 import type { RuntimeContainer, RuntimePod } from '../kubelet/types';
-import { getImageProgram, isEtcdClient } from './componentImages';
+import { getImageProgram, isEtcdClient, isShell } from './componentImages';
 import {
   applyOutput,
   findWatchedContainer,
@@ -49,7 +49,10 @@ function beginWatch(ctx: MachineContext, { uid }: RuntimePod, container: Runtime
   const { containers, staticPods } = getSystem(ctx);
   const { pod } = instance.snapshot;
   if (containers.some((watched) => watched.id === id)) return;
-  if (!isStaticPod(pod) && isEtcdClient(findContainer(pod, name)?.command?.[0])) return;
+  const { command = [], args = [] } = findContainer(pod, name) ?? {};
+  const [executable] = [...command, ...args];
+  const hasEtcdShell = isShell(executable) && getImageProgram(container.image) === 'etcd';
+  if (!isStaticPod(pod) && (isEtcdClient(executable) || hasEtcdShell)) return;
   const entity = findEntity(ctx, pod, container);
   if (
     entity === '' &&

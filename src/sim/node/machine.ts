@@ -5,6 +5,8 @@ import { PROXY_ID_PREFIX } from '../kube-proxy/types';
 import { isFirstBoot } from '../kubelet/kubeletContext';
 import type { RefreshVolumesBody } from '../kubelet/podVolumes';
 import type { ProbeTimerBody } from '../kubelet/prober';
+import { resumeProcess } from '../kubelet/runtime/commands';
+import type { ToolCall } from '../kubelet/runtime/contract';
 import type { KubeletState } from '../kubelet/types';
 import { copyKubelet } from '../kubelet/updates';
 import type { ClusterSpec } from '../settings/spec';
@@ -38,6 +40,7 @@ import { admitKubeletRequest } from './kubeletAuth';
 import { logMissingNode, logNote, logRegistration, logSyncErrors } from './kubeletLog';
 import { replaceDeletedMirror, syncMirrorPods } from './mirrorPods';
 import { followNetworkConfig } from './networkConfig';
+import { handlePodToolEvent, POD_TOOL_EVENTS } from './podTools';
 import type { ProgramOutputBody } from './program';
 import { followServerName } from './serverName';
 import { followServingRequest } from './servingCertificate';
@@ -60,6 +63,12 @@ function stopKubelet(ctx: MachineContext): void {
   if (runner && 'owner' in runner && runner.owner.kind === 'shell')
     signalDaemon(ctx, runner.pid, 'TERM');
   else controlUnit(ctx, 'kubelet', 'stop');
+}
+
+function runPodTool(ctx: MachineContext, body: ToolCall): void {
+  if (handlePodToolEvent(ctx) || body.type !== 'TOOL_CALL') return;
+  const stderr = 'Orrery: etcdctl under a computed name is not simulated\n';
+  resumeProcess(ctx, body, { kind: 'exited', code: 125, stderr });
 }
 
 const whileRunning = (handle: (ctx: MachineContext) => void) => (ctx: MachineContext) => {
@@ -99,6 +108,7 @@ const HANDLERS: Readonly<Record<string, (ctx: MachineContext, body: never) => vo
     passToKubelet(ctx, ctx.event.body);
     logMissingNode(ctx);
   },
+  ...Object.fromEntries(POD_TOOL_EVENTS.map((type) => [type, runPodTool])),
   PodRequest: acceptConnection,
   KubeletRequest: admitKubeletRequest,
   Scrape(ctx) {

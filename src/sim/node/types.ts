@@ -216,6 +216,8 @@ export interface RunningSystem extends OperatingSystem {
   /** The `engine` of the terminal's latest change, by which the machine goes on behaving. */
   readonly engine?: number | undefined;
   readonly kubelet?: KubeletSettings;
+  /** Absent until a pod runs etcdctl. Only `terminal/podEtcdTools.ts` knows its fields. */
+  readonly podTools?: object;
   /** containerd has started without the API that Kubernetes uses. */
   readonly isCriDisabled?: boolean;
   /** Why the network plugin, although it is configured, sets up no pod. */

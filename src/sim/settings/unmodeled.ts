@@ -16,7 +16,7 @@ import {
   type ContainerAssumption,
   findContainerAssumptions,
 } from '../kubelet/images/containerAssumptions';
-import { getImageProgram } from '../node/componentImages';
+import { getImageProgram, isEtcdClient } from '../node/componentImages';
 import { PROVISIONERS } from '../storage/types';
 import type { KubeSpec } from './spec';
 import { findReleaseGaps, RELEASE_FIELD_RULES, type ReleaseGapTexts } from './unmodeledRelease';
@@ -127,7 +127,9 @@ function createAssumptionRule(code: ContainerAssumption, describe: GapText): Unm
     code,
     fieldPattern: IMAGE_FIELD,
     unless: (image, kube, container) =>
-      findSubject(container) === undefined || isImageModeled(image, kube),
+      findSubject(container) === undefined ||
+      isImageModeled(image, kube) ||
+      (Boolean(kube?.controlPlane) && isEtcdClient(findSubject(container))),
     getSubject: (container) => String(findSubject(container)),
     describe,
   };
@@ -354,6 +356,8 @@ const UNMODELED_RULES: readonly UnmodeledRule[] = [
 const USUAL_TAG = /^[^:]*(:(latest|stable|alpine|v?\d+(\.\d+)*)(-[a-z][\w.-]*)?)?$/;
 
 function isKnownImage(image: string, kube: KubeSpec | null): boolean {
+  // A machine checks the tag of etcd's image itself.
+  if (kube?.controlPlane && getImageProgram(image) === 'etcd') return true;
   return (findImageRecord(image) !== null && USUAL_TAG.test(image)) || isImageModeled(image, kube);
 }
 
@@ -376,8 +380,12 @@ function isSystemImage(image: string, kube: KubeSpec | null): boolean {
   );
 }
 
-/** Whether some node can mount every volume of `spec` that has this path. */
+/**
+ * Whether some node can mount every volume of `spec` that has this path. The machines of a kubeadm
+ * cluster have files, so their kubelets report a missing one as real ones do.
+ */
 function isHostPathKnown(path: string, kube: KubeSpec | null, spec: unknown): boolean {
+  if (kube?.controlPlane) return true;
   const extraPaths = kube?.kubelets.flatMap(({ paths = [] }) => paths) ?? [];
   return [getValueAtPath(spec, ['volumes']) ?? spec].flat().every((volume) => {
     const source = getValueAtPath(volume, ['hostPath']) as HostPathSource | undefined;

@@ -1,6 +1,7 @@
 /** A command that the shell's caller runs: a program of the image, or a tool of the terminal. */
 
 import type { Context, Outcome } from './commands/context';
+import { getBaseName } from './files';
 import { checkLength, getLimits } from './limits';
 import { createLogin, logIn, readsKeyboard } from './sessions';
 import {
@@ -31,7 +32,9 @@ export function startProgram(context: Context, isLast: boolean): Outcome {
     cwd: task.cwd,
     isMain: task === run.state.tasks[0] && isLast,
   } as const;
-  if (run.hosts === undefined) return sendRequest(run, request);
+  // Of a pod's programs, only etcdctl reads its input.
+  if (run.hosts === undefined && getBaseName(frame.argv[0] ?? '') !== 'etcdctl')
+    return sendRequest(run, request);
   const fd = task.fds[0];
   const hasPipe = fd?.kind === 'reader' && fd.pipe !== 0;
   const outer = task.frames.at(-2);

@@ -31,7 +31,7 @@ export interface LineContext {
 
 const ETCD_CLIENT = `client/${VIEWER_CLIENT}`;
 
-const ENDLESS_ETCD_CALL = /^(watch|lock|elect|lease keep-alive) /;
+export const ENDLESS_ETCD_CALL = /^(watch|lock|elect|lease keep-alive) /;
 
 export function isWriteRequest({ method, path }: { method: string; path: string }): boolean {
   return method !== 'GET' && !/dryRun=|(reviews|\/exec|\/attach|\/portforward)(\?|$)/.test(path);
@@ -125,6 +125,10 @@ export function performEffect(line: LineContext, call: ToolCall, effect: Program
       line.updateCall(call, { wakeAt: after(1) });
       break;
     case 'etcd': {
+      if (ctx.entities?.get(ETCD_CLIENT) === undefined) {
+        line.resume(call, toResult(null));
+        break;
+      }
       const callback = { to: ctx.self, token };
       const body: ClientBody = { type: 'CALL', call: effect.call, member: effect.member, callback };
       ctx.effects.push({ kind: 'call', to: ETCD_CLIENT, body });

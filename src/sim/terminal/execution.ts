@@ -9,11 +9,14 @@ import {
 } from '../kubectl/cli/program';
 import type { KubeSpec } from '../settings/spec';
 import {
+  ACCESS,
   type Disk,
   FileError,
   findEntry,
   getEntry,
   getParent,
+  hasAccess,
+  isReadOnly,
   joinPath,
   putEntry,
   resolvePath,
@@ -53,12 +56,16 @@ interface Execution {
 const executions = new WeakMap<ToolCall['history'], Execution>();
 
 interface Surroundings {
-  readonly job: ShellJob;
+  readonly job: Pick<ShellJob, 'stdin' | 'member' | 'engine'>;
   readonly kube: KubeSpec;
   readonly machine: Machine;
 }
 
-export function resumeExecution(call: ToolCall, resumption: Resumption, around: Surroundings) {
+export function resumeExecution(
+  call: Pick<ToolCall, 'request' | 'history'>,
+  resumption: Resumption,
+  around: Surroundings,
+) {
   const cached = executions.get(call.history);
   executions.delete(call.history);
   const execution = cached ?? startExecution(call, around);
@@ -79,7 +86,7 @@ export function resumeExecution(call: ToolCall, resumption: Resumption, around: 
   return { step, history, lines, files, isEndless };
 }
 
-function startExecution({ request }: ToolCall, around: Surroundings): Execution {
+function startExecution({ request }: Pick<ToolCall, 'request'>, around: Surroundings): Execution {
   const { machine } = around;
   const progress: Progress = { machine, files: machine.files, charge() {}, lines: [] };
   const io = createIo(request, progress, around);
@@ -148,6 +155,12 @@ function createIo(request: ToolCall['request'], disk: Progress, { job, kube }: S
         .sort();
     },
     findEntry: (name) => findEntry(disk, cwd, name),
+    findAccessError(name, access) {
+      const path = resolve(name);
+      if (access === 'write' && isReadOnly(disk.machine, path)) return 'read-only file system';
+      const entry = getEntry(disk, path);
+      return entry && !hasAccess(disk.machine, entry, ACCESS[access]) ? 'permission denied' : null;
+    },
     getFileTree: () => disk.files,
     putEntry: put,
     engine: job.engine,

@@ -32,6 +32,7 @@ import { addFiles, createSession, getTerminalState, resetSession } from './works
 type TypedLine = Omit<Extract<KubectlBody, { type: 'TYPE' }>, 'type'>;
 
 export { loadJq } from '../shell/jq/load';
+export { handlePodEtcdTools } from './podEtcdTools';
 export { podKubectl } from './podKubectl';
 
 function noteJq(ctx: KubectlContext, input: object): void {

@@ -32,7 +32,7 @@ export interface ToolIo extends ConsoleIo {
   readonly node: string | null;
   /** Absent on a managed cluster. */
   readonly controlPlane?: ControlPlaneSpec | undefined;
-  /** It runs in the container of the node's etcd pod. */
+  /** It runs in a container, which has only etcd's tools. */
   readonly isInContainer: boolean;
   /** The etcd member that the user has chosen for the workstation's etcdctl. */
   readonly member: string | undefined;
@@ -41,6 +41,8 @@ export interface ToolIo extends ConsoleIo {
   /** Returns the absolute path. */
   resolve(path: string): string;
   findEntry(path: string): FileEntry | undefined;
+  /** Returns why the user may not use a path, in Go's words. `read` and `write` do not check. */
+  findAccessError(path: string, access: 'read' | 'write'): string | null;
   continueWith(next: NextCommand): void;
   /** The machine's files at this moment. */
   getFileTree(): FileTree;
@@ -106,11 +108,12 @@ export function* readEtcdClient(): Program<ClientState> {
  * endpoints are resolved by `resolveEndpoint`.
  */
 export function* runEtcdCall(call: CtlCall, member: string): Program<CallResult> {
-  yield* readEtcdClient();
   if (call.does === 'request' && call.kv.op === 'memberAdd') {
     const id = `etcd/${call.kv.member}`;
     if (!(yield* inspect((entities) => entities.get(id) !== undefined)))
       throw new UnsimulatedError(`a host for ${id}`, 'write out the name after member add');
   }
-  return (yield { kind: 'etcd', call, member }).body as CallResult;
+  const { body } = yield { kind: 'etcd', call, member };
+  if (body === null) throw new UnsimulatedError('etcdctl under a computed name');
+  return body as CallResult;
 }

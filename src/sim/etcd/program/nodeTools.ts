@@ -59,6 +59,8 @@ function loadClientTls(io: ToolIo, { tls = {} }: CtlCall) {
   const read = (path: string) => {
     const text = io.read(path);
     if (text === undefined) throw new EtcdToolError(`open ${path}: no such file or directory`);
+    const error = io.findAccessError(path, 'read');
+    if (error !== null) throw new EtcdToolError(`open ${path}: ${error}`);
     return text;
   };
   const { '--cacert': ca, '--cert': cert = '', '--key': key = '' } = tls;
@@ -80,10 +82,11 @@ function checkSavePath(io: ToolIo, path: string): void {
   if (isDirectory(io.resolve(path)))
     throw new EtcdToolError(`could not rename ${path}.part to ${path} (file exists)`);
   const parent = getParent(io.resolve(path));
-  if (!isDirectory(parent))
-    throw new EtcdToolError(
-      `could not open ${path}.part (open ${path}.part: no such file or directory)`,
-    );
+  const error = isDirectory(parent)
+    ? io.findAccessError(parent, 'write')
+    : 'no such file or directory';
+  if (error !== null)
+    throw new EtcdToolError(`could not open ${path}.part (open ${path}.part: ${error})`);
 }
 
 interface EndpointDial {

@@ -78,6 +78,8 @@ export function* restoreSnapshotFile(
   )
     throw new EtcdToolError(`data-dir "${directory}" not empty or could not be read`);
   const { source, store } = yield* openSnapshot(io, file, 'open');
+  const accessError = io.findAccessError(directory, 'write');
+  if (accessError !== null) throw new EtcdToolError(`mkdir ${directory}: ${accessError}`);
   // Only `snapshot save` appends a hash. A copy of a member's database has none.
   if (typeof source.key === 'number' && !flags['skip-hash-check'])
     throw new EtcdToolError('snapshot missing hash but --skip-hash-check=false');

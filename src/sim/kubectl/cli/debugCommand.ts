@@ -3,12 +3,11 @@
 import type { Fields } from '../../kernel/json';
 import { generateSuffix } from '../../kube/generatedNames';
 import type { Pod } from '../../kube/types';
-import { getImageComponent, isEtcdClient } from '../../node/componentImages';
 import { createRequestError } from '../errors';
 import { buildObject, getBuiltInKind, omitEmpty } from './generators';
 import { failNotModeled, fatal, type Program, type Shell } from './program';
 import { fetchObjects, resolveTargets } from './resources';
-import { attachWhenStarted, waitForStart } from './sessionCommands';
+import { attachWhenStarted } from './sessionCommands';
 import { createObject, getListFlag, splitOnce, withFlagValidation } from './writeHelpers';
 
 interface Profile {
@@ -88,15 +87,6 @@ function* debugNode(shell: Shell, node: string, profile: Profile): Program {
   const response = yield* createObject(shell, kind, pod, 'kubectl-debug');
   if (response.error !== '') fatal(createRequestError(response));
   if (!shell.getBool('attach', shell.getBool('stdin'))) return;
-  const argv = shell.argsAfterDash;
-  const hasClient = getImageComponent(shell.getString('image')) === 'etcd' && isEtcdClient(argv[0]);
-  if (hasClient && shell.kube?.controlPlane && profile.usesHostNamespaces) {
-    // As for `exec`, the terminal runs etcd's tools itself, with the container's mounts.
-    yield* waitForStart(shell, response.body as Pod);
-    shell.err('Orrery: the terminal runs this command, so its pod has no log and does not end\n');
-    shell.continueWith?.({ host: `${node}/${name}`, argv });
-    return;
-  }
   if (shell.getBool('tty') && profile.usesHostNamespaces)
     shell.err(`Orrery: for the node's processes, or in place of chroot /host, use ssh ${node}\n`);
   yield* attachWhenStarted(shell, response.body as Pod);

@@ -214,7 +214,7 @@ export function* attachToNewPod(shell: Shell, pod: Pod, created: readonly KubeOb
   shell.exit(terminated.exitCode);
 }
 
-export function waitForStart(shell: Shell, pod: Pod): Program<Pod> {
+function waitForStart(shell: Shell, pod: Pod): Program<Pod> {
   return waitForPod(
     shell,
     pod,

@@ -5,12 +5,12 @@ import { listCached, startInformer } from '../../kube/client/informer';
 import { setProcessTimer } from '../../kube/processLifecycle';
 import { toRunMicros } from '../../kube/time';
 import type { Service } from '../../kube/types';
-import type { FileTree, NetworkReply, ShellEvent } from '../../shell/types';
+import type { FileTree, NetworkReply, ProgramReply, ShellEvent } from '../../shell/types';
 import { findLatestContainer, isRunning } from '../containerd';
 import type { KubeletContext } from '../kubeletContext';
 import type { RuntimeContainer } from '../types';
 import { formatMissingExecutable } from './containerImage';
-import type { CommandRequest, NetworkCall } from './contract';
+import type { CommandRequest, NetworkCall, ToolCall } from './contract';
 import { collectServiceVariables } from './environment';
 import { isSharedStore } from './fileSystem';
 import { addProcess, classifyCommand, mayReadServices } from './launch';
@@ -229,8 +229,8 @@ export function closeCommand(ctx: KubeletContext, uid: string, id: string): void
 
 export function resumeProcess(
   ctx: KubeletContext,
-  { uid, processId, request }: Omit<NetworkCall, 'type'>,
-  reply: NetworkReply,
+  { uid, processId, request }: Omit<NetworkCall | ToolCall, 'type'>,
+  reply: NetworkReply | ProgramReply,
 ): void {
   changePod(ctx, uid, (run) =>
     queueEvent(run, processId, { kind: 'reply', id: request.id, reply }, run.now),

@@ -4,7 +4,7 @@
  */
 
 import type { Body, Micros } from '../../kernel/types';
-import type { NetworkRequest, OutputLine } from '../../shell/types';
+import type { NetworkRequest, OutputLine, ProgramRequest } from '../../shell/types';
 
 export interface LogLine extends OutputLine {
   readonly at: Micros;
@@ -55,6 +55,12 @@ export interface NetworkCall {
   readonly uid: string;
   readonly processId: string;
   readonly request: NetworkRequest & { readonly id: number };
+}
+
+/** The kubelet's machine is called with this when a process starts etcdctl or etcdutl. */
+export interface ToolCall extends Pick<NetworkCall, 'uid' | 'processId'> {
+  readonly type: 'TOOL_CALL';
+  readonly request: ProgramRequest & { readonly id: number };
 }
 
 /** A connection that has reached a pod. */

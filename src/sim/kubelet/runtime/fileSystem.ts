@@ -117,9 +117,16 @@ export function buildMachine(run: PodRun, container: RuntimeContainer, at: Micro
     tools: installsTools ? [...image.tools, ...INSTALLED_TOOLS] : image.tools,
     hasUnknownTools: image.record.isPartial === true || installsTools,
     hasNewNslookup: hasNewNslookup(image),
-    programs: image.programNames,
+    programs: mayHaveEtcdTools(run, image)
+      ? [...image.programNames, 'etcdctl', 'etcdutl']
+      : image.programNames,
     ...(mainCommand && mainCommand.length > 0 && { mainCommand }),
   };
+}
+
+/** They need a machine. An image whose contents are not all known is taken to have them. */
+export function mayHaveEtcdTools({ state }: PodRun, { record }: ContainerImage): boolean {
+  return state.os !== undefined && record.isPartial === true;
 }
 
 /** The tutorials pin `busybox:1.28`, the last version with the old `nslookup`. */

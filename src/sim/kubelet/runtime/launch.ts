@@ -2,7 +2,8 @@
 
 import type { Micros } from '../../kernel/types';
 import type { Container } from '../../kube/types';
-import { getImageProgram } from '../../node/componentImages';
+import { getImageProgram, isEtcdClient, isShell } from '../../node/componentImages';
+import { isStaticPod } from '../mirrorPod';
 import type { RuntimeContainer } from '../types';
 import {
   type ContainerImage,
@@ -14,14 +15,14 @@ import {
 } from './containerImage';
 import { runEntrypointScript } from './entrypoint';
 import { expandReferences, getDeclaredVariables, getImage } from './environment';
-import { readFiles, resolvePath } from './fileSystem';
+import { mayHaveEtcdTools, readFiles, resolvePath } from './fileSystem';
 import { getContainerSpec, type PodRun, updateContainer, updateContents } from './podRun';
 import { assumeProgram, finishMainStart, startProgram, startUnknownProgram } from './programs';
 import type { PodProcess } from './types';
 
 /** As the first of `args`, these are taken to replace the command of an image that is unknown. */
 const COMMAND_LIKE =
-  /^(\/(usr\/)?bin\/)?((ba|da|a)?sh|sleep|echo|cat|ls|tail|env|printenv|true|false)$/;
+  /^(\/(usr\/)?bin\/)?((ba|da|a)?sh|sleep|echo|cat|ls|tail|env|printenv|true|false|etcd[cu]tl)$/;
 /** A command that may read the variables of Services. */
 const SERVICE_VARIABLE_USE = /_SERVICE_(HOST|PORT)|\w_PORT|\b(printenv|env|envsubst)\b|\.sh\b/;
 
@@ -48,9 +49,17 @@ export function expandArguments(run: PodRun, container: RuntimeContainer, argv: 
 
 export function classifyCommand(run: PodRun, container: RuntimeContainer, path: string) {
   const component = run.state.os && getImageProgram(container.image);
+  if (
+    isEtcdClient(path) &&
+    (!component || component === 'etcd') &&
+    mayHaveEtcdTools(run, getImage(run, container))
+  )
+    return 'shell';
+  const isForClients = component === 'etcd' && !isStaticPod(container.instance.snapshot.pod);
+  if (isForClients && isShell(path)) return 'shell';
   // Of these images, only kube-proxy's has other tools.
   if (component && component !== 'kube-proxy')
-    return getBaseName(path).replace(/^etcd[cu]tl$/, 'etcd') === component ? 'unknown' : 'missing';
+    return getBaseName(path) === component ? 'unknown' : 'missing';
   return classifyExecutable(
     getImage(run, container),
     path,

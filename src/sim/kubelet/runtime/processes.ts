@@ -5,12 +5,13 @@
  */
 
 import type { Micros } from '../../kernel/types';
+import { isEtcdClient } from '../../node/componentImages';
 import { advanceProcess, startProcess } from '../../shell/process';
 import type { OutputLine, ProgramRequest, ShellEvent, Signal } from '../../shell/types';
 import { isRunning, MIN_GRACE_MICROS, SIGKILL_EXIT_CODE } from '../containerd';
 import type { RuntimeContainer } from '../types';
 import { dependsOnUnknownFiles, includesLastingProgram } from './assumptions';
-import type { CommandReport, NetworkCall } from './contract';
+import type { CommandReport, NetworkCall, ToolCall } from './contract';
 import { runEntrypointScript } from './entrypoint';
 import { getEnvironment } from './environment';
 import {
@@ -165,11 +166,12 @@ function stepProcess(run: PodRun, process: PodProcess, at: Micros): void {
   const logged = step.output.filter(isLogged);
   const output = step.output.filter((line) => line.isForMain !== true);
   if (process.role === 'main' || logged.length > 0) appendLog(run, container.id, at, logged);
-  const calls = step.requests.flatMap((request): NetworkCall | [] =>
-    request.kind === 'program'
-      ? []
-      : { type: 'NETWORK_CALL', uid: run.pod.uid, processId: process.id, request },
-  );
+  const caller = { uid: run.pod.uid, processId: process.id };
+  const isTool = ({ argv }: ProgramRequest) => run.state.os !== undefined && isEtcdClient(argv[0]);
+  const calls = step.requests.flatMap((request): NetworkCall | ToolCall | [] => {
+    if (request.kind !== 'program') return { type: 'NETWORK_CALL', ...caller, request };
+    return isTool(request) ? { type: 'TOOL_CALL', ...caller, request } : [];
+  });
   const closed = [...step.canceled, ...(event?.kind === 'reply' ? [event.id] : [])];
   const sleepEnd = step.wakeAt === null ? null : Math.max(at + 1, Math.ceil(step.wakeAt - epoch));
   const cost = step.isBusy ? BUSY_STEP_COST_MICROS : STEP_COST_MICROS;
@@ -201,7 +203,7 @@ function stepProcess(run: PodRun, process: PodProcess, at: Micros): void {
     report(run, next, { output, exitCode: null, wantsInput: step.wantsInput });
   removeServers(run, next, at, step.canceled);
   for (const request of step.requests)
-    if (request.kind === 'program') runRequestedProgram(run, next, request, at);
+    if (request.kind === 'program' && !isTool(request)) runRequestedProgram(run, next, request, at);
 }
 
 function createShell(run: PodRun, container: RuntimeContainer, process: PodProcess) {

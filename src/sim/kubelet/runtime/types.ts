@@ -4,7 +4,7 @@ import type { Body, Micros } from '../../kernel/types';
 import type { Pod } from '../../kube/types';
 import type { ShellProcess } from '../../shell/process';
 import type { FileEntry, FileTree, OutputLine, ShellEvent } from '../../shell/types';
-import type { ContainerLog, NetworkCall } from './contract';
+import type { ContainerLog, NetworkCall, ToolCall } from './contract';
 import type { NginxServer } from './nginxConfig';
 
 export type Variables = Readonly<Record<string, string>>;
@@ -138,7 +138,7 @@ export interface PodProcess {
   readonly killAt: Micros | null;
   /** Events for its next steps. */
   readonly events: readonly ShellEvent[];
-  readonly openCalls: readonly NetworkCall[];
+  readonly openCalls: readonly (NetworkCall | ToolCall)[];
   readonly listeners: readonly { readonly id: string; readonly notify: Body }[];
   /** The output so far of a probe or hook; null for other processes. */
   readonly batchOutput: readonly OutputLine[] | null;

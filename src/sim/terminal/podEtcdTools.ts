@@ -1,0 +1,201 @@
+/**
+ * etcdctl and etcdutl in a pod, as in a CronJob that takes backups. The machine runs the node's own
+ * tools with the container's files, user and network, and is the client of etcd for them.
+ */
+
+import { client as etcdClient } from '../client/client';
+import { createClientState, createIdleClientSpec } from '../client/clientState';
+import type { CallOutput, ClientBody, ClientState } from '../client/types';
+import { dial } from '../dial/dial';
+import { getDialWorld } from '../dial/origin';
+import type { Connection } from '../dial/types';
+import { formatCtlCall } from '../etcd/ctl/programs';
+import type { Body } from '../kernel/types';
+import { setProcessTimer } from '../kube/processLifecycle';
+import { buildResolverConfig } from '../kube-proxy/resolverConfig';
+import type { ProgramEffect } from '../kubectl/cli/program';
+import { changePod, resumeProcess } from '../kubelet/runtime/commands';
+import type { ToolCall } from '../kubelet/runtime/contract';
+import { buildMachine, writeFiles } from '../kubelet/runtime/fileSystem';
+import { findContainerById, findProcess, openPodRun } from '../kubelet/runtime/podRun';
+import { getSystem, type MachineContext, updateSystem } from '../node/context';
+import type { KubeSpec } from '../settings/spec';
+import type { Reply } from '../shell/state';
+import type { FileTree, OutputLine } from '../shell/types';
+import { ENDLESS_ETCD_CALL, toResult } from './effects';
+import { resumeExecution } from './execution';
+import type { Resumption } from './types';
+
+interface ToolRun extends Omit<ToolCall, 'type'> {
+  readonly number: number;
+  /** What replays the tool's generator. */
+  readonly history: readonly Resumption[];
+  /** The process gets it when the tool ends. */
+  readonly output: readonly OutputLine[];
+}
+
+interface PodTools {
+  readonly started: number;
+  readonly runs: readonly ToolRun[];
+  readonly client: ClientState;
+}
+
+/** The timer of a pause, and the token of a call to etcd. */
+interface WakeBody {
+  readonly type: 'TOOL_WAKE';
+  readonly number: number;
+}
+
+const UNSIMULATED_EXIT_CODE = 125;
+
+function getTools(ctx: MachineContext): PodTools {
+  const client = () =>
+    createClientState(createIdleClientSpec(ctx.state.spec.name), ctx.cluster.etcd);
+  // Only this file writes the field.
+  return (getSystem(ctx).podTools as PodTools) ?? { started: 0, runs: [], client: client() };
+}
+
+function updateTools(ctx: MachineContext, change: Partial<PodTools>): void {
+  updateSystem(ctx, { podTools: { ...getTools(ctx), ...change } });
+}
+
+export function handlePodEtcdTools(ctx: MachineContext): void {
+  const body = ctx.event.body as ToolCall | WakeBody | CallOutput | ClientBody;
+  const { started, runs } = getTools(ctx);
+  if (body.type === 'TOOL_CALL') {
+    const { uid, processId, request } = body;
+    // A kubelet that restarts has lost the timers, and repeats its processes' calls.
+    const isRepeated = (run: ToolRun) =>
+      run.uid === uid && run.processId === processId && run.request.id === request.id;
+    updateTools(ctx, { started: started + 1, runs: runs.filter((run) => !isRepeated(run)) });
+    advance(ctx, { uid, processId, request, number: started, history: [], output: [] }, null);
+  } else if (body.type === 'TOOL_WAKE' || body.type === 'CallOutput') {
+    const answer = body.type === 'CallOutput' ? body : undefined;
+    const { number } = (answer?.token ?? body) as WakeBody;
+    const waiting = runs.find((run) => run.number === number);
+    if (waiting === undefined) return;
+    const run = { ...waiting, output: [...waiting.output, ...(answer?.lines ?? [])] };
+    const others = runs.filter((other) => other !== waiting);
+    const isStillRunning = answer !== undefined && answer.result === undefined;
+    updateTools(ctx, { runs: isStillRunning ? [...others, run] : others });
+    if (!isStillRunning) advance(ctx, run, answer?.result ?? null);
+  } else passToClient(ctx, body);
+}
+
+/** The client's notes are left out, because they would count as the kubelet's decisions. */
+function passToClient(ctx: MachineContext, body: ClientBody): void {
+  const event = { ...ctx.event, body };
+  const [client, effects] = etcdClient.react(getTools(ctx).client, event, ctx.entities);
+  // A snapshot has been handed over with the call's result.
+  updateTools(ctx, { client: { ...client, files: [], done: [] } });
+  for (const effect of effects)
+    if (effect.kind === 'timer' || effect.kind === 'cancel')
+      ctx.effects.push({ ...effect, key: `etcdctl/${effect.key}` });
+    else if (effect.kind !== 'note') ctx.effects.push(effect);
+}
+
+/** Runs a tool until it ends or has to wait. A tool whose process has ended is dropped. */
+function advance(ctx: MachineContext, initial: ToolRun, firstResult: unknown): void {
+  const pod = openPodRun(ctx.state, initial.uid, ctx.now);
+  const process = pod && findProcess(pod, initial.processId);
+  const container = pod && process && findContainerById(pod, process.containerId);
+  if (!pod || !container) return;
+  const machine = buildMachine(pod, container, ctx.now);
+  const request = { ...initial.request, origin: `${ctx.state.spec.name}/${pod.pod.name}` };
+  const job = { stdin: undefined, member: undefined, engine: undefined };
+  const surroundings = { job, kube: ctx.cluster.kube as KubeSpec, machine };
+  let [run, files, result] = [initial, machine.files, firstResult];
+  for (;;) {
+    const resumption = { at: ctx.now, result: toResult(result), files };
+    const next = resumeExecution({ request, history: run.history }, resumption, surroundings);
+    run = { ...run, history: next.history, output: [...run.output, ...next.lines] };
+    files = next.files;
+    const outcome = next.step.done
+      ? { reply: next.step.value }
+      : perform(ctx, run, next.step.value, files);
+    if (outcome === 'waits') {
+      updateTools(ctx, { runs: [...getTools(ctx).runs, run] });
+      return;
+    }
+    if ('reply' in outcome) {
+      // The tools write only after their last wait.
+      const change = { before: machine.files, after: files, at: ctx.now };
+      changePod(ctx, run.uid, (latest) => writeFiles(latest, container, change));
+      finish(ctx, run, outcome.reply);
+      return;
+    }
+    result = outcome.result;
+  }
+}
+
+type Outcome = { readonly result: unknown } | { readonly reply: Reply } | 'waits';
+
+const refuse = (what: string): Outcome => ({
+  reply: { kind: 'unsimulated', reason: `${what} is not simulated` },
+});
+
+function perform(
+  ctx: MachineContext,
+  run: ToolRun,
+  effect: ProgramEffect,
+  files: FileTree,
+): Outcome {
+  const wake: WakeBody = { type: 'TOOL_WAKE', number: run.number };
+  switch (effect.kind) {
+    case 'inspect':
+      return { result: effect.read(ctx.entities) };
+    case 'call':
+      ctx.effects.push(effect);
+      return { result: null };
+    case 'pause':
+      setProcessTimer(ctx, `tool/${run.number}`, effect.after, wake);
+      return 'waits';
+    case 'dial': {
+      const connection = dialFromPod(ctx, run, effect, files);
+      if (!connection.destination?.pod) return { result: connection };
+      // The tool takes a destination for the member on that pod's node.
+      return connection.failure
+        ? { result: { ...connection, destination: null } }
+        : refuse('an etcd in an ordinary pod');
+    }
+    case 'etcd': {
+      const { call, member } = effect;
+      if (ENDLESS_ETCD_CALL.test(formatCtlCall(call)))
+        return refuse('a command of etcdctl that keeps running in a pod');
+      const callback = { to: ctx.self, token: wake as Body };
+      passToClient(ctx, { type: 'CALL', call, member, callback });
+      return 'waits';
+    }
+    default:
+      return refuse('this command of etcdctl in a pod');
+  }
+}
+
+function dialFromPod(
+  ctx: MachineContext,
+  { uid }: ToolRun,
+  { host, port }: { readonly host: string; readonly port: number },
+  files: FileTree,
+): Connection {
+  const { sandbox, contents } = ctx.state.machine.pods.get(uid) ?? {};
+  const pod = contents?.snapshot.pod;
+  const origin = {
+    host: ctx.state.spec.name,
+    hostsFile: files['/etc/hosts']?.text,
+    ...(pod && { resolver: buildResolverConfig(pod, sandbox?.dns) }),
+    ...(!pod?.spec.hostNetwork && { address: sandbox?.address ?? '' }),
+  };
+  return dial(getDialWorld(ctx), origin, host, port);
+}
+
+function finish(ctx: MachineContext, run: ToolRun, reply: Reply): void {
+  const join = (stream: OutputLine['stream']) =>
+    run.output.flatMap((line) => (line.stream === stream ? line.text : [])).join('');
+  const notice = reply.kind === 'unsimulated' ? `Orrery: ${reply.reason}\n` : '';
+  resumeProcess(ctx, run, {
+    kind: 'exited',
+    code: reply.kind === 'exited' ? reply.code : UNSIMULATED_EXIT_CODE,
+    stdout: join('stdout'),
+    stderr: join('stderr') + notice,
+  });
+}
