@@ -81,6 +81,17 @@ test('the kubelet asks the authorizer before logs, exec and port-forward', async
   expect(await fails('kubectl logs web')).toContain('Authorization error');
 });
 
+test('an API server without a certificate is anonymous, and saved commands are not authorized', async () => {
+  const cluster = await openMachines();
+  const { ok, fails, run } = cluster;
+  await ok('kubectl run web --image=nginx; sleep 15');
+  await ok('sed -i /kubelet-client/d /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 40');
+  await ok(`ssh node-a '${setFlags('--anonymous-auth')}; ${RESTART}'; sleep 2`);
+  expect(await fails('kubectl logs web')).toContain('Forbidden (user=system:anonymous');
+  await runSaved(cluster, 'kubectl logs web && touch /tmp/served', 3);
+  expect(run.getValue('machines.cp-1.files./tmp/served')).toBe('');
+});
+
 test('a kubelet registers under the host name, which NodeRestriction checks', async () => {
   const { ok } = await openMachines();
   const refusal = /node \\"node-a\\" is not allowed to modify node \\"worker-1\\"/;
