@@ -20,11 +20,6 @@ export function resolveName(
   const answer = queryDns(world, origin, name);
   if (!('kind' in answer)) return answer;
   if (answer.kind === 'addresses') return pick(origin, answer.addresses);
-  if (answer.kind === 'timeout') {
-    // A CoreDNS container runs, but has not opened its port.
-    const cause = { reason: 'notListening', machine: null, port: 53 } as const;
-    return { reason: 'noNameServer', name, cause };
-  }
   if (answer.kind === 'unsimulated') return { reason: 'notSimulated', text: answer.reason };
   return {
     reason: 'noSuchName',

@@ -1,5 +1,6 @@
 /** What Debian and containerd put on every machine. */
 
+import { HOST_DNS_ADDRESS } from '../kube-proxy/resolverConfig';
 import { HOST_NAME_PATH } from '../shell/hostName';
 import type { FileTree } from '../shell/types';
 
@@ -60,6 +61,7 @@ const toFiles = (texts: Readonly<Record<string, string>>): FileTree =>
 /** A managed cluster's nodes have these too. */
 export const COMMON_FILES = toFiles({
   [CRICTL_CONFIG_PATH]: 'runtime-endpoint: unix:///run/containerd/containerd.sock\n',
+  '/etc/resolv.conf': `nameserver ${HOST_DNS_ADDRESS}\n`,
   '/etc/group': 'root:x:0:\nnogroup:x:65534:\n',
   '/etc/os-release': `PRETTY_NAME="${DEBIAN.description}"\nNAME="Debian GNU/Linux"\nID=debian\nVERSION_ID="${DEBIAN.release}"\nVERSION_CODENAME=${DEBIAN.codename}\n`,
   '/etc/passwd':

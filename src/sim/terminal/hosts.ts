@@ -4,7 +4,6 @@
  */
 
 import type { Entities, Micros } from '../kernel/types';
-import { HOST_DNS_ADDRESS } from '../kube-proxy/resolverConfig';
 import type { ShellLocation } from '../kubectl/types';
 import { diffFiles, getHostFiles, readKubelet, readMachine } from '../node/access';
 import { listHostProcesses } from '../node/processTable';
@@ -31,10 +30,6 @@ const RUNTIME_PATHS = {
 const RUNTIME_PATHS_WITHOUT_CNI = {
   pattern: /^\/(var\/log\/syslog|(opt|run|var\/lib)\/(cni|containerd))(\/|$)/,
   hint: RUNTIME_PATHS.hint.replace('plugin', "plugin's programs"),
-};
-const MANAGED_NODE_FILES: FileTree = {
-  ...COMMON_FILES,
-  '/etc/resolv.conf': { kind: 'file', text: `nameserver ${HOST_DNS_ADDRESS}\n` },
 };
 const NO_FILES: FileTree = {};
 
@@ -83,7 +78,7 @@ export class TerminalHosts implements Hosts {
       };
       this.written.set(node, { flushed: files, current: files });
     }
-    return this.written.get(node)?.current ?? this.ownFiles[node] ?? MANAGED_NODE_FILES;
+    return this.written.get(node)?.current ?? this.ownFiles[node] ?? COMMON_FILES;
   }
 
   setFiles(host: string, files: FileTree): void {

@@ -13,6 +13,7 @@ import { findCut } from '../dial/path';
 import type { Connection, DialWorld } from '../dial/types';
 import { hasCorrection } from '../kernel/corrections';
 import type { Micros } from '../kernel/types';
+import type { ServerAddress } from '../kube/api';
 import type { RequestOptions } from '../kube/client/apiClient';
 import type { EventContext } from '../kube/processLifecycle';
 import type { KubectlState } from '../kubectl/types';
@@ -27,6 +28,9 @@ interface LineState {
   readonly hosts: TerminalHosts;
   readonly job: ShellJob;
 }
+
+/** The first address of the default Service range. */
+const KUBERNETES_SERVICE_ADDRESS = '10.96.0.1';
 
 const getNode = ({ request }: ToolCall) => getNodeName(request.origin ?? '');
 
@@ -62,7 +66,8 @@ export function locateRequest(
   if (server === null) return request;
   const connection = dialForCall(line, call, server);
   const endpoint = locateServers(server, connection);
-  if (!isSilent(connection)) return request.endpoint ? { ...request, endpoint } : request;
+  if (request.endpoint === undefined && connection.failure?.reason !== 'cut') return request;
+  if (!isSilent(connection)) return { ...request, endpoint };
   const timeout = Math.min(request.timeout ?? Infinity, GO_DIAL_TIMEOUT_MICROS);
   if (waited < timeout) return getRedialDelay(waited, timeout);
   const error =
@@ -75,11 +80,17 @@ export function locateRequest(
   };
 }
 
-/** Where a request without a kubeconfig goes, such as that of `kubectl proxy`. Null if no cut can matter. */
-function getUsualServer({ ctx }: LineState, call: ToolCall) {
-  const host = (ctx.state.spec as KubeSpec).controlPlane?.endpoint;
-  if (host === undefined || getNode(call) === null) return null;
-  return { host, port: API_SERVER_PORT, isTls: true, serverName: host, authorities: null };
+/**
+ * Where a request without an endpoint goes: one of `kubectl proxy`, or any on a managed cluster. Null
+ * on the workstation, where no cut matters.
+ */
+function getUsualServer({ ctx }: LineState, call: ToolCall): ServerAddress | null {
+  if (getNode(call) === null) return null;
+  const { controlPlane } = ctx.state.spec as KubeSpec;
+  const [host, port] = controlPlane
+    ? [controlPlane.endpoint, API_SERVER_PORT]
+    : [KUBERNETES_SERVICE_ADDRESS, 443];
+  return { host, port, isTls: true, serverName: host, authorities: null };
 }
 
 /** Whether the API server's message of this event would have had to cross a cut. */

@@ -43,7 +43,9 @@ export function askNameServers(
     }
     const server = pick(origin, servers);
     const lookUp = (name: string) => askServer(world, origin, server, name);
-    return isIpAddress(text) ? lookUp(text) : searchName(config, text, lookUp);
+    const reply = isIpAddress(text) ? lookUp(text) : searchName(config, text, lookUp);
+    if (reply.kind !== 'timeout') return reply;
+    cause ??= { reason: 'notListening', machine: server.node, port: server.port };
   }
   // Without any name server, a resolver asks its own host.
   cause ??= { reason: 'notListening', machine: origin.host, port: DNS_PORT };

@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { KubeCluster } from '../../../support/kubeCluster';
+import { openSession } from '../terminal/session';
 import { cut, listRequests, openCluster, POWER_OFF, runInPod } from './cluster';
 
 const API_SERVER = '/etc/kubernetes/manifests/kube-apiserver.yaml';
@@ -50,6 +52,39 @@ describe('the terminal', () => {
     const output = cluster.commands[watch]?.output.join();
     expect(output).toContain('before');
     expect(output).not.toContain('after');
+  });
+
+  test('is not taken by the balancer to a server that has lost its etcd', () => {
+    const { cluster, sh } = openCluster();
+    cluster.runAction({ do: 'isolate', target: 'cp-1' });
+    sh('sleep 10; ssh cp-1');
+    expect(sh('nc -zv -w 1 10.0.0.10 6443')).toContain('timed out');
+    expect(sh('nc -zv -w 1 10.0.0.11 6443')).toContain('succeeded');
+  });
+
+  test("asks the name server in a node's /etc/resolv.conf", () => {
+    const { sh } = openCluster();
+    const fetch = 'curl -sS web.default.svc.cluster.local';
+    expect(sh(`ssh node-a; cat /etc/resolv.conf; ${fetch}`)).toMatch(/10.0.0.2\n.*not resolve/);
+    sh('echo nameserver 10.96.0.10 > /etc/resolv.conf');
+    expect(sh(fetch)).toContain('Welcome to nginx');
+    expect(
+      sh('kubectl --server https://kubernetes.default.svc.cluster.local get --raw /livez'),
+    ).toBe('ok');
+  });
+
+  test('meets the cuts on the nodes of a managed cluster too', () => {
+    const { cluster, run } = openSession(new KubeCluster({ cluster: { nodes: 2 }, ready: 5 }));
+    const lines = [
+      'kubectl --kubeconfig config get --raw /livez',
+      'ssh -o ConnectTimeout=1 node-b true',
+      'nc -z -w 1 node-b 10250',
+    ];
+    const runAll = () => lines.map((line) => run(line).exit);
+    run('scp .kube/config node-a:config; ssh node-a');
+    expect(runAll()).toEqual([0, 0, 0]);
+    cluster.runAction(ISOLATE);
+    expect(runAll()).toEqual([1, 255, 1]);
   });
 
   test('keeps kubeadm join from a server behind a cut', () => {
