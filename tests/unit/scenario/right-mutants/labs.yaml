@@ -11,8 +11,8 @@ etcd-out-of-space:
   "step 3: member: e1 → 2": Any member takes the request.
   "step 4: member: e1 → 2": Any member takes the request.
 expired-certificates:
-  "step 2: /etc/kubernetes/manifests/kube-apiserver.yaml → etc/kubernetes/manifests/kube-apiserver.yamlx": The failing API server restarts by itself.
-  "step 2: dropped": The failing API server restarts by itself.
+  "step 2: /etc/kubernetes/manifests/kube-apiserver.yaml → etc/kubernetes/manifests/kube-apiserver.yamlx": The API server reloads the certificate, or fails and restarts by itself.
+  "step 2: dropped": The API server reloads the certificate, or fails and restarts by itself.
 first-deployment:
   "step 2: dropped": The step only looks.
   "step 2: status deployment/shop → deployment/shopx": The step only looks.

@@ -57,6 +57,17 @@ describe('a running program', () => {
     );
   });
 
+  test("rejoins etcd's peers once its peer certificate is renewed", () => {
+    const plane = new ControlPlane({ controlPlane: 3, clients: [{ name: 'you' }] });
+    const path = `${PKI}/etcd/peer.crt`;
+    const check = `etcdctl ${ETCD_TLS} endpoint health`;
+    plane.cluster.runAction({ do: 'editFile', node: 'cp-1', path, expire: true });
+    plane.run(`sleep 1; ${check}`);
+    plane.run('crictl stop $(crictl ps -q --name etcd); sleep 3');
+    expect(plane.attempt(check).exit).toBe(1);
+    plane.run(`kubeadm certs renew etcd-peer; sleep 3; ${check}`);
+  });
+
   test('that a shell has started reloads too', () => {
     const { sh } = openEmptyMachines();
     const certify = (name: string) =>
