@@ -47,7 +47,7 @@ function findFile(files: FileTree, path: string, links = 0): FileEntry | undefin
   return links < MAX_LINKS ? findFile(files, absolute, links + 1) : undefined;
 }
 
-export type FoundProgram =
+type FoundProgram =
   | { readonly kind: 'program'; readonly name: string }
   /** `unreadable` is neither a program nor a script. */
   | { readonly kind: 'script' | 'missing' | 'denied' | 'unreadable' };

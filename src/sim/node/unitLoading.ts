@@ -7,7 +7,7 @@ import type { Unit } from './types';
 import { listRequiredUnits } from './unitDependencies';
 import { readSetting, splitLines } from './unitFiles';
 
-export interface LoadError {
+interface LoadError {
   readonly state: 'not-found' | 'masked' | 'bad-setting' | 'error';
   /** What systemctl says. */
   readonly reason: string;

@@ -80,7 +80,7 @@ describe('kube-apiserver', () => {
       'access-control-allow-origin': headers.origin,
     });
     expect(
-      plane.readLog(SERVER).match(/(?<=^Orrery: kube-apiserver accepts ).*(?=, but)/gm),
+      plane.readLog(SERVER).match(/(?<=^Orrery: kube-apiserver runs with ).*(?=, but)/gm),
     ).toEqual(['--profiling']);
   });
 

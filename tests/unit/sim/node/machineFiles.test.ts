@@ -79,6 +79,14 @@ describe('systemd', () => {
       `${NO_FILE}; ${RESTART}; systemctl status kubelet | grep Active; touch /etc/a; sleep 10; ${STATE}`,
       /activating \(auto-restart\) \(Result: resources\).*\nactive\nJob for/,
     ],
+    ...Object.entries({ 'on-failure': 'activating', 'on-abort': 'failed' }).map(
+      ([policy, state]) =>
+        [
+          `leaves a unit with Restart=${policy} ${state} without that file`,
+          `${addDropIn(`EnvironmentFile=/etc/a\\nRestart=${policy}`)}; systemctl restart kubelet 2> /dev/null; ${STATE}`,
+          state,
+        ] as const,
+    ),
     [
       'keeps enable as a link',
       `systemctl disable -q kubelet; test -L ${LINK}; echo $?; systemctl enable -q kubelet; readlink ${LINK}`,
