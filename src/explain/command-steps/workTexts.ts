@@ -153,6 +153,11 @@ export const WORK_TEXTS = {
     ko: 'kube-apiserver를 거쳐 로그를 보냈어요. 로그는 etcd가 아니라 노드에 있어요.',
     label: { en: 'Log', ko: '로그' },
   },
+  streamRejected: {
+    en: 'rejected the request from kube-apiserver, which passed the error on.',
+    ko: 'kube-apiserver의 요청을 거부했어요. 오류는 kube-apiserver를 거쳐 전달됐어요.',
+    label: { en: 'Rejected', ko: '거부' },
+  },
   sessionServed: {
     en: 'connected the stream to the container.',
     ko: '스트림을 컨테이너에 연결했어요.',

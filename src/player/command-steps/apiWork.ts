@@ -8,6 +8,7 @@ import { isSameJson } from '../../sim/kernel/json';
 import type { Note, SimEvent } from '../../sim/kernel/types';
 import type { ApiRequest, ApiResponse } from '../../sim/kube/api';
 import { isReady } from '../../sim/kube/conditions';
+import type { KubeletResponse } from '../../sim/kube/podStreams';
 import { isMirrorPod } from '../../sim/kube/pods';
 import type { KubeObject, Node, Pod } from '../../sim/kube/types';
 import type { CommandScope } from './commandScope';
@@ -21,6 +22,7 @@ interface Exchange {
   reply?: { readonly event: SimEvent; readonly data: Note['data'] };
   response?: SimEvent;
   kubelet?: SimEvent;
+  isRefusedByKubelet?: boolean;
   hasReachedStorage?: true;
   write?: ObjectWrite;
 }
@@ -79,6 +81,8 @@ export class UserRequests {
       const reply = this.exchanges.get(id)?.reply ?? { event, data: {} };
       update(id, { response: event, reply });
     } else if (body.type === 'KubeletRequest' && !isDropped) update(id, { kubelet: event });
+    else if (body.type === 'KubeletResponse')
+      update(id, { isRefusedByKubelet: (body as KubeletResponse).result.kind === 'rejected' });
     else if (body.type === 'Request' && call !== undefined) {
       const { operation } = body as RequestBody;
       if (operation.op === 'kv' && operation.kv.op === 'txn')
@@ -163,6 +167,7 @@ export class UserRequests {
         { request: call.id, objects: write ? [write.id] : [], ...(write && { change: write }) },
       );
     const sent = create(event, getRequestKind(exchange), this.getActor(event));
+    if (kubelet && exchange.isRefusedByKubelet) return [sent, create(kubelet, 'streamRejected')];
     if (reply === undefined) return [sent];
     if (isRejected(exchange)) {
       const { code, stage, message } = reply.data;

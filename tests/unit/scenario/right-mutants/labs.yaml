@@ -30,6 +30,9 @@ missing-backups:
   'step 1: "BUCKET":"nightly-archive → nightly-archivex': The task names no bucket.
 near-the-cache:
   'step 1: "weight":100 → 50': Any weight favors the zone.
+node-will-not-join:
+  "step 1: /etc/sysctl.d/k8 → 7": The file may have any name.
+  "step 1: /etc/sysctl.d/k8 → 9": The file may have any name.
 pending-load-balancer:
   "step 2: dropped": The step only hastens the next retry.
   "step 2: example.com/retry=1 → 0": The step only hastens the next retry.

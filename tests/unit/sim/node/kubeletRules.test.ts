@@ -57,7 +57,7 @@ test('the kubelet exits with an invalid setting, and logs an unknown field', asy
 });
 
 test('the kubelet asks the authorizer before logs, exec and port-forward', async () => {
-  const { ok, fails, type } = await openMachines();
+  const { ok, fails, type, run } = await openMachines();
   const name = 'apiserver-kubelet-client';
   await ok('kubectl run web --image=nginx; sleep 15');
   expect(await ok('echo piped | kubectl exec -i web -- cat')).toBe('piped\n');
@@ -68,6 +68,7 @@ test('the kubelet asks the authorizer before logs, exec and port-forward', async
   const forbidden = (verb: string) => `Forbidden (user=kube-${name}, verb=${verb}, resource=nodes`;
   expect(await fails('kubectl logs web')).toContain(`(Forbidden): ${forbidden('get')}`);
   expect(await fails('kubectl exec web -- ls')).toContain(forbidden('create'));
+  expect(JSON.stringify(run.getSteps().at(-1))).toContain('kubelet rejected the request');
   expect((await type('timeout 3 kubectl port-forward web 8080:80')).output).toContain('Forbidden');
   await ok(`ssh node-a '${setFlags('--authorization-mode=AlwaysAllow')}; ${RESTART}'; sleep 2`);
   await ok('kubectl logs web');
