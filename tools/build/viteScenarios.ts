@@ -116,7 +116,7 @@ function toLabEntry({
     order,
     lessons,
     ...(lab.parts && { isGuide: true }),
-    ...(lab.takeover && { role: lab.takeover.role }),
+    ...(lab.takeover && { role: lab.takeover.role, rule: lab.cause }),
   };
 }
 

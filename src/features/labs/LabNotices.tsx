@@ -98,9 +98,11 @@ export function ReplayNotice({ opened }: Pick<Props, 'opened'>) {
   return (
     <p data-replaying>
       <b>{texts.replaying}</b>
-      <button type="button" className="link" onClick={() => void replay()}>
-        {texts.replay}
-      </button>
+      {opened.lab.takeover === undefined && (
+        <button type="button" className="link" onClick={() => void replay()}>
+          {texts.replay}
+        </button>
+      )}
       <LabAnchor className="link" link={ownLink} onClick={keep} hidden={hasOwnWork}>
         {texts.keep}
       </LabAnchor>

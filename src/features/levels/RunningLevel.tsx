@@ -6,7 +6,7 @@ import type { LevelPlay } from '../../scenario/levels/types';
 import type { Store } from '../../store/store';
 import type { Price } from '../../views/levels/roleView';
 import { LabAnchor } from '../labs/AttemptLink';
-import { LabNotices } from '../labs/LabNotices';
+import { LabNotices, ReplayNotice } from '../labs/LabNotices';
 import type { LabRun } from '../labs/labRun';
 import { buildLabLink, findUnusedSeed } from '../labs/openLab';
 import { useLabProgress } from '../labs/useLabProgress';
@@ -14,6 +14,7 @@ import type { LabWorkspaceProps } from '../labs/workspaceProps';
 import { Comparison } from './Comparison';
 import { DecisionBoard } from './DecisionBoard';
 import { Findings } from './Findings';
+import { FoundRules } from './FoundRules';
 import { LevelPane } from './LevelPane';
 import { useLevel } from './levelContext';
 import { findNextLevel } from './levelCourse';
@@ -47,7 +48,11 @@ export function RunningLevel(props: RunningLevelProps) {
   const { opened, view, context, realName } = useLevel();
   const { lab } = opened;
   const texts = useLevelTexts();
-  const { moves, showVotes } = useClassVote(props.page, useMoves(lab, run), mode === 'talk');
+  const { moves, showVotes, isVoting } = useClassVote(
+    props.page,
+    useMoves(lab, run),
+    mode === 'talk',
+  );
   const { play } = moves;
   const { work, record, isAssigned } = useLabProgress(opened, isSaved);
   const [chosenLook, setLook] = useState<Look | null>(null);
@@ -72,8 +77,8 @@ export function RunningLevel(props: RunningLevelProps) {
       stage.current?.focus({ preventScroll: true });
   }, [play, chosenLook]);
 
-  // The real component's moves would solve homework and exams.
-  const mayGiveUp = !isAssigned && mode !== 'assignment' && mode !== 'exam';
+  // The real component's moves would solve homework, an exam or a class's vote.
+  const mayGiveUp = !isAssigned && mode !== 'assignment' && mode !== 'exam' && !isVoting;
   const isComparing = look.stage === 'comparison';
   const hasLinks = mode === 'practice';
   const next = findNextLevel(opened.scenario.id);
@@ -196,6 +201,7 @@ export function RunningLevel(props: RunningLevelProps) {
       data-seed={opened.seed}
       data-busy={moves.isPending}
     >
+      {replayed !== null && mode === 'practice' && <ReplayNotice opened={opened} />}
       <LabNotices opened={opened} replayed={replayed} />
       {moves.unusedCount > 0 && <p role="status">{texts.unusedMoves(moves.unusedCount)}</p>}
       <Main
@@ -219,7 +225,10 @@ export function RunningLevel(props: RunningLevelProps) {
               onExperiment={(experiment) => setLook({ play, stage: 'comparison', experiment })}
             />
           ) : (
-            <MoveList turns={play?.turns ?? []} />
+            <>
+              <MoveList turns={play?.turns ?? []} />
+              {isSaved && hasLinks && <FoundRules />}
+            </>
           )}
           {props.renderExtra && <Extra moves={moves} render={props.renderExtra} />}
         </LevelPane>

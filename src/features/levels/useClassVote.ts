@@ -16,6 +16,7 @@ const MAX_ID_CHARS = 60;
 interface ClassVote {
   /** On a phone that follows the class, a move is a vote. */
   readonly moves: Moves;
+  readonly isVoting: boolean;
   /** Shows or hides the votes. Null unless this window presents to a class that can vote. */
   readonly showVotes: (() => void) | null;
 }
@@ -56,8 +57,12 @@ export function useClassVote(page: Store, moves: Moves, isForClass: boolean): Cl
     const chosen = levelVote?.poll === poll ? (options[levelVote.option] ?? null) : null;
     const move = (option: string) =>
       changeView(page, { levelVote: { poll, option: options.indexOf(option) } });
-    return { moves: { ...moves, chosen, move, canUndo: false }, showVotes: null };
+    return { moves: { ...moves, chosen, move, canUndo: false }, isVoting: true, showVotes: null };
   }
   const toggle = () => changeView(page, { votesOpen: !page.getState().view.votesOpen });
-  return { moves, showVotes: classroom && poll !== '' && role === 'own' ? toggle : null };
+  return {
+    moves,
+    isVoting: false,
+    showVotes: classroom && poll !== '' && role === 'own' ? toggle : null,
+  };
 }

@@ -1,0 +1,33 @@
+import { CodeText } from '../labs/LabText';
+import { getLabStatus } from '../labs/labWork';
+import { StatusMark } from '../labs/StatusMark';
+import { useAllWork } from '../labs/savedWork';
+import { useLevel } from './levelContext';
+import { listLevelsBeside } from './levelCourse';
+import { useLevelTexts } from './levelTexts';
+
+/** The rules of this role's other levels that the student has solved, each in its first sentence. */
+export function FoundRules() {
+  const { opened, context } = useLevel();
+  const texts = useLevelTexts();
+  const allWork = useAllWork();
+  const solved = listLevelsBeside(opened.scenario.id).filter(
+    ({ id }) => id !== opened.scenario.id && getLabStatus(allWork, id) === 'solved',
+  );
+  if (solved.length === 0) return null;
+  return (
+    <section className="level-section">
+      <h2>{texts.rulesFound}</h2>
+      <ul className="level-rules">
+        {solved.map(({ id, rule }) => (
+          <li key={id}>
+            <StatusMark kind="done" />
+            <p>
+              <CodeText text={rule?.[context.lang].split(/(?<=\.)\s/)[0] ?? ''} />
+            </p>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
