@@ -1,13 +1,12 @@
-/** Answers the feed's "Why?" with the earlier activities that led to a row. */
+/** Links an activity to the earlier ones that led to it. `findAction` decides which action that is. */
 
 import { CAUSE_RULES, type CauseRule } from '../explain/activity/causeRules';
-import type { Activity, ActivityEntry, FeedRow } from '../explain/activity/types';
-import type { ActionBody } from '../sim/cluster/contract';
+import type { Activity, ActivityEntry } from '../explain/activity/types';
 import { getEntityKind } from '../sim/cluster/hosts';
-import type { ScriptBody } from '../sim/kernel/script';
 import type { SimEvent } from '../sim/kernel/types';
 import type { ApiRequest, ApiWatch } from '../sim/kube/api';
 import { isControlPlaneName } from '../sim/node/topology';
+import { getAction } from './directActions';
 import type { History } from './history';
 import { findApiRequest, getWriteIndex, walkCauses } from './writeIndex';
 
@@ -15,19 +14,6 @@ const MAX_CAUSES = 100;
 const MAX_PRE_VOTE_MICROS = 2_000_000;
 const WORKLOAD_CONTROLLER =
   /^(deployment|replicaset|replicationcontroller|statefulset|daemonset|job)-/;
-
-/** Returns the causes of a row as rows of the feed, the direct cause first. */
-export function explainActivity(
-  history: History,
-  { event, kind }: Pick<FeedRow, 'event' | 'kind'>,
-): FeedRow[] {
-  history.activity.scan(history);
-  const entry = history.activity.entries.findLast(
-    (candidate) => candidate.event === event && candidate.activity.kind === kind,
-  );
-  const causes = entry === undefined ? [] : new CauseFinder(history).findChain(entry);
-  return causes.map((cause) => history.activity.getRow(cause, event + 1));
-}
 
 export class CauseFinder {
   /** Activities by the event of their decision. */
@@ -52,11 +38,6 @@ export class CauseFinder {
     )
       chain.push(cause);
     return chain;
-  }
-
-  /** Returns the action or command that a client's request belongs to. */
-  findAction(request: SimEvent): ActivityEntry | undefined {
-    return this.findRecorded(request, ({ activity }) => isAction(activity));
   }
 
   private findCause(entry: ActivityEntry): ActivityEntry | undefined {
@@ -87,7 +68,7 @@ export class CauseFinder {
     // A kubelet's timers serve all of its pods, so their causes may be about another pod.
     if (samePod && activity.actor === 'kubelet' && activity.kind !== 'stopping') return samePod;
     const start = this.findStart(entry);
-    const accepts = (other: ActivityEntry) => isAction(other.activity) || isListed(other);
+    const accepts = (other: ActivityEntry) => isActionEntry(other) || isListed(other);
     const recorded = start && this.findRecorded(start, accepts);
     return recorded && (!samePod || recorded.event > samePod.event) ? recorded : samePod;
   }
@@ -156,16 +137,11 @@ export function findTrigger(history: History, { event, at, activity }: ActivityE
   return (candidates.findLast(({ words }) => words.includes(subject)) ?? general)?.entry;
 }
 
-/** Returns the action of an event that the feed lists as an action or a command. */
-export function getAction({ body }: SimEvent): ActionBody['action'] {
-  return ((body as ScriptBody).action as ActionBody).action;
-}
-
 function getDecision({ event, activity }: ActivityEntry): number {
   return activity.decision ?? event;
 }
 
-function isAction({ kind }: Activity): boolean {
+export function isActionEntry({ activity: { kind } }: ActivityEntry): boolean {
   return kind === 'action' || kind === 'command';
 }
 

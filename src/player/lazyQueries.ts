@@ -143,7 +143,7 @@ const playerQueryHandlers: {
   ) => Queries[Q]['response'] | Promise<Queries[Q]['response']>;
 } = {
   activityCauses: async ({ history }, row) =>
-    (await import('./activityCauses')).explainActivity(history, row),
+    (await import('./findAction')).explainActivity(history, row),
   objectLife: async ({ history }, request) =>
     (await import('./objectLife')).buildObjectLife(history, request),
   guideReport: async ({ history: { input } }) =>

@@ -7,7 +7,7 @@ import type { NoteStep, ObjectLife, WriteStep } from '../explain/follow/types';
 import { getEntityKind } from '../sim/cluster/hosts';
 import type { SimEvent } from '../sim/kernel/types';
 import type { ApiRequest, ApiWatch } from '../sim/kube/api';
-import { CauseFinder } from './activityCauses';
+import { findActionEntry, listActivityCauses } from './findAction';
 import type { History } from './history';
 import type { Queries } from './types';
 import {
@@ -61,11 +61,12 @@ export function buildObjectLife(
     request: findApiRequest(history, write.revision),
   }));
 
-  const finder = new CauseFinder(history);
   const commands = writes.flatMap(({ request }) =>
-    request && getEntityKind(request.from) === 'kubectl' ? (finder.findAction(request) ?? []) : [],
+    request && getEntityKind(request.from) === 'kubectl'
+      ? (findActionEntry(history, request.id) ?? [])
+      : [],
   );
-  const notes = [...new Set([...commands, ...findPodNotes(history, finder, shownPods, until)])].map(
+  const notes = [...new Set([...commands, ...findPodNotes(history, shownPods, until)])].map(
     (entry): NoteStep => ({
       type: 'note',
       event: entry.event,
@@ -92,12 +93,7 @@ function keepEnds<T>(items: readonly T[], max: number): readonly T[] {
   return items.length <= max ? items : [...items.slice(0, max / 2), ...items.slice(-max / 2)];
 }
 
-function findPodNotes(
-  history: History,
-  finder: CauseFinder,
-  pods: readonly string[],
-  until: number,
-): ActivityEntry[] {
+function findPodNotes(history: History, pods: readonly string[], until: number): ActivityEntry[] {
   const { writes } = getWriteIndex(history);
   const byName = new Map(pods.map((pod) => [pod.split('/')[2], pod]));
   const isAboutPod = ({ event, activity }: ActivityEntry, name: string) => {
@@ -118,7 +114,9 @@ function findPodNotes(
   );
   // An eviction is explained by what happened to the node.
   return keepEnds(entries, MAX_NOTES).flatMap((entry) =>
-    entry.activity.kind.startsWith('evict') ? [...finder.findChain(entry), entry] : entry,
+    entry.activity.kind.startsWith('evict')
+      ? [...listActivityCauses(history, entry), entry]
+      : entry,
   );
 }
 

@@ -8,7 +8,7 @@ import { getEntityKind } from '../../sim/cluster/hosts';
 import type { Micros, Note, SimEvent } from '../../sim/kernel/types';
 import type { ProcessState } from '../../sim/kube/processLifecycle';
 import type { RequestRecord } from '../../sim/kube-proxy/types';
-import { getAction } from '../activityCauses';
+import { getAction } from '../directActions';
 import type { History } from '../history';
 import { countMembers, findOutage } from './stalls';
 import { getName, getStore } from './storeWork';

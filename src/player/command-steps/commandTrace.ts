@@ -14,7 +14,8 @@ import { SECOND } from '../../sim/kernel/time';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
 import type { KubeObject } from '../../sim/kube/types';
 import { parseComponentId } from '../../sim/node/topology';
-import { findTrigger, getAction } from '../activityCauses';
+import { findTrigger } from '../activityCauses';
+import { getAction } from '../directActions';
 import type { History } from '../history';
 import {
   createActionWork,
@@ -58,6 +59,9 @@ export class CommandTrace {
   isFinal = false;
   /** The action that names the command. In a series of requests it is the first write, or else the last read. */
   title: ActivityEntry;
+  /** The activities that are the command's work, with the repetitions that its steps leave out. */
+  readonly claimed = new Set<ActivityEntry>();
+  private addedWorkCount = 0;
   private lastWorkAt: Micros;
   private nextEntry: number;
   private lastRequest: SimEvent;
@@ -263,8 +267,11 @@ export class CommandTrace {
     this.addWork(...scope.obstacles.readReplies(event));
     if (scope.polled.has('services/kubernetes')) this.addWork(...readOwnService(event));
     const { entries } = history.activity;
-    for (; entries[this.nextEntry]?.event === event.id; this.nextEntry += 1)
-      this.readEntry(event, entries[this.nextEntry] as ActivityEntry, writes);
+    for (; entries[this.nextEntry]?.event === event.id; this.nextEntry += 1) {
+      const [entry, count] = [entries[this.nextEntry] as ActivityEntry, this.addedWorkCount];
+      this.readEntry(event, entry, writes);
+      if (this.addedWorkCount > count) this.claimed.add(entry);
+    }
     if (!this.hasLaterFault) this.traffic.add(event);
     if (!scope.has(event.id)) return;
     for (const { reason, data } of event.notes)
@@ -579,6 +586,7 @@ export class CommandTrace {
 
   /** Repeated work, as in a crash loop, counts once. */
   private addWork(...all: Work[]): void {
+    this.addedWorkCount += all.length;
     for (const work of all) {
       const { kind, node = '', names = [node] } = work.activity;
       const key = getWorkKey(work);

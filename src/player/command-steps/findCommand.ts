@@ -2,7 +2,7 @@
 
 import type { ActivityEntry } from '../../explain/activity/types';
 import type { SimEvent } from '../../sim/kernel/types';
-import { getAction } from '../activityCauses';
+import { getAction } from '../directActions';
 import type { History } from '../history';
 
 /** Requests of one program that are no further apart are one command. */
