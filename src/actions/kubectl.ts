@@ -514,13 +514,14 @@ const fileTextSchema = v.pipe(v.string('write a string'), v.maxLength(4_000_000)
 const consoleLine = defineAction('kubectl', {
   requires: 'kubernetes',
   description:
-    "Runs a line in the terminal. `files` maps paths to contents, which later commands can also read; `stdin` is the input of `-f -`; `member` is where the workstation's etcdctl connects; `newShell` first leaves any node and forgets aliases and functions; `engine` is the engine with which the line was saved, whose behavior it keeps; `legacyShell: true` means `engine: 15`.",
+    "Runs a line in the terminal. `files` maps paths to contents, which later commands can also read; `stdin` is the input of `-f -`; `member` is where the workstation's etcdctl connects; `newShell` first leaves any node and forgets aliases and functions; `reveals` lets `orrery why` answer in a lab that is no homework; `engine` is the engine with which the line was saved, whose behavior it keeps; `legacyShell: true` means `engine: 15`.",
   example: { command: 'kubectl get pods -o wide' },
   fields: {
     command: v.pipe(v.string('write a line such as kubectl get pods'), v.maxLength(16_384)),
     files: v.optional(v.record(v.pipe(v.string(), v.maxLength(300)), fileTextSchema)),
     stdin: v.optional(fileTextSchema),
     newShell: v.optional(v.boolean('write true or false')),
+    reveals: v.optional(v.boolean('write true or false')),
     member: v.optional(v.pipe(v.string('write the name of an etcd member'), v.maxLength(63))),
     ...engineFields,
   },

@@ -1,5 +1,6 @@
 /** Caches the histories of a scenario's branches. */
 
+import './explainer';
 import { isReleaseAction } from '../scenario/runCluster';
 import { getRunEnd } from '../scenario/runEnd';
 import type { RunInput, Scenario, UserAction } from '../scenario/types';

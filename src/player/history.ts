@@ -22,6 +22,7 @@ import { inheritRunIndexes } from '../sim/inspection/eventIndex';
 import { getNextEventTime, ModelError } from '../sim/kernel/deliver';
 import { runUntil, type StopCondition } from '../sim/kernel/run';
 import type { CurrentEvent, Micros, SimEvent } from '../sim/kernel/types';
+import type { WhyAnswer } from '../sim/kubectl/explainer';
 import type { ClusterSpec } from '../sim/settings/spec';
 import { ActivityLog } from './activityLog';
 import { DigestCache } from './digestCache';
@@ -68,6 +69,14 @@ interface InheritedHistory {
   readonly transitions: TransitionRecorder | null;
   readonly timeline: TimelineBuilder;
   readonly activity: ActivityLog;
+  readonly answers: GivenAnswer[];
+}
+
+interface GivenAnswer {
+  readonly event: number;
+  /** The question and its time. */
+  readonly key: string;
+  readonly answer: WhyAnswer;
 }
 
 /**
@@ -96,6 +105,10 @@ export class History {
   readonly transitions: TransitionRecorder | null;
   private readonly timelineBuilder: TimelineBuilder;
   readonly activity: ActivityLog;
+  /** What `orrery why` has answered, so that a replayed event does not read the past again. */
+  readonly answers: GivenAnswer[];
+  /** It only tests what would have happened without some actions. */
+  isReplay = false;
   /** Set if an assertion or a limit ended the run. `limitReport` is also set for a limit. */
   failure: { readonly message: string; readonly event: CurrentEvent } | null = null;
   limitReport: LimitReport | null = null;
@@ -114,7 +127,8 @@ export class History {
     inherited: InheritedHistory | null = null,
     private readonly bounds: RunLimits = DEFAULT_RUN_LIMITS,
   ) {
-    const { system, world } = compileRun(input, modules, inherited?.pages.start);
+    const { system, world } = compileRun(input, modules, inherited?.pages.start, this);
+    this.answers = inherited?.answers ?? [];
     this.cluster = getRunCluster(input.scenario, input.actions);
     this.system = { ...system, bounds };
     this.until = getRunEnd(input.scenario, input.actions, input.until);
@@ -151,6 +165,7 @@ export class History {
       transitions: this.transitions?.until(eventCount) ?? null,
       timeline: this.timelineBuilder.copyPrefix(eventCount, at),
       activity: this.activity.copyPrefix(eventCount),
+      answers: this.answers.filter(({ event }) => event < eventCount),
     };
     const branch = new History(input, this.modules, inherited, this.bounds);
     inheritRunIndexes(this, branch, eventCount);

@@ -41,6 +41,9 @@ import type { ComparisonTarget, DeliveryExplanation, Queries } from './types';
 type PlayerQueryName =
   | 'activityCauses'
   | 'objectLife'
+  | 'problems'
+  | 'why'
+  | 'whyProof'
   | 'steps'
   | 'labChecklist'
   | 'level'
@@ -144,6 +147,11 @@ const playerQueryHandlers: {
 } = {
   activityCauses: async ({ history }, row) =>
     (await import('./findAction')).explainActivity(history, row),
+  problems: async (context, request) =>
+    (await import('./why/queries')).queryProblems(context, request),
+  why: async (context, request) => (await import('./why/queries')).queryChain(context, request),
+  whyProof: async (context, request) =>
+    (await import('./why/queries')).queryProof(context, request),
   objectLife: async ({ history }, request) =>
     (await import('./objectLife')).buildObjectLife(history, request),
   guideReport: async ({ history: { input } }) =>

@@ -3,6 +3,7 @@
 import type { FeedRow, Milestones } from '../explain/activity/types';
 import type { CommandSteps, CommandStepsRequest } from '../explain/command-steps/types';
 import type { ObjectLife } from '../explain/follow/types';
+import type { Chain, Problem, Proof } from '../explain/why/types';
 import type { Finding } from '../scenario/findings';
 import type { GuideReport } from '../scenario/guides/types';
 import type { Checklist } from '../scenario/labs/types';
@@ -28,6 +29,13 @@ import type { Change } from './patch';
 import type { LimitReport, PeriodicSetting } from './runLimits';
 
 export type { Change, LimitReport, PeriodicSetting };
+
+interface WhyMoment {
+  /** The default is the cursor. */
+  readonly at?: number;
+  /** The student has solved the lab or given up. */
+  readonly reveals?: boolean;
+}
 
 /** The changes since the previous frame. A run's first frame contains everything. */
 export interface Frame {
@@ -380,6 +388,18 @@ export interface Queries extends ComponentQueries {
   };
   /** The earlier rows that led to a row of the feed, the direct cause first. */
   activityCauses: { request: Pick<FeedRow, 'event' | 'kind'>; response: readonly FeedRow[] };
+  /** What is wrong, by root cause. This and the next two are null while a lab withholds them. */
+  problems: { request: WhyMoment; response: readonly Problem[] | null };
+  /** `subject` is the ID of a problem, a symptom or a view, or `command/EVENT`. */
+  why: { request: WhyMoment & { readonly subject: string }; response: Chain | null };
+  /**
+   * Replays the run without the actions of these events. `actions` are the user's other actions, or
+   * null if one of the events is the scenario's own.
+   */
+  whyProof: {
+    request: WhyMoment & { readonly symptom: string; readonly events: readonly number[] };
+    response: (Proof & { readonly actions: readonly UserAction[] | null }) | null;
+  };
   /** The writes to a pod or workload and to what it owns. Nothing after `until` counts. */
   objectLife: {
     request: { readonly id: string; readonly until: number; readonly hasStatusWrites: boolean };

@@ -9,6 +9,7 @@ import type {
   ClusterWorld,
   ComponentModules,
 } from '../sim/cluster/contract';
+import { type ExplainedRun, withExplainer } from '../sim/kubectl/explainer';
 import { compileCondition } from './conditions';
 import { createDispatch, listHiddenActions } from './labs/parts';
 import { listMoves } from './levels/moves';
@@ -18,12 +19,14 @@ import type { RunInput, UserAction } from './types';
 /**
  * Turns a scenario, a seed and the viewer's actions into a system and its world at time 0.
  * `modules` comes from `loadComponents`. A caller that already has a world of the run passes it as
- * `start`, because the files and certificates of a cluster take long to create.
+ * `start`, because the files and certificates of a cluster take long to create. `orrery why` reads
+ * the past from `run`.
  */
 export function compileRun(
   input: RunInput,
   modules: ComponentModules,
   start?: ClusterWorld,
+  run: ExplainedRun = { input, modules },
 ): ClusterRun {
   const { scenario, seed, actions } = input;
   const cluster = getRunCluster(scenario, actions);
@@ -36,8 +39,8 @@ export function compileRun(
   const world = start ?? createInitialWorld(system, cluster, modules, seed, allActions);
   const knownActions = input.now === undefined ? allActions : null;
   return [...new Set(Object.values(modules))].reduce<ClusterRun>(
-    (run, module) => module.extendRun?.(run, cluster, knownActions) ?? run,
-    { system, world },
+    (extended, module) => module.extendRun?.(extended, cluster, knownActions) ?? extended,
+    { system: withExplainer(system, run), world },
   );
 }
 

@@ -1,5 +1,6 @@
 /** The simulation behind `orrery serve`, which advances in real time and accepts requests. */
 
+import '../../player/explainer';
 import type { Action } from '../../actions/registry';
 import { compileRun, withExtraAction } from '../../scenario/compile';
 import type { RunInput, UserAction } from '../../scenario/types';
@@ -56,7 +57,14 @@ export class LiveRun {
     readonly input: RunInput,
     components: ComponentModules,
   ) {
-    const { system, world } = compileRun({ ...input, now: 0 }, components);
+    const getActions = () => [...input.actions, ...this.actions];
+    const run = {
+      modules: components,
+      get input() {
+        return { ...input, actions: getActions() };
+      },
+    };
+    const { system, world } = compileRun({ ...input, now: 0 }, components, undefined, run);
     // No event limit: events are not stored, and a session may last for days.
     const bounds = { ...system.bounds, eventsPerRun: Number.POSITIVE_INFINITY };
     this.system = { ...system, bounds };

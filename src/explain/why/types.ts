@@ -52,6 +52,7 @@ export interface ActionOrigin {
   readonly event: number;
   readonly at: Micros;
   readonly actor: 'you' | 'scenario';
+  readonly isLine: boolean;
   /** The line as typed, or a phrase for an action that is no line. */
   readonly command: LocalizedText;
 }

@@ -18,6 +18,7 @@ export const terminal: ComponentModule = {
     if (!LINE_ACTION.test(text)) return;
     standalone ??= await import('../terminal/standalone');
     await standalone.loadConsole({ needsJq: text.includes('jq') });
+    await standalone.loadExplainer(text);
   },
   createResolver: () => () => getStandalone().terminalProcess,
   getLateJoiners: (_, actions) => (LINE_ACTION.test(JSON.stringify(actions)) ? ['terminal'] : []),

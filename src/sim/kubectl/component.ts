@@ -6,6 +6,7 @@ import { createConnection } from '../kube/client/apiClient';
 import { createProcessState } from '../kube/processLifecycle';
 import { createClientCertificate, getApiServerIds, type KubeSpec } from '../settings/spec';
 import { loadApiDescriptions } from './cli/descriptions';
+import { loadExplainer } from './explainer';
 import { kubectlProcess, loadConsole } from './kubectl';
 import { getKubectlOutcome, toKubectlView } from './observer';
 import { findRejectedObjects } from './rejectedObjects';
@@ -22,6 +23,7 @@ export const kubectl: ComponentModule = {
     if (!hasKubectl && !mayRunEtcdToolsInPod(text)) return;
     await Promise.all([
       loadConsole({ needsJq: text.includes('jq') }),
+      loadExplainer(text),
       text.includes('explain') && loadApiDescriptions(),
     ]);
   },

@@ -31,6 +31,7 @@ import type { DaemonOutputBody } from '../node/types';
 import { provideKubectl } from '../shell/commands/kubectl';
 import type { LineCallback } from '../terminal/types';
 import { formatErrors } from './errors';
+import type { WhyBody } from './explainer';
 import { formatCommandLine } from './formatCommand';
 import { withIdentity } from './identity';
 import type { KubectlTask, TaskEffect } from './taskSteps';
@@ -84,6 +85,7 @@ function handleEvent(ctx: KubectlContext): void {
     | CommandCallback
     | LineCallback
     | CallOutput
+    | WhyBody
     | DaemonOutputBody
     | ResponseBody
     | NetworkResult<LineCallback>
@@ -124,6 +126,9 @@ function handleEvent(ctx: KubectlContext): void {
       return;
     case 'CLOSE_EDITOR':
       consoleModule?.closeEditor(ctx, body.edits);
+      return;
+    case 'WHY':
+      consoleModule?.onWhyAnswer(ctx, body);
       return;
     case 'CallOutput':
       consoleModule?.onEtcdOutput(ctx, body);

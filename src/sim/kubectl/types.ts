@@ -37,6 +37,8 @@ export interface KubectlState extends ProcessState {
   readonly terminal?: TerminalState;
   /** A line, a file or an edit has named jq, so it is loaded. */
   readonly hasJq?: true;
+  /** The same for `orrery`. */
+  readonly hasOrrery?: true;
   readonly location?: ShellLocation | undefined;
 }
 

@@ -9,6 +9,7 @@ import { cancelRequest, sendRequest, sendStreamInput } from '../kube/client/apiC
 import { addNote, type EventContext } from '../kube/processLifecycle';
 import { type SendRequestBody, TRAFFIC_ID } from '../kube-proxy/types';
 import type { ProgramEffect } from '../kubectl/cli/program';
+import type { WhyBody } from '../kubectl/explainer';
 import type { KubectlCommand, KubectlState, RequestResult, RunningCommand } from '../kubectl/types';
 import type { ClusterSpec } from '../settings/spec';
 import type { TerminalHosts } from './hosts';
@@ -149,6 +150,11 @@ export function performEffect(line: LineContext, call: ToolCall, effect: Program
       };
       ctx.effects.push({ kind: 'send', to, body });
       line.updateCall(call, { wakeAt: after(within), etcdRequest: id });
+      break;
+    }
+    case 'why': {
+      const body: WhyBody = { type: 'WHY', question: effect.question, token };
+      ctx.effects.push({ kind: 'call', to: ctx.self, body });
       break;
     }
     case 'edit':

@@ -8,6 +8,7 @@ import type { KubectlState } from '../kubectl/types';
 import { clusterSchema, kubernetesFields, toClusterSpec } from '../settings/schema';
 import type { ClusterSpec, KubeSpec } from '../settings/spec';
 
+export { loadExplainer } from '../kubectl/explainer';
 export { loadConsole } from '../kubectl/kubectl';
 
 export const terminalProcess = kubectlProcess as unknown as Component;

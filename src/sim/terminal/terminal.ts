@@ -12,6 +12,7 @@ import { isWatch } from '../kube/requestUrl';
 import type { Status } from '../kube/types';
 import type { NetworkResult } from '../kube-proxy/types';
 import { addModelWarnings } from '../kubectl/cli/modelWarnings';
+import { mentionsOrrery, type WhyBody } from '../kubectl/explainer';
 import type { KubectlBody, RunningCommand } from '../kubectl/types';
 import type { DaemonOutputBody } from '../node/types';
 import type { KubeSpec } from '../settings/spec';
@@ -35,12 +36,14 @@ export { loadJq } from '../shell/jq/load';
 export { handlePodEtcdTools } from './podEtcdTools';
 export { podKubectl } from './podKubectl';
 
-function noteJq(ctx: KubectlContext, input: object): void {
-  if (JSON.stringify(input).includes('jq')) ctx.state = { ...ctx.state, hasJq: true };
+function noteLoadedTools(ctx: KubectlContext, input: object): void {
+  const text = JSON.stringify(input);
+  if (text.includes('jq')) ctx.state = { ...ctx.state, hasJq: true };
+  if (mentionsOrrery(text)) ctx.state = { ...ctx.state, hasOrrery: true };
 }
 
 export function startLine(ctx: KubectlContext, typed: TypedLine): void {
-  noteJq(ctx, typed);
+  noteLoadedTools(ctx, typed);
   const hosts = getHosts(ctx);
   if (typed.newShell) saveSession(ctx, resetSession(ctx.state));
   let { session } = getTerminalState(ctx.state);
@@ -168,6 +171,10 @@ export function onLineNetworkResult(
   { token, reply }: NetworkResult<LineCallback>,
 ): void {
   withCall(ctx, token, (line, call) => line.resume(call, toResult(reply)));
+}
+
+export function onWhyAnswer(ctx: KubectlContext, { token, answer }: WhyBody): void {
+  withCall(ctx, token as LineCallback, (line, call) => line.resume(call, toResult(answer)));
 }
 
 export function onEtcdOutput(ctx: KubectlContext, { token, lines, result }: CallOutput): void {
@@ -302,7 +309,7 @@ export function typeInput(ctx: KubectlContext, input: StreamInput): void {
 }
 
 export function closeEditor(ctx: KubectlContext, edits: readonly TextEdit[]): void {
-  noteJq(ctx, edits);
+  noteLoadedTools(ctx, edits);
   const { number = 0, editor } = ctx.state.commands.findLast((command) => command.editor) ?? {};
   if (editor === undefined) {
     refuse(ctx, ':wq', 'Orrery: no editor is open, so nothing was saved', 1);

@@ -170,7 +170,7 @@ function toEndpointEntry({ addresses: [address = ''], conditions = {} }: Endpoin
   return { address, ready, serving, terminating };
 }
 
-function buildServiceView(run: RunSnapshot, service: Service): ServiceView {
+export function buildServiceView(run: RunSnapshot, service: Service): ServiceView {
   const { name, namespace = '' } = service.metadata;
   const { selector = {}, clusterIP = '', externalName, ports = [] } = service.spec;
   const pods = hasPodSelector(service) ? listObjectsOfKind<Pod>(run, 'Pod', namespace) : [];

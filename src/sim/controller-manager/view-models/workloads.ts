@@ -267,7 +267,7 @@ export function isControllerDisabled(
  * A workload also depends on controllers other than its own. If such a controller is disabled, that
  * is the root cause.
  */
-function blameDisabledController(run: RunSnapshot, shortfall: Shortfall): Shortfall {
+export function blameDisabledController(run: RunSnapshot, shortfall: Shortfall): Shortfall {
   const [controller, kind, name = ''] = findResponsibleController(run, shortfall) ?? [];
   return controller !== undefined && isControllerDisabled(run, controller)
     ? {

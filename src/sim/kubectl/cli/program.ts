@@ -13,6 +13,7 @@ import type { KubeSpec } from '../../settings/spec';
 import type { NextCommand } from '../../shell/types';
 import type { TerminalMode } from '../../terminal/types';
 import { createClientError, createRequestError, type KubectlError } from '../errors';
+import type { WhyQuestion } from '../explainer';
 import type { TaskEffect, TaskTerminal } from '../taskSteps';
 import type { EditorRequest, Manifest, RequestResult } from '../types';
 
@@ -38,6 +39,8 @@ type MachineEffect =
   | { readonly kind: 'call'; readonly to: EntityId; readonly body: Body }
   /** Adds a note to the trace, with the number of the line. */
   | { readonly kind: 'note'; readonly reason: string; readonly data: object }
+  /** The result's body is the `WhyAnswer`, if the run has an explainer. */
+  | { readonly kind: 'why'; readonly question: WhyQuestion }
   | { readonly kind: 'edit'; readonly editor: EditorRequest }
   | { readonly kind: 'etcd'; readonly call: CtlCall; readonly member: string }
   /** The result's body is the member's `ResponseBody`, or `silence` after `within`. */

@@ -18,6 +18,7 @@ import { WORKSTATION_ETCD_TOOLS } from './etcdctl';
 import { JOURNALCTL } from './journalctl';
 import { KILL_TOOLS } from './kill';
 import { runMinikube } from './minikube';
+import { ORRERY } from './orrery';
 import { SOCKET_TOOLS } from './sockets';
 import { SSH_TOOLS } from './ssh';
 import { SYSTEMD_TOOLS } from './systemctl';
@@ -43,6 +44,7 @@ export const TOOLS: readonly Tool[] = [
     subcommands: ['ip', 'kubectl', 'service', 'ssh', 'status'],
     run: runMinikube,
   },
+  ORRERY,
   { name: 'help', description: '', run: runAtOnce(printHelp) },
 ];
 

@@ -1,0 +1,107 @@
+/** The text that `orrery why` prints. */
+
+import type { Lang, LocalizedText } from '../../i18n/text';
+import type { Chain, Evidence, Link, Problem, Proof, Symptom } from './types';
+
+export const TERMINAL_TEXTS = {
+  healthy: { en: 'Nothing is wrong.', ko: '문제가 없어요.' },
+  healthySubject: (name: string) => ({
+    en: `Nothing is wrong with ${name}.`,
+    ko: `${name}에는 문제가 없어요.`,
+  }),
+  changing: { en: 'Still changing:', ko: '아직 진행 중:' },
+  problems: (count: number) => ({
+    en: count === 1 ? '1 problem:' : `${count} problems:`,
+    ko: `문제 ${count}개:`,
+  }),
+  more: (count: number) => ({ en: `and ${count} more`, ko: `외 ${count}건` }),
+  next: {
+    en: 'To follow one back to its cause: orrery why 1',
+    ko: '원인을 따라가려면: orrery why 1',
+  },
+  action: { en: 'Action:', ko: '동작:' },
+  see: { en: 'See:', ko: '확인:' },
+  sameCause: { en: 'The same cause:', ko: '같은 원인:' },
+  notFound: (name: string) => ({
+    en: `orrery why: there is no "${name}" here; name a problem's number, KIND/NAME, a component or a machine`,
+    ko: `orrery why: "${name}" 대상을 찾을 수 없어요. 문제 번호, KIND/NAME, 컴포넌트, 머신 중 하나를 적어 주세요`,
+  }),
+  withheld: {
+    en: 'orrery why: finding the cause is your task here, so it is withheld until you have solved the lab or given up',
+    ko: 'orrery why: 원인을 찾는 것이 이번 과제예요. 실습을 해결하거나 포기한 뒤에 알려 드려요',
+  },
+} as const;
+
+const MAX_LISTED_SYMPTOMS = 5;
+
+const toPlain = (text: LocalizedText, lang: Lang) => text[lang].replaceAll('`', '');
+
+function listSymptoms(title: LocalizedText, symptoms: readonly Symptom[], lang: Lang): string[] {
+  const lines = [...new Set(symptoms.map(({ text }) => `  ${toPlain(text, lang)}`))];
+  const omitted = lines.length - MAX_LISTED_SYMPTOMS;
+  const rest = omitted > 0 ? [`  ${TERMINAL_TEXTS.more(omitted)[lang]}`] : [];
+  return lines.length === 0
+    ? []
+    : ['', title[lang], ...lines.slice(0, MAX_LISTED_SYMPTOMS), ...rest];
+}
+
+/** `roots` has a sentence about each problem's root cause, unless that is its symptom. */
+export function formatProblems(
+  problems: readonly Problem[],
+  roots: readonly (LocalizedText | undefined)[],
+  changing: readonly Symptom[],
+  lang: Lang,
+): string {
+  const { healthy, problems: count, next } = TERMINAL_TEXTS;
+  const rows = problems.flatMap(({ text }, i) => {
+    const root = roots[i];
+    return [`${i + 1}. ${toPlain(text, lang)}`, ...(root ? [`   ${toPlain(root, lang)}`] : [])];
+  });
+  const lines =
+    problems.length === 0
+      ? [healthy[lang], ...listSymptoms(TERMINAL_TEXTS.changing, changing, lang)]
+      : [count(problems.length)[lang], ...rows, '', next[lang]];
+  return `${lines.join('\n')}\n`;
+}
+
+export function formatChain(
+  name: string,
+  { verdict, links, sameCause }: Chain,
+  proof: Proof | null,
+  formatEvidence: (evidence: Evidence) => string,
+  lang: Lang,
+): string {
+  const formatLink = ({ text, parent, quote, evidence, change, origin }: Link, i: number) => {
+    // A link explains the one above it, unless it names another.
+    const branch = parent === null || parent === i - 1 ? '' : `(${parent + 1}) `;
+    const details = [
+      ...(origin?.kind === 'action'
+        ? [`${origin.isLine ? '$' : TERMINAL_TEXTS.action[lang]} ${origin.command[lang]}`]
+        : []),
+      ...(change?.removed.map((line) => `- ${line}`) ?? []),
+      ...(change?.added.map((line) => `+ ${line}`) ?? []),
+      ...(quote ? [`> ${quote}`] : []),
+      ...(evidence ? [`${TERMINAL_TEXTS.see[lang]} ${formatEvidence(evidence)}`] : []),
+    ];
+    const indented = details
+      .flatMap((detail) => detail.trimEnd().split('\n'))
+      .map((line) => `   ${line}`);
+    return [`${i + 1}. ${branch}${toPlain(text, lang)}`, ...indented];
+  };
+  const isWell = verdict === 'healthy' || verdict === 'changing';
+  const lines = isWell
+    ? [
+        TERMINAL_TEXTS.healthySubject(name)[lang],
+        ...listSymptoms(
+          TERMINAL_TEXTS.changing,
+          links.map((link) => ({ ...link, id: '' })),
+          lang,
+        ),
+      ]
+    : [
+        ...links.flatMap(formatLink),
+        ...(proof ? ['', proof.text[lang]] : []),
+        ...listSymptoms(TERMINAL_TEXTS.sameCause, sameCause, lang),
+      ];
+  return `${lines.join('\n')}\n`;
+}

@@ -1,0 +1,145 @@
+/** Builds the chain of causes from a subject's symptom to the actions behind it. */
+
+import type { Action } from '../../actions/registry';
+import { WHY_TEXTS } from '../../explain/why/texts';
+import type { ActionOrigin, Chain, Evidence, Link } from '../../explain/why/types';
+import { formatCommand } from '../../scenario/labs/formatCommand';
+import { isSetupLine } from '../../scenario/labs/setupLine';
+import type { SimEvent } from '../../sim/kernel/types';
+import { getAction } from '../directActions';
+import { checkApi } from './apiServers';
+import { Blamer } from './blame';
+import { collect, type Finding, isWrong, listRoots, type Suspect } from './finding';
+import { checkAdministrator, checkKubeconfig, listCommands } from './kubectl';
+import { findCuts } from './network';
+import { groupSymptoms, toSymptom } from './problems';
+import type { Scope } from './scope';
+
+const NO_CHAIN = { symptom: '', links: [], actions: [], sameCause: [] } as const;
+
+/** `findings` is null if the subject does not exist. */
+export function buildChain(scope: Scope, findings: readonly Finding[] | null): Chain {
+  const wrong = findings?.filter(isWrong) ?? [];
+  const shown = wrong.length > 0 ? wrong : (findings ?? []);
+  const [first] = shown;
+  if (first === undefined) return { ...NO_CHAIN, verdict: findings ? 'healthy' : 'notFound' };
+  const blamer = new Blamer(scope, first.typedAt);
+  const links: Link[] = [];
+  const seen = new Set<string>();
+  const addLink = (
+    link: Omit<Link, 'quote' | 'evidence'> & Pick<Finding, 'quote' | 'evidence'>,
+  ) => {
+    const { quote, evidence, ...rest } = link;
+    const isShown = evidence !== undefined && canRun(scope, evidence);
+    return links.push({ ...rest, ...(quote && { quote }), ...(isShown && { evidence }) }) - 1;
+  };
+  const blamed = new Map<string, readonly Suspect[]>();
+  /** Whether a finding leads only to where the chain ends already. */
+  const addsNothing = (finding: Finding) => {
+    const ends = [...blamed.values()].flat().map(getEndKey);
+    const isTold = (root: Finding) => {
+      if (blamed.has(root.id)) return true;
+      const suspects = blamer.blame(root);
+      return suspects.length > 0 && suspects.every((suspect) => ends.includes(getEndKey(suspect)));
+    };
+    return ends.length > 0 && listRoots(finding).every(isTold);
+  };
+  const addFinding = (finding: Finding, parent: number | null) => {
+    const { id, text, subject, peer, quote, evidence, causes = [] } = finding;
+    if (seen.has(`${id} ${text.en}`) || addsNothing(finding)) return;
+    seen.add(`${id} ${text.en}`);
+    const index = addLink({ text, subject, ...(peer && { peer }), parent, quote, evidence });
+    for (const cause of causes) if (wrong.length === 0 || isWrong(cause)) addFinding(cause, index);
+    if (finding.listSuspects === undefined) return;
+    const suspects = blamer.blame(finding);
+    blamed.set(id, suspects);
+    if (suspects.length === 0)
+      addLink({ text: WHY_TEXTS.unknown(), subject, parent: index, origin: { kind: 'unknown' } });
+    for (const suspect of dropRepeats(suspects))
+      addLink({ ...describeSuspect(scope, suspect), parent: index });
+  };
+  for (const finding of shown) addFinding(finding, null);
+  const origins = links.flatMap(({ origin }) => origin ?? []);
+  const actions = new Map(
+    origins.flatMap((origin) =>
+      origin.kind === 'action' ? [[origin.event, origin] as const] : [],
+    ),
+  );
+  const roots = shown.flatMap(listRoots).map(({ id }) => id);
+  const others = groupSymptoms(scope)
+    .filter((group) => group.roots.some(({ id }) => roots.includes(id)))
+    .flatMap(({ symptoms }) => symptoms)
+    .filter(({ id, text }) => !seen.has(`${id} ${text.en}`));
+  const isKnown = origins.every(({ kind }) => kind !== 'unknown');
+  return {
+    verdict: wrong.length === 0 ? 'changing' : isKnown ? 'explained' : 'unknown',
+    symptom: first.id,
+    links,
+    actions: [...actions.values()].sort((a, b) => a.event - b.event),
+    sameCause: others.map(toSymptom),
+  };
+}
+
+const getEndKey = ({ action, condition, subject }: Suspect) =>
+  action?.id ?? condition?.en ?? subject;
+
+/** One action may have changed many files, of which the first stands for all. */
+function dropRepeats(suspects: readonly Suspect[]): Suspect[] {
+  return suspects
+    .filter(
+      (suspect, i) => suspects.findIndex((other) => getEndKey(other) === getEndKey(suspect)) === i,
+    )
+    .sort((a, b) => a.event - b.event);
+}
+
+function describeSuspect(scope: Scope, suspect: Suspect) {
+  const { action, subject, verb, change, evidence, condition } = suspect;
+  const base = { subject, evidence, ...(change && { change }) };
+  if (action === null) {
+    const text = condition ?? WHY_TEXTS.fromTheStart(change?.place);
+    return { ...base, text, origin: { kind: 'start' } as const };
+  }
+  const origin = toOrigin(scope, action);
+  const seconds = Math.floor(action.at / 1e6);
+  return { ...base, text: WHY_TEXTS.origin(origin.actor, verb, change, seconds), origin };
+}
+
+function toOrigin(scope: Scope, event: SimEvent): ActionOrigin {
+  const { input } = scope.history;
+  // The actions of a run have been validated.
+  const action = getAction(event) as Action;
+  const isOwn = input.actions.some(
+    (other) => other.at === event.at && other.action.do === action.do,
+  );
+  const isSetup =
+    action.do === 'openPart' || (action.do === 'kubectl' && isSetupLine(action.command));
+  // What was saved or typed means little without the line that took it.
+  const line =
+    action.do === 'input' && listCommands(scope).findLast(({ since }) => since < event.at)?.line;
+  return {
+    kind: 'action',
+    event: event.id,
+    at: event.at,
+    actor: isOwn && !isSetup ? 'you' : 'scenario',
+    isLine: /^(kubectl|etcdctl|input)$/.test(action.do),
+    command: { en: line || formatCommand(action, 'en'), ko: line || formatCommand(action, 'ko') },
+  };
+}
+
+/** A command that would itself fail shows nothing. */
+function canRun(scope: Scope, { command, node }: Evidence): boolean {
+  if (node === undefined) {
+    const obstacles = command.startsWith('kubectl')
+      ? [checkApi(scope), checkKubeconfig(scope), checkAdministrator(scope)]
+      : [];
+    return collect(...obstacles).every(({ causes }) => causes?.[0]?.id === 'space');
+  }
+  const { machine, os } = scope.getKubelet(node) ?? {};
+  const home = scope.kube?.controlPlane?.terminal ?? node;
+  if (home !== node && findCuts(scope, `kubelet/${home}`, `kubelet/${node}`).length > 0)
+    return false;
+  return (
+    machine?.offSince === null &&
+    (!command.startsWith('crictl') || os?.units.containerd.state === 'active')
+  );
+}

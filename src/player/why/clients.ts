@@ -1,0 +1,163 @@
+/** Checks the components that are clients of the API server: their access, and their leader. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import type { ApiServerState } from '../../sim/apiserver/types';
+import { SECOND } from '../../sim/kernel/time';
+import type { ConnectedState } from '../../sim/kube/client/apiClient';
+import { type CandidateState, isLeading } from '../../sim/kube/client/leaderElection';
+import type { Lease } from '../../sim/kube/types';
+import { API_SERVER_PORT } from '../../sim/node/topology';
+import { checkAdmittance, checkApiServer, getMessageCore, listServers } from './apiServers';
+import { checkProcess, getProgramName, labelProcess, listExpected } from './components';
+import { checkSpace } from './etcd';
+import { showObject } from './evidence';
+import { collect, type Finding, isWrong, type Suspects } from './finding';
+import { findLogLine } from './logs';
+import { findCuts } from './network';
+import { suspectFields } from './objectChanges';
+import { isStillDenied, parseDenial, suspectPermissions } from './permissions';
+import { describeProgram, suspectByError, suspectExpiry, suspectInputs } from './processChanges';
+import type { RequestFailure } from './recentEvents';
+import type { Scope } from './scope';
+
+/** A load balancer tries several servers, and a cache lags, within less than this. */
+const MIN_FAILING_MICROS = 2 * SECOND;
+
+/** Checks whether a running client can use the API. */
+export function checkAccess(scope: Scope, client: string): Finding | null {
+  return scope.once(`access:${client}`, () => {
+    const servers = listServers(scope, client);
+    const label = labelProcess(scope, client);
+    const base = { id: `access:${client}`, subject: client, peer: servers[0] ?? 'network' };
+    const obstacles = servers.map((server) =>
+      collect(
+        checkApiServer(scope, server) ?? checkAdmittance(scope, server),
+        ...findCuts(scope, client, server),
+      ),
+    );
+    const failure = findLastingFailure(scope, client);
+    const core = getMessageCore(failure?.message ?? 'connect');
+    const { evidence } = findLogLine(scope, client, (text) => text.includes(core)) ?? {};
+    const address = getAddress(scope, client);
+    const listSuspects = () => suspectConnection(scope, client, `${failure?.message} ${address}`);
+    const unreachable = { ...base, text: WHY_TEXTS.noAccess(label), evidence };
+    if (servers.length > 0 && obstacles.every((found) => found.length > 0)) {
+      const own = isMisdirected(scope, client) && { listSuspects };
+      return { ...unreachable, causes: collect(...obstacles.flat()), ...own };
+    }
+    if (failure === undefined) return null;
+    const { code, message: quote } = failure;
+    if (code >= 500) return { ...unreachable, quote, causes: collect(checkSpace(scope)) };
+    const denial = parseDenial(quote);
+    if (denial !== null)
+      return {
+        ...base,
+        text: WHY_TEXTS.forbidden(label, denial.verb, denial.resource),
+        quote,
+        evidence,
+        listSuspects() {
+          const certain = suspectPermissions(scope, denial);
+          return certain.length > 0 ? { certain } : suspectConnection(scope, client, '');
+        },
+      };
+    const text =
+      code === 401 ? WHY_TEXTS.unauthorized(label) : WHY_TEXTS.cannotConnect(label, address);
+    return { ...base, text, quote, evidence, listSuspects };
+  });
+}
+
+function findLastingFailure(scope: Scope, client: string): RequestFailure | undefined {
+  const { failures, settledAt } = scope.recent;
+  const isKubelet = client.startsWith('kubelet/');
+  return [...(failures.get(client) ?? [])].find(([request, { code, message, firstAt, at }]) => {
+    if (at < settledAt || at - firstAt < MIN_FAILING_MICROS) return false;
+    if (code >= 500) return /space exceeded/.test(message);
+    if (code !== 403) return true;
+    // A kubelet loses its right to a pod's objects with the pod.
+    if (isKubelet && !/ (leases|nodes)\//.test(request)) return false;
+    const denial = parseDenial(message);
+    // A controller's own account may lack what an object asks of it, which that object reports.
+    const isOwnAccount = denial !== null && !denial.user.startsWith('system:serviceaccount:');
+    return (
+      denial !== null &&
+      (isOwnAccount || !client.startsWith('controllers/')) &&
+      isStillDenied(scope, denial)
+    );
+  })?.[1];
+}
+
+function getAddress(scope: Scope, client: string): string {
+  const { endpoint } = scope.getState<ConnectedState>(client)?.connection ?? {};
+  return endpoint ? `${endpoint.host}:${endpoint.port}` : '';
+}
+
+/** Such a client would fail even if the servers were well. */
+function isMisdirected(scope: Scope, client: string): boolean {
+  const { port = API_SERVER_PORT } =
+    scope.getState<ConnectedState>(client)?.connection.endpoint ?? {};
+  const isServed = (server: string) =>
+    scope.getState<ApiServerState>(server)?.hosting?.listener.port === port;
+  return port !== API_SERVER_PORT && !listServers(scope, client).some(isServed);
+}
+
+/** Either end of a connection may have changed. */
+function suspectConnection(scope: Scope, client: string, error: string): Suspects {
+  const mayBeExpired = /expired|Unauthorized/.test(error);
+  const expired = mayBeExpired ? suspectExpiry(scope, describeProgram(scope, client)) : [];
+  if (expired.length > 0) return { certain: expired };
+  const own = suspectByError(suspectInputs(scope, client), error);
+  if (own.certain) return own;
+  const others = listServers(scope, client).flatMap((server) => suspectInputs(scope, server));
+  return { possible: [...(own.possible ?? []), ...others] };
+}
+
+/** Checks one replica of the scheduler or of a controller manager. */
+export function checkReplica(scope: Scope, entity: string): Finding | null {
+  const checkOwnAccess = () => checkAccess(scope, entity);
+  return checkProcess(scope, entity, checkOwnAccess) ?? checkOwnAccess();
+}
+
+/** A standby waits 15 s for a lease to expire, and a moment more for its next attempt. */
+const TAKEOVER_MICROS = 30 * SECOND;
+
+/** Checks that one of some replicas leads and works. */
+export function checkLeader(
+  scope: Scope,
+  kind: string,
+  replicas = listExpected(scope, kind),
+): Finding | null {
+  const [first] = replicas;
+  if (first === undefined) return null;
+  return scope.once(`leader:${first}`, () => {
+    const findings = replicas.map((replica) => checkReplica(scope, replica));
+    const states = replicas.map(
+      (replica) => scope.getState<CandidateState>(replica) as CandidateState,
+    );
+    const leader = states.findIndex((state) => state.status === 'running' && isLeading(state));
+    if (leader >= 0 && (findings[leader] === null || replicas.length === 1))
+      return findings[leader] ?? null;
+    const program = getProgramName(first);
+    const base = { id: `leader:${first}`, subject: first };
+    if (!findings.includes(null)) {
+      const causes = collect(...findings);
+      if (causes.length === 1) return causes[0] ?? null;
+      return { ...base, text: WHY_TEXTS.noReplica(program), causes };
+    }
+    const standby = states[findings.indexOf(null)] as CandidateState;
+    const lease = scope.run.get<Lease>(`lease/kube-system/${standby.election.name}`);
+    const holder = lease?.spec.holderIdentity ?? '';
+    const waitingSince = Math.max(standby.election.leaseObservedAt, scope.recent.settledAt);
+    const waiting = { ...base, text: WHY_TEXTS.awaitsLease(program, holder) };
+    if (!lease || scope.at - waitingSince < TAKEOVER_MICROS) return waiting;
+    return {
+      ...waiting,
+      evidence: showObject('get', lease, holder),
+      listSuspects: () => {
+        const certain = suspectFields(scope, [lease], /^spec\.(holder|leaseDuration)/);
+        const possible = replicas.flatMap((replica) => suspectInputs(scope, replica));
+        return certain.length > 0 ? { certain } : { possible };
+      },
+      causes: findings.filter(isWrong),
+    };
+  });
+}

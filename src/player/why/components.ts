@@ -1,0 +1,320 @@
+/** Checks whether the process of a control plane component runs, on a machine or managed. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import type { LocalizedText } from '../../i18n/text';
+import { getEntityKind } from '../../sim/cluster/hosts';
+import type { FailableProcessState } from '../../sim/kube/processLifecycle';
+import type { KubeEvent } from '../../sim/kube/types';
+import { findLatestContainer } from '../../sim/kubelet/containerd';
+import type { KubeletState } from '../../sim/kubelet/types';
+import { buildMachineView } from '../../sim/node/machineView';
+import { getPodComponent } from '../../sim/node/staticPods';
+import { MANIFESTS_FOLDER, parseProgramId } from '../../sim/node/topology';
+import type { StaticPodSource } from '../../sim/node/types';
+import { readLog } from './changeLog';
+import { showObject } from './evidence';
+import { getFiles, matchInputs, suspectFiles } from './fileChanges';
+import { collect, createStartSuspect, type Finding, pickLatest, type Suspects } from './finding';
+import { findJournalLine } from './logs';
+import {
+  type ContainerTrouble,
+  checkKubeletProcess,
+  checkPower,
+  checkStopped,
+  checkUnit,
+  findContainerTrouble,
+  hasChangedSince,
+  isInCluster,
+} from './machines';
+import {
+  describeProgram,
+  describeUnit,
+  suspectByError,
+  suspectEvent,
+  suspectExpiry,
+  suspectInputs,
+} from './processChanges';
+import type { Scope } from './scope';
+
+const PROGRAM_NAMES: Readonly<Record<string, string>> = {
+  apiserver: 'kube-apiserver',
+  scheduler: 'kube-scheduler',
+  controllers: 'kube-controller-manager',
+  cloud: 'cloud-controller-manager',
+};
+
+export const getProgramName = (entity: string): string =>
+  PROGRAM_NAMES[getEntityKind(entity)] ?? getEntityKind(entity);
+
+function getMachine(scope: Scope, entity: string): KubeletState | undefined {
+  const kubelet = scope.getKubelet(parseProgramId(entity)?.node ?? '');
+  return kubelet?.os ? kubelet : undefined;
+}
+
+/** Such as `kube-scheduler on cp-1`, or `etcd member e2`. */
+export function labelProcess(scope: Scope, entity: string): LocalizedText {
+  const [program, name] = [getProgramName(entity), entity.replace(/.*\//, '')];
+  const node = program === 'kubelet' ? name : getMachine(scope, entity)?.spec.name;
+  if (node !== undefined) return WHY_TEXTS.process(program, node);
+  if (program === 'etcd') return WHY_TEXTS.member(name);
+  const isOnly = scope.listEntities(getEntityKind(entity)).length === 1;
+  return WHY_TEXTS.process(isOnly ? program : name);
+}
+
+/** Returns the entities of a kind that should run. A machine has idle ones for any component. */
+export function listExpected(scope: Scope, kind: string): string[] {
+  return scope.listEntities(kind).filter((entity) => {
+    const kubelet = getMachine(scope, entity);
+    const state = scope.getState<FailableProcessState>(entity);
+    if (kubelet?.os === undefined) return kind !== 'etcd' || state?.starts !== 0;
+    if (state?.status !== 'stopped') return true;
+    const { usualComponents, starters } = kubelet.os;
+    const program = getProgramName(entity);
+    // A further scheduler, or a program in an ordinary pod, is its workload's concern.
+    if (
+      starters[entity] === 'pod' ||
+      !entity.endsWith(kind === 'etcd' ? '' : `${program}-${kubelet.spec.name}`)
+    )
+      return kind === 'cloud' && starters[entity] !== undefined;
+    const belongs =
+      usualComponents.some((name) => name === program) || starters[entity] === 'staticPod';
+    const isInstalled = buildMachineView(kubelet).manifests.some(
+      ({ component }) => component === program,
+    );
+    return belongs || isInstalled ? isInstalled || isInCluster(scope, kubelet) : entity in starters;
+  });
+}
+
+/** What a component exits for when the one that it depends on is down. */
+const DEPENDENT_EXIT = /leader ?election lost|lost lease|deadline exceeded|connection refused/i;
+
+/**
+ * `checkDependency` finds what is wrong with the component that this one needs. It is asked only if
+ * the process has exited for want of it.
+ */
+export function checkProcess(
+  scope: Scope,
+  entity: string,
+  checkDependency: () => Finding | null = () => null,
+): Finding | null {
+  return scope.once(`process:${entity}`, () => {
+    const state = scope.getState<FailableProcessState & { readonly exit?: string }>(entity);
+    if (state === undefined || state.status === 'running') return null;
+    const label = labelProcess(scope, entity);
+    const kubelet = getMachine(scope, entity);
+    if (kubelet && state.status === 'stopped')
+      return checkHostedProcess(scope, entity, kubelet, checkDependency);
+    const quote = state.failure?.why ?? state.exit;
+    if (!quote || state.status === 'paused') return checkStopped(scope, entity, label);
+    const listSuspects = (): Suspects => {
+      const changes = suspectInputs(scope, entity);
+      const start = readLog(scope, 'deliveries').findLast(
+        ({ to, body }) => to === entity && body.type === 'WIPE',
+      );
+      return {
+        ...suspectByError(changes, quote),
+        ...(start && { certain: suspectEvent(scope, start.id, entity) }),
+        initial: [createStartSuspect(entity)],
+      };
+    };
+    const text = WHY_TEXTS.failsToStart(label);
+    return { id: `process:${entity}`, subject: entity, text, quote, listSuspects };
+  });
+}
+
+function checkHostedProcess(
+  scope: Scope,
+  entity: string,
+  kubelet: KubeletState,
+  checkDependency: () => Finding | null,
+): Finding {
+  const { name: node } = kubelet.spec;
+  const [program, label] = [getProgramName(entity), labelProcess(scope, entity)];
+  const base = { id: `process:${entity}`, subject: entity };
+  const down = { ...base, text: WHY_TEXTS.notRunning(label) };
+  const power = checkPower(scope, node);
+  if (power) return { ...down, causes: [power] };
+  const { daemons = [], starters = {}, staticPods = {} } = kubelet.os ?? {};
+  const source = Object.values(staticPods).find(({ pod }) => getPodComponent(pod) === program);
+  const daemon = daemons.findLast((other) => other.program === program);
+  if (daemon?.owner.kind === 'unit' && !source)
+    return { ...down, causes: collect(checkUnit(scope, node, daemon.owner.unit)) };
+  if (daemon && !source && starters[entity] === 'shell') {
+    const end = readLog(scope, 'notes').findLast(
+      ({ reason, data }) => reason === 'processEnded' && data.pid === daemon.pid,
+    );
+    const listSuspects = () => ({ certain: suspectEvent(scope, end?.id, entity) });
+    return { ...down, quote: daemon.exit?.error, listSuspects };
+  }
+  const kubeletFinding = checkKubeletProcess(scope, node);
+  if (starters[entity] === 'pod' || program === 'cloud-controller-manager')
+    return { ...down, causes: collect(kubeletFinding ?? checkDependency()) };
+  const manifest = checkManifest(scope, kubelet, entity);
+  if (manifest || kubeletFinding) return { ...down, causes: collect(manifest, kubeletFinding) };
+  const trouble = source && findContainerTrouble(scope, kubelet, source);
+  if (!trouble) return { ...base, text: WHY_TEXTS.starting(label) };
+  const { quote = '', since } = trouble;
+  const failing = describeTrouble(base, label, node, program, trouble);
+  const isDependent = trouble.kind === 'exited' && DEPENDENT_EXIT.test(quote);
+  const dependency = isDependent && checkDependency();
+  if (dependency) return { ...failing, causes: [dependency] };
+  const inputs = describeProgram(scope, entity);
+  const mayBeRepaired =
+    isDependent || (inputs && hasChangedSince(scope, inputs, scope.history.getEventCountAt(since)));
+  if (mayBeRepaired && (isDependent || suspectInputs(scope, entity).length === 0))
+    return { ...base, text: WHY_TEXTS.backingOff(label) };
+  const listSuspects = (): Suspects => {
+    const expired = /expired/.test(quote) ? suspectExpiry(scope, inputs) : [];
+    if (expired.length > 0) return { certain: expired };
+    return suspectByError(suspectInputs(scope, entity), quote);
+  };
+  return { ...failing, causes: [createErrorFinding(base, trouble, listSuspects)] };
+}
+
+type FindingBase = Pick<Finding, 'id' | 'subject'>;
+
+function describeTrouble(
+  base: FindingBase,
+  label: LocalizedText,
+  node: string,
+  container: string,
+  { kind }: ContainerTrouble,
+): Finding {
+  if (kind === 'cannotStart') return { ...base, text: WHY_TEXTS.notRunning(label) };
+  const evidence = { command: `crictl ps -a --name ${container}`, node, shows: 'Exited' };
+  return { ...base, text: WHY_TEXTS.keepsExiting(label), evidence };
+}
+
+function createErrorFinding(
+  { id, subject }: FindingBase,
+  { kind, quote, evidence }: ContainerTrouble,
+  listSuspects: () => Suspects,
+): Finding {
+  const text = kind === 'exited' ? WHY_TEXTS.exitsWithError() : WHY_TEXTS.containerCannotStart();
+  return { id: `${id}:error`, subject, text, quote, evidence, listSuspects };
+}
+
+/** Finds out why a kubelet has no manifest for a component. */
+function checkManifest(scope: Scope, kubelet: KubeletState, entity: string): Finding | null {
+  const [node, program] = [kubelet.spec.name, getProgramName(entity)];
+  const { manifests, staticPodPath } = buildMachineView(kubelet);
+  // A kubelet that has not started yet has no folder.
+  if (kubelet.starts === 0 || manifests.some(({ component }) => component === program)) return null;
+  const path = `${MANIFESTS_FOLDER}/${program}.yaml`;
+  const base = { id: `process:${entity}:error`, subject: `machine/${node}` };
+  const listChanges = () => suspectFiles(scope, node, (other) => other === path);
+  if (staticPodPath !== MANIFESTS_FOLDER && path in getFiles(scope, node))
+    return {
+      id: `manifests:${node}`,
+      subject: `kubelet/${node}`,
+      text: WHY_TEXTS.otherFolder(staticPodPath),
+      listSuspects: () => ({
+        certain: suspectInputs(scope, '', describeUnit(scope, node, 'kubelet')).filter(
+          ({ changes }) =>
+            changes.some(({ before, after }) =>
+              /staticPodPath|manifest-path|--config/.test(`${before}${after}`),
+            ),
+        ),
+      }),
+    };
+  const invalid = manifests.find((manifest) => manifest.path === path);
+  if (invalid === undefined)
+    return {
+      ...base,
+      text: WHY_TEXTS.manifestMissing(program),
+      evidence: { command: `ls ${path}`, node, shows: 'No such file' },
+      listSuspects: () => ({
+        certain: pickLatest(listChanges()).map((change) => ({ ...change, evidence: undefined })),
+      }),
+    };
+  return { ...base, ...describeInvalidManifest(scope, kubelet, invalid) };
+}
+
+function describeInvalidManifest(
+  scope: Scope,
+  kubelet: KubeletState,
+  { path, error }: { readonly path: string; readonly error: string },
+): Omit<Finding, 'id' | 'subject'> {
+  return {
+    text: WHY_TEXTS.manifestInvalid(path),
+    ...findJournalLine(kubelet, 'kubelet', (text) => text.includes(path)),
+    quote: error,
+    listSuspects() {
+      const changes = suspectFiles(scope, kubelet.spec.name, (other) => other === path).reverse();
+      return changes.length === 1 ? { certain: changes } : { possible: changes };
+    },
+  };
+}
+
+/** Checks the static pods that are no components, and the probes of those that are. */
+export function checkStaticPods(scope: Scope, kubelet: KubeletState): Finding[] {
+  if (kubelet.os === undefined || kubelet.status !== 'running') return [];
+  const node = kubelet.spec.name;
+  const invalid = buildMachineView(kubelet)
+    .manifests.filter(
+      ({ error, path }) => error !== '' && !/\/(kube-[a-z-]+|etcd)\.yaml$/.test(path),
+    )
+    .map((manifest) => ({
+      id: `manifest:${node}${manifest.path}`,
+      subject: `machine/${node}`,
+      ...describeInvalidManifest(scope, kubelet, manifest),
+    }));
+  const failing = Object.values(kubelet.os.staticPods)
+    .filter(({ pod }) => getPodComponent(pod) === '')
+    .flatMap((source) => {
+      const { name = '', namespace } = source.pod.metadata;
+      const base = { id: `static:${node}/${name}`, subject: `pod/${namespace}/${name}` };
+      const trouble = findContainerTrouble(scope, kubelet, source);
+      if (trouble === null || source.pod.spec.restartPolicy !== 'Always') return [];
+      const listSuspects = () => {
+        const changes = suspectFiles(
+          scope,
+          node,
+          matchInputs(getFiles(scope, node), [source.file]),
+        );
+        return changes.length === 1
+          ? { certain: changes }
+          : suspectByError(changes, trouble.quote ?? '');
+      };
+      const container = source.pod.spec.containers[0]?.name ?? '';
+      const failure = describeTrouble(base, WHY_TEXTS.staticPod(name), node, container, trouble);
+      return { ...failure, causes: [createErrorFinding(base, trouble, listSuspects)] };
+    });
+  return [...invalid, ...failing];
+}
+
+/** A new container fails its first probes. */
+const MIN_PROBE_FAILURES = 3;
+
+/** Checks the probes of a component that otherwise works. */
+export function checkProbes(scope: Scope, entity: string): Finding | null {
+  const kubelet = getMachine(scope, entity);
+  const source: StaticPodSource | undefined = Object.values(kubelet?.os?.staticPods ?? {}).find(
+    ({ pod }) => getPodComponent(pod) === getProgramName(entity),
+  );
+  if (kubelet?.status !== 'running' || source === undefined) return null;
+  const { uid, name, namespace } = source.pod.metadata;
+  const probe = kubelet.workers
+    .get(uid)
+    ?.probes.find(
+      ({ last, consecutiveResults, container, target, probedAt }) =>
+        last === 'failure' &&
+        consecutiveResults >= MIN_PROBE_FAILURES &&
+        probedAt > scope.recent.settledAt &&
+        target === findLatestContainer(kubelet.machine.pods.get(uid) ?? null, container)?.id,
+    );
+  if (probe === undefined) return null;
+  const mirror = scope.run.get(`pod/${namespace}/${name}`);
+  const events = scope.listObjects<KubeEvent>('Event', namespace);
+  const event = events.findLast(
+    (it) => it.involvedObject.name === name && it.reason === 'Unhealthy',
+  );
+  return {
+    id: `process:${entity}:error`,
+    subject: entity,
+    text: WHY_TEXTS.probeFails(labelProcess(scope, entity), probe.type),
+    quote: event?.message,
+    evidence: mirror && event && showObject('describe', mirror, 'probe failed'),
+    listSuspects: () => suspectByError(suspectInputs(scope, entity), event?.message ?? ''),
+  };
+}

@@ -1,0 +1,35 @@
+/** Checks one controller of kube-controller-manager. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import { isControllerDisabled } from '../../sim/controller-manager/view-models/workloads';
+import { checkApi } from './apiServers';
+import { checkLeader } from './clients';
+import { listExpected } from './components';
+import { createStartSuspect, type Finding, type Suspects } from './finding';
+import { suspectInputs } from './processChanges';
+import type { Scope } from './scope';
+
+export function checkController(scope: Scope, controller: string): Finding | null {
+  return scope.once(`controller:${controller}`, () => {
+    const manager = checkLeader(scope, 'controllers') ?? checkApi(scope);
+    if (manager || !isControllerDisabled(scope.run, controller)) return manager;
+    const subject = `controllers/${scope.run.leader?.name}`;
+    const listSuspects = (): Suspects => {
+      const changes = listExpected(scope, 'controllers').includes(subject)
+        ? suspectInputs(scope, subject)
+        : [];
+      const certain = changes.filter((suspect) =>
+        suspect.changes.some(({ field }) => field.includes('--controllers')),
+      );
+      return certain.length > 0
+        ? { certain }
+        : { possible: changes, initial: [createStartSuspect(subject)] };
+    };
+    return {
+      id: `controller:${controller}`,
+      subject,
+      text: WHY_TEXTS.controllerOff(controller),
+      listSuspects,
+    };
+  });
+}

@@ -1,0 +1,72 @@
+/** Checks an object that was deleted and is still there. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
+import { SECOND } from '../../sim/kernel/time';
+import { getPodClaims } from '../../sim/kube/storage';
+import type { KubeObject, Pod } from '../../sim/kube/types';
+import { checkCloud } from './cloud';
+import { checkController } from './controllers';
+import { showObject } from './evidence';
+import { collect, type Finding, isWrong } from './finding';
+import { checkNode } from './nodes';
+import { suspectFields } from './objectChanges';
+import { listOwners } from './podSpecs';
+import type { Scope } from './scope';
+
+/** The namespace controller waits 5 s before it begins. */
+const DELETION_MICROS = 10 * SECOND;
+/** The finalizers that Kubernetes removes by itself. */
+const BUILT_IN_FINALIZER = /^(foregroundDeletion|orphan)$|(kubernetes|k8s)\.io\/|^external-/;
+
+export function checkDeletion(scope: Scope, object: KubeObject): Finding | null {
+  const { kind, metadata } = object;
+  const { name, deletionTimestamp, finalizers = [] } = metadata;
+  const subject = getObjectId(object);
+  if (deletionTimestamp === undefined) return null;
+  return scope.once(`deletion:${subject}`, () => {
+    const finding = {
+      id: `deletion:${subject}`,
+      subject,
+      text: WHY_TEXTS.stillTerminating(kind, name),
+      evidence: showObject('get', object, 'deletionTimestamp', '-o yaml'),
+    };
+    if (scope.getAge(deletionTimestamp) < DELETION_MICROS) return finding;
+    const causes = collect(...listObstacles(scope, object)).filter(isWrong);
+    const foreign = finalizers.filter((finalizer) => !BUILT_IN_FINALIZER.test(finalizer));
+    if (foreign.length > 0) {
+      const listSuspects = () => ({
+        certain: suspectFields(scope, listOwners(scope, object), /metadata\.finalizers$/),
+      });
+      return {
+        ...finding,
+        text: WHY_TEXTS.heldByFinalizer(kind, name, foreign.join(', ')),
+        causes,
+        listSuspects,
+      };
+    }
+    const isUser = (pod: Pod) =>
+      !pod.metadata.deletionTimestamp && getPodClaims(pod).some((claim) => claim.name === name);
+    const user =
+      kind === 'PersistentVolumeClaim' &&
+      scope.listObjects<Pod>('Pod', metadata.namespace).find(isUser);
+    if (!user) return { ...finding, causes };
+    const listSuspects = () => ({ certain: suspectFields(scope, [object], /deletionTimestamp$/) });
+    return { ...finding, text: WHY_TEXTS.claimInUse(name, user.metadata.name), listSuspects };
+  });
+}
+
+function listObstacles(scope: Scope, object: KubeObject): (Finding | null)[] {
+  const { kind, metadata } = object;
+  if (kind === 'Pod') return [checkNode(scope, (object as Pod).spec.nodeName ?? '')];
+  if (kind === 'Service') return [checkCloud(scope, 'loadBalancers')];
+  const isNamespace = kind === 'Namespace';
+  const contents = isNamespace
+    ? scope.run.objects.filter((other) => other.metadata.namespace === metadata.name)
+    : scope.run.getChildren(object);
+  return [
+    checkController(scope, isNamespace ? 'namespace-controller' : 'garbage-collector-controller'),
+    ...contents.map((other) => checkDeletion(scope, other)),
+    ...(isNamespace ? scope.listObjects('APIService').map((api) => scope.check(api)) : []),
+  ];
+}

@@ -1,0 +1,164 @@
+/** Checks etcd's members, its quorum and its alarms. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import { findMostAdvancedMember, listMembers, toMemberId } from '../../sim/etcd/members';
+import type { MemberState, RequestBody } from '../../sim/etcd/types';
+import { readLog } from './changeLog';
+import { checkProcess, labelProcess, listExpected } from './components';
+import { collect, createStartSuspect, type Finding, type Suspect, type Suspects } from './finding';
+import { findLogLine } from './logs';
+import { findCuts } from './network';
+import {
+  describeProgram,
+  suspectByError,
+  suspectEvent,
+  suspectExpiry,
+  suspectInputs,
+  suspectSettings,
+} from './processChanges';
+import type { Scope } from './scope';
+
+function getConfiguration(scope: Scope) {
+  const newest = findMostAdvancedMember(listMembers(scope.world));
+  const { voters = [], learners = [] } = newest?.starts ? newest.raft.config : {};
+  return { voters: voters.map(toMemberId), learners: learners.map(toMemberId) };
+}
+
+/** A member that was removed from the cluster need not run. */
+export function listEtcdMembers(scope: Scope): string[] {
+  const { voters, learners } = getConfiguration(scope);
+  return voters.length > 0 ? [...voters, ...learners] : listExpected(scope, 'etcd');
+}
+
+function findRequest(scope: Scope, matches: (request: { op: string; member?: string }) => boolean) {
+  return readLog(scope, 'etcdRequests').findLast(({ body }) => {
+    const { operation } = body as RequestBody;
+    return matches(operation.op === 'kv' ? operation.kv : operation);
+  });
+}
+
+function checkMemberProcess(scope: Scope, entity: string): Finding | null {
+  const name = entity.replace(/.*\//, '');
+  const addition =
+    !scope.getState<MemberState>(entity)?.starts &&
+    findRequest(scope, ({ op, member }) => op === 'memberAdd' && member === name);
+  if (!addition) return checkProcess(scope, entity);
+  return scope.once(`added:${entity}`, () => ({
+    id: `process:${entity}`,
+    subject: entity,
+    text: WHY_TEXTS.memberNotStarted(name),
+    // kubeadm adds a member, and then starts it.
+    ...(scope.at - addition.at > JOIN_PATIENCE_MICROS && {
+      listSuspects: () => ({ certain: suspectEvent(scope, addition.id, entity) }),
+    }),
+  }));
+}
+const JOIN_PATIENCE_MICROS = 10_000_000;
+
+/** For a member that an API server still dials, although it is no longer in the cluster. */
+export function checkRemoval(scope: Scope, entity: string): Finding | null {
+  const { starts = 0 } = scope.getState<MemberState>(entity) ?? {};
+  const removal = starts > 0 && findRequest(scope, ({ op }) => op === 'memberRemove');
+  if (!removal) return null;
+  const text = WHY_TEXTS.memberRemoved(entity.replace(/.*\//, ''));
+  const listSuspects = () => ({ certain: suspectEvent(scope, removal.id, entity) });
+  return { id: `removed:${entity}`, subject: entity, text, listSuspects };
+}
+
+/** Checks that a member runs and follows a leader. */
+export function checkMember(scope: Scope, entity: string): Finding | null {
+  return scope.once(`member:${entity}`, () => {
+    const state = scope.getState<MemberState>(entity);
+    const process = checkMemberProcess(scope, entity);
+    if (process || state === undefined) return process;
+    const quorum = checkQuorum(scope);
+    if (quorum) return quorum;
+    const leader = toMemberId(findLeader(scope)?.config.name ?? '');
+    const cuts = leader === entity ? [] : findCuts(scope, entity, leader);
+    if (cuts.length === 0 && state.raft.lead !== null) return null;
+    const base = { id: `member:${entity}`, subject: entity, peer: leader };
+    const text = WHY_TEXTS.noLeaderContact(labelProcess(scope, entity));
+    if (cuts.length > 0 || scope.at < scope.recent.electsUntil)
+      return { ...base, text, causes: cuts };
+    const line = findLogLine(scope, entity, (text) => /"level":"(warn|error)"/.test(text));
+    return {
+      ...base,
+      text,
+      ...line,
+      listSuspects: () => suspectMembers(scope, [entity], line?.quote),
+    };
+  });
+}
+
+function suspectMembers(scope: Scope, members: readonly string[], error = ''): Suspects {
+  const expired = members.flatMap((member) => suspectExpiry(scope, describeProgram(scope, member)));
+  if (expired.length > 0) return { certain: expired };
+  const changes = members.flatMap((member) => suspectInputs(scope, member));
+  return suspectByError([...changes, ...suspectSettings(scope, 'network')], error);
+}
+
+function findLeader(scope: Scope): MemberState | undefined {
+  return listMembers(scope.world)
+    .filter(({ status, raft }) => status === 'running' && raft.role === 'leader')
+    .sort((a, b) => b.raft.term - a.raft.term)[0];
+}
+
+export function checkQuorum(scope: Scope): Finding | null {
+  return scope.once('quorum', () => {
+    const { voters } = getConfiguration(scope);
+    if (voters.length === 0)
+      return (
+        collect(...listEtcdMembers(scope).map((id) => checkMemberProcess(scope, id)))[0] ?? null
+      );
+    const down = voters.map((member) => checkMemberProcess(scope, member));
+    if (voters.length === 1 && down[0]) return down[0];
+    const running = voters.filter((_, i) => down[i] === null);
+    const cuts = running.map((a) => running.map((b) => (a === b ? [] : findCuts(scope, a, b))));
+    const reached = cuts.map((row) => row.filter((found) => found.length === 0).length);
+    const connected = Math.max(0, ...reached);
+    const causes = collect(...down, ...cuts.flat(2));
+    const base = { id: 'quorum', subject: 'etcd' };
+    if (connected * 2 <= voters.length)
+      return { ...base, text: WHY_TEXTS.noQuorum(connected, voters.length), causes };
+    if (findLeader(scope) !== undefined) return null;
+    if (scope.at < scope.recent.electsUntil) return { ...base, text: WHY_TEXTS.electing() };
+    const listSuspects = () => suspectMembers(scope, running);
+    return { ...base, text: WHY_TEXTS.noEtcdLeader(), causes, listSuspects };
+  });
+}
+
+export function checkSpace(scope: Scope): Finding | null {
+  return scope.once('space', () => {
+    const newest = findMostAdvancedMember(listMembers(scope.world));
+    if (!newest?.store.alarms.length) return null;
+    const listSuspects = (): Suspects => {
+      const lowered: Suspect[] = listEtcdMembers(scope)
+        .flatMap((member) => suspectInputs(scope, member))
+        .filter(({ changes }) => changes.some(({ after }) => after?.includes('quota-backend')));
+      if (lowered.length > 0) return { certain: lowered };
+      // Every write has taken its share, so the last one is no more to blame than the others.
+      const quota = newest.config.kv.quota;
+      const start = createStartSuspect('etcd', WHY_TEXTS.quotaSetAtStart(quota));
+      const alarm = readLog(scope, 'notes').findLast(
+        ({ reason, data }) => reason === 'alarm' && data.on,
+      );
+      const writes = readLog(scope, 'etcdRequests').filter(
+        ({ id, body }) => id < (alarm?.id ?? 0) && /"op":"(put|txn)"/.test(JSON.stringify(body)),
+      );
+      const sizes = new Map<Suspect['action'], readonly [Suspect, number]>();
+      for (const { id, body } of writes)
+        for (const suspect of suspectEvent(scope, id, 'etcd')) {
+          const size = (sizes.get(suspect.action)?.[1] ?? 0) + JSON.stringify(body).length;
+          sizes.set(suspect.action, [suspect, size]);
+        }
+      const large = [...sizes.values()].filter(([, size]) => size * LARGE_SHARE >= quota);
+      return { certain: large.length > 0 ? large.map(([suspect]) => suspect) : [start] };
+    };
+    const evidence = scope.kube?.controlPlane
+      ? undefined
+      : { command: 'etcdctl alarm list', shows: 'NOSPACE' };
+    return { id: 'space', subject: 'etcd', text: WHY_TEXTS.noSpace(), evidence, listSuspects };
+  });
+}
+/** An action that has written a tenth of the quota is among those that filled it. */
+const LARGE_SHARE = 10;

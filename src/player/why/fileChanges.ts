@@ -1,0 +1,168 @@
+/** Who has changed which line of a machine's files, and which files a program reads. */
+
+import type { Evidence } from '../../explain/why/types';
+import { memoizeByIdentity } from '../../sim/kernel/memoize';
+import type { EventId } from '../../sim/kernel/types';
+import type { KubectlState } from '../../sim/kubectl/types';
+import type { KubeletState } from '../../sim/kubelet/types';
+import { getHostFiles } from '../../sim/node/access';
+import type { FileEntry, FileTree } from '../../sim/shell/types';
+import { findAction } from '../findAction';
+import type { History } from '../history';
+import { readLog } from './changeLog';
+import { quoteIfNeeded } from './evidence';
+import { type Fields, formatChanges, type LastingWrite, listLastingWrites } from './fieldBlame';
+import type { Suspect } from './finding';
+import type { Scope } from './scope';
+
+export interface FileChange extends Suspect, Pick<LastingWrite, 'changes' | 'isRevert'> {
+  readonly path: string;
+  /** The file's text before its first change. */
+  readonly originalText: string;
+}
+
+/** Stands for the workstation, whose files are the terminal's. */
+export const WORKSTATION = '';
+const MODE_FIELD = '\0mode';
+/** Lines that change nothing but a log: comments, and the verbosity. */
+const INERT_LINE = /^\s*(#.*|- --v=\d+)?$/;
+
+const getTreeCache = memoizeByIdentity((_: History) => new Map<string, FileTree>());
+
+export function readFiles({ history }: Scope, node: string, eventCount: EventId): FileTree {
+  const [cache, key] = [getTreeCache(history), `${node} ${eventCount}`];
+  const cached = cache.get(key);
+  if (cached !== undefined) return cached;
+  const { entities } = history.worldAt(eventCount);
+  const kubelet = entities.get(`kubelet/${node}`)?.state as KubeletState | undefined;
+  const { terminal } = (entities.get('kubectl/kubectl')?.state ?? {}) as Partial<KubectlState>;
+  const files = kubelet ? getHostFiles(kubelet) : (terminal?.files[WORKSTATION] ?? {});
+  cache.set(key, files);
+  return files;
+}
+
+export const getFiles = (scope: Scope, node: string): FileTree => {
+  const kubelet = scope.getKubelet(node);
+  return kubelet ? getHostFiles(kubelet) : readFiles(scope, node, scope.eventCount);
+};
+
+/** By path, the events that have written to it. */
+export function listFileWrites(scope: Scope, node: string): Map<string, EventId[]> {
+  const writes = new Map<string, EventId[]>();
+  for (const { id, reason, data } of readLog(scope, 'notes'))
+    if (reason === 'filesChanged' && data.node === node)
+      for (const path of data.paths as readonly string[])
+        writes.set(path, [...new Set([...(writes.get(path) ?? []), id])]);
+  return writes;
+}
+
+/** Returns the changes of the matching files that are still in effect, earliest first. */
+export function suspectFiles(
+  scope: Scope,
+  node: string,
+  isRelevant: (path: string) => boolean,
+  { reverts = false } = {},
+): FileChange[] {
+  return [...listFileWrites(scope, node)]
+    .filter(([path]) => isRelevant(path))
+    .flatMap(([path, events]) => blameFile(scope, node, path, events))
+    .filter(({ isRevert = false }) => isRevert === reverts)
+    .sort((a, b) => a.event - b.event);
+}
+
+/** `events` are those that may have written to the file. */
+export function blameFile(
+  scope: Scope,
+  node: string,
+  path: string,
+  events: readonly EventId[],
+): FileChange[] {
+  const counts = [events[0] ?? 0, ...events.map((event) => event + 1)];
+  const entries = counts.map((count) => readFiles(scope, node, count)[path]);
+  const current = getFiles(scope, node)[path];
+  if ([...entries, current].some((entry) => entry?.kind === 'directory')) return [];
+  const toFields = createLineReader([...entries, current]);
+  const versions = entries.map(toFields);
+  const revisions = events
+    .map((event, i) => ({ event, before: versions[i] ?? null, after: versions[i + 1] ?? null }))
+    .filter((_, i) => entries[i] !== entries[i + 1]);
+  return listLastingWrites(revisions, toFields(current)).flatMap((write) => {
+    const { verb, event, changes } = write;
+    // A file that was created and removed again is as it was.
+    if (verb === 'deleted' && entries[0] === undefined && !isNamedElsewhere(scope, node, path))
+      return [];
+    const isSecret = /-----BEGIN /.test(`${current?.text}${entries[0]?.text}`);
+    const shown =
+      verb === 'changed' && !isSecret ? changes.filter(({ field }) => !/-data:/.test(field)) : [];
+    const lines = formatChanges(shown, (_, line) => line.trim().replace(/^- /, ''));
+    return {
+      ...write,
+      path,
+      action: findAction(scope.history, event) ?? null,
+      subject: node === WORKSTATION ? 'kubectl/kubectl' : `machine/${node}`,
+      originalText: entries.find(Boolean)?.text ?? '',
+      change: { place: path, ...(node !== WORKSTATION && { node }), ...lines },
+      evidence:
+        node === WORKSTATION ? undefined : showFile(node, path, { ...write, changes: shown }),
+    };
+  });
+}
+
+function isNamedElsewhere(scope: Scope, node: string, path: string): boolean {
+  return Object.entries(getFiles(scope, node)).some(
+    ([other, { text }]) => /^\/(etc|var)\//.test(other) && text?.includes(path),
+  );
+}
+
+function showFile(node: string, path: string, write: LastingWrite): Evidence | undefined {
+  const file = quoteIfNeeded(path);
+  if (write.verb === 'deleted') return { command: `ls ${file}`, node, shows: 'No such file' };
+  const line = write.changes.find(({ field, after }) => field !== MODE_FIELD && after)?.after;
+  const word = /\w[\w.-]{2,40}/.exec(line ?? '')?.[0];
+  return line && word ? { command: `grep ${word} ${file}`, node, shows: line.trim() } : undefined;
+}
+
+/** A line such as `--port=1` is a field with a value, unless some version has its key twice. */
+function createLineReader(entries: readonly (FileEntry | undefined)[]) {
+  const listLines = ({ text = '' }: FileEntry) =>
+    text.split('\n').filter((line) => !INERT_LINE.test(line));
+  const getKey = (line: string) => /^[^=:]*[=:]/.exec(line)?.[0] ?? line;
+  const repeatedKeys = new Set(
+    entries.flatMap((entry) => {
+      const keys = entry ? listLines(entry).map(getKey).sort() : [];
+      return keys.filter((key, i) => key === keys[i - 1]);
+    }),
+  );
+  return (entry: FileEntry | undefined): Fields => {
+    if (entry === undefined) return null;
+    const fields = new Map<string, string>();
+    if (entry.mode !== undefined && (entry.mode & 0o111) !== 0)
+      fields.set(MODE_FIELD, '(executable)');
+    const counts = new Map<string, number>();
+    for (const line of listLines(entry)) {
+      const key = repeatedKeys.has(getKey(line)) ? line : getKey(line);
+      counts.set(key, (counts.get(key) ?? 0) + 1);
+      fields.set(`${key}\0${counts.get(key)}`, line);
+    }
+    return fields;
+  };
+}
+
+const ABSOLUTE_PATH = /(?<=[\s="':-])\/[\w.@-]+(\/[\w.@-]+)*/g;
+/** A volume brings a whole folder, of which its program reads only what its flags name. */
+const VOLUME_LINE = /^[\s-]*(mountPath|path):.*$/gm;
+const MAX_INPUTS = 60;
+
+/** Returns a test for the files that some files name, directly or not, and for those themselves. */
+export function matchInputs(files: FileTree, seeds: readonly string[]): (path: string) => boolean {
+  const inputs = new Set(seeds);
+  for (const path of inputs) {
+    const text = files[path]?.text ?? '';
+    if (inputs.size > MAX_INPUTS || text.includes('-----BEGIN ')) continue;
+    for (const [named] of ` ${text.replace(VOLUME_LINE, '')}`.matchAll(ABSOLUTE_PATH))
+      inputs.add(named);
+  }
+  // The kubelet's folder of manifests holds other programs.
+  const folders = [...inputs].filter((path) => !path.endsWith('/manifests'));
+  return (path) => inputs.has(path) || folders.some((folder) => path.startsWith(`${folder}/`));
+}

@@ -1,0 +1,70 @@
+/** A finding is one step of a diagnosis: something that is wrong now, and where to look next. */
+
+import type { Change, Evidence, Link, Subject } from '../../explain/why/types';
+import type { LocalizedText } from '../../i18n/text';
+import type { EventId, SimEvent } from '../../sim/kernel/types';
+
+export interface Finding extends Pick<Link, 'text' | 'subject' | 'peer'> {
+  /** Has no name of a generated pod and no message, so that a replay finds the same ID. */
+  readonly id: string;
+  readonly quote?: string | undefined;
+  readonly evidence?: Evidence | undefined;
+  /** The findings that explain this one. */
+  readonly causes?: readonly Finding[];
+  /** Makes it a root cause. It reads the history, so it is called only for a chain. */
+  readonly listSuspects?: () => Suspects;
+  /** For a failed command, the time at which it was typed. A replay types it again. */
+  readonly typedAt?: number;
+}
+
+/** A change that is still in effect, and the action that made it. */
+export interface Suspect {
+  /** Null if it is part of how the scenario began. */
+  readonly action: SimEvent | null;
+  /** Where the change took place. */
+  readonly event: EventId;
+  readonly subject: Subject;
+  /** `acted` is a fault that changes no file or object, such as a cut. */
+  readonly verb: 'created' | 'changed' | 'deleted' | 'acted';
+  readonly change?: Change;
+  readonly evidence?: Evidence | undefined;
+  /** Describes a starting condition. Problems with the same one are one problem. */
+  readonly condition?: LocalizedText;
+}
+
+export interface Suspects {
+  /** Changes of exactly what blocks. All of them are blamed. */
+  readonly certain?: readonly Suspect[];
+  /** Likeliest first. One is blamed only if a replay without it removes the finding. */
+  readonly possible?: readonly Suspect[];
+  /** Blamed if the finding has been there ever since, as when an object was created broken. */
+  readonly initial?: readonly Suspect[];
+}
+
+/** A finding without a root cause is passing, like a container that is still starting. */
+export function listRoots(finding: Finding): Finding[] {
+  const deeper = finding.causes?.flatMap(listRoots) ?? [];
+  return [...new Set(finding.listSuspects ? [finding, ...deeper] : deeper)];
+}
+
+export function isWrong(finding: Finding | null | undefined): finding is Finding {
+  return finding != null && listRoots(finding).length > 0;
+}
+
+/** Leaves out the checks that found nothing. */
+export function collect(...findings: readonly (Finding | null | undefined | false)[]): Finding[] {
+  return [...new Set(findings.filter((finding): finding is Finding => Boolean(finding)))];
+}
+
+/** Of the two sides of a mismatch, the one that changed last has made it. */
+export function pickLatest(suspects: readonly Suspect[]): Suspect[] {
+  return suspects.toSorted((a, b) => a.event - b.event).slice(-1);
+}
+
+export function sortLatestFirst(suspects: readonly Suspect[]): Suspect[] {
+  return suspects.toSorted((a, b) => b.event - a.event);
+}
+
+export function createStartSuspect(subject: Subject, condition?: LocalizedText): Suspect {
+  return { action: null, event: 0, subject, verb: 'acted', ...(condition && { condition }) };
+}

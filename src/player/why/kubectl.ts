@@ -1,0 +1,265 @@
+/** Checks the terminal's own access to the cluster, and explains a command that has failed. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import { parseServerUrl } from '../../sim/control-plane/connect';
+import { loadKubeconfig } from '../../sim/control-plane/kubeconfig';
+import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
+import { selectorMatches } from '../../sim/kube/labelSelectors';
+import type { PodDisruptionBudget, Service } from '../../sim/kube/types';
+import { findCertificate } from '../../sim/kubeadm/pki/certificateFiles';
+import type { KubectlCommand, KubectlState } from '../../sim/kubectl/types';
+import { readTextFile } from '../../sim/kubelet/runtime/fileSystem';
+import { API_SERVER_PORT } from '../../sim/node/topology';
+import { checkRejection } from './admission';
+import { checkApi } from './apiServers';
+import { readLog } from './changeLog';
+import { listExpected } from './components';
+import { checkMember, checkQuorum, checkSpace, listEtcdMembers } from './etcd';
+import { showObject } from './evidence';
+import { blameFile, getFiles, suspectFiles, WORKSTATION } from './fileChanges';
+import {
+  collect,
+  createStartSuspect,
+  type Finding,
+  isWrong,
+  pickLatest,
+  type Suspect,
+} from './finding';
+import { checkPower } from './machines';
+import { findCuts } from './network';
+import { checkKubelet } from './nodes';
+import { suspectFields } from './objectChanges';
+import { isStillDenied, parseDenial, suspectPermissions } from './permissions';
+import { suspectInputs } from './processChanges';
+import type { Scope } from './scope';
+
+const KUBECTL = 'kubectl/kubectl';
+const KUBECONFIG = '/root/.kube/config';
+
+export const listCommands = (scope: Scope) => scope.getState<KubectlState>(KUBECTL)?.commands ?? [];
+
+/** The machine on which the user types kubectl when no `ssh` is open. */
+const getHomeMachine = (scope: Scope) => scope.kube?.controlPlane?.terminal ?? WORKSTATION;
+
+function suspectKubeconfig(scope: Scope, node: string): Suspect[] {
+  if (node !== WORKSTATION) return suspectFiles(scope, node, (path) => path === KUBECONFIG);
+  const ends = readLog(scope, 'notes').filter(({ reason }) => reason === 'ended');
+  const changes = blameFile(
+    scope,
+    node,
+    KUBECONFIG,
+    ends.map(({ id }) => id),
+  );
+  return changes.filter(({ isRevert }) => !isRevert);
+}
+
+/** Reads the user's kubeconfig, so that its fault shows before any command fails. */
+export function checkKubeconfig(scope: Scope): Finding | null {
+  return scope.once('kubeconfig', () => {
+    const { controlPlane, epoch = 0 } = scope.kube ?? {};
+    const node = getHomeMachine(scope);
+    if (controlPlane === undefined || controlPlane.isEmpty || node === WORKSTATION) return null;
+    const files = getFiles(scope, node);
+    const config = loadKubeconfig(
+      KUBECONFIG,
+      (path) => readTextFile(files, path) ?? new Error(`open ${path}: no such file or directory`),
+    );
+    const base = { id: 'kubeconfig', subject: KUBECTL };
+    const listSuspects = () => ({ certain: pickLatest(suspectKubeconfig(scope, node)) });
+    if (config instanceof Error)
+      return { ...base, text: WHY_TEXTS.kubeconfigInvalid(), quote: config.message, listSuspects };
+    if ((findCertificate(config.certificate)?.notAfter ?? Infinity) <= epoch + scope.at) {
+      const start = createStartSuspect(KUBECTL, WHY_TEXTS.certificatesExpired());
+      const suspectAge = () => ({
+        certain: pickLatest([start, ...suspectKubeconfig(scope, node)]),
+      });
+      return { ...base, text: WHY_TEXTS.kubeconfigExpired(), listSuspects: suspectAge };
+    }
+    const { host = '', port } = parseServerUrl(config.server) ?? {};
+    const hosts = [
+      controlPlane.endpoint,
+      ...controlPlane.machines.flatMap(({ name, address }) => [name, address]),
+    ];
+    const isKnownHost =
+      hosts.includes(host) ||
+      /^(127\.|localhost$)/.test(host) ||
+      files['/etc/hosts']?.text?.includes(host);
+    const isServed = (server: string) =>
+      Object(scope.getState(server)).hosting?.listener.port === port;
+    if (
+      isKnownHost &&
+      (port === API_SERVER_PORT || listExpected(scope, 'apiserver').some(isServed))
+    )
+      return null;
+    const evidence = { command: 'kubectl config view', node, shows: config.server };
+    return {
+      ...base,
+      text: WHY_TEXTS.kubeconfigMisdirected(config.server),
+      evidence,
+      listSuspects,
+    };
+  });
+}
+
+/** Flags by which a line chooses another identity or server, and so may fail on purpose. */
+const OWN_ACCESS = /--(as|token|user|context|kubeconfig|server)\b|KUBECONFIG=/;
+const CONNECTION_ERROR =
+  /connection (to the server|refused)|Unable to connect|must be logged in|provide credentials|error loading config|context was not found|deadline exceeded|[tT]imeout|etcdserver:|EOF/;
+
+const getErrorText = ({ said, output }: KubectlCommand) =>
+  said?.flatMap(({ text, isError }) => (isError ? text : [])).join('') ?? output.join('\n');
+
+const ADMINISTRATOR_DENIAL = 'User "kubernetes-admin" cannot list resource "pods" in API group ""';
+
+/** Returns a finding if a change has taken away the administrator's own rights. */
+export function checkAdministrator(scope: Scope): Finding | null {
+  const denial = parseDenial(ADMINISTRATOR_DENIAL);
+  const mayBeDenied = scope.kube?.controlPlane && denial && isStillDenied(scope, denial);
+  if (!mayBeDenied || suspectPermissions(scope, denial).length === 0) return null;
+  const rejection = { message: ADMINISTRATOR_DENIAL, namespace: undefined, owners: [] };
+  return checkRejection(scope, { ...rejection, triedAt: null });
+}
+
+/** A command that still runs, or that was never typed, has not been shown to succeed. */
+export function hasFailed(scope: Scope, typedAt: number): boolean {
+  const command = listCommands(scope).findLast(({ since }) => since === typedAt);
+  return command === undefined || command.failed || command.endedAt === null;
+}
+
+const KUBELET_ERROR = /:1025\d|resource=nodes|error dialing backend|provide credentials \( pods/;
+
+/** Only `logs`, `exec` and the like show that the API server cannot use a kubelet. */
+export function checkKubeletRequest(scope: Scope): Finding | null {
+  const command = listCommands(scope).findLast(
+    ({ line }) => /\b(logs|exec|port-forward|attach)\b/.test(line) && /\b(k|kubectl)\b/.test(line),
+  );
+  if (!command?.failed || !KUBELET_ERROR.test(getErrorText(command))) return null;
+  const isLater = ({ at }: { readonly at: number }) => at > (command.endedAt ?? 0);
+  const isRepair = ({ reason }: { readonly reason: string }) =>
+    /^(unitChanged|powerChanged|filesChanged)$/.test(reason);
+  const mayBeRepaired =
+    readLog(scope, 'notes').filter(isLater).some(isRepair) ||
+    readLog(scope, 'deliveries').some(
+      (event) => isLater(event) && !event.to.startsWith('kubectl/'),
+    ) ||
+    listCommands(scope).some(({ since, line }) => isLater({ at: since }) && /role/i.test(line));
+  return mayBeRepaired ? null : checkCommand(scope, command);
+}
+
+/** `scope` is the moment at which the command ended. */
+export function checkCommand(scope: Scope, command: KubectlCommand): Finding {
+  const message = getErrorText(command).trim();
+  const finding = {
+    id: `command:${command.since}`,
+    subject: KUBECTL,
+    text: WHY_TEXTS.commandFailed(command.line),
+    typedAt: command.since,
+    quote: message.split('\n').at(-1),
+  };
+  const causes = collect(...listCommandCauses(scope, command, message)).filter(
+    (cause) => cause.id === 'api' || isWrong(cause),
+  );
+  return causes.length > 0
+    ? { ...finding, causes }
+    : { ...finding, listSuspects: () => suspectAccess(scope, command, message) };
+}
+
+function suspectAccess(scope: Scope, { line, location }: KubectlCommand, message: string) {
+  if (OWN_ACCESS.test(line) || !scope.kube) return {};
+  if (KUBELET_ERROR.test(message)) {
+    const ends = [...listExpected(scope, 'apiserver'), ...scope.listEntities('kubelet')];
+    return { possible: ends.flatMap((entity) => suspectInputs(scope, entity)) };
+  }
+  if (!CONNECTION_ERROR.test(message)) return {};
+  const servers = listExpected(scope, 'apiserver').flatMap((server) =>
+    suspectInputs(scope, server),
+  );
+  return {
+    possible: [...suspectKubeconfig(scope, location?.node ?? WORKSTATION).reverse(), ...servers],
+  };
+}
+
+function listCommandCauses(
+  scope: Scope,
+  command: KubectlCommand,
+  message: string,
+): (Finding | null | false)[] {
+  const { line, location } = command;
+  const [, target] = /\bssh (?:\S+@)?([\w.-]+)/.exec(line) ?? [];
+  if (target && /^ssh: /m.test(message))
+    return [
+      checkPower(scope, target),
+      ...(location?.node ? findCuts(scope, `kubelet/${location.node}`, `kubelet/${target}`) : []),
+    ];
+  if (/\betcdctl\b/.test(line))
+    return CONNECTION_ERROR.test(message) ? checkEtcdCall(scope, message) : [];
+  if (scope.kube === null) return [];
+  const [, namespace = 'default'] = /(?:-n|--namespace)[ =](\S+)/.exec(line) ?? [];
+  const [, address] = /(?:https:\/\/|dial tcp )([\w.-]+):10250/.exec(message) ?? [];
+  const kubelet = scope
+    .listKubelets()
+    .find((it) => it.address === address || it.spec.name === address);
+  if (kubelet) return [checkKubelet(scope, kubelet.spec.name)];
+  const [, waitedFor] = /\b(?:rollout status|wait)\b.*?(\w+[/ ][\w.-]+)/.exec(line) ?? [];
+  if (
+    /^(rollout|wait)/.test(line.replace(/^\S+ /, '')) &&
+    waitedFor &&
+    /timed out|progress deadline/.test(message)
+  )
+    return scope.run.objects
+      .filter(
+        (it) =>
+          it.metadata.name === waitedFor.split(/[/ ]/)[1] &&
+          it.metadata.namespace === namespace &&
+          it.kind !== 'Service',
+      )
+      .map((it) => scope.check(it));
+  if (/\b(curl|wget|nc|nslookup|dig)\b/.test(line)) return listServiceCauses(scope, line, message);
+  if (/disruption budget/.test(message)) return [checkBudget(scope, message)];
+  if (/webhook|[Ff]orbidden|denied/.test(message)) {
+    const rejection = checkRejection(scope, { message, namespace, owners: [], triedAt: null });
+    if (rejection) return [rejection];
+  }
+  if (!CONNECTION_ERROR.test(message) || OWN_ACCESS.test(line)) return [];
+  const isAtHome = (location?.node ?? WORKSTATION) === getHomeMachine(scope);
+  return [isAtHome && checkKubeconfig(scope), checkApi(scope)];
+}
+
+function listServiceCauses(scope: Scope, line: string, message: string): (Finding | null)[] {
+  const words = line.split(/[\s/:'"]+/);
+  const isNameError = /resolve|bad address|no servers could be reached/.test(message);
+  return scope
+    .listObjects<Service>('Service')
+    .filter(({ metadata: { name }, spec }) =>
+      isNameError
+        ? name === 'kube-dns'
+        : words.some((word) => word === spec.clusterIP || word.split('.')[0] === name),
+    )
+    .map((service) => scope.check(service));
+}
+
+function checkEtcdCall(scope: Scope, message: string): (Finding | null)[] {
+  if (/space exceeded/.test(message)) return [checkSpace(scope)];
+  const members = listEtcdMembers(scope).filter((member) =>
+    message.includes(member.replace(/.*\//, '')),
+  );
+  const quorum = checkQuorum(scope);
+  return quorum ? [quorum] : members.map((member) => checkMember(scope, member));
+}
+
+function checkBudget(scope: Scope, message: string): Finding | null {
+  const [, name, namespace] = /evicting pods\/"([^"]+)" -n "([^"]+)"/.exec(message) ?? [];
+  const labels = scope.run.get(`pod/${namespace}/${name}`)?.metadata.labels;
+  const budget = scope
+    .listObjects<PodDisruptionBudget>('PodDisruptionBudget', namespace)
+    .find(({ spec }) => selectorMatches(spec.selector, labels));
+  if (budget === undefined) return null;
+  const subject = getObjectId(budget);
+  return {
+    id: `policy:${subject}`,
+    subject,
+    text: WHY_TEXTS.policyRejects(budget.kind, budget.metadata.name),
+    evidence: showObject('get', budget, 'ALLOWED DISRUPTIONS'),
+    listSuspects: () => ({ certain: pickLatest(suspectFields(scope, [budget], /^spec/)) }),
+  };
+}

@@ -1,0 +1,68 @@
+/** Finds a program's own words for its trouble, and the command that prints them. */
+
+import type { Evidence } from '../../explain/why/types';
+import { readContainerLog } from '../../sim/kubelet/runtime/containerLogs';
+import type { KubeletState, RuntimeContainer } from '../../sim/kubelet/types';
+import { parseProgramId } from '../../sim/node/topology';
+import type { Scope } from './scope';
+
+export interface LogLine {
+  readonly quote: string;
+  readonly evidence: Evidence;
+}
+
+const MAX_QUOTE_CHARS = 300;
+const KLOG_HEADER = /^.*?\b[IWEF]\d{4} [\d:.]+ +\d+ [\w.-]+:\d+\] /;
+/** As many characters of an ID as `crictl ps` prints. */
+const SHORT_ID_CHARS = 13;
+
+function toLogLine(line: string, command: string, node: string): LogLine {
+  const message = line
+    .trim()
+    .replace(KLOG_HEADER, '')
+    .replace(/^.*"msg":/, '');
+  const shows = message.slice(0, MAX_QUOTE_CHARS);
+  return { quote: shows === message ? shows : `${shows}…`, evidence: { command, node, shows } };
+}
+
+export function findJournalLine(
+  { os }: KubeletState,
+  unit: string,
+  matches: (text: string) => boolean,
+  since = 0,
+): LogLine | undefined {
+  const entry = os?.journal.findLast(
+    ({ at, unit: other, text }) => other === unit && at >= since && matches(text),
+  );
+  return entry && os && toLogLine(entry.text, `journalctl -u ${unit}`, os.name);
+}
+
+export function findContainerLine(
+  scope: Scope,
+  kubelet: KubeletState,
+  uid: string,
+  { id }: Pick<RuntimeContainer, 'id'>,
+  matches: (text: string) => boolean,
+): LogLine | undefined {
+  const { lines = [] } = readContainerLog(kubelet, uid, id, scope.at) ?? {};
+  const line = lines.findLast(({ text }) => !text.startsWith('Orrery: ') && matches(text));
+  const command = `crictl logs ${id.slice(0, SHORT_ID_CHARS)}`;
+  return line && toLogLine(line.text, command, kubelet.spec.name);
+}
+
+/** Searches the log of a component's latest process. A managed one has no log on a machine. */
+export function findLogLine(
+  scope: Scope,
+  entity: string,
+  matches: (text: string) => boolean,
+): LogLine | undefined {
+  const kubelet = scope.getKubelet(parseProgramId(entity)?.node ?? entity.replace(/.*\//, ''));
+  if (kubelet?.os === undefined) return undefined;
+  const { containers, daemons } = kubelet.os;
+  const container = containers.findLast((watched) => watched.entity === entity);
+  if (container) return findContainerLine(scope, kubelet, container.uid, container, matches);
+  const { owner, startedAt } = daemons.findLast((daemon) => daemon.entity === entity) ?? {};
+  return owner?.kind === 'unit'
+    ? findJournalLine(kubelet, owner.unit, matches, startedAt)
+    : undefined;
+}

@@ -1,0 +1,222 @@
+/** Checks a machine's power, its units, and the containers of its static pods. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import type { LocalizedText } from '../../i18n/text';
+import { SECOND } from '../../sim/kernel/time';
+import { getObjectKey } from '../../sim/kube/api';
+import { findLatestContainer, isRunning, SIGKILL_EXIT_CODE } from '../../sim/kubelet/containerd';
+import type { KubeletState } from '../../sim/kubelet/types';
+import { getHostFiles } from '../../sim/node/access';
+import type { StaticPodSource } from '../../sim/node/types';
+import { readLog } from './changeLog';
+import { listFileWrites } from './fileChanges';
+import { collect, type Finding, type Suspect, type Suspects } from './finding';
+import { findContainerLine, findJournalLine, type LogLine } from './logs';
+import {
+  describeUnit,
+  type Program,
+  suspectByError,
+  suspectEvent,
+  suspectInputs,
+  suspectStop,
+} from './processChanges';
+import type { Scope } from './scope';
+
+/** A container that has not started after this long is stuck, even if nothing says why. */
+export const START_PATIENCE_MICROS = 60 * SECOND;
+
+/** A machine that never joined, or that was taken out of the cluster, may be as it likes. */
+export function isInCluster(scope: Scope, kubelet: KubeletState): boolean {
+  if (scope.run.get(`node/${kubelet.spec.name}`) !== undefined) return true;
+  if (kubelet.machine.offSince !== null) return (kubelet.os?.usualComponents.length ?? 0) > 0;
+  return kubelet.os ? '/etc/kubernetes/kubelet.conf' in getHostFiles(kubelet) : kubelet.starts > 0;
+}
+
+export function checkPower(scope: Scope, node: string): Finding | null {
+  return scope.once(`power:${node}`, () => {
+    const kubelet = scope.getKubelet(node);
+    if (kubelet === undefined || kubelet.machine.offSince === null) return null;
+    const subject = `${kubelet.os ? 'machine' : 'kubelet'}/${node}`;
+    const listSuspects = () => {
+      const note = readLog(scope, 'notes').findLast(
+        ({ reason, data }) => reason === 'powerChanged' && data.node === node,
+      );
+      const stop = readLog(scope, 'deliveries').findLast(
+        ({ to, at }) => to === `kubelet/${node}` && at === kubelet.machine.offSince,
+      );
+      return { certain: suspectEvent(scope, (note ?? stop)?.id, subject) };
+    };
+    const isRebooting =
+      scope.world.entities.get(`kubelet/${node}`)?.timers.get('boot') !== undefined;
+    return isRebooting
+      ? { id: `power:${node}`, subject, text: WHY_TEXTS.rebooting(node) }
+      : { id: `power:${node}`, subject, text: WHY_TEXTS.machineOff(node), listSuspects };
+  });
+}
+
+/** Checks a systemd unit that should be active. */
+export function checkUnit(scope: Scope, node: string, name: string): Finding | null {
+  const id = `unit:${node}/${name}`;
+  return scope.once(id, () => {
+    const kubelet = scope.getKubelet(node);
+    const unit = kubelet?.os?.units[name];
+    if (!kubelet || !unit || unit.state === 'active') return null;
+    const subject = name === 'kubelet' ? `kubelet/${node}` : `machine/${node}`;
+    const label = WHY_TEXTS.process(name, node);
+    const power = checkPower(scope, node);
+    if (power) return { id, subject, text: WHY_TEXTS.notRunning(label), causes: [power] };
+    const note = readLog(scope, 'notes').findLast(
+      ({ reason, data }) => reason === 'unitChanged' && data.node === node && data.unit === name,
+    );
+    const status = (shows: string) => ({ command: `systemctl status ${name}`, node, shows });
+    const error = String(note?.data.error ?? '');
+    if (unit.state === 'inactive' && !unit.hasFailed) {
+      const wasNotStarted = (note?.at ?? 0) < (kubelet.os?.bootedAt ?? 0);
+      const text = (wasNotStarted ? WHY_TEXTS.unitDisabled : WHY_TEXTS.unitStopped)(label);
+      const listSuspects = () =>
+        wasNotStarted
+          ? suspectDisabling(scope, node, name, subject)
+          : { certain: suspectEvent(scope, note?.id, subject) };
+      return { id, subject, text, evidence: status('inactive'), listSuspects };
+    }
+    if (error === '' || /^killed/.test(error))
+      return unit.state === 'activating'
+        ? { id, subject, text: WHY_TEXTS.starting(label) }
+        : {
+            ...{ id, subject, text: WHY_TEXTS.unitStopped(label), evidence: status('failed') },
+            listSuspects: () => ({ certain: suspectEvent(scope, note?.id, subject) }),
+          };
+    const failing = {
+      id,
+      subject,
+      text: WHY_TEXTS.failsToStart(label),
+      evidence: status(unit.state === 'activating' ? 'activating' : 'failed'),
+    };
+    const needsRuntime = name === 'kubelet' && /CRI v1|containerd\.sock/.test(error);
+    const runtime = needsRuntime && checkUnit(scope, node, 'containerd');
+    if (runtime) return { ...failing, causes: [runtime] };
+    const start = error.slice(0, 40).replace(/["\\].*/s, '');
+    const line = findJournalLine(kubelet, name, (text) => text.includes(start));
+    const program = describeUnit(scope, node, name);
+    const inputs = needsRuntime ? [program, describeUnit(scope, node, 'containerd')] : [program];
+    const listChanges = () => inputs.flatMap((input) => suspectInputs(scope, subject, input));
+    const listSuspects = () => suspectByError(listChanges(), error);
+    const isRepaired =
+      unit.state === 'activating' &&
+      hasChangedSince(scope, program, note?.id ?? 0) &&
+      listChanges().length === 0;
+    if (isRepaired) return { id, subject, text: WHY_TEXTS.starting(label) };
+    const cause = { id: `${id}:error`, subject, text: WHY_TEXTS.exitsWithError(), quote: error };
+    return { ...failing, causes: [{ ...cause, ...line, listSuspects }] };
+  });
+}
+
+/** It takes two actions: one disables the unit, and the other restarts the machine. */
+function suspectDisabling(scope: Scope, node: string, name: string, subject: string): Suspects {
+  const isEnabled = (eventCount: number) =>
+    (
+      scope.history.worldAt(eventCount).entities.get(`kubelet/${node}`)?.state as
+        | KubeletState
+        | undefined
+    )?.os?.units[name]?.isEnabled;
+  const ends = readLog(scope, 'notes').filter(({ reason }) => reason === 'ended');
+  const events = [...ends, ...readLog(scope, 'deliveries')]
+    .map(({ id }) => id)
+    .sort((a, b) => a - b);
+  const powerOff = readLog(scope, 'notes').findLast(
+    ({ reason, data }) => reason === 'powerChanged' && data.node === node && !data.isOn,
+  );
+  const earlier = events.filter((id) => id <= (powerOff?.id ?? 0));
+  const disabling = [...earlier, powerOff?.id][
+    earlier.findLastIndex((id) => isEnabled(id + 1)) + 1
+  ];
+  const certain: Suspect[] = [disabling, powerOff?.id].flatMap((id) =>
+    suspectEvent(scope, id, subject),
+  );
+  return isEnabled(0) ? { certain } : {};
+}
+
+export function hasChangedSince(scope: Scope, { node, isInput }: Program, event: number): boolean {
+  return [...listFileWrites(scope, node)].some(
+    ([path, events]) => isInput(path) && events.some((other) => other > event),
+  );
+}
+
+/** Checks the kubelet's process, but not its connection. */
+export function checkKubeletProcess(scope: Scope, node: string): Finding | null {
+  const entity = `kubelet/${node}`;
+  return scope.once(`process:${entity}`, () => {
+    const kubelet = scope.getKubelet(node);
+    if (kubelet === undefined) return null;
+    const label = WHY_TEXTS.process('kubelet', node);
+    const power = checkPower(scope, node);
+    if (power) return power;
+    if (kubelet.status === 'paused') return checkStopped(scope, entity, label);
+    if (kubelet.os === undefined) return checkStopped(scope, entity, label);
+    const unit = kubelet.status === 'running' ? null : checkUnit(scope, node, 'kubelet');
+    const runtime = checkUnit(scope, node, 'containerd');
+    if (!unit || !runtime || unit.causes?.includes(runtime)) return unit ?? runtime;
+    return { ...unit, causes: collect(...(unit.causes ?? []), runtime) };
+  });
+}
+
+/** Checks a process that an action has stopped or frozen. */
+export function checkStopped(scope: Scope, entity: string, label: LocalizedText): Finding | null {
+  const { status, starts } = scope.getState<KubeletState>(entity) ?? {};
+  const base = { id: `process:${entity}`, subject: entity };
+  if (status === 'running') return null;
+  const certain =
+    status === 'paused' ? suspectStop(scope, entity, /^PAUSE$/) : suspectStop(scope, entity);
+  if (status === 'paused')
+    return { ...base, text: WHY_TEXTS.frozen(label), listSuspects: () => ({ certain }) };
+  const isRestarting = scope.world.entities.get(entity)?.timers.get('restart') !== undefined;
+  return isRestarting || (starts === 0 && certain.length === 0)
+    ? { ...base, text: WHY_TEXTS.starting(label) }
+    : { ...base, text: WHY_TEXTS.notRunning(label), listSuspects: () => ({ certain }) };
+}
+
+/** Why the container of a static pod does not run. */
+export interface ContainerTrouble extends Partial<LogLine> {
+  readonly kind: 'exited' | 'cannotStart';
+  /** When the attempt began. */
+  readonly since: number;
+}
+
+/** Returns null if the container runs, or may be about to. */
+export function findContainerTrouble(
+  scope: Scope,
+  kubelet: KubeletState,
+  { pod, file }: StaticPodSource,
+): ContainerTrouble | null {
+  const { uid } = pod.metadata;
+  const name = pod.spec.containers[0]?.name ?? '';
+  const container = findLatestContainer(kubelet.machine.pods.get(uid) ?? null, name);
+  if (container && isRunning(container, scope.at)) return null;
+  const worker = kubelet.workers.get(uid);
+  const { end, restarts = 0, startedAt = 0 } = container ?? {};
+  const wasStopped = end?.exitCode === 0 || end?.exitCode === SIGKILL_EXIT_CODE;
+  if (container && end && end.reason !== 'StartError' && end.reason !== 'Unknown') {
+    if (wasStopped && end.reason !== 'OOMKilled' && restarts < 2) return null;
+    const isError = (text: string) => /error|fatal|flag|^F\d|panic/i.test(text);
+    const line =
+      findContainerLine(scope, kubelet, uid, container, (text) => /^Error: /.test(text)) ??
+      findContainerLine(scope, kubelet, uid, container, wasStopped ? isError : Boolean);
+    const isOutOfMemory = end.reason === 'OOMKilled';
+    return { kind: 'exited', since: startedAt, ...(isOutOfMemory ? { quote: end.reason } : line) };
+  }
+  const write = listFileWrites(scope, kubelet.spec.name).get(file)?.at(-1);
+  const since = Math.max(kubelet.startedAt, scope.history.event(write ?? -1)?.at ?? 0);
+  const isAboutPod = (text: string) =>
+    text.includes(getObjectKey(pod)) && !/mirror pod|status for pod|CrashLoopBackOff/.test(text);
+  const line = findJournalLine(
+    kubelet,
+    'kubelet',
+    (text) => isAboutPod(text) && /err=/.test(text),
+    since,
+  );
+  const quote = end?.message ?? worker?.reasons[name]?.message ?? worker?.status.message;
+  const isStuck = worker && !container && scope.at - since > START_PATIENCE_MICROS;
+  return quote || line || isStuck
+    ? { kind: 'cannotStart', since, ...line, ...(quote && { quote }) }
+    : null;
+}

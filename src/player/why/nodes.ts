@@ -1,0 +1,168 @@
+/** Checks a Node, and the kubelet behind it. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import { UNINITIALIZED_TAINT } from '../../sim/cloud-controller-manager/types';
+import { findCondition } from '../../sim/controller-manager/view-models/shortfallEvidence';
+import { SECOND } from '../../sim/kernel/time';
+import { isReady } from '../../sim/kube/conditions';
+import type { Node, Pod } from '../../sim/kube/types';
+import { IP_FORWARD_PATH } from '../../sim/node/kernelFiles';
+import { checkAccess } from './clients';
+import { checkCloud } from './cloud';
+import { listEtcdMembers } from './etcd';
+import { showObject } from './evidence';
+import { getFiles, suspectFiles } from './fileChanges';
+import { collect, createStartSuspect, type Finding, pickLatest, type Suspects } from './finding';
+import { checkKubeletProcess, START_PATIENCE_MICROS } from './machines';
+import { suspectCreation, suspectFields } from './objectChanges';
+import { suspectInputs, suspectSettings } from './processChanges';
+import type { Scope } from './scope';
+
+/** A cloud initializes a new node within this time. */
+const INITIALIZATION_MICROS = 20 * SECOND;
+
+export function checkKubelet(scope: Scope, name: string): Finding | null {
+  const kubelet = scope.getKubelet(name);
+  if (kubelet === undefined) return null;
+  const isClient = !kubelet.os?.kubelet?.isStandalone;
+  return (
+    checkKubeletProcess(scope, name) ?? (isClient ? checkAccess(scope, `kubelet/${name}`) : null)
+  );
+}
+
+export function checkNode(scope: Scope, name: string): Finding | null {
+  return scope.once(`node:${name}`, () => {
+    const node = scope.run.get<Node>(`node/${name}`);
+    const kubelet = checkKubelet(scope, name);
+    const base = { id: `node:${name}`, subject: `node/${name}` };
+    if (node === undefined) return kubelet ?? checkRegistration(scope, name);
+    if (isReady(node))
+      return kubelet ?? checkConditions(scope, node) ?? checkForwarding(scope, name);
+    const unready = {
+      ...base,
+      text: WHY_TEXTS.nodeNotReady(name),
+      evidence: showObject('get', node, 'NotReady'),
+    };
+    if (kubelet) return { ...unready, causes: [kubelet] };
+    const state = scope.getKubelet(name);
+    if (state === undefined)
+      return { ...unready, listSuspects: () => ({ certain: suspectCreation(scope, node) }) };
+    const { message = '', lastTransitionTime } = findCondition(node, 'Ready') ?? {};
+    if (state.machine.needsNetworkAgent)
+      return { ...unready, causes: collect(checkPodNetwork(scope, node)) };
+    const since = Math.max(state.startedAt, scope.recent.settledAt);
+    const isPassing =
+      state.node.isNetworkPluginMissing ||
+      Math.min(scope.at - since, scope.getAge(lastTransitionTime ?? '')) < START_PATIENCE_MICROS;
+    if (isPassing) return unready;
+    return {
+      ...unready,
+      quote: message,
+      listSuspects: () => ({ possible: suspectInputs(scope, `kubelet/${name}`) }),
+    };
+  });
+}
+
+/** A kubelet registers only as it starts. */
+function checkRegistration(scope: Scope, name: string): Finding | null {
+  const kubelet = scope.getKubelet(name);
+  if (kubelet?.status !== 'running') return null;
+  const base = { id: `node:${name}`, subject: `node/${name}`, text: WHY_TEXTS.nodeMissing(name) };
+  if (!kubelet.node.isRegistered && scope.at - kubelet.startedAt < START_PATIENCE_MICROS)
+    return base;
+  const listSuspects = (): Suspects => {
+    const certain = suspectFields(scope, [base.subject]).filter(({ verb }) => verb === 'deleted');
+    const programs = [`kubelet/${name}`, ...listEtcdMembers(scope)];
+    return certain.length > 0
+      ? { certain }
+      : { possible: programs.flatMap((id) => suspectInputs(scope, id)) };
+  };
+  return {
+    ...base,
+    evidence: { command: `kubectl get node ${name}`, shows: 'not found' },
+    listSuspects,
+  };
+}
+
+function checkPodNetwork(scope: Scope, node: Node): Finding {
+  const { name } = node.metadata;
+  const base = {
+    id: `podNetwork:${name}`,
+    subject: `kubelet/${name}`,
+    text: WHY_TEXTS.noPodNetwork(name),
+  };
+  const isNewAgent = ({ metadata, spec }: Pod) =>
+    spec.nodeName === name &&
+    spec.hostNetwork &&
+    scope.getAge(metadata.creationTimestamp) < START_PATIENCE_MICROS &&
+    metadata.ownerReferences?.[0]?.kind === 'DaemonSet' &&
+    !metadata.name.startsWith('kube-proxy');
+  if (scope.listObjects<Pod>('Pod').some(isNewAgent)) return base;
+  const listSuspects = (): Suspects => {
+    const files = suspectFiles(scope, name, (path) => /^\/(etc|opt)\/cni\//.test(path));
+    const broken = files.filter(({ verb }) => verb !== 'created');
+    if (broken.length > 0) return { certain: pickLatest(broken) };
+    const hasAgent = scope
+      .listObjects('DaemonSet')
+      .some(({ metadata }) => metadata.name !== 'kube-proxy');
+    return hasAgent
+      ? {}
+      : { certain: [createStartSuspect(base.subject, WHY_TEXTS.noNetworkAddon())] };
+  };
+  return { ...base, evidence: showObject('describe', node, 'NetworkPluginNotReady'), listSuspects };
+}
+
+function checkForwarding(scope: Scope, name: string): Finding | null {
+  if (!scope.getKubelet(name)?.os || getFiles(scope, name)[IP_FORWARD_PATH]?.text?.trim() !== '0')
+    return null;
+  return {
+    id: `forwarding:${name}`,
+    subject: `machine/${name}`,
+    text: WHY_TEXTS.notForwarding(name),
+    evidence: { command: 'sysctl net.ipv4.ip_forward', node: name, shows: '= 0' },
+    listSuspects: () => ({
+      certain: suspectFiles(scope, name, (path) => path === IP_FORWARD_PATH),
+    }),
+  };
+}
+
+function checkConditions(scope: Scope, node: Node): Finding | null {
+  const { name, creationTimestamp } = node.metadata;
+  const base = { id: `node:${name}`, subject: `node/${name}` };
+  const pressure = node.status.conditions?.find(
+    ({ type, status }) => type.endsWith('Pressure') && status === 'True',
+  );
+  if (pressure) {
+    const fields = pressure.type === 'DiskPressure' ? /^taken\.eph/ : /^taken\.memory/;
+    const certain = suspectSettings(scope, `kubelet/${name}`, fields)
+      .filter(({ changes }) => changes.some(({ after }) => Number(after) > 0))
+      .map(({ change: _, ...suspect }) => suspect);
+    const finding = {
+      ...base,
+      text: WHY_TEXTS.pressure(name, pressure.type),
+      evidence: showObject('describe', node, pressure.reason ?? ''),
+    };
+    // The condition stays for five minutes after its cause.
+    const isOver = scope.getKubelet(name)?.pressure.metSince.every((since) => since === null);
+    return isOver ? finding : { ...finding, listSuspects: () => ({ certain }) };
+  }
+  const taint = node.spec?.taints?.find(
+    ({ key }) => key === UNINITIALIZED_TAINT.key || key.endsWith('/network-unavailable'),
+  );
+  if (taint === undefined) return null;
+  const isNew = scope.getAge(creationTimestamp) < INITIALIZATION_MICROS;
+  const cloud = isNew
+    ? null
+    : checkCloud(scope, taint.key === UNINITIALIZED_TAINT.key ? 'machines' : 'routes');
+  return {
+    ...base,
+    text: WHY_TEXTS.nodeUninitialized(name),
+    evidence: showObject('describe', node, taint.key),
+    causes: collect(cloud),
+    ...(!isNew &&
+      !cloud &&
+      scope.getAge(creationTimestamp) > START_PATIENCE_MICROS && {
+        listSuspects: () => ({ possible: suspectInputs(scope, `kubelet/${name}`) }),
+      }),
+  };
+}

@@ -1,0 +1,126 @@
+/** Who has set which field of an object. */
+
+import type { Evidence } from '../../explain/why/types';
+import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
+import { memoizeByIdentity } from '../../sim/kernel/memoize';
+import type { KubeObject } from '../../sim/kube/types';
+import { findAction } from '../findAction';
+import { parseStoredValue } from '../writeIndex';
+import { readLog, type UserWrite } from './changeLog';
+import { formatObjectName, showObject } from './evidence';
+import { flattenFields, formatChanges, type LastingWrite, listLastingWrites } from './fieldBlame';
+import type { Suspect } from './finding';
+import type { Scope } from './scope';
+
+export interface ObjectChange extends Suspect, Pick<LastingWrite, 'changes' | 'isRevert'> {
+  /** The object before the write and after it. They are the same for a creation or a deletion. */
+  readonly before: KubeObject;
+  readonly after: KubeObject;
+}
+
+/** What the API server and kubectl maintain. */
+const BOOKKEEPING =
+  /^(status\b|apiVersion|kind|metadata\.(name$|namespace|uid|resourceVersion|generation|creationTimestamp|managedFields|annotations\.(kubectl|deployment)\.kubernetes\.io))/;
+
+const toFields = memoizeByIdentity(
+  (object: KubeObject) =>
+    new Map([...flattenFields(object)].filter(([field]) => !BOOKKEEPING.test(field))),
+);
+
+const parseWrite = memoizeByIdentity((write: UserWrite) => {
+  const [before = null, after = null] = [write.before, write.after].map((text) => {
+    const object: Partial<KubeObject> = text === null ? {} : parseStoredValue(text);
+    return typeof object.kind === 'string' && object.metadata ? (object as KubeObject) : null;
+  });
+  const object = after ?? before;
+  return object && { event: write.request, id: getObjectId(object), object, before, after };
+});
+
+/** All changes of objects that are still in effect, earliest first. */
+export function listObjectChanges(scope: Scope, { reverts = false } = {}): ObjectChange[] {
+  return blameObjects(scope).filter(({ isRevert = false }) => isRevert === reverts);
+}
+
+const blameObjects = memoizeByIdentity((scope: Scope): ObjectChange[] => {
+  const writes = readLog(scope, 'writes').flatMap((write) => parseWrite(write) ?? []);
+  const changes = [...new Set(writes.map(({ id }) => id))].flatMap((id) => {
+    const own = writes.filter((write) => write.id === id);
+    const current = scope.run.get(id);
+    const revisions = own.map(({ event, before, after }, i) => {
+      // A controller removes what the user has marked for deletion.
+      const isGone = !current && i === own.length - 1 && after?.metadata.deletionTimestamp;
+      return {
+        event,
+        before: before && toFields(before),
+        after: after && !isGone ? toFields(after) : null,
+      };
+    });
+    return listLastingWrites(revisions, current ? toFields(current) : null).flatMap((lasting) => {
+      const write = own.findLast(({ event }) => event === lasting.event);
+      if (write === undefined) return [];
+      const action = findAction(scope.history, lasting.event) ?? null;
+      const { object, before } = write;
+      return { ...lasting, action, subject: id, before: before ?? object, after: object };
+    });
+  });
+  return changes.sort((a, b) => a.event - b.event).map((change) => narrowChange(change, /./));
+});
+
+/** Keeps the matching fields of a change. */
+export function narrowChange(whole: ObjectChange, fields: RegExp): ObjectChange {
+  const { verb, after } = whole;
+  const changes = whole.changes.filter(({ field }) => fields.test(field));
+  const isWhole = verb === 'deleted' || (verb === 'created' && fields.source === '.');
+  return {
+    ...whole,
+    changes,
+    change: { place: formatObjectName(after), ...formatChanges(isWhole ? [] : changes) },
+    evidence: isWhole && verb === 'created' ? undefined : showChange({ ...whole, changes }),
+  };
+}
+
+function showChange({ verb, after, changes }: ObjectChange): Evidence | undefined {
+  if (verb === 'deleted') return showObject('get', after, 'not found');
+  const value = changes.find((change) => /^[\w./:-]{2,60}$/.test(change.after ?? ''))?.after;
+  return value === undefined ? undefined : showObject('get', after, value, '-o yaml');
+}
+
+/** Returns the changes of the matching fields of some objects, and their deletions. */
+export function suspectFields(
+  scope: Scope,
+  objects: readonly (KubeObject | string)[] | ((change: ObjectChange) => boolean),
+  fields = /./,
+): ObjectChange[] {
+  const ids =
+    typeof objects === 'function'
+      ? []
+      : objects.map((object) => (typeof object === 'string' ? object : getObjectId(object)));
+  return listObjectChanges(scope)
+    .filter((change) =>
+      typeof objects === 'function' ? objects(change) : ids.includes(change.subject),
+    )
+    .map((change) => narrowChange(change, fields))
+    .filter(({ verb, changes }) => verb === 'deleted' || changes.length > 0);
+}
+
+export const isCreation = ({ verb }: Suspect): boolean => verb === 'created';
+export const isEdit = ({ verb }: Suspect): boolean => verb !== 'created';
+
+/** Returns the creation of an object, whatever has become of its fields. */
+export function suspectCreation(scope: Scope, object: KubeObject): ObjectChange[] {
+  const id = getObjectId(object);
+  return listObjectChanges(scope).filter((change) => change.subject === id && isCreation(change));
+}
+
+/** Returns the requests that have written to some objects, whether or not their effect has lasted. */
+export function listWriteEvents(
+  scope: Scope,
+  objects: readonly string[] | ((object: KubeObject) => boolean),
+): number[] {
+  return readLog(scope, 'writes')
+    .flatMap((write) => parseWrite(write) ?? [])
+    .filter(({ id, object }) =>
+      typeof objects === 'function' ? objects(object) : objects.includes(id),
+    )
+    .map(({ event }) => event);
+}

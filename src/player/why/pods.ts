@@ -1,0 +1,354 @@
+/** Leads from the reason why a pod is not ready to what it depends on. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
+import { formatExitState } from '../../sim/controller-manager/view-models/podShortfall';
+import type { Shortfall } from '../../sim/controller-manager/view-models/shortfallEvidence';
+import { SECOND } from '../../sim/kernel/time';
+import type { ContainerStatus, KubeObject, Pod } from '../../sim/kube/types';
+import { findLatestContainer } from '../../sim/kubelet/containerd';
+import type { AfflictBody } from '../../sim/kubelet/types';
+import { checkApi } from './apiServers';
+import { readLog } from './changeLog';
+import { checkDeletion } from './deletions';
+import { showObject } from './evidence';
+import { collect, type Finding, isWrong, type Suspects, sortLatestFirst } from './finding';
+import { findContainerLine } from './logs';
+import { START_PATIENCE_MICROS } from './machines';
+import { checkNode } from './nodes';
+import { isEdit, listWriteEvents, suspectCreation, suspectFields } from './objectChanges';
+import { escapePattern, getPodFindingId, listOwners, suspectSpec } from './podSpecs';
+import { suspectEvent } from './processChanges';
+import { checkReference, listConfigurations } from './references';
+import { checkScheduler, checkUnschedulable } from './scheduling';
+import type { Scope } from './scope';
+import { checkClaim, checkVolumes } from './storage';
+
+/** A program may fail its readiness probe for this long while it starts. */
+const WARM_UP_MICROS = 30 * SECOND;
+
+const listStatuses = ({ status }: Pod): ContainerStatus[] => [
+  ...(status.initContainerStatuses ?? []),
+  ...(status.containerStatuses ?? []),
+];
+
+/** Matches some fields of one container, in a pod or in a template. */
+const matchContainer = (name: string | undefined, fields: string) =>
+  new RegExp(
+    `ontainers\\[${name === undefined ? '[^\\]]*' : escapePattern(name)}\\]\\.(${fields})`,
+  );
+
+export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Finding | null {
+  const { cause, values, evidence } = shortfall;
+  const { name, namespace = '', creationTimestamp } = pod.metadata;
+  const { nodeName = '' } = pod.spec;
+  const owners = listOwners(scope, pod);
+  const base = { id: getPodFindingId(scope, pod), subject: getObjectId(pod) };
+  const { event, getMessage } = evidence[0] ?? {};
+  const quote = event?.message ?? getMessage?.(pod as never) ?? '';
+  const showPod = (shows = event?.reason) =>
+    shows ? showObject('describe', pod, shows) : undefined;
+  const byField = (fields: RegExp) => () => suspectSpec(scope, owners, fields);
+  const starting = { ...base, text: WHY_TEXTS.podStarting(name) };
+  switch (cause) {
+    case 'nodeSilent':
+    case 'unconfirmed': {
+      const text = WHY_TEXTS.podOnLostNode(name, nodeName);
+      if (scope.getKubelet(nodeName) === undefined)
+        return { ...base, text, listSuspects: byField(/\.nodeName$/) };
+      return {
+        ...base,
+        text,
+        evidence: showObject('get', pod, nodeName, '-o wide'),
+        causes: collect(checkNode(scope, nodeName)),
+      };
+    }
+    case 'unschedulable':
+      return checkUnschedulable(scope, pod, quote);
+    case 'unjudged':
+      return checkScheduler(scope, pod);
+    case 'gated':
+      return {
+        ...base,
+        text: WHY_TEXTS.gated(name),
+        evidence: showObject('get', pod, 'SchedulingGated'),
+        listSuspects: byField(/schedulingGates/),
+      };
+    case 'readinessGate':
+      return {
+        ...base,
+        text: WHY_TEXTS.readinessGate(name),
+        quote,
+        listSuspects: byField(/readinessGates/),
+      };
+    case 'claimMissing':
+    case 'claimUnbound': {
+      const id = `persistentvolumeclaim/${namespace}/${values.by}`;
+      const claim = scope.run.get(id);
+      const found = claim ? checkClaim(scope, claim) : checkReference(scope, { id, owners });
+      return {
+        ...base,
+        text: WHY_TEXTS.podAwaitsClaim(name, String(values.by)),
+        evidence: showObject('get', pod, 'Pending'),
+        causes: collect(found),
+      };
+    }
+    case 'image': {
+      const status = listStatuses(pod).find(({ state }) =>
+        /Image/.test(state.waiting?.reason ?? ''),
+      );
+      const { reason = '' } = status?.state.waiting ?? {};
+      const fields = matchContainer(
+        status?.name,
+        reason.includes('Never') ? 'imagePullPolicy' : 'image$',
+      );
+      return {
+        ...base,
+        text: WHY_TEXTS.imageFails(name, status?.image ?? ''),
+        quote,
+        evidence: showPod(status?.image),
+        listSuspects: byField(fields),
+      };
+    }
+    case 'config':
+    case 'mount': {
+      const text = (cause === 'config' ? WHY_TEXTS.configFails : WHY_TEXTS.mountFails)(name);
+      const finding = {
+        ...base,
+        text,
+        quote,
+        evidence: showPod(event?.reason ?? 'CreateContainer'),
+      };
+      const id = findMissingConfiguration(pod, quote);
+      const key = /key:? ([\w.-]+)/.exec(quote)?.[1];
+      if (id !== undefined)
+        return { ...finding, causes: collect(checkReference(scope, { id, key, owners })) };
+      const volumes = cause === 'mount' && checkVolumes(scope, pod);
+      if (volumes) return { ...finding, causes: [volumes] };
+      return {
+        ...finding,
+        listSuspects: () =>
+          suspectProgram(
+            scope,
+            pod,
+            cause === 'mount' ? /volumes/ : /securityContext|command|subPath/,
+          ),
+      };
+    }
+    case 'attaching':
+    case 'diskHeld':
+      return {
+        ...base,
+        text: WHY_TEXTS.mountFails(name),
+        quote,
+        evidence: showPod(),
+        causes: collect(checkVolumes(scope, pod), checkNode(scope, String(values.node))),
+      };
+    case 'outOfMemory':
+    case 'killedByProbe':
+    case 'crashes':
+    case 'failed':
+      return describeCrash(scope, pod);
+    case 'probe': {
+      const { state } = listStatuses(pod).find(({ ready, state }) => !ready && state.running) ?? {};
+      const finding = { ...base, text: WHY_TEXTS.podProbeFails(name), quote, evidence: showPod() };
+      if (
+        scope.getAge(state?.running?.startedAt ?? creationTimestamp) <
+        WARM_UP_MICROS + getStartupAllowance(pod)
+      )
+        return finding;
+      const api = namespace === 'kube-system' && checkApi(scope);
+      if (api) return { ...finding, causes: [api] };
+      return {
+        ...finding,
+        listSuspects: () => suspectProgram(scope, pod, /(readiness|startup)Probe/),
+      };
+    }
+    case 'ending':
+      return checkDeletion(scope, pod);
+    case 'warming':
+    case 'outlived':
+      return null;
+    default: {
+      const obstacle = [checkNode(scope, nodeName), checkApi(scope), checkNames(scope, pod)].find(
+        isWrong,
+      );
+      if (obstacle) return { ...starting, causes: [obstacle] };
+      const isStuck = event?.type === 'Warning' || cause === 'initializing';
+      if (!isStuck || scope.getAge(creationTimestamp) < START_PATIENCE_MICROS) return starting;
+      return {
+        ...base,
+        text: WHY_TEXTS.podStuck(name),
+        quote,
+        evidence: showPod(),
+        listSuspects: () => suspectProgram(scope, pod),
+      };
+    }
+  }
+}
+
+/** A startup probe says how long its author expects the program to take. */
+function getStartupAllowance({ spec }: Pod): number {
+  const seconds = spec.containers.map(({ startupProbe: probe }) =>
+    probe ? (probe.periodSeconds ?? 10) * (probe.failureThreshold ?? 3) : 0,
+  );
+  return Math.max(...seconds) * SECOND;
+}
+
+function findMissingConfiguration(pod: Pod, message: string): string | undefined {
+  const [, volume] = /for volume "([^"]+)"/.exec(message) ?? [];
+  const source = pod.spec.volumes?.find(({ name }) => name === volume);
+  const ids = listConfigurations(
+    source ? { ...pod, spec: { containers: [], volumes: [source] } } : pod,
+  );
+  const isNamed = (id: string) =>
+    new RegExp(`["/]${escapePattern(id.replace(/.*\//, ''))}("|$)`).test(message);
+  const ofKind = ids.filter((id) => message.toLowerCase().includes(id.replace(/\/.*/, '')));
+  return ofKind.find(isNamed) ?? (source && ofKind[0]);
+}
+
+/** A container in a crash loop is ready for a moment after each start. */
+export function findRestartLoop(scope: Scope, pod: Pod): Finding | null {
+  const isLooping = listStatuses(pod).some(({ restartCount, state, lastState: { terminated } }) => {
+    if (!state.running || !terminated?.startedAt || !terminated.finishedAt) return false;
+    const isOwnFailure =
+      terminated.reason !== 'Unknown' &&
+      (terminated.reason === 'OOMKilled' ||
+        wasKilledByProbe(scope, pod) ||
+        (restartCount > 1 && terminated.exitCode !== 137));
+    const lasted = scope.getAge(terminated.startedAt) - scope.getAge(terminated.finishedAt);
+    return isOwnFailure && scope.getAge(state.running.startedAt) <= lasted * 1.2 + SECOND;
+  });
+  return isLooping && pod.metadata.namespace !== 'kube-system' ? describeCrash(scope, pod) : null;
+}
+
+const findProbeKill = (scope: Scope, pod: Pod) =>
+  scope.run.getEvents(pod).findLast(({ message }) => /failed \w+ probe/.test(message));
+const wasKilledByProbe = (scope: Scope, pod: Pod) => findProbeKill(scope, pod) !== undefined;
+
+const ERROR_WORDS =
+  /error|fail|can(no|')t|not |no such|invalid|denied|emerg|fatal|unknown|must|lost/i;
+const NAME_ERROR = /resolve|bad address|not found in upstream|no servers could be reached/;
+
+/** Returns what is wrong with the cluster's DNS, if a pod's log says that it lacks a name. */
+function checkNames(
+  scope: Scope,
+  { metadata: { uid = '', namespace }, spec }: Pod,
+): Finding | null {
+  const kubelet = scope.getKubelet(spec.nodeName ?? '');
+  const dns = scope.run.get('service/kube-system/kube-dns');
+  if (!kubelet || !dns || namespace === 'kube-system') return null;
+  const lacksName = kubelet.machine.pods
+    .get(uid)
+    ?.containers.some((container) =>
+      findContainerLine(scope, kubelet, uid, container, (text) => NAME_ERROR.test(text)),
+    );
+  const finding = lacksName ? scope.check(dns) : null;
+  return isWrong(finding) ? finding : null;
+}
+
+function describeCrash(scope: Scope, pod: Pod): Finding {
+  const { name, uid } = pod.metadata;
+  const base = { id: getPodFindingId(scope, pod), subject: getObjectId(pod) };
+  const getEnd = ({ state, lastState }: ContainerStatus) =>
+    state.terminated ?? lastState.terminated;
+  const statuses = listStatuses(pod).filter(getEnd);
+  const status = statuses.find((it) => getEnd(it)?.exitCode !== 0) ?? statuses.at(-1);
+  const end = status && getEnd(status);
+  if (status === undefined || end === undefined || pod.status.reason) {
+    const node = checkNode(scope, pod.spec.nodeName ?? '');
+    const finding = { ...base, text: WHY_TEXTS.podFailed(name), quote: formatExitState(pod) };
+    return node ? { ...finding, causes: [node] } : { ...finding, listSuspects: () => ({}) };
+  }
+  const showPod = (shows: string) => showObject('describe', pod, shows);
+  if (end.reason === 'OOMKilled')
+    return {
+      ...base,
+      text: WHY_TEXTS.outOfMemory(name),
+      evidence: showPod('OOMKilled'),
+      listSuspects: () =>
+        suspectProgram(scope, pod, matchContainer(status.name, 'resources.limits.memory')),
+    };
+  const kill = findProbeKill(scope, pod);
+  if (kill)
+    return {
+      ...base,
+      text: WHY_TEXTS.killedByProbe(name),
+      quote: kill.message,
+      evidence: showPod('Unhealthy'),
+      listSuspects: () => suspectProgram(scope, pod, /(liveness|startup)Probe/),
+    };
+  const kubelet = scope.getKubelet(pod.spec.nodeName ?? '');
+  const container = findLatestContainer(kubelet?.machine.pods.get(uid) ?? null, status.name);
+  const line =
+    kubelet &&
+    container &&
+    findContainerLine(scope, kubelet, uid, container, (text) => ERROR_WORDS.test(text));
+  const quote = end.message ?? line?.quote;
+  const finding = {
+    ...base,
+    text: WHY_TEXTS.podCrashes(name, end.exitCode),
+    quote,
+    evidence: showPod('Exit Code'),
+  };
+  // One end by a signal or a power loss is followed by a restart.
+  const isOneOff = status.restartCount < 2 && (end.exitCode === 137 || end.reason === 'Unknown');
+  if (isOneOff && pod.status.phase !== 'Failed' && suspectAffliction(scope, pod).length === 0)
+    return finding;
+  const names = checkNames(scope, pod);
+  if (names) return { ...finding, causes: [names] };
+  if (/leader ?election lost/.test(quote ?? ''))
+    return { ...finding, causes: collect(checkApi(scope)) };
+  return { ...finding, listSuspects: () => suspectProgram(scope, pod, undefined, quote) };
+}
+
+function listAfflictions(scope: Scope, { metadata, spec }: Pod) {
+  const names = [
+    metadata.name,
+    ...Object.entries(metadata.labels ?? {}).map((pair) => pair.join('=')),
+  ];
+  return readLog(scope, 'deliveries').filter(
+    ({ to, body }) =>
+      to === `kubelet/${spec.nodeName}` &&
+      body.type === 'AFFLICT' &&
+      names.includes((body as AfflictBody).pod),
+  );
+}
+
+function suspectAffliction(scope: Scope, pod: Pod) {
+  const fault = scope
+    .getKubelet(pod.spec.nodeName ?? '')
+    ?.machine.pods.get(pod.metadata.uid)?.fault;
+  const isActive = fault !== undefined && fault !== 'recover';
+  return isActive
+    ? suspectEvent(scope, listAfflictions(scope, pod).at(-1)?.id, getObjectId(pod))
+    : [];
+}
+
+/** What a program may fail for. Labels, the number of replicas and the like are not among it. */
+const PROGRAM_FIELDS =
+  /ontainers\[|volumes\[|securityContext|hostNetwork|dns(Policy|Config)|serviceAccount/;
+
+/** `blocking` matches the fields that state what has failed, such as the probe. */
+function suspectProgram(scope: Scope, pod: Pod, blocking?: RegExp, error = ''): Suspects {
+  const affliction = suspectAffliction(scope, pod);
+  if (affliction.length > 0) return { certain: affliction };
+  const owners = listOwners(scope, pod);
+  const configurations = listConfigurations(pod);
+  const direct = blocking ? suspectFields(scope, owners, blocking).filter(isEdit) : [];
+  const edits = [
+    ...suspectFields(scope, owners, PROGRAM_FIELDS),
+    ...suspectFields(scope, configurations, /^(binaryD|d)ata/),
+  ].filter(isEdit);
+  const possible = [...sortLatestFirst(direct), ...sortLatestFirst(edits)];
+  const lasting = suspectFields(scope, configurations).length;
+  const wasRepaired =
+    listAfflictions(scope, pod).length > 0 ||
+    listWriteEvents(scope, configurations).length > lasting;
+  const isQuoted = ({ data = {} }: KubeObject & { data?: object }) =>
+    Object.keys(data).some((key) => error.includes(`/${key}`));
+  const files = configurations.flatMap((id) => scope.run.get(id) ?? []).filter(isQuoted);
+  const created = files.length > 0 ? files : owners;
+  const initial = wasRepaired ? [] : created.flatMap((object) => suspectCreation(scope, object));
+  return { possible, initial };
+}

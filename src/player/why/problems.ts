@@ -1,0 +1,74 @@
+/** Groups what is wrong by its root cause. */
+
+import type { Problem, Symptom } from '../../explain/why/types';
+import { memoizeByIdentity } from '../../sim/kernel/memoize';
+import { type Finding, isWrong, listRoots } from './finding';
+import type { Scope } from './scope';
+import { iterateFindings, listSymptoms } from './symptoms';
+
+export interface SymptomGroup {
+  /** The worst first. */
+  readonly symptoms: readonly [Finding, ...Finding[]];
+  readonly roots: readonly Finding[];
+}
+
+export const toSymptom = ({ id, subject, text }: Finding): Symptom => ({ id, subject, text });
+
+/**
+ * Symptoms that share a root cause are one problem. So are the root causes on machines that one
+ * action has made, such as a power cut in a zone.
+ */
+export const groupSymptoms = memoizeByIdentity((scope: Scope): SymptomGroup[] => {
+  const symptoms = listSymptoms(scope).filter(isWrong);
+  const allRoots = [...new Set(symptoms.flatMap(listRoots))];
+  const keysByRoot = new Map(
+    allRoots.map((root) => [root, allRoots.length > 1 ? listKeys(root) : [root.id]]),
+  );
+  let groups: { readonly symptoms: Finding[]; readonly keys: Set<string> }[] = [];
+  for (const symptom of symptoms) {
+    const keys = listRoots(symptom).flatMap((root) => keysByRoot.get(root) ?? []);
+    const joined = groups.filter((group) => keys.some((key) => group.keys.has(key)));
+    const merged = {
+      symptoms: [...joined.flatMap((group) => group.symptoms), symptom],
+      keys: new Set([...keys, ...joined.flatMap((group) => [...group.keys])]),
+    };
+    const [first] = joined;
+    groups = first
+      ? groups.flatMap((group) => (group === first ? merged : joined.includes(group) ? [] : group))
+      : [...groups, merged];
+  }
+  return groups.map((group) => ({
+    symptoms: group.symptoms as [Finding, ...Finding[]],
+    roots: [...new Set(group.symptoms.flatMap(listRoots))],
+  }));
+});
+
+function listKeys({ id, subject, listSuspects }: Finding): string[] {
+  // One `kubectl apply` may well bring two objects with a mistake each.
+  const isObject = /^(pods|spec|unused|port|claim|missing|policy|deletion):/.test(id);
+  const { certain = [], possible = [] } = listSuspects?.() ?? {};
+  const likely = certain.length === 0 && possible.length === 1 ? possible : certain;
+  const suspects = isObject
+    ? certain.filter((suspect) => suspect.subject.startsWith('node/'))
+    : likely;
+  return [
+    id,
+    ...suspects.map(({ action, condition }) =>
+      action ? `action:${action.id}` : (condition?.en ?? subject),
+    ),
+  ];
+}
+
+export function listProblems(scope: Scope): Problem[] {
+  return groupSymptoms(scope).map(({ symptoms, roots }) => {
+    const all = [...iterateFindings(symptoms)].filter(isWrong);
+    const bySubject = all.filter(
+      ({ subject }, i) => all.findIndex((it) => it.subject === subject) === i,
+    );
+    return {
+      ...toSymptom(symptoms[0]),
+      root: (roots[0] ?? symptoms[0]).subject,
+      symptoms: bySubject.map(toSymptom),
+    };
+  });
+}

@@ -1,0 +1,48 @@
+/** The proof of a chain: the same run without the blamed actions, up to the same moment. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import type { Proof } from '../../explain/why/types';
+import type { EventId } from '../../sim/kernel/types';
+import { COMMAND_MARGIN_MICROS, isAbsent } from './blame';
+import { isWrong } from './finding';
+import { hasFailed } from './kubectl';
+import { startReplay } from './replay';
+import type { Scope } from './scope';
+import { createScope, iterateFindings, listSymptoms } from './symptoms';
+
+const SLICE_EVENTS = 500;
+
+/** Yields between slices of the replay. Returns null if it cannot be completed. */
+export function* proveChain(
+  scope: Scope,
+  symptom: string,
+  events: readonly EventId[],
+): Generator<void, Proof | null> {
+  const { history, at } = scope;
+  const removed = events
+    .flatMap((id) => history.event(id) ?? [])
+    .filter(({ body }) => body.type === 'script');
+  if (removed.length === 0 || removed.length < events.length) return null;
+  const until = symptom.startsWith('command:') ? at + COMMAND_MARGIN_MICROS : at;
+  const replay = startReplay(history, removed, at, until);
+  for (; !replay.isComplete; yield) replay.extend(SLICE_EVENTS);
+  if (replay.failure !== null) return null;
+  const without = createScope(replay, until);
+  const result = isAbsent(scope, without, symptom)
+    ? 'absent'
+    : hasSymptom(scope, without, symptom)
+      ? 'remains'
+      : 'gone';
+  return { result, text: WHY_TEXTS.proof(result, removed.length), at };
+}
+
+function hasSymptom(original: Scope, replay: Scope, symptom: string): boolean {
+  const [, since] = /^command:(\d+)$/.exec(symptom) ?? [];
+  if (since !== undefined) return hasFailed(replay, Number(since));
+  const list = (scope: Scope) => [...iterateFindings(listSymptoms(scope))].filter(isWrong);
+  // The same subject may be broken in another way, as when a second fault comes to light.
+  const subject = list(original).find(({ id }) => id === symptom)?.subject;
+  return list(replay).some(
+    (finding) => finding.id === symptom || (finding.subject === subject && subject !== 'network'),
+  );
+}

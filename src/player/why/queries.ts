@@ -1,0 +1,59 @@
+/** The player's queries `problems`, `why` and `whyProof`. */
+
+import type { Micros } from '../../sim/kernel/types';
+import type { History } from '../history';
+import { nextTask } from '../nextTask';
+import type { Queries } from '../types';
+import { listProblems } from './problems';
+import { proveChain } from './proof';
+import { listOtherActions } from './replay';
+import type { Scope } from './scope';
+import { explainSubjects } from './subjects';
+import { createScope } from './symptoms';
+import { isWithheld } from './withholding';
+
+interface Cursor {
+  readonly history: History;
+  readonly at: Micros;
+  readonly eventCount: number;
+  readonly isAbandoned?: () => boolean;
+}
+type Request<Name extends keyof Queries> = Queries[Name]['request'];
+type Response<Name extends keyof Queries> = Queries[Name]['response'];
+
+function openScope(cursor: Cursor, { at, reveals }: Request<'problems'>): Scope | null {
+  const { history } = cursor;
+  const scope =
+    at === undefined
+      ? createScope(history, cursor.at, cursor.eventCount)
+      : createScope(history, Math.max(0, Math.min(at, history.computedUntil)));
+  return isWithheld(scope, reveals) ? null : scope;
+}
+
+export function queryProblems(cursor: Cursor, request: Request<'problems'>): Response<'problems'> {
+  const scope = openScope(cursor, request);
+  return scope && listProblems(scope);
+}
+
+export function queryChain(cursor: Cursor, request: Request<'why'>): Response<'why'> {
+  const scope = openScope(cursor, request);
+  return scope && explainSubjects(scope, [request.subject]);
+}
+
+export async function queryProof(
+  cursor: Cursor,
+  request: Request<'whyProof'>,
+): Promise<Response<'whyProof'>> {
+  const scope = openScope(cursor, request);
+  if (scope === null) return null;
+  const { history } = cursor;
+  const steps = proveChain(scope, request.symptom, request.events);
+  for (let step = steps.next(); !cursor.isAbandoned?.(); step = steps.next()) {
+    if (step.done) {
+      const removed = request.events.flatMap((id) => history.event(id) ?? []);
+      return step.value && { ...step.value, actions: listOtherActions(history, removed) };
+    }
+    await nextTask();
+  }
+  return null;
+}

@@ -1,0 +1,64 @@
+/** Checks an object that another one names, such as a pod's ConfigMap or a claim's StorageClass. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import type { KubeObject, Pod } from '../../sim/kube/types';
+import { formatNamespaceFlag } from './evidence';
+import { flattenFields } from './fieldBlame';
+import { type Finding, pickLatest, type Suspects } from './finding';
+import { narrowChange, suspectFields } from './objectChanges';
+import { escapePattern } from './podSpecs';
+import type { Scope } from './scope';
+
+const CONFIGURATION_FIELD =
+  /\.(?:(configMap)(?:KeyRef|Ref)?\.name|(secret)(?:KeyRef|Ref)?\.(?:name|secretName))$/;
+
+/** Returns the IDs of the ConfigMaps and Secrets that a pod reads. */
+export function listConfigurations({ metadata, spec }: Pick<Pod, 'metadata' | 'spec'>): string[] {
+  const ids = [...flattenFields(spec)].flatMap(([field, name]) => {
+    const [, configMap, secret] = CONFIGURATION_FIELD.exec(field) ?? [];
+    const kind = configMap ?? secret;
+    return kind === undefined ? [] : `${kind.toLowerCase()}/${metadata.namespace}/${name}`;
+  });
+  return [...new Set(ids)];
+}
+
+interface Reference {
+  /** The object that is named. */
+  readonly id: string;
+  readonly key?: string | undefined;
+  /** The object that names it, and that one's controllers. */
+  readonly owners: readonly KubeObject[];
+}
+
+/** Returns null if the object is there by now, so that the next attempt will find it. */
+export function checkReference(scope: Scope, { id, key, owners }: Reference): Finding | null {
+  const object: (KubeObject & { data?: object }) | undefined = scope.run.get(id);
+  if (object !== undefined && (key === undefined || key in (object.data ?? {}))) return null;
+  const [kind = '', ...path] = id.split('/');
+  const [name = '', namespace] = path.reverse();
+  const command = `kubectl get ${kind} ${name}${formatNamespaceFlag(namespace)}`;
+  const missing = object ? (key ?? '') : name;
+  const listSuspects = (): Suspects => {
+    const removals = suspectFields(scope, [id], new RegExp(`^data\\.${escapePattern(key ?? '')}$`));
+    if (removals.length > 0)
+      return { certain: pickLatest(removals).map((it) => ({ ...it, evidence: undefined })) };
+    const naming = suspectFields(scope, owners).flatMap((change) => {
+      const fields = change.changes
+        .filter(({ after }) => after === missing)
+        .map(({ field }) => escapePattern(field));
+      return fields.length === 0 ? [] : narrowChange(change, new RegExp(`^(${fields.join('|')})$`));
+    });
+    return { certain: pickLatest(naming) };
+  };
+  return {
+    id: `missing:${id}`,
+    subject: id,
+    text: object
+      ? WHY_TEXTS.keyMissing(`${kind}/${name}`, missing)
+      : WHY_TEXTS.objectMissing(`${kind}/${name}`),
+    evidence: object
+      ? { command: `${command} -o yaml`, shows: name }
+      : { command, shows: 'not found' },
+    listSuspects,
+  };
+}

@@ -1,0 +1,219 @@
+/** Finds out why a pod has no node. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
+import { SECOND } from '../../sim/kernel/time';
+import type { Node, Pod, Taint } from '../../sim/kube/types';
+import { getNodeAllocatable, getPodRequests } from '../../sim/scheduler/framework/podRequests';
+import { podToleratesTaint } from '../../sim/scheduler/framework/taints';
+import { matchesRequiredNodeAffinity } from '../../sim/scheduler/plugins/nodeAffinity';
+import { getSchedulerName } from '../../sim/scheduler/schedulerConfig';
+import type { SchedulerState } from '../../sim/scheduler/types';
+import { checkApi } from './apiServers';
+import { checkLeader } from './clients';
+import { listExpected } from './components';
+import { showObject } from './evidence';
+import { collect, type Finding, isWrong, type Suspects, sortLatestFirst } from './finding';
+import { checkNode } from './nodes';
+import { isEdit, type ObjectChange, suspectCreation, suspectFields } from './objectChanges';
+import { escapePattern, getPodFindingId, listOwners, suspectSpec } from './podSpecs';
+import { suspectInputs } from './processChanges';
+import type { Scope } from './scope';
+
+/** The scheduler's longest backoff. */
+const RETRY_MICROS = 10 * SECOND;
+const DEFAULT_SCHEDULER = getSchedulerName({});
+
+/** Returns the scheduler processes that have a profile of this name. */
+export function listSchedulers(scope: Scope, name = DEFAULT_SCHEDULER): string[] {
+  return listExpected(scope, 'scheduler').filter((entity) =>
+    scope
+      .getState<SchedulerState>(entity)
+      ?.configuration.profiles.some((profile) => getSchedulerName(profile) === name),
+  );
+}
+
+/** For a pod on which no scheduler has reported. */
+export function checkScheduler(scope: Scope, pod: Pod): Finding {
+  const { name, creationTimestamp } = pod.metadata;
+  const { schedulerName = DEFAULT_SCHEDULER } = pod.spec;
+  const waiting = {
+    id: getPodFindingId(scope, pod),
+    subject: getObjectId(pod),
+    text: WHY_TEXTS.podUnscheduled(name),
+    evidence: showObject('get', pod, 'Pending'),
+  };
+  const schedulers = listSchedulers(scope, schedulerName);
+  if (schedulers.length > 0)
+    return {
+      ...waiting,
+      causes: collect(checkLeader(scope, 'scheduler', schedulers) ?? checkApi(scope)),
+    };
+  if (scope.getAge(creationTimestamp) < RETRY_MICROS) return waiting;
+  const listSuspects = (): Suspects => {
+    const configurations = listExpected(scope, 'scheduler').flatMap((entity) =>
+      suspectInputs(scope, entity),
+    );
+    if (schedulerName === DEFAULT_SCHEDULER) return { possible: configurations };
+    const { certain = [] } = suspectSpec(scope, listOwners(scope, pod), /schedulerName$/);
+    // The scheduler of this name may have run before.
+    return certain.some(isEdit) ? { certain } : { possible: configurations, initial: certain };
+  };
+  const evidence = showObject('get', pod, `schedulerName: ${schedulerName}`, '-o yaml');
+  return {
+    ...waiting,
+    text: WHY_TEXTS.noSuchScheduler(name, schedulerName),
+    evidence,
+    listSuspects,
+  };
+}
+
+/** The taints that stand for a node's condition. */
+const CONDITION_TAINT = /^node\.(cloudprovider\.)?kubernetes\.io\/(?!unschedulable)/;
+const CORDON: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
+const PLACEMENT_FIELDS = /nodeSelector|nodeAffinity|tolerations/;
+const NODE_REASON = /taint|unschedulable|node affinity\/selector|no nodes available/;
+
+interface Candidate {
+  readonly node: Node;
+  readonly isOpen: boolean;
+  /** The taints and cordons that actions have put in the pod's way. */
+  readonly barriers: readonly ObjectChange[];
+}
+
+/** Returns the nodes that are meant for the pod: it selects them, and no standing taint repels it. */
+function listCandidates(scope: Scope, pod: Pod): Candidate[] {
+  return scope.listObjects<Node>('Node').flatMap((node) => {
+    if (!matchesRequiredNodeAffinity(pod, node)) return [];
+    const own = (node.spec?.taints ?? []).filter(({ key }) => key !== CORDON.key);
+    const taints = [...own, ...(node.spec?.unschedulable ? [CORDON] : [])].filter(
+      (taint) => taint.effect !== 'PreferNoSchedule' && !podToleratesTaint(pod, taint),
+    );
+    const barriers = taints
+      .filter(({ key }) => !CONDITION_TAINT.test(key))
+      .map(({ key }) =>
+        key === CORDON.key ? 'unschedulable' : `taints\\[${escapePattern(key)}\\]`,
+      )
+      .map((field) => suspectFields(scope, [node], new RegExp(`^spec\\.${field}`)));
+    if (barriers.some((changes) => changes.length === 0)) return [];
+    return { node, isOpen: taints.length === 0, barriers: barriers.flat() };
+  });
+}
+
+export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Finding {
+  const owners = listOwners(scope, pod);
+  const quote = message
+    .replace(/^Unschedulable: /, '')
+    .replace(/\.? (no new claims|preemption:).*/s, '');
+  const finding = {
+    id: getPodFindingId(scope, pod),
+    subject: getObjectId(pod),
+    text: WHY_TEXTS.podFitsNowhere(pod.metadata.name),
+    quote,
+    evidence: showObject('describe', pod, 'FailedScheduling'),
+  };
+  if (pod.status.nominatedNodeName) return finding;
+  const candidates = listCandidates(scope, pod);
+  const lost = scope.listKubelets().filter(({ spec }) => !scope.run.get(`node/${spec.name}`));
+  const closed = candidates.filter(({ isOpen }) => !isOpen);
+  const nodeFindings = collect(
+    ...closed.map(({ node }) => checkNode(scope, node.metadata.name)),
+    ...lost
+      .filter(({ status }) => status === 'running')
+      .map(({ spec }) => checkNode(scope, spec.name)),
+  );
+  const barriers = candidates.flatMap((candidate) => candidate.barriers);
+  const { requests } = getPodRequests(pod);
+  const isLargeEnough = ({ node }: Candidate) =>
+    Object.entries(requests).every(
+      ([resource, amount]) => amount <= (getNodeAllocatable(node)[resource] ?? 0),
+    );
+  if (candidates.length > 0 && !candidates.some(isLargeEnough)) {
+    const [, resource = ''] = /Insufficient ([\w./-]*\w)/.exec(quote) ?? [];
+    const fields = new RegExp(`resources\\.(requests|limits)\\.${escapePattern(resource)}`);
+    return { ...finding, listSuspects: () => suspectSpec(scope, owners, fields) };
+  }
+  const hasSelector =
+    pod.spec.nodeSelector !== undefined || pod.spec.affinity?.nodeAffinity !== undefined;
+  if (candidates.length === 0 && (hasSelector || nodeFindings.length === 0))
+    return scope.listObjects('Node').length === 0
+      ? finding
+      : { ...finding, listSuspects: () => suspectPlacement(scope, pod) };
+  if (closed.length === candidates.length) {
+    const listSuspects = () => ({ certain: [...barriers, ...suspectNarrowing(scope, pod)] });
+    return { ...finding, causes: nodeFindings, ...(barriers.length > 0 && { listSuspects }) };
+  }
+  // The scheduler's message may be older than the repair.
+  const reasons = quote.replace(/^.*?available: /, '').split(/, (?=\d)/);
+  if (reasons.every((reason) => NODE_REASON.test(reason)))
+    return {
+      ...finding,
+      causes: collect(
+        checkLeader(scope, 'scheduler', listSchedulers(scope, pod.spec.schedulerName)),
+      ),
+    };
+  const isMakingRoom = scope
+    .listObjects<Pod>('Pod')
+    .some(
+      ({ metadata }) =>
+        metadata.deletionTimestamp && scope.getAge(metadata.deletionTimestamp) < SECOND,
+    );
+  if (isMakingRoom || scope.getAge(pod.metadata.creationTimestamp) < RETRY_MICROS / 2)
+    return finding;
+  const edits = suspectFields(
+    scope,
+    owners,
+    /^spec\.(replicas|parallelism)|resources|ffinity|topologySpread|hostPort|nodeSelector|volumes/,
+  ).filter(isEdit);
+  if (edits.length === 0 && nodeFindings.some(isWrong)) return { ...finding, causes: nodeFindings };
+  const listSuspects = (): Suspects => ({
+    possible: [
+      ...(quote.includes('Too many pods')
+        ? candidates.flatMap(({ node }) => suspectInputs(scope, `kubelet/${node.metadata.name}`))
+        : []),
+      ...sortLatestFirst(edits),
+      ...barriers,
+      ...suspectRivals(scope, pod),
+    ],
+    initial: owners.flatMap((owner) => suspectCreation(scope, owner)),
+  });
+  return { ...finding, listSuspects };
+}
+
+/** Returns the edits that keep a pod from nodes that would otherwise take it. */
+function suspectNarrowing(scope: Scope, pod: Pod): ObjectChange[] {
+  const { nodeSelector: _, affinity: __, ...spec } = pod.spec;
+  const hasOtherNode = listCandidates(scope, { ...pod, spec }).some(({ isOpen }) => isOpen);
+  const takesAway = ({ changes }: ObjectChange) =>
+    changes.some(({ field, before }) =>
+      field.includes('tolerations') ? before !== undefined : hasOtherNode,
+    );
+  return suspectFields(scope, listOwners(scope, pod), PLACEMENT_FIELDS)
+    .filter(isEdit)
+    .filter(takesAway);
+}
+
+/** Other workloads that ask for resources or ports. */
+function suspectRivals(scope: Scope, pod: Pod): ObjectChange[] {
+  const own = listOwners(scope, pod).map(getObjectId);
+  const asks = /"(requests|hostPort|podAntiAffinity)"/;
+  const isRival = ({ subject, verb, after }: ObjectChange) =>
+    !own.includes(subject) && verb !== 'deleted' && asks.test(JSON.stringify(Object(after).spec));
+  return suspectFields(
+    scope,
+    isRival,
+    /^spec\.replicas|requests|hostPort|podAntiAffinity/,
+  ).reverse();
+}
+
+/** No node is meant for the pod, because the nodes have changed or the pod has. */
+function suspectPlacement(scope: Scope, pod: Pod): Suspects {
+  const wasSelected = ({ verb, before, after }: ObjectChange) =>
+    before.kind === 'Node' &&
+    matchesRequiredNodeAffinity(pod, before as Node) &&
+    (verb === 'deleted' || !matchesRequiredNodeAffinity(pod, after as Node));
+  const certain = suspectFields(scope, wasSelected, /^metadata\.labels/);
+  return certain.length > 0
+    ? { certain }
+    : suspectSpec(scope, listOwners(scope, pod), PLACEMENT_FIELDS);
+}

@@ -1,0 +1,88 @@
+/** One moment of a run, as the checks read it. */
+
+import type { ClusterWorld, QueryContext } from '../../sim/cluster/contract';
+import { listStates } from '../../sim/cluster/hosts';
+import {
+  getRunSnapshot,
+  type RunSnapshot,
+} from '../../sim/controller-manager/view-models/workloads';
+import type { EventId, Micros } from '../../sim/kernel/types';
+import { toRunMicros } from '../../sim/kube/time';
+import type { KubeObject } from '../../sim/kube/types';
+import type { KubeletState } from '../../sim/kubelet/types';
+import type { KubeSpec } from '../../sim/settings/spec';
+import type { History } from '../history';
+import type { Finding } from './finding';
+import { type RecentEvents, readRecentEvents } from './recentEvents';
+
+export class Scope implements QueryContext {
+  readonly world: ClusterWorld;
+  readonly kube: KubeSpec | null;
+  private readonly results = new Map<string, Finding | null>();
+  private snapshot: RunSnapshot | undefined;
+  private recentEvents: RecentEvents | undefined;
+
+  constructor(
+    readonly history: History,
+    readonly eventCount: EventId,
+    readonly at: Micros,
+    private readonly checkObject: (scope: Scope, object: KubeObject) => Finding | null,
+  ) {
+    this.world = history.worldAt(eventCount);
+    this.kube = history.input.scenario.cluster.kube;
+  }
+
+  /** Checks an object of any kind. Kinds depend on each other in circles, as webhooks and pods do. */
+  check(object: KubeObject): Finding | null {
+    return this.checkObject(this, object);
+  }
+
+  /** The objects in etcd, which are known even while no API server serves them. */
+  get run(): RunSnapshot {
+    this.snapshot ??= getRunSnapshot(this);
+    return this.snapshot;
+  }
+
+  get recent(): RecentEvents {
+    this.recentEvents ??= readRecentEvents(this.history, this.eventCount, this.at);
+    return this.recentEvents;
+  }
+
+  getState<State>(entity: string): State | undefined {
+    return this.world.entities.get(entity)?.state as State | undefined;
+  }
+
+  getKubelet(node: string): KubeletState | undefined {
+    return this.getState(`kubelet/${node}`);
+  }
+
+  listKubelets(): KubeletState[] {
+    return listStates(this.world, 'kubelet');
+  }
+
+  listEntities(kind: string): string[] {
+    return [...this.world.entities.keys()].filter((id) => id.startsWith(`${kind}/`));
+  }
+
+  listObjects<O extends KubeObject>(kind: O['kind'], namespace?: string): O[] {
+    return this.run.objects.filter(
+      (object): object is O =>
+        object.kind === kind &&
+        (namespace ?? object.metadata.namespace) === object.metadata.namespace,
+    );
+  }
+
+  /** The time since a timestamp of an object. */
+  getAge(timestamp: string): Micros {
+    return this.at - toRunMicros(this.kube?.epoch ?? 0, timestamp);
+  }
+
+  /** Runs a check once. A check that leads back to itself finds nothing the second time. */
+  once(key: string, check: () => Finding | null): Finding | null {
+    if (!this.results.has(key)) {
+      this.results.set(key, null);
+      this.results.set(key, check());
+    }
+    return this.results.get(key) ?? null;
+  }
+}

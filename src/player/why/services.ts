@@ -1,0 +1,241 @@
+/** Checks that a Service leads to pods that answer, and that a cloud has given it an address. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import {
+  resolveEndpointPorts,
+  serviceSelectsPod,
+} from '../../sim/controller-manager/controllers/endpoints/shared';
+import {
+  getObjectId,
+  isWorkload,
+  type WorkloadObject,
+} from '../../sim/controller-manager/view-models/ownerChain';
+import {
+  buildServiceView,
+  type ServiceView,
+} from '../../sim/controller-manager/view-models/serviceViews';
+import { findCondition } from '../../sim/controller-manager/view-models/shortfallEvidence';
+import { SECOND } from '../../sim/kernel/time';
+import { isReady } from '../../sim/kube/conditions';
+import type { KubeObject, Labels, Pod, Service } from '../../sim/kube/types';
+import { checkCloud } from './cloud';
+import { checkController } from './controllers';
+import { checkDeletion } from './deletions';
+import { formatNamespaceFlag, showObject } from './evidence';
+import { collect, createStartSuspect, type Finding, pickLatest, type Suspects } from './finding';
+import { START_PATIENCE_MICROS } from './machines';
+import { isEdit, type ObjectChange, suspectCreation, suspectFields } from './objectChanges';
+import { listOwners, suspectSpec } from './podSpecs';
+import { checkReference } from './references';
+import type { Scope } from './scope';
+
+/** A Service is often created just before its workload. */
+const NEW_SERVICE_MICROS = 5 * SECOND;
+
+export function checkService(scope: Scope, service: Service): Finding | null {
+  return scope.once(`service:${getObjectId(service)}`, () => {
+    if (service.metadata.deletionTimestamp) return checkDeletion(scope, service);
+    const view = buildServiceView(scope.run, service);
+    const findings = collect(
+      checkEndpoints(scope, service, view),
+      checkBalancer(scope, service, view),
+    );
+    const [first = null] = findings;
+    if (findings.length < 2) return first;
+    return {
+      id: `service:${view.id}`,
+      subject: view.id,
+      text: WHY_TEXTS.serviceUnreachable(view.name),
+      causes: findings,
+    };
+  });
+}
+
+const selects = (selector: Labels = {}, labels: Labels = {}) =>
+  Object.entries(selector).every(([key, value]) => labels[key] === value);
+
+const getPodLabels = (object: WorkloadObject) =>
+  object.kind === 'Pod' ? object.metadata.labels : object.spec?.template?.metadata?.labels;
+
+function checkEndpoints(scope: Scope, service: Service, view: ServiceView): Finding | null {
+  const { name, namespace, cause, id: subject } = view;
+  if (cause === 'external' || cause === 'manual') return null;
+  const pods = scope
+    .listObjects<Pod>('Pod', namespace)
+    .filter((pod) => serviceSelectsPod(service, pod));
+  if (cause === 'noPort' || view.ready > 0) {
+    const isStale = cause === 'noLeader' || cause === 'switchedOff';
+    const text = WHY_TEXTS.endpointsStale(name);
+    if (isStale)
+      return {
+        id: `endpoints:${subject}`,
+        subject,
+        text,
+        causes: collect(checkController(scope, 'endpointslice-controller')),
+      };
+    return checkTargetPort(scope, service, pods);
+  }
+  const command = `kubectl get endpointslices -l kubernetes.io/service-name=${name}${formatNamespaceFlag(namespace)}`;
+  const finding = { id: `endpoints:${subject}`, subject, text: WHY_TEXTS.noEndpoints(name) };
+  if (pods.some(isReady))
+    return { ...finding, causes: collect(checkController(scope, 'endpointslice-controller')) };
+  const workloads = scope.run.objects.filter(
+    (object: WorkloadObject) =>
+      object.metadata.namespace === namespace &&
+      (isWorkload(object) || object.kind === 'Pod') &&
+      listOwners(scope, object).length === 1 &&
+      selects(service.spec.selector, getPodLabels(object)),
+  );
+  const causes = collect(...workloads.map((owner) => scope.check(owner)));
+  const isEnding = pods.length > 0 && pods.every(({ metadata }) => metadata.deletionTimestamp);
+  const isNew = scope.getAge(service.metadata.creationTimestamp) < NEW_SERVICE_MICROS;
+  if (causes.length > 0 || isNew || (pods.length > 0 && !isEnding)) return { ...finding, causes };
+  const selector = view.selector.join(',');
+  const unmatched: Finding = {
+    id: `unused:${subject}`,
+    subject,
+    text: WHY_TEXTS.selectsNothing(selector, workloads.length === 0 ? view.misses[0]?.has : ''),
+    evidence: isEnding
+      ? undefined
+      : {
+          command: `kubectl get pods -l ${selector}${formatNamespaceFlag(namespace)}`,
+          shows: 'No resources found',
+        },
+    listSuspects: () => suspectSelection(scope, service),
+  };
+  return {
+    ...finding,
+    evidence: view.total === 0 ? { command, shows: '<unset>' } : undefined,
+    causes: [unmatched],
+  };
+}
+
+/** Either the selector has changed, or the pods that it selected are gone. */
+function suspectSelection(scope: Scope, service: Service): Suspects {
+  const { selector } = service.spec;
+  const wasSelected = ({ before }: ObjectChange) =>
+    before.metadata.namespace === service.metadata.namespace &&
+    getPodLabels(before) !== undefined &&
+    before.metadata.ownerReferences === undefined &&
+    selects(selector, getPodLabels(before));
+  const losses = suspectFields(
+    scope,
+    wasSelected,
+    /^spec\.(replicas|template\.metadata\.labels)|^metadata\.labels/,
+  ).filter(
+    ({ verb, after }) =>
+      verb === 'deleted' ||
+      Object(after).spec?.replicas === 0 ||
+      !selects(selector, getPodLabels(after)),
+  );
+  const edits = suspectFields(scope, [service], /^spec\.selector/).filter(isEdit);
+  if (edits.length + losses.length > 0) return { certain: pickLatest([...edits, ...losses]) };
+  const idle = scope.run.objects.filter(
+    (it: WorkloadObject) =>
+      it.spec?.replicas === 0 && it.kind !== 'ReplicaSet' && selects(selector, getPodLabels(it)),
+  );
+  if (idle.length > 0)
+    return { certain: pickLatest(suspectFields(scope, idle, /^spec\.replicas/)) };
+  return { initial: suspectFields(scope, [service], /^spec\.selector/) };
+}
+
+function checkTargetPort(scope: Scope, service: Service, pods: readonly Pod[]): Finding | null {
+  const listOpenPorts = ({ metadata, spec }: Pod) =>
+    scope
+      .getKubelet(spec.nodeName ?? '')
+      ?.machine.pods.get(metadata.uid)
+      ?.containers.filter(({ end }) => end === null)
+      .map(({ program }) => program.ports) ?? [];
+  const ready = pods.filter(isReady);
+  const wrong = service.spec.ports?.find(({ name, protocol = 'TCP' }) =>
+    ready.every((pod) => {
+      const port = resolveEndpointPorts(pod, service).find((other) => other.name === name)?.port;
+      // A program without known ports listens on any.
+      const isClosed = (ports: readonly number[]) => ports.length > 0 && !ports.includes(port ?? 0);
+      return (
+        port === undefined ||
+        (protocol === 'TCP' && listOpenPorts(pod).length > 0 && listOpenPorts(pod).every(isClosed))
+      );
+    }),
+  );
+  const [pod] = ready;
+  if (wrong === undefined || pod === undefined) return null;
+  const subject = getObjectId(service);
+  const listSuspects = (): Suspects => {
+    const own = suspectFields(scope, [service], /targetPort$/);
+    const theirs = suspectFields(scope, listOwners(scope, pod), /ontainers\[|volumes\[/)
+      .filter(isEdit)
+      .reverse();
+    return own.some(isEdit) ? { certain: pickLatest(own) } : { possible: theirs, initial: own };
+  };
+  const port = String(wrong.targetPort);
+  const evidence = showObject('get', service, `targetPort: ${port}`, '-o yaml');
+  return {
+    id: `port:${subject}`,
+    subject,
+    text: WHY_TEXTS.wrongTargetPort(service.metadata.name, port),
+    evidence,
+    listSuspects,
+  };
+}
+
+function checkBalancer(
+  scope: Scope,
+  service: Service,
+  { balancer, id: subject, name }: ServiceView,
+): Finding | null {
+  if (balancer === null || balancer.address !== '') return null;
+  const finding = {
+    id: `balancer:${subject}`,
+    subject,
+    text: WHY_TEXTS.noAddress(name),
+    quote: balancer.warning,
+    evidence: showObject('get', service, '<pending>'),
+  };
+  if (balancer.state === 'foreign')
+    return { ...finding, listSuspects: () => suspectSpec(scope, [service], /loadBalancerClass/) };
+  if (balancer.state !== 'noCloud')
+    return { ...finding, causes: collect(checkCloud(scope, 'loadBalancers')) };
+  const listSuspects = () => ({
+    certain: [
+      createStartSuspect(subject, WHY_TEXTS.noCloud()),
+      ...suspectFields(scope, [service], /^spec\.type$/),
+    ],
+  });
+  return { ...finding, listSuspects };
+}
+
+interface ApiService extends KubeObject {
+  readonly spec?: { readonly service?: { readonly name: string; readonly namespace: string } };
+}
+
+/** Checks an aggregated API. */
+export function checkApiService(scope: Scope, api: ApiService): Finding | null {
+  const { status, message } = findCondition(api, 'Available') ?? {};
+  if (api.spec?.service == null || status !== 'False') return null;
+  const subject = getObjectId(api);
+  const id = `service/${api.spec.service.namespace}/${api.spec.service.name}`;
+  const service = scope.run.get<Service>(id);
+  const backend = service
+    ? checkService(scope, service)
+    : checkReference(scope, { id, owners: [api] });
+  const finding = {
+    id: `api:${subject}`,
+    subject,
+    text: WHY_TEXTS.apiUnavailable(api.metadata.name),
+    quote: message,
+    evidence: showObject('get', api, 'False'),
+  };
+  if (
+    backend ||
+    scope.getAge(findCondition(api, 'Available')?.lastTransitionTime ?? '') < START_PATIENCE_MICROS
+  )
+    return { ...finding, causes: collect(backend) };
+  return {
+    ...finding,
+    listSuspects: () => ({
+      possible: suspectFields(scope, [api]).filter(isEdit),
+      initial: suspectCreation(scope, api),
+    }),
+  };
+}

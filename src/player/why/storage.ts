@@ -1,0 +1,94 @@
+/** Checks that a claim gets a volume, and that a pod gets its disks. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
+import { SECOND } from '../../sim/kernel/time';
+import { getPodClaims, type PersistentVolumeClaim } from '../../sim/kube/storage';
+import type { KubeObject, Pod } from '../../sim/kube/types';
+import { checkCloud, checkProvider } from './cloud';
+import { checkProcess } from './components';
+import { checkController } from './controllers';
+import { checkDeletion } from './deletions';
+import { showObject } from './evidence';
+import { collect, type Finding, type Suspects } from './finding';
+import { isEdit, suspectCreation, suspectFields } from './objectChanges';
+import { checkReference } from './references';
+import type { Scope } from './scope';
+
+/** The binder's periodic pass comes within this time. */
+const BINDING_MICROS = 20 * SECOND;
+
+function checkDriver(scope: Scope): Finding | undefined {
+  return collect(...scope.listEntities('storage').map((entity) => checkProcess(scope, entity)))[0];
+}
+
+export function checkClaim(scope: Scope, object: KubeObject): Finding | null {
+  const { metadata, spec, status } = object as PersistentVolumeClaim;
+  const subject = getObjectId(object);
+  return scope.once(`claim:${subject}`, () => {
+    if (metadata.deletionTimestamp) return checkDeletion(scope, object);
+    const event = scope.run.getEvents(object).findLast(({ reason }) => reason !== 'Provisioning');
+    const hasConsumer = 'volume.kubernetes.io/selected-node' in (metadata.annotations ?? {});
+    if (status?.phase === 'Bound' || (event?.reason === 'WaitForFirstConsumer' && !hasConsumer))
+      return null;
+    const finding = {
+      id: `claim:${subject}`,
+      subject,
+      text: WHY_TEXTS.claimUnbound(metadata.name),
+      quote: event?.message,
+      evidence: event && showObject('describe', object, event.reason),
+    };
+    if (status?.phase === 'Lost')
+      return {
+        ...finding,
+        causes: collect(
+          checkReference(scope, { id: `persistentvolume/${spec.volumeName}`, owners: [] }),
+        ),
+      };
+    const className = spec.storageClassName ?? '';
+    const classId = `storageclass/${className}`;
+    const volumes = scope
+      .listObjects('PersistentVolume')
+      .filter((it) => (Object(it).spec.storageClassName ?? '') === className);
+    // A StatefulSet writes its claims from templates.
+    const owners = [
+      object,
+      ...scope
+        .listObjects('StatefulSet', metadata.namespace)
+        .filter((set) => metadata.name.includes(`-${set.metadata.name}-`)),
+    ];
+    const obstacle =
+      checkController(scope, 'persistentvolume-binder-controller') ??
+      (className !== '' && volumes.length === 0
+        ? (checkReference(scope, { id: classId, owners }) ??
+          checkDriver(scope) ??
+          checkCloud(scope, 'volumes'))
+        : null);
+    const isWaiting =
+      scope.getAge(metadata.creationTimestamp) < BINDING_MICROS ||
+      (hasConsumer && event?.type !== 'Warning' && scope.kube?.cloud != null);
+    if (obstacle || isWaiting) return { ...finding, causes: collect(obstacle) };
+    const listSuspects = (): Suspects => {
+      const supply = suspectFields(scope, ({ before }) =>
+        /^(StorageClass|PersistentVolume)$/.test(before.kind),
+      );
+      const storageClass = scope.run.get(classId);
+      const isForeign = storageClass !== undefined && event?.reason === 'ExternalProvisioning';
+      const initial = (isForeign ? [storageClass] : owners).flatMap((it) =>
+        suspectCreation(scope, it),
+      );
+      return { possible: supply.filter(isEdit).reverse(), initial };
+    };
+    return { ...finding, listSuspects };
+  });
+}
+
+/** Checks what attaches a pod's disks. */
+export function checkVolumes(scope: Scope, pod: Pod): Finding | null {
+  if (getPodClaims(pod).length === 0) return null;
+  return (
+    checkProvider(scope, 'volumes') ??
+    checkDriver(scope) ??
+    checkController(scope, 'persistentvolume-attach-detach-controller')
+  );
+}

@@ -1,0 +1,94 @@
+/** Finds what is wrong with the thing that the user asks about. */
+
+import type { Chain } from '../../explain/why/types';
+import { findAction } from '../findAction';
+import type { History } from '../history';
+import { buildChain } from './chain';
+import { readLog } from './changeLog';
+import { collect, type Finding, isWrong, listRoots } from './finding';
+import { checkCommand, listCommands } from './kubectl';
+import { groupSymptoms } from './problems';
+import type { Scope } from './scope';
+import { createScope, iterateFindings, listSymptoms } from './symptoms';
+
+/** `subjects` are IDs of symptoms or of views, or one `command/EVENT`. */
+export function explainSubjects(scope: Scope, subjects: readonly string[]): Chain {
+  const [, event] = /^command\/(\d+)$/.exec(subjects[0] ?? '') ?? [];
+  if (event !== undefined) return explainCommand(scope, Number(event));
+  const found = subjects.map((subject) => findSymptoms(scope, subject));
+  return buildChain(
+    scope,
+    found.some(Boolean) ? collect(...found.flatMap((it) => it ?? [])) : null,
+  );
+}
+
+/** Returns null if there is no such thing. */
+function findSymptoms(scope: Scope, subject: string): Finding[] | null {
+  const group = groupSymptoms(scope).find(({ symptoms }) => symptoms[0].id === subject);
+  // The worst symptom of a problem need not lead to all of its roots.
+  if (group)
+    return group.roots.flatMap(
+      (root) => group.symptoms.find((it) => listRoots(it).includes(root)) ?? [],
+    );
+  const findings = [...iterateFindings(listSymptoms(scope))];
+  const named = findings.find(({ id }) => id === subject);
+  if (named) return [named];
+  const object = scope.kube === null ? undefined : scope.run.get(subject);
+  const own = object && scope.check(object);
+  if (own) return [own];
+  const [kind, name = ''] = subject.split('/');
+  if (kind === 'machine' || kind === 'node') {
+    const isOnMachine = ({ subject: other }: Finding) =>
+      other.endsWith(`/${name}`) ||
+      (other.endsWith(`-${name}`) && scope.getState(other) !== undefined);
+    return object || scope.getKubelet(name) ? findings.filter(isOnMachine) : null;
+  }
+  const about = findings.filter((finding) => finding.subject === subject);
+  if (about.length > 0)
+    return subject === 'network' ? about : [about.find(isWrong) ?? (about[0] as Finding)];
+  // A process that waits for another has that one's finding.
+  const exists =
+    object !== undefined ||
+    scope.getState(subject) !== undefined ||
+    /^(etcd|network)$/.test(subject);
+  if (subject === 'etcd') return findings.filter((finding) => finding.subject.startsWith('etcd/'));
+  if (kind === 'kubelet' || kind === 'etcd')
+    return exists ? findDependency(findings, subject) : null;
+  return exists ? [] : null;
+}
+
+/** The check of a kubelet or a member returns another's finding if that says it all. */
+function findDependency(findings: readonly Finding[], subject: string): Finding[] {
+  const name = subject.replace(/.*\//, '');
+  const ids = subject.startsWith('etcd/')
+    ? ['quorum', 'space']
+    : [`power:${name}`, `unit:${name}/containerd`];
+  return findings.filter(({ id }) => ids.includes(id));
+}
+
+function explainCommand(scope: Scope, event: number): Chain {
+  const found = findFailedCommand(scope, event);
+  return found ? buildChain(found.scope, found.findings) : buildChain(scope, null);
+}
+
+/** A command is explained as of its end, because the cluster may have been repaired since. */
+function findFailedCommand(scope: Scope, event: number) {
+  const { history } = scope;
+  const action = findAction(history, event);
+  const command = listCommands(scope).findLast(({ since }) => since === action?.at);
+  if (command === undefined) return null;
+  const end = createCommandScope(history, scope, command.number, command.endedAt);
+  return { scope: end, findings: command.failed ? [checkCommand(end, command)] : [] };
+}
+
+function createCommandScope(
+  history: History,
+  scope: Scope,
+  number: number,
+  endedAt: number | null,
+): Scope {
+  const end = readLog(scope, 'notes').find(
+    ({ reason, data }) => reason === 'ended' && data.number === number,
+  );
+  return endedAt === null ? scope : createScope(history, endedAt, end && end.id + 1);
+}

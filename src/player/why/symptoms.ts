@@ -1,0 +1,162 @@
+/** Runs every check on one moment of a run. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import { getControllerRef } from '../../sim/controller-manager/runtime/caches';
+import { isWorkload } from '../../sim/controller-manager/view-models/ownerChain';
+import { memoizeByIdentity } from '../../sim/kernel/memoize';
+import type { EventId, Micros } from '../../sim/kernel/types';
+import type { ProcessState } from '../../sim/kube/processLifecycle';
+import type { KubeObject, Pod, Service } from '../../sim/kube/types';
+import { isStaticPod } from '../../sim/kubelet/mirrorPod';
+import { getPodComponent } from '../../sim/node/staticPods';
+import { getComponentId } from '../../sim/node/topology';
+import type { History } from '../history';
+import { checkWebhook, listWebhookConfigurations } from './admission';
+import { checkAdmittance, checkApi, checkApiServer } from './apiServers';
+import { checkAccess, checkLeader, checkReplica } from './clients';
+import { checkProvider } from './cloud';
+import { checkProbes, checkProcess, checkStaticPods, listExpected } from './components';
+import { checkDeletion } from './deletions';
+import { checkMember, checkQuorum, checkSpace, listEtcdMembers } from './etcd';
+import { collect, type Finding, isWrong } from './finding';
+import { checkAdministrator, checkKubeconfig, checkKubeletRequest } from './kubectl';
+import { isInCluster } from './machines';
+import { listCuts } from './network';
+import { checkNode } from './nodes';
+import { suspectFields } from './objectChanges';
+import { listSchedulers } from './scheduling';
+import { Scope } from './scope';
+import { checkApiService, checkService } from './services';
+import { checkClaim } from './storage';
+import { checkPod, checkWorkload } from './workloads';
+
+export function createScope(
+  history: History,
+  at: Micros,
+  eventCount: EventId = history.getEventCountAt(at),
+): Scope {
+  return new Scope(history, eventCount, at, checkObject);
+}
+
+/** Returns all findings that nothing else leads to, and some that do. The worst come first. */
+export const listSymptoms = memoizeByIdentity((scope: Scope): Finding[] => {
+  const store = scope.history.input.scenario.cluster.lab === null ? checkEtcd(scope) : [];
+  if (scope.kube === null) return collect(...store, ...listCuts(scope));
+  const kubelets = scope.listKubelets().filter((kubelet) => isInCluster(scope, kubelet));
+  const nodes = kubelets.map(({ spec }) => checkNode(scope, spec.name));
+  const isMachineFault = (finding: Finding | null) =>
+    finding !== null && /^(power|cut):/.test((finding.causes?.[0] ?? finding).id);
+  const objects = scope.run.objects.filter((object) => !getControllerRef(object));
+  const isService = ({ kind }: KubeObject) => kind === 'Service';
+  return collect(
+    checkApi(scope),
+    checkKubeconfig(scope),
+    checkAdministrator(scope),
+    checkLeader(scope, 'controllers'),
+    checkLeader(scope, 'scheduler', listSchedulers(scope)),
+    ...nodes.filter(isMachineFault),
+    ...store,
+    ...checkComponents(scope),
+    ...nodes,
+    ...listCuts(scope),
+    ...kubelets.flatMap((kubelet) => checkStaticPods(scope, kubelet)),
+    checkProvider(scope, 'machines'),
+    checkKubeProxy(scope),
+    checkKubeletRequest(scope),
+    ...[...objects.filter((it) => !isService(it)), ...objects.filter(isService)].map((it) =>
+      scope.check(it),
+    ),
+  );
+});
+
+function checkEtcd(scope: Scope): Finding[] {
+  const members = listEtcdMembers(scope).map(
+    (member) => checkMember(scope, member) ?? checkProbes(scope, member),
+  );
+  return collect(checkQuorum(scope), checkSpace(scope), ...members);
+}
+
+function checkComponents(scope: Scope): Finding[] {
+  const servers = listExpected(scope, 'apiserver').map(
+    (server) =>
+      checkApiServer(scope, server) ?? checkAdmittance(scope, server) ?? checkProbes(scope, server),
+  );
+  const replicas = ['controllers', 'scheduler', 'cloud']
+    .flatMap((kind) => listExpected(scope, kind))
+    .map((entity) => checkReplica(scope, entity) ?? checkProbes(scope, entity));
+  const drivers = scope.listEntities('storage').map((entity) => checkProcess(scope, entity));
+  return collect(...servers, checkLeader(scope, 'cloud'), ...replicas, ...drivers);
+}
+
+/** Nothing reports that kube-proxy is gone, or that its rules no longer follow the cluster. */
+function checkKubeProxy(scope: Scope): Finding | null {
+  const subject = 'daemonset/kube-system/kube-proxy';
+  if (scope.kube?.controlPlane === undefined) return null;
+  if (scope.run.get(subject) === undefined) {
+    const certain = suspectFields(scope, [subject]);
+    const text = WHY_TEXTS.objectMissing('daemonset/kube-proxy');
+    return certain.length > 0
+      ? { id: `missing:${subject}`, subject, text, listSuspects: () => ({ certain }) }
+      : null;
+  }
+  const proxies = scope
+    .listEntities('kube-proxy')
+    .filter((entity) => scope.getState<ProcessState>(entity)?.status === 'running');
+  return (
+    proxies
+      .map((entity) => checkAccess(scope, entity))
+      .find((it) => isWrong(it) && it.listSuspects) ?? null
+  );
+}
+
+function checkObject(scope: Scope, object: KubeObject): Finding | null {
+  const { kind, metadata } = object;
+  if (kind === 'Node') return checkNode(scope, metadata.name);
+  if (kind === 'Pod')
+    return isMirrorPod(object as Pod)
+      ? checkMirrorPod(scope, object as Pod)
+      : checkPod(scope, object as Pod);
+  if (kind === 'Service') return checkService(scope, object as Service);
+  if (kind === 'PersistentVolumeClaim') return checkClaim(scope, object);
+  if (kind === 'APIService') return checkApiService(scope, object);
+  if (/^(apps|batch)\/|^v1$/.test(object.apiVersion) && isWorkload(object))
+    return checkWorkload(scope, object);
+  const configuration =
+    kind.endsWith('WebhookConfiguration') &&
+    listWebhookConfigurations(scope).find((it) => it === object);
+  if (!configuration) return checkDeletion(scope, object);
+  return (
+    collect(
+      ...(configuration.webhooks ?? []).map(({ name }) => checkWebhook(scope, configuration, name)),
+    )[0] ?? null
+  );
+}
+
+const isMirrorPod = (pod: Pod) =>
+  isStaticPod(pod) || 'kubernetes.io/config.mirror' in (pod.metadata.annotations ?? {});
+
+/** A mirror pod says only what its kubelet last reported, so the machine is asked instead. */
+function checkMirrorPod(scope: Scope, pod: Pod): Finding | null {
+  const [component, node] = [getPodComponent(pod), pod.spec.nodeName ?? ''];
+  if (component === '') return null;
+  const entity = getComponentId(component, node);
+  if (scope.getState(entity) === undefined) return null;
+  if (component === 'etcd') return checkMember(scope, entity) ?? checkProbes(scope, entity);
+  return (
+    (component === 'kube-apiserver' ? checkApiServer : checkReplica)(scope, entity) ??
+    checkProbes(scope, entity)
+  );
+}
+
+/** Yields the symptoms and all that they lead to, each once. */
+export function* iterateFindings(
+  findings: readonly Finding[],
+  seen = new Set<Finding>(),
+): Generator<Finding> {
+  for (const finding of findings) {
+    if (seen.has(finding)) continue;
+    seen.add(finding);
+    yield finding;
+    yield* iterateFindings(finding.causes ?? [], seen);
+  }
+}

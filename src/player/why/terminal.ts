@@ -1,0 +1,94 @@
+/** Answers `orrery why` in the terminal. The answer depends only on the run up to the question. */
+
+import { formatChain, formatProblems, TERMINAL_TEXTS } from '../../explain/why/formatAnswers';
+import type { RunInput } from '../../scenario/types';
+import { memoizeByIdentity } from '../../sim/kernel/memoize';
+import type { CurrentEvent } from '../../sim/kernel/types';
+import type { ExplainedRun, WhyAnswer, WhyQuestion } from '../../sim/kubectl/explainer';
+import { History, ReadInterruptedError } from '../history';
+import { formatEvidence } from './evidence';
+import { type Finding, isWrong, listRoots } from './finding';
+import { resolveName } from './names';
+import { groupSymptoms, listProblems } from './problems';
+import { proveChain } from './proof';
+import type { Scope } from './scope';
+import { explainSubjects } from './subjects';
+import { createScope, listSymptoms } from './symptoms';
+import { isWithheld } from './withholding';
+
+const getSpareHistory = memoizeByIdentity((_: ExplainedRun): { current?: History } => ({}));
+
+/** A lab's checker and `orrery serve` keep no events, so their past is computed again. */
+function getHistory(run: ExplainedRun, { id, at }: CurrentEvent): History {
+  if (run instanceof History) return run;
+  const input = run.input as RunInput;
+  const spare = getSpareHistory(run);
+  const isCurrent = spare.current?.input.actions.length === input.actions.length;
+  const history =
+    (isCurrent && spare.current) ||
+    new History(
+      { ...input, actions: [...input.actions], now: at },
+      run.modules as History['modules'],
+    );
+  spare.current = history;
+  history.follow([], Math.max(at, history.input.now ?? 0));
+  if (history.length < id) history.extend(id - history.length);
+  return history;
+}
+
+export function answerQuestion(
+  run: ExplainedRun,
+  question: WhyQuestion,
+  event: CurrentEvent,
+): WhyAnswer {
+  const { lab } = (run.input as RunInput).scenario;
+  const withheld = { text: `${TERMINAL_TEXTS.withheld[question.lang]}\n`, exitCode: 1 };
+  if (lab?.assigned !== undefined) return withheld;
+  const history = getHistory(run, event);
+  // A replay's terminal is never shown, and its answers would start further replays.
+  if (history.isReplay || event.id > history.length) return { text: '', exitCode: 0 };
+  const key = JSON.stringify([event.at, question]);
+  const known = history.answers.find((other) => other.event === event.id && other.key === key);
+  if (known) return known.answer;
+  const reveals = history.input.actions.some(
+    ({ at, action }) => at <= event.at && action.do === 'kubectl' && action.reveals,
+  );
+  for (;;)
+    try {
+      const scope = createScope(history, event.at, event.id);
+      const answer = isWithheld(scope, reveals) ? withheld : computeAnswer(scope, question);
+      history.answers.push({ event: event.id, key, answer });
+      return answer;
+    } catch (error) {
+      // A long run is read in slices, and nothing else can run meanwhile anyway.
+      if (!(error instanceof ReadInterruptedError)) throw error;
+    }
+}
+
+function computeAnswer(scope: Scope, { name, namespace, lang, proves }: WhyQuestion): WhyAnswer {
+  if (name === undefined) {
+    const roots = groupSymptoms(scope).map(({ symptoms }) => describeRoot(symptoms[0]));
+    const changing = listSymptoms(scope).filter((finding) => !isWrong(finding));
+    return { text: formatProblems(listProblems(scope), roots, changing, lang), exitCode: 0 };
+  }
+  const chain = explainSubjects(scope, resolveName(scope, name, namespace));
+  if (chain.verdict === 'notFound')
+    return { text: `${TERMINAL_TEXTS.notFound(name)[lang]}\n`, exitCode: 1 };
+  const steps = proveChain(
+    scope,
+    chain.symptom,
+    proves ? chain.actions.map(({ event }) => event) : [],
+  );
+  let step = steps.next();
+  while (!step.done) step = steps.next();
+  return { text: formatChain(name, chain, step.value, formatEvidence, lang), exitCode: 0 };
+}
+
+/** Returns the deepest sentence that still names what it is about. */
+function describeRoot(symptom: Finding): Finding['text'] | undefined {
+  const [root] = listRoots(symptom);
+  const next = symptom.causes?.find((cause) => root && listRoots(cause).includes(root));
+  return next === undefined || next.id.endsWith(':error')
+    ? undefined
+    : (describeRoot(next) ?? next.text);
+}

@@ -1,0 +1,199 @@
+/** Checks a workload or a pod. The diagnosis is the one that its card shows; this leads on from it. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import { isPodActive } from '../../sim/controller-manager/runtime/pods';
+import {
+  getObjectId,
+  getReplicaCounts,
+  type WorkloadObject,
+} from '../../sim/controller-manager/view-models/ownerChain';
+import { diagnosePod } from '../../sim/controller-manager/view-models/podShortfall';
+import { diagnoseWorkload } from '../../sim/controller-manager/view-models/shortfall';
+import type { Shortfall } from '../../sim/controller-manager/view-models/shortfallEvidence';
+import { blameDisabledController } from '../../sim/controller-manager/view-models/workloads';
+import { findLastNotedEvent } from '../../sim/inspection/eventIndex';
+import { getObjectKey } from '../../sim/kube/api';
+import { isReady } from '../../sim/kube/conditions';
+import type { KubeObject, Pod } from '../../sim/kube/types';
+import { checkRejection } from './admission';
+import { checkController } from './controllers';
+import { checkDeletion } from './deletions';
+import { showObject } from './evidence';
+import { collect, type Finding, isWrong } from './finding';
+import { suspectFields } from './objectChanges';
+import { listOwners, suspectSpec } from './podSpecs';
+import { checkPodCause, findRestartLoop } from './pods';
+import type { Scope } from './scope';
+
+export function checkWorkload(scope: Scope, owner: WorkloadObject): Finding | null {
+  const id = getObjectId(owner);
+  return scope.once(`workload:${id}`, () => {
+    if (owner.metadata.deletionTimestamp) return checkDeletion(scope, owner);
+    const shortfall = blameDisabledController(scope.run, diagnoseWorkload(scope.run, owner));
+    const pods = listPods(scope, owner);
+    const found = checkShortfall(scope, owner, shortfall);
+    const others = isWrong(found) ? [] : pods.map((pod) => findRestartLoop(scope, pod));
+    const cause = collect(...others)[0] ?? found;
+    if (cause === null) return null;
+    const { have, wanted } = getReplicaCounts(owner);
+    const { kind, metadata } = owner;
+    const isShort = have < wanted && kind !== 'Job';
+    const hasCount = isShort && /^(Deployment|StatefulSet)$/.test(kind);
+    const text = isShort
+      ? WHY_TEXTS.workloadShort(kind, metadata.name, have, wanted)
+      : (cause === found || kind.endsWith('Job')
+          ? WHY_TEXTS.workloadStuck
+          : WHY_TEXTS.workloadUnstable)(kind, metadata.name);
+    const evidence = hasCount ? showObject('get', owner, `${have}/${wanted}`) : undefined;
+    // Pods on different nodes may be missing for different reasons.
+    const further =
+      shortfall.cause === 'nodeSilent'
+        ? pods.filter((pod) => !isReady(pod)).map((pod) => checkPod(scope, pod))
+        : [];
+    const causes = [cause, ...further.filter(isWrong)].filter(
+      (finding, i, all) =>
+        all.findIndex((other) => other.causes?.[0] === finding.causes?.[0]) === i,
+    );
+    return { id: `workload:${id}`, subject: id, text, evidence, causes };
+  });
+}
+
+function listPods(scope: Scope, owner: KubeObject, depth = 0): Pod[] {
+  if (owner.kind === 'Pod') return isPodActive(owner as Pod) ? [owner as Pod] : [];
+  const children = depth > 2 ? [] : scope.run.getChildren(owner);
+  return children.flatMap((child) => listPods(scope, child, depth + 1));
+}
+
+export function checkPod(scope: Scope, pod: Pod): Finding | null {
+  return scope.once(`pod:${getObjectKey(pod)}`, () => {
+    if (pod.status.phase === 'Succeeded' && !pod.metadata.deletionTimestamp) return null;
+    if (isReady(pod) && isPodActive(pod)) return findRestartLoop(scope, pod);
+    const shortfall = diagnosePod(scope.run, pod);
+    const hasFailed = pod.status.phase === 'Failed' && !pod.metadata.deletionTimestamp;
+    return checkPodCause(scope, pod, hasFailed ? { ...shortfall, cause: 'failed' } : shortfall);
+  });
+}
+
+function checkShortfall(scope: Scope, owner: WorkloadObject, shortfall: Shortfall): Finding | null {
+  const { cause, values, evidence, rule } = shortfall;
+  const subject = getObjectId(owner);
+  const base = { id: `spec:${subject}`, subject };
+  const byField = (text: Finding['text'], fields: RegExp): Finding => ({
+    ...base,
+    text,
+    listSuspects: () => suspectSpec(scope, [owner], fields),
+  });
+  const pod = evidence.find(({ object }) => object.kind === 'Pod')?.object as Pod | undefined;
+  const creator = evidence.findLast(({ object }) => object.kind !== 'ResourceQuota');
+  const message = creator?.event?.message ?? creator?.getMessage(creator.object as never) ?? '';
+  switch (cause) {
+    case 'whole':
+    case 'complete':
+    case 'running':
+    case 'notDue':
+    case 'warming':
+    case 'suspended':
+    case 'partition':
+    case 'onDelete':
+    case 'managed':
+    case 'missed':
+    case 'deleted':
+      return null;
+    case 'paused':
+      return byField(WHY_TEXTS.paused(), /^spec\.paused$/);
+    case 'noNodes':
+      return scope.listObjects('Node').length > 0 && owner.spec?.template?.spec.nodeSelector
+        ? {
+            ...byField(WHY_TEXTS.noNodes(), /nodeSelector|nodeAffinity/),
+            listSuspects: () => suspectNodeChoice(scope, owner),
+          }
+        : null;
+    case 'never':
+      return { ...byField(WHY_TEXTS.neverDue(), /^spec\.(schedule|timeZone)$/), quote: message };
+    case 'noLeader':
+    case 'switchedOff':
+    case 'behind':
+      return (
+        checkController(scope, String(values.controller)) ?? {
+          ...base,
+          text: WHY_TEXTS.controllerBehind(),
+        }
+      );
+    case 'quota':
+    case 'webhook':
+    case 'refused':
+    case 'syncFails':
+      return creator
+        ? checkFailedSync(scope, creator.object, message, creator.event?.reason)
+        : null;
+    default:
+      if (pod === undefined)
+        return cause === 'failed'
+          ? { ...byField(WHY_TEXTS.jobFailed(), /^spec\.(template|active)/), quote: message }
+          : null;
+      if (rule === 'outdated')
+        return {
+          ...base,
+          text: WHY_TEXTS.outdatedPod(pod.metadata.name),
+          listSuspects: () => ({}),
+        };
+      return isReplaced(scope, pod, cause) ? null : checkPod(scope, pod);
+  }
+}
+
+function suspectNodeChoice(scope: Scope, owner: WorkloadObject) {
+  const selector = Object.entries(owner.spec?.template?.spec.nodeSelector ?? {});
+  const matches = ({ metadata }: KubeObject) =>
+    selector.every(([key, to]) => metadata.labels?.[key] === to);
+  const certain = suspectFields(
+    scope,
+    ({ before, after }) => before.kind === 'Node' && matches(before) && !matches(after),
+    /^metadata\.labels/,
+  );
+  return certain.length > 0
+    ? { certain }
+    : suspectSpec(scope, [owner], /nodeSelector|nodeAffinity/);
+}
+
+/** A rollout is about to remove the pods of an earlier template, whatever is wrong with that. */
+function isReplaced(scope: Scope, pod: Pod, cause: Shortfall['cause']): boolean {
+  const [set, deployment] = listOwners(scope, pod).slice(1);
+  if (deployment?.kind !== 'Deployment' || /^(nodeSilent|unconfirmed|ending)$/.test(cause))
+    return false;
+  return (
+    scope.run.getChildren(deployment, 'ReplicaSet').at(-1) !== set &&
+    !Object(deployment).spec.paused
+  );
+}
+
+function checkFailedSync(
+  scope: Scope,
+  owner: KubeObject,
+  message: string,
+  reason?: string,
+): Finding {
+  const { history, eventCount, run } = scope;
+  const key = getObjectKey(owner);
+  const triedAt = findLastNotedEvent(
+    history,
+    eventCount,
+    'synced',
+    run.leader?.name ?? '',
+    ({ data }) => data.key === key && Boolean(data.error),
+  );
+  const owners = listOwners(scope, owner);
+  const cause = checkRejection(scope, {
+    message,
+    owners,
+    namespace: owner.metadata.namespace,
+    triedAt,
+  });
+  return {
+    id: `creation:${getObjectId(owners.at(-1) ?? owner)}`,
+    subject: getObjectId(owner),
+    text: WHY_TEXTS.creationRejected(owner.kind, owner.metadata.name),
+    quote: message,
+    evidence: reason ? showObject('describe', owner, reason) : undefined,
+    causes: collect(cause),
+  };
+}

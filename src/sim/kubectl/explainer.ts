@@ -1,0 +1,67 @@
+/**
+ * Connects `orrery why` in the terminal to the code that answers it. An answer needs the run's past,
+ * which no world has, so the player supplies that code.
+ */
+
+import type { ClusterSystem } from '../cluster/contract';
+import type { Body, Component, CurrentEvent } from '../kernel/types';
+
+export interface WhyQuestion {
+  /** Undefined asks for the list of problems. */
+  readonly name: string | undefined;
+  readonly namespace: string | undefined;
+  readonly lang: 'en' | 'ko';
+  readonly proves: boolean;
+}
+
+export interface WhyAnswer {
+  readonly text: string;
+  readonly exitCode: number;
+}
+
+/** The terminal sends this to itself. It arrives with the answer, if there is an explainer. */
+export interface WhyBody extends Body {
+  readonly type: 'WHY';
+  readonly question: WhyQuestion;
+  readonly token: Body;
+  readonly answer?: WhyAnswer;
+}
+
+/** A `History`, or just the `RunInput` and the component modules of a run that keeps no events. */
+export interface ExplainedRun {
+  readonly input: unknown;
+  readonly modules: unknown;
+}
+
+/** Must depend only on the events before `event`, so that a replay gets the same answer. */
+type Explainer = (run: ExplainedRun, question: WhyQuestion, event: CurrentEvent) => WhyAnswer;
+
+let load: (() => Promise<Explainer>) | undefined;
+let explain: Explainer | undefined;
+
+export function provideExplainer(loader: () => Promise<Explainer>): void {
+  load = loader;
+}
+
+/** `orrery/v1` and `orrery.session` do not count. */
+export const mentionsOrrery = (text: string): boolean => /orrery(?![\w./-])/.test(text);
+
+/** Loads the explainer if the text of a run's input may call it. */
+export async function loadExplainer(text: string): Promise<void> {
+  if (mentionsOrrery(text)) explain ??= await load?.();
+}
+
+export function withExplainer(system: ClusterSystem, run: ExplainedRun): ClusterSystem {
+  const terminal: Component = {
+    react(state, event, ...surroundings) {
+      const body = event.body as WhyBody;
+      const answer = body.type === 'WHY' && explain?.(run, body.question, event);
+      const answered = answer ? { ...event, body: { ...body, answer } } : event;
+      return system.components(event.to).react(state, answered, ...surroundings);
+    },
+  };
+  return {
+    ...system,
+    components: (id) => (id === 'kubectl/kubectl' ? terminal : system.components(id)),
+  };
+}

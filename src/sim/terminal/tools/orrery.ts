@@ -1,0 +1,82 @@
+/** `orrery why`, the one command that no real cluster has. */
+
+import type { Program } from '../../kubectl/cli/program';
+import type { WhyAnswer, WhyQuestion } from '../../kubectl/explainer';
+import type { KubectlState } from '../../kubectl/types';
+import { CommandError, UnsimulatedError } from '../../shell/limits';
+import { inspect, type Tool, type ToolIo } from '../tool';
+
+const USAGE = `Usage:
+  orrery why                 List what is wrong
+  orrery why NUMBER          Follow a problem of that list back to its cause
+  orrery why KIND/NAME       Ask about an object, such as deployment/web
+  orrery why COMPONENT       Ask about kube-apiserver, etcd, kubelet or a machine, for example
+  orrery why last            Ask about the latest command that failed
+
+Flags:
+  -n, --namespace NAME       The namespace of the object
+      --prove                Replay the run without the blamed actions
+      --lang en|ko           The language of the answer
+`;
+
+export const ORRERY: Tool = {
+  name: 'orrery',
+  description: 'Ask why something is wrong; see orrery why --help',
+  subcommands: [
+    'why',
+    'why last',
+    'why etcd',
+    'why kube-apiserver',
+    'why kube-controller-manager',
+    'why kube-scheduler',
+    'why kubelet',
+  ],
+  run: runOrrery,
+};
+
+function* runOrrery([command, ...args]: readonly string[], io: ToolIo): Program<number> {
+  if (
+    [command ?? 'help', ...args].some((arg) => /^(-h|--help)$/.test(arg)) ||
+    (command ?? 'help') === 'help'
+  ) {
+    io.out(USAGE);
+    return 0;
+  }
+  if (command !== 'why')
+    throw new CommandError(
+      `this terminal has only orrery why; run orrery ${command} on your own computer`,
+      2,
+    );
+  const question = parseQuestion(args, io.env.LANG?.startsWith('ko') ? 'ko' : 'en');
+  // The answer is about the events before the question, which must include this line's own.
+  yield { kind: 'pause', after: 1_000 };
+  const isLoaded = yield* inspect(
+    (entities) => (entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.hasOrrery,
+  );
+  if (!isLoaded) throw new UnsimulatedError('orrery under a computed name');
+  const answer = (yield { kind: 'why', question }).body as WhyAnswer | undefined;
+  if (answer === undefined) throw new CommandError('why is not available in this run', 1);
+  (answer.exitCode === 0 ? io.out : io.err)(answer.text);
+  return answer.exitCode;
+}
+
+function parseQuestion(args: readonly string[], defaultLang: string): WhyQuestion {
+  const queue = args.flatMap((arg) => (arg.startsWith('-') ? arg.split('=') : arg));
+  const names: string[] = [];
+  const values: Record<string, string | undefined> = { lang: defaultLang };
+  for (let arg = queue.shift(); arg !== undefined; arg = queue.shift()) {
+    const flag = arg === '-n' ? 'namespace' : /^--(namespace|lang)$/.exec(arg)?.[1];
+    if (flag !== undefined && queue.length === 0) throw new CommandError(`${arg} needs a value`, 2);
+    if (flag !== undefined) values[flag] = queue.shift();
+    else if (!arg.startsWith('-')) names.push(arg);
+    else if (arg !== '--prove')
+      throw new CommandError(`unknown flag ${arg}; see orrery why --help`, 2);
+  }
+  const { lang, namespace } = values;
+  if (lang !== 'en' && lang !== 'ko') throw new CommandError(`--lang is ${lang}; use en or ko`, 2);
+  if (names.length > 2 || (names.length === 2 && names.some((name) => name.includes('/'))))
+    throw new CommandError('ask about one thing at a time, such as deployment/web', 2);
+  // kubectl also takes `KIND NAME`.
+  const name = names.length === 0 ? undefined : names.join('/');
+  return { name, namespace, lang, proves: args.includes('--prove') };
+}
