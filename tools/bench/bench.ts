@@ -44,6 +44,7 @@ const BENCHMARKS: Readonly<
   events: async () => (await import('./events')).benchEvents(),
   apiserver: async () => (await import('./apiserver')).benchApiServer(),
   scheduler: async () => (await import('./scheduler')).benchScheduler(),
+  why: async ({ names: [name = 'playground'] }) => (await import('./why')).benchWhy(name),
   cap: benchCap,
   etcd: benchEtcd,
   link: benchLink,

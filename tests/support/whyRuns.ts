@@ -1,0 +1,91 @@
+/** Runs in which a user types commands, for the tests of `why`. */
+
+import * as v from 'valibot';
+import type { Action } from '../../src/actions/registry';
+import '../../src/player/explainer';
+import type { History } from '../../src/player/history';
+import { createScope } from '../../src/player/why/symptoms';
+import { listCommands } from '../../src/scenario/labs/replay';
+import { readDocument } from '../../src/scenario/read';
+import { actionSchema } from '../../src/scenario/schema';
+import { loadComponents } from '../../src/sim/cluster/registry';
+import { SECOND } from '../../src/sim/kernel/time';
+import { createHistory, EMPTY_CLUSTER_SPEC } from './components';
+import { CLUSTERS, type Step, WORKLOADS } from './faultCatalog';
+
+await loadComponents(EMPTY_CLUSTER_SPEC, { do: 'kubectl', command: 'orrery why' });
+
+/** The first line of a cluster without Kubernetes creates its terminal. */
+const FIRST_LINE: Step = 'true';
+
+export class WhyRun {
+  constructor(public history: History) {}
+
+  private static readonly starts = new Map<string, WhyRun>();
+
+  /** Returns a cluster whose workloads are ready. */
+  static start(name: keyof typeof CLUSTERS): WhyRun {
+    const run = WhyRun.starts.get(name) ?? WhyRun.boot({ cluster: CLUSTERS[name] });
+    if (!WhyRun.starts.has(name)) {
+      for (const step of name === 'etcd' ? [] : WORKLOADS) run.do(step, 2);
+      WhyRun.starts.set(name, run.wait(10));
+    }
+    return run.fork();
+  }
+
+  static boot(fields: object, seconds = 12): WhyRun {
+    const metadata = { name: 'why', title: 'why' };
+    const document = {
+      apiVersion: 'orrery/v1',
+      kind: 'Scenario',
+      engine: 18,
+      metadata,
+      until: '60s',
+    };
+    const read = readDocument({ ...document, ...fields });
+    if (!('scenario' in read)) throw new Error(JSON.stringify(read));
+    const actions = [{ at: SECOND, action: toAction(FIRST_LINE) }];
+    const history = createHistory({ scenario: read.scenario, seed: 1, actions, now: SECOND });
+    return new WhyRun(history).wait(seconds - 1);
+  }
+
+  get now(): number {
+    return this.history.input.now ?? 0;
+  }
+
+  get scope() {
+    return createScope(this.history, this.now);
+  }
+
+  fork(): WhyRun {
+    return new WhyRun(this.history.fork(this.history.input, this.now + 1)).wait(0);
+  }
+
+  wait(seconds: number): this {
+    this.history.follow([], this.now + seconds * SECOND);
+    this.history.complete();
+    if (this.history.failure) throw new Error(this.history.failure.message);
+    return this;
+  }
+
+  /** Returns the time of the action. */
+  do(step: Step, seconds = 3): number {
+    const at = this.now + 1_000;
+    this.history.follow([{ at, action: toAction(step) }], at);
+    this.wait(seconds);
+    return at;
+  }
+
+  /** Returns all that a line prints. */
+  type(line: string, fields: object = {}): string {
+    const at = this.do({ do: 'kubectl', command: line, ...fields }, 0.1);
+    const find = () => listCommands(this.history.lastWorld).find(({ since }) => since === at);
+    for (let i = 0; i < 100 && find()?.endedAt === null; i += 1) this.wait(1);
+    return find()?.output.join('\n') ?? '';
+  }
+}
+
+function toAction(step: Step): Action {
+  const fields = typeof step === 'string' ? { do: 'kubectl', command: step } : step;
+  return v.parse(actionSchema, fields) as unknown as Action;
+}

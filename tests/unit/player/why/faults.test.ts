@@ -1,0 +1,82 @@
+/** A fault hides among harmless commands and a repaired fault. ORRERY_SEED chooses other ones. */
+
+import { expect, test } from 'vitest';
+import { formatChain } from '../../../../src/explain/why/formatAnswers';
+import type { Chain } from '../../../../src/explain/why/types';
+import { formatEvidence } from '../../../../src/player/why/evidence';
+import { listProblems } from '../../../../src/player/why/problems';
+import { proveChain } from '../../../../src/player/why/proof';
+import { explainSubjects } from '../../../../src/player/why/subjects';
+import { randomInteger } from '../../../../src/sim/kernel/random';
+import { FAULTS, type Fault, HARMLESS, REPAIRED } from '../../../support/faultCatalog';
+import { WhyRun } from '../../../support/whyRuns';
+
+const IS_FULL = process.env.ORRERY_FULL === '1';
+const FIRST_SEED = Number(process.env.ORRERY_SEED ?? 1);
+const SEEDS = IS_FULL ? [0, 1, 2].map((i) => FIRST_SEED + i) : [FIRST_SEED];
+const CASES = SEEDS.flatMap((seed) =>
+  FAULTS.filter((_, i) => IS_FULL || (i + seed) % 6 === 0).map((fault) => ({
+    ...fault,
+    seed,
+  })),
+);
+
+/** Returns the run, and the times of the fault's steps. */
+function hideFault(fault: Fault, seed: number) {
+  const run = WhyRun.start(fault.cluster);
+  let draws = 0;
+  const pick = <T>(items: readonly T[]) =>
+    items[randomInteger(seed, fault.id, draws++, { min: 0, max: 9_999 }) % items.length] as T;
+  const harmless = HARMLESS[fault.cluster].filter(
+    (step) => !(fault.endsWithRestart && `${step}`.includes('kube-apiserver')),
+  );
+  const doHarmless = (count: number) => {
+    for (let i = 0; i < count; i += 1) run.do(pick(harmless), pick([1, 3, 8]));
+  };
+  const [mistake, repair] = pick(REPAIRED[fault.cluster]);
+  run.do(mistake, 6);
+  run.do(repair, 12);
+  doHarmless(2);
+  // A harmless edit may have restarted the API server, which the fault's own command may need.
+  run.wait(10);
+  for (const step of fault.before ?? []) run.do(step, 5);
+  const times = fault.steps.map((step) => run.do(step));
+  for (const step of fault.after ?? []) run.do(step);
+  doHarmless(2);
+  return { run: run.wait(60), times };
+}
+
+function prove(run: WhyRun, { symptom }: Chain, events: readonly number[]) {
+  const steps = proveChain(run.scope, symptom, events);
+  for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value?.result;
+}
+
+test.each(CASES)('the chain of $id ends at it, with seed $seed', { timeout: 60_000 }, (fault) => {
+  const { run, times } = hideFault(fault, fault.seed);
+  const problems = listProblems(run.scope);
+  const chains = problems.map(({ id }) => explainSubjects(run.scope, [id]));
+  const links = chains.flatMap((chain) => chain.links);
+  const printed = chains
+    .map((chain) => formatChain('', chain, null, formatEvidence, 'en'))
+    .join('\n');
+  const actions = chains.flatMap((chain) => chain.actions);
+  expect(
+    [...new Set(actions.map(({ at }) => at))].sort((a, b) => a - b),
+    printed,
+  ).toEqual(times);
+  expect
+    .soft(
+      chains.map(({ verdict }) => verdict),
+      printed,
+    )
+    .toEqual(chains.map(() => 'explained'));
+  expect.soft(problems.length, printed).toBeLessThanOrEqual(fault.steps.length);
+  expect.soft(links.map(({ text, quote }) => `${text.en} ${quote}`).join('\n')).toMatch(fault.says);
+  for (const { evidence } of links)
+    if (evidence)
+      expect
+        .soft(run.fork().type(formatEvidence(evidence)), evidence.command)
+        .toContain(evidence.shows);
+  const events = actions.map(({ event }) => event);
+  for (const chain of chains) expect(prove(run, chain, events), 'proof').toMatch(/gone|absent/);
+});
