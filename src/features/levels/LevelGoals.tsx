@@ -10,9 +10,13 @@ export function LevelGoals({ play }: { readonly play: LevelPlay | null }) {
   const texts = useLabTexts();
   const results = play?.checklist.goals ?? [];
   const isOver = play !== null && play.checklist.waitsFor === undefined;
-  const failed = results.filter(
+  const missed = results.filter(
     ({ status, isDeadEnd }) => status === 'unmet' && (isOver || isDeadEnd),
   );
+  // The reveal ends with the first broken constraint, so what failed later would be unexplained.
+  const lostAt = Math.min(...missed.flatMap(({ brokenAt }) => brokenAt ?? []));
+  const first = missed.filter(({ brokenAt }) => brokenAt === lostAt);
+  const failed = first.length > 0 ? first : missed;
   const mistake = failed.find(({ isDeadEnd }) => isDeadEnd) ?? failed[0];
   return (
     <ul className="level-goals" aria-label={texts.goals}>

@@ -48,7 +48,7 @@ export async function playLevel(run: LevelRun, request: LevelRequest): Promise<L
       ? await replayer.playOn(progress, moves ?? [], aftermath.actions, aftermath.duration)
       : [];
   const label = request.aftermath ? '' : (trial?.id ?? '');
-  const end = progress.next === null ? Number.POSITIVE_INFINITY : findRevealEnd(checklist);
+  const end = laterSteps.length > 0 ? Number.POSITIVE_INFINITY : findRevealEnd(checklist);
   const forPage = <T extends Turn>(turn: T): T => ({
     ...turn,
     ...observer.toPageData?.(turn, scenario),
