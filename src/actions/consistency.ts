@@ -163,18 +163,24 @@ const word = v.pipe(
 export const sendAction = defineAction('send', {
   requires: 'lab',
   description:
-    'Sends one request to `node` in every store of the consistency lab: a write if it has a `value`, else a read. `option` applies in the stores that know it. `line` is the etcdctl command that the terminal shows for it.',
+    'Sends one request to `node` in every store of the consistency lab, or only in `lane`: a write if it has a `value`, else a read. `option` applies in the stores that know it. `line` is the etcdctl command that the terminal shows for it.',
   example: { node: 'n2', key: 'y', value: '2' },
   fields: {
     node: name,
+    lane: v.optional(name),
     key: v.optional(word, 'x'),
     value: v.optional(word),
     option: v.optional(v.string('write an option, such as CONSISTENCY ONE'), ''),
     timeout: v.optional(positiveDuration, '5s'),
     line: v.optional(v.pipe(v.string(), v.maxLength(500, 'write at most 500 characters'))),
   },
-  validate({ node, key, value, option }, consistency) {
+  validate({ node, lane: laneName, key, value, option }, consistency) {
     if (consistency === null) return null;
+    const names = consistency.lanes.map((lane) => lane.name);
+    if (laneName !== undefined && !names.includes(laneName)) {
+      const fix = formatSuggestion(laneName, names) || `write one of ${names.join(', ')}`;
+      return { field: 'lane', message: `there is no lane ${laneName}`, fix };
+    }
     const op = value === undefined ? 'read' : 'write';
     if (op === 'write' && isMeasuredKey(consistency, key)) {
       const message = `Orrery's own clients measure the stores with the key ${key}`;
@@ -186,10 +192,10 @@ export const sendAction = defineAction('send', {
     const fix = known[0] ? `write one of ${[...new Set(known)].join(', ')}` : 'remove the option';
     return { field: 'option', message: `no store has the ${op} option ${option}`, fix };
   },
-  dispatch({ node, key, value, option, timeout }, context) {
+  dispatch({ node, lane = '[^/]+', key, value, option, timeout }, context) {
     const operation = value === undefined ? { op: 'get', key } : { op: 'put', key, value };
     return context
-      .findEntities(new RegExp(`^lab/[^/]+/u${node.slice(1)}$`))
+      .findEntities(new RegExp(`^lab/${lane}/u${node.slice(1)}$`))
       .map((to) => ({ to, body: { type: 'SEND', operation, option, timeout } }));
   },
   phrases: {
