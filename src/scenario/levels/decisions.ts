@@ -7,9 +7,9 @@ export const DECISIONS: Readonly<Record<Role, readonly string[]>> = {
 
   controller: [],
 
-  member: [],
+  member: ['vote', 'commit', 'read'],
 
-  replica: [],
+  replica: ['answer', 'count'],
 
   apiserver: [],
 };

@@ -6,4 +6,6 @@ import type { RoleView } from './roleView';
 
 export const ROLE_LOADERS: Readonly<Partial<Record<Role, () => Promise<RoleView>>>> = {
   scheduler: lazyImport(async () => (await import('./scheduler/schedulerView')).schedulerView),
+  member: lazyImport(async () => (await import('./member/memberView')).memberView),
+  replica: lazyImport(async () => (await import('./replica/replicaView')).replicaView),
 };

@@ -5,6 +5,8 @@ import type { RoleObserver } from '../types';
 
 const LOADERS: Readonly<Partial<Record<Role, () => Promise<RoleObserver>>>> = {
   scheduler: async () => (await import('./scheduler')).schedulerRoleObserver,
+  member: async () => (await import('./member')).memberRoleObserver,
+  replica: async () => (await import('./replica')).replicaRoleObserver,
 };
 
 export function loadRoleObserver(role: Role): Promise<RoleObserver> {

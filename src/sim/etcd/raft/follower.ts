@@ -15,7 +15,8 @@ import {
 } from './log';
 import { addNote, forward, type RaftContext, send } from './raftContext';
 import { addReadState } from './reads';
-import type { Message, RaftRefusal, RaftState } from './types';
+import { overrideVote } from './takenOver';
+import type { Message, RaftRefusal, RaftState, VoteDecision } from './types';
 
 /**
  * Message handling of every role except leader, after etcd-io/raft raft.go (stepFollower,
@@ -238,12 +239,6 @@ function restoreSnapshot(ctx: RaftContext, message: Message): boolean {
   return true;
 }
 
-/** A decision on a vote, with its reason. */
-interface VoteDecision {
-  readonly granted: boolean;
-  readonly because: string;
-}
-
 /** Decides on a Vote or PreVote, after etcd-io/raft raft.go (Step, MsgVote). Pure. */
 export function decideVote(state: RaftState, message: Message): VoteDecision {
   const { from, term = 0, index = 0, logTerm = 0 } = message;
@@ -281,7 +276,7 @@ export function checkLeaderLease(state: RaftState, message: Message): string | n
 export function handleVoteRequest(ctx: RaftContext, message: Message): void {
   const { node } = ctx;
   const pre = message.type === 'PreVote';
-  const decision = decideVote(node, message);
+  const decision = overrideVote(node, message, decideVote(node, message));
   const type = pre ? 'PreVoteResp' : 'VoteResp';
   if (decision.granted) {
     // A grant carries the requested term. With our own term, a pre-candidate would discard it as

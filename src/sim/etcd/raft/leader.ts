@@ -1,5 +1,4 @@
 import { abortTransfer } from './campaign';
-import { maybeCommit } from './commit';
 import { isJoint } from './configuration';
 import {
   appendLeaderEntries,
@@ -21,6 +20,7 @@ import {
   maybeUpdateMatch,
   sendAppend,
 } from './replicate';
+import { commitAfterAck } from './takenOver';
 import type { ConfChange, MemberId, Message, Progress, RaftRefusal, RaftState } from './types';
 
 /** Message handling of a leader, after etcd-io/raft raft.go (stepLeader). */
@@ -94,7 +94,7 @@ function handleAppendResponse(ctx: RaftContext, message: Message): void {
   const didAdvance = maybeUpdateMatch(progress, { index, event: ctx.event }, node.commit);
   if (!didAdvance && !(progress.match === index && progress.state === 'probe')) return;
   advanceProgressState(ctx, from, progress, index);
-  if (maybeCommit(ctx)) {
+  if (commitAfterAck(ctx, from, index)) {
     releaseWaitingReads(ctx);
     broadcastAppend(ctx);
   } else if (from !== node.id && canBumpCommit(progress, node.commit)) {

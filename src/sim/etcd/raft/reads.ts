@@ -3,6 +3,7 @@
 import { getVoteResult, hasCommittedOwnTerm } from './commit';
 import { addNote, type RaftContext, send } from './raftContext';
 import { broadcastHeartbeat } from './replicate';
+import { overrideRead } from './takenOver';
 import type { EventRef, MemberId, Message, PendingRead } from './types';
 
 /** Handles a read request at the leader, from a local client or a follower. */
@@ -27,7 +28,7 @@ function confirmLeadership(ctx: RaftContext, context: string, from: MemberId): v
     from,
     acks: [{ id: node.id, event: ctx.event }],
   };
-  if (node.options.readOnly === 'lease') {
+  if (node.options.readOnly === 'lease' || overrideRead(node, read, false)) {
     answerRead(ctx, read);
     return;
   }
@@ -64,7 +65,7 @@ export function acknowledgeRead(ctx: RaftContext, message: Message): void {
   const confirmed = { ...read, acks };
   const won =
     getVoteResult(node.config, (id) => acks.some((ack) => ack.id === id) || undefined) === 'won';
-  if (!won) {
+  if (!overrideRead(node, confirmed, won)) {
     node.reads = node.reads.with(position, confirmed);
     return;
   }

@@ -160,6 +160,12 @@ export interface Vote {
   readonly event: EventRef;
 }
 
+/** A decision on a vote, with its reason. */
+export interface VoteDecision {
+  readonly granted: boolean;
+  readonly because: string;
+}
+
 export interface RaftOptions {
   /** Ticks without a leader's message before a follower may campaign. */
   readonly electionTick: number;

@@ -27,6 +27,7 @@ import {
   updateNode,
   WRITE_TIMEOUT_MICROS,
 } from './rules';
+import { overrideReadQuorum } from './takenOver';
 import type {
   CoordinatedOperation,
   LeaderlessBody,
@@ -53,7 +54,9 @@ function createOperation(
     kind: isRead ? 'read' : 'write',
     request: { id, client },
     key: operation.key,
-    requiredResponses: acks ?? (isRead ? r : w),
+    requiredResponses: isRead
+      ? overrideReadQuorum(node, operation.key, acks ?? r, at)
+      : (acks ?? w),
     targets,
     replicaResponses: [],
     versions: NO_VERSIONS,

@@ -1,0 +1,208 @@
+/** Reads the reads and the replicas' copies for the levels in which the student is a replica. */
+
+import type { ClusterWorld } from '../../../sim/cluster/contract';
+import { viewSentRequests } from '../../../sim/consistency/measure/witnesses';
+import { getVersionValues } from '../../../sim/consistency/protocols/leaderless/rules';
+import {
+  countResponses,
+  type ReplicaKnowledge,
+  type ReplicaReason,
+} from '../../../sim/consistency/protocols/leaderless/takenOver';
+import type { LeaderlessBody } from '../../../sim/consistency/protocols/leaderless/types';
+import { getLaneProtocol } from '../../../sim/consistency/runtime/lanes';
+import {
+  getShortName,
+  type LaneResponse,
+  toLaneEntityId,
+} from '../../../sim/consistency/runtime/protocol';
+import type { ConsistencySpec, LaneSpec } from '../../../sim/consistency/types';
+import { assert } from '../../../sim/kernel/assert';
+import type { Micros, SimEvent, Turn } from '../../../sim/kernel/types';
+import { getTypicalLatency } from '../../../sim/network/latency';
+import { getLinkRule } from '../../../sim/network/state';
+import { listAlternatives } from '../../labs/goalChecks';
+import type { Scenario } from '../../types';
+import type { ObserverContext, RoleObserver } from '../types';
+import { listSentMessages } from './sentMessages';
+
+export interface ReplicaPicture {
+  /** The reads at the student's node, oldest first. Each keeps the state in which it happened. */
+  readonly reads: readonly PictureRead[];
+}
+
+export interface PictureRead {
+  readonly key: string;
+  /** The number of responses that it waits for; null until the node has decided. */
+  readonly required: number | null;
+  /** The number of replicas that acknowledged the key's last write; null if the level does not say. */
+  readonly written: number | null;
+  /** One for each lane. */
+  readonly runs: readonly PictureRun[];
+}
+
+export interface PictureRun {
+  readonly lane: string;
+  readonly own: PictureReplica;
+  readonly peers: readonly PicturePeer[];
+  /** The value of the last acknowledged write. */
+  readonly latest: string;
+  readonly result: 'waiting' | 'fresh' | 'stale' | 'late' | 'unanswered';
+  /** What the client got, and how long that took. */
+  readonly value: string;
+  readonly millis: number;
+}
+
+export interface PictureReplica {
+  readonly name: string;
+  readonly value: string;
+}
+
+export interface PicturePeer extends PictureReplica {
+  /** `counted`: its response is one of those that the read waited for. */
+  readonly state: 'reachable' | 'counted' | 'cut' | 'down';
+  readonly roundTripMillis: number;
+}
+
+type ReplicaTurn = Turn<ReplicaKnowledge, ReplicaReason>;
+
+/** These make up nearly all events, and change no picture. */
+const ROUTINE_TYPES = ['PING', 'PING_DUE', 'WAKE'];
+
+export const replicaRoleObserver: RoleObserver<ReplicaPicture> = {
+  observe,
+  mayChangePicture: ({ body }) => !ROUTINE_TYPES.includes(body.type),
+  listRequests,
+};
+
+function observe(world: ClusterWorld, context: ObserverContext): ReplicaPicture {
+  const { scenario, runContext } = context;
+  const { lab } = scenario.cluster;
+  assert(lab !== null, 'a replica belongs to a consistency cluster');
+  const you = getShortName(scenario.lab?.takeover?.entities[0] ?? '');
+  const lanes = lab.lanes.map((lane) => ({
+    lane,
+    sent: viewSentRequests(world, lab, lane, world.at, runContext.cuts),
+  }));
+  const turns = (world.script.turns ?? []) as readonly ReplicaTurn[];
+  const reads = (lanes[0]?.sent ?? []).filter(({ node, writes }) => node === you && !writes);
+  return {
+    reads: reads.map((request) => {
+      const { key } = request;
+      const at = getSendTime(request);
+      const turn = turns.find((it) => it.at === at && it.subject === key);
+      const required = turn === undefined ? null : getRequired(turn);
+      const read = { world, context, lab, you, key, at, turn };
+      const runs = lanes.map(({ lane, sent }) => toRun(read, lane, sent));
+      return { key, required, written: findWriteQuorum(scenario, key, at), runs };
+    }),
+  };
+}
+
+type SentRequests = ReturnType<typeof viewSentRequests>;
+
+function getSendTime({ heard, askedAt }: SentRequests[number]): Micros {
+  return heard?.sentAt ?? askedAt ?? 0;
+}
+
+function getRequired({ move, ownChoice, reason, known }: ReplicaTurn): number {
+  return countResponses(move ?? ownChoice, reason.required, known.peers.length + 1);
+}
+
+interface ReadContext {
+  readonly world: ClusterWorld;
+  readonly context: ObserverContext;
+  readonly lab: ConsistencySpec;
+  readonly you: string;
+  readonly key: string;
+  readonly at: Micros;
+  readonly turn: ReplicaTurn | undefined;
+}
+
+function toRun(read: ReadContext, lane: LaneSpec, sent: SentRequests): PictureRun {
+  const { you, key, at, turn } = read;
+  const ofKey = sent.filter((request) => request.key === key);
+  const heard = ofKey.find((it) => !it.writes && it.node === you && getSendTime(it) === at)?.heard;
+  const write = ofKey.findLast(
+    (it) => it.writes && it.heard?.outcome === 'ok' && getSendTime(it) < at,
+  );
+  const isLate = (heard?.took ?? 0) > 1_000 * findLimitMillis(read.context.scenario, key);
+  const answered = heard?.missed !== null ? 'stale' : isLate ? 'late' : 'fresh';
+  return {
+    lane: lane.name,
+    own: { name: you, value: turn?.known.value ?? readCopy(read, lane, you) },
+    peers: listPeers(read, lane, at + (heard?.took ?? Number.POSITIVE_INFINITY)),
+    latest: write?.heard?.value ?? '',
+    result: !heard ? 'waiting' : heard.outcome === 'ok' ? answered : 'unanswered',
+    value: heard?.value ?? '',
+    millis: Math.round((heard?.took ?? 0) / 1_000),
+  };
+}
+
+/** A level states what a client needs in the goal that is named after its key. */
+function findLimitMillis({ lab }: Scenario, key: string): number {
+  const checks = lab?.goals.find(({ id }) => id === key)?.expect.flatMap(listAlternatives) ?? [];
+  return checks.find(({ path }) => path.endsWith('.fastest'))?.atMost ?? Number.POSITIVE_INFINITY;
+}
+
+function readCopy({ world, key }: ReadContext, lane: LaneSpec, name: string): string {
+  const state = world.entities.get(toLaneEntityId(lane.name, name))?.state;
+  return getLaneProtocol(lane).replica(state, key, world.at).values.join('|');
+}
+
+/** A counted peer keeps the value that it responded with, although a read repair replaces it. */
+function listPeers(read: ReadContext, lane: LaneSpec, end: Micros): PicturePeer[] {
+  const { world, context, lab, you, at, turn } = read;
+  const coordinator = toLaneEntityId(lane.name, you);
+  const messages = context.events.filter((event) => event.kind === 'message' && event.at >= at);
+  const counted = messages
+    .filter((event) => event.to === coordinator && event.body.type === 'VAL' && event.at <= end)
+    .slice(0, turn === undefined ? 0 : getRequired(turn) - 1);
+  const partition = context.runContext.cuts.find(
+    ({ from, to }) => from <= at && at < (to ?? Number.POSITIVE_INFINITY),
+  );
+  const side = partition?.sides.find(({ members }) => members.includes(you));
+  return lab.nodes
+    .filter((name) => name !== you)
+    .map((name) => {
+      const id = toLaneEntityId(lane.name, name);
+      const { latency } = getLinkRule(world.network, world.network.linkBetween(coordinator, id));
+      const peer = { name, roundTripMillis: Math.round(getTypicalLatency(latency) / 500) };
+      const response = counted.find(({ from }) => from === id)?.body as LeaderlessBody | undefined;
+      if (response?.type === 'VAL')
+        return { ...peer, state: 'counted', value: getVersionValues(response.versions).join('|') };
+      const isDown = messages.some(
+        ({ to, body, sentAt, notes }) =>
+          to === id && body.type === 'GET' && sentAt === at && notes[0]?.reason === 'dropped',
+      );
+      const isCut = side !== undefined && !side.members.includes(name);
+      const state = isCut ? 'cut' : isDown ? 'down' : 'reachable';
+      return { ...peer, state, value: readCopy(read, lane, name) };
+    });
+}
+
+/** Returns the `w` of the `quorums` action that precedes the key's last write. */
+function findWriteQuorum({ timeline }: Scenario, key: string, before: Micros): number | null {
+  const actions = timeline.flatMap(({ at, action }) => (at !== null && at < before ? action : []));
+  const write = actions.findLastIndex((it) => it.do === 'send' && it.key === key && it.value);
+  const setting = actions.slice(0, write + 1).findLast((it) => it.do === 'quorums');
+  return setting?.w ?? null;
+}
+
+function listRequests(turn: Turn, later: readonly SimEvent[]): string[] {
+  const sent = listSentMessages(turn.entity, later);
+  const { key } = turn.known as ReplicaKnowledge;
+  const asked = sent
+    .filter(({ body, sentAt }) => body.type === 'GET' && sentAt === turn.at)
+    .map(({ to }) => getShortName(to));
+  const waits = getRequired(turn as ReplicaTurn) > 1 && asked.length > 0;
+  // The turn's own event is the client's request.
+  const { id } = Object(later[0]?.body);
+  const response = sent
+    .filter(({ body }) => body.type === 'Response')
+    .map(({ body }) => body as LaneResponse)
+    .find((body) => body.id === id && body.ok);
+  return [
+    ...(waits ? [`GET ${key} → ${[...new Set(asked)].sort().join(' ')}`] : []),
+    ...(response ? [`Response ${key}=${response.value}`] : []),
+  ];
+}

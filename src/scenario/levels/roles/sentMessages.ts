@@ -1,0 +1,15 @@
+/** Finds what a process has sent, whether or not it arrived. */
+
+import type { DroppedBody } from '../../../sim/kernel/effects';
+import type { EntityId, SimEvent } from '../../../sim/kernel/types';
+
+export function listSentMessages(
+  sender: EntityId,
+  events: readonly SimEvent[],
+): Pick<SimEvent, 'to' | 'sentAt' | 'body'>[] {
+  return events.flatMap(({ kind, from, to, sentAt, body }) => {
+    if (from !== sender) return [];
+    if (kind === 'dropped') return { to, sentAt, body: (body as DroppedBody).message };
+    return kind === 'message' ? { to, sentAt, body } : [];
+  });
+}

@@ -1,0 +1,109 @@
+/** The decisions that a student can make in a member's place: votes, commits and reads. */
+
+import { decide, isTakenOver } from '../../kernel/takeover';
+import {
+  commitTo,
+  findCommitBlockers,
+  getCommittedIndex,
+  getQuorumSize,
+  getVoterIds,
+  maybeCommit,
+} from './commit';
+import { isUpToDate, sliceEntries } from './log';
+import type { RaftContext } from './raftContext';
+import type {
+  Entry,
+  Index,
+  MemberId,
+  Message,
+  PendingRead,
+  RaftState,
+  Term,
+  VoteDecision,
+} from './types';
+
+export interface MemberKnowledge<Log = readonly Entry[]>
+  extends Pick<RaftState, 'id' | 'role' | 'term' | 'vote' | 'commit'> {
+  readonly voters: readonly MemberId[];
+  readonly log: Log;
+  readonly matter: VoteMatter | QuorumMatter;
+}
+
+export interface VoteMatter {
+  readonly kind: 'vote';
+  readonly candidate: MemberId;
+  readonly term: Term;
+  readonly lastIndex: Index;
+  readonly lastTerm: Term;
+}
+
+export interface QuorumMatter {
+  readonly kind: 'commit' | 'read';
+  /** The entry to commit, or the last one that the read would see. */
+  readonly index: Index;
+  /** Who has stored the entry, or has confirmed the leader since the read arrived. */
+  readonly acks: readonly MemberId[];
+}
+
+export type MemberReason =
+  | { readonly isUpToDate: boolean; readonly leader: MemberId | null }
+  | { readonly quorum: number; readonly isOfEarlierTerm: boolean };
+
+/** Returns `own` unless a student decides otherwise. Pre-votes stay with the member. */
+export function overrideVote(node: RaftState, request: Message, own: VoteDecision): VoteDecision {
+  if (request.type !== 'Vote' || !isTakenOver('vote')) return own;
+  const { from: candidate, term = 0, index: lastIndex = 0, logTerm: lastTerm = 0 } = request;
+  const choice = decide('vote', own.granted ? 'grant' : 'reject', () => ({
+    subject: candidate,
+    options: ['grant', 'reject'] as const,
+    known: getKnowledge(node, { kind: 'vote', candidate, term, lastIndex, lastTerm }),
+    reason: { isUpToDate: isUpToDate(node.log, lastIndex, lastTerm), leader: node.lead },
+  }));
+  const granted = choice === 'grant';
+  return granted === own.granted ? own : { granted, because: 'decided by hand' };
+}
+
+/**
+ * `maybeCommit` after `from` has acknowledged the log up to `index`. A student is asked about
+ * clients' entries, once for each follower that stores one.
+ */
+export function commitAfterAck(ctx: RaftContext, from: MemberId, index: Index): boolean {
+  const { node } = ctx;
+  if (!isTakenOver('commit') || from === node.id) return maybeCommit(ctx);
+  const blockers = findCommitBlockers(node, index);
+  const [entry] = sliceEntries(node.log, index, index);
+  if (blockers === null || entry === undefined || entry.data === null) return maybeCommit(ctx);
+  const { replicated: acks, needed, blockedByOwnTermRule } = blockers;
+  const hasQuorum = getCommittedIndex(node.config, (id) => node.progress[id]?.match) >= index;
+  const own = hasQuorum && !blockedByOwnTermRule ? 'commit' : 'wait';
+  const choice = decide('commit', own, () => ({
+    subject: String(index),
+    identity: `commit ${node.term} ${index} ${acks.length}`,
+    options: ['commit', 'wait'] as const,
+    known: getKnowledge(node, { kind: 'commit', index, acks }),
+    reason: { quorum: needed, isOfEarlierTerm: blockedByOwnTermRule },
+  }));
+  if (choice === own) return maybeCommit(ctx);
+  if (choice === 'commit') commitTo(ctx, index);
+  return choice === 'commit';
+}
+
+/** Whether the leader serves a read now. A student is asked once for each confirmation. */
+export function overrideRead(node: RaftState, read: PendingRead, isConfirmed: boolean): boolean {
+  if (!isTakenOver('read')) return isConfirmed;
+  const acks = read.acks.map(({ id }) => id);
+  const choice = decide('read', isConfirmed ? 'answer' : 'wait', () => ({
+    subject: read.context,
+    identity: `read ${node.term} ${read.context} ${acks.length}`,
+    options: ['answer', 'wait'] as const,
+    known: getKnowledge(node, { kind: 'read', index: read.index, acks }),
+    reason: { quorum: getQuorumSize(node.config.voters.length), isOfEarlierTerm: false },
+  }));
+  return choice === 'answer';
+}
+
+function getKnowledge(node: RaftState, matter: MemberKnowledge['matter']): MemberKnowledge {
+  const { id, role, term, vote, commit, config, log } = node;
+  const voters = getVoterIds(config);
+  return { id, role, term, vote, commit, voters, log: log.entries.slice(), matter };
+}

@@ -1,0 +1,274 @@
+/** What a member knows at a decision: its own state beside the request, under the unseen others. */
+
+import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';
+import type { MemberReason, QuorumMatter, VoteMatter } from '../../../sim/etcd/raft/takenOver';
+import { type Area, area } from '../../../viz/geometry';
+import { createBoxMark } from '../../../viz/kit/box';
+import { createComponentMark, createFrameMark } from '../../../viz/kit/component';
+import { createLabelMark } from '../../../viz/kit/label';
+import { createArrowMark } from '../../../viz/kit/link';
+import { createLogEntryMark, createMemberMark } from '../../../viz/kit/member';
+import { createMessageMark } from '../../../viz/kit/message';
+import { createTagMark } from '../../../viz/kit/tag';
+import { type Mark, markText } from '../../../viz/marks';
+import type { Board, BoardInput } from '../roleView';
+import { layoutYouCard, YOU_CARD_HEADER } from '../youCard';
+import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
+
+const GAP = 12;
+const PADDING = 14;
+const MAX_CELLS = 7;
+const CELL_GAP = 3;
+const WIDE_CARD_HEIGHT = 196;
+const WIDE_ARROW_GAP = 32;
+/** On a narrow canvas the cards are stacked, and each takes this share of its height. */
+const NARROW_CARD_SHARE = 0.345;
+/** A lower card has its two lines of text in one, and no caption above the log. */
+const MIN_ROOMY_HEIGHT = 150;
+
+interface BoardContext {
+  readonly known: MemberBoard;
+  readonly texts: MemberLevelTexts;
+  /** The first index that both logs show, so that their cells can be compared. */
+  readonly firstIndex: number;
+}
+
+/** The places inside a card. */
+interface Card {
+  readonly bounds: Area;
+  readonly isRoomy: boolean;
+  readonly cells: Area;
+}
+
+export function layoutMemberBoard(
+  input: BoardInput<MemberBoard, MemberReason, RaftPicture>,
+): Board {
+  const { known } = input.turn;
+  const { matter, log } = known;
+  const { width, height, isNarrow } = input.canvas;
+  const texts = memberLevelTexts[input.lang];
+  const lastIndex = Math.max(log.at(-1)?.index ?? 0, matter.kind === 'vote' ? matter.lastIndex : 0);
+  const context = { known, texts, firstIndex: Math.max(1, lastIndex - MAX_CELLS + 1) };
+
+  const cardHeight = isNarrow ? Math.floor(NARROW_CARD_SHARE * height) : WIDE_CARD_HEIGHT;
+  const cardWidth = isNarrow ? width : (width - GAP) / 2;
+  const top = height - cardHeight;
+  const own = toCard(area(0, top, cardWidth, cardHeight));
+  const request = toCard(
+    area(width - cardWidth, isNarrow ? top - cardHeight - 6 : top, cardWidth, cardHeight),
+  );
+  const others = area(0, 0, width, request.bounds.y - (isNarrow ? 10 : WIDE_ARROW_GAP));
+  const you = { title: texts.you(known.id, texts.roles[toRole(known)]), label: texts.youAre };
+  return {
+    marks: [
+      ...layoutOthers(context, others, request.bounds),
+      ...layoutYouCard({ ...you, tone: 'etcd', lang: input.lang }, own.bounds),
+      ...layoutOwnState(context, own),
+      ...(matter.kind === 'vote'
+        ? layoutVoteRequest(context, matter, request)
+        : layoutClientRequest(context, matter, request)),
+    ],
+  };
+}
+
+function toRole({ role }: MemberBoard): 'leader' | 'follower' | 'candidate' {
+  return role === 'precandidate' ? 'candidate' : role;
+}
+
+function toCard(bounds: Area): Card {
+  const isRoomy = bounds.height >= MIN_ROOMY_HEIGHT;
+  const height = isRoomy ? 44 : Math.min(44, bounds.height - 78);
+  const y = bounds.y + bounds.height - height - (isRoomy ? 26 : 19);
+  const cells = area(bounds.x + PADDING, y, bounds.width - 2 * PADDING, height);
+  return { bounds, isRoomy, cells };
+}
+
+/** The other members, with an arrow from each one whose message is part of the decision. */
+function layoutOthers({ known, texts }: BoardContext, frame: Area, card: Area): Mark[] {
+  const { matter } = known;
+  const peers = known.voters.filter((name) => name !== known.id);
+  const senders = matter.kind === 'vote' ? [matter.candidate] : matter.acks;
+  const isRoomy = frame.height >= MIN_ROOMY_HEIGHT;
+  const size = Math.min(64, frame.height - (isRoomy ? 100 : 40));
+  const y = isRoomy ? 36 + (frame.height - 100 - size) / 2 : 30 + (frame.height - 36 - size) / 2;
+  const text = matter.kind === 'vote' ? 'RequestVote' : texts.ack[matter.kind];
+  const marks = peers.flatMap((name, i) => {
+    const x = (frame.width * (i + 0.5)) / peers.length;
+    const hasSent = senders.includes(name);
+    const member = createMemberMark(
+      {
+        ...{ id: `peer/${name}`, label: texts.peerIs(name), name },
+        role: hasSent && matter.kind === 'vote' ? 'candidate' : 'follower',
+        tone: hasSent ? 'etcd' : 'muted',
+        note: isRoomy && !hasSent ? '?' : '',
+      },
+      area(x - size / 2, y, size, size),
+      isRoomy ? 15 : 13,
+    );
+    if (!hasSent) return [member];
+    // An arrow from the other half of the board runs through the gap above the cards.
+    const endX = Math.max(x, card.x + 30 + 14 * i);
+    const bendY = frame.height + 5 + 4 * (peers.length / 2 - i);
+    const bend = endX === x ? [] : [x, endX].map((at) => ({ x: at, y: bendY }));
+    const route = [{ x, y: y + size + 2 }, ...bend, { x: endX, y: card.y - 1 }];
+    const arrow = createArrowMark(
+      { id: `arrow/${name}`, route, tone: 'etcd', cornerRadius: 6 },
+      16,
+    );
+    if (!isRoomy) return [arrow, member];
+    const kind = matter.kind === 'vote' ? 'request' : 'response';
+    const place = { x, y: y + size + 28, direction: { x: 0, y: 1 } };
+    const message = createMessageMark({ id: `sent/${name}`, text, kind, tone: 'etcd' }, place);
+    return [arrow, member, message];
+  });
+  const note = { id: 'hidden', text: texts.hidden, style: 'quiet' };
+  return [
+    createFrameMark({ id: 'others', title: '', kind: 'group' }, frame),
+    createLabelMark(note, { x: PADDING, y: 16 }, 12, frame.width - 2 * PADDING),
+    ...marks,
+  ];
+}
+
+function layoutOwnState(context: BoardContext, card: Card): Mark[] {
+  const { known, texts, firstIndex } = context;
+  const { vote, role, log, commit } = known;
+  const voted = vote === null ? texts.notVoted : texts.voted(vote);
+  const entries = log
+    .filter(({ index }) => index >= firstIndex)
+    .flatMap(({ index, term, write }) => {
+      const isCommitted = index <= commit;
+      const label = `${texts.entryIs(index, term, isCommitted)} ${write}`.trim();
+      const cell = { id: `own/${index}`, index, label, write, text: `T${term}` };
+      const isLast = known.matter.kind === 'vote' && index === log.at(-1)?.index;
+      return layoutCell(context, card, { ...cell, isCommitted, isLast });
+    });
+  return [
+    ...layoutLines(
+      'own',
+      card,
+      texts.term(known.term),
+      role === 'leader' ? texts.wasElected : voted,
+    ),
+    ...layoutCaption('own', card, texts.yourLog),
+    ...entries,
+  ];
+}
+
+function layoutVoteRequest(context: BoardContext, matter: VoteMatter, card: Card): Mark[] {
+  const { texts, firstIndex } = context;
+  const { candidate, term, lastIndex, lastTerm } = matter;
+  const last = texts.lastEntry(lastIndex, lastTerm);
+  const entries = Array.from({ length: lastIndex - firstIndex + 1 }, (_, i) => {
+    const index = firstIndex + i;
+    const isLast = index === lastIndex;
+    const [text, label] = isLast ? [`T${lastTerm}`, last] : ['?', texts.unknownEntry(index)];
+    const cell = { id: `theirs/${index}`, index, label, text, write: '' };
+    return layoutCell(context, card, { ...cell, isLast, isCommitted: null });
+  });
+  const item = { id: 'request', label: texts.requestIs, name: texts.requestFrom(candidate) };
+  return [
+    createComponentMark({ ...item, tone: 'etcd' }, card.bounds),
+    ...layoutLines('theirs', card, texts.term(term), last),
+    ...layoutCaption('theirs', card, texts.theirLog),
+    ...entries.flat(),
+  ];
+}
+
+function layoutClientRequest(
+  { known, texts }: BoardContext,
+  { kind, index, acks }: QuorumMatter,
+  card: Card,
+): Mark[] {
+  const { voters, command, pair } = known;
+  const { bounds, cells, isRoomy } = card;
+  const tag = createTagMark(
+    { id: 'command', text: command, isCode: true, isSolid: true },
+    { x: cells.x, y: bounds.y + YOU_CARD_HEADER + (isRoomy ? 14 : 4) },
+    isRoomy ? 16 : 12,
+  );
+  const detail = {
+    id: 'detail',
+    text: kind === 'read' ? texts.youHold(pair) : texts.isEntry(index),
+  };
+  const tally = texts.acks[kind](acks.length, voters.length);
+  const tallyY = isRoomy ? cells.y - 14 : cells.y + cells.height + 9;
+  const pitch = (cells.width + CELL_GAP) / voters.length;
+  // Those that count come first, so that the row fills like a bar.
+  const boxes = voters
+    .toSorted((a, b) => Number(acks.includes(b)) - Number(acks.includes(a)))
+    .map((name, i) => {
+      const hasAcked = acks.includes(name);
+      return createBoxMark(
+        {
+          id: `ack/${name}`,
+          label: (hasAcked ? texts.hasAcked : texts.hasNotAcked)(name),
+          text: name === known.id ? texts.youShort : name,
+          ...(hasAcked ? { variant: 'solid', tone: 'etcd' } : { variant: 'empty' }),
+        },
+        area(cells.x + i * pitch, cells.y, pitch - CELL_GAP, cells.height),
+        14,
+      );
+    });
+  const item = { id: 'request', label: texts.clientWaitsIs, name: texts.clientWaits };
+  return [
+    createComponentMark({ ...item, tone: 'ink' }, bounds),
+    tag,
+    createLabelMark(detail, { x: tag.x + tag.width + 10, y: tag.y + tag.height / 2 }, 13),
+    createLabelMark({ id: 'tally', text: tally, style: 'strong' }, { x: cells.x, y: tallyY }),
+    ...boxes,
+  ];
+}
+
+function layoutLines(id: string, card: Card, headline: string, sentence: string): Mark[] {
+  const { bounds, cells, isRoomy } = card;
+  const y = bounds.y + YOU_CARD_HEADER + (isRoomy ? 22 : 14);
+  const first = createLabelMark(
+    { id: `${id}/headline`, text: headline, style: 'strong' },
+    { x: cells.x, y },
+    isRoomy ? 18 : 14,
+  );
+  const at = isRoomy ? { x: cells.x, y: y + 25 } : { x: first.x + first.width + 10, y };
+  const room = cells.x + cells.width - at.x;
+  const second = { id: `${id}/sentence`, text: sentence };
+  return [first, createLabelMark(second, at, isRoomy ? 14 : 12, room)];
+}
+
+function layoutCaption(id: string, { cells, isRoomy }: Card, text: string): Mark[] {
+  const at = { x: cells.x, y: cells.y - 14 };
+  return isRoomy ? [createLabelMark({ id: `${id}/caption`, text, style: 'quiet' }, at)] : [];
+}
+
+interface Cell {
+  readonly id: string;
+  readonly index: number;
+  readonly label: string;
+  readonly text: string;
+  readonly write: string;
+  /** Null for an entry in another member's log. */
+  readonly isCommitted: boolean | null;
+  /** The two last entries are what a vote compares. */
+  readonly isLast: boolean;
+}
+
+function layoutCell({ firstIndex }: BoardContext, { cells }: Card, cell: Cell): Mark[] {
+  const { id, index, label, text, write, isCommitted, isLast } = cell;
+  const pitch = (cells.width + CELL_GAP) / MAX_CELLS;
+  const { y, height } = cells;
+  const bounds = area(cells.x + (index - firstIndex) * pitch, y, pitch - CELL_GAP, height);
+  const state = isCommitted === null ? 'inactive' : isCommitted ? 'committed' : 'uncommitted';
+  const entry = createLogEntryMark(
+    { id, label, text: '', state: isLast ? 'committed' : state },
+    bounds,
+  );
+  const color = isLast ? 'inverse' : isCommitted === null ? 'quiet' : '';
+  const x = bounds.width / 2;
+  const texts = [
+    markText(text, x, (write === '' ? 0.5 : 0.32) * height, 15, `strong middle ${color}`),
+    ...(write === '' ? [] : [markText(write, x, 0.74 * height, 11, `mono middle ${color}`)]),
+  ];
+  const number = { id: `${id}/index`, text: String(index), style: 'middle quiet' };
+  return [
+    { ...entry, texts, ...(isLast && { body: { ...entry.body, fill: 'tone' } }) },
+    createLabelMark(number, { x: bounds.x + x, y: y + height + 10 }, 11),
+  ];
+}

@@ -1,0 +1,97 @@
+/** The role of an etcd member: its sentences. */
+
+import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';
+import type { PlayedTurn } from '../../../scenario/levels/types';
+import type { MemberReason, VoteMatter } from '../../../sim/etcd/raft/takenOver';
+import type { RoleContext, RoleView } from '../roleView';
+import { layoutMemberBoard } from './memberBoard';
+import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
+import { layoutRaftPicture } from './raftPicture';
+
+type MemberTurn = PlayedTurn<MemberBoard, MemberReason>;
+
+export const memberView: RoleView<MemberBoard, MemberReason, RaftPicture> = {
+  getTone: () => 'etcd',
+  getRealName: () => 'etcd',
+  revealsFromStart: false,
+  layoutBoard: layoutMemberBoard,
+  layoutPicture: layoutRaftPicture,
+  describeTurn({ known: { matter, command } }, { lang }) {
+    const texts = memberLevelTexts[lang];
+    if (matter.kind === 'vote') return texts.asksForVote(matter.candidate, matter.term);
+    const followers = matter.acks.length - 1;
+    if (matter.kind === 'commit') return texts.followersStored(followers, command);
+    return followers === 0 ? texts.readArrives(command) : texts.followersConfirmed(followers);
+  },
+  describeOption({ known: { matter, pair } }, option, { lang }) {
+    const texts = memberLevelTexts[lang];
+    if (matter.kind === 'vote') return option === 'grant' ? texts.grant : texts.reject;
+    if (option !== 'wait') return option === 'commit' ? texts.commit : texts.answer(pair);
+    const hasAsked = matter.kind === 'commit' || matter.acks.length > 1;
+    return hasAsked ? texts.waitForMore : texts.askFollowers;
+  },
+  describeMove({ known: { matter, command, voters }, choice }, { lang }) {
+    const texts = memberLevelTexts[lang];
+    if (matter.kind === 'vote')
+      return (choice === 'grant' ? texts.granted : texts.rejected)(matter.candidate, matter.term);
+    return texts.movedAt(command, texts.verbs[choice] ?? choice, matter.acks.length, voters.length);
+  },
+  explainDifference,
+  describePicture,
+  summarize({ rivals, requests }, { lang }) {
+    const texts = memberLevelTexts[lang];
+    if (rivals.length > 0) return texts.twoLeaders;
+    if (requests.some(({ result }) => result === 'lost')) return texts.harms.lost;
+    if (requests.some(({ result }) => result === 'stale')) return texts.harms.stale;
+    const op = requests.some((request) => request.op === 'get') ? 'get' : 'put';
+    const counted = requests.filter((request) => request.op === op);
+    const answered = counted.filter(({ result }) => result === 'ok');
+    return texts.answered[op](answered.length, counted.length);
+  },
+};
+
+function explainDifference(turn: MemberTurn, { lang }: RoleContext): string {
+  const texts = memberLevelTexts[lang];
+  const { known, reason, choice } = turn;
+  const { matter, voters } = known;
+  if (matter.kind === 'vote') {
+    if (choice === 'reject')
+      return `${texts.youRejected(matter.candidate)} ${texts.mayVote(matter.term)}`;
+    return `${texts.youGranted(matter.candidate)} ${explainRejection(turn, matter, texts)}`;
+  }
+  if (!('quorum' in reason) || reason.isOfEarlierTerm) return texts.earlierTerm;
+  const explain = choice === 'wait' ? texts.youWaited : texts.youHurried;
+  return explain(matter.acks.length, voters.length, reason.quorum);
+}
+
+function explainRejection(
+  { known, reason }: MemberTurn,
+  { lastIndex, lastTerm }: VoteMatter,
+  texts: MemberLevelTexts,
+): string {
+  if ('isUpToDate' in reason && reason.isUpToDate)
+    return known.vote === null
+      ? texts.alreadyLed(reason.leader ?? '', known.term)
+      : texts.alreadyVoted(known.vote, known.term);
+  const { index = 0, term = 0 } = known.log.at(-1) ?? {};
+  return lastTerm < term ? texts.olderTerm(lastTerm, term) : texts.shorterLog(lastIndex, index);
+}
+
+function describePicture(picture: RaftPicture, { lang }: RoleContext): string {
+  const texts = memberLevelTexts[lang];
+  const { members, requests, rivals, newest } = picture;
+  const [first, second] = members.filter(({ name }) => rivals.includes(name));
+  if (first && second) return texts.bothLead(first.name, second.name, first.term);
+  const lost = requests.find(({ result }) => result === 'lost');
+  if (lost) return texts.writeLost(lost.pair, newest);
+  const stale = requests.findIndex(({ result }) => result === 'stale');
+  if (stale >= 0) {
+    const written = requests.slice(0, stale).findLast(({ op }) => op === 'put');
+    return texts.readStale(requests[stale]?.pair ?? '', written?.pair ?? '');
+  }
+  const [leader] = members.filter(({ role }) => role === 'leader').sort((a, b) => b.term - a.term);
+  const state = leader ? texts.leads(leader.name, leader.term) : texts.noLeader;
+  const last = requests.at(-1);
+  if (last === undefined || last.result === 'lost' || last.result === 'stale') return state;
+  return `${state} ${texts.requestResults[last.result](last.command)}`;
+}

@@ -1,0 +1,228 @@
+/** The whole etcd cluster: its members and links, every log, and what the clients were told. */
+
+import type {
+  MemberBoard,
+  PictureMember,
+  PictureRequest,
+  RaftPicture,
+} from '../../../scenario/levels/roles/member';
+import type { MemberReason } from '../../../sim/etcd/raft/takenOver';
+import { type Area, area, getCenter, getRoutePosition, type Point } from '../../../viz/geometry';
+import { createLabelMark } from '../../../viz/kit/label';
+import { createLinkMark } from '../../../viz/kit/link';
+import { createLogEntryMark, createMemberMark } from '../../../viz/kit/member';
+import { createMessageMark } from '../../../viz/kit/message';
+import { pathData } from '../../../viz/kit/paths';
+import { createStepMark } from '../../../viz/kit/step';
+import { createTagMark } from '../../../viz/kit/tag';
+import type { Mark } from '../../../viz/marks';
+import type { PictureInput } from '../roleView';
+import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
+
+const MAX_CELLS = 6;
+const NAME_WIDTH = 30;
+const LOG_HEADER = 16;
+const REQUESTS_HEIGHT = 24;
+const WIDE_RING_SHARE = 0.47;
+
+interface PictureContext {
+  readonly picture: RaftPicture;
+  readonly texts: MemberLevelTexts;
+  readonly isNarrow: boolean;
+}
+
+export function layoutRaftPicture(
+  input: PictureInput<MemberBoard, MemberReason, RaftPicture>,
+): Mark[] {
+  const { picture, canvas, differingMove } = input;
+  const { width, height, isNarrow } = canvas;
+  const context = { picture, isNarrow, texts: memberLevelTexts[input.lang] };
+  const requestsHeight = (isNarrow ? 1 : 1.4) * REQUESTS_HEIGHT;
+  const room = height - requestsHeight - 6;
+  const rowHeight = isNarrow ? Math.min(28, (0.36 * room) / picture.members.length) : 44;
+  const logsHeight = LOG_HEADER + picture.members.length * rowHeight;
+  const ring = isNarrow
+    ? area(0, 0, width, room - logsHeight - 4)
+    : area(0, 0, WIDE_RING_SHARE * width - 16, room - 8);
+  const logsX = isNarrow ? 0 : WIDE_RING_SHARE * width;
+  const logs = area(logsX, (room - logsHeight) / (isNarrow ? 1 : 2), width - logsX, logsHeight);
+  return [
+    ...layoutRing(context, ring, differingMove),
+    ...layoutLogs(context, logs),
+    ...layoutRequests(context, area(0, height - requestsHeight, width, requestsHeight)),
+  ];
+}
+
+/** The student's member is at the bottom, and the others follow clockwise. */
+function placeMembers({ members, you }: RaftPicture, bounds: Area): Map<string, Point> {
+  const names = [you, ...members.flatMap(({ name }) => (name === you ? [] : name))];
+  const angles = names.map((_, i) => (2 * Math.PI * i) / names.length);
+  const widest = Math.max(0.01, ...angles.map(Math.sin));
+  const highest = Math.min(0, ...angles.map(Math.cos));
+  const { x } = getCenter(bounds);
+  return new Map(
+    names.map((name, i) => {
+      const angle = angles[i] ?? 0;
+      const down = (Math.cos(angle) - highest) / (1 - highest);
+      const across = Math.sin(angle) / widest;
+      return [name, { x: x - (across * bounds.width) / 2, y: bounds.y + down * bounds.height }];
+    }),
+  );
+}
+
+function layoutRing(context: PictureContext, bounds: Area, differingMove: number | null): Mark[] {
+  const { picture, texts, isNarrow } = context;
+  const { members, cuts, messages, rivals, you } = picture;
+  const size = isNarrow ? Math.min(50, 0.27 * bounds.height) : 60;
+  const fontSize = isNarrow ? 12 : 15;
+  const width = Math.min(bounds.width - size - 12, 2.2 * bounds.height);
+  const height = Math.min(bounds.height - size - 6, 1.05 * width);
+  const center = getCenter(bounds);
+  const places = placeMembers(
+    picture,
+    area(center.x - width / 2, center.y - height / 2 + 2, width, height),
+  );
+  const getPlace = (name: string) => places.get(name) ?? center;
+
+  const links = members.flatMap((a, i) =>
+    members.slice(i + 1).map((b) => {
+      const isUnused = a.role === 'down' || b.role === 'down';
+      const isCut = !isUnused && cuts.some(([from, to]) => from === a.name && to === b.name);
+      const link = createLinkMark(
+        {
+          id: `link/${a.name}/${b.name}`,
+          route: [getPlace(a.name), getPlace(b.name)],
+          state: isUnused ? 'unused' : isCut ? 'cut' : 'healthy',
+          ...(isCut && { label: texts.cutIs(a.name, b.name) }),
+        },
+        members.length > 3 ? 9 : 12,
+      );
+      return isUnused ? { ...link, opacity: 0.5 } : link;
+    }),
+  );
+  const cylinders = members.map(({ name, role, term }) => {
+    const { x, y } = getPlace(name);
+    const label = texts.memberIs(name, texts.roles[role], term);
+    const tone = rivals.includes(name) ? 'fail' : 'etcd';
+    const item = { id: `member/${name}`, label, name, role, note: `T${term}`, tone } as const;
+    return createMemberMark(item, area(x - size / 2, y - size / 2, size, size), fontSize);
+  });
+  const sent = messages.map(({ from, to, kind, term }) => {
+    const text = texts.messages[kind](term);
+    const isRequest = kind === 'requestVote' || kind === 'append';
+    return createMessageMark(
+      {
+        ...{ id: `message/${from}/${to}/${kind}`, text, label: texts.messageIs(from, to, text) },
+        kind: isRequest ? 'request' : kind === 'reject' ? 'rejected' : 'response',
+        tone: kind === 'grant' && rivals.includes(to) ? 'fail' : 'etcd',
+      },
+      getRoutePosition([getPlace(from), getPlace(to)], 0.5),
+      isNarrow ? 11 : 12,
+    );
+  });
+
+  const own = getPlace(you);
+  const youLabel = { id: 'you', text: texts.youShort, style: 'strong tone', tone: 'etcd' } as const;
+  const labelY = own.y + size / 2 - 0.7 * fontSize;
+  const marks = [
+    ...links,
+    ...cylinders,
+    ...sent,
+    createLabelMark(youLabel, { x: own.x + size / 2 + 6, y: labelY }, fontSize),
+  ];
+  if (differingMove === null) return marks;
+  const disc = { id: 'differs', label: texts.differsHere, number: differingMove + 1 };
+  const at = { x: own.x - size / 2 - 14, y: labelY };
+  return [...marks, createStepMark({ ...disc, tone: 'etcd', state: 'done' }, at, 10)];
+}
+
+/** One row for each member, with equal indexes above each other. */
+function layoutLogs({ picture, texts, isNarrow }: PictureContext, bounds: Area): Mark[] {
+  const { members, requests, you } = picture;
+  const lastIndex = Math.max(1, ...members.map(({ log }) => log.at(-1)?.index ?? 0));
+  const firstIndex = Math.max(1, lastIndex - MAX_CELLS + 1);
+  const pitch = (bounds.width - NAME_WIDTH) / MAX_CELLS;
+  const rowHeight = (bounds.height - LOG_HEADER) / members.length;
+  const getX = (index: number) => bounds.x + NAME_WIDTH + (index - firstIndex) * pitch;
+  const lostWrites = requests.flatMap(({ result, pair }) => (result === 'lost' ? pair : []));
+  const headerY = bounds.y + LOG_HEADER / 2;
+
+  function layoutRow({ name, role, commit, log }: PictureMember, row: number): Mark[] {
+    const y = bounds.y + LOG_HEADER + row * rowHeight;
+    const height = rowHeight - (isNarrow ? 3 : 8);
+    const cells = log
+      .filter(({ index }) => index >= firstIndex)
+      .map(({ index, term, write }): Mark => {
+        const isLost = lostWrites.includes(write);
+        const isCommitted = index <= commit;
+        const isInactive = role === 'down' && !isLost;
+        const cell = area(getX(index), y, pitch - 2, height);
+        const mark = createLogEntryMark(
+          {
+            id: `entry/${name}/${index}/${term}`,
+            label: `${name}: ${texts.entryIs(index, term, isCommitted)} ${write}`.trim(),
+            text: `${write} T${term}`.trim(),
+            state: isInactive ? 'inactive' : isCommitted ? 'committed' : 'uncommitted',
+            tone: isLost ? 'fail' : 'etcd',
+          },
+          cell,
+          isNarrow ? 11 : 12,
+        );
+        const path = pathData`M3 ${height / 2}H${cell.width - 3}`;
+        return isLost ? { ...mark, parts: [{ path, stroke: 'fail', strokeWidth: 1.5 }] } : mark;
+      });
+    const style = name === you ? 'strong tone' : role === 'down' ? 'quiet' : '';
+    const label = { id: `row/${name}`, text: name, style, tone: 'etcd' } as const;
+    return [createLabelMark(label, { x: bounds.x + 2, y: y + height / 2 }, 13), ...cells];
+  }
+
+  const numbers = Array.from({ length: lastIndex - firstIndex + 1 }, (_, i) => {
+    const index = firstIndex + i;
+    const number = { id: `index/${index}`, text: String(index), style: 'middle quiet' };
+    return createLabelMark(number, { x: getX(index) + pitch / 2, y: headerY }, 11);
+  });
+  const title = { id: 'logs', text: texts.logs, style: 'quiet' };
+  return [
+    createLabelMark(title, { x: bounds.x + 2, y: headerY }, 11),
+    ...numbers,
+    ...members.flatMap(layoutRow),
+  ];
+}
+
+/** The request that was harmed or else the latest one. A read follows the write that it must see. */
+function pickRequests(requests: readonly PictureRequest[]): PictureRequest[] {
+  const harmed = requests.findIndex(({ result }) => result === 'lost' || result === 'stale');
+  const upTo = harmed < 0 ? requests : requests.slice(0, harmed + 1);
+  const last = upTo.at(-1);
+  const write = last?.op === 'get' ? upTo.findLast(({ op }) => op === 'put') : undefined;
+  return [write ?? [], last ?? []].flat();
+}
+
+function layoutRequests({ picture, texts, isNarrow }: PictureContext, bounds: Area): Mark[] {
+  const fontSize = isNarrow ? 12 : 16;
+  let x = bounds.x;
+  return pickRequests(picture.requests).flatMap(({ op, command, member, pair, result }) => {
+    const label = `${texts.sentTo(command, member)} ${texts.results[result]}`;
+    const sent = createTagMark(
+      { id: `request/${op}`, label, text: command, isCode: true, isSolid: true },
+      { x, y: bounds.y + 2 },
+      fontSize,
+    );
+    const isHarmed = result === 'lost' || result === 'stale';
+    const value = op === 'get' ? pair : '';
+    const text = result === 'ok' && value !== '' ? value : `${value} ${texts.results[result]}`;
+    const answer = createTagMark(
+      {
+        id: `result/${op}`,
+        text: text.trim(),
+        tone: result === 'ok' ? 'etcd' : result === 'waiting' ? 'muted' : 'fail',
+        icon: result === 'ok' ? 'check' : result === 'waiting' ? 'dashedRing' : 'cross',
+        isSolid: isHarmed,
+      },
+      { x: x + sent.width + 2, y: sent.y },
+      fontSize,
+    );
+    x = answer.x + answer.width + fontSize;
+    return [sent, answer];
+  });
+}

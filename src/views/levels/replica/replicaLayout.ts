@@ -1,0 +1,170 @@
+/** A replica's board and whole picture: one frame for each run, above a table of the reads so far. */
+
+import type { PictureRead, ReplicaPicture } from '../../../scenario/levels/roles/replica';
+import type {
+  ReplicaKnowledge,
+  ReplicaReason,
+} from '../../../sim/consistency/protocols/leaderless/takenOver';
+import { type Area, area } from '../../../viz/geometry';
+import { createBoxMark } from '../../../viz/kit/box';
+import { createLabelMark } from '../../../viz/kit/label';
+import { createNoteMark } from '../../../viz/kit/note';
+import { createStepMark } from '../../../viz/kit/step';
+import { createTagMark } from '../../../viz/kit/tag';
+import type { Mark } from '../../../viz/marks';
+import type { Board, BoardInput, LevelCanvas, PictureInput, RoleContext } from '../roleView';
+import { layoutYouCard, YOU_CARD_HEADER } from '../youCard';
+import { replicaLevelTexts } from './replicaTexts';
+import { layoutRun } from './runFrame';
+
+const GAP = 8;
+const PADDING = 14;
+const DISC_SPACE = 24;
+const MAX_ROWS = 4;
+
+const RESULT_LOOKS = {
+  waiting: { variant: 'empty', tone: 'muted', icon: 'dashedRing' },
+  fresh: { variant: 'tinted', tone: 'etcd', icon: 'check' },
+  stale: { variant: 'tinted', tone: 'stale', icon: 'warning' },
+  late: { variant: 'tinted', tone: 'fail', icon: 'cross' },
+  unanswered: { variant: 'tinted', tone: 'fail', icon: 'cross' },
+} as const;
+
+type Context = RoleContext & { readonly canvas: LevelCanvas };
+
+export function listDecided({ reads }: ReplicaPicture): PictureRead[] {
+  return reads.filter(({ required }) => required !== null);
+}
+
+export function layoutReplicaBoard(
+  input: BoardInput<ReplicaKnowledge, ReplicaReason, ReplicaPicture>,
+): Board {
+  const { turn, picture, canvas, lang, scenario } = input;
+  const { width, height, isNarrow } = canvas;
+  const { name, key, peers } = turn.known;
+  const texts = replicaLevelTexts[lang];
+  const read = picture.reads.findLast((it) => it.key === key);
+  const hasTwoRuns = (read?.runs.length ?? 0) > 1;
+
+  const card = area(0, 0, width, isNarrow ? 88 : 78);
+  const fontSize = isNarrow ? 12 : 15;
+  const middle = (YOU_CARD_HEADER + card.height) / 2;
+  const command = createTagMark(
+    { id: 'command', text: `get ${key}`, isCode: true, isSolid: true },
+    { x: PADDING, y: middle - (fontSize * 10) / 12 },
+    fontSize,
+  );
+  // A level states what a client needs in the goal that is named after its key.
+  const goal = scenario.lab?.goals.find(({ id }) => id === key)?.text[lang] ?? '';
+  const need = read?.written ? texts.lastWrite(read.written, peers.length + 1) : goal;
+  const noteX = command.x + command.width + 10;
+  const note = createNoteMark(
+    { id: 'need', paragraphs: [[need.replaceAll('`', ''), 'strong']] },
+    area(noteX, 0, width - noteX - GAP, card.height - YOU_CARD_HEADER - 4),
+    isNarrow ? 12 : 14,
+  );
+
+  // The board keeps the latest rows only, and its frames keep their size from move to move.
+  const rows = listDecided(picture).slice(isNarrow ? -2 : -3);
+  const tableTop = height - (isNarrow ? 2 : 3) * getRowHeight(canvas);
+  const captionHeight = hasTwoRuns ? 20 : 0;
+  const top = card.height + GAP;
+  const frames = area(0, top, width, tableTop - top - captionHeight - GAP / 2);
+  const caption = createLabelMark(
+    { id: 'one-move', text: texts.oneMove, style: 'middle' },
+    { x: width / 2, y: tableTop - captionHeight / 2 - 2 },
+    isNarrow ? 11 : 13,
+    width,
+  );
+  return {
+    marks: [
+      ...layoutYouCard({ title: texts.you(name), label: texts.youAre, tone: 'etcd', lang }, card),
+      command,
+      { ...note, y: middle - note.height / 2 },
+      ...(read ? layoutRuns(input, read, frames, hasTwoRuns ? 'undecided' : 'hidden') : []),
+      ...(hasTwoRuns ? [caption] : []),
+      ...layoutTable(input, rows, tableTop, null),
+    ],
+  };
+}
+
+export function layoutReplicaPicture(
+  input: PictureInput<ReplicaKnowledge, ReplicaReason, ReplicaPicture>,
+): Mark[] {
+  const { picture, canvas, differingMove } = input;
+  const decided = listDecided(picture);
+  const rows = decided.slice(-MAX_ROWS);
+  const tableTop = canvas.height - MAX_ROWS * getRowHeight(canvas);
+  // A comparison shows both sides at the read at which they parted.
+  const differing = differingMove === null ? undefined : decided[differingMove];
+  const read = differing ?? decided.at(-1) ?? picture.reads[0];
+  const frames = area(0, 0, canvas.width, tableTop - GAP);
+  const marked = differing ? { read: differing, number: decided.indexOf(differing) + 1 } : null;
+  return [
+    ...(read ? layoutRuns(input, read, frames, 'decided') : []),
+    ...layoutTable(input, rows, tableTop, marked),
+  ];
+}
+
+function getRowHeight({ isNarrow }: LevelCanvas): number {
+  return isNarrow ? 24 : 28;
+}
+
+function layoutRuns(
+  { lang, scenario, canvas }: Context,
+  read: PictureRead,
+  bounds: Area,
+  view: 'hidden' | 'undecided' | 'decided',
+): Mark[] {
+  const texts = replicaLevelTexts[lang];
+  const { runs, key, required, written } = read;
+  const pitch = (bounds.width + GAP) / runs.length;
+  return runs.flatMap((run, i) => {
+    const lane = scenario.cluster.lab?.lanes.find(({ name }) => name === run.lane);
+    const quorums = written && required ? `: W = ${written}, R = ${required}` : '';
+    const single = view === 'hidden' ? texts.hidden : `get ${key}${quorums}`;
+    const title = runs.length > 1 ? (lane?.title[lang] ?? '') : single;
+    const frame = { ...bounds, x: bounds.x + i * pitch, width: pitch - GAP };
+    return layoutRun({ run, read, title, texts, view, isNarrow: canvas.isNarrow }, frame);
+  });
+}
+
+/** One row for each read. With two runs, the move is in the middle, and each result under its run. */
+function layoutTable(
+  { lang, canvas }: Context,
+  reads: readonly PictureRead[],
+  top: number,
+  marked: { readonly read: PictureRead; readonly number: number } | null,
+): Mark[] {
+  const texts = replicaLevelTexts[lang];
+  const { width, isNarrow } = canvas;
+  const rowHeight = getRowHeight(canvas);
+  const fontSize = isNarrow ? 11 : 14;
+  return reads.flatMap((read, row) => {
+    const { key, required, written, runs } = read;
+    const y = top + row * rowHeight;
+    const middle = y + (rowHeight - 3) / 2;
+    const hasTwoRuns = runs.length > 1;
+    const cellWidth = (hasTwoRuns ? 0.29 : 0.5) * width;
+    const cells = runs.map(({ lane, result, millis }, i) => {
+      const text = texts.results[result](millis);
+      const x = hasTwoRuns ? (i * (width - cellWidth)) / (runs.length - 1) : width - cellWidth;
+      return createBoxMark(
+        { id: `result/${row}/${lane}`, label: `${key}: ${text}`, text, ...RESULT_LOOKS[result] },
+        area(x, y, cellWidth, rowHeight - 3),
+        fontSize,
+      );
+    });
+    const isMarked = marked?.read === read;
+    const choice = required === 1 ? texts.ownCopy : texts.waited;
+    const move = written === null ? choice : `W = ${written}, R = ${required}`;
+    const style = `${hasTwoRuns ? 'middle' : 'right'} ${isMarked ? 'strong' : ''}`;
+    const x = hasTwoRuns ? (width + (isMarked ? DISC_SPACE : 0)) / 2 : width - cellWidth - GAP;
+    const name = { id: `move/${row}`, text: `${key}: ${move}`, style };
+    const label = createLabelMark(name, { x, y: middle }, fontSize);
+    if (!isMarked) return [label, ...cells];
+    const disc = { id: 'differs', label: texts.differsHere, number: marked.number };
+    const at = { x: label.x - DISC_SPACE / 2, y: middle };
+    return [label, ...cells, createStepMark({ ...disc, tone: 'etcd', state: 'done' }, at, 10)];
+  });
+}

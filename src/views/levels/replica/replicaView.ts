@@ -1,0 +1,100 @@
+/** The role of a replica that coordinates reads: its sentences, and the price of each choice. */
+
+import type {
+  PictureRead,
+  PictureRun,
+  ReplicaPicture,
+} from '../../../scenario/levels/roles/replica';
+import {
+  countResponses,
+  type ReplicaKnowledge,
+  type ReplicaReason,
+} from '../../../sim/consistency/protocols/leaderless/takenOver';
+import type { Price, RoleContext, RoleView } from '../roleView';
+import { layoutReplicaBoard, layoutReplicaPicture, listDecided } from './replicaLayout';
+import { replicaLevelTexts } from './replicaTexts';
+
+/** A read that takes longer has noticeably waited for another replica. */
+const NOTICEABLE_MILLIS = 10;
+
+export const replicaView: RoleView<ReplicaKnowledge, ReplicaReason, ReplicaPicture> = {
+  getTone: () => 'etcd',
+  getRealName: () => 'Cassandra',
+  revealsFromStart: false,
+  layoutBoard: layoutReplicaBoard,
+  layoutPicture: layoutReplicaPicture,
+  describeTurn({ kind, known: { key, value, peers } }, { lang }) {
+    const texts = replicaLevelTexts[lang];
+    if (kind === 'count') return texts.askedToCount(key);
+    const isAlone = peers.every(({ isSilent }) => isSilent);
+    return (isAlone ? texts.askedInSilence : texts.asked)(key, `${key}=${value}`);
+  },
+  describeOption({ kind, known: { key, value } }, option, { lang }) {
+    const texts = replicaLevelTexts[lang];
+    if (kind === 'count') return `R = ${option}`;
+    return option === 'answer' ? texts.answer(`${key}=${value}`) : texts.wait;
+  },
+  describeMove({ kind, known: { key }, choice }, { lang }) {
+    if (kind === 'count') return `\`${key}\`: R = ${choice}`;
+    return replicaLevelTexts[lang].moves[choice === 'answer' ? 'answer' : 'wait'](key);
+  },
+  explainDifference({ known: { key, peers }, reason: { required }, choice }, { lang }) {
+    const texts = replicaLevelTexts[lang];
+    const count = countResponses(choice, required, peers.length + 1);
+    const yours = count === 1 ? texts.youAnswered(key) : texts.youWaited(key, count);
+    return `${yours} ${required === 1 ? texts.theyAnswered : texts.theyWaited(required)}`;
+  },
+  describePicture,
+  summarize(picture, { lang }) {
+    const texts = replicaLevelTexts[lang];
+    const flaws = (['stale', 'late', 'unanswered'] as const).flatMap((result) => {
+      const { length } = listWith(picture, result);
+      return length === 0 ? [] : texts.counts[result](length);
+    });
+    return flaws.join(', ') || texts.allFresh;
+  },
+  findPrice,
+};
+
+function describePicture(picture: ReplicaPicture, { lang }: RoleContext): string {
+  const texts = replicaLevelTexts[lang];
+  const { key = '', runs = [] } = listDecided(picture).at(-1) ?? {};
+  const stale = runs.find(({ result }) => result === 'stale');
+  if (stale !== undefined) {
+    const isRightElsewhere = runs.some(({ result }) => result === 'fresh');
+    const toSentence = isRightElsewhere ? texts.staleInOneRun : texts.stale;
+    return toSentence(`${key}=${stale.value}`, `${key}=${stale.latest}`);
+  }
+  const run = runs.at(-1);
+  if (run === undefined || run.result === 'stale') return texts.noReadYet;
+  const wasRight = runs.length > 1 && runs.some(({ own, latest }) => own.value === latest);
+  if (run.result === 'unanswered' && wasRight) return texts.unansweredInBoth(key);
+  return texts.outcomes[run.result](key, run.millis);
+}
+
+/** The reads that have this result in at least one run. */
+function listWith({ reads }: ReplicaPicture, wanted: PictureRun['result']): PictureRead[] {
+  return reads.filter(({ runs }) => runs.some(({ result }) => result === wanted));
+}
+
+function getSlowest(reads: readonly PictureRead[]): number {
+  return Math.max(0, ...reads.flatMap(({ runs }) => runs.map(({ millis }) => millis)));
+}
+
+function findPrice(students: ReplicaPicture, _: ReplicaPicture, { lang }: RoleContext): Price {
+  const texts = replicaLevelTexts[lang];
+  const formatKeys = (reads: readonly PictureRead[]) =>
+    reads.map(({ key }) => `\`${key}\``).join(', ');
+  const stale = listWith(students, 'stale');
+  const unanswered = listWith(students, 'unanswered');
+  const slow = listWith(students, 'fresh').filter((it) => getSlowest([it]) > NOTICEABLE_MILLIS);
+  // Waiting is a price only beside the reads that did not wait.
+  const hasWaited = stale.length > 0 && unanswered.length === 0 && slow.length > 0;
+  const sentences = [
+    stale.length > 0 && texts.priceOfStale(formatKeys(stale)),
+    unanswered.length > 0 && texts.priceOfSilence(formatKeys(unanswered)),
+    hasWaited && texts.priceOfWaiting(formatKeys(slow), getSlowest(slow)),
+    texts.priceOfKnowing,
+  ];
+  return { text: sentences.filter(Boolean).join(' ') };
+}
