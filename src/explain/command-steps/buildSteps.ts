@@ -11,6 +11,8 @@ import { getComponent, getStepKind, type Work } from './work';
 
 const MAX_STEPS = 9;
 const MAX_PARTS = 5;
+/** The commands of a longer line or of a loop are told together. */
+const MAX_ROUNDS = 3;
 /** A shorter pause is not a step, unless a component was down. */
 const MIN_WAIT_MICROS = 4_000_000;
 const MIN_OUTAGE_MICROS = 1_000_000;
@@ -55,6 +57,8 @@ const SEQUELS: typeof WAITS = {
 
 interface StepOptions {
   readonly hidesCauses: boolean;
+  /** In a line such as `a; b`, the event at which each command after the first begins its work. */
+  readonly laterCommands: readonly number[];
   /** Returns the stall if an entity's component was down after an event. */
   findOutage(event: number, entity: string): Activity | undefined;
 }
@@ -69,7 +73,7 @@ export function buildSteps(all: readonly Work[], options: StepOptions): CommandS
   if (all.every(({ activity }) => activity.kind === 'commandFailed')) return [];
   const sorted = selectWork(all).sort((a, b) => a.start.id - b.start.id);
   const work = addWaits(
-    putOpenWaitLast(markLateWork(foldRounds(sorted))),
+    markRounds(putOpenWaitLast(markLateWork(foldRounds(sorted))), options.laterCommands),
     options,
     all.find(({ activity }) => activity.kind === 'evictionPlanned'),
   );
@@ -78,7 +82,8 @@ export function buildSteps(all: readonly Work[], options: StepOptions): CommandS
   );
   while (drafts.length > MAX_STEPS) shorten(drafts);
   const steps: CommandStep[] = [];
-  for (const draft of drafts) steps.push(toStep(draft, steps.at(-1), draft === drafts.at(-1)));
+  for (const draft of drafts)
+    steps.push(toStep(draft, steps.at(-1), draft === drafts.at(-1), options));
   return steps;
 }
 
@@ -103,6 +108,7 @@ function getGroupKey(work: Work): string {
     values.reason,
     kind === 'podWarning' && String(latest?.message).slice(0, WARNING_PREFIX_CHARS),
     work.isLate,
+    work.round,
     isWait && work.event,
   ].join();
 }
@@ -131,6 +137,20 @@ function markLateWork(all: readonly Work[]): readonly Work[] {
     const latest = { ...work.activity.latest, isPartial: 1 };
     return { ...work, ...(isLate && { isLate }), activity: { ...work.activity, latest } };
   });
+}
+
+/** Like work is one step with one time, so a later command or retry needs steps of its own. */
+function markRounds(all: readonly Work[], laterCommands: readonly number[]): readonly Work[] {
+  const isAfterSuccess = (retry: Work) =>
+    all.some(
+      ({ activity, event }) => activity.kind === retry.activity.kind && event < retry.start.id,
+    );
+  const retry = all.find((work) => work.isRetry && isAfterSuccess(work));
+  const starts = [...laterCommands, ...(retry ? [retry.start.id] : [])];
+  if (starts.length === 0 || starts.length >= MAX_ROUNDS) return all;
+  return all.map((work) =>
+    isFolded(work) ? work : { ...work, round: starts.filter((id) => id <= work.start.id).length },
+  );
 }
 
 /** An eviction that is still planned is what the command ends up waiting for. */
@@ -167,7 +187,7 @@ function addWaits(
     )
       return [work];
     const start = { id: previous.event, at: previous.at };
-    const base = { start, entity: work.entity, objects: work.objects };
+    const base = { start, entity: work.entity, objects: work.objects, round: work.round ?? 0 };
     const outage =
       findOutage(previous.event, work.entity) ??
       (work.request && findOutage(previous.event, 'etcd'));
@@ -233,6 +253,7 @@ function getJoinCost(earlier: Work, later: Work, distance: number): number {
     distance === 1
   )
     return 15;
+  if ((earlier.round ?? 0) !== (later.round ?? 0)) return 5_000 * distance;
   if ([earlier, later].some(isFolded) || earlier.isLate !== later.isLate) return 500 * distance;
   const getStore = ({ entity }: Work) => /^lab\/[^/]+/.exec(entity)?.[0];
   if (getComponent(earlier) !== getComponent(later) || getStore(earlier) !== getStore(later))
@@ -254,15 +275,22 @@ function getJoinCost(earlier: Work, later: Work, distance: number): number {
   );
 }
 
-function toStep(draft: Draft, previous: CommandStep | undefined, isLast: boolean): CommandStep {
+function toStep(
+  draft: Draft,
+  previous: CommandStep | undefined,
+  isLast: boolean,
+  { laterCommands }: StepOptions,
+): CommandStep {
   const [group] = draft;
   const [first] = group;
   const all = draft.flat().sort((a, b) => a.event - b.event);
   const last = all.at(-1) ?? first;
   const kind =
     draft.map(([work]) => getStepKind(work)).findLast((other) => other !== 'work') ?? 'work';
-  const roundEnd =
-    all.find(({ at }, i) => (all[i + 1]?.at ?? Infinity) - at > ROUND_GAP_MICROS) ?? last;
+  const nextCommand = laterCommands.find((id) => id > first.start.id) ?? Infinity;
+  const endsRound = ({ at }: Work, next: Work | undefined) =>
+    next === undefined || next.at - at > ROUND_GAP_MICROS || next.start.id >= nextCommand;
+  const roundEnd = all.find((work, i) => endsRound(work, all[i + 1])) ?? last;
   const toCursor = (event: number, at: number) =>
     previous && previous.eventCount > event
       ? { at: previous.at, eventCount: previous.eventCount }

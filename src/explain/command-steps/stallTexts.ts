@@ -89,6 +89,14 @@ export const STALL_TEXTS = {
     en: '{objects} [is|are] paused. A rollout waits until you resume it.',
     ko: '{objects:이/가} 일시 중지 상태예요. 재개해야 롤아웃이 진행돼요.',
   },
+  awaitsReplicas: {
+    en: '{objects} [stays|stay] at {has} of {wants} pods, because kube-apiserver rejects the rest. The controller keeps trying.',
+    ko: 'kube-apiserver가 나머지를 거부해서 {objects}의 파드는 {wants}개 중 {has}개뿐이에요. 컨트롤러가 계속 재시도해요.',
+  },
+  awaitsAdmission: {
+    en: '{objects} [is|are] incomplete, because kube-apiserver rejects what the controller creates. The controller keeps trying.',
+    ko: '컨트롤러의 생성 요청을 kube-apiserver가 거부해서 {objects}의 작업이 남아 있어요. 컨트롤러가 계속 재시도해요.',
+  },
   awaitsRollout: {
     en: 'The rollout is stuck until the new pods are Ready.',
     ko: '새 파드가 Ready 상태가 될 때까지 롤아웃이 멈춰 있어요.',

@@ -27,6 +27,8 @@ export interface Work extends ActivityEntry {
   readonly isRetry?: boolean;
   /** The pod was stuck while others went ahead, so its work has steps of its own. */
   readonly isLate?: boolean;
+  /** Counts from 0, and rises with each later command of the line and with a retry. */
+  readonly round?: number;
   readonly reconcile?: Reconcile | undefined;
   readonly change?: {
     readonly before: KubeObject | null;
@@ -77,6 +79,7 @@ const REFUSALS: readonly ActivityKind[] = [
   'writeTimedOut',
   'readTimedOut',
   'notFound',
+  'notSimulated',
   'commandFailed',
   'requestFailed',
   'refused',

@@ -90,6 +90,11 @@ export const WORK_TEXTS = {
     ko: '404 Not Found로 응답했어요: {message}',
     label: { en: '404 Not Found', ko: '404 Not Found' },
   },
+  notSimulated: {
+    en: 'has no answer here, because Orrery does not simulate this request. A real API server serves it.',
+    ko: '이 요청에는 답할 수 없어요(Orrery가 시뮬레이션하지 않는 요청). 실제 API 서버는 응답해요.',
+    label: { en: 'Not simulated', ko: '시뮬레이션 안 함' },
+  },
   deletionFinished: {
     en: 'finished deleting {objects}. The last finalizer is gone.',
     ko: '{objects} 삭제를 완료했어요. 마지막 파이널라이저가 없어졌어요.',

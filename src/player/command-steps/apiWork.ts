@@ -11,6 +11,8 @@ import { isReady } from '../../sim/kube/conditions';
 import type { KubeletResponse } from '../../sim/kube/podStreams';
 import { isMirrorPod } from '../../sim/kube/pods';
 import type { KubeObject, Node, Pod } from '../../sim/kube/types';
+import { isUnmodeledPath } from '../../sim/kubectl/cli/modelWarnings';
+import type { KubeSpec } from '../../sim/settings/spec';
 import type { CommandScope } from './commandScope';
 import { getClientName, REQUEST_GAP_MICROS } from './findCommand';
 import { type ApiCall, isUserCall, type ObjectWrite } from './storageLog';
@@ -38,7 +40,10 @@ export class UserRequests {
   /** The command's first attempt to reach an API server since the last response. */
   private attempt: SimEvent | undefined;
 
-  constructor(private readonly scope: CommandScope) {}
+  constructor(
+    private readonly scope: CommandScope,
+    private readonly kube: KubeSpec | null,
+  ) {}
 
   get isUnanswered(): boolean {
     return [...this.exchanges.values()].some(({ reply }) => reply === undefined);
@@ -182,7 +187,10 @@ export class UserRequests {
         message: String(message),
       };
       const failure = isBudget ? 'evictionRejected' : getFailureKind(exchange, values);
-      return [sent, create(reply.event, failure, event.to, values)];
+      const isGap =
+        values.message.startsWith('Orrery: ') ||
+        (code === 404 && isUnmodeledPath(info, object, this.kube));
+      return [sent, create(reply.event, isGap ? 'notSimulated' : failure, event.to, values)];
     }
     if (kubelet)
       return [sent, create(kubelet, info.subresource === 'log' ? 'logsServed' : 'sessionServed')];

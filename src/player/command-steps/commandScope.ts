@@ -12,6 +12,7 @@ import type { Micros, SimEvent } from '../../sim/kernel/types';
 import type { ApiResponse, ApiWatch } from '../../sim/kube/api';
 import { isReady } from '../../sim/kube/conditions';
 import type { KubeObject, Node, Pod } from '../../sim/kube/types';
+import type { History } from '../history';
 import { Obstacles } from './obstacles';
 import { type ApiCall, isUserCall, type ObjectWrite, StorageLog } from './storageLog';
 
@@ -46,9 +47,9 @@ export class CommandScope {
   /** Events that follow from the command only for its own pods, such as those of a backlog. */
   private readonly podEvents = new Set<number>();
 
-  constructor(world: ClusterWorld) {
+  constructor(world: ClusterWorld, history: History) {
     this.storage = new StorageLog(world);
-    this.obstacles = new Obstacles(this.storage);
+    this.obstacles = new Obstacles(this.storage, history);
   }
 
   has(event: number): boolean {
@@ -138,6 +139,7 @@ export class CommandScope {
           this.adoptPod(`${call.info.namespace}/${call.name}`);
         call.isOwn = call.isRetry || this.ownsCall(call, isCaused);
         if (call.isOwn) this.requests.add(id);
+        if (call.isOwn) this.obstacles.addOwnCall(call);
         return call.isOwn;
       }
       case 'ApiResponse':

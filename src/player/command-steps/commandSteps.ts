@@ -10,6 +10,7 @@ import type { History } from '../history';
 import { nextTask } from '../nextTask';
 import { CommandTrace } from './commandTrace';
 import { findCommand, iterateCommands } from './findCommand';
+import { findLaterCommands } from './lineParts';
 import { findOutage } from './stalls';
 
 /** Leaves time for the last write to reach the watchers. */
@@ -74,8 +75,10 @@ function summarize(
   trace: CommandTrace,
   hidesCauses: boolean,
 ): CommandSteps {
-  const steps = buildSteps(trace.listWork(), {
+  const work = trace.listWork();
+  const steps = buildSteps(work, {
     hidesCauses,
+    laterCommands: findLaterCommands(history, entry, work),
     findOutage: (event, entity) => findOutage(history.worldAt(event + 1), entity),
   });
   const hasEnded = history.isComplete && history.input.now === undefined;

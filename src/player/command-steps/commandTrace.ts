@@ -29,7 +29,6 @@ import { continuesCommand, REQUEST_GAP_MICROS } from './findCommand';
 import { summarizeKubeadm } from './kubeadmWork';
 import { LeaseEffects } from './leaseWork';
 import { createMachineWork, MachineEffects, mayBeOfLine } from './machineWork';
-import { findRejections } from './obstacles';
 import { countMembers, findPolledObject, findUnfinishedWork, listStalls } from './stalls';
 import { isUserCall, type ObjectWrite } from './storageLog';
 import { getStore, StoreRequests } from './storeWork';
@@ -66,7 +65,7 @@ export class CommandTrace {
   private nextEntry: number;
   private lastRequest: SimEvent;
   private readonly action: AnyAction;
-  private readonly scope: CommandScope;
+  readonly scope: CommandScope;
   private readonly userRequests: UserRequests;
   private readonly storeRequests: StoreRequests;
   private readonly work = new Map<string, Work>();
@@ -104,9 +103,9 @@ export class CommandTrace {
     this.machines = new MachineEffects(history, start.id);
     this.traffic = new TrafficEffects(this.action.do, start.at);
     const world = history.worldAt(start.id);
-    this.scope = new CommandScope(world);
+    this.scope = new CommandScope(world, history);
     this.scope.set(start.id, true);
-    this.userRequests = new UserRequests(this.scope);
+    this.userRequests = new UserRequests(this.scope, history.runContext.cluster.kube);
     const voters = history.input.scenario.cluster.lab?.nodes.length ?? countMembers(world).total;
     this.storeRequests = new StoreRequests(voters);
   }
@@ -131,7 +130,7 @@ export class CommandTrace {
     if (time <= Math.max(this.waitsUntil, this.nextCheckAt) || quiet <= REQUEST_GAP_MICROS)
       return false;
     if (quiet > WAIT_MICROS) return true;
-    const isBlocked = findRejections(this.work.values(), this.next).size > 0;
+    const isBlocked = this.scope.obstacles.blocks(this.work.values(), this.next);
     if (isBlocked || this.unfinished.size > 0 || this.hasBacklog || this.storeRequests.isWaiting) {
       // Any later action may end the stall.
       const { actions, scenario } = history.input;
@@ -236,7 +235,7 @@ export class CommandTrace {
       userRequests: { isUnanswered },
     } = this;
     const open = { unfinished, hasBacklog, isFinal, isUnanswered, hasSucceeded, retries, client };
-    return isOver ? [...work, ...listStalls(history, start, work, open)] : work;
+    return isOver ? [...work, ...listStalls(history, start, work, open, this.scope)] : work;
   }
 
   /** The kind of client that runs the command; undefined for any other action. */

@@ -2,7 +2,8 @@
 
 import type { ActivityKind } from '../../explain/activity/texts';
 import type { Activity, ActivityValues } from '../../explain/activity/types';
-import { createWork, type Work } from '../../explain/command-steps/work';
+import { isBookkeeping } from '../../explain/command-steps/selectWork';
+import { createWork, getStepKind, type Work } from '../../explain/command-steps/work';
 import type { ClusterWorld } from '../../sim/cluster/contract';
 import { getEntityKind } from '../../sim/cluster/hosts';
 import { listMembers } from '../../sim/etcd/members';
@@ -13,7 +14,9 @@ import type { KubeObject, Pod } from '../../sim/kube/types';
 import { isCut } from '../../sim/network/state';
 import type { History } from '../history';
 import { getPhase } from './apiWork';
-import type { ObjectWrite, StorageLog } from './storageLog';
+import type { CommandScope } from './commandScope';
+import { needsMore, type RejectedCreation } from './rejectedCreations';
+import { getObjectId, type ObjectWrite, StorageLog } from './storageLog';
 
 const OUTAGES: Readonly<Record<string, ActivityKind>> = {
   apiserver: 'noApiServer',
@@ -64,10 +67,16 @@ export function findOutage(world: ClusterWorld, entity: string): Activity | unde
 
 /** The fields of other kinds that show unfinished work. */
 interface PendingFields {
-  readonly spec?: { readonly type?: string; readonly suspend?: boolean; readonly paused?: boolean };
+  readonly spec?: {
+    readonly type?: string;
+    readonly suspend?: boolean;
+    readonly paused?: boolean;
+    readonly replicas?: number;
+  };
   readonly status?: {
     readonly loadBalancer?: { readonly ingress?: readonly unknown[] };
     readonly lastScheduleTime?: string;
+    readonly replicas?: number;
     readonly readyReplicas?: number;
     readonly availableReplicas?: number;
   };
@@ -148,12 +157,31 @@ interface OpenWork {
   readonly client: string | undefined;
 }
 
+function describeShortfall(
+  world: ClusterWorld,
+  { owner, entity, controller }: RejectedCreation,
+): [id: string, Activity][] {
+  const object = new StorageLog(world).getObject(`/registry/${owner}`);
+  if (!needsMore(object)) return [];
+  const { spec, status } = object as PendingFields;
+  const hasCounts = spec?.replicas !== undefined && object.kind !== 'Deployment';
+  const activity: Activity = {
+    kind: hasCounts ? 'awaitsReplicas' : 'awaitsAdmission',
+    actor: entity,
+    controller,
+    names: [object.metadata.name],
+    values: { objectKind: object.kind, has: status?.replicas ?? 0, wants: spec?.replicas ?? 0 },
+  };
+  return [[getObjectId(object), activity]];
+}
+
 /** Returns what the work has ended up waiting for. */
 export function listStalls(
   history: History,
   start: SimEvent,
   work: readonly Work[],
   open: OpenWork,
+  { obstacles }: CommandScope,
 ): Work[] {
   const last =
     history.event(work.reduce((id, { event }) => Math.max(id, event), start.id)) ?? start;
@@ -173,6 +201,14 @@ export function listStalls(
   if (has('noKubelet') && !has('nodeSilent') && !open.isFinal)
     waits.push(['', { kind: 'waitForHeartbeat', actor: 'controllers' }]);
   const world = history.worldAt(last.id + 1);
+  // The pods that were admitted become Ready after the rejection, and must not have the last word.
+  const latest = work
+    .filter((item) => !isBookkeeping(item))
+    .sort((a, b) => a.start.id - b.start.id)
+    .at(-1);
+  if (latest !== undefined && getStepKind(latest) !== 'stall')
+    for (const rejection of obstacles.listOwnRejections(last.id + 1))
+      waits.push(...describeShortfall(world, rejection));
   const stalls = waits.map(([id, activity]) => {
     const outage = findOutage(world, activity.actor);
     const node = /^kubelet\/(.+)/.exec(activity.actor)?.[1] ?? '';

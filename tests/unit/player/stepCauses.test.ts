@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { describeCommands } from '../../../src/api/describeCommands';
+import { listCommandSteps } from '../../../src/player/command-steps/commandSteps';
 import { type Command, runCommands, SMALL_CLUSTER } from '../../support/stepRuns';
 
 /** A command, the seconds until the next one, and what its steps say. */
@@ -191,4 +192,60 @@ describe('one repair after another', () => {
     [{ do: 'restart', target: 'cp-2' }, 40, /^(?!.*pods? (is|are) Ready).*won the election/],
     [{ do: 'heal' }, 20],
   ]);
+});
+
+const setQuota = (pods: number) => `patch quota q -p '{"spec":{"hard":{"pods":"${pods}"}}}'`;
+
+describe('pods that a quota holds back', () =>
+  checkSteps(SMALL_CLUSTER, [
+    ['create quota q --hard=pods=1', 2],
+    [
+      'create deployment held --image=nginx --replicas=3',
+      4,
+      /Ready; .* stays at 1 of 3 pods[^;]*$/,
+    ],
+    ['delete deployment held', 6],
+    [
+      'create deployment web --image=nginx --replicas=3',
+      8,
+      /controller created web-[^;]*;.*exceeded quota.*Ready$/,
+    ],
+    [setQuota(2), 15, /created web.*tried again, but was rejected/],
+    // By now the controller's Events no longer say that it is rejected.
+    ['delete quota q', 60, /next retry; The ReplicaSet controller created web.*Ready$/],
+    ['create quota r --hard=count/replicasets.apps=1', 2],
+    ['create deployment api --image=nginx', 2],
+    ['delete quota r', 8, /created a ReplicaSet.*Ready$/],
+  ]));
+
+describe('a path that the API server does not serve', () =>
+  checkSteps(SMALL_CLUSTER, [
+    ['get --raw /debug/pprof', 1, /^(?!.*404).*Orrery does not simulate this request$/],
+    ['get --raw /api/v1/nodes/node-a/proxy/stats', 1, /^(?!.*404).*does not simulate/],
+    ['get --raw /nothing', 1, /404 Not Found/],
+    ['get node nothing', 1, /404 Not Found/],
+  ]));
+
+it('gives each command of a line its own steps and times', () => {
+  const history = runCommands(SMALL_CLUSTER, [
+    ['create deployment web --image=nginx; kubectl expose deployment web --port=80', 4],
+    ['create configmap a; sleep 3; kubectl create configmap b', 4],
+    [type('for name in c d e f; do kubectl create configmap $name; done'), 2],
+  ]);
+  const [exposed = [], slept = [], looped = []] = listCommandSteps(history).map(({ at, steps }) =>
+    steps.map((step) => ({ row: step.rows[0], millis: (step.at - at) / 1000 })),
+  );
+  const second = exposed.findIndex(({ row }) => row.values.objectKind === 'Service');
+  const first = exposed.slice(0, second);
+  expect(first.map(({ row }) => row.kind)).toContain('replicaSetCreated');
+  // The second kubectl takes 50 ms to start.
+  expect(first.slice(0, 3).filter(({ millis }) => millis >= 50)).toEqual([]);
+  expect(slept.map(({ row, millis }) => `${row.count} ${Math.floor(millis / 1000)}`)).toEqual([
+    '1 0',
+    '1 0',
+    '1 3',
+    '1 3',
+  ]);
+  expect(looped.map(({ row }) => row.count)).toEqual([4, 4]);
+  expect(looped[0]?.millis).toBeLessThan(50);
 });

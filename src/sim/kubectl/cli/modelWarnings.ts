@@ -103,12 +103,30 @@ const UNSERVED_RESOURCES: readonly (readonly [pattern: RegExp, reason: string])[
 const UPSTREAM_PATHS =
   /^\/(\.well-known\/openid-configuration$|openid\/v1\/jwks$|metrics\/slis$|debug\/(api_priority_and_fairness|pprof|flags)\b)/;
 
+function findUnservedReason({ group, version, resource, subresource }: RequestInfo) {
+  const path = `${group}/${version}/${resource}/${subresource}`;
+  return UNSERVED_RESOURCES.find(([pattern]) => pattern.test(path))?.[1];
+}
+
+/** Whether a real server serves a path for which this one has answered 404 with `status`. */
+export function isUnmodeledPath(
+  info: RequestInfo,
+  status: Partial<Status>,
+  kube: KubeSpec | null,
+): boolean {
+  if (UPSTREAM_PATHS.test(info.path)) return true;
+  const isUnservedKind = Boolean(kube && describeUnservedKind(info.resource, kube.release));
+  return (
+    status.details?.name === undefined && (isUnservedKind || findUnservedReason(info) !== undefined)
+  );
+}
+
 function explainNotFound(
   info: RequestInfo,
   response: ApiResponse,
   kube: KubeSpec | null,
 ): ApiResponse {
-  const { group, version, resource, subresource, verb } = info;
+  const { resource, subresource, verb } = info;
   if (UPSTREAM_PATHS.test(info.path))
     return withFailureStatus(
       response,
@@ -119,10 +137,7 @@ function explainNotFound(
   if ((response.body as Status | null)?.details?.name !== undefined) return response;
   const unservedKindText = kube && describeUnservedKind(resource, kube.release);
   if (unservedKindText) return withWarnings(response, unservedKindText);
-  const [, reason] =
-    UNSERVED_RESOURCES.find(([pattern]) =>
-      pattern.test(`${group}/${version}/${resource}/${subresource}`),
-    ) ?? [];
+  const reason = findUnservedReason(info);
   if (reason === undefined) {
     const minor = kube?.release.minor ?? Number.NaN;
     const texts = findRemovedApisAt(info.path, resource).map((api) =>
