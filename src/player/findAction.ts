@@ -29,10 +29,18 @@ export function findAction(
   if (direct !== undefined) return history.event(direct ?? -1);
   history.activity.scan(history);
   const own = entry ?? history.activity.entries.findLast((other) => other.event === event);
-  if (own === undefined) return undefined;
+  if (own === undefined) {
+    // Most of a component's writes, such as those of a status, are no activity.
+    const request = history.event(event);
+    if (request?.body.type !== 'ApiRequest') return undefined;
+    const sent = { event, at: request.at };
+    return history.event(findClaimant(history, sent, ({ scope }) => scope.has(event))?.event ?? -1);
+  }
   // Steps leave out some work, such as replication, which belongs to what it follows from.
   for (const link of [own, ...new CauseFinder(history).findChain(own)]) {
-    const action = isActionEntry(link) ? link : findClaimant(history, link);
+    const action = isActionEntry(link)
+      ? link
+      : findClaimant(history, link, ({ claimed }) => claimed.has(link));
     if (action !== undefined) return history.event(action.event);
   }
   return undefined;
@@ -40,8 +48,12 @@ export function findAction(
 
 const getTraces = memoizeByIdentity((_: History) => new Map<ActivityEntry, CommandTrace>());
 
-/** Returns the latest command whose steps include an activity. */
-function findClaimant(history: History, entry: ActivityEntry): ActivityEntry | undefined {
+/** Returns the latest command whose work includes an activity or a request. */
+function findClaimant(
+  history: History,
+  entry: Pick<ActivityEntry, 'event' | 'at'>,
+  claims: (trace: CommandTrace) => boolean,
+): ActivityEntry | undefined {
   const traces = getTraces(history);
   let asked = 0;
   for (const command of iterateCommands(history, entry.event)) {
@@ -51,7 +63,7 @@ function findClaimant(history: History, entry: ActivityEntry): ActivityEntry | u
     if (traces.size > MAX_ASKED_COMMANDS) traces.clear();
     traces.set(command, trace);
     trace.advance(entry.event + 1 - trace.next);
-    if (trace.claimed.has(entry)) return command;
+    if (claims(trace)) return command;
   }
   return undefined;
 }

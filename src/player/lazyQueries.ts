@@ -44,6 +44,8 @@ type PlayerQueryName =
   | 'problems'
   | 'why'
   | 'whyProof'
+  | 'fieldWrites'
+  | 'changes'
   | 'steps'
   | 'labChecklist'
   | 'level'
@@ -154,6 +156,9 @@ const playerQueryHandlers: {
     (await import('./why/queries')).queryProof(context, request),
   objectLife: async ({ history }, request) =>
     (await import('./objectLife')).buildObjectLife(history, request),
+  fieldWrites: async (context, { id }) =>
+    (await import('./fieldWrites')).findFieldWrites(context, id),
+  changes: async (context, request) => (await import('./changes')).listChanges(context, request),
   guideReport: async ({ history: { input } }) =>
     input.scenario.lab?.parts === undefined
       ? null

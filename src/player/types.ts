@@ -2,7 +2,7 @@
 
 import type { FeedRow, Milestones } from '../explain/activity/types';
 import type { CommandSteps, CommandStepsRequest } from '../explain/command-steps/types';
-import type { ObjectLife } from '../explain/follow/types';
+import type { Changes, FieldWrites, ObjectLife } from '../explain/follow/types';
 import type { Chain, Problem, Proof } from '../explain/why/types';
 import type { Finding } from '../scenario/findings';
 import type { GuideReport } from '../scenario/guides/types';
@@ -404,6 +404,13 @@ export interface Queries extends ComponentQueries {
   objectLife: {
     request: { readonly id: string; readonly until: number; readonly hasStatusWrites: boolean };
     response: ObjectLife;
+  };
+  /** An object's YAML at the cursor, with the write behind each field; null if it does not exist. */
+  fieldWrites: { request: { readonly id: string }; response: FieldWrites | null };
+  /** The default moments are just before the latest action, and the cursor. */
+  changes: {
+    request: { readonly from?: number; readonly to?: number; readonly hasRoutine: boolean };
+    response: Changes;
   };
   /**
    * A lab's checklist for the actions up to the cursor; null if the scenario is not a lab. With

@@ -114,6 +114,8 @@ async function prefetchModules(): Promise<void> {
     import('./realCluster'),
     import('./activityCauses'),
     import('./objectLife'),
+    import('./fieldWrites'),
+    import('./changes'),
     import('./command-steps/commandSteps'),
     import('./labChecklist'),
     import('../scenario/guides/rehearse'),

@@ -20,9 +20,17 @@ export interface WorkloadWrite {
   readonly previous: WorkloadWrite | undefined;
 }
 
+/** Where a revision was first applied, and the ID of the etcd request that made it. */
+export interface StoredRevision {
+  readonly event: number;
+  readonly revision: number;
+  request?: string;
+}
+
 interface WriteIndex {
-  /** Where each revision was first applied, and the ID of the etcd request that made it. */
-  readonly revisions: Map<number, { readonly event: number; request?: string }>;
+  readonly revisions: Map<number, StoredRevision>;
+  /** The writes to each key of etcd, oldest first. A restored backup makes revisions repeat. */
+  readonly revisionsByKey: Map<string, StoredRevision[]>;
   /** The events that deliver requests to API servers and to etcd, by request ID. */
   readonly requests: Map<string, number>;
   /** The events that deliver the responses of API servers, by request ID. */
@@ -43,6 +51,7 @@ const MAX_WALKED_EVENTS = 400;
 export const getWriteIndex = createRunIndex(
   (): WriteIndex => ({
     revisions: new Map(),
+    revisionsByKey: new Map(),
     requests: new Map(),
     responses: new Map(),
     writes: new Map(),
@@ -62,7 +71,11 @@ export const getWriteIndex = createRunIndex(
       // Every member applies a write, and the first one counts.
       else if (reason === 'stored' && revision > index.newestRevision) {
         index.newestRevision = revision;
-        index.revisions.set(revision, { event: event.id });
+        const stored = { event: event.id, revision };
+        index.revisions.set(revision, stored);
+        const ofKey = index.revisionsByKey.get(String(data.key));
+        if (ofKey === undefined) index.revisionsByKey.set(String(data.key), [stored]);
+        else ofKey.push(stored);
         addWrite(index, event, data);
       } else if (reason === 'txn' && data.succeeded === true) {
         const [write, next] = [index.revisions.get(revision), notes[i + 1]];

@@ -167,6 +167,8 @@ export type ManifestsRequest =
       /** `saved` is null if nothing was written. */
       readonly onClose: (saved: string | null) => void;
     }
+  /** The objects and files that differ between two moments. */
+  | { readonly kind: 'changes' }
   /** Without an object `id`, the whole cluster is exported. */
   | { readonly kind: 'export'; readonly id?: string };
 

@@ -145,7 +145,20 @@ test('the valid objects of dropped files are applied; one is edited from its car
   await page.keyboard.press('Control+Enter');
   await expect(page.locator('[data-command]').last()).toContainText('replicaset.apps/web edited');
   await page.locator(inspector).getByRole('button', { name: 'YAML' }).click();
-  await expect(dialog.getByRole('textbox')).toHaveValue(/^ {2}replicas: 5$/m);
+  await dialog
+    .getByRole('option', { name: /^replicas: 5/ })
+    .first()
+    .click();
+  await expect(dialog.locator('.field-write')).toContainText(/\.spec\.replicas.*kubectl edit/);
+  await page.keyboard.press('Home');
+  await expect(dialog.locator('.field-write h3')).toHaveText('.apiVersion');
+  await page.keyboard.press('Escape');
+  await page.getByRole('tab', { name: 'Activity' }).click();
+  await page.getByRole('button', { name: 'What changed?' }).click();
+  await dialog.getByLabel('From').selectOption({ index: 0 });
+  await expect(
+    dialog.locator('[data-change="added"]', { hasText: 'ReplicaSet web' }).first(),
+  ).toContainText('replicas: 5');
 });
 
 test('a manifest pasted with a fence and no-break spaces is applied', async ({ page }) => {

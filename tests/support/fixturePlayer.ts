@@ -148,6 +148,16 @@ export class FixturePlayer implements Player {
         isTruncated: false,
       },
       activityCauses: [],
+      fieldWrites: null,
+      changes: {
+        from: 0,
+        to: 0,
+        start: 0,
+        actions: [],
+        changes: [],
+        routineCount: 0,
+        omittedCount: 0,
+      },
       objectLife: {
         id: '',
         steps: [],

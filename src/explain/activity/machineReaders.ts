@@ -12,7 +12,7 @@ const BOOT_MICROS = 5_000_000;
 const ADDON_BOOT_MICROS = 40_000_000;
 
 /** What programs write on their own account. */
-const CACHE_PATH = /\/\.kube\/cache|^\/var\/lib\/apt|\/random-seed$/;
+export const CACHE_PATH = /\/\.kube\/cache|^\/var\/lib\/apt|\/random-seed$/;
 
 /** It would fill the line. */
 const KLOG_HEADER = /^[IWEF]\d{4} [^\]]*\] /;

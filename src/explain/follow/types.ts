@@ -1,4 +1,4 @@
-/** The life of a pod or a workload, as data without words. */
+/** The life of an object, the writes behind its fields, and what has changed, as data without words. */
 
 import type { Micros } from '../../sim/kernel/types';
 import type { FeedRow } from '../activity/types';
@@ -50,4 +50,68 @@ export interface ObjectLife {
   readonly statusWriteCount: number;
   /** The number of writes that were left out of the middle of a long life. */
   readonly omittedWriteCount: number;
+}
+
+/** A field of an object's YAML. A long text takes several lines. */
+export interface FieldLine {
+  readonly path: string;
+  readonly text: string;
+  /** A parent's write is the latest one that changed anything inside it. */
+  readonly isParent: boolean;
+  /** The revision of the write that last changed the field; null if that is before `since`. */
+  readonly revision: number | null;
+  /** The value that this write replaced, as YAML; null if there was none, and for a parent. */
+  readonly replaced: string | null;
+  /** The owners in `managedFields`, such as `kubectl (Apply)`. */
+  readonly managers: readonly string[];
+}
+
+export interface FieldWrite extends Pick<WriteStep, 'event' | 'at' | 'revision'> {
+  readonly isCreation: boolean;
+  /** The entity that sent the request, or `etcd` if that is unknown. */
+  readonly actor: string;
+  readonly controller: string;
+  /** Such as `PATCH /api/v1/nodes/a`; null if no client has asked an API server for the write. */
+  readonly request: string | null;
+  /** The command or action behind the write; null if none is known. */
+  readonly action: FeedRow | null;
+}
+
+export interface FieldWrites {
+  readonly lines: readonly FieldLine[];
+  readonly writes: readonly FieldWrite[];
+  /** How far back the writes are known. `limit` means that the object has too many. */
+  readonly since: 'start' | 'lab' | 'limit';
+}
+
+/** How an object or a file differs between two moments. */
+export interface Change {
+  /** An object's card, such as `pod/default/web`; '' for a file. */
+  readonly id: string;
+  /** An object's kind; '' for a file. */
+  readonly kind: string;
+  /** An object's name, or a file's path. */
+  readonly name: string;
+  /** An object's namespace, or a file's machine; '' for the cluster and for the workstation. */
+  readonly place: string;
+  /** `recreated` means that another object has the same name now. */
+  readonly change: 'added' | 'removed' | 'changed' | 'recreated';
+  /** Lines that start with `+`, `-` or a space. */
+  readonly diff: readonly string[];
+}
+
+export interface Changes {
+  /** The moments that were compared, the earlier one first. */
+  readonly from: Micros;
+  readonly to: Micros;
+  /** The earliest moment that can be compared. */
+  readonly start: Micros;
+  /** The commands and actions up to the cursor, oldest first. */
+  readonly actions: readonly FeedRow[];
+  /** Files first. */
+  readonly changes: readonly Change[];
+  /** The number of changes that are only routine, whether shown or not. */
+  readonly routineCount: number;
+  /** The number of changes that a long list leaves out. */
+  readonly omittedCount: number;
 }

@@ -2,6 +2,7 @@
 
 import './steps.css';
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { DiffLines } from '../../components/DiffLines';
 import type { WordingContext } from '../../explain/activity/describeActivity';
 import { describeStep } from '../../explain/command-steps/describeStep';
 import type { CommandStep, CommandSteps } from '../../explain/command-steps/types';
@@ -153,10 +154,7 @@ function StepItem({ command, step, index, current, context }: ItemProps) {
       )}
       {isOpened && Boolean(step.opens.diff?.length) && (
         <pre className="steps-diff" lang="en">
-          {step.opens.diff?.map((line, i) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: the lines never move
-            <span key={i} data-sign={line[0]}>{`${line}\n`}</span>
-          ))}
+          <DiffLines lines={step.opens.diff ?? []} />
         </pre>
       )}
     </li>

@@ -1,3 +1,4 @@
+import { DiffLines } from '../../components/DiffLines';
 import type { CodeProblem } from '../../components/YamlEditor';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
@@ -53,10 +54,7 @@ export function Findings({
           <samp lang="en">{output}</samp>
           {diff.length > 0 && (
             <pre title={labels.difference}>
-              {diff.map((row, i) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: lines are identified only by their position
-                <span key={i} data-sign={row[0]}>{`${row}\n`}</span>
-              ))}
+              <DiffLines lines={diff} />
             </pre>
           )}
         </li>

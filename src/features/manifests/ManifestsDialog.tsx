@@ -2,6 +2,7 @@ import './manifests.css';
 import { useLayoutEffect, useRef, useState } from 'react';
 import { Modal } from '../../components/Modal';
 import { saveFile } from '../../components/saveFile';
+import { lazyComponent } from '../../hooks/lazyModule';
 import { useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -13,9 +14,12 @@ import { FileEditor } from './FileEditor';
 import { ApplyEditor, KubectlEditEditor } from './ManifestEditor';
 import { manifestTexts } from './manifestTexts';
 
+const FieldWritesView = lazyComponent(() => import('../history/FieldWritesView'));
+const ChangesView = lazyComponent(() => import('../history/ChangesView'));
+
 /**
- * The dialog for applying, editing and exporting manifests. It pauses the run, because it works on
- * the present.
+ * The dialog for applying, editing, exporting and comparing manifests. It pauses the run, because it
+ * works on the present.
  */
 export default function ManifestsDialog({ request }: { readonly request: ManifestsRequest }) {
   const { store, session } = useOrrery();
@@ -29,10 +33,13 @@ export default function ManifestsDialog({ request }: { readonly request: Manifes
     else session.pause();
   }, [store, session]);
   const saved = useRef<string | null>(null);
+  /** The moment that the user has chosen to go to. */
+  const destination = useRef<number | null>(null);
   function onClose(): void {
     if (request.kind === 'file') request.onClose(saved.current);
     changeView(store, { manifests: null });
-    if (wasPlaying) void session.waitForEdits().then(() => session.play());
+    if (destination.current !== null) session.pauseAndSeek({ eventCount: destination.current });
+    else if (wasPlaying) void session.waitForEdits().then(() => session.play());
   }
   return (
     <Modal className="manifests" labelledBy="manifests-title" onClose={onClose}>
@@ -40,7 +47,7 @@ export default function ManifestsDialog({ request }: { readonly request: Manifes
         <>
           <header>
             <h2 id="manifests-title" className={'line' in request ? 'mono' : ''}>
-              {'line' in request ? request.line : labels[`${request.kind}Title`]}
+              {'line' in request ? request.line : getTitle(request, labels)}
             </h2>
             <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
               <span aria-hidden="true">✕</span>
@@ -49,7 +56,16 @@ export default function ManifestsDialog({ request }: { readonly request: Manifes
           {request.kind === 'file' && (
             <FileEditor file={request.file} saved={saved} onDone={close} />
           )}
-          {request.kind === 'export' && <ExportView id={request.id} />}
+          {request.kind === 'export' && (
+            <ExportView
+              id={request.id}
+              onGoTo={(eventCount) => {
+                destination.current = eventCount;
+                close();
+              }}
+            />
+          )}
+          {request.kind === 'changes' && <ChangesView />}
           {request.kind === 'edit' && <KubectlEditEditor line={request.line} onDone={close} />}
           {request.kind === 'apply' && <ApplyEditor arrived={request.arrived} onDone={close} />}
         </>
@@ -58,9 +74,22 @@ export default function ManifestsDialog({ request }: { readonly request: Manifes
   );
 }
 
+function getTitle(
+  request: Exclude<ManifestsRequest, { readonly line: string }>,
+  labels: (typeof manifestTexts)['en'],
+): string {
+  const isObject = request.kind === 'export' && request.id !== undefined;
+  return isObject ? `YAML · ${request.id}` : labels[`${request.kind}Title`];
+}
+
 const MAX_PREVIEW_CHARS = 60_000;
 
-function ExportView({ id }: { readonly id: string | undefined }) {
+interface ExportProps {
+  readonly id: string | undefined;
+  onGoTo(eventCount: number): void;
+}
+
+function ExportView({ id, onGoTo }: ExportProps) {
   const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
   const [scope, setScope] = useState<keyof typeof labels.scopes>(
     id === undefined ? 'cluster' : 'object',
@@ -127,14 +156,18 @@ function ExportView({ id }: { readonly id: string | undefined }) {
           {labels.portableExportOption}
         </label>
       </div>
-      <textarea
-        className="mono exported"
-        readOnly
-        wrap="off"
-        aria-label="YAML"
-        aria-busy={answer === undefined}
-        value={text.slice(0, MAX_PREVIEW_CHARS)}
-      />
+      {id !== undefined && scope === 'object' && !isPortable ? (
+        <FieldWritesView id={id} onGoTo={onGoTo} />
+      ) : (
+        <textarea
+          className="mono exported"
+          readOnly
+          wrap="off"
+          aria-label="YAML"
+          aria-busy={answer === undefined}
+          value={text.slice(0, MAX_PREVIEW_CHARS)}
+        />
+      )}
       <footer>
         <p role="status">
           {lastAnswer && labels.exportedCount(lastAnswer.count, lastAnswer.leftOut)}

@@ -7,6 +7,7 @@ const formatObjectCount = (count: number) => `${count} ${count === 1 ? 'object' 
 const en = {
   applyTitle: 'Apply manifests',
   exportTitle: 'Export as YAML',
+  changesTitle: 'What changed?',
   close: 'Close',
   manifest: 'Manifest',
   files: 'Files',
@@ -64,6 +65,7 @@ const en = {
 const ko: typeof en = {
   applyTitle: '매니페스트 적용',
   exportTitle: 'YAML로 내보내기',
+  changesTitle: '무엇이 바뀌었나요?',
   close: '닫기',
   manifest: '매니페스트',
   files: '파일',

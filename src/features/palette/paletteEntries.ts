@@ -69,6 +69,7 @@ export function buildPaletteEntries(
     ...getEntityEntries(state),
     ...getWhyEntries(state),
     ...getFollowEntries(state),
+    ...getChangesEntries(state),
     ...(canAct(state) ? getActionEntries(buildActionScene(instant.objects)) : []),
     ...getLessonEntries(state),
     ...getBranchEntries(state),
@@ -349,6 +350,19 @@ function getFollowEntries({ instant }: State): PaletteEntry[] {
       run: ({ store }) => followObject(store, id),
     };
   });
+}
+
+function getChangesEntries({ run }: State): PaletteEntry[] {
+  if (!run?.input.scenario.cluster.kube) return [];
+  return [
+    {
+      id: 'changes',
+      group: 'commands',
+      title: { en: 'What changed?', ko: '무엇이 바뀌었나요?' },
+      keywords: 'diff compare moments objects files 차이 비교',
+      run: ({ store }) => changeView(store, { manifests: { kind: 'changes' } }),
+    },
+  ];
 }
 
 /** A "Why 0/3?" entry for each workload that is not ready. Its card starts with the answer. */

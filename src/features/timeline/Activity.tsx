@@ -23,6 +23,7 @@ export default function Activity() {
   const { store, labRules } = useOrrery();
   const { lang, lanesOpen, marksOpen } = useOrreryState(({ view }) => view);
   const breakpoints = useOrreryState(({ marks }) => marks.breakpoints.length);
+  const hasObjects = useOrreryState(({ run }) => Boolean(run?.input.scenario.cluster.kube));
   const texts = timelineTexts[lang];
   const [hasRoutine, setHasRoutine] = useState(false);
   const [explained, setExplained] = useState<FeedRow | null>(null);
@@ -39,15 +40,28 @@ export default function Activity() {
   }
   return (
     <div className="activity">
-      {labRules === undefined && (
-        <div className="activity-options">
-          {renderToggle(texts.routine, hasRoutine, () => setHasRoutine(!hasRoutine))}
-          {renderToggle(texts.lanes, lanesOpen, () => changeView(store, { lanesOpen: !lanesOpen }))}
-          {renderToggle(texts.bookmarks(breakpoints), marksOpen, () =>
-            changeView(store, { marksOpen: !marksOpen }),
-          )}
-        </div>
-      )}
+      <div className="activity-options">
+        {hasObjects && (
+          <button
+            type="button"
+            aria-haspopup="dialog"
+            onClick={() => changeView(store, { manifests: { kind: 'changes' } })}
+          >
+            {texts.changes}
+          </button>
+        )}
+        {labRules === undefined && (
+          <>
+            {renderToggle(texts.routine, hasRoutine, () => setHasRoutine(!hasRoutine))}
+            {renderToggle(texts.lanes, lanesOpen, () =>
+              changeView(store, { lanesOpen: !lanesOpen }),
+            )}
+            {renderToggle(texts.bookmarks(breakpoints), marksOpen, () =>
+              changeView(store, { marksOpen: !marksOpen }),
+            )}
+          </>
+        )}
+      </div>
       {marksOpen && <BookmarksPanel />}
       <Feed rows={rows} limit={limit} onLimit={setLimit} onWhy={setExplained} />
       {explained !== null && (

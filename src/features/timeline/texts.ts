@@ -61,6 +61,7 @@ const en = {
   why: 'Why?',
   routine: 'Heartbeats and leases',
   lanes: 'Lanes',
+  changes: 'What changed?',
   hideLanes: 'Hide lanes',
 };
 
@@ -119,6 +120,7 @@ const ko: typeof en = {
   why: '왜?',
   routine: '하트비트와 리스',
   lanes: '레인',
+  changes: '무엇이 바뀌었나요?',
   hideLanes: '레인 숨기기',
 };
 

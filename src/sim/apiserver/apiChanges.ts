@@ -6,7 +6,7 @@ import type { DroppedBody } from '../kernel/effects';
 import type { EntityId, EventId, SimEvent } from '../kernel/types';
 import { type ApiRequest, type ApiResponse, isReadMethod, type Method } from '../kube/api';
 import type { KubeObject } from '../kube/types';
-import { findKindByResource } from './kinds';
+import { findKindByEtcdKey, findKindByResource } from './kinds';
 import type { Kind } from './kinds/kind';
 import { parseRequestInfo } from './server/requestInfo';
 
@@ -131,4 +131,11 @@ export function formatObjectId(
   name: string,
 ): string {
   return [singular, ...(isNamespaced ? [namespace] : []), name].join('/');
+}
+
+/** Returns the ID of the inspector's card for the object under a key of etcd. */
+export function getCardId(key: string): string {
+  const kind = findKindByEtcdKey(key);
+  if (kind === null) return key.replace('/registry/', 'custom/');
+  return `${kind.singular}/${key.slice(kind.prefix.length)}`;
 }

@@ -56,7 +56,7 @@ function formatYamlBlock(value: object, indent: number, style: YamlStyle): strin
 }
 
 /** At the first difference, non-letters sort first and digit runs compare as numbers. */
-function compareYamlKeys(a: string, b: string): number {
+export function compareYamlKeys(a: string, b: string): number {
   let i = 0;
   while (i < a.length && a[i] === b[i]) i += 1;
   const [x, y] = [a[i], b[i]];

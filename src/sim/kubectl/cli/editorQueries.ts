@@ -3,8 +3,8 @@
  * YAML.
  */
 
-import { formatObjectId } from '../../apiserver/apiChanges';
-import { findKindByEtcdKey, KIND_VERSIONS, KINDS } from '../../apiserver/kinds';
+import { getCardId } from '../../apiserver/apiChanges';
+import { KIND_VERSIONS, KINDS } from '../../apiserver/kinds';
 import {
   type CustomResourceDefinition,
   crdKind,
@@ -208,12 +208,9 @@ interface StoredObject {
 
 function listStoredObjects(world: ClusterWorld): StoredObject[] {
   return listRegistryEntries(getNewestStore(listMembers(world))).map((entry) => {
-    const [kind, decoded] = [findKindByEtcdKey(entry.key), decodeStoredObject(entry)];
+    const decoded = decodeStoredObject(entry);
     const { managedFields: _, ...metadata } = decoded.metadata;
-    const id = kind
-      ? formatObjectId(kind, metadata.namespace ?? '', metadata.name)
-      : entry.key.replace('/registry/', 'custom/');
-    return { id, object: { ...decoded, metadata } };
+    return { id: getCardId(entry.key), object: { ...decoded, metadata } };
   });
 }
 

@@ -1,0 +1,159 @@
+/** The objects and files that differ between two moments. */
+
+import './history.css';
+import { useState } from 'react';
+import { DiffLines } from '../../components/DiffLines';
+import type { Change, Changes } from '../../explain/follow/types';
+import { useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { changeView, getQuestionHorizon } from '../../store/store';
+import { formatTime } from '../../viz/axis';
+import { type HistoryTexts, historyTexts } from './historyTexts';
+
+const MINUTE_MICROS = 60_000_000;
+const MAX_COMMAND_CHARS = 60;
+/** Longer differences, and those of a long list, start folded. */
+const MAX_OPEN_LINES = 24;
+const MAX_OPEN_CHANGES = 12;
+
+export default function ChangesView() {
+  const { labRules } = useOrrery();
+  const texts = historyTexts[useOrreryState(({ view }) => view.lang)];
+  const now = useOrreryState(({ instant }) => instant.at);
+  const [chosen, setChosen] = useState<{ readonly from?: number; readonly to?: number }>({});
+  const [hasRoutine, setHasRoutine] = useState(false);
+  const request = { ...chosen, hasRoutine };
+  const answer = usePlayerQuery('changes', request, `${useMomentKey()} ${JSON.stringify(request)}`);
+  // Keep the previous result while loading, so that the selects keep their options and the focus.
+  const [shown, setShown] = useState(answer);
+  if (answer !== undefined && answer !== shown) setShown(answer);
+  const moments = useMoments(shown);
+  if (shown === undefined)
+    return (
+      <p className="history-wait" role="status" aria-busy="true">
+        {texts.loading}
+      </p>
+    );
+
+  const { changes, omittedCount } = shown;
+  const range = { from: shown.from, to: shown.to, ...(answer === undefined && chosen) };
+  const renderMoment = (side: 'from' | 'to') => (
+    <label>
+      {texts[side]}
+      <select
+        value={range[side]}
+        onChange={({ target }) => setChosen({ ...range, [side]: Number(target.value) })}
+      >
+        {moments.map(([at, name]) => (
+          <option key={at} value={at}>
+            {formatTime(at)} · {name}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+  return (
+    <>
+      <div className="changes-moments">
+        {renderMoment('from')}
+        {renderMoment('to')}
+      </div>
+      <div className="manifest-toolbar">
+        <label>
+          <input
+            type="checkbox"
+            checked={hasRoutine}
+            onChange={({ target }) => setHasRoutine(target.checked)}
+          />
+          {texts.routine(shown.routineCount)}
+        </label>
+      </div>
+      <div key={`${shown.from} ${shown.to}`} className="changes" aria-busy={answer === undefined}>
+        {changes.map((change) => (
+          <ChangeItem
+            key={`${change.id} ${change.place} ${change.name}`}
+            change={change}
+            texts={texts}
+            isOpen={changes.length <= MAX_OPEN_CHANGES && change.diff.length <= MAX_OPEN_LINES}
+            isCurrent={shown.to === now && change.id !== '' && change.change !== 'removed'}
+          />
+        ))}
+      </div>
+      <footer>
+        <p role="status">
+          {texts.count(changes.length + omittedCount)}
+          {omittedCount > 0 && ` · ${texts.omitted(omittedCount)}`}
+        </p>
+        {labRules === undefined && <span className="hint-text">{texts.otherMoments}</span>}
+      </footer>
+    </>
+  );
+}
+
+/** Returns the moments to choose from, in order. A later name for the same time wins. */
+function useMoments(changes: Changes | undefined): (readonly [at: number, name: string])[] {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const now = useOrreryState(({ instant }) => instant.at);
+  const bookmarks = useOrreryState(({ marks }) => marks.bookmarks);
+  const horizon = useOrreryState(getQuestionHorizon) ?? Number.POSITIVE_INFINITY;
+  const texts = historyTexts[lang];
+  if (changes === undefined) return [];
+  const { start, from, to, actions } = changes;
+  const shorten = (text: string) =>
+    text.length > MAX_COMMAND_CHARS ? `${text.slice(0, MAX_COMMAND_CHARS)}…` : text;
+  const names = new Map<number, string>([
+    [from, texts.from],
+    [to, texts.to],
+    [now - MINUTE_MICROS, texts.minuteAgo],
+    [start, texts.start],
+    ...actions.map(
+      ({ at, values }) =>
+        [at, texts.before(shorten(String(values.command ?? values[lang])))] as const,
+    ),
+    ...bookmarks.map(({ at, label }) => [at, label || texts.bookmark] as const),
+    [now, texts.now],
+  ]);
+  return [...names]
+    .filter(([at]) => at >= start && at <= Math.max(now, horizon))
+    .sort(([a], [b]) => a - b);
+}
+
+interface ItemProps {
+  readonly change: Change;
+  readonly texts: HistoryTexts;
+  readonly isOpen: boolean;
+  /** The object is as it is at the cursor, where its YAML would be shown. */
+  readonly isCurrent: boolean;
+}
+
+function ChangeItem({ change, texts, isOpen, isCurrent }: ItemProps) {
+  const { store } = useOrrery();
+  const { id, kind, name, place, diff } = change;
+  const count = (sign: string) => diff.filter((line) => line.startsWith(sign)).length;
+  return (
+    <details open={isOpen} data-change={change.change}>
+      <summary>
+        <b>{texts.changes[change.change]}</b>
+        <span>
+          {kind || texts.file} <code>{name}</code>{' '}
+          <small>{place || (id === '' ? texts.workstation : '')}</small>
+        </span>
+        <small>
+          +{count('+')} −{count('-')}
+        </small>
+      </summary>
+      <pre lang="en">
+        <DiffLines lines={diff} />
+      </pre>
+      {isCurrent && (
+        <button
+          type="button"
+          className="link"
+          onClick={() => changeView(store, { manifests: { kind: 'export', id } })}
+        >
+          {texts.whoSet}
+        </button>
+      )}
+    </details>
+  );
+}

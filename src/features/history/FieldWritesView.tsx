@@ -1,0 +1,194 @@
+/** An object's YAML, in which each field leads to the write that last set it. */
+
+import '../../viz/kit/kit.css';
+import './history.css';
+import {
+  type CSSProperties,
+  type KeyboardEvent,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
+import { describeActivity } from '../../explain/activity/describeActivity';
+import { describeActor } from '../../explain/activity/describeActor';
+import type { FieldLine, FieldWrite, FieldWrites } from '../../explain/follow/types';
+import { useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { useWordingContext } from '../../hooks/useWordingContext';
+import { formatTime } from '../../viz/axis';
+import { SentenceText } from '../timeline/SentenceText';
+import { historyTexts } from './historyTexts';
+
+const PAGE_LINES = 12;
+const KEY_MOVES: Readonly<Record<string, number>> = {
+  ArrowUp: -1,
+  ArrowDown: 1,
+  PageUp: -PAGE_LINES,
+  PageDown: PAGE_LINES,
+  Home: -Infinity,
+  End: Infinity,
+};
+
+interface Props {
+  readonly id: string;
+  /** Takes the number of events after which the write is stored. */
+  onGoTo(eventCount: number): void;
+}
+
+export default function FieldWritesView({ id, onGoTo }: Props) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const texts = historyTexts[lang];
+  const answer = usePlayerQuery('fieldWrites', { id }, `${useMomentKey()} ${id}`);
+  const [chosenPath, setChosenPath] = useState('');
+  const list = useRef<HTMLDivElement>(null);
+  const index = answer?.lines.findIndex(({ path }) => path === chosenPath) ?? -1;
+  useEffect(() => {
+    list.current?.children[index]?.scrollIntoView({ block: 'nearest' });
+  }, [index]);
+  const isLoaded = Boolean(answer);
+  useEffect(() => {
+    // The link that leads here from the list of changes has gone, and the focus with it.
+    if (isLoaded && document.activeElement === document.body) list.current?.focus();
+  }, [isLoaded]);
+  if (answer === undefined || answer === null)
+    return (
+      <p className="history-wait" role="status" aria-busy={answer === undefined}>
+        {answer === undefined ? texts.loading : texts.gone}
+      </p>
+    );
+
+  const { lines, writes, since } = answer;
+  const chosen = lines[index];
+  const findWrite = (line: FieldLine) => writes.find(({ revision }) => revision === line.revision);
+  function moveChoice(event: KeyboardEvent): void {
+    const move = KEY_MOVES[event.key];
+    if (move === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    setChosenPath(lines[Math.max(0, Math.min(lines.length - 1, index + move))]?.path ?? '');
+  }
+  const values = lines.filter(({ isParent }) => !isParent);
+  const firstOfWrite = new Set(
+    values.filter((line, i) => line.revision !== values[i - 1]?.revision),
+  );
+  return (
+    <div className="field-writes">
+      <div
+        ref={list}
+        className="field-lines"
+        role="listbox"
+        tabIndex={0}
+        aria-label={texts.yaml}
+        aria-activedescendant={chosen && `field-line-${index}`}
+        onKeyDown={moveChoice}
+      >
+        {lines.map((line, i) => {
+          const write = line.isParent ? undefined : findWrite(line);
+          const actor = write && describeActor(write, lang, []);
+          const isSameWrite = write !== undefined && write.revision === chosen?.revision;
+          return (
+            // biome-ignore lint/a11y/useFocusableInteractive lint/a11y/useKeyWithClickEvents: the list has the focus and the keys
+            <div
+              key={line.path}
+              id={`field-line-${i}`}
+              role="option"
+              aria-selected={line === chosen}
+              className={
+                actor && `has-write tone-${actor.tone} ${isSameWrite ? 'is-same-write' : ''}`
+              }
+              onClick={() => setChosenPath(line.path)}
+            >
+              <code lang="en" style={getHangingIndent(line.text)}>
+                {line.text}
+              </code>
+              {write && firstOfWrite.has(line) && (
+                <small>
+                  {actor?.name} · {formatTime(write.at)}
+                </small>
+              )}
+            </div>
+          );
+        })}
+      </div>
+      <div className="field-write" aria-live="polite">
+        {chosen === undefined ? (
+          <p>{texts.hint}</p>
+        ) : (
+          <WriteDetails line={chosen} write={findWrite(chosen)} since={since} onGoTo={onGoTo} />
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** A long value wraps under itself, so that the indentation still shows the structure. */
+function getHangingIndent(text: string): CSSProperties | undefined {
+  const columns = text.search(/[^ -]|$/) + 2;
+  return text.includes('\n')
+    ? undefined
+    : { paddingLeft: `${columns}ch`, textIndent: `-${columns}ch` };
+}
+
+interface DetailsProps extends Pick<Props, 'onGoTo'>, Pick<FieldWrites, 'since'> {
+  readonly line: FieldLine;
+  readonly write: FieldWrite | undefined;
+}
+
+function WriteDetails({ line, write, since, onGoTo }: DetailsProps) {
+  const context = useWordingContext(useMemo(() => (write?.action ? [write.action] : []), [write]));
+  const texts = historyTexts[context.lang];
+  const actor = write && describeActor(write, context.lang, []);
+  return (
+    <>
+      <h3 lang="en">{line.path}</h3>
+      {write === undefined && <p>{texts.since[since]}</p>}
+      <dl>
+        {write && (
+          <>
+            <dt>{line.isParent ? texts.changedBy : texts.setBy}</dt>
+            <dd>
+              <b className={`tone-${actor?.tone}`}>{actor?.name}</b>
+            </dd>
+            <dt>{texts.action}</dt>
+            <dd>
+              {write.action ? (
+                <SentenceText sentence={describeActivity(write.action, context)} />
+              ) : (
+                texts.noAction
+              )}
+            </dd>
+            <dt>{texts.when}</dt>
+            <dd>
+              {formatTime(write.at)} · {texts.revision(write.revision, write.isCreation)}
+            </dd>
+            <dt>{texts.request}</dt>
+            <dd>{write.request ? <code lang="en">{write.request}</code> : texts.noRequest}</dd>
+          </>
+        )}
+        {line.replaced !== null && (
+          <>
+            <dt>{texts.replaced}</dt>
+            <dd>
+              <code lang="en">{line.replaced}</code>
+            </dd>
+          </>
+        )}
+        {line.managers.length > 0 && (
+          <>
+            <dt>{texts.managers}</dt>
+            <dd>
+              <code lang="en">{line.managers.join('\n')}</code>
+            </dd>
+          </>
+        )}
+      </dl>
+      {write && (
+        <button type="button" className="btn" onClick={() => onGoTo(write.event + 1)}>
+          {texts.goTo}
+        </button>
+      )}
+      {write?.request && <p className="hint-text">{texts.defaults}</p>}
+    </>
+  );
+}

@@ -1,0 +1,239 @@
+/** Finds the write that last set each field of an object, as `git blame` does for lines. */
+
+import type { FieldLine, FieldWrite, FieldWrites } from '../explain/follow/types';
+import { getCardId } from '../sim/apiserver/apiChanges';
+import { findKindByEtcdKey } from '../sim/apiserver/kinds';
+import {
+  type CustomResourceDefinition,
+  crdKind,
+  getCustomKinds,
+} from '../sim/apiserver/kinds/crdKind';
+import { listObjectFields, type ObjectField } from '../sim/apiserver/managed-fields/objectFields';
+import {
+  ANY_SHAPE,
+  getCustomShape,
+  getShape,
+  type Shape,
+} from '../sim/apiserver/managed-fields/shapes';
+import { listRegistryEntries } from '../sim/apiserver/objectViews';
+import { decodeStoredObject } from '../sim/apiserver/server/etcdClient';
+import { parseRequestInfo } from '../sim/apiserver/server/requestInfo';
+import { getEntityKind } from '../sim/cluster/hosts';
+import { getNewestStore, listMembers } from '../sim/etcd/members';
+import { getLatestVersion } from '../sim/etcd/mvcc/keys';
+import type { KeyValue } from '../sim/etcd/mvcc/types';
+import { isSameJson } from '../sim/kernel/json';
+import { SECOND } from '../sim/kernel/time';
+import type { Micros, SimEvent } from '../sim/kernel/types';
+import { type ApiRequest, type ApiResponse, isReadMethod } from '../sim/kube/api';
+import type { KubeObject } from '../sim/kube/types';
+import { formatYaml } from '../sim/text/yamlWriter';
+import type { PlayerQueryContext } from './branchCache';
+import { findActionEntry } from './findAction';
+import type { History } from './history';
+import { findLabStart } from './labStart';
+import { getWriteIndex, type StoredRevision, walkCauses } from './writeIndex';
+
+/** A Lease has thousands of versions, and in a long run each may have to be recomputed. */
+const MAX_VERSIONS = 300;
+/** The response to a write follows within this time, unless it is lost. */
+const RESPONSE_MICROS = SECOND;
+const LINE_STYLE = { sortKeys: true, foldLines: false };
+
+interface Version {
+  readonly stored: StoredRevision;
+  readonly at: Micros;
+  readonly kv: KeyValue;
+}
+
+export function findFieldWrites(
+  {
+    history,
+    world,
+    eventCount,
+    at,
+  }: Pick<PlayerQueryContext, 'history' | 'world' | 'eventCount' | 'at'>,
+  id: string,
+): FieldWrites | null {
+  const entries = listRegistryEntries(getNewestStore(listMembers(world)));
+  const current = entries.find(({ key }) => getCardId(key) === id);
+  if (current === undefined) return null;
+  const shape = findShape(current.key, entries);
+  const readFields = (kv: KeyValue) => listObjectFields(decodeStoredObject(kv), shape);
+  const fields = readFields(current);
+  const labStart = findLabStart(history, at);
+  const known = listVersions(history, current, eventCount);
+  const versions = known.slice(0, MAX_VERSIONS).filter((v) => labStart === null || v.at > labStart);
+
+  const setters = new Map<string, { version: Version; replaced: ObjectField | undefined }>();
+  versions.forEach((version, i) => {
+    if (setters.size === fields.length) return;
+    const previous = known[i + 1]?.kv ?? readPreviousValue(history, version);
+    const before = new Map((previous ? readFields(previous) : []).map((f) => [f.path, f]));
+    for (const { path, value } of fields) {
+      const replaced = before.get(path);
+      const isChanged = replaced === undefined || !isSameJson(replaced.value, value);
+      if (isChanged && !setters.has(path)) setters.set(path, { version, replaced });
+    }
+  });
+
+  const lines = formatLines(fields).map(({ field, text }): FieldLine => {
+    const { version, replaced } = setters.get(field.path) ?? {};
+    // The name of a manager would point at the field that a lab has broken.
+    const managers = labStart !== null && version === undefined ? [] : field.managers;
+    return {
+      path: field.path,
+      text,
+      isParent: field.isParent,
+      revision: version?.kv.mod ?? null,
+      replaced:
+        replaced && !field.isParent ? formatYaml(replaced.value, LINE_STYLE).trimEnd() : null,
+      managers: managers.map(({ manager, operation }) => `${manager} (${operation})`),
+    };
+  });
+  const used = new Set([...setters.values()].map(({ version }) => version));
+  return {
+    lines,
+    writes: versions
+      .filter((version) => used.has(version))
+      .reverse()
+      .map((version) => describeWrite(history, version, labStart)),
+    since: versions.length === MAX_VERSIONS ? 'limit' : labStart === null ? 'start' : 'lab',
+  };
+}
+
+function findShape(key: string, entries: readonly KeyValue[]): Shape {
+  const builtIn = findKindByEtcdKey(key);
+  if (builtIn !== null) return getShape(builtIn.type);
+  const [, , group, resource] = key.split('/');
+  const entry = entries.find((other) => other.key === `${crdKind.prefix}${resource}.${group}`);
+  const [kind] = getCustomKinds(entry && (decodeStoredObject(entry) as CustomResourceDefinition));
+  return kind?.custom ? getCustomShape(kind.custom.schema) : ANY_SHAPE;
+}
+
+/**
+ * Returns the writes that have led to a value, latest first, and one more than can be shown. Those
+ * of an earlier object of the same name, and those that a restored backup has undone, are skipped.
+ */
+function listVersions(history: History, current: KeyValue, eventCount: number): Version[] {
+  const { key, create } = current;
+  const versions: Version[] = [];
+  for (const stored of getWriteIndex(history).revisionsByKey.get(key)?.toReversed() ?? []) {
+    const later = versions.at(-1)?.kv;
+    if (later?.version === 1 || versions.length > MAX_VERSIONS) break;
+    const { revision } = stored;
+    if (stored.event >= eventCount || (later ? revision >= later.mod : revision !== current.mod))
+      continue;
+    const event = history.event(stored.event);
+    const { data } =
+      event?.notes.find((note) => note.reason === 'stored' && note.data.revision === revision) ??
+      {};
+    const version = later ? later.version - 1 : current.version;
+    if (event === undefined || data?.version !== version || data.create !== create) continue;
+    const kv = { ...current, value: String(data.value), mod: revision, version };
+    versions.push({ stored, at: event.at, kv });
+  }
+  return versions;
+}
+
+/** A cluster may begin with objects in etcd, whose first version no event has written. */
+function readPreviousValue(history: History, { stored, kv }: Version): KeyValue | null {
+  if (kv.version === 1) return null;
+  const store = getNewestStore(listMembers(history.worldAt(stored.event)));
+  return store && getLatestVersion(store, kv.key);
+}
+
+/** An item of a list has no line of its own if it has fields: its dash goes before the first. */
+function formatLines(fields: readonly ObjectField[]): { field: ObjectField; text: string }[] {
+  /** By depth, the column at which a field or an item's dash begins. */
+  const columns = [0];
+  let dashes = '';
+  return fields.flatMap((field) => {
+    const { name, value, isParent, depth } = field;
+    const column = columns[depth] ?? 0;
+    // kubectl does not indent a list under its key.
+    columns[depth + 1] = name !== null && Array.isArray(value) ? column : column + 2;
+    if (name === null && isParent) {
+      dashes += '- ';
+      return [];
+    }
+    const shown = name === null ? [value] : { [name]: isParent ? null : value };
+    const yaml = formatYaml(shown, LINE_STYLE).replace(isParent ? / null\n$/ : /\n$/, '');
+    const indented = yaml.replace(/\n(?=.)/g, `\n${' '.repeat(column)}`);
+    const text = dashes.padStart(column) + indented;
+    dashes = '';
+    return { field, text };
+  });
+}
+
+function describeWrite(history: History, version: Version, labStart: Micros | null): FieldWrite {
+  const { stored, at, kv } = version;
+  const etcdRequest = history.event(
+    getWriteIndex(history).requests.get(stored.request ?? '') ?? -1,
+  );
+  const request = etcdRequest && findRequest(history, version, etcdRequest);
+  const { method, path } = (request?.body ?? {}) as Partial<ApiRequest>;
+  const sent = request ?? etcdRequest;
+  const action = sent && findActionEntry(history, sent.id);
+  const isSecret = labStart !== null && action?.activity.actor !== 'you';
+  return {
+    event: stored.event,
+    at,
+    revision: kv.mod,
+    isCreation: kv.version === 1,
+    actor: sent?.from ?? 'etcd',
+    controller: request ? findController(history, request) : '',
+    request: request ? `${method} ${path}` : null,
+    action: action && !isSecret ? history.activity.getSingleRow(action) : null,
+  };
+}
+
+/**
+ * The response with the new resourceVersion names the request for certain. The recorded causes do
+ * not, since a request that had to wait is resumed by another one. They are left for a binding, whose
+ * response is a Status.
+ */
+function findRequest(
+  history: History,
+  { stored, at, kv }: Version,
+  etcdRequest: SimEvent,
+): SimEvent | undefined {
+  if (getEntityKind(etcdRequest.from) !== 'apiserver') return undefined;
+  const { requests, responses } = getWriteIndex(history);
+  const isWrite = ({ body }: SimEvent) =>
+    body.type === 'ApiRequest' && !isReadMethod((body as ApiRequest).method);
+  const getVersion = (response: SimEvent | undefined) =>
+    (Object((response?.body as ApiResponse | undefined)?.body) as Partial<KubeObject>).metadata
+      ?.resourceVersion;
+  for (const event of history.iterateEvents(stored.event)) {
+    if (event.at > at + RESPONSE_MICROS) break;
+    if (event.body.type !== 'ApiResponse' || getVersion(event) !== String(kv.mod)) continue;
+    const request = history.event(requests.get((event.body as ApiResponse).id) ?? -1);
+    if (request && request.id < stored.event && isWrite(request)) return request;
+  }
+  for (const cause of walkCauses(history, etcdRequest)) {
+    if (cause.body.type !== 'ApiRequest') continue;
+    const body = cause.body as ApiRequest;
+    const { name, resource } = parseRequestInfo(body);
+    const { metadata }: Partial<KubeObject> = Object(body.body);
+    const ownName = name || metadata?.name || metadata?.generateName;
+    const ownResource = findKindByEtcdKey(kv.key)?.resource ?? kv.key.split('/')[3];
+    const isAboutKey =
+      (resource === ownResource || resource === 'bindings') && kv.key.includes(`/${ownName}`);
+    const isOtherWrite = getVersion(history.event(responses.get(body.id) ?? -1)) !== undefined;
+    return isWrite(cause) && isAboutKey && (!isOtherWrite || body.method === 'DELETE')
+      ? cause
+      : undefined;
+  }
+  return undefined;
+}
+
+function findController(history: History, request: SimEvent): string {
+  if (!/^(controllers|cloud)\//.test(request.from)) return '';
+  for (const { body, to } of walkCauses(history, request)) {
+    if ('controller' in body && to === request.from) return String(body.controller);
+    // What came before the notification is the work of another controller.
+    if (body.type === 'ApiWatch') break;
+  }
+  return '';
+}

@@ -1,0 +1,88 @@
+/** Lists an object's fields in the order of its YAML, each with its path and its field managers. */
+
+import { asFields, canonicalJson, isJsonObject } from '../../kernel/json';
+import type { KubeObject, ManagedFieldsEntry } from '../../kube/types';
+import { compareYamlKeys } from '../../text/yamlWriter';
+import { type FieldPaths, formatStep, isEmpty, isMember } from './fieldSets';
+import { ANY_SHAPE, getFieldShape, getItemStep, type Shape } from './shapes';
+
+export interface ObjectField {
+  /** The same in every version of the object: `.spec.containers[name="web"].image`. */
+  readonly path: string;
+  /** Null for an item of a list. */
+  readonly name: string | null;
+  readonly value: unknown;
+  /** Whether the fields inside the value follow in the list. */
+  readonly isParent: boolean;
+  /** The number of fields and items around this one. */
+  readonly depth: number;
+  readonly managers: readonly ManagedFieldsEntry[];
+}
+
+/** What a manager owns at and below the current path. */
+type Claim = readonly [manager: ManagedFieldsEntry, paths: FieldPaths];
+
+interface Child extends Pick<ObjectField, 'name' | 'value'> {
+  /** As in `managedFields`. */
+  readonly step: string;
+  /** As in a path. */
+  readonly label: string;
+  readonly shape: Shape;
+}
+
+/** `managedFields` itself is left out, as kubectl leaves it out. */
+export function listObjectFields(object: Partial<KubeObject>, rootShape: Shape): ObjectField[] {
+  const { managedFields = [], ...metadata } = object.metadata ?? {};
+  const fields: ObjectField[] = [];
+  function addChildren(
+    parent: Pick<ObjectField, 'path' | 'value' | 'depth'>,
+    shape: Shape,
+    claims: readonly Claim[],
+    isInAtomic: boolean,
+  ): void {
+    for (const { name, value, step, label, shape: inner } of listChildren(parent.value, shape)) {
+      // The manager of an atomic value owns all that is inside it.
+      const own = isInAtomic ? claims : claims.map(([who, paths]): Claim => [who, paths?.[step]]);
+      const field = {
+        path: parent.path + label,
+        name,
+        value,
+        isParent: typeof value === 'object' && value !== null && !isEmpty(value),
+        depth: parent.depth + 1,
+        managers: own.flatMap(([manager, paths]) => (isMember(paths) ? manager : [])),
+      };
+      fields.push(field);
+      const isAtomic = inner.isAtomic || (Array.isArray(value) && inner.form !== 'list');
+      if (field.isParent) addChildren(field, inner, own, isInAtomic || isAtomic);
+    }
+  }
+  const root = { path: '', value: { ...object, metadata }, depth: -1 };
+  const claims = managedFields.map((entry): Claim => [entry, entry.fieldsV1]);
+  addChildren(root, rootShape, claims, false);
+  return fields;
+}
+
+function listChildren(value: unknown, shape: Shape): Child[] {
+  if (!Array.isArray(value))
+    return Object.entries(asFields(value))
+      .filter(([, inner]) => inner !== undefined)
+      .sort(([a], [b]) => compareYamlKeys(a, b))
+      .map(([name, inner]) => ({
+        name,
+        value: inner,
+        step: `f:${name}`,
+        label: `.${name}`,
+        shape: getFieldShape(shape, name),
+      }));
+  const counts = new Map<string, number>();
+  return value.map((item) => {
+    const step = getItemStep(shape, item);
+    // An index would make an insertion look like a change of all later items.
+    const isNamed = shape.keys.length === 0 && isJsonObject(item) && typeof item.name === 'string';
+    const label = formatStep(isNamed ? `k:${canonicalJson({ name: item.name })}` : step);
+    const count = (counts.get(label) ?? 0) + 1;
+    counts.set(label, count);
+    const uniqueLabel = count === 1 ? label : `${label}#${count}`;
+    return { name: null, value: item, step, label: uniqueLabel, shape: shape.item ?? ANY_SHAPE };
+  });
+}
