@@ -340,6 +340,15 @@ export const FIGURES = [
     fillsStage: true,
     isAnimated: true,
   }),
+  /** Shows the latest write to an object, and the manager of each of its main fields. */
+  defineFigure({
+    name: 'fields',
+    layers: ['request', 'stored', 'managers', 'answer'],
+    defaultLayers: ['request', 'stored', 'managers', 'answer'],
+    choicesPlacement: 'below',
+    fillsStage: true,
+    isAnimated: true,
+  }),
   /**
    * A request on its way through the API server. A layer named after a flag highlights that
    * flag.

@@ -30,6 +30,7 @@ export const FIGURE_LOADERS: Readonly<Record<FigureName, FigureLoader>> = {
   owners: () => import('./controller-manager/OwnersFigure'),
   jobs: () => import('./controller-manager/JobsFigure'),
   copies: () => import('./kubectl/CopiesFigure'),
+  fields: () => import('./kubectl/FieldsFigure'),
   gate: () => import('./apiserver/gate/GateFigure'),
   zones: () => import('./network/ZonesFigure'),
 };

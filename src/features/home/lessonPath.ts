@@ -107,6 +107,7 @@ export const LESSON_PATH: readonly Chapter[] = [
       'revisions-watch',
       '○lease-expires',
       'two-writers',
+      'field-ownership',
     ],
   },
   {

@@ -273,4 +273,20 @@ export const CLUSTER_TERMS: readonly GlossaryEntry[] = [
     },
     lesson: 'two-writers',
   },
+  {
+    name: { en: 'field manager', ko: '필드 매니저' },
+    definition: {
+      en: 'is the name under which a client owns fields of an object, as listed in managedFields.',
+      ko: '클라이언트가 오브젝트의 필드를 소유할 때 쓰는 이름이에요. managedFields에 기록돼요.',
+    },
+    lesson: 'field-ownership',
+  },
+  {
+    name: { en: 'server-side apply', ko: '서버 사이드 적용' },
+    definition: {
+      en: 'lets the API server merge a manifest, and reject a change to another manager’s field.',
+      ko: 'API 서버가 매니페스트를 병합하는 방식이에요. 다른 매니저의 필드를 바꾸려 하면 거부해요.',
+    },
+    lesson: 'field-ownership',
+  },
 ];

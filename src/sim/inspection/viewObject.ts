@@ -18,6 +18,7 @@ import type {
 import type { LeasesView, RevisionsView } from '../etcd/storeViews';
 import type { ElectionView, InvariantStatusView, MemberView } from '../etcd/viewTypes';
 import type { TrafficView } from '../kube-proxy/types';
+import type { FieldsView } from '../kubectl/fieldsView';
 import type { CopiesView } from '../kubectl/queries';
 import type { KubectlView } from '../kubectl/types';
 import type { KubeletView } from '../kubelet/types';
@@ -71,6 +72,7 @@ export type ViewObject =
   | ManagersView
   | OwnersView
   | CopiesView
+  | FieldsView
   | KubeletView
   | MachineView
   | LoadBalancerView

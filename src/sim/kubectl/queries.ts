@@ -7,6 +7,7 @@ import type { QueryContext, QueryHandlers } from '../cluster/contract';
 import { getNewestStore, listMembers } from '../etcd/members';
 import type { Deployment, KubeObject } from '../kube/types';
 import type { DryRunRequest, ExportRequest } from './cli/editorQueries';
+import { buildFieldsView } from './fieldsView';
 import { matchKindName } from './resourceLookup';
 import type { KubectlState, RunningCommand } from './types';
 
@@ -57,8 +58,10 @@ export const queryHandlers = {
       (await loadEditorQueries()).buildFieldTable(context),
   },
   buildFigureViews(context, { figure }) {
-    const view = figure === 'copies' ? buildCopiesView(context) : null;
-    return view === null ? [] : [['copies', view] as const];
+    const view =
+      (figure === 'copies' && buildCopiesView(context)) ||
+      (figure === 'fields' && buildFieldsView(context));
+    return view ? [[view.kind, view] as const] : [];
   },
 } satisfies QueryHandlers;
 

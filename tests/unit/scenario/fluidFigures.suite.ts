@@ -15,6 +15,7 @@ import { sheets as rollout } from '../../../src/views/controller-manager/Rollout
 import { sheets as namespace } from '../../../src/views/controller-manager/services/NamespaceFigure';
 import { sheets as services } from '../../../src/views/controller-manager/services/ServicesFigure';
 import { sheets as copies } from '../../../src/views/kubectl/CopiesFigure';
+import { sheets as fields } from '../../../src/views/kubectl/FieldsFigure';
 import { getFluidSize } from '../../../src/viz/fluidCanvas';
 import { area, areasOverlap, containsArea } from '../../../src/viz/geometry';
 import type { Mark } from '../../../src/viz/marks';
@@ -26,6 +27,7 @@ import { getCachedRun, SHIPPED } from './shipped';
 const FIGURES = {
   cloud,
   copies,
+  fields,
   jobs,
   managers,
   namespace,
@@ -107,6 +109,24 @@ test.each(sample(LESSONS))(
     expect(problems).toEqual([]);
   },
 );
+
+test('field-ownership shows each field with the manager that the narration names', () => {
+  const steps = getStepEnds('field-ownership', 'fields').map((end) =>
+    getTextBoxes(getVisibleMarks(fields, { ...end, lang: 'en', isNarrow: false }))
+      .map(({ text }) => text)
+      .join(' '),
+  );
+  const [applied, updated, patched, asked, rejected, shared, forced] = steps;
+  expect(applied).toMatch(/Field managers ci ci accepted: 201$/);
+  expect(updated).toMatch(/^Update .* managers ci ci kubectl-replace accepted/);
+  expect(patched).toMatch(
+    /^Patch kubectl-patch replicas 5 Deployment .* kubectl-patch ci kubectl-replace/,
+  );
+  expect(asked).toMatch(/^Server-side apply ci replicas 3 image shop:2 .* kubectl-replace$/);
+  expect(rejected).toMatch(/replicas 5 image shop:1 .* rejected: 409 .* "kubectl-patch"/);
+  expect(shared).toMatch(/^Server-side apply ci image shop:2 .* replicas 5 image shop:2 team shop/);
+  expect(forced).toMatch(/^Forced apply .* web replicas 3 .* managers ci ci kubectl-replace/);
+});
 
 test('the services figure follows a pod that becomes ready, and can hide the EndpointSlice', () => {
   const ends = getStepEnds('quiet-controllers', 'services', [

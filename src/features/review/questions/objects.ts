@@ -83,6 +83,55 @@ const conflict: Topic = {
   }),
 };
 
+const APPLY = 'kubectl apply --server-side --field-manager=ci';
+
+const fieldManagers: Topic = {
+  id: 'field-managers',
+  lesson: 'field-ownership',
+  rule: text(
+    'A manager takes a field by changing its value. A server-side apply conflicts only if it would change a field of another manager, and --force-conflicts overrides that.',
+    '값을 바꾼 매니저가 그 필드를 가져가요. 서버 사이드 적용은 다른 매니저의 필드를 바꾸려 할 때만 충돌하고, --force-conflicts 플래그를 주면 그대로 덮어써요.',
+  ),
+  labels: {
+    1: text('It succeeds, and size is 1', '성공하고, size 값은 1'),
+    2: text('It succeeds, and size is 2', '성공하고, size 값은 2'),
+    conflict: text('It fails with a conflict', '충돌로 실패'),
+  },
+  variants: combine(
+    ['size: "2"', 'size: "1"', 'mode: fast'],
+    ['size: "1"', 'size: "2"'],
+    ['', ' --force-conflicts'],
+  )
+    .filter(([patched, , flag]) => flag === '' || patched === 'size: "2"')
+    .map(([patched, applied, flag]) => {
+      const toFile = (data: string) =>
+        `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: app}\ndata: {${data}}\n`;
+      const files = { 'old.yaml': toFile('size: "1"'), 'new.yaml': toFile(applied) };
+      const lines = [
+        `${APPLY} -f old.yaml`,
+        `kubectl patch configmap app -p 'data: {${patched}}'`,
+        `${APPLY}${flag} -f new.yaml`,
+      ];
+      return {
+        parameters: [patched, applied, flag],
+        prompt: text(
+          `Both files describe the ConfigMap app. The data is size: "1" in old.yaml, and ${applied} in new.yaml. What does the last command do?`,
+          `두 파일 모두 컨피그맵 app을 정의해요. old.yaml의 데이터는 size: "1", new.yaml의 데이터는 ${applied} 하나예요. 마지막 명령의 결과는 무엇일까요?`,
+        ),
+        listing: lines.map((each) => `$ ${each}`).join('\n'),
+        experiment: {
+          cluster: createCluster(1),
+          timeline: lines.map((each, i) => ({ ...command(4 + i, each), files })),
+          seconds: 7,
+        },
+        readAnswer: (get) =>
+          readLastOutput(get).includes('conflict')
+            ? 'conflict'
+            : get('objects.configmaps.default/app.data.size'),
+      };
+    }),
+};
+
 const deletion: Topic = {
   id: 'deletion',
   lesson: 'quiet-controllers',
@@ -182,4 +231,4 @@ const volumes: Topic = {
   }),
 };
 
-export const OBJECT_TOPICS = [access, conflict, deletion, volumes];
+export const OBJECT_TOPICS = [access, conflict, fieldManagers, deletion, volumes];

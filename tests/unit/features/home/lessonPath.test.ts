@@ -28,7 +28,7 @@ describe('the lesson path', () => {
 
   it('goes from lesson to lesson, skips side lessons, and ends', () => {
     expect(getNextLessonId('revisions-watch')).toBe('two-writers');
-    expect(getNextLessonId('two-writers')).toBe('first-election');
+    expect(getNextLessonId('field-ownership')).toBe('first-election');
     expect(getNextLessonId('first-election')).toBe('log-replication');
     expect(getNextLessonId('split-vote')).toBe('log-replication');
     expect(getNextLessonId('figure-8')).toBe('own-term');
@@ -39,7 +39,7 @@ describe('the lesson path', () => {
     const plan = '?plan=first-election,no-such-lesson,rollout,first-election';
     expect(getNextLessonId('first-election', plan)).toBe('rollout');
     expect(getNextLessonId('rollout', plan)).toBeNull();
-    expect(getNextLessonId('two-writers', plan)).toBe('first-election');
+    expect(getNextLessonId('field-ownership', plan)).toBe('first-election');
   });
 
   it('continues with the unfinished lesson, else the next one, else a skipped one', () => {

@@ -1,0 +1,116 @@
+/** The view model of the `fields` figure: who owns an object's main fields, and the latest write. */
+
+import { findKindByResource } from '../apiserver/kinds';
+import { listObjectFields } from '../apiserver/managed-fields/objectFields';
+import { getShape } from '../apiserver/managed-fields/shapes';
+import { listStoredObjects } from '../apiserver/objectViews';
+import { APPLY_PATCH_TYPE } from '../apiserver/server/mediaTypes';
+import { parseRequestInfo } from '../apiserver/server/requestInfo';
+import type { QueryContext } from '../cluster/contract';
+import { getNewestStore, listMembers } from '../etcd/members';
+import { createEventFilter } from '../inspection/eventIndex';
+import { asFields } from '../kernel/json';
+import { type ApiRequest, type ApiResponse, isReadMethod } from '../kube/api';
+import type { Status } from '../kube/types';
+
+export interface FieldsView {
+  readonly kind: 'fields';
+  readonly type: string;
+  readonly name: string;
+  readonly stored: readonly OwnedField[];
+  /** The field managers that have written to the object, in the order of their first request. */
+  readonly managers: readonly string[];
+  readonly request: FieldsRequest;
+}
+
+export interface OwnedField {
+  readonly path: string;
+  readonly name: string;
+  readonly value: string;
+  readonly managers: readonly string[];
+}
+
+interface FieldsRequest {
+  readonly id: string;
+  readonly operation: 'update' | 'patch' | 'apply' | 'forcedApply';
+  readonly manager: string;
+  readonly fields: readonly OwnedField[];
+  /** Null until the response has arrived. `message` is '' unless the request was rejected. */
+  readonly response: { readonly code: number; readonly message: string } | null;
+}
+
+/** The fields that are drawn, in their order. */
+const SHOWN_PATHS = [/^\.spec\.replicas$/, /^\.spec\..*\.image$/, /^\.(data|metadata\.labels)\./];
+
+const listWrites = createEventFilter(
+  ({ from, body }) =>
+    from.startsWith('kubectl/') &&
+    body.type === 'ApiRequest' &&
+    !isReadMethod((body as ApiRequest).method),
+);
+const listResponses = createEventFilter(
+  ({ to, body }) => to.startsWith('kubectl/') && body.type === 'ApiResponse',
+);
+
+const isApply = ({ headers }: ApiRequest) => headers?.['content-type'] === APPLY_PATCH_TYPE;
+const getPath = (request: ApiRequest) => parseRequestInfo(request).path;
+const getManager = (request: ApiRequest) =>
+  parseRequestInfo(request).query.fieldManager ?? 'kubectl';
+
+/** Builds the view for the first object that was applied on the server's side; null if none was. */
+export function buildFieldsView(context: QueryContext): FieldsView | null {
+  const all = listWrites(context).map(({ body }) => body as ApiRequest);
+  const first = all.find(isApply);
+  if (first === undefined) return null;
+  const { group, version, resource, namespace, name } = parseRequestInfo(first);
+  const kind = findKindByResource(group === '' ? version : `${group}/${version}`, resource);
+  if (!kind) return null;
+  const requests = all.filter(
+    (other) => other.method !== 'DELETE' && getPath(other) === getPath(first),
+  );
+  const latest = requests.at(-1) ?? first;
+  const readFields = (object: unknown): OwnedField[] => {
+    const fields = listObjectFields(asFields(object), getShape(kind.type));
+    return SHOWN_PATHS.flatMap((pattern) => fields.filter(({ path }) => pattern.test(path))).map(
+      ({ path, name: key, value, managers }) => ({
+        path,
+        name: key ?? '',
+        value: String(value),
+        managers: managers.map(({ manager }) => manager),
+      }),
+    );
+  };
+  const stored = listStoredObjects(getNewestStore(listMembers(context.world))).find(
+    ({ kind: type, metadata }) =>
+      type === kind.kind && metadata.name === name && (metadata.namespace ?? '') === namespace,
+  );
+  const response = listResponses(context)
+    .map(({ body }) => body as ApiResponse)
+    .findLast(({ id }) => id === latest.id);
+  // A client may send anything as `managedFields`, and the figure does not need its copy.
+  const { managedFields: _, ...metadata } = asFields(asFields(latest.body).metadata);
+  return {
+    kind: 'fields',
+    type: kind.kind,
+    name,
+    stored: readFields(stored),
+    managers: [...new Set(requests.map(getManager))],
+    request: {
+      id: latest.id,
+      operation: getOperation(latest),
+      manager: getManager(latest),
+      fields: readFields({ ...asFields(latest.body), metadata }),
+      response: response
+        ? {
+            code: response.code,
+            message: response.code < 400 ? '' : ((response.body as Status).message ?? ''),
+          }
+        : null,
+    },
+  };
+}
+
+function getOperation(request: ApiRequest): FieldsRequest['operation'] {
+  if (!isApply(request)) return request.method === 'PATCH' ? 'patch' : 'update';
+  return parseRequestInfo(request).query.force === 'true' ? 'forcedApply' : 'apply';
+}

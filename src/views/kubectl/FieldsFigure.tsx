@@ -1,0 +1,179 @@
+/** The `fields` figure: a request, the object in etcd, and the manager of each of its fields. */
+
+import type { FigureProps } from '../../hooks/viewProps';
+import type { FieldsView, OwnedField } from '../../sim/kubectl/fieldsView';
+import { getFluidSize } from '../../viz/fluidCanvas';
+import { type Area, area } from '../../viz/geometry';
+import { type BoxItem, createBoxMark } from '../../viz/kit/box';
+import { createLabelMark } from '../../viz/kit/label';
+import { createArrowMark, createLinkMark } from '../../viz/kit/link';
+import { createNoteMark } from '../../viz/kit/note';
+import { createStoredObjectMark } from '../../viz/kit/storedObject';
+import { assignLayer, type Mark, type Tone } from '../../viz/marks';
+import { SheetFigure, type SheetInput } from '../../viz/SheetFigure';
+
+export const sheets = {
+  caption: { en: 'An object’s fields and their managers', ko: '오브젝트의 필드와 필드 매니저' },
+  isFluid: true,
+  layout: layoutFields,
+} as const;
+
+export default function FieldsFigure(props: FigureProps) {
+  return <SheetFigure {...props} sheets={sheets} />;
+}
+
+const MAX_ROWS = 3;
+const HEADER_HEIGHT = 41;
+const MANAGER_TONES: readonly Tone[] = ['w0', 'w1', 'w2', 'w3', 'w4', 'w5'];
+
+interface LayoutContext {
+  readonly view: FieldsView;
+  readonly labels: (typeof texts)['en'];
+}
+
+/** The same field is in the same row everywhere. On a phone, the request is above the object. */
+function layoutFields(input: SheetInput): Mark[] {
+  const view = input.instant.objects.get('fields');
+  if (view?.kind !== 'fields') return [];
+  const { width, height } = getFluidSize(input);
+  const { isNarrow } = input;
+  const request = isNarrow
+    ? area(0, 0, 0.55 * width, 116 + (height - 330) / 3)
+    : area(0, 12 + (height - 250) / 4, 0.3 * width, 150 + (height - 250) / 2);
+  const stored = isNarrow
+    ? { ...request, y: request.height + 30 }
+    : { ...request, x: 0.43 * width };
+  const left = stored.x + stored.width + 18;
+  const managers = { ...stored, x: left, width: width - left };
+  const middle = { x: request.width / 2, y: request.y + request.height / 2 };
+  const route = isNarrow
+    ? [request.height + 3, stored.y - 3].map((y) => ({ x: middle.x, y }))
+    : [request.width + 4, stored.x - 4].map((x) => ({ x, y: middle.y }));
+  const ctx = { view, labels: texts[input.lang] };
+  const { response } = view.request;
+  const isRejected = (response?.code ?? 0) >= 400;
+  const top = stored.y + stored.height + 10;
+  const paragraphs = response && [
+    [ctx.labels.response(response.code, isRejected), isRejected ? 'strong no' : 'quiet'] as const,
+    [response.message, isNarrow ? '' : 'mono'] as const,
+  ];
+  const answer = { id: `answer ${view.request.id}`, layer: 'answer', label: ctx.labels.answer };
+  return [
+    ...layoutRequest(ctx, request),
+    createArrowMark({ id: 'sends', layer: 'request', route, tone: isRejected ? 'fail' : 'ink' }),
+    ...layoutStored(ctx, stored),
+    ...layoutManagers(ctx, managers, stored),
+    ...(paragraphs
+      ? [createNoteMark({ ...answer, paragraphs }, area(0, top, width, height - top))]
+      : []),
+  ];
+}
+
+function getRow(sheet: Area, index: number, padding = 6): Area {
+  const pitch = (sheet.height - HEADER_HEIGHT - 3) / MAX_ROWS;
+  const y = sheet.y + HEADER_HEIGHT + index * pitch;
+  return area(sheet.x + padding, y, sheet.width - 2 * padding, pitch - 3);
+}
+
+function getTone({ managers }: FieldsView, manager: string | undefined): Tone {
+  return MANAGER_TONES[managers.indexOf(manager ?? '')] ?? 'muted';
+}
+
+function toBox({ name, value }: OwnedField): Pick<BoxItem, 'text' | 'details'> {
+  return { text: name, details: [value, `…${value.slice(-11)}`, `…${value.slice(-4)}`] };
+}
+
+function layoutRequest({ view, labels }: LayoutContext, sheet: Area): Mark[] {
+  const { id, operation, manager, fields } = view.request;
+  const [kind, label] = labels.operations[operation];
+  const tone = getTone(view, manager);
+  const paths = [...new Set([...view.stored, ...fields].map(({ path }) => path))];
+  const rows = paths.slice(0, MAX_ROWS).flatMap((path, i) => {
+    const field = fields.find((other) => other.path === path);
+    if (field === undefined) return [];
+    const item = { id: `${id} ${path}`, label: labels.sent(field.name, field.value) };
+    return createBoxMark({ ...item, ...toBox(field), variant: 'plain' }, getRow(sheet, i));
+  });
+  return assignLayer('request', [
+    createStoredObjectMark({ id, kind, name: manager, label, tone }, sheet),
+    ...rows,
+  ]);
+}
+
+function layoutStored({ view, labels }: LayoutContext, sheet: Area): Mark[] {
+  const { type, name, stored } = view;
+  const label = labels.stored(`${type} ${name}`);
+  const rows = stored.slice(0, MAX_ROWS).map((field, i) => {
+    const item = { id: field.path, label: `${field.path}: ${field.value}`, ...toBox(field) };
+    const tone = getTone(view, field.managers[0]);
+    return createBoxMark({ ...item, variant: 'tinted', tone }, getRow(sheet, i));
+  });
+  return assignLayer('stored', [
+    createStoredObjectMark(
+      { id: 'stored', kind: `${type} · etcd`, name, label, tone: 'etcd' },
+      sheet,
+    ),
+    ...rows,
+  ]);
+}
+
+function layoutManagers({ view, labels }: LayoutContext, column: Area, sheet: Area): Mark[] {
+  const heading = { id: 'managers', text: labels.managers, style: 'quiet', label: labels.record };
+  const rows = view.stored.slice(0, MAX_ROWS).flatMap(({ path, name, managers }, i) => {
+    if (managers.length === 0) return [];
+    const [row, tone, text] = [
+      getRow(column, i, 0),
+      getTone(view, managers[0]),
+      managers.join(', '),
+    ];
+    const y = row.y + row.height / 2;
+    const route = [sheet.x + sheet.width - 6, row.x].map((x) => ({ x, y }));
+    const item = { id: `manager ${path} ${text}`, text, label: labels.owns(name, text) };
+    return [
+      createLinkMark({ id: `link ${path}`, route, tone }),
+      createBoxMark({ ...item, variant: 'tinted', tone }, row),
+    ];
+  });
+  return assignLayer('managers', [
+    createLabelMark(heading, { x: column.x, y: column.y + 30 }, 12, column.width),
+    ...rows,
+  ]);
+}
+
+type OperationTexts = Readonly<
+  Record<FieldsView['request']['operation'], readonly [string, why: string]>
+>;
+
+export const texts = {
+  en: {
+    operations: {
+      update: ['Update', 'A PUT sends the whole object. It takes the fields that it changes.'],
+      patch: ['Patch', 'A PATCH sends only a change. It takes the fields that it changes.'],
+      apply: ['Server-side apply', 'An apply claims each field in it, and no other.'],
+      forcedApply: ['Forced apply', 'A forced apply takes its fields from other managers.'],
+    } as OperationTexts,
+    sent: (field: string, value: string) => `The request has ${field}: ${value}.`,
+    stored: (name: string) => `${name}, as it is stored in etcd.`,
+    managers: 'Field managers',
+    record: 'kube-apiserver records the managers in metadata.managedFields.',
+    owns: (field: string, managers: string) => `The field ${field} belongs to ${managers}.`,
+    response: (code: number, isRejected: boolean) =>
+      `${isRejected ? 'rejected' : 'accepted'}: ${code}`,
+    answer: 'The API server’s response. A rejected request stores nothing.',
+  },
+  ko: {
+    operations: {
+      update: ['업데이트', 'PUT은 오브젝트 전체를 보내고, 값이 바뀐 필드를 가져가요.'],
+      patch: ['패치', 'PATCH는 바꿀 부분만 보내고, 값이 바뀐 필드를 가져가요.'],
+      apply: ['서버 사이드 적용', '적용 요청은 자기가 담은 필드의 소유권만 요구해요.'],
+      forcedApply: ['강제 적용', '강제 적용은 다른 매니저의 필드도 가져가요.'],
+    } as OperationTexts,
+    sent: (field: string, value: string) => `요청에 담긴 ${field} 값: ${value}.`,
+    stored: (name: string) => `etcd에 저장된 ${name}.`,
+    managers: '필드 매니저',
+    record: 'kube-apiserver가 metadata.managedFields 필드에 매니저를 기록해요.',
+    owns: (field: string, managers: string) => `${field} 필드의 소유자: ${managers}.`,
+    response: (code: number, isRejected: boolean) => `${isRejected ? '거부' : '저장됨'}: ${code}`,
+    answer: 'API 서버의 응답이에요. 거부된 요청은 아무것도 저장하지 않아요.',
+  },
+};
