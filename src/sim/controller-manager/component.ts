@@ -62,7 +62,7 @@ export const controllers: ComponentModule = {
 };
 
 function createInitialState(name: string, kube: KubeSpec, seed: number): ControllersState {
-  const { line, syncTime, mirrorOn, names } = kube.controllers;
+  const { line, syncTime, watchDelay, mirrorOn, names } = kube.controllers;
   const lease = 'kube-controller-manager';
   return {
     ...createManagerState(
@@ -71,6 +71,7 @@ function createInitialState(name: string, kube: KubeSpec, seed: number): Control
       seed,
     ),
     syncTime,
+    watchDelay,
     node: mirrorOn[names.indexOf(name)] ?? '',
   };
 }

@@ -35,6 +35,7 @@ export const controllers = v.strictObject({
   flags: v.optional(commandLineSchema(MANAGER_FLAGS), {}),
   mirrorOn: v.optional(v.array(name), []),
   syncTime: v.optional(v.record(controllerName, positiveDuration), {}),
+  watchDelay: v.optional(v.strictObject({ pods: positiveDuration })),
   custom: v.optional(customControllers),
 });
 

@@ -26,13 +26,15 @@ export interface ControllersSpec {
   readonly mirrorOn: readonly string[];
   /** Time that a worker takes from reading its caches to acting, by controller name. */
   readonly syncTime: Readonly<Record<string, Micros>>;
+  /** Time that an informer takes to handle a watch event, by resource. */
+  readonly watchDelay?: Readonly<Record<string, Micros>> | undefined;
   /** The scenario's own controllers. */
   readonly custom?: readonly ControllerRule[] | undefined;
 }
 
 export interface ControllersState
   extends FailableProcessState,
-    Pick<ControllersSpec, 'line' | 'syncTime'> {
+    Pick<ControllersSpec, 'line' | 'syncTime' | 'watchDelay'> {
   /** The topics of the wake-ups so far. They survive a restart. */
   readonly wakeUps?: readonly string[];
   /** Flags parsed from the command line at startup. */
@@ -108,6 +110,8 @@ export interface ActiveSync {
   } | null;
   /** Responses received so far, in order of arrival. */
   readonly recordedResponses: readonly RecordedResponse[];
+  /** A student's moves that differ from the controller's own, by the decision's index in the sync. */
+  readonly recordedMoves?: Readonly<Record<number, string>> | undefined;
 }
 export interface RecordedResponse {
   /** Index of the request within the sync. */

@@ -19,6 +19,7 @@ export const updateManagerState = defineUpdate<ControllersState>((state) => ({
   failure: state.failure,
   line: state.line,
   syncTime: state.syncTime,
+  watchDelay: state.watchDelay,
   wakeUps: state.wakeUps,
   flags: state.flags,
   node: state.node,

@@ -17,7 +17,7 @@ import {
   createConnection,
   resetConnection,
 } from '../../kube/client/apiClient';
-import { handleClientEvent, type InformerChange, startInformer } from '../../kube/client/informer';
+import { type InformerChange, startInformer } from '../../kube/client/informer';
 import {
   createElection,
   handleElectionResult,
@@ -67,6 +67,7 @@ import {
   IDLE_WORKER,
   resolveNumberSetting,
 } from './syncRunner';
+import { delayWatchEvents, handleDelayedClientEvent } from './watchDelay';
 
 /** Defines a process that runs controllers. */
 export interface ManagerDefinition {
@@ -170,7 +171,7 @@ function startManager(manager: WiredManager, ctx: ManagerContext): void {
 
 /** Only the controllers affected by an event are run, so idle ones cost nothing. */
 function handleEvent(manager: WiredManager, ctx: ManagerContext): void {
-  if (handleElectionTimer(ctx) !== null) return;
+  if (handleElectionTimer(ctx) !== null || delayWatchEvents(ctx)) return;
   const { body } = ctx.event;
   if (body.type === 'WAKE_UP') startWokenControllers(manager, ctx);
   else if (body.type === 'SYNC' || body.type === 'QUEUE') {
@@ -193,9 +194,10 @@ function handleEvent(manager: WiredManager, ctx: ManagerContext): void {
 function handleApiMessage(manager: WiredManager, ctx: ManagerContext): Iterable<Controller> {
   if (manager.collector?.handleEvent(ctx)) return [manager.collector.controller];
   const { informers } = ctx.state.connection;
-  const received = handleClientEvent(ctx);
+  const received = handleDelayedClientEvent(ctx);
+  const { type } = ctx.event.body;
   const hasListed =
-    ctx.event.body.type !== 'ApiWatch' && ctx.state.connection.informers !== informers;
+    type !== 'ApiWatch' && type !== 'DELAYED_WATCH' && ctx.state.connection.informers !== informers;
   const affected = new Set(hasListed ? manager.controllers : []);
   for (const response of received?.results ?? []) handleResponse(manager, ctx, response, affected);
   for (const change of received?.changes ?? []) dispatchChange(manager, ctx, change, affected);

@@ -1,0 +1,34 @@
+/** Makes a cache lag behind the API server, as the scenario's `watchDelay` asks. */
+
+import type { Body } from '../../kernel/types';
+import type { ApiWatch } from '../../kube/api';
+import { type ClientUpdates, handleClientEvent } from '../../kube/client/informer';
+import { setProcessTimer } from '../../kube/processLifecycle';
+import type { ManagerContext } from './controllerState';
+
+export interface DelayedWatch extends Body {
+  readonly type: 'DELAYED_WATCH';
+  readonly watch: ApiWatch;
+}
+
+/** Holds back the current event if it is for a delayed informer, and returns whether it did. */
+export function delayWatchEvents(ctx: ManagerContext): boolean {
+  const { watchDelay, connection } = ctx.state;
+  if (watchDelay === undefined || ctx.event.body.type !== 'ApiWatch') return false;
+  const watch = ctx.event.body as ApiWatch;
+  const delay = watchDelay[connection.informers.findKey(({ stream }) => stream === watch.id) ?? ''];
+  if (delay === undefined) return false;
+  const body: DelayedWatch = { type: 'DELAYED_WATCH', watch };
+  setProcessTimer(ctx, `watch/${ctx.event.id}`, delay, body);
+  return true;
+}
+
+/** Like `handleClientEvent`, but it also takes the watch events that were held back. */
+export function handleDelayedClientEvent(ctx: ManagerContext): ClientUpdates | null {
+  const { event } = ctx;
+  if (event.body.type !== 'DELAYED_WATCH') return handleClientEvent(ctx);
+  const delivery = { ...ctx, event: { ...event, body: (event.body as DelayedWatch).watch } };
+  const updates = handleClientEvent(delivery);
+  ctx.state = delivery.state;
+  return updates;
+}
