@@ -76,15 +76,18 @@ interface CommandOutcome {
   readonly line: string;
   readonly output: string;
   readonly failed: boolean;
+  /** Absent once the command has ended. */
+  readonly isRunning?: true;
 }
 
 const EMPTY_OUTCOME: CommandOutcome = { line: '', output: '', failed: false };
 
 export function getKubectlOutcome(state: KubectlState): KubectlOutcome {
-  const commands = state.commands.map(({ line, output, failed }) => ({
+  const commands = state.commands.map(({ line, output, failed, endedAt }) => ({
     line,
     output: output.join('\n'),
     failed,
+    ...(endedAt === null && { isRunning: true as const }),
   }));
   const failed = commands.filter((command) => command.failed).length;
   return { kubectl: { commands, failed, last: commands.at(-1) ?? EMPTY_OUTCOME } };
