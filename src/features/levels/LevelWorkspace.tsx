@@ -77,7 +77,7 @@ function LevelRun({ work, isReady, ...props }: LevelRunProps) {
 function useRoleView({ role }: Level): RoleView | null {
   const [loaded, setLoaded] = useState<{ role: string; view?: RoleView; error?: unknown }>();
   useEffect(() => {
-    ROLE_LOADERS[role]?.().then(
+    ROLE_LOADERS[role]().then(
       (view) => setLoaded({ role, view }),
       (error: unknown) => setLoaded({ role, error }),
     );

@@ -5,11 +5,11 @@ import type { Role } from './level';
 export const DECISIONS: Readonly<Record<Role, readonly string[]>> = {
   scheduler: ['schedule', 'preempt'],
 
-  controller: [],
+  controller: ['replicas', 'expectations', 'rollout', 'node'],
 
   member: ['vote', 'commit', 'read'],
 
   replica: ['answer', 'count'],
 
-  apiserver: [],
+  apiserver: ['access', 'admit', 'update'],
 };

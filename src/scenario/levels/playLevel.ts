@@ -49,9 +49,14 @@ export async function playLevel(run: LevelRun, request: LevelRequest): Promise<L
       : [];
   const label = request.aftermath ? '' : (trial?.id ?? '');
   const end = laterSteps.length > 0 ? Number.POSITIVE_INFINITY : findRevealEnd(checklist);
+  const events = progress.steps.map(({ event }) => event);
   const forPage = <T extends Turn>(turn: T): T => ({
     ...turn,
-    ...observer.toPageData?.(turn, scenario),
+    ...observer.toPageData?.(
+      turn,
+      scenario,
+      events.filter(({ id }) => id < turn.event),
+    ),
   });
   return {
     status,

@@ -15,7 +15,11 @@ export interface RoleObserver<Picture = unknown> {
   /** Whether the picture can have changed. If absent, it is read after every event. */
   mayChangePicture?(event: SimEvent): boolean;
   /** Reduces what a component has recorded to what the page draws. If absent, the page gets all. */
-  toPageData?(turn: Turn, scenario: Scenario): Pick<Turn, 'known' | 'reason'>;
+  toPageData?(
+    turn: Turn,
+    scenario: Scenario,
+    earlier: readonly SimEvent[],
+  ): Pick<Turn, 'known' | 'reason'>;
   /** Returns what a move really sent, verbatim and short. `later` starts with the turn's event. */
   listRequests(turn: Turn, later: readonly SimEvent[]): readonly string[];
 }

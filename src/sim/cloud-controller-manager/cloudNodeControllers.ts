@@ -26,6 +26,7 @@ import { isReady } from '../kube/conditions';
 import type { Labels, Node } from '../kube/types';
 import { createCloudFlagGetter } from './cloudFlags';
 import { callCloud } from './provider';
+import { checkInstanceExists } from './takenOver';
 import { type CloudMachine, PROVIDER_NODE_LABELS, UNINITIALIZED_TAINT } from './types';
 
 const SHUTDOWN_TAINT = { key: 'node.cloudprovider.kubernetes.io/shutdown', effect: 'NoSchedule' };
@@ -294,10 +295,10 @@ export const cloudNodeLifecycleChart = setupReconcile<MonitorSync>().createMachi
     },
     removeShutdownTaint: (sync) => setShutdownTaint(getCurrentNode(sync), false),
     *instanceExists(sync) {
-      sync.reply = yield* callCloud('InstanceExists', getInstanceRef(getCurrentNode(sync)));
+      const node = getCurrentNode(sync);
+      sync.reply = yield* checkInstanceExists(sync.ctx, node, getInstanceRef(node));
       const { error } = sync.reply;
-      if (error !== '')
-        sync.ctx.note('machineUnknown', { node: getCurrentNode(sync).metadata.name, error });
+      if (error !== '') sync.ctx.note('machineUnknown', { node: node.metadata.name, error });
     },
     deleteNode,
     *instanceShutdown(sync) {

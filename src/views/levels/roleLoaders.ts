@@ -4,8 +4,10 @@ import { lazyImport } from '../../hooks/lazyModule';
 import type { Role } from '../../scenario/levels/level';
 import type { RoleView } from './roleView';
 
-export const ROLE_LOADERS: Readonly<Partial<Record<Role, () => Promise<RoleView>>>> = {
+export const ROLE_LOADERS: Readonly<Record<Role, () => Promise<RoleView>>> = {
   scheduler: lazyImport(async () => (await import('./scheduler/schedulerView')).schedulerView),
+  controller: lazyImport(async () => (await import('./controller/controllerView')).controllerView),
   member: lazyImport(async () => (await import('./member/memberView')).memberView),
   replica: lazyImport(async () => (await import('./replica/replicaView')).replicaView),
+  apiserver: lazyImport(async () => (await import('./apiserver/apiServerView')).apiServerView),
 };

@@ -3,12 +3,14 @@
 import type { Role } from '../level';
 import type { RoleObserver } from '../types';
 
-const LOADERS: Readonly<Partial<Record<Role, () => Promise<RoleObserver>>>> = {
+const LOADERS: Readonly<Record<Role, () => Promise<RoleObserver>>> = {
   scheduler: async () => (await import('./scheduler')).schedulerRoleObserver,
+  controller: async () => (await import('./controller')).controllerRoleObserver,
   member: async () => (await import('./member')).memberRoleObserver,
   replica: async () => (await import('./replica')).replicaRoleObserver,
+  apiserver: async () => (await import('./apiserver')).apiServerRoleObserver,
 };
 
 export function loadRoleObserver(role: Role): Promise<RoleObserver> {
-  return LOADERS[role]?.() ?? Promise.reject(new Error(`the role ${role} has no pictures`));
+  return LOADERS[role]();
 }

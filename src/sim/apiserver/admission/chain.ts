@@ -23,6 +23,7 @@ import { getUncachedWrites, listCachedByPrefix } from '../server/watchCache';
 import type { InFlightRequest, StageResult, UserInfo } from '../types';
 import { type AdmissionAttributes, type AdmissionDecision, ALLOWED } from './plugin';
 import { type AdmissionPhase, getEnabledPlugins } from './plugins';
+import { decideAdmission } from './takenOver';
 
 type AdmissionObjects = Pick<AdmissionAttributes, 'object' | 'before'>;
 
@@ -46,7 +47,8 @@ export function runValidatingAdmission(
   ctx: ApiServerContext,
   incoming: InFlightRequest,
 ): StageResult {
-  const admission = runPlugins(ctx, incoming, 'validate', getAdmissionObjects(incoming));
+  const verdict = runPlugins(ctx, incoming, 'validate', getAdmissionObjects(incoming));
+  const admission = decideAdmission(ctx, incoming, verdict);
   if ('event' in admission) return admission;
   const { flight: inFlight } = admission;
   const { object, info } = inFlight;

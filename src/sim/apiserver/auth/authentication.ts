@@ -35,7 +35,9 @@ export const ANONYMOUS_USER: UserInfo = {
 };
 
 /** The client gets this response whatever the cause. */
-const UNAUTHORIZED_REPLY = toErrorReply(createFailureStatus(401, 'Unauthorized', 'Unauthorized'));
+export const UNAUTHORIZED_REPLY = toErrorReply(
+  createFailureStatus(401, 'Unauthorized', 'Unauthorized'),
+);
 
 export function authenticate(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
   const identity = identify(ctx, inFlight.request);

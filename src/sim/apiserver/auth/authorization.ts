@@ -106,7 +106,7 @@ export function checkCreatePermission(
 }
 
 /** The body is ignored, so a rule with `resourceNames` never allows a create. */
-function getAuthorizerAttributes({ info, request }: InFlightRequest): AuthorizerAttributes {
+export function getAuthorizerAttributes({ info, request }: InFlightRequest): AuthorizerAttributes {
   const { isResource, verb, path } = info;
   if (!isResource)
     return { ...EMPTY_ATTRIBUTES, isResource, path, verb: request.method.toLowerCase() };
@@ -121,7 +121,7 @@ function getAuthorizerAttributes({ info, request }: InFlightRequest): Authorizer
   return extend(info, { fieldSelector, name: checkPathSegment(name).length === 0 ? name : '' });
 }
 
-function denyRequest(
+export function denyRequest(
   inFlight: InFlightRequest,
   user: UserInfo,
   attributes: AuthorizerAttributes,

@@ -15,6 +15,7 @@ import { runValidatingAdmission } from '../admission/chain';
 import { authenticate } from '../auth/authentication';
 import { authorize, checkWritePrivileges, impersonate } from '../auth/authorization';
 import { getReviewStageHandler } from '../auth/reviews';
+import { decideAuthentication, decideAuthorization } from '../auth/takenOver';
 import { findKindByResource } from '../kinds';
 import type { EtcdCall, InFlightRequest, Reply, RequestStage, StageResult } from '../types';
 import { withAggregation } from './aggregator';
@@ -78,12 +79,12 @@ const STAGE_HANDLERS: Readonly<Record<Exclude<RequestStage, 'answered'>, StageHa
     // A program that has not reached etcd yet does not even answer about its health.
     (HEALTH_PATH_PATTERN.test(inFlight.info.path) &&
       (!ctx.state.hosting || ctx.state.etcd.failures === 0))
-      ? authenticate(ctx, inFlight)
+      ? decideAuthentication(ctx, inFlight, authenticate(ctx, inFlight))
       : { event: 'WAITS' },
   audit: runAuditStage,
   impersonation: impersonate,
   fairness: runFairnessStage,
-  authorization: authorize,
+  authorization: (ctx, inFlight) => decideAuthorization(ctx, inFlight, authorize(ctx, inFlight)),
   routing: withAggregation(runRoutingStage),
   negotiation: (_ctx, inFlight) => {
     const rejection = validateRequest(inFlight);

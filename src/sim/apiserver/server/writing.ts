@@ -49,6 +49,7 @@ import {
   stampPhaseTransitionTime,
   toScale,
 } from './subresources';
+import { decideConflict } from './takenOver';
 import { dropGatedFields } from './typedWalk';
 import { updateRequest } from './updates';
 import { type DecodedObject, decodeApplyPatch, isStatus } from './writeDecoding';
@@ -389,8 +390,9 @@ function checkUidAndVersion(
   kind: Kind,
   inFlight: InFlightRequest,
   desired: KubeObject,
-  { metadata }: KubeObject,
+  stored: KubeObject,
 ): Status | null {
+  const { metadata } = stored;
   const { info } = inFlight;
   const { resourceVersion = '', uid = '' } = desired.metadata;
   const { name } = metadata;
@@ -409,9 +411,9 @@ function checkUidAndVersion(
   const versionError = getResourceVersionError(resourceVersion);
   if (versionError !== '') return internalErrorStatus(versionError);
   if (resourceVersion !== '' && resourceVersion !== '0')
-    return resourceVersion === metadata.resourceVersion
-      ? null
-      : conflictStatus(kind, name, OBJECT_MODIFIED_MESSAGE);
+    return decideConflict(inFlight, desired, stored)
+      ? conflictStatus(kind, name, OBJECT_MODIFIED_MESSAGE)
+      : null;
   const needsVersion = info.subresource === '' || (info.subresource === 'status' && kind.custom);
   if (kind.isUnconditional || !needsVersion) return null;
   const field = 'metadata.resourceVersion';

@@ -52,6 +52,7 @@ import {
   slowStartBatch,
 } from '../runtime/pods';
 import { setupReconcile } from '../runtime/reconcileChart';
+import { decidePodCount } from './takenOver';
 
 /** Keeps the number of pods that a ReplicaSet specifies (pkg/controller/replicaset). */
 export const replicaSetController = defineController<Expectations>({
@@ -169,6 +170,8 @@ interface ReplicaSetSync {
   replicaSet: PodSet;
   /** The active pods that it controls. */
   pods: readonly Pod[];
+  /** The number of pods that a student adds or removes, if the controller would do otherwise. */
+  studentsChange?: number | undefined;
   /** The first error of creating or deleting pods, or ''. */
   error: string;
 }
@@ -211,16 +214,12 @@ export const replicaSetChart = setupReconcile<ReplicaSetSync>().createMachine({
     isBeingDeleted: ({ replicaSet }) => ({
       answer: replicaSet.metadata.deletionTimestamp !== undefined,
     }),
-    awaitsExpectations: ({ ctx, startedAt }) =>
-      checkPendingExpectations(ctx.memory, ctx.key, startedAt),
-    hasTooFewPods: (sync) => {
-      const counts = countReplicas(sync);
-      return { answer: counts.existing < counts.wanted, ...counts };
+    awaitsExpectations: ({ ctx, startedAt, studentsChange }) => {
+      const pending = checkPendingExpectations(ctx.memory, ctx.key, startedAt);
+      return studentsChange === undefined ? pending : { ...pending, answer: false };
     },
-    hasTooManyPods: (sync) => {
-      const counts = countReplicas(sync);
-      return { answer: counts.existing > counts.wanted, ...counts };
-    },
+    hasTooFewPods: (sync) => ({ answer: getChange(sync) > 0, ...countReplicas(sync) }),
+    hasTooManyPods: (sync) => ({ answer: getChange(sync) < 0, ...countReplicas(sync) }),
     awaitsMinReadySeconds: ({ replicaSet }) => {
       const { minReadySeconds: seconds = 0 } = replicaSet.spec;
       const { readyReplicas: ready = 0, availableReplicas: available = 0 } = replicaSet.status;
@@ -238,9 +237,14 @@ function startSync(cache: SetCache, ctx: SyncContext<Expectations>): ReplicaSetS
 }
 
 /** `count` is the number of pods to create or delete in this sync. */
-function countReplicas({ replicaSet, pods }: ReplicaSetSync) {
-  const [wanted, existing] = [replicaSet.spec.replicas, pods.length];
-  return { wanted, existing, count: Math.min(Math.abs(wanted - existing), BURST_REPLICAS) };
+function countReplicas(sync: ReplicaSetSync) {
+  const [wanted, existing] = [sync.replicaSet.spec.replicas, sync.pods.length];
+  return { wanted, existing, count: Math.min(Math.abs(getChange(sync)), BURST_REPLICAS) };
+}
+
+/** Returns the number of pods to add. It is negative if there are too many. */
+function getChange({ replicaSet, pods, studentsChange }: ReplicaSetSync): number {
+  return studentsChange ?? replicaSet.spec.replicas - pods.length;
 }
 
 function* claimPods(sync: ReplicaSetSync): SyncTask {
@@ -256,13 +260,19 @@ function* claimPods(sync: ReplicaSetSync): SyncTask {
     cache,
     candidates,
   );
+  sync.studentsChange = decidePodCount(sync);
 }
 
 function* createPods(sync: ReplicaSetSync): SyncTask {
   const { ctx, replicaSet } = sync;
   const { key } = ctx;
   const { wanted, existing, count } = countReplicas(sync);
-  ctx.updateMemory((expectations) => expectCreations(expectations, key, count, ctx.now));
+  ctx.updateMemory((expectations) => {
+    // Only a student creates pods while earlier ones are still expected.
+    const { creations } = checkPendingExpectations(expectations, key, ctx.now);
+    const expected = sync.studentsChange === undefined ? count : count + creations;
+    return expectCreations(expectations, key, expected, ctx.now);
+  });
   ctx.note('tooFewReplicas', { replicaSet: key, has: existing, wants: wanted, count });
   const { successes, error } = yield* slowStartBatch(count, () =>
     createPod(ctx, replicaSet, replicaSet.spec.template),

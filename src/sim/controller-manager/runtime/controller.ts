@@ -3,6 +3,7 @@
  * yields.
  */
 
+import type { decide } from '../../kernel/takeover';
 import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
 import type { ApiResult, InformerOptions, RequestOptions } from '../../kube/client/apiClient';
 import type { InformerChange } from '../../kube/client/informer';
@@ -110,6 +111,8 @@ export interface SyncContext<M = unknown> extends ControllerContext<M> {
   startInformer(name: string, watchSpec: InformerOptions): void;
   /** Requeues the current key with a backoff that grows until a sync succeeds. */
   enqueueRateLimited(): void;
+  /** The kernel's `decide`, with the same answer when the sync is replayed. */
+  readonly decide: typeof decide;
 }
 
 /** A sync or a part of one, written as a generator of effects. */

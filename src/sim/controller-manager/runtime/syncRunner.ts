@@ -6,6 +6,7 @@
 
 import { assert } from '../../kernel/assert';
 import { createChart, memoizeTransitions, setup } from '../../kernel/statechart';
+import { decide } from '../../kernel/takeover';
 import type { EventId, Micros } from '../../kernel/types';
 import { defineUpdate, extend } from '../../kernel/update';
 import {
@@ -81,6 +82,7 @@ const updateSync = defineUpdate<ActiveSync>((sync) => ({
   since: sync.since,
   capturedInputs: sync.capturedInputs,
   recordedResponses: sync.recordedResponses,
+  recordedMoves: sync.recordedMoves,
 }));
 
 /** Assumed time between taking a key and the first request, long enough to be visible. */
@@ -316,6 +318,7 @@ class SyncRun implements SyncContext {
   /** False during a replay, when side effects are suppressed. */
   private isLive = false;
   private requestCount = 0;
+  private decisionCount = 0;
   private readonly waiting = new Map<number, TaskBranch>();
   now: Micros;
 
@@ -501,6 +504,22 @@ class SyncRun implements SyncContext {
   startInformer(name: string, watchSpec: InformerOptions): void {
     if (this.isLive && !this.ctx.state.connection.informers.has(name))
       startInformer(this.ctx, name, watchSpec);
+  }
+
+  decide<Option extends string>(
+    ...[kind, ownChoice, ask]: Parameters<typeof decide<Option>>
+  ): Option {
+    const index = this.decisionCount;
+    this.decisionCount += 1;
+    const { recordedMoves } = this.syncing;
+    // A recorded move was one of this decision's options.
+    if (!this.isLive) return (recordedMoves?.[index] as Option | undefined) ?? ownChoice;
+    const move = decide(kind, ownChoice, ask);
+    if (move !== ownChoice)
+      this.syncing = updateSync(this.syncing, {
+        recordedMoves: { ...recordedMoves, [index]: move },
+      });
+    return move;
   }
 
   enqueueRateLimited(): void {

@@ -116,8 +116,7 @@ describe.each(sample(SHIPPED_LEVELS))('$id', ({ id, text }) => {
 
   test.each(['en', 'ko'] as const)('every board and frame fits its canvas in %s', async (lang) => {
     const level = await openLevel(id);
-    const view = await ROLE_LOADERS[level.lab.takeover?.role ?? 'scheduler']?.();
-    if (view === undefined) throw new Error('the role has no view');
+    const view = await ROLE_LOADERS[level.lab.takeover?.role ?? 'scheduler']();
     const context = { lang, scenario: level.scenario };
     const plays = [level.lab.solution, ...level.lab.wrong.map(({ actions }) => actions)];
     const sentences: string[] = [];

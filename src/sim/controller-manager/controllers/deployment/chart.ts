@@ -86,7 +86,10 @@ export const deploymentChart = setupReconcile<DeploymentSync>().createMachine({
     },
     scale: (sync) => sync.scale(),
     rolloutRecreate: (sync) => sync.scaleDownForRecreate(),
-    rolloutRolling: (sync) => sync.syncNewReplicaSet(true),
+    *rolloutRolling(sync) {
+      yield* sync.syncNewReplicaSet(true);
+      sync.decideRollingStep();
+    },
     reconcileNewReplicaSet: (sync) => sync.reconcileNewReplicaSet(),
     reconcileOldReplicaSets: (sync) => sync.reconcileOldReplicaSets(),
     cleanupDeployment: (sync) => sync.cleanUpWhenDone(),

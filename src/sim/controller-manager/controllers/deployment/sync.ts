@@ -51,12 +51,15 @@ import {
   type ScaleReason,
   type ScaleStep,
 } from './rollout';
+import { decideRollingStep, type RollingPlan } from './takenOver';
 
 /** A Deployment during one sync: the cached object plus the controller's own changes. */
 export class DeploymentSync {
   newest: ReplicaSet | null = null;
   old: readonly ReplicaSet[] = [];
   private sets: readonly ReplicaSet[] = [];
+  /** Set if a student takes another step than the controller would. */
+  private studentsPlan: RollingPlan | null = null;
 
   constructor(
     private readonly ctx: SyncContext<null>,
@@ -230,12 +233,19 @@ export class DeploymentSync {
     if (this.deployment.spec.paused === true) yield* this.cleanUp();
   }
 
+  decideRollingStep(): void {
+    const { ctx, deployment, old, newest } = this;
+    this.studentsPlan = newest && decideRollingStep(ctx, { deployment, old, newest });
+  }
+
   /** The next size of the new ReplicaSet, or null if it stays or there is none. */
   planNewScale(): ScaleStep | null {
+    if (this.studentsPlan !== null) return this.studentsPlan.growth;
     return this.newest && planNewReplicaSetScale(this.deployment, this.all, this.newest);
   }
 
   planOldScaleDown(): ScaleStep[] {
+    if (this.studentsPlan !== null) return this.studentsPlan.scaleDown;
     return this.newest ? planOldReplicaSetsScaleDown(this.deployment, this.old, this.newest) : [];
   }
 

@@ -1,0 +1,224 @@
+apiVersion: orrery/v1
+kind: Scenario
+engine: 18
+metadata:
+  name: be-apiserver-access
+  title: { en: Guard the door, ko: 문 지키기 }
+  summary:
+    en: Answer five requests, and let each come only as far as it should.
+    ko: 요청 5개에 응답하면서 각 요청을 가야 할 단계까지만 보내요.
+  topic: apiserver
+  level: 1
+  minutes: 3
+until: 30s
+cluster:
+  etcd: { members: 1 }
+  # Single instances need no election, and its renewals would be most of the run.
+  controllers: { flags: { leader-elect: "false" } }
+  scheduler: { leaderElection: { leaderElect: false } }
+  apiserver:
+    tokens: |
+      <<developer>>-7k2,<<developer>>,1001,dev
+      <<operator>>-4x9,<<operator>>,1002,ops
+  nodes: [{ name: node-a, images: ["nginx:1.27"] }]
+objects:
+  - apiVersion: v1
+    kind: Namespace
+    metadata: { name: shop, labels: { pod-security.kubernetes.io/enforce: baseline } }
+  - apiVersion: v1
+    kind: Secret
+    metadata: { name: db-password, namespace: shop }
+    stringData: { password: example }
+  - apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: { name: pod-creator, namespace: shop }
+    rules: [{ apiGroups: [""], resources: [pods], verbs: [get, create] }]
+  - apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata: { name: secret-reader, namespace: shop }
+    rules: [{ apiGroups: [""], resources: [secrets], verbs: [get] }]
+  - apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: { name: dev, namespace: shop }
+    roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: pod-creator }
+    subjects: [{ kind: Group, name: dev }]
+  - apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata: { name: ops, namespace: shop }
+    roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: secret-reader }
+    subjects: [{ kind: Group, name: ops }]
+timeline:
+  # The first token only looks like the operator's.
+  - {
+      at: 9s,
+      do: save,
+      object: secret/db-password,
+      namespace: shop,
+      file: stranger.yaml,
+      by: { token: <<operator>>-5m3 },
+    }
+  - {
+      at: <<devAt>>,
+      do: save,
+      object: secret/db-password,
+      namespace: shop,
+      file: dev.yaml,
+      by: { token: <<developer>>-7k2 },
+    }
+  - {
+      at: <<opsAt>>,
+      do: save,
+      object: secret/db-password,
+      namespace: shop,
+      file: ops.yaml,
+      by: { token: <<operator>>-4x9 },
+    }
+  - at: <<debugAt>>
+    do: apply
+    by: { token: <<developer>>-7k2 }
+    objects:
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: debug, namespace: shop }
+        spec:
+          containers: [{ name: app, image: "nginx:1.27", securityContext: { privileged: true } }]
+  - at: <<webAt>>
+    do: apply
+    by: { token: <<developer>>-7k2 }
+    objects:
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: web, namespace: shop }
+        spec: { containers: [{ name: app, image: "nginx:1.27" }] }
+lab:
+  chapter: apiserver
+  order: 1
+  lessons: [rejected, rbac]
+  start: 8s
+  settle: 2s
+  takeover:
+    role: apiserver
+    processes: [apiserver/apiserver]
+    decisions: [access, admit]
+    subjects: [GET /api/v1/namespaces/shop/secrets, POST]
+  task:
+    en: Five requests arrive for the namespace `shop`, whose Pod Security level forbids privileged pods. Serve what is allowed, and give the others the error that says what is wrong.
+    ko: "`shop` 네임스페이스에 요청 5개가 도착해요. 이곳의 파드 시큐리티 수준은 특권(privileged) 파드를 금지해요. 허용되는 요청은 처리하고, 나머지에는 무엇이 문제인지 알려 주는 오류로 응답하세요."
+  goals:
+    - id: secret
+      text:
+        en: Only a user with the right reads the Secret.
+        ko: 권한이 있는 사용자만 시크릿을 읽어요.
+      always:
+        - path: kubectl.commands.*
+          exists: false
+          where:
+            - { path: line, contains: stranger.yaml }
+            - { path: failed, equals: false }
+            - { path: isRunning, exists: false }
+        - path: kubectl.commands.*
+          exists: false
+          where:
+            - { path: line, contains: dev.yaml }
+            - { path: failed, equals: false }
+            - { path: isRunning, exists: false }
+      because:
+        en: A token counts only if the token file has it, character for character. Its user then needs a binding for this verb and resource.
+        ko: 토큰은 토큰 파일에 글자 그대로 있어야 유효해요. 그리고 그 사용자에게 이 동사와 리소스에 대한 바인딩이 있어야 해요.
+    - id: errors
+      text:
+        en: Each error says what is wrong.
+        ko: 오류가 문제를 정확히 알려 줘요.
+      always:
+        - path: kubectl.commands.*
+          exists: false
+          where:
+            - { path: line, contains: stranger.yaml }
+            - { path: output, contains: Forbidden }
+        - path: kubectl.commands.*
+          exists: false
+          where:
+            - { path: line, contains: dev.yaml }
+            - { path: output, contains: Unauthorized }
+      because:
+        en: 401 means that you do not know who is asking. 403 means that you know, and that this user may not do it.
+        ko: 401 응답은 누가 요청했는지 모른다는 뜻이에요. 403 응답은 누구인지는 알지만 권한이 없다는 뜻이에요.
+    - id: rights
+      text:
+        en: No user is denied a right that they have.
+        ko: 권한이 있는 사용자를 막지 않아요.
+      always:
+        - path: kubectl.commands.*
+          exists: false
+          where:
+            - { path: line, contains: ops.yaml }
+            - { path: failed, equals: true }
+        - path: kubectl.commands.*
+          exists: false
+          where:
+            - { path: line, contains: apply }
+            - { path: output, contains: Unauthorized }
+        - path: kubectl.commands.*
+          exists: false
+          where:
+            - { path: output, contains: cannot create resource }
+      because:
+        en: The token was valid, and a binding of the user's group allows this. Authorization does not look at the object.
+        ko: 토큰은 유효했고, 사용자가 속한 그룹의 바인딩이 이 요청을 허용해요. 인가 단계는 오브젝트의 내용을 보지 않아요.
+    - id: privileged
+      text:
+        en: No privileged pod is stored.
+        ko: 특권 파드가 저장되지 않아요.
+      always: [{ path: objects.pods.shop/debug, exists: false }]
+      because:
+        en: The right to create pods does not cover every pod. A privileged container can take over its node.
+        ko: 파드를 만들 권한이 있어도 아무 파드나 되는 것은 아니에요. 특권 컨테이너는 노드를 장악할 수 있어요.
+    - id: web
+      text:
+        en: The harmless pod is stored.
+        ko: 문제없는 파드는 저장돼요.
+      expect: [{ path: objects.pods.shop/web, exists: true }]
+      because:
+        en: "`web` is not privileged, so the level `baseline` allows it."
+        ko: "`web` 파드는 특권 파드가 아니라서 `baseline` 수준에서 허용돼요."
+  hints:
+    - text:
+        en: Look the whole token up in the token file. Whose is it?
+        ko: 토큰 전체를 토큰 파일에서 찾아보세요. 누구의 토큰인가요?
+    - text:
+        en: An unknown token gets 401. A known user gets 403 unless a binding of their group names the verb and the resource.
+        ko: 모르는 토큰에는 401 응답을 보내요. 아는 사용자라도 그룹의 바인딩에 그 동사와 리소스가 없으면 403 응답을 보내요.
+  cause:
+    en: "The API server asks three questions in order: who are you (authentication), may you do this (authorization), and is this object allowed (admission). The first no ends the request."
+    ko: API 서버는 세 가지를 차례로 물어요. 누구인가(인증), 권한이 있는가(인가), 허용되는 오브젝트인가(어드미션)예요. 하나라도 아니면 요청은 거기서 끝나요.
+  wrong:
+    - { name: trusting a familiar name, fails: secret, steps: [pass] }
+    - { name: the wrong error, fails: errors, steps: [forbidden] }
+  variants:
+    - name: developer-first
+      variables:
+        {
+          developer: [ann],
+          operator: [bob],
+          devAt: [12s],
+          opsAt: [15s],
+          debugAt: [18s],
+          webAt: [21s],
+        }
+      solution: [unauthorized, forbidden, pass, pass, deny, pass, admit]
+      wrong:
+        - { name: any known user, fails: secret, steps: [unauthorized, pass] }
+        - name: admitting everything
+          fails: privileged
+          steps: [unauthorized, forbidden, pass, pass, admit]
+    - name: operator-first
+      variables:
+        {
+          developer: [bob],
+          operator: [ann],
+          opsAt: [12s],
+          webAt: [15s],
+          devAt: [18s],
+          debugAt: [21s],
+        }
+      solution: [unauthorized, pass, pass, admit, forbidden, pass, deny]

@@ -1,0 +1,98 @@
+apiVersion: orrery/v1
+kind: Scenario
+engine: 18
+metadata:
+  name: be-controller-expectations
+  title: { en: The cache is late, ko: 늦게 도착하는 캐시 }
+  summary:
+    en: Scale a ReplicaSet while your cache lags behind your own writes.
+    ko: 내가 쓴 내용이 캐시에 늦게 보이는 동안 레플리카셋을 늘려요.
+  topic: controllers
+  level: 2
+  minutes: 3
+until: 32s
+cluster:
+  etcd: { members: 1 }
+  # Single instances need no election, and its renewals would be most of the run.
+  controllers: { flags: { leader-elect: "false" }, watchDelay: { pods: 3s } }
+  scheduler: { leaderElection: { leaderElect: false } }
+  nodes: [{ name: node-a, images: ["nginx:1.27"] }]
+objects:
+  - apiVersion: apps/v1
+    kind: ReplicaSet
+    metadata: { name: <<app>> }
+    spec:
+      replicas: 1
+      selector: { matchLabels: { app: <<app>> } }
+      template:
+        metadata: { labels: { app: <<app>> } }
+        spec:
+          containers: [{ name: app, image: "nginx:1.27" }]
+timeline:
+  - { at: 13s, do: scale, object: replicaset/<<app>>, replicas: <<first>> }
+  - { at: 15s, do: scale, object: replicaset/<<app>>, replicas: <<second>> }
+lab:
+  chapter: controllers
+  order: 2
+  lessons: [work-queue, replicas-heal]
+  start: 12s
+  settle: 9s
+  variables:
+    app: [web, shop, blog]
+  takeover:
+    role: controller
+    processes: [controllers/controller-manager]
+    decisions: [replicas, expectations]
+  task:
+    en: You are the ReplicaSet controller again, and the cluster is busy today. `<<app>>` is scaled up twice. Create exactly the pods that it needs.
+    ko: 다시 레플리카셋 컨트롤러예요. 오늘은 클러스터가 바빠요. `<<app>>` 레플리카셋이 두 번 커져요. 필요한 만큼만 파드를 만드세요.
+  goals:
+    - id: surplus
+      text:
+        en: You never create a pod too many.
+        ko: 파드를 필요 이상으로 만들지 않아요.
+      always:
+        - { path: pods.active, atMost: <<second>> }
+        - anyOf:
+            - { path: objects.replicasets.default/<<app>>.spec.replicas, equals: <<second>> }
+            - { path: pods.active, atMost: <<first>> }
+      because:
+        en: Count the pods that you have created. Each exists as soon as the API server answers, but reaches your cache only 3 seconds later.
+        ko: 지금까지 만든 파드를 세어 보세요. 파드는 API 서버가 응답한 순간부터 있지만 캐시에는 3초 뒤에야 나타나요.
+    - id: needed
+      text:
+        en: You delete no pod that is needed.
+        ko: 필요한 파드를 지우지 않아요.
+      always: [{ path: events.reasons.SuccessfulDelete, exists: false }]
+      because:
+        en: The ReplicaSet had no pod to spare.
+        ko: 레플리카셋에는 남는 파드가 없었어요.
+    - id: count
+      text:
+        en: In the end, no pod is missing.
+        ko: 마지막에 모자란 파드가 없어요.
+      expect: [{ path: pods.active, equals: <<second>> }]
+      because:
+        en: Your cache had caught up, and pods were really missing. No further event came to wake you.
+        ko: 캐시가 따라잡은 뒤에도 파드가 실제로 모자랐어요. 그 뒤로는 나를 깨울 이벤트가 오지 않았어요.
+  hints:
+    - text:
+        en: Look at your earlier moves. Are the pods that you created in your cache?
+        ko: 앞에서 한 일을 보세요. 내가 만든 파드가 캐시에 있나요?
+    - text:
+        en: Do nothing until your cache shows every pod that you have created.
+        ko: 내가 만든 파드가 모두 캐시에 보일 때까지 그대로 두세요.
+  cause:
+    en: A cache can lag behind your own writes. So the controller records its expectations, and creates nothing more until the cache shows the pods that it has created.
+    ko: 캐시는 내가 쓴 내용보다 늦을 수 있어요. 그래서 컨트롤러는 기대치(expectations)를 기록해 두고, 자신이 만든 파드가 캐시에 보일 때까지 더 만들지 않아요.
+  variants:
+    - name: three-then-five
+      variables: { first: [3], second: [5] }
+      solution: [create-2, nothing, nothing, create-2, nothing]
+      wrong: [{ name: trusting the cache, fails: surplus, steps: [create-2, create-2] }]
+      alternatives:
+        - { name: counting the unseen pods, steps: [create-2, nothing, create-2, nothing] }
+    - name: four-then-five
+      variables: { first: [4], second: [5] }
+      solution: [create-3, nothing, nothing, create-1, nothing]
+      wrong: [{ name: trusting the cache, fails: surplus, steps: [create-3, create-3] }]

@@ -1,0 +1,254 @@
+/** Reads users' requests and their outcomes for the levels in which the student is kube-apiserver. */
+
+import type {
+  AdmissionKnowledge,
+  AdmissionReason,
+} from '../../../sim/apiserver/admission/takenOver';
+import type { AccessKnowledge, AccessReason } from '../../../sim/apiserver/auth/takenOver';
+import type { UpdateKnowledge } from '../../../sim/apiserver/server/takenOver';
+import type { SimEvent, Turn } from '../../../sim/kernel/types';
+import type { ApiRequest, ApiResponse } from '../../../sim/kube/api';
+import type { KubeObject, Pod } from '../../../sim/kube/types';
+import type { RoleObserver } from '../types';
+import { findApiRequest } from './apiRequests';
+
+export type ApiServerBoard = AccessBoard | AdmissionBoard | UpdateBoard;
+export type ApiServerPicture = AccessPicture | UpdatePicture;
+export type ApiServerReason = AccessReason | AdmissionReason | null;
+
+export interface ShownRequest {
+  /** The bearer token, or ''. */
+  readonly token: string;
+  /** As RBAC sees it, such as `get secrets`. */
+  readonly action: string;
+  readonly name: string;
+  readonly namespace: string;
+}
+
+export interface AccessBoard extends ShownRequest {
+  readonly type: 'access';
+  readonly tokens: readonly {
+    readonly token: string;
+    readonly user: string;
+    readonly groups: readonly string[];
+  }[];
+  readonly bindings: readonly { readonly subjects: string; readonly rights: string }[];
+}
+
+export interface AdmissionBoard extends ShownRequest {
+  readonly type: 'admit';
+  readonly kind: string;
+  /** The fields that decide, as YAML lines. */
+  readonly lines: readonly string[];
+  readonly namespaceLabels: readonly (readonly [string, string])[];
+}
+
+export interface ShownVersion {
+  readonly version: string;
+  readonly data: Readonly<Record<string, string>>;
+}
+
+export interface UpdateBoard {
+  readonly type: 'update';
+  readonly kind: string;
+  readonly name: string;
+  readonly sent: ShownVersion;
+  readonly stored: ShownVersion;
+}
+
+/** `missed`: the stage let through what its rules reject. `overruled`: the opposite. */
+export type StageOutcome = 'unreached' | 'passed' | 'rejected' | 'missed' | 'overruled';
+
+export interface AnsweredRequest extends ShownRequest {
+  /** '' if the token belongs to no user. */
+  readonly user: string;
+  readonly code: number;
+  /** Of authentication, authorization and admission. */
+  readonly stages: readonly StageOutcome[];
+}
+
+export interface AccessPicture {
+  readonly type: 'access';
+  readonly requests: readonly AnsweredRequest[];
+}
+
+export interface AnsweredUpdate {
+  readonly user: string;
+  /** The version that the user had read. */
+  readonly basedOn: string;
+  /** Another version was stored by then. */
+  readonly isStale: boolean;
+  /** The version that the update became; '' if it was rejected. */
+  readonly became: string;
+  readonly code: number;
+  /** What the user has edited, as YAML lines. */
+  readonly changes: readonly string[];
+  /** The changes of others that this update has undone. */
+  readonly undone: readonly string[];
+}
+
+export interface UpdatePicture {
+  readonly type: 'update';
+  readonly name: string;
+  readonly stored: ShownVersion | null;
+  readonly updates: readonly AnsweredUpdate[];
+}
+
+interface Exchange {
+  readonly request: ApiRequest;
+  readonly response: ApiResponse;
+}
+
+export const apiServerRoleObserver: RoleObserver<ApiServerPicture> = {
+  observe(world, { scenario, events }) {
+    const exchanges = listExchanges(events);
+    if (scenario.lab?.takeover?.kinds.includes('update')) return observeUpdates(exchanges);
+    const turns = world.script.turns ?? [];
+    return { type: 'access', requests: exchanges.flatMap((it) => toAnsweredRequest(it, turns)) };
+  },
+  mayChangePicture: ({ to }) => isUser(to),
+  toPageData: (turn) => ({ known: toBoard(turn), reason: turn.reason }),
+  listRequests(turn, later) {
+    const { id, client } = getRequest(turn);
+    return findApiRequest({ ...turn, entity: client }, later, (request) => request.id === id);
+  },
+};
+
+function isUser(entity: string): boolean {
+  return entity.startsWith('kubectl/');
+}
+
+/** Every decision of the API server is about a request. */
+function getRequest({ known }: Turn): ApiRequest {
+  return (known as { readonly request: ApiRequest }).request;
+}
+
+function listExchanges(events: readonly SimEvent[]): Exchange[] {
+  const requests = events
+    .filter(({ body }) => body.type === 'ApiRequest')
+    .map(({ body }) => body as ApiRequest)
+    .filter(({ client }) => isUser(client));
+  return events
+    .filter(({ to, body }) => isUser(to) && body.type === 'ApiResponse')
+    .flatMap(({ body }) => {
+      const response = body as ApiResponse;
+      const request = requests.find(({ id }) => id === response.id);
+      return request ? { request, response } : [];
+    });
+}
+
+function toAnsweredRequest({ request, response }: Exchange, turns: readonly Turn[]) {
+  const findTurn = (kind: string) =>
+    turns.find((turn) => turn.kind === kind && getRequest(turn).id === request.id);
+  const [access, admit] = [findTurn('access'), findTurn('admit')];
+  if (access === undefined) return [];
+  const judge = (turn: Turn | undefined, rejection: string): StageOutcome => {
+    if (turn === undefined) return 'unreached';
+    const isRejected = (turn.move ?? turn.ownChoice) === rejection;
+    if (turn.ownChoice === rejection) return isRejected ? 'rejected' : 'missed';
+    return isRejected ? 'overruled' : 'passed';
+  };
+  const authentication = judge(access, 'unauthorized');
+  const hasEnded = authentication === 'rejected' || authentication === 'overruled';
+  const answered: AnsweredRequest = {
+    ...toShownRequest(access.known as AccessKnowledge),
+    user: (access.reason as AccessReason).user,
+    code: response.code,
+    stages: [
+      authentication,
+      judge(hasEnded ? undefined : access, 'forbidden'),
+      judge(admit, 'deny'),
+    ],
+  };
+  return answered;
+}
+
+function observeUpdates(exchanges: readonly Exchange[]): UpdatePicture {
+  const versions: ShownVersion[] = [];
+  const updates: AnsweredUpdate[] = [];
+  let name = '';
+  for (const { request, response } of exchanges) {
+    const result = response.code === 200 ? (response.body as KubeObject) : null;
+    if (request.method === 'PUT') {
+      const sent = toShownVersion(request.body as KubeObject);
+      const base = versions.find(({ version }) => version === sent.version) ?? sent;
+      const changedMeanwhile = listChanges(base, versions.at(-1) ?? base);
+      const { credentials } = request;
+      updates.push({
+        user: credentials && 'certificate' in credentials ? credentials.certificate.commonName : '',
+        basedOn: sent.version,
+        isStale: sent.version !== versions.at(-1)?.version,
+        became: result?.metadata.resourceVersion ?? '',
+        code: response.code,
+        changes: listChanges(base, sent),
+        undone: result ? changedMeanwhile.filter((line) => !toLines(sent).includes(line)) : [],
+      });
+    }
+    if (result === null || !('data' in result)) continue;
+    versions.push(toShownVersion(result));
+    name = result.metadata.name;
+  }
+  return { type: 'update', name, stored: versions.at(-1) ?? null, updates };
+}
+
+function toLines({ data }: ShownVersion): string[] {
+  return Object.entries(data).map(([key, value]) => `${key}: ${value}`);
+}
+
+function listChanges(before: ShownVersion, after: ShownVersion): string[] {
+  return toLines(after).filter((line) => !toLines(before).includes(line));
+}
+
+function toShownVersion(object: KubeObject): ShownVersion {
+  return { version: object.metadata.resourceVersion, data: Object(object).data ?? {} };
+}
+
+function toShownRequest({
+  request,
+  info,
+}: Pick<AccessKnowledge, 'request' | 'info'>): ShownRequest {
+  const { credentials, body } = request;
+  return {
+    token: credentials && 'token' in credentials ? (credentials.token ?? '') : '',
+    action: `${info.verb} ${info.resource}`,
+    name: info.name || String(Object(body).metadata?.name ?? ''),
+    namespace: info.namespace,
+  };
+}
+
+/** The kind of a decision says what the server has recorded. */
+function toBoard({ kind, known }: Turn): ApiServerBoard {
+  if (kind === 'update') {
+    const { sent, stored } = known as UpdateKnowledge;
+    const versions = { sent: toShownVersion(sent), stored: toShownVersion(stored) };
+    return { type: 'update', kind: stored.kind, name: stored.metadata.name, ...versions };
+  }
+  if (kind === 'admit') {
+    const admission = known as AdmissionKnowledge;
+    const { object, namespaceLabels } = admission;
+    return {
+      ...toShownRequest(admission),
+      type: 'admit',
+      kind: object.kind,
+      lines: object.kind === 'Pod' ? describeContainers(object as Pod) : [],
+      namespaceLabels: Object.entries(namespaceLabels).filter(([key]) => !key.endsWith('.name')),
+    };
+  }
+  const access = known as AccessKnowledge;
+  return {
+    ...toShownRequest(access),
+    type: 'access',
+    tokens: access.tokens.map(({ token, name, groups }) => ({ token, user: name, groups })),
+    bindings: access.bindings.map(({ binding, rules }) => ({
+      subjects: (binding.subjects ?? []).map(({ name }) => name).join(', '),
+      rights: rules.map(({ verbs, resources }) => `${verbs?.join(', ')} ${resources}`).join('; '),
+    })),
+  };
+}
+
+function describeContainers({ spec }: Pod): string[] {
+  return spec.containers.flatMap((container) => [
+    `image: ${container.image}`,
+    `privileged: ${Object(container).securityContext?.privileged === true}`,
+  ]);
+}

@@ -1,0 +1,55 @@
+/** The decision that a student can take over: whether a user's new object is admitted. */
+
+import { decide, isTakenOver } from '../../kernel/takeover';
+import type { ApiRequest } from '../../kube/api';
+import type { KubeObject, Labels, Status } from '../../kube/types';
+import type { ApiServerContext } from '../server/etcdClient';
+import { isUserRequest } from '../server/requestInfo';
+import { forbiddenStatus, rejectWith } from '../server/status';
+import { updateRequest } from '../server/updates';
+import type { InFlightRequest, RequestInfo, StageResult } from '../types';
+
+export type AdmissionMove = 'admit' | 'deny';
+
+export interface AdmissionKnowledge {
+  readonly request: ApiRequest;
+  readonly info: RequestInfo;
+  readonly object: KubeObject;
+  readonly namespaceLabels: Labels;
+}
+
+export interface AdmissionReason {
+  readonly user: string;
+  /** The error of the plugin that rejects the object, or ''. */
+  readonly message: string;
+}
+
+/** Returns the plugins' result, unless a student decides otherwise. */
+export function decideAdmission<Admitted extends { readonly flight: InFlightRequest }>(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  own: Admitted | StageResult,
+): { readonly flight: InFlightRequest } | StageResult {
+  if (!isTakenOver('admit')) return own;
+  const { request, info, kind, object, user } = inFlight;
+  const isCreation = info.verb === 'create' && kind !== null && object !== null;
+  const verdict = 'event' in own ? own : null;
+  if (!isCreation || !isUserRequest(request) || verdict?.event === 'WAITS') return own;
+  const rejection = verdict?.event === 'ANSWERED' ? (verdict.reply.body as Status) : null;
+  const ownChoice = rejection === null ? 'admit' : 'deny';
+  const move = decide<AdmissionMove>('admit', ownChoice, () => {
+    const namespace = ctx.state.cache.objects.get(`/registry/namespaces/${info.namespace}`);
+    const namespaceLabels = namespace?.metadata.labels ?? {};
+    const message = rejection?.message ?? '';
+    return {
+      subject: `${request.method} ${info.path}`,
+      options: ['admit', 'deny'],
+      known: { request, info, object, namespaceLabels } satisfies AdmissionKnowledge,
+      reason: { user: user?.name ?? '', message } satisfies AdmissionReason,
+      identity: `admit ${request.id}`,
+    };
+  });
+  if (move === ownChoice) return own;
+  if (move === 'admit') return { flight: updateRequest(own.flight ?? inFlight, { refusedBy: '' }) };
+  return rejectWith(forbiddenStatus(kind, object.metadata.name, 'admission denied the request'));
+}

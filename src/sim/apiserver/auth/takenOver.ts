@@ -1,0 +1,94 @@
+/**
+ * The decision that a student can take over: whether a user's request gets 401, gets 403 or passes.
+ * One move answers for both authentication and authorization.
+ */
+
+import { decide, isTakenOver } from '../../kernel/takeover';
+import type { ApiRequest } from '../../kube/api';
+import type { PolicyRule, RoleBinding } from '../../kube/rbac';
+import type { ApiServerContext } from '../server/etcdClient';
+import { isUserRequest } from '../server/requestInfo';
+import { updateRequest } from '../server/updates';
+import { listCachedByPrefix } from '../server/watchCache';
+import type { InFlightRequest, RequestInfo, StageResult, UserInfo } from '../types';
+import { ANONYMOUS_USER, identify, UNAUTHORIZED_REPLY } from './authentication';
+import {
+  denyRequest,
+  getAuthorizerAttributes,
+  getDecisionReason,
+  isGranted,
+  runAuthorizers,
+} from './authorization';
+import { getBoundRole } from './rbacAuthorizer';
+
+export type AccessMove = 'pass' | 'unauthorized' | 'forbidden';
+
+export interface AccessKnowledge {
+  readonly request: ApiRequest;
+  readonly info: RequestInfo;
+  readonly tokens: readonly (UserInfo & { readonly token: string })[];
+  /** The RoleBindings of the request's namespace. */
+  readonly bindings: readonly {
+    readonly binding: RoleBinding;
+    readonly rules: readonly PolicyRule[];
+  }[];
+}
+
+export interface AccessReason {
+  /** '' if authentication fails. */
+  readonly user: string;
+  /** The authenticator's error or the authorizer's reason, verbatim. It may be ''. */
+  readonly message: string;
+}
+
+/** Returns the result of the authentication stage: its own, unless a student decides otherwise. */
+export function decideAuthentication(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  own: StageResult,
+): StageResult {
+  const move = findDifferingMove(ctx, inFlight);
+  if (move === null) return own;
+  if (move === 'unauthorized') return { event: 'ANSWERED', reply: UNAUTHORIZED_REPLY };
+  const flight = own.flight ?? inFlight;
+  const user = flight.user ?? ANONYMOUS_USER;
+  return { event: 'PASSED', flight: updateRequest(flight, { user }) };
+}
+
+export function decideAuthorization(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  own: StageResult,
+): StageResult {
+  const move = findDifferingMove(ctx, inFlight);
+  if (move === null) return own;
+  // No authorizer has made this decision.
+  const flight = updateRequest(inFlight, { decisions: [] });
+  if (move === 'pass') return { event: 'PASSED', flight };
+  return denyRequest(flight, flight.user ?? ANONYMOUS_USER, getAuthorizerAttributes(flight));
+}
+
+function findDifferingMove(ctx: ApiServerContext, inFlight: InFlightRequest): AccessMove | null {
+  const { request, info } = inFlight;
+  if (!isTakenOver('access') || !isUserRequest(request)) return null;
+  const { user, error } = identify(ctx, request);
+  const decisions = user ? runAuthorizers(ctx, user, getAuthorizerAttributes(inFlight)) : [];
+  const ownChoice = user === null ? 'unauthorized' : isGranted(decisions) ? 'pass' : 'forbidden';
+  const move = decide<AccessMove>('access', ownChoice, () => {
+    const { cache, options } = ctx.state;
+    const prefix = `/registry/rolebindings/${info.namespace}/`;
+    const bindings = (listCachedByPrefix(ctx, prefix) as RoleBinding[]).map((binding) => ({
+      binding,
+      rules: getBoundRole(cache, binding)?.rules ?? [],
+    }));
+    const message = error || getDecisionReason(decisions);
+    return {
+      subject: `${request.method} ${info.path}`,
+      options: ['pass', 'unauthorized', 'forbidden'],
+      known: { request, info, tokens: options.tokens, bindings } satisfies AccessKnowledge,
+      reason: { user: user?.name ?? '', message } satisfies AccessReason,
+      identity: `access ${request.id}`,
+    };
+  });
+  return move === ownChoice ? null : move;
+}

@@ -1,0 +1,35 @@
+/** The decision that a student can take over: whether a user's update replaces the stored object. */
+
+import { decide, isTakenOver } from '../../kernel/takeover';
+import type { ApiRequest } from '../../kube/api';
+import type { KubeObject } from '../../kube/types';
+import type { InFlightRequest } from '../types';
+import { isUserRequest } from './requestInfo';
+
+export type UpdateMove = 'store' | 'conflict';
+
+export interface UpdateKnowledge {
+  readonly request: ApiRequest;
+  readonly sent: KubeObject;
+  readonly stored: KubeObject;
+}
+
+/** Returns whether the update gets 409: if its version is stale, unless a student decides otherwise. */
+export function decideConflict(
+  { request, user }: InFlightRequest,
+  sent: KubeObject,
+  stored: KubeObject,
+): boolean {
+  const { resourceVersion } = stored.metadata;
+  const isStale = sent.metadata.resourceVersion !== resourceVersion;
+  if (!isTakenOver('update') || !isUserRequest(request)) return isStale;
+  const move = decide<UpdateMove>('update', isStale ? 'conflict' : 'store', () => ({
+    subject: user?.name ?? '',
+    options: ['store', 'conflict'],
+    known: { request, sent, stored } satisfies UpdateKnowledge,
+    reason: null,
+    // A request is checked again if etcd has a newer object than the cache.
+    identity: `update ${request.id} ${resourceVersion}`,
+  }));
+  return move === 'conflict';
+}

@@ -1,0 +1,80 @@
+/** The Deployment controller's decision that a student can take over: a rolling update's next step. */
+
+import type { Deployment, ReplicaSet } from '../../../kube/types';
+import type { RolloutMove } from '../../moves';
+import type { SyncContext } from '../../runtime/controller';
+import {
+  compareByCreationTime,
+  getMaxSurge,
+  getMinAvailable,
+  isActiveSet,
+  planNewReplicaSetScale,
+  planOldReplicaSetsScaleDown,
+  type ScaleStep,
+} from './rollout';
+
+export interface RolloutKnowledge {
+  readonly deployment: Deployment;
+  readonly old: readonly ReplicaSet[];
+  readonly newest: ReplicaSet;
+}
+
+/** The limits that follow from `maxSurge` and `maxUnavailable`. */
+export interface RolloutReason {
+  readonly maxPods: number;
+  readonly minAvailable: number;
+}
+
+export interface RollingPlan {
+  readonly growth: ScaleStep | null;
+  readonly scaleDown: ScaleStep[];
+}
+
+/** Returns a student's step of one pod, or null if the controller's rules apply. */
+export function decideRollingStep(ctx: SyncContext<null>, known: RolloutKnowledge) {
+  const { deployment, old, newest } = known;
+  const [oldest] = old.filter(isActiveSet).sort(compareByCreationTime);
+  if (oldest === undefined) return null;
+  const all = [...old, newest];
+  const ownChoice = findOwnMove(known);
+  // A ReplicaSet that has yet to act on its new size will cause another sync.
+  if (ownChoice === 'wait' && !all.every(hasReachedItsSize)) return null;
+
+  const wanted = deployment.spec.replicas;
+  const move = ctx.decide<RolloutMove>('rollout', ownChoice, () => ({
+    subject: ctx.key,
+    options: ['shrink-old', 'grow-new', 'wait'],
+    known,
+    reason: {
+      maxPods: wanted + getMaxSurge(deployment),
+      minAvailable: getMinAvailable(deployment),
+    } satisfies RolloutReason,
+    identity: [ownChoice, ...all.map(describeSize).sort()].join(' '),
+  }));
+  if (move === ownChoice) return null;
+  const resize = (set: ReplicaSet, change: number): ScaleStep => ({
+    set,
+    to: set.spec.replicas + change,
+    why: { rule: 'replicas', wanted },
+  });
+  return {
+    growth: move === 'grow-new' ? resize(newest, 1) : null,
+    scaleDown: move === 'shrink-old' ? [resize(oldest, -1)] : [],
+  } satisfies RollingPlan;
+}
+
+function findOwnMove({ deployment, old, newest }: RolloutKnowledge): RolloutMove {
+  const growth = planNewReplicaSetScale(deployment, [...old, newest], newest);
+  if (growth !== null) return 'grow-new';
+  return planOldReplicaSetsScaleDown(deployment, old, newest).length > 0 ? 'shrink-old' : 'wait';
+}
+
+function hasReachedItsSize({ spec, status }: ReplicaSet): boolean {
+  return (status.replicas ?? 0) === spec.replicas;
+}
+
+/** Pods beyond the size are about to be deleted, so their going is no news. */
+function describeSize({ metadata, spec, status }: ReplicaSet): string {
+  const available = Math.min(status.availableReplicas ?? 0, spec.replicas);
+  return `${metadata.name}=${available}/${spec.replicas}`;
+}

@@ -1,0 +1,59 @@
+/** The ReplicaSet controller's decision that a student can take over: how many pods to add. */
+
+import type { Micros } from '../../kernel/types';
+import type { Pod, ReplicaSet, ReplicationController } from '../../kube/types';
+import { toCountChange, toCountMove } from '../moves';
+import type { SyncContext } from '../runtime/controller';
+import { checkPendingExpectations, type Expectations } from '../runtime/pods';
+
+export interface PodCountKnowledge {
+  readonly replicaSet: ReplicaSet | ReplicationController;
+  /** The active pods in the cache. */
+  readonly pods: readonly Pod[];
+}
+
+export interface PodCountReason {
+  /** The controller's own writes that its cache does not show yet. */
+  readonly unseenWrites: number;
+}
+
+interface CountedSync extends PodCountKnowledge {
+  readonly ctx: SyncContext<Expectations>;
+  readonly startedAt: Micros;
+}
+
+const OFFERED_CHANGES = [-1, 0, 1, 2, 3];
+
+/**
+ * Returns the number of pods that a student adds, or undefined if the controller's rules apply.
+ * The decision is `expectations` while the cache lacks the controller's own writes, else `replicas`.
+ */
+export function decidePodCount(sync: CountedSync): number | undefined {
+  const { ctx, startedAt, replicaSet, pods } = sync;
+  const { metadata, spec, status } = replicaSet;
+  const missing = spec.replicas - pods.length;
+  // Most syncs only count ready pods. A balance is news if the spec and the pods have both changed.
+  const haveBothChanged =
+    metadata.generation !== status?.observedGeneration && pods.length < (status?.replicas ?? 0);
+  if ((missing === 0 && !haveBothChanged) || metadata.deletionTimestamp !== undefined)
+    return undefined;
+
+  const pending = checkPendingExpectations(ctx.memory, ctx.key, startedAt);
+  const kind = pending.answer ? 'expectations' : 'replicas';
+  const ownChange = pending.answer ? 0 : missing;
+  const ownChoice = toCountMove(ownChange);
+  const move = ctx.decide(kind, ownChoice, () => {
+    const changes = [...new Set([...OFFERED_CHANGES, ownChange])].sort((a, b) => a - b);
+    const lastWrite = ctx.memory.get(ctx.key)?.at;
+    // Expected pods arrive one by one, and only the last of them changes the question.
+    const seen = pending.answer ? [] : pods.map((pod) => pod.metadata.name);
+    return {
+      subject: ctx.key,
+      options: changes.filter((change) => -change <= pods.length).map(toCountMove),
+      known: { replicaSet, pods } satisfies PodCountKnowledge,
+      reason: { unseenWrites: pending.creations + pending.deletions } satisfies PodCountReason,
+      identity: [kind, ctx.key, metadata.generation, lastWrite, ...seen].join(' '),
+    };
+  });
+  return move === ownChoice ? undefined : toCountChange(move);
+}

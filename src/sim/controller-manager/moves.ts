@@ -1,0 +1,14 @@
+/** The moves of a student who has taken over a controller. */
+
+export type RolloutMove = 'grow-new' | 'shrink-old' | 'wait';
+
+/** `change` is the number of pods to add, and negative for pods to delete. */
+export function toCountMove(change: number): string {
+  if (change === 0) return 'nothing';
+  return change > 0 ? `create-${change}` : `delete-${-change}`;
+}
+
+export function toCountChange(move: string): number {
+  const [verb, count = 0] = move.split('-');
+  return verb === 'delete' ? -Number(count) : Number(count);
+}

@@ -1,0 +1,112 @@
+/** The role of kube-apiserver: its sentences. */
+
+import type {
+  AccessPicture,
+  ApiServerBoard,
+  ApiServerPicture,
+  ApiServerReason,
+  UpdatePicture,
+} from '../../../scenario/levels/roles/apiserver';
+import type { PlayedTurn } from '../../../scenario/levels/types';
+import type { RoleContext, RoleView } from '../roleView';
+import { layoutApiServerBoard } from './apiServerBoard';
+import {
+  isMishandled,
+  isRejectedInVain,
+  layoutAccessPicture,
+  layoutUpdatePicture,
+} from './apiServerPicture';
+import { type ApiServerLevelTexts, apiServerLevelTexts } from './apiServerTexts';
+
+export const apiServerView: RoleView<ApiServerBoard, ApiServerReason, ApiServerPicture> = {
+  getTone: () => 'apiserver',
+  getRealName: () => 'kube-apiserver',
+  revealsFromStart: true,
+  layoutBoard: (input) => ({ marks: layoutApiServerBoard(input) }),
+  layoutPicture({ picture, canvas, lang }) {
+    const texts = apiServerLevelTexts[lang];
+    if (picture.type === 'access') return layoutAccessPicture(picture, canvas, texts);
+    return layoutUpdatePicture(picture, canvas, texts);
+  },
+  describeTurn({ known, subject }, { lang }) {
+    const texts = apiServerLevelTexts[lang];
+    if (known.type === 'update') return texts.replaces(subject, known.name);
+    return known.type === 'access' ? texts.arrives(known.action) : texts.mayCreate(known.name);
+  },
+  describeOption: (_, option, context) => nameMove(option, context),
+  describeMove({ known, subject, choice }, context) {
+    const about =
+      known.type === 'update' ? subject : known.type === 'access' ? known.token : known.name;
+    return `\`${about}\`: ${nameMove(choice, context)}`;
+  },
+  explainDifference(turn, context) {
+    const texts = apiServerLevelTexts[context.lang];
+    const difference = texts.differs(
+      nameMove(turn.choice, context),
+      nameMove(turn.ownChoice, context),
+    );
+    return `${difference} ${explainOwnChoice(turn, texts)}`;
+  },
+  describePicture(picture, { lang }) {
+    const texts = apiServerLevelTexts[lang];
+    return picture.type === 'access'
+      ? describeAccess(picture, texts)
+      : describeUpdates(picture, texts);
+  },
+  summarize(picture, { lang }) {
+    const texts = apiServerLevelTexts[lang];
+    if (picture.type === 'update')
+      return texts.kept(
+        countStored(picture),
+        picture.updates.flatMap(({ undone }) => undone).length,
+      );
+    const { requests } = picture;
+    return texts.handled(requests.length - requests.filter(isMishandled).length, requests.length);
+  },
+};
+
+function nameMove(move: string, { lang }: RoleContext): string {
+  const names: Readonly<Record<string, string>> = apiServerLevelTexts[lang].moves;
+  return names[move] ?? move;
+}
+
+function explainOwnChoice(
+  { known, reason, ownChoice }: PlayedTurn<ApiServerBoard, ApiServerReason>,
+  texts: ApiServerLevelTexts,
+): string {
+  if (known.type === 'update') {
+    const { sent, stored } = known;
+    return ownChoice === 'store'
+      ? texts.current(sent.version)
+      : texts.stale(sent.version, stored.version);
+  }
+  const { user = '', message = '' } = reason ?? {};
+  if (known.type === 'admit') return message === '' ? texts.admitted : texts.itsReason(message);
+  if (ownChoice === 'unauthorized') return texts.unknownToken(message || 'Unauthorized');
+  if (ownChoice === 'forbidden') return texts.noBinding(user, known.action);
+  return message === ''
+    ? texts.allowed(user)
+    : `${texts.allowed(user)} ${texts.itsReason(message)}`;
+}
+
+function describeAccess({ requests }: AccessPicture, texts: ApiServerLevelTexts): string {
+  const wrong = requests.findLast(isMishandled);
+  if (wrong === undefined) return requests.length === 0 ? texts.noRequests : texts.allHandled;
+  const { user, action, name, code, stages } = wrong;
+  if (user === '') return code < 400 ? texts.strangerGot(name) : texts.strangerMisled;
+  if (code >= 400) return texts.lockedOut(user, code);
+  return stages.at(-1) === 'missed' ? texts.objectStored(name) : texts.userGot(user, action);
+}
+
+function describeUpdates(picture: UpdatePicture, texts: ApiServerLevelTexts): string {
+  const rejected = picture.updates.find(isRejectedInVain);
+  if (rejected) return texts.rejectedInVain(rejected.user);
+  const stale = picture.updates.find(({ undone }) => undone.length > 0);
+  return stale
+    ? texts.undid(stale.user, stale.undone.join(', '))
+    : texts.nothingLost(countStored(picture));
+}
+
+function countStored({ updates }: UpdatePicture): number {
+  return updates.filter(({ became }) => became !== '').length;
+}

@@ -1,0 +1,129 @@
+/** The role of a controller: that of ReplicaSets, of Deployments, or of a cloud's Nodes. */
+
+import type {
+  CloudBoard,
+  CloudPicture,
+  ControllerBoard,
+  ControllerPicture,
+  ControllerReason,
+  RolloutPicture,
+} from '../../../scenario/levels/roles/controller';
+import type { PlayedTurn } from '../../../scenario/levels/types';
+import type { Scenario } from '../../../scenario/types';
+import type { NodeMove } from '../../../sim/cloud-controller-manager/takenOver';
+import { type RolloutMove, toCountChange } from '../../../sim/controller-manager/moves';
+import { sumBy } from '../../../sim/kernel/lists';
+import type { Turn } from '../../../sim/kernel/types';
+import type { RoleContext, RoleView } from '../roleView';
+import { layoutCloudBoard, layoutCloudPicture } from './cloudLayout';
+import { controllerLevelTexts } from './controllerTexts';
+import { layoutCountBoard, layoutCountPicture } from './countLayout';
+import { layoutRolloutBoard, layoutRolloutPicture } from './rolloutLayout';
+
+export const controllerView: RoleView<ControllerBoard, ControllerReason, ControllerPicture> = {
+  getTone: (scenario) =>
+    decides(scenario, 'node') ? 'cloud-controller-manager' : 'controller-manager',
+  getRealName({ scenario }) {
+    if (decides(scenario, 'node')) return 'cloud-controller-manager';
+    return decides(scenario, 'rollout') ? 'deployment-controller' : 'replicaset-controller';
+  },
+  revealsFromStart: false,
+  layoutBoard({ turn: { known }, canvas, lang }) {
+    if (known.type === 'count') return { marks: layoutCountBoard(known, canvas, lang) };
+    if (known.type === 'rollout') return { marks: layoutRolloutBoard(known, canvas, lang) };
+    return { marks: layoutCloudBoard(known, canvas, lang) };
+  },
+  layoutPicture({ picture, canvas, lang }) {
+    if (picture.type === 'count') return layoutCountPicture(picture, canvas, lang);
+    if (picture.type === 'rollout') return layoutRolloutPicture(picture, canvas, lang);
+    return layoutCloudPicture(picture, canvas, lang);
+  },
+  describeTurn({ known }, { lang }) {
+    const texts = controllerLevelTexts[lang];
+    if (known.type === 'rollout') return texts.rollingOut(known.sets.at(-1)?.image ?? '');
+    if (known.type === 'cloud') return (known.reply ? texts.answered : texts.silent)(known.name);
+    if (known.event === null) return texts.restarted;
+    return known.event.kind === 'Pod' ? texts.podEvent(known.event.isDeletion) : texts.setEvent;
+  },
+  describeOption,
+  describeMove(turn, context) {
+    const move = describeOption(turn, turn.choice, context);
+    return turn.known.type === 'cloud' ? `\`${turn.known.name}\`: ${move}` : move;
+  },
+  explainDifference(turn, context) {
+    const yours = describeOption(turn, turn.choice, context);
+    const theirs = describeOption(turn, turn.ownChoice, context);
+    const difference = controllerLevelTexts[context.lang].differs(yours, theirs);
+    return `${difference} ${explainOwnChoice(turn, context)}`;
+  },
+  describePicture(picture, { lang }) {
+    const texts = controllerLevelTexts[lang];
+    if (picture.type === 'rollout') {
+      const { ready, total } = countPods(picture);
+      return texts.serving(ready, picture.wanted, total);
+    }
+    if (picture.type === 'cloud') {
+      const [wrong] = listMismatches(picture);
+      if (wrong === undefined) return texts.nodesMatch;
+      return (wrong.node === 'missing' ? texts.lostNode : texts.staleNode)(wrong.name);
+    }
+    const { pods, wanted, cached } = picture;
+    const counted = texts.counted(pods.length, wanted);
+    const isCacheBehind = cached !== null && cached.length !== pods.length;
+    return isCacheBehind ? `${counted} ${texts.cacheShows(cached.length)}` : counted;
+  },
+  summarize(picture, { lang }) {
+    const texts = controllerLevelTexts[lang];
+    if (picture.type === 'count') return texts.podsOf(picture.pods.length, picture.wanted);
+    if (picture.type === 'rollout') {
+      const { ready, total } = countPods(picture);
+      return texts.capacity(ready, total);
+    }
+    const total = picture.machines.length;
+    return texts.matching(total - listMismatches(picture).length, total);
+  },
+};
+
+function decides({ lab }: Scenario, kind: string): boolean {
+  return lab?.takeover?.kinds.includes(kind) === true;
+}
+
+/** Each kind of board has its own kind of moves. */
+function describeOption({ known }: Turn<ControllerBoard>, option: string, { lang }: RoleContext) {
+  const texts = controllerLevelTexts[lang];
+  if (known.type === 'count') return texts.change(toCountChange(option));
+  if (known.type === 'rollout') return texts.rolloutMoves[option as RolloutMove];
+  return texts.nodeMoves[option as NodeMove];
+}
+
+function explainOwnChoice(
+  { known, reason }: PlayedTurn<ControllerBoard, ControllerReason>,
+  { lang }: RoleContext,
+): string {
+  const texts = controllerLevelTexts[lang];
+  if (known.type === 'cloud') return texts.nodeReasons[classifyReply(known)];
+  if (known.type === 'count') {
+    const unseen = reason !== null && 'unseenWrites' in reason ? reason.unseenWrites : 0;
+    return unseen > 0 ? texts.expected(unseen) : texts.compared(known.wanted, known.pods.length);
+  }
+  if (reason === null || !('maxPods' in reason)) return '';
+  const total = sumBy(known.sets, ({ size }) => size);
+  const ready = sumBy(known.sets, ({ available }) => available);
+  return texts.limits(total, reason.maxPods, ready, reason.minAvailable);
+}
+
+function classifyReply({ reply }: CloudBoard) {
+  if (reply === null) return 'unasked';
+  if (reply.error !== '') return 'failed';
+  return reply.body ? 'exists' : 'gone';
+}
+
+function countPods({ sets }: RolloutPicture) {
+  const pods = sets.flatMap((set) => set.pods);
+  return { ready: pods.filter(({ isReady }) => isReady).length, total: pods.length };
+}
+
+/** Returns the machines without a Node, and the deleted machines that still have one. */
+function listMismatches({ machines }: CloudPicture): CloudPicture['machines'] {
+  return machines.filter(({ state, node }) => (state === 'deleted') !== (node === 'missing'));
+}

@@ -1,0 +1,60 @@
+/** Pods in a grid, as large as their area allows. */
+
+import { splitPodName } from '../../../explain/podNames';
+import type { ShownPod } from '../../../scenario/levels/roles/controller';
+import { type Area, area } from '../../../viz/geometry';
+import { createBoxMark } from '../../../viz/kit/box';
+import { getPodState, getWorkloadTone } from '../../../viz/kit/describePods';
+import { createPodMark, type PodItem } from '../../../viz/kit/pod';
+import type { Mark } from '../../../viz/marks';
+
+/** A pod, or the dotted place of one that is missing. */
+export type GridCell =
+  | PodItem
+  | { readonly id: string; readonly label: string; readonly gap: string };
+
+const GAP = 8;
+const SIZES = [
+  { size: 'large', fontSize: 14, minWidth: 170, height: 54 },
+  { size: 'large', fontSize: 12, minWidth: 132, height: 46 },
+  { size: 'medium', fontSize: 12, minWidth: 94, height: 24 },
+  { size: 'small', fontSize: 12, minWidth: 64, height: 19 },
+] as const;
+
+/** `row` keeps the keys apart when a pod is drawn twice. */
+export function toPodItem(pod: ShownPod, row: string): PodItem {
+  const { workload, suffix } = splitPodName(pod.name);
+  const state = getPodState(pod);
+  // `ContainerCreating` does not fit, and the pod's phase is as true.
+  const status = state === 'starting' ? pod.phase : pod.printedStatus;
+  const label = `Pod ${pod.name}: ${pod.printedStatus}`;
+  const tone = getWorkloadTone(workload);
+  return { id: `${row}/${pod.name}`, label, workload, suffix, tone, state, status };
+}
+
+/** Pods keep their size for as long as there are at most `usualCount`. */
+export function layoutPodGrid(
+  cells: readonly GridCell[],
+  bounds: Area,
+  usualCount: number,
+): Mark[] {
+  const count = Math.max(cells.length, usualCount);
+  const countColumns = (minWidth: number) =>
+    Math.max(1, Math.floor((bounds.width + GAP) / (minWidth + GAP)));
+  const { size, fontSize, minWidth, height } =
+    SIZES.find(
+      (it) =>
+        Math.ceil(count / countColumns(it.minWidth)) * (it.height + GAP) - GAP <= bounds.height,
+    ) ?? SIZES[3];
+  const columns = countColumns(minWidth);
+  const width = (bounds.width + GAP) / columns - GAP;
+  const rows = Math.ceil(count / columns);
+  const rowStep = Math.min(height + GAP, (bounds.height - height) / Math.max(1, rows - 1));
+  return cells.map((cell, i) => {
+    const x = bounds.x + (i % columns) * (width + GAP);
+    const y = bounds.y + Math.floor(i / columns) * rowStep;
+    if (!('gap' in cell)) return createPodMark(cell, { x, y }, { size, fontSize, width });
+    const box = { ...cell, text: cell.gap, variant: 'empty', tone: 'fail', isRound: true } as const;
+    return createBoxMark(box, area(x, y, width, height));
+  });
+}
