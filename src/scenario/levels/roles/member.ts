@@ -25,7 +25,7 @@ export interface RaftPicture {
   readonly requests: readonly PictureRequest[];
   /** The members that lead the same term. Empty while Election Safety holds. */
   readonly rivals: readonly string[];
-  /** The member with the most up-to-date log, which the others will take over. */
+  /** The member with the most up-to-date log, which the others will copy. A leader wins a tie. */
   readonly newest: string;
 }
 
@@ -93,8 +93,10 @@ function observe(world: ClusterWorld, { scenario, events }: ObserverContext): Ra
   const members = states.map(toPictureMember);
   const own = states.find(({ config }) => config.name === you);
   const [newest] = states.toSorted(
-    ({ raft: { log: a } }, { raft: { log: b } }) =>
-      lastTerm(b) - lastTerm(a) || lastIndex(b) - lastIndex(a),
+    ({ raft: a }, { raft: b }) =>
+      lastTerm(b.log) - lastTerm(a.log) ||
+      lastIndex(b.log) - lastIndex(a.log) ||
+      Number(b.role === 'leader') - Number(a.role === 'leader'),
   );
   const newestLog = members.find(({ name }) => name === newest?.config.name)?.log ?? [];
   const leaders = members.filter(({ role }) => role === 'leader');

@@ -85,7 +85,7 @@ const ko: typeof en = {
   oneMove: '내게는 두 실행이 똑같아 보여서 선택도 함께 적용돼요.',
   lastWrite: (count, total) => `마지막 쓰기는 복제본 ${total}개 중 ${count}개가 저장했어요.`,
   copyIs: (name, pair, isLatest) =>
-    `${name}에 있는 ${pair} 값은 ${isLatest ? '최신 값' : '오래된 값'}이에요.`,
+    `${name}에 있는 ${pair} 값은 ${isLatest ? '최신' : '오래된'} 값이에요.`,
   ownCopyIs: (pair) => `내가 가진 값: ${pair}`,
   unknownCopy: (name) => `${name}의 값을 알려면 응답을 기다려야 해요.`,
   peerIs: {

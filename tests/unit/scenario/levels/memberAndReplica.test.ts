@@ -41,6 +41,7 @@ describe('an etcd member', () => {
       requests: ['PutResponse revision=3'],
     });
     expect(picture.requests).toMatchObject([{ pair: 'x=1', result: 'lost' }]);
+    expect(picture.newest).toBe('e4');
   });
 
   test('serves a stale value by answering a read unconfirmed', async () => {
