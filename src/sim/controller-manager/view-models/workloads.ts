@@ -8,8 +8,8 @@ import type { QueryContext } from '../../cluster/contract';
 import { listStates } from '../../cluster/hosts';
 import type { WatchResponseBody } from '../../etcd/kv/types';
 import { getNewestStore, listMembers } from '../../etcd/members';
-import { createRunIndex, findLastNotedEvent } from '../../inspection/eventIndex';
-import type { EventId, Micros, Note } from '../../kernel/types';
+import { createRunIndex } from '../../inspection/eventIndex';
+import type { EventId, Micros, Note, SimEvent } from '../../kernel/types';
 import { getObjectKey } from '../../kube/api';
 import { isLeading } from '../../kube/client/leaderElection';
 import { isReady } from '../../kube/conditions';
@@ -164,17 +164,39 @@ export interface RunSnapshot extends DiagnosisScope {
   getVersions(id: string): ObjectVersion[];
 }
 
+/** A branch inherits these, so that its first question does not read the whole run. */
+const getSyncEvents = createRunIndex(
+  (): SimEvent[] => [],
+  (events, event) =>
+    event.notes.some(({ reason }) => reason === 'synced' || reason === 'jobBackOff') &&
+    events.push(event),
+  (events, eventCount) => events.filter(({ id }) => id < eventCount),
+);
+
+/** Finds a manager's latest note about the end of a sync or a Job's backoff. */
+export function findLastSyncNote(
+  { history, eventCount }: QueryContext,
+  manager: string,
+  reason: string,
+  matchesData: (data: Note['data']) => boolean,
+) {
+  const matches = (note: Note) =>
+    note.reason === reason && note.about === manager && matchesData(note.data);
+  const event = getSyncEvents(history).findLast(
+    ({ id, notes }) => id < eventCount && notes.some(matches),
+  );
+  return (
+    event && { event: event.id, at: event.at, data: event.notes.findLast(matches)?.data ?? {} }
+  );
+}
+
 export function getRunSnapshot(moment: QueryContext): RunSnapshot {
   const { world, history, eventCount, at } = moment;
   const index = buildObjectIndex(listStoredObjects(getNewestStore(listMembers(world))));
   const managers = listStates<ControllersState>(world, 'controllers');
   const leader = managers.find((item) => item.status === 'running' && isLeading(item));
-  function findLastNote(reason: string, matchesData: (data: Note['data']) => boolean) {
-    const matchesNote = (note: Note) => note.reason === reason && matchesData(note.data);
-    const id = findLastNotedEvent(history, eventCount, reason, leader?.name ?? '', matchesNote);
-    const event = id === null ? undefined : history.event(id);
-    return event && { at: event.at, data: event.notes.findLast(matchesNote)?.data ?? {} };
-  }
+  const findLastNote = (reason: string, matchesData: (data: Note['data']) => boolean) =>
+    findLastSyncNote(moment, leader?.name ?? '', reason, matchesData);
   return {
     ...index,
     queryContext: moment,
