@@ -87,6 +87,29 @@ const inCluster = (cluster: Fault['cluster'], rows: readonly Row[]): Fault[] =>
 
 const CONTROL_PLANE_FAULTS = inCluster('kubeadm', [
   [
+    'scheduler-role',
+    /pods\/binding/,
+    "kubectl get clusterrole system:kube-scheduler -o yaml | sed 's/binding/bending/' | kubectl replace -f -",
+    { after: [NEW_PODS], endsWithRestart: true },
+  ],
+  [
+    'latent-kubeconfig',
+    /cannot connect/,
+    "sed -i 's/:6443/:6553/' /etc/kubernetes/scheduler.conf",
+    { after: [addFlag('kube-scheduler', '--profiling=false')] },
+  ],
+  [
+    'manager-signing-key',
+    /becomes the leader|keeps exiting/,
+    edit('kube-controller-manager', 's#pki/sa.key#pki/sa-old.key#'),
+  ],
+  [
+    'etcd-data-removed',
+    /no Node object/,
+    'rm -rf /var/lib/etcd/member',
+    { after: [restart('etcd')] },
+  ],
+  [
     'scheduler-backup-wins',
     /kube-scheduler/,
     `sed s/--bind-address/--bind/ ${MANIFESTS}/kube-scheduler.yaml > ${MANIFESTS}/kube-scheduler.yaml.bak`,
@@ -276,6 +299,21 @@ const NODE_FAULTS = inCluster('kubeadm', [
 
 const OBJECT_FAULTS = inCluster('kubeadm', [
   [
+    'latent-corefile',
+    /coredns/,
+    "kubectl -n kube-system get configmap coredns -o yaml | sed 's/forward/forwart/' | kubectl replace -f -",
+    { after: ['kubectl -n kube-system set env deployment/coredns A=b'] },
+  ],
+  [
+    'latent-cordon',
+    /finds no node/,
+    'kubectl cordon node01',
+    {
+      before: ['kubectl set env deployment/web A=b'],
+      after: ['kubectl set env deployment/web A-'],
+    },
+  ],
+  [
     'administrator-binding',
     /No role allows/,
     'kubectl delete clusterrolebinding kubeadm:cluster-admins',
@@ -397,6 +435,14 @@ const OBJECT_FAULTS = inCluster('kubeadm', [
 
 const PAIRS = inCluster('kubeadm', [
   [
+    'probe-behind-image',
+    /second fault/,
+    [
+      patchContainer({ readinessProbe: { httpGet: { port: 81 } } }),
+      'kubectl set image deployment/web nginx=nginx:1.91',
+    ],
+  ],
+  [
     'quota-and-scale',
     /ResourceQuota/,
     ['kubectl create quota tight --hard=pods=5', 'kubectl scale deployment web --replicas=6'],
@@ -434,6 +480,7 @@ const BALANCER = 'kubectl expose deployment web --name=shop --type=LoadBalancer'
 
 const OTHER_FAULTS = [
   ...inCluster('replicated', [
+    ['workstation-kubeconfig', /kubectl dials/, 'sed -i s/:6443/:6444/ ~/.kube/config'],
     [
       'member-removed',
       /was removed/,

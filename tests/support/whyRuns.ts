@@ -15,8 +15,8 @@ import { CLUSTERS, type Step, WORKLOADS } from './faultCatalog';
 
 await loadComponents(EMPTY_CLUSTER_SPEC, { do: 'kubectl', command: 'orrery why' });
 
-/** The first line of a cluster without Kubernetes creates its terminal. */
-const FIRST_LINE: Step = 'true';
+/** A run gets a terminal and an etcd client only if its first actions name them. */
+const FIRST_LINE: Step = 'etcdctl version';
 
 export class WhyRun {
   constructor(public history: History) {}

@@ -63,7 +63,8 @@ export async function benchWhy(name: string): Promise<BenchResults> {
     eventCount: history.length,
   });
   const firstMs = measureCpuSeconds(() => queryProblems(toCursor(play), {})) * 1_000;
-  const listMs = measureCpuSeconds(() => queryProblems(toCursor(play), {})) * 1_000;
+  const earlier = { at: (PLAY_SECONDS - 1) * SECOND };
+  const listMs = measureCpuSeconds(() => queryProblems(toCursor(play), earlier)) * 1_000;
   let explained = 0;
   const times = listFaults(node).map((line) => {
     const fault = type(PLAY_SECONDS + 1, line);

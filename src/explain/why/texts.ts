@@ -170,6 +170,16 @@ const CONTROL_PLANE_TEXTS = {
       `${who.en} is not allowed to ${verb} ${resource}.`,
       `${who.ko}에 \`${verb} ${resource}\` 권한이 없어요.`,
     ),
+  leaseRejected: (who: LocalizedText) =>
+    text(
+      `The API server rejects the Lease of ${who.en}.`,
+      `API 서버가 ${who.ko}의 리스를 거부해요.`,
+    ),
+  exitsAsLeader: (who: LocalizedText) =>
+    text(
+      `${who.en} exits whenever it becomes the leader.`,
+      `${asSubject(who)} 리더가 될 때마다 종료돼요.`,
+    ),
   noPermission: (user: string, verb: string, resource: string) =>
     text(
       `No role allows \`${user}\` to ${verb} ${resource}.`,
@@ -225,6 +235,11 @@ const CONTROL_PLANE_TEXTS = {
     text(
       `The kubelet on ${node} runs, but has no Node object.`,
       `${node}의 kubelet은 실행 중이지만 노드 오브젝트가 없어요.`,
+    ),
+  noNodeObjects: () =>
+    text(
+      'The kubelets run, but etcd holds no Node objects.',
+      'kubelet은 실행 중이지만 etcd에 노드 오브젝트가 하나도 없어요.',
     ),
   nodeUninitialized: (node: string) =>
     text(
@@ -440,6 +455,11 @@ const ORIGIN_TEXTS = {
       `${seconds}초에 ${who.ko}${node ? `${node}의 ` : ''}${placeKo} ${VERBS[verb].ko}.`,
     );
   },
+  hiddenFault: (origin: LocalizedText) =>
+    text(
+      `A second fault is hidden behind the first. ${origin.en}`,
+      `첫 번째 원인에 가려진 원인이 하나 더 있어요. ${origin.ko}`,
+    ),
   fromTheStart: (place?: string) =>
     place === undefined
       ? text('The scenario began this way.', '시나리오가 처음부터 이 상태였어요.')

@@ -24,7 +24,7 @@ export interface ConsoleLine {
 
 /** Where `get foo` means `etcdctl get foo`, these first words still start a line for the shell. */
 const SHELL_LINE =
-  /^(k|kubectl|curl|wget|minikube|ssh|sudo|for|while|until|if|(un)?alias|source|(ba)?sh|vim?|nano|echo|printf|seq|cat|ls|cd|pwd|cp|mv|rm|mkdir|grep|sed|awk|jq|sort|case|declare|head|tail|wc|diff|base64|hexdump|timeout|date|watch .*etcdctl|sleep \S+ ?[;&]+)(\s|$)/;
+  /^(k|kubectl|curl|wget|minikube|orrery|ssh|sudo|for|while|until|if|(un)?alias|source|(ba)?sh|vim?|nano|echo|printf|seq|cat|ls|cd|pwd|cp|mv|rm|mkdir|grep|sed|awk|jq|sort|case|declare|head|tail|wc|diff|base64|hexdump|timeout|date|watch .*etcdctl|sleep \S+ ?[;&]+)(\s|$)/;
 
 /** Returns null if the last command is incomplete, as when a shell would prompt for more. */
 export function splitCommands(text: string, defaultTool: ConsoleTool): ConsoleLine[] | null {

@@ -10,7 +10,7 @@ import { checkController } from './controllers';
 import { showObject } from './evidence';
 import { collect, type Finding, isWrong, pickLatest, type Suspects } from './finding';
 import { isEdit, listWriteEvents, suspectFields } from './objectChanges';
-import { isStillDenied, parseDenial, suspectPermissions } from './permissions';
+import { formatResource, isStillDenied, parseDenial, suspectPermissions } from './permissions';
 import { suspectInputs } from './processChanges';
 import { checkReference } from './references';
 import type { Scope } from './scope';
@@ -119,7 +119,7 @@ function checkOtherRejection(scope: Scope, { message, owners }: Rejection): Find
       ? {
           id: `denied:${denial.user}`,
           subject: listExpected(scope, 'apiserver')[0] ?? 'kubectl/kubectl',
-          text: WHY_TEXTS.noPermission(denial.user, denial.verb, denial.resource),
+          text: WHY_TEXTS.noPermission(denial.user, denial.verb, formatResource(denial)),
           listSuspects: () => ({ certain: suspectPermissions(scope, denial) }),
         }
       : null;
@@ -152,7 +152,17 @@ function describePolicy(
     const later = listEdits().filter(
       ({ event }) => own.length > 0 && own.every((it) => it.event < event),
     );
-    return { certain: [...own, ...pickLatest(later)] };
+    // A binding only applies the rules of its ValidatingAdmissionPolicy.
+    const rules = suspectFields(
+      scope,
+      [`validatingadmissionpolicy/${Object(policy).spec?.policyName}`],
+      /^spec/,
+    );
+    const edit = pickLatest(rules.filter(isEdit));
+    return {
+      certain:
+        edit.length > 0 ? pickLatest([...own, ...edit]) : [...rules, ...own, ...pickLatest(later)],
+    };
   };
   const { kind, metadata } = policy;
   const text = WHY_TEXTS.policyRejects(kind, metadata.name);

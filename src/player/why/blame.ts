@@ -7,9 +7,9 @@ import { memoizeByIdentity } from '../../sim/kernel/memoize';
 import { SECOND } from '../../sim/kernel/time';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
 import type { History } from '../history';
+import { hasFailed } from './commands';
 import { suspectFiles } from './fileChanges';
 import { type Finding, listRoots, type Suspect, sortLatestFirst } from './finding';
-import { hasFailed } from './kubectl';
 import { isEdit, listObjectChanges } from './objectChanges';
 import { listSettingOwners, suspectSettings } from './processChanges';
 import { startReplay } from './replay';
@@ -21,6 +21,7 @@ const FIRST_LOOK_MICROS = 35 * SECOND;
 /** Bounds the time of one chain. It counts events, so that the answer is the same on any computer. */
 const MAX_REPLAYED_EVENTS = 40_000;
 const MAX_TRIED_SUSPECTS = 6;
+const NEAR_MICROS = 120 * SECOND;
 /** A command that succeeds may take longer than one that fails. */
 export const COMMAND_MARGIN_MICROS = 5 * SECOND;
 
@@ -78,11 +79,21 @@ export class Blamer {
         ]
       );
     const found = this.findOne(root, possible) ?? this.findTwo(root, possible);
-    if (found) return found;
-    if (initial.length > 0 && this.hasLastedSince(root, initial, possible))
-      return this.findLaterFault(root, initial, []) ?? initial;
+    if (found) return this.findEarlierFault(root, found, possible) ?? found;
+
     const tried = possible.map(({ action }) => action);
     const others = listAllChanges(this.scope).filter(({ action }) => !tried.includes(action));
+    if (initial.length > 0 && this.hasLastedSince(root, initial, possible)) {
+      // Something else may have broken it before the first look.
+      const since = Math.max(...initial.map(({ event }) => this.getTime(event)));
+      const isSoonAfter = ({ event }: Suspect) =>
+        this.getTime(event) > since && this.getTime(event) < since + 2 * FIRST_LOOK_MICROS;
+      return (
+        this.findOne(root, others.filter(isSoonAfter)) ??
+        this.findLaterFault(root, initial, []) ??
+        initial
+      );
+    }
     return (
       this.findOne(root, [
         ...listReverts(this.scope).filter((revert) => isAbout(root, revert, possible)),
@@ -101,10 +112,31 @@ export class Blamer {
       return undefined;
     const since = Math.max(...blamed.map(({ event }) => event));
     const reverts = listReverts(this.scope).filter((revert) => isAbout(root, revert, blamed));
-    return this.findOne(
-      root,
-      [...reverts, ...possible].filter(({ event }) => event > since),
-    );
+    // A restart only brings to light what was wrong already, unless both are in one file or template.
+    const isFault = (later: Suspect) =>
+      later.event > since &&
+      (!causesRestart(later) ||
+        blamed.some(({ change }) => change?.place === later.change?.place) ||
+        takesToleration(later));
+    return this.findOne(root, [...reverts, ...possible].filter(isFault));
+  }
+
+  /** Without an edit that restarts a program, an earlier fault would also have stayed unnoticed. */
+  private findEarlierFault(
+    root: Finding,
+    found: readonly Suspect[],
+    tried: readonly Suspect[],
+  ): Suspect[] | undefined {
+    const [edit] = found;
+    if (edit === undefined || !found.every(causesRestart)) return undefined;
+    const mayBeLatent = (other: Suspect) =>
+      other.event < edit.event &&
+      !causesRestart(other) &&
+      tried.every(({ action }) => action !== other.action) &&
+      (other.change?.node === undefined
+        ? LATENT_KIND.test(other.subject)
+        : other.change.node === edit.change?.node);
+    return this.findOne(root, listAllChanges(this.scope).filter(mayBeLatent));
   }
 
   /** A program reports only the first mistake that it meets. */
@@ -113,13 +145,19 @@ export class Blamer {
     certain: readonly Suspect[],
     possible: readonly Suspect[],
   ): Suspect[] {
-    const others = groupByAction(possible)
+    // Further apart, the first fault would have shown by itself.
+    const isNear = ({ action }: Suspect) =>
+      certain.some(
+        (other) => Math.abs((other.action?.at ?? 0) - (action?.at ?? 0)) < NEAR_MICROS,
+      ) || (action?.at ?? 0) > (certain[0]?.action?.at ?? 0);
+    const others = groupByAction(possible.filter(isNear))
       .filter(([first]) => certain.every(({ action }) => action !== first?.action))
       .slice(0, MAX_TRIED_SUSPECTS);
     const tryWithout = (more: readonly Suspect[]) =>
       this.tryWithout(root, [...certain, ...more], others.flat());
     if (others.length === 0 || tryWithout([]) !== 'remains') return [];
-    return others.find((other) => tryWithout(other) === 'gone') ?? [];
+    const hidden = others.find((other) => tryWithout(other) === 'gone') ?? [];
+    return hidden.map((suspect) => ({ ...suspect, isHidden: true }));
   }
 
   private findOne(root: Finding, suspects: readonly Suspect[]): Suspect[] | undefined {
@@ -154,13 +192,17 @@ export class Blamer {
     initial: readonly Suspect[],
     later: readonly Suspect[],
   ): boolean {
-    const since = Math.max(...initial.map(({ event }) => this.scope.history.event(event)?.at ?? 0));
+    const since = Math.max(...initial.map(({ event }) => this.getTime(event)));
     const looks = [1, 2].map((n) => Math.min(this.scope.at, since + n * FIRST_LOOK_MICROS));
     const look = looks.find((at) => this.wasPresent(root, at));
     return (
       look !== undefined &&
       (!this.isIncomplete || later.every(({ action }) => (action?.at ?? 0) > look))
     );
+  }
+
+  private getTime(event: number): Micros {
+    return this.scope.history.event(event)?.at ?? 0;
   }
 
   private wasPresent(root: Finding, at: Micros): boolean {
@@ -199,7 +241,7 @@ export class Blamer {
     if (!this.wasPresent(root, now)) return 'unclear';
     const isNear = ({ action }: Suspect) => getCost(action?.at ?? 0) < MAX_REPLAYED_EVENTS / 8;
     const changes = [...suspects, ...rivals.filter(isNear)];
-    const last = Math.max(...changes.map(({ event }) => history.event(event)?.at ?? 0));
+    const last = Math.max(...changes.map(({ event }) => this.getTime(event)));
     let wait = FIRST_LOOK_MICROS;
     while (last + wait < now && !this.wasPresent(root, last + wait)) wait *= 2;
     const until = Math.max(last + FIRST_LOOK_MICROS, Math.min(now, last + wait));
@@ -246,6 +288,19 @@ export function isAbsent(original: Scope, replay: Scope, findingId: string): boo
   const id = findingId.replace(/^\w+:/, '');
   return original.kube !== null && original.run.get(id) !== undefined && !replay.run.get(id);
 }
+
+/** These affect a program only from its next start on. */
+const LATENT_KIND = /^(limitrange|(cluster)?role(binding)?|service(account)?|mutating\w+)\//;
+
+/** An edit of a manifest or a pod template replaces the containers, whatever it changes. */
+function causesRestart({ change, subject }: Suspect): boolean {
+  return (
+    change?.place.includes('/manifests/') || /^(deployment|statefulset|daemonset)\//.test(subject)
+  );
+}
+
+const takesToleration = ({ change }: Suspect) =>
+  change?.removed.some((line) => line.includes('.tolerations['));
 
 function groupByAction(suspects: readonly Suspect[]): Suspect[][] {
   const actions = new Set(suspects.flatMap(({ action }) => action ?? []));

@@ -9,8 +9,9 @@ import type { SimEvent } from '../../sim/kernel/types';
 import { getAction } from '../directActions';
 import { checkApi } from './apiServers';
 import { Blamer } from './blame';
+import { listCommands } from './commands';
 import { collect, type Finding, isWrong, listRoots, type Suspect } from './finding';
-import { checkAdministrator, checkKubeconfig, listCommands } from './kubectl';
+import { checkAdministrator, checkKubeconfig } from './kubectl';
 import { findCuts } from './network';
 import { groupSymptoms, toSymptom } from './problems';
 import type { Scope } from './scope';
@@ -89,7 +90,7 @@ function dropRepeats(suspects: readonly Suspect[]): Suspect[] {
     .filter(
       (suspect, i) => suspects.findIndex((other) => getEndKey(other) === getEndKey(suspect)) === i,
     )
-    .sort((a, b) => a.event - b.event);
+    .sort((a, b) => Number(a.isHidden ?? false) - Number(b.isHidden ?? false) || a.event - b.event);
 }
 
 function describeSuspect(scope: Scope, suspect: Suspect) {
@@ -101,7 +102,8 @@ function describeSuspect(scope: Scope, suspect: Suspect) {
   }
   const origin = toOrigin(scope, action);
   const seconds = Math.floor(action.at / 1e6);
-  return { ...base, text: WHY_TEXTS.origin(origin.actor, verb, change, seconds), origin };
+  const text = WHY_TEXTS.origin(origin.actor, verb, change, seconds);
+  return { ...base, text: suspect.isHidden ? WHY_TEXTS.hiddenFault(text) : text, origin };
 }
 
 function toOrigin(scope: Scope, event: SimEvent): ActionOrigin {

@@ -39,7 +39,8 @@ interface OpenWrite {
   readonly isOwnKey: (key: string) => boolean;
 }
 
-const LOGGED_NOTES = /^(filesChanged|unitChanged|powerChanged|processEnded|alarm|ended|restored)$/;
+const LOGGED_NOTES =
+  /^(filesChanged|unitChanged|powerChanged|processEnded|containerStopped|alarm|answer|ended|restored)$/;
 /** The API server gives up on a request after a minute. */
 const MAX_REQUEST_MICROS = 61 * SECOND;
 
@@ -89,6 +90,7 @@ const getIndex = createSparseIndex(
         const before = values.get(key) ?? null;
         if (before === after) continue;
         values.set(key, after);
+        if (open.size === 0) continue;
         for (const [openId, write] of open)
           if (at - write.request.at > MAX_REQUEST_MICROS) open.delete(openId);
         const writer = [...open.values()].findLast(({ isOwnKey }) => isOwnKey(key));

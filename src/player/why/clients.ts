@@ -2,6 +2,7 @@
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { ApiServerState } from '../../sim/apiserver/types';
+import type { ControllersState } from '../../sim/controller-manager/types';
 import { SECOND } from '../../sim/kernel/time';
 import type { ConnectedState } from '../../sim/kube/client/apiClient';
 import { type CandidateState, isLeading } from '../../sim/kube/client/leaderElection';
@@ -15,7 +16,7 @@ import { collect, type Finding, isWrong, type Suspects } from './finding';
 import { findLogLine } from './logs';
 import { findCuts } from './network';
 import { suspectFields } from './objectChanges';
-import { isStillDenied, parseDenial, suspectPermissions } from './permissions';
+import { formatResource, isStillDenied, parseDenial, suspectPermissions } from './permissions';
 import { describeProgram, suspectByError, suspectExpiry, suspectInputs } from './processChanges';
 import type { RequestFailure } from './recentEvents';
 import type { Scope } from './scope';
@@ -52,7 +53,7 @@ export function checkAccess(scope: Scope, client: string): Finding | null {
     if (denial !== null)
       return {
         ...base,
-        text: WHY_TEXTS.forbidden(label, denial.verb, denial.resource),
+        text: WHY_TEXTS.forbidden(label, denial.verb, formatResource(denial)),
         quote,
         evidence,
         listSuspects() {
@@ -60,8 +61,13 @@ export function checkAccess(scope: Scope, client: string): Finding | null {
           return certain.length > 0 ? { certain } : suspectConnection(scope, client, '');
         },
       };
-    const text =
-      code === 401 ? WHY_TEXTS.unauthorized(label) : WHY_TEXTS.cannotConnect(label, address);
+    const toText =
+      code === 401
+        ? WHY_TEXTS.unauthorized
+        : code === 403
+          ? WHY_TEXTS.leaseRejected
+          : WHY_TEXTS.cannotConnect;
+    const text = toText(label, address);
     return { ...base, text, quote, evidence, listSuspects };
   });
 }
@@ -76,13 +82,11 @@ function findLastingFailure(scope: Scope, client: string): RequestFailure | unde
     // A kubelet loses its right to a pod's objects with the pod.
     if (isKubelet && !/ (leases|nodes)\//.test(request)) return false;
     const denial = parseDenial(message);
+    // Admission may reject any other object for its own sake.
+    if (denial === null) return request.includes(' leases/');
     // A controller's own account may lack what an object asks of it, which that object reports.
-    const isOwnAccount = denial !== null && !denial.user.startsWith('system:serviceaccount:');
-    return (
-      denial !== null &&
-      (isOwnAccount || !client.startsWith('controllers/')) &&
-      isStillDenied(scope, denial)
-    );
+    const isOwnAccount = !denial.user.startsWith('system:serviceaccount:');
+    return (isOwnAccount || !client.startsWith('controllers/')) && isStillDenied(scope, denial);
   })?.[1];
 }
 
@@ -114,7 +118,24 @@ function suspectConnection(scope: Scope, client: string, error: string): Suspect
 /** Checks one replica of the scheduler or of a controller manager. */
 export function checkReplica(scope: Scope, entity: string): Finding | null {
   const checkOwnAccess = () => checkAccess(scope, entity);
-  return checkProcess(scope, entity, checkOwnAccess) ?? checkOwnAccess();
+  return (
+    checkProcess(scope, entity, checkOwnAccess) ??
+    checkControllerStart(scope, entity) ??
+    checkOwnAccess()
+  );
+}
+
+/** Controllers read their files only once the manager leads, so it runs until it has the Lease. */
+function checkControllerStart(scope: Scope, entity: string): Finding | null {
+  const quote = scope.getState<ControllersState>(entity)?.hosting?.controllerError;
+  if (!quote) return null;
+  return scope.once(`controllers:${entity}`, () => ({
+    id: `process:${entity}:error`,
+    subject: entity,
+    text: WHY_TEXTS.exitsAsLeader(labelProcess(scope, entity)),
+    quote,
+    listSuspects: () => suspectByError(suspectInputs(scope, entity), quote),
+  }));
 }
 
 /** A standby waits 15 s for a lease to expire, and a moment more for its next attempt. */

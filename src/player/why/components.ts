@@ -11,6 +11,7 @@ import { buildMachineView } from '../../sim/node/machineView';
 import { getPodComponent } from '../../sim/node/staticPods';
 import { MANIFESTS_FOLDER, parseProgramId } from '../../sim/node/topology';
 import type { StaticPodSource } from '../../sim/node/types';
+import { findDirectAction } from '../directActions';
 import { readLog } from './changeLog';
 import { showObject } from './evidence';
 import { getFiles, matchInputs, suspectFiles } from './fileChanges';
@@ -150,7 +151,20 @@ function checkHostedProcess(
   if (starters[entity] === 'pod' || program === 'cloud-controller-manager')
     return { ...down, causes: collect(kubeletFinding ?? checkDependency()) };
   const manifest = checkManifest(scope, kubelet, entity);
-  if (manifest || kubeletFinding) return { ...down, causes: collect(manifest, kubeletFinding) };
+  if (manifest) return { ...down, causes: collect(manifest, kubeletFinding) };
+  if (kubeletFinding) {
+    // A container outlives its kubelet, so something else has stopped it.
+    const stop = readLog(scope, 'notes').findLast(
+      ({ reason, data }) => reason === 'containerStopped' && data.entity === entity,
+    );
+    const isOwnStop =
+      stop &&
+      kubelet.os?.units.containerd.state === 'active' &&
+      stop.at > kubelet.os.bootedAt &&
+      findDirectAction(scope.history, stop.id);
+    const listSuspects = () => ({ certain: suspectEvent(scope, stop?.id, entity) });
+    return { ...down, causes: [kubeletFinding], ...(isOwnStop && { listSuspects }) };
+  }
   const trouble = source && findContainerTrouble(scope, kubelet, source);
   if (!trouble) return { ...base, text: WHY_TEXTS.starting(label) };
   const { quote = '', since } = trouble;

@@ -7,6 +7,7 @@ import type { KubectlState } from '../../sim/kubectl/types';
 import type { KubeletState } from '../../sim/kubelet/types';
 import { getHostFiles } from '../../sim/node/access';
 import type { FileEntry, FileTree } from '../../sim/shell/types';
+import { getTerminalState } from '../../sim/terminal/workstation';
 import { findAction } from '../findAction';
 import type { History } from '../history';
 import { readLog } from './changeLog';
@@ -35,7 +36,8 @@ export function readFiles({ history }: Scope, node: string, eventCount: EventId)
   if (cached !== undefined) return cached;
   const { entities } = history.worldAt(eventCount);
   const kubelet = entities.get(`kubelet/${node}`)?.state as KubeletState | undefined;
-  const { terminal } = (entities.get('kubectl/kubectl')?.state ?? {}) as Partial<KubectlState>;
+  const kubectl = entities.get('kubectl/kubectl')?.state as KubectlState | undefined;
+  const terminal = kubectl && getTerminalState(kubectl);
   const files = kubelet ? getHostFiles(kubelet) : (terminal?.files[WORKSTATION] ?? {});
   cache.set(key, files);
   return files;
@@ -86,7 +88,9 @@ export function blameFile(
   const revisions = events
     .map((event, i) => ({ event, before: versions[i] ?? null, after: versions[i + 1] ?? null }))
     .filter((_, i) => entries[i] !== entries[i + 1]);
-  return listLastingWrites(revisions, toFields(current)).flatMap((write) => {
+  // A program that creates a removed file again, as etcd does, does not bring back its contents.
+  const present = entries.at(-1) === undefined ? null : toFields(current);
+  return listLastingWrites(revisions, present).flatMap((write) => {
     const { verb, event, changes } = write;
     // A file that was created and removed again is as it was.
     if (verb === 'deleted' && entries[0] === undefined && !isNamedElsewhere(scope, node, path))
@@ -103,7 +107,9 @@ export function blameFile(
       originalText: entries.find(Boolean)?.text ?? '',
       change: { place: path, ...(node !== WORKSTATION && { node }), ...lines },
       evidence:
-        node === WORKSTATION ? undefined : showFile(node, path, { ...write, changes: shown }),
+        node === WORKSTATION || (verb === 'deleted' && current)
+          ? undefined
+          : showFile(node, path, { ...write, changes: shown }),
     };
   });
 }

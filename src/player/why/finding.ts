@@ -28,6 +28,8 @@ export interface Suspect {
   readonly verb: 'created' | 'changed' | 'deleted' | 'acted';
   readonly change?: Change;
   readonly evidence?: Evidence | undefined;
+  /** It would break the same thing in another way, if the first fault were repaired. */
+  readonly isHidden?: true;
   /** Describes a starting condition. Problems with the same one are one problem. */
   readonly condition?: LocalizedText;
 }

@@ -7,12 +7,12 @@ import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain
 import { selectorMatches } from '../../sim/kube/labelSelectors';
 import type { PodDisruptionBudget, Service } from '../../sim/kube/types';
 import { findCertificate } from '../../sim/kubeadm/pki/certificateFiles';
-import type { KubectlCommand, KubectlState } from '../../sim/kubectl/types';
 import { readTextFile } from '../../sim/kubelet/runtime/fileSystem';
 import { API_SERVER_PORT } from '../../sim/node/topology';
 import { checkRejection } from './admission';
 import { checkApi } from './apiServers';
 import { readLog } from './changeLog';
+import { type Command, listCommands } from './commands';
 import { listExpected } from './components';
 import { checkMember, checkQuorum, checkSpace, listEtcdMembers } from './etcd';
 import { showObject } from './evidence';
@@ -36,8 +36,6 @@ import type { Scope } from './scope';
 const KUBECTL = 'kubectl/kubectl';
 const KUBECONFIG = '/root/.kube/config';
 
-export const listCommands = (scope: Scope) => scope.getState<KubectlState>(KUBECTL)?.commands ?? [];
-
 /** The machine on which the user types kubectl when no `ssh` is open. */
 const getHomeMachine = (scope: Scope) => scope.kube?.controlPlane?.terminal ?? WORKSTATION;
 
@@ -58,7 +56,7 @@ export function checkKubeconfig(scope: Scope): Finding | null {
   return scope.once('kubeconfig', () => {
     const { controlPlane, epoch = 0 } = scope.kube ?? {};
     const node = getHomeMachine(scope);
-    if (controlPlane === undefined || controlPlane.isEmpty || node === WORKSTATION) return null;
+    if (controlPlane === undefined || controlPlane.isEmpty) return null;
     const files = getFiles(scope, node);
     const config = loadKubeconfig(
       KUBECONFIG,
@@ -91,7 +89,10 @@ export function checkKubeconfig(scope: Scope): Finding | null {
       (port === API_SERVER_PORT || listExpected(scope, 'apiserver').some(isServed))
     )
       return null;
-    const evidence = { command: 'kubectl config view', node, shows: config.server };
+    const evidence =
+      node === WORKSTATION
+        ? undefined
+        : { command: 'kubectl config view', node, shows: config.server };
     return {
       ...base,
       text: WHY_TEXTS.kubeconfigMisdirected(config.server),
@@ -104,10 +105,7 @@ export function checkKubeconfig(scope: Scope): Finding | null {
 /** Flags by which a line chooses another identity or server, and so may fail on purpose. */
 const OWN_ACCESS = /--(as|token|user|context|kubeconfig|server)\b|KUBECONFIG=/;
 const CONNECTION_ERROR =
-  /connection (to the server|refused)|Unable to connect|must be logged in|provide credentials|error loading config|context was not found|deadline exceeded|[tT]imeout|etcdserver:|EOF/;
-
-const getErrorText = ({ said, output }: KubectlCommand) =>
-  said?.flatMap(({ text, isError }) => (isError ? text : [])).join('') ?? output.join('\n');
+  /connection (to the server|refused)|Unable to connect|must be logged in|provide credentials|error loading config|context was not found|deadline exceeded|[tT]imeout|etcdserver:|timed out|no leader|EOF/;
 
 const ADMINISTRATOR_DENIAL = 'User "kubernetes-admin" cannot list resource "pods" in API group ""';
 
@@ -120,12 +118,6 @@ export function checkAdministrator(scope: Scope): Finding | null {
   return checkRejection(scope, { ...rejection, triedAt: null });
 }
 
-/** A command that still runs, or that was never typed, has not been shown to succeed. */
-export function hasFailed(scope: Scope, typedAt: number): boolean {
-  const command = listCommands(scope).findLast(({ since }) => since === typedAt);
-  return command === undefined || command.failed || command.endedAt === null;
-}
-
 const KUBELET_ERROR = /:1025\d|resource=nodes|error dialing backend|provide credentials \( pods/;
 
 /** Only `logs`, `exec` and the like show that the API server cannot use a kubelet. */
@@ -133,7 +125,7 @@ export function checkKubeletRequest(scope: Scope): Finding | null {
   const command = listCommands(scope).findLast(
     ({ line }) => /\b(logs|exec|port-forward|attach)\b/.test(line) && /\b(k|kubectl)\b/.test(line),
   );
-  if (!command?.failed || !KUBELET_ERROR.test(getErrorText(command))) return null;
+  if (!command?.failed || !KUBELET_ERROR.test(command.error)) return null;
   const isLater = ({ at }: { readonly at: number }) => at > (command.endedAt ?? 0);
   const isRepair = ({ reason }: { readonly reason: string }) =>
     /^(unitChanged|powerChanged|filesChanged)$/.test(reason);
@@ -147,8 +139,8 @@ export function checkKubeletRequest(scope: Scope): Finding | null {
 }
 
 /** `scope` is the moment at which the command ended. */
-export function checkCommand(scope: Scope, command: KubectlCommand): Finding {
-  const message = getErrorText(command).trim();
+export function checkCommand(scope: Scope, command: Command): Finding {
+  const message = command.error.trim();
   const finding = {
     id: `command:${command.since}`,
     subject: KUBECTL,
@@ -164,7 +156,7 @@ export function checkCommand(scope: Scope, command: KubectlCommand): Finding {
     : { ...finding, listSuspects: () => suspectAccess(scope, command, message) };
 }
 
-function suspectAccess(scope: Scope, { line, location }: KubectlCommand, message: string) {
+function suspectAccess(scope: Scope, { line, location }: Command, message: string) {
   if (OWN_ACCESS.test(line) || !scope.kube) return {};
   if (KUBELET_ERROR.test(message)) {
     const ends = [...listExpected(scope, 'apiserver'), ...scope.listEntities('kubelet')];
@@ -181,7 +173,7 @@ function suspectAccess(scope: Scope, { line, location }: KubectlCommand, message
 
 function listCommandCauses(
   scope: Scope,
-  command: KubectlCommand,
+  command: Command,
   message: string,
 ): (Finding | null | false)[] {
   const { line, location } = command;
@@ -191,8 +183,10 @@ function listCommandCauses(
       checkPower(scope, target),
       ...(location?.node ? findCuts(scope, `kubelet/${location.node}`, `kubelet/${target}`) : []),
     ];
-  if (/\betcdctl\b/.test(line))
-    return CONNECTION_ERROR.test(message) ? checkEtcdCall(scope, message) : [];
+  if (command.member !== undefined || /\betcdctl\b/.test(line))
+    return CONNECTION_ERROR.test(message)
+      ? checkEtcdCall(scope, `${command.member ?? line} ${message}`)
+      : [];
   if (scope.kube === null) return [];
   const [, namespace = 'default'] = /(?:-n|--namespace)[ =](\S+)/.exec(line) ?? [];
   const [, address] = /(?:https:\/\/|dial tcp )([\w.-]+):10250/.exec(message) ?? [];

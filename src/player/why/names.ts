@@ -3,10 +3,9 @@
 import { KINDS } from '../../sim/apiserver/kinds';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
 import { matchKindName } from '../../sim/kubectl/resourceLookup';
-import { findAction } from '../findAction';
 import { readLog } from './changeLog';
+import { findCommand } from './commands';
 import { listExpected } from './components';
-import { listCommands } from './kubectl';
 import { groupSymptoms } from './problems';
 import type { Scope } from './scope';
 
@@ -75,11 +74,9 @@ export function resolveName(
 }
 
 function findLastCommand(scope: Scope): string[] {
-  const command = listCommands(scope).findLast(
-    ({ failed, line }) => failed && !/^\s*orrery\b/.test(line),
-  );
-  const start = readLog(scope, 'deliveries').findLast(
-    ({ at, to }) => at === command?.since && to.startsWith('kubectl/'),
-  );
-  return start && findAction(scope.history, start.id) ? [`command/${start.id}`] : [];
+  const start = readLog(scope, 'deliveries').findLast(({ at, to }) => {
+    const command = /^(kubectl|client)\//.test(to) ? findCommand(scope, at) : undefined;
+    return command?.failed && !/^\s*orrery\b/.test(command.line);
+  });
+  return start ? [`command/${start.id}`] : [];
 }

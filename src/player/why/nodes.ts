@@ -70,6 +70,16 @@ function checkRegistration(scope: Scope, name: string): Finding | null {
   const base = { id: `node:${name}`, subject: `node/${name}`, text: WHY_TEXTS.nodeMissing(name) };
   if (!kubelet.node.isRegistered && scope.at - kubelet.startedAt < START_PATIENCE_MICROS)
     return base;
+  if (scope.listObjects('Node').length === 0 && suspectFields(scope, [base.subject]).length === 0)
+    return scope.once('nodes', () => ({
+      id: 'nodes',
+      subject: 'etcd',
+      text: WHY_TEXTS.noNodeObjects(),
+      evidence: { command: 'kubectl get nodes', shows: 'No resources found' },
+      listSuspects: () => ({
+        possible: listEtcdMembers(scope).flatMap((member) => suspectInputs(scope, member)),
+      }),
+    }));
   const listSuspects = (): Suspects => {
     const certain = suspectFields(scope, [base.subject]).filter(({ verb }) => verb === 'deleted');
     const programs = [`kubelet/${name}`, ...listEtcdMembers(scope)];

@@ -27,6 +27,9 @@ export function parseDenial(message: string): Denial | null {
   return user === undefined ? null : { ...EMPTY_ATTRIBUTES, ...attributes, user };
 }
 
+export const formatResource = ({ resource, subresource }: Denial): string =>
+  subresource ? `${resource}/${subresource}` : resource;
+
 /** The message names no groups, so these are the ones that follow from the user's name. */
 function listGroups(user: string): string[] {
   const [, kind, namespace] = user.split(':');

@@ -48,7 +48,13 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
   const quote = event?.message ?? getMessage?.(pod as never) ?? '';
   const showPod = (shows = event?.reason) =>
     shows ? showObject('describe', pod, shows) : undefined;
-  const byField = (fields: RegExp) => () => suspectSpec(scope, owners, fields);
+  const byField = (fields: RegExp) => (): Suspects => {
+    const suspects = suspectSpec(scope, owners, fields);
+    const others = suspectFields(scope, owners, /^spec\.template/)
+      .filter(isEdit)
+      .reverse();
+    return suspects.certain?.length ? { ...suspects, possible: others } : suspects;
+  };
   const starting = { ...base, text: WHY_TEXTS.podStarting(name) };
   switch (cause) {
     case 'nodeSilent':
@@ -336,11 +342,10 @@ function suspectProgram(scope: Scope, pod: Pod, blocking?: RegExp, error = ''): 
   const owners = listOwners(scope, pod);
   const configurations = listConfigurations(pod);
   const direct = blocking ? suspectFields(scope, owners, blocking).filter(isEdit) : [];
-  const edits = [
-    ...suspectFields(scope, owners, PROGRAM_FIELDS),
-    ...suspectFields(scope, configurations, /^(binaryD|d)ata/),
-  ].filter(isEdit);
-  const possible = [...sortLatestFirst(direct), ...sortLatestFirst(edits)];
+  const edits = suspectFields(scope, owners, PROGRAM_FIELDS).filter(isEdit);
+  const data = suspectFields(scope, configurations, /^(binaryD|d)ata/).filter(isEdit);
+  // Any edit of a template starts new pods, and so may only bring out a fault in their configuration.
+  const possible = [direct, data, edits].flatMap(sortLatestFirst);
   const lasting = suspectFields(scope, configurations).length;
   const wasRepaired =
     listAfflictions(scope, pod).length > 0 ||

@@ -47,10 +47,13 @@ function listKeys({ id, subject, listSuspects }: Finding): string[] {
   // One `kubectl apply` may well bring two objects with a mistake each.
   const isObject = /^(pods|spec|unused|port|claim|missing|policy|deletion):/.test(id);
   const { certain = [], possible = [] } = listSuspects?.() ?? {};
-  const likely = certain.length === 0 && possible.length === 1 ? possible : certain;
+  const candidates = [...new Set(possible.map(({ action }) => action?.id))];
+  // Without a replay, two roots are taken for one if the same actions are in question for both.
+  if (!isObject && certain.length === 0 && candidates.length > 0)
+    return [id, `action:${candidates}`];
   const suspects = isObject
     ? certain.filter((suspect) => suspect.subject.startsWith('node/'))
-    : likely;
+    : certain;
   return [
     id,
     ...suspects.map(({ action, condition }) =>

@@ -1,9 +1,12 @@
 /** The player's queries `problems`, `why` and `whyProof`. */
 
+import { findLastSyncNote } from '../../sim/controller-manager/view-models/workloads';
 import type { Micros } from '../../sim/kernel/types';
+import { findDirectAction } from '../directActions';
 import type { History } from '../history';
 import { nextTask } from '../nextTask';
 import type { Queries } from '../types';
+import { readLog } from './changeLog';
 import { listProblems } from './problems';
 import { proveChain } from './proof';
 import { listOtherActions } from './replay';
@@ -21,18 +24,34 @@ interface Cursor {
 type Request<Name extends keyof Queries> = Queries[Name]['request'];
 type Response<Name extends keyof Queries> = Queries[Name]['response'];
 
+/** A chain is usually asked for at the moment whose problems were just listed. */
+const latestScopes = new WeakMap<History, Scope>();
+
 function openScope(cursor: Cursor, { at, reveals }: Request<'problems'>): Scope | null {
   const { history } = cursor;
+  const time = at === undefined ? cursor.at : Math.max(0, Math.min(at, history.computedUntil));
+  const eventCount = at === undefined ? cursor.eventCount : history.getEventCountAt(time);
+  const latest = latestScopes.get(history);
   const scope =
-    at === undefined
-      ? createScope(history, cursor.at, cursor.eventCount)
-      : createScope(history, Math.max(0, Math.min(at, history.computedUntil)));
+    latest?.at === time && latest.eventCount === eventCount
+      ? latest
+      : createScope(history, time, eventCount);
+  latestScopes.set(history, scope);
   return isWithheld(scope, reveals) ? null : scope;
+}
+
+/** Keeps the indexes of a chain up to date while all is well, so that the branch of a fault inherits them. */
+function readAhead(scope: Scope): void {
+  readLog(scope, 'writes');
+  findDirectAction(scope.history, 0);
+  findLastSyncNote(scope, '', '', () => false);
 }
 
 export function queryProblems(cursor: Cursor, request: Request<'problems'>): Response<'problems'> {
   const scope = openScope(cursor, request);
-  return scope && listProblems(scope);
+  if (scope === null) return null;
+  readAhead(scope);
+  return listProblems(scope);
 }
 
 export function queryChain(cursor: Cursor, request: Request<'why'>): Response<'why'> {

@@ -58,6 +58,7 @@ export function readRecentEvents(history: History, eventCount: EventId, now: Mic
     if (body.type === 'ApiRequest') requests.set(requestId, body as ApiRequest);
     else if (body.type === 'ApiRefused' && requestId !== '')
       fail(event, CONNECTION, 0, why ?? 'connection refused');
+    else if (body.type === 'API_DIAL') fail(event, CONNECTION, 0, 'i/o timeout');
     else if (body.type === 'API_TIMEOUT')
       fail(event, CONNECTION, 0, why || 'context deadline exceeded');
     else if (body.type === 'ApiResponse') {

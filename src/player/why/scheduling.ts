@@ -112,6 +112,15 @@ export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Fin
     quote,
     evidence: showObject('describe', pod, 'FailedScheduling'),
   };
+  if (quote.startsWith('SchedulerError')) {
+    const causes = collect(
+      checkLeader(scope, 'scheduler', listSchedulers(scope, pod.spec.schedulerName)),
+    );
+    const isStuck =
+      causes.length === 0 && scope.getAge(pod.metadata.creationTimestamp) > 6 * RETRY_MICROS;
+    const text = WHY_TEXTS.podUnscheduled(pod.metadata.name);
+    return { ...finding, text, causes, ...(isStuck && { listSuspects: () => ({}) }) };
+  }
   if (pod.status.nominatedNodeName) return finding;
   const candidates = listCandidates(scope, pod);
   const lost = scope.listKubelets().filter(({ spec }) => !scope.run.get(`node/${spec.name}`));
@@ -165,7 +174,15 @@ export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Fin
     owners,
     /^spec\.(replicas|parallelism)|resources|ffinity|topologySpread|hostPort|nodeSelector|volumes/,
   ).filter(isEdit);
-  if (edits.length === 0 && nodeFindings.some(isWrong)) return { ...finding, causes: nodeFindings };
+  // To ask for more pods is no mistake if the nodes that are closed to them would hold them.
+  const isOnlyScaled = edits.every(({ changes }) =>
+    changes.every(({ field }) => !field.includes('template')),
+  );
+  const isNodeFault = isOnlyScaled && wouldHoldPending(scope, pod, closed);
+  if (isNodeFault && barriers.length > 0)
+    return { ...finding, causes: nodeFindings, listSuspects: () => ({ certain: barriers }) };
+  if ((isNodeFault || edits.length === 0) && nodeFindings.some(isWrong))
+    return { ...finding, causes: nodeFindings };
   const listSuspects = (): Suspects => ({
     possible: [
       ...(quote.includes('Too many pods')
@@ -178,6 +195,24 @@ export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Fin
     initial: owners.flatMap((owner) => suspectCreation(scope, owner)),
   });
   return { ...finding, listSuspects };
+}
+
+function wouldHoldPending(scope: Scope, pod: Pod, nodes: readonly Candidate[]): boolean {
+  const id = getPodFindingId(scope, pod);
+  const pending = scope
+    .listObjects<Pod>('Pod')
+    .filter((other) => !other.spec.nodeName && getPodFindingId(scope, other) === id);
+  const demand = Object.entries({ ...getPodRequests(pod).requests, pods: 1 });
+  const places = nodes.map(({ node }) =>
+    Math.min(
+      ...demand.map(
+        ([resource, amount]) =>
+          Math.floor((getNodeAllocatable(node)[resource] ?? 0) / amount) ||
+          (amount === 0 ? Infinity : 0),
+      ),
+    ),
+  );
+  return places.reduce((sum, count) => sum + count, 0) >= pending.length;
 }
 
 /** Returns the edits that keep a pod from nodes that would otherwise take it. */

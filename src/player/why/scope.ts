@@ -19,6 +19,7 @@ export class Scope implements QueryContext {
   readonly world: ClusterWorld;
   readonly kube: KubeSpec | null;
   private readonly results = new Map<string, Finding | null>();
+  private entityIds: readonly string[] | undefined;
   private snapshot: RunSnapshot | undefined;
   private recentEvents: RecentEvents | undefined;
 
@@ -61,7 +62,8 @@ export class Scope implements QueryContext {
   }
 
   listEntities(kind: string): string[] {
-    return [...this.world.entities.keys()].filter((id) => id.startsWith(`${kind}/`));
+    this.entityIds ??= [...this.world.entities.keys()];
+    return this.entityIds.filter((id) => id.startsWith(`${kind}/`));
   }
 
   listObjects<O extends KubeObject>(kind: O['kind'], namespace?: string): O[] {

@@ -1,12 +1,10 @@
 /** Finds what is wrong with the thing that the user asks about. */
 
 import type { Chain } from '../../explain/why/types';
-import { findAction } from '../findAction';
-import type { History } from '../history';
 import { buildChain } from './chain';
-import { readLog } from './changeLog';
+import { findCommand } from './commands';
 import { collect, type Finding, isWrong, listRoots } from './finding';
-import { checkCommand, listCommands } from './kubectl';
+import { checkCommand } from './kubectl';
 import { groupSymptoms } from './problems';
 import type { Scope } from './scope';
 import { createScope, iterateFindings, listSymptoms } from './symptoms';
@@ -66,29 +64,13 @@ function findDependency(findings: readonly Finding[], subject: string): Finding[
   return findings.filter(({ id }) => ids.includes(id));
 }
 
-function explainCommand(scope: Scope, event: number): Chain {
-  const found = findFailedCommand(scope, event);
-  return found ? buildChain(found.scope, found.findings) : buildChain(scope, null);
-}
-
 /** A command is explained as of its end, because the cluster may have been repaired since. */
-function findFailedCommand(scope: Scope, event: number) {
+function explainCommand(scope: Scope, event: number): Chain {
   const { history } = scope;
-  const action = findAction(history, event);
-  const command = listCommands(scope).findLast(({ since }) => since === action?.at);
-  if (command === undefined) return null;
-  const end = createCommandScope(history, scope, command.number, command.endedAt);
-  return { scope: end, findings: command.failed ? [checkCommand(end, command)] : [] };
-}
-
-function createCommandScope(
-  history: History,
-  scope: Scope,
-  number: number,
-  endedAt: number | null,
-): Scope {
-  const end = readLog(scope, 'notes').find(
-    ({ reason, data }) => reason === 'ended' && data.number === number,
-  );
-  return endedAt === null ? scope : createScope(history, endedAt, end && end.id + 1);
+  const command =
+    event < scope.eventCount ? findCommand(scope, history.event(event)?.at ?? -1) : undefined;
+  if (!command?.failed) return buildChain(scope, command ? [] : null);
+  const at = command.endedAt ?? scope.at;
+  const end = at < scope.at ? createScope(history, at) : scope;
+  return buildChain(end, [checkCommand(end, command)]);
 }

@@ -10,8 +10,11 @@ import {
 import { diagnosePod } from '../../sim/controller-manager/view-models/podShortfall';
 import { diagnoseWorkload } from '../../sim/controller-manager/view-models/shortfall';
 import type { Shortfall } from '../../sim/controller-manager/view-models/shortfallEvidence';
-import { blameDisabledController } from '../../sim/controller-manager/view-models/workloads';
-import { findLastNotedEvent } from '../../sim/inspection/eventIndex';
+import {
+  blameDisabledController,
+  findLastSyncNote,
+} from '../../sim/controller-manager/view-models/workloads';
+import type { Note } from '../../sim/kernel/types';
 import { getObjectKey } from '../../sim/kube/api';
 import { isReady } from '../../sim/kube/conditions';
 import type { KubeObject, Pod } from '../../sim/kube/types';
@@ -172,15 +175,10 @@ function checkFailedSync(
   message: string,
   reason?: string,
 ): Finding {
-  const { history, eventCount, run } = scope;
   const key = getObjectKey(owner);
-  const triedAt = findLastNotedEvent(
-    history,
-    eventCount,
-    'synced',
-    run.leader?.name ?? '',
-    ({ data }) => data.key === key && Boolean(data.error),
-  );
+  const isFailure = (data: Note['data']) => data.key === key && Boolean(data.error);
+  const triedAt =
+    findLastSyncNote(scope, scope.run.leader?.name ?? '', 'synced', isFailure)?.event ?? null;
   const owners = listOwners(scope, owner);
   const cause = checkRejection(scope, {
     message,

@@ -157,6 +157,14 @@ describe('the end of a chain', () => {
   });
 });
 
+it('explains why an etcd client has failed, although the quorum is back', () => {
+  const run = WhyRun.start('etcd');
+  for (const target of ['e1', 'e2']) run.do({ do: 'crash', target });
+  run.do({ do: 'etcdctl', client: 'you', member: 'e3', command: 'put a 1' }, 12);
+  run.do({ do: 'restart', target: 'e1' }, 8);
+  expect(run.type('orrery why last --prove')).toMatch(/no quorum.*stop e1.*stop e2.*is gone/s);
+});
+
 describe('a lab', () => {
   function openLab(change: object = {}): WhyRun {
     const read = parseScenario(readFileSync('public/labs/no-endpoints.yaml', 'utf8'));
@@ -181,7 +189,14 @@ describe('a lab', () => {
   });
 
   it('never reveals it as homework, and always as a guide', () => {
-    expect(openLab({ assigned: {} }).type('orrery why', { reveals: true })).toMatch(/withheld/);
+    const homework = openLab({ assigned: {} });
+    const cursor = {
+      history: homework.history,
+      at: homework.now,
+      eventCount: homework.history.length,
+    };
+    expect(queryProblems(cursor, { reveals: true })).toBeNull();
+    expect(homework.type('orrery why', { reveals: true })).toMatch(/withheld/);
     expect(openLab({ parts: [] }).type('orrery why')).toMatch(/problem/);
   });
 });

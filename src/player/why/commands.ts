@@ -1,0 +1,56 @@
+/** The user's commands with their results: lines of the terminal, and requests of an etcd client. */
+
+import type { Action } from '../../actions/registry';
+import { formatCommand } from '../../scenario/labs/formatCommand';
+import type { Micros } from '../../sim/kernel/types';
+import type { KubectlCommand, KubectlState } from '../../sim/kubectl/types';
+import { getAction } from '../directActions';
+import { readLog } from './changeLog';
+import type { Scope } from './scope';
+
+export interface Command
+  extends Pick<KubectlCommand, 'line' | 'since' | 'endedAt' | 'failed' | 'location'> {
+  /** What it has printed to standard error. */
+  readonly error: string;
+  /** Set for a request of an etcd client: the member that it went to. */
+  readonly member?: string;
+}
+
+/** The lines of the terminal, earliest first. */
+export function listCommands(scope: Scope): Command[] {
+  const { commands = [] } = scope.getState<KubectlState>('kubectl/kubectl') ?? {};
+  return commands.map(({ line, since, endedAt, failed, location, said, output }) => ({
+    ...{ line, since, endedAt, failed, location },
+    error:
+      said?.flatMap(({ text, isError }) => (isError ? text : [])).join('') ?? output.join('\n'),
+  }));
+}
+
+export function findCommand(scope: Scope, typedAt: Micros): Command | undefined {
+  const line = listCommands(scope).findLast(({ since }) => since === typedAt);
+  if (line !== undefined) return line;
+  const delivery = readLog(scope, 'deliveries').find(
+    ({ at, to }) => at === typedAt && to.startsWith('client/'),
+  );
+  const start = scope.history.event(delivery?.causes[0] ?? -1);
+  if (start === undefined) return undefined;
+  const answer = readLog(scope, 'notes').find(
+    ({ reason, data }) => reason === 'answer' && data.sentAt === typedAt,
+  );
+  // The actions of a run have been validated.
+  const action = getAction(start) as Action;
+  return {
+    line: formatCommand(action, 'en'),
+    since: typedAt,
+    endedAt: answer?.at ?? null,
+    failed: answer !== undefined && answer.data.outcome !== 'ok',
+    error: String(answer?.data.text ?? ''),
+    member: 'member' in action ? String(action.member) : '',
+  };
+}
+
+/** A command that still runs, or that was never typed, has not been shown to succeed. */
+export function hasFailed(scope: Scope, typedAt: Micros): boolean {
+  const command = findCommand(scope, typedAt);
+  return command === undefined || command.failed || command.endedAt === null;
+}

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { listLastingWrites } from '../../../../src/player/why/fieldBlame';
+
+/** Each version follows from the one before it by the event of its index. */
+function blame(...versions: readonly (Record<string, string> | null)[]): string[] {
+  const all = versions.map((fields) => fields && new Map(Object.entries(fields)));
+  const revisions = all
+    .slice(1)
+    .map((after, i) => ({ event: i + 1, before: all[i] ?? null, after }));
+  return listLastingWrites(revisions, all.at(-1) ?? null).map(
+    ({ event, verb, changes, isRevert }) =>
+      `${event} ${isRevert ? 'reverted' : verb} ${changes.map(({ field }) => field)}`,
+  );
+}
+
+test('a field belongs to the write that last changed it', () => {
+  expect(blame({ a: '1', b: '1' }, { a: '2', b: '2' }, { a: '3', b: '2' })).toEqual([
+    '2 changed a',
+    '1 changed b',
+  ]);
+});
+
+test('a change that was undone leaves only a revert', () => {
+  expect(blame({ a: '1' }, { a: '2' }, { a: '1' })).toEqual(['2 reverted a']);
+});
+
+test('moving a file away and back changes nothing', () => {
+  expect(blame({ a: '1' }, null, { a: '1' })).toEqual([]);
+  expect(blame({ a: '1' }, null)).toEqual(['1 deleted a']);
+});
+
+test('a creation keeps the fields that nothing has changed since', () => {
+  expect(blame(null, { a: '1', b: '1' }, { a: '1', b: '2' })).toEqual([
+    '1 created a',
+    '2 changed b',
+  ]);
+});
