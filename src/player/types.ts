@@ -1,9 +1,6 @@
 /** The `Player` interface and its data types, shared by the in-process and worker players. */
 
 import type { FeedRow, Milestones } from '../explain/activity/types';
-import type { CommandSteps, CommandStepsRequest } from '../explain/command-steps/types';
-import type { Changes, FieldWrites, ObjectLife } from '../explain/follow/types';
-import type { Chain, Problem, Proof } from '../explain/why/types';
 import type { Finding } from '../scenario/findings';
 import type { GuideReport } from '../scenario/guides/types';
 import type { Checklist } from '../scenario/labs/types';
@@ -25,17 +22,11 @@ import type { ChartShape } from '../sim/kernel/chartShape';
 import type { Note } from '../sim/kernel/types';
 import type { EditorRequest } from '../sim/kubectl/types';
 import type { FlightView } from '../sim/network/types';
+import type { CauseQueries } from './causeQueries';
 import type { Change } from './patch';
 import type { LimitReport, PeriodicSetting } from './runLimits';
 
 export type { Change, LimitReport, PeriodicSetting };
-
-interface WhyMoment {
-  /** The default is the cursor. */
-  readonly at?: number;
-  /** The student has solved the lab or given up. */
-  readonly reveals?: boolean;
-}
 
 /** The changes since the previous frame. A run's first frame contains everything. */
 export interface Frame {
@@ -357,7 +348,7 @@ export interface TranscriptEntry {
   readonly hasChanged: boolean;
 }
 
-export interface Queries extends ComponentQueries {
+export interface Queries extends ComponentQueries, CauseQueries {
   /** The commands of a tool, or all commands and user actions, up to `at` or the cursor. */
   transcript: {
     request: {
@@ -386,32 +377,6 @@ export interface Queries extends ComponentQueries {
     request: { readonly limit: number; readonly hasRoutine: boolean };
     response: readonly FeedRow[];
   };
-  /** The earlier rows that led to a row of the feed, the direct cause first. */
-  activityCauses: { request: Pick<FeedRow, 'event' | 'kind'>; response: readonly FeedRow[] };
-  /** What is wrong, by root cause. This and the next two are null while a lab withholds them. */
-  problems: { request: WhyMoment; response: readonly Problem[] | null };
-  /** `subject` is the ID of a problem, a symptom or a view, or `command/EVENT`. */
-  why: { request: WhyMoment & { readonly subject: string }; response: Chain | null };
-  /**
-   * Replays the run without the actions of these events. `actions` are the user's other actions, or
-   * null if one of the events is the scenario's own.
-   */
-  whyProof: {
-    request: WhyMoment & { readonly symptom: string; readonly events: readonly number[] };
-    response: (Proof & { readonly actions: readonly UserAction[] | null }) | null;
-  };
-  /** The writes to a pod or workload and to what it owns. Nothing after `until` counts. */
-  objectLife: {
-    request: { readonly id: string; readonly until: number; readonly hasStatusWrites: boolean };
-    response: ObjectLife;
-  };
-  /** An object's YAML at the cursor, with the write behind each field; null if it does not exist. */
-  fieldWrites: { request: { readonly id: string }; response: FieldWrites | null };
-  /** The default moments are just before the latest action, and the cursor. */
-  changes: {
-    request: { readonly from?: number; readonly to?: number; readonly hasRoutine: boolean };
-    response: Changes;
-  };
   /**
    * A lab's checklist for the actions up to the cursor; null if the scenario is not a lab. With
    * `judge`, the result of handing in now: the cluster settles, and the trials are played.
@@ -424,8 +389,6 @@ export interface Queries extends ComponentQueries {
   level: { request: LevelRequest & { readonly scenario?: Scenario }; response: LevelPlay };
   /** The result of playing every block of the guide; null outside a guide. */
   guideReport: { request: Record<string, never>; response: GuideReport | null };
-  /** What a command or action does, including what lies after the cursor; null if there is none. */
-  steps: { request: CommandStepsRequest; response: CommandSteps | null };
   /** Up to `count` milestones of the computed part of the run. Nothing after `until` counts. */
   milestones: {
     request: { readonly until: number; readonly count: number; readonly actor?: string };

@@ -49,6 +49,12 @@ export function createWork(event: SimEvent, activity: Activity, details: Partial
   };
 }
 
+/** Work with the same key is a repetition. */
+export function getWorkKey({ activity }: Work): string {
+  const { kind, actor, controller, names, node, values, latest } = activity;
+  return JSON.stringify([kind, actor, controller, names, node, values, latest?.ready]);
+}
+
 const COMPONENTS: Readonly<Record<string, CommandStepComponent>> = {
   apiserver: 'apiserver',
   etcd: 'etcd',

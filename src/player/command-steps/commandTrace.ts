@@ -5,7 +5,7 @@ import { isKubeadmActivity } from '../../explain/activity/kubeadmReaders';
 import { isMachineActivity } from '../../explain/activity/machineReaders';
 import type { ActivityEntry } from '../../explain/activity/types';
 import { isBookkeeping } from '../../explain/command-steps/selectWork';
-import { createWork, type Work } from '../../explain/command-steps/work';
+import { createWork, getWorkKey, type Work } from '../../explain/command-steps/work';
 import { isSystemName } from '../../explain/podNames';
 import type { AnyAction } from '../../sim/cluster/dispatch';
 import { getEntityKind } from '../../sim/cluster/hosts';
@@ -597,9 +597,4 @@ export class CommandTrace {
       [this.lastWorkAt, this.lastWriteAt] = [work.at, work.at];
     }
   }
-}
-
-function getWorkKey({ activity }: Work): string {
-  const { kind, actor, controller, names, node, values, latest } = activity;
-  return JSON.stringify([kind, actor, controller, names, node, values, latest?.ready]);
 }
