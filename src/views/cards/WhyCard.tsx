@@ -6,6 +6,7 @@ import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import { select } from '../../store/store';
+import { getReasonSign } from './reasonSign';
 import { whyTexts } from './whyTexts';
 
 /** Further reasons are shown on request, because a pod can have hundreds of nodes. */
@@ -65,9 +66,7 @@ export default function WhyCard({ selection, title }: { selection: string; title
             key={`${reason.code} ${JSON.stringify([reason.values, reason.refusal])}`}
             data-reason={reason.code}
           >
-            <span className={reason.holds ? 'yes' : 'no'} aria-hidden="true">
-              {reason.holds ? '✓' : '✕'}
-            </span>
+            <ReasonSign sign={getReasonSign(reason, answer.reasons)} />
             <b>{reason.values.member}</b>
             {reason.event === null ? (
               <span>{labels.reason[reason.code](reason.values, reason.refusal)}</span>
@@ -91,5 +90,13 @@ export default function WhyCard({ selection, title }: { selection: string; title
       )}
       {isConclusion && sentence}
     </section>
+  );
+}
+
+function ReasonSign({ sign }: { readonly sign: string }) {
+  return (
+    <span className={{ '✓': 'yes', '✕': 'no' }[sign]} aria-hidden="true">
+      {sign}
+    </span>
   );
 }
