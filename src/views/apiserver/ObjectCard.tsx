@@ -264,7 +264,10 @@ function Explanations(props: { id: string; object: KubeObject | null; cardTexts:
           />
         </>
       )}
-      {object !== null && <LazyWhyCard selection={`made/${id}`} title={cardTexts.whyExists} />}
+      {/* A Node's would quote its kubelet's state at registration, as if that still held. */}
+      {object !== null && object.kind !== 'Node' && (
+        <LazyWhyCard selection={`made/${id}`} title={cardTexts.whyExists} />
+      )}
     </>
   );
 }

@@ -30,7 +30,7 @@ export const objectCardTexts = {
         'The budget cannot determine the expected number of pods, so it allows no eviction.',
       scalingInactive: 'The autoscaler is not scaling, for this reason:',
       unreachable:
-        'Its kubelet sends no heartbeats: the machine may be down or partitioned. The node gets no new pods, and the view “Heartbeats” shows when the old ones are evicted.',
+        'No heartbeats arrive from its kubelet. The node gets no new pods, and the view “Heartbeats” shows when the old ones are evicted.',
       unready: 'The kubelet reports the node as not ready, so it gets no new pods.',
     },
     unmodeled: 'Not modeled yet',
@@ -70,7 +70,7 @@ export const objectCardTexts = {
       expectedPodsUnknown: '파드가 몇 개여야 하는지 알 수 없어서 축출을 허용하지 않아요.',
       scalingInactive: '지금은 크기를 조절하지 않아요. 이유는 이래요.',
       unreachable:
-        'kubelet의 하트비트가 없어요. 머신이 꺼졌을 수도, 네트워크만 끊겼을 수도 있어요. 새 파드는 오지 않고, 있던 파드가 언제 축출되는지는 “하트비트” 보기에 나와요.',
+        'kubelet의 하트비트가 도착하지 않아요. 새 파드는 오지 않고, 있던 파드가 언제 축출되는지는 “하트비트” 보기에 나와요.',
       unready: 'kubelet이 준비되지 않았다고 알려서 새 파드가 오지 않아요.',
     },
     unmodeled: '아직 모델에 없는 것',

@@ -72,7 +72,7 @@ test.each([
   ['poddisruptionbudget/default/one', 11, /^two selects some of the same pods/],
   ['poddisruptionbudget/default/none', 11, /protects none/],
   ['poddisruptionbudget/default/w', 11, /a drain waits/],
-  ['node/a', 39, /may be down or partitioned/],
+  ['node/a', 39, /No heartbeats arrive from its kubelet/],
   ['pod/default/db-0', 39, /^$/],
   ['pod/default/db-0', 45, /still runs on a,/],
 ])('the card of %s at %d s', (id, at, sentence) => {
