@@ -40,6 +40,7 @@ export type BranchEdit =
       readonly actions: readonly UserAction[];
       readonly evicted: Branch | null;
     }
+  | { readonly kind: 'replay'; readonly label: string; readonly evicted: Branch | null }
   | { readonly kind: 'drop'; readonly branch: Branch }
   | { readonly kind: 'rename'; readonly name: string; readonly label: string };
 export interface UndoEntry {
@@ -197,7 +198,7 @@ function getActionKind(action: UserAction['action']): string {
  * Returns a free name. If there is none, evicts the oldest branch that is neither the original nor
  * current.
  */
-function allocateBranchName({ list, current }: BranchSet): {
+export function allocateBranchName({ list, current }: BranchSet): {
   readonly list: readonly Branch[];
   readonly name: string;
   readonly evicted: Branch | null;
@@ -224,7 +225,7 @@ function removeBranch(list: readonly Branch[], removed: Branch): Branch[] {
     );
 }
 
-function recordEdit(
+export function recordEdit(
   before: Branches,
   cursor: Cursor,
   branchSet: BranchSet,

@@ -8,6 +8,7 @@ import type { AppLocation } from './appLocation';
 import { type Branches, getCurrentBranch, INITIAL_BRANCHES } from './branches';
 import { type CommandPlayback, NO_COMMAND_PLAYBACK } from './commandSteps';
 import type { ComparedBranch } from './comparedBranch';
+import type { Diagnosis } from './diagnosis';
 import { findOpenQuestion, type Guesses } from './guesses';
 import { applyFrame, EMPTY_INSTANT, type Instant } from './instant';
 import { type LessonProgress, NO_PROGRESS } from './lessonProgress';
@@ -38,6 +39,7 @@ export interface State {
   readonly guesses: Guesses;
   /** The selection's causes and effects, or null. */
   readonly chain: CausalChainView | null;
+  readonly diagnosis: Diagnosis;
   readonly marks: TimelineMarks;
   /**
    * The simulated time at which an unresponsive player was replaced. Null if that has not happened
@@ -63,6 +65,7 @@ export const EMPTY_RUN_STATE: Omit<State, 'place' | 'view' | 'lessonProgress'> =
   comparedBranch: null,
   guesses: {},
   chain: null,
+  diagnosis: { problems: null },
   marks: NO_MARKS,
   restartedAt: null,
 };

@@ -11,7 +11,8 @@ import type { AnyAction } from '../sim/cluster/dispatch';
 import type { EditorRequest } from '../sim/kubectl/types';
 import type { Pace } from './commandSteps';
 
-export const DOCK_TABS = ['terminal', 'activity', 'inspect'] as const;
+/** `why` is there only while it is open or has a question. */
+export const DOCK_TABS = ['terminal', 'activity', 'inspect', 'why'] as const;
 export type DockTab = (typeof DOCK_TABS)[number];
 
 export interface View {

@@ -75,8 +75,8 @@ async function findSchedulerStep(scenario: Scenario) {
     [],
   );
   return {
-    // The table of contents needs no Services.
-    model: { ...buildMapModel(objects), services: [] },
+    // The table of contents needs no Services, and no list of workloads.
+    model: { ...buildMapModel(objects), services: [], workloads: [] },
     getWords(lang: Lang) {
       const wording = { lang, lanes: [], podNames };
       return {

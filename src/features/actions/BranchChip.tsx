@@ -48,7 +48,7 @@ export default function BranchChip() {
             </span>
           </MenuButton>
         ))}
-        {last?.edit.kind === 'act' && last.edit.evicted !== null && (
+        {last && 'evicted' in last.edit && last.edit.evicted !== null && (
           <p className="hint-text" role="status">
             {labels.evicted(
               formatBranchTitle(last.edit.evicted, last.branchSet.list, lang, buttons),

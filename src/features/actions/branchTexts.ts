@@ -229,6 +229,8 @@ export function describeBranchEdit(
         lang,
         buttons,
       );
+    case 'replay':
+      return edit.label;
     case 'drop':
       return labels.dropped(formatBranchTitle(edit.branch, branches, lang, buttons));
     case 'rename':

@@ -10,6 +10,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useWordingContext } from '../../hooks/useWordingContext';
 import { isPlayground } from '../../scenario/runEnd';
 import { getStepTone, isCatchingUp } from '../../store/commandSteps';
+import { findTrouble, getDrawnChain, stripBackticks } from '../../store/diagnosis';
 import type { State } from '../../store/store';
 import { StepDisc } from '../../viz/StepDisc';
 import { SentenceText, TextParts } from '../timeline/SentenceText';
@@ -18,6 +19,15 @@ import { stepsTexts } from './stepsTexts';
 
 export default function StepSentence() {
   const step = useOrreryState(getShownStep);
+  const problem = useOrreryState(describeProblem);
+  if (problem !== undefined)
+    return (
+      <div className="step-sentence">
+        <div role="status">
+          <p className="step-problem">{stripBackticks(problem)}</p>
+        </div>
+      </div>
+    );
   return (
     <div className="step-sentence">
       {/* Activities change too fast to be read aloud; the page's announcer sums them up. */}
@@ -25,6 +35,30 @@ export default function StepSentence() {
       {step === undefined && <LatestActivity />}
     </div>
   );
+}
+
+/** The kind of process that each of these stalls says is not running. */
+const STALLED_KINDS: Readonly<Record<string, string>> = {
+  noApiServer: 'apiserver/',
+  noScheduler: 'scheduler/',
+  noControllerManager: 'controllers/',
+  noCloudManager: 'cloud/',
+};
+
+/** The symptom whose chain is drawn, or the status of the component that a step waits for. */
+function describeProblem(state: State): string | undefined {
+  const { diagnosis, instant, view } = state;
+  if (!diagnosis.problems?.length && !diagnosis.chain) return undefined;
+  const chain = getDrawnChain(state);
+  if (chain !== null) return chain.links[0]?.text[view.lang];
+  const kind = STALLED_KINDS[getShownStep(state)?.rows[0].kind ?? ''];
+  if (kind === undefined) return undefined;
+  return diagnosis.problems
+    ?.flatMap(({ symptoms }) => symptoms)
+    .find(
+      ({ subject }) =>
+        subject.startsWith(kind) && findTrouble(diagnosis.problems, instant.objects, subject),
+    )?.text[view.lang];
 }
 
 /** The last step stays until time moves on. */

@@ -6,6 +6,8 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { formatRunTime } from '../../player/narration';
 import type { TranscriptEntry } from '../../player/types';
+import { askWhy } from '../../store/actions/diagnosis';
+import { getPresentTime } from '../../store/commandSteps';
 import { changeView, type State, select } from '../../store/store';
 import { EntrySteps } from '../command-steps/EntrySteps';
 import { goToEvent } from '../inspector/chainNavigation';
@@ -108,6 +110,7 @@ export const TranscriptItem = memo(
           )}
         </Output>
         {COMPONENT_HELP.test(line) && <FlagReference />}
+        {entry.hasFailed && member === '' && <WhyButton event={event} label={labels.why} />}
         {hasSteps && (
           <EntrySteps
             event={entry.savedEvent ?? event}
@@ -125,6 +128,20 @@ export const TranscriptItem = memo(
     (previous.entry === next.entry ||
       JSON.stringify(previous.entry) === JSON.stringify(next.entry)),
 );
+
+function WhyButton({ event, label }: { readonly event: number; readonly label: string }) {
+  const { store } = useOrrery();
+  const canAsk = useOrreryState(({ diagnosis }) => diagnosis.problems !== null);
+  // The picture may not have caught up with the command yet.
+  const ask = () => askWhy(store, `command/${event}`, { at: getPresentTime(store.getState()) });
+  return (
+    canAsk && (
+      <button type="button" className="tty-why" onClick={ask}>
+        {label}
+      </button>
+    )
+  );
+}
 
 /** Output that is wider than the terminal says so, since many systems hide scrollbars. */
 function Output({ moreLabel, children }: { moreLabel: string; children: ReactNode }) {

@@ -3,6 +3,7 @@
 import './inspector.css';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { CardCausesContext } from '../../hooks/viewProps';
 import { getEntityKind } from '../../sim/cluster/hosts';
 import { findMember } from '../../store/selectors';
 import { select } from '../../store/store';
@@ -16,6 +17,7 @@ const CARDS_BY_KIND = new Map(
 const EntryCard = lazyComponent(() => import('../../views/etcd/EntryCard'));
 const ObjectList = lazyComponent(() => import('../../views/apiserver/ObjectList'));
 const EntityActions = lazyComponent(() => import('../actions/EntityActions'));
+const CauseSummary = lazyComponent(() => import('../why/CauseSummary'));
 const EventCard = lazyComponent(() => import('./EventCard'));
 const ConsistencyOverview = lazyComponent(
   () => import('../../views/consistency/ConsistencyOverview'),
@@ -81,9 +83,12 @@ function SelectedEntry({ entity, index }: { entity: string; index: number }) {
 function SelectedEntity({ id }: { id: string }) {
   const translate = useCardTranslate();
   const Card = CARDS_BY_KIND.get(getEntityKind(id));
+  const hasProblems = useOrreryState(({ diagnosis }) => !!diagnosis.problems?.length);
   return Card === undefined ? (
     <p className="hint">{translate('inspector.gone')}</p>
   ) : (
-    <Card id={id} />
+    <CardCausesContext value={hasProblems && <CauseSummary id={id} />}>
+      <Card id={id} />
+    </CardCausesContext>
   );
 }

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { UserAction } from '../../scenario/types';
 import { getNextLessonId } from '../home/lessonPath';
@@ -8,6 +9,8 @@ import { LabText } from './LabText';
 import { findNextLab } from './labCourse';
 import { useLabTexts } from './labTexts';
 import { buildLabLink, findUnusedSeed, getTaskLesson, type OpenedLab } from './openLab';
+
+const StartingCauses = lazyComponent(() => import('../why/StartingCauses'));
 
 interface Props {
   readonly opened: OpenedLab;
@@ -60,6 +63,7 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
           </a>
         </footer>
       )}
+      <StartingCauses at={lab.start} />
       <h2>{texts.yourCommands}</h2>
       {actions.length === 0 ? <p>{texts.noCommands}</p> : <CommandList actions={actions} />}
       <header>

@@ -183,6 +183,7 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
             tools={<StageTools lab={opened.lab} />}
             notices={<LabNotices opened={opened} replayed={replayed} />}
             isBare={isBare}
+            revealsCauses={isRevealed || (isGuide && opened.lab.assigned === undefined)}
             isNested={mode === 'preview'}
           />
         </HidesCausesContext>

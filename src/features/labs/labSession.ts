@@ -29,7 +29,9 @@ export function restrictSession(
     if (now < lab.start || !typed.every((action) => isActionAllowed(lab, action))) return;
     const earlier = run?.input.actions.filter(({ at }) => at <= now) ?? [];
     const withFiles = typed.map((action) => attachFiles(action, drafts.get(''), earlier));
-    await session.act(withFiles, continuesBranch);
+    // The page has the problems only once the lab is solved or given up.
+    const isRevealed = store.getState().diagnosis.problems !== null && lab.parts === undefined;
+    await session.act(isRevealed ? withFiles.map(revealCauses) : withFiles, continuesBranch);
   };
   /** Pausing would cancel the seek to the end of saved work, and the next action would replace it. */
   let opening: object | null = null;
@@ -50,6 +52,12 @@ export function restrictSession(
     actAtStart: act,
     query: hideSetup(session.query, lab.start),
   };
+}
+
+/** Lets `orrery why` answer in this line. */
+function revealCauses(action: Action): Action {
+  const mayAsk = action.do === 'kubectl' && action.command.includes('orrery');
+  return mayAsk ? { ...action, reveals: true } : action;
 }
 
 /**

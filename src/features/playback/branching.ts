@@ -220,6 +220,8 @@ export function createBranching({
         if (!exceedsActionLimit(next)) await showBranch(next, cursor);
       }),
     setRunEnd: (until) => enqueue(() => reopenWithEnd(until)),
+    editBranches: (edit, at) =>
+      enqueue(() => showBranch(edit(store.getState().branches, getCursor()), { at })),
     undo: () => enqueue(() => applyChange(undoBranchEdit(store.getState().branches, getCursor()))),
     redo: () => enqueue(() => applyChange(redoBranchEdit(store.getState().branches, getCursor()))),
     switchBranch: (name) =>

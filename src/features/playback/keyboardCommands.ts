@@ -3,6 +3,7 @@
 import type { Command } from '../../hooks/keymap';
 import { getNextRate } from '../../player/playbackRate';
 import { getDockTab } from '../../store/actionSelectors';
+import { closeWhy, listProblems } from '../../store/actions/diagnosis';
 import { toggleBookmarkAt } from '../../store/actions/timeline';
 import { getBranchToCompare } from '../../store/branches';
 import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
@@ -54,7 +55,11 @@ const COMMAND_HANDLERS: Readonly<Record<Command, (ctx: CommandContext) => void>>
   maximize: createViewCommand(({ maximized }) => ({ maximized: !maximized })),
   cause: ({ store, session }) => walkToCause(store, session),
   effect: ({ store, session }) => walkToEffect(store, session),
-  why: createViewCommand(({ whyOpen }) => ({ whyOpen: !whyOpen, dock: 'inspect' })),
+  why({ store }) {
+    const { chain, diagnosis, view } = store.getState();
+    if (chain === null && diagnosis.problems !== null) listProblems(store);
+    else changeView(store, { whyOpen: !view.whyOpen, dock: 'inspect' });
+  },
   undo: ({ session }) => void session.undo(),
   redo: ({ session }) => void session.redo(),
   bookmark: ({ store }) => {
@@ -105,6 +110,7 @@ function dismissTopmost({ store }: CommandContext): void {
   if (view.marksOpen) changeView(store, { marksOpen: false });
   else if (view.cutting !== null) changeView(store, { cutting: null });
   else if (view.maximized) changeView(store, { maximized: false });
+  else if (view.dock === 'why') closeWhy(store);
   else if (view.followed !== '') {
     stopFollowing(store);
   } else if (canGoBackToMap(store.getState())) {

@@ -1,4 +1,4 @@
-/** The Terminal, Activity and Inspect tabs: beside the stage, or as a sheet below it. */
+/** The Terminal, Activity, Inspect and Why tabs: beside the stage, or as a sheet below it. */
 
 import './dock.css';
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
@@ -15,6 +15,7 @@ import { useWorkspaceTexts } from './texts';
 import { useTypeToTerminal } from './useTypeToTerminal';
 
 const Activity = lazyComponent(() => import('../timeline/Activity'));
+const WhyTab = lazyComponent(() => import('../why/WhyTab'));
 const ChainRow = lazyComponent(() => import('../inspector/ChainRow'));
 
 /** In pixels. A lab's terminal has 80 columns, which kubectl's tables need. */
@@ -61,7 +62,9 @@ export function Dock({ task, slide, place, isReady, frameWidth }: DockProps) {
   useEffect(() => {
     if (marksOpen) changeView(store, { dock: 'activity', maximized: false });
   }, [store, marksOpen]);
-  const inspected = useOrreryState(({ view, selection }) => view.dock === 'inspect' && selection);
+  const inspected = useOrreryState(
+    ({ view, selection }) => view.dock === 'why' || (view.dock === 'inspect' && selection),
+  );
   useEffect(() => {
     if (inspected && place === 'below')
       terminal.current?.parentElement?.scrollIntoView({ block: 'nearest' });
@@ -150,6 +153,7 @@ export function Dock({ task, slide, place, isReady, frameWidth }: DockProps) {
             </RenderSlotContext>
           )}
         </div>
+        {tab === 'why' && <div {...getPanelProps('why')}>{isReady && <WhyTab />}</div>}
         {isSide && !isFull && (
           <WidthHandle width={width} min={WIDTHS.min} max={maxWidth} onChange={setDraggedWidth} />
         )}
@@ -161,24 +165,26 @@ export function Dock({ task, slide, place, isReady, frameWidth }: DockProps) {
 function Tabs({ id, current }: { readonly id: string; readonly current: DockTab }) {
   const { store } = useOrrery();
   const texts = useWorkspaceTexts();
+  const hasQuestion = useOrreryState(({ diagnosis }) => diagnosis.question !== undefined);
+  const tabs = DOCK_TABS.filter((tab) => tab !== 'why' || tab === current || hasQuestion);
   function onKeyDown(event: KeyboardEvent): void {
-    const index = DOCK_TABS.indexOf(current);
+    const index = tabs.indexOf(current);
     const next = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1 }[event.key];
     if (next === undefined) return;
     event.preventDefault();
-    const button = [...event.currentTarget.querySelectorAll('button')].at(next % DOCK_TABS.length);
+    const button = [...event.currentTarget.querySelectorAll('button')].at(next % tabs.length);
     button?.focus();
     button?.click();
   }
   return (
-    <div role="tablist" aria-label={texts.dock} onKeyDown={onKeyDown}>
-      {DOCK_TABS.map((dock) => (
+    <div role="tablist" data-count={tabs.length} aria-label={texts.dock} onKeyDown={onKeyDown}>
+      {tabs.map((dock) => (
         <button
           key={dock}
           type="button"
           role="tab"
           aria-selected={dock === current}
-          aria-controls={`${id}-${dock}`}
+          aria-controls={dock === 'why' && dock !== current ? undefined : `${id}-${dock}`}
           tabIndex={dock === current ? 0 : -1}
           onClick={({ detail, currentTarget }) => {
             // After a pointer's click, Space and the arrows still control the run.

@@ -11,6 +11,7 @@ import { useSize } from '../../hooks/useSize';
 import { useTranslate } from '../../hooks/useTexts';
 import type { LayoutVariant } from '../../scenario/panel';
 import { getStagePanel, hasMap, listSwitchPanels, showMainPanel } from '../../store/panelSelectors';
+import { getQuestionHorizon } from '../../store/store';
 import StepSentence from '../command-steps/StepSentence';
 import { ActionLimitNotice } from '../notices/ActionLimitNotice';
 import { BatchNotice } from '../notices/BatchNotice';
@@ -28,6 +29,7 @@ const UndoButton = lazyComponent(async () => ({
 }));
 const FollowView = lazyComponent(() => import('../follow/FollowView'));
 const CompareView = lazyComponent(() => import('./CompareView'));
+const ProblemCount = lazyComponent(() => import('../why/ProblemCount'));
 const RunFailure = lazyComponent(() => import('./RunFailure'));
 const RunNotices = lazyComponent(() => import('./RunNotices'));
 
@@ -55,6 +57,8 @@ interface WorkspaceProps {
   readonly notices?: ReactNode;
   /** The map's components do not open. */
   readonly isBare?: boolean;
+  /** A lab lets the student ask why. Other runs always do. */
+  readonly revealsCauses?: boolean;
   /** The page around the workspace has the main landmark and the targets of the skip links. */
   readonly isNested?: boolean;
   /** Leaves out the dock and the menus; `min` also the sentence, and `none` the transport too. */
@@ -89,6 +93,11 @@ export function Workspace(props: WorkspaceProps) {
   const hasMapSwitch = useOrreryState(
     (state) => hasMap(state) && listSwitchPanels(state).length > 1,
   );
+  // A consistency cluster is partitioned on purpose, and a problem could answer an open question.
+  const hasDiagnosis = useOrreryState(
+    (state) => state.run?.input.scenario.cluster.lab === null && getQuestionHorizon(state) === null,
+  );
+  const canAskWhy = hasDiagnosis && !compact && (!labRules || props.revealsCauses === true);
   const isTight =
     variant === 'projector' || (variant !== 'article' && width < MIN_ONE_ROW_BAND_WIDTH);
   const isBandStacked = hasMapSwitch && isTight && !labRules && !compact;
@@ -104,7 +113,10 @@ export function Workspace(props: WorkspaceProps) {
         <div className="stage-column">
           {(compact ?? 'full') === 'full' && (
             <div className={`stage-band ${isBandStacked ? 'stacked' : ''}`}>
-              <div className="stage-sentence">{isReady && <StepSentence />}</div>
+              <div className="stage-sentence">
+                {isReady && <StepSentence />}
+                {isReady && canAskWhy && <ProblemCount />}
+              </div>
               {isReady && !compact && menus}
               {isReady && !compact && (!isBare || hasMachines) && <PanelSwitch />}
             </div>

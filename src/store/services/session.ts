@@ -6,7 +6,7 @@ import type { Action } from '../../actions/registry';
 import type { BreakSpec, CursorMove, Player, ProofClaim, SeekTarget } from '../../player/types';
 import type { RunInput, UserAction } from '../../scenario/types';
 import type { AnyAction } from '../../sim/cluster/dispatch';
-import type { BranchSet } from '../branches';
+import type { Branches, BranchSet, Cursor } from '../branches';
 import type { Instant } from '../instant';
 import type { Selection } from '../selection';
 import type { Bookmark } from '../timelineMarks';
@@ -100,6 +100,8 @@ export interface Branching {
   actAtStart(actions: readonly Action[]): Promise<void>;
   /** Extends the run up to a time, or with `undefined` restores its own end. Playback continues. */
   setRunEnd(until: number | undefined): Promise<void>;
+  /** Changes the branches, and shows the current one at a time. */
+  editBranches(edit: (branches: Branches, cursor: Cursor) => Branches, at: number): Promise<void>;
   undo(): Promise<void>;
   redo(): Promise<void>;
   switchBranch(name: string): Promise<void>;

@@ -1,14 +1,16 @@
 /** Building blocks of the inspector's cards. */
 
-import { type ReactNode, useCallback, useState } from 'react';
+import { type ReactNode, useCallback, useContext, useState } from 'react';
 import type { ProcessView } from '../../actions/definition';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
 import { useCopy } from '../../hooks/useCopy';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { CardCausesContext } from '../../hooks/viewProps';
 import { formatRunTime } from '../../player/narration';
 import type { ChartTransitionView, ChartView, EventView } from '../../sim/cluster/contract';
 import type { ViewObject } from '../../sim/inspection/viewObject';
+import { findTrouble } from '../../store/diagnosis';
 import { getRecentEvents } from '../../store/selectors';
 import { select } from '../../store/store';
 import { useCardTranslate } from './cardLabels';
@@ -28,9 +30,12 @@ export function ProcessCard<K extends ProcessObject['kind']>(props: {
   const translate = useCardTranslate();
   const labels = cardTexts[useOrreryState(({ view }) => view.lang)];
   const object = useOrreryState(({ instant }) => instant.objects.get(id));
+  const isFailing = useOrreryState(
+    ({ diagnosis, instant }) => findTrouble(diagnosis.problems, instant.objects, id) !== undefined,
+  );
   if (object?.kind !== kind) return <p className="hint">{translate('inspector.gone')}</p>;
   const view = object as Extract<ProcessObject, { readonly kind: K }>; // narrowed by its kind
-  const description = view.status === 'running' ? sentence(view) : '';
+  const description = isFailing ? labels.failing : view.status === 'running' ? sentence(view) : '';
   return (
     <article data-entity={id}>
       <CardHead glyph={null} name={id} sentence={description || labels.status[view.status]} />
@@ -41,12 +46,16 @@ export function ProcessCard<K extends ProcessObject['kind']>(props: {
 }
 
 export function CardHead(props: { glyph: ReactNode; name: string; sentence: string }) {
+  const causes = useContext(CardCausesContext);
   return (
-    <header className={props.glyph === null ? 'card-head plain' : 'card-head'}>
-      {props.glyph}
-      <h2>{props.name}</h2>
-      <p>{props.sentence}</p>
-    </header>
+    <>
+      <header className={props.glyph === null ? 'card-head plain' : 'card-head'}>
+        {props.glyph}
+        <h2>{props.name}</h2>
+        <p>{props.sentence}</p>
+      </header>
+      {causes}
+    </>
   );
 }
 

@@ -7,6 +7,8 @@ import type { Lang } from '../../i18n/text';
  */
 interface CardTexts {
   readonly status: Readonly<Record<ProcessView['status'], string>>;
+  /** The process runs or keeps exiting, and a problem names it. */
+  readonly failing: string;
   readonly changed: string;
   readonly raw: string;
   readonly copy: string;
@@ -32,6 +34,7 @@ const en: CardTexts = {
     stopped: 'Stopped.',
     paused: 'Paused. Incoming messages are queued.',
   },
+  failing: 'Not working.',
   changed: 'changed by this event',
   raw: 'Raw state',
   copy: 'Copy',
@@ -62,6 +65,7 @@ const ko: CardTexts = {
     stopped: '멈춰 있어요.',
     paused: '일시 정지 중이에요. 도착한 메시지는 쌓여요.',
   },
+  failing: '동작하지 않아요.',
   changed: '이 이벤트에서 바뀜',
   raw: '원본 상태',
   copy: '복사',

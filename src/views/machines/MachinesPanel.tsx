@@ -5,11 +5,13 @@ import { useMemo } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
 import type { PanelProps } from '../../hooks/viewProps';
+import { pointAtLink } from '../../store/actions/diagnosis';
 import { openCommandStep } from '../../store/openCommandStep';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { highlightMarks } from '../../viz/marks';
 import { fitMap, markDifferences } from '../map/LiveMap';
+import { useChainLayer } from '../map/useChainLayer';
 import { useMapModel } from '../map/useMapModel';
 import { useMapSteps } from '../map/useMapSteps';
 import { layoutMachines } from './layoutMachines';
@@ -27,8 +29,9 @@ export default function MachinesPanel({
   const orrery = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const { selection, onSelect } = usePanelSelection(side);
-  const map = useMapModel(objects);
+  const map = useMapModel(objects, side);
   const steps = useMapSteps(side);
+  const addChain = useChainLayer(side);
   const {
     scale,
     canvas: { width, height },
@@ -43,9 +46,18 @@ export default function MachinesPanel({
     return {
       width,
       height,
-      marks: markDifferences(highlightMarks(marks, selection), differingIds),
+      marks: markDifferences(
+        addChain?.(marks, { width, height }) ?? highlightMarks(marks, selection),
+        differingIds,
+      ),
     };
-  }, [objects, map, width, height, lang, steps, selection, differingIds]);
+  }, [objects, map, width, height, lang, steps, selection, differingIds, addChain]);
+  function handleSelect(id: string | null): void {
+    const [prefix, number] = id?.split('/') ?? [];
+    if (prefix === 'step') openCommandStep(orrery, Number(number));
+    else if (prefix === 'cause') pointAtLink(orrery.store, Number(number));
+    else onSelect(id);
+  }
   return (
     <div className="map map-layers" style={{ height: size.height }} data-figure="machines">
       <Drawing
@@ -54,11 +66,7 @@ export default function MachinesPanel({
         marks={layout}
         draw={drawMarks}
         scale={scale}
-        onSelect={(id) =>
-          id?.startsWith('step/')
-            ? openCommandStep(orrery, Number(id.slice('step/'.length)))
-            : onSelect(id)
-        }
+        onSelect={handleSelect}
       />
     </div>
   );

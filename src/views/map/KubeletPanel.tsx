@@ -58,7 +58,7 @@ export default function KubeletPanel({ instant, side, size, variant }: PanelProp
   const lang = useOrreryState(({ view }) => view.lang);
   const texts = kubeletTexts[lang];
   const { onSelect } = usePanelSelection(side);
-  const model = useMapModel(instant.objects);
+  const model = useMapModel(instant.objects, 'own');
   const nodes = [...model.nodes, ...(model.controlPlaneNodes ?? [])];
   const [openId, selected] = [useContext(OpenNodeContext), useOpenNode(nodes)];
   const shown = nodes.find(({ id }) => id === openId) ?? selected;

@@ -13,6 +13,7 @@ import { isUnfolding } from './layoutSteps';
 import { getMaxMapScale, isTallMap } from './mapGeometry';
 import { MAP_COMPONENTS, type MapModel } from './mapModel';
 import { mapTexts } from './mapTexts';
+import { useChainLayer } from './useChainLayer';
 import { useMapSteps } from './useMapSteps';
 
 interface LiveMapProps extends PanelProps {
@@ -42,6 +43,7 @@ export function LiveMap(props: LiveMapProps) {
     playback.state === 'playing' && typeof view.rate === 'number' ? Math.min(1, view.rate) : 0,
   );
   const steps = useMapSteps(props.side);
+  const addChain = useChainLayer(props.side);
   const clock = { now: instant.at, travelMicros: TRAVEL_MICROS * (rate || 0.1), reducedMotion };
   const { scale, canvas } = fitMap(props.size, props.variant === 'projector');
   // If repairing a component could solve a lab, the student has to find out which has stopped.
@@ -69,9 +71,12 @@ export function LiveMap(props: LiveMapProps) {
   const still = useMemo(
     () => ({
       ...layout,
-      marks: markDifferences(highlightMarks(layout.marks, selection), differingIds),
+      marks: markDifferences(
+        addChain?.(layout.marks, layout) ?? highlightMarks(layout.marks, selection),
+        differingIds,
+      ),
     }),
-    [layout, selection, differingIds],
+    [layout, selection, differingIds, addChain],
   );
   return (
     <div className="map-layers">
@@ -85,7 +90,7 @@ export function LiveMap(props: LiveMapProps) {
       />
       <Overlay
         className="map-overlay"
-        marks={{ ...canvas, marks: layoutMotion(layout, model, clock) }}
+        marks={{ ...canvas, marks: addChain ? [] : layoutMotion(layout, model, clock) }}
         scale={scale}
         onSelect={onSelect}
       />

@@ -6,6 +6,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
 import { MapInsideContext, type PanelProps } from '../../hooks/viewProps';
 import type { MapPart } from '../../scenario/panel';
+import { pointAtLink } from '../../store/actions/diagnosis';
 import { openCommandStep } from '../../store/openCommandStep';
 import { getOpenMapPanel, openMapPart } from '../../store/panelSelectors';
 import { select } from '../../store/store';
@@ -22,13 +23,14 @@ export default function MapPanel(props: PanelProps) {
   const panel = useOrreryState((state) => (inside === null ? null : getOpenMapPanel(state)));
   const part = panel?.inside ?? null;
   const { selection, onSelect } = usePanelSelection(side);
-  const model = useMapModel(instant.objects);
+  const model = useMapModel(instant.objects, side);
   const node = useOpenNode([...model.nodes, ...(model.controlPlaneNodes ?? [])]);
   const rootRef = useReturnFocus(part, node?.name);
   const handleSelect = useCallback(
     (id: string | null) => {
       const [prefix, name, nodeName] = id?.split('/') ?? [];
       if (prefix === 'step') return openCommandStep(orrery, Number(name));
+      if (prefix === 'cause') return pointAtLink(orrery.store, Number(name));
       const target = [...MAP_COMPONENTS, 'node' as const].find((candidate) => candidate === name);
       if (prefix !== 'open' || target === undefined) return onSelect(id);
       openMapPart(orrery.store, target);

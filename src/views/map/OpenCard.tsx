@@ -3,6 +3,8 @@
 import { createContext, type ReactNode, useEffect, useRef } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { MAP_PART_NAMES, type MapPart, type Panel } from '../../scenario/panel';
+import { askWhy } from '../../store/actions/diagnosis';
+import { findSymptom, stripBackticks } from '../../store/diagnosis';
 import { listMapTabs, showMainPanel } from '../../store/panelSelectors';
 import { changeView } from '../../store/store';
 import { describeInstance } from './layoutInstances';
@@ -44,6 +46,12 @@ export function OpenCard({ part, panel, model, node, onSelect, children }: OpenC
         : model[part].instances.map((instance) =>
             describeInstance({ model, texts }, part, instance),
           );
+  const subjects =
+    part === 'node'
+      ? [node?.id ?? '', `node/${node?.name}`]
+      : [...(part === 'etcd' ? [part] : []), ...model[part].instances.map(({ id }) => id)];
+  const problems = useOrreryState(({ diagnosis }) => diagnosis.problems);
+  const [symptom] = subjects.flatMap((subject) => findSymptom(problems, subject) ?? []);
   const ref = useRef<HTMLElement>(null);
   useEffect(() => {
     // The mark that had the focus is gone. A card that a link opens leaves the focus alone.
@@ -101,6 +109,14 @@ export function OpenCard({ part, panel, model, node, onSelect, children }: OpenC
           <span>{texts.close}</span> ✕
         </button>
       </header>
+      {symptom && (
+        <p className="map-card-problem">
+          {stripBackticks(symptom.text[lang])}{' '}
+          <button type="button" className="link" onClick={() => askWhy(store, symptom.subject)}>
+            {texts.why}
+          </button>
+        </p>
+      )}
       <div className="map-card-body">
         <OpenNodeContext value={node?.id}>{children}</OpenNodeContext>
       </div>

@@ -126,6 +126,10 @@ export function buildMapModel(
     ...(planeNames.length > 0 && {
       controlPlaneNodes: buildNodesWhere(isInPlane, previous?.controlPlaneNodes),
     }),
+    workloads: topLevel,
+    namespaces: list('listed').flatMap(({ id, type, name }) =>
+      type === 'Namespace' ? { id, name } : [],
+    ),
     ...buildServices(list('listed'), list('traffic')[0], pods),
     messages: buildMessages([...list('flight'), ...pastMessages], names),
     podCount: pods.views.length,

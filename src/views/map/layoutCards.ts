@@ -1,6 +1,7 @@
 /** The five components: each a card with its instances, its miniature and one sentence. */
 
 import { MAP_PART_NAMES } from '../../scenario/panel';
+import { stripBackticks } from '../../store/diagnosis';
 import { type Area, area } from '../../viz/geometry';
 import { createComponentMark, MIN_COMPACT_HEIGHT } from '../../viz/kit/component';
 import { createLabelMark } from '../../viz/kit/label';
@@ -34,7 +35,7 @@ const MIN_SUBTITLED_HEIGHT = { apiserver: 90, other: 114 };
 /** What keeps a component from working, or else what it is doing. */
 function describeComponent(context: MapContext, component: MapComponent): CardStatus {
   const { model, texts } = context;
-  const { active, link } = model[component];
+  const { active, link, instances } = model[component];
   const fail = (...candidates: string[]) => ({
     candidates,
     isFailure: true,
@@ -46,6 +47,11 @@ function describeComponent(context: MapContext, component: MapComponent): CardSt
     };
   if (model.isBeforeStart || model[component].isBeforeStart)
     return { candidates: [texts.notStarted] };
+  const { trouble } = instances.find(({ id }) => id === active.id) ?? {};
+  if (trouble && !active.isCutOff && !link.isCut) {
+    const short = texts.troubles[trouble.id.split(':')[0] ?? ''] ?? [];
+    return fail(stripBackticks(trouble.text[context.lang]), ...short, texts.states.failing);
+  }
   if (active.status === 'stopped') {
     const hasNoPods = component === 'apiserver' && model.podCount === 0;
     return fail(

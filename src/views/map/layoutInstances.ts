@@ -23,7 +23,9 @@ export function layoutInstances(
   const { instances } = model[component];
   if (component === 'etcd' || model.isBeforeStart || instances.length < 2) return [];
   // The Machines view shows healthy instances, so the card keeps the room for its job.
-  const isWell = instances.every(({ status, isCutOff }) => status === 'running' && !isCutOff);
+  const isWell = instances.every(
+    ({ status, isCutOff, trouble }) => status === 'running' && !isCutOff && !trouble,
+  );
   if (model.controlPlaneNodes && (isWell || model[component].isBeforeStart || model.unchecked))
     return [];
   const named = instances.map((instance) => describeInstance(context, component, instance));
@@ -57,19 +59,23 @@ export function layoutInstances(
 export function describeInstance(
   { model, texts }: Pick<MapContext, 'model' | 'texts'>,
   component: MapComponent,
-  { id, name, status, isLeading, isCutOff }: MapInstance,
+  { id, name, status, isLeading, isCutOff, trouble }: MapInstance,
 ): TagItem {
   const isAlone = model[component].instances.length === 1;
   const role = isAlone || component === 'apiserver' ? '' : isLeading ? texts.leads : texts.standby;
-  const state =
-    status !== 'running'
+  const isStarting = component === 'apiserver' && !model.apiserver.isReady;
+  const isFailing = trouble !== undefined && !isCutOff;
+  const state = isFailing
+    ? texts.states.failing
+    : status !== 'running'
       ? texts.states[status]
       : isCutOff
         ? texts.cutOff
-        : role || texts.states.running;
-  const isWell = status === 'running' && !isCutOff;
-  const icon =
-    status === 'stopped'
+        : role || texts.states[isStarting ? 'starting' : 'running'];
+  const isWell = status === 'running' && !isCutOff && !isFailing;
+  const icon = isFailing
+    ? 'warning'
+    : status === 'stopped'
       ? 'cross'
       : status === 'paused'
         ? 'pause'

@@ -10,6 +10,7 @@ import { layoutProvider } from './cards/cloudManager';
 import { listHeldPods } from './cards/scheduler';
 import { layoutCard, layoutCardOutline } from './layoutCards';
 import { layoutNodes, type NodesLayout } from './layoutNodes';
+import { layoutObjects } from './layoutObjects';
 import { layoutServices, measureServicesHeight } from './layoutServices';
 import { layoutSteps } from './layoutSteps';
 import { layoutWires } from './layoutWires';
@@ -56,6 +57,7 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
     ...assignLayer('kubectl', layoutKubectl(context, geometry)),
     ...(provider ? assignLayer(getLayer('provider'), layoutProvider(context, provider)) : []),
     ...cardMarks,
+    ...layoutObjects(context, geometry),
     ...nodes.marks.filter(({ key }) => !elsewhere.includes(key)),
     ...(servicesHeight > 0 ? assignLayer('nodes', layoutServices(context, servicesArea)) : []),
     ...layoutWires(context, geometry),

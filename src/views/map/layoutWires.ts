@@ -18,7 +18,12 @@ export function layoutWires(context: MapContext, { routes, provider }: MapGeomet
     const name = wire === 'kubectl' ? wire : MAP_PART_NAMES[wire];
     if (status === undefined && layers) return [];
     const step = findReachedStep(context, wire);
-    const isUnused = status === undefined || isShownStopped || model.apiserver.isOutline;
+    const isUnreached =
+      wire === 'etcd' &&
+      model.apiserver.instances.length > 0 &&
+      model.apiserver.instances.every(({ trouble }) => trouble !== undefined);
+    const isUnused =
+      status === undefined || isShownStopped || isUnreached || model.apiserver.isOutline;
     return createLinkMark({
       id: `wire ${wire}`,
       layer: getLayer(wire),

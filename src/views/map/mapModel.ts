@@ -1,5 +1,6 @@
 /** What the map shows at one instant. It is plain JSON and has no language, size or position. */
 
+import type { Symptom } from '../../explain/why/types';
 import type { MemberRole } from '../../viz/kit/member';
 import type { PodItem } from '../../viz/kit/pod';
 import type { StepItem } from '../../viz/kit/step';
@@ -27,6 +28,11 @@ export interface MapModel {
   readonly controlPlaneNodes?: readonly MapNode[];
   /** What a lab's student has yet to look at, such as `cp-1 etcd`, `cp-1 files` or `node-a kubelet`. */
   readonly unchecked?: readonly string[];
+  /** The user's workloads that have no owner, and the namespaces that not every cluster has. */
+  readonly workloads?: readonly MapWorkload[];
+  readonly namespaces?: readonly { readonly id: string; readonly name: string }[];
+  /** The IDs of those that a problem affects. */
+  readonly failing?: readonly string[];
   readonly services: readonly MapService[];
   /** The latest request to each Service, and to any other address. */
   readonly latestRequests?: readonly MapRequest[];
@@ -50,6 +56,8 @@ export interface MapInstance {
   readonly isLeading: boolean;
   /** Its link is cut. For an API server: it cannot reach etcd's leader, even through a follower. */
   readonly isCutOff: boolean;
+  /** It runs but does not work, or it keeps exiting. */
+  readonly trouble?: Symptom;
 }
 
 export interface MapProcess {
@@ -90,6 +98,7 @@ export interface MapWorkload {
   readonly name: string;
   readonly wanted: number;
   readonly ready: number;
+  readonly trouble?: Symptom | undefined;
 }
 
 export interface MapControllerManager extends MapProcess {

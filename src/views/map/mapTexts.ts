@@ -12,6 +12,9 @@ const en = {
   runningComponents: (running: number, total: number) =>
     `${running} of ${total} components running`,
   workerNodes: 'Worker nodes',
+  workloads: 'Workloads',
+  namespaces: 'Namespaces',
+  why: 'Why?',
   readyNodes: (ready: number, total: number) => `${ready} of ${total} Ready`,
   zone: (name: string) => (/^zone\b/i.test(name) ? name : `Zone ${name}`),
   noZone: 'No zone',
@@ -35,6 +38,8 @@ const en = {
   tabs: (name: string) => `Views of ${name}`,
   states: {
     running: 'Running',
+    starting: 'Starting',
+    failing: 'Not working',
     stopped: 'Stopped',
     paused: 'Paused',
     off: 'Powered off',
@@ -54,6 +59,10 @@ const en = {
   },
   stoppedWithoutPods: 'Stopped. Nothing can be read or changed.',
   paused: 'Paused. It handles nothing until it resumes.',
+  /** For a card without room for a symptom's sentence, by the start of the symptom's ID. */
+  troubles: { access: ['Cannot use the API server.'], storage: ['Cannot use etcd.'] } as Readonly<
+    Record<string, readonly string[]>
+  >,
   cutFromApiServer: 'Cut off from kube-apiserver.',
   cutFromEtcd: 'Cut off from etcd. No write can be stored.',
   waitsForLease: ['Waiting to acquire the leader Lease.', 'Waiting for the Lease'],
@@ -72,6 +81,7 @@ const en = {
   workQueues: 'Each controller has a work queue.',
   replicas: (name: string, wanted: number, ready: number) =>
     `${name}: ${count(wanted, 'pod')} desired, ${ready} ready.`,
+  hasProblem: (name: string) => `${name} has a problem.`,
   otherControllers: 'The others keep watching.',
   noWorkloads: 'No workloads.',
 
@@ -184,6 +194,9 @@ const ko: MapTexts = {
   caption: (pods, nodes) => `노드 ${nodes}개와 파드 ${pods}개가 있는 컨트롤 플레인`,
   controlPlane: '컨트롤 플레인',
   runsOn: (nodes) => `${nodes}에서 실행`,
+  workloads: '워크로드',
+  namespaces: '네임스페이스',
+  why: '왜?',
   workerNodes: '워커 노드',
   readyNodes: (ready, total) => `${total}개 중 ${ready}개 Ready`,
   zone: (name) => (/^zone\b/i.test(name) ? name : `영역 ${name}`),
@@ -208,6 +221,8 @@ const ko: MapTexts = {
   tabs: (name) => `${name}의 보기`,
   states: {
     running: '실행 중',
+    starting: '시작 중',
+    failing: '동작 안 함',
     stopped: '중지됨',
     paused: '일시 정지',
     off: '전원 꺼짐',
@@ -227,6 +242,7 @@ const ko: MapTexts = {
   },
   stoppedWithoutPods: '중지됐어요. 아무것도 읽거나 바꿀 수 없어요.',
   paused: '일시 정지됐어요. 재개할 때까지 아무 일도 하지 않아요.',
+  troubles: { access: ['API 서버를 쓰지 못해요.'], storage: ['etcd를 쓰지 못해요.'] },
   cutFromApiServer: 'kube-apiserver와 연결이 끊겼어요.',
   cutFromEtcd: 'etcd와 연결이 끊겨 쓰기를 저장할 수 없어요.',
   waitsForLease: ['리더 리스를 얻으려고 기다려요.', '리스 대기 중'],
@@ -243,6 +259,7 @@ const ko: MapTexts = {
 
   workQueues: '컨트롤러마다 작업 큐가 있어요.',
   replicas: (name, wanted, ready) => `${name}: 파드 ${wanted}개 중 ${ready}개 준비됨.`,
+  hasProblem: (name) => `${name}: 문제가 있어요.`,
   otherControllers: '다른 컨트롤러는 지켜보고 있어요.',
   noWorkloads: '워크로드가 없어요.',
 

@@ -1,19 +1,25 @@
 import { useContext, useMemo, useRef } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { HidesCausesContext, type PanelProps } from '../../hooks/viewProps';
+import { addTroubles } from './addTroubles';
 import { buildMapModel } from './buildMapModel';
 import { concealCauses, concealMachines } from './concealCauses';
 import type { MapModel } from './mapModel';
 
 /** Builds each model from the one before, so that unchanged nodes are not laid out again. */
-export function useMapModel(objects: PanelProps['instant']['objects']): MapModel {
+export function useMapModel(
+  objects: PanelProps['instant']['objects'],
+  side: PanelProps['side'],
+): MapModel {
   const previous = useRef<MapModel>(undefined);
   const start = useOrrery().labRules?.start;
   previous.current = useMemo(
     () => buildMapModel(objects, previous.current, [], start),
     [objects, start],
   );
-  const model = previous.current;
+  const problems = useOrreryState(({ diagnosis }) => (side === 'own' ? diagnosis.problems : null));
+  const built = previous.current;
+  const model = useMemo(() => addTroubles(built, problems, objects), [built, problems, objects]);
   const kubectl = objects.get(model.kubectl.id);
   const hidesCauses = useHidesCauses();
   const [commands, transcript] = useMemo(() => {

@@ -4,11 +4,15 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useWordingContext } from '../../hooks/useWordingContext';
 import type { BranchSide } from '../../hooks/viewProps';
 import { NO_COMMAND_PLAYBACK } from '../../store/commandSteps';
+import { getDrawnChain } from '../../store/diagnosis';
 import { buildSteps, findDecision } from './buildSteps';
 import type { MapStep } from './mapModel';
 
 export function useMapSteps(side: BranchSide): readonly MapStep[] {
-  const progress = useOrreryState(({ steps }) => (side === 'own' ? steps : NO_COMMAND_PLAYBACK));
+  const progress = useOrreryState((state) =>
+    // A chain of causes has numbers of its own.
+    side === 'own' && getDrawnChain(state) === null ? state.steps : NO_COMMAND_PLAYBACK,
+  );
   const { command } = progress;
   const wording = useWordingContext(
     useMemo(() => command?.steps.flatMap(({ rows }) => rows) ?? [], [command]),

@@ -1,5 +1,6 @@
 /** kube-controller-manager: the controllers of the current command, or else some work queues. */
 
+import { stripBackticks } from '../../../store/diagnosis';
 import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createArrowMark, createLinkMark } from '../../../viz/kit/link';
@@ -77,8 +78,15 @@ function getTitle(name: string): string {
 }
 
 export const controllerManagerMiniature: Miniature = {
-  describe({ model, texts }) {
+  describe({ model, texts, lang }) {
     const { workload } = model['controller-manager'];
+    if (workload?.trouble) {
+      const candidates = [
+        stripBackticks(workload.trouble.text[lang]),
+        texts.hasProblem(workload.name),
+      ];
+      return { candidates, entity: workload.id };
+    }
     const sentence = workload
       ? texts.replicas(workload.name, workload.wanted, workload.ready)
       : texts.noWorkloads;

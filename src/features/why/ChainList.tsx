@@ -1,0 +1,94 @@
+/** A chain of causes as a numbered list. The map's discs have the same numbers. */
+
+import './why.css';
+import type { ReactNode } from 'react';
+import type { ActionOrigin, Change, Evidence, Link } from '../../explain/why/types';
+import { useOrrery } from '../../hooks/useOrrery';
+import { formatEvidence } from '../../player/why/evidence';
+import { changeView } from '../../store/store';
+import { StepDisc } from '../../viz/StepDisc';
+import { CodeText } from '../labs/LabText';
+import { useCauseTexts } from './causeTexts';
+
+/** Of the removed lines, and of the added ones. */
+const MAX_CHANGED_LINES = 4;
+
+interface Props {
+  readonly links: readonly Link[];
+  /** What follows the command at the end of a branch. */
+  readonly renderAction?: (action: ActionOrigin, link: Link) => ReactNode;
+}
+
+export function ChainList({ links, renderAction }: Props) {
+  const { lang, texts } = useCauseTexts();
+  return (
+    <ol className="causes">
+      {links.map((link, i) => {
+        const { text, parent, quote, evidence, change, origin } = link;
+        return (
+          <li
+            // biome-ignore lint/suspicious/noArrayIndexKey: a link's position is its number
+            key={i}
+            tabIndex={-1}
+            data-origin={origin?.kind}
+            data-continues={links[i + 1]?.parent === i || undefined}
+          >
+            <StepDisc
+              number={i + 1}
+              tone="fail"
+              state={origin?.kind === 'unknown' ? 'ahead' : 'done'}
+            />
+            {parent !== null && parent !== i - 1 && <small>{texts.explains(parent + 1)}</small>}
+            <p className="cause-text">
+              <CodeText text={text[lang]} />
+            </p>
+            {origin?.kind === 'action' && (
+              <pre className="cause-command">{origin.command[lang]}</pre>
+            )}
+            {change && <ChangedLines change={change} />}
+            {quote && <samp lang="en">{quote}</samp>}
+            {evidence && <EvidenceButton evidence={evidence} />}
+            {origin?.kind === 'action' && renderAction?.(origin, link)}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+function ChangedLines({ change: { removed, added } }: { readonly change: Change }) {
+  const { texts } = useCauseTexts();
+  const omitted = [removed, added].flatMap((lines) => lines.slice(MAX_CHANGED_LINES)).length;
+  const renderLines = (Tag: 'del' | 'ins', lines: readonly string[], label: string) =>
+    lines.slice(0, MAX_CHANGED_LINES).map((line, i) => (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the lines never move
+      <Tag key={i}>
+        <span className="sr-only">{label}: </span>
+        {line.trim().replace(/^- /, '')}
+      </Tag>
+    ));
+  return (
+    <div className="cause-change">
+      {renderLines('del', removed, texts.removed)}
+      {renderLines('ins', added, texts.added)}
+      {omitted > 0 && <small>{texts.more(omitted)}</small>}
+    </div>
+  );
+}
+
+function EvidenceButton({ evidence }: { readonly evidence: Evidence }) {
+  const { store } = useOrrery();
+  const { texts } = useCauseTexts();
+  const line = formatEvidence(evidence);
+  return (
+    <button
+      type="button"
+      className="cause-evidence"
+      title={texts.type(line)}
+      onClick={() => changeView(store, { dock: 'terminal', consoleLine: line })}
+    >
+      <code lang="en">{evidence.command}</code>{' '}
+      {evidence.node && <small>{texts.onNode(evidence.node)}</small>}
+    </button>
+  );
+}

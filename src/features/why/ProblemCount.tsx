@@ -1,0 +1,33 @@
+/** The number of problems, above the picture. While it is mounted, the page can ask why. */
+
+import './why.css';
+import { useEffect } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { askWhy, listProblems } from '../../store/actions/diagnosis';
+import { useCauseTexts } from './causeTexts';
+import { watchDiagnosis } from './watchDiagnosis';
+
+export default function ProblemCount() {
+  const orrery = useOrrery();
+  const { texts } = useCauseTexts();
+  const runKey = useOrreryState(({ run }) => `${run?.input.scenario.id} ${run?.input.seed}`);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another run starts without problems
+  useEffect(() => watchDiagnosis(orrery), [orrery, runKey]);
+  const problems = useOrreryState(({ diagnosis }) => diagnosis.problems) ?? [];
+  const [first, second] = problems;
+  const count = texts.problems(problems.length);
+  return (
+    <div className="problem-count">
+      {first && (
+        <button
+          type="button"
+          aria-label={count}
+          onClick={() => (second ? listProblems(orrery.store) : askWhy(orrery.store, first.id))}
+        >
+          <span>{count}</span>
+          <b>! {problems.length}</b>
+        </button>
+      )}
+    </div>
+  );
+}

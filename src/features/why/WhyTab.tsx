@@ -1,0 +1,196 @@
+/** The Why tab: the list of problems, or the chain of causes of one subject. */
+
+import './why.css';
+import { useEffect, useRef } from 'react';
+import type { Chain, Problem } from '../../explain/why/types';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatRunTime } from '../../player/narration';
+import { askWhy, closeWhy, listProblems } from '../../store/actions/diagnosis';
+import type { WhyQuestion } from '../../store/diagnosis';
+import { CodeText } from '../labs/LabText';
+import { ActionControls } from './ActionControls';
+import { ChainList } from './ChainList';
+import { useCauseTexts } from './causeTexts';
+import { showMoment } from './watchDiagnosis';
+
+const MAX_SAME_CAUSE = 4;
+
+export default function WhyTab() {
+  const { store } = useOrrery();
+  const { texts } = useCauseTexts();
+  const { problems, question, pointed } = useOrreryState(({ diagnosis }) => diagnosis);
+  const root = useRef<HTMLDivElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each new subject is read from its heading
+  useEffect(() => {
+    // The arrow keys must go on to the next tab.
+    if (document.activeElement?.role !== 'tab') root.current?.querySelector('h2')?.focus();
+  }, [question?.subject]);
+  useEffect(() => {
+    if (pointed)
+      root.current?.querySelectorAll<HTMLElement>('.causes > li')[pointed.index]?.focus();
+  }, [pointed]);
+  const listTitle = problems?.length ? texts.problems(problems.length) : texts.noProblems;
+  const chainTitle = question?.subject.startsWith('command/') ? texts.commandTitle : texts.title;
+  return (
+    <div ref={root} className="why-tab">
+      <header>
+        <h2 tabIndex={-1}>{question ? chainTitle : problems ? listTitle : texts.why}</h2>
+        <button
+          type="button"
+          className="quiet"
+          aria-label={texts.close}
+          onClick={() => {
+            closeWhy(store);
+            document.querySelector<HTMLElement>('.problem-count button, #dock')?.focus();
+          }}
+        >
+          ✕
+        </button>
+      </header>
+      {question ? (
+        <Answer question={question} />
+      ) : (
+        <>
+          <ReplayNote />
+          {!!problems?.length && <p className="why-note">{texts.byRootCause}</p>}
+          <ProblemList problems={problems ?? []} />
+        </>
+      )}
+    </div>
+  );
+}
+
+function Answer({ question }: { readonly question: WhyQuestion }) {
+  const orrery = useOrrery();
+  const { lang, texts } = useCauseTexts();
+  const { chain, problems } = useOrreryState(({ diagnosis }) => diagnosis);
+  const isElsewhere = useOrreryState(({ instant }) => instant.at !== question.at);
+  if (!chain)
+    return (
+      <p className="why-note" role="status">
+        {chain === null ? texts.noAnswer : texts.working}
+      </p>
+    );
+  const { verdict, links } = chain;
+  const isWrong = verdict === 'explained' || verdict === 'unknown';
+  const lastAction = links.findLast(({ origin }) => origin?.kind === 'action');
+  const others = isElsewhere ? [] : (problems ?? []).filter((it) => !isOnChain(it, chain));
+  const note = isWrong ? texts.evidenceNote : texts[verdict === 'changing' ? verdict : 'healthy'];
+  return (
+    <>
+      <p className="why-note" role="status">
+        {isElsewhere ? texts.askedAt(formatRunTime(question.at)) : note}{' '}
+        {isElsewhere && (
+          <button type="button" className="link" onClick={() => showMoment(orrery, question.at)}>
+            {texts.returnTo}
+          </button>
+        )}
+      </p>
+      {isWrong ? (
+        <ChainList
+          links={links}
+          renderAction={(action, link) => (
+            <ActionControls action={action} isLast={link === lastAction} />
+          )}
+        />
+      ) : (
+        <Sentences sentences={links.map(({ text }) => text[lang])} />
+      )}
+      {chain.sameCause.length > 0 && (
+        <section>
+          <h3>{texts.sameCause}</h3>
+          <Sentences sentences={chain.sameCause.map(({ text }) => text[lang])} />
+        </section>
+      )}
+      {others.length > 0 && (
+        <section className="why-others">
+          <h3>{texts.otherProblems(others.length)}</h3>
+          <ProblemList problems={others} />
+        </section>
+      )}
+    </>
+  );
+}
+
+function isOnChain({ id, text, symptoms }: Problem, { symptom, links, sameCause }: Chain): boolean {
+  return (
+    symptoms.some((other) => other.id === symptom) ||
+    sameCause.some((other) => other.id === id) ||
+    links.some((link) => link.text.en === text.en)
+  );
+}
+
+function Sentences({ sentences }: { readonly sentences: readonly string[] }) {
+  const { texts } = useCauseTexts();
+  const distinct = [...new Set(sentences)];
+  return (
+    <ul className="why-sentences">
+      {distinct.slice(0, MAX_SAME_CAUSE).map((sentence) => (
+        <li key={sentence}>
+          <CodeText text={sentence} />
+        </li>
+      ))}
+      {distinct.length > MAX_SAME_CAUSE && <li>{texts.more(distinct.length - MAX_SAME_CAUSE)}</li>}
+    </ul>
+  );
+}
+
+function ProblemList({ problems }: { readonly problems: readonly Problem[] }) {
+  const { store } = useOrrery();
+  const { lang, texts } = useCauseTexts();
+  return (
+    <ul className="problems">
+      {problems.map(({ id, text, root, symptoms }) => {
+        const cause = symptoms.find((symptom) => symptom.subject === root && symptom.id !== id);
+        return (
+          <li key={id}>
+            <button type="button" onClick={() => askWhy(store, id)}>
+              <b>
+                <CodeText text={text[lang]} />
+              </b>{' '}
+              {cause && (
+                <span>
+                  <CodeText text={cause.text[lang]} />
+                </span>
+              )}{' '}
+              {symptoms.length > 2 && <small>{texts.affected(symptoms.length)}</small>}{' '}
+              <i>{texts.why}</i>
+            </button>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+/** After "Replay without it", says where the user is and leads back. */
+function ReplayNote() {
+  const { store, session } = useOrrery();
+  const { texts } = useCauseTexts();
+  const replay = useOrreryState(({ diagnosis: { replay }, branches }) =>
+    replay?.branch === branches.current ? replay : undefined,
+  );
+  if (replay === undefined) return null;
+  async function goBack(parent: string): Promise<void> {
+    await session.compareWith(null);
+    await session.switchBranch(parent);
+    listProblems(store);
+  }
+  return (
+    <section className="why-replayed">
+      <p role="status">{texts.replayed(replay.branch)}</p>
+      <div className="cause-buttons">
+        <button type="button" className="btn" onClick={() => void goBack(replay.parent)}>
+          {texts.backTo(replay.parent)}
+        </button>
+        <button
+          type="button"
+          className="btn"
+          onClick={() => void session.compareWith(replay.parent)}
+        >
+          {texts.compare}
+        </button>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,133 @@
+/** Keeps the store's problems current, and answers its question. */
+
+import type { Orrery } from '../../hooks/useOrrery';
+import { movePresent } from '../../store/actions/commandSteps';
+import {
+  askWhy,
+  closeWhy,
+  dropQuestion,
+  showAnswer,
+  showProblems,
+} from '../../store/actions/diagnosis';
+import { getPresentTime } from '../../store/commandSteps';
+import type { WhyQuestion } from '../../store/diagnosis';
+import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
+import type { State } from '../../store/store';
+
+/** The first query loads the checks, which must not compete with the first picture. */
+const FIRST_DELAY_MS = 600;
+const PAUSED_DELAY_MS = 120;
+const PLAYING_DELAY_MS = { min: 1000, max: 5000 };
+/** During playback, the delay is this many times what the last query took. */
+const PLAYING_COST_RATIO = 20;
+
+const isPaused = ({ playback }: State) => playback.state === 'paused' || playback.state === 'atEnd';
+
+/** Returns a function that stops watching and clears the diagnosis. */
+export function watchDiagnosis(orrery: Orrery): () => void {
+  const { store } = orrery;
+  const stopPolling = pollProblems(orrery);
+  const unsubscribe = store.subscribe((state, before) => {
+    const { question } = state.diagnosis;
+    if (question === undefined) return;
+    if (question !== before.diagnosis.question) return void answer(orrery, question);
+    if (hasOtherPast(state, before, question.at)) return dropQuestion(store);
+    const hasMovedOn = !question.isPinned && state.instant.at > question.at;
+    if (hasMovedOn && state.view.dock === 'why' && isPaused(state)) askWhy(store, question.subject);
+  });
+  const { question } = store.getState().diagnosis;
+  if (question !== undefined) void answer(orrery, question);
+  return () => {
+    stopPolling();
+    unsubscribe();
+    closeWhy(store);
+    showProblems(store, null);
+  };
+}
+
+/** A chain names events, which mean something else after an undo or on another branch. */
+function hasOtherPast(state: State, before: State, at: number): boolean {
+  if (state.run?.input.actions === before.run?.input.actions) return false;
+  const formatPast = ({ run }: State) =>
+    JSON.stringify(run?.input.actions.filter((action) => action.at <= at));
+  return formatPast(state) !== formatPast(before);
+}
+
+function pollProblems({ store, session, labRules }: Orrery): () => void {
+  let timer: ReturnType<typeof setTimeout> | null = setTimeout(poll, FIRST_DELAY_MS);
+  let isStale = true;
+  let isBusy = false;
+  let isStopped = false;
+  let hasAsked = false;
+  let costMs = 0;
+
+  function schedule(): void {
+    if (isBusy || isStopped || !isStale || timer !== null) return;
+    const playingDelay = Math.min(
+      PLAYING_DELAY_MS.max,
+      Math.max(PLAYING_DELAY_MS.min, PLAYING_COST_RATIO * costMs),
+    );
+    timer = setTimeout(poll, isPaused(store.getState()) ? PAUSED_DELAY_MS : playingDelay);
+  }
+
+  async function poll(): Promise<void> {
+    timer = null;
+    const state = store.getState();
+    // The end of a seek schedules the next query.
+    if (!isPaused(state) && state.playback.state !== 'playing') return;
+    [isStale, isBusy, hasAsked] = [false, true, true];
+    const startedAt = performance.now();
+    const problems = await session
+      .query('problems', { reveals: labRules !== undefined })
+      // The run was replaced, or has crashed and shows its own error.
+      .catch(() => undefined);
+    [isBusy, costMs] = [false, performance.now() - startedAt];
+    // An answer about another branch would be shown until the next one.
+    const isSameBranch = store.getState().branches.current === state.branches.current;
+    if (!isStopped && isSameBranch && problems !== undefined) showProblems(store, problems);
+    schedule();
+  }
+
+  const unsubscribe = store.subscribe((state, before) => {
+    if (state.instant === before.instant && state.playback === before.playback) return;
+    isStale = true;
+    // A pause does not wait out the longer delay of playback.
+    if (timer !== null && hasAsked && isPaused(state) && !isPaused(before)) {
+      clearTimeout(timer);
+      timer = null;
+    }
+    schedule();
+  });
+  return () => {
+    isStopped = true;
+    if (timer !== null) clearTimeout(timer);
+    unsubscribe();
+  };
+}
+
+async function answer(orrery: Orrery, question: WhyQuestion): Promise<void> {
+  const { store, session, labRules } = orrery;
+  const state = store.getState();
+  if (hasMap(state) && (getStagePanel(state)?.name !== 'machines' || state.view.followed !== ''))
+    showMainPanel(store, 'cluster');
+  showMoment(orrery, question.at);
+  const moment = { at: question.at, reveals: labRules !== undefined };
+  const chain = await session
+    .query('why', { ...moment, subject: question.subject })
+    .catch(() => null);
+  showAnswer(store, question, { chain });
+  if (!chain?.actions.length || store.getState().diagnosis.question !== question) return;
+  const events = chain.actions.map(({ event }) => event);
+  const proof = await session
+    .query('whyProof', { ...moment, symptom: chain.symptom, events })
+    .catch(() => null);
+  showAnswer(store, question, { proof });
+}
+
+/** Pauses at a moment. The next command still follows the latest one. */
+export function showMoment({ store, session }: Orrery, at: number): void {
+  const state = store.getState();
+  if (at < state.instant.at) movePresent(store, getPresentTime(state));
+  if (at === state.instant.at && isPaused(state)) return;
+  session.look({ at });
+}

@@ -1,0 +1,57 @@
+/** The user's workloads and namespaces, in the free column above kubectl. */
+
+import { createLabelMark } from '../../viz/kit/label';
+import { createTagMark } from '../../viz/kit/tag';
+import type { Mark } from '../../viz/marks';
+import type { MapContext } from './mapContext';
+import type { MapGeometry } from './mapGeometry';
+
+const ROW_HEIGHT = 25;
+/** The discs of steps need this much room above kubectl. */
+const BOTTOM_GAP = 24;
+
+export function layoutObjects(
+  { model, texts, layers }: MapContext,
+  { kubectl, isTall }: MapGeometry,
+): Mark[] {
+  if (layers !== undefined || isTall) return [];
+  const { workloads = [], namespaces = [], failing = [] } = model;
+  const groups = [
+    {
+      title: texts.workloads,
+      items: workloads.map(({ id, kind, name, wanted, ready }) => ({
+        id,
+        text: `${name} ${ready}/${wanted}`,
+        label: `${kind} ${texts.replicas(name, wanted, ready)}`,
+      })),
+    },
+    {
+      title: texts.namespaces,
+      items: namespaces.map(({ id, name }) => ({ id, text: name, label: `Namespace ${name}` })),
+    },
+  ].filter(({ items }) => items.length > 0);
+  const marks: Mark[] = [];
+  let row = 0;
+  const rowCount = Math.floor((kubectl.y - BOTTOM_GAP) / ROW_HEIGHT);
+  for (const [i, { title, items }] of groups.entries()) {
+    // A later group keeps a row for its title, and up to two for its items.
+    const reserved = groups[i + 1] ? 1 + Math.min(2, groups[i + 1]?.items.length ?? 0) : 0;
+    const room = Math.max(Math.min(1, rowCount - row - 1), rowCount - row - 1 - reserved);
+    if (room < 1) break;
+    const isFailing = ({ id }: { readonly id: string }) => failing.includes(id);
+    const shown = items.toSorted((a, b) => +isFailing(b) - +isFailing(a)).slice(0, room);
+    const text = shown.length < items.length ? `${title} (${items.length})` : title;
+    const heading = { id: `listed ${title}`, text, style: 'quiet' };
+    marks.push(
+      createLabelMark(heading, { x: 0, y: row * ROW_HEIGHT + 16 }, 12, kubectl.width + 14),
+    );
+    for (const item of shown) {
+      row += 1;
+      const look = isFailing(item) ? ({ tone: 'fail', icon: 'warning' } as const) : {};
+      const tag = { ...item, ...look, id: `listed ${item.id}`, entity: item.id };
+      marks.push(createTagMark(tag, { x: 0, y: row * ROW_HEIGHT + 3 }, 12, kubectl.width + 14));
+    }
+    row += 1;
+  }
+  return marks;
+}

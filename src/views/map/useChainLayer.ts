@@ -1,0 +1,25 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { BranchSide } from '../../hooks/viewProps';
+import type { Size } from '../../scenario/panel';
+import { getDrawnChain } from '../../store/diagnosis';
+import type { Mark } from '../../viz/marks';
+
+/** Returns a function that draws the chain of causes over a layout, or null if none is shown. */
+export function useChainLayer(side: BranchSide) {
+  const chain = useOrreryState((state) => (side === 'own' ? getDrawnChain(state) : null));
+  const isAsked = useOrreryState(({ diagnosis }) => diagnosis.question !== undefined);
+  const lang = useOrreryState(({ view }) => view.lang);
+  const [loaded, setLoaded] = useState<typeof import('./layoutChain') | null>(null);
+  useEffect(() => {
+    // Without the drawing, the list still tells the whole chain.
+    if (isAsked) import('./layoutChain').then(setLoaded, () => undefined);
+  }, [isAsked]);
+  return useMemo(
+    () =>
+      chain && loaded
+        ? (marks: readonly Mark[], size: Size) => loaded.layoutChain(marks, chain.links, size, lang)
+        : null,
+    [chain, lang, loaded],
+  );
+}

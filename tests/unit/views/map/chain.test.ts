@@ -1,0 +1,104 @@
+/** What the map shows of real problems and their chains. */
+
+import { expect, test } from 'vitest';
+import { listProblems } from '../../../../src/player/why/problems';
+import { explainSubjects } from '../../../../src/player/why/subjects';
+import { observeWorld } from '../../../../src/sim/inspection/observer';
+import { getReasonSign } from '../../../../src/views/cards/reasonSign';
+import { addTroubles } from '../../../../src/views/map/addTroubles';
+import { buildMapModel } from '../../../../src/views/map/buildMapModel';
+import { layoutChain } from '../../../../src/views/map/layoutChain';
+import { describeInstance } from '../../../../src/views/map/layoutInstances';
+import { layoutMap } from '../../../../src/views/map/layoutMap';
+import { mapTexts } from '../../../../src/views/map/mapTexts';
+import { area, areasOverlap, containsArea } from '../../../../src/viz/geometry';
+import type { Mark } from '../../../../src/viz/marks';
+import { CLUSTERS } from '../../../support/faultCatalog';
+import { WhyRun } from '../../../support/whyRuns';
+
+const WIDE = { width: 914, height: 600 };
+const PHONE = { width: 370, height: 330 };
+
+const healthy = WhyRun.boot({ cluster: CLUSTERS.kubeadm });
+healthy.do('kubectl create deployment web --image=nginx; kubectl create namespace shop', 10);
+
+function breakWith(line: string): WhyRun {
+  const run = healthy.fork();
+  run.do(line, 60);
+  return run;
+}
+
+const wrongPort = breakWith(
+  'sed -i s/127.0.0.1:2379/127.0.0.1:2380/ /etc/kubernetes/manifests/kube-apiserver.yaml',
+);
+
+function draw({ scope, history, now }: WhyRun, size = WIDE) {
+  const objects = observeWorld(scope.world, now, (id) => history.event(id), history.runContext);
+  const problems = listProblems(scope);
+  const model = addTroubles(buildMapModel(objects), problems, objects);
+  const { marks } = layoutMap(model, size, { lang: 'en' });
+  const { links } = explainSubjects(scope, [problems[0]?.id ?? '']);
+  return { model, marks, links, chain: layoutChain(marks, links, size, 'en') };
+}
+
+const find = (marks: readonly Mark[], id: string) => marks.find(({ key }) => key === id);
+const read = (marks: readonly Mark[], id: string) =>
+  find(marks, id)?.texts?.map(({ text }) => text);
+
+test('an API server without etcd is never called running, starting or stopped', () => {
+  const run = wrongPort.fork();
+  const states = new Set<string | undefined>();
+  for (let i = 0; i < 8; i += 1) {
+    const { model, marks } = draw(run.wait(7));
+    const [server] = model.apiserver.instances;
+    states.add(server?.status);
+    expect(read(marks, 'status apiserver')?.[0]).toMatch(/cannot use etcd|keeps exiting/);
+    const tag = server && describeInstance({ model, texts: mapTexts.en }, 'apiserver', server);
+    expect(tag?.text).toBe('Not working');
+  }
+  expect(states).toEqual(new Set(['running', 'stopped']));
+});
+
+test.each([WIDE, PHONE])('each cause has a disc of its own, at a width of $width', (size) => {
+  const { links, chain } = draw(wrongPort, size);
+  const discs = chain.filter(({ key }) => key.startsWith('cause/'));
+  expect(discs.map(({ texts }) => texts?.[0]?.text)).toEqual(links.map((_, i) => `${i + 1}`));
+  for (const disc of discs) {
+    expect(containsArea(area(0, 0, size.width, size.height), disc)).toBe(true);
+    expect(discs.filter((other) => areasOverlap(disc, other))).toEqual([disc]);
+  }
+});
+
+test('the changed line is drawn, and what is not on the chain fades', () => {
+  const { chain, links } = draw(wrongPort);
+  expect(read(chain, `change ${links.length - 1}`)).toEqual([
+    'kube-apiserver.yaml',
+    '--etcd-servers=',
+    '− https://127.0.0.1:2379',
+    '+ https://127.0.0.1:2380',
+  ]);
+  const isFaded = (id: string) => find(chain, id)?.opacity !== undefined;
+  expect(['card scheduler', 'wire scheduler'].map(isFaded)).toEqual([true, true]);
+  expect(['card apiserver', 'wire etcd', 'card etcd'].filter(isFaded)).toEqual([]);
+});
+
+test('the map lists workloads and namespaces, and marks a stuck rollout', () => {
+  const before = draw(healthy).marks;
+  expect(find(before, 'listed namespace/shop')?.target?.entity).toBe('namespace/shop');
+  expect(find(before, 'listed deployment/default/web')?.className).not.toContain('fail');
+  const { marks } = draw(breakWith('kubectl set image deploy/web nginx=nginx:1.277'));
+  expect(find(marks, 'listed deployment/default/web')?.className).toContain('fail');
+  expect(read(marks, 'status controller-manager')).toEqual(['web has a problem.']);
+});
+
+test('a tied node is not marked like a filtered one, nor an Event like a success', () => {
+  const base = { event: null, at: null, holds: false, values: {} };
+  const reasons: Parameters<typeof getReasonSign>[1] = [
+    { ...base, code: 'total', values: { total: 592 }, holds: true },
+    { ...base, code: 'total', values: { total: 592 } },
+    { ...base, code: 'total', values: { total: 590 } },
+    { ...base, code: 'filteredOut' },
+    { ...base, code: 'saidLast', holds: true },
+  ];
+  expect(reasons.map((reason) => getReasonSign(reason, reasons)).join('')).toBe('✓=·✕·');
+});
