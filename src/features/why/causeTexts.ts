@@ -63,8 +63,8 @@ const ko: typeof en = {
   replay: (count) => (count === 1 ? '빼고 다시 실행' : '모두 빼고 다시 실행'),
   without: (command) => `제외: ${command}`,
   replayed: (branch) =>
-    `여기는 분기 ${branch}예요. 원인이 된 동작만 빼고 같은 시점까지 실행했어요.`,
-  backTo: (branch) => `분기 ${branch}로 돌아가기`,
+    `여기는 ${branch} 분기예요. 원인이 된 동작만 빼고 같은 시점까지 실행했어요.`,
+  backTo: (branch) => `${branch} 분기로 돌아가기`,
   compare: '두 분기 비교',
   askedAt: (time) => `${time} 시점의 원인이에요.`,
   returnTo: '돌아가기',

@@ -69,6 +69,13 @@ test.each([WIDE, PHONE])('each cause has a disc of its own, at a width of $width
   }
 });
 
+test('several causes on one wire do not hide each other', () => {
+  const { marks, links } = draw(wrongPort);
+  const onOneWire = [0, 1, 2].flatMap(() => links.slice(0, 1));
+  const discs = layoutChain(marks, onOneWire, WIDE, 'en').slice(-3);
+  expect(new Set(discs.map(({ x, y }) => `${x} ${y}`)).size).toBe(3);
+});
+
 test('the changed line is drawn, and what is not on the chain fades', () => {
   const { chain, links } = draw(wrongPort);
   expect(read(chain, `change ${links.length - 1}`)).toEqual([
