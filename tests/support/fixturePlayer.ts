@@ -148,6 +148,7 @@ export class FixturePlayer implements Player {
         isTruncated: false,
       },
       activityCauses: [],
+      problems: [],
       fieldWrites: null,
       changes: {
         from: 0,
