@@ -24,6 +24,7 @@ const MAX_LINE_CHARS = 300;
 const MAX_ACTIONS = 50;
 
 const ROUTINE_KINDS = /^(Event|Lease)$/;
+const SYSTEM_KEY = /^\/registry\/events\/|\/(kube-(system|public|node-lease)\/|system:)/;
 const HEARTBEAT_FIELD = 'lastHeartbeatTime';
 /** Logs and etcd's data change by themselves. That one appears or disappears is news. */
 const GROWING_PATH = /^\/var\/(log|lib\/etcd)\//;
@@ -94,7 +95,10 @@ function compareObjects(from: ClusterWorld, to: ClusterWorld, hasRoutine: boolea
   const readEntries = (world: ClusterWorld) =>
     new Map(listRegistryEntries(getNewestStore(listMembers(world))).map((kv) => [kv.key, kv]));
   const [earlier, later] = [readEntries(from), readEntries(to)];
-  const keys = [...new Set([...earlier.keys(), ...later.keys()])].sort();
+  // A long list is cut at its end, and the user's own objects must stay in it.
+  const keys = [...new Set([...earlier.keys(), ...later.keys()])]
+    .sort()
+    .sort((a, b) => Number(SYSTEM_KEY.test(a)) - Number(SYSTEM_KEY.test(b)));
   return keys.flatMap((key): Candidate | [] => {
     const entries = [earlier.get(key), later.get(key)];
     if (entries[0]?.value === entries[1]?.value) return [];

@@ -155,9 +155,8 @@ test('the valid objects of dropped files are applied; one is edited from its car
   await page.keyboard.press('Escape');
   await page.getByRole('tab', { name: 'Activity' }).click();
   await page.getByRole('button', { name: 'What changed?' }).click();
-  await dialog.getByLabel('From').selectOption({ index: 0 });
   await expect(
-    dialog.locator('[data-change="added"]', { hasText: 'ReplicaSet web' }).first(),
+    dialog.locator('[data-change="changed"]', { hasText: 'ReplicaSet web' }).first(),
   ).toContainText('replicas: 5');
 });
 
