@@ -1,5 +1,6 @@
 /** Finds the write that last set each field of an object, as `git blame` does for lines. */
 
+import type { ActivityEntry } from '../explain/activity/types';
 import type { FieldLine, FieldWrite, FieldWrites } from '../explain/follow/types';
 import { getCardId } from '../sim/apiserver/apiChanges';
 import { findKindByEtcdKey } from '../sim/apiserver/kinds';
@@ -29,6 +30,7 @@ import { type ApiRequest, type ApiResponse, isReadMethod } from '../sim/kube/api
 import type { KubeObject } from '../sim/kube/types';
 import { formatYaml } from '../sim/text/yamlWriter';
 import type { PlayerQueryContext } from './branchCache';
+import { getAction } from './directActions';
 import { findActionEntry } from './findAction';
 import type { History } from './history';
 import { findLabStart } from './labStart';
@@ -174,7 +176,7 @@ function describeWrite(history: History, version: Version, labStart: Micros | nu
   const request = etcdRequest && findRequest(history, version, etcdRequest);
   const { method, path } = (request?.body ?? {}) as Partial<ApiRequest>;
   const sent = request ?? etcdRequest;
-  const action = sent && findActionEntry(history, sent.id);
+  const action = sent && findCommandEntry(history, sent);
   const isSecret = labStart !== null && action?.activity.actor !== 'you';
   return {
     event: stored.event,
@@ -186,6 +188,17 @@ function describeWrite(history: History, version: Version, labStart: Micros | nu
     request: request ? `${method} ${path}` : null,
     action: action && !isSecret ? history.activity.getSingleRow(action) : null,
   };
+}
+
+/** Saving in an editor is an action of its own, but the line that opened the editor says more. */
+function findCommandEntry(history: History, request: SimEvent): ActivityEntry | undefined {
+  const entry = findActionEntry(history, request.id);
+  const event = entry && history.event(entry.event);
+  if (event === undefined || getAction(event).do !== 'input') return entry;
+  const line = history.activity.actions.findLast(
+    (other) => other.event < event.id && other.activity.kind === 'command',
+  );
+  return line ?? entry;
 }
 
 /**

@@ -32,7 +32,7 @@ const en = {
   now: 'Now',
   minuteAgo: 'A minute ago',
   bookmark: 'Bookmark',
-  before: (command: string) => `Before ${command}`,
+  before: (command: string) => `Before “${command}”`,
   otherMoments: 'To compare any other moment, bookmark it on the timeline.',
   routine: (count: number) => `Show Leases, Events, heartbeats and logs (${count})`,
   count: (count: number) =>
@@ -73,7 +73,7 @@ const ko: typeof en = {
   now: '지금',
   minuteAgo: '1분 전',
   bookmark: '책갈피',
-  before: (command) => `${command} 직전`,
+  before: (command) => `‘${command}’ 직전`,
   otherMoments: '다른 시점을 비교하려면 타임라인에 책갈피를 추가하세요.',
   routine: (count) => `리스, 이벤트, 하트비트, 로그도 보기 (${count})`,
   count: (count) => (count === 0 ? '바뀐 것이 없어요.' : `변경 ${count}개`),
