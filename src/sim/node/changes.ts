@@ -26,7 +26,7 @@ import {
   writeHostFiles,
 } from './context';
 import { findDaemon, signalDaemon, startDaemon } from './daemons';
-import { bootKernel } from './kernelFiles';
+import { bootKernel, IP_FORWARD_PATH, parseParameterValue } from './kernelFiles';
 import { getMainProcess } from './processTable';
 import { ROUTES_PATH } from './routes';
 import type { FileChanges, MachineChange } from './types';
@@ -47,7 +47,7 @@ export function applyChange(ctx: MachineContext, change: MachineChange): void {
     const paths = Object.keys(change.files);
     if (paths.length === 0) return;
     reportLostData(ctx, change.files);
-    writeHostFiles(ctx, change.files);
+    writeHostFiles(ctx, dropRefusedWrite(ctx, change.files));
     followUnitLinks(ctx);
     noteMachine(ctx, 'filesChanged', { paths });
   } else if (ctx.state.machine.offSince !== null) return;
@@ -72,6 +72,14 @@ export function applyChange(ctx: MachineContext, change: MachineChange): void {
     powerOff(ctx);
     if (change.kind === 'reboot') setProcessTimer(ctx, 'boot', REBOOT_MICROS, { type: 'START' });
   }
+}
+
+/** The shell has already reported success, so a notice stands for its write error. */
+function dropRefusedWrite(ctx: MachineContext, changes: FileChanges): FileChanges {
+  const { [IP_FORWARD_PATH]: written, ...others } = changes;
+  if (!written?.text || parseParameterValue(written.text) !== undefined) return changes;
+  addNotice(ctx, `${IP_FORWARD_PATH} keeps its value, because the kernel takes only a number`);
+  return others;
 }
 
 /** A real member exits when it next purges its log, within 30 s. Moving the folder is no loss. */

@@ -42,16 +42,31 @@ export const BRIDGE_PARAMETERS = ['iptables', 'ip6tables'].map(
 
 const toFile = (text: string): FileEntry => ({ kind: 'file', text });
 
-export const getParameterPath = (name: string) => `/proc/sys/${name.replaceAll('.', '/')}`;
+/** The kernel keeps `net.ipv4.conf.all.forwarding` and `net.ipv4.ip_forward` in one variable. */
+export function getParameterPath(name: string): string {
+  const path = `/proc/sys/${name.replaceAll('.', '/')}`;
+  return path === '/proc/sys/net/ipv4/conf/all/forwarding' ? IP_FORWARD_PATH : path;
+}
 
-/** The `.conf` files of a folder, in the order in which they apply. */
-export const listConfigFiles = (files: FileTree, folder: string) =>
-  Object.keys(files)
-    .filter((path) => path.startsWith(`${folder}/`) && path.endsWith('.conf'))
-    .sort();
+/** The kernel takes the number with which a value begins. Undefined if it refuses the value. */
+export const parseParameterValue = (value: string): string | undefined =>
+  /^\s*(\d+)(\s|$)/.exec(value)?.[1];
+
+/** A file hides those of the same name in earlier folders. */
+const CONFIG_FOLDERS = ['/usr/lib', '/usr/local/lib', '/etc'];
+
+/** The `.conf` files of such folders as `sysctl.d`, in the order in which they apply. */
+function listConfigFiles(files: FileTree, folderName: string): string[] {
+  const paths = Object.keys(files).filter((path) => path.endsWith('.conf'));
+  const pathsByName = new Map<string, string>();
+  for (const folder of CONFIG_FOLDERS.map((parent) => `${parent}/${folderName}/`))
+    for (const path of paths)
+      if (path.startsWith(folder)) pathsByName.set(path.slice(folder.length), path);
+  return [...pathsByName.keys()].sort().flatMap((name) => pathsByName.get(name) ?? []);
+}
 
 export const listSysctlFiles = (files: FileTree) => [
-  ...listConfigFiles(files, '/etc/sysctl.d'),
+  ...listConfigFiles(files, 'sysctl.d'),
   ...('/etc/sysctl.conf' in files ? ['/etc/sysctl.conf'] : []),
 ];
 
@@ -107,7 +122,7 @@ export function bootKernel(files: FileTree): FileChanges {
   const read = (paths: readonly string[]) =>
     paths.flatMap((path) => listSettings(files[path]?.text));
   // containerd's unit loads overlay by itself.
-  const wanted = new Set(['overlay', ...read(listConfigFiles(files, '/etc/modules-load.d'))]);
+  const wanted = new Set(['overlay', ...read(listConfigFiles(files, 'modules-load.d'))]);
   const changes: Record<string, FileEntry | null> = {
     [HOST_NAME_PATH]: toFile(`${read([STATIC_HOST_NAME_PATH])[0] ?? 'localhost'}\n`),
     ...withSwaps(listFstabSwaps(files)),
@@ -119,8 +134,11 @@ export function bootKernel(files: FileTree): FileChanges {
   for (const [name, value] of Object.entries(PARAMETERS))
     changes[getParameterPath(name)] = toFile(`${value}\n`);
   for (const setting of read(listSysctlFiles(files))) {
-    const [name = '', value] = setting.split(/\s*=\s*/);
-    if (changes[getParameterPath(name)]) changes[getParameterPath(name)] = toFile(`${value}\n`);
+    // A leading minus only silences an error.
+    const [name = '', text = ''] = setting.replace(/^-/, '').split(/\s*=\s*/);
+    const [path, value] = [getParameterPath(name), parseParameterValue(text)];
+    if (path === HOST_NAME_PATH && text !== '') changes[path] = toFile(`${text}\n`);
+    else if (changes[path] && value !== undefined) changes[path] = toFile(`${value}\n`);
   }
   return changes;
 }

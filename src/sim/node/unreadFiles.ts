@@ -22,6 +22,8 @@ const UNREAD_FILES: readonly UnreadFiles[] = [
   { paths: /^\/(etc\/(crontab$|anacrontab$|cron\.\w+\/)|var\/spool\/cron\/)/, reason: 'cron is not simulated; use a CronJob' },
   { paths: /^\/(etc|(usr\/)?lib)\/systemd\/system\/(.*\.(timer|socket|path|mount|automount|swap|slice|target)(\.d\/.*)?|[^/]*@\.service|service\.d\/.*)$/, reason: 'only plain services are simulated' },
   { paths: /^\/(run|usr\/local\/lib)\/systemd\/system\//, reason: 'units are read from /etc/systemd/system and /usr/lib/systemd/system' },
+  { paths: /^\/(run|lib)\/(sysctl|modules-load)\.d\//, reason: 'such folders are read in /etc, /usr/local/lib and /usr/lib' },
+  { paths: /^\/var\/lib\/kubelet\/(\w+_state$|(pods|plugins|plugins_registry|device-plugins)\/)/, reason: 'the kubelet keeps no state in files' },
   { paths: /^\/etc\/systemd\/[\w-]+\.conf(\.d\/.*)?$/, reason: "systemd's own settings are not simulated" },
   { paths: /^\/etc\/(network|netplan|NetworkManager|systemd\/network|dhcp)\//, reason: "a machine's address is fixed; change routes with ip route" },
   { paths: /^\/etc\/(nsswitch|host|gai)\.conf$/, reason: 'names are looked up in /etc/hosts and then in DNS' },

@@ -12,6 +12,7 @@ import {
   listSwaps,
   listSysctlFiles,
   MODULE_SIZES,
+  parseParameterValue,
   SWAP_BYTES,
   withModules,
 } from '../../node/kernelFiles';
@@ -74,19 +75,23 @@ function sysctl(args: readonly string[], io: ToolIo): number {
   );
   let code = 0;
   const handle = (setting: string) => {
-    const [name = '', value] = setting.replaceAll('/', '.').split(/\s*=\s*/);
+    const [name = '', value] = setting
+      .replace(/^-/, '')
+      .replaceAll('/', '.')
+      .split(/\s*=\s*/);
     const path = getParameterPath(name);
+    const stored = path === HOST_NAME_PATH ? value : parseParameterValue(value ?? '');
     const old = io.read(path);
     if (old === undefined) {
       if (!BRIDGE_PARAMETERS.includes(name))
         throw new UnsimulatedError(`the kernel parameter ${name}`);
       io.err(`sysctl: cannot stat ${path}: No such file or directory\n`);
       code = 1;
-    } else if (value !== undefined && path !== HOST_NAME_PATH && !/^\d+$/.test(value)) {
+    } else if (value !== undefined && stored === undefined) {
       io.err(`sysctl: setting key "${name}": Invalid argument\n`);
       code = 1;
     } else {
-      if (value !== undefined) io.write(path, `${value}\n`);
+      if (stored !== undefined) io.write(path, `${stored}\n`);
       if (!has('q')) printLines(io, `${has('n') ? '' : `${name} = `}${value ?? old.trim()}`);
     }
   };

@@ -64,6 +64,23 @@ test.each<[string, Record<string, string>, string]>([
     { '/etc/sysctl.d/b.conf': `${FORWARD}=1`, '/etc/sysctl.d/a.conf': `${FORWARD}=0` },
     '1\n',
   ],
+  ['a value that is no number is refused', { '/etc/sysctl.d/a.conf': `${FORWARD}=on1` }, '0\n'],
+  ['only the first number counts', { '/etc/sysctl.d/a.conf': `${FORWARD}=0 # 1` }, '0\n'],
+  [
+    'forwarding has a second name',
+    { '/etc/sysctl.conf': '-net.ipv4.conf.all.forwarding=1' },
+    '1\n',
+  ],
+  [
+    'the files of all folders are sorted together',
+    { '/usr/lib/sysctl.d/b.conf': `${FORWARD}=1`, '/etc/sysctl.d/a.conf': `${FORWARD}=0` },
+    '1\n',
+  ],
+  [
+    'a file in /etc hides one of the same name',
+    { '/usr/lib/sysctl.d/a.conf': `${FORWARD}=1`, '/etc/sysctl.d/a.conf': '' },
+    '0\n',
+  ],
   ['a file must end in .conf', { '/etc/sysctl.d/a': `${FORWARD}=1` }, '0\n'],
   [
     'sysctl.conf comes after the numbered files',
