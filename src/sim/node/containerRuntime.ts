@@ -37,16 +37,21 @@ export function answerContainerd(ctx: MachineContext, args: readonly string[]): 
 const DISABLED_PLUGINS = /^\s*disabled_plugins\s*=\s*\[([^\]]*)\]/m;
 const CRI_PLUGIN = /["'](io\.containerd\.grpc\.v1\.)?cri["'],?/;
 
+/** In TOML, a comment may follow a value, or stand inside a list. */
+const removeComments = (text: string): string =>
+  text.replace(/("[^"\n]*"|'[^'\n]*')|#.*/g, (_, quoted = '') => quoted);
+
 const listOtherSettings = (text: string): string =>
   listSettings(text.replace(DISABLED_PLUGINS, '')).join();
 
 /** A second process waits for the lock on the first one's database (plugins/metadata/plugin.go). */
 export function startContainerd(ctx: MachineContext, daemon: Daemon): void {
-  const { text = '' } = getHostFiles(ctx.state)[CONTAINERD_CONFIG_PATH] ?? {};
+  const file = getHostFiles(ctx.state)[CONTAINERD_CONFIG_PATH];
+  const text = removeComments(file?.text ?? '');
   const disabled = DISABLED_PLUGINS.exec(text)?.[1] ?? '';
   const isChanged =
     disabled.replace(CRI_PLUGIN, '').trim() !== '' ||
-    !['', listOtherSettings(CONTAINERD_CONFIG)].includes(listOtherSettings(text));
+    !['', listOtherSettings(removeComments(CONTAINERD_CONFIG))].includes(listOtherSettings(text));
   reportIgnored(ctx, 'containerd', [
     ...daemon.argv.slice(1).filter((arg) => arg.startsWith('-')),
     ...(isChanged ? [`a change of ${CONTAINERD_CONFIG_PATH}`] : []),

@@ -42,7 +42,10 @@ const printHostName = printLine((context) => {
 });
 
 /** The name lasts until the machine reboots. A container lacks the capability. */
-function setHostName({ run, args: [name = ''] }: Context): number {
+function setHostName({ run, args: [first = '', path = ''], resolve }: Context): number {
+  const name = first.startsWith('-')
+    ? (/^[^#\s]\S*/m.exec(requireEntry(run, resolve(path)).text ?? '')?.[0] ?? '')
+    : first;
   const isAllowed = run.machine.role === 'node' && HOST_NAME_PATH in run.files;
   if (!isAllowed || !hasCorrection(run.machine, 'kubeletSettings'))
     throw new CommandError('sethostname: Operation not permitted');
@@ -192,7 +195,9 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
     return Number(values.includes(undefined));
   },
   hostname: (context) =>
-    /^[^-]/.test(context.args[0] ?? '') ? setHostName(context) : printHostName(context),
+    /^([^-]|-F$|--file$)/.test(context.args[0] ?? '')
+      ? setHostName(context)
+      : printHostName(context),
   whoami: printLine(({ run, isGnu }) => {
     const { uid, name = uid === 0 ? 'root' : undefined } = run.machine.user;
     if (name === undefined)
