@@ -44,11 +44,15 @@ lab:
   goals:
     - id: joined
       text:
-        en: "`node-b` is a Ready node."
-        ko: "`node-b` 노드가 Ready 상태예요."
+        en: "`node-b` is a Ready node with a pod range of its own."
+        ko: "`node-b` 노드가 Ready 상태이고, 파드 주소 범위가 다른 노드와 겹치지 않아요."
       expect:
         - { path: objects.nodes.node-b.status.conditions.Ready.status, equals: "True" }
         - &active { path: machines.node-b.units.kubelet.state, equals: active }
+        # The ranges of cp-1, of node-a and of the whole cluster.
+        - { path: objects.nodes.node-b.spec.podCIDR, notEquals: 10.244.0.0/24 }
+        - { path: objects.nodes.node-b.spec.podCIDR, notEquals: 10.244.1.0/24 }
+        - { path: objects.nodes.node-b.spec.podCIDR, notEquals: 10.244.0.0/16 }
     - id: reboot
       text:
         en: After a reboot, `node-b` starts a new pod and forwards packets.
@@ -188,6 +192,12 @@ lab:
         - name: restarting the kubelet
           fails: joined
           steps: [*join, ssh node-b systemctl restart kubelet]
+        - name: copying the range of node-a
+          fails: joined
+          steps:
+            - *join
+            - { wait: 10s }
+            - kubectl patch node node-b -p '{"spec":{"podCIDR":"10.244.1.0/24"}}'
       alternatives:
         - name: choosing a range by hand
           steps:
