@@ -198,7 +198,10 @@ function* run(program: string, args: readonly string[], io: ToolIo): Program<num
   const bare = parse('');
   const call = 'lacksValue' in bare || args.includes('txn') ? parse(io.read('-') ?? '') : bare;
   if (isCtlProblem(call)) throw new EtcdToolError(`${call.problem}\nOrrery: ${call.fix}`);
-  if (call.does === 'version') return (yield* runEtcdCall({ ...call, release }, name)).code;
+  if (call.does === 'version') {
+    const { usesTls: _, ...local } = call;
+    return (yield* runEtcdCall({ ...local, release }, name)).code;
+  }
   if (call.does !== 'restore' && call.does !== 'inspect')
     return yield* runRemote(io, { ...call, release }, members);
   if (program === 'etcdctl')
