@@ -13,12 +13,18 @@ export function reloadProgram<State>(
   launch: ProgramLaunch<State>,
   configure: (startup: Startup<State>) => Partial<State>,
 ): ProgramStart<Partial<State>> {
-  const { settings = {} } = startProgram({ component, quietFlags: [], configure }, launch);
+  const { settings = {}, log = [] } = startProgram(
+    { component, quietFlags: [], configure },
+    launch,
+  );
   const changed = Object.entries(settings).filter(
     ([field, value]) =>
       field !== 'release' && !isSameJson(value, launch.state[field as keyof State]),
   );
-  return changed.length === 0 ? {} : { settings: Object.fromEntries(changed) as Partial<State> };
+  return {
+    ...(log.length > 0 && { log }),
+    ...(changed.length > 0 && { settings: Object.fromEntries(changed) as Partial<State> }),
+  };
 }
 
 /** A program keeps what it has while the files are missing or do not fit together. */

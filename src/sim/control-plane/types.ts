@@ -28,6 +28,8 @@ export interface ServerHosting extends Hosting {
   readonly certificate: Certificate;
   /** What it shows to kubelets. */
   readonly kubeletCertificate: Certificate | null;
+  /** Those of --kubelet-certificate-authority. Without them, it trusts every kubelet. */
+  readonly kubeletAuthorities?: readonly Certificate[];
   /** What it shows to extension API servers. */
   readonly proxyCertificate: Certificate | null;
   /** The entries of --kubelet-preferred-address-types. */

@@ -38,7 +38,7 @@ const CORRECTIONS = {
   programFiles: { engine: 18, reason: 'An installed program could not be moved, disabled or reinstalled, and systemd could not run a copy of it.' },
   systemdJobs: { engine: 18, reason: 'Restarting a bad unit stopped it, a missing EnvironmentFile was not retried, only systemctl could enable a unit, and it could not mask one.' },
   kubeletSettings: { engine: 18, reason: "The kubelet started with invalid values, and nothing read the host name, swap, containerd's disabled plugins or --cloud-provider." },
-  kubeletAuthorizes: { engine: 18, reason: 'The kubelet served every caller that it had authenticated.' },
+  kubeletAuthorizes: { engine: 18, reason: 'The kubelet served every caller that it had authenticated, and the API server never checked its certificate.' },
   addonsNeedMachines: { engine: 18, reason: 'Flannel needed no pod range, and metrics-server trusted every kubelet.' },
   certificateReload: { engine: 18, reason: 'A running program never read a certificate again, so a renewal without a restart failed.' },
   kubeadmHealthCheck: { engine: 18, reason: 'kubeadm init checked the API server without credentials.' },

@@ -83,13 +83,13 @@ export type KubeletResult =
   | { readonly kind: 'stream' }
   | {
       readonly kind: 'rejected';
-      readonly code: 400 | 401 | 403 | 404 | 500;
+      readonly code: 400 | 401 | 403 | 404 | 405 | 500;
       readonly message: string;
     }
   /** The host is on, and its kubelet is stopped. */
   | { readonly kind: 'refused' }
-  /** The kubelet waits for its serving certificate, and ends the handshake. */
-  | { readonly kind: 'noCertificate' }
+  /** The kubelet has no serving certificate yet, or the API server does not trust it. */
+  | { readonly kind: 'handshakeFailed'; readonly error: string }
   /** The host accepts the connection, and its kubelet is paused. */
   | { readonly kind: 'stalled' };
 

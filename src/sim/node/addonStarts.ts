@@ -5,7 +5,7 @@ import { formatStructured, stampLine } from '../control-plane/klog';
 import { getCached } from '../kube/client/informer';
 import type { Node } from '../kube/types';
 import { listHosts } from '../kube-proxy/hostLookup';
-import { parseCertificates, verifyCertificate } from '../kubeadm/pki/certificates';
+import { parseCertificates } from '../kubeadm/pki/certificates';
 import { findLatestContainer, isRunning } from '../kubelet/containerd';
 import { getNodeName, getRuntimePod } from '../kubelet/kubeletContext';
 import { isNetworkAgent } from '../kubelet/networkAgent';
@@ -14,6 +14,9 @@ import { changePod } from '../kubelet/runtime/commands';
 import { appendLog, getContainerSpec, settleEnd, toOutput } from '../kubelet/runtime/podRun';
 import type { KubeletState, RuntimeContainer } from '../kubelet/types';
 import { getSystem, hasLatestLineCorrection, type MachineContext, updateSystem } from './context';
+import { findHandshakeError } from './servingCertificate';
+import { accepts } from './sockets';
+import type { Socket } from './types';
 
 const METRICS_SERVER_IMAGE = /(^|\/)metrics-server(-amd64)?([:@]|$)/;
 const NO_SUBNET_ERROR =
@@ -70,20 +73,18 @@ function startMetricsServer(ctx: MachineContext, uid: string, container: Runtime
   tryScrapes(ctx, uid, id);
 }
 
-/** Returns why a client that trusts the cluster's CA does not accept this kubelet, or null. */
+function refusesConnections({ os, address }: KubeletState): boolean {
+  const isOpen = (socket: Socket) => socket.isTls && accepts(socket, address, socket.port);
+  return os?.kubelet !== undefined && !os.kubelet.sockets.some(isOpen);
+}
+
+/** Returns why a client that trusts the cluster's CA cannot connect to this kubelet, or null. */
 function verifyKubelet({ now }: MachineContext, state: KubeletState): string | null {
-  const { servingCertificate, awaitsCertificate, clientAuthority = '' } = state.os?.kubelet ?? {};
-  if (awaitsCertificate) return 'remote error: tls: internal error';
-  const { address: host, epoch } = state;
-  // A kubelet without the file signs a certificate for its name alone.
-  const error = servingCertificate
-    ? verifyCertificate(servingCertificate, parseCertificates(clientAuthority), {
-        now: epoch + now,
-        usage: 'serverAuth',
-        host,
-      })
-    : `x509: cannot validate certificate for ${host} because it doesn't contain any IP SANs`;
-  return error && `tls: failed to verify certificate: ${error}`;
+  const { os, address: host, epoch } = state;
+  if (os?.kubelet === undefined || refusesConnections(state))
+    return `dial tcp ${host}:10250: connect: connection refused`;
+  const authorities = parseCertificates(os.kubelet.clientAuthority);
+  return findHandshakeError(os.kubelet, { authorities, host, now: epoch + now });
 }
 
 /** Logs the kubelets that metrics-server cannot scrape, and returns whether it can scrape any. */
@@ -112,6 +113,8 @@ export function answerScraperProbe(ctx: MachineContext, body: ProbeTimerBody): P
 
 /** The API server scrapes in the add-on's place, so the kubelet leaves out what the add-on would. */
 export function isScrapeRefused(ctx: MachineContext): boolean {
+  const isUnreachable = refusesConnections(ctx.state) || getSystem(ctx).kubelet?.awaitsCertificate;
+  if (isUnreachable && hasLatestLineCorrection(ctx, 'addonsNeedMachines')) return true;
   const server = ctx.entities.get(ctx.event.from)?.state as ApiServerState | undefined;
   if (!server?.hasMetricsAddon || verifyKubelet(ctx, ctx.state) === null) return false;
   return listHosts(ctx.entities).some(({ os, machine, workers }) =>

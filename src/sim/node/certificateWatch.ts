@@ -8,6 +8,7 @@ import { diffFiles, getHostFiles } from './access';
 import { reloadContainer } from './componentRuns';
 import { getSystem, type MachineContext, updateSystem } from './context';
 import { reloadDaemon } from './daemons';
+import { SERVING_RELOAD_MINOR } from './servingCertificate';
 import { parseComponentId } from './topology';
 
 const mayBePem = (entry: FileEntry | null | undefined) =>
@@ -26,9 +27,6 @@ export function followCertificates(ctx: MachineContext, before: FileTree): void 
     if (parseComponentId(daemon.entity) && !daemon.hasEnded && daemon.startedAt < ctx.now)
       reloadDaemon(ctx, daemon);
 }
-
-/** The first release in which the gate ReloadKubeletServerCertificateFile is on by default. */
-const SERVING_RELOAD_MINOR = 31;
 
 /** The kubelet's own client certificate changes only by rotation. */
 function reloadKubelet(ctx: MachineContext): void {

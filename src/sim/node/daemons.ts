@@ -113,6 +113,7 @@ function describeLaunch(
 export function reloadDaemon(ctx: MachineContext, daemon: Daemon): void {
   const { entity } = daemon;
   const output = findProgram(entity)?.reload?.(describeLaunch(ctx, daemon, entity));
+  printDaemonLines(ctx, daemon, output?.log ?? []);
   if (output?.settings) callEntity(ctx, entity, { type: 'RELOAD', settings: output.settings });
 }
 
@@ -160,7 +161,7 @@ function startKubelet(ctx: MachineContext, daemon: Daemon, onStarted?: () => voi
   }
   const taken = listTakenSockets(ctx, ctx.state.address);
   const err = configureKubelet(own, daemon);
-  const { sockets = [] } = getSystem(own).kubelet ?? {};
+  const { sockets = [], listenError } = getSystem(own).kubelet ?? {};
   const clash = sockets.find((socket) => socket.isTls && isTaken(socket, taken));
   const fail = (place: string, message: string, error: string) => {
     printKubeletLine(ctx, formatStructured(`E ${place}`, message, { err: error }), daemon);
@@ -168,6 +169,7 @@ function startKubelet(ctx: MachineContext, daemon: Daemon, onStarted?: () => voi
   };
   if (err?.startsWith(PANIC)) endDaemon(ctx, daemon, { code: 2, log: [err], error: err });
   else if (err !== null) fail('run.go:72', 'command failed', err);
+  else if (listenError) fail('server.go:202', 'Failed to listen and serve', listenError);
   else if (clash)
     fail(
       'server.go:202',

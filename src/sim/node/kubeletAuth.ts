@@ -5,6 +5,7 @@ import type { KubeletRequest, KubeletResponse, KubeletResult } from '../kube/pod
 import { parseCertificates, verifyCertificate } from '../kubeadm/pki/certificates';
 import { type Caller, reviewAccess } from '../kubelet/accessReviews';
 import { getSystem, hasLatestLineCorrection, type MachineContext, passToKubelet } from './context';
+import { findHandshakeError } from './servingCertificate';
 import type { KubeletSettings } from './types';
 
 const ANONYMOUS: Caller = { user: 'system:anonymous', groups: ['system:unauthenticated'] };
@@ -20,11 +21,31 @@ export function admitKubeletRequest(ctx: MachineContext, request: KubeletRequest
     ctx.effects.push({ kind: 'send', to: ctx.event.from, body });
   };
   const caller = authenticate(ctx, kubelet);
-  if (kubelet.awaitsCertificate) respond({ kind: 'noCertificate' });
+  const error = shakeHands(ctx, kubelet, request);
+  if (error !== null) respond({ kind: 'handshakeFailed', error });
   else if (caller === null) respond({ kind: 'rejected', code: 401, message: 'Unauthorized' });
+  else if (kubelet.refusesDebugging)
+    respond({ kind: 'rejected', code: 405, message: 'Debug endpoints are disabled.' });
   else if (kubelet.asksAuthorizer && hasLatestLineCorrection(ctx, 'kubeletAuthorizes'))
     reviewAccess(ctx, request, caller);
   else passToKubelet(ctx, request);
+}
+
+/** The API server checks the kubelet's certificate only with --kubelet-certificate-authority. */
+function shakeHands(
+  ctx: MachineContext,
+  kubelet: KubeletSettings,
+  { id }: KubeletRequest,
+): string | null {
+  const { state, entities, event, now } = ctx;
+  const server = entities.get(event.from)?.state as ApiServerState | undefined;
+  const stream = server?.streams?.find(({ inFlight }) => inFlight.request.id === id);
+  const isChecked = hasLatestLineCorrection(ctx, 'kubeletAuthorizes');
+  return findHandshakeError(kubelet, {
+    authorities: isChecked ? server?.hosting?.kubeletAuthorities : undefined,
+    host: stream?.address.replace(/:\d+$/, '') ?? state.address,
+    now: state.epoch + now,
+  });
 }
 
 /** A certificate that fails is refused, even if anonymous requests are not. */

@@ -31,6 +31,7 @@ import {
   type KubeletFile,
   resolveFields,
 } from './kubeletFields';
+import { configureServer } from './kubeletServer';
 import { readKubeletSettings, type SettingFields } from './kubeletSettings';
 import { validateKubelet } from './kubeletValidation';
 import { CONTAINERD_SOCKET, checkRuntimeEndpoint } from './runtimeEndpoint';
@@ -42,6 +43,7 @@ interface KubeletConfiguration extends SettingFields, Fields {
   readonly containerRuntimeEndpoint?: string;
   readonly maxPods?: number;
   readonly tlsCertFile?: string;
+  readonly tlsPrivateKeyFile?: string;
   readonly featureGates?: Readonly<Record<string, boolean>>;
 }
 
@@ -49,11 +51,13 @@ const MODELED_FLAGS = `config kubeconfig bootstrap-kubeconfig pod-manifest-path 
   container-runtime-endpoint client-ca-file anonymous-auth authorization-mode cluster-dns
   cluster-domain address port healthz-bind-address healthz-port read-only-port node-labels
   register-with-taints hostname-override cloud-provider provider-id fail-swap-on
-  rotate-server-certificates tls-cert-file tls-private-key-file`.split(/\s+/);
+  rotate-server-certificates tls-cert-file tls-private-key-file enable-server
+  enable-debugging-handlers`.split(/\s+/);
 const MODELED_FIELDS = `staticPodPath containerRuntimeEndpoint maxPods clusterDNS clusterDomain
   address port healthzBindAddress healthzPort readOnlyPort registerWithTaints authorization.mode
   authentication.anonymous.enabled authentication.webhook.enabled authentication.x509.clientCAFile
-  providerID failSwapOn serverTLSBootstrap tlsCertFile tlsPrivateKeyFile`.split(/\s+/);
+  providerID failSwapOn serverTLSBootstrap tlsCertFile tlsPrivateKeyFile enableServer
+  enableDebuggingHandlers`.split(/\s+/);
 
 /** Without a file, the kubelet has the lax defaults of its flags (options.go, applyLegacyDefaults). */
 const LEGACY_DEFAULTS: KubeletFile = {
@@ -114,7 +118,17 @@ export function configureKubelet(ctx: MachineContext, daemon: Daemon): string | 
     checkRuntimeEndpoint(ctx.state, endpoint || `unix://${CONTAINERD_SOCKET}`) ??
     (isStrict ? checkMachine(ctx, flags, fields) : null);
   if (error !== null) return `failed to run Kubelet: ${error}`;
-  const kubelet = isStrict ? { ...read, ...serving } : toOlderSettings(ctx, read);
+  const keyPath =
+    flags['tls-private-key-file'] ?? resolveField(config.tlsPrivateKeyFile, flags, cwd);
+  const keyPairPaths = [certificatePath ?? '', keyPath ?? ''] as const;
+  const { minor } = getInstalledVersion(ctx);
+  const machineAddress = ctx.state.address;
+  const server = configureServer(
+    { fields, keyPairPaths, readFile, machineAddress, minor },
+    read.sockets,
+  );
+  if (isStrict && server instanceof Error) return server.message;
+  const kubelet = isStrict ? { ...read, ...serving, ...server } : toOlderSettings(ctx, read);
   const servingPath = certificatePath || (fields.serverTLSBootstrap ? '' : SELF_SIGNED_PATH);
   const watchedPaths = {
     authority: authorityPath ? toAbsolutePath(authorityPath, cwd) : '',

@@ -11,8 +11,9 @@ export type Fields = Readonly<Record<string, unknown>>;
 /** `field:flag` names the flag that overrides a field, if a rule of kubeletValidation.ts reads it. */
 const FIELDS_BY_TYPE = {
   bool: `cgroupsPerQOS:cgroups-per-qos cpuCFSQuota enableContentionProfiling
-    enableControllerAttachDetach enableDebugFlagsHandler enableDebuggingHandlers
-    enableProfilingHandler enableServer enableSystemLogHandler enableSystemLogQuery failCgroupV1
+    enableControllerAttachDetach enableDebugFlagsHandler
+    enableDebuggingHandlers:enable-debugging-handlers enableServer:enable-server
+    enableProfilingHandler enableSystemLogHandler enableSystemLogQuery failCgroupV1
     failSwapOn:fail-swap-on kernelMemcgNotification localStorageCapacityIsolation
     makeIPTablesUtilChains mergeDefaultEvictionSettings protectKernelDefaults registerNode
     rotateCertificates runOnce:runonce seccompDefault serializeImagePulls:serialize-image-pulls

@@ -48,11 +48,11 @@ export function readKubeletSettings(
       `failed to run Kubelet: no client provided, cannot use webhook ${needsClient}`,
     );
   const healthPort = Number(flags['healthz-port'] ?? file.healthzPort ?? 10_248);
-  const address = flags.address ?? file.address ?? ANY_ADDRESS;
+  const address = flags.address ?? (file.address || ANY_ADDRESS);
   const serverPort = Number(flags.port ?? file.port ?? 10_250);
   const sockets = [
     {
-      address: flags['healthz-bind-address'] ?? file.healthzBindAddress ?? LOOPBACK,
+      address: flags['healthz-bind-address'] ?? (file.healthzBindAddress || LOOPBACK),
       port: healthPort,
     },
     { address, port: serverPort, isTls: true },

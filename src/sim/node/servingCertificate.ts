@@ -10,13 +10,22 @@ import { sendRequest } from '../kube/client/apiClient';
 import { getCached, startInformer } from '../kube/client/informer';
 import { getNodeSubject } from '../kubeadm/init/kubeletFiles';
 import { toFile } from '../kubeadm/pki/certificateFiles';
-import { deriveHex, formatPrivateKey, parseCertificates } from '../kubeadm/pki/certificates';
+import {
+  type Certificate,
+  deriveHex,
+  formatPrivateKey,
+  isIpAddress,
+  parseCertificates,
+  verifyCertificate,
+} from '../kubeadm/pki/certificates';
 import { formatRequest } from '../kubeadm/pki/requests';
 import { getSystem, type MachineContext, updateSystem, writeHostFiles } from './context';
 import type { KubeletSettings } from './types';
 
 export const SELF_SIGNED_PATH = '/var/lib/kubelet/pki/kubelet.crt';
 const ISSUED_PATH = '/var/lib/kubelet/pki/kubelet-server-current.pem';
+/** The first release in which the gate ReloadKubeletServerCertificateFile is on by default. */
+export const SERVING_RELOAD_MINOR = 31;
 const INFORMER = 'servingRequest';
 
 export function readServingCertificate(
@@ -28,6 +37,28 @@ export function readServingCertificate(
   const text = readFile(configuredPath || (isRequested ? ISSUED_PATH : SELF_SIGNED_PATH));
   const [servingCertificate] = text instanceof Error ? [] : parseCertificates(text);
   return servingCertificate ? { servingCertificate } : { awaitsCertificate: isRequested };
+}
+
+/** Returns why the handshake fails, or null. A client without `authorities` checks nothing. */
+export function findHandshakeError(
+  { servingCertificate, awaitsCertificate }: KubeletSettings,
+  client: {
+    readonly authorities: readonly Certificate[] | undefined;
+    readonly host: string;
+    readonly now: number;
+  },
+): string | null {
+  const { authorities, host, now } = client;
+  if (awaitsCertificate) return 'remote error: tls: internal error';
+  if (authorities === undefined) return null;
+  // A kubelet without the file signs a certificate for its name alone.
+  const selfSignedError = isIpAddress(host)
+    ? `x509: cannot validate certificate for ${host} because it doesn't contain any IP SANs`
+    : 'x509: certificate signed by unknown authority';
+  const error = servingCertificate
+    ? verifyCertificate(servingCertificate, authorities, { now, usage: 'serverAuth', host })
+    : selfSignedError;
+  return error && `tls: failed to verify certificate: ${error}`;
 }
 
 /** Sends one request for each start of the kubelet, and takes the certificate when it is issued. */

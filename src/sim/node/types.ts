@@ -199,6 +199,10 @@ export interface KubeletSettings {
   /** It has no kubeconfig, and runs only static pods. */
   readonly isStandalone: boolean;
   readonly sockets: readonly Socket[];
+  /** Why its server cannot listen, which ends it. */
+  readonly listenError?: string;
+  /** It has `enableDebuggingHandlers: false`, and serves no logs, exec or port-forward. */
+  readonly refusesDebugging?: boolean;
   readonly healthPort: number;
   /** The PEM text of the CA whose clients its server accepts. */
   readonly clientAuthority: string;

@@ -39,8 +39,8 @@ function onKubeletResponse(
     case 'refused':
       failDial(ctx, stream, `dial tcp ${stream.address}: connect: connection refused`);
       return;
-    case 'noCertificate':
-      failDial(ctx, stream, 'remote error: tls: internal error');
+    case 'handshakeFailed':
+      failDial(ctx, stream, result.error);
       return;
     case 'text':
       replyAndClose(ctx, stream, { code: 200, body: result.text });
@@ -62,7 +62,7 @@ function onKubeletResponse(
   }
 }
 
-/** registry/generic/rest/response_checker.go drops the kubelet's text for a 401 and a 404. */
+/** registry/generic/rest/response_checker.go drops the kubelet's text for a 401, a 404 and a 405. */
 function toRejectionReply({ inFlight }: ProxiedStream, code: number, message: string): Reply {
   if (code === 401) {
     const text = `the server has asked for the client to provide credentials ( pods/log ${inFlight.info.name})`;
@@ -71,6 +71,10 @@ function toRejectionReply({ inFlight }: ProxiedStream, code: number, message: st
   if (code === 403) {
     const text = `${message} ( pods/log ${inFlight.info.name})`;
     return toErrorReply(createFailureStatus(403, 'Forbidden', text));
+  }
+  if (code === 405) {
+    const text = `the server does not allow this method on the requested resource ( pods/log ${inFlight.info.name})`;
+    return toErrorReply(createFailureStatus(405, 'MethodNotAllowed', text));
   }
   if (code === 500) return toErrorReply(internalErrorStatus(message));
   const notFound = `the server could not find the requested resource ( pods/log ${inFlight.info.name})`;

@@ -89,6 +89,7 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
   if (typeof options === 'string') fail(options);
   checkUnsimulatedFiles(startup);
   checkServiceRange(startup, options);
+  const kubeletAuthorities = readKubeletAuthorities(startup);
   const kubeletCertificate = readKubeletCertificate(startup);
   const admission = readAdmissionFiles(startup);
   log(`I instance.go:239] Using reconciler: ${values['endpoint-reconciler-type']}`);
@@ -103,6 +104,7 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
       ...port,
       certificate,
       kubeletCertificate,
+      ...(kubeletAuthorities && { kubeletAuthorities }),
       proxyCertificate,
       kubeletAddressTypes: parseList(
         startup.getFlag('kubelet-preferred-address-types') || DEFAULT_ADDRESS_TYPES,
@@ -240,11 +242,18 @@ function readEncryptionConfig({ getFlag, readFile }: Startup): Pick<ServerOption
   return typeof encryption === 'string' ? fail(encryption) : { encryption };
 }
 
+const KUBELET_FILE_ERROR = 'problem initializing API group "": ';
+
+function readKubeletAuthorities({ getFlag, readFile }: Startup): Certificate[] | null {
+  const path = getFlag('kubelet-certificate-authority');
+  return path === '' ? null : parseCertificates(orFail(readFile(path), KUBELET_FILE_ERROR));
+}
+
 /** Only a missing file ends the server. */
 function readKubeletCertificate(startup: Startup): Certificate | null {
   const pair = readKeyPair(startup, 'kubelet-client-certificate', 'kubelet-client-key');
   if (!(pair instanceof Error)) return pair;
-  if (/^(open|read) /.test(pair.message)) fail(describeKubeletFile('', pair.message));
+  if (/^(open|read) /.test(pair.message)) fail(KUBELET_FILE_ERROR + pair.message);
   startup.log(
     `E cert_rotation.go:172] "Loading client cert failed" err="${pair.message}" logger="tls-transport-cache.UnhandledError" key="key"`,
   );
@@ -277,9 +286,6 @@ function readVerificationKeys({ getFlag, readFile }: Startup): string[] {
   );
 }
 
-const describeKubeletFile = (_: string, error: string) =>
-  `problem initializing API group "": ${error}`;
-
 /** Files that must exist although their content has no effect here, with the error if one does not. */
 const UNSIMULATED_FILES: Readonly<Record<string, (path: string, error: string) => string>> = {
   'egress-selector-config-file': (path, error) =>
@@ -290,7 +296,6 @@ const UNSIMULATED_FILES: Readonly<Record<string, (path: string, error: string) =
     `failed to load authentication configuration from file "${path}": ${error}`,
   'oidc-ca-file': (_, error) => error,
   'authorization-policy-file': (_, error) => `invalid authorization config: ${error}`,
-  'kubelet-certificate-authority': describeKubeletFile,
 };
 const WEBHOOK_KUBECONFIGS = {
   'authentication-token-webhook-config-file': '',

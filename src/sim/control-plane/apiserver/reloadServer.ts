@@ -5,6 +5,7 @@
  */
 
 import type { ApiServerState } from '../../apiserver/types';
+import { formatStructured } from '../klog';
 import { orKeep } from '../reload';
 import { readAuthorities, readKeyPair, readKeyPairFiles } from '../serving';
 import type { Startup } from '../startup';
@@ -18,6 +19,10 @@ export function reloadServer(startup: Startup<ApiServerState>): Partial<ApiServe
   const serving =
     readKeyPair(startup, 'tls-cert-file', 'tls-private-key-file') ??
     readKeyPairFiles(readFile, `${base}.crt`, `${base}.key`);
+  if (serving instanceof Error) {
+    const err = `key failed with : ${serving.message}`;
+    startup.log(formatStructured('E dynamic_serving_content.go:221', 'Unhandled Error', { err }));
+  }
   const forKubelets = readKeyPair(startup, 'kubelet-client-certificate', 'kubelet-client-key');
   const forExtensions = readKeyPair(startup, 'proxy-client-cert-file', 'proxy-client-key-file');
   const forEtcd = readKeyPair(startup, 'etcd-certfile', 'etcd-keyfile');

@@ -43,6 +43,10 @@ test('the kubelet exits with an invalid setting, and logs an unknown field', asy
     [withField('featureGates: { Nothing: true }'), 'panic: failed to merge'],
     [setFlags('--register-with-taints=gpu=true:NoSched'), 'invalid taint effect: NoSched'],
     [setFlags('--node-labels=node-role.kubernetes.io/a='), "unknown 'kubernetes.io' or 'k8s.io'"],
+    [withField('address: 10.0.0.99'), '10.0.0.99:10250: bind: cannot assign requested address'],
+    [withField('address: banana'), 'lookup <nil>: no such host'],
+    [withField('tlsCertFile: /a.crt'), 'Failed to listen and serve" err="open /a.crt: no such'],
+    [setFlags('--tls-cert-file=/a --tls-private-key-file=/b'), 'server cert files: open /a: no'],
     [setFlags('--cloud-provider=aws'), 'built-in cloud providers are disabled'],
   ] as const) {
     expect(await start(edit)).toContain(error);
@@ -140,6 +144,62 @@ test('swap and a disabled CRI plugin stop the kubelet', async () => {
   await ok('systemctl is-active kubelet');
 });
 
+test('a machine is prepared in the usual other ways too', async () => {
+  const { ok, type } = await openMachines();
+  await ok('ssh node-b');
+  const forwarding = '/proc/sys/net/ipv4/ip_forward';
+  expect((await type(`echo no > ${forwarding}; sleep 1`)).output).toContain('keeps its value');
+  expect(await ok(`cat ${forwarding}`)).toBe('1\n');
+  expect(await ok(`sysctl -qw net.ipv4.conf.all.forwarding=0; cat ${forwarding}`)).toBe('0\n');
+  await ok('echo worker-1 > /etc/hostname; hostname -F /etc/hostname');
+  expect(await ok('hostname')).toBe('worker-1\n');
+  await ok(`printf 'disabled_plugins = [\\n# "cri",\\n]\\n' > /etc/containerd/config.toml`);
+  await ok('systemctl restart containerd; crictl ps');
+});
+
+test('logs and metrics need a server that is on, reachable and has its key pair', async () => {
+  const cluster = await openMachines('metrics: true');
+  const { ok, fails } = cluster;
+  await ok('kubectl run web --image=nginx; sleep 15');
+  const restartWith = (flags: string) => ok(`ssh node-a '${setFlags(flags)}; ${RESTART}'; sleep 2`);
+  await restartWith('--enable-debugging-handlers=false');
+  expect(await fails('kubectl logs web')).toContain('(MethodNotAllowed)');
+  expect(await fails('kubectl exec web -- ls')).toContain('Debug endpoints are disabled.');
+  await restartWith('--enable-server=false');
+  expect(await fails('kubectl logs web')).toContain('connection refused');
+  await restartWith('--address=127.0.0.1');
+  expect(await ok('sleep 30; kubectl top nodes')).toMatch(/cp-1 +\d+m[\s\S]*node-a +<unknown>/);
+  await ok('ssh node-a');
+  const withoutKey = await ok(`rm /var/lib/kubelet/pki/kubelet.key; ${RESTART}; ${JOURNAL}`);
+  expect(withoutKey).toContain('kubelet.key, certificate and key must be supplied as a pair');
+  await runSaved(cluster, RESTART, 3);
+  await ok('systemctl is-active kubelet');
+  await ok(`rm /var/lib/kubelet/pki/kubelet.crt; ${RESTART}; systemctl is-active kubelet`);
+});
+
+test('with --kubelet-certificate-authority, the API server trusts only a signed kubelet', async () => {
+  const cluster = await openMachines();
+  const { ok, fails, run } = cluster;
+  await ok('kubectl run web --image=nginx; sleep 15');
+  const flag = `--kubelet-certificate-authority=${PKI}/ca.crt`;
+  await ok(
+    `sed -i '/^    - kube-apiserver$/a\\    - ${flag}' /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 40`,
+  );
+  expect(await fails('kubectl logs web')).toContain("doesn't contain any IP SANs");
+  await runSaved(cluster, 'kubectl logs web && touch /tmp/served', 3);
+  expect(run.getValue('machines.cp-1.files./tmp/served')).toBe('');
+  await ok(`ssh node-a 'echo serverTLSBootstrap: true >> ${CONFIG}; ${RESTART}'; sleep 2`);
+  await ok('kubectl certificate approve $(kubectl get csr -o name); sleep 5; kubectl logs web');
+});
+
+test('the API server keeps its certificate and logs why, if the new one lacks its key', async () => {
+  const { ok } = await openMachines();
+  await ok(`cp ${PKI}/front-proxy-client.crt ${PKI}/apiserver.crt; sleep 2; kubectl get nodes`);
+  expect(await ok('crictl logs $(crictl ps -q --name kube-apiserver) 2>&1')).toContain(
+    'key failed with : tls: private key does not match public key',
+  );
+});
+
 test('Flannel fails until its Node has a pod range', async () => {
   const { ok } = await openEmptyMachines();
   await ok('kubeadm init; export KUBECONFIG=/etc/kubernetes/admin.conf');
@@ -175,4 +235,10 @@ test('a metrics-server that a saved command has installed needs no flag', async 
   const cluster = await openMachines();
   await runSaved(cluster, INSTALL_METRICS, 40);
   expect(await cluster.ok('sleep 30; kubectl top nodes')).toMatch(/node-a +\d+m/);
+});
+
+test("a node's etcdctl does not claim that TLS is not simulated", async () => {
+  const { type } = await openMachines();
+  const { output } = await type(`etcdctl --cacert ${PKI}/etcd/ca.crt version`);
+  expect(output).toMatch(/^etcdctl version: .*\nAPI version: .*\n$/);
 });
