@@ -3,7 +3,7 @@ import { DEFAULT_RUN_LIMITS } from '../player/runLimits';
 import { ENGINE, formatLink, type Route } from '../protocols/link/link';
 import { MAX_ACTIONS } from '../scenario/actionLimit';
 import { LINE_INTERVAL_MICROS } from '../scenario/labs/readLab';
-import { MAX_VARIANTS } from '../scenario/labs/schema';
+import { listProofSeeds } from '../scenario/labs/seedRanges';
 import type { Lab } from '../scenario/labs/types';
 import { toMoveActions } from '../scenario/levels/moves';
 import { packActions } from '../scenario/packBranches';
@@ -67,7 +67,7 @@ function createSimCommand() {
       '--command <LINE...>',
       'in a lab, or with --steps or --link, type these console lines, five seconds apart',
     )
-    .option('--prove', "check a lab's solution, wrong fixes and alternatives on seeds 1 to 5")
+    .option('--prove', "check a lab's solution, wrong fixes and alternatives in every variant")
     .option('--hash', 'print the SHA-256 of the trace')
     .option('--link', 'print a link to the scenario instead of running it')
     .option(
@@ -136,7 +136,7 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
   }
   if (prove) {
     noteUnusedOptions(options, Object.keys(RUN_OPTIONS), 'with --prove', io);
-    const seeds = Array.from({ length: MAX_VARIANTS }, (_, i) => i + 1);
+    const seeds = listProofSeeds(Object(loaded.document));
     const inputs = (options.seed === null ? seeds : [options.seed]).map((seed) => {
       const seeded = applyLabSeed(loaded, seed);
       if ('errors' in seeded) throw new UsageError(seeded.errors.join('\n'));

@@ -70,10 +70,13 @@ function validateLabDocument(value: Readonly<Record<string, unknown>>): ReadResu
     };
   };
   const seed = v.safeParse(documentSchema.entries.seed, value.seed);
-  const chosen = validateChoice(chooseBySeed(variation, seed.success ? seed.output : 1));
-  const findings = [chosen, ...listCoveringChoices(variation).map(validateChoice)].flatMap(
-    (result) => ('findings' in result ? result.findings : []),
-  );
+  const choice = chooseBySeed(variation, seed.success ? seed.output : 1);
+  const chosen = validateChoice(choice);
+  const listFindings = (result: ReadResult) => ('findings' in result ? result.findings : []);
+  const alone = listCoveringChoices(variation).map(validateChoice).flatMap(listFindings);
+  // A pair has no place in the document, so a variant's error is reported from the variant alone.
+  const isOfPair = choice.second !== undefined && alone.length > 0;
+  const findings = isOfPair ? alone : [...listFindings(chosen), ...alone];
   const byPath = new Map(findings.toReversed().map((item) => [formatPath(item.path), item]));
   return findings.length > 0 ? { findings: [...byPath.values()].reverse() } : chosen;
 }

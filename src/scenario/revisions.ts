@@ -28,6 +28,7 @@ const VIEW_FIELDS = ['metadata', 'engine', 'moments', 'poster', 'panels', 'lanes
 /** `solution` is not among these, because it decides whether homework has a ticket. */
 const LAB_PROSE = [
   'task',
+  'symptom',
   'hints',
   'notes',
   'cause',

@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Plugin } from 'vite';
+import { hasHardSetting } from '../../src/scenario/labs/seedRanges';
 import type { LabEntry } from '../../src/scenario/labs/types';
 import type { Scenario } from '../../src/scenario/types';
 import type { RenderedDrawing } from './drawHomeMap';
@@ -60,7 +61,11 @@ export function scenariosPlugin(): Plugin {
         const exportsByQuery: Readonly<Record<string, () => unknown>> = {
           text: () => text,
           document: () => parsed.document,
-          lab: () => ({ ...toLabEntry(scenario), revision }),
+          lab: () => ({
+            ...toLabEntry(scenario),
+            revision,
+            ...(hasHardSetting(Object(parsed.document)) && { hasHardSetting: true }),
+          }),
           digest: () => buildDigest(scenario),
           passages: () => buildSearchPage(scenario),
           summary: () => scenario.description,

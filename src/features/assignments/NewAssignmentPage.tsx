@@ -16,6 +16,8 @@ import {
 } from '../../protocols/assignment/formats';
 import { encodePayload } from '../../protocols/link/link';
 import { formatGuideProblem } from '../../scenario/guides/types';
+import { FIRST_HARD_SEED } from '../../scenario/labs/seedRanges';
+import { withSeed } from '../../scenario/labs/seeds';
 import { withoutSolution } from '../../scenario/labs/withoutSolution';
 import { ROLES } from '../../scenario/levels/level';
 import { readDocument } from '../../scenario/read';
@@ -40,6 +42,8 @@ interface PickedLab {
   readonly entry: string | LabDocument;
   readonly title: LocalizedText;
   readonly minutes: number;
+  /** A shipped lab on its hard setting. */
+  readonly isHard?: true;
 }
 
 function isShippedGuide(entry: PickedLab['entry']): boolean {
@@ -97,6 +101,15 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
         : source.document;
     setProblems(document ? addDocument(document) : [labTexts.unfetched]);
   }
+
+  /** The hard setting is the seed of the lab's document, so that goes into the assignment. */
+  async function addHardLab(lab: PickedLab): Promise<void> {
+    const current = await loadCurrentRevision(getLabId(lab.entry)).catch(() => null);
+    setProblems(current ? [] : [labTexts.unfetched]);
+    if (current === null) return;
+    const document = withSeed(current.document, FIRST_HARD_SEED) as LabDocument;
+    toggle({ ...lab, entry: withoutSolution(document) }, true);
+  }
   // biome-ignore lint/correctness/useExhaustiveDependencies: a guide is handed over before the page opens
   useEffect(() => {
     const source = handedGuide.getState();
@@ -143,20 +156,25 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
   }
 
   const renderChoice = (lab: PickedLab) => {
-    const position = picked.findIndex(({ entry }) => entry === lab.entry);
+    const id = getLabId(lab.entry);
+    const position = picked.findIndex(({ entry, isHard }) =>
+      lab.isHard ? isHard && getLabId(entry) === id : entry === lab.entry,
+    );
+    function choose(isOn: boolean): void {
+      if (isOn && lab.isHard) void addHardLab(lab);
+      else if (isOn && isShippedGuide(lab.entry)) void addGuide({ kind: 'lab', id });
+      else toggle(lab, isOn);
+    }
     return (
-      <label key={getLabId(lab.entry)}>
+      <label key={`${id} ${lab.isHard}`}>
         <input
           type="checkbox"
           checked={position >= 0}
-          onChange={({ target }) =>
-            target.checked && isShippedGuide(lab.entry)
-              ? void addGuide({ kind: 'lab', id: getLabId(lab.entry) })
-              : toggle(lab, target.checked)
-          }
+          onChange={({ target }) => choose(target.checked)}
         />
         <span>
-          {lab.title[lang]} <small>{labTexts.minutes(lab.minutes)}</small>
+          {lab.title[lang]}
+          {lab.isHard && `: ${labTexts.twoFaults}`} <small>{labTexts.minutes(lab.minutes)}</small>
         </span>
         {position >= 0 && <b aria-hidden="true">{position + 1}</b>}
       </label>
@@ -190,7 +208,10 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
           <fieldset>
             <legend>{texts.ownLabs}</legend>
             {picked
-              .filter(({ entry }) => typeof entry !== 'string' && !isShippedGuide(entry))
+              .filter(
+                ({ entry, isHard }) =>
+                  typeof entry !== 'string' && !isShippedGuide(entry) && !isHard,
+              )
               .map(renderChoice)}
             <FileButton
               label={texts.addFiles}
@@ -201,9 +222,11 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
           {LAB_CHAPTERS.map(({ chapter }) => (
             <fieldset key={chapter.slug}>
               <legend>{chapter.name[lang]}</legend>
-              {COURSE_LABS.filter((lab) => lab.chapter === chapter.slug).map((lab) =>
+              {COURSE_LABS.filter((lab) => lab.chapter === chapter.slug).flatMap((lab) => [
                 renderChoice({ ...lab, entry: lab.id }),
-              )}
+                lab.hasHardSetting &&
+                  renderChoice({ ...lab, entry: lab.id, minutes: 2 * lab.minutes, isHard: true }),
+              ])}
             </fieldset>
           ))}
           {ROLES.map((role) => (

@@ -1,10 +1,12 @@
 import { useEffect, useRef, useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { hasHardSetting } from '../../scenario/labs/seedRanges';
 import type { UserAction } from '../../scenario/types';
 import { getNextLessonId } from '../home/lessonPath';
 import { LabAnchor } from './AttemptLink';
 import { CommandList } from './CommandList';
+import { NextFaultLinks } from './FaultSetting';
 import { LabText } from './LabText';
 import { findNextLab } from './labCourse';
 import { useLabTexts } from './labTexts';
@@ -35,6 +37,7 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
     root.current?.closest('.workspace-task')?.scrollTo({ top: top - 8 });
   }, [takesFocus]);
   const next = source.kind === 'lab' ? findNextLab(source.id) : undefined;
+  const isRandom = hasHardSetting(opened.document);
   const lesson = getTaskLesson(opened);
   const nextLesson = lesson && getNextLessonId(lesson);
   const solutionEnd = (lab.solution.at(-1)?.at ?? lab.start) + lab.settle;
@@ -80,14 +83,17 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
       <CommandList actions={lab.solution} />
       {hasLinks && !lab.isGuided && (
         <footer>
+          {isRandom && <NextFaultLinks opened={opened} />}
           {next !== undefined && (
-            <a className="btn primary" href={`#/lab/${next.id}`}>
+            <a className={isRandom ? 'btn' : 'btn primary'} href={`#/lab/${next.id}`}>
               {texts.nextLab}: {next.title[lang]}
             </a>
           )}
-          <LabAnchor className="btn" link={buildLabLink({ source, seed: otherSeed })}>
-            {texts.otherVariant}
-          </LabAnchor>
+          {!isRandom && (
+            <LabAnchor className="btn" link={buildLabLink({ source, seed: otherSeed })}>
+              {texts.otherVariant}
+            </LabAnchor>
+          )}
         </footer>
       )}
     </section>

@@ -2,10 +2,12 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { hasHardSetting } from '../../scenario/labs/seedRanges';
 import type { CatalogEntry } from '../../store/services/library';
 import { FlagReference } from '../console/FlagReference';
 import { LabAnchor } from './AttemptLink';
 import { Debrief } from './Debrief';
+import { FaultSetting } from './FaultSetting';
 import { Goals, scrollIntoTask } from './Goals';
 import { Hints } from './Hints';
 import { LabText } from './LabText';
@@ -72,6 +74,9 @@ export function TaskPane(props: Props) {
           {checklist !== null && texts.goalCount(countMetGoals(checklist), lab.goals.length)}
         </span>
       </header>
+      {mode === 'practice' && !isAssigned && hasHardSetting(opened.document) && (
+        <FaultSetting opened={opened} />
+      )}
       <div className="labs-prose">
         <div className={isFolded ? 'labs-folded' : undefined}>
           <LabText text={lab.task} />

@@ -86,6 +86,11 @@ const en = {
   nextLab: 'Next lab',
   isHomework: 'This is your work for an assignment.',
   otherVariant: 'Try another variant',
+  faultSetting: 'Number of faults',
+  oneFault: 'One fault',
+  twoFaults: 'Two faults (hard)',
+  anotherFault: 'Another fault',
+  anotherPair: 'Another pair',
 
   editor: 'YAML editor',
   fieldNames: { target: 'Target' } as Record<string, string>,
@@ -191,6 +196,11 @@ const ko: typeof en = {
   nextLab: '다음 실습',
   isHomework: '과제에 제출할 작업이에요.',
   otherVariant: '다른 변형으로 풀기',
+  faultSetting: '장애 개수',
+  oneFault: '장애 1개',
+  twoFaults: '장애 2개(어려움)',
+  anotherFault: '다른 장애',
+  anotherPair: '다른 조합',
 
   editor: 'YAML 편집기',
   fieldNames: { target: '대상' },

@@ -222,9 +222,10 @@ export function buildLabLink(
   return { route: source, view: { seed, ...(revision !== undefined && { revision }), ...attempt } };
 }
 
-/** Returns the next seed without saved commands. Consecutive seeds take the variants in turn. */
-export function findUnusedSeed({ key, seed }: OpenedLab): number {
+/** Returns the next seed that the student has not tried. Consecutive seeds take the variants in turn. */
+export function findUnusedSeed({ key, seed }: Pick<OpenedLab, 'key' | 'seed'>): number {
+  const isTried = ({ actions, hasGivenUp }: SavedWork) => actions.length > 0 || hasGivenUp;
   let next = (seed + 1) >>> 0;
-  while (readWork(key, next).actions.length > 0) next = (next + 1) >>> 0;
+  while (isTried(readWork(key, next))) next = (next + 1) >>> 0;
   return next;
 }

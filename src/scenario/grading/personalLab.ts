@@ -4,6 +4,8 @@
  */
 
 import { randomUint32 } from '../../sim/kernel/random';
+import { combineVariants, listPairs } from '../labs/faultPairs';
+import { hasHardSetting, isHardSeed } from '../labs/seedRanges';
 import {
   type WrittenLab,
   type WrittenLine,
@@ -28,7 +30,10 @@ export function getStudentCode(seed: number): string {
     .join('');
 }
 
-/** `document` must be a valid lab. An instructor's own lab gets no further goal. */
+/**
+ * `document` must be a valid lab. An instructor's own lab gets no further goal. If the document's
+ * own seed is on the hard setting, so is every student's copy.
+ */
 export function personalizeLab(document: object, seed: number, isShipped: boolean): object {
   const written = withListedNodes(document as WrittenLab);
   const { lab } = written;
@@ -52,6 +57,11 @@ export function personalizeLab(document: object, seed: number, isShipped: boolea
     ),
     ...(ticket && part.solution && { solution: [...part.solution, { wait: '2m' }, ticket.line] }),
   });
+  const { name: labName } = Object(written.metadata);
+  const variants =
+    hasHardSetting(written) && isHardSeed(Number(written.seed))
+      ? pickOne(listPairs(lab.variants ?? []), labName).map((pair) => combineVariants(lab, pair))
+      : pickOne(lab.variants ?? [], labName);
   const json = JSON.stringify({
     ...written,
     seed,
@@ -60,7 +70,7 @@ export function personalizeLab(document: object, seed: number, isShipped: boolea
       ...narrow(lab),
       assigned: withoutSolution(written).lab.assigned,
       goals: ticket ? [...lab.goals, ticket.goal] : lab.goals,
-      variants: pickOne(lab.variants ?? [], Object(written.metadata).name).map(narrow),
+      variants: variants.map(narrow),
     },
   }).replace(/(?<=\W|\\n)node-\w+(?:-\w+)*/g, (name) =>
     nodes.includes(name) ? `${name}-${code}` : name,
@@ -90,7 +100,7 @@ function findNameVariables(written: WrittenLab): string[] {
   // Notes are no part of a revision, so they must not decide a name.
   const goals = lab.goals.map(({ notes: _notes, ...goal }) => goal);
   const setup = JSON.stringify({ ...document, lab: { ...lab, goals } }, (key, value) =>
-    /^(?:variables|task|text|hints|because|chapter|id)$/.test(key) ? undefined : value,
+    /^(?:variables|task|symptom|text|hints|because|chapter|id)$/.test(key) ? undefined : value,
   );
   const words = new Set(setup.split(/[^\w-]+/));
   const { nodes, lab: stores } = Object(written.cluster);

@@ -91,7 +91,7 @@ export function readLab(
     variant: variant?.name ?? '',
     start: raw.start,
     settle: raw.settle,
-    task: raw.task ?? NO_TEXT,
+    task: withSymptom(raw.task ?? NO_TEXT, variant?.symptom),
     files: raw.files,
     goals,
     ...(raw.parts && { parts: raw.parts }),
@@ -123,6 +123,11 @@ export function readLab(
     ),
   };
   return context.findings.length > 0 ? { findings: context.findings } : { lab };
+}
+
+function withSymptom(task: Lab['task'], symptom: Lab['task'] | undefined): Lab['task'] {
+  if (symptom === undefined) return task;
+  return { en: `${symptom.en.trim()}\n\n${task.en}`, ko: `${symptom.ko.trim()}\n\n${task.ko}` };
 }
 
 function readGoal(raw: RawLab['goals'][number], path: DocumentPath, context: Context): Goal {

@@ -11,8 +11,8 @@ import {
 import { expectationFields, hasComparison, MISSING_COMPARISON_FIX } from '../comparisonSchema';
 import { takeoverSchema } from '../levels/schema';
 
-/** Seeds 1 to 5 cover every variant. */
-export const MAX_VARIANTS = 5;
+/** Reading a lab validates every variant, so their number bounds the time that it takes. */
+const MAX_VARIANTS = 100;
 
 const shortDuration = v.pipe(positiveDuration, v.maxValue(1_800e6, 'write at most 30m'));
 const anyMap = v.pipe(
@@ -197,6 +197,7 @@ const variationFields = {
 };
 const variantSetupFields = {
   name,
+  group: v.optional(name),
   ...variationFields,
   cluster: v.optional(anyMap, {}),
   objects: v.optional(v.array(anyMap), []),
@@ -235,7 +236,9 @@ export const labSchema = v.strictObject({
   draft: v.optional(v.string('write an action as YAML text, after "draft: |"')),
   ...variationFields,
   ...variantFields,
-  variants: limitVariants(v.strictObject({ ...variantSetupFields, ...variantFields })),
+  variants: limitVariants(
+    v.strictObject({ ...variantSetupFields, ...variantFields, symptom: v.optional(bilingual) }),
+  ),
 });
 
 /** A lesson's `summary.task`. Its setup is validated once it has become a lab's document. */

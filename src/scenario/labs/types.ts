@@ -250,6 +250,7 @@ export interface LabEntry extends Pick<Lab, 'chapter' | 'order' | 'lessons'> {
   readonly minutes: number;
   readonly revision: string;
   readonly isGuide?: true;
+  readonly hasHardSetting?: true;
   /** Both are set for a level. */
   readonly role?: Role;
   readonly rule?: LocalizedText;

@@ -4,13 +4,17 @@ import { applyMergePatch, asFields, isJsonObject } from '../../sim/kernel/json';
 import { randomUint32 } from '../../sim/kernel/random';
 import { formatSuggestion } from '../../sim/text/suggest';
 import { createFinding, type DocumentPath, type Finding } from '../findings';
+import { combineVariants, listPairs, scramble } from './faultPairs';
 import type { Variation } from './schema';
+import { FIRST_HARD_SEED, isHardSeed } from './seedRanges';
 
 type Fields = Readonly<Record<string, unknown>>;
 
 export interface Choice {
   /** The index in `variants`; 0 if there are none. */
   readonly variant: number;
+  /** On the hard setting, the index of a later variant that is combined with it. */
+  readonly second?: number;
   /** Returns the index of a variable's value, which may exceed the length of its list. */
   readonly pick: (variable: string) => number;
 }
@@ -26,13 +30,19 @@ export interface Expansion {
 /** Not `${name}`, which shells use and which is invalid inside YAML's braces. */
 const PLACEHOLDER = /<<([a-z][A-Za-z0-9]*)>>/g;
 
-/** Consecutive seeds take the variants in turn, starting with the first at seed 1. */
+/**
+ * Consecutive seeds take the variants in turn, starting with the first at seed 1. Variants with
+ * groups take their turns in a scrambled order, and so do their pairs on the hard setting.
+ */
 export function chooseBySeed({ variants }: Variation, seed: number): Choice {
+  const pick = (variable: string) => randomUint32(seed, `lab/${variable}`, 0);
   const count = Math.max(1, variants.length);
-  return {
-    variant: (seed + count - 1) % count,
-    pick: (variable) => randomUint32(seed, `lab/${variable}`, 0),
-  };
+  const turn = (seed + count - 1) % count;
+  const pairs = listPairs(variants);
+  if (pairs.length === 0) return { variant: turn, pick };
+  const pair = isHardSeed(seed) && scramble(pairs)[(seed - FIRST_HARD_SEED) % pairs.length];
+  if (pair) return { variant: pair[0], second: pair[1], pick };
+  return { variant: scramble([...variants.keys()])[turn] ?? turn, pick };
 }
 
 /** Returns choices in which every variant and every value occurs, though not every combination. */
@@ -48,12 +58,19 @@ export function listCoveringChoices({ variables, variants }: Variation): Choice[
 }
 
 export function expandLab(written: Fields, variation: Variation, choice: Choice): Expansion {
-  const lists = { ...variation.variables, ...variation.variants[choice.variant]?.variables };
+  const lists = {
+    ...variation.variables,
+    ...variation.variants[choice.variant]?.variables,
+    ...variation.variants[choice.second ?? choice.variant]?.variables,
+  };
   const values = new Map(
     Object.entries(lists).map(([name, list]) => [name, list[choice.pick(name) % list.length]]),
   );
   const writtenLab = written.lab as Fields; // `variationSchema` has checked the casts in this file
-  const variants = ((writtenLab.variants ?? []) as Fields[]).filter((_, i) => i === choice.variant);
+  const variants =
+    choice.second === undefined
+      ? ((writtenLab.variants ?? []) as Fields[]).filter((_, i) => i === choice.variant)
+      : [combineVariants(writtenLab, [choice.variant, choice.second])];
   const findings: Finding[] = [];
   const chosen = { ...written, lab: { ...writtenLab, variants } };
   // In a guide's Markdown and scripts, `<<word>>` is ordinary text.

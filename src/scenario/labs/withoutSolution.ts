@@ -7,6 +7,7 @@ export type WrittenLine = string | Fields;
 
 /** The `lab` section, or one of its variants, in a document that has been validated. */
 export interface WrittenPart extends Fields {
+  readonly group?: string;
   readonly variables?: Readonly<Record<string, readonly (string | number)[]>>;
   readonly solution?: readonly WrittenLine[];
   readonly alternatives?: readonly { readonly steps: readonly WrittenLine[] }[];
@@ -33,8 +34,13 @@ export function withoutSolution<T extends object>(document: T): T {
   const { lab } = document as WrittenLab;
   const strip = (part: Fields) =>
     Object.fromEntries(Object.entries(part).filter(([key]) => !REVEALING.includes(key)));
-  // A variant is usually named after its fault.
-  const variants = lab.variants?.map((part, i) => ({ ...strip(part), name: `variant-${i + 1}` }));
+  // A variant is usually named after its fault, and its group after the component.
+  const groups = [...new Set(lab.variants?.map(({ group }) => group))];
+  const variants = lab.variants?.map((part, i) => ({
+    ...strip(part),
+    name: `variant-${i + 1}`,
+    ...(part.group !== undefined && { group: `group-${groups.indexOf(part.group) + 1}` }),
+  }));
   const assigned = lab.assigned ?? listFreeFields(lab);
   const parts = lab.parts && { parts: lab.parts.map(removeSolutionTexts) };
   return { ...document, lab: { ...strip(lab), ...(variants && { variants }), ...parts, assigned } };

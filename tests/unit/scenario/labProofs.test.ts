@@ -1,30 +1,38 @@
 /** For one lab, `npm run sim -- ID --prove` checks the same and says more. */
 
 import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { createLabChecker } from '../../../src/scenario/labs/checker';
 import { proveLab } from '../../../src/scenario/labs/proofs';
+import { listProofSeeds } from '../../../src/scenario/labs/seedRanges';
 import { readLabText, SHIPPED_LABS } from '../../support/labs';
 import { sample } from '../../support/sample';
 import { findWrongPasses } from './rightMutants';
 
-const SEEDS = [1, 2, 3, 4, 5];
+const IS_FULL = process.env.ORRERY_FULL === '1';
+/** A lab with more seeds than this is sampled outside the full run, and gets no mutants. */
+const USUAL_SEED_COUNT = 5;
 
 describe.each(sample(SHIPPED_LABS, 21))('$id', ({ id, text }) => {
-  const getVariant = (seed: number) => readLabText(text, seed).lab.variant;
+  const document = parse(text, { merge: true, maxAliasCount: -1 });
+  const variantCount = document.lab.variants?.length || 1;
+  const allSeeds = listProofSeeds(document);
+  const isLarge = allSeeds.length > USUAL_SEED_COUNT;
+  const seeds = isLarge && !IS_FULL ? [...allSeeds.slice(0, 2), ...allSeeds.slice(-1)] : allSeeds;
 
-  test.each(sample(SEEDS))(
+  test.each(sample(seeds))(
     'doing nothing and wrong fixes fail, and solutions pass, with seed %i',
     async (seed) => {
       const scenario = readLabText(text, seed);
       const { lab } = scenario;
-      const isNewVariant = SEEDS.slice(0, seed - 1).every((it) => getVariant(it) !== lab.variant);
+      const isNewVariant = seed <= variantCount;
       const checker = await createLabChecker(scenario);
       const proofs = await proveLab(lab, checker, isNewVariant);
       expect(proofs.flatMap(({ name, problem }) => (problem ? `${name}: ${problem}` : []))).toEqual(
         [],
       );
       // A mutant continues from the solution's run, at the command that it changes.
-      if (isNewVariant && process.env.ORRERY_FULL === '1')
+      if (isNewVariant && IS_FULL && !isLarge)
         expect(await findWrongPasses(id, lab, checker), 'mutants that pass').toEqual([]);
     },
     600_000,

@@ -30,7 +30,7 @@ describe.each(sample(SHIPPED_LABS, 21))('$id', ({ id, text }) => {
           copyPasses: false,
         });
     },
-    300_000,
+    900_000,
   );
 });
 

@@ -2,10 +2,11 @@
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { runScenario } from '../../../../src/api/runScenario';
 import { parseScenario } from '../../../../src/api/scenarios';
 import { ERROR_WORD } from '../../../../src/features/palette/answers/errorSearch';
-import { MAX_VARIANTS } from '../../../../src/scenario/labs/schema';
+import { hasHardSetting, listProofSeeds } from '../../../../src/scenario/labs/seedRanges';
 import recorded from '../../../../tools/build/labErrors.json' with { type: 'json' };
 import { readLabText } from '../../../support/labs';
 
@@ -50,8 +51,11 @@ async function readOutputs(id: string, text: string, seed: number): Promise<stri
 /** The messages of the most variants come first. */
 async function listErrors(id: string): Promise<string[]> {
   const text = readFileSync(`public/labs/${id}.yaml`, 'utf8');
+  const document = parse(text, { merge: true, maxAliasCount: -1 });
+  // A lab of random faults is about no error in particular, and a result would give one away.
+  if (hasHardSetting(document)) return [];
   const seeds = new Map<string, number>();
-  for (let seed = MAX_VARIANTS; seed > 0; seed -= 1)
+  for (const seed of listProofSeeds(document).toReversed())
     seeds.set(readLabText(text, seed).lab.variant, seed);
   const counts = new Map<string, number>();
   for (const seed of seeds.values()) {

@@ -1,0 +1,66 @@
+/** The hard setting of a lab whose variants have groups: two variants in one run. */
+
+import type { LocalizedText } from '../../i18n/text';
+import { applyMergePatch } from '../../sim/kernel/json';
+import { randomUint32 } from '../../sim/kernel/random';
+import type { WrittenPart } from './withoutSolution';
+
+interface Grouped {
+  readonly group?: unknown;
+}
+
+const TWO_FAULTS = { en: 'There are two faults.', ko: '장애는 2개예요.' };
+
+/** Returns the indexes of every two variants of different groups, the earlier variant first. */
+export function listPairs(variants: readonly Grouped[]): [number, number][] {
+  const grouped = [...variants.entries()].filter(([, { group }]) => group !== undefined);
+  return grouped.flatMap(([first, { group }]) =>
+    grouped
+      .filter(([second, other]) => second > first && other.group !== group)
+      .map(([second]): [number, number] => [first, second]),
+  );
+}
+
+/** A fixed order without a pattern, so that one fault says nothing about the next seed's. */
+export function scramble<T>(items: readonly T[]): T[] {
+  return items
+    .map((item, index) => ({ item, key: randomUint32(0, 'lab/order', index) }))
+    .sort((a, b) => a.key - b.key)
+    .map(({ item }) => item);
+}
+
+/**
+ * Returns one variant with the faults of both. The first may hide the second, so the pair has the
+ * first's symptom, and the second is repaired once the first's repair has settled.
+ */
+export function combineVariants(lab: WrittenPart, [first, second]: [number, number]): WrittenPart {
+  const variants = lab.variants as readonly WrittenPart[];
+  const [a = {}, b = {}] = [variants[first], variants[second]];
+  const joinLists = (key: string) => [a[key] ?? [], b[key] ?? []].flat();
+  const [firstRepair, secondRepair] = [a.solution ?? lab.solution, b.solution ?? lab.solution];
+  const causes = [a.cause ?? lab.cause, b.cause ?? lab.cause];
+  // `wrong` and `alternatives` stay out, because each is written for its fault alone.
+  return {
+    name: `pair-${first + 1}-${second + 1}`,
+    variables: { ...a.variables, ...b.variables },
+    cluster: applyMergePatch(a.cluster ?? {}, b.cluster ?? {}),
+    objects: joinLists('objects'),
+    timeline: joinLists('timeline'),
+    hints: joinLists('hints'),
+    symptom: joinTexts([a.symptom, TWO_FAULTS], ' '),
+    ...(causes.some(Boolean) && { cause: joinTexts(causes, '\n\n') }),
+    ...(Array.isArray(firstRepair) &&
+      Array.isArray(secondRepair) && {
+        solution: [...firstRepair, { wait: lab.settle ?? '30s' }, ...secondRepair],
+      }),
+  };
+}
+
+/** A written text is one string for both languages, or a map of them. */
+function joinTexts(texts: readonly unknown[], separator: string): LocalizedText {
+  const join = (lang: keyof LocalizedText) =>
+    texts
+      .flatMap((text) => (text ? String(Object(text)[lang] ?? Object(text).en ?? text).trim() : []))
+      .join(separator);
+  return { en: join('en'), ko: join('ko') };
+}
