@@ -197,10 +197,10 @@ const CONTROL_PLANE_TEXTS = {
           `${program} waits for its Lease, which \`${holder}\` holds.`,
           `${asSubject(text(program, program))} 리스를 기다려요. 지금 보유자: \`${holder}\``,
         ),
-  controllerOff: (name: string) =>
+  controllerOff: (name: string, manager = 'kube-controller-manager') =>
     text(
-      `kube-controller-manager does not run the \`${name}\`.`,
-      `kube-controller-manager가 \`${name}\` 컨트롤러를 실행하지 않아요.`,
+      `${manager} does not run the \`${name}\`.`,
+      `${manager}에서 \`${name}\` 컨트롤러가 실행되지 않아요.`,
     ),
   controllerBehind: () =>
     text('Its controller has yet to act.', '컨트롤러가 아직 처리하지 않았어요.'),

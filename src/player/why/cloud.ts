@@ -1,23 +1,64 @@
 /** Checks the cloud provider and its controller manager. */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
+import { isCloudControllerEnabled } from '../../sim/cloud-controller-manager/cloudFlags';
 import {
+  CLOUD_MANAGER,
   type CloudResourceType,
   PROVIDER_ID,
   type ProviderState,
 } from '../../sim/cloud-controller-manager/types';
+import type { ControllersState } from '../../sim/controller-manager/types';
 import { checkLeader } from './clients';
-import { createStartSuspect, type Finding } from './finding';
+import { createStartSuspect, type Finding, type Suspects } from './finding';
 import { findCuts } from './network';
+import { isEdit, suspectFields } from './objectChanges';
 import { suspectSettings } from './processChanges';
 import type { Scope } from './scope';
 
+const CONTROLLERS = {
+  machines: 'cloud-node-controller',
+  routes: 'node-route-controller',
+  loadBalancers: 'service-lb-controller',
+} as const;
+const CONTROLLER_FLAGS = /--(controllers|configure-cloud-routes)/;
+
 /** Checks what the cluster needs to get a resource of this type from its cloud. */
 export function checkCloud(scope: Scope, type: CloudResourceType): Finding | null {
-  const manager = type === 'volumes' ? null : checkLeader(scope, 'cloud');
+  const manager =
+    type === 'volumes'
+      ? null
+      : (checkLeader(scope, 'cloud') ?? checkEnabled(scope, CONTROLLERS[type]));
   const cuts = scope.listEntities('cloud').map((entity) => findCuts(scope, entity, PROVIDER_ID));
   const cut = cuts.every((found) => found.length > 0) ? cuts[0]?.[0] : undefined;
   return manager ?? cut ?? checkProvider(scope, type) ?? checkQuota(scope, type);
+}
+
+/** Finds a controller that no running replica has turned on. */
+function checkEnabled(scope: Scope, controller: string): Finding | null {
+  const replicas = scope.listEntities('cloud').flatMap((entity) => {
+    const state = scope.getState<ControllersState>(entity);
+    return state?.status === 'running' ? { entity, flags: state.flags } : [];
+  });
+  const subject = replicas[0]?.entity;
+  const isOn = replicas.some(({ flags }) => isCloudControllerEnabled(controller, flags));
+  if (subject === undefined || isOn) return null;
+  const listSuspects = (): Suspects => {
+    const daemonSet = `daemonset/kube-system/${CLOUD_MANAGER}`;
+    const edits = [
+      ...suspectSettings(scope, subject),
+      ...suspectFields(scope, [daemonSet], /\.(command|args)/).filter(isEdit),
+    ];
+    const certain = edits.filter(({ changes }) =>
+      changes.some(({ field, after }) => CONTROLLER_FLAGS.test(`${field} ${after}`)),
+    );
+    return certain.length > 0
+      ? { certain }
+      : { possible: edits, initial: [createStartSuspect(subject)] };
+  };
+  const id = `controller:${controller}`;
+  const text = WHY_TEXTS.controllerOff(controller, CLOUD_MANAGER);
+  return scope.once(id, () => ({ id, subject, text, listSuspects }));
 }
 
 function createFinding(scope: Scope, field: string, text: Finding['text']): Finding | null {
