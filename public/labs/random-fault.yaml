@@ -140,7 +140,7 @@ lab:
       command: ssh cp-1 crictl ps -a
   wrong:
     - name: deleting the workload
-      fails: served
+      fails: works
       steps: [kubectl delete deployment <<app>>]
   # A fault may hide those of later groups, so a pair is repaired in this order.
   variants:
