@@ -58,8 +58,8 @@ lab:
         en: Only the provider knows. An error is not the same as `false`.
         ko: 공급자만 알 수 있어요. 오류는 `false` 응답과 달라요.
   cause:
-    en: Kubernetes cannot tell a silent machine from a deleted one. The controller asks the cloud provider, and deletes the Node only if the answer is that the machine does not exist.
-    ko: 쿠버네티스는 응답이 없는 머신과 삭제된 머신을 구별하지 못해요. 컨트롤러는 클라우드 공급자에게 묻고, 머신이 없다는 응답을 받았을 때만 노드를 삭제해요.
+    en: A Node is deleted only if the cloud provider says that its machine does not exist. Kubernetes itself cannot tell a silent machine from a deleted one.
+    ko: 클라우드 공급자가 머신이 없다고 응답할 때만 노드를 삭제해요. 쿠버네티스 혼자서는 응답이 없는 머신과 삭제된 머신을 구별하지 못해요.
   wrong:
     - { name: deleting a silent Node, fails: kept, steps: [delete] }
     - { name: keeping every Node, fails: deleted, steps: [keep, keep, keep] }

@@ -104,8 +104,8 @@ lab:
         en: Cover the event with your hand. Compare `replicas` with the pods in your cache.
         ko: 이벤트를 손으로 가려 보세요. `replicas` 값을 캐시의 파드 수와 비교하세요.
   cause:
-    en: An event only says when to look. A controller compares the desired state with the actual one, so merged and lost events do no harm. This is called level-triggered.
-    ko: 이벤트는 살펴볼 때가 됐다는 신호일 뿐이에요. 컨트롤러는 의도한 상태와 실제 상태를 비교하므로 이벤트가 합쳐지거나 사라져도 괜찮아요. 이것을 레벨 트리거(level-triggered) 방식이라고 해요.
+    en: A controller compares the desired state with the actual one. An event only says when to look, so merged and lost events do no harm. This is called level-triggered.
+    ko: 컨트롤러는 의도한 상태와 실제 상태를 비교해요. 이벤트는 살펴볼 때가 됐다는 신호일 뿐이라서 합쳐지거나 사라져도 괜찮아요. 이것을 레벨 트리거(level-triggered) 방식이라고 해요.
   wrong:
     - { name: replacing the deleted pod, fails: surplus, steps: [create-1] }
     - { name: following the smaller size, fails: needed, steps: [delete-1] }

@@ -83,8 +83,8 @@ lab:
         en: Do nothing until your cache shows every pod that you have created.
         ko: 내가 만든 파드가 모두 캐시에 보일 때까지 그대로 두세요.
   cause:
-    en: A cache can lag behind your own writes. So the controller records its expectations, and creates nothing more until the cache shows the pods that it has created.
-    ko: 캐시는 내가 쓴 내용보다 늦을 수 있어요. 그래서 컨트롤러는 기대치(expectations)를 기록해 두고, 자신이 만든 파드가 캐시에 보일 때까지 더 만들지 않아요.
+    en: A controller waits until its cache shows its own writes. The cache can lag, so the controller records what it has sent as its expectations.
+    ko: 컨트롤러는 자신이 쓴 내용이 캐시에 보일 때까지 기다려요. 캐시는 늦을 수 있어서, 보낸 요청을 기대치(expectations)로 기록해 둬요.
   variants:
     - name: three-then-five
       variables: { first: [3], second: [5] }

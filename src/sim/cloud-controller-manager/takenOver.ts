@@ -42,7 +42,7 @@ export function* checkInstanceExists(
       identity: `${uid} ${own}`,
     }));
 
-  const first = decideFate('ask', ['delete', 'ask', 'keep'], null);
+  const first = decideFate('ask', ['delete', 'keep', 'ask'], null);
   if (first !== 'ask') return REPLY_FOR_MOVE[first];
   const { error, body } = yield* callCloud('InstanceExists', instance);
   const reply = { error, body };

@@ -73,7 +73,7 @@ export function layoutCountPicture(picture: CountPicture, canvas: LevelCanvas, l
   const texts = controllerLevelTexts[lang];
   const { wanted, pods, cached } = picture;
   const { width, height } = canvas;
-  const cluster = area(0, 0, width, Math.round(0.62 * height));
+  const cluster = area(0, 0, width, Math.round(0.55 * height));
   const cache = area(0, cluster.height + 10, width, height - cluster.height - 10);
   const getContent = ({ y, height }: typeof cluster) =>
     area(PADDING, y + 38, width - 2 * PADDING, height - 46);
