@@ -279,7 +279,12 @@ const NODE_FAULTS = inCluster('kubeadm', [
     onNode('touch /swap.img; swapon /swap.img'),
     { after: [RESTART_KUBELET] },
   ],
-  ['kubelet-disabled', /disabled/, [onNode('systemctl disable kubelet'), onNode('reboot')]],
+  [
+    'kubelet-disabled',
+    /disabled/,
+    onNode('systemctl disable kubelet'),
+    { after: [onNode('reboot')] },
+  ],
   ['machine-off', /powered off/, { do: 'crash', target: 'node01' }],
   ['node-isolated', /cuts node01 off|is cut/, { do: 'isolate', target: 'node01' }],
   ['node-deleted', /no Node object/, 'kubectl delete node node01'],

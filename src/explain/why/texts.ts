@@ -340,6 +340,11 @@ const OBJECT_TEXTS = {
       `The kubelet cannot get the image \`${image}\` for pod \`${pod}\`.`,
       `kubelet이 \`${pod}\` 파드의 \`${image}\` 이미지를 가져오지 못해요.`,
     ),
+  imageWouldFail: (image: string) =>
+    text(
+      `A node would not be enough, because the image \`${image}\` cannot be pulled.`,
+      `노드가 정해지더라도 \`${image}\` 이미지를 가져올 수 없어요.`,
+    ),
   configFails: (pod: string) =>
     text(
       `The kubelet cannot create a container of pod \`${pod}\`.`,

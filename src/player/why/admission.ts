@@ -11,6 +11,7 @@ import { showObject } from './evidence';
 import { collect, type Finding, isWrong, pickLatest, type Suspects } from './finding';
 import { isEdit, listWriteEvents, suspectFields } from './objectChanges';
 import { formatResource, isStillDenied, parseDenial, suspectPermissions } from './permissions';
+import { escapePattern } from './podSpecs';
 import { suspectInputs } from './processChanges';
 import { checkReference } from './references';
 import type { Scope } from './scope';
@@ -34,6 +35,9 @@ interface Webhook {
 }
 type WebhookConfiguration = KubeObject & { readonly webhooks?: readonly Webhook[] };
 
+/** The fields that decide whether a webhook is called, and where. */
+const WEBHOOK_FIELDS = /^webhooks(?!.*\.(timeoutSeconds|sideEffects|reinvocationPolicy)$)/;
+
 export const listWebhookConfigurations = (scope: Scope): WebhookConfiguration[] =>
   scope.run.objects.filter(({ kind }) => kind.endsWith('WebhookConfiguration'));
 
@@ -49,7 +53,7 @@ const POLICIES: readonly (readonly [
   [
     /PodSecurity/,
     'Namespace',
-    /pod-security\.kubernetes\.io\/enforce/,
+    /pod-security\.kubernetes\.io\/enforce$/,
     /securityContext|host[A-Z]/,
   ],
   [
@@ -80,7 +84,7 @@ export function checkRejection(scope: Scope, rejection: Rejection): Finding | nu
     const isUnreachable = /no endpoints available|service "[^"]*" not found/.test(message);
     return isUnreachable
       ? checkWebhook(scope, configuration, webhookName)
-      : describePolicy(scope, configuration, /^webhooks/);
+      : describePolicy(scope, configuration, WEBHOOK_FIELDS);
   }
   for (const [words, kind, fields, template] of POLICIES) {
     const match = words.exec(message);
@@ -101,7 +105,8 @@ export function checkRejection(scope: Scope, rejection: Rejection): Finding | nu
       );
     if (isLifted && listWriteEvents(scope, [getObjectId(policy)]).length > 0) return null;
     const edits = () => suspectFields(scope, owners, template).filter(isEdit);
-    return describePolicy(scope, policy, fields, edits);
+    const deciding = kind === 'ResourceQuota' ? matchQuotaFields(message) : fields;
+    return describePolicy(scope, policy, deciding, edits);
   }
   for (const [words, kind] of NAMED_OBJECTS) {
     const [, name] = words.exec(message) ?? [];
@@ -110,6 +115,17 @@ export function checkRejection(scope: Scope, rejection: Rejection): Finding | nu
     if (name !== undefined) return checkReference(scope, { id, owners });
   }
   return checkOtherRejection(scope, rejection);
+}
+
+/** A quota's other limits may have been changed since, and have no part in the rejection. */
+function matchQuotaFields(message: string): RegExp {
+  const [, limits = ''] = /(?:limited:|must specify) (.*)/.exec(message) ?? [];
+  const resources = [...limits.matchAll(/([\w./-]+)(?:=| for:)/g)].map(([, name = '']) =>
+    escapePattern(name),
+  );
+  return resources.length === 0
+    ? /^spec/
+    : new RegExp(`^spec\\.(scope|hard\\.(${resources.join('|')})$)`);
 }
 
 function checkOtherRejection(scope: Scope, { message, owners }: Rejection): Finding | null {
@@ -200,7 +216,7 @@ export function checkWebhook(
     };
     const isOwnFault = service && isWrong(backend) && backend.id.startsWith('unused:');
     return isOwnFault
-      ? { ...describePolicy(scope, configuration, /^webhooks/), ...finding }
+      ? { ...describePolicy(scope, configuration, WEBHOOK_FIELDS), ...finding }
       : finding;
   });
 }

@@ -12,7 +12,13 @@ import { findAction } from '../findAction';
 import type { History } from '../history';
 import { readLog } from './changeLog';
 import { quoteIfNeeded } from './evidence';
-import { type Fields, formatChanges, type LastingWrite, listLastingWrites } from './fieldBlame';
+import {
+  type FieldChange,
+  type Fields,
+  formatChanges,
+  type LastingWrite,
+  listLastingWrites,
+} from './fieldBlame';
 import type { Suspect } from './finding';
 import type { Scope } from './scope';
 
@@ -90,7 +96,10 @@ export function blameFile(
     .filter((_, i) => entries[i] !== entries[i + 1]);
   // A program that creates a removed file again, as etcd does, does not bring back its contents.
   const present = entries.at(-1) === undefined ? null : toFields(current);
-  return listLastingWrites(revisions, present).flatMap((write) => {
+  const writes = listLastingWrites(revisions, present).flatMap((write) =>
+    followCopy(scope, node, path, write),
+  );
+  return writes.flatMap(({ editedAt, draft, ...write }) => {
     const { verb, event, changes } = write;
     // A file that was created and removed again is as it was.
     if (verb === 'deleted' && entries[0] === undefined && !isNamedElsewhere(scope, node, path))
@@ -102,16 +111,53 @@ export function blameFile(
     return {
       ...write,
       path,
-      action: findAction(scope.history, event) ?? null,
+      action: findAction(scope.history, editedAt ?? event) ?? null,
       subject: node === WORKSTATION ? 'kubectl/kubectl' : `machine/${node}`,
       originalText: entries.find(Boolean)?.text ?? '',
-      change: { place: path, ...(node !== WORKSTATION && { node }), ...lines },
+      change: { place: draft ?? path, ...(node !== WORKSTATION && { node }), ...lines },
       evidence:
         node === WORKSTATION || (verb === 'deleted' && current)
           ? undefined
           : showFile(node, path, { ...write, changes: shown }),
     };
   });
+}
+
+interface CopiedWrite extends LastingWrite {
+  /** The file in which the lines were edited, and when, before it was copied or moved into place. */
+  readonly draft?: string;
+  readonly editedAt?: EventId;
+}
+
+/** Splits a write that has put another file in place, by the edits that had been made to that one. */
+function followCopy(scope: Scope, node: string, path: string, write: LastingWrite): CopiedWrite[] {
+  if (write.verb !== 'changed' || write.isRevert || node === WORKSTATION) return [write];
+  const readText = (file: string, eventCount: EventId) =>
+    readFiles(scope, node, eventCount)[file]?.text;
+  const text = readText(path, write.event + 1);
+  const [draft, events = []] =
+    [...listFileWrites(scope, node)].find(
+      ([other]) => other !== path && readText(other, write.event) === text,
+    ) ?? [];
+  if (draft === undefined) return [write];
+  const findEdit = ({ before, after }: FieldChange) => {
+    // Undefined while there is no such file, so that to create the draft is no edit of it.
+    const hasLine = (eventCount: EventId) =>
+      readText(draft, eventCount)
+        ?.split('\n')
+        .includes(after ?? before ?? '');
+    const isAdded = after !== undefined;
+    return events.findLast(
+      (event) =>
+        event < write.event && hasLine(event) === !isAdded && hasLine(event + 1) === isAdded,
+    );
+  };
+  const edits = write.changes.map(findEdit);
+  return [...new Set(edits)].map((editedAt) => ({
+    ...write,
+    changes: write.changes.filter((_, i) => edits[i] === editedAt),
+    ...(editedAt !== undefined && { draft, editedAt }),
+  }));
 }
 
 function isNamedElsewhere(scope: Scope, node: string, path: string): boolean {

@@ -9,6 +9,7 @@ import type { PodDisruptionBudget, Service } from '../../sim/kube/types';
 import { findCertificate } from '../../sim/kubeadm/pki/certificateFiles';
 import { readTextFile } from '../../sim/kubelet/runtime/fileSystem';
 import { API_SERVER_PORT } from '../../sim/node/topology';
+import type { FileTree } from '../../sim/shell/types';
 import { checkRejection } from './admission';
 import { checkApi } from './apiServers';
 import { readLog } from './changeLog';
@@ -16,7 +17,7 @@ import { type Command, listCommands } from './commands';
 import { listExpected } from './components';
 import { checkMember, checkQuorum, checkSpace, listEtcdMembers } from './etcd';
 import { showObject } from './evidence';
-import { blameFile, getFiles, suspectFiles, WORKSTATION } from './fileChanges';
+import { blameFile, getFiles, readFiles, suspectFiles, WORKSTATION } from './fileChanges';
 import {
   collect,
   createStartSuspect,
@@ -24,6 +25,7 @@ import {
   isWrong,
   pickLatest,
   type Suspect,
+  type Suspects,
 } from './finding';
 import { checkPower } from './machines';
 import { findCuts } from './network';
@@ -54,52 +56,62 @@ function suspectKubeconfig(scope: Scope, node: string): Suspect[] {
 /** Reads the user's kubeconfig, so that its fault shows before any command fails. */
 export function checkKubeconfig(scope: Scope): Finding | null {
   return scope.once('kubeconfig', () => {
-    const { controlPlane, epoch = 0 } = scope.kube ?? {};
     const node = getHomeMachine(scope);
-    if (controlPlane === undefined || controlPlane.isEmpty) return null;
-    const files = getFiles(scope, node);
-    const config = loadKubeconfig(
-      KUBECONFIG,
-      (path) => readTextFile(files, path) ?? new Error(`open ${path}: no such file or directory`),
-    );
-    const base = { id: 'kubeconfig', subject: KUBECTL };
-    const listSuspects = () => ({ certain: pickLatest(suspectKubeconfig(scope, node)) });
-    if (config instanceof Error)
-      return { ...base, text: WHY_TEXTS.kubeconfigInvalid(), quote: config.message, listSuspects };
-    if ((findCertificate(config.certificate)?.notAfter ?? Infinity) <= epoch + scope.at) {
-      const start = createStartSuspect(KUBECTL, WHY_TEXTS.certificatesExpired());
-      const suspectAge = () => ({
-        certain: pickLatest([start, ...suspectKubeconfig(scope, node)]),
-      });
-      return { ...base, text: WHY_TEXTS.kubeconfigExpired(), listSuspects: suspectAge };
-    }
-    const { host = '', port } = parseServerUrl(config.server) ?? {};
-    const hosts = [
-      controlPlane.endpoint,
-      ...controlPlane.machines.flatMap(({ name, address }) => [name, address]),
-    ];
-    const isKnownHost =
-      hosts.includes(host) ||
-      /^(127\.|localhost$)/.test(host) ||
-      files['/etc/hosts']?.text?.includes(host);
-    const isServed = (server: string) =>
-      Object(scope.getState(server)).hosting?.listener.port === port;
-    if (
-      isKnownHost &&
-      (port === API_SERVER_PORT || listExpected(scope, 'apiserver').some(isServed))
-    )
-      return null;
-    const evidence =
-      node === WORKSTATION
-        ? undefined
-        : { command: 'kubectl config view', node, shows: config.server };
-    return {
-      ...base,
-      text: WHY_TEXTS.kubeconfigMisdirected(config.server),
-      evidence,
-      listSuspects,
+    const fault = findKubeconfigFault(scope, getFiles(scope, node));
+    if (fault === null) return null;
+    const hasFault = (eventCount: number) =>
+      findKubeconfigFault(scope, readFiles(scope, node, eventCount))?.text.en === fault.text.en;
+    const listSuspects = (): Suspects => {
+      // The latest edit may have changed another entry, and left the fault as it was.
+      const edits = suspectKubeconfig(scope, node).filter(
+        ({ event }) => !hasFault(event) && hasFault(event + 1),
+      );
+      if (edits.length > 0 || !fault.isExpired) return { certain: pickLatest(edits) };
+      return { certain: [createStartSuspect(KUBECTL, WHY_TEXTS.certificatesExpired())] };
     };
+    const { text, quote, server } = fault;
+    const evidence =
+      server === undefined || node === WORKSTATION
+        ? undefined
+        : { command: 'kubectl config view', node, shows: server };
+    return { id: 'kubeconfig', subject: KUBECTL, text, quote, evidence, listSuspects };
   });
+}
+
+interface KubeconfigFault extends Pick<Finding, 'text' | 'quote'> {
+  readonly isExpired?: true;
+  /** The address, if that is what is wrong. */
+  readonly server?: string;
+}
+
+/** Judges some version of the user's files by the cluster as it is now. */
+function findKubeconfigFault(scope: Scope, files: FileTree): KubeconfigFault | null {
+  const { controlPlane, epoch = 0 } = scope.kube ?? {};
+  if (controlPlane === undefined || controlPlane.isEmpty) return null;
+  const config = loadKubeconfig(
+    KUBECONFIG,
+    (path) => readTextFile(files, path) ?? new Error(`open ${path}: no such file or directory`),
+  );
+  if (config instanceof Error)
+    return { text: WHY_TEXTS.kubeconfigInvalid(), quote: config.message };
+  if ((findCertificate(config.certificate)?.notAfter ?? Infinity) <= epoch + scope.at)
+    return { text: WHY_TEXTS.kubeconfigExpired(), isExpired: true };
+  const { server } = config;
+  const { host = '', port } = parseServerUrl(server) ?? {};
+  const hosts = [
+    controlPlane.endpoint,
+    ...controlPlane.machines.flatMap(({ name, address }) => [name, address]),
+  ];
+  const isKnownHost =
+    hosts.includes(host) ||
+    /^(127\.|localhost$)/.test(host) ||
+    files['/etc/hosts']?.text?.includes(host);
+  const isServed = (entity: string) =>
+    Object(scope.getState(entity)).hosting?.listener.port === port;
+  const isKnownPort = port === API_SERVER_PORT || listExpected(scope, 'apiserver').some(isServed);
+  return isKnownHost && isKnownPort
+    ? null
+    : { text: WHY_TEXTS.kubeconfigMisdirected(server), server };
 }
 
 /** Flags by which a line chooses another identity or server, and so may fail on purpose. */

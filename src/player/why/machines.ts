@@ -10,7 +10,7 @@ import { getHostFiles } from '../../sim/node/access';
 import type { StaticPodSource } from '../../sim/node/types';
 import { readLog } from './changeLog';
 import { listFileWrites } from './fileChanges';
-import { collect, type Finding, type Suspect, type Suspects } from './finding';
+import { collect, type Finding, type Suspects } from './finding';
 import { findContainerLine, findJournalLine, type LogLine } from './logs';
 import {
   describeUnit,
@@ -76,7 +76,11 @@ export function checkUnit(scope: Scope, node: string, name: string): Finding | n
       const listSuspects = () =>
         wasNotStarted
           ? suspectDisabling(scope, node, name, subject)
-          : { certain: suspectEvent(scope, note?.id, subject) };
+          : {
+              certain: suspectEvent(scope, note?.id, subject),
+              // A kubelet that cannot start does not show what else is wrong with it.
+              possible: suspectInputs(scope, `kubelet/${node}`),
+            };
       return { id, subject, text, evidence: status('inactive'), listSuspects };
     }
     if (error === '' || /^killed/.test(error))
@@ -111,7 +115,7 @@ export function checkUnit(scope: Scope, node: string, name: string): Finding | n
   });
 }
 
-/** It takes two actions: one disables the unit, and the other restarts the machine. */
+/** The restart of the machine has only brought the fault to light. */
 function suspectDisabling(scope: Scope, node: string, name: string, subject: string): Suspects {
   const isEnabled = (eventCount: number) =>
     (
@@ -130,10 +134,7 @@ function suspectDisabling(scope: Scope, node: string, name: string, subject: str
   const disabling = [...earlier, powerOff?.id][
     earlier.findLastIndex((id) => isEnabled(id + 1)) + 1
   ];
-  const certain: Suspect[] = [disabling, powerOff?.id].flatMap((id) =>
-    suspectEvent(scope, id, subject),
-  );
-  return isEnabled(0) ? { certain } : {};
+  return isEnabled(0) ? { certain: suspectEvent(scope, disabling, subject) } : {};
 }
 
 export function hasChangedSince(scope: Scope, { node, isInput }: Program, event: number): boolean {

@@ -7,6 +7,8 @@ import type { Shortfall } from '../../sim/controller-manager/view-models/shortfa
 import { SECOND } from '../../sim/kernel/time';
 import type { ContainerStatus, KubeObject, Pod } from '../../sim/kube/types';
 import { findLatestContainer } from '../../sim/kubelet/containerd';
+import { findPullError } from '../../sim/kubelet/containerStart';
+import { normalizeImageReference } from '../../sim/kubelet/imageRegistry';
 import type { AfflictBody } from '../../sim/kubelet/types';
 import { checkApi } from './apiServers';
 import { readLog } from './changeLog';
@@ -69,8 +71,11 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
         causes: collect(checkNode(scope, nodeName)),
       };
     }
-    case 'unschedulable':
-      return checkUnschedulable(scope, pod, quote);
+    case 'unschedulable': {
+      const finding = checkUnschedulable(scope, pod, quote);
+      const image = isWrong(finding) && checkUntriedImage(scope, pod);
+      return image ? { ...finding, causes: [...(finding.causes ?? []), image] } : finding;
+    }
     case 'unjudged':
       return checkScheduler(scope, pod);
     case 'gated':
@@ -191,6 +196,29 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
       };
     }
   }
+}
+
+/** A pod without a node has not asked for its image yet, so that fault would only show next. */
+function checkUntriedImage(scope: Scope, pod: Pod): Finding | null {
+  const kubelets = scope.listKubelets();
+  const container = [...(pod.spec.initContainers ?? []), ...pod.spec.containers].find(
+    ({ image = '', imagePullPolicy }) =>
+      imagePullPolicy !== 'Never' &&
+      kubelets.every(
+        (kubelet) =>
+          findPullError(kubelet, image) !== null &&
+          !kubelet.machine.images.has(normalizeImageReference(image)),
+      ),
+  );
+  if (container === undefined || kubelets.length === 0) return null;
+  const { name, image = '' } = container;
+  const owners = listOwners(scope, pod);
+  return {
+    id: `image:${getObjectId(owners.at(-1) ?? pod)}`,
+    subject: getObjectId(pod),
+    text: WHY_TEXTS.imageWouldFail(image),
+    listSuspects: () => suspectSpec(scope, owners, matchContainer(name, 'image$')),
+  };
 }
 
 /** A startup probe says how long its author expects the program to take. */

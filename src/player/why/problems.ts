@@ -45,7 +45,7 @@ export const groupSymptoms = memoizeByIdentity((scope: Scope): SymptomGroup[] =>
 
 function listKeys({ id, subject, listSuspects }: Finding): string[] {
   // One `kubectl apply` may well bring two objects with a mistake each.
-  const isObject = /^(pods|spec|unused|port|claim|missing|policy|deletion):/.test(id);
+  const isObject = /^(pods|image|spec|unused|port|claim|missing|policy|deletion):/.test(id);
   const { certain = [], possible = [] } = listSuspects?.() ?? {};
   const candidates = [...new Set(possible.map(({ action }) => action?.id))];
   // Without a replay, two roots are taken for one if the same actions are in question for both.

@@ -15,7 +15,14 @@ import { listExpected } from './components';
 import { showObject } from './evidence';
 import { collect, type Finding, isWrong, type Suspects, sortLatestFirst } from './finding';
 import { checkNode } from './nodes';
-import { isEdit, type ObjectChange, suspectCreation, suspectFields } from './objectChanges';
+import {
+  isEdit,
+  listObjectChanges,
+  narrowChange,
+  type ObjectChange,
+  suspectCreation,
+  suspectFields,
+} from './objectChanges';
 import { escapePattern, getPodFindingId, listOwners, suspectSpec } from './podSpecs';
 import { suspectInputs } from './processChanges';
 import type { Scope } from './scope';
@@ -215,10 +222,14 @@ function wouldHoldPending(scope: Scope, pod: Pod, nodes: readonly Candidate[]): 
   return places.reduce((sum, count) => sum + count, 0) >= pending.length;
 }
 
+function withoutSelectors(pod: Pod): Pod {
+  const { nodeSelector: _, affinity: __, ...spec } = pod.spec;
+  return { ...pod, spec };
+}
+
 /** Returns the edits that keep a pod from nodes that would otherwise take it. */
 function suspectNarrowing(scope: Scope, pod: Pod): ObjectChange[] {
-  const { nodeSelector: _, affinity: __, ...spec } = pod.spec;
-  const hasOtherNode = listCandidates(scope, { ...pod, spec }).some(({ isOpen }) => isOpen);
+  const hasOtherNode = listCandidates(scope, withoutSelectors(pod)).some(({ isOpen }) => isOpen);
   const takesAway = ({ changes }: ObjectChange) =>
     changes.some(({ field, before }) =>
       field.includes('tolerations') ? before !== undefined : hasOtherNode,
@@ -247,8 +258,19 @@ function suspectPlacement(scope: Scope, pod: Pod): Suspects {
     before.kind === 'Node' &&
     matchesRequiredNodeAffinity(pod, before as Node) &&
     (verb === 'deleted' || !matchesRequiredNodeAffinity(pod, after as Node));
-  const certain = suspectFields(scope, wasSelected, /^metadata\.labels/);
-  return certain.length > 0
-    ? { certain }
-    : suspectSpec(scope, listOwners(scope, pod), PLACEMENT_FIELDS);
+  const labels = /^metadata\.labels/;
+  const owners = listOwners(scope, pod);
+  const placedAt = suspectFields(scope, owners, PLACEMENT_FIELDS).at(-1)?.event ?? 0;
+  // To take back a label that a command had added is a fault too, once a pod relies on it.
+  const reverts = listObjectChanges(scope, { reverts: true })
+    .filter((change) => change.event > placedAt && wasSelected(change))
+    .map((change) => narrowChange(change, labels));
+  const losses = [...suspectFields(scope, wasSelected, labels), ...reverts];
+  if (losses.length === 0) return suspectSpec(scope, owners, PLACEMENT_FIELDS);
+  // With its label back, a node would still have its taints and its cordon.
+  const formerNodes = listCandidates(scope, withoutSelectors(pod)).filter(({ node }) =>
+    losses.some(({ subject }) => subject === getObjectId(node)),
+  );
+  const isBarred = formerNodes.every(({ isOpen }) => !isOpen);
+  return { certain: [...losses, ...(isBarred ? formerNodes.flatMap((it) => it.barriers) : [])] };
 }

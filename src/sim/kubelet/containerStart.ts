@@ -178,7 +178,7 @@ function ensureImage(ctx: KubeletContext, pod: Pod, container: Container): Worke
   return { until, container: name, pull: { askedAt: now, from } };
 }
 
-function findPullError({ spec, os }: KubeletState, image: string): string | null {
+export function findPullError({ spec, os }: KubeletState, image: string): string | null {
   const isMissing = os !== undefined && isUnpublishedImage(image);
   return getPullError(image, isMissing ? { missing: true } : findImageSpec(spec.images, image));
 }
