@@ -166,7 +166,13 @@ function checkHostedProcess(
     return { ...down, causes: [kubeletFinding], ...(isOwnStop && { listSuspects }) };
   }
   const trouble = source && findContainerTrouble(scope, kubelet, source);
-  if (!trouble) return { ...base, text: WHY_TEXTS.starting(label) };
+  if (!trouble) {
+    // The kubelet restarts an API server without etcd for its liveness probe, which repairs nothing.
+    const latest = kubelet.os?.containers.findLast((watched) => watched.entity === entity);
+    const isSamePod = program === 'kube-apiserver' && latest?.uid === source?.pod.metadata.uid;
+    const causes = collect(isSamePod && checkDependency());
+    return { ...base, text: WHY_TEXTS.starting(label), causes };
+  }
   const { quote = '', since } = trouble;
   const failing = describeTrouble(base, label, node, program, trouble);
   const isDependent = trouble.kind === 'exited' && DEPENDENT_EXIT.test(quote);
