@@ -82,9 +82,12 @@ export function checkRejection(scope: Scope, rejection: Rejection): Finding | nu
     );
     if (configuration === undefined || hasChanged(configuration)) return null;
     const isUnreachable = /no endpoints available|service "[^"]*" not found/.test(message);
-    return isUnreachable
+    if (isUnreachable) return checkWebhook(scope, configuration, webhookName);
+    // A call may also fail because the Service leads to a port on which nothing listens.
+    const backend = /dial tcp/.test(message)
       ? checkWebhook(scope, configuration, webhookName)
-      : describePolicy(scope, configuration, WEBHOOK_FIELDS);
+      : null;
+    return isWrong(backend) ? backend : describePolicy(scope, configuration, WEBHOOK_FIELDS);
   }
   for (const [words, kind, fields, template] of POLICIES) {
     const match = words.exec(message);

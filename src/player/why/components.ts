@@ -27,6 +27,7 @@ import {
   hasChangedSince,
   isInCluster,
 } from './machines';
+import { suspectFields } from './objectChanges';
 import {
   describeProgram,
   describeUnit,
@@ -148,7 +149,11 @@ function checkHostedProcess(
     return { ...down, quote: daemon.exit?.error, listSuspects };
   }
   const kubeletFinding = checkKubeletProcess(scope, node);
-  if (starters[entity] === 'pod' || program === 'cloud-controller-manager')
+  if (program === 'cloud-controller-manager') {
+    const cause = kubeletFinding ?? checkDependency() ?? checkCloudDaemonSet(scope);
+    return { ...down, causes: collect(cause) };
+  }
+  if (starters[entity] === 'pod')
     return { ...down, causes: collect(kubeletFinding ?? checkDependency()) };
   const manifest = checkManifest(scope, kubelet, entity);
   if (manifest) return { ...down, causes: collect(manifest, kubeletFinding) };
@@ -189,6 +194,18 @@ function checkHostedProcess(
     return suspectByError(suspectInputs(scope, entity), quote);
   };
   return { ...failing, causes: [createErrorFinding(base, trouble, listSuspects)] };
+}
+
+/** The cloud-controller-manager has no manifest on its machine, but a DaemonSet. */
+function checkCloudDaemonSet(scope: Scope): Finding | null {
+  const subject = 'daemonset/kube-system/cloud-controller-manager';
+  const daemonSet = scope.run.get(subject);
+  if (daemonSet) return scope.check(daemonSet);
+  const certain = suspectFields(scope, [subject]);
+  const text = WHY_TEXTS.objectMissing('daemonset/cloud-controller-manager');
+  return certain.length > 0
+    ? { id: `missing:${subject}`, subject, text, listSuspects: () => ({ certain }) }
+    : null;
 }
 
 type FindingBase = Pick<Finding, 'id' | 'subject'>;

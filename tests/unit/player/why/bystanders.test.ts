@@ -51,6 +51,13 @@ const HISTORIES: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
+test('a deleted cloud-controller-manager is a problem', () => {
+  const run = WhyRun.boot({ cluster: { controlPlane: 1, nodes: 1, cloud: {} } });
+  const deletedAt = run.do('kubectl -n kube-system delete daemonset cloud-controller-manager', 10);
+  const chains = listProblems(run.scope).map(({ id }) => explainSubjects(run.scope, [id]));
+  expect(chains.map(({ actions }) => actions.map(({ at }) => at))).toEqual([[deletedAt]]);
+});
+
 test.each(Object.entries(HISTORIES))('only the faults are blamed: %s', (_, lines) => {
   const run = WhyRun.start('kubeadm');
   for (const line of lines) run.do(line.replace(FAULT_MARK, ''));
