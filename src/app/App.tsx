@@ -4,14 +4,14 @@ import '../components/dialog.css';
 import { type MouseEvent, type ReactNode, useCallback } from 'react';
 import { useStore } from 'zustand';
 import { Modal } from '../components/Modal';
-import { runCommand } from '../features/playback/keyboardCommands';
+import { GLOBAL_HANDLERS, runHandler } from '../features/playback/globalCommands';
 import { reloadAtCurrentMoment } from '../features/share/restoreAfterReload';
 import {
-  type Command,
   type CommandFinder,
   findCommand,
   findGlobalCommand,
   findLessonCommand,
+  type GlobalCommand,
   useKeyboard,
 } from '../hooks/keymap';
 import { lazyComponent, ReloadContext } from '../hooks/lazyModule';
@@ -111,11 +111,11 @@ function Page() {
   const isInClassroom = useOrreryState(({ view }) => view.classroom !== null);
   const isSpeaker = useOrreryState(({ view }) => view.role === 'speaker');
   const handleCommand = useCallback(
-    (command: Command) => runCommand(command, { store, session }),
+    (command: GlobalCommand) => runHandler(GLOBAL_HANDLERS[command], { store, session }),
     [store, session],
   );
   useKeyboard(
-    isExplore ? findCommand : findGlobalCommand,
+    findGlobalCommand,
     handleCommand,
     useOrreryState(({ view }) => view.letterKeys),
   );
@@ -123,7 +123,7 @@ function Page() {
     return (
       <>
         <Classroom />
-        <Dialogs onCommand={handleCommand} />
+        <Dialogs />
       </>
     );
   return (
@@ -140,7 +140,7 @@ function Page() {
       {page === 'opening' && startsWithSkeleton && SKELETON}
       {isExplore && <RunPage fallback={SKELETON} />}
       {isInClassroom && <Classroom />}
-      <Dialogs onCommand={handleCommand} />
+      <Dialogs />
       {/* A lesson announces its own narration. */}
       {!['lesson', 'review', 'self-test'].includes(page) && <Announcer />}
     </>
@@ -189,7 +189,7 @@ function DialogErrorFrame({ children }: { readonly children: ReactNode }) {
 }
 
 /** The dialogs and overlays. At most one is requested at a time. */
-function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
+function Dialogs() {
   const hasRun = useOrreryState(({ run }) => run !== null);
   const { keysOpen, paletteOpen, shareOpen, incoming, manifests, isBlack, qrOpen, presenting } =
     useOrreryState(({ view }) => view);
@@ -203,7 +203,7 @@ function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
     <>
       {hasUnstoredKeys && <StorageNotice />}
       {keysOpen && <KeysDialog />}
-      {paletteOpen && <PaletteDialog onCommand={onCommand} />}
+      {paletteOpen && <PaletteDialog />}
       {incoming !== null && <OpenDialog incoming={incoming} />}
       {manifests !== null && hasRun && <ManifestsDialog request={manifests} />}
       {shareOpen && hasRun && <ShareDialog />}

@@ -229,7 +229,7 @@ export const LESSON_KEY_ROWS: readonly KeyRow<LessonCommand>[] = [
 ];
 
 /** Commands that work on every page. */
-const GLOBAL_COMMANDS: ReadonlySet<Command> = new Set([
+const GLOBAL_COMMANDS = [
   'help',
   'palette',
   'motion',
@@ -238,10 +238,16 @@ const GLOBAL_COMMANDS: ReadonlySet<Command> = new Set([
   'present',
   'qr',
   'escape',
-]);
+] as const satisfies readonly Command[];
+
+export type GlobalCommand = (typeof GLOBAL_COMMANDS)[number];
+
+function isGlobal(command: Command | null): command is GlobalCommand {
+  return GLOBAL_COMMANDS.some((name) => name === command);
+}
 
 export const GLOBAL_KEY_ROWS: readonly KeyRow[] = KEY_ROWS.filter(({ bindings }) =>
-  Object.values(bindings).some((command) => GLOBAL_COMMANDS.has(command)),
+  Object.values(bindings).some(isGlobal),
 );
 
 const COMMANDS_BY_KEY = indexByKey(KEY_ROWS);
@@ -260,10 +266,16 @@ export const findCommand: CommandFinder<Command> = (keystroke, allowsCharacters)
 export const findLessonCommand: CommandFinder<LessonCommand> = (keystroke, allowsCharacters) =>
   lookUpCommand(LESSON_COMMANDS_BY_KEY, keystroke, allowsCharacters);
 
-/** For pages other than Explore. */
-export const findGlobalCommand: CommandFinder<Command> = (keystroke, allowsCharacters) => {
+/** The commands of every page. */
+export const findGlobalCommand: CommandFinder<GlobalCommand> = (keystroke, allowsCharacters) => {
   const command = findCommand(keystroke, allowsCharacters);
-  return command !== null && GLOBAL_COMMANDS.has(command) ? command : null;
+  return isGlobal(command) ? command : null;
+};
+
+/** The commands that Explore adds. */
+export const findRunCommand: CommandFinder<Command> = (keystroke, allowsCharacters) => {
+  const command = findCommand(keystroke, allowsCharacters);
+  return isGlobal(command) ? null : command;
 };
 
 /**

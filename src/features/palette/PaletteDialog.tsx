@@ -9,7 +9,6 @@ import {
 } from 'cmdk';
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { Modal } from '../../components/Modal';
-import type { Command } from '../../hooks/keymap';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { CatalogEntry } from '../../store/services/library';
 import { changeView, select } from '../../store/store';
@@ -19,6 +18,7 @@ import { useDigests } from '../home/useDigests';
 import { COURSE_LABS } from '../labs/labCourse';
 import { GUIDE_ENTRIES } from '../labs/shippedLabs';
 import { COURSE_LEVELS } from '../levels/levelCourse';
+import { runCommand } from '../playback/keyboardCommands';
 import { useAnswerSearch, withAnswers } from './answers/answerEntries';
 import { buildPaletteEntries, filterPaletteEntries, getExampleQueries } from './paletteEntries';
 import type { PaletteContext, PaletteEntry, PaletteGroup } from './paletteEntry';
@@ -28,7 +28,7 @@ import { type ExampleQuery, paletteTexts } from './paletteTexts';
  * The command palette: finds any action, entity or scenario by name. It uses our own dialog,
  * because cmdk's scroll lock injects style elements, which our CSP forbids.
  */
-export default function PaletteDialog(props: { readonly onCommand: (command: Command) => void }) {
+export default function PaletteDialog() {
   const { store, session, address, library } = useOrrery();
   const labels = paletteTexts[useOrreryState(({ view }) => view.lang)];
   const ctx: PaletteContext = {
@@ -36,7 +36,7 @@ export default function PaletteDialog(props: { readonly onCommand: (command: Com
     session,
     address,
     library,
-    runCommand: props.onCommand,
+    runCommand: (command) => runCommand(command, { store, session }),
     select(selection) {
       select(store, selection);
       changeView(store, { dock: 'inspect' });

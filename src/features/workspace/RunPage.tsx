@@ -1,6 +1,7 @@
 /** The page of a Kubernetes, Raft or CAP run. */
 
-import { useEffect } from 'react';
+import { useCallback, useEffect } from 'react';
+import { type Command, findRunCommand, useKeyboard } from '../../hooks/keymap';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
@@ -9,6 +10,7 @@ import { hasScenes } from '../../store/lessonSteps';
 import { getSecondLang } from '../../store/view';
 import { Narration } from '../lesson/Narration';
 import { Notice } from '../notices/Notice';
+import { runCommand } from '../playback/keyboardCommands';
 import { goToPreviousPage, isFoundRun } from '../playback/lessonSteps';
 import { switchToLesson } from '../playback/switchMode';
 import { ClusterChip } from '../releases/ClusterChip';
@@ -21,8 +23,13 @@ const ScenarioWarnings = lazyComponent(() => import('../notices/ScenarioWarnings
 const Challenge = lazyComponent(() => import('../lesson/Challenge'));
 
 export default function RunPage() {
-  const { store } = useOrrery();
+  const { store, session } = useOrrery();
   useEffect(() => saveLastSessions(store), [store]);
+  useKeyboard(
+    findRunCommand,
+    useCallback((command: Command) => runCommand(command, { store, session }), [store, session]),
+    useOrreryState(({ view }) => view.letterKeys),
+  );
   const lang = useOrreryState(({ view }) => view.lang);
   const title = useOrreryState(({ run }) => run?.input.scenario.title);
   const otherLang = useOrreryState(({ view }) => getSecondLang(view, title));

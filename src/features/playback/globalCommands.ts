@@ -1,0 +1,74 @@
+/** The handlers of the commands that work on every page. They are part of the first download. */
+
+import type { GlobalCommand } from '../../hooks/keymap';
+import { closeWhy } from '../../store/actions/diagnosis';
+import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
+import type { Session } from '../../store/services/session';
+import { changeView, type State, type Store, select } from '../../store/store';
+import { togglePresenting, type View } from '../../store/view';
+import { openSpeakerWindow } from '../classroom/speakerWindow';
+import { stopFollowing } from '../follow/followObject';
+
+export interface CommandContext {
+  readonly store: Store;
+  readonly session: Session;
+}
+
+export type CommandHandler = (ctx: CommandContext) => void;
+
+export const GLOBAL_HANDLERS: Readonly<Record<GlobalCommand, CommandHandler>> = {
+  motion: createViewCommand(({ reducedMotion }) => ({ reducedMotion: !reducedMotion })),
+  palette: createViewCommand(({ paletteOpen }) => ({ paletteOpen: !paletteOpen })),
+  speaker: ({ store }) => openSpeakerWindow(store),
+  class: createViewCommand(({ role }) => (role === 'follower' ? {} : { classroom: 'class' })),
+  present: createViewCommand(togglePresenting),
+  qr({ store, session }) {
+    if (!('route' in store.getState().place)) return;
+    session.pause();
+    changeView(store, { qrOpen: true });
+  },
+  help: createViewCommand(({ keysOpen }) => ({ keysOpen: !keysOpen })),
+  escape: dismissTopmost,
+};
+
+export function runHandler(handler: CommandHandler, ctx: CommandContext): void {
+  // Any shortcut dismisses the first-visit hint.
+  if (ctx.store.getState().view.hint) changeView(ctx.store, { hint: false });
+  handler(ctx);
+}
+
+export function createViewCommand(
+  getChanges: (view: View, ctx: CommandContext) => Partial<View>,
+): CommandHandler {
+  return (ctx) => changeView(ctx.store, getChanges(ctx.store.getState().view, ctx));
+}
+
+/** Escape closes the topmost thing first: a sheet, the selection, an open card, presentation mode. */
+function dismissTopmost({ store }: CommandContext): void {
+  const { view, selection } = store.getState();
+  if (view.marksOpen) changeView(store, { marksOpen: false });
+  else if (view.cutting !== null) changeView(store, { cutting: null });
+  else if (view.maximized) changeView(store, { maximized: false });
+  else if (view.dock === 'why') closeWhy(store);
+  else if (view.followed !== '') {
+    stopFollowing(store);
+  } else if (canGoBackToMap(store.getState())) {
+    showMainPanel(store, 'cluster');
+  } else if (selection === null && view.presenting !== null) {
+    changeView(store, togglePresenting(view));
+  } else {
+    select(store, null);
+    if (view.dock === 'inspect') changeView(store, { dock: null });
+  }
+}
+
+/** An open node is also the selection. */
+function canGoBackToMap(state: State): boolean {
+  const main = getStagePanel(state);
+  return (
+    hasMap(state) &&
+    main?.name !== 'cluster' &&
+    main?.name !== 'machines' &&
+    (state.selection === null || main?.inside === 'node')
+  );
+}
