@@ -27,3 +27,35 @@ test.each([
   expect(run.getValue('kubectl.commands')).toMatchObject(LINES.map(() => ({ failed })));
   expect(run.getValue('kubectl.last.output')).toContain(failed ? 'already exists' : 'has joined');
 });
+
+const RESTART = 'systemctl restart kubelet';
+const setFlag = (flag: string) =>
+  `echo KUBELET_EXTRA_ARGS=${flag} > /etc/default/kubelet; ${RESTART}`;
+const KUBELET_LINES = [
+  'systemctl stop kubelet; systemctl disable swap.target; systemctl start kubelet',
+  setFlag('--eviction-hard=memory.available=100Mi'),
+  setFlag('--kube-reserved=cpu:100m'),
+  `echo address: 127.0.0.1 >> /var/lib/kubelet/config.yaml; ${RESTART}`,
+];
+
+test.each([
+  [17, false],
+  [18, true],
+])(
+  'after careless commands of engine %i, the kubelets are out of reach: %s',
+  async (engine, failed) => {
+    const lines = [
+      ...KUBELET_LINES.map((line, i) => `ssh w${i} '${line}'`),
+      ...KUBELET_LINES.map((_, i) => `ssh cp-1 nc -z -w 1 w${i} 10250`),
+    ];
+    const document = {
+      ...{ apiVersion: 'orrery/v1', kind: 'Scenario', engine, until: '15s' },
+      metadata: { name: 'a', title: 'A' },
+      cluster: { controlPlane: 1, nodes: KUBELET_LINES.map((_, i) => ({ name: `w${i}` })) },
+      timeline: lines.map((command, i) => ({ at: `${5 + i}s`, do: 'kubectl', command })),
+    };
+    const run = await runScenario(await parseScenario(JSON.stringify(document)));
+    const probes = (run.getValue('kubectl.commands') as unknown[]).slice(KUBELET_LINES.length);
+    expect(probes).toMatchObject(KUBELET_LINES.map(() => ({ failed })));
+  },
+);

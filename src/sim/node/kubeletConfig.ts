@@ -36,6 +36,7 @@ import { readKubeletSettings, type SettingFields } from './kubeletSettings';
 import { validateKubelet } from './kubeletValidation';
 import { CONTAINERD_SOCKET, checkRuntimeEndpoint } from './runtimeEndpoint';
 import { readServingCertificate, SELF_SIGNED_PATH } from './servingCertificate';
+import { ANY_ADDRESS } from './sockets';
 import type { Daemon, KubeletSettings } from './types';
 
 interface KubeletConfiguration extends SettingFields, Fields {
@@ -91,7 +92,8 @@ export function configureKubelet(ctx: MachineContext, daemon: Daemon): string | 
   const files = getHostFiles(ctx.state);
   const readFile: ReadFile = (path) => readMountedFile(files, path, cwd);
   const isStrict = hasCorrection(getSystem(ctx), 'kubeletSettings');
-  const parsed = parseArguments('kubelet', argv.slice(1));
+  const uncheckedTypes = isStrict ? [] : (['pairs', 'thresholds'] as const);
+  const parsed = parseArguments('kubelet', argv.slice(1), undefined, uncheckedTypes);
   if (parsed instanceof Error) return `failed to parse kubelet flag: ${parsed.message}`;
   const { flags, operands } = parsed;
   if (operands.length > 0) return `unknown command ${operands[0]}`;
@@ -141,9 +143,20 @@ export function configureKubelet(ctx: MachineContext, daemon: Daemon): string | 
   return null;
 }
 
-/** For a kubelet that a saved command has started, the scenario decides the name and the cloud. */
+/**
+ * For a kubelet that a saved command has started, the scenario decides the name and the cloud, and
+ * the server has its usual socket.
+ */
 function toOlderSettings({ state }: MachineContext, read: KubeletSettings): KubeletSettings {
-  return { ...read, nodeName: state.spec.name, hasCloudProvider: state.isInCloud === true };
+  const sockets = read.sockets.map((socket) =>
+    socket.isTls ? { ...socket, address: ANY_ADDRESS, port: 10_250 } : socket,
+  );
+  return {
+    ...read,
+    sockets,
+    nodeName: state.spec.name,
+    hasCloudProvider: state.isInCloud === true,
+  };
 }
 
 function reportUnknownFields(ctx: MachineContext, daemon: Daemon, paths: readonly string[]): void {

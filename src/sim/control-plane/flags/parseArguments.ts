@@ -17,12 +17,14 @@ const CADVISOR_FLAG = /^(application-metrics|enable-load|log-cadvisor|storage-dr
 
 /**
  * `args` follow the program's name. An Error has the parser's message, without the program's prefix.
- * `isExtraFlag` accepts the flags of another release, with any value.
+ * `isExtraFlag` accepts the flags of another release, with any value. Values of `uncheckedTypes`
+ * are taken as they are.
  */
 export function parseArguments(
   program: ProgramName,
   args: readonly string[],
   isExtraFlag: (name: string) => boolean = () => false,
+  uncheckedTypes: readonly FlagType[] = [],
 ): Arguments | Error {
   const isGoFlag = program === 'etcd';
   const find = (typed: string, isShorthand: boolean) => {
@@ -46,7 +48,7 @@ export function parseArguments(
     }
     const { flag, value } = argument;
     const { name, type } = flag;
-    const error = FLAG_CHECKS[type](value);
+    const error = uncheckedTypes.includes(type) ? '' : FLAG_CHECKS[type](value);
     if (error !== '')
       return new Error(
         isGoFlag

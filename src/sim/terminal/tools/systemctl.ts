@@ -61,9 +61,10 @@ function suggestUnits({ files }: MachineState, io: ToolIo): void {
 function* runOnUnit(verb: string, typed: string, options: Options, io: ToolIo): Program<number> {
   const machine = yield* readOwnMachine(io);
   const name = typed.replace(/\.service$/, '');
-  if (SYSTEM_SERVICE.test(`${name}.service`) || OTHER_UNIT_TYPES.test(typed))
+  const isOtherType = OTHER_UNIT_TYPES.test(typed) && hasCorrection(io, 'otherUnitTypes');
+  if (SYSTEM_SERVICE.test(`${name}.service`) || isOtherType)
     throw new UnsimulatedError(
-      OTHER_UNIT_TYPES.test(typed) ? typed : `${name}.service`,
+      isOtherType ? typed : `${name}.service`,
       'the services are kubelet and containerd',
     );
   const target = { machine, name, options, io };
