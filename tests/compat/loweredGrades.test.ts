@@ -10,7 +10,8 @@ import {
 import { ENGINE } from '../../src/protocols/link/link';
 import { listKnownPoints } from '../../src/scenario/grading/chooseRows';
 import { listReasons } from '../../src/scenario/grading/grades';
-import { toSeenResult } from '../../src/scenario/grading/olderWork';
+import { findLoweredGrade, toSeenResult } from '../../src/scenario/grading/olderWork';
+import type { KubectlCommand } from '../../src/sim/kubectl/types';
 import { gradeFiles } from '../support/grading';
 
 type Work = Partial<HandIn['labs'][number]>;
@@ -95,11 +96,36 @@ test('the usual mistakes do not set older work aside', async () => {
     'echo "open',
     'ssh nobody',
     'helm list',
+    'kubectl uncordon',
+    'kubectl edit',
+    'kubectl exec web ls',
+    'sed -i s/a/b notes',
     'echo a | grep b',
   ];
   const { failedCommands, ...rest } = await grade([A, ...mistakes]);
   expect(rest).toMatchObject({ points: 5, reason: '' });
   expect(failedCommands).toHaveLength(mistakes.length);
+});
+
+const CERTS = 'kubeadm init phase certs apiserver';
+
+test.each([
+  [CERTS, 'error: new', 'kubeadm init phase kubeconfig admin', true],
+  [CERTS, 'error: new', `sudo ${CERTS} --v=5`, false],
+  [`ssh cp-1 ${CERTS}`, 'error: new', `ssh cp-2 ${CERTS}`, true],
+  [`ssh cp-1 ${CERTS}`, 'error: new', `ssh root@cp-1 ${CERTS}`, false],
+  [`rm a; ${CERTS}`, 'rm: a: No such file or directory\nerror: new', 'ls', true],
+  ['kubectl auth reconcile -f role.yaml', 'error: new', 'ls', true],
+  ['crictl stop', 'FATA[0000] ID cannot be empty', 'ls', false],
+  ['etcdutl snapshot restore a', 'Error: open a: no such file or directory', 'ls', false],
+])('%s, with %j and then %s, sets older work aside: %s', (line, text, next, isSetAside) => {
+  const commands: Partial<KubectlCommand>[] = [
+    { line, failed: true, said: [{ text, isError: true }] },
+    { line: next, failed: false },
+  ];
+  const lines = commands.map((command, index) => ({ index, command: command as KubectlCommand }));
+  const [work = expect.fail()] = handIn([], {}).labs;
+  expect(findLoweredGrade(work, [], lines) !== null).toBe(isSetAside);
 });
 
 test('with the result that the student saw, any line that has stopped working is named', async () => {

@@ -30,20 +30,23 @@ const FAMILIAR_ERRORS = [
   /^(error: )?(unknown (command|flag|shorthand flag)|required flag|flag needs an argument|invalid argument|subcommand is required)/i,
   /^error: (the server doesn't have|the path|error (parsing|validating)|no objects passed|exactly one|at least one|you must|must specify|there is no need|resource\(s\) were provided|unable to find container|resource mapping not found)/i,
   /^error: .*(already has a value|--overwrite is false|not found$|is required$)/,
+  /^error: (USAGE: |You must provide|The --replicas|invalid taint effect|couldn't find port|no rollout history|exec \[POD\])/,
   /^(Edit cancelled|A copy of your changes)/,
   // The shell, its file commands, ssh and systemctl.
   /^(?!error)\S+: .*(not found|No such file or directory|(Is|Not) a directory|File exists|syntax error|missing .*operand|is not set|unbound variable|no process found)/i,
+  /^(systemctl: Too few arguments|sed: (unmatched|no input files)|cp: -r not specified)|kill: .*No such process$/,
+  /^FATA\S* (ID cannot be empty|.*code = NotFound)/,
   /^(ssh: |curl: |wget: |Connection to |(Failed to \w+ \S+ )?Unit \S+ (not found|could not be found))/,
   // A release that apt does not have, or that kubeadm does not upgrade to.
   /^E: |^error: .*(the version argument is invalid|\[upgrade\S*\] FATAL|missing one or more required)/,
   // etcd's answers, and Orrery's own notices.
-  /^Error: (etcdserver|context deadline exceeded|unknown)/,
+  /^Error: (etcdserver|context deadline exceeded|unknown|.* expects one argument|open .*: no such file)/,
   /^Orrery: /,
 ];
 
 /** Such a line changes nothing, unless its output goes somewhere. */
 const LOOKING_LINE =
-  /^(kubectl (-n \S+ )?(get|describe|logs|explain|top|auth|wait|rollout (status|history))|systemctl status|crictl (ps|pods|logs|inspect)|journalctl|cat|grep|ls)\b[^;&|>\n]*$/;
+  /^(kubectl (-n \S+ )?(get|describe|logs|explain|top|auth (can-i|whoami)|wait|rollout (status|history))|systemctl status|crictl (ps|pods|logs|inspect)|journalctl|cat|grep|ls)\b[^;&|>\n]*$/;
 
 export function listTypedLines(
   actions: readonly TimedAction[],
@@ -88,13 +91,29 @@ export function findLoweredGrade(
 function mayHaveWorked({ index, command }: TypedLine, lines: readonly TypedLine[]): boolean {
   const errors = listErrors(command);
   if (errors.length === 0 || LOOKING_LINE.test(getOwnText(command))) return false;
-  if (errors.some((error) => FAMILIAR_ERRORS.some((pattern) => pattern.test(error)))) return false;
+  if (hasUsualError(command.line, errors)) return false;
   // A student who has tried again has seen the error.
-  const getStart = (it: KubectlCommand) => getOwnText(it).split(/\s+/, 3).join(' ');
   return !lines.some(
     (later) =>
       later.index > index && !later.command.failed && getStart(later.command) === getStart(command),
   );
+}
+
+function hasUsualError(line: string, errors: readonly string[]): boolean {
+  const last = errors.findLastIndex((error) => FAMILIAR_ERRORS.some((it) => it.test(error)));
+  // In `rm FILE; kubeadm …`, rm's error does not explain kubeadm's.
+  const hasLaterError =
+    line.includes(';') && errors.slice(last + 1).some((it) => /^error/.test(it));
+  return last >= 0 && !hasLaterError;
+}
+
+/** The machine and the first words, which a second try has in common with the first. */
+function getStart(command: KubectlCommand): string {
+  const machine = /^\s*ssh (?:\S+@)?(\S+)/.exec(command.line)?.[1] ?? command.location?.node ?? '';
+  const words = getOwnText(command).split(/\s+/);
+  // `kubeadm init phase certs apiserver` and `… certs ca` do different things.
+  const count = words[2] === 'phase' ? 5 : 3;
+  return [machine, ...words.slice(0, count)].join(' ');
 }
 
 /** The line without what only says where and as whom it runs. */
