@@ -117,6 +117,15 @@ lab:
       because:
         en: The cluster has enough free CPUs for it, but they are scattered over the nodes. A pod cannot be split.
         ko: 클러스터 전체로는 CPU가 충분하지만 여러 노드에 흩어져 있어요. 파드는 나눠서 배치할 수 없어요.
+      notes:
+        - when:
+            - anyOf:
+                - { path: select.pods on node-a.active, equals: 0 }
+                - { path: select.pods on node-b.active, equals: 0 }
+                - { path: select.pods on node-c.active, equals: 0 }
+          text:
+            en: A whole node was free for it, but you did not bind it there.
+            ko: 노드 하나가 통째로 비어 있었는데 그 노드에 바인딩하지 않았어요.
     - id: accepted
       text:
         en: No kubelet rejects a pod.

@@ -138,19 +138,21 @@ lab:
       text:
         en: No pod is evicted for nothing.
         ko: 쓸데없이 축출되는 파드가 없어요.
-      always: [{ path: select.pods on <<blocked>>.active, atLeast: 2 }]
+      always:
+        - { path: objects.pods.default/chat.metadata.deletionTimestamp, exists: false }
       because:
-        en: Without `chat`, that node has only 1 free CPU. And `db` is more important than `checkout`.
-        ko: "`chat` 파드를 축출해도 그 노드에는 CPU가 1개만 남아요. `db` 파드는 `checkout` 파드보다 중요해요."
+        en: Evicting `chat` frees only 1 CPU on its node, and `checkout` needs 2 on one node.
+        ko: "`chat` 파드를 축출해도 그 노드에는 CPU가 1개만 남아요. `checkout` 파드에는 한 노드의 CPU 2개가 필요해요."
     - id: important
       text:
         en: The victims matter as little as possible.
         ko: 가장 덜 중요한 파드만 축출돼요.
       always:
         - { path: objects.pods.default/cache.metadata.deletionTimestamp, exists: false }
+        - { path: objects.pods.default/db.metadata.deletionTimestamp, exists: false }
       because:
-        en: Pods of lower priority than `cache` could have made the same room.
-        ko: "`cache` 파드보다 우선순위가 낮은 파드로도 같은 자리를 만들 수 있었어요."
+        en: Pods of lower priority could have made enough room.
+        ko: 우선순위가 더 낮은 파드로도 자리를 충분히 만들 수 있었어요.
     - id: accepted
       text:
         en: No kubelet rejects a pod.
@@ -174,6 +176,7 @@ lab:
     - { name: a pod with a budget, fails: budget, steps: [web-1] }
     - { name: the lowest priority first, fails: useful, steps: [chat, video-1, video-2] }
     - { name: a single victim, fails: important, steps: [cache] }
+    - { name: the largest pod, fails: important, steps: [db] }
   alternatives:
     - { name: the other order, steps: [video-2, video-1, <<right>>] }
   variants:

@@ -34,15 +34,8 @@ objects:
       nodeName: <<large>>
       containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 2 } } }]
 timeline:
+  # The larger pod comes first, so that kube-scheduler, which does not look ahead, places both.
   - at: 9s
-    do: apply
-    objects:
-      - apiVersion: v1
-        kind: Pod
-        metadata: { name: web }
-        spec:
-          containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }]
-  - at: 12s
     do: apply
     objects:
       - apiVersion: v1
@@ -50,6 +43,14 @@ timeline:
         metadata: { name: cache }
         spec:
           containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 2 } } }]
+  - at: 12s
+    do: apply
+    objects:
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: web }
+        spec:
+          containers: [{ name: app, image: "nginx:1.27", resources: { requests: { cpu: 1 } } }]
   - at: 15s
     name: surprise
     do: apply
@@ -82,8 +83,8 @@ lab:
         - { path: objects.pods.default/web.status.phase, equals: Running }
         - { path: objects.pods.default/cache.status.phase, equals: Running }
       because:
-        en: Each of them fits on a node without the taint, but only if you leave the larger gap to the larger pod.
-        ko: 큰 파드에 큰 자리를 남겨 두면 둘 다 테인트가 없는 노드에 들어가요.
+        en: Each of them fits on a node without the taint.
+        ko: 둘 다 테인트가 없는 노드에 들어가요.
     - id: train
       text:
         en: The last pod runs.
@@ -92,6 +93,11 @@ lab:
       because:
         en: "`train` needs the whole node that the taint reserved for it. No other component keeps pods off that node."
         ko: "`train` 파드에는 테인트로 비워 둔 노드 전체가 필요해요. 그 노드에 다른 파드가 못 들어가게 막는 컴포넌트는 스케줄러뿐이에요."
+      notes:
+        - when: [{ path: select.pods on <<gpu>>.active, equals: 0 }]
+          text:
+            en: "`train` tolerates the taint, so it may use the empty node."
+            ko: "`train` 파드는 그 테인트를 허용하므로 빈 노드를 쓸 수 있어요."
     - id: accepted
       text:
         en: No kubelet rejects a pod.
@@ -108,12 +114,12 @@ lab:
         en: Keep the tainted node for a pod that tolerates the taint.
         ko: 테인트가 있는 노드는 그 테인트를 허용하는 파드를 위해 남겨 두세요.
   cause:
-    en: Only the scheduler enforces a `NoSchedule` taint. The API server and the kubelet accept any pod that is bound to the node.
-    ko: "`NoSchedule` 테인트는 스케줄러만 지켜요. API 서버와 kubelet은 그 노드에 바인딩된 파드를 그대로 받아들여요."
-  solution: [<<small>>, <<large>>, <<gpu>>]
+    en: Only the scheduler enforces a `NoSchedule` taint. Once a pod is bound to the node, neither the API server nor the kubelet checks that taint.
+    ko: "`NoSchedule` 테인트는 스케줄러만 지켜요. 파드가 그 노드에 바인딩되고 나면 API 서버도 kubelet도 이 테인트를 확인하지 않아요."
+  solution: [<<large>>, <<small>>, <<gpu>>]
   wrong:
-    - { name: the empty node, fails: train, steps: [<<gpu>>, <<large>>, leave-pending] }
-    - { name: the larger gap first, fails: train, steps: [<<large>>, <<gpu>>, leave-pending] }
+    - { name: the empty node, fails: train, steps: [<<gpu>>, <<small>>, leave-pending] }
+    - { name: only the small pod, fails: train, steps: [<<large>>, <<gpu>>, leave-pending] }
   variants:
     - name: gpu-a
       variables: { gpu: [node-a], small: [node-b], large: [node-c] }

@@ -99,8 +99,8 @@ lab:
         ko: Pending으로 남은 파드는 요청을 처리하지 못해요.
     - id: zone-a
       text:
-        en: Two pods survive if zone `a` fails.
-        ko: "`a` 영역에 장애가 나도 파드 2개가 남아요."
+        en: Two `web` pods survive if zone `a` fails.
+        ko: "`a` 영역에 장애가 나도 `web` 파드 2개가 남아요."
       trial: [{ do: power, zone: a, to: "off" }, { wait: 60s }]
       expect: [{ path: select.pods with app=web.ready, atLeast: 2 }]
       because:
@@ -108,8 +108,8 @@ lab:
         ko: 한 영역의 노드는 함께 멈춰요. `a` 영역에서 파드를 2개보다 많이 잃었어요.
     - id: zone-b
       text:
-        en: Two pods survive if zone `b` fails.
-        ko: "`b` 영역에 장애가 나도 파드 2개가 남아요."
+        en: Two `web` pods survive if zone `b` fails.
+        ko: "`b` 영역에 장애가 나도 `web` 파드 2개가 남아요."
       trial: [{ do: power, zone: b, to: "off" }, { wait: 60s }]
       expect: [{ path: select.pods with app=web.ready, atLeast: 2 }]
       because:

@@ -40,8 +40,8 @@ const en = {
   running: (count: number, total: number) => `${count} of ${total} run`,
   rejected: (pod: string, node: string, status: string) =>
     `The kubelet of \`${node}\` rejected \`${pod}\`: \`${status}\`.`,
-  lostPower: (nodes: string, count: number) =>
-    `The power is off on ${nodes}. Pods that still run: ${count}.`,
+  lostPower: (nodes: string, survivors: string) =>
+    `The power is off on ${nodes}. Still running: ${survivors || 'no pod'}.`,
   terminating: (pod: string) => `\`${pod}\` is evicted.`,
   pending: (pod: string) => `\`${pod}\` is Pending.`,
   starting: (pod: string, node: string) => `The kubelet of \`${node}\` starts \`${pod}\`.`,
@@ -55,6 +55,10 @@ const en = {
   filteredOut: (node: string, reason: string) => `A filter rejected \`${node}\`: \`${reason}\`.`,
   outscored: (best: number, other: number, plugin: string) =>
     `That node scored ${best} against ${other}, mostly because of \`${plugin}\`.`,
+  pluginAims: {
+    NodeResourcesFit: 'By default, it favors the emptier node.',
+    PodTopologySpread: 'It favors the place with fewer pods of the same kind.',
+  } as Readonly<Record<string, string>>,
   tied: (score: number) => `Both nodes scored ${score}, and it broke the tie at random.`,
   passedFilters: 'That node passed every filter.',
   choseVictims: (victims: string, node: string) =>
@@ -109,7 +113,8 @@ const ko: typeof en = {
   running: (count, total) => `${total}개 중 ${count}개 실행`,
   rejected: (pod, node, status) =>
     `\`${node}\` 노드의 kubelet이 \`${pod}\` 파드를 거부했어요: \`${status}\`.`,
-  lostPower: (nodes, count) => `${nodes} 노드의 전원이 꺼졌어요. 남은 파드는 ${count}개예요.`,
+  lostPower: (nodes, survivors) =>
+    `${nodes} 노드의 전원이 꺼졌어요. 남은 파드: ${survivors || '없음'}`,
   terminating: (pod) => `\`${pod}\` 파드가 축출돼요.`,
   pending: (pod) => `\`${pod}\` 파드는 Pending 상태예요.`,
   starting: (pod, node) => `\`${node}\` 노드의 kubelet이 \`${pod}\` 파드를 시작해요.`,
@@ -123,6 +128,10 @@ const ko: typeof en = {
   filteredOut: (node, reason) => `\`${node}\` 노드는 필터에서 탈락했어요: \`${reason}\`.`,
   outscored: (best, other, plugin) =>
     `점수가 ${best} 대 ${other}점이었고, \`${plugin}\` 플러그인의 차이가 가장 컸어요.`,
+  pluginAims: {
+    NodeResourcesFit: '이 플러그인은 기본 설정에서 여유가 더 많은 노드를 선호해요.',
+    PodTopologySpread: '이 플러그인은 같은 종류의 파드가 더 적은 곳을 선호해요.',
+  },
   tied: (score) => `두 노드 모두 ${score}점이어서 무작위로 정했어요.`,
   passedFilters: '그 노드는 모든 필터를 통과했어요.',
   choseVictims: (victims, node) =>

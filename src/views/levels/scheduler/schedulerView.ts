@@ -64,7 +64,9 @@ function explainPlacement(turn: SchedulerTurn, texts: SchedulerLevelTexts): stri
   if (best.total === chosen.total) return [yours, theirs, texts.tied(best.total)];
   const getLead = (plugin: string) => (best.plugins[plugin] ?? 0) - (chosen.plugins[plugin] ?? 0);
   const [decisive = ''] = Object.keys(best.plugins).sort((a, b) => getLead(b) - getLead(a));
-  return [yours, theirs, texts.outscored(best.total, chosen.total, decisive)];
+  const aim = texts.pluginAims[decisive];
+  const scores = texts.outscored(best.total, chosen.total, decisive);
+  return [yours, theirs, scores, ...(aim === undefined ? [] : [aim])];
 }
 
 function explainVictim({ choice, reason }: SchedulerTurn, texts: SchedulerLevelTexts): string[] {
@@ -81,7 +83,8 @@ function describePicture(picture: PlacementPicture, { lang }: RoleContext): stri
   const { nodes, pods } = picture;
   const running = listRunning(picture);
   const off = nodes.filter(({ isOff }) => isOff).map(({ name }) => name);
-  if (off.length > 0) return texts.lostPower(formatNames(off), running.length);
+  const survivors = running.map(({ name }) => name).sort();
+  if (off.length > 0) return texts.lostPower(formatNames(off), formatNames(survivors));
   const rejected = pods.find(({ phase }) => phase === 'Failed');
   if (rejected) return texts.rejected(rejected.name, rejected.node, rejected.printedStatus);
   const ending = pods.find(({ isEnding }) => isEnding);

@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { formatMoves } from '../../../../src/cli/levelReport';
 import { createAssignment } from '../../../../src/protocols/assignment/formats';
 import { withDialValues } from '../../../../src/scenario/levels/dialValues';
-import { toMoveActions } from '../../../../src/scenario/levels/moves';
+import { listMoves, toMoveActions } from '../../../../src/scenario/levels/moves';
 import { playLevel } from '../../../../src/scenario/levels/playLevel';
 import { readDocument } from '../../../../src/scenario/read';
 import { computeRevision } from '../../../../src/scenario/revisions';
@@ -128,6 +128,25 @@ test('a victim on another node is evicted for nothing, and the pod goes where th
   expect(turns.flatMap(({ requests }) => requests)).toEqual(
     ['chat', 'video-1', 'video-2'].map((pod) => `DELETE …/pods/${pod} 200`),
   );
+});
+
+test('kube-scheduler solves the level about taints', async () => {
+  const { play } = await openLevel('be-scheduler-taint');
+  expect((await play(null)).status).toBe('solved');
+});
+
+test.each([
+  ['be-scheduler-taint', 'train', 'tolerates the taint'],
+  [PACKING, 'large', 'A whole node was free'],
+])('%s says so if the last pod is left Pending beside an empty node', async (id, goal, text) => {
+  const { lab, play } = await openLevel(id);
+  async function findNote(moves: readonly string[]) {
+    const { checklist } = await play(moves);
+    return checklist.goals.find((result) => result.id === goal)?.note?.en;
+  }
+  const rightStart = listMoves(lab.solution).slice(0, -1);
+  expect(await findNote([...rightStart, 'leave-pending'])).toContain(text);
+  expect(await findNote(listMoves(lab.wrong[0]?.actions ?? []))).toBeUndefined();
 });
 
 test('a level is homework like any lab, with personal names and without a ticket', async () => {
