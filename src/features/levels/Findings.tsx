@@ -27,6 +27,7 @@ export function Findings({ play, hasLinks, experiment, onExperiment }: Props) {
   const differing = play.turns[index];
   const price = usePrice(play);
   const { cause } = opened.lab;
+  const simplification = view.describeSimplification?.(context) ?? null;
   return (
     <>
       {play.turns.length > 0 && (
@@ -69,6 +70,11 @@ export function Findings({ play, hasLinks, experiment, onExperiment }: Props) {
           <LabText text={cause} />
           {hasLinks && <LessonLink id={opened.lab.lessons[0]} />}
         </section>
+      )}
+      {simplification !== null && (
+        <p className="level-section" data-finding="simplification">
+          <CodeText text={simplification} />
+        </p>
       )}
     </>
   );

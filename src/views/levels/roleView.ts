@@ -61,6 +61,8 @@ export interface RoleView<Known = unknown, Reason = unknown, Picture = unknown> 
   getTone(scenario: Scenario): Tone;
   /** The name of the real component, such as `kube-scheduler`. */
   getRealName(context: RoleContext): string;
+  /** How the component that plays here differs from the real one of that name, if it does. */
+  describeSimplification?(context: RoleContext): string | null;
   /** Whether the reveal starts with the level, because the student has seen little of it. */
   readonly revealsFromStart: boolean;
 

@@ -61,8 +61,12 @@ const en = {
     `It had not voted in term ${term}, and the candidate’s log was at least as up-to-date.`,
   youHurried: (count: number, total: number, quorum: number) =>
     `You answered the client with ${count} of ${total} members. etcd waited for a quorum of ${quorum}.`,
+  othersCouldElect: (count: number) =>
+    `Yours was a gamble: the other ${count} could elect a leader by themselves.`,
   youWaited: (count: number, total: number, quorum: number) =>
     `You waited with ${count} of ${total} members. etcd answered the client, because ${quorum} are a quorum.`,
+  paperRaft:
+    'Here “etcd” runs Raft as in the paper, and the level starts each election. Real etcd adds pre-vote and a quorum check, so a leader that is cut off soon steps down.',
   earlierTerm: 'You committed an entry of an earlier term. etcd waited for one of its own term.',
 
   messages: {
@@ -166,8 +170,11 @@ const ko: typeof en = {
   mayVote: (term) => `임기 ${term}에 투표한 적이 없고, 후보의 로그가 뒤처지지 않았기 때문이에요.`,
   youHurried: (count, total, quorum) =>
     `나는 멤버 ${total}개 중 ${count}개만으로 응답했어요. etcd는 쿼럼인 ${quorum}개를 기다렸어요.`,
+  othersCouldElect: (count) => `나머지 ${count}개끼리 리더를 뽑을 수도 있어서 위험한 선택이었어요.`,
   youWaited: (count, total, quorum) =>
     `나는 멤버 ${total}개 중 ${count}개에서도 기다렸어요. etcd는 ${quorum}개면 쿼럼이므로 응답했어요.`,
+  paperRaft:
+    '여기서 “etcd”는 논문 그대로의 Raft로 동작하고, 선거는 레벨이 시작해요. 실제 etcd에는 사전 투표(pre-vote)와 쿼럼 확인이 더 있어서 고립된 리더는 곧 물러나요.',
   earlierTerm: '나는 이전 임기의 엔트리를 커밋했어요. etcd는 현재 임기의 엔트리를 기다렸어요.',
 
   messages: {

@@ -13,6 +13,8 @@ type MemberTurn = PlayedTurn<MemberBoard, MemberReason>;
 export const memberView: RoleView<MemberBoard, MemberReason, RaftPicture> = {
   getTone: () => 'etcd',
   getRealName: () => 'etcd',
+  describeSimplification: ({ lang, scenario }) =>
+    scenario.cluster.etcd?.preset === 'paper' ? memberLevelTexts[lang].paperRaft : null,
   revealsFromStart: false,
   layoutBoard: layoutMemberBoard,
   layoutPicture: layoutRaftPicture,
@@ -60,8 +62,12 @@ function explainDifference(turn: MemberTurn, { lang }: RoleContext): string {
     return `${texts.youGranted(matter.candidate)} ${explainRejection(turn, matter, texts)}`;
   }
   if (!('quorum' in reason) || reason.isOfEarlierTerm) return texts.earlierTerm;
-  const explain = choice === 'wait' ? texts.youWaited : texts.youHurried;
-  return explain(matter.acks.length, voters.length, reason.quorum);
+  const counts = [matter.acks.length, voters.length, reason.quorum] as const;
+  if (choice === 'wait') return texts.youWaited(...counts);
+  // An early answer can happen to be right, and then no harm shows the risk.
+  const others = voters.length - matter.acks.length;
+  const risk = others >= reason.quorum ? ` ${texts.othersCouldElect(others)}` : '';
+  return texts.youHurried(...counts) + risk;
 }
 
 function explainRejection(

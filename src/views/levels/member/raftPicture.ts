@@ -29,14 +29,15 @@ interface PictureContext {
   readonly picture: RaftPicture;
   readonly texts: MemberLevelTexts;
   readonly isNarrow: boolean;
+  readonly isStudents: boolean;
 }
 
 export function layoutRaftPicture(
   input: PictureInput<MemberBoard, MemberReason, RaftPicture>,
 ): Mark[] {
-  const { picture, canvas, differingMove } = input;
+  const { picture, canvas, differingMove, isStudents } = input;
   const { width, height, isNarrow } = canvas;
-  const context = { picture, isNarrow, texts: memberLevelTexts[input.lang] };
+  const context = { picture, isNarrow, isStudents, texts: memberLevelTexts[input.lang] };
   const requestsHeight = (isNarrow ? 1 : 1.4) * REQUESTS_HEIGHT;
   const room = height - requestsHeight - 6;
   const rowHeight = isNarrow ? Math.min(28, (0.36 * room) / picture.members.length) : 44;
@@ -122,7 +123,8 @@ function layoutRing(context: PictureContext, bounds: Area, differingMove: number
   });
 
   const own = getPlace(you);
-  const youLabel = { id: 'you', text: texts.youShort, style: 'strong tone', tone: 'etcd' } as const;
+  const player = context.isStudents ? texts.youShort : 'etcd';
+  const youLabel = { id: 'you', text: player, style: 'strong tone', tone: 'etcd' } as const;
   const labelY = own.y + size / 2 - 0.7 * fontSize;
   const marks = [
     ...links,

@@ -30,7 +30,7 @@ const RESULT_LOOKS = {
   unanswered: { variant: 'tinted', tone: 'fail', icon: 'cross' },
 } as const;
 
-type Context = RoleContext & { readonly canvas: LevelCanvas };
+type Context = RoleContext & { readonly canvas: LevelCanvas; readonly isStudents?: boolean };
 
 export function listDecided({ reads }: ReplicaPicture): PictureRead[] {
   return reads.filter(({ required }) => required !== null);
@@ -111,7 +111,7 @@ function getRowHeight({ isNarrow }: LevelCanvas): number {
 }
 
 function layoutRuns(
-  { lang, scenario, canvas }: Context,
+  { lang, scenario, canvas, isStudents = true }: Context,
   read: PictureRead,
   bounds: Area,
   view: 'hidden' | 'undecided' | 'decided',
@@ -125,7 +125,10 @@ function layoutRuns(
     const single = view === 'hidden' ? texts.hidden : `get ${key}${quorums}`;
     const title = runs.length > 1 ? (lane?.title[lang] ?? '') : single;
     const frame = { ...bounds, x: bounds.x + i * pitch, width: pitch - GAP };
-    return layoutRun({ run, read, title, texts, view, isNarrow: canvas.isNarrow }, frame);
+    return layoutRun(
+      { run, read, title, texts, view, isNarrow: canvas.isNarrow, isStudents },
+      frame,
+    );
   });
 }
 

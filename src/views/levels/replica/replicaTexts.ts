@@ -19,6 +19,7 @@ const en = {
     down: (name: string) => `${name} is down.`,
   },
   roundTrip: (name: string, millis: number) => `A round trip to ${name} takes ${millis} ms.`,
+  distance: (millis: number) => `round trip ${millis} ms`,
   results: {
     waiting: () => 'waiting',
     fresh: (millis: number) => `latest, ${millis} ms`,
@@ -73,6 +74,8 @@ const en = {
   priceOfSilence: (keys: string) =>
     `You gave no answer for ${keys}, even where your copy was right.`,
   priceOfWaiting: (keys: string, millis: number) => `Reading ${keys} took ${millis} ms.`,
+  simplification:
+    'Here “Cassandra” is a simplified model, with one R for all reads. The real one takes a level such as `ONE`, `QUORUM` or `ALL`, and not any number.',
   priceOfKnowing:
     'You had to know more about each read than Cassandra does. It leaves that to the application, which can set a consistency level for each request.',
 };
@@ -95,6 +98,7 @@ const ko: typeof en = {
     down: (name) => `${name} 노드는 멈춰 있어요.`,
   },
   roundTrip: (name, millis) => `${name}까지 왕복하는 데 ${millis}ms가 걸려요.`,
+  distance: (millis) => `왕복 ${millis}ms`,
   results: {
     waiting: () => '대기 중',
     fresh: (millis) => `최신, ${millis}ms`,
@@ -145,6 +149,8 @@ const ko: typeof en = {
   priceOfStale: (keys) => `${keys} 읽기에는 오래된 값을 줬어요.`,
   priceOfSilence: (keys) => `${keys} 읽기에는 내 값이 맞았을 때도 응답하지 못했어요.`,
   priceOfWaiting: (keys, millis) => `${keys} 읽기에는 ${millis}ms가 걸렸어요.`,
+  simplification:
+    '여기서 “Cassandra”는 모든 읽기에 같은 R 값을 쓰는 단순화한 모델이에요. 실제로는 임의의 수가 아니라 `ONE`, `QUORUM`, `ALL` 같은 수준을 지정해요.',
   priceOfKnowing:
     '읽기마다 Cassandra는 모르는 사정을 알아야 했어요. Cassandra는 이 판단을 애플리케이션에 맡기고, 요청마다 일관성 수준(consistency level)을 정하게 해요.',
 };

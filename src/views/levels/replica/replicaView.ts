@@ -20,6 +20,7 @@ const NOTICEABLE_MILLIS = 10;
 export const replicaView: RoleView<ReplicaKnowledge, ReplicaReason, ReplicaPicture> = {
   getTone: () => 'etcd',
   getRealName: () => 'Cassandra',
+  describeSimplification: ({ lang }) => replicaLevelTexts[lang].simplification,
   revealsFromStart: false,
   layoutBoard: layoutReplicaBoard,
   layoutPicture: layoutReplicaPicture,

@@ -21,10 +21,11 @@ interface RunFrame {
   /** `hidden` leaves out the other replicas' copies. Only `decided` shows what the read did. */
   readonly view: 'hidden' | 'undecided' | 'decided';
   readonly isNarrow: boolean;
+  readonly isStudents: boolean;
 }
 
 export function layoutRun(frame: RunFrame, bounds: Area): Mark[] {
-  const { run, read, title, texts, view, isNarrow } = frame;
+  const { run, read, title, texts, view, isNarrow, isStudents } = frame;
   const { lane, own, peers, latest } = run;
   const fontSize = isNarrow ? 11 : 14;
   const titleHeight = isNarrow ? 24 : 30;
@@ -96,7 +97,7 @@ export function layoutRun(frame: RunFrame, bounds: Area): Mark[] {
     if (peers.length <= 2 && roundTripMillis >= MIN_SHOWN_MILLIS) {
       const { x, y } = getRoutePosition(route, 0.62);
       const isLeft = at.x < center.x;
-      const distance = { id: `${lane}/distance/${name}`, text: `${roundTripMillis} ms` };
+      const distance = { id: `${lane}/distance/${name}`, text: texts.distance(roundTripMillis) };
       const place = { x: x + (isLeft ? -14 : 14), y: y + 12 };
       marks.push(createLabelMark({ ...distance, style: isLeft ? 'right' : '' }, place, fontSize));
     }
@@ -106,6 +107,7 @@ export function layoutRun(frame: RunFrame, bounds: Area): Mark[] {
   const others = peers.map(layoutPeer);
   const heading = { id: `${lane}/title`, text: title, style: 'strong' };
   const you = { id: `${lane}/you`, text: texts.youShort, style: 'right strong tone' };
+  const besideOwn = { x: center.x - size / 2 - 6, y: center.y + 2 };
   return [
     createFrameMark({ id: `${lane}/frame`, title: '', kind: 'group' }, bounds),
     createLabelMark(
@@ -121,11 +123,7 @@ export function layoutRun(frame: RunFrame, bounds: Area): Mark[] {
       around(center),
       fontSize,
     ),
-    createLabelMark(
-      { ...you, tone: 'etcd' },
-      { x: center.x - size / 2 - 6, y: center.y + 2 },
-      fontSize,
-    ),
+    ...(isStudents ? [createLabelMark({ ...you, tone: 'etcd' }, besideOwn, fontSize)] : []),
     layoutCopy(own.name, own.value, (width) => ({
       x: center.x + (size + width) / 2 + 5,
       y: center.y + 2,
