@@ -5,8 +5,8 @@ metadata:
   name: be-apiserver-access
   title: { en: Guard the door, ko: 문 지키기 }
   summary:
-    en: Answer five requests, and let each come only as far as it should.
-    ko: 요청 5개에 응답하면서 각 요청을 가야 할 단계까지만 보내요.
+    en: Answer five requests, and serve only those that are allowed.
+    ko: 요청 5개에 응답하면서 허용되는 요청만 처리해요.
   topic: apiserver
   level: 1
   minutes: 3

@@ -40,9 +40,9 @@ export function layoutApiServerBoard(input: BoardInput<ApiServerBoard, unknown, 
   const content = { ...inside, isNarrow, fontSize, texts };
   const output =
     known.type === 'update'
-      ? [`update ${known.kind} ${known.name}`, `user: ${turn.subject}`]
+      ? [`request: update ${known.kind} ${known.name}`, `user: ${turn.subject}`]
       : [
-          `${known.action} ${known.name} in ${known.namespace}`,
+          `request: ${known.action} ${known.name} in ${known.namespace}`,
           `Authorization: Bearer ${known.token}`,
         ];
   const route = [client.height, cardTop - 2].map((y) => ({ x: width / 2, y }));

@@ -52,7 +52,7 @@ const en = {
   objectStored: (name: string) => `\`${name}\` is stored, although its namespace forbids it.`,
   lockedOut: (user: string, code: number) =>
     `\`${user}\` got ${code} from a check that should pass.`,
-  allHandled: 'Every request came exactly as far as it should.',
+  allHandled: 'Every request got the right answer.',
   handled: (count: number, total: number) => `${count} of ${total} as the rules say`,
 
   sent: 'In the request',
@@ -62,7 +62,7 @@ const en = {
   readAndRejected: (read: string, code: number) => `read ${read}, got ${code}`,
   rejectedInVain: (user: string) => `\`${user}\` had read the stored version, and still got 409.`,
   replaces: (user: string, name: string) =>
-    `\`${user}\` sends a whole new \`${name}\`. Do you store it?`,
+    `\`${user}\` sends a new version of \`${name}\`. Do you store it?`,
   basedOn: (user: string, version: string) => `${user} had read version ${version}.`,
   stale: (sent: string, stored: string) =>
     `The request was based on version ${sent}, and version ${stored} was stored by then.`,

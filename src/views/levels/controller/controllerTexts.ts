@@ -50,7 +50,7 @@ const en = {
   limits: (total: number, maxPods: number, ready: number, minReady: number) =>
     `There were ${pods(total)}, and \`maxSurge\` allows ${maxPods}. Of these, ${ready} were ready, and \`maxUnavailable\` requires ${minReady}.`,
   serving: (ready: number, wanted: number, total: number) =>
-    `Pods that serve requests: ${ready} of the ${wanted} that are needed. Pods in all: ${total}.`,
+    `${ready} of ${pods(total)} can serve requests, and you need ${wanted}.`,
 
   youSeeNode: 'You see the Node object, and what the provider tells you.',
   cloud: 'The cloud',

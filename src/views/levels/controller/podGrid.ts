@@ -17,7 +17,7 @@ const GAP = 8;
 const SIZES = [
   { size: 'large', fontSize: 14, minWidth: 170, height: 54 },
   { size: 'large', fontSize: 12, minWidth: 132, height: 46 },
-  { size: 'medium', fontSize: 12, minWidth: 100, height: 24 },
+  { size: 'medium', fontSize: 12, minWidth: 120, height: 24 },
   { size: 'small', fontSize: 12, minWidth: 64, height: 19 },
 ] as const;
 
