@@ -87,10 +87,11 @@ function startsWithProgram(row: string): boolean {
 
 const isBlankRow = (row: string): boolean => /^\s*(#|$)/.test(row);
 
-/** A lone `{` opens JSON or a group of commands. Returns the row that decides: the first inside. */
+/** A `{` opens JSON or a group of commands. Returns the text that decides: the first inside. */
 function skipOpeningBrace(row: string, following: readonly string[]): string {
-  if (row.trim() !== '{') return row;
-  const inner = following.find((next) => !isBlankRow(next))?.trim();
+  const [, first = row] = /^\s*\{\s+([^;]+)/.exec(row) ?? [];
+  if (row.trim() !== '{') return startsWithProgram(first) ? first : row;
+  const inner = following.find((next) => !isBlankRow(next) && next.trim() !== '{')?.trim();
   return inner === undefined || /^(}|\/\/|')/.test(inner) ? row : inner;
 }
 

@@ -87,6 +87,12 @@ test.each([
   ['a group', '~~~bash\n{\n  # make it\n  swapoff -a\n}\n~~~', ['{\n  # make it\n  swapoff -a\n}']],
   ['a group without a language', '~~~\n{\n  mkdir a\n}\n~~~', ['{\n  mkdir a\n}']],
   ['a group after output', '~~~sh\nls\nNAME\n{\n  pwd\n}\n~~~', ['ls', '{\n  pwd\n}']],
+  [
+    'a group on one row',
+    '~~~\n{ ls; }\n~~~\n~~~sh\nls\nNAME\n{ pwd; }\n~~~',
+    ['{ ls; }', 'ls', '{ pwd; }'],
+  ],
+  ['a group in a group', '~~~sh\n{\n{\nls\n}\n}\n~~~', ['{\n{\nls\n}\n}']],
   ['JSON after a command', '~~~sh\ncat a\n{\n  "a": 1\n}\n~~~\n~~~sh\n{\n}\n~~~', ['cat a']],
   ['pre', '<pre>\nls &amp;&amp; pwd\n</pre>', ['ls && pwd']],
   [
