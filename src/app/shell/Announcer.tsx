@@ -8,6 +8,7 @@ import { useOrrery } from '../../hooks/useOrrery';
 import { type Translate, useTranslate } from '../../hooks/useTexts';
 import { formatRunTime } from '../../player/narration';
 import type { EventShape, EventView } from '../../sim/cluster/contract';
+import { stripBackticks } from '../../store/diagnosis';
 import { findLessonStepAt } from '../../store/lessonSteps';
 import { isPlaying } from '../../store/playback';
 import { isGuided, type State } from '../../store/store';
@@ -87,8 +88,14 @@ export function describeChange(before: State, after: State, translate: Translate
   const parts = [
     describeViewChange(before, after, translate),
     describeMovement(before, after, translate),
+    describeNewProblem(before, after),
   ];
   return parts.filter((part) => part !== null).join(' ') || null;
+}
+
+function describeNewProblem({ diagnosis: old }: State, { diagnosis, view }: State): string | null {
+  const problem = diagnosis.problems?.find(({ id }) => !old.problems?.some((it) => it.id === id));
+  return problem === undefined ? null : stripBackticks(problem.text[view.lang]);
 }
 
 function describeViewChange(

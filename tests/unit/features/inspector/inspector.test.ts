@@ -152,6 +152,14 @@ describe('the screen reader announcement', () => {
     expect(describeChange(at(1, 'playing'), at(4, 'playing'), say)).toBe('3 events; event 3');
     expect(describeChange(at(4), at(4), say)).toBeNull();
   });
+
+  it('names a problem when it appears, and only then', () => {
+    const problem = { id: 'down', text: { en: '`node-a` is NotReady.', ko: '' } };
+    const broken = { ...at(4), diagnosis: { problems: [problem] } } as never;
+    expect(describeChange(at(4), broken, say)).toBe('node-a is NotReady.');
+    expect(describeChange(broken, broken, say)).toBeNull();
+    expect(describeChange(broken, at(4), say)).toBeNull();
+  });
 });
 
 describe('the texts', () => {
