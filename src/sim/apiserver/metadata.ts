@@ -37,6 +37,7 @@ export const apiserverMetadata: ComponentMetadata = {
     'audited',
     'enqueued',
     'turnedAway',
+    'unauthenticated',
   ],
   laneIds: ['api'],
   // Of etcd's lanes, only the Raft roles are shown.
