@@ -137,6 +137,8 @@ function matchesOperator(
     const isEqual = matchesComparison(String(value), { equals: String(expected) });
     return isEqual === (sign === '=');
   }
+  // An empty name, such as that of no leader, is not the number 0.
+  if (value === '') return false;
   const isAtLeast = matchesComparison(value, { atLeast: Number(expected) });
   const isAtMost = matchesComparison(value, { atMost: Number(expected) });
   if (sign === '>') return isAtLeast && !isAtMost;
