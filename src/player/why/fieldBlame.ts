@@ -100,17 +100,33 @@ export function formatChanges(
   const chosen = changes.filter(
     ({ field, before }) => before !== undefined || !DEFAULTED.test(field),
   );
+  // An annotation is rarely the cause of anything, if something else has changed too.
+  const main = chosen.filter(({ field }) => !field.startsWith('metadata.annotations.'));
   const list = (side: 'before' | 'after') =>
-    (chosen.length > 0 ? chosen : changes)
+    ([main, chosen].find(({ length }) => length > 0) ?? changes)
       .flatMap(({ field, before, after }) => {
         const [own, other = ''] = side === 'before' ? [before, after] : [after, before];
         if (own === undefined) return [];
-        if (!own.includes('\n')) return format(field, own);
-        // Of a whole file in one field, only the lines that differ are shown.
-        const lines = own.split('\n').filter((line) => !other.split('\n').includes(line));
-        return lines.map((line) => format(field, line.trim()));
+        return listOwnParts(own, other).map((part) => format(field, part));
       })
       .slice(0, MAX_SHOWN_LINES)
       .map((line) => (line.length > MAX_SHOWN_CHARS ? `${line.slice(0, MAX_SHOWN_CHARS)}…` : line));
   return { removed: list('before'), added: list('after') };
+}
+
+/** Of a whole file or list in one field, returns the lines or items that the other side lacks. */
+function listOwnParts(own: string, other: string): string[] {
+  if (own.includes('\n')) {
+    const otherLines = other.split('\n');
+    return own.split('\n').flatMap((line) => (otherLines.includes(line) ? [] : line.trim()));
+  }
+  const [items, otherItems] = [splitList(own), splitList(other)];
+  const ownItems = items.filter((item) => !otherItems.includes(item));
+  const isReordered = ownItems.length === 0 && items.length === otherItems.length;
+  return items.length === 0 || otherItems.length === 0 || isReordered ? [own] : ownItems;
+}
+
+/** The quoted items of a list of strings, as `flattenFields` writes it. */
+function splitList(text: string): string[] {
+  return /^\[".*"\]$/.test(text) ? (text.match(/"(?:[^"\\]|\\.)*"/g) ?? []) : [];
 }

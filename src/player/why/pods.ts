@@ -323,7 +323,7 @@ function describeCrash(scope: Scope, pod: Pod): Finding {
     ...base,
     text: WHY_TEXTS.podCrashes(name, end.exitCode),
     quote,
-    evidence: showPod('Exit Code'),
+    evidence: end.message === undefined && line ? line.evidence : showPod('Exit Code'),
   };
   // One end by a signal or a power loss is followed by a restart.
   const isOneOff = status.restartCount < 2 && (end.exitCode === 137 || end.reason === 'Unknown');

@@ -153,7 +153,7 @@ function listFacts(
 ): string[] {
   const texts = machinesTexts[lang];
   const isUnready = state === 'notReady';
-  const work = isUnready && role === 'serving' ? [] : [texts.roles[role]];
+  const work = isUnready && /^(serving|failing)$/.test(role) ? [] : [texts.roles[role]];
   return [
     ...(pod && pod.phase !== 'Running' ? [pod.phase] : [...work, isUnready && texts.notReady]),
     showsVersions && pod?.image.replace(/.*:/, ''),
@@ -176,7 +176,7 @@ export function layoutSlot(
   const isRoomy = width >= 215 && height >= MIN_TWO_LINE_HEIGHT;
   const [iconX, radius, x] = isRoomy ? [21, 7, 39] : width >= 182 ? [16, 6, 29] : [12, 5, 23];
   const room = width - x - 6;
-  const isFailing = state === 'failing' || /^(paused|cutOff)$/.test(role);
+  const isFailing = state === 'failing' || /^(paused|cutOff|failing)$/.test(role);
   const isMissing = /^(noFile|stopped)$/.test(role);
   const offset = height >= MIN_TWO_LINE_HEIGHT ? Math.min(8, height / 4.6) : 0;
   const short = title.replace('kube-', '');

@@ -26,6 +26,7 @@ export type ComponentRole =
   | 'noLeader'
   | 'paused'
   | 'cutOff'
+  | 'failing'
   | 'starting'
   | 'notStarted'
   | 'noFile'
@@ -185,6 +186,7 @@ function getState({ phase, isReady, name }: MachinePodView): PodState {
 function getRole(name: ComponentName, instance: MapInstance, map: MapModel): ComponentRole {
   if (instance.status !== 'running') return instance.status === 'paused' ? 'paused' : 'starting';
   if (instance.isCutOff) return 'cutOff';
+  if (instance.trouble) return 'failing';
   if (name === 'kube-apiserver') return 'serving';
   if (instance.isLeading)
     return map[COMPONENT_TONES[name]].instances.length > 1 ? 'leader' : 'working';

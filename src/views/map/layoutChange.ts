@@ -12,6 +12,9 @@ const BOX = { width: 250, padding: 10, titleHeight: 30, rowHeight: 21 };
 /** A sheet would rather be this much further away than cover one more text. */
 const COVERED_TEXT_COST = 120;
 
+/** Of `spec.containers[web].image: nginx`, the sheet has room for the last field and its value. */
+const PARENT_FIELDS = /^(?:\w+(?:\[[^\]]*\])?\.)+(?=\w+: )/;
+
 interface ChangeRow {
   readonly sign: '' | '−' | '+';
   readonly text: string;
@@ -31,7 +34,10 @@ export function layoutChange(
   const bounds = findSheetArea(Math.min(all.length, 4), near, marks, taken, size);
   if (bounds === undefined) return null;
   const { padding, rowHeight } = BOX;
-  const titleHeight = Math.min(BOX.titleHeight + 4, bounds.height - 2 * rowHeight);
+  const titleHeight = Math.min(
+    BOX.titleHeight + 4,
+    bounds.height - Math.min(all.length, 2) * rowHeight,
+  );
   const count = Math.floor((bounds.height - titleHeight) / rowHeight);
   const signed = all.filter(({ sign }) => sign !== '');
   // Of a long change, the end of what was removed is beside the start of what was added.
@@ -60,7 +66,8 @@ export function layoutChange(
 
 /** A flag whose value has changed is named once, above its two values. */
 function listChangeRows(change: Change): ChangeRow[] {
-  const tidy = (lines: readonly string[]) => lines.map((line) => line.trim().replace(/^- /, ''));
+  const tidy = (lines: readonly string[]) =>
+    lines.map((line) => line.trim().replace(/^- /, '').replace(PARENT_FIELDS, ''));
   const [removed, added] = [tidy(change.removed), tidy(change.added)];
   const key = /^[^=:]+(=|: )/.exec(removed[0] ?? '')?.[0] ?? '';
   const isOneValue = removed.length === 1 && added.length === 1 && added[0]?.startsWith(key);

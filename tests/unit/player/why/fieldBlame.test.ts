@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listLastingWrites } from '../../../../src/player/why/fieldBlame';
+import { formatChanges, listLastingWrites } from '../../../../src/player/why/fieldBlame';
 
 /** Each version follows from the one before it by the event of its index. */
 function blame(...versions: readonly (Record<string, string> | null)[]): string[] {
@@ -34,4 +34,19 @@ test('a creation keeps the fields that nothing has changed since', () => {
     '1 created a',
     '2 changed b',
   ]);
+});
+
+test.each([
+  ['["a","--x=1"]', '["a","--x=1","--y=\\"2\\""]', [], ['args: "--y=\\"2\\""']],
+  ['["a","b"]', '["b","a"]', ['args: ["a","b"]'], ['args: ["b","a"]']],
+  [undefined, '["a"]', [], ['args: ["a"]']],
+])('of the lists %s and %s, what differs is shown', (before, after, removed, added) => {
+  expect(formatChanges([{ field: 'args', before, after }])).toEqual({ removed, added });
+});
+
+test('an annotation is shown only if nothing else has changed', () => {
+  const annotation = { field: 'metadata.annotations.a', before: undefined, after: '1' };
+  const replicas = { field: 'spec.replicas', before: '1', after: '0' };
+  expect(formatChanges([annotation, replicas]).added).toEqual(['spec.replicas: 0']);
+  expect(formatChanges([annotation]).added).toEqual(['metadata.annotations.a: 1']);
 });

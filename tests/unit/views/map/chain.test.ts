@@ -5,6 +5,7 @@ import { listProblems } from '../../../../src/player/why/problems';
 import { explainSubjects } from '../../../../src/player/why/subjects';
 import { observeWorld } from '../../../../src/sim/inspection/observer';
 import { getReasonSign } from '../../../../src/views/cards/reasonSign';
+import { buildMachinesModel } from '../../../../src/views/machines/machinesModel';
 import { addTroubles } from '../../../../src/views/map/addTroubles';
 import { buildMapModel } from '../../../../src/views/map/buildMapModel';
 import { layoutChain } from '../../../../src/views/map/layoutChain';
@@ -38,7 +39,7 @@ function draw({ scope, history, now }: WhyRun, size = WIDE) {
   const model = addTroubles(buildMapModel(objects), problems, objects);
   const { marks } = layoutMap(model, size, { lang: 'en' });
   const { links } = explainSubjects(scope, [problems[0]?.id ?? '']);
-  return { model, marks, links, chain: layoutChain(marks, links, size, 'en') };
+  return { objects, model, marks, links, chain: layoutChain(marks, links, size, 'en') };
 }
 
 const find = (marks: readonly Mark[], id: string) => marks.find(({ key }) => key === id);
@@ -87,6 +88,24 @@ test('the changed line is drawn, and what is not on the chain fades', () => {
   const isFaded = (id: string) => find(chain, id)?.opacity !== undefined;
   expect(['card scheduler', 'wire scheduler'].map(isFaded)).toEqual([true, true]);
   expect(['card apiserver', 'wire etcd', 'card etcd'].filter(isFaded)).toEqual([]);
+});
+
+test('a changed field is drawn by its own name, so that its value fits', () => {
+  const { chain, links } = draw(breakWith('kubectl set image deploy/web nginx=ngnix'));
+  expect(read(chain, `change ${links.length - 1}`)?.slice(1)).toEqual([
+    'image: ',
+    '− nginx',
+    '+ ngnix',
+  ]);
+});
+
+test('the picture of machines does not call a component with a problem working', () => {
+  const run = breakWith('kubectl delete clusterrolebinding system:kube-scheduler');
+  run.do('kubectl run a --image=nginx', 30);
+  const { model, objects } = draw(run);
+  const slots = buildMachinesModel(objects, model).machines[0]?.slots ?? [];
+  const failing = slots.filter(({ role }) => role === 'failing');
+  expect(failing.map(({ component }) => component)).toEqual(['kube-scheduler']);
 });
 
 test('the map lists workloads and namespaces, and marks a stuck rollout', () => {
