@@ -16,6 +16,7 @@ import type { Caches } from '../../src/sim/controller-manager/types';
 import { applyMergePatch } from '../../src/sim/kernel/json';
 import { OrderedMap } from '../../src/sim/kernel/orderedMap';
 import { SortedMap } from '../../src/sim/kernel/sortedMap';
+import { decide } from '../../src/sim/kernel/takeover';
 import { getObjectKey } from '../../src/sim/kube/api';
 import type { Informer, RequestOptions } from '../../src/sim/kube/client/apiClient';
 import type { InformerChange } from '../../src/sim/kube/client/informer';
@@ -130,6 +131,7 @@ export class ControllerBench {
       enqueueRateLimited: () => queued.push(`${key} +backoff`),
       recordEvent: (_object, _type, reason) => events.push(reason),
       note: () => undefined,
+      decide,
       startInformer: () => undefined,
     };
   }
