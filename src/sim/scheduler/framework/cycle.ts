@@ -95,8 +95,9 @@ export function advanceCycle(ctx: SchedulerContext): void {
   if (cycle.chart.value === 'PostFilter') {
     const { messageParts, ...postFilter } = runPostFilter(profile, pod, snapshot, filterResult);
     const message = joinMessageParts(messageParts);
-    transitionCycle(ctx, cycle, { preemption: postFilter.preemption }, message);
-    finishCycle(ctx, cycle, { ...attempt, ...postFilter, message });
+    const phase = transitionCycle(ctx, cycle, { preemption: postFilter.preemption }, message);
+    const preemption = phase === 'Preempt' ? postFilter.preemption : null;
+    finishCycle(ctx, cycle, { ...attempt, ...postFilter, preemption, message });
     return;
   }
   const {
