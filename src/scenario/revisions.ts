@@ -51,7 +51,8 @@ export function computeRevision(document: object): string {
     JSON.stringify(cluster, (_, value) =>
       isJsonObject(value) && 'en' in value ? undefined : value,
     ),
-    rules,
+    // A dial changes only the real component's play.
+    rules.takeover ? { ...rules, takeover: omit(rules.takeover, ['dials']) } : rules,
     omitFromEach(branches, ENTRY_PROSE),
     omitFromEach(goals, ENTRY_PROSE),
     omitFromEach(variants, LAB_PROSE),
