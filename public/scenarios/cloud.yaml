@@ -107,7 +107,7 @@ lesson:
         ko: "그래서 노드에 `uninitialized` 테인트(taint)가 붙어 일반 파드는 아직 스케줄링되지 않아요."
         when: { moment: joined }
       - en: A node that registers without the flag gets no taint, and is never initialized.
-        ko: 이 플래그 없이 등록된 노드는 테인트가 없어서 초기화되지 않아요.
+        ko: 플래그 없이 등록하면 테인트도 초기화도 없어요.
         when: { moment: joined }
     real:
       - { object: node/node-2, fields: [spec.taints], mark: [uninitialized] }
