@@ -186,7 +186,11 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       };
     },
     saveActions(actions) {
-      if (replayed === null) write(actions, lab.start);
+      if (replayed !== null) return;
+      const isOpening = syncedActions === null;
+      write(actions, lab.start);
+      // The run that is still opening has older actions, which must not be saved over these.
+      if (isOpening) syncedActions = null;
     },
     async openActions(actions) {
       await open({ actions });
