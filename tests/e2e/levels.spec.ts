@@ -74,7 +74,7 @@ test.describe('on a laptop', () => {
       await play(page, await readSolution(text));
       await expect(level(page)).toHaveAttribute('data-status', 'solved');
       await button(page, 'Side by side').click();
-      await expect(page.locator('.level-side svg .kit').first()).toBeVisible();
+      await expect(page.locator('.level-side svg .kit:visible').first()).toBeVisible();
       await expect(page.locator('[data-side="component"] [data-status]')).toBeVisible();
       await expect(page.locator('[data-finding="rule"] a')).toHaveAttribute('href', /^#\/s\//);
     });
@@ -98,7 +98,7 @@ test.describe('on a laptop', () => {
 
     await page.locator('.level-loose').dragTo(option(page, 'node-b'), { steps: 3 });
     await expect(level(page)).toHaveAttribute('data-moves', '4');
-    await page.keyboard.press('3');
+    await play(page, ['node-c'], () => page.keyboard.press('3'));
     await expect(level(page)).toHaveAttribute('data-status', 'solved');
 
     await test.step('the comparison follows by itself, with the price and a dial', async () => {

@@ -32,7 +32,8 @@ test('the objects are listed on demand, and lead to their cards', async ({ page 
     'data-entity',
     'replicaset/default/web',
   );
-  await expect(page.locator('.map-drawing .lit')).toContainText('web');
+  // In its controller's card, and in the list of workloads.
+  await expect(page.locator('.map-drawing .lit')).toContainText(['web', 'web']);
   await chooseFromMenu(page, 'More', 'Objects');
   await expect(row).toBeVisible();
 });
