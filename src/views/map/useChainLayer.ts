@@ -1,9 +1,12 @@
 import { useEffect, useMemo, useState } from 'react';
+import { lazyImport } from '../../hooks/lazyModule';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { BranchSide } from '../../hooks/viewProps';
 import type { Size } from '../../scenario/panel';
 import { getDrawnChain } from '../../store/diagnosis';
 import type { Mark } from '../../viz/marks';
+
+const loadLayout = lazyImport(() => import('./layoutChain'));
 
 /** Returns a function that draws the chain of causes over a layout, or null if none is shown. */
 export function useChainLayer(side: BranchSide) {
@@ -13,7 +16,7 @@ export function useChainLayer(side: BranchSide) {
   const [loaded, setLoaded] = useState<typeof import('./layoutChain') | null>(null);
   useEffect(() => {
     // Without the drawing, the list still tells the whole chain.
-    if (isAsked) import('./layoutChain').then(setLoaded, () => undefined);
+    if (isAsked) loadLayout().then(setLoaded, () => undefined);
   }, [isAsked]);
   return useMemo(
     () =>

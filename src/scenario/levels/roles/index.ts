@@ -14,3 +14,7 @@ const LOADERS: Readonly<Record<Role, () => Promise<RoleObserver>>> = {
 export function loadRoleObserver(role: Role): Promise<RoleObserver> {
   return LOADERS[role]();
 }
+
+export function loadAllRoleObservers(): Promise<RoleObserver[]> {
+  return Promise.all(Object.values(LOADERS).map((load) => load()));
+}
