@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 18
+engine: 19
 metadata:
   name: be-controller-count
   title: { en: Keep the count, ko: 개수 맞추기 }

@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 18
+engine: 19
 metadata:
   name: unbound-claim
   title: { en: The claim never binds, ko: 바인딩되지 않는 PVC }

@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 18
+engine: 19
 metadata:
   name: break-raft
   title: { en: Raft’s persistent state, ko: Raft의 영속 상태 }

@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 18
+engine: 19
 metadata:
   name: custom-controller
   title: { en: Write your own controller, ko: 컨트롤러 직접 만들기 }

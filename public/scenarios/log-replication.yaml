@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 18
+engine: 19
 metadata:
   name: log-replication
   title: { en: Raft log replication, ko: Raft 로그 복제 }

@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 18
+engine: 19
 metadata:
   name: stateful
   title: { en: StatefulSets, ko: 스테이트풀셋 }

@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 18
+engine: 19
 metadata:
   name: two-writers
   title:
