@@ -21,10 +21,17 @@ export interface Talk {
 export interface RunningTalk extends Talk {
   /** The part on screen. */
   readonly index: number;
+  /** Set if a student plays it alone. `name` keys their progress, and `payload` is the link's. */
+  readonly alone?: { readonly name: string; readonly payload: string };
 }
 
 export const MAX_TALK_PARTS = 60;
 export const MAX_PART_MINUTES = 240;
+
+/** Names a part in a student's progress, which outlasts changes to the talk's other parts. */
+export function getPartKey({ kind, target, from = '' }: TalkPart): string {
+  return [kind, target, from].join(' ').trim();
+}
 
 function isPart(value: unknown): boolean {
   const { kind, target, minutes, title = '', from = '', to = '' } = Object(value);

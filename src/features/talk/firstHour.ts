@@ -1,0 +1,66 @@
+/** What the home page knows of the first hour. Keep it small: it is part of the first load. */
+
+const LINK = '#/talk/first-hour';
+
+/** The minutes follow from what tests/e2e/firstHour.spec.ts counts. `tone` is a CSS variable. */
+export const FIRST_HOUR = {
+  title: { en: 'The first hour', ko: '첫 1시간' },
+  /** Starts the hour, or continues where the student stopped. */
+  link: LINK,
+  chapters: [
+    {
+      title: { en: 'Meet the five components', ko: '컴포넌트 5개 만나기' },
+      minutes: 5,
+      tone: '--c-api',
+    },
+    {
+      title: { en: 'Build a control plane', ko: '컨트롤 플레인 만들기' },
+      minutes: 15,
+      tone: '--c-api',
+    },
+    {
+      title: { en: 'Be the controller, then the scheduler', ko: '컨트롤러와 스케줄러 되어 보기' },
+      minutes: 12,
+      tone: '--c-sched',
+    },
+    {
+      title: { en: 'Vote in Raft, and split the network', ko: 'Raft 투표와 네트워크 분할' },
+      minutes: 13,
+      tone: '--c-etcd',
+    },
+    {
+      title: { en: 'Put your shop in a cloud', ko: '쇼핑몰을 클라우드에 올리기' },
+      minutes: 5,
+      tone: '--c-ccm',
+    },
+    { title: { en: 'Go on call', ko: '장애 대응 당번 서기' }, minutes: 10, tone: '--fail' },
+  ],
+} as const;
+
+export const LECTURE_CUTS = [
+  { minutes: 50, link: `${LINK}-50` },
+  { minutes: 75, link: `${LINK}-75` },
+] as const;
+
+/** `index` counts from 0. */
+export function getChapterLink(index: number): string {
+  return `${LINK}/${index + 1}`;
+}
+
+/** Followed by a talk's name, the key of a student's progress in it. */
+export const PLAYED_KEY_PREFIX = 'orrery.played/';
+
+/** Null if the student has not started. `chapter` counts from 0. */
+export function readHourProgress(): {
+  readonly chapter: number;
+  readonly isFinished: boolean;
+} | null {
+  try {
+    const { chapter, isFinished } = JSON.parse(
+      localStorage.getItem(`${PLAYED_KEY_PREFIX}first-hour`) ?? '',
+    );
+    return FIRST_HOUR.chapters[chapter] ? { chapter, isFinished: isFinished === true } : null;
+  } catch {
+    return null;
+  }
+}
