@@ -74,7 +74,7 @@ export async function reportProofs(
     const lines = [formatHeading(input, lab)];
     for (const { name, problem, actions, checklist } of results) {
       lines.push(problem === null ? `  ✓ ${name}` : `  ✕ ${name}; but ${problem}`);
-      if (problem === null) continue;
+      if (problem === null || checklist === null) continue;
       const attempt = { ...input, actions };
       const transcript = await (lab.takeover
         ? formatMoves(attempt, checker)

@@ -38,6 +38,7 @@ const LAB_PROSE = [
   'order',
   'lessons',
   'pictures',
+  'outage',
 ];
 const ENTRY_PROSE = ['text', 'because', 'notes', 'label', 'source'];
 

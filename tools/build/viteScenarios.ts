@@ -115,6 +115,7 @@ function toLabEntry({
     id,
     title,
     summary: description,
+    ...(lab.outage && { isOnCall: true }),
     level,
     minutes,
     chapter,

@@ -139,6 +139,16 @@ export const LESSON_PATH: readonly Chapter[] = [
     lessons: ['static-pods', 'high-availability', 'certificates', 'upgrades'],
   },
   {
+    slug: 'load',
+    name: { en: 'Under load', ko: '부하와 장애' },
+    topics: {
+      en: 'Users, fairness, autoscaling, eviction',
+      ko: '사용자, 공정성, 오토스케일링, 축출',
+    },
+    component: 'apiserver',
+    lessons: [],
+  },
+  {
     slug: 'cap',
     name: { en: 'CAP and PACELC', ko: 'CAP과 PACELC' },
     topics: { en: 'Partitions, consistency, latency', ko: '네트워크 분할, 일관성, 지연 시간' },

@@ -14,6 +14,13 @@ import { useAllWork } from './savedWork';
 
 const ProgressDialog = lazyComponent(() => import('../progress/ProgressDialog'));
 
+const ON_CALL_LABS = COURSE_LABS.filter(({ isOnCall }) => isOnCall);
+/** The on-call labs have a group of their own. */
+const LISTED_CHAPTERS = LAB_CHAPTERS.map((entry) => ({
+  ...entry,
+  labs: entry.labs.filter(({ isOnCall }) => !isOnCall),
+})).filter(({ labs }) => labs.length > 0);
+
 /** The shipped labs by chapter, with the student's progress. */
 export function LabList() {
   const texts = useLabTexts();
@@ -46,8 +53,21 @@ export function LabList() {
         </div>
         <LevelList />
         <GuideList />
+        <ul className="labs-chapters labs-guides">
+          <li className="tone-ink">
+            <header>
+              <h2>{texts.onCall}</h2>
+              <span>{texts.onCallIs}</span>
+            </header>
+            <ul>
+              {ON_CALL_LABS.map((lab) => (
+                <LabRow key={lab.id} lab={lab} status={getStatus(lab)} />
+              ))}
+            </ul>
+          </li>
+        </ul>
         <ol className="labs-chapters">
-          {LAB_CHAPTERS.map(({ chapter, number, labs }) => (
+          {LISTED_CHAPTERS.map(({ chapter, number, labs }) => (
             <li key={chapter.slug} className={`tone-${chapter.component ?? 'ink'}`}>
               <header>
                 <h2>

@@ -6,7 +6,7 @@ import { assert } from '../../sim/kernel/assert';
 import type { Micros } from '../../sim/kernel/types';
 import { type LevelProgress, LevelReplayer } from '../levels/levelReplayer';
 import { listMoves } from '../levels/moves';
-import { getOutcome } from '../outcome';
+import { getAllByPath, getOutcome } from '../outcome';
 import type { RunInput } from '../types';
 import { splitActions } from './allowedActions';
 import { comparesWithStart } from './changes';
@@ -43,7 +43,7 @@ export class LabChecker {
   private readonly earlierResults = new Map<string, GoalResult>();
 
   constructor(
-    private readonly input: Pick<RunInput, 'scenario' | 'seed'>,
+    readonly input: Pick<RunInput, 'scenario' | 'seed'>,
     private readonly modules: ComponentModules,
     pause: () => Promise<void> = async () => {},
   ) {
@@ -68,6 +68,14 @@ export class LabChecker {
       const state = await this.replayer.replay(accepted, at, { stopsAtViolation: stopsAtUnmet });
       return this.judgeState(accepted, state, stopsAtUnmet);
     });
+  }
+
+  /** How many requests to Services have failed by `at`. The lab must allow the actions. */
+  async countFailedRequests(actions: readonly TimedAction[], at: Micros): Promise<number> {
+    await loadComponents(this.input.scenario.cluster, actions);
+    const outcome = this.getOutcome(await this.replayer.replay(actions, at));
+    const counts = getAllByPath(outcome, 'services.*.failed');
+    return counts.reduce<number>((sum, count) => sum + Number(count ?? 0), 0);
   }
 
   /** The result of a level that the component plays by itself. */

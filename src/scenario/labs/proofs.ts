@@ -1,18 +1,11 @@
 /** Holds a lab to what its author has stated: which attempts pass, and which fail. */
 
 import type { LabChecker } from './checker';
-import type { Checklist, Lab, TimedAction } from './types';
+import { proveOutage } from './outageProofs';
+import type { Checklist, Lab, ProofResult } from './types';
 
 /** Waiting must not solve a lab. This is longer than the five minutes that evictions wait for. */
 const IDLE_MICROS = 400_000_000;
-
-export interface ProofResult {
-  readonly name: string;
-  /** What went differently than the author stated; null if the proof holds. */
-  readonly problem: string | null;
-  readonly actions: readonly TimedAction[];
-  readonly checklist: Checklist;
-}
 
 /** `isPatient` adds the slowest proof, that waiting for several minutes fails. */
 export async function proveLab(
@@ -52,5 +45,5 @@ export async function proveLab(
     const problem = checklist.failure ?? check(checklist);
     results.push({ name, problem, actions: work.actions, checklist });
   }
-  return results;
+  return lab.outage === undefined ? results : [...results, ...(await proveOutage(lab, checker))];
 }

@@ -13,6 +13,7 @@ import { readLevel } from '../levels/readLevel';
 import { actionSchema } from '../schema';
 import type { Scenario } from '../types';
 import { isActionAllowed } from './allowedActions';
+import { readOutage } from './readOutage';
 import { type RawLab, waitSchema } from './schema';
 import type { AllowedAction, Goal, GoalCheck, GoalNote, Lab, TimedAction } from './types';
 
@@ -97,6 +98,7 @@ export function readLab(
     ...(raw.parts && { parts: raw.parts }),
     ...(raw.pictures && { pictures: raw.pictures }),
     ...(raw.takeover && { takeover: readLevel(raw.takeover, raw, scenario, context.findings) }),
+    ...(raw.outage && { outage: readOutage(raw, scenario, readWork, context.findings) }),
     allow,
     ...(raw.assigned && { assigned: raw.assigned }),
     ...(raw.guided && { isGuided: true }),

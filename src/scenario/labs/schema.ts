@@ -181,6 +181,22 @@ const variantFields = {
   alternatives: v.optional(v.array(v.strictObject(proofFields)), []),
 };
 
+const report = v.strictObject({
+  title: v.string("write the report's own title"),
+  by: v.string('write who published the report'),
+  year: integer(2014, 2100),
+  url: v.pipe(v.string(), v.regex(/^https:\/\/\S+$/, 'write an address that starts with https://')),
+});
+
+/** `readOutage` requires the first three fields, which the copy in an assignment lacks. */
+const outage = v.strictObject({
+  report: v.optional(report),
+  simplified: v.optional(bilingual),
+  trigger: v.optional(v.array(duration, 'write a list of times, such as [30s]'), []),
+  overload: flag,
+  restart: v.optional(steps),
+});
+
 /** The fields that are read before the seed's choices are made. */
 const variationFields = {
   variables: v.optional(
@@ -230,6 +246,7 @@ export const labSchema = v.strictObject({
   ),
   pictures: v.optional(v.array(picture)),
   takeover: v.optional(takeoverSchema),
+  outage: v.optional(outage),
   allow: v.optional(v.array(anyMap), []),
   assigned: v.optional(v.record(v.string(), anyMap, 'write a map such as {}')),
   guided: flag,

@@ -29,6 +29,8 @@ export interface Lab {
   readonly pictures?: readonly Picture[];
   /** Only a level has this. The student's actions are then moves, and nothing else. */
   readonly takeover?: Level;
+  /** Only an on-call lab has this. */
+  readonly outage?: Outage;
   /** The actions that a student may use in addition to kubectl. */
   readonly allow: readonly AllowedAction[];
   /** Each attempt is judged at once, and the lines of `solution` and `wrong` can be picked. */
@@ -42,6 +44,23 @@ export interface Lab {
   readonly solution: readonly TimedAction[];
   readonly wrong: readonly (Proof & { readonly fails: string })[];
   readonly alternatives: readonly Proof[];
+}
+
+/** What a lab after a public outage states. The copy in an assignment keeps none of it. */
+export interface Outage {
+  readonly report?: {
+    readonly title: string;
+    readonly by: string;
+    readonly year: number;
+    readonly url: string;
+  };
+  /** How the lab differs from the report. */
+  readonly simplified?: LocalizedText;
+  /** The times of the timeline's entries that set the outage off. */
+  readonly trigger: readonly Micros[];
+  readonly isOverload: boolean;
+  /** An attempt that only restarts things, or no actions. */
+  readonly restart: readonly TimedAction[];
 }
 
 /** A place in the files that a guide was read from. */
@@ -241,6 +260,15 @@ export interface Checklist {
   readonly failure: string | null;
 }
 
+export interface ProofResult {
+  readonly name: string;
+  /** What went differently than the author stated; null if the proof holds. */
+  readonly problem: string | null;
+  readonly actions: readonly TimedAction[];
+  /** Null if the proof changes the lab's setup, and so is no attempt at it. */
+  readonly checklist: Checklist | null;
+}
+
 /** What a list of labs shows. */
 export interface LabEntry extends Pick<Lab, 'chapter' | 'order' | 'lessons'> {
   readonly id: string;
@@ -251,6 +279,7 @@ export interface LabEntry extends Pick<Lab, 'chapter' | 'order' | 'lessons'> {
   readonly revision: string;
   readonly isGuide?: true;
   readonly hasHardSetting?: true;
+  readonly isOnCall?: true;
   /** Both are set for a level. */
   readonly role?: Role;
   readonly rule?: LocalizedText;

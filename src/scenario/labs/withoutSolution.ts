@@ -43,7 +43,12 @@ export function withoutSolution<T extends object>(document: T): T {
   }));
   const assigned = lab.assigned ?? listFreeFields(lab);
   const parts = lab.parts && { parts: lab.parts.map(removeSolutionTexts) };
-  return { ...document, lab: { ...strip(lab), ...(variants && { variants }), ...parts, assigned } };
+  // The report's title and the trigger name the cause.
+  const outage = lab.outage !== undefined && { outage: {} };
+  return {
+    ...document,
+    lab: { ...strip(lab), ...(variants && { variants }), ...parts, ...outage, assigned },
+  };
 }
 
 function removeSolutionTexts({ solutions = [], text, ...part }: WrittenGuidePart): Fields {

@@ -18,7 +18,10 @@ describe.each(sample(SHIPPED_LABS, 21))('$id', ({ id, text }) => {
   const variantCount = document.lab.variants?.length || 1;
   const allSeeds = listProofSeeds(document);
   const isLarge = allSeeds.length > USUAL_SEED_COUNT;
-  const seeds = isLarge && !IS_FULL ? [...allSeeds.slice(0, 2), ...allSeeds.slice(-1)] : allSeeds;
+  const usualSeeds = isLarge ? [...allSeeds.slice(0, 2), ...allSeeds.slice(-1)] : allSeeds;
+  // Traffic makes a run several times as costly, so the full run has the other seeds and the wait.
+  const isBrief = document.lab.outage !== undefined && !IS_FULL;
+  const seeds = IS_FULL ? allSeeds : isBrief ? allSeeds.slice(0, 1) : usualSeeds;
 
   test.each(sample(seeds))(
     'doing nothing and wrong fixes fail, and solutions pass, with seed %i',
@@ -27,7 +30,7 @@ describe.each(sample(SHIPPED_LABS, 21))('$id', ({ id, text }) => {
       const { lab } = scenario;
       const isNewVariant = seed <= variantCount;
       const checker = await createLabChecker(scenario);
-      const proofs = await proveLab(lab, checker, isNewVariant);
+      const proofs = await proveLab(lab, checker, isNewVariant && !isBrief);
       expect(proofs.flatMap(({ name, problem }) => (problem ? `${name}: ${problem}` : []))).toEqual(
         [],
       );

@@ -30,7 +30,9 @@ describe.each(sample(SHIPPED).map(({ id }) => id))('the task of %s', { timeout: 
     );
     for (const { name, problem, checklist } of proofs) {
       expect(problem, name).toBeNull();
-      const failed = checklist.goals.flatMap(({ checks }) => checks.filter(({ ok }) => !ok));
+      const failed = (checklist?.goals ?? []).flatMap(({ checks }) =>
+        checks.filter(({ ok }) => !ok),
+      );
       for (const { en, ko } of failed.map(describeFound))
         expect(en + ko).not.toMatch(/undefined|NaN/);
     }
@@ -38,7 +40,7 @@ describe.each(sample(SHIPPED).map(({ id }) => id))('the task of %s', { timeout: 
       ({ because, notes = [] }) => because ?? notes.map(({ text }) => text),
     );
     for (const { ko } of reasons) expect(ko).toMatch(/[가-힣]/);
-    const mistake = proofs.find(({ name }) => name.startsWith('wrong'))?.checklist.goals;
+    const mistake = proofs.find(({ name }) => name.startsWith('wrong'))?.checklist?.goals;
     expect(
       mistake?.some(({ status, note }, i) => status === 'unmet' && (note ?? lab.goals[i]?.because)),
     ).toBe(true);

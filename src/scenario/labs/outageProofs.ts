@@ -1,0 +1,30 @@
+/** Shows that an on-call lab's outage comes from its trigger, and an overload from its scale. */
+
+import type { Scenario } from '../types';
+import { createLabChecker, type LabChecker } from './checker';
+import type { Lab, ProofResult } from './types';
+
+export async function proveOutage(lab: Lab, checker: LabChecker): Promise<ProofResult[]> {
+  const { trigger = [], restart = [] } = lab.outage ?? {};
+  const { scenario, seed } = checker.input;
+  const end = lab.start + lab.settle;
+  const proveHarmless = async (name: string, changed: Scenario) => {
+    const failed = await (await createLabChecker(changed, seed)).countFailedRequests([], end);
+    return toSetupProof(name, failed === 0 ? null : `${failed} requests fail`);
+  };
+  const isHarmed = (await checker.countFailedRequests([], end)) > 0;
+  const timeline = scenario.timeline.filter(({ at }) => at === null || !trigger.includes(at));
+  const results = [
+    toSetupProof("users' requests fail", isHarmed ? null : 'none does'),
+    await proveHarmless('without the trigger, no request fails', { ...scenario, timeline }),
+  ];
+  if (restart.length === 0) return results;
+  const checklist = await checker.judge({ actions: restart }, { stopsAtUnmet: true });
+  const isCured = checklist.goals.every(({ kind, status }) => kind !== 'state' || status === 'met');
+  const problem = checklist.failure ?? (isCured ? 'it stops the harm' : null);
+  return [...results, { name: 'a restart is no cure', problem, actions: restart, checklist }];
+}
+
+function toSetupProof(name: string, problem: string | null): ProofResult {
+  return { name, problem, actions: [], checklist: null };
+}

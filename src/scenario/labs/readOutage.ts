@@ -1,0 +1,75 @@
+/** Converts `lab.outage`, with the checks that its schema cannot express. */
+
+import { serializeDuration } from '../../sim/settings/valueSchemas';
+import { createFinding, type DocumentPath, type Finding } from '../findings';
+import type { Scenario } from '../types';
+import type { RawLab } from './schema';
+import type { Outage, TimedAction } from './types';
+
+const PATH = ['lab', 'outage'];
+
+export function readOutage(
+  { outage, assigned, goals }: RawLab,
+  { timeline }: Scenario,
+  readWork: (lines: NonNullable<RawLab['solution']>, path: DocumentPath) => TimedAction[],
+  findings: Finding[],
+): Outage {
+  const { report, simplified, trigger = [], overload = false, restart = [] } = outage ?? {};
+  const demand = (isMet: boolean, message: string, fix: string, path: DocumentPath = PATH) => {
+    if (!isMet) findings.push(createFinding(path, message, fix));
+  };
+  if (assigned === undefined) {
+    demand(
+      report !== undefined,
+      'the report is missing',
+      'add "report" with title, by, year and url',
+    );
+    demand(
+      simplified !== undefined,
+      'it does not say what was simplified',
+      'add "simplified" with a text',
+    );
+    demand(
+      trigger.length > 0,
+      'the trigger is missing',
+      'add "trigger" with the times of timeline entries, such as [30s]',
+    );
+  }
+  trigger.forEach((time, i) => {
+    demand(
+      timeline.some(({ at }) => at === time),
+      `the timeline has no entry at ${serializeDuration(time)}`,
+      'write the "at" of the entry that sets the outage off',
+      [...PATH, 'trigger', i],
+    );
+  });
+  demand(
+    !overload || restart.length > 0,
+    'an overload must outlast a restart',
+    'add "restart" with steps that only restart things',
+  );
+  demand(
+    timeline.some(({ action }) => action.do === 'traffic'),
+    'the outage has no users',
+    'add a timeline entry such as {at: 15s, do: traffic, service: shop}',
+  );
+  demand(
+    goals.some(({ trial, always }) => trial === undefined && always.length === 0),
+    'no goal says that the harm has stopped',
+    'add a goal with expect',
+    ['lab', 'goals'],
+  );
+  demand(
+    goals.some(({ trial }) => trial !== undefined),
+    'no goal says that the outage cannot return',
+    'add a goal whose trial repeats the trigger',
+    ['lab', 'goals'],
+  );
+  return {
+    ...(report && { report }),
+    ...(simplified && { simplified }),
+    trigger,
+    isOverload: overload,
+    restart: readWork(restart, [...PATH, 'restart']),
+  };
+}
