@@ -2,6 +2,7 @@
 
 import { ADMISSION_PLUGINS } from '../apiserver/admission/plugins';
 import { parseBool } from '../apiserver/flags';
+import { CONTROLLER_NAMES, DISABLED_BY_DEFAULT } from '../controller-manager/managerFlags';
 import { FLAG_TABLES, type ProgramName } from './flags/flagTables';
 import { parseArguments } from './flags/parseArguments';
 
@@ -12,12 +13,17 @@ const listPlugins = (areOptional: boolean) =>
 
 /** The flags of a first start, with their defaults. */
 const EXPLAINED: Readonly<Record<string, string>> = {
+  'advertise-address': 'The IP address at which the cluster reaches the server.',
   'advertise-client-urls': 'The URLs that the member announces to clients.',
+  'allow-privileged': 'Accept privileged containers. (default false)',
   'authorization-mode': 'The authorizers, in order. (default AlwaysAllow)',
   'bind-address': 'The address to listen on. (default 0.0.0.0)',
   'cert-dir': 'Where it keeps the certificate that it signs itself.',
   'client-ca-file': 'The CA whose client certificates log in.',
   config: 'The configuration file.',
+  controllers:
+    "The controllers to run: '*' for the default ones, NAME to add one, -NAME to leave one out. (default [*])",
+  'cors-allowed-origins': 'Regular expressions for the web origins that may read responses.',
   'data-dir': 'The folder of its data. (default NAME.etcd)',
   'enable-admission-plugins': `Admission plugins to add to the default ones: ${listPlugins(false)}. The others are ${listPlugins(true)}.`,
   'etcd-servers': 'The URLs of etcd, with commas between them. Required.',
@@ -34,14 +40,29 @@ const EXPLAINED: Readonly<Record<string, string>> = {
   'token-auth-file': 'A file with lines of the form token,user,uid,"groups".',
 };
 
+const FLAG_INDENT = 6;
+const FLAG_COLUMN_WIDTH = 36;
+
+function describeFlag(program: ProgramName, name: string): string[] {
+  const flag = ' '.repeat(FLAG_INDENT) + `--${name} `.padEnd(FLAG_COLUMN_WIDTH);
+  const line = `${flag}${EXPLAINED[name] ?? ''}`.trimEnd();
+  if (program !== 'kube-controller-manager' || name !== 'controllers') return [line];
+  const indent = ' '.repeat(FLAG_INDENT + FLAG_COLUMN_WIDTH);
+  return [
+    line,
+    `${indent}All controllers: ${CONTROLLER_NAMES.join(', ')}`,
+    `${indent}Disabled-by-default controllers: ${DISABLED_BY_DEFAULT.join(', ')}`,
+  ];
+}
+
 function formatHelp(program: ProgramName): string[] {
-  const flags = [...FLAG_TABLES[program]].sort(([a], [b]) => (a < b ? -1 : 1));
+  const names = [...FLAG_TABLES[program].keys()].sort();
   return [
     'Usage:',
     `  ${program} [flags]`,
     '',
     'Flags:',
-    ...flags.map(([name]) => `      ${`--${name} `.padEnd(36)}${EXPLAINED[name] ?? ''}`.trimEnd()),
+    ...names.flatMap((name) => describeFlag(program, name)),
     '',
     `The flags are those of the real ${program}. Orrery explains only a few, in its own words.`,
   ];

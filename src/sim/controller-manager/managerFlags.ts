@@ -228,7 +228,11 @@ const CONTROLLER_ALIASES = new Map(
   }),
 );
 /** `*` does not stand for these. */
-export const DISABLED_BY_DEFAULT = ['bootstrap-signer-controller', 'token-cleaner-controller'];
+export const DISABLED_BY_DEFAULT = [
+  'bootstrap-signer-controller',
+  'selinux-warning-controller',
+  'token-cleaner-controller',
+];
 /** Controllers that have no alias. */
 const UNALIASED_CONTROLLERS = [
   'device-taint-eviction',
@@ -241,13 +245,19 @@ const UNALIASED_CONTROLLERS = [
   'volumeattributesclass-protection',
 ];
 
+/** The current names of all controllers of the real program, in alphabetical order. */
+export const CONTROLLER_NAMES: readonly string[] = [
+  ...PLAIN_CONTROLLERS,
+  ...CONTROLLER_ALIASES.values(),
+  ...UNALIASED_CONTROLLERS,
+]
+  .map((stem) => `${stem}-controller`)
+  .sort();
+
 /** Returns a controller's current name, or null if there is no such controller. */
 export function toCanonicalControllerName(entry: string): string | null {
-  const known = [...PLAIN_CONTROLLERS, ...CONTROLLER_ALIASES.values(), ...UNALIASED_CONTROLLERS];
-  const stem = PLAIN_CONTROLLERS.includes(entry)
-    ? entry
-    : (CONTROLLER_ALIASES.get(entry) ??
-      known.find((candidate) => entry === `${candidate}-controller`));
+  if (CONTROLLER_NAMES.includes(entry)) return entry;
+  const stem = PLAIN_CONTROLLERS.includes(entry) ? entry : CONTROLLER_ALIASES.get(entry);
   return stem === undefined ? null : `${stem}-controller`;
 }
 

@@ -192,6 +192,25 @@ describe('on a kubeadm cluster', () => {
     ).toContain('LimitRanger');
   });
 
+  test('kube-controller-manager --help lists the 50 controllers that 1.34.3 lists', () => {
+    const { sh } = openNodeShell();
+    const lines = sh(
+      'ks exec kube-controller-manager-cp-1 -- kube-controller-manager --help | grep "controllers: "',
+    )
+      .trim()
+      .split('\n')
+      .map((line) => line.split(': ')[1].split(', '));
+    expect(lines[0]).toHaveLength(50);
+    expect(lines[0]).toEqual(
+      expect.arrayContaining(['deployment-controller', 'node-lifecycle-controller']),
+    );
+    expect(lines[1]).toEqual([
+      'bootstrap-signer-controller',
+      'selinux-warning-controller',
+      'token-cleaner-controller',
+    ]);
+  });
+
   test('systemd restarts a kubelet that is killed, and one from the shell can take its place', () => {
     const { sh } = openNodeShell();
     expect(
