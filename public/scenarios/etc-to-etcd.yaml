@@ -117,8 +117,8 @@ lesson:
     clauses:
       - en: "A setting in `/etc` exists on only one machine."
         ko: "`/etc`에 있는 설정은 머신 1대에만 저장돼요."
-      - en: etcd, the “distributed /etc”, replicates the setting to several servers, called members.
-        ko: ‘분산된 /etc’라는 뜻의 etcd는 설정을 여러 서버에 복제해요. 이 서버를 멤버(member)라고 해요.
+      - en: The name etcd stands for “distributed /etc”. It replicates the setting to several servers, called members.
+        ko: etcd라는 이름은 ‘분산된 /etc’에서 유래했어요. etcd는 설정을 여러 서버에 복제해요. 이 서버를 멤버(member)라고 해요.
         when: { moment: three }
   - id: key-and-value
     stop: { moment: told }

@@ -173,11 +173,11 @@ summary:
       url: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
   misconception:
     claim:
-      en: The scheduler considers network latency and bandwidth.
-      ko: 스케줄러는 네트워크 지연 시간과 대역폭을 고려한다.
+      en: The scheduler considers the network topology, and keeps pods in one subnet.
+      ko: 스케줄러는 네트워크 토폴로지를 고려해 파드를 같은 서브넷에 배치한다.
     correction:
-      en: No default plugin measures the network. You ask for proximity with podAffinity.
-      ko: 네트워크를 측정하는 기본 플러그인은 없어요. 가까이 배치하려면 podAffinity를 직접 적어야 해요.
+      en: No default plugin measures latency or bandwidth. You ask for proximity with podAffinity.
+      ko: 지연 시간이나 대역폭을 측정하는 기본 플러그인은 없어요. 가까이 배치하려면 podAffinity를 직접 적어야 해요.
   task:
     text:
       en: "`cache` fills its node. Edit the pod affinity in `pod.yaml` so that `web` runs as near to it as possible, and apply it."

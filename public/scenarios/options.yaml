@@ -102,12 +102,15 @@ figure: gate
 lesson:
   - id: flags
     stop: { moment: first, plus: -1s }
-    show: [switches]
+    show: [switches, advertise-address, cert-dir, apiserver-count]
     clauses:
       - en: kube-apiserver reads its command-line flags when it starts.
         ko: kube-apiserver는 시작할 때 명령줄 플래그(flag)를 읽어요.
-      - en: "With kubeadm, the flags are in the static pod manifest `/etc/kubernetes/manifests/kube-apiserver.yaml`."
-        ko: "kubeadm 클러스터에서는 스태틱 파드(static pod) 매니페스트인 `/etc/kubernetes/manifests/kube-apiserver.yaml`에 적어요."
+      - en: "`--advertise-address` is the IP address at which the cluster reaches it, and `--cert-dir` the path of its TLS certificate. `--apiserver-count` gives the number of API servers, and is rarely needed today."
+        ko: "`--advertise-address`는 접근할 IP 주소, `--cert-dir`는 TLS 인증서 경로예요. `--apiserver-count`는 API 서버 개수인데 요즘은 거의 안 써요."
+    notes:
+      en: "`--apiserver-count` starts no server. It matters only to the deprecated endpoint reconciler `master-count`, and to how long a new CRD waits. kubeadm names the certificate with `--tls-cert-file`, which comes before `--cert-dir`."
+      ko: "`--apiserver-count`는 서버를 띄우지 않아요. 사용 중단 예정인 `master-count` 방식과 새 CRD의 대기 시간에만 영향을 줘요. kubeadm은 `--cert-dir`보다 우선하는 `--tls-cert-file`로 인증서를 지정해요."
   - id: privileged-pod
     from: { moment: first-sent }
     stop: { moment: first-sent }
@@ -153,8 +156,8 @@ lesson:
     show: [stations, request, allow-privileged]
     lasts: 3s
     clauses:
-      - en: "You set `--allow-privileged=true` in the manifest, and the kubelet restarts the API server."
-        ko: "매니페스트에 `--allow-privileged=true`를 적으면 kubelet이 API 서버를 재시작해요."
+      - en: "You set `--allow-privileged=true` in the API server’s static pod manifest, and the kubelet restarts it."
+        ko: "스태틱 파드(static pod) 매니페스트에 `--allow-privileged=true`를 적으면 kubelet이 API 서버를 재시작해요."
       - en: The same request now creates the pod.
         ko: 이제 같은 요청으로 파드가 생성돼요.
         when: { moment: created }
@@ -199,8 +202,8 @@ lesson:
     show: [stations, request, file, token-auth-file]
     lasts: 3800ms
     clauses:
-      - en: After a restart, the API server accepts Ann’s token.
-        ko: API 서버를 재시작하면 Ann의 토큰으로 인증할 수 있어요.
+      - en: After a restart, token authentication works for Ann too.
+        ko: API 서버를 재시작하면 Ann도 토큰 인증을 통과해요.
         when: { moment: late-sent }
       - en: Revoking a token takes a restart too, so production clusters use OpenID Connect instead.
         ko: 토큰을 폐기할 때도 재시작해야 해서, 운영 환경에서는 OpenID Connect 같은 방식을 써요.
@@ -230,8 +233,8 @@ lesson:
     show: [stations, request, enable-admission-plugins, filled]
     lasts: 3s
     clauses:
-      - en: "`--enable-admission-plugins` adds admission plugins to the default ones."
-        ko: "`--enable-admission-plugins` 플래그로 어드미션 플러그인(admission plugin)을 추가해요."
+      - en: "`--enable-admission-plugins` adds admission plugins to the default ones. A plugin can admit, change or deny a request."
+        ko: "`--enable-admission-plugins` 플래그로 요청을 승인·수정·거부하는 어드미션 플러그인(admission plugin)을 추가해요."
       - en: "`AlwaysPullImages` changes every new pod so that the kubelet always pulls its image."
         ko: "`AlwaysPullImages` 플러그인은 이미지를 매번 받아 오도록 새 파드를 수정해요."
         when: { moment: changed }

@@ -27,6 +27,8 @@ export const SPELLINGS: readonly (readonly string[])[] = [
   ['authentication', 'authn'],
   ['etcd member', 'etcd nodes', 'etcd node', 'etcd servers', 'etcd 노드'],
   ['스태틱', '정적'],
+  ['개수', '갯수'],
+  ['플래그', '옵션'],
   ['레이블', '라벨'],
   ['파드', '포드', '팟'],
   ['레플리카', '리플리카'],

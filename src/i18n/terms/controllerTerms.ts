@@ -290,6 +290,16 @@ export const CONTROLLER_TERMS: readonly GlossaryEntry[] = [
     lesson: 'persistent-volumes',
   },
   {
+    name: { en: 'node controller', ko: '노드 컨트롤러' },
+    definition: {
+      en: 'in kube-controller-manager checks the health of nodes by their heartbeats, and taints a node that stays silent.',
+      ko: 'kube-controller-manager에서 하트비트로 노드의 상태를 확인하고, 응답이 없는 노드에 테인트를 붙여요.',
+    },
+    lesson: 'node-dies',
+    aliases: ['node-controller', 'node lifecycle controller'],
+    otherMeanings: /cloud|클라우드/i,
+  },
+  {
     name: { en: 'leader election', ko: '리더 선출' },
     definition: {
       en: 'lets only the instance that holds the Lease do the work.',

@@ -97,8 +97,8 @@ export const SCHEDULER_TERMS: readonly GlossaryEntry[] = [
   {
     name: { en: 'node affinity', ko: '노드 어피니티' },
     definition: {
-      en: 'requires or prefers nodes by their labels.',
-      ko: '노드 레이블로 필수 조건이나 선호 조건을 정해요.',
+      en: 'requires nodes by their labels (requiredDuringSchedulingIgnoredDuringExecution), or prefers them (preferredDuringSchedulingIgnoredDuringExecution).',
+      ko: '노드 레이블로 필수 조건(requiredDuringSchedulingIgnoredDuringExecution)이나 선호 조건(preferredDuringSchedulingIgnoredDuringExecution)을 정해요.',
     },
     lesson: 'affinity',
   },

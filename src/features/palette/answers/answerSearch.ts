@@ -48,11 +48,13 @@ export function createAnswerSearch(pages: readonly SearchPage[]): AnswerSearch {
   let index: MiniSearch | undefined;
   const findByError = createErrorSearch(pages);
   return (question) => {
-    index ??= buildIndex(documents);
+    const builtIndex = index ?? buildIndex(documents);
+    index = builtIndex;
     const scores = new Map<Document, number>();
     for (const spelling of listSpellings(question)) {
-      const stems = [...new Set(listStems(spelling))].slice(0, MAX_WORDS);
-      for (const [document, score] of scoreDocuments(index, documents, stems))
+      const typed = listStems(spelling).slice(0, MAX_WORDS);
+      const stems = [...new Set(typed.flatMap((stem) => splitCompound(builtIndex, stem)))];
+      for (const [document, score] of scoreDocuments(builtIndex, documents, stems))
         scores.set(document, Math.max(score, scores.get(document) ?? 0));
     }
     const ranked = [...scores].sort(([, a], [, b]) => b - a);
@@ -111,13 +113,23 @@ function scoreDocuments(
   const matches = stems.map((stem) => scoreWord(index, stem));
   const rarities = matches.map(({ size }) => (size === 0 ? 0 : Math.log(documents.length / size)));
   const total = rarities.reduce((a, b) => a + b, 0);
+  const intended = stems.map((stem) => listIntendedStems(index, stem));
   return documents.flatMap((document): [Document, number][] => {
     const scores = matches.flatMap((match) => match.get(document.id) ?? []);
     if (scores.length === 0) return [];
     const sum = scores.reduce((a, b) => a + b);
     const covered = rarities.reduce((a, b, i) => (matches[i]?.has(document.id) ? a + b : a), 0);
-    return [[document, sum * (covered / total) * getWeight(document, stems)]];
+    return [[document, sum * (covered / total) * getWeight(document, intended)]];
   });
+}
+
+/** The index's stems that a typed one may stand for. Only an unknown word is taken for a typo, or for the start of a word. */
+function listIntendedStems(index: MiniSearch, stem: string): string[] {
+  const isKnown = index.search(stem, { prefix: isKorean(stem) }).length > 0;
+  if (isKnown || stem.length <= 2 || /\d/.test(stem)) return [stem];
+  const fuzzy = isKorean(stem) ? 1 : Math.min(2, Math.floor((stem.length - 1) / 3));
+  const results = index.search(stem, { prefix: true, fuzzy });
+  return [...new Set(results.flatMap(({ terms }) => terms))];
 }
 
 function scoreWord(index: MiniSearch, stem: string): Map<number, number> {
@@ -126,28 +138,36 @@ function scoreWord(index: MiniSearch, stem: string): Map<number, number> {
     for (const { id, score } of index.search(word, { prefix: isKorean(word), ...options }))
       scores.set(id, Math.max(score * weight, scores.get(id) ?? 0));
   };
-  add(stem, 1, stem.length === 1 ? { prefix: false } : {});
-  // Only an unknown word is taken for a typo, or for the start of a word.
-  if (scores.size === 0 && stem.length > 2 && !/\d/.test(stem)) {
-    const fuzzy = isKorean(stem) ? 1 : Math.min(2, Math.floor((stem.length - 1) / 3));
-    add(stem, 1, { prefix: true, fuzzy, weights: { fuzzy: 1, prefix: 1 } });
-  }
+  for (const word of listIntendedStems(index, stem))
+    add(word, 1, word !== stem || word.length === 1 ? { prefix: false } : {});
   for (const synonym of listSynonyms(stem)) add(synonym, SYNONYM_WEIGHT);
-  // Korean is often typed without spaces, as in 리더선출.
-  if (scores.size === 0 && isKorean(stem))
-    for (let i = 2; i < Math.min(stem.length, MAX_WORDS); i++)
-      for (const part of [stem.slice(0, i), stem.slice(i)])
-        if (part.length > 1) add(part, SYNONYM_WEIGHT);
   return scores;
 }
 
-function getWeight({ page, passage }: Document, stems: readonly string[]): number {
+/** Korean is often typed without spaces, as in 리더선출. An unknown word is split into two known ones. */
+function splitCompound(index: MiniSearch, stem: string): string[] {
+  const isKnown = (word: string) => index.search(word, { prefix: true }).length > 0;
+  if (!isKorean(stem) || isKnown(stem) || listSynonyms(stem).length > 0) return [stem];
+  const splits = Array.from({ length: Math.min(stem.length, MAX_WORDS) }, (_, i) => [
+    stem.slice(0, i),
+    stem.slice(i),
+  ]).map((parts) => parts.filter((part) => part.length > 1 && isKnown(part)));
+  const whole = splits.find((parts) => parts.length === 2);
+  if (whole !== undefined) return whole;
+  // A typo comes before a word of which only one half is known.
+  if (listIntendedStems(index, stem).length > 0) return [stem];
+  return splits.find((parts) => parts.length === 1) ?? [stem];
+}
+
+/** `intended` has, for each word of the question, the stems that it may stand for. */
+function getWeight({ page, passage }: Document, intended: readonly string[][]): number {
   if (page.kind !== 'term')
     return WEIGHTS[passage.step === SUMMARY_STEP_ID ? 'summary' : page.kind];
   // A question that is mostly a term's name asks for its definition.
+  const isAsked = (stem: string) => intended.some((stems) => stems.includes(stem));
   const shares = [page.title.en, page.title.ko]
     .map(listStems)
-    .map((name) => (name.every((stem) => stems.includes(stem)) ? name.length / stems.length : 0));
+    .map((name) => (name.every(isAsked) ? Math.min(1, name.length / intended.length) : 0));
   return WEIGHTS.term + WEIGHTS.namedTerm * Math.max(...shares) ** 3;
 }
 

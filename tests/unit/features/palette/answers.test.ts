@@ -34,13 +34,16 @@ const entries = buildPaletteEntries(
   SHIPPED.map(readDigest),
 );
 
-function listFirstThree(question: string) {
+function findFirstThree(question: string) {
   const found = withAnswers(searchEntries(entries, question), findAnswers(question), question);
   // The palette keeps each group together.
   return [...new Set(found.map(({ group }) => group))]
     .flatMap((group) => found.filter((entry) => entry.group === group))
-    .slice(0, 3)
-    .map(({ title, detail }) => `${title.en}: ${detail?.en}`);
+    .slice(0, 3);
+}
+
+function listFirstThree(question: string) {
+  return findFirstThree(question).map(({ title, detail }) => `${title.en}: ${detail?.en}`);
 }
 
 test('one of the first three results answers at least 54 of the 60 questions', () => {
@@ -100,4 +103,27 @@ test.each([
   ['401 vs 403', /Authorization answers a missing permission with 403/],
 ])('"%s" finds a row of a table', (question, row) => {
   expect(listFirstThree(question).join('\n')).toMatch(row);
+});
+
+// biome-ignore format: a table
+test.each([
+  ['서브넷', 'near-data'], ['네트워크 토폴로지', 'near-data'], ['대역폭', 'near-data'],
+  ['requiredDuringSchedulingIgnoredCuringExecution', 'affinity'],
+  ['preferredDuringSchedulingIgnoredDuringExecution', 'affinity'],
+  ['node-controller', 'node-dies'], ['노드 컨트롤러', 'node-dies'],
+  ['etcd 어원', 'etc-to-etcd'], ['etcd 이름 유래', 'etc-to-etcd'],
+  ['토큰인증', 'options'], ['admin deny', 'options'], ['TLS 인증서 경로', 'options'],
+  ['apiserver 갯수', 'options'], ['apiserver 접근 ip주소', 'options'], ['apiserver 옵션', 'options'],
+  ['privileged 허용', 'options'], ['CORS 허용 목록', 'options'],
+  ['Availbility', 'cap-side-by-side'], ['리더선출', 'first-election'],
+  ['피지블 노드', 'feasible'], ['스케쥴러', 'cluster-components'], ['분할 허용성', 'cap-side-by-side'],
+])('"%s", as a study note words it, leads to %s', (question, lesson) => {
+  const links: string[] = [];
+  for (const { run } of findFirstThree(question))
+    run({ navigate: (link: string) => links.push(link.replace(/^.*\/|\?.*/g, '')) } as never);
+  expect(links, listFirstThree(question).join('\n')).toContain(lesson);
+});
+
+test('a misspelled term gets its own definition first', () => {
+  expect(listFirstThree('Availbility')[0]).toMatch(/^availability: in CAP/);
 });
