@@ -209,7 +209,7 @@ summary:
   misconception:
     claim:
       en: kube-controller-manager puts its controllers in one queue and runs them in turn.
-      ko: kube-controller-manager는 컨트롤러들을 큐 하나에 넣고 차례로 실행한다.
+      ko: kube-controller-manager는 컨트롤러 구조체들을 큐 하나에 넣고 차례로 실행한다.
     correction:
       en: The controllers run concurrently. Each has its own queue, which holds the keys of objects.
       ko: 컨트롤러들은 동시에 실행돼요. 큐는 컨트롤러마다 따로 있고, 오브젝트의 키를 담아요.

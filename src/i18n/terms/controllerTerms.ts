@@ -293,7 +293,7 @@ export const CONTROLLER_TERMS: readonly GlossaryEntry[] = [
     name: { en: 'node controller', ko: '노드 컨트롤러' },
     definition: {
       en: 'in kube-controller-manager checks the health of nodes by their heartbeats, and taints a node that stays silent.',
-      ko: 'kube-controller-manager에서 하트비트로 노드의 상태를 확인하고, 응답이 없는 노드에 테인트를 붙여요.',
+      ko: 'kube-controller-manager에서 하트비트로 노드를 헬스 체크하고, 응답이 없는 노드에 테인트를 붙여요.',
     },
     lesson: 'node-dies',
     aliases: ['node-controller', 'node lifecycle controller'],

@@ -115,6 +115,8 @@ test.each([
   ['토큰인증', 'options'], ['admin deny', 'options'], ['TLS 인증서 경로', 'options'],
   ['apiserver 갯수', 'options'], ['apiserver 접근 ip주소', 'options'], ['apiserver 옵션', 'options'],
   ['privileged 허용', 'options'], ['CORS 허용 목록', 'options'],
+  ['SPOF', 'anti-affinity'], ['레이턴시', 'pacelc-else'], ['유효성', 'rejected'], ['대기 노드', 'replicas-heal'],
+  ['접근 주소', 'options'], ['헬스 체크', 'node-dies'], ['구조체', 'work-queue'],
   ['Availbility', 'cap-side-by-side'], ['리더선출', 'first-election'],
   ['피지블 노드', 'feasible'], ['스케쥴러', 'cluster-components'], ['분할 허용성', 'cap-side-by-side'],
 ])('"%s", as a study note words it, leads to %s', (question, lesson) => {
