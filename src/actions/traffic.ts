@@ -11,22 +11,27 @@ const NAME_HELP = 'write a name of lowercase letters, digits and hyphens, such a
 const objectName = v.pipe(v.string(NAME_HELP), v.regex(/^[a-z0-9-]{1,63}$/, NAME_HELP));
 const PATH_HELP = 'write a path such as /healthz';
 
+type LoadPhrase = Pick<LoadBody, 'service' | 'rate'> & { readonly weight?: number | undefined };
+
 const phrases = {
-  en: ({ service, rate }: Pick<LoadBody, 'service' | 'rate'>) =>
-    rate === 0 ? `stop the requests to ${service}` : `send requests to ${service} (${rate}/s)`,
-  ko: ({ service, rate }: Pick<LoadBody, 'service' | 'rate'>) =>
-    rate === 0 ? `${service} 요청 멈추기` : `${service}에 요청 보내기 (초당 ${rate}개)`,
+  en: ({ service, rate, weight = 1 }: LoadPhrase) =>
+    rate === 0
+      ? `stop the requests to ${service}`
+      : `send requests to ${service} (${rate * weight}/s)`,
+  ko: ({ service, rate, weight = 1 }: LoadPhrase) =>
+    rate === 0 ? `${service} 요청 멈추기` : `${service}에 요청 보내기 (초당 ${rate * weight}개)`,
 };
 
 export const trafficAction = defineAction('traffic', {
   requires: 'kubernetes',
   description:
-    'Sends `rate` HTTP requests a second to a Service, from clients on every node or on the node `from`. The default `port` is its first. `rate: 0` stops them.',
+    'Sends `rate` HTTP requests a second to a Service, from clients on every node or on the node `from`. Each stands for `weight` requests. The default `port` is its first. `rate: 0` stops them.',
   example: { service: 'web', rate: 5 },
   fields: {
     service: objectName,
     namespace: v.optional(objectName, 'default'),
     rate: v.optional(integer(0, 20), DEFAULT_RATE),
+    weight: v.optional(integer(1, 1_000_000)),
     port: v.optional(integer(1, 65_535)),
     path: v.optional(v.pipe(v.string(PATH_HELP), v.regex(/^\/\S{0,200}$/, PATH_HELP)), '/'),
     from: v.optional(name),
@@ -39,9 +44,17 @@ export const trafficAction = defineAction('traffic', {
           message: `${from} is not a node`,
           fix: 'use a name from cluster.nodes',
         },
-  dispatch: ({ service, namespace, rate, port = 0, path, from = '' }) => {
+  dispatch: ({ service, namespace, rate, weight = 1, port = 0, path, from = '' }) => {
     const key = `${namespace}/${service}`;
-    const body: LoadBody = { type: 'SET_TRAFFIC', service: key, rate, port, path, from };
+    const body: LoadBody = {
+      type: 'SET_TRAFFIC',
+      service: key,
+      rate,
+      ...(weight > 1 && { weight }),
+      port,
+      path,
+      from,
+    };
     return [{ to: TRAFFIC_ID, body }];
   },
   phrases,

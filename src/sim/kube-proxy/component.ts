@@ -1,4 +1,5 @@
 import type { ComponentModule } from '../cluster/contract';
+import { sumBy } from '../kernel/lists';
 import type { Component } from '../kernel/types';
 import { createConnection } from '../kube/client/apiClient';
 import { createProcessState } from '../kube/processLifecycle';
@@ -21,6 +22,7 @@ import {
   type TrafficState,
   type TrafficView,
 } from './types';
+import { readUserCounts } from './users';
 
 const viewCache = new WeakMap<TrafficState, TrafficView>();
 
@@ -64,6 +66,13 @@ export const kubeProxy: ComponentModule = {
   outcome: ({ world, at }) => ({
     get services() {
       return getServiceOutcomes(world.entities, at);
+    },
+    get users() {
+      const counts = Object.values(readUserCounts(world.entities));
+      return {
+        served: sumBy(counts, ({ served }) => served),
+        failed: sumBy(counts, ({ failed }) => failed),
+      };
     },
   }),
 };

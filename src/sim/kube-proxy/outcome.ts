@@ -9,6 +9,7 @@ import { filterUsable, listEndpoints, listTcpPorts } from './rules';
 import { readStoredServices } from './serviceCache';
 import { NO_REQUESTS } from './traffic';
 import { type RequestCounts, TRAFFIC_ID, type TrafficState } from './types';
+import { getUserOutcome, type UserOutcome } from './users';
 
 interface PortOutcome {
   /** The endpoints that get the port's traffic. */
@@ -21,6 +22,7 @@ interface PortOutcome {
 
 export interface ServiceOutcome extends RequestCounts {
   readonly failed: number;
+  readonly users: UserOutcome;
   /** Every port answers. */
   readonly answers: boolean;
   /** By port number and by port name. */
@@ -33,17 +35,32 @@ export function getServiceOutcomes(entities: Entities, at: Micros): Record<strin
   const stored = new Map(
     readStoredServices(entities).services.map((service) => [getObjectKey(service), service]),
   );
-  const keys = new Set([...stored.keys(), ...Object.keys(traffic.services)]);
+  const keys = new Set([
+    ...stored.keys(),
+    ...Object.keys(traffic.services),
+    ...Object.keys(traffic.loads),
+  ]);
   keys.delete('');
   return Object.fromEntries(
     [...keys].map((key) => {
       const counts = traffic.services[key]?.counts ?? NO_REQUESTS;
       const service = stored.get(key);
-      const ports = service === undefined ? {} : getPortOutcomes(entities, service, at);
-      const results = Object.values(ports);
-      const failed = counts.refused + counts.timeout + counts.error;
-      const answers = results.length > 0 && results.every((port) => port.answers);
-      return [key, { ...counts, failed, answers, ports }];
+      // A condition reads its path after every event, so only what it asks for is computed.
+      const outcome: ServiceOutcome = {
+        ...counts,
+        failed: counts.refused + counts.timeout + counts.error,
+        get users() {
+          return getUserOutcome(traffic, key, at);
+        },
+        get answers() {
+          const results = Object.values(outcome.ports);
+          return results.length > 0 && results.every((port) => port.answers);
+        },
+        get ports() {
+          return service === undefined ? {} : getPortOutcomes(entities, service, at);
+        },
+      };
+      return [key, outcome];
     }),
   );
 }

@@ -228,6 +228,7 @@ function startRequest(ctx: ProxyContext, { id, source, request, callback }: Star
     address: `${connection.address || request.host}:${connection.port}`,
     destination: route.kind === 'forward' ? route.destination : null,
     sentAt: ctx.now,
+    ...(source.kind === 'load' && source.weight > 1 && { weight: source.weight }),
     event: ctx.event.id,
     result: null,
   };

@@ -1,7 +1,8 @@
 /** The clients that are not pods (steady loads and the console), and the record of all requests. */
 
 import { PROVIDER_ID, type ProviderState } from '../cloud-controller-manager/types';
-import type { Component, Effect, Entities } from '../kernel/types';
+import { SECOND } from '../kernel/time';
+import type { Component, CurrentEvent, Effect, Entities } from '../kernel/types';
 import type { KubeletState } from '../kubelet/types';
 import type { NetworkReply } from '../shell/types';
 import { findAddress, findHost, isPoweredOn, listHosts } from './hostLookup';
@@ -17,8 +18,10 @@ import {
   type RequestCounts,
   type RequestRecord,
   type SendRequestBody,
+  TRAFFIC_ID,
   type TrafficState,
 } from './types';
+import { withUserRequest } from './users';
 
 export interface RecordBody {
   readonly type: 'RECORD';
@@ -35,6 +38,8 @@ export const INITIAL_TRAFFIC_STATE: TrafficState = { loads: {}, services: {} };
 export const NO_REQUESTS: RequestCounts = { served: 0, refused: 0, timeout: 0, error: 0 };
 
 const LOAD_TIMEOUT_MICROS = 1_000_000;
+/** Three times the longest gap between two requests of a load. */
+const FLOW_LIFETIME_MICROS = 3 * SECOND;
 const MAX_RECORDS_PER_SERVICE = 40;
 /** A load uses only this many nodes, because each one starts two watches. */
 const MAX_CLIENT_NODES = 10;
@@ -48,7 +53,7 @@ export const trafficComponent: Component<TrafficState> = {
       case 'SET_TRAFFIC':
         return setLoad(state, body);
       case 'NEXT_REQUEST':
-        return [state, sendLoadRequest(state, body, world)];
+        return [state, sendLoadRequest(state, body, world, event)];
       case 'RECORD':
         return [withRecord(state, body.record), []];
       default:
@@ -68,9 +73,14 @@ function setLoad(state: TrafficState, load: LoadBody): [TrafficState, Effect[]] 
   ];
 }
 
-function sendLoadRequest({ loads }: TrafficState, timer: LoadTimer, entities: Entities): Effect[] {
+function sendLoadRequest(
+  { loads }: TrafficState,
+  timer: LoadTimer,
+  entities: Entities,
+  event: CurrentEvent,
+): Effect[] {
   const { service, count } = timer;
-  const { rate, port, path, from } = loads[service] as LoadBody; // Stopping a load cancels its timer.
+  const { rate, weight = 1, port, path, from } = loads[service] as LoadBody; // Stopping a load cancels its timer.
   const next: LoadTimer = { ...timer, count: count + 1 };
   const effects: Effect[] = [
     { kind: 'timer', key: service, after: Math.round(1_000_000 / rate), body: next },
@@ -79,11 +89,43 @@ function sendLoadRequest({ loads }: TrafficState, timer: LoadTimer, entities: En
     .filter((host) => isPoweredOn(host) && (from === '' || host.spec.name === from))
     .slice(0, MAX_CLIENT_NODES);
   const client = hosts[count % hosts.length];
-  if (client === undefined) return effects;
+  if (client === undefined)
+    return [...effects, ...failWithoutClient(timer, from, weight, entities, event)];
   const host = service.split('/').reverse().join('.');
   const request = createGetRequest(host, port, path);
-  const source = { kind: 'load', service } as const;
+  const flow = { key: service, perSecond: rate * weight, lifetime: FLOW_LIFETIME_MICROS };
+  const source = { kind: 'load', service, weight, flow } as const;
   return [...effects, callProxy(client.spec.name, { type: 'SEND_REQUEST', source, request })];
+}
+
+/** Users do not stop asking because the nodes through which they enter are off. */
+function failWithoutClient(
+  { service, count }: LoadTimer,
+  from: string,
+  weight: number,
+  entities: Entities,
+  { id: event, at }: CurrentEvent,
+): Effect[] {
+  const node = from || (listHosts(entities)[0]?.spec.name ?? '');
+  const failure = { reason: 'hostOff', machine: node } as const;
+  const record: RequestRecord = {
+    id: `${service}#${count}@${event}`,
+    source: 'load',
+    client: '',
+    node,
+    service,
+    address: service,
+    destination: null,
+    sentAt: at,
+    ...(weight > 1 && { weight }),
+    event,
+    result: { outcome: 'timeout', reason: 'hostOff', failure, status: 0, at },
+  };
+  const body: RecordBody = { type: 'RECORD', record };
+  return [
+    { kind: 'note', reason: 'requestEnded', about: TRAFFIC_ID, data: { ...record } },
+    { kind: 'call', to: TRAFFIC_ID, body },
+  ];
 }
 
 export function createGetRequest(host: string, port: number, path: string): ConnectionRequest {
@@ -168,11 +210,13 @@ function isHealthyBackend(entities: Entities, host: KubeletState, key: string): 
 }
 
 function withRecord(state: TrafficState, record: RequestRecord): TrafficState {
-  const { service, result, id } = record;
-  const { counts, requests } = state.services[service] ?? { counts: NO_REQUESTS, requests: [] };
-  const index = requests.findIndex((other) => other.id === id);
+  const { service, result, id, source, weight = 1 } = record;
+  const { counts = NO_REQUESTS, requests = [], users } = state.services[service] ?? {};
+  const index = requests.findLastIndex((other) => other.id === id);
   const traffic = {
-    counts: result === null ? counts : { ...counts, [result.outcome]: counts[result.outcome] + 1 },
+    counts:
+      result === null ? counts : { ...counts, [result.outcome]: counts[result.outcome] + weight },
+    users: result !== null && source === 'load' ? withUserRequest(users, record, result) : users,
     requests:
       index >= 0
         ? requests.with(index, record)

@@ -26,6 +26,15 @@ export interface ResolverConfig {
   readonly ndots: number;
 }
 
+/** The steady stream of requests of which a simulated one is a sample. */
+export interface Flow {
+  /** Tells it apart from the other flows to the same container. */
+  readonly key: string;
+  readonly perSecond: number;
+  /** The flow has ended if no sample follows within this time. */
+  readonly lifetime: Micros;
+}
+
 export type RequestSource =
   | {
       readonly kind: 'pod';
@@ -37,7 +46,12 @@ export type RequestSource =
   /** The console, in `minikube ssh`. */
   | { readonly kind: 'node'; readonly node: string; readonly resolver: ResolverConfig }
   /** A steady load on the Service with this key. */
-  | { readonly kind: 'load'; readonly service: string }
+  | {
+      readonly kind: 'load';
+      readonly service: string;
+      readonly weight: number;
+      readonly flow: Flow;
+    }
   /** The console's machine, which is outside the cluster. */
   | { readonly kind: 'outside' }
   /** The console, through the API server: `kubectl proxy` and `kubectl port-forward`. */
@@ -139,6 +153,8 @@ export interface RequestRecord {
   readonly address: string;
   readonly destination: Destination | null;
   readonly sentAt: Micros;
+  /** The number of requests that it stands for, if that is more than one. */
+  readonly weight?: number;
   /** The event in which the request ended, or was sent if it is still open. */
   readonly event: EventId;
   readonly result: RequestResult | null;
@@ -183,8 +199,10 @@ export interface ProxyState extends ProcessState {
 export interface LoadBody {
   readonly type: 'SET_TRAFFIC';
   readonly service: string;
-  /** Requests per second; 0 stops the load. */
+  /** Simulated requests per second; 0 stops the load. */
   readonly rate: number;
+  /** The number of requests that each stands for, if that is more than one. */
+  readonly weight?: number;
   /** 0 means the Service's first port. */
   readonly port: number;
   readonly path: string;
@@ -199,8 +217,26 @@ export interface RequestCounts {
   readonly error: number;
 }
 
+export interface UserCounts {
+  readonly served: number;
+  readonly failed: number;
+}
+
+/** The requests of steady loads, which stand for a Service's users. They count as they end. */
+export interface UserTraffic extends UserCounts {
+  /** The counts of the latest seconds in which a request ended, oldest first. */
+  readonly recent: readonly (UserCounts & { readonly second: number })[];
+  readonly lastEndedAt: Micros;
+  /** Since when requests have kept ending without a failure; null if the last one failed. */
+  readonly servedSince: Micros | null;
+  readonly lastFailure: RequestRecord | null;
+}
+
 export interface ServiceTraffic {
+  /** Of all clients. A request counts with its weight. */
   readonly counts: RequestCounts;
+  /** Absent until a request of a steady load has ended. */
+  readonly users?: UserTraffic | undefined;
   /** The latest requests, oldest first. */
   readonly requests: readonly RequestRecord[];
 }

@@ -58,6 +58,33 @@ describe('a steady load on a Service', () => {
     expect(getTargets(cluster).size).toBe(2);
   });
 
+  it('counts a request with its weight, and users as served only while they keep coming', () => {
+    const cluster = createCluster();
+    const action = { do: 'traffic', service: 'web', namespace: 'default', rate: 2, path: '/' };
+    cluster.runAction({ ...action, weight: 100 });
+    cluster.runFor(5.2);
+    const users = { served: 1100, failed: 0, rate: 200, successPercent: 100 };
+    expect(getOutcome(cluster)).toMatchObject({ served: 1100, users });
+    expect(getOutcome(cluster).users.servedFor).toBeGreaterThanOrEqual(4);
+    const stopped = cluster.fork();
+    stopped.runAction({ ...action, rate: 0 });
+    stopped.runFor(5);
+    expect(getOutcome(stopped).users).toMatchObject({ servedFor: 0, successPercent: 0 });
+    stopped.runAction(action);
+    stopped.runFor(0.7);
+    expect(getOutcome(stopped).users.servedFor).toBe(0);
+    cluster.request('DELETE', `${SERVICE_PATH}/web`);
+    cluster.runFor(12);
+    expect(getOutcome(cluster).users).toMatchObject({ servedFor: 0, successPercent: 0 });
+  });
+
+  it('fails while no node is on', () => {
+    const cluster = createCluster();
+    cluster.runAction({ do: 'crash', target: 'node-c', signal: 'KILL' });
+    sendLoad(cluster, 1, { from: 'node-c' });
+    expect(getOutcome(cluster).users).toMatchObject({ served: 0, failed: 10 });
+  });
+
   const failingProbe = { readinessProbe: { tcpSocket: { port: 81 } } };
   it.each([
     ['a wrong selector', { selector: { app: 'wbe' } }, {}, 'noEndpoints'],
