@@ -48,6 +48,7 @@ type PlayerQueryName =
   | 'changes'
   | 'steps'
   | 'labChecklist'
+  | 'labHarm'
   | 'level'
   | 'guideReport'
   | 'answer'
@@ -169,6 +170,7 @@ const playerQueryHandlers: {
         ),
   labChecklist: async (context, { judge, at }) =>
     (await import('./labChecklist')).getLabChecklist(context, judge, at),
+  labHarm: async (context) => (await import('./labChecklist')).getLabHarm(context),
   level: async ({ history }, request) => (await import('./levelPlay')).queryLevel(history, request),
   steps: async (context, request) =>
     (await import('./command-steps/commandSteps')).querySteps(context, request),

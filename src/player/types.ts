@@ -385,6 +385,14 @@ export interface Queries extends ComponentQueries, CauseQueries {
     request: { readonly judge: boolean; readonly at?: number };
     response: Checklist | null;
   };
+  /**
+   * The users' requests that fail until the work is judged, and those that fail if the lab's
+   * solution is run at its start. Null if the scenario is not a lab.
+   */
+  labHarm: {
+    request: Record<string, never>;
+    response: { readonly failed: number; readonly failedWithSolution: number } | null;
+  };
   /** A play of the open level, or of `scenario`, which is that level with a dial turned. */
   level: { request: LevelRequest & { readonly scenario?: Scenario }; response: LevelPlay };
   /** The result of playing every block of the guide; null outside a guide. */

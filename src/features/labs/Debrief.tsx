@@ -10,6 +10,7 @@ import { NextFaultLinks } from './FaultSetting';
 import { LabText } from './LabText';
 import { findNextLab } from './labCourse';
 import { useLabTexts } from './labTexts';
+import { OutageHarm, OutageReport } from './OutageDebrief';
 import { buildLabLink, findUnusedSeed, getTaskLesson, type OpenedLab } from './openLab';
 
 const StartingCauses = lazyComponent(() => import('../why/StartingCauses'));
@@ -59,6 +60,7 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
       <div className="labs-prose">
         <LabText text={lab.cause} />
       </div>
+      {lab.outage && <OutageHarm actionCount={actions.length} />}
       {hasLinks && nextLesson && (
         <footer>
           <a className="btn primary" href={`#/s/${nextLesson}`}>
@@ -67,6 +69,7 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
         </footer>
       )}
       <StartingCauses at={lab.start} />
+      {lab.outage && <OutageReport outage={lab.outage} />}
       <h2>{texts.yourCommands}</h2>
       {actions.length === 0 ? <p>{texts.noCommands}</p> : <CommandList actions={actions} />}
       <header>
@@ -81,7 +84,7 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
         )}
       </header>
       <CommandList actions={lab.solution} />
-      {hasLinks && !lab.isGuided && (
+      {hasLinks && (!lab.isGuided || lab.outage) && (
         <footer>
           {isRandom && <NextFaultLinks opened={opened} />}
           {next !== undefined && (

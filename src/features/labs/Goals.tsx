@@ -22,19 +22,31 @@ export function Goals({ lab, state }: { readonly lab: Lab; readonly state: Check
     const explained = root.current?.querySelector('.labs-reason')?.closest('li');
     if (actions.length > 0 || judgment !== null) scrollIntoTask(explained ?? root.current);
   }, [actions, judgment]);
+  const renderList = (goals: readonly Goal[]) => (
+    <ul>
+      {goals.map((goal) => (
+        <GoalRow
+          key={goal.id}
+          goal={goal}
+          result={checklist?.goals[lab.goals.indexOf(goal)]}
+          mistake={goal.id === mistake?.id ? mistake : undefined}
+          isOld={lastFailure !== null && goal.kind === 'trial'}
+        />
+      ))}
+    </ul>
+  );
   return (
     <section ref={root} className="labs-goals" aria-label={texts.goals}>
-      <ul>
-        {lab.goals.map((goal, i) => (
-          <GoalRow
-            key={goal.id}
-            goal={goal}
-            result={checklist?.goals[i]}
-            mistake={goal.id === mistake?.id ? mistake : undefined}
-            isOld={lastFailure !== null && goal.kind === 'trial'}
-          />
-        ))}
-      </ul>
+      {lab.outage === undefined ? (
+        renderList(lab.goals)
+      ) : (
+        <>
+          <h2>{texts.stopHarm}</h2>
+          {renderList(lab.goals.filter(({ kind }) => kind !== 'trial'))}
+          <h2>{texts.preventReturn}</h2>
+          {renderList(lab.goals.filter(({ kind }) => kind === 'trial'))}
+        </>
+      )}
       <p role="status" className="labs-verdict" data-verdict={judgment?.passed}>
         {checklist?.failure != null ? (
           <>

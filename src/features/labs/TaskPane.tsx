@@ -67,6 +67,7 @@ export function TaskPane(props: Props) {
   const hasHelp = !isRevealed && mode !== 'exam';
   return (
     <section className="labs-task" data-guided={lab.isGuided} tabIndex={-1} aria-label={texts.task}>
+      {lab.outage && <p className="labs-origin">{texts.afterReport}</p>}
       <header>
         <Heading>{hasTitle ? scenario.title[lang] : texts.task}</Heading>
         {isAhead && <span>{texts.afterSteps}</span>}

@@ -29,9 +29,12 @@ export default function TaskPrompt({
   const hasCommands = hasShell || lab.allow.some((entry) => entry.do === 'send');
   // Picking spares a phone the typing. Other tasks are done in the picture.
   const needsTyping = hasShell || lab.draft !== undefined;
+  // A guided on-call lab is for newcomers, who know few commands on any screen.
   const [canPick] = useState(
     () =>
-      !!lab.isGuided && needsTyping && matchMedia('(pointer: coarse), (max-width: 599px)').matches,
+      !!lab.isGuided &&
+      needsTyping &&
+      (lab.outage !== undefined || matchMedia('(pointer: coarse), (max-width: 599px)').matches),
   );
   const [isTyping, setTyping] = useState(!canPick);
   // After a pick, the list makes room for the command's output and steps.

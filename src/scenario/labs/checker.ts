@@ -6,7 +6,7 @@ import { assert } from '../../sim/kernel/assert';
 import type { Micros } from '../../sim/kernel/types';
 import { type LevelProgress, LevelReplayer } from '../levels/levelReplayer';
 import { listMoves } from '../levels/moves';
-import { getAllByPath, getOutcome } from '../outcome';
+import { getByPath, getOutcome } from '../outcome';
 import type { RunInput } from '../types';
 import { splitActions } from './allowedActions';
 import { comparesWithStart } from './changes';
@@ -70,12 +70,14 @@ export class LabChecker {
     });
   }
 
-  /** How many requests to Services have failed by `at`. The lab must allow the actions. */
-  async countFailedRequests(actions: readonly TimedAction[], at: Micros): Promise<number> {
-    await loadComponents(this.input.scenario.cluster, actions);
-    const outcome = this.getOutcome(await this.replayer.replay(actions, at));
-    const counts = getAllByPath(outcome, 'services.*.failed');
-    return counts.reduce<number>((sum, count) => sum + Number(count ?? 0), 0);
+  /** How many of the users' requests have failed when the work is judged. */
+  async countFailedRequests(work: LabWork): Promise<number> {
+    const { accepted } = splitActions(this.lab, work.actions);
+    const { cluster, timeline } = this.input.scenario;
+    const at = getJudgingTime(this.lab, [...timeline, ...accepted], work.at);
+    await loadComponents(cluster, accepted);
+    const outcome = this.getOutcome(await this.replayer.replay(accepted, at));
+    return Number(getByPath(outcome, 'users.failed') ?? 0);
   }
 
   /** The result of a level that the component plays by itself. */

@@ -4,15 +4,16 @@ import type { Scenario } from '../types';
 import { createLabChecker, type LabChecker } from './checker';
 import type { Lab, ProofResult } from './types';
 
+const IDLE = { actions: [] };
+
 export async function proveOutage(lab: Lab, checker: LabChecker): Promise<ProofResult[]> {
   const { trigger = [], restart = [] } = lab.outage ?? {};
   const { scenario, seed } = checker.input;
-  const end = lab.start + lab.settle;
   const proveHarmless = async (name: string, changed: Scenario) => {
-    const failed = await (await createLabChecker(changed, seed)).countFailedRequests([], end);
+    const failed = await (await createLabChecker(changed, seed)).countFailedRequests(IDLE);
     return toSetupProof(name, failed === 0 ? null : `${failed} requests fail`);
   };
-  const isHarmed = (await checker.countFailedRequests([], end)) > 0;
+  const isHarmed = (await checker.countFailedRequests(IDLE)) > 0;
   const timeline = scenario.timeline.filter(({ at }) => at === null || !trigger.includes(at));
   const results = [
     toSetupProof("users' requests fail", isHarmed ? null : 'none does'),

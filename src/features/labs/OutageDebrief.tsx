@@ -1,0 +1,48 @@
+/** What the debrief of an on-call lab adds: the harm that was done, and the real outage. */
+
+import { usePlayerQuery } from '../../hooks/queryHooks';
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { Outage } from '../../scenario/labs/types';
+import { LabText } from './LabText';
+import { useLabTexts } from './labTexts';
+
+/** `actionCount` asks again after each further command. */
+export function OutageHarm({ actionCount }: { readonly actionCount: number }) {
+  const texts = useLabTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const harm = usePlayerQuery('labHarm', {}, `${actionCount}`);
+  return (
+    <dl className="labs-harm" aria-busy={!harm}>
+      <div>
+        <dt>{texts.failedInRun}</dt>
+        <dd>{harm?.failed.toLocaleString(lang) ?? '…'}</dd>
+      </div>
+      <div>
+        <dt>{texts.failedWithSolution}</dt>
+        <dd>{harm?.failedWithSolution.toLocaleString(lang) ?? '…'}</dd>
+      </div>
+    </dl>
+  );
+}
+
+export function OutageReport({ outage: { report, simplified } }: { readonly outage: Outage }) {
+  const texts = useLabTexts();
+  if (report === undefined || simplified === undefined) return null;
+  return (
+    <>
+      <h2>{texts.realOutage}</h2>
+      <div className="labs-prose">
+        <p>
+          <a className="link" href={report.url} target="_blank" rel="noreferrer">
+            {report.title}
+          </a>{' '}
+          ({report.by}, {report.year})
+        </p>
+      </div>
+      <h2>{texts.simplified}</h2>
+      <div className="labs-prose">
+        <LabText text={simplified} />
+      </div>
+    </>
+  );
+}
