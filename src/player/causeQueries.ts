@@ -18,7 +18,10 @@ export interface CauseQueries {
   activityCauses: { request: Pick<FeedRow, 'event' | 'kind'>; response: readonly FeedRow[] };
   /** What is wrong, by root cause. This and the next two are null while a lab withholds them. */
   problems: { request: WhyMoment; response: readonly Problem[] | null };
-  /** `subject` is the ID of a problem, a symptom or a view, or `command/EVENT`. */
+  /**
+   * `subject` is the ID of a problem, a symptom or a view, or `command/EVENT`. With `task/PROBLEM`,
+   * the chain starts at the symptom that the lab's task describes.
+   */
   why: { request: WhyMoment & { readonly subject: string }; response: Chain | null };
   /**
    * Replays the run without the actions of these events. `actions` are the user's other actions, or

@@ -17,7 +17,7 @@ export default function StartingCauses({ at }: { readonly at: number }) {
     <>
       <h2>{texts.atStart}</h2>
       {problems.map(({ id }) => (
-        <StartingChain key={id} subject={id} at={at} />
+        <StartingChain key={id} subject={`task/${id}`} at={at} />
       ))}
     </>
   );
@@ -27,7 +27,11 @@ function StartingChain({ subject, at }: { readonly subject: string; readonly at:
   const { store } = useOrrery();
   const { texts } = useCauseTexts();
   const chain = usePlayerQuery('why', { subject, at, reveals: true }, `${at} ${subject}`);
+  const isInWhyTab = useOrreryState(
+    ({ view, diagnosis }) => view.dock === 'why' && diagnosis.question?.subject === subject,
+  );
   if (!chain) return null;
+  if (isInWhyTab) return <p className="starting-chain">{texts.inWhyTab}</p>;
   return (
     <div className="starting-chain">
       <ChainList links={chain.links} />

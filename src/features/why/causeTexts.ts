@@ -37,6 +37,7 @@ const en = {
   close: 'Close the causes',
   atStart: 'What was wrong at the start',
   showOnMap: 'Show it on the map',
+  inWhyTab: 'The map and the Why tab now show this chain.',
 };
 
 const ko: typeof en = {
@@ -74,6 +75,7 @@ const ko: typeof en = {
   close: '원인 닫기',
   atStart: '시작할 때의 문제',
   showOnMap: '지도에서 보기',
+  inWhyTab: '원인은 지금 지도와 ‘왜?’ 탭에 표시되어 있어요.',
 };
 
 export const causeTexts = { en, ko };

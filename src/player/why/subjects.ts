@@ -8,8 +8,9 @@ import { checkCommand } from './kubectl';
 import { groupSymptoms } from './problems';
 import type { Scope } from './scope';
 import { createScope, iterateFindings, listSymptoms } from './symptoms';
+import { sortForTask } from './taskSymptoms';
 
-/** `subjects` are IDs of symptoms or of views, or one `command/EVENT`. */
+/** `subjects` are IDs of symptoms or of views, `task/PROBLEM`, or one `command/EVENT`. */
 export function explainSubjects(scope: Scope, subjects: readonly string[]): Chain {
   const [, event] = /^command\/(\d+)$/.exec(subjects[0] ?? '') ?? [];
   if (event !== undefined) return explainCommand(scope, Number(event));
@@ -22,12 +23,14 @@ export function explainSubjects(scope: Scope, subjects: readonly string[]): Chai
 
 /** Returns null if there is no such thing. */
 function findSymptoms(scope: Scope, subject: string): Finding[] | null {
-  const group = groupSymptoms(scope).find(({ symptoms }) => symptoms[0].id === subject);
-  // The worst symptom of a problem need not lead to all of its roots.
-  if (group)
-    return group.roots.flatMap(
-      (root) => group.symptoms.find((it) => listRoots(it).includes(root)) ?? [],
-    );
+  const problem = subject.replace(/^task\//, '');
+  const group = groupSymptoms(scope).find(({ symptoms }) => symptoms[0].id === problem);
+  if (group) {
+    const task = scope.history.input.scenario.lab?.task.en ?? '';
+    const symptoms = problem === subject ? group.symptoms : sortForTask(group.symptoms, task);
+    // The first symptom of a problem need not lead to all of its roots.
+    return group.roots.flatMap((root) => symptoms.find((it) => listRoots(it).includes(root)) ?? []);
+  }
   const findings = [...iterateFindings(listSymptoms(scope))];
   const named = findings.find(({ id }) => id === subject);
   if (named) return [named];
