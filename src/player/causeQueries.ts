@@ -19,8 +19,8 @@ export interface CauseQueries {
   /** What is wrong, by root cause. This and the next two are null while a lab withholds them. */
   problems: { request: WhyMoment; response: readonly Problem[] | null };
   /**
-   * `subject` is the ID of a problem, a symptom or a view, or `command/EVENT`. With `task/PROBLEM`,
-   * the chain starts at the symptom that the lab's task describes.
+   * `subject` is the ID of a problem, a symptom or a view, or `command/EVENT`. `task` asks for one
+   * chain of all problems, which starts at the symptom that the lab's task describes.
    */
   why: { request: WhyMoment & { readonly subject: string }; response: Chain | null };
   /**

@@ -5,14 +5,22 @@ import { UNINITIALIZED_TAINT } from '../../sim/cloud-controller-manager/types';
 import { findCondition } from '../../sim/controller-manager/view-models/shortfallEvidence';
 import { SECOND } from '../../sim/kernel/time';
 import { isReady } from '../../sim/kube/conditions';
-import type { Node, Pod } from '../../sim/kube/types';
+import type { DaemonSet, Node, Pod } from '../../sim/kube/types';
+import { isNetworkAgent } from '../../sim/kubelet/networkAgent';
 import { IP_FORWARD_PATH } from '../../sim/node/kernelFiles';
 import { checkAccess } from './clients';
 import { checkCloud } from './cloud';
 import { listEtcdMembers } from './etcd';
 import { showObject } from './evidence';
 import { getFiles, suspectFiles } from './fileChanges';
-import { collect, createStartSuspect, type Finding, pickLatest, type Suspects } from './finding';
+import {
+  collect,
+  createStartSuspect,
+  type Finding,
+  isWrong,
+  pickLatest,
+  type Suspects,
+} from './finding';
 import { checkKubeletProcess, START_PATIENCE_MICROS } from './machines';
 import { suspectCreation, suspectFields } from './objectChanges';
 import { suspectInputs, suspectSettings } from './processChanges';
@@ -108,6 +116,9 @@ function checkPodNetwork(scope: Scope, node: Node): Finding {
     metadata.ownerReferences?.[0]?.kind === 'DaemonSet' &&
     !metadata.name.startsWith('kube-proxy');
   if (scope.listObjects<Pod>('Pod').some(isNewAgent)) return base;
+  const evidence = showObject('describe', node, 'NetworkPluginNotReady');
+  const causes = collect(...listUncreatedAgents(scope).map((agent) => scope.check(agent)));
+  if (causes.some(isWrong)) return { ...base, evidence, causes };
   const listSuspects = (): Suspects => {
     const files = suspectFiles(scope, name, (path) => /^\/(etc|opt)\/cni\//.test(path));
     const broken = files.filter(({ verb }) => verb !== 'created');
@@ -119,7 +130,18 @@ function checkPodNetwork(scope: Scope, node: Node): Finding {
       ? {}
       : { certain: [createStartSuspect(base.subject, WHY_TEXTS.noNetworkAddon())] };
   };
-  return { ...base, evidence: showObject('describe', node, 'NetworkPluginNotReady'), listSuspects };
+  return { ...base, evidence, listSuspects };
+}
+
+/** The DaemonSets of network agents that have not managed to create all of their pods. */
+function listUncreatedAgents(scope: Scope): DaemonSet[] {
+  return scope
+    .listObjects<DaemonSet>('DaemonSet')
+    .filter(
+      ({ spec, status }) =>
+        isNetworkAgent(spec.template as Pod) &&
+        (status?.currentNumberScheduled ?? 0) < (status?.desiredNumberScheduled ?? 0),
+    );
 }
 
 function checkForwarding(scope: Scope, name: string): Finding | null {

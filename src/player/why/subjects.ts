@@ -10,7 +10,7 @@ import type { Scope } from './scope';
 import { createScope, iterateFindings, listSymptoms } from './symptoms';
 import { sortForTask } from './taskSymptoms';
 
-/** `subjects` are IDs of symptoms or of views, `task/PROBLEM`, or one `command/EVENT`. */
+/** `subjects` are IDs of symptoms or of views, `task`, or one `command/EVENT`. */
 export function explainSubjects(scope: Scope, subjects: readonly string[]): Chain {
   const [, event] = /^command\/(\d+)$/.exec(subjects[0] ?? '') ?? [];
   if (event !== undefined) return explainCommand(scope, Number(event));
@@ -23,14 +23,16 @@ export function explainSubjects(scope: Scope, subjects: readonly string[]): Chai
 
 /** Returns null if there is no such thing. */
 function findSymptoms(scope: Scope, subject: string): Finding[] | null {
-  const problem = subject.replace(/^task\//, '');
-  const group = groupSymptoms(scope).find(({ symptoms }) => symptoms[0].id === problem);
-  if (group) {
+  const groups = groupSymptoms(scope);
+  if (subject === 'task') {
     const task = scope.history.input.scenario.lab?.task.en ?? '';
-    const symptoms = problem === subject ? group.symptoms : sortForTask(group.symptoms, task);
-    // The first symptom of a problem need not lead to all of its roots.
-    return group.roots.flatMap((root) => symptoms.find((it) => listRoots(it).includes(root)) ?? []);
+    const tops = groups.flatMap(({ symptoms, roots }) =>
+      coverRoots({ symptoms: sortForTask(symptoms, task), roots }),
+    );
+    return sortForTask(tops, task);
   }
+  const group = groups.find(({ symptoms }) => symptoms[0].id === subject);
+  if (group) return coverRoots(group);
   const findings = [...iterateFindings(listSymptoms(scope))];
   const named = findings.find(({ id }) => id === subject);
   if (named) return [named];
@@ -56,6 +58,14 @@ function findSymptoms(scope: Scope, subject: string): Finding[] | null {
   if (kind === 'kubelet' || kind === 'etcd')
     return exists ? findDependency(findings, subject) : null;
   return exists ? [] : null;
+}
+
+/** Returns the first symptom that leads to each root, because one need not lead to all of them. */
+function coverRoots({
+  symptoms,
+  roots,
+}: Record<'symptoms' | 'roots', readonly Finding[]>): Finding[] {
+  return roots.flatMap((root) => symptoms.find((it) => listRoots(it).includes(root)) ?? []);
 }
 
 /** The check of a kubelet or a member returns another's finding if that says it all. */

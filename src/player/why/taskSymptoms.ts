@@ -1,21 +1,26 @@
-/** Orders a problem's symptoms for a lab's debrief, whose chain starts where the student started. */
+/** Orders symptoms for a lab's debrief, whose chain starts where the student started. */
 
 import type { Finding } from './finding';
 
+/** What a student meets before anything else: failing users, and then a failing kubectl. */
+const OUTERMOST_KINDS = ['traffic', 'kubectl'];
+
 /**
- * Failing users come first, and then what the task names earliest. Of a Service and a Deployment
- * with one name, the one with the longer chain leads to the other. The rest keep their order.
+ * After those come the namespaced objects that the task names, the earliest first. A node does not
+ * count, because a task names it as the place to work. The rest keep their order.
  */
 export function sortForTask(symptoms: readonly Finding[], task: string): Finding[] {
   const words = task.split(/[^\w-]+/);
   const unnamed = words.length;
   const getPosition = ({ subject }: Finding) => {
-    if (subject.startsWith('traffic/')) return -1;
-    const position = words.indexOf(subject.slice(subject.lastIndexOf('/') + 1));
-    return position < 0 ? unnamed : position;
+    const [kind = '', _namespace, name] = subject.split('/');
+    if (OUTERMOST_KINDS.includes(kind))
+      return OUTERMOST_KINDS.indexOf(kind) - OUTERMOST_KINDS.length;
+    return name !== undefined && words.includes(name) ? words.indexOf(name) : unnamed;
   };
   return symptoms.toSorted((a, b) => {
     const [first, second] = [getPosition(a), getPosition(b)];
+    // Of a Service and a Deployment with one name, the longer chain includes the other.
     return first - second || (first === unnamed ? 0 : getDepth(b) - getDepth(a));
   });
 }
