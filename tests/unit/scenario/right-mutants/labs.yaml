@@ -33,6 +33,16 @@ near-the-cache:
 node-will-not-join:
   "step 1: /etc/sysctl.d/k8 → 7": The file may have any name.
   "step 1: /etc/sysctl.d/k8 → 9": The file may have any name.
+oncall-new-nodes:
+  "step 2: -n kube-system → kube-systemx": The step only hastens the next retry.
+  "step 2: daemonset calico-node → calico-nodex": The step only hastens the next retry.
+  "step 2: dropped": The step only hastens the next retry.
+  "step 2: restart daemonset → daemonsetx": The step only hastens the next retry.
+oncall-upgrade:
+  "step 1: dropped": The step only looks.
+  "step 3: --min-available=2 → 1": One pod keeps the shop up.
+  "step 3: --min-available=2 → 3": The shop stays up, although a drain will have to wait.
+  "step 3: pdb shop → shopx": The budget may have any name.
 pending-load-balancer:
   "step 2: dropped": The step only hastens the next retry.
   "step 2: example.com/retry=1 → 0": The step only hastens the next retry.
