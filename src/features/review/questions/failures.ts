@@ -12,6 +12,8 @@ import {
 } from './manifests';
 import {
   combine,
+  createTopic,
+  listKeys,
   listNames,
   type ReadValue,
   type Topic,
@@ -253,4 +255,47 @@ const cloud: Topic = {
   })),
 };
 
-export const FAILURE_TOPICS = [outage, staticPods, availability, nodeLoss, cloud];
+const CHANGES = {
+  none: [text('Nothing else happens.', '다른 일은 없었어요.'), []],
+  container: [
+    text('Then the container of one pod is killed.', '이어서 파드 하나의 컨테이너가 종료됐어요.'),
+    [act(20, 'kill', 'pod/web-1')],
+  ],
+  node: [
+    text('Then one of the nodes loses power.', '이어서 노드 하나가 꺼졌어요.'),
+    [act(20, 'crash', 'node-2')],
+  ],
+} as const;
+
+const survival = createTopic(
+  'no-control-plane',
+  combine(['kube-apiserver', 'etcd', 'kube-scheduler'] as const, listKeys(CHANGES)),
+  (name, change) => {
+    const [event, actions] = CHANGES[change];
+    const pods = [1, 2].map((i) => ({
+      ...createPod('web', { nodeName: `node-${i}` }),
+      metadata: { name: `web-${i}`, labels: { app: 'web' } },
+    }));
+    return {
+      prompt: text(
+        `A Service has a pod on each of two nodes, and ${name} stops. ${event.en} Is every request served 70 s later?`,
+        `서비스의 파드가 노드 2개에 하나씩 있는데 ${name} 프로세스가 멈췄어요. ${event.ko} 70초 뒤에 모든 요청이 성공할까요?`,
+      ),
+      experiment: {
+        cluster: createCluster(2),
+        timeline: [
+          apply(6, ...pods),
+          command(8, 'kubectl create service clusterip web --tcp=80'),
+          { at: '13s', do: 'traffic', service: 'web', rate: 2, from: 'node-1' },
+          crash(COMPONENTS[name]),
+          ...actions,
+        ],
+        seconds: 90,
+      },
+      readAnswer: (get) => get('services.default/web.users.successPercent') === 100,
+    };
+  },
+  YES_NO,
+);
+
+export const FAILURE_TOPICS = [outage, staticPods, availability, nodeLoss, cloud, survival];
