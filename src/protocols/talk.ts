@@ -1,15 +1,17 @@
 /** A talk, as links and browser storage hold it. */
 
 export interface TalkPart {
-  readonly kind: 'lesson' | 'lab' | 'moment';
-  /** The id of a lesson or lab, or the fragment of a moment's link. */
+  readonly kind: 'lesson' | 'lab' | 'moment' | 'slide';
+  /** The id of a lesson, a lab or a slide of the first hour, or the fragment of a moment's link. */
   readonly target: string;
   readonly minutes: number;
   /** A moment's name. */
   readonly title?: string | undefined;
-  /** The ids of a lesson's first and last step, if only some are shown. */
+  /** The ids of a lesson's first and last step, if only some are shown. A guide has a `to`: its part's number. */
   readonly from?: string | undefined;
   readonly to?: string | undefined;
+  /** Chooses a lab's variant. */
+  readonly seed?: number | undefined;
 }
 
 export interface Talk {
@@ -29,17 +31,18 @@ export const MAX_TALK_PARTS = 60;
 export const MAX_PART_MINUTES = 240;
 
 /** Names a part in a student's progress, which outlasts changes to the talk's other parts. */
-export function getPartKey({ kind, target, from = '' }: TalkPart): string {
+export function getPartKey({ kind, target, from = '' }: Omit<TalkPart, 'minutes'>): string {
   return [kind, target, from].join(' ').trim();
 }
 
 function isPart(value: unknown): boolean {
-  const { kind, target, minutes, title = '', from = '', to = '' } = Object(value);
+  const { kind, target, minutes, title = '', from = '', to = '', seed = 0 } = Object(value);
   return (
-    ['lesson', 'lab', 'moment'].includes(kind) &&
+    ['lesson', 'lab', 'moment', 'slide'].includes(kind) &&
     [target, title, from, to].every((text) => typeof text === 'string') &&
     (kind === 'moment' ? /^#\/(?:s|x|lab)\/\S+$/ : /^[\w-]+$/).test(target) &&
     /^[\w-]*$/.test(from + to) &&
+    seed === seed >>> 0 &&
     Number.isInteger(minutes) &&
     minutes >= 0 &&
     minutes <= MAX_PART_MINUTES
@@ -58,7 +61,16 @@ export function isTalk(value: unknown): value is Talk {
 }
 
 export function isRunningTalk(value: unknown): value is RunningTalk {
-  return isTalk(value) && 'index' in value && value.parts.some((_, i) => i === value.index);
+  const { parts, index, alone = { name: '', payload: '' } } = Object(value);
+  // A talk that is played alone has its ending besides its own parts.
+  return (
+    Array.isArray(parts) &&
+    isTalk({ ...Object(value), parts: parts.slice(1) }) &&
+    isPart(parts[0]) &&
+    parts.some((_, i) => i === index) &&
+    typeof alone?.name === 'string' &&
+    typeof alone.payload === 'string'
+  );
 }
 
 /** Returns null unless the stored text is JSON that passes the check. */

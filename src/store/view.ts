@@ -125,7 +125,7 @@ export interface View {
   readonly levelVote: { readonly poll: string; readonly option: number } | null;
 }
 
-/** A level's next move as a question for the class. The page cannot see the level's own run. */
+/** A question for the class, such as a level's next move. The page cannot see a lab's own run. */
 export interface LevelPoll {
   /** Names the level, the seed and the moves so far; '' if no decision waits. */
   readonly id: string;
@@ -133,6 +133,9 @@ export interface LevelPoll {
   readonly link: string;
   readonly question: string;
   readonly options: readonly string[];
+  /** For the speaker view, the index of the right option, and a reason for each option. */
+  readonly answer?: number | undefined;
+  readonly reasons?: readonly string[] | undefined;
 }
 
 export const DIALOGS_CLOSED = {
@@ -245,6 +248,11 @@ export function togglePresenting({ presenting, theme }: View): Partial<View> {
   return presenting === null
     ? { presenting: theme, theme: 'projector' }
     : { presenting: null, theme: presenting };
+}
+
+/** Whether a class looks at the page. A talk that a student plays alone looks as usual. */
+export function isPresented({ talk, presenting }: View): boolean {
+  return presenting !== null || (talk !== null && talk.alone === undefined);
 }
 
 export function getOtherLang(lang: Lang): Lang {

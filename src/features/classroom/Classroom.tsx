@@ -17,6 +17,7 @@ import { buildPageUrl, createRoom, parseBrokerUrl, type Room } from './room';
 import { loadSpeakerWindow, SPEAKER_WINDOW_NAME } from './speakerWindow';
 import { getPollId } from './stateSync';
 import { accessTabStorage } from './tabStorage';
+import { createVoteCounter, optionCounters } from './voteCounts';
 import { readTabJson, savedClassSchema } from './windowMessages';
 
 const Speaker = lazyComponent(() => import('./Speaker'), { isPage: true });
@@ -30,12 +31,23 @@ function getOrCreateRoom(orrery: Orrery): Room {
   if (existing !== undefined) return existing;
   const room = createRoom(orrery);
   rooms.set(orrery.store, room);
+  optionCounters.set(orrery.store, () => countOptions(orrery.store, room));
   const { role } = orrery.store.getState().view;
   const savedClass = readTabJson(savedClassSchema, 'led');
   if (role === 'own' ? accessTabStorage('windows') !== null : role !== 'follower')
     room.joinWindows();
   if (role === 'own' && savedClass !== null) room.lead(savedClass);
   return room;
+}
+
+/** The second vote counts, if there was one. */
+function countOptions(store: Store, room: Room): readonly number[] {
+  const { id = '', options = [] } = store.getState().view.levelPoll ?? {};
+  const { hands, tally } = room.state.getState();
+  const count = createVoteCounter(id, hands[id] ?? {}, tally);
+  const countRound = (round: number) =>
+    options.map((_, option) => count(round, { kind: 'choice', option }));
+  return countRound(countRound(2).some((votes) => votes > 0) ? 2 : 1);
 }
 
 /** Renders the classroom UI for this window's role. */

@@ -33,7 +33,7 @@ import { switchToLesson } from '../playback/switchMode';
 import { sumMinutes } from '../talk/talkDraft';
 import { useClassTexts } from './classTexts';
 import { buildPageUrl, type Room } from './room';
-import { formatMinutesSeconds, Notes, useNow } from './SpeakerNotes';
+import { formatMinutesSeconds, Notes, PartNotes, useNow } from './SpeakerNotes';
 import { Votes } from './SpeakerVotes';
 import { accessTabStorage } from './tabStorage';
 
@@ -45,9 +45,11 @@ export default function Speaker({ room }: { readonly room: Room }) {
   const labels = useClassTexts();
   const page = useOrreryState(({ place }) => place.page);
   const frame = useRef<HTMLIFrameElement>(null);
+  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
+  const hasSide = isInTalk && (page === 'lab' || page === 'talk');
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the handler only removes the focus, so that Space never repeats a button
-    <div className="speaker" data-shows={page} onMouseDown={preventButtonFocus}>
+    <div className="speaker" data-shows={page} data-side={hasSide} onMouseDown={preventButtonFocus}>
       <SpeakerHeader room={room} />
       <section className="speaker-projector">
         <h2>{labels.classSees}</h2>
@@ -55,6 +57,12 @@ export default function Speaker({ room }: { readonly room: Room }) {
       </section>
       {page === 'lesson' && <LessonControls room={room} frame={frame} />}
       {page === 'stage' && <ExploreControls />}
+      {hasSide && (
+        <main className="speaker-side" id="stage">
+          <PartNotes />
+          <Votes room={room} frame={frame} />
+        </main>
+      )}
     </div>
   );
 }

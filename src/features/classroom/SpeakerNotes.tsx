@@ -8,10 +8,12 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import { GLOSSARY } from '../../i18n/glossary';
 import { renderNarration } from '../../player/narration';
 import { listNumberedSteps } from '../../protocols/link/stepIds';
+import { getPartKey } from '../../protocols/talk';
 import { listStepIds } from '../../scenario/stepIds';
 import type { Scenario } from '../../scenario/types';
 import { useLessonPlaybackState, useStepFacts } from '../lesson/lessonContext';
 import { InlineNarration } from '../lesson/Sentence';
+import { findStoryPart } from '../talk/story/story';
 import { useClassTexts } from './classTexts';
 
 /** Returns the wall-clock time, updated twice a second. */
@@ -31,6 +33,8 @@ export function formatMinutesSeconds(millis: number): string {
 }
 
 const NOTES_KEY_PREFIX = 'orrery.notes.';
+/** The target of a part can be a whole link. */
+const MAX_TARGET_CHARS = 200;
 
 /**
  * Shows the step's notes, the glossary terms that it introduces, and the presenter's personal note.
@@ -42,6 +46,7 @@ export function Notes() {
   const step = useLessonPlaybackState((state) => state.step);
   const facts = useStepFacts(step);
   const summaryFacts = useOrreryState(({ run }) => run?.lesson.summary) ?? {};
+  const partNotes = usePartNotes();
   if (scenario === undefined || step < 0) return null;
   const { id, lesson, topic, summary } = scenario;
   const isEnd = step >= lesson.length;
@@ -54,6 +59,7 @@ export function Notes() {
   return (
     <section className="speaker-notes">
       <h2>{labels.notes}</h2>
+      {partNotes !== undefined && <p>{partNotes}</p>}
       {notes !== undefined && (
         <p>
           {isEnd && `${labels.task} `}
@@ -71,6 +77,29 @@ export function Notes() {
       <PersonalNote key={`${id} ${step}`} name={getNoteKey(scenario, step)} />
     </section>
   );
+}
+
+/** The notes for a slide or a lab of a talk. */
+export function PartNotes() {
+  const labels = useClassTexts();
+  const notes = usePartNotes();
+  const part = useOrreryState(({ view: { talk } }) => talk?.parts[talk.index]);
+  if (part === undefined) return null;
+  const name = `${NOTES_KEY_PREFIX}${part.kind}/${part.target.slice(0, MAX_TARGET_CHARS)}`;
+  return (
+    <section className="speaker-notes">
+      <h2>{labels.notes}</h2>
+      {notes !== undefined && <p>{notes}</p>}
+      <PersonalNote key={name} name={name} />
+    </section>
+  );
+}
+
+function usePartNotes(): string | undefined {
+  return useOrreryState(({ view: { talk, lang } }) => {
+    const part = talk?.parts[talk.index];
+    return part && findStoryPart(getPartKey(part))?.notes[lang];
+  });
 }
 
 /** A step that has a frozen number keeps that number in its key, wherever it is in the lesson. */

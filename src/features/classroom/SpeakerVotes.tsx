@@ -29,6 +29,7 @@ interface VotesProps {
 
 /** Shows the votes on this step's question, or on the question that this step answers. */
 export function Votes(props: VotesProps) {
+  const labels = useClassTexts();
   const firstPollId = useOrreryState((state) => getPollId(state, 1));
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
   const index = Number(firstPollId.split('/')[1]);
@@ -41,8 +42,22 @@ export function Votes(props: VotesProps) {
   const rows = levelPoll.options.map(
     (text, option): VoteRow => ({
       guess: { kind: 'choice', option },
-      content: <CodeText text={text} />,
-      isCorrect: false,
+      content: (
+        <>
+          <CodeText text={text} />
+          {option === levelPoll.answer && (
+            <b role="img" aria-label={labels.right}>
+              ✓
+            </b>
+          )}
+          {levelPoll.reasons && (
+            <small>
+              <CodeText text={levelPoll.reasons[option] ?? ''} />
+            </small>
+          )}
+        </>
+      ),
+      isCorrect: option === levelPoll.answer,
     }),
   );
   return <Poll key={question} room={props.room} {...{ question, rows }} isOpen />;
@@ -125,9 +140,9 @@ function Poll({ room, question, rows, isOpen }: PollProps) {
   const countVotes = createVoteCounter(question, hands, projector?.tally);
   const { store } = useOrrery();
   const votesOpen = useOrreryState(({ view }) => view.votesOpen);
-  useEffect(() => {
-    if (votesOpen) room.shareHands(question, hands);
-  }, [room, question, hands, votesOpen]);
+  // The projector needs the hands for its chart, and to play the move that the class chose.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a projector that has reloaded needs them again
+  useEffect(() => void room.shareHands(question, hands), [room, question, hands, votesOpen]);
   const countAllVotes = (pollRound: number) =>
     rows.reduce((sum, { guess }) => sum + countVotes(pollRound, guess), 0);
   const getVoteShare = (pollRound: number, guess: Guess) =>

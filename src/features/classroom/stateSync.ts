@@ -66,12 +66,17 @@ function getPlaybackPosition({ store }: Orrery): Pick<PresenterState, 'isPlaying
   return { isPlaying: state === 'playing', millis: state === 'over' ? null : Math.round(millis) };
 }
 
+/** Labs and slides put their question into the view, as `levelPoll`. */
+function hasOwnPoll({ page }: State['place']): boolean {
+  return page === 'lab' || page === 'talk';
+}
+
 /**
  * Returns `round/step/seed/lesson` for this step's question or the question that it answers; '' if
  * there is none. A level has its moves in place of the step.
  */
 export function getPollId({ place, run, view }: State, round: number): string {
-  if (place.page === 'lab') return view.levelPoll?.id ? `${round}/${view.levelPoll.id}` : '';
+  if (hasOwnPoll(place)) return view.levelPoll?.id ? `${round}/${view.levelPoll.id}` : '';
   if (place.page !== 'lesson' || run === null) return '';
   const { id, lesson } = run.input.scenario;
   const step = [place.step, place.step - 1].find(
@@ -85,7 +90,7 @@ function getStateKey(orrery: Orrery): string | null {
   const state = orrery.store.getState();
   const { place, run, playback, guesses, view } = state;
   if (place.page === 'opening') return null;
-  if (place.page === 'lab' && view.talk !== null)
+  if (hasOwnPoll(place) && view.talk !== null)
     return JSON.stringify([view.talk.index, view.isBlack, view.votesOpen, view.levelPoll]);
   if (!('route' in place)) return NO_RUN_LINK;
   if (run === null || playback.state === 'loading') return null;
@@ -126,8 +131,8 @@ async function buildSharedState(
   const isRun =
     route.kind === 'scenario' ||
     route.kind === 'custom' ||
-    (route.kind === 'lab' && view.talk !== null);
-  const levelLink = place.page === 'lab' ? view.levelPoll?.link : undefined;
+    (hasOwnPoll(place) && view.talk !== null);
+  const levelLink = hasOwnPoll(place) ? view.levelPoll?.link : undefined;
   const link = levelLink ?? formatLink({ route, view: { ...moment, ...focusParams } });
   return {
     link: isRun ? await link : NO_RUN_LINK,

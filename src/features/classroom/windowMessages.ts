@@ -56,6 +56,8 @@ const levelPollSchema = v.object({
   link: v.string(),
   question: v.string(),
   options: v.array(v.string()),
+  answer: v.optional(v.number()),
+  reasons: v.optional(v.array(v.string())),
 });
 
 const messageSchema = v.variant('type', [

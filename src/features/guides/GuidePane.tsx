@@ -27,6 +27,7 @@ import { StatusMark } from '../labs/StatusMark';
 import { readWork, updateWork } from '../labs/savedWork';
 import type { ChecklistState } from '../labs/useChecklist';
 import type { ClickHandler } from '../talk/clicks';
+import { TalkNext } from '../talk/TalkNext';
 import type { Slide } from '../workspace/Dock';
 import { GuideText } from './GuideText';
 import { GuidePlayer } from './guidePlayer';
@@ -56,6 +57,7 @@ export default function GuidePane(props: Props) {
   const orrery = useOrrery();
   const texts = useGuideTexts();
   const lang = useOrreryState(({ view }) => view.lang);
+  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const partKey = `part ${key} ${seed}`;
   const [player] = useState(() => {
     const saved = Number(isSaved && readValue(partKey));
@@ -185,7 +187,9 @@ export default function GuidePane(props: Props) {
         {parts.length > 1 && (
           <TurnButton label={texts.back} to={number - 1} lab={lab} onTurn={turnTo} />
         )}
-        {isLast && hasLinks ? (
+        {isLast && isInTalk ? (
+          <TalkNext />
+        ) : isLast && hasLinks ? (
           <NextGuide id={opened.scenario.id} />
         ) : (
           parts.length > 1 && (

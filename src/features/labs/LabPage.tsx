@@ -5,6 +5,7 @@ import { type AppLocation, LABS_PAGE } from '../../store/appLocation';
 import { isUnlinked } from '../guides/courses';
 import { ROLE_TITLES } from '../levels/levelCourse';
 import { ignoreClick, useLabClicks } from '../talk/clicks';
+import { useTalkLab } from '../talk/useTalkLab';
 import { CopyAttemptLink } from './AttemptLink';
 import { LabLoader, useLab } from './LabLoader';
 import { LabsBar } from './LabsBar';
@@ -12,6 +13,7 @@ import { LabWorkspace } from './LabWorkspace';
 import { LAB_CHAPTERS } from './labCourse';
 import { useLabTexts } from './labTexts';
 import { getTaskLesson, readAttempt } from './openLab';
+import type { LabWorkspaceProps } from './workspaceProps';
 
 const GuideMenu = lazyComponent(async () => ({
   default: (await import('../guides/GuideTools')).GuideMenu,
@@ -43,13 +45,15 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
   const { source } = place;
   const { load, replayed } = useLinkedLab(place);
   const isInTalk = useOrreryState(({ view }) => view.talk !== null);
+  const isAlone = useOrreryState(({ view }) => view.talk?.alone !== undefined);
   const isFollower = useOrreryState(({ view }) => view.role === 'follower');
   useLabClicks(useOrrery().store, load.status === 'loading' ? ignoreClick : null);
   const guide =
     load.status === 'opened' && load.opened.lab.parts !== undefined ? load.opened : null;
   const level = load.status === 'opened' ? load.opened.lab.takeover : undefined;
+  const hasSteps = guide !== null || (load.status === 'opened' && load.opened.lab.isGuided);
   // A class plays a level together, so nobody's saved moves may open in its place.
-  const isForClass = level ? isInTalk || isFollower : guide !== null && isInTalk;
+  const isForClass = level ? isInTalk || isFollower : hasSteps && (isInTalk || isFollower);
   const [tested, setTested] = useState<typeof guide>(null);
   const guideProps = guide && { opened: guide, onTest: () => setTested(guide) };
   const isShown = ({ id }: { readonly id: string }) => source.kind === 'lab' && id === source.id;
@@ -60,14 +64,17 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
     <div className="page home labs-page is-working">
       <LabsBar
         back={
-          lesson === null
-            ? { link: LABS_PAGE.link, text: texts.labs }
-            : { link: `#/s/${lesson}`, text: texts.lesson }
+          isInTalk
+            ? undefined
+            : lesson === null
+              ? { link: LABS_PAGE.link, text: texts.labs }
+              : { link: `#/s/${lesson}`, text: texts.lesson }
         }
         title={title}
         heading={load.status === 'opened' ? title : undefined}
         share={
           load.status === 'opened' &&
+          !isAlone &&
           !isUnlinked(source) && <CopyAttemptLink opened={load.opened} />
         }
         more={guideProps && <GuideMenu {...guideProps} />}
@@ -88,14 +95,17 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
       )}
       <LabLoader source={source} load={load}>
         {(opened) => (
-          <LabWorkspace
+          <LinkedWorkspace
             opened={opened}
             replayed={replayed}
-            mode={isForClass ? 'talk' : 'practice'}
-            hasTitle={false}
+            mode={isForClass || isAlone ? 'talk' : 'practice'}
           />
         )}
       </LabLoader>
     </div>
   );
+}
+
+function LinkedWorkspace({ opened, ...props }: LabWorkspaceProps) {
+  return <LabWorkspace {...props} opened={useTalkLab(opened)} hasTitle={false} />;
 }

@@ -153,7 +153,7 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
       data-busy={isBusy}
       onKeyDown={onKeyDown}
     >
-      {replayed !== null && mode !== 'preview' && <ReplayNotice opened={opened} />}
+      {replayed !== null && savesWork(mode) && <ReplayNotice opened={opened} />}
       <PromptContext value={prompt}>
         <HidesCausesContext value={isBare}>
           <Workspace

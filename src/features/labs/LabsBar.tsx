@@ -8,7 +8,7 @@ import { Notice } from '../notices/Notice';
 import { Header } from '../workspace/Header';
 
 interface Props {
-  readonly back?: { readonly link: string; readonly text: string };
+  readonly back?: { readonly link: string; readonly text: string } | undefined;
   /** The window's title. */
   readonly title: string;
   /** For a page that has no heading below the header. */

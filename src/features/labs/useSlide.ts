@@ -1,12 +1,13 @@
 import { useEffect, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lab } from '../../scenario/labs/types';
+import { isPresented } from '../../store/view';
 import type { Slide } from '../workspace/Dock';
 
 /** A presented task is read first, and gives way to the picture when a command runs. */
 export function useSlide(lab: Lab): Slide | undefined {
   const { store } = useOrrery();
-  const isPresented = useOrreryState(({ view }) => (view.talk ?? view.presenting) !== null);
+  const hasAudience = useOrreryState(({ view }) => isPresented(view));
   const [isOpen, setOpen] = useState(true);
   useEffect(
     () =>
@@ -17,5 +18,5 @@ export function useSlide(lab: Lab): Slide | undefined {
     [store],
   );
   // The steps to pick from need the room beside the picture.
-  return isPresented && !lab.isGuided ? { isOpen, onChange: setOpen } : undefined;
+  return hasAudience && !lab.isGuided ? { isOpen, onChange: setOpen } : undefined;
 }

@@ -116,6 +116,8 @@ function StepButtons() {
   // After a found run, Next returns to where the find job started.
   const leadsBack = useOrreryState(isFoundRun) && isAtEnd;
   const talk = useOrreryState(({ view }) => view.talk);
+  // A story's part has several activities, so the next one is no next part.
+  const isStory = talk?.parts[0]?.kind === 'slide';
   const task = useOrreryState(({ run }) => run?.input.scenario.summary?.task);
   const endsPart = useOrreryState((current) => isAtPartEdge(current, 1));
   const endsTalk = endsPart && talk?.parts[talk.index + 1] === undefined;
@@ -133,7 +135,9 @@ function StepButtons() {
   const nextLabel = endsPart
     ? endsTalk
       ? labels.endOfTalk
-      : labels.nextPart
+      : isStory
+        ? labels.next
+        : labels.nextPart
     : isLast && !isEmbedded
       ? lastStepLabel
       : isQuestionOpen

@@ -10,6 +10,7 @@ import type { ExplanationValues } from '../../sim/inspection/explanation';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { findClient, getLastOperationSelection, getMembers } from '../../store/selectors';
 import { select } from '../../store/store';
+import { isPresented } from '../../store/view';
 import { whyTexts } from '../../views/cards/whyTexts';
 import { findFigureRect } from './AnswerOptions';
 import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
@@ -97,8 +98,7 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
   const canTry = canAct && !isAnswering && containerRef === undefined;
   const isTeaching = useOrreryState(
     ({ view, place }) =>
-      place.page === 'lesson' &&
-      (view.theme === 'projector' || (view.presenting ?? view.talk) !== null),
+      place.page === 'lesson' && (view.theme === 'projector' || isPresented(view)),
   );
   const stoppableMember = canTry ? (runningMember ?? null) : null;
   function startWhatIf(member: string): void {

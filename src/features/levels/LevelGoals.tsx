@@ -9,15 +9,7 @@ export function LevelGoals({ play }: { readonly play: LevelPlay | null }) {
   const { lab } = useLevel().opened;
   const texts = useLabTexts();
   const results = play?.checklist.goals ?? [];
-  const isOver = play !== null && play.checklist.waitsFor === undefined;
-  const missed = results.filter(
-    ({ status, isDeadEnd }) => status === 'unmet' && (isOver || isDeadEnd),
-  );
-  // The reveal ends with the first broken constraint, so what failed later would be unexplained.
-  const lostAt = Math.min(...missed.flatMap(({ brokenAt }) => brokenAt ?? []));
-  const first = missed.filter(({ brokenAt }) => brokenAt === lostAt);
-  const failed = first.length > 0 ? first : missed;
-  const mistake = failed.find(({ isDeadEnd }) => isDeadEnd) ?? failed[0];
+  const { failed, mistake } = findFailedGoals(play);
   return (
     <ul className="level-goals" aria-label={texts.goals}>
       {lab.goals.map((goal, i) => {
@@ -43,4 +35,17 @@ export function LevelGoals({ play }: { readonly play: LevelPlay | null }) {
       })}
     </ul>
   );
+}
+
+/** The results of the goals that are shown as failed, and the one among them that is explained. */
+export function findFailedGoals(play: LevelPlay | null) {
+  const isOver = play !== null && play.checklist.waitsFor === undefined;
+  const missed = (play?.checklist.goals ?? []).filter(
+    ({ status, isDeadEnd }) => status === 'unmet' && (isOver || isDeadEnd),
+  );
+  // The reveal ends with the first broken constraint, so what failed later would be unexplained.
+  const lostAt = Math.min(...missed.flatMap(({ brokenAt }) => brokenAt ?? []));
+  const first = missed.filter(({ brokenAt }) => brokenAt === lostAt);
+  const failed = first.length > 0 ? first : missed;
+  return { failed, mistake: failed.find(({ isDeadEnd }) => isDeadEnd) ?? failed[0] };
 }

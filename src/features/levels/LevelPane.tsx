@@ -1,6 +1,7 @@
 /** Beside the stage: the task, the goals, the moves or the findings, and the buttons. */
 
 import type { ReactNode } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
 import type { LevelPlay } from '../../scenario/levels/types';
 import { Hints } from '../labs/Hints';
 import { LabText } from '../labs/LabText';
@@ -24,6 +25,8 @@ export function LevelPane({ play, hasTitle, hintCount, buttons, children }: Prop
   const [texts, labTexts] = [useLevelTexts(), useLabTexts()];
   const levels = listLevelsBeside(scenario.id);
   const index = levels.findIndex(({ id }) => id === scenario.id);
+  // A talk has its own count of parts.
+  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const status = play?.status ?? 'waiting';
   const Heading = hasTitle ? 'h1' : 'h2';
   return (
@@ -32,7 +35,7 @@ export function LevelPane({ play, hasTitle, hintCount, buttons, children }: Prop
       <div className="level-pane-text" tabIndex={0}>
         <header>
           <p className="level-position">
-            {index >= 0 && <span>{texts.position(index + 1, levels.length)}</span>}
+            {index >= 0 && !isInTalk && <span>{texts.position(index + 1, levels.length)}</span>}
             <b role="status" data-status={status}>
               {status !== 'waiting' && texts.status[status]}
             </b>

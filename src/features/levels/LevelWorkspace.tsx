@@ -13,6 +13,7 @@ import { ROLE_LOADERS } from '../../views/levels/roleLoaders';
 import type { RoleView } from '../../views/levels/roleView';
 import { savesWork, useLabRun } from '../labs/useLabRun';
 import type { LabWorkspaceProps } from '../labs/workspaceProps';
+import { ignoreClick, useLabClicks } from '../talk/clicks';
 import { LevelContext } from './levelContext';
 import { RunningLevel, type RunningLevelProps } from './RunningLevel';
 
@@ -65,6 +66,8 @@ interface LevelRunProps extends Omit<RunningLevelProps, 'run' | 'page'> {
 function LevelRun({ work, isReady, ...props }: LevelRunProps) {
   const page = useOrrery();
   const run = useLabRun(props.opened, work);
+  // A press must not skip a level that is still loading.
+  useLabClicks(page.store, run === null || !isReady ? ignoreClick : null);
   if (run === null || !isReady) return <div className="labs-workspace" data-busy="true" />;
   return (
     <OrreryContext value={run.orrery}>

@@ -11,6 +11,7 @@ import type { LabRun } from '../labs/labRun';
 import { buildLabLink, findUnusedSeed } from '../labs/openLab';
 import { useLabProgress } from '../labs/useLabProgress';
 import type { LabWorkspaceProps } from '../labs/workspaceProps';
+import { TalkNext } from '../talk/TalkNext';
 import { Comparison } from './Comparison';
 import { DecisionBoard } from './DecisionBoard';
 import { Findings } from './Findings';
@@ -23,6 +24,8 @@ import { MoveList } from './MoveList';
 import { Reveal } from './Reveal';
 import { StageHeader } from './StageHeader';
 import { useClassVote } from './useClassVote';
+import { useLevelAnswer } from './useLevelAnswer';
+import { useLevelClicks } from './useLevelClicks';
 import { useLevelKeys } from './useLevelKeys';
 import { type Moves, useMoves } from './useMoves';
 
@@ -48,7 +51,7 @@ export function RunningLevel(props: RunningLevelProps) {
   const { opened, view, context, realName } = useLevel();
   const { lab } = opened;
   const texts = useLevelTexts();
-  const { moves, showVotes, isVoting } = useClassVote(
+  const { moves, showVotes, isVoting, findClassChoice } = useClassVote(
     props.page,
     useMoves(lab, run),
     mode === 'talk',
@@ -80,6 +83,9 @@ export function RunningLevel(props: RunningLevelProps) {
   // The real component's moves would solve homework, an exam or a class's vote.
   const mayGiveUp = !isAssigned && mode !== 'assignment' && mode !== 'exam' && !isVoting;
   const isComparing = look.stage === 'comparison';
+  useLevelClicks(props.page, { moves, isComparing, showStage, findClassChoice });
+  useLevelAnswer(play);
+  const isAlone = useOrreryState(({ view }) => view.talk?.alone !== undefined);
   const hasLinks = mode === 'practice';
   const next = findNextLevel(opened.scenario.id);
   const Main = mode === 'preview' ? 'div' : 'main';
@@ -101,7 +107,7 @@ export function RunningLevel(props: RunningLevelProps) {
           </button>
         </fieldset>
       )}
-      {play.status !== 'waiting' && (isSolved || mayGiveUp) && (
+      {play.status !== 'waiting' && (isSolved || mayGiveUp) && !isAlone && (
         <button
           type="button"
           className="btn"
@@ -136,7 +142,9 @@ export function RunningLevel(props: RunningLevelProps) {
     <button
       key="undo"
       type="button"
-      className={play?.status === 'lost' ? 'btn primary' : 'btn'}
+      className={
+        play?.status === 'lost' && !(mode === 'talk' && isComparing) ? 'btn primary' : 'btn'
+      }
       aria-disabled={!moves.canUndo}
       onClick={moves.canUndo ? moves.undo : undefined}
     >
@@ -163,16 +171,17 @@ export function RunningLevel(props: RunningLevelProps) {
           {next ? texts.nextLevel : texts.allLevels}
         </a>
       )}
+      <TalkNext />
     </>
   ) : (
     <>
       {undoButton}
-      {play?.status === 'lost' && play.turns.length > 1 && (
+      {play?.status === 'lost' && play.turns.length > 1 && mode !== 'talk' && (
         <button type="button" className="btn" onClick={moves.startOver}>
           {texts.tryAgain}
         </button>
       )}
-      {mode !== 'exam' && work.hints < lab.hints.length && (
+      {mode !== 'exam' && work.hints < lab.hints.length && !(mode === 'talk' && isComparing) && (
         <button type="button" className="btn" onClick={() => record({ hints: work.hints + 1 })}>
           {texts.hint}
         </button>
@@ -191,6 +200,7 @@ export function RunningLevel(props: RunningLevelProps) {
           {isComparing ? texts.backToMove : texts.letTry(realName)}
         </button>
       )}
+      {isComparing && <TalkNext />}
     </>
   );
 

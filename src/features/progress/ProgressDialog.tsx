@@ -10,6 +10,7 @@ import type { IncomingInput } from '../../store/view';
 import { importWork, useAllWork } from '../labs/savedWork';
 import { useTestHistory } from '../review/testHistory';
 import { readIncomingFile } from '../share/incomingFile';
+import { importPlayedTalks, readPlayedTalks } from '../talk/playedTalks';
 import { formatProgressFile, mergeProgress, parseProgressFile } from './progressFile';
 
 interface Props {
@@ -19,7 +20,12 @@ interface Props {
 }
 
 type Outcome =
-  | { readonly changed: number; readonly changedLabs: number; readonly addedQuestions: number }
+  | {
+      readonly changed: number;
+      readonly changedLabs: number;
+      readonly addedQuestions: number;
+      readonly changedTalks: number;
+    }
   | { readonly name: string; readonly problem: LocalizedText };
 
 /** Exports the progress in lessons and labs to a file, and merges such a file into it. */
@@ -35,6 +41,7 @@ export default function ProgressDialog({ incoming, onClose }: Props) {
   );
   const finished = progress.filter(({ isFinished }) => isFinished).length;
   const labs = useAllWork();
+  const talks = readPlayedTalks();
   const countLabs = (list: typeof labs) => new Set(list.map(({ lab }) => lab)).size;
   const solvedLabs = countLabs(labs.filter(({ isSolved }) => isSolved));
   const [outcome, setOutcome] = useState<Outcome | null>(null);
@@ -51,6 +58,7 @@ export default function ProgressDialog({ incoming, onClose }: Props) {
       addedQuestions: added.length,
       changed: lessonProgress.filter((visit) => !before.includes(visit)).length,
       changedLabs: importWork(parsed.labs ?? []),
+      changedTalks: importPlayedTalks(parsed.talks ?? {}),
     });
   }
   const onIncoming = useEffectEvent(importFile);
@@ -72,11 +80,13 @@ export default function ProgressDialog({ incoming, onClose }: Props) {
             <button
               type="button"
               className="btn"
-              disabled={progress.length + labs.length + missed.length === 0}
+              disabled={
+                progress.length + labs.length + missed.length + Object.keys(talks).length === 0
+              }
               onClick={() =>
                 saveFile(
                   `orrery-progress-${new Date().toISOString().slice(0, 10)}.json`,
-                  formatProgressFile(progress, labs, missed),
+                  formatProgressFile(progress, labs, missed, talks),
                   'application/json',
                 )
               }
@@ -100,10 +110,12 @@ export default function ProgressDialog({ incoming, onClose }: Props) {
             {outcome !== null &&
               'changed' in outcome &&
               [
-                (outcome.changed > 0 || outcome.changedLabs + outcome.addedQuestions === 0) &&
+                (outcome.changed > 0 ||
+                  outcome.changedLabs + outcome.addedQuestions + outcome.changedTalks === 0) &&
                   labels.imported(outcome.changed),
                 outcome.changedLabs > 0 && labels.importedLabs(outcome.changedLabs),
                 outcome.addedQuestions > 0 && labels.importedQuestions(outcome.addedQuestions),
+                outcome.changedTalks > 0 && labels.importedTalks,
               ]
                 .filter(Boolean)
                 .join(' ')}
@@ -129,6 +141,7 @@ const en = {
   importedLabs: (count: number) => `Imported work on ${count} ${count === 1 ? 'lab' : 'labs'}.`,
   importedQuestions: (count: number) =>
     `Imported ${count} missed ${count === 1 ? 'question' : 'questions'}.`,
+  importedTalks: 'Imported your place in the first hour or another talk.',
   about:
     'Progress is stored only in this browser. Export it to keep a copy or to continue on another device. Importing adds to your progress and removes nothing.',
   export: 'Export',
@@ -147,6 +160,7 @@ const ko: typeof en = {
   labCount: (solved, started) => `해결한 실습 ${solved}개, 진행 중인 실습 ${started}개`,
   importedLabs: (count) => `실습 ${count}개의 작업을 가져왔어요.`,
   importedQuestions: (count) => `틀린 문제 ${count}개를 가져왔어요.`,
+  importedTalks: '첫 1시간 등 강의의 진도를 가져왔어요.',
   about:
     '진도는 이 브라우저에만 저장돼요. 파일로 내보내면 보관하거나 다른 기기에서 이어 볼 수 있어요. 가져온 진도는 지금 진도에 합쳐지고, 아무것도 지워지지 않아요.',
   export: '내보내기',

@@ -4,6 +4,7 @@ import type { LocalizedText } from '../../i18n/text';
 import { isJsonObject } from '../../sim/kernel/json';
 import { findVisit, type LessonProgress, type LessonVisit } from '../../store/lessonProgress';
 import { findInvalidWorkField, type SavedWork, toSavedWork } from '../labs/labWork';
+import { type PlayedTalks, parsePlayedTalks } from '../talk/playedTalks';
 
 const FORMAT = 'orrery-progress';
 const VERSION = 1;
@@ -12,6 +13,7 @@ export function formatProgressFile(
   progress: LessonProgress,
   labs: readonly SavedWork[] = [],
   missedQuestions: readonly string[] = [],
+  talks: PlayedTalks = {},
 ): string {
   const lessons = progress.map(({ lesson, step, stepId, isFinished }) => ({
     lesson,
@@ -25,6 +27,7 @@ export function formatProgressFile(
     lessons,
     ...(labs.length > 0 && { labs }),
     ...(missedQuestions.length > 0 && { missedQuestions }),
+    ...(Object.keys(talks).length > 0 && { talks }),
   };
   return `${JSON.stringify(file, null, 2)}\n`;
 }
@@ -39,6 +42,7 @@ export type ParsedProgress =
       readonly progress: LessonProgress;
       readonly labs?: readonly SavedWork[];
       readonly missedQuestions?: readonly string[];
+      readonly talks?: PlayedTalks;
     }
   | { readonly problem: LocalizedText };
 
@@ -79,8 +83,15 @@ export function parseProgressFile(text: string): ParsedProgress {
       en: 'a list of question ids',
       ko: '문제 ID 목록',
     });
+  const talks = parsePlayedTalks(document.talks ?? {});
+  if (talks === null)
+    return createFieldProblem('talks', {
+      en: 'the progress in each talk, by its name',
+      ko: '강의 이름별 진도',
+    });
   return {
     progress: mergeProgress([], visits),
+    ...(Object.keys(talks).length > 0 && { talks }),
     ...(labs.length > 0 && { labs: labs.flatMap((entry) => toSavedWork(entry) ?? []) }),
     ...(missedQuestions.length > 0 && { missedQuestions }),
   };

@@ -75,7 +75,8 @@ export async function resolveLink(
     case 'talk':
       return {
         place: { page: 'talk', payload: route.payload, notice },
-        view: { ...getRequestedView(view), talk: null },
+        // A slide is a part of the running talk.
+        view: { ...getRequestedView(view), ...(!/^slide\//.test(route.payload) && { talk: null }) },
         openOptions: null,
       };
     case 'assign':

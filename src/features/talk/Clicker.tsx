@@ -1,7 +1,9 @@
 import { useCallback, useEffect, useRef } from 'react';
-import { type CommandFinder, useKeyboard } from '../../hooks/keymap';
+import { type CommandFinder, findCommand, useKeyboard } from '../../hooks/keymap';
+import { lazyComponent } from '../../hooks/lazyModule';
 import { type Orrery, useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { getUserActions, type State } from '../../store/store';
+import { changeView, getUserActions, type State } from '../../store/store';
+import { isPresented } from '../../store/view';
 import { accessTabStorage } from '../classroom/tabStorage';
 import { switchToLesson } from '../playback/switchMode';
 import {
@@ -12,6 +14,8 @@ import {
 } from './clicks';
 import { findCommandIndex, showCommand } from './demonstration';
 import { getDemonstration, isOpeningPart, moveInTalk } from './talkNavigation';
+
+const TalkProgress = lazyComponent(() => import('./TalkProgress'));
 
 /** Whether the presenter has left a lesson step to try something in the workspace. */
 function isOnDetour(state: State): boolean {
@@ -28,6 +32,9 @@ async function handleClick(orrery: Orrery, direction: Direction): Promise<void> 
   await session.waitForEdits();
   const state = store.getState();
   if (state.place.page !== page || isOpeningPart(state)) return;
+  // A slide that has no handler yet is still loading.
+  const isSlide = page === 'talk' && state.view.talk !== null;
+  if (isSlide && !labClickHandlers.has(store)) return;
   if (await (labClickHandlers.get(store)?.(direction) ?? moveInRun(orrery, direction))) return;
   if (isOnDetour(state)) await switchToLesson(store, session);
   else moveInTalk(orrery, direction);
@@ -74,6 +81,8 @@ export default function Clicker() {
   const findDirection = useCallback<CommandFinder<Direction>>(
     ({ key, ctrlKey }) => {
       const state = store.getState();
+      // A student who plays alone scrolls with these keys.
+      if (state.view.talk !== null && !isPresented(state.view)) return null;
       const isInTalk = state.view.talk !== null && state.place.page !== 'lesson';
       const isPresentedLab = state.view.presenting !== null && labClickHandlers.has(store);
       if (ctrlKey || state.view.isBlack || !(isInTalk || isPresentedLab || isOnDetour(state)))
@@ -93,10 +102,25 @@ export default function Clicker() {
     [orrery],
   );
   useKeyboard(findDirection, onClick, true, 'first');
+  // Slides and levels have no blackout of their own.
+  const findBlackout = useCallback<CommandFinder<'black'>>(
+    (keystroke, allowsCharacters) => {
+      const { view, place } = store.getState();
+      const applies = isPresented(view) && !view.isBlack && ['talk', 'lab'].includes(place.page);
+      return applies && findCommand(keystroke, allowsCharacters) === 'black' ? 'black' : null;
+    },
+    [store],
+  );
+  const blackOut = useCallback(() => changeView(store, { isBlack: true }), [store]);
+  useKeyboard(
+    findBlackout,
+    blackOut,
+    useOrreryState(({ view }) => view.letterKeys),
+  );
   // The clicker loads lazily, and this shows when its keys work.
   useEffect(() => {
     document.documentElement.toggleAttribute('data-clicker', true);
     return () => document.documentElement.removeAttribute('data-clicker');
   }, []);
-  return null;
+  return talk?.alone ? <TalkProgress /> : null;
 }

@@ -1,38 +1,78 @@
+import { useMemo, useState } from 'react';
 import { Dropdown, MenuButton } from '../../components/Dropdown';
-import { useOrrery } from '../../hooks/useOrrery';
+import { useCopy } from '../../hooks/useCopy';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { RunningTalk } from '../../protocols/talk';
 import { changeView } from '../../store/store';
 import { togglePresenting } from '../../store/view';
+import { useLinkUrl } from '../share/sharedLink';
+import { findChapterIndex, listChapters } from './talkChapters';
 import { useCatalog } from './talkDraft';
-import { openPart } from './talkNavigation';
+import { moveInTalk, openPart } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
 
 /** The header's menu during a talk: where it is, and a way to every part. */
 export default function TalkMenu({ talk }: { readonly talk: RunningTalk }) {
   const orrery = useOrrery();
   const texts = useTalkTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
   const { getTitle } = useCatalog();
-  const label = texts.position(talk.index + 1, talk.parts.length);
+  const [chapters, current] = [listChapters(talk), findChapterIndex(talk)];
+  const label = texts.position(current + 1, chapters.length);
   function end(): void {
     const { view } = orrery.store.getState();
     changeView(orrery.store, { talk: null, ...(view.presenting && togglePresenting(view)) });
+    // A slide is nothing without its talk.
+    if (talk.alone || talk.parts[talk.index]?.kind === 'slide') location.hash = '#/';
   }
   return (
-    <Dropdown className="header-more" label={label} title={label}>
+    <Dropdown className="header-more talk-menu" label={label} title={label}>
       <div className="menu-list">
-        {[...talk.parts.entries()].map(([index, part]) => (
-          <MenuButton
-            key={index}
-            aria-pressed={index === talk.index}
-            onClick={() => openPart(orrery, talk, index)}
-          >
-            {index + 1}. {getTitle(part)}
-          </MenuButton>
-        ))}
+        {chapters.map(({ start, title }, i) => {
+          const first = talk.parts[start];
+          return (
+            <MenuButton
+              key={start}
+              aria-pressed={i === current}
+              onClick={() => openPart(orrery, talk, start)}
+            >
+              {i + 1}. {title?.[lang] ?? (first && getTitle(first))}
+            </MenuButton>
+          );
+        })}
       </div>
       <div className="menu-list">
-        <MenuButton onClick={end}>{texts.end}</MenuButton>
+        {talk.index < talk.parts.length - 1 && (
+          <MenuButton onClick={() => moveInTalk(orrery, 1)}>{texts.skipActivity}</MenuButton>
+        )}
+        {talk.alone && <CopyPartLink payload={`${talk.alone.payload}/${current + 1}`} />}
+        <MenuButton onClick={end}>{talk.alone ? texts.stop : texts.end}</MenuButton>
       </div>
     </Dropdown>
+  );
+}
+
+function CopyPartLink({ payload }: { readonly payload: string }) {
+  const texts = useTalkTexts();
+  const url = useLinkUrl(
+    useMemo(() => ({ route: { kind: 'talk', payload }, view: {} }), [payload]),
+  );
+  const [status, copy] = useCopy();
+  const [isShown, setShown] = useState(false);
+  if (status === 'failed' && !isShown) setShown(true);
+  return (
+    <>
+      <button type="button" aria-live="polite" data-link={url} onClick={() => copy(url)}>
+        {status === 'idle' ? texts.copyPart : texts[status]}
+      </button>
+      {isShown && (
+        <input
+          readOnly
+          aria-label={texts.copyPart}
+          value={url}
+          onFocus={({ target }) => target.select()}
+        />
+      )}
+    </>
   );
 }

@@ -1,230 +1,63 @@
-/** The talk builder, and the page that a talk's link opens. */
+/** The pages under `#/talk`: a talk's plan, its start for one student, and its slides. */
 
-import './talk.css';
-import { useEffect, useMemo, useRef, useState } from 'react';
-import { saveFile } from '../../components/saveFile';
-import { NotStoredWarning } from '../../components/storedText';
-import { lazyImport } from '../../hooks/lazyModule';
-import { useCopy } from '../../hooks/useCopy';
+import { useEffect, useState } from 'react';
+import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { decodePayload, encodePayload } from '../../protocols/link/link';
-import { isTalk, type Talk } from '../../protocols/talk';
-import { TALK_PAGE } from '../../store/appLocation';
-import { changeView } from '../../store/store';
-import { togglePresenting } from '../../store/view';
-import { LabsBar } from '../labs/LabsBar';
-import OfflineStatus from '../offline/OfflineStatus';
-import { useLinkUrl } from '../share/sharedLink';
-import { PartList } from './PartList';
-import { PartPicker } from './PartPicker';
-import { READY_TALKS } from './readyTalks';
-import {
-  createLessonPart,
-  DRAFT_KEY,
-  EMPTY_TALK,
-  sumMinutes,
-  useCatalog,
-  useTalkDraft,
-} from './talkDraft';
-import { openPart } from './talkNavigation';
-import { useTalkTexts } from './talkTexts';
+import { playAlone } from './playAlone';
+import { SlidePage } from './SlidePage';
+import { ENDING, findShippedTalk } from './story/story';
+import { findSlide, listChapters } from './talkChapters';
+import { HOUR_NAME, loadTalk, parseTalkAddress } from './talkLinks';
 
-const loadHandout = lazyImport(() => import('./talkHandout'));
+const TalkPlan = lazyComponent(() => import('./TalkPlan'), { isPage: true });
+const Ending = lazyComponent(() => import('./Ending'), { isPage: true });
 
 export default function TalkPage() {
-  const orrery = useOrrery();
-  const texts = useTalkTexts();
-  const heading = TALK_PAGE.title[useOrreryState(({ view }) => view.lang)];
   const payload = useOrreryState(({ place }) => (place.page === 'talk' ? place.payload : ''));
-  const [draft, save] = useTalkDraft();
-  const [replaced, setReplaced] = useState<Talk | null>(null);
-  const [linked, setLinked] = useState<Talk | 'broken' | null>(null);
-  useEffect(() => {
-    setLinked(null);
-    if (payload !== '')
-      void decodePayload(payload, 'talk').then((result) =>
-        setLinked('value' in result && isTalk(result.value) ? result.value : 'broken'),
-      );
-  }, [payload]);
-  const isDraft = payload === '';
-  const talk = isDraft ? draft : linked === 'broken' ? null : linked;
-
-  function open(index: number): void {
-    // The parts replace each other in the history, and Back returns here.
-    history.pushState(null, '', location.href);
-    if (talk !== null) openPart(orrery, talk, index);
-  }
-  function replaceDraft(next: Talk): void {
-    setReplaced(draft.parts.length > 0 && next !== replaced ? draft : null);
-    save(next);
-    location.hash = TALK_PAGE.link;
-  }
-
-  return (
-    <div className="page home labs-page">
-      <LabsBar title={talk?.title || heading} heading={isDraft ? heading : texts.untitled} />
-      <main id="stage" tabIndex={-1} className={isDraft ? 'talk editable' : 'talk'}>
-        {linked === 'broken' && <p role="alert">{texts.broken}</p>}
-        {talk !== null && (
-          <div className="talk-plan">
-            <div className="talk-head">
-              {isDraft ? (
-                <input
-                  aria-label={texts.title}
-                  placeholder={texts.title}
-                  maxLength={100}
-                  value={talk.title}
-                  onChange={({ target }) => save({ ...talk, title: target.value })}
-                />
-              ) : (
-                <h2>{talk.title || texts.untitled}</h2>
-              )}
-              <output>{texts.minutes(sumMinutes(talk.parts))}</output>
-            </div>
-            {isDraft && talk.parts.length === 0 ? (
-              <ReadyTalks
-                onPick={(ready) => save({ ...ready, title: talk.title || ready.title })}
-              />
-            ) : (
-              <>
-                <PartList
-                  parts={talk.parts}
-                  onChange={isDraft ? (parts) => save({ ...talk, parts }) : null}
-                  onOpen={open}
-                />
-                <TalkOutputs talk={talk} onStart={() => open(0)} />
-              </>
-            )}
-            <div className="talk-buttons">
-              {talk.parts.length > 0 && (
-                <button
-                  type="button"
-                  className="link"
-                  onClick={() => replaceDraft(isDraft ? EMPTY_TALK : talk)}
-                >
-                  {isDraft ? texts.clear : texts.edit}
-                </button>
-              )}
-              {isDraft && replaced !== null && (
-                <button type="button" className="link" onClick={() => replaceDraft(replaced)}>
-                  {texts.undo}
-                </button>
-              )}
-            </div>
-            <NotStoredWarning prefix={DRAFT_KEY} file="talk.txt" />
-          </div>
-        )}
-        {isDraft && (
-          <PartPicker
-            parts={draft.parts}
-            onAdd={(part) => save({ ...draft, parts: [...draft.parts, part] })}
-          />
-        )}
-      </main>
-    </div>
-  );
+  const address = parseTalkAddress(payload);
+  if (address.page === 'plan') return <TalkPlan source={address.source} />;
+  if (address.page === 'play') return <Start key={payload} {...address} />;
+  return <SlideOrEnding key={address.id} {...address} />;
 }
 
-function ReadyTalks({ onPick }: { readonly onPick: (talk: Talk) => void }) {
-  const texts = useTalkTexts();
-  const lang = useOrreryState(({ view }) => view.lang);
-  const catalog = useCatalog().lessons;
-  if (catalog.length === 0) return null;
-  return (
-    <div className="talk-offers">
-      <p>{texts.empty}</p>
-      {READY_TALKS.map(({ title, lessons }) => {
-        const parts = lessons
-          .split(' ')
-          .flatMap((id) => catalog.filter((entry) => entry.id === id))
-          .map((entry) => createLessonPart(entry));
-        return (
-          <button
-            key={title.en}
-            type="button"
-            onClick={() => onPick({ ...EMPTY_TALK, title: title[lang], parts })}
-          >
-            <b aria-hidden="true">+</b>
-            <span>{title[lang]}</span>
-            <small>{texts.minutes(sumMinutes(parts))}</small>
-          </button>
-        );
-      })}
-    </div>
-  );
-}
-
-function TalkOutputs({ talk, onStart }: { readonly talk: Talk; readonly onStart: () => void }) {
+function Start({ source, chapter }: { readonly source: string; readonly chapter: number | null }) {
   const orrery = useOrrery();
-  const texts = useTalkTexts();
-  const { getTitle } = useCatalog();
-  const [payload, setPayload] = useState('');
+  const [isBroken, setBroken] = useState(false);
   useEffect(() => {
     let isCurrent = true;
-    void encodePayload(talk).then((text) => isCurrent && setPayload(text));
+    void loadTalk(source, orrery.store.getState().view.lang).then((talk) => {
+      if (!isCurrent) return;
+      if (talk === null) return setBroken(true);
+      // A part that the talk does not have continues it.
+      playAlone(orrery, talk, source, listChapters(talk)[chapter ?? -1]?.start ?? null);
+    });
     return () => {
       isCurrent = false;
     };
-  }, [talk]);
-  const url = useLinkUrl(
-    useMemo(() => ({ route: { kind: 'talk', payload }, view: {} }), [payload]),
+  }, [orrery, source, chapter]);
+  // The plan says what is wrong with the link.
+  return isBroken ? (
+    <TalkPlan source={source} />
+  ) : (
+    <main id="stage" tabIndex={-1} data-busy="true" />
   );
-  const [copyStatus, copy] = useCopy();
-  const [progress, setProgress] = useState<number | 'failed' | null>(null);
-  const job = useRef<AbortController>(null);
-  useEffect(() => () => job.current?.abort(), []);
+}
 
-  function present(): void {
-    const { view } = orrery.store.getState();
-    if (view.presenting === null) changeView(orrery.store, togglePresenting(view));
-    onStart();
-  }
-  async function downloadHandout(): Promise<void> {
-    job.current = new AbortController();
-    const { signal } = job.current;
-    const parts = talk.parts.map((part) => ({ ...part, title: getTitle(part) }));
-    const titled = { ...talk, title: talk.title || texts.untitled, parts };
-    setProgress(1);
-    try {
-      const { buildTalkHandout } = await loadHandout();
-      const page = await buildTalkHandout(orrery, titled, url, {
-        signal,
-        reportProgress: setProgress,
-      });
-      saveFile('talk-handout.html', page, 'text/html');
-      setProgress(null);
-    } catch {
-      setProgress('failed');
-    }
-    job.current.abort();
-  }
-
-  return (
-    <div className="talk-buttons">
-      <button type="button" className="btn primary" onClick={present}>
-        {texts.present}
-      </button>
-      <button type="button" className="btn" onClick={() => copy(url)}>
-        {texts[copyStatus]}
-      </button>
-      <button
-        type="button"
-        className="btn"
-        disabled={typeof progress === 'number'}
-        onClick={downloadHandout}
-      >
-        {typeof progress === 'number'
-          ? `${texts.position(progress, talk.parts.length)}…`
-          : texts.handout}
-      </button>
-      <OfflineStatus opensDialog />
-      <input
-        readOnly
-        aria-label={texts.talkLink}
-        value={url}
-        onFocus={({ target }) => target.select()}
-      />
-      {progress === 'failed' && <p role="alert">{texts.handoutFailed}</p>}
-    </div>
-  );
+function SlideOrEnding({ id, isAnswered }: { readonly id: string; readonly isAnswered: boolean }) {
+  const orrery = useOrrery();
+  const talk = useOrreryState(({ view }) => view.talk);
+  const isOwn = useOrreryState(({ view }) => view.role === 'own');
+  const slide = findSlide({ kind: 'slide', target: id });
+  const isKnown = slide !== undefined || id === ENDING.target;
+  const isStray = isKnown && isOwn && talk?.parts[talk.index]?.target !== id;
+  // A slide's address, copied from the address bar, joins the hour at that slide.
+  useEffect(() => {
+    const hour = isStray ? findShippedTalk(HOUR_NAME, orrery.store.getState().view.lang) : null;
+    if (hour === null) return;
+    const index = hour.parts.findIndex(({ kind, target }) => kind === 'slide' && target === id);
+    playAlone(orrery, hour, HOUR_NAME, index);
+  }, [orrery, isStray, id]);
+  if (!isKnown) return <TalkPlan source={id || 'slide'} />;
+  if (isStray) return <main id="stage" tabIndex={-1} data-busy="true" />;
+  return slide ? <SlidePage {...{ id, slide, isAnswered }} /> : <Ending />;
 }

@@ -8,6 +8,9 @@ import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 
 export type Direction = 1 | -1;
 
+/** So little below the edge of a pane is only its padding. */
+const MAX_PADDING_PIXELS = 16;
+
 /** Returns false if the talk should go on to another part. */
 export type ClickHandler = (direction: Direction) => Promise<boolean>;
 
@@ -23,6 +26,15 @@ export function useLabClicks(page: Store, handler: ClickHandler | null): void {
     labClickHandlers.set(page, handler);
     return () => void (labClickHandlers.get(page) === handler && labClickHandlers.delete(page));
   }, [page, handler]);
+}
+
+/** Scrolls a pane by most of its height, so that a class reads all of it. False at its end. */
+export function scrollOnward(pane: Element | null): boolean {
+  if (pane === null) return false;
+  const before = pane.scrollTop;
+  const below = pane.scrollHeight - pane.clientHeight - before;
+  if (below > MAX_PADDING_PIXELS) pane.scrollTop += 0.8 * pane.clientHeight;
+  return pane.scrollTop > before;
 }
 
 /** One long wait is skipped for each action, since some never stop waiting. */

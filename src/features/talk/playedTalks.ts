@@ -16,19 +16,17 @@ const answerSchema = v.object({
   isRight: v.boolean(),
 });
 
-export const playedTalkSchema = v.object({
+const playedTalkSchema = v.object({
   /** The key of the part to continue with. If the talk no longer has it, the chapter decides. */
   part: v.string(),
   chapter: v.pipe(v.number(), v.integer(), v.minValue(0)),
   isFinished: v.boolean(),
   answers: v.array(answerSchema),
-  /** The id of the step, if the part is a lesson. */
-  step: v.optional(v.string()),
-  /** The packed actions, if the part is a lab. They are apart from the student's own work in it. */
-  work: v.optional(v.object({ actions: v.unknown(), at: v.number(), engine: v.string() })),
+  /** The place within that part: a lesson's step, or a lab with the work done in this talk. */
+  link: v.optional(v.pipe(v.string(), v.regex(/^#\/(?:s|lab)\//))),
 });
 
-export type PlayedTalk = v.InferOutput<typeof playedTalkSchema>;
+type PlayedTalk = v.InferOutput<typeof playedTalkSchema>;
 export type TalkAnswer = v.InferOutput<typeof answerSchema>;
 
 const NOT_STARTED: PlayedTalk = { part: '', chapter: 0, isFinished: false, answers: [] };
@@ -50,6 +48,39 @@ export function updatePlayedTalk(name: string, changes: Partial<PlayedTalk>): vo
   const key = PLAYED_KEY_PREFIX + name;
   if (storeItem(() => localStorage, key, JSON.stringify(played), 'setting')) unstored.delete(name);
   else unstored.set(name, played);
+}
+
+/** By the talk's name. */
+export type PlayedTalks = Readonly<Record<string, PlayedTalk>>;
+
+export function readPlayedTalks(): PlayedTalks {
+  const names = new Set(unstored.keys());
+  try {
+    for (const key of Object.keys(localStorage))
+      if (key.startsWith(PLAYED_KEY_PREFIX)) names.add(key.slice(PLAYED_KEY_PREFIX.length));
+  } catch {
+    // Blocked storage has no talks.
+  }
+  return Object.fromEntries([...names].map((name) => [name, readPlayedTalk(name)]));
+}
+
+/** Returns null if the value is invalid. */
+export function parsePlayedTalks(value: unknown): PlayedTalks | null {
+  const name = v.pipe(v.string(), v.regex(/^[\w-]{1,64}$/));
+  const parsed = v.safeParse(v.record(name, playedTalkSchema), value);
+  return parsed.success && !Array.isArray(value) ? parsed.output : null;
+}
+
+/** Keeps whichever got further, and the answers of both. Returns how many talks have changed. */
+export function importPlayedTalks(talks: PlayedTalks): number {
+  return Object.entries(talks).filter(([name, added]) => {
+    const known = readPlayedTalk(name);
+    const isFurther = added.isFinished || added.chapter > known.chapter || known.part === '';
+    if (isFurther && !known.isFinished)
+      updatePlayedTalk(name, { link: undefined, ...added, answers: known.answers });
+    for (const answer of added.answers) recordAnswer(name, answer);
+    return JSON.stringify(readPlayedTalk(name)) !== JSON.stringify(known);
+  }).length;
 }
 
 /** Only the first answer counts: the second one is given after seeing the first one's result. */

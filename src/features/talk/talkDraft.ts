@@ -16,6 +16,8 @@ import { COURSE_LABS } from '../labs/labCourse';
 import { GUIDE_ENTRIES } from '../labs/shippedLabs';
 import { COURSE_LEVELS } from '../levels/levelCourse';
 import { buildSharedLink } from '../share/sharedLink';
+import { findSlide } from './talkChapters';
+import { useTalkTexts } from './talkTexts';
 
 export const DRAFT_KEY = 'orrery.talk';
 export const EMPTY_TALK: Talk = { version: 1, title: '', parts: [] };
@@ -69,10 +71,12 @@ export function sumMinutes(parts: readonly TalkPart[]): number {
 export function useCatalog() {
   const { library } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
+  const { ending } = useTalkTexts();
   const [lessons, setLessons] = useState<readonly CatalogEntry[]>([]);
   useEffect(() => void library.list().then(setLessons, () => undefined), [library]);
   const getTitle = ({ kind, target, title }: TalkPart) =>
     title ??
+    (kind === 'slide' ? (findSlide({ kind, target })?.title[lang] ?? ending) : undefined) ??
     (kind === 'lab' ? [...COURSE_LABS, ...COURSE_LEVELS, ...GUIDE_ENTRIES] : lessons).find(
       ({ id }) => id === target,
     )?.title[lang] ??

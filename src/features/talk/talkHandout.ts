@@ -14,6 +14,7 @@ import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
 import { resolveLink } from '../share/resolveLink';
 import { fitToQrCode } from '../share/sharedLink';
+import { findSlide } from './talkChapters';
 import { getPartLink, getStepRange } from './talkNavigation';
 
 /** Returns an HTML file. Every part must have its title, and `url` is the talk's link. */
@@ -31,6 +32,13 @@ export async function buildTalkHandout(
   async function buildPart(part: TalkPart, index: number): Promise<Handout> {
     const hash = getPartLink(part);
     const partUrl = fitToQrCode(url.replace(/#.*/, '') + hash);
+    const slide = findSlide(part);
+    if (slide !== undefined) {
+      const options = slide.options.map(({ text }, i) => `${i + 1}. ${text[lang]}`);
+      const lines = [...slide.text[lang].split('\n\n'), slide.question[lang], ...options];
+      const plain = lines.map((line) => line.replace(/[`*]/g, ''));
+      return buildListHandout(slide.title[lang], plain, partUrl, lang);
+    }
     const { place, openOptions } = await resolveLink(await parseLink(hash), hash, orrery.library);
     job.signal.throwIfAborted();
     if (place.page !== 'lesson' || openOptions === null) {

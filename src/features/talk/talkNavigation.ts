@@ -14,8 +14,10 @@ let latestDemonstration: (Demonstration & { readonly target: string }) | null = 
 /** Positions in a talk whose moment has not reached its first step yet. */
 const rewinding = new WeakSet<Talk>();
 
-export function getPartLink({ kind, target, from, to }: TalkPart, isAtEnd = false): string {
-  if (kind !== 'lesson') return kind === 'lab' ? `#/lab/${target}` : target;
+export function getPartLink({ kind, target, from, to, seed }: TalkPart, isAtEnd = false): string {
+  if (kind === 'moment') return target;
+  if (kind === 'slide') return `#/talk/slide/${target}`;
+  if (kind === 'lab') return `#/lab/${target}${seed === undefined ? '' : `?seed=${seed}`}`;
   const step = isAtEnd ? to || SUMMARY_STEP_ID : from;
   return `#/s/${target}${step ? `?s=${step}` : ''}`;
 }
@@ -36,11 +38,22 @@ export function isAtPartEdge({ view: { talk }, place, run }: State, direction: 1
   return direction > 0 ? place.step >= last : place.step <= first;
 }
 
-export function openPart(orrery: Orrery, talk: Talk, index: number, isAtEnd = false): void {
+interface PartPosition {
+  readonly isAtEnd?: boolean;
+  /** A place within the part, as the student left it. */
+  readonly link?: string | undefined;
+}
+
+export function openPart(
+  orrery: Orrery,
+  talk: Talk,
+  index: number,
+  { isAtEnd = false, link }: PartPosition = {},
+): void {
   const part = talk.parts[index];
   if (part === undefined) return;
   const running = { ...talk, index };
-  const opened = orrery.address.open(getPartLink(part, isAtEnd), {
+  const opened = orrery.address.open(link ?? getPartLink(part, isAtEnd), {
     view: { talk: running, whatIf: null },
   });
   if (part.kind !== 'moment') return;
@@ -85,5 +98,5 @@ export function moveInTalk(orrery: Orrery, direction: 1 | -1): void {
   const state = orrery.store.getState();
   const { talk } = state.view;
   if (talk !== null && !isOpeningPart(state))
-    openPart(orrery, talk, talk.index + direction, direction < 0);
+    openPart(orrery, talk, talk.index + direction, { isAtEnd: direction < 0 });
 }

@@ -1,0 +1,114 @@
+/** The last page of a talk: what it showed, the student's own mistakes, and the lessons to take next. */
+
+import { useCallback, useState } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { getPartKey } from '../../protocols/talk';
+import { CodeText } from '../labs/LabText';
+import { GUIDE_ENTRIES, LAB_ENTRIES, LEVEL_ENTRIES } from '../labs/shippedLabs';
+import { type ClickHandler, scrollOnward, useLabClicks } from './clicks';
+import { chooseNextLessons } from './nextLessons';
+import { readPlayedTalk, updatePlayedTalk } from './playedTalks';
+import { SlideFrame } from './SlideFrame';
+import { findShippedTalk, findStoryPart } from './story/story';
+import { isEnding } from './talkChapters';
+import { useCatalog } from './talkDraft';
+import { HOUR_NAME } from './talkLinks';
+import { moveInTalk, openPart } from './talkNavigation';
+import { useTalkTexts } from './talkTexts';
+
+const scrollEnding: ClickHandler = async (direction) =>
+  direction > 0 && scrollOnward(document.querySelector('main.ending'));
+
+export default function Ending() {
+  const orrery = useOrrery();
+  const texts = useTalkTexts();
+  const { lang, talk } = useOrreryState(({ view }) => view);
+  const { lessons, getTitle } = useCatalog();
+  useLabClicks(orrery.store, scrollEnding);
+  // A phone that follows a class is not sent the talk.
+  const parts =
+    (talk ?? findShippedTalk(HOUR_NAME, lang))?.parts.filter((part) => !isEnding(part)) ?? [];
+  const alone = talk?.alone;
+  const [answers] = useState(() => (alone ? readPlayedTalk(alone.name).answers : []));
+  const mistakes = answers.filter(({ isRight }) => !isRight);
+  const isStory = parts.some(({ kind }) => kind === 'slide');
+  const findings = parts.flatMap((part) =>
+    isStory ? (findStoryPart(getPartKey(part))?.finding?.[lang] ?? []) : getTitle(part),
+  );
+  const labs = [...LAB_ENTRIES, ...LEVEL_ENTRIES, ...GUIDE_ENTRIES];
+  const nextLessons = chooseNextLessons(parts, mistakes, labs).flatMap(({ id, mistakeCount }) =>
+    lessons.filter((lesson) => lesson.id === id).map((lesson) => ({ ...lesson, mistakeCount })),
+  );
+  const playAgain = useCallback(() => {
+    if (!talk?.alone) return;
+    updatePlayedTalk(talk.alone.name, { answers: [], isFinished: false });
+    openPart(orrery, talk, 0);
+  }, [orrery, talk]);
+
+  const title = isStory ? texts.shopIsOnline : texts.talkIsOver;
+  const [first] = nextLessons;
+  const buttons = alone ? (
+    <>
+      <button type="button" className="btn" onClick={playAgain}>
+        {texts.playAgain}
+      </button>
+      <a className="btn primary" href={first ? `#/s/${first.id}` : '#/'}>
+        {first ? texts.nextLesson : texts.home}
+      </a>
+    </>
+  ) : (
+    <button type="button" className="btn" onClick={() => moveInTalk(orrery, -1)}>
+      {texts.back}
+    </button>
+  );
+  return (
+    <SlideFrame title={title} className={alone ? 'ending own' : 'ending'} buttons={buttons}>
+      <h2>{title}</h2>
+      <section className="ending-findings">
+        <h3>{isStory ? texts.findings : texts.played}</h3>
+        <ol>
+          {[...findings.entries()].map(([i, finding]) => (
+            <li key={i}>{finding}</li>
+          ))}
+        </ol>
+      </section>
+      {alone && nextLessons.length > 0 && (
+        <section className="ending-lessons">
+          <h3>{texts.nextLessons}</h3>
+          {nextLessons.map(({ id, title, minutes, mistakeCount }) => (
+            <a key={id} href={`#/s/${id}`}>
+              <b>{title[lang]}</b>
+              <small>
+                {mistakeCount > 0 && `${texts.forMistakes(mistakeCount)} · `}
+                {texts.minutes(minutes ?? 0)}
+              </small>
+            </a>
+          ))}
+        </section>
+      )}
+      {alone && (
+        <section className="ending-mistakes">
+          <h3>{texts.mistakes}</h3>
+          <p>
+            {answers.length === 0
+              ? texts.noAnswers
+              : texts.score(answers.length - mistakes.length, answers.length)}
+          </p>
+          {mistakes.map(({ part, id, question, chosen, correct }, i) => (
+            <details key={`${part} ${id}`} open={i === 0}>
+              <summary>
+                <CodeText text={question} />
+              </summary>
+              <p data-verdict="wrong">
+                <b>{texts.you}</b> <CodeText text={chosen} />
+              </p>
+              <p data-verdict="right">
+                <b>{texts.answer}</b> <CodeText text={correct} />
+              </p>
+            </details>
+          ))}
+        </section>
+      )}
+    </SlideFrame>
+  );
+}

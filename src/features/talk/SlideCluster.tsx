@@ -1,0 +1,78 @@
+/** A diagram of the shop's cluster, laid out like the map. It illustrates a slide, and does not run. */
+
+import type { CSSProperties } from 'react';
+import type { SlideCluster as Cluster, Component } from './story/slides';
+import { useTalkTexts } from './talkTexts';
+
+const COMPONENTS: readonly {
+  readonly id: Component;
+  readonly name: string;
+  readonly tone: string;
+}[] = [
+  { id: 'controllers', name: 'kube-controller-manager', tone: '--c-kcm' },
+  { id: 'scheduler', name: 'kube-scheduler', tone: '--c-sched' },
+  { id: 'apiserver', name: 'kube-apiserver', tone: '--c-api' },
+  { id: 'cloud', name: 'cloud-controller-manager', tone: '--c-ccm' },
+  { id: 'etcd', name: 'etcd', tone: '--c-etcd' },
+];
+
+interface Props {
+  readonly cluster: Cluster;
+  readonly stressed: Component | undefined;
+}
+
+export function SlideCluster({ cluster, stressed }: Props) {
+  const texts = useTalkTexts();
+  const { controlPlane, hasCloud, members = [], nodes, pending } = cluster;
+  // The slide's text says all that the diagram shows.
+  return (
+    <div className="slide-cluster" aria-hidden="true">
+      <div className="slide-plane">
+        {COMPONENTS.map(({ id, name, tone }) => (
+          <div
+            key={id}
+            data-component={id}
+            data-state={
+              id === 'cloud' && !hasCloud && controlPlane === 'running' ? 'stopped' : controlPlane
+            }
+            data-stressed={id === stressed}
+            style={{ '--tone': `var(${tone})` } as CSSProperties}
+          >
+            {controlPlane === 'unknown' ? '?' : name}
+            {id === 'etcd' && members.length > 0 && (
+              <span className="slide-members">
+                {[...members.entries()].map(([side, count]) => (
+                  <span key={side}>{'●'.repeat(count)}</span>
+                ))}
+              </span>
+            )}
+          </div>
+        ))}
+      </div>
+      <div className="slide-nodes">
+        {[...nodes.entries()].map(([i, pods]) => (
+          <div key={i} data-silent={pods === null}>
+            <small>
+              {pods === null ? 'NotReady' : controlPlane === 'running' ? texts.node : texts.machine}
+            </small>
+            <Pods names={pods ?? []} />
+          </div>
+        ))}
+        {pending && (
+          <div className="slide-pending">
+            <small>{texts.waiting}</small>
+            <Pods names={pending} />
+          </div>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Pods({ names }: { readonly names: readonly string[] }) {
+  return [...names.entries()].map(([i, name]) => (
+    <span key={i} data-missing={name === ''}>
+      {name || '✕'}
+    </span>
+  ));
+}

@@ -1,0 +1,62 @@
+/** What a slide and the ending share: the header, the place in the talk, and the buttons. */
+
+import './slide.css';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { RunningTalk } from '../../protocols/talk';
+import { LabsBar } from '../labs/LabsBar';
+import { FIRST_HOUR } from './firstHour';
+import { findChapterIndex, isEnding, listChapters } from './talkChapters';
+import { useTalkTexts } from './talkTexts';
+
+interface Props {
+  readonly title: string;
+  readonly className: string;
+  readonly buttons: ReactNode;
+  readonly children: ReactNode;
+}
+
+export function SlideFrame({ title, className, buttons, children }: Props) {
+  const texts = useTalkTexts();
+  const { talk, lang, isLed } = useOrreryState(({ view }) => view);
+  const main = useRef<HTMLElement>(null);
+  // The button that led here is gone.
+  useEffect(() => main.current?.focus({ preventScroll: true }), []);
+  const isHour = talk === null || talk.alone?.name.startsWith('first-hour');
+  return (
+    <div className="page home labs-page is-working slide-page">
+      <LabsBar
+        title={title}
+        heading={isHour ? FIRST_HOUR.title[lang] : talk.title || texts.untitled}
+      />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
+      <main ref={main} id="stage" tabIndex={0} className={className}>
+        {children}
+      </main>
+      {!isLed && (
+        <footer className="slide-footer">
+          {talk !== null && <ChapterTrack talk={talk} />}
+          {buttons}
+        </footer>
+      )}
+    </div>
+  );
+}
+
+function ChapterTrack({ talk }: { readonly talk: RunningTalk }) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const chapters = listChapters(talk);
+  const isOver = talk.parts.slice(talk.index).every(isEnding);
+  const current = isOver ? chapters.length : findChapterIndex(talk);
+  return (
+    <div className="slide-track">
+      {/* The header's menu tells the same to a screen reader. */}
+      <ol aria-hidden="true">
+        {chapters.map(({ start }, i) => (
+          <li key={start} data-state={i < current ? 'done' : i === current ? 'now' : 'later'} />
+        ))}
+      </ol>
+      <span>{chapters[current]?.title?.[lang]}</span>
+    </div>
+  );
+}

@@ -1,0 +1,198 @@
+/** One slide of a story: a need, a question about it, and what the student does next. */
+
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { type CommandFinder, findLessonCommand, useKeyboard } from '../../hooks/keymap';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { CodeText } from '../labs/LabText';
+import { type ClickHandler, scrollOnward, useLabClicks } from './clicks';
+import { SlideCluster } from './SlideCluster';
+import { SlideFrame } from './SlideFrame';
+import type { Slide } from './story/slides';
+import { moveInTalk } from './talkNavigation';
+import { useTalkTexts } from './talkTexts';
+import { useClassPoll } from './useClassPoll';
+import { useTalkAnswer } from './useTalkAnswer';
+
+interface Props {
+  readonly id: string;
+  readonly slide: Slide;
+  /** The link shows the answer. */
+  readonly isAnswered: boolean;
+}
+
+/** A number is the index of an option. */
+const findSlideCommand: CommandFinder<'votes' | 'next' | number> = (
+  keystroke,
+  allowsCharacters,
+) => {
+  const command = findLessonCommand(keystroke, allowsCharacters);
+  if (command === 'votes' || (command === 'next' && keystroke.key === 'ArrowRight')) return command;
+  return command?.startsWith('answer') ? Number(command.slice('answer'.length)) - 1 : null;
+};
+
+export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
+  const orrery = useOrrery();
+  const texts = useTalkTexts();
+  const { lang, talk, letterKeys, role } = useOrreryState(({ view }) => view);
+  const report = useTalkAnswer();
+  /** `chosen` is null if the answer was shown without a choice. */
+  const [answer, setAnswer] = useState<{ readonly chosen: number | null } | null>(
+    isLinkAnswered && role === 'own' ? { chosen: null } : null,
+  );
+  const isAnswered = answer !== null || (isLinkAnswered && role !== 'own');
+  const { options } = slide;
+  const rightIndex = options.findIndex(({ isRight }) => isRight);
+  const poll = useMemo(
+    () => ({
+      id: isAnswered ? '' : `slide/0/${id}`,
+      link: `#/talk/slide/${id}${isAnswered ? '/answer' : ''}`,
+      question: slide.question[lang],
+      options: options.map(({ text }) => text[lang]),
+      answer: rightIndex,
+      reasons: options.map(({ because }) => toPlainText(because[lang])),
+    }),
+    [id, slide, options, rightIndex, lang, isAnswered],
+  );
+  const { ballot, showVotes, findClassChoice } = useClassPoll(orrery.store, poll);
+  const chosen = answer?.chosen ?? ballot?.chosen ?? null;
+
+  function choose(index: number): void {
+    const [option, right] = [options[index], options[rightIndex]];
+    if (isAnswered || option === undefined || right === undefined) return;
+    if (ballot !== null) {
+      ballot.vote(index);
+      return;
+    }
+    setAnswer({ chosen: index });
+    report({
+      id: 'question',
+      question: slide.question[lang],
+      chosen: option.text[lang],
+      correct: `${right.text[lang]} — ${toPlainText(right.because[lang])}`,
+      isRight: option === right,
+    });
+  }
+  const next = () => (isAnswered ? moveInTalk(orrery, 1) : setAnswer({ chosen: null }));
+  useKeyboard(
+    findSlideCommand,
+    (command) => {
+      if (command === 'votes') showVotes?.();
+      else if (command !== 'next') choose(command);
+      else if (ballot === null) next();
+    },
+    letterKeys,
+  );
+
+  const result = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (isAnswered) result.current?.scrollIntoView({ block: 'nearest' });
+  }, [isAnswered]);
+  const onClick = useCallback<ClickHandler>(
+    async (direction) => {
+      if (direction < 0) setAnswer(null);
+      else if (scrollOnward(document.querySelector('main.slide'))) return true;
+      else if (!isAnswered) setAnswer({ chosen: findClassChoice() });
+      return isAnswered === direction < 0;
+    },
+    [isAnswered, findClassChoice],
+  );
+  useLabClicks(orrery.store, onClick);
+
+  const buttons = talk !== null && (
+    <>
+      <button
+        type="button"
+        className="btn"
+        disabled={talk.index === 0}
+        onClick={() => moveInTalk(orrery, -1)}
+      >
+        {texts.back}
+      </button>
+      <button
+        type="button"
+        className={isAnswered ? 'btn primary' : 'btn'}
+        data-talk-next={isAnswered || undefined}
+        disabled={isAnswered && talk.index === talk.parts.length - 1}
+        onClick={next}
+      >
+        {isAnswered ? texts.continue : texts.showAnswer}
+      </button>
+    </>
+  );
+  return (
+    <SlideFrame title={slide.title[lang]} className="slide" buttons={buttons}>
+      <SlideCluster cluster={slide.cluster} stressed={isAnswered ? slide.about : undefined} />
+      <div className="slide-story">
+        <h2>{slide.title[lang]}</h2>
+        {slide.text[lang].split('\n\n').map((paragraph) => (
+          <p key={paragraph}>
+            <SlideText text={paragraph} />
+          </p>
+        ))}
+      </div>
+      <div className="slide-question" data-answered={isAnswered}>
+        <fieldset>
+          <legend>{slide.question[lang]}</legend>
+          {options.map(({ text, isRight }, i) => {
+            const verdict = !isAnswered
+              ? undefined
+              : isRight
+                ? 'right'
+                : i === chosen
+                  ? 'wrong'
+                  : 'other';
+            return (
+              <button
+                key={text.en}
+                type="button"
+                data-option={i}
+                data-verdict={verdict}
+                aria-pressed={i === chosen}
+                aria-disabled={isAnswered}
+                onClick={() => choose(i)}
+              >
+                <b aria-hidden="true">
+                  {verdict === 'right' ? '✓' : verdict === 'wrong' ? '✕' : i + 1}
+                </b>
+                {text[lang]}
+              </button>
+            );
+          })}
+        </fieldset>
+        <div ref={result} className="slide-result" role="status">
+          {isAnswered && (
+            <>
+              {chosen !== null && chosen !== rightIndex && (
+                <p data-verdict="wrong">
+                  <b>{texts.wrong}</b> <SlideText text={options[chosen]?.because[lang] ?? ''} />
+                </p>
+              )}
+              <p data-verdict="right">
+                <b>
+                  {chosen === rightIndex
+                    ? texts.right
+                    : texts.answerIs(options[rightIndex]?.text[lang] ?? '')}
+                </b>{' '}
+                <SlideText text={options[rightIndex]?.because[lang] ?? ''} />
+              </p>
+              <p className="slide-next">
+                <SlideText text={slide.next[lang]} />
+              </p>
+            </>
+          )}
+        </div>
+      </div>
+    </SlideFrame>
+  );
+}
+
+function SlideText({ text }: { readonly text: string }) {
+  return text.split('*').map((piece, i) =>
+    // biome-ignore lint/suspicious/noArrayIndexKey: the pieces are never reordered
+    i % 2 === 1 ? <dfn key={i}>{piece}</dfn> : <CodeText key={i} text={piece} />,
+  );
+}
+
+function toPlainText(text: string): string {
+  return text.replaceAll('*', '');
+}

@@ -1,0 +1,247 @@
+/** The talk builder, and the page that a talk's link opens. */
+
+import './talk.css';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { saveFile } from '../../components/saveFile';
+import { NotStoredWarning } from '../../components/storedText';
+import { lazyImport } from '../../hooks/lazyModule';
+import { useCopy } from '../../hooks/useCopy';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { encodePayload } from '../../protocols/link/link';
+import type { Talk } from '../../protocols/talk';
+import { TALK_PAGE } from '../../store/appLocation';
+import { changeView } from '../../store/store';
+import { togglePresenting } from '../../store/view';
+import { LabsBar } from '../labs/LabsBar';
+import OfflineStatus from '../offline/OfflineStatus';
+import { useLinkUrl } from '../share/sharedLink';
+import { PartList } from './PartList';
+import { PartPicker } from './PartPicker';
+import { READY_TALKS } from './readyTalks';
+import { findShippedTalk } from './story/story';
+import {
+  createLessonPart,
+  DRAFT_KEY,
+  EMPTY_TALK,
+  sumMinutes,
+  useCatalog,
+  useTalkDraft,
+} from './talkDraft';
+import { loadTalk } from './talkLinks';
+import { openPart } from './talkNavigation';
+import { useTalkTexts } from './talkTexts';
+
+const loadHandout = lazyImport(() => import('./talkHandout'));
+
+/** `source` is a shipped talk's name or an encoded talk; '' is the draft. */
+export default function TalkPlan({ source }: { readonly source: string }) {
+  const orrery = useOrrery();
+  const texts = useTalkTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const heading = TALK_PAGE.title[lang];
+  const [draft, save] = useTalkDraft();
+  const [replaced, setReplaced] = useState<Talk | null>(null);
+  const [linked, setLinked] = useState<Talk | 'broken' | null>(null);
+  useEffect(() => {
+    setLinked(null);
+    if (source !== '') void loadTalk(source, lang).then((loaded) => setLinked(loaded ?? 'broken'));
+  }, [source, lang]);
+  const isDraft = source === '';
+  const isShipped = findShippedTalk(source, lang) !== null;
+  const talk = isDraft ? draft : linked === 'broken' ? null : linked;
+
+  function open(index: number): void {
+    // The parts replace each other in the history, and Back returns here.
+    history.pushState(null, '', location.href);
+    if (talk !== null) openPart(orrery, talk, index);
+  }
+  function replaceDraft(next: Talk): void {
+    setReplaced(draft.parts.length > 0 && next !== replaced ? draft : null);
+    save(next);
+    location.hash = TALK_PAGE.link;
+  }
+
+  return (
+    <div className="page home labs-page">
+      <LabsBar title={talk?.title || heading} heading={isDraft ? heading : texts.untitled} />
+      <main id="stage" tabIndex={-1} className={isDraft ? 'talk editable' : 'talk'}>
+        {linked === 'broken' && <p role="alert">{texts.broken}</p>}
+        {talk !== null && (
+          <div className="talk-plan">
+            <div className="talk-head">
+              {isDraft ? (
+                <input
+                  aria-label={texts.title}
+                  placeholder={texts.title}
+                  maxLength={100}
+                  value={talk.title}
+                  onChange={({ target }) => save({ ...talk, title: target.value })}
+                />
+              ) : (
+                <h2>{talk.title || texts.untitled}</h2>
+              )}
+              <output>{texts.minutes(sumMinutes(talk.parts))}</output>
+            </div>
+            {isDraft && talk.parts.length === 0 ? (
+              <ReadyTalks
+                onPick={(ready) => save({ ...ready, title: talk.title || ready.title })}
+              />
+            ) : (
+              <>
+                {/* A ready lecture is long, and its buttons must not be below the fold. */}
+                {isShipped && <TalkOutputs talk={talk} name={source} onStart={() => open(0)} />}
+                {isShipped && <p className="talk-about">{texts.aboutLecture}</p>}
+                <PartList
+                  parts={talk.parts}
+                  onChange={isDraft ? (parts) => save({ ...talk, parts }) : null}
+                  onOpen={open}
+                />
+                {!isShipped && <TalkOutputs talk={talk} onStart={() => open(0)} />}
+              </>
+            )}
+            <div className="talk-buttons">
+              {talk.parts.length > 0 && (
+                <button
+                  type="button"
+                  className="link"
+                  onClick={() => replaceDraft(isDraft ? EMPTY_TALK : talk)}
+                >
+                  {isDraft ? texts.clear : texts.edit}
+                </button>
+              )}
+              {isDraft && replaced !== null && (
+                <button type="button" className="link" onClick={() => replaceDraft(replaced)}>
+                  {texts.undo}
+                </button>
+              )}
+            </div>
+            <NotStoredWarning prefix={DRAFT_KEY} file="talk.txt" />
+          </div>
+        )}
+        {isDraft && (
+          <PartPicker
+            parts={draft.parts}
+            onAdd={(part) => save({ ...draft, parts: [...draft.parts, part] })}
+          />
+        )}
+      </main>
+    </div>
+  );
+}
+
+function ReadyTalks({ onPick }: { readonly onPick: (talk: Talk) => void }) {
+  const texts = useTalkTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const catalog = useCatalog().lessons;
+  if (catalog.length === 0) return null;
+  return (
+    <div className="talk-offers">
+      <p>{texts.empty}</p>
+      {READY_TALKS.map(({ title, lessons }) => {
+        const parts = lessons
+          .split(' ')
+          .flatMap((id) => catalog.filter((entry) => entry.id === id))
+          .map((entry) => createLessonPart(entry));
+        return (
+          <button
+            key={title.en}
+            type="button"
+            onClick={() => onPick({ ...EMPTY_TALK, title: title[lang], parts })}
+          >
+            <b aria-hidden="true">+</b>
+            <span>{title[lang]}</span>
+            <small>{texts.minutes(sumMinutes(parts))}</small>
+          </button>
+        );
+      })}
+    </div>
+  );
+}
+
+interface OutputsProps {
+  readonly talk: Talk;
+  /** A shipped talk's link holds only its name. */
+  readonly name?: string;
+  readonly onStart: () => void;
+}
+
+function TalkOutputs({ talk, name, onStart }: OutputsProps) {
+  const orrery = useOrrery();
+  const texts = useTalkTexts();
+  const { getTitle } = useCatalog();
+  const [encoded, setEncoded] = useState('');
+  const payload = name ?? encoded;
+  useEffect(() => {
+    let isCurrent = true;
+    void encodePayload(talk).then((text) => isCurrent && setEncoded(text));
+    return () => {
+      isCurrent = false;
+    };
+  }, [talk]);
+  const url = useLinkUrl(
+    useMemo(() => ({ route: { kind: 'talk', payload }, view: {} }), [payload]),
+  );
+  const [copyStatus, copy] = useCopy();
+  const [progress, setProgress] = useState<number | 'failed' | null>(null);
+  const job = useRef<AbortController>(null);
+  useEffect(() => () => job.current?.abort(), []);
+
+  function present(): void {
+    const { view } = orrery.store.getState();
+    if (view.presenting === null) changeView(orrery.store, togglePresenting(view));
+    onStart();
+  }
+  async function downloadHandout(): Promise<void> {
+    job.current = new AbortController();
+    const { signal } = job.current;
+    const parts = talk.parts.map((part) => ({ ...part, title: getTitle(part) }));
+    const titled = { ...talk, title: talk.title || texts.untitled, parts };
+    setProgress(1);
+    try {
+      const { buildTalkHandout } = await loadHandout();
+      const page = await buildTalkHandout(orrery, titled, url, {
+        signal,
+        reportProgress: setProgress,
+      });
+      saveFile('talk-handout.html', page, 'text/html');
+      setProgress(null);
+    } catch {
+      setProgress('failed');
+    }
+    job.current.abort();
+  }
+
+  return (
+    <div className="talk-buttons">
+      <button type="button" className="btn primary" onClick={present}>
+        {texts.present}
+      </button>
+      {payload !== '' && (
+        <a className="btn" href={`#/talk/${payload}/play`}>
+          {texts.playAlone}
+        </a>
+      )}
+      <button type="button" className="btn" onClick={() => copy(url)}>
+        {texts[copyStatus]}
+      </button>
+      <button
+        type="button"
+        className="btn"
+        disabled={typeof progress === 'number'}
+        onClick={downloadHandout}
+      >
+        {typeof progress === 'number'
+          ? `${texts.position(progress, talk.parts.length)}…`
+          : texts.handout}
+      </button>
+      <OfflineStatus opensDialog />
+      <input
+        readOnly
+        aria-label={texts.talkLink}
+        value={url}
+        onFocus={({ target }) => target.select()}
+      />
+      {progress === 'failed' && <p role="alert">{texts.handoutFailed}</p>}
+    </div>
+  );
+}

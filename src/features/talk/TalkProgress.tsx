@@ -1,0 +1,81 @@
+/** While a student plays a talk alone, this stores where they are and how they answer lessons. */
+
+import { useEffect } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { renderNarration } from '../../player/narration';
+import { getPartKey, type TalkPart } from '../../protocols/talk';
+import { listStepIds } from '../../scenario/stepIds';
+import type { AppLocation } from '../../store/appLocation';
+import { isCorrectGuess } from '../../store/guesses';
+import { changeView, type State } from '../../store/store';
+import { readPlayedTalk, recordAnswer, type TalkAnswer, updatePlayedTalk } from './playedTalks';
+import { findChapterIndex, isEnding } from './talkChapters';
+import { getPartLink } from './talkNavigation';
+
+export default function TalkProgress() {
+  const { store } = useOrrery();
+  const talk = useOrreryState(({ view }) => view.talk);
+  useEffect(() => {
+    const part = talk?.parts[talk.index];
+    if (!talk?.alone || part === undefined) return;
+    const [{ name }, key] = [talk.alone, getPartKey(part)];
+    const before = readPlayedTalk(name);
+    updatePlayedTalk(name, {
+      part: key,
+      chapter: findChapterIndex(talk),
+      isFinished: isEnding(part),
+      link: before.part === key ? before.link : undefined,
+    });
+    const follow = (state: State, last?: State): void => {
+      const { place, run, guesses, view } = state;
+      if (view.talk !== talk) return;
+      // The talk's buttons must not appear in another lesson that the student opens.
+      if (!showsPart(place, part)) changeView(store, { talk: null });
+      if (place.page !== 'lesson' || run?.input.scenario.id !== part.target) return;
+      if (place !== last?.place) {
+        const from = listStepIds(run.input.scenario)[place.step];
+        updatePlayedTalk(name, { link: getPartLink({ ...part, from }) });
+      }
+      if (guesses !== last?.guesses)
+        for (const answer of listLessonAnswers(state)) recordAnswer(name, { ...answer, part: key });
+    };
+    follow(store.getState());
+    return store.subscribe(follow);
+  }, [store, talk]);
+  return null;
+}
+
+function showsPart(place: AppLocation, { kind, target }: TalkPart): boolean {
+  if (place.page === 'opening') return true;
+  if (place.page === 'talk') return kind === 'slide';
+  const source = place.page === 'lab' ? place.source : 'route' in place ? place.route : null;
+  return source !== null && (kind === 'moment' || ('id' in source && source.id === target));
+}
+
+/** The questions of the lesson on screen that have both a guess and a verdict. */
+function listLessonAnswers({ run, guesses, view: { lang } }: State): Omit<TalkAnswer, 'part'>[] {
+  return (run?.input.scenario.lesson ?? []).flatMap(({ id, ask }, step) => {
+    const entry = guesses[step];
+    if (ask === null || entry?.state !== 'guessed' || entry.answer === null) return [];
+    const { guess, answer } = entry;
+    const facts = { ...run?.lesson.steps[step]?.facts, ...answer.facts };
+    const render = (text: string) =>
+      renderNarration(text, facts, lang)
+        .map((segment) => ('text' in segment ? segment.text : '…'))
+        .join('');
+    const [chosen = '', correct = ''] = [guess, answer].map((given) => {
+      if (given.kind === 'entity') return given.entity.replace(/.*\//, '');
+      if (given.kind === 'number') return String(given.value);
+      if (given.kind === 'order') return given.order.map((item) => item + 1).join(', ');
+      return ask.kind === 'choice' ? render(ask.options[given.option]?.text[lang] ?? '') : '';
+    });
+    const isRight = isCorrectGuess(guess, answer);
+    return {
+      id: id ?? String(step),
+      question: render(ask.question[lang]),
+      chosen,
+      correct,
+      isRight,
+    };
+  });
+}

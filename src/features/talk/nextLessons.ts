@@ -1,0 +1,32 @@
+import { getPartKey, type TalkPart } from '../../protocols/talk';
+import type { LabEntry } from '../../scenario/labs/types';
+import type { TalkAnswer } from './playedTalks';
+import { findStoryPart } from './story/story';
+
+const MAX_NEXT_LESSONS = 3;
+
+interface NextLesson {
+  readonly id: string;
+  readonly mistakeCount: number;
+}
+
+/** The lessons behind the most mistakes. The talk's order breaks ties, and fills the list. */
+export function chooseNextLessons(
+  parts: readonly TalkPart[],
+  mistakes: readonly TalkAnswer[],
+  labs: readonly Pick<LabEntry, 'id' | 'lessons'>[],
+): readonly NextLesson[] {
+  const counts = new Map<string, number>();
+  for (const [key, { kind, target }] of new Map(parts.map((part) => [getPartKey(part), part]))) {
+    const mistakeCount = mistakes.filter(({ part }) => part === key).length;
+    // A lesson that the student has just passed is not worth taking again.
+    const repeated = kind === 'lesson' && mistakeCount > 0 ? target : undefined;
+    const ofLab = kind === 'lab' ? labs.find(({ id }) => id === target)?.lessons[0] : undefined;
+    const id = findStoryPart(key)?.lesson ?? repeated ?? ofLab;
+    if (id !== undefined) counts.set(id, (counts.get(id) ?? 0) + mistakeCount);
+  }
+  return [...counts]
+    .map(([id, mistakeCount]) => ({ id, mistakeCount }))
+    .sort((a, b) => b.mistakeCount - a.mistakeCount)
+    .slice(0, MAX_NEXT_LESSONS);
+}

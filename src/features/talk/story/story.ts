@@ -1,0 +1,275 @@
+/** The first hour as a talk: its parts, the speaker's notes, and what each part teaches. */
+
+import type { Lang, LocalizedText } from '../../../i18n/text';
+import { getPartKey, type Talk, type TalkPart } from '../../../protocols/talk';
+import { FIRST_HOUR } from '../firstHour';
+
+/** The hour alone, and the lectures by their minutes. */
+const CUTS = ['first-hour', 'first-hour-50', 'first-hour-75'] as const;
+
+export const ENDING: TalkPart = { kind: 'slide', target: 'ending', minutes: 0 };
+
+interface StoryPart extends Omit<TalkPart, 'minutes'> {
+  /** For each of `CUTS`. A cut leaves out a part with 0. */
+  readonly minutes: readonly [number, number, number];
+  readonly notes: LocalizedText;
+  /** The lesson for a student who made a mistake here. */
+  readonly lesson?: string;
+  /** For the ending. */
+  readonly finding?: LocalizedText;
+}
+
+const STORY: readonly StoryPart[] = [
+  {
+    kind: 'slide',
+    target: 'shop',
+    minutes: [1, 2, 2],
+    lesson: 'replicas-heal',
+    notes: {
+      en: 'Ask who has restarted a server by hand. Every slide ends in a vote; the next press shows the answer.',
+      ko: '서버를 직접 재시작해 본 사람이 있는지 물어보세요. 슬라이드마다 투표가 있고, 한 번 더 누르면 답이 나와요.',
+    },
+  },
+  {
+    kind: 'lesson',
+    target: 'cluster-components',
+    to: 'kube-proxy',
+    minutes: [4, 6, 7],
+    lesson: 'apply-journey',
+    notes: {
+      en: 'Name each component once, and move on. The class meets all five again.',
+      ko: '컴포넌트는 이름만 한 번씩 짚고 넘어가세요. 5개 모두 뒤에서 다시 나와요.',
+    },
+    finding: {
+      en: 'You state a desired state. The control plane decides, and each node’s kubelet runs the pods.',
+      ko: '나는 의도한 상태만 적어요. 결정은 컨트롤 플레인이, 파드 실행은 각 노드의 kubelet이 해요.',
+    },
+  },
+  {
+    kind: 'slide',
+    target: 'build',
+    minutes: [1, 1, 1],
+    lesson: 'apply-journey',
+    notes: {
+      en: 'Have the class call out the whole order in which they would start the programs.',
+      ko: '프로그램을 어떤 순서로 시작할지 학생들이 끝까지 말해 보게 하세요.',
+    },
+  },
+  {
+    kind: 'lab',
+    target: 'control-plane-by-hand',
+    to: '7',
+    minutes: [14, 15, 19],
+    lesson: 'apply-journey',
+    notes: {
+      en: 'In each part something fails, and one more program fixes it. Do not explain the flags. Spend the time on the Deployment without pods, and on the pod without a node.',
+      ko: '파트마다 무언가 실패하고, 프로그램 하나를 더 시작하면 해결돼요. 플래그는 설명하지 마세요. 파드가 없는 디플로이먼트와 노드가 없는 파드에 시간을 쓰세요.',
+    },
+    finding: {
+      en: 'etcd stores every object, and only kube-apiserver talks to it. All others go through kube-apiserver.',
+      ko: '모든 오브젝트는 etcd에 있고, etcd에는 kube-apiserver만 접근해요. 나머지는 모두 kube-apiserver를 거쳐요.',
+    },
+  },
+  {
+    kind: 'slide',
+    target: 'gate',
+    minutes: [1, 1, 2],
+    lesson: 'rejected',
+    notes: {
+      en: 'The server that you have just built allows everything to anyone with a token. A failed authentication is 401, and a failed authorization 403.',
+      ko: '방금 만든 서버는 토큰만 있으면 무엇이든 허용해요. 인증 실패는 401, 인가 실패는 403이에요.',
+    },
+  },
+  {
+    kind: 'slide',
+    target: 'controller',
+    minutes: [1, 1, 2],
+    lesson: 'replicas-heal',
+    notes: {
+      en: 'Many choose the kubelet. Separate a container that crashes from a pod that is deleted.',
+      ko: 'kubelet을 고르는 학생이 많을 수 있어요. 컨테이너가 죽는 것과 파드가 삭제되는 것을 구분해 주세요.',
+    },
+  },
+  {
+    // This seed names the app `shop`.
+    kind: 'lab',
+    target: 'be-controller-count',
+    seed: 1,
+    minutes: [4, 3, 5],
+    lesson: 'reconcile-loop',
+    notes: {
+      en: 'The first event is a trap: a pod was deleted, but the size went down too. A press plays the class’s vote, or else the real controller’s move. PageUp takes a move back.',
+      ko: '첫 이벤트가 함정이에요. 파드가 삭제됐지만 크기도 줄었어요. 누르면 학생들이 투표한 수를, 투표가 없으면 실제 컨트롤러의 수를 둬요. PageUp으로 무를 수 있어요.',
+    },
+    finding: {
+      en: 'A controller compares the desired state with the actual one. An event only tells it when to look.',
+      ko: '컨트롤러는 의도한 상태와 실제 상태를 비교해요. 이벤트는 살펴볼 때를 알려 줄 뿐이에요.',
+    },
+  },
+  {
+    kind: 'slide',
+    target: 'scheduler',
+    minutes: [1, 1, 2],
+    lesson: 'score',
+    notes: {
+      en: 'Filtering says which nodes are possible, and scoring which is best. Do not say yet that usage does not count.',
+      ko: '필터링은 가능한 노드를, 스코어링은 가장 좋은 노드를 정해요. 사용량을 따지지 않는다는 것은 아직 말하지 마세요.',
+    },
+  },
+  {
+    kind: 'lab',
+    target: 'be-scheduler-requests',
+    seed: 1,
+    minutes: [3, 3, 4],
+    lesson: 'requests-limits',
+    notes: {
+      en: 'node-a looks idle, but its CPUs are all requested. Let the class fall for it, then take the move back with PageUp. The third pod fits nowhere.',
+      ko: 'node-a는 한가해 보이지만 CPU가 모두 요청된 상태예요. 학생들이 속게 두었다가 PageUp으로 무르세요. 세 번째 파드는 들어갈 곳이 없어요.',
+    },
+    finding: {
+      en: 'The scheduler filters nodes by requests, not by usage, and scores the rest. A pod that fits nowhere stays Pending.',
+      ko: '스케줄러는 사용량이 아니라 request로 노드를 거르고, 남은 노드에 점수를 매겨요. 들어갈 곳이 없는 파드는 Pending으로 남아요.',
+    },
+  },
+  {
+    kind: 'slide',
+    target: 'raft',
+    minutes: [1, 2, 2],
+    lesson: 'quorum-loss',
+    notes: {
+      en: 'A good question for a second vote. Write 3, 4 and 5 on the board, with their majorities 2, 3 and 3.',
+      ko: '토론 후 다시 투표하기 좋은 질문이에요. 칠판에 3, 4, 5와 각각의 과반수 2, 3, 3을 적어 보세요.',
+    },
+  },
+  {
+    kind: 'lab',
+    target: 'be-member-vote',
+    seed: 1,
+    minutes: [4, 3, 5],
+    lesson: 'first-election',
+    notes: {
+      en: 'At the second request, ask what harm a second vote could do. Grant it once to show two leaders, and take it back.',
+      ko: '두 번째 요청에서, 한 번 더 투표하면 무엇이 문제인지 물어보세요. 찬성해서 리더가 2개 생기는 것을 보여 준 뒤 무르세요.',
+    },
+    finding: {
+      en: 'Each etcd member votes once in a term, so only one leader can win a majority.',
+      ko: 'etcd 멤버는 임기마다 한 번만 투표해요. 그래서 과반수를 얻는 리더는 하나뿐이에요.',
+    },
+  },
+  {
+    kind: 'slide',
+    target: 'commit',
+    minutes: [1, 0, 1],
+    lesson: 'log-replication',
+    notes: {
+      en: 'Collect guesses for how many of the five must have the entry, but do not give the number.',
+      ko: '5개 중 몇 개에 엔트리가 있어야 할지 예상만 받고, 답은 말하지 마세요.',
+    },
+  },
+  {
+    kind: 'lab',
+    target: 'be-member-commit',
+    seed: 1,
+    minutes: [3, 0, 4],
+    lesson: 'log-replication',
+    notes: {
+      en: 'Count the members without the entry: could they elect a leader? Committing at two loses the write, and waiting for all five loses the client.',
+      ko: '엔트리가 없는 멤버끼리 리더를 뽑을 수 있는지 세어 보세요. 2개에서 커밋하면 쓰기를 잃고, 5개를 모두 기다리면 클라이언트가 포기해요.',
+    },
+    finding: {
+      en: 'A write is committed once a majority, the quorum, has stored it.',
+      ko: '쓰기는 과반수, 즉 쿼럼이 저장하면 커밋돼요.',
+    },
+  },
+  {
+    kind: 'slide',
+    target: 'partition',
+    minutes: [1, 1, 2],
+    lesson: 'minority-leader',
+    notes: {
+      en: 'Being the leader is worth nothing without a quorum. A commit is what makes a write final.',
+      ko: '쿼럼이 없으면 리더라도 소용없어요. 쓰기는 커밋되어야 확정돼요.',
+    },
+  },
+  {
+    kind: 'lab',
+    target: 'be-replica-cap',
+    seed: 1,
+    minutes: [4, 2, 4],
+    lesson: 'cap-side-by-side',
+    notes: {
+      en: 'Take a vote here, or press the number of a move. With one copy per read, the real replica always answers, and loses at the first client. Ask which is worse for each client: a stale value, or none.',
+      ko: '여기서는 투표를 받거나 숫자 키로 수를 고르세요. 복제본 하나만 읽는 실제 복제본은 항상 응답하므로 첫 클라이언트에서 실패해요. 클라이언트마다 오래된 값과 무응답 중 무엇이 더 나쁜지 물어보세요.',
+    },
+    finding: {
+      en: 'During a partition, a replica can always answer or never be stale, but not both. etcd’s default is never to be stale.',
+      ko: '네트워크 분할 중에는 항상 응답하는 것과 최신 값만 주는 것을 함께 지킬 수 없어요. etcd는 기본적으로 최신 값 쪽을 택해요.',
+    },
+  },
+  {
+    kind: 'slide',
+    target: 'cloud',
+    minutes: [1, 1, 1],
+    lesson: 'cloud',
+    notes: {
+      en: 'Recall the Deployment that had no pods: an object does nothing until a controller acts on it.',
+      ko: '파드가 생기지 않던 디플로이먼트를 떠올리게 하세요. 컨트롤러가 없으면 오브젝트만으로는 아무 일도 일어나지 않아요.',
+    },
+  },
+  {
+    kind: 'lesson',
+    target: 'cloud-load-balancers',
+    from: 'service-created',
+    to: 'service-controller',
+    minutes: [2, 2, 2],
+    lesson: 'service-endpoints',
+    notes: {
+      en: 'The load balancer knows nodes, and kube-proxy knows pods.',
+      ko: '로드밸런서는 노드를 알고, kube-proxy는 파드를 알아요.',
+    },
+    finding: {
+      en: 'cloud-controller-manager calls the cloud provider for load balancers, routes and machines.',
+      ko: '로드밸런서, 라우트, 머신 정보는 cloud-controller-manager가 클라우드 공급자에게 요청해요.',
+    },
+  },
+  {
+    kind: 'slide',
+    target: 'silent-node',
+    minutes: [1, 0, 1],
+    lesson: 'node-dies',
+    notes: {
+      en: 'This is the partition again: from inside the cluster, a silent machine and a deleted one look the same.',
+      ko: '네트워크 분할과 같은 문제예요. 클러스터 안에서는 응답 없는 머신과 삭제된 머신이 똑같아 보여요.',
+    },
+  },
+  {
+    ...ENDING,
+    minutes: [1, 1, 1],
+    notes: {
+      en: 'Students can play the same hour alone from the home page. It ends with their own mistakes, and lessons for them.',
+      ko: '학생들은 홈 화면에서 같은 내용을 혼자 해 볼 수 있어요. 끝에는 각자 틀린 것과 그에 맞는 레슨이 나와요.',
+    },
+  },
+];
+
+/** Returns null unless the name is that of the hour or one of its cuts. */
+export function findShippedTalk(name: string, lang: Lang): Talk | null {
+  const cut = (CUTS as readonly string[]).indexOf(name);
+  if (cut < 0) return null;
+  const parts = STORY.map(
+    ({ notes: _notes, lesson: _lesson, finding: _finding, minutes, ...part }): TalkPart => ({
+      ...part,
+      minutes: minutes[cut] ?? 0,
+    }),
+  );
+  return {
+    version: 1,
+    title: FIRST_HOUR.title[lang],
+    parts: parts.filter(({ minutes }) => minutes > 0),
+  };
+}
+
+/** A part keeps its notes in any talk, such as an instructor's copy of a cut. */
+export function findStoryPart(key: string): StoryPart | undefined {
+  return STORY.find((part) => getPartKey(part) === key);
+}

@@ -1,0 +1,37 @@
+/** The parts of a talk as its audience counts them. */
+
+import type { LocalizedText } from '../../i18n/text';
+import type { RunningTalk, Talk, TalkPart } from '../../protocols/talk';
+import { FIRST_HOUR } from './firstHour';
+import { SLIDES, type Slide } from './story/slides';
+import { ENDING } from './story/story';
+
+export interface Chapter {
+  /** The index of its first part. */
+  readonly start: number;
+  /** Absent if the chapter is one part, whose title it has. */
+  readonly title?: LocalizedText;
+}
+
+export function findSlide({ kind, target }: Pick<TalkPart, 'kind' | 'target'>): Slide | undefined {
+  return kind === 'slide' && Object.hasOwn(SLIDES, target) ? SLIDES[target] : undefined;
+}
+
+export function isEnding({ kind, target }: TalkPart): boolean {
+  return kind === ENDING.kind && target === ENDING.target;
+}
+
+/** A slide may open a chapter, which lasts until the next. Before that, each part is a chapter. */
+export function listChapters({ parts }: Talk): readonly Chapter[] {
+  const chapters: Chapter[] = [];
+  for (const [start, part] of parts.entries()) {
+    const title = FIRST_HOUR.chapters[findSlide(part)?.opens ?? -1]?.title;
+    if (title !== undefined) chapters.push({ start, title });
+    else if (start === 0 || (!chapters.at(-1)?.title && !isEnding(part))) chapters.push({ start });
+  }
+  return chapters;
+}
+
+export function findChapterIndex(talk: RunningTalk): number {
+  return listChapters(talk).findLastIndex(({ start }) => start <= talk.index);
+}

@@ -1,0 +1,31 @@
+/** What follows `#/talk/` in a link. docs/links.md lists the forms. */
+
+import type { Lang } from '../../i18n/text';
+import { decodePayload } from '../../protocols/link/link';
+import { isTalk, type Talk } from '../../protocols/talk';
+import { findShippedTalk } from './story/story';
+
+export const HOUR_NAME = 'first-hour';
+
+export type TalkAddress =
+  | { readonly page: 'slide'; readonly id: string; readonly isAnswered: boolean }
+  /** `source` is a shipped talk's name or an encoded talk; '' is the draft. */
+  | { readonly page: 'plan'; readonly source: string }
+  /** `chapter` counts from 0. Null continues where the student stopped. */
+  | { readonly page: 'play'; readonly source: string; readonly chapter: number | null };
+
+export function parseTalkAddress(payload: string): TalkAddress {
+  const [source = '', second = '', third] = payload.split('/');
+  if (source === 'slide') return { page: 'slide', id: second, isAnswered: third === 'answer' };
+  if (/^\d+$/.test(second)) return { page: 'play', source, chapter: Number(second) - 1 };
+  const plays = second === 'play' || source === HOUR_NAME;
+  return plays ? { page: 'play', source, chapter: null } : { page: 'plan', source };
+}
+
+/** Returns null if the link is damaged. */
+export async function loadTalk(source: string, lang: Lang): Promise<Talk | null> {
+  const shipped = findShippedTalk(source, lang);
+  if (shipped !== null) return shipped;
+  const result = await decodePayload(source, 'talk');
+  return 'value' in result && isTalk(result.value) ? result.value : null;
+}

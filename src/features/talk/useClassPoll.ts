@@ -1,0 +1,48 @@
+/** Puts a question that is not a lesson's to the class: a level's move, a prediction or a slide. */
+
+import { useCallback, useEffect } from 'react';
+import { useStore } from 'zustand';
+import { changeView, type Store } from '../../store/store';
+import type { LevelPoll } from '../../store/view';
+import { findWinningOption } from '../classroom/voteCounts';
+
+interface ClassPoll {
+  /** Set on a phone that follows the class, where choosing an option is a vote. */
+  readonly ballot: { readonly chosen: number | null; vote(option: number): void } | null;
+  /** Shows or hides the votes. Null unless this window presents to a class that can vote. */
+  readonly showVotes: (() => void) | null;
+  /** Returns the option with the most votes, or null if there are none or a tie. */
+  findClassChoice(): number | null;
+}
+
+/**
+ * `page` is the page's store, not a lab's. `poll` is compared by identity, and null leaves the page's
+ * poll as it is. Its `id` has the form `question/seed/name`, and is '' once nothing is asked.
+ */
+export function useClassPoll(page: Store, poll: LevelPoll | null): ClassPoll {
+  const { role, isLed, classroom, levelPoll, levelVote } = useStore(page, (state) => state.view);
+  // Opening a link clears the poll, even if the question stays on screen.
+  const isCleared = levelPoll === null;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a cleared poll is set again
+  useEffect(() => {
+    if (poll !== null)
+      changeView(page, {
+        levelPoll: poll,
+        votesOpen: poll.id !== '' && page.getState().view.votesOpen,
+      });
+  }, [page, poll, isCleared]);
+  const findClassChoice = useCallback(() => findWinningOption(page), [page]);
+
+  const id = levelPoll?.id ?? '';
+  const isFollowing = role === 'follower' && isLed;
+  const ballot = {
+    chosen: levelVote?.poll === id ? levelVote.option : null,
+    vote: (option: number) => changeView(page, { levelVote: { poll: id, option } }),
+  };
+  const toggleVotes = () => changeView(page, { votesOpen: !page.getState().view.votesOpen });
+  return {
+    ballot: isFollowing ? ballot : null,
+    showVotes: classroom && id !== '' && role === 'own' ? toggleVotes : null,
+    findClassChoice,
+  };
+}

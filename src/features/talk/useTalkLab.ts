@@ -1,0 +1,58 @@
+/** A lab as a part of a talk: the range of a guide, and the work of a student who plays alone. */
+
+import { useEffect, useMemo } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatLink } from '../../protocols/link/link';
+import { getPartKey } from '../../protocols/talk';
+import type { State } from '../../store/store';
+import { getWork } from '../labs/AttemptLink';
+import { getLabServices } from '../labs/labRun';
+import { buildLabLink, type OpenedLab } from '../labs/openLab';
+import { updatePlayedTalk } from './playedTalks';
+
+/** Returns the lab as far as the talk shows it. */
+export function useTalkLab(opened: OpenedLab): OpenedLab {
+  const page = useOrrery();
+  const talk = useOrreryState(({ view }) => view.talk);
+  const current = talk?.parts[talk.index];
+  const part =
+    current?.kind === 'lab' && current.target === opened.scenario.id ? current : undefined;
+  const name = talk?.alone?.name;
+
+  // The work goes into a link, which leaves what the student has saved in this lab untouched.
+  useEffect(() => {
+    if (name === undefined || part === undefined) return;
+    let latestRequestId = 0;
+    async function save(state: State, key: string, talkName: string): Promise<void> {
+      const requestId = ++latestRequestId;
+      const link = await formatLink(buildLabLink(opened, getWork(state)));
+      if (requestId !== latestRequestId || !location.hash.startsWith('#/lab/')) return;
+      updatePlayedTalk(talkName, { part: key, link });
+      // A reload then keeps the work too.
+      history.replaceState(null, '', link);
+    }
+    const unsubscribe = getLabServices(page).store.subscribe((state, before) => {
+      const isOwn =
+        state.run?.input.scenario.id === opened.scenario.id &&
+        page.store.getState().view.talk === talk;
+      const hasActed = state.run?.input.actions !== before.run?.input.actions;
+      const hasSettled =
+        state.steps.present !== null && state.steps.present !== before.steps.present;
+      if (isOwn && before.run !== null && (hasActed || hasSettled))
+        void save(state, getPartKey(part), name);
+    });
+    return () => {
+      latestRequestId += 1;
+      unsubscribe();
+    };
+  }, [page, talk, opened, name, part]);
+
+  const lastPart = Number(part?.to);
+  return useMemo(() => {
+    const { parts, goals } = opened.lab;
+    if (parts === undefined || !(lastPart >= 1 && lastPart < parts.length)) return opened;
+    // Goals are in the order of their parts, so those that stay keep their indexes.
+    const kept = goals.filter((goal) => (goal.part ?? parts.length) <= lastPart);
+    return { ...opened, lab: { ...opened.lab, parts: parts.slice(0, lastPart), goals: kept } };
+  }, [opened, lastPart]);
+}
