@@ -21,6 +21,7 @@ const SYMPTOMS: Readonly<Record<ConnectionFailure['reason'], Symptom>> = {
   noRoute: 'timeout',
   notForwarding: 'timeout',
   cut: 'timeout',
+  overloaded: 'timeout',
   notSimulated: 'notSimulated',
 };
 

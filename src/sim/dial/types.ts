@@ -8,6 +8,7 @@ import type {
   ResolverConfig,
   ServiceCache,
 } from '../kube-proxy/types';
+import type { Flow } from '../kubelet/work/types';
 import type { NetworkState } from '../network/state';
 
 export interface DialWorld {
@@ -34,8 +35,17 @@ export interface Origin {
   pick?<T>(items: readonly T[]): T;
   /** Likewise for the endpoints of a Service. */
   pickEndpoint?(match: ServiceMatch, endpoints: readonly ServiceEndpoint[]): ServiceEndpoint;
-  /** Gets the effects that write a query into CoreDNS's log. */
-  logQuery?(effects: readonly Effect[]): void;
+  /** Absent if the client only asks what would happen. */
+  readonly queries?: QueryAccount;
+}
+
+/** What CoreDNS needs in order to log a client's queries and to pay for them. */
+interface QueryAccount {
+  /** The lookups of which this one is a sample. */
+  readonly flow: Flow | undefined;
+  readonly effects: Effect[];
+  /** Returns a random number below 1. */
+  draw(): number;
 }
 
 /** How far a connection got. A field is empty if the connection failed before that stage. */

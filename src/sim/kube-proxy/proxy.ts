@@ -37,6 +37,7 @@ import { type RecordBody, sendResult } from './traffic';
 import {
   type ConnectionFailure,
   type ConnectionRequest,
+  type FailedCall,
   type OpenRequest,
   type PodRequest,
   type PodResponse,
@@ -66,6 +67,11 @@ interface StartTimer extends Omit<SendRequestBody, 'type'> {
 interface TimeoutTimer {
   readonly type: 'REQUEST_TIMEOUT';
   readonly id: string;
+}
+
+interface ResponseTimer {
+  readonly type: 'RESPONSE_READY';
+  readonly response: PodResponse;
 }
 
 /** Asks the node of a node port to pass a request on to the endpoint's node. */
@@ -100,6 +106,7 @@ function handleEvent(ctx: ProxyContext): void {
     | PodResponse
     | StartTimer
     | TimeoutTimer
+    | ResponseTimer
     | RelayBody;
   if (followContainer(ctx)) return;
   if (isPoweredOn(host) && !ctx.state.isFrozen && ctx.state.boot !== host.machine.boots) start(ctx);
@@ -107,6 +114,7 @@ function handleEvent(ctx: ProxyContext): void {
   else if (body.type === 'START_REQUEST') startRequest(ctx, body);
   else if (body.type === 'REQUEST_TIMEOUT') timeOut(ctx, body.id);
   else if (!isPoweredOn(host)) return;
+  else if (body.type === 'RESPONSE_READY') receiveResponse(ctx, body.response);
   else if (body.type === 'RELAY')
     ctx.effects.push({ kind: 'send', to: `kubelet/${body.node}`, body: body.request });
   else if (
@@ -115,7 +123,7 @@ function handleEvent(ctx: ProxyContext): void {
     body.relayedFor !== ctx.self
   )
     ctx.effects.push({ kind: 'send', to: body.relayedFor, body });
-  else if (body.type === 'PodResponse') finishRequest(ctx, body.id, body.reply);
+  else if (body.type === 'PodResponse') receiveResponse(ctx, body);
   else for (const result of handleClientEvent(ctx)?.results ?? []) onApiResult(ctx, result);
 }
 
@@ -254,6 +262,7 @@ function startRequest(ctx: ProxyContext, { id, source, request, callback }: Star
     id,
     clientAddress: getClientAddress(ctx, source),
     request: { ...request, host: ip, port },
+    ...(source.kind === 'load' && { flow: source.flow }),
     ...(ctx.host.os && record.service === '' && isLoopback(request.host) && { isLoopback: true }),
   };
   const { node } = route.destination;
@@ -324,6 +333,20 @@ function toApiServerReply(request: ConnectionRequest, result: ApiResult): Networ
   return request.isTls ? toDirectReply(request, result) : { kind: 'response', status: 400, body };
 }
 
+function receiveResponse(ctx: ProxyContext, { delay = 0, ...response }: PodResponse): void {
+  const { id, reply, failure, failedCall } = response;
+  const open = ctx.state.openRequests[id];
+  if (open === undefined) return;
+  if (failure !== undefined) {
+    // The client learns nothing, and waits for its timeout.
+    const openRequests = { ...ctx.state.openRequests, [id]: { ...open, failure } };
+    ctx.state = { ...ctx.state, openRequests };
+  } else if (delay > 0) {
+    const timer: ResponseTimer = { type: 'RESPONSE_READY', response };
+    setProcessTimer(ctx, `response/${id}`, delay, timer);
+  } else finishRequest(ctx, id, reply, null, failedCall);
+}
+
 function timeOut(ctx: ProxyContext, id: string): void {
   const open = ctx.state.openRequests[id];
   if (open === undefined) return;
@@ -364,6 +387,7 @@ function finishRequest(
   id: string,
   reply: NetworkReply,
   laterFailure: ConnectionFailure | null = null,
+  failedCall?: FailedCall,
 ): void {
   const { [id]: open, ...openRequests } = ctx.state.openRequests;
   if (open === undefined) return;
@@ -371,14 +395,21 @@ function finishRequest(
   ctx.effects.push({ kind: 'cancel', key: `request/${id}` });
   const status = reply.kind === 'response' ? reply.status : 0;
   const failure = laterFailure ?? confirmFailure(open, reply);
-  const reason = getReason(reply, failure);
+  const reason = failedCall ? 'callFailed' : getReason(reply, failure);
   const outcome: RequestResult['outcome'] =
     reply.kind === 'refused' || reply.kind === 'timeout'
       ? reply.kind
       : reason === 'answered'
         ? 'served'
         : 'error';
-  const result = { outcome, reason, ...(failure && { failure }), status, at: ctx.now };
+  const result = {
+    outcome,
+    reason,
+    ...(failure && { failure }),
+    ...(failedCall && { failedCall }),
+    status,
+    at: ctx.now,
+  };
   const record = { ...open.record, event: ctx.event.id, result };
   report(ctx, record);
   if (open.callback) ctx.effects.push(sendResult(open.callback, reply));

@@ -30,6 +30,7 @@ export const queryHandlers = {
       port: destination?.port ?? Number(address.split(':').at(-1)),
       status: result?.status ?? 0,
       ...describeFailure(result?.failure),
+      ...(result?.failedCall && { called: result.failedCall.host }),
     });
   },
 } satisfies QueryHandlers;

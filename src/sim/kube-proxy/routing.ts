@@ -13,6 +13,7 @@ import type { Service } from '../kube/types';
 import type { KubeletState } from '../kubelet/types';
 import { API_SERVER_PORT } from '../node/topology';
 import type { NetworkReply } from '../shell/types';
+import { chargeCall } from './dependencies';
 import { findHost, isPoweredOn } from './hostLookup';
 import { CLUSTER_DNS_ADDRESS, CLUSTER_DOMAIN, OUTSIDE_ADDRESS } from './resolverConfig';
 import { answerHealthCheck, listTcpPorts, type ServiceEndpoint, type ServiceMatch } from './rules';
@@ -55,7 +56,11 @@ export function toOrigin(ctx: ProxyContext, source: RequestSource): Origin {
     rules: getNodeCache(ctx.state),
     pick: (items) => pickRandom(ctx, items),
     pickEndpoint: (match, endpoints) => pickEndpoint(ctx, source, match, endpoints),
-    logQuery: (effects) => ctx.effects.push(...effects),
+    queries: {
+      flow: source.kind === 'load' ? source.flow : undefined,
+      effects: ctx.effects,
+      draw: () => randomFraction(ctx.state.seed, `${ctx.self}/dns`, ctx.event.id),
+    },
   };
 }
 
@@ -73,7 +78,9 @@ export function routeRequest(
   const port = request.port || (service && listTcpPorts(service)[0]?.port) || 80;
   // Every other client has resolved its name already.
   const host = isLoad ? getLoadHost(ctx, request.host, service) : request.host;
-  const connection = dial(getDialWorld(ctx), toOrigin(ctx, source), host, port);
+  const [world, origin] = [getDialWorld(ctx), toOrigin(ctx, source)];
+  const connection = dial(world, origin, host, port);
+  if (isLoad) ctx.effects.push(...chargeCall(world, origin, connection, source.flow));
   if (!isPoweredOn(ctx.host)) {
     const failure = { reason: 'hostOff', machine: ctx.host.spec.name } as const;
     return { ...DROP, connection: { ...connection, failure } };

@@ -1,7 +1,6 @@
 /** The clients that are not pods (steady loads and the console), and the record of all requests. */
 
 import { PROVIDER_ID, type ProviderState } from '../cloud-controller-manager/types';
-import { SECOND } from '../kernel/time';
 import type { Component, CurrentEvent, Effect, Entities } from '../kernel/types';
 import type { KubeletState } from '../kubelet/types';
 import type { NetworkReply } from '../shell/types';
@@ -38,8 +37,6 @@ export const INITIAL_TRAFFIC_STATE: TrafficState = { loads: {}, services: {} };
 export const NO_REQUESTS: RequestCounts = { served: 0, refused: 0, timeout: 0, error: 0 };
 
 const LOAD_TIMEOUT_MICROS = 1_000_000;
-/** Three times the longest gap between two requests of a load. */
-const FLOW_LIFETIME_MICROS = 3 * SECOND;
 const MAX_RECORDS_PER_SERVICE = 40;
 /** A load uses only this many nodes, because each one starts two watches. */
 const MAX_CLIENT_NODES = 10;
@@ -93,7 +90,7 @@ function sendLoadRequest(
     return [...effects, ...failWithoutClient(timer, from, weight, entities, event)];
   const host = service.split('/').reverse().join('.');
   const request = createGetRequest(host, port, path);
-  const flow = { key: service, perSecond: rate * weight, lifetime: FLOW_LIFETIME_MICROS };
+  const flow = { key: service, perSecond: rate * weight };
   const source = { kind: 'load', service, weight, flow } as const;
   return [...effects, callProxy(client.spec.name, { type: 'SEND_REQUEST', source, request })];
 }

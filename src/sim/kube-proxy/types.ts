@@ -5,6 +5,7 @@ import type { ApiConnection } from '../kube/client/apiClient';
 import type { EndpointSlice } from '../kube/endpoints';
 import type { ProcessState } from '../kube/processLifecycle';
 import type { Service } from '../kube/types';
+import type { Flow } from '../kubelet/work/types';
 import type { NetworkReply, NetworkRequest } from '../shell/types';
 
 export const PROXY_ID_PREFIX = 'kube-proxy/';
@@ -24,15 +25,6 @@ export interface ResolverConfig {
   readonly nameservers: readonly string[];
   readonly searches: readonly string[];
   readonly ndots: number;
-}
-
-/** The steady stream of requests of which a simulated one is a sample. */
-export interface Flow {
-  /** Tells it apart from the other flows to the same container. */
-  readonly key: string;
-  readonly perSecond: number;
-  /** The flow has ended if no sample follows within this time. */
-  readonly lifetime: Micros;
 }
 
 export type RequestSource =
@@ -102,6 +94,8 @@ export interface PodRequest extends Partial<PeerCall> {
   /** The client's kube-proxy, if the node of a node port has passed the request on. */
   readonly relayedFor?: EntityId;
   readonly request: ConnectionRequest;
+  /** The load of which it is a sample. The Service's endpoints have been charged for all of it. */
+  readonly flow?: Flow;
 }
 
 export interface PodResponse extends Partial<PeerCall> {
@@ -109,6 +103,29 @@ export interface PodResponse extends Partial<PeerCall> {
   readonly id: string;
   readonly relayedFor?: EntityId;
   readonly reply: NetworkReply;
+  /** The time that the server takes. The client's node holds the response back for that long. */
+  readonly delay?: Micros;
+  /** Why the reply is a timeout. */
+  readonly failure?: ConnectionFailure;
+  /** Why the reply is an error. */
+  readonly failedCall?: FailedCall;
+}
+
+/** Where a request went, and what stopped it. */
+export interface Attempt {
+  /** The node whose rules routed it. */
+  readonly node: string;
+  readonly service: string;
+  readonly destination: Destination | null;
+  readonly failure?: ConnectionFailure | undefined;
+  readonly failedCall?: FailedCall | undefined;
+}
+
+/** The last attempt of a call that a program needed to serve a request. */
+export interface FailedCall extends Attempt {
+  /** The calling pod's key. */
+  readonly pod: string;
+  readonly host: string;
 }
 
 export interface Destination {
@@ -135,10 +152,17 @@ export type ConnectionFailure =
   /** The direction that is cut, which may be that of the reply. */
   | { readonly reason: 'cut'; readonly from: string; readonly to: string }
   | { readonly reason: 'notListening'; readonly machine: string | null; readonly port: number }
+  /** The pod with this key has more requests than CPU for them. */
+  | { readonly reason: 'overloaded'; readonly pod: string }
   | { readonly reason: 'notSimulated'; readonly text: string };
 
 /** Why a request ended as it did. */
-export type RequestReason = 'answered' | 'serverError' | 'noResponse' | ConnectionFailure['reason'];
+export type RequestReason =
+  | 'answered'
+  | 'serverError'
+  | 'callFailed'
+  | 'noResponse'
+  | ConnectionFailure['reason'];
 
 export interface RequestRecord {
   readonly id: string;
@@ -165,6 +189,7 @@ export interface RequestResult {
   readonly reason: RequestReason;
   /** Present if the connection did not open. */
   readonly failure?: ConnectionFailure;
+  readonly failedCall?: FailedCall;
   /** The HTTP status, or 0 if there is none. */
   readonly status: number;
   readonly at: Micros;

@@ -12,13 +12,15 @@ export const SHUTDOWN_MICROS: Micros = SECOND;
 
 /** Returns the behavior of a container in which nothing listens or handles a signal yet. */
 export function createProgram(container: Container, imageSpec: ImageSpec | null): ContainerProgram {
+  const idle = imageSpec?.uses ?? { milliCpu: 0, bytes: getStressBytes(container), grows: 0 };
+  const { perRequest } = findImageRecord(container.image ?? '') ?? {};
   return {
     ends: null,
     respondsAfter: null,
     ...(imageSpec?.hangs !== undefined && { hangs: imageSpec.hangs }),
     sigtermExitDelay: null,
     ports: inferPorts(container),
-    uses: imageSpec?.uses ?? { milliCpu: 0, bytes: getStressBytes(container), grows: 0 },
+    uses: perRequest ? { perRequest, ...idle } : idle,
     asks: imageSpec?.asks ?? null,
   };
 }

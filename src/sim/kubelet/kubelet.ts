@@ -45,7 +45,8 @@ import {
   startNode,
 } from './nodeStatus';
 import { handlePeerEvent, startPeerRequests } from './peers';
-import { handleApiServerCall, handlePodRequest, sendNetworkRequest } from './podNetwork';
+import { handleApiServerCall, sendNetworkRequest } from './podNetwork';
+import { handlePodRequest } from './podRequests';
 import { receivePod, recoverAllocation } from './podResize';
 import { evaluateReadinessGates } from './podStatus';
 import {
@@ -99,16 +100,24 @@ import {
   scheduleResizes,
   withResizingClaim,
 } from './volumeResize';
+import { handleCharge } from './work/changeWork';
+import type { ChargeBody } from './work/types';
 
 /**
  * The kubelet: watches the pods bound to its node and runs them. Its memory is lost when it stops,
  * but its host keeps running unless the host itself lost power.
  */
 export const kubeletProcess: Component<KubeletState> = {
-  react(state, event, entities) {
+  react(state, event, entities, network) {
     const { type } = event.body;
     if (type === 'PodCall') return [state, handleApiServerCall(state, event)];
-    if (type === 'PodRequest') return handlePodRequest(state, event);
+    if (type === 'PodRequest' || type === 'CHARGE') {
+      const { at: now, to: self } = event;
+      const ctx: KubeletContext = { now, event, self, state, entities, network, effects: [] };
+      if (type === 'CHARGE') handleCharge(ctx, event.body as ChargeBody);
+      else handlePodRequest(ctx);
+      return [ctx.state, ctx.effects];
+    }
     if (type === 'KubeletRequest' && state.status !== 'running')
       return [state, refuseKubeletRequest(state, event)];
     return baseProcess.react(applyExternalChange(state, event.body), event, entities);
@@ -213,6 +222,7 @@ function handleEvent(ctx: KubeletContext): void {
   else if (body.type === 'FILL') fillHostResource(ctx, body as FillBody);
   else if (body.type === 'WAKE_UP') scheduleResizes(ctx);
   else if (body.type === 'RESIZE') resizeMountedClaims(ctx);
+  else if (body.type === 'MEMORY_GREW') schedulePressureChecks(ctx);
   else if (body.type === 'PRESSURE') runEvictionManager(ctx);
   else if (body.type === 'OUT_OF_MEMORY') handleOutOfMemory(ctx);
   else if (

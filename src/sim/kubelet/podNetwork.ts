@@ -5,17 +5,11 @@ import { getObjectKey } from '../kube/api';
 import type { PodCall } from '../kube/endpoints';
 import type { Pod } from '../kube/types';
 import { buildResolverConfig } from '../kube-proxy/resolverConfig';
-import {
-  type PodRequest,
-  type PodResponse,
-  PROXY_ID_PREFIX,
-  type SendRequestBody,
-} from '../kube-proxy/types';
-import type { NetworkReply, NetworkRequest } from '../shell/types';
+import { PROXY_ID_PREFIX, type SendRequestBody } from '../kube-proxy/types';
+import type { NetworkRequest } from '../shell/types';
 import { isRunning } from './containerd';
 import { isHung } from './containerPrograms';
 import type { KubeletContext } from './kubeletContext';
-import { servePodRequest } from './runtime/podServer';
 import type { KubeletState, RuntimePod } from './types';
 
 /**
@@ -86,30 +80,6 @@ export function isServing(state: KubeletState, ip: string, port: number, now: Mi
       ({ pod, port: podPort }) => isListening(pod, now, podPort) && !isHanging(pod, now),
     )
   );
-}
-
-/** Handles a request to a pod, which needs a powered host but no kubelet. */
-export function handlePodRequest(
-  state: KubeletState,
-  { body, from, at }: CurrentEvent,
-): readonly [KubeletState, Effect[]] {
-  const { request, clientAddress, ...call } = body as PodRequest;
-  const receivers = listReceivers(state, request.host, request.port);
-  const listener = receivers.find(({ pod, port }) => isListening(pod, at, port));
-  const respond = (reply: NetworkReply): Effect[] => {
-    const response: PodResponse = { ...call, type: 'PodResponse', reply };
-    return [{ kind: 'send', to: from, body: response }];
-  };
-  const hasAddress = receivers.length > 0 || request.host === state.address;
-  if (state.machine.offSince !== null || !hasAddress) return [state, []];
-  if (listener === undefined) return [state, respond({ kind: 'refused' })];
-  const incoming = {
-    port: listener.port,
-    from: clientAddress,
-    ...(request.kind === 'http' && { http: request }),
-  };
-  const [next, reply] = servePodRequest(state, listener.pod.uid, incoming, at);
-  return [next, reply.kind === 'timeout' ? [] : respond(reply)];
 }
 
 /** Handles a call from the API server to a pod, which needs a powered host but no kubelet. */

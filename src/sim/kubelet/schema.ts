@@ -13,6 +13,7 @@ import { MAX_NODES } from '../settings/inputLimits';
 import { duration, integer, latency, name, positiveDuration } from '../settings/valueSchemas';
 import { DEFAULT_IMAGE_BYTES, getImageTableKey } from './imageRegistry';
 import { type EvictionThreshold, type ImageSpec, type KubeletSpec, ZONE_LABEL } from './types';
+import type { DependencyCall, RequestCost } from './work/types';
 
 const QUANTITY_HELP = 'write a quantity such as 2, 500m or 4Gi';
 export const quantity = v.pipe(
@@ -49,6 +50,54 @@ const httpAnswers = v.pipe(
   ),
 );
 
+const HOST_HELP =
+  'write a name such as prices or api.example.com, and any port as { host: prices, port: 8080 }';
+const hostName = v.pipe(v.string(HOST_HELP), v.regex(/^[a-z0-9][a-z0-9.-]{0,252}$/, HOST_HELP));
+const MAX_CALLS = 5;
+
+const dependencyCall = v.pipe(
+  v.union(
+    [
+      hostName,
+      v.strictObject({
+        host: hostName,
+        port: v.optional(integer(1, 65_535)),
+        retries: v.optional(integer(0, 3)),
+        optional: v.optional(v.boolean('write true or false')),
+      }),
+    ],
+    HOST_HELP,
+  ),
+  v.transform((call): DependencyCall => {
+    const {
+      host,
+      port = 80,
+      retries = 0,
+      optional = false,
+    } = typeof call === 'string' ? { host: call } : call;
+    return { host, port, retries, isOptional: optional };
+  }),
+);
+
+const requestCost = v.pipe(
+  v.strictObject({
+    /** The time on one core. */
+    cpu: v.optional(duration, '0s'),
+    /** Memory that stays in use for a second. */
+    memory: v.optional(quantity, '0'),
+    calls: v.optional(
+      v.pipe(
+        v.array(dependencyCall, 'write a list such as [prices, api.example.com]'),
+        v.maxLength(MAX_CALLS, `use at most ${MAX_CALLS} calls`),
+      ),
+      [],
+    ),
+  }),
+  v.transform(
+    ({ cpu, memory, calls }): RequestCost => ({ cpu, bytes: toWholeUnits(memory), calls }),
+  ),
+);
+
 const image = v.pipe(
   v.strictObject({
     size: v.optional(quantity, String(DEFAULT_IMAGE_BYTES)),
@@ -82,6 +131,8 @@ const image = v.pipe(
       }),
       {},
     ),
+    /** What serving one HTTP request takes. */
+    perRequest: v.optional(requestCost),
     asks: v.optional(
       v.strictObject({
         label,
@@ -123,6 +174,7 @@ const image = v.pipe(
       first,
       before,
       uses,
+      perRequest,
       asks,
       ...contents
     }): ImageSpec => ({
@@ -139,6 +191,7 @@ const image = v.pipe(
         bytes: toWholeUnits(uses.memory),
         grows: toWholeUnits(uses.grows),
         ...(uses.writes !== undefined && { disk: { bytes: 0, grows: toWholeUnits(uses.writes) } }),
+        ...(perRequest && { perRequest }),
       },
       asks: asks ?? null,
       ...(Object.keys(contents).length > 0 && { contents }),

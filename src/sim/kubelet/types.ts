@@ -27,6 +27,7 @@ import type { KubeletSettings, RunningSystem } from '../node/types';
 import type { FileTree } from '../shell/types';
 import type { Route } from './images/types';
 import type { ContainerInstance, PodContents, VolumeLocation } from './runtime/types';
+import type { ContainerWork, RequestCost } from './work/types';
 
 export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
@@ -153,6 +154,8 @@ export interface ResourceDemand {
   readonly grows: number;
   /** The same for disk. Absent if the program writes nothing. */
   readonly disk?: { readonly bytes: number; readonly grows: number };
+  /** Absent if its requests cost nothing. */
+  readonly perRequest?: RequestCost;
 }
 
 /**
@@ -369,6 +372,8 @@ export interface RuntimeContainer {
   readonly programWithoutFault?: ContainerProgram;
   readonly instance: ContainerInstance;
   readonly cgroup: Cgroup;
+  /** Absent while it has only been idle. */
+  readonly work?: ContainerWork;
   /** When and how the container exits or exited, or null if it runs until stopped. */
   readonly end: ContainerEnd | null;
 }

@@ -120,6 +120,7 @@ export const copyContainer = defineUpdate<RuntimeContainer>((container) => ({
   programWithoutFault: container.programWithoutFault,
   instance: container.instance,
   cgroup: container.cgroup,
+  work: container.work,
   end: container.end,
 }));
 

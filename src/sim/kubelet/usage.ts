@@ -21,6 +21,7 @@ import type {
   RuntimeContainer,
   RuntimePod,
 } from './types';
+import { getWorkDemand } from './work/demand';
 
 /** pkg/kubelet/cm/helpers_linux.go, MilliCPUToShares. */
 const CPU_SHARES = { perCpu: 1_024, min: 2 };
@@ -42,15 +43,23 @@ function getRunningContainers(
   return offSince === null ? pod.containers.filter(({ end }) => end === null || end.at > now) : [];
 }
 
-/** No container exceeds its limit. Under contention, CPU is shared in proportion to requests. */
+/**
+ * No container exceeds its limit. Under contention, CPU is shared in proportion to requests. The
+ * container `greedy` takes all that it can get.
+ */
 function computeContainerCpu(
   state: KubeletState,
   now: Micros,
+  greedy?: RuntimeContainer,
 ): (container: RuntimeContainer) => CpuUsage {
   const { machine, spec } = state;
   const loadShares = distributeLoads(state, now);
   const getDemand = (container: RuntimeContainer) =>
-    container.program.uses.milliCpu + (loadShares.get(container) ?? 0);
+    container === greedy
+      ? Number.MAX_SAFE_INTEGER
+      : container.program.uses.milliCpu +
+        getWorkDemand(container, now).milliCpu +
+        (loadShares.get(container) ?? 0);
   const getCappedDemand = (container: RuntimeContainer) =>
     Math.min(getDemand(container), container.cgroup.milliCpu || getDemand(container));
   // Serve the smallest demands first, so that their unused share goes to the others.
@@ -70,6 +79,14 @@ function computeContainerCpu(
     shares -= container.cgroup.shares;
   }
   return (container) => ({ used: allocations.get(container) ?? 0, wanted: getDemand(container) });
+}
+
+export function getAvailableMilliCpu(
+  state: KubeletState,
+  container: RuntimeContainer,
+  now: Micros,
+): number {
+  return computeContainerCpu(state, now, container)(container).used;
 }
 
 /** A pod's share of a load goes to its first container. */
@@ -200,5 +217,6 @@ export function getContainerBytes(
 ): number {
   const { uses } = container.program;
   const { bytes = 0, grows = 0 } = (resource === 'memory' ? uses : uses.disk) ?? {};
-  return Math.floor(bytes + (grows * (now - container.startedAt)) / 1_000_000);
+  const forWork = resource === 'memory' ? getWorkDemand(container, now).bytes : 0;
+  return Math.floor(bytes + forWork + (grows * (now - container.startedAt)) / 1_000_000);
 }

@@ -45,6 +45,7 @@ export function passToKubelet<B extends Body>(ctx: MachineContext, body: B): voi
     ctx.state,
     body === event.body ? event : { ...event, body },
     ctx.entities,
+    ctx.network,
   );
   ctx.state = state;
   ctx.effects.push(...effects);

@@ -54,6 +54,9 @@ const SYSTEM_PROGRAMS = [
   [METRICS_SERVER_IMAGE, [10_250], 20, 3, 20],
 ] as const;
 
+/** What CoreDNS takes for a query (an assumption): a core and 100 MiB for 10,000 a second. */
+const DNS_QUERY_COST = { cpu: 100, bytes: 10_486, calls: [] };
+
 const SYSTEM_IMAGES = Object.fromEntries(
   SYSTEM_PROGRAMS.map(([name, ports, megabytes, milliCpu, mebibytes]): [string, ImageSpec] => [
     name.startsWith(MODELED_REGISTRY) ? name : `registry.k8s.io/${name}`,
@@ -63,7 +66,12 @@ const SYSTEM_IMAGES = Object.fromEntries(
       ready: 0,
       exits: null,
       after: 0,
-      uses: { milliCpu, bytes: mebibytes * 2 ** 20, grows: 0 },
+      uses: {
+        milliCpu,
+        bytes: mebibytes * 2 ** 20,
+        grows: 0,
+        ...(name === 'coredns/coredns' && { perRequest: DNS_QUERY_COST }),
+      },
       asks: null,
       contents: { ports, logs: ["Orrery: this program's settings and log are not simulated"] },
     },

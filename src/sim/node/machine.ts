@@ -42,6 +42,7 @@ import { replaceDeletedMirror, syncMirrorPods } from './mirrorPods';
 import { followNetworkConfig } from './networkConfig';
 import { handlePodToolEvent, POD_TOOL_EVENTS } from './podTools';
 import type { ProgramOutputBody } from './program';
+import { applyUsage } from './programUsage';
 import { followServerName } from './serverName';
 import { followServingRequest } from './servingCertificate';
 import { handleWatchEvents, listFolder, syncStaticPods, watchFolder } from './staticPods';
@@ -120,6 +121,7 @@ const HANDLERS: Readonly<Record<string, (ctx: MachineContext, body: never) => vo
   },
   PROBE: (ctx, body: ProbeTimerBody) =>
     passToKubelet(ctx, answerScraperProbe(ctx, answerProbe(ctx, body))),
+  PROGRAM_USAGE: applyUsage,
   PROGRAM_OUTPUT(ctx, output: ProgramOutputBody) {
     const runner = findRunner(ctx, ctx.event.from);
     if (runner && 'pid' in runner) return applyDaemonOutput(ctx, runner, output);

@@ -18,6 +18,10 @@ const en: Sentences = {
   'request/answered': (v) =>
     `${routeEn(v)} ${v.status === 0 ? 'The connection was accepted.' : `The response was ${v.status}.`}`,
   'request/serverError': (v) => `${routeEn(v)} The program responded with error ${v.status}.`,
+  'request/callFailed': (v) =>
+    `${routeEn(v)} The program needs ${v.called} for each request. That call failed, so it responded with ${v.status}.`,
+  'request/overloaded': (v) =>
+    `${routeEn(v)} The pod gets more requests than it has CPU for, so it did not respond in time. Add replicas, or raise its CPU limit.`,
   'request/noEndpoints': (v) =>
     `${v.node} knows no ready endpoint of Service ${v.service}, so it rejects the connection. Check that the selector matches the pods’ labels, that the pods are ready, and that a named targetPort exists.`,
   'request/noLocalEndpoints': (v) =>
@@ -62,6 +66,10 @@ const ko: Sentences = {
   'request/answered': (v) =>
     `${routeKo(v)} ${v.status === 0 ? '연결이 수락됐어요.' : `${v.status} 응답이 왔어요.`}`,
   'request/serverError': (v) => `${routeKo(v)} 프로그램이 ${v.status} 오류로 응답했어요.`,
+  'request/callFailed': (v) =>
+    `${routeKo(v)} 프로그램은 요청마다 ${v.called} 호출이 필요해요. 그 호출이 실패해서 ${v.status} 오류로 응답했어요.`,
+  'request/overloaded': (v) =>
+    `${routeKo(v)} 파드가 CPU로 감당할 수 있는 것보다 많은 요청을 받아서 제때 응답하지 못했어요. 레플리카를 늘리거나 CPU limit을 올리세요.`,
   'request/noEndpoints': (v) =>
     `${v.node} 노드가 아는 ${v.service} 서비스의 준비된 엔드포인트가 없어서 연결을 거부해요. 셀렉터가 파드의 레이블과 맞는지, 파드가 준비됐는지, 이름으로 적은 targetPort가 있는지 확인하세요.`,
   'request/noLocalEndpoints': (v) =>

@@ -9,6 +9,7 @@ import { isServing } from '../../kubelet/podNetwork';
 import { getImageProgram } from '../../node/componentImages';
 import { reportOutput } from '../../node/program';
 import type { NetworkReply } from '../../shell/types';
+import { charge, findOverload } from '../charges';
 import { isIpAddress, lookUpAddress, lookUpName, lookUpOutside, searchName } from '../dns';
 import { findAddress, findHost, isPrivateAddress } from '../hostLookup';
 import { CLUSTER_DOMAIN, HOST_DNS_ADDRESS } from '../resolverConfig';
@@ -24,6 +25,8 @@ import { findDirective, isInZone, normalizeZone, readRewrite, type Zone } from '
 import { type DnsState, readRecords } from './server';
 
 const DNS_PORT = 53;
+/** A resolver asks for a name's A and AAAA records. */
+const QUERIES_PER_NAME = 2;
 const SERVFAIL: NetworkReply = { kind: 'nxdomain', code: 'SERVFAIL' };
 
 /** The first name server that can be reached answers. */
@@ -42,14 +45,37 @@ export function askNameServers(
       continue;
     }
     const server = pick(origin, servers);
-    const lookUp = (name: string) => askServer(world, origin, server, name);
+    let queryCount = 0;
+    const lookUp = (name: string) => {
+      queryCount += QUERIES_PER_NAME;
+      return askServer(world, origin, server, name);
+    };
     const reply = isIpAddress(text) ? lookUp(text) : searchName(config, text, lookUp);
-    if (reply.kind !== 'timeout') return reply;
-    cause ??= { reason: 'notListening', machine: server.node, port: server.port };
+    const overload = payForQueries(world, origin, servers, server, queryCount);
+    if (reply.kind !== 'timeout' && overload === null) return reply;
+    cause ??= overload ?? { reason: 'notListening', machine: server.node, port: server.port };
   }
   // Without any name server, a resolver asks its own host.
   cause ??= { reason: 'notListening', machine: origin.host, port: DNS_PORT };
   return { reason: 'noNameServer', name: text, cause };
+}
+
+/** Returns a failure if the server that was asked is too busy to answer. */
+function payForQueries(
+  world: DialWorld,
+  { queries }: Origin,
+  servers: readonly Destination[],
+  asked: Destination,
+  count: number,
+): ConnectionFailure | null {
+  if (queries === undefined) return null;
+  const { flow, effects, draw } = queries;
+  effects.push(
+    ...(flow === undefined
+      ? charge(world, [asked], count)
+      : charge(world, servers, { key: flow.key, perSecond: flow.perSecond * count })),
+  );
+  return findOverload(world, asked, draw());
 }
 
 function isOutsideResolver(address: string): boolean {
@@ -116,8 +142,8 @@ function askServer(
   if (findDirective(zone.plugins, 'log')) {
     const code = reply.kind === 'nxdomain' ? (reply.code ?? 'NXDOMAIN') : 'NOERROR';
     const client = getAddress(world, origin);
-    origin.logQuery?.(
-      reportOutput(DNS_ID_PREFIX + node, {
+    origin.queries?.effects.push(
+      ...reportOutput(DNS_ID_PREFIX + node, {
         instance,
         log: [`[INFO] ${client} - "A IN ${name}. udp" ${code}`],
       }),

@@ -180,6 +180,8 @@ export const TUTORIAL_IMAGES: readonly ImageRecord[] = [
     isPartial: true,
     command: ['apache2-foreground'],
     tools: ['curl'],
+    // Its page computes a million square roots. The figures are assumptions.
+    perRequest: { cpu: 100_000, bytes: 2 ** 20, calls: [] },
     programs: { 'apache2-foreground': { port: 80, routes: [{ path: '/', body: 'OK!' }] } },
   },
   {

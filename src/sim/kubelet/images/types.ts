@@ -4,6 +4,7 @@
  */
 
 import type { Micros } from '../../kernel/types';
+import type { RequestCost } from '../work/types';
 
 /** `scratch` has no shell and no tools. `unknown` is assumed to have the usual ones. */
 export type BaseImage = 'scratch' | 'busybox' | 'alpine' | 'debian' | 'ubuntu' | 'unknown';
@@ -35,6 +36,8 @@ export interface ImageRecord {
   readonly files?: Readonly<Record<string, string>>;
   /** Executables besides those of the base image. */
   readonly tools?: readonly string[];
+  /** Absent if its requests cost nothing. */
+  readonly perRequest?: RequestCost;
   /** Programs by the first words of their command line, such as `agnhost liveness`. */
   readonly programs?: Readonly<Record<string, ProgramRecord>>;
 }

@@ -1,0 +1,88 @@
+/** Finds the containers that pay for requests, and tells their hosts. */
+
+import type { DialWorld } from '../dial/types';
+import type { Effect, Micros } from '../kernel/types';
+import { isRunning } from '../kubelet/containerd';
+import { listReceivers } from '../kubelet/podNetwork';
+import type { RuntimeContainer, RuntimePod } from '../kubelet/types';
+import { FLOW_LIFETIME_MICROS, getLostShare } from '../kubelet/work/demand';
+import type { ChargeBody, Flow } from '../kubelet/work/types';
+import { findHost, isPoweredOn } from './hostLookup';
+import { filterUsable, listEndpoints, listTcpPorts } from './rules';
+import { findService } from './serviceCache';
+import type { ConnectionFailure, Destination, ServiceCache } from './types';
+
+interface Payer {
+  readonly pod: RuntimePod;
+  readonly container: RuntimeContainer;
+}
+
+/** Returns the container that serves a port of a pod, if its requests cost something. */
+export function findPayingContainer(
+  { containers }: RuntimePod,
+  port: number,
+  now: Micros,
+): RuntimeContainer | undefined {
+  return containers.find((container) => {
+    const { uses, ports, respondsAfter } = container.program;
+    return (
+      uses.perRequest !== undefined &&
+      isRunning(container, now) &&
+      respondsAfter !== null &&
+      now >= container.startedAt + respondsAfter &&
+      (ports.length === 0 || ports.includes(port))
+    );
+  });
+}
+
+export function findPayer({ entities, now }: DialWorld, target: Destination): Payer | undefined {
+  const host = findHost(entities, target.node);
+  if (host === undefined || !isPoweredOn(host)) return undefined;
+  for (const { pod, port } of listReceivers(host, target.ip, target.port)) {
+    const container = findPayingContainer(pod, port, now);
+    if (container !== undefined) return { pod, container };
+  }
+  return undefined;
+}
+
+/** Each target pays for a number of single requests, or for an even share of a flow. */
+export function charge(
+  world: DialWorld,
+  targets: readonly Destination[],
+  total: Flow | number,
+): Effect[] {
+  const requests =
+    typeof total === 'number' ? total : { ...total, perSecond: total.perSecond / targets.length };
+  return targets.flatMap((target): Effect | [] => {
+    const payer = findPayer(world, target);
+    if (payer === undefined || isPaying(payer.container, requests, world.now)) return [];
+    const { pod, container } = payer;
+    const body: ChargeBody = { type: 'CHARGE', uid: pod.uid, containerId: container.id, requests };
+    return { kind: 'call', to: `kubelet/${target.node}`, body };
+  });
+}
+
+/** A flow that has not changed is renewed only when half of its lifetime is over. */
+function isPaying({ work }: RuntimeContainer, requests: Flow | number, now: Micros): boolean {
+  if (typeof requests === 'number') return false;
+  const known = work?.flows[requests.key];
+  return known?.perSecond === requests.perSecond && known.until - now > FLOW_LIFETIME_MICROS / 2;
+}
+
+/** The endpoints among which a node's rules spread the connections to a Service's port. */
+export function listServiceTargets(rules: ServiceCache, key: string, port: number): Destination[] {
+  const service = findService(rules, key);
+  const servicePort = service && listTcpPorts(service).find((other) => other.port === port);
+  return service && servicePort ? filterUsable(listEndpoints(rules, service, servicePort)) : [];
+}
+
+/** Returns a failure if the target loses this request. `draw` is a random number below 1. */
+export function findOverload(
+  world: DialWorld,
+  target: Destination,
+  draw: number,
+): ConnectionFailure | null {
+  const payer = findPayer(world, target);
+  if (payer === undefined || draw >= getLostShare(payer.container, world.now)) return null;
+  return { reason: 'overloaded', pod: `${payer.pod.namespace}/${payer.pod.name}` };
+}

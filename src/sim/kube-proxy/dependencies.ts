@@ -1,0 +1,111 @@
+/**
+ * The calls that a program makes to serve a request. They are decided at one instant and send no
+ * messages, but name servers and the called pods pay for them.
+ */
+
+import { dial } from '../dial/dial';
+import { getRules } from '../dial/origin';
+import type { Connection, DialWorld, Origin } from '../dial/types';
+import type { Effect } from '../kernel/types';
+import { listReceivers } from '../kubelet/podNetwork';
+import { servePodRequest } from '../kubelet/runtime/podServer';
+import type { RuntimeContainer, RuntimePod } from '../kubelet/types';
+import type { DependencyCall, Flow } from '../kubelet/work/types';
+import { charge, findOverload, findPayer, listServiceTargets } from './charges';
+import { findHost } from './hostLookup';
+import { buildResolverConfig } from './resolverConfig';
+import type { Attempt, Destination, FailedCall } from './types';
+
+export interface CallContext {
+  readonly world: DialWorld;
+  readonly effects: Effect[];
+  /** Returns another random number below 1 each time. */
+  draw(): number;
+}
+
+export interface Caller {
+  readonly node: string;
+  readonly pod: RuntimePod;
+  readonly container: RuntimeContainer;
+}
+
+/** Limits the attempts behind one request, also where Services call each other in a circle. */
+const MAX_DEPTH = 3;
+
+/** Makes the calls in order, and stops at the first that fails and is not optional. */
+export function callDependencies(
+  ctx: CallContext,
+  caller: Caller,
+  flow: Flow | undefined,
+  depth = 0,
+): FailedCall | undefined {
+  const { pod, container } = caller;
+  const calls = depth < MAX_DEPTH ? (container.program.uses.perRequest?.calls ?? []) : [];
+  for (const [index, call] of calls.entries()) {
+    let failed: Attempt | null = null;
+    for (let attempt = 0; attempt <= call.retries; attempt += 1) {
+      const ownFlow = flow && { ...flow, key: `${flow.key}>${index}.${attempt}` };
+      failed = attemptCall(ctx, caller, call, ownFlow, depth);
+      if (failed === null) break;
+    }
+    if (failed !== null && !call.isOptional)
+      return { ...failed, pod: `${pod.namespace}/${pod.name}`, host: call.host };
+  }
+  return undefined;
+}
+
+/** Returns null if it succeeds. */
+function attemptCall(
+  ctx: CallContext,
+  { node, pod, container }: Caller,
+  { host, port }: DependencyCall,
+  flow: Flow | undefined,
+  depth: number,
+): Attempt | null {
+  const { world, effects, draw } = ctx;
+  const origin: Origin = {
+    host: node,
+    address: pod.sandbox?.address ?? '',
+    resolver: buildResolverConfig(container.instance.snapshot.pod, pod.sandbox?.dns),
+    pick: <T>(items: readonly T[]) => items[Math.floor(draw() * items.length)] as T,
+    queries: { flow, draw, effects },
+  };
+  const connection = dial(world, origin, host, port);
+  const { service, destination } = connection;
+  // A name on the internet that has been resolved is assumed to answer.
+  if (connection.failure?.reason === 'notSimulated') return null;
+  effects.push(...chargeCall(world, origin, connection, flow));
+  const failure =
+    connection.failure ?? (destination && findOverload(world, destination, draw())) ?? undefined;
+  const attempt = { node, service, destination, failure };
+  if (failure !== undefined) return attempt;
+  if (destination === null) return null;
+  if (!answersWell(world, destination, host)) return attempt;
+  const payer = findPayer(world, destination);
+  const failedCall =
+    payer && callDependencies(ctx, { ...payer, node: destination.node }, flow, depth + 1);
+  return failedCall ? { ...attempt, failedCall } : null;
+}
+
+/** The endpoints of a Service share a flow. Anything else is paid by the pod that was reached. */
+export function chargeCall(
+  world: DialWorld,
+  origin: Origin,
+  { service, port, destination, failure }: Connection,
+  flow: Flow | undefined,
+): Effect[] {
+  if (flow !== undefined && service !== '')
+    return charge(world, listServiceTargets(getRules(world, origin), service, port), flow);
+  return destination === null || failure !== null ? [] : charge(world, [destination], flow ?? 1);
+}
+
+/** False if the program hangs or responds to `/` with a server error. */
+function answersWell({ entities, now }: DialWorld, target: Destination, name: string): boolean {
+  const host = findHost(entities, target.node);
+  const [receiver] = host ? listReceivers(host, target.ip, target.port) : [];
+  if (host === undefined || receiver === undefined) return true;
+  const http = { method: 'GET', path: '/', hostHeader: name, userAgent: '' };
+  const request = { port: receiver.port, from: '', http };
+  const [, reply] = servePodRequest(host, receiver.pod.uid, request, now);
+  return reply.kind === 'response' ? reply.status < 500 : reply.kind !== 'timeout';
+}

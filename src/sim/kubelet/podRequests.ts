@@ -1,0 +1,74 @@
+/** Serves a request that has reached a host, which needs power but no kubelet. */
+
+import { getDialWorld } from '../dial/origin';
+import { randomFraction } from '../kernel/random';
+import { findPayingContainer } from '../kube-proxy/charges';
+import { callDependencies } from '../kube-proxy/dependencies';
+import type { PodRequest, PodResponse } from '../kube-proxy/types';
+import type { KubeletContext } from './kubeletContext';
+import { isListening, listReceivers } from './podNetwork';
+import { servePodRequest } from './runtime/podServer';
+import type { RuntimeContainer, RuntimePod } from './types';
+import { getAvailableMilliCpu } from './usage';
+import { changeWork } from './work/changeWork';
+import { advanceWork, getLostShare, getResponseTime, withRequests } from './work/demand';
+
+type Answer = Pick<PodResponse, 'reply' | 'delay' | 'failure' | 'failedCall'>;
+
+export function handlePodRequest(ctx: KubeletContext): void {
+  const { state, now, event } = ctx;
+  const body = event.body as PodRequest;
+  const { request, clientAddress, flow: _flow, ...call } = body;
+  const receivers = listReceivers(state, request.host, request.port);
+  const listener = receivers.find(({ pod, port }) => isListening(pod, now, port));
+  const respond = (answer: Answer) => {
+    const response: PodResponse = { ...call, type: 'PodResponse', ...answer };
+    ctx.effects.push({ kind: 'send', to: event.from, body: response });
+  };
+  const hasAddress = receivers.length > 0 || request.host === state.address;
+  if (state.machine.offSince !== null || !hasAddress) return;
+  if (listener === undefined) {
+    respond({ reply: { kind: 'refused' } });
+    return;
+  }
+  const { pod, port } = listener;
+  const incoming = { port, from: clientAddress, ...(request.kind === 'http' && { http: request }) };
+  const [next, reply] = servePodRequest(state, pod.uid, incoming, now);
+  if (reply.kind === 'timeout') {
+    ctx.state = next;
+    return;
+  }
+  // The calls of an image's `asks` only measure the network.
+  const isFree = request.kind !== 'http' || call.askedAt !== undefined;
+  const container = isFree ? undefined : findPayingContainer(pod, port, now);
+  const outcome = container && workOnRequest(ctx, pod, container, body);
+  // A request that is lost or fails on the way leaves no success in the access log.
+  if (outcome?.reply === undefined) ctx.state = next;
+  if (container && outcome?.failure === undefined && body.flow === undefined)
+    changeWork(ctx, pod.uid, container.id, (work) => withRequests(container, work, 1));
+  respond({ reply, ...outcome });
+}
+
+/** A server skips a request whose client will have given up by its turn. */
+function workOnRequest(
+  ctx: KubeletContext,
+  pod: RuntimePod,
+  container: RuntimeContainer,
+  { request, flow }: PodRequest,
+): Partial<Answer> {
+  const { state, now, self, event, effects } = ctx;
+  let draws = 0;
+  const draw = () => randomFraction(state.seed, `${self}/serve/${draws++}`, event.id);
+  const work = advanceWork(container, getAvailableMilliCpu(state, container, now), now);
+  const delay = getResponseTime(container, work);
+  const isTooLate = request.timeout > 0 && delay >= request.timeout;
+  if (isTooLate || draw() < getLostShare(container, now)) {
+    const failure = { reason: 'overloaded', pod: `${pod.namespace}/${pod.name}` } as const;
+    return { reply: { kind: 'timeout' }, failure };
+  }
+  const caller = { node: state.spec.name, pod, container };
+  const failedCall = callDependencies({ world: getDialWorld(ctx), effects, draw }, caller, flow);
+  if (failedCall === undefined) return { delay };
+  const body = `the call to ${failedCall.host} failed\n`;
+  return { reply: { kind: 'response', status: 503, body }, delay, failedCall };
+}

@@ -1,0 +1,48 @@
+/** Changes what a container has to do, which needs a powered host but no kubelet. */
+
+import type { EventContext } from '../../kube/processLifecycle';
+import { isRunning, killContainers } from '../containerd';
+import type { ContainersChangedBody } from '../runtime/commands';
+import type { KubeletState, RuntimeContainer } from '../types';
+import { copyContainer, copyHost, copyKubelet, copyRuntimePod } from '../updates';
+import { getAvailableMilliCpu, getContainerBytes } from '../usage';
+import { advanceWork, withRequests } from './demand';
+import type { ChargeBody, ContainerWork } from './types';
+
+export type WorkContext = Pick<EventContext<KubeletState>, 'state' | 'self' | 'now' | 'effects'>;
+
+/** The eviction manager looks again when a container's memory crosses a multiple of this. */
+const MEMORY_STEP_BYTES = 2 ** 20;
+
+/** `change` gets work that is up to date. Memory beyond the container's limit kills it at once. */
+export function changeWork(
+  ctx: WorkContext,
+  uid: string,
+  containerId: string,
+  change: (work: ContainerWork, container: RuntimeContainer) => ContainerWork,
+): void {
+  const { state, now, self, effects } = ctx;
+  const { machine } = state;
+  const pod = machine.pods.get(uid);
+  const before = pod?.containers.find(({ id }) => id === containerId);
+  if (!pod || !before || !isRunning(before, now) || machine.offSince !== null) return;
+  const work = advanceWork(before, getAvailableMilliCpu(state, before, now), now);
+  const after = copyContainer(before, { work: change(work, before) });
+  const containers = pod.containers.map((container) => (container === before ? after : container));
+  const changed = copyRuntimePod(pod, { containers });
+  const bytes = getContainerBytes(after, 'memory', now);
+  const isOverLimit = after.cgroup.bytes > 0 && bytes > after.cgroup.bytes;
+  const next = isOverLimit ? killContainers(changed, now, after.name, 'OOMKilled') : changed;
+  const pods = machine.pods.with(uid, next);
+  ctx.state = copyKubelet(state, { machine: copyHost(machine, { pods }) });
+  const toStep = (amount: number) => Math.floor(amount / MEMORY_STEP_BYTES);
+  if (isOverLimit) {
+    const body: ContainersChangedBody = { type: 'CONTAINERS_CHANGED', uid, hasNewEnd: true };
+    effects.push({ kind: 'call', to: self, body });
+  } else if (toStep(bytes) > toStep(getContainerBytes(before, 'memory', now)))
+    effects.push({ kind: 'call', to: self, body: { type: 'MEMORY_GREW' } });
+}
+
+export function handleCharge(ctx: WorkContext, { uid, containerId, requests }: ChargeBody): void {
+  changeWork(ctx, uid, containerId, (work, container) => withRequests(container, work, requests));
+}

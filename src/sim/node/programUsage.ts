@@ -1,0 +1,73 @@
+/** How a running component tells its kubelet what it needs, and learns what it gets. */
+
+import { SECOND } from '../kernel/time';
+import type { Effect, Entities, EntityId, Micros } from '../kernel/types';
+import { isRunning } from '../kubelet/containerd';
+import type { KubeletState } from '../kubelet/types';
+import { getAvailableMilliCpu, getContainerBytes } from '../kubelet/usage';
+import { changeWork, type WorkContext } from '../kubelet/work/changeWork';
+import { advanceWork, getWorkDemand } from '../kubelet/work/demand';
+import type { Demand } from '../kubelet/work/types';
+import { parseProgramId } from './topology';
+import type { WatchedContainer } from './types';
+
+export interface ProgramUsageBody {
+  readonly type: 'PROGRAM_USAGE';
+  readonly entity: EntityId;
+  readonly demand: Demand;
+}
+
+/** `milliCpu` and `bytes` are what `kubectl top` shows. */
+export interface ProgramUsage extends Demand {
+  /** What its limit and the node's other containers would let it have. */
+  readonly availableMilliCpu: number;
+  /** Since the container started. */
+  readonly cpuSeconds: number;
+}
+
+/** `demand` comes on top of the image's idle usage, until the next report. Nothing outside a machine. */
+export function reportUsage(self: EntityId, demand: Demand): Effect[] {
+  const node = parseProgramId(self)?.node;
+  const body: ProgramUsageBody = { type: 'PROGRAM_USAGE', entity: self, demand };
+  return node === undefined ? [] : [{ kind: 'call', to: `kubelet/${node}`, body }];
+}
+
+function findWatched(
+  { os }: KubeletState,
+  entity: EntityId,
+  instance?: string,
+): WatchedContainer | undefined {
+  return os?.containers.findLast((watched) =>
+    instance ? watched.id === instance : watched.entity === entity && !watched.hasEnded,
+  );
+}
+
+export function applyUsage(ctx: WorkContext, { entity, demand }: ProgramUsageBody): void {
+  const watched = findWatched(ctx.state, entity);
+  if (watched) changeWork(ctx, watched.uid, watched.id, (work) => ({ ...work, reported: demand }));
+}
+
+/** Null if the component runs in no container. `instance` is a container's ID. */
+export function readUsage(
+  entities: Entities,
+  self: EntityId,
+  now: Micros,
+  instance?: string,
+): ProgramUsage | null {
+  const machine = entities.get(`kubelet/${parseProgramId(self)?.node}`);
+  const state = machine?.state as KubeletState | undefined;
+  const watched = state && findWatched(state, self, instance);
+  if (!state || !watched || state.machine.offSince !== null) return null;
+  const container = state.machine.pods
+    .get(watched.uid)
+    ?.containers.find(({ id }) => id === watched.id);
+  if (!container || !isRunning(container, now)) return null;
+  const availableMilliCpu = getAvailableMilliCpu(state, container, now);
+  const wanted = container.program.uses.milliCpu + getWorkDemand(container, now).milliCpu;
+  return {
+    milliCpu: Math.min(wanted, availableMilliCpu),
+    availableMilliCpu,
+    bytes: getContainerBytes(container, 'memory', now),
+    cpuSeconds: advanceWork(container, availableMilliCpu, now).spentCpu / SECOND,
+  };
+}
