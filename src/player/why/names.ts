@@ -21,6 +21,7 @@ const COMPONENTS: readonly (readonly [name: RegExp, kind: string])[] = [
 const FIXED_NAMES: ReadonlyMap<string, readonly string[]> = new Map([
   ['etcd', ['etcd']],
   ['network', ['network']],
+  ['users', ['users']],
   ['kubectl', ['kubectl/kubectl']],
   ['cloud', ['provider/cloud']],
   ['kube-proxy', ['daemonset/kube-system/kube-proxy']],

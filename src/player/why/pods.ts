@@ -20,7 +20,7 @@ import { START_PATIENCE_MICROS } from './machines';
 import { checkNode } from './nodes';
 import { isEdit, listWriteEvents, suspectCreation, suspectFields } from './objectChanges';
 import { escapePattern, getPodFindingId, listOwners, suspectSpec } from './podSpecs';
-import { suspectEvent } from './processChanges';
+import { suspectEvent, suspectLoads } from './processChanges';
 import { checkReference, listConfigurations } from './references';
 import { checkScheduler, checkUnschedulable } from './scheduling';
 import type { Scope } from './scope';
@@ -296,13 +296,7 @@ function describeCrash(scope: Scope, pod: Pod): Finding {
   }
   const showPod = (shows: string) => showObject('describe', pod, shows);
   if (end.reason === 'OOMKilled')
-    return {
-      ...base,
-      text: WHY_TEXTS.outOfMemory(name),
-      evidence: showPod('OOMKilled'),
-      listSuspects: () =>
-        suspectProgram(scope, pod, matchContainer(status.name, 'resources.limits.memory')),
-    };
+    return { ...describeOutOfMemory(scope, pod, status.name), evidence: showPod('OOMKilled') };
   const kill = findProbeKill(scope, pod);
   if (kill)
     return {
@@ -336,7 +330,27 @@ function describeCrash(scope: Scope, pod: Pod): Finding {
   return { ...finding, listSuspects: () => suspectProgram(scope, pod, undefined, quote) };
 }
 
-function listAfflictions(scope: Scope, { metadata, spec }: Pod) {
+/** A container that served requests may have run out of memory because they grew. */
+export function describeOutOfMemory(scope: Scope, pod: Pod, container: string): Finding {
+  const { name, uid } = pod.metadata;
+  const runtime = scope.getKubelet(pod.spec.nodeName ?? '')?.machine.pods.get(uid);
+  const hasServed = runtime?.containers.some(({ work }) => work !== undefined);
+  return {
+    id: getPodFindingId(scope, pod),
+    subject: getObjectId(pod),
+    text: WHY_TEXTS.outOfMemory(name),
+    listSuspects() {
+      const own = suspectProgram(scope, pod, matchContainer(container, 'resources.limits.memory'));
+      if (!hasServed || own.certain) return own;
+      return {
+        ...own,
+        possible: sortLatestFirst([...(own.possible ?? []), ...suspectLoads(scope)]),
+      };
+    },
+  };
+}
+
+export function listAfflictions(scope: Scope, { metadata, spec }: Pod) {
   const names = [
     metadata.name,
     ...Object.entries(metadata.labels ?? {}).map((pair) => pair.join('=')),
@@ -364,7 +378,7 @@ const PROGRAM_FIELDS =
   /ontainers\[|volumes\[|securityContext|hostNetwork|dns(Policy|Config)|serviceAccount/;
 
 /** `blocking` matches the fields that state what has failed, such as the probe. */
-function suspectProgram(scope: Scope, pod: Pod, blocking?: RegExp, error = ''): Suspects {
+export function suspectProgram(scope: Scope, pod: Pod, blocking?: RegExp, error = ''): Suspects {
   const affliction = suspectAffliction(scope, pod);
   if (affliction.length > 0) return { certain: affliction };
   const owners = listOwners(scope, pod);

@@ -4,6 +4,8 @@ import { WHY_TEXTS } from '../../explain/why/texts';
 import type { Subject } from '../../explain/why/types';
 import { memoizeByIdentity } from '../../sim/kernel/memoize';
 import type { EventId, SimEvent } from '../../sim/kernel/types';
+import { type LoadBody, TRAFFIC_ID } from '../../sim/kube-proxy/types';
+import { readTraffic } from '../../sim/kube-proxy/users';
 import { findCertificate } from '../../sim/kubeadm/pki/certificateFiles';
 import { getPodComponent } from '../../sim/node/staticPods';
 import { MANIFESTS_FOLDER, parseProgramId } from '../../sim/node/topology';
@@ -35,6 +37,15 @@ export function suspectStop(scope: Scope, entity: string, types = /^(STOP|WIPE)$
   const since = own.findLastIndex(({ body }) => /^(START|RESUME)$/.test(body.type));
   const stops = own.slice(since + 1).filter(({ body }) => types.test(body.type));
   return suspectEvent(scope, stops[0]?.id, entity);
+}
+
+/** Returns the `traffic` action behind each load that runs. */
+export function suspectLoads(scope: Scope): Suspect[] {
+  const actions = readLog(scope, 'deliveries').filter(({ to }) => to === TRAFFIC_ID);
+  return Object.keys(readTraffic(scope.world.entities)?.loads ?? {}).flatMap((service) => {
+    const latest = actions.findLast(({ body }) => (body as LoadBody).service === service);
+    return suspectEvent(scope, latest?.id, `service/${service}`);
+  });
 }
 
 export type SettingChange = Suspect & Pick<LastingWrite, 'changes'>;

@@ -9,6 +9,7 @@ import { groupSymptoms } from './problems';
 import type { Scope } from './scope';
 import { createScope, iterateFindings, listSymptoms } from './symptoms';
 import { sortForTask } from './taskSymptoms';
+import { TRAFFIC_PREFIX } from './traffic';
 
 /** `subjects` are IDs of symptoms or of views, `task`, or one `command/EVENT`. */
 export function explainSubjects(scope: Scope, subjects: readonly string[]): Chain {
@@ -36,6 +37,8 @@ function findSymptoms(scope: Scope, subject: string): Finding[] | null {
   const findings = [...iterateFindings(listSymptoms(scope))];
   const named = findings.find(({ id }) => id === subject);
   if (named) return [named];
+  if (subject.startsWith(TRAFFIC_PREFIX)) return [];
+  if (subject === 'users') return findings.filter(({ id }) => id.startsWith(TRAFFIC_PREFIX));
   const object = scope.kube === null ? undefined : scope.run.get(subject);
   const own = object && scope.check(object);
   if (own) return [own];

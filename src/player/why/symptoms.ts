@@ -28,6 +28,7 @@ import { listSchedulers } from './scheduling';
 import { Scope } from './scope';
 import { checkApiService, checkService } from './services';
 import { checkClaim } from './storage';
+import { listFailingLoads } from './traffic';
 import { checkPod, checkWorkload } from './workloads';
 
 export function createScope(
@@ -49,6 +50,7 @@ export const listSymptoms = memoizeByIdentity((scope: Scope): Finding[] => {
   const objects = scope.run.objects.filter((object) => !getControllerRef(object));
   const isService = ({ kind }: KubeObject) => kind === 'Service';
   return collect(
+    ...listFailingLoads(scope),
     checkApi(scope),
     checkKubeconfig(scope),
     checkAdministrator(scope),

@@ -1,0 +1,67 @@
+/** The sentences that lead from a failed request to its cause. */
+
+import type { LocalizedText } from '../../i18n/text';
+
+const text = (en: string, ko: string): LocalizedText => ({ en, ko });
+
+export const TRAFFIC_TEXTS = {
+  requestsFail: (service: string) =>
+    text(
+      `Users' requests to Service \`${service}\` fail.`,
+      `\`${service}\` 서비스로 가는 사용자 요청이 실패해요.`,
+    ),
+  callFails: (pod: string, host: string) =>
+    text(
+      `Pod \`${pod}\` responds with 503, because its call to \`${host}\` fails.`,
+      `\`${pod}\` 파드가 \`${host}\` 호출에 실패해서 503으로 응답해요.`,
+    ),
+  noNameServer: (name: string) =>
+    text(
+      `Cluster DNS does not answer the lookup of \`${name}\`.`,
+      `클러스터 DNS가 \`${name}\` 조회에 응답하지 않아요.`,
+    ),
+  noSuchName: (name: string) =>
+    text(
+      `Cluster DNS has no address for \`${name}\`.`,
+      `클러스터 DNS에 \`${name}\` 이름의 주소가 없어요.`,
+    ),
+  noService: (service: string) =>
+    text(`Service \`${service}\` does not exist.`, `\`${service}\` 서비스가 없어요.`),
+  notRouted: (service: string) =>
+    text(
+      `The ports or the traffic policy of Service \`${service}\` let no such request through.`,
+      `\`${service}\` 서비스의 포트나 트래픽 정책이 이 요청을 통과시키지 않아요.`,
+    ),
+  staleRules: (node: string, service: string) =>
+    text(
+      `The rules of kube-proxy on ${node} no longer match the endpoints of Service \`${service}\`.`,
+      `${node} 노드의 kube-proxy 규칙이 \`${service}\` 서비스의 현재 엔드포인트와 달라요.`,
+    ),
+  onDeadNode: (pod: string, node: string) =>
+    text(
+      `Pod \`${pod}\` on ${node} cannot answer, but is still a ready endpoint.`,
+      `${node} 노드의 \`${pod}\` 파드는 응답할 수 없는데도 아직 준비된 엔드포인트예요.`,
+    ),
+  ended: (pod: string) =>
+    text(
+      `The program of pod \`${pod}\` has ended, but requests were still sent to it.`,
+      `\`${pod}\` 파드의 프로그램이 끝났는데도 요청이 그 파드로 갔어요.`,
+    ),
+  readyTooEarly: (pod: string) =>
+    text(
+      `Pod \`${pod}\` counts as ready before its program listens, because no readiness probe checks its port.`,
+      `\`${pod}\` 파드는 포트를 확인하는 준비성 프로브가 없어서, 프로그램이 요청을 받기 전부터 준비된 것으로 간주돼요.`,
+    ),
+  hangs: (pod: string) =>
+    text(
+      `Pod \`${pod}\` hangs, but still counts as ready.`,
+      `\`${pod}\` 파드가 멈췄는데도 아직 준비된 것으로 간주돼요.`,
+    ),
+  serverError: (pod: string) =>
+    text(`Pod \`${pod}\` responds with a server error.`, `\`${pod}\` 파드가 서버 오류로 응답해요.`),
+  overloaded: (pod: string) =>
+    text(
+      `Pod \`${pod}\` gets more requests than it has CPU for.`,
+      `\`${pod}\` 파드가 CPU로 감당할 수 있는 것보다 많은 요청을 받아요.`,
+    ),
+};

@@ -1,0 +1,119 @@
+/** Checks a pod to which a request was sent, by what really runs on its host. */
+
+import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
+import { getShortName } from '../../sim/inspection/explanation';
+import type { Pod } from '../../sim/kube/types';
+import type { ConnectionFailure, Destination } from '../../sim/kube-proxy/types';
+import { isRunning } from '../../sim/kubelet/containerd';
+import { isHung } from '../../sim/kubelet/containerPrograms';
+import { isListening } from '../../sim/kubelet/podNetwork';
+import { checkController } from './controllers';
+import { collect, type Finding, isWrong, sortLatestFirst } from './finding';
+import { checkNode } from './nodes';
+import { isEdit, suspectCreation, suspectFields } from './objectChanges';
+import { getPodFindingId, listOwners } from './podSpecs';
+import { describeOutOfMemory, listAfflictions, suspectProgram } from './pods';
+import { suspectEvent, suspectLoads } from './processChanges';
+import type { Scope } from './scope';
+
+/** `failure` is absent if the connection opened. Returns null if the pod is not at fault. */
+export function checkEndpointPod(
+  scope: Scope,
+  { pod: key, node }: Destination,
+  failure: ConnectionFailure | undefined,
+): Finding | null {
+  const name = getShortName(key);
+  const pod = scope.run.get<Pod>(`pod/${key}`);
+  const base = {
+    id: `endpoint:${pod ? getPodFindingId(scope, pod) : node}`,
+    subject: `pod/${key}`,
+  };
+  const machine = scope.getKubelet(node)?.machine;
+  if (machine?.offSince !== null || failure?.reason === 'notForwarding')
+    return {
+      ...base,
+      text: TRAFFIC_TEXTS.onDeadNode(name, node),
+      causes: collect(checkNode(scope, node)),
+    };
+  const runtime = pod && machine.pods.get(pod.metadata.uid);
+  const running = runtime?.containers.filter((container) => isRunning(container, scope.at)) ?? [];
+  if (pod === undefined || runtime === undefined || running.length === 0) {
+    const own = pod && scope.check(pod);
+    const killed = runtime?.containers.at(-1);
+    const isOutOfMemory = pod && killed?.end?.reason === 'OOMKilled' && !isWrong(own);
+    const causes = collect(
+      isOutOfMemory ? describeOutOfMemory(scope, pod, killed.name) : own,
+      checkNode(scope, node),
+      checkController(scope, 'endpointslice-controller'),
+    );
+    const ended = { ...base, text: TRAFFIC_TEXTS.ended(name), causes };
+    if (causes.some(isWrong) || !pod || listAfflictions(scope, pod).length === 0) return ended;
+    return { ...ended, listSuspects: () => suspectProgram(scope, pod) };
+  }
+  if (running.some(({ program, startedAt }) => isHung(program, scope.at - startedAt)))
+    return {
+      ...base,
+      text: TRAFFIC_TEXTS.hangs(name),
+      listSuspects() {
+        const certain = suspectEvent(scope, listAfflictions(scope, pod).at(-1)?.id, base.subject);
+        return certain.length > 0 ? { certain } : suspectProgram(scope, pod);
+      },
+    };
+  if (failure === undefined)
+    return {
+      ...base,
+      text: TRAFFIC_TEXTS.serverError(name),
+      listSuspects: () => suspectProgram(scope, pod),
+    };
+  return isListening(runtime, scope.at)
+    ? scope.check(pod)
+    : describeEarlyReadiness(scope, pod, base);
+}
+
+/** Whatever has made the pod start has brought the missing probe to light. */
+function describeEarlyReadiness(
+  scope: Scope,
+  pod: Pod,
+  base: Pick<Finding, 'id' | 'subject'>,
+): Finding {
+  const owners = listOwners(scope, pod);
+  return {
+    ...base,
+    text: TRAFFIC_TEXTS.readyTooEarly(pod.metadata.name),
+    listSuspects() {
+      const afflictions = suspectEvent(scope, listAfflictions(scope, pod).at(-1)?.id, base.subject);
+      const deletions = suspectFields(
+        scope,
+        ({ before, verb }) =>
+          verb === 'deleted' && before.metadata.generateName === pod.metadata.generateName,
+      );
+      const edits = suspectFields(scope, owners, /^spec\./).filter(isEdit);
+      return {
+        possible: sortLatestFirst([...afflictions, ...deletions, ...edits]),
+        initial: owners.flatMap((owner) => suspectCreation(scope, owner)),
+      };
+    },
+  };
+}
+
+/** Either the requests have grown, or the CPU for them has shrunk. */
+export function checkOverload(scope: Scope, key: string): Finding | null {
+  const pod = scope.run.get<Pod>(`pod/${key}`);
+  if (pod === undefined) return null;
+  const owners = listOwners(scope, pod);
+  const workload = owners.at(-1);
+  const shortage = workload && scope.check(workload);
+  const finding = {
+    id: `overload:${getPodFindingId(scope, pod)}`,
+    subject: `pod/${key}`,
+    text: TRAFFIC_TEXTS.overloaded(pod.metadata.name),
+  };
+  const supply = /^spec\.replicas|resources\.(limits|requests)\.cpu|\.image$/;
+  const listSuspects = () => ({
+    possible: sortLatestFirst([
+      ...suspectFields(scope, owners, supply).filter(isEdit),
+      ...suspectLoads(scope),
+    ]),
+  });
+  return isWrong(shortage) ? { ...finding, causes: [shortage] } : { ...finding, listSuspects };
+}

@@ -1,0 +1,203 @@
+/** Leads from a user's failed request, along the way that it took, to what stopped it. */
+
+import { WHY_TEXTS } from '../../explain/why/texts';
+import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
+import { getShortName } from '../../sim/inspection/explanation';
+import { SECOND } from '../../sim/kernel/time';
+import type { Pod, Service } from '../../sim/kube/types';
+import { filterUsable, listEndpoints, listTcpPorts } from '../../sim/kube-proxy/rules';
+import { findService, readRules, readStoredServices } from '../../sim/kube-proxy/serviceCache';
+import {
+  type Attempt,
+  type ConnectionFailure,
+  PROXY_ID_PREFIX,
+  type ProxyState,
+  type ServiceCache,
+} from '../../sim/kube-proxy/types';
+import { readTraffic } from '../../sim/kube-proxy/users';
+import { checkAccess } from './clients';
+import { checkEndpointPod, checkOverload } from './endpointPods';
+import { collect, createStartSuspect, type Finding, isWrong, sortLatestFirst } from './finding';
+import { findCuts } from './network';
+import { checkNode } from './nodes';
+import { isEdit, suspectFields } from './objectChanges';
+import { suspectLoads } from './processChanges';
+import type { Scope } from './scope';
+
+/** Requests fail, as far as a problem is concerned, for this long after the last one that did. */
+const FAILING_MICROS = 5 * SECOND;
+const DNS_SERVICE = 'kube-system/kube-dns';
+const KUBE_PROXY = 'daemonset/kube-system/kube-proxy';
+export const TRAFFIC_PREFIX = 'traffic:';
+
+/** Returns a finding for each Service whose users have just had a failure. */
+export function listFailingLoads(scope: Scope): Finding[] {
+  const services = Object.entries(readTraffic(scope.world.entities)?.services ?? {});
+  return services.flatMap(([key, { users }]): Finding | [] => {
+    const { node = '', destination = null, result } = users?.lastFailure ?? {};
+    if (!result || scope.at - result.at > FAILING_MICROS) return [];
+    const { failure, failedCall } = result;
+    return {
+      id: TRAFFIC_PREFIX + key,
+      subject: `service/${key}`,
+      text: TRAFFIC_TEXTS.requestsFail(getShortName(key)),
+      causes: checkAttempt(scope, { node, service: key, destination, failure, failedCall }),
+    };
+  });
+}
+
+function checkAttempt(scope: Scope, attempt: Attempt): Finding[] {
+  const { node, service, destination, failure, failedCall } = attempt;
+  if (failedCall !== undefined) {
+    const { pod, host } = failedCall;
+    const called = failedCall.service || guessService(host, pod);
+    return [
+      {
+        id: `call:${service}>${host}`,
+        subject: `pod/${pod}`,
+        text: TRAFFIC_TEXTS.callFails(getShortName(pod), host),
+        causes: checkAttempt(scope, { ...failedCall, service: called }),
+      },
+    ];
+  }
+  if (failure?.reason === 'noNameServer') return [checkNameServers(scope, node, failure)];
+  if (failure?.reason === 'overloaded') return collect(checkOverload(scope, failure.pod));
+  if (failure?.reason === 'cut')
+    return findCuts(scope, `kubelet/${failure.from}`, `kubelet/${failure.to}`);
+  const object = scope.run.get<Service>(`service/${service}`);
+  if (object === undefined && service !== '') return [describeMissingService(scope, service)];
+  if (failure?.reason === 'noSuchName') return [checkRecord(scope, failure.name)];
+  const stale = checkRules(scope, node, service);
+  if (isWrong(stale)) return [stale];
+  const own = object && scope.check(object);
+  const pod = destination?.pod ? checkEndpointPod(scope, destination, failure) : null;
+  if (pod !== null) return [pod];
+  if (own) return [own];
+  if (failure !== undefined && 'machine' in failure)
+    return collect(checkNode(scope, failure.machine ?? node));
+  const isRejected = /^(noSuchPort|noLocalEndpoints|notAdmitted)$/.test(failure?.reason ?? '');
+  return collect(object && isRejected && describeRejection(scope, object), stale);
+}
+
+/** Returns the key of the Service that a name which was not found would have belonged to, or ''. */
+function guessService(host: string, caller: string): string {
+  const [, name, namespace = caller.split('/')[0]] =
+    /^([^.]+)(?:\.([^.]+)\.svc(?:\..*)?)?$/.exec(host) ?? [];
+  return name === undefined ? '' : `${namespace}/${name}`;
+}
+
+function checkNameServers(
+  scope: Scope,
+  node: string,
+  { name, cause }: ConnectionFailure & { readonly reason: 'noNameServer' },
+): Finding {
+  // The failure names only the machine of a name server that did not listen.
+  const server = scope
+    .listObjects<Pod>('Pod', 'kube-system')
+    .find(
+      ({ metadata, spec }) =>
+        metadata.labels?.['k8s-app'] === 'kube-dns' &&
+        'machine' in cause &&
+        spec.nodeName === cause.machine,
+    );
+  const destination = server && {
+    ip: server.status.podIP ?? '',
+    port: 53,
+    node: server.spec.nodeName ?? '',
+    pod: `kube-system/${server.metadata.name}`,
+  };
+  const attempt = { node, service: DNS_SERVICE, destination: destination ?? null, failure: cause };
+  return {
+    id: 'nameServers',
+    subject: `service/${DNS_SERVICE}`,
+    text: TRAFFIC_TEXTS.noNameServer(name),
+    causes: checkAttempt(scope, attempt),
+  };
+}
+
+/** The Service exists, so the fault is with the name servers or with what they know. */
+function checkRecord(scope: Scope, name: string): Finding {
+  const finding = {
+    id: `record:${name}`,
+    subject: `service/${DNS_SERVICE}`,
+    text: TRAFFIC_TEXTS.noSuchName(name),
+  };
+  const access = scope.listEntities('coredns').map((entity) => checkAccess(scope, entity));
+  const cause = access.find(isWrong);
+  if (cause) return { ...finding, causes: [cause] };
+  const edits = () => suspectFields(scope, ['configmap/kube-system/coredns']).filter(isEdit);
+  return { ...finding, listSuspects: () => ({ possible: sortLatestFirst(edits()) }) };
+}
+
+function describeMissingService(scope: Scope, key: string): Finding {
+  const subject = `service/${key}`;
+  const [namespace, name = ''] = key.split('/');
+  return {
+    id: `missing:${subject}`,
+    subject,
+    text: TRAFFIC_TEXTS.noService(name),
+    evidence: { command: `kubectl get service ${name} -n ${namespace}`, shows: 'not found' },
+    listSuspects() {
+      const deletions = suspectFields(scope, [subject]).filter(({ verb }) => verb === 'deleted');
+      return { certain: deletions.length > 0 ? deletions : [createStartSuspect(subject)] };
+    },
+  };
+}
+
+function describeRejection(scope: Scope, service: Service): Finding {
+  const { namespace, name } = service.metadata;
+  const subject = `service/${namespace}/${name}`;
+  const fields = /^spec\.(ports|internalTrafficPolicy|loadBalancerSourceRanges)/;
+  return {
+    id: `rejection:${subject}`,
+    subject,
+    text: TRAFFIC_TEXTS.notRouted(name),
+    listSuspects: () => ({
+      possible: sortLatestFirst([
+        ...suspectFields(scope, [service], fields),
+        ...suspectLoads(scope),
+      ]),
+    }),
+  };
+}
+
+function formatRules(cache: ServiceCache, key: string): string {
+  const service = findService(cache, key);
+  if (service === undefined) return '';
+  const endpoints = listTcpPorts(service).flatMap((port) =>
+    filterUsable(listEndpoints(cache, service, port)).map(({ ip }) => `${port.port}>${ip}`),
+  );
+  return [service.spec.clusterIP, ...endpoints.sort()].join();
+}
+
+/** Compares a node's rules for a Service with what etcd holds. Without a cause, they only lag. */
+function checkRules(scope: Scope, node: string, service: string): Finding | null {
+  const { entities } = scope.world;
+  const entity = PROXY_ID_PREFIX + node;
+  const proxy = scope.getState<ProxyState>(entity);
+  if (proxy === undefined || scope.getKubelet(node)?.machine.offSince !== null) return null;
+  const current = formatRules(readStoredServices(entities), service);
+  if (formatRules(readRules(proxy, entities), service) === current) return null;
+  const cause = proxy.isFrozen ? checkProxyPod(scope, node) : checkAccess(scope, entity);
+  return {
+    id: `rules:${node}:${service}`,
+    subject: `node/${node}`,
+    text: TRAFFIC_TEXTS.staleRules(node, getShortName(service)),
+    causes: collect(cause),
+  };
+}
+
+/** Says why no kube-proxy runs on a node. */
+function checkProxyPod(scope: Scope, node: string): Finding {
+  const daemonSet = scope.run.get(KUBE_PROXY);
+  const cause = daemonSet && scope.check(daemonSet);
+  if (isWrong(cause)) return cause;
+  const changes = () => suspectFields(scope, [KUBE_PROXY]).filter(isEdit);
+  return {
+    id: daemonSet ? `proxyPod:${node}` : `missing:${KUBE_PROXY}`,
+    subject: KUBE_PROXY,
+    text: WHY_TEXTS.notRunning(WHY_TEXTS.process('kube-proxy', node)),
+    listSuspects: () =>
+      daemonSet ? { possible: sortLatestFirst(changes()) } : { certain: changes() },
+  };
+}
