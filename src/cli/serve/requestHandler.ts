@@ -199,7 +199,16 @@ export function createResponder(
       }
       const sealed = code < 400 && typeof body === 'object' ? seal(body) : body;
       const { type, content } = serializeResponse(request, { ...apiResponse, body: sealed });
-      writeHead(response, apiResponse, type);
+      // Go's http.Error forbids guessing the type of its text.
+      const isTextError = code >= 400 && type.startsWith('text/plain');
+      const headers = {
+        ...apiResponse.headers,
+        ...(isTextError && {
+          'x-content-type-options': 'nosniff',
+          'content-length': String(Buffer.byteLength(content)),
+        }),
+      };
+      writeHead(response, { ...apiResponse, headers }, type);
       response.end(content, onSent);
     },
     onWatchEvents({ events, ends }: ApiWatch) {

@@ -3,6 +3,7 @@
  * See docs/scenario/expectations.md.
  */
 
+import { createLookup } from '../kernel/lookup';
 import type { EndpointSlice } from '../kube/endpoints';
 import { matchesRequirements, tryParseSelector } from '../kube/labelSelectors';
 import type { PolicyRule, Role, RoleBinding, Subject } from '../kube/rbac';
@@ -34,26 +35,6 @@ function isEncrypted(key: string, getObjects: GetObjects): boolean | undefined {
   const [resource = '', ...name] = key.split('/');
   const object = getObjects(resource)?.[name.join('/')];
   return object && Boolean(getUnusualValue(object)?.encryptedWith);
-}
-
-/** Returns an object that has every key for which `answer` has a value. Each is asked once. */
-function createLookup(answer: (key: string) => unknown): object {
-  const answers = new Map<string, unknown>();
-  const get = (_target: object, key: string | symbol) => {
-    if (typeof key !== 'string') return undefined;
-    if (!answers.has(key)) answers.set(key, answer(key));
-    return answers.get(key);
-  };
-  return new Proxy(
-    {},
-    {
-      get,
-      getOwnPropertyDescriptor(target, key) {
-        const value = get(target, key);
-        return value === undefined ? undefined : { value, configurable: true };
-      },
-    },
-  );
 }
 
 /** A caller has to know the type of the resource that it names. */

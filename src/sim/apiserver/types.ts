@@ -14,6 +14,7 @@ import type { ProcessState } from '../kube/processLifecycle';
 import type { Release } from '../kube/release';
 import type { KubeObject, Pod, Status } from '../kube/types';
 import type { AuditPolicy, AuditRule, Flags } from './commandLine';
+import type { ServerCounters } from './counterTypes';
 import type { FlagValues } from './flags';
 import type { FlowSchema, Queuing } from './kinds/flowObjects';
 import type { AddressRange, Kind, PortRange } from './kinds/kind';
@@ -115,6 +116,7 @@ export interface ApiServerState extends ProcessState {
   /** ID of the etcd lease that holds this server's advertised address; 0 = none yet. */
   readonly masterLease: number;
   readonly fairness: FairnessState;
+  readonly counters: ServerCounters;
   /** Recently stored objects with allocated addresses, which the watch cache may not have yet. */
   readonly uncachedAllocations: readonly KubeObject[];
   /** Number of this server's bootstrap objects that it has created or found. */
@@ -402,6 +404,11 @@ export interface InFlightRequest {
   readonly info: RequestInfo;
   /** Set from the `fairness` stage on, unless the request is exempt from limits. */
   readonly flow?: RequestFlow | undefined;
+  /** When it left its queue, if it had to wait in one. */
+  readonly dispatchedAt?: Micros | undefined;
+  /** When it last began to wait, and how long it has waited for webhooks in all. */
+  readonly waitingSince?: Micros | undefined;
+  readonly webhookMicros?: Micros | undefined;
   /** Headers to add to the response. */
   readonly headers?: Readonly<Record<string, string>> | undefined;
   /**
@@ -485,6 +492,8 @@ interface PausedAdmission {
 export interface Reply {
   readonly code: number;
   readonly body: KubeObject | Status | object | string;
+  /** Why a request that found no seat gets 429. */
+  readonly rejectedFor?: string;
   /** Extra headers, such as the content type of a body that is not JSON. */
   readonly headers?: Readonly<Record<string, string>>;
 }
@@ -514,6 +523,9 @@ export interface Watcher extends Pick<ApiRequest, 'standsIn'> {
   readonly client: EntityId;
   readonly kind: Kind;
   readonly info: RequestInfo;
+  /** When the request arrived, and how many real ones it stands for. */
+  readonly since: Micros;
+  readonly weight: number;
   /** The watcher has received all changes up to this revision. */
   readonly from: number;
   readonly wantsBookmarks: boolean;

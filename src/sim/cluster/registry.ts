@@ -97,6 +97,12 @@ const REGISTRY = [
     loadQueryHandlers: null,
   },
   {
+    isEnabled: isKubernetes,
+    observer: null,
+    loadModule: async () => (await import('../metrics/component')).metrics,
+    loadQueryHandlers: null,
+  },
+  {
     isEnabled: ({ lab }) => lab !== null,
     observer: consistencyObserver,
     loadModule: async () => (await import('../consistency/component')).consistencyCluster,
@@ -114,7 +120,8 @@ export const COMPONENTS: readonly ComponentRegistration[] = REGISTRY;
 interface ComponentRegistration {
   /** Whether a run with this cluster uses the component. */
   readonly isEnabled: (cluster: ClusterSpec) => boolean;
-  readonly observer: ComponentObserver;
+  /** Null if the component has no entities. */
+  readonly observer: ComponentObserver | null;
   readonly loadModule: () => Promise<ComponentModule>;
   /**
    * Loads the component's query handlers; null if it has none or another component handles its

@@ -1,7 +1,9 @@
 /** The start of the scheduler and the controller manager, which are clients of the API server. */
 
+import { parseList } from '../apiserver/flags';
 import type { ApiConnection } from '../kube/client/apiClient';
 import { connect } from './connect';
+import { DEFAULT_DELEGATION } from './delegatedAuth';
 import { type ClientConfig, EMPTY_CONFIG, EMPTY_CONFIG_ERROR, loadKubeconfig } from './kubeconfig';
 import { listen, readAuthorities, readServingCertificate } from './serving';
 import { fail, orFail, type Startup } from './startup';
@@ -46,28 +48,49 @@ export function setUpClient(
 ): { connection: ApiConnection; hosting: Hosting } {
   const { machine, getFlag, readFile, state } = startup;
   const open = (config: ClientConfig) => connect(config, startup, machine.name);
+  /** Returns whether it has a client for such reviews. */
   const checkDelegation = (kind: 'authentication' | 'authorization') => {
     const path = getFlag(`${kind}-kubeconfig`);
-    if (path === '') return;
+    if (path === '') return typeof readFile(TOKEN_PATH) === 'string';
     const prefix = `failed to get delegated ${kind} kubeconfig: `;
     const outerPrefix = kind === 'authentication' ? prefix : '';
     orFail(open(orFail(loadKubeconfig(path, readFile), outerPrefix + prefix)), outerPrefix);
+    return true;
   };
   const config = readKubeconfig(startup, kubeconfigPath);
   const hosting = listen(startup, defaultPort);
   readServingCertificate(startup);
-  checkDelegation('authentication');
-  orFail(readAuthorities(startup, 'client-ca-file'), 'unable to load client CA provider: ');
+  const reviewsTokens = checkDelegation('authentication');
+  const clientAuthorities = orFail(
+    readAuthorities(startup, 'client-ca-file'),
+    'unable to load client CA provider: ',
+  );
   orFail(
     readAuthorities(startup, 'requestheader-client-ca-file'),
     'unable to create request header authentication config: ',
   );
-  checkDelegation('authorization');
+  const reviewsAccess = checkDelegation('authorization');
+  const alwaysAllowedPaths = readAllowedPaths(startup);
+  const delegation = { alwaysAllowedPaths, reviewsTokens, reviewsAccess, clientAuthorities };
   const access = config ? orFail(open(config)) : connectInCluster(startup);
   return {
     connection: { ...state.connection, ...access },
-    hosting: { ...hosting, ...(config?.keyPairPaths && { keyPairPaths: config.keyPairPaths }) },
+    hosting: {
+      ...hosting,
+      delegation,
+      ...(config?.keyPairPaths && { keyPairPaths: config.keyPairPaths }),
+    },
   };
+}
+
+function readAllowedPaths({ flags, getFlag }: Startup): readonly string[] {
+  const flag = 'authorization-always-allow-paths';
+  if (flags[flag] === undefined) return DEFAULT_DELEGATION.alwaysAllowedPaths;
+  const paths = parseList(getFlag(flag));
+  const invalid = paths.find((path) => path.slice(0, -1).includes('*'));
+  if (invalid !== undefined)
+    fail(`only trailing * allowed in ${JSON.stringify(invalid.replace(/^\//, ''))}`);
+  return paths;
 }
 
 export const formatCampaignLine = (lease: string) =>

@@ -20,8 +20,11 @@ import {
   formatCertificate,
   parseCertificates,
 } from '../kubeadm/pki/certificates';
+import { collectManagerMetrics } from '../metrics/clientMetrics';
+import { formatMetrics } from '../metrics/textFormat';
 import type { Program } from '../node/program';
 import { formatCampaignLine, logSelfSignedCertificate, setUpClient } from './clientStartup';
+import { denyCaller, getPathname, getPortBody, SERVED_PATH } from './delegatedAuth';
 import { reloadClientCertificate, reloadProgram } from './reload';
 import { listServingLines, NO_CERTIFICATES, readKeyPair, readPrivateKey } from './serving';
 import { Exit, fail, type Startup, startProgram } from './startup';
@@ -44,8 +47,14 @@ const SIGNER_FLAGS = {
 export const managerProgram: Program<ControllersState> = {
   start: (launch) => startProgram({ component, quietFlags: MANAGER_FLAGS, configure }, launch),
   reload: (launch) => reloadProgram(component, launch, reloadManager),
-  probe: ({ path }) =>
-    /^\/healthz\b/.test(path) ? 200 : /^\/(livez|readyz)$/.test(path) ? 404 : 403,
+  checksCredentials: true,
+  probe(request, context) {
+    const path = getPathname(request);
+    const isServed = /^\/healthz\b/.test(path) || SERVED_PATH.test(path);
+    return denyCaller(request, context)?.code ?? (isServed ? 200 : 404);
+  },
+  getBody: (request, context) =>
+    getPortBody(request, context, () => formatMetrics(component, collectManagerMetrics(context))),
 };
 
 function configure(startup: Startup<ControllersState>): Partial<ControllersState> {

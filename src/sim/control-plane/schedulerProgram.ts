@@ -6,10 +6,13 @@ import { hasSynced } from '../kube/client/informer';
 import { createElection, DEFAULT_LEASE_TIMES } from '../kube/client/leaderElection';
 import { createRecorder } from '../kube/client/recorder';
 import { formatReleaseVersion } from '../kube/release';
+import { collectSchedulerMetrics } from '../metrics/clientMetrics';
+import { formatMetrics } from '../metrics/textFormat';
 import type { Program } from '../node/program';
 import { DEFAULT_CONFIGURATION, getSchedulerName } from '../scheduler/schedulerConfig';
 import type { SchedulerState } from '../scheduler/types';
 import { formatCampaignLine, logSelfSignedCertificate, setUpClient } from './clientStartup';
+import { denyCaller, getPathname, getPortBody, SERVED_PATH } from './delegatedAuth';
 import { reloadClientCertificate, reloadProgram } from './reload';
 import { parseSchedulerFile, type SchedulerFile } from './schedulerFile';
 import { listServingLines } from './serving';
@@ -20,11 +23,17 @@ const component = 'kube-scheduler';
 export const schedulerProgram: Program<SchedulerState> = {
   start: (launch) => startProgram({ component, quietFlags: ['kubeconfig'], configure }, launch),
   reload: (launch) => reloadProgram(component, launch, reloadClientCertificate),
-  probe(request, { state }) {
-    const [, check] = /^\/(healthz|livez|readyz)\b/.exec(request.path) ?? [];
-    const code = check === 'readyz' && !hasSynced(state) ? 500 : 200;
-    return check ? code : 403;
+  checksCredentials: true,
+  probe(request, context) {
+    const path = getPathname(request);
+    const denial = denyCaller(request, context);
+    if (denial !== null) return denial.code;
+    if (path.startsWith('/readyz') && !hasSynced(context.state)) return 500;
+    const isOwnPath = /^\/(healthz|livez|readyz|metrics\/resources)\b/.test(path);
+    return isOwnPath || SERVED_PATH.test(path) ? 200 : 404;
   },
+  getBody: (request, context) =>
+    getPortBody(request, context, () => formatMetrics(component, collectSchedulerMetrics(context))),
 };
 
 function configure(startup: Startup<SchedulerState>): Partial<SchedulerState> {

@@ -13,6 +13,19 @@ export interface Hosting {
   readonly verbosity: number;
   /** The files of its client certificate and key, if its kubeconfig does not embed them. */
   readonly keyPairPaths?: readonly [certificate: string, key: string] | undefined;
+  /** Absent for the API server, which checks its callers itself. */
+  readonly delegation?: Delegation;
+}
+
+/** How a component checks those who call its own port. */
+export interface Delegation {
+  /** The entries of --authorization-always-allow-paths. */
+  readonly alwaysAllowedPaths: readonly string[];
+  /** Whether it has a client for TokenReviews, and one for SubjectAccessReviews. */
+  readonly reviewsTokens: boolean;
+  readonly reviewsAccess: boolean;
+  /** Those of --client-ca-file. Without any, it asks the API server for them. */
+  readonly clientAuthorities: readonly Certificate[];
 }
 
 export interface ManagerHosting extends Hosting {

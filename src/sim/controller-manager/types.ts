@@ -43,6 +43,7 @@ export interface ControllersState
   readonly node: string;
   /** Number of starts under earlier command lines. They do not count as restarts of this pod. */
   readonly startsOfEarlierPods: number;
+  readonly startedAt: Micros;
   readonly name: string;
   readonly release: Release;
   /** Absent on a managed cluster. */

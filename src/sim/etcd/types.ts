@@ -2,6 +2,7 @@
 
 import type { LinkedMap } from '../kernel/linkedMap';
 import type { CurrentEvent, Effect, EntityId, EventId, Micros } from '../kernel/types';
+import type { Distribution } from '../metrics/distribution';
 import type { LatencyModel, ReachableBody, UnreachableBody } from '../network/types';
 import type {
   KvLimits,
@@ -128,6 +129,8 @@ export interface Backend {
 /** A disk write in progress, and the messages that wait for it. */
 export interface DiskSync {
   readonly doneAt: Micros;
+  /** The disk's own time, without the wait for a batch. */
+  readonly fsyncDuration: Micros;
   /**
    * True if the write takes longer than a tick. etcd's loop blocks on the disk and handles no ticks
    * meanwhile (etcdserver raft.go, start).
@@ -196,6 +199,14 @@ export type Operation =
       readonly token?: string;
     };
 
+/** What a member has counted since its start, for its metrics. */
+interface MemberCounters {
+  readonly startedAt: Micros;
+  readonly leaderChanges: number;
+  readonly proposalsFailed: number;
+  readonly fsyncDurations: Distribution;
+}
+
 export interface MemberState {
   readonly config: MemberConfig;
   readonly status: 'running' | 'stopped' | 'paused';
@@ -236,6 +247,7 @@ export interface MemberState {
   readonly slowDisk: Micros | null;
   /** Number of syncs started; the random number counter for their durations. */
   readonly syncs: number;
+  readonly counters: MemberCounters;
   readonly store: KvStore;
   /** Offset of this member's ticker within the tick interval. */
   readonly phase: Micros;

@@ -40,7 +40,9 @@ let observersByKind: ReadonlyMap<string, ComponentObserver> | null = null;
 
 export function getObserver(kind: string): ComponentObserver {
   observersByKind ??= new Map(
-    COMPONENTS.flatMap(({ observer }) => observer.kinds.map((kind) => [kind, observer] as const)),
+    COMPONENTS.flatMap(
+      ({ observer }) => observer?.kinds.map((kind) => [kind, observer] as const) ?? [],
+    ),
   );
   const componentObserver = observersByKind.get(kind);
   assert(componentObserver !== undefined, `${kind} is a kind of entity that a component describes`);

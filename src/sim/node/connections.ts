@@ -10,6 +10,7 @@ import type { ConnectionRequest, PodRequest, PodResponse } from '../kube-proxy/t
 import { loadKeyPair, parseCertificates } from '../kubeadm/pki/certificates';
 import { listReceivers } from '../kubelet/podNetwork';
 import type { KubeletState } from '../kubelet/types';
+import { METRICS_CONTENT_TYPE } from '../metrics/textFormat';
 import { getBaseName } from '../shell/files';
 import type { NetworkReply } from '../shell/types';
 import { getSystem, type MachineContext, passToKubelet } from './context';
@@ -46,7 +47,7 @@ export function getProgramContext(
   };
 }
 
-/** Answers a request without credentials. The body is absent if it is the usual one for the status. */
+/** The body is absent if it is the usual one for the status. */
 export function askProcess(
   machine: MachineSnapshot,
   { process, socket }: Acceptor,
@@ -116,16 +117,20 @@ export function replyToClient(
   if (typeof status !== 'number') return { kind: 'timeout' };
   const hasCredentials =
     isTls && (client === undefined || client.certificate + client.token !== '');
-  if (hasCredentials && (status === 401 || status === 403))
+  const isChecked = client !== undefined && findProgram(process.entity)?.checksCredentials;
+  if (hasCredentials && !isChecked && (status === 401 || status === 403))
     return {
       kind: 'unsimulated',
       reason: `a request with credentials to ${name} is not simulated`,
     };
+  const isScrape = status === 200 && /^\/metrics(\?|$)/.test(path);
   const body = own ?? getUsualBody(status, path);
   return body === undefined
     ? { kind: 'unsimulated', reason: `${path} of ${name} is not simulated; its health checks are` }
-    : { kind: 'response', status, body };
+    : { kind: 'response', status, body, ...(isScrape && { headers: SCRAPE_HEADERS }) };
 }
+
+const SCRAPE_HEADERS = { 'Content-Type': METRICS_CONTENT_TYPE };
 
 function getUsualBody(status: number, path: string): string | undefined {
   if (status === 404) return '404 page not found\n';

@@ -21,6 +21,7 @@ import type { Manifest } from '../kubectl/types';
 import { createHostState } from '../kubelet/containerd';
 import { HOST_STORE } from '../kubelet/runtime/volumeMounts';
 import type { ImageSpec, KubeletState } from '../kubelet/types';
+import { IDLE_USAGE } from '../metrics/idleUsage';
 import type { ClusterSpec, KubeSpec } from '../settings/spec';
 import type { FileTree } from '../shell/types';
 import { createSystemWorkloads, getReleaseImage } from './addons';
@@ -43,11 +44,11 @@ import { INSTALLED_LINKS } from './unitLinks';
 
 /** Ports, and assumed figures for an idle cluster: the image's MB, millicores and MiB in use. */
 const SYSTEM_PROGRAMS = [
-  ['etcd', [2379, 2380, 2381], 23, 25, 50],
-  ['kube-apiserver', [6443], 27, 50, 250],
-  ['kube-controller-manager', [10_257], 23, 15, 50],
-  ['kube-scheduler', [10_259], 17, 5, 20],
-  ['cloud-controller-manager', [10_258], 20, 5, 20],
+  ['etcd', [2379, 2380, 2381], 23, ...IDLE_USAGE.etcd],
+  ['kube-apiserver', [6443], 27, ...IDLE_USAGE['kube-apiserver']],
+  ['kube-controller-manager', [10_257], 23, ...IDLE_USAGE['kube-controller-manager']],
+  ['kube-scheduler', [10_259], 17, ...IDLE_USAGE['kube-scheduler']],
+  ['cloud-controller-manager', [10_258], 20, ...IDLE_USAGE['cloud-controller-manager']],
   ['kube-proxy', [10_249, 10_256], 26, 1, 15],
   ['coredns/coredns', [53, 9153], 22, 2, 15],
   [POD_NETWORK_IMAGE, [], 30, 2, 15],

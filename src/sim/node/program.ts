@@ -5,7 +5,7 @@
 
 import type { Effect, Entities, EntityId, Micros } from '../kernel/types';
 import type { ClusterSpec } from '../settings/spec';
-import type { FileTree } from '../shell/types';
+import type { FileTree, HttpClient } from '../shell/types';
 import { parseProgramId } from './topology';
 import type { FileChanges, MachineSpec, Socket } from './types';
 
@@ -77,6 +77,8 @@ export interface ProbeRequest {
   /** '' for a TCP probe. */
   readonly path: string;
   readonly isTls: boolean;
+  /** The caller's credentials. A probe has none. */
+  readonly client?: HttpClient | undefined;
 }
 
 /** An HTTP status, or why there is none. */
@@ -91,6 +93,8 @@ export interface Program<State = unknown, Settings = unknown> {
   reload?(launch: ProgramLaunch<State>): ProgramStart<Partial<Settings>>;
   /** Answers an HTTP request that has reached one of its sockets. */
   probe(request: ProbeRequest, context: ProgramContext<State>): ProbeAnswer;
+  /** Set if that answer takes the caller's credentials into account. */
+  readonly checksCredentials?: true;
   /** The body of that answer, unless it is a Kubernetes component's usual one. */
   getBody?(request: ProbeRequest, context: ProgramContext<State>): string | undefined;
   /**

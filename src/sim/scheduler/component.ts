@@ -8,6 +8,7 @@ import { createConnection } from '../kube/client/apiClient';
 import { createElection, isLeading } from '../kube/client/leaderElection';
 import { createRecorder } from '../kube/client/recorder';
 import { createProcessState } from '../kube/processLifecycle';
+import { NO_SERIES } from '../metrics/series';
 import { getExtraSchedulerNode, listAllExtraSchedulers } from '../node/extraSchedulers';
 import { isUnusedOnSpare, parseProgramId } from '../node/topology';
 import {
@@ -154,6 +155,8 @@ function createInitialState(name: string, kube: KubeSpec, seed: number): Schedul
     randomCounter: 0,
     schedulingSince: null,
     flushAt: null,
+    startedAt: 0,
+    attemptDurations: NO_SERIES,
   };
 }
 

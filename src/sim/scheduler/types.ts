@@ -11,6 +11,8 @@ import type { EventRecorder } from '../kube/client/recorder';
 import type { ProcessState } from '../kube/processLifecycle';
 import type { Release } from '../kube/release';
 import type { KubeObject, Node, Pod } from '../kube/types';
+import type { Distribution } from '../metrics/distribution';
+import type { SeriesMap } from '../metrics/series';
 import type { getScoringStrategy, SchedulerConfiguration } from './schedulerConfig';
 
 /** Configuration of kube-scheduler, which assigns a node to each unscheduled pod. */
@@ -65,6 +67,9 @@ export interface SchedulerState extends ProcessState {
   readonly schedulingSince: Micros | null;
   /** Time of the next timed queue flush, or null if no pod waits for one. */
   readonly flushAt: Micros | null;
+  readonly startedAt: Micros;
+  /** By profile and result, since the start. */
+  readonly attemptDurations: SeriesMap<Distribution>;
 }
 
 /** An Event that may repeat as a series. */

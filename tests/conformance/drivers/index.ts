@@ -6,6 +6,7 @@ import { etcdctlDriver } from './etcdctl';
 import { etcdKvDriver } from './etcdKv';
 import { isRecording, kubectlDriver } from './kubectl';
 import { kubectlApplyDriver } from './kubectlApply';
+import { metricsDriver } from './metrics';
 import { raftDriver } from './raft';
 import { schedulerDriver } from './scheduler';
 import type { Driver } from './types';
@@ -24,6 +25,7 @@ const DRIVERS_BY_AREA: Readonly<Record<string, (file: unknown) => Driver | undef
   'etcd-kv': etcdKvDriver,
   etcdctl: () => etcdctlDriver,
   'kubectl-apply': () => kubectlApplyDriver,
+  metrics: metricsDriver,
   raft: () => raft,
   scheduler: () => schedulerDriver,
 };

@@ -110,10 +110,7 @@ describe('npm run serve', () => {
       text: expect.stringContaining('Request entity too large: limit is 3145728'),
     });
     expect(session.live.actions).toHaveLength(1);
-    for (const path of [
-      '/.well-known/openid-configuration',
-      '/debug/api_priority_and_fairness/dump_queues',
-    ])
+    for (const path of ['/.well-known/openid-configuration', '/debug/pprof/heap'])
       expect((await sendRequest(session, path)).text).toContain(
         `Orrery: a real server answers at ${path}`,
       );

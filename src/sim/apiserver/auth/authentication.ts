@@ -137,9 +137,12 @@ function rejectAccount(reason: string): AuthenticationResult {
   return { by: 'service account', user: null, error: `[${INVALID_TOKEN_ERROR}, ${reason}]` };
 }
 
+/** What checking a token needs of a server. */
+type TokenContext = Pick<ApiServerContext, 'state' | 'now'>;
+
 /** Authenticates a bearer token for one of the target audiences. */
 export function authenticateToken(
-  ctx: ApiServerContext,
+  ctx: TokenContext,
   token: string,
   targetAudiences: readonly string[],
 ): AuthenticationResult {
@@ -160,7 +163,7 @@ export function authenticateToken(
  * Kubelets and a managed cluster sign with the run's seed. It stands for the key that the server
  * signed with when the token was issued.
  */
-function verifySignature({ state: { hosting, seed } }: ApiServerContext, token: string) {
+function verifySignature({ state: { hosting, seed } }: TokenContext, token: string) {
   const claims = verifyToken(token, [seed]);
   if (claims === null) return verifyToken(token, hosting?.tokenKeys ?? [MANAGED_KEYS.tokenKey]);
   if (hosting === undefined || isLegacyToken(claims)) return claims;
@@ -170,7 +173,7 @@ function verifySignature({ state: { hosting, seed } }: ApiServerContext, token: 
 }
 
 function checkClaims(
-  ctx: ApiServerContext,
+  ctx: TokenContext,
   token: string,
   claims: TokenClaims | LegacyClaims,
   targetAudiences: readonly string[],
@@ -193,7 +196,7 @@ const formatAudienceError = (own: readonly string[], targets: readonly string[])
 
 /** A token from a Secret is valid for as long as the Secret holds it (pkg/serviceaccount/legacy.go). */
 function checkLegacyClaims(
-  { state }: ApiServerContext,
+  { state }: TokenContext,
   token: string,
   claims: LegacyClaims,
 ): AuthenticationResult {
@@ -228,7 +231,7 @@ const CLOCK_SKEW_MICROS = 60_000_000;
  * A token is valid until it expires or an object that it is bound to is gone. Returns the error, or
  * ''.
  */
-function validateClaims({ state, now }: ApiServerContext, claims: TokenClaims): string {
+function validateClaims({ state, now }: TokenContext, claims: TokenClaims): string {
   const cutoff = state.epoch + now - CLOCK_SKEW_MICROS;
   if (claims.exp * 1_000_000 < cutoff) return 'service account token has expired';
   const { namespace, serviceaccount, secret, pod, node } = claims['kubernetes.io'];

@@ -134,7 +134,7 @@ export function denyRequest(
 }
 
 /** endpoints/handlers/responsewriters/errors.go, Forbidden. */
-function buildForbiddenStatus(
+export function buildForbiddenStatus(
   decisions: readonly AuthorizerDecision[],
   user: UserInfo,
   attributes: AuthorizerAttributes,

@@ -11,7 +11,7 @@ type Secret = KubeObject & {
 };
 
 export function findBootstrapUser(
-  { state, now }: ApiServerContext,
+  { state, now }: Pick<ApiServerContext, 'state' | 'now'>,
   token: string,
 ): UserInfo | null {
   const [, id, password] = /^([a-z\d]{6})\.([a-z\d]{16})$/.exec(token) ?? [];

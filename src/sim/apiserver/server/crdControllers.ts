@@ -25,7 +25,7 @@ import { createLoopbackRequest } from './loopback';
 import { listCachedByPrefix } from './watchCache';
 import { closeWatchers } from './watchers';
 
-function listCrds(ctx: ApiServerContext): CustomResourceDefinition[] {
+function listCrds(ctx: Pick<ApiServerContext, 'state'>): CustomResourceDefinition[] {
   return listCachedByPrefix(ctx, crdKind.prefix) as CustomResourceDefinition[]; // the prefix holds only CRDs
 }
 
@@ -38,7 +38,7 @@ function getCrdKinds({ state }: ApiServerContext, resource = '', group = ''): re
 }
 
 /** In discovery order: by group, with the preferred version first. */
-export function listServedCustomKinds(ctx: ApiServerContext): Kind[] {
+export function listServedCustomKinds(ctx: Pick<ApiServerContext, 'state'>): Kind[] {
   const served = listCrds(ctx)
     .flatMap(getCustomKinds)
     .filter(({ custom }) => custom?.isServed);

@@ -412,7 +412,12 @@ export function rejectTooManyRequests(
   // A `turnedAway` note records a request that was rejected with 429.
   addNote(ctx, 'turnedAway', { ...flow, why, retryAfter });
   const headers = { 'retry-after': String(retryAfter) };
-  return { code: 429, body: 'Too many requests, please try again later.\n', headers };
+  return {
+    code: 429,
+    body: 'Too many requests, please try again later.\n',
+    headers,
+    rejectedFor: why,
+  };
 }
 
 const MAX_RETRY_AFTER_SECONDS = 32;

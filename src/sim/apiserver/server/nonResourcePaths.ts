@@ -1,31 +1,29 @@
 /** Routes the paths that name no resource: the version, discovery, OpenAPI and metrics. */
 
 import type { Status } from '../../kube/types';
-import { KIND_VERSIONS, KINDS } from '../kinds';
+import { collectServerMetrics } from '../../metrics/serverMetrics';
+import { formatMetrics, METRICS_CONTENT_TYPE } from '../../metrics/textFormat';
+import { KIND_VERSIONS } from '../kinds';
 import type { Kind } from '../kinds/kind';
 import type { InFlightRequest, Reply, RequestInfo } from '../types';
 import { listServedCustomKinds } from './crdControllers';
 import { serveDiscovery } from './discovery';
 import type { ApiServerContext } from './etcdClient';
+import { formatFairnessDump } from './fairnessDumps';
 import { listHealthPaths } from './health';
 import { JSON_TYPE, negotiateOutput, OBJECT_TYPES } from './mediaTypes';
 import { checkRouteAccept, notAcceptableStatus } from './negotiation';
 import { serveOpenApi } from './openapi';
 import { serveOpenApiV2 } from './openapiV2';
-import {
-  formatGroupResource,
-  getApiGroup,
-  METHOD_NOT_ALLOWED_STATUS,
-  NOT_SERVED_STATUS,
-  toErrorReply,
-} from './status';
+import { getApiGroup, METHOD_NOT_ALLOWED_STATUS, NOT_SERVED_STATUS, toErrorReply } from './status';
 
 /** The response for a path that no handler claims (pkg/server/mux). */
 const PAGE_NOT_FOUND: Reply = { code: 404, body: '404 page not found\n' };
 
 export function serveNonResourcePath(ctx: ApiServerContext, inFlight: InFlightRequest): Reply {
   const { info, request } = inFlight;
-  if (info.path === '/metrics') return { code: 200, body: formatMetrics(ctx.state) };
+  const report = serveReport(ctx, inFlight);
+  if (report !== null) return report;
   const accept = request.headers?.accept;
   const kinds = [
     ...KIND_VERSIONS.filter((kind) => isApiEnabled(ctx, kind)),
@@ -38,6 +36,20 @@ export function serveNonResourcePath(ctx: ApiServerContext, inFlight: InFlightRe
   if (reply === null) return serveOpenApi(kinds, info.path, accept) ?? getNotServedReply(info);
   const rejection = checkDiscoveryRequest(inFlight, reply);
   return rejection === null ? reply : toErrorReply(rejection);
+}
+
+/** Serves the metrics and the fairness dumps, both of which include the request for them. */
+function serveReport(ctx: ApiServerContext, inFlight: InFlightRequest): Reply | null {
+  const { path } = inFlight.info;
+  if (path !== '/metrics' && !path.startsWith('/debug/')) return null;
+  const others = ctx.state.inFlight.filter(({ request }) => request !== inFlight.request);
+  const state = { ...ctx.state, inFlight: [...others, inFlight] };
+  if (path === '/metrics') {
+    const body = formatMetrics('kube-apiserver', collectServerMetrics({ ...ctx, state }));
+    return { code: 200, body, headers: { 'content-type': METRICS_CONTENT_TYPE } };
+  }
+  const dump = formatFairnessDump(state, inFlight.info);
+  return dump === null ? null : { code: 200, body: dump };
 }
 
 const FIXED_PATHS = `/.well-known/openid-configuration /api /apis /apis/ /metrics /metrics/slis
@@ -95,14 +107,4 @@ function checkDiscoveryRequest({ info, request }: InFlightRequest, reply: Reply)
   }
   const isNegotiated = reply.headers?.['content-type'] !== undefined;
   return isNegotiated || negotiateOutput(accept) !== null ? null : notAcceptableStatus();
-}
-
-/** Serves one of the real server's hundreds of metrics. */
-function formatMetrics({ cache }: ApiServerContext['state']): string {
-  const name = 'apiserver_storage_objects';
-  const lines = KINDS.filter((kind) => !kind.isQuestion).map((kind) => {
-    const { length } = cache.objects.range(kind.prefix, `${kind.prefix.slice(0, -1)}0`);
-    return `${name}{resource="${formatGroupResource(kind)}"} ${length}\n`;
-  });
-  return `# TYPE ${name} gauge\n${lines.sort().join('')}`;
 }

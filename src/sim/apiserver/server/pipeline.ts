@@ -23,6 +23,7 @@ import { auditResponse, runAuditStage } from './audit';
 import { serveComponentStatuses } from './componentStatuses';
 import { withControlPlanePods } from './controlPlanePods';
 import { runCorsStage } from './cors';
+import { countEtcdCall, countImpliedRead, countResponse } from './counters';
 import { findCustomKindForRequest } from './crdControllers';
 import { finishCollectionItem, getDeletionWarning } from './deletion';
 import {
@@ -207,6 +208,7 @@ export function advanceRequest(ctx: ApiServerContext, start: InFlightRequest): v
     );
     inFlight = result.flight ?? inFlight;
     if (result.event === 'WAITS') {
+      inFlight.waitingSince = ctx.now;
       saveInFlight(ctx, inFlight);
       for (const request of result.requests ?? []) receiveRequest(ctx, request);
       return;
@@ -251,6 +253,9 @@ export function sendReply(ctx: ApiServerContext, inFlight: InFlightRequest, outc
   const { code, body, headers } = convertReply(ctx, inFlight, reply);
   setInFlight(ctx, request, null);
   reportReply(inFlight, outcome);
+  const hasTimedOut =
+    code === 504 && ctx.now - inFlight.since >= getRequestTimeout(ctx.state.options, inFlight.info);
+  countResponse(ctx, inFlight, { code, rejectedFor: outcome.rejectedFor, hasTimedOut });
   const { id, method, path } = request;
   const note = { request: id, method, path, code };
   addNote(
@@ -282,8 +287,13 @@ function getErrorMessage(body: Reply['body']): string {
  */
 export function resumeWaiting(ctx: ApiServerContext, id: string, response?: Reply): boolean {
   const waiting = ctx.state.inFlight.filter(({ pendingWaitId }) => pendingWaitId === id);
-  for (const inFlight of waiting)
-    advanceRequest(ctx, updateRequest(inFlight, { pendingWaitId: '', lastResponse: response }));
+  const isWebhook = ctx.event.body.type === 'WEBHOOK_OVER';
+  for (const inFlight of waiting) {
+    const { waitingSince = ctx.now, webhookMicros: earlier = 0 } = inFlight;
+    const webhookMicros = isWebhook ? earlier + ctx.now - waitingSince : earlier;
+    const resumed = { pendingWaitId: '', lastResponse: response, webhookMicros };
+    advanceRequest(ctx, updateRequest(inFlight, resumed));
+  }
   return waiting.length > 0;
 }
 
@@ -295,6 +305,7 @@ export function onEtcdResponse(
 ): void {
   const inFlight = ctx.state.inFlight.find(({ request }) => request.id === call.waitingRequestId);
   if (inFlight === undefined) return;
+  countEtcdCall(ctx, inFlight, call);
   const { response, error } = etcdResponse;
   if (call.what === 'page') {
     const range = response as RangeResponse | undefined;
@@ -378,6 +389,9 @@ function onWriteResponse(
     else advanceRequest(ctx, outcome);
     return;
   }
+  // A real server reads the object that is in the way, to see whether it is being deleted.
+  if (inFlight.info.verb === 'create' && inFlight.existing === null)
+    countImpliedRead(ctx, inFlight);
   const [first] = responses;
   const stored = first?.op === 'range' ? first.kvs[0] : undefined;
   if (divertIfUnreadable(ctx, inFlight, stored)) return;

@@ -29,6 +29,7 @@ import { nodeKind } from '../kinds/nodeKind';
 import type { InFlightRequest, ProxiedStream, StageResult } from '../types';
 import { recordAuditEvent } from './audit';
 import { findControlPlanePod } from './controlPlanePods';
+import { countResponse } from './counters';
 import { dialFromServer, isBlocked } from './dialing';
 import type { ApiServerContext } from './etcdClient';
 import { setInFlight } from './fairness';
@@ -245,6 +246,7 @@ export function startStreaming(
   const { id, method, path, client } = request;
   const head: ApiResponse = { type: 'ApiResponse', id, code, body: null };
   reportReply(inFlight, { code, body: '' });
+  countResponse(ctx, inFlight, { code });
   addNote(ctx, 'replied', { request: id, method, path, code });
   recordAuditEvent(ctx, inFlight, 'ResponseStarted', { code, body: '' });
   ctx.effects.push({ kind: 'send', to: client, body: head });

@@ -15,6 +15,7 @@ import type { Kind } from '../kinds/kind';
 import type { InFlightRequest, Reply, RequestInfo, StageResult, Watcher } from '../types';
 import { recordAuditEvent } from './audit';
 import { type ContinueToken, decodeContinueToken, encodeContinueToken } from './continueToken';
+import { countDeparture, getWeight } from './counters';
 import { findAnyKindByEtcdKey } from './crdControllers';
 import { type ApiServerContext, callEtcd } from './etcdClient';
 import { setInFlight } from './fairness';
@@ -318,6 +319,8 @@ function serveWatch(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind
     client: request.client,
     kind,
     info,
+    since: inFlight.since,
+    weight: getWeight(inFlight),
     from: sendsInitialEvents ? 0 : requested || ctx.state.cache.revision,
     ...(ctx.state.options.audit !== null && { auditedRequest: inFlight }),
     ...(request.standsIn && { standsIn: request.standsIn }),
@@ -335,6 +338,7 @@ function serveWatch(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind
   recordAuditEvent(ctx, inFlight, 'ResponseStarted', { code: 200, body: '' });
   ctx.effects.push({ kind: 'send', to: request.client, body: head });
   setInFlight(ctx, request, null);
+  countDeparture(ctx, inFlight);
   const seconds = Math.min(timeoutSeconds, MAX_WATCH_TIMEOUT_SECONDS);
   openWatcher(ctx, watcher, seconds > 0 ? seconds * 1_000_000 : randomWatchTimeout(ctx, inFlight));
   notifyUnwatchedResources(ctx, watcher, ctx.state.cache.objects, (key) =>

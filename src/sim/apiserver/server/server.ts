@@ -23,6 +23,7 @@ import {
 import type { ApiServerState, EtcdCall } from '../types';
 import { enqueueAllApiServices, enqueueChangedApiServices, syncApiService } from './aggregator';
 import { type CallEnded, onPodReply } from './backends';
+import { countDeparture, EMPTY_COUNTERS } from './counters';
 import { findAnyKindByEtcdKey, handleCrdChanges, syncCrds } from './crdControllers';
 import { ensureDefaultObjects, onDefaultObjectsWritten } from './defaultObjects';
 import { onMasterLeaseResponse, reconcileEndpoints } from './endpointReconciler';
@@ -68,7 +69,7 @@ import {
 import { type CacheWaitTimeout, checkProgress, onCacheWaitTimeout } from './reading';
 import { internalErrorStatus, toErrorReply } from './status';
 import { closeStreams, handleProxyEvent, onStreamPeerLost, type ProxyEvent } from './streamProxy';
-import { updateServer } from './updates';
+import { updateRequest, updateServer } from './updates';
 import {
   applyWatchResponse,
   EMPTY_WATCH_CACHE,
@@ -128,6 +129,7 @@ export const EMPTY_MEMORY = {
   masterLease: 0,
   uncachedAllocations: [],
   fairness: EMPTY_FAIRNESS_STATE,
+  counters: EMPTY_COUNTERS,
   isServing: false,
 };
 
@@ -148,7 +150,11 @@ const apiServerProcess = createProcess<ApiServerState>({
       failToStart(ctx, options);
       return;
     }
-    updateState(ctx, { options, failure: null });
+    updateState(ctx, {
+      options,
+      failure: null,
+      counters: { ...EMPTY_COUNTERS, startedAt: ctx.now },
+    });
     // On a machine, every dial is an event of its own, in which the handshake is checked.
     if (hosting) setProcessTimer(ctx, 'connect', 0, { type: 'CONNECT' });
     else watchEtcd(ctx);
@@ -160,7 +166,7 @@ const apiServerProcess = createProcess<ApiServerState>({
     if (refuseIfUnreachable(ctx)) return;
     handleEvent(ctx);
     for (let next = dequeueNextRequest(ctx); next !== null; next = dequeueNextRequest(ctx))
-      advanceRequest(ctx, next);
+      advanceRequest(ctx, updateRequest(next, { dispatchedAt: ctx.now }));
     ensureDefaultObjects(ctx);
     const bootstrapRequest = nextBootstrapRequest(ctx);
     if (bootstrapRequest !== null) receiveRequest(ctx, bootstrapRequest);
@@ -421,6 +427,9 @@ function onClientHangUp(ctx: ApiServerContext, id: string): void {
   closeWatchers(ctx, (watcher) => watcher.id === id, false);
   closeStreams(ctx, ({ inFlight }) => inFlight.request.id === id);
   cancelEtcdCalls(ctx, id);
-  for (const { request } of ctx.state.inFlight)
-    if (request.id === id) setInFlight(ctx, request, null);
+  for (const inFlight of ctx.state.inFlight) {
+    if (inFlight.request.id !== id) continue;
+    countDeparture(ctx, inFlight);
+    setInFlight(ctx, inFlight.request, null);
+  }
 }

@@ -141,7 +141,10 @@ export function requestWatchProgress(ctx: ApiServerContext): void {
   if (ctx.state.etcd.isOpen) openStream(ctx, { op: 'watchProgress', id: stream });
 }
 
-export function listCachedByPrefix({ state }: ApiServerContext, prefix: string): KubeObject[] {
+export function listCachedByPrefix(
+  { state }: Pick<ApiServerContext, 'state'>,
+  prefix: string,
+): KubeObject[] {
   return state.cache.objects.valuesInRange(prefix, toPrefixInterval(prefix).end);
 }
 

@@ -16,6 +16,7 @@ import type { Kind } from '../kinds/kind';
 import { podKind } from '../kinds/podKind';
 import type { ApiServerState, CacheChange, RequestInfo, Watcher } from '../types';
 import { recordAuditEvent } from './audit';
+import { countWatchEnd } from './counters';
 import { type ApiServerContext, REGISTRY_PREFIX, withResourceVersion } from './etcdClient';
 import { getListOptions } from './requestOptions';
 import { expiredStatus } from './status';
@@ -174,6 +175,7 @@ export function openWatcher(ctx: ApiServerContext, watcher: Watcher, timeout: nu
       [{ type: 'ERROR', object: expired as unknown as KubeObject }],
       true,
     );
+    countWatchEnd(ctx, watcher);
     return;
   }
   const initialEvents =
@@ -379,6 +381,7 @@ export function closeWatchers(
     for (const watcher of topicWatchers) {
       if (!shouldClose(watcher)) continue;
       ctx.effects.push({ kind: 'cancel', key: `watch/${watcher.id}` });
+      countWatchEnd(ctx, watcher);
       if (watcher.auditedRequest)
         recordAuditEvent(ctx, watcher.auditedRequest, 'ResponseComplete', { code: 200, body: '' });
       const finalEvents = watcher.wantsBookmarks

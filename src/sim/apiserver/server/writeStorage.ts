@@ -10,6 +10,7 @@ import type { Kind } from '../kinds/kind';
 import { isStale } from '../storage/failures';
 import { getWriteKey } from '../storage/transformers';
 import type { InFlightRequest, Reply, StageResult } from '../types';
+import { countImpliedRead } from './counters';
 import { isReadyForRemoval } from './deletion';
 import {
   type ApiServerContext,
@@ -80,17 +81,14 @@ export function runStorageStage(ctx: ApiServerContext, inFlight: InFlightRequest
 }
 
 /** No transaction finds out whether the name is taken, so it is looked up (registry/dryrun.go). */
-function finishDryRun(
-  { state }: ApiServerContext,
-  inFlight: InFlightRequest,
-  kind: Kind,
-): StageResult {
+function finishDryRun(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind): StageResult {
   const { object, existing, info, isCurrent } = inFlight;
   const name = object?.metadata.name ?? '';
-  const taken =
-    existing === null && !isCurrent
-      ? state.cache.objects.get(getRegistryKey(kind, info.namespace, name))
-      : undefined;
+  const needsLookup = existing === null && !isCurrent;
+  if (needsLookup) countImpliedRead(ctx, inFlight);
+  const taken = needsLookup
+    ? ctx.state.cache.objects.get(getRegistryKey(kind, info.namespace, name))
+    : undefined;
   if (taken === undefined)
     return { event: 'ANSWERED', reply: buildWriteReply(inFlight, object ?? existing) };
   const error = alreadyExistsStatus(kind, name);

@@ -6,20 +6,13 @@
 import type { ProgramLaunch } from '../../node/program';
 import type { ComponentName } from '../../node/types';
 
-const DELEGATION_FLAGS = {
-  'authentication-kubeconfig': 'can no longer check the tokens of those who call its own port',
-  'authorization-kubeconfig': 'can no longer authorize a request for its /metrics',
-};
-
 const CORRUPTION_CHECK = "no longer compares its data with its peers' as it starts";
 const PROGRESS_INTERVAL = 'tells an idle watch of its progress every 10 min instead of every 5 s';
 
 /** By flag, what a real program does without it. */
 function getConsequences(component: ComponentName | '', tag: string): Record<string, string> {
-  if (component === 'kube-scheduler') return DELEGATION_FLAGS;
   if (component === 'kube-controller-manager')
     return {
-      ...DELEGATION_FLAGS,
       'requestheader-client-ca-file':
         'asks the API server for that CA as it starts, and exits if it gets no answer',
     };

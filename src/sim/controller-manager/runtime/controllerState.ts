@@ -24,6 +24,7 @@ export const updateManagerState = defineUpdate<ControllersState>((state) => ({
   flags: state.flags,
   node: state.node,
   startsOfEarlierPods: state.startsOfEarlierPods,
+  startedAt: state.startedAt,
   name: state.name,
   release: state.release,
   hosting: state.hosting,

@@ -39,6 +39,7 @@ import {
 } from '../../kube/processLifecycle';
 import type { Release } from '../../kube/release';
 import type { WakeUp } from '../../kube/wakeUp';
+import { NO_SERIES } from '../../metrics/series';
 import { getApiServerIds, getNearestApiServerIndex, type KubeSpec } from '../../settings/spec';
 import type { RawManagerFlags } from '../flagNames';
 import { getLeaseTimes, type ManagerFlags, parseManagerFlags } from '../managerFlags';
@@ -133,7 +134,7 @@ export function createManagerProcess(definition: ManagerDefinition): Component<C
   const process = createProcess<ControllersState>({
     resetState: (state) => ({
       ...state,
-      connection: resetConnection(state.connection),
+      connection: { ...resetConnection(state.connection), resultCounts: NO_SERIES },
       election: createElection(state.election.identity, state.election.name),
       recorder: createRecorder(state.recorder.source),
       controlled: OrderedMap.of(),
@@ -161,7 +162,13 @@ function startManager(manager: WiredManager, ctx: ManagerContext): void {
     return;
   }
   const times = getLeaseTimes(flags);
-  ctx.state = { ...ctx.state, flags, failure: null, election: { ...election, times } };
+  ctx.state = {
+    ...ctx.state,
+    flags,
+    failure: null,
+    startedAt: ctx.now,
+    election: { ...election, times },
+  };
   if (flags['leader-elect']) startCampaign(ctx);
   else {
     leadWithoutElection(ctx);
@@ -478,6 +485,7 @@ export function createManagerState(
     failure: null,
     node: '',
     startsOfEarlierPods: 0,
+    startedAt: 0,
     connection: createConnection(
       credentials,
       getApiServerIds(kube),

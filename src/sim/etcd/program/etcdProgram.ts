@@ -4,6 +4,8 @@ import { FLAG_TABLES } from '../../control-plane/flags/flagTables';
 import { parseArguments } from '../../control-plane/flags/parseArguments';
 import { answerInquiry } from '../../control-plane/usage';
 import { isSameJson } from '../../kernel/json';
+import { collectEtcdMetrics } from '../../metrics/etcdMetrics';
+import { formatMetrics } from '../../metrics/textFormat';
 import type { Program, ProgramLaunch, ProgramStart } from '../../node/program';
 import { formatEtcdVersion, formatStorageVersion } from '../release';
 import type { MemberSettings, MemberState } from '../types';
@@ -126,7 +128,8 @@ export const etcdProgram: Program<MemberState, MemberSettings> = {
     if (!/^\/(readyz|health)\b/.test(request.path)) return 404;
     return isReady(state) ? 200 : 503;
   },
-  getBody({ path, port }, { state }) {
+  getBody({ path, port }, context) {
+    const { state } = context;
     const { release, listener } = state.config;
     if (path === '/version')
       return JSON.stringify({
@@ -134,6 +137,8 @@ export const etcdProgram: Program<MemberState, MemberSettings> = {
         etcdcluster: formatStorageVersion(release),
       });
     const isPeerPort = listener?.peerUrls.some((url) => url.port === port);
+    if (!isPeerPort && /^\/metrics(\?|$)/.test(path))
+      return formatMetrics('etcd', collectEtcdMetrics(context));
     if (isPeerPort || !/^\/health(\?|$)/.test(path)) return undefined;
     const isHealthy = isReady(state) || path.includes('serializable=true');
     return JSON.stringify({ health: `${isHealthy}`, reason: isHealthy ? '' : 'RAFT NO LEADER' });

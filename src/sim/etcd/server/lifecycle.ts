@@ -70,6 +70,7 @@ export function startProcess(
   member.exit = '';
   member.clusterState = flags.clusterState ?? member.clusterState;
   member.starts += 1;
+  member.counters = { ...member.counters, startedAt: ctx.now };
   member.roleSince = ctx.now;
   startTicker(ctx);
   if (member.disk.identity === null) {

@@ -241,6 +241,8 @@ function updateLeadership(ctx: MemberContext, before: string | null): void {
   monitorLeader(ctx);
   if (raft.lead !== config.name) demoteLessor(ctx);
   if (raft.lead === null) return;
+  const { counters } = ctx.member;
+  ctx.member.counters = { ...counters, leaderChanges: counters.leaderChanges + 1 };
   if (raft.lead === config.name) {
     ctx.member.leadElectedAt = ctx.now;
     promoteLessor(ctx);

@@ -35,6 +35,7 @@ export function createMemberContext(state: MemberState, event: CurrentEvent): Me
     delayed: state.delayed,
     slowDisk: state.slowDisk,
     syncs: state.syncs,
+    counters: state.counters,
     store: state.store,
     phase: state.phase,
     ticks: state.ticks,

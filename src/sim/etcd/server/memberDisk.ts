@@ -2,6 +2,7 @@
 
 import { AppendList } from '../../kernel/appendList';
 import { LinkedMap } from '../../kernel/linkedMap';
+import { EMPTY_DISTRIBUTION } from '../../metrics/distribution';
 import { INACTIVE_LESSOR } from '../kv/leases';
 import type { KvStore, Membership } from '../kv/types';
 import { EMPTY_CONFIGURATION } from '../raft/configuration';
@@ -49,6 +50,12 @@ export function createMemberFromDisk(
     delayed: [],
     slowDisk: null,
     syncs: 0,
+    counters: {
+      startedAt: 0,
+      leaderChanges: 0,
+      proposalsFailed: 0,
+      fsyncDurations: EMPTY_DISTRIBUTION,
+    },
     store: backend.store,
     phase: 0,
     ticks: 0,

@@ -75,7 +75,14 @@ export function getRequestTimeout(ctx: MemberContext): number {
 export function expireRequest(ctx: MemberContext, id: string): void {
   const pendingRequest = ctx.member.waiting.find((candidate) => candidate.id === id);
   if (pendingRequest === undefined) return;
+  const { operation } = pendingRequest;
+  const isLeaderOnly = operation.op === 'kv' && LEADER_ONLY_OPS.includes(operation.kv.op);
+  if (!isReadOperation(operation) && !isLeaderOnly) countFailedProposal(ctx);
   resolveRequest(ctx, id, toErrorResult(getTimeoutError(ctx, pendingRequest)));
+}
+
+export function countFailedProposal({ member }: MemberContext): void {
+  member.counters = { ...member.counters, proposalsFailed: member.counters.proposalsFailed + 1 };
 }
 
 /**

@@ -4,6 +4,7 @@ import { collect, concatLists, keepIf, NONE } from '../../kernel/lists';
 import { memoizeByText } from '../../kernel/memoize';
 import { openStream } from '../../kernel/random';
 import type { EventId } from '../../kernel/types';
+import { FSYNC_BOUNDS, observe } from '../../metrics/distribution';
 import { sampleLatency } from '../../network/latency';
 import { syncLeaseExpiry } from '../kv/leases';
 import { applyOnce } from '../kv/sharedResults';
@@ -50,7 +51,10 @@ function hasWork({ raft, defrag }: MemberContext['member']): boolean {
 export function finishSync(ctx: MemberContext): void {
   const { member } = ctx;
   assert(member.sync !== null, 'a sync is under way when the disk reports one done');
-  const { disk, messages, isStalling } = member.sync;
+  const { disk, messages, isStalling, fsyncDuration } = member.sync;
+  const { startedAt, leaderChanges, proposalsFailed, fsyncDurations: earlier } = member.counters;
+  const fsyncDurations = observe(earlier, FSYNC_BOUNDS, fsyncDuration);
+  member.counters = { startedAt, leaderChanges, proposalsFailed, fsyncDurations };
   if (isStalling) discardMissedTicks(ctx);
   member.sync = null;
   // A snapshot taken during this sync is already on disk.
@@ -80,10 +84,9 @@ const getFsyncStream = memoizeByText((name) => openStream(`etcd/${name}/fsync`))
 function beginSync(ctx: MemberContext, ready: Ready): void {
   const { member } = ctx;
   const { name, seed, fsync, raft } = member.config;
-  const duration = Math.max(
-    member.slowDisk ?? sampleLatency(fsync, seed, getFsyncStream(name), member.syncs),
-    getMinSyncDuration(member),
-  );
+  const fsyncDuration =
+    member.slowDisk ?? sampleLatency(fsync, seed, getFsyncStream(name), member.syncs);
+  const duration = Math.max(fsyncDuration, getMinSyncDuration(member));
   let held: readonly Message[];
   if (!raft.rules.persistBeforeAnswer) {
     const all = [...ready.messages, ...ready.afterAppend];
@@ -104,6 +107,7 @@ function beginSync(ctx: MemberContext, ready: Ready): void {
   const { lead, term, commit } = member.raft;
   member.sync = {
     doneAt,
+    fsyncDuration,
     isStalling,
     raftStatusAtStart: { lead, term, commit },
     disk: getDiskAfterSync(ctx, ready),

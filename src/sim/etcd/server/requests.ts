@@ -55,6 +55,7 @@ import type { RequestResult } from './pendingRequests';
 import {
   addPendingRequest,
   beginRead,
+  countFailedProposal,
   getAppliedTerm,
   isReadOperation,
   resolveRequest,
@@ -177,7 +178,10 @@ function proposeRequest(ctx: MemberContext, pendingRequest: PendingRequest): voi
   const [data, size] = toProposal(operation, member.config.name, pendingRequest.id);
   const error = stepRaft(ctx, { type: 'propose', data, size });
   if (error === null) updatePendingRequest(ctx, { ...pendingRequest, stage: 'proposed' });
-  else resolveRequest(ctx, pendingRequest.id, toErrorResult(DROPPED));
+  else {
+    countFailedProposal(ctx);
+    resolveRequest(ctx, pendingRequest.id, toErrorResult(DROPPED));
+  }
 }
 
 function toProposal(

@@ -5,6 +5,7 @@ import type { SortedMap } from '../../kernel/sortedMap';
 import type { ChartState } from '../../kernel/statechart';
 import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
 import type { AllFields, Draft } from '../../kernel/update';
+import { addToCounter, type SeriesMap } from '../../metrics/series';
 import { withJoinedServers } from '../../node/loadBalancer';
 import { parseComponentId } from '../../node/topology';
 import type {
@@ -38,6 +39,8 @@ export interface ApiConnection {
   readonly sent: number;
   readonly calls: readonly PendingRequest[];
   readonly informers: OrderedMap<Informer>;
+  /** For `rest_client_requests_total`. Only a process that serves its metrics counts. */
+  readonly resultCounts?: SeriesMap<number> | undefined;
 }
 
 /** The caller's tag for a request, returned with the result. */
@@ -334,8 +337,17 @@ export function setConnection<S extends ConnectedState>(
 
 /** Replaces the process's connection with a copy, for the caller to assign to at once. */
 export function draftConnection(ctx: EventContext<ConnectedState>): Draft<ApiConnection> {
-  const { credentials, endpoint, servers, at, connectedServers, sent, calls, informers } =
-    ctx.state.connection;
+  const {
+    credentials,
+    endpoint,
+    servers,
+    at,
+    connectedServers,
+    sent,
+    calls,
+    informers,
+    resultCounts,
+  } = ctx.state.connection;
   const copy: AllFields<ApiConnection> = {
     credentials,
     endpoint,
@@ -345,6 +357,7 @@ export function draftConnection(ctx: EventContext<ConnectedState>): Draft<ApiCon
     sent,
     calls,
     informers,
+    resultCounts,
   };
   updateState(ctx, { connection: copy });
   return copy;
@@ -373,7 +386,9 @@ export function settleRequests<S extends ConnectedState>(
     const response = body as ApiResponse;
     // The oldest calls are watches.
     const pending = calls.findLast(({ request }) => request.id === response.id);
-    if (pending === undefined || scheduleRetry(ctx, pending, response)) return [];
+    if (pending === undefined) return [];
+    countResult(ctx, pending, String(response.code));
+    if (scheduleRetry(ctx, pending, response)) return [];
     if (!isStreamStart(response)) removePendingRequests(ctx, [pending]);
     return [toApiResult(pending, response)];
   }
@@ -399,11 +414,29 @@ export function settleRequests<S extends ConnectedState>(
   if (body.type === 'UNREACHABLE') markDisconnected(ctx, ctx.event.from);
   if (failure.calls.length === 0) return [];
   removePendingRequests(ctx, failure.calls);
+  for (const call of failure.calls) countResult(ctx, call, '<error>');
   if (failure.isLost) switchToNextServer(ctx);
   return failure.calls.map((call) => ({
     ...toApiResult(call, { code: 0, body: null }),
     error: failure.error(call),
   }));
+}
+
+function countResult(
+  ctx: EventContext<ConnectedState>,
+  { request }: PendingRequest,
+  code: string,
+): void {
+  const { resultCounts } = ctx.state.connection;
+  if (resultCounts === undefined) return;
+  const { method, endpoint } = request;
+  const host = endpoint ? `${endpoint.host}:${endpoint.port}` : '';
+  const labels = { code, host, method };
+  draftConnection(ctx).resultCounts = addToCounter(
+    resultCounts,
+    `${method} ${code} ${host}`,
+    labels,
+  );
 }
 
 /**

@@ -101,7 +101,7 @@ const UNSERVED_RESOURCES: readonly (readonly [pattern: RegExp, reason: string])[
   [/^\/v1\/nodes\/proxy(\/.*)?$/, 'no program really runs in a container'],
 ];
 const UPSTREAM_PATHS =
-  /^\/(\.well-known\/openid-configuration$|openid\/v1\/jwks$|metrics\/slis$|debug\/(api_priority_and_fairness|pprof|flags)\b)/;
+  /^\/(\.well-known\/openid-configuration$|openid\/v1\/jwks$|metrics\/slis$|debug\/(pprof|flags)\b)/;
 
 function findUnservedReason({ group, version, resource, subresource }: RequestInfo) {
   const path = `${group}/${version}/${resource}/${subresource}`;

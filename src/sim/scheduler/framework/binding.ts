@@ -11,6 +11,7 @@ import { addNote, setProcessTimer } from '../../kube/processLifecycle';
 import type { KubeObject, Node, Pod } from '../../kube/types';
 import type { Binding, QueuedPod, ReservedObject, SchedulerState, Snapshot } from '../types';
 import { getNextPhase } from './attemptChart';
+import { countAttempt } from './attemptDurations';
 import { recordPodEvent, SCHEDULED_EVENT } from './eventSeries';
 import {
   assumeObject,
@@ -202,6 +203,7 @@ export function handleBindingResponse(ctx: SchedulerContext, response: ApiResult
     failBinding(ctx, binding, 'Bind plugin "DefaultBinder"', error);
   else {
     const { pod } = queued;
+    countAttempt(ctx, pod, 'scheduled', queued.last?.at);
     addNote(ctx, 'bound', { pod: getObjectKey(pod), node });
     recordPodEvent(
       ctx,

@@ -21,6 +21,7 @@ import {
 import { createRecorder, handleRecorderResult } from '../../kube/client/recorder';
 import { createProcess, setProcessTimer } from '../../kube/processLifecycle';
 import type { Node, Pod } from '../../kube/types';
+import { NO_SERIES } from '../../metrics/series';
 import { reconfigureProfiles } from '../profileConfig';
 import type { ProfileChanges } from '../schedulerConfig';
 import type { SchedulerState } from '../types';
@@ -87,7 +88,7 @@ const baseProcess = createProcess<SchedulerState>({
     ...state,
     configuration: state.file,
     ending: null,
-    connection: resetConnection(state.connection),
+    connection: { ...resetConnection(state.connection), resultCounts: NO_SERIES },
     election: createElection(state.election.identity, state.election.name, state.election.times),
     recorder: createRecorder(state.recorder.source),
     recentEventSeries: SortedMap.of(),
@@ -98,9 +99,11 @@ const baseProcess = createProcess<SchedulerState>({
     nextStart: 0,
     schedulingSince: null,
     flushAt: null,
+    attemptDurations: NO_SERIES,
   }),
   update: copyScheduler,
   start: (ctx) => {
+    updateSchedulerState(ctx, { startedAt: ctx.now });
     // Terminated pods use no resources (scheduler.go, newPodInformer).
     const activePodsQuery = 'fieldSelector=status.phase%21%3DSucceeded%2Cstatus.phase%21%3DFailed';
     startInformer(ctx, 'pods', { apiVersion: 'v1', resource: 'pods', query: activePodsQuery });

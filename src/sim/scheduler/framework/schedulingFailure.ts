@@ -10,6 +10,7 @@ import { formatTimestamp } from '../../kube/time';
 import type { Condition, Pod } from '../../kube/types';
 import { getSchedulerName } from '../schedulerConfig';
 import type { ClusterEvent, Preemption, QueuedPod, SchedulingAttempt } from '../types';
+import { countAttempt } from './attemptDurations';
 import { FAILED_SCHEDULING_EVENT, PREEMPTED_EVENT, recordPodEvent } from './eventSeries';
 import { getPodPriority } from './nodeCache';
 import { sendPodRequest } from './podChart';
@@ -43,6 +44,8 @@ export function handleSchedulingFailure(
 ): void {
   const { reason, message, refusedBy, events, attempt } = failure;
   const { pod } = queued;
+  const result = reason === 'Unschedulable' ? 'unschedulable' : 'error';
+  countAttempt(ctx, pod, result, (attempt ?? queued.last)?.at);
   const current = getCached<Pod>(ctx.state, 'pods', getObjectKey(pod));
   const nominated = attempt?.nominated ?? '';
   // The pod may have been replaced by one with the same name.

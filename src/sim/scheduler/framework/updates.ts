@@ -34,6 +34,8 @@ export const copyScheduler = defineUpdate<SchedulerState>((state) => ({
   randomCounter: state.randomCounter,
   schedulingSince: state.schedulingSince,
   flushAt: state.flushAt,
+  startedAt: state.startedAt,
+  attemptDurations: state.attemptDurations,
 }));
 
 export const copyCache = defineUpdate<NodeCache>((cache) => ({

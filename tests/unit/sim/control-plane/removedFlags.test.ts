@@ -68,8 +68,10 @@ describe("removing one of kubeadm's flags", () => {
 
   test('tells the terminal if the effect is not simulated', () => {
     const { sh } = openNodeShell();
-    expect(sh('sed -i /--authorization-kubeconfig/d $M/kube-scheduler.yaml; sleep 5')).toMatch(
-      /^Warning: Orrery: kube-scheduler runs without --authorization-kubeconfig, [^\n]*\n$/,
+    expect(
+      sh('sed -i /--requestheader-client-ca-file/d $M/kube-controller-manager.yaml; sleep 5'),
+    ).toMatch(
+      /^Warning: Orrery: kube-controller-manager runs without --requestheader-client-ca-file, [^\n]*\n$/,
     );
   });
 });

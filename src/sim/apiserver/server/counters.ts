@@ -1,0 +1,217 @@
+/**
+ * Counts requests for the server's metrics (apiserver pkg/endpoints/metrics). A request is counted
+ * as it ends.
+ */
+
+import type { Micros } from '../../kernel/types';
+import { updateState } from '../../kube/processLifecycle';
+import { type Distribution, REQUEST_BOUNDS } from '../../metrics/distribution';
+import {
+  addToCounter,
+  addToHistogram,
+  type Labels,
+  NO_SERIES,
+  type SeriesMap,
+} from '../../metrics/series';
+import type { ServerCounters } from '../counterTypes';
+import type { EtcdCall, InFlightRequest, RequestInfo, Watcher } from '../types';
+import type { ApiServerContext } from './etcdClient';
+import { APPLY_PATCH_TYPE } from './mediaTypes';
+
+export const EMPTY_COUNTERS: ServerCounters = {
+  startedAt: 0,
+  responses: NO_SERIES,
+  sliCorrections: NO_SERIES,
+  terminations: NO_SERIES,
+  dispatched: NO_SERIES,
+  rejected: NO_SERIES,
+  etcdCalls: NO_SERIES,
+};
+
+/** How many requests of a real cluster this one stands for. */
+export function getWeight(_inFlight: InFlightRequest): number {
+  return 1;
+}
+
+export function getSeats(_inFlight: InFlightRequest): number {
+  return 1;
+}
+
+/** Replaces the counters with a copy, for the caller to assign to at once. */
+function draftCounters(ctx: ApiServerContext) {
+  const { startedAt, responses, sliCorrections, terminations, dispatched, rejected, etcdCalls } =
+    ctx.state.counters;
+  const copy = {
+    startedAt,
+    responses,
+    sliCorrections,
+    terminations,
+    dispatched,
+    rejected,
+    etcdCalls,
+  };
+  updateState(ctx, { counters: copy });
+  return copy;
+}
+
+interface RequestEnd {
+  readonly code: number;
+  readonly rejectedFor?: string | undefined;
+  /** The server's own deadline has passed, not a handler's. */
+  readonly hasTimedOut?: boolean;
+}
+
+export function countResponse(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  { code, rejectedFor, hasTimedOut = false }: RequestEnd,
+): void {
+  const { info, since, dispatchedAt = since, webhookMicros = 0 } = inFlight;
+  const counters = draftCounters(ctx);
+  const weight = getWeight(inFlight);
+  const duration = ctx.now - since;
+  if (rejectedFor !== undefined) counters.rejected = addRejection(counters, inFlight, rejectedFor);
+  else counters.dispatched = addDispatch(counters, inFlight);
+  const isTerminated = rejectedFor !== undefined || hasTimedOut;
+  const isHandled = rejectedFor === undefined && hasInstrumentedHandler(inFlight);
+  if (!isHandled && !isTerminated) return;
+  const labels = getRequestLabels(info, getVerb(inFlight), code, isTerminated);
+  if (isTerminated)
+    counters.terminations = addToCounter(counters.terminations, toKey(labels), labels, weight);
+  if (!isHandled) return;
+  counters.responses = addDuration(counters.responses, labels, duration, weight);
+  const waited = dispatchedAt - since + webhookMicros;
+  if (waited === 0) return;
+  const withoutTotal = addDuration(counters.sliCorrections, labels, duration, -weight);
+  counters.sliCorrections = addDuration(withoutTotal, labels, duration - waited, weight);
+}
+
+/** For a request that leaves without a response: a watch that starts, or one whose client hangs up. */
+export function countDeparture(ctx: ApiServerContext, inFlight: InFlightRequest): void {
+  const counters = draftCounters(ctx);
+  // The queue gives the same reason for a canceled request as for one that has waited too long.
+  if (inFlight.stage === 'fairness')
+    counters.rejected = addRejection(counters, inFlight, 'time-out');
+  else counters.dispatched = addDispatch(counters, inFlight);
+}
+
+export function countWatchEnd(ctx: ApiServerContext, { info, since, weight }: Watcher): void {
+  const counters = draftCounters(ctx);
+  const labels = getRequestLabels(info, 'WATCH', 200, false);
+  counters.responses = addDuration(counters.responses, labels, ctx.now - since, weight);
+}
+
+function addDispatch({ dispatched }: ServerCounters, inFlight: InFlightRequest) {
+  const { schema = '', level = '' } = inFlight.flow ?? {};
+  if (schema === '') return dispatched;
+  const labels = { flow_schema: schema, priority_level: level };
+  return addToCounter(dispatched, `${schema} ${level}`, labels, getWeight(inFlight));
+}
+
+function addRejection({ rejected }: ServerCounters, inFlight: InFlightRequest, reason: string) {
+  const { schema = '', level = '' } = inFlight.flow ?? {};
+  if (schema === '') return rejected;
+  const labels = { flow_schema: schema, priority_level: level, reason };
+  return addToCounter(rejected, `${schema} ${level} ${reason}`, labels, getWeight(inFlight));
+}
+
+function addDuration(
+  histogram: SeriesMap<Distribution>,
+  labels: Labels,
+  duration: Micros,
+  weight: number,
+): SeriesMap<Distribution> {
+  const observation = { bounds: REQUEST_BOUNDS, duration, weight };
+  return addToHistogram(histogram, toKey(labels), labels, observation);
+}
+
+const INSTRUMENTED_PATH = /^\/(healthz|livez|readyz|apis?)$/;
+const CONNECT_SUBRESOURCES = new Set(['log', 'exec', 'portforward', 'attach', 'proxy']);
+
+/** The handlers count, so a request that fails authentication, authorization or routing is missing. */
+function hasInstrumentedHandler({ kind, stage, info }: InFlightRequest): boolean {
+  if (kind !== null) return true;
+  return (
+    stage === 'routing' &&
+    (CONNECT_SUBRESOURCES.has(info.subresource) || INSTRUMENTED_PATH.test(info.path))
+  );
+}
+
+function getVerb({ info, request }: InFlightRequest): string {
+  if (info.verb === 'list') return 'LIST';
+  if (info.verb === 'watch') return 'WATCH';
+  if (info.subresource !== '' && CONNECT_SUBRESOURCES.has(info.subresource)) return 'CONNECT';
+  if (request.method === 'PATCH' && request.headers?.['content-type'] === APPLY_PATCH_TYPE)
+    return 'APPLY';
+  return request.method === 'HEAD' ? 'GET' : request.method;
+}
+
+function getRequestLabels(
+  info: RequestInfo,
+  verb: string,
+  code: number,
+  isTerminated: boolean,
+): Labels {
+  const { isResource, group, version, resource, subresource, query, path } = info;
+  return {
+    code: String(code),
+    component: isResource || isTerminated ? 'apiserver' : '',
+    dry_run: query.dryRun === undefined ? '' : query.dryRun === 'All' ? 'All' : 'invalid',
+    group: isResource ? group : '',
+    resource,
+    scope: getScope(info),
+    subresource: isResource ? subresource : path,
+    verb,
+    version: isResource ? version : '',
+  };
+}
+
+function getScope({ isResource, name, namespace, verb }: RequestInfo): string {
+  if (!isResource) return '';
+  if (name !== '' || verb === 'create') return 'resource';
+  return namespace === '' ? 'cluster' : 'namespace';
+}
+
+function toKey(labels: Labels): string {
+  const { resource, verb, code, subresource, scope, dry_run: dryRun, group, version } = labels;
+  return `${resource} ${verb} ${code} ${subresource} ${scope} ${dryRun} ${group} ${version}`;
+}
+
+/** Counts a call that etcd has answered for a request (apiserver storage/etcd3/store.go). */
+export function countEtcdCall(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  call: EtcdCall,
+): void {
+  // The health check has a client of its own.
+  if (inFlight.kind === null) return;
+  const { group, resource } =
+    call.what === 'namespace' ? { group: '', resource: 'namespaces' } : inFlight.info;
+  const labels = { group, operation: getOperation(inFlight, call), resource };
+  addEtcdCall(ctx, labels, ctx.now - call.since, getWeight(inFlight));
+}
+
+/**
+ * Counts a read of the request's object that a real server sends on its own. This one already has
+ * the answer, so the read takes no time.
+ */
+export function countImpliedRead(ctx: ApiServerContext, inFlight: InFlightRequest): void {
+  const { group, resource } = inFlight.info;
+  addEtcdCall(ctx, { group, operation: 'get', resource }, 0, getWeight(inFlight));
+}
+
+function addEtcdCall(ctx: ApiServerContext, labels: Labels, duration: Micros, weight: number) {
+  const counters = draftCounters(ctx);
+  const key = `${labels.resource} ${labels.operation} ${labels.group}`;
+  const observation = { bounds: REQUEST_BOUNDS, duration, weight };
+  counters.etcdCalls = addToHistogram(counters.etcdCalls, key, labels, observation);
+}
+
+function getOperation({ info, existing }: InFlightRequest, { what, kv }: EtcdCall): string {
+  if (what === 'page') return 'list';
+  if (what === 'revision') return 'listWithCount';
+  if (kv.op !== 'txn') return 'get';
+  if (kv.success[0]?.op === 'delete') return 'delete';
+  // An apply or an update that creates its object goes through the storage's update.
+  return info.verb === 'create' && existing === null ? 'create' : 'update';
+}

@@ -1,0 +1,157 @@
+/** The dumps of API Priority and Fairness (apiserver pkg/util/flowcontrol/apf_controller_debug.go). */
+
+import { sumBy } from '../../kernel/lists';
+import type { Micros } from '../../kernel/types';
+import { formatMicroTime } from '../../kube/time';
+import type { Series } from '../../metrics/series';
+import { getHeldSeats, isExecuting, isQueued, listDispatched } from '../../metrics/serverReadings';
+import type { ApiServerState, InFlightRequest, PriorityLevelState, RequestInfo } from '../types';
+import { getSeats, getWeight } from './counters';
+import { dealHand } from './fairness';
+
+type Row = readonly (string | number | boolean)[];
+
+/** Returns null for any other path, and while Priority and Fairness is off. */
+export function formatFairnessDump(
+  state: ApiServerState,
+  { path, query }: RequestInfo,
+): string | null {
+  if (!state.options['enable-priority-and-fairness']) return null;
+  const levels = state.fairness.levels.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  switch (path) {
+    case '/debug/api_priority_and_fairness/dump_priority_levels':
+      return formatTable(
+        LEVEL_COLUMNS,
+        levels.map((level) => describeLevel(state, level)),
+      );
+    case '/debug/api_priority_and_fairness/dump_queues':
+      return formatTable(
+        QUEUE_COLUMNS,
+        levels.flatMap((level) => describeQueues(state, level)),
+      );
+    case '/debug/api_priority_and_fairness/dump_requests':
+      return formatTable(
+        query.includeRequestDetails ? `${REQUEST_COLUMNS} ${DETAIL_COLUMNS}` : REQUEST_COLUMNS,
+        levels.flatMap((level) => describeRequests(state, level)),
+      );
+    default:
+      return null;
+  }
+}
+
+const LEVEL_COLUMNS = `PriorityLevelName ActiveQueues IsIdle IsQuiescing WaitingRequests
+  ExecutingRequests DispatchedRequests RejectedRequests TimedoutRequests CancelledRequests`;
+const QUEUE_COLUMNS = `PriorityLevelName Index PendingRequests ExecutingRequests SeatsInUse
+  NextDispatchR InitialSeatsSum MaxSeatsSum TotalWorkSum`;
+/** `FlowDistingsher` is the real spelling. */
+const REQUEST_COLUMNS = `PriorityLevelName FlowSchemaName QueueIndex RequestIndexInQueue
+  FlowDistingsher ArriveTime InitialSeats FinalSeats AdditionalLatency StartTime`;
+const DETAIL_COLUMNS = 'UserName Verb APIPath Namespace Name APIVersion Resource SubResource';
+
+function listRequests({ inFlight }: ApiServerState, { name }: PriorityLevelState) {
+  const requests = inFlight.filter(({ flow }) => flow?.level === name);
+  return { waiting: requests.filter(isQueued), executing: requests.filter(isExecuting) };
+}
+
+/** On a real server, a request that finds a free seat passes through a queue too. -1 = there is none. */
+function getQueueIndex({ flow }: InFlightRequest, { queuing }: PriorityLevelState): number {
+  if (flow === undefined || queuing === null) return -1;
+  return flow.queue >= 0 ? flow.queue : (dealHand(flow, queuing)[0] ?? 0);
+}
+
+function describeLevel(state: ApiServerState, level: PriorityLevelState): Row {
+  const { waiting, executing } = listRequests(state, level);
+  const sumLevel = (series: readonly Series<number>[]) =>
+    sumBy(series, ({ labels, value }) => (labels.priority_level === level.name ? value : 0));
+  const rejected = [...state.counters.rejected.values()];
+  return [
+    level.name,
+    new Set(waiting.map((request) => getQueueIndex(request, level))).size,
+    waiting.length + executing.length === 0,
+    false,
+    sumBy(waiting, getWeight),
+    sumBy(executing, getWeight),
+    sumLevel(listDispatched(state)),
+    sumLevel(rejected),
+    // A request that has waited too long counts as canceled.
+    0,
+    sumLevel(rejected.filter(({ labels }) => labels.reason === 'time-out')),
+  ];
+}
+
+/** What a waiting request is expected to take (queueset.go, estimatedServiceDuration). */
+const ESTIMATED_SERVICE_SECONDS = 0.003;
+
+const formatSeatSeconds = (value: number) => `${value.toFixed(8)}ss`;
+
+/** The queues are served in turn, so they have no virtual time for `NextDispatchR`. */
+function describeQueues(state: ApiServerState, level: PriorityLevelState): Row[] {
+  const { waiting, executing } = listRequests(state, level);
+  const executingQueues = executing.map((request) => getQueueIndex(request, level));
+  return Array.from({ length: level.queuing?.queues ?? 0 }, (_, index) => {
+    const pending = waiting.filter((request) => getQueueIndex(request, level) === index);
+    const seated = executing.filter((_request, i) => executingQueues[i] === index);
+    const pendingSeats = sumBy(pending, getHeldSeats);
+    return [
+      level.name,
+      index,
+      sumBy(pending, getWeight),
+      sumBy(seated, getWeight),
+      sumBy(seated, getHeldSeats),
+      formatSeatSeconds(0),
+      pendingSeats,
+      pendingSeats,
+      formatSeatSeconds(pendingSeats * ESTIMATED_SERVICE_SECONDS),
+    ];
+  });
+}
+
+const ZERO_TIME = '0001-01-01T00:00:00Z';
+
+function describeRequests(state: ApiServerState, level: PriorityLevelState): Row[] {
+  const { waiting, executing } = listRequests(state, level);
+  // Go's RFC3339Nano drops the zeros at the end.
+  const formatTime = (at: Micros) => formatMicroTime(state.epoch, at).replace(/\.?0*Z$/, 'Z');
+  const hasFlows = (level.queuing?.queues ?? 0) > 1;
+  return [...waiting, ...executing].map((inFlight) => {
+    const { flow, since, dispatchedAt = since, user, info, request } = inFlight;
+    const position = waiting.filter((other) => other.flow?.queue === flow?.queue).indexOf(inFlight);
+    const { isResource, group, version } = info;
+    return [
+      level.name,
+      flow?.schema ?? '',
+      getQueueIndex(inFlight, level),
+      position,
+      hasFlows ? (flow?.distinguisher ?? '') : '',
+      formatTime(since),
+      getSeats(inFlight),
+      0,
+      '0s',
+      isQueued(inFlight) ? ZERO_TIME : formatTime(dispatchedAt),
+      user?.name ?? '',
+      isResource ? info.verb : request.method.toLowerCase(),
+      info.path,
+      info.namespace,
+      info.name,
+      group === '' ? version : `${group}/${version}`,
+      info.resource,
+      info.subresource,
+    ];
+  });
+}
+
+const MIN_COLUMN_WIDTH = 8;
+
+/** Like Go's tabwriter. Cells without a column are left out. */
+function formatTable(columns: string, rows: readonly Row[]): string {
+  const header = columns.split(/\s+/);
+  const last = header.length - 1;
+  const table = [header, ...rows].map((row) =>
+    header.map((_, i) => (i < last ? `${row[i]}, ` : `${row[i]}`)),
+  );
+  const widths = header.map((_, i) =>
+    table.reduce((width, row) => Math.max(width, row[i]?.length ?? 0), MIN_COLUMN_WIDTH),
+  );
+  const pad = (cell: string, i: number) => (i < last ? cell.padEnd(widths[i] ?? 0) : cell);
+  return table.map((row) => `${row.map(pad).join('')}\n`).join('');
+}

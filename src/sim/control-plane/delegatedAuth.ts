@@ -1,0 +1,124 @@
+/**
+ * How the scheduler and the controller manager check who calls their own port (apiserver
+ * pkg/server/options, DelegatingAuthenticationOptions and DelegatingAuthorizationOptions). The
+ * reviews are answered at once from an API server's state, without messages.
+ */
+
+import {
+  ANONYMOUS_USER,
+  addAuthenticatedGroup,
+  authenticateToken,
+  UNAUTHORIZED_REPLY,
+} from '../apiserver/auth/authentication';
+import { buildForbiddenStatus, isGranted, runAuthorizers } from '../apiserver/auth/authorization';
+import { EMPTY_ATTRIBUTES } from '../apiserver/auth/rbacAuthorizer';
+import { toErrorReply } from '../apiserver/server/status';
+import type { ApiServerState, Reply, UserInfo } from '../apiserver/types';
+import { TOKEN_ISSUER } from '../kube/accountTokens';
+import type { ApiConnection } from '../kube/client/apiClient';
+import { loadKeyPair, verifyCertificate } from '../kubeadm/pki/certificates';
+import type { ProbeRequest, ProgramContext } from '../node/program';
+import type { Delegation, Hosting } from './types';
+
+type PortContext = ProgramContext<{
+  readonly hosting?: Hosting | undefined;
+  readonly connection: ApiConnection;
+}>;
+
+export const DEFAULT_DELEGATION: Delegation = {
+  alwaysAllowedPaths: ['/healthz', '/readyz', '/livez'],
+  reviewsTokens: false,
+  reviewsAccess: false,
+  clientAuthorities: [],
+};
+
+export const getPathname = ({ path }: ProbeRequest) => path.replace(/\?.*/s, '');
+
+/** Returns null if the caller may get the path. */
+export function denyCaller(request: ProbeRequest, context: PortContext): Reply | null {
+  const delegation = context.state.hosting?.delegation ?? DEFAULT_DELEGATION;
+  const path = getPathname(request);
+  const user = identifyCaller(request, delegation, context);
+  if (user === null) return UNAUTHORIZED_REPLY;
+  const isAlwaysAllowed =
+    user.groups.includes('system:masters') ||
+    delegation.alwaysAllowedPaths.some((pattern) => matchesPath(pattern, path));
+  if (isAlwaysAllowed) return null;
+  const attributes = { ...EMPTY_ATTRIBUTES, isResource: false, verb: 'get', path };
+  if (!delegation.reviewsAccess) return toErrorReply(buildForbiddenStatus([], user, attributes));
+  const state = findReviewer(context);
+  if (state === undefined) return describeFailedReview(request, context);
+  const decisions = runAuthorizers({ state }, user, attributes);
+  return isGranted(decisions)
+    ? null
+    : toErrorReply(buildForbiddenStatus(decisions, user, attributes));
+}
+
+/** The first slash is optional, and a star at the end matches anything (authorization/path). */
+function matchesPath(pattern: string, path: string): boolean {
+  const wanted = pattern.replace(/^\/?/, '/');
+  return wanted.endsWith('*') ? path.startsWith(wanted.slice(0, -1)) : path === wanted;
+}
+
+/** Returns null for credentials that are checked and found bad. Unchecked ones count as none. */
+function identifyCaller(
+  { client }: ProbeRequest,
+  { clientAuthorities, reviewsTokens }: Delegation,
+  context: PortContext,
+): UserInfo | null {
+  if (client === undefined) return ANONYMOUS_USER;
+  const { epoch, now } = context;
+  const certificate = loadKeyPair(client.certificate, client.key);
+  const roots =
+    clientAuthorities.length === 0 && reviewsTokens
+      ? listPublishedAuthorities(context)
+      : clientAuthorities;
+  const checksCertificate = !(certificate instanceof Error) && roots.length > 0;
+  if (
+    checksCertificate &&
+    verifyCertificate(certificate, roots, { now: epoch + now, usage: 'clientAuth' }) === null
+  )
+    return addAuthenticatedGroup({
+      name: certificate.commonName,
+      groups: certificate.organizations,
+    });
+  if (client.token === '' || !reviewsTokens) return checksCertificate ? null : ANONYMOUS_USER;
+  const state = findReviewer(context);
+  return state ? authenticateToken({ state, now }, client.token, [TOKEN_ISSUER]).user : null;
+}
+
+/** Stands for the ConfigMap extension-apiserver-authentication, which the program has cached. */
+function listPublishedAuthorities({ state: { connection }, entities }: PortContext) {
+  return (connection.endpoint ?? connection).servers.flatMap(
+    (id) =>
+      (entities.get(id)?.state as ApiServerState | undefined)?.hosting?.clientAuthorities ?? [],
+  );
+}
+
+function findReviewer({ state, entities }: PortContext): ApiServerState | undefined {
+  return state.connection.connectedServers
+    .map((id) => entities.get(id)?.state as ApiServerState)
+    .find(({ status, isServing }) => status === 'running' && isServing);
+}
+
+/** endpoints/handlers/responsewriters/errors.go, InternalError. */
+function describeFailedReview({ path }: ProbeRequest, { state }: PortContext): Reply {
+  const { host = '', address = host, port = 6443 } = state.connection.endpoint ?? {};
+  const url = `https://${host}:${port}/apis/authorization.k8s.io/v1/subjectaccessreviews?timeout=10s`;
+  const error = `Post "${url}": dial tcp ${address}:${port}: connect: connection refused`;
+  return { code: 500, body: `Internal Server Error: ${JSON.stringify(path)}: ${error}\n` };
+}
+
+/** Returns the body of a denial, else the metrics if they were asked for. */
+export function getPortBody(
+  request: ProbeRequest,
+  context: PortContext,
+  scrape: () => string,
+): string | undefined {
+  const body = denyCaller(request, context)?.body;
+  if (body !== undefined) return typeof body === 'string' ? body : JSON.stringify(body, null, 2);
+  return getPathname(request) === '/metrics' ? scrape() : undefined;
+}
+
+/** What both programs serve besides their health checks. Only `/metrics` has a body here. */
+export const SERVED_PATH = /^\/(metrics(\/slis)?|configz|debug\/(pprof|flags)\b.*)$/;

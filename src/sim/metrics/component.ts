@@ -1,0 +1,90 @@
+/** Lets expectations, goals and facts read any metric: `metrics.NAME{LABEL="VALUE"}`. */
+
+import type { ComponentModule } from '../cluster/contract';
+import { failInvariant } from '../kernel/assert';
+import { sumBy } from '../kernel/lists';
+import { createLookup } from '../kernel/lookup';
+import type { Entities, Micros } from '../kernel/types';
+import type { ProcessState } from '../kube/processLifecycle';
+import { collectManagerMetrics, collectSchedulerMetrics } from './clientMetrics';
+import { collectEtcdMetrics } from './etcdMetrics';
+import type { ScrapeTarget } from './processUsage';
+import type { Labels, MetricFamily } from './series';
+import { collectServerMetrics } from './serverMetrics';
+import { listSamples } from './textFormat';
+
+/** It has no entities, because each process keeps its own counters. */
+export const metrics: ComponentModule = {
+  kinds: ['metrics'],
+  createResolver: () => (id) => failInvariant(`there is an entity ${id}`),
+  bootstrap: () => [],
+  view: () => [],
+  outcome: ({ world, at }) =>
+    // The keys are questions, so the value is not enumerable.
+    Object.defineProperty({}, 'metrics', {
+      value: createLookup((selector) => sumSelected(selector, world.entities, at)),
+    }),
+};
+
+/** The label `job` and the collector, by the kind of entity. */
+const JOBS = new Map<string, readonly [string, (target: ScrapeTarget<never>) => MetricFamily[]]>([
+  ['apiserver', ['kube-apiserver', collectServerMetrics]],
+  ['etcd', ['etcd', collectEtcdMetrics]],
+  ['scheduler', ['kube-scheduler', collectSchedulerMetrics]],
+  ['controllers', ['kube-controller-manager', collectManagerMetrics]],
+]);
+
+const SELECTOR = /^(\w+)(?:\{(.*)\})?$/;
+const MATCHER = /^\s*(\w+)\s*(!?=)\s*(?:"([^"]*)"|([^\s"~]*))\s*$/;
+
+interface Matcher {
+  readonly label: string;
+  readonly isEqual: boolean;
+  readonly value: string | undefined;
+}
+
+/** One that is malformed has no label. */
+function parseMatcher(text: string): Matcher {
+  const [, label = '', operator, quoted, bare] = MATCHER.exec(text) ?? [];
+  return { label, isEqual: operator === '=', value: quoted ?? bare };
+}
+
+/**
+ * Adds up the matching series of all running processes. Returns undefined for a metric or label
+ * that does not exist, so that a typo is not mistaken for zero.
+ */
+function sumSelected(selector: string, entities: Entities, now: Micros): number | undefined {
+  const [, name = '', filter = ''] = SELECTOR.exec(selector) ?? [];
+  const matchers = filter === '' ? [] : filter.split(',').map(parseMatcher);
+  const sources = name === '' ? [] : listSources(name, entities, now);
+  const known = ['job', 'instance', ...(sources[0]?.family.labelNames ?? [])];
+  if (name.endsWith('_bucket')) known.push('le');
+  if (sources.length === 0 || matchers.some(({ label }) => !known.includes(label)))
+    return undefined;
+  const isSelected = (labels: Labels) =>
+    matchers.every(({ label, isEqual, value }) => (labels[label] === value) === isEqual);
+  return sumBy(
+    sources.filter(({ isRunning }) => isRunning),
+    ({ family, target }) =>
+      sumBy(listSamples(family), (sample) =>
+        sample.name === name && isSelected({ ...sample.labels, ...target }) ? sample.value : 0,
+      ),
+  );
+}
+
+/** Returns the metric of each process that has samples of this name. */
+function listSources(name: string, entities: Entities, now: Micros) {
+  return [...entities].flatMap(([self, { state }]) => {
+    const [kind = '', instance = ''] = self.split('/');
+    const [job = '', collect] = JOBS.get(kind) ?? [];
+    const families = collect?.({ self, state: state as never, entities, now }) ?? [];
+    const isRunning = (state as ProcessState).status !== 'stopped';
+    return families
+      .filter((family) => listSampleNames(family).includes(name))
+      .map((family) => ({ family, isRunning, target: { job, instance } }));
+  });
+}
+
+function listSampleNames({ name, type }: MetricFamily): string[] {
+  return type === 'histogram' ? [`${name}_bucket`, `${name}_sum`, `${name}_count`] : [name];
+}

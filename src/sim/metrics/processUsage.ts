@@ -1,0 +1,53 @@
+/** The CPU time and memory of a control plane process, from the figures that `kubectl top` shows. */
+
+import type { Entities, EntityId, Micros } from '../kernel/types';
+import { readUsage } from '../node/programUsage';
+import type { ComponentName } from '../node/types';
+import { IDLE_USAGE } from './idleUsage';
+import { type MetricDefinition, type MetricFamily, withValue } from './series';
+
+/** A process at one instant. */
+export interface ScrapeTarget<State> {
+  readonly self: EntityId;
+  readonly state: State;
+  readonly entities?: Entities | undefined;
+  readonly now: Micros;
+}
+
+export interface ProcessUsage {
+  readonly cpuSeconds: number;
+  readonly memoryBytes: number;
+}
+
+/** A process outside a container, such as a managed one, uses what its image would. */
+export function readProcessUsage(
+  program: ComponentName,
+  target: ScrapeTarget<unknown>,
+  startedAt: Micros,
+): ProcessUsage {
+  const { entities, self, now } = target;
+  const usage = entities && readUsage(entities, self, now);
+  if (usage) return { cpuSeconds: usage.cpuSeconds, memoryBytes: usage.bytes };
+  const [milliCpu, mebibytes] = IDLE_USAGE[program];
+  return { cpuSeconds: (milliCpu * (now - startedAt)) / 1e9, memoryBytes: mebibytes * 2 ** 20 };
+}
+
+const CPU_SECONDS: MetricDefinition = {
+  name: 'process_cpu_seconds_total',
+  type: 'counter',
+  help: 'Total user and system CPU time spent in seconds.',
+};
+
+const RESIDENT_MEMORY: MetricDefinition = {
+  name: 'process_resident_memory_bytes',
+  type: 'gauge',
+  help: 'Resident memory size in bytes.',
+};
+
+/** Linux counts CPU time in hundredths of a second. */
+export function collectProcessMetrics({ cpuSeconds, memoryBytes }: ProcessUsage): MetricFamily[] {
+  return [
+    withValue(CPU_SECONDS, Math.floor(cpuSeconds * 100) / 100),
+    withValue(RESIDENT_MEMORY, memoryBytes),
+  ];
+}

@@ -1,0 +1,77 @@
+/** Numbers of an API server that a scrape, the fairness dumps and the charts share. */
+
+import { getSeats, getWeight } from '../apiserver/server/counters';
+import type { ApiServerState, InFlightRequest } from '../apiserver/types';
+import { sumBy } from '../kernel/lists';
+import { isReadMethod } from '../kube/api';
+import { type ProcessUsage, readProcessUsage, type ScrapeTarget } from './processUsage';
+import type { Series } from './series';
+
+export function readServerUsage(target: ScrapeTarget<ApiServerState>): ProcessUsage {
+  return readProcessUsage('kube-apiserver', target, target.state.counters.startedAt);
+}
+
+export const isQueued = ({ flow, stage }: InFlightRequest) =>
+  flow !== undefined && stage === 'fairness';
+
+export const isExecuting = ({ flow, stage }: InFlightRequest) =>
+  flow !== undefined && stage !== 'fairness';
+
+/** A request that finds no seat reaches no handler, but is counted among the responses. */
+export function listResponseCounts({ counters }: ApiServerState): Series<number>[] {
+  return [
+    ...[...counters.responses.values()].map(({ labels, value }) => ({
+      labels,
+      value: value.count,
+    })),
+    ...[...counters.terminations.values()]
+      .filter(({ labels }) => labels.code === '429')
+      .map((series) =>
+        series.labels.resource === ''
+          ? { ...series, labels: { ...series.labels, subresource: '' } }
+          : series,
+      ),
+  ];
+}
+
+/** Without Priority and Fairness, a request has a flow but no schema. */
+function toFlowSeries(
+  requests: readonly InFlightRequest[],
+  getValue: (inFlight: InFlightRequest) => number,
+): Series<number>[] {
+  return requests.flatMap((inFlight) => {
+    const { schema = '', level = '' } = inFlight.flow ?? {};
+    const labels = { flow_schema: schema, priority_level: level };
+    return schema === '' ? [] : { labels, value: getValue(inFlight) };
+  });
+}
+
+/** The counter has the requests that have ended, so those that still execute are added. */
+export function listDispatched({ counters, inFlight }: ApiServerState): Series<number>[] {
+  return [
+    ...counters.dispatched.values(),
+    ...toFlowSeries(inFlight.filter(isExecuting), getWeight),
+  ];
+}
+
+export const getHeldSeats = (inFlight: InFlightRequest) => getSeats(inFlight) * getWeight(inFlight);
+
+/** A flow schema has a series from its first request on. */
+export function listFlowGauges(
+  state: ApiServerState,
+): Record<'inQueue' | 'seats', Series<number>[]> {
+  const zeros = listDispatched(state).map(({ labels }) => ({ labels, value: 0 }));
+  return {
+    inQueue: [...zeros, ...toFlowSeries(state.inFlight.filter(isQueued), getWeight)],
+    seats: [...zeros, ...toFlowSeries(state.inFlight.filter(isExecuting), getHeldSeats)],
+  };
+}
+
+export function listInFlightByKind({ inFlight }: ApiServerState): Series<number>[] {
+  const executing = inFlight.filter((one) => isExecuting(one) && one.info.verb !== 'watch');
+  const reads = sumBy(executing, (one) => (isReadMethod(one.request.method) ? getWeight(one) : 0));
+  return [
+    { labels: { request_kind: 'mutating' }, value: sumBy(executing, getWeight) - reads },
+    { labels: { request_kind: 'readOnly' }, value: reads },
+  ];
+}

@@ -1,0 +1,102 @@
+/** The few numbers that the charts draw. A scrape at the same instant prints the same ones. */
+
+import { getWeight } from '../apiserver/server/counters';
+import type { ApiServerState } from '../apiserver/types';
+import type { ControllersState } from '../controller-manager/types';
+import type { MemberState } from '../etcd/types';
+import { sumBy } from '../kernel/lists';
+import type { Micros, World } from '../kernel/types';
+import type { SchedulerState } from '../scheduler/types';
+import { listQueueDepths } from './clientMetrics';
+import { type Distribution, EMPTY_DISTRIBUTION, mergeDistributions } from './distribution';
+import { type EtcdReadings, readEtcd } from './etcdMetrics';
+import type { ProcessUsage, ScrapeTarget } from './processUsage';
+import { isQueued, listResponseCounts, readServerUsage } from './serverReadings';
+
+export interface Signals {
+  readonly apiServers: readonly ApiServerSignals[];
+  readonly etcd: readonly EtcdSignals[];
+  /** `scheduler_pending_pods` of the scheduler that has the most. A standby queues pods too. */
+  readonly pendingPods: number;
+  /** `workqueue_depth`, summed over all queues. */
+  readonly queueDepth: number;
+}
+
+/** Counters restart from zero whenever `starts` grows. */
+interface ProcessSignals {
+  readonly name: string;
+  readonly isRunning: boolean;
+  readonly starts: number;
+}
+
+export interface ApiServerSignals extends ProcessSignals, ProcessUsage {
+  /** `apiserver_request_duration_seconds`, without watches and streams. */
+  readonly requestDurations: Distribution;
+  /** `apiserver_request_total`: all of it, the code 429, and the codes from 500. */
+  readonly responses: number;
+  readonly tooManyRequests: number;
+  readonly serverErrors: number;
+  /** `apiserver_flowcontrol_rejected_requests_total`. */
+  readonly rejected: number;
+  /** `apiserver_flowcontrol_current_inqueue_requests`. */
+  readonly inQueue: number;
+}
+
+export interface EtcdSignals extends ProcessSignals, EtcdReadings {}
+
+/** A process that has never started is left out. */
+export function readSignals({ entities }: Pick<World, 'entities'>, at: Micros): Signals {
+  const apiServers: ApiServerSignals[] = [];
+  const etcd: EtcdSignals[] = [];
+  let pendingPods = 0;
+  let queueDepth = 0;
+  // An entity's ID starts with its kind, which determines the type of its state.
+  for (const [self, { state }] of entities) {
+    if (self.startsWith('apiserver/'))
+      apiServers.push(readServer({ self, state: state as ApiServerState, entities, now: at }));
+    else if (self.startsWith('etcd/')) etcd.push(readMember(state as MemberState));
+    else if (self.startsWith('scheduler/'))
+      pendingPods = Math.max(pendingPods, (state as SchedulerState).queue.pods.size);
+    else if (self.startsWith('controllers/'))
+      queueDepth += sumBy(listQueueDepths(state as ControllersState), ({ value }) => value);
+  }
+  const hasStarted = ({ starts }: ProcessSignals) => starts > 0;
+  return {
+    apiServers: apiServers.filter(hasStarted),
+    etcd: etcd.filter(hasStarted),
+    pendingPods,
+    queueDepth,
+  };
+}
+
+function readMember(state: MemberState): EtcdSignals {
+  const { config, status, starts } = state;
+  return { name: config.name, isRunning: status !== 'stopped', starts, ...readEtcd(state) };
+}
+
+function readServer(target: ScrapeTarget<ApiServerState>): ApiServerSignals {
+  const { name, status, starts, counters, inFlight } = target.state;
+  const isRunning = status !== 'stopped';
+  const responses = listResponseCounts(target.state);
+  const countCodes = (min: number, max: number) =>
+    sumBy(responses, ({ labels, value }) => {
+      const code = Number(labels.code);
+      return code >= min && code <= max ? value : 0;
+    });
+  let requestDurations = EMPTY_DISTRIBUTION;
+  for (const { labels, value } of counters.responses.values())
+    if (labels.verb !== 'WATCH' && labels.verb !== 'CONNECT')
+      requestDurations = mergeDistributions(requestDurations, value);
+  return {
+    name,
+    isRunning,
+    starts,
+    requestDurations,
+    responses: countCodes(100, 599),
+    tooManyRequests: countCodes(429, 429),
+    serverErrors: countCodes(500, 599),
+    rejected: sumBy([...counters.rejected.values()], ({ value }) => value),
+    inQueue: sumBy(inFlight.filter(isQueued), getWeight),
+    ...(isRunning ? readServerUsage(target) : { cpuSeconds: 0, memoryBytes: 0 }),
+  };
+}
