@@ -29,6 +29,8 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
   const { source, lab } = opened;
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
+  // A talk goes on after the cause and its source.
+  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const root = useRef<HTMLElement>(null);
   const [otherSeed] = useState(() => findUnusedSeed(opened));
   useEffect(() => {
@@ -68,7 +70,7 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
           </a>
         </footer>
       )}
-      <StartingCauses at={lab.start} />
+      {!isInTalk && <StartingCauses at={lab.start} />}
       {lab.outage && <OutageReport outage={lab.outage} />}
       <h2>{texts.yourCommands}</h2>
       {actions.length === 0 ? <p>{texts.noCommands}</p> : <CommandList actions={actions} />}

@@ -30,6 +30,7 @@ import { useSlide } from './useSlide';
 import type { LabWorkspaceProps } from './workspaceProps';
 
 const ManifestsDialog = lazyComponent(() => import('../manifests/ManifestsDialog'));
+const GuidedLabDriver = lazyComponent(() => import('../talk/GuidedLabDriver'));
 const GuidePane = lazyComponent(() => import('../guides/GuidePane'));
 const LevelWorkspace = lazyComponent(() => import('../levels/LevelWorkspace'));
 const StageTools = lazyComponent(() => import('./StageTools'));
@@ -102,14 +103,15 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
       showMainPanel(store, 'cluster');
   }, [store, isBare]);
   const slide = useSlide(opened.lab);
+  const isDriven = mode === 'talk' && !isGuide && opened.lab.isGuided === true;
   const guideClicker = useRef<ClickHandler>(null);
   const onClick = useCallback<ClickHandler>(
     async (direction) => {
-      if (isGuide) return (guideClicker.current ?? ignoreClick)(direction);
+      if (isGuide || isDriven) return (guideClicker.current ?? ignoreClick)(direction);
       await orrery.session.waitForEdits();
       return direction > 0 ? playNextCommandStep(orrery, false) : showPreviousCommandStep(orrery);
     },
-    [orrery, isGuide],
+    [orrery, isGuide, isDriven],
   );
   useLabClicks(page, onClick);
   const isSolved = checklistState.judgment?.passed === true;
@@ -118,9 +120,9 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
     // A guide's own commands take the place of the terminal's examples.
     if (lab.parts !== undefined) return false;
     return lab.isGuided || lab.draft !== undefined ? (
-      <TaskPrompt lab={lab} isSolved={isSolved} />
+      <TaskPrompt {...{ lab, isSolved, page }} isInTalk={mode === 'talk'} />
     ) : null;
-  }, [opened, isSolved]);
+  }, [opened, isSolved, page, mode]);
   const isBusy = useOrreryState(
     ({ playback }) => playback.state === 'loading' || playback.state === 'seeking',
   );
@@ -188,6 +190,13 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
           />
         </HidesCausesContext>
       </PromptContext>
+      {isDriven && (
+        <GuidedLabDriver
+          {...{ page, opened, slide }}
+          state={checklistState}
+          clicker={guideClicker}
+        />
+      )}
       {manifests !== null && <ManifestsDialog request={manifests} />}
     </div>
   );

@@ -5,6 +5,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { hasHardSetting } from '../../scenario/labs/seedRanges';
 import type { CatalogEntry } from '../../store/services/library';
 import { FlagReference } from '../console/FlagReference';
+import { TalkNext } from '../talk/TalkNext';
 import { LabAnchor } from './AttemptLink';
 import { Debrief } from './Debrief';
 import { FaultSetting } from './FaultSetting';
@@ -45,7 +46,7 @@ export function TaskPane(props: Props) {
   const [isFolded, setFolded] = useState(
     !lab.isGuided && !hasMachines && lab.task.en.length > MAX_UNFOLDED_CHARS,
   );
-  const hasSolution = !isAssigned && (mode === 'practice' || mode === 'preview');
+  const hasSolution = !isAssigned && ['practice', 'preview', 'talk'].includes(mode);
   const passed = state.judgment?.passed === true;
   // biome-ignore lint/correctness/useExhaustiveDependencies: only passing triggers the effect
   useEffect(() => {
@@ -64,6 +65,7 @@ export function TaskPane(props: Props) {
   // The goals do not wait for the picture, so they say when they are ahead of it.
   const isAhead = useOrreryState(({ steps, instant }) => instant.at < (steps.present ?? 0));
   const canRetry = lab.isGuided && judgment?.passed === false && state.actions.length > 0;
+  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const hasHelp = !isRevealed && mode !== 'exam';
   return (
     <section className="labs-task" data-guided={lab.isGuided} tabIndex={-1} aria-label={texts.task}>
@@ -146,6 +148,11 @@ export function TaskPane(props: Props) {
           hasLinks={mode === 'practice'}
           onHide={() => setDebrief(null)}
         />
+      )}
+      {(passed || isRevealed) && isInTalk && (
+        <div className="labs-buttons">
+          <TalkNext />
+        </div>
       )}
     </section>
   );

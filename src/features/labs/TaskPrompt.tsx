@@ -5,24 +5,31 @@ import { type KeyboardEvent, useMemo, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatCommand } from '../../scenario/labs/formatCommand';
 import type { Lab } from '../../scenario/labs/types';
-import { changeView } from '../../store/store';
+import { changeView, type Store } from '../../store/store';
 import { consoleTexts } from '../console/consoleTexts';
+import { useClassPoll } from '../talk/useClassPoll';
 import { Words } from './CommandList';
 import { useLabTexts } from './labTexts';
 import { performActions } from './performActions';
-import { listChoices, readDraft } from './taskInput';
+import { listChoices, readDraft, TALK_CHOICE_SEED } from './taskInput';
 
-export default function TaskPrompt({
-  lab,
-  isSolved,
-}: {
+interface Props {
   readonly lab: Lab;
   readonly isSolved: boolean;
-}) {
+  readonly isInTalk: boolean;
+  /** The page's store, which knows the class. */
+  readonly page: Store;
+}
+
+export default function TaskPrompt({ lab, isSolved, isInTalk, page }: Props) {
   const orrery = useOrrery();
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const choices = useMemo(() => listChoices(lab, Math.floor(Math.random() * 2 ** 32)), [lab]);
+  const choices = useMemo(
+    () => listChoices(lab, isInTalk ? TALK_CHOICE_SEED : Math.floor(Math.random() * 2 ** 32)),
+    [lab, isInTalk],
+  );
+  const { ballot } = useClassPoll(page, null);
   const hasShell =
     useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null) ||
     lab.allow.some((entry) => entry.do === 'etcdctl');
@@ -34,13 +41,16 @@ export default function TaskPrompt({
     () =>
       !!lab.isGuided &&
       needsTyping &&
-      (lab.outage !== undefined || matchMedia('(pointer: coarse), (max-width: 599px)').matches),
+      (isInTalk ||
+        lab.outage !== undefined ||
+        matchMedia('(pointer: coarse), (max-width: 599px)').matches),
   );
   const [isTyping, setTyping] = useState(!canPick);
   // After a pick, the list makes room for the command's output and steps.
   const actionCount = useOrreryState(({ run }) => run?.input.actions.length ?? 0);
   const [reopenedAt, setReopenedAt] = useState(0);
-  const isPicking = !isTyping && (actionCount === 0 || actionCount === reopenedAt);
+  const isPicking =
+    !isTyping && (actionCount === 0 || actionCount === reopenedAt || ballot !== null);
   const [draft, setDraft] = useState(lab.draft?.trimEnd());
   const [file] = Object.keys(lab.files);
   if (isSolved) return null;
@@ -50,11 +60,13 @@ export default function TaskPrompt({
       {isPicking ? (
         <fieldset>
           <legend>{texts.pickOne}</legend>
-          {choices.map(({ action, text }) => (
+          {choices.map(({ action, text }, option) => (
             <button
               key={text}
               type="button"
+              aria-pressed={ballot ? ballot.chosen === option : undefined}
               onClick={() => {
+                if (ballot !== null) return ballot.vote(option);
                 setReopenedAt(0);
                 void performActions(orrery, lab, [action]);
               }}
@@ -80,15 +92,16 @@ export default function TaskPrompt({
           {texts.editFile(file)}
         </button>
       )}
-      {canPick && (
+      {canPick && !(isInTalk && isPicking) && (
         <button
           type="button"
+          data-reopens={!isPicking && !isTyping}
           onClick={() => {
             setTyping(isPicking);
             setReopenedAt(actionCount);
           }}
         >
-          {isPicking ? texts.typeInstead : texts.pickInstead}
+          {isPicking ? texts.typeInstead : isTyping ? texts.pickInstead : texts.pickNext}
         </button>
       )}
     </div>

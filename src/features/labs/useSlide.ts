@@ -8,6 +8,7 @@ import type { Slide } from '../workspace/Dock';
 export function useSlide(lab: Lab): Slide | undefined {
   const { store } = useOrrery();
   const hasAudience = useOrreryState(({ view }) => isPresented(view));
+  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const [isOpen, setOpen] = useState(true);
   useEffect(
     () =>
@@ -17,6 +18,6 @@ export function useSlide(lab: Lab): Slide | undefined {
       }),
     [store],
   );
-  // The steps to pick from need the room beside the picture.
-  return hasAudience && !lab.isGuided ? { isOpen, onChange: setOpen } : undefined;
+  // The steps to pick from need the room beside the picture, unless a talk's clicker picks them.
+  return hasAudience && (!lab.isGuided || isInTalk) ? { isOpen, onChange: setOpen } : undefined;
 }

@@ -9,7 +9,7 @@ import { type ClickHandler, scrollOnward, useLabClicks } from './clicks';
 import { chooseNextLessons } from './nextLessons';
 import { readPlayedTalk, updatePlayedTalk } from './playedTalks';
 import { SlideFrame } from './SlideFrame';
-import { findShippedTalk, findStoryPart } from './story/story';
+import { ENDING, findShippedTalk, findStoryPart } from './story/story';
 import { isEnding } from './talkChapters';
 import { useCatalog } from './talkDraft';
 import { HOUR_NAME } from './talkLinks';
@@ -62,7 +62,12 @@ export default function Ending() {
     </button>
   );
   return (
-    <SlideFrame title={title} className={alone ? 'ending own' : 'ending'} buttons={buttons}>
+    <SlideFrame
+      id={ENDING.target}
+      title={title}
+      className={alone ? 'ending own' : 'ending'}
+      buttons={buttons}
+    >
       <h2>{title}</h2>
       <section className="ending-findings">
         <h3>{isStory ? texts.findings : texts.played}</h3>

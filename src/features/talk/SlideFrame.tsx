@@ -10,13 +10,14 @@ import { findChapterIndex, isEnding, listChapters } from './talkChapters';
 import { useTalkTexts } from './talkTexts';
 
 interface Props {
+  readonly id: string;
   readonly title: string;
   readonly className: string;
   readonly buttons: ReactNode;
   readonly children: ReactNode;
 }
 
-export function SlideFrame({ title, className, buttons, children }: Props) {
+export function SlideFrame({ id, title, className, buttons, children }: Props) {
   const texts = useTalkTexts();
   const { talk, lang, isLed } = useOrreryState(({ view }) => view);
   const main = useRef<HTMLElement>(null);
@@ -30,7 +31,7 @@ export function SlideFrame({ title, className, buttons, children }: Props) {
         heading={isHour ? FIRST_HOUR.title[lang] : talk.title || texts.untitled}
       />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
-      <main ref={main} id="stage" tabIndex={0} className={className}>
+      <main ref={main} id="stage" tabIndex={0} className={className} data-slide-id={id}>
         {children}
       </main>
       {!isLed && (

@@ -120,7 +120,7 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
     </>
   );
   return (
-    <SlideFrame title={slide.title[lang]} className="slide" buttons={buttons}>
+    <SlideFrame id={id} title={slide.title[lang]} className="slide" buttons={buttons}>
       <SlideCluster cluster={slide.cluster} stressed={isAnswered ? slide.about : undefined} />
       <div className="slide-story">
         <h2>{slide.title[lang]}</h2>

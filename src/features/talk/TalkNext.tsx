@@ -3,7 +3,7 @@ import { moveInTalk } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
 
 /** The way on from a lab, a level or a guide. There is none outside a talk, or at its end. */
-export function TalkNext({ isPrimary = true }: { readonly isPrimary?: boolean }) {
+export function TalkNext() {
   const orrery = useOrrery();
   const texts = useTalkTexts();
   const hasNext = useOrreryState(({ view: { talk } }) => talk?.parts[talk.index + 1] !== undefined);
@@ -11,11 +11,11 @@ export function TalkNext({ isPrimary = true }: { readonly isPrimary?: boolean })
   return (
     <button
       type="button"
-      className={isPrimary ? 'btn primary' : 'quiet'}
-      data-talk-next={isPrimary || undefined}
+      className="btn primary"
+      data-talk-next
       onClick={() => moveInTalk(orrery, 1)}
     >
-      {isPrimary ? texts.continue : texts.skip}
+      {texts.continue}
     </button>
   );
 }

@@ -84,34 +84,34 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
     opens: 1,
     title: { en: 'Your own machines are still empty', ko: '내 머신은 아직 비어 있어요' },
     text: {
-      en: 'That cluster was someone else’s. For your shop you have two machines, on which nothing runs yet.\n\nThe components are ordinary programs, so you can start them one at a time.',
-      ko: '방금 본 클러스터는 남의 것이에요. 쇼핑몰을 올릴 내 머신 2대에서는 아직 아무것도 실행되지 않아요.\n\n컴포넌트는 평범한 프로그램이라서 하나씩 직접 시작할 수 있어요.',
+      en: 'That cluster was someone else’s. For your shop you have three machines, on which nothing runs yet.\n\nThe components are ordinary programs, so you can start them one at a time.',
+      ko: '방금 본 클러스터는 남의 것이에요. 쇼핑몰을 올릴 내 머신 3대에서는 아직 아무것도 실행되지 않아요.\n\n컴포넌트는 평범한 프로그램이라서 하나씩 직접 시작할 수 있어요.',
     },
     question: {
-      en: 'Which component needs none of the others, and can start first?',
-      ko: '다른 컴포넌트가 없어도 되어서 가장 먼저 시작할 수 있는 것은 무엇일까요?',
+      en: 'First, the wiring. When kube-scheduler has chosen a node, whom does it tell?',
+      ko: '먼저 연결 구조부터 확인해요. kube-scheduler는 노드를 고른 뒤 누구에게 알릴까요?',
     },
     options: [
       {
-        text: name('kube-apiserver'),
+        text: { en: 'That node’s kubelet', ko: '그 노드의 kubelet' },
         because: {
-          en: 'It keeps nothing by itself, so it needs a store first.',
-          ko: 'kube-apiserver는 직접 보관하는 것이 없어서 저장소가 먼저 있어야 해요.',
-        },
-      },
-      {
-        text: name('kube-scheduler'),
-        because: {
-          en: 'It learns about pods and nodes only from kube-apiserver.',
-          ko: 'kube-scheduler는 파드와 노드 정보를 kube-apiserver에서만 받아요.',
+          en: 'The two never talk. The kubelet learns of its pods from kube-apiserver.',
+          ko: '둘은 직접 통신하지 않아요. kubelet은 맡을 파드를 kube-apiserver에서 받아요.',
         },
       },
       {
         text: name('etcd'),
+        because: {
+          en: 'Only one component may read and write etcd.',
+          ko: 'etcd를 읽고 쓰는 컴포넌트는 하나뿐이에요.',
+        },
+      },
+      {
+        text: name('kube-apiserver'),
         isRight: true,
         because: {
-          en: 'kube-apiserver needs etcd, and all the others need kube-apiserver.',
-          ko: 'kube-apiserver에는 etcd가 필요하고, 나머지에는 모두 kube-apiserver가 필요해요.',
+          en: 'Everything goes through it. Pods, nodes and Deployments are records there, called *objects*.',
+          ko: '모든 것이 kube-apiserver를 거쳐요. 파드, 노드, 디플로이먼트는 모두 여기서 다루는 기록이고, 이를 *오브젝트*라고 해요.',
         },
       },
     ],
@@ -119,8 +119,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       en: 'Now build it. The commands are real, and you only press and choose.',
       ko: '이제 만들어 볼게요. 모두 실제 명령이고, 입력할 필요 없이 누르고 고르기만 하면 돼요.',
     },
-    about: 'etcd',
-    cluster: { controlPlane: 'stopped', nodes: [[]], pending: ['shop'] },
+    about: 'apiserver',
+    cluster: { controlPlane: 'stopped', nodes: [[], []], pending: ['shop'] },
   },
   gate: {
     title: {
@@ -447,5 +447,86 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       members: [3],
       nodes: [['shop', 'shop'], null],
     },
+  },
+  'on-call': {
+    opens: 5,
+    title: { en: 'Tonight you are on call', ko: '오늘 밤은 내가 당번이에요' },
+    text: {
+      en: 'Customers now buy around the clock. Being *on call* means that your phone rings when something breaks.\n\nThey reach the shop through its Service. kube-proxy sends each request to one of the Service’s ready pods, its *endpoints*.',
+      ko: '이제 손님이 밤낮없이 찾아와요. *온콜(on call)* 당번은 장애가 나면 전화를 받는 사람이에요.\n\n손님은 서비스를 거쳐 쇼핑몰에 들어와요. kube-proxy가 각 요청을 서비스의 준비된 파드, 즉 *엔드포인트* 중 하나로 보내요.',
+    },
+    question: {
+      en: 'The first alert: new pods are created, but stay Pending without a node. The nodes are fine. Where do you look?',
+      ko: '첫 경보예요. 새 파드가 만들어지긴 하는데 노드 없이 Pending으로 남아요. 노드는 정상이에요. 어디를 살펴볼까요?',
+    },
+    options: [
+      {
+        text: name('kube-controller-manager'),
+        because: {
+          en: 'The pods exist, so the controllers have done their part.',
+          ko: '파드가 만들어졌으니 컨트롤러는 제 할 일을 했어요.',
+        },
+      },
+      {
+        text: name('kube-scheduler'),
+        isRight: true,
+        because: {
+          en: 'It is down, or finds no node that fits. The step that is missing names the component.',
+          ko: '멈췄거나, 맞는 노드를 찾지 못한 거예요. 빠진 단계를 보면 어느 컴포넌트인지 알 수 있어요.',
+        },
+      },
+      {
+        text: { en: 'The kubelets', ko: 'kubelet' },
+        because: {
+          en: 'A kubelet sees a pod only once the pod has its node.',
+          ko: 'kubelet은 노드가 정해진 파드만 봐요.',
+        },
+      },
+    ],
+    next: {
+      en: 'Remember that for later. The second alert sounds worse: it is about etcd.',
+      ko: '이 요령을 기억해 두세요. 두 번째 경보는 더 심각해 보여요. etcd 문제예요.',
+    },
+    about: 'scheduler',
+    cluster: {
+      controlPlane: 'running',
+      hasCloud: true,
+      members: [3],
+      nodes: [['shop'], ['shop']],
+      pending: ['shop'],
+    },
+  },
+  outage: {
+    title: { en: '3 a.m.: the shop is down', ko: '새벽 3시, 쇼핑몰이 멈췄어요' },
+    text: {
+      en: 'This time the control plane is fine. A colleague has begun to upgrade the nodes.\n\nBefore such work, a node is *cordoned*: closed to new pods, which `kubectl get nodes` shows as `SchedulingDisabled`. Its pods are then *evicted*, that is, removed so that they start elsewhere.',
+      ko: '이번에는 컨트롤 플레인이 멀쩡해요. 동료가 노드 업그레이드를 시작했을 뿐이에요.\n\n이런 작업 전에는 노드가 새 파드를 받지 않게 닫아요. 이것이 *cordon*이고, `kubectl get nodes`에 `SchedulingDisabled`로 표시돼요. 그런 다음 파드가 다른 노드에서 뜨도록 내보내요. 이것이 *축출(eviction)*이에요.',
+    },
+    question: {
+      en: 'Every request fails, and you do not know why. What do you do first?',
+      ko: '모든 요청이 실패하는데 이유를 몰라요. 무엇부터 할까요?',
+    },
+    options: [
+      {
+        text: { en: 'Restart the shop', ko: '쇼핑몰을 재시작해요' },
+        because: {
+          en: 'Kubernetes already replaces what is missing. Whatever stops it will stop the new pods too.',
+          ko: '모자란 파드는 쿠버네티스가 이미 다시 만들고 있어요. 그것을 막는 원인은 새 파드도 막아요.',
+        },
+      },
+      {
+        text: { en: 'Look at the pods and nodes', ko: '파드와 노드를 살펴봐요' },
+        isRight: true,
+        because: {
+          en: 'Find the step that is missing. Then stop the harm, and last prevent its return.',
+          ko: '어느 단계가 빠졌는지부터 찾아요. 그다음 피해를 멈추고, 마지막으로 재발을 막아요.',
+        },
+      },
+    ],
+    next: {
+      en: 'This one happened to a real team. Now it is yours.',
+      ko: '실제로 어느 팀이 겪은 장애예요. 이제 직접 해결해 보세요.',
+    },
+    cluster: { controlPlane: 'running', hasCloud: true, members: [3], nodes: [[''], ['']] },
   },
 };

@@ -23,7 +23,7 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'shop',
-    minutes: [1, 2, 2],
+    minutes: [1, 1, 2],
     lesson: 'replicas-heal',
     notes: {
       en: 'Ask who has restarted a server by hand. Every slide ends in a vote; the next press shows the answer.',
@@ -34,7 +34,7 @@ const STORY: readonly StoryPart[] = [
     kind: 'lesson',
     target: 'cluster-components',
     to: 'kube-proxy',
-    minutes: [4, 6, 7],
+    minutes: [4, 5, 6],
     lesson: 'apply-journey',
     notes: {
       en: 'Name each component once, and move on. The class meets all five again.',
@@ -59,7 +59,7 @@ const STORY: readonly StoryPart[] = [
     kind: 'lab',
     target: 'control-plane-by-hand',
     to: '7',
-    minutes: [14, 15, 19],
+    minutes: [14, 13, 17],
     lesson: 'apply-journey',
     notes: {
       en: 'In each part something fails, and one more program fixes it. Do not explain the flags. Spend the time on the Deployment without pods, and on the pod without a node.',
@@ -73,7 +73,7 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'gate',
-    minutes: [1, 1, 2],
+    minutes: [1, 1, 1],
     lesson: 'rejected',
     notes: {
       en: 'The server that you have just built allows everything to anyone with a token. A failed authentication is 401, and a failed authorization 403.',
@@ -83,7 +83,7 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'controller',
-    minutes: [1, 1, 2],
+    minutes: [1, 1, 1],
     lesson: 'replicas-heal',
     notes: {
       en: 'Many choose the kubelet. Separate a container that crashes from a pod that is deleted.',
@@ -95,7 +95,7 @@ const STORY: readonly StoryPart[] = [
     kind: 'lab',
     target: 'be-controller-count',
     seed: 1,
-    minutes: [4, 3, 5],
+    minutes: [4, 3, 4],
     lesson: 'reconcile-loop',
     notes: {
       en: 'The first event is a trap: a pod was deleted, but the size went down too. A press plays the class’s vote, or else the real controller’s move. PageUp takes a move back.',
@@ -109,7 +109,7 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'scheduler',
-    minutes: [1, 1, 2],
+    minutes: [1, 1, 1],
     lesson: 'score',
     notes: {
       en: 'Filtering says which nodes are possible, and scoring which is best. Do not say yet that usage does not count.',
@@ -134,7 +134,7 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'raft',
-    minutes: [1, 2, 2],
+    minutes: [1, 1, 2],
     lesson: 'quorum-loss',
     notes: {
       en: 'A good question for a second vote. Write 3, 4 and 5 on the board, with their majorities 2, 3 and 3.',
@@ -145,7 +145,7 @@ const STORY: readonly StoryPart[] = [
     kind: 'lab',
     target: 'be-member-vote',
     seed: 1,
-    minutes: [4, 3, 5],
+    minutes: [4, 3, 4],
     lesson: 'first-election',
     notes: {
       en: 'At the second request, ask what harm a second vote could do. Grant it once to show two leaders, and take it back.',
@@ -235,7 +235,7 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'silent-node',
-    minutes: [1, 0, 1],
+    minutes: [1, 1, 1],
     lesson: 'node-dies',
     notes: {
       en: 'This is the partition again: from inside the cluster, a silent machine and a deleted one look the same.',
@@ -243,8 +243,58 @@ const STORY: readonly StoryPart[] = [
     },
   },
   {
-    ...ENDING,
+    kind: 'slide',
+    target: 'on-call',
     minutes: [1, 1, 1],
+    lesson: 'zero-of-three',
+    notes: {
+      en: 'Go through the other cases too: no pod at all points to the controllers, and a pod with a node to its kubelet.',
+      ko: '다른 경우도 짚어 주세요. 파드가 아예 없으면 컨트롤러를, 노드가 정해진 파드라면 kubelet을 살펴봐요.',
+    },
+  },
+  {
+    kind: 'lesson',
+    target: 'no-control-plane',
+    to: 'etcd-returns',
+    minutes: [4, 3, 6],
+    lesson: 'service-endpoints',
+    notes: {
+      en: 'Three votes. Each time ask: does this need a write to etcd?',
+      ko: '투표가 세 번 있어요. 매번 이 일에 etcd 쓰기가 필요한지 물어보세요.',
+    },
+    finding: {
+      en: 'Without a control plane, running pods keep serving, but lost ones are not replaced.',
+      ko: '컨트롤 플레인이 멈춰도 실행 중인 파드는 계속 응답해요. 다만 사라진 파드는 대체되지 않아요.',
+    },
+  },
+  {
+    kind: 'slide',
+    target: 'outage',
+    minutes: [1, 1, 1],
+    lesson: 'zero-of-three',
+    notes: {
+      en: 'Make sure that cordon and evict are understood. The lab needs both words.',
+      ko: 'cordon과 축출의 뜻을 이해했는지 확인하세요. 실습에 두 용어가 모두 나와요.',
+    },
+  },
+  {
+    kind: 'lab',
+    target: 'oncall-upgrade',
+    seed: 1,
+    minutes: [5, 4, 7],
+    lesson: 'zero-of-three',
+    notes: {
+      en: 'A press runs the command that the class has voted for, or else the next one of the solution. After uncordon the shop is back; ask what happens when the upgrade is tried again.',
+      ko: '누르면 학생들이 투표한 명령을, 투표가 없으면 풀이의 다음 명령을 실행해요. uncordon으로 쇼핑몰이 살아나면, 업그레이드를 다시 시도할 때 어떻게 될지 물어보세요.',
+    },
+    finding: {
+      en: 'In an outage, find the step that is missing, stop the harm, and then prevent its return.',
+      ko: '장애가 나면 빠진 단계를 찾고, 피해를 멈춘 다음, 재발을 막아요.',
+    },
+  },
+  {
+    ...ENDING,
+    minutes: [1, 1, 2],
     notes: {
       en: 'Students can play the same hour alone from the home page. It ends with their own mistakes, and lessons for them.',
       ko: '학생들은 홈 화면에서 같은 내용을 혼자 해 볼 수 있어요. 끝에는 각자 틀린 것과 그에 맞는 레슨이 나와요.',

@@ -1,0 +1,135 @@
+/** A guided lab as a part of a talk: the class votes on its steps, and a clicker runs them. */
+
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatLink } from '../../protocols/link/link';
+import { formatCommand } from '../../scenario/labs/formatCommand';
+import type { Lab } from '../../scenario/labs/types';
+import type { UserAction } from '../../scenario/types';
+import type { Store } from '../../store/store';
+import type { LevelPoll } from '../../store/view';
+import { getWork } from '../labs/AttemptLink';
+import { useLabTexts } from '../labs/labTexts';
+import { buildLabLink, type OpenedLab } from '../labs/openLab';
+import { performActions } from '../labs/performActions';
+import type { Choice } from '../labs/taskInput';
+import type { ChecklistState } from '../labs/useChecklist';
+import type { Slide } from '../workspace/Dock';
+import {
+  type ClickHandler,
+  playNextCommandStep,
+  scrollOnward,
+  showPreviousCommandStep,
+} from './clicks';
+import { useClassPoll } from './useClassPoll';
+import { useTalkAnswer } from './useTalkAnswer';
+
+export interface GuidedLabInTalk {
+  /** The page's store. */
+  readonly page: Store;
+  readonly opened: OpenedLab;
+  readonly state: ChecklistState;
+  readonly slide: Slide | undefined;
+}
+
+/** `choices` are the steps to pick from. Returns the clicker's handler, and the key for the votes. */
+export function useGuidedLab(props: GuidedLabInTalk, choices: readonly Choice[]) {
+  const { page, opened, state } = props;
+  const orrery = useOrrery();
+  const poll = usePickPoll(opened, state, choices);
+  const { showVotes, findClassChoice } = useClassPoll(page, poll);
+  useFirstMistake(opened, state);
+  const latest = useRef(props);
+  useLayoutEffect(() => {
+    latest.current = props;
+  });
+  const onClick = useCallback<ClickHandler>(
+    async (direction) => {
+      const { session, store } = orrery;
+      await session.waitForEdits();
+      await session.waitUntilSettled();
+      const { state: checks, slide } = latest.current;
+      const actions = store.getState().run?.input.actions ?? [];
+      if (direction < 0) {
+        if (actions.length === 0) return false;
+        if (!showPreviousCommandStep(orrery)) await session.undo();
+        return true;
+      }
+      const pane = document.querySelector<HTMLElement>('.workspace-task');
+      const isCovered = pane !== null && getComputedStyle(pane).visibility === 'hidden';
+      if (actions.length === 0 && !isCovered && scrollOnward(pane)) return true;
+      if (playNextCommandStep(orrery, true) || checks.isJudging) return true;
+      if (checks.judgment?.passed) {
+        if (isCovered) slide?.onChange(true);
+        return isCovered || scrollOnward(pane);
+      }
+      const next =
+        choices[findClassChoice() ?? -1]?.action ?? findNextStep(opened.lab, actions)?.action;
+      if (next !== undefined) await performActions(orrery, opened.lab, [next]);
+      else if (checks.judgment === null) checks.judge();
+      return next !== undefined || checks.judgment === null;
+    },
+    [orrery, opened, choices, findClassChoice],
+  );
+  return { onClick, showVotes };
+}
+
+const toCommand = ({ action }: UserAction) => formatCommand(action, 'en');
+
+/** The first step of the solution that has not run. */
+function findNextStep({ solution }: Lab, actions: readonly UserAction[]): UserAction | undefined {
+  const done = actions.map(toCommand);
+  return solution.find((step) => !done.includes(toCommand(step)));
+}
+
+function usePickPoll(
+  opened: OpenedLab,
+  state: ChecklistState,
+  choices: readonly Choice[],
+): LevelPoll | null {
+  const { store } = useOrrery();
+  const { pickOne } = useLabTexts();
+  const [link, setLink] = useState<string | null>(null);
+  const { actions } = state;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: other actions make another link
+  useEffect(() => {
+    let isCurrent = true;
+    void formatLink(buildLabLink(opened, getWork(store.getState()))).then(
+      (text) => isCurrent && setLink(text),
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [store, opened, actions]);
+  const id = state.judgment?.passed
+    ? ''
+    : `p${actions.length}/${opened.seed}/${opened.scenario.id.slice(0, 60)}`;
+  return useMemo(() => {
+    const options = choices.map(({ text }) => `\`${text}\``);
+    return link === null ? null : { id, link, question: pickOne, options };
+  }, [id, link, pickOne, choices]);
+}
+
+/** A mistake is a step that the lab lists only among its wrong attempts. */
+function useFirstMistake(
+  { scenario, lab }: OpenedLab,
+  { actions, judgment }: ChecklistState,
+): void {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const report = useTalkAnswer();
+  useEffect(() => {
+    const right = lab.solution.map(toCommand);
+    const wrong = lab.wrong.flatMap((attempt) => attempt.actions.map(toCommand));
+    const mistake = actions
+      .map(toCommand)
+      .find((command) => wrong.includes(command) && !right.includes(command));
+    if (mistake === undefined && !judgment?.passed) return;
+    report({
+      id: 'lab',
+      question: scenario.title[lang],
+      chosen: mistake === undefined ? '' : `\`${mistake}\``,
+      correct: right.map((command) => `\`${command}\``).join(', '),
+      isRight: mistake === undefined,
+    });
+  }, [scenario, lab, actions, judgment, lang, report]);
+}
