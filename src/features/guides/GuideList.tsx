@@ -62,7 +62,7 @@ export function GuideList() {
 function GuideRow({ guide }: { readonly guide: ListedGuide }) {
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const { id, title, summary, link, open } = guide;
+  const { id, title, summary, minutes, link, open } = guide;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a dropped guide's key is a hash of its whole text
   const key = useMemo(guide.getKey, [title]);
   const status = getLabStatus(useAllWork(), key);
@@ -71,7 +71,13 @@ function GuideRow({ guide }: { readonly guide: ListedGuide }) {
       <StatusMark kind={STATUS_MARKS[status]} />
       <b>{title[lang]}</b>{' '}
       <small>
-        {[summary?.[lang], status !== 'new' && texts.status[status]].filter(Boolean).join(' · ')}
+        {[
+          minutes && texts.minutes(minutes),
+          summary?.[lang],
+          status !== 'new' && texts.status[status],
+        ]
+          .filter(Boolean)
+          .join(' · ')}
       </small>
     </>
   );

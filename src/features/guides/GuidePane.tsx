@@ -2,10 +2,8 @@
 
 import './guide.css';
 import {
-  type MouseEvent,
   type ReactNode,
   type RefObject,
-  useCallback,
   useEffect,
   useImperativeHandle,
   useMemo,
@@ -15,10 +13,10 @@ import {
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { listCodeBlocks, parseGuideText } from '../../scenario/guides/markdown';
-import type { CodeBlock } from '../../scenario/guides/types';
-import type { Checklist, Lab } from '../../scenario/labs/types';
-import { changeView } from '../../store/store';
+import { parseGuideText } from '../../scenario/guides/markdown';
+import { listCodeBlocks, listQuestions } from '../../scenario/guides/questions';
+import type { CodeBlock, GuideQuestion } from '../../scenario/guides/types';
+import type { Lab } from '../../scenario/labs/types';
 import { GoalRow, scrollIntoTask } from '../labs/Goals';
 import { readValue, writeValue } from '../labs/labStorage';
 import { useLabTexts } from '../labs/labTexts';
@@ -29,10 +27,14 @@ import type { ChecklistState } from '../labs/useChecklist';
 import type { ClickHandler } from '../talk/clicks';
 import { TalkNext } from '../talk/TalkNext';
 import type { Slide } from '../workspace/Dock';
-import { GuideText } from './GuideText';
+import { GuideResult } from './GuideResult';
 import { GuidePlayer } from './guidePlayer';
 import { useGuideTexts } from './guideTexts';
 import { NextGuide } from './NextGuide';
+import { useNewText } from './newText';
+import { PartText } from './PartText';
+import { useAnswers } from './useAnswers';
+import { usePartFlow } from './usePartFlow';
 
 interface Props {
   readonly opened: OpenedLab;
@@ -48,14 +50,12 @@ interface Props {
   readonly children: ReactNode;
 }
 
-const NONE: readonly number[] = [];
-
 export default function GuidePane(props: Props) {
   const { opened, isSaved, hasLinks, hasTitle, state, slide, clicker, children } = props;
   const { key, seed, lab } = opened;
   const { parts = [], pictures } = lab;
   const orrery = useOrrery();
-  const texts = useGuideTexts();
+  const [texts, labTexts] = [useGuideTexts(), useLabTexts()];
   const lang = useOrreryState(({ view }) => view.lang);
   const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const partKey = `part ${key} ${seed}`;
@@ -90,22 +90,17 @@ export default function GuidePane(props: Props) {
       updateWork(key, seed, { isSolved: true });
   }, [isSaved, isDone, key, seed]);
 
-  const [ran, setRan] = useState<Readonly<Record<number, readonly number[]>>>({});
-  const hasActions = useOrreryState(({ run }) => (run?.input.actions.length ?? 0) > 0);
-  useEffect(() => void (hasActions || setRan({})), [hasActions]);
-  const onRun = useCallback(
-    (block: CodeBlock, { detail }: MouseEvent) => {
-      setRan((before) => ({
-        ...before,
-        [number]: [...(before[number] ?? []), blocks.indexOf(block)],
-      }));
-      void player.runBlock(blocks, block);
-      // After a mouse's click, Enter must not run the block again. A touch screen has no Enter.
-      if (detail > 0 && !matchMedia('(pointer: coarse)').matches)
-        changeView(orrery.store, { consoleLine: '' });
-    },
-    [orrery, player, blocks, number],
-  );
+  const flow = usePartFlow(player, nodes, number);
+  const [answers, recordAnswer] = useAnswers(isSaved ? `answers ${key} ${seed}` : null);
+  const questions = listQuestions(nodes);
+  const isWaiting = flow.progress.shownCount < nodes.length || flow.openQuestion !== undefined;
+  // The last part of a guide that only sums up starts with the result.
+  const isEnding = isLast && number > 1 && blocks.every(({ guideLines }) => !guideLines[0]);
+  const newText = useNewText(root, flow, number);
+  function onAnswer(question: GuideQuestion, option: number): void {
+    recordAnswer(question, { part: number, index: questions.indexOf(question), option });
+    flow.runOption(question, option);
+  }
   const { checklist } = state;
   const goals = [...lab.goals.entries()].filter(
     ([, goal]) => (goal.part ?? parts.length) === number,
@@ -116,25 +111,41 @@ export default function GuidePane(props: Props) {
       root.current !== null && getComputedStyle(root.current).visibility === 'hidden';
     const selector = block ? `[data-block="${blocks.indexOf(block)}"]` : '.guide-end';
     if (!isCovered) return scrollToward(root.current?.querySelector(selector));
-    // After a part's last command, the class sees its checks.
-    if (block !== undefined || goals.length === 0) return false;
-    scrollIntoTask(root.current?.querySelector('.labs-goals') ?? null);
+    // Between commands, the class reads what has just appeared. After the last, it sees the checks.
+    const hasUnread = newText.hasUnread();
+    if (!hasUnread && (block !== undefined || goals.length === 0)) return false;
     // A press that is already waiting must find the text open.
     flushSync(() => slide?.onChange(true));
+    if (hasUnread) newText.showUnread();
+    else scrollIntoTask(root.current?.querySelector('.labs-goals') ?? null);
     return true;
   }
   useImperativeHandle(
     clicker,
-    () => (direction) => (direction < 0 ? player.backward() : player.forward(blocks, reveal)),
+    () => (direction) => (direction < 0 ? player.backward() : player.forward(nodes, reveal)),
   );
   const turnTo = (other: number) => void player.turnTo(other);
+  const result = <GuideResult {...{ lab, checklist, isLast, answers }} onTurn={turnTo} />;
   return (
-    <section ref={root} className="labs-task guide" data-part={number} aria-label={texts.guide}>
+    <section
+      ref={root}
+      className="labs-task guide"
+      data-part={number}
+      data-busy={flow.isBusy}
+      data-ending={isEnding || undefined}
+      aria-label={texts.guide}
+    >
       <header aria-live="polite">
         {hasTitle && <h1>{opened.scenario.title[lang]}</h1>}
         {parts.length > 1 && (
           <div className="guide-position">
-            <span aria-hidden="true">{texts.position(number, parts.length)}</span>
+            <span aria-hidden="true">
+              {texts.position(number, parts.length)}
+              {number === 1 &&
+                hasLinks &&
+                lab.chapter &&
+                ` · ${labTexts.minutes(opened.scenario.minutes)}`}
+            </span>
             <select
               aria-label={texts.goToPart}
               value={number}
@@ -150,8 +161,14 @@ export default function GuidePane(props: Props) {
         )}
         <h2>{part?.title[lang]}</h2>
       </header>
-      <GuideText key={number} {...{ nodes, blocks, onRun }} ran={ran[number] ?? NONE} />
-      {goals.length > 0 && (
+      {isEnding && result}
+      <PartText
+        key={number}
+        {...{ nodes, blocks, flow, onAnswer }}
+        answers={answers.filter((answer) => answer.part === number)}
+      />
+      {/* A check's label would say what is about to happen. */}
+      {goals.length > 0 && !isWaiting && (
         <section className="labs-goals" aria-label={texts.checks}>
           <ul>
             {goals.map(([i, goal]) => (
@@ -166,7 +183,7 @@ export default function GuidePane(props: Props) {
         </section>
       )}
       <div className="guide-end">
-        <Verdict lab={lab} checklist={checklist} isLast={isLast} onTurn={turnTo} />
+        {!isEnding && result}
         {children}
       </div>
       <nav className="labs-buttons" aria-label={texts.goToPart}>
@@ -218,43 +235,6 @@ function TurnButton({ label, to, lab, onTurn }: TurnProps & { label: string; to:
     >
       {label}
     </button>
-  );
-}
-
-/** The last part sums up the checks of all parts. */
-function Verdict(props: TurnProps & { checklist: Checklist | null; isLast: boolean }) {
-  const { lab, checklist, isLast, onTurn } = props;
-  const [texts, labTexts] = [useGuideTexts(), useLabTexts()];
-  const lang = useOrreryState(({ view }) => view.lang);
-  if (checklist?.failure != null)
-    return (
-      <p role="alert" className="labs-verdict">
-        {labTexts.checkFailed} <code lang="en">{checklist.failure}</code>
-      </p>
-    );
-  if (checklist === null || !isLast) return null;
-  if (checklist.passed)
-    return (
-      <p className="labs-verdict" data-verdict="true">
-        <b>
-          <StatusMark kind="done" />
-          {texts.allPassed}
-        </b>
-      </p>
-    );
-  const open = lab.goals.flatMap(({ part = 0 }, i) =>
-    checklist.goals[i]?.status !== 'met' && lab.parts?.[part - 1] && lab.parts[part] ? part : [],
-  );
-  if (open.length === 0) return null;
-  return (
-    <p className="labs-verdict">
-      {texts.stillOpen}
-      {[...new Set(open)].map((part) => (
-        <button key={part} type="button" className="link" onClick={() => onTurn(part)}>
-          {part}. {lab.parts?.[part - 1]?.title[lang]}
-        </button>
-      ))}
-    </p>
   );
 }
 

@@ -1,18 +1,17 @@
 /** Shows a part's Markdown, which the reader has reduced to harmless elements, with Run buttons. */
 
-import { createElement, type MouseEvent, memo, type ReactNode } from 'react';
+import { createElement, type MouseEvent, type ReactNode } from 'react';
 import { describeAction } from '../../actions/registry';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { BLANK } from '../../scenario/guides/questions';
 import type { CodeBlock, GuideNode } from '../../scenario/guides/types';
 import { useGuideTexts } from './guideTexts';
 
-interface Props {
-  readonly nodes: readonly GuideNode[];
-  /** All code of `nodes`, in order. */
+export interface BlockProps {
+  /** The part's blocks, in order. */
   readonly blocks: readonly CodeBlock[];
-  /** The indexes of the blocks that have been run. */
-  readonly ran: readonly number[];
+  readonly ran: ReadonlySet<CodeBlock>;
   readonly onRun: (block: CodeBlock, event: MouseEvent) => void;
 }
 
@@ -49,17 +48,17 @@ function indentWrappedLines(code: string): ReactNode[] {
   ]);
 }
 
-export const GuideText = memo(function GuideText({ nodes, blocks, ran, onRun }: Props) {
-  const indexes = new Map(blocks.map((block, i) => [block, i]));
+/** Questions are drawn by `GuideQuestionCard`. */
+export function GuideText(props: BlockProps & { readonly nodes: readonly GuideNode[] }) {
+  const { nodes, blocks, ran, onRun } = props;
   function render(node: GuideNode, key: number): ReactNode {
     if (typeof node === 'string') return node;
     if (node.kind === 'code') {
-      const index = indexes.get(node) ?? -1;
+      const index = blocks.indexOf(node);
       const Code = node.isInline ? InlineCode : Block;
-      return (
-        <Code key={key} block={node} index={index} hasRun={ran.includes(index)} onRun={onRun} />
-      );
+      return <Code key={key} block={node} index={index} hasRun={ran.has(node)} onRun={onRun} />;
     }
+    if (node.kind !== 'element') return null;
     const { tag, attributes, children } = node;
     const element = createElement(
       HEADINGS[tag] ?? tag,
@@ -75,10 +74,10 @@ export const GuideText = memo(function GuideText({ nodes, blocks, ran, onRun }: 
       </div>
     );
   }
-  return <div className="guide-text">{nodes.map(render)}</div>;
-});
+  return nodes.map(render);
+}
 
-interface CodeProps extends Pick<Props, 'onRun'> {
+interface CodeProps extends Pick<BlockProps, 'onRun'> {
   readonly block: CodeBlock;
   readonly index: number;
   readonly hasRun: boolean;
@@ -101,11 +100,10 @@ function InlineCode({ block, index, onRun }: CodeProps) {
   );
 }
 
-function Block({ block, index, hasRun, onRun }: CodeProps) {
+function useBlockText(block: CodeBlock) {
   const texts = useGuideTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const [copyState, copy] = useCopy();
-  const { guideLines, file, language } = block;
+  const { guideLines } = block;
   // Orrery's own notation for a fault or a wait reads better as a phrase.
   const phrases = guideLines.map((guideLine) => {
     if ('command' in guideLine) return guideLine.command;
@@ -114,6 +112,42 @@ function Block({ block, index, hasRun, onRun }: CodeProps) {
   const text = guideLines.every((guideLine) => 'command' in guideLine)
     ? block.text.trimEnd()
     : phrases.join('\n');
+  return { text, phrases };
+}
+
+/** A question's block, which its options run. `value` is what has been put into its blanks. */
+export function QuestionBlock({ block, value }: { block: CodeBlock; value: ReactNode }) {
+  const texts = useGuideTexts();
+  const lines = useBlockText(block).text.split('\n');
+  const blank = (key: number) => (
+    <mark key={key} className="guide-blank">
+      {value ?? (
+        <span role="img" aria-label={texts.blank}>
+          ?
+        </span>
+      )}
+    </mark>
+  );
+  return (
+    <div className="guide-block">
+      <pre>
+        {lines.flatMap((line, i) => [
+          i > 0 && '\n',
+          // biome-ignore lint/suspicious/noArrayIndexKey: the lines never move
+          <span key={i} className="guide-line">
+            {line.split(BLANK).map((piece, j) => [j > 0 && blank(j), keepWordsWhole(piece)])}
+          </span>,
+        ])}
+      </pre>
+    </div>
+  );
+}
+
+function Block({ block, index, hasRun, onRun }: CodeProps) {
+  const texts = useGuideTexts();
+  const [copyState, copy] = useCopy();
+  const { guideLines, file, language } = block;
+  const { text, phrases } = useBlockText(block);
   const isTable = TABLE_ROW.test(text);
   const needsWords = guideLines[0] !== undefined && 'hasPlaceholder' in guideLines[0];
   const verb = file === undefined ? (hasRun ? texts.runAgain : texts.run) : texts.save;
@@ -130,6 +164,7 @@ function Block({ block, index, hasRun, onRun }: CodeProps) {
           type="button"
           className={hasRun ? 'btn' : 'btn primary'}
           aria-description={phrases[0]}
+          data-run={hasRun ? 'done' : 'new'}
           title={needsWords ? texts.fillInIs : undefined}
           onClick={(event) => onRun(block, event)}
         >

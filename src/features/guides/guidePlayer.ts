@@ -2,7 +2,9 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Orrery } from '../../hooks/useOrrery';
-import type { CodeBlock, GuideLine } from '../../scenario/guides/types';
+import { findProgress, listPartActions } from '../../scenario/guides/progress';
+import { listCodeBlocks, listQuestions, listRecoveryBlocks } from '../../scenario/guides/questions';
+import type { CodeBlock, GuideLine, GuideNode, GuideQuestion } from '../../scenario/guides/types';
 import { getOpenPart, turnToPart } from '../../scenario/labs/parts';
 import type { Lab } from '../../scenario/labs/types';
 import type { UserAction } from '../../scenario/types';
@@ -108,11 +110,34 @@ export class GuidePlayer {
     await advanceTime(this.orrery, PAUSE_SECONDS);
   }
 
-  /** `blocks` are those of the open part. */
-  runBlock(blocks: readonly CodeBlock[], block: CodeBlock): Promise<void> {
+  /** `nodes` are those of the open part. */
+  runBlock(nodes: readonly GuideNode[], block: CodeBlock): Promise<void> {
+    this.movePast(nodes, block);
+    return this.enqueue(() => this.runLines(block));
+  }
+
+  /** Runs a question's block as this option has it. A wrong command before it is undone first. */
+  runOption(nodes: readonly GuideNode[], question: GuideQuestion, option: number): Promise<void> {
+    const { options, answer } = question;
+    const block = options[option]?.block ?? question.block;
+    const { part } = this.position.getState();
+    // After a wrong command, the clicker's next press runs the right one.
+    this.movePast(nodes, answer === null ? question.block : block);
+    return this.enqueue(async () => {
+      const { tried, ran } = findProgress(nodes, listPartActions(this.actions, part));
+      const previous = options[tried.get(question)?.at(-1) ?? -1];
+      for (const recovery of previous ? listRecoveryBlocks(previous) : [])
+        if (!ran.has(recovery)) await this.runLines(recovery);
+      await this.runLines(block);
+    });
+  }
+
+  /** Does nothing for a block that only a mistake leads to. */
+  private movePast(nodes: readonly GuideNode[], block: CodeBlock): void {
+    const blocks = listCodeBlocks(nodes);
     const before = blocks.slice(0, blocks.indexOf(block) + 1);
-    this.position.setState({ done: before.flatMap(({ guideLines }) => guideLines).length });
-    return this.enqueue(() => this.runLines(block, 0, block.guideLines.length));
+    if (before.length > 0)
+      this.position.setState({ done: before.flatMap(({ guideLines }) => guideLines).length });
   }
 
   /**
@@ -120,17 +145,21 @@ export class GuidePlayer {
    * part. `reveal` scrolls toward a block or the text's end, and returns false once that is in view.
    */
   async forward(
-    blocks: readonly CodeBlock[],
+    nodes: readonly GuideNode[],
     reveal: (block: CodeBlock | undefined) => boolean,
   ): Promise<boolean> {
     await this.waitUntilIdle();
     const { part, done } = this.position.getState();
-    const next = blocks.flatMap((block) => block.guideLines.map((_, i) => ({ block, i })))[done];
+    const next = listCodeBlocks(nodes).flatMap((block) =>
+      block.guideLines.map((_, i) => ({ block, i })),
+    )[done];
     const hasMore = next !== undefined || part < (this.lab.parts?.length ?? 0);
     if (playNextCommandStep(this.orrery, hasMore) || reveal(next?.block)) return true;
     if (!hasMore) return false;
     this.presses.push({ part, done, actionCount: this.actions.length });
+    const question = listQuestions(nodes).find(({ block }) => block === next?.block);
     if (next === undefined) await this.turnTo(part + 1);
+    else if (question) await this.runOption(nodes, question, question.answer ?? -1);
     else {
       this.position.setState({ done: done + 1 });
       await this.enqueue(() => this.runLines(next.block, next.i, next.i + 1));
@@ -184,7 +213,7 @@ export class GuidePlayer {
   }
 
   /** Each command waits for the one before it to settle, as if it were typed. */
-  private async runLines({ guideLines, interrupts }: CodeBlock, from: number, to: number) {
+  private async runLines({ guideLines, interrupts }: CodeBlock, from = 0, to = guideLines.length) {
     const { orrery } = this;
     changeView(orrery.store, { dock: 'terminal', maximized: false });
     await this.leaveThePast(({ action }) => action.do === 'openPart');

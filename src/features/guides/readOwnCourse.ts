@@ -2,7 +2,8 @@
 
 import type { CollectedFile } from '../../scenario/grading/submissions';
 import { collectGuideFiles } from '../../scenario/guides/files';
-import { listCodeBlocks, parseGuideText } from '../../scenario/guides/markdown';
+import { parseGuideText } from '../../scenario/guides/markdown';
+import { listCodeBlocks } from '../../scenario/guides/questions';
 import { readGuides } from '../../scenario/guides/readGuides';
 import type { Course, Guide } from '../../scenario/guides/types';
 import { readDocument } from '../../scenario/read';

@@ -11,6 +11,7 @@ import { useLabTexts } from './labTexts';
 import { getLabStatus, type LabStatus } from './labWork';
 import { STATUS_MARKS, StatusMark } from './StatusMark';
 import { useAllWork } from './savedWork';
+import { GUIDE_ENTRIES } from './shippedLabs';
 
 const ProgressDialog = lazyComponent(() => import('../progress/ProgressDialog'));
 
@@ -30,8 +31,12 @@ export function LabList() {
   const getStatus = ({ id }: LabEntry) => getLabStatus(allWork, id);
   const countSolved = (labs: readonly LabEntry[]) =>
     labs.filter((lab) => getStatus(lab) === 'solved').length;
-  const started = COURSE_LABS.find((lab) => getStatus(lab) === 'started');
-  const next = started ?? COURSE_LABS.find((lab) => getStatus(lab) === 'new');
+  // A newcomer first builds the cluster that the labs then break.
+  const path = [...GUIDE_ENTRIES.slice(0, 1), ...COURSE_LABS];
+  const started = path.find((lab) => getStatus(lab) === 'started');
+  const next =
+    started ??
+    (countSolved(COURSE_LABS) === 0 ? path : COURSE_LABS).find((lab) => getStatus(lab) === 'new');
   return (
     <div className="page home labs-page">
       <LabsBar title={texts.labs}>

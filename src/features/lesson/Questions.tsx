@@ -2,13 +2,13 @@
 
 import './question.css';
 import { useState } from 'react';
-import { findLessonCommand, useKeyboard } from '../../hooks/keymap';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import { type Facts, renderNarration } from '../../player/narration';
 import type { Guess } from '../../protocols/guess';
 import type { ChoiceOption } from '../../scenario/types';
+import { Choices } from './Choices';
 import {
   type ExploreQuestion,
   questionTexts,
@@ -93,27 +93,8 @@ interface Props {
 }
 
 function ChoiceField({ options, facts, lang, onGuess }: Props) {
-  useKeyboard(
-    (keystroke, characters) => {
-      const option = options.findIndex(
-        (_, i) => findLessonCommand(keystroke, characters) === `answer${i + 1}`,
-      );
-      return option < 0 ? null : option;
-    },
-    (option) => onGuess({ kind: 'choice', option }),
-    useOrreryState(({ view }) => view.letterKeys && !view.isBlack),
-    'first',
-  );
-  return (
-    <ol className="choices">
-      {options.map(({ text }, option) => (
-        <li key={text.en}>
-          <button type="button" onClick={() => onGuess({ kind: 'choice', option })}>
-            <b aria-hidden="true">{option + 1}</b>
-            <Sentence segments={renderNarration(text[lang], facts, lang)} lang={lang} />
-          </button>
-        </li>
-      ))}
-    </ol>
-  );
+  const labels = options.map(({ text }) => (
+    <Sentence key={text.en} segments={renderNarration(text[lang], facts, lang)} lang={lang} />
+  ));
+  return <Choices labels={labels} onChoose={(option) => onGuess({ kind: 'choice', option })} />;
 }

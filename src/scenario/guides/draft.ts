@@ -4,9 +4,11 @@ import type { ActionName } from '../../actions/registry';
 import type { Script, Source } from '../labs/types';
 import type { Folder } from './folder';
 import { readActions, toScript } from './guideLines';
+import { readGuideText } from './markdown';
 import { warnOfBlock } from './mistakes';
 import type { LineRange, Outline } from './outline';
 import { joinInside } from './paths';
+import { listQuestions } from './questions';
 import { GuideError } from './types';
 
 export const HOME = '/root';
@@ -22,6 +24,8 @@ export interface DraftPart {
   /** The texts of its `file=` blocks, by absolute path. */
   readonly files: Readonly<Record<string, string>>;
   readonly actionNames: readonly ActionName[];
+  /** The kinds, sizes and answers of its questions, in which a translation must agree. */
+  readonly questionKey: string;
 }
 
 export interface MachineFile {
@@ -87,6 +91,7 @@ export function readPart(
   const definitions = Object.entries(outline.references)
     .filter(([label]) => text.toUpperCase().includes(`[${label}]`))
     .map(([label, { href }]) => `\n\n[${label}]: <${href}>`);
+  const questionKey = checkQuestions(text, at(range.from));
   const setups = toScripts('setup');
   const files = blocks.flatMap(({ words, text, from }) => {
     const name = words.find((word) => word.startsWith('file='))?.slice('file='.length);
@@ -123,7 +128,30 @@ export function readPart(
     }),
     files: Object.fromEntries(files),
     actionNames,
+    questionKey,
   };
+}
+
+/** Throws at the first mistake in a part's questions. Returns its `questionKey`. */
+function checkQuestions(text: string, { file, line: firstLine }: Source): string {
+  if (!/orrery\s*:/i.test(text)) return '';
+  const { nodes, problems } = readGuideText(text);
+  const questions = listQuestions(nodes);
+  const unanswered = questions
+    .filter(({ answer }) => answer === null)
+    .map(({ line }) => ({
+      line,
+      message: 'the question has no answer',
+      fix: 'after its options, add <details><summary>Answer</summary> with a numbered list of reasons',
+    }));
+  const [problem] = [...problems, ...unanswered];
+  if (problem)
+    throw new GuideError(
+      { file, line: firstLine + problem.line - 1 },
+      problem.message,
+      problem.fix,
+    );
+  return questions.map(({ type, options, answer }) => `${type} ${answer}/${options.length}`).join();
 }
 
 /** The comment that starts a check, or else its first command. */

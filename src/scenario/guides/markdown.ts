@@ -1,12 +1,22 @@
 /** Turns a part's Markdown into a tree that is safe to show, even if its author is not trusted. */
 
 import { Parser } from 'htmlparser2';
+import type { Token } from 'markdown-it';
 import type { Picture } from '../labs/types';
 import { isMarked, isShellBlock, listGuideLines } from './guideLines';
 import { addSaveLines } from './manifests';
 import { resolveReference } from './paths';
-import { getSnippet, markdownIt, SNIPPET_TOKEN, type Snippet, tokenize } from './tokens';
-import type { CodeBlock, GuideElement, GuideNode } from './types';
+import { buildQuestions } from './questions';
+import {
+  DIRECTIVE,
+  DIRECTIVE_TOKEN,
+  getSnippet,
+  markdownIt,
+  SNIPPET_TOKEN,
+  type Snippet,
+  tokenize,
+} from './tokens';
+import type { CodeBlock, Directive, GuideElement, GuideNode } from './types';
 
 const KEPT_TAGS = new Set(
   `a b blockquote br code dd del details div dl dt em h1 h2 h3 h4 h5 h6 hr i img ins kbd li mark ol p
@@ -20,10 +30,12 @@ const UNWRAPPED_TAGS = new Set(
 /** White space between their children means nothing, and React refuses it in a table. */
 const CONTAINER_TAGS = /^(table|thead|tbody|tfoot|tr|ul|ol|dl)$/;
 const SNIPPET_TAG = 'guide-snippet';
+const DIRECTIVE_TAG = 'guide-directive';
 const MAX_DEPTH = 40;
 
 interface RenderState {
   readonly snippets: Snippet[];
+  readonly directives: Directive[];
 }
 
 markdownIt.renderer.rules[SNIPPET_TOKEN] = (tokens, i, _options, env) => {
@@ -31,14 +43,24 @@ markdownIt.renderer.rules[SNIPPET_TOKEN] = (tokens, i, _options, env) => {
   snippets.push(...tokens.slice(i, i + 1).map(getSnippet));
   return `<${SNIPPET_TAG}></${SNIPPET_TAG}>`;
 };
-markdownIt.renderer.rules.html_inline = (tokens, i) => {
+markdownIt.renderer.rules[DIRECTIVE_TOKEN] = (tokens, i, _options, env) =>
+  renderDirective(tokens[i], env as unknown as RenderState);
+markdownIt.renderer.rules.html_inline = (tokens, i, _options, env) => {
   const html = tokens[i]?.content ?? '';
+  if (DIRECTIVE.test(html)) return renderDirective(tokens[i], env as unknown as RenderState);
   const tag = /^<\/?([\w-]+)/.exec(html)?.[1]?.toLowerCase() ?? '';
   if (KEPT_TAGS.has(tag)) return html;
   return UNWRAPPED_TAGS.has(tag) || html.startsWith('<!--')
     ? ''
     : markdownIt.utils.escapeHtml(html);
 };
+
+function renderDirective(token: Token | undefined, { directives }: RenderState): string {
+  const [, name = '', argument = ''] = DIRECTIVE.exec(token?.content ?? '') ?? [];
+  const line = (token?.map?.[0] ?? 0) + 1;
+  directives.push({ kind: 'directive', name: name.toLowerCase(), argument: argument.trim(), line });
+  return `<${DIRECTIVE_TAG}></${DIRECTIVE_TAG}>`;
+}
 
 interface Context {
   /** The Markdown file, from whose folder pictures are looked up. */
@@ -47,8 +69,15 @@ interface Context {
 }
 
 export function parseGuideText(markdown: string, context: Context = { file: '' }): GuideNode[] {
+  return readGuideText(markdown, context).nodes;
+}
+
+/** Also returns what is wrong with the text's questions. */
+export function readGuideText(markdown: string, context: Context = { file: '' }) {
   const snippets: Snippet[] = [];
-  const html = markdownIt.renderer.render(tokenize(markdown), markdownIt.options, { snippets });
+  const directives: Directive[] = [];
+  const state = { snippets, directives };
+  const html = markdownIt.renderer.render(tokenize(markdown), markdownIt.options, state);
   const hasMarks = snippets.some(isMarked);
   const written = snippets.map((snippet) => toCodeBlock(snippet, hasMarks));
   const blocks = addSaveLines(written, snippets).reverse();
@@ -61,6 +90,7 @@ export function parseGuideText(markdown: string, context: Context = { file: '' }
       const siblings = open.at(-1) ?? root;
       const block = tag === SNIPPET_TAG ? blocks.pop() : undefined;
       if (block) siblings.push(block);
+      if (tag === DIRECTIVE_TAG) siblings.push(...directives.splice(0, 1));
       const children: GuideNode[] = [];
       const isKept = KEPT_TAGS.has(tag) && open.length < MAX_DEPTH;
       const element = isKept ? toElement(tag, attributes, children, context) : null;
@@ -76,14 +106,7 @@ export function parseGuideText(markdown: string, context: Context = { file: '' }
       tags.pop();
     },
   }).end(html);
-  return tidy(root);
-}
-
-export function listCodeBlocks(nodes: readonly GuideNode[]): CodeBlock[] {
-  return nodes.flatMap((node) => {
-    if (typeof node === 'string') return [];
-    return node.kind === 'code' ? node : listCodeBlocks(node.children);
-  });
+  return buildQuestions(tidy(root));
 }
 
 function toCodeBlock(snippet: Snippet, hasMarks: boolean): CodeBlock {
@@ -141,12 +164,12 @@ const isBlock = (node: GuideNode) =>
   typeof node !== 'string' &&
   (node.kind === 'code'
     ? !node.isInline
-    : /^(summary|li|d[dt]|t[rdh]|tbody|thead)$/.test(node.tag));
+    : node.kind === 'element' && /^(summary|li|d[dt]|t[rdh]|tbody|thead)$/.test(node.tag));
 
 /** HTML inside Markdown leaves paragraphs that are empty, or that wrap a `<summary>` or a block. */
 function tidy(nodes: readonly GuideNode[]): GuideNode[] {
   return nodes.flatMap((node) => {
-    if (typeof node === 'string' || node.kind === 'code') return node;
+    if (typeof node === 'string' || node.kind !== 'element') return node;
     const children = tidy(node.children);
     if (node.tag === 'p' && children.every(isBlank)) return [];
     return node.tag === 'p' && children.some(isBlock) ? children : { ...node, children };

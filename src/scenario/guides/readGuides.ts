@@ -65,6 +65,14 @@ function readGuide(id: string, path: string, files: Files, clusters: Clusters): 
     folder.warn({ file: korean.path, line: 1 }, message, 'give both the same headings and checks');
     korean = undefined;
   }
+  const differing = korean?.parts.find(
+    (part, i) => part.questionKey !== draft.parts[i]?.questionKey,
+  );
+  if (differing) {
+    const message = `the translation is not used, because this part's questions differ from ${path}`;
+    folder.warn(differing.source, message, 'give both the same options, in the same order');
+    korean = undefined;
+  }
   const document = buildDocument(id, draft, korean, folder, clusters);
   const title = { en: draft.title, ko: (korean ?? draft).title };
   return { id, path, title, document, warnings: folder.warnings };

@@ -15,8 +15,9 @@ import { isSetupLine } from '../labs/setupLine';
 import { runShellCheck } from '../labs/shellCheck';
 import type { Goal, GoalResult, Lab, LabPart, Source, TimedAction } from '../labs/types';
 import type { Scenario } from '../types';
-import { listCodeBlocks, parseGuideText } from './markdown';
-import type { CodeBlock, GuideLine, GuideReport, ReportEntry } from './types';
+import { parseGuideText } from './markdown';
+import { listCodeBlocks, listQuestions, listRecoveryBlocks, toLineOfText } from './questions';
+import type { CodeBlock, GuideLine, GuideQuestion, GuideReport, ReportEntry } from './types';
 
 /** The time between two commands, and for which a watch is followed. */
 const PAUSE_MICROS = 5 * SECOND;
@@ -95,8 +96,14 @@ class Rehearsal {
     const goals = this.lab.goals.filter((goal) => (goal.part ?? this.lab.parts?.length) === number);
     const before = [];
     for (const goal of goals) before.push((await this.runCheck(goal)).status);
-    const blocks = listCodeBlocks(parseGuideText(part.text.en));
-    for (const block of blocks) await this.playBlock(block, { file, line: line - 1 });
+    const nodes = parseGuideText(part.text.en);
+    const questions = listQuestions(nodes);
+    const origin = { file, line: line - 1 };
+    for (const block of listCodeBlocks(nodes)) {
+      const question = questions.find((it) => it.block === block);
+      if (question) await this.playQuestion(question, origin);
+      else await this.playBlock(block, origin);
+    }
     for (const [i, goal] of goals.entries()) {
       let result = await this.runCheck(goal);
       for (const wait of RETRY_MICROS) {
@@ -133,6 +140,62 @@ class Rehearsal {
       this.report('setup', scripts[i]?.text ?? '', scripts[i]?.source ?? this.source, outcome);
     }
     if (scripts.length > 0 && this.part > 1) await this.wait(PAUSE_MICROS);
+  }
+
+  /** Plays the right option, and holds the answer against what the run prints. */
+  private async playQuestion(question: GuideQuestion, origin: Source): Promise<void> {
+    const { type, options, answer, block, prompt, line } = question;
+    if (answer === null) return this.playBlock(block, origin);
+    const problems = type === 'complete' ? await this.tryWrongOptions(question, origin) : [];
+    const played = await this.collectEntries(block, origin);
+    for (const [i, { prints }] of options.entries()) {
+      const missing = findMissingText(prints, played);
+      if (i === answer && missing !== undefined)
+        problems.push(
+          `option ${i + 1} is marked as right, but the block does not print "${missing}"`,
+        );
+      if (i !== answer && type === 'predict' && prints.length > 0 && missing === undefined)
+        problems.push(`option ${i + 1} is marked as wrong, but the block prints "${prints[0]}"`);
+    }
+    const source = { file: origin.file, line: origin.line + line };
+    this.report('question', toLineOfText(prompt), source, {
+      status: problems.length > 0 ? 'failed' : 'ok',
+      output: [],
+      ...(problems.length > 0 && { remark: problems.join('; ') }),
+    });
+  }
+
+  /** On a branch that is then dropped, makes every mistake before the right choice. */
+  private async tryWrongOptions({ options, answer, block }: GuideQuestion, origin: Source) {
+    const before = { state: this.state, actions: this.actions };
+    const entryCount = this.entries.length;
+    const problems: string[] = [];
+    for (const [i, option] of options.entries()) {
+      if (i === answer) continue;
+      // As a block that must fail, it is not tried again after a wait.
+      const played = await this.collectEntries({ ...option.block, mustFail: true }, origin);
+      const missing = findMissingText(option.prints, played);
+      if (played.some(({ status }) => status === 'unsimulated'))
+        problems.push(`option ${i + 1} is not simulated`);
+      else if (missing !== undefined) problems.push(`option ${i + 1} does not print "${missing}"`);
+      for (const recovery of listRecoveryBlocks(option)) await this.playBlock(recovery, origin);
+    }
+    const recovered = await this.collectEntries(block, origin);
+    const lacksOutput =
+      findMissingText(options[answer ?? 0]?.prints ?? [], recovered) !== undefined;
+    if (lacksOutput || recovered.some(({ status }) => status === 'failed'))
+      problems.push(
+        'the right option does not work after the wrong ones; add a block that undoes each to its reason',
+      );
+    Object.assign(this, before);
+    this.entries.length = entryCount;
+    return problems;
+  }
+
+  private async collectEntries(block: CodeBlock, origin: Source): Promise<ReportEntry[]> {
+    const first = this.entries.length;
+    await this.playBlock(block, origin);
+    return this.entries.slice(first);
   }
 
   /** `origin` is the line before the part's text. */
@@ -322,6 +385,13 @@ class Rehearsal {
     const { state, actions } = this;
     this.state = await this.checker.replayer.advanceUntil(state, actions, state.at + limit, isDone);
   }
+}
+
+/** Ignores the widths of a table's columns. */
+function findMissingText(texts: readonly string[], entries: readonly ReportEntry[]) {
+  const squeeze = (text: string) => text.replace(/\s+/g, ' ');
+  const printed = squeeze(entries.flatMap(({ output }) => output).join(' '));
+  return texts.find((text) => !printed.includes(squeeze(text)));
 }
 
 function readsLines({ job }: RunningCommand): boolean {

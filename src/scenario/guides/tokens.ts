@@ -18,6 +18,10 @@ export interface Snippet {
 
 export const SNIPPET_TOKEN = 'snippet';
 
+export const DIRECTIVE_TOKEN = 'directive';
+/** The prefix keeps an ordinary comment from being read as one. */
+export const DIRECTIVE = /^\s*<!--+\s*orrery\s*:\s*(\S*?)(?:\s(.*?))?-+->\s*$/is;
+
 const FENCE_WITH_MARK = /^([\s>]*(?:`{3,}|~{3,})) *\{\{([\w ]*)\}\}\s*$/;
 const INLINE_MARK = /^ ?\{\{((?:exec|execute|copy|open)\b[\w ]*|)\}\}/;
 const RAW_START = /^<(!--|(?:pre|script|style)(?=[\s>]))/i;
@@ -111,7 +115,7 @@ function markInlineCode({ children }: Token, firstLine: number): void {
   });
 }
 
-/** Drops comments, scripts and styles, and reads `<pre>` as code. */
+/** Drops scripts, styles and comments other than directives, and reads `<pre>` as code. */
 function readRawBlock(state: StateBlock, start: number, end: number, isSilent: boolean): boolean {
   const getLine = (i: number) => state.getLines(i, i + 1, state.blkIndent, false);
   const [, opener] = RAW_START.exec(getLine(start).trimStart()) ?? [];
@@ -125,6 +129,9 @@ function readRawBlock(state: StateBlock, start: number, end: number, isSilent: b
   if (last >= end || (last === start && rest.trim() !== '')) return false;
   if (isSilent) return true;
   state.line = last + 1;
+  const source = state.getLines(start, last + 1, state.blkIndent, false);
+  if (DIRECTIVE.test(source))
+    Object.assign(state.push(DIRECTIVE_TOKEN, '', 0), { map: [start, last + 1], content: source });
   if (opener.toLowerCase() !== 'pre') return true;
   const token = state.push('code_block', 'code', 0);
   token.map = [start, last + 1];
@@ -132,7 +139,7 @@ function readRawBlock(state: StateBlock, start: number, end: number, isSilent: b
     ontext(text) {
       token.content += text;
     },
-  }).end(state.getLines(start, last + 1, state.blkIndent, false));
+  }).end(source);
   token.content = token.content.replace(/^\s*\n/, '');
   return true;
 }

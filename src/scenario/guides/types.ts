@@ -35,7 +35,39 @@ export interface Course {
 }
 
 /** Text, or one of the few elements that can neither run a script nor load anything. */
-export type GuideNode = string | GuideElement | CodeBlock;
+export type GuideNode = string | GuideElement | CodeBlock | GuideQuestion | Directive;
+
+/** A comment such as `<!-- orrery: after -->`. Only that one is left in a parsed text. */
+export interface Directive {
+  readonly kind: 'directive';
+  readonly name: string;
+  readonly argument: string;
+  readonly line: number;
+}
+
+/** A prediction of what a block does, or a block with a blank. Choosing an option runs the block. */
+export interface GuideQuestion {
+  readonly kind: 'question';
+  readonly type: 'predict' | 'complete';
+  readonly line: number;
+  readonly prompt: readonly GuideNode[];
+  /** The block as it is shown, with its blanks. */
+  readonly written: CodeBlock;
+  readonly options: readonly GuideOption[];
+  /** The index of the right option. Null in homework. */
+  readonly answer: number | null;
+  /** What the right option runs. */
+  readonly block: CodeBlock;
+}
+
+export interface GuideOption {
+  readonly label: readonly GuideNode[];
+  readonly block: CodeBlock;
+  /** Why it is right or wrong. After a wrong command, its blocks undo the damage. */
+  readonly reason: readonly GuideNode[];
+  /** What the block prints if this prediction is true, or with this option in its blank. */
+  readonly prints: readonly string[];
+}
 
 export interface GuideElement {
   readonly kind: 'element';
@@ -88,7 +120,7 @@ export type GuideLine = { readonly line: number } & (
 export interface ReportEntry extends Source {
   readonly part: number;
   /** `block` is a shell block in which no command was found. */
-  readonly kind: 'setup' | 'command' | 'check' | 'block';
+  readonly kind: 'setup' | 'command' | 'check' | 'block' | 'question';
   readonly text: string;
   /** `skipped` is a command that needs a person, such as one that opens an editor. */
   readonly status: 'ok' | 'failed' | 'unsimulated' | 'skipped';

@@ -17,9 +17,14 @@ export function getOpenPart(actions: readonly TimedAction[]): number {
 
 /** Returns the action that turns the page, or null if the run does not depend on the open part. */
 export function turnToPart(lab: Lab, actions: readonly TimedAction[], part: number): Action | null {
-  if (lab.goals.length === 0 && !lab.parts?.slice(1).some(hasSetup)) return null;
+  const hasTurns =
+    lab.goals.length > 0 || lab.parts?.slice(1).some(hasSetup) || lab.parts?.some(hasDirective);
+  if (!hasTurns) return null;
   return { do: 'openPart', part, ...(needsSetup(lab, part, actions) && { setup: true }) };
 }
+
+/** Text that waits for a block must not appear because another part ran the same command. */
+const hasDirective = ({ text }: LabPart) => /<!--+\s*orrery\s*:/i.test(text.en);
 
 const hasSetup = (part?: LabPart) => (part?.setup ?? part?.foreground) !== undefined;
 

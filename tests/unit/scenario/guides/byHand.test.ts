@@ -10,8 +10,8 @@ import { judgePart, listCommands } from './attempts';
 const HAND = 'control-plane-by-hand';
 
 const START_SCHEDULER = 'kube-scheduler --kubeconfig .kube/config &';
-const READY_NODE = `echo '{"apiVersion":"v1","kind":"Node","metadata":{"name":"node01"},"status":{"conditions":[{"type":"Ready","status":"True"}]}}' | kubectl create -f -`;
-const PIN_PODS = `kubectl patch deployment web -p '{"spec":{"template":{"spec":{"nodeName":"node01"}}}}'`;
+const READY_NODE = `echo '{"apiVersion":"v1","kind":"Node","metadata":{"name":"node02"},"status":{"conditions":[{"type":"Ready","status":"True"}]}}' | kubectl create -f -`;
+const PIN_PODS = `kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"nodeName":"node02"}}}}'`;
 
 test.each(
   sample([
@@ -22,13 +22,13 @@ test.each(
       HAND,
       6,
       'a pod of its own',
-      `kubectl run web --image=nginx -l app=web --overrides='{"spec":{"nodeName":"node01"}}'`,
+      `kubectl run shop --image=nginx -l app=shop --overrides='{"spec":{"nodeName":"node02"}}'`,
     ],
     [
       HAND,
       7,
       'a node name in the template',
-      `${PIN_PODS}; kubectl scale deployment web --replicas=3`,
+      `${PIN_PODS}; kubectl scale deployment shop --replicas=3`,
     ],
     [HAND, 8, 'a restart of the scheduler alone', `pkill kube-scheduler; ${START_SCHEDULER}`],
     [
@@ -58,7 +58,7 @@ test.each(
 
 test('a control plane that was built by hand rewinds, and replays from its link', async () => {
   const cluster =
-    '{ controlPlane: { name: controlplane, terminal: controlplane, empty: true }, nodes: [{ name: node01 }] }';
+    '{ controlPlane: { name: controlplane, terminal: controlplane, empty: true }, nodes: [{ name: node01 }, { name: node02 }] }';
   const run = await runScenario(
     await parseScenario(
       `apiVersion: orrery/v1\nkind: Scenario\nmetadata: { name: a, title: A }\nengine: 16\nuntil: 10s\ncluster: ${cluster}\n`,

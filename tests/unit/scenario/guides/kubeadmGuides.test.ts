@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { readShippedGuide } from '../../../../src/cli/shippedGuides';
-import { listCodeBlocks, parseGuideText } from '../../../../src/scenario/guides/markdown';
+import { parseGuideText } from '../../../../src/scenario/guides/markdown';
+import { listCodeBlocks } from '../../../../src/scenario/guides/questions';
 import { createLabChecker } from '../../../../src/scenario/labs/checker';
 import { turnToPart } from '../../../../src/scenario/labs/parts';
 import type { TimedAction } from '../../../../src/scenario/labs/types';

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { listCodeBlocks, parseGuideText } from '../../../../src/scenario/guides/markdown';
+import { parseGuideText } from '../../../../src/scenario/guides/markdown';
+import { listCodeBlocks } from '../../../../src/scenario/guides/questions';
 import type { GuideElement, GuideNode } from '../../../../src/scenario/guides/types';
 import { withFences } from './support';
 

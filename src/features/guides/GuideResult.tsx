@@ -1,0 +1,63 @@
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { Checklist, Lab } from '../../scenario/labs/types';
+import { useLabTexts } from '../labs/labTexts';
+import { StatusMark } from '../labs/StatusMark';
+import { useGuideTexts } from './guideTexts';
+import type { GuideAnswer } from './useAnswers';
+
+interface Props {
+  readonly lab: Lab;
+  readonly checklist: Checklist | null;
+  readonly isLast: boolean;
+  readonly answers: readonly GuideAnswer[];
+  readonly onTurn: (part: number) => void;
+}
+
+/** The last part sums up the checks and the answers of all parts. */
+export function GuideResult({ lab, checklist, isLast, answers, onTurn }: Props) {
+  const [texts, labTexts] = [useGuideTexts(), useLabTexts()];
+  const lang = useOrreryState(({ view }) => view.lang);
+  if (checklist?.failure != null)
+    return (
+      <p role="alert" className="labs-verdict">
+        {labTexts.checkFailed} <code lang="en">{checklist.failure}</code>
+      </p>
+    );
+  if (checklist === null || !isLast) return null;
+  const open = lab.goals.flatMap(({ part = 0 }, i) =>
+    checklist.goals[i]?.status !== 'met' && lab.parts?.[part - 1] && lab.parts[part] ? part : [],
+  );
+  const judged = answers.filter(({ isRight }) => isRight !== null);
+  const missed = judged.filter(({ isRight }) => !isRight).map(({ part }) => part);
+  const renderLinks = (parts: readonly number[]) =>
+    [...new Set(parts)]
+      .sort((a, b) => a - b)
+      .map((part) => (
+        <button key={part} type="button" className="link" onClick={() => onTurn(part)}>
+          {part}. {lab.parts?.[part - 1]?.title[lang]}
+        </button>
+      ));
+  return (
+    <div className="guide-result">
+      {checklist.passed && (
+        <p className="labs-verdict" data-verdict="true">
+          <b>
+            <StatusMark kind="done" />
+            {texts.allPassed}
+          </b>
+        </p>
+      )}
+      {!checklist.passed && open.length > 0 && (
+        <p className="labs-verdict">
+          {texts.stillOpen} {renderLinks(open)}
+        </p>
+      )}
+      {judged.length > 0 && (
+        <p>
+          {texts.score(judged.length - missed.length, judged.length)}{' '}
+          {missed.length > 0 && texts.lookAgain} {renderLinks(missed)}
+        </p>
+      )}
+    </div>
+  );
+}

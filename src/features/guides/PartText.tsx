@@ -1,0 +1,132 @@
+import type { MouseEvent, ReactNode } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { listCodeBlocks, listQuestions } from '../../scenario/guides/questions';
+import type { CodeBlock, GuideNode, GuideQuestion } from '../../scenario/guides/types';
+import { StatusMark } from '../labs/StatusMark';
+import { Choices } from '../lesson/Choices';
+import { questionTexts } from '../lesson/questionState';
+import { type BlockProps, GuideText, QuestionBlock } from './GuideText';
+import { useGuideTexts } from './guideTexts';
+import type { GuideAnswer } from './useAnswers';
+import type { PartFlow } from './usePartFlow';
+
+interface Props {
+  readonly nodes: readonly GuideNode[];
+  readonly blocks: readonly CodeBlock[];
+  readonly flow: PartFlow;
+  /** Those of this part. */
+  readonly answers: readonly GuideAnswer[];
+  /** The option of the open question that this phone has voted for. */
+  readonly vote?: number | undefined;
+  readonly onAnswer: (question: GuideQuestion, option: number) => void;
+}
+
+/** A part's text, up to the first block or question that the student has yet to do. */
+export function PartText({ nodes, blocks, flow, answers, vote, onAnswer }: Props) {
+  const texts = useGuideTexts();
+  const { shown, progress, openQuestion } = flow;
+  const questions = listQuestions(nodes);
+  const onRun = (block: CodeBlock, { detail }: MouseEvent) => flow.runBlock(block, detail > 0);
+  const blockProps = { blocks, ran: progress.ran, onRun };
+  const isWaiting = shown.length < nodes.length && openQuestion === undefined;
+  const awaited = listCodeBlocks(shown).findLast(({ guideLines }) => guideLines.length > 0);
+  function render(node: GuideNode, key: number): ReactNode {
+    if (typeof node === 'string' || node.kind !== 'question')
+      return <GuideText key={key} nodes={[node]} {...blockProps} />;
+    const predicted = answers.find(({ index }) => questions[index] === node)?.option;
+    return (
+      <Question
+        key={key}
+        question={node}
+        chosen={progress.tried.get(node) ?? (predicted === undefined ? [] : [predicted])}
+        vote={vote}
+        onChoose={(option) => flow.isBusy || onAnswer(node, option)}
+        {...blockProps}
+      />
+    );
+  }
+  return (
+    <div className="guide-text">
+      {shown.map(render)}
+      {isWaiting && awaited && (
+        <button type="button" className="skip-question" onClick={() => flow.pass(awaited)}>
+          {texts.showRest}
+        </button>
+      )}
+    </div>
+  );
+}
+
+interface QuestionProps extends BlockProps, Pick<Props, 'vote'> {
+  readonly question: GuideQuestion;
+  /** The student's prediction, or the options that have run, oldest first. */
+  readonly chosen: readonly number[];
+  readonly onChoose: (option: number) => void;
+}
+
+function Question({ question, chosen, vote, onChoose, ...blockProps }: QuestionProps) {
+  const texts = useGuideTexts();
+  const labels = questionTexts[useOrreryState(({ view }) => view.lang)];
+  const { type, prompt, written, options, answer, block } = question;
+  const isPrediction = type === 'predict';
+  const isDone = blockProps.ran.has(block);
+  const latest = isPrediction && !isDone ? undefined : chosen.at(-1);
+  const isWrong = answer !== null && latest !== undefined && latest !== answer;
+  // Homework does not say which command was right, so the student may try another.
+  const isOpen = !isDone || (answer === null && !isPrediction);
+  const title = isPrediction ? labels.predict : texts.complete;
+  const renderText = (nodes: readonly GuideNode[] = []) => (
+    <GuideText nodes={nodes} {...blockProps} />
+  );
+  const renderVerdict = (option: number, heading: string, mark?: 'done' | 'failed') => (
+    <div className="guide-verdict">
+      <b>
+        {mark && <StatusMark kind={mark} />}
+        {heading}
+      </b>
+      {isPrediction && <em>{renderText(options[option]?.label)} </em>}
+      {renderText(options[option]?.reason)}
+    </div>
+  );
+  const value = options[latest ?? -1]?.label.find(
+    (node) => typeof node !== 'string' && node.kind === 'element' && node.tag === 'code',
+  );
+  return (
+    <section
+      className="question"
+      aria-label={title}
+      data-question={type}
+      data-block={blockProps.blocks.indexOf(block)}
+      data-state={isDone ? 'answered' : isWrong ? 'retry' : 'open'}
+    >
+      <h3>{title}</h3>
+      {renderText(prompt)}
+      <QuestionBlock block={written} value={value && renderText([value])} />
+      <div role="status">
+        {isWrong &&
+          (isPrediction || !isDone) &&
+          renderVerdict(latest, isPrediction ? labels.wrong : texts.wrongCommand, 'failed')}
+        {isDone &&
+          answer !== null &&
+          renderVerdict(
+            answer,
+            latest === answer ? labels.right : texts.answer,
+            latest === answer ? 'done' : undefined,
+          )}
+        {answer === null &&
+          isPrediction &&
+          latest !== undefined &&
+          renderVerdict(latest, labels.yourGuess)}
+      </div>
+      {isOpen && (
+        <Choices
+          // biome-ignore lint/suspicious/noArrayIndexKey: the options never move
+          labels={options.map(({ label }, i) => <span key={i}>{renderText(label)}</span>)}
+          excluded={isPrediction || answer === null ? [] : chosen}
+          chosen={vote}
+          onChoose={onChoose}
+        />
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,60 @@
+/** A student's first answer to each question of a guide. Answers earn no points. */
+
+import { useEffect, useState } from 'react';
+import * as v from 'valibot';
+import { useOrrery } from '../../hooks/useOrrery';
+import { toLineOfText } from '../../scenario/guides/questions';
+import type { GuideQuestion } from '../../scenario/guides/types';
+import { readValue, writeValue } from '../labs/labStorage';
+import { useTalkAnswer } from '../talk/useTalkAnswer';
+
+const answerSchema = v.object({
+  part: v.number(),
+  /** Among the part's questions, from 0. */
+  index: v.number(),
+  option: v.number(),
+  /** Null in homework, which has no answers. */
+  isRight: v.nullable(v.boolean()),
+});
+
+export type GuideAnswer = v.InferOutput<typeof answerSchema>;
+
+/** Without a storage key, the answers stay in memory. Starting over clears them. */
+export function useAnswers(storageKey: string | null) {
+  const { store } = useOrrery();
+  const reportToTalk = useTalkAnswer();
+  const [answers, setAnswers] = useState<readonly GuideAnswer[]>(() => {
+    const stored = v.safeParse(v.array(answerSchema), storageKey && readValue(storageKey));
+    return stored.success ? stored.output : [];
+  });
+  useEffect(
+    () =>
+      store.subscribe(({ run, branches }) => {
+        const hasStartedOver =
+          run?.input.actions.length === 0 && branches.past.at(-1)?.edit.kind === 'drop';
+        if (!hasStartedOver || answers.length === 0) return;
+        setAnswers([]);
+        if (storageKey !== null) writeValue(storageKey, []);
+      }),
+    [store, storageKey, answers],
+  );
+  function record(question: GuideQuestion, given: Omit<GuideAnswer, 'isRight'>): void {
+    const { part, index, option } = given;
+    if (answers.some((other) => other.part === part && other.index === index)) return;
+    const { prompt, options, answer } = question;
+    const isRight = answer === null ? null : option === answer;
+    const all = [...answers, { ...given, isRight }];
+    setAnswers(all);
+    if (storageKey !== null) writeValue(storageKey, all);
+    if (answer === null) return;
+    const getLabel = (i: number) => toLineOfText(options[i]?.label ?? []);
+    reportToTalk({
+      id: `${part}.${index}`,
+      question: toLineOfText(prompt),
+      chosen: getLabel(option),
+      correct: getLabel(answer),
+      isRight: option === answer,
+    });
+  }
+  return [answers, record] as const;
+}

@@ -1,0 +1,63 @@
+/** Runs the open part's blocks, and says how much of its text may be shown. */
+
+import { useMemo, useState } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { findProgress, listPartActions } from '../../scenario/guides/progress';
+import { listCodeBlocks, listQuestions } from '../../scenario/guides/questions';
+import type { CodeBlock, GuideNode, GuideQuestion } from '../../scenario/guides/types';
+import { changeView } from '../../store/store';
+import type { GuidePlayer } from './guidePlayer';
+
+/** A block that counts as run, although the run may lack its commands, as after a placeholder. */
+interface PassedBlock {
+  readonly part: number;
+  readonly index: number;
+  /** Undoing one of the actions up to here takes it back. */
+  readonly actionCount: number;
+}
+
+export type PartFlow = ReturnType<typeof usePartFlow>;
+
+export function usePartFlow(player: GuidePlayer, nodes: readonly GuideNode[], part: number) {
+  const { store } = useOrrery();
+  const actions = useOrreryState(({ run }) => run?.input.actions);
+  const [passed, setPassed] = useState<readonly PassedBlock[]>([]);
+  const [pendingCount, setPendingCount] = useState(0);
+  const actionCount = actions?.length ?? 0;
+  if (passed.some((block) => block.actionCount > actionCount))
+    setPassed(passed.filter((block) => block.actionCount <= actionCount));
+  const blocks = useMemo(() => listCodeBlocks(nodes), [nodes]);
+  const progress = useMemo(() => {
+    const own = passed.flatMap((block) => (block.part === part && blocks[block.index]) || []);
+    return findProgress(nodes, listPartActions(actions ?? [], part), own);
+  }, [nodes, blocks, actions, part, passed]);
+  const shown = nodes.slice(0, progress.shownCount);
+
+  function pass(block: CodeBlock): void {
+    const actionCount = store.getState().run?.input.actions.length ?? 0;
+    setPassed((before) => [...before, { part, index: blocks.indexOf(block), actionCount }]);
+  }
+  async function track(running: Promise<void>, block: CodeBlock | undefined): Promise<void> {
+    setPendingCount((count) => count + 1);
+    await running;
+    if (block) pass(block);
+    setPendingCount((count) => count - 1);
+  }
+  return {
+    progress,
+    shown,
+    openQuestion: listQuestions(shown).find(({ block }) => !progress.ran.has(block)),
+    isBusy: pendingCount > 0,
+    pass,
+    runBlock(block: CodeBlock, isByPointer: boolean): void {
+      void track(player.runBlock(nodes, block), block);
+      // After a mouse's click, Enter must not run the block again. A touch screen has no Enter.
+      if (isByPointer && !matchMedia('(pointer: coarse)').matches)
+        changeView(store, { consoleLine: '' });
+    },
+    runOption(question: GuideQuestion, option: number): void {
+      const isFinal = question.type === 'predict' || option === question.answer;
+      void track(player.runOption(nodes, question, option), isFinal ? question.block : undefined);
+    },
+  };
+}

@@ -1,0 +1,48 @@
+import './question.css';
+import type { ReactNode } from 'react';
+import { findLessonCommand, useKeyboard } from '../../hooks/keymap';
+import { useOrreryState } from '../../hooks/useOrrery';
+
+interface Props {
+  readonly labels: readonly ReactNode[];
+  /** The options that have been tried, and are wrong. */
+  readonly excluded?: readonly number[];
+  /** The option that a phone has voted for. */
+  readonly chosen?: number | undefined;
+  readonly onChoose: (option: number) => void;
+}
+
+/** The options of a lesson's or a guide's question. A digit key chooses one. */
+export function Choices({ labels, excluded = [], chosen, onChoose }: Props) {
+  const choose = (option: number) => void (excluded.includes(option) || onChoose(option));
+  useKeyboard(
+    (keystroke, characters) => {
+      const option = labels.findIndex(
+        (_, i) => findLessonCommand(keystroke, characters) === `answer${i + 1}`,
+      );
+      return option < 0 ? null : option;
+    },
+    choose,
+    useOrreryState(({ view }) => view.letterKeys && !view.isBlack),
+    'first',
+  );
+  return (
+    <ol className="choices">
+      {labels.map((label, option) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the options never move
+        <li key={option}>
+          <button
+            type="button"
+            data-option={option}
+            aria-disabled={excluded.includes(option) || undefined}
+            aria-pressed={chosen === undefined ? undefined : chosen === option}
+            onClick={() => choose(option)}
+          >
+            <b aria-hidden="true">{option + 1}</b>
+            {label}
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}
