@@ -39,7 +39,7 @@ export function getStepTarget(work: Work): CommandStepTarget {
   const target = {
     at,
     eventCount: event + 1,
-    panel: activity.kind === 'servedFromCache' ? 'cache' : (panel ?? null),
+    panel: /^servedFrom(Current)?Cache$/.test(activity.kind) ? 'cache' : (panel ?? null),
     selection: work.selection ?? object ?? (isEntity ? entity : entity && `event/${event}`),
     ...(request !== undefined && { request }),
     ...(diff && {

@@ -118,11 +118,6 @@ export const WORK_TEXTS = {
     ko: '하나뿐인 멤버에 저장해 커밋했어요. 디스크에 저장한 쓰기는 안전하지만 복제본은 없어요.',
     label: { en: 'committed', ko: '커밋' },
   },
-  revisionRead: {
-    en: 'reported its revision, the number of its latest change. That tells kube-apiserver whether its cache is up to date.',
-    ko: '최신 리비전(변경 번호)을 알려 줬어요. kube-apiserver는 이 번호로 캐시가 최신인지 판단해요.',
-    label: { en: 'Latest revision', ko: '최신 리비전' },
-  },
   objectRead: {
     en: 'read {objects}. The read is linearizable, so it includes every committed write.',
     ko: '{objects} 값을 조회했어요. 선형화 가능한 읽기라서 커밋된 쓰기가 모두 반영돼요.',
@@ -131,6 +126,11 @@ export const WORK_TEXTS = {
   servedFromCache: {
     en: 'answered from its watch cache. It keeps a copy of the objects in memory.',
     ko: '워치 캐시에서 응답했어요. 오브젝트의 사본을 메모리에 두고 있어요.',
+    label: { en: 'From the watch cache', ko: '워치 캐시에서 응답' },
+  },
+  servedFromCurrentCache: {
+    en: 'answered from its watch cache, after checking with etcd that the cache is up to date.',
+    ko: '워치 캐시가 최신인지 etcd에 확인한 뒤 캐시에서 응답했어요.',
     label: { en: 'From the watch cache', ko: '워치 캐시에서 응답' },
   },
   servedFromEtcd: {

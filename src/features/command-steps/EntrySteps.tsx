@@ -17,11 +17,12 @@ interface Props {
   /** The rows of output. If a card would push them out of view, the entry starts with the chip. */
   readonly rows: number;
   readonly hasChanged: boolean;
+  readonly hasError: boolean;
   /** The command that the picture shows, if it belongs to this entry. */
   readonly shown: CommandSteps | null;
 }
 
-export function EntrySteps({ event, shown, rows, hasChanged }: Props) {
+export function EntrySteps({ event, shown, rows, hasChanged, hasError }: Props) {
   const { session } = useOrrery();
   const texts = stepsTexts[useOrreryState(({ view }) => view.lang)];
   const box = useRef<HTMLDivElement>(null);
@@ -49,8 +50,8 @@ export function EntrySteps({ event, shown, rows, hasChanged }: Props) {
     };
   }, [session, event, shown, actions]);
   const [isCrowded, setCrowded] = useState(false);
-  // A change's steps matter more than a few lines that confirm it.
-  const isOutputFirst = shown !== null && rows > (hasChanged ? 6 : 2);
+  // A change's steps matter more than a few lines that confirm it, but never more than an error.
+  const isOutputFirst = shown !== null && (hasError || rows > (hasChanged ? 6 : 2));
   useLayoutEffect(() => {
     const element = box.current;
     const screen = element?.closest('.tty-screen');

@@ -30,6 +30,7 @@ import { changeView, getUserActions, type State, type Store } from '../../store/
 import {
   cutAtLongWait,
   cutAtTime,
+  isRead,
   type Output,
   queryLatestSteps,
   queryOutput,
@@ -48,6 +49,9 @@ export class CommandStepPlayer implements CommandStepControls {
   private way: { readonly from: number; seconds: number } | null = null;
   /** Earlier commands whose steps have stalled or were cut short by a later action. */
   private unfinished: readonly CommandSteps[] = [];
+  /** The change whose steps were playing when the latest action came, and how far they had got. */
+  private interrupted: { readonly command: CommandSteps; readonly stop: CommandStepStop } | null =
+    null;
   /** Why playback goes on after the last step, if it does. */
   private playsOn: 'user' | 'command' | null = null;
   /** The state that Previous or Next left. */
@@ -94,6 +98,7 @@ export class CommandStepPlayer implements CommandStepControls {
     const { instant, run, steps } = state;
     const { nextTime } = this;
     this.nextTime = null;
+    this.interrupted = this.findUnfinishedChange();
     // No action is possible at the last instant; just before it, a command extends the run.
     const latest = instant.end.at - 2;
     const isTyped = action.do === 'kubectl';
@@ -102,6 +107,30 @@ export class CommandStepPlayer implements CommandStepControls {
     const present = steps.present ?? 0;
     const previous = run?.input.actions.findLast(({ at }) => at <= present)?.at ?? 0;
     return Math.min(Math.max(present, isTyped ? previous + TYPING_MICROS : 0), latest);
+  }
+
+  private findUnfinishedChange(): typeof this.interrupted {
+    const state = this.store.getState();
+    const { command, index } = state.steps;
+    const stop = this.getStop();
+    if (command === null || stop === undefined || !isCatchingUp(state) || isRead(command))
+      return null;
+    // A stall never ends by itself, and a clicker has already shown the step that it is at.
+    const isOver =
+      index === command.steps.length - 1 && (isStalled(command) || this.waitsForClicker());
+    return isOver || state.view.pace === 'real' ? null : { command, stop };
+  }
+
+  /** Goes back to a change that a read has interrupted. The read's output is on screen already. */
+  private resume({ command, stop }: NonNullable<typeof this.interrupted>): void {
+    const requestId = this.latestRequestId;
+    this.session.look(stop);
+    this.show(command);
+    this.setStop(stop);
+    if (this.waitsForClicker()) return;
+    void this.session
+      .waitUntilSettled()
+      .then(() => requestId === this.latestRequestId && this.play());
   }
 
   getPauseTime(): number | null {
@@ -120,6 +149,8 @@ export class CommandStepPlayer implements CommandStepControls {
     const { store, session } = this;
     const requestId = ++this.latestRequestId;
     const { at } = store.getState().instant;
+    const { interrupted } = this;
+    this.interrupted = null;
     const isCurrent = () => requestId === this.latestRequestId && isCatchingUp(store.getState());
     const reach = (time: number) => isCurrent() && this.setPresent(time);
     this.playsOn = wasPlaying && this.playsOn !== 'command' ? 'user' : null;
@@ -158,6 +189,8 @@ export class CommandStepPlayer implements CommandStepControls {
       );
       if (end === null) this.playsOn ??= 'command';
       reach(Math.max(getPresentTime(store.getState()), ...this.unfinished.map(getEndTime)));
+      if (interrupted && command && isRead(command) && this.playsOn === null)
+        return this.resume(interrupted);
       this.show(command && cutAtLongWait(command, Math.max(at, end ?? 0)));
       if (!isPlaying(store.getState().playback)) this.playOrHold(0);
     };
@@ -242,13 +275,16 @@ export class CommandStepPlayer implements CommandStepControls {
   }
 
   /** On a projector, the steps of a what-if, a talk or a presented lab wait for the clicker. */
-  private playOrHold(firstIndex: number): void {
+  private waitsForClicker(): boolean {
     const { view, place, run } = this.store.getState();
     const presenting = run?.input.scenario.lab === undefined ? null : view.presenting;
     const hasClicker = place.page === 'stage' && (view.whatIf ?? view.talk ?? presenting) !== null;
-    const waits = hasClicker && view.theme === 'projector' && view.pace === 'steps';
+    return hasClicker && view.theme === 'projector' && view.pace === 'steps';
+  }
+
+  private playOrHold(firstIndex: number): void {
     const stop = this.stops.findLast(({ index }) => index === firstIndex);
-    if (waits && stop !== undefined && this.playsOn === null) {
+    if (this.waitsForClicker() && stop !== undefined && this.playsOn === null) {
       this.session.look(stop);
       this.setStop(stop);
     } else this.play();

@@ -12,6 +12,28 @@ import type { State, Store } from '../../store/store';
 /** A shorter wait passes by itself, such as the one until a silent node is NotReady. */
 const LONG_WAIT_MICROS = 90e6;
 
+/** The work of a command that only looks at the cluster. */
+const READ_KINDS: ReadonlySet<string> = new Set([
+  'sentRead',
+  'objectRead',
+  'servedFromCache',
+  'servedFromCurrentCache',
+  'servedFromEtcd',
+  'servedDirectly',
+  'servedHealth',
+  'watchOpened',
+]);
+
+/** Whether a command only looked, with success. So did one without steps, such as `sleep`. */
+export function isRead({ steps }: CommandSteps): boolean {
+  const kinds = steps.flatMap(({ rows }) => rows.map(({ kind }) => kind));
+  const isEtcdRead = kinds.some((kind) => kind === 'readConfirmed' || kind === 'answeredLocally');
+  return (
+    steps.every(({ kind }) => kind === 'work') &&
+    (isEtcdRead || kinds.every((kind) => READ_KINDS.has(kind)))
+  );
+}
+
 export interface Output {
   /** When the command ends or prompts; null if that takes longer than a moment. */
   readonly end: number | null;

@@ -117,6 +117,7 @@ export const TranscriptItem = memo(
             shown={shown}
             rows={rows}
             hasChanged={hasChanged}
+            hasError={entry.hasFailed === true}
           />
         )}
       </div>

@@ -211,11 +211,7 @@ export class UserRequests {
       ];
     if (!info.isResource) return [sent, create(reply.event, 'servedHealth')];
     return read.isRevisionOnly
-      ? [
-          sent,
-          create(read.response, 'revisionRead', 'etcd'),
-          create(reply.event, 'servedFromCache'),
-        ]
+      ? [sent, create(reply.event, 'servedFromCurrentCache')]
       : [sent, create(read.response, 'objectRead', 'etcd'), create(reply.event, 'servedFromEtcd')];
   }
 }

@@ -17,6 +17,7 @@ import type { DroppedBody } from '../kernel/effects';
 import type { Body, Note, SimEvent } from '../kernel/types';
 import { formatKvRequest } from './kv/formatRequest';
 import { RAFT_MESSAGES } from './metadata';
+import { getLatestVersion } from './mvcc/keys';
 import { getQuorumSize, getVoterIds } from './raft/commit';
 import type { RaftInvariantState } from './raft/invariants';
 import { lastIndex, lastTerm } from './raft/log';
@@ -29,6 +30,8 @@ import type { MemberState } from './types';
 import type { InvariantStatusView, LogCell, MemberView } from './viewTypes';
 
 const MAX_SHOWN_ENTRIES = 64;
+/** Kubernetes writes these every few seconds, or beside every other change. */
+const ROUTINE_KEY = /^(\/registry\/(events|leases|masterleases)\/|compact_rev_key$)/;
 const cache = new WeakMap<MemberState, MemberView>();
 
 /**
@@ -45,6 +48,7 @@ export function viewMember(
   if (cached?.membership === membership) return cached;
   const { raft, config, status } = state;
   const isLeader = raft.role === 'leader' && status !== 'stopped';
+  const storedKey = findStoredKey(state);
   const view: MemberView = {
     kind: 'member',
     id: `etcd/${config.name}`,
@@ -66,6 +70,7 @@ export function viewMember(
     lastTerm: lastTerm(raft.log),
     snapshot: { index: raft.log.snapshot.index, term: raft.log.snapshot.term },
     log: toLogCells(state),
+    ...(storedKey !== undefined && { storedKey }),
     durable: lastIndex(state.disk.log),
     syncingUntil: state.sync?.doneAt ?? null,
     slowDisk: state.slowDisk,
@@ -115,6 +120,19 @@ function toLogCells({ raft }: MemberState): readonly LogCell[] {
     const kind = entry.change !== undefined ? 'config' : label === '' ? 'empty' : 'write';
     return { index: entry.index, term: entry.term, kind, label };
   });
+}
+
+function findStoredKey(state: MemberState): string | undefined {
+  const { log, applied } = state.raft;
+  for (const { index, data } of log.entries.slice(-MAX_SHOWN_ENTRIES).reverse()) {
+    const command = index <= applied ? toLogCommand(data) : null;
+    if (command?.op !== 'kv') continue;
+    const request = command.kv.op === 'txn' ? command.kv.success[0] : command.kv;
+    if (request?.op !== 'put' || ROUTINE_KEY.test(request.key)) continue;
+    // The transaction may have failed, or the key may have been deleted since.
+    if (getLatestVersion(state.store, request.key)?.value === request.value) return request.key;
+  }
+  return undefined;
 }
 
 /** Returns the time of the tick that is `ticks` after the last one. */

@@ -52,6 +52,8 @@ export interface MemberView {
   readonly snapshot: { readonly index: number; readonly term: number };
   /** The last 64 entries, ascending. */
   readonly log: readonly LogCell[];
+  /** The latest key that those entries have stored, apart from heartbeats and Events. */
+  readonly storedKey?: string;
   /** Highest index on the member's disk, and the time at which the write in progress completes. */
   readonly durable: number;
   readonly syncingUntil: number | null;

@@ -78,6 +78,7 @@ export function buildMapModel(
   };
   const [kubectl] = list('kubectl');
   const command = kubectl?.commands.findLast(({ since }) => since >= commandsFrom);
+  const hasChanged = kubectl?.commands.some((it) => it.since >= commandsFrom && it.hasChanged);
   const workloads = listWorkloads(list);
   const topLevel = workloads.filter(({ owner }) => owner === '');
   const systemPods = listAll('pod').filter(({ id }) => !pods.byId.has(id));
@@ -99,6 +100,7 @@ export function buildMapModel(
       id: kubectl?.id ?? 'kubectl/kubectl',
       command: command?.line.replace(/^kubectl /, '') ?? '',
       output: command?.output.at(-1) ?? '',
+      ...(isUnconfigured(kubectl?.commands ?? [], wasEmpty) && { isUnconfigured: true }),
       link: getLink('kubectl'),
     },
     'controller-manager': {
@@ -115,7 +117,13 @@ export function buildMapModel(
       }),
       provider: buildProvider(list('provider')[0], getLink('cloud', list('cloud'))),
     },
-    etcd: withStart(buildEtcd(list, workloads, pods, getLink, neverStarted)),
+    etcd: {
+      ...withStart(buildEtcd(list, workloads, pods, getLink, neverStarted)),
+      // In a lab, a key from the setup would point at the fault.
+      ...((wasEmpty || hasChanged || !leader?.storedKey?.startsWith('/registry/')) && {
+        storedKey: leader?.storedKey,
+      }),
+    },
     nodes: buildNodesWhere(
       (node) =>
         isInPlane(node)
@@ -141,6 +149,13 @@ export function buildMapModel(
   };
   podIndexes.set(model, pods);
   return model;
+}
+
+/** Without a kubeconfig, kubectl tries `localhost:8080`. Empty machines start without one. */
+function isUnconfigured(commands: ViewOfKind<'kubectl'>['commands'], wasEmpty: boolean): boolean {
+  const latest = commands.findLast(({ line }) => /\b(kubectl|k) (?!config\b)/.test(line));
+  if (latest === undefined) return wasEmpty;
+  return latest.failed && latest.output.some((line) => line.includes('localhost:8080'));
 }
 
 function groupByKind(views: Iterable<ViewObject>): ListViews {

@@ -19,9 +19,11 @@ export function layoutWires(context: MapContext, { routes, provider }: MapGeomet
     if (status === undefined && layers) return [];
     const step = findReachedStep(context, wire);
     const isUnreached =
-      wire === 'etcd' &&
-      model.apiserver.instances.length > 0 &&
-      model.apiserver.instances.every(({ trouble }) => trouble !== undefined);
+      wire === 'kubectl'
+        ? model.kubectl.isUnconfigured && !layers
+        : wire === 'etcd' &&
+          model.apiserver.instances.length > 0 &&
+          model.apiserver.instances.every(({ trouble }) => trouble !== undefined);
     const isUnused =
       status === undefined || isShownStopped || isUnreached || model.apiserver.isOutline;
     return createLinkMark({

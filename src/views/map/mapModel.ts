@@ -80,6 +80,8 @@ export interface MapClient {
   readonly command: string;
   /** The last line that it printed. */
   readonly output: string;
+  /** No kubeconfig leads it to the API server yet. */
+  readonly isUnconfigured?: boolean;
   readonly link: MapLink;
 }
 
@@ -179,6 +181,8 @@ export interface MapEtcd extends MapProcess {
   /** A member is cut off if it cannot reach the leader. */
   readonly instances: readonly MapMember[];
   readonly voterCount: number;
+  /** The key that was stored last. What a cluster stores before the user's first change is left out. */
+  readonly storedKey?: string | undefined;
   /** The leader's oldest uncommitted entry, and the number of voters that have stored it. */
   readonly uncommitted: { readonly index: number; readonly copies: number } | null;
   /** The first Deployment and ReplicaSet, and the first pod, for the lesson that follows them. */

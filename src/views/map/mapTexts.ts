@@ -86,6 +86,7 @@ const en = {
   noWorkloads: 'No workloads.',
 
   queue: 'Queue',
+  queued: (count: number) => `${count} queued`,
   waiting: (n: number) => (n === 0 ? 'empty' : `${n} waiting`),
   filtering: (pod: string) => `Checking which nodes fit ${pod}.`,
   scoring: (pod: string, fit: number, total: number) =>
@@ -147,6 +148,7 @@ const en = {
     `Log entry ${index} on ${member}: ${isCommitted ? 'committed' : 'not committed yet'}`,
   replicating: (index: number, copies: number, voters: number, quorum: number) =>
     `Log entry ${index} is on ${copies} of ${count(voters, 'member')}. It commits once ${quorum} ${quorum === 1 ? 'has' : 'have'} it.`,
+  stored: (key: string) => `Last stored: ${key}`,
   committed: (leader: string, index: number) =>
     `${leader} leads. The log is committed up to entry ${index}.`,
   leaderSummary: (leader: string, up: number, total: number) =>
@@ -264,6 +266,7 @@ const ko: MapTexts = {
   noWorkloads: '워크로드가 없어요.',
 
   queue: '큐',
+  queued: (count) => `큐에 ${count}개`,
   waiting: (n) => (n === 0 ? '비어 있음' : `${n}개 대기`),
   filtering: (pod) => `${pod}에 맞는 노드를 찾고 있어요.`,
   scoring: (pod, fit, total) => `노드 ${total}개 중 ${fit}개가 ${pod}에 맞아요. 점수를 매겨요.`,
@@ -313,6 +316,7 @@ const ko: MapTexts = {
     `${member}의 로그 엔트리 ${index}: ${isCommitted ? '커밋됨' : '아직 커밋되지 않음'}`,
   replicating: (index, copies, voters, quorum) =>
     `로그 ${index}번이 ${voters}대 중 ${copies}대에 있어요. ${quorum}대에 있으면 커밋돼요.`,
+  stored: (key) => `최근 저장: ${key}`,
   committed: (leader, index) => `리더: ${leader}. 로그가 ${index}번까지 커밋됐어요.`,
   leaderSummary: (leader, up, total) => `리더 ${leader}, ${total}대 중 ${up}대 실행 중`,
   noQuorum: (up, voters) => `${voters}대 중 ${up}대만 실행 중이라 쓸 수 없어요.`,

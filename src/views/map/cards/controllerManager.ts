@@ -35,6 +35,8 @@ const KINDS = [
   'ServiceAccount',
 ];
 const MIN_COLUMN_WIDTH = 140;
+const COUNT_WIDTH = 60;
+const MIN_COUNTED_WIDTH = 194;
 const COLUMN_GAP = 22;
 const ROW_HEIGHT = { min: 23, max: 34 };
 const STEP_HEIGHT = { min: 30, max: 52 };
@@ -98,7 +100,7 @@ export const controllerManagerMiniature: Miniature = {
   },
 
   layout(context, bounds) {
-    const { model } = context;
+    const { model, texts } = context;
     const stepRows = layoutStepRows(context, 'controller-manager', bounds);
     if (stepRows.length > 0) return stepRows;
     const columns = bounds.width >= 2 * MIN_COLUMN_WIDTH + COLUMN_GAP ? 2 : 1;
@@ -107,7 +109,8 @@ export const controllerManagerMiniature: Miniature = {
     const width = (bounds.width - (columns - 1) * COLUMN_GAP) / columns;
     const top = bounds.y + (bounds.height - rows * pitch) / 2;
     const isTight = width < MIN_COLUMN_WIDTH + 12;
-    const countWidth = isTight ? 0 : 16;
+    // A bare number would read as a count of Deployments, so it is shown only with its word.
+    const countWidth = width >= MIN_COUNTED_WIDTH ? COUNT_WIDTH : 0;
     const trayWidth = Math.min(56, Math.max(30, width - countWidth - 108));
     const { controllers, workload } = model['controller-manager'];
     return pickControllers(controllers, rows * columns, workload?.kind).flatMap(
@@ -129,13 +132,13 @@ export const controllerManagerMiniature: Miniature = {
             ...createQueueMark({ id: `${name} queue`, tone, keyCount }, tray),
             ...(keyCount === 0 && { opacity: 0.55 }),
           },
-          ...(isTight || keyCount > 99
+          ...(countWidth === 0 || keyCount > 99
             ? []
             : [
                 createLabelMark(
                   {
                     id: `${name} count`,
-                    text: String(keyCount),
+                    text: texts.queued(keyCount),
                     tone,
                     style: keyCount ? 'right strong tone' : 'right quiet',
                   },

@@ -6,17 +6,20 @@ import { createLabelMark } from '../../../viz/kit/label';
 import { createLogEntryMark, createMemberMark, measureLogEntry } from '../../../viz/kit/member';
 import { createStoredObjectMark } from '../../../viz/kit/storedObject';
 import type { Mark } from '../../../viz/marks';
+import { measureText } from '../../../viz/text';
 import { formatPodName } from '../buildMessages';
 import type { MapContext, Miniature } from '../mapContext';
 import type { MapMember } from '../mapModel';
 
 const MAX_LOG_ENTRIES = 4;
 const LOG_ROW_HEIGHT = 28;
+const MIN_LOG_HEIGHT = 58;
+const KEY_ROW_HEIGHT = 18;
 const ROLE_WIDTH = 60;
 
 export const etcdMiniature: Miniature = {
-  describe({ model, texts }) {
-    const { instances, voterCount, uncommitted } = model.etcd;
+  describe({ model, texts, layers }) {
+    const { instances, voterCount, uncommitted, storedKey } = model.etcd;
     const leader = instances.find(({ isLeading }) => isLeading);
     const up = instances.filter(({ status, role }) => status === 'running' && role !== 'learner');
     const quorum = Math.floor(voterCount / 2) + 1;
@@ -30,6 +33,8 @@ export const etcdMiniature: Miniature = {
       };
     if (leader === undefined)
       return { candidates: [texts.electing, texts.noLeader], isFailure: true };
+    if (storedKey !== undefined && uncommitted === null && layers === undefined)
+      return { candidates: [texts.stored(storedKey), ...listKeyForms(storedKey)] };
     return {
       candidates: [
         uncommitted === null
@@ -42,6 +47,9 @@ export const etcdMiniature: Miniature = {
   },
 
   layout(context, bounds) {
+    const { storedKey } = context.model.etcd;
+    if (context.layers === undefined && storedKey !== undefined && bounds.height >= MIN_LOG_HEIGHT)
+      return layoutWithKey(context, bounds, storedKey);
     if (context.layers === undefined || bounds.height < 36) return layoutMembers(context, bounds);
     const isCompact = hasOneObject(context);
     if (bounds.width < (isCompact ? 200 : 380)) return layoutObjects(context, bounds);
@@ -55,6 +63,31 @@ export const etcdMiniature: Miniature = {
   },
 };
 
+/** The key is below the logs, or in their place if the card is too low for both. */
+function layoutWithKey(context: MapContext, bounds: Area, key: string): Mark[] {
+  const { model, texts } = context;
+  const height = bounds.height - KEY_ROW_HEIGHT;
+  const style = 'mono tone';
+  const forms = listKeyForms(key);
+  const text = forms.find((form) => measureText(form, 12, style) <= bounds.width) ?? forms.at(-1);
+  const target = model.etcd.active && { entity: model.etcd.active.id, label: texts.stored(key) };
+  return [
+    ...layoutMembers(context, { ...bounds, height }),
+    createLabelMark(
+      { id: 'stored key', text: text ?? key, style, tone: 'etcd', ...target },
+      { x: bounds.x, y: bounds.y + height + KEY_ROW_HEIGHT / 2 + 1 },
+      12,
+      bounds.width,
+    ),
+  ];
+}
+
+/** The key, and then shorter forms of it that keep its kind and its name. */
+function listKeyForms(key: string): string[] {
+  const [, kind, name] = /^\/registry\/([^/]+)\/.+\/([^/]+)$/.exec(key) ?? [];
+  return kind === undefined ? [key] : [key, `/registry/${kind}/…/${name}`, `…/${kind}/…/${name}`];
+}
+
 /** Beside cloud-controller-manager, the card has room for only one stored object. */
 function hasOneObject({ model }: MapContext): boolean {
   return model['cloud-controller-manager'].active !== null;
@@ -64,7 +97,7 @@ function layoutMembers(context: MapContext, bounds: Area): Mark[] {
   const { texts, model, layers } = context;
   const { instances } = model.etcd;
   const pitch = Math.min(150, (bounds.width + 4) / instances.length);
-  const hasLog = layers === undefined && bounds.height >= 58 && pitch >= 36;
+  const hasLog = layers === undefined && bounds.height >= MIN_LOG_HEIGHT && pitch >= 36;
   const logHeight = hasLog ? LOG_ROW_HEIGHT : 0;
   const height = Math.min(40, bounds.height - logHeight - 2, pitch - 4);
   const natural = Math.min(pitch - 5, Math.max(height * 0.95, height >= 24 ? 28 : 0));
