@@ -145,13 +145,15 @@ ${block('kubectl get pod missing', 'fails')}${block('true', 'fails')}${check('ku
 });
 
 test.each(['write-a-guide.md', 'write-a-guide.ko.md'])('the example of %s runs', async (name) => {
-  const examples = readFileSync(`docs/${name}`, 'utf8').matchAll(/^````markdown\n(.*?)^````$/gms);
+  const examples = readFileSync(`docs/${name}`, 'utf8').matchAll(
+    /^````(?:markdown|md)\n(.*?)^````$/gms,
+  );
   const { scenario, parts } = readOnlyGuide([...examples].map(([, text]) => text).join('\n'));
   const { entries } = await rehearseGuide(scenario);
   expect(parts).toHaveLength(2);
   expect(entries.map(({ kind, remark }) => remark ?? kind)).toEqual([
-    'command',
-    'command',
+    ...Array(4).fill('command'),
+    'question',
     'check',
   ]);
 });
