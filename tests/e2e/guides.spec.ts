@@ -118,12 +118,12 @@ test('in a talk, the clicker turns the parts and plays each command', async ({ c
   await expect(page.locator('.blackout')).toBeVisible();
   await page.keyboard.press('.');
   await expect(page.locator('.blackout')).toHaveCount(0);
-  for (let i = 0; i < 3; i += 1) await page.keyboard.press('PageDown');
+  for (let i = 0; i < 2; i += 1) await page.keyboard.press('PageDown');
   await expect(entries).toHaveCount(2);
   await expect(page.locator('.step-sentence')).toContainText('Step 1 of');
   await page.keyboard.press('PageUp');
   await expect(entries).toHaveCount(1);
-  await expect(page.locator('.step-sentence')).toContainText('Step 3 of 3');
+  await expect(page.locator('.step-sentence')).toContainText('Step 2 of 2');
   for (let i = 0; i < 40; i += 1) await page.keyboard.press('PageDown');
   await expect(entries).toHaveCount(5);
 });
@@ -215,4 +215,50 @@ test('a guide wraps code between flags, and its map shows a component that has s
   expect(new Set(boxes.map(({ height }) => Math.round(height))).size).toBe(1);
   await press(page, 'Run');
   await expect(page.locator('.map-drawing').first()).toContainText(/stopped/i);
+});
+
+test('a guide asks before it tells, runs a wrong command, and remembers the answers', async ({
+  reloading: page,
+}) => {
+  await open(page, '#/labs?lang=en');
+  await expect(page.locator('[data-guide=control-plane-by-hand]')).toContainText('20 min');
+  await page.locator('.labs-start').click();
+  const [pane, question] = [page.locator('.guide'), page.locator('[data-question]')];
+  const map = page.locator('.map-drawing').first();
+  await expect(pane).toContainText('Part 1 of 9');
+  await expect(question).toHaveCount(0);
+  await press(page, 'Run');
+  await question.getByRole('button', { name: 'kube-scheduler' }).click();
+  await expect(question).toContainText('The scheduler stores nothing.');
+  await expect(page.locator('.tty-entry').nth(1)).toContainText('kube-scheduler &');
+  await expect(page.locator('[data-goal]')).toHaveCount(0);
+  await expectAccessible(page);
+  await expect(pane).toHaveAttribute('data-busy', 'false');
+  await question.getByRole('button', { name: 'etcd' }).click();
+  await expect(page.locator('[data-goal]')).toHaveAttribute('data-status', 'met');
+  await expect(map).toContainText('greeting');
+  await page.reload();
+  await expect(question).toHaveAttribute('data-state', 'answered');
+  await pane.getByLabel('Go to a part').first().selectOption('9');
+  await expect(pane.getByText('Right at the first try: 0 of 1.')).toBeInViewport();
+  await expect(pane.getByRole('table')).toBeInViewport({ ratio: 1 });
+});
+
+test('a clicker shows a question before it runs its block, and the answer after it', async ({
+  cold: page,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await open(page, '#/lab/control-plane-by-hand?lang=en');
+  await page.locator('.guide').waitFor();
+  await chooseFromMenu(page, 'More', 'Add to talk', 'Added');
+  await press(page, 'Present');
+  await expect(page.locator('[data-console]')).toBeVisible();
+  for (const state of ['open', 'answered']) {
+    const question = page.locator(`[data-question][data-state=${state}]`);
+    await expect(async () => {
+      await page.keyboard.press('PageDown');
+      await expect(question).toBeVisible({ timeout: 1_500 });
+    }).toPass();
+  }
+  await expect(page.locator('.guide-verdict')).toContainText('etcd is a key-value store');
 });

@@ -92,14 +92,17 @@ async function showHandout(page, site, lang) {
 
 /** Follows the first guide until a Deployment waits for the controller manager. */
 async function showMissingControllers(page, site, lang) {
-  const { run, next } = HANDOUTS[lang];
+  const { next } = HANDOUTS[lang];
   const getButton = (name) => page.locator('.guide').getByRole('button', { name, exact: true });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`${site}#/lab/control-plane-by-hand`);
-  for (const [part, blockCount] of [3, 3, 2, 1].entries()) {
+  const run = '[data-run=new]';
+  const [second, third] = ['[data-option="1"]', '[data-option="2"]'];
+  const parts = [[run, second], [run, second], [third, second], [second]];
+  for (const [part, clicks] of parts.entries()) {
     if (part > 0) await getButton(next).click();
-    for (let block = 0; block < blockCount; block += 1) {
-      await getButton(run).first().click();
+    for (const selector of clicks) {
+      await page.locator(`.guide[data-busy=false] ${selector}`).click();
       await page.waitForTimeout(3_000);
     }
   }

@@ -17,6 +17,7 @@ import { parseGuideText } from '../../scenario/guides/markdown';
 import { listCodeBlocks, listQuestions } from '../../scenario/guides/questions';
 import type { CodeBlock, GuideQuestion } from '../../scenario/guides/types';
 import type { Lab } from '../../scenario/labs/types';
+import type { Store } from '../../store/store';
 import { GoalRow, scrollIntoTask } from '../labs/Goals';
 import { readValue, writeValue } from '../labs/labStorage';
 import { useLabTexts } from '../labs/labTexts';
@@ -34,6 +35,7 @@ import { NextGuide } from './NextGuide';
 import { useNewText } from './newText';
 import { PartText } from './PartText';
 import { useAnswers } from './useAnswers';
+import { useGuideVote } from './useGuideVote';
 import { usePartFlow } from './usePartFlow';
 
 interface Props {
@@ -44,6 +46,9 @@ interface Props {
   readonly hasLinks: boolean;
   /** False if the page's header names the guide. */
   readonly hasTitle: boolean;
+  /** The store of the page around the guide. */
+  readonly page: Store;
+  readonly isForClass: boolean;
   readonly state: ChecklistState;
   readonly slide: Slide | undefined;
   readonly clicker: RefObject<ClickHandler | null>;
@@ -97,7 +102,17 @@ export default function GuidePane(props: Props) {
   // The last part of a guide that only sums up starts with the result.
   const isEnding = isLast && number > 1 && blocks.every(({ guideLines }) => !guideLines[0]);
   const newText = useNewText(root, flow, number);
+  const { ballot, showVotes } = useGuideVote(
+    props.page,
+    opened,
+    flow,
+    props.isForClass ? number : null,
+  );
   function onAnswer(question: GuideQuestion, option: number): void {
+    if (ballot !== null) {
+      ballot.vote(option);
+      return;
+    }
     recordAnswer(question, { part: number, index: questions.indexOf(question), option });
     flow.runOption(question, option);
   }
@@ -165,6 +180,7 @@ export default function GuidePane(props: Props) {
       <PartText
         key={number}
         {...{ nodes, blocks, flow, onAnswer }}
+        vote={ballot?.chosen ?? undefined}
         answers={answers.filter((answer) => answer.part === number)}
       />
       {/* A check's label would say what is about to happen. */}
@@ -201,6 +217,11 @@ export default function GuidePane(props: Props) {
             </button>
           )}
         </span>
+        {showVotes !== null && (
+          <button type="button" className="btn" onClick={showVotes}>
+            {texts.showVotes}
+          </button>
+        )}
         {parts.length > 1 && (
           <TurnButton label={texts.back} to={number - 1} lab={lab} onTurn={turnTo} />
         )}

@@ -102,6 +102,7 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
     if (isBare && getStagePanel(store.getState())?.name !== 'machines')
       showMainPanel(store, 'cluster');
   }, [store, isBare]);
+  const isAlone = useOrreryState(({ view }) => view.talk?.alone !== undefined);
   const slide = useSlide(opened.lab);
   const isDriven = mode === 'talk' && !isGuide && opened.lab.isGuided === true;
   const guideClicker = useRef<ClickHandler>(null);
@@ -162,7 +163,8 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
             task={
               isGuide ? (
                 <GuidePane
-                  {...{ opened, isSaved, hasTitle, slide }}
+                  {...{ opened, isSaved, hasTitle, slide, page }}
+                  isForClass={mode === 'talk' && !isAlone}
                   hasLinks={mode === 'practice' && !hasTitle}
                   state={checklistState}
                   clicker={guideClicker}

@@ -6,7 +6,7 @@
 import type { Action } from '../../actions/registry';
 import { takeCommand } from '../../sim/shell/takeCommand';
 import type { TimedAction } from '../labs/types';
-import { listCodeBlocks, listRecoveryBlocks } from './questions';
+import { listCodeBlocks, listQuestions, listRecoveryBlocks } from './questions';
 import type { CodeBlock, GuideLine, GuideNode, GuideQuestion } from './types';
 
 export interface PartProgress {
@@ -15,6 +15,7 @@ export interface PartProgress {
   readonly tried: ReadonlyMap<GuideQuestion, readonly number[]>;
   /** The number of nodes that may be shown. The others wait for a block or a question. */
   readonly shownCount: number;
+  readonly answeredCount: number;
 }
 
 /** `passed` are blocks that count as run although their commands are not among the actions. */
@@ -61,7 +62,8 @@ export function findProgress(
     }
     if (node.kind === 'question' && !ran.has(node.block)) hideFrom(i + 1);
   }
-  return { ran, tried, shownCount };
+  const answeredCount = listQuestions(nodes).filter(({ block }) => ran.has(block)).length;
+  return { ran, tried, shownCount, answeredCount };
 }
 
 /** The actions that were taken while a part was open. */

@@ -162,14 +162,15 @@ function readAnswer(
       message: 'the fold after the options is not their answer',
       fix: 'start it with <details><summary>Answer</summary>',
     };
-  const items = children.find(hasTag('ol'))?.children.filter(hasTag('li')) ?? [];
+  const list = children.find(hasTag('ol'));
+  const items = list?.children.filter(hasTag('li')) ?? [];
   if (items.length !== optionCount)
     return {
       message: `the question has ${optionCount} options, but its answer has reasons for ${items.length}`,
       fix: 'after an empty line, write a numbered list with one reason for each option',
     };
   const extra = children.find(
-    (node) => !isSpace(node) && !hasTag('summary')(node) && node !== children.find(hasTag('ol')),
+    (node) => node !== list && !isSpace(node) && !hasTag('summary')(node),
   );
   if (extra !== undefined)
     return {

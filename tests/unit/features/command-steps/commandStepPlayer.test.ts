@@ -138,3 +138,28 @@ test("an action taken while a link is opening happens at the link's time", async
   expect(store.getState().run?.input.actions[0]?.at).toBeGreaterThanOrEqual(200e6);
   session.close();
 }, 60_000);
+
+test('a read leaves the stage to a write that is still playing, and takes it afterwards', async () => {
+  const { store, type, watch } = await openTerminal();
+  await type(CREATE);
+  await watch(3);
+  const { command, index } = store.getState().steps;
+  await type('kubectl get pods\nsleep 1');
+  await watch(0.2);
+  expect(store.getState().steps.command).toBe(command);
+  expect(store.getState().steps.index).toBe(index);
+  expect(JSON.stringify(consoleStore.getState().transcript)).toContain('Running');
+  await watch(90);
+  expect(store.getState().steps.index).toBe(command?.steps.length);
+  await type('kubectl get pods');
+  await watch(0.2);
+  const kinds = store.getState().steps.command?.steps.map(({ rows }) => rows[0].kind);
+  expect(kinds).toEqual(['sentRead', 'servedFromCurrentCache']);
+});
+
+test('a read that fails takes the stage', async () => {
+  const { store, type, watch } = await openTerminal();
+  await type(`${CREATE}\nkubectl get pods --as nobody`);
+  await watch(0.2);
+  expect(store.getState().steps.command?.steps.at(-1)?.kind).toBe('refusal');
+});

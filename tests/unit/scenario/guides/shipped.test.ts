@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { listShippedGuides } from '../../../../src/cli/packageFiles';
 import { readShippedGuide } from '../../../../src/cli/shippedGuides';
 import { parseGuideText } from '../../../../src/scenario/guides/markdown';
-import { listCodeBlocks } from '../../../../src/scenario/guides/questions';
+import { listCodeBlocks, listQuestions } from '../../../../src/scenario/guides/questions';
 import { rehearseGuide } from '../../../../src/scenario/guides/rehearse';
 import { createLabChecker } from '../../../../src/scenario/labs/checker';
 import { sample } from '../../../support/sample';
@@ -34,6 +34,19 @@ test.each(IDS)('%s has a chapter, and the same commands in Korean', (id) => {
       ),
     );
   expect(listCommands('ko')).toEqual(listCommands('en'));
+});
+
+test.each(IDS)('%s has a prediction, a command to complete, and an ending', (id) => {
+  const parts = toScenario(readShippedGuide(id)).lab.parts ?? [];
+  const listOptions = (lang: 'en' | 'ko') =>
+    parts
+      .flatMap(({ text }) => listQuestions(parseGuideText(text[lang])))
+      .map(({ type, options }) => ({ type, commands: options.map(({ block }) => block.text) }));
+  expect(new Set(listOptions('en').map(({ type }) => type))).toEqual(
+    new Set(['predict', 'complete']),
+  );
+  expect(listOptions('ko')).toEqual(listOptions('en'));
+  expect(listCodeBlocks(parseGuideText(parts.at(-1)?.text.en ?? ''))).toEqual([]);
 });
 
 test.each(sample(IDS))(

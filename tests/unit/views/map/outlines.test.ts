@@ -144,3 +144,22 @@ test.each(LANGS)('no text touches another, in %s', (lang) => {
   );
   expect(drawings.flatMap(findClashes)).toEqual([]);
 });
+
+test('etcd shows the key that was stored last', () => {
+  expect(readTexts(draw(49).map, 'stored key')).toEqual(['/registry/deployments/default/web']);
+  expect(readTexts(draw(71).map, 'stored key')).toEqual(['a']);
+});
+
+test('kubectl is wired to the API server only once it has found it', () => {
+  const isUnconfigured = (seconds: number) => {
+    const world = history.worldAt(history.getEventCountAt(seconds * 1e6));
+    const objects = observeWorld(
+      world,
+      seconds * 1e6,
+      (id) => history.event(id),
+      history.runContext,
+    );
+    return buildMapModel(objects).kubectl.isUnconfigured === true;
+  };
+  expect([39, 49].map(isUnconfigured)).toEqual([true, false]);
+});

@@ -1,0 +1,65 @@
+/** In a talk, the class votes on a guide's open question, as it does on a lesson's. */
+
+import { useEffect, useState } from 'react';
+import { type CommandFinder, findLessonCommand, useKeyboard } from '../../hooks/keymap';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { formatLink } from '../../protocols/link/link';
+import { toLineOfText } from '../../scenario/guides/questions';
+import { getOpenPart } from '../../scenario/labs/parts';
+import { getPresentTime } from '../../store/commandSteps';
+import type { Store } from '../../store/store';
+import type { LevelPoll } from '../../store/view';
+import { buildLabLink, type OpenedLab } from '../labs/openLab';
+import { useClassPoll } from '../talk/useClassPoll';
+import type { PartFlow } from './usePartFlow';
+
+/** A poll's id has to fit a class message. */
+const MAX_ID_CHARS = 60;
+
+const findVotesKey: CommandFinder<'votes'> = (keystroke, allowsCharacters) =>
+  findLessonCommand(keystroke, allowsCharacters) === 'votes' ? 'votes' : null;
+
+/** `part` is null unless the guide is shown to a class. */
+export function useGuideVote(page: Store, opened: OpenedLab, flow: PartFlow, part: number | null) {
+  const { store, session } = useOrrery();
+  const { openQuestion: question, progress } = flow;
+  // A phone finds the part and the question from the actions, so the link waits for the turn.
+  const isReady = useOrreryState(
+    ({ run }) => run !== null && getOpenPart(run.input.actions) === part,
+  );
+  const tryCount = (question && progress.tried.get(question)?.length) ?? 0;
+  const [poll, setPoll] = useState<LevelPoll | null>(null);
+  useEffect(() => {
+    if (!isReady) return;
+    let isCurrent = true;
+    const { seed, scenario, lab } = opened;
+    // The two languages have the question on different lines, but in the same place.
+    const name = `g${part}.${progress.answeredCount}.${tryCount}`;
+    async function publish(): Promise<void> {
+      await session.waitForEdits();
+      const state = store.getState();
+      const at = Math.max(lab.start, getPresentTime(state));
+      const link = await formatLink(
+        buildLabLink(opened, { actions: state.run?.input.actions ?? [], at }),
+      );
+      if (!isCurrent) return;
+      setPoll({
+        id: question ? [name, seed, scenario.id.slice(0, MAX_ID_CHARS)].join('/') : '',
+        link,
+        question: toLineOfText(question?.prompt ?? []),
+        options: question?.options.map(({ label }) => toLineOfText(label)) ?? [],
+        reasons: question?.options.map(({ reason }) => toLineOfText(reason)),
+        answer: question?.answer ?? undefined,
+      });
+    }
+    // A crashed run shows its own error.
+    publish().catch(() => undefined);
+    return () => {
+      isCurrent = false;
+    };
+  }, [isReady, store, session, opened, part, question, tryCount, progress.answeredCount]);
+  const { ballot, showVotes } = useClassPoll(page, poll);
+  const allowsCharacters = useOrreryState(({ view }) => view.letterKeys);
+  useKeyboard(findVotesKey, () => showVotes?.(), allowsCharacters && showVotes !== null);
+  return { ballot: part === null ? null : ballot, showVotes };
+}
