@@ -1,5 +1,7 @@
 /** The manifests that stand for Flannel, Calico and the like, and for metrics-server. */
 
+import { AUTOSCALER_EXAMPLE_MANIFEST, AUTOSCALER_EXAMPLE_URL } from './autoscalerExample';
+
 export const POD_NETWORK_PATH = '/opt/pod-network.yaml';
 export const MODELED_REGISTRY = 'orrery.example/';
 export const POD_NETWORK_IMAGE = `${MODELED_REGISTRY}pod-network`;
@@ -127,6 +129,11 @@ export const describeStandIn = (what: string, url: string): string =>
   `no request leaves this page, so ${what} stands in for ${url}`;
 
 export function findModeledAddon(url: string): StandIn | undefined {
+  if (AUTOSCALER_EXAMPLE_URL.test(url))
+    return {
+      text: AUTOSCALER_EXAMPLE_MANIFEST,
+      notice: describeStandIn('an equivalent manifest', url),
+    };
   if (METRICS_SERVER_URL.test(url))
     return {
       text: METRICS_SERVER_MANIFEST,

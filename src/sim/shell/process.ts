@@ -192,7 +192,8 @@ export function advanceProcess(
   }
   if (main.exitCode !== null) Object.assign(state, { tasks: [main], pipes: {} });
   const wantsInput = state.isStdinOpen && state.tasks.some(isReadingStdin);
-  if (main.exitCode !== null || wantsInput)
+  // A terminal shows an unfinished line at once.
+  if (main.exitCode !== null || wantsInput || state.hasTty)
     for (const target of ['stdout', 'stderr', 'main'] as const) print(run, target, '', true);
   const waits = listWaits(state);
   const isOpen = (id: number) => waits.some((wait) => wait.kind === 'reply' && wait.id === id);

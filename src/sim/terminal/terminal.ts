@@ -333,11 +333,13 @@ export function closeEditor(ctx: KubectlContext, edits: readonly TextEdit[]): vo
  * in the foreground is like one in another terminal: it is reached only when nothing else runs.
  */
 export function interruptLines(ctx: KubectlContext): void {
-  const latest = ctx.state.commands.findLast(({ job }) => job);
-  if (latest?.job?.calls.some(({ awaits }) => awaits === 'signals'))
-    typeInput(ctx, { kind: 'interrupt' });
+  const all = ctx.state.commands.filter(({ job }) => job);
+  const isSession = ({ job }: (typeof all)[number]) =>
+    job?.calls.some(({ awaits }) => awaits === 'signals') === true;
+  if (all.slice(-1).some(isSession)) typeInput(ctx, { kind: 'interrupt' });
   else {
-    const running = ctx.state.commands.filter(({ job }) => job);
+    // An earlier session stands for a second terminal, and gets the next Ctrl+C.
+    const running = all.filter((command) => !isSession(command));
     const plain = running.filter(({ job }) => job?.daemons.length === 0);
     const inFront = running.filter(({ job }) => job?.process.tasks[0]?.frames.length !== 0);
     for (const { number } of plain.length > 0 ? plain : inFront.slice(-1))

@@ -80,7 +80,7 @@ const CSI_NODES_HINT =
   'a real kubelet creates a CSINode even without a storage driver; those are left out here';
 
 const LOAD_HINT =
-  'No program really runs, so requests cause no load; set it with kubectl annotate pods -l KEY=VALUE --overwrite orrery/load=600m, or in their template: the ready pods with that annotation share so much CPU';
+  'requests cause load in registry.k8s.io/hpa-example, and in an image that the scenario gives a cost; for any other, set it with kubectl annotate pods -l KEY=VALUE --overwrite orrery/load=600m, or in their template: the ready pods with that annotation share so much CPU';
 
 const EPHEMERAL_CONTAINERS_HINT =
   'ephemeral containers are stored, but no kubelet starts them; use kubectl exec instead';

@@ -12,8 +12,11 @@ export const FLOW_LIFETIME_MICROS: Micros = 3 * SECOND;
 const WINDOW_MICROS: Micros = 10 * SECOND;
 /** Flows fill a server's queue up to this waiting time, and lose the rest (an assumption). */
 const MAX_QUEUE_MICROS: Micros = SECOND / 2;
-/** The kernel enforces a CPU limit per period (--cpu-cfs-quota-period), so a burst runs at full speed. */
-const CFS_PERIOD_MICROS: Micros = 100_000;
+/**
+ * The kernel enforces a CPU limit per 100 ms (--cpu-cfs-quota-period). A burst that spans two such
+ * periods has the quota of both, and runs at full speed.
+ */
+const BURST_MICROS: Micros = 200_000;
 const NO_DEMAND: Demand = { milliCpu: 0, bytes: 0 };
 
 function getFlowRate({ flows }: ContainerWork, now: Micros): number {
@@ -123,6 +126,6 @@ export function getLostShare(container: RuntimeContainer, now: Micros): number {
 /** How long a request that arrives now takes. `work` is up to date. */
 export function getResponseTime(container: RuntimeContainer, work: ContainerWork): Micros {
   const cpu = container.program.uses.perRequest?.cpu ?? 0;
-  const throttled = (work.backlog + cpu) / getCores(container, work) - CFS_PERIOD_MICROS;
+  const throttled = (work.backlog + cpu) / getCores(container, work) - BURST_MICROS;
   return Math.ceil(Math.max(cpu, throttled));
 }

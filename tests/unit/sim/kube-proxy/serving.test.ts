@@ -83,7 +83,7 @@ describe('an image whose requests cost something', () => {
 
   it('gets slow at its CPU limit, then loses the excess, and recovers with more replicas', () => {
     const cluster = createCluster({ cpu: '2ms' });
-    sendLoad(cluster, 55, 3);
+    sendLoad(cluster, 54, 4);
     const slow = getTraffic(cluster)?.requests.findLast(({ result }) => result !== null);
     expect((slow?.result?.at ?? 0) - (slow?.sentAt ?? 0)).toBeGreaterThan(100_000);
     expect(getUsers(cluster).failed).toBe(0);
