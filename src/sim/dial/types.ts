@@ -8,7 +8,7 @@ import type {
   ResolverConfig,
   ServiceCache,
 } from '../kube-proxy/types';
-import type { Flow } from '../kubelet/work/types';
+import type { Flow } from '../kubelet/serving/types';
 import type { NetworkState } from '../network/state';
 
 export interface DialWorld {

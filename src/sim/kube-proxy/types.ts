@@ -5,7 +5,7 @@ import type { ApiConnection } from '../kube/client/apiClient';
 import type { EndpointSlice } from '../kube/endpoints';
 import type { ProcessState } from '../kube/processLifecycle';
 import type { Service } from '../kube/types';
-import type { Flow } from '../kubelet/work/types';
+import type { Flow } from '../kubelet/serving/types';
 import type { NetworkReply, NetworkRequest } from '../shell/types';
 
 export const PROXY_ID_PREFIX = 'kube-proxy/';

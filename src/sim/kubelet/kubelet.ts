@@ -77,6 +77,8 @@ import {
   type VolumeDataBody,
 } from './runtime/commands';
 import type { NetworkCall } from './runtime/contract';
+import { handleCharge } from './serving/changeWork';
+import type { ChargeBody } from './serving/types';
 import {
   handleStatusResponse,
   reconcileStatus,
@@ -100,8 +102,6 @@ import {
   scheduleResizes,
   withResizingClaim,
 } from './volumeResize';
-import { handleCharge } from './work/changeWork';
-import type { ChargeBody } from './work/types';
 
 /**
  * The kubelet: watches the pods bound to its node and runs them. Its memory is lost when it stops,

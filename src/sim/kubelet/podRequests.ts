@@ -8,10 +8,10 @@ import type { PodRequest, PodResponse } from '../kube-proxy/types';
 import type { KubeletContext } from './kubeletContext';
 import { isListening, listReceivers } from './podNetwork';
 import { servePodRequest } from './runtime/podServer';
+import { changeWork } from './serving/changeWork';
+import { advanceWork, getLostShare, getResponseTime, withRequests } from './serving/demand';
 import type { RuntimeContainer, RuntimePod } from './types';
 import { getAvailableMilliCpu } from './usage';
-import { changeWork } from './work/changeWork';
-import { advanceWork, getLostShare, getResponseTime, withRequests } from './work/demand';
 
 type Answer = Pick<PodResponse, 'reply' | 'delay' | 'failure' | 'failedCall'>;
 

@@ -12,8 +12,8 @@ import type { LinkSpec, Zones } from '../network/types';
 import { MAX_NODES } from '../settings/inputLimits';
 import { duration, integer, latency, name, positiveDuration } from '../settings/valueSchemas';
 import { DEFAULT_IMAGE_BYTES, getImageTableKey } from './imageRegistry';
+import type { DependencyCall, RequestCost } from './serving/types';
 import { type EvictionThreshold, type ImageSpec, type KubeletSpec, ZONE_LABEL } from './types';
-import type { DependencyCall, RequestCost } from './work/types';
 
 const QUANTITY_HELP = 'write a quantity such as 2, 500m or 4Gi';
 export const quantity = v.pipe(

@@ -27,7 +27,7 @@ import type { KubeletSettings, RunningSystem } from '../node/types';
 import type { FileTree } from '../shell/types';
 import type { Route } from './images/types';
 import type { ContainerInstance, PodContents, VolumeLocation } from './runtime/types';
-import type { ContainerWork, RequestCost } from './work/types';
+import type { ContainerWork, RequestCost } from './serving/types';
 
 export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 

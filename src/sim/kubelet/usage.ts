@@ -11,6 +11,7 @@ import { formatTimestamp } from '../kube/time';
 import type { Container, Pod } from '../kube/types';
 import type { KubeletContext } from './kubeletContext';
 import { getReadyPeers, watchPeers } from './peers';
+import { getWorkDemand } from './serving/demand';
 import type {
   Cgroup,
   CpuUsage,
@@ -21,7 +22,6 @@ import type {
   RuntimeContainer,
   RuntimePod,
 } from './types';
-import { getWorkDemand } from './work/demand';
 
 /** pkg/kubelet/cm/helpers_linux.go, MilliCPUToShares. */
 const CPU_SHARES = { perCpu: 1_024, min: 2 };

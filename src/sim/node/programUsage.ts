@@ -3,11 +3,11 @@
 import { SECOND } from '../kernel/time';
 import type { Effect, Entities, EntityId, Micros } from '../kernel/types';
 import { isRunning } from '../kubelet/containerd';
+import { changeWork, type WorkContext } from '../kubelet/serving/changeWork';
+import { advanceWork, getWorkDemand } from '../kubelet/serving/demand';
+import type { Demand } from '../kubelet/serving/types';
 import type { KubeletState } from '../kubelet/types';
 import { getAvailableMilliCpu, getContainerBytes } from '../kubelet/usage';
-import { changeWork, type WorkContext } from '../kubelet/work/changeWork';
-import { advanceWork, getWorkDemand } from '../kubelet/work/demand';
-import type { Demand } from '../kubelet/work/types';
 import { parseProgramId } from './topology';
 import type { WatchedContainer } from './types';
 

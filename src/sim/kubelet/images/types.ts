@@ -4,7 +4,7 @@
  */
 
 import type { Micros } from '../../kernel/types';
-import type { RequestCost } from '../work/types';
+import type { RequestCost } from '../serving/types';
 
 /** `scratch` has no shell and no tools. `unknown` is assumed to have the usual ones. */
 export type BaseImage = 'scratch' | 'busybox' | 'alpine' | 'debian' | 'ubuntu' | 'unknown';
