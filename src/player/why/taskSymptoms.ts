@@ -1,21 +1,20 @@
 /** Orders symptoms for a lab's debrief, whose chain starts where the student started. */
 
 import type { Finding } from './finding';
-
-/** What a student meets before anything else: failing users, and then a failing kubectl. */
-const OUTERMOST_KINDS = ['traffic', 'kubectl'];
+import { TRAFFIC_PREFIX } from './traffic';
 
 /**
- * After those come the namespaced objects that the task names, the earliest first. A node does not
- * count, because a task names it as the place to work. The rest keep their order.
+ * Failing users come first, then a failing kubectl, and then the namespaced objects that the task
+ * names, the earliest first. A node does not count, because a task names it as the place to work.
+ * The rest keep their order.
  */
 export function sortForTask(symptoms: readonly Finding[], task: string): Finding[] {
   const words = task.split(/[^\w-]+/);
   const unnamed = words.length;
-  const getPosition = ({ subject }: Finding) => {
-    const [kind = '', _namespace, name] = subject.split('/');
-    if (OUTERMOST_KINDS.includes(kind))
-      return OUTERMOST_KINDS.indexOf(kind) - OUTERMOST_KINDS.length;
+  const getPosition = ({ id, subject }: Finding) => {
+    const [kind, _namespace, name] = subject.split('/');
+    if (id.startsWith(TRAFFIC_PREFIX)) return -2;
+    if (kind === 'kubectl') return -1;
     return name !== undefined && words.includes(name) ? words.indexOf(name) : unnamed;
   };
   return symptoms.toSorted((a, b) => {

@@ -13,6 +13,7 @@ import { runUntil } from '../../../../src/sim/kernel/run';
 import { SECOND } from '../../../../src/sim/kernel/time';
 import { createHistory } from '../../../support/components';
 import { CLUSTERS, HARMLESS, REPAIRED } from '../../../support/faultCatalog';
+import { readLabText } from '../../../support/labs';
 import { WhyRun } from '../../../support/whyRuns';
 
 const MANIFEST = '/etc/kubernetes/manifests/kube-apiserver.yaml';
@@ -186,6 +187,19 @@ describe('a lab', () => {
     expect(queryProblems(cursor, { reveals: true })).not.toHaveLength(0);
     expect(run.type('orrery why')).toMatch(/withheld/);
     expect(run.type('orrery why', { reveals: true })).toMatch(/problem/);
+  });
+
+  it.each([
+    ['nothing-starts', /^workload:deployment\//, /^scheduler\//],
+    ['oncall-new-nodes', /^traffic:/, /^daemonset\//],
+  ])('starts the debrief of %s at the symptom, and ends it once', (id, first, passed) => {
+    const scenario = readLabText(readFileSync(`public/labs/${id}.yaml`, 'utf8'));
+    const history = createHistory({ scenario, seed: 1, actions: [], now: scenario.lab.start });
+    const run = new WhyRun(history).wait(1);
+    const { symptom, links } = explainSubjects(createScope(history, run.now), ['task']);
+    expect(symptom).toMatch(first);
+    expect(links.map(({ subject }) => subject)).toContainEqual(expect.stringMatching(passed));
+    expect(links.filter(({ origin }) => origin)).toHaveLength(1);
   });
 
   it('never reveals it as homework, and always as a guide', () => {
