@@ -46,3 +46,15 @@ test("a phone shows a lab's goals and its command line together", async ({ page 
   await expect(page.getByText('0 of 2 pods are ready.')).toBeInViewport();
   await expect(page.locator('[data-console] textarea')).toBeInViewport();
 });
+
+test('a newcomer solves an outage by picking, and reads what it cost', async ({ page }) => {
+  await open(page, '#/lab/oncall-upgrade?lang=en');
+  const choices = page.locator('.labs-prompt fieldset button');
+  await choices.filter({ hasText: 'kubectl uncordon' }).click();
+  await expect(page.locator('.labs-reason')).toContainText('descheduler');
+  await page.getByRole('button', { name: 'Pick from a list' }).click();
+  await choices.filter({ hasText: 'create pdb' }).click();
+  await expect(page.locator('[data-verdict="true"]')).toHaveText('Solved');
+  await expect(page.locator('.labs-harm dd')).toHaveText([/^[\d,]+$/, /^[\d,]+$/]);
+  await expect(page.getByRole('link', { name: 'Incident on 2025-03-18' })).toBeVisible();
+});

@@ -7,7 +7,7 @@ import type { Lab, ProofResult } from './types';
 const IDLE = { actions: [] };
 
 export async function proveOutage(lab: Lab, checker: LabChecker): Promise<ProofResult[]> {
-  const { trigger = [], restart = [] } = lab.outage ?? {};
+  const { trigger = [], isOverload, restart = [] } = lab.outage ?? {};
   const { scenario, seed } = checker.input;
   const proveHarmless = async (name: string, changed: Scenario) => {
     const failed = await (await createLabChecker(changed, seed)).countFailedRequests(IDLE);
@@ -19,11 +19,26 @@ export async function proveOutage(lab: Lab, checker: LabChecker): Promise<ProofR
     toSetupProof("users' requests fail", isHarmed ? null : 'none does'),
     await proveHarmless('without the trigger, no request fails', { ...scenario, timeline }),
   ];
+  if (isOverload)
+    results.push(
+      await proveHarmless('at a tenth of the scale, no request fails', scaleDown(scenario)),
+    );
   if (restart.length === 0) return results;
   const checklist = await checker.judge({ actions: restart }, { stopsAtUnmet: true });
   const isCured = checklist.goals.every(({ kind, status }) => kind !== 'state' || status === 'met');
   const problem = checklist.failure ?? (isCured ? 'it stops the harm' : null);
   return [...results, { name: 'a restart is no cure', problem, actions: restart, checklist }];
+}
+
+/** The same events, each of which stands for a tenth as many. */
+function scaleDown(scenario: Scenario): Scenario {
+  const toTenth = (count: number) => Math.max(1, Math.round(count / 10));
+  const timeline = scenario.timeline.map((entry) =>
+    entry.action.do === 'traffic'
+      ? { ...entry, action: { ...entry.action, weight: toTenth(entry.action.weight ?? 1) } }
+      : entry,
+  );
+  return { ...scenario, timeline };
 }
 
 function toSetupProof(name: string, problem: string | null): ProofResult {
