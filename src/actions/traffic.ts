@@ -6,7 +6,7 @@ import { type LoadBody, TRAFFIC_ID, type TrafficView } from '../sim/kube-proxy/t
 import { integer, name } from '../sim/settings/valueSchemas';
 import { type AvailableAction, defineAction } from './definition';
 
-const DEFAULT_RATE = 5;
+export const DEFAULT_RATE = 5;
 const NAME_HELP = 'write a name of lowercase letters, digits and hyphens, such as web';
 const objectName = v.pipe(v.string(NAME_HELP), v.regex(/^[a-z0-9-]{1,63}$/, NAME_HELP));
 const PATH_HELP = 'write a path such as /healthz';

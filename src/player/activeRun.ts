@@ -6,7 +6,10 @@
 import type { MomentRef, RunInput, UserAction } from '../scenario/types';
 import { toMemberId } from '../sim/etcd/members';
 import type { SimEvent } from '../sim/kernel/types';
+import { readTraffic } from '../sim/kube-proxy/users';
 import type { BranchCache } from './branchCache';
+import { startsTraffic } from './charts/sampleLog';
+import { hasSteadyTraffic } from './charts/userTotals';
 import { toEventView } from './eventView';
 import type { History } from './history';
 import {
@@ -173,6 +176,8 @@ export class ActiveRun {
     const { history } = this;
     const isComplete = this.isComplete && this.input.now === undefined;
     const { summary } = this.input.scenario;
+    const traffic = readTraffic(history.latestWorld.entities);
+    const hasUsers = startsTraffic(history.input) || hasSteadyTraffic(traffic);
     this.breakpoints.scan(this.history);
     return {
       computedUntil: Math.max(0, history.computedUntil),
@@ -190,6 +195,7 @@ export class ActiveRun {
       },
       breakpoints: [...this.breakpoints.hits],
       ...(history.refusedInputs.length > 0 && { refusedInputs: history.refusedInputs }),
+      ...(hasUsers && { hasUsers }),
     };
   }
 

@@ -5,6 +5,8 @@ import type { CommandSteps, CommandStepsRequest } from '../explain/command-steps
 import type { Changes, FieldWrites, ObjectLife } from '../explain/follow/types';
 import type { Chain, Problem, Proof } from '../explain/why/types';
 import type { UserAction } from '../scenario/types';
+import type { ChartsView } from '../sim/inspection/chartsView';
+import type { ChartsRequest } from './charts/chartsRequest';
 
 interface WhyMoment {
   /** The default is the cursor. */
@@ -31,6 +33,8 @@ export interface CauseQueries {
     request: WhyMoment & { readonly symptom: string; readonly events: readonly number[] };
     response: (Proof & { readonly actions: readonly UserAction[] | null }) | null;
   };
+  /** The samples of the Users band and the charts; null if the run that is asked for does not exist. */
+  charts: { request: ChartsRequest; response: ChartsView | null };
   /** The writes to a pod or workload and to what it owns. Nothing after `until` counts. */
   objectLife: {
     request: { readonly id: string; readonly until: number; readonly hasStatusWrites: boolean };

@@ -11,7 +11,7 @@ import type { Micros } from '../sim/kernel/types';
 import { History } from './history';
 import { resolveAnswer, resolveMoment } from './lessonResolver';
 import { nextTask } from './nextTask';
-import { buildScenePoints } from './scene';
+import { buildScenePoints, loadFigureHandlers } from './scene';
 import type { DialResult } from './types';
 
 /** The worker answers other messages after this many events. */
@@ -29,9 +29,10 @@ export async function runDial(lesson: RunInput, setting: DialSetting): Promise<D
   if ('findings' in read) return { problem: read.findings[0]?.message ?? '' };
   const { scenario } = read;
   const input = { scenario, seed: lesson.seed, actions: [] };
-  const [modules, components] = await Promise.all([
+  const [modules, components, figures] = await Promise.all([
     loadComponents(scenario.cluster, input),
     loadQueryHandlersForCluster(scenario.cluster),
+    loadFigureHandlers(scenario),
   ]);
   const previous = latestRuns.get(lesson);
   const forkTime = previous ? findForkTime(previous, scenario) : 0;
@@ -48,7 +49,7 @@ export async function runDial(lesson: RunInput, setting: DialSetting): Promise<D
     outcome: answer.option,
     facts: answer.facts,
     scene: {
-      points: buildScenePoints(run, [shown], components),
+      points: buildScenePoints(run, [shown], [...components, ...figures]),
       messages: [],
       clausePoints: [],
       clauseTimes: [],

@@ -25,6 +25,7 @@ import type { CurrentEvent, Micros, SimEvent } from '../sim/kernel/types';
 import type { WhyAnswer } from '../sim/kubectl/explainer';
 import type { ClusterSpec } from '../sim/settings/spec';
 import { ActivityLog } from './activityLog';
+import { SampleLog, showsSamples } from './charts/sampleLog';
 import { DigestCache } from './digestCache';
 import { EVENTS_PER_PAGE, EventPages } from './eventPages';
 import { toEventView } from './eventView';
@@ -69,6 +70,7 @@ interface InheritedHistory {
   readonly transitions: TransitionRecorder | null;
   readonly timeline: TimelineBuilder;
   readonly activity: ActivityLog;
+  readonly samples: SampleLog;
   readonly answers: GivenAnswer[];
 }
 
@@ -105,6 +107,7 @@ export class History {
   readonly transitions: TransitionRecorder | null;
   private readonly timelineBuilder: TimelineBuilder;
   readonly activity: ActivityLog;
+  readonly samples: SampleLog;
   /** What `orrery why` has answered, so that a replayed event does not read the past again. */
   readonly answers: GivenAnswer[];
   /** It only tests what would have happened without some actions. */
@@ -134,6 +137,7 @@ export class History {
     this.until = getRunEnd(input.scenario, input.actions, input.until);
     this.timelineBuilder = inherited?.timeline ?? new TimelineBuilder();
     this.activity = inherited?.activity ?? new ActivityLog();
+    this.samples = inherited?.samples ?? new SampleLog(!bounds.isHeadless && showsSamples(input));
     this.latestWorld = inherited?.world ?? world;
     this.transitions =
       inherited?.transitions ??
@@ -165,6 +169,7 @@ export class History {
       transitions: this.transitions?.until(eventCount) ?? null,
       timeline: this.timelineBuilder.copyPrefix(eventCount, at),
       activity: this.activity.copyPrefix(eventCount),
+      samples: this.samples.copyPrefix(at, !this.bounds.isHeadless && showsSamples(input)),
       answers: this.answers.filter(({ event }) => event < eventCount),
     };
     const branch = new History(input, this.modules, inherited, this.bounds);
@@ -268,6 +273,7 @@ export class History {
     try {
       runUntil(this.system, this.latestWorld, { at: until, eventCount: target }, (event, world) => {
         this.pages.append(event, this.latestWorld, world);
+        this.samples.record(this.latestWorld, event.at);
         this.latestWorld = world;
         this.transitions?.record(event);
         const exceeded = findExceededLimit(world, this.pages, until, this.bounds);

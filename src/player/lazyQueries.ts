@@ -34,12 +34,13 @@ import { checkProof, computeFingerprint, computeStateFingerprint } from './finge
 import type { History } from './history';
 import { resolveAnswer } from './lessonResolver';
 import { nextTask } from './nextTask';
-import { buildScene, createFigureViewBuilder } from './scene';
+import { buildScene, createFigureViewBuilder, loadFigureHandlers } from './scene';
 import { encodeTraceChecksums, findChecksumMismatch } from './traceChecksums';
 import type { ComparisonTarget, DeliveryExplanation, Queries } from './types';
 
 type PlayerQueryName =
   | 'activityCauses'
+  | 'charts'
   | 'objectLife'
   | 'problems'
   | 'why'
@@ -86,7 +87,10 @@ export async function runLazyQuery(
   name: LazyQueryName,
   request: Queries[LazyQueryName]['request'],
 ): Promise<unknown> {
-  const components = await loadHandlersForQuery(context, name);
+  const components = [
+    ...(await loadHandlersForQuery(context, name)),
+    ...(await loadFigureHandlers(context.history.input.scenario)),
+  ];
   const playerHandler = playerQueryHandlers[name as PlayerQueryName] as
     | ((context: PlayerQueryContext, request: unknown, components: ComponentHandlers) => unknown)
     | undefined;
@@ -155,6 +159,8 @@ const playerQueryHandlers: {
   why: async (context, request) => (await import('./why/queries')).queryChain(context, request),
   whyProof: async (context, request) =>
     (await import('./why/queries')).queryProof(context, request),
+  charts: async (context, request) =>
+    (await import('./charts/chartQueries')).queryCharts(context, request),
   objectLife: async ({ history }, request) =>
     (await import('./objectLife')).buildObjectLife(history, request),
   fieldWrites: async (context, { id }) =>

@@ -3,7 +3,7 @@
  * significant instants. Screen timing is computed separately.
  */
 
-import type { FlightPattern, LessonStep, MomentRef } from '../scenario/types';
+import type { FlightPattern, LessonStep, MomentRef, Scenario } from '../scenario/types';
 import type { QueryContext, QueryHandlers } from '../sim/cluster/contract';
 import { observeWorld, toPastMessageView } from '../sim/inspection/observer';
 import type { ViewObject } from '../sim/inspection/viewObject';
@@ -232,6 +232,11 @@ export function buildScenePoints(
     before = objects;
     return { at, eventCount, changed };
   });
+}
+
+/** The charts are no component's, and their code is loaded only for a lesson that draws them. */
+export async function loadFigureHandlers({ figure }: Scenario): Promise<readonly QueryHandlers[]> {
+  return figure === 'charts' ? [(await import('./charts/chartQueries')).figureHandlers] : [];
 }
 
 /** Returns a function that builds a figure's extra view objects. */

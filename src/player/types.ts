@@ -117,6 +117,8 @@ export interface RunView {
   readonly breakpoints: readonly BreakHit[];
   /** The parts of the scenario that the run refused. Absent if there are none. */
   readonly refusedInputs?: readonly RefusedInput[];
+  /** Whether a Service has steady traffic in the computed part. */
+  readonly hasUsers?: true;
 }
 
 export interface OpenOptions {

@@ -116,6 +116,7 @@ async function prefetchModules(): Promise<void> {
     import('./objectLife'),
     import('./fieldWrites'),
     import('./changes'),
+    import('./charts/chartQueries'),
     import('./command-steps/commandSteps'),
     import('./labChecklist'),
     import('./levelPlay'),

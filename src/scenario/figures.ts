@@ -1,6 +1,7 @@
 /** Definitions of the lesson figures and their layers. The components are in `src/views`. */
 
 import { FLAG_NAMES } from '../sim/apiserver/flagNames';
+import { CHART_NAMES } from '../sim/inspection/chartNames';
 
 /**
  * A drawing used by lessons. It is the panel's drawing with fewer layers: Explore shows them all, a
@@ -423,6 +424,13 @@ export const FIGURES = [
     defaultLayers: ['chart', 'path', 'values'],
     choicesPlacement: 'below',
     fillsStage: true,
+  }),
+  /** Metrics over time. Each layer is a chart. */
+  defineFigure({
+    name: 'charts',
+    layers: CHART_NAMES,
+    choicesPlacement: 'below',
+    isAnimated: true,
   }),
 ] as const;
 

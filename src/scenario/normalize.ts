@@ -47,11 +47,13 @@ export function normalizeScenario(raw: RawDocument): Scenario {
     summary: raw.summary as Scenario['summary'],
     panels:
       raw.panels ??
+      (raw.figure === 'charts' ? (['charts'] as const) : undefined) ??
       (raw.cluster.lab !== null
         ? ['cap']
         : raw.cluster.nodes === null
           ? ['raft']
           : [raw.metadata.topic === 'scheduler' ? 'scheduler' : 'cluster']),
+    ...(raw.charts && { charts: raw.charts }),
     branches: raw.branches.map(normalizeBranch),
     lanes: raw.lanes ?? (clusterLanes.length > 0 ? clusterLanes : getLaneIds()),
     focus: raw.focus,

@@ -29,6 +29,18 @@ const machinesPanel = definePanel({
   },
 });
 
+const chartsPanel = definePanel({
+  ...clusterPanel,
+  name: 'charts',
+  title: { en: 'Charts', ko: '차트' },
+  minSize: { width: 300, height: 240 },
+  paletteEntry: {
+    open: { en: 'Show the charts', ko: '차트 보기' },
+    close: { en: 'Close the charts', ko: '차트 닫기' },
+    keywords: 'metrics users 메트릭 사용자',
+  },
+});
+
 /** Shows each stage that a request passed through, and why. */
 const pipelinePanel = definePanel({
   name: 'pipeline',
@@ -352,6 +364,7 @@ const attemptsPanel = definePanel({
 export const PANELS = [
   clusterPanel,
   machinesPanel,
+  chartsPanel,
   raftPanel,
   logsPanel,
   networkPanel,

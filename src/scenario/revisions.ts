@@ -24,7 +24,17 @@ export interface Origin {
 
 /** Fields that explain or present a run. The stored revision of a starting cluster lacks them. */
 const LESSON_FIELDS = ['lesson', 'summary', 'figure', 'expect'];
-const VIEW_FIELDS = ['metadata', 'engine', 'moments', 'poster', 'panels', 'lanes', 'focus', 'rate'];
+const VIEW_FIELDS = [
+  'metadata',
+  'engine',
+  'moments',
+  'poster',
+  'panels',
+  'charts',
+  'lanes',
+  'focus',
+  'rate',
+];
 /** `solution` is not among these, because it decides whether homework has a ticket. */
 const LAB_PROSE = [
   'task',

@@ -5,6 +5,7 @@ import { ACTIONS } from '../actions/registry';
 import { getOldActionName, toCurrentEventType } from '../protocols/aliases';
 import { getLaneIds } from '../sim/cluster/entityNames';
 import { etcdVersionSchema } from '../sim/etcd/schema';
+import { CHART_NAMES, MAX_CHARTS } from '../sim/inspection/chartNames';
 import { clusterSchema, kubernetesFields } from '../sim/settings/schema';
 import {
   bilingual,
@@ -503,6 +504,14 @@ export const documentSchema = v.strictObject({
   /** A checked task. The consistency cluster is `cluster.lab`. */
   lab: v.optional(labSchema),
   panels: v.optional(panels),
+  /** The default is the four that move most. */
+  charts: v.optional(
+    v.pipe(
+      v.array(v.picklist(CHART_NAMES, `write one of ${CHART_NAMES.join(', ')}`)),
+      v.minLength(1, 'add at least one chart'),
+      v.maxLength(MAX_CHARTS, 'use at most four charts'),
+    ),
+  ),
   branches: v.optional(
     v.pipe(v.array(branchSpec), v.maxLength(3, 'use at most three branches')),
     [],

@@ -5,6 +5,7 @@ import type { LocalizedText } from '../i18n/text';
 import type { Topic } from '../i18n/topic';
 import type { LIVE_ACTION_TYPE } from '../protocols/aliases';
 import type { Condition, EventPattern } from '../sim/cluster/contract';
+import type { ChartName } from '../sim/inspection/chartNames';
 import type { Micros } from '../sim/kernel/types';
 import type { ClusterSpec } from '../sim/settings/spec';
 import type { LessonDial } from './dials';
@@ -51,6 +52,8 @@ export interface Scenario {
   readonly summary: LessonSummary | null;
   /** Panels from left to right. */
   readonly panels: readonly PanelName[];
+  /** The charts that the panel `charts` draws. Without them, it chooses by what moves. */
+  readonly charts?: readonly ChartName[];
   /** Preset branches besides the original run, each with its own actions. */
   readonly branches: readonly BranchSpec[];
   readonly lanes: readonly string[];

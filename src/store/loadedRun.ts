@@ -20,6 +20,7 @@ export interface LoadedRun {
   readonly isComplete: boolean;
   /** The parts of the document that the cluster rejected, if any. */
   readonly refused?: RunView['refusedInputs'];
+  readonly hasUsers?: RunView['hasUsers'];
 }
 
 export const EMPTY_TIMELINE: TimelineView = {

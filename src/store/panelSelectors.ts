@@ -90,6 +90,19 @@ export function showMainPanel(store: Store, name: PanelName, showsPicture = fals
   });
 }
 
+export function showsCharts(state: PanelState): boolean {
+  return getStagePanel(state)?.name === 'charts';
+}
+
+/** Returns to the picture that the scenario would have opened on without the charts. */
+export function closeCharts(store: Store): void {
+  const scenario = store.getState().run?.input.scenario;
+  const isLabOnMachines =
+    !!scenario?.lab && !scenario.lab.parts && !!scenario.cluster.kube?.controlPlane;
+  const hasMachines = isLabOnMachines || scenario?.panels.includes('machines') === true;
+  showMainPanel(store, hasMachines ? 'machines' : 'cluster');
+}
+
 /** Opens a part of the map at its first tab. */
 export function openMapPart(store: Store, part: MapPart): void {
   const cluster = store.getState().run?.input.scenario.cluster;

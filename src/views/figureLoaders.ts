@@ -32,6 +32,7 @@ export const FIGURE_LOADERS: Readonly<Record<FigureName, FigureLoader>> = {
   copies: () => import('./kubectl/CopiesFigure'),
   fields: () => import('./kubectl/FieldsFigure'),
   gate: () => import('./apiserver/gate/GateFigure'),
+  charts: () => import('./metrics/ChartsFigure'),
   zones: () => import('./network/ZonesFigure'),
 };
 

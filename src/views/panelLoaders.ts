@@ -10,6 +10,7 @@ export type PanelLoader = () => Promise<{ readonly default: ComponentType<PanelP
 export const PANEL_LOADERS: Readonly<Record<PanelName, PanelLoader>> = {
   cluster: () => import('./map/MapPanel'),
   machines: () => import('./machines/MachinesPanel'),
+  charts: () => import('./metrics/ChartsPanel'),
   cache: () => import('./map/WatchCachePanel'),
   reconcile: async () => ({ default: (await import('./charts/PathPanel')).ReconcilePanel }),
   'cloud-reconcile': async () => ({

@@ -240,6 +240,7 @@ if (isFull) {
     reconcile: 'rollout',
     'cloud-reconcile': 'cloud',
     attempts: 'rollout',
+    charts: 'rollout',
   };
   for (const { name, figure } of PANELS)
     test(`the panel ${name} exports a picture and a table`, async ({ page }) => {

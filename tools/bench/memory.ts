@@ -18,9 +18,14 @@ const HOUR = 3_600_000_000;
 /** Simulated time per frame at 100× and 60 frames per second. */
 const FRAME_MICROS = Math.round((100 * 1_000_000) / 60);
 
+/** At that speed, the charts ask about once in 300 ms. */
+const CHARTS_POLL_MICROS = 30_000_000;
+
 const CLUSTERS: Readonly<Record<string, object>> = {
   etcd: { etcd: { members: 3 } },
   kubernetes: { nodes: 3, etcd: { members: 1 } },
+  // The same cluster with its charts open.
+  charts: { nodes: 3, etcd: { members: 1 } },
 };
 
 /**
@@ -71,6 +76,8 @@ export async function measureHeap(name: string, hours: number): Promise<HeapMeas
   while (frame.at < frame.end.at) {
     await nextTask();
     frame = await player.seek({ at: frame.at + FRAME_MICROS });
+    if (name === 'charts' && frame.at % CHARTS_POLL_MICROS < FRAME_MICROS)
+      await player.query('charts', { until: frame.end.at, at: frame.at });
     const newest = await player.query('event', { id: frame.end.eventCount - 1 });
     if ((newest?.event.at ?? 0) + FRAME_MICROS >= computed.length * HOUR)
       computed.push(getHeapMb());
@@ -111,12 +118,12 @@ export function getGrowthPerHour(heapSizes: readonly number[]): number {
   return roundTo(((heapSizes.at(-1) ?? 0) - (heapSizes[2] ?? 0)) / (heapSizes.length - 3), 1);
 }
 
-/** `memory [etcd|kubernetes] [HOURS]` */
+/** `memory [etcd|kubernetes|charts] [HOURS]` */
 export async function benchMemory({ names }: { names: readonly string[] }): Promise<BenchResults> {
   const [name = 'etcd', hours = '8'] = names;
   const measurements = Number(hours) >= 3 ? await measureHeap(name, Number(hours)) : null;
   if (measurements === null)
-    throw new BenchUsageError('usage: memory [etcd|kubernetes] [HOURS, 3 or more]');
+    throw new BenchUsageError('usage: memory [etcd|kubernetes|charts] [HOURS, 3 or more]');
   const { events, failure, computed, played, bare } = measurements;
   return {
     events,

@@ -18,6 +18,7 @@ import { listNetworkChoices } from '../../views/network/networkChoices';
 import type { Choice } from './choice';
 import { listManifestChoices } from './machineChoices';
 import { MENU_ITEMS, type MenuItemName } from './menuItems';
+import { listFirstTrafficChoices } from './trafficChoices';
 import { createLinkChoice, formatProcessName, listWireChoices } from './wires';
 
 type Objects = State['instant']['objects'];
@@ -39,10 +40,8 @@ export function listMenuChoices(objects: Objects, { scenario, actions }: RunInpu
   const isSystem = ({ item, fullLabel, entities: [id = ''] }: Choice) =>
     (item === 'untaint' && fullLabel.en.includes('control-plane')) || isSystemId(id);
   const { lab } = scenario.cluster;
-  return [
-    ...listChoices(objects).filter((choice) => !isDetour(choice) && !isSystem(choice)),
-    ...(lab ? listFollowChoices(lab) : []),
-  ];
+  const choices = listChoices(objects).filter((choice) => !isDetour(choice) && !isSystem(choice));
+  return [...choices, ...listFirstTrafficChoices(choices), ...(lab ? listFollowChoices(lab) : [])];
 }
 
 /** The user follows the next operation at a node whose clients send such operations. */

@@ -34,6 +34,16 @@ export const MENU_ITEMS = {
   rollBack: { section: 'workloads', en: 'Roll back', ko: '롤백' },
   expose: { section: 'workloads', en: 'Expose with a Service', ko: '서비스로 노출' },
   traffic: { section: 'workloads', en: 'Send requests to a Service', ko: '서비스에 요청 보내기' },
+  exposeToTraffic: {
+    section: 'workloads',
+    en: 'Send requests through a new Service',
+    ko: '새 서비스로 요청 보내기',
+  },
+  deployToTraffic: {
+    section: 'workloads',
+    en: 'Send requests to a new app',
+    ko: '새 앱에 요청 보내기',
+  },
   stopTraffic: { section: 'workloads', en: 'Stop the requests', ko: '요청 멈추기' },
   load: { section: 'workloads', en: 'Raise the load', ko: '부하 늘리기' },
   unload: { section: 'workloads', en: 'Lower the load', ko: '부하 줄이기' },

@@ -99,8 +99,8 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
   // An open component explains its decisions, which would solve the lab.
   const isBare = useOrreryState(hasMap) && !isRevealed && replayed === null && !teaches;
   useEffect(() => {
-    if (isBare && getStagePanel(store.getState())?.name !== 'machines')
-      showMainPanel(store, 'cluster');
+    const shown = getStagePanel(store.getState())?.name;
+    if (isBare && shown !== 'machines' && shown !== 'charts') showMainPanel(store, 'cluster');
   }, [store, isBare]);
   const isAlone = useOrreryState(({ view }) => view.talk?.alone !== undefined);
   const slide = useSlide(opened.lab);

@@ -155,6 +155,7 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       const route = { kind: 'custom', document: null } as const;
       // An open component would point at the cause.
       const panels = scenario.cluster.kube !== null &&
+        scenario.panels[0] !== 'charts' &&
         lab.parts === undefined && {
           panels: [scenario.cluster.kube.controlPlane ? 'machines' : 'cluster'] as const,
         };

@@ -57,6 +57,7 @@ const LessonDial = lazyComponent(() => import('./LessonDial'));
 const LessonSummary = lazyComponent(() => import('./LessonSummary'));
 /** Holds the summary's place while it loads, so that the figure does not jump. */
 const EMPTY_SUMMARY = <div className="lesson-summary lesson-side" aria-busy="true" />;
+const LessonBand = lazyComponent(() => import('../users/LessonBand'));
 const WhatIf = lazyComponent(() => import('./WhatIf'));
 
 /**
@@ -219,6 +220,12 @@ function LessonStep({ next }: FrameProps) {
     [areas, isExtended],
   );
   const labels = lessonTexts[lang];
+  // The charts have one of the users themselves.
+  const hasBand = useOrreryState(
+    ({ run }) =>
+      figure !== 'charts' &&
+      !!run?.input.scenario.timeline.some(({ action }) => action.do === 'traffic'),
+  );
 
   useLessonKeys(stage);
 
@@ -261,6 +268,11 @@ function LessonStep({ next }: FrameProps) {
           </>
         )}
       </main>
+      {hasBand && (
+        <div className="lesson-users">
+          <LessonBand />
+        </div>
+      )}
       {isEnd && isPhone && <LessonSummary nextLesson={next} fallback={EMPTY_SUMMARY} />}
       {!isLed && <Controls />}
     </>

@@ -11,10 +11,10 @@ import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { useWordingContext } from '../../hooks/useWordingContext';
-import { getQuestionHorizon } from '../../store/store';
+import { REACHABLE_SHARE, useTimeAxis } from '../../views/metrics/timeAxis';
 import { measureText } from '../../viz/text';
 import { scrubRun } from './gestures';
-import { type Milestone, REACHABLE_SHARE, Scrubber } from './Scrubber';
+import { type Milestone, Scrubber } from './Scrubber';
 
 const MAX_MILESTONES = 6;
 /** The least room for a milestone's label, in pixels. */
@@ -25,12 +25,13 @@ const MIN_MILESTONES = 2;
 const POLL_MS = 500;
 const NO_MILESTONES: Milestones = { rows: [], busyTimes: [] };
 
-export function RunScrubber() {
+/** With `isEven`, the line is the time axis of the Users band. */
+export function RunScrubber({ isEven }: { readonly isEven: boolean }) {
   const { session, labRules } = useOrrery();
   const { at, eventCount, end } = useOrreryState(({ instant }) => instant);
   const { lang, theme } = useOrreryState(({ view }) => view);
   const bookmarks = useOrreryState(({ marks }) => marks.bookmarks);
-  const stop = Math.min(end.at, useOrreryState(getQuestionHorizon) ?? end.at);
+  const { from, stop } = useTimeAxis();
   const computedUntil = useOrreryState(({ run }) =>
     run === null || run.isComplete ? stop : Math.min(stop, run.computedUntil),
   );
@@ -47,6 +48,7 @@ export function RunScrubber() {
           (width * (stop < end.at ? REACHABLE_SHARE : 1)) / (theme === 'projector' ? 16 : 12),
         )}
         start={labRules?.start ?? 0}
+        evenFrom={isEven ? from : undefined}
         hidesFuture={stop < end.at}
         onSeek={session.pauseAndSeek}
         onScrub={(phase, to) => scrubRun(session, phase, to)}

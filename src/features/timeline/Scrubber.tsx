@@ -3,10 +3,11 @@
 import { type KeyboardEvent, memo, useMemo, useRef, useState } from 'react';
 import type { Lang } from '../../i18n/text';
 import type { SeekTarget } from '../../player/types';
+import { REACHABLE_SHARE } from '../../views/metrics/timeAxis';
 import { formatSecondsNumber, formatTime } from '../../viz/axis';
 import type { Tone } from '../../viz/marks';
 import { type ScrubPhase, useScrub } from './gestures';
-import { createScrubberScale, type ScrubberScale } from './scrubberScale';
+import { createEvenScale, createScrubberScale, type ScrubberScale } from './scrubberScale';
 import { formatCurrentEvent, timelineTexts } from './texts';
 
 export interface Milestone {
@@ -21,6 +22,8 @@ export interface ScrubberProps {
   readonly at: number;
   readonly eventCount: number;
   readonly start: number;
+  /** If set, time runs evenly from here on, and the milestones have no labels. */
+  readonly evenFrom?: number | undefined;
   readonly bookmarks: readonly { readonly at: number }[];
   /** The end of the run, or the time of the open question. */
   readonly stop: number;
@@ -36,8 +39,6 @@ export interface ScrubberProps {
   onSeek(target: SeekTarget): void;
 }
 
-/** While a question is open, the line continues past the part that can be reached. */
-export const REACHABLE_SHARE = 0.85;
 /** A click this near a milestone's dot, or on its label above the line, goes to the milestone. */
 const DOT_RADIUS = 8;
 const LABEL_HEIGHT = 26;
@@ -45,12 +46,14 @@ const LABEL_HEIGHT = 26;
 export function Scrubber(props: ScrubberProps) {
   const { at, eventCount, start, stop, computedUntil, hidesFuture, busyTimes, lang, onSeek } =
     props;
+  const { evenFrom } = props;
   const texts = timelineTexts[lang];
   const latest = useMemo(() => {
     const milestones = props.milestones.filter((milestone) => milestone.at <= stop);
+    if (evenFrom !== undefined) return { milestones, scale: createEvenScale(evenFrom, stop) };
     const times = milestones.map((milestone) => milestone.at);
     return { milestones, scale: createScrubberScale(times, busyTimes, stop, start) };
-  }, [props.milestones, busyTimes, stop, start]);
+  }, [props.milestones, busyTimes, stop, start, evenFrom]);
   // A run that grows must not move the line under the pointer.
   const [frozen, setFrozen] = useState<typeof latest | null>(null);
   const { milestones, scale } = frozen ?? latest;
@@ -61,7 +64,7 @@ export function Scrubber(props: ScrubberProps) {
   const line = useRef<HTMLDivElement>(null);
 
   const scrub = useScrub({
-    timeAt: (position) => Math.round(scale.toPosition.invert(position / width)),
+    timeAt: (position) => Math.max(start, Math.round(scale.toPosition.invert(position / width))),
     playheadX: x,
     hasHandle: false,
     pickAt(position, y) {
@@ -151,7 +154,11 @@ const MilestoneList = memo(function MilestoneList(props: MilestoneListProps) {
         <li
           key={event}
           className={`tone-${tone}${i < passedCount ? ' is-past' : ''}`}
-          style={{ left: (i + 0.5) * scale.spacing * width, width: scale.spacing * width }}
+          style={
+            scale.spacing === 0
+              ? { left: scale.toPosition(at) * width }
+              : { left: (i + 0.5) * scale.spacing * width, width: scale.spacing * width }
+          }
         >
           <button
             type="button"

@@ -1,14 +1,17 @@
 /** The bar under the picture: playback, pace, the scrubber and the page's only clock. */
 
 import './transport.css';
-import type { ReactNode } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
 import { getRateSpeed, PLAYBACK_RATES } from '../../player/playbackRate';
 import { isPlayground } from '../../scenario/runEnd';
+import { showsCharts } from '../../store/panelSelectors';
 import { isPlaying } from '../../store/playback';
 import { changeView, getQuestionHorizon } from '../../store/store';
 import { findBreakHitAt } from '../../store/timelineMarks';
+import { getAxisScale, getPlotRange } from '../../views/metrics/plotRange';
 import { formatTime } from '../../viz/axis';
 import { useCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 import { IconButton } from './IconButton';
@@ -16,6 +19,7 @@ import { RunScrubber } from './RunScrubber';
 import { formatRate, timelineTexts } from './texts';
 
 const Lanes = lazyComponent(() => import('./Lanes'));
+const RunBand = lazyComponent(() => import('../users/RunBand'));
 
 /** `branch` goes before the time, and `undo` after it. */
 export default function Transport({ branch, undo }: { branch?: ReactNode; undo?: ReactNode }) {
@@ -23,8 +27,15 @@ export default function Transport({ branch, undo }: { branch?: ReactNode; undo?:
   const { labRules } = useOrrery();
   const texts = timelineTexts[useOrreryState(({ view }) => view.lang)];
   const hasLanes = useOrreryState(({ view }) => view.lanesOpen || view.marksOpen);
+  const hasBand = useOrreryState((state) => state.run?.hasUsers === true || showsCharts(state));
+  const [box, size] = useSize<HTMLElement>();
+  const width = size?.width ?? 0;
+  const scale = useOrreryState(({ view }) => getAxisScale(width, view.theme));
+  const { left, right, isNarrow } = getPlotRange(width, scale);
+  const margins = { '--axis-left': `${left}px`, '--axis-right': `${width - right}px` };
   return (
     <section
+      ref={box}
       className="tl"
       id="timeline"
       tabIndex={-1}
@@ -32,10 +43,20 @@ export default function Transport({ branch, undo }: { branch?: ReactNode; undo?:
       aria-label={texts.timeline}
     >
       {hasLanes && labRules === undefined && <Lanes />}
-      <div className="tl-bar">
+      {hasBand && (
+        <div
+          className="tl-axis"
+          style={margins as CSSProperties}
+          data-narrow-axis={isNarrow || undefined}
+        >
+          <RunBand />
+          <RunScrubber isEven />
+        </div>
+      )}
+      <div className={hasBand ? 'tl-bar under-axis' : 'tl-bar'}>
         <PlaybackButtons />
         <PaceControls />
-        <RunScrubber />
+        {!hasBand && <RunScrubber isEven={false} />}
         <div className="tl-chip">{branch}</div>
         <Clock />
         <div className="tl-undo">{undo}</div>

@@ -14,6 +14,12 @@ export interface ScrubberScale {
   readonly spacing: number;
 }
 
+/** The scale under the Users band and the charts, whose slopes must be true. */
+export function createEvenScale(from: number, end: number): ScrubberScale {
+  const toPosition = scaleLinear([from, Math.max(end, from + 1)], [0, 1]).clamp(true);
+  return { toPosition, spacing: 0 };
+}
+
 /** Both lists are ascending. Times after `end` are ignored. */
 export function createScrubberScale(
   milestoneTimes: readonly number[],

@@ -10,7 +10,14 @@ import { RenderSlotContext, useOrrery, useOrreryState } from '../../hooks/useOrr
 import { useSize } from '../../hooks/useSize';
 import { useTranslate } from '../../hooks/useTexts';
 import type { LayoutVariant } from '../../scenario/panel';
-import { getStagePanel, hasMap, listSwitchPanels, showMainPanel } from '../../store/panelSelectors';
+import {
+  closeCharts,
+  getStagePanel,
+  hasMap,
+  listSwitchPanels,
+  showMainPanel,
+  showsCharts,
+} from '../../store/panelSelectors';
 import { getQuestionHorizon } from '../../store/store';
 import StepSentence from '../command-steps/StepSentence';
 import { ActionLimitNotice } from '../notices/ActionLimitNotice';
@@ -100,7 +107,8 @@ export function Workspace(props: WorkspaceProps) {
   const canAskWhy = hasDiagnosis && !compact && (!labRules || props.revealsCauses === true);
   const isTight =
     variant === 'projector' || (variant !== 'article' && width < MIN_ONE_ROW_BAND_WIDTH);
-  const isBandStacked = hasMapSwitch && isTight && !labRules && !compact;
+  const hasCharts = useOrreryState(showsCharts);
+  const isBandStacked = hasMapSwitch && !hasCharts && isTight && !labRules && !compact;
   const dockPlace = placeDock(width, height, isProjectedMap);
   const Main = isNested ? 'div' : 'main';
   return (
@@ -118,7 +126,8 @@ export function Workspace(props: WorkspaceProps) {
                 {isReady && canAskWhy && <ProblemCount />}
               </div>
               {isReady && !compact && menus}
-              {isReady && !compact && (!isBare || hasMachines) && <PanelSwitch />}
+              {isReady && !compact && !hasCharts && (!isBare || hasMachines) && <PanelSwitch />}
+              {isReady && !compact && hasCharts && <BackToMap />}
             </div>
           )}
           <section
@@ -165,7 +174,8 @@ function placeDock(width: number, height: number, isProjectedMap: boolean): Dock
 }
 
 function StageContent({ variant, isBare }: { variant: LayoutVariant; isBare: boolean }) {
-  const isSplit = useOrreryState(({ comparedBranch }) => comparedBranch !== null);
+  // The charts draw the other branch into the same picture.
+  const isSplit = useOrreryState((state) => state.comparedBranch !== null && !showsCharts(state));
   const followed = useOrreryState(({ view }) => view.followed);
   const picture = <Picture variant={variant} isBare={isBare} />;
   if (isSplit) return <CompareView variant={variant} fallback={picture} />;
@@ -190,6 +200,15 @@ function StageNotices({ children }: { readonly children: ReactNode }) {
       {hasFailed && <RunFailure />}
       {hasRunNotice && <RunNotices />}
     </div>
+  );
+}
+
+function BackToMap() {
+  const { store } = useOrrery();
+  return (
+    <button type="button" className="btn stage-back" onClick={() => closeCharts(store)}>
+      {useWorkspaceTexts().backToMap}
+    </button>
   );
 }
 

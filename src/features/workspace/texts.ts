@@ -40,6 +40,7 @@ const en = {
   showTask: 'Show the text',
   panelFailed: 'This panel cannot be shown.',
   retry: 'Try again',
+  backToMap: 'Back to the map',
 };
 
 const ko: typeof en = {
@@ -80,6 +81,7 @@ const ko: typeof en = {
   showTask: '설명 보기',
   panelFailed: '이 패널을 표시하지 못했어요.',
   retry: '다시 시도',
+  backToMap: '지도로 돌아가기',
 };
 
 export const workspaceTexts = { en, ko };

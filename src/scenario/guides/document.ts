@@ -67,7 +67,7 @@ export function buildDocument(
       ...(isListed && pick(settings, METADATA_KEYS)),
     },
     until: `${start + 60}s`,
-    ...pick(base, [...SCENARIO_KEYS, 'panels']),
+    ...pick(base, [...SCENARIO_KEYS, 'panels', 'charts']),
     ...(base.cluster !== settings.cluster && inferReleases(draft, folder)),
     ...pick(settings, SCENARIO_KEYS),
     cluster: {

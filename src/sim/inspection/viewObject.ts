@@ -29,6 +29,7 @@ import type { SchedulerView } from '../scheduler/types';
 import type { DisksView } from '../storage/disksView';
 import type { StorageView } from '../storage/types';
 import type { ChartPathsView } from './chartPathView';
+import type { ChartsView } from './chartsView';
 
 /**
  * Any object that panels draw: immutable plain data, one object per frame key, so a changed
@@ -68,6 +69,7 @@ export type ViewObject =
   | ServicesFigureView
   | JobsView
   | ChartPathsView
+  | ChartsView
   | LoopsView
   | ManagersView
   | OwnersView

@@ -77,7 +77,7 @@ export function closeRun(store: Store): void {
 
 /** Converts the player's view of a run into store state. */
 function toRunState(
-  { timelines, lesson, breakpoints, computedUntil, isComplete, refusedInputs }: RunView,
+  { timelines, lesson, breakpoints, computedUntil, isComplete, refusedInputs, hasUsers }: RunView,
   input: RunInput,
   { branches, marks }: Pick<State, 'branches' | 'marks'>,
 ): Pick<State, 'run' | 'branchTimelines' | 'marks'> {
@@ -87,7 +87,7 @@ function toRunState(
     branches.list.some((branch) => branch.name === name),
   );
   return {
-    run: { input, timeline, lesson, computedUntil, isComplete, refused: refusedInputs },
+    run: { input, timeline, lesson, computedUntil, isComplete, refused: refusedInputs, hasUsers },
     branchTimelines: Object.fromEntries(ghosts),
     marks: { ...marks, breakpointHits: breakpoints },
   };

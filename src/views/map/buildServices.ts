@@ -17,26 +17,20 @@ export function buildServices(
   const services = listed
     .filter(({ type, gist }) => type === 'Service' && gist !== 'ExternalName')
     .map(({ id, name, namespace, endpoints = [] }): MapService => {
-      const { counts, requests = [] } = traffic?.services[`${namespace}/${name}`] ?? {};
+      const { requests } = traffic?.services[`${namespace}/${name}`] ?? {};
       return {
         id,
         name,
         endpoints: endpoints.flatMap((pod) => pods.byId.get(pod) ?? []),
         endpointCount: endpoints.length,
-        ...(counts && {
-          traffic: {
-            served: counts.served,
-            failed: counts.refused + counts.timeout + counts.error,
-            requests: requests.map(toMapRequest),
-          },
-        }),
+        ...(requests && { requests: requests.map(toMapRequest) }),
       };
     });
   if (traffic === undefined) return { services };
   const latest = Object.values(traffic.services).flatMap(({ requests }) => requests.slice(-1));
   const newest = Math.max(...latest.map(({ sentAt }) => sentAt));
   const getRank = (service: MapService) => {
-    const last = service.traffic?.requests.at(-1);
+    const last = service.requests?.at(-1);
     return last === undefined ? 2 : Number(newest - last.sentAt > IN_USE_MICROS);
   };
   services.sort((a, b) => getRank(a) - getRank(b));

@@ -2,11 +2,9 @@
 
 import { type Area, area, getRoutePosition, type Point } from '../../viz/geometry';
 import { createBoxMark } from '../../viz/kit/box';
-import { createLabelMark } from '../../viz/kit/label';
 import { createArrowMark } from '../../viz/kit/link';
 import { createMessageMark, measureMessage } from '../../viz/kit/message';
 import { assignLayer, type Mark } from '../../viz/marks';
-import { measureText } from '../../viz/text';
 import type { MapClock, MapContext } from './mapContext';
 import type { MapRequest, MapService } from './mapModel';
 
@@ -25,28 +23,12 @@ function describeRequest({ texts }: MapContext, { target, outcome, status }: Map
   return texts.request(target, status === 0 ? texts.outcomes[outcome] : String(status));
 }
 
-/** The counts, then one cell for each of the latest requests, in the color of the pod that got it. */
+/** One cell for each of the latest requests, in the color of the pod that got it. The band counts them. */
 export function layoutResults(context: MapContext, service: MapService, row: Area): Mark[] {
-  const { id, traffic } = service;
-  if (traffic === undefined) return [];
-  const { texts } = context;
-  const { served, failed, requests } = traffic;
-  const y = row.y + row.height / 2;
-  let x = row.x;
-  const counts = [
-    { kind: 'served', format: texts.served, count: served, last: requests.findLast(isServed) },
-    { kind: 'failed', format: texts.failed, count: failed, last: requests.findLast(isFailed) },
-  ].map(({ kind, format, count, last }) => {
-    const text = format(count);
-    const style = kind === 'failed' && count > 0 ? 'no strong' : count > 0 ? 'strong' : 'quiet';
-    const item = { id: `${id} ${kind}`, entity: last?.entity ?? id, label: text, text, style };
-    const mark = createLabelMark(item, { x, y });
-    // The width changes only with the number of digits, so that the cells stay in place.
-    x += measureText(format(Number('8'.repeat(String(count).length))), 12, 'strong') + 10;
-    return mark;
-  });
-  const capacity = Math.floor((row.x + row.width - x + CELL.gap) / (CELL.width + CELL.gap));
-  const cells = requests.slice(Math.max(0, requests.length - capacity)).map((request, i) =>
+  const { requests = [] } = service;
+  const [x, y] = [row.x, row.y + row.height / 2];
+  const capacity = Math.floor((row.width + CELL.gap) / (CELL.width + CELL.gap));
+  return requests.slice(Math.max(0, requests.length - capacity)).map((request, i) =>
     createBoxMark(
       {
         id: request.id,
@@ -59,7 +41,6 @@ export function layoutResults(context: MapContext, service: MapService, row: Are
       area(x + i * (CELL.width + CELL.gap), y - CELL.height / 2, CELL.width, CELL.height),
     ),
   );
-  return [...counts, ...cells];
 }
 
 function isServed({ outcome }: MapRequest): boolean {

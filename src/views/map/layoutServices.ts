@@ -34,7 +34,7 @@ export function layoutServices(context: MapContext, frame: Area): Mark[] {
   const rows = model.services
     .flatMap((service) => [
       { service, showsResults: false },
-      ...(service.traffic ? [{ service, showsResults: true }] : []),
+      ...(service.requests ? [{ service, showsResults: true }] : []),
     ])
     .slice(0, columns * Math.floor((frame.height - top) / ROW_HEIGHT));
   const hiddenCount = model.services.length - rows.filter((row) => !row.showsResults).length;

@@ -224,13 +224,8 @@ export interface MapService {
   readonly endpoints: readonly PodItem[];
   /** All ready endpoints, including those that are not pods. */
   readonly endpointCount: number;
-  /** Absent until its first request. */
-  readonly traffic?: {
-    readonly served: number;
-    readonly failed: number;
-    /** The latest ones, oldest first. */
-    readonly requests: readonly MapRequest[];
-  };
+  /** The latest ones, oldest first. Absent until its first request. */
+  readonly requests?: readonly MapRequest[];
 }
 
 export interface MapRequest {

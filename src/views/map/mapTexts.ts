@@ -175,8 +175,6 @@ const en = {
   },
   services: 'Services',
   noServices: 'none yet',
-  served: (n: number) => `${n} served`,
-  failed: (n: number) => `${n} failed`,
   request: (target: string, result: string) => `Request to ${target}: ${result}`,
   outcomes: {
     open: 'waiting',
@@ -340,8 +338,6 @@ const ko: MapTexts = {
   },
   services: '서비스',
   noServices: '아직 없음',
-  served: (n) => `성공 ${n}`,
-  failed: (n) => `실패 ${n}`,
   request: (target, result) => `${target} 요청: ${result}`,
   outcomes: {
     open: '대기 중',

@@ -1,5 +1,6 @@
 /** The scenes of shipped lessons, built once for all suites. */
 
+import { figureHandlers } from '../../../src/player/charts/chartQueries';
 import type { History } from '../../../src/player/history';
 import { buildScene } from '../../../src/player/scene';
 import { type SceneFrame, ScenePlayback } from '../../../src/player/sceneTiming';
@@ -9,7 +10,7 @@ import { loadQueryHandlersForCluster } from '../../../src/sim/cluster/registry';
 import { memoizeByIdentity } from '../../../src/sim/kernel/memoize';
 import { getCachedRun } from './shipped';
 
-const components = await loadQueryHandlersForCluster();
+const components = [...(await loadQueryHandlersForCluster()), figureHandlers];
 
 /** Caches the last scene, because consecutive tests use the same one. */
 let latest: { readonly key: string; readonly scene: LessonScene } | null = null;

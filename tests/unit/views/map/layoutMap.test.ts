@@ -57,19 +57,16 @@ const listLabels = ({ marks }: ReturnType<typeof draw>) =>
   marks.flatMap(({ target }) => target?.label ?? []);
 const model = buildModel(full);
 
-test('requests to a Service are counted and drawn, and each leads to its event', () => {
+test('requests to a Service are drawn, and each leads to its event', () => {
   const cluster = full.fork();
   cluster.runAction({ do: 'crash', target: 'node-a', signal: 'KILL' });
   cluster.runAction({ do: 'traffic', service: 'web', namespace: 'default', rate: 5, path: '/' });
   cluster.runFor(4.1);
   const loaded = buildModel(cluster);
-  const { served = 0, failed = 0 } = loaded.services[0]?.traffic ?? {};
-  expect(Math.min(served, failed)).toBeGreaterThan(0);
+  const outcomes = loaded.services[0]?.requests?.map(({ outcome }) => outcome);
+  expect(outcomes).toEqual(expect.arrayContaining(['served', 'timeout']));
   const layout = draw(loaded);
   const motion = layoutMotion(layout, loaded, { now: cluster.world.at, travelMicros: 1 });
-  expect(listLabels(layout)).toEqual(
-    expect.arrayContaining([`${served} served`, `${failed} failed`]),
-  );
   expect(motion.some(({ key }) => / leg 0$/.test(key))).toBe(true);
   const timedOut = layout.marks.find(({ target }) => target?.label.endsWith(': timed out'));
   const event = cluster.events.find(({ id }) => `event/${id}` === timedOut?.target?.entity);

@@ -1,0 +1,48 @@
+/** Starts traffic in one step in a cluster that has no Service for it yet. */
+
+import { DEFAULT_RATE } from '../../actions/traffic';
+import type { AnyAction } from '../../sim/cluster/dispatch';
+import type { Choice } from './choice';
+import { MENU_ITEMS } from './menuItems';
+
+/**
+ * Extends the choices that expose a Deployment, or else the one that deploys an app. The first
+ * requests fail, because the clients do not wait for the Service's endpoints.
+ */
+export function listFirstTrafficChoices(choices: readonly Choice[]): Choice[] {
+  if (choices.some(({ item }) => item === 'traffic' || item === 'stopTraffic')) return [];
+  const exposes = choices.filter(({ item }) => item === 'expose');
+  if (exposes.length > 0)
+    return exposes.map((choice) => {
+      const [, namespace = '', name = ''] = choice.entities[0]?.split('/') ?? [];
+      return withTraffic(choice, 'exposeToTraffic', choice.actions, name, namespace);
+    });
+  return choices
+    .filter(({ item }) => item === 'deploy')
+    .map((choice) => {
+      const name = choice.target;
+      const spec = { selector: { app: name }, ports: [{ port: 80 }] };
+      const service = { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec };
+      const actions = choice.actions.map((action) => ({
+        ...action,
+        objects: [action.objects, service].flat(),
+      }));
+      return withTraffic(choice, 'deployToTraffic', actions, name, 'default');
+    });
+}
+
+function withTraffic(
+  choice: Choice,
+  item: 'exposeToTraffic' | 'deployToTraffic',
+  actions: readonly AnyAction[],
+  service: string,
+  namespace: string,
+): Choice {
+  const label = MENU_ITEMS[item];
+  const traffic = { do: 'traffic', service, namespace, rate: DEFAULT_RATE, path: '/' };
+  return {
+    ...choice,
+    ...{ id: `${item}/${choice.id}`, item, name: item, label, fullLabel: label },
+    actions: [...actions, traffic],
+  };
+}

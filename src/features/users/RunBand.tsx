@@ -1,0 +1,44 @@
+/** The Users band of the workspace, above the scrubber. */
+
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { FailedRequest } from '../../sim/inspection/chartsView';
+import { askWhy } from '../../store/actions/diagnosis';
+import { closeCharts, showMainPanel, showsCharts } from '../../store/panelSelectors';
+import { chartTexts } from '../../views/metrics/chartTexts';
+import { useTimeAxis } from '../../views/metrics/timeAxis';
+import { canAskWhy, useChartsView, useDashedView } from '../../views/metrics/useChartsView';
+import { UsersBand } from './UsersBand';
+import { useUserTotals } from './useUserTotals';
+
+const NO_CHARTS = [] as const;
+
+export default function RunBand() {
+  const { store, session, labRules } = useOrrery();
+  const texts = chartTexts[useOrreryState(({ view }) => view.lang)];
+  const cursor = useOrreryState(({ instant }) => instant.at);
+  const isOpen = useOrreryState(showsCharts);
+  const { from, to, stop } = useTimeAxis();
+  const view = useChartsView(stop, NO_CHARTS);
+  const other = useDashedView(stop, NO_CHARTS);
+  const totals = useUserTotals();
+
+  function explain(failure: FailedRequest): void {
+    // A lab's cursor cannot go into its setup.
+    const at = Math.max(failure.at, labRules?.start ?? 0);
+    if (canAskWhy(store.getState())) askWhy(store, failure.subject, { at });
+    else session.look({ at });
+  }
+
+  return (
+    <UsersBand {...{ view, other, totals, from, to, cursor }} showsFuture onFailure={explain}>
+      <button
+        type="button"
+        className="users-charts"
+        aria-pressed={isOpen}
+        onClick={() => (isOpen ? closeCharts(store) : showMainPanel(store, 'charts'))}
+      >
+        {texts.charts}
+      </button>
+    </UsersBand>
+  );
+}

@@ -1,0 +1,80 @@
+/** The Users band: the counts so far, and the served and failed requests over time. */
+
+import './users.css';
+import { type ReactNode, useMemo } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
+import type { UserTotals } from '../../player/charts/userTotals';
+import type { ChartsView, FailedRequest } from '../../sim/inspection/chartsView';
+import { chartTexts, formatCount } from '../../views/metrics/chartTexts';
+import { layoutBand, listBars } from '../../views/metrics/layoutBand';
+import { Drawing } from '../../viz/Drawing';
+import { drawMarks } from '../../viz/drawMarks';
+
+interface UsersBandProps {
+  readonly view: ChartsView | null;
+  readonly other?: { readonly view: ChartsView; readonly caption: string } | null;
+  readonly totals: Pick<UserTotals, 'served' | 'failed' | 'lastFailure'>;
+  readonly from: number;
+  readonly to: number;
+  readonly cursor: number;
+  readonly showsFuture: boolean;
+  onFailure(failure: FailedRequest): void;
+  /** Follows the title. */
+  readonly children?: ReactNode;
+}
+
+export function UsersBand(props: UsersBandProps) {
+  const { view, other, totals, from, to, cursor, showsFuture, onFailure } = props;
+  const lang = useOrreryState((state) => state.view.lang);
+  const texts = chartTexts[lang];
+  const [plot, size] = useSize<HTMLDivElement>();
+  const { width = 0, height = 0 } = size ?? {};
+  const otherView = other?.view;
+  const [bars = [], otherBars = []] = useMemo(
+    () => [view, otherView].map((it) => (it ? listBars(it, to - from, width) : [])),
+    [view, otherView, from, to, width],
+  );
+  const marks = layoutBand({ bars, otherBars, from, to, cursor, showsFuture, width, height, lang });
+  const { served, failed, lastFailure } = totals;
+
+  function pickBar(entity: string | null): void {
+    const bar = bars.find(({ failure }) => entity === `event/${failure?.event}`);
+    if (bar?.failure) onFailure(bar.failure);
+  }
+
+  return (
+    <section className="users-band" aria-label={texts.users} data-panel="users">
+      <div className="users-title">
+        <b>{texts.users}</b>
+        {props.children}
+      </div>
+      <p className="users-counts">
+        <span data-count="served">
+          {served + failed === 0 ? texts.noRequests : texts.served(formatCount(served))}
+        </span>
+        {served + failed > 0 && (
+          <button
+            type="button"
+            data-count="failed"
+            title={texts.whyFailed}
+            disabled={lastFailure === null}
+            onClick={() => lastFailure && onFailure(lastFailure)}
+          >
+            {texts.failed(formatCount(failed))}
+          </button>
+        )}
+      </p>
+      <div className="users-plot" ref={plot} title={other?.caption}>
+        <Drawing
+          className="users-drawing"
+          caption={[texts.band, other?.caption ?? []].flat().join('. ')}
+          marks={{ width, height, marks }}
+          scale={1}
+          draw={drawMarks}
+          onSelect={pickBar}
+        />
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,146 @@
+/** Answers the queries of the Users band and the charts. */
+
+import { type Action, describeAction } from '../../actions/registry';
+import type { ActionBody, QueryHandlers } from '../../sim/cluster/contract';
+import { CHART_NAMES, type ChartName } from '../../sim/inspection/chartNames';
+import type { ChartCommand, ChartsView } from '../../sim/inspection/chartsView';
+import { createRunIndex } from '../../sim/inspection/eventIndex';
+import type { ScriptBody } from '../../sim/kernel/script';
+import type { Micros, SimEvent } from '../../sim/kernel/types';
+import type { PlayerQueryContext } from '../branchCache';
+import { getAction } from '../directActions';
+import type { History } from '../history';
+import { nextTask } from '../nextTask';
+import { startReplay } from '../why/replay';
+import type { ChartsRequest } from './chartsRequest';
+import { readSample, type Sample } from './sample';
+import type { SampleSlot } from './sampleLog';
+import { buildSeries, buildUsersSeries, chooseCharts } from './series';
+
+/** The worker answers other messages after this many events, or this many new samples. */
+const SLICE_EVENTS = 1_000;
+const SLICE_SAMPLES = 10;
+
+/** These set the scene, or are only a part of another command. */
+const UNMARKED_ACTIONS = /^(traffic|openPart|input|interrupt|hangup|quit|request|requestCosts)$/;
+/** Nor is a command marked that only looks. */
+const READING_COMMAND =
+  /^(sleep|ls|cat|(kubectl|k)( -n \S+)? (get|describe|logs|top|explain|events|auth))\b[^;&>]*$/;
+
+const getActionEvents = createRunIndex(
+  (): SimEvent[] => [],
+  (events, event) => {
+    const { body } = event;
+    if (body.type === 'script' && (body as ScriptBody).action.type === 'action') events.push(event);
+  },
+);
+
+export async function queryCharts(
+  context: PlayerQueryContext,
+  request: ChartsRequest,
+): Promise<ChartsView | null> {
+  const { lab } = context.history.input.scenario;
+  const reveals = request.reveals === true && lab?.assigned === undefined;
+  let history = request.actions ? context.branch(request.actions) : context.history;
+  if (request.withoutTrigger) {
+    const replay = reveals ? await replayWithoutTrigger(context, request.until) : null;
+    if (replay === null) return null;
+    history = replay;
+  }
+  history.samples.keepsWorlds = true;
+  const unread = history.samples.slots.filter(({ sample }) => sample === null);
+  for (const [i, slot] of unread.entries()) {
+    readSlot(history, slot);
+    if (i % SLICE_SAMPLES === SLICE_SAMPLES - 1) await nextTask();
+  }
+  return buildChartsView(history, { ...request, reveals });
+}
+
+export const figureHandlers: QueryHandlers = {
+  kinds: [],
+  queries: {},
+  buildFigureViews({ history, at, eventCount }, { figure }) {
+    if (figure !== 'charts') return [];
+    // Scenes are built only from the player's own runs.
+    const view = buildChartsView(history as History, { until: at, eventCount, names: CHART_NAMES });
+    return [[view.id, view]];
+  },
+};
+
+function buildChartsView(history: History, request: ChartsRequest): ChartsView {
+  const until = Math.max(0, Math.min(request.until, history.computedUntil));
+  const readAt = (at: Micros, eventCount = history.getEventCountAt(at)) =>
+    readSample(history.worldAt(eventCount), at);
+  const slots = history.samples.slots.filter(({ at }) => at < until);
+  const last = readAt(until, request.eventCount);
+  const samples = [...slots.map((slot) => readSlot(history, slot)), last];
+  const current = request.at === undefined || request.at >= until ? last : readAt(request.at);
+  const names: readonly ChartName[] = request.names ?? CHART_NAMES;
+  const series = buildSeries(names, samples, current);
+  return {
+    kind: 'charts',
+    id: 'charts',
+    name: 'charts',
+    times: samples.map(({ at }) => at),
+    end: history.endAt,
+    at: current.at,
+    users: buildUsersSeries(samples),
+    charts: request.names ? series : chooseCharts(series, samples),
+    commands: names.length === 0 ? [] : listCommands(history, until, request.reveals === true),
+  };
+}
+
+function readSlot(history: History, slot: SampleSlot): Sample {
+  slot.sample ??= readSample(slot.world ?? history.worldAt(slot.eventCount), slot.at);
+  slot.world = null;
+  return slot.sample;
+}
+
+function isUserAction({ input }: History, event: SimEvent): boolean {
+  return input.actions.some(
+    ({ at, action }) => at === event.at && action.do === getAction(event).do,
+  );
+}
+
+function isTrigger(history: History, event: SimEvent): boolean {
+  const times = history.input.scenario.lab?.outage?.trigger ?? [];
+  return times.includes(event.at) && !isUserAction(history, event);
+}
+
+/** Of a lab's own commands only the trigger is marked, and only once the cause is known. */
+function listCommands(history: History, until: Micros, reveals: boolean): ChartCommand[] {
+  const isLab = history.input.scenario.lab !== undefined;
+  return getActionEvents(history).flatMap((event) => {
+    const isShown =
+      !isLab || isUserAction(history, event) || (reveals && isTrigger(history, event));
+    // The scenario's actions have been validated.
+    const action = ((event.body as ScriptBody).action as ActionBody).action as Action;
+    if (!isShown || event.at > until || UNMARKED_ACTIONS.test(action.do)) return [];
+    const line = action.do === 'kubectl' ? (action.command.split('\n')[0] ?? '') : null;
+    if (line !== null && READING_COMMAND.test(line)) return [];
+    const getLabel = (lang: 'en' | 'ko') =>
+      line?.replace(/^kubectl /, '') ?? describeAction(action, lang);
+    const label = { en: getLabel('en'), ko: getLabel('ko') };
+    return { at: event.at, event: event.id, label, isCode: line !== null };
+  });
+}
+
+const replays = new WeakMap<History, History>();
+
+/** Returns null if the run is not that of an outage, or another run has been opened. */
+async function replayWithoutTrigger(
+  { history, isAbandoned }: PlayerQueryContext,
+  until: Micros,
+): Promise<History | null> {
+  const triggers = getActionEvents(history).filter((event) => isTrigger(history, event));
+  if (triggers.length === 0) return null;
+  const replay = replays.get(history) ?? startReplay(history, triggers, history.endAt);
+  replays.set(history, replay);
+  replay.samples.keepsWorlds = true;
+  while (!replay.isComplete && replay.computedUntil < until) {
+    replay.extend(SLICE_EVENTS);
+    await nextTask();
+    if (isAbandoned?.()) return null;
+  }
+  return replay;
+}

@@ -1,0 +1,21 @@
+import type { UserAction } from '../../scenario/types';
+import type { ChartName } from '../../sim/inspection/chartNames';
+import type { Micros } from '../../sim/kernel/types';
+
+/** What the Users band and the charts ask the player for. */
+export interface ChartsRequest {
+  /** Nothing later is sampled. */
+  readonly until: Micros;
+  /** Among the events at `until`, the position of the last sample. */
+  readonly eventCount?: number;
+  /** The cursor. The default is `until`. */
+  readonly at?: Micros;
+  /** The default is the four charts that move most. The band asks for none. */
+  readonly names?: readonly ChartName[] | undefined;
+  /** Another branch than the active one. */
+  readonly actions?: readonly UserAction[];
+  /** The student has solved the lab or given up. */
+  readonly reveals?: boolean;
+  /** Asks for the same run without the trigger of the lab's outage. It needs `reveals`. */
+  readonly withoutTrigger?: boolean;
+}

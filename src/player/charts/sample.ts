@@ -1,0 +1,100 @@
+/** Reads the numbers of one sample from a world. */
+
+import type { ClusterWorld } from '../../sim/cluster/contract';
+import { sumBy } from '../../sim/kernel/lists';
+import type { Entities, Micros } from '../../sim/kernel/types';
+import { getObjectKey } from '../../sim/kube/api';
+import type { Deployment, Labels, Pod } from '../../sim/kube/types';
+import { isPoweredOn, listHosts } from '../../sim/kube-proxy/hostLookup';
+import { listStoredObjects, readStoredServices } from '../../sim/kube-proxy/serviceCache';
+import { readTraffic } from '../../sim/kube-proxy/users';
+import { computePodCpu, getPodMemoryBytes } from '../../sim/kubelet/usage';
+import { readSignals, type Signals } from '../../sim/metrics/signals';
+import { countUsers, type UserTotals } from './userTotals';
+
+export const DNS_WORKLOAD = 'deployment/kube-system/coredns';
+/** Bounds the size of a sample. Workloads behind a Service with requests come first. */
+const MAX_WORKLOADS = 12;
+
+export interface Sample extends Signals {
+  readonly at: Micros;
+  readonly users: UserTotals;
+  readonly workloads: readonly WorkloadSample[];
+}
+
+export interface WorkloadSample {
+  readonly id: string;
+  /** The Services with requests that select its pods. */
+  readonly services: readonly string[];
+  readonly ready: number;
+  /** The mean of the running pods, or null if none runs. */
+  readonly milliCpu: number | null;
+  /** That of the largest running pod. */
+  readonly bytes: number | null;
+  readonly restarts: number;
+}
+
+export function readSample(world: ClusterWorld, at: Micros): Sample {
+  const users = countUsers(readTraffic(world.entities));
+  const workloads = readWorkloads(world.entities, users.services, at);
+  return { ...readSignals(world, at), at, users, workloads };
+}
+
+function selects(selector: Labels | undefined, labels: Labels = {}): boolean {
+  const terms = Object.entries(selector ?? {});
+  return terms.length > 0 && terms.every(([key, value]) => labels[key] === value);
+}
+
+function readWorkloads(entities: Entities, used: readonly string[], at: Micros): WorkloadSample[] {
+  const services = readStoredServices(entities).services.filter((service) =>
+    used.includes(getObjectKey(service)),
+  );
+  // A StatefulSet has the same selector, template and count of ready replicas.
+  const owners = ['deployment', 'statefulset']
+    .flatMap((kind) =>
+      listStoredObjects<Deployment>(entities, `${kind}s`).map((owner) => ({
+        owner,
+        id: `${kind}/${getObjectKey(owner)}`,
+        services: services
+          .filter(({ metadata }) => metadata.namespace === owner.metadata.namespace)
+          .filter(({ spec }) => selects(spec.selector, owner.spec.template.metadata?.labels))
+          .map(getObjectKey),
+      })),
+    )
+    .sort((a, b) => b.services.length - a.services.length)
+    .filter(({ id }, i) => i < MAX_WORKLOADS || id === DNS_WORKLOAD);
+  if (owners.length === 0) return [];
+  const pods = listStoredObjects<Pod>(entities, 'pods');
+  const usageByUid = readPodUsage(entities, at);
+  return owners.map(({ owner: { metadata, spec, status }, ...names }) => {
+    const own = pods.filter(
+      (pod) =>
+        pod.metadata.namespace === metadata.namespace &&
+        selects(spec.selector.matchLabels ?? spec.template.metadata?.labels, pod.metadata.labels),
+    );
+    const usages = own.flatMap((pod) => usageByUid.get(pod.metadata.uid) ?? []);
+    const isRunning = usages.length > 0;
+    const containers = own.flatMap((pod) => pod.status?.containerStatuses ?? []);
+    return {
+      ...names,
+      ready: status?.readyReplicas ?? 0,
+      milliCpu: isRunning ? sumBy(usages, ({ milliCpu }) => milliCpu) / usages.length : null,
+      bytes: isRunning ? Math.max(...usages.map(({ bytes }) => bytes)) : null,
+      restarts: sumBy(containers, ({ restartCount }) => restartCount),
+    };
+  });
+}
+
+/** The numbers that the kubelets give to metrics-server, for the pods that have a running container. */
+function readPodUsage(entities: Entities, at: Micros) {
+  const usageByUid = new Map<string, { readonly milliCpu: number; readonly bytes: number }>();
+  for (const host of listHosts(entities).filter(isPoweredOn)) {
+    const getCpu = computePodCpu(host, at);
+    for (const [uid, pod] of host.machine.pods) {
+      if (pod.containers.every(({ end }) => end !== null && end.at <= at)) continue;
+      const bytes = getPodMemoryBytes(host.machine, pod, at);
+      usageByUid.set(uid, { milliCpu: getCpu(pod).used, bytes });
+    }
+  }
+  return usageByUid;
+}

@@ -1,0 +1,59 @@
+/** Counts the users' requests, for the band and for the samples. */
+
+import type { FailedRequest } from '../../sim/inspection/chartsView';
+import type { RequestRecord, ServiceTraffic, TrafficState } from '../../sim/kube-proxy/types';
+
+/** A few requests, such as a student's `curl`, are not yet traffic. */
+const MIN_POD_REQUESTS = 10;
+
+export interface UserTotals {
+  /** The keys of the Services, the busiest first. */
+  readonly services: readonly string[];
+  readonly served: number;
+  readonly failed: number;
+  readonly lastFailure: FailedRequest | null;
+}
+
+interface ServiceTotals {
+  readonly key: string;
+  readonly served: number;
+  readonly failed: number;
+  readonly lastFailure?: RequestRecord | null | undefined;
+}
+
+/**
+ * The users are the clients of the `traffic` action. Without any, they are the pods that call a
+ * Service. Both together would count a request again for each call that it causes.
+ */
+export function countUsers(traffic: TrafficState | undefined): UserTotals {
+  const entries = Object.entries(traffic?.services ?? {}).filter(([key]) => key !== '');
+  const loads = entries.flatMap(([key, { users }]) => (users ? { ...users, key } : []));
+  const counted: ServiceTotals[] =
+    loads.length > 0 ? loads : entries.map(([key, service]) => countAllClients(key, service));
+  const totals = counted.toSorted((a, b) => b.served + b.failed - a.served - a.failed);
+  const failures = totals.flatMap(({ key, lastFailure }) => {
+    if (!lastFailure?.result) return [];
+    const subject = loads.length > 0 ? `traffic:${key}` : `service/${key}`;
+    return { subject, event: lastFailure.event, at: lastFailure.result.at };
+  });
+  return {
+    services: totals.map(({ key }) => key),
+    served: totals.reduce((sum, { served }) => sum + served, 0),
+    failed: totals.reduce((sum, { failed }) => sum + failed, 0),
+    lastFailure: failures.sort((a, b) => b.event - a.event)[0] ?? null,
+  };
+}
+
+export function hasSteadyTraffic(traffic: TrafficState | undefined): boolean {
+  const { served, failed } = countUsers(traffic);
+  return served + failed >= MIN_POD_REQUESTS;
+}
+
+function countAllClients(key: string, { counts, requests }: ServiceTraffic): ServiceTotals {
+  return {
+    key,
+    served: counts.served,
+    failed: counts.refused + counts.timeout + counts.error,
+    lastFailure: requests.findLast(({ result }) => result !== null && result.outcome !== 'served'),
+  };
+}

@@ -1,0 +1,21 @@
+/** The charts of metrics, in the order in which they are stacked. */
+export const CHART_NAMES = [
+  'users',
+  'requests',
+  'latency',
+  'rejected',
+  'queued',
+  'memory',
+  'fsync',
+  'leader',
+  'database',
+  'pending',
+  'cpu',
+  'replicas',
+  'podMemory',
+  'dns',
+] as const;
+
+export type ChartName = (typeof CHART_NAMES)[number];
+
+export const MAX_CHARTS = 4;

@@ -1,0 +1,54 @@
+/** What the Users band and the charts of metrics draw. Every list has one item for each of `times`. */
+
+import type { EventId, Micros } from '../kernel/types';
+import type { ChartName } from './chartNames';
+
+export interface ChartsView {
+  readonly kind: 'charts';
+  readonly id: string;
+  readonly name: string;
+  /** When the samples were taken, ascending. */
+  readonly times: readonly Micros[];
+  /** The end of the run, which may lie after the last sample. */
+  readonly end: Micros;
+  /** The moment of each chart's `current`. */
+  readonly at: Micros;
+  readonly users: UsersSeries;
+  readonly charts: readonly ChartSeries[];
+  readonly commands: readonly ChartCommand[];
+}
+
+/** The requests that ended since the sample before. */
+export interface UsersSeries {
+  readonly served: readonly number[];
+  readonly failed: readonly number[];
+  /** The last of them that failed. */
+  readonly failures: readonly (FailedRequest | null)[];
+}
+
+export interface FailedRequest {
+  /** What Why? is asked about. */
+  readonly subject: string;
+  readonly event: EventId;
+  readonly at: Micros;
+}
+
+export interface ChartSeries {
+  readonly name: ChartName;
+  /** The ID of the Service, process or workload that Why? is asked about. */
+  readonly subject: string;
+  /** The names of the Services or the workload; '' for a component. */
+  readonly about: string;
+  /** Null where there is nothing to measure, as while a process is down. */
+  readonly values: readonly (number | null)[];
+  readonly current: number | null;
+  /** The time of the first sample after each restart. */
+  readonly restarts: readonly Micros[];
+}
+
+export interface ChartCommand {
+  readonly at: Micros;
+  readonly event: EventId;
+  readonly label: { readonly en: string; readonly ko: string };
+  readonly isCode: boolean;
+}

@@ -1,0 +1,54 @@
+/** Asks the player for the samples of the open run, and for those of the run that is dashed. */
+
+import { useRef } from 'react';
+import {
+  useBranchKey,
+  useIsPaused,
+  useLatestQuery,
+  useOtherBranch,
+  usePlayerQuery,
+} from '../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { ChartName } from '../../sim/inspection/chartNames';
+import type { ChartsView } from '../../sim/inspection/chartsView';
+import type { State } from '../../store/store';
+import { chartTexts } from './chartTexts';
+
+const POLL_MS = 300;
+
+/** The problems are known only where the page may ask why, so not in an unsolved lab. */
+export const canAskWhy = ({ diagnosis }: State) => diagnosis.problems !== null;
+
+/** Without `names`, the player chooses the charts. `at` is the moment of their current values. */
+export function useChartsView(stop: number, names: readonly ChartName[] | undefined, at?: number) {
+  const reveals = useOrreryState(canAskWhy);
+  const until = useOrreryState(({ run }) => Math.min(stop, run?.computedUntil ?? 0));
+  const lastActionAt = useOrreryState(({ run }) => run?.input.actions.at(-1)?.at);
+  const isComplete = useOrreryState(({ run }) => run?.isComplete === true);
+  const request = { until, names, reveals, ...(at !== undefined && { at }) };
+  const key = JSON.stringify([useBranchKey(), lastActionAt, request]);
+  return useLatestQuery('charts', request, key, useIsPaused() && isComplete ? 0 : POLL_MS) ?? null;
+}
+
+/** The compared branch, or in the debrief of an outage the same run without its trigger. */
+export function useDashedView(
+  until: number,
+  names: readonly ChartName[],
+): { readonly view: ChartsView; readonly caption: string } | null {
+  const texts = chartTexts[useOrreryState(({ view }) => view.lang)];
+  const branch = useOtherBranch('other');
+  const isLab = useOrrery().labRules !== undefined;
+  const isDebrief =
+    useOrreryState((state) => canAskWhy(state) && !!state.run?.input.scenario.lab?.outage) && isLab;
+  const isComplete = useOrreryState(({ run }) => run?.isComplete === true);
+  const source = branch
+    ? { actions: branch.actions }
+    : isDebrief && { withoutTrigger: true, reveals: true };
+  const request = source && isComplete ? { until, names, ...source } : null;
+  const view = usePlayerQuery('charts', request, JSON.stringify([useBranchKey(), request]));
+  // The old line stays while the run grows, so that it does not flicker.
+  const latest = useRef<ChartsView | null>(null);
+  latest.current = source ? (view ?? latest.current) : null;
+  const caption = branch ? texts.dashedBranch(branch.name) : texts.dashedWithout;
+  return latest.current && { view: latest.current, caption };
+}
