@@ -10,6 +10,8 @@ metadata:
   topic: apiserver
   level: 3
   minutes: 15
+panels: [charts]
+charts: [users, replicas, pending]
 cluster:
   etcd: { members: 1 }
   # Single instances need no election, and its renewals would be most of the run.

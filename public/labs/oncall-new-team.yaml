@@ -10,6 +10,8 @@ metadata:
   topic: scheduler
   level: 2
   minutes: 12
+panels: [charts]
+charts: [users, replicas, pending]
 cluster:
   etcd: { members: 1 }
   # Single instances need no election, and its renewals would be most of the run.

@@ -1,6 +1,6 @@
 /** A lab's live checklist. */
 
-import { useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { describeFound } from '../../explain/goals/describeFound';
 import { formatRunTime } from '../../player/narration';
 import type { Goal, GoalResult, Lab } from '../../scenario/labs/types';
@@ -11,7 +11,14 @@ import { ShellCheck } from './ShellCheck';
 import { type MarkKind, StatusMark } from './StatusMark';
 import { type ChecklistState, withLastTrials } from './useChecklist';
 
-export function Goals({ lab, state }: { readonly lab: Lab; readonly state: ChecklistState }) {
+interface Props {
+  readonly lab: Lab;
+  readonly state: ChecklistState;
+  /** Shown under the goals. */
+  readonly children?: ReactNode;
+}
+
+export function Goals({ lab, state, children }: Props) {
   const texts = useLabTexts();
   const { judgment, lastFailure, isJudging, actions } = state;
   const checklist = withLastTrials(state);
@@ -47,6 +54,7 @@ export function Goals({ lab, state }: { readonly lab: Lab; readonly state: Check
           {renderList(lab.goals.filter(({ kind }) => kind === 'trial'))}
         </>
       )}
+      {children}
       <p role="status" className="labs-verdict" data-verdict={judgment?.passed}>
         {checklist?.failure != null ? (
           <>

@@ -6,6 +6,7 @@ import { hasHardSetting } from '../../scenario/labs/seedRanges';
 import type { CatalogEntry } from '../../store/services/library';
 import { FlagReference } from '../console/FlagReference';
 import { TalkNext } from '../talk/TalkNext';
+import { FailedSoFar } from '../users/FailedSoFar';
 import { LabAnchor } from './AttemptLink';
 import { Debrief } from './Debrief';
 import { FaultSetting } from './FaultSetting';
@@ -104,7 +105,9 @@ export function TaskPane(props: Props) {
         )}
         {children}
       </div>
-      <Goals lab={lab} state={state} />
+      <Goals lab={lab} state={state}>
+        {lab.outage && !isRevealed && <FailedSoFar />}
+      </Goals>
       {hasHelp && <Hints hints={lab.hints} count={work.hints} />}
       <div className="labs-buttons">
         <button
