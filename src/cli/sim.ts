@@ -1,7 +1,9 @@
+import type { Action } from '../actions/registry';
 import { MAX_SEED } from '../api/arguments';
 import { DEFAULT_RUN_LIMITS } from '../player/runLimits';
 import { ENGINE, formatLink, type Route } from '../protocols/link/link';
 import { MAX_ACTIONS } from '../scenario/actionLimit';
+import { checkAction, getKnownNames } from '../scenario/checkTimeline';
 import { LINE_INTERVAL_MICROS } from '../scenario/labs/readLab';
 import { listProofSeeds } from '../scenario/labs/seedRanges';
 import type { Lab } from '../scenario/labs/types';
@@ -9,8 +11,10 @@ import { toMoveActions } from '../scenario/levels/moves';
 import { packActions } from '../scenario/packBranches';
 import { computeRevision } from '../scenario/revisions';
 import { MAX_RUN_MICROS } from '../scenario/schema';
+import { attachFiles, createEtcdctlAction } from '../scenario/typedActions';
 import type { RunInput } from '../scenario/types';
 import { findScenarioWarnings } from '../scenario/warnings';
+import { isEtcdCommandLine } from '../sim/etcd/ctl/commandText';
 import { findUnmodeledSettings } from '../sim/settings/unmodeled';
 import { parseDuration } from '../sim/settings/valueSchemas';
 import { createCommand, parseCommandLine, parseIntegerOption, reportErrors } from './commandLine';
@@ -170,10 +174,6 @@ function withCommands(
   lab: Lab | undefined,
   { solution, commands, link }: ReturnType<typeof readOptions>,
 ): RunInput {
-  if (commands.length > 0 && input.scenario.cluster.kube === null && !lab?.takeover)
-    throw new UsageError(
-      `--command runs kubectl lines, and this ${lab ? 'lab' : 'scenario'} has no Kubernetes cluster`,
-    );
   if (solution && lab?.assigned)
     throw new UsageError('--solution: this lab is from an assignment, and has no solution');
   const earlier = solution && lab ? lab.solution : input.actions;
@@ -182,11 +182,31 @@ function withCommands(
     throw new UsageError(`--link: the run has ${count} actions; a link holds ${MAX_ACTIONS}`);
   if (lab?.takeover) return { ...input, actions: [...earlier, ...toMoveActions(lab, commands)] };
   const from = earlier.at(-1)?.at ?? (lab?.start ?? CLUSTER_READY_MICROS) - LINE_INTERVAL_MICROS;
-  const typed = commands.map((command, i) => ({
-    at: from + (i + 1) * LINE_INTERVAL_MICROS,
-    action: { do: 'kubectl', command } as const,
-  }));
-  return { ...input, actions: [...earlier, ...typed] };
+  const files = Object.entries(lab?.files ?? {}).map(([name, text]) => ({ name, text }));
+  const actions = [...earlier];
+  for (const [i, command] of commands.entries()) {
+    const action = attachFiles(toLineAction({ ...input, actions }, command), files, actions);
+    actions.push({ at: from + (i + 1) * LINE_INTERVAL_MICROS, action });
+  }
+  return { ...input, actions };
+}
+
+/** A Kubernetes cluster has a shell. A cluster of etcd members alone takes only etcdctl. */
+function toLineAction({ scenario, actions }: RunInput, command: string): Action {
+  const { cluster, timeline, lab } = scenario;
+  if (cluster.kube !== null) return { do: 'kubectl', command };
+  if (cluster.lab !== null || !isEtcdCommandLine(command))
+    throw new UsageError(
+      `--command: this ${lab ? 'lab' : 'scenario'} has no Kubernetes cluster${cluster.lab === null ? '; start each line with etcdctl or etcdutl' : ', and no terminal'}`,
+    );
+  const names = getKnownNames(
+    cluster,
+    [...timeline, ...actions].map(({ action }) => action),
+  );
+  const action = createEtcdctlAction(command, names.members[0] ?? 'leader');
+  const [finding] = checkAction(action, names, []);
+  if (finding) throw new UsageError(`--command '${command}': ${finding.message}; ${finding.fix}`);
+  return action;
 }
 
 /**

@@ -6,8 +6,8 @@ import { CLIENT_TIMEOUT_MICROS } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
 import { checkAction, getKnownNames } from '../../scenario/checkTimeline';
 import type { Finding } from '../../scenario/findings';
+import { createEtcdctlAction } from '../../scenario/typedActions';
 import type { RunInput } from '../../scenario/types';
-import { VIEWER_CLIENT } from '../../sim/client/types';
 import type { ConsistencySpec } from '../../sim/consistency/types';
 import { withProgramName } from '../../sim/etcd/ctl/commandText';
 import { getNamedMembers, parseCtl } from '../../sim/etcd/ctl/parseCtl';
@@ -41,13 +41,7 @@ export function buildLineAction(
           ...(stdin !== undefined && { stdin }),
           ...(command.includes('etcdctl') && member !== knownNames.members[0] && { member }),
         }
-      : {
-          do: 'etcdctl',
-          client: VIEWER_CLIENT,
-          member,
-          command: command.replace(/^(ETCDCTL_API=3 +)?etcdctl +/, ''),
-          timeout: CLIENT_TIMEOUT_MICROS,
-        };
+      : createEtcdctlAction(command, member);
   return { action, finding: checkAction(action, knownNames, [])[0] };
 }
 

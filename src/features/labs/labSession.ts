@@ -5,7 +5,7 @@ import type { LabRules } from '../../hooks/useOrrery';
 import type { Player, Queries, SeekTarget } from '../../player/types';
 import { isActionAllowed } from '../../scenario/labs/allowedActions';
 import type { Lab } from '../../scenario/labs/types';
-import type { UserAction } from '../../scenario/types';
+import { attachFiles } from '../../scenario/typedActions';
 import { getPresentTime } from '../../store/commandSteps';
 import type { Session } from '../../store/services/session';
 import type { Store } from '../../store/store';
@@ -58,30 +58,6 @@ export function restrictSession(
 function revealCauses(action: Action): Action {
   const mayAsk = action.do === 'kubectl' && action.command.includes('orrery');
   return mayAsk ? { ...action, reveals: true } : action;
-}
-
-/**
- * Lets a console line read the editor's files: each is sent with the first line, and again if it
- * has changed and the line names it.
- */
-function attachFiles(
-  action: Action,
-  files: readonly { readonly name: string; readonly text: string }[],
-  earlier: readonly UserAction[],
-): Action {
-  if (action.do !== 'kubectl') return action;
-  const sent = new Map(
-    earlier.flatMap((item) =>
-      item.action.do === 'kubectl' ? Object.entries(item.action.files ?? {}) : [],
-    ),
-  );
-  const added = files
-    .filter(({ name, text }) =>
-      sent.has(name) ? sent.get(name) !== text && action.command.includes(name) : text !== '',
-    )
-    .map(({ name, text }) => [name, text]);
-  if (added.length === 0) return action;
-  return { ...action, files: { ...Object.fromEntries(added), ...action.files } };
 }
 
 type ResponseFilters = {

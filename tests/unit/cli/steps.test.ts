@@ -42,3 +42,10 @@ test.each([
     text: expect.stringContaining(message),
   });
 });
+
+test.each([
+  ['apply-journey', 'kubectl apply -f pod.yaml', /pod\/\S+ created/],
+  ['quorum-loss', 'etcdctl member list', /started, e1/],
+])('in the task of %s, `%s` works as on the page', async (id, line, output) => {
+  expect((await sim(id, '--command', line)).text).toMatch(output);
+});
