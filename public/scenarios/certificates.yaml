@@ -109,6 +109,7 @@ lesson:
       - { command: kubectl get nodes, fails: true, keep: [Unable to connect] }
   - id: renewal
     stop: 51s
+    show: [machines, pods, files, workers, certificates, unknownHealth]
     clauses:
       - en: You run `kubeadm certs renew all`. It signs new certificates with the CA keys on the node, and needs no API server.
         ko: "`kubeadm certs renew all` 명령을 실행해요. 노드에 있는 CA 키로 새 인증서에 서명하므로 API 서버가 없어도 돼요."
@@ -128,6 +129,7 @@ lesson:
         - text: { en: "No, not yet", ko: 아직 동작하지 않아요 }
   - id: still-old
     stop: 64s
+    show: [machines, pods, files, workers, certificates]
     answers: true
     clauses:
       - en: The file is valid, but the scheduler read its kubeconfig when it started, and still holds the expired certificate.

@@ -140,6 +140,7 @@ lesson:
         title: { en: Read it from another member, ko: 다른 멤버에서 읽기 }
   - id: member-dies
     stop: { moment: die, plus: 1ms }
+    show: [members, copies, clients]
     clauses:
       - en: e1, the member that received the write, crashes.
         ko: 쓰기 요청을 받았던 멤버 e1이 장애로 멈춰요.
@@ -179,6 +180,7 @@ lesson:
             ko: etcd는 키를 읽을 때가 아니라 쓸 때 복제해요.
   - id: both-answer
     stop: { moment: both-told }
+    show: [members, copies, values, clients]
     answers: true
     fly:
       - { type: Request }

@@ -172,6 +172,7 @@ lesson:
   - id: pod-evicted
     stop: { moment: evicted, plus: 200ms }
     lasts: 3900ms
+    show: [beats, clock, pods, grace, taints, toleration, evictor]
     clauses:
       - en: The node does not return before the toleration expires.
         ko: 톨러레이션이 만료될 때까지 노드가 돌아오지 않아요.

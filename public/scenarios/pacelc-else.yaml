@@ -151,13 +151,12 @@ lesson:
   - id: can-be-stale
     stop: { moment: sent }
     from: { moment: written, plus: -3ms }
-    show: [local, names, places, readers, values]
+    show: [local, names, places, readers]
     fly:
-      - { type: App, from: local/n1, to: local/n5, first: 1 }
       - { type: Request, from: local/c5, first: 1 }
     clauses:
-      - en: A quorum has logged a write, but only the leader's region has applied it.
-        ko: 쿼럼이 쓰기를 로그에 저장했지만, 아직 리더가 있는 리전만 값을 반영했어요.
+      - en: The network is healthy, and the leader has just committed a new value of x.
+        ko: 네트워크는 정상이고, 리더가 방금 x의 새 값을 커밋했어요.
         when: { moment: written }
       - en: A moment later, n5 receives a serializable read.
         ko: 그 직후 n5에 로컬 읽기 요청이 와요.
@@ -188,6 +187,7 @@ lesson:
             ko: 리더에게 묻는 것은 선형화 가능한 읽기뿐이에요.
   - id: stale-reads
     stop: { moment: old, plus: 1ms }
+    show: [local, names, places, readers, values]
     answers: true
     facts:
       old: { path: lab.local.verdict.stale, at: 11s }

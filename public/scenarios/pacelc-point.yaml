@@ -133,7 +133,7 @@ lesson:
         when: { moment: heal, plus: 1ms }
   - id: where-point-moves
     stop: { moment: heal, plus: 1001us }
-    show: [plane, strict]
+    show: [strict, names, places]
     clauses:
       - en: We measure linearizable reads again, first on the healthy network and then in the same partition.
         ko: 선형화 가능한 읽기를 다시 측정해요. 먼저 정상 상태에서 재고, 이어서 같은 분할을 일으켜요.

@@ -100,7 +100,7 @@ lesson:
   - id: persistent-volume
     from: 9s
     stop: 9s
-    show: [claims, volumes, specs]
+    show: [claims, volumes, classes]
     clauses:
       - en: A PersistentVolume (PV) is a piece of storage that outlives any pod.
         ko: 퍼시스턴트볼륨(PersistentVolume, PV)은 파드가 사라져도 남는 스토리지예요.

@@ -90,7 +90,7 @@ lesson:
   - id: pod-ready
     stop: { moment: ready, plus: 300ms }
     through: [{ moment: exposed, plus: 300ms }]
-    show: [account, service, endpoints]
+    show: [account, service, endpoints, controller]
     clauses:
       - en: You add three pods and a Service to the namespace.
         ko: 네임스페이스에 파드 3개와 서비스를 추가해요.

@@ -386,6 +386,12 @@ summary:
             text:
               en: The scheduler is not running. If it rejected the file, its log says why.
               ko: 스케줄러가 실행 중이 아니에요. 파일을 거부했다면 로그에 이유가 있어요.
+          - when:
+              - path: machines.cp-1.files./etc/kubernetes/scheduler-config.yaml
+                contains: "weight: 0"
+            text:
+              en: The scheduler reads a weight of 0 as 1, so the plugin still counts. Raise the weight of another plugin instead.
+              ko: 스케줄러는 가중치 0을 1로 읽기 때문에 그 플러그인의 점수도 그대로 반영돼요. 대신 다른 플러그인의 가중치를 올려 보세요.
           - after: delete kube-scheduler
             text:
               en: Deleting the mirror pod does not restart the container.
@@ -427,6 +433,11 @@ summary:
         fails: placed
         steps:
           - 'ssh cp-1 "sed -i ''/TaintToleration/s/weight: ./weight: 10/'' /etc/kubernetes/scheduler-config.yaml"'
+          - ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
+      - name: a weight of zero
+        fails: placed
+        steps:
+          - 'ssh cp-1 "sed -i ''/ImageLocality/s/weight: ./weight: 0/'' /etc/kubernetes/scheduler-config.yaml"'
           - ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'
       - name: no restart
         fails: placed

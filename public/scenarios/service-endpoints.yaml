@@ -93,7 +93,7 @@ lesson:
         columns: [NAME, TYPE, CLUSTER-IP, PORT(S)]
   - id: endpoint-slice
     stop: { moment: exposed, plus: 1ms }
-    show: [service, ports, endpoints]
+    show: [service, ports, endpoints, controller]
     clauses:
       - en: "The Service’s selector matches every pod with the label `app=web`."
         ko: "서비스의 셀렉터(selector)는 `app=web` 레이블이 있는 파드를 모두 선택해요."

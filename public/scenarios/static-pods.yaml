@@ -50,6 +50,10 @@ timeline:
     do: kubectl
     command: ssh cp-1 sudo sed -i s/--secure-prot/--secure-port/ /etc/kubernetes/manifests/kube-apiserver.yaml
 moments:
+  unlisted:
+    when:
+      path: objects.pods.kube-system/kube-scheduler-cp-1.metadata.deletionTimestamp
+      contains: Z
   stopped: { when: { event: { type: containerStopped }, after: deleted } }
   started: { when: { event: { type: containerStarted }, after: returned } }
   healed: { when: { path: &ready pods.labels.app=web.ready, equals: 3, after: returned } }
@@ -134,8 +138,9 @@ lesson:
             en: In this run the container stopped.
             ko: 이번 실행에서는 컨테이너가 멈췄어요.
   - id: mirror-pod
-    from: 29s
     stop: 29s
+    through: [{ moment: unlisted }]
+    show: [machines, pods, files, workers, mirrors]
     answers: true
     clauses:
       - en: The scheduler keeps running. kubectl deleted only a mirror pod, which shows a static pod in the API.

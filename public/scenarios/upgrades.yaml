@@ -121,6 +121,7 @@ lesson:
       - { action: third, keep: ["[addons]"] }
   - id: node-version
     stop: 300500ms
+    show: [machines, pods, workers, versions, unknownKubelets]
     clauses:
       - en: The whole control plane is upgraded. You check it with `kubectl get nodes`.
         ko: 컨트롤 플레인을 모두 업그레이드했어요. `kubectl get nodes` 명령으로 확인해요.
@@ -140,6 +141,7 @@ lesson:
             ko: kubelet은 머신에 설치된 패키지이고, kubeadm은 패키지를 설치하지 않아요.
   - id: kubelets
     stop: 301s
+    show: [machines, pods, workers, versions]
     answers: true
     clauses:
       - en: The column shows the kubelet’s version.

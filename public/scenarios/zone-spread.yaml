@@ -76,7 +76,8 @@ figure: placement
 lesson:
   - id: max-skew
     from: { moment: apply }
-    stop: { moment: accepted }
+    stop: { moment: four }
+    through: [{ moment: accepted }]
     show: [waiting, pods, zones, spread, counts]
     clauses:
       - en: "A topology spread constraint spreads the pods of `shop` across zones."
@@ -84,7 +85,7 @@ lesson:
         when: { moment: accepted }
       - en: "A zone’s skew is its pod count minus that of the emptiest zone. `maxSkew` is the largest skew allowed."
         ko: "파드가 가장 적은 영역과의 개수 차이가 스큐(skew)이고, `maxSkew`는 그 상한이에요."
-        when: { moment: accepted }
+        when: { moment: four }
     real:
       - object: deployment/shop
         fields: [spec.replicas, spec.template.spec.topologySpreadConstraints]
@@ -92,9 +93,8 @@ lesson:
   - id: fifth-pod
     stop: { moment: fifth }
     clauses:
-      - en: Zone a gets two replicas, and the other zones get one each.
-        ko: 레플리카가 영역 a에 2개, 나머지 영역에 1개씩 배치돼요.
-        when: { moment: four }
+      - en: Zone a has two replicas, and the other zones have one each.
+        ko: 레플리카가 영역 a에 2개, 나머지 영역에 1개씩 있어요.
       - en: "Then you scale `shop` to five replicas."
         ko: "이제 `shop` 레플리카를 5개로 늘려요."
         when: { moment: fifth }

@@ -85,7 +85,18 @@ export const FIGURES = [
   /** The control plane nodes with their files and static pods, and the workers. */
   defineFigure({
     name: 'machines',
-    layers: ['machines', 'pods', 'files', 'workers', 'pending', 'versions', 'certificates'],
+    layers: [
+      'machines',
+      'pods',
+      'files',
+      'workers',
+      'pending',
+      'versions',
+      'certificates',
+      'mirrors',
+      'unknownHealth',
+      'unknownKubelets',
+    ],
     defaultLayers: ['machines', 'pods', 'files', 'workers'],
     choicesPlacement: 'below',
     fillsStage: true,
@@ -192,6 +203,7 @@ export const FIGURES = [
       'grace',
       'taints',
       'toleration',
+      'evictor',
       'heirs',
       'stateful',
       'namesakes',
@@ -219,7 +231,17 @@ export const FIGURES = [
    */
   defineFigure({
     name: 'namespace',
-    layers: ['account', 'service', 'endpoints', 'held', 'apis', 'backend', 'conditions', 'retry'],
+    layers: [
+      'account',
+      'service',
+      'endpoints',
+      'controller',
+      'held',
+      'apis',
+      'backend',
+      'conditions',
+      'retry',
+    ],
     choicesPlacement: 'below',
     fillsStage: true,
     isAnimated: true,
@@ -227,7 +249,7 @@ export const FIGURES = [
   /** Figure of a Service, the pods that it selects, its EndpointSlice and its load balancer. */
   defineFigure({
     name: 'services',
-    layers: ['service', 'endpoints', 'balancer', 'ports'],
+    layers: ['service', 'endpoints', 'controller', 'balancer', 'ports'],
     defaultLayers: ['service', 'endpoints', 'balancer'],
     choicesPlacement: 'below',
     fillsStage: true,
@@ -297,6 +319,7 @@ export const FIGURES = [
       'guards',
       'troubles',
       'specs',
+      'classes',
     ],
     choicesPlacement: 'below',
     fillsStage: true,

@@ -70,6 +70,8 @@ export interface DiskItem extends DiskDiagnosis {
   readonly news?: 'off' | 'silent' | 'fresh';
   /** A pod's address, a claim's size and access modes, or a volume's capacity and reclaim policy. */
   readonly spec?: string;
+  /** What must match between a claim and its volume: size and access modes, then the class. */
+  readonly criteria?: readonly string[];
   /** Whole seconds since creation, and since deletion. */
   readonly age: number;
   readonly deletedFor?: number;
@@ -231,6 +233,11 @@ interface RowContext {
   readonly volume: Volume | undefined;
 }
 
+function listCriteria(object: Claim | Volume, size = ''): string[] {
+  const className = getStorageClassName(object);
+  return [`${size} ${formatAccessModes(object.spec.accessModes)}`, `class: ${className || '""'}`];
+}
+
 function buildRow(context: RowContext): DiskRow {
   const { run, key, pods, claim, volume } = context;
   const toItemWithHolds = (object: KubeObject, diagnosis: DiskDiagnosis): DiskItem => ({
@@ -238,9 +245,11 @@ function buildRow(context: RowContext): DiskRow {
     holds: (object.metadata.finalizers ?? []).map((item) => describeHold(context, object, item)),
     ...(object === claim && {
       spec: `${claim.spec.resources?.requests?.storage ?? ''} ${formatAccessModes(claim.spec.accessModes)}`,
+      criteria: listCriteria(claim, claim.spec.resources?.requests?.storage),
     }),
     ...(object === volume && {
       spec: `${volume.spec.capacity?.storage} ${volume.spec.persistentVolumeReclaimPolicy}`,
+      criteria: listCriteria(volume, volume.spec.capacity?.storage),
     }),
   });
   const claims = claim

@@ -10,7 +10,9 @@ import type { Area } from '../../viz/geometry';
 import { type BoxItem, createBoxMark } from '../../viz/kit/box';
 import { getWorkloadTone, type PodName } from '../../viz/kit/describePods';
 import { createLabelMark } from '../../viz/kit/label';
+import { createArrowMark } from '../../viz/kit/link';
 import { createPodMark, measurePod, type PodItem, type PodState } from '../../viz/kit/pod';
+import { createTagMark, measureTag } from '../../viz/kit/tag';
 import type { Mark, Tone } from '../../viz/marks';
 import { measureText } from '../../viz/text';
 import type { HeartbeatsTexts } from './heartbeatsTexts';
@@ -125,6 +127,28 @@ function getCurrentState({ intervals }: PodStrip, now: number): PodState {
   return current?.state === 'ready' ? 'ready' : 'notReady';
 }
 
+/** Names the controller that deleted a pod, under the moment at which its toleration expired. */
+function buildEvictorRows({ labels, show, now, timeToX }: StripContext, pod: PodStrip): StripRow[] {
+  const expired = pod.intervals.find(
+    ({ from, to, allowed = Infinity }) => to !== null && to - from >= allowed - 1,
+  );
+  const evictedAt = expired?.to ?? null;
+  if (evictedAt === null || !show.has('evictor')) return [];
+  const [text, label] = labels.evictor;
+  const tag = { id: `${pod.uid} evictor`, text, label, tone: 'controller-manager' } as const;
+  function draw({ y }: Area): Mark[] {
+    if (evictedAt === null || evictedAt > now) return [];
+    const x = timeToX(evictedAt);
+    const route = [y + 14, y - 2].map((routeY) => ({ x, y: routeY }));
+    const left = Math.max(0, x + 12 - measureTag(tag).width);
+    return [
+      createArrowMark({ id: `${tag.id} arrow`, route, tone: tag.tone }),
+      createTagMark(tag, { x: left, y: y + 14 }),
+    ];
+  }
+  return [{ layer: 'evictor', height: 38, draw }];
+}
+
 export function buildPodRows(
   ctx: StripContext,
   { replacement, ...pod }: NodeStrip['pods'][number],
@@ -174,6 +198,7 @@ export function buildPodRows(
   };
   const terminating = pod.intervals.find(({ state }) => state === 'ghost');
   if (replacement === null && terminating === undefined) return [podRow];
+  const ownRows = [podRow, ...(show.has(podRow.layer) ? buildEvictorRows(ctx, pod) : [])];
   const createdAt = replacement?.intervals[0]?.from ?? Infinity;
   const isHiddenForQuestion = isStateful && !show.has('namesakes');
   const isCreated = !isHiddenForQuestion && replacement !== null && createdAt <= now;
@@ -183,7 +208,7 @@ export function buildPodRows(
     isCreated || !isStateful
       ? ctx.view.zones.flatMap(({ nodes }) => nodes).find(({ name }) => name === replacement?.node)
       : undefined;
-  if (targetNode?.pods.some(({ uid }) => uid === replacement?.uid)) return [podRow];
+  if (targetNode?.pods.some(({ uid }) => uid === replacement?.uid)) return ownRows;
   function layoutReplacement(lane: Area): Mark[] {
     if (targetNode && !isCreated) return [];
     const key = `heir ${pod.uid}`;
@@ -210,7 +235,7 @@ export function buildPodRows(
   }
   const layer = isStateful ? 'stateful' : 'heirs';
   return [
-    podRow,
+    ...ownRows,
     {
       layer,
       draw: layoutReplacement,

@@ -73,6 +73,10 @@ const en = {
       'Terminating',
     ],
   },
+  evictor: labelWithHint(
+    'taint eviction controller',
+    'This controller deletes a pod when its toleration of a NoExecute taint expires.',
+  ),
   taint: 'NoSchedule keeps new pods away. NoExecute also evicts those that are there.',
   pod: (owner: string): string =>
     owner ? `a pod on this node, owned by a ${owner}.` : 'a pod on this node, without an owner.',
@@ -196,6 +200,10 @@ const ko: HeartbeatsTexts = {
     ],
     ghost: ['삭제된 파드예요. kubelet이 종료를 확인해야 API에서 사라져요.', 'Terminating'],
   },
+  evictor: labelWithHint(
+    '테인트 축출 컨트롤러',
+    'NoExecute 테인트에 대한 톨러레이션이 만료되면 이 컨트롤러가 파드를 삭제해요.',
+  ),
   taint: 'NoSchedule은 새 파드를 막고, NoExecute는 있던 파드도 축출해요.',
   pod: (owner) => `이 노드의 파드예요. ${owner ? `소유자: ${owner}.` : '소유자는 없어요.'}`,
   replacement: (node) =>

@@ -7,8 +7,9 @@ import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { buildMapModel } from '../map/buildMapModel';
 import { layoutMachines } from './layoutMachines';
+import { layoutMirrorPods } from './layoutMirrorPods';
 import { getMaxMachinesScale } from './machinesGeometry';
-import { buildMachinesModel } from './machinesModel';
+import { buildMachinesModel, hideAnswers } from './machinesModel';
 import { machinesTexts } from './machinesTexts';
 
 /** A larger stage enlarges this canvas. The width is for one control plane node, or for three. */
@@ -17,7 +18,7 @@ const CANVAS = { widths: [700, 940], height: 380, maxScale: 1.6 } as const;
 export default function MachinesFigure(props: FigureProps) {
   const { instant, bounds, show, lang, variant } = props;
   const map = buildMapModel(instant.objects);
-  const model = buildMachinesModel(instant.objects, map);
+  const model = hideAnswers(buildMachinesModel(instant.objects, map), show);
   const box = { width: bounds.width, height: bounds.height - (variant === 'article' ? 6 : 20) };
   const width = CANVAS.widths[model.machines.length > 1 ? 1 : 0];
   const fit = Math.min(box.width / width, box.height / CANVAS.height, CANVAS.maxScale);
@@ -26,16 +27,16 @@ export default function MachinesFigure(props: FigureProps) {
     getMaxMachinesScale(box),
   );
   const canvas = { width: Math.min(1.15 * width, box.width / scale), height: box.height / scale };
+  const layout = layoutMachines(model, map, canvas, { lang, layers: show, now: instant.at });
+  const mirrors = show.has('mirrors')
+    ? layoutMirrorPods(model, instant.objects, layout.marks, lang)
+    : [];
   return (
     <div className="map">
       <Drawing
         className="map-drawing"
         caption={machinesTexts[lang].caption}
-        {...placeOnStage(
-          layoutMachines(model, map, canvas, { lang, layers: show, now: instant.at }),
-          scale,
-          props,
-        )}
+        {...placeOnStage({ ...layout, marks: [...layout.marks, ...mirrors] }, scale, props)}
         draw={drawMarks}
         onSelect={props.onSelect}
       />

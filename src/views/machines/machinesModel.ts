@@ -31,7 +31,9 @@ export type ComponentRole =
   | 'notStarted'
   | 'noFile'
   | 'stopped'
-  | 'unchecked';
+  | 'unchecked'
+  /** A lesson asks about it. */
+  | 'inQuestion';
 
 /** The place of one component on one machine. It stays when its pod is gone. */
 export interface ComponentSlot {
@@ -105,6 +107,29 @@ export function buildMachinesModel(objects: ObjectSource, map: MapModel): Machin
       all.find((view) => view.kind === 'loadBalancer')?.address ??
       (first ? `${first.address}:6443` : ''),
     sshNode: all.find((view) => view.kind === 'kubectl')?.location?.node ?? null,
+  };
+}
+
+/** Hides what a lesson's question asks for, with the layers `unknownHealth` and `unknownKubelets`. */
+export function hideAnswers(model: MachinesModel, layers: ReadonlySet<string>): MachinesModel {
+  const hideHealth = (slot: ComponentSlot): ComponentSlot => {
+    const { id, entity, component, node } = slot;
+    const isClient = component === 'kube-scheduler' || component === 'kube-controller-manager';
+    return isClient ? { id, entity, component, node, state: null, role: 'inQuestion' } : slot;
+  };
+  return {
+    ...model,
+    ...(layers.has('unknownHealth') && {
+      machines: model.machines.map((machine) => ({
+        ...machine,
+        slots: machine.slots.map(hideHealth),
+      })),
+    }),
+    ...(layers.has('unknownKubelets') && {
+      kubeletVersions: Object.fromEntries(
+        Object.keys(model.kubeletVersions).map((node) => [node, '?']),
+      ),
+    }),
   };
 }
 

@@ -23,6 +23,7 @@ const en = {
   restarts: (count: number) => `restarts ${count}`,
   unlisted: 'run ls to see',
   notReady: 'not ready',
+  mirrorPod: { stored: 'mirror pod', deleted: 'mirror pod deleted', new: 'new mirror pod' },
   starters: { shell: 'from the shell', systemd: 'systemd' },
   roles: {
     serving: 'serving',
@@ -40,6 +41,7 @@ const en = {
     noFile: 'no file',
     stopped: 'not running',
     unchecked: 'run crictl ps to see',
+    inQuestion: '?',
   },
   explanations: {
     loadBalancer:
@@ -105,6 +107,7 @@ const ko: typeof en = {
   restarts: (count) => `재시작 ${count}회`,
   unlisted: 'ls로 확인',
   notReady: '준비 안 됨',
+  mirrorPod: { stored: '미러 파드', deleted: '미러 파드 삭제됨', new: '새 미러 파드' },
   starters: { shell: '셸에서 시작', systemd: 'systemd' },
   roles: {
     serving: '요청 처리',
@@ -121,6 +124,7 @@ const ko: typeof en = {
     notStarted: '시작 전',
     noFile: '파일 없음',
     stopped: '실행 안 됨',
+    inQuestion: '?',
     unchecked: 'crictl ps로 확인',
   },
   explanations: {

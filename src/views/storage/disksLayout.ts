@@ -66,7 +66,8 @@ export function layoutDisks({ set, rows }: DisksView, canvas: DiskCanvas) {
   const evenPitch = free / rows.reduce((total, row) => total + getDepth(row), 0);
   const hasThirdLine =
     show.has('ages') || show.has('specs') || rows.some(({ volumes }) => volumes[0]?.news);
-  const pitch = Math.floor(Math.min(110, Math.max(hasThirdLine ? 72 : 52, evenPitch)));
+  const minPitch = show.has('classes') ? 88 : hasThirdLine ? 72 : 52;
+  const pitch = Math.floor(Math.min(110, Math.max(minPitch, evenPitch)));
   const grid = { ...canvas, columns, gap, pitch };
   const marks = columns.map(({ name, x }) => {
     const item = {
@@ -152,7 +153,7 @@ function layoutRow(row: DiskRow, top: number, grid: Grid): Mark[] {
   const blockingHolds = (show.has('holds') ? [...row.claims, ...row.volumes] : [])
     .filter(isDeleted)
     .flatMap(({ holds }) => holds.filter(({ by }) => by));
-  const height = Math.min(68, pitch - 6);
+  const height = Math.min(show.has('classes') ? 84 : 68, pitch - 6);
   return columns.flatMap(({ name, x, width }) => {
     const getSlot = (i: number) => area(x, top + i * pitch, width, height);
     if (isQuestion && name === 'nodes') return [];
@@ -305,10 +306,15 @@ function layoutItem(
     kind: at.width < 130 ? status : `${column === 'claims' ? 'PVC' : 'PV'} · ${status}`,
     // A provisioner names a volume after its claim's UID, of which a few digits identify it.
     name: item.name.replace(/^(pvc-[\da-f]{4})[-\da-f]{32}$/, '$1…'),
-    lines: fact ? [fact] : show.has('specs') && item.spec ? [item.spec] : [],
+    lines: fact ? [fact] : listSpecLines(item, show),
     state: !item.status ? 'missing' : isWrong || news ? 'failed' : 'stored',
   } as const;
   return [createStoredObjectMark(isStressed ? { ...sheet, tone: 'apiserver' } : sheet, at)];
+}
+
+function listSpecLines({ spec, criteria = [] }: DiskItem, show: Grid['show']): readonly string[] {
+  if (show.has('classes')) return criteria;
+  return show.has('specs') && spec ? [spec] : [];
 }
 
 /**

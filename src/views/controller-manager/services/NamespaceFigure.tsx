@@ -86,16 +86,19 @@ function layoutNamespace(input: SheetInput): Mark[] {
   const title = `Namespace ${view.name}`;
   const isGone = view.cause === 'gone';
   // Under a Service, a strip is left for the namespace's other objects.
-  const serviceArea = { ...inside, height: inside.height - (isNarrow ? 28 : 0) };
+  // The controller takes the right half of that strip.
+  const stripHeight = isNarrow && !show.has('controller') ? 28 : 0;
+  const serviceArea = { ...inside, height: inside.height - stripHeight };
   return [
     createFrameMark({ id: view.id, kind: isGone ? 'zone' : 'group', title, label }, frame),
     ...(isGone
       ? []
       : [createTagMark(phase, { x: frame.width - 10 - measureTag(phase).width, y: 8 })]),
     ...(showsApis ? assignLayer('apis', layoutApis(ctx, frame, apis)) : []),
-    ...(service ? layoutService(service, serviceArea, ctx) : []).map((mark) =>
-      mark.layer === 'balancer' ? { ...mark, layer: 'endpoints' } : mark,
-    ),
+    ...(service
+      ? layoutService(service, serviceArea, { ...ctx, showsController: ctx.show.has('controller') })
+      : []
+    ).map((mark) => (mark.layer === 'balancer' ? { ...mark, layer: 'endpoints' } : mark)),
     ...(service || view.cause === 'active'
       ? layoutContents(ctx, inside, service === null)
       : assignLayer('account', layoutRemains(ctx, inside, label))),

@@ -26,6 +26,7 @@ function layoutServices(input: SheetInput): Mark[] {
     : layoutService(view.service, bounds, {
         labels,
         isNarrow: input.isNarrow,
+        showsController: input.show.has('controller'),
         showsPorts: input.show.has('ports'),
       });
 }

@@ -25,20 +25,24 @@ interface ServiceStyle {
   readonly isNarrow: boolean;
   /** Adds the Service's type, targetPort and nodePort. */
   readonly showsPorts?: boolean;
+  /** Adds the controller that writes the EndpointSlice, below it. */
+  readonly showsController?: boolean;
 }
 
 const tone = 'controller-manager';
 /** The height of the EndpointSlice's kind and name, above its first endpoint. */
 const HEADER_HEIGHT = 42;
 const BALANCER_HEIGHT = 78;
+const CONTROLLER = { height: 22, gap: 6 };
 
-/** Returns marks in the layers `service`, `endpoints` and `balancer`. */
+/** Returns marks in the layers `service`, `endpoints`, `controller` and `balancer`. */
 export function layoutService(view: ServiceView, bounds: Area, style: ServiceStyle): Mark[] {
   const { labels, isNarrow } = style;
   const { selector, total, balancer } = view;
   const { service, pods, slice, outside } = getAreas(view, bounds, style);
   const top = pods.y + HEADER_HEIGHT;
-  const free = pods.height - HEADER_HEIGHT - 4;
+  const controllerRoom = style.showsController ? CONTROLLER.height + CONTROLLER.gap : 0;
+  const free = pods.height - HEADER_HEIGHT - 4 - controllerRoom;
   const wanted = Math.max(1, view.rows.length) + view.misses.length;
   const pitch = Math.max(28, Math.min(58, free / wanted));
   const maxRows = Math.max(2, Math.floor(free / pitch + 0.01));
@@ -188,6 +192,9 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceSty
         createEndpoint(row, view, getEndpointCell(i), labels),
       ]),
     ]),
+    ...(style.showsController
+      ? layoutController(sheet, sheet.y + sheet.height + misses.length * pitch, labels)
+      : []),
     ...assignLayer('balancer', [
       ...layoutBalancer(view, outside, labels),
       ...(balancer?.address && view.ready > 0 && !(isNarrow && misses.length > 0)
@@ -195,6 +202,21 @@ export function layoutService(view: ServiceView, bounds: Area, style: ServiceSty
         : []),
     ]),
   ];
+}
+
+/** `top` is below the pods that are not selected, whose labels reach under the sheet. */
+function layoutController(sheet: Area, top: number, labels: ServiceTexts): Mark[] {
+  const box = area(sheet.x, top + CONTROLLER.gap, sheet.width, CONTROLLER.height);
+  const item = {
+    id: 'slice controller',
+    text: labels.sliceController,
+    label: labels.endpointsHint,
+  };
+  const route = [box.y, sheet.y + sheet.height].map((y) => ({ x: box.x + box.width - 10, y }));
+  return assignLayer('controller', [
+    createBoxMark({ ...item, variant: 'tinted', tone }, box),
+    createArrowMark({ id: 'slice controller writes', route, tone }),
+  ]);
 }
 
 function getAreas(view: ServiceView, bounds: Area, style: ServiceStyle) {

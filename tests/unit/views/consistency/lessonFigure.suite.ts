@@ -79,7 +79,7 @@ test('the arrows of a linearizable read touch the leader', () => {
 });
 
 test('a committed write is drawn in the logs of the members that have not applied it', () => {
-  const remarks = layoutStepEnd('pacelc-else', 5, 'local').getTexts('/n[345] remark');
+  const remarks = layoutStepEnd('pacelc-else', 6, 'local').getTexts('/n[345] remark');
   expect(remarks).toEqual(Array(3).fill(expect.stringContaining('in its log')));
 });
 
