@@ -29,6 +29,10 @@ const Home = lazyComponent(
     isPage: true,
   },
 );
+const CoursePage = lazyComponent(() => import('../features/course/CoursePage'), { isPage: true });
+const InstructorsPage = lazyComponent(() => import('../features/instructors/InstructorsPage'), {
+  isPage: true,
+});
 const RunPage = lazyComponent(() => import('../features/workspace/RunPage'), { isPage: true });
 
 const LessonPage = lazyComponent(
@@ -130,13 +134,15 @@ function Page() {
     <>
       <SkipLinks isExplore={isExplore} />
       {page === 'gallery' && <Home />}
+      {page === 'course' && <CoursePage />}
+      {page === 'instructors' && <InstructorsPage />}
       {page === 'pending' && <PendingPage />}
       {page === 'build' && <BuilderPage />}
       {page === 'talk' && <TalkPage />}
       {page === 'lesson' && <LessonPage />}
       {page === 'review' && <ReviewPage />}
       {page === 'self-test' && <SelfTestPage />}
-      {['labs', 'lab', 'exam', 'assignment'].includes(page) && <LabPages />}
+      {['labs', 'levels', 'lab', 'exam', 'assignment'].includes(page) && <LabPages />}
       {page === 'opening' && startsWithSkeleton && SKELETON}
       {isExplore && <RunPage fallback={SKELETON} />}
       {isInClassroom && <Classroom />}

@@ -21,12 +21,14 @@ const startRunEarly = mayOpenFirstStep ? null : prestartWorker();
 // error.
 if (id === undefined) {
   void import('./main');
+  if (/^#\/(?:x|live)\//.test(window.location.hash)) prefetch(import('./pageSession'));
   if (window.location.hash === '') {
     prefetch(import('../features/home/Home'));
     prefetch(bundledScenarios.entries());
     prefetch(bundledScenarios.homeMap());
   }
 } else {
+  prefetch(import('./pageSession'));
   // Evaluating the main bundle blocks this thread, so give the worker its run first.
   void prefetchScenario(id)
     .catch(() => undefined)

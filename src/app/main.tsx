@@ -3,12 +3,10 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { readWindowRole } from '../features/classroom/windowRole';
-import { bundledScenarios, fetchHeadStart } from '../features/home/bundledScenarios';
+import { bundledScenarios } from '../features/home/bundledScenarios';
 import { findChapter } from '../features/home/lessonPath';
 import { createLibrary } from '../features/home/library';
-import { browserClock } from '../features/playback/drawingLoop';
 import { recordLessonStop, trackLessonProgress } from '../features/playback/lessonProgress';
-import { createSession } from '../features/playback/session';
 import { createAddressBar } from '../features/share/addressBar';
 import { listenForDropAndPaste } from '../features/share/dropAndPaste';
 import { restoreAfterReload } from '../features/share/restoreAfterReload';
@@ -20,10 +18,15 @@ import {
   getWindowSize,
   subscribeToResize,
 } from '../hooks/pageLayout';
-import { withHeadStart } from '../player/headStart';
-import { createPlayer } from '../player/workerPlayer';
+import type { LocalizedText } from '../i18n/text';
 import { showCausalChain } from '../store/actions/focus';
-import { type AppLocation, BUILDER_PAGE, PENDING_PAGE } from '../store/appLocation';
+import {
+  type AppLocation,
+  BUILDER_PAGE,
+  COURSE_PAGE,
+  INSTRUCTORS_PAGE,
+  PENDING_PAGE,
+} from '../store/appLocation';
 import { readProgress, writeProgress } from '../store/lessonProgress';
 import { isPlaying } from '../store/playback';
 import { getPreferenceChanges, readPreferences, writePreferences } from '../store/preferences';
@@ -33,27 +36,40 @@ import { changeView, createOrreryStore, resetStore, type State, type Store } fro
 import type { View } from '../store/view';
 import { prefetchPanels } from '../views/panelCache';
 import { App } from './App';
+import { deferSession } from './deferredSession';
 import { createTestHooks } from './shell/testHooks';
 
 /** Delay before background work starts, so that the user's first actions are not slowed. */
 const STARTUP_GRACE_MS = 1_500;
+const PAGE_TITLES: Partial<Record<AppLocation['page'], LocalizedText>> = {
+  pending: PENDING_PAGE.title,
+  build: BUILDER_PAGE.title,
+  course: COURSE_PAGE.title,
+  instructors: INSTRUCTORS_PAGE.title,
+};
 const loadOfflineCache = lazyImport(() => import('../features/offline/offlineCache'));
 const getStorage = () => window.localStorage;
 const store = createOrreryStore(
   { ...getInitialView(), ...readWindowRole(window) },
   readProgress(getStorage),
 );
-const session = createSession({
-  store,
-  createPlayer: () => withHeadStart(createPlayer(), fetchHeadStart),
-  clock: browserClock,
-  onLessonStop() {
-    address.pushMoment();
-    void recordLessonStop(store, session);
-  },
+const loadSession = lazyImport(() => import('./pageSession'));
+const { session, prepare: prepareSession } = deferSession(async () => {
+  const { createPageSession } = await loadSession();
+  return () =>
+    createPageSession(store, () => {
+      address.pushMoment();
+      void recordLessonStop(store, session);
+    });
 });
 const library = createLibrary(bundledScenarios);
-const address = createAddressBar({ browserWindow: window, store, session, library });
+const address = createAddressBar({
+  browserWindow: window,
+  store,
+  session,
+  library,
+  prepareSession,
+});
 
 // First, so that it precedes every other key listener.
 window.addEventListener('keydown', stopCompositionKey, true);
@@ -115,6 +131,8 @@ void window.orrery.ready.then(async () => {
   await waitForPicture();
   await waitForIdle();
   void import('../styles/fonts');
+  // Starts the worker, so that the first run that the user opens finds its code loaded.
+  prepareSession().catch(() => undefined);
   if (!isEmbed)
     void import('../features/share/savePositionOnLeave').then(
       ({ savePositionOnLeave }) => savePositionOnLeave(store, address),
@@ -217,10 +235,8 @@ function writePageAttributes(root: HTMLElement, store: Store): () => void {
   }
   function write({ view, instant, playback, place, run }: State): void {
     const scenario = hasRun(place.page) ? run?.input.scenario.title[view.lang] : undefined;
-    const tool =
-      place.page === 'pending' ? PENDING_PAGE : place.page === 'build' ? BUILDER_PAGE : null;
     const chapter = 'chapter' in place ? findChapter(place.chapter) : null;
-    const pageTitle = (tool?.title ?? chapter?.name)?.[view.lang] ?? scenario;
+    const pageTitle = (PAGE_TITLES[place.page] ?? chapter?.name)?.[view.lang] ?? scenario;
     const title = pageTitle === undefined ? 'Orrery' : `${pageTitle} · Orrery`;
     if (root.ownerDocument.title !== title) root.ownerDocument.title = title;
     setAttribute('lang', view.lang);

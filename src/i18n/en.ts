@@ -4,7 +4,7 @@
  */
 export const en = {
   'bar.back': 'Back',
-  'bar.gallery': 'Lessons',
+  'bar.gallery': 'Home',
   'page.black': 'The screen is black. Press . or click to continue.',
   'bar.lesson': 'Lesson',
   'bar.edit': 'Edit',
@@ -31,10 +31,10 @@ export const en = {
 
   'missing.title': 'There is no scenario named “{{id}}”.',
   'missing.near': 'Did you mean',
-  'missing.below': 'All scenarios are below.',
+  'missing.course': 'See all lessons',
   'broken.title': 'This link could not be read completely.',
   'broken.kept': 'What could be read was kept.',
-  'broken.nothing': 'Nothing in it can be opened. All scenarios are below.',
+  'broken.nothing': 'Nothing in it can be opened.',
   'broken.raw': 'The link as it arrived',
   'broken.copy': 'Copy it',
   'broken.copied': 'Copied',

@@ -3,7 +3,7 @@ import type { AppTexts } from './en';
 /** The app's Korean UI texts. Buttons use noun forms, and explanations use the polite 해요 style. */
 export const ko: AppTexts = {
   'bar.back': '돌아가기',
-  'bar.gallery': '레슨',
+  'bar.gallery': '홈',
   'page.black': '화면을 껐어요. 마침표(.)를 누르거나 클릭하면 이어져요.',
   'bar.lesson': '레슨',
   'bar.edit': '편집',
@@ -30,10 +30,10 @@ export const ko: AppTexts = {
 
   'missing.title': '“{{id}}” 시나리오는 없어요.',
   'missing.near': '혹시 이것을 찾으세요?',
-  'missing.below': '아래에 모든 시나리오가 있어요.',
+  'missing.course': '모든 레슨 보기',
   'broken.title': '링크를 끝까지 읽지 못했어요.',
   'broken.kept': '읽을 수 있는 부분은 그대로 두었어요.',
-  'broken.nothing': '열 수 있는 것이 없어요. 아래에 모든 시나리오가 있어요.',
+  'broken.nothing': '열 수 있는 것이 없어요.',
   'broken.raw': '받은 링크 그대로',
   'broken.copy': '복사',
   'broken.copied': '복사됨',

@@ -1,7 +1,7 @@
 /** Caches the histories of a scenario's branches. */
 
 import './explainer';
-import { isReleaseAction } from '../scenario/runCluster';
+import { isReleaseAction } from '../scenario/releaseAction';
 import { getRunEnd } from '../scenario/runEnd';
 import type { RunInput, Scenario, UserAction } from '../scenario/types';
 import { getLateJoinersKey } from '../sim/cluster/cluster';

@@ -2,7 +2,7 @@
 
 import { type DialSetting, fillDialDocument } from '../scenario/dials';
 import { readDocument } from '../scenario/read';
-import { isReleaseAction } from '../scenario/runCluster';
+import { isReleaseAction } from '../scenario/releaseAction';
 import type { RunInput, Scenario } from '../scenario/types';
 import { getLateJoinersKey } from '../sim/cluster/cluster';
 import { loadComponents, loadQueryHandlersForCluster } from '../sim/cluster/registry';

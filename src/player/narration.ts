@@ -3,7 +3,10 @@
 import { getKoreanReading, isParticle, pickParticle } from '../i18n/korean';
 import type { Lang } from '../i18n/text';
 import type { LessonStep, TextVariant } from '../scenario/types';
+import { formatRunTime } from './runTime';
 import type { FactValue } from './types';
+
+export { formatRunTime };
 
 /**
  * The values that a narration template can refer to. In a template, `{wait}` is a fact,
@@ -126,14 +129,6 @@ export function formatFactDuration(micros: number): string {
   const millis = absMicros / 1000;
   const isFraction = millis < 10 && !Number.isInteger(millis);
   return `${isFraction ? millis.toFixed(1) : formatGroupedNumber(Math.round(millis))}${NBSP}ms`;
-}
-
-/**
- * Formats a simulated time. Truncates rather than rounds, so that it never shows a time that has
- * not been reached.
- */
-export function formatRunTime(micros: number): string {
-  return `${(Math.floor(micros / 1000) / 1000).toFixed(3)}${NBSP}s`;
 }
 
 /** Groups digits in threes, from four digits up. */

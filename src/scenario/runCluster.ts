@@ -1,6 +1,5 @@
 /** Applies a branch's choice of releases to a scenario's cluster. */
 
-import type { Action } from '../actions/registry';
 import {
   getDefaultSnapshotCount,
   getEtcdRelease,
@@ -11,10 +10,6 @@ import {
 import { parseVersion } from '../sim/kube/release';
 import type { ClusterSpec } from '../sim/settings/spec';
 import type { Scenario, UserAction } from './types';
-
-export function isReleaseAction(action: Action) {
-  return action.do === 'useKubernetes' || action.do === 'useEtcd';
-}
 
 /** The cluster that a run starts with. Of several choices for one program, the last counts. */
 export function getRunCluster(scenario: Scenario, actions: readonly UserAction[]): ClusterSpec {

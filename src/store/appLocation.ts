@@ -31,6 +31,18 @@ export const TALK_PAGE = {
   title: { en: 'Build a talk', ko: '강의 만들기' },
 } as const;
 
+export const COURSE_PAGE = { link: '#/course', title: { en: 'Course', ko: '코스' } } as const;
+
+export const LEVELS_PAGE = {
+  link: '#/levels',
+  title: { en: 'Be the component', ko: '컴포넌트 되어 보기' },
+} as const;
+
+export const INSTRUCTORS_PAGE = {
+  link: '#/instructors',
+  title: { en: 'For instructors', ko: '강사용' },
+} as const;
+
 export const LABS_PAGE = {
   link: '#/labs',
   title: { en: 'Labs and guides', ko: '실습·가이드' },
@@ -55,7 +67,11 @@ export type AppLocation =
   | { readonly page: 'opening' }
   | { readonly page: 'talk'; readonly payload: string; readonly notice: LinkNoticeData | null }
   | { readonly page: 'gallery'; readonly notice: LinkNoticeData | null }
-  | { readonly page: 'pending' | 'build' | 'labs' | 'exam'; readonly notice: LinkNoticeData | null }
+  | {
+      readonly page: 'pending' | 'build' | 'labs' | 'exam' | 'levels' | 'instructors';
+      readonly notice: LinkNoticeData | null;
+    }
+  | { readonly page: 'course'; readonly topic: string; readonly notice: LinkNoticeData | null }
   | {
       /** A lab's page opens its own run. */
       readonly page: 'lab';

@@ -4,7 +4,7 @@
  */
 
 import type { Lang } from '../i18n/text';
-import { isReleaseAction } from '../scenario/runCluster';
+import { isReleaseAction } from '../scenario/releaseAction';
 import type { BranchSpec, Scenario, UserAction } from '../scenario/types';
 
 export interface Branch {

@@ -28,7 +28,7 @@ test('an instructor sets an assignment, a student hands it in, and it is graded'
   reloading: page,
 }) => {
   test.slow();
-  await open(page, '#/labs');
+  await open(page, '#/instructors');
   await page.getByRole('link', { name: /^Set an assignment/ }).click();
   await page.getByLabel('Title').fill('Week 3');
   await page.getByLabel('Written question').fill('What was the cause?');

@@ -304,7 +304,7 @@ test('recorded browser data is still used', async ({ cold: page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/');
   await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
-  await page.locator('.path-stop[data-current="true"] button').click();
+  await page.getByRole('link', { name: '코스' }).click();
   await expect(page.locator('li[data-scenario="first-election"]')).toHaveClass(/done/);
   await expect(page.locator('li[data-scenario="minority-leader"]')).toHaveClass(/next/);
   await open(page, '#/s/first-election?n=2a');

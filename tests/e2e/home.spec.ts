@@ -1,10 +1,11 @@
-/** The home page: one start button, the lesson path, and resuming a lesson. */
+/** The home page and the pages behind its doors: the course, the levels and the instructors' page. */
 
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, open, SMOKE, test } from './support/test';
 
 const startButton = (page: Page) => page.locator('.home-start');
-const chapter = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const resumeLink = (page: Page) => page.locator('.home-resume');
+const link = (page: Page, name: string) => page.getByRole('link', { name, exact: true });
 const picture = (page: Page) => page.locator('.contents-map .kit-component').first();
 const card = (page: Page, name: string) =>
   page.locator('.contents-card', { hasText: `${name}.` }).last();
@@ -14,77 +15,84 @@ for (const [width, height] of [
   [1366, 768],
   [1024, 768],
 ] as const)
-  test(`at ${width}×${height} the home page and its chapters fit without scrolling`, async ({
-    page,
-  }) => {
+  test(`at ${width}×${height} the home page fits without scrolling`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await open(page, '#/');
     await expect(picture(page)).toBeVisible();
-    for (const name of [null, 'etcd and Raft', 'CAP and PACELC']) {
-      if (name !== null) await chapter(page, name).click();
-      const isScrolled = await page.evaluate(() => {
-        const { scrollHeight, scrollWidth } = document.documentElement;
-        return scrollHeight > window.innerHeight || scrollWidth > window.innerWidth;
-      });
-      expect([name, isScrolled]).toEqual([name, false]);
-      const cut = await page
-        .locator('.lesson-title')
-        .evaluateAll((all) =>
-          all
-            .filter((element) => element.scrollWidth > element.clientWidth)
-            .map((element) => element.textContent),
-        );
-      expect(cut).toEqual([]);
-    }
+    const size = await page.evaluate(() => {
+      const { scrollWidth, scrollHeight } = document.documentElement;
+      return [scrollWidth, scrollHeight];
+    });
+    expect(size).toEqual([width, height]);
   });
 
-test('a component of the map lists its lessons, and Escape goes back', async ({ page }) => {
+test('a component of the map leads to its lessons, and Back returns', async ({ page }) => {
   await open(page, '#/');
   await expect(page.locator('.contents-card')).toHaveCount(5);
-  await expect(card(page, 'kube-scheduler')).toContainText('13 lessons');
   await card(page, 'kube-scheduler').click();
-  await expect(page.locator('.sheet-title')).toHaveText([/filtering/, /scoring/]);
-  await expect(page.locator('li[data-scenario]')).toHaveCount(13);
+  await expect(page.locator('.sheet-title')).toContainText([/filtering/, /scoring/]);
   await expect(startButton(page)).toHaveAttribute('href', '#/s/feasible');
-  await page.keyboard.press('Escape');
-  await expect(card(page, 'kube-scheduler')).toBeFocused();
+  await page.goBack();
+  await expect(card(page, 'cloud-controller-manager')).toContainText('2 lessons');
   await card(page, 'cloud-controller-manager').click();
   await expect(page.locator('li[data-scenario]')).toHaveCount(2);
   await expect(startButton(page)).toHaveAttribute('href', '#/s/cloud');
 });
 
 test(
-  'a first visit has one primary button, which starts the first lesson',
+  'a first visit has one primary button, and a door to the first lesson',
   SMOKE,
   async ({ page }) => {
     await open(page, '#/');
-    await expect(startButton(page)).toHaveCount(1);
-    await expect(startButton(page)).toContainText('First lesson');
-    await startButton(page).click();
+    await expect(startButton(page)).toHaveAttribute('href', '#/talk/first-hour');
+    await expect(resumeLink(page)).toContainText('First lesson');
+    await resumeLink(page).click();
     await expect(page).toHaveURL(/#\/s\/cluster-components/);
-    await expect(page.locator('html')).toHaveAttribute('data-page', /lesson|stage/);
+    await expect(page.locator('.lesson-figure svg').first()).toBeVisible();
   },
 );
 
-test('the Enter key presses the start button', async ({ page }) => {
+test('the Enter key starts the first hour, or on the course page its first lesson', async ({
+  page,
+}) => {
+  await open(page, '#/course');
+  await expect(page.locator('.contents-head')).toContainText(/\d h \d+ min in all/);
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/#\/s\/cluster-components/);
   await open(page, '#/');
   await expect(startButton(page)).toBeVisible();
   await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/#\/s\/cluster-components/);
+  await expect(page.locator('html')).not.toHaveAttribute('data-page', 'gallery');
 });
 
-test('a returning visitor sees their chapter and continues at their step', async ({
+test('a returning visitor continues at their step, and sees their chapter', async ({
   reloading: page,
 }) => {
+  const step = '#/s/first-election?step=3&s=candidate';
   await open(page, '#/s/first-election?step=3');
   await page.evaluate(() => {
     window.location.hash = '/';
   });
-  await expect(startButton(page)).toContainText('Next for you');
-  await expect(startButton(page)).toHaveAttribute('href', '#/s/first-election?step=3&s=candidate');
-  await expect(page.locator('.path-stop[data-current="true"]')).toContainText('etcd and Raft');
+  await expect(resumeLink(page)).toContainText('Continue');
   await page.reload();
-  await expect(startButton(page)).toHaveAttribute('href', '#/s/first-election?step=3&s=candidate');
+  await expect(resumeLink(page)).toHaveAttribute('href', step);
+  await link(page, 'Course').click();
+  await expect(link(page, 'etcd and Raft')).toHaveAttribute('aria-current', 'true');
+  await expect(startButton(page)).toHaveAttribute('href', step);
+});
+
+test('the doors lead to the levels and to the ready lecture', async ({ page }) => {
+  await open(page, '#/');
+  const count = /of (\d+) levels/.exec(
+    (await page.locator('.home-doors').textContent()) ?? '',
+  )?.[1];
+  await link(page, 'Be the component').click();
+  await expect(page.locator('[data-level]')).toHaveCount(Number(count));
+  await expectAccessible(page);
+  await page.goBack();
+  await link(page, 'For instructors').click();
+  await expect(link(page, '50 minutes')).toHaveAttribute('href', '#/talk/first-hour-50');
+  await expectAccessible(page);
 });
 
 test('progress in a lesson that is narrated in Explore is saved too', async ({ page }) => {
@@ -95,8 +103,8 @@ test('progress in a lesson that is narrated in Explore is saved too', async ({ p
 });
 
 test('every lesson can be reached with the keyboard alone', async ({ page }) => {
-  await open(page, '#/');
-  await chapter(page, 'kube-apiserver').focus();
+  await open(page, '#/course');
+  await link(page, 'kube-apiserver').focus();
   await page.keyboard.press('Enter');
   const lesson = page.getByRole('link', { name: /^Revisions, watches and compaction/ });
   await lesson.focus();
@@ -115,7 +123,9 @@ test('More has themes, keys and files; the other language is one click away', as
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: '한국어' }).click();
   await expect(startButton(page)).toContainText('시작하기');
-  await chapter(page, 'CAP과 PACELC').click();
+  await link(page, '코스').click();
+  await link(page, 'CAP과 PACELC').click();
+  await expect(page.locator('li[data-scenario="bad-tuesday"]')).toBeVisible();
   await expectAccessible(page);
 });
 
@@ -130,18 +140,17 @@ test('a lesson that cannot be fetched keeps the home page and offers "Try again"
     window.location.hash = '/s/log-replication';
   });
   await expect(page.locator('[data-notice="unfetched"]')).toBeVisible();
-  await expect(chapter(page, 'etcd and Raft')).toBeVisible();
+  await expect(link(page, 'Course')).toBeVisible();
   await page.unroute('**/assets/log-replication-*.js');
   await page.getByRole('button', { name: 'Try again' }).click();
   await expect(page.locator('html')).toHaveAttribute('data-page', /lesson|stage/);
   await page.context().close();
 });
 
-test('on a phone the start button stays in view while scrolling', async ({ page }) => {
+test('on a phone the start button is in view without scrolling', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, '#/');
-  await expect(picture(page)).toBeInViewport();
-  await page.getByRole('button', { name: 'Index of terms' }).scrollIntoViewIfNeeded();
+  await expect(picture(page)).toBeVisible();
   await expect(startButton(page)).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
 });

@@ -143,7 +143,7 @@ async function walkThroughPages(tab: Tab): Promise<void> {
     await tab.open('#/?lang=en');
     await tab.find('.contents-map svg');
     await tab.saveScreenshot('home');
-    await tab.click('.home-start');
+    await tab.click('.home-resume');
     await tab.find('.lesson-figure svg');
     await tab.find('.control .place', '1 of');
     await expect(async () => {

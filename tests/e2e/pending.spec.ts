@@ -141,7 +141,8 @@ test('a dump opened on the home page becomes a run after confirmation, and is st
   page,
 }) => {
   await open(page, '#/');
-  await press(page, 'I have a file');
+  await page.locator('.home-bar summary').click();
+  await press(page, 'Open a file…');
   const buffer = Buffer.from(JSON.stringify(createLargeDump(1, true)));
   await page
     .locator('input[type="file"]:not([webkitdirectory])')

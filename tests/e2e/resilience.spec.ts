@@ -146,7 +146,7 @@ test.describe('an Explore page whose code throws', () => {
   });
 
   test('offers a way home', async ({ page }) => {
-    await page.getByRole('button', { name: 'Lessons' }).click();
+    await page.getByRole('button', { name: 'Home' }).click();
     await expect(page.locator('.home .home-start')).toBeVisible();
   });
 

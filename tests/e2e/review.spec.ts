@@ -8,8 +8,8 @@ import { expect, expectAccessible, open, test } from './support/test';
 test('every summary shows all its lessons and some YAML or commands on one page', async ({
   page,
 }) => {
-  await open(page, '#/');
-  await page.getByRole('button', { name: 'etcd and Raft', exact: true }).click();
+  await open(page, '#/course');
+  await page.getByRole('link', { name: 'etcd and Raft', exact: true }).click();
   await page.getByRole('link', { name: 'One-page summary' }).click();
   await expect(page.locator('.sheet-picture svg').first()).toBeVisible();
   await expectAccessible(page);
@@ -73,7 +73,7 @@ test('a summary leads to the course test, and a cell of its table to a run', asy
 });
 
 test('an imported progress file is stored and can be exported again', async ({ page }) => {
-  await open(page, '#/');
+  await open(page, '#/course');
   await page.locator('.home-bar summary').click();
   await page.getByRole('button', { name: 'Export or import progress…' }).click();
   const dialog = page.getByRole('dialog');
@@ -85,5 +85,5 @@ test('an imported progress file is stored and can be exported again', async ({ p
   await dialog.getByRole('button', { name: 'Export' }).click();
   expect((await download).suggestedFilename()).toMatch(/^orrery-progress-[\d-]+\.json$/);
   await page.reload();
-  await expect(page.locator('.home-path h2')).toContainText('1 of');
+  await expect(page.locator('.contents-head p')).toContainText('1 of');
 });

@@ -73,8 +73,8 @@ test('an image that is assumed to exist is listed as an assumption, not a warnin
   await expect(page.locator('[data-notice=doubts]')).toHaveText(/^What this run assumes.*"pg:1"/);
 });
 
-test('home leads to the example', async ({ page }) => {
-  await open(page, '#/?lang=en');
+test('the course page leads to the example', async ({ page }) => {
+  await open(page, '#/course?lang=en');
   await page.getByText('Examples').click();
   const link = await page.getByRole('link', { name: 'Stuck workloads' }).getAttribute('href');
   await open(page, `${link}?t=4s&of=statefulset/default/db`);

@@ -63,12 +63,12 @@ printSize(`home, of ${MAX_HOME_KB} KB${isOverBudget ? ': OVER BUDGET' : ''}`, ho
 if (isOverBudget) process.exitCode = 1;
 printSize('of which the map, with its largest drawing', [homeMap.file, largestDrawing]);
 
-const collectLessonFiles = (figure) => collectPageFiles(['lesson', figure]);
+const collectLessonFiles = (figure) => collectPageFiles(['session', 'lesson', figure]);
 const figures = chunks.map(({ name }) => name).filter((name) => /Figure$/.test(name));
 const figuresBySize = sortLargestFirst(figures, collectLessonFiles);
 for (const figure of [figuresBySize.at(-1), figuresBySize[0]])
   printSize(`a lesson with ${figure}, without its worker`, collectLessonFiles(figure));
-printSize('a run, without its panels and worker', collectPageFiles(['RunPage']));
+printSize('a run, without its panels and worker', collectPageFiles(['session', 'RunPage']));
 
 const pageFiles = new Set(chunks.map(({ file }) => file));
 const scripts = assets.filter((file) => file.endsWith('.js'));

@@ -25,8 +25,12 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
       'src/features/notices/Notice.tsx',
       'src/components/Menu.tsx',
       'src/styles/actions.css',
+      'src/features/talk/firstHour.ts',
+      'src/features/labs/savedWork.ts',
     ],
   },
+  // What opens and plays a run. The home page does without it.
+  { name: 'session', paths: ['src/app/pageSession.ts', 'src/features/share/resolveRunLink.ts'] },
   // The lesson page and the drawing kit that figures share.
   {
     name: 'lesson',

@@ -16,6 +16,8 @@ const COMMANDS = [
 ];
 
 const PICTURES = {
+  home: { width: 1366, height: 768, prepare: showHome },
+  'home.ko': { width: 1366, height: 768, prepare: showHome, lang: 'ko' },
   map: { width: 1366, height: 768, prepare: showCommandSteps },
   lesson: { width: 1024, height: 640, prepare: showQuestion },
   'lesson.ko': { width: 1024, height: 640, prepare: showQuestion, lang: 'ko' },
@@ -44,6 +46,13 @@ const HANDOUTS = {
 };
 
 const settle = (page) => page.evaluate(() => window.orrery.settled());
+
+async function showHome(page, site) {
+  await page.goto(site);
+  await page.locator('.contents-card').first().waitFor();
+  // The web font is requested after the first picture.
+  await page.waitForFunction(() => [...document.fonts].some(({ status }) => status === 'loaded'));
+}
 
 async function showCommandSteps(page, site) {
   await page.goto(`${site}#/s/playground`);

@@ -6,7 +6,7 @@ import { ReloadContext } from '../../hooks/lazyModule';
 import { useCopy } from '../../hooks/useCopy';
 import { type Orrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
-import { formatRunTime } from '../../player/narration';
+import { formatRunTime } from '../../player/runTime';
 import { buildCrashReport } from '../../store/crashReport';
 import { changeView } from '../../store/store';
 import { DIALOGS_CLOSED } from '../../store/view';

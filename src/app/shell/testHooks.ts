@@ -1,8 +1,8 @@
 /** `window.orrery`: a stable API for tests and curious users; see README.md. */
 
+import { lazyImport } from '../../hooks/lazyModule';
 import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
-import { addOldFields, OLD_STATECHART_FIELDS } from '../../protocols/aliases';
 import type { CausalChainView } from '../../sim/cluster/contract';
 import { getDockTab } from '../../store/actionSelectors';
 import { forgetUnstoredKeys } from '../../store/browserStorage';
@@ -12,6 +12,8 @@ import { formatSelection } from '../../store/selection';
 import type { AddressBar } from '../../store/services/addressBar';
 import type { Session } from '../../store/services/session';
 import type { State, Store } from '../../store/store';
+
+const loadAliases = lazyImport(() => import('../../protocols/aliases'));
 
 /** Scripts call the event count `step`, in a target and in a snapshot. */
 type ScriptTarget =
@@ -148,6 +150,7 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
     },
     async machine(entity) {
       const statechart = await session.query('snapshot', { entity });
+      const { addOldFields, OLD_STATECHART_FIELDS } = await loadAliases();
       return JSON.parse(JSON.stringify(statechart), (_key, value) =>
         value?.constructor === Object ? addOldFields(value, OLD_STATECHART_FIELDS) : value,
       );

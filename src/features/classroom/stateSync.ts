@@ -14,7 +14,7 @@ import type { View } from '../../store/view';
 import { getLessonContextStore } from '../lesson/lessonContext';
 import { getFigureQuestion } from '../lesson/trackSegments';
 import { buildLink, getMomentKey } from '../share/addressBar';
-import { getInitialSeekTarget } from '../share/resolveLink';
+import { getInitialSeekTarget } from '../share/resolveRunLink';
 
 /** The presenter's windows share more state with each other than with a class. */
 export interface SharedWindowState extends PresenterState {

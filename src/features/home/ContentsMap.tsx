@@ -1,21 +1,15 @@
-/** The map as a table of contents: a drawing from the build, with a button on each component. */
+/** The map as a table of contents: a drawing from the build, with a link on each component. */
 
 import { useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { getWindowSize, subscribeToResize } from '../../hooks/pageLayout';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { COURSE_PAGE } from '../../store/appLocation';
 import type { HomeMap, HomeMapDrawing } from '../../store/services/library';
-import { getProgress, type HomeChapter, selectChapters, type Topic } from './homeChapters';
-import { LessonCount, ProgressBar } from './LessonProgress';
+import { getComponentTopic, getProgress, type HomeChapter, selectChapters } from './homeChapters';
+import { LessonCount } from './LessonProgress';
 import { useHomeTranslate } from './texts';
 
-interface Props {
-  readonly chapters: readonly HomeChapter[];
-  /** A covered map keeps its space, so that the chapters below it do not move. */
-  readonly isCovered: boolean;
-  readonly onShow: (topic: Topic) => void;
-}
-
-export function ContentsMap({ chapters, isCovered, onShow }: Props) {
+export function ContentsMap({ chapters }: { readonly chapters: readonly HomeChapter[] }) {
   const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
   const visits = useOrreryState((state) => state.lessonProgress);
@@ -24,15 +18,16 @@ export function ContentsMap({ chapters, isCovered, onShow }: Props) {
   const { width, height, cards } = drawing;
   const toPercent = (fraction: number) => `${100 * fraction}%`;
   return (
-    <nav className="contents-map" aria-label={translate('home.map')} data-covered={isCovered}>
+    <nav className="contents-map" aria-label={translate('home.map')}>
       <StaticDrawing drawing={drawing} />
       {cards.map((card) => {
-        const progress = getProgress(selectChapters(chapters, card.component), visits);
+        const topic = getComponentTopic(card.component);
+        const progress = getProgress(selectChapters(chapters, topic), visits);
         if (progress.count === 0) return null;
         return (
-          <button
+          <a
             key={card.component}
-            type="button"
+            href={`${COURSE_PAGE.link}/${topic}`}
             className={`contents-card tone-${card.component}`}
             data-footer={card.hasFooter}
             style={{
@@ -42,7 +37,6 @@ export function ContentsMap({ chapters, isCovered, onShow }: Props) {
               height: toPercent(card.height / height),
               fontSize: `${(100 * FONT_SIZE) / width}cqw`,
             }}
-            onClick={() => onShow(card.component)}
           >
             <span className="sr-only">
               {card.name}. {card.job[lang]}{' '}
@@ -51,8 +45,7 @@ export function ContentsMap({ chapters, isCovered, onShow }: Props) {
               <LessonCount progress={progress} isShort={card.hasFooter} />{' '}
               <span aria-hidden="true">→</span>
             </b>
-            <ProgressBar progress={progress} />
-          </button>
+          </a>
         );
       })}
     </nav>
@@ -74,18 +67,23 @@ function StaticDrawing({ drawing }: { readonly drawing: LoadedDrawing }) {
 
 /** The font size of the drawing, in its own units. */
 const FONT_SIZE = 12;
-const PAGE_MARGINS = 48;
-/** The height of everything on the page but the map, in a window of at least 860 px. */
-const PAGE_HEIGHT_WITHOUT_MAP = 400;
+/** The height of everything on the page but the map. */
+const PAGE_HEIGHT_WITHOUT_MAP = 290;
 const MIN_SCALE = { normal: 0.93, projector: 1.35 };
 
-/** The drawing fills the page's width. Returns the widest one whose text stays legible. */
+/** The width that contents.css leaves beside the margins and the first hour's card. */
+function getMapWidth(windowWidth: number): number {
+  const cardWidth = windowWidth >= 1_200 ? 420 : windowWidth >= 1_000 ? 336 : 0;
+  return windowWidth - 48 - cardWidth;
+}
+
+/** The drawing fills the map's width. Returns the widest one whose text stays legible. */
 function chooseDrawing(
   map: HomeMap | null | undefined,
   windowSize: ReturnType<typeof getWindowSize>,
   isProjector: boolean,
 ): HomeMapDrawing | undefined {
-  const getScale = ({ width }: HomeMapDrawing) => (windowSize.width - PAGE_MARGINS) / width;
+  const getScale = ({ width }: HomeMapDrawing) => getMapWidth(windowSize.width) / width;
   const [widest, next] =
     map?.filter(
       (drawing) => getScale(drawing) >= MIN_SCALE[isProjector ? 'projector' : 'normal'],
@@ -121,7 +119,7 @@ function useDrawing(): LoadedDrawing | null | undefined {
   return map === null ? null : loaded;
 }
 
-/** Undefined while loading. Without a map, the chapters still lead to every lesson. */
+/** Undefined while loading. Without a map, the course still leads to every lesson. */
 function useHomeMap(): HomeMap | null | undefined {
   const { library } = useOrrery();
   const [map, setMap] = useState<HomeMap | null>();

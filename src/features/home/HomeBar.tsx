@@ -1,4 +1,4 @@
-/** The home page's header. */
+/** The header of the home page, the course and the instructors' page. */
 
 import { useLicenses } from '../licenses/useLicenses';
 import '../../styles/actions.css';
@@ -6,7 +6,7 @@ import { useState } from 'react';
 import { Menu } from '../../components/Menu';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { FIND_DIALOG } from '../../store/appLocation';
+import { FIND_DIALOG, INSTRUCTORS_PAGE } from '../../store/appLocation';
 import { changeView } from '../../store/store';
 import { getOtherLang, THEMES } from '../../store/view';
 import { useHomeTranslate } from './texts';
@@ -22,17 +22,23 @@ const ProgressDialog = lazyComponent(() => import('../progress/ProgressDialog'))
 export function HomeBar() {
   const translate = useHomeTranslate();
   const { store } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const page = useOrreryState(({ place }) => place.page);
+  const name = (
+    <>
+      <Logo />
+      Orrery
+    </>
+  );
   return (
     <header className="home-bar">
-      <h1>
-        <Logo />
-        Orrery
-      </h1>
+      <h1>{page === 'gallery' ? name : <a href="#/">{name}</a>}</h1>
       <OfflineStatus opensDialog />
       <button
         type="button"
-        className="home-search"
+        className="quiet home-search"
         aria-haspopup="dialog"
+        aria-keyshortcuts="/"
         onClick={() => changeView(store, { paletteOpen: true })}
       >
         <svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true">
@@ -40,8 +46,14 @@ export function HomeBar() {
           <path d="M15 15l6 6" />
         </svg>
         <span>{translate('home.search')}</span>
-        <kbd>/</kbd>
       </button>
+      <a
+        className="quiet"
+        href={INSTRUCTORS_PAGE.link}
+        aria-current={page === 'instructors' ? 'page' : undefined}
+      >
+        {INSTRUCTORS_PAGE.title[lang]}
+      </a>
       <HeaderActions />
     </header>
   );

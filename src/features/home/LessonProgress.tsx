@@ -14,14 +14,3 @@ export function LessonCount({
   if (done > 0) return translate(isShort ? 'path.someShort' : 'path.some', { done, count });
   return translate(count === 1 ? 'path.one' : 'path.lessons', { count });
 }
-
-/** One segment for each lesson. */
-export function ProgressBar({ progress }: Props) {
-  return (
-    <span className="path-bar" aria-hidden="true">
-      {progress.lessons.map(({ id, isDone }) => (
-        <i key={id} className={isDone ? 'done' : ''} />
-      ))}
-    </span>
-  );
-}

@@ -3,13 +3,14 @@ import type { CatalogEntry, ControlPlaneComponent } from '../../store/services/l
 import {
   type Chapter,
   getChapterLessons,
+  getLessonToResume,
   LESSON_COMPONENTS,
   LESSON_PATH,
   type PathLesson,
 } from './lessonPath';
 
 /**
- * Chapters as the home page shows them: joined with their catalog entries and numbered, skipping
+ * Chapters as the course page shows them: joined with their catalog entries and numbered, skipping
  * empty ones.
  */
 export interface HomeChapter extends Pick<Chapter, 'slug' | 'name' | 'topics' | 'component'> {
@@ -31,21 +32,44 @@ export function buildHomeChapters(entries: readonly CatalogEntry[]): readonly Ho
     .map((chapter, index) => ({ ...chapter, id: index + 1 }));
 }
 
-/** A chapter's number, or a component of the map. */
-export type Topic = HomeChapter['id'] | ControlPlaneComponent;
+const COMPONENT_PREFIX = 'about-';
+
+/** The course page's topic that lists a component's lessons. A chapter's topic is its slug. */
+export function getComponentTopic(component: ControlPlaneComponent): string {
+  return COMPONENT_PREFIX + component;
+}
 
 /** Returns the chapters that teach a topic, each with only its lessons on that topic. */
-export function selectChapters(chapters: readonly HomeChapter[], topic: Topic): HomeChapter[] {
-  if (typeof topic === 'number') return chapters.filter(({ id }) => id === topic);
-  return chapters
-    .map((chapter) => ({
-      ...chapter,
-      component: topic,
-      lessons: chapter.lessons.filter(
-        ({ id }) => (LESSON_COMPONENTS[id] ?? chapter.component) === topic,
-      ),
-    }))
-    .filter(({ lessons }) => lessons.length > 0);
+export function selectChapters(chapters: readonly HomeChapter[], topic: string): HomeChapter[] {
+  return chapters.flatMap((chapter) => {
+    if (chapter.slug === topic) return chapter;
+    const getComponent = ({ id }: HomeLesson) => LESSON_COMPONENTS[id] ?? chapter.component;
+    const lessons = chapter.lessons.filter((lesson) => {
+      const component = getComponent(lesson);
+      return component !== null && getComponentTopic(component) === topic;
+    });
+    const [first] = lessons;
+    return first === undefined ? [] : { ...chapter, component: getComponent(first), lessons };
+  });
+}
+
+interface LessonToOpen {
+  readonly lesson: HomeLesson;
+  /** Whether the student has visited none of these chapters' lessons, some, or finished all. */
+  readonly reason: 'first' | 'next' | 'again';
+}
+
+/** Returns undefined if the chapters have no lesson. */
+export function findLessonToOpen(
+  chapters: readonly HomeChapter[],
+  visits: LessonProgress,
+): LessonToOpen | undefined {
+  const lessons = chapters.flatMap((chapter) => chapter.lessons);
+  const nextId = getLessonToResume(visits, lessons);
+  const next = lessons.find(({ id }) => id === nextId);
+  if (next === undefined) return lessons[0] && { lesson: lessons[0], reason: 'again' };
+  const hasVisited = visits.some(({ lesson }) => lessons.some(({ id }) => id === lesson));
+  return { lesson: next, reason: hasVisited ? 'next' : 'first' };
 }
 
 export interface Progress {

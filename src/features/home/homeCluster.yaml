@@ -1,4 +1,4 @@
-# The run behind the home page's map. The build draws the command at the scheduler's step.
+# The run behind the home page's map. The build draws its end.
 apiVersion: orrery/v1
 kind: Scenario
 metadata:

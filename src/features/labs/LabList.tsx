@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { LabEntry } from '../../scenario/labs/types';
+import { INSTRUCTORS_PAGE } from '../../store/appLocation';
 import { GuideList } from '../guides/GuideList';
 import { LevelList } from '../levels/LevelList';
 import { LabsBar } from './LabsBar';
@@ -94,14 +95,8 @@ export function LabList() {
           <a href="#/exam">
             <b>{texts.exam}</b> {texts.examIs}
           </a>
-          <a href="#/assign">
-            <b>{texts.assign}</b> {texts.assignIs}
-          </a>
-          <a href="#/grade">
-            <b>{texts.grade}</b> {texts.gradeIs}
-          </a>
-          <a href="#/write-a-lab">
-            <b>{texts.writeLab}</b> {texts.writeLabIs}
+          <a href={INSTRUCTORS_PAGE.link}>
+            <b>{INSTRUCTORS_PAGE.title[lang]}</b> {texts.instructorsIs}
           </a>
           <button type="button" aria-haspopup="dialog" onClick={() => setProgressOpen(true)}>
             <b>{texts.progress}</b> {texts.progressIs}

@@ -8,7 +8,12 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
 import type { Lang } from '../../i18n/text';
 import { formatRunTime } from '../../player/narration';
-import type { FingerprintMismatch, LinkAdjustment, LinkNoticeData } from '../../store/appLocation';
+import {
+  COURSE_PAGE,
+  type FingerprintMismatch,
+  type LinkAdjustment,
+  type LinkNoticeData,
+} from '../../store/appLocation';
 import { actionLimitTexts } from './ActionLimitNotice';
 import { VersionNotice } from './VersionNotice';
 
@@ -110,7 +115,11 @@ function MissingScenarioNotice({
           </>
         )}
       </p>
-      <p className="hint-text">{translate('missing.below')}</p>
+      <p className="hint-text">
+        <a className="link" href={COURSE_PAGE.link}>
+          {translate('missing.course')}
+        </a>
+      </p>
     </section>
   );
 }

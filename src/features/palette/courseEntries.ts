@@ -2,7 +2,13 @@
 
 import { GLOSSARY } from '../../i18n/glossary';
 import type { LabEntry } from '../../scenario/labs/types';
-import { LABS_PAGE, TALK_PAGE } from '../../store/appLocation';
+import {
+  COURSE_PAGE,
+  INSTRUCTORS_PAGE,
+  LABS_PAGE,
+  LEVELS_PAGE,
+  TALK_PAGE,
+} from '../../store/appLocation';
 import type { CatalogEntry, LessonDigest } from '../../store/services/library';
 import { buildHomeChapters } from '../home/homeChapters';
 import { reviewTexts } from '../review/reviewTexts';
@@ -71,6 +77,9 @@ export function getReviewEntries(catalog: readonly CatalogEntry[]): PaletteEntry
 }
 
 const LAB_PAGES = [
+  { ...COURSE_PAGE, keywords: 'chapters syllabus contents 챕터 목차' },
+  { ...LEVELS_PAGE, keywords: 'levels games 레벨 게임' },
+  { ...INSTRUCTORS_PAGE, keywords: 'teachers lecturers 교사 교수' },
   { ...TALK_PAGE, keywords: 'lecture teach slides 수업 발표' },
   {
     ...LABS_PAGE,

@@ -20,8 +20,9 @@ import type { Library } from '../../store/services/library';
 import type { Session } from '../../store/services/session';
 import { type State, type Store, select } from '../../store/store';
 import { getStepLabels } from '../lesson/trackSegments';
+import { formatPanelNames, type LinkResolution, withVersionNote } from './linkResolution';
 import type { LiveRun } from './liveRun';
-import { formatPanelNames, type LinkResolution, resolveLink, withVersionNote } from './resolveLink';
+import { resolveLink } from './resolveLink';
 
 /** The subset of `window` that is used. */
 interface BrowserWindow {
@@ -36,6 +37,8 @@ interface AddressBarDeps {
   readonly store: Store;
   readonly session: Session;
   readonly library: Library;
+  /** Loads the session's code. A run's page waits for it, because it calls the session as it mounts. */
+  readonly prepareSession?: () => Promise<unknown>;
 }
 
 const WRITE_DEBOUNCE_MS = 400;
@@ -51,6 +54,7 @@ export function createAddressBar({
   store,
   session,
   library,
+  prepareSession,
 }: AddressBarDeps): AddressBar {
   let latestRequestId = 0;
   /** Whether the URL already names the next page, while the store still holds the previous one. */
@@ -75,7 +79,12 @@ export function createAddressBar({
     lastHash = raw;
     isResolving = true;
     const parsed = await parseLink(raw);
-    const resolution = await resolveLink(parsed, raw, library).catch(() => null);
+    const resolution = await resolveLink(parsed, raw, library)
+      .then(async (resolved) => {
+        if (resolved.openOptions !== null) await prepareSession?.();
+        return resolved;
+      })
+      .catch(() => null);
     if (requestId !== latestRequestId) return;
     isResolving = false;
     if (resolution === null) {
@@ -322,9 +331,12 @@ export async function buildLink(state: State): Promise<Link> {
     place.page === 'pending' ||
     place.page === 'build' ||
     place.page === 'labs' ||
+    place.page === 'levels' ||
+    place.page === 'instructors' ||
     place.page === 'exam'
   )
     return { route: { kind: place.page }, view: {} };
+  if (place.page === 'course') return { route: { kind: 'course', topic: place.topic }, view: {} };
   if (place.page === 'lab')
     return { route: place.source, view: place.seed === undefined ? {} : { seed: place.seed } };
   if (place.page === 'talk') return { route: { kind: 'talk', payload: place.payload }, view: {} };

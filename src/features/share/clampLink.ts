@@ -2,7 +2,7 @@
  * Adjusts link parameters that do not fit the run, because a link may be older than its scenario.
  */
 
-import { formatRunTime } from '../../player/narration';
+import { formatRunTime } from '../../player/runTime';
 import type { LinkViewState } from '../../protocols/link/link';
 import { getRunEnd, isPlayground } from '../../scenario/runEnd';
 import { listStepIds } from '../../scenario/stepIds';

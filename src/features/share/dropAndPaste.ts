@@ -1,7 +1,17 @@
 /** Handles files, text and links dropped or pasted anywhere on the page. */
 
+import { lazyImport } from '../../hooks/lazyModule';
 import type { IncomingInput } from '../../store/view';
-import { readIncomingFile } from './incomingFile';
+
+const loadFileReader = lazyImport(() => import('./incomingFile'));
+
+/** If the code that detects encodings cannot be fetched, the dialog opens without the file's text. */
+function readFile(file: File): Promise<IncomingInput> {
+  return loadFileReader().then(
+    ({ readIncomingFile }) => readIncomingFile(file),
+    () => ({ name: file.name, text: '' }),
+  );
+}
 
 /**
  * Listens until the returned function is called. Drops and pastes that another element handles are
@@ -20,7 +30,7 @@ export function listenForDropAndPaste(
     const files = [...(data?.items ?? [])].flatMap(
       (item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? [],
     );
-    const input = file === undefined ? { name: '', text } : await readIncomingFile(file);
+    const input = file === undefined ? { name: '', text } : await readFile(file);
     if (input.text !== '' || files.length > 0) onInput({ ...input, files });
   }
   function onDragOver(event: DragEvent): void {

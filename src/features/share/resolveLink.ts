@@ -4,52 +4,21 @@
  */
 
 import { lazyImport } from '../../hooks/lazyModule';
-import { LAST_UNREVISED_ENGINE } from '../../protocols/link/engines';
 import type { LinkProblem, LinkViewState, ParsedLink } from '../../protocols/link/link';
-import { getLinkEngine, isArchivedEngine, isEngine2 } from '../../protocols/link/link';
-import { isBeyondActionLimit } from '../../scenario/actionLimit';
-import type { Finding } from '../../scenario/findings';
 import { isLabDocument } from '../../scenario/labs/seeds';
-import { findPanel, PANELS, type PanelName } from '../../scenario/panels';
-import type { Scenario } from '../../scenario/types';
-import { findClosestMatch } from '../../sim/text/suggest';
-import type {
-  AppLocation,
-  LabSource,
-  LinkAdjustment,
-  LinkNoticeData,
-  LinkNoticeProblem,
-  RunRoute,
-  VersionNote,
-} from '../../store/appLocation';
-import { getCurrentBranch, getInitialBranchSet, ORIGINAL_BRANCH } from '../../store/branches';
-import { hasScenes } from '../../store/lessonSteps';
-import { withRunEnd } from '../../store/runExtension';
-import { parseSelection } from '../../store/selection';
-import type { CatalogEntry, Library } from '../../store/services/library';
-import type { OpenRunOptions } from '../../store/services/session';
-import type { View } from '../../store/view';
+import type { LabSource, LinkNoticeData, LinkNoticeProblem } from '../../store/appLocation';
+import type { Library } from '../../store/services/library';
 import { COURSE_SLUG, findChapter } from '../home/lessonPath';
-import { clampLinkView } from './clampLink';
-import type { LiveRun } from './liveRun';
+import {
+  createBrokenNotice,
+  createMissingNotice,
+  getRequestedView,
+  type LinkResolution,
+  resolveHome,
+} from './linkResolution';
 
-const loadScenarioReader = lazyImport(() => import('../../scenario/read'));
-const loadMigrations = lazyImport(() => import('../../scenario/olderDocuments'));
-const loadBranchReader = lazyImport(() => import('../../scenario/unpackBranches'));
-const loadOlderLinks = lazyImport(() => import('./olderLinks'));
 const loadLabOpener = lazyImport(() => import('../labs/openLab'));
-const loadLiveRun = lazyImport(() => import('./liveRun'));
-
-export interface LinkResolution {
-  readonly place: Exclude<AppLocation, { page: 'opening' }>;
-  readonly view: Partial<View>;
-  /** Null if there is no run to open. */
-  readonly openOptions: OpenRunOptions | null;
-  /** The link's time, within the run. */
-  readonly linkedAt?: number | undefined;
-  /** The connection to a live run; absent for a local run. */
-  readonly live?: LiveRun;
-}
+const loadRunLinks = lazyImport(() => import('./resolveRunLink'));
 
 export async function resolveLink(
   parsed: ParsedLink,
@@ -64,8 +33,16 @@ export async function resolveLink(
       return { ...resolveHome(notice, view), view: { ...getRequestedView(view), talk: null } };
     case 'lab':
       return resolveLab(route, view, notice);
+    case 'course':
+      return {
+        place: { page: 'course', topic: route.topic, notice },
+        view: getRequestedView(view),
+        openOptions: null,
+      };
     case 'labs':
+    case 'levels':
     case 'exam':
+    case 'instructors':
     case 'pending':
       return {
         place: { page: route.kind, notice },
@@ -113,12 +90,12 @@ export async function resolveLink(
     case 'unknown':
       return resolveHome(notice ?? createMissingNotice(route.path, await library.list()), view);
     case 'live':
-      return resolveLive(route, view, problems, raw);
+      return (await loadRunLinks()).resolveLive(route, view, problems, raw);
     case 'custom':
       if (isLabDocument(route.document)) return resolveLab(route, view, notice);
-      return resolveCustom(route, view, problems, raw);
+      return (await loadRunLinks()).resolveCustom(route, view, problems, raw);
     case 'scenario':
-      return resolveBundled(route, view, problems, raw, library);
+      return (await loadRunLinks()).resolveBundled(route, view, problems, raw, library);
   }
 }
 
@@ -138,329 +115,6 @@ async function resolveLab(
   };
 }
 
-async function resolveBundled(
-  route: Extract<RunRoute, { kind: 'scenario' }>,
-  view: LinkViewState,
-  problems: readonly LinkNoticeProblem[],
-  raw: string,
-  library: Library,
-): Promise<LinkResolution> {
-  const hasStepNumber = view.stepId === undefined && (view.number ?? view.step) !== undefined;
-  const mayBeOlder =
-    hasStepNumber ||
-    view.branch !== undefined ||
-    (route.id === 'playground' && view.t !== undefined && view.engine === undefined) ||
-    getLinkEngine(route.id, view) <= LAST_UNREVISED_ENGINE;
-  const [scenario] = await Promise.all([library.find(route.id), mayBeOlder && loadOlderLinks()]);
-  const isOtherRevision = view.revision !== undefined && view.revision !== scenario?.revision;
-  if (scenario !== null && !mayBeOlder && !isOtherRevision) {
-    const resolution = await resolveRun(route, scenario, view, problems, raw);
-    // A link that fits the current lesson needs none of the tables.
-    const { notice } = resolution.place;
-    if ((notice?.kind === 'version' ? notice.also : notice) === null) return resolution;
-  }
-  const target = await (await loadOlderLinks()).findLinkTarget(route.id, view, scenario, library);
-  if (target === null)
-    return resolveHome(createMissingNotice(route.id, await library.list()), view);
-  const resolution = await resolveRun(target.route, target.scenario, target.view, problems, raw);
-  const revised = target.revised && {
-    route: { kind: 'custom', document: target.revised } as const,
-  };
-  return withVersionNote(
-    { ...resolution, place: { ...resolution.place, ...revised } },
-    target.note,
-  );
-}
-
-export function withVersionNote(
-  resolution: LinkResolution,
-  note: VersionNote | null,
-): LinkResolution {
-  if (note === null) return resolution;
-  const { place } = resolution;
-  return {
-    ...resolution,
-    place: { ...place, notice: { kind: 'version', note, also: place.notice } },
-  };
-}
-
-async function resolveCustom(
-  route: Extract<RunRoute, { kind: 'custom' }>,
-  view: LinkViewState,
-  problems: readonly LinkNoticeProblem[],
-  raw: string,
-): Promise<LinkResolution> {
-  const { readDocument } = await loadScenarioReader();
-  const parsedDocument = readDocument(route.document);
-  if ('scenario' in parsedDocument) {
-    if (!isEngine2(view.engine))
-      return resolveRun(route, parsedDocument.scenario, view, problems, raw);
-    const document = (await loadMigrations()).migrateOlderDocument(route.document);
-    const migrated = readDocument(document);
-    const { scenario } = 'scenario' in migrated ? migrated : parsedDocument;
-    const resolution = await resolveRun({ ...route, document }, scenario, view, problems, raw);
-    return withVersionNote(resolution, { reason: 'olderLink' });
-  }
-  const documentProblems = toInvalidProblems('scenario', parsedDocument.findings);
-  return resolveHome(createBrokenNotice([...problems, ...documentProblems], raw), view);
-}
-
-/** Opens the run on the page's own server at its current time, and follows it. */
-async function resolveLive(
-  { token }: Extract<ParsedLink['link']['route'], { kind: 'live' }>,
-  view: LinkViewState,
-  problems: readonly LinkNoticeProblem[],
-  raw: string,
-): Promise<LinkResolution> {
-  const [{ connectToLiveRun }, { readDocument }] = await Promise.all([
-    loadLiveRun(),
-    loadScenarioReader(),
-  ]);
-  const liveRun = await connectToLiveRun(token);
-  const { document, seed, actions, now } = liveRun.initial;
-  const parsedDocument = readDocument(document);
-  if (!('scenario' in parsedDocument)) throw new Error('a server plays scenarios that can be read');
-  const route = { kind: 'live', token, document } as const;
-  const { place, ...resolved } = await resolveCurrentRun(
-    route,
-    parsedDocument.scenario,
-    { ...view, free: true },
-    problems,
-    raw,
-  );
-  const branch = { ...ORIGINAL_BRANCH, actions };
-  return {
-    place,
-    view: resolved.view,
-    openOptions: resolved.openOptions && {
-      ...resolved.openOptions,
-      input: { scenario: parsedDocument.scenario, seed, actions, now },
-      branchSet: { list: [branch], current: branch.name },
-      comparedBranchName: null,
-      moment: { at: Math.min(view.t ?? now, now) },
-    },
-    live: liveRun,
-  };
-}
-
-/** Translates the generated names in a link or document of an earlier engine first. */
-async function resolveRun(
-  route: RunRoute,
-  scenario: Scenario,
-  view: LinkViewState,
-  problems: readonly LinkNoticeProblem[],
-  raw: string,
-): Promise<LinkResolution> {
-  const hasReferences = route.kind === 'custom' || (view.actions ?? view.engine) !== undefined;
-  const run =
-    hasReferences && isArchivedEngine(view.engine)
-      ? await (await loadOlderLinks()).translateTarget(route, scenario, view)
-      : { route, scenario, view, note: null };
-  const resolution = await resolveCurrentRun(run.route, run.scenario, run.view, problems, raw);
-  return withVersionNote(resolution, run.note);
-}
-
-async function resolveCurrentRun(
-  route: RunRoute,
-  scenario: Scenario,
-  requestedView: LinkViewState,
-  problems: readonly LinkNoticeProblem[],
-  raw: string,
-): Promise<LinkResolution> {
-  const { branches, findings } = await readBranches(requestedView, scenario);
-  const initialForest = getInitialBranchSet(
-    scenario,
-    requestedView.lang ?? 'en',
-    branches,
-    undefined,
-  );
-  const { view, adjustments } = await clampLinkView(requestedView, scenario, initialForest);
-  const forest = { ...initialForest, current: view.branch ?? initialForest.current };
-  const actionProblems = toInvalidProblems('a', findings);
-  const { panels, unknownNames } = parsePanelNames(view.panels ?? []);
-  const panelProblems = unknownNames.map(
-    (name): LinkNoticeProblem => ({
-      kind: 'invalid',
-      part: 'p',
-      detail: `there is no panel ${name}; write raft or net`,
-    }),
-  );
-  const explicit = {
-    lang: view.lang !== undefined,
-    theme: view.theme !== undefined,
-    rate: view.rate !== undefined,
-  };
-  const notice = createRunNotice(
-    [...problems, ...panelProblems, ...actionProblems],
-    raw,
-    adjustments,
-  );
-  const isLesson = hasScenes(scenario) && !needsExplore(requestedView);
-  const { actions } = getCurrentBranch(forest);
-  const input = { scenario, seed: view.seed ?? scenario.seed, actions };
-  // The lesson's narration ends with the original run.
-  const isPastLesson =
-    scenario.lesson.length > 0 && actions.length === 0 && (view.t ?? 0) > scenario.until;
-  const isFree = view.free ?? isPastLesson;
-  return {
-    place: isLesson
-      ? { page: 'lesson', route, explicit, step: (view.step ?? 1) - 1, notice }
-      : { page: 'stage', route, explicit, ...(panels.length > 0 && { panels }), notice },
-    view: {
-      ...getRequestedView(view),
-      rate: view.rate ?? scenario.rate,
-      free: isFree,
-      tab: view.tab ?? '',
-      request: view.request ?? '',
-      option: view.option ?? '',
-      ...(view.followed !== undefined && { followed: view.followed }),
-      setting: '',
-    },
-    linkedAt: view.t,
-    openOptions: {
-      input: withRunEnd(input, view.until, isFree),
-      branchSet: forest,
-      bookmarks: (view.bookmarks ?? []).map((at, i) => ({
-        at,
-        label: view.bookmarkNames?.[i] ?? '',
-      })),
-      comparedBranchName:
-        view.beside ?? (scenario.branches.length > 0 && view.branch === undefined ? 'B' : null),
-      expectedFingerprint: getExpectedFingerprint(view),
-      moment: getInitialSeekTarget(view, scenario),
-      // A lesson starts with nothing selected, because a selection opens an explanation.
-      selection: parseSelection(view.focus ?? (isLesson || view.workload ? null : scenario.focus)),
-      workload: view.workload,
-    },
-  };
-}
-
-/**
- * The action parser includes every action definition, so it is loaded only for links that have
- * actions.
- */
-async function readBranches({ actions: packed, until, engine }: LinkViewState, scenario: Scenario) {
-  if (packed === undefined) return { branches: [], findings: [] };
-  const { unpackBranches } = await loadBranchReader();
-  return unpackBranches(packed, scenario, until, engine ?? 0);
-}
-
-/** Returns null if the link has no fingerprint. */
-function getExpectedFingerprint({
-  fingerprint,
-  engine,
-  checksums,
-  k,
-  t,
-}: LinkViewState): OpenRunOptions['expectedFingerprint'] {
-  return fingerprint === undefined
-    ? null
-    : { fingerprint, engine: engine ?? '', checksums: checksums ?? '', eventCount: k, at: t };
-}
-
-/**
- * `k` takes precedence over `t` (but see `verifyLink`), and `t` over the lesson step. Without any of
- * them a lesson opens at its first step.
- */
-export function getInitialSeekTarget(
-  { k, t, step }: LinkViewState,
-  { lesson }: Pick<Scenario, 'lesson'>,
-): OpenRunOptions['moment'] {
-  if (k !== undefined) return { eventCount: k };
-  if (t !== undefined) return { at: t };
-  if (lesson.length === 0) return 'poster';
-  // The summary is at the instant of the last step.
-  return { lessonStep: Math.min((step ?? 1) - 1, lesson.length - 1) };
-}
-
-/**
- * Whether the link has parameters that only Explore can show, such as a time, actions or panels.
- */
-function needsExplore({
-  t,
-  k,
-  actions,
-  free,
-  panels,
-  tab,
-  branch,
-  beside,
-  bookmarks,
-  followed,
-}: LinkViewState): boolean {
-  return [t, k, actions, free, panels, tab, branch, beside, bookmarks, followed].some(
-    (value) => value !== undefined,
-  );
-}
-
-function getRequestedView({ lang, theme }: LinkViewState): Partial<View> {
-  return { ...(lang !== undefined && { lang }), ...(theme !== undefined && { theme }) };
-}
-
-function resolveHome(notice: LinkNoticeData | null, view: LinkViewState): LinkResolution {
-  return { place: { page: 'gallery', notice }, view: getRequestedView(view), openOptions: null };
-}
-
-function createMissingNotice(id: string, entries: readonly CatalogEntry[]): LinkNoticeData {
-  const ids = entries.map((entry) => entry.id);
-  const near = findClosestMatch(id, ids);
-  const substringMatches = ids.filter(
-    (candidate) => candidate.includes(id) || id.includes(candidate),
-  );
-  return {
-    kind: 'missing',
-    id,
-    similarIds: [...new Set([...(near === null ? [] : [near]), ...substringMatches])],
-  };
-}
-
-function createRunNotice(
-  problems: readonly LinkNoticeProblem[],
-  raw: string,
-  clamps: readonly LinkAdjustment[],
-): LinkNoticeData | null {
-  if (problems.length > 0) return { kind: 'broken', problems, raw, adjustments: clamps };
-  return clamps.length > 0 ? { kind: 'adjusted', adjustments: clamps } : null;
-}
-
-function createBrokenNotice(
-  problems: readonly LinkNoticeProblem[],
-  raw: string,
-): LinkNoticeData | null {
-  return problems.length === 0 ? null : { kind: 'broken', problems, raw };
-}
-
-function toInvalidProblems(part: string, findings: readonly Finding[]): LinkNoticeProblem[] {
-  return findings.map(({ path, message, fix }) => ({
-    kind: isBeyondActionLimit({ path }) ? 'actionLimit' : 'invalid',
-    part,
-    detail: `${message}; ${fix}`,
-  }));
-}
-
 function toNoticeProblem({ kind, part, message }: LinkProblem): LinkNoticeProblem {
   return { kind, part, detail: message };
-}
-
-/** Links name panels by their short names (`p=raft,net`); full names are accepted too. */
-const PANELS_BY_LINK_NAME: ReadonlyMap<string, PanelName> = new Map(
-  PANELS.flatMap((panel) => [
-    [panel.name, panel.name],
-    [panel.linkName ?? panel.name, panel.name],
-  ]),
-);
-
-export function formatPanelNames(names: readonly PanelName[]): string[] {
-  return names.map((name) => findPanel(name)?.linkName ?? name);
-}
-
-/** Returns the named panels without duplicates, and the names that this version does not know. */
-function parsePanelNames(names: readonly string[]): {
-  readonly panels: readonly PanelName[];
-  readonly unknownNames: readonly string[];
-} {
-  return {
-    panels: [...new Set(names.flatMap((name) => PANELS_BY_LINK_NAME.get(name) ?? []))],
-    unknownNames: names.filter((name) => !PANELS_BY_LINK_NAME.has(name)),
-  };
 }

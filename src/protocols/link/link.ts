@@ -32,8 +32,10 @@ export type Route =
     }
   /** A chapter's summary, or its self-test. */
   | { readonly kind: 'review' | 'self-test'; readonly chapter: string }
-  /** The list of labs, and exam practice. */
-  | { readonly kind: 'labs' | 'exam' }
+  /** The course. `topic` chooses the lessons or the list to show, and may be ''. */
+  | { readonly kind: 'course'; readonly topic: string }
+  /** The lists of labs and of levels, exam practice, and the instructors' page. */
+  | { readonly kind: 'labs' | 'levels' | 'exam' | 'instructors' }
   | { readonly kind: 'lab'; readonly id: string }
   | AssignmentRoute
   /** A talk, or the talk builder if the payload is ''. */
@@ -200,8 +202,12 @@ async function formatRoute(route: Route): Promise<string> {
     case 'review':
     case 'self-test':
       return `/${route.kind}/${route.chapter}`;
+    case 'course':
+      return `/course${route.topic && '/'}${route.topic}`;
     case 'labs':
+    case 'levels':
     case 'exam':
+    case 'instructors':
       return `/${route.kind}`;
     case 'talk':
     case 'assign':
@@ -273,8 +279,10 @@ async function parseRoute(path: string, problems: LinkProblem[]): Promise<Route>
   // The pattern matches only these kinds.
   if (page !== undefined) return { kind: page as AssignmentRoute['kind'] | 'talk', payload };
   const [, kind, name] = /^\/([\w-]+)(?:\/([\w-]+))?\/?$/.exec(path.toLowerCase()) ?? [];
+  if (kind === 'course') return { kind, topic: name ?? '' };
   if (name === undefined) {
-    if (kind === 'labs' || kind === 'exam') return { kind };
+    if (kind === 'labs' || kind === 'levels' || kind === 'exam' || kind === 'instructors')
+      return { kind };
     if (kind === 'write-a-lab') return { kind: 'build', isNewLab: true };
   } else if (kind === 'review' || kind === 'self-test') return { kind, chapter: name };
   else if (kind === 'lab') return { kind, id: name };

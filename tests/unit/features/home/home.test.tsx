@@ -1,7 +1,11 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { act } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import CoursePage from '../../../../src/features/course/CoursePage';
 import { Home } from '../../../../src/features/home/Home';
+import { LEVEL_IDS } from '../../../../src/features/home/levelIds';
+import { PLAYED_KEY_PREFIX } from '../../../../src/features/talk/firstHour';
 import { OrreryContext } from '../../../../src/hooks/useOrrery';
 import type { CatalogEntry } from '../../../../src/store/services/library';
 import { WAIT_OPTIONS } from '../../../support/mountApp';
@@ -24,14 +28,18 @@ afterEach(() => {
   act(() => root.unmount());
   container.remove();
   vi.unstubAllGlobals();
+  localStorage.clear();
 });
 
-async function show(list: () => Promise<readonly CatalogEntry[]>): Promise<void> {
+async function show(
+  list: () => Promise<readonly CatalogEntry[]>,
+  Page = CoursePage,
+): Promise<void> {
   const library = { ...app.library, list };
   await act(async () =>
     root.render(
       <OrreryContext value={{ ...app, library }}>
-        <Home />
+        <Page />
       </OrreryContext>,
     ),
   );
@@ -49,14 +57,13 @@ test('chapters without lessons are hidden, and the others are numbered from 1', 
   await show(() => app.library.list());
   expect(
     [...container.querySelectorAll('.path-stop')].map(({ textContent }) => textContent),
-  ).toEqual([expect.stringMatching(/^1etcd and Raft.*2 lessons \d+ min$/)]);
+  ).toEqual([expect.stringMatching(/^1etcd and Raft\d+ min2 lessons$/)]);
   expect(container.querySelector('.home-start')?.getAttribute('href')).toBe('#/s/first-election');
 });
 
 test('the index leads from a term to the step that introduces it', async () => {
-  app = await openApp('#/', 'replicas-heal');
+  app = await openApp('#/course/terms', 'replicas-heal');
   await show(() => app.library.list());
-  await press('Index of terms');
   const findLink = () =>
     [...container.querySelectorAll('.term-group a')].find(
       ({ textContent }) => textContent === 'reconcile',
@@ -74,4 +81,23 @@ test('a list that failed to load can be retried', async () => {
   await press('Try again');
   expect(container.querySelector('[role="alert"]')).toBeNull();
   expect(container.querySelectorAll('.path-stop')).toHaveLength(1);
+});
+
+test.each([
+  [null, 'Start', undefined],
+  [{ chapter: 2 }, 'Continue', '#/talk/first-hour/3'],
+  [{ chapter: 5, isFinished: true }, 'See what you found', undefined],
+])('with the progress %j, the first hour offers "%s"', async (progress, label, currentPart) => {
+  localStorage.setItem(`${PLAYED_KEY_PREFIX}first-hour`, JSON.stringify(progress));
+  await show(() => app.library.list(), Home);
+  expect(container.querySelector('.home-start')?.textContent).toContain(label);
+  const current = container.querySelector('.hour-card [aria-current]');
+  expect(current?.getAttribute('href')).toBe(currentPart);
+});
+
+test('the file names that the home page counts as levels are those of the levels', () => {
+  const levels = readdirSync('public/labs')
+    .filter((file) => /^ +takeover:/m.test(readFileSync(`public/labs/${file}`, 'utf8')))
+    .map((file) => file.replace('.yaml', ''));
+  expect(LEVEL_IDS.toSorted()).toEqual(levels.toSorted());
 });

@@ -1,33 +1,34 @@
 import { useOrreryState } from '../../hooks/useOrrery';
 import { isLessonFinished, type LessonProgress } from '../../store/lessonProgress';
 import type { LessonDigest } from '../../store/services/library';
+import type { HomeChapter, HomeLesson } from '../home/homeChapters';
+import { getLessonLink } from '../home/lessonPath';
+import { useHomeTranslate } from '../home/texts';
+import { useDigests } from '../home/useDigests';
 import { ReviewLinks } from '../review/ReviewLinks';
-import type { HomeChapter, HomeLesson } from './homeChapters';
-import { getLessonLink } from './lessonPath';
-import { useHomeTranslate } from './texts';
-import { useDigests } from './useDigests';
+import { useCourseTexts } from './courseTexts';
 
 interface Props {
   readonly chapters: readonly HomeChapter[];
-  readonly nextLessonId: string | null;
+  readonly nextLessonId: string | undefined;
 }
 
 /** More lessons than this have no room for their summaries. */
 const MAX_DETAILED_LESSONS = 9;
 
 /** Lists the lessons of one chapter, or of the chapters about one component. */
-export default function ChapterView({ chapters, nextLessonId }: Props) {
+export function ChapterView({ chapters, nextLessonId }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const progress = useOrreryState((state) => state.lessonProgress);
   const hasSummary = chapters.flatMap(({ lessons }) => lessons).length <= MAX_DETAILED_LESSONS;
   const digests = useDigests();
-  const translate = useHomeTranslate();
+  const texts = useCourseTexts();
   if (digests.status === 'loading') return null;
   // The chapter's count and progress leave the optional lessons out.
   const formatCounts = (lessons: readonly HomeLesson[]) => {
     const optional = lessons.filter(({ isOptional }) => isOptional).length;
     const count = lessons.length - optional;
-    return optional === 0 ? '' : ` · ${translate('path.withOptional', { count, optional })}`;
+    return optional === 0 ? '' : ` · ${texts.withOptional(count, optional)}`;
   };
   return chapters.map(({ id, slug, name, topics, component, lessons }) => (
     <section key={id} className={`tone-${component ?? 'ink'}`}>
@@ -63,13 +64,13 @@ interface LessonRowProps {
 }
 
 function LessonRow({ lesson, digest, isNext, hasSummary, progress }: LessonRowProps) {
-  const translate = useHomeTranslate();
+  const [texts, translate] = [useCourseTexts(), useHomeTranslate()];
   const lang = useOrreryState(({ view }) => view.lang);
   const { id, title, minutes, isOptional } = lesson;
   const isDone = isLessonFinished(progress, id);
   const facts = [
     translate('lesson.minutes', { count: minutes }),
-    ...(isOptional ? [translate('lesson.beside')] : []),
+    ...(isOptional ? [texts.optional] : []),
     ...(digest?.question ? [digest.question[lang]] : []),
   ];
   return (
@@ -83,8 +84,8 @@ function LessonRow({ lesson, digest, isNext, hasSummary, progress }: LessonRowPr
           )}
         </svg>
         <span className="lesson-title">{title[lang]}</span>
-        {isDone && <span className="sr-only">, {translate('lesson.done')}</span>}
-        {isNext && <span className="sr-only">, {translate('lesson.next')}</span>}
+        {isDone && <span className="sr-only">, {texts.done}</span>}
+        {isNext && <span className="sr-only">, {texts.next}</span>}
         {hasSummary && <p>{digest?.description[lang]}</p>}
         <small>{facts.join(' · ')}</small>
       </a>

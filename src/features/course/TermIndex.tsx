@@ -1,11 +1,11 @@
-/** The home page's index: the lessons' terms under each component. */
+/** The course's index: the lessons' terms under each component. */
 
 import './termIndex.css';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { DigestsFailure } from './DigestsFailure';
-import { groupTerms, type TermGroup } from './termGroups';
-import { useHomeTranslate } from './texts';
-import { useDigests } from './useDigests';
+import { DigestsFailure } from '../home/DigestsFailure';
+import { groupTerms, type TermGroup } from '../home/termGroups';
+import { useDigests } from '../home/useDigests';
+import { useCourseTexts } from './courseTexts';
 
 export const termIndexTexts = {
   en: {
@@ -22,8 +22,8 @@ export const termIndexTexts = {
   },
 } as const;
 
-export default function TermIndex() {
-  const translate = useHomeTranslate();
+export function TermIndex() {
+  const texts = useCourseTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const { status, lessons, retry } = useDigests();
   const labels = termIndexTexts[lang];
@@ -35,7 +35,7 @@ export default function TermIndex() {
   return (
     <>
       <h3 className="sheet-title">
-        {translate('jump.index')} <small>{labels.hint}</small>
+        {texts.terms} <small>{labels.hint}</small>
       </h3>
       {status === 'failed' && <DigestsFailure retry={retry} />}
       {groupTerms(lessons, lang).map(({ component, terms }) => (

@@ -1,0 +1,42 @@
+/** Keeps the code that plays runs out of the first load of the pages that have no run. */
+
+import type { Session } from '../store/services/session';
+
+/** Before the session exists there is no run, so these have nothing to stop or to wait for. */
+const WITHOUT_RUN: Partial<Session> = {
+  pause() {},
+  close() {},
+  playNextCommandStep: () => false,
+  async waitUntilSettled() {},
+  async waitUntilComputed() {},
+  async waitForEdits() {},
+};
+
+interface DeferredSession {
+  readonly session: Session;
+  /** Once this has resolved, every call reaches the session immediately. */
+  readonly prepare: () => Promise<unknown>;
+}
+
+/** Any other call that comes before `prepare` has resolved loads the session and waits for it. */
+export function deferSession(load: () => Promise<() => Session>): DeferredSession {
+  const loaded: Partial<Session> = {};
+  async function prepare(): Promise<Session> {
+    const createSession = await load();
+    if (loaded.open === undefined) Object.assign(loaded, createSession());
+    return loaded as Session;
+  }
+  const session = new Proxy(loaded as Session, {
+    get(_target, name: keyof Session | 'then') {
+      // Otherwise `await` would take the session for a promise.
+      if (name === 'then' || typeof name === 'symbol') return undefined;
+      if (loaded.open !== undefined) return loaded[name];
+      const callLater = async (...args: unknown[]) => {
+        const real = await prepare();
+        return Reflect.apply(real[name], real, args);
+      };
+      return WITHOUT_RUN[name] ?? callLater;
+    },
+  });
+  return { session, prepare };
+}

@@ -1,0 +1,17 @@
+import { fetchHeadStart } from '../features/home/bundledScenarios';
+import { browserClock } from '../features/playback/drawingLoop';
+import { createSession } from '../features/playback/session';
+import { withHeadStart } from '../player/headStart';
+import { createPlayer } from '../player/workerPlayer';
+import type { Session } from '../store/services/session';
+import type { Store } from '../store/store';
+
+/** Creates the session that plays the page's runs in a worker. */
+export function createPageSession(store: Store, onLessonStop: () => void): Session {
+  return createSession({
+    store,
+    createPlayer: () => withHeadStart(createPlayer(), fetchHeadStart),
+    clock: browserClock,
+    onLessonStop,
+  });
+}

@@ -1,0 +1,122 @@
+import '../home/home.css';
+import '../home/homeBreakpoints.css';
+import '../home/contents.css';
+import './course.css';
+import { useEffect, useRef } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { COURSE_PAGE } from '../../store/appLocation';
+import type { CatalogEntry } from '../../store/services/library';
+import { DigestsFailure } from '../home/DigestsFailure';
+import { HomeBar } from '../home/HomeBar';
+import {
+  buildHomeChapters,
+  findLessonToOpen,
+  getProgress,
+  selectChapters,
+} from '../home/homeChapters';
+import { COURSE_SLUG, getLessonLink } from '../home/lessonPath';
+import { StartButton } from '../home/StartButton';
+import { useHomeTranslate } from '../home/texts';
+import { useCatalog } from '../home/useCatalog';
+import { Notice } from '../notices/Notice';
+import { Chapters } from './Chapters';
+import { ChapterView } from './ChapterView';
+import { useCourseTexts } from './courseTexts';
+import { ExampleList } from './ExampleList';
+import { TermIndex } from './TermIndex';
+
+/** The course: its chapters and total time, and the lessons of one chapter or component. */
+export default function CoursePage() {
+  const { status, entries, retry } = useCatalog();
+  return (
+    <div className="page home contents course" data-busy={status === 'loading'}>
+      <HomeBar />
+      <Notice />
+      <main id="stage" tabIndex={-1}>
+        {status === 'failed' && <DigestsFailure retry={retry} />}
+        {status === 'ready' && <Course entries={entries} />}
+      </main>
+    </div>
+  );
+}
+
+/** The topics that are lists of their own. */
+const LISTS = ['terms', 'examples'] as const;
+
+function Course({ entries }: { readonly entries: readonly CatalogEntry[] }) {
+  const [texts, translate] = [useCourseTexts(), useHomeTranslate()];
+  const lang = useOrreryState(({ view }) => view.lang);
+  const visits = useOrreryState((state) => state.lessonProgress);
+  const topic = useOrreryState(({ place }) => (place.page === 'course' ? place.topic : ''));
+  const list = LISTS.find((name) => name === topic);
+  const chapters = buildHomeChapters(entries);
+  const chosenChapters = selectChapters(chapters, topic);
+  const isChosen = chosenChapters.length > 0;
+  const next = findLessonToOpen(isChosen ? chosenChapters : chapters, visits);
+  const shownChapters = isChosen
+    ? chosenChapters
+    : chapters.filter(({ lessons }) => lessons.some(({ id }) => id === next?.lesson.id));
+  const { count, done, minutes } = getProgress(chapters, visits);
+  const sheet = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (topic === '') {
+      window.scrollTo(0, 0);
+      return;
+    }
+    // On a phone the lessons are below the chapters.
+    sheet.current?.focus({ preventScroll: true });
+    const top = sheet.current?.getBoundingClientRect().top ?? 0;
+    if (top < 0 || top > window.innerHeight / 2) sheet.current?.scrollIntoView();
+  }, [topic]);
+  return (
+    <>
+      <div className="contents-head">
+        <h2>{COURSE_PAGE.title[lang]}</h2>
+        <p>
+          {texts.size(chapters.length, count)} ·{' '}
+          <b>{texts.totalTime(Math.floor(minutes / 60), minutes % 60)}</b>
+          {done > 0 && ` · ${texts.progress(done, count)}`}
+        </p>
+        {next && (
+          <StartButton
+            link={getLessonLink(next.lesson.id, visits)}
+            label={translate(next.reason === 'next' ? 'home.continue' : 'home.start')}
+            caption={next.lesson.title[lang]}
+          />
+        )}
+      </div>
+      <div className="course-body">
+        <nav className="home-path" aria-label={texts.chapters}>
+          <Chapters chapters={chapters} shownChapters={list ? [] : shownChapters} />
+          <p className="course-lists">
+            {LISTS.map((name) => (
+              <a
+                key={name}
+                className="link"
+                href={`${COURSE_PAGE.link}/${name}`}
+                aria-current={name === list}
+              >
+                {texts[name]}
+              </a>
+            ))}
+            <a className="link" href={`#/self-test/${COURSE_SLUG}`}>
+              {texts.test}
+            </a>
+          </p>
+        </nav>
+        <div ref={sheet} className="contents-sheet" tabIndex={-1}>
+          {list === 'terms' && <TermIndex />}
+          {list === 'examples' && (
+            <ExampleList examples={entries.filter(({ isExample }) => isExample)} />
+          )}
+          {list === undefined && (
+            <ChapterView
+              chapters={shownChapters}
+              nextLessonId={next?.reason === 'again' ? undefined : next?.lesson.id}
+            />
+          )}
+        </div>
+      </div>
+    </>
+  );
+}

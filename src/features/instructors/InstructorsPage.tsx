@@ -1,0 +1,96 @@
+import '../home/home.css';
+import '../home/homeBreakpoints.css';
+import '../home/contents.css';
+import './instructors.css';
+import { useEffect } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import {
+  BUILDER_PAGE,
+  INSTRUCTORS_PAGE,
+  NEW_LESSON_PAGE,
+  TALK_PAGE,
+} from '../../store/appLocation';
+import { changeView } from '../../store/store';
+import { Door } from '../home/Doors';
+import { HomeBar } from '../home/HomeBar';
+import { Notice } from '../notices/Notice';
+import { FIRST_HOUR, LECTURE_CUTS } from '../talk/firstHour';
+import { instructorTexts } from './instructorTexts';
+
+/** Gathers everything for teaching and authoring, starting with the ready lecture. */
+export default function InstructorsPage() {
+  const { store } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const texts = instructorTexts[lang];
+  useEffect(() => {
+    window.scrollTo(0, 0);
+  }, []);
+  return (
+    <div className="page home contents instructors">
+      <HomeBar />
+      <Notice />
+      <main id="stage" tabIndex={-1}>
+        <div className="contents-head">
+          <h2>{INSTRUCTORS_PAGE.title[lang]}</h2>
+          <p>{texts.about}</p>
+        </div>
+        <section className="lecture-card">
+          <div>
+            <h3>{texts.lecture(FIRST_HOUR.title[lang])}</h3>
+            <p>{texts.lectureIs}</p>
+          </div>
+          {LECTURE_CUTS.map(({ minutes, link }) => (
+            <a key={link} className="home-start" href={link}>
+              <b>
+                {texts.cut(minutes)} <span aria-hidden="true">→</span>
+              </b>
+            </a>
+          ))}
+        </section>
+        <h3>{texts.teach}</h3>
+        <div className="home-doors">
+          <Door link={TALK_PAGE.link} title={TALK_PAGE.title[lang]} text={texts.talkIs} />
+          <Door link="#/assign" title={texts.assign} text={texts.assignIs} />
+          <Door link="#/grade" title={texts.grade} text={texts.gradeIs} />
+          <DialogDoor
+            title={texts.offline}
+            text={texts.offlineIs}
+            onOpen={() => changeView(store, { offlineOpen: true })}
+          />
+        </div>
+        <h3>{texts.write}</h3>
+        <div className="home-doors">
+          <DialogDoor
+            title={texts.handout}
+            text={texts.handoutIs}
+            onOpen={() => changeView(store, { incoming: { name: '', text: '' } })}
+          />
+          <Door
+            link={NEW_LESSON_PAGE.link}
+            title={NEW_LESSON_PAGE.title[lang]}
+            text={texts.lessonIs}
+          />
+          <Door link="#/write-a-lab" title={texts.lab} text={texts.labIs} />
+          <Door link={BUILDER_PAGE.link} title={BUILDER_PAGE.title[lang]} text={texts.builderIs} />
+        </div>
+      </main>
+    </div>
+  );
+}
+
+interface DialogDoorProps {
+  readonly title: string;
+  readonly text: string;
+  readonly onOpen: () => void;
+}
+
+function DialogDoor({ title, text, onOpen }: DialogDoorProps) {
+  return (
+    <div className="door">
+      <button type="button" aria-haspopup="dialog" onClick={onOpen}>
+        {title}
+      </button>
+      <p>{text}</p>
+    </div>
+  );
+}
