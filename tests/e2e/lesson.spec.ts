@@ -407,14 +407,38 @@ test('"In a real cluster" waits for the answer, and its command runs in the term
   await expectAccessible(page);
   await page.keyboard.press('Enter');
   await expect(page.locator('[data-option]:enabled')).toHaveCount(3);
-  await expect(panel).toHaveCount(0);
+  await expect(panel).toContainText('From step 1');
   await page.keyboard.press('2');
-  await expect(panel).toBeVisible();
+  await expect(panel).not.toContainText('From step 1');
   await expect(panel).not.toContainText('Pending');
   await expect(panel).toContainText('Pending');
   await panel.getByRole('button', { name: 'Run in the terminal' }).first().click();
   await expect(page.locator('[data-console]')).toContainText(/--wait=false.*pod "web-\w+" deleted/);
 });
+
+for (const [id, lang, width, height] of [
+  ['cluster-components', 'en', 1366, 768],
+  ['cluster-components', 'ko', 390, 844],
+  ['replicas-heal', 'en', 1024, 768],
+] as const)
+  test(`the figure of ${id} holds still at ${width}×${height}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await reduceMotion(page);
+    await open(page, `#/s/${id}?lang=${lang}`);
+    const places = new Set<string>();
+    for (let step = 1; step <= 6; step += 1) {
+      await expect(sentence(page)).toHaveAttribute('data-step', String(step));
+      const drawing = page.locator('.picture svg').first();
+      await expect(drawing).toBeVisible();
+      await page.evaluate(() => document.fonts.ready);
+      places.add(JSON.stringify(await drawing.boundingBox()));
+      const [text, header] = [sentence(page), page.locator('.header')];
+      const [textBox, headerBox] = [await text.boundingBox(), await header.boundingBox()];
+      expect(textBox?.y).toBeGreaterThanOrEqual(Number(headerBox?.height) + 6);
+      await next(page).click();
+    }
+    expect([...places]).toHaveLength(1);
+  });
 
 test('"In a real cluster" is folded on a phone', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });

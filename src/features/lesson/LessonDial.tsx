@@ -4,7 +4,7 @@ import './lessonDial.css';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { Dial } from '../../components/Dial';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { renderNarration } from '../../player/narration';
+import { type Facts, renderNarration } from '../../player/narration';
 import { ScenePlayback } from '../../player/sceneTiming';
 import type { DialResult } from '../../player/types';
 import {
@@ -22,6 +22,7 @@ import { createLessonPlayback } from './lessonPlayback';
 import { lessonTexts } from './lessonTexts';
 import { InlineNarration } from './Sentence';
 import { summaryTexts } from './summaryTexts';
+import { type Caption, useCaptionHeight } from './useCaptionHeight';
 import { useDialResults } from './useDialResults';
 
 interface Props {
@@ -40,6 +41,8 @@ export default function LessonDial({ dial, hasNextLesson }: Props) {
   const result = getResult(setting);
   const playback = useResultPlayback(result);
   const sweeps = listDialSweeps(dial, setting);
+  const text = useRef<HTMLDivElement>(null);
+  useCaptionHeight(text, useDialCaptions(dial, result), false);
   const panel = useRef<HTMLFieldSetElement>(null);
   useEffect(() => panel.current?.querySelector('input')?.focus({ preventScroll: true }), []);
 
@@ -72,7 +75,7 @@ export default function LessonDial({ dial, hasNextLesson }: Props) {
   return (
     <LessonContext value={context}>
       {!containerRef && <LessonBar />}
-      <div className="step-text dial-text" id="narration" lang={lang}>
+      <div ref={text} className="step-text dial-text" id="narration" lang={lang}>
         <p>
           <b>
             <InlineNarration
@@ -122,6 +125,20 @@ export default function LessonDial({ dial, hasNextLesson }: Props) {
       </footer>
     </LessonContext>
   );
+}
+
+/** Lists the question with each of its answers. The first result's facts stand in for all values. */
+function useDialCaptions(dial: DialSpec, result: DialResult | undefined): readonly Caption[] {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const [facts, setFacts] = useState<Facts>();
+  if (facts === undefined && result !== undefined && 'facts' in result) setFacts(result.facts);
+  return useMemo(() => {
+    const question = { segments: renderNarration(dial.question[lang], {}, lang), isBold: true };
+    return dial.outcomes.map(({ text }) => {
+      const answer = { segments: renderNarration(text[lang], facts ?? {}, lang), isBold: false };
+      return [{ lang, lines: [question, answer] }];
+    });
+  }, [dial, facts, lang]);
 }
 
 function DialAnswer({ dial, result }: Pick<Props, 'dial'> & { result: DialResult | undefined }) {

@@ -10,7 +10,7 @@ import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getScaledStyle, SLIDE_HEIGHT, useSize, useSlideScale } from '../../hooks/useSize';
 import { formatLink } from '../../protocols/link/link';
-import { findFigure } from '../../scenario/figures';
+import { COURSE_PAGE } from '../../store/appLocation';
 import { formatSelection } from '../../store/selection';
 import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
@@ -32,13 +32,12 @@ import {
   useLessonPlaybackState,
 } from './lessonContext';
 import {
-  extendToStage,
   getFigureVariant,
-  getStageAboveFold,
-  layoutBesidePanel,
-  layoutLessonAreas,
-  layoutSummaryAreas,
-  MIN_SIDE_PANEL_STAGE_WIDTH,
+  getSummaryStageHeight,
+  hasRealBlocks,
+  type LessonLayout,
+  layoutLesson,
+  layoutSummary,
 } from './lessonLayout';
 import { createLessonNavigation, persistGuesses } from './lessonNavigation';
 import { createLessonPlayback } from './lessonPlayback';
@@ -82,7 +81,7 @@ export function useLessonPlayback(next: CatalogEntry | null): LessonContextValue
     const currentLink = await formatLink(await buildLink(store.getState()));
     if (next !== null)
       changeView(store, { ledFrom: { ...store.getState().view.ledFrom, [next.id]: currentLink } });
-    window.location.hash = next === null ? '/' : `/s/${next.id}`;
+    window.location.hash = next === null ? COURSE_PAGE.link : `/s/${next.id}`;
   };
   const input = useOrreryState(({ run }) => run?.input);
   // A different run needs new playback state, because its scenes differ.
@@ -188,37 +187,28 @@ function LessonStep({ next }: FrameProps) {
   const { containerRef } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const isLed = useOrreryState(({ view }) => view.isLed);
-  const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
+  const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const selection = useOrreryState((state) => formatSelection(state.selection));
   const [stage, size] = useSize<HTMLElement>();
-  const { choicesPlacement: figurePlacement = 'beside', fillsStage = false } =
-    (figure === null ? null : findFigure(figure)) ?? {};
-  const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson) ?? [];
+  const lesson = scenario?.lesson ?? [];
   const step = useLessonPlaybackState((playback) => playback.step);
   const isEnd = lesson.length > 0 && step >= lesson.length;
   const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
   const isPresenting = useOrreryState(({ view }) => view.presenting !== null) || isProjector;
   const isPhone = size !== null && getFigureVariant(size.width, false) === 'article';
-  const hasReal = (lesson[step]?.real?.length ?? 0) > 0;
-  const hasSideRoom = !isPresenting && (size?.width ?? 0) >= MIN_SIDE_PANEL_STAGE_WIDTH;
-  const isRealBeside = hasReal && hasSideRoom;
-  // Every step leaves the row free, so that the figure keeps its size.
-  const hasFolds = !hasSideRoom && lesson.some(({ real }) => real?.length);
-  const hasOptionsRow = figurePlacement === 'below' || lesson[step - 1]?.ask != null;
-  const choicesPlacement = isRealBeside ? 'below' : figurePlacement;
-  const areas = useMemo(() => {
-    if (size === null) return null;
-    if (isEnd) return layoutSummaryAreas(size, choicesPlacement, isProjector);
-    if (isRealBeside) return layoutBesidePanel(size, hasOptionsRow, figure === 'ring');
-    const free = hasFolds ? getStageAboveFold(size) : size;
-    return { ...layoutLessonAreas(free, choicesPlacement, isProjector), size: free };
-  }, [size, choicesPlacement, isEnd, isProjector, isRealBeside, hasOptionsRow, figure, hasFolds]);
-  const hasOptions = lesson[step]?.ask != null || lesson[step - 1]?.ask != null;
-  const isExtended = fillsStage && !hasOptions && !isEnd;
-  const bounds = useMemo(
-    () => areas && (isExtended ? extendToStage(areas.bounds, areas.size) : areas.bounds),
-    [areas, isExtended],
-  );
+  const layout = useMemo(() => {
+    if (size === null || scenario === undefined) return null;
+    const steps = layoutLesson(size, scenario, { isProjector, isPresenting });
+    return isEnd ? layoutSummary(size, steps) : steps;
+  }, [size, scenario, isProjector, isPresenting, isEnd]);
+  const stepsLayout = useRef<LessonLayout | null>(null);
+  if (!isEnd) stepsLayout.current = layout;
+  const phoneSummaryHeight =
+    isEnd && isPhone && stepsLayout.current
+      ? getSummaryStageHeight(stepsLayout.current)
+      : undefined;
+  const currentStep = lesson[step];
+  const hasReal = currentStep !== undefined && (layout?.hasSidePanel || hasRealBlocks(currentStep));
   const labels = lessonTexts[lang];
   // The charts have one of the users themselves.
   const hasBand = useOrreryState(
@@ -242,28 +232,29 @@ function LessonStep({ next }: FrameProps) {
         role={containerRef && 'group'}
         tabIndex={-1}
         aria-label={labels.picture}
+        style={{ flexBasis: phoneSummaryHeight }}
       >
-        {size !== null && areas !== null && bounds !== null && (
+        {size !== null && layout !== null && (
           <>
-            <LessonFigure size={areas.size} bounds={bounds} />
+            <LessonFigure size={layout.size} bounds={layout.bounds} />
             <AnswerOptions
               figureRef={stage}
-              size={areas.size}
-              aside={areas.aside}
-              choicesPlacement={choicesPlacement}
+              size={layout.size}
+              aside={layout.aside}
+              choicesPlacement={layout.choicesPlacement}
             />
             <Candidates figureRef={stage} size={size} />
-            {isPhone && <QuestionMarker figureRef={stage} size={size} aside={areas.aside} />}
+            {isPhone && <QuestionMarker figureRef={stage} size={size} aside={layout.aside} />}
             {selection !== null && (
               <LessonCard
                 key={selection}
                 selection={selection}
                 figureRef={stage}
-                size={areas.size}
+                size={layout.size}
               />
             )}
             <FigureNumbers />
-            {hasReal && <RealCluster key={step} step={step} isFolded={!isRealBeside} />}
+            {hasReal && <RealCluster step={step} isFolded={!layout.hasSidePanel} />}
             {isEnd && !isPhone && <LessonSummary nextLesson={next} fallback={EMPTY_SUMMARY} />}
           </>
         )}

@@ -8,7 +8,9 @@ import { renderNarration, toPlainText } from '../../player/narration';
 import type { RealBlock } from '../../player/types';
 import { changeView } from '../../store/store';
 import { useLessonContext, useLessonPlaybackState, useStepFacts } from './lessonContext';
+import { hasRealBlocks } from './lessonLayout';
 import { getBlockLabel, summaryTexts } from './summaryTexts';
+import { getStepPosition } from './trackSegments';
 
 interface Props {
   readonly step: number;
@@ -16,12 +18,37 @@ interface Props {
   readonly isFolded: boolean;
 }
 
+/** The column stays for the whole lesson, so a step without material keeps the latest. */
 export default function RealCluster({ step, isFolded }: Props) {
+  const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson) ?? [];
+  const latest = lesson.slice(0, step + 1).findLastIndex(hasRealBlocks);
+  if (latest < 0) return <BeforeMaterial firstStep={lesson.findIndex(hasRealBlocks)} />;
+  return <Material key={latest} step={latest} isEarlier={latest < step} isFolded={isFolded} />;
+}
+
+function BeforeMaterial({ firstStep }: { readonly firstStep: number }) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const scenario = useOrreryState(({ run }) => run?.input.scenario);
+  if (scenario === undefined) return null;
+  const labels = summaryTexts[lang];
+  return (
+    <section className="real-cluster lesson-side" lang={lang}>
+      <header>
+        <h2>{labels.realCluster}</h2>
+      </header>
+      <div className="real-blocks">
+        <p>{labels.startsAtStep(getStepPosition(scenario, firstStep).number)}</p>
+      </div>
+    </section>
+  );
+}
+
+function Material({ step, isEarlier, isFolded }: Props & { readonly isEarlier: boolean }) {
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const input = useOrreryState(({ run }) => run?.input);
   const facts = useStepFacts(step);
-  const isOver = useLessonPlaybackState(({ state }) => state === 'over');
+  const isOver = useLessonPlaybackState(({ state }) => state === 'over') || isEarlier;
   const [blocks, setBlocks] = useState<readonly RealBlock[] | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: `input` identifies the run that is queried.
   useEffect(() => {
@@ -41,6 +68,8 @@ export default function RealCluster({ step, isFolded }: Props) {
   const items = lesson[step]?.real ?? [];
   const isSimulated = items.every((item) => getBlockLabel(item) === 'inSimulation');
   const label = isSimulated ? 'inSimulation' : 'realCluster';
+  const origin = isSimulated ? labels.ownNotation : labels.fromRun;
+  const stepNumber = input ? getStepPosition(input.scenario, step).number : 0;
   const shownBlocks = (isWithheld ? [] : (blocks ?? [])).flatMap((block, i) => {
     const title = [
       getBlockLabel(items[i]) === label ? '' : labels.inSimulation,
@@ -52,7 +81,7 @@ export default function RealCluster({ step, isFolded }: Props) {
     return block.problem ? [] : <Block key={i} block={block} title={title} />;
   });
   const content = (
-    <div className={isOver ? 'real-blocks' : 'real-blocks later'}>
+    <div className={isOver && !isEarlier ? 'real-blocks' : 'real-blocks later'}>
       {shownBlocks}
       {!isWithheld && shownBlocks.length === 0 && (
         <p>{blocks === null ? labels.loading : labels.notInRun}</p>
@@ -68,7 +97,7 @@ export default function RealCluster({ step, isFolded }: Props) {
     <section className="real-cluster lesson-side" lang={lang} aria-busy={blocks === null}>
       <header>
         <h2>{labels[label]}</h2>
-        <span>{isSimulated ? labels.ownNotation : labels.fromRun}</span>
+        <span>{isEarlier ? labels.fromStep(stepNumber) : origin}</span>
       </header>
       {content}
     </section>

@@ -4,7 +4,7 @@ import { Fragment, type RefObject, useLayoutEffect, useMemo, useRef } from 'reac
 import { findTermsInText, getTermsBeforeStep, markTerms } from '../../components/glossaryMatching';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrreryState } from '../../hooks/useOrrery';
-import type { Lang } from '../../i18n/text';
+import type { Lang, LocalizedText } from '../../i18n/text';
 import type { Topic } from '../../i18n/topic';
 import {
   type Facts,
@@ -17,6 +17,7 @@ import { getSecondLang } from '../../store/view';
 import { useActiveQuestion, useLessonPlaybackState, useStepFacts } from './lessonContext';
 import { InlineNarration } from './Sentence';
 import { getFigureQuestion } from './trackSegments';
+import { type Caption, fitText, measureText, useCaptionHeight } from './useCaptionHeight';
 
 // It is invisible, so the first picture does not wait for it.
 const LessonAnnouncer = lazyComponent(() => import('./LessonAnnouncer'));
@@ -52,6 +53,7 @@ export function StepNarration() {
   const isQuestionShown = isAnswering || isOver;
   const box = useRef<HTMLDivElement>(null);
   useClauseLineBreaks(box, `${shownStep} ${lang} ${showsBothLanguages}`);
+  useCaptionHeight(box, useLessonCaptions());
   const secondLang = getSecondLang(
     { lang, bothLanguages: showsBothLanguages },
     lesson?.[shownStep]?.say[0]?.text ?? summary?.takeaway,
@@ -110,8 +112,40 @@ export function StepNarration() {
   );
 }
 
-/** In pixels. A taller sentence gets a smaller font, so the figure keeps its size. */
-const TWO_LINES_HEIGHT = 96;
+/** Lists the captions of all steps and of the summary, as they are shown. */
+function useLessonCaptions(): readonly Caption[] {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const bothLanguages = useOrreryState(({ view }) => view.bothLanguages);
+  const scenario = useOrreryState(({ run }) => run?.input.scenario);
+  const played = useOrreryState(({ run }) => run?.lesson);
+  return useMemo(() => {
+    if (scenario === undefined) return [];
+    const { lesson, summary, topic } = scenario;
+    const listLangs = (text: LocalizedText | undefined) =>
+      [lang, getSecondLang({ lang, bothLanguages }, text) ?? []].flat();
+    const render = (text: string, facts: Facts | undefined, textLang: Lang, isBold = false) => ({
+      segments: renderNarration(text, facts ?? {}, textLang),
+      isBold,
+    });
+    const steps = lesson.map((step, index) => {
+      const facts = played?.steps[index]?.facts ?? {};
+      const question = getFigureQuestion(step)?.question;
+      return listLangs(step.say[0]?.text).map((textLang) => {
+        const clauses = renderClauses(lesson, index, facts, textLang, topic ?? 'etcd');
+        const segments = clauses.flatMap((clause) => [...clause, SPACE]);
+        const asked = question ? [render(question[textLang], facts, textLang, true)] : [];
+        return { lang: textLang, lines: [{ segments, isBold: false }, ...asked] };
+      });
+    });
+    const takeaway = listLangs(summary?.takeaway).map((textLang) => ({
+      lang: textLang,
+      lines: [render(summary?.takeaway[textLang] ?? '', played?.summary, textLang)],
+    }));
+    return [...steps, takeaway];
+  }, [scenario, played, lang, bothLanguages]);
+}
+
+const SPACE: Segment = { kind: 'text', text: ' ' };
 
 /** Breaks lines at clause boundaries, unless that takes more lines. */
 function useClauseLineBreaks(box: RefObject<HTMLDivElement | null>, key: string): void {
@@ -120,20 +154,17 @@ function useClauseLineBreaks(box: RefObject<HTMLDivElement | null>, key: string)
     function measure(): void {
       const { current } = box;
       if (current === null) return;
-      const measureHeight = () =>
-        [...current.children].reduce((sum, { clientHeight }) => sum + clientHeight, 0);
-      current.classList.remove('whole', 'long-text');
-      current.classList.toggle(
-        'long-text',
-        (current.firstElementChild?.clientHeight ?? 0) > TWO_LINES_HEIGHT,
-      );
-      const minHeight = measureHeight();
+      const minHeight = fitText(current);
       current.classList.add('whole');
-      if (measureHeight() > minHeight) current.classList.remove('whole');
+      if (measureText(current) > minHeight) current.classList.remove('whole');
     }
     measure();
     window.addEventListener('resize', measure);
-    return () => window.removeEventListener('resize', measure);
+    document.fonts?.addEventListener('loadingdone', measure);
+    return () => {
+      window.removeEventListener('resize', measure);
+      document.fonts?.removeEventListener('loadingdone', measure);
+    };
   }, [box, key]);
 }
 

@@ -1,6 +1,58 @@
 import type { FigureProps } from '../../hooks/viewProps';
 import { type Figure, findFigure } from '../../scenario/figures';
 import type { LayoutVariant, Size } from '../../scenario/panel';
+import type { LessonStep, Scenario } from '../../scenario/types';
+
+export interface LessonLayout extends LessonAreas {
+  /** The part of the stage that the figure and the options share. */
+  readonly size: Size;
+  readonly choicesPlacement: Figure['choicesPlacement'];
+  /** "In a real cluster" has a column beside the figure. Otherwise it is folded below it. */
+  readonly hasSidePanel: boolean;
+}
+
+/**
+ * Lays out a whole lesson. It takes no step, so the figure cannot move between steps: whatever one
+ * step needs, such as a row of options, is left free in all of them.
+ */
+export function layoutLesson(
+  stage: Size,
+  { figure, lesson }: Pick<Scenario, 'figure' | 'lesson'>,
+  { isProjector = false, isPresenting = false } = {},
+): LessonLayout {
+  const { choicesPlacement = 'beside', fillsStage = false } = findFigure(figure ?? '') ?? {};
+  const hasQuestions = lesson.some(({ ask }) => ask !== null);
+  const hasSideRoom = !isProjector && !isPresenting && stage.width >= MIN_SIDE_PANEL_STAGE_WIDTH;
+  if (hasSideRoom && needsSidePanel(lesson)) {
+    const areas = layoutBesidePanel(stage, hasQuestions, figure === 'ring');
+    return { ...areas, choicesPlacement: 'below', hasSidePanel: true };
+  }
+  const endsWithOptions = hasQuestions && choicesPlacement === 'below';
+  const size = lesson.some(hasRealBlocks) ? getStageAboveFold(stage, endsWithOptions) : stage;
+  const { bounds, aside } = layoutLessonAreas(size, choicesPlacement, isProjector);
+  return {
+    size,
+    bounds: fillsStage && !hasQuestions ? extendToStage(bounds, size) : bounds,
+    aside,
+    choicesPlacement,
+    hasSidePanel: false,
+  };
+}
+
+export function hasRealBlocks({ real = [] }: LessonStep): boolean {
+  return real.length > 0;
+}
+
+/**
+ * YAML is read beside its picture. A few commands are not worth a column in every step, and neither
+ * is material that would leave it empty for more than the first step.
+ */
+function needsSidePanel(lesson: readonly LessonStep[]): boolean {
+  if (!lesson.slice(0, 2).some(hasRealBlocks)) return false;
+  const steps = lesson.filter(hasRealBlocks);
+  const hasYaml = steps.some(({ real = [] }) => real.some(({ object }) => object !== undefined));
+  return steps.length * 2 >= lesson.length || (hasYaml && steps.length * 3 >= lesson.length);
+}
 
 /**
  * Divides the lesson area, identically for all steps: the figure goes in `bounds`, and options and
@@ -66,7 +118,7 @@ const FIGURE_SHARE = 0.62;
 /** The ring draws clients and votes in its upper right corner, where the Numbers button also is. */
 const NUMBERS_BUTTON_WIDTH = 64;
 /** In a narrower window, "In a real cluster" is folded. */
-export const MIN_SIDE_PANEL_STAGE_WIDTH = 1_024;
+const MIN_SIDE_PANEL_STAGE_WIDTH = 1_024;
 
 /** Divides the area left of a side panel. A question's options go in a row below the figure. */
 export function layoutBesidePanel(
@@ -89,32 +141,37 @@ export function layoutBesidePanel(
   };
 }
 
-/** The summary is beside the figure, or on a phone below it, where it takes none of its space. */
-export function layoutSummaryAreas(
-  stage: Size,
-  choicesPlacement: Figure['choicesPlacement'],
-  isProjector = false,
-): LessonAreas & { readonly size: Size } {
-  if (stage.width >= PHONE.maxWidth) return layoutBesidePanel(stage, false);
-  const { bounds, aside } = layoutLessonAreas(stage, choicesPlacement, isProjector);
-  return { size: stage, aside, bounds: { ...bounds, height: stage.height - PHONE.edge } };
+/**
+ * The summary takes the side panel's column, or makes one if the lesson has none. On a phone it is
+ * below the figure, in place of the options.
+ */
+export function layoutSummary(stage: Size, steps: LessonLayout): LessonLayout {
+  if (steps.hasSidePanel) return steps;
+  if (stage.width >= PHONE.maxWidth) return { ...steps, ...layoutBesidePanel(stage, false) };
+  return { ...steps, bounds: { ...steps.bounds, height: stage.height - PHONE.edge } };
+}
+
+/** The height of a phone's stage that gives the summary's figure the size that it had in the steps. */
+export function getSummaryStageHeight({ bounds }: LessonLayout): number {
+  return bounds.height + PHONE.edge;
 }
 
 /** Extends a figure over the space of the options. On a phone, a folded panel's title stays free. */
-export function extendToStage(bounds: LessonAreas['bounds'], stage: Size): LessonAreas['bounds'] {
+function extendToStage(bounds: LessonAreas['bounds'], stage: Size): LessonAreas['bounds'] {
   const edge = stage.width < PHONE.maxWidth ? PHONE.edge : 0;
   // A figure that grows sideways stops short of the Numbers button.
   const width = Math.max(bounds.width, stage.width - 2 * bounds.x - 1.5 * NUMBERS_BUTTON_WIDTH);
   return { ...bounds, width, height: stage.height - bounds.y - edge };
 }
 
-/** The height of the folded title of "In a real cluster", less the margin that figures keep. */
-const FOLDED_TITLE_HEIGHT = 24;
+/** The height of the folded title of "In a real cluster", less the margin of what is above it. */
+const FOLDED_TITLE_HEIGHT = { belowFigure: 24, belowOptions: 14 };
 
 /** Returns the stage above a folded panel's title. A phone's layout always leaves that row free. */
-export function getStageAboveFold(stage: Size): Size {
+function getStageAboveFold(stage: Size, endsWithOptions: boolean): Size {
   if (stage.width < PHONE.maxWidth) return stage;
-  return { ...stage, height: stage.height - FOLDED_TITLE_HEIGHT };
+  const titleHeight = FOLDED_TITLE_HEIGHT[endsWithOptions ? 'belowOptions' : 'belowFigure'];
+  return { ...stage, height: stage.height - titleHeight };
 }
 
 /** An attempt has no options, so a figure that leaves room for them at its side is centered. */

@@ -13,6 +13,9 @@ const en = {
   inSimulation: 'In this simulation',
   ownNotation: 'Orrery’s own notation',
   fromRun: 'Example from this run',
+  fromStep: (number: number) => `From step ${number}`,
+  startsAtStep: (number: number) =>
+    `The YAML and commands of this lesson appear here from step ${number}.`,
   loading: 'Loading…',
   notInRun: 'This run has nothing to show here.',
   runInConsole: 'Run in the terminal',
@@ -38,6 +41,8 @@ const ko: typeof en = {
   inSimulation: '이 시뮬레이션에서는',
   ownNotation: 'Orrery 전용 표기',
   fromRun: '이번 실행의 예시',
+  fromStep: (number) => `${number}단계의 예시`,
+  startsAtStep: (number) => `${number}단계부터 이 레슨의 YAML과 명령이 여기에 나와요.`,
   loading: '불러오는 중…',
   notInRun: '이번 실행에는 여기에 보여 줄 내용이 없어요.',
   runInConsole: '터미널에서 실행',

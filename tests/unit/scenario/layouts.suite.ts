@@ -10,7 +10,7 @@ import { createElement } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { getFigureVariant, layoutLessonAreas } from '../../../src/features/lesson/lessonLayout';
+import { getFigureVariant, layoutLesson } from '../../../src/features/lesson/lessonLayout';
 import { findFigure } from '../../../src/scenario/figures';
 import type { Scenario } from '../../../src/scenario/types';
 import { FIGURE_LOADERS } from '../../../src/views/figureLoaders';
@@ -21,10 +21,40 @@ import { getFinalFrame } from './shippedScenes';
 /** The size of the figure area in windows of 1366×768 and 390×844. */
 const SCREENS = [
   { name: 'desktop', lang: 'en', size: { width: 1_366, height: 528 } },
-  { name: 'phone', lang: 'ko', size: { width: 390, height: 556 } },
+  { name: 'phone', lang: 'ko', size: { width: 390, height: 536 } },
 ] as const;
 
 const LESSONS = PLAYED_LESSONS.filter(({ figure }) => figure !== null);
+
+/** What a step's sentence is about, and its picture must therefore show. */
+const SUBJECTS: Readonly<Record<string, RegExp>> = {
+  'static-pods/mirror-pod': /new mirror pod/,
+  'persistent-volumes/binding': /5Gi RWO\nclass: manual/,
+  'pacelc-point/where-point-moves': /^n3$/m,
+  'zone-spread/max-skew': /2 pods/,
+  'service-endpoints/endpoint-slice': /EndpointSlice controller/,
+  'quiet-controllers/pod-ready': /EndpointSlice controller/,
+  'node-dies/pod-evicted': /taint eviction controller/,
+};
+
+/**
+ * What would answer a step's question. No rule finds these in general, because most questions ask
+ * the student to reason from what is drawn.
+ */
+const GIVEAWAYS: Readonly<Record<string, RegExp>> = {
+  'pacelc-else/can-be-stale': /^x=\d/m,
+  'certificates/renewal': /not ready|no leader/,
+  'etc-to-etcd/member-dies': /port=/,
+  'upgrades/node-version': /v1\.36/,
+};
+
+function findTextProblems(container: Element, step: string): string[] {
+  const text = [...container.querySelectorAll('text')].map((item) => item.textContent).join('\n');
+  return [
+    ...(SUBJECTS[step]?.test(text) === false ? [`${SUBJECTS[step]} is not drawn`] : []),
+    ...(GIVEAWAYS[step]?.test(text) ? [`${GIVEAWAYS[step]} gives the answer away`] : []),
+  ];
+}
 
 async function findLessonProblems(scenario: Scenario): Promise<string[]> {
   const figure = findFigure(scenario.figure ?? '') ?? expect.fail('the lesson has no figure');
@@ -32,14 +62,15 @@ async function findLessonProblems(scenario: Scenario): Promise<string[]> {
   const frames = scenario.lesson.map((_, index) => getFinalFrame(scenario, index));
   const allLayers = new Set(scenario.lesson.flatMap(({ scene }) => scene?.show ?? []));
   return SCREENS.flatMap(({ name, lang, size }) => {
+    const layout = layoutLesson(size, scenario);
     const container = document.createElement('div');
     const root = createRoot(container);
     const problems = frames.flatMap((frame, index) => {
       const { scene } = scenario.lesson[index] ?? {};
       const element = createElement(Figure, {
         instant: frame,
-        size,
-        bounds: layoutLessonAreas(size, figure.choicesPlacement).bounds,
+        size: layout.size,
+        bounds: layout.bounds,
         variant: getFigureVariant(size.width, false),
         show: new Set(scene?.show),
         allLayers,
@@ -51,9 +82,11 @@ async function findLessonProblems(scenario: Scenario): Promise<string[]> {
         onSelect: () => undefined,
       });
       flushSync(() => root.render(element));
-      return findSvgLayoutProblems(container, size).map(
-        (problem) => `${name}, step ${index + 1}: ${problem}`,
-      );
+      const step = `${scenario.id}/${scenario.lesson[index]?.id}`;
+      return [
+        ...findSvgLayoutProblems(container, layout.size),
+        ...(lang === 'en' ? findTextProblems(container, step) : []),
+      ].map((problem) => `${name}, step ${index + 1}: ${problem}`);
     });
     root.unmount();
     return problems;

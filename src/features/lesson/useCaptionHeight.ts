@@ -1,0 +1,103 @@
+/** Reserves the height of a lesson's tallest caption, so that the figure below it never moves. */
+
+import { type RefObject, useLayoutEffect } from 'react';
+import type { Lang } from '../../i18n/text';
+import type { Segment } from '../../player/narration';
+
+/** One paragraph for each language that is shown. */
+export type Caption = readonly {
+  readonly lang: Lang;
+  /** Each starts on a new line. */
+  readonly lines: readonly { readonly segments: readonly Segment[]; readonly isBold: boolean }[];
+}[];
+
+/** In pixels: two lines on a desktop, and four on a phone. A taller text gets a smaller font. */
+const MAX_SHORT_TEXT_HEIGHT = 96;
+
+export function measureText(box: Element): number {
+  return [...box.children].reduce((sum, { clientHeight }) => sum + clientHeight, 0);
+}
+
+/** Chooses the font size of a `.step-text`, and returns the height of its text. */
+export function fitText(box: Element): number {
+  box.classList.remove('whole', 'long-text');
+  const isLong = (box.firstElementChild?.clientHeight ?? 0) > MAX_SHORT_TEXT_HEIGHT;
+  box.classList.toggle('long-text', isLong);
+  return measureText(box);
+}
+
+/**
+ * Sets `--caption-height` on the page, where a what-if and an attempt find it too. Memoize
+ * `captions`, because each change lays all of them out.
+ */
+export function useCaptionHeight(
+  box: RefObject<HTMLElement | null>,
+  captions: readonly Caption[],
+  shrinksLongText = true,
+): void {
+  useLayoutEffect(() => {
+    const { current } = box;
+    if (current === null) return;
+    const reserve = () => {
+      const height = Math.max(
+        0,
+        ...measureCaptions(current, captions, shrinksLongText ? fitText : measureText),
+      );
+      const page = current.closest<HTMLElement>('.lesson-page');
+      page?.style.setProperty('--caption-height', `${height}px`);
+    };
+    reserve();
+    // The text wraps differently with another width or theme, and once the web font has loaded.
+    const observer = new ResizeObserver(() => requestAnimationFrame(reserve));
+    observer.observe(current, { box: 'content-box' });
+    document.fonts?.addEventListener('loadingdone', reserve);
+    return () => {
+      observer.disconnect();
+      document.fonts?.removeEventListener('loadingdone', reserve);
+    };
+  }, [box, captions, shrinksLongText]);
+}
+
+/** The copies leave the page before it is painted, because later captions give answers away. */
+function measureCaptions(
+  box: HTMLElement,
+  captions: readonly Caption[],
+  measure: (copy: Element) => number,
+): number[] {
+  const copies = captions.map((caption) => createCopy(box, caption));
+  box.after(...copies);
+  const heights = copies.map(measure);
+  for (const copy of copies) copy.remove();
+  return heights;
+}
+
+function createCopy(box: HTMLElement, caption: Caption): HTMLElement {
+  const copy = createElement('div', { className: box.className });
+  copy.classList.remove('whole', 'long-text');
+  for (const [index, { lang, lines }] of caption.entries()) {
+    const paragraph = createElement('p', { lang, className: index > 0 ? 'second' : '' });
+    for (const { segments, isBold } of lines) {
+      const line = createElement(isBold ? 'b' : 'div', {
+        className: isBold ? 'step-question' : '',
+      });
+      line.append(...segments.map(createSegment));
+      paragraph.append(line);
+    }
+    copy.append(paragraph);
+  }
+  return copy;
+}
+
+/** Mirrors what decides the line breaks of `InlineNarration`. */
+function createSegment(segment: Segment): HTMLElement {
+  const textContent = segment.kind === 'missing' ? '…' : segment.text;
+  const isUnbroken = segment.kind === 'fact' || segment.kind === 'term';
+  return createElement(segment.kind === 'code' ? 'code' : 'span', {
+    textContent,
+    className: isUnbroken ? 'nowrap' : '',
+  });
+}
+
+function createElement(tag: string, properties: Partial<HTMLElement>): HTMLElement {
+  return Object.assign(document.createElement(tag), properties);
+}
