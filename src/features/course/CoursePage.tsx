@@ -3,6 +3,8 @@ import '../home/homeBreakpoints.css';
 import '../home/contents.css';
 import './course.css';
 import { useEffect, useRef } from 'react';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { getWindowSize } from '../../hooks/pageLayout';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { COURSE_PAGE } from '../../store/appLocation';
 import type { CatalogEntry } from '../../store/services/library';
@@ -22,8 +24,9 @@ import { Notice } from '../notices/Notice';
 import { Chapters } from './Chapters';
 import { ChapterView } from './ChapterView';
 import { useCourseTexts } from './courseTexts';
-import { ExampleList } from './ExampleList';
 import { TermIndex } from './TermIndex';
+
+const ExampleList = lazyComponent(() => import('./ExampleList'));
 
 /** The course: its chapters and total time, and the lessons of one chapter or component. */
 export default function CoursePage() {
@@ -66,7 +69,7 @@ function Course({ entries }: { readonly entries: readonly CatalogEntry[] }) {
     // On a phone the lessons are below the chapters.
     sheet.current?.focus({ preventScroll: true });
     const top = sheet.current?.getBoundingClientRect().top ?? 0;
-    if (top < 0 || top > window.innerHeight / 2) sheet.current?.scrollIntoView();
+    if (top < 0 || top > getWindowSize().height / 2) sheet.current?.scrollIntoView();
   }, [topic]);
   return (
     <>

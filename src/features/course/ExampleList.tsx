@@ -3,7 +3,7 @@ import type { CatalogEntry } from '../../store/services/library';
 import { withSummaries } from '../home/exampleSummaries';
 import { useCourseTexts } from './courseTexts';
 
-export function ExampleList({ examples }: { readonly examples: readonly CatalogEntry[] }) {
+export default function ExampleList({ examples }: { readonly examples: readonly CatalogEntry[] }) {
   const texts = useCourseTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   return (

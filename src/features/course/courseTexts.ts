@@ -33,7 +33,7 @@ const ko: typeof en = {
   next: '다음',
 };
 
-const courseTexts = { en, ko };
+export const courseTexts = { en, ko };
 
 export function useCourseTexts(): typeof en {
   return courseTexts[useOrreryState(({ view }) => view.lang)];

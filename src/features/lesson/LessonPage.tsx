@@ -213,7 +213,7 @@ function LessonStep({ next }: FrameProps) {
   // The charts have one of the users themselves.
   const hasBand = useOrreryState(
     ({ run }) =>
-      figure !== 'charts' &&
+      run?.input.scenario.figure !== 'charts' &&
       !!run?.input.scenario.timeline.some(({ action }) => action.do === 'traffic'),
   );
 

@@ -1,7 +1,7 @@
 /** Tags each static pod with the state of its mirror pod in the API. */
 
+import type { FigureProps } from '../../hooks/viewProps';
 import type { Lang } from '../../i18n/text';
-import type { ObjectSource } from '../../scenario/panel';
 import { createTagMark, measureTag, type TagItem } from '../../viz/kit/tag';
 import { assignLayer, type Mark } from '../../viz/marks';
 import { COMPONENT_TONES, type MachinesModel } from './machinesModel';
@@ -13,7 +13,7 @@ const NEW_AFTER_MILLIS = 10_000;
 /** `marks` holds the capsules, on whose right ends the tags are placed. */
 export function layoutMirrorPods(
   { machines }: MachinesModel,
-  objects: ObjectSource,
+  objects: FigureProps['instant']['objects'],
   marks: readonly Mark[],
   lang: Lang,
 ): Mark[] {

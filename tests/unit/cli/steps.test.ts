@@ -45,7 +45,7 @@ test.each([
 
 test.each([
   ['apply-journey', 'kubectl apply -f pod.yaml', /pod\/\S+ created/],
-  ['quorum-loss', 'etcdctl member list', /started, e1/],
+  ['quorum-loss', 'etcdctl get x', /get x\s+Error: context deadline exceeded/],
 ])('in the task of %s, `%s` works as on the page', async (id, line, output) => {
   expect((await sim(id, '--command', line)).text).toMatch(output);
 });
