@@ -1,4 +1,3 @@
-import { formatAccessModes } from '../apiserver/kinds/storageKinds';
 import type { QueryContext } from '../cluster/contract';
 import {
   getObjectId,
@@ -34,6 +33,7 @@ import { toRunMicros } from '../kube/time';
 import type { KubeEvent, KubeObject, Node, Pod, StatefulSet } from '../kube/types';
 import type { Manifest } from '../kubectl/types';
 import type { KubeletState } from '../kubelet/types';
+import { describeClaimSpec, describeVolumeSpec } from './diskSpecs';
 
 /** View model of the `disks` figure and of the storage section on object cards, built from etcd. */
 export interface DisksView {
@@ -233,24 +233,13 @@ interface RowContext {
   readonly volume: Volume | undefined;
 }
 
-function listCriteria(object: Claim | Volume, size = ''): string[] {
-  const className = getStorageClassName(object);
-  return [`${size} ${formatAccessModes(object.spec.accessModes)}`, `class: ${className || '""'}`];
-}
-
 function buildRow(context: RowContext): DiskRow {
   const { run, key, pods, claim, volume } = context;
   const toItemWithHolds = (object: KubeObject, diagnosis: DiskDiagnosis): DiskItem => ({
     ...toDiskItem(run, object, diagnosis),
     holds: (object.metadata.finalizers ?? []).map((item) => describeHold(context, object, item)),
-    ...(object === claim && {
-      spec: `${claim.spec.resources?.requests?.storage ?? ''} ${formatAccessModes(claim.spec.accessModes)}`,
-      criteria: listCriteria(claim, claim.spec.resources?.requests?.storage),
-    }),
-    ...(object === volume && {
-      spec: `${volume.spec.capacity?.storage} ${volume.spec.persistentVolumeReclaimPolicy}`,
-      criteria: listCriteria(volume, volume.spec.capacity?.storage),
-    }),
+    ...(object === claim && describeClaimSpec(claim)),
+    ...(object === volume && describeVolumeSpec(volume)),
   });
   const claims = claim
     ? [toItemWithHolds(claim, diagnoseClaim(context, claim))]

@@ -1,0 +1,31 @@
+/** The lines of a claim's or a volume's spec that the disks figure prints. */
+
+import { formatAccessModes } from '../apiserver/kinds/storageKinds';
+import {
+  getStorageClassName,
+  type PersistentVolume,
+  type PersistentVolumeClaim,
+} from '../kube/storage';
+
+interface DiskSpec {
+  readonly spec: string;
+  readonly criteria: readonly string[];
+}
+
+export function describeClaimSpec(claim: PersistentVolumeClaim): DiskSpec {
+  const size = claim.spec.resources?.requests?.storage ?? '';
+  const spec = `${size} ${formatAccessModes(claim.spec.accessModes)}`;
+  return { spec, criteria: [spec, formatClass(claim)] };
+}
+
+export function describeVolumeSpec(volume: PersistentVolume): DiskSpec {
+  const { capacity, accessModes, persistentVolumeReclaimPolicy } = volume.spec;
+  return {
+    spec: `${capacity?.storage} ${persistentVolumeReclaimPolicy}`,
+    criteria: [`${capacity?.storage} ${formatAccessModes(accessModes)}`, formatClass(volume)],
+  };
+}
+
+function formatClass(object: PersistentVolume | PersistentVolumeClaim): string {
+  return `class: ${getStorageClassName(object) || '""'}`;
+}
