@@ -132,7 +132,7 @@ test('the clicker plays each command of a demonstration, which a small projector
 
   await page.keyboard.press('PageDown');
   await expect(entries.last()).toHaveAttribute('data-command', 'kubectl get pods');
-  await expect(sentence).toContainText('Step 1 of 3');
+  await expect(sentence).toContainText('Step 1 of 2');
   await expect(entries.last().locator('.tty-line')).toBeInViewport({ ratio: 1 });
   // The header is the first of the eight rows.
   const row = await entries.last().locator('[data-names^="pod/"]').nth(6).boundingBox();

@@ -111,8 +111,8 @@ export class CommandStepPlayer implements CommandStepControls {
 
   private findUnfinishedChange(): typeof this.interrupted {
     const state = this.store.getState();
-    const { command, index } = state.steps;
-    const stop = this.getStop();
+    const { command, index, opened } = state.steps;
+    const stop = opened === null ? this.getStop() : undefined;
     if (command === null || stop === undefined || !isCatchingUp(state) || isRead(command))
       return null;
     // A stall never ends by itself, and a clicker has already shown the step that it is at.

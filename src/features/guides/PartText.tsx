@@ -10,6 +10,8 @@ import { useGuideTexts } from './guideTexts';
 import type { GuideAnswer } from './useAnswers';
 import type { PartFlow } from './usePartFlow';
 
+const MAX_LEADING_BLOCK_CHARS = 150;
+
 interface Props {
   readonly nodes: readonly GuideNode[];
   readonly blocks: readonly CodeBlock[];
@@ -91,6 +93,9 @@ function Question({ question, chosen, vote, onChoose, ...blockProps }: QuestionP
   const value = options[latest ?? -1]?.label.find(
     (node) => typeof node !== 'string' && node.kind === 'element' && node.tag === 'code',
   );
+  const code = <QuestionBlock block={written} value={value && renderText([value])} />;
+  // A long block would push the options out of view.
+  const isBlockLast = isOpen && written.text.length > MAX_LEADING_BLOCK_CHARS;
   return (
     <section
       className="question"
@@ -101,7 +106,7 @@ function Question({ question, chosen, vote, onChoose, ...blockProps }: QuestionP
     >
       <h3>{title}</h3>
       {renderText(prompt)}
-      <QuestionBlock block={written} value={value && renderText([value])} />
+      {!isBlockLast && code}
       <div role="status">
         {isWrong &&
           (isPrediction || !isDone) &&
@@ -127,6 +132,7 @@ function Question({ question, chosen, vote, onChoose, ...blockProps }: QuestionP
           onChoose={onChoose}
         />
       )}
+      {isBlockLast && code}
     </section>
   );
 }

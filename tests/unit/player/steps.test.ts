@@ -130,7 +130,7 @@ describe('what the steps say', () => {
   });
 
   it.each([
-    ['workloads: kubectl get pods', /revision.*watch cache$/],
+    ['workloads: kubectl get pods', /^[^;]*; [^;]*watch cache, after checking with etcd/],
     ['workloads: kubectl get deployment', /data from etcd$/],
     ['workloads: kubectl get pods --as', /at Authorization \(403\).*"bob"/],
     ['workloads: kubectl create configmap Bad', /at Validation \(422\)/],
