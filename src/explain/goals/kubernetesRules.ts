@@ -269,6 +269,21 @@ export const KUBERNETES_RULES: readonly PathRule[] = [
     }),
   ],
   [
+    /^services\.[^/]+\/([^.]+)\.users\.servedFor$/,
+    ({ value }, service) => {
+      const seconds = Math.floor(Number(value));
+      return seconds > 0
+        ? {
+            en: `No request to \`${service}\` has failed for ${seconds} s.`,
+            ko: `\`${service}\` 요청이 ${seconds}초째 모두 성공하고 있어요.`,
+          }
+        : {
+            en: `Requests to \`${service}\` fail, or none arrives.`,
+            ko: `\`${service}\` 요청이 실패하거나 도착하지 않아요.`,
+          };
+    },
+  ],
+  [
     /^can\.(?:system:serviceaccount:[^:]+:)?(\S+) (.+?)(?: in (\S+))?$/,
     ({ value }, user, request, namespace) => ({
       en: `\`${user}\` ${value ? 'can' : 'cannot'} ${request}${namespace ? ` in \`${namespace}\`` : ''}.`,
