@@ -171,7 +171,7 @@ lab:
             ko: 컨트롤러가 다시 시도했지만 파드가 또 거부됐어요. 누가 거부했는지 이벤트에 나와요.
         - after: label|patch|edit namespace|ns|validating
           text:
-            en: After each failure, the DaemonSet controller waits twice as long. Any change to the DaemonSet makes it try at once.
+            en: After each failure, the DaemonSet controller waits twice as long. Any change to the DaemonSet makes it try immediately.
             ko: 데몬셋 컨트롤러는 실패할 때마다 2배씩 더 기다려요. 데몬셋을 조금이라도 바꾸면 곧바로 다시 시도해요.
     - id: next-node
       text:

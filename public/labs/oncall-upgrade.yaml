@@ -102,17 +102,16 @@ lab:
     restart: [kubectl rollout restart deployment shop]
   task:
     en: >-
-      You are on call. An upgrade of the nodes has just begun, and now every request to the shop
-      fails.
+      An upgrade of the nodes has just begun, and every request to the shop fails.
 
 
-      Two commands are new. `uncordon` lets a closed (cordoned) node take pods again. `create pdb`
+      `uncordon` lets a closed (cordoned) node take pods again. `create pdb`
       sets how many pods must stay when a tool removes (evicts) pods.
     ko: >-
-      지금 온콜 당번이에요. 노드 업그레이드를 막 시작했는데 쇼핑몰로 오는 요청이 모두 실패해요.
+      노드 업그레이드를 막 시작했는데 쇼핑몰로 오는 요청이 모두 실패해요.
 
 
-      새 명령이 2개 있어요. `uncordon`은 닫힌(cordon) 노드가 다시 파드를 받게 해요. `create pdb`는
+      `uncordon`은 닫힌(cordon) 노드가 다시 파드를 받게 해요. `create pdb`는
       도구가 파드를 내보낼(축출) 때 파드가 몇 개 남아야 하는지 정해요.
   goals:
     - id: served
@@ -168,6 +167,7 @@ lab:
       PodDisruptionBudget(PDB)이 있으면 API 서버는 파드가 너무 적게 남는 축출을 거부해요.
   solution:
     - kubectl get nodes
+    - { wait: 1s }
     - kubectl uncordon node-a node-b
     - kubectl create pdb shop --selector=app=shop --min-available=2
   wrong:

@@ -74,7 +74,8 @@ lesson:
   - id: users
     from: 14s
     stop: 24s
-    show: [kubectl, apiserver, etcd, controllers, scheduler, nodes, proxy]
+    component: node
+    show: [apiserver, etcd, controllers, scheduler, nodes, proxy]
     clauses:
       - en: Users send requests to the shop, which has a pod on each node.
         ko: 사용자가 쇼핑몰에 요청을 보내요. 쇼핑몰 파드는 노드마다 1개씩 있어요.
@@ -88,8 +89,8 @@ lesson:
     stop: { moment: down, plus: 100ms }
     component: etcd
     clauses:
-      - en: etcd stops, so the API server can store nothing. A lost quorum or a stopped API server has the same effect.
-        ko: etcd가 멈춰서 API 서버가 아무것도 저장하지 못해요. 쿼럼을 잃거나 API 서버가 멈춰도 결과는 같아요.
+      - en: etcd stops, so the control plane can change nothing. A lost quorum or a stopped API server has the same effect.
+        ko: etcd가 멈춰서 컨트롤 플레인이 아무것도 바꾸지 못해요. 쿼럼을 잃거나 API 서버가 멈춰도 결과는 같아요.
     notes:
       en: "If students are stuck, ask: which components does a user's request pass through?"
       ko: 학생들이 막히면 이렇게 물어보세요. 사용자의 요청은 어느 컴포넌트를 거칠까요?
@@ -98,7 +99,7 @@ lesson:
       question: { en: What happens to the users’ requests?, ko: 사용자의 요청은 어떻게 될까요? }
       reveal: { moment: served }
       options:
-        - text: { en: They fail at once, ko: 곧바로 실패해요 }
+        - text: { en: They fail immediately, ko: 곧바로 실패해요 }
           if: { at: 28s, path: services.default/shop.failed, atLeast: 1 }
           because:
             en: A user’s request goes to a pod, and never passes the control plane.
