@@ -129,6 +129,7 @@ function Question({ question, chosen, vote, onChoose, ...blockProps }: QuestionP
           labels={options.map(({ label }, i) => <span key={i}>{renderText(label)}</span>)}
           excluded={isPrediction || answer === null ? [] : chosen}
           chosen={vote}
+          hasKeys={!isDone}
           onChoose={onChoose}
         />
       )}

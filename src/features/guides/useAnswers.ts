@@ -1,4 +1,4 @@
-/** A student's first answer to each question of a guide. Answers earn no points. */
+/** A student's answers to a guide's questions. They earn no points. */
 
 import { useEffect, useState } from 'react';
 import * as v from 'valibot';
@@ -12,8 +12,9 @@ const answerSchema = v.object({
   part: v.number(),
   /** Among the part's questions, from 0. */
   index: v.number(),
+  /** The latest choice. After an undo, a prediction can be answered again. */
   option: v.number(),
-  /** Null in homework, which has no answers. */
+  /** Whether the first choice was right. Null in homework, which has no answers. */
   isRight: v.nullable(v.boolean()),
 });
 
@@ -40,13 +41,14 @@ export function useAnswers(storageKey: string | null) {
   );
   function record(question: GuideQuestion, given: Omit<GuideAnswer, 'isRight'>): void {
     const { part, index, option } = given;
-    if (answers.some((other) => other.part === part && other.index === index)) return;
+    const first = answers.find((other) => other.part === part && other.index === index);
     const { prompt, options, answer } = question;
     const isRight = answer === null ? null : option === answer;
-    const all = [...answers, { ...given, isRight }];
+    const others = answers.filter((other) => other !== first);
+    const all = [...others, { isRight, ...first, ...given }];
     setAnswers(all);
     if (storageKey !== null) writeValue(storageKey, all);
-    if (answer === null) return;
+    if (answer === null || first !== undefined) return;
     const getLabel = (i: number) => toLineOfText(options[i]?.label ?? []);
     reportToTalk({
       id: `${part}.${index}`,

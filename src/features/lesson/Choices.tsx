@@ -9,18 +9,20 @@ interface Props {
   readonly excluded?: readonly number[];
   /** The option that a phone has voted for. */
   readonly chosen?: number | undefined;
+  /** False if another question on the screen has the digit keys. */
+  readonly hasKeys?: boolean;
   readonly onChoose: (option: number) => void;
 }
 
 /** The options of a lesson's or a guide's question. A digit key chooses one. */
-export function Choices({ labels, excluded = [], chosen, onChoose }: Props) {
+export function Choices({ labels, excluded = [], chosen, hasKeys = true, onChoose }: Props) {
   const choose = (option: number) => void (excluded.includes(option) || onChoose(option));
   useKeyboard(
     (keystroke, characters) => {
       const option = labels.findIndex(
         (_, i) => findLessonCommand(keystroke, characters) === `answer${i + 1}`,
       );
-      return option < 0 ? null : option;
+      return option < 0 || !hasKeys ? null : option;
     },
     choose,
     useOrreryState(({ view }) => view.letterKeys && !view.isBlack),
