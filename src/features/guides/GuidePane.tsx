@@ -139,6 +139,15 @@ export default function GuidePane(props: Props) {
     clicker,
     () => (direction) => (direction < 0 ? player.backward() : player.forward(nodes, reveal)),
   );
+  // In a low pane, the way on may be out of view.
+  function scrollToWaiting(): void {
+    const target = root.current?.querySelector<HTMLElement>(
+      flow.openQuestion
+        ? '.question:not([data-state=answered]) .choices'
+        : '.guide-block:has([data-run=new])',
+    );
+    scrollToward(target);
+  }
   const turnTo = (other: number) => void player.turnTo(other);
   const result = <GuideResult {...{ lab, checklist, isLast, answers }} onTurn={turnTo} />;
   return (
@@ -147,6 +156,7 @@ export default function GuidePane(props: Props) {
       className="labs-task guide"
       data-part={number}
       data-busy={flow.isBusy}
+      data-fresh={(flow.isFresh && (number === 1 || lab.goals.length > 0)) || undefined}
       data-ending={isEnding || undefined}
       aria-label={texts.guide}
     >
@@ -204,7 +214,13 @@ export default function GuidePane(props: Props) {
       </div>
       <nav className="labs-buttons" aria-label={texts.goToPart}>
         <span role="status">
-          {goals.length > 0 && (
+          {isWaiting && (
+            <button type="button" className="quiet" onClick={scrollToWaiting}>
+              {flow.openQuestion ? texts.toQuestion : texts.toCommand}{' '}
+              <span aria-hidden="true">↓</span>
+            </button>
+          )}
+          {goals.length > 0 && !isWaiting && (
             <button
               type="button"
               className="quiet"
