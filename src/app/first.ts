@@ -28,7 +28,6 @@ if (id === undefined) {
     prefetch(bundledScenarios.homeMap());
   }
 } else {
-  prefetch(import('./pageSession'));
   // Evaluating the main bundle blocks this thread, so give the worker its run first.
   void prefetchScenario(id)
     .catch(() => undefined)
@@ -43,6 +42,7 @@ async function prefetchScenario(id: string): Promise<void> {
   prefetch(headStart);
   if (!mayOpenFirstStep || headStart === null)
     (startRunEarly ?? prestartWorker())({ scenario, seed: scenario.seed, actions: [] });
+  prefetch(import('./pageSession'));
   // Guess which page the link opens. A wrong guess only delays the other page slightly.
   const figure = /[?&](?!step|seed|lang|theme|[fnse]=)/.test(window.location.hash)
     ? null
