@@ -18,6 +18,9 @@ const COMMANDS = [
 const PICTURES = {
   home: { width: 1366, height: 768, prepare: showHome },
   'home.ko': { width: 1366, height: 768, prepare: showHome, lang: 'ko' },
+  'first-hour': { width: 1366, height: 768, prepare: showFirstHour },
+  'first-hour.ko': { width: 1366, height: 768, prepare: showFirstHour, lang: 'ko' },
+  outage: { width: 1366, height: 768, prepare: showOutage },
   map: { width: 1366, height: 768, prepare: showCommandSteps },
   lesson: { width: 1024, height: 640, prepare: showQuestion },
   'lesson.ko': { width: 1024, height: 640, prepare: showQuestion, lang: 'ko' },
@@ -50,8 +53,28 @@ const settle = (page) => page.evaluate(() => window.orrery.settled());
 async function showHome(page, site) {
   await page.goto(site);
   await page.locator('.contents-card').first().waitFor();
-  // The web font is requested after the first picture.
+}
+
+/** Opens the slide that leads into the part on Raft. */
+async function showFirstHour(page, site) {
+  await page.goto(`${site}#/talk/first-hour/4`);
+  await page.locator('.slide [data-option]').last().waitFor();
+}
+
+/** An on-call lab opens on its charts, after the outage has begun. */
+async function showOutage(page, site) {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(`${site}#/lab/oncall-new-team`);
+  await page.locator('[data-goal][data-status="unmet"]').first().waitFor({ timeout: 90_000 });
+  await page.locator('[data-panel="charts"] svg text').first().waitFor({ timeout: 90_000 });
+  // A lab has its own session, which `settle` does not wait for.
+  await page.waitForTimeout(2_000);
+}
+
+/** The web font is requested after the first picture. */
+async function waitForFont(page) {
   await page.waitForFunction(() => [...document.fonts].some(({ status }) => status === 'loaded'));
+  await page.evaluate(() => document.fonts.ready);
 }
 
 async function showCommandSteps(page, site) {
@@ -145,6 +168,7 @@ try {
     const page = await browser.newPage({ viewport: { width, height }, locale: lang });
     await prepare(page, server.resolvedUrls.local[0], lang);
     await settle(page);
+    await waitForFont(page);
     await page.screenshot({ path: `${FOLDER}/${name}.png`, animations: 'disabled' });
     await page.close();
   }
