@@ -114,4 +114,21 @@ const tokensAction = defineAction('tokens', {
   },
 });
 
-export const apiserverActions = [flagsAction, tokensAction] as const;
+const requestCostsAction = defineAction('requestCosts', {
+  requires: 'kubernetes',
+  description:
+    "From now on, requests take the API servers' CPU, memory and seats, as with [`cluster.requestCosts`](load.md).",
+  example: {},
+  fields: {},
+  dispatch: (_action, context) => turnOnCosts(context),
+  phrases: {
+    en: () => 'make API requests cost CPU and memory',
+    ko: () => 'API 요청에 CPU와 메모리 비용 적용',
+  },
+});
+
+export function turnOnCosts(context: ActionContext) {
+  return addressToTargets({}, context, { type: 'COSTS' });
+}
+
+export const apiserverActions = [flagsAction, tokensAction, requestCostsAction] as const;

@@ -17,6 +17,7 @@ import type {
 } from '../sim/kubectl/types';
 import { MAX_SCALE_REPLICAS } from '../sim/settings/inputLimits';
 import { integer } from '../sim/settings/valueSchemas';
+import { turnOnCosts } from './apiserver';
 import { engineFields, getCommandEngine } from './commandEngine';
 import {
   type ActionScene,
@@ -488,24 +489,30 @@ const hangup = defineAction('hangup', {
 const flood = defineAction('flood', {
   requires: 'kubernetes',
   description:
-    'Makes a number of `callers` read `path` concurrently, each `rounds` times in a row. After a 429 they wait for `Retry-After`. Without `by` they act as the controller manager, because the administrator is exempt from all limits.',
+    'Makes a number of `callers` read `path` concurrently, each `rounds` times in a row. After a 429 they wait for `Retry-After`. Without `by` they act as the controller manager, because the administrator is exempt from all limits. With a `weight`, each caller stands for that many, and [requests cost something](load.md) from then on.',
   example: { callers: 20, rounds: 2 },
   fields: {
     callers: integer(1, 1_000),
     rounds: v.optional(integer(1, 20), 1),
+    weight: v.optional(integer(1, 10_000)),
     path: v.optional(request.fields.path, '/api/v1/pods'),
     by: identitySchema,
   },
-  dispatch: ({ callers, rounds, path, by = { user: 'system:kube-controller-manager' } }) =>
-    sendToKubectl({
-      type: 'FLOOD',
+  dispatch: (action, context) => {
+    const {
       callers,
       rounds,
-      ask: withIdentity({ method: 'GET', path }, by),
-    }),
+      weight,
+      path,
+      by = { user: 'system:kube-controller-manager' },
+    } = action;
+    const ask = withIdentity({ method: 'GET', path, ...(weight && { copies: weight }) }, by);
+    const requests = sendToKubectl({ type: 'FLOOD', callers, rounds, ask });
+    return weight ? [...turnOnCosts(context), ...requests] : requests;
+  },
   phrases: {
-    en: ({ callers, path }) => `send ${callers} × GET ${path}`,
-    ko: ({ callers, path }) => `GET ${path} ${callers}개 보내기`,
+    en: ({ callers, weight = 1, path }) => `send ${callers * weight} × GET ${path}`,
+    ko: ({ callers, weight = 1, path }) => `GET ${path} ${callers * weight}개 보내기`,
   },
 });
 

@@ -55,6 +55,9 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
   cronJobConditionEvent: {
     en: 'The SawCompletedJob event says `condition` instead of `status`.',
     ko: 'SawCompletedJob 이벤트가 `status` 대신 `condition`이라고 적어요.' },
+  consistentListsFromCache: {
+    en: 'With `requestCosts`, a list without a `resourceVersion` costs a read of the watch cache instead of etcd.',
+    ko: '`requestCosts`를 켜면 `resourceVersion`이 없는 목록 조회에 etcd 대신 워치 캐시를 읽는 비용이 들어요.' },
   scalingEventFromTo: {
     en: "A Deployment's scaling event says `from 1 to 2`.",
     ko: '디플로이먼트의 스케일링 이벤트가 `from 1 to 2` 형식이에요.' },
@@ -79,6 +82,9 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
   noBetaAggregatedDiscovery: {
     en: 'Aggregated discovery is not served as `v2beta1`.',
     ko: '통합 디스커버리의 `v2beta1` 버전을 제공하지 않아요.' },
+  streamedLists: {
+    en: 'With `requestCosts`, a list is streamed, so its response takes no memory.',
+    ko: '`requestCosts`를 켜면 목록을 스트리밍하므로 응답이 메모리를 차지하지 않아요.' },
   SchedulerPopFromBackoffQ: {
     en: 'An idle scheduler retries pods before their backoff ends.',
     ko: '할 일이 없는 스케줄러는 백오프가 끝나기 전에 파드를 다시 시도해요.' },
@@ -97,6 +103,9 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
   noPreemptionOnSmallNodes: {
     en: 'Preemption skips nodes that are smaller than the pod.',
     ko: '파드보다 작은 노드에서는 선점을 시도하지 않아요.' },
+  sizeBasedListSeats: {
+    en: 'With `requestCosts`, a list takes a seat for every 100 kB instead of every 100 objects.',
+    ko: '`requestCosts`를 켜면 목록 조회가 오브젝트 100개가 아니라 100kB마다 좌석 하나를 차지해요.' },
   unnamedTaintMessage: {
     en: 'The scheduler reports `had untolerated taint(s)` without naming the taint.',
     ko: '스케줄러가 테인트 이름 없이 `had untolerated taint(s)`라고 보고해요.' },

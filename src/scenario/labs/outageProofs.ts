@@ -38,7 +38,14 @@ function scaleDown(scenario: Scenario): Scenario {
       ? { ...entry, action: { ...entry.action, weight: toTenth(entry.action.weight ?? 1) } }
       : entry,
   );
-  return { ...scenario, timeline };
+  const { cluster } = scenario;
+  if (!cluster.kube?.standsFor) return { ...scenario, timeline };
+  const { worker, objects } = cluster.kube.standsFor;
+  const standsFor = {
+    worker: toTenth(worker),
+    objects: objects.map((rule) => ({ ...rule, count: toTenth(rule.count) })),
+  };
+  return { ...scenario, timeline, cluster: { ...cluster, kube: { ...cluster.kube, standsFor } } };
 }
 
 function toSetupProof(name: string, problem: string | null): ProofResult {

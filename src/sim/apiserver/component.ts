@@ -5,10 +5,12 @@ import { toMemberId } from '../etcd/members';
 import { SortedMap } from '../kernel/sortedMap';
 import type { Component } from '../kernel/types';
 import { createProcessState } from '../kube/processLifecycle';
-import { isUnusedOnSpare, listSpareIds } from '../node/topology';
+import { isUnusedOnSpare, listControlPlaneNodes, listSpareIds } from '../node/topology';
 import { getApiServerIds, type KubeSpec } from '../settings/spec';
 import { loadAdmissionCel } from './cel';
 import { mayReadComponentLogs, withComponentLogs } from './component-logs/componentLogs';
+import { createLoad } from './load/processor';
+import type { CostSettings, LoadSettings } from './load/types';
 import { getObjectOutcome } from './objectOutcome';
 import { buildObjectViews } from './objectViews';
 import { buildApiServerView } from './observer';
@@ -86,10 +88,11 @@ function collectAddOns(
 
 function createInitialState(
   name: string,
-  { epoch, release, apiserver, kubelets, hasMetrics }: KubeSpec,
+  kube: KubeSpec,
   seed: number,
   { endpoints, at }: Pick<ApiServerState['etcd'], 'endpoints' | 'at'>,
 ): ApiServerState {
+  const { epoch, release, apiserver, kubelets, hasMetrics, requestCosts } = kube;
   return {
     ...createProcessState(epoch, seed),
     name,
@@ -108,7 +111,17 @@ function createInitialState(
     },
     nodes: kubelets.map((kubelet) => kubelet.name),
     ...(hasMetrics && { metrics: {} }),
+    ...(requestCosts && { load: createLoad(getLoadSettings(kube, requestCosts)) }),
     createCounts: SortedMap.of(),
     ...EMPTY_MEMORY,
   };
+}
+
+function getLoadSettings(
+  { kubelets, controlPlane, standsFor = { worker: 1, objects: [] } }: KubeSpec,
+  costs: CostSettings,
+): LoadSettings {
+  const hosts = controlPlane ? listControlPlaneNodes(controlPlane).map(({ name }) => name) : [];
+  const workers = kubelets.map(({ name }) => name).filter((name) => !hosts.includes(name));
+  return { ...costs, standsFor, workers };
 }

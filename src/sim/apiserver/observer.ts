@@ -7,7 +7,9 @@ import {
   isFailureResponse,
 } from '../inspection/apiMessageLabels';
 import { getShortName } from '../inspection/explanation';
+import { sumBy } from '../kernel/lists';
 import type { SimEvent } from '../kernel/types';
+import { countWaitingCopies } from './load/seating';
 import type { ApiServerState, ApiServerView } from './types';
 
 /** Describes API server events for the timeline and builds the server's view model. */
@@ -61,8 +63,15 @@ export function buildApiServerView(id: string, state: ApiServerState): ApiServer
     tokenUsers: state.options.tokens.map((tokenUser) => tokenUser.name),
     levels: state.fairness.levels.map(({ name, seats, rejected }) => {
       const levelRequests = inFlight.filter(({ flow }) => flow?.level === name);
-      const waiting = levelRequests.filter(({ stage }) => stage === 'fairness').length;
-      return { name, seats, rejected, waiting, seated: levelRequests.length - waiting };
+      return {
+        name,
+        seats,
+        rejected,
+        waiting: sumBy(levelRequests, countWaitingCopies),
+        seated: sumBy(levelRequests, ({ stage, flow }) =>
+          stage === 'fairness' ? 0 : (flow?.seats ?? 1),
+        ),
+      };
     }),
     endpoint: getShortName(etcd.endpoints[etcd.at] ?? ''),
     revision: cache.revision,

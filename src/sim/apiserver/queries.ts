@@ -24,6 +24,7 @@ import type { Condition, KubeEvent, KubeObject, Pod, PodDisruptionBudget } from 
 import { isRunning } from '../kubelet/containerd';
 import type { KubeletState } from '../kubelet/types';
 import { findClientDecision, getObjectChanges, type ObjectChange } from './apiChanges';
+import { buildFairnessView } from './fairnessView';
 import { buildGateView, getRequestChoices } from './gateView';
 import { KINDS } from './kinds';
 import { type CustomResourceDefinition, crdKind, getCustomKinds } from './kinds/crdKind';
@@ -106,6 +107,8 @@ export const queryHandlers = {
   *buildFigureViews(moment, { figure }) {
     const gate = figure === 'gate' ? buildGateView(moment) : null;
     if (gate !== null) yield ['gate', gate];
+    const fairness = figure === 'fairness' ? buildFairnessView(moment) : null;
+    if (fairness !== null) yield ['fairness', fairness];
   },
 } satisfies QueryHandlers;
 

@@ -18,6 +18,7 @@ import type { ServerCounters } from './counterTypes';
 import type { FlagValues } from './flags';
 import type { FlowSchema, Queuing } from './kinds/flowObjects';
 import type { AddressRange, Kind, PortRange } from './kinds/kind';
+import type { ClientDemand, RequestCost, ServerLoad } from './load/types';
 import type { EncryptionConfig } from './storage/transformers';
 
 /**
@@ -117,6 +118,8 @@ export interface ApiServerState extends ProcessState {
   readonly masterLease: number;
   readonly fairness: FairnessState;
   readonly counters: ServerCounters;
+  /** Absent = requests cost nothing. */
+  readonly load?: ServerLoad | undefined;
   /** Recently stored objects with allocated addresses, which the watch cache may not have yet. */
   readonly uncachedAllocations: readonly KubeObject[];
   /** Number of this server's bootstrap objects that it has created or found. */
@@ -195,6 +198,10 @@ export interface RequestFlow {
   readonly distinguisher: string;
   /** Queue index; -1 = the request was not queued. */
   readonly queue: number;
+  /** The seats that it holds, and how many of its copies they are for; absent = one. */
+  readonly seats?: number;
+  readonly seatedCopies?: number;
+  readonly seatsPerCopy?: number;
 }
 
 /** An audit log entry (audit.k8s.io/v1). Only the fields that this project reads are typed. */
@@ -409,6 +416,8 @@ export interface InFlightRequest {
   /** When it last began to wait, and how long it has waited for webhooks in all. */
   readonly waitingSince?: Micros | undefined;
   readonly webhookMicros?: Micros | undefined;
+  /** Absent = it is free. */
+  readonly cost?: RequestCost | undefined;
   /** Headers to add to the response. */
   readonly headers?: Readonly<Record<string, string>> | undefined;
   /**
@@ -529,6 +538,8 @@ export interface Watcher extends Pick<ApiRequest, 'standsIn'> {
   /** The watcher has received all changes up to this revision. */
   readonly from: number;
   readonly wantsBookmarks: boolean;
+  /** Whose it is, in a cluster in which requests cost something. */
+  readonly sender?: Pick<ClientDemand, 'user' | 'pod'>;
   /** The watch request, kept if the audit log must record its end. */
   readonly auditedRequest?: InFlightRequest;
   /** The representation used for each watch event. */

@@ -1,3 +1,4 @@
+import type { FairnessView } from '../apiserver/fairnessView';
 import type { GateView } from '../apiserver/gateView';
 import type { ObjectView } from '../apiserver/objectViews';
 import type { ApiServerView } from '../apiserver/types';
@@ -60,6 +61,7 @@ export type ViewObject =
   | CloudManagerView
   | CloudView
   | GateView
+  | FairnessView
   | SchedulerView
   | PlacementView
   | DisksView

@@ -67,6 +67,8 @@ export interface ApiRequest {
   readonly headers?: Readonly<Record<string, string>>;
   /** JSON, which the receiver never mutates. */
   readonly body?: unknown;
+  /** How many real requests it stands for; absent = as many as its client. Not available over HTTP. */
+  readonly copies?: number;
   /**
    * An Orrery-only extension that is not available over HTTP. This list or watch of namespaces
    * stands in for the garbage collector's idle watches of all kinds except those listed. The client
@@ -92,6 +94,8 @@ export interface ApiResponse {
   readonly headers?: Readonly<Record<string, string>>;
   /** The texts of the `Warning` headers. */
   readonly warnings?: readonly string[];
+  /** Set if the request stands for many, and only these have failed. */
+  readonly unservedCopies?: number;
 }
 
 export interface WatchedChange {

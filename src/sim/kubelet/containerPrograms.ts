@@ -74,8 +74,8 @@ export function withFault(
   }
 }
 
-export function isHung({ hangs }: ContainerProgram, age: Micros): boolean {
-  return hangs !== undefined && age >= hangs;
+export function isHung({ hangs, lacksApiAnswer }: ContainerProgram, age: Micros): boolean {
+  return lacksApiAnswer === true || (hangs !== undefined && age >= hangs);
 }
 
 /**

@@ -8,6 +8,7 @@ import { findContainer } from '../kube/pods';
 import { hasChange, isFeatureEnabled } from '../kube/release';
 import type { Container, Pod } from '../kube/types';
 import { isUnpublishedImage } from '../node/componentImages';
+import { startApiRequests } from './apiRequests';
 import {
   findLatestContainer,
   hasImageChanged,
@@ -296,6 +297,7 @@ export function finishContainerStart(ctx: KubeletContext, uid: string): boolean 
   const startError = runContainer(ctx, pod, container, image);
   schedulePressureChecks(ctx);
   startPeerRequests(ctx, uid);
+  startApiRequests(ctx, uid, name);
   setWaitingReason(ctx, uid, name, null);
   const [created, started] = hasChange(ctx.state.release, 'shortContainerEvents')
     ? ['Container created', 'Container started']

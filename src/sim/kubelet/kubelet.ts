@@ -12,6 +12,12 @@ import type { Pod } from '../kube/types';
 import type { WakeUp } from '../kube/wakeUp';
 import type { NetworkResult } from '../kube-proxy/types';
 import { handleReviewResponse, holdStreamMessage } from './accessReviews';
+import {
+  closeEndedApiRequests,
+  handleApiRequestResult,
+  handleApiRequestTimer,
+  startApiRequests,
+} from './apiRequests';
 import { handleVolumeResponse, registerCsiDriver, unmountDisks } from './claimedVolumes';
 import { bootHost, killContainers, withPodFault } from './containerd';
 import {
@@ -184,7 +190,10 @@ const baseProcess = createProcess<KubeletState>({
     startNode(ctx);
     watchLoads(ctx);
     scheduleResizes(ctx);
-    for (const uid of machine.pods.keys()) startPeerRequests(ctx, uid);
+    for (const uid of machine.pods.keys()) {
+      startPeerRequests(ctx, uid);
+      startApiRequests(ctx, uid);
+    }
   },
   update: copyKubelet,
   handleEvent,
@@ -208,8 +217,10 @@ export function recoverHost(ctx: KubeletContext): void {
 
 function handleEvent(ctx: KubeletContext): void {
   const { body } = ctx.event;
-  if (body.type === 'POD') handlePodTimer(ctx, (body as unknown as { uid: string }).uid);
-  else if (body.type === 'PROBE' || body.type === 'PROBE_DONE') {
+  if (body.type === 'POD') {
+    handlePodTimer(ctx, (body as unknown as { uid: string }).uid);
+    closeEndedApiRequests(ctx);
+  } else if (body.type === 'PROBE' || body.type === 'PROBE_DONE') {
     if (runProbe(ctx, body)) syncPod(ctx, (body as unknown as { uid: string }).uid);
   } else if (body.type === 'STATUSES') resendStatuses(ctx);
   else if (body.type === 'LOAD') watchLoads(ctx);
@@ -229,6 +240,7 @@ function handleEvent(ctx: KubeletContext): void {
     !handleNodeTimer(ctx, body.type) &&
     !handleRuntimeEvent(ctx) &&
     !handlePeerEvent(ctx) &&
+    !handleApiRequestTimer(ctx) &&
     !holdStreamMessage(ctx) &&
     !handleServerEvent(ctx)
   )
@@ -266,6 +278,7 @@ function handleApiMessage(ctx: KubeletContext): void {
     if (
       !handleStatusResponse(ctx, response) &&
       !handleNodeResponse(ctx, response) &&
+      !handleApiRequestResult(ctx, response) &&
       !handleVolumeResponse(ctx, response) &&
       !handleResizeResponse(ctx, response) &&
       !handleReviewResponse(ctx, response) &&

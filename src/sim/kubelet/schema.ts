@@ -11,6 +11,7 @@ import {
 import type { LinkSpec, Zones } from '../network/types';
 import { MAX_NODES } from '../settings/inputLimits';
 import { duration, integer, latency, name, positiveDuration } from '../settings/valueSchemas';
+import { apiRequestsSchema } from './apiRequestSchema';
 import { DEFAULT_IMAGE_BYTES, getImageTableKey } from './imageRegistry';
 import type { DependencyCall, RequestCost } from './serving/types';
 import { type EvictionThreshold, type ImageSpec, type KubeletSpec, ZONE_LABEL } from './types';
@@ -139,6 +140,7 @@ const image = v.pipe(
         every: v.optional(positiveDuration, '1s'),
       }),
     ),
+    apiRequests: v.optional(apiRequestsSchema),
     /** The user that it runs as, by number or name. */
     user: v.optional(
       v.pipe(
@@ -176,6 +178,7 @@ const image = v.pipe(
       uses,
       perRequest,
       asks,
+      apiRequests,
       ...contents
     }): ImageSpec => ({
       bytes: toWholeUnits(size),
@@ -194,6 +197,7 @@ const image = v.pipe(
         ...(perRequest && { perRequest }),
       },
       asks: asks ?? null,
+      ...(apiRequests && { apiRequests }),
       ...(Object.keys(contents).length > 0 && { contents }),
     }),
   ),

@@ -25,6 +25,7 @@ import type {
 } from '../kube/types';
 import type { KubeletSettings, RunningSystem } from '../node/types';
 import type { FileTree } from '../shell/types';
+import type { ImageApiRequest } from './apiRequestSchema';
 import type { Route } from './images/types';
 import type { ContainerInstance, PodContents, VolumeLocation } from './runtime/types';
 import type { ContainerWork, RequestCost } from './serving/types';
@@ -129,6 +130,7 @@ export interface ImageSpec {
   readonly uses: ResourceDemand;
   /** The requests that the program sends to other pods, or null if it sends none. */
   readonly asks: PeerRequestSpec | null;
+  readonly apiRequests?: readonly ImageApiRequest[];
   /** Absent if the scenario sets none of these fields. */
   readonly contents?: ImageContents;
 }
@@ -399,6 +401,8 @@ export interface ContainerProgram {
   readonly respondsAfter: Micros | null;
   /** Time from which it accepts connections but does not respond. */
   readonly hangs?: Micros;
+  /** It does not respond, because it needs a recent answer from the API server. */
+  readonly lacksApiAnswer?: boolean;
   /** Time it takes to exit after SIGTERM, or null if it ignores the signal. */
   readonly sigtermExitDelay: Micros | null;
   /** Ports it listens on. Empty means any port. */

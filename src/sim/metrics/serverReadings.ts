@@ -1,6 +1,8 @@
 /** Numbers of an API server that a scrape, the fairness dumps and the charts share. */
 
-import { getSeats, getWeight } from '../apiserver/server/counters';
+import { advanceLoad } from '../apiserver/load/processor';
+import { countWaitingCopies } from '../apiserver/load/seating';
+import { getSeatedWeight } from '../apiserver/server/counters';
 import type { ApiServerState, InFlightRequest } from '../apiserver/types';
 import { sumBy } from '../kernel/lists';
 import { isReadMethod } from '../kube/api';
@@ -8,7 +10,14 @@ import { type ProcessUsage, readProcessUsage, type ScrapeTarget } from './proces
 import type { Series } from './series';
 
 export function readServerUsage(target: ScrapeTarget<ApiServerState>): ProcessUsage {
-  return readProcessUsage('kube-apiserver', target, target.state.counters.startedAt);
+  const { counters, load, hosting } = target.state;
+  const usage = readProcessUsage('kube-apiserver', target, counters.startedAt);
+  // A server on a machine has reported its load to its kubelet.
+  if (load === undefined || hosting) return usage;
+  return {
+    cpuSeconds: usage.cpuSeconds + advanceLoad(load, target.now).cpuMicros / 1e6,
+    memoryBytes: usage.memoryBytes + load.usage.bytes,
+  };
 }
 
 export const isQueued = ({ flow, stage }: InFlightRequest) =>
@@ -50,11 +59,13 @@ function toFlowSeries(
 export function listDispatched({ counters, inFlight }: ApiServerState): Series<number>[] {
   return [
     ...counters.dispatched.values(),
-    ...toFlowSeries(inFlight.filter(isExecuting), getWeight),
+    ...toFlowSeries(inFlight.filter(isExecuting), getSeatedWeight),
   ];
 }
 
-export const getHeldSeats = (inFlight: InFlightRequest) => getSeats(inFlight) * getWeight(inFlight);
+const isWaiting = (inFlight: InFlightRequest) => countWaitingCopies(inFlight) > 0;
+
+export const getHeldSeats = ({ flow }: InFlightRequest) => flow?.seats ?? 1;
 
 /** A flow schema has a series from its first request on. */
 export function listFlowGauges(
@@ -62,16 +73,18 @@ export function listFlowGauges(
 ): Record<'inQueue' | 'seats', Series<number>[]> {
   const zeros = listDispatched(state).map(({ labels }) => ({ labels, value: 0 }));
   return {
-    inQueue: [...zeros, ...toFlowSeries(state.inFlight.filter(isQueued), getWeight)],
+    inQueue: [...zeros, ...toFlowSeries(state.inFlight.filter(isWaiting), countWaitingCopies)],
     seats: [...zeros, ...toFlowSeries(state.inFlight.filter(isExecuting), getHeldSeats)],
   };
 }
 
 export function listInFlightByKind({ inFlight }: ApiServerState): Series<number>[] {
   const executing = inFlight.filter((one) => isExecuting(one) && one.info.verb !== 'watch');
-  const reads = sumBy(executing, (one) => (isReadMethod(one.request.method) ? getWeight(one) : 0));
+  const reads = sumBy(executing, (one) =>
+    isReadMethod(one.request.method) ? getSeatedWeight(one) : 0,
+  );
   return [
-    { labels: { request_kind: 'mutating' }, value: sumBy(executing, getWeight) - reads },
+    { labels: { request_kind: 'mutating' }, value: sumBy(executing, getSeatedWeight) - reads },
     { labels: { request_kind: 'readOnly' }, value: reads },
   ];
 }

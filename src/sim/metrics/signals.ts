@@ -1,6 +1,6 @@
 /** The few numbers that the charts draw. A scrape at the same instant prints the same ones. */
 
-import { getWeight } from '../apiserver/server/counters';
+import { countWaitingCopies } from '../apiserver/load/seating';
 import type { ApiServerState } from '../apiserver/types';
 import type { ControllersState } from '../controller-manager/types';
 import type { MemberState } from '../etcd/types';
@@ -11,7 +11,7 @@ import { listQueueDepths } from './clientMetrics';
 import { type Distribution, EMPTY_DISTRIBUTION, mergeDistributions } from './distribution';
 import { type EtcdReadings, readEtcd } from './etcdMetrics';
 import type { ProcessUsage, ScrapeTarget } from './processUsage';
-import { isQueued, listResponseCounts, readServerUsage } from './serverReadings';
+import { listResponseCounts, readServerUsage } from './serverReadings';
 
 export interface Signals {
   readonly apiServers: readonly ApiServerSignals[];
@@ -96,7 +96,7 @@ function readServer(target: ScrapeTarget<ApiServerState>): ApiServerSignals {
     tooManyRequests: countCodes(429, 429),
     serverErrors: countCodes(500, 599),
     rejected: sumBy([...counters.rejected.values()], ({ value }) => value),
-    inQueue: sumBy(inFlight.filter(isQueued), getWeight),
+    inQueue: sumBy(inFlight, countWaitingCopies),
     ...(isRunning ? readServerUsage(target) : { cpuSeconds: 0, memoryBytes: 0 }),
   };
 }

@@ -2,6 +2,7 @@
 
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
+import { compileCostSettings, requestCostsSchema, standsForSchema } from '../apiserver/load/schema';
 import { apiserverSchema, compileApiServerSpec } from '../apiserver/schema';
 import { client } from '../client/schema';
 import { choiceSchema, cloudSchema, compileCloudSpec } from '../cloud-controller-manager/schema';
@@ -88,6 +89,8 @@ export const kubeSettingsFields = {
   networkPlugin: v.optional(choiceSchema(['installed', 'missing'])),
   zones: v.optional(zones),
   metrics: v.optional(v.boolean('write true or false')),
+  requestCosts: v.optional(requestCostsSchema),
+  standsFor: v.optional(standsForSchema),
   urls: v.optional(urlsSchema),
   apiserver: v.optional(apiserverSchema, {}),
   scheduler: v.optional(scheduler, {}),
@@ -166,6 +169,8 @@ export function toClusterSpec(
     ...(zoneHosts && { zones: zoneHosts }),
     ...(raw.storage && { storage: raw.storage }),
     ...(raw.metrics && { hasMetrics: true }),
+    ...(hasRequestCosts(raw) && { requestCosts: compileCostSettings(raw.requestCosts) }),
+    ...(raw.standsFor && { standsFor: raw.standsFor }),
     ...(raw.urls && { urls: raw.urls }),
   };
   return {
@@ -175,6 +180,11 @@ export function toClusterSpec(
     lab: null,
     kube: kube && controlPlane ? withControlPlane(kube, controlPlane) : kube,
   };
+}
+
+/** A scale and declared requests would mean nothing without costs, so they turn them on. */
+function hasRequestCosts({ requestCosts, standsFor, images }: RawCluster): boolean {
+  return Boolean(requestCosts ?? standsFor ?? Object.values(images).some((it) => it.apiRequests));
 }
 
 /**

@@ -1,3 +1,4 @@
+import type { CostSettings, StandsFor } from '../apiserver/load/types';
 import type { ApiServerSpec } from '../apiserver/types';
 import type { ClientSpec } from '../client/types';
 import type { CloudSpec } from '../cloud-controller-manager/types';
@@ -48,6 +49,9 @@ export interface KubeSpec extends ClusterEnvironment {
   readonly zones?: Zones;
   /** Pod resource usage is served, as by metrics-server. */
   readonly hasMetrics?: true;
+  /** Absent = requests cost the API server nothing. */
+  readonly requestCosts?: CostSettings;
+  readonly standsFor?: StandsFor;
   /** What the terminal gets when it downloads one of these URLs. */
   readonly urls?: Readonly<Record<string, string>>;
   /** Manifests that are applied as soon as the API server is serving. */

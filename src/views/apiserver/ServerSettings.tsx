@@ -260,6 +260,9 @@ export function TokenFile({ server: { name: target, machine, tokenUsers, status 
  */
 const FLOOD_ACTION = { do: 'flood', callers: 450, rounds: 1, path: '/api/v1/pods' } as const;
 
+/** Enough lists to keep four cores busy for about a minute. */
+const OVERLOAD_ACTION = { ...FLOOD_ACTION, callers: 4, weight: 1_000, rounds: 20 } as const;
+
 export function PriorityLevels({ server: { levels } }: Props) {
   const texts = useSettingsTexts();
   return (
@@ -279,6 +282,9 @@ export function PriorityLevels({ server: { levels } }: Props) {
       </table>
       <ActionForm name="flood" action={FLOOD_ACTION} label={texts.flood(FLOOD_ACTION.callers)}>
         <p>{texts.floodHint}</p>
+      </ActionForm>
+      <ActionForm name="flood" action={OVERLOAD_ACTION} label={texts.overload}>
+        <p>{texts.overloadHint}</p>
       </ActionForm>
     </CollapsibleSection>
   );
@@ -366,6 +372,9 @@ export const settingsTexts = {
     restartAndReload: 'Restart and read it',
     knownUsers: (users: string) => `Users loaded at startup: ${users || 'none'}.`,
     columns: ['level', 'taken', 'wait', '429'],
+    overload: 'Overload the server',
+    overloadHint:
+      '4,000 clients list all pods, 20 times each. From now on, every request takes CPU, memory and seats.',
     flood: (count: number) => `Send ${count} requests`,
     floodHint:
       'A misbehaving controller lists all pods many times concurrently. Which other clients have to wait?',
@@ -390,6 +399,9 @@ export const settingsTexts = {
     restartAndReload: '재시작해서 읽기',
     knownUsers: (users: string) => `시작할 때 읽은 사용자: ${users || '없음'}`,
     columns: ['레벨', '사용', '대기', '429'],
+    overload: '서버에 과부하 걸기',
+    overloadHint:
+      '클라이언트 4,000개가 전체 파드 목록을 20번씩 요청해요. 이때부터 모든 요청이 CPU와 메모리, 좌석을 차지해요.',
     flood: (count: number) => `요청 ${count}개 보내기`,
     floodHint: '폭주한 컨트롤러가 파드 목록을 한꺼번에 여러 번 요청해요. 또 누가 기다리게 될까요?',
     noAuditPolicy: '정책이 없으면 아무것도 기록하지 않아요.',

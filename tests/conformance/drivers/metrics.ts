@@ -8,6 +8,7 @@ import { KubeCluster } from '../../support/kubeCluster';
 import { getIncrease } from '../../support/scrape';
 import { openNodeShell } from '../../unit/sim/node/nodeShell';
 import { compareExactly } from './compare';
+import { listCostDriver } from './listCost';
 import type { CaseFailure, Driver } from './types';
 
 interface Step {
@@ -32,6 +33,7 @@ interface Step {
 
 export function metricsDriver(file: unknown): Driver | undefined {
   const { topic } = file as { readonly topic: string };
+  if (topic === 'list-cost') return listCostDriver;
   if (topic === 'series') return createSeriesDriver();
   if (topic === 'requests') return createRequestsDriver();
   return topic === 'overload' ? playOverload : undefined;

@@ -29,12 +29,18 @@ export const EMPTY_COUNTERS: ServerCounters = {
 };
 
 /** How many requests of a real cluster this one stands for. */
-export function getWeight(_inFlight: InFlightRequest): number {
-  return 1;
+export function getWeight({ cost }: InFlightRequest): number {
+  return cost?.copies ?? 1;
 }
 
-export function getSeats(_inFlight: InFlightRequest): number {
-  return 1;
+/** How many of them hold seats. The others wait for a later turn. */
+export function getSeatedWeight(inFlight: InFlightRequest): number {
+  return inFlight.flow?.seatedCopies ?? getWeight(inFlight);
+}
+
+/** The seats that one of them takes. */
+export function getSeats({ flow }: InFlightRequest): number {
+  return flow?.seatsPerCopy ?? 1;
 }
 
 /** Replaces the counters with a copy, for the caller to assign to at once. */
@@ -66,7 +72,12 @@ export function countResponse(
   inFlight: InFlightRequest,
   { code, rejectedFor, hasTimedOut = false }: RequestEnd,
 ): void {
-  const { info, since, dispatchedAt = since, webhookMicros = 0 } = inFlight;
+  const { info, since, dispatchedAt = since, webhookMicros = 0, cost } = inFlight;
+  // Earlier turns have served some of the real requests that this one stands for.
+  if (cost?.served) {
+    const served = { ...cost, copies: cost.served, served: 0, progress: 'running' } as const;
+    countResponse(ctx, { ...inFlight, cost: served }, { code: 200 });
+  }
   const counters = draftCounters(ctx);
   const weight = getWeight(inFlight);
   const duration = ctx.now - since;
@@ -129,8 +140,8 @@ const INSTRUMENTED_PATH = /^\/(healthz|livez|readyz|apis?)$/;
 const CONNECT_SUBRESOURCES = new Set(['log', 'exec', 'portforward', 'attach', 'proxy']);
 
 /** The handlers count, so a request that fails authentication, authorization or routing is missing. */
-function hasInstrumentedHandler({ kind, stage, info }: InFlightRequest): boolean {
-  if (kind !== null) return true;
+function hasInstrumentedHandler({ kind, stage, info, cost }: InFlightRequest): boolean {
+  if (kind !== null || (info.isResource && cost?.progress === 'running')) return true;
   return (
     stage === 'routing' &&
     (CONNECT_SUBRESOURCES.has(info.subresource) || INSTRUMENTED_PATH.test(info.path))

@@ -4,6 +4,7 @@
  * no way of ending a request can leak a seat.
  */
 
+import { sumBy } from '../../kernel/lists';
 import { memoizeByIdentity } from '../../kernel/memoize';
 import { sha256Hex } from '../../kernel/sha256';
 import { type ApiRequest, buildApiPath, isReadMethod } from '../../kube/api';
@@ -20,6 +21,9 @@ import {
   type PriorityLevel,
   type Queuing,
 } from '../kinds/flowObjects';
+import { estimateCost } from '../load/estimate';
+import { cancelJob } from '../load/processor';
+import { canTakeSeats, getSeatDemand, getSeatsPerCopy, takeSeats } from '../load/seating';
 import type {
   CacheChange,
   FairnessState,
@@ -149,16 +153,20 @@ function syncDanglingCondition(
 
 /** Gives the request a seat, queues it, or rejects it with 429. */
 export function runFairnessStage(ctx: ApiServerContext, incoming: InFlightRequest): StageResult {
-  if (incoming.flow !== undefined) return { event: 'PASSED' };
+  // A request that has a flow comes from a queue.
+  if (incoming.flow !== undefined) return { event: 'PASSED', flight: seat(ctx, incoming) };
   const user = incoming.user as UserInfo; // authentication has set the user
   const isFairnessEnabled = ctx.state.options['enable-priority-and-fairness'];
-  const inFlight = isFairnessEnabled
+  const classified = isFairnessEnabled
     ? classifyByFlowSchema(ctx, incoming, user)
     : classifyByMethod(incoming);
+  const inFlight = ctx.state.load
+    ? updateRequest(classified, { cost: classified.cost ?? estimateCost(ctx, classified) })
+    : classified;
   const { flow } = inFlight;
   const level = ctx.state.fairness.levels.find(({ name }) => name === flow?.level);
-  if (flow === undefined || level === undefined || hasFreeSeat(ctx, level))
-    return { event: 'PASSED', flight: inFlight };
+  if (flow === undefined || level === undefined || canSkipQueues(ctx, level, inFlight))
+    return { event: 'PASSED', flight: seat(ctx, inFlight) };
   // With priority and fairness off, the max-in-flight limit exempts administrators, so that they
   // can fix an overload (server/filters/maxinflight.go).
   if (!isFairnessEnabled && user.groups.includes('system:masters')) return { event: 'PASSED' };
@@ -170,26 +178,49 @@ export function runFairnessStage(ctx: ApiServerContext, incoming: InFlightReques
     };
   const { queues } = getOccupancy(ctx.state.occupancyByLevel, level.name);
   const hand = dealHand(flow, level.queuing);
-  const lengths = hand.map((queue) => queues[queue]?.length ?? 0);
+  const lengths = hand.map((queue) => sumBy(queues[queue] ?? [], ({ cost }) => cost?.copies ?? 1));
   const shortest = Math.min(...lengths);
-  if (shortest >= level.queuing.queueLengthLimit)
+  // The copies that return from a turn have had their place in the queue all along.
+  if (shortest >= level.queuing.queueLengthLimit && !inFlight.cost?.served)
     return {
       event: 'ANSWERED',
       flight: inFlight,
       reply: rejectTooManyRequests(ctx, flow, 'queue-full'),
     };
-  const queuedFlow = { ...flow, queue: hand[lengths.indexOf(shortest)] ?? 0 };
+  const queuedFlow = {
+    ...flow,
+    queue: hand[lengths.indexOf(shortest)] ?? 0,
+    ...(inFlight.cost && { seatsPerCopy: getSeatsPerCopy(ctx.state, level, inFlight) }),
+  };
   const timeoutTimer: QueueTimeout = { type: 'QUEUE_OVER', id: inFlight.request.id };
-  // A request waits for a quarter of its timeout, and at most a minute
-  // (filters/priority-and-fairness.go, getRequestWaitContext).
-  const after = Math.min(
-    Math.floor(getRequestTimeout(ctx.state.options, inFlight.info) / 4),
-    60_000_000,
-  );
+  const after = inFlight.cost?.served
+    ? getRemainingWait(ctx, inFlight, level)
+    : getWaitLimit(ctx, inFlight);
   setProcessTimer(ctx, `queue/${timeoutTimer.id}`, after, timeoutTimer);
   addNote(ctx, 'enqueued', { request: timeoutTimer.id, ...queuedFlow });
   setFairness(ctx, { isQueuing: true });
   return { event: 'WAITS', flight: updateRequest(inFlight, { flow: queuedFlow }) };
+}
+
+/**
+ * A request waits for a quarter of its timeout, and at most a minute
+ * (filters/priority-and-fairness.go, getRequestWaitContext).
+ */
+function getWaitLimit({ state }: ApiServerContext, { info }: InFlightRequest): number {
+  return Math.min(Math.floor(getRequestTimeout(state.options, info) / 4), 60_000_000);
+}
+
+/** Real clients do not all send at the same instant, so even a level without queues gives them this long. */
+const ARRIVAL_SPREAD_MICROS = 1_000_000;
+
+/** How much longer the copies that earlier turns have not served may wait for a seat. */
+export function getRemainingWait(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  { queuing }: PriorityLevelState,
+): number {
+  const limit = queuing === null ? ARRIVAL_SPREAD_MICROS : getWaitLimit(ctx, inFlight);
+  return inFlight.since + limit - ctx.now;
 }
 
 /** The timer that fires when the request `id` has waited too long in its queue. */
@@ -281,6 +312,24 @@ export function canSeat(ctx: ApiServerContext, flow: RequestFlow | undefined): b
   return level === undefined || hasFreeSeat(ctx, level);
 }
 
+/** Seats can be free while a wide request waits for more. A newcomer then queues like any other. */
+function canSkipQueues(
+  ctx: ApiServerContext,
+  level: PriorityLevelState,
+  inFlight: InFlightRequest,
+): boolean {
+  if (ctx.state.load === undefined) return hasFreeSeat(ctx, level);
+  const { taken, queues } = getOccupancy(ctx.state.occupancyByLevel, level.name);
+  return Object.keys(queues).length === 0 && canTakeSeats(ctx.state, level, taken, inFlight);
+}
+
+function seat({ state }: ApiServerContext, inFlight: InFlightRequest): InFlightRequest {
+  if (inFlight.cost === undefined) return inFlight;
+  const level = state.fairness.levels.find(({ name }) => name === inFlight.flow?.level);
+  if (level === undefined) return inFlight;
+  return takeSeats(state, level, getOccupancy(state.occupancyByLevel, level.name).taken, inFlight);
+}
+
 function hasFreeSeat({ state }: ApiServerContext, { name, seats }: PriorityLevelState): boolean {
   // The current request is counted as in flight too.
   if (seats === null || state.inFlight.length <= seats) return true;
@@ -311,6 +360,7 @@ export function setInFlight(
       : inFlight.findIndex((other) => other.request === request);
   const before = inFlight[at];
   if (before === undefined) return;
+  if (next === null && before.cost?.progress === 'running') cancelJob(ctx, request.id);
   const keepsSeat = next?.flow === before.flow && before.stage !== 'fairness';
   updateState(ctx, {
     inFlight: next === null ? inFlight.toSpliced(at, 1) : inFlight.with(at, next),
@@ -326,11 +376,11 @@ function updateOccupancy(
   delta: 1 | -1,
 ) {
   if (inFlight?.flow === undefined) return byLevel;
-  const { level, queue } = inFlight.flow;
+  const { level, queue, seats = 1 } = inFlight.flow;
   const { taken, queues } = getOccupancy(byLevel, level);
   if (inFlight.stage !== 'fairness') {
     const next = { ...byLevel };
-    next[level] = { taken: taken + delta, queues };
+    next[level] = { taken: taken + delta * seats, queues };
     return next;
   }
   const before = queues[queue] ?? [];
@@ -362,7 +412,7 @@ export function dealHand(
   return hand;
 }
 
-/** Picks the request that gets a free seat, serving a level's queues round-robin; null = none. */
+/** Picks the request that gets a free seat; null = none. */
 export function dequeueNextRequest(ctx: ApiServerContext): InFlightRequest | null {
   const { fairness, inFlight, occupancyByLevel } = ctx.state;
   if (!fairness.isQueuing) return null;
@@ -376,7 +426,10 @@ export function dequeueNextRequest(ctx: ApiServerContext): InFlightRequest | nul
     .filter((name) => {
       const level = findLevel(name);
       // A deleted level has no limit.
-      return level === undefined || hasFreeSeat(ctx, level);
+      if (level === undefined) return true;
+      if (ctx.state.load === undefined) return hasFreeSeat(ctx, level);
+      const { taken } = getOccupancy(occupancyByLevel, name);
+      return canTakeSeats(ctx.state, level, taken, pickQueue(ctx, name).head);
     });
   // Of several levels, pick the one with the oldest waiting request.
   const name =
@@ -386,14 +439,24 @@ export function dequeueNextRequest(ctx: ApiServerContext): InFlightRequest | nul
         )?.flow?.level
       : dispatchable[0];
   if (name === undefined) return null;
-  const { queues } = getOccupancy(occupancyByLevel, name);
-  const queueIndexes = Object.keys(queues).map(Number);
-  const lastServed = findLevel(name)?.lastServedQueue ?? -1;
-  const served = queueIndexes.find((item) => item > lastServed) ?? queueIndexes[0] ?? 0;
-  const next = queues[served]?.[0] as InFlightRequest; // empty queues are omitted
+  const { queue: served, head: next } = pickQueue(ctx, name);
   setLevel(ctx, name, (item) => ({ ...item, lastServedQueue: served }));
   ctx.effects.push({ kind: 'cancel', key: `queue/${next.request.id}` });
   return next;
+}
+
+/** Fair queuing serves the queue that asks for the least work, and equal ones round-robin. */
+function pickQueue({ state }: ApiServerContext, levelName: string) {
+  const { queues } = getOccupancy(state.occupancyByLevel, levelName);
+  const lastServed = state.fairness.levels.find(({ name }) => name === levelName)?.lastServedQueue;
+  const heads = Object.entries(queues).map(([queue, waiting]) => ({
+    queue: Number(queue),
+    head: waiting[0] as InFlightRequest, // empty queues are omitted
+  }));
+  const least = Math.min(...heads.map(({ head }) => getSeatDemand(head)));
+  const lightest = heads.filter(({ head }) => getSeatDemand(head) === least);
+  const next = lightest.find(({ queue }) => queue > (lastServed ?? -1)) ?? lightest[0];
+  return next as (typeof heads)[number]; // the level has a waiting request
 }
 
 /** `why` is the reason as the apiserver_flowcontrol_rejected_requests_total metric names it. */

@@ -5,8 +5,9 @@ import type { Micros } from '../../kernel/types';
 import { formatMicroTime } from '../../kube/time';
 import type { Series } from '../../metrics/series';
 import { getHeldSeats, isExecuting, isQueued, listDispatched } from '../../metrics/serverReadings';
+import { countWaitingCopies } from '../load/seating';
 import type { ApiServerState, InFlightRequest, PriorityLevelState, RequestInfo } from '../types';
-import { getSeats, getWeight } from './counters';
+import { getSeatedWeight, getSeats, getWeight } from './counters';
 import { dealHand } from './fairness';
 
 type Row = readonly (string | number | boolean)[];
@@ -69,8 +70,8 @@ function describeLevel(state: ApiServerState, level: PriorityLevelState): Row {
     new Set(waiting.map((request) => getQueueIndex(request, level))).size,
     waiting.length + executing.length === 0,
     false,
-    sumBy(waiting, getWeight),
-    sumBy(executing, getWeight),
+    sumBy([...waiting, ...executing], countWaitingCopies),
+    sumBy(executing, getSeatedWeight),
     sumLevel(listDispatched(state)),
     sumLevel(rejected),
     // A request that has waited too long counts as canceled.
@@ -96,7 +97,7 @@ function describeQueues(state: ApiServerState, level: PriorityLevelState): Row[]
       level.name,
       index,
       sumBy(pending, getWeight),
-      sumBy(seated, getWeight),
+      sumBy(seated, getSeatedWeight),
       sumBy(seated, getHeldSeats),
       formatSeatSeconds(0),
       pendingSeats,

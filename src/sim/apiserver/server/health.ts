@@ -3,6 +3,7 @@
 import { createRangeRequest } from '../../etcd/mvcc/keys';
 import type { MemberState } from '../../etcd/types';
 import type { Entities } from '../../kernel/types';
+import { PROBE_MICROS } from '../load/prices';
 import type { ApiServerState, InFlightRequest, Reply, StageResult } from '../types';
 import {
   type ApiServerContext,
@@ -96,6 +97,11 @@ export function getProbeStatus(state: ApiServerState, url: string, hasEtcd: bool
 
 /** The default of --etcd-healthcheck-timeout and --etcd-readycheck-timeout. */
 const ETCD_CHECK_TIMEOUT_MICROS = 2_000_000;
+
+/** A probe needs no seat, but it shares the CPU. With too little of it, its check of etcd times out. */
+export function isStarved({ load }: ApiServerState): boolean {
+  return load !== undefined && PROBE_MICROS * load.slowdown > ETCD_CHECK_TIMEOUT_MICROS;
+}
 
 /** Returns null if the path is not a health endpoint. */
 export function serveHealth(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult | null {

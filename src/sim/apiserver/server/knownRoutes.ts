@@ -9,6 +9,7 @@ import { RecentMap } from '../../kernel/recentMap';
 import type { ApiRequest } from '../../kube/api';
 import type { Lease } from '../../kube/types';
 import { identify } from '../auth/authentication';
+import { getActiveLoad } from '../load/processor';
 import type { ApiServerState, AuthenticationResult, InFlightRequest } from '../types';
 import { getConfigurationVersion } from './configuration';
 import type { ApiServerContext } from './etcdClient';
@@ -39,7 +40,8 @@ export function followKnownRoute(
 ): InFlightRequest | null {
   const { state } = ctx;
   const { request } = incoming;
-  if (!state.isServing || !isComponentWrite(request)) return null;
+  // A request that has a cost pays it in the stages that a known route skips.
+  if (!state.isServing || getActiveLoad(ctx) || !isComponentWrite(request)) return null;
   // Credentials expire, so they are checked every time.
   const identity = identify(ctx, request);
   const route = getRoutes(identity).get(request.path);

@@ -8,7 +8,7 @@ import type { KeyValue, RangeResponse, TxnResponse } from '../../etcd/mvcc/types
 import type { ResponseBody } from '../../etcd/types';
 import { assert } from '../../kernel/assert';
 import { type Draft, extend } from '../../kernel/update';
-import type { ApiRequest, ApiResponse } from '../../kube/api';
+import { type ApiRequest, type ApiResponse, isReadMethod } from '../../kube/api';
 import { addNote, setProcessTimer, updateState } from '../../kube/processLifecycle';
 import type { KubeObject, Status } from '../../kube/types';
 import { runValidatingAdmission } from '../admission/chain';
@@ -17,6 +17,7 @@ import { authorize, checkWritePrivileges, impersonate } from '../auth/authorizat
 import { getReviewStageHandler } from '../auth/reviews';
 import { decideAuthentication, decideAuthorization } from '../auth/takenOver';
 import { findKindByResource } from '../kinds';
+import { startTurn } from '../load/turns';
 import type { EtcdCall, InFlightRequest, Reply, RequestStage, StageResult } from '../types';
 import { withAggregation } from './aggregator';
 import { auditResponse, runAuditStage } from './audit';
@@ -117,10 +118,11 @@ const MAX_WRITE_TIMEOUT_MICROS = 34_000_000;
 
 function getEffectiveTimeout(
   { state }: ApiServerContext,
-  { info, stage }: InFlightRequest,
+  { request, info, stage, cost }: InFlightRequest,
 ): number {
   const requestTimeout = getRequestTimeout(state.options, info);
-  return stage === 'reading' || stage === 'fairness'
+  const isReadOnCpu = cost?.progress === 'running' && isReadMethod(request.method);
+  return stage === 'reading' || stage === 'fairness' || isReadOnCpu
     ? requestTimeout
     : Math.min(requestTimeout, MAX_WRITE_TIMEOUT_MICROS);
 }
@@ -202,6 +204,11 @@ export function advanceRequest(ctx: ApiServerContext, start: InFlightRequest): v
   // A stage that lets the request pass keeps no reference to it, so the copy can advance in place.
   let inFlight: Draft<InFlightRequest> = copyRequest(start);
   while (inFlight.stage !== 'answered') {
+    const onCpu = ctx.state.load && inFlight.stage === 'routing' && startTurn(ctx, inFlight);
+    if (onCpu) {
+      saveInFlight(ctx, onCpu);
+      return;
+    }
     const result = (getReviewStageHandler(inFlight) ?? STAGE_HANDLERS[inFlight.stage])(
       ctx,
       inFlight,
@@ -275,6 +282,7 @@ export function sendReply(ctx: ApiServerContext, inFlight: InFlightRequest, outc
   const allHeaders = headers ? { ...inFlight.headers, ...headers } : inFlight.headers;
   if (allHeaders) Object.assign(response, { headers: allHeaders });
   if (warnings.length > 0) Object.assign(response, { warnings });
+  if (inFlight.cost?.served) Object.assign(response, { unservedCopies: inFlight.cost.copies });
   ctx.effects.push({ kind: 'send', to: request.client, body: response });
 }
 

@@ -12,10 +12,11 @@ import { setProcessTimer } from '../../kube/processLifecycle';
 import type { KubeList, KubeObject } from '../../kube/types';
 import { isEventKind } from '../kinds/eventKind';
 import type { Kind } from '../kinds/kind';
+import { describeWatchClient } from '../load/watchEvents';
 import type { InFlightRequest, Reply, RequestInfo, StageResult, Watcher } from '../types';
 import { recordAuditEvent } from './audit';
 import { type ContinueToken, decodeContinueToken, encodeContinueToken } from './continueToken';
-import { countDeparture, getWeight } from './counters';
+import { countDeparture } from './counters';
 import { findAnyKindByEtcdKey } from './crdControllers';
 import { type ApiServerContext, callEtcd } from './etcdClient';
 import { setInFlight } from './fairness';
@@ -320,10 +321,10 @@ function serveWatch(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind
     kind,
     info,
     since: inFlight.since,
-    weight: getWeight(inFlight),
     from: sendsInitialEvents ? 0 : requested || ctx.state.cache.revision,
     ...(ctx.state.options.audit !== null && { auditedRequest: inFlight }),
     ...(request.standsIn && { standsIn: request.standsIn }),
+    ...describeWatchClient(ctx, inFlight),
     wantsBookmarks: allowWatchBookmarks,
     responseFormat: format,
     ...(metaVersion !== 'v1' && { metaVersion }),

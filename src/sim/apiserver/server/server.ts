@@ -20,6 +20,15 @@ import {
   type FlagChanges,
   getUnknownFlagError,
 } from '../commandLine';
+import { createLoad } from '../load/processor';
+import { resumeAfterTurns } from '../load/resume';
+import {
+  isFillingCache,
+  sampleUsage,
+  scheduleSample,
+  startCacheFill,
+  withCosts,
+} from '../load/usage';
 import type { ApiServerState, EtcdCall } from '../types';
 import { enqueueAllApiServices, enqueueChangedApiServices, syncApiService } from './aggregator';
 import { type CallEnded, onPodReply } from './backends';
@@ -99,6 +108,7 @@ export const apiServer: Component<ApiServerState> = {
     // Files can be edited whether or not the process is running.
     if (body.type === 'TOKENS')
       return [{ ...state, machine: { ...state.machine, tokens: body.file } }, []];
+    if (body.type === 'COSTS') return withCosts(state, event.at);
     if (body.type !== 'FLAGS') return apiServerProcess.react(state, event, entities, network);
     const machine = {
       ...state.machine,
@@ -113,6 +123,7 @@ export const apiServer: Component<ApiServerState> = {
 };
 
 type ConfigEdit =
+  | { readonly type: 'COSTS' }
   | { readonly type: 'TOKENS'; readonly file: string }
   | { readonly type: 'FLAGS'; readonly set: FlagChanges; readonly audit?: AuditPolicy };
 
@@ -140,6 +151,7 @@ const apiServerProcess = createProcess<ApiServerState>({
     etcd: { ...state.etcd, isOpen: false, failures: 0, calls: [] },
     ...EMPTY_MEMORY,
     ...(state.streams && { streams: [] }),
+    ...(state.load && { load: createLoad(state.load.settings, state.load) }),
   }),
   start: (ctx) => {
     const { release, machine, hosting } = ctx.state;
@@ -160,6 +172,7 @@ const apiServerProcess = createProcess<ApiServerState>({
     else watchEtcd(ctx);
     setProcessTimer(ctx, 'tend', MAINTENANCE_INTERVAL_MICROS, { type: 'TEND' });
     scheduleCompaction(ctx);
+    scheduleSample(ctx);
     scrapeKubelets(ctx);
   },
   handleEvent: (ctx) => {
@@ -170,7 +183,8 @@ const apiServerProcess = createProcess<ApiServerState>({
     ensureDefaultObjects(ctx);
     const bootstrapRequest = nextBootstrapRequest(ctx);
     if (bootstrapRequest !== null) receiveRequest(ctx, bootstrapRequest);
-    else if (!ctx.state.isServing && isBootstrapped(ctx)) startServing(ctx);
+    else if (!ctx.state.isServing && isBootstrapped(ctx) && !isFillingCache(ctx.state))
+      startServing(ctx);
   },
   close: (ctx) => {
     const body: ApiRefused = { type: 'ApiRefused', id: '' };
@@ -276,6 +290,12 @@ function handleEvent(ctx: ApiServerContext): void {
         sendReply(ctx, inFlight, rejectTooManyRequests(ctx, inFlight.flow, 'time-out'));
       return;
     }
+    case 'CPU_DONE':
+      resumeAfterTurns(ctx);
+      return;
+    case 'SAMPLE_USAGE':
+      sampleUsage(ctx);
+      return;
     case 'STOCK':
       updateState(ctx, { defaultObjectsSync: 0 });
       return;
@@ -344,6 +364,7 @@ function handleEtcdResponse(ctx: ApiServerContext, etcdResponse: ResponseBody): 
   }
   if (call.what === 'fill') {
     onCacheFilled(ctx, response as RangeResponse);
+    startCacheFill(ctx);
     enqueueAllApiServices(ctx);
     sendLoopbackRequests(ctx, syncFlowControl(ctx));
     resumeReaders(ctx);

@@ -14,6 +14,7 @@ import type { KubeObject } from '../../kube/types';
 import { getNodeIndexKey, listRelatedObjects } from '../auth/relations';
 import type { Kind } from '../kinds/kind';
 import { podKind } from '../kinds/podKind';
+import { chargeWatchEvents } from '../load/watchEvents';
 import type { ApiServerState, CacheChange, RequestInfo, Watcher } from '../types';
 import { recordAuditEvent } from './audit';
 import { countWatchEnd } from './counters';
@@ -254,6 +255,7 @@ export function dispatchChanges(
     }
   }
   eventsByWatcher.forEach((events, watcher) => {
+    chargeWatchEvents(ctx, watcher, events);
     sendWatchEvents(ctx, watcher, events);
   });
 }

@@ -4,7 +4,7 @@ import { ANONYMOUS_USER } from '../../apiserver/auth/authentication';
 import { isGranted, runAuthorizers } from '../../apiserver/auth/authorization';
 import { EMPTY_ATTRIBUTES } from '../../apiserver/auth/rbacAuthorizer';
 import { FLAG_NAMES } from '../../apiserver/flagNames';
-import { canReadEtcd, getProbeStatus } from '../../apiserver/server/health';
+import { canReadEtcd, getProbeStatus, isStarved } from '../../apiserver/server/health';
 import type { ApiServerState } from '../../apiserver/types';
 import { formatLogLine } from '../../etcd/program/log';
 import type { Program } from '../../node/program';
@@ -33,7 +33,8 @@ export const serverProgram: Program<ApiServerState> = {
     const [path = ''] = request.path.split('?');
     const attributes = { ...EMPTY_ATTRIBUTES, isResource: false, verb: 'get', path };
     if (!isGranted(runAuthorizers({ state }, ANONYMOUS_USER, attributes))) return 403;
-    return getProbeStatus(state, request.path, canReadEtcd(state, entities));
+    const hasEtcd = canReadEtcd(state, entities) && !isStarved(state);
+    return getProbeStatus(state, request.path, hasEtcd);
   },
   describeFaults({ state, entities, epoch, now }) {
     // A server without a connection logs each failed dial.
@@ -45,5 +46,6 @@ export const serverProgram: Program<ApiServerState> = {
     });
     return [line];
   },
-  getHealth: ({ etcd, isServing, cache }) => etcd.isOpen && isServing && cache.unreadable.length,
+  getHealth: (state) =>
+    state.etcd.isOpen && state.isServing && !isStarved(state) && state.cache.unreadable.length,
 };

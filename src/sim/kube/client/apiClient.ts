@@ -62,7 +62,8 @@ export interface PendingRequest {
 }
 
 /** The parts of a request that the caller specifies. The connection adds the rest. */
-export interface RequestOptions extends Pick<ApiRequest, 'standsIn' | 'endpoint' | 'agent'> {
+export interface RequestOptions
+  extends Pick<ApiRequest, 'standsIn' | 'endpoint' | 'agent' | 'copies'> {
   readonly method: Method;
   readonly path: string;
   readonly body?: unknown;
@@ -199,6 +200,7 @@ export function sendRequest<S extends ConnectedState>(
   if (headers !== undefined) request.headers = headers;
   if (body !== undefined) request.body = body;
   if (standsIn !== undefined) request.standsIn = standsIn;
+  if (options.copies !== undefined) request.copies = options.copies;
   if (endpoint !== undefined) request.endpoint = endpoint;
   const isWaiting = !connectedServers.includes(to);
   const pending = { request, to, what: purpose, isWaiting, retries, because: ctx.event.id };
@@ -472,13 +474,14 @@ function redispatch<S extends ConnectedState>(ctx: EventContext<S>, body: Body):
 function scheduleRetry<S extends ConnectedState>(
   ctx: EventContext<S>,
   pending: PendingRequest,
-  { id, code, headers }: ApiResponse,
+  { id, code, headers, unservedCopies }: ApiResponse,
 ): boolean {
   const seconds = code === 429 || code >= 500 ? headers?.['retry-after'] : undefined;
   if (seconds === undefined || pending.retries === 0) return false;
   const { connection } = ctx.state;
+  const request = unservedCopies ? { ...pending.request, copies: unservedCopies } : pending.request;
   const calls = connection.calls.map((call) =>
-    call === pending ? { ...call, retries: call.retries - 1 } : call,
+    call === pending ? { ...call, request, retries: call.retries - 1 } : call,
   );
   setConnection(ctx, { calls });
   const retryBody: TimeoutBody = { type: 'API_RETRY', id };

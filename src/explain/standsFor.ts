@@ -1,0 +1,24 @@
+/** Says what a scenario's `standsFor` multiplies. */
+
+import type { LocalizedText } from '../i18n/text';
+import type { StandsFor } from '../sim/apiserver/load/types';
+
+const formatCount = (count: number) => String(count).replace(/\B(?=(\d{3})+$)/g, ',');
+
+export function describeStandsFor({ worker, objects }: StandsFor): LocalizedText[] {
+  const workers = {
+    en: `each worker stands for ${formatCount(worker)}`,
+    ko: `워커 1대가 ${formatCount(worker)}대를 대신해요`,
+  };
+  const rules = objects.map(({ kind, namespace, name, label, count }) => {
+    const filters = [namespace && `-n ${namespace}`, label && `-l ${label}`].filter(Boolean);
+    const subject = [kind, name, filters.length > 0 && `(${filters.join(' ')})`]
+      .filter(Boolean)
+      .join(' ');
+    return {
+      en: `each ${subject} stands for ${formatCount(count)}`,
+      ko: `${subject} 1개가 ${formatCount(count)}개를 대신해요`,
+    };
+  });
+  return worker > 1 ? [workers, ...rules] : rules;
+}

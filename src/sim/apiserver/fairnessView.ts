@@ -1,0 +1,68 @@
+/** Builds the view model of the figure that shows priority levels, their seats and their queues. */
+
+import type { QueryContext } from '../cluster/contract';
+import { listStates } from '../cluster/hosts';
+import { countWaitingCopies } from './load/seating';
+import type { StandsFor } from './load/types';
+import type { ApiServerState, InFlightRequest, PriorityLevelState } from './types';
+
+export interface FairnessView {
+  readonly kind: 'fairness';
+  /** ID of the server. */
+  readonly id: string;
+  readonly levels: readonly LevelView[];
+  /** In cores. */
+  readonly cpu: { readonly used: number; readonly limit: number };
+  /** The lists that are being sent, by where they are read from. */
+  readonly lists: { readonly cache: number; readonly etcd: number };
+  /** Real watches. */
+  readonly watches: number;
+  readonly standsFor: StandsFor | null;
+}
+
+export interface LevelView extends Pick<PriorityLevelState, 'name' | 'seats' | 'rejected'> {
+  readonly hasQueues: boolean;
+  /** The users with requests in this level, in order of their names. */
+  readonly flows: readonly FlowView[];
+}
+
+export interface FlowView {
+  readonly user: string;
+  readonly seats: number;
+  readonly waiting: number;
+}
+
+export function buildFairnessView({ world }: QueryContext): FairnessView | null {
+  const [server] = listStates<ApiServerState>(world, 'apiserver');
+  if (server === undefined) return null;
+  const { fairness, inFlight, load, watchers } = server;
+  const lists = { cache: 0, etcd: 0 };
+  for (const { cost, flow } of inFlight)
+    if (cost?.progress === 'running' && cost.source) lists[cost.source] += flow?.seatedCopies ?? 1;
+  return {
+    kind: 'fairness',
+    id: `apiserver/${server.name}`,
+    levels: fairness.levels.map(({ name, seats, rejected, queuing }) => ({
+      name,
+      seats,
+      rejected,
+      hasQueues: queuing !== null,
+      flows: groupByUser(inFlight.filter(({ flow }) => flow?.level === name)),
+    })),
+    cpu: { used: (load?.usage.milliCpu ?? 0) / 1_000, limit: (load?.milliCpu ?? 0) / 1_000 },
+    lists,
+    watches: [...watchers.values()].flat().reduce((sum, { weight }) => sum + weight, 0),
+    standsFor: load?.settings.standsFor ?? null,
+  };
+}
+
+function groupByUser(requests: readonly InFlightRequest[]): FlowView[] {
+  const flows = new Map<string, FlowView>();
+  for (const request of requests) {
+    const user = request.user?.name ?? '';
+    const { seats = 0, waiting = 0 } = flows.get(user) ?? {};
+    const held = request.stage === 'fairness' ? 0 : (request.flow?.seats ?? 1);
+    flows.set(user, { user, seats: seats + held, waiting: waiting + countWaitingCopies(request) });
+  }
+  return [...flows.values()].sort((a, b) => (a.user < b.user ? -1 : 1));
+}

@@ -1,0 +1,145 @@
+/** Works out what a request will cost, from the objects in the watch cache. */
+
+import { sumBy } from '../../kernel/lists';
+import { getRequiredFieldValues } from '../../kube/fieldSelectors';
+import { hasChange } from '../../kube/release';
+import type { KubeObject } from '../../kube/types';
+import { findKindByResource } from '../kinds';
+import { isEventKind } from '../kinds/eventKind';
+import type { Kind } from '../kinds/kind';
+import { findCustomKindForRequest } from '../server/crdControllers';
+import type { ApiServerContext } from '../server/etcdClient';
+import { isUserRequest } from '../server/requestInfo';
+import { getListOptions } from '../server/requestOptions';
+import { listCachedByPrefix } from '../server/watchCache';
+import { listSelectedObjects } from '../server/watchers';
+import type { InFlightRequest, RequestInfo } from '../types';
+import { PROTOBUF_SIZE_RATIO, priceList, REQUEST_MICROS, WRITE_MICROS } from './prices';
+import { getActiveLoad } from './processor';
+import { estimateListSeats, estimateWriteSeats } from './seats';
+import type { LoadSettings, RequestCost } from './types';
+import {
+  getClientWeight,
+  getNodeWeight,
+  getObjectWeight,
+  measureObjects,
+  type Volume,
+} from './weights';
+
+type CopyCost = Pick<RequestCost, 'seats' | 'cpuMicros' | 'bytes' | 'source'>;
+
+const SMALL_READ: CopyCost = { seats: 1, cpuMicros: REQUEST_MICROS, bytes: 0 };
+
+/** Returns undefined for a request that is free. */
+export function estimateCost(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+): RequestCost | undefined {
+  const { request, info } = inFlight;
+  const settings = getActiveLoad(ctx)?.settings;
+  if (settings === undefined || request.client === ctx.self) return undefined;
+  const kind = findKind(ctx, inFlight);
+  const clients = getClientWeight(settings, ctx.state.cache, inFlight);
+  const toCost = (cost: CopyCost, copies = clients): RequestCost => ({
+    ...cost,
+    copies: request.copies ?? copies,
+    served: 0,
+    progress: 'waiting',
+  });
+  if (kind === null || info.verb === 'get') return toCost(SMALL_READ);
+  if (info.verb === 'list' || info.verb === 'watch')
+    return toCost(estimateList(ctx, settings, inFlight, kind));
+  const watches = sumBy(ctx.state.watchers.get(kind.prefix) ?? [], ({ weight }) => weight);
+  const write = { seats: estimateWriteSeats(watches), cpuMicros: WRITE_MICROS, bytes: 0 };
+  if (info.verb === 'deletecollection') {
+    const list = estimateList(ctx, settings, inFlight, kind);
+    const { count } = measureObjects(settings, listSelectedObjects(ctx, kind, info));
+    return toCost({ ...list, cpuMicros: list.cpuMicros + count * WRITE_MICROS });
+  }
+  // A component would write each of the real objects. A user's command stays one request.
+  const object = isUserRequest(request) ? undefined : findWrittenObject(ctx, inFlight, kind);
+  return toCost(write, Math.max(clients, object ? getObjectWeight(settings, object) : 1));
+}
+
+function findKind(ctx: ApiServerContext, { info, request }: InFlightRequest): Kind | null {
+  if (!info.isResource) return null;
+  const apiVersion = info.group === '' ? info.version : `${info.group}/${info.version}`;
+  return (
+    findKindByResource(apiVersion, info.resource) ?? findCustomKindForRequest(ctx, info, request)
+  );
+}
+
+function findWrittenObject(
+  { state }: ApiServerContext,
+  { info, request }: InFlightRequest,
+  kind: Kind,
+): KubeObject | undefined {
+  if (info.name !== '') return state.cache.objects.get(getScopePrefix(kind, info) + info.name);
+  const body = Object(request.body);
+  return { ...body, kind: kind.kind, metadata: { ...body.metadata, namespace: info.namespace } };
+}
+
+function getScopePrefix({ prefix, isNamespaced }: Kind, { namespace }: RequestInfo): string {
+  return isNamespaced && namespace !== '' ? `${prefix}${namespace}/` : prefix;
+}
+
+function estimateList(
+  ctx: ApiServerContext,
+  settings: LoadSettings,
+  { info, request }: InFlightRequest,
+  kind: Kind,
+): CopyCost {
+  const { release } = ctx.state;
+  const options = getListOptions(info);
+  const { labelSelector, fieldSelector, resourceVersion, limit } = options;
+  const isWatch = info.verb === 'watch';
+  const startsWithList = options.sendInitialEvents ?? Number(resourceVersion) === 0;
+  const isSingle = getRequiredFieldValues(fieldSelector, 'metadata.name').length > 0;
+  if (isSingle || (isWatch && !startsWithList)) return SMALL_READ;
+  const isFromCache = isWatch || isServedFromCache(ctx, info, kind);
+  const hasSelector = labelSelector !== '' || fieldSelector !== '';
+  const stored = measureObjects(settings, listCachedByPrefix(ctx, kind.prefix));
+  // The cache ignores the limit if any revision will do.
+  const pageSize = isWatch || resourceVersion === '0' ? 0 : Math.max(0, limit);
+  const selected = listSelectedObjects(ctx, kind, info);
+  const page = measureObjects(settings, pageSize > 0 ? selected.slice(0, pageSize) : selected);
+  // Each of the nodes that a worker stands for has only its share of that worker's pods.
+  const [node] = getRequiredFieldValues(fieldSelector, 'spec.nodeName');
+  const sent = divide(page, getNodeWeight(settings, node ?? ''));
+  const scanFromCache = node === undefined ? stored : sent;
+  const scanFromEtcd = hasSelector
+    ? measureObjects(settings, listCachedByPrefix(ctx, getScopePrefix(kind, info)))
+    : sent;
+  const accept = request.headers?.accept;
+  // The components ask for protobuf, which custom resources do not have.
+  const wantsProtobuf = accept?.includes('protobuf') ?? !isUserRequest(request);
+  const price = priceList({
+    scanned: isFromCache ? scanFromCache : scanFromEtcd,
+    sent,
+    pageSize,
+    isFromCache,
+    isProtobuf: wantsProtobuf && !kind.custom,
+    isStreamed: isWatch || hasChange(release, 'streamedLists'),
+  });
+  const seats = estimateListSeats(release, {
+    storedCount: stored.count,
+    storedBytes: stored.bytes * (kind.custom ? 1 : PROTOBUF_SIZE_RATIO),
+    limit,
+    hasSelector,
+    isFromCache,
+  });
+  return { ...price, seats, source: isFromCache ? 'cache' : 'etcd' };
+}
+
+function divide({ count, bytes }: Volume, parts: number): Volume {
+  return { count: count / parts, bytes: bytes / parts };
+}
+
+/** storage/cacher/delegator, ShouldDelegateList. Events have no watch cache. */
+function isServedFromCache({ state }: ApiServerContext, info: RequestInfo, kind: Kind): boolean {
+  const { resourceVersion, resourceVersionMatch, limit, continueToken } = getListOptions(info);
+  if (isEventKind(kind) || continueToken !== '') return false;
+  if (resourceVersionMatch !== '') return resourceVersionMatch === 'NotOlderThan';
+  if (resourceVersion === '') return hasChange(state.release, 'consistentListsFromCache');
+  return resourceVersion === '0' || limit <= 0;
+}

@@ -1,0 +1,31 @@
+/** Moves on the requests whose turn on the CPU has ended. */
+
+import type { ApiServerContext } from '../server/etcdClient';
+import { getRemainingWait, rejectTooManyRequests, setInFlight } from '../server/fairness';
+import { advanceRequest, sendReply } from '../server/pipeline';
+import { updateRequest } from '../server/updates';
+import { takeFinishedJobs } from './processor';
+import { finishTurn } from './turns';
+
+export function resumeAfterTurns(ctx: ApiServerContext): void {
+  for (const job of takeFinishedJobs(ctx)) {
+    const running = ctx.state.inFlight.find(({ request }) => request.id === job.id);
+    if (running?.cost === undefined) continue;
+    const cost = finishTurn(running.cost, job);
+    const inFlight = updateRequest(running, { cost });
+    const { flow } = inFlight;
+    const level = ctx.state.fairness.levels.find(({ name }) => name === flow?.level);
+    if (cost.progress === 'paid' || flow === undefined || level === undefined) {
+      setInFlight(ctx, inFlight.request, inFlight);
+      advanceRequest(ctx, inFlight);
+    } else if (level.seats !== null && getRemainingWait(ctx, inFlight, level) <= 0) {
+      const why = level.queuing === null ? 'concurrency-limit' : 'time-out';
+      sendReply(ctx, inFlight, rejectTooManyRequests(ctx, flow, why));
+    } else {
+      // The remaining copies compete for the seats that the others have just left.
+      const unseated = updateRequest(inFlight, { flow: undefined, stage: 'fairness' });
+      setInFlight(ctx, inFlight.request, unseated);
+      advanceRequest(ctx, unseated);
+    }
+  }
+}

@@ -1,0 +1,66 @@
+/** Schemas of a cluster's `requestCosts` and `standsFor`. */
+
+import * as v from 'valibot';
+import { toMilliValue, toWholeUnits } from '../../kube/quantity';
+import { label, quantity } from '../../kubelet/schema';
+import { duration, integer } from '../../settings/valueSchemas';
+import type { CostSettings } from './types';
+
+export const DEFAULT_COSTS: CostSettings = {
+  from: 10_000_000,
+  milliCpu: 4_000,
+  bytes: 8 * 2 ** 30,
+};
+
+export const requestCostsSchema = v.union(
+  [
+    v.literal(true),
+    v.strictObject({
+      from: v.optional(duration),
+      cpu: v.optional(
+        v.pipe(
+          quantity,
+          v.check((text) => toMilliValue(text) >= 100, 'write at least 100m'),
+        ),
+      ),
+      memory: v.optional(
+        v.pipe(
+          quantity,
+          v.check((text) => toWholeUnits(text) >= 2 ** 29, 'write at least 512Mi'),
+        ),
+      ),
+    }),
+  ],
+  'write true, or settings such as { cpu: 2, memory: 4Gi }',
+);
+
+export function compileCostSettings(
+  raw: v.InferOutput<typeof requestCostsSchema> = true,
+): CostSettings {
+  if (raw === true) return DEFAULT_COSTS;
+  return {
+    from: raw.from ?? DEFAULT_COSTS.from,
+    milliCpu: toMilliValue(raw.cpu) || DEFAULT_COSTS.milliCpu,
+    bytes: toWholeUnits(raw.memory) || DEFAULT_COSTS.bytes,
+  };
+}
+
+const KIND_HELP = 'write a kind as in a manifest, such as Pod or ConfigMap';
+const text = v.string('write a name');
+
+export const standsForSchema = v.strictObject({
+  worker: v.optional(integer(1, 10_000), 1),
+  objects: v.optional(
+    v.array(
+      v.strictObject({
+        kind: v.pipe(v.string(KIND_HELP), v.regex(/^[A-Z][A-Za-z\d]*$/, KIND_HELP)),
+        namespace: v.optional(text),
+        name: v.optional(text),
+        label: v.optional(label),
+        count: integer(1, 10_000_000),
+      }),
+      'write a list such as [{ kind: Pod, label: app=web, count: 100 }]',
+    ),
+    [],
+  ),
+});

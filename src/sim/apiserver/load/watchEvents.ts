@@ -1,0 +1,41 @@
+/** The work of sending changes to watchers. It slows requests down, but delays no event. */
+
+import { sumBy } from '../../kernel/lists';
+import type { WatchedChange } from '../../kube/api';
+import type { ApiServerContext } from '../server/etcdClient';
+import { getListOptions } from '../server/requestOptions';
+import type { InFlightRequest, Watcher } from '../types';
+import { recordDemand } from './demands';
+import { WATCH_EVENT_BYTES, WATCH_EVENT_MICROS } from './prices';
+import { getActiveLoad, startJob } from './processor';
+import { getClientPod, getClientWeight, getObjectWeight } from './weights';
+
+/** With such a selector, each real object concerns only one of the real watchers. */
+const OWN_OBJECTS_PATTERN = /(^|,)(spec\.nodeName|metadata\.name)==?[^,]/;
+
+/** What a watch must remember to pay for its events. */
+export function describeWatchClient(
+  { state }: ApiServerContext,
+  inFlight: InFlightRequest,
+): Pick<Watcher, 'weight' | 'sender'> {
+  if (state.load === undefined) return { weight: 1 };
+  return {
+    weight: getClientWeight(state.load.settings, state.cache, inFlight),
+    sender: { user: inFlight.user?.name ?? '', pod: getClientPod(inFlight) },
+  };
+}
+
+export function chargeWatchEvents(
+  ctx: ApiServerContext,
+  { id, client, info, weight: copies, sender }: Watcher,
+  changes: readonly WatchedChange[],
+): void {
+  const settings = getActiveLoad(ctx)?.settings;
+  if (settings === undefined) return;
+  const receivers = OWN_OBJECTS_PATTERN.test(getListOptions(info).fieldSelector) ? 1 : copies;
+  const events = receivers * sumBy(changes, ({ object }) => getObjectWeight(settings, object));
+  const price = { cpuMicros: events * WATCH_EVENT_MICROS, bytes: events * WATCH_EVENT_BYTES };
+  const job = { id: `events/${id}`, threads: Math.min(copies, events), copies };
+  startJob(ctx, job, price);
+  if (sender) recordDemand(ctx, { ...sender, client, request: `watch ${info.resource}`, ...price });
+}

@@ -1,0 +1,75 @@
+/** How many real objects and clients a simulated one stands for. */
+
+import { memoizeByIdentity } from '../../kernel/memoize';
+import { isLegacyToken } from '../../kube/accountTokens';
+import type { KubeObject, Pod } from '../../kube/types';
+import { podKind } from '../kinds/podKind';
+import type { InFlightRequest, WatchCache } from '../types';
+import type { LoadSettings } from './types';
+
+/** The size of an object as JSON. */
+export const getJsonBytes = memoizeByIdentity((object: object) => JSON.stringify(object).length);
+
+export function getObjectWeight(settings: LoadSettings, object: KubeObject): number {
+  const { kind, metadata } = object;
+  const rule = settings.standsFor.objects.find(
+    (it) =>
+      it.kind === kind &&
+      (it.namespace ?? metadata.namespace) === metadata.namespace &&
+      (it.name ?? metadata.name) === metadata.name &&
+      (it.label === undefined || hasLabel(object, it.label)),
+  );
+  return rule?.count ?? getNodeWeight(settings, getOwningNode(object));
+}
+
+function hasLabel({ metadata }: KubeObject, label: string): boolean {
+  const [key = '', value] = label.split('=');
+  return metadata.labels?.[key] === value;
+}
+
+function getOwningNode(object: KubeObject): string {
+  const { kind, metadata } = object;
+  if (kind === 'Pod') return (object as Pod).spec?.nodeName ?? '';
+  const isNodeLease = kind === 'Lease' && metadata.namespace === 'kube-node-lease';
+  return kind === 'Node' || isNodeLease ? metadata.name : '';
+}
+
+export function getNodeWeight({ standsFor, workers }: LoadSettings, node: string): number {
+  return workers.includes(node) ? standsFor.worker : 1;
+}
+
+/** Returns the key of the pod that a request's token is bound to, or ''. */
+export function getClientPod({ identity }: InFlightRequest): string {
+  const claims = identity?.claims;
+  if (claims === undefined || isLegacyToken(claims)) return '';
+  const { namespace, pod } = claims['kubernetes.io'];
+  return pod === undefined ? '' : `${namespace}/${pod.name}`;
+}
+
+/** A client stands for as many as its pod, or else as the node that it runs on. */
+export function getClientWeight(
+  settings: LoadSettings,
+  cache: WatchCache,
+  inFlight: InFlightRequest,
+): number {
+  const pod = cache.objects.get(podKind.prefix + getClientPod(inFlight));
+  if (pod !== undefined) return getObjectWeight(settings, pod);
+  const { client } = inFlight.request;
+  return getNodeWeight(settings, client.slice(client.indexOf('/') + 1));
+}
+
+/** A number of real objects, and their total size as JSON. */
+export interface Volume {
+  readonly count: number;
+  readonly bytes: number;
+}
+
+export function measureObjects(settings: LoadSettings, objects: Iterable<KubeObject>): Volume {
+  let [count, bytes] = [0, 0];
+  for (const object of objects) {
+    const weight = getObjectWeight(settings, object);
+    count += weight;
+    bytes += weight * getJsonBytes(object);
+  }
+  return { count, bytes };
+}

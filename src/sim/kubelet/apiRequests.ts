@@ -1,0 +1,254 @@
+/**
+ * Sends the `apiRequests` of images, with the token of the pod's ServiceAccount. They use the
+ * kubelet's connection, so they pause while it is stopped.
+ */
+
+import { SECOND } from '../kernel/time';
+import type { Micros } from '../kernel/types';
+import { buildApiPath, type Credentials, type Method } from '../kube/api';
+import { type ApiResult, cancelRequest, sendRequest } from '../kube/client/apiClient';
+import { startInformer, stopInformer } from '../kube/client/informer';
+import { parseGoDurationNanos } from '../kube/goDuration';
+import { setProcessTimer } from '../kube/processLifecycle';
+import type { KubeList } from '../kube/types';
+import { type ImageApiRequest, MIN_INTERVAL_MICROS } from './apiRequestSchema';
+import { isRunning } from './containerd';
+import { findImageSpec, getImageBaseName } from './imageRegistry';
+import { getRuntimePod, type KubeletContext } from './kubeletContext';
+import { createPodToken } from './runtime/accountVolume';
+import { changePod } from './runtime/commands';
+import { expandReferences, getEnvironment } from './runtime/environment';
+import {
+  appendLog,
+  openPodRun,
+  type PodRun,
+  settleEnd,
+  toOutput,
+  updateContainer,
+  updateContents,
+} from './runtime/podRun';
+import type { RuntimeContainer } from './types';
+
+/** Names one declared request of one container, in timers and as the purpose of a request. */
+interface RequestTag {
+  readonly type: 'POD_API_REQUEST' | 'POD_API_EXPIRED';
+  readonly uid: string;
+  readonly containerId: string;
+  readonly index: number;
+}
+
+interface Client {
+  readonly tag: RequestTag;
+  readonly run: PodRun;
+  readonly container: RuntimeContainer;
+  readonly spec: ImageApiRequest;
+  /** Replaces `$(NAME)` by the container's variable. */
+  expand(text?: string): string;
+}
+
+const INFORMER_PREFIX = 'pod-client/';
+/** The pause after a failed request that has no interval. */
+const DEFAULT_BACKOFF_MICROS = 5 * SECOND;
+
+function listDeclaredRequests({ state }: KubeletContext, { image }: RuntimeContainer) {
+  return findImageSpec(state.spec.images, image)?.apiRequests ?? [];
+}
+
+/** Returns null once the container has ended. */
+function findClient(ctx: KubeletContext, tag: RequestTag): Client | null {
+  const run = openPodRun(ctx.state, tag.uid, ctx.now);
+  const container = run?.pod.containers.find(({ id }) => id === tag.containerId);
+  if (!run || !container || !isRunning(container, ctx.now)) return null;
+  const spec = listDeclaredRequests(ctx, container)[tag.index] as ImageApiRequest; // tags are made from this list
+  const expand = (text = '') =>
+    text.includes('$') ? expandReferences(text, getEnvironment(run, container)) : text;
+  return { tag, run, container, spec, expand };
+}
+
+/** Starts the requests of the container with this name, or of all containers of the pod. */
+export function startApiRequests(ctx: KubeletContext, uid: string, name?: string): void {
+  for (const container of getRuntimePod(ctx, uid)?.containers ?? []) {
+    if (name !== undefined && container.name !== name) continue;
+    for (const index of listDeclaredRequests(ctx, container).keys()) {
+      const tag = { type: 'POD_API_REQUEST', uid, containerId: container.id, index } as const;
+      const client = findClient(ctx, tag);
+      if (client !== null) startClient(ctx, client);
+    }
+  }
+}
+
+function startClient(ctx: KubeletContext, client: Client): void {
+  const { tag, spec, container, expand } = client;
+  const interval = getInterval(client);
+  if (interval instanceof Error) {
+    changePod(ctx, tag.uid, (run) => {
+      appendLog(run, container.id, ctx.now, toOutput('stderr', [interval.message]));
+      settleEnd(run, container.id, { exit: { at: ctx.now, exitCode: 1 } });
+    });
+    return;
+  }
+  if (spec.verb === 'watch') {
+    const namespace = expand(spec.namespace);
+    startInformer(ctx, `${INFORMER_PREFIX}${tag.uid}/${container.id}/${tag.index}`, {
+      apiVersion: spec.apiVersion,
+      resource: spec.resource,
+      ...(namespace !== '' && { namespace }),
+      query: buildQuery(client),
+      credentials: getCredentials(client),
+    });
+    return;
+  }
+  // A new program has no answer yet. One that has outlived its kubelet keeps the one it has.
+  if (container.startedAt < ctx.now) scheduleExpiry(ctx, client);
+  else if (spec.expires !== undefined) setExpired(ctx, client, true);
+  scheduleRequest(ctx, tag, spec.atStart === false ? (interval ?? 0) : 0);
+}
+
+function getInterval({ spec, expand }: Client): Micros | Error | undefined {
+  if (spec.every === undefined) return undefined;
+  const nanos = parseGoDurationNanos(expand(spec.every));
+  return nanos instanceof Error ? nanos : Math.max(MIN_INTERVAL_MICROS, Math.round(nanos / 1_000));
+}
+
+function scheduleRequest(ctx: KubeletContext, tag: RequestTag, after: Micros): void {
+  setProcessTimer(ctx, `api/${tag.containerId}/${tag.index}`, after, tag);
+}
+
+function scheduleExpiry(ctx: KubeletContext, { tag, spec }: Client): void {
+  const expiry: RequestTag = { ...tag, type: 'POD_API_EXPIRED' };
+  if (spec.expires) setProcessTimer(ctx, `expiry/${tag.containerId}`, spec.expires, expiry);
+}
+
+/** The lifetime that the default token volume asks for. */
+const DEFAULT_TOKEN = { path: 'token', expirationSeconds: 3_607 };
+
+/** A pod without a mounted token is anonymous. */
+function getCredentials({ run, container }: Client): Credentials {
+  const { snapshot } = container.instance;
+  const hasToken = snapshot.pod.spec.volumes?.some(({ name }) =>
+    String(name).startsWith('kube-api-access'),
+  );
+  return hasToken ? { token: createPodToken(run, snapshot, DEFAULT_TOKEN) } : null;
+}
+
+function buildQuery({ spec, expand }: Client, continueToken = ''): string {
+  const parameters = {
+    labelSelector: expand(spec.labelSelector),
+    fieldSelector: expand(spec.fieldSelector),
+    limit: String(spec.limit ?? ''),
+    continue: continueToken,
+    resourceVersion: continueToken === '' ? expand(String(spec.resourceVersion ?? '')) : '',
+    timeout: spec.timeout === undefined ? '' : `${Math.ceil(spec.timeout / 1_000)}ms`,
+  };
+  return Object.entries(parameters)
+    .flatMap(([name, value]) => (value === '' ? [] : `${name}=${encodeURIComponent(value)}`))
+    .join('&');
+}
+
+const METHODS: Readonly<Record<ImageApiRequest['verb'], Method>> = {
+  get: 'GET',
+  list: 'GET',
+  watch: 'GET',
+  create: 'POST',
+  patch: 'PATCH',
+  delete: 'DELETE',
+};
+
+function send(ctx: KubeletContext, client: Client, continueToken = ''): void {
+  const { tag, spec, container, expand } = client;
+  const path = buildApiPath(spec, {
+    namespace: encodeURIComponent(expand(spec.namespace)) || undefined,
+    ...(spec.name !== undefined && { name: encodeURIComponent(expand(spec.name)) }),
+  });
+  const query = buildQuery(client, continueToken);
+  // `$(NOW)` makes each patch a change.
+  const expandValue = (_key: string, value: unknown) =>
+    typeof value === 'string' ? expand(value.replaceAll('$(NOW)', String(ctx.now))) : value;
+  const request = {
+    method: METHODS[spec.verb],
+    path: query === '' ? path : `${path}?${query}`,
+    headers: {
+      accept: `${spec.protobuf ? 'application/vnd.kubernetes.protobuf, ' : ''}application/json`,
+      ...(spec.verb === 'patch' && { 'content-type': 'application/merge-patch+json' }),
+    },
+    ...(spec.body && { body: JSON.parse(JSON.stringify(spec.body), expandValue) }),
+    agent: getImageBaseName(container.image),
+    credentials: getCredentials(client),
+    ...(spec.timeout !== undefined && { timeout: spec.timeout }),
+    ...(spec.retries !== undefined && { retries: spec.retries }),
+  };
+  sendRequest(ctx, request, tag);
+}
+
+/** Returns whether the event was one of this module's timers. */
+export function handleApiRequestTimer(ctx: KubeletContext): boolean {
+  const tag = ctx.event.body as RequestTag;
+  if (tag.type !== 'POD_API_REQUEST' && tag.type !== 'POD_API_EXPIRED') return false;
+  const client = findClient(ctx, tag);
+  if (client === null) return true;
+  if (tag.type === 'POD_API_REQUEST') send(ctx, client);
+  else {
+    log(ctx, client, `the last answer about ${client.spec.resource} has expired`);
+    setExpired(ctx, client, true);
+  }
+  return true;
+}
+
+/** Returns whether the result belonged to an image's request. */
+export function handleApiRequestResult(ctx: KubeletContext, result: ApiResult): boolean {
+  if (result.what.type !== 'POD_API_REQUEST') return false;
+  const client = findClient(ctx, result.what as RequestTag);
+  if (client === null) return true;
+  const { tag, spec } = client;
+  const interval = getInterval(client) as Micros | undefined; // an invalid one has ended the container
+  if (result.error !== '') {
+    log(ctx, client, `failed to ${spec.verb} ${spec.resource}: ${result.error}`);
+    scheduleRequest(ctx, tag, spec.backoff ?? interval ?? DEFAULT_BACKOFF_MICROS);
+    return true;
+  }
+  const nextPage = spec.verb === 'list' && (result.body as KubeList).metadata?.continue;
+  if (nextPage) {
+    send(ctx, client, nextPage);
+    return true;
+  }
+  if (spec.expires !== undefined) setExpired(ctx, client, false);
+  scheduleExpiry(ctx, client);
+  if (interval !== undefined) scheduleRequest(ctx, tag, interval);
+  return true;
+}
+
+function log(ctx: KubeletContext, { tag }: Client, line: string): void {
+  changePod(ctx, tag.uid, (run) =>
+    appendLog(run, tag.containerId, ctx.now, toOutput('stderr', [line])),
+  );
+}
+
+function setExpired(ctx: KubeletContext, { tag, container }: Client, isExpired: boolean): void {
+  if ((container.program.lacksApiAnswer ?? false) === isExpired) return;
+  changePod(ctx, tag.uid, (run) => {
+    updateContainer(run, container.id, (current) => ({
+      ...current,
+      program: { ...current.program, lacksApiAnswer: isExpired },
+    }));
+    // Probes that have been succeeding must run again.
+    updateContents(run, { changedAt: ctx.now + 1 });
+  });
+}
+
+/** Closes the requests and watches of a pod's containers that have ended. */
+export function closeEndedApiRequests(ctx: KubeletContext): void {
+  const hasEnded = (uid: string, containerId: string) =>
+    !getRuntimePod(ctx, uid)?.containers.some(
+      (container) => container.id === containerId && isRunning(container, ctx.now),
+    );
+  const { calls, informers } = ctx.state.connection;
+  for (const { request, what } of calls) {
+    const { type, uid, containerId } = what as RequestTag;
+    if (type === 'POD_API_REQUEST' && hasEnded(uid, containerId)) cancelRequest(ctx, request.id);
+  }
+  for (const name of informers.keys()) {
+    if (!name.startsWith(INFORMER_PREFIX)) continue;
+    const [, uid = '', containerId = ''] = name.split('/');
+    if (hasEnded(uid, containerId)) stopInformer(ctx, name);
+  }
+}
