@@ -396,6 +396,13 @@ export const FIGURES = [
     fillsStage: true,
     isAnimated: true,
   }),
+  /** An API server's priority levels with their seats and queues, and the CPU and cache that they share. */
+  defineFigure({
+    name: 'fairness',
+    layers: ['levels', 'queues', 'cpu', 'cache'],
+    defaultLayers: ['levels', 'queues'],
+    choicesPlacement: 'below',
+  }),
   /**
    * Shows zones with their control plane components (`parts`) and nodes. Layers: `beliefs` is each
    * pod's status in the API server, `count` the API server's pod count, and `truth` the number

@@ -31,6 +31,7 @@ export const FIGURE_LOADERS: Readonly<Record<FigureName, FigureLoader>> = {
   jobs: () => import('./controller-manager/JobsFigure'),
   copies: () => import('./kubectl/CopiesFigure'),
   fields: () => import('./kubectl/FieldsFigure'),
+  fairness: () => import('./apiserver/fairness/FairnessFigure'),
   gate: () => import('./apiserver/gate/GateFigure'),
   charts: () => import('./metrics/ChartsFigure'),
   zones: () => import('./network/ZonesFigure'),

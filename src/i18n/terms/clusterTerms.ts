@@ -289,4 +289,47 @@ export const CLUSTER_TERMS: readonly GlossaryEntry[] = [
     },
     lesson: 'field-ownership',
   },
+  {
+    name: { en: 'API Priority and Fairness', ko: 'API 우선순위와 공정성' },
+    definition: {
+      en: 'decides which requests a busy API server works on, which wait, and which get 429.',
+      ko: '바쁜 API 서버가 어떤 요청을 처리하고, 기다리게 하고, 429로 거부할지 정하는 기능이에요.',
+    },
+    lesson: 'priority-and-fairness',
+    aliases: ['APF', 'Priority and Fairness'],
+  },
+  {
+    name: { en: 'FlowSchema', ko: '플로우스키마' },
+    definition: {
+      en: 'sends the requests of certain users to a priority level.',
+      ko: '특정 사용자의 요청을 우선순위 레벨로 보내는 규칙이에요.',
+    },
+    lesson: 'priority-and-fairness',
+  },
+  {
+    name: { en: 'priority level', ko: '우선순위 레벨' },
+    definition: {
+      en: 'is a share of the API server’s seats, with queues of its own.',
+      ko: 'API 서버의 좌석 일부와 전용 큐를 가진 묶음이에요.',
+    },
+    lesson: 'priority-and-fairness',
+    aliases: ['PriorityLevelConfiguration'],
+  },
+  {
+    name: { en: 'seat', ko: '좌석' },
+    definition: {
+      en: 'is the unit of an API server’s concurrency. A request holds one, and a large list several.',
+      ko: 'API 서버의 동시 처리 용량을 세는 단위예요. 요청은 1개를, 큰 목록 요청은 여러 개를 차지해요.',
+    },
+    lesson: 'priority-and-fairness',
+    topic: 'apiserver',
+  },
+  {
+    name: { en: 'watch cache', ko: '워치 캐시' },
+    definition: {
+      en: 'is the API server’s copy of the objects in etcd, from which it serves watches and most lists.',
+      ko: 'API 서버가 메모리에 둔 etcd 오브젝트의 사본이에요. 워치와 대부분의 목록 요청에 여기서 응답해요.',
+    },
+    lesson: 'priority-and-fairness',
+  },
 ];

@@ -6,6 +6,7 @@ import { createFigureViewBuilder } from '../../../src/player/scene';
 import type { MomentRef } from '../../../src/scenario/types';
 import { loadQueryHandlersForCluster } from '../../../src/sim/cluster/registry';
 import { observeWorld } from '../../../src/sim/inspection/observer';
+import { sheets as fairness } from '../../../src/views/apiserver/fairness/FairnessFigure';
 import { sheets as cloud } from '../../../src/views/cloud-controller-manager/CloudFigure';
 import { sheets as jobs } from '../../../src/views/controller-manager/JobsFigure';
 import { sheets as managers } from '../../../src/views/controller-manager/lanes/ManagersFigure';
@@ -27,6 +28,7 @@ import { getCachedRun, SHIPPED } from './shipped';
 const FIGURES = {
   cloud,
   copies,
+  fairness,
   fields,
   jobs,
   managers,

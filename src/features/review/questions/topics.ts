@@ -3,6 +3,7 @@
 import { COMMAND_TOPICS } from './commands';
 import { CONSENSUS_TOPICS } from './consensus';
 import { FAILURE_TOPICS } from './failures';
+import { FAIRNESS_TOPICS } from './fairness';
 import { OBJECT_TOPICS } from './objects';
 import { OPERATION_TOPICS } from './operations';
 import { PLACEMENT_TOPICS } from './placement';
@@ -17,6 +18,7 @@ export const VARIANTS = [
   ...SCHEDULING_TOPICS,
   ...FAILURE_TOPICS,
   ...REQUEST_TOPICS,
+  ...FAIRNESS_TOPICS,
   ...REPLICATION_TOPICS,
   ...OBJECT_TOPICS,
   ...POD_RULE_TOPICS,

@@ -1,0 +1,238 @@
+apiVersion: orrery/v1
+kind: Scenario
+engine: 19
+metadata:
+  name: priority-and-fairness
+  title: { en: Priority and Fairness, ko: API 우선순위와 공정성 }
+  summary:
+    en: The API server gives each kind of client seats of its own, so that one busy client cannot stop the cluster.
+    ko: API 서버는 클라이언트 종류마다 좌석을 따로 줘요. 그래서 클라이언트 하나가 클러스터를 멈추지 못해요.
+  question:
+    en: What happens when one client floods the API server?
+    ko: 클라이언트 하나가 API 서버에 요청을 쏟아부으면 어떻게 될까요?
+  topic: apiserver
+  level: 2
+  minutes: 5
+seed: 42
+until: 85s
+cluster:
+  etcd: { members: 1 }
+  nodes: 2
+  requestCosts: { cpu: 4, memory: 8Gi, from: 8s }
+  standsFor:
+    worker: 200
+    objects: [{ kind: Pod, label: app=web, count: 5000 }]
+  images:
+    agent:1:
+      size: 10M
+      env: { SELECTOR: "" }
+      apiRequests:
+        - { verb: list, resource: pods, fieldSelector: $(SELECTOR), resourceVersion: 0, every: 10s }
+    agent:2:
+      size: 10M
+      apiRequests: [{ verb: watch, resource: pods, fieldSelector: spec.nodeName=$(NODE_NAME) }]
+objects:
+  - { apiVersion: v1, kind: ServiceAccount, metadata: { name: agent } }
+  - apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRoleBinding
+    metadata: { name: readers }
+    roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view }
+    subjects:
+      - { kind: ServiceAccount, name: agent, namespace: default }
+      - { kind: ServiceAccount, name: ci, namespace: default }
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: web }
+    spec:
+      replicas: 2
+      selector: { matchLabels: { app: web } }
+      template:
+        metadata: { labels: { app: web } }
+        spec: { containers: [{ name: web, image: "nginx:1.27" }] }
+timeline:
+  - at: 10s
+    name: rollout
+    do: apply
+    objects:
+      - apiVersion: apps/v1
+        kind: DaemonSet
+        metadata: { name: agent }
+        spec:
+          selector: { matchLabels: { app: agent } }
+          updateStrategy: { rollingUpdate: { maxUnavailable: 100% } }
+          template:
+            metadata: { labels: { app: agent } }
+            spec:
+              serviceAccountName: agent
+              containers:
+                - name: agent
+                  image: "agent:1"
+                  env: [{ name: NODE_NAME, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }]
+  - at: 60s
+    name: ci
+    do: request
+    by: { user: "system:serviceaccount:default:ci", groups: ["system:serviceaccounts"] }
+    method: GET
+    path: /api/v1/namespaces/default/serviceaccounts/agent
+  - { at: 68s, name: fix, do: setImage, object: daemonset/agent, image: "agent:2" }
+moments:
+  full: { when: { event: { type: enqueued, where: { level: workload-low } }, after: rollout } }
+  rejected: { when: { event: { type: turnedAway, where: { level: workload-low } } } }
+  answered:
+    when: { event: { type: replied, where: { resource: serviceaccounts, code: 200 } }, after: ci }
+poster: { moment: ci, plus: 100ms }
+expect:
+  - { at: 58s, path: objects.nodes.node-a.status.conditions.Ready.status, equals: "True" }
+  - { at: 58s, path: objects.nodes.node-b.status.conditions.Ready.status, equals: "True" }
+  - { path: objects.daemonsets.default/agent.status.updatedNumberScheduled, equals: 2 }
+figure: fairness
+lesson:
+  - id: levels
+    stop: { moment: rollout, plus: -500ms }
+    show: [levels]
+    clauses:
+      - en: An API server limits how many requests it works on at the same time, and counts that capacity in seats.
+        ko: API 서버가 동시에 처리할 수 있는 요청에는 한계가 있어요. 이 용량을 좌석(seat)으로 세어요.
+      - en: With API Priority and Fairness, FlowSchemas sort the requests into priority levels. Each level has seats of its own.
+        ko: API 우선순위와 공정성 기능에서는 플로우스키마(FlowSchema)가 요청을 우선순위 레벨로 나누고, 레벨마다 좌석이 따로 있어요.
+    real:
+      - command: kubectl get flowschemas
+        title:
+          { en: See which level each FlowSchema leads to, ko: 플로우스키마별 우선순위 레벨 확인 }
+        keep: [NAME, exempt, system-node-high, service-accounts, global-default]
+  - id: seats
+    stop: { moment: full, plus: 2s }
+    show: [levels, queues, cpu]
+    clauses:
+      - en: A monitoring agent starts on hundreds of nodes, and each one lists thousands of pods.
+        ko: 노드 수백 대에서 모니터링 에이전트가 시작되고, 저마다 파드 수천 개의 목록을 요청해요.
+      - en: Such a list takes ten seats, so about two dozen fill `workload-low`. The others wait in queues.
+        ko: 이런 요청은 좌석을 10개씩 차지해서 24개면 `workload-low` 레벨이 가득 차요. 나머지는 큐에서 기다려요.
+        when: { moment: full }
+  - id: rejected
+    stop: { moment: rejected, plus: 100ms }
+    clauses:
+      - en: "A request that finds no seat within a quarter of a minute gets `429 Too Many Requests`, and the agent tries again."
+        ko: "15초 안에 좌석을 얻지 못한 요청은 `429 Too Many Requests` 응답을 받고, 에이전트는 다시 시도해요."
+        when: { moment: rejected }
+    ask:
+      kind: choice
+      question:
+        en: The CPU stays full. What happens to the nodes?
+        ko: CPU가 계속 가득 차 있어요. 노드는 어떻게 될까요?
+      options:
+        - text: { en: They become NotReady, ko: NotReady가 돼요 }
+          if: { path: objects.nodes.node-a.status.conditions.Ready.status, equals: Unknown }
+          because:
+            en: Heartbeats do not wait behind the agents.
+            ko: 하트비트는 에이전트 뒤에서 기다리지 않아요.
+        - text: { en: They stay Ready, ko: Ready로 남아요 }
+  - id: isolation
+    answers: true
+    from: 55s
+    stop: { moment: ci, plus: -100ms }
+    clauses:
+      - en: The nodes stay Ready. Their heartbeats use `node-high`, whose seats no agent can fill.
+        ko: 노드는 Ready로 남아요. 하트비트는 `node-high` 레벨을 쓰고, 에이전트는 그 좌석을 채우지 못해요.
+      - en: They share only the CPU with the running lists. Real levels also lend out some idle seats, which Orrery leaves out.
+        ko: 실행 중인 목록 요청과 나눠 쓰는 것은 CPU뿐이에요. 실제 레벨은 남는 좌석 일부를 빌려주기도 하지만 Orrery는 이를 생략해요.
+  - id: own-queue
+    stop: { moment: ci, plus: 100ms }
+    clauses:
+      - en: The ServiceAccount `ci` is in the agents' level, but it is another flow, and gets another queue.
+        ko: "`ci` 서비스어카운트는 에이전트와 레벨이 같지만 플로우(flow)가 달라서 다른 큐에 들어가요."
+        when: { moment: ci, plus: 100ms }
+  - id: fairness
+    stop: { moment: answered, plus: 10ms }
+    facts: { wait: { between: [ci, answered] } }
+    clauses:
+      - en: It gets the next free seat, ahead of hundreds of lists, and has its answer after {wait}. That is fair queuing.
+        ko: 목록 요청 수백 개보다 먼저 다음 좌석을 얻어서 {wait} 만에 응답을 받아요. 이것이 공정 큐잉(fair queuing)이에요.
+        when: { moment: answered }
+  - id: watch-cache
+    stop: { moment: fix, plus: -100ms }
+    show: [levels, queues, cpu, cache]
+    clauses:
+      - en: etcd notices nothing. The API server answers these lists from its watch cache, a copy of all objects in its memory.
+        ko: etcd에는 부하가 없어요. API 서버가 모든 오브젝트의 사본을 메모리에 둔 워치 캐시(watch cache)에서 응답하거든요.
+      - en: But it still has to encode every pod for every list.
+        ko: 그래도 요청마다 모든 파드를 인코딩해야 해요.
+  - id: watch
+    stop: 84s
+    clauses:
+      - en: The agent's next version lists only its own node's pods, once, and then watches them.
+        ko: 새 버전의 에이전트는 자기 노드의 파드 목록만 한 번 받고, 그 뒤로는 워치해요.
+      - en: An open watch holds no seat, and costs only when a pod changes.
+        ko: 열려 있는 워치는 좌석을 차지하지 않고, 파드가 바뀔 때만 비용이 들어요.
+        when: 84s
+summary:
+  takeaway:
+    en: Priority levels keep one kind of client from taking the seats of another, and queues share a level among its users. Neither makes a costly request cheap.
+    ko: 우선순위 레벨은 다른 종류의 클라이언트가 좌석을 빼앗지 못하게 하고, 큐는 한 레벨을 사용자끼리 나눠 쓰게 해요. 비싼 요청이 싸지는 것은 아니에요.
+  terms:
+    - { en: API Priority and Fairness, ko: API 우선순위와 공정성 }
+    - { en: FlowSchema, ko: 플로우스키마 }
+    - { en: priority level, ko: 우선순위 레벨 }
+    - { en: seat, ko: 좌석 }
+    - { en: watch cache, ko: 워치 캐시 }
+  references:
+    - title:
+        en: "Kubernetes documentation: API Priority and Fairness"
+        ko: "쿠버네티스 문서: API 우선순위와 공정성"
+      url: https://kubernetes.io/docs/concepts/cluster-administration/flow-control/
+  misconception:
+    claim:
+      en: A list from the watch cache is free.
+      ko: 워치 캐시에서 읽는 목록은 공짜다.
+    correction:
+      en: It spares etcd. The API server still encodes every object that it sends, so ask for fewer.
+      ko: etcd의 부담만 덜어요. API 서버는 보내는 오브젝트를 모두 인코딩하므로 더 적게 요청해야 해요.
+  task:
+    text:
+      en: The agent fills `workload-low`, and `ci` has to wait. `agent:1` passes its variable `SELECTOR` as a field selector, and has its node's name in `NODE_NAME`. Keep that image running.
+      ko: 에이전트가 `workload-low` 레벨을 채워서 `ci` 계정이 기다려요. `agent:1` 이미지는 `SELECTOR` 변수를 필드 셀렉터로 보내고, `NODE_NAME` 변수에 노드 이름이 있어요. 이 이미지를 계속 실행하세요.
+    start: 16s
+    settle: 20s
+    goals:
+      - id: quick
+        text:
+          {
+            en: "`ci` gets its answers within a second.",
+            ko: "`ci` 계정이 1초 안에 응답을 받아요.",
+          }
+        check: >-
+          for i in 1 2 3; do sleep 1;
+          kubectl get serviceaccounts -n default --as=system:serviceaccount:default:ci --request-timeout=1s || exit 1; done
+        notes:
+          - after: restart
+            text:
+              en: The new pods send the same lists.
+              ko: 새 파드도 같은 목록을 요청해요.
+      - id: kept
+        text:
+          en: "`agent:1` still runs on every node, and may read pods."
+          ko: "`agent:1` 이미지가 모든 노드에서 계속 실행되고 파드를 읽을 수 있어요."
+        expect:
+          - { path: objects.daemonsets.default/agent.status.numberReady, equals: 2 }
+          - {
+              path: objects.daemonsets.default/agent.spec.template.spec.containers.0.image,
+              equals: "agent:1",
+            }
+          - { path: objects.clusterrolebindings.readers.subjects, unchanged: true }
+    hints:
+      - text:
+          en: A kubelet asks for its own pods with `spec.nodeName=NAME`. In a container's variable, `$(NODE_NAME)` stands for another variable.
+          ko: kubelet은 `spec.nodeName=NAME` 셀렉터로 자기 파드만 요청해요. 컨테이너의 변수 값에 `$(NODE_NAME)` 형태로 다른 변수를 넣을 수 있어요.
+        command: kubectl set env daemonset agent --list
+    cause:
+      en: With the selector, each agent gets 25 pods instead of 10,000. The list still takes ten seats, but only for milliseconds.
+      ko: 셀렉터를 쓰면 에이전트마다 파드 10,000개 대신 25개만 받아요. 좌석은 여전히 10개를 차지하지만 몇 밀리초면 끝나요.
+    solution:
+      - kubectl set env daemonset agent 'SELECTOR=spec.nodeName=$(NODE_NAME)'
+    wrong:
+      - {
+          name: restarting the agent,
+          fails: quick,
+          steps: [kubectl rollout restart daemonset agent],
+        }
+      - { name: deleting the agent, fails: kept, steps: [kubectl delete daemonset agent] }

@@ -1,0 +1,211 @@
+/** A row for each priority level: its name, its users' queues and its seats. Below is what they share. */
+
+import { describeStandsFor } from '../../../explain/standsFor';
+import type { FairnessView, FlowView, LevelView } from '../../../sim/apiserver/fairnessView';
+import { sumBy } from '../../../sim/kernel/lists';
+import { type Area, area } from '../../../viz/geometry';
+import { createBoxMark } from '../../../viz/kit/box';
+import { createKitMark } from '../../../viz/kit/kitMark';
+import { createLabelMark } from '../../../viz/kit/label';
+import { buildRect } from '../../../viz/kit/paths';
+import { createQueueMark } from '../../../viz/kit/queue';
+import { createTagMark } from '../../../viz/kit/tag';
+import { assignLayer, type Mark, type MarkPart, type Tone } from '../../../viz/marks';
+import { type FairnessTexts, fairnessTexts, MAIN_LEVELS } from './fairnessTexts';
+
+interface Canvas {
+  readonly width: number;
+  readonly height: number;
+  readonly isNarrow: boolean;
+  readonly lang: 'en' | 'ko';
+}
+
+interface Row {
+  readonly level: LevelView;
+  readonly server: string;
+  readonly texts: FairnessTexts;
+  readonly name: Area;
+  readonly queues: Area;
+  readonly seats: Area;
+}
+
+/** Default levels that are left out, to keep the picture readable. */
+const MINOR_LEVELS = ['catch-all', 'system', 'workload-high'];
+const MAX_OWN_LEVELS = 1;
+const MAX_QUEUES = 2;
+const [HEADER_HEIGHT, GAP, QUEUE_HEIGHT, BOX_HEIGHT] = [18, 12, 17, 24];
+/** The largest default level is this many times as tall as the others. */
+const TALL_ROW = 2.1;
+
+export function layoutFairness(view: FairnessView, canvas: Canvas): Mark[] {
+  const { width, height, isNarrow, lang } = canvas;
+  const texts = fairnessTexts[lang];
+  const own = view.levels.filter(({ name }) => ![...MAIN_LEVELS, ...MINOR_LEVELS].includes(name));
+  const main = MAIN_LEVELS.flatMap((name) => view.levels.filter((level) => level.name === name));
+  // Without Priority and Fairness, a server has only two levels of other names.
+  const levels = [...main, ...own.slice(0, main.length === 0 ? undefined : MAX_OWN_LEVELS)];
+  const nameWidth = isNarrow ? 104 : 150;
+  const queueWidth = isNarrow ? 104 : 0.25 * width;
+  const gap = isNarrow ? GAP / 2 : GAP;
+  const seatsX = nameWidth + queueWidth + 2 * gap;
+  const footerHeight = (isNarrow ? 2 : 1) * (BOX_HEIGHT + 4) + 18;
+  const getSize = ({ seats }: LevelView) => ((seats ?? 0) > 150 ? TALL_ROW : 1);
+  const unit = (height - HEADER_HEIGHT - footerHeight - 4) / sumBy(levels, getSize);
+  let y = HEADER_HEIGHT;
+  const rows = levels.map((level): Row => {
+    const [top, rowHeight] = [y, unit * getSize(level)];
+    y += rowHeight;
+    const toCell = (x: number, cellWidth: number) => area(x, top + 3, cellWidth, rowHeight - 6);
+    return {
+      level,
+      server: view.id,
+      texts,
+      name: toCell(0, nameWidth),
+      queues: toCell(nameWidth + gap, queueWidth),
+      seats: toCell(seatsX, width - seatsX),
+    };
+  });
+  // One size for all seats, so that the levels can be compared.
+  const pitch = Math.min(10, ...rows.map(fitSeatPitch));
+  const header = (id: string, text: string, x: number) =>
+    createLabelMark({ id, text, style: 'quiet' }, { x, y: 7 }, 11);
+  return [
+    ...assignLayer('levels', [
+      header('level', texts.level, 0),
+      header('seats', texts.seats, seatsX),
+      ...rows.flatMap((row) => [...layoutName(row), layoutSeats(row, pitch)]),
+    ]),
+    ...assignLayer('queues', [
+      header('queues', texts.queues, nameWidth + gap),
+      ...rows.flatMap(layoutQueues),
+    ]),
+    ...layoutFooter(view, canvas, y + 4),
+  ];
+}
+
+function fitSeatPitch({ level, seats: { width, height } }: Row): number {
+  let pitch = 10;
+  const getCapacity = () => Math.floor(width / pitch) * Math.floor(height / pitch);
+  while (pitch > 2 && getCapacity() < (level.seats ?? 0)) pitch -= 0.25;
+  return pitch;
+}
+
+function layoutName({ level, server, texts, name, seats }: Row): Mark[] {
+  const label = texts.describeLevel(level.name, level.seats);
+  const title = { id: `level/${level.name}`, entity: server, text: level.name, label };
+  const members = { id: `members/${level.name}`, text: texts.members[level.name] ?? '' };
+  const rule = area(0, name.y - 3, seats.x + seats.width, 0.6);
+  return [
+    createKitMark('box', { id: `rule/${level.name}` }, 'muted', rule, { body: { fill: 'rule' } }),
+    createLabelMark({ ...title, style: 'strong' }, { x: 0, y: name.y + 6 }, 12, name.width),
+    createLabelMark({ ...members, style: 'quiet' }, { x: 0, y: name.y + 19 }, 10.5, name.width),
+  ];
+}
+
+const getShortUser = (user: string) => user.slice(user.lastIndexOf(':') + 1);
+
+/** A ServiceAccount keeps the color that its name gives it. */
+function getUserTone({ user }: FlowView): Tone {
+  if (user.startsWith('system:node:')) return 'kubelet';
+  if (!user.startsWith('system:serviceaccount:')) return 'ink';
+  const tones = ['w0', 'w1', 'w2', 'w3', 'w4', 'w5'] as const;
+  return tones[sumBy([...getShortUser(user)], (char) => char.charCodeAt(0)) % 6] ?? 'w0';
+}
+
+function layoutSeats({ level, server, texts, seats: bounds }: Row, pitch: number): Mark {
+  const { name, seats, flows } = level;
+  const id = `seats/${name}`;
+  if (seats === null) {
+    const item = { id, text: texts.unlimited, style: 'quiet' };
+    return createLabelMark(item, { x: bounds.x, y: bounds.y + 8 }, 11, bounds.width);
+  }
+  const columns = Math.floor(bounds.width / pitch);
+  const drawn = Math.min(seats, columns * Math.floor(bounds.height / pitch));
+  const buildSeats = (from: number, to: number) =>
+    Array.from({ length: Math.max(0, Math.min(to, drawn) - from) }, (_, i) => {
+      const [column, line] = [(from + i) % columns, Math.floor((from + i) / columns)];
+      return buildRect(area(column * pitch, line * pitch, 0.78 * pitch, 0.78 * pitch));
+    }).join('');
+  let taken = 0;
+  const held = flows.map((flow): MarkPart => {
+    taken += flow.seats;
+    return { path: buildSeats(taken - flow.seats, taken), fill: 'tone', tone: getUserTone(flow) };
+  });
+  const free: MarkPart = { path: buildSeats(taken, seats), stroke: 'edge', strokeWidth: 0.6 };
+  const item = { id, entity: server, label: texts.describeSeats(taken, seats) };
+  const parts = [free, ...held].filter(({ path }) => path !== '');
+  return createKitMark('box', item, 'muted', bounds, { body: {}, parts });
+}
+
+function layoutQueues({ level, server, texts, queues: bounds }: Row): Mark[] {
+  const { name, seats, flows, hasQueues, rejected } = level;
+  if (seats === null) return [];
+  const pitch = QUEUE_HEIGHT + 2;
+  const lines = Math.max(1, Math.floor((bounds.height + 3) / pitch));
+  const waiting = flows.filter((flow) => flow.waiting > 0).slice(0, Math.min(lines, MAX_QUEUES));
+  const trays = (waiting.length > 0 ? waiting : [null]).flatMap((flow, i) => {
+    const tray = area(bounds.x, bounds.y + i * pitch, bounds.width, QUEUE_HEIGHT);
+    const user = getShortUser(flow?.user ?? '');
+    const id = `queue/${name}/${i}`;
+    if (!hasQueues) return createBoxMark({ id, variant: 'empty', text: texts.noQueue }, tray, 11);
+    const label = texts.describeQueue(user, flow?.waiting ?? 0);
+    const item = { id, entity: server, label, tone: flow ? getUserTone(flow) : 'muted' } as const;
+    if (flow === null) return createQueueMark(item, tray, 11);
+    const text = texts.waiting(user, flow.waiting);
+    // The keys fill the part of the tray that its text leaves free.
+    const keyCount = Math.min(flow.waiting, Math.floor((bounds.width - 82) / 12.5));
+    return createQueueMark({ ...item, name: text, keyCount: Math.max(1, keyCount) }, tray, 11);
+  });
+  if (rejected === 0) return trays;
+  const tag = {
+    id: `rejected/${name}`,
+    entity: server,
+    text: texts.rejected(rejected),
+    label: texts.describeRejected(rejected),
+    tone: 'fail',
+    isSolid: true,
+  } as const;
+  // A tall row has room under its name.
+  const at = lines > 1 ? { x: 0, y: bounds.y + 29 } : { x: bounds.x - 62, y: bounds.y + 11 };
+  return [...trays, createTagMark(tag, at, lines > 1 ? 11 : 9)];
+}
+
+function layoutFooter(view: FairnessView, canvas: Canvas, y: number): Mark[] {
+  const { id: entity, cpu, lists, watches, standsFor } = view;
+  const { width, isNarrow, lang } = canvas;
+  const texts = fairnessTexts[lang];
+  const cpuArea = area(0, y, isNarrow ? width : 0.3 * width, BOX_HEIGHT);
+  const [left, top] = isNarrow ? [0, y + BOX_HEIGHT + 4] : [cpuArea.width + 6, y];
+  const cacheArea = area(left, top, 0.68 * (width - left), BOX_HEIGHT);
+  const etcdX = left + cacheArea.width + 6;
+  const createBox = (id: string, text: string, details: string[], tone: Tone, isBusy: boolean) => {
+    const label = `${text}: ${details[0]}`;
+    return { id, entity, text, details, tone, label, variant: isBusy ? 'solid' : 'plain' } as const;
+  };
+  const isCpuFull = cpu.used > 0 && cpu.used >= 0.95 * cpu.limit;
+  const cacheDetails = [
+    `${texts.lists(lists.cache)}, ${texts.watches(watches)}`,
+    texts.lists(lists.cache),
+  ];
+  const scale = standsFor ? describeStandsFor(standsFor).map((text) => text[lang]) : [];
+  const note = { id: 'scale', text: scale.join(' · '), style: 'quiet' };
+  return [
+    ...assignLayer('cpu', [
+      createBoxMark(
+        createBox('cpu', 'CPU', texts.cpu(cpu.used, cpu.limit), 'apiserver', isCpuFull),
+        cpuArea,
+      ),
+    ]),
+    ...assignLayer('cache', [
+      createBoxMark(
+        createBox('cache', texts.cache, cacheDetails, 'apiserver', lists.cache > 0),
+        cacheArea,
+      ),
+      createBoxMark(
+        createBox('etcd', 'etcd', [texts.lists(lists.etcd)], 'etcd', lists.etcd > 0),
+        area(etcdX, top, width - etcdX, BOX_HEIGHT),
+      ),
+    ]),
+    createLabelMark(note, { x: 0, y: top + BOX_HEIGHT + 12 }, isNarrow ? 9.5 : 10.5, width),
+  ];
+}

@@ -1,0 +1,70 @@
+/** The words of the figure of priority levels. */
+
+const format = (count: number) => count.toLocaleString('en-US');
+
+/** Who the default FlowSchemas send to each level. */
+const MEMBERS_EN: Readonly<Record<string, string>> = {
+  exempt: 'system:masters, probes',
+  'leader-election': 'leader leases',
+  'node-high': 'node heartbeats',
+  'workload-low': 'ServiceAccounts',
+  'global-default': 'other users',
+};
+
+const MEMBERS_KO: Readonly<Record<string, string>> = {
+  exempt: 'system:masters, 프로브',
+  'leader-election': '리더 리스',
+  'node-high': '노드 하트비트',
+  'workload-low': '서비스어카운트',
+  'global-default': '그 밖의 사용자',
+};
+
+/** In the order in which they are drawn. */
+export const MAIN_LEVELS = Object.keys(MEMBERS_EN);
+
+const en = {
+  members: MEMBERS_EN,
+  level: 'Priority level',
+  queues: 'Queues',
+  seats: 'Seats',
+  unlimited: 'needs no seat',
+  noQueue: 'no queue',
+  describeLevel: (name: string, seats: number | null) =>
+    seats === null ? `${name} has no limit` : `${name} has ${seats} seats of its own`,
+  describeSeats: (taken: number, seats: number) => `${taken} of ${seats} seats are taken`,
+  describeQueue: (user: string, waiting: number) =>
+    user === '' ? 'No request waits' : `${format(waiting)} requests of ${user} wait for a seat`,
+  waiting: (user: string, waiting: number) => `${user} × ${format(waiting)}`,
+  rejected: (count: number) => `429 × ${format(count)}`,
+  describeRejected: (count: number) => `${format(count)} requests found no seat in time`,
+  cpu: (used: number, limit: number) => [`${used.toFixed(1)} of ${limit} cores`],
+  cache: 'Watch cache',
+  lists: (count: number) => `${format(count)} lists`,
+  watches: (count: number) => `${format(count)} watches`,
+};
+
+const ko: typeof en = {
+  members: MEMBERS_KO,
+  level: '우선순위 레벨',
+  queues: '큐',
+  seats: '좌석',
+  unlimited: '좌석이 필요 없어요',
+  noQueue: '큐 없음',
+  describeLevel: (name, seats) =>
+    seats === null ? `${name} 레벨에는 제한이 없어요` : `${name} 레벨의 좌석은 ${seats}개예요`,
+  describeSeats: (taken, seats) => `좌석 ${seats}개 중 ${taken}개가 찼어요`,
+  describeQueue: (user, waiting) =>
+    user === ''
+      ? '기다리는 요청이 없어요'
+      : `${user}의 요청 ${format(waiting)}개가 좌석을 기다려요`,
+  waiting: en.waiting,
+  rejected: en.rejected,
+  describeRejected: (count) => `요청 ${format(count)}개가 제때 좌석을 얻지 못했어요`,
+  cpu: (used, limit) => [`${limit}코어 중 ${used.toFixed(1)}`],
+  cache: '워치 캐시',
+  lists: (count) => `목록 ${format(count)}개`,
+  watches: (count) => `워치 ${format(count)}개`,
+};
+
+export const fairnessTexts = { en, ko };
+export type FairnessTexts = typeof en;
