@@ -5,6 +5,7 @@ import { canReadEtcd } from '../../sim/apiserver/server/health';
 import type { ApiServerState } from '../../sim/apiserver/types';
 import type { ConnectedState } from '../../sim/kube/client/apiClient';
 import { accepts } from '../../sim/node/sockets';
+import { checkServerMemory } from './apiLoad';
 import { checkProcess, labelProcess, listExpected } from './components';
 import { checkMember, checkQuorum, checkRemoval, checkSpace, listEtcdMembers } from './etcd';
 import { collect, type Finding, isWrong, type Suspects } from './finding';
@@ -17,6 +18,9 @@ export function checkApiServer(scope: Scope, entity: string): Finding | null {
   return scope.once(`server:${entity}`, () => {
     const state = scope.getState<ApiServerState>(entity) as ApiServerState;
     const process = checkProcess(scope, entity, () => checkStorage(scope, entity));
+    // What follows from a lack of memory, such as a restart, says less than that.
+    const memory = checkServerMemory(scope, entity);
+    if (memory && !state.isServing) return memory;
     if (process) return process;
     const label = labelProcess(scope, entity);
     const storage = checkStorage(scope, entity);

@@ -1,5 +1,6 @@
 /** Checks a pod to which a request was sent, by what really runs on its host. */
 
+import { LOAD_TEXTS } from '../../explain/why/loadTexts';
 import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
 import { getShortName } from '../../sim/inspection/explanation';
 import type { Pod } from '../../sim/kube/types';
@@ -7,6 +8,8 @@ import type { ConnectionFailure, Destination } from '../../sim/kube-proxy/types'
 import { isRunning } from '../../sim/kubelet/containerd';
 import { isHung } from '../../sim/kubelet/containerPrograms';
 import { isListening } from '../../sim/kubelet/podNetwork';
+import { listOverloads } from './apiLoad';
+import { checkApi } from './apiServers';
 import { checkController } from './controllers';
 import { collect, type Finding, isWrong, sortLatestFirst } from './finding';
 import { checkNode } from './nodes';
@@ -49,6 +52,13 @@ export function checkEndpointPod(
     const ended = { ...base, text: TRAFFIC_TEXTS.ended(name), causes };
     if (causes.some(isWrong) || !pod || listAfflictions(scope, pod).length === 0) return ended;
     return { ...ended, listSuspects: () => suspectProgram(scope, pod) };
+  }
+  if (running.some(({ program }) => program.lacksApiAnswer)) {
+    const causes = collect(checkApi(scope), ...listOverloads(scope));
+    const finding = { ...base, text: LOAD_TEXTS.lacksAnswer(name) };
+    if (causes.length > 0) return { ...finding, causes };
+    const access = suspectFields(scope, ({ after }) => /Role|Flow|PriorityLevel/.test(after.kind));
+    return { ...finding, listSuspects: () => ({ possible: sortLatestFirst(access) }) };
   }
   if (running.some(({ program, startedAt }) => isHung(program, scope.at - startedAt)))
     return {

@@ -11,6 +11,7 @@ import { readTextFile } from '../../sim/kubelet/runtime/fileSystem';
 import { API_SERVER_PORT } from '../../sim/node/topology';
 import type { FileTree } from '../../sim/shell/types';
 import { checkRejection } from './admission';
+import { listOverloads } from './apiLoad';
 import { checkApi } from './apiServers';
 import { readLog } from './changeLog';
 import { type Command, listCommands } from './commands';
@@ -119,6 +120,8 @@ const OWN_ACCESS = /--(as|token|user|context|kubeconfig|server)\b|KUBECONFIG=/;
 const CONNECTION_ERROR =
   /connection (to the server|refused)|Unable to connect|must be logged in|provide credentials|error loading config|context was not found|deadline exceeded|[tT]imeout|etcdserver:|timed out|no leader|EOF/;
 
+const OVERLOAD_ERROR = /too many requests|[tT]imeout|deadline exceeded/;
+
 const ADMINISTRATOR_DENIAL = 'User "kubernetes-admin" cannot list resource "pods" in API group ""';
 
 /** Returns a finding if a change has taken away the administrator's own rights. */
@@ -226,6 +229,8 @@ function listCommandCauses(
     const rejection = checkRejection(scope, { message, namespace, owners: [], triedAt: null });
     if (rejection) return [rejection];
   }
+  const overloads = OVERLOAD_ERROR.test(message) ? listOverloads(scope) : [];
+  if (overloads.length > 0) return overloads;
   if (!CONNECTION_ERROR.test(message) || OWN_ACCESS.test(line)) return [];
   const isAtHome = (location?.node ?? WORKSTATION) === getHomeMachine(scope);
   return [isAtHome && checkKubeconfig(scope), checkApi(scope)];

@@ -12,6 +12,7 @@ import { getPodComponent } from '../../sim/node/staticPods';
 import { getComponentId } from '../../sim/node/topology';
 import type { History } from '../history';
 import { checkWebhook, listWebhookConfigurations } from './admission';
+import { listOverloads } from './apiLoad';
 import { checkAdmittance, checkApi, checkApiServer } from './apiServers';
 import { checkAccess, checkLeader, checkReplica } from './clients';
 import { checkProvider } from './cloud';
@@ -52,6 +53,7 @@ export const listSymptoms = memoizeByIdentity((scope: Scope): Finding[] => {
   return collect(
     ...listFailingLoads(scope),
     checkApi(scope),
+    ...listOverloads(scope),
     checkKubeconfig(scope),
     checkAdministrator(scope),
     checkLeader(scope, 'controllers'),

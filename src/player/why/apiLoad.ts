@@ -1,0 +1,146 @@
+/** Leads from an API server that lacks CPU, seats or memory to the client that uses them up. */
+
+import { LOAD_TEXTS } from '../../explain/why/loadTexts';
+import { findHeaviestClient } from '../../sim/apiserver/load/demands';
+import type { ClientDemand, ServerLoad } from '../../sim/apiserver/load/types';
+import type { ApiServerState } from '../../sim/apiserver/types';
+import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
+import { SECOND } from '../../sim/kernel/time';
+import type { Micros } from '../../sim/kernel/types';
+import { getPodComponent } from '../../sim/node/staticPods';
+import { parseProgramId } from '../../sim/node/topology';
+import { readLog } from './changeLog';
+import { labelProcess, listExpected } from './components';
+import { formatObjectName } from './evidence';
+import {
+  collect,
+  createStartSuspect,
+  type Finding,
+  type Suspects,
+  sortLatestFirst,
+} from './finding';
+import { listObjectChanges } from './objectChanges';
+import { listOwners, suspectSpec } from './podSpecs';
+import { suspectEvent, suspectInputs } from './processChanges';
+import type { Scope } from './scope';
+
+/** A shorter burst of work, such as the relists after a restart, is no problem. */
+const OVERLOAD_MICROS = 10 * SECOND;
+/** A server that serves again may be about to run out of memory once more. */
+const RECENT_KILL_MICROS = 60 * SECOND;
+
+export function listOverloads(scope: Scope): Finding[] {
+  return collect(
+    ...listExpected(scope, 'apiserver').map(
+      (id) => checkServerMemory(scope, id) ?? checkServerLoad(scope, id),
+    ),
+  );
+}
+
+function checkServerLoad(scope: Scope, entity: string): Finding | null {
+  return scope.once(`overload:${entity}`, () => {
+    const { load, inFlight } = scope.getState<ApiServerState>(entity) as ApiServerState;
+    if (load === undefined) return null;
+    const heaviest = findHeaviestClient(load, scope.at);
+    // A level that holds back only the heaviest client is doing its job.
+    const victim = inFlight.find(
+      ({ stage, since, user }) =>
+        stage === 'fairness' && user?.name !== heaviest?.user && scope.at - since > SECOND,
+    );
+    const isCpuFull = scope.at - (load.saturatedSince ?? scope.at) >= OVERLOAD_MICROS;
+    if (!isCpuFull && !(victim && heaviest)) return null;
+    const label = labelProcess(scope, entity);
+    return {
+      id: `overload:${entity}`,
+      subject: entity,
+      text: isCpuFull
+        ? LOAD_TEXTS.noCpu(label)
+        : LOAD_TEXTS.noSeats(label, victim?.flow?.level ?? ''),
+      ...(heaviest
+        ? { causes: [describeClient(scope, entity, heaviest)] }
+        : { listSuspects: () => ({ possible: listChanges(scope, entity) }) }),
+    };
+  });
+}
+
+export function checkServerMemory(scope: Scope, entity: string): Finding | null {
+  return scope.once(`memory:${entity}`, () => findMemoryShortage(scope, entity));
+}
+
+function findMemoryShortage(scope: Scope, entity: string): Finding | null {
+  const { load, isServing } = scope.getState<ApiServerState>(entity) as ApiServerState;
+  const killedAt = load && (load.killedAt ?? findContainerKill(scope, entity));
+  if (load === undefined || killedAt === undefined) return null;
+  if (isServing && scope.at - killedAt > RECENT_KILL_MICROS) return null;
+  const [hungriest] = load.demands.toSorted((a, b) => b.bytes - a.bytes);
+  const isClient = hungriest !== undefined && hungriest.bytes > load.cacheBytes / 2;
+  return {
+    id: `memory:${entity}`,
+    subject: entity,
+    text: LOAD_TEXTS.noMemory(labelProcess(scope, entity)),
+    quote: 'OOMKilled',
+    causes: [
+      isClient ? describeClient(scope, entity, hungriest) : describeCache(scope, entity, load),
+    ],
+  };
+}
+
+/** An edit of the manifest makes a new pod, whose containers have not been killed. */
+function findContainerKill(scope: Scope, entity: string): Micros | undefined {
+  const kubelet = scope.getKubelet(parseProgramId(entity)?.node ?? '');
+  const source = Object.values(kubelet?.os?.staticPods ?? {}).find(
+    ({ pod }) => getPodComponent(pod) === 'kube-apiserver',
+  );
+  const { containers = [] } = kubelet?.machine.pods.get(source?.pod.metadata.uid ?? '') ?? {};
+  const end = containers.findLast(
+    (container) => container.end && container.end.at <= scope.at,
+  )?.end;
+  return end?.reason === 'OOMKilled' ? end.at : undefined;
+}
+
+function listChanges(scope: Scope, entity: string) {
+  return sortLatestFirst([...suspectInputs(scope, entity), ...listObjectChanges(scope)]);
+}
+
+function describeCache(scope: Scope, entity: string, { cacheBytes }: ServerLoad): Finding {
+  const listSuspects = (): Suspects => {
+    const limits = suspectInputs(scope, entity).filter(({ changes }) =>
+      changes.some(({ field, after }) => /memory/.test(`${field} ${after}`)),
+    );
+    return limits.length > 0
+      ? { certain: sortLatestFirst(limits).slice(0, 1) }
+      : { possible: listChanges(scope, entity), initial: [createStartSuspect(entity)] };
+  };
+  const text = LOAD_TEXTS.largeCache(Math.round(cacheBytes / 2 ** 20));
+  return { id: `cache:${entity}`, subject: entity, text, listSuspects };
+}
+
+function describeClient(scope: Scope, entity: string, demand: ClientDemand): Finding {
+  const { user, client, request } = demand;
+  const base = { id: `client:${user}`, subject: client };
+  const pod = scope.run.get(`pod/${demand.pod}`);
+  if (pod !== undefined) {
+    const owners = listOwners(scope, pod);
+    const workload = owners.at(-1) ?? pod;
+    const listSuspects = (): Suspects => {
+      const suspects = suspectSpec(scope, owners, /^spec/);
+      // A workload that was always there has become too heavy by another change.
+      const isOld = suspects.certain?.every(({ action }) => action === null);
+      return isOld
+        ? { possible: listChanges(scope, entity), initial: suspects.certain ?? [] }
+        : suspects;
+    };
+    const text = LOAD_TEXTS.heavyPods(formatObjectName(workload), request);
+    return { ...base, subject: getObjectId(workload), text, listSuspects };
+  }
+  const text = LOAD_TEXTS.heavyUser(user, request);
+  // The pod is gone, so its load is passing.
+  if (demand.pod !== '') return { ...base, text };
+  const listSuspects = (): Suspects => {
+    const flood = readLog(scope, 'deliveries').findLast(({ body }) => body.type === 'FLOOD');
+    return flood && client.startsWith('kubectl/')
+      ? { certain: suspectEvent(scope, flood.id, entity) }
+      : { possible: listChanges(scope, entity) };
+  };
+  return { ...base, text, listSuspects };
+}
