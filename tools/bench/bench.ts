@@ -45,6 +45,7 @@ const BENCHMARKS: Readonly<
   apiserver: async () => (await import('./apiserver')).benchApiServer(),
   scheduler: async () => (await import('./scheduler')).benchScheduler(),
   why: async ({ names: [name = 'playground'] }) => (await import('./why')).benchWhy(name),
+  load: async (options) => (await import('./load')).benchLoad(options),
   cap: benchCap,
   etcd: benchEtcd,
   link: benchLink,

@@ -1,9 +1,9 @@
 /** Runs benchmarks on an earlier commit and on the working tree in turn, and reports the ratios. */
 
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { type BenchResults, BenchUsageError, quantile, roundTo } from './measure';
 
 /** Each entry is a benchmark's name with its arguments. */
@@ -58,8 +58,7 @@ export function benchCompare(options: CompareOptions): BenchResults {
     const before: Side = { root: join(folder, 'source'), dist: join(folder, 'dist-before') };
     const after: Side = { root: process.cwd(), dist: join(folder, 'dist-after') };
     onProgress(`installing ${commit}`);
-    run('.', 'git', 'clone', '--quiet', '--shared', '--no-checkout', '.', before.root);
-    run(before.root, 'git', 'checkout', '--quiet', '--detach', sha);
+    cloneCommit(sha, before.root);
     run(before.root, 'npm', 'ci', '--no-audit', '--no-fund');
     if (calls.some(([name = '']) => PAGE_BENCHMARKS.includes(name))) {
       onProgress('building both pages');
@@ -123,6 +122,18 @@ function measure({ root, dist }: Side, call: readonly string[]): BenchResults {
   else output = bench(root);
   const { bench: _name, ...results } = JSON.parse(output);
   return results;
+}
+
+function cloneCommit(sha: string, folder: string): void {
+  run('.', 'git', 'clone', '--quiet', '--shared', '--no-checkout', '.', folder);
+  run(folder, 'git', 'checkout', '--quiet', '--detach', sha);
+}
+
+/** Checks a commit out with the working tree's packages, which spares an installation. */
+export function checkOutSources(commit: string, folder: string): string {
+  cloneCommit(resolveCommit(commit), folder);
+  symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
+  return folder;
 }
 
 function resolveCommit(commit: string): string {

@@ -1,0 +1,135 @@
+/** What traffic and request costs add: to a cluster without them, and during an outage. */
+
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { parse } from 'yaml';
+import { parseDuration } from '../../src/sim/settings/valueSchemas';
+import { checkOutSources } from './compare';
+import {
+  type BenchResults,
+  BenchUsageError,
+  measureCpuSeconds,
+  quantile,
+  roundTo,
+} from './measure';
+
+/** The last commit in which serving and API requests cost nothing. */
+const BASELINE = 'a1f52e5c';
+const PLAYGROUND = 'public/examples/playground.yaml';
+const LABS = 'public/labs';
+const MINUTE = 60_000_000;
+/** The playground boots and its code is optimized before it is measured. */
+const WARM_UP_MINUTES = 6;
+
+interface Options {
+  /** The labs to measure; none = all that follow an outage. */
+  readonly names: readonly string[];
+  readonly runs: number;
+  /** A checkout of the baseline, instead of a new one. */
+  readonly root?: string | undefined;
+}
+
+/** A run whose simulated minutes are timed one at a time. */
+interface TimedRun {
+  /** When the first entry of a lab's trigger fires. */
+  readonly triggerAt: number;
+  /** Returns the CPU seconds. */
+  advanceBy(micros: number): number;
+}
+
+/** Each side's run uses that side's own modules, in this process. */
+async function openRun(root: string, file: string): Promise<TimedRun> {
+  const load = (path: string) => import(pathToFileURL(resolve(root, 'src', path)).href);
+  const { parseScenario }: typeof import('../../src/scenario/yaml') =
+    await load('scenario/yaml.ts');
+  const { createHistory }: typeof import('../../src/player/history') =
+    await load('player/history.ts');
+  const { createLimitsUpTo }: typeof import('../../src/player/runLimits') =
+    await load('player/runLimits.ts');
+  const text = readFileSync(resolve(root, file), 'utf8');
+  const parsed = parseScenario(text);
+  if ('problems' in parsed) throw new Error(`${file}: ${parsed.problems[0]?.message}`);
+  const scenario = { ...parsed.scenario, until: 600 * MINUTE };
+  const history = await createHistory(
+    { scenario, seed: 42, actions: [] },
+    createLimitsUpTo(5_000_000),
+  );
+  let at = 0;
+  return {
+    triggerAt: parseDuration(parse(text).lab?.outage?.trigger[0] ?? '0s'),
+    advanceBy(micros) {
+      at += micros;
+      return measureCpuSeconds(() => {
+        while (history.computedUntil < at) {
+          if (history.failure !== null) throw new Error(`${file} has stopped`);
+          history.extend(20);
+        }
+      });
+    },
+  };
+}
+
+export async function benchLoad({ names, runs, root }: Options): Promise<BenchResults> {
+  const labs = names.length > 0 ? names : listOutageLabs();
+  const missing = labs.find((lab) => !existsSync(`${LABS}/${lab}.yaml`));
+  if (missing !== undefined) throw new BenchUsageError(`there is no lab "${missing}".`);
+  const folder = mkdtempSync(join(tmpdir(), 'orrery-load-'));
+  try {
+    const before = await openRun(
+      root ?? checkOutSources(BASELINE, join(folder, 'source')),
+      PLAYGROUND,
+    );
+    const after = await openRun('.', PLAYGROUND);
+    const results: Record<string, number> = compareIdle(before, after, 8 * runs);
+    for (const lab of labs) results[`${lab}: against idle`] = await measureOutage(lab, after, runs);
+    return results;
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+function listOutageLabs(): string[] {
+  return readdirSync(LABS)
+    .filter((file) => /^ {2}outage:/m.test(readFileSync(join(LABS, file), 'utf8')))
+    .map((file) => file.replace(/\.yaml$/, ''));
+}
+
+/** The sides take turns minute by minute, so that both meet the same noise. */
+function compareIdle(before: TimedRun, after: TimedRun, minutes: number) {
+  for (const run of [before, after]) run.advanceBy(WARM_UP_MINUTES * MINUTE);
+  const pairs = Array.from({ length: minutes }, (_, i) => {
+    const early = i % 2 === 0 ? after.advanceBy(MINUTE) : undefined;
+    return { from: before.advanceBy(MINUTE), to: early ?? after.advanceBy(MINUTE) };
+  });
+  const getMedian = (read: (pair: (typeof pairs)[number]) => number) =>
+    quantile(pairs.map(read), 0.5);
+  return {
+    [`idle playground at ${BASELINE}: CPU ms per minute`]: roundTo(
+      1_000 * getMedian(({ from }) => from),
+      0,
+    ),
+    'idle playground: CPU ms per minute': roundTo(1_000 * getMedian(({ to }) => to), 0),
+    [`idle playground: against ${BASELINE}`]: roundTo(
+      getMedian(({ from, to }) => to / from),
+      3,
+    ),
+  };
+}
+
+const OUTAGE_MINUTES = 2;
+const MAX_OUTAGE_RUNS = 3;
+
+/** Times the minutes from the trigger on, with nobody helping. The first run only warms the code up. */
+async function measureOutage(lab: string, idle: TimedRun, runs: number): Promise<number> {
+  const ratios: number[] = [];
+  for (let i = 0; i <= Math.min(runs, MAX_OUTAGE_RUNS); i += 1) {
+    const outage = await openRun('.', `${LABS}/${lab}.yaml`);
+    outage.advanceBy(outage.triggerAt);
+    ratios.push(
+      outage.advanceBy(OUTAGE_MINUTES * MINUTE) / idle.advanceBy(OUTAGE_MINUTES * MINUTE),
+    );
+  }
+  return roundTo(quantile(ratios.slice(1), 0.5));
+}
