@@ -46,6 +46,8 @@ interface Look {
   readonly experiment: Price['experiment'] | null;
 }
 
+const RULE = '[data-finding="rule"]';
+
 export function RunningLevel(props: RunningLevelProps) {
   const { run, isSaved, mode = 'practice', replayed = null, hasTitle = true } = props;
   const { opened, view, context, realName } = useLevel();
@@ -171,7 +173,7 @@ export function RunningLevel(props: RunningLevelProps) {
           {next ? texts.nextLevel : texts.allLevels}
         </a>
       )}
-      <TalkNext />
+      <TalkNext point={RULE} />
     </>
   ) : (
     <>
@@ -200,7 +202,7 @@ export function RunningLevel(props: RunningLevelProps) {
           {isComparing ? texts.backToMove : texts.letTry(realName)}
         </button>
       )}
-      {isComparing && <TalkNext />}
+      {isComparing && <TalkNext point={RULE} />}
     </>
   );
 

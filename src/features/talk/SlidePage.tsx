@@ -169,9 +169,16 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
               )}
               <p data-verdict="right">
                 <b>
-                  {chosen === rightIndex
-                    ? texts.right
-                    : texts.answerIs(options[rightIndex]?.text[lang] ?? '')}
+                  {chosen === rightIndex ? (
+                    texts.right
+                  ) : (
+                    <>
+                      <span aria-hidden="true">✓</span>
+                      <span className="sr-only">
+                        {texts.answer} {options[rightIndex]?.text[lang]}
+                      </span>
+                    </>
+                  )}
                 </b>{' '}
                 <SlideText text={options[rightIndex]?.because[lang] ?? ''} />
               </p>

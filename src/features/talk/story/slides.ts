@@ -47,8 +47,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
     opens: 0,
     title: { en: 'You have built a small shop', ko: '작은 쇼핑몰을 만들었어요' },
     text: {
-      en: 'It is a web server in a *container*: a program packed with all that it needs. It runs on your laptop, so it closes whenever you shut the lid.\n\nIn this hour you get it online and keep it there. Guess freely: a wrong answer never stops you.',
-      ko: '쇼핑몰은 *컨테이너*에 담긴 웹 서버예요. 컨테이너는 프로그램과 실행에 필요한 것을 한데 묶은 거예요. 지금은 노트북에서 돌고 있어서, 노트북을 덮으면 가게도 닫혀요.\n\n앞으로 1시간 동안 쇼핑몰을 열고 지켜 볼 거예요. 틀려도 계속 진행되니 편하게 골라 보세요.',
+      en: 'It is a web server in a *container*: a program packed with all that it needs. It runs on your laptop, so it closes whenever you shut the lid.\n\nIn this hour you get it online with Kubernetes, and keep it there. Guess freely: a wrong answer never stops you.',
+      ko: '쇼핑몰은 *컨테이너*에 담긴 웹 서버예요. 컨테이너는 프로그램과 실행에 필요한 것을 한데 묶은 거예요. 지금은 노트북에서 돌고 있어서, 노트북을 덮으면 가게도 닫혀요.\n\n앞으로 1시간 동안 쿠버네티스로 쇼핑몰을 열고, 멈추지 않게 지킬 거예요. 틀려도 계속 진행되니 편하게 골라 보세요.',
     },
     question: {
       en: 'You rent two machines, and one dies at 3 a.m. Which instruction lets you sleep on?',
@@ -244,8 +244,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
     opens: 3,
     title: { en: 'All of this is on one disk', ko: '이 모든 것이 디스크 하나에 있어요' },
     text: {
-      en: 'If your only etcd is lost, the cluster forgets the shop. So you run three copies, called *members*.\n\nThey agree by the *Raft* algorithm. One member is the *leader*, and orders all writes. If it goes silent, another becomes a *candidate* and starts a new *term*, a numbered election. Winning takes a majority of all members.',
-      ko: '하나뿐인 etcd를 잃으면 클러스터는 쇼핑몰을 잊어버려요. 그래서 etcd를 3개 실행해요. 각각을 *멤버*라고 해요.\n\n멤버들은 *Raft* 알고리즘으로 합의해요. *리더* 하나가 모든 쓰기의 순서를 정해요. 리더의 소식이 끊기면 다른 멤버가 *후보*가 되어, 번호가 붙은 새 *임기(term)*의 선거를 시작해요. 전체 멤버의 과반수를 얻어야 이겨요.',
+      en: 'If your only etcd is lost, the cluster forgets the shop. So you run three copies, called *members*.\n\nThey agree by the *Raft* algorithm. One member is the *leader*, and puts all writes into a *log*, which the others copy. If it goes silent, another becomes a *candidate* and starts a new *term*, a numbered election. Winning takes a majority of all members.',
+      ko: '하나뿐인 etcd를 잃으면 클러스터는 쇼핑몰을 잊어버려요. 그래서 etcd를 3개 실행해요. 각각을 *멤버*라고 해요.\n\n멤버들은 *Raft* 알고리즘으로 합의해요. *리더* 하나가 모든 쓰기를 *로그*에 적고, 나머지는 이를 복제해요. 리더의 소식이 끊기면 다른 멤버가 *후보*가 되어, 번호가 붙은 새 *임기(term)*의 선거를 시작해요. 전체 멤버의 과반수를 얻어야 이겨요.',
     },
     question: {
       en: 'Three members survive the loss of one. How many losses would four survive?',
@@ -253,7 +253,7 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
     },
     options: [
       {
-        text: { en: 'One', ko: '1개' },
+        text: { en: 'Still one', ko: '여전히 1개' },
         isRight: true,
         because: {
           en: 'A majority of four is three. The fourth member gains nothing, so clusters have three or five.',
@@ -319,8 +319,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
   partition: {
     title: { en: 'Then a cable is cut', ko: '그런데 케이블이 끊겼어요' },
     text: {
-      en: 'A *network partition* splits the machines into groups that cannot reach each other. All of them keep running.\n\netcd commits a write only when a majority of its members, a *quorum*, has stored it.',
-      ko: '*네트워크 분할*이 일어나면 머신들이 서로 통신할 수 없는 그룹으로 나뉘어요. 머신은 모두 켜져 있어요.\n\netcd는 멤버의 과반수, 즉 *쿼럼(quorum)*이 저장한 쓰기만 커밋해요.',
+      en: 'A *network partition* splits the machines into groups that cannot reach each other. All of them keep running.\n\netcd *commits* a write, or makes it final, only when a majority of its members, a *quorum*, has stored it.',
+      ko: '*네트워크 분할*이 일어나면 머신들이 서로 통신할 수 없는 그룹으로 나뉘어요. 머신은 모두 켜져 있어요.\n\netcd는 멤버의 과반수, 즉 *쿼럼(quorum)*이 저장한 쓰기만 *커밋*해서 확정해요.',
     },
     question: {
       en: 'Five members are split into three and two. The leader is one of the two. Where can you still change the shop?',
@@ -351,8 +351,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       },
     ],
     next: {
-      en: 'The shop’s own database, Cassandra, can choose. Be one of its copies, a *replica*, whose values may be out of date, or *stale*.',
-      ko: '쇼핑몰의 데이터베이스인 Cassandra는 둘 중에서 고를 수 있어요. 그 *복제본* 하나가 되어 보세요. 내 값은 *오래된 값(stale)*일 수도 있어요.',
+      en: 'The shop’s database, Cassandra, may answer anyway, at the risk of an old, *stale* value. Be one of its copies, a *replica*.',
+      ko: '쇼핑몰의 데이터베이스인 Cassandra는 *오래된 값(stale)*일 위험을 안고 응답할 수도 있어요. 그 *복제본* 하나가 되어 보세요.',
     },
     about: 'etcd',
     cluster: { controlPlane: 'running', members: [3, 2], nodes: SHOP },
@@ -361,8 +361,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
     opens: 4,
     title: { en: 'Customers still cannot get in', ko: '손님은 아직 들어올 수 없어요' },
     text: {
-      en: 'The shop now survives failures, but it has no public address.\n\nYou move it to a *cloud*, whose provider rents out machines and networks through an API. There, a *load balancer* can take customers at one address, and pass them on.',
-      ko: '쇼핑몰은 이제 장애를 견디지만, 외부에서 접속할 주소가 없어요.\n\n그래서 *클라우드*로 옮겨요. 클라우드 공급자는 머신과 네트워크를 API로 빌려줘요. 여기서는 *로드밸런서*가 주소 하나로 손님을 받아 안으로 전달할 수 있어요.',
+      en: 'The shop now survives failures, but it has no public address.\n\nYou move it to a *cloud*, whose provider rents out machines and networks through an API. There, a *load balancer* can take customers at one address, and pass them on to a *node port*, a port that the Service opens on every node.',
+      ko: '쇼핑몰은 이제 장애를 견디지만, 외부에서 접속할 주소가 없어요.\n\n그래서 *클라우드*로 옮겨요. 클라우드 공급자는 머신과 네트워크를 API로 빌려줘요. 여기서는 *로드밸런서*가 주소 하나로 손님을 받아 *노드 포트*로 넘겨요. 노드 포트는 서비스가 모든 노드에 여는 포트예요.',
     },
     question: {
       en: 'Your hand-built control plane has four components. What happens if you ask it for a load balancer?',
@@ -393,8 +393,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       },
     ],
     next: {
-      en: 'So you add the fifth component, and ask again.',
-      ko: '그래서 다섯 번째 컴포넌트를 추가하고 다시 요청해요.',
+      en: 'So you add it. Its *service controller* looks after load balancers.',
+      ko: '그래서 이 컴포넌트를 추가해요. 로드밸런서는 그 안의 *서비스 컨트롤러*가 맡아요.',
     },
     about: 'cloud',
     cluster: { controlPlane: 'running', members: [3], nodes: SHOP },

@@ -159,7 +159,7 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'commit',
-    minutes: [1, 0, 1],
+    minutes: [0, 0, 1],
     lesson: 'log-replication',
     notes: {
       en: 'Collect guesses for how many of the five must have the entry, but do not give the number.',
@@ -170,15 +170,11 @@ const STORY: readonly StoryPart[] = [
     kind: 'lab',
     target: 'be-member-commit',
     seed: 1,
-    minutes: [3, 0, 4],
+    minutes: [0, 0, 4],
     lesson: 'log-replication',
     notes: {
       en: 'Count the members without the entry: could they elect a leader? Committing at two loses the write, and waiting for all five loses the client.',
       ko: '엔트리가 없는 멤버끼리 리더를 뽑을 수 있는지 세어 보세요. 2개에서 커밋하면 쓰기를 잃고, 5개를 모두 기다리면 클라이언트가 포기해요.',
-    },
-    finding: {
-      en: 'A write is committed once a majority, the quorum, has stored it.',
-      ko: '쓰기는 과반수, 즉 쿼럼이 저장하면 커밋돼요.',
     },
   },
   {
@@ -189,6 +185,10 @@ const STORY: readonly StoryPart[] = [
     notes: {
       en: 'Being the leader is worth nothing without a quorum. A commit is what makes a write final.',
       ko: '쿼럼이 없으면 리더라도 소용없어요. 쓰기는 커밋되어야 확정돼요.',
+    },
+    finding: {
+      en: 'A write is committed once a majority, the quorum, has stored it.',
+      ko: '쓰기는 과반수, 즉 쿼럼이 저장하면 커밋돼요.',
     },
   },
   {
