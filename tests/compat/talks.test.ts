@@ -1,5 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { parseProgressFile } from '../../src/features/progress/progressFile';
+import { SLIDES } from '../../src/features/talk/story/slides';
+import { loadTalk, parseTalkAddress } from '../../src/features/talk/talkLinks';
 import { decodePayload, parseLink } from '../../src/protocols/link/link';
 import { isTalk } from '../../src/protocols/talk';
 
@@ -14,4 +17,26 @@ test('a talk opens whole, even from a sentence', async () => {
   const decoded = route.kind === 'talk' && (await decodePayload(route.payload, 'talk'));
   expect(decoded).toEqual({ value: recorded.talk });
   expect(isTalk(recorded.talk)).toBe(true);
+});
+
+const withSlides = JSON.parse(readFileSync('tests/compat/recorded/talk-with-slides.json', 'utf8'));
+
+test('a talk with slides and seeds opens for one student', async () => {
+  const { route } = (await parseLink(withSlides.link)).link;
+  const address = parseTalkAddress(route.kind === 'talk' ? route.payload : '');
+  expect(address.page === 'play' && (await loadTalk(address.source, 'en'))).toEqual(
+    withSlides.talk,
+  );
+});
+
+test('every slide that a saved talk can name still exists', () => {
+  expect(Object.keys(SLIDES)).toEqual(expect.arrayContaining(withSlides.slides));
+});
+
+test('a progress file keeps the place and the answers in a talk', () => {
+  const { progress } = withSlides;
+  expect(parseProgressFile(JSON.stringify(progress))).toEqual({
+    progress: [],
+    talks: progress.talks,
+  });
 });

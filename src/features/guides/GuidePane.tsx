@@ -149,7 +149,10 @@ export default function GuidePane(props: Props) {
     scrollToward(target);
   }
   const turnTo = (other: number) => void player.turnTo(other);
-  const result = <GuideResult {...{ lab, checklist, isLast, answers }} onTurn={turnTo} />;
+  // A talk sums up at its own end.
+  const result = (
+    <GuideResult {...{ lab, checklist, answers }} isLast={isLast && !isInTalk} onTurn={turnTo} />
+  );
   return (
     <section
       ref={root}
@@ -165,7 +168,8 @@ export default function GuidePane(props: Props) {
         {parts.length > 1 && (
           <div className="guide-position">
             <span aria-hidden="true">
-              {texts.position(number, parts.length)}
+              {/* In a talk, the header counts the parts. */}
+              {isInTalk ? `${number}/${parts.length}` : texts.position(number, parts.length)}
               {number === 1 &&
                 hasLinks &&
                 lab.chapter &&
@@ -242,12 +246,18 @@ export default function GuidePane(props: Props) {
           <TurnButton label={texts.back} to={number - 1} lab={lab} onTurn={turnTo} />
         )}
         {isLast && isInTalk ? (
-          <TalkNext />
+          <TalkNext isDue={!isWaiting} />
         ) : isLast && hasLinks ? (
           <NextGuide id={opened.scenario.id} />
         ) : (
           parts.length > 1 && (
-            <TurnButton label={texts.next} to={number + 1} lab={lab} onTurn={turnTo} />
+            <TurnButton
+              label={texts.next}
+              to={number + 1}
+              lab={lab}
+              onTurn={turnTo}
+              isDue={isInTalk && !isWaiting}
+            />
           )
         )}
       </nav>
@@ -261,12 +271,18 @@ interface TurnProps {
 }
 
 /** At either end it keeps the focus, which a disabled button would lose. */
-function TurnButton({ label, to, lab, onTurn }: TurnProps & { label: string; to: number }) {
+function TurnButton({
+  label,
+  to,
+  lab,
+  onTurn,
+  isDue,
+}: TurnProps & { label: string; to: number; isDue?: boolean }) {
   const exists = lab.parts?.[to - 1] !== undefined;
   return (
     <button
       type="button"
-      className="btn"
+      className={isDue ? 'btn primary' : 'btn'}
       aria-disabled={!exists}
       onClick={() => exists && onTurn(to)}
     >

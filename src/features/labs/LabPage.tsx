@@ -107,5 +107,5 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
 }
 
 function LinkedWorkspace({ opened, ...props }: LabWorkspaceProps) {
-  return <LabWorkspace {...props} opened={useTalkLab(opened)} hasTitle={false} />;
+  return <LabWorkspace {...props} opened={useTalkLab(opened, props.mode)} hasTitle={false} />;
 }

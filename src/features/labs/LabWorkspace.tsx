@@ -116,14 +116,17 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
   );
   useLabClicks(page, onClick);
   const isSolved = checklistState.judgment?.passed === true;
+  const listsSteps = isDriven && slide !== undefined;
   const prompt = useMemo(() => {
     const { lab } = opened;
     // A guide's own commands take the place of the terminal's examples.
     if (lab.parts !== undefined) return false;
+    // A presented lab lists its steps below the task, so that the terminal has room for the output.
+    if (listsSteps) return false;
     return lab.isGuided || lab.draft !== undefined ? (
       <TaskPrompt {...{ lab, isSolved, page }} isInTalk={mode === 'talk'} />
     ) : null;
-  }, [opened, isSolved, page, mode]);
+  }, [opened, isSolved, page, mode, listsSteps]);
   const isBusy = useOrreryState(
     ({ playback }) => playback.state === 'loading' || playback.state === 'seeking',
   );
@@ -178,6 +181,13 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
                   onReveal={setRevealed}
                   onStartOver={run.startOver}
                 >
+                  {isDriven && (
+                    <GuidedLabDriver
+                      {...{ page, opened, slide }}
+                      state={checklistState}
+                      clicker={guideClicker}
+                    />
+                  )}
                   {renderExtra?.(checklistState)}
                 </TaskPane>
               )
@@ -192,13 +202,6 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
           />
         </HidesCausesContext>
       </PromptContext>
-      {isDriven && (
-        <GuidedLabDriver
-          {...{ page, opened, slide }}
-          state={checklistState}
-          clicker={guideClicker}
-        />
-      )}
       {manifests !== null && <ManifestsDialog request={manifests} />}
     </div>
   );

@@ -113,7 +113,8 @@ export function TaskPane(props: Props) {
         <button
           type="button"
           className="btn primary"
-          hidden={judgment?.passed}
+          // In a talk, picking a step is the way on, and a guided lab checks each by itself.
+          hidden={judgment?.passed || (mode === 'talk' && lab.isGuided)}
           aria-disabled={isJudging}
           onClick={isJudging ? undefined : judge}
         >

@@ -1,7 +1,7 @@
 /** What a finished level teaches: the first move that differed, the price of winning, and the rule. */
 
 import { useEffect, useMemo, useState } from 'react';
-import { useOrrery } from '../../hooks/useOrrery';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { LevelPlay } from '../../scenario/levels/types';
 import type { CatalogEntry } from '../../store/services/library';
 import type { Price } from '../../views/levels/roleView';
@@ -25,6 +25,8 @@ export function Findings({ play, hasLinks, experiment, onExperiment }: Props) {
   const texts = useLevelTexts();
   const index = play.turns.findIndex(({ choice, ownChoice }) => choice !== ownChoice);
   const differing = play.turns[index];
+  // A student in the middle of a talk reads the rule, and moves on.
+  const isAlone = useOrreryState(({ view }) => view.talk?.alone !== undefined);
   const price = usePrice(play);
   const { cause } = opened.lab;
   const simplification = view.describeSimplification?.(context) ?? null;
@@ -47,7 +49,7 @@ export function Findings({ play, hasLinks, experiment, onExperiment }: Props) {
           )}
         </section>
       )}
-      {price !== null && (
+      {price !== null && !isAlone && (
         <section className="level-section" data-finding="price">
           <h2>{texts.price}</h2>
           <p>

@@ -7,7 +7,7 @@ import { CodeText } from '../labs/LabText';
 import { GUIDE_ENTRIES, LAB_ENTRIES, LEVEL_ENTRIES } from '../labs/shippedLabs';
 import { type ClickHandler, scrollOnward, useLabClicks } from './clicks';
 import { chooseNextLessons } from './nextLessons';
-import { readPlayedTalk, updatePlayedTalk } from './playedTalks';
+import { readPlayedTalk, type TalkAnswer, updatePlayedTalk } from './playedTalks';
 import { SlideFrame } from './SlideFrame';
 import { ENDING, findShippedTalk, findStoryPart } from './story/story';
 import { isEnding } from './talkChapters';
@@ -15,6 +15,9 @@ import { useCatalog } from './talkDraft';
 import { HOUR_NAME } from './talkLinks';
 import { moveInTalk, openPart } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
+
+/** More would not fit on one page. */
+const UNFOLDED_MISTAKES = 4;
 
 const scrollEnding: ClickHandler = async (direction) =>
   direction > 0 && scrollOnward(document.querySelector('main.ending'));
@@ -99,21 +102,33 @@ export default function Ending() {
               ? texts.noAnswers
               : texts.score(answers.length - mistakes.length, answers.length)}
           </p>
-          {mistakes.map(({ part, id, question, chosen, correct }, i) => (
-            <details key={`${part} ${id}`} open={i === 0}>
-              <summary>
-                <CodeText text={question} />
-              </summary>
-              <p data-verdict="wrong">
-                <b>{texts.you}</b> <CodeText text={chosen} />
-              </p>
-              <p data-verdict="right">
-                <b>{texts.answer}</b> <CodeText text={correct} />
-              </p>
+          <Mistakes mistakes={mistakes.slice(0, UNFOLDED_MISTAKES)} />
+          {mistakes.length > UNFOLDED_MISTAKES && (
+            <details className="ending-more">
+              <summary>{texts.moreMistakes(mistakes.length - UNFOLDED_MISTAKES)}</summary>
+              <Mistakes mistakes={mistakes.slice(UNFOLDED_MISTAKES)} />
             </details>
-          ))}
+          )}
         </section>
       )}
     </SlideFrame>
   );
+}
+
+/** Each answer is folded, so that the student can try the question again first. */
+function Mistakes({ mistakes }: { readonly mistakes: readonly TalkAnswer[] }) {
+  const texts = useTalkTexts();
+  return mistakes.map(({ part, id, question, chosen, correct }) => (
+    <details key={`${part} ${id}`}>
+      <summary>
+        <CodeText text={question} />
+      </summary>
+      <p data-verdict="wrong">
+        <b>{texts.you}</b> <CodeText text={chosen} />
+      </p>
+      <p data-verdict="right">
+        <b>{texts.answer}</b> <CodeText text={correct} />
+      </p>
+    </details>
+  ));
 }

@@ -1,6 +1,9 @@
+import './guidedLab.css';
 import { type RefObject, useImperativeHandle, useMemo } from 'react';
 import { findLessonCommand, useKeyboard } from '../../hooks/keymap';
-import { useOrreryState } from '../../hooks/useOrrery';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useLabTexts } from '../labs/labTexts';
+import { performActions } from '../labs/performActions';
 import { listChoices, TALK_CHOICE_SEED } from '../labs/taskInput';
 import type { ClickHandler } from './clicks';
 import { type GuidedLabInTalk, useGuidedLab } from './useGuidedLab';
@@ -9,9 +12,11 @@ interface Props extends GuidedLabInTalk {
   readonly clicker: RefObject<ClickHandler | null>;
 }
 
-/** Connects a guided lab to its talk. It draws nothing, and is loaded only in a talk. */
+/** Connects a guided lab to its talk. For an audience, it lists the steps to pick from. */
 export default function GuidedLabDriver({ clicker, ...props }: Props) {
   const { lab } = props.opened;
+  const orrery = useOrrery();
+  const { pickOne } = useLabTexts();
   const choices = useMemo(() => listChoices(lab, TALK_CHOICE_SEED), [lab]);
   const { onClick, showVotes } = useGuidedLab(props, choices);
   useImperativeHandle(clicker, () => onClick, [onClick]);
@@ -21,5 +26,15 @@ export default function GuidedLabDriver({ clicker, ...props }: Props) {
     (show) => show(),
     useOrreryState(({ view }) => view.letterKeys),
   );
-  return null;
+  if (props.slide === undefined || props.state.judgment?.passed) return null;
+  return (
+    <fieldset className="talk-picks">
+      <legend>{pickOne}</legend>
+      {choices.map(({ action, text }, i) => (
+        <button key={text} type="button" onClick={() => void performActions(orrery, lab, [action])}>
+          <b aria-hidden="true">{i + 1}</b> <code lang="en">{text}</code>
+        </button>
+      ))}
+    </fieldset>
+  );
 }

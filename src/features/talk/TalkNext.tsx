@@ -6,10 +6,12 @@ import { useTalkTexts } from './talkTexts';
 interface Props {
   /** Selects the activity's point. If that is still below the button, a press first scrolls to it. */
   readonly point?: string;
+  /** False while the activity still has something to do. */
+  readonly isDue?: boolean;
 }
 
 /** The way on from a lab, a level or a guide. There is none outside a talk, or at its end. */
-export function TalkNext({ point }: Props) {
+export function TalkNext({ point, isDue = true }: Props) {
   const orrery = useOrrery();
   const texts = useTalkTexts();
   const hasScrolled = useRef(false);
@@ -25,7 +27,12 @@ export function TalkNext({ point }: Props) {
   }
   if (!hasNext) return null;
   return (
-    <button type="button" className="btn primary" data-talk-next onClick={onClick}>
+    <button
+      type="button"
+      className={isDue ? 'btn primary' : 'btn'}
+      data-talk-next
+      onClick={onClick}
+    >
       {texts.continue}
     </button>
   );

@@ -15,25 +15,25 @@ export const FIRST_HOUR = {
     },
     {
       title: { en: 'Build a control plane', ko: '컨트롤 플레인 만들기' },
-      minutes: 15,
+      minutes: 18,
       tone: '--c-api',
     },
     {
       title: { en: 'Be the controller, then the scheduler', ko: '컨트롤러와 스케줄러 되어 보기' },
-      minutes: 12,
+      minutes: 8,
       tone: '--c-sched',
     },
     {
       title: { en: 'Vote in Raft, and split the network', ko: 'Raft 투표와 네트워크 분할' },
-      minutes: 13,
+      minutes: 11,
       tone: '--c-etcd',
     },
     {
       title: { en: 'Put your shop in a cloud', ko: '쇼핑몰을 클라우드에 올리기' },
-      minutes: 5,
+      minutes: 4,
       tone: '--c-ccm',
     },
-    { title: { en: 'Go on call', ko: '장애 대응 당번 서기' }, minutes: 10, tone: '--fail' },
+    { title: { en: 'Go on call', ko: '장애 대응 당번 서기' }, minutes: 13, tone: '--fail' },
   ],
 } as const;
 
@@ -59,7 +59,9 @@ export function readHourProgress(): {
     const { chapter, isFinished } = JSON.parse(
       localStorage.getItem(`${PLAYED_KEY_PREFIX}first-hour`) ?? '',
     );
-    return FIRST_HOUR.chapters[chapter] ? { chapter, isFinished: isFinished === true } : null;
+    return Number.isInteger(chapter) && FIRST_HOUR.chapters[chapter]
+      ? { chapter, isFinished: isFinished === true }
+      : null;
   } catch {
     return null;
   }

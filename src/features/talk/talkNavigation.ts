@@ -14,6 +14,9 @@ let latestDemonstration: (Demonstration & { readonly target: string }) | null = 
 /** Positions in a talk whose moment has not reached its first step yet. */
 const rewinding = new WeakSet<Talk>();
 
+/** Links to labs as they were left, so that one press too many does not lose a whole guide. */
+export const leftLabLinks = new WeakMap<TalkPart, string>();
+
 export function getPartLink({ kind, target, from, to, seed }: TalkPart, isAtEnd = false): string {
   if (kind === 'moment') return target;
   if (kind === 'slide') return `#/talk/slide/${target}`;
@@ -53,7 +56,8 @@ export function openPart(
   const part = talk.parts[index];
   if (part === undefined) return;
   const running = { ...talk, index };
-  const opened = orrery.address.open(link ?? getPartLink(part, isAtEnd), {
+  const left = isAtEnd ? leftLabLinks.get(part) : undefined;
+  const opened = orrery.address.open(link ?? left ?? getPartLink(part, isAtEnd), {
     view: { talk: running, whatIf: null },
   });
   if (part.kind !== 'moment') return;

@@ -1,6 +1,7 @@
 /** A guided lab as a part of a talk: the class votes on its steps, and a clicker runs them. */
 
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink } from '../../protocols/link/link';
 import { formatCommand } from '../../scenario/labs/formatCommand';
@@ -57,12 +58,14 @@ export function useGuidedLab(props: GuidedLabInTalk, choices: readonly Choice[])
       }
       const pane = document.querySelector<HTMLElement>('.workspace-task');
       const isCovered = pane !== null && getComputedStyle(pane).visibility === 'hidden';
-      if (actions.length === 0 && !isCovered && scrollOnward(pane)) return true;
       if (playNextCommandStep(orrery, true) || checks.isJudging) return true;
-      if (checks.judgment?.passed) {
-        if (isCovered) slide?.onChange(true);
-        return isCovered || scrollOnward(pane);
+      // After a command's steps, the class sees the goals and the steps to pick from again.
+      if (isCovered) {
+        // A press that is already waiting must find the text open.
+        flushSync(() => slide?.onChange(true));
+        return true;
       }
+      if (checks.judgment?.passed) return scrollOnward(pane);
       const next =
         choices[findClassChoice() ?? -1]?.action ?? findNextStep(opened.lab, actions)?.action;
       if (next !== undefined) await performActions(orrery, opened.lab, [next]);

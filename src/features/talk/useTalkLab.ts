@@ -1,17 +1,19 @@
-/** A lab as a part of a talk: the range of a guide, and the work of a student who plays alone. */
+/** A lab as a part of a talk: the range of a guide, and the work that is done in it. */
 
 import { useEffect, useMemo } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink } from '../../protocols/link/link';
-import { getPartKey } from '../../protocols/talk';
+import { getPartKey, type TalkPart } from '../../protocols/talk';
 import type { State } from '../../store/store';
 import { getWork } from '../labs/AttemptLink';
 import { getLabServices } from '../labs/labRun';
 import { buildLabLink, type OpenedLab } from '../labs/openLab';
+import type { LabMode } from '../labs/useLabRun';
 import { updatePlayedTalk } from './playedTalks';
+import { leftLabLinks } from './talkNavigation';
 
 /** Returns the lab as far as the talk shows it. */
-export function useTalkLab(opened: OpenedLab): OpenedLab {
+export function useTalkLab(opened: OpenedLab, mode: LabMode | undefined): OpenedLab {
   const page = useOrrery();
   const talk = useOrreryState(({ view }) => view.talk);
   const current = talk?.parts[talk.index];
@@ -21,13 +23,15 @@ export function useTalkLab(opened: OpenedLab): OpenedLab {
 
   // The work goes into a link, which leaves what the student has saved in this lab untouched.
   useEffect(() => {
-    if (name === undefined || part === undefined) return;
+    if (mode !== 'talk' || part === undefined) return;
     let latestRequestId = 0;
-    async function save(state: State, key: string, talkName: string): Promise<void> {
+    async function save(state: State, shown: TalkPart): Promise<void> {
       const requestId = ++latestRequestId;
       const link = await formatLink(buildLabLink(opened, getWork(state)));
       if (requestId !== latestRequestId || !location.hash.startsWith('#/lab/')) return;
-      updatePlayedTalk(talkName, { part: key, link });
+      leftLabLinks.set(shown, link);
+      if (name === undefined) return;
+      updatePlayedTalk(name, { part: getPartKey(shown), link });
       // A reload then keeps the work too.
       history.replaceState(null, '', link);
     }
@@ -38,14 +42,13 @@ export function useTalkLab(opened: OpenedLab): OpenedLab {
       const hasActed = state.run?.input.actions !== before.run?.input.actions;
       const hasSettled =
         state.steps.present !== null && state.steps.present !== before.steps.present;
-      if (isOwn && before.run !== null && (hasActed || hasSettled))
-        void save(state, getPartKey(part), name);
+      if (isOwn && before.run !== null && (hasActed || hasSettled)) void save(state, part);
     });
     return () => {
       latestRequestId += 1;
       unsubscribe();
     };
-  }, [page, talk, opened, name, part]);
+  }, [page, talk, opened, mode, name, part]);
 
   const lastPart = Number(part?.to);
   return useMemo(() => {

@@ -9,6 +9,8 @@ test.each([
   { minutes: '3' },
   { title: {} },
   { from: 'a&t=1s' },
+  { seed: -1 },
+  { seed: '1&a=x' },
 ])('a part with %j is rejected', (change) => {
   const part = { kind: 'moment', target: '#/s/rollout?t=3s', minutes: 3 };
   expect(isTalk({ version: 1, title: '', parts: [part] })).toBe(true);

@@ -16,7 +16,7 @@ const AVOIDED_WORDS: readonly (readonly [RegExp, string])[] = [
   [/\banew\b/i, 'again'],
   [/\bhear(s|d|ing)?\b/i, 'receive'],
   [/\brefus(e|es|ed|ing|al)\b/i, 'reject or deny'],
-  [/\b(go|goes|going|went) on\b(?! (a|an|the|to|node)\b)/i, 'continue'],
+  [/\b(go|goes|going|went) on\b(?! (a|an|the|to|node|call)\b)/i, 'continue'],
   [/\bat once\b/i, 'immediately, or at the same time'],
   [/\bfor (ever|good)\b/i, 'forever or permanently'],
   [/\b(by lot|draws? lots)\b/i, 'at random'],

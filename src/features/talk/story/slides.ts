@@ -51,8 +51,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       ko: '쇼핑몰은 *컨테이너*에 담긴 웹 서버예요. 컨테이너는 프로그램과 실행에 필요한 것을 한데 묶은 거예요. 지금은 노트북에서 돌고 있어서, 노트북을 덮으면 가게도 닫혀요.\n\n앞으로 1시간 동안 쿠버네티스로 쇼핑몰을 열고, 멈추지 않게 지킬 거예요. 틀려도 계속 진행되니 편하게 골라 보세요.',
     },
     question: {
-      en: 'You rent two machines, and one dies at 3 a.m. Which instruction lets you sleep on?',
-      ko: '머신 2대를 빌렸는데 새벽 3시에 1대가 꺼졌어요. 뭐라고 시켜 두었어야 계속 잘 수 있을까요?',
+      en: 'You rent two machines, and one dies at night. Which instruction lets you sleep on?',
+      ko: '머신 2대를 빌렸는데 밤중에 1대가 꺼졌어요. 뭐라고 시켜 두었어야 계속 잘 수 있을까요?',
     },
     options: [
       {
@@ -304,7 +304,7 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
         text: { en: 'Nothing', ko: '전혀 몰라요' },
         isRight: true,
         because: {
-          en: 'The write is lost. That is harmless only if nobody was told “saved”.',
+          en: 'The write is lost. That is harmless only if no client was told “saved”.',
           ko: '그 쓰기는 사라져요. 아직 “저장했다”고 응답하지 않았을 때만 문제가 없어요.',
         },
       },
@@ -345,7 +345,7 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
         text: { en: 'On the side of three', ko: '3개가 있는 쪽' },
         isRight: true,
         because: {
-          en: 'They elect a new leader. The other side refuses to work rather than be wrong.',
+          en: 'They elect a new leader. The other side stops, rather than give a wrong answer.',
           ko: '3개 쪽은 새 리더를 뽑아요. 반대쪽은 틀린 답을 주느니 응답하지 않아요.',
         },
       },
@@ -528,5 +528,35 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       ko: '실제로 어느 팀이 겪은 장애예요. 이제 직접 해결해 보세요.',
     },
     cluster: { controlPlane: 'running', hasCloud: true, members: [3], nodes: [[''], ['']] },
+  },
+  morning: {
+    title: { en: 'Morning: more customers than ever', ko: '아침이 되자 손님이 몰려와요' },
+    text: {
+      en: 'You ask for a fourth pod, and kube-apiserver stores that in etcd.',
+      ko: '파드를 4개로 늘려 달라고 요청했고, kube-apiserver가 이를 etcd에 저장했어요.',
+    },
+    question: { en: 'Who acts next, and in which order?', ko: '그다음은 어떤 순서로 움직일까요?' },
+    options: [
+      {
+        text: { en: 'Scheduler, controllers, kubelet', ko: '스케줄러, 컨트롤러, kubelet' },
+        because: { en: 'There is no pod to schedule yet.', ko: '아직 스케줄링할 파드가 없어요.' },
+      },
+      {
+        text: { en: 'Controllers, scheduler, kubelet', ko: '컨트롤러, 스케줄러, kubelet' },
+        isRight: true,
+        because: {
+          en: 'They create the pod, choose its node, and start it.',
+          ko: '차례로 파드를 만들고, 노드를 고르고, 실행해요.',
+        },
+      },
+    ],
+    next: { en: 'Your shift is over.', ko: '이제 당번이 끝났어요.' },
+    cluster: {
+      controlPlane: 'running',
+      hasCloud: true,
+      members: [3],
+      nodes: SHOP,
+      pending: ['shop'],
+    },
   },
 };

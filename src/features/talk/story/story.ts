@@ -41,8 +41,8 @@ const STORY: readonly StoryPart[] = [
       ko: '컴포넌트는 이름만 한 번씩 짚고 넘어가세요. 5개 모두 뒤에서 다시 나와요.',
     },
     finding: {
-      en: 'You state a desired state. The control plane decides, and each node’s kubelet runs the pods.',
-      ko: '나는 의도한 상태만 적어요. 결정은 컨트롤 플레인이, 파드 실행은 각 노드의 kubelet이 해요.',
+      en: 'The control plane decides, and kubelets run the pods.',
+      ko: '결정은 컨트롤 플레인이, 파드 실행은 각 노드의 kubelet이 해요.',
     },
   },
   {
@@ -59,15 +59,15 @@ const STORY: readonly StoryPart[] = [
     kind: 'lab',
     target: 'control-plane-by-hand',
     to: '7',
-    minutes: [14, 13, 17],
+    minutes: [16, 13, 17],
     lesson: 'apply-journey',
     notes: {
       en: 'In each part something fails, and one more program fixes it. Do not explain the flags. Spend the time on the Deployment without pods, and on the pod without a node.',
       ko: '파트마다 무언가 실패하고, 프로그램 하나를 더 시작하면 해결돼요. 플래그는 설명하지 마세요. 파드가 없는 디플로이먼트와 노드가 없는 파드에 시간을 쓰세요.',
     },
     finding: {
-      en: 'etcd stores every object, and only kube-apiserver talks to it. All others go through kube-apiserver.',
-      ko: '모든 오브젝트는 etcd에 있고, etcd에는 kube-apiserver만 접근해요. 나머지는 모두 kube-apiserver를 거쳐요.',
+      en: 'etcd stores every object, and only kube-apiserver talks to it.',
+      ko: '모든 오브젝트는 etcd에 있고, etcd에는 kube-apiserver만 접근해요.',
     },
   },
   {
@@ -95,15 +95,15 @@ const STORY: readonly StoryPart[] = [
     kind: 'lab',
     target: 'be-controller-count',
     seed: 1,
-    minutes: [4, 3, 4],
+    minutes: [3, 3, 4],
     lesson: 'reconcile-loop',
     notes: {
       en: 'The first event is a trap: a pod was deleted, but the size went down too. A press plays the class’s vote, or else the real controller’s move. PageUp takes a move back.',
       ko: '첫 이벤트가 함정이에요. 파드가 삭제됐지만 크기도 줄었어요. 누르면 학생들이 투표한 수를, 투표가 없으면 실제 컨트롤러의 수를 둬요. PageUp으로 무를 수 있어요.',
     },
     finding: {
-      en: 'A controller compares the desired state with the actual one. An event only tells it when to look.',
-      ko: '컨트롤러는 의도한 상태와 실제 상태를 비교해요. 이벤트는 살펴볼 때를 알려 줄 뿐이에요.',
+      en: 'A controller makes the actual state match the desired one.',
+      ko: '컨트롤러는 실제 상태를 의도한 상태에 맞춰요.',
     },
   },
   {
@@ -127,8 +127,8 @@ const STORY: readonly StoryPart[] = [
       ko: 'node-a는 한가해 보이지만 CPU가 모두 요청된 상태예요. 학생들이 속게 두었다가 PageUp으로 무르세요. 세 번째 파드는 들어갈 곳이 없어요.',
     },
     finding: {
-      en: 'The scheduler filters nodes by requests, not by usage, and scores the rest. A pod that fits nowhere stays Pending.',
-      ko: '스케줄러는 사용량이 아니라 request로 노드를 거르고, 남은 노드에 점수를 매겨요. 들어갈 곳이 없는 파드는 Pending으로 남아요.',
+      en: 'The scheduler filters nodes by requests, not by usage, and scores the rest.',
+      ko: '스케줄러는 사용량이 아니라 request로 노드를 거르고, 남은 노드에 점수를 매겨요.',
     },
   },
   {
@@ -145,14 +145,14 @@ const STORY: readonly StoryPart[] = [
     kind: 'lab',
     target: 'be-member-vote',
     seed: 1,
-    minutes: [4, 3, 4],
+    minutes: [5, 3, 4],
     lesson: 'first-election',
     notes: {
       en: 'At the second request, ask what harm a second vote could do. Grant it once to show two leaders, and take it back.',
       ko: '두 번째 요청에서, 한 번 더 투표하면 무엇이 문제인지 물어보세요. 찬성해서 리더가 2개 생기는 것을 보여 준 뒤 무르세요.',
     },
     finding: {
-      en: 'Each etcd member votes once in a term, so only one leader can win a majority.',
+      en: 'One vote in each term allows only one leader.',
       ko: 'etcd 멤버는 임기마다 한 번만 투표해요. 그래서 과반수를 얻는 리더는 하나뿐이에요.',
     },
   },
@@ -187,7 +187,7 @@ const STORY: readonly StoryPart[] = [
       ko: '쿼럼이 없으면 리더라도 소용없어요. 쓰기는 커밋되어야 확정돼요.',
     },
     finding: {
-      en: 'A write is committed once a majority, the quorum, has stored it.',
+      en: 'A write is committed once a quorum has stored it.',
       ko: '쓰기는 과반수, 즉 쿼럼이 저장하면 커밋돼요.',
     },
   },
@@ -202,8 +202,8 @@ const STORY: readonly StoryPart[] = [
       ko: '여기서는 투표를 받거나 숫자 키로 수를 고르세요. 복제본 하나만 읽는 실제 복제본은 항상 응답하므로 첫 클라이언트에서 실패해요. 클라이언트마다 오래된 값과 무응답 중 무엇이 더 나쁜지 물어보세요.',
     },
     finding: {
-      en: 'During a partition, a replica can always answer or never be stale, but not both. etcd’s default is never to be stale.',
-      ko: '네트워크 분할 중에는 항상 응답하는 것과 최신 값만 주는 것을 함께 지킬 수 없어요. etcd는 기본적으로 최신 값 쪽을 택해요.',
+      en: 'A replica behind a partition risks a stale answer, or gives none.',
+      ko: '네트워크 분할로 고립된 복제본은 오래된 값을 감수하거나 응답을 포기해요.',
     },
   },
   {
@@ -228,7 +228,7 @@ const STORY: readonly StoryPart[] = [
       ko: '로드밸런서는 노드를 알고, kube-proxy는 파드를 알아요.',
     },
     finding: {
-      en: 'cloud-controller-manager calls the cloud provider for load balancers, routes and machines.',
+      en: 'cloud-controller-manager handles a cloud’s load balancers, routes and machines.',
       ko: '로드밸런서, 라우트, 머신 정보는 cloud-controller-manager가 클라우드 공급자에게 요청해요.',
     },
   },
@@ -263,7 +263,7 @@ const STORY: readonly StoryPart[] = [
       ko: '투표가 세 번 있어요. 매번 이 일에 etcd 쓰기가 필요한지 물어보세요.',
     },
     finding: {
-      en: 'Without a control plane, running pods keep serving, but lost ones are not replaced.',
+      en: 'Without a control plane, pods keep serving, but lost ones are not replaced.',
       ko: '컨트롤 플레인이 멈춰도 실행 중인 파드는 계속 응답해요. 다만 사라진 파드는 대체되지 않아요.',
     },
   },
@@ -288,13 +288,23 @@ const STORY: readonly StoryPart[] = [
       ko: '누르면 학생들이 투표한 명령을, 투표가 없으면 풀이의 다음 명령을 실행해요. uncordon으로 쇼핑몰이 살아나면, 업그레이드를 다시 시도할 때 어떻게 될지 물어보세요.',
     },
     finding: {
-      en: 'In an outage, find the step that is missing, stop the harm, and then prevent its return.',
-      ko: '장애가 나면 빠진 단계를 찾고, 피해를 멈춘 다음, 재발을 막아요.',
+      en: 'In an outage, stop the harm, then prevent its return.',
+      ko: '장애가 나면 먼저 피해를 멈추고, 그다음 재발을 막아요.',
+    },
+  },
+  {
+    kind: 'slide',
+    target: 'morning',
+    minutes: [1, 0, 1],
+    lesson: 'apply-journey',
+    notes: {
+      en: 'The class has done each of these steps by hand. Ask how each component learns that it is its turn.',
+      ko: '모두 학생들이 직접 해 본 단계예요. 각 컴포넌트가 자기 차례를 어떻게 아는지 물어보세요.',
     },
   },
   {
     ...ENDING,
-    minutes: [1, 1, 2],
+    minutes: [1, 1, 1],
     notes: {
       en: 'Students can play the same hour alone from the home page. It ends with their own mistakes, and lessons for them.',
       ko: '학생들은 홈 화면에서 같은 내용을 혼자 해 볼 수 있어요. 끝에는 각자 틀린 것과 그에 맞는 레슨이 나와요.',
