@@ -274,7 +274,12 @@ export function chooseCharts(
   const isMoving = (name: ChartName) => {
     const values = listValues(name);
     const hasRestarted = all.some((series) => series.name === name && series.restarts.length > 0);
-    return hasRestarted || Math.max(...values) - Math.min(...values) >= SOURCES[name].minSpread;
+    // These two have a gap only while their processes are down.
+    const hasGap =
+      /^(leader|memory)$/.test(name) && values.length < samples.length - Math.max(0, first);
+    return (
+      hasRestarted || hasGap || Math.max(...values) - Math.min(...values) >= SOURCES[name].minSpread
+    );
   };
   const fallbacks = FALLBACKS.filter((name) => listValues(name).length > 0);
   const chosen = [...new Set([...PRIORITY.filter(isMoving), ...fallbacks])].slice(0, MAX_CHARTS);

@@ -65,9 +65,11 @@ export function layoutCharts(input: ChartsInput): Mark[] {
   return [
     ...cards,
     createAxisMark({ id: 'time axis', ticks, scale: toX }, axisBounds, 11),
-    createLabelMark({ id: 'dashed', text, style: 'quiet' }, caption, 12, captionWidth),
+    ...(text
+      ? [createLabelMark({ id: 'dashed', text, style: 'quiet' }, caption, 12, captionWidth)]
+      : []),
     ...layoutCommands(input, toX, top, bottom),
-    createRule('cursor', toX(cursor), top, input.showsFuture ? height : bottom + 3),
+    createRule('cursor', toX(cursor), top, bottom + 7),
   ];
 }
 
@@ -114,7 +116,7 @@ function layoutChart(input: ChartsInput, series: ChartSeries, card: Area, toX: T
   const { name, values } = series;
   const { unit, tone } = CHART_STYLES[name];
   const { left, right, isNarrow } = getPlotRange(input.width);
-  const headHeight = isNarrow ? (card.height >= 84 ? 44 : 28) : Math.min(18, card.height / 6);
+  const headHeight = isNarrow ? (card.height >= 78 ? 41 : 28) : Math.min(18, card.height / 6);
   const plotHeight = card.height - headHeight - Math.min(isNarrow ? 8 : 15, card.height / 8);
   const plot = area(left, card.y + headHeight, right - left, plotHeight);
   const until = showsFuture ? input.to : cursor;
@@ -134,7 +136,7 @@ function layoutChart(input: ChartsInput, series: ChartSeries, card: Area, toX: T
     parts: [{ path: pathData`M0 0h${plot.width}M0 ${plot.height}h${plot.width}`, stroke: 'rule' }],
     texts: isNarrow
       ? headHeight > 28
-        ? [markText(topText, plot.width, -9, 11, 'right quiet')]
+        ? [markText(topText, plot.width, -10, 11, 'right quiet')]
         : []
       : [
           markText(topText, -8, 1, 11, 'right quiet'),
@@ -230,7 +232,7 @@ function layoutTitle(
       markText(reading, width - 14, 15, 14, `right ${valueStyle}`),
     );
     if (height > 28)
-      lines.push(fitText(caption, 33, [11, 10], width - 32 - tickWidth, 'mono quiet'));
+      lines.push(fitText(caption, 31, [11, 10], width - 32 - tickWidth, 'mono quiet'));
   } else {
     const inset = Math.min(20, height / 5);
     const valueY = height < 64 ? 0.7 * height : Math.min(54, height / 2);
