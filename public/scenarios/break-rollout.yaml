@@ -39,6 +39,22 @@ timeline:
   - { at: 15s, name: close, do: cordon, node: node-d }
   - { at: 18s, name: update, do: setImage, object: deployment/web, image: "shop:2" }
   - { at: 78s, name: reopen, do: uncordon, node: node-d }
+  # The users. Their entries wait for a condition, so that the task does not inherit them.
+  - when: { path: pods.ready, equals: 3 }
+    do: apply
+    objects:
+      - apiVersion: v1
+        kind: Service
+        metadata: { name: web }
+        spec: { selector: { app: web }, ports: [{ port: 80 }] }
+  - {
+      when: { path: pods.ready, equals: 3 },
+      plus: 2s,
+      do: traffic,
+      service: web,
+      rate: 1,
+      weight: 100,
+    }
 moments:
   closed: { when: { path: objects.nodes.node-d.spec.unschedulable, equals: true } }
   accepted: { when: { event: { type: printed }, after: update } }
@@ -175,8 +191,8 @@ lesson:
       - en: The Deployment reports that it missed its progress deadline, which is ten minutes by default and shorter here.
         ko: 진행 기한(progress deadline)이 지나면 디플로이먼트가 실패를 보고해요. 기본값은 10분이고 여기서는 짧게 줄였어요.
         when: { moment: late }
-      - en: The old pods keep serving.
-        ko: 이전 파드는 계속 요청을 처리해요.
+      - en: The old pods keep serving, so the Users band shows no outage.
+        ko: 이전 파드가 계속 요청을 처리하므로 사용자 띠에는 장애가 보이지 않아요.
         when: { moment: late }
     real:
       - object: deployment/web

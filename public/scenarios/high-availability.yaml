@@ -33,6 +33,23 @@ timeline:
   - { at: 60s, name: second, do: crash, target: cp-2 }
   - { at: 61s, name: blocked, do: kubectl, command: kubectl scale deployment web --replicas=4 }
   - { at: 125s, name: back, do: restart, target: cp-3 }
+  # The users. Their entries wait for a condition, so that the task does not inherit them.
+  - when: { path: pods.labels.app=web.ready, equals: 2 }
+    do: apply
+    objects:
+      - apiVersion: v1
+        kind: Service
+        metadata: { name: web }
+        spec: { selector: { app: web }, ports: [{ port: 80 }] }
+  - {
+      when: { path: pods.labels.app=web.ready, equals: 2 },
+      plus: 2s,
+      do: traffic,
+      service: web,
+      rate: 1,
+      weight: 100,
+      from: node-a,
+    }
 moments:
   quorum: { when: { event: { type: role, where: { to: leader } }, after: back } }
 poster: 18s
@@ -125,8 +142,8 @@ lesson:
       - en: One etcd member is not a quorum, so nothing can be stored, not even a leader’s Lease.
         ko: etcd 멤버 1개는 쿼럼이 아니어서 아무것도 저장할 수 없어요. 리더의 리스도 갱신되지 않아요.
         when: 67s
-      - en: kubectl times out, but the pods on the worker nodes keep running.
-        ko: kubectl은 시간 초과로 끝나지만 워커 노드의 파드는 계속 실행돼요.
+      - en: kubectl times out, but the pods on the worker nodes keep serving, as the Users band shows.
+        ko: kubectl은 시간 초과로 끝나지만 워커 노드의 파드는 사용자 띠에서 보듯 계속 응답해요.
         when: 124s
     real:
       - action: blocked

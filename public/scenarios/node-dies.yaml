@@ -57,6 +57,23 @@ timeline:
                           - { key: kubernetes.io/hostname, operator: In, values: [node-2] }
   - { at: 40s, name: dark, do: crash, target: node-2 }
   - { at: 460s, name: deleted, do: delete, object: node/node-2 }
+  # The users. Their entries wait for a condition, so that the task does not inherit them.
+  - when: { path: pods.labels.app=web.ready, equals: 3 }
+    do: apply
+    objects:
+      - apiVersion: v1
+        kind: Service
+        metadata: { name: web }
+        spec: { selector: { app: web }, ports: [{ port: 80 }] }
+  - {
+      when: { path: pods.labels.app=web.ready, equals: 3 },
+      plus: 2s,
+      do: traffic,
+      service: web,
+      rate: 2,
+      weight: 50,
+      from: node-1,
+    }
 moments:
   noticed: { when: { event: { type: nodeSilent } } }
   planned: { when: { event: { type: evictionPlanned } } }
@@ -98,8 +115,8 @@ lesson:
     clauses:
       - en: node-2 loses power, and its heartbeats stop.
         ko: node-2의 전원이 나가 하트비트가 끊겨요.
-      - en: "One pod of the Deployment `web` is on that node."
-        ko: "이 노드에는 `web` 디플로이먼트의 파드가 1개 있어요."
+      - en: "One pod of the Deployment `web` is on that node, so some users’ requests fail."
+        ko: "이 노드에 `web` 디플로이먼트의 파드가 1개 있어서 사용자 요청 일부가 실패해요."
         when: 60s
     notes:
       en: "If students are stuck, ask: can the control plane distinguish a failed node from a slow network?"

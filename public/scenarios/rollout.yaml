@@ -81,6 +81,22 @@ timeline:
                     resources: { requests: { cpu: 1 } },
                     readinessProbe: { httpGet: { port: 80 }, periodSeconds: 1 },
                   }
+  # The users. Their entries wait for a condition, so that the task does not inherit them.
+  - when: { path: pods.ready, equals: 4 }
+    do: apply
+    objects:
+      - apiVersion: v1
+        kind: Service
+        metadata: { name: web }
+        spec: { selector: { app: web }, ports: [{ port: 80 }] }
+  - {
+      when: { path: pods.ready, equals: 4 },
+      plus: 2s,
+      do: traffic,
+      service: web,
+      rate: 1,
+      weight: 100,
+    }
 moments:
   steady: { when: { path: pods.ready, equals: 4 } }
   accepted: { when: { event: { type: printed }, after: update } }
@@ -230,8 +246,8 @@ lesson:
     answers: true
     show: [pods, most, least, sets, spare]
     clauses:
-      - en: Three old pods keep serving, so the app stays up.
-        ko: 이전 파드 3개가 계속 요청을 처리하므로 앱은 멈추지 않아요.
+      - en: Three old pods keep serving, and the Users band shows that the app stays up.
+        ko: 이전 파드 3개가 계속 요청을 처리해요. 아래 사용자 띠에서 보듯 앱은 멈추지 않아요.
         when: { moment: minute }
       - en: "Deleting another one would violate `maxUnavailable`, so the rollout stalls."
         ko: "더 삭제하면 `maxUnavailable`을 넘기 때문에 롤아웃이 더 진행되지 않아요."

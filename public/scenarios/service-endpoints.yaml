@@ -60,6 +60,8 @@ timeline:
     name: load-balancer
     do: kubectl
     command: kubectl patch service web -p '{"spec":{"type":"LoadBalancer"}}'
+  # The users. The entry waits for a condition, so that the task does not inherit it.
+  - { when: { action: expose }, plus: 500ms, do: traffic, service: web, rate: 4, weight: 25 }
 moments:
   exposed: { when: { event: { type: printed }, after: expose }, plus: 1s }
   unready: { when: { path: pods.labels.app=web.ready, equals: 2, after: hang }, plus: 500ms }
@@ -150,8 +152,8 @@ lesson:
       - en: After three failed probes, the pod is no longer ready, and the EndpointSlice records that.
         ko: 프로브가 3번 연속 실패하면 파드가 준비되지 않은 상태가 되고, 엔드포인트슬라이스에도 반영돼요.
         when: { moment: unready }
-      - en: The pod keeps running, but only ready endpoints get new connections.
-        ko: 파드는 계속 실행되지만 새 연결은 준비된 파드로만 가요.
+      - en: The pod keeps running, but only ready endpoints get new connections, so users’ requests stop failing.
+        ko: 파드는 계속 실행되지만 새 연결은 준비된 파드로만 가므로 사용자 요청의 실패가 멈춰요.
         when: { moment: unready }
     real:
       - object: pod

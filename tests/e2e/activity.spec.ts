@@ -17,7 +17,8 @@ test('milestones lead through a run, and the feed says who did what and why', as
   await page.getByRole('slider', { name: 'Playhead' }).press('ArrowUp');
   await expect(newest).toContainText('The taint eviction controller evicted');
   await expectAccessible(page);
-  expect((await page.locator('.stage-transport').boundingBox())?.height).toBe(56);
+  // The run has traffic, so the bar includes the Users band.
+  expect((await page.locator('.stage-transport').boundingBox())?.height).toBe(97);
 
   const { step } = await snapshot(page);
   await newest.getByRole('button', { name: /^Why\?/ }).click();
