@@ -32,7 +32,12 @@ objects:
     kind: PodDisruptionBudget
     metadata: { name: <<app>> }
     spec: { minAvailable: 2, selector: { matchLabels: { app: <<app>> } } }
+  - apiVersion: v1
+    kind: Service
+    metadata: { name: <<app>> }
+    spec: { selector: { app: <<app>> }, ports: [{ port: 80 }] }
 timeline:
+  - { at: 10s, do: traffic, service: <<app>>, rate: 1, weight: 100 }
   - { at: 6s, do: restart, target: node-b }
   - { at: 12s, do: drain, node: node-a, timeout: 6 }
 lab:
@@ -49,14 +54,14 @@ lab:
       pods of `<<app>>` off the node, and leave it cordoned.
 
 
-      Two pods must be ready at all times. For future drains, leave a PodDisruptionBudget that
+      The Users band shows the app's requests. Two pods must be ready at all times. For future drains, leave a PodDisruptionBudget that
       allows an eviction but keeps two pods ready.
     ko: >-
       `node-a`의 커널을 업데이트해야 하는데, 동료가 실행한 `kubectl drain` 명령이 타임아웃으로
       끝났어요. `<<app>>` 파드 3개를 다른 노드로 옮기고, `node-a`는 cordon 상태로 두세요.
 
 
-      파드 2개는 항상 Ready 상태여야 해요. 다음 드레인(drain)에 대비해, 축출은 허용하되 파드 2개는
+      사용자 띠에서 앱의 요청을 볼 수 있어요. 파드 2개는 항상 Ready 상태여야 해요. 다음 드레인(drain)에 대비해, 축출은 허용하되 파드 2개는
       지키는 PodDisruptionBudget(PDB)을 남겨 두세요.
   goals:
     - id: drained

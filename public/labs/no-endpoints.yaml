@@ -39,6 +39,8 @@ objects:
     kind: Service
     metadata: { name: <<app>> }
     spec: { selector: { app: <<app>> }, ports: [{ port: 80 }] }
+timeline:
+  - { at: 8s, do: traffic, service: <<app>>, rate: 1, weight: 100 }
 lab:
   chapter: overview
   order: 2
@@ -50,14 +52,14 @@ lab:
     probePort: [80]
   task:
     en: >-
-      Connections to port 80 of the Service `<<app>>` are refused. Make the Service send requests to
+      Connections to port 80 of the Service `<<app>>` are refused, so the Users band is red. Make the Service send requests to
       both pods of the Deployment `<<app>>`, and to no other pod.
 
 
       The fix must still work after the pods are replaced. Keep a readiness probe on them, and leave
       the pod `admin` running.
     ko: >-
-      `<<app>>` 서비스의 80번 포트로 연결하면 거부돼요. 서비스가 `<<app>>` 디플로이먼트의 파드 2개
+      `<<app>>` 서비스의 80번 포트로 연결하면 거부돼서 사용자 띠가 빨개요. 서비스가 `<<app>>` 디플로이먼트의 파드 2개
       모두에 요청을 보내고, 다른 파드에는 보내지 않도록 고치세요.
 
 
@@ -73,6 +75,12 @@ lab:
         - { path: endpoints.default/<<app>>.pods.*, contains: <<app>>-, every: true }
         - { path: services.default/<<app>>.ports.80.answers, equals: true }
         - { path: endpoints.default/<<app>>.ready, atMost: 2 }
+    - id: users
+      text:
+        en: The users’ requests are served.
+        ko: 사용자 요청이 처리돼요.
+      expect:
+        - { path: services.default/<<app>>.users.servedFor, atLeast: 3 }
     - id: kept
       text:
         en: Both pods pass a readiness probe, and `admin` still runs.

@@ -42,7 +42,12 @@ objects:
               image: nginx:1.27
               resources: { requests: { cpu: 600m } }
               readinessProbe: { httpGet: { port: 80 }, periodSeconds: 2 }
+  - apiVersion: v1
+    kind: Service
+    metadata: { name: <<app>> }
+    spec: { selector: { app: <<app>> }, ports: [{ port: 80 }] }
 timeline:
+  - { at: 6s, do: traffic, service: <<app>>, rate: 1, weight: 100 }
   - { at: 7s, do: kubectl, command: kubectl create quota team --hard=requests.memory=1Gi }
   - at: 10s
     do: kubectl
@@ -70,14 +75,15 @@ lab:
       from the ConfigMap `<<app>>-config`. The rollout makes no progress. Finish the rollout.
 
 
-      At least two pods must be ready at all times. Keep the readiness probe, the CPU request and
+      The Users band shows that the old pods still serve. At least two pods must be ready at all
+      times. Keep the readiness probe, the CPU request and
       the namespace's ResourceQuota.
     ko: >-
       `<<app>>` 디플로이먼트의 새 릴리스는 `<<app>>-config` 컨피그맵(ConfigMap)의 설정으로
       `nginx:1.28` 이미지를 실행해야 해요. 그런데 롤아웃이 진행되지 않아요. 롤아웃을 끝내세요.
 
 
-      파드는 항상 2개 이상 Ready 상태여야 해요. 준비성 프로브(readiness probe), CPU 요청량(request),
+      사용자 띠에서 보듯 이전 파드는 아직 요청을 처리해요. 파드는 항상 2개 이상 Ready 상태여야 해요. 준비성 프로브(readiness probe), CPU 요청량(request),
       네임스페이스의 리소스쿼터는 그대로 두세요.
   goals:
     - id: released

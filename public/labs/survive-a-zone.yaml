@@ -32,6 +32,8 @@ objects:
     kind: Service
     metadata: { name: <<app>> }
     spec: { selector: { app: <<app>> }, ports: [{ port: 80 }] }
+timeline:
+  - { at: 12s, do: traffic, service: <<app>>, rate: 1, weight: 100 }
 lab:
   chapter: scoring
   order: 2
@@ -47,14 +49,14 @@ lab:
       that its Service keeps at least two ready endpoints when either zone loses power.
 
 
-      The application is in use. Its Service must have at least three ready endpoints at all times
+      The application is in use, as the Users band shows. Its Service must have at least three ready endpoints at all times
       while you work.
     ko: >-
       `<<app>>` 디플로이먼트의 파드 4개가 모두 `<<zone>>` 가용성 영역(availability zone)에서 실행
       중이에요. 어느 영역의 전원이 꺼져도 서비스에 준비된 엔드포인트가 2개 이상 남도록 바꾸세요.
 
 
-      애플리케이션은 사용 중이에요. 작업하는 동안 서비스에는 준비된 엔드포인트가 항상 3개 이상
+      사용자 띠에서 보듯 애플리케이션은 사용 중이에요. 작업하는 동안 서비스에는 준비된 엔드포인트가 항상 3개 이상
       있어야 해요.
   goals:
     - id: available
