@@ -9,6 +9,7 @@ import { findMember } from '../../store/selectors';
 import { select } from '../../store/store';
 import { INSPECTOR_CARDS } from '../../views/cardLoaders';
 import { useCardTranslate } from '../../views/cards/cardLabels';
+import { ScaleNote } from '../users/ScaleNote';
 
 // Each card is loaded when the first entity of its kind is selected.
 const CARDS_BY_KIND = new Map(
@@ -89,6 +90,7 @@ function SelectedEntity({ id }: { id: string }) {
   ) : (
     <CardCausesContext value={hasProblems && <CauseSummary id={id} />}>
       <Card id={id} />
+      {/^(node|kubelet|machine|pod|daemonset|apiserver)$/.test(getEntityKind(id)) && <ScaleNote />}
     </CardCausesContext>
   );
 }

@@ -57,6 +57,9 @@ const LessonSummary = lazyComponent(() => import('./LessonSummary'));
 /** Holds the summary's place while it loads, so that the figure does not jump. */
 const EMPTY_SUMMARY = <div className="lesson-summary lesson-side" aria-busy="true" />;
 const LessonBand = lazyComponent(() => import('../users/LessonBand'));
+const ScaleNote = lazyComponent(async () => ({
+  default: (await import('../users/ScaleNote')).ScaleNote,
+}));
 const WhatIf = lazyComponent(() => import('./WhatIf'));
 
 /**
@@ -210,6 +213,7 @@ function LessonStep({ next }: FrameProps) {
   const currentStep = lesson[step];
   const hasReal = currentStep !== undefined && (layout?.hasSidePanel || hasRealBlocks(currentStep));
   const labels = lessonTexts[lang];
+  const hasScale = useOrreryState(({ run }) => !!run?.input.scenario.cluster.kube?.standsFor);
   // The charts have one of the users themselves.
   const hasBand = useOrreryState(
     ({ run }) =>
@@ -259,6 +263,11 @@ function LessonStep({ next }: FrameProps) {
           </>
         )}
       </main>
+      {hasScale && (
+        <div className="lesson-scale">
+          <ScaleNote />
+        </div>
+      )}
       {hasBand && (
         <div className="lesson-users">
           <LessonBand />

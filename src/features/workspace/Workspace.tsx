@@ -24,6 +24,7 @@ import { ActionLimitNotice } from '../notices/ActionLimitNotice';
 import { BatchNotice } from '../notices/BatchNotice';
 import { showReplays } from '../playback/replay';
 import Transport from '../timeline/Transport';
+import { ScaleNote } from '../users/ScaleNote';
 import { Dock, type DockPlace, type Slide } from './Dock';
 import { Picture } from './Picture';
 import { useWorkspaceTexts } from './texts';
@@ -147,6 +148,7 @@ export function Workspace(props: WorkspaceProps) {
               </p>
             )}
           </section>
+          <ScaleNote />
           {isReady && props.tools}
           {compact !== 'none' && (
             <div className={`stage-transport ${labRules ? 'without-branches' : ''}`}>
