@@ -32,7 +32,7 @@ export default function ChartsFigure(props: FigureProps) {
     showsFuture: false,
     getEntity: ({ subject, name }) => subject || name,
   });
-  const height = Math.min(canvas.height, Math.max(...marks.map((mark) => mark.y + mark.height)));
+  const height = Math.min(canvas.height, Math.max(0, ...marks.map((mark) => mark.y + mark.height)));
   return (
     <Drawing
       className="charts-drawing"

@@ -17,6 +17,7 @@ import { FUTURE_OPACITY, formatSeconds } from './layoutBand';
 import { getPlotRange } from './plotRange';
 
 const GAP = 8;
+const MIN_SIZE = 100;
 /** Under the charts: the time axis, then the commands. */
 const FOOTER_HEIGHT = 42;
 const MAX_CARD_HEIGHT = 220;
@@ -45,6 +46,8 @@ type ToPixels = (value: number) => number;
 
 export function layoutCharts(input: ChartsInput): Mark[] {
   const { charts, from, to, cursor, width, height } = input;
+  // While the window is resized, the stage can have no room for a moment.
+  if (Math.min(width, height) < MIN_SIZE) return [];
   const { left, right, isNarrow } = getPlotRange(width);
   const toX = scaleLinear([from, to], [left, right]).clamp(true);
   const footer = FOOTER_HEIGHT + (isNarrow && input.other ? 16 : 0);
@@ -117,7 +120,8 @@ function layoutChart(input: ChartsInput, series: ChartSeries, card: Area, toX: T
   const { unit, tone } = CHART_STYLES[name];
   const { left, right, isNarrow } = getPlotRange(input.width);
   const headHeight = isNarrow ? (card.height >= 78 ? 41 : 28) : Math.min(18, card.height / 6);
-  const plotHeight = card.height - headHeight - Math.min(isNarrow ? 8 : 15, card.height / 8);
+  const footHeight = Math.min(isNarrow ? 8 : 15, card.height / 8);
+  const plotHeight = Math.max(0, card.height - headHeight - footHeight);
   const plot = area(left, card.y + headHeight, right - left, plotHeight);
   const until = showsFuture ? input.to : cursor;
   const otherValues = other?.view.charts.find((it) => it.name === name)?.values ?? [];

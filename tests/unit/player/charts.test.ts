@@ -114,7 +114,7 @@ describe('the samples of a run', () => {
     expect(listStates(END)).toContain('failed');
   });
 
-  test.each([300, 390, 640, 1_100])('fit a width of %i', (width) => {
+  test.each([0, 300, 390, 640, 1_100])('fit a width of %i', (width) => {
     const outside = draw(END, width).filter(
       (mark) => mark.x < 0 || mark.x + mark.width > width || mark.y + mark.height > 500,
     );
