@@ -6,7 +6,6 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { formatFactDuration } from '../../player/narration';
 import type { Queries } from '../../player/types';
-import { findFigure } from '../../scenario/figures';
 import { describeUserActions } from '../actions/branchTexts';
 import { browserClock } from '../playback/drawingLoop';
 import { LessonBar } from './LessonBar';
@@ -17,7 +16,7 @@ import {
   useLessonContext,
   useLessonPlaybackState,
 } from './lessonContext';
-import { layoutLessonAreas } from './lessonLayout';
+import { layoutLesson } from './lessonLayout';
 import type { LessonNavigation } from './lessonNavigation';
 import { createLessonPlayback } from './lessonPlayback';
 import { lessonTexts } from './lessonTexts';
@@ -164,12 +163,13 @@ function WhatIfFigure(props: {
   const { lessonNavigation } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
   const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
-  const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? '');
+  const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const [stage, size] = useSize<HTMLElement>();
-  const choicesPlacement = findFigure(figure)?.choicesPlacement ?? 'beside';
+  // A what-if has nothing for a side panel, so it takes the layout of a presented lesson.
   const areas = useMemo(
-    () => size && layoutLessonAreas(size, choicesPlacement, isProjector),
-    [size, choicesPlacement, isProjector],
+    () =>
+      size && scenario ? layoutLesson(size, scenario, { isProjector, isPresenting: true }) : null,
+    [size, scenario, isProjector],
   );
   const finalLayers = useOrreryState(({ run }) => run?.input.scenario.lesson.at(-1)?.scene?.show);
   // Draw the layers that the narration mentions, even if the step has not introduced them.
@@ -195,10 +195,10 @@ function WhatIfFigure(props: {
     >
       {size !== null && areas !== null && (
         <>
-          <LessonFigure size={size} bounds={areas.bounds} whatIfLayers={extraLayers} />
+          <LessonFigure size={areas.size} bounds={areas.bounds} whatIfLayers={extraLayers} />
           {futures !== null && (
             <div
-              className={`what-if-note ${choicesPlacement}`}
+              className={`what-if-note ${areas.choicesPlacement}`}
               lang={lang}
               style={{
                 left: areas.aside.x,
