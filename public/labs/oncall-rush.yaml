@@ -10,6 +10,8 @@ metadata:
   topic: controllers
   level: 2
   minutes: 12
+panels: [charts]
+charts: [users, cpu, dns]
 cluster:
   controlPlane: { nodes: 1 }
   nodes: [{ name: node-a, cpu: 8, memory: 16Gi }]
@@ -55,7 +57,7 @@ timeline:
 lab:
   chapter: load
   order: 50
-  lessons: [service-endpoints]
+  lessons: [service-endpoints, autoscaler]
   start: 60s
   settle: 30s
   outage:

@@ -10,6 +10,8 @@ metadata:
   topic: controllers
   level: 2
   minutes: 10
+panels: [charts]
+charts: [users, cpu, replicas]
 cluster:
   etcd: { members: 1 }
   # Single instances need no election, and its renewals would be most of the run.

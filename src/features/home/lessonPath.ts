@@ -146,7 +146,7 @@ export const LESSON_PATH: readonly Chapter[] = [
       ko: '사용자, 공정성, 오토스케일링, 축출',
     },
     component: 'apiserver',
-    lessons: ['no-control-plane', 'priority-and-fairness'],
+    lessons: ['no-control-plane', 'priority-and-fairness', 'autoscaler'],
   },
   {
     slug: 'cap',

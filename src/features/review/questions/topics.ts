@@ -1,5 +1,6 @@
 /** Every variant of every topic, before its answer is known. */
 
+import { AUTOSCALING_TOPICS } from './autoscaling';
 import { COMMAND_TOPICS } from './commands';
 import { CONSENSUS_TOPICS } from './consensus';
 import { FAILURE_TOPICS } from './failures';
@@ -25,6 +26,7 @@ export const VARIANTS = [
   ...COMMAND_TOPICS,
   ...PLACEMENT_TOPICS,
   ...OPERATION_TOPICS,
+  ...AUTOSCALING_TOPICS,
   ...CONSENSUS_TOPICS,
 ].flatMap((topic) =>
   topic.variants.map((variant) => ({

@@ -38,6 +38,13 @@ oncall-new-nodes:
   "step 2: daemonset calico-node → calico-nodex": The step only hastens the next retry.
   "step 2: dropped": The step only hastens the next retry.
   "step 2: restart daemonset → daemonsetx": The step only hastens the next retry.
+oncall-rush:
+  "step 1: --limits=memory=2000 → 4000": A higher limit is enough too.
+  "step 1: --requests=memory=2000 → 1000": Only the limit decides the kill.
+  'step 2: "value":"2 → 1': The external names have two dots, so they are still tried first.
+oncall-some-fail:
+  "step 2: --replicas=6 → 5": Five pods are enough if three of them land in zone-c.
+  "step 2: --replicas=6 → 7": More pods leave more room.
 oncall-upgrade:
   "step 1: dropped": The step only looks.
   "step 3: --min-available=2 → 1": One pod keeps the shop up.
