@@ -21,13 +21,22 @@ import { formatRate, timelineTexts } from './texts';
 const Lanes = lazyComponent(() => import('./Lanes'));
 const RunBand = lazyComponent(() => import('../users/RunBand'));
 
-/** `branch` goes before the time, and `undo` after it. */
-export default function Transport({ branch, undo }: { branch?: ReactNode; undo?: ReactNode }) {
+interface TransportProps {
+  /** Goes before the time, and `undo` after it. */
+  readonly branch?: ReactNode;
+  readonly undo?: ReactNode;
+  /** The map needs all of the height, so the Users band appears only with the charts. */
+  readonly isLow?: boolean;
+}
+
+export default function Transport({ branch, undo, isLow = false }: TransportProps) {
   useCommandStepPlayer();
   const { labRules } = useOrrery();
   const texts = timelineTexts[useOrreryState(({ view }) => view.lang)];
   const hasLanes = useOrreryState(({ view }) => view.lanesOpen || view.marksOpen);
-  const hasBand = useOrreryState((state) => state.run?.hasUsers === true || showsCharts(state));
+  const hasBand = useOrreryState(
+    (state) => (state.run?.hasUsers === true && !isLow) || showsCharts(state),
+  );
   const [box, size] = useSize<HTMLElement>();
   const width = size?.width ?? 0;
   const scale = useOrreryState(({ view }) => getAxisScale(width, view.theme));

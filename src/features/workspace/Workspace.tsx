@@ -46,6 +46,9 @@ const MIN_SIDE_DOCK_WIDTH = 900;
 /** In a lower box, the stage takes all of the height and the sheet is scrolled to. */
 const MIN_SHEET_HEIGHT = 520;
 
+/** In a lower box, such as a small frame, the Users band would push the pods out of view. */
+const MIN_USERS_BAND_HEIGHT = 440;
+
 /** On a narrower projector, the map needs the whole width for its large text. */
 const MIN_PROJECTOR_SIDE_DOCK_WIDTH = 1200;
 
@@ -154,6 +157,7 @@ export function Workspace(props: WorkspaceProps) {
             <div className={`stage-transport ${labRules ? 'without-branches' : ''}`}>
               {isReady && (
                 <Transport
+                  isLow={height < MIN_USERS_BAND_HEIGHT}
                   branch={!compact && !labRules && <BranchChip />}
                   undo={!compact && <UndoButton fallback={<i className="quiet" />} />}
                 />
