@@ -221,6 +221,7 @@ test('a run in a 700×400 frame shows the five components and the pods', async (
   ])
     await expect(stage.getByText(name, { exact: true })).toBeInViewport({ ratio: 0.99 });
   const pods = stage.locator('[data-entity^="pod/"]');
-  await expect(pods).toHaveCount(4);
+  // Four on the nodes, and three of them again as the endpoints of the Service.
+  await expect(pods).toHaveCount(7);
   for (const pod of await pods.all()) await expect(pod).toBeInViewport({ ratio: 0.99 });
 });
