@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, open, snapshot, test } from './support/test';
+import { chooseFromMenu } from './support/workspace';
 
 const band = (page: Page) => page.getByRole('region', { name: 'Users', exact: true });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -39,7 +40,6 @@ test('one item of the Change menu starts traffic in an empty cluster', async ({ 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/s/playground?lang=en');
   await expect(band(page)).toHaveCount(0);
-  await page.getByText('Change', { exact: true }).click();
-  await page.getByRole('button', { name: 'Send requests to a new app' }).click();
+  await chooseFromMenu(page, 'Change', 'Send requests to a new app');
   await expect(band(page).locator('[data-state="served"]').first()).toBeVisible();
 });
