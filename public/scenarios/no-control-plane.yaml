@@ -31,7 +31,7 @@ timeline:
   # When both nodes are there, so that each gets a pod.
   - at: 6s
     do: apply
-    objects:
+    objects: &shop
       - apiVersion: apps/v1
         kind: Deployment
         metadata: { name: shop }
@@ -231,6 +231,31 @@ summary:
     correction:
       en: It can be down without any failed request. Monitor it separately.
       ko: 실패하는 요청이 없어도 컨트롤 플레인은 멈춰 있을 수 있어요. 따로 모니터링하세요.
+  dial:
+    question:
+      en: etcd stops at 15 s, and node-b at 20 s. Are users served at 120 s?
+      ko: etcd는 15초에, node-b는 20초에 멈춰요. 120초에는 요청이 모두 성공할까요?
+    controls:
+      - name: back
+        label: { en: etcd returns at, ko: etcd가 돌아오는 시각 }
+        values: [30s, 50s, 70s, 105s, 120s]
+        start: 30s
+    timeline:
+      - { at: 6s, do: apply, objects: *shop }
+      - { at: 13s, do: traffic, service: shop, rate: 2, from: node-a }
+      - { at: 15s, do: crash, target: e1 }
+      - { at: 20s, do: crash, target: node-b }
+      - { at: "${back}", do: restart, target: e1 }
+    until: 120s
+    outcomes:
+      - if: { path: services.default/shop.users.successPercent, equals: 100 }
+        text:
+          en: Yes. The control plane has taken the dead pod out of the Service.
+          ko: 네. 컨트롤 플레인이 죽은 파드를 서비스에서 뺐어요.
+        upTo: { en: repaired in time, ko: 제때 복구 }
+      - text:
+          en: No. Requests go to the dead pod for as long as the control plane is down.
+          ko: 아니요. 컨트롤 플레인이 멈춰 있는 동안에는 요청이 계속 죽은 파드로 가요.
   task:
     text:
       en: Half of the shop’s requests fail, and kubectl gets no answer. `node-b` has lost power and cannot be repaired today. Get every request served again.
