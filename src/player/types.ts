@@ -3,7 +3,6 @@
 import type { FeedRow, Milestones } from '../explain/activity/types';
 import type { Finding } from '../scenario/findings';
 import type { GuideReport } from '../scenario/guides/types';
-import type { Checklist } from '../scenario/labs/types';
 import type { LevelRequest } from '../scenario/levels/playLevel';
 import type { LevelPlay } from '../scenario/levels/types';
 import type { ExpectationResult } from '../scenario/outcome';
@@ -23,6 +22,7 @@ import type { Note } from '../sim/kernel/types';
 import type { EditorRequest } from '../sim/kubectl/types';
 import type { FlightView } from '../sim/network/types';
 import type { CauseQueries } from './causeQueries';
+import type { LabQueries } from './labQueries';
 import type { Change } from './patch';
 import type { LimitReport, PeriodicSetting } from './runLimits';
 
@@ -350,7 +350,7 @@ export interface TranscriptEntry {
   readonly hasChanged: boolean;
 }
 
-export interface Queries extends ComponentQueries, CauseQueries {
+export interface Queries extends ComponentQueries, CauseQueries, LabQueries {
   /** The commands of a tool, or all commands and user actions, up to `at` or the cursor. */
   transcript: {
     request: {
@@ -378,22 +378,6 @@ export interface Queries extends ComponentQueries, CauseQueries {
   feed: {
     request: { readonly limit: number; readonly hasRoutine: boolean };
     response: readonly FeedRow[];
-  };
-  /**
-   * A lab's checklist for the actions up to the cursor; null if the scenario is not a lab. With
-   * `judge`, the result of handing in now: the cluster settles, and the trials are played.
-   */
-  labChecklist: {
-    request: { readonly judge: boolean; readonly at?: number };
-    response: Checklist | null;
-  };
-  /**
-   * The users' requests that fail until the work is judged, and those that fail if the lab's
-   * solution is run at its start. Null if the scenario is not a lab.
-   */
-  labHarm: {
-    request: Record<string, never>;
-    response: { readonly failed: number; readonly failedWithSolution: number } | null;
   };
   /** A play of the open level, or of `scenario`, which is that level with a dial turned. */
   level: { request: LevelRequest & { readonly scenario?: Scenario }; response: LevelPlay };
