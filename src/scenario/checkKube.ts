@@ -93,6 +93,8 @@ export function checkKube(rawDocument: object, document: RawDocument): Finding[]
         ]
       : [],
   );
+  const costFindings = checkRequestCosts(cluster);
+  if (costFindings.length > 0) return costFindings;
   const spec = toClusterSpec(cluster, document);
   const entities = listEntityIds(spec, []);
   const names = entities.map((id) => id.slice(id.indexOf('/') + 1));
@@ -249,4 +251,17 @@ function checkUnusedKubeFields(rawDocument: object, isConsistencyCluster: boolea
           'add cluster: { nodes: 3 }, or remove this field',
         ),
   );
+}
+
+function checkRequestCosts({ controlPlane, requestCosts }: RawDocument['cluster']): Finding[] {
+  if (controlPlane === undefined || typeof requestCosts !== 'object') return [];
+  return (['cpu', 'memory'] as const)
+    .filter((field) => requestCosts[field] !== undefined)
+    .map((field) =>
+      createFinding(
+        ['cluster', 'requestCosts', field],
+        'an API server on a control plane node has the resources of its container',
+        `remove ${field}, and set controlPlane.memory or a limit in the server's manifest`,
+      ),
+    );
 }

@@ -20,7 +20,7 @@ export function resumeAfterTurns(ctx: ApiServerContext): void {
       advanceRequest(ctx, inFlight);
     } else if (level.seats !== null && getRemainingWait(ctx, inFlight, level) <= 0) {
       const why = level.queuing === null ? 'concurrency-limit' : 'time-out';
-      sendReply(ctx, inFlight, rejectTooManyRequests(ctx, flow, why));
+      sendReply(ctx, inFlight, rejectTooManyRequests(ctx, flow, why, cost.copies));
     } else {
       // The remaining copies compete for the seats that the others have just left.
       const unseated = updateRequest(inFlight, { flow: undefined, stage: 'fairness' });

@@ -174,7 +174,7 @@ export function runFairnessStage(ctx: ApiServerContext, incoming: InFlightReques
     return {
       event: 'ANSWERED',
       flight: inFlight,
-      reply: rejectTooManyRequests(ctx, flow, 'concurrency-limit'),
+      reply: rejectTooManyRequests(ctx, flow, 'concurrency-limit', inFlight.cost?.copies),
     };
   const { queues } = getOccupancy(ctx.state.occupancyByLevel, level.name);
   const hand = dealHand(flow, level.queuing);
@@ -185,7 +185,7 @@ export function runFairnessStage(ctx: ApiServerContext, incoming: InFlightReques
     return {
       event: 'ANSWERED',
       flight: inFlight,
-      reply: rejectTooManyRequests(ctx, flow, 'queue-full'),
+      reply: rejectTooManyRequests(ctx, flow, 'queue-full', inFlight.cost?.copies),
     };
   const queuedFlow = {
     ...flow,
@@ -464,11 +464,12 @@ export function rejectTooManyRequests(
   ctx: ApiServerContext,
   flow: RequestFlow,
   why: 'concurrency-limit' | 'queue-full' | 'time-out',
+  copies = 1,
 ): Reply {
   const second = Math.floor(ctx.now / 1_000_000);
   setLevel(ctx, flow.level, (level) => ({
     ...(flow.schema === '' ? level : recordDrop(level, second)),
-    rejected: level.rejected + 1,
+    rejected: level.rejected + copies,
   }));
   const retryAfter =
     ctx.state.fairness.levels.find(({ name }) => name === flow.level)?.retryAfter ?? 1;

@@ -287,7 +287,11 @@ function handleEvent(ctx: ApiServerContext): void {
         ({ request }) => request.id === (body as QueueTimeout).id,
       );
       if (inFlight?.flow)
-        sendReply(ctx, inFlight, rejectTooManyRequests(ctx, inFlight.flow, 'time-out'));
+        sendReply(
+          ctx,
+          inFlight,
+          rejectTooManyRequests(ctx, inFlight.flow, 'time-out', inFlight.cost?.copies),
+        );
       return;
     }
     case 'CPU_DONE':

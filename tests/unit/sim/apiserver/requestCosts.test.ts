@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { readDocument } from '../../../../src/scenario/read';
 import type { ApiServerState } from '../../../../src/sim/apiserver/types';
 import type { ApiRequest } from '../../../../src/sim/kube/api';
@@ -210,4 +212,29 @@ test.each([
     cluster: { nodes: 1, images: { agent: { apiRequests: [request] } } },
   });
   expect(JSON.stringify('findings' in read && read.findings)).toContain(fix);
+});
+
+test("a managed server's limits are rejected for one on a node", () => {
+  const read = readDocument({
+    apiVersion: 'orrery/v1',
+    kind: 'Scenario',
+    metadata: { name: 'test', title: 'Test' },
+    cluster: { nodes: 1, controlPlane: 1, requestCosts: { cpu: 2 } },
+  });
+  expect(JSON.stringify('findings' in read && read.findings)).toContain('remove cpu');
+});
+
+test("the reference's example overloads the server until the agent's interval is longer", () => {
+  const page = readFileSync('docs/scenario/load.md', 'utf8');
+  const { cluster, objects, timeline } = parse(/```yaml\n(.*?)```/s.exec(page)?.[1] ?? '');
+  const running = new KubeCluster({ cluster, objects, ready: 40 });
+  expect(listNotes(running, 'turnedAway').length).toBeGreaterThan(0);
+  expect(timeline[0].command).toContain('INTERVAL=1h');
+  const containers = [{ name: 'agent', env: [{ name: 'INTERVAL', value: '1h' }] }];
+  const patch = { spec: { template: { spec: { containers } } } };
+  const headers = { 'content-type': 'application/strategic-merge-patch+json' };
+  running.request('PATCH', '/apis/apps/v1/namespaces/default/daemonsets/agent', patch, headers);
+  running.runUntil(80);
+  expect(getUsage(running)?.milliCpu).toBeLessThan(2_000);
+  expect(getServer(running).occupancyByLevel['workload-low']?.taken).toBe(0);
 });
