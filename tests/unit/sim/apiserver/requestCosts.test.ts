@@ -123,6 +123,13 @@ describe('an agent on every node that lists all pods', () => {
   });
 });
 
+test('a request that times out frees the CPU', () => {
+  const cluster = startAgents({ verb: 'list', resource: 'pods', timeout: '2s', backoff: '1h' });
+  cluster.runFor(1);
+  expect(listNotes(cluster, 'replied').some(({ data }) => data.code === 504)).toBe(true);
+  expect(getServer(cluster).load?.jobs.filter(({ threads }) => threads === 24)).toEqual([]);
+});
+
 test('a change costs the server for each of its real watchers', () => {
   const cluster = startAgents({ verb: 'watch', resource: 'pods', labelSelector: 'app=agent' });
   cluster.runFor(5);
