@@ -135,7 +135,7 @@ lab:
     overload: true
     restart:
       - ssh cp-1 'crictl stop $(crictl ps -q --name kube-apiserver)'
-  files:
+  files: &files
     limit.yaml: |
       apiVersion: flowcontrol.apiserver.k8s.io/v1
       kind: PriorityLevelConfiguration
@@ -245,14 +245,16 @@ lab:
       비상 접근 수단이에요. 레벨을 따로 주면 에이전트는 목록을 한 번에 하나만 받을 수 있어요.
   solution:
     - ssh cp-1 kubectl --kubeconfig /etc/kubernetes/super-admin.conf -n monitor delete daemonset agent
-    - sed -i s/NAMESPACE/monitor/ limit.yaml
-    - kubectl apply -f limit.yaml
+    - &limit
+      do: kubectl
+      command: sed s/NAMESPACE/monitor/ limit.yaml | kubectl apply -f -
+      files: *files
   alternatives:
     - name: blocking the workers' access first, as in the report
       steps:
         - { do: partition, groups: [[cp-1], [node-a, node-b]] }
         - kubectl -n monitor delete daemonset agent
-        - sed s/NAMESPACE/monitor/ limit.yaml | kubectl apply -f -
+        - *limit
         - { do: heal }
   wrong:
     - name: only deleting the agent
