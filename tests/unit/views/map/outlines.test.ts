@@ -163,3 +163,23 @@ test('kubectl is wired to the API server only once it has found it', () => {
   };
   expect([39, 49].map(isUnconfigured)).toEqual([true, false]);
 });
+
+test('neither a heartbeat nor a deleted key is shown as stored', () => {
+  const lines = [
+    'etcd &',
+    'etcdctl put a 1',
+    'etcdctl put /registry/leases/b 1',
+    'etcdctl put c 1; etcdctl del c',
+  ];
+  const run = runCommands(
+    {
+      controlPlane: { name: 'controlplane', terminal: 'controlplane', empty: true },
+      nodes: [{ name: 'node01' }],
+    },
+    lines.map((command): Command => [{ do: 'kubectl', command }, 2]),
+  );
+  const at = 17e6;
+  const world = run.worldAt(run.getEventCountAt(at));
+  const { etcd } = buildMapModel(observeWorld(world, at, (id) => run.event(id), run.runContext));
+  expect(etcd).toMatchObject({ storedKey: 'a', instances: [{ lastIndex: 6 }] });
+});
