@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse } from 'yaml';
+import type { Io } from '../../src/cli/io';
 import { parseDuration } from '../../src/sim/settings/valueSchemas';
 import { checkOutSources } from './compare';
 import {
@@ -21,12 +22,13 @@ const PLAYGROUND = 'public/examples/playground.yaml';
 const LABS = 'public/labs';
 const MINUTE = 60_000_000;
 /** The playground boots and its code is optimized before it is measured. */
-const WARM_UP_MINUTES = 6;
+const WARM_UP_MINUTES = 4;
 
 interface Options {
   /** The labs to measure; none = all that follow an outage. */
   readonly names: readonly string[];
   readonly runs: number;
+  readonly io: Io;
   /** A checkout of the baseline, instead of a new one. */
   readonly root?: string | undefined;
 }
@@ -63,7 +65,7 @@ async function openRun(root: string, file: string): Promise<TimedRun> {
       at += micros;
       return measureCpuSeconds(() => {
         while (history.computedUntil < at) {
-          if (history.failure !== null) throw new Error(`${file} has stopped`);
+          if (history.isComplete) throw new Error(`${file} has stopped`);
           history.extend(20);
         }
       });
@@ -71,19 +73,23 @@ async function openRun(root: string, file: string): Promise<TimedRun> {
   };
 }
 
-export async function benchLoad({ names, runs, root }: Options): Promise<BenchResults> {
+export async function benchLoad({ names, runs, root, io }: Options): Promise<BenchResults> {
   const labs = names.length > 0 ? names : listOutageLabs();
   const missing = labs.find((lab) => !existsSync(`${LABS}/${lab}.yaml`));
   if (missing !== undefined) throw new BenchUsageError(`there is no lab "${missing}".`);
   const folder = mkdtempSync(join(tmpdir(), 'orrery-load-'));
   try {
+    io.err('measuring the idle playground\n');
     const before = await openRun(
       root ?? checkOutSources(BASELINE, join(folder, 'source')),
       PLAYGROUND,
     );
     const after = await openRun('.', PLAYGROUND);
-    const results: Record<string, number> = compareIdle(before, after, 8 * runs);
-    for (const lab of labs) results[`${lab}: against idle`] = await measureOutage(lab, after, runs);
+    const results: Record<string, number> = compareIdle(before, after, 4 * runs);
+    for (const lab of labs) {
+      io.err(`measuring ${lab}\n`);
+      results[`${lab}: against idle`] = await measureOutage(lab, after);
+    }
     return results;
   } finally {
     rmSync(folder, { recursive: true, force: true });
@@ -118,18 +124,15 @@ function compareIdle(before: TimedRun, after: TimedRun, minutes: number) {
   };
 }
 
-const OUTAGE_MINUTES = 2;
-const MAX_OUTAGE_RUNS = 3;
+const OUTAGE_MICROS = 2 * MINUTE;
 
-/** Times the minutes from the trigger on, with nobody helping. The first run only warms the code up. */
-async function measureOutage(lab: string, idle: TimedRun, runs: number): Promise<number> {
-  const ratios: number[] = [];
-  for (let i = 0; i <= Math.min(runs, MAX_OUTAGE_RUNS); i += 1) {
+/** Times two minutes from the trigger on, with nobody helping. A first run warms the code up. */
+async function measureOutage(lab: string, idle: TimedRun): Promise<number> {
+  const playOutage = async () => {
     const outage = await openRun('.', `${LABS}/${lab}.yaml`);
     outage.advanceBy(outage.triggerAt);
-    ratios.push(
-      outage.advanceBy(OUTAGE_MINUTES * MINUTE) / idle.advanceBy(OUTAGE_MINUTES * MINUTE),
-    );
-  }
-  return roundTo(quantile(ratios.slice(1), 0.5));
+    return outage.advanceBy(OUTAGE_MICROS);
+  };
+  await playOutage();
+  return roundTo((await playOutage()) / idle.advanceBy(OUTAGE_MICROS));
 }
