@@ -53,7 +53,7 @@ function getCores({ program }: RuntimeContainer, { availableMilliCpu }: Containe
   return Math.max(1, availableMilliCpu - program.uses.milliCpu) / 1_000;
 }
 
-export function getSpentCpu(container: RuntimeContainer, work: ContainerWork, now: Micros): Micros {
+function getSpentCpu(container: RuntimeContainer, work: ContainerWork, now: Micros): Micros {
   const { at, availableMilliCpu, reported, flows } = work;
   const idle = Math.min(container.program.uses.milliCpu, availableMilliCpu);
   const extra = Math.min(getWorkDemand(container, at).milliCpu, availableMilliCpu - idle);
