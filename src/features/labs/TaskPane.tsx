@@ -155,7 +155,7 @@ export function TaskPane(props: Props) {
       )}
       {(passed || isRevealed) && isInTalk && (
         <div className="labs-buttons">
-          <TalkNext />
+          <TalkNext point=".labs-debrief > .labs-prose" />
         </div>
       )}
     </section>

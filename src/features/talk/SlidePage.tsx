@@ -89,8 +89,12 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
   }, [isAnswered]);
   const onClick = useCallback<ClickHandler>(
     async (direction) => {
+      const pane = result.current?.closest('main') ?? null;
+      const [textEnd = 0, paneEnd = 0] = [result.current, pane].map(
+        (it) => it?.getBoundingClientRect().bottom,
+      );
       if (direction < 0) setAnswer(null);
-      else if (scrollOnward(document.querySelector('main.slide'))) return true;
+      else if (textEnd > paneEnd + 1 && scrollOnward(pane)) return true;
       else if (!isAnswered) setAnswer({ chosen: findClassChoice() });
       return isAnswered === direction < 0;
     },

@@ -15,7 +15,7 @@ export const FIRST_HOUR = {
     },
     {
       title: { en: 'Build a control plane', ko: '컨트롤 플레인 만들기' },
-      minutes: 18,
+      minutes: 17,
       tone: '--c-api',
     },
     {

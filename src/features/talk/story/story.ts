@@ -59,7 +59,7 @@ const STORY: readonly StoryPart[] = [
     kind: 'lab',
     target: 'control-plane-by-hand',
     to: '7',
-    minutes: [16, 13, 17],
+    minutes: [15, 13, 17],
     lesson: 'apply-journey',
     notes: {
       en: 'In each part something fails, and one more program fixes it. Do not explain the flags. Spend the time on the Deployment without pods, and on the pod without a node.',
