@@ -41,9 +41,12 @@ async function handleClick(orrery: Orrery, direction: Direction): Promise<void> 
 }
 
 /** The speaker view has neither a lab's run nor a command's output, so the projector takes the press. */
-function passToProjector({ view }: State, direction: Direction): boolean {
-  const projector: Window | null = window.opener;
-  if (view.role !== 'speaker' || !projector || projector.closed) return false;
+function passToProjector({ view, place }: State, direction: Direction): boolean {
+  // The speaker view's frame may have the focus, but only the projector has the class's votes.
+  const isFrame = view.role === 'mirror' && (place.page === 'lab' || place.page === 'talk');
+  if (view.role !== 'speaker' && !isFrame) return false;
+  const projector: Window | null = (isFrame ? window.parent : window).opener;
+  if (!projector || projector.closed) return false;
   projector.dispatchEvent(
     new KeyboardEvent('keydown', { key: direction > 0 ? 'PageDown' : 'PageUp' }),
   );
@@ -95,8 +98,11 @@ export default function Clicker() {
   const presses = useRef(Promise.resolve());
   const onClick = useCallback(
     (direction: Direction) => {
+      const getPartIndex = () => orrery.store.getState().view.talk?.index;
+      const pressedIn = getPartIndex();
       presses.current = presses.current
-        .then(() => handleClick(orrery, direction))
+        // Presses that piled up behind a slow command must not skip the next part.
+        .then(() => (getPartIndex() === pressedIn ? handleClick(orrery, direction) : undefined))
         .catch(() => undefined);
     },
     [orrery],

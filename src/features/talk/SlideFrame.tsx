@@ -19,10 +19,12 @@ interface Props {
 
 export function SlideFrame({ id, title, className, buttons, children }: Props) {
   const texts = useTalkTexts();
-  const { talk, lang, isLed } = useOrreryState(({ view }) => view);
+  const { talk, lang, isLed, role } = useOrreryState(({ view }) => view);
   const main = useRef<HTMLElement>(null);
-  // The button that led here is gone.
-  useEffect(() => main.current?.focus({ preventScroll: true }), []);
+  // The button that led here is gone. The speaker view's frame must leave the keys to its window.
+  useEffect(() => {
+    if (role === 'own') main.current?.focus({ preventScroll: true });
+  }, [role]);
   const isHour = talk === null || talk.alone?.name.startsWith('first-hour');
   return (
     <div className="page home labs-page is-working slide-page">

@@ -33,13 +33,17 @@ const findSlideCommand: CommandFinder<'votes' | 'next' | number> = (
 export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
   const orrery = useOrrery();
   const texts = useTalkTexts();
-  const { lang, talk, letterKeys, role } = useOrreryState(({ view }) => view);
+  const { lang, talk, letterKeys } = useOrreryState(({ view }) => view);
   const report = useTalkAnswer();
   /** `chosen` is null if the answer was shown without a choice. */
   const [answer, setAnswer] = useState<{ readonly chosen: number | null } | null>(
-    isLinkAnswered && role === 'own' ? { chosen: null } : null,
+    isLinkAnswered ? { chosen: null } : null,
   );
-  const isAnswered = answer !== null || (isLinkAnswered && role !== 'own');
+  // Another window of the class shows and hides the answer through the link.
+  useEffect(() => {
+    setAnswer((given) => (isLinkAnswered ? (given ?? { chosen: null }) : null));
+  }, [isLinkAnswered]);
+  const isAnswered = answer !== null;
   const { options } = slide;
   const rightIndex = options.findIndex(({ isRight }) => isRight);
   const poll = useMemo(
