@@ -1,21 +1,21 @@
 import type { Micros } from '../kernel/types';
 import type { Distribution } from '../metrics/distribution';
-import type { SeriesMap } from '../metrics/series';
+import type { SeriesList } from '../metrics/series';
 
 /** What an API server has counted since its start. */
 export interface ServerCounters {
   readonly startedAt: Micros;
   /** The durations of the requests that reached a handler. */
-  readonly responses: SeriesMap<Distribution>;
+  readonly responses: SeriesList<Distribution>;
   /**
    * Added to `responses`, these give the durations without the time in queues and webhooks. Most
    * requests wait for neither, and so update only one histogram.
    */
-  readonly sliCorrections: SeriesMap<Distribution>;
+  readonly sliCorrections: SeriesList<Distribution>;
   /** Requests that found no seat or timed out. */
-  readonly terminations: SeriesMap<number>;
+  readonly terminations: SeriesList<number>;
   /** By flow schema: requests that had a seat and have ended, and those that got none. */
-  readonly dispatched: SeriesMap<number>;
-  readonly rejected: SeriesMap<number>;
-  readonly etcdCalls: SeriesMap<Distribution>;
+  readonly dispatched: SeriesList<number>;
+  readonly rejected: SeriesList<number>;
+  readonly etcdCalls: SeriesList<Distribution>;
 }

@@ -52,7 +52,7 @@ export function collectSchedulerMetrics(target: ScrapeTarget<SchedulerState>): M
   }));
   return [
     withSeries(PENDING_PODS, pending),
-    withSeries(ATTEMPT_DURATION, attemptDurations.values()),
+    withSeries(ATTEMPT_DURATION, attemptDurations),
     ...collectClientMetrics(target.state, configuration.leaderElection.leaderElect),
     ...collectProcessMetrics(readProcessUsage('kube-scheduler', target, startedAt)),
   ];
@@ -79,7 +79,7 @@ function collectClientMetrics(
 ): MetricFamily[] {
   const status = { labels: { name: state.election.name }, value: Number(isLeading(state)) };
   return [
-    withSeries(CLIENT_REQUESTS, state.connection.resultCounts?.values() ?? []),
+    withSeries(CLIENT_REQUESTS, state.connection.resultCounts ?? []),
     withSeries(LEADER_STATUS, hasElection ? [status] : []),
   ];
 }

@@ -1,6 +1,5 @@
 /** Metrics with labels: what a process keeps of them, and what a scrape reads. */
 
-import { SortedMap } from '../kernel/sortedMap';
 import type { Micros } from '../kernel/types';
 import { type Distribution, EMPTY_DISTRIBUTION, observe } from './distribution';
 
@@ -28,42 +27,60 @@ export interface MetricFamily extends MetricDefinition {
 }
 
 /**
- * What a process has counted since its start. The caller chooses a key that stands for the labels.
- * An update shares all other series with earlier worlds.
+ * What a process has counted since its start, with the latest series first. A cluster at rest
+ * updates the same few again and again, so a search ends early. A map would need a key made of the
+ * labels, and building that doubled the cost of counting.
  */
-export type SeriesMap<Value> = SortedMap<Series<Value>>;
+export type SeriesList<Value> = readonly Series<Value>[];
 
-export const NO_SERIES: SeriesMap<never> = SortedMap.of();
+export const NO_SERIES: SeriesList<never> = [];
 
 export function addToCounter(
-  counter: SeriesMap<number>,
-  key: string,
+  counter: SeriesList<number>,
   labels: Labels,
   amount = 1,
-): SeriesMap<number> {
-  const before = counter.get(key);
-  return counter.with(key, {
-    labels: before?.labels ?? labels,
-    value: (before?.value ?? 0) + amount,
-  });
+): SeriesList<number> {
+  const index = findSeries(counter, labels);
+  return withLatest(counter, index, labels, (counter[index]?.value ?? 0) + amount);
 }
 
 export function addToHistogram(
-  histogram: SeriesMap<Distribution>,
-  key: string,
+  histogram: SeriesList<Distribution>,
   labels: Labels,
-  observation: { bounds: readonly number[]; duration: Micros; weight?: number },
-): SeriesMap<Distribution> {
-  const { bounds, duration, weight } = observation;
-  const before = histogram.get(key);
-  return histogram.with(key, {
-    labels: before?.labels ?? labels,
-    value: observe(before?.value ?? EMPTY_DISTRIBUTION, bounds, duration, weight),
-  });
+  { bounds, duration, weight }: { bounds: readonly number[]; duration: Micros; weight?: number },
+): SeriesList<Distribution> {
+  const index = findSeries(histogram, labels);
+  const before = histogram[index]?.value ?? EMPTY_DISTRIBUTION;
+  return withLatest(histogram, index, labels, observe(before, bounds, duration, weight));
 }
 
-export function withSeries(definition: MetricDefinition, series: Iterable<Series>): MetricFamily {
-  return { ...definition, series: [...series] };
+/** Returns the list's length if the series is new. All series of a list have the same label names. */
+function findSeries(list: SeriesList<unknown>, labels: Labels): number {
+  let index = 0;
+  while (index < list.length && !hasLabels(list[index] as Series<unknown>, labels)) index += 1;
+  return index;
+}
+
+function hasLabels({ labels }: Series<unknown>, wanted: Labels): boolean {
+  for (const name in wanted) if (labels[name] !== wanted[name]) return false;
+  return true;
+}
+
+/** Replaces the series at `index`, and moves it to the front. */
+function withLatest<Value>(
+  list: SeriesList<Value>,
+  index: number,
+  labels: Labels,
+  value: Value,
+): SeriesList<Value> {
+  const next = list.slice();
+  for (let i = index; i > 0; i -= 1) next[i] = list[i - 1] as Series<Value>;
+  next[0] = { labels, value };
+  return next;
+}
+
+export function withSeries(definition: MetricDefinition, series: readonly Series[]): MetricFamily {
+  return { ...definition, series };
 }
 
 /** For a metric without labels. */

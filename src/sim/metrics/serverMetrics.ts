@@ -112,30 +112,30 @@ export function collectServerMetrics(target: ScrapeTarget<ApiServerState>): Metr
   const { state } = target;
   const { responses, terminations, rejected, etcdCalls } = state.counters;
   const { inQueue, seats } = listFlowGauges(state);
-  const etcdRequests = [...etcdCalls.values()].map(({ labels, value }) => ({
+  const etcdRequests = etcdCalls.map(({ labels, value }) => ({
     labels,
     value: value.count,
   }));
   return [
     withSeries(METRICS.requests, listResponseCounts(state)),
-    withSeries(METRICS.durations, responses.values()),
+    withSeries(METRICS.durations, responses),
     withSeries(METRICS.sliDurations, listSliDurations(state)),
-    withSeries(METRICS.terminations, terminations.values()),
+    withSeries(METRICS.terminations, terminations),
     withSeries(METRICS.inFlight, listInFlightByKind(state)),
     withSeries(METRICS.objects, listObjectCounts(state)),
     withSeries(METRICS.dispatched, listDispatched(state)),
-    withSeries(METRICS.rejected, rejected.values()),
+    withSeries(METRICS.rejected, rejected),
     withSeries(METRICS.inQueue, inQueue),
     withSeries(METRICS.seats, seats),
     withSeries(METRICS.etcdRequests, etcdRequests),
-    withSeries(METRICS.etcdDurations, etcdCalls.values()),
+    withSeries(METRICS.etcdDurations, etcdCalls),
     withSeries(METRICS.unavailable, listUnavailableServices(state)),
     ...collectProcessMetrics(readServerUsage(target)),
   ];
 }
 
 function listSliDurations({ counters }: ApiServerState): Series<Distribution>[] {
-  return [...counters.responses.values(), ...counters.sliCorrections.values()]
+  return [...counters.responses, ...counters.sliCorrections]
     .filter(({ labels }) => labels.dry_run === '')
     .map(({ labels, value }) => {
       const lowest = value.buckets.slice(0, SLI_SKIPPED_BOUNDS + 1).reduce((a, b) => a + b, 0);

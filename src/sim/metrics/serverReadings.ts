@@ -29,11 +29,11 @@ export const isExecuting = ({ flow, stage }: InFlightRequest) =>
 /** A request that finds no seat reaches no handler, but is counted among the responses. */
 export function listResponseCounts({ counters }: ApiServerState): Series<number>[] {
   return [
-    ...[...counters.responses.values()].map(({ labels, value }) => ({
+    ...counters.responses.map(({ labels, value }) => ({
       labels,
       value: value.count,
     })),
-    ...[...counters.terminations.values()]
+    ...counters.terminations
       .filter(({ labels }) => labels.code === '429')
       .map((series) =>
         series.labels.resource === ''
@@ -57,10 +57,7 @@ function toFlowSeries(
 
 /** The counter has the requests that have ended, so those that still execute are added. */
 export function listDispatched({ counters, inFlight }: ApiServerState): Series<number>[] {
-  return [
-    ...counters.dispatched.values(),
-    ...toFlowSeries(inFlight.filter(isExecuting), getSeatedWeight),
-  ];
+  return [...counters.dispatched, ...toFlowSeries(inFlight.filter(isExecuting), getSeatedWeight)];
 }
 
 const isWaiting = (inFlight: InFlightRequest) => countWaitingCopies(inFlight) > 0;

@@ -84,7 +84,7 @@ function readServer(target: ScrapeTarget<ApiServerState>): ApiServerSignals {
       return code >= min && code <= max ? value : 0;
     });
   let requestDurations = EMPTY_DISTRIBUTION;
-  for (const { labels, value } of counters.responses.values())
+  for (const { labels, value } of counters.responses)
     if (labels.verb !== 'WATCH' && labels.verb !== 'CONNECT')
       requestDurations = mergeDistributions(requestDurations, value);
   return {
@@ -95,7 +95,7 @@ function readServer(target: ScrapeTarget<ApiServerState>): ApiServerSignals {
     responses: countCodes(100, 599),
     tooManyRequests: countCodes(429, 429),
     serverErrors: countCodes(500, 599),
-    rejected: sumBy([...counters.rejected.values()], ({ value }) => value),
+    rejected: sumBy(counters.rejected, ({ value }) => value),
     inQueue: sumBy(inFlight, countWaitingCopies),
     ...(isRunning ? readServerUsage(target) : { cpuSeconds: 0, memoryBytes: 0 }),
   };

@@ -12,7 +12,7 @@ import type { ProcessState } from '../kube/processLifecycle';
 import type { Release } from '../kube/release';
 import type { KubeObject, Node, Pod } from '../kube/types';
 import type { Distribution } from '../metrics/distribution';
-import type { SeriesMap } from '../metrics/series';
+import type { SeriesList } from '../metrics/series';
 import type { getScoringStrategy, SchedulerConfiguration } from './schedulerConfig';
 
 /** Configuration of kube-scheduler, which assigns a node to each unscheduled pod. */
@@ -69,7 +69,7 @@ export interface SchedulerState extends ProcessState {
   readonly flushAt: Micros | null;
   readonly startedAt: Micros;
   /** By profile and result, since the start. */
-  readonly attemptDurations: SeriesMap<Distribution>;
+  readonly attemptDurations: SeriesList<Distribution>;
 }
 
 /** An Event that may repeat as a series. */

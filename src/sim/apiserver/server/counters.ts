@@ -11,7 +11,7 @@ import {
   addToHistogram,
   type Labels,
   NO_SERIES,
-  type SeriesMap,
+  type SeriesList,
 } from '../../metrics/series';
 import type { ServerCounters } from '../counterTypes';
 import type { EtcdCall, InFlightRequest, RequestInfo, Watcher } from '../types';
@@ -87,8 +87,7 @@ export function countResponse(
   const isHandled = rejectedFor === undefined && hasInstrumentedHandler(inFlight);
   if (!isHandled && !isTerminated) return;
   const labels = getRequestLabels(info, getVerb(inFlight), code, isTerminated);
-  if (isTerminated)
-    counters.terminations = addToCounter(counters.terminations, toKey(labels), labels, weight);
+  if (isTerminated) counters.terminations = addToCounter(counters.terminations, labels, weight);
   if (!isHandled) return;
   counters.responses = addDuration(counters.responses, labels, duration, weight);
   const waited = dispatchedAt - since + webhookMicros;
@@ -116,24 +115,24 @@ function addDispatch({ dispatched }: ServerCounters, inFlight: InFlightRequest) 
   const { schema = '', level = '' } = inFlight.flow ?? {};
   if (schema === '') return dispatched;
   const labels = { flow_schema: schema, priority_level: level };
-  return addToCounter(dispatched, `${schema} ${level}`, labels, getWeight(inFlight));
+  return addToCounter(dispatched, labels, getWeight(inFlight));
 }
 
 function addRejection({ rejected }: ServerCounters, inFlight: InFlightRequest, reason: string) {
   const { schema = '', level = '' } = inFlight.flow ?? {};
   if (schema === '') return rejected;
   const labels = { flow_schema: schema, priority_level: level, reason };
-  return addToCounter(rejected, `${schema} ${level} ${reason}`, labels, getWeight(inFlight));
+  return addToCounter(rejected, labels, getWeight(inFlight));
 }
 
 function addDuration(
-  histogram: SeriesMap<Distribution>,
+  histogram: SeriesList<Distribution>,
   labels: Labels,
   duration: Micros,
   weight: number,
-): SeriesMap<Distribution> {
+): SeriesList<Distribution> {
   const observation = { bounds: REQUEST_BOUNDS, duration, weight };
-  return addToHistogram(histogram, toKey(labels), labels, observation);
+  return addToHistogram(histogram, labels, observation);
 }
 
 const INSTRUMENTED_PATH = /^\/(healthz|livez|readyz|apis?)$/;
@@ -183,11 +182,6 @@ function getScope({ isResource, name, namespace, verb }: RequestInfo): string {
   return namespace === '' ? 'cluster' : 'namespace';
 }
 
-function toKey(labels: Labels): string {
-  const { resource, verb, code, subresource, scope, dry_run: dryRun, group, version } = labels;
-  return `${resource} ${verb} ${code} ${subresource} ${scope} ${dryRun} ${group} ${version}`;
-}
-
 /** Counts a call that etcd has answered for a request (apiserver storage/etcd3/store.go). */
 export function countEtcdCall(
   ctx: ApiServerContext,
@@ -213,9 +207,8 @@ export function countImpliedRead(ctx: ApiServerContext, inFlight: InFlightReques
 
 function addEtcdCall(ctx: ApiServerContext, labels: Labels, duration: Micros, weight: number) {
   const counters = draftCounters(ctx);
-  const key = `${labels.resource} ${labels.operation} ${labels.group}`;
   const observation = { bounds: REQUEST_BOUNDS, duration, weight };
-  counters.etcdCalls = addToHistogram(counters.etcdCalls, key, labels, observation);
+  counters.etcdCalls = addToHistogram(counters.etcdCalls, labels, observation);
 }
 
 function getOperation({ info, existing }: InFlightRequest, { what, kv }: EtcdCall): string {

@@ -64,7 +64,7 @@ function describeLevel(state: ApiServerState, level: PriorityLevelState): Row {
   const { waiting, executing } = listRequests(state, level);
   const sumLevel = (series: readonly Series<number>[]) =>
     sumBy(series, ({ labels, value }) => (labels.priority_level === level.name ? value : 0));
-  const rejected = [...state.counters.rejected.values()];
+  const rejected = state.counters.rejected;
   return [
     level.name,
     new Set(waiting.map((request) => getQueueIndex(request, level))).size,

@@ -5,7 +5,7 @@ import type { SortedMap } from '../../kernel/sortedMap';
 import type { ChartState } from '../../kernel/statechart';
 import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
 import type { AllFields, Draft } from '../../kernel/update';
-import { addToCounter, type SeriesMap } from '../../metrics/series';
+import { addToCounter, type SeriesList } from '../../metrics/series';
 import { withJoinedServers } from '../../node/loadBalancer';
 import { parseComponentId } from '../../node/topology';
 import type {
@@ -40,7 +40,7 @@ export interface ApiConnection {
   readonly calls: readonly PendingRequest[];
   readonly informers: OrderedMap<Informer>;
   /** For `rest_client_requests_total`. Only a process that serves its metrics counts. */
-  readonly resultCounts?: SeriesMap<number> | undefined;
+  readonly resultCounts?: SeriesList<number> | undefined;
 }
 
 /** The caller's tag for a request, returned with the result. */
@@ -365,15 +365,18 @@ export function draftConnection(ctx: EventContext<ConnectedState>): Draft<ApiCon
   return copy;
 }
 
+/** Returns the new connection as a draft, which saves the caller a second copy. */
 export function removePendingRequests<S extends ConnectedState>(
   ctx: EventContext<S>,
   finishedRequests: readonly PendingRequest[],
-): void {
+): Draft<ApiConnection> {
   const { connection } = ctx.state;
   const calls = connection.calls.filter((call) => !finishedRequests.includes(call));
-  draftConnection(ctx).calls = calls;
+  const draft = draftConnection(ctx);
+  draft.calls = calls;
   for (const { request } of finishedRequests)
     ctx.effects.push({ kind: 'cancel', key: `timeout/${request.id}` });
+  return draft;
 }
 
 /**
@@ -389,10 +392,11 @@ export function settleRequests<S extends ConnectedState>(
     // The oldest calls are watches.
     const pending = calls.findLast(({ request }) => request.id === response.id);
     if (pending === undefined) return [];
-    countResult(ctx, pending, String(response.code));
-    if (scheduleRetry(ctx, pending, response)) return [];
-    if (!isStreamStart(response)) removePendingRequests(ctx, [pending]);
-    return [toApiResult(pending, response)];
+    const isRetried = scheduleRetry(ctx, pending, response);
+    const staysPending = isRetried || isStreamStart(response);
+    const draft = staysPending ? draftConnection(ctx) : removePendingRequests(ctx, [pending]);
+    countResult(draft, pending, String(response.code));
+    return isRetried ? [] : [toApiResult(pending, response)];
   }
   if (body.type === 'API_RETRY') {
     for (const { request, to } of calls.filter(
@@ -415,8 +419,8 @@ export function settleRequests<S extends ConnectedState>(
   if (body.type === 'ApiRefused') markDisconnected(ctx, ctx.event.from);
   if (body.type === 'UNREACHABLE') markDisconnected(ctx, ctx.event.from);
   if (failure.calls.length === 0) return [];
-  removePendingRequests(ctx, failure.calls);
-  for (const call of failure.calls) countResult(ctx, call, '<error>');
+  const draft = removePendingRequests(ctx, failure.calls);
+  for (const call of failure.calls) countResult(draft, call, '<error>');
   if (failure.isLost) switchToNextServer(ctx);
   return failure.calls.map((call) => ({
     ...toApiResult(call, { code: 0, body: null }),
@@ -424,21 +428,13 @@ export function settleRequests<S extends ConnectedState>(
   }));
 }
 
-function countResult(
-  ctx: EventContext<ConnectedState>,
-  { request }: PendingRequest,
-  code: string,
-): void {
-  const { resultCounts } = ctx.state.connection;
+function countResult(draft: Draft<ApiConnection>, { request }: PendingRequest, code: string): void {
+  const { resultCounts } = draft;
   if (resultCounts === undefined) return;
   const { method, endpoint } = request;
   const host = endpoint ? `${endpoint.host}:${endpoint.port}` : '';
   const labels = { code, host, method };
-  draftConnection(ctx).resultCounts = addToCounter(
-    resultCounts,
-    `${method} ${code} ${host}`,
-    labels,
-  );
+  draft.resultCounts = addToCounter(resultCounts, labels);
 }
 
 /**

@@ -18,7 +18,6 @@ export function countAttempt(
   const profile = pod.spec.schedulerName ?? 'default-scheduler';
   const attemptDurations = addToHistogram(
     ctx.state.attemptDurations,
-    `${result} ${profile}`,
     { profile, result },
     { bounds: ATTEMPT_BOUNDS, duration: ctx.now - startedAt },
   );
