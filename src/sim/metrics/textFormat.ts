@@ -6,6 +6,8 @@ import type { Labels, MetricFamily, Series } from './series';
 export const METRICS_CONTENT_TYPE =
   'text/plain; version=0.0.4; charset=utf-8; escaping=underscores';
 
+export const SCRAPE_HEADERS = { 'Content-Type': METRICS_CONTENT_TYPE };
+
 /** One line of a scrape. */
 export interface Sample {
   readonly name: string;

@@ -10,7 +10,7 @@ import type { ConnectionRequest, PodRequest, PodResponse } from '../kube-proxy/t
 import { loadKeyPair, parseCertificates } from '../kubeadm/pki/certificates';
 import { listReceivers } from '../kubelet/podNetwork';
 import type { KubeletState } from '../kubelet/types';
-import { METRICS_CONTENT_TYPE } from '../metrics/textFormat';
+import { SCRAPE_HEADERS } from '../metrics/textFormat';
 import { getBaseName } from '../shell/files';
 import type { NetworkReply } from '../shell/types';
 import { getSystem, type MachineContext, passToKubelet } from './context';
@@ -129,8 +129,6 @@ export function replyToClient(
     ? { kind: 'unsimulated', reason: `${path} of ${name} is not simulated; its health checks are` }
     : { kind: 'response', status, body, ...(isScrape && { headers: SCRAPE_HEADERS }) };
 }
-
-const SCRAPE_HEADERS = { 'Content-Type': METRICS_CONTENT_TYPE };
 
 function getUsualBody(status: number, path: string): string | undefined {
   if (status === 404) return '404 page not found\n';

@@ -21,6 +21,7 @@ import { ANY_ADDRESS, isLoopback } from '../node/sockets';
 import type { NetworkReply, NetworkRequest } from '../shell/types';
 import { dialFromTerminal } from './dialing';
 import { answerDownload } from './downloads';
+import { answerForManagedMember } from './managedEtcd';
 import { readClusterSpec } from './nodeState';
 import { getRunTime, inspect, type ToolIo } from './tool';
 import { answerWorkstationRequest } from './workstationNetwork';
@@ -28,6 +29,14 @@ import { answerWorkstationRequest } from './workstationNetwork';
 export function* answerRequest(request: NetworkRequest, io: ToolIo): Program<NetworkReply> {
   const download = answerDownload(request, io);
   if (download) return download;
+  if (io.node === null && !io.controlPlane) {
+    const reply = yield* inspect((entities) =>
+      answerForManagedMember(request, entities, getRunTime(io)),
+    );
+    if (reply?.kind === 'timeout' && request.kind === 'http')
+      yield { kind: 'pause', after: request.timeout };
+    if (reply !== null) return reply;
+  }
   if (request.kind === 'resolve') return yield* lookUp(request, io);
   if (hasListener(request, io)) return yield* answerWorkstationRequest(request, io);
   const direct = yield* callMachine(request, io);

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { getByPath } from '../../../../src/scenario/outcome';
+import { sumBy } from '../../../../src/sim/kernel/lists';
+import type { ApiRequest } from '../../../../src/sim/kube/api';
 import { metrics } from '../../../../src/sim/metrics/component';
 import {
   EMPTY_DISTRIBUTION,
@@ -11,9 +13,11 @@ import {
 import { withSeries } from '../../../../src/sim/metrics/series';
 import { readSignals } from '../../../../src/sim/metrics/signals';
 import { formatMetrics } from '../../../../src/sim/metrics/textFormat';
+import { reportUsage } from '../../../../src/sim/node/programUsage';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
 import { parseScrape } from '../../../support/scrape';
 import { openNodeShell } from '../node/nodeShell';
+import { openSession } from '../terminal/session';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 
@@ -185,4 +189,52 @@ test('etcd serves its metrics where --listen-metrics-urls says, and to its clien
   expect(hasLeader('ssh node-a curl -s http://cp-1:2381/metrics')).toBeUndefined();
   sh("sed -i '/listen-metrics-urls/s/127.0.0.1/0.0.0.0/' $M/etcd.yaml; sleep 20");
   expect(hasLeader('ssh node-a curl -s http://cp-1:2381/metrics')).toBe(1);
+});
+
+test("curl reads the metrics of a managed cluster's running etcd members", () => {
+  const cluster = new KubeCluster();
+  const { run } = openSession(cluster);
+  expect(parseScrape(run('curl -s e2:2379/metrics').stdout).etcd_server_has_leader).toBe(1);
+  cluster.send('etcd/e2', { type: 'STOP' });
+  expect(run('curl -sS e2:2379/metrics').stderr).toContain('curl: (7)');
+});
+
+test('a chart, a scrape and kubectl top agree on a loaded API server', () => {
+  const cluster = new KubeCluster({
+    cluster: { controlPlane: 1, nodes: 1, metrics: true },
+    ready: 20,
+  });
+  const { run } = openSession(cluster);
+  const id = 'apiserver/kube-apiserver-cp-1';
+  const demand = { milliCpu: 700, bytes: 300 * 2 ** 20 };
+  for (const effect of reportUsage(id, demand))
+    if (effect.kind === 'call') cluster.send(effect.to, effect.body);
+  cluster.runFor(16);
+  const scrape = () => {
+    const { id: request, body } = cluster.request('GET', '/metrics');
+    // The server prints the numbers that it had as the request arrived.
+    const arrival = worlds.get(request) ?? expect.fail('the request has not arrived');
+    const [chart] = readSignals(arrival.world, arrival.at).apiServers;
+    return { samples: parseScrape(String(body)), chart, at: arrival.at };
+  };
+  const worlds = new Map<string, { world: KubeCluster['world']; at: number }>();
+  cluster.onEvent = ({ body, at }, world) => {
+    if (body.type === 'ApiRequest') worlds.set((body as ApiRequest).id, { world, at });
+  };
+  const first = scrape();
+  cluster.runFor(10);
+  const { samples, chart, at } = scrape();
+  const sum = (pattern: RegExp) =>
+    sumBy(Object.entries(samples), ([series, value]) => (pattern.test(series) ? value : 0));
+  expect(chart?.responses).toBe(sum(/^apiserver_request_total/));
+  expect(chart?.requestDurations.count).toBe(
+    sum(/^apiserver_request_duration_seconds_count(?!.*"WATCH")/),
+  );
+  expect(chart?.memoryBytes).toBe(samples.process_resident_memory_bytes);
+  expect(chart?.cpuSeconds).toBeCloseTo(sum(/^process_cpu/), 1);
+  const top = run('kubectl top pod -n kube-system kube-apiserver-cp-1 --no-headers').stdout;
+  const [, cpu, memory] = top.trim().split(/\s+/);
+  const cpuSeconds = sum(/^process_cpu/) - Number(first.samples.process_cpu_seconds_total);
+  expect([cpu, memory]).toEqual(['750m', `${sum(/^process_resident/) / 2 ** 20}Mi`]);
+  expect((cpuSeconds * 1e6) / (at - first.at)).toBeCloseTo(0.75, 2);
 });

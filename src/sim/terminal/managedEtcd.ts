@@ -1,0 +1,34 @@
+/** Lets the workstation's curl reach the etcd members of a managed cluster, as its etcdctl does. */
+
+import { toMemberId } from '../etcd/memberId';
+import type { MemberState } from '../etcd/types';
+import type { Entities, Micros } from '../kernel/types';
+import { collectEtcdMetrics } from '../metrics/etcdMetrics';
+import { formatMetrics, SCRAPE_HEADERS } from '../metrics/textFormat';
+import type { NetworkReply, NetworkRequest } from '../shell/types';
+
+const CLIENT_PORT = 2379;
+
+/** Returns null unless the request is for a member. A member has a name, but no address. */
+export function answerForManagedMember(
+  request: NetworkRequest,
+  entities: Entities,
+  now: Micros,
+): NetworkReply | null {
+  const name = request.kind === 'resolve' ? request.name : request.host;
+  const self = toMemberId(name);
+  const state = entities.get(self)?.state as MemberState | undefined;
+  if (state === undefined) return null;
+  if (request.kind === 'resolve') return { kind: 'addresses', name, addresses: [name] };
+  if (state.status === 'stopped') return { kind: 'refused' };
+  if (request.kind === 'connect' && request.port === CLIENT_PORT) return { kind: 'connected' };
+  const isScrape = request.kind === 'http' && !request.isTls && request.path === '/metrics';
+  if (request.port !== CLIENT_PORT || !isScrape)
+    return {
+      kind: 'unsimulated',
+      reason: `only http://${name}:${CLIENT_PORT}/metrics is simulated; use etcdctl for the rest`,
+    };
+  if (state.status === 'paused') return { kind: 'timeout' };
+  const body = formatMetrics('etcd', collectEtcdMetrics({ self, state, entities, now }));
+  return { kind: 'response', status: 200, body, headers: SCRAPE_HEADERS };
+}
