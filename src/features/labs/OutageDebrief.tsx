@@ -36,7 +36,7 @@ export function OutageReport({ outage: { report, simplified } }: { readonly outa
           <a className="link" href={report.url} target="_blank" rel="noreferrer">
             {report.title}
           </a>{' '}
-          ({report.by}, {report.year})
+          ({[report.by, report.year].filter(Boolean).join(', ')})
         </p>
       </div>
       <h2>{texts.simplified}</h2>

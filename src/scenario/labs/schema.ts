@@ -184,7 +184,7 @@ const variantFields = {
 const report = v.strictObject({
   title: v.string("write the report's own title"),
   by: v.string('write who published the report'),
-  year: integer(2014, 2100),
+  year: v.exactOptional(integer(2014, 2100)),
   url: v.pipe(v.string(), v.regex(/^https:\/\/\S+$/, 'write an address that starts with https://')),
 });
 

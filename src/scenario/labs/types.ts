@@ -51,7 +51,7 @@ export interface Outage {
   readonly report?: {
     readonly title: string;
     readonly by: string;
-    readonly year: number;
+    readonly year?: number;
     readonly url: string;
   };
   /** How the lab differs from the report. */
