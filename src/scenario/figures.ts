@@ -293,6 +293,7 @@ export const FIGURES = [
       'reasons',
       'use',
       'seats',
+      'memory',
       'schedulers',
       'events',
     ],

@@ -146,7 +146,7 @@ export const LESSON_PATH: readonly Chapter[] = [
       ko: '사용자, 공정성, 오토스케일링, 축출',
     },
     component: 'apiserver',
-    lessons: ['no-control-plane', 'priority-and-fairness', 'autoscaler'],
+    lessons: ['no-control-plane', 'priority-and-fairness', 'autoscaler', 'node-pressure'],
   },
   {
     slug: 'cap',
@@ -172,6 +172,7 @@ export const LESSON_PATH: readonly Chapter[] = [
 /** Lessons that are about another component than the rest of their chapter. */
 export const LESSON_COMPONENTS: Readonly<Record<string, ControlPlaneComponent>> = {
   'high-availability': 'etcd',
+  'node-pressure': 'scheduler',
   cloud: 'cloud-controller-manager',
   'cloud-load-balancers': 'cloud-controller-manager',
 };

@@ -195,4 +195,28 @@ export const SCHEDULER_TERMS: readonly GlossaryEntry[] = [
     lesson: 'taints',
     aliases: ['evicts', 'evicted'],
   },
+  {
+    name: { en: 'node-pressure eviction', ko: '노드 압박 축출' },
+    definition: {
+      en: 'is how the kubelet frees memory or disk space. Pods that use more than they request go first.',
+      ko: 'kubelet이 메모리나 디스크를 확보하는 방법이에요. request보다 많이 쓰는 파드부터 축출해요.',
+    },
+    lesson: 'node-pressure',
+  },
+  {
+    name: { en: 'eviction threshold', ko: '축출 임계값' },
+    definition: {
+      en: 'is the amount of available memory or disk space below which the kubelet evicts pods.',
+      ko: '남은 메모리나 디스크가 이 값보다 적어지면 kubelet이 파드를 축출해요.',
+    },
+    lesson: 'node-pressure',
+  },
+  {
+    name: { en: 'MemoryPressure', ko: 'MemoryPressure' },
+    definition: {
+      en: 'is the condition of a node whose available memory has fallen below an eviction threshold.',
+      ko: '남은 메모리가 축출 임계값보다 적어진 노드의 컨디션이에요.',
+    },
+    lesson: 'node-pressure',
+  },
 ];

@@ -4,8 +4,11 @@ import { getNewestStore, listMembers } from '../etcd/members';
 import { createRunIndex } from '../inspection/eventIndex';
 import type { Micros } from '../kernel/types';
 import { getObjectKey } from '../kube/api';
+import { toWholeUnits } from '../kube/quantity';
 import { toRunMicros } from '../kube/time';
 import type { Deployment, KubeEvent, Node, Pod } from '../kube/types';
+import type { KubeletState } from '../kubelet/types';
+import { getPodMemoryBytes } from '../kubelet/usage';
 import { getPodRequests } from './framework/podRequests';
 import { buildSnapshotFromObjects } from './review';
 import type { ResourceAmounts, SchedulingReview } from './types';
@@ -32,6 +35,16 @@ export interface PlacementNode {
   readonly node: Node;
   readonly allocatable: ResourceAmounts;
   readonly requested: ResourceAmounts;
+  /** Absent if the Node has no machine. */
+  readonly memory?: NodeMemory | undefined;
+}
+/** What a node's kubelet measures. */
+interface NodeMemory {
+  readonly capacityBytes: number;
+  /** It evicts if less than this is available. */
+  readonly thresholdBytes: number;
+  /** Bytes by the pod's UID. */
+  readonly usedByPod: Readonly<Record<string, number>>;
 }
 export interface PlacementPod {
   /** For example `pod/default/web`. */
@@ -138,11 +151,34 @@ export function buildPlacementView(
     id: 'placement',
     nodes: [...buildSnapshotFromObjects(stored).nodes.values()].flatMap(
       ({ name, node, allocatable, requested }) =>
-        node === null ? [] : { id: `node/${name}`, name, node, allocatable, requested },
+        node === null
+          ? []
+          : {
+              id: `node/${name}`,
+              name,
+              node,
+              allocatable,
+              requested,
+              memory: readMemory(world, name),
+            },
     ),
     pods: pods.sort((a, b) => rank(a) - rank(b) || a.createdAt - b.createdAt),
     deployments: stored.filter((object): object is Deployment => object.kind === 'Deployment'),
     firstRefusal: firstRefusalEvent === undefined ? null : reviewAt(firstRefusalEvent),
+  };
+}
+
+function readMemory({ entities, at }: QueryContext['world'], node: string): NodeMemory | undefined {
+  const kubelet = entities.get(`kubelet/${node}`)?.state as KubeletState | undefined;
+  if (kubelet === undefined) return undefined;
+  const { spec, machine } = kubelet;
+  const thresholds = spec.eviction.thresholds.filter(({ resource }) => resource === 'memory');
+  return {
+    capacityBytes: toWholeUnits(spec.capacity.memory),
+    thresholdBytes: Math.max(0, ...thresholds.map(({ bytes }) => bytes)),
+    usedByPod: Object.fromEntries(
+      [...machine.pods.values()].map((pod) => [pod.uid, getPodMemoryBytes(machine, pod, at)]),
+    ),
   };
 }
 

@@ -8,7 +8,7 @@ import {
   readLastOutput,
   readNodeName,
 } from './manifests';
-import { combine, listNames, type ReadValue, type Topic, text, YES_NO } from './topic';
+import { combine, createTopic, listNames, type ReadValue, type Topic, text, YES_NO } from './topic';
 
 const NODES = listNames('node-', 3);
 const SSD = { disk: 'ssd' };
@@ -250,4 +250,35 @@ const placement: Topic = {
   ),
 };
 
-export const SCHEDULING_TOPICS = [filter, pending, winner, placement];
+const pressure = createTopic(
+  'node-pressure',
+  combine(['200Mi', '800Mi'], ['200Mi', '800Mi']),
+  (highRequest, lowRequest) => {
+    const priorityClass = {
+      apiVersion: 'scheduling.k8s.io/v1',
+      kind: 'PriorityClass',
+      metadata: { name: 'high' },
+      value: 1_000,
+    };
+    const high = createPod('high', { priorityClassName: 'high' }, { memory: highRequest });
+    return {
+      prompt: text(
+        `Two pods use 500Mi each. The pod “high” has priority 1000 and requests ${highRequest}, and “low” has priority 0 and requests ${lowRequest}. The node runs low on memory. Does the kubelet evict “low” first?`,
+        `파드 2개가 500Mi씩 써요. high 파드는 우선순위가 1000이고 request가 ${highRequest}, low 파드는 우선순위가 0이고 request가 ${lowRequest}예요. 노드의 메모리가 부족해지면 kubelet은 low 파드를 먼저 축출할까요?`,
+      ),
+      experiment: {
+        cluster: { ...createCluster(1), images: { nginx: { uses: { memory: '500Mi' } } } },
+        timeline: [
+          apply(5, priorityClass),
+          apply(6, high, createPod('low', {}, { memory: lowRequest })),
+          { at: '12s', do: 'fill', target: 'node-1', what: 'memory', leaves: '50Mi' },
+        ],
+        seconds: 25,
+      },
+      readAnswer: (get) => get('events.reasons.Evicted.object') === 'Pod/low',
+    };
+  },
+  YES_NO,
+);
+
+export const SCHEDULING_TOPICS = [filter, pending, winner, placement, pressure];

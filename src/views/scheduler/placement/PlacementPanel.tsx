@@ -70,7 +70,9 @@ export function getLiveLayers(
   const lastLayers = ['waiting', ...(steps.at(-1) ?? [])].filter(
     (layer) => !HISTORY_LAYERS.includes(layer),
   );
-  const hasFooter = !lastLayers.some((layer) => ['use', 'schedulers', 'rope'].includes(layer));
+  const hasFooter = !lastLayers.some((layer) =>
+    ['use', 'memory', 'schedulers', 'rope'].includes(layer),
+  );
   const explanationLayers = hasFooter ? ['verdicts', 'message'] : [];
   const { subject } = getPlacementSubjects(instant);
   return {

@@ -22,6 +22,7 @@ import {
   type PlacementInput,
 } from './placementContext';
 import { layoutFooter } from './placementFooter';
+import { layoutMemory } from './placementMemory';
 import { layoutRows } from './placementRows';
 import { layoutSchedulers } from './placementSchedulers';
 import { layoutUsage } from './placementUsage';
@@ -33,7 +34,7 @@ export function layoutPlacement(input: PlacementInput): readonly Mark[] {
   const ctx = createPlacementContext(input);
   const { bounds, allLayers, show, isNarrow } = ctx;
   const arrange = chooseArrangement(allLayers);
-  const hasStages = arrange !== layoutSchedulers && canFitStages(ctx);
+  const hasStages = arrange !== layoutSchedulers && arrange !== layoutMemory && canFitStages(ctx);
   const [side, top, bottom] = [1, hasStages ? STAGES_HEIGHT + 14 : 6, 2];
   const strip = area(bounds.x + side, bounds.y + 6, bounds.width - CORNER_WIDTH, STAGES_HEIGHT);
   const inside = area(
@@ -56,6 +57,7 @@ export function layoutPlacement(input: PlacementInput): readonly Mark[] {
 function chooseArrangement(allLayers: ReadonlySet<string>) {
   if (allLayers.has('spread') || allLayers.has('zones')) return layoutColumns;
   if (allLayers.has('use')) return layoutUsage;
+  if (allLayers.has('memory')) return layoutMemory;
   return allLayers.has('schedulers') ? layoutSchedulers : layoutRows;
 }
 

@@ -98,6 +98,25 @@ const en = {
     limit: 'A request reserves CPU. A limit only caps what the running pod may use.',
   },
 
+  memoryTotals: {
+    used: {
+      title: (sum: string) => `kubelet: ${sum} used`,
+      line: 'Eviction threshold',
+      hint: (limit: string) => `The kubelet evicts a pod once more than ${limit} is in use.`,
+    },
+    requested: {
+      title: (sum: string) => `Scheduler: ${sum} requested`,
+      line: 'Allocatable',
+      hint: (limit: string) => `The scheduler keeps the sum of the requests within ${limit}.`,
+    },
+  },
+  memoryUse: (used: string, request: string) => `${used && `uses ${used}, `}requests ${request}`,
+  /** By the reason of the DisruptionTarget condition. */
+  disruptions: {
+    TerminationByKubelet: 'Evicted by the kubelet',
+    PreemptionByScheduler: 'Preempted by the scheduler',
+  } as Readonly<Record<string, string>>,
+
   strategies: {
     LeastAllocated: 'Prefers empty nodes',
     MostAllocated: 'Prefers full nodes',
@@ -202,6 +221,21 @@ const ko: PlacementTexts = {
     pods: '파드의 request를 더한 값이에요. 스케줄러는 이 값만 비교해요.',
     limit: 'request는 CPU를 예약해요. limit은 실행 중인 파드의 사용량만 제한해요.',
   },
+
+  memoryTotals: {
+    used: {
+      title: (sum) => `kubelet: 사용량 ${sum}`,
+      line: '축출 임계값',
+      hint: (limit) => `사용량이 ${limit}보다 많아지면 kubelet이 파드를 축출해요.`,
+    },
+    requested: {
+      title: (sum) => `스케줄러: 요청량 ${sum}`,
+      line: '할당 가능',
+      hint: (limit) => `스케줄러는 request의 합을 ${limit} 이하로 유지해요.`,
+    },
+  },
+  memoryUse: (used, request) => `${used && `사용 ${used}, `}요청 ${request}`,
+  disruptions: { TerminationByKubelet: 'kubelet이 축출', PreemptionByScheduler: '스케줄러가 선점' },
 
   strategies: {
     LeastAllocated: '빈 노드 선호',

@@ -1,0 +1,168 @@
+/**
+ * The arrangement that shows the first node's memory as the kubelet and the scheduler each count
+ * it, above a row for each pod.
+ */
+
+import { sumBy } from '../../../sim/kernel/lists';
+import type { PlacementNode, PlacementPod } from '../../../sim/scheduler/placementView';
+import { type Area, area } from '../../../viz/geometry';
+import { createKitMark } from '../../../viz/kit/kitMark';
+import { createLabelMark } from '../../../viz/kit/label';
+import { createBarParts, createNodeMark } from '../../../viz/kit/node';
+import { buildRect } from '../../../viz/kit/paths';
+import { createPodMark } from '../../../viz/kit/pod';
+import type { Mark } from '../../../viz/marks';
+import {
+  compareByAge,
+  hasTerminated,
+  isUnscheduled,
+  listNodePods,
+  type PlacementContext,
+} from './placementContext';
+import { buildNodeItem, buildPodItem } from './placementItems';
+
+const PADDING = 10;
+const HEADER_HEIGHT = 30;
+const TOTAL = { height: 42, barHeight: 16 };
+const ROW = { podWidth: 76, priorityWidth: 88, textWidth: 190, barHeight: 14, maxCount: 4 };
+const LAYER = 'memory';
+
+const formatMemory = (bytes = 0) => `${Math.round(bytes / 2 ** 20)}Mi`;
+
+const getUsedBytes = ({ memory }: PlacementNode, { pod }: PlacementPod) =>
+  memory?.usedByPod[pod.metadata.uid] ?? 0;
+
+export function layoutMemory(ctx: PlacementContext, space: Area): Mark[] {
+  const [node] = ctx.nodes;
+  if (node?.memory === undefined) return [];
+  const placed = ctx.pods.filter(({ pod }) => pod.spec.nodeName === node.name).sort(compareByAge);
+  // Pods that have ended give up their rows first.
+  const surplus = placed.filter(hasTerminated).slice(0, Math.max(0, placed.length - ROW.maxCount));
+  const pods = placed.filter((item) => !surplus.includes(item));
+  const rowsTop = HEADER_HEIGHT + 2 * TOTAL.height + 6;
+  const rowCount = Math.max(ROW.maxCount, pods.length);
+  const freeHeight = space.height - rowsTop - PADDING;
+  const rowHeight = Math.min(ctx.isNarrow ? 46 : 36, freeHeight / (rowCount + 1));
+  const box = area(space.x, space.y + rowHeight, space.width, rowsTop + rowCount * rowHeight + 4);
+  const inside = area(box.x + PADDING, box.y, box.width - 2 * PADDING, rowHeight);
+  const fullBytes = Math.max(
+    node.memory.capacityBytes / 2,
+    ...ctx.pods.flatMap((item) => [item.requests.memory ?? 0, getUsedBytes(node, item)]),
+  );
+  const layoutAt = (item: PlacementPod, y: number) =>
+    layoutPodRow(ctx, node, item, { ...inside, y }, fullBytes);
+  const waiting = ctx.pods.find(isUnscheduled);
+  return [
+    createNodeMark(buildNodeItem(ctx, node), box),
+    ...layoutTotals(ctx, node, { ...inside, y: box.y + HEADER_HEIGHT }),
+    ...pods.flatMap((item, i) => layoutAt(item, box.y + rowsTop + i * rowHeight)),
+    ...(waiting ? layoutAt(waiting, space.y) : []),
+  ];
+}
+
+/** Two bars on one scale. Each has a line where its component starts to evict. */
+function layoutTotals(ctx: PlacementContext, node: PlacementNode, { x, y, width }: Area): Mark[] {
+  const { capacityBytes = 1, thresholdBytes = 0 } = node.memory ?? {};
+  const { memoryTotals } = ctx.labels;
+  const totals = [
+    {
+      name: 'used',
+      getBytes: (item: PlacementPod) => getUsedBytes(node, item),
+      limit: capacityBytes - thresholdBytes,
+    },
+    {
+      name: 'requested',
+      getBytes: (item: PlacementPod) => item.requests.memory ?? 0,
+      limit: node.allocatable.memory ?? 0,
+    },
+  ] as const;
+  const pods = listNodePods(ctx, node).sort(compareByAge);
+  return totals.flatMap(({ name, getBytes, limit }, i) => {
+    const { title, line, hint } = memoryTotals[name];
+    const bar = area(x, y + i * TOTAL.height + 20, width, TOTAL.barHeight);
+    const segments = pods.map((item) => ({
+      tone: buildPodItem(ctx, item).tone,
+      fraction: getBytes(item) / capacityBytes,
+    }));
+    const parts = createBarParts(segments, { ...bar, x: 0, y: 0 }).map((part) =>
+      name === 'used' && part.tone ? { ...part, fill: 'tone' as const } : part,
+    );
+    const sum = sumBy(pods, getBytes);
+    const lineX = x + (width * limit) / capacityBytes;
+    const item = { layer: LAYER, label: hint(formatMemory(limit)) };
+    return [
+      createKitMark('label', { ...item, id: `all-${name}` }, 'muted', bar, { parts }),
+      createLabelMark(
+        { ...item, id: `sum-${name}`, text: title(formatMemory(sum)), style: 'strong' },
+        { x, y: bar.y - 10 },
+      ),
+      createKitMark(
+        'label',
+        { ...item, id: `line-${name}` },
+        'fail',
+        area(lineX - 1, bar.y - 3, 2, bar.height + 6),
+        { body: { radius: 0, fill: 'tone' } },
+      ),
+      createLabelMark(
+        { ...item, id: `limit-${name}`, text: line, style: sum > limit ? 'right no' : 'right' },
+        { x: lineX, y: bar.y - 10 },
+      ),
+    ];
+  });
+}
+
+/** The pale bar is the request, and the solid one is what the pod uses. */
+function layoutPodRow(
+  ctx: PlacementContext,
+  node: PlacementNode,
+  item: PlacementPod,
+  row: Area,
+  fullBytes: number,
+): Mark[] {
+  const { labels, isNarrow } = ctx;
+  const { metadata, spec, status } = item.pod;
+  const pod = buildPodItem(ctx, item);
+  const [used, request] = [getUsedBytes(node, item), item.requests.memory ?? 0];
+  const disruption = status.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason;
+  const fate = labels.disruptions[disruption ?? ''];
+  const amounts = labels.memoryUse(used === 0 ? '' : formatMemory(used), formatMemory(request));
+  const label =
+    fate === undefined ? `${metadata.name}: ${amounts}` : (status.message ?? pod.label ?? '');
+  const common = { layer: LAYER, label };
+  const middle = row.y + 12;
+  const barX = row.x + ROW.podWidth + ROW.priorityWidth + 8;
+  const bar = isNarrow
+    ? area(row.x, row.y + 27, row.width, ROW.barHeight - 2)
+    : area(barX, row.y + 5, row.x + row.width - ROW.textWidth - barX, ROW.barHeight);
+  const toWidth = (bytes: number) => (bar.width * bytes) / fullBytes;
+  const requestPart = {
+    path: buildRect(area(0, 0, toWidth(hasTerminated(item) ? 0 : request), bar.height)),
+    ...({ fill: 'tint', stroke: 'tone', strokeWidth: 0.8 } as const),
+  };
+  return [
+    createPodMark({ ...pod, layer: LAYER, label }, row, { width: ROW.podWidth }),
+    createLabelMark(
+      { ...common, id: `priority-${metadata.uid}`, text: labels.priority(spec.priority ?? 0) },
+      { x: row.x + ROW.podWidth + 6, y: middle },
+    ),
+    createKitMark('label', { ...common, id: `request-${metadata.uid}` }, pod.tone, bar, {
+      parts: [requestPart],
+    }),
+    createKitMark(
+      'label',
+      { ...common, id: `use-${metadata.uid}` },
+      pod.tone,
+      area(bar.x, bar.y + 3, toWidth(used), bar.height - 6),
+      { body: { radius: 0, fill: 'tone' } },
+    ),
+    createLabelMark(
+      {
+        ...common,
+        id: `amounts-${metadata.uid}`,
+        text: fate ?? amounts,
+        style: fate === undefined ? 'right' : 'right strong no',
+      },
+      { x: row.x + row.width, y: middle },
+    ),
+  ];
+}
