@@ -8,7 +8,7 @@ import type { InFlightRequest, WatchCache } from '../types';
 import type { LoadSettings } from './types';
 
 /** The size of an object as JSON. */
-export const getJsonBytes = memoizeByIdentity((object: object) => JSON.stringify(object).length);
+const getJsonBytes = memoizeByIdentity((object: object) => JSON.stringify(object).length);
 
 export function getObjectWeight(settings: LoadSettings, object: KubeObject): number {
   const { kind, metadata } = object;
