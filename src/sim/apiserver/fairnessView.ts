@@ -3,7 +3,6 @@
 import type { QueryContext } from '../cluster/contract';
 import { listStates } from '../cluster/hosts';
 import { countWaitingCopies } from './load/seating';
-import type { StandsFor } from './load/types';
 import type { ApiServerState, InFlightRequest, PriorityLevelState } from './types';
 
 export interface FairnessView {
@@ -17,7 +16,6 @@ export interface FairnessView {
   readonly lists: { readonly cache: number; readonly etcd: number };
   /** Real watches. */
   readonly watches: number;
-  readonly standsFor: StandsFor | null;
 }
 
 export interface LevelView extends Pick<PriorityLevelState, 'name' | 'seats' | 'rejected'> {
@@ -52,7 +50,6 @@ export function buildFairnessView({ world }: QueryContext): FairnessView | null 
     cpu: { used: (load?.usage.milliCpu ?? 0) / 1_000, limit: (load?.milliCpu ?? 0) / 1_000 },
     lists,
     watches: [...watchers.values()].flat().reduce((sum, { weight }) => sum + weight, 0),
-    standsFor: load?.settings.standsFor ?? null,
   };
 }
 

@@ -1,6 +1,5 @@
 /** A row for each priority level: its name, its users' queues and its seats. Below is what they share. */
 
-import { describeStandsFor } from '../../../explain/standsFor';
 import type { FairnessView, FlowView, LevelView } from '../../../sim/apiserver/fairnessView';
 import { sumBy } from '../../../sim/kernel/lists';
 import { type Area, area } from '../../../viz/geometry';
@@ -48,7 +47,7 @@ export function layoutFairness(view: FairnessView, canvas: Canvas): Mark[] {
   const queueWidth = isNarrow ? 104 : 0.25 * width;
   const gap = isNarrow ? GAP / 2 : GAP;
   const seatsX = nameWidth + queueWidth + 2 * gap;
-  const footerHeight = (isNarrow ? 2 : 1) * (BOX_HEIGHT + 4) + 18;
+  const footerHeight = (isNarrow ? 2 : 1) * (BOX_HEIGHT + 4) + 6;
   const getSize = ({ seats }: LevelView) => ((seats ?? 0) > 150 ? TALL_ROW : 1);
   const unit = (height - HEADER_HEIGHT - footerHeight - 4) / sumBy(levels, getSize);
   let y = HEADER_HEIGHT;
@@ -79,7 +78,7 @@ export function layoutFairness(view: FairnessView, canvas: Canvas): Mark[] {
       header('queues', texts.queues, nameWidth + gap),
       ...rows.flatMap(layoutQueues),
     ]),
-    ...layoutFooter(view, canvas, y + 4),
+    ...layoutFooter(view, canvas, y + 10),
   ];
 }
 
@@ -171,7 +170,7 @@ function layoutQueues({ level, server, texts, queues: bounds }: Row): Mark[] {
 }
 
 function layoutFooter(view: FairnessView, canvas: Canvas, y: number): Mark[] {
-  const { id: entity, cpu, lists, watches, standsFor } = view;
+  const { id: entity, cpu, lists, watches } = view;
   const { width, isNarrow, lang } = canvas;
   const texts = fairnessTexts[lang];
   const cpuArea = area(0, y, isNarrow ? width : 0.3 * width, BOX_HEIGHT);
@@ -187,8 +186,6 @@ function layoutFooter(view: FairnessView, canvas: Canvas, y: number): Mark[] {
     `${texts.lists(lists.cache)}, ${texts.watches(watches)}`,
     texts.lists(lists.cache),
   ];
-  const scale = standsFor ? describeStandsFor(standsFor).map((text) => text[lang]) : [];
-  const note = { id: 'scale', text: scale.join(' · '), style: 'quiet' };
   return [
     ...assignLayer('cpu', [
       createBoxMark(
@@ -206,6 +203,5 @@ function layoutFooter(view: FairnessView, canvas: Canvas, y: number): Mark[] {
         area(etcdX, top, width - etcdX, BOX_HEIGHT),
       ),
     ]),
-    createLabelMark(note, { x: 0, y: top + BOX_HEIGHT + 12 }, isNarrow ? 9.5 : 10.5, width),
   ];
 }

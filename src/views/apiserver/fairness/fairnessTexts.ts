@@ -4,7 +4,7 @@ const format = (count: number) => count.toLocaleString('en-US');
 
 /** Who the default FlowSchemas send to each level. */
 const MEMBERS_EN: Readonly<Record<string, string>> = {
-  exempt: 'system:masters, probes',
+  exempt: 'system:masters',
   'leader-election': 'leader leases',
   'node-high': 'node heartbeats',
   'workload-low': 'ServiceAccounts',
@@ -12,7 +12,7 @@ const MEMBERS_EN: Readonly<Record<string, string>> = {
 };
 
 const MEMBERS_KO: Readonly<Record<string, string>> = {
-  exempt: 'system:masters, 프로브',
+  exempt: 'system:masters',
   'leader-election': '리더 리스',
   'node-high': '노드 하트비트',
   'workload-low': '서비스어카운트',
