@@ -24,7 +24,14 @@ import { buildNodeItem, buildPodItem } from './placementItems';
 const PADDING = 10;
 const HEADER_HEIGHT = 30;
 const TOTAL = { height: 42, barHeight: 16 };
-const ROW = { podWidth: 76, priorityWidth: 88, textWidth: 190, barHeight: 14, maxCount: 4 };
+const ROW = {
+  podWidth: 76,
+  priorityWidth: 88,
+  textWidth: 190,
+  barHeight: 14,
+  narrowBarHeight: 8,
+  maxCount: 4,
+};
 const LAYER = 'memory';
 
 const formatMemory = (bytes = 0) => `${Math.round(bytes / 2 ** 20)}Mi`;
@@ -85,7 +92,9 @@ function layoutTotals(ctx: PlacementContext, node: PlacementNode, { x, y, width 
       fraction: getBytes(item) / capacityBytes,
     }));
     const parts = createBarParts(segments, { ...bar, x: 0, y: 0 }).map((part) =>
-      name === 'used' && part.tone ? { ...part, fill: 'tone' as const } : part,
+      name === 'used' && part.tone
+        ? { ...part, fill: 'tone' as const, stroke: 'panel' as const, strokeWidth: 1.5 }
+        : part,
     );
     const sum = sumBy(pods, getBytes);
     const lineX = x + (width * limit) / capacityBytes;
@@ -132,11 +141,11 @@ function layoutPodRow(
   const middle = row.y + 12;
   const barX = row.x + ROW.podWidth + ROW.priorityWidth + 8;
   const bar = isNarrow
-    ? area(row.x, row.y + 27, row.width, ROW.barHeight - 2)
+    ? area(row.x, row.y + 25, row.width, ROW.narrowBarHeight)
     : area(barX, row.y + 5, row.x + row.width - ROW.textWidth - barX, ROW.barHeight);
   const toWidth = (bytes: number) => (bar.width * bytes) / fullBytes;
   const requestPart = {
-    path: buildRect(area(0, 0, toWidth(hasTerminated(item) ? 0 : request), bar.height)),
+    path: buildRect(area(0, 0, toWidth(request), bar.height)),
     ...({ fill: 'tint', stroke: 'tone', strokeWidth: 0.8 } as const),
   };
   return [
@@ -146,13 +155,13 @@ function layoutPodRow(
       { x: row.x + ROW.podWidth + 6, y: middle },
     ),
     createKitMark('label', { ...common, id: `request-${metadata.uid}` }, pod.tone, bar, {
-      parts: [requestPart],
+      parts: hasTerminated(item) || request === 0 ? [] : [requestPart],
     }),
     createKitMark(
       'label',
       { ...common, id: `use-${metadata.uid}` },
       pod.tone,
-      area(bar.x, bar.y + 3, toWidth(used), bar.height - 6),
+      area(bar.x, bar.y + bar.height / 4, toWidth(used), bar.height / 2),
       { body: { radius: 0, fill: 'tone' } },
     ),
     createLabelMark(
