@@ -37,7 +37,7 @@ const SYNONYMS: readonly (readonly string[])[] = [
   ['rollback', 'undo', 'revert', '되돌', '롤백'],
   ['component', 'part', '구성', '컴포넌트'],
   ['etymology', '어원', '유래'],
-  ['deny', 'reject', '거부', '거절'],
+  ['deny', 'reject', '거부'],
   ['cronjob', 'nightly', 'night', 'daily', 'periodically', '주기적'],
 ];
 

@@ -264,7 +264,7 @@ const pressure = createTopic(
     return {
       prompt: text(
         `Two pods use 500Mi each. The pod “high” has priority 1000 and requests ${highRequest}, and “low” has priority 0 and requests ${lowRequest}. The node runs low on memory. Does the kubelet evict “low” first?`,
-        `파드 2개가 500Mi씩 써요. high 파드는 우선순위가 1000이고 request가 ${highRequest}, low 파드는 우선순위가 0이고 request가 ${lowRequest}예요. 노드의 메모리가 부족해지면 kubelet은 low 파드를 먼저 축출할까요?`,
+        `파드 2개가 500Mi씩 써요. high 파드(request ${highRequest})는 우선순위가 1000이고, low 파드(request ${lowRequest})는 0이에요. 노드의 메모리가 부족해지면 kubelet은 low 파드를 먼저 축출할까요?`,
       ),
       experiment: {
         cluster: { ...createCluster(1), images: { nginx: { uses: { memory: '500Mi' } } } },
