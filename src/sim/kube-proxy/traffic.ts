@@ -14,6 +14,7 @@ import {
   type LoadBody,
   type NetworkResult,
   PROXY_ID_PREFIX,
+  type ProxyState,
   type RequestCounts,
   type RequestRecord,
   type SendRequestBody,
@@ -82,9 +83,11 @@ function sendLoadRequest(
   const effects: Effect[] = [
     { kind: 'timer', key: service, after: Math.round(1_000_000 / rate), body: next },
   ];
-  const hosts = listHosts(entities)
-    .filter((host) => isPoweredOn(host) && (from === '' || host.spec.name === from))
-    .slice(0, MAX_CLIENT_NODES);
+  const powered = listHosts(entities).filter(
+    (host) => isPoweredOn(host) && (from === '' || host.spec.name === from),
+  );
+  const joined = powered.filter((host) => hasJoined(entities, host));
+  const hosts = (joined.length > 0 ? joined : powered).slice(0, MAX_CLIENT_NODES);
   const client = hosts[count % hosts.length];
   if (client === undefined)
     return [...effects, ...failWithoutClient(timer, from, weight, entities, event)];
@@ -93,6 +96,13 @@ function sendLoadRequest(
   const flow = { key: service, perSecond: rate * weight };
   const source = { kind: 'load', service, weight, flow } as const;
   return [...effects, callProxy(client.spec.name, { type: 'SEND_REQUEST', source, request })];
+}
+
+/** A spare machine has no Service rules, so users do not enter through it until it is a node. */
+function hasJoined(entities: Entities, { spec, node }: KubeletState): boolean {
+  const proxy = entities.get(PROXY_ID_PREFIX + spec.name)?.state as ProxyState | undefined;
+  const hasProxyNeverRun = proxy?.isFrozen === true && proxy.boot === 0;
+  return node.isRegistered || !hasProxyNeverRun;
 }
 
 /** Users do not stop asking because the nodes through which they enter are off. */

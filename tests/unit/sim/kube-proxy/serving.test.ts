@@ -134,6 +134,12 @@ describe('on machines', () => {
     expect(getUsers(cluster).servedFor).toBe(0);
   });
 
+  it('sends no request from a spare machine that has not joined', () => {
+    const cluster = createCluster({}, { nodes: 1, controlPlane: { nodes: 1, spares: ['node-d'] } });
+    sendLoad(cluster, 1, 3);
+    expect(getUsers(cluster)).toMatchObject({ failed: 0, successPercent: 100 });
+  });
+
   it('fails the requests while CoreDNS has no pod', () => {
     const cluster = createCluster({ calls }, machines);
     const command = 'kubectl -n kube-system scale deploy/coredns --replicas=0';
