@@ -20,7 +20,10 @@ export default function ChartsPanel({ instant, size }: PanelProps) {
   const { store, session, labRules } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const scale = useOrreryState(({ view }) => getAxisScale(size.width, view.theme));
-  const names = useOrreryState(({ run }) => run?.input.scenario.charts);
+  const listed = useOrreryState(({ run }) => run?.input.scenario.charts);
+  const isUnsolvedLab = !useOrreryState(canAskWhy) && labRules !== undefined;
+  // The other charts show symptoms. CoreDNS has one only where it is the cause.
+  const names = isUnsolvedLab ? listed?.filter((name) => name !== 'dns') : listed;
   const { from, to, stop } = useTimeAxis();
   const view = useChartsView(stop, names, instant.at);
   const other = useDashedView(stop, view?.charts.map(({ name }) => name) ?? []);
