@@ -94,8 +94,8 @@ lesson:
   - id: rush
     stop: { moment: rush, plus: 100ms }
     clauses:
-      - en: Now three times as many requests arrive. The pods would need more than their CPU limit, which equals their request.
-        ko: 이제 요청이 3배로 늘어요. 파드의 CPU limit은 request와 같은데, 그보다 많은 CPU가 필요해져요.
+      - en: Now three times as many users arrive. Each pod would need more CPU than its limit, which is twice what it used before.
+        ko: 이제 사용자가 3배로 늘어요. 파드의 CPU limit은 지금까지 쓰던 양의 2배인데, 그보다 많은 CPU가 필요해져요.
     notes:
       en: "If students are stuck, ask: how does the autoscaler learn that there are more requests?"
       ko: 학생들이 막히면 이렇게 물어보세요. 오토스케일러는 요청이 늘었다는 것을 어떻게 알까요?
@@ -107,8 +107,8 @@ lesson:
         - text: { en: "Nothing, pods are added in time", ko: 파드가 제때 늘어서 아무 일도 없어요 }
           if: { at: reveal, path: users.failed, equals: 0 }
           because:
-            en: The autoscaler sees no requests. It sees only the CPU that they have already used.
-            ko: 오토스케일러는 요청을 보지 못해요. 요청이 이미 사용한 CPU만 볼 수 있어요.
+            en: The autoscaler does not count users. It sees only the CPU that the pods have used.
+            ko: 오토스케일러는 사용자 수를 몰라요. 파드가 이미 사용한 CPU만 볼 수 있어요.
         - text: { en: The pods are killed, ko: 파드가 강제 종료돼요 }
           if: { at: reveal, path: pods.restarts, atLeast: 1 }
           because:
@@ -121,8 +121,8 @@ lesson:
     clauses:
       - en: The limit slows the pods down, which is called throttling. About a third of the requests time out.
         ko: 파드가 limit에서 스로틀링(throttling)되고, 요청 3개 중 1개꼴로 타임아웃돼요.
-      - en: Usage is collected every fifteen seconds, and the autoscaler looks no more often.
-        ko: 사용량은 15초마다 수집되고, 오토스케일러도 15초마다 확인해요.
+      - en: The autoscaler has not reacted yet. It checks the usage only every fifteen seconds.
+        ko: 오토스케일러는 아직 반응하지 않았어요. 사용량을 15초마다 확인하기 때문이에요.
     real:
       - command: kubectl top pods
   - id: how-many
@@ -151,10 +151,10 @@ lesson:
     answers: true
     facts: { wait: { between: [rush, helped] } }
     clauses:
-      - en: It multiplies the pods by usage over target, and writes the result to the Deployment’s `replicas`.
-        ko: 파드 수에 사용량을 곱하고 목표로 나눈 값을 디플로이먼트의 `replicas` 필드에 써요.
-      - en: The new pods must still start. All users are served again {wait} after the rush began.
-        ko: 새 파드가 시작하는 데도 시간이 걸려요. 요청이 몰린 지 {wait} 만에 다시 모두 성공해요.
+      - en: Pods × usage ÷ target makes four. The autoscaler writes that to the Deployment’s `replicas`.
+        ko: 파드 수 × 사용량 ÷ 목표는 4예요. 오토스케일러는 이 값을 디플로이먼트의 `replicas` 필드에 써요.
+      - en: The new pods also need time to start, so requests have been failing for {wait}.
+        ko: 새 파드가 시작하는 데도 시간이 걸려요. 그래서 {wait} 동안 일부 요청이 실패했어요.
         when: { moment: helped }
     real:
       - command: kubectl describe hpa shop
@@ -166,8 +166,8 @@ lesson:
         path: objects.horizontalpodautoscalers.default/shop.status.currentMetrics.0.resource.current.averageUtilization
         at: { moment: again, plus: 1s }
     clauses:
-      - en: "The limit had hidden a part of the demand: four pods still use {usage}%."
-        ko: limit 때문에 수요의 일부가 가려져 있었어요. 파드 4개도 여전히 {usage}%를 써요.
+      - en: "The limit had hidden part of the demand: the four pods still used {usage}% of their request."
+        ko: limit 때문에 수요의 일부가 가려져 있었어요. 파드 4개일 때도 request의 {usage}%를 썼어요.
       - en: So the next round asks for six pods, which reach the target.
         ko: 그래서 다음 계산에서 6개로 늘리고, 사용량이 목표에 도달해요.
         when: { moment: second }

@@ -111,8 +111,8 @@ lesson:
             ko: 이번 실행에서는 그렇게 되지 않았어요.
         - text: { en: They fail after a few seconds, ko: 몇 초 뒤부터 실패해요 }
           because:
-            en: Pods and forwarding rules do not expire. Each node keeps what it last learned.
-            ko: 파드와 전달 규칙에는 만료 시간이 없어요. 노드는 마지막으로 받은 내용을 유지해요.
+            en: Pods and forwarding rules do not expire.
+            ko: 파드와 전달 규칙에는 만료 시간이 없어요.
   - id: still-served
     stop: { moment: served }
     answers: true
@@ -142,8 +142,8 @@ lesson:
             ko: 이번 실행에서는 그렇게 되지 않았어요.
         - text: { en: Only when etcd is back, ko: etcd가 돌아온 뒤에야 }
           because:
-            en: The kubelet probes and restarts its containers without asking the API server.
-            ko: kubelet은 API 서버에 묻지 않고 자기 컨테이너를 검사하고 재시작해요.
+            en: The kubelet restarts it without asking the API server.
+            ko: kubelet은 API 서버에 묻지 않고 재시작해요.
   - id: kubelet-restarts
     stop: { moment: calm }
     through: [{ moment: restarted }]
@@ -172,8 +172,8 @@ lesson:
         - text: { en: All requests are served, ko: 모두 성공해요 }
           if: { at: reveal, path: services.default/shop.users.servedFor, atLeast: 10 }
           because:
-            en: kube-proxy does not check pods. Only the control plane can take one off its list.
-            ko: kube-proxy는 파드를 검사하지 않아요. 목록에서 파드를 빼는 일은 컨트롤 플레인만 할 수 있어요.
+            en: Only the control plane can take a pod out of a Service.
+            ko: 서비스에서 파드를 빼는 일은 컨트롤 플레인만 해요.
         - text: { en: About half of them fail, ko: 절반쯤 실패해요 }
           if: { at: reveal, path: services.default/shop.users.successPercent, atLeast: 1 }
           because:
@@ -189,8 +189,8 @@ lesson:
     answers: true
     component: controller-manager
     clauses:
-      - en: About half of the requests still go to the dead pod.
-        ko: 요청의 절반쯤은 여전히 죽은 파드로 가요.
+      - en: kube-proxy does not check pods, so about half of the requests still go to the dead one.
+        ko: kube-proxy는 파드를 검사하지 않아서 요청의 절반쯤은 여전히 죽은 파드로 가요.
       - en: No controller can record that the node is gone, so nothing repairs this.
         ko: 노드가 사라졌다는 사실을 어느 컨트롤러도 기록할 수 없어서 복구되지 않아요.
         when: { moment: stuck }
@@ -200,7 +200,7 @@ lesson:
     stop: { moment: removed, plus: 15s }
     component: controller-manager
     clauses:
-      - en: etcd returns. The node controller marks the pod as not ready, and it leaves the Service’s endpoints.
+      - en: etcd returns. The node controller marks the dead pod as not ready, so that pod leaves the Service’s endpoints.
         ko: etcd가 돌아와요. 노드 컨트롤러가 파드를 준비되지 않은 상태로 표시하자 서비스의 엔드포인트에서 빠져요.
         when: { moment: removed }
       - en: Every request is served again.

@@ -114,8 +114,8 @@ lesson:
         - text: { en: "mail: lowest priority", ko: "mail: 우선순위가 가장 낮아요" }
           if: { path: events.reasons.Evicted.object, equals: Pod/mail }
           because:
-            en: Priority comes second. A pod within its request is spared while another exceeds its own.
-            ko: 우선순위는 두 번째 기준이에요. request를 넘은 파드가 있으면 넘지 않은 파드는 축출되지 않아요.
+            en: Priority comes second, and `mail` is within its request.
+            ko: 우선순위는 두 번째 기준이고, `mail` 파드는 request를 넘지 않았어요.
         - text: { en: "cache: above its request", ko: "cache: request를 넘었어요" }
           if: { path: events.reasons.Evicted.object, equals: Pod/cache }
           because:
@@ -224,7 +224,7 @@ summary:
       en: A high priority protects a pod when its node runs out of memory.
       ko: 우선순위가 높은 파드는 노드의 메모리가 부족해도 안전하다.
     correction:
-      en: A pod above its request goes before any pod within its own. Only static and system-critical pods are exempt.
+      en: Pods that use more than they request go first, whatever their priority. Only static and system-critical pods are exempt.
       ko: request를 넘은 파드는 넘지 않은 어떤 파드보다 먼저 축출돼요. 스태틱 파드와 시스템 핵심 파드만 예외예요.
   task:
     text:

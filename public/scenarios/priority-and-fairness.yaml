@@ -91,9 +91,9 @@ lesson:
     stop: { moment: rollout, plus: -500ms }
     show: [levels]
     clauses:
-      - en: An API server limits how many requests it works on at the same time, and counts that capacity in seats.
+      - en: An API server works on only so many requests at once. It counts that capacity in seats.
         ko: API 서버가 동시에 처리할 수 있는 요청에는 한계가 있어요. 이 용량을 좌석(seat)으로 세어요.
-      - en: With API Priority and Fairness, FlowSchemas sort the requests into priority levels. Each level has seats of its own.
+      - en: In API Priority and Fairness, FlowSchemas sort requests into priority levels with their own seats.
         ko: API 우선순위와 공정성 기능에서는 플로우스키마(FlowSchema)가 요청을 우선순위 레벨로 나누고, 레벨마다 좌석이 따로 있어요.
     real:
       - command: kubectl get flowschemas
@@ -112,7 +112,7 @@ lesson:
   - id: rejected
     stop: { moment: rejected, plus: 100ms }
     clauses:
-      - en: "A request that finds no seat within a quarter of a minute gets `429 Too Many Requests`, and the agent tries again."
+      - en: "A request that finds no seat within fifteen seconds gets `429 Too Many Requests`, and the agent tries again."
         ko: "15초 안에 좌석을 얻지 못한 요청은 `429 Too Many Requests` 응답을 받고, 에이전트는 다시 시도해요."
         when: { moment: rejected }
     ask:
@@ -134,20 +134,20 @@ lesson:
     clauses:
       - en: The nodes stay Ready. Their heartbeats use `node-high`, whose seats no agent can fill.
         ko: 노드는 Ready로 남아요. 하트비트는 `node-high` 레벨을 쓰고, 에이전트는 그 좌석을 채우지 못해요.
-      - en: They share only the CPU with the running lists. Real levels also lend out some idle seats, which Orrery leaves out.
-        ko: 실행 중인 목록 요청과 나눠 쓰는 것은 CPU뿐이에요. 실제 레벨은 남는 좌석 일부를 빌려주기도 하지만 Orrery는 이를 생략해요.
+      - en: They still share the CPU. In a real cluster, a level can also lend some idle seats to others.
+        ko: CPU는 여전히 나눠 써요. 실제 클러스터에서는 레벨이 남는 좌석 일부를 다른 레벨에 빌려주기도 해요.
   - id: own-queue
     stop: { moment: ci, plus: 100ms }
     clauses:
-      - en: The ServiceAccount `ci` is in the agents' level, but it is another flow, and gets another queue.
-        ko: "`ci` 서비스어카운트는 에이전트와 레벨이 같지만 플로우(flow)가 달라서 다른 큐에 들어가요."
+      - en: The ServiceAccount `ci` sends a request in the agents' level. Each user's requests there are one flow, and this flow gets another queue.
+        ko: "`ci` 서비스어카운트가 에이전트와 같은 레벨로 요청을 보내요. 이 레벨에서는 사용자마다 플로우(flow)가 달라서 다른 큐에 들어가요."
         when: { moment: ci, plus: 100ms }
   - id: fairness
     stop: { moment: answered, plus: 10ms }
     facts: { wait: { between: [ci, answered] } }
     clauses:
-      - en: It gets the next free seat, ahead of hundreds of lists, and has its answer after {wait}. That is fair queuing.
-        ko: 목록 요청 수백 개보다 먼저 다음 좌석을 얻어서 {wait} 만에 응답을 받아요. 이것이 공정 큐잉(fair queuing)이에요.
+      - en: The request of `ci` gets the next free seat, ahead of hundreds of lists, and has its answer after {wait}. That is fair queuing.
+        ko: "`ci` 계정의 요청은 목록 요청 수백 개보다 먼저 좌석을 얻어서 {wait} 만에 응답을 받아요. 이것이 공정 큐잉(fair queuing)이에요."
         when: { moment: answered }
   - id: watch-cache
     stop: { moment: fix, plus: -100ms }
@@ -189,8 +189,8 @@ summary:
       ko: etcd의 부담만 덜어요. API 서버는 보내는 오브젝트를 모두 인코딩하므로 더 적게 요청해야 해요.
   task:
     text:
-      en: The agent fills `workload-low`, and `ci` has to wait. `agent:1` passes its variable `SELECTOR` as a field selector, and has its node's name in `NODE_NAME`. Keep that image running.
-      ko: 에이전트가 `workload-low` 레벨을 채워서 `ci` 계정이 기다려요. `agent:1` 이미지는 `SELECTOR` 변수를 필드 셀렉터로 보내고, `NODE_NAME` 변수에 노드 이름이 있어요. 이 이미지를 계속 실행하세요.
+      en: The agent fills `workload-low`, and `ci` has to wait. Keep `agent:1`, but make it list only its own node's pods. Its variable `SELECTOR` filters the list by a field, and `NODE_NAME` holds the node's name.
+      ko: 에이전트가 `workload-low` 레벨을 채워서 `ci` 계정이 기다려요. `agent:1` 이미지는 그대로 두고 자기 노드의 파드만 요청하게 하세요. `SELECTOR` 변수는 목록을 거르는 필드 셀렉터이고, `NODE_NAME` 변수에는 노드 이름이 있어요.
     start: 16s
     settle: 20s
     goals:

@@ -7,7 +7,7 @@ const formatCount = (count: number) => String(count).replace(/\B(?=(\d{3})+$)/g,
 
 export function describeStandsFor({ worker, objects }: StandsFor): LocalizedText[] {
   const workers = {
-    en: `each worker stands for ${formatCount(worker)}`,
+    en: `each worker stands for ${formatCount(worker)} nodes`,
     ko: `워커 1대가 ${formatCount(worker)}대를 대신해요`,
   };
   const rules = objects.map(({ kind, namespace, name, label, count }) => {

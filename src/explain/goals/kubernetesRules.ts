@@ -278,7 +278,7 @@ export const KUBERNETES_RULES: readonly PathRule[] = [
             ko: `\`${service}\` 요청이 ${seconds}초째 모두 성공하고 있어요.`,
           }
         : {
-            en: `Requests to \`${service}\` fail, or none arrives.`,
+            en: `Requests to \`${service}\` are not being served.`,
             ko: `\`${service}\` 요청이 실패하거나 도착하지 않아요.`,
           };
     },

@@ -35,7 +35,7 @@ const en = {
   describeQueue: (user: string, waiting: number) =>
     user === '' ? 'No request waits' : `${format(waiting)} requests of ${user} wait for a seat`,
   waiting: (user: string, waiting: number) => `${user} × ${format(waiting)}`,
-  rejected: (count: number) => `429 × ${format(count)}`,
+  rejected: (count: number) => `${format(count)} rejected`,
   describeRejected: (count: number) => `${format(count)} requests found no seat in time`,
   cpu: (used: number, limit: number) => [`${used.toFixed(1)} of ${limit} cores`],
   cache: 'Watch cache',
@@ -58,7 +58,7 @@ const ko: typeof en = {
       ? '기다리는 요청이 없어요'
       : `${user}의 요청 ${format(waiting)}개가 좌석을 기다려요`,
   waiting: en.waiting,
-  rejected: en.rejected,
+  rejected: (count) => `거부 ${format(count)}개`,
   describeRejected: (count) => `요청 ${format(count)}개가 제때 좌석을 얻지 못했어요`,
   cpu: (used, limit) => [`${limit}코어 중 ${used.toFixed(1)}`],
   cache: '워치 캐시',
