@@ -22,6 +22,7 @@ const en = {
   restarted: 'You were down for a while, and have filled your cache again. What do you do?',
   podEvent: (isDeletion: boolean): string =>
     isDeletion ? 'A pod was deleted. What do you do?' : 'There is news of a pod. What do you do?',
+  podTerminating: 'A pod is being deleted. What do you do?',
   setEvent: 'The ReplicaSet has changed. What do you do?',
   change(count: number): string {
     if (count === 0) return 'Do nothing';
@@ -98,6 +99,7 @@ const ko: typeof en = {
   restarted: '한동안 멈춰 있다가 캐시를 다시 채웠어요. 어떻게 할까요?',
   podEvent: (isDeletion) =>
     isDeletion ? '파드가 삭제됐어요. 어떻게 할까요?' : '파드 이벤트가 왔어요. 어떻게 할까요?',
+  podTerminating: '파드가 삭제되는 중이에요. 어떻게 할까요?',
   setEvent: '레플리카셋이 바뀌었어요. 어떻게 할까요?',
   change(count) {
     if (count === 0) return '그대로 두기';

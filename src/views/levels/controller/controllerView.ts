@@ -43,7 +43,9 @@ export const controllerView: RoleView<ControllerBoard, ControllerReason, Control
     if (known.type === 'rollout') return texts.rollingOut(known.sets.at(-1)?.image ?? '');
     if (known.type === 'cloud') return (known.reply ? texts.answered : texts.silent)(known.name);
     if (known.event === null) return texts.restarted;
-    return known.event.kind === 'Pod' ? texts.podEvent(known.event.isDeletion) : texts.setEvent;
+    const { kind, type, isDeletion } = known.event;
+    if (kind !== 'Pod') return texts.setEvent;
+    return isDeletion && type !== 'DELETED' ? texts.podTerminating : texts.podEvent(isDeletion);
   },
   describeOption,
   describeMove(turn, context) {

@@ -18,6 +18,7 @@ const SIZES = [
   { size: 'large', fontSize: 14, minWidth: 170, height: 54 },
   { size: 'large', fontSize: 12, minWidth: 132, height: 46 },
   { size: 'medium', fontSize: 12, minWidth: 120, height: 24 },
+  { size: 'small', fontSize: 12, minWidth: 100, height: 19 },
   { size: 'small', fontSize: 12, minWidth: 64, height: 19 },
 ] as const;
 
@@ -45,7 +46,7 @@ export function layoutPodGrid(
     SIZES.find(
       (it) =>
         Math.ceil(count / countColumns(it.minWidth)) * (it.height + GAP) - GAP <= bounds.height,
-    ) ?? SIZES[3];
+    ) ?? SIZES[4];
   const columns = countColumns(minWidth);
   const width = (bounds.width + GAP) / columns - GAP;
   const rows = Math.ceil(count / columns);
