@@ -101,7 +101,7 @@ test('a student shares a part, stops in a level, continues there, and goes on af
     'href',
     '#/s/first-election',
   );
-  await page.getByRole('link', { name: 'Take the first lesson' }).click();
+  await page.getByRole('link', { name: 'Take the next lesson' }).click();
   await expectActivity(page, 'lesson quorum-loss');
   await expect(page.locator('.talk-menu')).toHaveCount(0);
 });

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import type { LevelPlay } from '../../scenario/levels/types';
-import { useTalkAnswer } from '../talk/useTalkAnswer';
+import { LEVEL_ANSWER_ID, useTalkAnswer } from '../talk/useTalkAnswer';
 import { findFailedGoals } from './LevelGoals';
 import { useLevel } from './levelContext';
 
@@ -14,7 +14,7 @@ export function useLevelAnswer(play: LevelPlay | null): void {
     const { mistake } = findFailedGoals(play);
     const goal = mistake && lab.goals[play.checklist.goals.indexOf(mistake)];
     report({
-      id: 'level',
+      id: LEVEL_ANSWER_ID,
       question: scenario.title[context.lang],
       chosen: (mistake?.note ?? goal?.because ?? goal?.text)?.[context.lang] ?? '',
       correct: lab.cause[context.lang],

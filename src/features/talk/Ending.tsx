@@ -15,6 +15,7 @@ import { useCatalog } from './talkDraft';
 import { HOUR_NAME } from './talkLinks';
 import { moveInTalk, openPart } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
+import { LEVEL_ANSWER_ID } from './useTalkAnswer';
 
 /** More would not fit on one page. */
 const UNFOLDED_MISTAKES = 4;
@@ -124,10 +125,10 @@ function Mistakes({ mistakes }: { readonly mistakes: readonly TalkAnswer[] }) {
         <CodeText text={question} />
       </summary>
       <p data-verdict="wrong">
-        <b>{texts.you}</b> <CodeText text={chosen} />
+        <b>{id === LEVEL_ANSWER_ID ? texts.whyLost : texts.you}</b> <CodeText text={chosen} />
       </p>
       <p data-verdict="right">
-        <b>{texts.answer}</b> <CodeText text={correct} />
+        <b>{id === LEVEL_ANSWER_ID ? texts.rule : texts.answer}</b> <CodeText text={correct} />
       </p>
     </details>
   ));

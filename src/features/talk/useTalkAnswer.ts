@@ -15,3 +15,6 @@ export function useTalkAnswer(): (answer: Omit<TalkAnswer, 'part'>) => void {
     [store],
   );
 }
+
+/** A level reports why it was lost and its rule, in place of a choice and the right one. */
+export const LEVEL_ANSWER_ID = 'level';
