@@ -152,18 +152,18 @@ lab:
       command: kubectl logs -n kube-system deployment/descheduler
   cause:
     en: >-
-      The upgrade cordoned the old nodes, which by itself removes no pod. But a descheduler evicted
-      the pods of all cordoned nodes at the same time, and their replacements had no node to go to.
+      Cordoning by itself removes no pod. But a descheduler, a tool that moves pods, evicted those of
+      all cordoned nodes at once, and their replacements had no node to go to.
 
 
-      The team in the report uncordoned the nodes, added new ones, and then drained the old ones. A
-      PodDisruptionBudget makes the API server reject an eviction that would leave too few pods.
+      The team in the report uncordoned the nodes, added new ones, and then emptied the old ones. A
+      PodDisruptionBudget (pdb) makes the API server reject an eviction that would leave too few pods.
     ko: >-
-      업그레이드가 기존 노드를 cordon했어요. 이것만으로는 파드가 사라지지 않아요. 하지만 디스케줄러가
+      cordon만으로는 파드가 사라지지 않아요. 하지만 파드를 옮기는 도구인 디스케줄러가
       cordon된 모든 노드의 파드를 한꺼번에 축출했고, 대체 파드는 갈 노드가 없었어요.
 
 
-      보고서의 팀은 cordon을 풀고 새 노드를 추가한 다음 기존 노드를 드레인했어요.
+      보고서의 팀은 cordon을 풀고 새 노드를 추가한 다음 기존 노드를 비웠어요.
       PodDisruptionBudget(PDB)이 있으면 API 서버는 파드가 너무 적게 남는 축출을 거부해요.
   solution:
     - kubectl get nodes

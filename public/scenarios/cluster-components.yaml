@@ -154,8 +154,8 @@ lesson:
     fly:
       - { type: ApiRequest, from: kubectl }
     clauses:
-      - en: To let users reach the pods, you ask for a Service with a load balancer.
-        ko: 사용자가 파드에 접속할 수 있도록 로드밸런서가 있는 서비스(Service)를 요청해요.
+      - en: You ask for a Service, one address for both pods, with a load balancer to let users in.
+        ko: 두 파드를 주소 하나로 묶는 서비스(Service)와, 사용자의 접속을 받을 로드밸런서를 요청해요.
         when: { moment: exposed }
     ask:
       kind: choice

@@ -17,7 +17,7 @@ const en = {
   minutes: (count: number) => `${count} min`,
   onCall: 'On call',
   onCallIs: 'Outages from public reports. Stop the harm, then prevent its return.',
-  afterReport: 'After a public report',
+  afterReport: 'From a real outage',
   stopHarm: 'Stop the harm',
   preventReturn: 'Prevent its return',
   failedInRun: 'Requests that failed in your run',

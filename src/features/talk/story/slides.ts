@@ -51,7 +51,7 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       ko: '쇼핑몰은 *컨테이너*에 담긴 웹 서버예요. 컨테이너는 프로그램과 실행에 필요한 것을 한데 묶은 거예요. 지금은 노트북에서 돌고 있어서, 노트북을 덮으면 가게도 닫혀요.\n\n앞으로 1시간 동안 쿠버네티스로 쇼핑몰을 열고, 멈추지 않게 지킬 거예요. 틀려도 계속 진행되니 편하게 골라 보세요.',
     },
     question: {
-      en: 'You rent two machines, and one dies at night. Which instruction lets you sleep on?',
+      en: 'You rent two machines, and one dies at night. Which instruction lets you sleep?',
       ko: '머신 2대를 빌렸는데 밤중에 1대가 꺼졌어요. 뭐라고 시켜 두었어야 계속 잘 수 있을까요?',
     },
     options: [
@@ -69,14 +69,14 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
         },
         isRight: true,
         because: {
-          en: 'That is a *desired state*. Kubernetes keeps comparing it with what runs, and repairs the difference.',
-          ko: '이것이 *의도한 상태(desired state)*예요. 쿠버네티스는 이 상태를 실제와 계속 비교해서 차이를 메워요.',
+          en: '“Two copies” is a *desired state*. Kubernetes keeps comparing it with what runs, and repairs the difference.',
+          ko: '“2개”가 *의도한 상태(desired state)*예요. 쿠버네티스는 이 상태를 실제와 계속 비교해서 차이를 메워요.',
         },
       },
     ],
     next: {
-      en: 'Machines that Kubernetes manages together are a *cluster*. Watch one start a test server, `web`.',
-      ko: '쿠버네티스가 함께 관리하는 머신들을 *클러스터*라고 해요. 먼저 클러스터가 시험용 서버 `web` 앱을 띄우는 모습을 볼게요.',
+      en: 'Machines that Kubernetes manages together are a *cluster*. First, watch a finished one.',
+      ko: '쿠버네티스가 함께 관리하는 머신들을 *클러스터*라고 해요. 먼저 완성된 클러스터를 구경해 볼게요.',
     },
     cluster: { controlPlane: 'unknown', nodes: [[], []], pending: ['shop'] },
   },
@@ -88,8 +88,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       ko: '방금 본 클러스터는 남의 것이에요. 쇼핑몰을 올릴 내 머신 3대에서는 아직 아무것도 실행되지 않아요.\n\n컴포넌트는 평범한 프로그램이라서 하나씩 직접 시작할 수 있어요.',
     },
     question: {
-      en: 'First, the wiring. When kube-scheduler has chosen a node, whom does it tell?',
-      ko: '먼저 연결 구조부터 확인해요. kube-scheduler는 노드를 고른 뒤 누구에게 알릴까요?',
+      en: 'When kube-scheduler has chosen a node, whom does it tell?',
+      ko: 'kube-scheduler는 노드를 고른 뒤 누구에게 알릴까요?',
     },
     options: [
       {
@@ -198,7 +198,10 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
         },
       },
     ],
-    next: { en: 'Today, that is your job.', ko: '오늘은 그 일을 직접 해 볼게요.' },
+    next: {
+      en: 'Your turn. Careful: `replicas` changes too.',
+      ko: '이제 직접 해 보세요. `replicas` 값도 바뀌니 조심하세요.',
+    },
     about: 'controllers',
     cluster: { controlPlane: 'running', nodes: [['shop', '', 'shop']] },
   },
@@ -361,8 +364,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
     opens: 4,
     title: { en: 'Customers still cannot get in', ko: '손님은 아직 들어올 수 없어요' },
     text: {
-      en: 'The shop now survives failures, but it has no public address.\n\nYou move it to a *cloud*, whose provider rents out machines and networks through an API. There, a *load balancer* can take customers at one address, and pass them on to a *node port*, a port that the Service opens on every node.',
-      ko: '쇼핑몰은 이제 장애를 견디지만, 외부에서 접속할 주소가 없어요.\n\n그래서 *클라우드*로 옮겨요. 클라우드 공급자는 머신과 네트워크를 API로 빌려줘요. 여기서는 *로드밸런서*가 주소 하나로 손님을 받아 *노드 포트*로 넘겨요. 노드 포트는 서비스가 모든 노드에 여는 포트예요.',
+      en: 'The shop has no public address, so you move it to a *cloud*, whose provider rents out machines and networks.\n\nThere, a *load balancer* takes customers at one address. It passes them to a *node port*, which the Service opens on every node.',
+      ko: '쇼핑몰에는 외부에서 접속할 주소가 없어서 *클라우드*로 옮겨요. 클라우드 공급자는 머신과 네트워크를 빌려줘요.\n\n여기서는 *로드밸런서*가 주소 하나로 손님을 받아 *노드 포트*로 넘겨요. 노드 포트는 서비스가 모든 노드에 여는 포트예요.',
     },
     question: {
       en: 'Your hand-built control plane has four components. What happens if you ask it for a load balancer?',
@@ -393,8 +396,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       },
     ],
     next: {
-      en: 'So you add it. Its *service controller* looks after load balancers.',
-      ko: '그래서 이 컴포넌트를 추가해요. 로드밸런서는 그 안의 *서비스 컨트롤러*가 맡아요.',
+      en: 'It is separate because each provider has its own API. You add it, and its *service controller* takes over.',
+      ko: '공급자마다 API가 달라서 별도의 컴포넌트예요. 이제 이 컴포넌트를 추가해요. 로드밸런서는 그 안의 *서비스 컨트롤러*가 맡아요.',
     },
     about: 'cloud',
     cluster: { controlPlane: 'running', members: [3], nodes: SHOP },
@@ -452,8 +455,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
     opens: 5,
     title: { en: 'Tonight you are on call', ko: '오늘 밤은 내가 당번이에요' },
     text: {
-      en: 'Customers now buy around the clock. Being *on call* means that your phone rings when something breaks.\n\nThey reach the shop through its Service. kube-proxy sends each request to one of the Service’s ready pods, its *endpoints*.',
-      ko: '이제 손님이 밤낮없이 찾아와요. *온콜(on call)* 당번은 장애가 나면 전화를 받는 사람이에요.\n\n손님은 서비스를 거쳐 쇼핑몰에 들어와요. kube-proxy가 각 요청을 서비스의 준비된 파드, 즉 *엔드포인트* 중 하나로 보내요.',
+      en: 'Being *on call* means that your phone rings when something breaks.\n\nCustomers reach the shop through its Service. kube-proxy sends each request to one of the Service’s ready pods, its *endpoints*.',
+      ko: '*온콜(on call)* 당번은 장애가 나면 전화를 받는 사람이에요.\n\n손님은 서비스를 거쳐 쇼핑몰에 들어와요. kube-proxy가 각 요청을 서비스의 준비된 파드, 즉 *엔드포인트* 중 하나로 보내요.',
     },
     question: {
       en: 'The first alert: new pods are created, but stay Pending without a node. The nodes are fine. Where do you look?',
@@ -471,8 +474,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
         text: name('kube-scheduler'),
         isRight: true,
         because: {
-          en: 'It is down, or finds no node that fits. The step that is missing names the component.',
-          ko: '멈췄거나, 맞는 노드를 찾지 못한 거예요. 빠진 단계를 보면 어느 컴포넌트인지 알 수 있어요.',
+          en: 'It is down, or finds no node that fits. Always ask whose step is missing.',
+          ko: '멈췄거나, 맞는 노드를 찾지 못한 거예요. 언제나 누구의 단계가 빠졌는지 따져 보세요.',
         },
       },
       {
@@ -518,7 +521,7 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
         text: { en: 'Look at the pods and nodes', ko: '파드와 노드를 살펴봐요' },
         isRight: true,
         because: {
-          en: 'Find the step that is missing. Then stop the harm, and last prevent its return.',
+          en: 'Find the step that is missing. Then stop the harm, and prevent its return.',
           ko: '어느 단계가 빠졌는지부터 찾아요. 그다음 피해를 멈추고, 마지막으로 재발을 막아요.',
         },
       },
