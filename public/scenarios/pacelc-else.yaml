@@ -155,7 +155,7 @@ lesson:
     fly:
       - { type: Request, from: local/c5, first: 1 }
     clauses:
-      - en: The network is healthy, and the leader has just committed a new value of x.
+      - en: The network is healthy, and the leader has committed a new value of x.
         ko: 네트워크는 정상이고, 리더가 방금 x의 새 값을 커밋했어요.
         when: { moment: written }
       - en: A moment later, n5 receives a serializable read.
