@@ -48,7 +48,8 @@ export function addModelWarnings(
   if (code >= 300 || !['create', 'update', 'patch'].includes(info.verb)) return response;
   const unmodeledFields = findUnmodeledFields(body as KubeObject, kube); // The response to a write is the object.
   const texts = unmodeledFields.map(({ message, fix }) => `${message}; ${fix}`);
-  if (code === 201 && info.resource === 'horizontalpodautoscalers') texts.push(LOAD_HINT);
+  if (code === 201 && info.resource === 'horizontalpodautoscalers' && !hasRequestCosts(kube))
+    texts.push(LOAD_HINT);
   if (info.subresource === 'ephemeralcontainers') texts.push(EPHEMERAL_CONTAINERS_HINT);
   return withWarnings(response, ...texts);
 }
@@ -63,6 +64,12 @@ function formatNoSystemPodsWarning(kube: KubeSpec | null): string {
     ...(names.length > 0 && mirrorOn.length === 0 ? ['kube-controller-manager'] : []),
   ];
   return `${components.slice(0, -1).join(', ')} and ${components.at(-1)} are part of this cluster, but have no mirror pods here; DNS and kube-proxy also work without pods`;
+}
+
+/** Where the scenario says what a request costs, an autoscaler has a load to follow. */
+function hasRequestCosts(kube: KubeSpec | null): boolean {
+  const images = Object.values(kube?.kubelets[0]?.images ?? {});
+  return images.some(({ uses }) => uses?.perRequest !== undefined);
 }
 
 function formatLogsHint(kube: KubeSpec | null): string {
