@@ -165,6 +165,7 @@ test('the 50-minute lecture is three clicks from home, and a clicker plays all o
     'lab be-scheduler-requests',
     'undone',
     'lab be-member-vote',
+    'lab be-replica-cap',
     'lab oncall-upgrade',
   ]);
 });

@@ -85,7 +85,7 @@ export function RunningLevel(props: RunningLevelProps) {
   // The real component's moves would solve homework, an exam or a class's vote.
   const mayGiveUp = !isAssigned && mode !== 'assignment' && mode !== 'exam' && !isVoting;
   const isComparing = look.stage === 'comparison';
-  useLevelClicks(props.page, { moves, isComparing, showStage, findClassChoice });
+  useLevelClicks(props.page, { lab, moves, isComparing, showStage, findClassChoice });
   useLevelAnswer(play);
   const isAlone = useOrreryState(({ view }) => view.talk?.alone !== undefined);
   const hasLinks = mode === 'practice';

@@ -1,9 +1,13 @@
 import { useCallback, useLayoutEffect, useRef } from 'react';
+import type { Lab } from '../../scenario/labs/types';
+import { listMoves } from '../../scenario/levels/moves';
+import type { LevelPlay } from '../../scenario/levels/types';
 import type { Store } from '../../store/store';
 import { type ClickHandler, type Direction, scrollOnward, useLabClicks } from '../talk/clicks';
 import type { Moves } from './useMoves';
 
 interface Level {
+  readonly lab: Lab;
   readonly moves: Moves;
   readonly isComparing: boolean;
   showStage(stage: 'own' | 'comparison'): void;
@@ -26,7 +30,7 @@ export function useLevelClicks(page: Store, level: Level): void {
 }
 
 function press(
-  { moves, isComparing, showStage, findClassChoice }: Level,
+  { lab, moves, isComparing, showStage, findClassChoice }: Level,
   direction: Direction,
 ): boolean {
   const { play, isPending, canUndo } = moves;
@@ -40,6 +44,19 @@ function press(
   if (isComparing) return scrollOnward(document.querySelector('.level-pane-text'));
   const { next } = play;
   if (next === null) showStage('comparison');
-  else moves.move(next.options[findClassChoice() ?? -1] ?? next.ownChoice);
+  else
+    moves.move(
+      next.options[findClassChoice() ?? -1] ?? findReplicaMove(lab, play) ?? next.ownChoice,
+    );
   return true;
+}
+
+/**
+ * A real replica treats all clients alike, and may lose before the class has seen the second one.
+ * So the clicker follows the solution, for as long as the moves so far have.
+ */
+function findReplicaMove({ takeover, solution }: Lab, { turns }: LevelPlay): string | undefined {
+  if (takeover?.role !== 'replica') return undefined;
+  const moves = listMoves(solution);
+  return turns.every(({ choice }, i) => choice === moves[i]) ? moves[turns.length] : undefined;
 }

@@ -123,8 +123,8 @@ const STORY: readonly StoryPart[] = [
     minutes: [3, 3, 4],
     lesson: 'requests-limits',
     notes: {
-      en: 'node-a looks idle, but its CPUs are all requested. Let the class fall for it, then take the move back with PageUp. The third pod fits nowhere.',
-      ko: 'node-a는 한가해 보이지만 CPU가 모두 요청된 상태예요. 학생들이 속게 두었다가 PageUp으로 무르세요. 세 번째 파드는 들어갈 곳이 없어요.',
+      en: 'node-a looks idle, but its CPUs are all requested. If the class falls for it, click node-a, and then take the move back with PageUp. The third pod fits nowhere.',
+      ko: 'node-a는 한가해 보이지만 CPU가 모두 요청된 상태예요. 학생들이 속으면 node-a를 클릭해 보여 준 뒤 PageUp으로 무르세요. 세 번째 파드는 들어갈 곳이 없어요.',
     },
     finding: {
       en: 'The scheduler filters nodes by requests, not by usage, and scores the rest.',
@@ -148,8 +148,8 @@ const STORY: readonly StoryPart[] = [
     minutes: [5, 3, 4],
     lesson: 'first-election',
     notes: {
-      en: 'At the second request, ask what harm a second vote could do. Grant it once to show two leaders, and take it back.',
-      ko: '두 번째 요청에서, 한 번 더 투표하면 무엇이 문제인지 물어보세요. 찬성해서 리더가 2개 생기는 것을 보여 준 뒤 무르세요.',
+      en: 'At the second request, ask what harm a second vote could do. Grant it once with the key 1 to show two leaders, and take it back.',
+      ko: '두 번째 요청에서, 한 번 더 투표하면 무엇이 문제인지 물어보세요. 숫자 키 1로 찬성해서 리더가 2개 생기는 것을 보여 준 뒤 무르세요.',
     },
     finding: {
       en: 'One vote in each term allows only one leader.',
@@ -198,8 +198,8 @@ const STORY: readonly StoryPart[] = [
     minutes: [4, 2, 4],
     lesson: 'cap-side-by-side',
     notes: {
-      en: 'Take a vote here, or press the number of a move. With one copy per read, the real replica always answers, and loses at the first client. Ask which is worse for each client: a stale value, or none.',
-      ko: '여기서는 투표를 받거나 숫자 키로 수를 고르세요. 복제본 하나만 읽는 실제 복제본은 항상 응답하므로 첫 클라이언트에서 실패해요. 클라이언트마다 오래된 값과 무응답 중 무엇이 더 나쁜지 물어보세요.',
+      en: 'Ask which is worse for each client: a stale value, or none. Without a vote, a press plays the right move. The real replica reads one copy and always answers, so it loses in the comparison.',
+      ko: '클라이언트마다 오래된 값과 무응답 중 무엇이 더 나쁜지 물어보세요. 투표 없이 누르면 맞는 수를 둬요. 복제본 하나만 읽는 실제 복제본은 항상 응답하므로 비교 화면에서 실패해요.',
     },
     finding: {
       en: 'A replica behind a partition risks a stale answer, or gives none.',
