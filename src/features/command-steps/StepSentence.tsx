@@ -12,6 +12,7 @@ import { isPlayground } from '../../scenario/runEnd';
 import { getStepTone, isCatchingUp } from '../../store/commandSteps';
 import { findTrouble, getDrawnChain, stripBackticks } from '../../store/diagnosis';
 import type { State } from '../../store/store';
+import { isPresented } from '../../store/view';
 import { StepDisc } from '../../viz/StepDisc';
 import { SentenceText, TextParts } from '../timeline/SentenceText';
 import { useFeed } from '../timeline/useFeed';
@@ -105,9 +106,10 @@ const ActivitySentence = memo(function ActivitySentence({ row }: { row: FeedRow 
   const { labRules } = useOrrery();
   const input = useOrreryState(({ run }) => run?.input);
   const context = useWordingContext(useMemo(() => (row ? [row] : []), [row]));
+  const isInLecture = useOrreryState(({ view }) => view.talk !== null && isPresented(view));
   if (input === undefined) return null;
   // In a lab, the latest activity could name the cause.
   if (labRules !== undefined || (isPlayground(input.scenario) && input.actions.length === 0))
-    return <p>{stepsTexts[context.lang].invitation}</p>;
+    return <p>{!isInLecture && stepsTexts[context.lang].invitation}</p>;
   return <p>{row && <SentenceText sentence={describeActivity(row, context)} />}</p>;
 });
