@@ -70,6 +70,14 @@ timeline:
           containers: [{ name: pay, image: "pay:1", resources: { requests: { memory: 1400Mi } } }]
 moments:
   evicted: { when: { path: objects.pods.default/cache.status.reason, equals: Evicted } }
+  tainted:
+    {
+      when:
+        {
+          path: objects.nodes.node-1.spec.taints.*.key,
+          equals: node.kubernetes.io/memory-pressure,
+        },
+    }
   created: { when: { path: objects.pods.default/pay.kind, equals: Pod } }
   marked: { when: { path: pods.ending, equals: 1, after: arrive } }
   started: { when: { path: objects.pods.default/pay.status.phase, equals: Running } }
@@ -141,7 +149,8 @@ lesson:
         fields: [status.phase, status.reason, status.message]
         mark: ["reason:"]
   - id: memory-pressure
-    stop: { moment: evicted, plus: 2s }
+    stop: { moment: tainted, plus: 1s }
+    lasts: 2s
     component: node
     clauses:
       - en: The kubelet decides alone. It ignores PodDisruptionBudgets, and at a hard threshold the grace period too.

@@ -1,6 +1,6 @@
 /** Requests on the map: a Service's row of results, and the path of its latest request. */
 
-import { type Area, area, getRoutePosition, type Point } from '../../viz/geometry';
+import { type Area, area, areasOverlap, getRoutePosition, type Point } from '../../viz/geometry';
 import { createBoxMark } from '../../viz/kit/box';
 import { createArrowMark } from '../../viz/kit/link';
 import { createMessageMark, measureMessage } from '../../viz/kit/message';
@@ -105,7 +105,12 @@ export function layoutRequestPaths(
     const result = { ...item, text, kind: isFailed(request) ? 'rejected' : 'response' } as const;
     const x = anchor.x + anchor.width / 2 + 16 + measureMessage(result).width / 2;
     const y = anchor.y + anchor.height + 14;
-    return [...arrows, createMessageMark(result, { x, y, direction: { x: -1, y: 0 } })];
+    const label = createMessageMark(result, { x, y, direction: { x: -1, y: 0 } });
+    // The Service's row shows the result too, so the label yields to a pod in its place.
+    const coversPod = marks.some(
+      (mark) => mark.key.startsWith('pod/') && areasOverlap(mark, label),
+    );
+    return coversPod ? arrows : [...arrows, label];
   });
   return assignLayer('nodes', paths);
 }
