@@ -4,6 +4,11 @@ import type { LocalizedText } from '../../i18n/text';
 
 const text = (en: string, ko: string): LocalizedText => ({ en, ko });
 
+/** A fully qualified name ends in a dot, which would double the sentence's own. */
+function withoutRootDot(name: string): string {
+  return name.replace(/\.$/, '');
+}
+
 export const TRAFFIC_TEXTS = {
   requestsFail: (service: string) =>
     text(
@@ -17,13 +22,13 @@ export const TRAFFIC_TEXTS = {
     ),
   noNameServer: (name: string) =>
     text(
-      `Cluster DNS does not answer the lookup of \`${name}\`.`,
-      `클러스터 DNS가 \`${name}\` 조회에 응답하지 않아요.`,
+      `Cluster DNS does not answer the lookup of \`${withoutRootDot(name)}\`.`,
+      `클러스터 DNS가 \`${withoutRootDot(name)}\` 조회에 응답하지 않아요.`,
     ),
   noSuchName: (name: string) =>
     text(
-      `Cluster DNS has no address for \`${name}\`.`,
-      `클러스터 DNS에 \`${name}\` 이름의 주소가 없어요.`,
+      `Cluster DNS has no address for \`${withoutRootDot(name)}\`.`,
+      `클러스터 DNS에 \`${withoutRootDot(name)}\` 이름의 주소가 없어요.`,
     ),
   noService: (service: string) =>
     text(`Service \`${service}\` does not exist.`, `\`${service}\` 서비스가 없어요.`),

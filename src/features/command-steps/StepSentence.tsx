@@ -108,6 +108,8 @@ const ActivitySentence = memo(function ActivitySentence({ row }: { row: FeedRow 
   const context = useWordingContext(useMemo(() => (row ? [row] : []), [row]));
   const isInLecture = useOrreryState(({ view }) => view.talk !== null && isPresented(view));
   if (input === undefined) return null;
+  if (labRules !== undefined && input.scenario.lab?.outage !== undefined)
+    return <p>{stepsTexts[context.lang].watchUsers}</p>;
   // In a lab, the latest activity could name the cause.
   if (labRules !== undefined || (isPlayground(input.scenario) && input.actions.length === 0))
     return <p>{!isInLecture && stepsTexts[context.lang].invitation}</p>;

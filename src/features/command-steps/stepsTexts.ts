@@ -16,6 +16,7 @@ const en = {
   skipping: 'Letting the time pass…',
   fold: 'Hide',
   invitation: 'Make a change, and watch what each component does.',
+  watchUsers: 'The band below shows whether users are served.',
 };
 
 const ko: typeof en = {
@@ -33,6 +34,7 @@ const ko: typeof en = {
   skipping: '시간을 진행하는 중…',
   fold: '접기',
   invitation: '클러스터를 바꾸고 각 컴포넌트가 하는 일을 살펴보세요.',
+  watchUsers: '아래의 띠는 사용자 요청이 성공하는지 보여 줘요.',
 };
 
 export const stepsTexts = { en, ko };

@@ -220,8 +220,7 @@ export default function GuidePane(props: Props) {
         <span role="status">
           {isWaiting && (
             <button type="button" className="quiet" onClick={scrollToWaiting}>
-              {flow.openQuestion ? texts.toQuestion : texts.toCommand}{' '}
-              <span aria-hidden="true">↓</span>
+              {flow.openQuestion ? texts.toQuestion : texts.toCommand}
             </button>
           )}
           {goals.length > 0 && !isWaiting && (

@@ -27,7 +27,11 @@ export function buildServices(
       };
     });
   if (traffic === undefined) return { services };
-  const latest = Object.values(traffic.services).flatMap(({ requests }) => requests.slice(-1));
+  // Beside users' failures, the 200 of a pod's call to the API server would read as theirs.
+  const hasUsers = Object.keys(traffic.loads).length > 0;
+  const latest = Object.entries(traffic.services)
+    .filter(([key]) => !(hasUsers && key === 'default/kubernetes'))
+    .flatMap(([, { requests }]) => requests.slice(-1));
   const newest = Math.max(...latest.map(({ sentAt }) => sentAt));
   const getRank = (service: MapService) => {
     const last = service.requests?.at(-1);

@@ -106,13 +106,15 @@ export function layoutRequestPaths(
     const x = anchor.x + anchor.width / 2 + 16 + measureMessage(result).width / 2;
     const y = anchor.y + anchor.height + 14;
     const label = createMessageMark(result, { x, y, direction: { x: -1, y: 0 } });
-    // The Service's row shows the result too, so the label yields to a pod in its place.
-    const coversPod = marks.some(
-      (mark) => mark.key.startsWith('pod/') && areasOverlap(mark, label),
-    );
-    return coversPod ? arrows : [...arrows, label];
+    // The Service's row shows the result too, so the label yields to anything that it would hide.
+    const hidesMark = marks.some((mark) => isPodOrRequest(mark) && areasOverlap(mark, label));
+    return hidesMark ? arrows : [...arrows, label];
   });
   return assignLayer('nodes', paths);
+}
+
+function isPodOrRequest({ key, target }: Mark): boolean {
+  return /^(?:pod|event)\//.test(target?.entity ?? key);
 }
 
 /** The line from a mark to the gutter. A pod's leaves downward, to pass under its neighbors. */
