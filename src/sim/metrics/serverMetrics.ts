@@ -3,10 +3,12 @@
 import { KINDS } from '../apiserver/kinds';
 import type { ApiService } from '../apiserver/kinds/matchRules';
 import { apiServiceKind, getAvailableCondition } from '../apiserver/kinds/webhookKinds';
+import { getObjectWeight } from '../apiserver/load/weights';
 import { listConfiguration } from '../apiserver/server/configuration';
 import { listServedCustomKinds } from '../apiserver/server/crdControllers';
 import { formatGroupResource } from '../apiserver/server/status';
 import type { ApiServerState } from '../apiserver/types';
+import { sumBy } from '../kernel/lists';
 import { type Distribution, REQUEST_BOUNDS } from './distribution';
 import { collectProcessMetrics, type ScrapeTarget } from './processUsage';
 import { type MetricDefinition, type MetricFamily, type Series, withSeries } from './series';
@@ -148,10 +150,12 @@ function listObjectCounts(state: ApiServerState): Series<number>[] {
   const kinds = [...KINDS.filter((kind) => !kind.isQuestion), ...listServedCustomKinds({ state })];
   // The versions of a custom resource share their objects.
   const byResource = new Map(kinds.map((kind) => [formatGroupResource(kind), kind.prefix]));
-  return [...byResource].map(([resource, prefix]) => ({
-    labels: { resource },
-    value: state.cache.objects.valuesInRange(prefix, `${prefix.slice(0, -1)}0`).length,
-  }));
+  const settings = state.load?.settings;
+  return [...byResource].map(([resource, prefix]) => {
+    const objects = state.cache.objects.valuesInRange(prefix, `${prefix.slice(0, -1)}0`);
+    const value = sumBy(objects, (object) => (settings ? getObjectWeight(settings, object) : 1));
+    return { labels: { resource }, value };
+  });
 }
 
 function listUnavailableServices({ cache }: ApiServerState): Series<number>[] {

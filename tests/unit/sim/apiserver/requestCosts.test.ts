@@ -60,6 +60,13 @@ function measureCpu(cluster: KubeCluster, seconds: number): number {
 }
 
 describe('an agent on every node that lists all pods', () => {
+  test('is counted among the stored objects with all that it stands for', () => {
+    const cluster = startAgents({ ...LIST_PODS, atStart: false, every: '1h' });
+    const metrics = String(cluster.request('GET', '/metrics').body);
+    expect(metrics).toContain('apiserver_storage_objects{resource="pods"} 10200\n');
+    expect(metrics).toContain('apiserver_storage_objects{resource="nodes"} 200\n');
+  });
+
   test('fills its level and the CPU, and what waits for 15 s gets 429 and is retried alone', () => {
     const cluster = startAgents(LIST_PODS);
     expect(getServer(cluster).occupancyByLevel['workload-low']?.taken).toBe(245);
