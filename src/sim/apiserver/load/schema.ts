@@ -20,13 +20,19 @@ export const requestCostsSchema = v.union(
       cpu: v.optional(
         v.pipe(
           quantity,
-          v.check((text) => toMilliValue(text) >= 100, 'write at least 100m'),
+          v.check(
+            (text) => toMilliValue(text) >= 100,
+            'write a quantity of at least 100m, such as 2',
+          ),
         ),
       ),
       memory: v.optional(
         v.pipe(
           quantity,
-          v.check((text) => toWholeUnits(text) >= 2 ** 29, 'write at least 512Mi'),
+          v.check(
+            (text) => toWholeUnits(text) >= 2 ** 29,
+            'write a quantity of at least 512Mi, such as 4Gi',
+          ),
         ),
       ),
     }),
