@@ -18,6 +18,9 @@ cluster:
   controllers: { flags: { leader-elect: "false" } }
   scheduler: { leaderElection: { leaderElect: false } }
   networkPlugin: missing
+  images:
+    "calico/node:v3.30.0": { missing: false }
+    "openpolicyagent/opa:1.4.2": { missing: false }
   nodes:
     - { name: node-ops, taints: [{ key: dedicated, value: ops, effect: NoSchedule }] }
     - { name: node-a }
