@@ -185,7 +185,11 @@ lab:
   goals:
     - id: served
       text: { en: Users are served for 45 seconds., ko: 사용자 요청이 45초 동안 모두 성공해요. }
-      expect: [{ path: services.default/shop.users.servedFor, atLeast: 45 }]
+      expect:
+        - { path: services.default/shop.users.servedFor, atLeast: 45 }
+        - { path: objects.services.default/shop.spec.selector, unchanged: true }
+        - path: objects.deployments.default/shop.spec.template.spec.containers.0.image
+          equals: "shop:1"
       notes:
         - after: stop|restart
           text:
@@ -196,14 +200,15 @@ lab:
         en: The agent can run again without harming users.
         ko: 에이전트를 다시 실행해도 사용자에게 피해가 없어요.
       because:
-        en: The agent was rolled out again. It must not share its seats with the shop.
-        ko: 에이전트가 다시 배포됐어요. 에이전트가 쇼핑몰과 좌석을 함께 쓰면 안 돼요.
+        en: The agent was rolled out again. It needs its rights, and must not share its seats with the shop.
+        ko: 에이전트가 다시 배포됐어요. 에이전트의 권한은 그대로 두되, 쇼핑몰과 좌석을 함께 쓰면 안 돼요.
       trial:
         - { do: apply, objects: *agent }
         - { wait: 45s }
       expect:
         - { path: services.default/shop.users.servedFor, atLeast: 45 }
         - { path: objects.daemonsets.monitor/agent.status.numberReady, equals: 2 }
+        - { path: "rights.system:serviceaccount:monitor:agent", unchanged: true }
   hints:
     - text:
         en: >-

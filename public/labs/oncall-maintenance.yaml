@@ -127,7 +127,14 @@ lab:
   goals:
     - id: served
       text: { en: Users are served for 20 seconds., ko: 사용자 요청이 20초 동안 모두 성공해요. }
-      expect: [{ path: services.default/shop.users.servedFor, atLeast: 20 }]
+      expect:
+        - { path: services.default/shop.users.servedFor, atLeast: 20 }
+        - { path: objects.services.default/shop.spec.selector, unchanged: true }
+        - anyOf:
+            - path: objects.deployments.default/shop.spec.template.spec.containers.0.image
+              equals: "shop:1"
+            - path: objects.deployments.default/shop.spec.template.spec.containers.0.image
+              equals: "shop:2"
     - id: ready
       text: { en: The API server is ready., ko: API 서버가 Ready 상태예요. }
       expect: [{ path: machines.cp-1.components.kube-apiserver.isReady, equals: true }]
