@@ -107,7 +107,7 @@ lab:
     overload: true
     restart: [ssh cp-1 systemctl restart kubelet]
   files:
-    shop-releases.txt: |
+    releases.txt: |
       shop:1  Asks the API server for its backends every 5 s. An answer is valid for 25 s.
       shop:2  Watches its backends, and keeps the last list while the API server is away.
   task:
@@ -117,13 +117,13 @@ lab:
       control plane node.
 
 
-      The shop should not need the control plane at all. Its team has left `shop-releases.txt`.
+      The shop should not need the control plane at all. Its team has left `releases.txt`.
     ko: >-
       점검 중에 컨트롤 플레인 설정을 바꿨어요. 그 뒤로 kubectl 명령이 실패하고, 파드는 건드리지 않았는데도
       이제 쇼핑몰 요청까지 타임아웃돼요. 컨트롤 플레인 노드에는 `ssh cp-1` 명령으로 접속해요.
 
 
-      쇼핑몰은 컨트롤 플레인 없이도 동작해야 해요. 담당 팀이 `shop-releases.txt` 파일을 남겨 뒀어요.
+      쇼핑몰은 컨트롤 플레인 없이도 동작해야 해요. 담당 팀이 `releases.txt` 파일을 남겨 뒀어요.
   goals:
     - id: served
       text: { en: Users are served for 20 seconds., ko: 사용자 요청이 20초 동안 모두 성공해요. }
@@ -166,7 +166,7 @@ lab:
     - text:
         en: The shop's log and its release notes say what it needs the API server for.
         ko: 쇼핑몰에 API 서버가 왜 필요한지 로그와 릴리스 노트에 나와요.
-      command: cat shop-releases.txt
+      command: cat releases.txt
   cause:
     en: >-
       In the report, the control plane's hosts were replaced during routine maintenance. The
