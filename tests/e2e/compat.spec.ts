@@ -56,7 +56,10 @@ for (const { name, link, snapshot, sentence } of pages.links)
       const notices = page.locator(
         `[data-notice]${isKubernetes ? ':not([data-notice=mismatch])' : ''}`,
       );
-      await expect(notices).toHaveCount(isAmbiguous ? 1 : 0);
+      // This lesson has gained users since, so the link opens the earlier version and says so.
+      const isEarlierVersion = link.startsWith('#/s/rollout?');
+      await expect(notices).toHaveCount(isAmbiguous || isEarlierVersion ? 1 : 0);
+      if (isEarlierVersion) await expect(notices).toContainText('earlier version of the lesson');
     },
   );
 
