@@ -156,7 +156,7 @@ export class Student {
     const before = await readPath();
     await this.press('[data-talk-next]');
     if (point === undefined || (await readPath()) !== before) return;
-    await expect(this.page.locator(point)).toBeInViewport();
+    await expect(this.page.locator(point).first()).toBeInViewport();
     await this.press('[data-talk-next]');
   }
 
