@@ -209,6 +209,7 @@ test('phones vote on a slide and on a move, the speaker has notes, and the click
 
   await wall.keyboard.press('PageDown');
   // The real member would grant this vote.
+  await expect(wall.locator('.level')).toHaveAttribute('data-moves', '0');
   await phone.locator('[data-move="reject"]').click();
   await expect(wall.locator('.class-count')).toHaveText('1 of 1 have answered');
   await wall.keyboard.press('PageDown');

@@ -279,7 +279,10 @@ export function createRoom(orrery: Orrery) {
     startWorker((workerEvent) => {
       if (workerEvent.type !== 'show' || workerEvent.showing.link === NO_RUN_LINK) return;
       clearFirstRoundGuess(workerEvent.showing);
+      const isNewPoll = receivedState?.poll !== workerEvent.showing.poll;
       receivedState = workerEvent.showing;
+      // A phone can show a level's options before the presenter's window has opened the poll.
+      if (isNewPoll) sendLevelVote(receivedState.poll);
       roomStore.setState({ isShowingRun: true });
       if (!roomStore.getState().isDetached) void mirror.show(receivedState);
     });
@@ -298,9 +301,7 @@ export function createRoom(orrery: Orrery) {
       addEventListener(type, onTouch, true);
     store.subscribe(({ guesses, place, playback, view }, before) => {
       if (receivedState === null || roomStore.getState().isDetached) return;
-      const { levelVote } = view;
-      if (levelVote !== before.view.levelVote && levelVote?.poll === receivedState.poll.slice(2))
-        vote(receivedState.poll, { kind: 'choice', option: levelVote.option });
+      if (view.levelVote !== before.view.levelVote) sendLevelVote(receivedState.poll);
       const step = Number(receivedState.poll.split('/')[1]);
       const ownGuess = guesses[step];
       if (
@@ -316,6 +317,13 @@ export function createRoom(orrery: Orrery) {
       if (hasMoved && !mirror.isBusy() && performance.now() - touchedAt < USER_INPUT_WINDOW_MS)
         setDetached(true);
     });
+  }
+
+  /** `poll` starts with its round, as in `1/`, which the student's choice does not name. */
+  function sendLevelVote(poll: string): void {
+    const { levelVote } = store.getState().view;
+    if (poll !== '' && levelVote?.poll === poll.slice(2))
+      vote(poll, { kind: 'choice', option: levelVote.option });
   }
 
   function vote(poll: string, guess: Guess): void {

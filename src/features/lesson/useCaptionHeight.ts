@@ -14,6 +14,9 @@ export type Caption = readonly {
 /** In pixels: two lines on a desktop, and four on a phone. A taller text gets a smaller font. */
 const MAX_SHORT_TEXT_HEIGHT = 96;
 
+/** `clientHeight` is rounded, so a caption can be a little taller than it measures. */
+const ROUNDING_PIXELS = 1;
+
 export function measureText(box: Element): number {
   return [...box.children].reduce((sum, { clientHeight }) => sum + clientHeight, 0);
 }
@@ -44,7 +47,7 @@ export function useCaptionHeight(
         ...measureCaptions(current, captions, shrinksLongText ? fitText : measureText),
       );
       const page = current.closest<HTMLElement>('.lesson-page');
-      page?.style.setProperty('--caption-height', `${height}px`);
+      page?.style.setProperty('--caption-height', `${height + ROUNDING_PIXELS}px`);
     };
     reserve();
     // The text wraps differently with another width or theme, and once the web font has loaded.

@@ -25,9 +25,14 @@ function isOnDetour(state: State): boolean {
   return (view.whatIf ?? view.talk) !== null || (isPresenter && getUserActions(state).length > 0);
 }
 
+function getPartIndex({ view }: State): number | undefined {
+  return view.talk?.index;
+}
+
 async function handleClick(orrery: Orrery, direction: Direction): Promise<void> {
   const { store, session } = orrery;
   const { page } = store.getState().place;
+  const pressedIn = getPartIndex(store.getState());
   if (!isOnDetour(store.getState()) && passToProjector(store.getState(), direction)) return;
   await session.waitForEdits();
   const state = store.getState();
@@ -36,6 +41,8 @@ async function handleClick(orrery: Orrery, direction: Direction): Promise<void> 
   const isSlide = page === 'talk' && state.view.talk !== null;
   if (isSlide && !labClickHandlers.has(store)) return;
   if (await (labClickHandlers.get(store)?.(direction) ?? moveInRun(orrery, direction))) return;
+  // An earlier press may have opened the next part meanwhile, which this one must not skip.
+  if (getPartIndex(store.getState()) !== pressedIn) return;
   if (isOnDetour(state)) await switchToLesson(store, session);
   else moveInTalk(orrery, direction);
 }
@@ -98,11 +105,11 @@ export default function Clicker() {
   const presses = useRef(Promise.resolve());
   const onClick = useCallback(
     (direction: Direction) => {
-      const getPartIndex = () => orrery.store.getState().view.talk?.index;
-      const pressedIn = getPartIndex();
+      const pressedIn = getPartIndex(orrery.store.getState());
+      const isInSamePart = () => getPartIndex(orrery.store.getState()) === pressedIn;
       presses.current = presses.current
         // Presses that piled up behind a slow command must not skip the next part.
-        .then(() => (getPartIndex() === pressedIn ? handleClick(orrery, direction) : undefined))
+        .then(() => (isInSamePart() ? handleClick(orrery, direction) : undefined))
         .catch(() => undefined);
     },
     [orrery],
