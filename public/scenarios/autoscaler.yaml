@@ -138,14 +138,34 @@ lesson:
       - en: The autoscaler now sees two pods at {usage}% of their request. Its target is {target}%.
         ko: 이제 오토스케일러는 파드 2개가 request의 {usage}%를 쓰는 것을 봐요. 목표는 {target}%예요.
     ask:
-      kind: number
+      kind: choice
       question: { en: How many pods does it ask for?, ko: 파드를 몇 개로 늘릴까요? }
-      answer: { path: objects.deployments.default/shop.spec.replicas, at: { moment: first } }
-      tolerance: 0
       reveal: { moment: helped }
-      explain:
-        en: Usage is twice the target, so it asks for twice as many pods.
-        ko: 사용량이 목표의 2배이므로 파드도 2배로 늘려요.
+      options:
+        - text: { en: Three, ko: 3개 }
+          if:
+            {
+              at: { moment: first },
+              path: objects.deployments.default/shop.spec.replicas,
+              equals: 3,
+            }
+          because:
+            en: It does not add one pod at a time. It multiplies by usage ÷ target.
+            ko: 파드를 1개씩 늘리지 않아요. 사용량 ÷ 목표를 곱해요.
+        - text: { en: Four, ko: 4개 }
+          if:
+            {
+              at: { moment: first },
+              path: objects.deployments.default/shop.spec.replicas,
+              equals: 4,
+            }
+          because:
+            en: It asked for another number in this run.
+            ko: 이번 실행에서는 다른 개수로 늘렸어요.
+        - text: { en: Six, ko: 6개 }
+          because:
+            en: The users have tripled, but it sees only twice the target’s usage.
+            ko: 사용자는 3배가 됐지만, 오토스케일러가 보는 사용량은 목표의 2배예요.
   - id: formula
     stop: { moment: helped }
     answers: true
