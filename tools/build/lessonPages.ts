@@ -19,6 +19,7 @@ export { toCatalogEntry } from '../../src/features/home/catalogEntry';
 export { computeRevision } from '../../src/scenario/revisions';
 export { getHeadStart, parseScenarioCached } from './drawFigure';
 export { renderHomeMap } from './drawHomeMap';
+export { listEarlierRevisions } from './earlierRevisions';
 
 export async function buildDigest(scenario: Scenario): Promise<LessonDigest> {
   return toLessonDigest(scenario, await getLessonFacts(scenario));

@@ -11,6 +11,8 @@ interface ChunkGroup {
   readonly name: string;
   /** Files, or folders with a trailing slash, from the repository's root. */
   readonly paths: readonly string[];
+  /** Takes only those files of the folders whose names end in this. */
+  readonly suffix?: string;
 }
 
 /** The chunk that starts the page. index.html preloads it. */
@@ -44,6 +46,8 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
   },
   // The only figure that is made of many small modules which Explore's panels import too.
   { name: 'RingFigure', paths: ['src/views/etcd/RingFigure.tsx'] },
+  // Rarely fetched, and one file takes less of the offline copy than one for each lab and lesson.
+  { name: 'earlier.revisions', paths: ['public/archive/'], suffix: '.revisions.json' },
 ];
 
 /** A worker cannot preload, so every level of static imports between its files costs a round trip. */
@@ -86,12 +90,12 @@ interface Chunking {
 export function createChunking(): Chunking {
   const unmatchedPaths = new Set([...PAGE_GROUPS, ...WORKER_GROUPS].flatMap(({ paths }) => paths));
 
-  function createTest({ paths }: ChunkGroup): (id: string) => boolean {
+  function createTest({ paths, suffix = '' }: ChunkGroup): (id: string) => boolean {
     const root = normalizePath(resolve());
     return (id) => {
       const matches = paths.filter((path) => normalizePath(id).startsWith(`${root}/${path}`));
       for (const path of matches) unmatchedPaths.delete(path);
-      return matches.length > 0;
+      return matches.length > 0 && id.endsWith(suffix);
     };
   }
 

@@ -20,6 +20,7 @@ type LessonPagesModule = typeof import('./lessonPages');
  * the list and `./x.yaml?document` the document before a seed is applied. In a build,
  * `headStart` is the URL of the
  * precomputed start of the run, and each scenario gets a static page under `s/` (docs/links.md).
+ * An `ID.revisions.json` loses the revisions that the page has in another form.
  */
 export function scenariosPlugin(): Plugin {
   let lessonPages: Promise<LessonPagesModule> | null = null;
@@ -31,10 +32,15 @@ export function scenariosPlugin(): Plugin {
     async load(id) {
       const [file = '', query = ''] = id.split('?');
       const guideId = /public\/guides\/([^/]+)\/README\.md$/.exec(file)?.[1];
-      if (!file.endsWith('.yaml') && guideId === undefined) return null;
+      const archivedId = /public\/archive\/([^/]+)\.revisions\.json$/.exec(file)?.[1];
+      if (!file.endsWith('.yaml') && (guideId ?? archivedId) === undefined) return null;
       this.addWatchFile(file);
       const text = readFileSync(file, 'utf8');
       lessonPages ??= importBundled<LessonPagesModule>('tools/build/lessonPages.ts');
+      if (archivedId !== undefined)
+        return JSON.stringify(
+          (await lessonPages).listEarlierRevisions(archivedId, JSON.parse(text)),
+        );
       const {
         parseScenarioCached,
         toCatalogEntry,

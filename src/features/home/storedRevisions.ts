@@ -1,4 +1,4 @@
-/** The revisions in public/archive. Each file is fetched only for work that may need it. */
+/** The revisions in public/archive. They are fetched only for work that may need them. */
 
 import type { StoredRevision } from '../../scenario/revisions';
 

@@ -182,7 +182,7 @@ export const texts = {
     nextRun: '다음 실행',
     deleted: (time: string) => `${time}에 삭제됨`,
     waited: (time: string) => `${time} 대기`,
-    afterFailure: (time: string) => `앞의 실패 ${time} 뒤에 만듦`,
+    afterFailure: (time: string) => `앞의 실패 ${time} 뒤에 생성`,
     renewed: (count: number) => `새 버전 ${count}개`,
     ages: { old: '이전 버전', new: '새 버전' },
     limits: {

@@ -188,7 +188,7 @@ const ko: ServiceTexts = {
 
   gone: '사라짐',
   accountPurpose: '파드가 API를 호출할 때 쓰는 신원',
-  accountCreator: 'ServiceAccount 컨트롤러가 만듦',
+  accountCreator: 'ServiceAccount 컨트롤러가 생성',
   accountHint: 'ServiceAccount 컨트롤러가 네임스페이스마다 만들고, 지워지면 다시 만들어요.',
   sinceDeletion: '지운 뒤 흐른 시간',
   seconds: (count) => `${count}초`,
