@@ -172,7 +172,7 @@ lesson:
     facts: { wait: { between: [rush, helped] } }
     clauses:
       - en: Pods × usage ÷ target makes four. The autoscaler writes that to the Deployment’s `replicas`.
-        ko: 파드 수 × 사용량 ÷ 목표는 4예요. 오토스케일러는 이 값을 디플로이먼트의 `replicas` 필드에 써요.
+        ko: 파드 수 × 사용량 ÷ 목표를 계산하면 파드 4개예요. 오토스케일러는 이 값을 디플로이먼트의 `replicas` 필드에 써요.
       - en: The new pods also need time to start, so requests have been failing for {wait}.
         ko: 새 파드가 시작하는 데도 시간이 걸려요. 그래서 {wait} 동안 일부 요청이 실패했어요.
         when: { moment: helped }

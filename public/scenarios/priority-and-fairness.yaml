@@ -91,7 +91,7 @@ lesson:
     stop: { moment: rollout, plus: -500ms }
     show: [levels]
     clauses:
-      - en: An API server works on only so many requests at once. It counts that capacity in seats.
+      - en: An API server works on only so many requests at a time. It counts that capacity in seats.
         ko: API 서버가 동시에 처리할 수 있는 요청에는 한계가 있어요. 이 용량을 좌석(seat)으로 세어요.
       - en: In API Priority and Fairness, FlowSchemas sort requests into priority levels with their own seats.
         ko: API 우선순위와 공정성 기능에서는 플로우스키마(FlowSchema)가 요청을 우선순위 레벨로 나누고, 레벨마다 좌석이 따로 있어요.

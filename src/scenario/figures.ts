@@ -460,6 +460,7 @@ export const FIGURES = [
   defineFigure({
     name: 'charts',
     layers: CHART_NAMES,
+    defaultLayers: ['users'],
     choicesPlacement: 'below',
     isAnimated: true,
   }),
