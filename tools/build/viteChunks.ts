@@ -13,6 +13,8 @@ interface ChunkGroup {
   readonly paths: readonly string[];
   /** Takes only those files of the folders whose names end in this. */
   readonly suffix?: string;
+  /** In bytes. A larger group is split into several files. */
+  readonly maxSize?: number;
 }
 
 /** The chunk that starts the page. index.html preloads it. */
@@ -46,8 +48,13 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
   },
   // The only figure that is made of many small modules which Explore's panels import too.
   { name: 'RingFigure', paths: ['src/views/etcd/RingFigure.tsx'] },
-  // Rarely fetched, and one file takes less of the offline copy than one for each lab and lesson.
-  { name: 'earlier.revisions', paths: ['public/archive/'], suffix: '.revisions.json' },
+  // Rarely fetched, and a few files take less of the offline copy than one for each lab and lesson.
+  {
+    name: 'earlier.revisions',
+    paths: ['public/archive/'],
+    suffix: '.revisions.json',
+    maxSize: 300_000,
+  },
 ];
 
 /** A worker cannot preload, so every level of static imports between its files costs a round trip. */
@@ -104,7 +111,11 @@ export function createChunking(): Chunking {
       groups: [
         // The entry keeps its own imports; otherwise it would wait for the group that took them.
         { name: 'entry', tags: ['$initial'] },
-        ...groups.map((group) => ({ name: group.name, test: createTest(group) })),
+        ...groups.map((group) => ({
+          name: group.name,
+          test: createTest(group),
+          ...(group.maxSize && { maxSize: group.maxSize }),
+        })),
       ],
     };
   }
