@@ -225,7 +225,12 @@ export function createAddressBar({
       void writeHash('pushState');
       return;
     }
-    timer = setTimeout(() => void writeHash('replaceState'), WRITE_DEBOUNCE_MS);
+    const hashAtChange = browserWindow.location.hash;
+    timer = setTimeout(() => {
+      // A link may just have been followed, with its hashchange event still to come.
+      if (browserWindow.location.hash !== hashAtChange) onChange();
+      else void writeHash('replaceState');
+    }, WRITE_DEBOUNCE_MS);
   }
 
   return {
