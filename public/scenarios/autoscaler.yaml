@@ -8,8 +8,8 @@ metadata:
     en: The autoscaler adds pods when their CPU usage is above a target. It reacts after the load has come, and waits before it removes them.
     ko: 오토스케일러는 CPU 사용량이 목표보다 높으면 파드를 늘려요. 부하가 온 뒤에야 반응하고, 줄일 때는 기다려요.
   question:
-    en: Requests triple. Does the autoscaler keep up?
-    ko: 요청이 3배로 늘면 오토스케일러가 따라잡을까요?
+    en: Users triple. Does the autoscaler keep up?
+    ko: 사용자가 3배로 늘면 오토스케일러가 따라잡을까요?
   topic: controllers
   level: 2
   minutes: 5

@@ -8,7 +8,7 @@ metadata:
     en: The kubelet evicts when a node runs out of memory. The scheduler preempts when requests do not fit. They choose different pods.
     ko: kubelet은 노드의 메모리가 부족할 때 축출하고, 스케줄러는 request가 넘칠 때 선점해요. 둘은 서로 다른 파드를 골라요.
   question:
-    en: A node runs out of memory. Which pod has to go?
+    en: A node runs out of memory. Which pod goes?
     ko: 노드의 메모리가 바닥나면 어느 파드가 나갈까요?
   topic: scheduler
   level: 2

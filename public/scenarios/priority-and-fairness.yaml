@@ -8,8 +8,8 @@ metadata:
     en: The API server gives each kind of client seats of its own, so that one busy client cannot stop the cluster.
     ko: API 서버는 클라이언트 종류마다 좌석을 따로 줘요. 그래서 클라이언트 하나가 클러스터를 멈추지 못해요.
   question:
-    en: What happens when one client floods the API server?
-    ko: 클라이언트 하나가 API 서버에 요청을 쏟아부으면 어떻게 될까요?
+    en: What if one client floods the API server?
+    ko: 한 클라이언트가 API 서버에 요청을 쏟아부으면?
   topic: apiserver
   level: 2
   minutes: 5

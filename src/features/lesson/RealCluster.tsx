@@ -89,7 +89,7 @@ function Material({ step, isEarlier, isFolded }: Props & { readonly isEarlier: b
     </div>
   );
   return isFolded ? (
-    <details className="real-cluster folded" lang={lang}>
+    <details className="real-cluster folded" lang={lang} aria-label={labels[label]}>
       <summary>{labels[label]}</summary>
       {content}
     </details>
