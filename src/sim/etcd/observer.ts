@@ -124,7 +124,8 @@ function toLogCells({ raft }: MemberState): readonly LogCell[] {
 
 function findStoredKey(state: MemberState): string | undefined {
   const { log, applied } = state.raft;
-  for (const { index, data } of log.entries.slice(-MAX_SHOWN_ENTRIES).reverse()) {
+  const recent = log.entries.slice(Math.max(0, log.entries.length - MAX_SHOWN_ENTRIES));
+  for (const { index, data } of recent.toReversed()) {
     const command = index <= applied ? toLogCommand(data) : null;
     if (command?.op !== 'kv') continue;
     const request = command.kv.op === 'txn' ? command.kv.success[0] : command.kv;
