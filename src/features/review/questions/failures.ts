@@ -269,7 +269,11 @@ const CHANGES = {
 
 const survival = createTopic(
   'no-control-plane',
-  combine(['kube-apiserver', 'etcd', 'kube-scheduler'] as const, listKeys(CHANGES)),
+  // With every combination, “yes” would be a good guess.
+  combine(['kube-apiserver', 'etcd', 'kube-scheduler'] as const, listKeys(CHANGES)).filter(
+    ([name, change]) =>
+      change === 'node' || name === 'kube-apiserver' || (name === 'etcd' && change === 'container'),
+  ),
   (name, change) => {
     const [event, actions] = CHANGES[change];
     const pods = [1, 2].map((i) => ({
