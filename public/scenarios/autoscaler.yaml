@@ -3,7 +3,7 @@ kind: Scenario
 engine: 19
 metadata:
   name: autoscaler
-  title: { en: The HorizontalPodAutoscaler, ko: HorizontalPodAutoscaler }
+  title: { en: The HorizontalPodAutoscaler, ko: 수평 파드 오토스케일러(HPA) }
   summary:
     en: The autoscaler adds pods when their CPU usage is above a target. It reacts after the load has come, and waits before it removes them.
     ko: 오토스케일러는 CPU 사용량이 목표보다 높으면 파드를 늘려요. 부하가 온 뒤에야 반응하고, 줄일 때는 기다려요.

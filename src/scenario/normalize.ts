@@ -47,7 +47,7 @@ export function normalizeScenario(raw: RawDocument): Scenario {
     summary: raw.summary as Scenario['summary'],
     panels:
       raw.panels ??
-      (raw.figure === 'charts' ? (['charts'] as const) : undefined) ??
+      (raw.figure === 'charts' && raw.cluster.nodes !== null ? (['charts'] as const) : undefined) ??
       (raw.cluster.lab !== null
         ? ['cap']
         : raw.cluster.nodes === null

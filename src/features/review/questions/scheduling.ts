@@ -252,7 +252,12 @@ const placement: Topic = {
 
 const pressure = createTopic(
   'node-pressure',
-  combine(['200Mi', '800Mi'], ['200Mi', '800Mi']),
+  [
+    ['200Mi', '200Mi'],
+    ['200Mi', '800Mi'],
+    ['800Mi', '200Mi'],
+    ['400Mi', '600Mi'],
+  ] as [string, string][],
   (highRequest, lowRequest) => {
     const priorityClass = {
       apiVersion: 'scheduling.k8s.io/v1',
