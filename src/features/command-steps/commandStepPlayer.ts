@@ -42,6 +42,9 @@ const TYPING_MICROS = 2_000_000;
 /** How far a long wait is followed. By default, a pod leaves a failed node after five minutes. */
 const SKIPPED_MICROS = 360e6;
 
+/** A user who waits longer than this, as with `sleep 400`, wants to see the cluster after the wait. */
+const MAX_READ_MICROS = 60_000_000;
+
 export class CommandStepPlayer implements CommandStepControls {
   private command: CommandSteps | null = null;
   private stops: readonly CommandStepStop[] = [];
@@ -189,7 +192,8 @@ export class CommandStepPlayer implements CommandStepControls {
       );
       if (end === null) this.playsOn ??= 'command';
       reach(Math.max(getPresentTime(store.getState()), ...this.unfinished.map(getEndTime)));
-      if (interrupted && command && isRead(command) && this.playsOn === null)
+      const isBrief = getPresentTime(store.getState()) - at < MAX_READ_MICROS;
+      if (interrupted && command && isRead(command) && isBrief && this.playsOn === null)
         return this.resume(interrupted);
       this.show(command && cutAtLongWait(command, Math.max(at, end ?? 0)));
       if (!isPlaying(store.getState().playback)) this.playOrHold(0);
