@@ -24,7 +24,7 @@ export function getPodFindingId(scope: Scope, pod: KubeObject): string {
   return `pods:${getObjectId(listOwners(scope, pod).at(-1) ?? pod)}`;
 }
 
-/** For fields that block by themselves: whoever set them last, or else whoever created them. */
+/** For fields that block by themselves: the write that last changed them, or else the one that created them. */
 export function suspectSpec(scope: Scope, owners: readonly KubeObject[], fields: RegExp): Suspects {
   const changes = suspectFields(scope, owners, fields);
   const [edits, creations] = [
