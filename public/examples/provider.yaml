@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 19
+engine: 20
 metadata:
   name: provider
   title: { en: Cloud provider failures, ko: 클라우드 공급자 장애 }

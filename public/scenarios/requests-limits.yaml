@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 19
+engine: 20
 metadata:
   name: requests-limits
   title: { en: Resource requests and limits, ko: 리소스 request와 limit }

@@ -1,6 +1,6 @@
 apiVersion: orrery/v1
 kind: Scenario
-engine: 19
+engine: 20
 metadata:
   name: revisions-watch
   title: { en: "Revisions, watches and compaction", ko: "리비전, 워치, 컴팩션" }

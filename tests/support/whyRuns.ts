@@ -38,7 +38,7 @@ export class WhyRun {
     const document = {
       apiVersion: 'orrery/v1',
       kind: 'Scenario',
-      engine: 19,
+      engine: 20,
       metadata,
       until: '60s',
     };

@@ -459,7 +459,7 @@ function decodeText(text: string): string {
  * Incremented whenever the same scenario, seed and actions produce a different trace. Links carry
  * it, so that a changed engine can be distinguished from a changed link.
  */
-export const ENGINE = '19';
+export const ENGINE = '20';
 
 /** Whether the archive of engine 12 reproduces this engine's runs. Later ones name themselves. */
 export function isArchivedEngine(engine: string | number = 12): boolean {
