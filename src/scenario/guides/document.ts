@@ -12,13 +12,13 @@ import { listDownloads } from './downloads';
 import type { Draft, MachineFile } from './draft';
 import type { Folder } from './folder';
 import { inferReleases } from './releases';
+import { DEFAULT_CLUSTER, inferStartingCluster } from './startingCluster';
 import { GuideError } from './types';
 
 type Fields = Readonly<Record<string, unknown>>;
 /** The documents of the shipped starting clusters, by id. */
 export type Clusters = Readonly<Record<string, object>>;
 
-const DEFAULT_CLUSTER = 'two-nodes';
 const ONE_NODE = 'one-node';
 /** The engine with which guides began. */
 const ENGINE = 16;
@@ -135,8 +135,9 @@ function pick(fields: Fields, keys: readonly string[]): Fields {
   return Object.fromEntries(Object.entries(fields).filter(([key]) => keys.includes(key)));
 }
 
-function chooseCluster({ settings, locate }: Draft, clusters: Clusters): Fields {
-  const cluster = settings.cluster ?? DEFAULT_CLUSTER;
+function chooseCluster(draft: Draft, clusters: Clusters): Fields {
+  const { settings, locate } = draft;
+  const cluster = settings.cluster ?? inferStartingCluster(draft);
   if (isJsonObject(cluster)) return { cluster };
   const name = toText(cluster);
   const known = new Map(Object.entries(clusters));
