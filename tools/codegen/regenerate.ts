@@ -1,4 +1,8 @@
-/** `npm run regenerate` rewrites the files that tests compare with the code, and formats them. */
+/**
+ * `npm run regenerate` rewrites the files that tests compare with the code, and formats them. It
+ * prints each answer of a lesson or self-test that would change, and records it only with
+ * `--accept`.
+ */
 
 import { spawnSync } from 'node:child_process';
 import { type Program, toNodeArguments } from '../test/programs';
@@ -19,14 +23,29 @@ const WRITTEN_FILES = [
   'docs/releases.md',
 ];
 
-function run(program: Program, ...args: string[]): void {
-  const env = { ...process.env, ORRERY_FULL: '1', UPDATE: '1' };
-  const { status } = spawnSync(process.execPath, toNodeArguments(program, args), {
+const args = process.argv.slice(2);
+const isAccepted = args.includes('--accept');
+
+/** Returns the program's exit code. */
+function run(program: Program, ...programArgs: string[]): number {
+  const env = {
+    ...process.env,
+    ORRERY_FULL: '1',
+    UPDATE: '1',
+    ORRERY_ACCEPT: isAccepted ? '1' : '',
+  };
+  const { status } = spawnSync(process.execPath, toNodeArguments(program, programArgs), {
     env,
     stdio: 'inherit',
   });
-  if (status !== 0) process.exit(status ?? 1);
+  return status ?? 1;
 }
 
-run('vitest', 'run', ...TEST_FILES, '-t', TEST_NAMES);
-run('biome', 'format', '--write', ...WRITTEN_FILES);
+if (args.some((arg) => arg !== '--accept')) {
+  process.stderr.write('usage: npm run regenerate [-- --accept]\n');
+  process.exit(2);
+}
+const testStatus = run('vitest', 'run', ...TEST_FILES, '-t', TEST_NAMES);
+// The other files are written even when an answer is not accepted.
+const formatStatus = run('biome', 'format', '--write', ...WRITTEN_FILES);
+process.exitCode = testStatus || formatStatus;

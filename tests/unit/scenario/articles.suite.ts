@@ -4,15 +4,29 @@ import type { Scenario } from '../../../src/scenario/types';
 import { escapeHtml } from '../../../src/viz/escapeHtml';
 import { renderLessonPage } from '../../../tools/build/lessonArticle';
 import { getLessonFacts, readRecordedFacts, recordFacts } from '../../../tools/build/lessonFacts';
+import { listLessonChanges } from '../../../tools/codegen/answerChanges';
+import { mayRecord, reportChanges } from '../../support/acceptChanges';
 import { getCachedFacts, PLAYED_LESSONS, SHIPPED } from './shipped';
 
 const UPDATE_HINT = `The pages for readers without JavaScript would tell of another run. Renew the record and commit it:
   npm run regenerate`;
 
+async function renewRecords(): Promise<void> {
+  const allChanges: string[] = [];
+  for (const scenario of PLAYED_LESSONS) {
+    const recorded = readRecordedFacts(scenario.id);
+    const current = JSON.parse(JSON.stringify(await getCachedFacts(scenario)));
+    const changes = recorded === null ? [] : listLessonChanges(scenario, recorded, current);
+    if (mayRecord(changes)) recordFacts(scenario.id, current);
+    allChanges.push(...changes);
+  }
+  reportChanges(allChanges);
+}
+
 test('articles: the recorded facts match the runs', async () => {
+  if (process.env.UPDATE === '1') await renewRecords();
   for (const scenario of PLAYED_LESSONS) {
     const facts = await getCachedFacts(scenario);
-    if (process.env.UPDATE === '1') recordFacts(scenario.id, facts);
     expect(readRecordedFacts(scenario.id), UPDATE_HINT).toEqual(JSON.parse(JSON.stringify(facts)));
   }
 }, 900_000);

@@ -4,8 +4,17 @@ import { COMPARISONS } from '../../../../src/features/review/comparisons';
 import answers from '../../../../src/features/review/questions/answers.json' with { type: 'json' };
 import { QUESTIONS } from '../../../../src/features/review/questions/questionBank';
 import { VARIANTS } from '../../../../src/features/review/questions/topics';
+import { listSelfTestChanges } from '../../../../tools/codegen/answerChanges';
+import { mayRecord, reportChanges } from '../../../support/acceptChanges';
 import { simulateAnswer } from '../../../support/questionRuns';
 import { sample } from '../../../support/sample';
+
+function renewRecord(simulated: Record<string, string[]>): void {
+  const changes = listSelfTestChanges(answers, simulated);
+  if (mayRecord(changes))
+    writeFileSync('src/features/review/questions/answers.json', JSON.stringify(simulated, null, 2));
+  reportChanges(changes);
+}
 
 test('the recorded facts of the questions are what their runs give', async () => {
   const { UPDATE, ORRERY_FULL } = process.env;
@@ -14,8 +23,7 @@ test('the recorded facts of the questions are what their runs give', async () =>
     ({ topic }, i) => UPDATE || ORRERY_FULL || topic !== VARIANTS[i - 1]?.topic,
   );
   for (const variant of sample(variants)) simulated[variant.id] = await simulateAnswer(variant);
-  if (UPDATE)
-    writeFileSync('src/features/review/questions/answers.json', JSON.stringify(simulated, null, 2));
+  if (UPDATE) renewRecord(simulated);
   else expect(answers).toMatchObject(simulated);
 }, 600_000);
 
