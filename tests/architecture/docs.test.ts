@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { files } from './projectFiles';
 
@@ -9,12 +9,28 @@ const documents = files
 
 test('links between documents lead to files that exist', () => {
   const broken = documents.flatMap(({ file, text }) =>
-    [...text.matchAll(/\]\((?!https?:|#)([^)#]+)[^)]*\)/g)]
-      .map(([, path = '']) => path)
+    listLinkedPaths(text)
       .filter((path) => !existsSync(join(dirname(file), path)))
       .map((path) => `${file}: ${path}`),
   );
   expect(broken).toEqual([]);
+});
+
+test('the packaged manual links only to packaged files', () => {
+  const entries: string[] = JSON.parse(readFileSync('package.json', 'utf8')).files;
+  const isUnder = (path: string, entry: string) => `${path}/`.startsWith(`${entry}/`);
+  // npm always adds the README and the license.
+  const isPackaged = (path: string) =>
+    [...entries, 'README.md', 'LICENSE'].some((entry) => isUnder(path, entry)) &&
+    !entries.some((entry) => isUnder(`!${path}`, entry));
+  const broken = documents
+    .filter(({ file }) => isPackaged(file))
+    .flatMap(({ file, text }) =>
+      listLinkedPaths(text)
+        .filter((path) => !isPackaged(posix.join(posix.dirname(file), path)))
+        .map((path) => `${file}: ${path}`),
+    );
+  expect(broken, 'name a source file as a path in backticks instead').toEqual([]);
 });
 
 test('links to a section lead to a heading that exists', () => {
@@ -57,6 +73,11 @@ test('each folder of src and of src/sim has a README', () => {
   );
   expect(folders.filter((folder) => !existsSync(join(folder, 'README.md')))).toEqual([]);
 });
+
+/** The relative paths that a document links to, without their sections. */
+function listLinkedPaths(text: string): string[] {
+  return [...text.matchAll(/\]\((?!https?:|#)([^)#]+)[^)]*\)/g)].map(([, path = '']) => path);
+}
 
 /** The anchors that GitHub gives to a document's headings. */
 function listAnchors(text: string): string[] {
