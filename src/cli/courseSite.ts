@@ -1,6 +1,6 @@
 /** An instructor's guides as files of the site: `course/index.json`, and a document for each. */
 
-import { type Course, formatGuideProblem } from '../scenario/guides/types';
+import { type Course, formatGuideProblem, listMainGuides } from '../scenario/guides/types';
 import { loadCourse } from './course';
 import { RefusalError } from './errors';
 import type { Io } from './io';
@@ -47,7 +47,7 @@ export async function serveCourse(
       () => response.writeHead(404, headers).end('{"problems":[]}'),
     );
   };
-  const [only, second] = first.guides;
+  const [only, second] = listMainGuides(first);
   return { listener, fragment: only && !second ? `#/lab/${toSiteId(only.id)}` : '#/labs' };
 }
 
@@ -63,9 +63,10 @@ function toSiteId(id: string): string {
 
 function toSiteFiles({ title, guides, problems }: Course): Map<string, string> {
   const toText = (text: unknown) => (typeof text === 'string' ? { en: text, ko: text } : text);
-  const entries = guides.map(({ id, title, document }) => ({
+  const entries = guides.map(({ id, title, document, courseId }) => ({
     id: toSiteId(id),
     title,
+    ...(courseId !== undefined && { courseId: toSiteId(courseId) }),
     summary: toText(Object(document).metadata.summary ?? ''),
   }));
   return new Map([

@@ -1,7 +1,13 @@
 /** What `orrery sim GUIDE --solution` prints: every command with its output, and then what went wrong. */
 
 import { rehearseGuide } from '../scenario/guides/rehearse';
-import { formatGuideProblem, type GuideReport, type ReportEntry } from '../scenario/guides/types';
+import {
+  formatGuideProblem,
+  type GuideReport,
+  listMainGuides,
+  listPages,
+  type ReportEntry,
+} from '../scenario/guides/types';
 import { readDocument } from '../scenario/read';
 import type { Scenario } from '../scenario/types';
 import { loadCourse } from './course';
@@ -18,10 +24,16 @@ const STATUS_WORDS = {
 /** Plays each guide at `path`. With `json`, it prints one line for each. Returns the exit code. */
 export async function reportCourse(
   path: string,
-  { seed, json }: { readonly seed: number | null; readonly json: boolean },
+  {
+    seed,
+    json,
+    separate,
+  }: { readonly seed: number | null; readonly json: boolean; readonly separate: boolean },
   io: Io,
 ): Promise<number> {
-  const { guides, problems, toDiskPath } = await loadCourse(path);
+  const course = await loadCourse(path);
+  const { problems, toDiskPath } = course;
+  const guides = separate ? listPages(course) : listMainGuides(course);
   const failed = [];
   for (const { document, warnings, path: guidePath } of guides) {
     for (const warning of warnings) io.err(`${formatGuideProblem(warning)}\n`);

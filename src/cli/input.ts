@@ -6,7 +6,7 @@ import { parseLink } from '../protocols/link/link';
 import { containsLink } from '../protocols/link/repair';
 import { isBeyondActionLimit } from '../scenario/actionLimit';
 import type { Finding } from '../scenario/findings';
-import { formatGuideProblem, looksLikeGuide } from '../scenario/guides/types';
+import { formatGuideProblem, listMainGuides, looksLikeGuide } from '../scenario/guides/types';
 import { withSeed } from '../scenario/labs/seeds';
 import { migrateNames } from '../scenario/migration/migrateNames';
 import { packActions } from '../scenario/packBranches';
@@ -72,7 +72,9 @@ export function isGuidePath(path: string): boolean {
 }
 
 async function loadFromGuide(path: string, overrides: Overrides, io: Io): Promise<LoadedInput> {
-  const { guides, problems } = await (await import('./course')).loadCourse(path);
+  const course = await (await import('./course')).loadCourse(path);
+  const { problems } = course;
+  const guides = listMainGuides(course);
   const [guide] = guides;
   if (guide === undefined) return { errors: problems.map(formatGuideProblem) };
   if (guides.length + problems.length > 1)

@@ -67,6 +67,7 @@ function createSimCommand() {
     .option('--steps', 'print what each command and action does, step by step')
     .option('--lang <LANG>', 'the language of --steps, en or ko (default: en)')
     .option('--solution', "play a lab's reference solution, or every block of a guide")
+    .option('--separate', 'with --solution, play each chapter of a course on a cluster of its own')
     .option(
       '--command <LINE...>',
       'in a lab, or with --steps or --link, type these console lines, five seconds apart',
@@ -82,7 +83,7 @@ function createSimCommand() {
 
 type SimValues = Partial<
   Record<'seed' | 'until' | 'events' | 'trace' | 'histories' | 'lesson' | 'lang', string> &
-    Record<'json' | 'hash' | 'link' | 'solution' | 'prove' | 'steps', true> &
+    Record<'json' | 'hash' | 'link' | 'solution' | 'prove' | 'steps' | 'separate', true> &
     Record<'command', string[]>
 >;
 
@@ -243,6 +244,7 @@ function readOptions(args: readonly string[], io: Io) {
     throw new UsageError('--lesson prints text, so it cannot be combined with --json');
   if (values.prove && (values.solution || values.command || values.link))
     throw new UsageError('--prove cannot be combined with --solution, --command or --link');
+  if (values.separate && !values.solution) throw new UsageError('--separate needs --solution');
   const lang = (['en', 'ko'] as const).find((name) => name === (values.lang ?? 'en'));
   if (lang === undefined) throw new UsageError(`--lang ${values.lang}: write en or ko`);
   if (values.lang !== undefined && !values.steps) throw new UsageError('--lang needs --steps');
@@ -251,6 +253,7 @@ function readOptions(args: readonly string[], io: Io) {
   return {
     stepsLang: values.steps ? lang : null,
     solution: values.solution === true,
+    separate: values.separate === true,
     commands: values.command ?? [],
     prove: values.prove === true,
     lessonLang,

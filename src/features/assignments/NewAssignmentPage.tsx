@@ -15,7 +15,7 @@ import {
   MAX_QUESTION_CHARS,
 } from '../../protocols/assignment/formats';
 import { encodePayload } from '../../protocols/link/link';
-import { formatGuideProblem } from '../../scenario/guides/types';
+import { formatGuideProblem, listMainGuides } from '../../scenario/guides/types';
 import { FIRST_HARD_SEED } from '../../scenario/labs/seedRanges';
 import { withSeed } from '../../scenario/labs/seeds';
 import { withoutSolution } from '../../scenario/labs/withoutSolution';
@@ -124,7 +124,9 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
     const guides = await findGuides({ name: '', text: '', files: entries });
     const found = [
       ...(guides?.course.problems.map(formatGuideProblem) ?? []),
-      ...(guides?.course.guides.flatMap(({ document, path }) => addDocument(document, path)) ?? []),
+      ...(guides ? listMainGuides(guides.course) : []).flatMap(({ document, path }) =>
+        addDocument(document, path),
+      ),
     ];
     for (const file of guides === null ? files : []) {
       const { text, largeFile } = await readIncomingFile(file);

@@ -24,11 +24,13 @@ export function GuideList() {
           <header>
             <h2>{title || texts.course}</h2>
           </header>
-          <ul>
-            {guides.map((guide) => (
-              <GuideRow key={guide.id} guide={guide} />
-            ))}
-          </ul>
+          <GuideRows guides={guides.filter(({ courseId }) => courseId === undefined)} />
+          {guides.some(({ courseId }) => courseId !== undefined) && (
+            <details className="guide-pages">
+              <summary>{texts.chaptersAlone}</summary>
+              <GuideRows guides={guides.filter(({ courseId }) => courseId !== undefined)} />
+            </details>
+          )}
           {problems.length > 0 && <GuideProblems title={texts.notOpened} problems={problems} />}
         </li>
       ))}
@@ -55,6 +57,16 @@ export function GuideList() {
           </li>
         </ul>
       </li>
+    </ul>
+  );
+}
+
+function GuideRows({ guides }: { readonly guides: readonly ListedGuide[] }) {
+  return (
+    <ul>
+      {guides.map((guide) => (
+        <GuideRow key={guide.id} guide={guide} />
+      ))}
     </ul>
   );
 }

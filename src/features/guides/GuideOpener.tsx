@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
-import type { Course } from '../../scenario/guides/types';
+import { type Course, listMainGuides } from '../../scenario/guides/types';
 import { LABS_PAGE } from '../../store/appLocation';
 import { changeView } from '../../store/store';
 import type { IncomingInput } from '../../store/view';
@@ -26,7 +26,7 @@ export function GuideOpener({ incoming, takesManifests, onOther, children }: Pro
   const texts = useGuideTexts();
   const [found, setFound] = useState<FoundGuides | 'reading' | 'unfetched'>('reading');
   async function open(course: Course): Promise<void> {
-    const [first, second] = course.guides;
+    const [first, second] = listMainGuides(course);
     ownCourse.setState(course, true);
     if (first !== undefined && second === undefined && course.problems.length === 0)
       await openOwnGuide(first);

@@ -28,7 +28,9 @@ import type { ChecklistState } from '../labs/useChecklist';
 import type { ClickHandler } from '../talk/clicks';
 import { TalkNext } from '../talk/TalkNext';
 import type { Slide } from '../workspace/Dock';
+import { GuidePosition } from './GuidePosition';
 import { GuideResult } from './GuideResult';
+import { GuideLinks, useGuideLinks } from './guideLinks';
 import { GuidePlayer } from './guidePlayer';
 import { useGuideTexts } from './guideTexts';
 import { NextGuide } from './NextGuide';
@@ -149,6 +151,8 @@ export default function GuidePane(props: Props) {
     scrollToward(target);
   }
   const turnTo = (other: number) => void player.turnTo(other);
+  const findLinkAction = useGuideLinks(root, opened, number, turnTo);
+  const showsMinutes = number === 1 && hasLinks && lab.chapter !== '';
   // A talk sums up at its own end.
   const result = (
     <GuideResult {...{ lab, checklist, answers }} isLast={isLast && !isInTalk} onTurn={turnTo} />
@@ -166,37 +170,23 @@ export default function GuidePane(props: Props) {
       <header aria-live="polite">
         {hasTitle && <h1>{opened.scenario.title[lang]}</h1>}
         {parts.length > 1 && (
-          <div className="guide-position">
-            <span aria-hidden="true">
-              {/* In a talk, the header counts the parts. */}
-              {isInTalk ? `${number}/${parts.length}` : texts.position(number, parts.length)}
-              {number === 1 &&
-                hasLinks &&
-                lab.chapter &&
-                ` · ${labTexts.minutes(opened.scenario.minutes)}`}
-            </span>
-            <select
-              aria-label={texts.goToPart}
-              value={number}
-              onChange={({ target }) => turnTo(Number(target.value))}
-            >
-              {[...parts.entries()].map(([i, { title }]) => (
-                <option key={i} value={i + 1}>
-                  {i + 1}. {title[lang]}
-                </option>
-              ))}
-            </select>
-          </div>
+          <GuidePosition
+            {...{ parts, number }}
+            note={showsMinutes ? labTexts.minutes(opened.scenario.minutes) : null}
+            onTurn={turnTo}
+          />
         )}
         <h2>{part?.title[lang]}</h2>
       </header>
       {isEnding && result}
-      <PartText
-        key={number}
-        {...{ nodes, blocks, flow, onAnswer }}
-        vote={ballot?.chosen ?? undefined}
-        answers={answers.filter((answer) => answer.part === number)}
-      />
+      <GuideLinks value={findLinkAction}>
+        <PartText
+          key={number}
+          {...{ nodes, blocks, flow, onAnswer }}
+          vote={ballot?.chosen ?? undefined}
+          answers={answers.filter((answer) => answer.part === number)}
+        />
+      </GuideLinks>
       {/* A check's label would say what is about to happen. */}
       {goals.length > 0 && !isWaiting && (
         <section className="labs-goals" aria-label={texts.checks}>
@@ -251,7 +241,7 @@ export default function GuidePane(props: Props) {
         ) : (
           parts.length > 1 && (
             <TurnButton
-              label={texts.next}
+              label={parts[number]?.chapter ? texts.nextChapter : texts.next}
               to={number + 1}
               lab={lab}
               onTurn={turnTo}

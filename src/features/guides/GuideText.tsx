@@ -1,11 +1,12 @@
 /** Shows a part's Markdown, which the reader has reduced to harmless elements, with Run buttons. */
 
-import { createElement, type MouseEvent, type ReactNode } from 'react';
+import { createElement, type MouseEvent, type ReactNode, use } from 'react';
 import { describeAction } from '../../actions/registry';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { BLANK } from '../../scenario/guides/questions';
 import type { CodeBlock, GuideNode } from '../../scenario/guides/types';
+import { GuideLinks } from './guideLinks';
 import { useGuideTexts } from './guideTexts';
 
 export interface BlockProps {
@@ -59,10 +60,21 @@ export function GuideText(props: BlockProps & { readonly nodes: readonly GuideNo
       return <Code key={key} block={node} index={index} hasRun={ran.has(node)} onRun={onRun} />;
     }
     if (node.kind !== 'element') return null;
-    const { tag, attributes, children } = node;
+    const { tag, attributes, children, anchor, link } = node;
+    if (tag === 'a' && attributes.href === undefined)
+      return (
+        <LocalLink key={key} address={link} anchor={anchor}>
+          {children.map(render)}
+        </LocalLink>
+      );
     const element = createElement(
       HEADINGS[tag] ?? tag,
-      { ...attributes, key, ...(tag === 'a' && { target: '_blank', rel: 'noreferrer' }) },
+      {
+        ...attributes,
+        key,
+        'data-anchor': anchor,
+        ...(tag === 'a' && { target: '_blank', rel: 'noreferrer' }),
+      },
       /^(br|hr|img)$/.test(tag) ? undefined : children.map(render),
     );
     return tag !== 'table' ? (
@@ -75,6 +87,29 @@ export function GuideText(props: BlockProps & { readonly nodes: readonly GuideNo
     );
   }
   return nodes.map(render);
+}
+
+interface LocalLinkProps {
+  readonly address: string | undefined;
+  readonly anchor: string | undefined;
+  readonly children: ReactNode;
+}
+
+/** A link that leads to no place in the guide is plain text. */
+function LocalLink({ address, anchor, children }: LocalLinkProps) {
+  const findLinkAction = use(GuideLinks);
+  const follow = address === undefined ? null : findLinkAction(address);
+  if (follow === null) return <span data-anchor={anchor}>{children}</span>;
+  function onClick(event: MouseEvent): void {
+    event.preventDefault();
+    follow?.();
+  }
+  // The page's fragment holds the guide and the work, so the link has no address of its own.
+  return (
+    <a href={location.hash} data-anchor={anchor} onClick={onClick}>
+      {children}
+    </a>
+  );
 }
 
 interface CodeProps extends Pick<BlockProps, 'onRun'> {

@@ -13,6 +13,8 @@ export interface SiteCourse {
     readonly id: string;
     readonly title: LocalizedText;
     readonly summary?: LocalizedText;
+    /** The id of the guide that has this page as one of its chapters. */
+    readonly courseId?: string;
   }[];
   readonly problems?: readonly GuideProblem[];
 }

@@ -13,6 +13,8 @@ export interface ListedGuide {
   readonly title: LocalizedText;
   readonly summary?: LocalizedText;
   readonly minutes?: number;
+  /** The id of the guide that has this page as one of its chapters. */
+  readonly courseId?: string;
   /** Absent for a dropped guide, whose link takes time to build. */
   readonly link?: string;
   /** Names the guide in saved work. */

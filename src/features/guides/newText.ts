@@ -39,7 +39,7 @@ export function useNewText(root: RefObject<HTMLElement | null>, flow: PartFlow, 
 }
 
 /** Shows as much after `first` as fits, without losing its start. */
-function scrollToText(first: Element): void {
+export function scrollToText(first: Element): void {
   const pane = first.closest('.workspace-task');
   if (!pane) return;
   const top = first.getBoundingClientRect().top - pane.getBoundingClientRect().top - MARGIN;

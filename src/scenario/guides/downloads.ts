@@ -12,7 +12,9 @@ const REPOSITORY_URL =
 
 /** Returns the text for each URL of the front matter, and for each that names a file of the course. */
 export function listDownloads(draft: Draft, folder: Folder): Record<string, string> {
-  return Object.fromEntries([...listOwnUrls(draft, folder), ...listMappedUrls(draft, folder)]);
+  // A chapter's `urls` name files beside that chapter.
+  const mapped = (draft.chapters ?? [draft]).flatMap((page) => listMappedUrls(page, folder));
+  return Object.fromEntries([...listOwnUrls(draft, folder), ...mapped]);
 }
 
 function listMappedUrls(

@@ -15,6 +15,10 @@ export const HOME = '/root';
 
 export interface DraftPart {
   readonly title: string;
+  /** The title of the chapter that starts with this part. */
+  readonly chapter?: string;
+  /** The ids that the author gave its heading. */
+  readonly anchors?: readonly string[];
   readonly text: string;
   readonly source: Source;
   readonly solutions: readonly string[];
@@ -49,6 +53,14 @@ export interface Draft {
   readonly locate: (key: string) => Source;
   readonly parts: readonly DraftPart[];
   readonly files: readonly MachineFile[];
+  /** The addresses of its links, as written. */
+  readonly links?: readonly string[];
+  /** The page has shortcodes, so it is from a documentation site. */
+  readonly isHugoPage?: boolean;
+  /** The pages that a course was joined from. */
+  readonly chapters?: readonly Draft[];
+  /** The opened folder of a course, with a trailing slash, or ''. */
+  readonly root?: string;
 }
 
 interface MarkdownFile {

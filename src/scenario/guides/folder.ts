@@ -18,12 +18,15 @@ const PICTURE_TYPES: Readonly<Record<string, string>> = {
 export const MAX_PICTURE_BYTES = 2_000_000;
 const TOO_LARGE = `has more than ${FILE_LIMITS.fileMegabytes} MB`;
 
+/** The content of each path. Null for a file that is too large to be read. */
+export type Files = ReadonlyMap<string, Uint8Array | null>;
+
 export class Folder {
   readonly warnings: GuideProblem[] = [];
   readonly pictures: Picture[] = [];
   private pictureBytes = 0;
 
-  constructor(private readonly files: ReadonlyMap<string, Uint8Array | null>) {}
+  constructor(private readonly files: Files) {}
 
   warn({ file, line }: Source, message: string, fix: string): void {
     this.warnings.push({ file, line, message, fix });

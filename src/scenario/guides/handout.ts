@@ -1,14 +1,12 @@
 /** Reads one Markdown file: its front matter, its parts, and the files beside it. */
 
 import { createLineIndex, readYaml } from '../../sim/text/yamlReader';
-import { type Draft, HOME, type MachineFile, readPart } from './draft';
+import { type Draft, type DraftPart, readPart } from './draft';
 import type { Folder } from './folder';
+import { listHomeFiles } from './homeFiles';
 import { type Heading, MAX_HEADINGS, readOutline } from './outline';
 import { getBaseName, getFolder } from './paths';
 import { GuideError, MARKDOWN_PATH } from './types';
-
-/** Beyond this, the home folder gets only the files that the guide names. */
-const MAX_UNNAMED = { files: 100, chars: 100_000 };
 
 export function readHandout(path: string, folder: Folder): Draft {
   const { lines, settings, locate } = splitFrontMatter(path, folder.read(path));
@@ -31,19 +29,35 @@ export function readHandout(path: string, folder: Folder): Draft {
     fileName;
   if (titleHeading) lines.fill('', titleHeading.from, titleHeading.to);
   const file = { path, lines, outline };
-  const getEnd = (i: number) => starts[i]?.from ?? lines.length;
-  const [introduction, ...rest] = [{ text: title, to: 0 }, ...starts].map(({ text, to }, i) =>
-    readPart(file, text || title, { from: to, to: getEnd(i) }, folder),
+  const getEnd = (nextStart: number) => starts[nextStart]?.from ?? lines.length;
+  const introduction = withAnchors(
+    readPart(file, title, { from: 0, to: getEnd(0) }, folder),
+    titleHeading?.anchors,
   );
-  const [first] = rest;
-  // A setup before the first heading needs no page of its own.
-  const isEmpty = first && introduction?.text.trim() === '' && introduction.checks.length === 0;
-  const setups = [introduction?.setup, first?.setup].filter((setup) => setup !== undefined);
+  const sections = starts.map(({ text, to, anchors }, i) =>
+    withAnchors(readPart(file, text || title, { from: to, to: getEnd(i + 1) }, folder), anchors),
+  );
+  const parts = dropEmptyIntroduction(introduction, sections);
+  const files = listHomeFiles(getFolder(path), markdown, folder);
+  return { path, title, settings, locate, parts, files, links: outline.links };
+}
+
+function withAnchors(part: DraftPart, added: readonly string[] = []): DraftPart {
+  const anchors = [...added, ...(part.anchors ?? [])];
+  return anchors.length > 0 ? { ...part, anchors } : part;
+}
+
+/** A setup before the first heading needs no part of its own, and joins the first section's. */
+function dropEmptyIntroduction(
+  introduction: DraftPart,
+  sections: readonly DraftPart[],
+): DraftPart[] {
+  const [first, ...rest] = sections;
+  const isEmpty = introduction.text.trim() === '' && introduction.checks.length === 0;
+  if (first === undefined || !isEmpty) return [introduction, ...sections];
+  const setups = [introduction.setup, first.setup].filter((setup) => setup !== undefined);
   const setup = setups[0] && { ...setups[0], text: setups.map(({ text }) => text).join('\n') };
-  const parts = isEmpty
-    ? rest.with(0, { ...first, ...(setup && { setup }) })
-    : [introduction, ...rest].filter((part) => part !== undefined);
-  return { path, title, settings, locate, parts, files: listHomeFiles(path, markdown, folder) };
+  return [{ ...withAnchors(first, introduction.anchors), ...(setup && { setup }) }, ...rest];
 }
 
 /** Front matter leaves empty lines behind. A text between two rules is not front matter. */
@@ -84,27 +98,4 @@ function choosePartHeadings(headings: readonly Heading[]) {
     titleHeading: isTitle ? first : undefined,
     starts: candidates.filter((heading) => heading.level <= level),
   };
-}
-
-function listHomeFiles(path: string, markdown: string, folder: Folder): MachineFile[] {
-  const base = getFolder(path);
-  const names = folder.list(base).filter((name) => !MARKDOWN_PATH.test(name));
-  const read = (list: readonly string[]) =>
-    list.flatMap((name) => {
-      const text = folder.readIfText(base + name);
-      return text === null ? [] : { path: `${HOME}/${name}`, text };
-    });
-  const all = names.length > MAX_UNNAMED.files ? null : read(names);
-  if (all && all.reduce((sum, { text }) => sum + text.length, 0) <= MAX_UNNAMED.chars) return all;
-  return read(names.filter(createNameTest(markdown)));
-}
-
-/** Returns whether a text names a file, or one of the folders that it is in. */
-function createNameTest(text: string): (path: string) => boolean {
-  const words = text.normalize('NFC').match(/[\p{L}\p{N}_.%/-]+/gu) ?? [];
-  const named = new Set(words.map((word) => word.replace(/^(\/root\/|\.?\/)|[/.]+$/g, '')));
-  return (path) =>
-    named.has(getBaseName(path)) ||
-    text.includes(path) ||
-    path.split('/').some((_, i, names) => named.has(names.slice(0, i + 1).join('/')));
 }

@@ -4,9 +4,10 @@ import { Parser } from 'htmlparser2';
 import type { Token } from 'markdown-it';
 import type { Picture } from '../labs/types';
 import { isMarked, isShellBlock, listGuideLines } from './guideLines';
+import { isLocalAddress, toAnchor } from './links';
 import { addSaveLines } from './manifests';
 import { resolveReference } from './paths';
-import { buildQuestions } from './questions';
+import { buildQuestions, toLineOfText } from './questions';
 import {
   DIRECTIVE,
   DIRECTIVE_TOKEN,
@@ -29,6 +30,7 @@ const UNWRAPPED_TAGS = new Set(
 );
 /** White space between their children means nothing, and React refuses it in a table. */
 const CONTAINER_TAGS = /^(table|thead|tbody|tfoot|tr|ul|ol|dl)$/;
+const HEADING_TAG = /^h[1-6]$/;
 const SNIPPET_TAG = 'guide-snippet';
 const DIRECTIVE_TAG = 'guide-directive';
 const MAX_DEPTH = 40;
@@ -130,16 +132,22 @@ function toElement(
   children: GuideNode[],
   { file, pictures = [] }: Context,
 ): GuideElement | null {
+  const canBeTarget = tag === 'a' || HEADING_TAG.test(tag);
+  const anchor = canBeTarget ? (written.id ?? written.name)?.normalize('NFC') : undefined;
   const create = (name: string, attributes: GuideElement['attributes']): GuideElement => ({
     kind: 'element',
     tag: name,
     attributes,
     children,
+    ...(anchor && { anchor }),
   });
   const { href = '', src = '', alt = '', title } = written;
   const isWebAddress = (url: string) => /^(https?:\/\/|mailto:)/i.test(url);
-  if (tag === 'a')
-    return isWebAddress(href) ? create(tag, { href, ...(title && { title }) }) : null;
+  if (tag === 'a') {
+    if (isWebAddress(href)) return create(tag, { href, ...(title && { title }) });
+    if (isLocalAddress(href)) return { ...create(tag, {}), link: href };
+    return anchor ? create(tag, {}) : null;
+  }
   if (tag === 'img') {
     const path = resolveReference(file, src);
     const isEmbedded = /^data:image\/(png|jpeg|gif|webp);base64,/.test(src);
@@ -171,6 +179,8 @@ function tidy(nodes: readonly GuideNode[]): GuideNode[] {
   return nodes.flatMap((node) => {
     if (typeof node === 'string' || node.kind !== 'element') return node;
     const children = tidy(node.children);
+    if (HEADING_TAG.test(node.tag))
+      return { ...node, children, anchor: node.anchor ?? toAnchor(toLineOfText(children)) };
     if (node.tag === 'p' && children.every(isBlank)) return [];
     return node.tag === 'p' && children.some(isBlock) ? children : { ...node, children };
   });

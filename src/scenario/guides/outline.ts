@@ -13,6 +13,8 @@ export interface LineRange {
 export interface Heading extends LineRange {
   readonly level: number;
   readonly text: string;
+  /** From `{#id}` after the text, and from `<a name>` in it. */
+  readonly anchors: readonly string[];
 }
 
 export interface Outline {
@@ -21,6 +23,8 @@ export interface Outline {
   readonly blocks: readonly (Snippet & LineRange)[];
   readonly solutions: readonly LineRange[];
   readonly pictures: readonly { readonly address: string; readonly line: number }[];
+  /** The addresses of its links, in order. */
+  readonly links: readonly string[];
   /** The targets of reference links, by their label in capitals. */
   readonly references: Readonly<Record<string, { readonly href: string }>>;
 }
@@ -40,7 +44,9 @@ export function readOutline(markdown: string): Outline {
     const range = getRange(token);
     if (token.type !== 'heading_open' || token.level > 0) return [];
     if (folds.some(({ from, to }) => from < range.from && range.from < to)) return [];
-    return [{ ...range, level: Number(token.tag[1]), text: toPlainText(tokens[i + 1]) }];
+    const content = tokens[i + 1];
+    const anchors = [token, ...(content?.children ?? [])].flatMap(listIds);
+    return [{ ...range, level: Number(token.tag[1]), text: toPlainText(content), anchors }];
   });
   const blocks = tokens
     .filter(({ type }) => type === SNIPPET_TOKEN)
@@ -62,6 +68,7 @@ export function readOutline(markdown: string): Outline {
       ...blocks.filter(({ words }) => words.includes('solution')),
     ],
     pictures: inlines.flatMap(listPictures),
+    links: inlines.flatMap(listLinks),
     references: env.references ?? {},
   };
 }
@@ -95,9 +102,29 @@ function listFolds(inlines: readonly Token[]): (LineRange & { readonly summary: 
   return folds;
 }
 
-function listPictures(token: Token): Outline['pictures'][number][] {
-  const addresses = token.type === 'image' ? [String(token.attrGet('src') ?? '')] : [];
-  if (token.type === 'html_inline' && /^<img\b/i.test(token.content))
-    new Parser({ onopentag: (_tag, { src = '' }) => addresses.push(src) }).end(token.content);
-  return addresses.map((address) => ({ address, line: getRange(token).from }));
+function listPictures(token: Token): Outline['pictures'] {
+  const src = token.type === 'image' ? token.attrGet('src') : readHtmlTag(token, 'img')?.src;
+  return src == null ? [] : [{ address: String(src), line: getRange(token).from }];
+}
+
+function listLinks(token: Token): string[] {
+  const href = token.type === 'link_open' ? token.attrGet('href') : readHtmlTag(token, 'a')?.href;
+  return href ? [String(href)] : [];
+}
+
+function listIds(token: Token): string[] {
+  const { id = token.attrGet('id'), name } = readHtmlTag(token, 'a') ?? {};
+  return [id, name].flatMap((value) => (value ? String(value) : []));
+}
+
+/** Returns the attributes if the token opens an HTML element with this tag. */
+function readHtmlTag(token: Token, tag: string): Record<string, string> | undefined {
+  if (token.type !== 'html_inline') return undefined;
+  let found: Record<string, string> | undefined;
+  new Parser({
+    onopentag(name, attributes) {
+      if (name === tag) found = attributes;
+    },
+  }).end(token.content);
+  return found;
 }

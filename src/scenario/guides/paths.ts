@@ -5,6 +5,13 @@ export const getFolder = (path: string): string => path.slice(0, path.lastIndexO
 
 export const getBaseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
+/** As in `lab.ko.md` and `lab_ko-KR.md`. */
+export const KOREAN_SUFFIX = /[._-]ko(?:-kr)?(?=\.\w+$)/i;
+
+/** Whether a file stands for its folder, as a README does. */
+export const isFolderIndex = (path: string): boolean =>
+  /^(readme|index|instructions)\.\w+$/i.test(getBaseName(path));
+
 /** Returns null if the path is absolute, or leaves the opened folder. */
 export function joinInside(folder: string, path: string): string | null {
   if (/^([/\\]|[a-z][\w+.-]*:)/i.test(path)) return null;
@@ -18,11 +25,15 @@ export function joinInside(folder: string, path: string): string | null {
 
 /** The file that an address in a Markdown file names. As on GitHub, `/` is the opened folder. */
 export function resolveReference(file: string, address: string): string | null {
-  let path = address.replace(/[?#].*/s, '');
+  const path = decodeAddress(address.replace(/[?#].*/s, ''));
+  return /^\/[^/]/.test(path) ? joinInside('', path.slice(1)) : joinInside(getFolder(file), path);
+}
+
+export function decodeAddress(address: string): string {
   try {
-    path = decodeURIComponent(path);
+    return decodeURIComponent(address);
   } catch {
     // A `%` that starts no escape is part of the name.
+    return address;
   }
-  return /^\/[^/]/.test(path) ? joinInside('', path.slice(1)) : joinInside(getFolder(file), path);
 }

@@ -1,13 +1,15 @@
-/** Finds the guides among some files, and reads each into a scenario document. */
+/** Reads the guides among some files into scenario documents: each page, and each course of chapters. */
 
-import { sha256Hex } from '../../sim/kernel/sha256';
+import { findCourses } from './chapters';
 import { buildDocument, type Clusters } from './document';
 import type { Draft } from './draft';
-import { Folder } from './folder';
+import { type Files, Folder } from './folder';
+import { createGuideId, listGuidePaths } from './guidePaths';
 import { readHandout } from './handout';
-import { parseJson, readKillercoda } from './killercoda';
+import { joinChapters } from './joinChapters';
+import { readKillercoda } from './killercoda';
 import { warnOfCheck } from './mistakes';
-import { getBaseName, getFolder, joinInside } from './paths';
+import { getFolder, KOREAN_SUFFIX } from './paths';
 import {
   type Course,
   type Guide,
@@ -18,131 +20,122 @@ import {
 } from './types';
 
 const MAX_GUIDES = 500;
-const KOREAN_SUFFIX = /[._-]ko(?:-kr)?(?=\.\w+$)/i;
-const NOT_A_GUIDE = /(^|\/)(license|changelog|contributing|code.of.conduct|security\.md$)[^/]*$/i;
-const FOLDER_INDEX = /^(readme|index|instructions)\.\w+$/i;
 
-type Files = ReadonlyMap<string, Uint8Array | null>;
+/** A page and its Korean translation, if that can be used. */
+interface Drafts {
+  readonly draft: Draft;
+  readonly korean: Draft | undefined;
+}
 
 export function readGuides(list: readonly GuideFile[], clusters: Clusters): Course {
   const files: Files = new Map(list.map(({ path, bytes }) => [path, bytes]));
   const [top = ''] = list[0]?.path.split('/') ?? [];
   const root = list.every(({ path }) => path.startsWith(`${top}/`)) ? `${top}/` : '';
-  const guides: Guide[] = [];
+  const title = root.slice(0, -1);
+  const paths = listGuidePaths(files);
+  const countProblem = checkGuideCount(paths.length);
+  if (countProblem)
+    return { title, guides: [], problems: [{ file: top, line: 1, ...countProblem }] };
+
   const problems: GuideProblem[] = [];
-  const paths = sortByStructure(listGuidePaths(files), files);
-  const refuse = (message: string, fix: string) =>
-    problems.push({ file: top, line: 1, message, fix });
-  if (paths.length === 0)
-    refuse(
-      'there is no guide',
-      "open a Markdown file, or a folder with one or with Killercoda's index.json",
-    );
-  if (paths.length > MAX_GUIDES)
-    refuse(`there are more than ${MAX_GUIDES} guides`, 'open a smaller folder');
-  for (const path of problems.length > 0 ? [] : paths)
+  /** A broken guide stops no other. */
+  function tryReading(read: () => void): void {
     try {
-      const id = createId(path, root, guides);
-      guides.push(readGuide(id, path, files, clusters));
+      read();
     } catch (error) {
       if (!(error instanceof GuideError)) throw error;
       problems.push(error.problem);
     }
-  return { title: root.slice(0, -1), guides, problems };
+  }
+  const pages: Guide[] = [];
+  const handouts: Draft[] = [];
+  for (const path of paths)
+    tryReading(() => {
+      const folder = new Folder(files);
+      const drafts = readPage(path, folder);
+      pages.push(buildGuide(createGuideId(path, root, pages), drafts, folder, clusters));
+      if (MARKDOWN_PATH.test(path)) handouts.push(drafts.draft);
+    });
+
+  const courses: Guide[] = [];
+  const courseIds = new Map<string, string>();
+  const chapterLists = findCourses(handouts, root);
+  for (const chapters of chapterLists)
+    tryReading(() => {
+      const chapterPaths = chapters.map(({ path }) => path);
+      const namesake = chapterLists.length > 1 ? getFolder(chapterPaths[0] ?? '') : root;
+      const id = createGuideId(`${namesake.slice(0, -1)} course.md`, '', [...pages, ...courses]);
+      const folder = new Folder(files);
+      courses.push(buildGuide(id, readChapters(chapterPaths, root, folder), folder, clusters));
+      for (const path of chapterPaths) courseIds.set(path, id);
+    });
+  const withCourseId = (page: Guide): Guide => {
+    const courseId = courseIds.get(page.path);
+    return courseId === undefined ? page : { ...page, courseId };
+  };
+  return { title, guides: [...courses, ...pages.map(withCourseId)], problems };
 }
 
-function readGuide(id: string, path: string, files: Files, clusters: Clusters): Guide {
-  const folder = new Folder(files);
-  const draft = (MARKDOWN_PATH.test(path) ? readHandout : readKillercoda)(path, folder);
-  for (const check of draft.parts.flatMap(({ checks }) => checks)) warnOfCheck(check, folder);
-  const twinPath = [...files.keys()].find(
-    (other) => other !== path && other.replace(KOREAN_SUFFIX, '') === path,
-  );
-  let korean = twinPath && MARKDOWN_PATH.test(path) ? readHandout(twinPath, folder) : undefined;
-  const getShape = ({ parts }: Draft) => parts.map(({ checks }) => checks.length).join();
-  if (korean && getShape(korean) !== getShape(draft)) {
-    const message = `the translation is not used, because its parts or checks differ from ${path}`;
-    folder.warn({ file: korean.path, line: 1 }, message, 'give both the same headings and checks');
-    korean = undefined;
-  }
-  const differing = korean?.parts.find(
-    (part, i) => part.questionKey !== draft.parts[i]?.questionKey,
-  );
-  if (differing) {
-    const message = `the translation is not used, because this part's questions differ from ${path}`;
-    folder.warn(differing.source, message, 'give both the same options, in the same order');
-    korean = undefined;
-  }
+function checkGuideCount(count: number): Pick<GuideProblem, 'message' | 'fix'> | null {
+  if (count > MAX_GUIDES)
+    return { message: `there are more than ${MAX_GUIDES} guides`, fix: 'open a smaller folder' };
+  if (count > 0) return null;
+  return {
+    message: 'there is no guide',
+    fix: "open a Markdown file, or a folder with one or with Killercoda's index.json",
+  };
+}
+
+function buildGuide(
+  id: string,
+  { draft, korean }: Drafts,
+  folder: Folder,
+  clusters: Clusters,
+): Guide {
   const document = buildDocument(id, draft, korean, folder, clusters);
   const title = { en: draft.title, ko: (korean ?? draft).title };
-  return { id, path, title, document, warnings: folder.warnings };
+  return { id, path: draft.path, title, document, warnings: folder.warnings };
 }
 
-/** The Markdown files of a Killercoda scenario are its steps, and a translation is no second guide. */
-function listGuidePaths(files: Files): string[] {
-  const paths = [...files.keys()];
-  const folder = new Folder(files);
-  const indexes = paths.filter(
-    (path) =>
-      getBaseName(path).toLowerCase() === 'index.json' &&
-      /"(details|backend)"|^\s*$/.test(folder.readIfText(path) ?? ''),
+function readPage(path: string, folder: Folder): Drafts {
+  const isMarkdown = MARKDOWN_PATH.test(path);
+  const draft = isMarkdown ? readHandout(path, folder) : readKillercoda(path, folder);
+  for (const check of draft.parts.flatMap(({ checks }) => checks)) warnOfCheck(check, folder);
+  return { draft, korean: isMarkdown ? readTranslation(draft, folder) : undefined };
+}
+
+/** The pages are read again, so that `folder` collects the pictures and warnings of all of them. */
+function readChapters(paths: readonly string[], root: string, folder: Folder): Drafts {
+  const pages = paths.map((path) => readPage(path, folder));
+  const draft = joinChapters(
+    pages.map((page) => page.draft),
+    root,
+    folder,
   );
-  const markdown = paths.filter(
-    (path) =>
-      MARKDOWN_PATH.test(path) &&
-      !indexes.some((index) => path.startsWith(getFolder(index))) &&
-      !(KOREAN_SUFFIX.test(path) && files.has(path.replace(KOREAN_SUFFIX, ''))),
-  );
-  const isAboutFolder = (path: string) =>
-    NOT_A_GUIDE.test(path) ||
-    (FOLDER_INDEX.test(getBaseName(path)) && indexes.some((it) => it.startsWith(getFolder(path))));
-  const guides = [...indexes, ...markdown.filter((path) => !isAboutFolder(path))];
-  if (guides.length > 0) return guides;
-  return markdown.length > 0
-    ? markdown
-    : paths.filter((path) => getBaseName(path) === 'index.json');
+  if (pages.every(({ korean }) => korean === undefined)) return { draft, korean: undefined };
+  // Only the translation's texts are used, so it needs no files.
+  const translated = pages.map((page) => page.korean ?? page.draft);
+  return { draft, korean: joinChapters(translated, root, new Folder(new Map())) };
 }
 
-/** Orders by each folder's `structure.json`, and otherwise by name, with 2 before 10. */
-function sortByStructure(paths: readonly string[], files: Files): string[] {
-  const ranks = new Map<string, number>();
-  for (const path of files.keys())
-    if (getBaseName(path) === 'structure.json')
-      for (const [i, name] of listStructureItems(path, new Folder(files)).entries())
-        ranks.set(joinInside(getFolder(path), name) ?? '', i);
-  const getKey = (path: string) =>
-    path.split('/').map((name, i, names) => {
-      const rank = ranks.get(names.slice(0, i + 1).join('/'));
-      if (FOLDER_INDEX.test(name)) return '0';
-      const padded = name.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(9, '0'));
-      return rank === undefined ? `2${padded}` : `1${String(rank).padStart(9, '0')}`;
-    });
-  const keys = new Map(paths.map((path) => [path, getKey(path).join('\0')]));
-  return paths.toSorted((a, b) => ((keys.get(a) ?? '') < (keys.get(b) ?? '') ? -1 : 1));
-}
-
-/** A broken file only loses the order. */
-function listStructureItems(path: string, folder: Folder): string[] {
-  try {
-    const { items } = Object(parseJson(path, folder.read(path)));
-    return Array.isArray(items) ? items.map((item) => String(Object(item).path)) : [];
-  } catch (error) {
-    if (error instanceof GuideError) return [];
-    throw error;
+/** Both languages share one run, so a translation must have the same parts, checks and questions. */
+function readTranslation({ path, parts }: Draft, folder: Folder): Draft | undefined {
+  const koreanPath = folder
+    .list('')
+    .find((other) => other !== path && other.replace(KOREAN_SUFFIX, '') === path);
+  if (koreanPath === undefined) return undefined;
+  const korean = readHandout(koreanPath, folder);
+  const hasSameChecks =
+    korean.parts.length === parts.length &&
+    korean.parts.every(({ checks }, i) => checks.length === parts[i]?.checks.length);
+  if (!hasSameChecks) {
+    const message = `the translation is not used, because its parts or checks differ from ${path}`;
+    folder.warn({ file: koreanPath, line: 1 }, message, 'give both the same headings and checks');
+    return undefined;
   }
-}
-
-/** Saved work and hand-ins name a guide by its id, so it depends only on the path if it can. */
-function createId(path: string, root: string, earlier: readonly Guide[]): string {
-  const inner = FOLDER_INDEX.test(path.slice(root.length)) ? path : path.slice(root.length);
-  const isIndex = FOLDER_INDEX.test(getBaseName(inner)) && inner.includes('/');
-  const name = isIndex ? getFolder(inner).slice(0, -1) : inner.replace(/\.\w+$/, '');
-  const slug = name
-    .toLowerCase()
-    .replace(/[^a-z\d]+/g, '-')
-    .slice(-45)
-    .replace(/^-|-$/g, '');
-  const id = /^[a-z]/.test(slug) ? slug : `guide-${slug}`.replace(/-$/, '');
-  const isLossy = /[^\0-\x7f]/.test(name) || earlier.some((guide) => guide.id === id);
-  return isLossy ? `${id}-${sha256Hex(inner).slice(0, 6)}` : id;
+  const differing = korean.parts.find((part, i) => part.questionKey !== parts[i]?.questionKey);
+  if (differing === undefined) return korean;
+  const message = `the translation is not used, because this part's questions differ from ${path}`;
+  folder.warn(differing.source, message, 'give both the same options, in the same order');
+  return undefined;
 }

@@ -1,7 +1,7 @@
 /** Parses Markdown as people write it: CommonMark, tables, some HTML, and Killercoda's marks. */
 
 import { Parser } from 'htmlparser2';
-import MarkdownIt, { type Env, type StateBlock, type Token } from 'markdown-it';
+import MarkdownIt, { type Env, type StateBlock, type StateCore, type Token } from 'markdown-it';
 
 /** Code as it is written. Lines count from 0. */
 export interface Snippet {
@@ -24,6 +24,8 @@ export const DIRECTIVE = /^\s*<!--+\s*orrery\s*:\s*(\S*?)(?:\s(.*?))?-+->\s*$/is
 
 const FENCE_WITH_MARK = /^([\s>]*(?:`{3,}|~{3,})) *\{\{([\w ]*)\}\}\s*$/;
 const INLINE_MARK = /^ ?\{\{((?:exec|execute|copy|open)\b[\w ]*|)\}\}/;
+/** As in `## Clean up {#cleanup}`. Hugo allows other attributes after the id. */
+const HEADING_ID = /\{ ?#([^\s{}]+)(?: [^{}]*)?\}$/;
 const RAW_START = /^<(!--|(?:pre|script|style)(?=[\s>]))/i;
 /** The search for the end of each of these may read the whole text. With more, HTML is text. */
 const OPEN_ENDED_HTML = /<(?:[!?]|pre|script|style|details)/gi;
@@ -35,6 +37,7 @@ markdownIt.linkify.set({ fuzzyLink: false, fuzzyEmail: false });
 markdownIt.block.ruler.at('html_block', readRawBlock, { alt: ['paragraph', 'blockquote'] });
 // `markdown.ts` decides which addresses are kept.
 markdownIt.validateLink = () => true;
+markdownIt.core.ruler.after('block', 'heading_id', readHeadingIds);
 // CommonMark wants a space after `)**`, where Korean attaches a particle: `**파드(Pod)**를`.
 markdownIt.inline.State = class extends markdownIt.inline.State {
   override scanDelims(start: number, canSplitWord: boolean) {
@@ -113,6 +116,17 @@ function markInlineCode({ children }: Token, firstLine: number): void {
     const text = child.content;
     toSnippet(child, { text, language: '', words: words.split(' '), isInline: true, line });
   });
+}
+
+/** Moves a heading's `{#id}` from its text to its attributes. */
+function readHeadingIds({ tokens }: StateCore): void {
+  for (const [i, token] of tokens.entries()) {
+    const inline = tokens[i + 1];
+    const match = token.type === 'heading_open' && inline && HEADING_ID.exec(inline.content);
+    if (!match) continue;
+    token.attrSet('id', match[1] ?? '');
+    inline.content = inline.content.slice(0, match.index).trimEnd();
+  }
 }
 
 /** Drops scripts, styles and comments other than directives, and reads `<pre>` as code. */

@@ -25,10 +25,14 @@ export interface Guide {
   /** A valid scenario document whose lab has parts. */
   readonly document: object;
   readonly warnings: readonly GuideProblem[];
+  /** The id of the guide that has this page as one of its chapters. */
+  readonly courseId?: string;
 }
 
+/** Everything that was found in the opened files. */
 export interface Course {
   readonly title: string;
+  /** Guides that were joined from chapters come first, and then every page alone. */
   readonly guides: readonly Guide[];
   /** Why the other guides did not open. */
   readonly problems: readonly GuideProblem[];
@@ -84,6 +88,10 @@ export interface GuideElement {
     readonly colSpan?: number;
     readonly rowSpan?: number;
   };
+  /** The name by which a link leads here. It is not an `id`, which could clash with the page's. */
+  readonly anchor?: string;
+  /** The address of a link to another place in the guide. The browser never gets it. */
+  readonly link?: string;
   readonly children: readonly GuideNode[];
 }
 
@@ -141,6 +149,16 @@ export const MARKDOWN_PATH = /\.(md|markdown)$/i;
 
 export function looksLikeGuide(paths: readonly string[]): boolean {
   return paths.some((path) => MARKDOWN_PATH.test(path) || /(\.zip|(^|\/)index\.json)$/i.test(path));
+}
+
+/** Leaves out the pages that are chapters of another guide. */
+export function listMainGuides({ guides }: Course): Guide[] {
+  return guides.filter(({ courseId }) => courseId === undefined);
+}
+
+/** Leaves out the guides that were joined from chapters. */
+export function listPages({ guides }: Course): Guide[] {
+  return guides.filter(({ id }) => !guides.some(({ courseId }) => courseId === id));
 }
 
 export function formatGuideProblem({ file, line, message, fix }: GuideProblem): string {

@@ -17,8 +17,11 @@ export function getOpenPart(actions: readonly TimedAction[]): number {
 
 /** Returns the action that turns the page, or null if the run does not depend on the open part. */
 export function turnToPart(lab: Lab, actions: readonly TimedAction[], part: number): Action | null {
+  const { goals, parts = [] } = lab;
+  // A course records its turns too, so that a link to the work opens at the same chapter.
+  const isCourse = parts.some(({ chapter }) => chapter !== undefined);
   const hasTurns =
-    lab.goals.length > 0 || lab.parts?.slice(1).some(hasSetup) || lab.parts?.some(hasDirective);
+    isCourse || goals.length > 0 || parts.slice(1).some(hasSetup) || parts.some(hasDirective);
   if (!hasTurns) return null;
   return { do: 'openPart', part, ...(needsSetup(lab, part, actions) && { setup: true }) };
 }

@@ -118,7 +118,9 @@ const markdown = v.pipe(
 );
 
 const part = v.strictObject({
+  chapter: v.exactOptional(bilingual),
   title: bilingual,
+  anchors: v.exactOptional(v.array(v.string(), 'write a list of ids, such as [clean-up]')),
   text: v.pipe(
     v.union([markdown, v.strictObject({ en: markdown, ko: markdown })]),
     v.transform((text) => (typeof text === 'string' ? { en: text, ko: text } : text)),

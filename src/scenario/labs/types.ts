@@ -75,7 +75,11 @@ export interface Script {
 }
 
 export interface LabPart {
+  /** In a course, the title of the chapter that starts with this part. */
+  readonly chapter?: LocalizedText;
   readonly title: LocalizedText;
+  /** Ids by which links lead to this part, besides the one that follows from its title. */
+  readonly anchors?: readonly string[];
   /** Markdown. Its first line is at `source`. */
   readonly text: LocalizedText;
   /** Runs unseen, in a shell of its own, when the part is first opened. */

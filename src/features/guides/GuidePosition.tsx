@@ -1,0 +1,88 @@
+/** Says where the student is in a guide, with lists that lead to its other chapters and parts. */
+
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { LabPart } from '../../scenario/labs/types';
+import { useGuideTexts } from './guideTexts';
+
+interface Props {
+  readonly parts: readonly LabPart[];
+  /** Of the open part, from 1. */
+  readonly number: number;
+  /** Shown after the position, such as how long the guide takes. */
+  readonly note: string | null;
+  readonly onTurn: (part: number) => void;
+}
+
+interface Destination {
+  readonly part: number;
+  readonly label: string;
+}
+
+export function GuidePosition({ parts, number, note, onTurn }: Props) {
+  const texts = useGuideTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
+  const chapters = parts.flatMap(({ chapter }, i) =>
+    chapter ? { part: i + 1, label: chapter[lang] } : [],
+  );
+  const chapter = chapters.findLast(({ part }) => part <= number);
+  // In a course, the parts are counted within their chapter.
+  const first = chapter?.part ?? 1;
+  const end = chapters.find(({ part }) => part > number)?.part ?? parts.length + 1;
+  const siblings = parts
+    .slice(first - 1, end - 1)
+    .map(({ title }, i) => ({ part: first + i, label: `${i + 1}. ${title[lang]}` }));
+  const position = number - first + 1;
+  // In a talk, the page's header counts the talk's own parts.
+  const count = isInTalk
+    ? `${position}/${siblings.length}`
+    : texts.position(position, siblings.length);
+  return (
+    <div className="guide-positions">
+      {chapter && (
+        <DestinationList
+          name={texts.goToChapter}
+          text={chapter.label}
+          destinations={chapters}
+          current={first}
+          onTurn={onTurn}
+        />
+      )}
+      {siblings.length > 1 && (
+        <DestinationList
+          name={texts.goToPart}
+          text={note === null ? count : `${count} · ${note}`}
+          destinations={siblings}
+          current={number}
+          onTurn={onTurn}
+        />
+      )}
+    </div>
+  );
+}
+
+interface ListProps extends Pick<Props, 'onTurn'> {
+  readonly name: string;
+  readonly text: string;
+  readonly destinations: readonly Destination[];
+  readonly current: number;
+}
+
+function DestinationList({ name, text, destinations, current, onTurn }: ListProps) {
+  return (
+    <div className="guide-position">
+      <span aria-hidden="true">{text}</span>
+      <select
+        aria-label={name}
+        value={current}
+        onChange={({ target }) => onTurn(Number(target.value))}
+      >
+        {destinations.map(({ part, label }) => (
+          <option key={part} value={part}>
+            {label}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}

@@ -1,0 +1,95 @@
+/** Decides which Markdown pages of a folder are the chapters of a course, and in which order. */
+
+import type { Draft } from './draft';
+import { findLinkedPage } from './links';
+import { getFolder, isFolderIndex } from './paths';
+
+/** A file or folder such as `03-etcd.md`, `chapter2` or `4장.md`. `week2.md` is a handout of its own. */
+const NUMBERED_NAME = /^(?:(?:ch|chap|chapter|part|step|lesson|lab|module|section|제)[ ._-]?)?\d/i;
+/** A blog's posts start with their date. */
+const DATED_NAME = /^\d{4}-\d\d-\d\d/;
+/** Pages that give one of these different values cannot share a run. */
+const CLUSTER_KEYS = ['cluster', 'kubeVersion', 'etcdVersion'];
+
+/**
+ * Returns the chapters of each course. `pages` are in the order of their names, and `root` is the
+ * opened folder, with a trailing slash, or ''.
+ */
+export function findCourses(pages: readonly Draft[], root: string): Draft[][] {
+  const candidates = pages.filter(({ settings }) => settings.course !== false);
+  const findIndex = (folder: string) =>
+    pages.find(({ path }) => getFolder(path) === folder && isFolderIndex(path));
+  const index = findIndex(root);
+  if (index?.settings.course === false) return [];
+  const series = [...groupNumberedPages(candidates, root)].filter(([, group]) => group.length > 1);
+  const withIndex = (folder: string, group: readonly Draft[]) => {
+    const introduction = findIndex(folder);
+    return introduction && candidates.includes(introduction) ? [introduction, ...group] : group;
+  };
+  // Several series, such as a course and its translation, are a course each.
+  if (series.length > 1 && index?.settings.course !== true)
+    return series.map(([folder, group]) => [...withIndex(folder, group)]).filter(canShareCluster);
+  const numbered = series.flatMap(([folder, group]) => withIndex(folder, group));
+  const start = index ? [index, ...numbered] : numbered;
+  const linked = followLinks(start.length > 0 ? start : findFirstPage(candidates), candidates);
+  const chapters =
+    index?.settings.course === true ? [...new Set([...linked, ...candidates])] : linked;
+  return chapters.length > 1 && canShareCluster(chapters) ? [chapters] : [];
+}
+
+/** Groups the pages by the folder that holds their first numbered file or folder. */
+function groupNumberedPages(pages: readonly Draft[], root: string): Map<string, Draft[]> {
+  const groups = new Map<string, Draft[]>();
+  for (const page of pages) {
+    const names = page.path.slice(root.length).split('/');
+    const position = names.findIndex((name) => NUMBERED_NAME.test(name) && !DATED_NAME.test(name));
+    if (position < 0) continue;
+    const folder = root + getFolder(names.slice(0, position + 1).join('/'));
+    groups.set(folder, [...(groups.get(folder) ?? []), page]);
+  }
+  return groups;
+}
+
+/** Adds the pages that `start` leads to, in the order of their links. */
+function followLinks(start: readonly Draft[], pages: readonly Draft[]): Draft[] {
+  const reached = new Set(start);
+  // A set's iterator also visits what is added on the way.
+  for (const page of reached) for (const next of listLinkedPages(page, pages)) reached.add(next);
+  return [...reached];
+}
+
+/**
+ * Without an index or numbers, a course starts at the page with a link that no other page leads
+ * to. If the chapters also link backward, the first and the last are the ones with a single link.
+ */
+function findFirstPage(pages: readonly Draft[]): Draft[] {
+  const links = new Map(pages.map((page) => [page, listLinkedPages(page, pages)]));
+  const targets = new Set([...links.values()].flat());
+  const linking = pages.filter((page) => links.get(page)?.length);
+  const first =
+    linking.find((page) => !targets.has(page)) ??
+    linking.find((page) => links.get(page)?.length === 1 && !hasBackwardLink(page)) ??
+    linking[0];
+  return first ? [first] : [];
+}
+
+function hasBackwardLink({ parts }: Draft): boolean {
+  return parts.some(({ text }) => /^\W*(previous|prev|back|이전)[^\n[]{0,40}[[\]]/im.test(text));
+}
+
+/** The pages of a documentation site link to each other, but each stands alone. */
+function listLinkedPages(page: Draft, pages: readonly Draft[]): Draft[] {
+  if (page.isHugoPage) return [];
+  const paths = pages.map(({ path }) => path);
+  const linkedPaths = (page.links ?? []).map((link) => findLinkedPage(page.path, link, paths));
+  return [...new Set(linkedPaths)].flatMap((linkedPath) =>
+    pages.filter((other) => other !== page && other.path === linkedPath),
+  );
+}
+
+function canShareCluster(chapters: readonly Draft[]): boolean {
+  return CLUSTER_KEYS.every((key) => {
+    const values = chapters.flatMap(({ settings }) => JSON.stringify(settings[key]) ?? []);
+    return new Set(values).size <= 1;
+  });
+}

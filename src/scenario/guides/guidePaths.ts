@@ -1,0 +1,91 @@
+/** Which of the opened files are guides, in which order they are listed, and under which ids. */
+
+import { sha256Hex } from '../../sim/kernel/sha256';
+import { type Files, Folder } from './folder';
+import { parseJson } from './killercoda';
+import { getBaseName, getFolder, isFolderIndex, joinInside, KOREAN_SUFFIX } from './paths';
+import { type Guide, GuideError, MARKDOWN_PATH } from './types';
+
+const PROJECT_FILE =
+  /(^|\/)(license|copyright|changelog|contributing|code.of.conduct|security\.md$)[^/]*$/i;
+/** Tells Killercoda's `index.json` from another program's. An empty one is reported as broken. */
+const KILLERCODA_INDEX = /"(details|backend)"|^\s*$/;
+const MAX_SLUG_CHARS = 45;
+/** Numbers are padded to this width, so that they sort as text. */
+const SORT_DIGITS = 9;
+
+/** The Markdown files of a Killercoda scenario are its steps, and a translation is no second guide. */
+export function listGuidePaths(files: Files): string[] {
+  const paths = [...files.keys()];
+  const folder = new Folder(files);
+  const indexes = paths.filter(
+    (path) =>
+      getBaseName(path).toLowerCase() === 'index.json' &&
+      KILLERCODA_INDEX.test(folder.readIfText(path) ?? ''),
+  );
+  const isStep = (path: string) => indexes.some((index) => path.startsWith(getFolder(index)));
+  const isTranslation = (path: string) =>
+    KOREAN_SUFFIX.test(path) && files.has(path.replace(KOREAN_SUFFIX, ''));
+  const describesScenarios = (path: string) =>
+    isFolderIndex(path) && indexes.some((index) => index.startsWith(getFolder(path)));
+  const markdown = paths.filter(
+    (path) => MARKDOWN_PATH.test(path) && !isStep(path) && !isTranslation(path),
+  );
+  const handouts = markdown.filter((path) => !PROJECT_FILE.test(path) && !describesScenarios(path));
+  // If nothing looks like a guide, the user still meant to open something.
+  const choices = [
+    [...indexes, ...handouts],
+    markdown,
+    paths.filter((path) => getBaseName(path) === 'index.json'),
+  ];
+  return sortPaths(choices.find((choice) => choice.length > 0) ?? [], folder);
+}
+
+/** In each folder, its index comes first, then what `structure.json` lists, then the rest by name. */
+function sortPaths(paths: readonly string[], folder: Folder): string[] {
+  const ranks = new Map<string, number>();
+  for (const path of folder.list(''))
+    if (getBaseName(path) === 'structure.json')
+      for (const [i, name] of listStructureItems(path, folder).entries())
+        ranks.set(joinInside(getFolder(path), name) ?? '', i);
+  const padNumbers = (text: string) =>
+    text.replace(/\d+/g, (digits) => digits.padStart(SORT_DIGITS, '0'));
+  const toSortKey = (name: string, depth: number, names: readonly string[]) => {
+    if (isFolderIndex(name)) return 'a';
+    const rank = ranks.get(names.slice(0, depth + 1).join('/'));
+    return padNumbers(rank === undefined ? `c${name.toLowerCase()}` : `b${rank}`);
+  };
+  return paths
+    .map((path) => ({ path, key: path.split('/').map(toSortKey).join('\0') }))
+    .sort((a, b) => (a.key < b.key ? -1 : 1))
+    .map(({ path }) => path);
+}
+
+/** A broken file only loses the order. */
+function listStructureItems(path: string, folder: Folder): string[] {
+  try {
+    const { items } = Object(parseJson(path, folder.read(path)));
+    return Array.isArray(items) ? items.map((item) => String(Object(item).path)) : [];
+  } catch (error) {
+    if (error instanceof GuideError) return [];
+    throw error;
+  }
+}
+
+/** Saved work and hand-ins name a guide by its id, so it depends only on the path if it can. */
+export function createGuideId(path: string, root: string, earlier: readonly Guide[]): string {
+  // An index is named after its folder, which for the topmost one is the opened folder.
+  const isTopIndex = getFolder(path) === root && isFolderIndex(path);
+  const idPath = isTopIndex ? path : path.slice(root.length);
+  const isNamedByFolder = isFolderIndex(idPath) && idPath.includes('/');
+  const name = isNamedByFolder ? getFolder(idPath).slice(0, -1) : idPath.replace(/\.\w+$/, '');
+  const slug = name
+    .toLowerCase()
+    .replace(/[^a-z\d]+/g, '-')
+    .slice(-MAX_SLUG_CHARS)
+    .replace(/^-|-$/g, '');
+  const id = /^[a-z]/.test(slug) ? slug : `guide-${slug}`.replace(/-$/, '');
+  const hasLostLetters = /[^\0-\x7f]/.test(name);
+  const isTaken = earlier.some((guide) => guide.id === id);
+  return hasLostLetters || isTaken ? `${id}-${sha256Hex(idPath).slice(0, 6)}` : id;
+}

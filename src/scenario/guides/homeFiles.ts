@@ -1,0 +1,41 @@
+/** Chooses the files of a guide's folder that the student finds in the home folder. */
+
+import { HOME, type MachineFile } from './draft';
+import type { Folder } from './folder';
+import { getBaseName } from './paths';
+import { MARKDOWN_PATH } from './types';
+
+/** Beyond this, the home folder gets only the files that the guide names. */
+const MAX_UNNAMED = { files: 100, chars: 100_000 };
+
+/** Returns the text files below `base`, other than Markdown. `text` is the guide's. */
+export function listHomeFiles(
+  base: string,
+  text: string,
+  folder: Folder,
+  wanted: 'all' | 'named' = 'all',
+): MachineFile[] {
+  const names = folder.list(base).filter((name) => !MARKDOWN_PATH.test(name));
+  const readFiles = (chosen: readonly string[]) =>
+    chosen.flatMap((name) => {
+      const content = folder.readIfText(base + name);
+      return content === null ? [] : { path: `${HOME}/${name}`, text: content };
+    });
+  if (wanted === 'all' && names.length <= MAX_UNNAMED.files) {
+    const files = readFiles(names);
+    const charCount = files.reduce((sum, file) => sum + file.text.length, 0);
+    if (charCount <= MAX_UNNAMED.chars) return files;
+  }
+  return readFiles(names.filter(createNameTest(text)));
+}
+
+/** Returns whether a text names a file, or one of the folders that it is in. */
+function createNameTest(text: string): (path: string) => boolean {
+  const words = text.normalize('NFC').match(/[\p{L}\p{N}_.%/-]+/gu) ?? [];
+  // `/root/app/`, `./app` and `app.` at the end of a sentence all name `app`.
+  const named = new Set(words.map((word) => word.replace(/^(\/root\/|\.?\/)|[/.]+$/g, '')));
+  return (path) =>
+    named.has(getBaseName(path)) ||
+    text.includes(path) ||
+    path.split('/').some((_, i, names) => named.has(names.slice(0, i + 1).join('/')));
+}

@@ -1,0 +1,54 @@
+/** How an address in a guide names one of its pages or headings. Nothing here leaves the guide. */
+
+import { decodeAddress, KOREAN_SUFFIX, resolveReference } from './paths';
+
+/** Returns the anchor that GitHub and Hugo give a heading, without the number of a repeated one. */
+export function toAnchor(heading: string): string {
+  return heading
+    .normalize('NFC')
+    .trim()
+    .toLowerCase()
+    .replace(/[^\p{L}\p{M}\p{N}_\s-]/gu, '')
+    .replace(/\s/g, '-');
+}
+
+/** What follows the `#`, or ''. */
+export function getFragment(address: string): string {
+  const start = address.indexOf('#');
+  return start < 0 ? '' : decodeAddress(address.slice(start + 1)).normalize('NFC');
+}
+
+/** False for an address with a scheme or a host, such as `javascript:…` and `//example.org`. */
+export function isLocalAddress(address: string): boolean {
+  return address !== '' && !/^\s*([/\\]{2}|[^/?#]*:)/.test(address);
+}
+
+/** Returns the one of `paths` to which a link in `file` leads. */
+export function findLinkedPage(
+  file: string,
+  address: string,
+  paths: readonly string[],
+): string | undefined {
+  if (!isLocalAddress(address)) return undefined;
+  if (address.startsWith('#')) return file;
+  // Hugo publishes `a/b.md` as the folder `a/b/`, from which relative links then start.
+  for (const base of [file, `${toPageKey(file)}/`]) {
+    const target = resolveReference(base, address);
+    if (target === null) continue;
+    const key = toPageKey(target);
+    // An absolute address starts at the repository or the site, which may be any opened folder.
+    const isTail = (path: string) => address.startsWith('/') && toPageKey(path).endsWith(`/${key}`);
+    const found = paths.find((path) => toPageKey(path) === key) ?? paths.find(isTail);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+/** `a/b.md`, `a/b.ko.md`, `a/b.html`, `a/b/README.md` and `a/b` are all the page `a/b`. */
+function toPageKey(path: string): string {
+  return path
+    .toLowerCase()
+    .replace(KOREAN_SUFFIX, '')
+    .replace(/\.(md|markdown|html)$/, '')
+    .replace(/(^|\/)(readme|_?index)$/, '');
+}
